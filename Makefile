@@ -144,12 +144,12 @@ $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 SIM_SRC := $(wildcard tests/sim/sim_*.c cpg/view*.c) tests/sim/runner.c cpg/steps.c cpg/round.c base/cursor.c base/crc32c.c \
 	$(addprefix vxconfigd/,txn.c txn_master.c takeover.c copies_core.c copies_write.c copies_set.c copies_decide.c \
 	copy_image.c private_region.c block_codec.c disk_label.c endings.c record.c record_check.c record_edit.c record_list.c)
-SIM_FAST := $(if $(SAN)$(findstring clang,$(CC)),,-flto=auto)
+SIM_FAST := $(if $(SAN)$(findstring clang,$(CC)),,-O3 -flto=auto)
 $(B)/sim/%.o: %.c $(PB)
 	$(call say,CC,$< (sim))
 	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) $(SIM_FAST) -DVX_SMALL -MMD -MP -c -o $@ $<
 $(B)/tests/vxsim: $(SIM_SRC:%.c=$(B)/sim/%.o) $(L)/libbase.a
-	$(call link,$(SIM_FAST))
+	$(call link,$(SIM_FAST) $(if $(SAN),,-lmimalloc))
 $(B)/tests/vxrivals: $(call obj,tests/sim/rivals.c) $(NEED_vxconfigd)
 	$(call link)
 

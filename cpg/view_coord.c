@@ -320,11 +320,16 @@ static bool view_peer_away(const struct view_core *core)
 	return core->peer != 0 && !view_in_totem(core, core->peer);
 }
 
-/* Is there a claim that this process did not make, and that may become a view at any moment? */
+/*
+ * Is there a claim that this process did not make, and that may become a view at any moment? What is below our own
+ * was dealt with before. It stays open where ours could not be written, and such a group is not taken (T17).
+ */
 static bool view_peer_claims(const struct view_core *core, const struct view_event *event)
 {
+	uint64_t counter = core->coord == VC_VERIFY ? core->next.epoch >> 8 : 0;
+
 	for (size_t i = 0; i < event->open_claim_count && view_peer_away(core); i++) {
-		if (event->open_claim[i] != core->own_claim[0] &&
+		if (event->open_claim[i] >> 8 >= counter && event->open_claim[i] != core->own_claim[0] &&
 		    event->open_claim[i] != core->own_claim[1]) {
 			return !MUTANT(R20_CLAIM);
 		}
@@ -492,46 +497,30 @@ size_t view_unfenced(const struct view_core *core, uint32_t out_nodeid[VX_NODES_
 	return count;
 }
 
-/* Is a node about to be fenced? If it runs, or boots meanwhile, the fencer may give it a new order, and wait minutes. */
-static bool view_coord_has_doomed(const struct view_core *core)
-{
-	for (size_t i = 0; i < core->gone_count; i++) {
-		const struct view_leaver *leaver = &core->gone[i];
-
-		if (!view_coord_proven(core, leaver) && view_proof_is_pending(core, leaver->nodeid)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* Pacemaker has not begun to fence somebody whose proof is awaited (R6). */
+/*
+ * Pacemaker has not begun to fence somebody whose proof is awaited (R6). One at a time: a node that is about to be
+ * fenced may run, or boot meanwhile. The fencer may give it the order for another one, and wait minutes for it.
+ */
 void view_coord_ask(struct view_core *core, struct view_effects *fx)
 {
-	bool pending = false;
+	uint32_t nodeid[VX_NODES_MAX];
+	size_t count = view_unfenced(core, nodeid), first = 0;
 
-	if (core->coord != VC_FENCE) {
+	if (count == 0) {
 		return;
 	}
-	for (size_t i = 0; i < core->gone_count; i++) {
-		const struct view_leaver *leaver = &core->gone[i];
+	for (size_t i = 0; i < count; i++) {
+		enum view_pending pending = view_proof_pending(core, nodeid[i]);
 
-		if (view_coord_proven(core, leaver)) {
-			continue;
+		if (pending == PENDING_STUCK) {
+			view_ask_fence(core, fx, nodeid[i], true);
 		}
-		switch (view_proof_pending(core, leaver->nodeid)) {
-		case PENDING_NOT:
-			if (!view_coord_has_doomed(core)) {
-				view_ask_fence(core, fx, leaver->nodeid, !view_in_totem(core, leaver->nodeid));
-			}
-			break;
-		case PENDING:
-			pending = true;
-			break;
-		case PENDING_STUCK:
-			view_ask_fence(core, fx, leaver->nodeid, true);
-			break;
+		if (pending != PENDING_NOT) {
+			view_fx_timer(fx, VT_ASK, VX_FENCE_LOOK_MS);
+			return;
 		}
+		first = view_in_totem(core, nodeid[i]) ? i : first; /* who runs can be given orders */
 	}
-	view_fx_timer(fx, VT_ASK, pending ? VX_FENCE_LOOK_MS : VX_FENCE_AGAIN_MS);
+	view_ask_fence(core, fx, nodeid[first], !view_in_totem(core, nodeid[first]));
+	view_fx_timer(fx, VT_ASK, VX_FENCE_AGAIN_MS);
 }

@@ -271,8 +271,6 @@ bool view_proof_fenced(const struct view_core *core, uint32_t nodeid, uint64_t i
 bool view_proof_told(const struct view_core *core, uint32_t nodeid, uint32_t pid);
 /* Was a fencing of the node under way at the last look? Stuck is said once in VX_FENCE_STUCK_MS. */
 enum view_pending view_proof_pending(struct view_core *core, uint32_t nodeid);
-/* ... stuck or not. */
-bool view_proof_is_pending(const struct view_core *core, uint32_t nodeid);
 void view_proof_install(struct view_core *core);
 void view_proof_hello(struct view_core *core, const struct view_packet *packet);
 void view_proof_peer(struct view_core *core);

@@ -110,16 +110,6 @@ enum view_pending view_proof_pending(struct view_core *core, uint32_t nodeid)
 	return result;
 }
 
-bool view_proof_is_pending(const struct view_core *core, uint32_t nodeid)
-{
-	for (size_t i = 0; i < core->life_count; i++) {
-		if (core->life[i].nodeid == nodeid && core->life[i].pending > 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* A look that is under way was perhaps taken before. */
 static void view_life_blind(struct view_life *life)
 {

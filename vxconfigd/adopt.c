@@ -12,6 +12,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/outcome.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/request_queue.h"
 #include "vxconfigd/share.h"
@@ -189,10 +190,8 @@ static void adopt_content(struct adopt *adopt, struct group *group, Vx__Config *
 
 	group->taking_over = true;
 	group_config_set(group, config);
+	outcome_settle(group);
 	adopt_modes(group, adopt->view);
-	if (adopt->view->disabled[0] != '\0') {
-		group_disable(group, adopt->view->disabled);
-	}
 	group->equal = adopt->view->equal;
 	group_load(group, false, adopt_on_loaded, adopt_new(configd, adopt->view));
 	adopt_resolve(group, adopt->view); /* after the load: it resumes what was suspended */

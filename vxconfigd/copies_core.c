@@ -325,7 +325,13 @@ static void core_after_decision(struct copies_core *core, struct copies_effects 
 	if (found->error == 0) {
 		core_learn(core);
 	}
-	if (task->kind == TASK_READ || found->error != 0) {
+	if (task->kind == TASK_READ) {
+		core->unread = found->error == -VX_E_MINORITY;
+	} else if (task->kind == TASK_CLAIM && core->unread && task->error == 0 && !task->force) {
+		task->error = -VX_E_MINORITY;
+		snprintf(task->reason, sizeof(task->reason), "too few configuration copies were read before");
+	}
+	if (task->kind == TASK_READ || task->error != 0) {
 		core_answer(core, effects);
 	} else {
 		core_begin_writing(core, effects);

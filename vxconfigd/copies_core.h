@@ -100,6 +100,7 @@ struct copies_core {
 	struct core_copy copy[COPIES_ROOM]; /* a copy keeps its index */
 	enum copies_stage stage;
 	bool known; /* enabled and durable are those on disk */
+	bool unread; /* the last reading found too few: what a claim would cover up is not known (T17) */
 	uint64_t claimed; /* epoch of our own claim */
 	uint64_t spoiled; /* up to this epoch nothing more is written */
 	bool mend; /* a copy lost something, or is back: the next change goes by a checkpoint (D21) */

@@ -468,6 +468,18 @@ static void decide_majority(struct decide *decide, bool force)
 			  (found->before_count == 0 || decide_blocks(have_before, found->before_count));
 }
 
+/* D7 */
+static bool decide_is_claimed(const struct decide *decide, char *const *name, size_t count)
+{
+	size_t have = 0;
+
+	for (const struct decide_copy *copy = decide->copy; copy < decide->copy + decide->count; copy++) {
+		have += copy->image != NULL && copy->image->claim_epoch == decide->found->max_epoch &&
+			is_named(name, count, copy->diskid);
+	}
+	return count == 0 || have >= copies_majority(count);
+}
+
 /* D24: only of the very content that was closed. */
 static bool decide_equal(const struct decide *decide)
 {
@@ -511,6 +523,10 @@ void copies_decide(const struct decide_copy *copy, size_t count, uint64_t max_se
 		decide_newest(&decide);
 	}
 	decide_majority(&decide, force);
+	if (decide_is_claimed(&decide, out_found->enabled, out_found->enabled_count) &&
+	    decide_is_claimed(&decide, out_found->before, out_found->before_count)) {
+		out_found->claimed = out_found->max_epoch;
+	}
 	out_found->equal = decide_equal(&decide) && !force;
 }
 

@@ -81,10 +81,13 @@ const char *endings_known(const struct ending_ring *ring, const uint8_t *txid,
 	if (facts->content != NULL) {
 		return facts->content;
 	}
-	if (ending != ENDING_NONE) {
+	if (ending == ENDING_COMMITTED || ending == ENDING_OPEN) {
 		return ending == ENDING_COMMITTED ? "committed" : "unknown";
 	}
-	return facts->answered != NULL && facts->answered[0] != '\0' ? facts->answered : NULL;
+	if (facts->answered == NULL || facts->answered[0] == '\0' || strcmp(facts->answered, "unknown") == 0) {
+		return NULL;
+	}
+	return facts->answered;
 }
 
 const char *endings_judge(const struct ending_ring *ring, const uint8_t *txid,

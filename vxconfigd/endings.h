@@ -16,6 +16,7 @@ enum ending {
 	ENDING_NONE, /* not among them */
 	ENDING_COMMITTED,
 	ENDING_OPEN, /* decided, but not stored: it may turn out either way */
+	ENDING_DROPPED, /* it was OPEN, and did not come about: as if it were not among them */
 };
 
 struct ending_ring;

@@ -57,6 +57,7 @@ struct group {
 
 	struct txn txn;
 	struct group_pending pending;
+	Vx__Propose *undecided; /* it was pending when the group was disabled (T11) */
 	Vx__Propose *incoming; /* PROPOSE that is being handed to the core */
 	struct txn_input_list inputs;
 	bool running;	  /* events are being carried out */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/id.h"
+#include "base/proto.h"
 #include "vxconfigd/answers.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/messages.h"
@@ -23,6 +24,27 @@ void outcome_note(struct configd *configd, const Vx__Propose *propose, enum endi
 	for (size_t i = 0; i < propose->n_also; i++) {
 		endings_add(configd->endings, propose->also[i]->txid.data, ending, now);
 	}
+}
+
+void outcome_leave_open(struct group *group)
+{
+	proto_free(group->undecided);
+	group->undecided = proto_clone(group->pending.propose);
+	outcome_note(group->configd, group->undecided, ENDING_OPEN);
+}
+
+void outcome_settle(struct group *group)
+{
+	const Vx__Outcome *outcome;
+
+	if (group->undecided == NULL) {
+		return;
+	}
+	outcome = config_outcome_find(group->config, group->undecided->txid.data);
+	outcome_note(group->configd, group->undecided,
+		     outcome != NULL && outcome->committed ? ENDING_COMMITTED : ENDING_DROPPED);
+	proto_free(group->undecided);
+	group->undecided = NULL;
 }
 
 static struct ending_facts outcome_facts(struct configd *configd, const uint8_t *txid)

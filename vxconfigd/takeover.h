@@ -33,6 +33,7 @@ struct takeover_disk {
 	bool content; /* a majority was read and holds a content: epoch, seq of the newest */
 	bool blocking; /* no majority, but no other one without these copies either (D22) */
 	bool unproven; /* they name a member that is not proven off (T17) */
+	bool unclaimed; /* the epoch of this view is not claimed on them (T17) */
 	uint64_t epoch, seq;
 };
 

@@ -212,18 +212,22 @@ static bool takeover_goes_on(const struct takeover_group *item)
 		(txn_goes_aside(&group->txn, txid) && adopt_lost_member(group) == 0));
 }
 
-/* T17: the survey of the next view sees these copies; it waits for the proof. */
+/* T17: the next view surveys and claims these copies. life: whose proof it will wait for, or NULL. */
 static void takeover_unproven(struct takeover_group *item, const Vx__Member *life)
 {
 	struct takeover_run *run = item->run;
+	char why[VX_REASON_MAX / 2] = "too few of its copies were there when this view was made";
 	char reason[VX_REASON_MAX];
 
+	if (life != NULL) {
+		snprintf(why, sizeof(why), UNPROVEN_TEXT, life->name);
+	}
 	if (!run->proof_asked) {
-		snprintf(reason, sizeof(reason), "disk group %s: " UNPROVEN_TEXT, item->name, life->name);
+		snprintf(reason, sizeof(reason), "disk group %s: %s", item->name, why);
 		run->configd->steps->proof_asked = true;
 		clust_ask_view(run->configd->clust, reason);
 	}
-	snprintf(reason, sizeof(reason), UNPROVEN_TEXT "%s", life->name,
+	snprintf(reason, sizeof(reason), "%s%s", why,
 		 run->proof_asked ? " (vxdctl enable: look again)" : ": a new view is made");
 	takeover_end(item, -VX_E_UNPROVEN, reason);
 }
@@ -270,10 +274,12 @@ static void takeover_refuse(struct takeover_group *item, const char *found)
 static void takeover_on_read(void *ctx, struct copies_found *found)
 {
 	struct takeover_group *item = ctx;
-	const Vx__Member *unproven = cview_unproven(item->run->configd->cluster.view, found);
+	const struct cview *cluster = &item->run->configd->cluster;
+	const Vx__Member *unproven = cview_unproven(cluster->view, found);
 	struct takeover_disk disk = { .error = found->error,
 				      .blocking = found->blocking,
-				      .unproven = unproven != NULL };
+				      .unproven = unproven != NULL,
+				      .unclaimed = found->claimed != cview_epoch(cluster) && !item->forced };
 
 	steps_moved(item->run->configd);
 	if (item->run->cancelled) {

@@ -220,7 +220,7 @@ static void txn_drop(struct group *group, const struct txn_effect *effect)
 		txn_log_dropped(group, effect);
 	}
 	if (group->pending.propose != NULL && effect->error == -VX_E_LOST) {
-		outcome_note(group->configd, group->pending.propose, ENDING_OPEN);
+		outcome_leave_open(group);
 	}
 	txn_pending_end(group);
 	if (group->state == GROUP_NEW && group->incoming == NULL && group->current == NULL &&

@@ -260,7 +260,7 @@ uint64_t clock_wall_ms(void)
 
 static void dsim_clear(const struct dsim_options *options)
 {
-	struct turns turns = { .heap = dsim.turns.heap, .room = dsim.turns.room };
+	struct turns turns = { .row = dsim.turns.row, .room = dsim.turns.room };
 	struct dsim_event *spare = dsim.spare;
 	uint64_t life[DSIM_NODES_MAX + 1];
 

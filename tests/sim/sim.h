@@ -239,6 +239,7 @@ struct sim_disk_task {
 	bool shrinks; /* READ, CHECKPOINT: what is seen is all (D22) */
 	/* found */
 	int error;
+	uint64_t claimed;
 	bool blocking, has_content;
 	struct sim_content found;
 	uint64_t max_epoch;
@@ -277,7 +278,7 @@ struct sim_configd {
 	bool pending, incoming, pending_quiesce, incoming_quiesce;
 	struct sim_ref pending_ref, incoming_ref;
 	struct sim_content pending_base, incoming_base;
-	uint64_t pending_set, incoming_set; /* all that share it */
+	uint64_t pending_set, incoming_set, undecided; /* all that share it */
 	uint64_t timer; /* generation of the transaction's */
 	bool running;
 	struct txn_event input[8];
@@ -355,6 +356,7 @@ struct sim_shelf {
 enum sim_client_state { CLIENT_THINKS, CLIENT_WAITS, CLIENT_ASKS };
 
 struct sim_client {
+	unsigned int refused; /* times in a row */
 	enum sim_client_state state;
 	uint32_t node;
 	uint8_t txn;
@@ -444,7 +446,7 @@ struct sim {
 		uint64_t epoch;
 		uint32_t master, writer[SIM_GROUPS_MAX];
 		uint64_t members;
-		bool weak; /* no majority of the copies was there to claim it */
+		bool unclaimed[SIM_GROUPS_MAX]; /* no majority of the copies was there to claim it */
 	} epochs[128];
 	size_t epoch_count;
 	struct sim_content newest[SIM_GROUPS_MAX]; /* that anybody ran */

@@ -58,22 +58,20 @@ static struct sim_epoch *check_epoch(struct sim *sim, uint64_t epoch)
 }
 
 /* R5d. Nobody can take a claim away again but one who claims more. */
-static void check_claimed(struct sim *sim, uint32_t node, uint64_t epoch)
+static void check_claimed(struct sim *sim, uint32_t node, struct sim_epoch *epoch)
 {
-	for (uint32_t group = 0; group < sim->groups && !sim->options.hard; group++) {
+	for (uint32_t group = 0; group < sim->groups; group++) {
 		uint32_t claimed = 0;
 
 		for (uint32_t i = 0; i < sim->copies[group]; i++) {
 			const struct sim_copy *copy = &sim->copy[group][i];
 
-			claimed += copy->claim[0] >= epoch || copy->claim[1] >= epoch;
+			claimed += copy->claim[0] >= epoch->epoch || copy->claim[1] >= epoch->epoch;
 		}
-		if (claimed <= sim->copies[group] / 2 && !sim->weak[group]) {
-			sim_fail(sim,
-				 "I17 node %u installs view %#llx, which is claimed on %u of %u "
-				 "copies of group %u",
-				 node, (unsigned long long)epoch, claimed, sim->copies[group],
-				 group);
+		epoch->unclaimed[group] = claimed <= sim->copies[group] / 2;
+		if (epoch->unclaimed[group] && !sim->weak[group]) {
+			sim_fail(sim, "I17 node %u installs view %#llx, which is claimed on %u of %u copies of group %u",
+				 node, (unsigned long long)epoch->epoch, claimed, sim->copies[group], group);
 		}
 	}
 }
@@ -97,7 +95,7 @@ static void check_alone(struct sim *sim, uint32_t node, const struct view *view)
 	uint32_t peer = node == 1 ? 2 : 1;
 	const struct view_core *core = sim->node[peer].clustd.core;
 
-	if (sim->options.nodes == 2 && !sim->options.hard && !view_has_member(view, peer) &&
+	if (sim->options.nodes == 2 && !sim->weak[MAIN] && !view_has_member(view, peer) &&
 	    sim_proc_runs(sim, peer, PROC_CLUSTD) && view_is_open(core) &&
 	    !sim->node[peer].iod.gone && sim->node[peer].in_group && sim->node[node].in_group &&
 	    !view_has_member(view_current(core), node)) {
@@ -127,19 +125,17 @@ void check_view(struct sim *sim, uint32_t node, const struct view *view)
 	}
 	for (size_t i = 0; i < view->member_count; i++) {
 		members |= UINT64_C(1) << view->member[i].nodeid;
-		if (!view->cold) { /* else nobody knows, and every slot is folded first */
+		if (!view->cold && !sim->weak[MAIN]) { /* else nobody knows; it is folded first (V18) */
 			check_slot(sim, &view->member[i]);
 		}
 	}
 	check_alone(sim, node, view);
 	if (epoch->master == 0) {
-		check_claimed(sim, node, view->epoch);
+		check_claimed(sim, node, epoch);
 		epoch->master = view->master;
-		epoch->weak = !disk_has_majority(sim, MAIN);
 		epoch->members = members;
 		sim->views++;
-	} else if ((epoch->weak || (sim->options.hard && !disk_has_majority(sim, MAIN))) &&
-		   epoch->members != members) {
+	} else if (sim->weak[MAIN] && epoch->members != members) {
 		/* one of the two could not be claimed, and nothing is written in it (R14) */
 		epoch->master = view->master;
 		epoch->members = members;
@@ -245,7 +241,7 @@ void check_answer(struct sim *sim, uint8_t txn, enum sim_outcome outcome)
 	if (outcome == OUTCOME_COMMITTED) {
 		sim->committed |= bit;
 		sim->txns_ok++;
-		if ((sim->ever_applied & bit) == 0 && !sim->options.hard) { /* hard: it may be disabled */
+		if ((sim->ever_applied & bit) == 0) {
 			sim_fail(sim,
 				 "I2 transaction %u is answered as committed and in use nowhere",
 				 txn);
@@ -276,7 +272,7 @@ void check_disk_write(struct sim *sim, uint32_t node, uint32_t group, uint64_t e
 
 	/* a claim whose view nobody installed is a promise that nobody uses */
 	for (size_t i = 0; i < sim->epoch_count; i++) {
-		if (sim->epochs[i].master != 0 && !sim->epochs[i].weak &&
+		if (sim->epochs[i].master != 0 && !sim->epochs[i].unclaimed[group] &&
 		    sim->epochs[i].epoch > epoch) {
 			sim_fail(sim,
 				 "I5 node %u writes a content of epoch %#llx, view %#llx is there",

@@ -4,6 +4,8 @@
 #include "base/timeouts.h"
 #include "tests/sim/sim_request.h"
 
+#define CLIENT_BACK_OFF 7 /* so often an eager one doubles its pause while it finds no member */
+
 static void client_think(struct sim *sim, uint8_t client);
 
 static void client_ask(struct sim *sim, uint32_t node, uint64_t arg, void *ptr);
@@ -42,9 +44,6 @@ void client_answer(struct sim *sim, uint8_t client, uint8_t txn, enum sim_outcom
 		sim->txn_count--;
 		client_think(sim, client);
 		return;
-	}
-	if (outcome == OUTCOME_UNKNOWN && sim->options.hard && sim->now - c->began > 20 * SIM_S) {
-		outcome = OUTCOME_LOST; /* T11: decided while its group was disabled */
 	}
 	if (outcome == OUTCOME_UNKNOWN) {
 		c->state = CLIENT_ASKS;
@@ -85,9 +84,11 @@ static void client_begin(struct sim *sim, uint32_t node, uint64_t arg, void *ptr
 	c->node = 1 + (uint32_t)sim_below(sim, sim->options.nodes);
 	if (!sim_proc_runs(sim, c->node, PROC_CONFIGD) || !sim->node[c->node].configd.member ||
 	    sim->node[c->node].proc[PROC_CONFIGD].paused_until > sim->now) {
+		c->refused += c->refused < CLIENT_BACK_OFF;
 		client_think(sim, (uint8_t)arg);
 		return;
 	}
+	c->refused = 0;
 	c->txn = (uint8_t)sim->txn_count++;
 	if (sim_chance(sim, 60)) {
 		sim->quiesce_mask |= UINT64_C(1) << c->txn;
@@ -101,7 +102,7 @@ static void client_begin(struct sim *sim, uint32_t node, uint64_t arg, void *ptr
 static void client_think(struct sim *sim, uint8_t client)
 {
 	uint64_t wait = sim->events < 400 ? 2300 * SIM_MS
-			: sim->eager	  ? 60 * SIM_MS
+			: sim->eager	  ? 60 * SIM_MS << sim->client[client].refused
 					  : 2040 * SIM_MS;
 
 	sim_later(sim, sim_delay(sim, SIM_MS, wait), PROC_WORLD, 0, client_begin, client, NULL);

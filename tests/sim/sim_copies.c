@@ -314,6 +314,7 @@ static void copies_answer(struct sim *sim, uint32_t node, uint32_t group)
 	task->error = copies->op.error;
 	task->max_epoch = found->max_epoch;
 	task->open_claims = found->open_claims;
+	task->claimed = found->claimed;
 	task->blocking = found->blocking;
 	task->has_content = found->config != NULL;
 	if (task->has_content) {

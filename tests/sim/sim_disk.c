@@ -50,7 +50,9 @@ const char *disk_group_id(uint32_t group)
 
 void disk_id(uint32_t group, uint32_t copy, char out[DISK_ID_SIZE])
 {
-	snprintf(out, DISK_ID_SIZE, "%c%u", 'a' + (int)group, copy + 1);
+	out[0] = (char)('a' + group);
+	out[1] = (char)('1' + copy);
+	out[2] = '\0';
 }
 
 #define DEVICE_LENGTH 400 /* so long that a record and a body have two sectors */

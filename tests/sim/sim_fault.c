@@ -140,7 +140,7 @@ void shelf_late(struct sim *sim)
 	}
 }
 
-/* One of them, so that the main group keeps its majority; unless it is a hard fault. */
+/* One of them, so that the main group keeps its majority, or half of its copies (D22); unless it is a hard fault. */
 static void fault_shelf(struct sim *sim, uint32_t how)
 {
 	static const enum sim_trouble trouble[] = { SHELF_AWAY, SHELF_FLAKY, SHELF_SLOW };
@@ -152,7 +152,7 @@ static void fault_shelf(struct sim *sim, uint32_t how)
 		}
 	}
 	for (uint32_t i = 0; i < sim->options.copies; i++) {
-		bool one = how % sim->options.copies == i && sim->options.copies > 2;
+		bool one = how % sim->options.copies == i && sim->options.copies > 1;
 
 		if (one || (sim->options.hard && (how >> 8 >> i & 1) != 0)) {
 			sim->shelf[i] = (struct sim_shelf){
@@ -247,6 +247,9 @@ static void old_copies(struct sim *sim)
 			all_know = all_know && here->have &&
 				   n->memory[group].epoch == here->now.epoch &&
 				   n->memory[group].seq == here->now.seq;
+			for (uint32_t copy = 0; copy < sim->copies[group]; copy++) { /* they are old indeed */
+				all_know = all_know && sim->snapshot[group][copy].content.seq < here->now.seq;
+			}
 		}
 	}
 	for (uint32_t i = 0; i < sim->options.copies; i++) {
@@ -257,6 +260,7 @@ static void old_copies(struct sim *sim)
 	}
 	if (all_know) {
 		disk_old(sim);
+		memset(sim->weak, true, sizeof(sim->weak));
 		sim->copies_old = true;
 		sim_later(sim, 30 * SIM_S, PROC_WORLD, 0, copies_are_right, 0, NULL);
 	}

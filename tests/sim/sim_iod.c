@@ -123,7 +123,7 @@ void check_told_equal(struct sim *sim, uint32_t node, bool equal)
 		differs = differs || sim->slot_dirty[nid] != 0;
 	}
 	TRACE(sim, node, "is the last one%s", equal ? ": plexes are equal" : "");
-	if (equal && differs) {
+	if (equal && differs && !sim->node[node].configd.group[MAIN].disabled) { /* that one is not written */
 		sim_fail(sim, "I26 node %u, the last one, says that plexes are equal: something is to be recovered", node);
 	}
 }
@@ -238,6 +238,7 @@ static void iod_notices(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
 	sim->node[node].iod.leave = 0;
 	if (!MUTANT(R16_GATE)) {
 		iod_shut(sim, node);
+		sim->node[node].iod.loaded = false; /* before its node may join again */
 	}
 }
 

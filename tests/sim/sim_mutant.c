@@ -78,6 +78,11 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 					     .faults = SIM_FAULTS_MAX,
 					     .groups = mutant == MUTANT_R20_ONCE ? 3 : 0 };
 	}
+	if (mutant == MUTANT_T17_CLAIM) { /* two nodes apart, and a copy that comes and goes */
+		return (struct sim_options){
+			.seed = seed, .kinds = 1u << FAULT_COPY_AWAY, .nodes = 2, .copies = 2, .faults = 2
+		};
+	}
 	if (mutant == MUTANT_T17_LATE) { /* all copies are away while a view is made */
 		return (struct sim_options){ .seed = seed,
 					     .kinds = 1u << FAULT_COPY_AWAY | 1u << FAULT_POWER_OFF |

@@ -21,7 +21,7 @@ struct net_input {
 	struct net_input *next;
 	enum { INPUT_PACKET, INPUT_CONFCHG, INPUT_RING, INPUT_QUORUM, INPUT_DIED } kind;
 	struct sim_msg *msg;
-	struct view_node node[2 * SIM_NODES_MAX], left[SIM_NODES_MAX];
+	struct view_node *node, *left;
 	size_t node_count, left_count;
 	bool ring_changing;
 	struct view_ring ring;
@@ -138,6 +138,8 @@ void net_confchg(struct sim *sim, uint32_t node, const struct view_node *left, s
 
 	struct net_input *input = net_input_add(sim, node, INPUT_CONFCHG);
 
+	input->node = sim_alloc(sim, (n->group_count + left_count) * sizeof(*left));
+	input->left = input->node + n->group_count;
 	memcpy(input->node, n->group, n->group_count * sizeof(n->group[0]));
 	input->node_count = n->group_count;
 	memcpy(input->left, left, left_count * sizeof(*left));

@@ -6,7 +6,6 @@
 #include "base/id.h"
 #include "base/mutant.h"
 #include "tests/sim/sim_request.h"
-#include "vxconfigd/endings.h"
 
 static uint64_t now_ms(const struct sim *sim)
 {
@@ -22,15 +21,13 @@ static const uint8_t *txid_of(uint8_t txn, uint8_t out_txid[ID_BYTES])
 	return out_txid;
 }
 
-void outcome_sim_note(struct sim *sim, uint32_t node, uint64_t set, bool committed)
+void outcome_sim_note(struct sim *sim, uint32_t node, uint64_t set, enum ending ending)
 {
 	uint8_t txid[ID_BYTES];
 
-	for (uint8_t txn = 0; txn < 64; txn++) {
-		if ((set >> txn & 1) != 0) {
-			endings_add(sim->node[node].configd.endings, txid_of(txn, txid),
-				    committed ? ENDING_COMMITTED : ENDING_OPEN, now_ms(sim));
-		}
+	for (; set != 0; set &= set - 1) {
+		endings_add(sim->node[node].configd.endings, txid_of((uint8_t)__builtin_ctzll(set), txid), ending,
+			    now_ms(sim));
 	}
 }
 

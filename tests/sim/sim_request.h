@@ -4,6 +4,7 @@
 #define VX_TESTS_SIM_REQUEST_H
 
 #include "tests/sim/sim.h"
+#include "vxconfigd/endings.h"
 
 void request_sim_submit(struct sim *sim, uint32_t node, uint8_t txn, uint32_t from,
 			uint64_t cookie);
@@ -25,7 +26,7 @@ void request_sim_answer(struct sim *sim, uint32_t node, uint32_t to, uint64_t co
 
 /* What is known of it; NONE: nothing. */
 enum sim_outcome outcome_sim_known(const struct sim *sim, uint32_t node, uint8_t txn);
-void outcome_sim_note(struct sim *sim, uint32_t node, uint64_t set, bool committed);
+void outcome_sim_note(struct sim *sim, uint32_t node, uint64_t set, enum ending ending);
 void outcome_sim_part(struct sim *sim, uint32_t node, bool takes);
 
 /* ---- sim_relay.c: requests that a slave forwards ---- */

@@ -241,6 +241,7 @@ static void on_read(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 					    .blocking = task->blocking,
 					    .content = task->has_content,
 					    .unproven = takeover_unproven(&configd->view, task),
+					    .unclaimed = task->claimed != configd->view.epoch,
 					    .epoch = task->found.epoch,
 					    .seq = task->found.seq };
 	struct takeover_node list[VX_NODES_MAX];
@@ -318,6 +319,7 @@ static void adopt_resolve(struct sim *sim, uint32_t node, const struct sim_cfg_m
 				: (configd->group[MAIN].now.set >> configd->pending_ref.txn & 1) != 0;
 	}
 	if (view->told[MAIN].disabled != 0) {
+		event.complete = false;
 		event.error = -VX_E_LOST;
 	}
 	txn_sim_event(sim, node, &close);
@@ -346,6 +348,9 @@ static void adopt_content(struct sim *sim, uint32_t node, struct adopt *adopt)
 	own->now = adopt->content;
 	check_runs(sim, node, adopt->group);
 	if (adopt->group == MAIN) {
+		outcome_sim_note(sim, node, configd->undecided & own->now.set, ENDING_COMMITTED);
+		outcome_sim_note(sim, node, configd->undecided & ~own->now.set, ENDING_DROPPED);
+		configd->undecided = 0;
 		iod_load(sim, node, adopt->content.set);
 		adopt_resolve(sim, node, &adopt->view);
 		configd_open_group(sim, node);

@@ -133,7 +133,7 @@ static void fx_apply(struct sim *sim, uint32_t node)
 	struct sim_configd *configd = &sim->node[node].configd;
 	bool adopted = !configd->open || configd->adopting > 0;
 
-	outcome_sim_note(sim, node, configd->pending_set, true);
+	outcome_sim_note(sim, node, configd->pending_set, ENDING_COMMITTED);
 	if (!adopted) {
 		configd->group[MAIN].now.seq = configd->pending_base.seq + 1;
 		configd->group[MAIN].now.set |= configd->pending_set;
@@ -249,7 +249,8 @@ static void txn_effect(struct sim *sim, uint32_t node, const struct txn_effect *
 		return;
 	case TXN_FX_DROP:
 		if (configd->pending && effect->error == -VX_E_LOST) {
-			outcome_sim_note(sim, node, configd->pending_set, false);
+			configd->undecided = configd->pending_set;
+			outcome_sim_note(sim, node, configd->undecided, ENDING_OPEN);
 		}
 		pending_end(sim, node);
 		return;

@@ -47,12 +47,10 @@ bool sim_chance(struct sim *sim, uint32_t percent)
 
 uint64_t sim_delay(struct sim *sim, uint64_t low, uint64_t high)
 {
-	uint64_t room = high - low;
+	uint64_t chance = sim_random(sim);
+	uint64_t room = (high - low) >> ((uint8_t)chance < 20 ? 0 : 4); /* mostly short */
 
-	if (!sim_chance(sim, 8)) {
-		room /= 16;
-	}
-	return low + sim_below(sim, room + 1);
+	return low + (uint64_t)((unsigned __int128)chance * (room + 1) >> 64);
 }
 
 /* ---- memory ---- */
@@ -181,7 +179,7 @@ static void programs_install(struct sim *sim, uint32_t node)
 
 bool sim_run(struct sim *sim, const struct sim_options *options)
 {
-	struct turns turns = { .heap = sim->turns.heap, .room = sim->turns.room };
+	struct turns turns = { .row = sim->turns.row, .room = sim->turns.room };
 	struct net_conf *conf = sim->conf;
 	struct sim_disks *disks = sim->disks;
 	struct sim_copies *node_copies = sim->node_copies;

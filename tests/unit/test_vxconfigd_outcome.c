@@ -128,6 +128,24 @@ START_TEST(nobody_can_say_what_is_decided_and_not_stored)
 }
 END_TEST
 
+START_TEST(what_was_left_open_is_known_when_its_group_is_back) /* T11; _i: it was stored */
+{
+	struct group group = { .configd = configd, .pending.propose = propose_new(txid) };
+
+	endings_begin(configd->endings, clock_ms() - LONG_AGO);
+	outcome_leave_open(&group);
+	ck_assert_str_eq(outcome_conclude(configd, txid, LONG_AGO), "unknown");
+	group.config = PROTO_NEW(vx__config, Vx__Config);
+	if (_i) {
+		config_outcome_add(group.config, txid, true, NULL);
+	}
+	outcome_settle(&group);
+	ck_assert_str_eq(outcome_conclude(configd, txid, LONG_AGO), _i ? "committed" : "aborted");
+	proto_free(group.pending.propose);
+	proto_free(group.config);
+}
+END_TEST
+
 START_TEST(what_is_pending_here_was_not_aborted)
 {
 	struct group *group = record_alloc(1, sizeof(*group));
@@ -194,6 +212,7 @@ int main(void)
 	tcase_add_test(tcase, what_was_forgotten_is_unknown);
 	tcase_add_test(tcase, who_took_part_all_the_time_knows_that_it_was_not_done);
 	tcase_add_test(tcase, nobody_can_say_what_is_decided_and_not_stored);
+	tcase_add_loop_test(tcase, what_was_left_open_is_known_when_its_group_is_back, 0, 2);
 	tcase_add_test(tcase, what_is_pending_here_was_not_aborted);
 	tcase_add_test(tcase, the_masters_word_proves_it_for_a_younger_one);
 	tcase_add_test(tcase, the_list_of_a_group_comes_first);
