@@ -228,11 +228,12 @@ check-crash:
 # Long forms of the data path's tests. DATA_SEED chooses the accidents, DATA_ROUNDS how many rounds of them.
 DATA_SEED ?= 1
 DATA_ROUNDS ?= 20
-DATA_LAYOUTS := mirror nolog stripes mirror3 layered
+DATA_LAYOUTS := mirror nolog stripes mirror3 layered concat stripe
 check-data: build stage
 	$(Q)LIMIT=7200 tests/run-lab $(foreach l,$(DATA_LAYOUTS),"tests/lab/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
 		$(addprefix tests/lab/test-,files.sh layouts.sh layered.sh attach.sh resize.sh disk-lost.sh sick-disk.sh stranded.sh detach.sh bounds.sh \
-			block.sh vxiod.sh fastresync.sh verify.sh pace.sh local.sh exclusive.sh fuse-queues.sh)
+			block.sh vxiod.sh fastresync.sh verify.sh pace.sh local.sh policy.sh wide.sh exclusive.sh fuse-queues.sh \
+			outage.sh hung-path.sh differs.sh task.sh)
 
 check: deps
 	+$(Q)$(again) build $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) stage

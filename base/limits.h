@@ -34,10 +34,11 @@
  *   20  claims of an epoch name who may write after them (R5)
  *   21  who cannot copy passes a resync on (V25)
  *   22  layered volumes: stripe-mirror (V53)
+ *   23  a change whose COMMIT was seen is applied while its group is disabled (T20)
  */
 #define VX_PROTOCOL_MIN 10
 #ifndef VX_PROTOCOL_MAX
-#define VX_PROTOCOL_MAX 22
+#define VX_PROTOCOL_MAX 23
 #endif
 #define VX_PROTOCOL_SETMASTER 11
 #define VX_PROTOCOL_SHARE 12
@@ -56,6 +57,7 @@
 #define VX_PROTOCOL_CLAIMANT 20
 #define VX_PROTOCOL_PASS 21
 #define VX_PROTOCOL_LAYERED 22
+#define VX_PROTOCOL_DISABLED 23
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */

@@ -164,6 +164,7 @@
 	X(T15_UNKNOWN, MODEL, "of what may be completed by others nothing is said", NULL) \
 	X(T13_JOIN, MODEL, "a vxconfigd that comes back asks the master", \
 	  "the second line: without the group its vote is no") \
+	X(T20_SEEN, CORE, "a change whose COMMIT was seen is run while its group is disabled", NULL) \
 	X(T17_CLAIM, CORE, "a group that nobody runs is taken in a view that has claimed it", NULL) \
 	X(T17_LATE, CORE, "whom copies name that the survey did not see is proven off before they are written", NULL) \
 	X(D1_CHECKSUM, CORE, "a block whose checksum is wrong is none", NULL) \

@@ -270,7 +270,7 @@ void view_coord_hello(struct view_core *core, const struct view_packet *packet,
 	if (core->have_view) {
 		view_coord_former(core, core->view.member, core->view.member_count);
 	}
-	view_coord_survey(core, fx, VC_SURVEY);
+	view_coord_survey(core, fx, VC_SURVEY); /* R5a */
 }
 
 /* ---- survey, fencing, claim ---- */

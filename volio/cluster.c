@@ -181,7 +181,7 @@ uint32_t cluster_slot(const struct iod_group *group)
 	return group->shared ? group->iod->cluster->nid : 0;
 }
 
-static bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid)
+bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid)
 {
 	for (size_t i = 0; i < view->n_joiner; i++) {
 		if (view->joiner[i] == nodeid) {

@@ -39,6 +39,7 @@ void steps_poke(struct cluster *cluster);
 void cluster_ack_left(struct cluster *cluster);
 void cluster_ack(struct cluster *cluster, Vx__Step step, uint64_t serial, bool progress, int error,
 		 const char *reason);
+bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid);
 void cluster_register(struct cluster *cluster);
 void cluster_set_view(struct cluster *cluster, const Vx__View *view);
 /* Who has not stored the view yet hears nothing, and would count other than the rest what is told (V12). */

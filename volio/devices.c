@@ -53,7 +53,7 @@ void devices_update(struct volume *volume)
 		      volume->conf->upper_rid == 0;
 	struct iod *iod = volume->group->iod;
 
-	volume->read_only =
+	volume->vio->read_only =
 		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
 		const struct front_ops *front = front_table[id];

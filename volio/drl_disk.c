@@ -3,6 +3,7 @@
 #include "volio/drl_disk.h"
 
 #include <errno.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -33,13 +34,31 @@ static struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind
 	};
 }
 
+#define DRL_GIVEN_UP UINT32_MAX
+
+uint32_t drl_disk_give_up(struct drl_disk *log)
+{
+	return atomic_exchange(&log->at, DRL_GIVEN_UP);
+}
+
+/* For the next transfer to a log plex; -1, with which it fails, if all was given up. */
+static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk)
+{
+	uint32_t at = log->at;
+
+	if (at == DRL_GIVEN_UP || !atomic_compare_exchange_strong(&log->at, &at, 1u << plex)) {
+		return -1;
+	}
+	return log->conf->disk[disk]->fd;
+}
+
 static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_block_id *id,
 			uint8_t *block, bool write)
 {
 	const struct volconf *conf = log->conf;
 	struct layout_extent extent =
 		layout_map(&conf->log[plex].layout, drl_block_offset(id), VX_BLOCK);
-	int fd = conf->disk[extent.disk]->fd;
+	int fd = drl_disk_fd(log, plex, extent.disk);
 	ssize_t rc = write ? pwrite(fd, block, VX_BLOCK, (off_t)extent.offset)
 			   : pread(fd, block, VX_BLOCK, (off_t)extent.offset);
 
@@ -221,7 +240,7 @@ static int drl_disk_flush(struct drl_disk *log)
 	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
 		struct layout_extent extent = layout_map(&log->conf->log[plex].layout, 0, VX_BLOCK);
 
-		if (fdatasync(log->conf->disk[extent.disk]->fd) != 0) {
+		if (fdatasync(drl_disk_fd(log, plex, extent.disk)) != 0) {
 			log->failed |= 1u << plex;
 		}
 	}

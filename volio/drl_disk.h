@@ -21,7 +21,11 @@ struct drl_disk {
 	bool corrupt;		    /* out: some block decoded on no log plex */
 	bool newer;		    /* out: ... for a newer program wrote it */
 	bool uneven;		    /* out: some block that was read is not the same on every log plex */
+	_Atomic uint32_t at;	    /* bit of the log plex that has the worker's last transfer */
 };
+
+/* From another thread: no further transfer begins. Returns the bit of the log plex where one may be under way, or 0. */
+uint32_t drl_disk_give_up(struct drl_disk *log);
 
 /* Reads the recovery map into map (or'ed). */
 void drl_disk_read_recovery(struct drl_disk *log, uint64_t *map, uint64_t *out_sequence);

@@ -68,9 +68,7 @@ void legs_flush(struct io_request *request);
 void vio_log_tick(struct vio *vio);
 bool vio_log_begin(struct io_request *request); /* true: its regions are marked on disk */
 void vio_log_end(struct io_request *request);
-/* The cache of a disk (an index) with plexes was lost: no mark is taken back (V11). */
-void vio_log_flush_failed(struct vio *vio, uint32_t disk);
-void vio_log_fail_local(struct vio *vio);  /* its plexes stay (V37): what is marked may differ if a flush failed */
+void vio_log_fail_local(struct vio *vio); /* its plexes stay (V37) */
 /* Marks stay (V12), or one not any more. */
 void vio_log_stick(struct vio *vio, uint32_t first, uint32_t last);
 void vio_log_unstick(struct vio *vio, uint32_t region);
@@ -83,6 +81,10 @@ void vio_log_again(
 /* vio_stuck.c */
 void vio_stick(const struct io_request *request); /* its write or flush ended in parts (V12) */
 void vio_stuck_show(struct vio *vio);		  /* tells the main thread that there are some */
+/* V11, of vio->unflushed: are there some, and can they be detached? */
+bool unflushed_can_go(const struct vio *vio);
+void unflushed_stay(struct vio *vio); /* they will not be: what they may lack is stuck */
+void unflushed_carry(struct vio *vio, const struct volconf *old); /* into another configuration */
 
 /* copy.c */
 int copy_start(struct lane *lane);

@@ -167,14 +167,14 @@ static void block_attach(struct block_device *device)
 {
 	const struct volume *volume = device->volume;
 
-	if (device->loop.read_only != volume->read_only && device->loop.number >= 0) {
+	if (device->loop.read_only != volume->vio->read_only && device->loop.number >= 0) {
 		if (block_is_held(device)) {
 			return; /* front_block_poke() when it ends */
 		}
 		device->loop.number = -1;
 	}
 	device->loop.block = volume_block(volume);
-	device->loop.read_only = volume->read_only;
+	device->loop.read_only = volume->vio->read_only;
 	device->length = volume->conf->length;
 	block_work(device, LOOP_ATTACH, BLOCK_ON);
 }
@@ -243,7 +243,7 @@ static void block_next(struct block_device *device)
 			block_attach(device);
 		}
 	} else if (volume == NULL || block_leaves(device) ||
-		   device->loop.read_only != volume->read_only) {
+		   device->loop.read_only != volume->vio->read_only) {
 		block_work(device, LOOP_DETACH, BLOCK_OFF);
 	} else if (!block_is_held(device)) { /* losetup -D */
 		device->lost = true;

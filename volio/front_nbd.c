@@ -196,7 +196,7 @@ static bool nbd_find(void *ctx, const char *name, struct nbd_export *out_export)
 	}
 	*out_export = (struct nbd_export){ .length = volume->conf->length,
 					   .least = volume->group->shared ? volume_block(volume) : 1,
-					   .read_only = volume->read_only };
+					   .read_only = volume->vio->read_only };
 	return true;
 }
 
@@ -224,7 +224,7 @@ static int nbd_open(void *ctx, const char *name, const char **out_reason)
 	if (!client->answered && client->opening.volume == NULL) {
 		client->opening = (struct opening){ .pid = client->pid,
 						    .how = front_nbd.name,
-						    .write = !volume->read_only,
+						    .write = !volume->vio->read_only,
 						    .done = nbd_opened };
 		volume_open(volume, &client->opening);
 	}
@@ -266,7 +266,7 @@ static int nbd_client_hand_over(struct nbd_client *client)
 		.fd = client->fd,
 		.structured = client->talk.structured,
 		.has_status = client->talk.has_status,
-		.read_only = client->volume->read_only,
+		.read_only = client->volume->vio->read_only,
 		.early = client->talk.in,
 		.early_length = client->talk.in_length,
 		.closed = nbd_client_closed,

@@ -8,12 +8,13 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/mount.h>
-#include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
 #include "base/limits.h"
 #include "volio/fuse_slot.h"
+#include "volio/mounts.h"
 
 #define QUEUES_SWITCH "/sys/module/fuse/parameters/enable_uring"
 #define QUEUES_DEPTH 32
@@ -78,16 +79,15 @@ static bool queues_are_enabled(void)
 static int queues_open_abort(const char *path)
 {
 	int system = fsopen("fusectl", FSOPEN_CLOEXEC), root = -1, fd = -1;
-	struct statx status;
+	dev_t device = mounts_device(path);
 	char name[32];
 
 	if (system < 0) {
 		return -1;
 	}
-	if (fsconfig(system, FSCONFIG_CMD_CREATE, NULL, NULL, 0) == 0 &&
-	    statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, STATX_TYPE, &status) == 0 &&
+	if (fsconfig(system, FSCONFIG_CMD_CREATE, NULL, NULL, 0) == 0 && device != 0 &&
 	    (root = fsmount(system, FSMOUNT_CLOEXEC, 0)) >= 0) {
-		snprintf(name, sizeof(name), "%u/abort", status.stx_dev_minor);
+		snprintf(name, sizeof(name), "%u/abort", minor(device));
 		fd = openat(root, name, O_WRONLY | O_CLOEXEC);
 		close(root);
 	}

@@ -41,11 +41,22 @@ void gate_leave(struct vio *vio)
 	}
 }
 
+/* Who comes back from the wait for a range is older than others here. */
 void gate_queue(struct io_request *request)
 {
+	struct io_request_list *gate = &request->vio->gate;
+	struct io_request *later = TAILQ_FIRST(gate);
+
 	request->troubled_us = 0; /* V55: meanwhile nobody may be asked about the disks */
 	request->state = IO_GATE;
-	TAILQ_INSERT_TAIL(&request->vio->gate, request, link);
+	while (later != NULL && later->number < request->number) {
+		later = TAILQ_NEXT(later, link);
+	}
+	if (later != NULL) {
+		TAILQ_INSERT_BEFORE(later, request, link);
+	} else {
+		TAILQ_INSERT_TAIL(gate, request, link);
+	}
 }
 
 void io_submit(struct io_request *request)
@@ -53,6 +64,7 @@ void io_submit(struct io_request *request)
 	struct vio *vio = request->vio;
 
 	assert(request->state == IO_FRONT);
+	request->number = vio->submitted++;
 	request->began_us = vio->lane->now_us;
 	vio->lane->used_until_us = vio->lane->now_us + VX_IN_USE_MS * 1000;
 	request->troubled_us = 0;

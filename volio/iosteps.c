@@ -258,16 +258,6 @@ static void recover_begin(struct cluster *cluster)
 
 /* ---- resume ---- */
 
-static bool self_is_joiner(const Vx__View *view)
-{
-	for (size_t i = 0; i < view->n_joiner; i++) {
-		if (view->joiner[i] == view->self) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* A volume without a log: is all of it to be recovered as far as this node knows (V26)? */
 static bool resume_is_full(const Vx__View *view, const struct volume *volume)
 {
@@ -301,7 +291,7 @@ static void resume_volume(struct cluster *cluster, struct volume *volume, void *
 		volume->maps_ready = false; /* its own map was folded, too: what memory calls marked is not on disk any more */
 	}
 	if (!volume->maps_ready || stale_is_in_log(&volume->stale) ||
-	    (volume->conf->regions > 0 && ((folded && !MUTANT(V18_READ)) || self_is_joiner(view))) ||
+	    (volume->conf->regions > 0 && ((folded && !MUTANT(V18_READ)) || cluster_is_joiner(view, view->self))) ||
 	    ((has_bits || volume->log_lost) && volume->conf->logs > 0)) {
 		volume_read_maps(volume, resume_is_full(view, volume), ctx);
 	}

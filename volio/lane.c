@@ -17,21 +17,6 @@
 #define LANE_FEW_LEGS 4 /* at one time: who works so waits for one request after the other */
 #define LANE_OF(member, pointer) ((struct lane *)((char *)(pointer)-offsetof(struct lane, member)))
 
-static void lane_listen(struct lane *lane)
-{
-	ring_read(lane->ring, &lane->in_op, lane->in.event_fd, &lane->in_value,
-		  sizeof(lane->in_value), 0);
-}
-
-static void lane_on_mail(struct ring_op *op, int result)
-{
-	struct lane *lane = LANE_OF(in_op, op);
-
-	(void)result; /* the event says only: look */
-	lane_listen(lane);
-	mailbox_deliver(&lane->in);
-}
-
 static void lane_on_tick(struct ring_op *op, int result)
 {
 	struct lane *lane = LANE_OF(tick_op, op);
@@ -123,9 +108,8 @@ int lane_begin(struct lane *lane)
 		rc = copy_start(lane);
 	}
 	if (rc == 0) {
-		lane->in_op.done = lane_on_mail;
 		lane->tick_op.done = lane_on_tick;
-		lane_listen(lane);
+		mailbox_listen(&lane->in, lane->ring);
 		ring_after(lane->ring, &lane->tick_op, VX_DRL_TICK_MS);
 	}
 	return rc;

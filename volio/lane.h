@@ -42,8 +42,7 @@ struct lane {
 	struct ring_team *team;
 	struct mailbox in;
 	struct mailbox *main; /* of the main thread */
-	struct ring_op in_op, tick_op;
-	uint64_t in_value;
+	struct ring_op tick_op;
 	uint64_t now_us; /* read once a round */
 	uint64_t used_until_us; /* so long it counts as used by applications */
 	struct lane_end_list ends; /* of this round */

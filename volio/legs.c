@@ -292,18 +292,6 @@ static void leg_failed(struct io_leg *leg, int error)
 	uint32_t failed = leg->kind == LEG_FLUSH ? volconf_plexes_on(vio->conf, leg->plex) :
 						   1u << leg->plex;
 
-	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), or overdue */
-	atomic_fetch_add_explicit(&leg->disk->counters.errors, 1, memory_order_relaxed);
-	if (leg->kind == LEG_FLUSH && failed != 0) {
-		vio_log_flush_failed(vio, leg->plex);
-	} else if (leg->kind != LEG_FLUSH) {
-		atomic_fetch_add_explicit(&vio->conf->subdisk[leg->subdisk].counters.errors, 1,
-					  memory_order_relaxed);
-	}
-	if (leg->kind == LEG_READ) {
-		leg_read_failed(leg, error);
-		return;
-	}
 	if (leg->kind == LEG_ZERO &&
 	    (error == -EOPNOTSUPP || error == -EINVAL || error == -ENOSYS)) {
 		if (request->kind == IO_DISCARD) {
@@ -311,6 +299,18 @@ static void leg_failed(struct io_leg *leg, int error)
 		}
 		leg->kind = LEG_ZERO_WRITE;
 		leg_issue(leg);
+		return;
+	}
+	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), or overdue */
+	atomic_fetch_add_explicit(&leg->disk->counters.errors, 1, memory_order_relaxed);
+	if (leg->kind == LEG_FLUSH) {
+		vio->unflushed |= failed;
+	} else {
+		atomic_fetch_add_explicit(&vio->conf->subdisk[leg->subdisk].counters.errors, 1,
+					  memory_order_relaxed);
+	}
+	if (leg->kind == LEG_READ) {
+		leg_read_failed(leg, error);
 		return;
 	}
 	request->failed |= failed;

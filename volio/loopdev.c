@@ -21,6 +21,7 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/paths.h"
+#include "volio/mounts.h"
 #include "volio/place.h"
 
 #define LOOPDEV_CONTROL "/dev/loop-control"
@@ -71,16 +72,6 @@ static int loopdev_show(const struct loopdev *loop)
 
 	loopdev_hidden(loop, hidden);
 	return rename(hidden, loop->path) == 0 ? 0 : -errno;
-}
-
-/* The mount of the file; also of one whose server is dead. */
-static dev_t loopdev_device(const char *file)
-{
-	struct statx status;
-
-	return statx(AT_FDCWD, file, AT_STATX_DONT_SYNC, STATX_TYPE, &status) == 0
-		       ? makedev(status.stx_dev_major, status.stx_dev_minor)
-		       : 0;
 }
 
 /* Is it on our file? Of a file whose server is dead the kernel has no status. */
@@ -165,7 +156,7 @@ static int loopdev_find(struct loopdev *loop, int control, int file)
 		rc = loopdev_configure(loop, number, file);
 		if (rc == 0) {
 			loop->number = number;
-			loop->device = loopdev_device(loop->file);
+			loop->device = mounts_device(loop->file);
 		} else {
 			usleep(LOOPDEV_AGAIN_US);
 		}
@@ -264,7 +255,7 @@ static void loopdev_settle_one(const char *path)
 	snprintf(loop.path, sizeof(loop.path), "%.*s%s", (int)(name - path), path,
 		 name[0] == '.' ? name + 1 : name);
 	snprintf(loop.file, sizeof(loop.file), "%s/dsk/%s", path_device_dir(), loop.path + root);
-	loop.device = loopdev_device(loop.file);
+	loop.device = mounts_device(loop.file);
 	if (loopdev_detach(&loop, reason) != 0) {
 		fprintf(stderr, "vxiod: %s: %s\n", path, reason);
 	}

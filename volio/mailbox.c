@@ -72,3 +72,19 @@ void mailbox_deliver(struct mailbox *box)
 		mail->fn(mail);
 	}
 }
+
+static void mailbox_on_event(struct ring_op *op, int result)
+{
+	struct mailbox *box = (struct mailbox *)op;
+
+	(void)result; /* the event says only: look */
+	mailbox_listen(box, box->ring);
+	mailbox_deliver(box);
+}
+
+void mailbox_listen(struct mailbox *box, struct ring *ring)
+{
+	box->ring = ring;
+	box->listen = (struct ring_op){ .done = mailbox_on_event };
+	ring_read(ring, &box->listen, box->event_fd, &box->event, sizeof(box->event), 0);
+}

@@ -12,12 +12,17 @@
 #include <stdatomic.h>
 #include <stddef.h>
 
+#include "volio/ring.h"
+
 struct mail {
 	struct mail *next;
 	void (*fn)(struct mail *mail); /* called in the receiver's thread */
 };
 
 struct mailbox {
+	struct ring_op listen; /* these three: of mailbox_listen() */
+	struct ring *ring;
+	uint64_t event;
 	_Atomic(struct mail *) head; /* newest first */
 	int event_fd;
 };
@@ -37,5 +42,7 @@ void mail_bundle_add(struct mail_bundle *bundle, struct mail *mail);
 void mailbox_post_bundle(struct mailbox *box, struct mail_bundle *bundle);
 /* The receiver: calls fn of every mail, oldest first. The event is not read here. */
 void mailbox_deliver(struct mailbox *box);
+/* The receiver: from now on its ring does that. */
+void mailbox_listen(struct mailbox *box, struct ring *ring);
 
 #endif

@@ -2,9 +2,11 @@
 /* What is mounted where a process looks. */
 #include "volio/mounts.h"
 
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/sysmacros.h>
 
 /* Blanks and such are \ooo there. */
@@ -50,4 +52,13 @@ void mounts_each(const char *process, void (*fn)(void *ctx, const struct mounts_
 	if (file != NULL) {
 		fclose(file);
 	}
+}
+
+dev_t mounts_device(const char *file)
+{
+	struct statx status;
+
+	return statx(AT_FDCWD, file, AT_STATX_DONT_SYNC, STATX_TYPE, &status) == 0
+		       ? makedev(status.stx_dev_major, status.stx_dev_minor)
+		       : 0;
 }

@@ -15,5 +15,7 @@ struct mounts_entry {
  * they were made. */
 void mounts_each(const char *process, void (*fn)(void *ctx, const struct mounts_entry *mount),
 		 void *ctx);
+/* The device of the mount that has the file; also of one whose server is dead. 0: none. */
+dev_t mounts_device(const char *file);
 
 #endif

@@ -295,7 +295,7 @@ static enum io_kind nbd_kind(uint32_t type, uint32_t flags, uint64_t offset, uin
 	}
 }
 
-/* A header is there. false: no command is free, or the connection ends. */
+/* A header is there. false: it waits for the end of a command, or the connection ends. */
 static bool nbd_begin_command(struct nbd_conn *conn)
 {
 	const uint8_t *at = conn->data + conn->position;
@@ -303,6 +303,9 @@ static bool nbd_begin_command(struct nbd_conn *conn)
 	uint32_t flags = (uint32_t)nbd_get(at + 4, 2), type = (uint32_t)nbd_get(at + 6, 2);
 	uint64_t offset = nbd_get(at + 16, 8), length = nbd_get(at + 24, 4);
 
+	if (type == NBD_CMD_DISC && conn->busy > 0) {
+		return false; /* what came before it is answered first */
+	}
 	if (nbd_get(at, 4) != NBD_REQUEST_MAGIC || type == NBD_CMD_DISC ||
 	    (type == NBD_CMD_WRITE && length > NBD_PAYLOAD_MAX)) {
 		nbd_close(conn);

@@ -19,7 +19,7 @@ static int opening_check(const struct opening *opening)
 	if (volume->leaving || volume->group->iod->stopping) {
 		return -ENODEV;
 	}
-	if (opening->write && volume->read_only) {
+	if (opening->write && volume->vio->read_only) {
 		return -EROFS;
 	}
 	return volconf_is_usable(volume->conf) ? 0 : -EIO;

@@ -136,6 +136,10 @@ static void io_written(struct io_request *request)
 {
 	uint32_t good = bits_lowest(request->vio->conf->plexes);
 
+	if (request->kind == IO_FLUSH && request->failed == 0 && unflushed_can_go(request->vio)) {
+		request->failed = request->vio->unflushed; /* V11 */
+		request->error = -EIO;
+	}
 	if (MUTANT(V7_PARK)) {
 		request->failed = 0;
 	}
@@ -147,6 +151,9 @@ static void io_written(struct io_request *request)
 	if (request->failed != 0) { /* no plex is to be detached: it is told as a read is */
 		io_trouble(request->vio, TROUBLE_READ, &request->vio->conf->plex[0], request->offset,
 			   request->length, request->error);
+		if (request->kind == IO_FLUSH) {
+			unflushed_stay(request->vio);
+		}
 		io_end(request, request->error);
 		return;
 	}
@@ -281,19 +288,28 @@ static bool io_shape(struct io_request *request, uint32_t block)
 	return true;
 }
 
+/* What has changed since it was opened, or submitted. 0: nothing. */
+static int io_refusal(const struct io_request *request)
+{
+	const struct vio *vio = request->vio;
+
+	if (vio->conf->plexes == 0 && !MUTANT(V8_STOPPED)) {
+		return -ENODEV;
+	}
+	if (request->offset > vio->conf->length || request->length > vio->conf->length - request->offset) {
+		return -EIO;
+	}
+	return request->kind != IO_READ && request->kind != IO_FLUSH && vio->read_only ? -EROFS : 0;
+}
+
 void io_start(struct io_request *request)
 {
 	struct vio *vio = request->vio;
+	int error = io_refusal(request);
 
-	if (vio->conf->plexes == 0 && !MUTANT(V8_STOPPED)) { /* it was opened while it was being stopped */
+	if (error != 0) {
 		request->state = IO_FRONT;
-		request->done(request, -ENODEV);
-		return;
-	}
-	if (request->offset > vio->conf->length ||
-	    request->length > vio->conf->length - request->offset) { /* it became shorter */
-		request->state = IO_FRONT;
-		request->done(request, -EIO);
+		request->done(request, error);
 		return;
 	}
 	if (vio->column != NULL) {
@@ -461,6 +477,7 @@ void io_fail_writes(struct vio *vio)
 {
 	vio->fail_ticks = VX_LOCAL_MS / VX_DRL_TICK_MS;
 	io_fail_parked(vio, -EIO);
+	unflushed_stay(vio);
 	vio_log_fail_local(vio);
 }
 

@@ -23,8 +23,6 @@ struct loan {
 };
 
 struct ring_mate {
-	struct ring_op listen;
-	uint64_t event;
 	struct ring_team *team;
 	struct ring *ring;
 	struct mail_bundle out[VX_LANES_MAX]; /* to each mate */
@@ -117,25 +115,10 @@ void ring_mate_send(struct ring_mate *mate)
 	mate->share = 0;
 }
 
-static void mate_listen(struct ring_mate *mate)
-{
-	ring_read(mate->ring, &mate->listen, mate->in.event_fd, &mate->event, sizeof(mate->event), 0);
-}
-
-static void mate_on_mail(struct ring_op *op, int result)
-{
-	struct ring_mate *mate = (struct ring_mate *)op;
-
-	(void)result; /* the event says only: look */
-	mate_listen(mate);
-	mailbox_deliver(&mate->in);
-}
-
 static int mate_init(struct ring_mate *mate, struct ring_team *team)
 {
 	mate->team = team;
 	mate->turn = mate;
-	mate->listen.done = mate_on_mail;
 	for (unsigned int i = 0; i < TEAM_LOANS; i++) {
 		mate->loan[i] = (struct loan){ .op.done = loan_on_done, .next = mate->free, .home = mate };
 		mate->free = &mate->loan[i];
@@ -175,7 +158,7 @@ void ring_team_join(struct ring_team *team, struct ring *ring)
 	assert(team->joined <= team->count);
 	if (team->count > 1) {
 		mate->ring = ring;
-		mate_listen(mate);
+		mailbox_listen(&mate->in, ring);
 		ring_set_mate(ring, mate);
 	}
 }

@@ -13,7 +13,7 @@
 #include "volio/cluster.h"
 #include "volio/control.h"
 #include "volio/copy.h"
-#include "volio/drl_disk.h"
+#include "volio/map_write.h"
 #include "volio/resync.h"
 #include "volio/sync_own.h"
 #include "volio/task.h"
@@ -26,11 +26,6 @@ struct sync {
 	struct volume *volume;
 	struct resync core;
 	struct copy_job copy;
-	struct worker_job clear_job;
-	struct drl_disk clear_log;
-	struct volconf *clear_conf;
-	uint64_t *clear_map;
-	uint64_t clear_sequence;
 	bool copying, clearing; /* the lane, a worker has its part */
 	bool failed;		/* the last copy met an error of a disk */
 	uint64_t bad_offset;	/* of a window that cannot be read, */
@@ -109,7 +104,6 @@ static void sync_free_if_over(struct sync *sync)
 		loop_timer_cancel(&sync->timer);
 		loop_timer_cancel(&sync->retry_timer);
 		resync_free(&sync->core);
-		free(sync->clear_map);
 		free(sync);
 		volume_busy_end(volume);
 	}
@@ -227,15 +221,11 @@ static void sync_copy(struct sync *sync, const struct resync_effects *effects)
 	lane_call_send(&sync->copy.call);
 }
 
-static void sync_clear_run(struct worker_job *job)
+static void sync_cleared(void *ctx)
 {
-	struct sync *sync = (struct sync *)((char *)job - offsetof(struct sync, clear_job));
+	struct sync *sync = ctx;
 
-	(void)drl_disk_write_recovery(&sync->clear_log, sync->clear_map, sync->clear_sequence);
-}
-
-static void sync_cleared(struct sync *sync)
-{
+	sync->clearing = false;
 	if (sync->core.state == RESYNC_STOPPED) {
 		sync_free_if_over(sync);
 		return;
@@ -248,47 +238,14 @@ static void sync_cleared(struct sync *sync)
 	sync_event(sync, RESYNC_CLEARED, 0, 0, 0);
 }
 
-static void sync_clear_done(struct worker_job *job)
-{
-	struct sync *sync = (struct sync *)((char *)job - offsetof(struct sync, clear_job));
-
-	struct volume *volume = sync->volume;
-
-	iod_job_end(volume->group->iod, volume->group->shared);
-	sync->clearing = false;
-	if (sync->clear_conf == sync->volume->conf) { /* a bit too many on disk does no harm */
-		control_log_errors(sync->volume, sync->clear_log.failed);
-	}
-	volconf_free(&sync->volume->group->iod->disks, sync->clear_conf);
-	sync_cleared(sync);
-	volume_map_write_end(volume);
-}
-
 /* V24: the bits go from the disk first, from this node's memory then, from the others' with the
  * next window. */
 static void sync_clear(struct sync *sync, const struct resync_effects *effects)
 {
-	struct volume *volume = sync->volume;
-	size_t size = bits_words(volume->conf->regions) * sizeof(uint64_t);
-
-	if (volume->conf->logs == 0 ||
-	    bits_next(volume->map, effects->first, effects->last + 1) > effects->last) {
-		sync_cleared(sync); /* nothing of it is on disk */
-		return;
+	sync->clearing = map_write_without(sync->volume, effects->first, effects->last, sync_cleared, sync);
+	if (!sync->clearing) {
+		sync_cleared(sync);
 	}
-	memcpy(sync->clear_map, volume->map, size);
-	for (uint32_t region = effects->first; region <= effects->last; region++) {
-		bits_put(sync->clear_map, region, false);
-	}
-	sync->clear_sequence = ++volume->map_sequence;
-	sync->clear_conf = volconf_get(volume->conf);
-	sync->clear_log = (struct drl_disk){ .conf = sync->clear_conf };
-	sync->clearing = true;
-	sync->clear_job.run = sync_clear_run;
-	sync->clear_job.done = sync_clear_done;
-	iod_job_begin(volume->group->iod, volume->group->shared);
-	volume_map_write_begin(volume);
-	worker_submit(volume->group->iod->worker, "", &sync->clear_job);
 }
 
 static void sync_on_timer(void *ctx)
@@ -417,10 +374,7 @@ void sync_start(struct volume *volume)
 	uint32_t member[VX_NODES_MAX], members = cluster_members(volume->group, member);
 
 	assert(volume->sync == NULL && volume->map != NULL);
-	if (sync != NULL) {
-		sync->clear_map = malloc(size);
-	}
-	if (sync == NULL || map == NULL || sync->clear_map == NULL) {
+	if (sync == NULL || map == NULL) {
 		log_bug("out of memory");
 	}
 	memcpy(map, volume->map, size);

@@ -62,6 +62,7 @@ struct io_request {
 	struct io_buffer own[2]; /* the second one is used while the first is overdue */
 	uint8_t *upper_data; /* of a subvolume: where this part is in the request of the layered one */
 	enum io_state state;
+	uint64_t number; /* in the order of io_submit() */
 	TAILQ_ENTRY(io_request) link;
 	struct range_lock range;
 	uint64_t start, end;			  /* offset and its end, aligned to blocks */
@@ -130,6 +131,9 @@ struct vio {
 	uint64_t held_us; /* since then; 0: it is not, or has never been open */
 	int dead;     /* not 0: every request fails with it (V8) */
 	uint32_t fail_ticks; /* so long writes fail at once (V37) */
+	uint32_t unflushed; /* bit set of plexes on whose disks a flush has failed (V11) */
+	atomic_bool read_only; /* by the activation of its group; set by the main thread */
+	uint64_t submitted; /* requests until now */
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */
 	bool opening; /* the queue at the gate is being let go */
 	uint32_t in_flight; /* issued requests, log writes, copies */

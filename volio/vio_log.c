@@ -39,10 +39,8 @@ struct vio_log {
 	uint32_t writes, flushes; /* in flight */
 	bool write_failed;
 	uint32_t failed_plex; /* log plex that failed last */
-	bool flush_failed;    /* no mark is taken back until the configuration changed (V11) */
-	uint32_t failed_disk; /* the one that failed last; ticks since then */
 	uint32_t failed_ticks;
-	bool stays; /* ... and its plexes, though one cannot be written here (V37) */
+	bool stays; /* its plexes, though one cannot be written here (V37) */
 	struct lane_call *clean;
 };
 
@@ -210,28 +208,8 @@ void vio_log_tell(struct vio *vio)
 
 /* ---- flush of the plexes before bits are cleared (V11) ---- */
 
-/* What its cache had is lost. Linux says so once: the next flush would succeed, and mean nothing. */
-static void log_tell_flush(struct vio *vio)
-{
-	io_tell_failed(vio, volconf_plexes_on(vio->conf, vio->log->failed_disk), 0, 0, -EIO);
-}
-
-void vio_log_flush_failed(struct vio *vio, uint32_t disk)
-{
-	if (vio->log != NULL) {
-		vio->log->flush_failed = true;
-		vio->log->failed_disk = disk;
-		vio->log->failed_ticks = 0;
-	}
-}
-
 void vio_log_fail_local(struct vio *vio)
 {
-	if (vio->log != NULL && vio->log->flush_failed) {
-		vio->log->flush_failed = false;
-		vio_log_stick_marked(vio);
-		vio_stuck_show(vio);
-	}
 	if (vio->log != NULL) {
 		vio->log->stays = true;
 	}
@@ -239,7 +217,7 @@ void vio_log_fail_local(struct vio *vio)
 
 static void log_flush_ended(struct vio *vio)
 {
-	log_do(vio, vio->log->flush_failed ? DRL_FLUSH_FAILED : DRL_FLUSH_DONE);
+	log_do(vio, vio->unflushed != 0 ? DRL_FLUSH_FAILED : DRL_FLUSH_DONE);
 	gate_leave(vio);
 }
 
@@ -250,8 +228,8 @@ static void log_on_flushed(struct ring_op *op, int result)
 	struct vio_log *log = vio->log;
 
 	if (result < 0) {
-		vio_log_flush_failed(vio, flush->plex);
-		log_tell_flush(vio);
+		vio->unflushed |= volconf_plexes_on(vio->conf, flush->plex);
+		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
 	}
 	if (--log->flushes == 0) {
 		log_flush_ended(vio);
@@ -324,14 +302,14 @@ void vio_log_tick(struct vio *vio)
 		return;
 	}
 	log_try_again(vio);
-	if (!log->flush_failed) {
+	if (vio->unflushed == 0) {
 		/* Nobody else would tell of it again, and no mark would ever be taken back. */
 		bool forgotten = log->drl.broken && !log->stays && TAILQ_EMPTY(&vio->parked) &&
 				 ++log->failed_ticks % IO_TELL_TICKS == 0;
 
 		log_do(vio, forgotten ? DRL_RESTART : DRL_TICK);
 	} else if (++log->failed_ticks % IO_TELL_TICKS == 0) {
-		log_tell_flush(vio);
+		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
 	}
 }
 
@@ -489,14 +467,12 @@ void vio_run_apply(struct lane_call *call)
 	vio->latency = (struct latency){ 0 }; /* plexes have other indexes */
 	vio->retry = true;
 	vio->fail_ticks = 0;
-	if (vio->log != NULL) {
-		vio->log->flush_failed = false;
-	}
 	apply->dropped_log = NULL;
 	apply->dropped_recover = NULL;
 	if (reshape_is_of_regions(old, vio->conf)) {
 		log_reshape_stuck(vio, old, &apply->stuck);
 	}
+	unflushed_carry(vio, old);
 	if (vio->log != NULL && vio->log->drl.regions == vio->conf->regions) {
 		drl_since(&vio->log->drl, vio->conf->since); /* else it is made anew, with its maps */
 	}
@@ -526,7 +502,7 @@ static void clean_flushed(struct io_request *request)
 	struct vio_clean *clean = (struct vio_clean *)((char *)request -
 						       offsetof(struct vio_clean, flush));
 	struct vio *vio = request->vio;
-	bool differs = request->failed != 0 || vio->stuck.count > 0 || !TAILQ_EMPTY(&vio->parked);
+	bool differs = vio->unflushed != 0 || vio->stuck.count > 0 || !TAILQ_EMPTY(&vio->parked);
 
 	lane_call_end(&clean->call, differs && vio->conf->regions > 0 ? -EIO : 0);
 	gate_leave(vio);
@@ -549,7 +525,7 @@ void vio_run_clean(struct lane_call *call)
 		clean_flush((struct vio_clean *)call);
 		return;
 	}
-	if (vio->log->flush_failed) {
+	if (vio->unflushed != 0) {
 		lane_call_end(call, -EIO);
 		return;
 	}

@@ -26,14 +26,48 @@ static void stick_flushed(struct vio *vio)
 	}
 }
 
+/* With one plex nothing can differ: what a detached one lacks is in the log (V38). */
+static bool vio_can_differ(const struct vio *vio)
+{
+	return vio->stuck.regions > 0 && vio->conf->written > 1;
+}
+
+bool unflushed_can_go(const struct vio *vio)
+{
+	return vio->unflushed != 0 && (bits_lowest(vio->conf->plexes) & ~vio->unflushed) != 0;
+}
+
+void unflushed_stay(struct vio *vio)
+{
+	if (vio->unflushed != 0 && vio_can_differ(vio)) {
+		stick_flushed(vio);
+		vio_stuck_show(vio);
+	}
+	vio->unflushed = 0;
+}
+
+void unflushed_carry(struct vio *vio, const struct volconf *old)
+{
+	uint32_t left = vio->unflushed;
+
+	for (vio->unflushed = 0; left != 0; left &= left - 1) {
+		const struct volconf_plex *plex = volconf_plex(vio->conf, old->plex[__builtin_ctz(left)].rid);
+
+		vio->unflushed |= plex != NULL ? 1u << (plex - vio->conf->plex) : 0;
+	}
+	if (!unflushed_can_go(vio)) {
+		unflushed_stay(vio);
+	}
+}
+
 void vio_stick(const struct io_request *request)
 {
 	struct vio *vio = request->vio;
 	const struct volconf *conf = vio->conf;
 	uint64_t end = request->end < conf->length ? request->end : conf->length;
 
-	if (vio->stuck.regions == 0 || conf->written == 1 || MUTANT(V12_STUCK)) {
-		return; /* one plex: what a detached one lacks is in the log (V38) */
+	if (!vio_can_differ(vio) || MUTANT(V12_STUCK)) {
+		return;
 	}
 	if (request->kind == IO_FLUSH) {
 		stick_flushed(vio);

@@ -387,7 +387,7 @@ void volume_release(struct volume *volume, enum vio_hold hold)
 
 bool volume_is_overdue(const struct volume *volume)
 {
-	return volume->vio->shown_overdue > 0;
+	return volume->vio->shown_overdue > 0 || volume->maps_overdue > 0;
 }
 
 void volume_fail_writes(struct volume *volume)

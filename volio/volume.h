@@ -54,7 +54,6 @@ struct volume {
 	struct opening_list openings; /* that wait */
 	struct exclusive exclusive;   /* what for, unless it is closed */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
-	bool read_only;
 	bool leaving;	  /* being removed: no new opens */
 	bool probing;	  /* the disk of a bad block is being looked at (V23) */
 	bool reading;	  /* its maps are being read */
@@ -63,6 +62,8 @@ struct volume {
 	uint32_t busy;	  /* jobs and copies that use it */
 	struct gather *busy_waiter;
 	uint32_t map_writes; /* jobs that write its recovery map */
+	uint32_t maps_overdue; /* others, which were given up (V54), */
+	uint64_t hung_log_rid; /* ... the last one at this log plex */
 	SLIST_HEAD(volume_waiters, volume_waiter) map_waiters;
 };
 

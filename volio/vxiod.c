@@ -271,6 +271,9 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 		rc = daemon_ready(daemon);
 	}
 	if (rc == 0) {
+		if (prctl(PR_GET_IO_FLUSHER, 0, 0, 0, 0) != 1) {
+			log_notice("no I/O flusher without CAP_SYS_RESOURCE: under memory pressure block devices may stall");
+		}
 		log_notice("vxiod " VXHA_VERSION " serves with %u I/O threads", iod.lanes);
 		loop_run(iod.loop);
 	} else {
@@ -366,8 +369,7 @@ int main(int argc, char **argv)
 			"vxiod: memory cannot be locked: under memory pressure I/O may stall\n");
 	}
 	(void)prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); /* else each buffer that is touched locks 2 MiB */
-	(void)prctl(PR_SET_IO_FLUSHER, 1, 0, 0,
-		    0); /* it must not wait for dirty pages of its own volumes */
+	(void)prctl(PR_SET_IO_FLUSHER, 1, 0, 0, 0); /* it must not wait for dirty pages of its own volumes */
 	rc = iod_main(daemon, conf, &options);
 	daemon_end(daemon);
 	return rc;

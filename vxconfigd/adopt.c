@@ -19,6 +19,7 @@
 #include "vxconfigd/shelf.h"
 #include "vxconfigd/since.h"
 #include "vxconfigd/cfg_part.h"
+#include "vxconfigd/takeover.h"
 #include "vxconfigd/txn_run.h"
 
 struct adopt {
@@ -74,6 +75,15 @@ static bool adopt_is_activation(const struct group *group)
 	       group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE;
 }
 
+/* Is the outcome that the master tells that of this node's pending transaction? */
+static bool adopt_is_told(const struct group *group, const Vx__GroupView *view)
+{
+	const Vx__Propose *propose = group->pending.propose;
+
+	return propose != NULL && view->outcome != NULL && view->outcome->txid.len == ID_BYTES &&
+	       memcmp(view->outcome->txid.data, propose->txid.data, ID_BYTES) == 0;
+}
+
 static bool adopt_is_complete(const struct group *group, const Vx__GroupView *view)
 {
 	const Vx__Propose *propose = group->pending.propose;
@@ -85,8 +95,7 @@ static bool adopt_is_complete(const struct group *group, const Vx__GroupView *vi
 	if (adopt_is_activation(group)) {
 		return activation_get(&group->activation, propose->nodeid) == propose->activation;
 	}
-	if (view->outcome != NULL && view->outcome->txid.len == ID_BYTES &&
-	    memcmp(view->outcome->txid.data, propose->txid.data, ID_BYTES) == 0) {
+	if (adopt_is_told(group, view)) {
 		return view->outcome->committed;
 	}
 	outcome = group->config != NULL ? config_outcome_find(group->config, propose->txid.data)
@@ -190,10 +199,14 @@ static void adopt_content(struct adopt *adopt, struct group *group, Vx__Config *
 
 	group->taking_over = true;
 	group_config_set(group, config);
-	outcome_settle(group);
 	adopt_modes(group, adopt->view);
+	if (adopt->view->disabled[0] != '\0') {
+		group_disable(group, adopt->view->disabled);
+	} else {
+		outcome_settle(group);
+	}
 	group->equal = adopt->view->equal;
-	group_load(group, false, adopt_on_loaded, adopt_new(configd, adopt->view));
+	group_load(group, adopt_on_loaded, adopt_new(configd, adopt->view));
 	adopt_resolve(group, adopt->view); /* after the load: it resumes what was suspended */
 	group->taking_over = false;
 	steps_open_group(group);
@@ -202,9 +215,27 @@ static void adopt_content(struct adopt *adopt, struct group *group, Vx__Config *
 	group_remember(group, group->config, adopt_on_remembered, adopt);
 }
 
-/* Nothing may be changed for now; what runs goes on as it is. */
+/* T20: nothing may be changed for now; what runs goes on, the same on all nodes. An older master tells no hash. */
 static void adopt_disabled(struct adopt *adopt, struct group *group)
 {
+	const Vx__GroupView *view = adopt->view;
+	bool completes = view->hash != 0 && adopt_is_told(group, view) && view->outcome->committed &&
+			 group->pending.after != NULL;
+	const Vx__Config *config = completes ? group->pending.after : group->config;
+	char reason[VX_REASON_MAX];
+
+	if (config != NULL && view->hash != 0 && config_hash(config) != view->hash &&
+	    takeover_is_newer(view->base_epoch, view->base_seq, config->epoch, config->seq)) {
+		snprintf(reason, sizeof(reason),
+			 "cannot obtain configuration data: disk group %s is disabled, and other nodes run a newer one",
+			 view->name);
+		adopt_end(adopt, -VX_E_STALE, reason);
+		return;
+	}
+	if (completes || (config != NULL && adopt_is_activation(group))) { /* vxiod must be told */
+		adopt_content(adopt, group, proto_clone(config));
+		return;
+	}
 	group->taking_over = true;
 	adopt_modes(group, adopt->view);
 	group_disable(group, adopt->view->disabled); /* before: one that is just made stays, too */
@@ -351,9 +382,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 				     const Vx__GroupView *view)
 {
 	const Vx__Propose *propose = group->pending.propose;
-	bool mine = propose != NULL && view->outcome != NULL &&
-		    view->outcome->txid.len == ID_BYTES &&
-		    memcmp(view->outcome->txid.data, propose->txid.data, ID_BYTES) == 0;
+	bool mine = adopt_is_told(group, view);
 	Vx__Config *config;
 
 	if (base == NULL || base->epoch != view->base_epoch || base->seq != view->base_seq) {

@@ -523,7 +523,8 @@ void copies_decide(const struct decide_copy *copy, size_t count, uint64_t max_se
 		decide_newest(&decide);
 	}
 	decide_majority(&decide, force);
-	if (decide_is_claimed(&decide, out_found->enabled, out_found->enabled_count) &&
+	if (out_found->open_claims.count > 0 &&
+	    decide_is_claimed(&decide, out_found->enabled, out_found->enabled_count) &&
 	    decide_is_claimed(&decide, out_found->before, out_found->before_count)) {
 		out_found->claimed = out_found->max_epoch;
 	}

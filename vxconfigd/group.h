@@ -126,10 +126,8 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 size_t group_paths(struct configd *configd, const Vx__Config *config, Vx__DiskPath ***out_path);
 void group_paths_free(Vx__DiskPath **path, size_t count);
 
-/* Has vxiod run what is in force; what is suspended for the pending transaction may go on with it. first: nobody
- * uses the group yet. done may be NULL. */
-void group_load(struct group *group, bool first,
-		void (*done)(void *ctx, int error, const char *reason), void *ctx);
+/* Has vxiod run what is in force; what is suspended for the pending transaction may go on with it. done may be NULL. */
+void group_load(struct group *group, void (*done)(void *ctx, int error, const char *reason), void *ctx);
 void group_unload(struct group *group);
 /* The disks were looked at: vxiod is told of those that it runs without, or that are somewhere else now. */
 void group_find_disks(struct group *group);

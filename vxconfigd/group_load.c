@@ -100,7 +100,7 @@ void group_resume_pending(struct group *group)
 	}
 }
 
-static void group_tell_whole(struct group *group, bool first, struct group_load_call *call)
+static void group_tell_whole(struct group *group, struct group_load_call *call)
 {
 	struct configd *configd = group->configd;
 	Vx__IodLoad load = VX__IOD_LOAD__INIT;
@@ -109,7 +109,6 @@ static void group_tell_whole(struct group *group, bool first, struct group_load_
 
 	config.n_outcome = 0; /* who asked for what is no business of vxiod's */
 	load.config = &config;
-	load.first = first;
 	load.equal = group->equal;
 	load.force = true; /* whether a volume may go was asked before (T2) */
 	load.activation = group_activation(group);
@@ -196,7 +195,7 @@ static bool group_tell_again(struct group_load_call *call, int error)
 	if (group == NULL || group->config == NULL || !group->loaded) {
 		return false;
 	}
-	group_tell_whole(group, false, call);
+	group_tell_whole(group, call);
 	if (call->resume_length > 0) {
 		group_resume(configd, call->resume, call->resume_length);
 	}
@@ -275,8 +274,7 @@ static void group_tell_nothing(struct group *group, struct group_load_call *call
 	iod_call(group->configd->iod, &msg, group_on_loaded, call);
 }
 
-void group_load(struct group *group, bool first,
-		void (*done)(void *ctx, int error, const char *reason), void *ctx)
+void group_load(struct group *group, void (*done)(void *ctx, int error, const char *reason), void *ctx)
 {
 	struct configd *configd = group->configd;
 	struct group_load_call *call = group_load_begin(group, done, ctx);
@@ -284,8 +282,8 @@ void group_load(struct group *group, bool first,
 	group->loaded = !configd->leaving;
 	if (configd->leaving) {
 		group_tell_nothing(group, call);
-	} else if (first || !group_tell_change(group, call)) {
-		group_tell_whole(group, first, call);
+	} else if (!group_tell_change(group, call)) {
+		group_tell_whole(group, call);
 	}
 	group_notes_save(configd);
 }
@@ -320,7 +318,7 @@ void group_find_disks(struct group *group)
 	count = group_paths(configd, group->config, &path);
 	if (group->told.connection != 0 && count >= group->told.disks &&
 	    group_paths_hash(path, count) != group->told.paths) {
-		group_load(group, false, NULL, NULL);
+		group_load(group, NULL, NULL);
 	}
 	group_paths_free(path, count);
 }

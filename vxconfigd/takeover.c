@@ -8,7 +8,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 
-static bool takeover_is_newer(uint64_t epoch_a, uint64_t seq_a, uint64_t epoch_b, uint64_t seq_b)
+bool takeover_is_newer(uint64_t epoch_a, uint64_t seq_a, uint64_t epoch_b, uint64_t seq_b)
 {
 	return epoch_a > epoch_b || (epoch_a == epoch_b && seq_a > seq_b);
 }
@@ -186,20 +186,48 @@ static bool takeover_from_deport(const struct takeover_node *node, size_t count,
 	return true;
 }
 
+static const struct takeover_node *takeover_newest(const struct takeover_node *node, size_t count)
+{
+	const struct takeover_node *newest = NULL;
+
+	for (size_t i = 0; i < count; i++) {
+		if (node[i].have &&
+		    (newest == NULL || takeover_is_newer(node[i].epoch, node[i].seq, newest->epoch, newest->seq))) {
+			newest = &node[i];
+		}
+	}
+	return newest;
+}
+
+void takeover_disable(const struct takeover_node *node, size_t count, uint32_t protocol, struct takeover *decision)
+{
+	const struct takeover_node *newest = takeover_newest(node, count);
+
+	if (newest == NULL || decision->base == TAKEOVER_NONE) {
+		return;
+	}
+	decision->base_epoch = newest->epoch;
+	decision->base_seq = newest->seq;
+	decision->base_hash = newest->hash;
+	decision->pending = decision->complete = false;
+	for (size_t i = 0; i < count && !MUTANT(T20_SEEN); i++) {
+		if (node[i].pending && node[i].seen && node[i].kind == VX__TXN_KIND__TXN_CHANGE &&
+		    (protocol >= VX_PROTOCOL_DISABLED || node[i].seq < newest->seq)) {
+			decision->pending = decision->complete = true;
+			memcpy(decision->txid, node[i].txid, sizeof(decision->txid));
+		}
+	}
+}
+
 void takeover_decide(const struct takeover_node *node, size_t count,
 		     const struct takeover_disk *disk, struct takeover *out)
 {
-	const struct takeover_node *newest = NULL, *stateful = NULL;
+	const struct takeover_node *newest = takeover_newest(node, count), *stateful = NULL;
 	uint64_t max_seq = disk->content ? disk->seq : 0;
 
 	memset(out, 0, sizeof(*out));
 	out->made = disk->error == 0 && (!disk->content || disk->seq <= 1);
 	for (size_t i = 0; i < count; i++) {
-		if (node[i].have &&
-		    (newest == NULL ||
-		     takeover_is_newer(node[i].epoch, node[i].seq, newest->epoch, newest->seq))) {
-			newest = &node[i];
-		}
 		if (node[i].seq > max_seq) {
 			max_seq = node[i].seq;
 		}

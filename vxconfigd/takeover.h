@@ -65,5 +65,8 @@ bool takeover_add_node(struct takeover_node list[VX_NODES_MAX], size_t *count,
 		       const struct takeover_node *node);
 void takeover_decide(const struct takeover_node *node, size_t count,
 		     const struct takeover_disk *disk, struct takeover *out);
+/* T20: it was refused, or could not be stored. Base and pending transaction become what the members run meanwhile. */
+void takeover_disable(const struct takeover_node *node, size_t count, uint32_t protocol, struct takeover *decision);
+bool takeover_is_newer(uint64_t epoch_a, uint64_t seq_a, uint64_t epoch_b, uint64_t seq_b);
 
 #endif

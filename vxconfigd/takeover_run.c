@@ -67,6 +67,7 @@ static Vx__GroupView *takeover_group_view(const struct takeover_group *item)
 	view->equal = item->equal;
 	if (item->error != 0) {
 		proto_string_set(&view->disabled, item->reason);
+		view->hash = decision->base_hash;
 	}
 	if (item->config != NULL) {
 		view->epoch = item->config->epoch;
@@ -101,6 +102,10 @@ static void takeover_tell(struct takeover_run *run)
 
 	TAILQ_FOREACH(item, &run->groups, next)
 	{
+		if (item->error != 0) {
+			takeover_disable(item->node, item->node_count, run->configd->cluster.view->protocol,
+					 &item->decision);
+		}
 		PROTO_ADD(view->group, view->n_group, takeover_group_view(item));
 	}
 	exchange_send_view(run->configd, view);

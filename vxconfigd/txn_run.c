@@ -145,7 +145,7 @@ static void txn_apply_activation(struct group *group)
 		   cview_name(&configd->cluster, propose->nodeid),
 		   activation_name(propose->activation));
 	if (propose->nodeid == configd->cluster.self) {
-		group_load(group, false, NULL, NULL);
+		group_load(group, NULL, NULL);
 	}
 }
 
@@ -194,7 +194,7 @@ static void txn_apply(struct group *group)
 		for (size_t i = 0; i < pending->propose->n_also; i++) {
 			txn_log_applied(group, pending->propose->also[i]->author);
 		}
-		group_load(group, false, NULL, NULL);
+		group_load(group, NULL, NULL);
 	}
 	txn_pending_end(group);
 }

@@ -36,8 +36,9 @@ AT_ONCE = """
 clients=$1 each=$2; shift 2
 began=${EPOCHREALTIME/./} pids=
 for client in $(seq "$clients"); do
+	words=("${@//@/$client}")
 	for i in $(seq "$each"); do
-		"${@//%/$client.$i}" >/dev/null || exit 1
+		"${words[@]//%/$client.$i}" >/dev/null || exit 1
 	done &
 	pids="$pids $!"
 done
@@ -113,7 +114,7 @@ def measure_throughput(lab, clients):
     rate = load(lab, each, "vxvol", "set", "comment=%", "s@", clients=clients)
     each = max(2, 64 // clients)
     took_ms = int(lab.run("a", "bash", "-c", AT_ONCE, "at-once", str(clients), str(each), "vxvol", "-g", GROUP, "set",
-                          "comment=%", "s1"))
+                          "comment=%", "s@"))
     return {**rate, "command_rate": clients * each * 1000 / took_ms}
 
 

@@ -100,9 +100,10 @@ static int loop_open(const char *devdir, unsigned int minor_number)
 static int loop_create(const char *devdir, int backing_fd, const char *mark,
 		       unsigned int *out_minor)
 {
+	const char *sector = getenv("LAB_SECTOR");
 	struct loop_config config = {
 		.fd = (uint32_t)backing_fd,
-		.block_size = 512,
+		.block_size = sector != NULL ? (uint32_t)atoi(sector) : 512,
 		.info.lo_flags = LO_FLAGS_AUTOCLEAR | LO_FLAGS_DIRECT_IO,
 	};
 	const int writable = 0;

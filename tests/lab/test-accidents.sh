@@ -15,6 +15,8 @@
 
 layout_words() {
 	case $1 in
+	concat) echo layout=concat ;;
+	stripe) echo layout=stripe ncol=3 stripeunit=64k ;;
 	mirror) echo layout=mirror nmirror=2 logtype=drl ;;
 	mirror3) echo layout=mirror nmirror=3 logtype=drl ;;
 	nolog) echo layout=mirror,nolog nmirror=2 ;;
@@ -54,7 +56,6 @@ typed_somewhere() {	# COMMAND...: may be refused, in a cluster in trouble
 	tell "$node# $*"
 	LAB=$LAB timeout 60 "$TEST_DIR/lab" run "$node" "$@" >>"$WORK/typed" 2>&1 || tell "  refused: $(tail -n 1 "$WORK/typed")"
 }
-
 
 accident_power() {
 	local node
@@ -162,6 +163,27 @@ accident_change() {
 	typed_somewhere vxvol -g "$GROUP" set comment="$RANDOM" "$VOLUME"
 }
 
+# ---- fio, behind the blocks of the other writers: large requests, several at a time ----
+
+declare -A FIO
+
+fio_start() {
+	local node mib=160
+	for node in $NODES; do
+		on "$node" fio --name=f --thread --filename="$DEVICE" --allow_file_create=0 --ioengine=libaio --direct=1 --iodepth=4 \
+			--rw=randwrite --bs=100k --offset=$((mib += 8))m --size=8000k --rate_iops=20 --time_based --runtime=1h --randrepeat=0 \
+			--verify=crc32c --verify_backlog=16 --verify_fatal=1 --verify_state_save=0 >"$WORK/fio.$node" 2>&1 </dev/null &
+		FIO[$node]=$!
+	done
+}
+
+fio_stop() {	# fio_stop NODE: who had an accident may get errors, but never wrong data
+	lab kill "$1" fio TERM
+	wait "${FIO[$1]}"
+	cat "$WORK/fio.$1"
+	! grep -Eq 'verify: bad|verify failed' "$WORK/fio.$1" && { is_hit "$1" || grep -q 'err= 0' "$WORK/fio.$1"; }
+}
+
 # ---- what must be true then ----
 
 plexes() {	# of data
@@ -206,7 +228,9 @@ accidents_of_round() {
 round() {
 	local node
 	HIT='' WEAK=''
+	[ "$PLEXES" -gt 1 ] || WEAK=1
 	writers_start
+	fio_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	accidents_of_round
 	for node in $NODES; do
@@ -224,10 +248,13 @@ round() {
 	done
 	wait_for 120 "what was detached is whole again" all_attached
 	writers_stop $NODES
+	for node in $NODES; do
+		check "fio on $node has read what it wrote" fio_stop "$node"
+	done
 	wait_for 60 "no resync is running" volume_synced
 	check "the configuration is the same everywhere" same_config
 	check "every acknowledged write is there, seen from $(any_member)" stamps_good "$(any_member)"
-	check "all plexes are equal on the disks" plexes_equal
+	[ "$(plexes | wc -w)" = 1 ] || check "all plexes are equal on the disks" plexes_equal
 	for node in $NODES; do
 		check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'
 	done

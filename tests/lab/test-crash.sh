@@ -186,6 +186,21 @@ confirm_by_hand() {
 	check "... and its failures are forgotten" on "$OTHER" stonith_admin --history "$ARMED" --cleanup
 }
 
+made_whole() {
+	on a vxrecover -g "$GROUP" && volume_synced && copies_online "$GROUP" 3 &&
+		not output_has DETACHED on a vxprint -g "$GROUP" -ht
+}
+
+copies_return() {
+	if [ "$STRIKE" != copy ]; then
+		wait_for 60 "the group is disabled" output_has disabled group_state "$OTHER"
+		[ "$STRIKE" != site ] || wait_for 10 "... and runs with the change (T20)" output_has '^1$' small_plexes "$OTHER"
+	else
+		wait_for 60 "the utility ends" change_ended
+	fi
+	check "the disks are back" lab_everywhere disk-heal d2 d3
+}
+
 strike() {
 	local n
 	case $1 in
@@ -199,6 +214,9 @@ strike() {
 	configd) lab kill "$ARMED" vxconfigd ;;
 	iod) lab kill "$ARMED" vxiod ;;
 	master) power_off "$MASTER" ;;
+	copy) lab disk-fail "$ARMED" d3 ;;
+	copies) lab_everywhere disk-fail d2 d3 ;;
+	site) power_off "$MASTER" && lab_everywhere disk-fail d2 d3 ;;
 	back) ;; # row() has waited for it
 	all)
 		power_off "$ARMED" || return 1
@@ -242,8 +260,8 @@ told_the_truth() {	# told_the_truth TRIGGER
 		OUTCOME="not told, $OUTCOME"
 		[ -n "$txid" ] && [ "$(on "$OTHER" vxdctl outcome "$txid")" = "${OUTCOME#*, }" ]
 		;;
-	none) [ "$STRIKE" = all ] && OUTCOME="node died, $OUTCOME" ;; # nobody was there to be told
-	*) [ "$OUTCOME" = aborted ] || [ "$STRIKE" = all ] ;;
+	none | 125 | 137) [ "$STRIKE" = all ] && OUTCOME="node died, $OUTCOME" ;; # nobody was there to be told
+	*) [ "$OUTCOME" = aborted ] ;;
 	esac
 }
 
@@ -257,7 +275,7 @@ row() {	# row POINT ROLE TRIGGER ACTION
 	[ "$role" = master ] || ARMED=$(slave_nodes | head -n 1)
 	echo "# ---- $*: master $MASTER, armed $ARMED, the other $OTHER"
 	case $STRIKE-$DAEMON in
-	kill-vxconfigd | configd-* | pause-*) ;; # no new view, or the one that was on its way
+	kill-vxconfigd | configd-* | pause-* | copy-*) ;; # no new view, or the one that was on its way
 	*) EPOCH=$(on "$MASTER" vxclustadm nodestate --json | jq .epoch) ;;
 	esac
 	case $what in
@@ -277,6 +295,7 @@ row() {	# row POINT ROLE TRIGGER ACTION
 	case $STRIKE in
 	cut | corosync) wait_for 60 "$ARMED is fenced" gone_by_fence ;;
 	unfenced) confirm_by_hand ;;
+	copy | copies | site) copies_return ;;
 	esac
 	[ "$STRIKE" != cut ] || check "its network is plugged in" lab heal "$ARMED"
 	[ "$what" != leave ] || on "$OTHER" sh -c 'vxclustadm startnode >/dev/null 2>&1 &' || true
@@ -292,6 +311,9 @@ row() {	# row POINT ROLE TRIGGER ACTION
 	fi
 	wait_for 60 "no resync is running" volume_synced
 	writers_stop a b c
+	case $STRIKE in
+	copy | copies | site) wait_for 90 "what was detached is whole again" made_whole ;;
+	esac
 	check "the configuration is the same everywhere" same_config
 	check "every acknowledged write is there" stamps_good "$(master_node)"
 	check "both plexes are equal on the disks" plexes_equal

@@ -78,4 +78,9 @@ late_copies() {	# late_copies COMMAND: which brings the group back
 
 late_copies "vxdg -s import $GROUP"
 late_copies "vxdisk scandisks"
+check "the map of a slot that nobody has is spoiled: it stands for all marks (V14)" on a sh -c "vxprint -g $GROUP -ht |
+	awk '\$1 == \"sd\" && \$7 == \"LOG\" { print \$4, (65536 + \$5) / 8 + 33 }' | while read -r disk block; do
+		dd if=/dev/urandom of=/dev/vxdisk/\$disk bs=4k seek=\$block count=1 oflag=direct; done"
 late_copies true # nobody types anything
+check "the cold view could not fold that map, the first use does (V28)" \
+	on "$(master_node)" grep "800 of 800 regions need recovery" /var/log/vxha/vxiod.log

@@ -87,3 +87,30 @@ check "the path answers again" lab cont c hangdisk
 wait_for 90 "vxrecover makes the volume whole" whole_again
 check "both plexes are equal on the disks" plexes_equal
 check_is "nobody was fenced" "$fences" "$(fenced_sum)"
+
+echo "# it hangs under the recovery map"
+for filler in five six; do
+	owned_by_c || check "a volume in between" on a vxassist -g "$GROUP" make $filler 1m d3
+done
+check "a third volume has only its log there" on a sh -c \
+	"vxassist -g $GROUP make third 8m layout=mirror,nolog init=active d1 d3 && vxassist -g $GROUP addlog third nlog=1 d2"
+check "the path hangs at the next write" lab kill c hangdisk USR1
+check "it grows: the new space is to be made equal" on a vxassist -g "$GROUP" growby third 20m d1 d3
+wait_for 60 "the log is detached" output_has "^pl third-03 .*DETACHED" on a vxprint -g "$GROUP" -ht
+wait_for 60 "the resync ends" eval 'VOLUME=third volume_synced'
+check "the log's space is not given away" output_has "node c.*has not answered" \
+	on a sh -c "! vxplex -g $GROUP -o rm dis third-03 2>&1"
+check "the path answers again" lab cont c hangdisk
+wait_for 90 "vxrecover makes all whole" whole_again
+
+echo "# it hangs under a volume without a mirror: to wait is all that can be done"
+check "that volume is made" on c vxassist -g "$GROUP" make plain 8m d2
+check "the path hangs at the next write" lab kill c hangdisk USR1
+on c dd if=/dev/zero of="/dev/vx/dsk/$GROUP/plain" bs=8k seek=3 count=1 oflag=direct conv=notrunc status=none &
+writer=$!
+wait_for 20 "... which has come" output_has '^T' on c ps -o stat= -C hangdisk
+check "a change gives up its drain, and names the request" output_has "node c.*the slowest: write of 8192 bytes at 24576 .* disk /dev/" \
+	on a sh -c "! vxassist -g $GROUP mirror plain d1 2>&1"
+check "the path answers again" lab cont c hangdisk
+check "the write succeeds" wait "$writer"
+check_is "nobody was fenced" "$fences" "$(fenced_sum)"

@@ -135,6 +135,7 @@ check "the plexes are equal" plexes_equal
 
 echo "# NBD, what stock clients do"
 check "nbdinfo" output_has "export-size: $((SECTORS * 512))" on nbdinfo "$URI"
+check "... offers several connections" on nbdinfo --can multi-conn "$URI"
 check "block status: all of it is data" output_has "^ *0 +$((SECTORS * 512)) +0 +data" on nbdinfo --map "$URI"
 check "random and hostile clients: all is as the model has it" on "$SOURCE/../fuzz/nbd" /run/vxha/nbd.sock g/v
 check "idle connections keep nobody out, nor do they cost anybody a connection" on python3 -c '

@@ -511,6 +511,7 @@ void iod_clustd_lost(struct sim *sim, uint32_t node);
 void iod_view(struct sim *sim, uint32_t node, const struct view *view);
 void iod_suspend(struct sim *sim, uint32_t node, struct sim_ref ref);
 void iod_resume(struct sim *sim, uint32_t node);
+void iod_first_use(struct sim *sim, const struct view *view);
 void iod_load(struct sim *sim, uint32_t node, uint64_t set);
 bool iod_is_quiet(const struct sim *sim, uint32_t node);
 void iod_died(struct sim *sim, uint32_t node);

@@ -2,7 +2,7 @@
 /*
  * The simulator: the safety list, looked at after everything that could break it.
  *
- *   I1   all nodes whose gate is open run the same configuration (R2, T3, T5, T10, T13)
+ *   I1   all nodes whose gate is open run the same configuration (R2, T3, T5, T10, T13, T20)
  *   I2   what was ever in use, or answered "committed", is in every later configuration
  *        (T4, T5, T8, T9, T12, T15)
  *   I3   what was answered "aborted" is in none, before or after (T6, T8, T15)
@@ -163,7 +163,7 @@ void check_gate_opens(struct sim *sim, uint32_t node)
 				 (unsigned long long)iod->epoch);
 		}
 	}
-	for (uint32_t nid = 0; nid < VX_NODES_MAX; nid++) {
+	for (uint32_t nid = 0; own->loaded && nid < VX_NODES_MAX; nid++) {
 		bool member = sim->slot_dirty[nid] == 0;
 
 		for (size_t i = 0; view != NULL && i < view->member_count && !member; i++) {
@@ -218,6 +218,7 @@ void check_running(struct sim *sim, uint32_t node)
 	if (!own->gate || !own->loaded) {
 		return;
 	}
+	sim->ever_applied |= own->set;
 	for (uint32_t i = 1; i <= sim->options.nodes; i++) {
 		const struct sim_iod *iod = &sim->node[i].iod;
 

@@ -71,17 +71,24 @@ static void iod_drain(struct sim *sim, uint32_t node, uint64_t serial)
 	sim_later(sim, VX_PROGRESS_MS * SIM_MS, PROC_IOD, node, iod_drain_progress, serial, NULL);
 }
 
+static void iod_fold_all(struct sim *sim)
+{
+	for (uint32_t nid = 0; nid < VX_NODES_MAX; nid++) {
+		sim->recovers = sim->recovers || sim->slot_dirty[nid] != 0;
+		sim->slot_dirty[nid] = 0;
+	}
+}
+
 /* Before its step the view that names what is to be folded was told. */
 static void iod_recover(struct sim *sim, uint32_t node)
 {
 	const struct view *view = view_current(sim->node[node].clustd.core);
 
-	if (view == NULL || view->master != node || sim->node[node].iod.gone) {
+	if (view == NULL || view->master != node || !sim->node[node].iod.loaded) {
 		return;
 	}
-	for (uint32_t nid = 0; view->cold && nid < VX_NODES_MAX; nid++) {
-		sim->recovers = sim->recovers || sim->slot_dirty[nid] != 0;
-		sim->slot_dirty[nid] = 0;
+	if (view->cold) {
+		iod_fold_all(sim);
 	}
 	for (size_t i = 0; i < view->leaver_count; i++) {
 		if (view->leaver[i].how != VIEW_CLEAN) { /* its bits are in the recovery map */
@@ -125,6 +132,19 @@ void check_told_equal(struct sim *sim, uint32_t node, bool equal)
 	TRACE(sim, node, "is the last one%s", equal ? ": plexes are equal" : "");
 	if (equal && differs && !sim->node[node].configd.group[MAIN].disabled) { /* that one is not written */
 		sim_fail(sim, "I26 node %u, the last one, says that plexes are equal: something is to be recovered", node);
+	}
+}
+
+/* V28: the master of this view has stored the group. What a cold view folds anyway is left to that. */
+void iod_first_use(struct sim *sim, const struct view *view)
+{
+	bool used = view->cold;
+
+	for (size_t i = 0; i < view->member_count; i++) {
+		used = used || sim->node[view->member[i].nodeid].iod.loaded;
+	}
+	if (!used && sim->weak[MAIN]) {
+		iod_fold_all(sim);
 	}
 }
 

@@ -83,6 +83,14 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 			.seed = seed, .kinds = 1u << FAULT_COPY_AWAY, .nodes = 2, .copies = 2, .faults = 2
 		};
 	}
+	if (mutant == MUTANT_T20_SEEN) { /* many changes, and views without a majority of the copies */
+		return (struct sim_options){ .seed = 4 * seed + 2,
+					     .kinds = 1u << FAULT_COPY_AWAY | 1u << FAULT_POWER_OFF | 1u << FAULT_QUORUM,
+					     .nodes = 3,
+					     .copies = 3,
+					     .faults = 8,
+					     .hard = true };
+	}
 	if (mutant == MUTANT_T17_LATE) { /* all copies are away while a view is made */
 		return (struct sim_options){ .seed = seed,
 					     .kinds = 1u << FAULT_COPY_AWAY | 1u << FAULT_POWER_OFF |

@@ -48,7 +48,7 @@ static struct ending_facts outcome_facts(const struct sim *sim, uint32_t node, u
 {
 	const struct sim_configd *configd = &sim->node[node].configd;
 	const struct sim_content *now = &configd->group[MAIN].now;
-	bool have = configd->group[MAIN].have;
+	bool have = configd->group[MAIN].have && (configd->undecided >> txn & 1) == 0;
 
 	return (struct ending_facts){ .content = have && now->set >> txn & 1	   ? "committed"
 						 : have && now->aborted >> txn & 1 ? "aborted"

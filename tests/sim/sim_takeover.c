@@ -53,7 +53,7 @@ static void takeover_tell(struct sim *sim, uint32_t node)
 		told[group] = (struct sim_told){
 			.have = own->take_error == 0,
 			.disabled = own->take_error,
-			.base = { own->decision.base_epoch, own->decision.base_seq, 0, 0 },
+			.base = { own->decision.base_epoch, own->decision.base_seq, own->decision.base_hash, 0 },
 			.content = own->take,
 		};
 	}
@@ -64,12 +64,43 @@ static void takeover_tell(struct sim *sim, uint32_t node)
 	configd_send(sim, node, &msg);
 }
 
+/* What the members said of the group. */
+static void takeover_nodes(const struct sim *sim, uint32_t node, uint32_t group,
+			   struct takeover_node list[VX_NODES_MAX])
+{
+	const struct sim_configd *configd = &sim->node[node].configd;
+
+	memset(list, 0, VX_NODES_MAX * sizeof(list[0]));
+	for (size_t i = 0; i < configd->view.member_count; i++) {
+		const struct sim_cfg_msg *state = &configd->peer[i].state;
+		const struct sim_told *told = &state->told[group];
+
+		if (MUTANT(T8_ALL) && configd->peer[i].nodeid != node) {
+			continue;
+		}
+		list[i] = (struct takeover_node){ .nodeid = configd->peer[i].nodeid,
+						  .have = told->have,
+						  .epoch = told->content.epoch,
+						  .seq = told->content.seq,
+						  .hash = told->content.set,
+						  .pending = group == MAIN && state->pending,
+						  .kind = VX__TXN_KIND__TXN_CHANGE,
+						  .seen = group == MAIN && state->seen };
+		list[i].txid[0] = state->ref.txn;
+	}
+}
+
 /* One group is done, for good or ill. */
 static void takeover_end(struct sim *sim, uint32_t node, uint32_t group, int error)
 {
 	struct sim_configd *configd = &sim->node[node].configd;
+	struct takeover_node list[VX_NODES_MAX];
 
 	configd->group[group].take_error = error;
+	if (error != 0) {
+		takeover_nodes(sim, node, group, list);
+		takeover_disable(list, configd->view.member_count, VX_PROTOCOL_DISABLED, &configd->group[group].decision);
+	}
 	if (--configd->taking == 0) {
 		takeover_tell(sim, node);
 	}
@@ -82,6 +113,9 @@ static void on_stored(struct sim *sim, uint32_t node, struct sim_disk_task *task
 	if (task->generation == configd->generation && configd->took_over) {
 		if (task->error == -VX_E_STALE && sim_proc_runs(sim, node, PROC_CLUSTD)) {
 			clustd_ask_view(sim, node, "a claim above ours");
+		}
+		if (task->error == 0 && task->group == MAIN) {
+			iod_first_use(sim, &configd->view);
 		}
 		configd->group[task->group].take_have = task->error == 0;
 		takeover_end(sim, node, task->group, task->error);
@@ -180,32 +214,6 @@ static void takeover_decided(struct sim *sim, uint32_t node, const struct sim_di
 			takeover_store(sim, node, task->group, task->found);
 		}
 		return;
-	}
-}
-
-/* What the members said of the group. */
-static void takeover_nodes(const struct sim *sim, uint32_t node, uint32_t group,
-			   struct takeover_node list[VX_NODES_MAX])
-{
-	const struct sim_configd *configd = &sim->node[node].configd;
-
-	memset(list, 0, VX_NODES_MAX * sizeof(list[0]));
-	for (size_t i = 0; i < configd->view.member_count; i++) {
-		const struct sim_cfg_msg *state = &configd->peer[i].state;
-		const struct sim_told *told = &state->told[group];
-
-		if (MUTANT(T8_ALL) && configd->peer[i].nodeid != node) {
-			continue;
-		}
-		list[i] = (struct takeover_node){ .nodeid = configd->peer[i].nodeid,
-						  .have = told->have,
-						  .epoch = told->content.epoch,
-						  .seq = told->content.seq,
-						  .hash = told->content.set,
-						  .pending = group == MAIN && state->pending,
-						  .kind = VX__TXN_KIND__TXN_CHANGE,
-						  .seen = group == MAIN && state->seen };
-		list[i].txid[0] = state->ref.txn;
 	}
 }
 
@@ -415,6 +423,32 @@ static bool adopt_from_memory(const struct sim_configd *configd, struct adopt *a
 	return content.set == told->content.set || MUTANT(T10_READ);
 }
 
+/* T20. 0, or why this node aborts. */
+static int adopt_disabled(struct sim *sim, uint32_t node, const struct sim_cfg_msg *msg)
+{
+	struct sim_configd *configd = &sim->node[node].configd;
+	const struct sim_content *base = &msg->told[MAIN].base;
+	struct sim_group *own = &configd->group[MAIN];
+	struct sim_content content = own->now;
+	bool completes = configd->pending && msg->complete && msg->ref.txn == configd->pending_ref.txn;
+
+	if (completes) {
+		content.seq++;
+		content.set |= configd->pending_set;
+	}
+	if (own->have && content.set != base->set &&
+	    takeover_is_newer(base->epoch, base->seq, content.epoch, content.seq)) {
+		return -VX_E_STALE;
+	}
+	if (completes) {
+		own->now = content;
+		sim->node[node].iod.set = content.set; /* it is in use when a gate opens */
+	}
+	adopt_resolve(sim, node, msg);
+	configd_open_group(sim, node);
+	return 0;
+}
+
 static void adopt_group(struct sim *sim, uint32_t node, const struct sim_cfg_msg *msg,
 			uint32_t group)
 {
@@ -426,11 +460,7 @@ static void adopt_group(struct sim *sim, uint32_t node, const struct sim_cfg_msg
 	if (msg->told[group].disabled != 0) {
 		own->disabled = true;
 		TRACE(sim, node, "group %u is disabled (%d)", group, msg->told[group].disabled);
-		if (group == MAIN) {
-			adopt_resolve(sim, node, msg);
-			configd_open_group(sim, node);
-		}
-		adopt_done(sim, node, 0);
+		adopt_done(sim, node, group == MAIN ? adopt_disabled(sim, node, msg) : 0);
 		return;
 	}
 	adopt = sim_alloc(sim, sizeof(*adopt));

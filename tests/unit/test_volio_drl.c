@@ -457,6 +457,26 @@ START_TEST(blocks_do_not_overlap)
 }
 END_TEST
 
+/* V11; _i: more than half of the regions are marked. */
+START_TEST(above_the_high_water_mark_age_does_not_count)
+{
+	uint32_t last = REGIONS / 2 - 1 + (uint32_t)_i;
+	struct drl_effects effects;
+	struct drl drl;
+
+	ck_assert_int_eq(drl_init(&drl, REGIONS, 8), 0);
+	drl_begin(&drl, 0, last);
+	drl_step(&drl, DRL_POLL, &effects);
+	drl_step(&drl, DRL_LOG_DONE, &effects);
+	drl_end(&drl, 0, last);
+	drl_step(&drl, DRL_TICK, &effects);
+	drl_step(&drl, DRL_TICK, &effects);
+	ck_assert_int_eq(drl.flushing.count > 0, _i);
+	ck_assert_uint_lt(drl.flushing.count, last); /* only down to the low one */
+	drl_free(&drl);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio drl");
@@ -473,6 +493,7 @@ int main(void)
 	tcase_add_test(tcase, changes_have_room);
 	tcase_add_test(tcase, damage_is_seen);
 	tcase_add_test(tcase, blocks_do_not_overlap);
+	tcase_add_loop_test(tcase, above_the_high_water_mark_age_does_not_count, 0, 2);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

@@ -127,6 +127,16 @@ START_TEST(fuzz)
 }
 END_TEST
 
+START_TEST(fsync_flushes_all_plexes)
+{
+	struct fuse_in_header in = { .opcode = FUSE_FSYNC, .len = sizeof(in) + sizeof(struct fuse_fsync_in) };
+
+	memcpy(slot.head, &in, sizeof(in));
+	fuse_dispatch(&slot, &in);
+	ck_assert(hand.ops == 2 && hand.op[0].kind == HAND_FLUSH && hand.op[1].kind == HAND_FLUSH);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio_fuse");
@@ -136,6 +146,7 @@ int main(void)
 	tcase_add_loop_test(all, a_write_is_durable_if_asked, 0, 2);
 	tcase_add_test(all, others_are_not);
 	tcase_add_loop_test(all, fuzz, 0, 10);
+	tcase_add_test(all, fsync_flushes_all_plexes);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

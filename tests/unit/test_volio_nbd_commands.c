@@ -184,8 +184,10 @@ START_TEST(is_done)
 		{ true, NBD_CMD_READ, 0, LAST, BYTES, 0 },
 		{ false, NBD_CMD_WRITE, 0, LAST, BYTES, 0 },
 		{ false, NBD_CMD_WRITE_ZEROES, NBD_CMD_FLAG_NO_HOLE, LAST, BYTES, 0 },
+		{ false, NBD_CMD_WRITE, NBD_CMD_FLAG_FUA, LAST, BYTES, 0 },
+		{ false, NBD_CMD_FLUSH, 0, 0, 0, 0 },
 	};
-	static const enum hand_kind kind[] = { HAND_READ, HAND_WRITE, HAND_ZERO };
+	static const enum hand_kind kind[] = { HAND_READ, HAND_WRITE, HAND_ZERO, HAND_WRITE, HAND_FLUSH };
 	const struct command *command = &done[_i];
 
 	say(command->type, command->flags, COOKIE, command->offset, command->length);
@@ -197,12 +199,26 @@ START_TEST(is_done)
 		while (hand.op[i].kind != kind[_i]) {
 			i++;
 		}
-		ck_assert_uint_eq(hand.op[i].offset, LAST);
+		ck_assert_uint_eq(hand.op[i].offset, command->offset);
+		ck_assert_int_eq(hand.op[i].durable, command->flags == NBD_CMD_FLAG_FUA);
+		ck_assert_uint_eq(conn->sending, 0);
 		hand_end(i, 0);
 		hand_turn();
 	}
 	heard(0, COOKIE, kind[_i] == HAND_READ ? BYTES : 0);
 	ck_assert(conn->receiving && !conn->closing);
+}
+END_TEST
+
+START_TEST(what_came_before_a_disconnect_is_answered)
+{
+	say(NBD_CMD_WRITE, 0, COOKIE, 0, BYTES);
+	say(NBD_CMD_DISC, 0, 0, 0, 0);
+	serve(false);
+	hand_end_disk(0, 0);
+	hand_end_disk(1, 0);
+	heard(0, COOKIE, 0);
+	ck_assert(closed);
 }
 END_TEST
 
@@ -213,7 +229,8 @@ int main(void)
 
 	tcase_add_checked_fixture(tcase, commands_open, commands_close);
 	tcase_add_loop_test(tcase, is_refused, 0, VX_COUNT_OF(refused));
-	tcase_add_loop_test(tcase, is_done, 0, 3);
+	tcase_add_loop_test(tcase, is_done, 0, 5);
+	tcase_add_test(tcase, what_came_before_a_disconnect_is_answered);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

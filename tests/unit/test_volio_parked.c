@@ -157,6 +157,29 @@ START_TEST(nothing_is_stranded_in_a_dead_volume)
 }
 END_TEST
 
+/* V11: the next flush succeeds, and means nothing. */
+START_TEST(a_failed_flush_waits_until_its_plex_is_gone)
+{
+	ck_assert(submit(vio[0], IO_FLUSH, 0, 0, false));
+	hand_end_disk(0, -EIO);
+	hand_end_disk(-1, 0);
+	for (unsigned int gone = 0; gone < 2; gone++) {
+		struct volconf *other = hand_conf(2, 0, 0, REGIONS);
+
+		other->plex[0].rid = 11;
+		other->plex[1].rid = gone ? 12 : 10;
+		told = 0;
+		hold(vio[0], VIO_HOLD_CONF);
+		apply(vio[0], other, false);
+		release(vio[0], VIO_HOLD_CONF);
+		hand_end_disk(-1, 0);
+		ck_assert_uint_eq(ended, gone);
+		ck_assert_uint_eq(told, gone ? 0 : UINT64_C(1) << 10);
+	}
+	ck_assert_uint_eq(failed, 0);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio_parked");
@@ -171,6 +194,7 @@ int main(void)
 	tcase_add_loop_test(all, nothing_is_stranded_for_ever, 0, 2);
 	tcase_add_test(all, a_flush_is_not_tried_again);
 	tcase_add_test(all, nothing_is_stranded_in_a_dead_volume);
+	tcase_add_test(all, a_failed_flush_waits_until_its_plex_is_gone);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

@@ -4,6 +4,7 @@
  * ends, what is told is right, and nobody waits who need not.
  */
 #include "tests/unit/suite.h"
+#include "volio/copy.h"
 #include "volio_vios.h"
 
 /* ---- a cache that was lost (V11) ---- */
@@ -34,6 +35,9 @@ static void use_log(void)
 /* The next flush would succeed: Linux tells it once. */
 START_TEST(a_failed_flush_clears_no_marks)
 {
+	struct volconf *other = hand_conf(2, 0, 2, REGIONS);
+
+	other->plex[1].rid = 20;
 	use_log();
 	ticks((VX_DRL_AGE_TICKS + 1) * VX_DRL_TICK_MS);
 	ck_assert_uint_eq(hand.ops, 2);
@@ -49,7 +53,7 @@ START_TEST(a_failed_flush_clears_no_marks)
 	ck_assert_uint_eq(told, UINT64_C(1) << 11); /* again, as that of a parked request */
 	ck_assert_uint_eq(atomic_load(&vio[0]->shown_dirty), 1);
 	hold(vio[0], VIO_HOLD_CONF); /* that plex is detached, and another one is there */
-	apply(vio[0], hand_conf(2, 0, 2, REGIONS), false);
+	apply(vio[0], other, false);
 	release(vio[0], VIO_HOLD_CONF);
 	for (int i = 0; i < 100; i++) {
 		ticks(VX_DRL_TICK_MS);
@@ -369,6 +373,70 @@ START_TEST(who_waits_goes_on_in_larger_blocks)
 }
 END_TEST
 
+/* V4: the first is in flight, two wait for its range, the last one comes behind the hold. Their lengths tell them apart. */
+START_TEST(the_gate_keeps_the_order)
+{
+	struct lane_call call = { 0 };
+	bool held;
+
+	for (uint64_t i = 1; i <= 3; i++) {
+		ck_assert(submit(vio[0], IO_WRITE, 0, i * BYTES, false));
+	}
+	run(vio[0], &call, gate_run_hold, VIO_HOLD_TXN, &held);
+	ck_assert(submit(vio[0], IO_WRITE, 0, 4 * BYTES, false));
+	hand_end_disk(-1, 0);
+	ck_assert(held);
+	release(vio[0], VIO_HOLD_TXN);
+	for (uint64_t i = 2; i <= 4; i++) {
+		ck_assert_uint_eq(hand.op[0].length, i * BYTES);
+		hand_end(0, 0);
+		hand_end(0, 0);
+	}
+}
+END_TEST
+
+START_TEST(what_was_opened_before_it_became_read_only_cannot_write)
+{
+	vio[0]->read_only = true;
+	ck_assert(submit(vio[0], IO_WRITE, 0, BYTES, false) && submit(vio[0], IO_ZERO, 0, BYTES, false) &&
+		  submit(vio[0], IO_DISCARD, 0, BYTES, false) && submit(vio[0], IO_READ, 0, BYTES, false));
+	ck_assert_uint_eq(failed, 3);
+	ck_assert_uint_eq(hand.ops, 1);
+}
+END_TEST
+
+/* V9 */
+START_TEST(zeroes_are_written_where_no_hole_can_be_made)
+{
+	uint64_t written = 0;
+
+	ck_assert(submit(vio[0], IO_DISCARD, 0, 2 * VX_IO_BYTES + BYTES, false));
+	hand_end_disk(1, 0);
+	for (hand_end(0, -EOPNOTSUPP); hand.ops > 0; hand_end(0, 0)) {
+		ck_assert(hand.op[0].kind == HAND_WRITE && hand.op[0].disk == 0 && hand.op[0].data == hand.lane.zeroes);
+		ck_assert_uint_eq(hand.op[0].offset, written);
+		written += hand.op[0].length;
+	}
+	ck_assert_uint_eq(written, 2 * VX_IO_BYTES + BYTES);
+	ck_assert(ended == 1 && failed == 0 && hand.disk[0].counters.errors == 0);
+}
+END_TEST
+
+/* V52; _i: an application has just used the lane. */
+START_TEST(a_copy_makes_room_for_applications)
+{
+	struct copy_job job = { .length = VX_WINDOW_BYTES, .targets = 2 };
+	bool done;
+
+	ck_assert(!_i || submit(vio[0], IO_READ, 0, BYTES, false));
+	hand_end_disk(-1, 0);
+	run(vio[0], &job.call, copy_run, 0, &done);
+	ck_assert_uint_eq(hand.ops, _i ? 4 : VX_COPY_SLOTS);
+	hand_end_disk(-1, 0);
+	ck_assert(done);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio_request");
@@ -387,6 +455,10 @@ int main(void)
 	tcase_add_test(all, a_mark_stays_until_it_is_equal);
 	tcase_add_test(all, a_lost_cache_keeps_its_marks);
 	tcase_add_test(all, who_waits_for_the_log_may_have_written);
+	tcase_add_test(all, the_gate_keeps_the_order);
+	tcase_add_test(all, what_was_opened_before_it_became_read_only_cannot_write);
+	tcase_add_test(all, zeroes_are_written_where_no_hole_can_be_made);
+	tcase_add_loop_test(all, a_copy_makes_room_for_applications, 0, 2);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

@@ -156,6 +156,10 @@ START_TEST(one_copy_away)
 	ck_assert_uint_eq(region_number(world.task.found.config), 1);
 	world_end(&world);
 	memset(world.failing, 0, sizeof(world.failing));
+	world_claim(&world, E2); /* T17: not before they were read */
+	ck_assert_int_eq(world.task.error, -VX_E_MINORITY);
+	world_end(&world);
+	check_read(0, 3, 3);
 	/* the next checkpoint mends it */
 	world_claim(&world, E2);
 	ck_assert_msg(world.task.error == 0, "%s", world.task.reason);
@@ -374,6 +378,8 @@ START_TEST(joining_is_finished_first)
 	ck_assert_ptr_nonnull(strstr(world.task.found.reason, "of the set before"));
 	world_end(&world);
 	world.failing[0] = world.failing[1] = false;
+	world_read(&world, UINT64_MAX);
+	world_end(&world);
 	world_set_disks(&world, 0x1c);
 	world_claim(&world, E2);
 	ck_assert_msg(world.task.error == 0, "%s", world.task.reason);

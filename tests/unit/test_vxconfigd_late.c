@@ -185,15 +185,23 @@ START_TEST(take_over_waits_for_the_proof)
 }
 END_TEST
 
+static void on_claimed(void *ctx, int error, uint64_t max_epoch, const char *reason)
+{
+	(void)max_epoch;
+	ck_assert_msg(error == 0, "%s", reason);
+	loop_stop(ctx);
+}
+
 /* The survey saw them: node c is a leaver of the view, so it was proven off. No fencing in this world. */
 START_TEST(take_over_of_what_the_survey_saw)
 {
 	configd.cluster.view->leaver = leavers;
 	configd.cluster.view->n_leaver = 1;
-
-	const struct takeover_group *item = take_over();
-
-	ck_assert_int_eq(item->error, -VX_E_NOFENCE);
+	ck_assert_int_eq(take_over()->error, -VX_E_UNPROVEN); /* the view has not claimed them */
+	copies_claim(shelf_find(configd.shelf, REGION_DGID), EPOCH, (struct private_claimant[CLAIMANTS]){ { 1, 0, 11 } },
+		     on_claimed, configd.loop);
+	loop_run(configd.loop);
+	ck_assert_int_eq(take_over()->error, -VX_E_NOFENCE);
 }
 END_TEST
 

@@ -43,6 +43,23 @@ START_TEST(a_member_that_the_copies_name_is_not_proven_off)
 }
 END_TEST
 
+/* T20; _i: node 2 has seen the COMMIT of what node 1 runs. */
+START_TEST(a_disabled_group_goes_on_with_what_was_seen)
+{
+	struct takeover_node node[] = { running(1, 5, 4 + (uint64_t)_i), running(2, 5, 4) };
+	const struct takeover_disk disk = { .error = -VX_E_MINORITY };
+	struct takeover out;
+
+	node[1].pending = true;
+	node[1].kind = VX__TXN_KIND__TXN_CHANGE;
+	node[1].seen = _i;
+	takeover_decide(node, 2, &disk, &out);
+	takeover_disable(node, 2, VX_PROTOCOL_DISABLED, &out);
+	ck_assert_int_eq(out.complete, _i);
+	ck_assert_uint_eq(out.base_seq, node[0].seq);
+}
+END_TEST
+
 /* D19 */
 START_TEST(a_node_remembers_more_than_the_copies_hold)
 {
@@ -270,6 +287,7 @@ int main(void)
 	tcase_add_test(tcase, an_import_that_failed);
 	tcase_add_test(tcase, a_destroy_that_was_committed);
 	tcase_add_test(tcase, a_node_counts_once);
+	tcase_add_loop_test(tcase, a_disabled_group_goes_on_with_what_was_seen, 0, 2);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

@@ -50,7 +50,7 @@ write_conf() {
 	local name value
 
 	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS \
-		LAB_SIZE LAB_POST LAB_MARK; do
+		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK; do
 		value=${!name}
 		printf '%s=%q\n' "$name" "$value"
 	done
@@ -92,11 +92,12 @@ up_failed() {
 lab_up() {
 	local count='' pacemaker='' autoboot=on started=$EPOCHREALTIME name
 	local names
-	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
+	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
 
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--pacemaker) pacemaker=1 ;;
+		--4k) LAB_SECTOR=4096 ;;
 		--no-autoboot) autoboot=off ;;
 		--disks | --size)
 			[ $# -gt 1 ] || usage_error "$1 needs a number"

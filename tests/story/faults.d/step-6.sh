@@ -7,8 +7,10 @@
 broken half-acknowledged vxiod \
 	volio/request.c '(request->failed & good) != good)' \
 	'(request->failed & good) != good && request->plexes == 0)' \
-	volio/request.c 'request->length, request->error);
-		io_end(request, request->error);' 'request->length, request->error);
+	volio/request.c 'unflushed_stay(request->vio);
+		}
+		io_end(request, request->error);' 'unflushed_stay(request->vio);
+		}
 		io_end(request, 0);'
 fault half-acknowledged 6 'a write of node $1 is on one mirror, not on the other, and not acknowledged' \
 	use last half-acknowledged
