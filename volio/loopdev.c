@@ -126,7 +126,8 @@ static int loopdev_configure(struct loopdev *loop, int number, int file)
 		.block_size = loop->block,
 		.info.lo_flags = LO_FLAGS_DIRECT_IO | (loop->read_only ? LO_FLAGS_READ_ONLY : 0),
 	};
-	int fd = loopdev_open(loop, number, O_RDWR), read_only = loop->read_only, rc = 0;
+	int fd = loopdev_open(loop, number, O_RDWR), rc = 0;
+	const int no = 0; /* BLKROSET outlasts the user of a loop device: that of the last one is undone */
 
 	if (fd < 0) {
 		return fd;
@@ -135,7 +136,7 @@ static int loopdev_configure(struct loopdev *loop, int number, int file)
 	       strnlen(loop->file, sizeof(config.info.lo_file_name) - 1));
 	if (ioctl(fd, LOOP_CONFIGURE, &config) != 0) {
 		rc = -errno;
-	} else if (ioctl(fd, BLKROSET, &read_only) != 0 || (rc = loopdev_show(loop)) != 0) {
+	} else if (ioctl(fd, BLKROSET, &no) != 0 || (rc = loopdev_show(loop)) != 0) {
 		rc = rc != 0 ? rc : -errno;
 		(void)ioctl(fd, LOOP_CLR_FD);
 	}

@@ -48,6 +48,13 @@ runs_everywhere() {
 	on a crm_mon -1 | tee /dev/stderr | grep -A 1 -F "Clone Set: vxdg-$GROUP-clone" | grep -qF "Started: [ $NODES ]"
 }
 
+fail_at_once() {	# fail_at_once DISK...: between two of them the master would move the copies (D23)
+	local master
+	master=$(master_node)
+	NODES=$(slave_nodes) lab_everywhere disk-fail "$@" && lab pause "$master" vxconfigd &&
+		NODES=$master lab_everywhere disk-fail "$@" && lab cont "$master" vxconfigd
+}
+
 lab_start 3 --pacemaker --disks 3
 story_need volume
 check "the group becomes a resource" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" "$GROUP"
@@ -55,7 +62,7 @@ wait_for 90 "it runs on all nodes" monitored 0
 fenced=$(fenced_sum)
 check "the volume is open on b" on b sh -c "exec 9<>$DEVICE; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/opener"
 
-check "two of three disks fail on all nodes" lab_everywhere disk-fail d3 d1
+check "two of three disks fail on all nodes" fail_at_once d3 d1
 check "a change is not possible, and the reason is told" change_waits_for_disks c
 wait_for 30 "the group is disabled on all nodes" group_disabled
 check "the last disk fails, too" lab_everywhere disk-fail d2

@@ -18,8 +18,10 @@ loops_there() {	# loops_there NODE
 		for i in $(seq 0 511); do test -e /dev/loop$i || mknod /dev/loop$i b 7 $i; done'
 }
 
+# A lab that is just ending may have left the loop device read-only. It goes with the mount.
 mounted() {	# mounted NODE TYPE
-	loops_there "$1" && on "$1" mount -o loop -t "$2" $DEVICE $MOUNT
+	loops_there "$1" && on "$1" sh -c "loop=\$(losetup -f --show $DEVICE) && exec 9<\$loop && losetup -d \$loop &&
+		blockdev --setrw \$loop && mount -t $2 \$loop $MOUNT"
 }
 
 longer() {

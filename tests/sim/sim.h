@@ -450,6 +450,7 @@ struct sim {
 	} epochs[128];
 	size_t epoch_count;
 	struct sim_content newest[SIM_GROUPS_MAX]; /* that anybody ran */
+	bool fold_waits; /* T20: a master of the disabled group had no volumes */
 	bool weak[SIM_GROUPS_MAX];		   /* it had no majority of its copies for a while */
 	uint64_t trouble_until;			   /* of a copy */
 	struct sim_vote {

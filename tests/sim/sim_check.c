@@ -163,7 +163,7 @@ void check_gate_opens(struct sim *sim, uint32_t node)
 				 (unsigned long long)iod->epoch);
 		}
 	}
-	for (uint32_t nid = 0; own->loaded && nid < VX_NODES_MAX; nid++) {
+	for (uint32_t nid = 0; own->loaded && !sim->fold_waits && nid < VX_NODES_MAX; nid++) {
 		bool member = sim->slot_dirty[nid] == 0;
 
 		for (size_t i = 0; view != NULL && i < view->member_count && !member; i++) {

@@ -428,8 +428,9 @@ void clustd_start(struct sim *sim, uint32_t node)
 	struct sim_clustd *clustd = &sim->node[node].clustd;
 	struct view_event event = { .type = VE_JOIN,
 				    .memory = &sim->node[node].stored,
-				    /* a node list that somebody changes now and then */
-				    .nid_wanted = (node - 1 + (uint32_t)sim->txn_count / 8) %
+				    /* a node list that somebody changes now and then, and not on all nodes */
+				    .nid_wanted = ((sim->options.seed % 32 == 1 ? 0 : node - 1) +
+						   (uint32_t)sim->txn_count / 8) %
 						  sim->options.nodes,
 				    .two_node_peer = sim->options.nodes == 2 ? 3 - node : 0 };
 

@@ -84,7 +84,11 @@ static void iod_recover(struct sim *sim, uint32_t node)
 {
 	const struct view *view = view_current(sim->node[node].clustd.core);
 
-	if (view == NULL || view->master != node || !sim->node[node].iod.loaded) {
+	if (view == NULL || view->master != node) {
+		return;
+	}
+	if (!sim->node[node].iod.loaded) {
+		sim->fold_waits |= sim->node[node].configd.group[MAIN].disabled;
 		return;
 	}
 	if (view->cold) {

@@ -65,9 +65,6 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 	if (mutant_table[mutant].why != NULL && seed % 7 == 0) { /* an argument must hold for two nodes as well */
 		return (struct sim_options){ .seed = seed, .nodes = 2, .copies = 2, .faults = 5 + seed % 4 };
 	}
-	if (mutant == MUTANT_R20_TAIL) { /* the node list changes after some transactions */
-		return (struct sim_options){ .seed = 4 * seed + 1, .nodes = 2, .copies = 2, .faults = 5 };
-	}
 	if (strncmp(mutant_table[mutant].name, "R20_", 4) == 0) {
 		/* Two nodes that lose each other before they have a view. Older programs, which
 		 * every fourth seed has, do not name who claims (R5): there R20 is all there is. */

@@ -115,6 +115,7 @@ static void on_stored(struct sim *sim, uint32_t node, struct sim_disk_task *task
 			clustd_ask_view(sim, node, "a claim above ours");
 		}
 		if (task->error == 0 && task->group == MAIN) {
+			sim->fold_waits = false;
 			iod_first_use(sim, &configd->view);
 		}
 		configd->group[task->group].take_have = task->error == 0;

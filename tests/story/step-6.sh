@@ -89,8 +89,8 @@ resync_since() {	# resync_since NODE MS: the last resync of the volume that bega
 		jq '[.tasks[] | select(.volume == "'$VOLUME'" and .state == "done" and .started_ms >= '"$2"')] | max_by(.started_ms)'
 }
 
-resync_was_partial() {
-	resync_since "$@" | json_is '.regions > 0 and .regions < .all_regions'
+resync_was_partial() {	# a node writes to two fifths of the volume, all together to four
+	resync_since "$@" | json_is '.regions > 0 and .regions * 2 < .all_regions'
 }
 
 timeline() {	# timeline CRASH_MS JSON: a table of what the freeze was made of
