@@ -148,8 +148,7 @@ START_TEST(one_copy_away)
 	/* it and one good copy: still the newest */
 	world.failing[(away + 1) % 3] = true;
 	check_read(0, 3, 3);
-	/* alone: refused */
-	world.failing[(away + 2) % 3] = true;
+	world.failing[(away + 2) % 3] = true; /* alone: refused */
 	world_read(&world, UINT64_MAX);
 	ck_assert_int_eq(world.task.found.error, -VX_E_MINORITY);
 	ck_assert_msg(strstr(world.task.found.reason, "1 of 3") != NULL, "%s", world.task.found.reason);
@@ -160,8 +159,7 @@ START_TEST(one_copy_away)
 	ck_assert_int_eq(world.task.error, -VX_E_MINORITY);
 	world_end(&world);
 	check_read(0, 3, 3);
-	/* the next checkpoint mends it */
-	world_claim(&world, E2);
+	world_claim(&world, E2); /* the next checkpoint mends it */
 	ck_assert_msg(world.task.error == 0, "%s", world.task.reason);
 	world_end(&world);
 	world_checkpoint(&world, E2, 4, 3, 7);
