@@ -41,12 +41,13 @@ uint32_t drl_disk_give_up(struct drl_disk *log)
 	return atomic_exchange(&log->at, DRL_GIVEN_UP);
 }
 
-/* For the next transfer to a log plex; -1, with which it fails, if all was given up. */
+/* For the next transfer to a log plex; -1, with which it fails, if that hangs or all was given up. */
 static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk)
 {
 	uint32_t at = log->at;
 
-	if (at == DRL_GIVEN_UP || !atomic_compare_exchange_strong(&log->at, &at, 1u << plex)) {
+	if ((log->hung >> plex & 1) != 0 || at == DRL_GIVEN_UP ||
+	    !atomic_compare_exchange_strong(&log->at, &at, 1u << plex)) {
 		return -1;
 	}
 	return log->conf->disk[disk]->fd;

@@ -17,6 +17,7 @@
 
 struct drl_disk {
 	const struct volconf *conf; /* with at least one log plex */
+	uint32_t hung;		    /* bit set of log plexes whose transfers fail at once (V54) */
 	uint32_t failed;	    /* out: bit set of log plexes with I/O errors */
 	bool corrupt;		    /* out: some block decoded on no log plex */
 	bool newer;		    /* out: ... for a newer program wrote it */

@@ -29,28 +29,6 @@ static void map_write_run(struct worker_job *job)
 	(void)drl_disk_write_recovery(&write->log, write->map, write->sequence);
 }
 
-static void map_write_answer(struct map_write *write, uint32_t failed)
-{
-	if (write->conf == write->volume->conf) {
-		control_log_errors(write->volume, failed);
-	}
-	write->done(write->ctx);
-	write->done = NULL;
-	volume_map_write_end(write->volume);
-}
-
-static void map_write_on_overdue(void *ctx)
-{
-	struct map_write *write = ctx;
-	uint32_t hung = drl_disk_give_up(&write->log);
-
-	if (hung != 0) {
-		write->volume->hung_log_rid = write->conf->log[__builtin_ctz(hung)].rid;
-	}
-	write->volume->maps_overdue++;
-	map_write_answer(write, hung);
-}
-
 static void map_write_on_done(struct worker_job *job)
 {
 	struct map_write *write = (struct map_write *)job;
@@ -60,7 +38,11 @@ static void map_write_on_done(struct worker_job *job)
 	loop_timer_cancel(&write->timer);
 	iod_job_end(iod, volume->group->shared);
 	if (write->done != NULL) {
-		map_write_answer(write, write->log.failed);
+		if (write->conf == volume->conf) {
+			control_log_errors(volume, write->log.failed);
+		}
+		write->done(write->ctx);
+		volume_map_write_end(volume);
 	} else if (--volume->maps_overdue == 0) {
 		volume->hung_log_rid = 0;
 	}
@@ -69,37 +51,71 @@ static void map_write_on_done(struct worker_job *job)
 	volume_busy_end(volume);
 }
 
-bool map_write_without(struct volume *volume, uint32_t first, uint32_t last, void (*done)(void *ctx), void *ctx)
-{
-	struct iod *iod = volume->group->iod;
-	size_t size = bits_words(volume->conf->regions) * sizeof(uint64_t);
-	struct map_write *write;
+static void map_write_on_overdue(void *ctx);
 
-	if (volume->conf->logs == 0 || bits_next(volume->map, first, last + 1) > last ||
-	    volconf_plex(volume->conf, volume->hung_log_rid) != NULL) {
-		return false;
-	}
-	write = malloc(sizeof(*write) + size);
+static struct map_write *map_write_new(struct volume *volume, struct volconf *conf, const uint64_t *map)
+{
+	size_t size = bits_words(conf->regions) * sizeof(uint64_t);
+	struct map_write *write = malloc(sizeof(*write) + size);
+
 	if (write == NULL) {
 		log_bug("out of memory");
 	}
 	*write = (struct map_write){ .job = { .run = map_write_run, .done = map_write_on_done },
 				     .volume = volume,
-				     .conf = volconf_get(volume->conf),
-				     .log.conf = volume->conf,
-				     .done = done,
-				     .ctx = ctx,
+				     .conf = volconf_get(conf),
+				     .log.conf = conf,
 				     .sequence = ++volume->map_sequence };
-	memcpy(write->map, volume->map, size);
-	for (uint32_t region = first; region <= last; region++) {
-		bits_put(write->map, region, false);
-	}
-	iod_job_begin(iod, volume->group->shared);
-	volume_busy_begin(volume);
-	volume_map_write_begin(volume);
+	memcpy(write->map, map, size);
+	return write;
+}
+
+static void map_write_submit(struct map_write *write, void (*done)(void *ctx), void *ctx)
+{
+	struct iod_group *group = write->volume->group;
+	struct iod *iod = group->iod;
+
+	write->done = done;
+	write->ctx = ctx;
+	iod_job_begin(iod, group->shared);
+	volume_busy_begin(write->volume);
 	if (iod->io_timeout_s > 0) {
 		loop_timer_set(iod->loop, &write->timer, iod->io_timeout_s * 1000, map_write_on_overdue, write);
 	}
 	worker_submit(iod->worker, "", &write->job);
+}
+
+/* Another worker writes it to the other log plexes. */
+static void map_write_on_overdue(void *ctx)
+{
+	struct map_write *write = ctx, *again = map_write_new(write->volume, write->conf, write->map);
+	uint32_t hung = drl_disk_give_up(&write->log);
+
+	if (hung != 0) {
+		write->volume->hung_log_rid = write->conf->log[__builtin_ctz(hung)].rid;
+	}
+	write->volume->maps_overdue++;
+	again->log.hung = write->log.hung | hung;
+	map_write_submit(again, write->done, write->ctx);
+	write->done = NULL;
+}
+
+bool map_write_without(struct volume *volume, uint32_t first, uint32_t last, void (*done)(void *ctx), void *ctx)
+{
+	struct volconf *conf = volume->conf;
+	struct map_write *write;
+
+	if (conf->logs == 0 || bits_next(volume->map, first, last + 1) > last) {
+		return false;
+	}
+	write = map_write_new(volume, conf, volume->map);
+	for (uint32_t region = first; region <= last; region++) {
+		bits_put(write->map, region, false);
+	}
+	for (uint32_t i = 0; i < conf->logs; i++) {
+		write->log.hung |= conf->log[i].rid == volume->hung_log_rid ? 1u << i : 0;
+	}
+	volume_map_write_begin(volume);
+	map_write_submit(write, done, ctx);
 	return true;
 }

@@ -37,7 +37,6 @@ void disk_init(void)
 {
 	uint32_t block = dsim_chance(50) ? VX_SECTOR : VX_BLOCK;
 
-	memset(disks[DISK_ABSENT].broken, 0xff, sizeof(disks[0].broken));
 	disks[DISK_ABSENT].block = VX_SECTOR;
 	for (uint32_t i = 0; i < DSIM_DISKS_MAX; i++) {
 		struct dsim_disk *disk = &disks[i];
@@ -145,7 +144,7 @@ static void disk_flush(uint32_t index, uint64_t issued)
 
 bool disk_can(uint32_t disk, enum dsim_io_kind kind, uint32_t node)
 {
-	return (disks[disk].broken[kind] & (BIT(0) | BIT(node))) == 0;
+	return disk < DISK_ABSENT && (disks[disk].broken[kind] & (BIT(0) | BIT(node))) == 0;
 }
 
 /* Any part of it, from the front. The maps of a log are so small here that they would never tear: they do so in a sector. */
