@@ -208,6 +208,7 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 	steps_forget(&configd->steps->leave);
 	takeover_cancel(configd);
 	survey_forget_looked(configd);
+	configd->exits++;
 	request_give_up(configd, reason);
 	relay_give_up(configd, reason);
 	endings_break(configd->endings);

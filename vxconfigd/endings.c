@@ -84,10 +84,7 @@ const char *endings_known(const struct ending_ring *ring, const uint8_t *txid,
 	if (ending == ENDING_COMMITTED || ending == ENDING_OPEN) {
 		return ending == ENDING_COMMITTED ? "committed" : "unknown";
 	}
-	if (facts->answered == NULL || facts->answered[0] == '\0' || strcmp(facts->answered, "unknown") == 0) {
-		return NULL;
-	}
-	return facts->answered;
+	return facts->answered != NULL && facts->answered[0] != '\0' ? facts->answered : NULL;
 }
 
 const char *endings_judge(const struct ending_ring *ring, const uint8_t *txid,

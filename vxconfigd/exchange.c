@@ -275,7 +275,7 @@ void exchange_send_view(struct configd *configd, Vx__CfgView *view)
 	Vx__CfgMsg msg = VX__CFG_MSG__INIT;
 
 	view->epoch = cview_epoch(&configd->cluster);
-	view->master_serial = configd->serial;
+	view->master_serial = configd->serial + configd->exits;
 	msg.body_case = VX__CFG_MSG__BODY_VIEW;
 	msg.view = view;
 	if (clust_send_config(configd->clust, &msg) != 0) {

@@ -375,6 +375,8 @@ static void check_failing_logs(void)
 	for (uint32_t i = 0; c.conf != NULL && i < c.conf->logs; i++) {
 		if (!log_is_good(i)) {
 			c.unlogged = c.differs | c.may;
+		}
+		if (!log_is_good(i) || dsim.now < dsim.hangs_until) { /* V54: what hangs counts as failed */
 			c.uncleared |= c.log[i].map[0];
 		}
 	}

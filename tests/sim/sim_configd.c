@@ -142,6 +142,7 @@ void configd_out(struct sim *sim, uint32_t node)
 	configd->generation++;
 	configd->took_over = configd->stopped = configd->left = false;
 	configd->leave = 0;
+	configd->exits++;
 	request_sim_give_up(sim, node);
 	relay_sim_give_up(sim, node);
 	outcome_sim_part(sim, node, false);
@@ -269,7 +270,7 @@ void configd_serve_joins(struct sim *sim, uint32_t node)
 		peer->join = false;
 		msg.only = peer->nodeid;
 		msg.serial = peer->join_serial;
-		msg.node = (uint32_t)configd->serial;
+		msg.node = (uint32_t)configd->serial + (configd->exits << 24);
 		configd_send(sim, node, &msg);
 	}
 }

@@ -164,9 +164,9 @@ static int many(const struct runner *runner)
 
 		own.seed = result.seed;
 		printf("seed %llu fails: %s\nagain: make sim SEED=%llu NODES=%u COPIES=%u DISK_GROUPS=%u "
-		       "FAULT_COUNT=%u TRACE=1\n",
+		       "FAULT_COUNT=%u KINDS=%u%s TRACE=1\n",
 		       (unsigned long long)own.seed, result.failure, (unsigned long long)own.seed, own.nodes,
-		       own.copies, own.groups, own.faults);
+		       own.copies, own.groups, own.faults, own.kinds, own.hard ? " HARD=1" : "");
 		fflush(stdout);
 		shorten(&own);
 	} else if (!good) {

@@ -46,7 +46,7 @@ static void takeover_tell(struct sim *sim, uint32_t node)
 	struct sim_told *told = sim_alloc(sim, SIM_GROUPS_MAX * sizeof(*told));
 	struct sim_cfg_msg msg = { .kind = CFG_VIEW, .told = told };
 
-	msg.node = (uint32_t)configd->serial;
+	msg.node = (uint32_t)configd->serial + (configd->exits << 24);
 	for (uint32_t group = 0; group < sim->groups; group++) {
 		const struct sim_group *own = &configd->group[group];
 
