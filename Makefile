@@ -181,10 +181,10 @@ COPIES ?= 3
 FAULT_COUNT ?= 5
 DISK_GROUPS ?= 0
 SEED ?= 1
+SIM_WORLD = --nodes $(NODES) --copies $(COPIES) --groups $(DISK_GROUPS) --faults $(FAULT_COUNT) --kinds $(KINDS) $(if $(HARD),--hard)
 .PHONY: sim check-sim check-mutants check-sim-exhaustive datasim check-datasim
 check-sim: $(B)/tests/vxsim
-	$(Q)$< --seeds $(SEEDS) --first $(FIRST) --nodes $(NODES) --copies $(COPIES) --groups $(DISK_GROUPS) --faults $(FAULT_COUNT) \
-		--kinds $(KINDS) $(if $(HARD),--hard)
+	$(Q)$< --seeds $(SEEDS) --first $(FIRST) $(SIM_WORLD)
 # Each mutation until a rule of the safety list is broken: MUTANT=R1_CLOSE for one.
 check-mutants: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim
 	$(Q)$(if $(filter V%,$(MUTANT)),,$< --mutants $(MUTANT))
@@ -193,8 +193,7 @@ check-mutants: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim
 check-sim-exhaustive: $(B)/tests/vxsim
 	$(Q)$< --exhaustive
 sim: $(B)/tests/vxsim
-	$(Q)$< --seed $(SEED) --nodes $(NODES) --copies $(COPIES) --groups $(DISK_GROUPS) --faults $(FAULT_COUNT) \
-		--kinds $(KINDS) $(if $(HARD),--hard) $(if $(TRACE),--trace)
+	$(Q)$< --seed $(SEED) $(SIM_WORLD) $(if $(TRACE),--trace)
 
 # The data path: KINDS of faults as a mask (0: as the seed says).
 KINDS ?= 0

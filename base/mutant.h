@@ -114,9 +114,11 @@
 	X(R19_LEAVING, CORE, "who is made master does not want to leave", \
 	  "it costs two reconfigurations and nothing else") \
 	X(R20_CLAIM, CORE, "of two nodes the other one's claim is looked for", NULL) \
+	X(R20_LOWER, CORE, "... also below the own one", NULL) \
 	X(R20_FRESH, CORE, "a fencing from before it was seen last is no proof", NULL) \
 	X(R20_TAIL, CORE, "two nodes never claim the same epoch", NULL) \
-	X(R20_ONCE, CORE, "a survey tells each open claim once", NULL) \
+	X(R20_ONCE, CORE, "a survey tells each open claim once", \
+	  "a group tells two at most: it takes more groups than are here to crowd one out") \
 	X(R21_RANGE, CORE, "who does not speak the protocol is refused", NULL) \
 	X(R21_UPGRADE, CORE, "the protocol is raised to what all members speak", NULL) \
 	X(R22_LOOK, CORE, "a view for a joiner waits until it is known whether it may join", \
@@ -165,6 +167,7 @@
 	X(T13_JOIN, MODEL, "a vxconfigd that comes back asks the master", \
 	  "the second line: without the group its vote is no") \
 	X(T20_SEEN, CORE, "a change whose COMMIT was seen is run while its group is disabled", NULL) \
+	X(T20_DEPUTY, CORE, "who runs a disabled group folds its maps for a master that does not", NULL) \
 	X(T17_CLAIM, CORE, "a group that nobody runs is taken in a view that has claimed it", NULL) \
 	X(T17_LATE, CORE, "whom copies name that the survey did not see is proven off before they are written", NULL) \
 	X(D1_CHECKSUM, CORE, "a block whose checksum is wrong is none", NULL) \

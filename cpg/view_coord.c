@@ -94,11 +94,15 @@ static void view_coord_set(struct view_core *core, enum view_coord coord)
 	core->coord_token = view_token(core); /* answers to what was asked before are void */
 }
 
-/* Its own claim may be on its way to the copies. */
-static bool view_coord_may_write(const struct view_core *core)
+/* R4: a round ends early. Its claim may be on its way to the copies, so the next HELLO needs another stop. */
+static void view_coord_break_off(struct view_core *core)
 {
-	return core->coord == VC_SURVEY || core->coord == VC_RESURVEY || core->coord == VC_CLAIM ||
-	       core->coord == VC_VERIFY;
+	bool may_write = core->coord == VC_SURVEY || core->coord == VC_RESURVEY || core->coord == VC_CLAIM ||
+			 core->coord == VC_VERIFY || core->coord == VC_SENT;
+
+	if (may_write && !MUTANT(R4_CLAIM)) {
+		core->stop = STOP_NOT;
+	}
 }
 
 void view_coord_cancel(struct view_core *core, struct view_effects *fx)
@@ -106,9 +110,7 @@ void view_coord_cancel(struct view_core *core, struct view_effects *fx)
 	if (core->coord == VC_IDLE) {
 		return;
 	}
-	if (view_coord_may_write(core) && !MUTANT(R4_CLAIM)) {
-		core->stop = STOP_NOT; /* R4 */
-	}
+	view_coord_break_off(core);
 	if (core->switching.nodeid != 0) { /* R19: forgotten; vxconfigd holds, so a view is made */
 		core->switching = (struct view_switch){ 0 };
 		core->reconf_wanted = true;
@@ -320,17 +322,22 @@ static bool view_peer_away(const struct view_core *core)
 	return core->peer != 0 && !view_in_totem(core, core->peer);
 }
 
-/*
- * Is there a claim that this process did not make, and that may become a view at any moment? What is below our own
- * was dealt with before. It stays open where ours could not be written, and such a group is not taken (T17).
- */
+/* What the survey showed was dealt with. It stays open until a content is written. */
+static bool view_claim_is_known(const struct view_core *core, uint64_t epoch)
+{
+	for (size_t i = 0; i < VX_OPEN_CLAIMS_MAX && core->coord == VC_VERIFY; i++) {
+		if (core->known_claim[i] == epoch || (MUTANT(R20_LOWER) && epoch >> 8 < core->next.epoch >> 8)) {
+			return true;
+		}
+	}
+	return epoch == core->own_claim[0] || epoch == core->own_claim[1];
+}
+
+/* Is there a claim that this process did not make, and that may become a view at any moment? */
 static bool view_peer_claims(const struct view_core *core, const struct view_event *event)
 {
-	uint64_t counter = core->coord == VC_VERIFY ? core->next.epoch >> 8 : 0;
-
 	for (size_t i = 0; i < event->open_claim_count && view_peer_away(core); i++) {
-		if (event->open_claim[i] >> 8 >= counter && event->open_claim[i] != core->own_claim[0] &&
-		    event->open_claim[i] != core->own_claim[1]) {
+		if (!view_claim_is_known(core, event->open_claim[i])) {
 			return !MUTANT(R20_CLAIM);
 		}
 	}
@@ -412,6 +419,7 @@ void view_coord_surveyed(struct view_core *core, const struct view_event *event,
 	if (core->coord == VC_VERIFY) {
 		if (view_peer_claims(core, event) || core->max_epoch > core->next.epoch ||
 		    !view_coord_all_proven(core)) {
+			view_coord_break_off(core);
 			view_coord_rstart(core, fx); /* R20: both claimed, neither knew */
 		} else {
 			view_coord_newview(core, fx);
@@ -427,6 +435,9 @@ void view_coord_surveyed(struct view_core *core, const struct view_event *event,
 			view_coord_claim(core, fx);
 		}
 		return;
+	}
+	for (size_t i = 0; i < VX_OPEN_CLAIMS_MAX; i++) {
+		core->known_claim[i] = i < event->open_claim_count ? event->open_claim[i] : 0;
 	}
 	if (core->contested) { /* R20: the other one may run */
 		const struct view_leaver unknown = { .nodeid = core->peer, .how = VIEW_LOST };

@@ -126,6 +126,7 @@ struct view_core {
 	uint32_t peer; /* the other node; 0: a majority is needed */
 	bool contested;
 	uint64_t own_claim[2]; /* the last ones of this process */
+	uint64_t known_claim[VX_OPEN_CLAIMS_MAX]; /* open ones that the survey of this round showed; 0: none */
 	struct view next;      /* the view being made */
 
 	/* who is off (R6) */

@@ -236,6 +236,8 @@ static void control_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *
 		load_submit(iod, asker->id, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_UNLOAD) {
 		unload_submit(iod, asker->id, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DEPUTY) {
+		deputy_submit(iod, asker->id, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND) {
 		suspend_request(iod, asker->id, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_RESUME) {

@@ -45,17 +45,17 @@ void gate_leave(struct vio *vio)
 void gate_queue(struct io_request *request)
 {
 	struct io_request_list *gate = &request->vio->gate;
-	struct io_request *later = TAILQ_FIRST(gate);
+	struct io_request *earlier = TAILQ_LAST(gate, io_request_list);
 
 	request->troubled_us = 0; /* V55: meanwhile nobody may be asked about the disks */
 	request->state = IO_GATE;
-	while (later != NULL && later->number < request->number) {
-		later = TAILQ_NEXT(later, link);
+	while (earlier != NULL && earlier->number > request->number) {
+		earlier = TAILQ_PREV(earlier, io_request_list, link);
 	}
-	if (later != NULL) {
-		TAILQ_INSERT_BEFORE(later, request, link);
+	if (earlier != NULL) {
+		TAILQ_INSERT_AFTER(gate, earlier, request, link);
 	} else {
-		TAILQ_INSERT_TAIL(gate, request, link);
+		TAILQ_INSERT_HEAD(gate, request, link);
 	}
 }
 

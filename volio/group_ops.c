@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The other operations on groups: IodUnload, IodFormatLog. */
+/* The other operations on groups: IodUnload, IodDeputy, IodFormatLog. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -78,6 +78,24 @@ void unload_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 
 	op_submit(iod, asker, msg, sizeof(struct unload), dgid, group != NULL && group->shared,
 		  unload_start);
+}
+
+/* ---- deputy: after a load that is still under way ---- */
+
+static void deputy_start(struct op *op)
+{
+	struct iod_group *group = iod_group(op->iod, op->dgid);
+
+	if (group != NULL) {
+		group->deputy_epoch = op->msg->iod_deputy->epoch;
+		group->deputy = op->msg->iod_deputy->nodeid;
+	}
+	op_end(op, 0, NULL);
+}
+
+void deputy_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
+{
+	op_submit(iod, asker, msg, sizeof(struct op), msg->iod_deputy->dgid, true, deputy_start);
 }
 
 /* ---- format a log ---- */

@@ -42,6 +42,8 @@ struct iod_group {
 	struct volume_list by_rid[IOD_BUCKETS]; /* the same, by record id modulo that */
 	uint64_t asker;	     /* the connection that loaded what runs; 0: nobody, or not all of it (V45) */
 	uint64_t epoch, seq; /* ... and which content that is */
+	uint64_t deputy_epoch; /* in that view ... */
+	uint32_t deputy;       /* ... this member folds its maps (T20) */
 };
 
 LIST_HEAD(iod_group_list, iod_group);

@@ -4,7 +4,7 @@
  * shared volumes.
  *
  *   STOP     gate shut; resyncs and windows end; acknowledged when nothing is in flight (V17)
- *   RECOVER  the master folds the maps of leavers that were not clean (V15)
+ *   RECOVER  the master, or its deputy, folds the maps of leavers that were not clean (V15)
  *   RESUME   recovery maps are read (V18), the gate opens, owned resyncs begin (V25)
  *   LEAVE    waits until nothing is open, then everything is cleaned and removed (V16)
  *   ABORT    queued I/O fails, issued I/O is waited for, everything is removed (V8)
@@ -216,7 +216,7 @@ static uint32_t leavers_unclean(const Vx__View *view)
 }
 
 /*
- * Whose maps the master folds. In a cold view nobody is left who could name all who did not leave
+ * Whose maps are folded. In a cold view nobody is left who could name all who did not leave
  * cleanly: the last view may have ended before its own fold (R10). All of them then.
  */
 static uint32_t slots_to_fold(const Vx__View *view)
@@ -227,11 +227,17 @@ static uint32_t slots_to_fold(const Vx__View *view)
 	return leavers_unclean(view);
 }
 
+/* Is it this node that folds the maps of the group: the master, or its deputy (T20)? */
+static bool recover_is_mine(const Vx__View *view, const struct iod_group *group)
+{
+	return view->self == (group->deputy_epoch == view->epoch ? group->deputy : view->master);
+}
+
 static void recover_volume(struct cluster *cluster, struct volume *volume, void *ctx)
 {
 	uint32_t slots = slots_to_fold(cluster->view);
 
-	if (volume->conf->logs > 0 && slots != 0 && !volume->leaving) {
+	if (volume->conf->logs > 0 && slots != 0 && !volume->leaving && recover_is_mine(cluster->view, volume->group)) {
 		fold_volume(volume, slots, true, ctx);
 	}
 }
@@ -250,9 +256,7 @@ static void recover_begin(struct cluster *cluster)
 {
 	struct step_parts *parts = step_parts_begin(cluster, step_parts_done);
 
-	if (cluster_is_master(cluster->iod)) {
-		each_shared(cluster, recover_volume, &parts->gather);
-	}
+	each_shared(cluster, recover_volume, &parts->gather);
 	gather_end(&parts->gather, 0, NULL);
 }
 

@@ -47,6 +47,7 @@ void ops_drop_empty_groups(struct iod *iod);
 /* The operations. IodLoad, IodChange: */
 void load_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 void unload_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+void deputy_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 void format_log_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 
 /* suspend.c */

@@ -321,7 +321,6 @@ struct volume_waiter {
 void volume_map_write_begin(struct volume *volume)
 {
 	volume->map_writes++;
-	volume_busy_begin(volume);
 }
 
 void volume_map_write_end(struct volume *volume)
@@ -335,7 +334,6 @@ void volume_map_write_end(struct volume *volume)
 		gather_end(waiter->gather, 0, NULL);
 		free(waiter);
 	}
-	volume_busy_end(volume);
 }
 
 void volume_map_wait(struct volume *volume, struct gather *gather)

@@ -12,6 +12,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/iod_link.h"
 #include "vxconfigd/outcome.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/request_queue.h"
@@ -215,6 +216,26 @@ static void adopt_content(struct adopt *adopt, struct group *group, Vx__Config *
 	group_remember(group, group->config, adopt_on_remembered, adopt);
 }
 
+static void adopt_on_deputy(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
+{
+	(void)answer;
+	adopt_on_loaded(ctx, error == -VX_E_PROTO ? 0 : error, reason); /* an older vxiod */
+}
+
+/* Every vxiod knows it before step 5, so that only one of them folds. */
+static void adopt_deputy(struct configd *configd, const Vx__GroupView *view)
+{
+	Vx__IodDeputy deputy = VX__IOD_DEPUTY__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	deputy.dgid = view->dgid;
+	deputy.epoch = cview_epoch(&configd->cluster);
+	deputy.nodeid = view->deputy;
+	msg.body_case = VX__IPC__BODY_IOD_DEPUTY;
+	msg.iod_deputy = &deputy;
+	iod_call(configd->iod, &msg, adopt_on_deputy, adopt_new(configd, view));
+}
+
 /* T20: nothing may be changed for now; what runs goes on, the same on all nodes. An older master tells no hash. */
 static void adopt_disabled(struct adopt *adopt, struct group *group)
 {
@@ -231,6 +252,9 @@ static void adopt_disabled(struct adopt *adopt, struct group *group)
 			 view->name);
 		adopt_end(adopt, -VX_E_STALE, reason);
 		return;
+	}
+	if (view->deputy != 0) {
+		adopt_deputy(adopt->configd, view);
 	}
 	if (completes || (config != NULL && adopt_is_activation(group))) { /* vxiod must be told */
 		adopt_content(adopt, group, proto_clone(config));
@@ -451,6 +475,7 @@ void adopt_group(struct configd *configd, const Vx__GroupView *view)
 		adopt_end(adopt, -VX_E_FULL, "too many disk groups");
 		return;
 	}
+	group->deputy = view->deputy;
 	if (view->disabled[0] != '\0') {
 		adopt_disabled(adopt, group);
 		return;

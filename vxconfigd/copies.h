@@ -51,7 +51,7 @@ struct copies_found {
 	Vx__Config *config; /* newest valid content by (epoch, seq); NULL if none. The callback may take it (set NULL) */
 	uint64_t max_epoch; /* highest epoch or claim on any copy */
 	uint64_t claimed;   /* the same if it is an open claim on a majority (D7), else 0 */
-	/* The newest claims, if no content of their epoch is there: several made at the same time. */
+	/* The newest claim of each of the two places, if no content has followed it. */
 	struct open_claims open_claims;
 	Vx__Member **durable; /* members of the newest durable view; none after a clean close */
 	size_t durable_count;

@@ -98,22 +98,28 @@ static void decide_claimant(struct copies_found *found, const struct private_cla
 	PROTO_ADD(found->claimant, found->claimant_count, proto_clone(&member));
 }
 
-/* R20: who claims goes above all that it has seen, so those with the same counter did not see each other. */
+/* R5: who claims goes above all that it has seen, so those with the same counter did not see each other. */
 static void decide_open_claims(struct decide *decide, uint64_t content_epoch)
 {
+	uint64_t newest[2] = { 0, 0 }; /* in each place: of two nodes each has its own (R20) */
+
 	for (size_t i = 0; i < 2 * decide->count; i++) {
 		const struct copy_image *image = decide->copy[i / 2].image;
 		const struct private_claim *claim = image != NULL ? &image->claim[i % 2] : NULL;
 
-		if (claim == NULL || claim->epoch <= content_epoch ||
-		    claim->epoch >> 8 != decide->found->max_epoch >> 8) {
+		if (claim == NULL || claim->epoch <= content_epoch) {
 			continue;
 		}
-		open_claims_add(&decide->found->open_claims, claim->epoch);
-		for (size_t k = 0; k < CLAIMANTS; k++) {
+		newest[i % 2] = claim->epoch > newest[i % 2] ? claim->epoch : newest[i % 2];
+		for (size_t k = 0; k < CLAIMANTS && claim->epoch >> 8 == decide->found->max_epoch >> 8; k++) {
 			if (claim->by[k].nodeid != 0) {
 				decide_claimant(decide->found, &claim->by[k]);
 			}
+		}
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(newest); i++) {
+		if (newest[i] != 0) {
+			open_claims_add(&decide->found->open_claims, newest[i]);
 		}
 	}
 }

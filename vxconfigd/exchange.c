@@ -111,6 +111,7 @@ static Vx__GroupState *exchange_group_state(const struct group *group)
 		state->seen_commit = txn_has_seen(&group->txn);
 	}
 	state->loaded = group->loaded;
+	state->let_go = group->configd->leaving;
 	state->activation = exchange_mode(group);
 	exchange_add_modes(&state->node, &state->n_node, &group->activation);
 	return state;
@@ -126,6 +127,7 @@ static void exchange_add_notes(struct configd *configd, Vx__CfgState *state)
 
 		if ((group == NULL || group->config == NULL) &&
 		    !group_note_is_over(configd, notes->group[i]->dgid)) {
+			notes->group[i]->let_go = configd->leaving;
 			PROTO_ADD(state->group, state->n_group, proto_clone(notes->group[i]));
 		}
 	}

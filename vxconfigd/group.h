@@ -51,6 +51,7 @@ struct group {
 	struct activation_map activation;
 	bool lacks_copy; /* the last write left a copy out */
 	bool loaded; /* vxiod runs it */
+	uint32_t deputy; /* of this view, as in GroupView */
 	struct group_told told;
 	struct touched touched; /* since then, and what it did not take, for it had let go of its volumes */
 	bool equal; /* what it will be told next: plexes are equal, for nobody used the group (V49) */

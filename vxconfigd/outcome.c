@@ -52,13 +52,12 @@ static struct ending_facts outcome_facts(struct configd *configd, const uint8_t 
 	const Vx__Reply *answered = answers_find(configd->answers, txid);
 	struct ending_facts facts = { .answered = answered != NULL ? answered->outcome : NULL,
 				      .waits = request_is_known(configd, txid) };
-	bool is_open = endings_find(configd->endings, txid) == ENDING_OPEN;
 	struct group *group;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		bool is_final = group->config != NULL && !(is_open && group->undecided != NULL); /* T20 */
-		const Vx__Outcome *outcome = is_final ? config_outcome_find(group->config, txid) : NULL;
+		bool is_open = group->undecided != NULL && endings_find(configd->endings, txid) == ENDING_OPEN; /* T20 */
+		const Vx__Outcome *outcome = group->config != NULL && !is_open ? config_outcome_find(group->config, txid) : NULL;
 
 		if (outcome != NULL) {
 			facts.content = outcome->committed ? "committed" : "aborted";

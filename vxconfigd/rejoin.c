@@ -94,6 +94,7 @@ static Vx__GroupView *rejoin_group_view(const struct group *group)
 	}
 	if (group->state == GROUP_DISABLED) {
 		proto_string_set(&view->disabled, group->reason);
+		view->deputy = group->deputy;
 	}
 	exchange_add_modes(&view->node, &view->n_node, &group->activation);
 	exchange_add_disks(group->configd, group->config, view);

@@ -260,3 +260,15 @@ void takeover_decide(const struct takeover_node *node, size_t count,
 		takeover_from_nothing(node, count, out);
 	}
 }
+
+uint32_t takeover_deputy(const struct takeover_node *node, size_t count, uint32_t master)
+{
+	uint32_t folds = 0;
+
+	for (size_t i = 0; i < count && !MUTANT(T20_DEPUTY); i++) {
+		if (node[i].runs && !node[i].let_go && (folds == 0 || node[i].nodeid == master)) {
+			folds = node[i].nodeid;
+		}
+	}
+	return folds == master ? 0 : folds;
+}

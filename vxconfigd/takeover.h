@@ -21,6 +21,7 @@ struct takeover_node {
 	bool have; /* has a content in force: epoch, seq, hash; else epoch and seq are what it
 		      remembers (T12) */
 	bool runs; /* its vxiod has the group */
+	bool let_go; /* ... no more: the node leaves (R12) */
 	uint64_t epoch, seq, hash;
 	bool pending; /* has a transaction that has not ended: txid, kind, seen */
 	uint8_t txid[ID_BYTES];
@@ -67,6 +68,8 @@ void takeover_decide(const struct takeover_node *node, size_t count,
 		     const struct takeover_disk *disk, struct takeover *out);
 /* T20: it was refused, or could not be stored. Base and pending transaction become what the members run meanwhile. */
 void takeover_disable(const struct takeover_node *node, size_t count, uint32_t protocol, struct takeover *decision);
+/* T20: who folds the maps of a disabled group for a master that has none of its volumes. 0: it has them, or nobody has. */
+uint32_t takeover_deputy(const struct takeover_node *node, size_t count, uint32_t master);
 bool takeover_is_newer(uint64_t epoch_a, uint64_t seq_a, uint64_t epoch_b, uint64_t seq_b);
 
 #endif

@@ -68,6 +68,7 @@ static Vx__GroupView *takeover_group_view(const struct takeover_group *item)
 	if (item->error != 0) {
 		proto_string_set(&view->disabled, item->reason);
 		view->hash = decision->base_hash;
+		view->deputy = takeover_deputy(item->node, item->node_count, item->run->configd->cluster.self);
 	}
 	if (item->config != NULL) {
 		view->epoch = item->config->epoch;
@@ -366,6 +367,7 @@ static void takeover_add_state(struct takeover_run *run, uint32_t nodeid,
 	struct takeover_node node = { .nodeid = nodeid,
 				      .have = state->have,
 				      .runs = state->loaded,
+				      .let_go = state->let_go,
 				      .epoch = state->epoch,
 				      .seq = state->seq,
 				      .hash = state->hash,

@@ -13,7 +13,7 @@ export LAB_BUILD=build-faults
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-MATRIX=$TEST_DIR/../crash/matrix PRIVATE_SECTORS=65536
+MATRIX=$TEST_DIR/../crash/matrix
 
 daemon_of() {	# daemon_of POINT: which daemon comes there
 	sed -n "s/^\tX($1, \([a-z]*\), .*/\1/p" "$TEST_DIR/../../base/fault.h"
@@ -29,12 +29,8 @@ keep_marked() {	# keep_marked NODE
 	on "$1" sh -c "$STAMP write $DEVICE --node $1 --volume $VOLUME --from $(torn_block "$1") --count 1 --rate 10 >/dev/null 2>&1 &"
 }
 
-# Real ones last too short to be hit. Only the recovery from that node's map makes this one good.
 power_off() {	# power_off NODE
-	local disk sector
-	read -r disk sector <<<"$SECOND_PLEX"
-	on "$1" dd if=/dev/urandom of="/dev/vxdisk/$disk" bs=4k count=1 oflag=direct status=none \
-		seek=$(((PRIVATE_SECTORS + sector) / 8 + $(torn_block "$1") + 1)) && lab crash "$1"
+	power_off_torn "$1" "$SECOND_PLEX" $(($(torn_block "$1") + 1))
 }
 
 # ---- what leads to the point ----
@@ -123,12 +119,18 @@ change_found() {	# change_found TRIGGER
 	esac
 }
 
+join_prepare() {
+	check "$OTHER loses power" power_off "$OTHER"
+	wait_for 60 "the others go on" view_without "$OTHER"
+}
+
 trigger() {
 	case $1 in
 	change) change_begin vxplex -g "$GROUP" -o rm dis "$SMALL-02" ;;
 	init) change_begin vxdg -s init "$SPARE" s1=d4 ;;
 	destroy | deport) change_begin vxdg "$1" "$SPARE" ;;
 	lost) power_off "$OTHER" ;;
+	join) story_boot_all ;;
 	abort) on "$OTHER" vxclustadm abortnode ;; # V8: its writers end
 	leave)
 		lab kill "$OTHER" stamp TERM # it waits until nobody has the volume open
@@ -214,6 +216,7 @@ strike() {
 	configd) lab kill "$ARMED" vxconfigd ;;
 	iod) lab kill "$ARMED" vxiod ;;
 	master) power_off "$MASTER" ;;
+	joiner) lab crash "$OTHER" ;;
 	copy) lab disk-fail "$ARMED" d3 ;;
 	copies) lab_everywhere disk-fail d2 d3 ;;
 	site) power_off "$MASTER" && lab_everywhere disk-fail d2 d3 ;;
@@ -287,6 +290,7 @@ row() {	# row POINT ROLE TRIGGER ACTION
 	done
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
+	[ "$what" != join ] || join_prepare
 	check "$point is armed on $ARMED" arm "$point"
 	trigger "$what" >"$TEST_OUTPUT" 2>&1
 	wait_for 60 "${DAEMON:+$DAEMON of }$ARMED comes there ($what)" is_there "$point"
@@ -327,7 +331,7 @@ row() {	# row POINT ROLE TRIGGER ACTION
 
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
-SECOND_PLEX=$(on a vxprint -g "$GROUP" -ht | awk -v plex="$VOLUME-02" '$1 == "sd" && $3 == plex { print $4, $5 }')
+SECOND_PLEX=$(second_plex)
 if [ $# = 0 ]; then
 	mapfile -t rows < <(sed -nE "s/[[:space:]]+(check${LONG:+|long})\$//p" "$MATRIX" | grep -v '^#')
 	set -- "${rows[@]}"

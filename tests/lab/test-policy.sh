@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # diskdetpolicy, row by row as the original's table (T18, V7, V37). Node b loses disks, alone or with all others.
+# One row differs: where b alone has lost all plexes, "global" detaches none. It would cost all a mirror, and not help b.
 #
 #	the volume: d4 d5	its logs and most copies of the configuration: d1 d2 d3
 . "$(dirname "$0")/testlib.sh"
@@ -19,12 +20,8 @@ ROWS=(
 )
 
 cables() {	# cables disk-fail|disk-heal NODES DISKS
-	local node disk
-	for node in ${2//,/ }; do
-		for disk in ${3//,/ }; do
-			lab "$1" "$node" "$disk" || return 1
-		done
-	done
+	# shellcheck disable=SC2086 # a list
+	NODES=${2//,/ } lab_everywhere "$1" ${3//,/ }
 }
 
 transfer() {	# transfer NODE OPERAND...: of dd

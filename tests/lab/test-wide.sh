@@ -18,6 +18,14 @@ write_blocks() {	# write_blocks NODE COUNT
 	on "$1" dd if=/dev/urandom of="$DEVICE" bs=4k seek=1024 count="$2" oflag=direct conv=notrunc
 }
 
+disk_sysfs() {	# disk_sysfs FILE: of a disk, as node a has it
+	cat "/sys/dev/block/$(on a stat -L -c %Hr:%Lr /dev/vxdisk/d1)/$1"
+}
+
+flushes() {
+	disk_sysfs stat | awk '{ print $16 }'
+}
+
 counted() {	# counted FILTER OPTION...: of jq, over the objects
 	on c vxstat -g "$GROUP" --json "${@:2}" | jq -c ".objects | $1" | xargs
 }
@@ -37,6 +45,13 @@ check "NBD tells them" output_has "block_size_minimum: 4096" on b nbdinfo "nbd+u
 check "a writes parts of them" fio_on a
 check "b reads that" fio_on b --verify_only
 check "all plexes are equal on the disks" plexes_equal
+
+echo "# a flush reaches a disk that has a cache"
+check_is "the disk has one" "write back" "$(disk_sysfs queue/write_cache)"
+check "a writes" write_blocks a 1
+before=$(flushes)
+check "... and flushes" on a sync "$DEVICE"
+check "the disk was flushed" test "$(flushes)" -gt "$before"
 
 echo "# vxstat"
 check "the counters are set to zero" on a vxstat -g "$GROUP" -r

@@ -226,6 +226,21 @@ lab_everywhere() {
 	done
 }
 
+# DISK SECTOR at which the second plex of the story's volume begins.
+second_plex() {
+	on a vxprint -g "$GROUP" -ht | awk -v plex="$VOLUME-02" '$1 == "sd" && $3 == plex { print $4, $5 }'
+}
+
+# power_off_torn NODE "DISK SECTOR" BLOCK: its last write, of that block of 4 KiB, is on that plex only. Real ones last too
+# short to be hit. Only the recovery from that node's map makes this one good.
+power_off_torn() {
+	local disk sector private_sectors=65536
+
+	read -r disk sector <<<"$2"
+	on "$1" dd if=/dev/urandom of="/dev/vxdisk/$disk" bs=4k count=1 oflag=direct status=none \
+		seek=$(((private_sectors + sector) / 8 + $3)) && lab crash "$1"
+}
+
 # copies_online GROUP COUNT: so many disks hold its newest configuration.
 copies_online() {
 	on a vxdg list "$1" | tee /dev/stderr | awk -v want="$2" '/state=clean online/ { have++ } END { exit have != want }'

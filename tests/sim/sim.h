@@ -100,7 +100,9 @@ enum sim_outcome { OUTCOME_NONE, OUTCOME_COMMITTED, OUTCOME_ABORTED, OUTCOME_UNK
 
 struct sim_told {
 	bool have;
+	bool runs;		    /* STATE */
 	int disabled;		    /* VIEW */
+	uint32_t deputy;	    /* VIEW */
 	struct sim_content base;    /* VIEW: before the pending one */
 	struct sim_content content; /* STATE: runs, or remembers */
 };
@@ -198,6 +200,7 @@ struct sim_iod {
 	uint64_t hung;	   /* until then a disk does not answer it */
 	uint64_t incarnation;
 	uint32_t nid;
+	uint32_t folds; /* who does that in this view (T20) */
 	uint64_t set;	/* the content that it runs */
 	uint64_t leave; /* serial of the leave that is asked for; 0: none */
 };
@@ -261,6 +264,7 @@ struct sim_group {
 	struct takeover decision;
 	bool second_read, take_have;
 	int take_error;
+	uint32_t deputy;
 	struct sim_content take;
 };
 
@@ -271,6 +275,7 @@ struct sim_configd {
 	struct sim_peer peer[VX_NODES_MAX];
 	uint64_t master_serial, join_serial, generation;
 	uint64_t hold, stop, config, work, leave, abort; /* serials of StepRuns under way */
+	uint64_t claimed;				 /* the epoch that it tried last */
 	int adopting, adopt_error;
 
 	struct sim_group group[SIM_GROUPS_MAX];
@@ -451,7 +456,6 @@ struct sim {
 	} epochs[128];
 	size_t epoch_count;
 	struct sim_content newest[SIM_GROUPS_MAX]; /* that anybody ran */
-	bool fold_waits; /* T20: a master of the disabled group had no volumes */
 	bool weak[SIM_GROUPS_MAX];		   /* it had no majority of its copies for a while */
 	uint64_t trouble_until;			   /* of a copy */
 	struct sim_vote {
@@ -513,6 +517,7 @@ void iod_clustd_lost(struct sim *sim, uint32_t node);
 void iod_view(struct sim *sim, uint32_t node, const struct view *view);
 void iod_suspend(struct sim *sim, uint32_t node, struct sim_ref ref);
 void iod_resume(struct sim *sim, uint32_t node);
+bool iod_is_used(const struct sim *sim, const struct view *view); /* has a member the volumes? */
 void iod_first_use(struct sim *sim, const struct view *view);
 void iod_load(struct sim *sim, uint32_t node, uint64_t set);
 bool iod_is_quiet(const struct sim *sim, uint32_t node);
@@ -566,31 +571,5 @@ void pacemaker_gone(struct sim *sim, uint32_t node, bool failed);
 void fault_make(struct sim *sim);
 void fault_look(struct sim *sim);
 const char *fault_name(enum sim_fault_kind kind);
-
-/* ---- sim_check.c: the safety list ---- */
-void check_view(struct sim *sim, uint32_t node, const struct view *view);
-void check_gate_opens(struct sim *sim, uint32_t node);
-void check_applied(struct sim *sim, uint32_t node, uint64_t set);
-void check_runs(struct sim *sim, uint32_t node, uint32_t group);
-void check_running(struct sim *sim, uint32_t node);
-void check_answer(struct sim *sim, uint8_t txn, enum sim_outcome outcome);
-void check_lost(struct sim *sim, uint32_t node, uint8_t txn, uint64_t began);
-void check_disk_write(struct sim *sim, uint32_t node, uint32_t group, uint64_t epoch);
-void check_claim(struct sim *sim, uint32_t node, uint64_t before, uint64_t after);
-void check_quiet(struct sim *sim, uint32_t node, const char *word);
-void check_no_quorum(struct sim *sim, uint32_t node);
-void check_processes(struct sim *sim, uint32_t node, const struct view_node *here, size_t count);
-void check_ring(struct sim *sim, uint32_t node, uint32_t members);
-void check_has_quorum(struct sim *sim, uint32_t node, bool claims);
-void check_stored(struct sim *sim, uint32_t node, uint64_t epoch);
-/* What a node says of a transaction: VOTE, PREPARED. */
-void check_vote(struct sim *sim, uint32_t node, struct sim_ref ref, enum sim_cfg_kind kind, int error);
-void check_write_begins(struct sim *sim, uint32_t node, struct sim_ref ref);
-void check_commit(struct sim *sim, uint32_t node, struct sim_ref ref);
-void check_rstart(struct sim *sim, uint32_t node);
-void check_ask_fence(struct sim *sim, uint32_t node, uint32_t victim);
-void check_port_send(struct sim *sim, uint32_t node);
-void check_takeover(struct sim *sim, uint32_t node, const struct takeover *decision);
-void check_alive(struct sim *sim);
 
 #endif

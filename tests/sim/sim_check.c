@@ -14,7 +14,7 @@
  *   I10  a view is open only while the vxclustd of each member stays in the group (R1)
  *   I11  one master, a member, and one list of members for each epoch (R5, R7, R8, R19)
  *   I12  a gate opens only when nobody outside the view has I/O in flight (R1, R6, R13)
- *   I13  no gate opens before each map of one that did not leave cleanly was folded (R10, R12)
+ *   I13  no gate opens before each map of one that did not leave cleanly was folded (R10, R12, T20)
  *   I14  without quorum no view is open, and none is made (R5, R15)
  *   I15  the clients of a node know no view before its disk does (R7)
  *   I16  after stop a client sends nothing until the next view (R17)
@@ -35,12 +35,11 @@
  *   LIVE after the last fault all nodes become members that run, and all answers are known
  *        (R3, R9, R11, R14, R19, R22, T17)
  */
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "tests/sim/sim_request.h"
 
 #include <string.h>
-
-#define SIM_CALM (900 * SIM_S) /* after the last fault: all must be well by then */
 
 static struct sim_epoch *check_epoch(struct sim *sim, uint64_t epoch)
 {
@@ -57,6 +56,11 @@ static struct sim_epoch *check_epoch(struct sim *sim, uint64_t epoch)
 	return &sim->epochs[sim->epoch_count++];
 }
 
+void check_blind(struct sim *sim, uint32_t group, uint64_t epoch)
+{
+	check_epoch(sim, epoch)->unclaimed[group] = true;
+}
+
 /* R5d. Nobody can take a claim away again but one who claims more. */
 static void check_claimed(struct sim *sim, uint32_t node, struct sim_epoch *epoch)
 {
@@ -68,8 +72,8 @@ static void check_claimed(struct sim *sim, uint32_t node, struct sim_epoch *epoc
 
 			claimed += copy->claim[0] >= epoch->epoch || copy->claim[1] >= epoch->epoch;
 		}
-		epoch->unclaimed[group] = claimed <= sim->copies[group] / 2;
-		if (epoch->unclaimed[group] && !sim->weak[group]) {
+		epoch->unclaimed[group] |= claimed <= sim->copies[group] / 2;
+		if (claimed <= sim->copies[group] / 2 && !sim->weak[group]) {
 			sim_fail(sim, "I17 node %u installs view %#llx, which is claimed on %u of %u copies of group %u",
 				 node, (unsigned long long)epoch->epoch, claimed, sim->copies[group], group);
 		}
@@ -95,10 +99,11 @@ static void check_alone(struct sim *sim, uint32_t node, const struct view *view)
 	uint32_t peer = node == 1 ? 2 : 1;
 	const struct view_core *core = sim->node[peer].clustd.core;
 
-	if (sim->options.nodes == 2 && !sim->weak[MAIN] && !view_has_member(view, peer) &&
+	if (sim->options.nodes == 2 && !view_has_member(view, peer) &&
 	    sim_proc_runs(sim, peer, PROC_CLUSTD) && view_is_open(core) &&
 	    !sim->node[peer].iod.gone && sim->node[peer].in_group && sim->node[node].in_group &&
-	    !view_has_member(view_current(core), node)) {
+	    !view_has_member(view_current(core), node) && !check_epoch(sim, view->epoch)->unclaimed[MAIN] &&
+	    !check_epoch(sim, view_current(core)->epoch)->unclaimed[MAIN]) {
 		sim_fail(sim,
 			 "I23 node %u installs view %#llx alone, node %u is alone in view %#llx",
 			 node, (unsigned long long)view->epoch, peer,
@@ -125,7 +130,7 @@ void check_view(struct sim *sim, uint32_t node, const struct view *view)
 	}
 	for (size_t i = 0; i < view->member_count; i++) {
 		members |= UINT64_C(1) << view->member[i].nodeid;
-		if (!view->cold && !sim->weak[MAIN]) { /* else nobody knows; it is folded first (V18) */
+		if (!view->cold && iod_is_used(sim, view)) { /* else nobody knows; it is folded first (V18, V28) */
 			check_slot(sim, &view->member[i]);
 		}
 	}
@@ -135,7 +140,7 @@ void check_view(struct sim *sim, uint32_t node, const struct view *view)
 		epoch->master = view->master;
 		epoch->members = members;
 		sim->views++;
-	} else if (sim->weak[MAIN] && epoch->members != members) {
+	} else if (epoch->unclaimed[MAIN] && epoch->members != members) {
 		/* one of the two could not be claimed, and nothing is written in it (R14) */
 		epoch->master = view->master;
 		epoch->members = members;
@@ -163,7 +168,7 @@ void check_gate_opens(struct sim *sim, uint32_t node)
 				 (unsigned long long)iod->epoch);
 		}
 	}
-	for (uint32_t nid = 0; own->loaded && !sim->fold_waits && nid < VX_NODES_MAX; nid++) {
+	for (uint32_t nid = 0; own->loaded && nid < VX_NODES_MAX; nid++) {
 		bool member = sim->slot_dirty[nid] == 0;
 
 		for (size_t i = 0; view != NULL && i < view->member_count && !member; i++) {
@@ -481,113 +486,5 @@ void check_takeover(struct sim *sim, uint32_t node, const struct takeover *decis
 				 "I6 node %u fails a transaction that node %u has seen committed",
 				 node, configd->peer[i].nodeid);
 		}
-	}
-}
-
-/* NULL: nothing. */
-static const char *node_lacks(const struct sim_node *n, uint32_t nodes, uint32_t groups)
-{
-	for (uint32_t group = 1; group < groups && n->configd.settled; group++) {
-		if (!n->configd.group[group].have || n->configd.group[group].disabled) {
-			return "a group that is enabled";
-		}
-	}
-	return !n->power					     ? "power"
-	       : n->clustd.core == NULL				     ? "vxclustd"
-	       : view_state(n->clustd.core) != VS_MEMBER	     ? "membership"
-	       : !view_is_settled(n->clustd.core)		     ? "a settled view"
-	       : view_current(n->clustd.core)->member_count != nodes ? "a member"
-	       : !n->iod.gate					     ? "an open gate"
-	       : !n->configd.settled				     ? "a settled vxconfigd"
-	       : !n->configd.group[MAIN].have || n->configd.adopting > 0	     ? "the group"
-	       : n->configd.group[MAIN].disabled				     ? "an enabled group"
-	       : n->clustd.switch_to != 0			     ? "an answer to setmaster"
-								     : NULL;
-}
-
-/* Nothing is wrong any more: nobody has a reason to have a node fenced that runs. */
-void check_ask_fence(struct sim *sim, uint32_t node, uint32_t victim)
-{
-	const struct sim_node *n = &sim->node[victim];
-
-	if (sim->healed && sim->now > sim->healed_at + 60 * SIM_S && victim != node &&
-	    n->power && n->clustd.core != NULL && view_is_settled(n->clustd.core) &&
-	    n->proc[PROC_CLUSTD].up && n->proc[PROC_CLUSTD].paused_until == 0 &&
-	    n->proc[PROC_COROSYNC].paused_until == 0) {
-		sim_fail(sim, "LIVE node %u has node %u fenced, which runs well", node, victim);
-	}
-}
-
-/* Nothing but leaves and what members ask for, of programs that know who is ready. */
-static bool check_is_calm(const struct sim *sim)
-{
-	for (uint32_t i = 1; i <= sim->options.nodes; i++) {
-		if (sim->node[i].proto_min < VX_PROTOCOL_SETMASTER) {
-			return false;
-		}
-	}
-
-	const uint32_t calm = 1u << FAULT_LEAVE | 1u << FAULT_LEAVE_ALL | 1u << FAULT_RECONF |
-			      1u << FAULT_SETMASTER | 1u << FAULT_HEAL;
-
-	for (size_t i = 0; i < sim->fault_next && i < sim->fault_count; i++) {
-		if ((calm >> sim->fault[i].kind & 1) == 0) {
-			return false;
-		}
-	}
-	return true;
-}
-
-void check_nobody(struct sim *sim)
-{
-	char reason[VX_REASON_MAX];
-
-	for (uint32_t i = 1; i <= sim->options.nodes; i++) {
-		const struct view_core *core = sim->node[i].clustd.core;
-
-		if (core != NULL && view_current(core) != NULL) {
-			return;
-		}
-	}
-	for (uint32_t group = 0; group < sim->groups && check_is_calm(sim); group++) {
-		struct copy_image *image = NULL;
-		uint64_t newest = 0;
-		size_t named = 0; /* by the newest copy, which counts (D15) */
-
-		for (uint32_t i = 0; i < sim->copies[group]; i++) {
-			if (disk_read(sim, group, i, &image, reason) == 0 && image->body != NULL &&
-			    image->header.generation > newest) {
-				newest = image->header.generation;
-				named = image->body->n_durable;
-			}
-			copy_image_free(image);
-			image = NULL;
-		}
-		if (named > 0) {
-			sim_fail(sim, "I25 all left cleanly, and the copies of group %u name members", group);
-		}
-	}
-}
-
-void check_alive(struct sim *sim)
-{
-	bool late = sim->now > sim->healed_at + SIM_CALM;
-
-	for (uint32_t node = 1; node <= sim->options.nodes; node++) {
-		const char *lacks = node_lacks(&sim->node[node], sim->options.nodes, sim->groups);
-
-		if (lacks != NULL && late) {
-			sim_fail(sim, "LIVE: %llu s after the last fault node %u lacks %s",
-				 (unsigned long long)(SIM_CALM / SIM_S), node, lacks);
-		}
-		if (lacks != NULL) {
-			return;
-		}
-	}
-	if (client_idle(sim)) {
-		sim->over = true;
-	} else if (late) {
-		sim_fail(sim, "LIVE: %llu s after the last fault a utility has no answer",
-			 (unsigned long long)(SIM_CALM / SIM_S));
 	}
 }

@@ -2,6 +2,7 @@
 /* The simulator: utilities. One transaction at a time each; one that lost its answer asks for the
  * outcome until somebody knows it (T11). */
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_request.h"
 
 #define CLIENT_BACK_OFF 7 /* so often an eager one doubles its pause while it finds no member */

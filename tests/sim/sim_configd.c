@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "tests/sim/sim_request.h"
 #include "vxconfigd/endings.h"
@@ -175,6 +176,7 @@ static void exchange_scanned(struct sim *sim, uint32_t node, uint64_t generation
 		const struct sim_group *own = &configd->group[group];
 
 		told[group].have = own->have && own->now.epoch != 0;
+		told[group].runs = group == MAIN && sim->node[node].iod.loaded;
 		told[group].content =
 			told[group].have ? own->now : sim->node[node].memory[group];
 	}
@@ -265,6 +267,7 @@ void configd_serve_joins(struct sim *sim, uint32_t node)
 			told[group].have = own->have;
 			told[group].content = told[group].base = own->now;
 			told[group].disabled = own->disabled ? -VX_E_STALE : 0;
+			told[group].deputy = own->deputy;
 		}
 		msg.told = told;
 		peer->join = false;

@@ -12,6 +12,7 @@
 
 #include "base/errors.h"
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "vxconfigd/copies_core.h"
 

@@ -4,6 +4,7 @@
 
 #include "base/mutant.h"
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 
 static void iod_shut(struct sim *sim, uint32_t node)
@@ -84,11 +85,7 @@ static void iod_recover(struct sim *sim, uint32_t node)
 {
 	const struct view *view = view_current(sim->node[node].clustd.core);
 
-	if (view == NULL || view->master != node) {
-		return;
-	}
-	if (!sim->node[node].iod.loaded) {
-		sim->fold_waits |= sim->node[node].configd.group[MAIN].disabled;
+	if (view == NULL || sim->node[node].iod.folds != node || !sim->node[node].iod.loaded) {
 		return;
 	}
 	if (view->cold) {
@@ -139,15 +136,20 @@ void check_told_equal(struct sim *sim, uint32_t node, bool equal)
 	}
 }
 
-/* V28: the master of this view has stored the group. What a cold view folds anyway is left to that. */
-void iod_first_use(struct sim *sim, const struct view *view)
+bool iod_is_used(const struct sim *sim, const struct view *view)
 {
-	bool used = view->cold;
+	bool used = false;
 
 	for (size_t i = 0; i < view->member_count; i++) {
 		used = used || sim->node[view->member[i].nodeid].iod.loaded;
 	}
-	if (!used && sim->weak[MAIN]) {
+	return used;
+}
+
+/* V28: the master of this view has stored the group. What a cold view folds anyway is left to that. */
+void iod_first_use(struct sim *sim, const struct view *view)
+{
+	if (!view->cold && !iod_is_used(sim, view) && sim->weak[MAIN]) {
 		iod_fold_all(sim);
 	}
 }
@@ -195,6 +197,7 @@ void iod_view(struct sim *sim, uint32_t node, const struct view *view)
 	const struct view_member *self = view_member_of(view, node);
 
 	iod->epoch = view->epoch;
+	iod->folds = view->master;
 	iod->nid = self->nid;
 	iod->incarnation = self->incarnation;
 }

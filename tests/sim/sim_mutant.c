@@ -65,6 +65,12 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 	if (mutant_table[mutant].why != NULL && seed % 7 == 0) { /* an argument must hold for two nodes as well */
 		return (struct sim_options){ .seed = seed, .nodes = 2, .copies = 2, .faults = 5 + seed % 4 };
 	}
+	if (mutant == MUTANT_T17_CLAIM || mutant == MUTANT_R20_LOWER) { /* two nodes apart, and a copy that comes and goes */
+		return (struct sim_options){
+			.seed = seed, .kinds = 1u << FAULT_COPY_AWAY, .nodes = 2, .copies = 2, .faults = 2,
+			.hard = mutant == MUTANT_R20_LOWER
+		};
+	}
 	if (strncmp(mutant_table[mutant].name, "R20_", 4) == 0) {
 		/* Two nodes that lose each other before they have a view. Older programs, which
 		 * every fourth seed has, do not name who claims (R5): there R20 is all there is. */
@@ -75,10 +81,13 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 					     .faults = SIM_FAULTS_MAX,
 					     .groups = mutant == MUTANT_R20_ONCE ? 3 : 0 };
 	}
-	if (mutant == MUTANT_T17_CLAIM) { /* two nodes apart, and a copy that comes and goes */
-		return (struct sim_options){
-			.seed = seed, .kinds = 1u << FAULT_COPY_AWAY, .nodes = 2, .copies = 2, .faults = 2
-		};
+	if (mutant == MUTANT_T20_DEPUTY) { /* nodes go and come while copies are away, and become master */
+		return (struct sim_options){ .seed = seed,
+					     .kinds = 1u << FAULT_COPY_AWAY | 1u << FAULT_ABORT | 1u << FAULT_SETMASTER,
+					     .nodes = 3,
+					     .copies = 3,
+					     .faults = SIM_FAULTS_MAX,
+					     .hard = true };
 	}
 	if (mutant == MUTANT_T20_SEEN) { /* many changes, and views without a majority of the copies */
 		return (struct sim_options){ .seed = 4 * seed + 2,
@@ -231,8 +240,8 @@ int mutants_run(const char *only, int jobs)
 			}
 		}
 	}
-	printf("%u are noticed, %u are explained instead\n", passed, argued);
-	printf("%u passed, %u failed, 0 skipped\n", passed + argued, failed);
+	printf("%u are noticed; %u are explained instead, and count as skipped\n", passed, argued);
+	printf("%u passed, %u failed, %u skipped\n", passed, failed, argued);
 	munmap(result, MUTANT_COUNT * sizeof(*result));
 	return failed > 0 || passed + argued == 0 ? 1 : 0;
 }

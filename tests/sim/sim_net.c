@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_net.h"
 
 /* What a vxclustd finds on its two connections, in order. */

@@ -5,6 +5,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 
 #define BIT(node) (1u << (node))

@@ -5,6 +5,7 @@
 
 #include "base/id.h"
 #include "base/mutant.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_request.h"
 
 static uint64_t now_ms(const struct sim *sim)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The simulator: survey, claim and close of all groups, as vxconfigd/survey.c. */
 #include "base/errors.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 
 /* All groups together. */
@@ -38,6 +39,7 @@ static void survey_add_member(struct sim_disk_task *sum, const struct view_membe
 /* A group that cannot be read or claimed will be disabled. */
 static void on_group(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 {
+	const struct sim_configd *configd = &sim->node[node].configd;
 	struct survey *survey = task->ptr;
 	struct sim_disk_task *sum = &survey->sum;
 
@@ -50,6 +52,8 @@ static void on_group(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 	}
 	if (task->op == DISK_CLAIM && task->error == -VX_E_STALE) {
 		survey->error = task->error;
+	} else if ((task->error != 0 || sim->copies_old) && configd->claimed > configd->view.epoch) {
+		check_blind(sim, task->group, configd->claimed);
 	}
 	survey_answered(sim, node, survey);
 }
@@ -65,6 +69,7 @@ void survey_sim_run(struct sim *sim, uint32_t node, const struct sim_work *work)
 						     : DISK_CHECKPOINT;
 	survey->sum.generation = configd->generation;
 	survey->sum.token = work->serial;
+	configd->claimed = survey->sum.op == DISK_CLAIM ? work->view->epoch : configd->claimed;
 	for (uint32_t group = sim->groups; group-- > 0;) {
 		const struct sim_group *own = &configd->group[group];
 		struct sim_disk_task *task = disk_task(sim, node, group, survey->sum.op);

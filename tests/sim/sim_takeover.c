@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "cpg/view_core.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "tests/sim/sim_request.h"
 
@@ -53,6 +54,7 @@ static void takeover_tell(struct sim *sim, uint32_t node)
 		told[group] = (struct sim_told){
 			.have = own->take_error == 0,
 			.disabled = own->take_error,
+			.deputy = own->deputy,
 			.base = { own->decision.base_epoch, own->decision.base_seq, own->decision.base_hash, 0 },
 			.content = own->take,
 		};
@@ -80,6 +82,7 @@ static void takeover_nodes(const struct sim *sim, uint32_t node, uint32_t group,
 		}
 		list[i] = (struct takeover_node){ .nodeid = configd->peer[i].nodeid,
 						  .have = told->have,
+						  .runs = told->runs,
 						  .epoch = told->content.epoch,
 						  .seq = told->content.seq,
 						  .hash = told->content.set,
@@ -100,6 +103,7 @@ static void takeover_end(struct sim *sim, uint32_t node, uint32_t group, int err
 	if (error != 0) {
 		takeover_nodes(sim, node, group, list);
 		takeover_disable(list, configd->view.member_count, VX_PROTOCOL_DISABLED, &configd->group[group].decision);
+		configd->group[group].deputy = takeover_deputy(list, configd->view.member_count, node);
 	}
 	if (--configd->taking == 0) {
 		takeover_tell(sim, node);
@@ -115,7 +119,6 @@ static void on_stored(struct sim *sim, uint32_t node, struct sim_disk_task *task
 			clustd_ask_view(sim, node, "a claim above ours");
 		}
 		if (task->error == 0 && task->group == MAIN) {
-			sim->fold_waits = false;
 			iod_first_use(sim, &configd->view);
 		}
 		configd->group[task->group].take_have = task->error == 0;
@@ -440,6 +443,9 @@ static int adopt_disabled(struct sim *sim, uint32_t node, const struct sim_cfg_m
 	if (own->have && content.set != base->set &&
 	    takeover_is_newer(base->epoch, base->seq, content.epoch, content.seq)) {
 		return -VX_E_STALE;
+	}
+	if (msg->told[MAIN].deputy != 0) {
+		sim->node[node].iod.folds = msg->told[MAIN].deputy;
 	}
 	if (completes) {
 		own->now = content;

@@ -6,6 +6,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "tests/sim/sim_request.h"
 

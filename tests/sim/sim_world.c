@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The simulator: clock, events, chance, memory. */
 #include "tests/sim/chance.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 
 #include <stdarg.h>

@@ -41,7 +41,7 @@ story_10() {
 	typed a "pcs property set maintenance-mode=true"
 	typed c "vxclustadm stopnode"
 	refused c "vxassist -g $GROUP make out 10m"
-	prove "a node out of the cluster says so" grep -Eq "$ERROR_FORM.*([Cc]luster|[Nn]o such disk group)" <<<"$OUT"
+	prove "a node out of the cluster says so" grep -Eq "$ERROR_FORM.*[Cc]luster" <<<"$OUT"
 	prove "and nothing came of it" vol_missing a out
 	typed c "vxclustadm startnode"
 	await 60 "it is back" all_members

@@ -66,7 +66,7 @@ START_TEST(a_claim_on_an_empty_copy_does_not_count)
 }
 END_TEST
 
-/* R20: claims without a content: the newest, and those that did not see each other */
+/* R20: claims without a content: the newest in each place */
 START_TEST(open_claims)
 {
 	struct copy_image *image;
@@ -90,8 +90,9 @@ START_TEST(open_claims)
 	world_claim(&world, E3);
 	world_end(&world);
 	world_read(&world, UINT64_MAX);
-	ck_assert_uint_eq(world.task.found.open_claims.count, 1); /* it knew them all */
-	ck_assert_uint_eq(world.task.found.open_claims.epoch[0], E3);
+	ck_assert_uint_eq(world.task.found.open_claims.count, 2); /* the lower one may be as new */
+	ck_assert_uint_eq(world.task.found.open_claims.epoch[0] + world.task.found.open_claims.epoch[1],
+			  E3 + E2 + 1);
 	ck_assert_uint_eq(world.task.found.claimant_count, CLAIMANTS); /* R5: they may write, and no content names them */
 	ck_assert_uint_eq(world.task.found.claimant[1]->incarnation, region_by[1].incarnation);
 	ck_assert(world.task.found.claimant[1]->claims);

@@ -60,6 +60,19 @@ START_TEST(a_disabled_group_goes_on_with_what_was_seen)
 }
 END_TEST
 
+/* T20 */
+START_TEST(who_runs_a_disabled_group_folds_for_a_master_that_does_not)
+{
+	const struct takeover_node node[] = { { .nodeid = 1, .runs = true, .let_go = true },
+					      { .nodeid = 2, .runs = true },
+					      { .nodeid = 3, .runs = true } };
+
+	ck_assert_uint_eq(takeover_deputy(node, 3, 1), 2);
+	ck_assert_uint_eq(takeover_deputy(node, 3, 3), 0);
+	ck_assert_uint_eq(takeover_deputy(node, 1, 1), 0);
+}
+END_TEST
+
 /* D19 */
 START_TEST(a_node_remembers_more_than_the_copies_hold)
 {
@@ -288,6 +301,7 @@ int main(void)
 	tcase_add_test(tcase, a_destroy_that_was_committed);
 	tcase_add_test(tcase, a_node_counts_once);
 	tcase_add_loop_test(tcase, a_disabled_group_goes_on_with_what_was_seen, 0, 2);
+	tcase_add_test(tcase, who_runs_a_disabled_group_folds_for_a_master_that_does_not);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }
