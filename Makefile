@@ -232,7 +232,7 @@ DATA_ROUNDS ?= 20
 DATA_LAYOUTS := mirror nolog stripes mirror3 layered concat stripe
 check-data: build stage $(B)/tests/vxdatasim
 	$(Q)$(B)/tests/vxdatasim --seeds 30000 --first $$(($(DATA_SEED) * 30000))
-	$(Q)LIMIT=7200 tests/run-lab $(foreach l,$(DATA_LAYOUTS),"tests/lab/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
+	$(Q)LONG=1 LIMIT=7200 tests/run-lab $(foreach l,$(DATA_LAYOUTS),"tests/lab/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
 		$(addprefix tests/lab/test-,files.sh layouts.sh layered.sh attach.sh resize.sh disk-lost.sh sick-disk.sh stranded.sh detach.sh bounds.sh \
 			block.sh vxiod.sh fastresync.sh verify.sh pace.sh local.sh policy.sh wide.sh exclusive.sh fuse-queues.sh \
 			outage.sh hung-path.sh differs.sh task.sh)

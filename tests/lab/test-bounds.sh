@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # The bounds of vxiod (V2): 512 volumes with 64 requests each at one time, within the memory that DESIGN.md states.
+# Without LONG=1 it is 64 volumes.
 #
 #	node a: vxiod <- iodctl     g/v, g/v1 ... g/v511: plexes on d1, d2
 . "$(dirname "$0")/testlib.sh"
 
 VOLUMES=512 REQUESTS=64
+[ -n "${LONG:-}" ] || VOLUMES=64
 MOST_KIB=$((32 * 1024 + VOLUMES * (96 + REQUESTS * 4))) # requests of 4 KiB
 ! grep -sqx Y /sys/module/fuse/parameters/enable_uring || MOST_KIB=$((MOST_KIB + VOLUMES * 32 * $(nproc --all) * 5))
 
