@@ -15,7 +15,7 @@
 
 static void view_step_begin(struct view_core *core, struct view_effects *fx)
 {
-	if (core->leave_said && !MUTANT(R12_STEPS)) {
+	if (core->leave_decided && !MUTANT(R12_STEPS)) {
 		return; /* R12: its word is behind the NEWVIEW in the stream */
 	}
 
@@ -131,7 +131,7 @@ void view_on_newview(struct view_core *core, const struct view_packet *packet,
 	if (self == NULL && MUTANT(R14_LEFT_OUT)) {
 		return;
 	}
-	if ((self == NULL || self->incarnation != core->self.incarnation) && core->leave_said) {
+	if ((self == NULL || self->incarnation != core->self.incarnation) && core->leave_decided) {
 		return; /* R12: it goes when its word comes back, for the reason that it has */
 	}
 	if (self == NULL || self->incarnation != core->self.incarnation) {

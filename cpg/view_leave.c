@@ -228,8 +228,7 @@ void view_join_end(struct view_core *core, struct view_effects *fx)
 		return;
 	}
 	view_state_set(core, VS_LEAVING);
-	core->leave_ready = true;
-	view_stop_begin(core, fx); /* a claim of a round that ended may be on its way */
+	core->leave_ready = core->leave_decided = true; /* view_leave_try() stops, and says it */
 }
 
 void view_on_leave(struct view_core *core, const char *reason, struct view_effects *fx)
