@@ -56,7 +56,7 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
 	}
-	if (len < vol->len && strcmp(vol->usetype, "gen") != 0 && !plan_has_flag(work, "f")) {
+	if (len < vol->len && !plan_has_flag(work, "f")) {
 		return plan_say(work, SHRINK_LOSES, vol->name, (unsigned long long)len);
 	}
 	return 0;

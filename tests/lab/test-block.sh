@@ -67,6 +67,8 @@ check "no thread of vxiod waits for dirty pages" memory_is_ready b
 typed a "vxvol -g $GROUP set block=on $VOLUME"
 wait_for 10 "every node has a block device" on_all test -b $BLOCK
 check "it is as long as the volume" size_is "$(on a stat -c %s $DEVICE)"
+check "V56: it shrinks while it is open" on a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m <$BLOCK &&
+	[ \$(blockdev --getsize64 $BLOCK) = $((100 << 20)) ]"
 check "V56: when it has grown, its devices have" on a sh -c "stat $DEVICE && vxassist -g $GROUP growto $VOLUME 400m &&
 	[ \$(stat -c %s $DEVICE) = $((400 << 20)) ] && [ \$(blockdev --getsize64 $BLOCK) = $((400 << 20)) ]"
 wait_for 5 "... and soon those of all nodes" size_is $((400 << 20))

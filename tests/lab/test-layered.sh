@@ -39,7 +39,8 @@ wait_for 60 "each column has one left" active_mirrors "1/2 1/2"
 wait_for 15 "the writers go on" writers_grow $NODES
 check "the disks come back" lab_everywhere disk-heal d1 d4
 wait_for 90 "vxrecover makes it whole" whole_again
-check "it grows" on c vxassist -g "$GROUP" growby "$VOLUME" 20m
+check "it grows" on c vxassist -g "$GROUP" growby "$VOLUME" 30m
+check "it shrinks" on b vxassist -g "$GROUP" -f shrinkby "$VOLUME" 10m
 victim=$(slave_nodes | tail -n 1)
 lab autoboot off
 lab crash "$victim"

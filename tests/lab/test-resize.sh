@@ -49,8 +49,16 @@ wait_for 5 "it is longer for everybody" size_is "$VOLUME" $((300 * 1048576))
 wait_for 15 "the writers make progress" writers_grow a b c
 wait_for 60 "the mirrors are equal again" volume_synced
 check "only the new space and what was being written was copied" only_new_space a
-check "it cannot become shorter while it is open" output_has "volume vol1 is open: stamp" \
-	on a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 250m 2>&1; true"
+
+# ---- shorter, with all nodes writing, and one behind the new end ----
+on b fio --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --iodepth=8 --rw=randwrite --offset=290m --size=8m \
+	--rate_iops=200 --time_based --runtime=120 >"$WORK/fio" 2>&1 </dev/null &
+behind=$!
+wait_for 30 "b writes near the end" on a sh -c "! cmp -s -n 8M $DEVICE /dev/zero 290M"
+check "the volume shrinks" on a vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
+wait_for 5 "it is shorter for everybody" size_is "$VOLUME" $((250 * 1048576))
+check "who wrote behind that has got an error" not wait "$behind"
+wait_for 15 "the others make progress" writers_grow a b c
 
 # ---- again, onto other disks; a node is lost meanwhile ----
 check "resyncs are slow" slow 300
@@ -76,7 +84,7 @@ check "c writes to the end" on c sh -c \
 check_is "a reads it" "$(yes data | head -c 16777216 | md5sum)" "$(on a dd if=$DEVICE bs=1M skip=484 iflag=direct 2>/dev/null | md5sum)"
 check "the plexes are equal" plexes_equal
 
-# ---- shorter ----
+# ---- shorter: disks become free ----
 check "not without -f" output_has 'V-80-1-1086 Volume vol1: what it holds behind 512000 sectors would be lost' \
 	on b sh -c "vxassist -g $GROUP shrinkto $VOLUME 250m 2>&1; true"
 check "it becomes shorter" on b vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m

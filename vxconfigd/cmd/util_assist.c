@@ -33,7 +33,7 @@ static const struct tool_verb vxassist_verbs[] = {
 	{ "growby", "VOLUME LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "... or that much longer" },
 	{ "shrinkto", "VOLUME LENGTH", 2, 2, GROUP_NEEDED, true, false, NULL,
-	  "make a volume that short; nobody may have it open" },
+	  "make a volume that short, with -f: what is behind is lost" },
 	{ "shrinkby", "VOLUME LENGTH", 2, 2, GROUP_NEEDED, true, false, NULL,
 	  "... or that much shorter" },
 	{ "remove", "volume|mirror|log VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
