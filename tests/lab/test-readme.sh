@@ -27,8 +27,8 @@ says() {
 	done <<<"$expected"
 }
 
-# What prints nothing changes something, once. What is shown is there for a reader who pastes the page; only what
-# follows the loss of a node takes its time to come true.
+# What prints nothing changes something, once. What is shown is there for a reader who pastes the page; only new
+# mirrors, and what follows the loss of a node, take their time to come true.
 tried() {
 	case $where:$command in
 	:) ;;
@@ -44,6 +44,8 @@ tried() {
 			wait_for $patience "$where# $command: says what README shows" says
 		else
 			check "$where# $command" lab run "$where" sh -c "$command"
+			[[ $command != *layout=mirror* ]] ||
+				wait_for 120 "... the mirrors become equal" not output_has ' SYNC ' lab run "$where" vxprint -g data -ht
 		fi
 		;;
 	esac

@@ -108,8 +108,10 @@ settled() {	# settled COUNT NODE...: ... and nothing is under way
 }
 
 one_master_rest_slaves() {
-	local n masters=0 slaves=0
+	local n masters=0 slaves=0 master
+	master=$(master_node) || return 1
 	for n in ${*:-$NODES}; do
+		[ "$(on "$n" vxdctl -c mode | sed -n 's/^master: //p')" = "$master" ] || return 1
 		case $(role_of "$n") in
 		MASTER) masters=$((masters + 1)) ;;
 		SLAVE) slaves=$((slaves + 1)) ;;

@@ -228,6 +228,7 @@ START_TEST(a_vxconfigd_that_goes_after_the_write_does_not)
 		ck_assert(!has(TXN_FX_SEND_ABORT));
 		for (size_t i = point; i < VX_COUNT_OF(way) - 1; i++) {
 			if (way[i].from == SELF) {
+				ck_assert_int_ne(txn.master, TXN_IDLE); /* T5: those who are left are waited for */
 				message(&txn, way[i].type, SELF);
 			} else if (way[i].from == 0) {
 				result(&txn, way[i].type);
