@@ -40,7 +40,7 @@ half_written() {
 	local last status=0
 	last=$(journal_last "$1-own")
 	[ "${last%% *}" = 1 ] || return 1
-	plexes_equal --block "${last##* }" || status=$?
+	on "$(others_of "$1" | head -n 1)" "$TREE/tests/tools/plexcmp" "$GROUP" "$VOLUME" --block "${last##* }" || status=$?
 	[ "$status" = 1 ] && [ "$(journal_last "$1-own")" = "$last" ]
 }
 

@@ -10,7 +10,8 @@ story_7() {
 	other=$(others_of "$master" | head -n 1)
 	writers_start
 	await 30 "all six writers have acknowledged writes" writers_acked
-	say "On $other a second volume is asked for at the moment in which $master, the master, loses power."
+	say "$master, the master, is stuck in a write as in step 6. On $other a second volume is asked for, and $master loses power."
+	write_half "$master"
 	on "$other" vxassist -g "$GROUP" make vol2 20m layout=mirror nmirror=2 logtype=drl >"$WORK/make.out" 2>&1 </dev/null &
 	local make=$!
 	lose_node "$master"

@@ -33,12 +33,8 @@ fault no-twice 7 'vxassist -g $GROUP make vol2 20m layout=mirror nmirror=2 logty
 # The master dies before it hears of the request, and the next one says that it was done.
 broken outcome-guessed vxconfigd \
 	vxconfigd/relay.c 'outcome_since(configd, ask->request->txid.data, relay->sent_ms)' '"committed"'
-outcome_guessed() {
-	use a,b,c outcome-guessed
-	hook 'all six writers have acknowledged writes' lab pause "$(nodes_of master)" vxconfigd
-}
 fault outcome-guessed 7 'it said yes: the volume is there' \
-	outcome_guessed
+	use a,b,c outcome-guessed
 
 broken other-words-after-loss vxconfigd \
 	vxconfigd/server_query.c 'info->config = proto_clone(group->config);' 'info->config = proto_clone(group->config);
@@ -54,5 +50,5 @@ fault gate-stays-open-7 7 'I/O stood still on every survivor until the fencing w
 fault writes-dropped-7 7 'no acknowledged write is missing' \
 	use last writes-dropped
 
-fault second-mirror-left-out-7 7 'both plexes are equal, byte by byte, on the disks' \
-	second_mirror_left_out last
+fault copied-nothing-7 7 'both plexes are equal, byte by byte, on the disks' \
+	use a,b,c copied-nothing
