@@ -9,10 +9,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/loop.h"
@@ -162,11 +164,57 @@ static int settle_disks(uint64_t end_ms, char *out_reason)
 	return rc;
 }
 
-int settle_run(unsigned int limit_ms, char *out_reason)
+/* The turn lasts until *out_fd is closed. Without a run folder there is no vxiod, and it is -1. */
+static int settle_await_turn(uint64_t end_ms, int *out_fd, char *out_reason)
 {
-	int rc = settle_disks(limit_ms > 0 ? clock_ms() + limit_ms : UINT64_MAX, out_reason);
+	char path[PATH_MAX];
 
-	loopdev_settle(); /* before what they are on */
-	settle_mounts();
+	snprintf(path, sizeof(path), "%s/vxiod.settle", path_run_dir());
+
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+	if (fd < 0 && errno != ENOENT) {
+		int rc = -errno;
+
+		snprintf(out_reason, VX_REASON_MAX, "%.300s: %s", path, vx_strerror(rc));
+		return rc;
+	}
+	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+		if (clock_ms() > end_ms) {
+			snprintf(out_reason, VX_REASON_MAX,
+				 "I/O of a vxiod that was killed may not be over: "
+				 "vxiod --settle still waits for it");
+			close(fd);
+			return -ETIMEDOUT;
+		}
+		usleep(SETTLE_POLL_US);
+	}
+	*out_fd = fd;
+	return 0;
+}
+
+int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
+{
+	uint64_t end_ms = limit_ms > 0 ? clock_ms() + limit_ms : UINT64_MAX;
+	int turn_fd = -1;
+	int rc = settle_await_turn(end_ms, &turn_fd, out_reason);
+
+	if (rc != 0) {
+		return rc;
+	}
+
+	pid_t pid = starts ? 0 : daemon_running("vxiod");
+
+	if (pid != 0) {
+		snprintf(out_reason, VX_REASON_MAX, "runs as pid %d: nothing to settle", (int)pid);
+		rc = -VX_E_BUSY;
+	} else {
+		rc = settle_disks(end_ms, out_reason);
+		loopdev_settle(); /* before what they are on */
+		settle_mounts();
+	}
+	if (turn_fd >= 0) {
+		close(turn_fd);
+	}
 	return rc;
 }

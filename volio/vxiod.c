@@ -255,7 +255,7 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 		iod.outage_wait_s = conf_get_number(iod.conf, CONF_outage_wait_s);
 		iod.dirty_max_bytes = (uint64_t)conf_get_number(iod.conf, CONF_dirty_max_mib) << 20;
 		/* R4: who registers as clean has nothing in flight, nor the one before it */
-		rc = settle_run(VX_DRAIN_MS, text);
+		rc = settle_run(true, VX_DRAIN_MS, text);
 		if (rc != 0) {
 			log_err("%s", text);
 		}
@@ -299,13 +299,8 @@ static void iod_allow_files(void)
 static int settle_and_tell(void)
 {
 	char reason[VX_REASON_MAX];
-	pid_t pid = daemon_running("vxiod");
 
-	if (pid != 0) {
-		fprintf(stderr, "vxiod: runs as pid %d: nothing to settle\n", (int)pid);
-		return 1;
-	}
-	if (settle_run(0, reason) != 0) {
+	if (settle_run(false, 0, reason) != 0) {
 		fprintf(stderr, "vxiod: %s\n", reason);
 		return 1;
 	}

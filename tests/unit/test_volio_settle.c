@@ -5,9 +5,12 @@
 
 #include <check.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/limits.h"
@@ -42,14 +45,14 @@ static void setup(void)
 
 START_TEST(nothing_was_left)
 {
-	ck_assert_int_eq(settle_run(LIMIT_MS, reason), 0);
+	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), 0);
 }
 END_TEST
 
 START_TEST(all_io_is_over)
 {
 	named(disk, disk);
-	ck_assert_int_eq(settle_run(LIMIT_MS, reason), 0);
+	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), 0);
 	ck_assert_int_ne(access(list, F_OK), 0);
 }
 END_TEST
@@ -60,10 +63,35 @@ START_TEST(a_disk_is_not_there)
 
 	snprintf(gone, sizeof(gone), "%s/gone", folder);
 	named(gone, disk);
-	ck_assert_int_eq(settle_run(LIMIT_MS, reason), -ENOENT);
+	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), -ENOENT);
 	ck_assert_ptr_nonnull(strstr(reason, gone));
 	ck_assert_int_eq(access(list, F_OK), 0); /* asked again, the same answer */
-	ck_assert_int_eq(settle_run(LIMIT_MS, reason), -ENOENT);
+	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), -ENOENT);
+}
+END_TEST
+
+/* Else vxiod --settle would go on to remove the list and the devices of the vxiod that has started meanwhile. */
+START_TEST(a_start_waits_for_who_settles)
+{
+	int status;
+
+	ck_assert_int_eq(mkfifo(list, 0600), 0);
+
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		_exit(settle_run(false, 0, reason) != 0);
+	}
+
+	int fd = open(list, O_WRONLY); /* it reads the list until this is closed */
+
+	ck_assert_int_ge(fd, 0);
+	ck_assert_int_eq(settle_run(true, 50, reason), -ETIMEDOUT);
+	ck_assert_ptr_nonnull(strstr(reason, "still waits"));
+	close(fd);
+	ck_assert_int_eq(waitpid(pid, &status, 0), pid);
+	ck_assert_int_eq(status, 0);
+	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), 0);
 }
 END_TEST
 
@@ -76,6 +104,7 @@ int main(void)
 	tcase_add_test(all, nothing_was_left);
 	tcase_add_test(all, all_io_is_over);
 	tcase_add_test(all, a_disk_is_not_there);
+	tcase_add_test(all, a_start_waits_for_who_settles);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
