@@ -385,6 +385,7 @@ lost_disk() {
 	printf '%s\n' "a - d4 data DISABLED" "b - d4 data DISABLED" >"$FAKE/paths"
 	echo "- - d4 data failed was:d4" >"$FAKE/disks"
 	run vxdg monitor 190 "on a disk that no node sees (vxdisk path): nosuch" && called "vxdisk -q -g data path d4" || return
+	OCF_RESKEY_CRM_meta_timeout=20000 run vxdg monitor 190 "on a disk that no node sees" || return # no time to look again
 	printf '%s\n' "a - d4 data DISABLED" "b d4 d4 data ENABLED" >"$FAKE/paths"
 	run vxdg monitor 1 "volume nosuch of disk group data cannot be read"
 }
