@@ -23,8 +23,7 @@
 	  "one sender keeps its order: its words of a view come before its HELLO") \
 	X(R3_RING, CORE, "an RSTART counts in the ring that it names", \
 	  "its coordinator takes the round up again in the new ring (R3_OWN)") \
-	X(R3_LOWER, CORE, "a member ignores an RSTART of a lower epoch", \
-	  "R14 comes first: who was left behind meets the higher epoch and aborts") \
+	X(R3_LOWER, CORE, "a member ignores an RSTART of a lower epoch", NULL) \
 	X(R3_FRESH, CORE, "a fresh node ignores an RSTART of a lower epoch than a member's", \
 	  "a fresh node begins only when no member speaks: the two hardly meet") \
 	X(R3_LAST, CORE, "the last RSTART in the stream counts", NULL) \

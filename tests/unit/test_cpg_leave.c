@@ -277,6 +277,27 @@ START_TEST(joiner_stops_after_hello)
 }
 END_TEST
 
+/* R12: ... its own, which comes while it stops. With a step of that view it would leave "cleanly" with volumes. */
+START_TEST(joiner_that_stops_begins_no_step)
+{
+	struct world_node *joiner = &w->node[0];
+
+	w->always_quorate = true;
+	boot(1);
+	boot(2);
+	joiner->hold = 1u << FX_CLAIM;
+	run(2);
+	joiner->hold = 1u << FX_STOP;
+	say(1, &(struct view_event){ .type = VE_CLAIMED, .token = joiner->held });
+	say(1, &leave);
+	run_bus();
+	ck_assert_uint_eq(joiner->views, 1);
+	ck_assert_int_eq(joiner->steps[STEP_ROLE], 0);
+	leaves_when_stopped(1);
+	expect_view(2, 1);
+}
+END_TEST
+
 /* R11: a node that ends its I/O for long is not mute */
 START_TEST(slow_abort_is_not_mute)
 {
@@ -397,6 +418,7 @@ int main(void)
 	tcase_add_loop_test(all, last_one_cannot_make_a_view, 0, 2);
 	tcase_add_test(all, two_of_three_leave);
 	tcase_add_loop_test(all, joiner_stops_after_hello, 0, 2);
+	tcase_add_test(all, joiner_that_stops_begins_no_step);
 	tcase_add_test(all, slow_abort_is_not_mute);
 	tcase_add_test(all, stalled_vxiod_is_not_asked_again);
 	tcase_add_test(all, full_list_of_leavers);
