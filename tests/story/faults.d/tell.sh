@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# tell.sh - the words of the story for `tests/story/faults`, and the list of its checks
+# tell.sh - how `tests/story/faults` tells the story (words.sh), and the list of its checks
 #
 # A check is a line of step-N.sh or story.sh that says prove, await, typed or refused. Its name is its
 # text as it stands there: 'node $n says enabled,shared'. What mistake() checks counts for each of its
@@ -99,14 +99,21 @@ hook() {
 	HOOK=("$@")
 }
 
-passes() {
-	echo "$CHECK" >>"$SEEN/passed"
-	echo "ok - ${CHECK#*|}${1:+ ($1 ms)}"
+# ---- for words.sh ----
+
+begins() {
+	check_now
+	[ -z "$TRICK" ] || [ $# = 1 ] || trick "$@"
 }
 
-fails() {	# fails OUTPUT: the first check that fails ends the story
+passes() {
+	echo "$CHECK" >>"$SEEN/passed"
+	echo "ok - ${CHECK#*|}${2:+ ($2 ms)}"
+}
+
+fails() {	# the first check that fails ends the story
 	echo "$CHECK" >"$SEEN/failed"
-	printf 'FAILS - %s\n%s\n' "$CHECK" "$1"
+	printf 'FAILS - %s\n%s: %s\n' "$CHECK" "$1" "$2"
 	exit 3
 }
 
@@ -115,70 +122,25 @@ say() {
 }
 
 show() {
-	:
+	printf '%s\n' "$@"
 }
 
 picture() {
 	:
 }
 
-# A command of the story is broken for this one time (TRICK): refused, or accepted without a deed.
-trick() {	# trick NODE COMMAND EXIT-STATUS: was it noticed?
-	local program=${2#cd /tmp && } status=0
-	! grep -qF -e " $1 $CHECK" "$SEEN/tricked" 2>/dev/null || return 0
-	wrap "$1" "${program%% *}" "[ -n \"\${STORY_TYPED:-}\" ] || exec \"\$real\" \"\$@\"
-		echo 'broken on purpose'; exit $3"
-	on "$1" sh -c "STORY_TYPED=1; export STORY_TYPED; $2" >/dev/null 2>&1 || status=$?
-	if [ "$status" = "$3" ]; then
-		echo "seen $1 $CHECK" >>"$SEEN/tricked"
-	else
-		echo "status-$status $1 $CHECK" >>"$SEEN/tricked"
-	fi
+# The check is made once with a program that does the opposite of what it should: refuses, or accepts without a deed.
+trick() {	# trick typed|refused NODE COMMAND: did the check fail?
+	local program=${3#cd /tmp && } wrong=0 status=0 verdict=seen
+	! grep -qF -e " $2 $CHECK" "$SEEN/tricked" 2>/dev/null || return 0
+	[ "$1" = refused ] || wrong=1
+	wrap "$2" "${program%% *}" "[ -n \"\${STORY_TYPED:-}\" ] || exec \"\$real\" \"\$@\"
+		echo 'broken on purpose'; exit $wrong"
+	(TRICK='' && "$1" "$2" "export STORY_TYPED=1; $3") >/dev/null 2>&1 || status=$?
+	[ "$status" = 3 ] && [ "$(cat "$SEEN/failed")" = "$CHECK" ] || verdict=unnoticed
+	echo "$verdict $2 $CHECK" >>"$SEEN/tricked"
 	undo_all
-	rm "$SEEN/undo"
-}
-
-typed() {
-	local status=0
-	check_now
-	[ -z "$TRICK" ] || trick "$1" "$2" 1
-	OUT=$(on "$1" sh -c "$2" 2>&1) || status=$?
-	[ "$status" = 0 ] || fails "exit status $status: $OUT"
-	passes
-}
-
-refused() {
-	local status=0
-	check_now
-	[ -z "$TRICK" ] || trick "$1" "$2" 0
-	OUT=$(on "$1" sh -c "$2" 2>&1) || status=$?
-	[ "$status" != 0 ] || fails "it was accepted: $OUT"
-	passes
-}
-
-prove() {
-	local out status=0
-	check_now
-	shift
-	out=$("$@" 2>&1) || status=$?
-	[ "$status" = 0 ] || fails "$out"
-	passes
-}
-
-await() {
-	local limit=$1 out from deadline
-	check_now
-	shift 2
-	if [ "$PATIENCE" != 0 ] && [ "$limit" -gt "$PATIENCE" ]; then
-		limit=$PATIENCE
-	fi
-	from=$(now_ms)
-	deadline=$((SECONDS + limit))
-	until out=$("$@" 2>&1); do
-		[ "$SECONDS" -lt "$deadline" ] || fails "(not true within $limit s) $out"
-		sleep 0.1
-	done
-	passes "$(($(now_ms) - from))"
+	rm -f "$SEEN/undo" "$SEEN/failed"
 }
 
 not() {
