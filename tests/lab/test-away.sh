@@ -48,13 +48,6 @@ runs_everywhere() {
 	on a crm_mon -1 | tee /dev/stderr | grep -A 1 -F "Clone Set: vxdg-$GROUP-clone" | grep -qF "Started: [ $NODES ]"
 }
 
-fail_at_once() {	# fail_at_once DISK...: between two of them the master would move the copies (D23)
-	local master
-	master=$(master_node)
-	NODES=$(slave_nodes) lab_everywhere disk-fail "$@" && lab pause "$master" vxconfigd &&
-		NODES=$master lab_everywhere disk-fail "$@" && lab cont "$master" vxconfigd
-}
-
 lab_start 3 --pacemaker --disks 3
 story_need volume
 check "the group becomes a resource" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" "$GROUP"

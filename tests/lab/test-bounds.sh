@@ -24,8 +24,8 @@ memory_kib() {	# memory_kib FIELD
 	lab run a sh -c 'cat "/proc/$(cat /run/vxha/vxiod.pid)/status"' | awk -v field="$1:" '$1 == field { print $2 }'
 }
 
-is_pinned() {
-	[ "$(memory_kib VmPin)" -gt 16384 ]
+is_pinned() {	# a ring has a buffer of megabytes; VmPin counts it on some kernels only
+	lab run a sh -c 'cd "/proc/$(cat /run/vxha/vxiod.pid)/fdinfo" && grep -sE "^ +[0-9]+: 0x[0-9a-f]+/[0-9]{8}$" * | grep .'
 }
 
 all_wait() {	# the kernel counts what was not answered

@@ -64,7 +64,7 @@ check "they are seen again" on a vxdisk scandisks
 check "... and made equal" on a vxrecover -g four
 wait_for 30 "both plexes are there" volume_runs_on four 2
 wait_for 20 "all copies are there" copies_online four 4
-check "three of four disks fail everywhere" lab_everywhere disk-fail d3 d4 d6
+check "three of four disks fail everywhere" fail_at_once d3 d4 d6
 on c timeout 50 dd if=/dev/urandom of=/dev/vx/dsk/four/w bs=64k count=1 oflag=direct conv=notrunc &
 writer=$!
 wait_for 30 "the group is disabled" output_has "four +disabled" on c vxdg list

@@ -244,7 +244,7 @@ for name in reader writer alarmed; do
 	wait_for 10 "the $name waits" on sh -c "grep -q request_wait_answer /proc/\$(cat /run/$name.pid)/stack"
 done
 wait_for 10 "asynchronous writes wait" on sh -c 'pgrep -P $(cat /run/fio.pid) >/run/aio.pid &&
-	grep -q read_events /proc/$(cat /run/aio.pid)/stack'
+	grep -q getevents /proc/$(cat /run/aio.pid)/stack'
 check "the reader is told to end" on sh -c 'kill $(cat /run/reader.pid)'
 check "the others are killed" on sh -c 'kill -9 $(cat /run/writer.pid /run/syncer.pid /run/aio.pid)'
 for name in reader writer syncer aio; do

@@ -226,6 +226,14 @@ lab_everywhere() {
 	done
 }
 
+# fail_at_once DISK...: on all nodes. Between two of them the master would move the copies (D23).
+fail_at_once() {
+	local master
+	master=$(master_node)
+	NODES=$(slave_nodes) lab_everywhere disk-fail "$@" && lab pause "$master" vxconfigd &&
+		NODES=$master lab_everywhere disk-fail "$@" && lab cont "$master" vxconfigd
+}
+
 # DISK SECTOR at which the second plex of the story's volume begins.
 second_plex() {
 	on a vxprint -g "$GROUP" -ht | awk -v plex="$VOLUME-02" '$1 == "sd" && $3 == plex { print $4, $5 }'
