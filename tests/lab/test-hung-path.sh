@@ -39,6 +39,7 @@ echo "# a read hangs on a slave; then another node dies and comes back"
 fences=$(fenced_count a c)
 check "the path hangs" lab pause c hangdisk
 check "vxdg list on c says so" output_has "d3 .*does not answer" on c vxdg list "$GROUP"
+check "... and has the sizes of the other copies" output_has "permlen=[1-9]" on c vxdg list "$GROUP"
 before=$(epoch_of a)
 check "node b loses its power" lab crash b
 wait_for 60 "the others run on" runs_after "$before" a c

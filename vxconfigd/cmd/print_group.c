@@ -114,18 +114,18 @@ static uint64_t print_group_journal(const Vx__CopyInfo *copy)
 	return copy->journal_len;
 }
 
-/* The copies are equal when they are in order: what every one has. */
+/* The copies are equal when they are in order: what every one has that could be read. */
 static uint64_t print_group_least(const Vx__GroupInfo *group,
 				  uint64_t size(const Vx__CopyInfo *copy))
 {
-	uint64_t least = group->n_copy > 0 ? size(group->copy[0]) : 0;
+	uint64_t least = UINT64_MAX;
 
-	for (size_t i = 1; i < group->n_copy; i++) {
-		uint64_t other = size(group->copy[i]);
-
-		least = other < least ? other : least;
+	for (size_t i = 0; i < group->n_copy; i++) {
+		if (group->copy[i]->len > 0 && size(group->copy[i]) < least) {
+			least = size(group->copy[i]);
+		}
 	}
-	return least;
+	return least != UINT64_MAX ? least : 0;
 }
 
 void print_group_detail(const Vx__GroupInfo *group, FILE *out)
