@@ -131,7 +131,8 @@ check "it works" on "$other" sh -c "date >$MOUNT/now && sync -f $MOUNT/now"
 check "the leave is cancelled" on "$other" vxclustadm stopnode --cancel
 check "... the command has failed" not wait "$stop"
 wait_for 10 "the block device is there as before" on_all test -b $BLOCK
-check "... also when it is unmounted" on "$other" sh -c "umount $MOUNT && sleep 1 && e2fsck -fn $BLOCK && mount $BLOCK $MOUNT"
+check "it is unmounted" on "$other" umount $MOUNT
+wait_for 10 "... and the block device stays" on "$other" sh -c "e2fsck -fn $BLOCK && mount $BLOCK $MOUNT"
 on "$other" vxclustadm stopnode >"$WORK/stop" 2>&1 </dev/null &
 stop=$!
 wait_for 10 "it leaves again" grep -q "$GROUP/$VOLUME: mounted at $MOUNT" "$WORK/stop"

@@ -24,11 +24,14 @@ nbd_busy() {	# nbd_busy NODE HOLDER: a client is told who has it
 		on "$1" sh -c "! LIBNBD_DEBUG=1 nbdinfo --size '$NBD' 2>&1"
 }
 
-writes() {	# writes NODE: acknowledged ones are more than they were
+is_longer() {	# is_longer FILE BYTES
+	[ "$(stat -c %s "$1")" -gt "$2" ]
+}
+
+writes() {	# writes NODE: acknowledged ones become more than they are
 	local journal=$WORK/journal.$1-own before
-	before=$(stat -c %s "$journal") || return 1
-	sleep 0.5
-	[ "$before" -gt 4096 ] && [ "$(stat -c %s "$journal")" -gt "$before" ]
+	before=$(stat -c %s "$journal" 2>/dev/null || echo 0)
+	wait_for 20 "$1 writes" is_longer "$journal" $((before + 4096))
 }
 
 exclusive_is() {	# exclusive_is on|off: on every node
@@ -43,7 +46,7 @@ story_need volume
 
 # ---- it becomes exclusive while nobody has it open ----
 writer_start b b-own --from 0 --count 10000
-wait_for 20 "b writes" writes b
+writes b
 check "not while it is open; the message says where and by whom" \
 	output_has "refused by node b: volume $VOLUME is open: stamp \(pid [0-9]+\)" \
 	on a sh -c "! vxvol -g $GROUP set exclusive=on $VOLUME 2>&1"
@@ -55,7 +58,7 @@ wait_for 5 "all nodes know it" exclusive_is on
 
 # ---- one node at a time ----
 writer_start b b-own --from 0 --count 10000
-wait_for 20 "b writes" writes b
+writes b
 check "another process of b opens it" opens b
 check "a does not" busy a
 check "a may look, as its monitor does" on a dd if="$DEVICE" of=/dev/null bs=4k count=1 iflag=direct,nonblock
@@ -73,7 +76,7 @@ wait_for 5 "b opens it" opens b
 
 # ---- its node is lost ----
 writer_start b b-own --from 0 --count 10000
-wait_for 20 "b writes" writes b
+writes b
 lab autoboot off
 fences=$(fenced_count "$(master_node)" b)
 check "node b loses power" lab crash b
@@ -81,19 +84,19 @@ check "c waits, and opens it" opens c
 check "... after b was fenced" fenced_more_than "$(master_node)" b "$fences"
 wait_writers b
 writer_start c c-own --from 10000 --count 10000
-wait_for 20 "c writes" writes c
+writes c
 check "a does not open it" busy a
 
 # ---- a node joins ----
 story_all_back
-check "c writes" writes c
+writes c
 check "b does not open it" busy b
 check "a does not, by NBD" nbd_busy a c
 check "it is for all nodes again, while c has it open" on b vxvol -g "$GROUP" set exclusive=off "$VOLUME"
 wait_for 5 "all nodes know it" exclusive_is off
 check "a opens it" opens a
 check "b opens it" opens b
-check "c writes" writes c
+writes c
 writers_stop c
 check "every acknowledged write is there, of b and of c" stamps_good a
 wait_for 60 "the mirrors are in sync" volume_synced

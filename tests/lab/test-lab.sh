@@ -204,16 +204,17 @@ check "kill: only b's" lab run c corosync-cfgtool -s
 lab run c bash -c 'for job in 1 2 3 4; do
 	(i=0; while :; do i=$((i + 1)); printf "%-4096s" "$job-$i" |
 		dd of=/dev/vxdisk/d2 bs=4096 seek=$job oflag=direct conv=notrunc iflag=fullblock status=none
-	done) & done; sleep 1; touch /run/writing; wait' &
+		touch /run/writing.$job
+	done) & done; wait' &
 writer=$!
-wait_for 10 "c writes" lab run c test -e /run/writing
+wait_for 10 "c writes" lab run c ls /run/writing.{1,2,3,4}
 inits=$(for node in a b c; do lab run $node readlink /proc/1/ns/pid; done)
 check "crash" lab crash c
 first=$(for i in 1 2 3 4; do read_block a d2 $i; done)
 wait "$writer" || true
 check_is "crash: no process of the node is left" "" "$(processes_in "$(echo "$inits" | tail -n 1)")"
 check "crash: it had written" test -n "$first"
-sleep 0.5
+sleep 0.5 # that long nothing may happen: there is no condition to wait for
 check_is "crash: nothing arrives afterwards" "$first" "$(for i in 1 2 3 4; do read_block a d2 $i; done)"
 check_is "crash: commands say that the node is off" 125 "$(status_of lab run c true)"
 lab crash a

@@ -18,18 +18,8 @@ runs() {	# runs NODE REGEX
 	output_has "ATCOPY/R .*$2" on "$1" vxtask -q list
 }
 
-# The list is asked for while the attach runs; it ends long before node c has had its time to answer.
-ends_meanwhile() {
-	local asked said
-	on a vxtask -q list >"$WORK/list" 2>&1 &
-	asked=$!
-	sleep 0.5 # the question is out
-	slow_all 0
-	wait "$asked"
-	said=$(cat "$WORK/list")
-	echo "$said"
-	on a vxtask -q -a list
-	! grep ATCOPY <<<"$said"
+has_mail() {	# has_mail NODE DAEMON: that it has not read
+	on "$1" ss -Hxp | awk -v daemon="\"$2\"" '$3 > 0 && index($0, daemon) { found = 1 } END { exit !found }'
 }
 
 # Who began the last copy does it.
@@ -40,17 +30,6 @@ owner() {
 	done | sort | tail -n 1 | awk '{ print $NF }'
 }
 
-# A second without the vxiod of another node, and the five in which vxtask waits for its report: nobody is fenced for that.
-waits_by_name() {
-	local status=0 node
-	node=$(others_of "$(owner)" | tail -n 1)
-	lab pause "$node" vxiod
-	sleep 1.5 # the next piece is asked for
-	runs "$(owner)" "waits for node $node" || status=$?
-	lab cont "$node" vxiod
-	return $status
-}
-
 lab_start 3 --pacemaker --disks 3
 story_need volume
 check "resyncs are slow" slow_all 1000
@@ -59,7 +38,12 @@ check "enough is written for ten windows" on a dd if=/dev/zero of="$DEVICE" bs=1
 check "the plex is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
 wait_for 20 "it is copied" runs a "PLXATT $VOLUME vol1-02"
 check "vxconfigd of node c hangs" lab pause c vxconfigd
-check "the attach ends meanwhile, and is not shown as running" ends_meanwhile
+on a vxtask -q list >"$WORK/list" 2>&1 &
+asked=$!
+wait_for 4 "the list is asked for, and waits for c" has_mail c vxconfigd
+check "the attach ends meanwhile" slow_all 0
+wait "$asked" || true
+check "... and is not shown as running" not grep ATCOPY "$WORK/list"
 check "vxconfigd of node c goes on" lab cont c vxconfigd
 wait_for 60 "all is in sync" volume_synced
 
@@ -68,6 +52,12 @@ check "a plex is detached" on a vxplex -g "$GROUP" det vol1-02
 check "it is written" on a dd if=/dev/zero of="$DEVICE" bs=1M count=200 oflag=direct conv=notrunc
 check "the plex is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
 wait_for 20 "it is copied" runs a "PLXATT $VOLUME vol1-02"
-check "a vxiod hangs for a moment: the copy waits for it, by name" waits_by_name
+# A second without the vxiod of another node, and the five in which vxtask waits for its report: nobody is fenced for that.
+copier=$(owner)
+other=$(others_of "$copier" | tail -n 1)
+check "a vxiod hangs for a moment" lab pause "$other" vxiod
+wait_for 5 "the copy waits for it" output_has "^task .*node $other" on "$copier" "$TREE/build/tests/iodctl" query
+check "... and vxtask names it" runs "$copier" "waits for node $other"
+check "it goes on" lab cont "$other" vxiod
 check "the copy is quick" slow_all 0
 wait_for 60 "all is in sync" volume_synced
