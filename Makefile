@@ -230,7 +230,9 @@ check-crash:
 DATA_SEED ?= 1
 DATA_ROUNDS ?= 20
 DATA_LAYOUTS := mirror nolog stripes mirror3 layered concat stripe
-check-data: build stage $(B)/tests/vxdatasim
+DATA_UNITS := $(filter $(B)/tests/test_volio_%,$(UNITS))
+check-data: build stage $(B)/tests/vxdatasim $(DATA_UNITS)
+	$(Q)$(UNIT_ENV) tests/run-unit $(DATA_UNITS)
 	$(Q)$(B)/tests/vxdatasim --seeds 30000 --first $$(($(DATA_SEED) * 30000))
 	$(Q)LONG=1 LIMIT=7200 tests/run-lab $(foreach l,$(DATA_LAYOUTS),"tests/lab/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
 		$(addprefix tests/lab/test-,files.sh layouts.sh layered.sh attach.sh resize.sh disk-lost.sh sick-disk.sh stranded.sh detach.sh bounds.sh \
