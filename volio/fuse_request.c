@@ -91,11 +91,12 @@ static void fuse_setattr(struct fuse_slot *slot, const struct fuse_in_header *in
 
 static void fuse_statfs(struct fuse_slot *slot)
 {
+	const struct volconf *conf = slot->server->vio->conf;
 	struct fuse_statfs_out *out = &slot->reply.statfs;
 
 	memset(out, 0, sizeof(*out));
-	out->st.bsize = out->st.frsize = 512;
-	out->st.blocks = slot->server->vio->conf->length / 512;
+	out->st.bsize = out->st.frsize = conf->block; /* V9 */
+	out->st.blocks = conf->length / conf->block;
 	out->st.files = 1;
 	out->st.namelen = VX_NAME_MAX;
 	fuse_reply(slot, 0, out, sizeof(*out));

@@ -42,6 +42,7 @@ wait_for 60 "the mirrors are in sync" volume_synced
 
 echo "# sectors"
 check "NBD tells them" output_has "block_size_minimum: 4096" on b nbdinfo "nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
+check_is "FUSE tells them" 4096 "$(on b stat -f -c %S "$DEVICE")"
 check "a writes parts of them" fio_on a
 check "b reads that" fio_on b --verify_only
 check "all plexes are equal on the disks" plexes_equal
@@ -58,6 +59,7 @@ check "the counters are set to zero" on a vxstat -g "$GROUP" -r
 check "a writes 10 blocks, b writes 5" eval 'write_blocks a 10 && write_blocks b 5'
 wait_for 10 "c shows the sum" output_has "^vol $VOLUME +0 +15 +0 +120 " on c vxstat -g "$GROUP" -v
 check_is "... of some nodes" 5 "$(counted '.[0].writes' -n b,c)"
+check_is "... by how long they took" 15 "$(counted '.[0].write_took | add')"
 check_is "... for each plex" $PLEXES "$(counted 'map(select(.writes == 15)) | length' -p)"
 check_is "... and each of their disks" $PLEXES "$(counted 'map(select(.writes >= 15)) | length' -d)"
 check_is "an interval shows what happened in it" "15 0" "$(counted '.[0].writes' -i 1 -c 2)"
