@@ -32,7 +32,7 @@ GOALS = {("nbd", SMALL, 1): 1.2, ("nbd", SMALL, 32): 2.5, ("nbd", LARGE, 8): 3,
          ("engine", SMALL, 1): 0.9, ("engine", SMALL, 32): 0.9, ("engine", LARGE, 8): 0.95}
 LOG_GOALS = {HOT_MIB: 0.98, VOLUME_MIB: 0.9}
 BLOCK_GOAL = 0.7  # of the kernel's loop device without a mirror
-SLOW_MS = 250  # what vxrecover -o slow rests between two windows
+SLOW_MS = (250, 25)  # rest between two windows: that of vxrecover -o slow; one with which over 1 % of the writes meet a copy
 SLOW_GOAL = 1.5
 MANY, MANY_GOAL_MS = 1000, 10  # volumes that are suspended at once
 
@@ -256,9 +256,10 @@ class Bench(ShortBench):
             self.ours.resync_begin()
             self.note(("ours", "copy"), {"mb_s": self.ours.resync_end()})
             self.measure_front("quiet", self.server_of(self.ours, "nbd"), "slow", "write", (SMALL, 1))
-            self.ours.resync_begin(SLOW_MS)
-            self.measure_front("ours", self.server_of(self.ours, "nbd"), "slow", "write", (SMALL, 1))
-            self.ours.resync_end()
+            for slow_ms in SLOW_MS:
+                self.ours.resync_begin(slow_ms)
+                self.measure_front(slow_ms, self.server_of(self.ours, "nbd"), "slow", "write", (SMALL, 1))
+                self.ours.resync_end()
 
     def rows(self):
         rows = super().rows()
@@ -283,9 +284,10 @@ class Bench(ShortBench):
                                 self.series("server_cpu_us", "ours", *key), self.series("server_cpu_us", "peer", *key),
                                 "QEMU quorum", None, self.why_not_ours))
         key = ("slow", "write", SMALL, 1)
-        rows.append(Row("p99 of a 4 KiB write, depth 1, NBD, during a slow resync", "us",
-                        self.series("p99_us", "ours", *key), self.series("p99_us", "quiet", *key), "without",
-                        Goal("<=", SLOW_GOAL), self.why_not_ours))
+        for slow_ms in SLOW_MS:
+            rows.append(Row(f"p99 of a 4 KiB write, depth 1, NBD, resync with slow={slow_ms}", "us",
+                            self.series("p99_us", slow_ms, *key), self.series("p99_us", "quiet", *key), "without",
+                            Goal("<=", SLOW_GOAL), self.why_not_ours))
         for name in ("nbdcopy", "dd"):
             rows.append(Row("resync of a whole volume", "mb_s", self.series("mb_s", "ours", "copy"),
                             self.series("mb_s", name, "copy"), name + (" bs=1M" if name == "dd" else ""),
