@@ -110,7 +110,7 @@ wait_for 10 "$victim has its block device again" on_all test -b $BLOCK
 status=0
 "$TREE/tests/tools/with-memory" 40 true || status=$?
 if [ $status = 77 ]; then
-	echo "# not tried: a writer that is short of memory (no cgroup of this machine limits it)"
+	skip_part "a writer that is short of memory: no cgroup of this machine limits it"
 else
 	echo "# memory is short"
 	check "$other mounts it" on "$other" mount $BLOCK $MOUNT

@@ -144,9 +144,13 @@ wait_for() {
 	report "$status" "$what${VERBOSE:+ (after $waited_ms ms)}" "$@"
 }
 
-skip() {
+skip_part() {
 	skipped=$((skipped + 1))
 	echo "skip - $*"
+}
+
+skip() {
+	skip_part "$@"
 	exit 77
 }
 
