@@ -239,8 +239,12 @@ check-data: build stage $(B)/tests/vxdatasim $(DATA_UNITS)
 			block.sh vxiod.sh fastresync.sh verify.sh pace.sh local.sh policy.sh wide.sh exclusive.sh fuse-queues.sh \
 			outage.sh hung-path.sh differs.sh task.sh)
 
+.PHONY: test-programs
+test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim)
+	@:
+
 check: deps
-	+$(Q)$(again) build $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) stage
+	+$(Q)$(again) test-programs stage
 	+$(Q)$(again) SAN= FAULTS=1 stage
 	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=10 stage)
 	$(Q)$(UNIT_ENV) tests/run-check $(B)
