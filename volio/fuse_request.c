@@ -243,6 +243,13 @@ static void fuse_read(struct fuse_slot *slot, const struct fuse_in_header *in)
 		    fuse_read_done);
 }
 
+/* V9: the kernel cuts a write of whole blocks anywhere, but only its last piece can be so short. */
+static bool fuse_is_part_of_block(const struct fuse_write_in *args, uint32_t block)
+{
+	return (args->flags & O_DIRECT) != 0 && block > VX_SECTOR && args->size < block &&
+	       (args->offset + args->size) % block != 0;
+}
+
 static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 {
 	struct fuse_write_in args;
@@ -252,7 +259,8 @@ static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 			       FUSE_HEAD_BYTES,
 		       "aligned data");
 	if (!fuse_arguments(slot, in, &args, sizeof(args)) || args.size > VX_IO_BYTES ||
-	    in->len != FUSE_HEAD_BYTES + args.size) {
+	    in->len != FUSE_HEAD_BYTES + args.size ||
+	    fuse_is_part_of_block(&args, slot->server->vio->conf->block)) {
 		fuse_reply(slot, -EINVAL, NULL, 0);
 		return;
 	}

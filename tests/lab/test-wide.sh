@@ -10,7 +10,7 @@
 PLEXES=32 # logs count as plexes
 
 fio_on() {	# fio_on NODE OPTION...: requests that are no whole sectors
-	on "$1" fio --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --rw=randwrite --bs=3584 --iodepth=16 --size=2m \
+	on "$1" fio --name=f --filename="$DEVICE" --ioengine=libaio --rw=randwrite --bs=3584 --iodepth=16 --size=2m \
 		--verify=crc32c --verify_state_save=0 "${@:2}"
 }
 
@@ -43,6 +43,10 @@ wait_for 60 "the mirrors are in sync" volume_synced
 echo "# sectors"
 check "NBD tells them" output_has "block_size_minimum: 4096" on b nbdinfo "nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
 check_is "FUSE tells them" 4096 "$(on b stat -f -c %S "$DEVICE")"
+check "a part of one is refused with O_DIRECT" output_has "Invalid argument" \
+	on a sh -c "! dd if=/dev/zero of=$DEVICE bs=512 count=1 oflag=direct conv=notrunc 2>&1"
+check "... but not whole ones that the kernel cuts" on a python3 -c "import mmap, os
+assert os.pwrite(os.open('$DEVICE', os.O_WRONLY | os.O_DIRECT), memoryview(mmap.mmap(-1, 1 << 20))[512:][:256 << 10], 0) == 256 << 10"
 check "a writes parts of them" fio_on a
 check "b reads that" fio_on b --verify_only
 check "all plexes are equal on the disks" plexes_equal
