@@ -22,7 +22,9 @@ from bench_table import Goal, Row
 DISK_MIB = 256
 VOLUME_MIB = 192
 HOT_MIB = 32  # of a volume, written again and again
-MEMORY_MIB = (2 + 2 * ours.DISKS) * DISK_MIB + 64
+HUGE_MIB = 64 << 10  # a volume of which only half may be dirty (V51): one block of each region is written
+HUGE_REGION_MIB = 4
+MEMORY_MIB = (2 + 2 * ours.DISKS) * DISK_MIB + 2 * ours.DISKS * HUGE_MIB // HUGE_REGION_MIB // 256 + 64
 FRONTS = ("nbd", "fuse")
 OPERATIONS = ("write", "read")
 SMALL, LARGE = 4096, 131072
@@ -30,7 +32,7 @@ SHAPES = ((SMALL, 1), (SMALL, 32), (LARGE, 8))  # bytes, depth
 GOALS = {("nbd", SMALL, 1): 1.2, ("nbd", SMALL, 32): 2.5, ("nbd", LARGE, 8): 3,
          ("fuse", SMALL, 32): 2.5, ("fuse", LARGE, 8): 2,
          ("engine", SMALL, 1): 0.9, ("engine", SMALL, 32): 0.9, ("engine", LARGE, 8): 0.95}
-LOG_GOALS = {HOT_MIB: 0.98, VOLUME_MIB: 0.9}
+LOG_GOALS = {HOT_MIB: 0.98, VOLUME_MIB: 0.9, HUGE_MIB: 0.9}
 BLOCK_GOAL = 0.7  # of the kernel's loop device without a mirror
 SLOW_MS = (250, 25)  # rest between two windows: that of vxrecover -o slow; one with which over 1 % of the writes meet a copy
 SLOW_GOAL = 1.5
@@ -88,7 +90,8 @@ def measure_server(server, operation, shape, seconds, folder, size_mib=VOLUME_MI
     done = subprocess.run(
         ["fio", "--name=bench", "--output-format=json", f"--output={output}", f"--rw=rand{operation}",
          f"--bs={block}", f"--size={size_mib}m", "--time_based", f"--runtime={round(seconds * 1000)}ms", "--thread",
-         "--randrepeat=0", "--norandommap", *server.fio(depth)],
+         "--randrepeat=0", "--norandommap", *server.fio(depth),
+         *([f"--blockalign={HUGE_REGION_MIB}m"] if size_mib == HUGE_MIB else [])],
         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False, text=True)
     cpu = server.cpu_seconds() - cpu
     if done.returncode != 0:
@@ -215,13 +218,17 @@ class Bench(ShortBench):
 
     def __init__(self, *arguments):
         super().__init__(*arguments)
-        self.logless = None
+        self.logs = {}  # by the size that is written: a volume with a log, and one without
         self.blocks = {}  # loop devices: on our volume, and on a disk without a mirror
 
     def start_ours(self, processes, loops):
         super().start_ours(processes, loops)
-        self.logless = self.ours.without_log(processes, add_disks(loops, "bare"), VOLUME_MIB)
-        self.blocks = {"ours": Server("ours", path=loops.over(self.logless.reach("fuse")["path"])),
+        logless = self.ours.another(processes, "bare", add_disks(loops, "bare"), VOLUME_MIB, False)
+        huge = [self.ours.another(processes, name, [loops.add_sparse(f"{name}{number}", (HUGE_MIB + DISK_MIB) << 20)
+                                                    for number in range(ours.DISKS)], HUGE_MIB, log)
+                for name, log in (("huge", True), ("hugebare", False))]
+        self.logs = {HOT_MIB: (self.ours, logless), VOLUME_MIB: (self.ours, logless), HUGE_MIB: huge}
+        self.blocks = {"ours": Server("ours", path=loops.over(logless.reach("fuse")["path"])),
                        "loop": Server("loop", path=loops.over(self.peer_disks[0]))}
 
     def run(self, processes, loops):
@@ -244,8 +251,8 @@ class Bench(ShortBench):
                                      size_mib))
 
         super().round(number)
-        for size_mib in LOG_GOALS if self.ours else ():
-            self.take_turns(number, [("ours", self.ours, size_mib), ("logless", self.logless, size_mib)], measure_log)
+        for size_mib, (logged, logless) in self.logs.items():
+            self.take_turns(number, [("ours", logged, size_mib), ("logless", logless, size_mib)], measure_log)
         for operation in OPERATIONS if self.ours else ():
             self.take_turns(number, [(*block, "block", operation, (SMALL, 32)) for block in self.blocks.items()],
                             self.measure_front)
@@ -270,7 +277,8 @@ class Bench(ShortBench):
             rows.append(self.shape_row("NBD", "iops", ("ours", "nbd", *key), ("raw", "", *key), raw, None))
         for size_mib, goal in LOG_GOALS.items():
             key = ("log", "write", size_mib, 32)
-            where = "all of the volume" if size_mib == VOLUME_MIB else f"{size_mib} MiB of it"
+            where = {VOLUME_MIB: "all of the volume", HUGE_MIB: f"all of {size_mib >> 10} GiB"}.get(
+                size_mib, f"{size_mib} MiB of it")
             rows.append(Row(f"4 KiB random write, depth 32, NBD, {where}", "iops", self.series("iops", "ours", *key),
                             self.series("iops", "logless", *key), "no log", Goal(">=", goal), self.why_not_ours))
         for operation in OPERATIONS:

@@ -56,6 +56,13 @@ class Loops:
         fill_random(image, size_bytes)
         return self.over(image)
 
+    def add_sparse(self, name, size_bytes):
+        """The same, with nothing in it."""
+        image = os.path.join(self.folder, name + ".img")
+        with open(image, "wb") as file:
+            file.truncate(size_bytes)
+        return self.over(image)
+
     def over(self, path):
         """A loop device on a file or a device."""
         backing = os.open(path, os.O_RDWR | os.O_CLOEXEC)

@@ -35,9 +35,13 @@ class Iod:
         processes.wait_until("vxiod", self.process, lambda: os.path.exists(device) and os.path.getsize(device) > 0)
         return self
 
-    def without_log(self, processes, disks, volume_mib):
+    def another(self, processes, group, disks, volume_mib, log):
         """Another volume of the same vxiod."""
-        return Iod(self.process, self.tools, self.env, "bare", disks, volume_mib, "--no-log").begin(processes)
+        iod = Iod(self.process, self.tools, self.env, group, disks, volume_mib, "--state", "clean",
+                  *([] if log else ["--no-log"]))
+        if log:
+            iod.ctl("format", *iod.load)
+        return iod.begin(processes)
 
     def freeze_many_ms(self, disks, volumes):
         """One suspension and its end, of so many idle volumes of another group."""
