@@ -18,6 +18,7 @@
 
 #define MANY VX_OPERANDS_MAX
 #define PACE_FLAGS "o:slow o:slow= o:iosize=" /* of what begins a resync */
+#define ATTACH_FLAGS "o:fmr o:nofmr " PACE_FLAGS
 #define PROPOSE_OTHER_BYTES 2048 /* of the message that carries a plan: ids, names, packing */
 
 enum verb_kind {
@@ -90,10 +91,11 @@ static const struct verb verbs[] = {
 	  false },
 	{ "vxvol", "set", VERB_CHANGE, plan_volume_set, 1, MANY, "comment exclusive block", "",
 	  "vxvol -g GROUP set [comment=TEXT] [exclusive=on|off] [block=on|off] VOLUME...", false },
-	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "", "s n c " PACE_FLAGS,
-	  "vxrecover -g GROUP [-s] [-b] [-n] [-c] [-o slow[=MS],iosize=SIZE] [VOLUME|MEDIA...]", false },
-	{ "vxplex", "att", VERB_CHANGE, plan_plex_attach, 2, MANY, "", PACE_FLAGS,
-	  "vxplex -g GROUP [-o slow[=MS],iosize=SIZE] att VOLUME PLEX...", false },
+	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "", "s n c " ATTACH_FLAGS,
+	  "vxrecover -g GROUP [-s] [-b] [-n] [-c] [-o fmr|nofmr,slow[=MS],iosize=SIZE] [VOLUME|MEDIA...]",
+	  false },
+	{ "vxplex", "att", VERB_CHANGE, plan_plex_attach, 2, MANY, "", ATTACH_FLAGS,
+	  "vxplex -g GROUP [-o fmr|nofmr,slow[=MS],iosize=SIZE] att VOLUME PLEX...", false },
 	{ "vxplex", "mv", VERB_CHANGE, plan_plex_move, 2, 2, "", "o:rm " PACE_FLAGS,
 	  "vxplex -g GROUP [-o rm,slow[=MS],iosize=SIZE] mv PLEX NEW-PLEX", false },
 	{ "vxplex", "cp", VERB_CHANGE, plan_plex_copy, 2, MANY, "", PACE_FLAGS,

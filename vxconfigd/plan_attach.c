@@ -8,7 +8,7 @@
  *   vxplex mv: dissociated                      STALE --+   (mv: another one is dissociated with it)
  *   vxplex cp: dissociated                      STALE ----- all of it is copied --> dissociated
  *
- * Of a plex that says since when it lacks what was written (since.h) only that is copied.
+ * Of a plex that says since when it lacks what was written (since.h) only that is copied, unless its disk failed.
  * Until then it is ENABLED, takes every write, serves no read and stands in for no other one. Each
  * attach has a number of its own (Plex.attach): what is said of an earlier one is not taken for it.
  */
@@ -204,6 +204,13 @@ static int attach_log(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	return 0;
 }
 
+/* V40: does it hold what it held when it was detached? No mark on a disk that failed could prove that. */
+static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex)
+{
+	return !plan_has_flag(work, "o:nofmr") &&
+	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || plan_has_flag(work, "o:fmr"));
+}
+
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
 	bool detached = plex->vol_rid == vol->rid && plex->kstate == VX__KSTATE__KS_DETACHED;
@@ -226,6 +233,9 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	}
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
+	}
+	if (!attach_trusts(work, plex)) {
+		plex->since = 0;
 	}
 	attach_begin(work, vol, plex, VX__PLEX_STATE__PLEX_STALE);
 	return plan_pace(work, vol);

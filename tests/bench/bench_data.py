@@ -32,7 +32,9 @@ SHAPES = ((SMALL, 1), (SMALL, 32), (LARGE, 8))  # bytes, depth
 GOALS = {("nbd", SMALL, 1): 1.2, ("nbd", SMALL, 32): 2.5, ("nbd", LARGE, 8): 3,
          ("fuse", SMALL, 32): 2.5, ("fuse", LARGE, 8): 2,
          ("engine", SMALL, 1): 0.9, ("engine", SMALL, 32): 0.9, ("engine", LARGE, 8): 0.95}
-LOG_GOALS = {HOT_MIB: 0.98, VOLUME_MIB: 0.9, HUGE_MIB: 0.9}
+LOG_GOALS = {HOT_MIB: (f"{HOT_MIB} MiB of it", 0.98), VOLUME_MIB: ("all of the volume", 0.9),
+             HUGE_MIB: (f"all of {HUGE_MIB >> 10} GiB", 0.9)}
+RECOVERY_MB_S, RECOVERY_GOAL_MS = 500, 70000  # what V51 states
 BLOCK_GOAL = 0.7  # of the kernel's loop device without a mirror
 SLOW_MS = (250, 25)  # rest between two windows: that of vxrecover -o slow; one with which over 1 % of the writes meet a copy
 SLOW_GOAL = 1.5
@@ -249,6 +251,8 @@ class Bench(ShortBench):
             self.note((name, "log", "write", size_mib, 32),
                       measure_server(self.server_of(iod, "nbd"), "write", (SMALL, 32), self.seconds, self.folder,
                                      size_mib))
+            if (name, size_mib) == ("ours", HUGE_MIB):
+                self.note(("ours", "recovery"), {"ms": iod.dirty_regions() * (HUGE_REGION_MIB << 20) / RECOVERY_MB_S / 1000})
 
         super().round(number)
         for size_mib, (logged, logless) in self.logs.items():
@@ -275,12 +279,13 @@ class Bench(ShortBench):
             rows.append(self.shape_row("engine", "iops", ("engine", "", *key), ("raw", "", *key), raw,
                                        GOALS["engine", *key[1:]]))
             rows.append(self.shape_row("NBD", "iops", ("ours", "nbd", *key), ("raw", "", *key), raw, None))
-        for size_mib, goal in LOG_GOALS.items():
+        for size_mib, (where, goal) in LOG_GOALS.items():
             key = ("log", "write", size_mib, 32)
-            where = {VOLUME_MIB: "all of the volume", HUGE_MIB: f"all of {size_mib >> 10} GiB"}.get(
-                size_mib, f"{size_mib} MiB of it")
             rows.append(Row(f"4 KiB random write, depth 32, NBD, {where}", "iops", self.series("iops", "ours", *key),
                             self.series("iops", "logless", *key), "no log", Goal(">=", goal), self.why_not_ours))
+        rows.append(Row(f"recovery of what that leaves dirty, reckoned at {RECOVERY_MB_S} MB/s", "ms",
+                        self.series("ms", "ours", "recovery"), goal=Goal("<=", RECOVERY_GOAL_MS, "ours"),
+                        note=self.why_not_ours))
         for operation in OPERATIONS:
             key = ("block", operation, SMALL, 32)
             rows.append(self.shape_row("block device", "iops", ("ours", *key), ("loop", *key), "loop, no mirror",

@@ -29,7 +29,9 @@ class Iod:
             self.load += ["--disk", disk]
 
     def begin(self, processes):
-        """Loads the volume; its device is there then."""
+        """Writes the log and loads the volume; its device is there then."""
+        if "--no-log" not in self.load:
+            self.ctl("format", *self.load)
         self.ctl("load", *self.load, "--first")
         device = self.reach("fuse")["path"]
         processes.wait_until("vxiod", self.process, lambda: os.path.exists(device) and os.path.getsize(device) > 0)
@@ -37,11 +39,11 @@ class Iod:
 
     def another(self, processes, group, disks, volume_mib, log):
         """Another volume of the same vxiod."""
-        iod = Iod(self.process, self.tools, self.env, group, disks, volume_mib, "--state", "clean",
-                  *([] if log else ["--no-log"]))
-        if log:
-            iod.ctl("format", *iod.load)
-        return iod.begin(processes)
+        return Iod(self.process, self.tools, self.env, group, disks, volume_mib, "--state", "clean",
+                   *([] if log else ["--no-log"])).begin(processes)
+
+    def dirty_regions(self):
+        return int(re.search(rf"^vol {self.group}/{VOLUME} .* dirty=(\d+)", self.ctl("query"), re.MULTILINE)[1])
 
     def freeze_many_ms(self, disks, volumes):
         """One suspension and its end, of so many idle volumes of another group."""
@@ -107,5 +109,4 @@ def start(processes, disks, volume_mib, folder, tools):
         file.write(f"disks = {folder}/loop*\n")
     iod = Iod(processes.start("vxiod", [program, "-f"], env), tools, env, "g", disks, volume_mib)
     processes.wait_until("vxiod", iod.process, iod.is_up)
-    iod.ctl("format", *iod.load)
     return iod.begin(processes)

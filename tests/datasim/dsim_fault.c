@@ -204,8 +204,8 @@ static void fault_do(const struct dsim_fault *fault)
 	case FAULT_DETACH:
 		configd_command("vxplex -g data det %s", fault_plex(how, false));
 		return;
-	case FAULT_ATTACH:
-		configd_command("vxrecover -g data recover v");
+	case FAULT_ATTACH: /* the disks here come back as they went */
+		configd_command("vxrecover -g data %srecover v", how % 4 != 0 ? "-o fmr " : "");
 		return;
 	case FAULT_GROW:
 	case FAULT_SHRINK:
@@ -260,7 +260,7 @@ static void heal_look(void *ctx, uint64_t tries)
 	    !volume_is_whole() && tries % 10 == 0) {
 		configd_command("vxvol -g data start v");
 		configd_command("vxtask resume v");
-		configd_command("vxrecover -g data recover v");
+		configd_command("vxrecover -g data -o fmr recover v");
 	} else if (all_here && configd_is_idle() && configd_config()->n_vol == 0) {
 		configd_make_volume(); /* its disks failed */
 	} else if (all_here && configd_is_idle() && volume_is_whole() && tries > 4) {

@@ -130,7 +130,7 @@ accident_detach() {
 }
 
 accident_attach() {
-	typed_somewhere vxrecover -g "$GROUP"
+	typed_somewhere vxrecover -g "$GROUP" -o fmr # the disks come back as they went
 }
 
 accident_mirror() {

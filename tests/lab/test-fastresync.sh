@@ -4,7 +4,7 @@
 # A plex is detached, by command and because its disk fails, while three nodes write. Nodes die, with marks in the log and
 # without, and their next lives go on with their slots; then all die; logs come and go; the volume grows. Attached again the
 # plex gets what was written meanwhile and nothing else, also when the node that copies dies: both plexes are equal, byte by
-# byte, and no acknowledged write is missing.
+# byte, and no acknowledged write is missing. A disk that failed is trusted only if that is asked for (V40).
 #
 #	data	d1 d2: plexes of vol1	d3 d1: its logs		d4: another log, and what the volume grows onto
 #
@@ -24,6 +24,11 @@ band_start() {	# band_start NODE...: each begins to write one that nobody wrote 
 		writer_start "$n" "$n-$bands" --from $((bands * BAND * BLOCKS)) --count $((BAND * BLOCKS))
 		bands=$((bands + 1))
 	done
+}
+
+bands_forget() {
+	bands=0
+	rm -f "$WORK"/journal.*
 }
 
 bands_acked() {
@@ -116,7 +121,24 @@ check "one disk more" on b vxdisk setup d4
 check "... in the group" on b vxdg -g "$GROUP" adddisk d4=d4
 check "the volume's log can keep what a plex lacks" output_has 'fastresync=on' on c vxprint -g "$GROUP" -l "$VOLUME"
 
+echo "# its disk fails, and comes back as a snapshot of itself"
+slave=$(slave_nodes | head -n 1)
+check "a snapshot is taken" on a dd if=/dev/vxdisk/d2 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+band_start a b c
+wait_for 30 "all three writers have acknowledged writes" bands_acked
+writers_stop a b c
+wait_for 30 "the log has forgotten what they wrote" no_marks a b c
+check "the disk fails" lab_everywhere disk-fail d2
+band_start a
+wait_for 30 "the plex is detached" plex_is DETACHED IOFAIL
+check "node $slave reaches the disk" lab disk-heal "$slave" d2
+check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d2 bs=1M oflag=direct
+check "all reach it" lab_everywhere disk-heal d2
+check "vxrecover attaches the plex" on b vxrecover -g "$GROUP" "$VOLUME"
+whole_again 800 800
+
 echo "# by command; two nodes die, and come back"
+bands_forget
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 writers_stop a b c
@@ -142,8 +164,7 @@ check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
 whole_again 80 $((8 * BAND))
 
 echo "# its disk fails; all nodes die; who copies dies; it is detached in the middle"
-bands=0
-rm -f "$WORK"/journal.*
+bands_forget
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 check "the path of node b to the disk fails" lab disk-fail b d2
@@ -160,7 +181,7 @@ check "the plex is still detached" plex_is DETACHED IOFAIL
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 check "resyncs are slow" slow 2000
-check "vxrecover attaches it" on c vxrecover -g "$GROUP" "$VOLUME"
+check "vxrecover attaches it" on c vxrecover -g "$GROUP" -o fmr "$VOLUME"
 wait_for 30 "some of it is copied" attaching
 check "it is detached in the middle" on a vxplex -g "$GROUP" det vol1-02
 check "... and knows what it lacks" plex_keeps
@@ -180,8 +201,7 @@ check "no acknowledged write is missing, both plexes are equal" all_well
 story_all_back
 
 echo "# all power is lost in the middle of writes; its disk is not there at the start"
-bands=0
-rm -f "$WORK"/journal.*
+bands_forget
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 for node in $NODES; do
@@ -198,12 +218,11 @@ for node in $NODES; do
 	check "node $node has its way to the disk again" lab disk-heal "$node" d2
 	check "... and looks" on "$node" vxdctl enable
 done
-check "vxrecover attaches it" on b vxrecover -g "$GROUP" "$VOLUME"
+check "vxrecover attaches it" on b vxrecover -g "$GROUP" -o fmr "$VOLUME"
 whole_again $((5 * BAND)) $((6 * BAND))
 
 echo "# one log goes, another one comes; the volume is stopped, started, and grows"
-bands=0
-rm -f "$WORK"/journal.*
+bands_forget
 wait_for 30 "nothing is marked" no_marks a b c
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02
 band_start a b c

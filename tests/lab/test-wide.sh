@@ -10,7 +10,7 @@
 PLEXES=32 # logs count as plexes
 
 fio_on() {	# fio_on NODE OPTION...: requests that are no whole sectors
-	on "$1" fio --name=f --filename="$DEVICE" --ioengine=libaio --rw=randwrite --bs=3584 --iodepth=16 --size=2m \
+	on "$1" fio --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --rw=randwrite --bs=4608 --iodepth=16 --size=2m \
 		--verify=crc32c --verify_state_save=0 "${@:2}"
 }
 

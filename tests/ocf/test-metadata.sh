@@ -64,7 +64,7 @@ actions_exist() {
 	for action in $(xpath "$1" '//action/@name' | sort -u); do
 		[ "$action" != start ] || continue
 		"$tree/ocf/$1" "$action" >/dev/null 2>&1
-		[ $? != 3 ] || { echo "$action is not implemented"; return 1; }
+		[ $? != 3 ] || { echo "$action is offered, but refused with status 3"; return 1; }
 	done
 	if xpath "$1" '//action/@name' | grep -qx reload-agent; then
 		xpath "$1" '//parameter/@reloadable' | grep -qx 1

@@ -67,7 +67,7 @@ START_TEST(a_generation_lasts_until_no_plex_lacks_anything)
 	ck_assert(keeps("v-02"));
 	fails("v-02"); /* in the middle */
 	ck_assert(keeps("v-02"));
-	sample_do(s, "vxrecover -g data recover v");
+	sample_do(s, "vxrecover -g data -o fmr recover v");
 	synced("v-03");
 	ck_assert(keeps("v-02") && sample_plex(s, "v-03")->since == 0);
 	sample_do(s, "vxvol -g data stop v");
@@ -78,6 +78,40 @@ START_TEST(a_generation_lasts_until_no_plex_lacks_anything)
 	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
 	sample_do(s, "vxplex -g data det v-02");
 	ck_assert_uint_gt(sample_vol(s, "v")->since, since); /* never the same again */
+}
+END_TEST
+
+/* V40 */
+static const struct {
+	bool failed;
+	const char *command;
+	bool trusted;
+} attaches[] = {
+	{ false, "vxplex -g data att v v-02", true },
+	{ false, "vxrecover -g data recover", true },
+	{ false, "vxplex -g data -o nofmr att v v-02", false },
+	{ false, "vxrecover -g data -o nofmr recover", false },
+	{ true, "vxplex -g data att v v-02", false },
+	{ true, "vxrecover -g data recover", false },
+	{ true, "vxplex -g data -o fmr att v v-02", true },
+	{ true, "vxrecover -g data -o fmr recover", true },
+	{ true, "vxplex -g data -o fmr -o nofmr att v v-02", false },
+};
+
+START_TEST(a_disk_that_failed_is_not_trusted)
+{
+	if (attaches[_i].failed) {
+		fails("v-02");
+	} else {
+		sample_do(s, "vxplex -g data det v-02");
+	}
+	sample_do(s, "vxvol -g data stop v"); /* which forgets nothing */
+	sample_do(s, "vxvol -g data start v");
+	sample_do(s, attaches[_i].command);
+	ck_assert(keeps("v-02") == attaches[_i].trusted);
+	sample_do(s, "vxplex -g data det v-02"); /* in the middle: no trust comes of that */
+	sample_do(s, "vxplex -g data -o fmr att v v-02");
+	ck_assert(keeps("v-02") == attaches[_i].trusted);
 }
 END_TEST
 
@@ -179,6 +213,7 @@ int main(void)
 
 	tcase_add_checked_fixture(tcase, setup, teardown);
 	tcase_add_test(tcase, a_generation_lasts_until_no_plex_lacks_anything);
+	tcase_add_loop_test(tcase, a_disk_that_failed_is_not_trusted, 0, VX_COUNT_OF(attaches));
 	tcase_add_test(tcase, what_was_not_complete_lacks_all);
 	tcase_add_test(tcase, a_log_keeps_it);
 	tcase_add_test(tcase, regions_need_room);

@@ -81,11 +81,10 @@ struct tool {
 	{ \
 		'f', "force", NULL, OPTION_FLAG, "f", "do it although it is dangerous", verbs \
 	}
-/* How the copying is to go that a command begins. */
-#define OPTION_ROW_PACE(verbs) \
+/* -o, with the words that help names. */
+#define OPTION_ROW_WORDS(help, verbs) \
 	{ \
-		'o', "option", "WORD[,WORD]", OPTION_EXTRA, NULL, \
-			"slow[=MS], iosize=SIZE: make mirrors equal gently", verbs \
+		'o', "option", "WORD[,WORD]", OPTION_EXTRA, NULL, help, verbs \
 	}
 /* Without a letter where -v means something else. */
 #define OPTION_ROW_PROGRESS(letter) \

@@ -6,9 +6,7 @@ static const struct tool_option vxplex_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_FORCE(NULL),
-	{ 'o', "option", "WORD[,WORD]", OPTION_EXTRA, NULL,
-	  "dis, mv: rm removes what leaves; else slow[=MS], iosize=SIZE",
-	  "att mv cp dis" },
+	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; not dis: slow[=MS], iosize=SIZE", "att mv cp dis"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };
@@ -30,6 +28,8 @@ static const struct tool_verb vxplex_verbs[] = {
 static const struct tool_example vxplex_examples[] = {
 	{ "take a plex out of use before its disk is replaced", "vxplex -g data det vol1-02" },
 	{ "... and into use again", "vxplex -g data att vol1 vol1-02" },
+	{ "only a cable to its disk failed: copy no more than what was written since",
+	  "vxplex -g data -o fmr att vol1 vol1-02" },
 	{ "fill a plex of no volume, then free the space of the old one",
 	  "vxplex -g data -o rm mv vol1-02 spare-01" },
 	{ "remove a mirror for good and free its space", "vxplex -g data -o rm dis vol1-02" },

@@ -12,7 +12,7 @@ static const struct tool_option vxrecover_options[] = {
 	{ 'p', "print", NULL, OPTION_FLAG, "p", "only print the volumes that -s would start",
 	  NULL },
 	{ 'c', "cluster", NULL, OPTION_FLAG, "c", "volumes of shared groups only", NULL },
-	OPTION_ROW_PACE(NULL),
+	OPTION_ROW_WORDS("fmr trusts a failed disk, nofmr none; slow[=MS], iosize=SIZE", NULL),
 	OPTION_ROW_DRY_RUN(0, NULL),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
@@ -28,6 +28,8 @@ static const struct tool_example vxrecover_examples[] = {
 	{ "start every volume of a group and make mirrors equal in the background",
 	  "vxrecover -g data -sb" },
 	{ "recover what is on a disk that came back", "vxrecover -g data d2" },
+	{ "only its cable was pulled: copy no more than what was written since",
+	  "vxrecover -g data -o fmr d2" },
 	EXAMPLE_ROW_END,
 };
 

@@ -7,8 +7,10 @@
 #include "vxconfigd/cmd/verify_volume.h"
 
 static const struct tool_option vxvol_options[] = {
-	OPTION_ROW_GROUP,	OPTION_ROW_DRY_RUN('n', NULL),
-	OPTION_ROW_FORCE(NULL), OPTION_ROW_PACE("start startall verify"),
+	OPTION_ROW_GROUP,
+	OPTION_ROW_DRY_RUN('n', NULL),
+	OPTION_ROW_FORCE(NULL),
+	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: make mirrors equal gently", "start startall verify"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_JSON("verify"),
 	OPTION_ROW_END,
