@@ -65,6 +65,7 @@
 #define VX_DISKS_LATE_MS 30000	   /* after a boot the ways to some disks may come later than the node */
 #define VX_LOOKOUT_MS 10000	  /* between two looks for a disk that a group misses */
 #define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
+#define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_SIGHT_AGAIN_MS 2000	  /* another master was asked for, and may have been refused */
 #define VX_SWITCH_MS 20000	  /* a new master was asked for, and nothing has begun */
 #define VX_STEP_STALL_MS 30000	  /* a local part of a step without progress: this node aborts */

@@ -17,6 +17,7 @@
 #include "vxconfigd/clust.h"
 #include "vxconfigd/detach_policy.h"
 #include "vxconfigd/disk.h"
+#include "vxconfigd/gone.h"
 #include "vxconfigd/iod_link.h"
 #include "vxconfigd/memory.h"
 #include "vxha.pb-c.h"
@@ -110,6 +111,7 @@ struct configd {
 	struct disk_setup_list disk_waits;  /* ... whose disk a change that is under way gives up or takes */
 	struct loop_timer disk_timer;	    /* they look again */
 	struct loop_timer lookout_timer;
+	struct gone gone;
 	uint32_t asked_master; /* whom this master asked for in its place (sight.c); itself or 0: nobody */
 	uint64_t outage_next_ms; /* not before then all nodes are asked what they see (V55) */
 	uint64_t outage_told_ms; /* when the log last said that they see nothing */

@@ -2,10 +2,6 @@
 /* The configuration copies follow the disks: vxconfigd's own changes for that (D23). */
 #include "vxconfigd/copies_keep.h"
 
-#include <stdio.h>
-#include <unistd.h>
-
-#include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/copies_place.h"
 #include "vxconfigd/group.h"
@@ -34,20 +30,9 @@ void copies_keep(struct configd *configd)
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		Vx__Request request = VX__REQUEST__INIT;
-		char line[VX_REASON_MAX];
-
-		if (!keep_is_needed(group)) {
-			continue;
+		if (keep_is_needed(group)) {
+			server_change_group(group, "copies", "copies");
 		}
-		snprintf(line, sizeof(line), "vxconfigd copies of disk group %s", group->name);
-		request.tool = (char *)CONFIGD_NAME;
-		request.verb = (char *)"copies";
-		request.group = group->dgid;
-		request.pid = (uint32_t)getpid();
-		request.node = configd->cluster.node;
-		request.command_line = line;
-		server_change_internal(configd, &request);
 	}
 }
 

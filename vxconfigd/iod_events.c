@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/gone.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/server.h"
@@ -176,27 +177,13 @@ static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
 /* ---- all disks are away from all nodes (V55) ---- */
 
 /* A node that did not answer sees nothing: to wait does less harm than to fail. */
-static bool outage_is_seen(const Vx__Reply *paths, const char *diskid)
-{
-	for (size_t i = 0; i < paths->n_node; i++) {
-		const Vx__IodReport *report = paths->node[i]->io;
-
-		for (size_t k = 0; report != NULL && k < report->n_path; k++) {
-			if (strcmp(report->path[k]->diskid, diskid) == 0) {
-				return true;
-			}
-		}
-	}
-	return false;
-}
-
 static void outage_judge(struct configd *configd, const Vx__Config *config, const Vx__Reply *paths)
 {
 	Vx__IodOutage outage = VX__IOD_OUTAGE__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		if (outage_is_seen(paths, config->dm[i]->diskid)) {
+		if (gone_is_reached(paths, config->dm[i]->diskid)) {
 			return;
 		}
 	}

@@ -7,6 +7,7 @@
  *   a group is disabled, and another member sees more than the master -> the master asks for that one (sight.h)
  *   a group has fewer copies of its configuration than it wants       -> the master places them anew (D23)
  *   the master does not see most copies of a group any more           -> it asks for a new view (D23)
+ *   the master does not see a disk any more                           -> it may be gone for all (gone.h)
  */
 #include "vxconfigd/lookout.h"
 
@@ -89,11 +90,15 @@ static void lookout_tell(struct configd *configd)
 static void lookout_decide(struct configd *configd, bool more)
 {
 	const struct group *group;
-	bool disabled = false;
+	bool disabled = false, misses = false;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		disabled = disabled || (!group->gone && group->state == GROUP_DISABLED);
+		misses = misses || group_misses_disk(group);
+	}
+	if (misses) {
+		gone_suspect(configd);
 	}
 	if (more && disabled && configd->cluster.settled) {
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");

@@ -116,6 +116,29 @@ bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char 
 	return changed;
 }
 
+bool losses_distrust(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	struct losses_volume *volume = record_alloc(config->n_vol, sizeof(*volume));
+	bool *gone = losses_gone(config, is_seen, ctx), changed = false;
+
+	if (gone != NULL) {
+		losses_count(config, gone, volume);
+	}
+	for (size_t i = 0; gone != NULL && i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		size_t index = losses_index(config, plex);
+
+		if (gone[i] && index < config->n_vol && plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
+		    (volume[index].complete > 0 || plex->kstate == VX__KSTATE__KS_DETACHED)) {
+			losses_detach(config, plex);
+			changed = true;
+		}
+	}
+	free(gone);
+	free(volume);
+	return changed;
+}
+
 /* ---- words ---- */
 
 /* A write failed, or a disk was not there when the group was taken over (late at boot): what is

@@ -19,6 +19,12 @@
 bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
 		      bool in_use);
 
+/*
+ * V58: all that has a part on a disk that is not seen becomes IOFAIL, also if it is detached already or its volume is
+ * stopped. What is still in a volume without a complete plex elsewhere stays as it is. Pure. True if anything was changed.
+ */
+bool losses_distrust(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+
 /* Logs what is worse in after. before: NULL if nothing is known. */
 void losses_tell(const Vx__Config *before, const Vx__Config *after);
 

@@ -205,13 +205,13 @@ static int attach_log(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 }
 
 /* V40: does it hold what it held when it was detached? No mark on a disk that failed could prove that. */
-static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex)
+static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex, bool named)
 {
 	return !plan_has_flag(work, "o:nofmr") &&
-	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || plan_has_flag(work, "o:fmr"));
+	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || (named && plan_has_flag(work, "o:fmr")));
 }
 
-int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
+int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named)
 {
 	bool detached = plex->vol_rid == vol->rid && plex->kstate == VX__KSTATE__KS_DETACHED;
 	int error;
@@ -234,7 +234,7 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
 	}
-	if (!attach_trusts(work, plex)) {
+	if (!attach_trusts(work, plex, named)) {
 		plex->since = 0;
 	}
 	attach_begin(work, vol, plex, VX__PLEX_STATE__PLEX_STALE);
@@ -252,7 +252,7 @@ int plan_plex_attach(struct plan_work *work)
 		Vx__Plex *plex;
 
 		error = plan_find_plex(work, work->request->operand[i], &plex);
-		error = error == 0 ? plan_plex_attach_one(work, vol, plex) : error;
+		error = error == 0 ? plan_plex_attach_one(work, vol, plex, true) : error;
 	}
 	return error;
 }
@@ -316,7 +316,7 @@ int plan_plex_move(struct plan_work *work)
 	}
 	error = move_possible(work, vol);
 	error = error == 0 ? move_find_new(work, work->request->operand[1], &other) : error;
-	error = error == 0 ? plan_plex_attach_one(work, vol, other) : error;
+	error = error == 0 ? plan_plex_attach_one(work, vol, other, true) : error;
 	if (error == 0) {
 		other->replaces = plex->rid;
 		other->remove_replaced = plan_has_flag(work, "o:rm");
@@ -335,7 +335,7 @@ int plan_plex_copy(struct plan_work *work)
 		Vx__Plex *plex;
 
 		error = move_find_new(work, work->request->operand[i], &plex);
-		error = error == 0 ? plan_plex_attach_one(work, vol, plex) : error;
+		error = error == 0 ? plan_plex_attach_one(work, vol, plex, true) : error;
 		if (error == 0) {
 			plex->leaves = true;
 		}

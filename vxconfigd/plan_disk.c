@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Disks as members of a group: vxdg init and adddisk bring them in, rmdisk takes them out. */
+#include "vxconfigd/losses.h"
 #include "vxconfigd/plan_disk.h"
 
 #include <stdio.h>
@@ -177,6 +178,25 @@ int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char 
 	changed = copies_place(after, is_seen, ctx);
 	if (changed) {
 		*out_plan = plan_of_change(config, after, protocol);
+	}
+	vx__config__free_unpacked(after, NULL);
+	return changed ? 0 : -VX_E_STALE;
+}
+
+int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
+	      uint32_t protocol, struct plan **out_plan)
+{
+	Vx__Config *after = proto_clone(config);
+	bool changed = losses_distrust(after, is_seen, ctx);
+
+	if (changed) {
+		*out_plan = plan_of_change(config, after, protocol);
+	}
+	for (size_t i = 0; changed && i < config->n_plex; i++) {
+		if (config->plex[i]->kstate == VX__KSTATE__KS_ENABLED &&
+		    after->plex[i]->kstate == VX__KSTATE__KS_DETACHED) {
+			plan_add_quiesce(*out_plan, config->plex[i]->vol_rid);
+		}
 	}
 	vx__config__free_unpacked(after, NULL);
 	return changed ? 0 : -VX_E_STALE;

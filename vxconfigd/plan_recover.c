@@ -23,6 +23,15 @@ static bool volume_is_on(const Vx__Config *config, const Vx__Vol *vol, const Vx_
 	return false;
 }
 
+/* Itself, or what it is a column of. */
+static bool volume_is_named(const Vx__Config *config, uint64_t vol_rid, const char *name)
+{
+	const Vx__Vol *named = config_vol(config, name);
+
+	return named != NULL &&
+	       (named->rid == vol_rid || named->rid == config_vol_rid(config, vol_rid)->upper_rid);
+}
+
 /* Do the operands, volumes or disks, name the volume? No operands: all. */
 static bool volume_is_meant(const struct plan_work *work, const Vx__Vol *vol)
 {
@@ -33,9 +42,8 @@ static bool volume_is_meant(const struct plan_work *work, const Vx__Vol *vol)
 	}
 	for (size_t i = 0; i < request->n_operand; i++) {
 		const Vx__Dm *dm = config_dm(work->after, request->operand[i]);
-		const Vx__Vol *named = config_vol(work->after, request->operand[i]);
 
-		if ((named != NULL && (named == vol || named->rid == vol->upper_rid)) ||
+		if (volume_is_named(work->after, vol->rid, request->operand[i]) ||
 		    (dm != NULL && volume_is_on(work->after, vol, dm))) {
 			return true;
 		}
@@ -94,6 +102,28 @@ static bool plex_must_stay(const struct plan_work *work, const Vx__Vol *vol, con
 	return false;
 }
 
+/* Do the operands name its volume, or all its disks? Who names disks vouches for no others (V40). */
+static bool plex_is_named(const struct plan_work *work, const Vx__Plex *plex)
+{
+	const Vx__Request *request = work->request;
+
+	for (size_t i = 0; i < work->after->n_sd; i++) {
+		const Vx__Sd *sd = work->after->sd[i];
+		bool named = request->n_operand == 0 || sd->plex_rid != plex->rid;
+
+		for (size_t k = 0; k < request->n_operand && !named; k++) {
+			const Vx__Dm *dm = config_dm(work->after, request->operand[k]);
+
+			named = dm != NULL ? dm->rid == sd->dm_rid :
+					     volume_is_named(work->after, plex->vol_rid, request->operand[k]);
+		}
+		if (!named) {
+			return false;
+		}
+	}
+	return true;
+}
+
 /* Plexes that were detached, by the administrator or because their disk was gone. */
 static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 {
@@ -109,7 +139,7 @@ static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 				 plex->state == VX__PLEX_STATE__PLEX_IOFAIL ? "IOFAIL" : "STALE",
 				 why, vol->name, plan_group_name(work), plex->name);
 		} else {
-			(void)plan_plex_attach_one(work, vol, plex);
+			(void)plan_plex_attach_one(work, vol, plex, plex_is_named(work, plex));
 		}
 	}
 }

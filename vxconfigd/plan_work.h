@@ -125,8 +125,8 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol);
 
 /* May plexes of the volume be attached now? Else the message. */
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol);
-/* Begins to attach the plex, or the message. */
-int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex);
+/* Begins to attach the plex, or the message. named: -o fmr, if it is given, is meant for all its disks. */
+int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named);
 /* vxassist remove mirror, log: operands from 1 on. */
 int plan_plex_reduce(struct plan_work *work);
 

@@ -271,7 +271,8 @@ static int request_plan_now(struct request *req)
 
 /* ---- requests of vxconfigd itself ---- */
 
-/* "plexerror" VOLUME-RID PLEX-RID, "synced" VOLUME-RID ATTACH..., "verified" VOLUME-RID NUMBER; the group is its id. */
+/* "plexerror" VOLUME-RID PLEX-RID, "synced" VOLUME-RID ATTACH..., "verified" VOLUME-RID NUMBER, "copies",
+ * "gone"; the group is its id. */
 static int request_plan_internal(struct request *req)
 {
 	const Vx__Request *request = req->request;
@@ -287,7 +288,11 @@ static int request_plan_internal(struct request *req)
 	}
 	if (strcmp(request->verb, "plexerror") == 0) {
 		rc = plan_detach(request_base(req), rid[0], rid[1], protocol, &plan);
+		gone_suspect(req->configd);
+	} else if (strcmp(request->verb, "gone") == 0) {
+		rc = plan_gone(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);
 	} else if (strcmp(request->verb, "copies") == 0) {
+		gone_suspect(req->configd);
 		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);
 	} else if (strcmp(request->verb, "verified") == 0) {
 		rc = plan_verified(request_base(req), rid[0], rid[1], protocol, &plan);

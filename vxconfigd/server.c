@@ -381,6 +381,21 @@ void server_change_internal(struct configd *configd, const Vx__Request *request)
 	server_change(ask_new(configd, request, 0));
 }
 
+void server_change_group(const struct group *group, const char *verb, const char *what)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	char line[VX_REASON_MAX];
+
+	snprintf(line, sizeof(line), "vxconfigd %s of disk group %s", what, group->name);
+	request.tool = (char *)CONFIGD_NAME;
+	request.verb = (char *)(uintptr_t)verb;
+	request.group = (char *)(uintptr_t)group->dgid;
+	request.pid = (uint32_t)getpid();
+	request.node = group->configd->cluster.node;
+	request.command_line = line;
+	server_change_internal(group->configd, &request);
+}
+
 void server_paths_internal(struct configd *configd,
 			   void (*answered)(struct configd *configd, const Vx__Reply *reply))
 {

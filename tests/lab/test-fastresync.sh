@@ -4,7 +4,7 @@
 # A plex is detached, by command and because its disk fails, while three nodes write. Nodes die, with marks in the log and
 # without, and their next lives go on with their slots; then all die; logs come and go; the volume grows. Attached again the
 # plex gets what was written meanwhile and nothing else, also when the node that copies dies: both plexes are equal, byte by
-# byte, and no acknowledged write is missing. A disk that failed is trusted only if that is asked for (V40).
+# byte, and no acknowledged write is missing.
 #
 #	data	d1 d2: plexes of vol1	d3 d1: its logs		d4: another log, and what the volume grows onto
 #
@@ -121,24 +121,7 @@ check "one disk more" on b vxdisk setup d4
 check "... in the group" on b vxdg -g "$GROUP" adddisk d4=d4
 check "the volume's log can keep what a plex lacks" output_has 'fastresync=on' on c vxprint -g "$GROUP" -l "$VOLUME"
 
-echo "# its disk fails, and comes back as a snapshot of itself"
-slave=$(slave_nodes | head -n 1)
-check "a snapshot is taken" on a dd if=/dev/vxdisk/d2 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
-band_start a b c
-wait_for 30 "all three writers have acknowledged writes" bands_acked
-writers_stop a b c
-wait_for 30 "the log has forgotten what they wrote" no_marks a b c
-check "the disk fails" lab_everywhere disk-fail d2
-band_start a
-wait_for 30 "the plex is detached" plex_is DETACHED IOFAIL
-check "node $slave reaches the disk" lab disk-heal "$slave" d2
-check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d2 bs=1M oflag=direct
-check "all reach it" lab_everywhere disk-heal d2
-check "vxrecover attaches the plex" on b vxrecover -g "$GROUP" "$VOLUME"
-whole_again 800 800
-
 echo "# by command; two nodes die, and come back"
-bands_forget
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 writers_stop a b c

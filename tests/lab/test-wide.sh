@@ -26,6 +26,16 @@ flushes() {
 	disk_sysfs stat | awk '{ print $16 }'
 }
 
+fua_flushes() {	# fua_flushes VOLUME: 20 writes, and no flush of the client, not even at its end
+	local before command writes=()
+	before=$(flushes)
+	for command in $(seq 20); do
+		writes+=(-c "write -f -P $command 0 4k")
+	done
+	on a qemu-io -f raw -t writeback "${writes[@]}" -c "sigraise 9" "nbd+unix:///$GROUP/$1?socket=/run/vxha/nbd.sock" || true
+	[ "$(flushes)" -ge $((before + 20)) ]
+}
+
 counted() {	# counted FILTER OPTION...: of jq, over the objects
 	on c vxstat -g "$GROUP" --json "${@:2}" | jq -c ".objects | $1" | xargs
 }
@@ -57,6 +67,10 @@ check "a writes" write_blocks a 1
 before=$(flushes)
 check "... and flushes" on a sync "$DEVICE"
 check "the disk was flushed" test "$(flushes)" -gt "$before"
+check "so it is for each write with FUA" fua_flushes "$VOLUME"
+check "a layered volume is made" on a vxassist -g "$GROUP" make layered 2m layout=stripe-mirror,nolog ncol=2 init=active d1 d2 d3 d4
+check "... and passes FUA on" fua_flushes layered
+wait_for 10 "it is removed" on a vxassist -g "$GROUP" remove volume layered
 
 echo "# vxstat"
 check "the counters are set to zero" on a vxstat -g "$GROUP" -r

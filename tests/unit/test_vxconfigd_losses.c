@@ -119,6 +119,45 @@ START_TEST(stale_stands_in_for_nobody)
 }
 END_TEST
 
+static bool plan_without(const char *ids)
+{
+	struct plan *plan;
+	int rc;
+
+	gone = ids;
+	rc = plan_gone(s->config, is_seen, NULL, s->env.protocol, &plan);
+	if (rc == 0) {
+		ck_assert_uint_eq(plan->quiesce_count, kstate("v1-02") == VX__KSTATE__KS_ENABLED);
+		sample_apply(s, plan);
+		plan_free(plan);
+		ck_assert_msg(config_check(s->config, reason) == 0, "%s", reason);
+	}
+	return rc == 0;
+}
+
+static const char *const before_it_goes[] = { "vxvol -g data set comment=idle v1", "vxvol -g data stop v1",
+					      "vxplex -g data det v1-02" };
+
+/* V58 */
+START_TEST(what_is_on_a_lost_disk_has_failed)
+{
+	sample_do(s, before_it_goes[_i]);
+	ck_assert(!plan_without(""));
+	ck_assert(plan_without(" id-0001 id-0003 "));
+	ck_assert_int_eq(kstate("v1-02"), VX__KSTATE__KS_DETACHED);
+	ck_assert_int_eq(config_plex(s->config, "v1-02")->state, VX__PLEX_STATE__PLEX_IOFAIL);
+	ck_assert_int_eq(kstate("v2-01"), VX__KSTATE__KS_ENABLED);
+	ck_assert(!plan_without(" id-0001 id-0003 "));
+	ck_assert(!plan_without(" id-0000 id-0001 ")); /* the last one stays */
+}
+END_TEST
+
+START_TEST(who_loses_all_keeps_all)
+{
+	ck_assert(!plan_without(" id-0000 id-0001 id-0002 "));
+}
+END_TEST
+
 /* D23: a lost one moves while most are there, as many as wanted; it comes back */
 START_TEST(copies_follow_the_disks)
 {
@@ -175,6 +214,8 @@ int main(void)
 	tcase_add_test(all, last_one_waits);
 	tcase_add_test(all, last_one_in_use_stays);
 	tcase_add_test(all, stale_stands_in_for_nobody);
+	tcase_add_loop_test(all, what_is_on_a_lost_disk_has_failed, 0, VX_COUNT_OF(before_it_goes));
+	tcase_add_test(all, who_loses_all_keeps_all);
 	tcase_add_test(all, copies_of_the_seen_decide);
 	tcase_add_test(all, copies_follow_the_disks);
 	tcase_add_test(all, start_needs_its_disks);

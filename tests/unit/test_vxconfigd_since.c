@@ -95,6 +95,9 @@ static const struct {
 	{ true, "vxrecover -g data recover", false },
 	{ true, "vxplex -g data -o fmr att v v-02", true },
 	{ true, "vxrecover -g data -o fmr recover", true },
+	{ true, "vxrecover -g data -o fmr recover v", true },
+	{ true, "vxrecover -g data -o fmr recover d2", true },
+	{ true, "vxrecover -g data -o fmr recover d3", false },
 	{ true, "vxplex -g data -o fmr -o nofmr att v v-02", false },
 };
 

@@ -1,0 +1,77 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
+# did meanwhile. While some node still sees it, idle mirrors stay.
+#
+#	data	d1 d2: plexes of each volume; d1 has those that a resync copies from
+. "$(dirname "$0")/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+VOLUMES='written idle stopped detached'
+
+fill() {	# fill LETTER VOLUME
+	on a sh -c "tr '\\0' $1 </dev/zero | dd of=${DEVICE%/*}/$2 bs=1M count=4 iflag=fullblock oflag=direct conv=notrunc,fsync"
+}
+
+is_new() {	# is_new VOLUME: as it is read, and on both disks
+	[ "$(on b sh -c "dd if=${DEVICE%/*}/$1 bs=64k iflag=direct | tr -cd N | wc -c")" = $((4 << 20)) ] && VOLUME=$1 plexes_equal
+}
+
+each() {	# each COMMAND...: with each volume as its last word
+	local volume
+	for volume in $VOLUMES; do
+		"$@" "$volume" || return 1
+	done
+}
+
+make_one() {
+	on a vxassist -g "$GROUP" make "$1" 4m layout=mirror nmirror=2 logtype=drl init=active d1 d2
+}
+
+first_plex_is() {	# first_plex_is "KSTATE STATE" VOLUME
+	on b vxprint -g "$GROUP" -ht "$2" | tr -s ' ' | tee /dev/stderr | grep -q "^pl $2-01 $2 $1 "
+}
+
+no_marks() {
+	on a "$TREE/build/tests/iodctl" query | tee /dev/stderr | grep -q "^vol $GROUP/$1 .* dirty=0 "
+}
+
+copy_has_moved() {	# the master has looked
+	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
+}
+
+stays() {	# stays SECONDS COMMAND...: it is true all that time
+	local end=$((SECONDS + $1))
+	while [ $SECONDS -le $end ]; do
+		"${@:2}" || return 1
+	done
+}
+
+lab_start 3 --pacemaker --disks 3 --size 128
+story_need group
+master=$(master_node) slave=$(slave_nodes | head -n 1)
+check "four mirrored volumes" each make_one
+check "... are written" each fill O
+check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+check "they are written anew" each fill N
+wait_for 30 "their logs have forgotten that" each no_marks
+check "one is stopped" on a vxvol -g "$GROUP" stop stopped
+check "of one the plex on d1 is detached" on a vxplex -g "$GROUP" det detached-01
+
+check "the master alone loses the disk" lab disk-fail "$master" d1
+check "... and looks" on "$master" vxdctl enable
+wait_for 30 "it knows" copy_has_moved
+check "the idle mirror stays" stays 3 first_plex_is "ENABLED ACTIVE" idle
+
+check "all lose it" lab_everywhere disk-fail d1
+check "one volume is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
+wait_for 30 "all plexes on it have failed" each first_plex_is "DETACHED IOFAIL"
+check "node $slave reaches the disk" lab disk-heal "$slave" d1
+check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "all reach it" lab_everywhere disk-heal d1
+check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
+wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
+check "no old data is left" each is_new
+check "the configuration is the same everywhere" same_config
