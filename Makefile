@@ -237,7 +237,8 @@ check-data: build stage $(B)/tests/vxdatasim $(DATA_UNITS)
 	$(Q)LONG=1 LIMIT=7200 tests/run-lab $(foreach l,$(DATA_LAYOUTS),"tests/lab/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
 		$(addprefix tests/lab/test-,files.sh layouts.sh layered.sh attach.sh resize.sh disk-lost.sh sick-disk.sh stranded.sh detach.sh bounds.sh \
 			block.sh vxiod.sh fastresync.sh verify.sh pace.sh local.sh policy.sh wide.sh exclusive.sh fuse-queues.sh \
-			outage.sh hung-path.sh differs.sh task.sh set-back.sh story-04.sh blind-master.sh)
+			outage.sh hung-path.sh differs.sh task.sh set-back.sh story-04.sh \
+			blind-master.sh blind-owner.sh half-lost.sh)
 
 .PHONY: test-programs
 test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim)

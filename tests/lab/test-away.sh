@@ -95,6 +95,9 @@ check "d3 fails on all nodes" lab_everywhere disk-fail d3
 check "its volume cannot be read, which is no failure of a node" agent_says "returned 190 .*works without .*: single"
 check "nothing was stopped or started" only_watched
 check_is "nobody was fenced" "$fenced" "$(fenced_sum)"
+wait_for 30 "the log that vol1 has there is detached, unused as it is (V58)" \
+	output_has "^pl $VOLUME-03 .*DETACHED" on a vxprint -g "$GROUP" -ht
+check "... and removed" on a vxplex -g "$GROUP" -o rm dis "$VOLUME-03"
 
 # ---- the disks come later than the nodes, as after a power cut ----
 

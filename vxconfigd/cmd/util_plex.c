@@ -6,7 +6,7 @@ static const struct tool_option vxplex_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_FORCE(NULL),
-	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; not dis: slow[=MS], iosize=SIZE", "att mv cp dis"),
+	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; att, mv, cp: slow[=MS], iosize=SIZE", "att mv cp dis"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };

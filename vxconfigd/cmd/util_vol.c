@@ -10,7 +10,7 @@ static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_FORCE(NULL),
-	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: make mirrors equal gently", "start startall verify"),
+	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: work gently; verify: fix makes mirrors equal", "start startall verify"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_JSON("verify"),
 	OPTION_ROW_END,
