@@ -321,7 +321,7 @@ static bool server_is_change(const Vx__Request *request)
 	       (strcmp(request->tool, "vxdg") == 0 && strcmp(request->verb, "set") == 0) ||
 	       (strcmp(request->tool, "vxconfigd") == 0 &&
 		(strcmp(request->verb, "plexerror") == 0 || strcmp(request->verb, "synced") == 0 ||
-		 strcmp(request->verb, "verified") == 0));
+		 strcmp(request->verb, "verified") == 0 || strcmp(request->verb, "copies") == 0));
 }
 
 static void server_dispatch(struct ask *ask)

@@ -9,7 +9,7 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-VOLUMES='written idle stopped detached'
+VOLUMES='written read idle stopped detached'
 
 fill() {	# fill LETTER VOLUME
 	on a sh -c "tr '\\0' $1 </dev/zero | dd of=${DEVICE%/*}/$2 bs=1M count=4 iflag=fullblock oflag=direct conv=notrunc,fsync"
@@ -52,7 +52,7 @@ stays() {	# stays SECONDS COMMAND...: it is true all that time
 lab_start 3 --pacemaker --disks 3 --size 128
 story_need group
 master=$(master_node) slave=$(slave_nodes | head -n 1)
-check "four mirrored volumes" each make_one
+check "mirrored volumes" each make_one
 check "... are written" each fill O
 check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
 check "they are written anew" each fill N
@@ -66,7 +66,8 @@ wait_for 30 "it knows" copy_has_moved
 check "the idle mirror stays" stays 3 first_plex_is "ENABLED ACTIVE" idle
 
 check "all lose it" lab_everywhere disk-fail d1
-check "one volume is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
+check "one volume is read on a slave" on "$slave" dd if="${DEVICE%/*}/read" of=/dev/null bs=64k iflag=direct
+check "one is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
 wait_for 30 "all plexes on it have failed" each first_plex_is "DETACHED IOFAIL"
 check "node $slave reaches the disk" lab disk-heal "$slave" d1
 check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
