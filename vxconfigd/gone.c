@@ -29,8 +29,16 @@ bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
 	return false;
 }
 
-/* Would anything be detached, if the others missed what this node does? */
-static bool gone_matters(const struct group *group)
+bool gone_is_seen(void *ctx, const char *diskid)
+{
+	struct configd *configd = ctx;
+
+	return disk_is_seen(configd->disks, diskid) || configd->gone.paths == NULL ||
+	       gone_is_reached(configd->gone.paths, diskid);
+}
+
+/* Would anything of it be detached for the disks that are not seen? */
+static bool gone_matters(const struct group *group, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
 	Vx__Config *config;
 	bool changed;
@@ -39,35 +47,24 @@ static bool gone_matters(const struct group *group)
 		return false;
 	}
 	config = proto_clone(group->config);
-	changed = losses_distrust(config, disk_is_seen, group->configd->disks);
+	changed = losses_distrust(config, is_seen, ctx);
 	proto_free(config);
 	return changed;
-}
-
-static bool gone_for_all(const struct group *group, const Vx__Reply *paths)
-{
-	for (size_t i = 0; i < paths->n_node; i++) {
-		if (paths->node[i]->io == NULL) { /* it did not answer, and may need the disk */
-			return false;
-		}
-	}
-	for (size_t i = 0; i < group->config->n_dm; i++) {
-		const char *diskid = group->config->dm[i]->diskid;
-
-		if (!disk_is_seen(group->configd->disks, diskid) && gone_is_reached(paths, diskid)) {
-			return false;
-		}
-	}
-	return paths->n_node > 0;
 }
 
 static void gone_on_paths(struct configd *configd, const Vx__Reply *paths)
 {
 	const struct group *group;
+	bool answered = paths->n_node > 0;
 
+	for (size_t i = 0; i < paths->n_node; i++) { /* who did not may need the disk */
+		answered = answered && paths->node[i]->io != NULL;
+	}
+	proto_free(configd->gone.paths);
+	configd->gone.paths = answered ? proto_clone(paths) : NULL;
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		if (gone_matters(group) && gone_for_all(group, paths)) {
+		if (gone_matters(group, gone_is_seen, configd)) {
 			server_change_group(group, "gone", "lost disks");
 		}
 	}
@@ -99,7 +96,7 @@ static void gone_on_scanned(void *ctx)
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		matters = matters || (seen > 0 && gone_matters(group));
+		matters = matters || (seen > 0 && gone_matters(group, disk_is_seen, configd->disks));
 	}
 	if (matters && seen != gone->seen) {
 		gone->seen = seen;

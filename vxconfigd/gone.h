@@ -16,10 +16,14 @@ struct gone {
 	struct loop_timer timer;
 	bool looking; /* the timer runs, or the look that it begins */
 	size_t seen;  /* disks, at the look before; 0: there was none */
+	Vx__Reply *paths; /* what all nodes saw when they were asked last; owned. NULL: not known */
 };
 
 /* One may be gone: I/O has failed, or a look missed it. Does nothing on a slave. */
 void gone_suspect(struct configd *configd);
+
+/* For plan_gone(), with the configd as ctx: false only if neither this node nor any other sees it. */
+bool gone_is_seen(void *ctx, const char *diskid);
 
 /* paths: the answer to "vxdisk path". Has some node said that it sees the disk? */
 bool gone_is_reached(const Vx__Reply *paths, const char *diskid);

@@ -290,7 +290,7 @@ static int request_plan_internal(struct request *req)
 		rc = plan_detach(request_base(req), rid[0], rid[1], protocol, &plan);
 		gone_suspect(req->configd);
 	} else if (strcmp(request->verb, "gone") == 0) {
-		rc = plan_gone(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);
+		rc = plan_gone(request_base(req), gone_is_seen, req->configd, protocol, &plan);
 	} else if (strcmp(request->verb, "copies") == 0) {
 		gone_suspect(req->configd);
 		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);

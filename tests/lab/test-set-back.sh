@@ -49,9 +49,10 @@ stays() {	# stays SECONDS COMMAND...: it is true all that time
 	done
 }
 
-lab_start 3 --pacemaker --disks 3 --size 128
+lab_start 3 --pacemaker --disks 5 --size 128
 story_need group
 master=$(master_node) slave=$(slave_nodes | head -n 1)
+check "more disks, which will hold no volume" on a sh -c "vxdisk setup d4 d5 && vxdg -g $GROUP adddisk d4=d4 d5=d5"
 check "mirrored volumes" each make_one
 check "... are written" each fill O
 check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
@@ -60,7 +61,8 @@ wait_for 30 "their logs have forgotten that" each no_marks
 check "one is stopped" on a vxvol -g "$GROUP" stop stopped
 check "of one the plex on d1 is detached" on a vxplex -g "$GROUP" det detached-01
 
-check "the master alone loses the disk" lab disk-fail "$master" d1
+check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
+check "... and d1" lab disk-fail "$master" d1
 check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved
 check "the idle mirror stays" stays 3 first_plex_is "ENABLED ACTIVE" idle
@@ -71,7 +73,7 @@ check "one is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=no
 wait_for 30 "all plexes on it have failed" each first_plex_is "DETACHED IOFAIL"
 check "node $slave reaches the disk" lab disk-heal "$slave" d1
 check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
-check "all reach it" lab_everywhere disk-heal d1
+check "all reach all" lab_everywhere disk-heal d1 d4
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
 wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
 check "no old data is left" each is_new
