@@ -33,6 +33,7 @@ struct steps {
 	Vx__Config **looked; /* survey_take_looked() */
 	size_t looked_count;
 	bool proof_asked; /* the last one asked for a view, which sees what its survey did not (T17) */
+	uint64_t claimed; /* the epoch that this node has claimed last, as a coordinator */
 };
 
 /* Takes a copy of run; the progress of it is told while it is under way. */

@@ -356,6 +356,9 @@ void survey_run(struct configd *configd, const Vx__StepRun *run)
 				 "enable)");
 		}
 	}
+	if (run->step == VX__STEP__STEP_CLAIM && run->view != NULL) {
+		configd->steps->claimed = run->view->epoch;
+	}
 	if (run->step == VX__STEP__STEP_CLOSE) {
 		survey_close(survey);
 	} else if (run->step == VX__STEP__STEP_SURVEY || run->step == VX__STEP__STEP_LOOK) {

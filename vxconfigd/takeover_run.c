@@ -474,7 +474,7 @@ void takeover_begin(struct configd *configd)
 	run->configd = configd;
 	TAILQ_INIT(&run->groups);
 	configd->steps->takeover = run;
-	run->proof_asked = configd->steps->proof_asked;
+	run->proof_asked = configd->steps->proof_asked && configd->steps->claimed == cview_epoch(cluster);
 	configd->steps->proof_asked = false;
 	run->waiting = 1;
 	for (size_t i = 0; i < cluster->peer_count; i++) {

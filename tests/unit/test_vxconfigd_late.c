@@ -167,7 +167,19 @@ static const struct takeover_group *take_over(void)
 	return TAILQ_FIRST(&configd.steps->takeover->groups);
 }
 
-/* Nothing is written before the proof, and no two views are asked for in a row. */
+/* While the disks were not there. */
+static void claim_as_coordinator(void)
+{
+	Vx__StepRun run = VX__STEP_RUN__INIT;
+
+	run.step = VX__STEP__STEP_CLAIM;
+	run.view = &view;
+	configd.cluster.cluster[0] = 'x';
+	survey_run(&configd, &run);
+	configd.cluster.cluster[0] = 'd';
+}
+
+/* Nothing is written before the proof, and this node does not make two views in a row for it. */
 START_TEST(take_over_waits_for_the_proof)
 {
 	const struct takeover_group *item = take_over();
@@ -176,6 +188,9 @@ START_TEST(take_over_waits_for_the_proof)
 	ck_assert_msg(strstr(item->reason, "name node c as") != NULL, "%s", item->reason);
 	ck_assert_msg(strstr(item->reason, "a new view is made") != NULL, "%s", item->reason);
 	ck_assert(configd.steps->proof_asked);
+	item = take_over(); /* another node has made that view: it may be blind */
+	ck_assert_msg(strstr(item->reason, "a new view is made") != NULL, "%s", item->reason);
+	claim_as_coordinator();
 	item = take_over();
 	ck_assert_int_eq(item->error, -VX_E_UNPROVEN);
 	ck_assert_msg(strstr(item->reason, "vxdctl enable") != NULL, "%s", item->reason);
