@@ -284,6 +284,7 @@ struct sim_configd {
 	struct sim_ref pending_ref, incoming_ref;
 	struct sim_content pending_base, incoming_base;
 	uint64_t pending_set, incoming_set, undecided; /* all that share it */
+	uint32_t unacked; /* whose ACK of it is missing, as the check sees it: bits, by node id */
 	uint32_t exits;
 	uint64_t timer; /* generation of the transaction's */
 	bool running;

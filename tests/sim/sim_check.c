@@ -31,6 +31,7 @@
  *   I27  vxconfigd is told everything, in the order of the stream (R23; sim_port.c)
  *   I28  the queue of packets that wait for Corosync is never full (R18; sim_net.c)
  *   I29  no torn write damages what a copy held before (D8; sim_disk.c)
+ *   I30  a change is applied when the ACK of each member with a vxconfigd was delivered (T5)
  *   (I7 is a promise of Corosync, and I8 is about keys, of which there are none)
  *   LIVE after the last fault all nodes become members that run, and all answers are known
  *        (R3, R9, R11, R14, R19, R22, T17)
@@ -456,6 +457,27 @@ void check_commit(struct sim *sim, uint32_t node, struct sim_ref ref)
 	if (written <= copies / 2) {
 		sim_fail(sim, "I19 node %u commits transaction %u, which is on %u of %u copies",
 			 node, ref.txn, written, copies);
+	}
+}
+
+void check_ack_begin(struct sim *sim, uint32_t node)
+{
+	struct sim_configd *configd = &sim->node[node].configd;
+
+	configd->unacked = 0;
+	for (size_t i = 0; i < configd->view.member_count; i++) {
+		configd->unacked |= (uint32_t)configd->peer[i].ready << configd->peer[i].nodeid;
+	}
+}
+
+/* T5 */
+void check_acks(struct sim *sim, uint32_t node)
+{
+	const struct sim_configd *configd = &sim->node[node].configd;
+
+	if (configd->unacked != 0) {
+		sim_fail(sim, "I30 node %u applies transaction %u without the ACK of node %d", node,
+			 configd->pending_ref.txn, __builtin_ctz(configd->unacked));
 	}
 }
 

@@ -26,6 +26,9 @@ void check_stored(struct sim *sim, uint32_t node, uint64_t epoch);
 void check_vote(struct sim *sim, uint32_t node, struct sim_ref ref, enum sim_cfg_kind kind, int error);
 void check_write_begins(struct sim *sim, uint32_t node, struct sim_ref ref);
 void check_commit(struct sim *sim, uint32_t node, struct sim_ref ref);
+/* The node has a proposal: from now on it waits for ACKs. It applies the change in the same view. */
+void check_ack_begin(struct sim *sim, uint32_t node);
+void check_acks(struct sim *sim, uint32_t node);
 void check_rstart(struct sim *sim, uint32_t node);
 void check_ask_fence(struct sim *sim, uint32_t node, uint32_t victim);
 void check_port_send(struct sim *sim, uint32_t node);

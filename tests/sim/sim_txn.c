@@ -82,6 +82,7 @@ static void fx_check(struct sim *sim, uint32_t node, const struct txn_ref *ref)
 	configd->pending_quiesce = configd->incoming_quiesce;
 	configd->pending_set = configd->incoming_set;
 	configd->incoming = false;
+	check_ack_begin(sim, node);
 	if (configd->group[MAIN].disabled || !configd->group[MAIN].have ||
 	    configd->group[MAIN].now.epoch != configd->pending_base.epoch ||
 	    configd->group[MAIN].now.seq != configd->pending_base.seq) {
@@ -136,6 +137,7 @@ static void fx_apply(struct sim *sim, uint32_t node)
 
 	outcome_sim_note(sim, node, configd->pending_set, ENDING_COMMITTED);
 	if (!adopted) {
+		check_acks(sim, node);
 		configd->group[MAIN].now.seq = configd->pending_base.seq + 1;
 		configd->group[MAIN].now.set |= configd->pending_set;
 		TRACE(sim, node, "applies transaction %u", configd->pending_ref.txn);
@@ -287,6 +289,11 @@ void txn_sim_event(struct sim *sim, uint32_t node, const struct txn_event *event
 	if (configd->input_count == VX_COUNT_OF(configd->input)) {
 		sim_fail(sim, "BUG node %u: too many events at a time", node);
 		return;
+	}
+	if (event->type == TXN_EV_NODE_DOWN) {
+		configd->unacked &= ~(1u << event->node);
+	} else if (event->type == TXN_EV_ACK_MSG && ref_is(&configd->pending_ref, &event->ref)) {
+		configd->unacked &= ~(1u << event->from);
 	}
 	configd->input[configd->input_count++] = *event;
 	if (configd->running) {

@@ -20,7 +20,7 @@ static const struct tool_option vxtask_options[] = {
 	  "monitor" },
 	OPTION_ROW_QUIET("list monitor"),
 	OPTION_ROW_JSON("list monitor"),
-	OPTION_ROW_DRY_RUN(0, "pause resume set abort"),
+	OPTION_ROW_DRY_RUN('n', "pause resume set abort"),
 	OPTION_ROW_END,
 };
 
