@@ -5,7 +5,7 @@
 #include "base/proto.h"
 #include "vxconfigd/copies_place.h"
 #include "vxconfigd/group.h"
-#include "vxconfigd/server.h"
+#include "vxconfigd/internal.h"
 
 static bool keep_is_needed(const struct group *group)
 {
@@ -31,7 +31,7 @@ void copies_keep(struct configd *configd)
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		if (keep_is_needed(group)) {
-			server_change_group(group, "copies", "copies");
+			internal_for_group(group, INTERNAL_COPIES);
 		}
 	}
 }

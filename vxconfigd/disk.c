@@ -117,6 +117,18 @@ bool disk_is_seen(void *ctx, const char *diskid)
 	return disk_by_id(ctx, diskid) != NULL;
 }
 
+bool disk_is_seen_or_hangs(void *ctx, const char *diskid)
+{
+	const struct disk_set *set = ctx;
+
+	for (size_t i = 0; i < set->count && diskid[0] != '\0'; i++) {
+		if (strcmp(set->disk[i]->hung_id, diskid) == 0) {
+			return true;
+		}
+	}
+	return disk_is_seen(ctx, diskid);
+}
+
 const struct disk *disk_of_group(const struct disk_set *set, const char *dgid)
 {
 	for (size_t i = 0; i < set->count; i++) {
@@ -350,6 +362,19 @@ static void scan_timeout(void *ctx)
 	scan_finish(ctx); /* the places of the missing say already that they do not answer */
 }
 
+/* What stands for a device until it answers. */
+static struct disk *disk_alloc_hung(const struct disk_set *set, const char *path)
+{
+	const struct disk *before = disk_by_device(set, path);
+	struct disk *disk = disk_alloc(path);
+
+	disk_fail(disk, -ETIMEDOUT, "does not answer");
+	if (before != NULL) {
+		memcpy(disk->hung_id, before->error == 0 ? before->label.diskid : before->hung_id, DISK_ID_SIZE);
+	}
+	return disk;
+}
+
 static void glob_done(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
@@ -364,8 +389,7 @@ static void glob_done(struct worker_job *base)
 	set->found_count = count;
 	set->missing = 0;
 	for (size_t i = 0; i < count; i++) {
-		set->found[i] = disk_alloc(job->paths.gl_pathv[i]);
-		disk_fail(set->found[i], -ETIMEDOUT, "does not answer");
+		set->found[i] = disk_alloc_hung(set, job->paths.gl_pathv[i]);
 		if (label_read_start(set, job->paths.gl_pathv[i], i, scan_answer, set) != NULL) {
 			set->missing++;
 		}

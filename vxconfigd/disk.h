@@ -27,6 +27,7 @@ struct disk {
 	int error; /* 0, or why there is no label: -errno, -VX_E_NOTFOUND: not initialised,
 		    * -VX_E_CORRUPT, -VX_E_VERSION, -ETIMEDOUT: does not answer */
 	char reason[VX_REASON_MAX]; /* ... in words */
+	char hung_id[DISK_ID_SIZE]; /* -ETIMEDOUT: the id in its label when it answered last; "": not known */
 	bool duplicate; /* a further path to a disk that is listed before it: disk_by_id() skips it */
 	uint64_t identity[2]; /* what the kernel calls the device or file: equal for two names of one */
 };
@@ -44,6 +45,8 @@ const struct disk *disk_by_device(const struct disk_set *set, const char *device
 /* The same as a callback; ctx is the set. */
 bool disk_is_seen(void *ctx, const char *diskid);
 const struct disk *disk_by_id(const struct disk_set *set, const char *diskid);
+/* Is it seen, or on a device that does not answer? ctx is the set. */
+bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
 /* One whose label names that group; NULL: none is seen. */
 const struct disk *disk_of_group(const struct disk_set *set, const char *dgid);
 size_t disk_count(const struct disk_set *set);

@@ -6,12 +6,12 @@
  */
 #include "vxconfigd/gone.h"
 
-#include <errno.h>
 #include <string.h>
 
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group.h"
+#include "vxconfigd/internal.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/server.h"
 
@@ -32,9 +32,10 @@ bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
 bool gone_is_seen(void *ctx, const char *diskid)
 {
 	struct configd *configd = ctx;
+	const struct gone *gone = &configd->gone;
 
-	return disk_is_seen(configd->disks, diskid) || configd->gone.paths == NULL ||
-	       gone_is_reached(configd->gone.paths, diskid);
+	return disk_is_seen_or_hangs(configd->disks, diskid) || gone->paths == NULL ||
+	       gone->epoch != cview_epoch(&configd->cluster) || gone_is_reached(gone->paths, diskid);
 }
 
 /* Would anything of it be detached for the disks that are not seen? */
@@ -62,23 +63,20 @@ static void gone_on_paths(struct configd *configd, const Vx__Reply *paths)
 	}
 	proto_free(configd->gone.paths);
 	configd->gone.paths = answered ? proto_clone(paths) : NULL;
+	configd->gone.epoch = cview_epoch(&configd->cluster);
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		if (gone_matters(group, gone_is_seen, configd)) {
-			server_change_group(group, "gone", "lost disks");
+			internal_for_group(group, INTERNAL_GONE);
 		}
 	}
 }
 
-/* 0 while one does not answer: that one has the time of V54. */
 static size_t gone_count_seen(const struct disk_set *disks)
 {
 	size_t seen = 0;
 
 	for (size_t i = 0; i < disk_count(disks); i++) {
-		if (disk_at(disks, i)->error == -ETIMEDOUT) {
-			return 0;
-		}
 		seen += disk_at(disks, i)->error == 0;
 	}
 	return seen;
@@ -96,7 +94,7 @@ static void gone_on_scanned(void *ctx)
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		matters = matters || (seen > 0 && gone_matters(group, disk_is_seen, configd->disks));
+		matters = matters || (seen > 0 && gone_matters(group, disk_is_seen_or_hangs, configd->disks));
 	}
 	if (matters && seen != gone->seen) {
 		gone->seen = seen;
@@ -115,6 +113,14 @@ static void gone_on_time(void *ctx)
 	struct configd *configd = ctx;
 
 	disk_scan(configd->disks, gone_on_scanned, configd);
+}
+
+void gone_looked(struct configd *configd)
+{
+	if (!configd->gone.looking && cview_is_master(&configd->cluster)) {
+		configd->gone.looking = true;
+		gone_on_scanned(configd);
+	}
 }
 
 void gone_suspect(struct configd *configd)

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/loop.h"
 #include "vxha.pb-c.h"
@@ -17,12 +18,15 @@ struct gone {
 	bool looking; /* the timer runs, or the look that it begins */
 	size_t seen;  /* disks, at the look before; 0: there was none */
 	Vx__Reply *paths; /* what all nodes saw when they were asked last; owned. NULL: not known */
+	uint64_t epoch;	  /* of the view in which they were asked: it counts in no other */
 };
 
-/* One may be gone: I/O has failed, or a look missed it. Does nothing on a slave. */
+/* One may be gone: I/O has failed. Does nothing on a slave. */
 void gone_suspect(struct configd *configd);
+/* The same, when a look that has just ended missed one. */
+void gone_looked(struct configd *configd);
 
-/* For plan_gone(), with the configd as ctx: false only if neither this node nor any other sees it. */
+/* For plan_gone(), with the configd as ctx: false only if neither this node nor any other sees it, and it does not hang. */
 bool gone_is_seen(void *ctx, const char *diskid);
 
 /* paths: the answer to "vxdisk path". Has some node said that it sees the disk? */

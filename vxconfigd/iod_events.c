@@ -6,14 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/gone.h"
 #include "vxconfigd/group.h"
+#include "vxconfigd/internal.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/server.h"
 
@@ -39,47 +38,15 @@ void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid
 	iod_call(configd->iod, &msg, event_on_told, NULL);
 }
 
-/* of: the plex that failed, or the attaches that are complete. */
-static void event_want(struct configd *configd, const char *verb, const char *dgid,
-			 uint64_t vol_rid, const uint64_t *of, size_t count)
-{
-	Vx__Request request = VX__REQUEST__INIT;
-	char number[1 + VX_PLEXES_MAX][24], line[VX_REASON_MAX];
-	char *operand[1 + VX_PLEXES_MAX];
-	size_t used;
-
-	count = count < VX_PLEXES_MAX ? count : VX_PLEXES_MAX;
-	snprintf(number[0], sizeof(number[0]), "%" PRIu64, vol_rid);
-	used = (size_t)snprintf(line, sizeof(line), "vxconfigd %s volume %s", verb, number[0]);
-	operand[0] = number[0];
-	for (size_t i = 0; i < count; i++) {
-		snprintf(number[i + 1], sizeof(number[i + 1]), "%" PRIu64, of[i]);
-		operand[i + 1] = number[i + 1];
-		if (used < sizeof(line)) {
-			used += (size_t)snprintf(line + used, sizeof(line) - used, " plex %s",
-						 number[i + 1]);
-		}
-	}
-	request.tool = CONFIGD_NAME;
-	request.verb = (char *)(uintptr_t)verb;
-	request.group = (char *)(uintptr_t)dgid;
-	request.operand = operand;
-	request.n_operand = 1 + count;
-	request.pid = (uint32_t)getpid();
-	request.node = configd->cluster.node;
-	request.command_line = line;
-	server_change_internal(configd, &request);
-}
-
 static void on_synced(void *ctx, const Vx__IodSynced *event)
 {
 	if (event->verified != 0) {
-		event_want(ctx, "verified", event->dgid, event->vol_rid, &event->verified, 1);
+		internal_for_volume(ctx, INTERNAL_VERIFIED, event->dgid, event->vol_rid, &event->verified, 1);
 		return;
 	}
 	log_info("dgid=%s vol=%" PRIu64 " synchronised: %" PRIu64 " of %" PRIu64 " regions",
 		 event->dgid, event->vol_rid, event->regions, event->all_regions);
-	event_want(ctx, "synced", event->dgid, event->vol_rid, event->attach, event->n_attach);
+	internal_for_volume(ctx, INTERNAL_SYNCED, event->dgid, event->vol_rid, event->attach, event->n_attach);
 }
 
 /* It may be one block, or all disks of a group that nobody changes: then the master finds that most copies are gone. */
@@ -89,7 +56,7 @@ static void event_look(struct configd *configd, const char *dgid, uint64_t vol_r
 
 	if (configd->looked_ms == 0 || now_ms - configd->looked_ms >= VX_LOOKOUT_MS) {
 		configd->looked_ms = now_ms;
-		event_want(configd, "copies", dgid, vol_rid, &plex_rid, 1);
+		internal_for_volume(configd, INTERNAL_COPIES, dgid, vol_rid, &plex_rid, 1);
 	}
 }
 
@@ -110,8 +77,8 @@ static void log_failed_look(struct log_failed *failed)
 		return;
 	}
 	if (failed->reaches) {
-		event_want(failed->configd, "plexerror", failed->dgid, failed->vol_rid,
-			   &failed->plex_rid, 1);
+		internal_for_volume(failed->configd, INTERNAL_PLEXERROR, failed->dgid, failed->vol_rid,
+				    &failed->plex_rid, 1);
 	} else {
 		log_warning("dgid=%s vol=%" PRIu64 ": this node reaches neither its log nor its data: "
 			    "writes of this node fail, the log stays", failed->dgid, failed->vol_rid);
@@ -170,7 +137,7 @@ static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
 	if (plex != NULL && plex->is_log) {
 		event_log_failed(configd, group->config, event);
 	} else {
-		event_want(configd, "plexerror", event->dgid, event->vol_rid, &event->plex_rid, 1);
+		internal_for_volume(configd, INTERNAL_PLEXERROR, event->dgid, event->vol_rid, &event->plex_rid, 1);
 	}
 }
 

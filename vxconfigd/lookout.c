@@ -98,7 +98,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		misses = misses || group_misses_disk(group);
 	}
 	if (misses) {
-		gone_suspect(configd);
+		gone_looked(configd);
 	}
 	if (more && disabled && configd->cluster.settled) {
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");

@@ -86,28 +86,29 @@ static void losses_stop(Vx__Config *config, Vx__Vol *vol)
 	}
 }
 
-bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-		      bool in_use)
+/* Of the plexes on disks that are not seen, those go for which goes() says so. stops: so do volumes that have none left. */
+static bool losses_apply(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, bool stops,
+			 bool (*goes)(const Vx__Plex *plex, const struct losses_volume *volume))
 {
-	struct losses_volume *volume = record_alloc(config->n_vol, sizeof(*volume));
 	bool *gone = losses_gone(config, is_seen, ctx), changed = false;
+	struct losses_volume *volume;
 
-	if (gone != NULL) {
-		losses_count(config, gone, volume);
+	if (gone == NULL) {
+		return false;
 	}
-	for (size_t i = 0; gone != NULL && i < config->n_vol; i++) {
-		if (volume[i].hit && volume[i].complete == 0 && !in_use) {
+	volume = record_alloc(config->n_vol, sizeof(*volume));
+	losses_count(config, gone, volume);
+	for (size_t i = 0; stops && i < config->n_vol; i++) {
+		if (volume[i].hit && volume[i].complete == 0) {
 			losses_stop(config, config->vol[i]);
 			changed = true;
 		}
 	}
-	for (size_t i = 0; gone != NULL && i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-		size_t index = losses_index(config, plex);
+	for (size_t i = 0; i < config->n_plex; i++) {
+		size_t index = losses_index(config, config->plex[i]);
 
-		if (gone[i] && plex_takes_io(plex) && index < config->n_vol &&
-		    (plex->is_log || volume[index].complete > 0)) {
-			losses_detach(config, plex);
+		if (gone[i] && index < config->n_vol && goes(config->plex[i], &volume[index])) {
+			losses_detach(config, config->plex[i]);
 			changed = true;
 		}
 	}
@@ -116,27 +117,26 @@ bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char 
 	return changed;
 }
 
+static bool plex_is_left_out(const Vx__Plex *plex, const struct losses_volume *volume)
+{
+	return plex_takes_io(plex) && (plex->is_log || volume->complete > 0);
+}
+
+bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
+		      bool in_use)
+{
+	return losses_apply(config, is_seen, ctx, !in_use, plex_is_left_out);
+}
+
+static bool plex_is_distrusted(const Vx__Plex *plex, const struct losses_volume *volume)
+{
+	return plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
+	       (volume->complete > 0 || plex->kstate == VX__KSTATE__KS_DETACHED);
+}
+
 bool losses_distrust(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
-	struct losses_volume *volume = record_alloc(config->n_vol, sizeof(*volume));
-	bool *gone = losses_gone(config, is_seen, ctx), changed = false;
-
-	if (gone != NULL) {
-		losses_count(config, gone, volume);
-	}
-	for (size_t i = 0; gone != NULL && i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-		size_t index = losses_index(config, plex);
-
-		if (gone[i] && index < config->n_vol && plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
-		    (volume[index].complete > 0 || plex->kstate == VX__KSTATE__KS_DETACHED)) {
-			losses_detach(config, plex);
-			changed = true;
-		}
-	}
-	free(gone);
-	free(volume);
-	return changed;
+	return losses_apply(config, is_seen, ctx, false, plex_is_distrusted);
 }
 
 /* ---- words ---- */

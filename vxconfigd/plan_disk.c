@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Disks as members of a group: vxdg init and adddisk bring them in, rmdisk takes them out. */
-#include "vxconfigd/losses.h"
 #include "vxconfigd/plan_disk.h"
 
 #include <stdio.h>
@@ -10,6 +9,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/copies_place.h"
+#include "vxconfigd/losses.h"
 #include "vxconfigd/plan_plex.h"
 
 /* By access name or path. */

@@ -10,6 +10,7 @@
 #include "base/proto.h"
 #include "vxconfigd/author.h"
 #include "vxconfigd/detach_policy.h"
+#include "vxconfigd/internal.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/request_queue.h"
@@ -28,7 +29,7 @@ static bool request_is(const Vx__Request *request, const char *tool, const char 
 
 bool request_is_internal(const Vx__Request *request)
 {
-	return strcmp(request->tool, "vxconfigd") == 0;
+	return internal_verb(request) != INTERNAL_NONE;
 }
 
 bool request_creates(const Vx__Request *request)
@@ -271,8 +272,6 @@ static int request_plan_now(struct request *req)
 
 /* ---- requests of vxconfigd itself ---- */
 
-/* "plexerror" VOLUME-RID PLEX-RID, "synced" VOLUME-RID ATTACH..., "verified" VOLUME-RID NUMBER, "copies",
- * "gone"; the group is its id. */
 static int request_plan_internal(struct request *req)
 {
 	const Vx__Request *request = req->request;
@@ -280,25 +279,33 @@ static int request_plan_internal(struct request *req)
 	uint64_t rid[1 + VX_PLEXES_MAX] = { 0 };
 	size_t count = request->n_operand < VX_COUNT_OF(rid) ? request->n_operand : VX_COUNT_OF(rid);
 	uint32_t protocol = request_protocol(req->configd);
+	enum internal_verb verb = internal_verb(request);
 	struct plan *plan = NULL;
-	int rc;
+	int rc = -VX_E_INVAL;
 
 	for (size_t i = 0; i < count; i++) {
 		rid[i] = strtoull(request->operand[i], NULL, 10);
 	}
-	if (strcmp(request->verb, "plexerror") == 0) {
-		rc = plan_detach(request_base(req), rid[0], rid[1], protocol, &plan);
+	switch (verb) {
+	case INTERNAL_PLEXERROR:
 		gone_suspect(req->configd);
-	} else if (strcmp(request->verb, "gone") == 0) {
-		rc = plan_gone(request_base(req), gone_is_seen, req->configd, protocol, &plan);
-	} else if (strcmp(request->verb, "copies") == 0) {
+		rc = plan_detach(request_base(req), rid[0], rid[1], protocol, &plan);
+		break;
+	case INTERNAL_SYNCED:
+		rc = plan_synced(request_base(req), rid[0], rid + 1, count > 0 ? count - 1 : 0, protocol, &plan);
+		break;
+	case INTERNAL_VERIFIED:
+		rc = plan_verified(request_base(req), rid[0], rid[1], protocol, &plan);
+		break;
+	case INTERNAL_COPIES:
 		gone_suspect(req->configd);
 		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);
-	} else if (strcmp(request->verb, "verified") == 0) {
-		rc = plan_verified(request_base(req), rid[0], rid[1], protocol, &plan);
-	} else {
-		rc = plan_synced(request_base(req), rid[0], rid + 1, count > 0 ? count - 1 : 0, protocol,
-				 &plan);
+		break;
+	case INTERNAL_GONE:
+		rc = plan_gone(request_base(req), gone_is_seen, req->configd, protocol, &plan);
+		break;
+	case INTERNAL_NONE:
+		break;
 	}
 	if (rc == -VX_E_MINORITY) { /* D22: the others may do; else it is disabled, and says so */
 		clust_ask_view(req->configd->clust, "most configuration copies of a disk group are not seen any more");
@@ -313,8 +320,7 @@ static int request_plan_internal(struct request *req)
 	}
 	req->plan = plan;
 	req->propose = request_propose_new(req, plan->kind, group->dgid, group->name);
-	if (strcmp(request->verb, "plexerror") == 0 &&
-	    detach_policy_asks(request_base(req), rid[1])) {
+	if (verb == INTERNAL_PLEXERROR && detach_policy_asks(request_base(req), rid[1])) {
 		req->propose->lost_plex = rid[1];
 	}
 	request_propose_plan(req, plan);
@@ -456,7 +462,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	const Vx__Request *request = req->request;
 	/* the disks may have been initialised on another node a moment ago */
 	bool takes = request_is(request, "vxdg", "init") || request_is(request, "vxdg", "adddisk");
-	bool looks = takes || request_is(request, CONFIGD_NAME, "copies");
+	bool looks = takes || internal_verb(request) == INTERNAL_COPIES;
 
 	if (request_is(request, "vxdg", "import")) {
 		request_plan_import(req, done);

@@ -18,6 +18,7 @@
 #include "vxconfigd/answers.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/iod_events.h"
+#include "vxconfigd/internal.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/outcome.h"
 #include "vxconfigd/plan.h"
@@ -157,9 +158,9 @@ static void ask_on_retry(void *ctx)
 /* That a volume is synchronised is not told again by vxiod: it must get into the records. */
 static bool ask_must_succeed(const struct ask *ask)
 {
-	return ask->nodeid == 0 && ask->caller == 0 &&
-	       (strcmp(ask->request->verb, "synced") == 0 ||
-		strcmp(ask->request->verb, "verified") == 0) &&
+	enum internal_verb verb = internal_verb(ask->request);
+
+	return ask->nodeid == 0 && ask->caller == 0 && (verb == INTERNAL_SYNCED || verb == INTERNAL_VERIFIED) &&
 	       group_find(ask->configd, ask->request->group) != NULL;
 }
 
@@ -317,11 +318,8 @@ static void server_change(struct ask *ask)
 
 static bool server_is_change(const Vx__Request *request)
 {
-	return plan_is_change(request) ||
-	       (strcmp(request->tool, "vxdg") == 0 && strcmp(request->verb, "set") == 0) ||
-	       (strcmp(request->tool, "vxconfigd") == 0 &&
-		(strcmp(request->verb, "plexerror") == 0 || strcmp(request->verb, "synced") == 0 ||
-		 strcmp(request->verb, "verified") == 0 || strcmp(request->verb, "copies") == 0));
+	return plan_is_change(request) || internal_verb(request) != INTERNAL_NONE ||
+	       (strcmp(request->tool, "vxdg") == 0 && strcmp(request->verb, "set") == 0);
 }
 
 static void server_dispatch(struct ask *ask)
@@ -379,21 +377,6 @@ static struct ask *ask_new(struct configd *configd, const Vx__Request *request, 
 void server_change_internal(struct configd *configd, const Vx__Request *request)
 {
 	server_change(ask_new(configd, request, 0));
-}
-
-void server_change_group(const struct group *group, const char *verb, const char *what)
-{
-	Vx__Request request = VX__REQUEST__INIT;
-	char line[VX_REASON_MAX];
-
-	snprintf(line, sizeof(line), "vxconfigd %s of disk group %s", what, group->name);
-	request.tool = (char *)CONFIGD_NAME;
-	request.verb = (char *)(uintptr_t)verb;
-	request.group = (char *)(uintptr_t)group->dgid;
-	request.pid = (uint32_t)getpid();
-	request.node = group->configd->cluster.node;
-	request.command_line = line;
-	server_change_internal(group->configd, &request);
 }
 
 void server_paths_internal(struct configd *configd,

@@ -43,11 +43,8 @@ Vx__Reply *ask_reply_new(void);
 
 /* Gives a change to the queue of its group: this node is the master. Takes ask. */
 void server_submit(struct configd *configd, struct ask *ask);
-/* A change that vxconfigd itself wants: to the master, whoever it is. Nobody waits for the answer.
- */
+/* A change of internal.h: to the master, whoever it is. */
 void server_change_internal(struct configd *configd, const Vx__Request *request);
-/* The same for a verb without operands; what: its name in the audit trail. */
-void server_change_group(const struct group *group, const char *verb, const char *what);
 /* vxconfigd itself asks what vxdisk path does. */
 void server_paths_internal(struct configd *configd,
 			   void (*answered)(struct configd *configd, const Vx__Reply *reply));

@@ -130,7 +130,9 @@ accident_detach() {
 }
 
 accident_attach() {
-	typed_somewhere vxrecover -g "$GROUP" -o fmr # the disks come back as they went
+	local trust
+	any trust fmr fmr nofmr # the disks come back as they went
+	typed_somewhere vxrecover -g "$GROUP" -o "$trust"
 }
 
 accident_mirror() {

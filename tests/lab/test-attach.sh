@@ -11,8 +11,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-IODCTL=$TREE/build/tests/iodctl
-
 plex_is() {	# plex_is PLEX KSTATE STATE MODE: on every node that is on
 	local n
 	for n in $(nodes_on); do

@@ -13,7 +13,7 @@ MOST_KIB=$((32 * 1024 + VOLUMES * (96 + REQUESTS * 4))) # requests of 4 KiB
 ! grep -sqx Y /sys/module/fuse/parameters/enable_uring || MOST_KIB=$((MOST_KIB + VOLUMES * 32 * $(nproc --all) * 5))
 
 ctl() {
-	lab run a timeout 100 "$TEST_DIR/../../build/tests/iodctl" "$@" --volumes $VOLUMES
+	lab run a timeout 100 "$IODCTL" "$@" --volumes $VOLUMES
 }
 
 devices() {

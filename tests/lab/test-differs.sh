@@ -10,7 +10,6 @@
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
-IODCTL=$TREE/build/tests/iodctl
 VOLUME=''
 
 volume() {	# volume NAME: the one that is meant from here on

@@ -13,7 +13,6 @@
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
-IODCTL=$TREE/build/tests/iodctl
 
 plex_on() {	# the plex of vol1 with a subdisk on this disk
 	on a vxprint -g "$GROUP" -ht | awk -v d="$1" '$1 == "sd" && $4 == d { print $3 }'

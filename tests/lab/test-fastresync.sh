@@ -14,7 +14,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-IODCTL=$TREE/build/tests/iodctl
 BAND=20 BLOCKS=64	# regions of a band, blocks of a region
 bands=0 WRITERS=''
 
@@ -56,13 +55,6 @@ plex_is() {	# plex_is KSTATE STATE: vol1-02, on every node that is on
 plex_keeps() {	# plex_keeps [false]: only what changed will be copied
 	on "$(nodes_on | tail -n 1)" vxprint -g "$GROUP" --json vol1-02 | tee /dev/stderr |
 		json_is '[.. | objects | select(.name? == "vol1-02") | .fastresync] == [$keeps]' --argjson keeps "${1:-true}"
-}
-
-no_marks() {	# no_marks NODE...: what they wrote is in the log as a change only
-	local n
-	for n in "$@"; do
-		on "$n" "$IODCTL" query | tee /dev/stderr | grep -q "^vol $GROUP/$VOLUME .* dirty=0 " || return 1
-	done
 }
 
 slow() {	# slow MS: between two windows of a resync, on every node
@@ -130,7 +122,7 @@ check "it will get only what changes" plex_keeps
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 writers_stop b
-wait_for 30 "b has no region marked any more" no_marks b
+wait_for 30 "b has no region marked any more" no_marks b "$VOLUME"
 lab autoboot off
 check "node b loses power" lab crash b
 wait_for 60 "the others go on" view_without b
@@ -206,7 +198,7 @@ whole_again $((5 * BAND)) $((6 * BAND))
 
 echo "# one log goes, another one comes; the volume is stopped, started, and grows"
 bands_forget
-wait_for 30 "nothing is marked" no_marks a b c
+wait_for 30 "nothing is marked" no_marks "a b c" "$VOLUME"
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked

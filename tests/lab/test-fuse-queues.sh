@@ -12,7 +12,6 @@ grep -sqx Y $SWITCH || skip "needs Y in $SWITCH (Linux 6.14)"
 [ "$(nproc --all)" -le 8 ] || skip "not used with more than 8 CPUs"
 
 FILE=/dev/vx/dsk/g/v
-IODCTL=$TEST_DIR/../../build/tests/iodctl
 
 load() {
 	lab run a "$IODCTL" load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 131072 --no-log --state clean

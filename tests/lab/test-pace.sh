@@ -9,7 +9,6 @@
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
-IODCTL=$TREE/build/tests/iodctl
 
 nodes_on() {
 	local n

@@ -10,8 +10,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-IODCTL=$TREE/build/tests/iodctl
-
 size_is() {	# size_is VOLUME BYTES: on every node, of the file and for NBD clients
 	local n
 	for n in $NODES; do

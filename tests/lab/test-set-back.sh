@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
-# did meanwhile. While some node still sees it, idle mirrors stay.
+# did meanwhile, and whatever else the master misses or waits for. While some node still sees it, idle mirrors stay.
 #
 #	data	d1 d2: plexes of each volume; d1 has those that a resync copies from
 . "$(dirname "$0")/testlib.sh"
@@ -34,10 +34,6 @@ first_plex_is() {	# first_plex_is "KSTATE STATE" VOLUME
 	on b vxprint -g "$GROUP" -ht "$2" | tr -s ' ' | tee /dev/stderr | grep -q "^pl $2-01 $2 $1 "
 }
 
-no_marks() {
-	on a "$TREE/build/tests/iodctl" query | tee /dev/stderr | grep -q "^vol $GROUP/$1 .* dirty=0 "
-}
-
 copy_has_moved() {	# the master has looked
 	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
 }
@@ -49,7 +45,7 @@ stays() {	# stays SECONDS COMMAND...: it is true all that time
 	done
 }
 
-lab_start 3 --pacemaker --disks 5 --size 128
+lab_start 3 --pacemaker --disks 6 --size 128
 story_need group
 master=$(master_node) slave=$(slave_nodes | head -n 1)
 check "more disks, which will hold no volume" on a sh -c "vxdisk setup d4 d5 && vxdg -g $GROUP adddisk d4=d4 d5=d5"
@@ -57,7 +53,7 @@ check "mirrored volumes" each make_one
 check "... are written" each fill O
 check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
 check "they are written anew" each fill N
-wait_for 30 "their logs have forgotten that" each no_marks
+wait_for 30 "their logs have forgotten that" each no_marks a
 check "one is stopped" on a vxvol -g "$GROUP" stop stopped
 check "of one the plex on d1 is detached" on a vxplex -g "$GROUP" det detached-01
 
@@ -67,10 +63,13 @@ check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved
 check "the idle mirror stays" stays 3 first_plex_is "ENABLED ACTIVE" idle
 
-check "all lose it" lab_everywhere disk-fail d1
+check "a disk that is in no group" on "$master" sh -c "vxdisk setup d6 && $TREE/build/tests/hangdisk /dev/vxdisk/d6"
+check "... hangs on the master" lab pause "$master" hangdisk
+check "all lose d1" lab_everywhere disk-fail d1
 check "one volume is read on a slave" on "$slave" dd if="${DEVICE%/*}/read" of=/dev/null bs=64k iflag=direct
 check "one is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
-wait_for 30 "all plexes on it have failed" each first_plex_is "DETACHED IOFAIL"
+wait_for 60 "all plexes on it have failed" each first_plex_is "DETACHED IOFAIL"
+check "the other one answers again" lab cont "$master" hangdisk
 check "node $slave reaches the disk" lab disk-heal "$slave" d1
 check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
 check "all reach all" lab_everywhere disk-heal d1 d4

@@ -10,7 +10,7 @@
 slow_all() {	# slow_all MS
 	local n
 	for n in $NODES; do
-		on "$n" "$TREE/build/tests/iodctl" set resync_slow_ms "$1" || return 1
+		on "$n" "$IODCTL" set resync_slow_ms "$1" || return 1
 	done
 }
 
@@ -56,7 +56,7 @@ wait_for 20 "it is copied" runs a "PLXATT $VOLUME vol1-02"
 copier=$(owner)
 other=$(others_of "$copier" | tail -n 1)
 check "a vxiod hangs for a moment" lab pause "$other" vxiod
-wait_for 5 "the copy waits for it" output_has "^task .*node $other" on "$copier" "$TREE/build/tests/iodctl" query
+wait_for 5 "the copy waits for it" output_has "^task .*node $other" on "$copier" "$IODCTL" query
 check "... and vxtask names it" runs "$copier" "waits for node $other"
 check "it goes on" lab cont "$other" vxiod
 check "the copy is quick" slow_all 0

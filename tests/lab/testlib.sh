@@ -18,6 +18,8 @@ set -eu
 TEST_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 TEST_NAME=$(basename "$0" .sh)
 TEST_OUTPUT=$(mktemp)
+# shellcheck disable=SC2034 # for the tests
+IODCTL=${TEST_DIR%/tests/lab}/build/tests/iodctl
 TEST_OWN_LAB=''
 passed=0 failed=0 skipped=0
 

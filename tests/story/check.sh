@@ -15,6 +15,13 @@ daemons_start() {
 		vxiod && vxconfigd && vxclustd'
 }
 
+no_marks() {	# no_marks "NODE..." VOLUME: none of them has a region of it marked as dirty
+	local n
+	for n in $1; do
+		on "$n" "$IODCTL" query | tee /dev/stderr | grep -q "^vol $GROUP/$2 .* dirty=0 " || return 1
+	done
+}
+
 say() {
 	:
 }
