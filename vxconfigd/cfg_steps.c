@@ -296,6 +296,7 @@ static void steps_resume(struct configd *configd, const Vx__StepRun *run)
 	configd->cluster.settled = true;
 	clust_ack(configd->clust, run, 0, "");
 	relay_settled(configd);
+	gone_record(configd);
 	request_kick(configd);
 	if (cview_is_master(&configd->cluster)) {
 		copies_keep(configd); /* the view looked at the disks */

@@ -2,12 +2,17 @@
 /*
  * Disks that no node sees any more (V58).
  *
- *   suspected -> the master looks -> ... until it sees the same twice -> all nodes look -> "gone" is planned
+ *   suspected -> the master looks -> ... until it sees the same twice -> all nodes look -> noted -> recorded
+ *
+ * The note lasts until the transaction is done: too few copies of the configuration may be left to write it before
+ * the disks are back.
  */
 #include "vxconfigd/gone.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group.h"
@@ -29,47 +34,100 @@ bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
 	return false;
 }
 
-bool gone_is_seen(void *ctx, const char *diskid)
-{
-	struct configd *configd = ctx;
-	const struct gone *gone = &configd->gone;
-
-	return disk_is_seen_or_hangs(configd->disks, diskid) || gone->paths == NULL ||
-	       gone->epoch != cview_epoch(&configd->cluster) || gone_is_reached(gone->paths, diskid);
-}
-
 /* Would anything of it be detached for the disks that are not seen? */
 static bool gone_matters(const struct group *group, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
-	Vx__Config *config;
-	bool changed;
+	Vx__Config *config = proto_clone(group->config);
+	bool changed = losses_distrust(config, is_seen, ctx);
 
-	if (group->gone || group->state == GROUP_DISABLED || !group_misses_disk(group)) {
-		return false;
-	}
-	config = proto_clone(group->config);
-	changed = losses_distrust(config, is_seen, ctx);
 	proto_free(config);
 	return changed;
 }
 
+/* ---- the note ---- */
+
+bool gone_is_trusted(void *ctx, const char *diskid)
+{
+	const struct gone_note *note = ctx;
+
+	for (size_t i = 0; i < note->count; i++) {
+		if (strcmp(note->diskid[i], diskid) == 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
+void gone_forget(struct gone_note *note)
+{
+	while (note->count > 0) {
+		free(note->diskid[--note->count]);
+	}
+	free(note->diskid);
+	note->diskid = NULL;
+}
+
+void gone_review(struct group *group)
+{
+	if (group->lost.count > 0 && (group->config == NULL || !gone_matters(group, gone_is_trusted, &group->lost))) {
+		gone_forget(&group->lost);
+	}
+}
+
+void gone_record(struct configd *configd)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (!cview_is_master(&configd->cluster)) {
+			gone_forget(&group->lost);
+		} else if (group->lost.count > 0 && !group->gone && group->state == GROUP_ENABLED) {
+			internal_for_group(group, INTERNAL_GONE);
+		}
+	}
+}
+
+/* ---- looking ---- */
+
+/* Who went first is not trusted: what goes after it is looked for when that is recorded. */
+static bool gone_is_looked_for(const struct group *group)
+{
+	return !group->gone && group->lost.count == 0 && group_misses_disk(group) &&
+	       gone_matters(group, disk_is_seen_or_hangs, group->configd->disks);
+}
+
+static void gone_note(struct group *group, const Vx__Reply *paths)
+{
+	for (size_t i = 0; i < group->config->n_dm; i++) {
+		const char *diskid = group->config->dm[i]->diskid;
+
+		if (!disk_is_seen_or_hangs(group->configd->disks, diskid) && !gone_is_reached(paths, diskid)) {
+			PROTO_ADD(group->lost.diskid, group->lost.count, proto_string(diskid));
+		}
+	}
+	gone_review(group);
+	if (group->lost.count > 0) {
+		log_warning("dg=%s no node sees %zu of its disks: the mirrors on them are to be detached", group->name,
+			    group->lost.count);
+	}
+}
+
 static void gone_on_paths(struct configd *configd, const Vx__Reply *paths)
 {
-	const struct group *group;
+	struct group *group;
 	bool answered = paths->n_node > 0;
 
 	for (size_t i = 0; i < paths->n_node; i++) { /* who did not may need the disk */
 		answered = answered && paths->node[i]->io != NULL;
 	}
-	proto_free(configd->gone.paths);
-	configd->gone.paths = answered ? proto_clone(paths) : NULL;
-	configd->gone.epoch = cview_epoch(&configd->cluster);
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		if (gone_matters(group, gone_is_seen, configd)) {
-			internal_for_group(group, INTERNAL_GONE);
+		if (answered && gone_is_looked_for(group)) {
+			gone_note(group, paths);
 		}
 	}
+	gone_record(configd);
 }
 
 static size_t gone_count_seen(const struct disk_set *disks)
@@ -94,7 +152,7 @@ static void gone_on_scanned(void *ctx)
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		matters = matters || (seen > 0 && gone_matters(group, disk_is_seen_or_hangs, configd->disks));
+		matters = matters || (seen > 0 && gone_is_looked_for(group));
 	}
 	if (matters && seen != gone->seen) {
 		gone->seen = seen;

@@ -5,20 +5,24 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
 #include "base/loop.h"
 #include "vxha.pb-c.h"
 
 struct configd;
+struct group;
 
 /* Zeroes: nothing is suspected. */
 struct gone {
 	struct loop_timer timer;
 	bool looking; /* the timer runs, or the look that it begins */
 	size_t seen;  /* disks, at the look before; 0: there was none */
-	Vx__Reply *paths; /* what all nodes saw when they were asked last; owned. NULL: not known */
-	uint64_t epoch;	  /* of the view in which they were asked: it counts in no other */
+};
+
+/* Of a group, on the master: the disks that were gone, until the records say so. Zeroes: none. */
+struct gone_note {
+	char **diskid; /* owned */
+	size_t count;
 };
 
 /* One may be gone: I/O has failed. Does nothing on a slave. */
@@ -26,8 +30,13 @@ void gone_suspect(struct configd *configd);
 /* The same, when a look that has just ended missed one. */
 void gone_looked(struct configd *configd);
 
-/* For plan_gone(), with the configd as ctx: false only if neither this node nor any other sees it, and it does not hang. */
-bool gone_is_seen(void *ctx, const char *diskid);
+/* Asks for the transactions that the notes wait for. A node that is master no more forgets them. */
+void gone_record(struct configd *configd);
+/* For plan_gone(), with a note as ctx. */
+bool gone_is_trusted(void *ctx, const char *diskid);
+/* The group has other records: its note ends if they say all. */
+void gone_review(struct group *group);
+void gone_forget(struct gone_note *note);
 
 /* paths: the answer to "vxdisk path". Has some node said that it sees the disk? */
 bool gone_is_reached(const Vx__Reply *paths, const char *diskid);

@@ -91,6 +91,7 @@ void group_remove(struct group *group)
 	proto_free(group->pending.after);
 	proto_free(group->undecided);
 	proto_free(group->incoming);
+	gone_forget(&group->lost);
 	server_disk_look_again(group->configd);
 	free(group);
 }
@@ -104,6 +105,7 @@ void group_config_set(struct group *group, Vx__Config *config)
 	snprintf(group->name, sizeof(group->name), "%s", config->dg->name);
 	group->state = GROUP_ENABLED;
 	group->reason[0] = '\0';
+	gone_review(group);
 }
 
 uint64_t group_hash(const struct group *group)

@@ -50,6 +50,7 @@ struct group {
 	Vx__Config *config;	    /* in force; NULL: none in memory */
 	struct activation_map activation;
 	bool lacks_copy; /* the last write left a copy out */
+	struct gone_note lost; /* V58 */
 	bool loaded; /* vxiod runs it */
 	uint32_t deputy; /* of this view, as in GroupView */
 	struct group_told told;

@@ -97,6 +97,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		disabled = disabled || (!group->gone && group->state == GROUP_DISABLED);
 		misses = misses || group_misses_disk(group);
 	}
+	gone_record(configd);
 	if (misses) {
 		gone_looked(configd);
 	}

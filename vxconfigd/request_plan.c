@@ -302,7 +302,7 @@ static int request_plan_internal(struct request *req)
 		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);
 		break;
 	case INTERNAL_GONE:
-		rc = plan_gone(request_base(req), gone_is_seen, req->configd, protocol, &plan);
+		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, protocol, &plan);
 		break;
 	case INTERNAL_NONE:
 		break;

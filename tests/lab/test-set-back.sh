@@ -15,8 +15,8 @@ fill() {	# fill LETTER VOLUME
 	on a sh -c "tr '\\0' $1 </dev/zero | dd of=${DEVICE%/*}/$2 bs=1M count=4 iflag=fullblock oflag=direct conv=notrunc,fsync"
 }
 
-is_new() {	# is_new VOLUME: as it is read, and on both disks
-	[ "$(on b sh -c "dd if=${DEVICE%/*}/$1 bs=64k iflag=direct | tr -cd N | wc -c")" = $((4 << 20)) ] && VOLUME=$1 plexes_equal
+is_new() {	# is_new VOLUME [LETTER]: as it is read, and on both disks
+	[ "$(on b sh -c "dd if=${DEVICE%/*}/$1 bs=64k iflag=direct | tr -cd ${2:-N} | wc -c")" = $((4 << 20)) ] && VOLUME=$1 plexes_equal
 }
 
 each() {	# each COMMAND...: with each volume as its last word
@@ -36,6 +36,10 @@ first_plex_is() {	# first_plex_is "KSTATE STATE" VOLUME
 
 copy_has_moved() {	# the master has looked
 	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
+}
+
+knows_of() {	# knows_of COUNT: disks that are gone
+	on "$(master_node)" grep "no node sees $1 of its disks" /var/log/vxha/vxconfigd.log
 }
 
 stays() {	# stays SECONDS COMMAND...: it is true all that time
@@ -76,4 +80,20 @@ check "all reach all" lab_everywhere disk-heal d1 d4
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
 wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
 check "no old data is left" each is_new
+
+echo "# most copies of the configuration go with it"
+check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+check "a volume is written anew" fill X idle
+wait_for 30 "its log has forgotten that" no_marks a idle
+check "all lose four of five disks" lab_everywhere disk-fail d1 d3 d4 d5
+wait_for 40 "the group is disabled" eval '[ "$(group_state a)" = disabled ]'
+wait_for 40 "the master knows which are gone" knows_of 4
+check "node $slave reaches d1" lab disk-heal "$slave" d1
+check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "all reach all" lab_everywhere disk-heal d1 d3 d4 d5
+wait_for 60 "the group is enabled" group_enabled
+wait_for 30 "all plexes on d1 have failed" each first_plex_is "DETACHED IOFAIL"
+check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
+wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
+check "no old data is left" is_new idle X
 check "the configuration is the same everywhere" same_config
