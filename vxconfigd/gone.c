@@ -90,11 +90,21 @@ void gone_record(struct configd *configd)
 
 /* ---- looking ---- */
 
+/* After all disks of a group were away, they have the time of V55 to come back one by one. */
+static void gone_follow_outage(struct group *group)
+{
+	if (disk_of_group(group->configd->disks, group->dgid) == NULL) {
+		group->lost.not_before_ms = UINT64_MAX;
+	} else if (group->lost.not_before_ms == UINT64_MAX) {
+		group->lost.not_before_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
+	}
+}
+
 /* Who went first is not trusted: what goes after it is looked for when that is recorded. */
 static bool gone_is_looked_for(const struct group *group)
 {
-	return !group->gone && group->lost.count == 0 && group_misses_disk(group) &&
-	       gone_matters(group, disk_is_seen_or_hangs, group->configd->disks);
+	return !group->gone && group->lost.count == 0 && clock_ms() >= group->lost.not_before_ms &&
+	       group_misses_disk(group) && gone_matters(group, disk_is_seen_or_hangs, group->configd->disks);
 }
 
 static void gone_note(struct group *group, const Vx__Reply *paths)
@@ -147,12 +157,13 @@ static void gone_on_scanned(void *ctx)
 	struct configd *configd = ctx;
 	struct gone *gone = &configd->gone;
 	size_t seen = gone_count_seen(configd->disks);
-	const struct group *group;
+	struct group *group;
 	bool matters = false;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		matters = matters || (seen > 0 && gone_is_looked_for(group));
+		gone_follow_outage(group);
+		matters = matters || gone_is_looked_for(group);
 	}
 	if (matters && seen != gone->seen) {
 		gone->seen = seen;
@@ -175,6 +186,7 @@ static void gone_on_time(void *ctx)
 
 void gone_looked(struct configd *configd)
 {
+	gone_record(configd);
 	if (!configd->gone.looking && cview_is_master(&configd->cluster)) {
 		configd->gone.looking = true;
 		gone_on_scanned(configd);

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/loop.h"
 #include "vxha.pb-c.h"
@@ -23,11 +24,12 @@ struct gone {
 struct gone_note {
 	char **diskid; /* owned */
 	size_t count;
+	uint64_t not_before_ms; /* clock_ms(): none is noted earlier; UINT64_MAX while all are away */
 };
 
 /* One may be gone: I/O has failed. Does nothing on a slave. */
 void gone_suspect(struct configd *configd);
-/* The same, when a look that has just ended missed one. */
+/* The disks have just been looked at. */
 void gone_looked(struct configd *configd);
 
 /* Asks for the transactions that the notes wait for. A node that is master no more forgets them. */

@@ -90,17 +90,13 @@ static void lookout_tell(struct configd *configd)
 static void lookout_decide(struct configd *configd, bool more)
 {
 	const struct group *group;
-	bool disabled = false, misses = false;
+	bool disabled = false;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		disabled = disabled || (!group->gone && group->state == GROUP_DISABLED);
-		misses = misses || group_misses_disk(group);
 	}
-	gone_record(configd);
-	if (misses) {
-		gone_looked(configd);
-	}
+	gone_looked(configd);
 	if (more && disabled && configd->cluster.settled) {
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
 	}

@@ -42,13 +42,16 @@ loops_are() {	# loops_are COUNT: of all nodes
 	[ "$(losetup -l -n -O BACK-FILE | tee /dev/stderr | grep -c "$DEVICE")" = "$1" ]
 }
 
-# Memory is locked, and no thread waits for dirty pages: PF_MEMALLOC_NOIO is in its flags, unless who runs this is not
-# allowed to ask for it (CAP_SYS_RESOURCE, in a container).
-memory_is_ready() {	# memory_is_ready NODE
+memory_is_locked() {	# memory_is_locked NODE
+	on "$1" sh -c 'grep -E "^VmLck:.*[1-9][0-9]* kB" /proc/$(cat /run/vxha/vxiod.pid)/status'
+}
+
+may_flush() {	# CAP_SYS_RESOURCE, which a container may lack
+	[ $(($(sed -n 's/^CapEff:[[:space:]]*/0x/p' /proc/self/status) >> 24 & 1)) = 1 ]
+}
+
+is_flusher() {	# is_flusher NODE: PF_MEMALLOC_NOIO is in the flags of each thread
 	on "$1" sh -c 'pid=$(cat /run/vxha/vxiod.pid)
-		grep -E "^VmLck:.*[1-9][0-9]* kB" /proc/$pid/status || exit 1
-		cap=$(sed -n "s/^CapEff:[[:space:]]*/0x/p" /proc/$pid/status)
-		[ $((cap >> 24 & 1)) = 1 ] || exit 0
 		for stat in /proc/$pid/task/*/stat; do
 			set -- $(sed "s/.*) //" $stat)
 			[ $(($7 & 0x80000)) != 0 ] || { cat $stat; exit 1; }
@@ -63,7 +66,12 @@ refused_as_open() {	# refused_as_open NODE WORDS COMMAND...: a change, because N
 
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
-check "no thread of vxiod waits for dirty pages" memory_is_ready b
+check "the memory of vxiod is locked" memory_is_locked b
+if may_flush; then
+	check "no thread of vxiod waits for dirty pages" is_flusher b
+else
+	skip_part "vxiod as an I/O flusher: needs CAP_SYS_RESOURCE"
+fi
 typed a "vxvol -g $GROUP set block=on $VOLUME"
 wait_for 10 "every node has a block device" on_all test -b $BLOCK
 check "it is as long as the volume" size_is "$(on a stat -c %s $DEVICE)"

@@ -38,6 +38,10 @@ copy_has_moved() {	# the master has looked
 	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
 }
 
+group_is_disabled() {
+	[ "$(group_state a)" = disabled ]
+}
+
 knows_of() {	# knows_of COUNT: disks that are gone
 	on "$(master_node)" grep "no node sees $1 of its disks" /var/log/vxha/vxconfigd.log
 }
@@ -86,7 +90,7 @@ check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" 
 check "a volume is written anew" fill X idle
 wait_for 30 "its log has forgotten that" no_marks a idle
 check "all lose four of five disks" lab_everywhere disk-fail d1 d3 d4 d5
-wait_for 40 "the group is disabled" eval '[ "$(group_state a)" = disabled ]'
+wait_for 40 "the group is disabled" group_is_disabled
 wait_for 40 "the master knows which are gone" knows_of 4
 check "node $slave reaches d1" lab disk-heal "$slave" d1
 check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
@@ -96,4 +100,15 @@ wait_for 30 "all plexes on d1 have failed" each first_plex_is "DETACHED IOFAIL"
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
 wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
 check "no old data is left" is_new idle X
+
+echo "# all disks are away, and come back one after the other"
+check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5
+check "the master looks" on "$(master_node)" vxdctl enable
+wait_for 40 "the group is disabled" group_is_disabled
+check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
+check "the master looks" on "$(master_node)" vxdctl enable
+check "the idle mirror waits for it" stays 3 first_plex_is "ENABLED ACTIVE" idle
+check "d1 is back" lab_everywhere disk-heal d1
+wait_for 60 "the group is enabled" group_enabled
+check "no plex has failed" each first_plex_is "ENABLED ACTIVE"
 check "the configuration is the same everywhere" same_config
