@@ -296,10 +296,10 @@ static void steps_resume(struct configd *configd, const Vx__StepRun *run)
 	configd->cluster.settled = true;
 	clust_ack(configd->clust, run, 0, "");
 	relay_settled(configd);
-	gone_record(configd);
+	gone_looked(configd); /* the view looked at the disks */
 	request_kick(configd);
 	if (cview_is_master(&configd->cluster)) {
-		copies_keep(configd); /* the view looked at the disks */
+		copies_keep(configd);
 	}
 	lookout_soon(configd);
 }

@@ -74,7 +74,8 @@ void gone_review(struct group *group)
 	}
 }
 
-void gone_record(struct configd *configd)
+/* Asks for the transactions that the notes wait for. A node that is master no more forgets them. */
+static void gone_record(struct configd *configd)
 {
 	struct group *group;
 
@@ -90,13 +91,21 @@ void gone_record(struct configd *configd)
 
 /* ---- looking ---- */
 
-/* After all disks of a group were away, they have the time of V55 to come back one by one. */
-static void gone_follow_outage(struct group *group)
+/*
+ * After all disks of a group were away, they have the time of V55 to come back one by one. Every look counts for that,
+ * also on a slave, which may be the next master.
+ */
+static void gone_follow_outages(struct configd *configd)
 {
-	if (disk_of_group(group->configd->disks, group->dgid) == NULL) {
-		group->lost.not_before_ms = UINT64_MAX;
-	} else if (group->lost.not_before_ms == UINT64_MAX) {
-		group->lost.not_before_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (disk_of_group(configd->disks, group->dgid) == NULL) {
+			group->lost.not_before_ms = UINT64_MAX;
+		} else if (group->lost.not_before_ms == UINT64_MAX) {
+			group->lost.not_before_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
+		}
 	}
 }
 
@@ -160,9 +169,9 @@ static void gone_on_scanned(void *ctx)
 	struct group *group;
 	bool matters = false;
 
+	gone_follow_outages(configd);
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		gone_follow_outage(group);
 		matters = matters || gone_is_looked_for(group);
 	}
 	if (matters && seen != gone->seen) {
@@ -184,19 +193,28 @@ static void gone_on_time(void *ctx)
 	disk_scan(configd->disks, gone_on_scanned, configd);
 }
 
+/* One look at a time, and only the master's. */
+static bool gone_begin_look(struct configd *configd)
+{
+	if (configd->gone.looking || !cview_is_master(&configd->cluster)) {
+		return false;
+	}
+	configd->gone.looking = true;
+	return true;
+}
+
 void gone_looked(struct configd *configd)
 {
+	gone_follow_outages(configd);
 	gone_record(configd);
-	if (!configd->gone.looking && cview_is_master(&configd->cluster)) {
-		configd->gone.looking = true;
+	if (gone_begin_look(configd)) {
 		gone_on_scanned(configd);
 	}
 }
 
 void gone_suspect(struct configd *configd)
 {
-	if (!configd->gone.looking && cview_is_master(&configd->cluster)) {
-		configd->gone.looking = true;
+	if (gone_begin_look(configd)) {
 		loop_timer_set(configd->loop, &configd->gone.timer, 0, gone_on_time, configd);
 	}
 }

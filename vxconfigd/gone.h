@@ -32,8 +32,6 @@ void gone_suspect(struct configd *configd);
 /* The disks have just been looked at. */
 void gone_looked(struct configd *configd);
 
-/* Asks for the transactions that the notes wait for. A node that is master no more forgets them. */
-void gone_record(struct configd *configd);
 /* For plan_gone(), with a note as ctx. */
 bool gone_is_trusted(void *ctx, const char *diskid);
 /* The group has other records: its note ends if they say all. */

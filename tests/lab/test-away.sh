@@ -30,13 +30,6 @@ change_waits_for_disks() {	# change_waits_for_disks NODE: who types one is told 
 	[ "$status" = 6 ] && grep -q "not stored on enough disks: .*1 of 3 configuration copies" <<<"$OUT"
 }
 
-group_disabled() {
-	local n
-	for n in $NODES; do
-		[ "$(group_state "$n")" = disabled ] || return 1
-	done
-}
-
 lived_through_looks() {	# a look each 10 s
 	local n
 	for n in $NODES; do
@@ -57,7 +50,7 @@ check "the volume is open on b" on b sh -c "exec 9<>$DEVICE; sleep 600 >/dev/nul
 
 check "two of three disks fail on all nodes" fail_at_once d3 d1
 check "a change is not possible, and the reason is told" change_waits_for_disks c
-wait_for 30 "the group is disabled on all nodes" group_disabled
+wait_for 30 "the group is disabled on all nodes" group_is disabled
 check "the last disk fails, too" lab_everywhere disk-fail d2
 wait_for 60 "its resource is degraded on all nodes" monitored 190
 check "... also when volumes are read" agent_says "returned 190 .*disk group $GROUP is disabled"
@@ -70,10 +63,10 @@ wait_for 40 "its resource is well on all nodes" agent_says "returned 0 "
 
 check "all disks fail, and nobody changes anything" lab_everywhere disk-fail d1 d2 d3
 check "the monitor that reads notices it" agent_says "returned 190 .*disk group $GROUP is disabled"
-check "the group is disabled on all nodes" group_disabled
+check "the group is disabled on all nodes" group_is disabled
 check "vxconfigd is killed on all nodes" lab_everywhere kill vxconfigd
 wait_for 60 "it runs again, and goes on to run while it looks for the disks" lived_through_looks
-wait_for 20 "the group is disabled on all nodes" group_disabled
+wait_for 20 "the group is disabled on all nodes" group_is disabled
 check "the disks are back" lab_everywhere disk-heal d1 d2 d3
 wait_for 40 "the group is enabled by itself" group_enabled
 wait_for 40 "its resource is well on all nodes" agent_says "returned 0 "

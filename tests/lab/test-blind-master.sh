@@ -21,7 +21,7 @@ group_disabled() {	# on every node, and it is told who is blind and what helps, 
 	local n told
 	told="node $(master_node), the master, sees no disk of it; node . does \(vxclustadm setmaster .\)"
 	for n in $NODES; do
-		[ "$(group_state "$n")" = disabled ] &&
+		group_is disabled "$n" &&
 			output_has "$told\$" on "$n" sh -c "vxdg -s import $GROUP 2>&1 || true" || return 1
 	done
 }

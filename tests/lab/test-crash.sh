@@ -195,7 +195,7 @@ made_whole() {
 
 copies_return() {
 	if [ "$STRIKE" != copy ]; then
-		wait_for 60 "the group is disabled" output_has disabled group_state "$OTHER"
+		wait_for 60 "the group is disabled" group_is disabled "$OTHER"
 		[ "$STRIKE" != site ] || wait_for 10 "... and runs with the change (T20)" output_has '^1$' small_plexes "$OTHER"
 	else
 		wait_for 60 "the utility ends" change_ended

@@ -16,7 +16,7 @@ wait_for 30 "the device is there on all nodes" device_there
 check "Pacemaker starts and stops nothing" on a crm_attribute --type rsc_defaults --name maintenance --update true
 check "most copies fail everywhere" fail_at_once d1 d2 d3
 check "c leaves and joins" on c sh -c 'vxclustadm stopnode && vxclustadm startnode'
-wait_for 30 "the group is disabled" output_has disabled group_state a
+wait_for 30 "the group is disabled" group_is disabled a
 check "c has no volume" on c test ! -e "$DEVICE"
 wait_for 30 "c is made master" on a vxclustadm setmaster c
 

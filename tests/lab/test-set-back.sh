@@ -30,16 +30,12 @@ make_one() {
 	on a vxassist -g "$GROUP" make "$1" 4m layout=mirror nmirror=2 logtype=drl init=active d1 d2
 }
 
-first_plex_is() {	# first_plex_is "KSTATE STATE" VOLUME
-	on b vxprint -g "$GROUP" -ht "$2" | tr -s ' ' | tee /dev/stderr | grep -q "^pl $2-01 $2 $1 "
+plex_is() {	# plex_is NUMBER "KSTATE STATE" VOLUME
+	on b vxprint -g "$GROUP" -ht "$3" | tr -s ' ' | tee /dev/stderr | grep -q "^pl $3-$1 $3 $2 "
 }
 
 copy_has_moved() {	# the master has looked
 	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
-}
-
-group_is_disabled() {
-	[ "$(group_state a)" = disabled ]
 }
 
 knows_of() {	# knows_of COUNT: disks that are gone
@@ -69,20 +65,20 @@ check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
 check "... and d1" lab disk-fail "$master" d1
 check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved
-check "the idle mirror stays" stays 3 first_plex_is "ENABLED ACTIVE" idle
+check "the idle mirror stays" stays 3 plex_is 01 "ENABLED ACTIVE" idle
 
 check "a disk that is in no group" on "$master" sh -c "vxdisk setup d6 && $TREE/build/tests/hangdisk /dev/vxdisk/d6"
 check "... hangs on the master" lab pause "$master" hangdisk
 check "all lose d1" lab_everywhere disk-fail d1
 check "one volume is read on a slave" on "$slave" dd if="${DEVICE%/*}/read" of=/dev/null bs=64k iflag=direct
 check "one is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
-wait_for 60 "all plexes on it have failed" each first_plex_is "DETACHED IOFAIL"
+wait_for 30 "all plexes on it have failed" each plex_is 01 "DETACHED IOFAIL"
 check "the other one answers again" lab cont "$master" hangdisk
 check "node $slave reaches the disk" lab disk-heal "$slave" d1
 check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
 check "all reach all" lab_everywhere disk-heal d1 d4
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
-wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
 check "no old data is left" each is_new
 
 echo "# most copies of the configuration go with it"
@@ -90,25 +86,36 @@ check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" 
 check "a volume is written anew" fill X idle
 wait_for 30 "its log has forgotten that" no_marks a idle
 check "all lose four of five disks" lab_everywhere disk-fail d1 d3 d4 d5
-wait_for 40 "the group is disabled" group_is_disabled
+wait_for 40 "the group is disabled" group_is disabled
 wait_for 40 "the master knows which are gone" knows_of 4
 check "node $slave reaches d1" lab disk-heal "$slave" d1
 check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
 check "all reach all" lab_everywhere disk-heal d1 d3 d4 d5
 wait_for 60 "the group is enabled" group_enabled
-wait_for 30 "all plexes on d1 have failed" each first_plex_is "DETACHED IOFAIL"
+wait_for 30 "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
-wait_for 60 "they are mirrors again" each first_plex_is "ENABLED ACTIVE"
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
 check "no old data is left" is_new idle X
 
 echo "# all disks are away, and come back one after the other"
 check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5
 check "the master looks" on "$(master_node)" vxdctl enable
-wait_for 40 "the group is disabled" group_is_disabled
+wait_for 40 "the group is disabled" group_is disabled
 check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
 check "the master looks" on "$(master_node)" vxdctl enable
-check "the idle mirror waits for it" stays 3 first_plex_is "ENABLED ACTIVE" idle
+check "the idle mirror waits for it" stays 3 plex_is 01 "ENABLED ACTIVE" idle
 check "d1 is back" lab_everywhere disk-heal d1
 wait_for 60 "the group is enabled" group_enabled
-check "no plex has failed" each first_plex_is "ENABLED ACTIVE"
+check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
 check "the configuration is the same everywhere" same_config
+
+echo "# a disk that hangs on the master is not gone"
+master=$(master_node)
+check "d2 hangs there" on "$master" "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
+check "... from now on" lab pause "$master" hangdisk
+for slave in $(slave_nodes); do
+	check "node $slave loses it" lab disk-fail "$slave" d2
+done
+check "the master looks" on "$master" vxdctl enable
+check "the idle mirror waits for it" stays 25 plex_is 02 "ENABLED ACTIVE" idle
+check "it answers again" lab cont "$master" hangdisk

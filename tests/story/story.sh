@@ -145,11 +145,16 @@ group_state() {	# group_state NODE: the STATE column of vxdg list
 	on "$1" vxdg list 2>/dev/null | awk -v g="$GROUP" '$1 == g { print $2 }'
 }
 
-group_enabled() {
-	local n
+group_is() {	# group_is STATE [NODE...]: on all nodes if none is named
+	local n state=$1
+	shift
 	for n in ${*:-$NODES}; do
-		[ "$(group_state "$n")" = enabled,shared ] || return 1
+		[ "$(group_state "$n")" = "$state" ] || return 1
 	done
+}
+
+group_enabled() {
+	group_is enabled,shared "$@"
 }
 
 device_there() {
