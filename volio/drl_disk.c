@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/log.h"
 #include "base/mutant.h"
 #include "volio/bits.h"
 #include "volio/drl_format.h"
@@ -138,6 +139,14 @@ static void drl_disk_read_map(struct drl_disk *log, enum drl_kind kind, uint32_t
 		struct drl_block_id id = drl_disk_id(log->conf, kind, slot, i);
 
 		drl_disk_read_block(log, &id, map, changes, out_sequence);
+	}
+}
+
+void drl_disk_tell_damage(const struct drl_disk *log)
+{
+	if (log->corrupt) {
+		log_warning("dg=%s vol=%s: a block of the dirty region log is not valid: its regions count as dirty",
+			    log->conf->group, log->conf->name);
 	}
 }
 

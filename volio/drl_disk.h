@@ -28,6 +28,9 @@ struct drl_disk {
 /* From another thread: no further transfer begins. Returns the bit of the log plex where one may be under way, or 0. */
 uint32_t drl_disk_give_up(struct drl_disk *log);
 
+/* Afterwards, in the main thread: a warning if something was corrupt. */
+void drl_disk_tell_damage(const struct drl_disk *log);
+
 /* Reads the recovery map into map (or'ed). */
 void drl_disk_read_recovery(struct drl_disk *log, uint64_t *map, uint64_t *out_sequence);
 /* Reads the active map of a slot into map (or'ed). */

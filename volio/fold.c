@@ -40,6 +40,7 @@ static void fold_done(struct worker_job *job)
 	if (fold->conf == volume->conf) {
 		control_log_errors(volume, fold->log.failed);
 	}
+	drl_disk_tell_damage(&fold->log);
 	if (fold->error != 0 && fold->in_view && sync_tell_lost(volume)) {
 		log_warning("dg=%s vol=%s: its dirty region log cannot be written: %s: all of the "
 			    "volume is made equal",

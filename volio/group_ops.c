@@ -155,6 +155,7 @@ static void format_done(struct worker_job *job)
 	iod_job_end(format->load.op.iod, format->load.op.shared);
 	format->error = job->error != 0 ? job->error : format->error;
 	if (format->error == 0 && format->fold) {
+		drl_disk_tell_damage(&format->log);
 		log_notice("dg=%s vol=%s: %u of %u regions need recovery", format->conf->group,
 			   format->conf->name, format->folded, format->conf->regions);
 	} else if (format->error == 0) {

@@ -138,11 +138,7 @@ static void maps_done(struct worker_job *job)
 		maps_end(read, job->error);
 		return;
 	}
-	if (read->disk.corrupt) {
-		log_warning("dg=%s vol=%s: a block of the dirty region log is not valid: its "
-			    "regions count as dirty",
-			    conf->group, conf->name);
-	}
+	drl_disk_tell_damage(&read->disk);
 	control_log_errors(volume, read->disk.failed);
 	if (read->first) {
 		strange = bits_count(read->active, conf->regions);

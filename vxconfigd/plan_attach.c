@@ -131,12 +131,12 @@ int plan_volume_mirror(struct plan_work *work)
 
 /* ---- vxassist addlog ---- */
 
-static size_t volume_data_plexes(const Vx__Config *config, const Vx__Vol *vol)
+static size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
 {
 	size_t count = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
-		count += config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log ? 1 : 0;
+		count += config->plex[i]->vol_rid == vol->rid && (bool)config->plex[i]->is_log == logs ? 1 : 0;
 	}
 	return count;
 }
@@ -152,6 +152,7 @@ static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 {
 	struct layout layout = { .columns = 1, .vol_rid = 0 };
+	size_t mirrors = volume_plexes(work->after, vol, false), logs = volume_plexes(work->after, vol, true);
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
 	int error = plan_attr_number(work, "nlog", 1, VX_PLEXES_MAX, 1, &layout.log_min);
@@ -164,10 +165,13 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol,
 				VX_PROTOCOL_ATTACH);
 	}
-	if (volume_data_plexes(work->after, vol) < 2) {
+	if (mirrors < 2) {
 		return plan_say(work, LOG_UNMIRRORED, vol->name, plan_group_name(work), vol->name);
 	}
 	layout.log_max = layout.log_min;
+	if (logs == 0 && plan_attr(work, "nlog") == NULL && mirrors + LAYOUT_LOGS <= VX_PLEXES_MAX) {
+		layout.log_max = LAYOUT_LOGS; /* as for a new volume */
+	}
 	layout.vol_rid = vol->rid;
 	error = attach_check_count(work, vol, layout.log_min);
 	if (error != 0) {

@@ -9,7 +9,6 @@
 #include "base/drl_size.h"
 #include "base/errors.h"
 
-#define LAYOUT_LOGS 2 /* log plexes unless nlog= says otherwise: one disk may be lost */
 #define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
 #define LAYOUT_COLUMNS_MAX 8
 #define LAYOUT_STRIPE_WIDTH 128 /* 64 KiB, as the original */

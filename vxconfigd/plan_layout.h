@@ -12,6 +12,8 @@ enum layout_init {
 	LAYOUT_INIT_NONE, /* not usable before it is started */
 };
 
+#define LAYOUT_LOGS 2 /* log plexes unless nlog= says otherwise: one disk may be lost */
+
 struct layout {
 	unsigned int mirrors; /* data plexes */
 	unsigned int columns; /* of each; 1: no stripe; 0: a stripe over as many disks as there is room on */

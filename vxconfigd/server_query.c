@@ -7,6 +7,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/group.h"
+#include "vxconfigd/losses.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/query.h"
 #include "vxconfigd/record.h"
@@ -252,20 +253,24 @@ void server_group_list(struct ask *ask)
 
 /* ---- vxinfo ---- */
 
-/* Started is what this node's vxiod runs. */
-static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol,
+/* Started is what this node's vxiod runs. here: the volume as it would be started with the disks that this node sees. */
+static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol *here,
 				   const Vx__VolInfo *running)
 {
 	enum query_condition condition = query_volume_condition(config, vol);
 
-	if (condition == QUERY_STARTED && (running == NULL || running->trouble[0] != '\0')) {
+	if (condition == QUERY_STARTED &&
+	    (running == NULL || running->trouble[0] != '\0' || here->kstate != VX__KSTATE__KS_ENABLED)) {
 		condition = QUERY_STARTED_UNUSABLE;
 	}
 	return query_condition_text(condition);
 }
 
-static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report)
+static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, struct disk_set *disks)
 {
+	Vx__Config *here = proto_clone(info->config);
+
+	losses_leave_out(here, disk_is_seen, disks, false);
 	for (size_t i = 0; i < info->config->n_vol; i++) {
 		const Vx__Vol *vol = info->config->vol[i];
 		const Vx__VolInfo *running = NULL;
@@ -285,9 +290,10 @@ static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report)
 			item->rid = vol->rid;
 			item->kstate = vol->kstate;
 		}
-		proto_string_set(&item->condition, query_condition(info->config, vol, running));
+		proto_string_set(&item->condition, query_condition(info->config, vol, here->vol[i], running));
 		PROTO_ADD(info->vol, info->n_vol, item);
 	}
+	proto_free(here);
 }
 
 static void query_on_volumes(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
@@ -301,7 +307,7 @@ static void query_on_volumes(void *ctx, int error, const char *reason, const Vx_
 	(void)reason;
 	query_groups(ask, reply);
 	for (size_t i = 0; i < reply->n_group; i++) {
-		query_add_volumes(reply->group[i], report);
+		query_add_volumes(reply->group[i], report, ask->configd->disks);
 	}
 	ask_answer(ask, reply);
 }

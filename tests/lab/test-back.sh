@@ -11,10 +11,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-group_is() {	# group_is NODE STATE
-	output_has "^$GROUP +$2" on "$1" vxdg list
-}
-
 lab_start 3 --pacemaker --disks 4 --size 128
 story_need cluster
 check "disks are set up" on a sh -c 'for d in d1 d2 d3 d4; do vxdisk setup $d || exit 1; done'
@@ -24,13 +20,13 @@ master=$(master_node)
 leaver=$(slave_nodes | tail -n 1)
 check "two disks with copies fail everywhere" fail_at_once d2 d3
 check "a change fails" not on "$master" vxassist -g "$GROUP" make vol2 10m d1
-wait_for 30 "the group is disabled" group_is "$master" disabled
+wait_for 30 "the group is disabled" group_is disabled "$master"
 check "node $leaver leaves in order" on "$master" pcs node standby "$leaver"
 wait_for 60 "it is out" output_has "^$leaver .*Out of Cluster" on "$master" vxclustadm nidmap
 before=$(fenced_count "$master" "$leaver")
 check "d4 fails" lab_everywhere disk-fail d4
 check "d2 is back" lab_everywhere disk-heal d2
-wait_for 40 "the group is enabled" group_is "$master" enabled,shared
+wait_for 40 "the group is enabled" group_enabled "$master"
 check_is "nobody was fenced for it" "$before" "$(fenced_count "$master" "$leaver")"
 check "it can be changed" on "$master" vxassist -g "$GROUP" make vol2 10m d1
 
@@ -42,6 +38,6 @@ check "they start again" eval 'for n in $members; do lab boot "$n" || exit 1; do
 wait_for 90 "they are a cluster" all_members $members
 check "node $leaver was not fenced for the old copy" on "$leaver" test -e /run/powered
 check "all disks are back" lab_everywhere disk-heal d1 d2 d4
-wait_for 40 "the group is enabled again" group_is "$(master_node)" enabled,shared
+wait_for 40 "the group is enabled again" group_enabled "$(master_node)"
 check "node $leaver may come again" on "$(master_node)" pcs node unstandby "$leaver"
-wait_for 60 "it is a member, with the group" group_is "$leaver" enabled,shared
+wait_for 60 "it is a member, with the group" group_enabled "$leaver"

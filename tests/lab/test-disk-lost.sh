@@ -55,13 +55,6 @@ here() {	# here FILE: on every node
 	done
 }
 
-group_is() {	# group_is GROUP STATE: on every node
-	local n
-	for n in $NODES; do
-		on "$n" vxdg list | grep -Eq "^$1 +$2" || return 1
-	done
-}
-
 late() {	# late FUNCTION ARGUMENT...: about l1 of late
 	GROUP=late VOLUME=l1 "$@"
 }
@@ -197,7 +190,7 @@ wait_for 20 "its device is there" here $SINGLE
 check_is "... with its content" "$single" "$(pattern_of a $SINGLE)"
 
 echo "# a mirror that was in use is there later than its group: what was being written is made equal then (V28)"
-wait_for 20 "its group is enabled" group_is late enabled
+wait_for 20 "its group is enabled" late group_enabled
 check "it is not started" eval '! here $LATE'
 lab_everywhere disk-heal d13 d14 d15
 check "the disks are looked at again" eval 'for n in $NODES; do on $n vxdctl enable || exit 1; done'
@@ -207,11 +200,11 @@ wait_for 60 "what was being written is made equal, and only that" late_synced_in
 check "both plexes are equal on the disks" late plexes_equal
 
 echo "# one of two copies is left: the administrator decides"
-check "the small group is disabled" group_is pair disabled
+check "the small group is disabled" eval 'GROUP=pair group_is disabled'
 OUT=$(on c vxdg -s import pair 2>&1 || true)
 check "an import is refused, and says how: $OUT" grep -q -e '-f' <<<"$OUT"
 check "a forced one is made" on c vxdg -s -f import pair
-wait_for 20 "the small group is enabled" group_is pair enabled
+wait_for 20 "the small group is enabled" eval 'GROUP=pair group_enabled'
 check "the disk that was not there at boot is named" output_has 'vol=p1 plex=.* is detached: its disk \(d11\)' \
 	on "$(master_node)" cat /var/log/vxha/vxconfigd.log
 wait_for 20 "... with its device" here $PAIR

@@ -85,6 +85,7 @@ check "node $second has something in the way of ${second}3" on "$second" mkdir -
 check "vxconfigd of $third stands still" lab pause "$third" vxconfigd
 on "$first" sh -c "vxassist -g $GROUP make first 1m" &
 on "$first" sh -c "vxassist -g other make other 1m" &
+wait_for 10 "one of each group is under way, and what would be refused comes behind it" waiting_are 2
 begin_many "$first" "$first" $MANY
 begin_many "$second" "$second" $MANY
 wait_for 10 "all are typed on $first" typed_are "$first" $((MANY + 2))

@@ -238,8 +238,9 @@ START_TEST(logs_come_and_go)
 	sample_do(s, "vxassist -g data make v 10m");
 	sample_refuse(s, "vxassist -g data addlog v", MSG_LOG_UNMIRRORED, "vxassist -g data mirror v");
 	sample_do(s, "vxassist -g data mirror v");
-	sample_do(s, "vxassist -g data addlog v nlog=2");
+	sample_do(s, "vxassist -g data addlog v");
 	IS("v-03", LOG, ENABLED);
+	IS("v-04", LOG, ENABLED); /* the first log has two places */
 	ck_assert_uint_eq(s->plan->format_log_count, 1);
 	ck_assert_uint_eq(s->plan->quiesce_count, 1);
 	ck_assert_uint_ne(sample_vol(s, "v")->region_len, 0);

@@ -103,7 +103,7 @@ START_TEST(subvolumes_follow_their_volume)
 	ck_assert_int_eq(sample_vol(s, "a-L02")->kstate, VX__KSTATE__KS_DISABLED);
 	sample_do(s, "vxvol -g data start a");
 	sample_do(s, "vxassist -g data mirror a");
-	sample_do(s, "vxassist -g data addlog a");
+	sample_do(s, "vxassist -g data addlog a nlog=1");
 	ck_assert_uint_eq(s->config->n_plex, 1 + 2 * 6);
 	sample_do(s, "vxassist -g data remove mirror a");
 	sample_do(s, "vxassist -g data remove log a-L01");
