@@ -67,6 +67,7 @@
 #define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_SIGHT_AGAIN_MS 2000	  /* another master was asked for, and may have been refused */
+#define VX_HEIR_MS 20000	  /* so long a master that follows one that is gone gives way to who sees more disks */
 #define VX_SWITCH_MS 20000	  /* a new master was asked for, and nothing has begun */
 #define VX_STEP_STALL_MS 30000	  /* a local part of a step without progress: this node aborts */
 #define VX_CONFIGD_HANG_MS 8000	  /* vxconfigd hangs in a step: a new one is started */

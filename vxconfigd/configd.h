@@ -62,6 +62,7 @@ struct cview {
 	size_t peer_count;
 	bool wait_view;		/* nothing begins until the next view */
 	char number[24];	/* for cview_name() */
+	uint64_t heir_until_ms; /* clock_ms(): the master before is gone, so a better one is looked for so long (sight.h) */
 	uint64_t master_serial; /* of the master's vxconfigd: another one has lost its queue */
 };
 

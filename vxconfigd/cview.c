@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "vxconfigd/configd.h"
 #include "vxconfigd/copies.h"
 
@@ -18,6 +19,9 @@ static void cview_peers_clear(struct cview *cluster)
 
 void cview_set(struct cview *cluster, const Vx__View *view)
 {
+	bool heir = cluster->view != NULL && cview_member(view, cluster->view->master) == NULL;
+
+	cluster->heir_until_ms = heir ? clock_ms() + VX_HEIR_MS : 0;
 	cview_peers_clear(cluster);
 	proto_free(cluster->view);
 	cluster->view = proto_clone(view);

@@ -5,6 +5,7 @@
  *   vxiod of this node runs without them, or had them somewhere else -> it is told where they are
  *   a group is disabled, and this node sees more than before          -> it asks for a new view
  *   a group is disabled, and another member sees more than the master -> the master asks for that one (sight.h)
+ *   the master before is gone, and a member sees more than the new one -> the same
  *   a group has fewer copies of its configuration than it wants       -> the master places them anew (D23)
  *   the master does not see most copies of a group any more           -> it asks for a new view (D23)
  *   the master does not see a disk any more                           -> it may be gone for all (gone.h)

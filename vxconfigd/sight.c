@@ -16,7 +16,7 @@ static uint32_t sight_of(const struct peer *peer, const char *dgid)
 static bool sight_is_better(const struct configd *configd, const struct peer *one, const struct peer *other)
 {
 	const struct group *group;
-	bool gains = false;
+	bool heir = clock_ms() < configd->cluster.heir_until_ms, gains = false;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
@@ -28,7 +28,7 @@ static bool sight_is_better(const struct configd *configd, const struct peer *on
 		if (then < now) {
 			return false;
 		}
-		gains = gains || (then > now && group->state == GROUP_DISABLED);
+		gains = gains || (then > now && (heir || group->state == GROUP_DISABLED));
 	}
 	return gains;
 }

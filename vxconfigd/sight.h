@@ -8,8 +8,9 @@
 struct configd;
 
 /*
- * Asks for another master if this one sees too little of a group to enable it, and a member sees more of that one and no
- * less of any other. So it ends: each master that comes of it sees more. True if it asked. By what was told in this view.
+ * Asks for another master if a member sees more of a group and no less of any other, and this one either sees too little
+ * of that group to enable it, or has just followed a master that is gone. So it ends: each master that comes of it sees
+ * more. True if it asked. By what was told in this view.
  */
 bool sight_prefer(struct configd *configd);
 

@@ -5,6 +5,7 @@
 #	- the master loses its paths
 #	- ... and its vxconfigd, but no member sees more of all groups: this one is disabled, its volumes work, and everybody is told
 #	  who sees it
+#	- it dies, and the next in line lacks one disk
 #	- the cluster starts with a node that sees none
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -95,6 +96,21 @@ wait_for 20 "the device is there on all nodes" device_there
 # shellcheck disable=SC2016 # in the node's shell
 check "the volume is closed" on "$b" sh -c 'kill "$(cat /tmp/opener)"'
 check "a change is made" change "$c" "seen again"
+
+echo "# the master dies, and the next in line lacks one disk"
+master=$(master_node)
+read -r heir third <<<"$(on a vxclustadm nodestate --json |
+	jq -r --arg master "$master" '.members | sort_by(.joined_epoch, .nodeid) | map(.name) - [$master] | join(" ")')"
+check "$heir loses its path to d2" lab disk-fail "$heir" d2
+check "the lab does not boot anybody" lab autoboot off
+check "$master loses power" lab crash "$master"
+wait_for 60 "$third, which sees all, is master" eval 'settled 2 "$heir" "$third" && [ "$(master_node)" = "$third" ]'
+check "... after $heir" on "$heir" grep -q 'role=master .*members=2' /var/log/vxha/vxconfigd.log
+story_boot_all
+wait_for 120 "$master is back" all_members
+check "nothing was detached" not output_has DETACHED on "$third" vxprint -g "$GROUP" -ht
+check "$heir sees d2 again" lab disk-heal "$heir" d2
+wait_for 60 "all is well" all_back
 
 echo "# the cluster starts with a node that sees none"
 check "vxha is stopped on all nodes" on a pcs resource disable vxclust --wait=120
