@@ -114,6 +114,7 @@ static Vx__GroupState *exchange_group_state(const struct group *group)
 	state->let_go = group->configd->leaving;
 	state->activation = exchange_mode(group);
 	exchange_add_modes(&state->node, &state->n_node, &group->activation);
+	gone_tell(group, state);
 	return state;
 }
 
@@ -257,6 +258,7 @@ static void exchange_on_state(struct configd *configd, uint32_t from, const Vx__
 	if (peer == NULL) {
 		return;
 	}
+	gone_hear(configd, state);
 	if (configd->steps->decided) { /* it was started again meanwhile: as one that comes back */
 		peer->join = !peer->ready;
 		peer->join_serial = 0;

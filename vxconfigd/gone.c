@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/cfg_part.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/internal.h"
 #include "vxconfigd/losses.h"
@@ -74,16 +75,44 @@ void gone_review(struct group *group)
 	}
 }
 
-/* Asks for the transactions that the notes wait for. A node that is master no more forgets them. */
+static void gone_add(struct gone_note *note, const char *diskid)
+{
+	if (gone_is_trusted(note, diskid)) {
+		PROTO_ADD(note->diskid, note->count, proto_string(diskid));
+	}
+}
+
+void gone_tell(const struct group *group, Vx__GroupState *state)
+{
+	for (size_t i = 0; i < group->lost.count; i++) {
+		PROTO_ADD(state->lost, state->n_lost, proto_string(group->lost.diskid[i]));
+	}
+}
+
+void gone_hear(struct configd *configd, const Vx__CfgState *state)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		const Vx__GroupState *told = exchange_find(state, group->dgid);
+
+		for (size_t i = 0; told != NULL && i < told->n_lost; i++) {
+			gone_add(&group->lost, told->lost[i]);
+		}
+		gone_review(group);
+	}
+}
+
+/* The master asks for the transactions that the notes wait for. */
 static void gone_record(struct configd *configd)
 {
 	struct group *group;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		if (!cview_is_master(&configd->cluster)) {
-			gone_forget(&group->lost);
-		} else if (group->lost.count > 0 && !group->gone && group->state == GROUP_ENABLED) {
+		if (cview_is_master(&configd->cluster) && group->lost.count > 0 && !group->gone &&
+		    group->state == GROUP_ENABLED) {
 			internal_for_group(group, INTERNAL_GONE);
 		}
 	}
@@ -122,7 +151,7 @@ static void gone_note(struct group *group, const Vx__Reply *paths)
 		const char *diskid = group->config->dm[i]->diskid;
 
 		if (!disk_is_seen_or_hangs(group->configd->disks, diskid) && !gone_is_reached(paths, diskid)) {
-			PROTO_ADD(group->lost.diskid, group->lost.count, proto_string(diskid));
+			gone_add(&group->lost, diskid);
 		}
 	}
 	gone_review(group);

@@ -20,7 +20,7 @@ struct gone {
 	size_t seen;  /* disks, at the look before; 0: there was none */
 };
 
-/* Of a group, on the master: the disks that were gone, until the records say so. Zeroes: none. */
+/* Of a group: the disks that were gone, until the records say so. Zeroes: none. */
 struct gone_note {
 	char **diskid; /* owned */
 	size_t count;
@@ -32,6 +32,9 @@ void gone_suspect(struct configd *configd);
 /* The disks have just been looked at. */
 void gone_looked(struct configd *configd);
 
+/* In each view the members tell each other their notes, so that the next master has them. */
+void gone_tell(const struct group *group, Vx__GroupState *state);
+void gone_hear(struct configd *configd, const Vx__CfgState *state);
 /* For plan_gone(), with a note as ctx. */
 bool gone_is_trusted(void *ctx, const char *diskid);
 /* The group has other records: its note ends if they say all. */

@@ -90,6 +90,8 @@ wait_for 40 "the group is disabled" group_is disabled
 wait_for 40 "the master knows which are gone" knows_of 4
 check "node $slave reaches d1" lab disk-heal "$slave" d1
 check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "... and looks" on "$slave" vxdisk scandisks
+wait_for 40 "it sees most, and becomes master" eval 'settled 3 a b c && [ "$(master_node)" = "$slave" ]'
 check "all reach all" lab_everywhere disk-heal d1 d3 d4 d5
 wait_for 60 "the group is enabled" group_enabled
 wait_for 30 "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
