@@ -225,12 +225,13 @@ void gate_run_slowest(struct lane_call *call)
 	if (oldest != NULL) {
 		snprintf(slow->text, sizeof(slow->text),
 			 "%s/%s: %u in flight, the slowest: %s of %llu bytes at %llu since %llu "
-			 "ms, disk %.200s",
+			 "ms, %s%.200s",
 			 vio->conf->group, vio->conf->name, vio->in_flight,
 			 gate_kind_name(oldest->kind), (unsigned long long)oldest->length,
 			 (unsigned long long)oldest->offset,
 			 (unsigned long long)(vio->lane->now_us - oldest->began_us) / 1000,
-			 oldest->slow_disk != NULL ? oldest->slow_disk->path : "(log)");
+			 oldest->slow_disk != NULL ? "disk " : "waits for the dirty region log",
+			 oldest->slow_disk != NULL ? oldest->slow_disk->path : "");
 	} else if (vio->in_flight > 0) {
 		snprintf(slow->text, sizeof(slow->text), "%s/%s: %u log writes or copies in flight",
 			 vio->conf->group, vio->conf->name, vio->in_flight);

@@ -63,16 +63,17 @@ enum disk_relabel_kind {
 	DISK_TAKE,    /* belongs to what label says (dgid, group, media, cluster, host, shared) */
 	DISK_RELEASE, /* stays in its group, which nobody owns */
 	DISK_CLEAR,   /* is in no group */
+	DISK_STAMP,   /* stays whose it is, and gets the stamp of label */
 };
 
 /* Whose a disk is from now on. */
 struct disk_relabel {
 	enum disk_relabel_kind kind;
-	struct disk_label label; /* diskid: which; RELEASE, CLEAR: of this dgid, by this cluster and host */
+	struct disk_label label; /* diskid: which; RELEASE, CLEAR, STAMP: of this dgid, by this cluster and host */
 };
 
 /* Writes the ownership part of the labels of count disks, each as it is when it is read for this (D5).
- * -VX_E_OWNER if a disk that is to be taken turned out to be of another group: its label is left alone;
+ * -VX_E_OWNER if a disk that is to be taken or stamped turned out to be of another group: its label is left alone;
  * so is that of one that is to be given up and is not in the group any more, or belongs to somebody else. On an
  * error others may have been written: write again, or clear what was written. */
 void disk_label_write(struct disk_set *set, const struct disk_relabel *relabel, size_t count,

@@ -15,6 +15,8 @@
 #define PUBLIC_MIN 2048
 #define SECTORS_PER_BLOCK (VX_BLOCK / VX_SECTOR)
 #define LABEL_FLAG_SHARED 1u
+#define LABEL_FLAG_ON_ALL 2u
+#define LABEL_FLAGS (LABEL_FLAG_SHARED | LABEL_FLAG_ON_ALL)
 
 __attribute__((format(printf, 3, 4))) static int label_fail(char *out_reason, int error,
 							      const char *format, ...)
@@ -69,7 +71,7 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put_text(&cursor, label->media, sizeof(label->media));
 	cursor_put_text(&cursor, label->cluster, sizeof(label->cluster));
 	cursor_put_text(&cursor, label->host, sizeof(label->host));
-	cursor_put(&cursor, label->shared ? LABEL_FLAG_SHARED : 0, 4);
+	cursor_put(&cursor, (label->shared ? LABEL_FLAG_SHARED : 0) | (label->stamp.on_all ? LABEL_FLAG_ON_ALL : 0), 4);
 	cursor_put(&cursor, 0, 4);
 	cursor_put(&cursor, label->len, 8);
 	cursor_put(&cursor, label->pub_offset, 8);
@@ -82,6 +84,9 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put(&cursor, layout->body_blocks, 4);
 	cursor_put(&cursor, layout->journal_block, 4);
 	cursor_put(&cursor, layout->journal_blocks, 4);
+	cursor_put(&cursor, 0, 4);
+	cursor_put(&cursor, label->stamp.epoch, 8);
+	cursor_put(&cursor, label->stamp.seq, 8);
 	block_seal(BLOCK_LABEL, sequence, label->diskid, out_block, VX_BLOCK);
 }
 
@@ -137,8 +142,12 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	label.layout.body_blocks = (uint32_t)cursor_get(&cursor, 4);
 	label.layout.journal_block = (uint32_t)cursor_get(&cursor, 4);
 	label.layout.journal_blocks = (uint32_t)cursor_get(&cursor, 4);
+	cursor_get_zero(&cursor, cursor.offset + 4);
+	label.stamp.epoch = cursor_get(&cursor, 8);
+	label.stamp.seq = cursor_get(&cursor, 8);
+	label.stamp.on_all = (flags & LABEL_FLAG_ON_ALL) != 0;
 	cursor_get_zero(&cursor, VX_BLOCK);
-	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAG_SHARED) != 0) ||
+	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||
 	    !label_sane(&label)) {
 		return label_fail(out_reason, -VX_E_CORRUPT, "label makes no sense");
 	}

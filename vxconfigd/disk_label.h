@@ -26,6 +26,12 @@ struct private_layout {
 	uint32_t journal_blocks;
 };
 
+/* The content of the group when it was closed or deported last (D25). Zeroes: never. */
+struct disk_stamp {
+	uint64_t epoch, seq;
+	bool on_all; /* every disk that was seen had got it before this was written */
+};
+
 struct disk_label {
 	char diskid[DISK_ID_SIZE]; /* "" = not initialised */
 	char dgid[DISK_ID_SIZE], group[VX_NAME_MAX + 1], media[VX_NAME_MAX + 1]; /* "" = in no group */
@@ -34,6 +40,7 @@ struct disk_label {
 	bool shared;
 	uint64_t len, pub_offset, pub_len, priv_len; /* sectors */
 	struct private_layout layout;
+	struct disk_stamp stamp;
 };
 
 /* Splits len sectors into a private region of priv_len and the public region (rule D4).

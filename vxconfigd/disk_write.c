@@ -147,17 +147,21 @@ static bool owner_is_other(const char *owner, const char *self)
 	return owner[0] != '\0' && strcmp(owner, self) != 0;
 }
 
+static bool owner_is_self(const struct disk_label *label, const struct disk_label *self)
+{
+	return strcmp(label->dgid, self->dgid) == 0 && !owner_is_other(label->cluster, self->cluster) &&
+	       !owner_is_other(label->host, self->host);
+}
+
 /* Is there anything to give up? */
 static bool owner_leave(const struct label_write *write, struct disk_label *label)
 {
-	const struct disk_label *self = &write->label;
-
-	if (strcmp(label->dgid, self->dgid) != 0 || owner_is_other(label->cluster, self->cluster) ||
-	    owner_is_other(label->host, self->host)) {
+	if (!owner_is_self(label, &write->label)) {
 		return false;
 	}
 	if (write->kind == DISK_CLEAR) {
 		label->dgid[0] = label->group[0] = label->media[0] = '\0';
+		label->stamp = (struct disk_stamp){ 0 };
 	}
 	label->cluster[0] = label->host[0] = '\0';
 	label->shared = false;
@@ -183,7 +187,13 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	if (strcmp(label.diskid, wanted->diskid) != 0) {
 		return write_fail(write, -VX_E_NODISK, "is another disk now (id %s)", label.diskid);
 	}
-	if (write->kind != DISK_TAKE) {
+	if (write->kind == DISK_STAMP) {
+		if (!owner_is_self(&label, wanted)) {
+			return write_fail(write, -VX_E_OWNER, "has another owner now");
+		}
+		label.stamp = wanted->stamp;
+		rc = label_store(io, &label, &turn, data);
+	} else if (write->kind != DISK_TAKE) {
 		rc = owner_leave(write, &label) ? label_store(io, &label, &turn, data) : 0;
 	} else if (label.dgid[0] != '\0' && strcmp(label.dgid, wanted->dgid) != 0) {
 		return write_fail(write, -VX_E_OWNER, "appears to be owned by disk group %s", label.group);

@@ -158,6 +158,8 @@ void group_labels_init(struct group_labels *labels, struct configd *configd);
 void group_labels_own(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm);
 void group_labels_own_disk(struct group_labels *labels, const Vx__Config *config,
 			   const char *diskid);
+void group_labels_stamp(struct group_labels *labels, const char *dgid, const char *diskid,
+			const struct disk_stamp *stamp);
 /* DISK_RELEASE: deported; DISK_CLEAR: in no group any more. */
 void group_labels_give_up(struct group_labels *labels, enum disk_relabel_kind kind,
 			  const char *dgid, const char *diskid);

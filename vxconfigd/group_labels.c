@@ -66,14 +66,28 @@ void group_labels_own_disk(struct group_labels *labels, const Vx__Config *config
 	}
 }
 
-void group_labels_give_up(struct group_labels *labels, enum disk_relabel_kind kind,
-			  const char *dgid, const char *diskid)
+/* Of a disk that is ours. */
+static struct disk_label *group_labels_add_ours(struct group_labels *labels, enum disk_relabel_kind kind,
+						const char *dgid, const char *diskid)
 {
 	struct disk_label *label = group_labels_add(labels, kind, diskid);
 
 	snprintf(label->dgid, sizeof(label->dgid), "%s", dgid);
 	snprintf(label->cluster, sizeof(label->cluster), "%.63s", labels->configd->cluster.cluster);
 	snprintf(label->host, sizeof(label->host), "%s", labels->configd->host);
+	return label;
+}
+
+void group_labels_stamp(struct group_labels *labels, const char *dgid, const char *diskid,
+			const struct disk_stamp *stamp)
+{
+	group_labels_add_ours(labels, DISK_STAMP, dgid, diskid)->stamp = *stamp;
+}
+
+void group_labels_give_up(struct group_labels *labels, enum disk_relabel_kind kind,
+			  const char *dgid, const char *diskid)
+{
+	group_labels_add_ours(labels, kind, dgid, diskid);
 }
 
 void group_labels_give_up_all(struct group_labels *labels, enum disk_relabel_kind kind,
@@ -94,8 +108,8 @@ static void group_labels_on_written(void *ctx, int error, const char *reason)
 {
 	struct group_labels_call *call = ctx;
 
-	steps_on_written(call->configd);
 	call->done(call->ctx, error, reason);
+	steps_on_written(call->configd); /* R4: what done() goes on to write is waited for, too */
 	free(call);
 }
 

@@ -16,7 +16,7 @@ static const char *const verbs[] = {
 	[INTERNAL_SYNCED] = "synced",
 	[INTERNAL_VERIFIED] = "verified",
 	[INTERNAL_COPIES] = "copies",
-	[INTERNAL_GONE] = "lost disks",
+	[INTERNAL_GONE] = "gone",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

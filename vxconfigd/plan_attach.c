@@ -58,14 +58,21 @@ int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 		       plan_say(work, VOLUME_NOT_STARTED, vol->name);
 }
 
+static size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		count += config->plex[i]->vol_rid == vol->rid && (bool)config->plex[i]->is_log == logs ? 1 : 0;
+	}
+	return count;
+}
+
 /* Plexes of the volume, of both kinds. */
 static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t more)
 {
-	size_t count = more;
+	size_t count = more + volume_plexes(work->after, vol, false) + volume_plexes(work->after, vol, true);
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		count += work->after->plex[i]->vol_rid == vol->rid ? 1 : 0;
-	}
 	return count > VX_PLEXES_MAX ? plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
 						"plexes of a volume") :
 				       0;
@@ -130,16 +137,6 @@ int plan_volume_mirror(struct plan_work *work)
 }
 
 /* ---- vxassist addlog ---- */
-
-static size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < config->n_plex; i++) {
-		count += config->plex[i]->vol_rid == vol->rid && (bool)config->plex[i]->is_log == logs ? 1 : 0;
-	}
-	return count;
-}
 
 static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {

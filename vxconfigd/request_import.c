@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/author.h"
+#include "vxconfigd/closing.h"
 #include "vxconfigd/copies_place.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/messages.h"
@@ -146,6 +147,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	if (propose->forced) {
 		copies_place_drop(config, disk_is_seen, configd->disks);
 	}
+	closing_distrust(config, configd->disks);
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	losses_tell(found, config);

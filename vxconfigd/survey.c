@@ -13,6 +13,7 @@
 #include "base/proto.h"
 #include "vxconfigd/shelf.h"
 #include "vxconfigd/cfg_part.h"
+#include "vxconfigd/closing.h"
 #include "vxconfigd/equal.h"
 #include "vxconfigd/look.h"
 
@@ -304,34 +305,57 @@ static void survey_on_scanned(void *ctx)
 	survey_answered(survey);
 }
 
-/* The last member leaves: a checkpoint of the same content that names nobody (R12, D24). */
-static void survey_close(struct survey *survey)
+static bool survey_goes_on(void *ctx)
 {
-	struct configd *configd = survey->configd;
-	struct group *group;
+	const struct survey_group *item = ctx;
 
-	TAILQ_FOREACH(group, &configd->groups, next)
+	return survey_is_asked_for(item->survey);
+}
+
+/* A checkpoint of the same content that names nobody (R12, D24). */
+static void survey_on_stamped(void *ctx)
+{
+	struct survey_group *item = ctx;
+	struct configd *configd = item->survey->configd;
+	const struct group *group = survey_goes_on(item) ? group_find(configd, item->dgid) : NULL;
+	Vx__Checkpoint content = VX__CHECKPOINT__INIT;
+	struct copies *copies;
+
+	if (group == NULL || group->state != GROUP_ENABLED) {
+		survey_on_closed(item, -VX_E_RECONF, "the view was closed");
+		return;
+	}
+	copies = shelf_set(configd->shelf, group->config);
+	if (copies == NULL) {
+		survey_on_closed(item, -VX_E_NODISK, "it has no disk for a copy");
+		return;
+	}
+	content.config = group->config;
+	content.equal = item->survey->run->equal && TAILQ_EMPTY(&configd->loads) &&
+			equal_holds(group->config, &group->touched);
+	copies_close(copies, &content, survey_on_closed, item);
+}
+
+/* The last member leaves. It has just looked at the disks: none that hangs gets a stamp (D25). */
+static void survey_close(void *ctx)
+{
+	struct survey *survey = ctx;
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &survey->configd->groups, next)
 	{
-		Vx__Checkpoint content = VX__CHECKPOINT__INIT;
-		struct copies *copies;
 		struct survey_group *item;
 
-		if (group->gone || group->state != GROUP_ENABLED || !group_is_shared(group)) {
-			continue;
-		}
-		copies = shelf_set(configd->shelf, group->config);
-		if (copies == NULL) {
-			log_warning("dg=%s not marked as closed: it has no disk for a copy", group->name);
+		if (!survey_is_asked_for(survey) || group->gone || group->state != GROUP_ENABLED ||
+		    !group_is_shared(group)) {
 			continue;
 		}
 		item = proto_grow(NULL, 0, sizeof(*item));
 		*item = (struct survey_group){ .survey = survey };
 		snprintf(item->name, sizeof(item->name), "%s", group->name);
+		snprintf(item->dgid, sizeof(item->dgid), "%s", group->dgid);
 		survey->waiting++;
-		content.config = group->config;
-		content.equal = survey->run->equal && TAILQ_EMPTY(&configd->loads) &&
-				equal_holds(group->config, &group->touched);
-		copies_close(copies, &content, survey_on_closed, item);
+		closing_stamp(survey->configd, group->config, survey_goes_on, survey_on_stamped, item);
 	}
 	survey_answered(survey);
 }
@@ -360,7 +384,7 @@ void survey_run(struct configd *configd, const Vx__StepRun *run)
 		configd->steps->claimed = run->view->epoch;
 	}
 	if (run->step == VX__STEP__STEP_CLOSE) {
-		survey_close(survey);
+		disk_scan(configd->disks, survey_close, survey);
 	} else if (run->step == VX__STEP__STEP_SURVEY || run->step == VX__STEP__STEP_LOOK) {
 		disk_scan(configd->disks, survey_on_scanned, survey);
 	} else { /* the disks were read a moment ago, by the survey */

@@ -10,6 +10,7 @@
 #include "base/fault.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/closing.h"
 #include "vxconfigd/copies_place.h"
 #include "vxconfigd/equal.h"
 #include "vxconfigd/follow.h"
@@ -167,6 +168,9 @@ void takeover_store(struct takeover_group *item)
 	}
 	FAULT(R7_CONTENT);
 	takeover_new_modes(item);
+	if (!item->runs && closing_distrust(item->config, configd->disks)) {
+		item->equal = false; /* a log may have gone, with what it knew */
+	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
 	since_carry(item->config, view->epoch, item->forced ? 0 : view->protocol);
 	takeover_leave_out(item->config, view, takeover_by_sight(item), item->runs, disk_is_seen,

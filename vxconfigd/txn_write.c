@@ -4,7 +4,7 @@
  *
  * CHANGE: labels of new disks, the record (a checkpoint if the set of disks changes), labels of
  * disks that leave. IMPORT: labels, a checkpoint, and this node's vxiod loads the group first.
- * DEPORT: a checkpoint without members, labels. What is left half-done by a failure or a death is
+ * DEPORT: stamps (D25), a checkpoint without members, labels. What is left half-done by a failure or a death is
  * mended by the next view (takeover_run.c).
  */
 #include <assert.h>
@@ -16,6 +16,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/plan.h"
+#include "vxconfigd/closing.h"
 #include "vxconfigd/copies_keep.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/request_queue.h"
@@ -390,13 +391,26 @@ static void txn_deport_on_stored(void *ctx, int error, const char *reason)
 	}
 }
 
-static void txn_write_deport(struct txn_job *job, struct group *group)
+/* The content with which the group is left. */
+static Vx__Config *txn_deport_content(const struct group *group)
 {
-	struct copies *copies = shelf_find(group->configd->shelf, group->dgid);
+	Vx__Config *last = proto_clone(group->config);
+
+	last->seq++;
+	config_outcome_add(last, group->pending.propose->txid.data, true,
+			   group->pending.propose->author);
+	return last;
+}
+
+static void txn_deport_store(void *ctx)
+{
+	struct txn_job *job = ctx;
+	const struct group *group = txn_job_group(job);
+	struct copies *copies = shelf_find(job->configd->shelf, job->dgid);
 	Vx__Config *last;
 
-	if (group->pending.propose->forced) {
-		txn_write_forced(job, group);
+	if (group == NULL) {
+		txn_write_end(job, -VX_E_ABORTED, "");
 		return;
 	}
 	if (copies == NULL) {
@@ -404,12 +418,28 @@ static void txn_write_deport(struct txn_job *job, struct group *group)
 			      "the configuration copies were not read in this view");
 		return;
 	}
-	last = proto_clone(group->config);
-	last->seq++;
-	config_outcome_add(last, group->pending.propose->txid.data, true,
-			   group->pending.propose->author);
+	last = txn_deport_content(group);
 	copies_checkpoint(copies, last, NULL, 0, txn_deport_on_stored, job);
 	proto_free(last);
+}
+
+static bool txn_deport_goes_on(void *ctx)
+{
+	return txn_job_group(ctx) != NULL;
+}
+
+static void txn_write_deport(struct txn_job *job, struct group *group)
+{
+	if (group->pending.propose->forced) {
+		txn_write_forced(job, group);
+	} else if (group->pending.propose->destroy) {
+		txn_deport_store(job);
+	} else {
+		Vx__Config *last = txn_deport_content(group);
+
+		closing_stamp(group->configd, last, txn_deport_goes_on, txn_deport_store, job);
+		proto_free(last);
+	}
 }
 
 void txn_write(struct group *group, const struct txn_ref *ref)

@@ -82,7 +82,7 @@ has_aborted() {	# has_aborted NODE: by its log, for Pacemaker may bring it back 
 	on "$1" grep "node=$1 aborts" /var/log/vxha/vxclustd.log
 }
 
-all_back() {
+all_well() {
 	all_members && group_enabled && device_there
 }
 
@@ -126,7 +126,7 @@ wait_writers "$M"
 # shellcheck disable=SC2046
 wait_for 60 "their writers make progress" writers_grow $(others_of "$M")
 check "it was said why" output_has "vxconfigd is not enabled: .* is not started again" on "$M" cat /var/log/vxha/vxclustd.log
-wait_for 200 "all nodes are members again" all_back
+wait_for 200 "all nodes are members again" all_well
 # shellcheck disable=SC2046
 writers_stop $(others_of "$M")
 wait_for 60 "the resync is finished" volume_synced

@@ -233,9 +233,8 @@ strike() {
 
 # ---- what must be true then ----
 
-all_back() {
-	story_boot_all
-	all_members && group_enabled && device_there && later_view
+all_back_later() {
+	all_back && later_view
 }
 
 # What was struck is noticed: the good state is not the one before.
@@ -303,7 +302,7 @@ row() {	# row POINT ROLE TRIGGER ACTION
 	esac
 	[ "$STRIKE" != cut ] || check "its network is plugged in" lab heal "$ARMED"
 	[ "$what" != leave ] || on "$OTHER" sh -c 'vxclustadm startnode >/dev/null 2>&1 &' || true
-	wait_for 150 "all nodes are members, with the group and the device" all_back
+	wait_for 150 "all nodes are members, with the group and the device" all_back_later
 	[ "$point" != R4_PENDING ] || check "fencing is quick again" fence_delay 0
 	if is_change "$what"; then
 		wait_for 90 "the utility ends" change_ended

@@ -41,7 +41,7 @@ hung_vxclustd() {
 	wait_for 60 "$hung is fenced and the others run on without its old self" settled_without "$master" "$hung"
 	wait_writers "$dead"
 	wait_writers "$hung"
-	wait_for 150 "the cluster is whole again" all_back
+	wait_for 150 "the cluster is whole again" all_booted
 	wait_for 15 "the writers of $master make progress" writers_grow "$master"
 	writers_stop "$master"
 	nothing_lost
@@ -63,7 +63,7 @@ slow_disk() {
 	wait_for 20 "$slow leaves and says why" logged "$slow" "vxclustd.state cannot be written"
 	wait_writers "$slow"
 	wait_writers "$dead"
-	wait_for 150 "the cluster is whole again" all_back
+	wait_for 150 "the cluster is whole again" all_booted
 	wait_for 15 "the writers of $master make progress" writers_grow "$master"
 	writers_stop "$master"
 	nothing_lost
@@ -81,7 +81,7 @@ logged() {
 
 nothing_lost() {
 	local n
-	wait_for 150 "all nodes are members again" all_back
+	wait_for 150 "all nodes are members again" all_booted
 	wait_for 60 "the resync is finished" volume_synced
 	for n in $NODES; do
 		check "every acknowledged write is there, seen from $n" stamps_good "$n"
@@ -89,7 +89,7 @@ nothing_lost() {
 	check "both plexes are equal on the disks" plexes_equal
 }
 
-all_back() {
+all_booted() {
 	local n
 	for n in $NODES; do
 		lab boot "$n" >/dev/null 2>&1 || true # it is on, or the cluster switched it off

@@ -10,6 +10,9 @@
 # shellcheck source=tests/lab/files.sh
 . "$TEST_DIR/files.sh"
 
+# Loop devices are the machine's, which has other labs: by this name the test knows its own.
+VOLUME=files$$
+DEVICE=/dev/vx/dsk/$GROUP/$VOLUME
 MOUNT=/mnt
 
 # A node's /dev has only its own disks: any loop device may be the free one.

@@ -19,11 +19,12 @@ config_of() {
 	done
 }
 
-same_config() {	# same_config NODE...
+# In full, with the comment, and at the first try: no resync runs.
+same_records() {
 	local n first
-	first=$(config_of "$1")
-	for n in "$@"; do
-		[ -n "$first" ] && [ "$(config_of "$n")" = "$first" ] || return 1
+	first=$(config_of a)
+	for n in b c; do
+		[ -n "$first" ] && diff <(echo "$first") <(config_of "$n") || return 1
 	done
 }
 
@@ -33,10 +34,6 @@ fill() {	# fill FOLDER: to the last byte
 
 io_works() {
 	on "$1" dd if=/dev/urandom of=$DEVICE bs=4k count=16 oflag=direct conv=notrunc
-}
-
-change() {	# change NODE TEXT
-	on "$1" timeout 60 vxvol -g data set comment="$2" vol1
 }
 
 rejoin() {	# rejoin NODE: leaves and joins
@@ -56,13 +53,14 @@ wait_for 60 "all are members" settled 3 a b c
 check "a group with a volume" on a sh -ec 'for d in d1 d2 d3; do vxdisk setup $d; done
 	vxdg -s init data d1=d1 d2=d2 d3=d3; vxassist -g data make vol1 20m layout=mirror nmirror=2 logtype=drl'
 wait_for 20 "b has the device" on b test -f $DEVICE
+wait_for 60 "the mirrors are in sync" volume_synced
 
 echo "# the file systems of b are full"
 check "$LOG on b is full" fill $LOG
 check "$STATE on b is full" fill $STATE
 check "a change typed on a is made" change a one
 check "a change typed on b is made" change b two
-check "all have the same configuration" same_config a b c
+check "all have the same configuration" same_records
 check "c leaves and joins: b takes part in the new views" rejoin c
 wait_for 20 "all are members" settled 3 a b c
 check "b leaves, its daemons end, start again, and b joins" on b sh -c 'vxclustadm stopnode &&
@@ -71,7 +69,7 @@ wait_for 20 "all are members" settled 3 a b c
 wait_for 20 "b has the device" device_there b
 check "b does I/O" io_works b
 check "a change is made" change c three
-check "all have the same configuration" same_config a b c
+check "all have the same configuration" same_records
 
 echo "# the file system of b is read-only"
 check "$STATE on b is read-only" on b mount -o remount,ro $STATE
@@ -101,7 +99,7 @@ check "the disk is well again" on b sh -c "mount -o remount,rw $STATE; rm $STATE
 check "b joins" on b vxclustadm startnode
 wait_for 30 "all are members" settled 3 a b c
 check "a change is made" change b five
-check "all have the same configuration" same_config a b c
+check "all have the same configuration" same_records
 wait_for 10 "b logs again" on b grep -q comment=five $LOG/vxconfigd.log
 for n in a b c; do
 	check "no daemon of $n met an impossible state" on "$n" sh -c "! ls $STATE/*.blackbox"

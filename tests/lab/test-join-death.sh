@@ -22,7 +22,7 @@ doing() {	# doing NODE WORDS: what its vxclustd does now
 	on "$1" vxclustadm nodestate --json | tee /dev/stderr | json_is '.detail == $words' --arg words "$2"
 }
 
-change() {	# a change of the configuration, typed on a member
+change_v1() {	# a change of the configuration, typed on a member
 	on b timeout 20 vxvol -g data set comment="$1" v1
 }
 
@@ -75,7 +75,7 @@ dies_while() {
 	die "the master is at $what"
 	check "vxconfigd of the master goes on" lab cont a vxconfigd
 	wait_for 20 "the members run a view without c" settled 2 a b
-	check "a change of the configuration is made" change "after $what"
+	check "a change of the configuration is made" change_v1 "after $what"
 }
 
 lab_start 3 --disks 4 --size 512
@@ -107,7 +107,7 @@ for round in $(seq "$ROUNDS"); do
 	lab kill c vxclustd
 	wait "$join_pid" || true
 	wait_for 30 "round $round: the members run a view without c" settled 2 a b
-	check "round $round: a change of the configuration is made" change "round $round"
+	check "round $round: a change of the configuration is made" change_v1 "round $round"
 done
 # What was asked in vain, and is still waited for, would end a member by now.
 wait_for 60 "a local part's time-out is over" passed_since "$began" 35

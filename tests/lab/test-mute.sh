@@ -46,7 +46,7 @@ not_fenced() {
 	check_is "nobody was fenced" "$FENCED" "$(fenced_sum)"
 }
 
-all_back() {
+all_well() {
 	all_members && group_enabled && device_there
 }
 
@@ -85,7 +85,7 @@ configd_hangs() {
 	wait_for 60 "no change of membership waits for $node: its vxconfigd is replaced" configd_is_new "$node"
 	check_is "... and it stays a member" "$CLUSTD" "$(pid_of "$node" vxclustd)"
 	check "node $other comes back" on a pcs node unstandby "$other"
-	wait_for 150 "all nodes are members, with group and device" all_back
+	wait_for 150 "all nodes are members, with group and device" all_well
 	wait_for 60 "all resources are started" all_started a
 }
 

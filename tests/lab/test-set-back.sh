@@ -3,6 +3,7 @@
 #
 # A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
 # did meanwhile, and whatever else the master misses or waits for. While some node still sees it, idle mirrors stay.
+# The same of one that is set back while the group is deported, or while all nodes are stopped (D25).
 #
 #	data	d1 d2: plexes of each volume; d1 has those that a resync copies from
 . "$(dirname "$0")/testlib.sh"
@@ -15,8 +16,32 @@ fill() {	# fill LETTER VOLUME
 	on a sh -c "tr '\\0' $1 </dev/zero | dd of=${DEVICE%/*}/$2 bs=1M count=4 iflag=fullblock oflag=direct conv=notrunc,fsync"
 }
 
+reads() {	# reads VOLUME LETTER
+	[ "$(on b sh -c "dd if=${DEVICE%/*}/$1 bs=64k iflag=direct | tr -cd $2 | wc -c")" = $((4 << 20)) ]
+}
+
 is_new() {	# is_new VOLUME [LETTER]: as it is read, and on both disks
-	[ "$(on b sh -c "dd if=${DEVICE%/*}/$1 bs=64k iflag=direct | tr -cd ${2:-N} | wc -c")" = $((4 << 20)) ] && VOLUME=$1 plexes_equal
+	reads "$1" "${2:-N}" && VOLUME=$1 plexes_equal
+}
+
+group_deported() {
+	on a vxdg deport "$GROUP"
+}
+
+open_deported() {
+	on a vxdg -s import "$GROUP"
+}
+
+group_stopped() {
+	on a pcs resource disable vxclust --wait=120
+}
+
+open_stopped() {
+	on a pcs resource enable vxclust
+}
+
+on_some() {	# on_some COMMAND...: it succeeds on a node
+	on a "$@" || on b "$@" || on c "$@"
 }
 
 each() {	# each COMMAND...: with each volume as its last word
@@ -98,6 +123,29 @@ wait_for 30 "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
 wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
 check "no old data is left" is_new idle X
+
+for way in deported stopped; do
+	echo "# it is set back while the group is $way"
+	check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+	check "a volume is written anew" fill "${way:0:1}" idle
+	check "the group is $way" "group_$way"
+	wait_for 60 "... on all nodes" group_is ''
+	check "d1 is set back" on a dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+	check "the group is opened" "open_$way"
+	wait_for 60 "... on all nodes" group_enabled
+	check "no old data is read" reads idle "${way:0:1}"
+	check "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+	check "... and no others" each plex_is 02 "ENABLED ACTIVE"
+	check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
+	wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+	check "no old data is left" is_new idle "${way:0:1}"
+	check "the group is $way again, with all disks as they are" "group_$way"
+	wait_for 60 "... on all nodes" group_is ''
+	check "... and opened" "open_$way"
+	wait_for 60 "... on all nodes" group_enabled
+	check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
+done
+check "the log names the disk" on_some grep "disk=d1 has missed the last stop" /var/log/vxha/vxconfigd.log
 
 echo "# all disks are away, and come back one after the other"
 check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5

@@ -83,9 +83,13 @@ check "another disk group" on "$first" sh -c "vxdisk setup $D4 && vxdg -s init o
 echo "# changes wait for node $third"
 check "node $second has something in the way of ${second}3" on "$second" mkdir -p "/dev/vx/dsk/$GROUP/${second}3"
 check "vxconfigd of $third stands still" lab pause "$third" vxconfigd
-on "$first" sh -c "vxassist -g $GROUP make first 1m" &
-on "$first" sh -c "vxassist -g other make other 1m" &
-wait_for 10 "one of each group is under way, and what would be refused comes behind it" waiting_are 2
+on "$first" sh -c "vxassist -g $GROUP make first 1m" 2>"$WORK/first" &
+on "$first" sh -c "vxassist -g other make other 1m" 2>"$WORK/other" &
+# Not by vxtask: each waits 5 s for that node, and after 15 s its vote is given up.
+for change in first other; do
+	wait_for 10 "change '$change' is under way, and what would be refused comes behind it" \
+		grep -q "waits for the vote of node $third" "$WORK/$change"
+done
 begin_many "$first" "$first" $MANY
 begin_many "$second" "$second" $MANY
 wait_for 10 "all are typed on $first" typed_are "$first" $((MANY + 2))

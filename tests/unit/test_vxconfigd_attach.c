@@ -258,6 +258,10 @@ START_TEST(logs_come_and_go)
 	sample_do(s, "vxassist -g data remove log v nlog=0");
 	ck_assert_uint_eq(sample_vol(s, "v")->region_len, 0);
 	sample_refuse(s, "vxassist -g data remove log v", MSG_PLEX_FEW, "logs");
+	sample_do(s, "vxassist -g data addlog v nlog=2");
+	ck_assert_uint_eq(s->plan->format_log_count, 1);
+	IS("v-03", LOG, ENABLED);
+	IS("v-04", LOG, ENABLED);
 }
 END_TEST
 

@@ -148,6 +148,41 @@ START_TEST(owners)
 }
 END_TEST
 
+static int relabel(enum disk_relabel_kind kind, const char *dgid)
+{
+	struct disk_relabel label = owner("c1", dgid, "data");
+
+	label.kind = kind;
+	label.label.stamp = (struct disk_stamp){ .epoch = 0x300, .seq = 7, .on_all = true };
+	disk_label_write(set, &label, 1, on_written, NULL);
+	wait_answer();
+	return answer.error;
+}
+
+static struct disk_stamp stamp_read(void)
+{
+	scan();
+	return disk_by_device(set, "c1")->label.stamp;
+}
+
+/* D25: only the owner writes it; it lasts from a deport to the import, and not into another group. */
+START_TEST(stamps)
+{
+	scan();
+	ck_assert_int_eq(setup_disk("c1", VX_PRIV_LEN_MIN, false), 0);
+	ck_assert_int_eq(relabel(DISK_TAKE, REGION_DGID), 0);
+	ck_assert_int_eq(relabel(DISK_STAMP, "other.1"), -VX_E_OWNER);
+	ck_assert_uint_eq(stamp_read().epoch, 0);
+	ck_assert_int_eq(relabel(DISK_STAMP, REGION_DGID), 0);
+	ck_assert_int_eq(relabel(DISK_RELEASE, REGION_DGID), 0);
+	ck_assert_uint_eq(stamp_read().epoch, 0x300);
+	ck_assert_uint_eq(stamp_read().seq, 7);
+	ck_assert(stamp_read().on_all);
+	ck_assert_int_eq(relabel(DISK_CLEAR, REGION_DGID), 0);
+	ck_assert_uint_eq(stamp_read().epoch, 0);
+}
+END_TEST
+
 START_TEST(two_paths)
 {
 	char target[64] = "c1", path[512];
@@ -391,6 +426,7 @@ int main(void)
 	tcase_add_test(files, setup_refuses);
 	tcase_add_test(files, read_only_file);
 	tcase_add_test(files, owners);
+	tcase_add_test(files, stamps);
 	tcase_add_test(files, two_paths);
 	tcase_add_test(files, probe);
 	tcase_add_test(files, copies_on_files);
