@@ -97,7 +97,10 @@ void gone_hear(struct configd *configd, const Vx__CfgState *state)
 	{
 		const Vx__GroupState *told = exchange_find(state, group->dgid);
 
-		for (size_t i = 0; told != NULL && i < told->n_lost; i++) {
+		if (told == NULL || told->n_lost == 0) {
+			continue;
+		}
+		for (size_t i = 0; i < told->n_lost; i++) {
 			gone_add(&group->lost, told->lost[i]);
 		}
 		gone_review(group);
