@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Disks that were set back while their group was closed (D25). */
+/* The stamp that the disks of a group get when it is closed or deported (D25). */
 #include "vxconfigd/closing.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/follow.h"
 #include "vxconfigd/group.h"
-#include "vxconfigd/losses.h"
-
-/* ---- at the end ---- */
+#include "vxconfigd/setback.h"
 
 struct closing {
 	struct configd *configd;
 	Vx__Config *config;
 	struct disk_stamp stamp;
-	bool *seen; /* of each disk of config, at the begin: both rounds are for the same disks */
+	bool *gets; /* of each disk of config: both rounds are for the same disks */
 	bool (*goes_on)(void *ctx);
 	void (*done)(void *ctx);
 	void *ctx;
@@ -27,7 +23,7 @@ static void closing_end(struct closing *closing)
 {
 	closing->done(closing->ctx);
 	proto_free(closing->config);
-	free(closing->seen);
+	free(closing->gets);
 	free(closing);
 }
 
@@ -56,7 +52,7 @@ static void closing_round(struct closing *closing)
 
 	group_labels_init(&labels, closing->configd);
 	for (size_t i = 0; i < config->n_dm; i++) {
-		if (closing->seen[i]) {
+		if (closing->gets[i]) {
 			group_labels_stamp(&labels, config->dg->dgid, config->dm[i]->diskid, &closing->stamp);
 		}
 	}
@@ -69,71 +65,20 @@ void closing_stamp(struct configd *configd, const Vx__Config *config, bool (*goe
 		   void (*done)(void *ctx), void *ctx)
 {
 	struct closing *closing = proto_grow(NULL, 0, sizeof(*closing));
+	struct setback setback;
 
 	*closing = (struct closing){ .configd = configd,
 				     .config = proto_clone(config),
-				     .stamp = { .epoch = config->epoch, .seq = config->seq },
-				     .seen = proto_grow(NULL, config->n_dm, sizeof(bool)),
+				     .stamp = { .epoch = config->epoch, .seq = config->seq, .next_rid = config->next_rid },
+				     .gets = proto_grow(NULL, config->n_dm, sizeof(bool)),
 				     .goes_on = goes_on,
 				     .done = done,
 				     .ctx = ctx };
+	setback_find(config, disk_stamp_of, configd->disks, &setback); /* what is in doubt stays so */
 	for (size_t i = 0; i < config->n_dm; i++) {
-		closing->seen[i] = disk_is_seen(configd->disks, config->dm[i]->diskid);
+		closing->gets[i] = disk_is_seen(configd->disks, config->dm[i]->diskid) &&
+				   !setback_has_disk(&setback, config->dm[i]->rid);
 	}
+	setback_free(&setback);
 	closing_round(closing);
-}
-
-/* ---- at the next use ---- */
-
-static bool closing_has_stamp(const struct disk *disk, const Vx__Config *config)
-{
-	return disk->label.stamp.epoch == config->epoch && disk->label.stamp.seq == config->seq;
-}
-
-static bool closing_was_whole(const Vx__Config *config, const struct disk_set *disks)
-{
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const struct disk *disk = disk_by_id(disks, config->dm[i]->diskid);
-
-		if (disk != NULL && disk->label.stamp.on_all && closing_has_stamp(disk, config)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-static bool closing_is_other(void *ctx, const char *diskid)
-{
-	return strcmp(ctx, diskid) != 0;
-}
-
-/* One disk at a time: of a mirror that is on such disks alone one plex stays, not several that may differ. */
-static void closing_distrust_disk(Vx__Config *config, const Vx__Dm *dm)
-{
-	Vx__Config *before = proto_clone(config);
-
-	log_warning("dg=%s disk=%s has missed the last stop of the group: it was away then, or has been set back since; "
-		    "mirrors on it are detached, other volumes on it may have old data",
-		    config->dg->name, dm->name);
-	losses_distrust(config, closing_is_other, dm->diskid);
-	config_follow(before, config, 0); /* as below FastResync: a source that stays may be older than its log */
-	proto_free(before);
-}
-
-bool closing_distrust(Vx__Config *config, const struct disk_set *disks)
-{
-	bool any = false;
-
-	if (!closing_was_whole(config, disks)) {
-		return false;
-	}
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const struct disk *disk = disk_by_id(disks, config->dm[i]->diskid);
-
-		if (disk != NULL && !closing_has_stamp(disk, config)) {
-			closing_distrust_disk(config, config->dm[i]);
-			any = true;
-		}
-	}
-	return any;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The stamp that the disks of a group get when it is closed or deported: who opens it next finds by it the disks that were
- * set back meanwhile (DISK-FORMAT.md D25). Main thread only.
+ * set back meanwhile (setback.h). Main thread only.
  */
 #ifndef VX_VXCONFIGD_CLOSING_H
 #define VX_VXCONFIGD_CLOSING_H
@@ -11,7 +11,6 @@
 #include "vxha.pb-c.h"
 
 struct configd;
-struct disk_set;
 
 /*
  * Stamps the disks of config that are seen, as of that content, which is copied. A disk that cannot be written is logged, and
@@ -19,11 +18,5 @@ struct disk_set;
  */
 void closing_stamp(struct configd *configd, const Vx__Config *config, bool (*goes_on)(void *ctx),
 		   void (*done)(void *ctx), void *ctx);
-
-/*
- * config: as it was read, of a group that nobody runs. What is on a disk that lacks the stamp of the others is detached as in
- * V58, and that is logged; nothing is attached by FastResync afterwards. True if there is such a disk.
- */
-bool closing_distrust(Vx__Config *config, const struct disk_set *disks);
 
 #endif

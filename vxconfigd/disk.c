@@ -117,6 +117,13 @@ bool disk_is_seen(void *ctx, const char *diskid)
 	return disk_by_id(ctx, diskid) != NULL;
 }
 
+const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid)
+{
+	const struct disk *disk = disk_by_id(ctx, diskid);
+
+	return disk != NULL ? &disk->label.stamp : NULL;
+}
+
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid)
 {
 	const struct disk_set *set = ctx;

@@ -47,6 +47,8 @@ bool disk_is_seen(void *ctx, const char *diskid);
 const struct disk *disk_by_id(const struct disk_set *set, const char *diskid);
 /* Is it seen, or on a device that does not answer? ctx is the set. */
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
+/* NULL: it is not seen. ctx is the set. */
+const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
 /* One whose label names that group; NULL: none is seen. */
 const struct disk *disk_of_group(const struct disk_set *set, const char *dgid);
 size_t disk_count(const struct disk_set *set);

@@ -29,6 +29,7 @@ struct private_layout {
 /* The content of the group when it was closed or deported last (D25). Zeroes: never. */
 struct disk_stamp {
 	uint64_t epoch, seq;
+	uint64_t next_rid; /* records and attaches of lower numbers were there then */
 	bool on_all; /* every disk that was seen had got it before this was written */
 };
 

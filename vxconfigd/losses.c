@@ -65,15 +65,14 @@ static bool *losses_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, co
 	return gone;
 }
 
-static void losses_detach(Vx__Config *config, Vx__Plex *plex)
+void losses_detach(Vx__Config *config, Vx__Plex *plex)
 {
 	plex->kstate = VX__KSTATE__KS_DETACHED;
 	plex->state = VX__PLEX_STATE__PLEX_IOFAIL;
 	volume_lost_plex(config, config_vol_rid(config, plex->vol_rid));
 }
 
-/* Not started: its plexes keep their states. */
-static void losses_stop(Vx__Config *config, Vx__Vol *vol)
+void losses_stop(Vx__Config *config, Vx__Vol *vol)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
 		if (config->plex[i]->vol_rid == vol->rid && plex_takes_io(config->plex[i])) {

@@ -10,6 +10,11 @@
 
 #include "vxha.pb-c.h"
 
+/* As after a write error. The plex has a volume. */
+void losses_detach(Vx__Config *config, Vx__Plex *plex);
+/* Not started: its plexes keep their states. */
+void losses_stop(Vx__Config *config, Vx__Vol *vol);
+
 /*
  * Detaches, as after a write error, what has a part on a disk that is not seen: log plexes, and
  * plexes that another one stands in for. A volume that has none left is not started, and its plexes

@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "vxconfigd/setback.h"
 #include "vxha.pb-c.h"
 
 struct plan_env {
@@ -23,6 +24,7 @@ struct plan_env {
 	const Vx__DiskInfo *const *disk; /* all that this node sees; diskid "" = not initialised */
 	size_t disk_count;
 	uint32_t protocol; /* that the cluster runs: what a later one brought is refused (R21) */
+	struct setback setback; /* needed only where volumes are started */
 };
 
 struct plan {

@@ -201,6 +201,7 @@ static int attach_log(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
 	}
 	vol->region_len = region_len;
+	plex->attach = work->after->next_rid++; /* D25: it is written anew */
 	log_begin(work, vol, plex);
 	return 0;
 }

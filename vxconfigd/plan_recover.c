@@ -156,16 +156,13 @@ int plan_volume_recover(struct plan_work *work)
 		if (!volume_is_meant(work, vol)) {
 			continue;
 		}
-		if (start && volume_can_start(work->after, vol)) {
-			error = plan_start_one(work, vol);
+		if (start && vol->kstate == VX__KSTATE__KS_DISABLED) {
+			error = plan_start_check(work, vol) == 0 ? plan_start_one(work, vol) : 0;
 		} else if (recover && vol->kstate == VX__KSTATE__KS_ENABLED) {
 			error = plan_pace(work, vol);
 			vol->state = vol->state == VX__VOL_STATE__VOL_NEEDSYNC ?
 					     VX__VOL_STATE__VOL_SYNC :
 					     vol->state;
-		}
-		if (start && vol->kstate == VX__KSTATE__KS_DISABLED) {
-			plan_say(work, VOLUME_NO_PLEX, vol->name);
 		}
 		if (recover) {
 			volume_attach(work, vol);

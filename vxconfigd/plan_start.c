@@ -25,6 +25,7 @@ int plan_start_one(struct plan_work *work, Vx__Vol *vol)
 	if (error != 0 || vol->kstate == VX__KSTATE__KS_ENABLED) { /* a subvolume may have run on */
 		return error;
 	}
+	setback_distrust(&work->env->setback, config, vol);
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
@@ -73,12 +74,27 @@ static void volume_stop(Vx__Config *config, Vx__Vol *vol, bool clean)
 								       VX__VOL_STATE__VOL_NEEDSYNC;
 }
 
-static int start_one(struct plan_work *work, Vx__Vol *vol)
+static int start_check_stamps(struct plan_work *work, Vx__Vol *vol)
+{
+	bool undecided = vol->kstate != VX__KSTATE__KS_ENABLED &&
+			 setback_is_undecided(&work->env->setback, work->after, vol);
+
+	return undecided ? plan_say(work, VOLUME_SET_BACK, vol->name) : 0;
+}
+
+int plan_start_check(struct plan_work *work, Vx__Vol *vol)
 {
 	if (!volume_is_startable(work->after, vol)) {
 		return plan_say(work, VOLUME_NO_PLEX, vol->name);
 	}
-	return plan_start_one(work, vol);
+	return plan_each_part(work, vol, start_check_stamps);
+}
+
+static int start_one(struct plan_work *work, Vx__Vol *vol)
+{
+	int error = plan_start_check(work, vol);
+
+	return error == 0 ? plan_start_one(work, vol) : error;
 }
 
 static int stop_one(struct plan_work *work, Vx__Vol *vol)

@@ -130,6 +130,8 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 /* vxassist remove mirror, log: operands from 1 on. */
 int plan_plex_reduce(struct plan_work *work);
 
+/* Can it be started? 0, or the message. */
+int plan_start_check(struct plan_work *work, Vx__Vol *vol);
 /* Makes a startable volume ENABLED, with its complete plexes and logs; or the message. */
 int plan_start_one(struct plan_work *work, Vx__Vol *vol);
 /* vxrecover: do all operands exist? Is the volume meant by them and can it be started? */

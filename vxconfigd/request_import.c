@@ -8,12 +8,12 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/author.h"
-#include "vxconfigd/closing.h"
 #include "vxconfigd/copies_place.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/request_queue.h"
+#include "vxconfigd/setback.h"
 #include "vxconfigd/shelf.h"
 #include "vxconfigd/since.h"
 #include "vxconfigd/cfg_steps.h"
@@ -147,7 +147,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	if (propose->forced) {
 		copies_place_drop(config, disk_is_seen, configd->disks);
 	}
-	closing_distrust(config, configd->disks);
+	setback_open(config, disk_stamp_of, configd->disks, configd->cluster.view->protocol);
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	losses_tell(found, config);

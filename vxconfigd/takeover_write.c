@@ -10,12 +10,12 @@
 #include "base/fault.h"
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/closing.h"
 #include "vxconfigd/copies_place.h"
 #include "vxconfigd/equal.h"
 #include "vxconfigd/follow.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/record.h"
+#include "vxconfigd/setback.h"
 #include "vxconfigd/share.h"
 #include "vxconfigd/shelf.h"
 #include "vxconfigd/since.h"
@@ -168,7 +168,7 @@ void takeover_store(struct takeover_group *item)
 	}
 	FAULT(R7_CONTENT);
 	takeover_new_modes(item);
-	if (!item->runs && closing_distrust(item->config, configd->disks)) {
+	if (!item->runs && setback_open(item->config, disk_stamp_of, configd->disks, view->protocol)) {
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);

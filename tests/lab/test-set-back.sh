@@ -145,7 +145,25 @@ for way in deported stopped; do
 	wait_for 60 "... on all nodes" group_enabled
 	check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
 done
-check "the log names the disk" on_some grep "disk=d1 has missed the last stop" /var/log/vxha/vxconfigd.log
+check "the log names the disk" on_some grep "disk d1 has missed the last stop" /var/log/vxha/vxconfigd.log
+
+echo "# ... and both disks of the mirrors come late"
+check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+check "a volume is written anew" fill L idle
+check "the group is deported" group_deported
+check "d1 is set back" on a dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "all lose both" lab_everywhere disk-fail d1 d2
+check "the group is imported without them" on a vxdg -f -s import "$GROUP"
+check "they come" lab_everywhere disk-heal d1 d2
+check "the volumes are started" on b vxvol -g "$GROUP" startall
+check "no old data is read" reads idle L
+check "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+check "vxrecover attaches them" on b vxrecover -g "$GROUP"
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+check "no old data is left" is_new idle L
+check "the volumes are stopped and started" on b sh -c "vxvol -g $GROUP stopall && vxvol -g $GROUP startall"
+check "what was attached stays" not output_has DETACHED on b vxprint -g "$GROUP" -ht
+wait_for 30 "all disks hold a copy again" copies_online "$GROUP" 5
 
 echo "# all disks are away, and come back one after the other"
 check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5

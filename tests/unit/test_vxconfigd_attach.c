@@ -248,7 +248,6 @@ START_TEST(logs_come_and_go)
 	sample_do(s, "vxplex -g data det v-03");
 	sample_do(s, "vxplex -g data att v v-03");
 	IS("v-03", LOG, ENABLED);
-	ck_assert_uint_eq(sample_plex(s, "v-03")->attach, 0);
 	sample_do(s, "vxplex -g data dis v-04");
 	sample_do(s, "vxplex -g data att v v-04");
 	IS("v-04", LOG, ENABLED);

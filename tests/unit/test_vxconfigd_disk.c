@@ -153,7 +153,7 @@ static int relabel(enum disk_relabel_kind kind, const char *dgid)
 	struct disk_relabel label = owner("c1", dgid, "data");
 
 	label.kind = kind;
-	label.label.stamp = (struct disk_stamp){ .epoch = 0x300, .seq = 7, .on_all = true };
+	label.label.stamp = (struct disk_stamp){ .epoch = 0x300, .seq = 7, .next_rid = 9, .on_all = true };
 	disk_label_write(set, &label, 1, on_written, NULL);
 	wait_answer();
 	return answer.error;
@@ -177,6 +177,7 @@ START_TEST(stamps)
 	ck_assert_int_eq(relabel(DISK_RELEASE, REGION_DGID), 0);
 	ck_assert_uint_eq(stamp_read().epoch, 0x300);
 	ck_assert_uint_eq(stamp_read().seq, 7);
+	ck_assert_uint_eq(stamp_read().next_rid, 9);
 	ck_assert(stamp_read().on_all);
 	ck_assert_int_eq(relabel(DISK_CLEAR, REGION_DGID), 0);
 	ck_assert_uint_eq(stamp_read().epoch, 0);
