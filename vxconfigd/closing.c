@@ -7,13 +7,14 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group.h"
+#include "vxconfigd/record.h"
 #include "vxconfigd/setback.h"
 
 struct closing {
 	struct configd *configd;
 	Vx__Config *config;
-	struct disk_stamp stamp;
-	bool *gets; /* of each disk of config: both rounds are for the same disks */
+	struct disk_stamp *stamp; /* of each disk of config; zeroes: it was not seen at the begin, and gets none */
+	bool on_all;		  /* the second round */
 	bool (*goes_on)(void *ctx);
 	void (*done)(void *ctx);
 	void *ctx;
@@ -23,7 +24,7 @@ static void closing_end(struct closing *closing)
 {
 	closing->done(closing->ctx);
 	proto_free(closing->config);
-	free(closing->gets);
+	free(closing->stamp);
 	free(closing);
 }
 
@@ -37,11 +38,11 @@ static void closing_on_written(void *ctx, int error, const char *reason)
 		log_warning("dg=%s a disk that is set back before its next use may not be found out: %s",
 			    closing->config->dg->name, reason);
 	}
-	if (error != 0 || closing->stamp.on_all || !closing->goes_on(closing->ctx)) {
+	if (error != 0 || closing->on_all || !closing->goes_on(closing->ctx)) {
 		closing_end(closing);
 		return;
 	}
-	closing->stamp.on_all = true;
+	closing->on_all = true;
 	closing_round(closing);
 }
 
@@ -52,8 +53,9 @@ static void closing_round(struct closing *closing)
 
 	group_labels_init(&labels, closing->configd);
 	for (size_t i = 0; i < config->n_dm; i++) {
-		if (closing->gets[i]) {
-			group_labels_stamp(&labels, config->dg->dgid, config->dm[i]->diskid, &closing->stamp);
+		if (closing->stamp[i].epoch != 0) {
+			closing->stamp[i].on_all = closing->on_all;
+			group_labels_stamp(&labels, config->dg->dgid, config->dm[i]->diskid, &closing->stamp[i]);
 		}
 	}
 	if (!group_labels_write(&labels, closing_on_written, closing)) {
@@ -69,15 +71,20 @@ void closing_stamp(struct configd *configd, const Vx__Config *config, bool (*goe
 
 	*closing = (struct closing){ .configd = configd,
 				     .config = proto_clone(config),
-				     .stamp = { .epoch = config->epoch, .seq = config->seq, .next_rid = config->next_rid },
-				     .gets = proto_grow(NULL, config->n_dm, sizeof(bool)),
+				     .stamp = record_alloc(config->n_dm, sizeof(struct disk_stamp)),
 				     .goes_on = goes_on,
 				     .done = done,
 				     .ctx = ctx };
-	setback_find(config, disk_stamp_of, configd->disks, &setback); /* what is in doubt stays so */
+	setback_find(config, disk_stamp_of, configd->disks, &setback);
 	for (size_t i = 0; i < config->n_dm; i++) {
-		closing->gets[i] = disk_is_seen(configd->disks, config->dm[i]->diskid) &&
-				   !setback_has_disk(&setback, config->dm[i]->rid);
+		const struct disk_stamp *has = disk_stamp_of(configd->disks, config->dm[i]->diskid);
+
+		if (has != NULL) {
+			closing->stamp[i] = (struct disk_stamp){ .epoch = config->epoch,
+								 .seq = config->seq,
+								 .next_rid = config->next_rid,
+								 .doubt_rid = setback_doubt_rid(&setback, has) };
+		}
 	}
 	setback_free(&setback);
 	closing_round(closing);

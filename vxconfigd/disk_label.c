@@ -88,6 +88,7 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put(&cursor, label->stamp.epoch, 8);
 	cursor_put(&cursor, label->stamp.seq, 8);
 	cursor_put(&cursor, label->stamp.next_rid, 8);
+	cursor_put(&cursor, label->stamp.doubt_rid, 8);
 	block_seal(BLOCK_LABEL, sequence, label->diskid, out_block, VX_BLOCK);
 }
 
@@ -147,6 +148,7 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	label.stamp.epoch = cursor_get(&cursor, 8);
 	label.stamp.seq = cursor_get(&cursor, 8);
 	label.stamp.next_rid = cursor_get(&cursor, 8);
+	label.stamp.doubt_rid = cursor_get(&cursor, 8);
 	label.stamp.on_all = (flags & LABEL_FLAG_ON_ALL) != 0;
 	cursor_get_zero(&cursor, VX_BLOCK);
 	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||

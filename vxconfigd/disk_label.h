@@ -30,6 +30,7 @@ struct private_layout {
 struct disk_stamp {
 	uint64_t epoch, seq;
 	uint64_t next_rid; /* records and attaches of lower numbers were there then */
+	uint64_t doubt_rid; /* the same of an earlier stamp that this disk has missed; 0: none */
 	bool on_all; /* every disk that was seen had got it before this was written */
 };
 

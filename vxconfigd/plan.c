@@ -94,6 +94,7 @@ static const struct verb verbs[] = {
 	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "", "s n c " ATTACH_FLAGS,
 	  "vxrecover -g GROUP [-s] [-b] [-n] [-c] [-o fmr|nofmr,slow[=MS],iosize=SIZE] [VOLUME|MEDIA...]",
 	  false },
+	{ "vxmend", "fix", VERB_CHANGE, plan_plex_fix, 2, 2, "", "", "vxmend -g GROUP [-f] fix clean PLEX", false },
 	{ "vxplex", "att", VERB_CHANGE, plan_plex_attach, 2, MANY, "", ATTACH_FLAGS,
 	  "vxplex -g GROUP [-o fmr|nofmr,slow[=MS],iosize=SIZE] att VOLUME PLEX...", false },
 	{ "vxplex", "mv", VERB_CHANGE, plan_plex_move, 2, 2, "", "o:rm " PACE_FLAGS,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Planning for plexes: vxplex det and dis, vxassist remove, and the detach after a write error. */
+/* Planning for plexes: vxplex det and dis, vxmend, vxassist remove, and the detach after a write error. */
 #include "vxconfigd/plan_plex.h"
 
 #include <stdlib.h>
@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "vxconfigd/plan_work.h"
 #include "vxconfigd/follow.h"
+#include "vxconfigd/losses.h"
 
 bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex)
 {
@@ -92,6 +93,60 @@ int plan_plex_detach(struct plan_work *work)
 		plan_quiesce(work, vol->rid);
 	}
 	return error;
+}
+
+/* Nobody knows where the others differ from it, so each is copied whole (V40). */
+static void fix_clean(Vx__Config *config, const Vx__Vol *vol, Vx__Plex *plex)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *other = config->plex[i];
+
+		if (other->vol_rid == vol->rid && !other->is_log) {
+			losses_detach(config, other);
+			plex_stays(other);
+			other->since = 0;
+		}
+	}
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	plex->state = VX__PLEX_STATE__PLEX_CLEAN;
+	plex->attach = config->next_rid++; /* D25: it counts as filled now */
+}
+
+int plan_plex_fix(struct plan_work *work)
+{
+	Vx__Plex *plex;
+	Vx__Vol *vol;
+	int error;
+
+	if (strcmp(work->request->operand[0], "clean") != 0) {
+		return plan_say(work, USAGE, "usage: vxmend -g GROUP [-f] fix clean PLEX");
+	}
+	error = plan_find_plex(work, work->request->operand[1], &plex);
+	if (error != 0) {
+		return error;
+	}
+	vol = config_vol_rid(work->after, plex->vol_rid);
+	if (vol == NULL) {
+		return plan_say(work, STATE_INVALID, plex->name, "dissociated");
+	}
+	if (plex->is_log) {
+		return plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
+	}
+	if (vol->layered) {
+		return plan_check_flat(work, vol);
+	}
+	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
+		return plan_say(work, VOLUME_STARTED, vol->name);
+	}
+	if (plex->len < vol->len) {
+		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
+	}
+	if (volume_others(work->after, vol, plex) > 0 && !plan_has_flag(work, "f")) {
+		return plan_say(work, PLEX_BETTER, plex->name, vol->name);
+	}
+	fix_clean(work->after, vol, plex);
+	plan_quiesce(work, vol->rid);
+	return 0;
 }
 
 static bool volume_has_log(const Vx__Config *config, const Vx__Vol *vol)

@@ -76,10 +76,10 @@ static void volume_stop(Vx__Config *config, Vx__Vol *vol, bool clean)
 
 static int start_check_stamps(struct plan_work *work, Vx__Vol *vol)
 {
-	bool undecided = vol->kstate != VX__KSTATE__KS_ENABLED &&
-			 setback_is_undecided(&work->env->setback, work->after, vol);
-
-	return undecided ? plan_say(work, VOLUME_SET_BACK, vol->name) : 0;
+	if (vol->kstate != VX__KSTATE__KS_ENABLED && setback_takes_all(&work->env->setback, work->after, vol)) {
+		return plan_say(work, VOLUME_SET_BACK, vol->name, plan_group_name(work));
+	}
+	return 0;
 }
 
 int plan_start_check(struct plan_work *work, Vx__Vol *vol)

@@ -48,6 +48,7 @@ int plan_volume_read_policy(struct plan_work *work);
 int plan_volume_set(struct plan_work *work);
 int plan_volume_recover(struct plan_work *work);
 int plan_plex_detach(struct plan_work *work);
+int plan_plex_fix(struct plan_work *work);
 int plan_plex_dissociate(struct plan_work *work);
 int plan_plex_attach(struct plan_work *work);
 int plan_plex_move(struct plan_work *work);

@@ -210,7 +210,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = -VX_E_NODISK;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
-	} else if (found->max_epoch >= cview_epoch(&configd->cluster)) {
+	} else if (found->max_epoch >= cview_epoch(&configd->cluster) && !request_has_flag(req->request, "dry-run")) {
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
 		configd->epoch_floor = found->max_epoch;

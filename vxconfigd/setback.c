@@ -31,20 +31,32 @@ static struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of
 	return last;
 }
 
-/* What was made or filled after the stamp does not rest on what the disk held then. */
-static void setback_add_disk(struct setback *setback, const Vx__Config *config, const Vx__Dm *dm)
+uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
+	return stamp_is_older(stamp, &setback->last) ? setback->last.next_rid : stamp->doubt_rid;
+}
+
+static bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < setback->count; i++) {
+		if (setback->plex_rid[i] == plex->rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void setback_add_disk(struct setback *setback, const Vx__Config *config, const Vx__Dm *dm, uint64_t doubt_rid)
+{
+	for (size_t i = 0; doubt_rid > 0 && i < config->n_sd; i++) {
 		const Vx__Sd *sd = config->sd[i];
 		const Vx__Plex *plex = sd->dm_rid == dm->rid ? config_plex_rid(config, sd->plex_rid) : NULL;
 
 		if (plex != NULL && plex->vol_rid != 0 && plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
-		    sd->rid < setback->next_rid && plex->attach < setback->next_rid) {
-			struct setback_part part = { plex->rid, dm->rid };
-
-			PROTO_ADD(setback->part, setback->count, part);
-			log_warning("dg=%s plex=%s may have old data: disk %s has missed the last stop of the group; it was "
-				    "away then, or has been set back since",
+		    sd->rid < doubt_rid && plex->attach < doubt_rid && !setback_doubts(setback, plex)) {
+			PROTO_ADD(setback->plex_rid, setback->count, plex->rid);
+			log_warning("dg=%s plex=%s may have old data: disk %s has missed a stop of the group; it was away then, "
+				    "or has been set back since",
 				    config->dg->name, plex->name, dm->name);
 		}
 	}
@@ -52,81 +64,63 @@ static void setback_add_disk(struct setback *setback, const Vx__Config *config, 
 
 void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback)
 {
-	struct disk_stamp last = setback_last(config, stamp_of, ctx);
-
-	*out_setback = (struct setback){ .next_rid = last.next_rid };
+	*out_setback = (struct setback){ .last = setback_last(config, stamp_of, ctx) };
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const struct disk_stamp *stamp = stamp_of(ctx, config->dm[i]->diskid);
 
-		if (stamp != NULL && stamp_is_older(stamp, &last)) {
-			setback_add_disk(out_setback, config, config->dm[i]);
+		if (stamp != NULL) {
+			setback_add_disk(out_setback, config, config->dm[i], setback_doubt_rid(out_setback, stamp));
 		}
 	}
 }
 
 void setback_free(struct setback *setback)
 {
-	free(setback->part);
+	free(setback->plex_rid);
 	*setback = (struct setback){ 0 };
 }
 
-bool setback_has_disk(const struct setback *setback, uint64_t dm_rid)
-{
-	for (size_t i = 0; i < setback->count; i++) {
-		if (setback->part[i].dm_rid == dm_rid) {
-			return true;
-		}
-	}
-	return false;
-}
-
-static bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
-{
-	for (size_t i = 0; i < setback->count; i++) {
-		if (setback->part[i].plex_rid == plex->rid) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* The complete plexes of the volume that are in doubt, or that are not. */
-static size_t setback_count(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol, bool doubted)
+static bool volume_is_mirrored(const Vx__Config *config, const Vx__Vol *vol)
 {
 	size_t count = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
-		count += plex_is_complete(vol, config->plex[i]) && setback_doubts(setback, config->plex[i]) == doubted;
+		count += config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log;
 	}
-	return count;
+	return count > 1;
 }
 
-bool setback_is_undecided(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol)
+bool setback_takes_all(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol)
 {
-	return setback->count > 0 && setback_count(setback, config, vol, false) == 0 &&
-	       setback_count(setback, config, vol, true) > 1;
+	bool any = false;
+
+	for (size_t i = 0; setback->count > 0 && i < config->n_plex; i++) {
+		if (!plex_is_complete(vol, config->plex[i])) {
+			continue;
+		}
+		if (!setback_doubts(setback, config->plex[i])) {
+			return false;
+		}
+		any = true;
+	}
+	return any && volume_is_mirrored(config, vol);
 }
 
 void setback_distrust(const struct setback *setback, Vx__Config *config, Vx__Vol *vol)
 {
-	bool no_better = setback->count > 0 && setback_count(setback, config, vol, false) == 0;
-
-	if (config->next_rid < setback->next_rid) { /* the configuration was set back, too */
-		config->next_rid = setback->next_rid;
+	if (config->next_rid < setback->last.next_rid) { /* the configuration was set back, too */
+		config->next_rid = setback->last.next_rid;
 	}
-	for (size_t i = 0; setback->count > 0 && i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
+	for (size_t i = 0; i < setback->count; i++) {
+		Vx__Plex *plex = config_plex_rid(config, setback->plex_rid[i]);
 
-		if (plex->vol_rid != vol->rid) {
+		if (plex == NULL || plex->vol_rid != vol->rid) {
 			continue;
 		}
-		if (no_better) { /* V40: what the log kept is not all that they differ in */
-			plex->since = 0;
-		}
-		if (no_better && plex_is_complete(vol, plex)) { /* it counts as filled now */
-			plex->attach = config->next_rid++;
-		} else if (setback_doubts(setback, plex)) {
+		if (plex->is_log || volume_is_mirrored(config, vol)) {
 			losses_detach(config, plex);
+		} else { /* there is nothing better: it counts as filled now */
+			plex->attach = config->next_rid++;
 		}
 	}
 }
@@ -144,14 +138,13 @@ bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uin
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];
 
-		if (setback_is_undecided(&setback, config, vol)) {
-			log_err("dg=%s vol=%s is not started: each of its mirrors may have old data; detach those that are "
-				"not to count (vxplex det), then start it",
-				config->dg->name, vol->name);
+		if (setback_takes_all(&setback, config, vol)) {
+			log_err("dg=%s vol=%s is not started: each of its mirrors may have old data; name the one that is to "
+				"count (vxmend -g %s fix clean PLEX), then start it",
+				config->dg->name, vol->name, config->dg->name);
 			losses_stop(config, vol);
-		} else {
-			setback_distrust(&setback, config, vol);
 		}
+		setback_distrust(&setback, config, vol);
 	}
 	config_follow(before, config, protocol);
 	proto_free(before);

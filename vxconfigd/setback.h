@@ -13,13 +13,11 @@
 #include "vxconfigd/disk_label.h"
 #include "vxha.pb-c.h"
 
-/* Zeroes: no plex is in doubt. */
+/* The plexes in doubt. Zeroes: none. */
 struct setback {
-	struct setback_part {
-		uint64_t plex_rid, dm_rid;
-	} *part; /* owned */
+	uint64_t *plex_rid; /* owned */
 	size_t count;
-	uint64_t next_rid; /* of the newest stamp that was on all disks */
+	struct disk_stamp last; /* the newest that was on all disks */
 };
 
 /* NULL: the disk is not seen. */
@@ -28,16 +26,17 @@ typedef const struct disk_stamp *setback_stamp_of(void *ctx, const char *diskid)
 /* Logs each plex that it finds. */
 void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback);
 void setback_free(struct setback *setback);
-bool setback_has_disk(const struct setback *setback, uint64_t dm_rid);
+/* On the disk with that stamp, what was made and filled under a lower number is in doubt. */
+uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp);
 
-/* Has the volume several complete plexes, and all are in doubt? Then the administrator has to choose. */
-bool setback_is_undecided(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol);
-/* For a volume that nobody runs, and that is not undecided: what is in doubt becomes IOFAIL, but its only complete plex. */
+/* Would setback_distrust() take the last complete plex of the volume? */
+bool setback_takes_all(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol);
+/* For a volume that nobody runs: what is in doubt becomes IOFAIL, unless it is the only data plex. */
 void setback_distrust(const struct setback *setback, Vx__Config *config, Vx__Vol *vol);
 
 /*
- * All of that for a group that nobody runs; a volume that is undecided is stopped. protocol: that the cluster runs. True if
- * a plex was in doubt.
+ * That for all of a group that nobody runs; a volume that has no complete plex left is stopped. protocol: that the cluster
+ * runs. True if a plex was in doubt.
  */
 bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uint32_t protocol);
 

@@ -55,6 +55,7 @@ wait_for 150 "all nodes are members again" all_back
 
 late_copies() {	# late_copies COMMAND: which brings the group back
 	local n
+	wait_for 30 "each disk holds a copy" copies_online "$GROUP" 3 # the master may have looked when one was not back yet
 	for n in $NODES; do
 		check "node $n loses power" lab crash "$n"
 	done

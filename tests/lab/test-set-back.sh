@@ -145,7 +145,7 @@ for way in deported stopped; do
 	wait_for 60 "... on all nodes" group_enabled
 	check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
 done
-check "the log names the disk" on_some grep "disk d1 has missed the last stop" /var/log/vxha/vxconfigd.log
+check "the log names the disk" on_some grep "disk d1 has missed a stop" /var/log/vxha/vxconfigd.log
 
 echo "# ... and both disks of the mirrors come late"
 check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
@@ -163,6 +163,21 @@ wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
 check "no old data is left" is_new idle L
 check "the volumes are stopped and started" on b sh -c "vxvol -g $GROUP stopall && vxvol -g $GROUP startall"
 check "what was attached stays" not output_has DETACHED on b vxprint -g "$GROUP" -ht
+
+echo "# both disks of the mirrors miss the stop"
+check "the volumes are stopped" on b vxvol -g "$GROUP" stopall
+check "all lose both" fail_at_once d1 d2
+check "the master looks" on "$(master_node)" vxdisk scandisks
+check "the group is deported" group_deported
+check "they come" lab_everywhere disk-heal d1 d2
+check "the group is imported" open_deported
+check "no volume is started on either" not on b vxvol -g "$GROUP" start idle
+for volume in $VOLUMES; do
+	check "a mirror of $volume is chosen" on b vxmend -g "$GROUP" fix clean "$volume-02"
+done
+check "vxrecover starts them, and attaches the others" on b vxrecover -g "$GROUP" -s
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+check "the data is there" is_new idle L
 wait_for 30 "all disks hold a copy again" copies_online "$GROUP" 5
 
 echo "# all disks are away, and come back one after the other"

@@ -26,7 +26,7 @@ static const struct private_layout layout = { 2, 4, { 8, 101 }, 93, 194, 62 };
 static struct disk_label sample_label(void)
 {
 	struct disk_label label = { .diskid = "d1", .dgid = REGION_DGID, .group = "data", .media = "disk1",
-				    .cluster = "demo", .host = "", .shared = true, .stamp = { 0x1203, 40, 17, true } };
+				    .cluster = "demo", .host = "", .shared = true, .stamp = { 0x1203, 40, 17, 11, true } };
 	char reason[VX_REASON_MAX];
 
 	ck_assert_int_eq(disk_label_geometry(524288, VX_PRIV_LEN_MIN, &label, reason), 0);

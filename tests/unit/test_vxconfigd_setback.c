@@ -108,13 +108,30 @@ START_TEST(the_only_plex_stays)
 }
 END_TEST
 
-START_TEST(a_source_in_doubt_is_copied_whole)
+START_TEST(the_last_mirror_is_not_copied_over_a_detached_one)
 {
 	sample_do(s, "vxplex -g data det v-02");
-	ck_assert_uint_ne(sample_plex(s, "v-02")->since, 0);
 	set_back(0);
 	ck_assert(group_open());
-	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
+	ck_assert(!is_started("v") && has_failed("v-01"));
+	sample_do(s, "vxmend -g data fix clean v-02");
+	ck_assert_uint_eq(sample_plex(s, "v-01")->since, 0);
+}
+END_TEST
+
+START_TEST(a_doubt_outlives_the_next_stop)
+{
+	uint64_t missed = s->config->next_rid;
+
+	sample_do(s, "vxassist -g data make later 10m layout=mirror d0 d1");
+	for (size_t i = 0; i < DISKS; i++) {
+		stamp[i].seq++;
+		stamp[i].next_rid = s->config->next_rid;
+	}
+	stamp[0].doubt_rid = missed;
+	ck_assert_uint_eq(look(), 1);
+	ck_assert_uint_eq(s->env.setback.plex_rid[0], sample_plex(s, "v-01")->rid);
+	ck_assert_uint_eq(setback_doubt_rid(&s->env.setback, &stamp[0]), missed);
 }
 END_TEST
 
@@ -127,20 +144,35 @@ START_TEST(what_is_made_later_is_not_in_doubt)
 }
 END_TEST
 
+/* The second disk is there, or comes late. */
 START_TEST(among_doubts_the_administrator_chooses)
 {
+	sample_do(s, "vxvol -g data stop v");
 	set_back(0);
 	set_back(1);
+	away[1] = _i == 1;
 	ck_assert(group_open());
-	ck_assert(!is_started("v") && !has_failed("v-01") && !has_failed("v-02"));
-	ck_assert_uint_eq(look(), 2);
-	sample_refuse(s, "vxvol -g data start v", MSG_VOLUME_SET_BACK, "vxplex det");
-	sample_refuse(s, "vxrecover -g data recover -s", MSG_VOLUME_SET_BACK, "Volume v:");
+	away[1] = false;
+	look();
+	sample_refuse(s, "vxvol -g data start v", _i == 0 ? MSG_VOLUME_NO_PLEX : MSG_VOLUME_SET_BACK, "vxmend");
+	sample_try(s, "vxrecover -g data recover -s");
 	ck_assert(!is_started("v"));
-	sample_do(s, "vxplex -g data det v-02");
+	sample_do(s, _i == 0 ? "vxmend -g data fix clean v-01" : "vxmend -g data -f fix clean v-01");
+	ck_assert_uint_eq(look(), 0);
 	sample_do(s, "vxvol -g data start v");
 	ck_assert(!has_failed("v-01") && has_failed("v-02"));
-	ck_assert_uint_eq(look(), 0);
+}
+END_TEST
+
+START_TEST(what_cannot_be_chosen)
+{
+	sample_refuse(s, "vxmend -g data fix clean v-01", MSG_VOLUME_STARTED, "v");
+	sample_do(s, "vxvol -g data stop v");
+	sample_refuse(s, "vxmend -g data fix clean v-01", MSG_PLEX_BETTER, "-f");
+	sample_refuse(s, "vxmend -g data -f fix clean v-03", MSG_PLEX_NOT_OF, "data plex");
+	sample_refuse(s, "vxmend -g data -f fix stale v-01", MSG_USAGE, "fix clean");
+	sample_do(s, "vxmend -g data -f fix clean v-01");
+	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
 }
 END_TEST
 
@@ -176,9 +208,11 @@ int main(void)
 	tcase_add_test(all, stamps_that_prove_nothing);
 	tcase_add_loop_test(all, only_its_plex_goes, 0, 3);
 	tcase_add_test(all, the_only_plex_stays);
-	tcase_add_test(all, a_source_in_doubt_is_copied_whole);
+	tcase_add_test(all, the_last_mirror_is_not_copied_over_a_detached_one);
+	tcase_add_test(all, a_doubt_outlives_the_next_stop);
 	tcase_add_test(all, what_is_made_later_is_not_in_doubt);
-	tcase_add_test(all, among_doubts_the_administrator_chooses);
+	tcase_add_loop_test(all, among_doubts_the_administrator_chooses, 0, 2);
+	tcase_add_test(all, what_cannot_be_chosen);
 	tcase_add_loop_test(all, a_late_disk_is_found_at_the_start, 0, 2);
 	tcase_add_test(all, the_configuration_is_set_back_too);
 	suite_add_tcase(suite, all);

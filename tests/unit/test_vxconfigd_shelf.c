@@ -19,22 +19,34 @@ START_TEST(every_disk_of_the_group_is_read)
 }
 END_TEST
 
-/* R12: the last member says that nobody is left, also if it never had the copies in hand: a slave to the end. */
+static void on_step_time(void *timer)
+{
+	if (configd.steps->work == NULL) {
+		on_done(NULL);
+	} else {
+		loop_timer_set(configd.loop, timer, 1, on_step_time, timer);
+	}
+}
+
+/* R12, D25: the last member stamps the disks and says that nobody is left, also as a slave to the end. */
 START_TEST(the_last_member_closes)
 {
 	static const struct clust_ops clust_ops;
 	struct group data = { .configd = &configd, .dgid = REGION_DGID, .state = GROUP_ENABLED };
 	Vx__StepRun run = VX__STEP_RUN__INIT;
+	struct loop_timer timer = { 0 };
 
 	disks_make(REGION_DISKS);
 	data.config = group_make(7);
+	snprintf(configd.cluster.cluster, sizeof(configd.cluster.cluster), "demo");
 	TAILQ_INSERT_TAIL(&configd.groups, &data, next);
 	ck_assert_int_eq(clust_create(configd.loop, &clust_ops, &configd, &configd.clust), 0);
 	ck_assert_int_eq(steps_create(&configd), 0);
 	run.step = VX__STEP__STEP_CLOSE;
 	survey_run(&configd, &run);
-	shelf_when_written(configd.shelf, on_done, NULL);
+	on_step_time(&timer);
 	loop_run(configd.loop);
+	ck_assert(disk_stamp_of(configd.disks, data.config->dm[0]->diskid)->on_all);
 	copies_look();
 	ck_assert_uint_eq(answer_seq, 7);
 	ck_assert_uint_eq(answer_durable, 0);
