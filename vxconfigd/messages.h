@@ -57,10 +57,12 @@
 	X(VOLUME_NO_PLEX, 1052, INVAL, "Volume %s: cannot be started: no plex holds its data completely (see vxmend(8))") \
 	X(VOLUME_SET_BACK, 1095, INVAL, \
 	  "Volume %s: cannot be started: each of its mirrors is on a disk that has missed a stop of the group, and may have old " \
-	  "data; name the one that is to count (vxmend -g %s -f fix clean PLEX)") \
+	  "data; name the one that is to count (vxmend -g %s fix clean PLEX)") \
 	X(PLEX_BETTER, 1073, INVAL, \
 	  "Plex %s: another plex of volume %s is complete, and may have newer data (-f: give that up, it is overwritten when it " \
 	  "is attached again)") \
+	X(PLEX_UNFINISHED, 1074, INVAL, \
+	  "Plex %s: its attach has not ended: it holds only a part of volume %s (-f: take it nevertheless)") \
 	X(PLEX_NOT_OF, 1053, ASSOC, "Plex %s: is no data plex of volume %s") \
 	X(NOT_CLUSTER, 1040, NOTMEMBER, "Node %s is not in a cluster: %s") \
 	X(MASTER_LOST, 1041, LOST, "The master went away; the outcome is not known yet: vxdctl outcome %s") \

@@ -324,6 +324,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	work.after = config != NULL ? plan_copy(config) : plan_empty_config();
 	work.plan = record_alloc(1, sizeof(*work.plan));
 	work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
+	setback_distrust(&env->setback, work.after);
 	error = verb->plan(&work);
 	error = error == 0 ? plan_finish(&work) : error;
 	if (work.after != NULL) {

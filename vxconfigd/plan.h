@@ -24,7 +24,7 @@ struct plan_env {
 	const Vx__DiskInfo *const *disk; /* all that this node sees; diskid "" = not initialised */
 	size_t disk_count;
 	uint32_t protocol; /* that the cluster runs: what a later one brought is refused (R21) */
-	struct setback setback; /* needed only where volumes are started */
+	struct setback setback; /* each plan begins with what follows from it (D25) */
 };
 
 struct plan {

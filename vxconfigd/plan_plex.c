@@ -95,13 +95,21 @@ int plan_plex_detach(struct plan_work *work)
 	return error;
 }
 
-/* Nobody knows where the others differ from it, so each is copied whole (V40). */
-static void fix_clean(Vx__Config *config, const Vx__Vol *vol, Vx__Plex *plex)
+bool plex_is_unfinished(const Vx__Plex *plex)
 {
+	return plex->attach != 0 && plex->kstate == VX__KSTATE__KS_DISABLED &&
+	       (plex->state == VX__PLEX_STATE__PLEX_TEMPRMSD || plex->state == VX__PLEX_STATE__PLEX_STALE);
+}
+
+/* Nobody knows where the others differ from it, so each is copied whole (V40). A lost log must not bar the start. */
+static void fix_clean(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
+{
+	Vx__Config *config = work->after;
+
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *other = config->plex[i];
 
-		if (other->vol_rid == vol->rid && !other->is_log) {
+		if (other->vol_rid == vol->rid && (!other->is_log || plan_disk_missed(work, other) != NULL)) {
 			losses_detach(config, other);
 			plex_stays(other);
 			other->since = 0;
@@ -144,7 +152,10 @@ int plan_plex_fix(struct plan_work *work)
 	if (volume_others(work->after, vol, plex) > 0 && !plan_has_flag(work, "f")) {
 		return plan_say(work, PLEX_BETTER, plex->name, vol->name);
 	}
-	fix_clean(work->after, vol, plex);
+	if (plex_is_unfinished(plex) && !plan_has_flag(work, "f")) {
+		return plan_say(work, PLEX_UNFINISHED, plex->name, vol->name);
+	}
+	fix_clean(work, vol, plex);
 	plan_quiesce(work, vol->rid);
 	return 0;
 }

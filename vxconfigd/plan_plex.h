@@ -9,6 +9,8 @@
 
 /* Does the plex hold the volume's data completely, started or not? */
 bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex);
+/* The stop of its volume has broken its attach off. */
+bool plex_is_unfinished(const Vx__Plex *plex);
 /* Does any? */
 bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
 /* A plex was detached: a volume that is left with one complete one has nothing to be made equal. */

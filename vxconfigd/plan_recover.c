@@ -4,7 +4,6 @@
  * attaches plexes whose disks are back. The copying itself is vxiod's, and begins by itself.
  */
 #include <stdio.h>
-#include <string.h>
 
 #include "vxconfigd/plan_plex.h"
 #include "vxconfigd/plan_work.h"
@@ -78,6 +77,8 @@ bool plan_recover_startable(const struct plan_work *work, const Vx__Vol *vol)
 static bool plex_must_stay(const struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex,
 			   char *out_why)
 {
+	const Vx__Dm *missed = plan_disk_missed(work, plex);
+
 	if (work->env->protocol < VX_PROTOCOL_ATTACH) {
 		snprintf(out_why, VX_REASON_MAX, "the cluster runs protocol %u, this needs %u",
 			 work->env->protocol, VX_PROTOCOL_ATTACH);
@@ -87,17 +88,9 @@ static bool plex_must_stay(const struct plan_work *work, const Vx__Vol *vol, con
 		snprintf(out_why, VX_REASON_MAX, "its volume is not started");
 		return true;
 	}
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
-		const Vx__Dm *dm = config_dm_rid(work->after, sd->dm_rid);
-		const Vx__DiskInfo *disk = plan_disk_by_id(work, dm->diskid);
-
-		if (sd->plex_rid == plex->rid &&
-		    (disk == NULL || strcmp(disk->status, "error") == 0)) {
-			snprintf(out_why, VX_REASON_MAX, "node %s does not see disk %s",
-				 work->env->node, dm->name);
-			return true;
-		}
+	if (missed != NULL) {
+		snprintf(out_why, VX_REASON_MAX, "node %s does not see disk %s", work->env->node, missed->name);
+		return true;
 	}
 	return false;
 }
@@ -153,11 +146,11 @@ int plan_volume_recover(struct plan_work *work)
 	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
 		Vx__Vol *vol = work->after->vol[i];
 
-		if (!volume_is_meant(work, vol)) {
+		if (!volume_is_meant(work, vol) || plan_start_check(work, vol) != 0) {
 			continue;
 		}
 		if (start && vol->kstate == VX__KSTATE__KS_DISABLED) {
-			error = plan_start_check(work, vol) == 0 ? plan_start_one(work, vol) : 0;
+			error = plan_start_one(work, vol);
 		} else if (recover && vol->kstate == VX__KSTATE__KS_ENABLED) {
 			error = plan_pace(work, vol);
 			vol->state = vol->state == VX__VOL_STATE__VOL_NEEDSYNC ?

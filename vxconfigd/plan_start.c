@@ -25,7 +25,6 @@ int plan_start_one(struct plan_work *work, Vx__Vol *vol)
 	if (error != 0 || vol->kstate == VX__KSTATE__KS_ENABLED) { /* a subvolume may have run on */
 		return error;
 	}
-	setback_distrust(&work->env->setback, config, vol);
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
@@ -40,10 +39,8 @@ int plan_start_one(struct plan_work *work, Vx__Vol *vol)
 			plex->kstate = VX__KSTATE__KS_ENABLED;
 			/* Nobody looked at the marks in it since the volume was in use. */
 			plan_add_log(work->plan, vol->rid, true);
-		} else if (plex->attach != 0 && plex->kstate == VX__KSTATE__KS_DISABLED &&
-			   (plex->state == VX__PLEX_STATE__PLEX_TEMPRMSD ||
-			    plex->state == VX__PLEX_STATE__PLEX_STALE)) {
-			plex_attach(config, plex, plex->state); /* the stop had ended it */
+		} else if (plex_is_unfinished(plex)) {
+			plex_attach(config, plex, plex->state);
 		}
 	}
 	vol->kstate = VX__KSTATE__KS_ENABLED;
@@ -74,20 +71,13 @@ static void volume_stop(Vx__Config *config, Vx__Vol *vol, bool clean)
 								       VX__VOL_STATE__VOL_NEEDSYNC;
 }
 
-static int start_check_stamps(struct plan_work *work, Vx__Vol *vol)
+int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 {
-	if (vol->kstate != VX__KSTATE__KS_ENABLED && setback_takes_all(&work->env->setback, work->after, vol)) {
-		return plan_say(work, VOLUME_SET_BACK, vol->name, plan_group_name(work));
+	if (volume_is_startable(work->after, vol)) {
+		return 0;
 	}
-	return 0;
-}
-
-int plan_start_check(struct plan_work *work, Vx__Vol *vol)
-{
-	if (!volume_is_startable(work->after, vol)) {
-		return plan_say(work, VOLUME_NO_PLEX, vol->name);
-	}
-	return plan_each_part(work, vol, start_check_stamps);
+	return volume_is_startable(work->before, vol) ? plan_say(work, VOLUME_SET_BACK, vol->name, plan_group_name(work)) :
+							plan_say(work, VOLUME_NO_PLEX, vol->name);
 }
 
 static int start_one(struct plan_work *work, Vx__Vol *vol)

@@ -326,3 +326,17 @@ const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *di
 	}
 	return NULL;
 }
+
+const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < work->after->n_sd; i++) {
+		const Vx__Sd *sd = work->after->sd[i];
+		const Vx__Dm *dm = sd->plex_rid == plex->rid ? config_dm_rid(work->after, sd->dm_rid) : NULL;
+		const Vx__DiskInfo *disk = dm != NULL ? plan_disk_by_id(work, dm->diskid) : NULL;
+
+		if (dm != NULL && (disk == NULL || strcmp(disk->status, "error") == 0)) {
+			return dm;
+		}
+	}
+	return NULL;
+}

@@ -115,6 +115,8 @@ void plan_add_need_disk(struct plan *plan, const char *diskid);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);
+/* A disk of the plex that this node does not see; NULL: it sees all. */
+const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *plex);
 
 /* Who may open the volume: one node at a time (V46), the block device of each node (V47). Or the message. */
 int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block);
@@ -132,7 +134,7 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 int plan_plex_reduce(struct plan_work *work);
 
 /* Can it be started? 0, or the message. */
-int plan_start_check(struct plan_work *work, Vx__Vol *vol);
+int plan_start_check(struct plan_work *work, const Vx__Vol *vol);
 /* Makes a startable volume ENABLED, with its complete plexes and logs; or the message. */
 int plan_start_one(struct plan_work *work, Vx__Vol *vol);
 /* vxrecover: do all operands exist? Is the volume meant by them and can it be started? */

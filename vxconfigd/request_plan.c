@@ -233,12 +233,6 @@ static int request_make_group(struct request *req, const Vx__Config *config)
 	return 0;
 }
 
-static bool request_starts(const Vx__Request *request)
-{
-	return request_is(request, "vxvol", "start") || request_is(request, "vxvol", "startall") ||
-	       (strcmp(request->tool, "vxrecover") == 0 && request_has_flag(request, "s"));
-}
-
 static int request_plan_now(struct request *req)
 {
 	struct group *group = req->group;
@@ -251,7 +245,7 @@ static int request_plan_now(struct request *req)
 	request_plan_env(req, &env);
 	env.disk = (const Vx__DiskInfo *const *)disk;
 	env.disk_count = count;
-	if (request_starts(req->request) && request_base(req) != NULL) {
+	if (request_base(req) != NULL) {
 		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &env.setback);
 	}
 	rc = plan_make(request_base(req), req->request, &env, &plan, req->reply);

@@ -80,33 +80,17 @@ void setback_free(struct setback *setback)
 	*setback = (struct setback){ 0 };
 }
 
-static bool volume_is_mirrored(const Vx__Config *config, const Vx__Vol *vol)
+static bool plex_is_alone(const Vx__Config *config, const Vx__Plex *plex)
 {
 	size_t count = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
-		count += config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log;
+		count += config->plex[i]->vol_rid == plex->vol_rid && !config->plex[i]->is_log;
 	}
-	return count > 1;
+	return count == 1 && !plex->is_log;
 }
 
-bool setback_takes_all(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol)
-{
-	bool any = false;
-
-	for (size_t i = 0; setback->count > 0 && i < config->n_plex; i++) {
-		if (!plex_is_complete(vol, config->plex[i])) {
-			continue;
-		}
-		if (!setback_doubts(setback, config->plex[i])) {
-			return false;
-		}
-		any = true;
-	}
-	return any && volume_is_mirrored(config, vol);
-}
-
-void setback_distrust(const struct setback *setback, Vx__Config *config, Vx__Vol *vol)
+static void setback_apply(const struct setback *setback, Vx__Config *config, bool runs)
 {
 	if (config->next_rid < setback->last.next_rid) { /* the configuration was set back, too */
 		config->next_rid = setback->last.next_rid;
@@ -114,15 +98,21 @@ void setback_distrust(const struct setback *setback, Vx__Config *config, Vx__Vol
 	for (size_t i = 0; i < setback->count; i++) {
 		Vx__Plex *plex = config_plex_rid(config, setback->plex_rid[i]);
 
-		if (plex == NULL || plex->vol_rid != vol->rid) {
+		if (runs && plex->kstate == VX__KSTATE__KS_ENABLED) {
 			continue;
 		}
-		if (plex->is_log || volume_is_mirrored(config, vol)) {
-			losses_detach(config, plex);
-		} else { /* there is nothing better: it counts as filled now */
+		if (plex_is_alone(config, plex)) { /* there is nothing better: it counts as filled now */
 			plex->attach = config->next_rid++;
+		} else {
+			losses_detach(config, plex);
+			plex->since = 0; /* no log has kept what it lacks */
 		}
 	}
+}
+
+void setback_distrust(const struct setback *setback, Vx__Config *config)
+{
+	setback_apply(setback, config, true);
 }
 
 bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uint32_t protocol)
@@ -135,16 +125,19 @@ bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uin
 		return false;
 	}
 	before = proto_clone(config);
+	setback_apply(&setback, config, false);
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];
 
-		if (setback_takes_all(&setback, config, vol)) {
+		if (!volume_is_startable(config, vol) && volume_is_startable(before, vol)) {
 			log_err("dg=%s vol=%s is not started: each of its mirrors may have old data; name the one that is to "
 				"count (vxmend -g %s fix clean PLEX), then start it",
 				config->dg->name, vol->name, config->dg->name);
 			losses_stop(config, vol);
 		}
-		setback_distrust(&setback, config, vol);
+	}
+	for (size_t i = 0; i < setback.count; i++) { /* it was not in step until now, so no generation begins (V40) */
+		config_plex_rid(before, setback.plex_rid[i])->kstate = VX__KSTATE__KS_DISABLED;
 	}
 	config_follow(before, config, protocol);
 	proto_free(before);

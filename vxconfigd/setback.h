@@ -29,10 +29,8 @@ void setback_free(struct setback *setback);
 /* On the disk with that stamp, what was made and filled under a lower number is in doubt. */
 uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp);
 
-/* Would setback_distrust() take the last complete plex of the volume? */
-bool setback_takes_all(const struct setback *setback, const Vx__Config *config, const Vx__Vol *vol);
-/* For a volume that nobody runs: what is in doubt becomes IOFAIL, unless it is the only data plex. */
-void setback_distrust(const struct setback *setback, Vx__Config *config, Vx__Vol *vol);
+/* What is in doubt and takes no I/O becomes IOFAIL, unless it is the only data plex. config: the one it was found in. */
+void setback_distrust(const struct setback *setback, Vx__Config *config);
 
 /*
  * That for all of a group that nobody runs; a volume that has no complete plex left is stopped. protocol: that the cluster

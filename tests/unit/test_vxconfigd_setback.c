@@ -53,7 +53,7 @@ static bool group_open(void)
 	return doubt;
 }
 
-/* As before a request that starts volumes. */
+/* As before each request. */
 static size_t look(void)
 {
 	setback_free(&s->env.setback);
@@ -93,6 +93,7 @@ START_TEST(only_its_plex_goes)
 		ck_assert(has_failed(plex[i]) == (i == _i));
 	}
 	ck_assert(is_started("v"));
+	ck_assert_uint_eq(sample_plex(s, plex[_i])->since, 0);
 	sample_do(s, "vxrecover -g data recover");
 	ck_assert(!has_failed(plex[_i]));
 	ck_assert_uint_eq(look(), 0);
@@ -157,10 +158,46 @@ START_TEST(among_doubts_the_administrator_chooses)
 	sample_refuse(s, "vxvol -g data start v", _i == 0 ? MSG_VOLUME_NO_PLEX : MSG_VOLUME_SET_BACK, "vxmend");
 	sample_try(s, "vxrecover -g data recover -s");
 	ck_assert(!is_started("v"));
-	sample_do(s, _i == 0 ? "vxmend -g data fix clean v-01" : "vxmend -g data -f fix clean v-01");
+	sample_do(s, "vxmend -g data fix clean v-01");
 	ck_assert_uint_eq(look(), 0);
 	sample_do(s, "vxvol -g data start v");
 	ck_assert(!has_failed("v-01") && has_failed("v-02"));
+}
+END_TEST
+
+START_TEST(a_late_old_mirror_does_not_stand_in_for_a_detached_one)
+{
+	sample_do(s, "vxplex -g data det v-02");
+	sample_do(s, "vxvol -g data stop v");
+	set_back(0);
+	look();
+	sample_refuse(s, "vxplex -g data -o rm dis v-02", MSG_PLEX_LAST, "v-02");
+	sample_refuse(s, "vxassist -g data remove mirror v", MSG_PLEX_LAST, "v-02");
+	sample_try(s, "vxrecover -g data recover");
+	ck_assert_msg(strstr(s->text, "vxmend") != NULL && strstr(s->text, "remove it") == NULL, "%s", s->text);
+	sample_do(s, "vxmend -g data fix clean v-02");
+}
+END_TEST
+
+START_TEST(half_a_copy_is_chosen_by_force_only)
+{
+	sample_do(s, "vxplex -g data det v-02");
+	sample_do(s, "vxplex -g data att v v-02");
+	sample_do(s, "vxvol -g data stop v");
+	set_back(0);
+	ck_assert(group_open());
+	sample_refuse(s, "vxmend -g data fix clean v-02", MSG_PLEX_UNFINISHED, "-f");
+	sample_do(s, "vxmend -g data -f fix clean v-02");
+}
+END_TEST
+
+START_TEST(a_lost_log_does_not_bar_the_start)
+{
+	sample_do(s, "vxvol -g data stop v");
+	s->env.disk_count = _i == 0 ? 2 : DISKS;
+	sample_do(s, "vxmend -g data -f fix clean v-01");
+	s->env.disk_count = DISKS;
+	ck_assert(has_failed("v-03") == (_i == 0));
 }
 END_TEST
 
@@ -212,6 +249,9 @@ int main(void)
 	tcase_add_test(all, a_doubt_outlives_the_next_stop);
 	tcase_add_test(all, what_is_made_later_is_not_in_doubt);
 	tcase_add_loop_test(all, among_doubts_the_administrator_chooses, 0, 2);
+	tcase_add_test(all, a_late_old_mirror_does_not_stand_in_for_a_detached_one);
+	tcase_add_test(all, half_a_copy_is_chosen_by_force_only);
+	tcase_add_loop_test(all, a_lost_log_does_not_bar_the_start, 0, 2);
 	tcase_add_test(all, what_cannot_be_chosen);
 	tcase_add_loop_test(all, a_late_disk_is_found_at_the_start, 0, 2);
 	tcase_add_test(all, the_configuration_is_set_back_too);
