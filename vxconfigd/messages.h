@@ -77,6 +77,10 @@
 	X(TASK_UNKNOWN, 1061, NOTFOUND, "%s: no task has that number, and no volume that name") \
 	X(PLEX_STAYS, 1062, INVAL, "Plex %s: stays detached (%s): %s; volume %s goes on " \
 				   "with its other plexes (vxplex -g %s -o rm dis %s: remove it)") \
+	X(VOLUME_NO_SOURCE, 1075, INVAL, \
+	  "Volume %s: nothing is attached: node %s sees none of its complete plexes (disk %s); try again when that is back. " \
+	  "Keep the detached ones: if it is lost for good, they hold what is left (vxmend(8))") \
+	X(VOLUME_STOP_FIRST, 1076, STARTED, "Volume %s: is started (first: vxvol -g %s stop %s)") \
 	X(GROUP_IMPORTED, 1063, EXISTS, "Disk group %s: import failed: it is imported already") \
 	X(PLEX_LOCAL, 1087, LOCAL, "Disk group %s: not detached (diskdetpolicy=local): node %s %s") \
 	X(TWICE, 1064, USAGE, "%s: is given twice") \
@@ -98,7 +102,7 @@
 	X(SHRINK_LOSES, 1086, INVAL, "Volume %s: what it holds behind %llu sectors would be lost: make the file system smaller " \
 				     "first (-f: shrink it nevertheless)") \
 	X(VERIFY_ONE, 1096, LAST, "Volume %s: has one complete plex: there is nothing to compare it with") \
-	X(VERIFY_BUSY, 1097, BUSY, "Volume %s: its plexes are being compared already (vxtask list)") \
+	X(VERIFY_BUSY, 1097, BUSY, "Volume %s: its plexes are being compared already, or will be when its resync has ended (vxtask list)") \
 	X(VERIFY_NEEDSYNC, 1098, INVAL, "Volume %s: is known to differ, its recovery was given up (vxrecover -g %s %s)") \
 	X(VOLUME_LAYERED, 1093, INVAL, "Volume %s: is layered: its mirrors are plexes of its subvolumes (vxprint -g %s -ht %s)") \
 	X(SUBVOLUME, 1094, INVAL, "Volume %s: is a column of volume %s: name that one") \

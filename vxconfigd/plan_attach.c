@@ -221,7 +221,7 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 	if (plex->vol_rid != 0 && !detached) {
 		const Vx__Vol *of = config_vol_rid(work->after, plex->vol_rid);
 
-		return of == vol ? plan_say(work, STATE_INVALID, plex->name, "ENABLED") :
+		return of == vol ? plan_say(work, STATE_INVALID, plex->name, "ENABLED: it is attached already") :
 				   plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
 	}
 	error = detached ? 0 : attach_check_count(work, vol, 1);

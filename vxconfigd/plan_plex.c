@@ -144,7 +144,7 @@ int plan_plex_fix(struct plan_work *work)
 		return plan_check_flat(work, vol);
 	}
 	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
-		return plan_say(work, VOLUME_STARTED, vol->name);
+		return plan_say(work, VOLUME_STOP_FIRST, vol->name, plan_group_name(work), vol->name);
 	}
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);

@@ -117,15 +117,37 @@ static bool plex_is_named(const struct plan_work *work, const Vx__Plex *plex)
 	return true;
 }
 
+/* A disk for lack of which this node can read no complete plex of the volume; NULL: it can read one. */
+static const Vx__Dm *volume_source_missed(const struct plan_work *work, const Vx__Vol *vol)
+{
+	const Vx__Dm *missed = NULL;
+
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		if (plex_is_complete(vol, work->after->plex[i])) {
+			missed = plan_disk_missed(work, work->after->plex[i]);
+			if (missed == NULL) {
+				break;
+			}
+		}
+	}
+	return missed;
+}
+
 /* Plexes that were detached, by the administrator or because their disk was gone. */
 static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 {
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		Vx__Plex *plex = work->after->plex[i];
 		char why[VX_REASON_MAX];
+		const Vx__Dm *missed;
 
 		if (plex->vol_rid != vol->rid || plex->kstate != VX__KSTATE__KS_DETACHED) {
 			continue;
+		}
+		missed = volume_source_missed(work, vol);
+		if (missed != NULL) {
+			plan_say(work, VOLUME_NO_SOURCE, vol->name, work->env->node, missed->name);
+			return;
 		}
 		if (plex_must_stay(work, vol, plex, why)) {
 			plan_say(work, PLEX_STAYS, plex->name,

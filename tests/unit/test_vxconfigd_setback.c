@@ -201,9 +201,19 @@ START_TEST(a_lost_log_does_not_bar_the_start)
 }
 END_TEST
 
+START_TEST(what_is_left_is_kept_while_the_source_is_away)
+{
+	sample_do(s, "vxplex -g data det v-01");
+	s->env.disk_count = 1;
+	sample_try(s, "vxrecover -g data recover");
+	ck_assert_uint_eq(s->number, MSG_VOLUME_NO_SOURCE);
+	ck_assert_int_eq(sample_plex(s, "v-01")->kstate, VX__KSTATE__KS_DETACHED);
+}
+END_TEST
+
 START_TEST(what_cannot_be_chosen)
 {
-	sample_refuse(s, "vxmend -g data fix clean v-01", MSG_VOLUME_STARTED, "v");
+	sample_refuse(s, "vxmend -g data fix clean v-01", MSG_VOLUME_STOP_FIRST, "stop v");
 	sample_do(s, "vxvol -g data stop v");
 	sample_refuse(s, "vxmend -g data fix clean v-01", MSG_PLEX_BETTER, "-f");
 	sample_refuse(s, "vxmend -g data -f fix clean v-03", MSG_PLEX_NOT_OF, "data plex");
@@ -252,6 +262,7 @@ int main(void)
 	tcase_add_test(all, a_late_old_mirror_does_not_stand_in_for_a_detached_one);
 	tcase_add_test(all, half_a_copy_is_chosen_by_force_only);
 	tcase_add_loop_test(all, a_lost_log_does_not_bar_the_start, 0, 2);
+	tcase_add_test(all, what_is_left_is_kept_while_the_source_is_away);
 	tcase_add_test(all, what_cannot_be_chosen);
 	tcase_add_loop_test(all, a_late_disk_is_found_at_the_start, 0, 2);
 	tcase_add_test(all, the_configuration_is_set_back_too);
