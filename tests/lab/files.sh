@@ -9,7 +9,7 @@ files_start() {	# files_start NODE
 	on "$1" sh -c '
 		for i in $(seq 100000); do
 			head -c $((i % 7 * 9973 + 100)) /dev/urandom >/tmp/new
-			dd if=/tmp/new of='$MOUNT'/file$i conv=fsync 2>/dev/null && sync -f '$MOUNT' || exit 1
+			dd if=/tmp/new of='$MOUNT'/file$i conv=fsync 2>/dev/null || exit 1
 			echo "$(md5sum </tmp/new) file$i"
 		done' >>"$WORK/files" 2>/dev/null </dev/null &
 	FILES=$!
