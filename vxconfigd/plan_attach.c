@@ -58,16 +58,6 @@ int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 		       plan_say(work, VOLUME_NOT_STARTED, vol->name);
 }
 
-static size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < config->n_plex; i++) {
-		count += config->plex[i]->vol_rid == vol->rid && (bool)config->plex[i]->is_log == logs ? 1 : 0;
-	}
-	return count;
-}
-
 /* Plexes of the volume, of both kinds. */
 static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t more)
 {
@@ -300,14 +290,10 @@ int plan_plex_move(struct plan_work *work)
 {
 	Vx__Plex *plex, *other;
 	Vx__Vol *vol;
-	int error = plan_find_plex(work, work->request->operand[0], &plex);
+	int error = plan_find_associated(work, work->request->operand[0], &plex, &vol);
 
 	if (error != 0) {
 		return error;
-	}
-	vol = config_vol_rid(work->after, plex->vol_rid);
-	if (vol == NULL) {
-		return plan_say(work, STATE_INVALID, plex->name, "dissociated");
 	}
 	if (plex->is_log) {
 		return plan_say(work, PLEX_IS_LOG, plex->name);

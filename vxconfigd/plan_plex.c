@@ -22,6 +22,16 @@ bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex)
 		vol->state == VX__VOL_STATE__VOL_EMPTY);
 }
 
+size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		count += config->plex[i]->vol_rid == vol->rid && (bool)config->plex[i]->is_log == logs ? 1 : 0;
+	}
+	return count;
+}
+
 /* Complete plexes of the volume but this one. */
 static size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
 {
@@ -72,13 +82,9 @@ int plan_plex_detach(struct plan_work *work)
 		Vx__Plex *plex;
 		Vx__Vol *vol;
 
-		error = plan_find_plex(work, work->request->operand[i], &plex);
+		error = plan_find_associated(work, work->request->operand[i], &plex, &vol);
 		if (error != 0) {
 			return error;
-		}
-		vol = config_vol_rid(work->after, plex->vol_rid);
-		if (vol == NULL) {
-			return plan_say(work, STATE_INVALID, plex->name, "dissociated");
 		}
 		if (plex->kstate == VX__KSTATE__KS_DETACHED) {
 			return plan_say(work, STATE_INVALID, plex->name, "DETACHED");
@@ -129,13 +135,9 @@ int plan_plex_fix(struct plan_work *work)
 	if (strcmp(work->request->operand[0], "clean") != 0) {
 		return plan_say(work, USAGE, "usage: vxmend -g GROUP [-f] fix clean PLEX");
 	}
-	error = plan_find_plex(work, work->request->operand[1], &plex);
+	error = plan_find_associated(work, work->request->operand[1], &plex, &vol);
 	if (error != 0) {
 		return error;
-	}
-	vol = config_vol_rid(work->after, plex->vol_rid);
-	if (vol == NULL) {
-		return plan_say(work, STATE_INVALID, plex->name, "dissociated");
 	}
 	if (plex->is_log) {
 		return plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
@@ -160,16 +162,6 @@ int plan_plex_fix(struct plan_work *work)
 	return 0;
 }
 
-static bool volume_has_log(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->is_log) {
-			return true;
-		}
-	}
-	return false;
-}
-
 void plex_stays(Vx__Plex *plex)
 {
 	plex->leaves = plex->remove_replaced = false;
@@ -189,7 +181,7 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 		vol->read_policy = instead != NULL ? vol->read_policy :
 						     VX__READ_POLICY__READ_SELECT;
 	}
-	if (!volume_has_log(config, vol)) {
+	if (volume_plexes(config, vol, true) == 0) {
 		vol->region_len = 0;
 	}
 	volume_lost_plex(config, vol);

@@ -11,8 +11,10 @@
 bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex);
 /* The stop of its volume has broken its attach off. */
 bool plex_is_unfinished(const Vx__Plex *plex);
-/* Does any? */
+/* Does any plex hold it completely? */
 bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
+/* How many logs, or data plexes, it has, in whatever state. */
+size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs);
 /* A plex was detached: a volume that is left with one complete one has nothing to be made equal. */
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
 

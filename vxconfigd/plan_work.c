@@ -201,6 +201,17 @@ int plan_find_plex(struct plan_work *work, const char *name, Vx__Plex **out_plex
 	return 0;
 }
 
+int plan_find_associated(struct plan_work *work, const char *name, Vx__Plex **out_plex, Vx__Vol **out_vol)
+{
+	int error = plan_find_plex(work, name, out_plex);
+
+	if (error != 0) {
+		return error;
+	}
+	*out_vol = config_vol_rid(work->after, (*out_plex)->vol_rid);
+	return *out_vol != NULL ? 0 : plan_say(work, STATE_INVALID, (*out_plex)->name, "dissociated");
+}
+
 int plan_find_disk(struct plan_work *work, const char *name, Vx__Dm **out_dm)
 {
 	Vx__Dm *dm = config_dm(work->after, name);

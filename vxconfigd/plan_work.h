@@ -89,6 +89,8 @@ int plan_find_volume(struct plan_work *work, const char *name, Vx__Vol **out_vol
 /* ... which is no subvolume. */
 int plan_find_whole(struct plan_work *work, const char *name, Vx__Vol **out_vol);
 int plan_find_plex(struct plan_work *work, const char *name, Vx__Plex **out_plex);
+/* One that belongs to a volume, and that volume. */
+int plan_find_associated(struct plan_work *work, const char *name, Vx__Plex **out_plex, Vx__Vol **out_vol);
 int plan_find_disk(struct plan_work *work, const char *name, Vx__Dm **out_dm);
 
 /* Plans for each subvolume of a layered volume (V53), until one fails; for any other volume itself. */

@@ -82,12 +82,7 @@ void setback_free(struct setback *setback)
 
 static bool plex_is_alone(const Vx__Config *config, const Vx__Plex *plex)
 {
-	size_t count = 0;
-
-	for (size_t i = 0; i < config->n_plex; i++) {
-		count += config->plex[i]->vol_rid == plex->vol_rid && !config->plex[i]->is_log;
-	}
-	return count == 1 && !plex->is_log;
+	return !plex->is_log && volume_plexes(config, config_vol_rid(config, plex->vol_rid), false) == 1;
 }
 
 static void setback_apply(const struct setback *setback, Vx__Config *config, bool runs)
