@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Block devices as sysfs describes them. */
+#include "base/sysfs.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/sysmacros.h>
+
+#define MULTIPATH_PREFIX "mpath-"
+
+static bool sysfs_join(const char *dir, const char *name, char *out_path)
+{
+	return snprintf(out_path, PATH_MAX, "%s/%s", dir, name) < PATH_MAX;
+}
+
+int sysfs_block_dir(dev_t device, char *out_dir)
+{
+	const char *root = getenv("VXHA_SYSFS_DIR");
+	char link[PATH_MAX];
+
+	snprintf(link, sizeof(link), "%s/dev/block/%u:%u", root != NULL ? root : "/sys",
+		 major(device), minor(device));
+	return realpath(link, out_dir) != NULL ? 0 : -errno;
+}
+
+bool sysfs_read(const char *dir, const char *name, char *out_text, size_t size)
+{
+	char path[PATH_MAX];
+	FILE *file = sysfs_join(dir, name, path) ? fopen(path, "re") : NULL;
+
+	if (file == NULL || fgets(out_text, (int)size, file) == NULL) {
+		out_text[0] = '\0';
+	}
+	if (file != NULL) {
+		fclose(file);
+	}
+
+	size_t start = strspn(out_text, " \t");
+	size_t end = strlen(out_text);
+
+	while (end > start && isspace((unsigned char)out_text[end - 1])) {
+		end--;
+	}
+	memmove(out_text, out_text + start, end - start);
+	out_text[end - start] = '\0';
+	return end > start;
+}
+
+bool sysfs_any(const char *dir, const char *list, bool (*match)(void *ctx, const char *dir),
+	       void *ctx)
+{
+	char path[PATH_MAX];
+	char link[PATH_MAX];
+	char other[PATH_MAX];
+	DIR *entries = sysfs_join(dir, list, path) ? opendir(path) : NULL;
+	const struct dirent *entry;
+	bool found = false;
+
+	if (entries == NULL) {
+		return false;
+	}
+	while (!found && (entry = readdir(entries)) != NULL) {
+		found = entry->d_name[0] != '.' && sysfs_join(path, entry->d_name, link) &&
+			realpath(link, other) != NULL && match(ctx, other);
+	}
+	closedir(entries);
+	return found;
+}
+
+bool sysfs_parent(const char *dir, char *out_dir)
+{
+	char number[16];
+	char path[PATH_MAX];
+
+	return sysfs_read(dir, "partition", number, sizeof(number)) &&
+	       sysfs_join(dir, "..", path) && realpath(path, out_dir) != NULL;
+}
+
+bool sysfs_is_multipath(const char *dir)
+{
+	char uuid[sizeof(MULTIPATH_PREFIX)];
+
+	return sysfs_read(dir, "dm/uuid", uuid, sizeof(uuid)) &&
+	       strcmp(uuid, MULTIPATH_PREFIX) == 0;
+}
