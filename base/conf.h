@@ -14,6 +14,7 @@
 /* X(key, default, what a value may be: words, "LEAST-MOST" or "" for any text, meaning) */
 #define CONF_KEYS(X) \
 	X(disks, "/dev/disk/by-id/*", "", "shell patterns of the disks that vxha may see") \
+	X(disk_identity, "wwid", "wwid|node", "whether a disk has the same WWID on all nodes") \
 	X(fencing, "pacemaker", "pacemaker|unsafe-none", "who proves that a lost node is off") \
 	X(debug, "no", CONF_YES_NO, "debug lines in the log file") \
 	X(io_threads, "0", "0-8", "I/O threads of vxiod; 0 = one for two CPUs, at most 8") \

@@ -35,10 +35,11 @@
  *   21  who cannot copy passes a resync on (V25)
  *   22  layered volumes: stripe-mirror (V53)
  *   23  a change whose COMMIT was seen is applied while its group is disabled (T20)
+ *   24  volumes record their sector size; disk groups are imported under a new name
  */
 #define VX_PROTOCOL_MIN 10
 #ifndef VX_PROTOCOL_MAX
-#define VX_PROTOCOL_MAX 23
+#define VX_PROTOCOL_MAX 24
 #endif
 #define VX_PROTOCOL_SETMASTER 11
 #define VX_PROTOCOL_SHARE 12
@@ -58,6 +59,7 @@
 #define VX_PROTOCOL_PASS 21
 #define VX_PROTOCOL_LAYERED 22
 #define VX_PROTOCOL_DISABLED 23
+#define VX_PROTOCOL_IDENTITY 24
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */
