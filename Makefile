@@ -212,6 +212,11 @@ check-unit: $(UNITS)
 check-lint: build
 	$(Q)tests/lint/lint
 
+# How tests/lint/c-check has clang-tidy read a file. The compiler, not clang-tidy, gives the warnings.
+.PHONY: tidy-flags
+tidy-flags: $(PB)
+	@echo '-std=gnu11 -D_GNU_SOURCE -w -I. -isystem $(B)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
+
 check-lab: build stage
 	+$(Q)$(again) SAN= FAULTS=1 stage
 	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=10 stage)
