@@ -4,7 +4,7 @@
 # test-lab.sh - the lab itself, without Pacemaker: nodes apart, disks shared, nothing left behind
 #
 #	lab 1:  a --- b --- c     disks d1, d2, each reached by every node on its own path
-#	lab 2:  a --- b           at the same time, disk d1 of its own
+#	lab 2:  a --- ... --- f   at the same time, disk d1 of its own
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/testlib.sh"
 
@@ -12,6 +12,12 @@ DISK=/dev/vxdisk
 
 second() {
 	LAB=$LAB-2 "$TEST_DIR/lab" "$@"
+}
+
+# Prints the token and the consensus that Corosync runs with in the second lab.
+second_timing() {
+	second run a sh -c 'for key in token consensus; do corosync-cmapctl -g runtime.config.totem.$key; done' |
+		awk '{ print $NF }' | xargs
 }
 
 # What a lab must not change on the machine.
@@ -101,6 +107,7 @@ before=$(machine_state)
 check_is "no verb is a usage error" 2 "$(status_of lab)"
 check_is "an unknown verb is a usage error" 2 "$(status_of lab frobnicate)"
 check_is "a number that is none is a usage error" 2 "$(status_of lab up three)"
+check_is "so is a token that is none" 2 "$(status_of lab up --token 3s)"
 check_is "a command in a lab that is not up fails as the lab's" 125 "$(status_of lab run a true)"
 
 lab_start 3 --disks 2 --size 16
@@ -229,8 +236,12 @@ lab run c logger -t mark "written to syslog"
 check "logs: what a node wrote to syslog" output_has 'mark: written to syslog' lab logs c
 
 # --- a second lab
-check "a second lab with the same names at the same time" second up 2 --disks 1 --size 16
-check_is "the second has its own members" 2 "$(LAB=$LAB-2 members_of a)"
+check "a second lab with the same names at the same time" second up 6 --disks 1 --size 16 --token 1500
+check_is "the second has its own members" 6 "$(LAB=$LAB-2 members_of a)"
+check_is "--token sets the token, and leaves the consensus to Corosync" "1500 1800" "$(second_timing)"
+check_is "... and waits last longer" 7 "$(LAB=$LAB-2 lab_slack)"
+check "node f, whose link has the name of a keyword of ip, is cut off" second cut f
+check "... and status shows it" output_has '^f .* cut ' second status
 check_is "the first keeps its own" 2 "$(members_of c)"
 check_is "the second has its own disks" "" "$(LAB=$LAB-2 read_block a d1 3)"
 check "down: the second" second down
@@ -260,7 +271,8 @@ mapfile -t loops < <(loops_of_lab "$LAB-2")
 kill -KILL "$(cat "$TEST_DIR/../../build/lab/$LAB-2/pid")"
 wait_for 10 "killed with SIGKILL: its loop devices vanish" loops_unbound "${loops[@]}"
 check_is "killed with SIGKILL: it is not up" 1 "$(status_of second status)"
-check "killed with SIGKILL: up works again" second up 1 --disks 1 --size 16
+LAB_TOKEN=default check "killed with SIGKILL: up works again" second up 1 --disks 1 --size 16
+check_is "LAB_TOKEN=default gives Corosync's own timing" "3000 3600" "$(second_timing)"
 check "killed with SIGKILL: and down" second down
 check_is "interrupted while it starts: exit status" 130 "$(status_of timeout -s INT --preserve-status 0.6 \
 	env LAB="$LAB-2" "$TEST_DIR/lab" up 3 --disks 2)"

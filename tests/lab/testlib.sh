@@ -10,12 +10,17 @@
 #	check_is "what is proved" "wanted" "got"
 #	test_cleanup() { ... }			# optional: called at the end as well
 #
+# LAB_TOKEN=MS|default gives Corosync another timing (lab --help); wait_for then waits longer.
+# A line "# long: REASON" in a test's head comment leaves the test to LONG=1 (run-lab).
+#
 # LAB_REUSE=name uses a lab that is up and leaves it up: such a test ends with lab_settle, so that
 # the next one finds all well. KEEP=1 leaves the test's own lab up. A failure prints what 'lab logs'
 # shows. Exit status: 0 passed, 1 failed, 77 skipped.
 set -eu
 
 TEST_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=tests/lab/lib/common.sh
+. "$TEST_DIR/lib/common.sh"
 TEST_NAME=$(basename "$0" .sh)
 TEST_OUTPUT=$(mktemp)
 # shellcheck disable=SC2034 # for the tests
@@ -125,10 +130,16 @@ check_is() {
 	fi
 }
 
+# The seconds to add to a limit that was chosen for the lab's own token of 1 s.
+lab_slack() {
+	slack_of "$TEST_DIR/../../build/lab/$LAB"
+}
+
 wait_for() {
 	local limit=$1 what=$2 from=$EPOCHREALTIME status=0 deadline pause=0.1 tries=0
 	shift 2
 
+	limit=$((limit + $(lab_slack)))
 	deadline=$((SECONDS + limit))
 	until "$@" >"$TEST_OUTPUT" 2>&1; do
 		if [ "$SECONDS" -ge "$deadline" ]; then
@@ -169,7 +180,7 @@ lab_start() {
 }
 
 lab_suits() {
-	local LAB_NODES=() LAB_DISKS=0 LAB_SIZE=0 LAB_PACEMAKER='' nodes=3
+	local LAB_NODES=() LAB_DISKS=0 LAB_SIZE=0 LAB_PACEMAKER='' LAB_TOKEN='' nodes=3
 
 	lab status
 	# shellcheck disable=SC1090
@@ -179,10 +190,11 @@ lab_suits() {
 		--pacemaker) [ -n "$LAB_PACEMAKER" ] || return 1 ;;
 		--disks) [ "$LAB_DISKS" -ge "$2" ] || return 1 ;;
 		--size) [ "$LAB_SIZE" -ge "$2" ] || return 1 ;;
+		--token) [ "$LAB_TOKEN" = "$2" ] || return 1 ;;
 		[0-9]*) nodes=$1 ;;
 		esac
 		case $1 in
-		--disks | --size | --post) shift ;;
+		--disks | --size | --post | --token) shift ;;
 		esac
 		shift
 	done

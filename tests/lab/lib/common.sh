@@ -8,6 +8,15 @@ fatal() {
 	exit 1
 }
 
+# slack_of STATE-DIRECTORY: the seconds that a wait in that lab gets in addition for its token; 0 if it is not up.
+slack_of() {
+	local LAB_SLACK=0
+
+	# shellcheck disable=SC1091
+	[ ! -e "$1/conf" ] || . "$1/conf"
+	echo "$LAB_SLACK"
+}
+
 # poll SECONDS PID COMMAND...: tries COMMAND until it is true. Gives up after SECONDS or when process PID (or - for none)
 # is gone. To ask takes CPU time from those who start: after a second it asks less often.
 poll() {

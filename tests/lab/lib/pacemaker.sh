@@ -60,8 +60,8 @@ pacemaker_start() {
 		enter rack touch "$LAB_STATE/rack/nodes/$name/var/lib/vxlab/go"
 	done
 	for name in "$@"; do
-		poll 90 - pacemaker_ready "$name" "$@" ||
-			fatal "Pacemaker on node $name is not ready after 90 s: $(
+		poll $((90 + LAB_SLACK)) - pacemaker_ready "$name" "$@" ||
+			fatal "Pacemaker on node $name is not ready after $((90 + LAB_SLACK)) s: $(
 				enter "$name" crm_mon -1 2>&1)"
 	done
 }

@@ -50,7 +50,7 @@ write_conf() {
 	local name value
 
 	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS \
-		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK; do
+		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK; do
 		value=${!name}
 		printf '%s=%q\n' "$name" "$value"
 	done
@@ -75,6 +75,16 @@ copy_product() {	# copy_product BUILD-FOLDER TO
 		cp -a "$1/root/usr/." "$2"
 }
 
+# token_slack NODES: the seconds that every wait gets in addition when the lab has another token than its own. That is
+# two changes of membership, of token plus consensus (1.2 tokens) each. Corosync's default token is 3000 ms, and 650 ms
+# more for each node after the second.
+token_slack() {
+	local token_ms=${LAB_TOKEN:-0}
+
+	[ "$token_ms" != default ] || token_ms=$((3000 + ($1 > 2 ? $1 - 2 : 0) * 650))
+	echo $(((10#$token_ms * 44 + 9999) / 10000))
+}
+
 # Undoes a start that failed or was interrupted.
 up_failed() {
 	local status=$?
@@ -93,6 +103,7 @@ lab_up() {
 	local count='' pacemaker='' autoboot=on started=$EPOCHREALTIME name
 	local names
 	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
+	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK
 
 	while [ $# -gt 0 ]; do
 		case $1 in
@@ -111,6 +122,11 @@ lab_up() {
 			LAB_POST=$2
 			shift
 			;;
+		--token)
+			[ -n "${2:-}" ] || usage_error "$1 needs milliseconds or 'default'"
+			LAB_TOKEN=$2
+			shift
+			;;
 		-*) usage_error "up: unknown option $1" ;;
 		*)
 			[ -z "$count" ] || usage_error "up: one number of nodes, please"
@@ -122,6 +138,11 @@ lab_up() {
 	count=${count:-3}
 	check_number "number of nodes" "$count" 1 "${#ALL_NAMES[@]}"
 	names=("${ALL_NAMES[@]:0:count}")
+	case $LAB_TOKEN in
+	'' | default) ;;
+	*) check_number "--token (or LAB_TOKEN)" "$LAB_TOKEN" 200 600000 ;;
+	esac
+	LAB_SLACK=$(token_slack "$count")
 	LAB_MARK=vxlab-${EPOCHREALTIME/[.,]/}-$$
 	check_machine
 	if is_up; then
@@ -145,8 +166,8 @@ lab_up() {
 	done
 	[ -z "$pacemaker" ] || pacemaker_preset "${names[@]}"
 	for name in "${names[@]}"; do
-		poll 60 - sees_members "$name" "$count" ||
-			fatal "node $name does not see $count members after 60 s"
+		poll $((60 + LAB_SLACK)) - sees_members "$name" "$count" ||
+			fatal "node $name does not see $count members after $((60 + LAB_SLACK)) s"
 	done
 	[ -z "$pacemaker" ] || pacemaker_start "${names[@]}"
 	trap - EXIT INT TERM HUP

@@ -79,7 +79,7 @@ lab_fence() {
 	[ -n "$LAB_PACEMAKER" ] || fatal "this lab has no Pacemaker (lab up --pacemaker)"
 	for other in "${LAB_NODES[@]}"; do
 		if [ "$other" != "$node" ] && [ "$(ask status "$other")" = on ]; then
-			enter "$other" stonith_admin --reboot "$node" --timeout 60
+			enter "$other" stonith_admin --reboot "$node" --timeout $((60 + LAB_SLACK))
 			return
 		fi
 	done
@@ -90,7 +90,7 @@ lab_cable() {
 	local node
 
 	need_node "$1"
-	enter rack ip link set "v$node" "$2"
+	enter rack ip link set dev "v$node" "$2"
 }
 
 lab_disk() {
@@ -116,6 +116,7 @@ lab_wait_for() {
 	shift
 
 	check_number "wait-for" "$limit" 1 86400
+	limit=$((limit + $(slack_of "$LAB_STATE")))
 	deadline=$((SECONDS + limit))
 	until "$@" >/dev/null 2>&1; do
 		if [ "$SECONDS" -ge "$deadline" ]; then
@@ -160,7 +161,7 @@ lab_status() {
 		id=$((id + 1))
 		power=$(ask status "$name")
 		cable=ok failed='' seen=-
-		enter rack ip -o link show "v$name" | grep -q '[<,]UP[,>]' || cable="cut"
+		enter rack ip -o link show dev "v$name" | grep -q '[<,]UP[,>]' || cable="cut"
 		[ "$power" = off ] || seen=$(members "$name")
 		for disk in $(disks_of "$name"); do
 			[ "$(enter rack "$LAB_BIN/labdisk" state "$LAB_STATE/rack/disks/table" \
