@@ -35,8 +35,6 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	X(ABORT, 2009, "the abort of this node failed: %s") \
 	X(ENDED, 2010, "vxclustd ended before it answered") \
 	X(PREFERENCE, 2011, "preference not changed: %s") \
-	X(NO_LIBRARY, 2012, \
-	  "Pacemaker's fencing library (libstonithd.so.56 or .so.26) is not installed") \
 	X(NO_FENCER, 2013, \
 	  "Pacemaker's fencer does not run on this node, or does not answer this user: " \
 	  "root and members of group haclient may ask it") \

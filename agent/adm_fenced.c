@@ -119,7 +119,7 @@ int adm_fenced(const struct adm_options *options, int count, char **word)
 		return adm_error(ADM_USAGE, "fenced: which node?");
 	}
 	if (fencer_open(&fencer) != 0) {
-		return adm_error(ADM_NO_LIBRARY);
+		return adm_error(ADM_NO_MEMORY);
 	}
 	rc = fencer_connect(fencer, NULL, NULL) == 0
 		     ? fenced_list(fencer, options->json, count, word)

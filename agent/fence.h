@@ -4,7 +4,7 @@
  *
  * Calls to the fencer block (up to minutes when it hangs), its library logs through libqb's one
  * global logger and brings glib, libxml2 and gnutls with it. So they are made by a helper process,
- * `vxclustadm fenced --serve`, which loads libstonithd at run time and is always there; a helper
+ * `vxclustadm fenced --serve`, which links libstonithd and is always there; a helper
  * that is silent for VX_FENCE_CALL_MS is killed and replaced. Main thread only.
  */
 #ifndef VX_AGENT_FENCE_H
@@ -25,8 +25,8 @@ struct fence;
 struct fence_ops {
 	/*
 	 * The answer to a look: a fencing (any action) of these nodes is under way. error is 0, or
-	 * why nothing is known: -ENOTCONN Pacemaker's fencer does not run here; -ELIBACC its
-	 * library is not installed; -ETIMEDOUT it did not answer; -EPIPE the helper died; -errno or
+	 * why nothing is known: -ENOTCONN Pacemaker's fencer does not run here;
+	 * -ETIMEDOUT it did not answer; -EPIPE the helper died; -errno or
 	 * -VX_E_PROTO for other trouble.
 	 */
 	void (*looked)(void *ctx, uint64_t cookie, int error, const char *const *node,

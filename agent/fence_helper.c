@@ -19,7 +19,7 @@
 #define HELPER_AGAIN_MS 1000 /* between two attempts to connect */
 
 struct helper {
-	struct fencer *fencer; /* NULL: no library */
+	struct fencer *fencer; /* NULL: out of memory */
 	int error;	       /* why it is not connected; 0: it is */
 	uint64_t connect_ms;   /* when to try again */
 	uint64_t look_ms;      /* when to look; 0: nobody asked */

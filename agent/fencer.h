@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Pacemaker's fencer by libstonithd, loaded at run time: one build works with Pacemaker 2.0 to 3.0.
+ * Pacemaker's fencer by libstonithd, built against the headers of the installed Pacemaker.
  * Pacemaker is met here and in pacemaker.c only. Calls block: for the helper process and for
  * utilities, never for a daemon. One fencer in a process.
  */
@@ -19,7 +19,7 @@ struct fencer_entry {
 	bool pending;	 /* under way; else it was successful */
 };
 
-/* 0, -ENOMEM, or -ELIBACC (libstonithd is not installed). */
+/* 0 or -ENOMEM. */
 int fencer_open(struct fencer **out_fencer);
 void fencer_close(struct fencer *fencer);
 

@@ -2,12 +2,22 @@
 /*
  * Every time-out of vxha, with the timeline that they must fit.
  *
- * A node dies at 0 (Corosync: token 3000 ms, 3 nodes, consensus 1.2 x token):
+ * S is the stall that Corosync tolerates: its running token plus consensus time-outs. For so long it may
+ * deliver nothing, and then either reports a loss or goes on with the same members. S is 8 s with Corosync's
+ * defaults on three nodes and 66 s with a token of 30 s. vxclustd reads S from Corosync, follows it across a
+ * reload, and sends it to vxiod and vxconfigd (RingTiming). A time-out is of one of three kinds:
  *
- *      0 s   the node is gone
- *     ~8 s   Corosync tells the loss (token + consensus); views close, gates shut at once
- *     ~8 s   Pacemaker starts to fence; survivors send RSTART and HELLO (milliseconds)
- *   8..70 s  fencing (the fence device's own time-out, 60 s by default in Pacemaker)
+ *   - It waits for a message that Corosync must deliver, or its end aborts the node. S is added to it; it is
+ *     marked "+ S" below.
+ *   - It judges another node (VX_MUTE_MS). It counts only while Corosync delivers this node's own packets.
+ *   - It waits for something local, or only paces a retry. It does not depend on Corosync.
+ *
+ * A node dies at 0:
+ *
+ *      0 s   the node is gone; a write that needs a transaction waits (VX_PARK_MS + S)
+ *      S     Corosync reports the loss; views close, gates shut at once
+ *      S     Pacemaker starts to fence; survivors send RSTART and HELLO (milliseconds)
+ *     +x s   fencing (stonith-timeout, 60 s by default in Pacemaker)
  *     +0.1 s Pacemaker's fencer tells of it: copies are read and claimed, NEWVIEW
  *     +0.1 s steps 3 to 6, I/O resumes
  *
@@ -24,9 +34,9 @@
  * it mute; it ends itself, and does not wait for that vxiod a second time (R13).
  *
  *      0 s   somebody joins or is lost: RSTART; step 1 of the hung one does not end
- *     30 s   VX_STEP_STALL_MS: its node asks to be fenced (terminate), and leaves without a word
- *     33 s   nothing under way (a start that waits for us, as above): VX_FENCE_ASK_SOON_MS, asked again
- *     38 s   still nothing: VX_FENCE_AGAIN_MS, the fencer is told
+ *  S+30 s    VX_STEP_STALL_MS: its node asks to be fenced (terminate), and leaves without a word
+ *  S+33 s    nothing under way (a start that waits for us, as above): VX_FENCE_ASK_SOON_MS, asked again
+ *  S+38 s    still nothing: VX_FENCE_AGAIN_MS, the fencer is told
  * told +x s  fencing; the round goes on without it
  *
  * What must hold:
@@ -40,6 +50,7 @@
 #ifndef VX_BASE_TIMEOUTS_H
 #define VX_BASE_TIMEOUTS_H
 
+#define VX_RING_STALL_MAX_MS 3600000 /* S counts up to this, so that sums cannot overflow */
 #define VX_FENCE_LOOK_MS 1000	  /* between two looks whether a fencing is under way */
 #define VX_FENCE_STUCK_MS 90000	  /* a fencing under way for so long: its originator is gone */
 #define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way */
@@ -68,17 +79,17 @@
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_SIGHT_AGAIN_MS 2000	  /* another master was asked for, and may have been refused */
 #define VX_HEIR_MS 20000	  /* so long a master that follows one that is gone gives way to who sees more disks */
-#define VX_SWITCH_MS 20000	  /* a new master was asked for, and nothing has begun */
-#define VX_STEP_STALL_MS 30000	  /* a local part of a step without progress: this node aborts */
+#define VX_SWITCH_MS 20000	  /* a new master was asked for, and nothing has begun; + S */
+#define VX_STEP_STALL_MS 30000	  /* a local part of a step without progress: this node aborts; + S */
 #define VX_CONFIGD_HANG_MS 8000	  /* vxconfigd hangs in a step: a new one is started */
 #define VX_CONFIGD_START_MS 1000  /* vxconfigd is started again, twice as late each time */
 #define VX_CONFIGD_STARTS_MS 60000 /* ... VX_CONFIGD_STARTS_MAX times in so long, not more */
 #define VX_JOIN_MS 180000	  /* join of a node, start to member (CVMTimeout is 200 s) */
-#define VX_REGISTER_MS 60000	  /* vxiod and vxconfigd must be there by then */
+#define VX_REGISTER_MS 60000	  /* vxiod and vxconfigd must be there by then; + S */
 #define VX_ABSENT_MS 10000	  /* a joiner waits for a Corosync or Pacemaker that does not run: it may be starting */
 #define VX_DRAIN_MS 20000	  /* issued I/O of suspended volumes */
-#define VX_VOTE_MS 15000	  /* votes and "prepared" of a transaction, its new logs */
-#define VX_ACK_MS 20000		  /* acknowledgements of a commit */
+#define VX_VOTE_MS 15000	  /* votes and "prepared" of a transaction, its new logs; + S */
+#define VX_ACK_MS 20000		  /* acknowledgements of a commit; + S */
 #define VX_IOD_WAIT_MS 5000	  /* vxconfigd waits for a vxiod that is not there */
 #define VX_SUSPEND_MS 12000   /* vxiod drains the volumes of one transaction; below VX_VOTE_MS */
 #define VX_IO_REPORT_MS 5000  /* vxtask, vxstat: reports of the other nodes */
@@ -103,7 +114,7 @@
 #define VX_WATCHDOG_MS 1000	 /* keep-alive to systemd */
 #define VX_DISK_ANSWER_MS 10000	 /* a read of a label; then the disk counts as not answering */
 #define VX_COPY_ANSWER_MS 15000	 /* a copy's part of a read or write; less than VX_ACK_MS */
-#define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS */
+#define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S */
 #define VX_LOCAL_MS 5000	 /* writes fail here since one plex did, and on no other node; then one tries again */
 #define VX_OUTAGE_LOOK_MS 1000	 /* between two questions to all nodes: are the disks away? */
 #define VX_OUTAGE_KNOWN_MS 3000	 /* after a yes nothing is tried: > VX_OUTAGE_LOOK_MS + VX_DRL_TICK_MS */

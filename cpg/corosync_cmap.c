@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* libcmap: cluster name and node list. */
+/* libcmap: cluster name, node list and running time-outs. */
 #include "cpg/corosync_cmap.h"
 
+#include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +11,7 @@
 #include <corosync/cmap.h>
 
 #include "base/errors.h"
+#include "base/timeouts.h"
 
 #define CMAP_PLACES 128 /* numbers in nodelist.node.N that are looked at */
 
@@ -136,4 +139,116 @@ uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid)
 		}
 	}
 	return VX_NODES_MAX;
+}
+
+/* ---- the running time-outs ---- */
+
+#define TIMING_PREFIX "runtime.config.totem."
+#define TIMING_TOKEN TIMING_PREFIX "token"
+#define TIMING_CONSENSUS TIMING_PREFIX "consensus"
+
+struct corosync_timing {
+	struct loop *loop;
+	cmap_handle_t handle;
+	int fd; /* -1: Corosync is gone */
+	uint32_t token_ms, consensus_ms;
+	void (*changed)(void *ctx);
+	void *ctx;
+};
+
+uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
+{
+	uint64_t stall_ms = (uint64_t)timing->token_ms + timing->consensus_ms;
+
+	return stall_ms < VX_RING_STALL_MAX_MS ? (uint32_t)stall_ms : VX_RING_STALL_MAX_MS;
+}
+
+/* The notification carries the value. A query would block while Corosync stalls. */
+static void timing_on_key(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
+			  const char *key, struct cmap_notify_value value,
+			  struct cmap_notify_value old_value, void *ctx)
+{
+	struct corosync_timing *timing = ctx;
+
+	(void)handle;
+	(void)track;
+	(void)event;
+	(void)old_value;
+	if (value.type != CMAP_VALUETYPE_UINT32 || value.len != sizeof(uint32_t)) {
+		return;
+	}
+	if (strcmp(key, TIMING_TOKEN) == 0) {
+		memcpy(&timing->token_ms, value.data, sizeof(timing->token_ms));
+	} else if (strcmp(key, TIMING_CONSENSUS) == 0) {
+		memcpy(&timing->consensus_ms, value.data, sizeof(timing->consensus_ms));
+	}
+}
+
+/* The CPG connection reports the end of Corosync; this one only stops listening. */
+static void timing_on_fd(void *ctx, int revents)
+{
+	struct corosync_timing *timing = ctx;
+	cs_error_t error = cmap_dispatch(timing->handle, CS_DISPATCH_ALL);
+
+	if ((error != CS_OK && error != CS_ERR_TRY_AGAIN) ||
+	    (revents & (POLLERR | POLLHUP | POLLNVAL)) != 0) {
+		loop_fd_del(timing->loop, timing->fd);
+		timing->fd = -1;
+		return;
+	}
+	timing->changed(timing->ctx);
+}
+
+/* Tracking begins before the values are read, so that no change is missed. */
+static cs_error_t timing_track(struct corosync_timing *timing)
+{
+	cmap_track_handle_t track;
+	cs_error_t error = cmap_track_add(timing->handle, TIMING_PREFIX,
+					  CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX,
+					  timing_on_key, timing, &track);
+
+	if (error == CS_OK) {
+		error = cmap_get_uint32(timing->handle, TIMING_TOKEN, &timing->token_ms);
+	}
+	if (error == CS_OK) {
+		error = cmap_get_uint32(timing->handle, TIMING_CONSENSUS, &timing->consensus_ms);
+	}
+	return error == CS_OK ? cmap_fd_get(timing->handle, &timing->fd) : error;
+}
+
+int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
+			   struct corosync_timing **out_timing)
+{
+	struct corosync_timing *timing = calloc(1, sizeof(*timing));
+	cs_error_t error;
+
+	if (timing == NULL) {
+		return -ENOMEM;
+	}
+	*timing = (struct corosync_timing){ .loop = loop, .changed = changed, .ctx = ctx };
+	error = cmap_initialize(&timing->handle);
+	if (error != CS_OK) {
+		free(timing);
+		return error == CS_ERR_TRY_AGAIN ? -VX_E_AGAIN : -VX_E_NODAEMON;
+	}
+	error = timing_track(timing);
+	if (error != CS_OK || loop_fd_add(loop, timing->fd, POLLIN, timing_on_fd, timing) != 0) {
+		cmap_finalize(timing->handle);
+		free(timing);
+		return error == CS_ERR_TRY_AGAIN ? -VX_E_AGAIN : -EIO;
+	}
+	*out_timing = timing;
+	return 0;
+}
+
+void corosync_timing_destroy(struct corosync_timing *timing)
+{
+	if (timing == NULL) {
+		return;
+	}
+	if (timing->fd >= 0) {
+		loop_fd_del(timing->loop, timing->fd);
+	}
+	cmap_finalize(timing->handle);
+	free(timing);
 }

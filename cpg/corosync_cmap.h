@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* libcmap, met here only: what Corosync knows of the cluster (names, node ids, addresses). */
+/* libcmap, met here only: what Corosync knows of the cluster (names, node ids, addresses, time-outs). */
 #ifndef VX_CPG_COROSYNC_CMAP_H
 #define VX_CPG_COROSYNC_CMAP_H
 
@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/loop.h"
 
 struct cluster_node {
 	uint32_t nodeid;
@@ -31,5 +32,18 @@ int cluster_name_check(const char *name, char *out_reason);
 const struct cluster_node *cluster_node_find(const struct cluster_info *info, uint32_t nodeid);
 /* Place of a node in the list, VX_NODES_MAX if it is not there. */
 uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid);
+
+/*
+ * Follows the token and consensus time-outs that Corosync runs with. They change with a reload of
+ * corosync.conf, also when only the number of nodes changes (token_coefficient).
+ */
+struct corosync_timing;
+
+/* changed() is called from the loop and must not destroy. 0, -VX_E_AGAIN, -VX_E_NODAEMON or -errno. */
+int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
+			   struct corosync_timing **out_timing);
+void corosync_timing_destroy(struct corosync_timing *timing);
+/* Token plus consensus: Corosync may deliver nothing for this long before it reports a loss. */
+uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing);
 
 #endif

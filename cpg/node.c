@@ -189,10 +189,7 @@ static void fx_gone(struct node *node, const struct view_effect *effect)
 	node_join_gone(node, failed, node->reason);
 	node_store_reason(node, node->reason);
 	node_work_cancel_all(node);
-	corosync_cpg_destroy(node->cpg);
-	corosync_quorum_destroy(node->quorum);
-	node->cpg = NULL;
-	node->quorum = NULL;
+	node_corosync_close(node);
 	node->corosync_dead = false;
 	node_port_reset(node);
 	for (int client = 0; client < NODE_CLIENTS; client++) {
@@ -425,11 +422,17 @@ static uint32_t node_of_name(const struct node *node, const char *name)
 static void node_on_looked(void *ctx, uint64_t cookie, int error, const char *const *name,
 			   size_t count)
 {
+	struct node *node = ctx;
 	uint32_t nodeid[2 * VX_NODES_MAX];
 	struct view_event event = {
 		.type = VE_LOOKED, .token = cookie, .error = error, .nodeid = nodeid
 	};
 
+	if (cookie == NODE_FENCER_PROBE) {
+		node->fencer_probing = false;
+		node->fencer_error = error;
+		return;
+	}
 	for (size_t i = 0; i < count && i < VX_COUNT_OF(nodeid); i++) {
 		nodeid[event.nodeid_count++] = node_of_name(ctx, name[i]);
 	}
@@ -553,10 +556,7 @@ void node_destroy(struct node *node)
 	loop_timer_cancel(&node->gone_timer);
 	loop_timer_cancel(&node->kept_timer);
 	proto_free(round_take(&node->kept));
-	corosync_cpg_destroy(node->cpg);
-	corosync_quorum_destroy(node->quorum);
-	node->cpg = NULL; /* what a client leaves behind is said to nobody any more */
-	node->quorum = NULL;
+	node_corosync_close(node); /* what a client leaves behind is said to nobody any more */
 	ipc_server_destroy(node->server);
 	if (node->fence != NULL) {
 		fence_destroy(node->fence);

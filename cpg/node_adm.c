@@ -258,6 +258,8 @@ static void adm_on_start(struct node *node, struct ipc_peer *peer, const Vx__Ipc
 	node->join_deadline_ms = clock_ms() + node->start_timeout_ms;
 	node->again_ms = 0;
 	node->absent_ms = 0;
+	node->fencer_error = -EINPROGRESS;
+	node->fencer_probe_ms = 0;
 	node_fencing_ask(node);
 	node_start_try(node);
 }
@@ -419,8 +421,8 @@ static void adm_on_setmaster(struct node *node, struct ipc_peer *peer, const Vx_
 	} else if (adm_add(node, peer, msg->cookie, ADM_WAITS_SWITCH) != NULL) {
 		node->switch_asked = adm_switch_asked(node, peer, name);
 		node->switch_to = event.master = to->nodeid;
-		loop_timer_set(node->loop, &node->switch_timer, VX_SWITCH_MS, adm_on_switch_late,
-			       node);
+		loop_timer_set(node->loop, &node->switch_timer, VX_SWITCH_MS + node->stall_ms,
+			       adm_on_switch_late, node);
 		node_event(node, &event);
 	}
 }
@@ -476,7 +478,7 @@ void node_adm_message(struct node *node, struct ipc_peer *peer, const Vx__Ipc *m
 		if (view_state(node->core) == VS_OUT) {
 			adm_answer(peer, msg->cookie, 0, "not in the cluster");
 		} else if (adm_add(node, peer, msg->cookie, ADM_WAITS_ABORT) != NULL) {
-			node->abort_meant = ipc_peer_user(peer) == NULL; /* not vxconfigd */
+			node->abort_meant = ipc_peer_user(peer) == NULL; /* not a daemon (R16) */
 			node_event(node, &event);
 		}
 	} else {

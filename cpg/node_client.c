@@ -251,6 +251,7 @@ void node_client_registered(struct node *node, enum node_client client)
 {
 	Vx__Ipc msg = VX__IPC__INIT;
 	Vx__Registered registered = VX__REGISTERED__INIT;
+	Vx__RingTiming timing = VX__RING_TIMING__INIT;
 	const struct packet_names names = { node_name, node_addr, node };
 	const struct view *view =
 		view_is_stored(node->core) ? view_current(node->core) : NULL; /* R7 */
@@ -271,10 +272,28 @@ void node_client_registered(struct node *node, enum node_client client)
 	registered.view_open = view_is_settled(node->core);
 	registered.fencing = node->fencing;
 	registered.let_go = view_has_let_go(node->core);
+	timing.stall_ms = node->stall_ms;
+	registered.ring_timing = &timing;
 	msg.body_case = VX__IPC__BODY_REGISTERED;
 	msg.registered = &registered;
 	node_client_tell(node, client, &msg);
 	packet_view_free(words);
+}
+
+/* A client that does not know this message sees one without a body, and ignores it. */
+void node_client_ring_timing(struct node *node)
+{
+	Vx__Ipc msg = VX__IPC__INIT;
+	Vx__RingTiming timing = VX__RING_TIMING__INIT;
+
+	timing.stall_ms = node->stall_ms;
+	msg.body_case = VX__IPC__BODY_RING_TIMING;
+	msg.ring_timing = &timing;
+	for (int client = 0; client < NODE_CLIENTS; client++) {
+		if (node->client[client] != NULL) {
+			node_client_tell(node, (enum node_client)client, &msg);
+		}
+	}
 }
 
 void node_client_view(struct node *node)
@@ -457,8 +476,8 @@ static void client_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 		log_notice("a new view is asked for: %s", msg->reconf_ask->reason);
 		node_event(node, &event);
 	} else {
-		node_adm_message(node, peer,
-				 msg); /* vxconfigd may ask to abort as an administrator may */
+		/* vxconfigd and vxiod may ask for an abort as an administrator may (R16) */
+		node_adm_message(node, peer, msg);
 	}
 }
 

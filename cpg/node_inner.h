@@ -24,6 +24,7 @@
 #define CLUSTER_GROUP_MAX 128
 #define NODE_ADMS 16
 #define NODE_PORTS 3
+#define NODE_FENCER_PROBE 0 /* cookie of a fencer query that is not the core's, whose tokens begin at 1 */
 
 enum node_client { NODE_IOD, NODE_CONFIGD, NODE_CLIENTS };
 
@@ -104,6 +105,8 @@ struct node {
 	struct cluster_info info;
 	struct corosync_cpg *cpg;
 	struct corosync_quorum *quorum;
+	struct corosync_timing *timing;
+	uint32_t stall_ms; /* Corosync's token plus consensus, as last read; 0: never read */
 	bool corosync_dead;
 	uint64_t serial; /* of packets */
 	struct fence *fence;
@@ -112,6 +115,9 @@ struct node {
 	bool fencing_asked; /* Pacemaker has not answered yet */
 	enum pacemaker_answer fencing_answer;
 	uint64_t fencing_ms; /* it was asked last */
+	bool fencer_probing; /* a joining node waits for the first reply of its fencer */
+	int fencer_error;    /* of that reply; -EINPROGRESS: there was none yet */
+	uint64_t fencer_probe_ms;
 	struct node_store store;
 	struct timeline timeline;
 	char reason[VX_REASON_MAX]; /* why it is out */
@@ -167,6 +173,8 @@ void node_fencing_ask(struct node *node);
 
 /* node_join.c: Corosync, joining */
 void node_start_try(void *ctx);
+/* Closes all connections to Corosync. */
+void node_corosync_close(struct node *node);
 /* vxconfigd said what it sees, or that it does not take part; the look is the node's then. */
 void node_start_looked(struct node *node, int error, const char *reason, Vx__Look *look);
 /* It is out, by an abort or cleanly: does it matter for the next join (R16)? */
@@ -226,6 +234,7 @@ int node_client_serve(struct node *node);
 /* All that a client that is there is told goes this way: packets that are kept for it come first (R23). */
 void node_client_tell(struct node *node, enum node_client client, const Vx__Ipc *msg);
 void node_client_view(struct node *node);
+void node_client_ring_timing(struct node *node);
 void node_client_registered(struct node *node, enum node_client client);
 void node_port_reset(struct node *node);
 void node_port_announce(struct node *node);

@@ -2,7 +2,9 @@
 /* The shell: what Corosync tells, and joining its group. */
 #include "cpg/node_inner.h"
 
+#include <errno.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/errors.h"
@@ -102,6 +104,30 @@ static void node_on_quorum(void *ctx, struct view_ring ring, bool quorate)
 	node_event(node, &event);
 }
 
+static void node_on_timing(void *ctx)
+{
+	struct node *node = ctx;
+	uint32_t stall_ms = corosync_timing_stall_ms(node->timing);
+
+	if (stall_ms == node->stall_ms) {
+		return;
+	}
+	log_notice("Corosync may stall for %u ms (token + consensus): time-outs allow for that",
+		   stall_ms);
+	node->stall_ms = stall_ms;
+	node_client_ring_timing(node);
+}
+
+void node_corosync_close(struct node *node)
+{
+	corosync_cpg_destroy(node->cpg);
+	corosync_quorum_destroy(node->quorum);
+	corosync_timing_destroy(node->timing);
+	node->cpg = NULL;
+	node->quorum = NULL;
+	node->timing = NULL;
+}
+
 /* ---- joining ---- */
 
 static void node_start_fail(struct node *node, int error, const char *reason)
@@ -110,10 +136,7 @@ static void node_start_fail(struct node *node, int error, const char *reason)
 	log_err("this node does not join: %s", reason);
 	snprintf(node->reason, sizeof(node->reason), "%s", reason);
 	node_store_reason(node, reason);
-	corosync_cpg_destroy(node->cpg);
-	corosync_quorum_destroy(node->quorum);
-	node->cpg = NULL;
-	node->quorum = NULL;
+	node_corosync_close(node);
 	node_adm_done(node, ADM_WAITS_START, error, reason);
 }
 
@@ -121,7 +144,7 @@ static void node_start_later(struct node *node, int error, const char *reason)
 {
 	uint64_t now = clock_ms();
 
-	if (now > node->start_deadline_ms || now > node->join_deadline_ms) {
+	if (now > node->start_deadline_ms + node->stall_ms || now > node->join_deadline_ms) {
 		node_start_fail(node, error, reason);
 		return;
 	}
@@ -157,7 +180,11 @@ static int node_start_corosync(struct node *node, char *reason)
 	}
 	snprintf(group, sizeof(group), "vxha:%.100s", node->info.name);
 	node_event(node, &event);
-	rc = corosync_quorum_create(node->loop, &quorum_ops, node, &node->quorum);
+	rc = corosync_timing_create(node->loop, node_on_timing, node, &node->timing);
+	if (rc == 0) {
+		node_on_timing(node);
+		rc = corosync_quorum_create(node->loop, &quorum_ops, node, &node->quorum);
+	}
 	if (rc == 0) {
 		rc = corosync_cpg_create(node->loop, group, &cpg_ops, node, &node->cpg);
 	}
@@ -227,6 +254,31 @@ static int node_start_pacemaker(struct node *node, char *reason)
 	return absent ? -VX_E_NODAEMON : -VX_E_TIMEOUT;
 }
 
+/* R6: a node that cannot query its fencer could never confirm a fencing, so it does not join. */
+static int node_start_fencer(struct node *node, char *reason)
+{
+	int error = node->fencer_error;
+
+	if (error == 0 || strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") == 0) {
+		return 0;
+	}
+	if (!node->fencer_probing && clock_ms() - node->fencer_probe_ms >= NODE_PACEMAKER_RETRY_MS) {
+		node->fencer_probing = true;
+		node->fencer_probe_ms = clock_ms();
+		fence_look(node->fence, NODE_FENCER_PROBE, false);
+	}
+	snprintf(reason, VX_REASON_MAX,
+		 "node %s cannot talk to Pacemaker's fencer (%s), so it could not confirm that a lost "
+		 "node is off; \"vxclustadm fenced %s\" tries the same connection",
+		 node_self_name(node),
+		 error == -ENOTCONN ? "pacemaker-fenced does not run or refuses the connection"
+		 : error == -EPIPE  ? "the helper process ended; was vxha built for this Pacemaker?"
+		 : error == -EINPROGRESS || error == -ETIMEDOUT ? "no reply"
+								: vx_strerror(error),
+		 node_self_name(node));
+	return error == -EINPROGRESS || error == -ETIMEDOUT ? -VX_E_TIMEOUT : -VX_E_NODAEMON;
+}
+
 /* What others start may be starting just now. If it is not, nobody wants to wait for it. */
 static void node_start_absent(struct node *node, const char *reason)
 {
@@ -278,7 +330,12 @@ void node_start_try(void *ctx)
 		return;
 	}
 	rc = corosync_cmap_read(&node->info, reason);
-	rc = rc != 0 ? rc : node_start_pacemaker(node, reason);
+	if (rc == 0) { /* both are asked at the same time; a missing Pacemaker is the better reason */
+		int fencer_rc = node_start_fencer(node, reason);
+
+		rc = node_start_pacemaker(node, reason);
+		rc = rc != 0 ? rc : fencer_rc;
+	}
 	if (rc == -VX_E_INVAL) {
 		node_start_fail(node, rc, reason);
 	} else if (rc == -VX_E_NODAEMON) {

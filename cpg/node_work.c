@@ -141,8 +141,8 @@ static bool work_has_no_limit(const struct node_work *work)
 static void work_alive(struct node_work *work)
 {
 	if (!work_has_no_limit(work)) {
-		loop_timer_set(work->node->loop, &work->stall, VX_STEP_STALL_MS, work_on_stall,
-			       work);
+		loop_timer_set(work->node->loop, &work->stall,
+			       VX_STEP_STALL_MS + work->node->stall_ms, work_on_stall, work);
 	}
 }
 
