@@ -318,6 +318,17 @@ void cluster_on_port_event(struct cluster *cluster, const Vx__PortEvent *event)
 	}
 }
 
+/* An older vxclustd sends none. */
+static void cluster_on_ring_timing(struct cluster *cluster, const Vx__RingTiming *timing)
+{
+	uint32_t stall_ms = timing != NULL ? timing->stall_ms : 0;
+
+	if (stall_ms != cluster->iod->stall_ms) {
+		log_info("vxclustd: Corosync may stall for %u ms", stall_ms);
+		iod_set_stall(cluster->iod, stall_ms);
+	}
+}
+
 static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 {
 	struct cluster *cluster = ctx;
@@ -325,10 +336,13 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 	if (msg->body_case == VX__IPC__BODY_REGISTERED) {
 		log_info("vxclustd: registered as node %u (%s)", msg->registered->self,
 			 msg->registered->node);
+		cluster_on_ring_timing(cluster, msg->registered->ring_timing);
 		if (msg->registered->state == VX__NODE_STATE__NODE_OUT &&
 		    cluster->leave == LEAVE_LEFT) {
 			cluster->leave = LEAVE_NONE; /* the next membership may begin */
 		}
+	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
+		cluster_on_ring_timing(cluster, msg->ring_timing);
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
 		cluster_set_view(cluster, msg->view);
 	} else if (msg->body_case == VX__IPC__BODY_STEP_RUN) {

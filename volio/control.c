@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "volio/disk_claims.h"
 #include "volio/report.h"
 #include "volio/volume.h"
 
@@ -23,12 +24,21 @@ struct asker {
 
 LIST_HEAD(asker_list, asker);
 
+/* A request that waits until the claims that an earlier request dropped are released (V59). */
+struct deferred {
+	STAILQ_ENTRY(deferred) link;
+	uint64_t asker;
+	Vx__Ipc *msg;
+};
+
 struct control {
 	struct iod *iod;
 	struct ipc_server *server;
 	struct asker_list askers;
 	uint64_t ids;
 	uint64_t logged_ms;
+	struct gather released; /* requests are deferred while it is pending */
+	STAILQ_HEAD(, deferred) deferred;
 };
 
 static void control_on_opened(void *ctx, struct ipc_peer *peer)
@@ -177,7 +187,9 @@ static void control_devices_checked(struct gather *gather)
 	free(devices);
 }
 
-static void control_devices(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+/* The request is answered when the gather of the result ends. */
+static struct control_devices *control_devices_begin(struct iod *iod, uint64_t asker,
+						     const Vx__Ipc *request)
 {
 	struct control_devices *devices = calloc(1, sizeof(*devices));
 
@@ -188,6 +200,13 @@ static void control_devices(struct iod *iod, uint64_t asker, const Vx__Ipc *requ
 	devices->asker = asker;
 	devices->cookie = request->cookie;
 	gather_begin(&devices->gather, control_devices_checked, devices);
+	return devices;
+}
+
+static void control_devices(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct control_devices *devices = control_devices_begin(iod, asker, request);
+
 	for (int i = 0; i < FRONT_COUNT; i++) {
 		if (iod->front[i] != NULL && front_table[i]->check != NULL) {
 			front_table[i]->check(iod->front[i], request->iod_devices,
@@ -223,41 +242,87 @@ static void control_outage(struct iod *iod, uint64_t asker, const Vx__Ipc *reque
 	control_answer(iod, asker, request->cookie, 0, NULL);
 }
 
+static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+
+static void control_on_released(struct gather *gather)
+{
+	struct control *control = gather->ctx;
+	struct deferred *request;
+
+	while (control->released.pending == 0 &&
+	       (request = STAILQ_FIRST(&control->deferred)) != NULL) {
+		STAILQ_REMOVE_HEAD(&control->deferred, link);
+		control_serve(control->iod, request->asker, request->msg);
+		proto_free(request->msg);
+		free(request);
+	}
+}
+
+static void control_claim_disks(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct control_devices *reply = control_devices_begin(iod, asker, request);
+	struct gather *released = &iod->control->released;
+
+	gather_begin(released, control_on_released, iod->control);
+	disk_claims_set(iod->disk_claims, request->iod_claim_disks->path,
+			request->iod_claim_disks->n_path, released, &reply->gather);
+	gather_end(&reply->gather, 0, NULL);
+	gather_end(released, 0, NULL);
+}
+
+static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
+{
+	if (msg->body_case == VX__IPC__BODY_IOD_CHANGE ||
+	    msg->body_case == VX__IPC__BODY_IOD_LOAD) {
+		load_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_UNLOAD) {
+		unload_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DEPUTY) {
+		deputy_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND) {
+		suspend_request(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_RESUME) {
+		resume_request(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_FORMAT_LOG) {
+		format_log_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_QUERY) {
+		control_query(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DEVICES) {
+		control_devices(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_LOCAL) {
+		control_local(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {
+		control_outage(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_CLAIM_DISKS) {
+		control_claim_disks(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_SET) {
+		control_set(iod, asker, msg);
+	} else {
+		control_answer(iod, asker, msg->cookie, -VX_E_PROTO,
+			       "not a request that vxiod serves");
+	}
+}
+
 static void control_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *msg)
 {
-	struct iod *iod = ((struct control *)ctx)->iod;
+	struct control *control = ctx;
 	const struct asker *asker = ipc_peer_user(peer);
+	struct deferred *request;
 
 	if (asker == NULL) {
 		return;
 	}
-	if (msg->body_case == VX__IPC__BODY_IOD_CHANGE ||
-	    msg->body_case == VX__IPC__BODY_IOD_LOAD) {
-		load_submit(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_UNLOAD) {
-		unload_submit(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_DEPUTY) {
-		deputy_submit(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND) {
-		suspend_request(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_RESUME) {
-		resume_request(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_FORMAT_LOG) {
-		format_log_submit(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_QUERY) {
-		control_query(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_DEVICES) {
-		control_devices(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_LOCAL) {
-		control_local(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {
-		control_outage(iod, asker->id, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_SET) {
-		control_set(iod, asker->id, msg);
-	} else {
-		control_answer(iod, asker->id, msg->cookie, -VX_E_PROTO,
-			       "not a request that vxiod serves");
+	if (control->released.pending == 0) {
+		control_serve(control->iod, asker->id, msg);
+		return;
 	}
+	request = calloc(1, sizeof(*request));
+	if (request == NULL) {
+		log_bug("out of memory");
+	}
+	request->asker = asker->id;
+	request->msg = proto_clone(msg);
+	STAILQ_INSERT_TAIL(&control->deferred, request, link);
 }
 
 int control_create(struct iod *iod, struct control **out_control)
@@ -275,6 +340,7 @@ int control_create(struct iod *iod, struct control **out_control)
 	}
 	control->iod = iod;
 	LIST_INIT(&control->askers);
+	STAILQ_INIT(&control->deferred);
 	rc = ipc_server_create(iod->loop, IPC_IOD, &ops, control, &control->server);
 	if (rc != 0) {
 		free(control);

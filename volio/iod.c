@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "volio/cluster.h"
+#include "volio/disk_claims.h"
 #include "volio/volume.h"
 
 const struct front_ops *const front_table[FRONT_COUNT] = {
@@ -103,4 +104,33 @@ bool iod_is_clean(const struct iod *iod)
 		}
 	}
 	return true;
+}
+
+static bool iod_uses_path(void *ctx, const char *path)
+{
+	const struct iod *iod = ctx;
+	const struct iodisk *disk;
+
+	LIST_FOREACH(disk, &iod->disks.list, link)
+	{
+		if (strcmp(disk->path, path) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void iod_release_claims(struct iod *iod)
+{
+	if (iod->disk_claims != NULL) {
+		disk_claims_retain(iod->disk_claims, iod_uses_path, iod);
+	}
+}
+
+void iod_set_stall(struct iod *iod, uint32_t stall_ms)
+{
+	iod->stall_ms = stall_ms;
+	for (unsigned int i = 0; i < iod->lanes; i++) {
+		iod->lane[i]->stall_ms = stall_ms;
+	}
 }

@@ -23,6 +23,7 @@
 struct volume;
 struct cluster;
 struct control;
+struct disk_claims;
 struct notes;
 struct suspension;
 
@@ -57,6 +58,8 @@ struct iod {
 	unsigned int lanes;
 	struct ring_team *team;
 	struct iodisk_set disks;
+	struct disk_claims *disk_claims; /* V59 */
+	struct worker *claim_worker;
 	struct opens opens;
 	void *front[FRONT_COUNT];
 	struct devices_wait devices;
@@ -67,6 +70,7 @@ struct iod {
 	struct control *control;  /* toward vxconfigd */
 	struct cluster *cluster;  /* toward vxclustd */
 	struct notes *notes;	  /* words of other nodes about volumes that are not loaded yet */
+	uint32_t stall_ms;	  /* V61 */
 	uint32_t resync_slow_ms;
 	uint32_t io_timeout_s;	  /* V54 */
 	uint32_t outage_wait_s;	  /* V55 */
@@ -93,6 +97,10 @@ void iod_job_begin(struct iod *iod, bool shared);
 void iod_job_end(struct iod *iod, bool shared);
 /* Is no shared volume loaded? */
 bool iod_is_clean(const struct iod *iod);
+/* V59: the node has left or aborted. Only the disks of private volumes stay claimed. */
+void iod_release_claims(struct iod *iod);
+/* V61: Corosync may deliver nothing for this long without losing a member. */
+void iod_set_stall(struct iod *iod, uint32_t stall_ms);
 
 extern const struct front_ops *const front_table[FRONT_COUNT];
 

@@ -117,6 +117,9 @@ int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, 
 		iodisk_close(disk);
 		return rc;
 	}
+	if (udid_of_fd(disk->fd, disk->udid) != 0) {
+		disk->udid[0] = '\0';
+	}
 	*out_disk = disk;
 	return 0;
 }
@@ -127,20 +130,6 @@ void iodisk_close(struct iodisk *disk)
 		close(disk->fd);
 	}
 	free(disk);
-}
-
-struct iodisk *iodisk_find(const struct iodisk_set *set, const char *diskid, const char *path)
-{
-	struct iodisk *disk;
-
-	LIST_FOREACH(disk, &set->list, link)
-	{
-		if (strcmp(disk->diskid, diskid) == 0 &&
-		    (path == NULL || strcmp(disk->path, path) == 0)) {
-			return disk;
-		}
-	}
-	return NULL;
 }
 
 /* Written anew for each change, and before the first I/O to a disk: a crash leaves no disk unnamed.

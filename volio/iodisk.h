@@ -13,15 +13,18 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 #include <sys/queue.h>
 #include <sys/types.h>
 
+#include "base/udid.h"
 #include "volio/counters.h"
 
 struct iodisk {
 	LIST_ENTRY(iodisk) link;
 	char diskid[64];
 	char path[PATH_MAX];  /* "": absent */
+	char udid[UDID_SIZE]; /* of the open device; "": absent, or unknown */
 	int fd;		      /* -1: absent; the kernel refuses what is sent there */
 	uint64_t size;	      /* bytes */
 	uint32_t block;	      /* unit of I/O: 512 or more */
@@ -45,10 +48,31 @@ void iodisk_close(struct iodisk *disk);
 
 /* Main thread: the set of open disks, written to the run folder so that --settle knows them (V29).
  */
-struct iodisk *iodisk_find(const struct iodisk_set *set, const char *diskid, const char *path);
 int iodisk_add(struct iodisk_set *set, struct iodisk *disk);
 void iodisk_get(struct iodisk *disk);
 /* Drops a use; the last one closes it. */
 void iodisk_put(struct iodisk_set *set, struct iodisk *disk);
+
+/* V60: returns false if the disk is open on a device with another identity. udid "": any. */
+static inline bool iodisk_has_udid(const struct iodisk *disk, const char *udid)
+{
+	return udid[0] == '\0' || disk->path[0] == '\0' || strcmp(disk->udid, udid) == 0;
+}
+
+/* Main thread. path NULL: the disk is found under any path, or as an absent one. */
+static inline struct iodisk *iodisk_find(const struct iodisk_set *set, const char *diskid,
+					 const char *path, const char *udid)
+{
+	struct iodisk *disk;
+
+	LIST_FOREACH(disk, &set->list, link)
+	{
+		if (strcmp(disk->diskid, diskid) == 0 && iodisk_has_udid(disk, udid) &&
+		    (path == NULL || strcmp(disk->path, path) == 0)) {
+			return disk;
+		}
+	}
+	return NULL;
+}
 
 #endif

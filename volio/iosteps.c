@@ -388,6 +388,7 @@ static void leave_removed(struct gather *gather)
 
 	cluster->leave = LEAVE_LEFT;
 	ops_drop_empty_groups(cluster->iod);
+	iod_release_claims(cluster->iod);
 	cluster_set_view(cluster, NULL);
 	cluster->gate_open = false;
 	log_notice("left: every shared volume is %s",
@@ -544,6 +545,7 @@ void steps_poke(struct cluster *cluster)
 	if (cluster->step == VX__STEP__STEP_ABORT && cluster->step_waits && iod_is_clean(iod) &&
 	    iod->shared_jobs == 0 && !ops_busy_shared(iod)) {
 		ops_drop_empty_groups(iod);
+		iod_release_claims(iod);
 		log_notice("aborted: every shared volume is removed");
 		if (cluster->serial != 0) {
 			step_done(cluster, 0, NULL);

@@ -14,6 +14,8 @@ struct load_disk {
 	struct load *load;
 	char diskid[64];
 	const char *name, *path; /* of the request; path NULL: this node does not see it */
+	const char *udid;	 /* of the request; "": not checked */
+	char other_udid[UDID_SIZE]; /* what was found at the path instead; "": nothing */
 	struct iodisk *disk;
 	bool fresh; /* opened for this operation, not in the set yet */
 	bool taken;
@@ -26,7 +28,15 @@ static void load_disk_run(struct worker_job *job)
 	struct load_disk *item = (struct load_disk *)job;
 
 	item->error = iodisk_open(item->diskid, item->path, &item->disk, item->reason);
+	if (item->error == 0 && !iodisk_has_udid(item->disk, item->udid)) {
+		snprintf(item->other_udid, sizeof(item->other_udid), "%s",
+			 item->disk->udid[0] != '\0' ? item->disk->udid : "unknown");
+		iodisk_close(item->disk);
+		item->disk = NULL;
+	}
 }
+
+static void load_disk_open(struct load *load, struct load_disk *item);
 
 static void load_disk_done(struct worker_job *job)
 {
@@ -37,7 +47,15 @@ static void load_disk_done(struct worker_job *job)
 		snprintf(item->reason, sizeof(item->reason), "disk %s: %s", item->diskid,
 			 vx_strerror(job->error));
 	}
-	item->fresh = item->error == 0;
+	item->fresh = item->disk != NULL;
+	if (item->other_udid[0] != '\0') { /* V60 */
+		log_err("dg=%s disk=%s: %s is the device %s, not %s, and is not used: "
+			"run vxdisk scandisks",
+			item->load->config->dg->name, item->name, item->path, item->other_udid,
+			item->udid);
+		item->path = NULL;
+		load_disk_open(item->load, item);
+	}
 	gather_end(&item->load->part, item->error == 0 ? 0 : -VX_E_NODISK, item->reason);
 }
 
@@ -61,6 +79,7 @@ static void load_disk_need(void *ctx, const Vx__Dm *dm)
 		item->load = load;
 		snprintf(item->diskid, sizeof(item->diskid), "%s", dm->diskid);
 		item->name = dm->name;
+		item->udid = "";
 	}
 }
 
@@ -72,7 +91,7 @@ static void load_disk_take(struct load_disk *item)
 
 static void load_disk_open(struct load *load, struct load_disk *item)
 {
-	item->disk = iodisk_find(&load->op.iod->disks, item->diskid, item->path);
+	item->disk = iodisk_find(&load->op.iod->disks, item->diskid, item->path, item->udid);
 	if (item->disk != NULL) { /* its volumes may go while others are opened */
 		load_disk_take(item);
 		return;
@@ -108,6 +127,7 @@ void load_open_disks(struct load *load)
 		for (size_t j = 0; j < load->paths; j++) {
 			if (strcmp(load->path[j]->diskid, load->disk[i].diskid) == 0) {
 				load->disk[i].path = load->path[j]->path;
+				load->disk[i].udid = load->path[j]->udid;
 			}
 		}
 		load_disk_open(load, &load->disk[i]);
@@ -123,7 +143,7 @@ int load_take_disks(struct load *load)
 
 		if (item->fresh) {
 			struct iodisk *other =
-				iodisk_find(&load->op.iod->disks, item->diskid, item->path);
+				iodisk_find(&load->op.iod->disks, item->diskid, item->path, item->udid);
 
 			item->fresh = false;
 			if (other != NULL) { /* another group's operation was quicker */

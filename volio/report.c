@@ -124,7 +124,8 @@ static void report_running_task(Vx__IodReport *report, const struct volume *volu
 
 	if (volume->task == NULL || (volume->sync == NULL && volume->verify == NULL &&
 				     !conf->pace.paused &&
-				     clock_ms() - volume->task_seen_ms > REPORT_STALE_MS)) {
+				     clock_ms() - volume->task_seen_ms >
+					     REPORT_STALE_MS + (uint64_t)volume->group->iod->stall_ms)) {
 		return;
 	}
 	task = report_task(volume->task);

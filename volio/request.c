@@ -19,8 +19,6 @@
 #include "volio/overdue.h"
 #include "volio/stranded.h"
 
-#define IO_PARK_TICKS (VX_PARK_MS / VX_DRL_TICK_MS)
-
 uint64_t io_cut(enum io_kind kind, uint64_t offset, uint64_t length)
 {
 	const uint64_t most =
@@ -458,13 +456,21 @@ void io_retry_parked(struct vio *vio)
 void io_expire_parked(struct vio *vio)
 {
 	struct io_request *request, *next;
+	/* V61: Corosync may stall before the votes of the detach, and again before its commit. */
+	uint64_t limit_ticks = (VX_PARK_MS + UINT64_C(2) * vio->lane->stall_ms) / VX_DRL_TICK_MS;
 	bool tell = false;
 
 	vio->fail_ticks -= vio->fail_ticks > 0;
+	if ((vio->hold & VIO_HOLD_CLUSTER) != 0) { /* the detach starts again in the next view */
+		TAILQ_FOREACH(request, &vio->parked, link)
+		{
+			request->parked_ticks = 0;
+		}
+	}
 	for (request = TAILQ_FIRST(&vio->parked); request != NULL && vio->hold == 0;
 	     request = next) {
 		next = TAILQ_NEXT(request, link);
-		if (request->parked_ticks >= IO_PARK_TICKS && overdue_plex(vio) == NULL) {
+		if (request->parked_ticks >= limit_ticks && overdue_plex(vio) == NULL) {
 			io_end_parked(request, -EIO);
 		} else if (request->parked_ticks++ % IO_TELL_TICKS == 0 && !tell) {
 			tell = true;

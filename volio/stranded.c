@@ -13,10 +13,12 @@ static bool stranded_within(const struct vio *vio, uint64_t then_us, uint64_t ms
 static bool stranded_may_wait(const struct io_request *request)
 {
 	const struct vio *vio = request->vio;
-	bool outage = stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS);
+	uint64_t stall_ms = vio->lane->stall_ms; /* V61: all nodes must answer about their disks */
+	bool outage = stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS + stall_ms);
 
 	return !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS) &&
-	       stranded_within(vio, request->troubled_us, outage ? vio->outage_ms : VX_OUTAGE_DOUBT_MS);
+	       stranded_within(vio, request->troubled_us,
+			       outage ? vio->outage_ms : VX_OUTAGE_DOUBT_MS + stall_ms);
 }
 
 static bool stranded_add(struct io_request *request)

@@ -25,6 +25,7 @@
 #include "base/timeouts.h"
 #include "volio/cluster.h"
 #include "volio/control.h"
+#include "volio/disk_claims.h"
 #include "volio/iod.h"
 #include "volio/loop_helper.h"
 #include "volio/ring_team.h"
@@ -158,6 +159,10 @@ static int iod_start_threads(struct iod *iod)
 		rc = worker_create(iod->loop, "vxiod-worker", IOD_WORKERS, &iod->worker);
 	}
 	if (rc == 0) {
+		rc = worker_create(iod->loop, "vxiod-claim", 1, &iod->claim_worker);
+	}
+	if (rc == 0) {
+		iod->disk_claims = disk_claims_create(iod->loop, iod->claim_worker);
 		rc = ring_team_create(lanes, &iod->team);
 	}
 	for (; rc == 0 && iod->lanes < lanes; iod->lanes += rc == 0) {
@@ -209,6 +214,11 @@ static void iod_stop(struct iod *iod)
 	}
 	ring_team_free(iod->team);
 	worker_free(iod->worker);
+	/* vxiod does not wait for a device that hangs: its exit ends the claims as well. */
+	if (iod->disk_claims != NULL && worker_pending(iod->claim_worker) == 0) {
+		disk_claims_free(iod->disk_claims);
+		worker_free(iod->claim_worker);
+	}
 }
 
 static void iod_free(struct iod *iod)

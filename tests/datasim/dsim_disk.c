@@ -354,20 +354,6 @@ void iodisk_close(struct iodisk *disk)
 	free(disk);
 }
 
-struct iodisk *iodisk_find(const struct iodisk_set *set, const char *diskid, const char *path)
-{
-	struct iodisk *disk;
-
-	LIST_FOREACH(disk, &set->list, link)
-	{
-		if (strcmp(disk->diskid, diskid) == 0 &&
-		    (path == NULL || strcmp(disk->path, path) == 0)) {
-			return disk;
-		}
-	}
-	return NULL;
-}
-
 int iodisk_add(struct iodisk_set *set, struct iodisk *disk)
 {
 	LIST_INSERT_HEAD(&set->list, disk, link);

@@ -27,6 +27,7 @@
 struct arguments {
 	const char *group, *volume;
 	char *disk[DISKS_MAX]; /* paths; a plex on each */
+	char *udid[DISKS_MAX]; /* NULL: not checked */
 	unsigned int disks, logs, detach,
 		detach_log; /* bit sets of disks whose plex is not ACTIVE */
 	uint64_t len, region_len;
@@ -35,7 +36,7 @@ struct arguments {
 	uint32_t timeout_ms;
 	const char *txid;
 	Vx__VolState state;
-	unsigned int minor, columns, volumes;
+	unsigned int minor, columns, volumes, sector_bytes;
 };
 
 static void usage(void)
@@ -45,6 +46,8 @@ static void usage(void)
 	     "two\n"
 	     "  format    write its log (--dirty: every region needs recovery)\n"
 	     "  unload | suspend | resume | query | stats | watch SECONDS | set NAME VALUE\n"
+	     "  claim     claim each --disk, and no other\n"
+	     "  --udid TEXT (of the --disk before it) --sector BYTES\n"
 	     "  --group g --volume v --disk PATH... --len SECTORS --region SECTORS --logs N "
 	     "--no-log\n"
 	     "  --activation off|sr|ro|sw|ew --first --shared --force --empty (no volume) --block --state "
@@ -133,6 +136,7 @@ static void add_volume(Vx__Config *config, const struct arguments *a)
 	vol->kstate = VX__KSTATE__KS_ENABLED;
 	vol->minor = a->minor;
 	vol->block = a->block;
+	vol->sector_bytes = a->sector_bytes;
 	vol->region_len = a->no_log ? 0 : a->region_len;
 	vol->read_policy = VX__READ_POLICY__READ_ROUND;
 	for (unsigned int i = 0; i < a->disks; i++) {
@@ -172,6 +176,7 @@ static Vx__Config *make_config(const struct arguments *a, Vx__DiskPath ***out_pa
 		vx__disk_path__init((*out_path)[i]);
 		(*out_path)[i]->diskid = dm->diskid;
 		(*out_path)[i]->path = a->disk[i];
+		(*out_path)[i]->udid = a->udid[i] != NULL ? a->udid[i] : text("%s", "");
 	}
 	while (!a->empty && config->n_vol < a->volumes) {
 		add_volume(config, a);
@@ -402,6 +407,18 @@ static int do_set(struct ipc_call *call, const char *name, const char *value)
 	return call_simple(call, &msg);
 }
 
+static int do_claim(struct ipc_call *call, struct arguments *a)
+{
+	Vx__IodClaimDisks claim = VX__IOD_CLAIM_DISKS__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	claim.path = a->disk;
+	claim.n_path = a->disks;
+	msg.body_case = VX__IPC__BODY_IOD_CLAIM_DISKS;
+	msg.iod_claim_disks = &claim;
+	return call_simple(call, &msg);
+}
+
 /* ---- arguments ---- */
 
 static Vx__Activation parse_activation(const char *word)
@@ -449,6 +466,8 @@ static void parse(int argc, char **argv, struct arguments *a)
 		{ "minor", 1, NULL, 'm' },
 		{ "block", 0, NULL, 'b' },
 		{ "volumes", 1, NULL, 'V' },
+		{ "udid", 1, NULL, 'u' },
+		{ "sector", 1, NULL, 'B' },
 		{ 0 },
 	};
 	int option;
@@ -463,6 +482,12 @@ static void parse(int argc, char **argv, struct arguments *a)
 			break;
 		case 'd':
 			a->disk[a->disks++ % DISKS_MAX] = optarg;
+			break;
+		case 'u':
+			a->udid[(a->disks - 1) % DISKS_MAX] = optarg;
+			break;
+		case 'B':
+			a->sector_bytes = (unsigned int)atoi(optarg);
 			break;
 		case 'l':
 			a->len = strtoull(optarg, NULL, 10);
@@ -562,6 +587,8 @@ int main(int argc, char **argv)
 		rc = do_suspend(call, &a, verb[0] == 's');
 	} else if (strcmp(verb, "query") == 0 || strcmp(verb, "stats") == 0) {
 		rc = do_query(call, verb[0] == 's');
+	} else if (strcmp(verb, "claim") == 0) {
+		rc = do_claim(call, &a);
 	} else if (strcmp(verb, "cycle") == 0) {
 		rc = do_cycle(call, &a);
 	} else if (strcmp(verb, "watch") == 0) {

@@ -31,10 +31,24 @@ START_TEST(a_shut_gate_does_not_count)
 	ck_assert_uint_eq(ended, 0);
 	told = 0;
 	release(vio[0], VIO_HOLD_CLUSTER);
-	ticks(VX_PARK_MS / 2 - VX_DRL_TICK_MS);
+	ticks(VX_PARK_MS - VX_DRL_TICK_MS); /* V61: the detach has all of its time again */
 	ck_assert_uint_eq(ended, 0);
 	ck_assert_uint_eq(told, UINT64_C(1) << 10); /* and it is told again */
 	ticks(2 * VX_DRL_TICK_MS);
+	ck_assert_uint_eq(failed, 1);
+}
+END_TEST
+
+#define STALL_MS 66000 /* a token of 30 s, and the default consensus */
+
+/* V61 */
+START_TEST(a_held_write_outlasts_a_stall_of_corosync)
+{
+	iod_set_stall(&hand.iod, STALL_MS);
+	park();
+	ticks(VX_PARK_MS + 2 * STALL_MS);
+	ck_assert_uint_eq(ended, 0);
+	ticks(VX_DRL_TICK_MS);
 	ck_assert_uint_eq(failed, 1);
 }
 END_TEST
@@ -136,6 +150,20 @@ START_TEST(nothing_is_stranded_for_ever)
 }
 END_TEST
 
+/* V61: no node can report an outage while Corosync stalls, before the first report or after it. */
+START_TEST(a_queued_read_outlasts_a_stall_of_corosync)
+{
+	iod_set_stall(&hand.iod, STALL_MS);
+	strand(IO_READ);
+	disks_away(STALL_MS, false);
+	disks_away(VX_OUTAGE_DOUBT_MS, true);
+	disks_away(STALL_MS, false);
+	ck_assert_uint_eq(ended, 0);
+	disks_away(VX_OUTAGE_AFTER_MS, false);
+	ck_assert_uint_eq(failed, 1);
+}
+END_TEST
+
 START_TEST(a_flush_is_not_tried_again)
 {
 	strand(IO_FLUSH);
@@ -188,6 +216,8 @@ int main(void)
 	tcase_add_checked_fixture(all, world_open, world_close);
 	tcase_add_test(all, only_the_failed_plex_is_told);
 	tcase_add_test(all, a_shut_gate_does_not_count);
+	tcase_add_test(all, a_held_write_outlasts_a_stall_of_corosync);
+	tcase_add_test(all, a_queued_read_outlasts_a_stall_of_corosync);
 	tcase_add_test(all, writes_fail_for_a_while);
 	tcase_add_test(all, nothing_is_parked_in_a_dead_volume);
 	tcase_add_test(all, an_outage_is_waited_out);
