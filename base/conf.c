@@ -2,19 +2,22 @@
 /* The configuration file of a node. */
 #include "base/conf.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
+#include "base/conf_patterns.h"
+#include "base/conf_syntax.h"
+#include "base/conf_text.h"
+#include "base/conf_value.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/paths.h"
 #include "base/text.h"
 
-#define CONF_LINE_MAX 1024
+#define CONF_SHOWN_MAX 128
+#define CONF_WARNINGS_MAX 8
 
 static const struct {
 	const char *name;
@@ -29,114 +32,158 @@ static const struct {
 struct conf {
 	char *value[CONF_COUNT];
 	bool missing; /* there was no file */
+	char warning[CONF_WARNINGS_MAX][VX_REASON_MAX];
+	size_t warning_count;
 };
 
-static char *conf_trim(char *text)
+/* The state of one reading of a file. */
+struct conf_reader {
+	struct conf *conf;
+	const char *path;
+	struct conf_setting setting;
+	int line_of[CONF_COUNT]; /* where each key was set last; 0 if it was not */
+	char cause[VX_REASON_MAX];
+};
+
+const char *conf_key_name(enum conf_key key)
 {
-	while (isspace((unsigned char)*text)) {
-		text++;
-	}
-
-	size_t length = strlen(text);
-
-	while (length > 0 && isspace((unsigned char)text[length - 1])) {
-		text[--length] = '\0';
-	}
-	return text;
+	return conf_table[key].name;
 }
 
-static bool conf_is_number(const char *value, const char *form)
+bool conf_key_is_list(enum conf_key key)
 {
-	char *end;
-	unsigned long least = strtoul(form, &end, 10), most = strtoul(end + 1, NULL, 10), number;
-
-	errno = 0;
-	number = strtoul(value, &end, 10);
-	return isdigit((unsigned char)value[0]) && *end == '\0' && errno == 0 && number >= least &&
-	       number <= most;
+	return conf_table[key].form[0] == '\0';
 }
 
-static bool conf_is_word(const char *value, const char *form)
+static void conf_locate(const struct conf_reader *reader, char out[VX_REASON_MAX])
 {
-	size_t length = strlen(value);
+	snprintf(out, VX_REASON_MAX, "%.200s:%d: %.290s", reader->path, reader->setting.line,
+		 reader->cause);
+}
 
-	for (const char *word = form; word != NULL; word = strchr(word, '|')) {
-		word += *word == '|';
-		if (strcspn(word, "|") == length && strncasecmp(word, value, length) == 0) {
-			return true;
-		}
+/* Keeps reader->cause as a warning, if there is room for one more. */
+static void conf_warn(struct conf_reader *reader)
+{
+	struct conf *conf = reader->conf;
+
+	if (conf->warning_count < CONF_WARNINGS_MAX) {
+		conf_locate(reader, conf->warning[conf->warning_count++]);
 	}
-	return false;
 }
 
-static bool conf_fits(const char *value, const char *form)
+static int conf_refuse(struct conf_reader *reader, const char *typed, const char *cause,
+		       const char *form, const char *advice)
 {
-	if (form[0] == '\0' || value[0] == '\0') {
-		return value[0] != '\0';
+	char shown[CONF_SHOWN_MAX];
+
+	text_escape(typed, shown, sizeof(shown));
+	snprintf(reader->cause, sizeof(reader->cause), "%s = %s: %s%s%s",
+		 conf_key_name(reader->setting.key), shown, cause, form, advice);
+	return -VX_E_SYNTAX;
+}
+
+static int conf_set(struct conf_reader *reader)
+{
+	enum conf_key key = reader->setting.key;
+	const char *typed = reader->setting.value, *form = conf_table[key].form;
+	char value[CONF_VALUE_MAX], **stored = &reader->conf->value[key];
+	const char *advice = conf_value_parse(conf_key_name(key), form, typed, value);
+
+	if (advice != NULL) {
+		return conf_refuse(reader, typed, "may be ", form, advice);
 	}
-	return isdigit((unsigned char)form[0]) ? conf_is_number(value, form) : conf_is_word(value, form);
-}
-
-/* -VX_E_NOTFOUND: there is no such key; -VX_E_SYNTAX: out_form says what the value may be. */
-static int conf_set(struct conf *conf, const char *key, const char *value, const char **out_form)
-{
-	for (int i = 0; i < CONF_COUNT; i++) {
-		if (strcmp(conf_table[i].name, key) == 0) {
-			*out_form = conf_table[i].form;
-			if (!conf_fits(value, *out_form)) {
-				return -VX_E_SYNTAX;
-			}
-			free(conf->value[i]);
-			conf->value[i] = strdup(value);
-			return conf->value[i] != NULL ? 0 : -ENOMEM;
-		}
+	if (reader->line_of[key] != 0 && strcmp(*stored, value) != 0) {
+		snprintf(reader->cause, sizeof(reader->cause), "%s = %s replaces the value %s of line %d",
+			 conf_key_name(key), value, *stored, reader->line_of[key]);
+		conf_warn(reader);
 	}
-	return -VX_E_NOTFOUND;
+	free(*stored);
+	*stored = strdup(value);
+	return *stored != NULL ? 0 : -ENOMEM;
 }
 
-/* One line, without its end; what is wrong with it goes to out_reason. */
-static int conf_take_line(struct conf *conf, char *line, const char *where, char *out_reason)
+/* Such a pattern is valid, but more likely a piece of a path or several names in one. */
+static void conf_check_pattern(struct conf_reader *reader, const char *pattern)
 {
-	char *key = conf_trim(line), *equal = strchr(key, '=');
-	char shown[64], shown_value[128];
-	const char *form;
+	const char *doubt = NULL;
+
+	if (pattern[strspn(pattern, "{")] != '/') {
+		doubt = "this is no absolute path; write each path in full, and quote one with blanks";
+	} else if (strpbrk(pattern, ",;") != NULL && strpbrk(pattern, "{[") == NULL) {
+		doubt = "this is read as one path; if it is several, write each in full";
+	}
+	if (doubt != NULL) {
+		conf_refuse(reader, pattern, doubt, "", "");
+		conf_warn(reader);
+	}
+}
+
+/* Appends the patterns of a list from conf_patterns_parse(), which it cuts, to the stored ones. */
+static int conf_append(struct conf_reader *reader, char *list)
+{
+	enum conf_key key = reader->setting.key;
+	char **stored = &reader->conf->value[key];
+	size_t used = reader->line_of[key] != 0 ? strlen(*stored) : 0;
+	char *all = realloc(*stored, used + strlen(list) + 1);
+
+	if (all == NULL) {
+		return -ENOMEM;
+	}
+	*stored = all;
+	strcpy(all + used, list + (used == 0));
+	for (char *pattern = list + 1, *end = strchr(list, '\0'); pattern < end;) {
+		size_t length = conf_pattern_length(pattern);
+
+		pattern[length] = '\0';
+		conf_check_pattern(reader, pattern);
+		pattern += length + 1;
+	}
+	return 0;
+}
+
+static int conf_add(struct conf_reader *reader)
+{
+	const char *typed = reader->setting.value, *fault, *at;
+	char *list = NULL;
+	size_t length = 0;
+	FILE *out = open_memstream(&list, &length);
 	int rc;
 
-	if (*key == '\0') {
-		return 0;
+	if (out == NULL) {
+		return -ENOMEM;
 	}
-	if (equal == NULL) {
-		snprintf(out_reason, VX_REASON_MAX, "%s: not `key = value`", where);
-		return -VX_E_SYNTAX;
+	fault = conf_patterns_parse(typed, out, &at);
+	if (fclose(out) != 0 || list == NULL) {
+		rc = -ENOMEM;
+	} else if (fault != NULL) {
+		rc = conf_refuse(reader, at, fault, "", "");
+	} else if (length == 0) {
+		rc = conf_refuse(reader, typed, "may be any text, but not nothing", "", "");
+	} else {
+		rc = conf_append(reader, list);
 	}
-	*equal = '\0';
-	key = conf_trim(key);
-	rc = conf_set(conf, key, conf_trim(equal + 1), &form);
-	text_escape(key, shown, sizeof(shown));
-	text_escape(conf_trim(equal + 1), shown_value, sizeof(shown_value));
-	if (rc == -VX_E_NOTFOUND) {
-		snprintf(out_reason, VX_REASON_MAX, "%s: unknown key '%s'", where, shown);
-		return -VX_E_SYNTAX;
-	}
-	if (rc == -VX_E_SYNTAX) {
-		snprintf(out_reason, VX_REASON_MAX, "%s: %s = %s: may be %s", where, shown, shown_value,
-			 form[0] != '\0' ? form : "any text, but not nothing");
-	}
+	free(list);
 	return rc;
 }
 
 static int conf_parse(struct conf *conf, FILE *file, const char *path, char *out_reason)
 {
-	char line[CONF_LINE_MAX], where[256];
-	int rc = 0;
+	struct conf_reader reader = { .conf = conf, .path = path };
+	char *text = NULL;
+	int rc = conf_text_read(file, &text);
+	struct conf_syntax syntax = { .rest = text };
 
-	for (int number = 1; rc == 0 && fgets(line, sizeof(line), file) != NULL; number++) {
-		line[strcspn(line, "#\n")] = '\0';
-		snprintf(where, sizeof(where), "%.240s:%d", path, number);
-		rc = conf_take_line(conf, line, where, out_reason);
+	while (rc == 0 && (rc = conf_syntax_next(&syntax, &reader.setting, reader.cause)) > 0) {
+		rc = conf_key_is_list(reader.setting.key) ? conf_add(&reader) : conf_set(&reader);
+		reader.line_of[reader.setting.key] = reader.setting.line;
 	}
-	if (rc == 0 && ferror(file)) { /* a directory, for one */
-		rc = -errno;
+	free(text);
+	if (rc == -VX_E_SYNTAX) {
+		conf_locate(&reader, out_reason);
+	} else if (rc == -EILSEQ) {
+		snprintf(out_reason, VX_REASON_MAX,
+			 "%s: begins as UTF-16 or UTF-32, but does not go on so; save it as UTF-8", path);
+	} else if (rc != 0) {
 		snprintf(out_reason, VX_REASON_MAX, "%s: %s", path, strerror(-rc));
 	}
 	return rc;
@@ -206,6 +253,11 @@ bool conf_is_missing(const struct conf *conf, char *out_text)
 	return true;
 }
 
+const char *conf_warning(const struct conf *conf, size_t index)
+{
+	return index < conf->warning_count ? conf->warning[index] : NULL;
+}
+
 const char *conf_get(const struct conf *conf, enum conf_key key)
 {
 	return conf->value[key];
@@ -213,10 +265,7 @@ const char *conf_get(const struct conf *conf, enum conf_key key)
 
 bool conf_get_bool(const struct conf *conf, enum conf_key key)
 {
-	const char *value = conf->value[key];
-
-	return strcasecmp(value, "yes") == 0 || strcasecmp(value, "on") == 0 ||
-	       strcmp(value, "1") == 0;
+	return strcmp(conf->value[key], "yes") == 0;
 }
 
 unsigned int conf_get_number(const struct conf *conf, enum conf_key key)

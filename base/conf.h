@@ -7,11 +7,12 @@
 #define VX_BASE_CONF_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #define CONF_YES_NO "yes|no|on|off|1|0"
 
-/* X(key, default, what a value may be: words, "LEAST-MOST" or "" for any text, meaning) */
+/* X(key, default, what a value may be: words, "LEAST-MOST" or "" for a list of patterns, meaning) */
 #define CONF_KEYS(X) \
 	X(disks, "/dev/disk/by-id/*", "", "shell patterns of the disks that vxha may see") \
 	X(disk_identity, "wwid", "wwid|node", "whether a disk has the same WWID on all nodes") \
@@ -33,6 +34,10 @@ enum conf_key {
 
 struct conf;
 
+const char *conf_key_name(enum conf_key key);
+/* Several lines with such a key add up; of any other key the last line counts. */
+bool conf_key_is_list(enum conf_key key);
+
 /*
  * Reads the file (NULL: the standard one; a missing standard file means all defaults).
  * On a mistake returns -VX_E_SYNTAX and puts "FILE:LINE: what" into out_reason (VX_REASON_MAX).
@@ -42,6 +47,12 @@ void conf_free(struct conf *conf);
 /* Is the standard file missing? Then out_text (VX_REASON_MAX) says so, and all that is used
  * instead. */
 bool conf_is_missing(const struct conf *conf, char *out_text);
+/* The index-th doubt about a file that was accepted, as "FILE:LINE: what"; NULL after the last. */
+const char *conf_warning(const struct conf *conf, size_t index);
+/*
+ * The value in its clean form. A list is patterns separated by one blank each; a blank within a
+ * pattern has a backslash before it (conf_pattern_length()).
+ */
 const char *conf_get(const struct conf *conf, enum conf_key key);
 bool conf_get_bool(const struct conf *conf, enum conf_key key);
 unsigned int conf_get_number(const struct conf *conf, enum conf_key key);

@@ -160,7 +160,8 @@ START_TEST(conf_missing_is_told)
 	ck_assert(conf_is_missing(conf, text));
 	ck_assert_str_eq(text,
 			 "/nonexistent/vxha.conf does not exist, the defaults are used: disks = "
-			 "/dev/disk/by-id/*, fencing = pacemaker, debug = no, io_threads = 0, "
+			 "/dev/disk/by-id/*, disk_identity = wwid, "
+			 "fencing = pacemaker, debug = no, io_threads = 0, "
 			 "io_timeout_s = 60, outage_wait_s = 600, resync_slow_ms = 0, "
 			 "dirty_max_mib = 32768, realtime = yes");
 	conf_free(conf);
