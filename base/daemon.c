@@ -17,6 +17,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/oom.h"
 #include "base/paths.h"
 
 #define DAEMON_READY '\0' /* never part of a text */
@@ -24,6 +25,7 @@
 struct daemon {
 	int pid_fd;
 	int parent_fd; /* -1: foreground, or told already */
+	int oom_error; /* reported once the log is there */
 	char path[PATH_MAX];
 };
 
@@ -119,13 +121,36 @@ static int daemon_background(int *out_parent_fd)
 	return chdir("/") == 0 ? 0 : -errno;
 }
 
+/*
+ * A daemon that is started again on a read-only /run finds its old pid file. It can only get a read
+ * lock, which daemon_running() sees as well, and has to look for another holder itself.
+ */
+static int daemon_lock_read_only(struct daemon *daemon, pid_t *out_pid)
+{
+	struct flock own = { .l_type = F_RDLCK, .l_whence = SEEK_SET };
+	struct flock other = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+	bool locked;
+
+	daemon->pid_fd = open(daemon->path, O_RDONLY | O_CLOEXEC);
+	if (daemon->pid_fd < 0) {
+		return -EROFS;
+	}
+	locked = fcntl(daemon->pid_fd, F_SETLK, &own) == 0;
+	if (fcntl(daemon->pid_fd, F_GETLK, &other) == 0 && other.l_type == F_UNLCK && locked) {
+		return 0;
+	}
+	*out_pid = other.l_pid;
+	close(daemon->pid_fd);
+	return -VX_E_BUSY;
+}
+
 static int daemon_lock(struct daemon *daemon, pid_t *out_pid)
 {
 	struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
 
 	daemon->pid_fd = open(daemon->path, O_RDWR | O_CREAT | O_CLOEXEC, 0644);
 	if (daemon->pid_fd < 0) {
-		return -errno;
+		return errno == EROFS ? daemon_lock_read_only(daemon, out_pid) : -errno;
 	}
 	if (fcntl(daemon->pid_fd, F_SETLK, &lock) != 0) {
 		int error = errno;
@@ -136,8 +161,9 @@ static int daemon_lock(struct daemon *daemon, pid_t *out_pid)
 		close(daemon->pid_fd);
 		return error == EACCES || error == EAGAIN ? -VX_E_BUSY : -error;
 	}
-	if (ftruncate(daemon->pid_fd, 0) != 0 || dprintf(daemon->pid_fd, "%d\n", getpid()) < 0) {
-		return -errno;
+	/* The lock names the daemon. The text is for people, and a full /run may have no room for it. */
+	if (ftruncate(daemon->pid_fd, 0) == 0) {
+		dprintf(daemon->pid_fd, "%d\n", getpid());
 	}
 	return 0;
 }
@@ -166,6 +192,8 @@ int daemon_start(const char *name, bool foreground, struct daemon **out_daemon, 
 		abort();
 	}
 	signal(SIGPIPE, SIG_IGN);
+	signal(SIGXFSZ, SIG_IGN); /* a log file at its limit is a failed write, as on a full disk */
+	signal(SIGHUP, SIG_IGN);  /* until the main loop takes it */
 	daemon->parent_fd = -1;
 	daemon_pid_path(name, daemon->path, sizeof(daemon->path));
 	rc = path_make_dirs(&where);
@@ -185,6 +213,7 @@ int daemon_start(const char *name, bool foreground, struct daemon **out_daemon, 
 		free(daemon);
 		return rc;
 	}
+	daemon->oom_error = oom_protect();
 	log_copy(daemon->parent_fd);
 	*out_daemon = daemon;
 	return 0;
@@ -194,6 +223,11 @@ int daemon_ready(struct daemon *daemon)
 {
 	static const char ready = DAEMON_READY;
 
+	if (daemon->oom_error != 0) {
+		log_notice("the OOM killer may end this daemon: oom_score_adj cannot be lowered (%s); "
+			   "that needs CAP_SYS_RESOURCE",
+			   vx_strerror(daemon->oom_error));
+	}
 	sd_notify(0, "READY=1");
 	if (daemon->parent_fd < 0) {
 		return 0;

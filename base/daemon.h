@@ -16,7 +16,7 @@ struct daemon; /* the pid file and the parent's pipe */
 /*
  * Locks /run/vxha/NAME.pid. Unless foreground, forks first: the parent waits until
  * daemon_ready() and exits with 0, or until the child's end and exits with its code (1 if it
- * was killed). Only the daemon returns from here.
+ * was killed). Only the daemon returns from here; it is exempt from the OOM killer (base/oom.h).
  * What the log says of errors and warnings until daemon_ready() is on the parent's stderr, too: who
  * fails logs why, and ends. -VX_E_BUSY: it runs already (*out_pid is its pid), the caller says so;
  * other errors were said on stderr.

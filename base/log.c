@@ -21,6 +21,7 @@
 #include <qb/qbdefs.h>
 
 #include "base/limits.h"
+#include "base/log_file.h"
 #include "base/paths.h"
 
 #define LOG_BLACKBOX_BYTES (1024 * 1024)
@@ -168,7 +169,7 @@ static void log_last_words(const char *text)
 	if (log_blackbox_path[0] != '\0') {
 		(void)qb_log_blackbox_write_to_file(log_blackbox_path);
 	}
-	fd = open(log_file_path, O_WRONLY | O_APPEND | O_CLOEXEC);
+	fd = open(log_file_path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0666);
 	if (fd >= 0) {
 		log_end_say(&end, log_say_to_file, fd);
 		close(fd);
@@ -251,6 +252,7 @@ static void log_blackbox_prepare(void)
 int log_start(const char *name, bool foreground, bool debug)
 {
 	const char *dir = path_log_dir();
+	int file_error = 0;
 
 	log_name = name;
 	qb_log_init(name, LOG_DAEMON, LOG_NOTICE);
@@ -263,7 +265,7 @@ int log_start(const char *name, bool foreground, bool debug)
 
 	(void)mkdir(dir, 0750);
 	snprintf(log_file_path, sizeof(log_file_path), "%s/%s.log", dir, name);
-	log_file_target = qb_log_file_open(log_file_path);
+	log_file_target = log_file_open(log_file_path, &file_error);
 	if (log_file_target >= 0) {
 		qb_log_format_set(log_file_target, "%T %N[%P] %p: %b");
 		qb_log_filter_ctl(log_file_target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*",
@@ -286,9 +288,6 @@ int log_start(const char *name, bool foreground, bool debug)
 	qb_log_thread_start();
 	/* libqb's thread must be there before a target is told to use it */
 	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_TRUE);
-	if (log_file_target >= 0) {
-		qb_log_ctl(log_file_target, QB_LOG_CONF_THREADED, QB_TRUE);
-	}
 
 	struct sigaction crash = { .sa_handler = log_on_crash,
 				   .sa_flags = SA_RESETHAND | SA_NODEFER };
@@ -297,11 +296,22 @@ int log_start(const char *name, bool foreground, bool debug)
 	for (size_t i = 0; i < sizeof(fatal) / sizeof(fatal[0]); i++) {
 		sigaction(fatal[i], &crash, NULL);
 	}
-	if (log_file_target < 0) {
+	if (log_file_target < 0 || file_error != 0) {
 		log_warning("cannot write %s (%s): what is said goes to the system's log only",
-			    log_file_path, strerror(-log_file_target));
+			    log_file_path, strerror(file_error != 0 ? -file_error : -log_file_target));
 	}
 	return 0;
+}
+
+bool log_is_started(void)
+{
+	return log_blackbox_path[0] != '\0';
+}
+
+void log_reopen(void)
+{
+	log_file_reopen();
+	log_info("the log file was reopened"); /* this line makes the writer do it now */
 }
 
 void log_debug_set(bool debug)

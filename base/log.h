@@ -28,6 +28,9 @@
  */
 int log_start(const char *name, bool foreground, bool debug);
 void log_stop(void);
+bool log_is_started(void);
+/* Opens the log file anew, after it was rotated. The main loop calls it on SIGHUP. */
+void log_reopen(void);
 /*
  * Errors and warnings go to fd, too, as lines "NAME: TEXT": said before log_start() it holds from
  * then on. -1: no more.

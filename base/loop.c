@@ -3,11 +3,14 @@
 #include "base/loop.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <time.h>
 
 #include <qb/qbloop.h>
 #include <qb/qbdefs.h>
+
+#include "base/log.h"
 
 /* All that happens is served in its order: of lower ones libqb leaves out every third turn, which costs a call of the
  * kernel each time. */
@@ -34,6 +37,13 @@ struct loop {
 	int signal_count;
 };
 
+static void loop_on_hangup(void *ctx, int signal)
+{
+	(void)ctx;
+	(void)signal;
+	log_reopen();
+}
+
 int loop_create(struct loop **out_loop)
 {
 	struct loop *loop = calloc(1, sizeof(*loop));
@@ -44,6 +54,10 @@ int loop_create(struct loop **out_loop)
 	loop->qb = qb_loop_create();
 	if (loop->qb == NULL) {
 		free(loop);
+		return -ENOMEM;
+	}
+	if (log_is_started() && loop_signal_add(loop, SIGHUP, loop_on_hangup, NULL) != 0) {
+		loop_destroy(loop);
 		return -ENOMEM;
 	}
 	*out_loop = loop;

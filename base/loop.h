@@ -14,6 +14,7 @@
 
 struct loop;
 
+/* A loop that is made after log_start() reopens the log file on SIGHUP. */
 int loop_create(struct loop **out_loop);
 void loop_destroy(struct loop *loop);
 /* Runs until loop_stop(). */

@@ -3,6 +3,7 @@
 #include "base/paths.h"
 
 #include <errno.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
@@ -52,9 +53,10 @@ int path_make_dirs(const char **out_failed)
 	const struct {
 		const char *path;
 		mode_t mode;
-	} dir[] = { { path_run_dir(), 0755 }, /* group vxha reaches its socket */
-		    { path_state_dir(), 0750 },
-		    { path_log_dir(), 0750 } };
+		bool optional; /* without a log file a daemon logs to syslog, and says so */
+	} dir[] = { { path_run_dir(), 0755, false }, /* group vxha reaches its socket */
+		    { path_state_dir(), 0750, false },
+		    { path_log_dir(), 0750, true } };
 
 	for (size_t i = 0; i < sizeof(dir) / sizeof(dir[0]); i++) {
 		int rc = mkdir(dir[i].path, dir[i].mode);
@@ -64,7 +66,7 @@ int path_make_dirs(const char **out_failed)
 		} else if (errno == EEXIST) {
 			rc = 0; /* as it is: somebody may have wanted it so */
 		}
-		if (rc != 0) {
+		if (rc != 0 && !dir[i].optional) {
 			*out_failed = dir[i].path;
 			return -errno;
 		}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The log file of a daemon, as a target of libqb. After the start only a thread of its own opens
+ * and writes it, so a full, read-only or hung file system holds up no other thread. libqb's log
+ * thread would: it writes while it holds the spin lock that each caller of qb_log() takes. A file
+ * that cannot be opened or written is tried again with each line.
+ */
+#ifndef VX_BASE_LOG_FILE_H
+#define VX_BASE_LOG_FILE_H
+
+/*
+ * Returns the target, or -errno. path must live as long as the target. *out_error is 0, or -errno
+ * if the file cannot be opened now. A process has one such target.
+ */
+int log_file_open(const char *path, int *out_error);
+/* The next line opens the path anew. Any thread. */
+void log_file_reopen(void);
+
+#endif
