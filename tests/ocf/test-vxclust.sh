@@ -184,6 +184,17 @@ foreign_daemons() {
 	run vxclust monitor 190 && equal mark "$(head -n 1 "$VXHA_RUN_DIR/resource")" rsc
 }
 
+# No file can be made below a regular file, not even by root.
+run_unwritable() {
+	new_node
+	: >"$work/node/file"
+	: >"$work/node/my.conf"
+	VXHA_RUN_DIR=$work/node/file/run VXHA_STATE_DIR=$work/node/file/state
+	OCF_RESKEY_config=$work/node/my.conf run vxclust start 0 && grep -qx "vxiod conf=$work/node/my.conf" "$FAKE/conf" || return
+	recurring
+	run vxclust monitor 0 && run vxclust stop 0
+}
+
 not_installed() {
 	new_node
 	rm "$work"/node/bin/vx*
@@ -301,4 +312,5 @@ check "I/O of a killed vxiod that does not end fails the stop" io_stays
 check "a vxiod that cannot be started fails no stop" broken_vxiod
 check "validate-all looks at the parameters, at level 10 at the node" validate
 check "unknown actions" unknown_action
+check "run and state directories that cannot be written fail nothing" run_unwritable
 finish

@@ -310,6 +310,83 @@ mute_start() {
 	done
 }
 
+# The time-out is longer than the test may take.
+hopeless_start() {
+	patience=30
+	for daemon in vxiod vxclustd; do
+		member
+		OCF_RESKEY_CRM_meta_timeout=3600000
+		rm "$FAKE/run.$daemon" "$FAKE/mode.data"
+		echo '20 vxha vxdg ERROR V-80-1-1040 Node a is not in a cluster' >"$FAKE/fail.import"
+		run vxdg start 1 "cannot be activated: $daemon is not running" || return
+		: >"$FAKE/run.$daemon"
+	done
+	printf 'state: out of cluster\nreason: user initiated stop\n' >"$FAKE/state"
+	run vxdg start 1 "this node is not in the cluster: user initiated stop" || return
+	echo "state: cluster member" >"$FAKE/state"
+	echo '20 vxha vxdg ERROR V-80-1-1008 Disk group data: import failed: it belongs to cluster other' >"$FAKE/fail.import"
+	run vxdg start 1 "is not imported: Disk group data: import failed: it belongs to cluster other"
+}
+
+daemon_dies_during_start() {
+	member
+	patience=30 OCF_RESKEY_CRM_meta_timeout=3600000
+	rm "$FAKE/mode.data"
+	echo '20 vxha vxdg ERROR V-80-1-1045 Cluster reconfiguration in progress: try again' >"$FAKE/fail.import"
+	# shellcheck disable=SC2016 # it is for the other shell
+	timeout 30 sh -c 'until grep -qs import "$FAKE/calls"; do sleep 0.1; done; rm "$FAKE/run.vxclustd"' &
+	run vxdg start 1 "cannot be activated: vxclustd is not running"
+}
+
+# With a token of 30 s a change may take 66 s more. The limit shows in how "timeout" is called.
+long_token() {
+	member
+	ln -s "$here/fake-vx" "$work/node/bin/corosync-cmapctl"
+	printf 'runtime.config.totem.%s (u32) = %s\n' token 30000 consensus 36000 >"$FAKE/cmap"
+	# shellcheck disable=SC2016 # it is for the other shell
+	printf '#!/bin/sh\necho "timeout $*" >>"$FAKE/calls"\nexec /usr/bin/timeout "$@"\n' >"$work/node/bin/timeout"
+	chmod 755 "$work/node/bin/timeout"
+	run vxdg start 0 && called "timeout -k 1 96 vxdg -g data set activation=sw"
+}
+
+by_id() {
+	member
+	rm "$FAKE/mode.data"
+	echo data >"$FAKE/name.7.8.b"
+	OCF_RESKEY_dgid=7.8.b
+	export OCF_RESKEY_dgid
+	run vxdg start 0 && called "vxdg -s import 7.8.b" && not_called "import data" && run vxdg monitor 0 &&
+		run vxdg stop 0 && called "vxdg -g data set activation=off" || return
+	rm "$FAKE/mode.data"
+	echo logs >"$FAKE/name.7.8.b"
+	run vxdg start 1 "disk group logs has the id 7.8.b, but this resource is for the group data" || return
+	OCF_RESKEY_dgid='-f' run vxdg validate-all 6 "dgid: '-f'"
+}
+
+# The other group is an error for every action that would use it, and the stop leaves it alone.
+other_id() {
+	started || return
+	: >"$FAKE/calls"
+	OCF_RESKEY_dgid=7.8.b OCF_RESKEY_deport_on_stop=1
+	export OCF_RESKEY_dgid OCF_RESKEY_deport_on_stop
+	for action in monitor reload-agent start; do
+		run vxdg $action 1 "disk group data has the id 1.2.a, but this resource is for the group data with the id 7.8.b" || return
+	done
+	run vxdg stop 0 && not_called activation= && not_called deport && not_called vxvol
+}
+
+# No file can be made below a regular file, not even by root.
+run_unwritable() {
+	member
+	: >"$work/node/file"
+	VXHA_RUN_DIR=$work/node/file/run
+	run vxdg start 0 || return
+	recurring
+	run vxdg monitor 0 && OCF_CHECK_LEVEL=10 run vxdg monitor 0 || return
+	not_all_start
+	run vxdg reload-agent 0 && run vxdg stop 0
+}
+
 # One that hangs is replaced, then all is as ever.
 mute_stop() {
 	started && : >"$FAKE/mute.vxconfigd" && run vxdg stop 0 && called "vxconfigd -k" &&
@@ -517,6 +594,12 @@ check "without vxconfigd the group is degraded, and stop starts vxconfigd" witho
 check "vxconfigd hangs: degraded, and nobody waits for it" mute_vxconfigd
 check "other daemons hang: vxiod is a failure, vxclustd is another resource's" mute_others
 check "start says at once who hangs" mute_start
+check "a start that cannot succeed fails within seconds" hopeless_start
+check "... also if a daemon dies while it waits" daemon_dies_during_start
+check "a change may take as much longer as Corosync may stall" long_token
+check "dgid: the group is imported by its id" by_id
+check "dgid: a group with the name and another id is never served" other_id
+check "a run directory that cannot be written fails nothing" run_unwritable
 check "stop replaces a vxconfigd that hangs" mute_stop
 check "a stop that can change nothing: vxiod says whether it is one" stop_by_vxiod
 check "a disk that no node sees fails no node" lost_disk
