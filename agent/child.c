@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/oom.h"
 
 #define CHILD_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 #define CHILD_PATH_MAX 4096
@@ -229,6 +230,9 @@ static int child_begin(struct child *child, const struct child_spec *spec)
 		}
 	}
 	rc = child_start(spec, output, &pid);
+	if (rc == 0 && spec->expendable) {
+		(void)oom_unprotect(pid);
+	}
 	return rc != 0 ? rc : child_watch(child, pid);
 }
 

@@ -20,6 +20,7 @@ struct child_spec {
 		*argv; /* ends with NULL; argv[0] is looked up in PATH unless it has a '/' */
 	int socket;    /* its standard input and output; -1: /dev/null, and the output is kept */
 	unsigned int timeout_ms; /* SIGKILL after that; 0: never */
+	bool expendable; /* it does not inherit the daemon's exemption from the OOM killer */
 };
 
 struct child_end {

@@ -153,6 +153,9 @@ static void fence_on_packet(void *ctx, int revents)
 	case FENCE_LOST:
 		fence->ops->lost(fence->ctx);
 		return;
+	case FENCE_CONNECTED:
+		fence->ops->connected(fence->ctx);
+		return;
 	}
 }
 

@@ -35,6 +35,8 @@ struct fence_ops {
 	void (*fenced)(void *ctx, const char *node);
 	/* The connection to the fencer was lost: what it told meanwhile is not known. */
 	void (*lost)(void *ctx);
+	/* The helper has connected to the fencer, for example after a restart of Pacemaker. */
+	void (*connected)(void *ctx);
 };
 
 /*

@@ -49,6 +49,9 @@ static void helper_connect(struct helper *helper)
 	if (helper->fencer != NULL && helper->error != 0 && clock_ms() >= helper->connect_ms) {
 		helper->error = fencer_connect(helper->fencer, helper_on_fenced, helper);
 		helper->connect_ms = clock_ms() + HELPER_AGAIN_MS;
+		if (helper->error == 0) {
+			helper_say(helper, &(const struct fence_word){ .what = FENCE_CONNECTED });
+		}
 	}
 }
 

@@ -15,6 +15,7 @@ static const char *const fence_text_what[] = {
 	[FENCE_LOOKED] = "looked",
 	[FENCE_FENCED] = "fenced",
 	[FENCE_LOST] = "lost",
+	[FENCE_CONNECTED] = "connected",
 };
 
 size_t fence_text_look(char *out, uint64_t serial, bool apart)

@@ -7,6 +7,7 @@
  *   words      looked SERIAL ERROR [NODE...]     a fencing of these is under way
  *              fenced NODE
  *              lost
+ *              connected
  *
  * Both ends are of one build and start each other, so there is no version.
  */
@@ -19,7 +20,7 @@
 
 #include "base/limits.h"
 
-enum fence_what { FENCE_LOOKED, FENCE_FENCED, FENCE_LOST };
+enum fence_what { FENCE_LOOKED, FENCE_FENCED, FENCE_LOST, FENCE_CONNECTED };
 
 struct fence_word {
 	enum fence_what what;

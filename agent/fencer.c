@@ -117,6 +117,10 @@ int fencer_tell_each_other(struct fencer *fencer)
 	return rc < 0 ? rc : 0;
 }
 
+/*
+ * A duplicate does not count as under way. The operation that it was merged with is listed for as
+ * long as it runs, and the duplicate stays pending for ever if the originator of that one dies.
+ */
 int fencer_history(struct fencer *fencer, const char *node, bool is_id,
 		   void (*fn)(void *ctx, const struct fencer_entry *entry), void *ctx)
 {
@@ -130,7 +134,8 @@ int fencer_history(struct fencer *fencer, const char *node, bool is_id,
 			.node = at->target,
 			.action = at->action,
 			.when_s = at->completed > 0 ? (uint64_t)at->completed : 0,
-			.pending = at->state != st_done && at->state != st_failed,
+			.pending = at->state != st_done && at->state != st_failed &&
+				   at->state != st_duplicate,
 		};
 
 		if (at->target != NULL &&

@@ -19,7 +19,7 @@
 #include "base/paths.h"
 #include "base/timeouts.h"
 
-#define PACEMAKER_ARGS_MAX 10
+#define PACEMAKER_ARGS_MAX 12
 #define PACEMAKER_LOG_MAX 200 /* of a tool's output in a log line */
 
 struct pacemaker_request {
@@ -27,6 +27,8 @@ struct pacemaker_request {
 	void (*fn)(void *ctx, enum pacemaker_answer answer); /* NULL: nobody wants the output */
 	void *ctx;
 	uint32_t timeout_ms;
+	bool reads_cib;	    /* the output goes to cib_parse() */
+	bool fences, split; /* the options follow the fencing policy when the tool starts */
 };
 
 struct pacemaker_lane {
@@ -41,6 +43,7 @@ struct pacemaker_lane {
 struct pacemaker {
 	struct loop *loop;
 	struct pacemaker_lane node, fencing, attribute;
+	struct cib cib; /* as last read */
 };
 
 static void pacemaker_start(struct pacemaker_lane *lane);
@@ -175,6 +178,9 @@ static void pacemaker_on_end(void *ctx, const struct child_end *end)
 
 	lane->child = NULL;
 	pacemaker_log_end(lane, request, end);
+	if (request->reads_cib && end->status == 0) {
+		cib_parse(end->output, &lane->pacemaker->cib);
+	}
 	if (request->fn != NULL) {
 		request->fn(request->ctx, pacemaker_answer(end));
 	}
@@ -190,12 +196,51 @@ static void pacemaker_on_start_failure(void *ctx)
 	pacemaker_on_end(lane, &end);
 }
 
+/* The fencer merges only requests with the same action, so ours must have the action of Pacemaker's own. */
+static int pacemaker_spawn_fencing(struct pacemaker_lane *lane)
+{
+	const struct pacemaker_request *request = lane->queue[0];
+	const struct cib *cib = &lane->pacemaker->cib;
+	uint32_t delay_s = request->split ? cib->priority_delay_s : 0;
+	char timeout[16], delay[16];
+	const char *const argv[] = {
+		request->argv[0],
+		cib->fence_action == CIB_FENCE_OFF ? "--fence" : "--reboot",
+		request->argv[2],
+		"--tolerance",
+		"3",
+		"--timeout",
+		timeout,
+		delay_s > 0 ? "--delay" : NULL,
+		delay,
+		NULL,
+	};
+	const struct child_spec spec = {
+		.argv = argv,
+		.socket = -1,
+		.timeout_ms = (cib->fence_timeout_s + delay_s) * 1000 + VX_FENCE_TOOL_MS,
+		.expendable = true,
+	};
+
+	snprintf(timeout, sizeof(timeout), "%u", cib->fence_timeout_s);
+	snprintf(delay, sizeof(delay), "%u", delay_s);
+	log_notice("node=%s pacemaker: the fencer is told to %s (time-out %s s, delay %s s)",
+		   request->argv[2], cib->fence_action == CIB_FENCE_OFF ? "turn it off" : "reboot it",
+		   timeout, delay);
+	return child_spawn(lane->pacemaker->loop, &spec, pacemaker_on_end, lane, &lane->child);
+}
+
 static int pacemaker_spawn(struct pacemaker_lane *lane)
 {
+	if (lane->queue[0]->fences) {
+		return pacemaker_spawn_fencing(lane);
+	}
+
 	const struct child_spec spec = {
 		.argv = (const char *const *)lane->queue[0]->argv,
 		.socket = -1,
 		.timeout_ms = lane->queue[0]->timeout_ms,
+		.expendable = true,
 	};
 
 	return child_spawn(lane->pacemaker->loop, &spec, pacemaker_on_end, lane, &lane->child);
@@ -251,7 +296,33 @@ static bool pacemaker_lane_has(const struct pacemaker_lane *lane, const char *no
 	return false;
 }
 
-int pacemaker_reboot(struct pacemaker *pacemaker, const char *node)
+static int pacemaker_add_cib_query(struct pacemaker_lane *lane)
+{
+	struct pacemaker_request *request;
+
+	if (lane->count > 1 && lane->queue[lane->count - 1]->reads_cib) {
+		return 0; /* one is waiting already */
+	}
+	request = pacemaker_request_new("cibadmin", "--query", "--no-children", "--xpath", CIB_XPATH,
+					NULL);
+	if (request != NULL) {
+		request->reads_cib = true;
+		request->timeout_ms = VX_CIB_QUERY_MS;
+	}
+	return pacemaker_add(lane, request);
+}
+
+int pacemaker_cib_refresh(struct pacemaker *pacemaker)
+{
+	return pacemaker_add_cib_query(&pacemaker->node);
+}
+
+const struct cib *pacemaker_cib(const struct pacemaker *pacemaker)
+{
+	return &pacemaker->cib;
+}
+
+int pacemaker_fence(struct pacemaker *pacemaker, const char *node, bool split)
 {
 	struct pacemaker_request *request;
 
@@ -261,11 +332,11 @@ int pacemaker_reboot(struct pacemaker *pacemaker, const char *node)
 	if (pacemaker_lane_has(&pacemaker->fencing, node)) {
 		return 0; /* it is told already */
 	}
-	log_notice("node=%s pacemaker: the fencer is told to reboot it", node);
-	request =
-		pacemaker_request_new("stonith_admin", "--reboot", node, "--tolerance", "3", NULL);
+	(void)pacemaker_add_cib_query(&pacemaker->fencing); /* else the last known policy counts */
+	request = pacemaker_request_new("stonith_admin", "--reboot", node, NULL);
 	if (request != NULL) {
-		request->timeout_ms = VX_FENCE_TOOL_MS;
+		request->fences = true;
+		request->split = split;
 	}
 	return pacemaker_add(&pacemaker->fencing, request);
 }
@@ -368,6 +439,7 @@ int pacemaker_create(struct loop *loop, struct pacemaker **out_pacemaker)
 		return -ENOMEM;
 	}
 	pacemaker->loop = loop;
+	cib_parse("", &pacemaker->cib);
 	pacemaker->node.pacemaker = pacemaker;
 	pacemaker->fencing.pacemaker = pacemaker;
 	pacemaker->attribute.pacemaker = pacemaker;

@@ -13,6 +13,7 @@
 
 #include <stdbool.h>
 
+#include "agent/cib.h"
 #include "base/loop.h"
 
 struct pacemaker;
@@ -34,12 +35,20 @@ void pacemaker_destroy(struct pacemaker *pacemaker);
 /* Asks Pacemaker's policy to fence the node (attribute terminate=true). */
 int pacemaker_terminate(struct pacemaker *pacemaker, const char *node);
 /*
- * Asks the fencer itself to reboot the node, past Pacemaker's policy, which acts only when its
+ * Asks the fencer itself to fence the node, past Pacemaker's policy, which acts only when its
  * present transition is over: a start that waits for this very fencing would hold it up for
  * minutes. One that is under way is waited for, and so is one that ended within 3 s; an earlier one
  * does not count: whoever asks needs to hear of a new one.
+ *
+ * The request follows stonith-action and stonith-timeout, which are read just before it. split: the
+ * node is out of reach and this side has no majority, so the node may be fencing this one; then
+ * priority-fencing-delay applies.
  */
-int pacemaker_reboot(struct pacemaker *pacemaker, const char *node);
+int pacemaker_fence(struct pacemaker *pacemaker, const char *node, bool split);
+/* Reads the CIB again. That ends before a later pacemaker_fencing_enabled() is answered. */
+int pacemaker_cib_refresh(struct pacemaker *pacemaker);
+/* What was last read with success; the pointer is valid for the life of pacemaker. */
+const struct cib *pacemaker_cib(const struct pacemaker *pacemaker);
 /* A transient attribute of this node. A newer value replaces one that waits. */
 int pacemaker_attr_set(struct pacemaker *pacemaker, const char *name, const char *value);
 /*

@@ -26,7 +26,7 @@
  * safe: no other view can be made without its HELLO or a proof of its fencing.
  *
  *      0 s   somebody joins or is lost: RSTART; all others say HELLO
- *      8 s   no word of the hung one for VX_MUTE_MS: Pacemaker is asked to fence it
+ *      8 s   no word of the hung one for VX_MUTE_MS of delivery: Pacemaker is asked to fence it
  *     16 s   still there (a start that waits for us holds up Pacemaker's policy): the fencer is
  * told +x s   fencing; Corosync tells the loss, the round begins again without it
  *
@@ -59,13 +59,17 @@
 #define VX_FENCE_AGAIN_MS 5000	  /* asked, and still nothing pending: the fencer itself is told */
 #define VX_FENCE_CALL_MS 5000	/* a look, above VX_FENCE_APART_MS; then the helper is replaced */
 #define VX_TOOL_MS 20000	/* one tool of Pacemaker (attrd_updater, crm_resource, crm_mon) */
-#define VX_FENCE_TOOL_MS 120000 /* stonith_admin --reboot waits for the fencing itself */
+#define VX_FENCE_TOOL_MS 120000 /* stonith_admin may take this much longer than stonith-timeout and its delay */
+#define VX_CIB_QUERY_MS 5000	/* node names and fencing policy; after that the last known ones count */
+#define VX_ATTRIBUTES_AGAIN_MS 2000 /* after a restart of Pacemaker the node attributes are set again, */
+#define VX_ATTRIBUTES_AGAIN_MAX_MS 128000 /* ... twice as late each time, up to this */
+#define VX_SHUTDOWN_LEAVE_MS 2500 /* Corosync shuts down, and waits 5 s: a leave that takes longer becomes an abort */
 #define VX_ADM_ANSWER_MS 10000	/* vxclustadm waits for a word of vxclustd */
 #define VX_RSTART_STAGGER_MS 2000 /* the next in seniority starts if the senior one did not */
 #define VX_RSTART_FRESH_MS 1500	  /* fresh nodes let members speak first */
 #define VX_ROUND_MS 20		  /* an answer for a client waits so long for those of the others (R23) */
 #define VX_BUSY_MS 2000		  /* who lets others wait says that it goes on */
-#define VX_MUTE_MS 8000		  /* no word at all: that vxclustd hangs */
+#define VX_MUTE_MS 8000		  /* no word at all: that vxclustd hangs; longer if Corosync stalls */
 #define VX_ADMIT_MS 1000	  /* a joiner that did not ask speaks an older program */
 #define VX_JOIN_AGAIN_MS 1000	  /* who was refused for a reason that may pass tries again */
 #define VX_JOIN_AGAIN_MAX_MS 15000 /* ... twice as late each time, to this */

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/errors.h"
 #include "base/fault.h"
@@ -20,10 +19,9 @@
 
 const char *node_name(void *ctx, uint32_t nodeid)
 {
-	const struct node *node = ctx;
-	const struct cluster_node *known = cluster_node_find(&node->info, nodeid);
+	struct node *node = ctx;
 
-	return known != NULL ? known->name : "";
+	return names_of(&node->names, nodeid);
 }
 
 const char *node_addr(void *ctx, uint32_t nodeid)
@@ -127,6 +125,10 @@ static void fx_store(struct node *node, const struct view_effect *effect)
 {
 	const struct view *view = effect->u.view;
 
+	for (size_t i = 0; i < view->member_count; i++) { /* R24: a member may be removed from the lists */
+		names_remember(&node->names, view->member[i].nodeid,
+			       node_name(node, view->member[i].nodeid));
+	}
 	node_cause(node, view);
 	node_port_reset(node); /* from here on others may say that theirs are up in this view */
 	node_store_epoch(node, effect->token);
@@ -159,9 +161,7 @@ static void fx_settled(struct node *node)
 		   last != NULL ? (unsigned long long)(last->end_us - last->begin_us) / 1000 : 0,
 		   last != NULL ? (unsigned long long)timeline_fence_ms(last, clock_us()) : 0);
 	node->reason[0] = '\0';
-	(void)pacemaker_attr_set(node->pacemaker, "vxclust-role",
-				 view->master == node->info.self ? "master" : "slave");
-	(void)pacemaker_attr_set(node->pacemaker, "vxclust-state", "member");
+	node_attributes_set(node, view->master == node->info.self ? "master" : "slave", "member");
 	node_adm_done(node, ADM_WAITS_START, 0, "");
 	node_adm_settled(node);
 }
@@ -195,8 +195,7 @@ static void fx_gone(struct node *node, const struct view_effect *effect)
 	for (int client = 0; client < NODE_CLIENTS; client++) {
 		node_client_registered(node, (enum node_client)client); /* says: out */
 	}
-	(void)pacemaker_attr_set(node->pacemaker, "vxclust-role", "none");
-	(void)pacemaker_attr_set(node->pacemaker, "vxclust-state", "out");
+	node_attributes_set(node, "none", "out");
 	if (effect->may_pass_ms > 0 && node_start_again(node, effect->may_pass_ms)) {
 		return;
 	}
@@ -222,23 +221,37 @@ static void fx_abort_local(struct node *node, const struct view_effect *effect)
 	node_work_start(node, &node_ask_abort, effect->token, NULL);
 }
 
+/* Where Pacemaker applies priority-fencing-delay: the target is away, and this side has no majority. */
+static bool node_is_split_from(const struct node *node, uint32_t nodeid)
+{
+	for (size_t i = 0; i < node->ring_count; i++) {
+		if (node->ring[i] == nodeid) {
+			return false;
+		}
+	}
+	return 2 * node->ring_count <= node->info.count;
+}
+
 static void fx_ask_fence(struct node *node, uint32_t nodeid, bool again)
 {
 	const char *name = node_name(node, nodeid);
 	int rc;
 
-	if (cluster_node_find(&node->info, nodeid) == NULL) {
-		log_err("%s: not in Corosync's node list, and its fencing is waited for: put it there "
-			"again (then: vxclustadm reinit); if it is off for good: pcs stonith confirm",
-			name);
+	if (!names_is_listed(&node->names, nodeid)) { /* R24: its machine may have another job by now */
+		log_err("node=%s (id %u) was a member and is no longer in corosync.conf, so it is not "
+			"fenced automatically. If it is off: pcs stonith confirm %s",
+			name, nodeid, name);
 		return;
+	}
+	if (names_is_unresolved(&node->names, nodeid)) {
+		node_names_refresh(node); /* for the next request */
 	}
 	if (again) {
 		log_warning("node=%s: its fencing is waited for. If it is off and cannot be fenced: "
 			    "pcs stonith confirm %s",
 			    name, name);
 	}
-	rc = again ? pacemaker_reboot(node->pacemaker, name)
+	rc = again ? pacemaker_fence(node->pacemaker, name, node_is_split_from(node, nodeid))
 		       : pacemaker_terminate(node->pacemaker, name);
 
 	if (rc != 0) {
@@ -408,22 +421,19 @@ void node_abort(struct node *node, const char *reason)
 
 /* ---- Pacemaker ---- */
 
-/* Of Pacemaker's name of a node, which is Corosync's too. 0: not of this cluster. */
-static uint32_t node_of_name(const struct node *node, const char *name)
+void node_names_refresh(struct node *node)
 {
-	for (size_t i = 0; i < node->info.count; i++) {
-		if (strcasecmp(node->info.node[i].name, name) == 0) {
-			return node->info.node[i].nodeid;
-		}
+	if (strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") != 0) {
+		(void)pacemaker_cib_refresh(node->pacemaker);
 	}
-	return 0;
 }
 
 static void node_on_looked(void *ctx, uint64_t cookie, int error, const char *const *name,
 			   size_t count)
 {
 	struct node *node = ctx;
-	uint32_t nodeid[2 * VX_NODES_MAX];
+	uint32_t nodeid[3 * VX_NODES_MAX];
+	bool unknown = false;
 	struct view_event event = {
 		.type = VE_LOOKED, .token = cookie, .error = error, .nodeid = nodeid
 	};
@@ -433,19 +443,32 @@ static void node_on_looked(void *ctx, uint64_t cookie, int error, const char *co
 		node->fencer_error = error;
 		return;
 	}
-	for (size_t i = 0; i < count && i < VX_COUNT_OF(nodeid); i++) {
-		nodeid[event.nodeid_count++] = node_of_name(ctx, name[i]);
+	for (size_t i = 0; i < count && i < 2 * VX_NODES_MAX; i++) {
+		nodeid[event.nodeid_count] = names_find(&node->names, name[i]);
+		unknown = unknown || nodeid[event.nodeid_count] == 0;
+		event.nodeid_count++;
+	}
+	/* R24: a target that is not known here may be any node whose name is not known */
+	for (size_t i = 0; unknown && i < node->info.count; i++) {
+		if (names_is_unresolved(&node->names, node->info.node[i].nodeid)) {
+			nodeid[event.nodeid_count++] = node->info.node[i].nodeid;
+		}
+	}
+	if (unknown) {
+		node_names_refresh(node);
 	}
 	node_event(ctx, &event);
 }
 
 static void node_on_fenced(void *ctx, const char *name)
 {
+	struct node *node = ctx;
 	struct view_event event = { .type = VE_FENCED,
-				    .fenced = name != NULL ? node_of_name(ctx, name) : 0 };
+				    .fenced = name != NULL ? names_find(&node->names, name) : 0 };
 
 	if (name != NULL && event.fenced == 0) {
 		log_notice("Pacemaker fenced %s, which is not in Corosync's node list", name);
+		node_names_refresh(node);
 		return;
 	}
 	if (name != NULL) {
@@ -479,6 +502,7 @@ static void node_on_fencing(void *ctx, enum pacemaker_answer answer)
 void node_fencing_ask(struct node *node)
 {
 	node->fencing_ms = clock_ms();
+	node_names_refresh(node);
 	if (strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") == 0) {
 		node->fencing = true;
 		node->fencing_answer = PACEMAKER_YES;
@@ -506,7 +530,7 @@ int node_create(struct loop *loop, const struct conf *conf, void (*ended)(void *
 		void *ctx, struct node **out_node)
 {
 	static const struct fence_ops fence_ops = { node_on_looked, node_on_fenced,
-						    node_on_fencer_lost };
+						    node_on_fencer_lost, node_attributes_restore };
 	bool unsafe = strcmp(conf_get(conf, CONF_fencing), "unsafe-none") == 0;
 	struct node *node = calloc(1, sizeof(*node));
 
@@ -537,6 +561,8 @@ int node_create(struct loop *loop, const struct conf *conf, void (*ended)(void *
 		node_destroy(node);
 		return rc;
 	}
+	node->names.corosync = &node->info;
+	node->names.pacemaker = pacemaker_cib(node->pacemaker);
 	node->fencing = unsafe;
 	*out_node = node;
 	return 0;
@@ -555,6 +581,7 @@ void node_destroy(struct node *node)
 	loop_timer_cancel(&node->spawn_timer);
 	loop_timer_cancel(&node->gone_timer);
 	loop_timer_cancel(&node->kept_timer);
+	loop_timer_cancel(&node->attributes.timer);
 	proto_free(round_take(&node->kept));
 	node_corosync_close(node); /* what a client leaves behind is said to nobody any more */
 	ipc_server_destroy(node->server);

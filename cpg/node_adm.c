@@ -54,7 +54,7 @@ static bool adm_is_there(const struct node *node, const struct view_member *memb
 				  view_in_ring(node->core, member->nodeid, (uint32_t)member->incarnation));
 }
 
-static Vx__NodeInfo **adm_nodes_make(const struct node *node, Vx__NodeInfo *info)
+static Vx__NodeInfo **adm_nodes_make(struct node *node, Vx__NodeInfo *info)
 {
 	const struct view *view = view_current(node->core);
 	Vx__NodeInfo **list = calloc(VX_NODES_MAX, sizeof(list[0]));
@@ -66,7 +66,7 @@ static Vx__NodeInfo **adm_nodes_make(const struct node *node, Vx__NodeInfo *info
 
 		vx__node_info__init(&info[i]);
 		info[i].nodeid = known->nodeid;
-		info[i].name = (char *)(uintptr_t)known->name;
+		info[i].name = (char *)(uintptr_t)node_name(node, known->nodeid);
 		info[i].addr = (char *)(uintptr_t)known->addr;
 		info[i].nid = member != NULL ? member->nid : (uint32_t)i;
 		info[i].state =
@@ -341,14 +341,9 @@ static void adm_on_switch_late(void *ctx)
 	node_adm_done(node, ADM_WAITS_SWITCH, -VX_E_TIMEOUT, reason);
 }
 
-static const struct cluster_node *adm_node_find(const struct node *node, const char *name)
+static const struct cluster_node *adm_node_find(struct node *node, const char *name)
 {
-	for (size_t i = 0; i < node->info.count; i++) {
-		if (strcmp(node->info.node[i].name, name) == 0) {
-			return &node->info.node[i];
-		}
-	}
-	return NULL;
+	return cluster_node_find(&node->info, names_find(&node->names, name));
 }
 
 /* Why there is nothing to be begun, as far as this node knows; reason "": it may be. */
@@ -442,10 +437,11 @@ static void adm_on_try_setmaster(struct node *node, struct ipc_peer *peer, const
 		adm_answer(peer, msg->cookie, -VX_E_RECONF, hindered);
 	} else {
 		if (reason[0] != '\0') {
-			snprintf(line, sizeof(line), "node %s: %s", to->name, reason);
+			snprintf(line, sizeof(line), "node %s: %s", node_name(node, to->nodeid), reason);
 		} else {
 			snprintf(line, sizeof(line), "change  master %s->%s",
-				 node_name(node, view_current(node->core)->master), to->name);
+				 node_name(node, view_current(node->core)->master),
+				 node_name(node, to->nodeid));
 		}
 		adm_answer(peer, msg->cookie, 0, line);
 	}

@@ -9,9 +9,11 @@
 #include "base/ipc.h"
 #include "base/timeouts.h"
 #include "base/worker.h"
+#include "cpg/corosync_cfg.h"
 #include "cpg/corosync_cmap.h"
 #include "cpg/corosync_cpg.h"
 #include "cpg/corosync_quorum.h"
+#include "cpg/names.h"
 #include "cpg/node.h"
 #include "cpg/packet.h"
 #include "cpg/restart.h"
@@ -87,6 +89,13 @@ struct node_store {
 	struct loop_timer stall;
 };
 
+/* What Pacemaker is to show as attributes of this node. */
+struct node_attributes {
+	const char *role, *state; /* NULL: never set */
+	uint32_t delay_ms;
+	struct loop_timer timer;
+};
+
 struct node {
 	struct loop *loop;
 	const struct conf *conf;
@@ -103,6 +112,11 @@ struct node {
 	} timer_ctx[VT_COUNT];
 
 	struct cluster_info info;
+	struct names names;
+	uint32_t ring[2 * VX_NODES_MAX]; /* nodes of the totem ring */
+	size_t ring_count;
+	struct corosync_cfg *cfg;
+	struct loop_timer shutdown_timer;
 	struct corosync_cpg *cpg;
 	struct corosync_quorum *quorum;
 	struct corosync_timing *timing;
@@ -111,6 +125,7 @@ struct node {
 	uint64_t serial; /* of packets */
 	struct fence *fence;
 	struct pacemaker *pacemaker;
+	struct node_attributes attributes;
 	bool fencing;	    /* is it enabled */
 	bool fencing_asked; /* Pacemaker has not answered yet */
 	enum pacemaker_answer fencing_answer;
@@ -170,6 +185,16 @@ const char *node_addr(void *ctx, uint32_t nodeid);
 const char *node_self_name(const struct node *node);
 void node_abort(struct node *node, const char *reason);
 void node_fencing_ask(struct node *node);
+/* Reads Pacemaker's node names again, unless vxha runs without Pacemaker (R24). */
+void node_names_refresh(struct node *node);
+
+/* node_attributes.c. role and state are constant strings. */
+void node_attributes_set(struct node *node, const char *role, const char *state);
+/* Pacemaker may have been restarted, which erases them. */
+void node_attributes_restore(void *ctx);
+
+/* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
+void node_shutdown_requested(void *ctx, bool forced);
 
 /* node_join.c: Corosync, joining */
 void node_start_try(void *ctx);

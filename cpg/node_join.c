@@ -80,11 +80,14 @@ static void node_on_confchg(void *ctx, const struct view_node *member, size_t me
 
 static void node_on_ring(void *ctx, struct view_ring ring, const uint32_t *nodeid, size_t count)
 {
+	struct node *node = ctx;
 	struct view_event event = {
 		.type = VE_RING, .ring = ring, .nodeid = nodeid, .nodeid_count = count
 	};
 
-	node_event(ctx, &event);
+	node->ring_count = count < VX_COUNT_OF(node->ring) ? count : VX_COUNT_OF(node->ring);
+	memcpy(node->ring, nodeid, node->ring_count * sizeof(node->ring[0]));
+	node_event(node, &event);
 }
 
 static void node_on_corosync_died(void *ctx, const char *reason)
@@ -109,6 +112,7 @@ static void node_on_timing(void *ctx)
 	struct node *node = ctx;
 	uint32_t stall_ms = corosync_timing_stall_ms(node->timing);
 
+	view_set_stall(node->core, stall_ms);
 	if (stall_ms == node->stall_ms) {
 		return;
 	}
@@ -123,6 +127,9 @@ void node_corosync_close(struct node *node)
 	corosync_cpg_destroy(node->cpg);
 	corosync_quorum_destroy(node->quorum);
 	corosync_timing_destroy(node->timing);
+	corosync_cfg_destroy(node->cfg); /* last: it lets a shutdown of Corosync go on (R25) */
+	loop_timer_cancel(&node->shutdown_timer);
+	node->cfg = NULL;
 	node->cpg = NULL;
 	node->quorum = NULL;
 	node->timing = NULL;
@@ -183,6 +190,9 @@ static int node_start_corosync(struct node *node, char *reason)
 	rc = corosync_timing_create(node->loop, node_on_timing, node, &node->timing);
 	if (rc == 0) {
 		node_on_timing(node);
+		rc = corosync_cfg_create(node->loop, node_shutdown_requested, node, &node->cfg);
+	}
+	if (rc == 0) {
 		rc = corosync_quorum_create(node->loop, &quorum_ops, node, &node->quorum);
 	}
 	if (rc == 0) {
@@ -240,12 +250,21 @@ static int node_start_lacks(struct node *node, char *reason)
 static int node_start_pacemaker(struct node *node, char *reason)
 {
 	bool absent = node->fencing_answer == PACEMAKER_ABSENT;
+	bool answered = !node->fencing_asked && node->fencing_answer >= PACEMAKER_NO;
 
-	if (!node->fencing_asked && node->fencing_answer >= PACEMAKER_NO) {
+	if (answered && (!names_is_unresolved(&node->names, node->info.self) ||
+			 strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") == 0)) {
 		return 0;
 	}
 	if (!node->fencing_asked && clock_ms() - node->fencing_ms >= NODE_PACEMAKER_RETRY_MS) {
 		node_fencing_ask(node);
+	}
+	if (answered) { /* R24 */
+		snprintf(reason, VX_REASON_MAX,
+			 "neither corosync.conf nor Pacemaker has a name for this node (id %u), so its "
+			 "fencing could not be recognized; check \"cibadmin --query --scope nodes\"",
+			 node->info.self);
+		return -VX_E_TIMEOUT;
 	}
 	snprintf(reason, VX_REASON_MAX,
 		 "Pacemaker does not %s on node %s, and without it nobody proves that a lost node is off "

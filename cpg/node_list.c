@@ -62,6 +62,7 @@ int node_list_reread(struct node *node, char *out_reason)
 		return -VX_E_INVAL;
 	}
 	list_move(node, &now);
+	node_names_refresh(node);
 	log_notice("the node list was read again: %zu nodes", node->info.count);
 	event.two_node_peer = node_list_peer(node);
 	node_event(node, &event);
@@ -72,6 +73,12 @@ void node_list_meet(struct node *node, const struct view_node *member, size_t co
 {
 	char reason[VX_REASON_MAX];
 
+	for (size_t i = 0; i < count; i++) {
+		if (names_is_unresolved(&node->names, member[i].nodeid)) {
+			node_names_refresh(node); /* R24: Pacemaker learns a name when its node first joins */
+			break;
+		}
+	}
 	for (size_t i = 0; i < count; i++) {
 		if (cluster_node_find(&node->info, member[i].nodeid) != NULL) {
 			continue;

@@ -30,6 +30,7 @@ static void store_tell(struct node *node, int error)
 
 	if (error != 0) {
 		store_explain(error, reason);
+		log_warning("%s", reason);
 	}
 	node_adm_done(node, ADM_WAITS_STORE, error, reason);
 	if (event.token != 0) {
@@ -83,7 +84,8 @@ void node_store_epoch(struct node *node, uint64_t token)
 	node->store.wanted.joined = true;
 	node->store.wanted.reason[0] = '\0';
 	node->store.token = token; /* of a view before: void, the core asks for this one */
-	loop_timer_set(node->loop, &node->store.stall, VX_STEP_STALL_MS, store_on_stall, node);
+	loop_timer_set(node->loop, &node->store.stall, VX_STEP_STALL_MS + node->stall_ms,
+		       store_on_stall, node);
 	node_store_write(node);
 }
 

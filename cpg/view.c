@@ -294,7 +294,7 @@ static void view_on_packet(struct view_core *core, const struct view_packet *pac
 	if (core->state == VS_OUT) {
 		return;
 	}
-	view_watch_heard(core, packet);
+	view_watch_heard(core, packet, fx);
 	if (core->state == VS_ABORTING && packet->type != VP_LEAVE) {
 		return;
 	}
@@ -507,6 +507,11 @@ void view_step(struct view_core *core, const struct view_event *event, struct vi
 	view_watch(core, fx);
 	view_proof(core, fx);
 	view_check(core);
+}
+
+void view_set_stall(struct view_core *core, uint32_t stall_ms)
+{
+	core->stall_ms = stall_ms;
 }
 
 uint32_t view_nodeid(const struct view_core *core)

@@ -268,6 +268,8 @@ void view_step(struct view_core *core, const struct view_event *event, struct vi
 
 /* From the next view on (R8). */
 void view_prefer(struct view_core *core, int32_t preference);
+/* Corosync may deliver nothing for this long without reporting a loss (R11). */
+void view_set_stall(struct view_core *core, uint32_t stall_ms);
 
 /* What others may see of it. */
 enum view_state view_state(const struct view_core *core);

@@ -52,6 +52,9 @@ struct view_life {
 	uint32_t pending; /* looks in a row at which a fencing of the node was under way */
 };
 
+/* R11: how far the present window of silence has come (view_watch.c). */
+enum view_mute { MUTE_LISTENING, MUTE_FIRST_ECHO, MUTE_GRACE, MUTE_LAST_ECHO };
+
 enum view_pending { PENDING_NOT, PENDING, PENDING_STUCK };
 
 /* R19: who is to become master, and who asked for it. */
@@ -141,6 +144,8 @@ struct view_core {
 
 	/* who waits for whom (R11) */
 	bool busy;
+	enum view_mute mute;
+	uint32_t stall_ms; /* that Corosync tolerates */
 	bool heard[VX_NODES_MAX];     /* by index in node[]: since others began to wait */
 	uint32_t asked[VX_NODES_MAX]; /* Pacemaker was asked to fence these since the last change */
 	size_t asked_count;
@@ -260,7 +265,8 @@ void view_on_stepped(struct view_core *core, const struct view_event *event,
 /* view_watch.c */
 void view_watch(struct view_core *core, struct view_effects *fx);
 void view_watch_begin(struct view_core *core, struct view_effects *fx);
-void view_watch_heard(struct view_core *core, const struct view_packet *packet);
+void view_watch_heard(struct view_core *core, const struct view_packet *packet,
+		      struct view_effects *fx);
 void view_ask_fence(struct view_core *core, struct view_effects *fx, uint32_t nodeid, bool fencer);
 void view_watch_timer(struct view_core *core, enum view_timer timer, struct view_effects *fx);
 

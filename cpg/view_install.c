@@ -105,9 +105,9 @@ void view_on_stored(struct view_core *core, const struct view_event *event, stru
 		return;
 	}
 	if (event->error != 0) {
-		view_abort(core, fx, "%s",
-			   event->reason != NULL ? event->reason : "the epoch cannot be stored");
-		return;
+		/* the copies and the other members have the epoch, too */
+		view_fx_mark(fx, "view %llx goes on without its epoch on the disk of this node",
+			     (unsigned long long)core->view.epoch);
 	}
 	core->stored = true;
 	view_fx(fx, FX_INSTALL)->u.view = &core->view;

@@ -51,6 +51,7 @@ void view_gone(struct view_core *core, struct view_effects *fx, enum view_how ho
 	struct view_core fresh = { .nodeid = core->nodeid,
 				   .last_epoch = core->last_epoch,
 				   .own_claim = { core->own_claim[0], core->own_claim[1] },
+				   .stall_ms = core->stall_ms,
 				   .tokens = core->tokens };
 
 	memcpy(fresh.reason, core->reason, sizeof(fresh.reason));
@@ -89,7 +90,7 @@ void view_abort(struct view_core *core, struct view_effects *fx, const char *for
 
 	effect->token = core->leave_token;
 	snprintf(effect->text, sizeof(effect->text), "%s", core->reason);
-	view_fx_timer(fx, VT_ASK, VX_STEP_STALL_MS);
+	view_fx_timer(fx, VT_ASK, VX_STEP_STALL_MS + core->stall_ms);
 }
 
 /* ---- leaving ---- */
@@ -240,7 +241,8 @@ void view_on_leave(struct view_core *core, const char *reason, struct view_effec
 		view_join_end(core, fx);
 		return;
 	case VS_MEMBER:
-		snprintf(core->reason, sizeof(core->reason), "user initiated stop");
+		snprintf(core->reason, sizeof(core->reason), "%s",
+			 reason != NULL ? reason : "user initiated stop");
 		view_state_set(core, VS_LEAVING);
 		core->leave_ready = core->leave_decided = false;
 		core->leave_token = view_token(core);

@@ -234,6 +234,13 @@ void view_on_looked(struct view_core *core, const struct view_event *event,
 		if (event->error == 0) {
 			life->pending = pending ? life->pending + 1 : 0;
 		}
+		if (event->error == 0 && life->state == LIFE_BLIND &&
+		    life->pending == VX_FENCE_STUCK_MS / VX_FENCE_LOOK_MS) {
+			view_fx_mark(fx,
+				     "a fencing of node %u has been pending for %d s, and no later "
+				     "one counts until it ends: see stonith_admin --history '*'",
+				     life->nodeid, VX_FENCE_STUCK_MS / 1000);
+		}
 		if (life->state == LIFE_BLIND && event->error == 0 &&
 		    (life->asked || MUTANT(R6_ASKED)) && (!pending || MUTANT(R6_PENDING)) &&
 		    !core->apart) {

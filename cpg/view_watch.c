@@ -6,11 +6,22 @@
  * the ring of which others need something (HELLO, "done" of a step, the word of the coordinator)
  * and that says nothing at all for VX_MUTE_MS is hung. A slow one is not mute: it ends itself when
  * its own part stalls.
+ *
+ * Silence says nothing while Corosync stalls, which it may do for token + consensus without any
+ * change of membership. So a window ends with two BUSY packets of this node that must come back:
+ *
+ *   LISTENING --timer, BUSY--> FIRST_ECHO --own packet--> GRACE --timer, BUSY--> LAST_ECHO
+ *       ^                                                                            |
+ *       +--------------------------- own packet: judge ------------------------------+
+ *
+ * The grace lasts VX_BUSY_MS. Between the two echoes every running node has had a BUSY to send, and
+ * the token has visited it.
  */
 #include "cpg/view_core.h"
 
 #include <string.h>
 
+#include "base/mutant.h"
 #include "base/timeouts.h"
 
 static bool view_is_busy(const struct view_core *core)
@@ -41,16 +52,8 @@ void view_watch(struct view_core *core, struct view_effects *fx)
 void view_watch_begin(struct view_core *core, struct view_effects *fx)
 {
 	memset(core->heard, 0, sizeof(core->heard));
-	view_fx_timer(fx, VT_MUTE, VX_MUTE_MS);
-}
-
-void view_watch_heard(struct view_core *core, const struct view_packet *packet)
-{
-	int index = view_node_index(core, packet->from, packet->pid);
-
-	if (index >= 0) {
-		core->heard[index] = true;
-	}
+	core->mute = MUTE_LISTENING;
+	view_fx_timer(fx, VT_MUTE, MUTANT(R11_ECHO) ? VX_MUTE_MS : VX_MUTE_MS - VX_BUSY_MS);
 }
 
 static bool view_heard(const struct view_core *core, uint32_t nodeid, uint64_t incarnation)
@@ -128,24 +131,51 @@ static void view_mute_step(struct view_core *core, struct view_effects *fx)
 	}
 }
 
-static void view_on_mute_timer(struct view_core *core, struct view_effects *fx)
+static void view_mute_judge(struct view_core *core, struct view_effects *fx)
 {
-	/* who does not hear itself cannot judge: Corosync delivers nothing now */
-	if (view_heard(core, core->nodeid, core->self.incarnation)) {
-		if (core->coord == VC_HELLO) {
-			view_mute_hello(core, fx);
-		} else if (core->following && core->follow_nodeid != core->nodeid &&
-			   !core->given_up &&
-			   !view_heard(core, core->follow_nodeid, core->follow_pid)) {
-			/* somebody else may begin; till then its NEWVIEW counts, for all alike (R3) */
-			view_fx_mark(fx, "coordinator %u hangs: given up", core->follow_nodeid);
-			core->given_up = true;
-			view_coord_consider(core, fx);
-		} else if (core->step != STEP_NONE) {
-			view_mute_step(core, fx);
-		}
+	if (core->coord == VC_HELLO) {
+		view_mute_hello(core, fx);
+	} else if (core->following && core->follow_nodeid != core->nodeid && !core->given_up &&
+		   !view_heard(core, core->follow_nodeid, core->follow_pid)) {
+		/* somebody else may begin; till then its NEWVIEW counts, for all alike (R3) */
+		view_fx_mark(fx, "coordinator %u hangs: given up", core->follow_nodeid);
+		core->given_up = true;
+		view_coord_consider(core, fx);
+	} else if (core->step != STEP_NONE) {
+		view_mute_step(core, fx);
 	}
 	view_watch_begin(core, fx);
+}
+
+void view_watch_heard(struct view_core *core, const struct view_packet *packet,
+		      struct view_effects *fx)
+{
+	int index = view_node_index(core, packet->from, packet->pid);
+
+	if (index < 0) {
+		return;
+	}
+	core->heard[index] = true;
+	if (!core->busy || packet->type != VP_BUSY || packet->from != core->nodeid ||
+	    packet->pid != (uint32_t)core->self.incarnation) {
+		return;
+	}
+	if (core->mute == MUTE_FIRST_ECHO) {
+		core->mute = MUTE_GRACE;
+		view_fx_timer(fx, VT_MUTE, VX_BUSY_MS);
+	} else if (core->mute == MUTE_LAST_ECHO) {
+		view_mute_judge(core, fx);
+	}
+}
+
+static void view_on_mute_timer(struct view_core *core, struct view_effects *fx)
+{
+	if (MUTANT(R11_ECHO) && view_heard(core, core->nodeid, core->self.incarnation)) {
+		view_mute_judge(core, fx);
+		return;
+	}
+	core->mute = core->mute == MUTE_GRACE ? MUTE_LAST_ECHO : MUTE_FIRST_ECHO;
+	(void)view_fx_send(core, fx, VP_BUSY);
 }
 
 void view_watch_timer(struct view_core *core, enum view_timer timer, struct view_effects *fx)

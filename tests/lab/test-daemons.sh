@@ -48,7 +48,7 @@ hung_vxclustd() {
 }
 
 # R7, R11: the disk of a slave does not take the epoch of the next view: its vxclustd goes on talking, so that it is
-# not taken for one that hangs; an error of the disk ends this node only. Who opens a FIFO to write waits for a reader.
+# not taken for one that hangs; after an error of the disk it goes on as a member. Who opens a FIFO to write waits for a reader.
 slow_disk() {
 	local master slow dead file=/var/lib/vxha/vxclustd.state.new
 	master=$(master_node) slow=$(slave_nodes | head -n 1) dead=$(slave_nodes | tail -n 1)
@@ -60,12 +60,11 @@ slow_disk() {
 	wait_for 20 "$master waits for $slow" logged "$master" "step role: waiting for node"
 	check "... and does not believe that it hangs" not logged "$master" "hangs: no word"
 	check "the disk answers: with an error" on "$slow" sh -c "exec 3<$file; rm $file; cat <&3 >/dev/null"
-	wait_for 20 "$slow leaves and says why" logged "$slow" "vxclustd.state cannot be written"
-	wait_writers "$slow"
+	wait_for 20 "$slow says why" logged "$slow" "vxclustd.state cannot be written"
 	wait_writers "$dead"
 	wait_for 150 "the cluster is whole again" all_booted
-	wait_for 15 "the writers of $master make progress" writers_grow "$master"
-	writers_stop "$master"
+	wait_for 15 "the writers of $master and $slow make progress" writers_grow "$master" "$slow"
+	writers_stop "$master" "$slow"
 	nothing_lost
 }
 

@@ -37,6 +37,7 @@
 #define SIM_IPC_US 30	      /* always the same: a connection keeps its order */
 #define SIM_MS UINT64_C(1000) /* time is in microseconds */
 #define SIM_S UINT64_C(1000000)
+#define SIM_LONG_STALL (66 * SIM_S) /* token 30 s, consensus 36 s */
 #define SIM_START (1000 * SIM_S) /* of a run */
 
 struct sim;
@@ -389,6 +390,10 @@ enum sim_fault_kind {
 	FAULT_HARD = FAULT_OLD_COPIES
 };
 
+/* With a long token, none of these is a reason to fence a node or to abort one (R11). */
+#define FAULTS_TOLERATED \
+	(1u << FAULT_PAUSE_COROSYNC | 1u << FAULT_RECONF | 1u << FAULT_SETMASTER | 1u << FAULT_LEAVE)
+
 struct sim_fault {
 	uint64_t at; /* number of the event before which it happens */
 	enum sim_fault_kind kind;
@@ -440,6 +445,9 @@ struct sim {
 	uint32_t fencing; /* bit: an operation is under way, until it is told */
 	uint64_t slow_fence_until, slow_io_until;
 	uint32_t stopped; /* bit: by its administrator */
+	uint64_t stall;	  /* a long token: Corosync tolerates a pause of this length; 0: it is short */
+	uint64_t stall_until; /* the ring stands still, and no new one forms */
+	uint32_t read_only; /* bit: after the first fault, the node cannot write its state file */
 
 	/* faults */
 	struct sim_fault fault[SIM_FAULTS_MAX];

@@ -376,7 +376,7 @@ void check_ring(struct sim *sim, uint32_t node, uint32_t members)
 /* R7 */
 void check_stored(struct sim *sim, uint32_t node, uint64_t epoch)
 {
-	if (sim->node[node].stored.last_epoch < epoch) {
+	if (sim->node[node].stored.last_epoch < epoch && (sim->read_only >> node & 1) == 0) {
 		sim_fail(sim, "I15 the clients of node %u know view %#llx, its disk does not", node,
 			 (unsigned long long)epoch);
 	}

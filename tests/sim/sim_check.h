@@ -31,6 +31,8 @@ void check_ack_begin(struct sim *sim, uint32_t node);
 void check_acks(struct sim *sim, uint32_t node);
 void check_rstart(struct sim *sim, uint32_t node);
 void check_ask_fence(struct sim *sim, uint32_t node, uint32_t victim);
+/* The node does something that a stall which Corosync tolerates must not lead to (R11). */
+void check_tolerated(struct sim *sim, uint32_t node, const char *what);
 void check_port_send(struct sim *sim, uint32_t node);
 void check_takeover(struct sim *sim, uint32_t node, const struct takeover *decision);
 void check_alive(struct sim *sim);

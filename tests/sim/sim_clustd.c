@@ -3,6 +3,7 @@
  * The simulator: the shell around the view core, as cpg/node*.c: questions to the local clients,
  * joining. Their ports: sim_port.c.
  */
+#include <errno.h>
 #include <string.h>
 
 #include "base/errors.h"
@@ -170,9 +171,13 @@ static void configd_gets_view(struct sim *sim, uint32_t node, uint64_t arg, void
 
 static void stored(struct sim *sim, uint32_t node, uint64_t token, void *ptr)
 {
-	const struct view_event event = { .type = VE_STORED, .token = token };
+	struct view_event event = { .type = VE_STORED, .token = token };
 
-	sim->node[node].stored = *(const struct view_memory *)ptr;
+	if ((sim->read_only & BIT(node)) != 0 && sim->fault_next > 0) {
+		event.error = -EROFS;
+	} else {
+		sim->node[node].stored = *(const struct view_memory *)ptr;
+	}
 	clustd_event(sim, node, &event);
 }
 
@@ -464,6 +469,7 @@ void clustd_start(struct sim *sim, uint32_t node)
 	event.timeout_ms = VX_JOIN_MS;
 	event.proto_min = sim->node[node].proto_min;
 	event.proto_max = sim->node[node].proto_max;
+	view_set_stall(clustd->core, (uint32_t)(sim->stall / SIM_MS));
 	clustd_event(sim, node, &event);
 	net_join(sim, node);
 	clustd_tell(sim, node, PROC_CONFIGD, configd_gets_registered, 0, NULL);

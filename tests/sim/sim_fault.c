@@ -33,6 +33,9 @@ static uint32_t fault_kinds(struct sim *sim)
 	if (sim->options.kinds != 0) {
 		return sim->options.kinds;
 	}
+	if (sim->stall != 0 && sim->options.seed % 32 == 7) {
+		return FAULTS_TOLERATED;
+	}
 	return some == 0 || sim_chance(sim, 50) ? all : some;
 }
 
@@ -48,6 +51,8 @@ static enum sim_fault_kind fault_kind(struct sim *sim, uint32_t kinds)
 
 void fault_make(struct sim *sim)
 {
+	sim->stall = sim->options.seed % 16 == 7 ? SIM_LONG_STALL : 0;
+	sim->read_only = sim->options.seed % 8 == 3 ? BIT(1 + sim->options.seed / 8 % sim->options.nodes) : 0;
 	if (sim->options.fault != NULL) {
 		sim->fault_count = sim->options.fault_count;
 		memcpy(sim->fault, sim->options.fault, sim->fault_count * sizeof(sim->fault[0]));
@@ -114,11 +119,18 @@ static void fault_pause(struct sim *sim, uint32_t node, enum sim_proc proc, uint
 {
 	struct sim_process *process = &sim->node[node].proc[proc];
 
+	if (proc == PROC_COROSYNC && sim->stall != 0 && sim->now < sim->stall_until) {
+		return; /* two pauses in a row would add up to more than Corosync tolerates */
+	}
 	if (process->paused_until < sim->now + fault_length(how)) {
 		process->paused_until = sim->now + fault_length(how);
 	}
 	if (proc == PROC_COROSYNC) {
-		net_links_changed(sim, false);
+		if (sim->stall != 0) {
+			sim->stall_until = process->paused_until + SIM_S;
+		} else {
+			net_links_changed(sim, false);
+		}
 		sim_later(sim, fault_length(how) + 1, PROC_WORLD, node, pause_over, 0, NULL);
 	}
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The simulator: what must be true when nothing is wrong, or not any more (LIVE and I25 of sim_check.c). */
+#include "base/timeouts.h"
 #include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 
@@ -31,11 +32,24 @@ void check_ask_fence(struct sim *sim, uint32_t node, uint32_t victim)
 {
 	const struct sim_node *n = &sim->node[victim];
 
+	check_tolerated(sim, node, "asks for a fencing");
 	if (sim->healed && sim->now > sim->healed_at + 60 * SIM_S && victim != node &&
 	    n->power && n->clustd.core != NULL && view_is_settled(n->clustd.core) &&
 	    n->proc[PROC_CLUSTD].up && n->proc[PROC_CLUSTD].paused_until == 0 &&
 	    n->proc[PROC_COROSYNC].paused_until == 0) {
 		sim_fail(sim, "LIVE node %u has node %u fenced, which runs well", node, victim);
+	}
+}
+
+void check_tolerated(struct sim *sim, uint32_t node, const char *what)
+{
+	for (size_t i = 0; i < sim->fault_next && i < sim->fault_count; i++) {
+		if ((FAULTS_TOLERATED >> sim->fault[i].kind & 1) == 0) {
+			return;
+		}
+	}
+	if (sim->now < sim->stall_until + VX_MUTE_MS * SIM_MS) {
+		sim_fail(sim, "LIVE node %u %s after a stall that Corosync tolerates", node, what);
 	}
 }
 

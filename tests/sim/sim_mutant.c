@@ -56,6 +56,9 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 {
 	static const uint32_t nodes[] = { 3, 3, 4, 3, 5 }, copies[] = { 3, 2, 5, 1, 4 };
 
+	if (mutant == MUTANT_R11_ECHO || mutant == MUTANT_R11_STALL) { /* the seeds with a long token */
+		return (struct sim_options){ .seed = 32 * seed + 7, .nodes = 3, .copies = 3, .faults = 8 };
+	}
 	if (mutant == MUTANT_D6_PLACE || mutant == MUTANT_D15_NEWEST) {
 		/* of two nodes only: of more, a majority remembers the newest view itself */
 		return (struct sim_options){

@@ -273,6 +273,10 @@ static void net_reform(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
 	(void)node;
 	(void)arg;
 	(void)ptr;
+	if (sim->now < sim->stall_until) {
+		sim_later(sim, sim->stall_until - sim->now, PROC_WORLD, 0, net_reform, 0, NULL);
+		return;
+	}
 	for (uint32_t i = 1; i <= sim->options.nodes; i++) {
 		uint32_t members = net_side(sim, i);
 		bool formed = true;

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "base/timeouts.h"
+#include "tests/sim/sim_check.h"
 #include "tests/sim/sim.h"
 
 void clustd_work_end(struct sim *sim, uint32_t node, struct sim_work *work)
@@ -39,6 +41,11 @@ static void work_done_later(struct sim *sim, uint32_t node, uint64_t serial, voi
 	}
 }
 
+static uint64_t work_limit(const struct sim *sim)
+{
+	return VX_STEP_STALL_MS * SIM_MS + (MUTANT(R11_STALL) ? 0 : sim->stall);
+}
+
 static void work_on_stall(struct sim *sim, uint32_t node, uint64_t serial, void *ptr)
 {
 	(void)ptr;
@@ -48,11 +55,12 @@ static void work_on_stall(struct sim *sim, uint32_t node, uint64_t serial, void 
 		if (!work->used || work->serial != serial || work->event == VE_LEFT) {
 			continue;
 		}
-		if (sim->now < work->alive + VX_STEP_STALL_MS * SIM_MS) {
-			sim_later(sim, work->alive + VX_STEP_STALL_MS * SIM_MS - sim->now,
+		if (sim->now < work->alive + work_limit(sim)) {
+			sim_later(sim, work->alive + work_limit(sim) - sim->now,
 				  PROC_CLUSTD, node, work_on_stall, serial, NULL);
 			return;
 		}
+		check_tolerated(sim, node, "gives up a step");
 		TRACE(sim, node, "its own part of step %d stalls", work->step);
 		work->error = work->event == VE_ADMITTED ? -VX_E_AGAIN : -VX_E_TIMEOUT;
 		if (work->event == VE_ABORTED || work->event == VE_ADMITTED) {
@@ -153,7 +161,7 @@ void clustd_work_start(struct sim *sim, uint32_t node, enum view_event_type even
 	if (!work->wait_iod && !work->wait_configd) {
 		sim_later(sim, 0, PROC_CLUSTD, node, work_done_later, work->serial, NULL);
 	} else {
-		sim_later(sim, VX_STEP_STALL_MS * SIM_MS, PROC_CLUSTD, node, work_on_stall,
+		sim_later(sim, work_limit(sim), PROC_CLUSTD, node, work_on_stall,
 			  work->serial, NULL);
 	}
 }

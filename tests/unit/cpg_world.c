@@ -244,6 +244,14 @@ void fire(uint32_t id, enum view_timer timer)
 }
 
 /* Runs until nothing moves; timers fire when the bus is silent: the ones that begin or poll. */
+void mute_window(uint32_t id)
+{
+	for (int echo = 0; echo < 2; echo++) {
+		fire(id, VT_MUTE);
+		run_bus();
+	}
+}
+
 void run(int rounds)
 {
 	while (rounds-- > 0) {

@@ -83,6 +83,8 @@ void run_bus(void);
 void run(int rounds);
 /* Fires a timer of a node, if it is set. */
 void fire(uint32_t id, enum view_timer timer);
+/* A whole window of silence passes on a node, if Corosync delivers its BUSY packets (R11). */
+void mute_window(uint32_t id);
 void boot(uint32_t id);
 /* Boots nodes 1 to 3: a view. */
 void three(void);

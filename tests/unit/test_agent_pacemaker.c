@@ -164,15 +164,35 @@ START_TEST(tools_get_the_right_words)
 	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, "other", "node-1"), 0);
 	scene_wait_file(&scene, "failed");
 	write_tool("stonith_admin", "touch rebooted");
-	ck_assert_int_eq(pacemaker_reboot(scene.pacemaker, "node-3"), 0);
+	write_file("cibadmin", 0755, "#!/bin/sh\nexit 102\n");
+	ck_assert_int_eq(pacemaker_fence(scene.pacemaker, "node-3", true), 0);
 	scene_wait_file(&scene, "rebooted");
 	ck_assert_int_eq(pacemaker_attr_set(scene.pacemaker, "last", "1"), 0);
 	scene_wait_file(&scene, "done");
 	expect_calls("attrd_updater -n terminate -U true -N node-2.example\n"
 		     "crm_resource --fail -r vxclust -N node-1\n"
 		     "crm_resource --fail -r other -N node-1\n"
-		     "stonith_admin --reboot node-3 --tolerance 3\n"
+		     "stonith_admin --reboot node-3 --tolerance 3 --timeout 60\n"
 		     "attrd_updater -n last -U 1\n");
+}
+END_TEST
+
+/* R6: the policy is read before each request; when that fails, the last known one counts */
+START_TEST(fencing_follows_the_policy)
+{
+	write_file("cibadmin", 0755,
+		   "#!/bin/sh\n"
+		   "echo '<nvpair id=\"1\" name=\"stonith-action\" value=\"off\"/>'\n"
+		   "echo '<nvpair id=\"2\" name=\"stonith-timeout\" value=\"5min\"/>'\n"
+		   "echo '<nvpair id=\"3\" name=\"priority-fencing-delay\" value=\"15\"/>'\n");
+	write_tool("stonith_admin", "touch \"$2\"");
+	ck_assert_int_eq(pacemaker_fence(scene.pacemaker, "b", false), 0);
+	scene_wait_file(&scene, "b");
+	write_file("cibadmin", 0755, "#!/bin/sh\nexit 102\n");
+	ck_assert_int_eq(pacemaker_fence(scene.pacemaker, "c", true), 0);
+	scene_wait_file(&scene, "c");
+	expect_calls("stonith_admin --fence b --tolerance 3 --timeout 300\n"
+		     "stonith_admin --fence c --tolerance 3 --timeout 300 --delay 15\n");
 }
 END_TEST
 
@@ -208,7 +228,7 @@ START_TEST(names_that_are_none)
 
 	for (size_t i = 0; i < VX_COUNT_OF(bad); i++) {
 		ck_assert_int_eq(pacemaker_terminate(scene.pacemaker, bad[i]), -VX_E_SYNTAX);
-		ck_assert_int_eq(pacemaker_reboot(scene.pacemaker, bad[i]), -VX_E_SYNTAX);
+		ck_assert_int_eq(pacemaker_fence(scene.pacemaker, bad[i], false), -VX_E_SYNTAX);
 		ck_assert_int_eq(pacemaker_attr_set(scene.pacemaker, "x", bad[i]), -VX_E_SYNTAX);
 		ck_assert_int_eq(pacemaker_fail(scene.pacemaker, bad[i], "a"), -VX_E_SYNTAX);
 	}
@@ -332,6 +352,7 @@ int main(void)
 	tcase_set_timeout(test, 30);
 	tcase_add_checked_fixture(test, setup, teardown);
 	tcase_add_test(test, tools_get_the_right_words);
+	tcase_add_test(test, fencing_follows_the_policy);
 	tcase_add_test(test, a_newer_value_replaces_one_that_waits);
 	tcase_add_test(test, a_slow_attribute_does_not_delay_help);
 	tcase_add_test(test, names_that_are_none);

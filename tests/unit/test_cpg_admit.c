@@ -92,7 +92,7 @@ START_TEST(slow_look)
 	ck_assert(view_is_settled(w->node[0].core));
 	ck_assert_uint_eq(w->node[0].views, 1);
 	ck_assert(!w->node[0].timer[VT_ADMIT]); /* it asked: nobody is waited for any more */
-	fire(4, VT_MUTE); /* R9: it leaves it to the members, and has nobody fenced who says nothing */
+	mute_window(4); /* R9: it leaves it to the members, and has nobody fenced who says nothing */
 	ck_assert_int_eq(w->asked[1] + w->asked[2] + w->asked[3], 0);
 	w->node[0].hold = 0;
 	answer(1, 0);

@@ -313,7 +313,7 @@ START_TEST(slow_abort_is_not_mute)
 		fire(3, VT_BUSY);
 		fire(1, VT_BUSY);
 		run_bus();
-		fire(1, VT_MUTE);
+		mute_window(1);
 	}
 	ck_assert_int_eq(w->asked[3], 0);
 

@@ -400,7 +400,7 @@ START_TEST(mute_and_fenced)
 	boot(4);
 	run(2);
 	fence(3);
-	fire(1, VT_MUTE);
+	mute_window(1);
 	ck_assert_int_eq(w->asked[3], 0);
 	crash(3);
 	run(4);

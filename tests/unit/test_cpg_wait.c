@@ -78,7 +78,7 @@ START_TEST(late_step_of_the_view_before)
 }
 END_TEST
 
-/* R7: a node whose disk does not take the epoch aborts */
+/* R7: a node whose disk does not take the epoch stays a member */
 START_TEST(epoch_cannot_be_stored)
 {
 	struct view_event stored = three_wait_for(FX_STORE, VE_STORED);
@@ -87,9 +87,8 @@ START_TEST(epoch_cannot_be_stored)
 	stored.reason = "disk full";
 	deliver(2, &stored);
 	run(4);
-	ck_assert_int_eq(w->node[1].gone_how, VIEW_ABORTED);
-	ck_assert_str_eq(w->node[1].gone_reason, "disk full");
-	expect_view(1, 2);
+	ck_assert(!w->node[1].gone);
+	expect_view(1, 3);
 }
 END_TEST
 
@@ -149,8 +148,8 @@ static void three_of_which_one_hangs(void)
 START_TEST(mute_member_is_fenced)
 {
 	three_of_which_one_hangs();
-	fire(1, VT_MUTE);
-	fire(2, VT_MUTE); /* only the coordinator asks */
+	mute_window(1);
+	mute_window(2); /* only the coordinator asks */
 	ck_assert_int_eq(w->asked[3], 1);
 	ck_assert_int_eq(w->asked[1] + w->asked[2] + w->asked[4], 0);
 	ck_assert_int_eq(w->told, 0);
@@ -158,7 +157,7 @@ START_TEST(mute_member_is_fenced)
 		fire(id, VT_BUSY);
 	}
 	run_bus();
-	fire(1, VT_MUTE); /* still there: the fencer itself is told */
+	mute_window(1); /* still there: the fencer itself is told */
 	ck_assert_int_eq(w->asked[3], 2);
 	ck_assert_int_eq(w->told, 1);
 	crash(3);
@@ -178,13 +177,13 @@ START_TEST(slow_member_is_not_mute)
 	for (int i = 0; i < 3; i++) {
 		fire(3, VT_BUSY);
 		run_bus();
-		fire(1, VT_MUTE);
+		mute_window(1);
 		fire(1, VT_BUSY);
 		run_bus();
 	}
 	ck_assert_int_eq(w->asked[3], 0);
 	ck_assert(!view_is_settled(w->node[0].core));
-	fire(1, VT_MUTE); /* now it says nothing more */
+	mute_window(1); /* now it says nothing more */
 	ck_assert_int_eq(w->asked[3], 1);
 }
 END_TEST
@@ -196,8 +195,27 @@ START_TEST(deaf_coordinator_does_not_judge)
 	boot(4);
 	advance(1); /* sees the joiner: prestop, RSTART sent; hears nothing of its own */
 	w->node[0].cut = true;
-	fire(1, VT_MUTE);
+	mute_window(1);
 	ck_assert_int_eq(w->asked[1] + w->asked[2] + w->asked[3] + w->asked[4], 0);
+}
+END_TEST
+
+/* R11: Corosync stalls after the coordinator has heard itself, but before the HELLO of node 3 */
+START_TEST(stall_of_corosync_is_no_silence)
+{
+	three_of_which_one_hangs();
+	w->node[0].cut = true; /* nothing is delivered, for several windows */
+	for (int i = 0; i < 4; i++) {
+		fire(1, VT_BUSY);
+		fire(1, VT_MUTE);
+	}
+	w->node[0].cut = false;
+	run_bus(); /* its own packets come back first, all at once */
+	ck_assert_int_eq(w->asked[3], 0);
+	w->node[2].cut = false;
+	run(4);
+	ck_assert_int_eq(w->asked[3], 0);
+	expect_view(1, 4);
 }
 END_TEST
 
@@ -216,17 +234,17 @@ START_TEST(mute_coordinator_is_given_up)
 	}
 	run_bus();
 	for (uint32_t id = 2; id <= 4; id++) {
-		fire(id, VT_MUTE); /* its RSTART was heard, as a sign of life */
+		mute_window(id); /* its RSTART was heard, as a sign of life */
 	}
 	for (uint32_t id = 2; id <= 4; id++) {
 		fire(id, VT_BUSY);
 	}
 	run_bus();
 	for (uint32_t id = 2; id <= 4; id++) {
-		fire(id, VT_MUTE);
+		mute_window(id);
 	}
 	run(1);
-	fire(2, VT_MUTE);
+	mute_window(2);
 	ck_assert_int_eq(w->asked[1], 1);
 	crash(1);
 	fence(1);
@@ -250,7 +268,7 @@ START_TEST(given_up_coordinator_goes_on)
 		}
 		run_bus();
 		for (uint32_t id = 2; id <= 4; id++) {
-			fire(id, VT_MUTE);
+			mute_window(id);
 		}
 	}
 	surveyed.token = w->node[0].held;
@@ -276,7 +294,7 @@ START_TEST(mute_member_in_a_step)
 	}
 	run_bus();
 	for (uint32_t id = 2; id <= 4; id++) {
-		fire(id, VT_MUTE);
+		mute_window(id);
 	}
 	ck_assert_int_eq(w->asked[1], 1);
 	ck_assert_int_eq(w->asked[2] + w->asked[3] + w->asked[4], 0);
@@ -297,6 +315,7 @@ int main(void)
 	tcase_add_test(all, mute_member_is_fenced);
 	tcase_add_test(all, slow_member_is_not_mute);
 	tcase_add_test(all, deaf_coordinator_does_not_judge);
+	tcase_add_test(all, stall_of_corosync_is_no_silence);
 	tcase_add_test(all, mute_coordinator_is_given_up);
 	tcase_add_test(all, given_up_coordinator_goes_on);
 	tcase_add_test(all, mute_member_in_a_step);
