@@ -93,6 +93,22 @@ void cluster_send(struct iod *iod, const Vx__IodMsg *iod_msg)
 	free(data.data.data);
 }
 
+void cluster_abort(struct iod *iod, const char *reason)
+{
+	Vx__AdmAbort request = VX__ADM_ABORT__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	if (iod->cluster->view == NULL || iod->cluster->asked_abort) {
+		return;
+	}
+	iod->cluster->asked_abort = true;
+	log_err("this node cannot go on in the cluster: %s", reason);
+	request.reason = (char *)(uintptr_t)reason;
+	msg.body_case = VX__IPC__BODY_ADM_ABORT;
+	msg.adm_abort = &request;
+	cluster_say(iod->cluster, &msg);
+}
+
 /* ---- view ---- */
 
 void cluster_set_view(struct cluster *cluster, const Vx__View *view)
@@ -103,6 +119,7 @@ void cluster_set_view(struct cluster *cluster, const Vx__View *view)
 	}
 	cluster->live = false;
 	cluster->hears = 0;
+	cluster->asked_abort = false;
 	if (view == NULL) {
 		return;
 	}

@@ -17,6 +17,7 @@ struct cluster {
 	bool live;	   /* between View and stop: port v may be used (R17) */
 	uint64_t hears;	   /* members of the view, by place, whose port v is up: who has stored it */
 	bool gate_open;	   /* between resume and stop */
+	bool asked_abort;  /* in this view */
 	bool said_unclean; /* at the last registration */
 	/* the step that runs; a newer one takes its place */
 	Vx__Step step;

@@ -10,7 +10,9 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "volio/cluster.h"
 #include "volio/disk_claims.h"
+#include "volio/disk_error.h"
 #include "volio/report.h"
 #include "volio/volume.h"
 
@@ -36,7 +38,7 @@ struct control {
 	struct ipc_server *server;
 	struct asker_list askers;
 	uint64_t ids;
-	uint64_t logged_ms;
+	uint64_t logged_ms, conflict_logged_ms, full_logged_ms[2]; /* [1]: of a plex to be detached */
 	struct gather released; /* requests are deferred while it is pending */
 	STAILQ_HEAD(, deferred) deferred;
 };
@@ -370,6 +372,53 @@ static void control_event(struct iod *iod, const Vx__Ipc *msg)
 	}
 }
 
+static bool control_may_log(uint64_t *logged_ms)
+{
+	uint64_t now = clock_ms();
+
+	if (now - *logged_ms <= CONTROL_LOG_MS) {
+		return false;
+	}
+	*logged_ms = now;
+	return true;
+}
+
+/* V62: the disk is healthy and refuses only this node. Returns true if the volume has such a disk. */
+static bool control_handle_conflict(struct volume *volume, int error)
+{
+	const struct iodisk *disk = disk_error_find(volume->conf, -EBADE);
+	struct iod *iod = volume->group->iod;
+	char reason[VX_REASON_MAX];
+
+	if (disk == NULL && error != -EBADE) {
+		return false;
+	}
+	snprintf(reason, sizeof(reason), "reservation conflict on %.200s of volume %s/%s",
+		 disk != NULL ? disk->path : "a disk", volume->conf->group, volume->conf->name);
+	if (control_may_log(&iod->control->conflict_logged_ms)) {
+		log_err("%s: this node has lost its access, and no plex is detached; "
+			"check the disk's reservation keys", reason);
+	}
+	if (volume->group->shared) {
+		cluster_abort(iod, reason);
+	} else if (!volume->leaving) {
+		volume_fail_writes(volume);
+	}
+	return true;
+}
+
+static void control_log_full(struct volume *volume, bool detach)
+{
+	const struct iodisk *disk = disk_error_find(volume->conf, -ENOSPC);
+
+	if (disk != NULL && control_may_log(&volume->group->iod->control->full_logged_ms[detach])) {
+		log_err("dg=%s vol=%s: disk %s has no space left: its thin pool is full; "
+			"add space to the pool%s",
+			volume->conf->group, volume->conf->name, disk->path,
+			detach ? ", then attach the plex that is detached now" : "");
+	}
+}
+
 void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length,
 			bool write, int error)
 {
@@ -377,10 +426,12 @@ void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offse
 	const struct volconf_plex *plex = volconf_plex(volume->conf, plex_rid);
 	Vx__IodPlexError event = VX__IOD_PLEX_ERROR__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
-	uint64_t now = clock_ms();
 
-	if (now - iod->control->logged_ms > CONTROL_LOG_MS) {
-		iod->control->logged_ms = now;
+	if (control_handle_conflict(volume, error)) {
+		return;
+	}
+	control_log_full(volume, write);
+	if (control_may_log(&iod->control->logged_ms)) {
 		log_err("dg=%s vol=%s plex=%s: %s at %llu: %s", volume->conf->group,
 			volume->conf->name, plex != NULL ? plex->name : "?",
 			write ? "write error" : "I/O error", (unsigned long long)offset, vx_strerror(error));

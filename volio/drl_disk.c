@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "volio/bits.h"
+#include "volio/disk_error.h"
 #include "volio/drl_format.h"
 #include "volio/reshape.h"
 
@@ -54,16 +55,33 @@ static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk)
 	return log->conf->disk[disk]->fd;
 }
 
+static bool drl_disk_datasync(struct iodisk *disk, int fd)
+{
+	struct disk_retry retry = { 0 };
+
+	while (fdatasync(fd) != 0) {
+		if (!disk_error_repeat(disk, &retry, -errno)) {
+			return false;
+		}
+	}
+	return true;
+}
+
 static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_block_id *id,
 			uint8_t *block, bool write)
 {
 	const struct volconf *conf = log->conf;
 	struct layout_extent extent =
 		layout_map(&conf->log[plex].layout, drl_block_offset(id), VX_BLOCK);
-	int fd = drl_disk_fd(log, plex, extent.disk);
-	ssize_t rc = write ? pwrite(fd, block, VX_BLOCK, (off_t)extent.offset)
-			   : pread(fd, block, VX_BLOCK, (off_t)extent.offset);
+	struct disk_retry retry = { 0 };
+	ssize_t rc;
 
+	do {
+		int fd = drl_disk_fd(log, plex, extent.disk);
+
+		rc = write ? pwrite(fd, block, VX_BLOCK, (off_t)extent.offset)
+			   : pread(fd, block, VX_BLOCK, (off_t)extent.offset);
+	} while (rc < 0 && disk_error_repeat(conf->disk[extent.disk], &retry, -errno));
 	if (rc != VX_BLOCK) {
 		log->failed |= 1u << plex;
 	}
@@ -250,7 +268,7 @@ static int drl_disk_flush(struct drl_disk *log)
 	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
 		struct layout_extent extent = layout_map(&log->conf->log[plex].layout, 0, VX_BLOCK);
 
-		if (fdatasync(drl_disk_fd(log, plex, extent.disk)) != 0) {
+		if (!drl_disk_datasync(log->conf->disk[extent.disk], drl_disk_fd(log, plex, extent.disk))) {
 			log->failed |= 1u << plex;
 		}
 	}
@@ -262,7 +280,7 @@ int drl_disk_settle(const struct volconf *conf)
 	int rc = 0;
 
 	for (uint32_t i = 0; i < conf->disks; i++) {
-		if (conf->disk[i]->has_cache && fdatasync(conf->disk[i]->fd) != 0) {
+		if (!drl_disk_datasync(conf->disk[i], conf->disk[i]->fd)) {
 			rc = -EIO;
 		}
 	}

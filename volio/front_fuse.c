@@ -7,12 +7,16 @@
  *              v  | 5 s later
  *            BLOCKED -> remove -> gone            (something is in the way: place.h)
  *
+ * V66: a device whose mount was removed gets its spare mount and stays SERVING. One whose connection
+ * was aborted goes through UNMOUNTING and STOPPING to MOUNTING.
+ *
  * Mounting and unmounting are jobs of one queue, one after the other, so that the same path can
  * vanish and appear again.
  */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,9 +28,12 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/file_position.h"
 #include "volio/fuse_queues.h"
 #include "volio/fuse_serve.h"
 #include "volio/killed.h"
+#include "volio/mount_spare.h"
+#include "volio/mounts.h"
 #include "volio/place.h"
 #include "volio/volume.h"
 
@@ -40,6 +47,7 @@ struct fuse_front {
 	struct iod *iod;
 	struct fuse_list devices;
 	struct loop_timer timer; /* looks at who waits */
+	int mount_table;	 /* /proc/self/mountinfo, which reports changes; -1: none */
 };
 
 enum fuse_state { FUSE_MOUNTING, FUSE_BLOCKED, FUSE_SERVING, FUSE_ENDING };
@@ -56,9 +64,13 @@ struct fuse_device {
 	struct loop_timer timer; /* BLOCKED */
 	int fd, error;
 	bool mounted;
+	dev_t file_system;  /* of the mount */
+	int spare;	    /* mount_spare.h; negative: none */
+	uint64_t verify_ms; /* SERVING: when to verify that the mount is there; 0: not due */
+	pid_t refused_pid;  /* the last one in the log (V65) */
 	uint64_t length; /* that the kernel may remember */
 	/* SERVING: who waits at the gate */
-	bool looking;
+	bool looking; /* also while the spare mount is attached */
 	struct fuse_waiting waiting;
 	struct lane_call waiting_call;
 	struct worker_job waiting_job;
@@ -100,6 +112,7 @@ static int fuse_start(struct iod *iod, void **out_front)
 		return -ENOMEM;
 	}
 	front->iod = iod;
+	front->mount_table = open("/proc/self/mountinfo", O_RDONLY | O_CLOEXEC);
 	LIST_INIT(&front->devices);
 	loop_timer_set(iod->loop, &front->timer, VX_KILLED_MS, fuse_on_timer, front);
 	*out_front = front;
@@ -111,6 +124,9 @@ static void fuse_stop(void *state)
 	struct fuse_front *front = state;
 
 	loop_timer_cancel(&front->timer);
+	if (front->mount_table >= 0) {
+		close(front->mount_table);
+	}
 	free(front);
 }
 
@@ -149,6 +165,8 @@ static void fuse_mount_run(struct worker_job *job)
 		device->error = fuse_mount(device);
 		device->mounted = device->error == 0;
 		if (device->mounted) {
+			device->file_system = mounts_device(device->path);
+			device->spare = mount_spare_make(device->path);
 			fuse_queues_free(device->queues); /* of an earlier try */
 			device->queues = fuse_queues_open(device->fd, device->path);
 		} else {
@@ -162,9 +180,29 @@ static void fuse_unmount_run(struct worker_job *job)
 	struct fuse_device *device =
 		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, job));
 
-	device->error = device->mounted && umount2(device->path, MNT_DETACH) != 0 ? -errno : 0;
+	bool there = device->mounted && mounts_device(device->path) == device->file_system;
+
+	device->error = there && umount2(device->path, MNT_DETACH) != 0 ? -errno : 0;
 	if (device->mounted) {
 		place_remove(device->path);
+	}
+	if (device->spare >= 0) {
+		close(device->spare);
+	}
+	device->spare = -1;
+	device->mounted = false;
+}
+
+static void fuse_restore_run(struct worker_job *job)
+{
+	struct fuse_device *device =
+		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, job));
+
+	device->error = place_make(path_device_dir(), device->path, device->reason);
+	if (device->error == 0) {
+		device->error = mount_spare_attach(&device->spare, device->path);
+		snprintf(device->reason, sizeof(device->reason), "%.300s: cannot mount: %s",
+			 device->path, strerror(-device->error));
 	}
 }
 
@@ -244,6 +282,8 @@ static void fuse_check(void *state, const Vx__IodDevices *devices, struct gather
 
 /* ---- life (main thread) ---- */
 
+static void fuse_begin(struct fuse_device *device);
+
 static void fuse_gone(struct fuse_device *device)
 {
 	void (*done)(void *ctx) = device->done;
@@ -256,6 +296,13 @@ static void fuse_gone(struct fuse_device *device)
 	}
 	fuse_queues_free(device->queues);
 	opens_remove_all(&device->front->iod->opens, device->volume, front_fuse.name);
+	if (done == NULL) { /* V66: only its connection has ended */
+		device->server = NULL;
+		device->queues = NULL;
+		device->fd = -1;
+		fuse_begin(device);
+		return;
+	}
 	LIST_REMOVE(device, link);
 	free(device);
 	done(ctx);
@@ -292,17 +339,31 @@ static void fuse_unmount(struct fuse_device *device)
 	worker_submit(device->front->iod->worker, FUSE_QUEUE, &device->job);
 }
 
+static void fuse_note_present(struct fuse_device *device)
+{
+	if (device->trouble[0] != '\0') {
+		log_notice("dg=%s vol=%s: the device is there now", device->volume->conf->group,
+			   device->volume->conf->name);
+		device->trouble[0] = '\0';
+	}
+}
+
+static void fuse_note_missing(struct fuse_device *device)
+{
+	if (strcmp(device->trouble, device->reason) != 0) {
+		memcpy(device->trouble, device->reason, sizeof(device->trouble));
+		log_err("dg=%s vol=%s: NO DEVICE ON THIS NODE: %s", device->volume->conf->group,
+			device->volume->conf->name, device->reason);
+	}
+}
+
 static void fuse_serving(struct lane_call *call)
 {
 	struct fuse_device *device =
 		(struct fuse_device *)((char *)call - offsetof(struct fuse_device, call));
 
 	device->state = FUSE_SERVING;
-	if (device->trouble[0] != '\0') {
-		log_notice("dg=%s vol=%s: the device is there now", device->volume->conf->group,
-			   device->volume->conf->name);
-		device->trouble[0] = '\0';
-	}
+	fuse_note_present(device);
 	if (device->done != NULL) {
 		fuse_unmount(device);
 	} else if (device->volume->device[FRONT_block] != NULL) { /* V47: is made on this */
@@ -329,10 +390,10 @@ static void fuse_on_retry(void *ctx)
 /* The volume goes on without its device; what is in the way may go away. */
 static void fuse_block(struct fuse_device *device)
 {
-	if (strcmp(device->trouble, device->reason) != 0) {
-		memcpy(device->trouble, device->reason, sizeof(device->trouble));
-		log_err("dg=%s vol=%s: NO DEVICE ON THIS NODE: %s", device->volume->conf->group,
-			device->volume->conf->name, device->reason);
+	fuse_note_missing(device);
+	if (device->spare >= 0) {
+		close(device->spare);
+		device->spare = -1;
 	}
 	if (device->fd >= 0) {
 		close(device->fd); /* a mount that nobody serves is dead with it */
@@ -406,13 +467,64 @@ static void fuse_listed(struct lane_call *call)
 	worker_submit(device->front->iod->worker, FUSE_KILLED_QUEUE, &device->waiting_job);
 }
 
+/* ---- V66: a device that was unmounted comes back ---- */
+
+static void fuse_restored(struct worker_job *job)
+{
+	struct fuse_device *device =
+		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, job));
+
+	if (job->error == 0 && device->error == 0) {
+		log_warning("%s was unmounted by another program, and is mounted again", device->path);
+		fuse_note_present(device);
+	} else {
+		device->verify_ms = clock_ms() + VX_DEVICE_RETRY_MS;
+		if (job->error == 0) {
+			fuse_note_missing(device);
+		}
+	}
+	fuse_look_end(&device->waiting_call);
+}
+
+/* mounts_device() answers from the kernel's memory, so the main thread may call it. */
+static void fuse_verify_mount(struct fuse_device *device)
+{
+	bool lost = false;
+
+	if (device->verify_ms != 0 && clock_ms() >= device->verify_ms) {
+		device->verify_ms = 0;
+		lost = mounts_device(device->path) != device->file_system;
+		if (!lost) {
+			fuse_note_present(device);
+		}
+	}
+	if (fuse_server_is_dead(device->server) || (lost && device->spare < 0)) {
+		log_warning("%s was unmounted by force: its open files fail, and it is mounted again",
+			    device->path);
+		fuse_unmount(device);
+	} else if (lost) {
+		device->looking = true;
+		device->job.run = fuse_restore_run;
+		device->job.done = fuse_restored;
+		worker_submit(device->front->iod->worker, FUSE_QUEUE, &device->job);
+	}
+}
+
 static void fuse_on_timer(void *ctx)
 {
 	struct fuse_front *front = ctx;
+	struct pollfd table = { .fd = front->mount_table, .events = POLLPRI };
+	bool mounts_changed = poll(&table, 1, 0) > 0;
 	struct fuse_device *device;
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
+		if (mounts_changed) {
+			device->verify_ms = clock_ms();
+		}
+		if (device->state == FUSE_SERVING && !device->looking) {
+			fuse_verify_mount(device);
+		}
 		if (device->state != FUSE_SERVING) {
 			continue;
 		}
@@ -435,6 +547,15 @@ static void fuse_opened(struct opening *opening, int error, const char *reason)
 	(void)reason;
 	ask->handle = (uint64_t)(uintptr_t)opening->entry;
 	ask->result = error;
+	ask->file = NULL;
+	if (error == 0 && ask->write) {
+		ask->file = calloc(1, sizeof(*ask->file));
+		if (ask->file == NULL) {
+			log_bug("out of memory");
+		}
+		ask->file->handle = ask->handle;
+		ask->file->thread = ask->pid;
+	}
 	fuse_answer(ask);
 }
 
@@ -454,23 +575,70 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 	}
 }
 
-/* The kernel's word on an open or its end. */
+static void fuse_on_release(struct fuse_device *device, struct fuse_ask *ask)
+{
+	struct opens *opens = &device->front->iod->opens;
+	struct open_entry *entry = (struct open_entry *)(uintptr_t)ask->handle;
+
+	if (opens_has(opens, entry)) {
+		opens_remove(opens, entry);
+	}
+	free(ask->file);
+	ask->result = 0;
+	fuse_answer(ask);
+}
+
+/* V65. A program that goes on after the error must not fill the log. */
+static void fuse_on_refused(struct fuse_device *device, struct fuse_ask *ask)
+{
+	if (ask->result == -ESPIPE && ask->pid != device->refused_pid) {
+		device->refused_pid = ask->pid;
+		log_warning("%s: process %d expects zeroes after a truncation, but a volume keeps its data: "
+			    "write every byte (cp --sparse=never, dd without conv=sparse), or do not "
+			    "truncate (dd conv=notrunc)", device->path, (int)ask->pid);
+	}
+	fuse_answer(ask);
+}
+
+static void fuse_position_run(struct worker_job *job)
+{
+	struct fuse_ask *ask = (struct fuse_ask *)((char *)job - offsetof(struct fuse_ask, job));
+	const struct fuse_device *device = fuse_server_owner(ask->server);
+
+	if (file_position_of_writer(ask->pid, device->file_system) > ask->apparent_size) {
+		ask->result = -ESPIPE;
+	}
+}
+
+static void fuse_position_done(struct worker_job *job)
+{
+	struct fuse_ask *ask = (struct fuse_ask *)((char *)job - offsetof(struct fuse_ask, job));
+
+	fuse_on_refused(fuse_server_owner(ask->server), ask);
+}
+
 static void fuse_on_ask(struct mail *mail)
 {
 	struct fuse_ask *ask = (struct fuse_ask *)((char *)mail - offsetof(struct fuse_ask, mail));
 	struct fuse_device *device = fuse_server_owner(ask->server);
-	struct opens *opens = &device->front->iod->opens;
-	struct open_entry *entry = (struct open_entry *)(uintptr_t)ask->handle;
 
-	if (ask->is_open) {
+	switch (ask->kind) {
+	case FUSE_ASK_OPEN:
 		fuse_on_open(device, ask);
-		return;
+		break;
+	case FUSE_ASK_RELEASE:
+		fuse_on_release(device, ask);
+		break;
+	case FUSE_ASK_POSITION:
+		ask->result = 0;
+		ask->job.run = fuse_position_run;
+		ask->job.done = fuse_position_done;
+		worker_submit(device->front->iod->worker, "", &ask->job);
+		break;
+	case FUSE_ASK_REFUSED:
+		fuse_on_refused(device, ask);
+		break;
 	}
-	if (opens_has(opens, entry)) {
-		opens_remove(opens, entry);
-	}
-	ask->result = 0;
-	fuse_answer(ask);
 }
 
 static void fuse_mounted(struct worker_job *job)
@@ -507,7 +675,7 @@ static int fuse_add(void *state, struct volume *volume, void **out_device)
 	}
 	device->front = front;
 	device->volume = volume;
-	device->fd = -1;
+	device->fd = device->spare = -1;
 	device->length = volume->conf->length;
 	snprintf(device->name, sizeof(device->name), "%s/%s", volume->conf->group,
 		 volume->conf->name);
@@ -522,7 +690,8 @@ static void fuse_changed(void *what)
 {
 	struct fuse_device *device = what;
 
-	if (device->server != NULL && device->length != device->volume->conf->length) {
+	if (device->server != NULL && device->state != FUSE_ENDING &&
+	    device->length != device->volume->conf->length) {
 		fuse_server_resized(device->server);
 	}
 	device->length = device->volume->conf->length;

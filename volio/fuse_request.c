@@ -64,7 +64,7 @@ static void fuse_getattr(struct fuse_slot *slot)
 	uint64_t length = slot->server->vio->conf->length;
 
 	memset(out, 0, sizeof(*out));
-	out->attr_valid = FUSE_ATTR_SECONDS;
+	out->attr_valid = slot->server->files.truncated > 0 ? 0 : FUSE_ATTR_SECONDS; /* fuse_stat() */
 	out->attr.ino = FUSE_ROOT_ID;
 	out->attr.size = length;
 	out->attr.blocks = length / 512;
@@ -75,7 +75,57 @@ static void fuse_getattr(struct fuse_slot *slot)
 	fuse_reply(slot, 0, out, sizeof(*out));
 }
 
-/* A new size is ignored, as a block device does it (open with O_TRUNC, as dd opens). */
+static void fuse_ask_main(struct fuse_slot *slot, enum fuse_ask_kind kind)
+{
+	slot->ask.kind = kind;
+	slot->ask.mail.fn = slot->server->ask;
+	mailbox_post(slot->server->vio->lane->main, &slot->ask.mail);
+}
+
+static void fuse_refuse(struct fuse_slot *slot, int error)
+{
+	slot->ask.result = error;
+	fuse_ask_main(slot, FUSE_ASK_REFUSED);
+}
+
+/*
+ * V65: dd conv=sparse skips the zeroes at the end of its input, and extends the file only if fstat()
+ * calls it too short. That fstat() is the last chance to report that the zeroes are not there.
+ */
+static void fuse_stat(struct fuse_slot *slot)
+{
+	const struct fuse_file *file = fuse_files_truncated_by(&slot->server->files, slot->ask.pid);
+
+	if (file == NULL) {
+		fuse_getattr(slot);
+		return;
+	}
+	slot->ask.apparent_size = file->apparent_size;
+	fuse_ask_main(slot, FUSE_ASK_POSITION);
+}
+
+static void fuse_range_next(struct fuse_slot *slot);
+
+/* V65: the volume keeps its size. What a program cuts off and then adds again becomes zeroes. */
+static void fuse_resize(struct fuse_slot *slot, uint64_t handle, uint64_t size)
+{
+	int rc = fuse_files_resize(&slot->server->files, handle, slot->ask.pid, size,
+				   slot->server->vio->conf->length, &slot->start);
+
+	if (rc != 0) {
+		fuse_refuse(slot, rc);
+	} else if (slot->start == size) {
+		fuse_getattr(slot);
+	} else {
+		slot->range_kind = IO_HOLE;
+		slot->range_handle = handle;
+		slot->range_is_resize = true;
+		slot->cursor = slot->start;
+		slot->end = size;
+		fuse_range_next(slot);
+	}
+}
+
 static void fuse_setattr(struct fuse_slot *slot, const struct fuse_in_header *in)
 {
 	struct fuse_setattr_in args;
@@ -84,6 +134,8 @@ static void fuse_setattr(struct fuse_slot *slot, const struct fuse_in_header *in
 		fuse_reply(slot, -EINVAL, NULL, 0);
 	} else if ((args.valid & (FATTR_MODE | FATTR_UID | FATTR_GID)) != 0) {
 		fuse_reply(slot, -EPERM, NULL, 0);
+	} else if ((args.valid & FATTR_SIZE) != 0) {
+		fuse_resize(slot, (args.valid & FATTR_FH) != 0 ? args.fh : 0, args.size);
 	} else {
 		fuse_getattr(slot);
 	}
@@ -96,8 +148,7 @@ static void fuse_statfs(struct fuse_slot *slot)
 
 	memset(out, 0, sizeof(*out));
 	out->st.bsize = out->st.frsize = conf->block; /* V9 */
-	out->st.blocks = conf->length / conf->block;
-	out->st.files = 1;
+	/* No blocks and no inodes: df and monitors would take the volume for a full file system. */
 	out->st.namelen = VX_NAME_MAX;
 	fuse_reply(slot, 0, out, sizeof(*out));
 }
@@ -124,7 +175,12 @@ static void fuse_ask_answered(struct mail *mail)
 	struct fuse_slot *slot =
 		(struct fuse_slot *)((char *)ask - offsetof(struct fuse_slot, ask));
 
-	if (ask->is_open && ask->result == 0) {
+	if (ask->kind == FUSE_ASK_POSITION && ask->result == 0) {
+		fuse_getattr(slot);
+	} else if (ask->kind == FUSE_ASK_OPEN && ask->result == 0) {
+		if (ask->file != NULL) {
+			fuse_files_add(&slot->server->files, ask->file);
+		}
 		slot->reply.open = (struct fuse_open_out){
 			.fh = ask->handle,
 			/* NOFLUSH: a close asks nothing; it could not be killed while it waits */
@@ -155,11 +211,9 @@ static void fuse_open(struct fuse_slot *slot, const struct fuse_in_header *in)
 		fuse_reply(slot, -EINVAL, NULL, 0);
 		return;
 	}
-	slot->ask.is_open = true;
 	slot->ask.write = (args.flags & O_ACCMODE) != O_RDONLY;
 	slot->ask.look = fuse_is_look(args.flags);
-	slot->ask.mail.fn = slot->server->ask;
-	mailbox_post(slot->server->vio->lane->main, &slot->ask.mail);
+	fuse_ask_main(slot, FUSE_ASK_OPEN);
 }
 
 static void fuse_release(struct fuse_slot *slot, const struct fuse_in_header *in)
@@ -170,10 +224,9 @@ static void fuse_release(struct fuse_slot *slot, const struct fuse_in_header *in
 		fuse_reply(slot, -EINVAL, NULL, 0);
 		return;
 	}
-	slot->ask.is_open = false;
 	slot->ask.handle = args.fh;
-	slot->ask.mail.fn = slot->server->ask;
-	mailbox_post(slot->server->vio->lane->main, &slot->ask.mail);
+	slot->ask.file = fuse_files_remove(&slot->server->files, args.fh);
+	fuse_ask_main(slot, FUSE_ASK_RELEASE);
 }
 
 /* ---- data ---- */
@@ -196,17 +249,26 @@ static void fuse_flush_done(struct io_request *request, int error)
 	fuse_reply(request->front, error, NULL, 0);
 }
 
-static void fuse_range_next(struct fuse_slot *slot);
-
 static void fuse_range_done(struct io_request *request, int error)
 {
 	struct fuse_slot *slot = request->front;
 
-	if (error != 0 || slot->cursor == slot->end) {
-		fuse_reply(slot, error, NULL, 0);
-	} else {
+	if (error == 0 && request->not_zeroed) {
+		error = -EOPNOTSUPP; /* a punched hole must read as zeroes */
+	}
+	if (error == 0 && slot->cursor < slot->end) {
 		io_request_renew(request);
 		fuse_range_next(slot);
+		return;
+	}
+	if (error == 0) {
+		fuse_files_filled(&slot->server->files, slot->range_handle, slot->ask.pid, slot->start,
+				  slot->end);
+	}
+	if (error == 0 && slot->range_is_resize) {
+		fuse_getattr(slot);
+	} else {
+		fuse_reply(slot, error, NULL, 0);
 	}
 }
 
@@ -268,6 +330,13 @@ static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 		fuse_reply(slot, args.size == 0 ? 0 : -ENOSPC, NULL, 0);
 		return;
 	}
+
+	int rc = fuse_files_write(&slot->server->files, args.fh, slot->ask.pid, args.offset, args.size);
+
+	if (rc != 0) {
+		fuse_refuse(slot, rc);
+		return;
+	}
 	/* O_SYNC contains it, RWF_DSYNC becomes it: for direct I/O the kernel flushes nothing itself */
 	slot->request->durable = (args.flags & O_DSYNC) != 0;
 	fuse_submit(slot, IO_WRITE, args.offset,
@@ -275,13 +344,24 @@ static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 		    fuse_write_done);
 }
 
+/* A hole is made of whole blocks; the bytes at its edges are written as zeroes. */
 static void fuse_range_next(struct fuse_slot *slot)
 {
-	uint64_t length = io_cut(slot->range_kind, slot->cursor, slot->end - slot->cursor);
-	uint64_t offset = slot->cursor;
+	const struct volconf *conf = slot->server->vio->conf;
+	uint64_t unit = slot->range_kind == IO_DISCARD && (conf->block_is_fixed || !conf->layered) ?
+				conf->block :
+				IO_EDGE;
+	uint64_t offset = slot->cursor, length = slot->end - offset;
+	enum io_kind kind = slot->range_kind;
 
+	if (offset % unit != 0 || length < unit) {
+		kind = IO_ZERO;
+		length = length < unit - offset % unit ? length : unit - offset % unit;
+	} else {
+		length = io_cut(kind, offset, length - length % unit);
+	}
 	slot->cursor += length;
-	fuse_submit(slot, slot->range_kind, offset, length, fuse_range_done);
+	fuse_submit(slot, kind, offset, length, fuse_range_done);
 }
 
 static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *in)
@@ -295,7 +375,7 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 	}
 	slot->range_kind = IO_ZERO;
 	if (args.mode == (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE)) {
-		slot->range_kind = io_kind_of_hole(args.offset, args.length);
+		slot->range_kind = IO_DISCARD;
 	} else if ((args.mode & ~(uint32_t)FALLOC_FL_KEEP_SIZE) != FALLOC_FL_ZERO_RANGE) {
 		fuse_reply(slot, -EOPNOTSUPP, NULL, 0);
 		return;
@@ -304,7 +384,9 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 		fuse_reply(slot, args.length == 0 ? -EINVAL : 0, NULL, 0);
 		return;
 	}
-	slot->cursor = args.offset;
+	slot->range_handle = args.fh;
+	slot->range_is_resize = false;
+	slot->start = slot->cursor = args.offset;
 	slot->end = args.length < length - args.offset ? args.offset + args.length : length;
 	fuse_range_next(slot);
 }
@@ -330,7 +412,7 @@ void fuse_dispatch(struct fuse_slot *slot, const struct fuse_in_header *in)
 		fuse_init(slot, in);
 		break;
 	case FUSE_GETATTR:
-		fuse_getattr(slot);
+		fuse_stat(slot);
 		break;
 	case FUSE_SETATTR:
 		fuse_setattr(slot, in);

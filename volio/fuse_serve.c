@@ -54,6 +54,12 @@ int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
 
 void fuse_server_free(struct fuse_server *server)
 {
+	struct fuse_file *file;
+
+	while ((file = LIST_FIRST(&server->files.list)) != NULL) {
+		LIST_REMOVE(file, link);
+		free(file);
+	}
 	free(server->slot);
 	free(server);
 }
@@ -61,6 +67,11 @@ void fuse_server_free(struct fuse_server *server)
 void *fuse_server_owner(const struct fuse_server *server)
 {
 	return server->owner;
+}
+
+bool fuse_server_is_dead(const struct fuse_server *server)
+{
+	return server->dead;
 }
 
 void fuse_server_resized(const struct fuse_server *server)

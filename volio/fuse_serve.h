@@ -13,6 +13,8 @@
 #include <sys/types.h>
 
 #include "base/limits.h"
+#include "base/worker.h"
+#include "volio/fuse_truncate.h"
 #include "volio/lane.h"
 #include "volio/opening.h"
 
@@ -20,13 +22,22 @@ struct vio;
 struct fuse_queues;
 struct fuse_server;
 
-/* An open or its end, asked of the main thread: it sets result and handle and calls fuse_answer().
- */
+enum fuse_ask_kind {
+	FUSE_ASK_OPEN,
+	FUSE_ASK_RELEASE,  /* of handle */
+	FUSE_ASK_POSITION, /* V65: has pid moved beyond apparent_size? Then the result is -ESPIPE */
+	FUSE_ASK_REFUSED,  /* V65: the request of pid ends with result, and that is to be logged */
+};
+
+/* A request that needs the main thread, which sets result and handle and calls fuse_answer(). */
 struct fuse_ask {
 	struct mail mail;
 	struct fuse_server *server;
 	struct opening opening; /* main thread */
-	bool is_open; /* else: the end of handle */
+	struct worker_job job;	/* main thread */
+	enum fuse_ask_kind kind;
+	struct fuse_file *file; /* made by the main thread for an open to write, and freed at its release */
+	uint64_t apparent_size;
 	bool write;
 	bool look; /* for reading, with O_NONBLOCK */
 	pid_t pid;
@@ -52,6 +63,8 @@ int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
 		       void (*ask)(struct mail *mail), void *owner, struct fuse_server **out_server);
 void fuse_server_free(struct fuse_server *server); /* after fuse_run_stop() */
 void *fuse_server_owner(const struct fuse_server *server);
+/* Any thread: has the kernel ended the connection? */
+bool fuse_server_is_dead(const struct fuse_server *server);
 /* Main thread, before fuse_run_stop(): the kernel forgets the length that it knows. */
 void fuse_server_resized(const struct fuse_server *server);
 /* Main thread: sends the answer of an ask back to the lane. */

@@ -28,7 +28,9 @@ struct fuse_slot {
 	struct iovec vector[2];
 	struct fuse_out_header out;
 	enum io_kind range_kind;
-	uint64_t cursor, end; /* of a long range of zeroes */
+	uint64_t start, cursor, end; /* of a long range of zeroes */
+	uint64_t range_handle;
+	bool range_is_resize; /* it is answered with the attributes */
 	union {
 		struct fuse_init_out init;
 		struct fuse_attr_out attr;
@@ -58,7 +60,9 @@ struct fuse_server {
 	uint32_t posted, wanted; /* reads that wait; how many should */
 	uint64_t round_us;	 /* round of the lane in which reads were counted */
 	uint32_t round_reads;
-	bool dead, stopping;
+	atomic_bool dead;
+	bool stopping;
+	struct fuse_files files;
 	uint64_t since_s; /* when the device appeared: its times */
 	struct lane_call *stop;
 };

@@ -68,6 +68,7 @@ void io_submit(struct io_request *request)
 	request->began_us = vio->lane->now_us;
 	vio->lane->used_until_us = vio->lane->now_us + VX_IN_USE_MS * 1000;
 	request->troubled_us = 0;
+	request->not_zeroed = false;
 	vio->moved += request->kind == IO_READ || request->kind == IO_WRITE ? request->length : 0;
 	gate_admit(request);
 }
@@ -202,7 +203,7 @@ static const char *gate_kind_name(enum io_kind kind)
 {
 	static const char *const names[] = {
 		[IO_READ] = "read",	  [IO_WRITE] = "write", [IO_ZERO] = "write of zeroes",
-		[IO_DISCARD] = "discard", [IO_FLUSH] = "flush",
+		[IO_DISCARD] = "discard", [IO_FLUSH] = "flush", [IO_HOLE] = "write of zeroes",
 	};
 
 	return names[kind];

@@ -18,42 +18,55 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/log.h"
 #include "base/paths.h"
+#include "base/sysfs.h"
+#include "volio/io_lock.h"
 #include "volio/settle.h"
 
-/* The kernel says "write through" where a finished write is durable; a partition asks its disk. */
-static bool iodisk_has_cache(dev_t device)
+static bool iodisk_limit_is_zero(const char *dir, const char *name)
 {
-	static const char *const pattern[] = { "/sys/dev/block/%u:%u/queue/write_cache",
-					       "/sys/dev/block/%u:%u/../queue/write_cache" };
-	char path[128], text[64] = "";
+	char text[32];
 
-	for (size_t i = 0; i < VX_COUNT_OF(pattern); i++) {
-		snprintf(path, sizeof(path), pattern[i], major(device), minor(device));
+	return sysfs_read(dir, name, text, sizeof(text)) && strcmp(text, "0") == 0;
+}
 
-		FILE *file = fopen(path, "re");
+/* In these modes a SCSI disk gets WRITE SAME without the UNMAP bit, or plain writes. */
+static bool iodisk_scsi_zeroing_allocates(void *ctx, const char *dir)
+{
+	char mode[32];
 
-		if (file != NULL) {
-			const char *line = fgets(text, sizeof(text), file);
+	(void)ctx;
+	return sysfs_read(dir, "zeroing_mode", mode, sizeof(mode)) && strstr(mode, "unmap") == NULL;
+}
 
-			fclose(file);
-			return line == NULL ||
-			       strncmp(line, "write through", strlen("write through")) != 0;
-		}
+/* The kernel punches a hole into a block device by WRITE ZEROES, which frees space only with UNMAP. */
+static bool iodisk_zeroing_allocates(void *ctx, const char *dir)
+{
+	char parent[PATH_MAX];
+
+	if (sysfs_parent(dir, parent)) {
+		dir = parent;
 	}
-	return true;
+	return iodisk_limit_is_zero(dir, "queue/write_zeroes_max_bytes") ||
+	       iodisk_limit_is_zero(dir, "queue/discard_max_bytes") ||
+	       sysfs_any(dir, "device/scsi_disk", iodisk_scsi_zeroing_allocates, ctx) ||
+	       sysfs_any(dir, "slaves", iodisk_zeroing_allocates, ctx);
 }
 
 static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 {
 	unsigned int block = 0;
+	char dir[PATH_MAX];
 
 	if (ioctl(disk->fd, BLKGETSIZE64, &disk->size) != 0 ||
 	    ioctl(disk->fd, BLKSSZGET, &block) != 0) {
 		return -errno;
 	}
 	disk->block = block;
-	disk->has_cache = iodisk_has_cache(device);
+	if (sysfs_block_dir(device, dir) == 0 && iodisk_zeroing_allocates(NULL, dir)) {
+		disk->discard = IODISK_DISCARD_NEVER;
+	}
 	return 0;
 }
 
@@ -64,7 +77,6 @@ static int iodisk_probe_file(struct iodisk *disk, const struct stat *status)
 
 	disk->size = (uint64_t)status->st_size;
 	disk->block = VX_SECTOR;
-	disk->has_cache = true;
 	disk->blocks = fstatfs(disk->fd, &system) == 0 && system.f_type == FUSE_SUPER_MAGIC;
 	if (statx(disk->fd, "", AT_EMPTY_PATH, STATX_DIOALIGN, &extended) == 0 &&
 	    (extended.stx_mask & STATX_DIOALIGN) != 0 &&
@@ -80,7 +92,6 @@ static void iodisk_set_absent(struct iodisk *disk)
 	disk->fd = -1;
 	disk->size = UINT64_MAX;
 	disk->block = VX_SECTOR;
-	disk->has_cache = true; /* a flush fails as well */
 }
 
 int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason)
@@ -117,6 +128,7 @@ int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, 
 		iodisk_close(disk);
 		return rc;
 	}
+	disk->lock_error = io_lock_take(disk->fd);
 	if (udid_of_fd(disk->fd, disk->udid) != 0) {
 		disk->udid[0] = '\0';
 	}
@@ -150,11 +162,14 @@ static int iodisk_list_write(const struct iodisk_set *set)
 	LIST_FOREACH(disk, &set->list, link)
 	{
 		if (disk->fd >= 0) {
-			fprintf(file, "%s\n", disk->path);
+			fprintf(file, "%s%s\n", disk->lock_error == 0 ? SETTLE_LOCKED : "", disk->path);
 		}
 	}
 	if (fclose(file) != 0 || rename(fresh, path) != 0) {
-		return -errno;
+		int rc = -errno;
+
+		(void)unlink(fresh);
+		return rc;
 	}
 	return 0;
 }
@@ -165,10 +180,20 @@ int iodisk_add(struct iodisk_set *set, struct iodisk *disk)
 
 	int rc = iodisk_list_write(set);
 
-	if (rc != 0) {
+	if (rc != 0 && disk->lock_error != 0) {
+		log_err("%s is not used: vxiod can neither lock it (%s) nor record it in %s (%s)",
+			disk->path, vx_strerror(disk->lock_error), path_run_dir(), vx_strerror(rc));
 		LIST_REMOVE(disk, link);
+		return rc;
 	}
-	return rc;
+	if (rc != 0) {
+		log_warning("cannot record the open disks in %s: %s; I/O is not affected",
+			    path_run_dir(), vx_strerror(rc));
+	} else if (disk->lock_error != 0) {
+		log_warning("cannot lock %s: %s; if vxiod is killed, this node may have to be fenced",
+			    disk->path, vx_strerror(disk->lock_error));
+	}
+	return 0;
 }
 
 void iodisk_get(struct iodisk *disk)

@@ -20,6 +20,9 @@
 #include "base/udid.h"
 #include "volio/counters.h"
 
+/* V9: does a punched hole read as zeroes and take no space? */
+enum iodisk_discard { IODISK_DISCARD_UNTESTED, IODISK_DISCARD_WORKS, IODISK_DISCARD_NEVER };
+
 struct iodisk {
 	LIST_ENTRY(iodisk) link;
 	char diskid[64];
@@ -28,9 +31,11 @@ struct iodisk {
 	int fd;		      /* -1: absent; the kernel refuses what is sent there */
 	uint64_t size;	      /* bytes */
 	uint32_t block;	      /* unit of I/O: 512 or more */
-	bool has_cache;	      /* writes need a flush to be durable */
+	int lock_error;	      /* of io_lock_take() (V29) */
 	bool blocks;	      /* a file of FUSE: who begins a transfer waits for its end */
 	atomic_bool no_punch; /* found out: it cannot zero by itself */
+	_Atomic enum iodisk_discard discard;
+	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */
 	uint32_t users;	      /* main thread */
 	struct io_counters counters;
 };
@@ -46,8 +51,8 @@ struct iodisk_set {
 int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason);
 void iodisk_close(struct iodisk *disk);
 
-/* Main thread: the set of open disks, written to the run folder so that --settle knows them (V29).
- */
+/* Main thread: the set of open disks, written to the run folder for --settle (V29). A disk
+ * without its lock is refused if that fails. */
 int iodisk_add(struct iodisk_set *set, struct iodisk *disk);
 void iodisk_get(struct iodisk *disk);
 /* Drops a use; the last one closes it. */

@@ -60,6 +60,7 @@ static void layered_part_done(struct io_request *part, int error)
 	if (part->kind == IO_READ && error == 0 && part->data != part->upper_data) {
 		memcpy(part->upper_data, part->data, part->length);
 	}
+	request->not_zeroed |= part->not_zeroed;
 	io_request_put(part);
 	layered_end(request, error);
 	layered_go_on(vio);

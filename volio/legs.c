@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "volio/disk_error.h"
 #include "volio/engine.h"
 #include "volio/overdue.h"
 
@@ -30,6 +31,7 @@ struct io_leg {
 	uint32_t subdisk;
 	uint64_t issued, issued_us;
 	uint8_t *data;
+	struct disk_retry retry;
 };
 
 static void leg_on_done(struct ring_op *op, int result);
@@ -65,14 +67,13 @@ static void leg_issue(struct io_leg *leg)
 			   left < LEG_MOST_BYTES || leg->kind == LEG_ZERO ? left : LEG_MOST_BYTES);
 	struct watched to = overdue_watch(request->vio, &leg->op, conf->disk[extent.disk], request,
 					  leg->kind != LEG_READ ? &conf->plex[leg->plex] : NULL);
-	bool durable;
+	bool durable = request->durable; /* V63 */
 
 	leg->disk = conf->disk[extent.disk];
 	leg->subdisk = extent.subdisk;
 	leg->issued = extent.length;
 	leg->issued_us = request->vio->lane->now_us;
 	request->slow_disk = leg->disk;
-	durable = request->durable && leg->disk->has_cache;
 	if (leg->kind == LEG_ZERO &&
 	    atomic_load_explicit(&leg->disk->no_punch, memory_order_relaxed)) {
 		leg->kind = LEG_ZERO_WRITE;
@@ -89,8 +90,8 @@ static void leg_issue(struct io_leg *leg)
 	case LEG_ZERO:
 		ring_fallocate(ring, to.op, to.fd,
 			       FALLOC_FL_KEEP_SIZE |
-				       (request->kind == IO_DISCARD ? FALLOC_FL_PUNCH_HOLE
-								    : FALLOC_FL_ZERO_RANGE),
+				       (request->kind == IO_ZERO ? FALLOC_FL_ZERO_RANGE
+								 : FALLOC_FL_PUNCH_HOLE),
 			       extent.offset, extent.length);
 		break;
 	case LEG_ZERO_WRITE:
@@ -145,12 +146,35 @@ static bool legs_may(struct io_request *request, uint32_t need)
 	return false;
 }
 
+/*
+ * V9: a disk may offer holes and refuse them. It then gets zeroes, so that its plex stays equal to the
+ * others. To keep these few, the first discard that a disk gets is of one block.
+ */
+static bool legs_must_test_discard(const struct io_request *request)
+{
+	const struct volconf *conf = request->vio->conf;
+
+	if (request->kind != IO_DISCARD) {
+		return false;
+	}
+	for (uint32_t left = request->plexes & ~request->failed; left != 0; left &= left - 1) {
+		const struct layout *layout = &conf->plex[__builtin_ctz(left)].layout;
+		uint32_t disk = layout_map(layout, request->cursor, conf->block).disk;
+
+		if (conf->disk[disk]->discard == IODISK_DISCARD_UNTESTED) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void legs_run(struct io_request *request)
 {
 	static const enum leg_kind kinds[] = {
 		[IO_READ] = LEG_READ,
 		[IO_WRITE] = LEG_WRITE,
 		[IO_ZERO] = LEG_ZERO,
+		[IO_HOLE] = LEG_ZERO,
 		[IO_DISCARD] = LEG_ZERO,
 	};
 	struct vio *vio = request->vio;
@@ -160,9 +184,23 @@ void legs_run(struct io_request *request)
 	assert(request->plexes != 0);
 	while (request->cursor < request->end) {
 		uint64_t length = request->end - request->cursor;
+		bool test = legs_must_test_discard(request);
 
-		if (!legs_may(request, need)) {
+		if ((test && request->legs > 0) || !legs_may(request, need)) {
 			return;
+		}
+		if (request->kind == IO_DISCARD && request->troubled_us != 0 && !volconf_can_discard(conf)) {
+			request->kind = IO_HOLE; /* its first attempt may have reached only some plexes */
+		} else if (request->kind == IO_DISCARD && !volconf_can_discard(conf)) {
+			request->not_zeroed = true;
+			request->cursor = request->end;
+			if (request->legs == 0) {
+				request->next(request);
+			}
+			return;
+		}
+		if (test && length > VX_BLOCK) {
+			length = VX_BLOCK;
 		}
 		for (uint32_t left = request->plexes; left != 0; left &= left - 1) {
 			const struct layout *layout = &conf->plex[__builtin_ctz(left)].layout;
@@ -206,6 +244,15 @@ void legs_edges(struct io_request *request)
 	}
 }
 
+static void leg_issue_flush(struct io_leg *leg)
+{
+	struct vio *vio = leg->request->vio;
+	struct watched to = overdue_watch(vio, &leg->op, leg->disk, NULL, NULL);
+
+	leg->request->slow_disk = leg->disk;
+	ring_flush(vio->lane->ring, to.op, to.fd);
+}
+
 void legs_flush(struct io_request *request)
 {
 	const struct volconf *conf = request->vio->conf;
@@ -214,14 +261,10 @@ void legs_flush(struct io_request *request)
 		return;
 	}
 	for (uint32_t i = 0; i < conf->disks; i++) {
-		if (conf->disk[i]->has_cache) {
-			struct io_leg *leg = leg_make(request, LEG_FLUSH, i);
-			struct watched to = overdue_watch(request->vio, &leg->op, conf->disk[i], NULL, NULL);
+		struct io_leg *leg = leg_make(request, LEG_FLUSH, i);
 
-			leg->disk = conf->disk[i];
-			request->slow_disk = leg->disk;
-			ring_flush(request->vio->lane->ring, to.op, to.fd);
-		}
+		leg->disk = conf->disk[i];
+		leg_issue_flush(leg);
 	}
 	if (request->legs == 0) {
 		request->next(request);
@@ -294,8 +337,14 @@ static void leg_failed(struct io_leg *leg, int error)
 
 	if (leg->kind == LEG_ZERO &&
 	    (error == -EOPNOTSUPP || error == -EINVAL || error == -ENOSYS)) {
-		if (request->kind == IO_DISCARD) {
+		if (request->kind != IO_ZERO) {
 			atomic_store_explicit(&leg->disk->no_punch, true, memory_order_relaxed);
+			leg->disk->discard = IODISK_DISCARD_NEVER;
+		}
+		if (request->kind == IO_DISCARD && vio->conf->written == 1) {
+			request->not_zeroed = true; /* no other plex has the hole */
+			leg_end(leg);
+			return;
 		}
 		leg->kind = LEG_ZERO_WRITE;
 		leg_issue(leg);
@@ -342,10 +391,37 @@ static void leg_served(const struct io_leg *leg)
 	}
 }
 
+/* V62. Returns true if the transfer is tried again. */
+static bool leg_retry(struct io_leg *leg, int *result)
+{
+	enum disk_verdict verdict;
+
+	if (leg->kind == LEG_ZERO && *result == -EBUSY) {
+		*result = -EAGAIN; /* another program has pages of the range in the disk's page cache */
+	}
+	verdict = disk_error_judge(leg->request->vio->lane->ring, &leg->op, leg->disk, &leg->retry,
+				   result);
+	if (verdict == DISK_RETRY_NOW && leg->kind == LEG_FLUSH) {
+		leg_issue_flush(leg);
+	} else if (verdict == DISK_RETRY_NOW) {
+		leg_issue(leg);
+	}
+	return verdict != DISK_RESULT_FINAL;
+}
+
 static void leg_on_done(struct ring_op *op, int result)
 {
 	struct io_leg *leg = (struct io_leg *)op;
 
+	if (result < 0 && leg_retry(leg, &result)) {
+		return;
+	}
+	leg->retry.count = 0;
+	if (leg->kind == LEG_ZERO && result == 0 && leg->request->kind == IO_DISCARD) {
+		enum iodisk_discard untested = IODISK_DISCARD_UNTESTED;
+
+		atomic_compare_exchange_strong(&leg->disk->discard, &untested, IODISK_DISCARD_WORKS);
+	}
 	if (leg->kind == LEG_FLUSH || (leg->kind == LEG_ZERO && result == 0)) {
 		if (result < 0) {
 			leg_failed(leg, result);

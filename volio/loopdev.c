@@ -21,12 +21,14 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/paths.h"
+#include "base/sysfs.h"
 #include "volio/mounts.h"
 #include "volio/place.h"
 
 #define LOOPDEV_CONTROL "/dev/loop-control"
 #define LOOPDEV_TRIES 100 /* others look for a free one, too */
 #define LOOPDEV_AGAIN_US 10000
+#define LOOPDEV_DISCARD_BYTES "4194304"
 
 static int loopdev_say(char *reason, const char *path, int error)
 {
@@ -83,6 +85,28 @@ static bool loopdev_is_ours(const struct loopdev *loop, int fd, struct loop_info
 	return info->lo_device == loop->device;
 }
 
+/*
+ * V9: one thread of the kernel serves the loop device, and all other I/O waits while it discards. The
+ * limit outlasts the attachment, so it is lifted for the next user. Without sysfs the device still works.
+ */
+static void loopdev_limit_discards(int number, bool limited)
+{
+	char dir[PATH_MAX], path[PATH_MAX + 32], bytes[32] = LOOPDEV_DISCARD_BYTES;
+	int fd;
+
+	if (sysfs_block_dir(makedev(LOOP_MAJOR, (unsigned int)number), dir) != 0 ||
+	    (!limited && (!sysfs_read(dir, "queue/discard_max_hw_bytes", bytes, sizeof(bytes)) ||
+			  strcmp(bytes, "0") == 0))) {
+		return;
+	}
+	snprintf(path, sizeof(path), "%s/queue/discard_max_bytes", dir);
+	fd = open(path, O_WRONLY | O_CLOEXEC);
+	if (fd >= 0) {
+		(void)!write(fd, bytes, strlen(bytes));
+		close(fd);
+	}
+}
+
 /* ---- attach ---- */
 
 /* It was detached, but somebody uses it: then it need not go when he closes. */
@@ -134,9 +158,11 @@ static int loopdev_configure(struct loopdev *loop, int number, int file)
 	}
 	memcpy(config.info.lo_file_name, loop->file,
 	       strnlen(loop->file, sizeof(config.info.lo_file_name) - 1));
-	if (ioctl(fd, LOOP_CONFIGURE, &config) != 0) {
-		rc = -errno;
-	} else if (ioctl(fd, BLKROSET, &no) != 0 || (rc = loopdev_show(loop)) != 0) {
+	rc = ioctl(fd, LOOP_CONFIGURE, &config) != 0 ? -errno : 0;
+	if (rc == 0) {
+		loopdev_limit_discards(number, true);
+	}
+	if (rc == 0 && (ioctl(fd, BLKROSET, &no) != 0 || (rc = loopdev_show(loop)) != 0)) {
 		rc = rc != 0 ? rc : -errno;
 		(void)ioctl(fd, LOOP_CLR_FD);
 	}
@@ -174,6 +200,7 @@ int loopdev_attach(struct loopdev *loop, char *out_reason)
 		return rc;
 	}
 	if (loop->number >= 0 && loopdev_take_back(loop)) {
+		loopdev_limit_discards(loop->number, true);
 		return loopdev_resize(loop, out_reason);
 	}
 	loop->number = -1;
@@ -211,9 +238,9 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 	rc = fd < 0 ? fd : 0;
 	place_remove(loop->path);
 	if (fd >= 0) {
-		if (loopdev_is_ours(loop, fd, &info) && ioctl(fd, LOOP_CLR_FD) != 0 &&
-		    errno != ENXIO) {
-			rc = -errno;
+		if (loopdev_is_ours(loop, fd, &info)) {
+			loopdev_limit_discards(loop->number, false);
+			rc = ioctl(fd, LOOP_CLR_FD) != 0 && errno != ENXIO ? -errno : 0;
 		}
 		close(fd);
 	}

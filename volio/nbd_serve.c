@@ -253,8 +253,9 @@ static uint32_t nbd_check(const struct nbd_conn *conn, uint32_t type, uint32_t f
 	uint64_t volume = conn->vio->conf->length;
 	bool inside = offset <= volume && length <= volume - offset;
 	bool writes = type == NBD_CMD_WRITE || type == NBD_CMD_TRIM || type == NBD_CMD_WRITE_ZEROES;
-	uint32_t offered = type == NBD_CMD_BLOCK_STATUS ? NBD_CMD_FLAG_REQ_ONE :
-							  NBD_CMD_FLAG_FUA | NBD_CMD_FLAG_NO_HOLE;
+	/* A server that offers FUA must accept the flag with every command. */
+	uint32_t offered = NBD_CMD_FLAG_FUA |
+			   (type == NBD_CMD_BLOCK_STATUS ? NBD_CMD_FLAG_REQ_ONE : NBD_CMD_FLAG_NO_HOLE);
 
 	if ((flags & ~offered) != 0) {
 		return NBD_EINVAL;

@@ -15,14 +15,19 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "volio/bits.h"
+#include "volio/disk_error.h"
 #include "volio/engine.h"
 #include "volio/overdue.h"
 #include "volio/stranded.h"
 
+static bool io_is_zeroing(enum io_kind kind)
+{
+	return kind == IO_ZERO || kind == IO_HOLE || kind == IO_DISCARD;
+}
+
 uint64_t io_cut(enum io_kind kind, uint64_t offset, uint64_t length)
 {
-	const uint64_t most =
-		kind == IO_ZERO || kind == IO_DISCARD ? 32 * 1024 * 1024 : VX_IO_BYTES;
+	const uint64_t most = io_is_zeroing(kind) ? 32 * 1024 * 1024 : VX_IO_BYTES;
 
 	if (kind == IO_ZERO &&
 	    length > IO_EDGE) { /* edges alone: they are merged like small writes */
@@ -39,7 +44,7 @@ uint64_t io_cut(enum io_kind kind, uint64_t offset, uint64_t length)
 
 enum io_kind io_kind_of_hole(uint64_t offset, uint64_t length)
 {
-	return (offset | length) % IO_EDGE == 0 ? IO_DISCARD : IO_ZERO;
+	return (offset | length) % IO_EDGE == 0 ? IO_HOLE : IO_ZERO;
 }
 
 void io_done(struct io_request *request, int error)
@@ -155,8 +160,7 @@ static void io_written(struct io_request *request)
 		io_end(request, request->error);
 		return;
 	}
-	if (request->durable && !request->synced &&
-	    (request->kind == IO_ZERO || request->kind == IO_DISCARD)) {
+	if (request->durable && !request->synced && io_is_zeroing(request->kind)) {
 		request->synced = true;
 		legs_flush(request);
 		return;
@@ -265,16 +269,21 @@ static bool io_shape(struct io_request *request, uint32_t block)
 	uint64_t end = request->offset + request->length;
 	bool aligned = request->offset % block == 0 && end % block == 0;
 
+	if (request->kind == IO_DISCARD && !volconf_can_discard(request->vio->conf)) {
+		request->not_zeroed = true;
+		return false;
+	}
 	if (request->kind == IO_DISCARD && !aligned) {
 		uint64_t first = (request->offset + block - 1) / block * block,
 			 last = end / block * block;
 
+		request->not_zeroed = true;
 		if (first >= last) {
 			return false;
 		}
 		request->offset = first;
 		request->length = last - first;
-	} else if (request->kind == IO_ZERO && !aligned) {
+	} else if (io_is_zeroing(request->kind) && !aligned) {
 		assert(request->length <= VX_IO_BYTES);
 		memset(request->buffer, 0, request->length);
 		request->data = request->buffer;
@@ -335,6 +344,7 @@ void io_start(struct io_request *request)
 		break;
 	case IO_WRITE:
 	case IO_ZERO:
+	case IO_HOLE:
 	case IO_DISCARD:
 		request->state = IO_RANGE;
 		if (range_ask(&vio->ranges, &request->range, request->start, request->end)) {
@@ -461,6 +471,10 @@ void io_expire_parked(struct vio *vio)
 	bool tell = false;
 
 	vio->fail_ticks -= vio->fail_ticks > 0;
+	if (vio->awaits_space) {
+		vio->awaits_space = false;
+		gate_retry(vio);
+	}
 	if ((vio->hold & VIO_HOLD_CLUSTER) != 0) { /* the detach starts again in the next view */
 		TAILQ_FOREACH(request, &vio->parked, link)
 		{
@@ -511,8 +525,12 @@ void io_fail_waiting(struct vio *vio)
 void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_plex *plex,
 		uint64_t offset, uint64_t length, int error)
 {
-	struct vio_trouble *trouble = &vio->trouble[kind];
+	struct vio_trouble *trouble;
 
+	if (kind == TROUBLE_WRITE && disk_error_awaits_space(vio, error)) {
+		kind = TROUBLE_READ; /* V62: it is logged, and nothing is detached yet */
+	}
+	trouble = &vio->trouble[kind];
 	if (atomic_exchange_explicit(&trouble->posted, true, memory_order_acquire)) {
 		return; /* one is on its way; parked requests tell it again */
 	}

@@ -11,7 +11,6 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/daemon.h"
@@ -19,12 +18,12 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
+#include "volio/io_lock.h"
 #include "volio/loopdev.h"
 #include "volio/mounts.h"
 #include "volio/place.h"
 
 #define SETTLE_POLL_US 20000
-#define SETTLE_QUIET 3 /* looks in a row that must find nothing in flight */
 #define SETTLE_MOUNTS_MAX 4096
 
 void settle_list_path(char *out, size_t size)
@@ -32,46 +31,18 @@ void settle_list_path(char *out, size_t size)
 	snprintf(out, size, "%s/vxiod.disks", path_run_dir());
 }
 
-/* Reads and writes in flight on a block device, by anybody; -errno if it is gone. */
-static int settle_in_flight(dev_t device, unsigned long *out_count)
+/* Returns 0 when the dead vxiod's last descriptor has gone, -ETIMEDOUT, or another -errno. */
+static int settle_locks(uint64_t end_ms)
 {
-	char path[128];
-	unsigned long reads, writes;
+	int rc;
 
-	snprintf(path, sizeof(path), "/sys/dev/block/%u:%u/inflight", major(device), minor(device));
-
-	FILE *file = fopen(path, "re");
-
-	if (file == NULL) {
-		return -errno;
-	}
-
-	int fields = fscanf(file, "%lu %lu", &reads, &writes);
-
-	fclose(file);
-	*out_count = reads + writes;
-	return fields == 2 ? 0 : -EIO;
-}
-
-/*
- * A block device: the kernel counts what is in flight. Others may use the disk as well, so this
- * waits for a moment with nothing from anybody.
- */
-static int settle_device(dev_t device, uint64_t end_ms)
-{
-	unsigned long count = 0;
-
-	for (int quiet = 0; quiet < SETTLE_QUIET;) {
-		if (settle_in_flight(device, &count) != 0) {
-			return 0; /* the kernel does not have it any more: nothing can be in flight */
-		}
+	while ((rc = io_lock_any_held()) > 0) {
 		if (clock_ms() > end_ms) {
 			return -ETIMEDOUT;
 		}
-		quiet = count == 0 ? quiet + 1 : 0;
 		usleep(SETTLE_POLL_US);
 	}
-	return 0;
+	return rc;
 }
 
 /* A regular file: changing its size waits for direct I/O that is in flight, even when it stays the
@@ -87,15 +58,15 @@ static int settle_file(const char *path, off_t size)
 	return rc;
 }
 
-static int settle_disk(const char *path, uint64_t end_ms)
+/* Nothing proves the end of I/O to a block device without a lock: the kernel does not count queued I/O. */
+static int settle_unlocked_disk(const char *path)
 {
 	struct stat status;
 
 	if (stat(path, &status) != 0) {
 		return -errno;
 	}
-	return S_ISBLK(status.st_mode) ? settle_device(status.st_rdev, end_ms)
-				       : settle_file(path, status.st_size);
+	return S_ISREG(status.st_mode) ? settle_file(path, status.st_size) : -ENOLCK;
 }
 
 /* ---- mounts ---- */
@@ -139,8 +110,15 @@ static void settle_mounts(void)
 static int settle_disks(uint64_t end_ms, char *out_reason)
 {
 	char path[PATH_MAX], line[PATH_MAX];
+	int locks = settle_locks(end_ms);
 	int rc = 0;
 
+	if (locks == -ETIMEDOUT) {
+		snprintf(out_reason, VX_REASON_MAX,
+			 "I/O of a vxiod that was killed may not be over: I/O is in flight or queued "
+			 "for a disk (if the disk does not come back, restart this node)");
+		return locks;
+	}
 	settle_list_path(path, sizeof(path));
 
 	FILE *file = fopen(path, "re");
@@ -150,16 +128,22 @@ static int settle_disks(uint64_t end_ms, char *out_reason)
 	}
 	while (rc == 0 && fgets(line, sizeof(line), file) != NULL) {
 		line[strcspn(line, "\n")] = '\0';
-		rc = settle_disk(line, end_ms);
+		rc = strncmp(line, SETTLE_LOCKED, strlen(SETTLE_LOCKED)) == 0 ? locks :
+									      settle_unlocked_disk(line);
 	}
 	fclose(file);
 	if (rc == 0) {
 		(void)unlink(path);
+	} else if (rc == -ENOLCK) {
+		snprintf(out_reason, VX_REASON_MAX,
+			 "I/O of a vxiod that was killed may not be over: %.200s: that vxiod held no "
+			 "lock on the disk, so nothing shows the end of queued I/O (restart this node)",
+			 line);
 	} else {
 		snprintf(out_reason, VX_REASON_MAX,
 			 "I/O of a vxiod that was killed may not be over: %.200s: %s (if the disk does "
 			 "not come back, restart this node)",
-			 line, rc == -ETIMEDOUT ? "I/O is in flight" : vx_strerror(rc));
+			 line, vx_strerror(rc));
 	}
 	return rc;
 }
@@ -171,8 +155,11 @@ static int settle_await_turn(uint64_t end_ms, int *out_fd, char *out_reason)
 
 	snprintf(path, sizeof(path), "%s/vxiod.settle", path_run_dir());
 
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	int fd = open(path, O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
 
+	if (fd < 0 && (errno == ENOSPC || errno == EDQUOT || errno == EROFS)) {
+		fd = open(path_run_dir(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	}
 	if (fd < 0 && errno != ENOENT) {
 		int rc = -errno;
 

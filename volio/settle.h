@@ -2,13 +2,16 @@
 /*
  * After a killed vxiod: wait until none of its I/O can still be in flight, remove its dead mounts.
  *
- * V29: the disks that vxiod has open are named in a file before the first I/O goes to them.
+ * V29: the locks of io_lock.h are the proof. A file lists the open disks, for those that have no lock.
  */
 #ifndef VX_VOLIO_SETTLE_H
 #define VX_VOLIO_SETTLE_H
 
 #include <stdbool.h>
 #include <stddef.h>
+
+/* In the list, before the path of a locked disk. An older vxiod reads the line as the same path. */
+#define SETTLE_LOCKED "/.//./"
 
 void settle_list_path(char *out, size_t size);
 /*

@@ -29,7 +29,11 @@ enum vio_hold {
 	VIO_HOLD_MAPS = 1 << 3,	   /* its maps were not read yet */
 };
 
-enum io_kind { IO_READ, IO_WRITE, IO_ZERO, IO_DISCARD, IO_FLUSH };
+/*
+ * V9: IO_ZERO gives zeroes that keep their space, IO_HOLE zeroes that may give it up. IO_DISCARD gives
+ * a hole where that takes no space, and otherwise leaves the data and sets not_zeroed.
+ */
+enum io_kind { IO_READ, IO_WRITE, IO_ZERO, IO_HOLE, IO_DISCARD, IO_FLUSH };
 
 enum io_state {
 	IO_FREE,
@@ -56,6 +60,7 @@ struct io_request {
 	uint64_t offset, length; /* bytes */
 	uint8_t *data;		 /* write: where the data is; read: where it was put, for done() */
 	void (*done)(struct io_request *request, int error);
+	bool not_zeroed; /* for done(): the discard has left some data as it was */
 	void *front;	 /* the front end's */
 	uint8_t *buffer; /* one of its own; of a subvolume also upper_data */
 	/* The engine's. */
@@ -145,6 +150,8 @@ struct vio {
 	struct watch_list overdue;
 	struct copy_job *parked_copy; /* ... which it waits for */
 	uint32_t outage_ms;		/* so long a request waits for the disks (V55); the same */
+	bool awaits_space; /* V62: held writes run again at the next tick */
+	uint64_t full_until_ms, space_deadline_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
 	struct range_set ranges;
 	struct lane_call_list drains;
@@ -201,7 +208,7 @@ bool io_is_waiting(const struct io_request *request);
 bool io_withdraw(struct io_request *request, int error);
 /* How much of [offset, offset + length) fits into one request of that kind. */
 uint64_t io_cut(enum io_kind kind, uint64_t offset, uint64_t length);
-/* How a range comes to read as zeroes if it may be a hole: a discard would leave out its edges (V9). */
+/* How a range comes to read as zeroes if it may be a hole: IO_HOLE takes only whole blocks (V9). */
 enum io_kind io_kind_of_hole(uint64_t offset, uint64_t length);
 
 #endif

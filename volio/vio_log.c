@@ -16,6 +16,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "volio/bits.h"
+#include "volio/disk_error.h"
 #include "volio/drl.h"
 #include "volio/drl_format.h"
 #include "volio/engine.h"
@@ -26,6 +27,10 @@ struct log_op {
 	struct ring_op op;
 	struct vio *vio;
 	uint32_t plex; /* of a flush: index of the disk */
+	struct iodisk *disk;
+	const uint8_t *block; /* NULL: a flush */
+	uint64_t offset;
+	struct disk_retry retry;
 };
 
 struct vio_log {
@@ -39,6 +44,7 @@ struct vio_log {
 	uint32_t writes, flushes; /* in flight */
 	bool write_failed;
 	uint32_t failed_plex; /* log plex that failed last */
+	int failed_error;
 	uint32_t failed_ticks;
 	bool stays; /* its plexes, though one cannot be written here (V37) */
 	struct lane_call *clean;
@@ -152,17 +158,45 @@ static void log_write_ended(struct vio *vio)
 	gate_leave(vio);
 }
 
+static void log_issue(struct log_op *op)
+{
+	struct ring *ring = op->vio->lane->ring;
+	struct watched to = overdue_watch(op->vio, &op->op, op->disk, NULL, NULL);
+
+	if (op->block != NULL) {
+		ring_write(ring, to.op, to.fd, op->block, VX_BLOCK, op->offset, true);
+	} else {
+		ring_flush(ring, to.op, to.fd);
+	}
+}
+
+/* V62. Returns true if the transfer is tried again. */
+static bool log_retry(struct log_op *op, int *result)
+{
+	enum disk_verdict verdict =
+		disk_error_judge(op->vio->lane->ring, &op->op, op->disk, &op->retry, result);
+
+	if (verdict == DISK_RETRY_NOW) {
+		log_issue(op);
+	}
+	return verdict != DISK_RESULT_FINAL;
+}
+
 static void log_on_written(struct ring_op *op, int result)
 {
 	struct log_op *write = (struct log_op *)op;
 	struct vio *vio = write->vio;
 	struct vio_log *log = vio->log;
 
+	if (log_retry(write, &result)) {
+		return;
+	}
 	if (result != VX_BLOCK) {
 		log->write_failed = true;
 		log->failed_plex = write->plex;
-		io_trouble(vio, TROUBLE_WRITE, &vio->conf->log[write->plex], 0, VX_BLOCK,
-			   result < 0 ? result : -EIO);
+		log->failed_error = result < 0 ? result : -EIO;
+		log->stays |= disk_error_awaits_space(vio, result);
+		vio_log_tell(vio);
 	}
 	if (--log->writes == 0) {
 		log_write_ended(vio);
@@ -187,13 +221,12 @@ static void log_write(struct vio *vio, uint32_t blocks)
 			struct log_op *op = &log->op[used++];
 			struct layout_extent extent = layout_map(
 				&conf->log[i].layout, drl_block_offset(&log->id), VX_BLOCK);
-			const struct iodisk *disk = conf->disk[extent.disk];
-			struct watched to = overdue_watch(vio, &op->op, disk, NULL, NULL);
 
-			*op = (struct log_op){ { .done = log_on_written }, vio, i };
+			*op = (struct log_op){ .op.done = log_on_written, .vio = vio, .plex = i,
+					       .disk = conf->disk[extent.disk], .block = block,
+					       .offset = extent.offset };
 			log->writes++;
-			ring_write(vio->lane->ring, to.op, to.fd, block, VX_BLOCK,
-				   extent.offset, disk->has_cache);
+			log_issue(op);
 		}
 	}
 	assert(log->writes > 0);
@@ -202,7 +235,8 @@ static void log_write(struct vio *vio, uint32_t blocks)
 void vio_log_tell(struct vio *vio)
 {
 	if (vio->log != NULL && vio->log->failed_plex < vio->conf->logs) {
-		io_trouble(vio, TROUBLE_WRITE, &vio->conf->log[vio->log->failed_plex], 0, VX_BLOCK, -EIO);
+		io_trouble(vio, TROUBLE_WRITE, &vio->conf->log[vio->log->failed_plex], 0, VX_BLOCK,
+			   vio->log->failed_error != 0 ? vio->log->failed_error : -EIO);
 	}
 }
 
@@ -223,10 +257,13 @@ static void log_flush_ended(struct vio *vio)
 
 static void log_on_flushed(struct ring_op *op, int result)
 {
-	const struct log_op *flush = (struct log_op *)op;
+	struct log_op *flush = (struct log_op *)op;
 	struct vio *vio = flush->vio;
 	struct vio_log *log = vio->log;
 
+	if (log_retry(flush, &result)) {
+		return;
+	}
 	if (result < 0) {
 		vio->unflushed |= volconf_plexes_on(vio->conf, flush->plex);
 		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
@@ -244,13 +281,13 @@ static void log_flush(struct vio *vio)
 	gate_enter(vio);
 	assert(conf->disks <= log->flush_ops);
 	for (uint32_t i = 0; i < conf->disks; i++) {
-		if (conf->disk[i]->has_cache && volconf_plexes_on(conf, i) != 0 && !MUTANT(V11_FLUSH)) {
+		if (volconf_plexes_on(conf, i) != 0 && !MUTANT(V11_FLUSH)) {
 			struct log_op *op = &log->flush_op[i];
-			struct watched to = overdue_watch(vio, &op->op, conf->disk[i], NULL, NULL);
 
-			*op = (struct log_op){ { .done = log_on_flushed }, vio, i };
+			*op = (struct log_op){ .op.done = log_on_flushed, .vio = vio, .plex = i,
+					       .disk = conf->disk[i] };
 			log->flushes++;
-			ring_flush(vio->lane->ring, to.op, to.fd);
+			log_issue(op);
 		}
 	}
 	if (log->flushes == 0) {

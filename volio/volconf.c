@@ -91,7 +91,9 @@ static int volconf_disk(struct volconf_build *build, const Vx__Dm *dm, uint32_t 
 	conf->disk = grown;
 	iodisk_get(disk);
 	conf->disk[conf->disks] = disk;
-	conf->block = disk->block > conf->block ? disk->block : conf->block;
+	if (!conf->block_is_fixed && disk->block > conf->block) {
+		conf->block = disk->block;
+	}
 	*out_index = conf->disks++;
 	return 0;
 }
@@ -116,7 +118,8 @@ static int volconf_subdisk(struct volconf_build *build, const Vx__Sd *sd, uint32
 	return 0;
 }
 
-static int volconf_sd(struct volconf_build *build, struct layout *layout, const Vx__Sd *sd)
+static int volconf_sd(struct volconf_build *build, struct layout *layout, const Vx__Sd *sd,
+		      bool is_log)
 {
 	const Vx__Dm *dm = volconf_index_dm(build->index, sd->dm_rid);
 	struct layout_sd *out;
@@ -140,6 +143,13 @@ static int volconf_sd(struct volconf_build *build, struct layout *layout, const 
 	uint64_t start = (dm->pub_offset + sd->disk_offset) * VX_SECTOR,
 		 length = sd->len * VX_SECTOR;
 
+	if (io->block > build->conf->block && !is_log) { /* V64; a log is written in 4 KiB blocks */
+		snprintf(build->reason, VX_REASON_MAX,
+			 "volume %s has sectors of %u bytes and cannot use disk %s, whose sectors have "
+			 "%u bytes: choose a disk with smaller sectors",
+			 build->vol->name, build->conf->block, dm->name, io->block);
+		return -VX_E_INVAL;
+	}
 	if (start + length > io->size) {
 		return volconf_refuse(build, -VX_E_INVAL,
 				      "subdisk behind the end of its disk:", sd->name);
@@ -197,7 +207,7 @@ static int volconf_layout(struct volconf_build *build, const Vx__Plex *plex,
 			       volconf_refuse(build, -VX_E_INVAL, "invalid plex", plex->name);
 	}
 	while (rc == 0 && (sd = volconf_index_sd(build->index, plex->rid, &cursor)) != NULL) {
-		rc = volconf_sd(build, layout, sd);
+		rc = volconf_sd(build, layout, sd, plex->is_log);
 	}
 	if (rc == 0 && !layout_check(layout, need)) {
 		rc = volconf_refuse(build, -VX_E_INVAL, "subdisks do not cover plex", plex->name);
@@ -310,6 +320,9 @@ static int volconf_fill(struct volconf_build *build)
 	if (vol->len == 0 || vol->len > INT64_MAX / VX_SECTOR / 2) {
 		return volconf_refuse(build, -VX_E_INVAL, "invalid length", "");
 	}
+	if (conf->block < VX_SECTOR || conf->block > VX_BLOCK || (conf->block & (conf->block - 1)) != 0) {
+		return volconf_refuse(build, -VX_E_INVAL, "invalid sector size", "");
+	}
 	if (vol->column >= VX_SUBDISKS_MAX || (vol->layered && vol->upper_rid != 0)) {
 		return volconf_refuse(build, -VX_E_INVAL, "invalid subvolume", "");
 	}
@@ -385,7 +398,8 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->column = vol->column;
 	conf->pace = pace_of(vol);
 	conf->read_policy = vol->read_policy;
-	conf->block = VX_SECTOR;
+	conf->block_is_fixed = vol->sector_bytes != 0;
+	conf->block = conf->block_is_fixed ? vol->sector_bytes : VX_SECTOR;
 
 	struct volconf_build build = { index, vol, find, ctx, conf, out_reason };
 	int rc = conf->plex == NULL || conf->log == NULL ? -ENOMEM : volconf_fill(&build);
@@ -482,7 +496,8 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	return a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
 	       a->prefer == b->prefer && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
-	       strcmp(a->group, b->group) == 0 &&
+	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
+	       a->block_is_fixed == b->block_is_fixed &&
 	       a->plexes == b->plexes &&
 	       volconf_plexes_are_same(a, a->plex, a->written, b, b->plex, b->written) &&
 	       volconf_logs_are_same(a, b);
@@ -538,4 +553,14 @@ uint32_t volconf_plexes_on(const struct volconf *conf, uint32_t disk)
 		}
 	}
 	return plexes;
+}
+
+bool volconf_can_discard(const struct volconf *conf)
+{
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		if (conf->disk[i]->discard == IODISK_DISCARD_NEVER && volconf_plexes_on(conf, i) != 0) {
+			return false;
+		}
+	}
+	return true;
 }

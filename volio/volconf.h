@@ -51,7 +51,8 @@ struct volconf {
 	uint64_t upper_rid;    /* of a subvolume: whose column it is, and which */
 	uint32_t column;
 	struct pace pace;
-	uint32_t block; /* largest block of its disks */
+	uint32_t block; /* its sector size (V64), or else the largest block of its disks */
+	bool block_is_fixed;
 	Vx__ReadPolicy read_policy;
 	uint32_t prefer;	   /* index of the preferred plex */
 	struct volconf_plex *plex; /* ACTIVE ones, then those that are being attached */
@@ -95,6 +96,8 @@ bool volconf_is_usable(const struct volconf *conf);
 const struct volconf_plex *volconf_plex(const struct volconf *conf, uint64_t rid);
 /* Plexes with a part on that disk (an index), a bit set: all of them failed when it could not be flushed. */
 uint32_t volconf_plexes_on(const struct volconf *conf, uint32_t disk);
+/* V9: returns false if a disk with data of the volume cannot punch holes that take no space. Any thread. */
+bool volconf_can_discard(const struct volconf *conf);
 /* The disk ids that the volume needs: calls fn for each (again for each use). */
 void volconf_need_disks(const struct volconf_index *index, const Vx__Vol *vol,
 			void (*fn)(void *ctx, const Vx__Dm *dm), void *ctx);

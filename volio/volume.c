@@ -493,7 +493,7 @@ uint32_t volume_block(const struct volume *volume)
 	uint32_t block = volume->conf->block;
 	const struct volume *lower;
 
-	if (!volume->conf->layered) {
+	if (!volume->conf->layered || volume->conf->block_is_fixed) {
 		return block;
 	}
 	LIST_FOREACH(lower, &volume->group->volumes, link)

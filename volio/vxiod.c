@@ -170,8 +170,10 @@ static int iod_start_threads(struct iod *iod)
 	}
 	if (rc != 0) {
 		log_err("cannot start the I/O threads: %s%s", vx_strerror(rc),
-			rc == -ENOSYS || rc == -EPERM
-				? " (io_uring is needed: kernel.io_uring_disabled?)"
+			rc == -ENOSYS || rc == -EPERM || rc == -EACCES
+				? " (vxiod needs io_uring: set the sysctl kernel.io_uring_disabled "
+				  "to 0 or 1, and allow the io_uring system calls in seccomp and "
+				  "SELinux; see vxiod(8))"
 				: "");
 	}
 	return rc;

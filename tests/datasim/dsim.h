@@ -148,6 +148,7 @@ struct dsim_io {
 	uint64_t life, offset, length, issued;
 	uint8_t *data; /* of a write: as it is when it lands */
 	bool durable;
+	bool may_be_refused; /* with EAGAIN or EINTR; the pause of a worker would be real time */
 	enum { DSIM_SENT, DSIM_HELD, DSIM_SETTLED } state; /* HELD: its node was lost, and is not fenced yet */
 	bool moved;					   /* its moment has come */
 	int result;

@@ -189,7 +189,8 @@ static void write_begins(struct client *of)
 	}
 }
 
-static void write_ends(const struct client *of, int error)
+/* in_part: a discard has left some sectors as they were, the same ones on all plexes (V9). */
+static void write_ends(const struct client *of, int error, bool in_part)
 {
 	const uint64_t oldest = moment_oldest();
 
@@ -199,12 +200,12 @@ static void write_ends(const struct client *of, int error)
 		if (value == NULL) {
 			continue; /* the volume became shorter, and longer again */
 		}
-		if (error == 0) {
+		if (error == 0 && !in_part) {
 			values_end(&sector[i], of->began);
 		}
 		value->over = moment;
 		value->loose = error != 0;
-		if (error == 0 && of->durable) {
+		if (error == 0 && !in_part && of->durable) {
 			values_forget(&sector[i], moment, oldest);
 		}
 	}
@@ -286,6 +287,7 @@ static void client_trace(const struct client *of, const char *what)
 	static const char *const names[] = { [IO_READ] = "read",
 					     [IO_WRITE] = "write",
 					     [IO_ZERO] = "zeroes",
+					     [IO_HOLE] = "hole",
 					     [IO_DISCARD] = "discard",
 					     [IO_FLUSH] = "flush" };
 
@@ -305,7 +307,7 @@ static void client_done(struct io_request *request, int error)
 		read_ends(of, error, request->data);
 	} else if (of->kind != IO_FLUSH) {
 		dsim.writes++;
-		write_ends(of, error);
+		write_ends(of, error, request->not_zeroed);
 	} else if (error == 0) {
 		const uint64_t oldest = moment_oldest();
 
@@ -360,7 +362,7 @@ static void client_choose(struct client *of)
 		of->length = (of->from + of->length) / 8 * 8;
 		of->from = (of->from + 7) / 8 * 8;
 		of->length = of->length > of->from ? of->length - of->from : 0;
-		of->kind = of->length > 0 ? IO_DISCARD : IO_FLUSH;
+		of->kind = of->length == 0 ? IO_FLUSH : dsim_chance(70) ? IO_DISCARD : IO_HOLE;
 	}
 	of->length = io_cut(of->kind, of->from * VX_SECTOR, of->length * VX_SECTOR) / VX_SECTOR;
 }

@@ -20,6 +20,8 @@
 #define DISK_SECTORS (DISK_BYTES / VX_SECTOR)
 #define DISK_PAGES (DISK_BYTES / VX_BLOCK)
 
+enum disk_punch { PUNCH_WORKS, PUNCH_NOT_OFFERED, PUNCH_REFUSED };
+
 struct dsim_disk {
 	uint8_t data[DISK_BYTES], stable[DISK_BYTES];
 	uint64_t since[DISK_SECTORS]; /* event of the first write that was not flushed; 0: none */
@@ -27,6 +29,7 @@ struct dsim_disk {
 	bool fresh[DISK_PAGES];	      /* as it came: full of something that no other disk has */
 	uint32_t broken[DSIM_FLUSH + 1];
 	uint32_t block;
+	enum disk_punch punch; /* V9 */
 };
 
 #define DISK_ABSENT DSIM_DISKS_MAX /* what vxiod opens for a disk that is not seen (V48) */
@@ -53,6 +56,9 @@ void disk_init(void)
 		disk->end = 0;
 		memset(disk->broken, 0, sizeof(disk->broken));
 		disk->block = dsim_chance(80) ? block : VX_SECTOR;
+		disk->punch = dsim_chance(80) ? PUNCH_WORKS :
+			      dsim_chance(30) ? PUNCH_NOT_OFFERED :
+						PUNCH_REFUSED;
 	}
 }
 
@@ -203,6 +209,10 @@ static void disk_moves(void *ctx, uint64_t arg)
 			disk_tear(io);
 		}
 		io->result = -EIO;
+	} else if (io->kind == DSIM_ZERO && disks[io->disk].punch != PUNCH_WORKS) {
+		io->result = -EOPNOTSUPP;
+	} else if (io->may_be_refused && dsim_chance(dsim.options.seed % 5 == 0 ? 10 : 0)) { /* V62 */
+		io->result = dsim_chance(50) ? -EAGAIN : -EINTR;
 	} else {
 		disk_land(io);
 	}
@@ -344,7 +354,8 @@ int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, 
 	disk->fd = path != NULL ? path[0] - '0' : DISK_ABSENT;
 	disk->size = UINT64_MAX / 4;
 	disk->block = disks[disk->fd].block;
-	disk->has_cache = true;
+	disk->discard = disks[disk->fd].punch == PUNCH_NOT_OFFERED ? IODISK_DISCARD_NEVER :
+								     IODISK_DISCARD_UNTESTED;
 	*out_disk = disk;
 	return 0;
 }

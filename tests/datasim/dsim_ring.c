@@ -148,6 +148,7 @@ static void ring_submit(struct ring_op *op, enum dsim_io_kind kind, int fd, void
 		.length = length,
 		.offset = offset,
 		.durable = durable,
+		.may_be_refused = true,
 		.done = ring_on_io,
 		.ctx = op,
 	};

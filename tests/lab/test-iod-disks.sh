@@ -1,13 +1,15 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# test-iod-disks.sh - how vxiod treats its disks: claims and identity
+# test-iod-disks.sh - how vxiod treats its disks: claims, identity, sector sizes, caches, discards, a full pool, its own death
 #
 #	node a: iodctl -> vxiod -> d1, d2, d3, and loop devices of the test
 # shellcheck source=tests/lab/iodlib.sh
 . "$(dirname "$0")/iodlib.sh"
 
 test_cleanup() {
+	lab cont a hangdisk >/dev/null 2>&1
+	[ -z "${uncounted:-}" ] || echo 1 >"/sys/block/$uncounted/queue/iostats"
 	detach_loops
 }
 
@@ -25,6 +27,18 @@ put() { # put WORD: into the first block of the volume
 
 disk_has() { # disk_has DISK WORD
 	output_has "^$2\$" sh_on "dd if=$1 bs=4k skip=$((DATA_OFFSET / 4096)) count=1 iflag=direct status=none | head -n 1"
+}
+
+flushes() { # of the loop device that was attached last
+	awk '{ print $16 }' "/sys/block/$loop/stat"
+}
+
+takes_at_most() { # takes_at_most KIB FILE
+	[ "$(on du -k "$2" | tee /dev/stderr | cut -f 1)" -le "$1" ]
+}
+
+write_is_queued() {
+	on sh -c 'grep -q "^State:.*stopped" /proc/$(pgrep -x hangdisk)/status'
 }
 
 lab_start 1 --disks 3 --size 32
@@ -73,3 +87,100 @@ check "the same path with another identity" load_volume --disk /dev/link --udid 
 check "... is another device" put four
 check "... which has the write" disk_has /var/tmp/lun four
 check "the volume goes" ctl unload
+
+echo "# sector size (V64)"
+check "a disk with sectors of 4 KiB" attach_loop /dev/4kn /var/tmp/file --sector-size 4096
+check "a volume with sectors of 512 bytes" load_volume --disk $D1 --sector 512
+check "... gets no mirror there" fails_with "sectors of 512 bytes and cannot use disk d2, whose sectors have 4096" \
+	load_volume --disk $D1 --disk /dev/4kn --sector 512
+check "... and keeps its sectors" sh_on "dd if=/dev/zero of=$FILE bs=512 count=1 oflag=direct conv=notrunc"
+check "the volume goes" ctl unload
+check "a volume with sectors of 4 KiB, on a disk with smaller ones" load_volume --disk $D1 --sector 4096 --block
+wait_for 10 "... has them as a block device" output_has '^4096$' on blockdev --getss $BLOCK
+check "... and as a file" output_has '^4096$' on stat -f -c %S $FILE
+check "the volume goes" ctl unload
+
+echo "# a write cache that is switched on later (V63)"
+echo "write through" >"/sys/block/$loop/queue/write_cache"
+check "a volume on a disk without a cache" load_volume --disk /dev/4kn
+echo "write back" >"/sys/block/$loop/queue/write_cache"
+before=$(flushes)
+check "fsync" put one
+check "... flushes the cache" test "$(flushes)" -gt "$before"
+before=$(flushes)
+check "O_DSYNC" sh_on "dd if=/dev/zero of=$FILE bs=4k count=1 oflag=direct,dsync conv=notrunc"
+check "... flushes it too" test "$(flushes)" -gt "$before"
+check "the volume goes" ctl unload
+
+echo "# a thin pool (V62)"
+check "a pool of 2 MiB" sh_on "mount -t tmpfs -o size=2M pool /mnt && truncate -s 16M /mnt/thin"
+if sh_on "dd if=/mnt/thin of=/dev/null count=1 iflag=direct" >/dev/null; then
+	check "a mirror with one plex in it" load_volume --disk $D1 --disk /mnt/thin
+	sh_on "dd if=/dev/urandom of=$FILE bs=1M count=4 oflag=direct conv=notrunc" >/dev/null &
+	writer=$!
+	wait_for 10 "the log names the full pool" logged "disk /mnt/thin has no space left: its thin pool is full"
+	check "vxiod asks for no detach" not output_has "write=1" ctl watch 1
+	check "the pool grows" on mount -o remount,size=16M /mnt
+	check "the write ends well" wait "$writer"
+	check "... on both plexes" on cmp -n 4M -i $DATA_OFFSET $D1 /mnt/thin
+	check "the volume goes" ctl unload
+else
+	skip_part "tmpfs has no direct I/O before Linux 6.6"
+fi
+
+echo "# discards (V9)"
+check "a thin disk" sh_on "truncate -s 16M /var/tmp/thin"
+check "... as a block device" attach_loop /dev/thin /var/tmp/thin
+check "a volume with data on it" load_volume --disk /dev/thin --block
+check "..." sh_on "dd if=/dev/urandom of=$FILE bs=1M count=8 oflag=direct"
+wait_for 10 "its block device is there" on test -b $BLOCK
+check "a discard that starts within a page" on blkdiscard -o 512 $BLOCK
+check "... frees the space" takes_at_most 16 /var/tmp/thin
+check "the volume goes" ctl unload
+check "the thin disk behind a path that offers holes and refuses them" sh_on "mknod /dev/path b 7 ${loop#loop} && $TOOLS/hangdisk /dev/path"
+check "..." attach_loop /dev/slow /dev/path
+check "a mirror with one plex there" load_volume --disk $D1 --disk /dev/slow --block
+wait_for 10 "its block device is there" on test -b $BLOCK
+check "data in its second MiB" sh_on "yes | dd of=$FILE bs=1M seek=1 count=1 iflag=fullblock oflag=direct conv=notrunc"
+check "NBD: a trim of all of it" on qemu-io -f raw -d unmap -c "discard 0 8M" "$URI"
+check "FUSE: a hole is refused" fails_with "unsupported|not supported" sh_on "fallocate -p -l 8M $FILE"
+on blkdiscard $BLOCK >/dev/null 2>&1 || true # the kernel may pass the refusal on
+check "no discard has taken space" takes_at_most 1100 /var/tmp/thin
+check "the plexes are equal" sh_on "cmp -n 1M <(dd if=$D1 bs=1M skip=3 iflag=direct) <(dd if=/var/tmp/thin bs=1M skip=3 iflag=direct)"
+check "NBD: zeroes that may be a hole" on qemu-io -f raw -d unmap -c "write -z -u 1M 512k" -c "read -P 0 1M 512k" "$URI"
+check "block device: zeroes" on blkdiscard -z -o 1536K -l 512K $BLOCK
+check "... are zeroes on the disk" sh_on "dd if=/var/tmp/thin bs=1M skip=3 count=1 iflag=direct | cmp -n 1M - /dev/zero"
+check "the volume goes" ctl unload
+
+echo "# vxiod is killed while a write waits where the kernel does not count it (V29)"
+uncounted=$loop
+echo 0 >"/sys/block/$uncounted/queue/iostats"
+check "the run directory is read-only" sh_on "mount --bind /run/vxha /run/vxha && mount -o remount,bind,ro /run/vxha"
+check "the slow disk gets a name" on ln -sf /dev/slow /dev/link
+check "a volume is loaded all the same" load_volume --disk /dev/link
+check "its path will hang" lab kill a hangdisk USR1
+put late >/dev/null &
+wait_for 10 "a write is queued" write_is_queued
+check "vxiod is killed" lab kill a vxiod
+check "the name of the disk leads elsewhere" on ln -sf $D2 /dev/link
+wait_for 5 "vxiod is dead" not ctl query
+check_is "--settle waits" 124 "$(on timeout 1 vxiod --settle >&2 || echo $?)"
+check "the path works again" lab cont a hangdisk
+check "--settle ends" on timeout 10 vxiod --settle
+check "... after the write has landed" disk_has /dev/slow late
+check "the list of a vxiod that took no locks" sh_on "umount /run/vxha && echo $D1 >/run/vxha/vxiod.disks"
+check "... proves nothing" fails_with "$D1: that vxiod held no lock" sh_on "vxiod --settle"
+check "the list goes" on rm /run/vxha/vxiod.disks
+
+echo "# what vxiod reads and sets in sysfs (V9); a node's own is read-only and has no SCSI disk"
+check "a sysfs in which every loop device is a SCSI disk that zeroes without UNMAP" sh_on "mkdir -p /run/sys && cd /run/sys &&
+	mkdir -p dev/block disk/queue disk/device/scsi_disk/0:0:0:0 && echo writesame >disk/device/scsi_disk/0:0:0:0/zeroing_mode &&
+	touch disk/queue/discard_max_bytes && echo 4294966784 >disk/queue/discard_max_hw_bytes &&
+	python3 -c 'import os; [os.symlink(\"../../disk\", f\"dev/block/7:{n}\") for n in range(4096)]'"
+check "vxiod starts with it" on env VXHA_SYSFS_DIR=/run/sys vxiod
+check "a volume" load_volume --disk $D1 --block
+wait_for 10 "... with a block device" on test -b $BLOCK
+check_is "... whose discards are short" 4194304 "$(on cat /run/sys/disk/queue/discard_max_bytes)"
+check "no hole is punched into such a disk" fails_with "unsupported|not supported" sh_on "fallocate -p -l 1M $FILE"
+check "the volume goes" ctl unload
+wait_for 5 "... and its loop device has the full limit again" on grep -x 4294966784 /run/sys/disk/queue/discard_max_bytes

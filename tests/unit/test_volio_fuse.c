@@ -19,13 +19,18 @@ static void no_mail(struct mail *mail)
 	(void)mail;
 }
 
+static void on_ask(struct mail *mail)
+{
+	fuse_answer((struct fuse_ask *)mail);
+}
+
 static void world_open(void)
 {
 	hand_open();
 	conf = hand_conf(2, 0, 0, 8);
 	ck_assert_int_eq(vio_create(&hand.lane, conf, 0, NULL, no_mail, no_mail, &vio), 0);
-	server = (struct fuse_server){ .vio = vio, .fd = HAND_DISKS };
-	slot = (struct fuse_slot){ .server = &server, .request = io_request_get(vio) };
+	server = (struct fuse_server){ .vio = vio, .fd = HAND_DISKS, .ask = on_ask };
+	slot = (struct fuse_slot){ .server = &server, .ask.server = &server, .request = io_request_get(vio) };
 }
 
 static void world_close(void)
@@ -113,6 +118,7 @@ START_TEST(fuzz)
 	for (int i = 0; i < 2000; i++) {
 		hand.ops = 0; /* the answer before */
 		fuzz_ask(&chance);
+		hand_turn();
 		for (; hand.ops > 0 && hand.op[0].disk != server.fd; transfers++) {
 			const struct hand_op *op = &hand.op[0];
 

@@ -410,7 +410,7 @@ START_TEST(zeroes_are_written_where_no_hole_can_be_made)
 {
 	uint64_t written = 0;
 
-	ck_assert(submit(vio[0], IO_DISCARD, 0, 2 * VX_IO_BYTES + BYTES, false));
+	ck_assert(submit(vio[0], IO_HOLE, 0, 2 * VX_IO_BYTES + BYTES, false));
 	hand_end_disk(1, 0);
 	for (hand_end(0, -EOPNOTSUPP); hand.ops > 0; hand_end(0, 0)) {
 		ck_assert(hand.op[0].kind == HAND_WRITE && hand.op[0].disk == 0 && hand.op[0].data == hand.lane.zeroes);

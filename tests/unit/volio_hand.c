@@ -196,7 +196,6 @@ void hand_open(void)
 	for (int i = 0; i < HAND_DISKS; i++) {
 		hand.disk[i].fd = i;
 		hand.disk[i].block = VX_SECTOR;
-		hand.disk[i].has_cache = true;
 		hand.disk[i].users = 1; /* never closed */
 	}
 }
