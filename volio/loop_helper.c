@@ -54,6 +54,7 @@ static int loop_helper_start(int in, int out, pid_t *out_pid)
 	int rc;
 
 	sigemptyset(&none);
+	sigaddset(&none, SIGHUP); /* a log rotation may signal every process of this program */
 	posix_spawnattr_init(&attr);
 	posix_spawnattr_setsigmask(&attr, &none);
 	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK);
