@@ -10,6 +10,7 @@
 #include "volio/fuse_slot.h"
 
 #define FUSE_ATTR_SECONDS 1
+#define FUSE_OVERWRITE_BYTES (2 << 20) /* V9: the longest hole that is made by overwriting */
 
 /* Arguments behind the header; what did not fit into head went on in the buffer. */
 static bool fuse_arguments(const struct fuse_slot *slot, const struct fuse_in_header *in, void *out,
@@ -120,6 +121,7 @@ static void fuse_resize(struct fuse_slot *slot, uint64_t handle, uint64_t size)
 		slot->range_kind = IO_HOLE;
 		slot->range_handle = handle;
 		slot->range_is_resize = true;
+		slot->overwrite_end = slot->checked = 0;
 		slot->cursor = slot->start;
 		slot->end = size;
 		fuse_range_next(slot);
@@ -253,7 +255,10 @@ static void fuse_range_done(struct io_request *request, int error)
 {
 	struct fuse_slot *slot = request->front;
 
-	if (error == 0 && request->not_zeroed) {
+	if (error == 0 && request->not_zeroed && slot->end - slot->start <= FUSE_OVERWRITE_BYTES) {
+		slot->cursor = slot->piece;
+		slot->overwrite_end = slot->end;
+	} else if (error == 0 && request->not_zeroed) {
 		error = -EOPNOTSUPP; /* a punched hole must read as zeroes */
 	}
 	if (error == 0 && slot->cursor < slot->end) {
@@ -344,24 +349,91 @@ static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 		    fuse_write_done);
 }
 
-/* A hole is made of whole blocks; the bytes at its edges are written as zeroes. */
+static bool fuse_is_zero(const uint8_t *data, uint64_t length)
+{
+	return data[0] == 0 && memcmp(data, data + 1, length - 1) == 0;
+}
+
+/* Returns the end of the pages from offset on that are all zeroes, or that all have data. */
+static uint64_t fuse_run_end(const struct io_request *read, uint64_t offset, bool zeroes)
+{
+	uint64_t end = read->offset + read->length;
+
+	while (offset < end) {
+		uint64_t next = offset - offset % IO_EDGE + IO_EDGE;
+
+		next = next < end ? next : end;
+		if (fuse_is_zero(read->data + (offset - read->offset), next - offset) != zeroes) {
+			break;
+		}
+		offset = next;
+	}
+	return offset;
+}
+
+/* The same piece of the same plex is read again, for the data behind this write. */
+static void fuse_overwritten(struct io_request *request, int error)
+{
+	struct fuse_slot *slot = request->front;
+
+	slot->checked = request->offset + request->length;
+	fuse_range_done(request, error);
+}
+
+/*
+ * V9: a page with data has its space already, so zeroes over it take none. Other pages are left alone.
+ * Every plex is read: where nothing was written since init=active, they may differ.
+ */
+static void fuse_overwrite(struct io_request *request, int error)
+{
+	struct fuse_slot *slot = request->front;
+	uint64_t from, end = request->offset + request->length;
+
+	if (error != 0) {
+		fuse_range_done(request, error);
+		return;
+	}
+	from = fuse_run_end(request, slot->checked > request->offset ? slot->checked : request->offset, true);
+	if (from >= end) {
+		slot->checked = 0;
+		request->read_from = request->has_next_plex ? request->read_from + 1 : 0;
+		slot->cursor = request->has_next_plex ? request->offset : end;
+		fuse_range_done(request, 0);
+		return;
+	}
+	end = fuse_run_end(request, from, false);
+	io_request_renew(request);
+	memset(request->buffer, 0, end - from);
+	fuse_submit(slot, IO_WRITE, from, end - from, fuse_overwritten);
+}
+
+/* A hole is punched into whole blocks, and its edges are overwritten. */
 static void fuse_range_next(struct fuse_slot *slot)
 {
 	const struct volconf *conf = slot->server->vio->conf;
-	uint64_t unit = slot->range_kind == IO_DISCARD && (conf->block_is_fixed || !conf->layered) ?
-				conf->block :
-				IO_EDGE;
+	bool any_block = slot->range_kind == IO_HOLE || (conf->layered && !conf->block_is_fixed);
+	uint64_t unit = any_block ? IO_EDGE : conf->block;
 	uint64_t offset = slot->cursor, length = slot->end - offset;
-	enum io_kind kind = slot->range_kind;
 
-	if (offset % unit != 0 || length < unit) {
-		kind = IO_ZERO;
-		length = length < unit - offset % unit ? length : unit - offset % unit;
-	} else {
-		length = io_cut(kind, offset, length - length % unit);
+	if (slot->range_kind != IO_ZERO && offset >= slot->overwrite_end) {
+		if (length < unit) {
+			slot->overwrite_end = slot->end;
+		} else if (offset % unit != 0) {
+			slot->overwrite_end = offset - offset % unit + unit;
+		} else {
+			length -= length % unit;
+		}
 	}
+	if (offset < slot->overwrite_end) {
+		slot->request->read_from += slot->request->read_from == 0;
+		fuse_submit(slot, IO_READ, offset, io_cut(IO_READ, offset, slot->overwrite_end - offset),
+			    fuse_overwrite);
+		return;
+	}
+	length = io_cut(slot->range_kind, offset, length);
+	slot->piece = offset;
 	slot->cursor += length;
-	fuse_submit(slot, kind, offset, length, fuse_range_done);
+	fuse_submit(slot, slot->range_kind, offset, length, fuse_range_done);
 }
 
 static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *in)
@@ -386,6 +458,7 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 	}
 	slot->range_handle = args.fh;
 	slot->range_is_resize = false;
+	slot->overwrite_end = slot->checked = 0;
 	slot->start = slot->cursor = args.offset;
 	slot->end = args.length < length - args.offset ? args.offset + args.length : length;
 	fuse_range_next(slot);

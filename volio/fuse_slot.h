@@ -29,6 +29,9 @@ struct fuse_slot {
 	struct fuse_out_header out;
 	enum io_kind range_kind;
 	uint64_t start, cursor, end; /* of a long range of zeroes */
+	uint64_t piece;		     /* where the last request of the range began */
+	uint64_t overwrite_end;	     /* up to here data is overwritten with zeroes, not punched */
+	uint64_t checked;	     /* ... and the plex that is read has zeroes up to here */
 	uint64_t range_handle;
 	bool range_is_resize; /* it is answered with the attributes */
 	union {

@@ -60,6 +60,7 @@ static void layered_part_done(struct io_request *part, int error)
 	if (part->kind == IO_READ && error == 0 && part->data != part->upper_data) {
 		memcpy(part->upper_data, part->data, part->length);
 	}
+	request->has_next_plex |= part->has_next_plex;
 	request->not_zeroed |= part->not_zeroed;
 	io_request_put(part);
 	layered_end(request, error);
@@ -101,6 +102,7 @@ static int layered_part(struct io_request *request)
 	part->front = request;
 	part->done = layered_part_done;
 	part->kind = request->kind;
+	part->read_from = request->read_from;
 	part->durable = request->durable;
 	part->offset = place.offset;
 	part->length = place.length;

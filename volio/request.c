@@ -128,6 +128,10 @@ static void io_read(struct io_request *request)
 	int plex = io_read_plex(request->vio, request->start, request->end, 0);
 
 	assert(plex >= 0);
+	if (request->read_from != 0 && request->read_from <= request->vio->conf->plexes) {
+		plex = (int)request->read_from - 1;
+		request->has_next_plex = request->read_from < request->vio->conf->plexes;
+	}
 	request->plexes = 1u << plex;
 	request->next = io_read_done;
 	legs_run(request);

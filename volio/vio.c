@@ -165,6 +165,7 @@ struct io_request *io_request_get(struct vio *vio)
 	assert(request->state == IO_FREE);
 	request->state = IO_FRONT;
 	request->durable = request->fail_fast = false;
+	request->read_from = 0;
 	io_request_renew(request);
 	vio_use(vio);
 	return request;

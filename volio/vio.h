@@ -60,6 +60,8 @@ struct io_request {
 	uint64_t offset, length; /* bytes */
 	uint8_t *data;		 /* write: where the data is; read: where it was put, for done() */
 	void (*done)(struct io_request *request, int error);
+	uint32_t read_from; /* a read: 1 + the index of the plex to prefer; 0: by the policy */
+	bool has_next_plex; /* for done() of such a read */
 	bool not_zeroed; /* for done(): the discard has left some data as it was */
 	void *front;	 /* the front end's */
 	uint8_t *buffer; /* one of its own; of a subvolume also upper_data */

@@ -139,11 +139,16 @@ check "... frees the space" takes_at_most 16 /var/tmp/thin
 check "the volume goes" ctl unload
 check "the thin disk behind a path that offers holes and refuses them" sh_on "mknod /dev/path b 7 ${loop#loop} && $TOOLS/hangdisk /dev/path"
 check "..." attach_loop /dev/slow /dev/path
+check "d1 is as empty" on dd if=/dev/zero of=$D1 bs=1M count=10 oflag=direct
 check "a mirror with one plex there" load_volume --disk $D1 --disk /dev/slow --block
 wait_for 10 "its block device is there" on test -b $BLOCK
 check "data in its second MiB" sh_on "yes | dd of=$FILE bs=1M seek=1 count=1 iflag=fullblock oflag=direct conv=notrunc"
 check "NBD: a trim of all of it" on qemu-io -f raw -d unmap -c "discard 0 8M" "$URI"
-check "FUSE: a hole is refused" fails_with "unsupported|not supported" sh_on "fallocate -p -l 8M $FILE"
+check "the first plex alone has data in the third MiB" sh_on "head -c 8k /dev/urandom | dd of=$D1 bs=4k seek=1100 iflag=fullblock oflag=direct"
+check "FUSE: a short hole over data and free space" on fallocate -p -o 2000001 -l 1M $FILE
+check "... is zeroes, to the byte" sh_on "cmp -n 1M -i 2000001 $FILE /dev/zero && cmp -n $((2000001 - 1048576)) -i 1M:0 $FILE <(yes)"
+check "... on both plexes" sh_on "dd if=$D1 bs=4k skip=1100 count=2 iflag=direct | cmp -n 8k - /dev/zero"
+check "FUSE: a long hole is refused" fails_with "unsupported|not supported" sh_on "fallocate -p -l 8M $FILE"
 on blkdiscard $BLOCK >/dev/null 2>&1 || true # the kernel may pass the refusal on
 check "no discard has taken space" takes_at_most 1100 /var/tmp/thin
 check "the plexes are equal" sh_on "cmp -n 1M <(dd if=$D1 bs=1M skip=3 iflag=direct) <(dd if=/var/tmp/thin bs=1M skip=3 iflag=direct)"
@@ -181,6 +186,6 @@ check "vxiod starts with it" on env VXHA_SYSFS_DIR=/run/sys vxiod
 check "a volume" load_volume --disk $D1 --block
 wait_for 10 "... with a block device" on test -b $BLOCK
 check_is "... whose discards are short" 4194304 "$(on cat /run/sys/disk/queue/discard_max_bytes)"
-check "no hole is punched into such a disk" fails_with "unsupported|not supported" sh_on "fallocate -p -l 1M $FILE"
+check "no hole is punched into such a disk" fails_with "unsupported|not supported" sh_on "fallocate -p -l 4M $FILE"
 check "the volume goes" ctl unload
 wait_for 5 "... and its loop device has the full limit again" on grep -x 4294966784 /run/sys/disk/queue/discard_max_bytes
