@@ -49,7 +49,9 @@
 	X(DIFFERS, 20, "its plexes may differ") \
 	X(UNEQUAL, 65, "its plexes differ") \
 	X(LOCAL, 20, "another node reaches it") \
-	X(NOSHM, 4, "/dev/shm of this node is full, no connection has room there")
+	X(NOSHM, 4, "/dev/shm of this node is full, no connection has room there") \
+	X(UNTRUSTED, 4, "a process that is not root's has taken the daemon's name; `ss -xlp` shows it") \
+	X(COPY, 20, "device is a copy of a disk")
 
 enum vx_error {
 	VX_E_FIRST = VX_E_BASE,

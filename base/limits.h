@@ -109,6 +109,8 @@
 #define VX_PRIV_LEN_MIN 2048
 #define VX_PRIV_LEN_MAX (8 * 1024 * 1024)
 #define VX_MEMORY_MAX 1024 /* groups that a node remembers */
+#define VX_MEMORY_DISKS_MAX 4096 /* disks whose device a node remembers */
+#define VX_STACK_DEPTH_MAX 16 /* block devices on top of each other */
 
 /* vxiod */
 #define VX_LANES_MAX 8		 /* I/O threads */

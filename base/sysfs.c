@@ -20,11 +20,9 @@ static bool sysfs_join(const char *dir, const char *name, char *out_path)
 
 int sysfs_block_dir(dev_t device, char *out_dir)
 {
-	const char *root = getenv("VXHA_SYSFS_DIR");
-	char link[PATH_MAX];
+	char link[64];
 
-	snprintf(link, sizeof(link), "%s/dev/block/%u:%u", root != NULL ? root : "/sys",
-		 major(device), minor(device));
+	snprintf(link, sizeof(link), "/sys/dev/block/%u:%u", major(device), minor(device));
 	return realpath(link, out_dir) != NULL ? 0 : -errno;
 }
 
@@ -87,4 +85,44 @@ bool sysfs_is_multipath(const char *dir)
 
 	return sysfs_read(dir, "dm/uuid", uuid, sizeof(uuid)) &&
 	       strcmp(uuid, MULTIPATH_PREFIX) == 0;
+}
+
+struct mapper_search {
+	char prefix[32]; /* of the wanted UUID */
+	char dir[PATH_MAX];
+};
+
+static bool sysfs_mapper_matches(void *ctx, const char *dir)
+{
+	struct mapper_search *search = ctx;
+	char uuid[sizeof(search->prefix)];
+
+	if (!sysfs_read(dir, "dm/uuid", uuid, sizeof(uuid)) ||
+	    strncmp(uuid, search->prefix, strlen(search->prefix)) != 0) {
+		return false;
+	}
+	snprintf(search->dir, sizeof(search->dir), "%s", dir);
+	return true;
+}
+
+int sysfs_multipath_node(const char *dir, char *out_node)
+{
+	struct mapper_search map = { .prefix = MULTIPATH_PREFIX };
+	struct mapper_search part;
+	char parent[PATH_MAX];
+	char number[16];
+	bool partition = sysfs_parent(dir, parent);
+
+	if (!sysfs_any(partition ? parent : dir, "holders", sysfs_mapper_matches, &map)) {
+		return -ENOENT;
+	}
+	if (partition) {
+		sysfs_read(dir, "partition", number, sizeof(number));
+		snprintf(part.prefix, sizeof(part.prefix), "part%s-", number);
+		if (!sysfs_any(map.dir, "holders", sysfs_mapper_matches, &part)) {
+			return -ENXIO;
+		}
+	}
+	snprintf(out_node, PATH_MAX, "/dev%s", strrchr(partition ? part.dir : map.dir, '/'));
+	return 0;
 }

@@ -10,10 +10,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-/*
- * Fills out_dir (PATH_MAX) with the directory of a block device. Returns 0 or -errno.
- * VXHA_SYSFS_DIR replaces /sys, for tests of devices that the kernel under test lacks.
- */
+/* Fills out_dir (PATH_MAX) with the directory of a block device. Returns 0 or -errno. */
 int sysfs_block_dir(dev_t device, char *out_dir);
 
 /* Reads the first line of DIR/NAME without blanks at its ends. Returns false if it is empty. */
@@ -31,5 +28,12 @@ bool sysfs_parent(const char *dir, char *out_dir);
 
 /* Returns true for a dm-multipath map. */
 bool sysfs_is_multipath(const char *dir);
+
+/*
+ * Finds the multipath map that has the device as a path, or for a partition of a path the same
+ * partition of that map, and fills out_node (PATH_MAX) with its device node. Returns 0; -ENOENT if
+ * no map has the device; -ENXIO for a partition that the map lacks.
+ */
+int sysfs_multipath_node(const char *dir, char *out_node);
 
 #endif

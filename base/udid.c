@@ -20,7 +20,6 @@
 #include "base/sysfs.h"
 
 #define WWID_SCHEME "wwid:"
-#define WWID_XATTR "user.vxha.wwid"
 #define VALUE_SIZE 512		 /* of one attribute in sysfs */
 #define TEXT_SIZE (2 * PATH_MAX) /* of a UDID before it is cut */
 
@@ -52,8 +51,13 @@ static bool describe_wwid(void *text, const char *dir)
 	       describe_attribute(dir, "wwid", WWID_SCHEME, text);
 }
 
+static bool describe_path(void *text, const char *dir)
+{
+	return describe_wwid(text, dir) || describe_attribute(dir, "serial", "serial:", text);
+}
+
 /*
- * A map takes the WWID of a path, so that both compare equal. Without a path it has the UUID of
+ * A map takes the UDID of a path, so that both compare equal. Without a path it has the UUID of
  * the map, but then no label can be read through it either. kpartx names a partition of a map
  * "partN-" and the map's UUID.
  */
@@ -64,7 +68,7 @@ static bool describe_mapper(const char *dir, char *text)
 	if (!sysfs_read(dir, "dm/uuid", uuid, sizeof(uuid))) {
 		return false;
 	}
-	if (sysfs_is_multipath(dir) && sysfs_any(dir, "slaves", describe_wwid, text)) {
+	if (sysfs_is_multipath(dir) && sysfs_any(dir, "slaves", describe_path, text)) {
 		return true;
 	}
 	if (strncmp(uuid, "part", 4) == 0 && sysfs_any(dir, "slaves", describe_dir, text)) {
@@ -150,26 +154,10 @@ static bool describe_loop_reference(int fd, char *text)
 	return udid_is_global(text);
 }
 
-static int describe_device(int fd, dev_t device, char *text)
-{
-	char dir[PATH_MAX];
-
-	if (major(device) == LOOP_MAJOR && describe_loop_reference(fd, text)) {
-		return 0;
-	}
-
-	int rc = sysfs_block_dir(device, dir);
-
-	if (rc == 0) {
-		describe_dir(text, dir);
-	}
-	return rc;
-}
-
 static void describe_file(int fd, const struct statx *status, char *text)
 {
 	char value[VALUE_SIZE];
-	ssize_t length = fgetxattr(fd, WWID_XATTR, value, sizeof(value));
+	ssize_t length = fgetxattr(fd, UDID_XATTR, value, sizeof(value));
 
 	if (length > 0) {
 		snprintf(text, TEXT_SIZE, WWID_SCHEME "%.*s", (int)length, value);
@@ -201,25 +189,36 @@ static void udid_finish(char *text, char *out_udid)
 	}
 }
 
+void udid_of_sysfs(const char *dir, char *out_udid)
+{
+	char text[TEXT_SIZE];
+
+	describe_dir(text, dir);
+	udid_finish(text, out_udid);
+}
+
 int udid_of_fd(int fd, char *out_udid)
 {
 	char text[TEXT_SIZE];
 	struct statx status;
-	int rc = 0;
 
 	if (statx(fd, "", AT_EMPTY_PATH, STATX_TYPE | STATX_INO | STATX_BTIME, &status) != 0) {
 		return -errno;
 	}
-	if (S_ISBLK(status.stx_mode)) {
-		rc = describe_device(fd, makedev(status.stx_rdev_major, status.stx_rdev_minor),
-				     text);
-	} else {
+	if (!S_ISBLK(status.stx_mode)) {
 		describe_file(fd, &status, text);
+	} else if (status.stx_rdev_major != LOOP_MAJOR || !describe_loop_reference(fd, text)) {
+		char dir[PATH_MAX];
+		int rc =
+			sysfs_block_dir(makedev(status.stx_rdev_major, status.stx_rdev_minor), dir);
+
+		if (rc == 0) {
+			udid_of_sysfs(dir, out_udid);
+		}
+		return rc;
 	}
-	if (rc == 0) {
-		udid_finish(text, out_udid);
-	}
-	return rc;
+	udid_finish(text, out_udid);
+	return 0;
 }
 
 bool udid_is_global(const char *udid)

@@ -21,10 +21,15 @@
 
 #include <stdbool.h>
 
+#define UDID_XATTR "user.vxha.wwid"
 #define UDID_SIZE 128 /* with the NUL; a longer value is cut and ends in its checksum */
 
 /* Fills out_udid (UDID_SIZE) for an open block device or regular file. Returns 0 or -errno. */
 int udid_of_fd(int fd, char *out_udid);
+
+/* The same for the block device with this directory in sysfs. It misses a loop device's reference.
+ */
+void udid_of_sysfs(const char *dir, char *out_udid);
 
 /* Returns true if all nodes that reach the device find this UDID. */
 bool udid_is_global(const char *udid);

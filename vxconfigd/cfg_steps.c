@@ -226,6 +226,7 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 		group_remove(group);
 	}
 	group_notes_save(configd);
+	group_claims_update(configd);
 }
 
 static bool steps_transactions_ended(const struct configd *configd)
@@ -393,6 +394,7 @@ void steps_on_registered(struct configd *configd, const Vx__Registered *register
 		configd->leaving = configd->steps->left = true;
 	}
 	cview_registered(&configd->cluster, registered);
+	disk_set_cluster(configd->disks, configd->cluster.cluster);
 	log_info("vxclustd: node=%s cluster=%s %s", registered->node, registered->cluster,
 		 configd->cluster.member ? "member" : "not a member");
 	if (configd->cluster.settled) { /* the reconfiguration is over: ask for the groups */
@@ -428,7 +430,7 @@ void steps_on_peer(struct configd *configd, uint32_t nodeid, bool up)
 	if (up && !peer->up) {
 		peer->up_ms = clock_ms();
 		peer->refused[0] = '\0';
-		loop_timer_set(configd->loop, &configd->ready_timer, VX_READY_MS,
+		loop_timer_set(configd->loop, &configd->ready_timer, VX_READY_MS + clust_stall_ms(configd->clust),
 			       steps_on_ready_time, configd);
 	}
 	peer->up = up;

@@ -20,6 +20,7 @@ struct clust {
 	struct ipc_client *ipc;
 	const struct clust_ops *ops;
 	void *ctx;
+	uint32_t stall_ms;
 };
 
 static int clust_send(struct clust *clust, const Vx__Ipc *msg)
@@ -76,7 +77,10 @@ static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 	struct clust *clust = ctx;
 
 	if (msg->body_case == VX__IPC__BODY_REGISTERED) {
+		clust->stall_ms = msg->registered->ring_timing != NULL ? msg->registered->ring_timing->stall_ms : 0;
 		clust->ops->registered(clust->ctx, msg->registered);
+	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
+		clust->stall_ms = msg->ring_timing->stall_ms;
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
 		clust->ops->view(clust->ctx, msg->view);
 	} else if (msg->body_case == VX__IPC__BODY_STEP_RUN) {
@@ -134,6 +138,11 @@ void clust_destroy(struct clust *clust)
 		ipc_client_destroy(clust->ipc);
 		free(clust);
 	}
+}
+
+uint32_t clust_stall_ms(const struct clust *clust)
+{
+	return clust != NULL ? clust->stall_ms : 0;
 }
 
 static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint64_t round,

@@ -18,6 +18,7 @@
 #include "vxconfigd/detach_policy.h"
 #include "vxconfigd/disk.h"
 #include "vxconfigd/gone.h"
+#include "vxconfigd/group_claims.h"
 #include "vxconfigd/iod_link.h"
 #include "vxconfigd/memory.h"
 #include "vxha.pb-c.h"
@@ -79,6 +80,7 @@ struct configd {
 	struct worker *worker;
 	struct disk_set *disks;
 	struct memory *memory;
+	int memory_error; /* of the last write of that file, as it was logged */
 	struct clust *clust;
 	struct iod *iod;
 	struct server *server;
@@ -100,7 +102,8 @@ struct configd {
 	struct request *creating_now;	/* the one that is being planned */
 	struct answer_ring *answers;	/* what was answered lately, by transaction (T11) */
 	struct ending_ring *endings;	/* what was committed here, also of groups that are gone (T11) */
-	struct loop_timer kick_timer, leave_timer, ready_timer;
+	struct loop_timer kick_timer, leave_timer, ready_timer, stop_timer;
+	struct group_claims claims;
 	uint64_t epoch_floor;	  /* the next view must have a higher epoch than this */
 	struct load_list loads;	  /* what vxiod has not answered yet, in the order told */
 	uint64_t load_serial;	  /* of the last load that vxiod was told */

@@ -19,6 +19,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/copies_core.h"
 #include "vxconfigd/copies_write.h"
+#include "vxconfigd/disk.h"
 #include "vxconfigd/disk_io.h"
 #include "vxconfigd/record.h"
 
@@ -47,6 +48,8 @@ struct copies_waiter {
 /* Where a copy is. A job takes the open disk with it and brings it back. */
 struct copies_path {
 	char *path; /* NULL: not seen by this node */
+	char *target; /* the device node that locate() named last; NULL: path itself is opened */
+	char udid[UDID_SIZE];
 	struct disk_io *io; /* NULL: not open, or with a job */
 	bool bad; /* it was told that the copy there cannot be used */
 	unsigned int turn; /* counts changes of path: what a job brings back may be of the old one */
@@ -54,6 +57,8 @@ struct copies_path {
 
 struct copies {
 	struct worker *worker;
+	copies_locate_fn *locate;
+	void *locate_ctx;
 	struct copies_core core;
 	struct copies_path path[COPIES_ROOM];
 	STAILQ_HEAD(, copies_op) ops; /* the first one runs, once started */
@@ -71,6 +76,7 @@ struct copies_job {
 	size_t copy;
 	unsigned int turn;
 	char *path;
+	char udid[UDID_SIZE];
 	struct disk_io *io;
 	bool write;
 	char dgid[DISK_ID_SIZE], diskid[DISK_ID_SIZE];
@@ -140,6 +146,7 @@ void copies_free(struct copies *copies)
 	for (size_t i = 0; i < COPIES_ROOM; i++) {
 		disk_io_close(copies->path[i].io);
 		free(copies->path[i].path);
+		free(copies->path[i].target);
 	}
 	copies_core_clear(&copies->core);
 	disks_free(copies->disks_next);
@@ -156,6 +163,35 @@ int copies_set_disks(struct copies *copies, const struct copies_disk *disk, size
 	return 0;
 }
 
+void copies_locate_by(struct copies *copies, copies_locate_fn *locate, void *ctx)
+{
+	copies->locate = locate;
+	copies->locate_ctx = ctx;
+}
+
+/* Closes the disk, which is at the path where (owned; may be NULL) from now on. */
+static void copies_path_move(struct copies_path *path, char *where)
+{
+	disk_io_close(path->io);
+	free(path->path);
+	free(path->target);
+	*path = (struct copies_path){ .path = where, .bad = path->bad, .turn = path->turn + 1 };
+}
+
+/* A disk that the last scan missed keeps the device that it had. */
+static void copies_path_locate(struct copies *copies, struct copies_path *path, const char *diskid)
+{
+	const struct disk *disk = copies->locate != NULL ? copies->locate(copies->locate_ctx, diskid) : NULL;
+
+	if (disk == NULL || disk->target == NULL ||
+	    (path->target != NULL && strcmp(path->target, disk->target) == 0 && strcmp(path->udid, disk->udid) == 0)) {
+		return;
+	}
+	copies_path_move(path, proto_string(disk->path));
+	path->target = proto_string(disk->target);
+	memcpy(path->udid, disk->udid, sizeof(path->udid));
+}
+
 /* Between two operations. */
 static int copies_take_disks(struct copies *copies, struct copies_disks *disks)
 {
@@ -170,11 +206,10 @@ static int copies_take_disks(struct copies *copies, struct copies_disks *disks)
 		    strcmp(path->path, disk->path) == 0) {
 			continue;
 		}
-		disk_io_close(path->io);
-		free(path->path);
-		path->io = NULL;
-		path->turn++;
-		path->path = (char *)disk->path;
+		copies_path_move(path, (char *)disk->path);
+		if (disk->path != NULL) {
+			copies_path_locate(copies, path, disk->diskid);
+		}
 		disk->path = NULL;
 	}
 	return rc;
@@ -187,11 +222,7 @@ static void copies_paths_prune(struct copies *copies)
 		struct copies_path *path = &copies->path[i];
 
 		if (!copies->core.copy[i].used && path->path != NULL) {
-			disk_io_close(path->io);
-			free(path->path);
-			path->io = NULL;
-			path->path = NULL;
-			path->turn++;
+			copies_path_move(path, NULL);
 		}
 	}
 }
@@ -227,8 +258,8 @@ static void job_run(struct worker_job *base)
 		job->io = NULL;
 	}
 	if (job->io == NULL) {
-		job->error = disk_io_open(job->path, job->write ? DISK_IO_WRITE : DISK_IO_READ, &job->io,
-					  job->reason);
+		job->error = disk_io_open(job->path, job->udid, job->write ? DISK_IO_WRITE : DISK_IO_READ,
+					  &job->io, job->reason);
 	}
 	if (job->error == 0 && job->write) {
 		job_write_steps(job);
@@ -300,7 +331,8 @@ static void copies_submit(struct copies *copies, struct copies_effect *effect)
 	struct copies_path *path = &copies->path[effect->copy];
 	struct copies_job *job = calloc(1, sizeof(*job));
 
-	if (job == NULL || (job->path = strdup(path->path)) == NULL) {
+	copies_path_locate(copies, path, copy->diskid);
+	if (job == NULL || (job->path = strdup(path->target != NULL ? path->target : path->path)) == NULL) {
 		abort(); /* out of memory between two writes of a commit */
 	}
 	job->job.run = job_run;
@@ -315,7 +347,8 @@ static void copies_submit(struct copies *copies, struct copies_effect *effect)
 	job->body = effect->body;
 	memcpy(job->dgid, copies->core.dgid, sizeof(job->dgid));
 	memcpy(job->diskid, copy->diskid, sizeof(job->diskid));
-	worker_submit(copies->worker, job->path, &job->job);
+	memcpy(job->udid, path->udid, sizeof(job->udid));
+	worker_submit(copies->worker, path->path, &job->job);
 }
 
 struct decide_job {

@@ -29,11 +29,17 @@
 #define COPIES_FOUND_MAX (VX_DISKS_MAX + 3 * VX_COPIES_MAX)
 
 struct copies;
+struct disk;
 
 struct copies_disk {
 	const char *diskid;
 	const char *path; /* NULL: not seen by this node */
 };
+
+/* Returns the device that is the disk now, valid until the caller returns; NULL: none is accessible. */
+typedef const struct disk *copies_locate_fn(void *ctx, const char *diskid);
+/* From now on each read or write goes to the device that locate() names, and only while it has that UDID (D26). */
+void copies_locate_by(struct copies *copies, copies_locate_fn *locate, void *ctx);
 
 struct open_claims {
 	uint64_t epoch[VX_OPEN_CLAIMS_MAX];

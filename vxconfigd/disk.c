@@ -5,13 +5,17 @@
 #include <assert.h>
 #include <errno.h>
 #include <glob.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/conf_patterns.h"
 #include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk_io.h"
 #include "vxconfigd/disk_set.h"
@@ -47,11 +51,38 @@ int disk_set_create(struct worker *worker, const char *patterns, struct disk_set
 		return -ENOMEM;
 	}
 	set->worker = worker;
+	set->use_wwid = true;
 	LIST_INIT(&set->reads);
 	STAILQ_INIT(&set->waiters);
 	STAILQ_INIT(&set->waiters_again);
 	*out_set = set;
 	return 0;
+}
+
+void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_wwid)
+{
+	set->memory = memory;
+	set->use_wwid = use_wwid;
+}
+
+void disk_set_cluster(struct disk_set *set, const char *cluster)
+{
+	snprintf(set->cluster, sizeof(set->cluster), "%s", cluster);
+}
+
+struct identity_policy disk_set_policy(const struct disk_set *set)
+{
+	return (struct identity_policy){ .cluster = set->cluster, .use_wwid = set->use_wwid };
+}
+
+const Vx__DiskMemory *disk_set_known(const struct disk_set *set, const char *diskid)
+{
+	return set->memory != NULL ? memory_disk(set->memory, diskid) : NULL;
+}
+
+size_t disk_set_skipped(const struct disk_set *set)
+{
+	return set->skipped;
 }
 
 static void disks_free(struct disk **disk, size_t count)
@@ -80,6 +111,7 @@ __attribute__((format(printf, 3, 4))) static void disk_fail(struct disk *disk, i
 
 	disk->error = error;
 	memset(&disk->label, 0, sizeof(disk->label));
+	disk->read_label = disk->label;
 	va_start(args, format);
 	vsnprintf(disk->reason, sizeof(disk->reason), format, args);
 	va_end(args);
@@ -136,6 +168,25 @@ bool disk_is_seen_or_hangs(void *ctx, const char *diskid)
 	return disk_is_seen(ctx, diskid);
 }
 
+const struct disk *disk_copy_of(const struct disk_set *set, const char *diskid)
+{
+	for (size_t i = 0; i < set->count; i++) {
+		const struct disk *disk = set->disk[i];
+
+		if (disk->error == -VX_E_COPY && !disk->duplicate && strcmp(disk->read_label.diskid, diskid) == 0) {
+			return disk;
+		}
+	}
+	return NULL;
+}
+
+bool disk_lacks_udid(const struct disk_set *set, const struct disk *disk)
+{
+	const struct identity_policy policy = disk_set_policy(set);
+
+	return disk->label.origin.udid[0] == '\0' && identity_recordable(&policy, disk->udid)[0] != '\0';
+}
+
 const struct disk *disk_of_group(const struct disk_set *set, const char *dgid)
 {
 	for (size_t i = 0; i < set->count; i++) {
@@ -159,75 +210,94 @@ const struct disk *disk_at(const struct disk_set *set, size_t index)
 	return set->disk[index];
 }
 
-/* One disk is the same device, or carries the same id. An access name belongs to one path. */
-void disk_set_mark_duplicates(struct disk **disk, size_t count)
+static bool label_has_same_origin(const struct disk_label *a, const struct disk_label *b)
 {
-	for (size_t i = 0; i < count; i++) {
-		disk[i]->duplicate = false;
-		for (size_t j = 0; j < i; j++) {
-			bool same_device = disk[i]->len > 0 && disk[j]->len > 0 &&
-					   memcmp(disk[i]->identity, disk[j]->identity,
-						  sizeof(disk[i]->identity)) == 0;
-			bool same_id = disk[i]->error == 0 && disk[j]->error == 0 &&
-				       strcmp(disk[i]->label.diskid, disk[j]->label.diskid) == 0;
-
-			disk[i]->duplicate |= same_device || same_id;
-			if (strcmp(disk[i]->device, disk[j]->device) == 0) {
-				free(disk[i]->device);
-				disk[i]->device = strdup(disk[i]->path);
-				if (disk[i]->device == NULL) {
-					abort();
-				}
-			}
-		}
-	}
+	return strcmp(a->diskid, b->diskid) == 0 && strcmp(a->origin.udid, b->origin.udid) == 0 &&
+	       a->origin.generation == b->origin.generation;
 }
 
+/* Returns true if the devices must be chosen again. */
 static bool disks_show(struct disk **disk, size_t count, const char *path,
 		       const struct disk_label *label)
 {
 	const struct disk *at = NULL;
-	bool other_id = false;
+	bool changed = false;
 
 	for (size_t i = 0; i < count && at == NULL; i++) {
-		at = strcmp(disk[i]->path, path) == 0 ? disk[i] : NULL;
+		at = disk[i] != NULL && strcmp(disk[i]->path, path) == 0 ? disk[i] : NULL;
 	}
+
+	int at_error = at != NULL ? at->error : 0;
+
 	for (size_t i = 0; at != NULL && i < count; i++) {
-		if (disk[i] == at || (at->len > 0 && memcmp(disk[i]->identity, at->identity,
-							     sizeof(at->identity)) == 0)) {
-			other_id |= strcmp(disk[i]->label.diskid, label->diskid) != 0;
-			disk[i]->label = *label;
+		if (disk[i] == at ||
+		    (disk[i] != NULL && (disk_is_same_device(disk[i], at) ||
+					 (disk[i]->error == at_error && udid_is_global(at->udid) &&
+					  strcmp(disk[i]->udid, at->udid) == 0)))) {
+			changed |= disk[i]->error != 0 || !label_has_same_origin(&disk[i]->read_label, label);
+			disk[i]->label = disk[i]->read_label = *label;
+			disk[i]->content = (struct disk_content){ "", "" };
 			disk[i]->error = 0;
 			disk[i]->reason[0] = '\0';
 		}
 	}
-	return other_id;
+	return changed;
 }
 
 void disk_set_show(struct disk_set *set, const char *path, const struct disk_label *label)
 {
 	if (disks_show(set->disk, set->count, path, label)) {
-		disk_set_mark_duplicates(set->disk, set->count);
+		disk_set_choose(set);
 	}
 	disks_show(set->found, set->found_count, path, label);
+}
+
+/* D27: a path of a multipath map is never opened; the map is opened in its place. */
+static void label_read_open(struct disk *disk, struct disk_io **out_io)
+{
+	char map[PATH_MAX];
+
+	disk->multipath = disk_stack_multipath(disk->path, map);
+	if (disk->multipath == MULTIPATH_PATH && map[0] == '\0') {
+		disk_fail(disk, -EBUSY, "is a partition of a path of a multipath map, which lacks it (use kpartx)");
+		return;
+	}
+	if (disk->multipath == MULTIPATH_PATH) {
+		free(disk->target);
+		disk->target = proto_string(map);
+	}
+	disk->error = disk_io_open(disk->target != NULL ? disk->target : disk->path, "", DISK_IO_READ, out_io,
+				   disk->reason);
+	if (disk->error == 0 && disk->multipath == MULTIPATH_POSSIBLE && disk_stack_multipath_knows((*out_io)->udid)) {
+		disk->multipath = MULTIPATH_EXPECTED;
+	}
 }
 
 /* In a worker thread: fills the disk. */
 static void label_read_run(struct worker_job *job)
 {
-	struct disk *disk = ((struct label_read *)job)->disk;
-	uint8_t *blocks = aligned_alloc(VX_BLOCK, LABEL_BLOCKS * VX_BLOCK);
+	struct label_read *read = (struct label_read *)job;
+	struct disk *disk = read->disk;
 	struct disk_label_turn turn;
 	struct disk_io *io = NULL;
+	uint8_t *blocks;
 	struct stat st;
 
+	disk->target = realpath(disk->path, NULL);
+	read->own = disk->target != NULL && disk_stack_is_own(disk->target);
+	if (read->own) {
+		disk_fail(disk, -EINVAL, "is a volume of vxha, or lies on one");
+		return;
+	}
+	blocks = aligned_alloc(VX_BLOCK, LABEL_BLOCKS * VX_BLOCK);
 	if (blocks == NULL) {
 		abort();
 	}
-	disk->target = realpath(disk->path, NULL);
-	disk->error = disk_io_open(disk->path, DISK_IO_READ, &io, disk->reason);
+	label_read_open(disk, &io);
 	if (disk->error == 0 && fstat(io->fd, &st) == 0) {
 		disk->len = io->len;
+		disk->sector_bytes = io->sector_bytes;
+		memcpy(disk->udid, io->udid, sizeof(disk->udid));
 		disk->identity[0] = S_ISBLK(st.st_mode) ? st.st_rdev : st.st_dev;
 		disk->identity[1] = S_ISBLK(st.st_mode) ? UINT64_MAX : st.st_ino;
 		disk->error = disk_io_read(io, 0, LABEL_BLOCKS, blocks);
@@ -240,6 +310,11 @@ static void label_read_run(struct worker_job *job)
 	if (disk->error == 0 && disk->label.pub_offset + disk->label.pub_len > disk->len) {
 		disk_fail(disk, -VX_E_CORRUPT, "has %llu sectors, its label says %llu",
 			  (unsigned long long)disk->len, (unsigned long long)disk->label.len);
+	}
+	disk->read_label = disk->label;
+	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&
+	    (disk->error == 0 || disk->error == -VX_E_NOTFOUND || disk->error == -VX_E_CORRUPT)) {
+		(void)disk_content_find(io, &disk->content); /* vxdisk setup reports a failure */
 	}
 	disk_io_close(io);
 	free(blocks);
@@ -260,7 +335,7 @@ static void label_read_done(struct worker_job *job)
 	free(read);
 }
 
-struct label_read *label_read_start(struct disk_set *set, const char *path, size_t index,
+struct label_read *label_read_start(struct disk_set *set, const char *path, size_t index, bool contents,
 				    void (*done)(void *ctx, size_t index, struct label_read *read),
 				    void *ctx)
 {
@@ -282,6 +357,7 @@ struct label_read *label_read_start(struct disk_set *set, const char *path, size
 	read->done = done;
 	read->ctx = ctx;
 	read->index = index;
+	read->contents = contents;
 	LIST_INSERT_HEAD(&set->reads, read, next);
 	worker_submit(set->worker, path, &read->job);
 	return read;
@@ -308,33 +384,71 @@ struct glob_job {
 static void glob_run(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
-	char *patterns = strdup(job->set->patterns), *rest;
+	const char *rest = job->set->patterns;
 	int flags = GLOB_BRACE;
 
-	for (char *one = patterns != NULL ? strtok_r(patterns, " \t", &rest) : NULL; one != NULL;
-	     one = strtok_r(NULL, " \t", &rest)) {
+	for (rest += strspn(rest, " \t"); *rest != '\0'; rest += strspn(rest, " \t")) {
+		char *one = strndup(rest, conf_pattern_length(rest));
+
+		if (one == NULL) {
+			abort();
+		}
 		/* What cannot be looked at holds no disk for us; a pattern without a match is no mistake. */
 		glob(one, flags, NULL, &job->paths);
 		flags |= GLOB_APPEND;
+		rest += strlen(one);
+		free(one);
 	}
-	free(patterns);
+}
+
+/* Drops the places of the node's own volumes, and notes which devices were in use. */
+static void scan_collect(struct disk_set *set)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < set->found_count; i++) {
+		struct disk *disk = set->found[i];
+		const struct disk *before = disk != NULL ? disk_set_find(set, disk->label.diskid) : NULL;
+
+		if (disk != NULL) {
+			disk->was_chosen = before != NULL && disk_is_same_device(before, disk);
+			set->found[kept++] = disk;
+		}
+	}
+	set->found_count = kept;
+}
+
+static void scan_log_copies(const struct disk_set *set, struct disk *const *before, size_t before_count)
+{
+	for (size_t i = 0; i < set->count; i++) {
+		const struct disk *disk = set->disk[i];
+		bool is_new = disk->error == -VX_E_COPY && !disk->duplicate;
+
+		for (size_t k = 0; k < before_count && is_new; k++) {
+			is_new = strcmp(before[k]->path, disk->path) != 0 || strcmp(before[k]->reason, disk->reason) != 0;
+		}
+		if (is_new) {
+			log_warning("device=%s is not used: it %s", disk->device, disk->reason);
+		}
+	}
 }
 
 static void scan_finish(struct disk_set *set)
 {
 	struct scan_waiters waiters = STAILQ_HEAD_INITIALIZER(waiters);
 	struct scan_waiter *waiter;
+	struct disk **before = set->disk;
+	size_t before_count = set->count;
 	bool again = set->again;
 
 	loop_timer_cancel(&set->timer);
 	label_reads_give_up(set, set);
-	for (size_t i = 0; i < set->found_count; i++) {
-		assert(set->found[i] != NULL);
-	}
-	disks_free(set->disk, set->count);
-	disk_set_mark_duplicates(set->found, set->found_count);
+	scan_collect(set);
 	set->disk = set->found;
 	set->count = set->found_count;
+	disk_set_choose(set);
+	scan_log_copies(set, before, before_count);
+	disks_free(before, before_count);
 	set->found = NULL;
 	set->found_count = 0;
 	set->scanning = false;
@@ -357,8 +471,11 @@ static void scan_answer(void *ctx, size_t index, struct label_read *read)
 
 	assert(set->scanning && index < set->found_count);
 	disk_free(set->found[index]);
-	set->found[index] = read->disk;
-	read->disk = NULL;
+	set->found[index] = NULL;
+	if (!read->own) {
+		set->found[index] = read->disk;
+		read->disk = NULL;
+	}
 	if (--set->missing == 0) {
 		scan_finish(set);
 	}
@@ -378,26 +495,52 @@ static struct disk *disk_alloc_hung(const struct disk_set *set, const char *path
 	disk_fail(disk, -ETIMEDOUT, "does not answer");
 	if (before != NULL) {
 		memcpy(disk->hung_id, before->error == 0 ? before->label.diskid : before->hung_id, DISK_ID_SIZE);
+		memcpy(disk->udid, before->udid, sizeof(disk->udid));
+		disk->target = before->target != NULL ? proto_string(before->target) : NULL;
+		disk->multipath = before->multipath;
 	}
 	return disk;
+}
+
+static bool scan_had_label(const struct disk_set *set, const char *path)
+{
+	const struct disk *disk = disk_by_device(set, path);
+
+	return disk != NULL && (disk->error == 0 || disk->hung_id[0] != '\0');
+}
+
+/* Beyond the limit the scan leaves out paths from the end, but none by which it read a label before. */
+static void scan_list(struct disk_set *set, char *const *paths, size_t count)
+{
+	size_t skipped = count > VX_DEVICES_MAX ? count - VX_DEVICES_MAX : 0;
+	size_t left = skipped;
+	size_t index = count - skipped;
+
+	if (skipped > 0 && skipped != set->skipped) {
+		log_warning("disks = in vxha.conf matches %zu paths, and a scan reads at most %d: %zu are left out; "
+			    "name one link for each disk", count, VX_DEVICES_MAX, skipped);
+	}
+	set->skipped = skipped;
+	set->found_count = index;
+	set->found = proto_grow(NULL, index, sizeof(struct disk *));
+	for (size_t i = count; index > 0; i--) {
+		if (left > 0 && !scan_had_label(set, paths[i - 1])) {
+			left--;
+		} else {
+			set->found[--index] = disk_alloc_hung(set, paths[i - 1]);
+		}
+	}
 }
 
 static void glob_done(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
 	struct disk_set *set = job->set;
-	size_t count = base->error == 0 ? job->paths.gl_pathc : 0;
 
-	count = count < VX_DEVICES_MAX ? count : VX_DEVICES_MAX;
-	set->found = calloc(count + 1, sizeof(struct disk *));
-	if (set->found == NULL) {
-		abort();
-	}
-	set->found_count = count;
+	scan_list(set, job->paths.gl_pathv, base->error == 0 ? job->paths.gl_pathc : 0);
 	set->missing = 0;
-	for (size_t i = 0; i < count; i++) {
-		set->found[i] = disk_alloc_hung(set, job->paths.gl_pathv[i]);
-		if (label_read_start(set, job->paths.gl_pathv[i], i, scan_answer, set) != NULL) {
+	for (size_t i = 0; i < set->found_count; i++) {
+		if (label_read_start(set, set->found[i]->path, i, set->contents, scan_answer, set) != NULL) {
 			set->missing++;
 		}
 	}
@@ -432,6 +575,8 @@ void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx)
 		return;
 	}
 	set->scanning = true;
+	set->contents = set->contents_next;
+	set->contents_next = false;
 	job = calloc(1, sizeof(*job));
 	if (job == NULL) {
 		abort();
@@ -440,4 +585,10 @@ void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx)
 	job->job.done = glob_done;
 	job->set = set;
 	worker_submit(set->worker, "scan", &job->job);
+}
+
+void disk_scan_contents(struct disk_set *set, void (*done)(void *ctx), void *ctx)
+{
+	set->contents_next = true;
+	disk_scan(set, done, ctx);
 }

@@ -15,21 +15,34 @@
 #include <stdint.h>
 
 #include "base/worker.h"
+#include "vxconfigd/disk_content.h"
+#include "vxconfigd/disk_identity.h"
 #include "vxconfigd/disk_label.h"
+#include "vxconfigd/disk_stack.h"
+#include "vxconfigd/memory.h"
 
 struct disk {
 	char *device; /* access name: last part of the path (the whole path if that name is taken) */
 	char *path;
 	char *target; /* where the path leads now, links followed: a disk that comes back may be another device.
-		       * NULL if it leads nowhere */
+		       * For a path of a multipath map it is the map. NULL if it leads nowhere */
 	uint64_t len; /* sectors, as the device says; 0 if it could not be opened */
 	struct disk_label label; /* all zero if error is set */
 	int error; /* 0, or why there is no label: -errno, -VX_E_NOTFOUND: not initialised,
-		    * -VX_E_CORRUPT, -VX_E_VERSION, -ETIMEDOUT: does not answer */
+		    * -VX_E_CORRUPT, -VX_E_VERSION, -ETIMEDOUT: does not answer, -VX_E_COPY: a copy (D26) */
 	char reason[VX_REASON_MAX]; /* ... in words */
 	char hung_id[DISK_ID_SIZE]; /* -ETIMEDOUT: the id in its label when it answered last; "": not known */
-	bool duplicate; /* a further path to a disk that is listed before it: disk_by_id() skips it */
+	bool duplicate; /* a further path to a disk for which another one was chosen: disk_by_id() skips it */
 	uint64_t identity[2]; /* what the kernel calls the device or file: equal for two names of one */
+	char udid[UDID_SIZE]; /* "" if it could not be opened; while it hangs, what it was before */
+	uint32_t sector_bytes;
+	struct disk_label read_label; /* the same as label, but kept for a copy too */
+	enum identity_verdict verdict; /* of a device with a label, with its rank */
+	uint64_t rank;
+	enum disk_multipath multipath;
+	bool was_chosen; /* the scan before chose this device among the paths to its disk */
+	struct disk *next_path; /* from the chosen entry, the list of its duplicates */
+	struct disk_content content; /* of a disk in no group, after disk_scan_contents() */
 };
 
 struct disk_set; /* the disks of this node as last scanned */
@@ -37,9 +50,21 @@ struct disk_set; /* the disks of this node as last scanned */
 /* patterns: shell patterns separated by blanks (conf key disks). Nothing is scanned yet. */
 int disk_set_create(struct worker *worker, const char *patterns, struct disk_set **out_set);
 void disk_set_free(struct disk_set *set); /* only when worker_pending() is 0 */
+/* Gives the set the file in which it remembers the device of each disk, and the setting disk_identity (D26). */
+void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_wwid);
+/* Gives the set the name of the node's cluster, whose promotions of copies count. */
+void disk_set_cluster(struct disk_set *set, const char *cluster);
+/* Returns the device that the node takes for a disk, whether it is accessible or not; NULL: it knows none. */
+const Vx__DiskMemory *disk_set_known(const struct disk_set *set, const char *diskid);
+/* Returns how many paths the last scan left out, because it found more than VX_DEVICES_MAX. */
+size_t disk_set_skipped(const struct disk_set *set);
+/* Makes this node take a device for the disk whose label it has. Its verdict is not IDENTITY_MISMATCH. */
+void disk_set_accept(struct disk_set *set, const struct disk *disk);
 /* Reads every label again. done(ctx) when all answered or timed out. Pointers to a struct disk
  * hold until the next scan is done. */
 void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx);
+/* The same, and finds what other software keeps on the disks that are in no group. */
+void disk_scan_contents(struct disk_set *set, void (*done)(void *ctx), void *ctx);
 /* device: access name or path. */
 const struct disk *disk_by_device(const struct disk_set *set, const char *device);
 /* The same as a callback; ctx is the set. */
@@ -49,6 +74,12 @@ const struct disk *disk_by_id(const struct disk_set *set, const char *diskid);
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
 /* NULL: it is not seen. ctx is the set. */
 const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
+/* Returns a device that has the disk's label but is not used (D26); NULL: there is none. */
+const struct disk *disk_copy_of(const struct disk_set *set, const char *diskid);
+/* Returns true if the label of a disk lacks the WWID that it could record. */
+bool disk_lacks_udid(const struct disk_set *set, const struct disk *disk);
+/* Returns true if two entries are links to one device of the kernel. */
+bool disk_is_same_device(const struct disk *a, const struct disk *b);
 /* One whose label names that group; NULL: none is seen. */
 const struct disk *disk_of_group(const struct disk_set *set, const char *dgid);
 size_t disk_count(const struct disk_set *set);
@@ -80,6 +111,9 @@ struct disk_relabel {
  * error others may have been written: write again, or clear what was written. */
 void disk_label_write(struct disk_set *set, const struct disk_relabel *relabel, size_t count,
 		      void (*done)(void *ctx, int error, const char *reason), void *ctx);
+/* Promotes copies: from now on each is the disk whose label it has, for all nodes of this cluster (D26). */
+void disk_promote(struct disk_set *set, const struct disk *const *copy, size_t count,
+		  void (*done)(void *ctx, int error, const char *reason), void *ctx);
 /* Reads the label of each disk id afresh: error is 0 only if every one is reachable and is that disk.
  * Ids that the last scan did not see are looked for by a new scan first. */
 void disk_probe(struct disk_set *set, const char *const *diskid, size_t count,

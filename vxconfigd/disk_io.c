@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
+#include <linux/stat.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,6 +27,30 @@ __attribute__((format(printf, 3, 4))) static int io_fail(char *out_reason, int e
 	return error;
 }
 
+static uint32_t io_file_sector_bytes(int fd)
+{
+	struct statx status;
+
+	if (statx(fd, "", AT_EMPTY_PATH, STATX_DIOALIGN, &status) == 0 &&
+	    (status.stx_mask & STATX_DIOALIGN) != 0 && status.stx_dio_offset_align > VX_SECTOR) {
+		return status.stx_dio_offset_align;
+	}
+	return VX_SECTOR;
+}
+
+static int io_identify(struct disk_io *io, const char *udid, char *out_reason)
+{
+	int rc = udid_of_fd(io->fd, io->udid);
+
+	if (rc != 0) {
+		return io_fail(out_reason, rc, "cannot be identified: %s", vx_strerror(rc));
+	}
+	if (udid[0] != '\0' && strcmp(udid, io->udid) != 0) {
+		return io_fail(out_reason, -ENXIO, "is another device now (%s, was %s)", io->udid, udid);
+	}
+	return 0;
+}
+
 /* Size and kind of what was opened. */
 static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reason)
 {
@@ -38,6 +63,7 @@ static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reas
 	}
 	if (S_ISREG(stat.st_mode)) {
 		io->len = (uint64_t)stat.st_size / VX_SECTOR;
+		io->sector_bytes = io_file_sector_bytes(io->fd);
 		return 0;
 	}
 	if (!S_ISBLK(stat.st_mode)) {
@@ -55,6 +81,7 @@ static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reas
 		return io_fail(out_reason, -EROFS, "is read-only");
 	}
 	io->len = bytes / VX_SECTOR;
+	io->sector_bytes = (uint32_t)sector;
 	return 0;
 }
 
@@ -71,7 +98,8 @@ static int io_flags(const char *path, enum disk_io_mode mode)
 	return O_RDWR | O_CLOEXEC | O_NONBLOCK; /* O_NONBLOCK: a FIFO must not hold us */
 }
 
-int disk_io_open(const char *path, enum disk_io_mode mode, struct disk_io **out_io, char *out_reason)
+int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, struct disk_io **out_io,
+		 char *out_reason)
 {
 	struct disk_io *io = calloc(1, sizeof(*io));
 	int flags = io_flags(path, mode);
@@ -92,6 +120,7 @@ int disk_io_open(const char *path, enum disk_io_mode mode, struct disk_io **out_
 			       rc == -EBUSY ? " (mounted, or used by another subsystem)" : "");
 	}
 	rc = io_examine(io, mode, out_reason);
+	rc = rc != 0 ? rc : io_identify(io, udid, out_reason);
 	if (rc != 0) {
 		disk_io_close(io);
 		return rc;

@@ -13,11 +13,14 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/udid.h"
 
 struct disk_io {
 	int fd;
 	bool writable;
 	uint64_t len; /* sectors */
+	uint32_t sector_bytes; /* the logical sector size, as vxiod finds it */
+	char udid[UDID_SIZE];
 };
 
 enum disk_io_mode {
@@ -26,8 +29,11 @@ enum disk_io_mode {
 	DISK_IO_EXCLUSIVE, /* write; a block device that the kernel uses (mounted, swap, dm) is refused */
 };
 
-/* 0 or -errno (-EINVAL: not a disk) with a text in out_reason (VX_REASON_MAX). */
-int disk_io_open(const char *path, enum disk_io_mode mode, struct disk_io **out_io, char *out_reason);
+/*
+ * 0 or -errno (-EINVAL: not a disk) with a text in out_reason (VX_REASON_MAX). Unless udid is "", a device with
+ * another UDID is refused with -ENXIO (D26).
+ */
+int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, struct disk_io **out_io, char *out_reason);
 void disk_io_close(struct disk_io *io); /* NULL is allowed */
 /* 0 or -errno; the end of the disk is -EIO. */
 int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out);

@@ -89,6 +89,9 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put(&cursor, label->stamp.seq, 8);
 	cursor_put(&cursor, label->stamp.next_rid, 8);
 	cursor_put(&cursor, label->stamp.doubt_rid, 8);
+	cursor_put_text(&cursor, label->origin.udid, sizeof(label->origin.udid));
+	cursor_put(&cursor, label->origin.generation, 8);
+	cursor_put_text(&cursor, label->origin.cluster, sizeof(label->origin.cluster));
 	block_seal(BLOCK_LABEL, sequence, label->diskid, out_block, VX_BLOCK);
 }
 
@@ -150,6 +153,9 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	label.stamp.next_rid = cursor_get(&cursor, 8);
 	label.stamp.doubt_rid = cursor_get(&cursor, 8);
 	label.stamp.on_all = (flags & LABEL_FLAG_ON_ALL) != 0;
+	cursor_get_text(&cursor, label.origin.udid, sizeof(label.origin.udid));
+	label.origin.generation = cursor_get(&cursor, 8);
+	cursor_get_text(&cursor, label.origin.cluster, sizeof(label.origin.cluster));
 	cursor_get_zero(&cursor, VX_BLOCK);
 	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||
 	    !label_sane(&label)) {

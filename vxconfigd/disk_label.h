@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/udid.h"
 
 #define DISK_ID_SIZE 64 /* of disk ids and group ids, with the ending NUL */
 #define LABEL_BLOCKS 2 /* the label is kept twice, in blocks 0 and 1 */
@@ -34,6 +35,13 @@ struct disk_stamp {
 	bool on_all; /* every disk that was seen had got it before this was written */
 };
 
+/* The device that a label was written for (D26). Zeroes: the label does not record it. */
+struct disk_origin {
+	char udid[UDID_SIZE]; /* its WWID */
+	uint64_t generation; /* not 0: the device was a copy, and was promoted ... */
+	char cluster[VX_CLUSTERNAME_MAX + 1]; /* ... by this cluster */
+};
+
 struct disk_label {
 	char diskid[DISK_ID_SIZE]; /* "" = not initialised */
 	char dgid[DISK_ID_SIZE], group[VX_NAME_MAX + 1], media[VX_NAME_MAX + 1]; /* "" = in no group */
@@ -43,6 +51,7 @@ struct disk_label {
 	uint64_t len, pub_offset, pub_len, priv_len; /* sectors */
 	struct private_layout layout;
 	struct disk_stamp stamp;
+	struct disk_origin origin;
 };
 
 /* Splits len sectors into a private region of priv_len and the public region (rule D4).

@@ -67,12 +67,19 @@ static void probe_answer(void *ctx, size_t index, struct label_read *read)
 	struct probe *probe = ctx;
 	struct probe_disk *disk = &probe->disk[index];
 	const struct disk *now = read->disk;
+	const struct disk *known = disk_by_device(probe->set, now->path);
 
 	disk->waited = false;
 	if (now->error != 0) {
 		probe_fail(disk, now->error, "device %s %.400s", now->device, now->reason);
+	} else if (known == NULL || strcmp(known->udid, now->udid) != 0) { /* D26: only a scan can judge it */
+		probe_fail(disk, -VX_E_NODISK, "device %s is another device now (%s)", now->device, now->udid);
+		disk_scan(probe->set, NULL, NULL);
 	} else {
 		disk_set_show(probe->set, now->path, &now->label);
+		if (known->error != 0) {
+			probe_fail(disk, -VX_E_NODISK, "device %s %.400s", known->device, known->reason);
+		}
 	}
 	if (now->error == 0 && strcmp(now->label.diskid, disk->diskid) != 0) {
 		probe_fail(disk, -VX_E_NODISK, "device %s is another disk now (id %s)", now->device,
@@ -100,10 +107,13 @@ static void probe_start(void *ctx)
 	for (size_t i = 0; i < probe->count; i++) {
 		struct probe_disk *disk = &probe->disk[i];
 		const struct disk *known = disk_set_find(probe->set, disk->diskid);
+		const struct disk *copy = known == NULL ? disk_copy_of(probe->set, disk->diskid) : NULL;
 
-		if (known == NULL) {
+		if (copy != NULL) {
+			probe_fail(disk, -VX_E_NODISK, "device %s %.400s", copy->device, copy->reason);
+		} else if (known == NULL) {
 			probe_fail(disk, -VX_E_NODISK, "no disk with id %s is seen here", disk->diskid);
-		} else if (label_read_start(probe->set, known->path, i, probe_answer, probe) == NULL) {
+		} else if (label_read_start(probe->set, known->path, i, false, probe_answer, probe) == NULL) {
 			probe_fail(disk, -ETIMEDOUT, "device %s does not answer", known->device);
 		} else {
 			disk->waited = true;

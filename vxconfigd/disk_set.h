@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The set of disks from inside: for disk.c, disk_probe.c and disk_write.c only. */
+/* The set of disks from inside: for disk.c, disk_choose.c, disk_probe.c and disk_write.c only. */
 #ifndef VX_VXCONFIGD_DISK_SET_H
 #define VX_VXCONFIGD_DISK_SET_H
 
@@ -20,6 +20,8 @@ struct label_read {
 	void (*done)(void *ctx, size_t index, struct label_read *read);
 	void *ctx; /* NULL: nobody waits any longer */
 	size_t index;
+	bool contents; /* as for disk_scan_contents() */
+	bool own; /* the result: the path is a volume of this node, or lies on one */
 	LIST_ENTRY(label_read) next;
 };
 
@@ -35,10 +37,16 @@ struct disk_set {
 	char *patterns;
 	struct disk **disk; /* in the order of the patterns, then of names */
 	size_t count;
+	size_t skipped; /* paths beyond VX_DEVICES_MAX */
+	struct memory *memory; /* NULL: the set remembers no devices */
+	int memory_error; /* of the last write of that file */
+	bool use_wwid;
+	char cluster[VX_CLUSTERNAME_MAX + 1];
 	LIST_HEAD(, label_read) reads; /* all that are under way, given up or not */
 
 	/* the scan that runs */
 	bool scanning, again;
+	bool contents, contents_next; /* this scan, the next one examines contents */
 	struct scan_waiters waiters, waiters_again;
 	struct disk **found;
 	size_t found_count, missing;
@@ -49,14 +57,15 @@ struct disk *disk_set_find(const struct disk_set *set, const char *diskid);
 /* The label at path is known to be this: from now on the set shows it, and what a scan that is under
  * way found before does not. */
 void disk_set_show(struct disk_set *set, const char *path, const struct disk_label *label);
-/* Marks further paths to one disk. */
-void disk_set_mark_duplicates(struct disk **disk, size_t count);
+/* Sets copies aside, and marks further paths to one disk. */
+void disk_set_choose(struct disk_set *set);
+struct identity_policy disk_set_policy(const struct disk_set *set);
 
 /*
  * Reads the label at path; done(ctx, index, read) from the loop. Not for a path whose last read did not
  * come back yet: then NULL, and it counts as not answering.
  */
-struct label_read *label_read_start(struct disk_set *set, const char *path, size_t index,
+struct label_read *label_read_start(struct disk_set *set, const char *path, size_t index, bool contents,
 				    void (*done)(void *ctx, size_t index, struct label_read *read),
 				    void *ctx);
 /* Nobody waits for the reads of ctx any longer. */

@@ -25,6 +25,7 @@ static const struct {
 	{ 0, "\xfc\x4e\x2b\xa9", 4, "a Linux RAID member" },
 	{ 65536, "\x01\x16\x19\x70", 4, "a GFS2 file system" },
 	{ 8192, "OCFSV2", 6, "an OCFS2 file system" },
+	{ 0, "SBD_SBD_", 8, "an SBD fencing device" },
 	{ 510, "\x55\xaa", 2, "an MBR partition table or a boot sector" },
 };
 

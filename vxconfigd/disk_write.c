@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Writing labels: vxdisk setup, and who owns a disk. */
+#include <assert.h>
 #include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -8,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/id.h"
+#include "base/proto.h"
 #include "vxconfigd/disk_io.h"
 #include "vxconfigd/disk_set.h"
 #include "vxconfigd/disk_signature.h"
@@ -19,8 +21,10 @@ _Static_assert(DISK_SIGNATURE_BYTES <= VX_PRIV_LEN_MIN * VX_SECTOR, "the wipe st
 struct label_write {
 	struct worker_job job;
 	struct disk_set *set;
-	char *device, *path;
-	bool setup, force, dry_run;
+	char *device, *path, *target;
+	char udid[UDID_SIZE]; /* that the scan found there */
+	struct disk_origin origin; /* for a label that records none, and for a promotion */
+	bool setup, promote, force, dry_run;
 	uint64_t priv_len;
 	enum disk_relabel_kind kind;
 	struct disk_label label; /* wanted ownership; in the end what is there */
@@ -69,12 +73,13 @@ static int label_store(struct disk_io *io, const struct disk_label *label,
 }
 
 /* May this disk be initialised? What it carries is in data. */
-static int setup_check(struct label_write *write, const uint8_t *data, struct disk_label_turn *turn)
+static int setup_check(struct label_write *write, struct disk_io *io, const uint8_t *data,
+		       struct disk_label_turn *turn)
 {
+	struct disk_content foreign;
 	struct disk_label old;
 	char reason[VX_REASON_MAX];
-	int rc = disk_label_pick(data, &old, turn, reason);
-	const char *foreign = disk_signature_find(data, DISK_SIGNATURE_BYTES);
+	int rc = disk_label_pick(data, &old, turn, reason), examined;
 
 	if (write->force) {
 		return 0;
@@ -83,11 +88,16 @@ static int setup_check(struct label_write *write, const uint8_t *data, struct di
 		return write_fail(write, -VX_E_BUSY, "appears to be owned by disk group %s (use -f to take it)",
 				  old.group);
 	}
-	if (rc == -VX_E_NOTFOUND && foreign != NULL) {
-		return write_fail(write, -VX_E_EXISTS, "carries %s (use -f to overwrite it)", foreign);
-	}
 	if (rc != 0 && rc != -VX_E_NOTFOUND) {
 		return write_fail(write, rc, "%s (use -f to overwrite it)", reason);
+	}
+	examined = disk_content_find(io, &foreign);
+	if (examined != 0) {
+		return write_fail(write, examined, "cannot be examined for data: %s (use -f to overwrite it)",
+				  vx_strerror(examined));
+	}
+	if (foreign.words[0] != '\0') {
+		return write_fail(write, -VX_E_EXISTS, "carries %s (use -f to overwrite it)", foreign.words);
 	}
 	return 0;
 }
@@ -96,8 +106,11 @@ static int setup_check(struct label_write *write, const uint8_t *data, struct di
 static int setup_store(struct label_write *write, struct disk_io *io, uint8_t *data,
 		       const struct disk_label_turn *turn)
 {
-	int rc;
+	int rc = disk_content_wipe(io);
 
+	if (rc != 0 && !write->force) {
+		return write_fail(write, rc, "cannot be written: %s", vx_strerror(rc));
+	}
 	memset(data, 0, DISK_SIGNATURE_BYTES);
 	rc = disk_io_write(io, 0, WIPE_BLOCKS, data);
 	if (rc == 0) {
@@ -123,12 +136,13 @@ static int setup_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	if (rc != 0) {
 		return write_fail(write, rc, "cannot be read: %s", vx_strerror(rc));
 	}
-	rc = setup_check(write, data, &turn);
+	rc = setup_check(write, io, data, &turn);
 	if (rc != 0 || write->dry_run) {
 		return rc;
 	}
 	id_make(id);
 	id_text(id, sizeof(id), write->label.diskid);
+	write->label.origin = write->origin;
 	return setup_store(write, io, data, &turn);
 }
 
@@ -187,7 +201,13 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	if (strcmp(label.diskid, wanted->diskid) != 0) {
 		return write_fail(write, -VX_E_NODISK, "is another disk now (id %s)", label.diskid);
 	}
-	if (write->kind == DISK_STAMP) {
+	if (label.origin.udid[0] == '\0') { /* D26: any write gives a label of an older release its WWID */
+		memcpy(label.origin.udid, write->origin.udid, sizeof(label.origin.udid));
+	}
+	if (write->promote) {
+		label.origin = write->origin;
+		rc = label_store(io, &label, &turn, data);
+	} else if (write->kind == DISK_STAMP) {
 		if (!owner_is_self(&label, wanted)) {
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
 		}
@@ -217,7 +237,8 @@ static void write_run(struct worker_job *job)
 		return; /* known before: it came here to be told from the loop */
 	}
 
-	int rc = disk_io_open(write->path, write->setup ? DISK_IO_EXCLUSIVE : DISK_IO_WRITE, &io, reason);
+	int rc = disk_io_open(write->target, write->udid, write->setup ? DISK_IO_EXCLUSIVE : DISK_IO_WRITE, &io,
+			      reason);
 
 	if (rc != 0) {
 		write_fail(write, rc, "%s", reason);
@@ -252,6 +273,7 @@ static void write_done(struct worker_job *job)
 	}
 	free(write->device);
 	free(write->path);
+	free(write->target);
 	free(write);
 	if (--batch->missing == 0) {
 		batch->done(batch->ctx, batch->error, batch->reason);
@@ -283,6 +305,13 @@ static struct label_write *write_create(struct disk_set *set, struct label_batch
 	if (write == NULL || (write->device = strdup(disk != NULL ? disk->device : name)) == NULL ||
 	    (write->path = strdup(disk != NULL ? disk->path : "")) == NULL) {
 		abort();
+	}
+	write->target = proto_string(disk != NULL && disk->target != NULL ? disk->target : write->path);
+	if (disk != NULL) {
+		const struct identity_policy policy = disk_set_policy(set);
+
+		memcpy(write->udid, disk->udid, sizeof(write->udid));
+		snprintf(write->origin.udid, sizeof(write->origin.udid), "%s", identity_recordable(&policy, disk->udid));
 	}
 	write->job.run = write_run;
 	write->job.done = write_done;
@@ -338,5 +367,32 @@ void disk_label_write(struct disk_set *set, const struct disk_relabel *relabel, 
 
 		write_fail(nothing, -VX_E_INVAL, "no disk given");
 		worker_submit(set->worker, nothing->path, &nothing->job);
+	}
+}
+
+/* The clock orders promotions of two copies that know nothing of each other. */
+static uint64_t promote_generation(const struct disk_set *set, const struct disk *copy)
+{
+	const Vx__DiskMemory *known = disk_set_known(set, copy->read_label.diskid);
+	uint64_t last = clock_wall_ms();
+
+	last = copy->read_label.origin.generation > last ? copy->read_label.origin.generation : last;
+	return (known != NULL && known->rank > last ? known->rank : last) + 1;
+}
+
+void disk_promote(struct disk_set *set, const struct disk *const *copy, size_t count,
+		  void (*done)(void *ctx, int error, const char *reason), void *ctx)
+{
+	struct label_batch *batch = batch_create(count, done, ctx);
+
+	assert(count > 0);
+	for (size_t i = 0; i < count; i++) {
+		struct label_write *write = write_create(set, batch, copy[i], "");
+
+		write->promote = true;
+		write->label = copy[i]->read_label;
+		write->origin.generation = promote_generation(set, copy[i]);
+		memcpy(write->origin.cluster, set->cluster, sizeof(write->origin.cluster));
+		worker_submit(set->worker, write->path, &write->job);
 	}
 }

@@ -151,19 +151,25 @@ static void exchange_add_disk_groups(struct configd *configd, Vx__CfgState *stat
 	for (size_t i = 0; i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
 		bool ours = strcmp(disk->label.cluster, configd->cluster.cluster) == 0;
-		struct memory_group known = { .epoch = 0 };
+		struct memory_group known = { .epoch = 0 }, rival;
 		Vx__GroupState *group;
 
 		if (disk->error != 0 || !disk->label.shared || disk->label.dgid[0] == '\0' ||
 		    (!memory_get(configd->memory, disk->label.dgid, &known) && !ours)) {
 			continue;
 		}
+		/* A disk that was away while its group got a new name has the old one. */
+		const char *name = known.name != NULL ? known.name : disk->label.group;
+
 		group = exchange_find(state, disk->label.dgid);
 		if (group == NULL) {
 			group = PROTO_NEW(vx__group_state, Vx__GroupState);
 			proto_string_set(&group->dgid, disk->label.dgid);
-			proto_string_set(&group->name, disk->label.group);
+			proto_string_set(&group->name, name);
 			PROTO_ADD(state->group, state->n_group, group);
+		}
+		if (memory_rival(configd->memory, name, disk->label.dgid, &rival)) {
+			group->rival_epoch = rival.epoch;
 		}
 		group->ours = group->ours || ours;
 		group->seen += ours;

@@ -164,8 +164,9 @@ static void gone_note(struct group *group, const Vx__Reply *paths)
 	}
 }
 
-static void gone_on_paths(struct configd *configd, const Vx__Reply *paths)
+static void gone_on_paths(void *ctx, const Vx__Reply *paths)
 {
+	struct configd *configd = ctx;
 	struct group *group;
 	bool answered = paths->n_node > 0;
 
@@ -214,7 +215,7 @@ static void gone_on_scanned(void *ctx)
 	gone->seen = 0;
 	gone->looking = false;
 	if (matters && cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
-		server_paths_internal(configd, gone_on_paths);
+		server_paths_internal(configd, gone_on_paths, configd);
 	}
 }
 

@@ -134,9 +134,33 @@ Vx__Activation group_activation(const struct group *group)
 		       : group->config->dg->activation;
 }
 
+struct remember_call {
+	struct configd *configd;
+	void (*done)(void *ctx, int error);
+	void *ctx;
+};
+
+static void group_on_remembered(void *ctx, int error)
+{
+	struct remember_call *call = ctx;
+	struct configd *configd = call->configd;
+	bool unwritable = memory_is_unwritable(error);
+	char reason[VX_REASON_MAX];
+
+	if (unwritable && error != configd->memory_error) {
+		memory_explain(configd->memory, error, reason);
+		log_err("%s: the node goes on, but after a restart it cannot tell whether disks hold an old "
+			"configuration; repair its file system", reason);
+	}
+	configd->memory_error = error;
+	call->done(call->ctx, unwritable ? 0 : error);
+	free(call);
+}
+
 void group_remember(struct group *group, const Vx__Config *config,
 		    void (*done)(void *ctx, int error), void *ctx)
 {
+	struct remember_call *call = proto_grow(NULL, 0, sizeof(*call));
 	const char *enabled[VX_COPIES_MAX];
 	struct memory_group known = { .dgid = config->dg->dgid,
 				      .name = config->dg->name,
@@ -149,7 +173,8 @@ void group_remember(struct group *group, const Vx__Config *config,
 			enabled[known.enabled_count++] = config->dm[i]->diskid;
 		}
 	}
-	memory_put(group->configd->memory, &known, done, ctx);
+	*call = (struct remember_call){ group->configd, done, ctx };
+	memory_put(group->configd->memory, &known, group_on_remembered, call);
 }
 
 void group_config_own(struct configd *configd, Vx__Config *config, bool shared)

@@ -92,7 +92,8 @@ uint64_t group_hash(const struct group *group);
 bool group_is_shared(const struct group *group);
 Vx__Activation group_activation(const struct group *group); /* of this node */
 
-/* Remembers on this node's disk what config is (T5, T12). done is never called from here. */
+/* Remembers on this node's disk what config is (T5, T12). done is never called from here. A file that cannot be
+ * written is logged, and is no error. */
 void group_remember(struct group *group, const Vx__Config *config,
 		    void (*done)(void *ctx, int error), void *ctx);
 /* An imported group belongs to the cluster (shared) or to this host. */
@@ -113,9 +114,9 @@ const struct group *group_with_disk(struct configd *configd, const char *diskid,
 /* Is there one that this node does not see? */
 bool group_misses_disk(const struct group *group);
 
-/* The group that has a disk which was called device and is not seen any more: whatever its label says
- * now, vxiod may still write there. NULL: none. */
-const struct group *group_misses_device(struct configd *configd, const char *device, const Vx__Dm **out_dm);
+/* The group that misses a disk which was on this device: whatever its label says now, vxiod may still write there.
+ * NULL: none. */
+const struct group *group_misses_device(struct configd *configd, const struct disk *disk, const Vx__Dm **out_dm);
 
 /* Has nobody else the disk, as far as this node knows (T16)? name: what it is called in group. label_read:
  * its label was read for this question; one that was read before says nothing. 0, or who has it. */

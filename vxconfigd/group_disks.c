@@ -55,7 +55,15 @@ bool group_misses_disk(const struct group *group)
 	return false;
 }
 
-const struct group *group_misses_device(struct configd *configd, const char *device, const Vx__Dm **out_dm)
+/* Only a node that never saw the disk goes by the name that it had when it was added. */
+static bool group_disk_was_on(const struct configd *configd, const Vx__Dm *dm, const struct disk *disk)
+{
+	const Vx__DiskMemory *known = disk_set_known(configd->disks, dm->diskid);
+
+	return known != NULL ? strcmp(known->udid, disk->udid) == 0 : strcmp(dm->device, disk->device) == 0;
+}
+
+const struct group *group_misses_device(struct configd *configd, const struct disk *disk, const Vx__Dm **out_dm)
 {
 	const struct group *group;
 
@@ -64,7 +72,7 @@ const struct group *group_misses_device(struct configd *configd, const char *dev
 		for (size_t i = 0; group->config != NULL && !group->gone && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
 
-			if (strcmp(dm->device, device) == 0 && disk_by_id(configd->disks, dm->diskid) == NULL) {
+			if (disk_by_id(configd->disks, dm->diskid) == NULL && group_disk_was_on(configd, dm, disk)) {
 				*out_dm = dm;
 				return group;
 			}

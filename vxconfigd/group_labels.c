@@ -51,7 +51,8 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	snprintf(label->cluster, sizeof(label->cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
 	label->shared = dg->shared;
-	if (disk != NULL && group_label_same(&disk->label, label)) {
+	if (disk != NULL && group_label_same(&disk->label, label) &&
+	    !disk_lacks_udid(labels->configd->disks, disk)) {
 		labels->count--;
 	}
 }

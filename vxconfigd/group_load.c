@@ -44,6 +44,7 @@ size_t group_paths(struct configd *configd, const Vx__Config *config, Vx__DiskPa
 
 			proto_string_set(&path->diskid, config->dm[i]->diskid);
 			proto_string_set(&path->path, disk->target);
+			proto_string_set(&path->udid, disk->udid);
 			PROTO_ADD(list, count, path);
 		}
 	}
@@ -65,11 +66,12 @@ static uint64_t group_paths_hash(Vx__DiskPath *const *path, size_t count)
 	uint64_t hash = count;
 
 	for (size_t i = 0; i < count; i++) {
-		for (const char *at = path[i]->diskid; *at != '\0'; at++) {
-			hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
-		}
-		for (const char *at = path[i]->path; *at != '\0'; at++) {
-			hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
+		const char *const text[] = { path[i]->diskid, path[i]->path, path[i]->udid };
+
+		for (size_t k = 0; k < VX_COUNT_OF(text); k++) {
+			for (const char *at = text[k]; *at != '\0'; at++) {
+				hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
+			}
 		}
 	}
 	return hash;
@@ -286,6 +288,7 @@ void group_load(struct group *group, void (*done)(void *ctx, int error, const ch
 		group_tell_whole(group, call);
 	}
 	group_notes_save(configd);
+	group_claims_update(configd);
 }
 
 void group_unload(struct group *group)
@@ -302,6 +305,7 @@ void group_unload(struct group *group)
 	group->told.connection = 0;
 	iod_call(configd->iod, &msg, group_on_loaded, group_load_begin(group, NULL, NULL));
 	group_notes_save(configd);
+	group_claims_update(configd);
 }
 
 void group_find_disks(struct group *group)

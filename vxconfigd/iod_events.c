@@ -165,8 +165,9 @@ static void outage_judge(struct configd *configd, const Vx__Config *config, cons
 	iod_call(configd->iod, &msg, event_on_told, NULL);
 }
 
-static void outage_on_paths(struct configd *configd, const Vx__Reply *paths)
+static void outage_on_paths(void *ctx, const Vx__Reply *paths)
 {
+	struct configd *configd = ctx;
 	const struct group *group;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
@@ -184,7 +185,7 @@ static void on_stranded(void *ctx)
 
 	if (configd->cluster.open && clock_ms() >= configd->outage_next_ms) {
 		configd->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
-		server_paths_internal(configd, outage_on_paths);
+		server_paths_internal(configd, outage_on_paths, configd);
 	}
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Disks that a group misses are looked for until they are there (T14):
+ * Each node scans its disks periodically while a group is imported (T14, D27):
  *
  *   vxiod of this node runs without them, or had them somewhere else -> it is told where they are
  *   a group is disabled, and this node sees more than before          -> it asks for a new view
@@ -43,24 +43,6 @@ static bool lookout_finds(const struct configd *configd)
 	return false;
 }
 
-/* The master writes the configuration: it looks whether it still can, before somebody types a change. */
-static bool lookout_is_needed(const struct configd *configd)
-{
-	const struct group *group;
-
-	if (cview_is_master(&configd->cluster) && !TAILQ_EMPTY(&configd->groups)) {
-		return true;
-	}
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		if (!group->gone && (group->state == GROUP_DISABLED || group_misses_disk(group))) {
-			return true;
-		}
-	}
-	return false;
-}
-
 void lookout_note(struct configd *configd)
 {
 	size_t count = disk_count(configd->disks);
@@ -84,6 +66,7 @@ static void lookout_tell(struct configd *configd)
 	{
 		group_find_disks(group);
 	}
+	group_claims_update(configd);
 	lookout_note(configd);
 }
 
@@ -145,7 +128,7 @@ static void lookout_on_time(void *ctx)
 	struct configd *configd = ctx;
 	bool waits = lookout_waits(configd), asked = !waits && sight_prefer(configd);
 
-	if (!waits && !asked && lookout_is_needed(configd)) {
+	if (!waits && !asked && !TAILQ_EMPTY(&configd->groups)) {
 		disk_scan(configd->disks, lookout_on_scanned, configd);
 	}
 	lookout_in(configd, asked ? VX_SIGHT_AGAIN_MS : VX_LOOKOUT_MS);

@@ -146,7 +146,8 @@ static void memory_refuse(const char *path, int error, char *out_reason)
 						    vx_strerror(error);
 
 	snprintf(out_reason, VX_REASON_MAX,
-		 "%s %s. It tells this node which configurations on disks are too old to be used. If "
+		 "%s %s. It tells this node which configurations on disks are too old to be used, or which "
+		 "devices are copies. If "
 		 "another node runs or remembers the disk groups, or if you know that the disks hold "
 		 "the newest configurations: move the file away and start again",
 		 path, what);
@@ -231,6 +232,45 @@ bool memory_get(const struct memory *memory, const char *dgid, struct memory_gro
 	return group != NULL;
 }
 
+bool memory_rival(const struct memory *memory, const char *name, const char *dgid, struct memory_group *out_rival)
+{
+	const Vx__GroupMemory *own = memory_find(memory, dgid);
+	const Vx__GroupMemory *last = NULL;
+
+	for (size_t i = 0; i < memory->known->n_group; i++) {
+		const Vx__GroupMemory *group = memory->known->group[i];
+
+		if (group != own && !group->superseded && strcmp(group->name, name) == 0 &&
+		    (last == NULL || group->epoch > last->epoch)) {
+			last = group;
+		}
+	}
+	/* A file of an older release marks no group as superseded: there the epochs decide. */
+	if (last == NULL ||
+	    (own != NULL && !own->superseded && strcmp(own->name, name) == 0 && own->epoch >= last->epoch)) {
+		return false;
+	}
+	memory_tell(last, out_rival);
+	return true;
+}
+
+static size_t memory_disk_index(const Vx__Memory *known, const char *diskid)
+{
+	size_t index = 0;
+
+	while (index < known->n_disk && strcmp(known->disk[index]->diskid, diskid) != 0) {
+		index++;
+	}
+	return index;
+}
+
+const Vx__DiskMemory *memory_disk(const struct memory *memory, const char *diskid)
+{
+	size_t index = memory_disk_index(memory->known, diskid);
+
+	return index < memory->known->n_disk ? memory->known->disk[index] : NULL;
+}
+
 bool memory_group_at(const struct memory *memory, size_t index, struct memory_group *out_group)
 {
 	if (index >= memory->known->n_group) {
@@ -300,6 +340,13 @@ static int memory_set(struct memory *memory, const struct memory_group *from)
 	proto_string_set(&group->name, from->name);
 	group->epoch = from->epoch;
 	group->seq = from->seq;
+	for (size_t i = 0; i < memory->known->n_group; i++) {
+		Vx__GroupMemory *other = memory->known->group[i];
+
+		if (strcmp(other->name, group->name) == 0) {
+			other->superseded = other != group;
+		}
+	}
 	return 0;
 }
 
@@ -320,6 +367,27 @@ void memory_put(struct memory *memory, const struct memory_group *group,
 		void (*done)(void *ctx, int error), void *ctx)
 {
 	memory_write(memory, memory_set(memory, group), done, ctx);
+}
+
+/* A full list loses its oldest entry. The next scan adds that disk again if it is still there. */
+void memory_disk_put(struct memory *memory, const char *diskid, const char *udid, uint64_t rank,
+		     void (*done)(void *ctx, int error), void *ctx)
+{
+	Vx__Memory *known = memory->known;
+	Vx__DiskMemory *disk = PROTO_NEW(vx__disk_memory, Vx__DiskMemory);
+	size_t index = memory_disk_index(known, diskid);
+
+	proto_string_set(&disk->diskid, diskid);
+	proto_string_set(&disk->udid, udid);
+	disk->rank = rank;
+	index = index == VX_MEMORY_DISKS_MAX ? 0 : index;
+	if (index < known->n_disk) {
+		proto_free(known->disk[index]);
+		known->n_disk--;
+		memmove(&known->disk[index], &known->disk[index + 1], (known->n_disk - index) * sizeof(disk));
+	}
+	PROTO_ADD(known->disk, known->n_disk, disk);
+	memory_write(memory, 0, done, ctx);
 }
 
 void memory_forget(struct memory *memory, const char *dgid, void (*done)(void *ctx, int error),
@@ -442,6 +510,11 @@ void memory_reserve(struct memory *memory, const char *dgid, void (*done)(void *
 	job->ctx = ctx;
 	memory->reserving++;
 	worker_submit(memory->worker, memory->path, &job->job);
+}
+
+bool memory_is_unwritable(int error)
+{
+	return error < 0 && error > -VX_E_BASE;
 }
 
 void memory_explain(const struct memory *memory, int error, char *out_reason)

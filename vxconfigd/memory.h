@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 #include "base/worker.h"
+#include "vxha.pb-c.h"
 
 struct memory;
 
@@ -38,13 +39,25 @@ bool memory_idle(const struct memory *memory);
 /* What is known of dgid; false if nothing. Strings are valid until the next put or forget. */
 bool memory_get(const struct memory *memory, const char *dgid, struct memory_group *out_group);
 
+/*
+ * T21: finds another group of that name which this node used later than dgid, or used while it never used dgid.
+ * Returns false if there is none.
+ */
+bool memory_rival(const struct memory *memory, const char *name, const char *dgid, struct memory_group *out_rival);
+
+/* D26: the device that this node takes for a disk; NULL: it remembers none. Valid until the next memory_disk_put(). */
+const Vx__DiskMemory *memory_disk(const struct memory *memory, const char *diskid);
+/* Remembers it at once, and has the file written; done (may be NULL) as that of memory_put(). */
+void memory_disk_put(struct memory *memory, const char *diskid, const char *udid, uint64_t rank,
+		     void (*done)(void *ctx, int error), void *ctx);
+
 /* The groups that are known, by index; false: no more of them. */
 bool memory_group_at(const struct memory *memory, size_t index, struct memory_group *out_group);
 
 /*
  * Remembers; done(ctx, error) once it is on stable storage. An (epoch, seq) lower than what is
  * known is refused with -VX_E_STALE, too many groups with -VX_E_FULL; -errno when the file cannot be
- * written (the node must not acknowledge then). done is never called from here.
+ * written. done is never called from here.
  */
 void memory_put(struct memory *memory, const struct memory_group *group,
 		void (*done)(void *ctx, int error), void *ctx);
@@ -57,6 +70,8 @@ bool memory_is_ready(const struct memory *memory, const char *dgid);
  */
 void memory_reserve(struct memory *memory, const char *dgid, void (*done)(void *ctx, int error),
 		    void *ctx);
+/* Returns true for an error of the node's own file system: it is full, read-only or broken. */
+bool memory_is_unwritable(int error);
 /* What such an error means, with the file's name (VX_REASON_MAX). */
 void memory_explain(const struct memory *memory, int error, char *out_reason);
 /* The group is gone: destroyed, or for good. done (NULL: nobody waits) as that of memory_put(). */

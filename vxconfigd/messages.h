@@ -4,7 +4,7 @@
  *
  * Printed as "vxha TOOL SEVERITY V-80-1-NUMBER text". Numbers are ours and are never used again.
  * Every message says what failed, on which object and node, why, and where it helps what to do.
- * Numbers 1101 to 1199 are said by the utilities themselves (cmd/complain.h).
+ * Numbers 1100 to 1199 are said by the utilities themselves (cmd/complain.h).
  */
 #ifndef VX_VXCONFIGD_MESSAGES_H
 #define VX_VXCONFIGD_MESSAGES_H
@@ -18,7 +18,8 @@
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \
 	X(GROUP_OWNED, 1006, OWNER, "Disk group %s: import failed: it is owned by %s (-C: import it nevertheless)") \
-	X(GROUP_TWICE, 1007, EXISTS, "Disk group %s: import failed: disks of two groups have that name (%s, %s)") \
+	X(GROUP_TWICE, 1007, EXISTS, "Disk group %s: import failed: disks of two groups have that name (%s, %s); " \
+				     "import one by its id (vxdg -s [-n NEW-NAME] import ID)") \
 	X(GROUP_NOT_FOUND, 1008, NOGROUP, "Disk group %s: import failed: node %s sees no disk of it") \
 	X(IMPORT_FAILED, 1009, INVAL, "Disk group %s: import failed: %s") \
 	X(GROUP_NONE, 1003, USAGE, "No disk group given (-g GROUP)") \
@@ -111,6 +112,24 @@
 	X(MEMORY_UNKNOWN, 1088, NOGROUP, "%s: node %s remembers no disk group of that name or id (vxdctl remembered)") \
 	X(MEMORY_TWICE, 1089, EXISTS, "%s: node %s remembers several disk groups of that name: give the id (%s, %s ...)") \
 	X(MEMORY_USED, 1090, BUSY, "Disk group %s: not forgotten on node %s: %s") \
+	X(DISK_UNFIT, 1201, INVAL, "Device %s: %s (vxdisk -f setup %s overwrites it)") \
+	X(DISK_NOT_SHARED, 1202, NODISK, "Device %s of node %s: node %s, the master, does not see this disk (%s)") \
+	X(UDID_REFUSED, 1203, INVAL, "Device %s: its identity was not updated: %s") \
+	X(UDID_ORIGINAL, 1204, BUSY, "Device %s: its identity was not updated: node %s has the disk itself, as device %s") \
+	X(IMPORT_COPIES, 1205, NOGROUP, "Disk group %s: import failed: node %s sees only copies of its disks; device %s %s. " \
+		"If the copies replace the disks for good: vxdg -s -o useclonedev=on import %s") \
+	X(IMPORT_MIXED, 1206, INVAL, "Disk group %s: import failed: device %s is one of its disks, and %s a copy; to replace " \
+		"single disks by their copies use vxdisk updateudid") \
+	X(IMPORT_TWO_COPIES, 1207, INVAL, "Disk group %s: import failed: devices %s and %s are both copies of disk %s; leave " \
+		"one set of copies visible, or choose each with vxdisk updateudid") \
+	X(IMPORT_PROTOCOL, 1208, INVAL, "Disk group %s: import failed: the cluster runs protocol %u, -n and -o useclonedev " \
+		"need %u (vxdctl upgrade, once every node has the newer program)") \
+	X(SECTOR_SIZE, 1209, INVAL, "Volume %s: has sectors of %u bytes for life, and disk %s cannot write less than %u; " \
+		"use a disk with smaller sectors, or copy the data to a new volume on this one") \
+	X(SCAN_LIMIT, 1210, FULL, "Node %s: %zu paths were not read, because a scan reads at most %d; let disks = in " \
+		"vxha.conf match one link for each disk") \
+	X(IMPORT_NAME_TAKEN, 1211, EXISTS, "Disk group %s: import failed: another disk group named %s is imported " \
+		"(-n NEW-NAME imports it under another name)") \
 	X(INTERNAL, 1099, PROTO, "%s")
 
 enum vx_message_id {

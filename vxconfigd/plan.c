@@ -13,6 +13,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/plan_layout.h"
+#include "vxconfigd/plan_sector.h"
 #include "vxconfigd/plan_work.h"
 #include "vxconfigd/follow.h"
 
@@ -326,6 +327,10 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
 	setback_distrust(&env->setback, work.after);
 	error = verb->plan(&work);
+	if (error == -VX_E_NOSPACE) {
+		plan_sector_explain(&work);
+	}
+	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
 	error = error == 0 ? plan_finish(&work) : error;
 	if (work.after != NULL) {
 		vx__config__free_unpacked(work.after, NULL);

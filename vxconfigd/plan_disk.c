@@ -24,12 +24,29 @@ static const Vx__DiskInfo *disk_find(const struct plan_env *env, const char *dev
 	return NULL;
 }
 
+/* D27: a name means the disk that it means on the node where it was typed. */
+static int disk_resolve(struct plan_work *work, size_t operand, const char *device, const Vx__DiskInfo **out_disk)
+{
+	const Vx__Request *request = work->request;
+	const Vx__DiskInfo *meant = request->n_disk > 0 ? request->disk[operand] : disk_find(work->env, device);
+	const char *node = request->n_disk > 0 ? request->node : work->env->node;
+
+	if (meant == NULL || meant->device[0] == '\0') {
+		return plan_say(work, DISK_UNKNOWN, device, node);
+	}
+	if (meant->reason[0] != '\0') {
+		return plan_say(work, DISK_UNFIT, device, meant->reason, device);
+	}
+	if (strncmp(meant->status, "error", strlen("error")) == 0) {
+		return plan_say(work, DISK_FAILING, device, node, meant->status);
+	}
+	*out_disk = request->n_disk > 0 && meant->diskid[0] != '\0' ? plan_disk_by_id(work, meant->diskid) : meant;
+	return *out_disk != NULL ? 0 : plan_say(work, DISK_NOT_SHARED, device, node, work->env->node, meant->diskid);
+}
+
 /* May the disk join? */
 static int disk_check(struct plan_work *work, const char *device, const Vx__DiskInfo *disk)
 {
-	if (disk == NULL) {
-		return plan_say(work, DISK_UNKNOWN, device, work->env->node);
-	}
 	for (size_t i = 0; i < work->after->n_dm; i++) {
 		const Vx__Dm *dm = work->after->dm[i];
 		bool is_old = work->before != NULL && config_dm_rid(work->before, dm->rid) != NULL;
@@ -42,9 +59,6 @@ static int disk_check(struct plan_work *work, const char *device, const Vx__Disk
 	if (disk->group[0] != '\0' || disk->dgid[0] != '\0') {
 		return plan_say(work, DISK_IN_USE, device,
 				disk->group[0] != '\0' ? disk->group : disk->dgid);
-	}
-	if (strncmp(disk->status, "error", strlen("error")) == 0) {
-		return plan_say(work, DISK_FAILING, device, work->env->node, disk->status);
 	}
 	if (disk->diskid[0] == '\0' || disk->pub_len == 0) {
 		return plan_say(work, DISK_NOT_SETUP, device, device);
@@ -64,15 +78,17 @@ static void disk_default_name(const Vx__Config *config, char *out)
 	} while (config_name_used(config, out));
 }
 
-static int disk_add_one(struct plan_work *work, const char *operand)
+static int disk_add_one(struct plan_work *work, size_t index)
 {
+	const char *operand = work->request->operand[index];
 	const char *equals = strchr(operand, '=');
 	const char *device = equals != NULL ? equals + 1 : operand;
-	const Vx__DiskInfo *disk = disk_find(work->env, device);
+	const Vx__DiskInfo *disk = NULL;
 	char name[VX_NAME_MAX + 1];
-	int error = disk_check(work, device, disk);
+	int error = disk_resolve(work, index, device, &disk);
 	Vx__Dm *dm;
 
+	error = error == 0 ? disk_check(work, device, disk) : error;
 	if (error != 0) {
 		return error;
 	}
@@ -106,7 +122,7 @@ static int disk_add_one(struct plan_work *work, const char *operand)
 int plan_disk_add(struct plan_work *work, size_t first)
 {
 	for (size_t i = first; i < work->request->n_operand; i++) {
-		int error = disk_add_one(work, work->request->operand[i]);
+		int error = disk_add_one(work, i);
 
 		if (error != 0) {
 			return error;

@@ -8,6 +8,7 @@
 
 #include "base/drl_size.h"
 #include "base/errors.h"
+#include "vxconfigd/plan_sector.h"
 
 #define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
 #define LAYOUT_COLUMNS_MAX 8
@@ -213,12 +214,13 @@ static int layout_texts(struct plan_work *work, struct layout *layout)
 }
 
 /* Who names no disks gets those that are seen here: others would refuse the rest, too. */
-static void layout_disks_seen(const struct plan_work *work, struct layout *layout)
+static void layout_disks_seen(struct plan_work *work, struct layout *layout)
 {
 	const Vx__Config *config = work->after;
+	const Vx__Vol *vol = config_vol(config, work->request->operand[0]); /* NULL: it is being made */
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		if (plan_disk_by_id(work, config->dm[i]->diskid) != NULL) {
+		if (plan_disk_by_id(work, config->dm[i]->diskid) != NULL && plan_sector_fits(work, vol, config->dm[i])) {
 			layout->disk[layout->disk_count++] = config->dm[i]->rid;
 		}
 	}

@@ -25,6 +25,9 @@ struct plan_work {
 		uint32_t slow_ms;
 		uint64_t io_len; /* 0: not given */
 	} pace;
+	struct { /* the last disk whose sectors were too large for a volume (plan_sector.h); zeroes: none */
+		uint64_t vol_rid, dm_rid;
+	} misfit;
 };
 
 /* Adds a message of the catalogue to the reply; its error. */

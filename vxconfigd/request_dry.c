@@ -63,8 +63,11 @@ static void dry_activation(struct dry *dry, struct group *group, const Vx__Propo
 
 void request_tell_nothing(struct request *req)
 {
-	PROTO_ADD(req->reply->line, req->reply->n_line,
-		  proto_string("dry run: there is nothing to be changed"));
+	const char *text = request_creates(req->request)
+				   ? "dry run: nothing was changed; the nodes can check the import only after that"
+				   : "dry run: there is nothing to be changed";
+
+	PROTO_ADD(req->reply->line, req->reply->n_line, proto_string(text));
 }
 
 void request_tell_dry(struct request *req)

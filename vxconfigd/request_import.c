@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxdg import: the group is found on the disks by its name, read, and proposed as it is there. */
+/* vxdg import: the group is found on the disks by its name or id, read, and proposed as it is there. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "vxconfigd/author.h"
 #include "vxconfigd/copies_place.h"
+#include "vxconfigd/import_find.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/record.h"
@@ -21,8 +22,7 @@
 struct import {
 	struct request *req;
 	void (*done)(struct request *req, int error);
-	char dgid[DISK_ID_SIZE];
-	bool ours; /* a label says that it is this cluster's: the survey of a view looks at it */
+	struct import_target target;
 };
 
 static const char *import_tool(const struct import *import)
@@ -34,59 +34,6 @@ static void import_end(struct import *import, int error)
 {
 	import->done(import->req, error);
 	free(import);
-}
-
-/* Whose is it? Only its owner may import it, unless -C says that the owner does not use it any
- * more. */
-static int import_check_owner(struct import *import, const struct disk_label *label)
-{
-	struct configd *configd = import->req->configd;
-	char owner[VX_REASON_MAX];
-
-	if (request_has_flag(import->req->request, "C")) {
-		return 0;
-	}
-	if (label->cluster[0] != '\0' && strcmp(label->cluster, configd->cluster.cluster) != 0) {
-		snprintf(owner, sizeof(owner), "cluster %s", label->cluster);
-	} else if (label->host[0] != '\0' && strcmp(label->host, configd->host) != 0) {
-		snprintf(owner, sizeof(owner), "host %s", label->host);
-	} else {
-		return 0;
-	}
-	return message_add(import->req->reply, import_tool(import), MSG_GROUP_OWNED, label->group,
-			   owner);
-}
-
-static int import_find(struct import *import, const char *name)
-{
-	const struct disk_set *disks = import->req->configd->disks;
-
-	for (size_t i = 0; i < disk_count(disks); i++) {
-		const struct disk *disk = disk_at(disks, i);
-
-		if (disk->error != 0 || disk->duplicate || strcmp(disk->label.group, name) != 0) {
-			continue;
-		}
-		if (import->dgid[0] != '\0' && strcmp(import->dgid, disk->label.dgid) != 0) {
-			return message_add(import->req->reply, import_tool(import), MSG_GROUP_TWICE,
-					   name, import->dgid, disk->label.dgid);
-		}
-		snprintf(import->dgid, sizeof(import->dgid), "%s", disk->label.dgid);
-
-		int rc = import_check_owner(import, &disk->label);
-
-		import->ours = import->ours || strcmp(disk->label.cluster,
-						      import->req->configd->cluster.cluster) == 0;
-
-		if (rc != 0) {
-			return rc;
-		}
-	}
-	if (import->dgid[0] == '\0') {
-		return message_add(import->req->reply, import_tool(import), MSG_GROUP_NOT_FOUND,
-				   name, import->req->configd->cluster.node);
-	}
-	return 0;
 }
 
 /* Every node must see what this one sees. */
@@ -139,6 +86,8 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->nodeid = req->nodeid;
 	propose->dry_run = request_has_flag(req->request, "dry-run");
 	propose->forced = request_has_flag(req->request, "f");
+	propose->by_name = import->target.by_name;
+	proto_string_set(&config->dg->name, req->group->name);
 	proto_string_set(&propose->dgid, config->dg->dgid);
 	proto_string_set(&propose->group, config->dg->name);
 	propose->author = author_new(req->request, cview_name(&configd->cluster, req->nodeid));
@@ -175,7 +124,7 @@ static int import_check_proof(struct import *import, const struct copies_found *
 	const Vx__Member *life = cview_unproven(configd->cluster.view, found);
 	char reason[VX_REASON_MAX];
 
-	if (life == NULL || !import->ours) {
+	if (life == NULL || !import->target.ours) {
 		return 0;
 	}
 	if (req->view_asked || request_has_flag(req->request, "dry-run")) {
@@ -194,23 +143,38 @@ static int import_check_proof(struct import *import, const struct copies_found *
 	return -VX_E_AGAIN;
 }
 
+/* A view claims the copies of each group of this cluster, also of one that it leaves out for its name (T21). */
+static bool import_needs_epoch(const struct import *import, const struct copies_found *found)
+{
+	uint64_t epoch = cview_epoch(&import->req->configd->cluster);
+	bool claimed = import->target.ours && found->claimed == epoch && found->config->epoch < epoch;
+
+	return found->max_epoch > epoch || (found->max_epoch == epoch && !claimed);
+}
+
 static void import_on_read(void *ctx, struct copies_found *found)
 {
 	struct import *import = ctx;
 	struct request *req = import->req;
 	struct configd *configd = req->configd;
+	const char *name = import_new_name(req->request);
 	int rc = 0;
 
+	name = name == NULL && found->config != NULL ? found->config->dg->name : name;
 	if (found->config == NULL || (found->error != 0 && !request_has_flag(req->request, "f"))) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 				 plan_group(req->request),
 				 found->reason[0] != '\0' ? found->reason
 							  : "its disks hold no configuration");
+	} else if (group_find(configd, import->target.dgid) != NULL) {
+		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request));
+	} else if (group_by_name(configd, name) != NULL) {
+		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
-	} else if (found->max_epoch >= cview_epoch(&configd->cluster) && !request_has_flag(req->request, "dry-run")) {
+	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
 		configd->epoch_floor = found->max_epoch;
@@ -220,7 +184,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	} else {
 		struct group *group;
 
-		rc = group_add(configd, found->config->dg->dgid, found->config->dg->name, &group);
+		rc = group_add(configd, found->config->dg->dgid, name, &group);
 		if (rc != 0) {
 			message_add(req->reply, import_tool(import), MSG_LIMIT,
 				    plan_group(req->request), VX_GROUPS_MAX, "disk groups");
@@ -233,19 +197,60 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	import_end(import, rc);
 }
 
+static void import_on_scanned(void *ctx);
+
+static void import_on_promoted(void *ctx, int error, const char *reason)
+{
+	struct import *import = ctx;
+	struct request *req = import->req;
+
+	if (error != 0) {
+		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
+					       plan_group(req->request), reason));
+		return;
+	}
+	req->promoted = true;
+	disk_scan(req->configd->disks, import_on_scanned, import);
+}
+
+/* D26: the copies become the disks of the group, whatever becomes of the import. */
+static void import_promote(struct import *import)
+{
+	const struct import_target *target = &import->target;
+	struct request *req = import->req;
+
+	if (request_has_flag(req->request, "dry-run")) {
+		for (size_t i = 0; i < target->copy_count; i++) {
+			char text[VX_REASON_MAX];
+
+			snprintf(text, sizeof(text), "update  device %.200s (%s) becomes disk %s", target->copy[i]->device,
+				 target->copy[i]->udid, target->copy[i]->read_label.media);
+			PROTO_ADD(req->reply->line, req->reply->n_line, proto_string(text));
+		}
+		import_end(import, 0);
+		return;
+	}
+	log_warning("dg=%s %zu copies replace its disks", plan_group(req->request), target->copy_count);
+	disk_promote(req->configd->disks, target->copy, target->copy_count, import_on_promoted, import);
+}
+
 static void import_on_scanned(void *ctx)
 {
 	struct import *import = ctx;
 	struct request *req = import->req;
 	struct copies *copies;
-	int rc = req->configd->cluster.member ? import_find(import, plan_group(req->request))
-					      : -VX_E_NOTMEMBER;
+	bool promotes = request_has_flag(req->request, "o:useclonedev=on") && !req->promoted;
+	int rc = req->configd->cluster.member ? import_find(req, promotes, &import->target) : -VX_E_NOTMEMBER;
 
 	if (rc != 0) {
 		import_end(import, rc);
 		return;
 	}
-	copies = shelf_open(req->configd->shelf, import->dgid, NULL);
+	if (promotes) {
+		import_promote(import);
+		return;
+	}
+	copies = shelf_open(req->configd->shelf, import->target.dgid, NULL);
 	if (copies == NULL) {
 		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 					       plan_group(req->request), "too many disks name it"));
@@ -330,8 +335,13 @@ bool request_import_waits(const struct configd *configd, const char *dgid)
 
 void request_plan_import(struct request *req, void (*done)(struct request *req, int error))
 {
-	const struct group *group = group_by_name(req->configd, plan_group(req->request));
+	const struct group *group = import_group(req->configd, req->request);
 
+	if (group != NULL && request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) {
+		done(req, message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
+				      "it is imported, although disabled: give it up first (vxdg -f deport)"));
+		return;
+	}
 	if (group != NULL) {
 		done(req, import_again(req, group));
 		return;

@@ -61,6 +61,12 @@ const char *request_attr(const Vx__Request *request, const char *key)
 
 static const char *request_disk_status(const struct disk *disk)
 {
+	if (disk->content.type[0] != '\0') {
+		return strcmp(disk->content.type, DISK_CONTENT_LVM) == 0 ? "LVM" : "foreign";
+	}
+	if (disk->error == -VX_E_COPY) {
+		return disk->verdict == IDENTITY_AMBIGUOUS ? "online udid_ambiguous" : "online udid_mismatch clone_disk";
+	}
 	if (disk->error == -VX_E_NOTFOUND) {
 		return "online invalid";
 	}
@@ -68,6 +74,30 @@ static const char *request_disk_status(const struct disk *disk)
 		return "error";
 	}
 	return disk->label.shared ? "online shared" : "online";
+}
+
+/* What the device is, what else it is called, and why it is not used. */
+static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
+{
+	char reason[VX_REASON_MAX];
+
+	proto_string_set(&info->udid, disk->udid);
+	proto_string_set(&info->label_udid, disk->read_label.origin.udid);
+	proto_string_set(&info->target, disk->target != NULL ? disk->target : "");
+	info->sector_bytes = disk->sector_bytes;
+	for (const struct disk *path = disk->next_path; path != NULL; path = path->next_path) {
+		PROTO_ADD(info->alias, info->n_alias, proto_string(path->device));
+		PROTO_ADD(info->alias, info->n_alias, proto_string(path->path));
+		PROTO_ADD(info->alias, info->n_alias, proto_string(path->target != NULL ? path->target : ""));
+	}
+	if (disk->content.type[0] != '\0') {
+		snprintf(reason, sizeof(reason), "carries %s", disk->content.words);
+		proto_string_set(&info->reason, reason);
+		proto_string_set(&info->type, disk->content.type);
+	} else if (disk->error == -VX_E_COPY) {
+		proto_string_set(&info->reason, disk->reason);
+		proto_string_set(&info->type, "cdsdisk");
+	}
 }
 
 size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
@@ -104,6 +134,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		info->pub_offset = disk->label.pub_offset;
 		info->pub_len = disk->label.pub_len;
 		info->priv_len = disk->label.priv_len;
+		request_disk_device(disk, info);
 		PROTO_ADD(list, count, info);
 	}
 	*out_disk = list;
@@ -433,8 +464,10 @@ static bool request_disk_is_taken(const struct request *req)
 
 	for (size_t i = 0; i < req->request->n_operand; i++) {
 		const char *equals = strchr(req->request->operand[i], '=');
-		const struct disk *disk = disk_by_device(
-			configd->disks, equals != NULL ? equals + 1 : req->request->operand[i]);
+		const struct disk *disk =
+			req->request->n_disk > 0
+				? disk_by_id(configd->disks, req->request->disk[i]->diskid)
+				: disk_by_device(configd->disks, equals != NULL ? equals + 1 : req->request->operand[i]);
 
 		if (disk != NULL &&
 		    group_with_disk(configd, disk->label.diskid, GROUP_HAS, NULL) == NULL &&

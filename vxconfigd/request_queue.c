@@ -12,6 +12,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/answers.h"
 #include "vxconfigd/author.h"
+#include "vxconfigd/import_find.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/share.h"
@@ -86,6 +87,9 @@ static struct group *request_group_find(struct configd *configd, const Vx__Reque
 
 	if (request_is_internal(request)) {
 		return group_find(configd, request->group);
+	}
+	if (strcmp(request->verb, "import") == 0) {
+		return import_group(configd, request);
 	}
 	return name != NULL ? group_by_name(configd, name) : NULL;
 }
@@ -181,7 +185,8 @@ static uint32_t request_missing_peer(struct configd *configd)
 		const struct peer *peer = &configd->cluster.peer[i];
 
 		if (!peer->ready &&
-		    (!peer->up || peer->refused[0] != '\0' || clock_ms() - peer->up_ms >= VX_READY_MS)) {
+		    (!peer->up || peer->refused[0] != '\0' ||
+		     clock_ms() - peer->up_ms >= VX_READY_MS + clust_stall_ms(configd->clust))) {
 			return peer->nodeid;
 		}
 	}

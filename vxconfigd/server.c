@@ -17,6 +17,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/answers.h"
 #include "vxconfigd/group.h"
+#include "vxconfigd/import_find.h"
 #include "vxconfigd/internal.h"
 #include "vxconfigd/iod_events.h"
 #include "vxconfigd/messages.h"
@@ -53,6 +54,9 @@ static const struct server_row server_table[] = {
 	{ "vxdisk", "list", server_disk_list, false },
 	{ "vxdisk", "path", server_disk_path, false },
 	{ "vxdisk", "setup", server_disk_setup, true },
+	{ "vxdisk", "updateudid", server_disk_update_udid, true },
+	{ "vxdisk", "devices", server_disk_list, false },
+	{ "vxdg", "devices", server_disk_list, false },
 	{ "vxdisk", "scandisks", server_disk_scan, false },
 	{ "vxprint", NULL, server_print, false },
 	{ "vxinfo", NULL, server_info, false },
@@ -189,7 +193,7 @@ void ask_answer(struct ask *ask, Vx__Reply *reply)
 	server_audit_keep(ask, reply);
 	ask_apply_local(ask, reply);
 	if (ask->answered != NULL) {
-		ask->answered(ask->configd, reply);
+		ask->answered(ask->answered_ctx, reply);
 	}
 	ask_send(ask, reply);
 	proto_free(reply);
@@ -307,6 +311,12 @@ static void server_change(struct ask *ask)
 		message_add(reply, request->tool, MSG_NO_FENCING,
 			    plan_group(request) != NULL ? plan_group(request) : "", configd->cluster.node);
 		ask_refuse(ask, reply);
+	} else if (request_creates(request) && import_needs_identity(request) &&
+		   configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
+		reply = ask_reply_new();
+		message_add(reply, request->tool, MSG_IMPORT_PROTOCOL, plan_group(request) != NULL ? plan_group(request) : "",
+			    configd->cluster.view->protocol, VX_PROTOCOL_IDENTITY);
+		ask_refuse(ask, reply);
 	} else if (cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
 		server_submit(configd, ask);
 	} else {
@@ -380,7 +390,7 @@ void server_change_internal(struct configd *configd, const Vx__Request *request)
 }
 
 void server_paths_internal(struct configd *configd,
-			   void (*answered)(struct configd *configd, const Vx__Reply *reply))
+			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 	struct ask *ask;
@@ -389,13 +399,14 @@ void server_paths_internal(struct configd *configd,
 	request.verb = "path";
 	ask = ask_new(configd, &request, 0);
 	ask->answered = answered;
+	ask->answered_ctx = ctx;
 	server_disk_path(ask);
 }
 
 static bool server_request_is_sane(const Vx__Request *request)
 {
 	return request->n_operand <= VX_OPERANDS_MAX && request->n_attr <= VX_OPERANDS_MAX &&
-	       request->n_flag <= VX_OPERANDS_MAX;
+	       request->n_flag <= VX_OPERANDS_MAX && (request->n_disk == 0 || request->n_disk == request->n_operand);
 }
 
 static void server_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *msg)

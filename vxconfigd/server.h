@@ -15,7 +15,8 @@ struct ask {
 	uint64_t cookie;
 	uint64_t caller;	 /* a client of this node, ... */
 	uint32_t nodeid;	 /* ... or the node that forwarded it; 0: the former */
-	void (*answered)(struct configd *configd, const Vx__Reply *reply); /* ... or vxconfigd itself */
+	void (*answered)(void *ctx, const Vx__Reply *reply); /* ... or vxconfigd itself */
+	void *answered_ctx;
 	bool changes;		 /* it was typed here, and is no question */
 	Vx__Reply *reply;	 /* of an answer that waits for vxiod ... */
 	uint64_t load_serial;	 /* ... until it has loaded what it was told up to then */
@@ -47,7 +48,7 @@ void server_submit(struct configd *configd, struct ask *ask);
 void server_change_internal(struct configd *configd, const Vx__Request *request);
 /* vxconfigd itself asks what vxdisk path does. */
 void server_paths_internal(struct configd *configd,
-			   void (*answered)(struct configd *configd, const Vx__Reply *reply));
+			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
 /* vxiod has answered a load. */
 void server_on_loaded(struct configd *configd);
 /* Port u: a request or an answer. */
@@ -72,6 +73,8 @@ server_answer server_disk_list, server_disk_path, server_disk_setup, server_disk
 bool server_disk_is_set_up(const struct configd *configd, const struct disk *disk);
 /* A change of a group has ended: vxdisk setup may wait for its disk. */
 void server_disk_look_again(struct configd *configd);
+/* server_udid.c */
+server_answer server_disk_update_udid;
 /* server_ctl.c */
 server_answer server_mode, server_enable, server_disable, server_stop, server_outcome,
 	server_upgrade;

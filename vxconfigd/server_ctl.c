@@ -94,7 +94,7 @@ void server_stop(struct ask *ask)
 	log_notice("stopped by vxdctl");
 	ask_answer(ask, ask_reply_new());
 	clust_goodbye(configd->clust);
-	loop_timer_set(configd->loop, &configd->leave_timer, VX_STOP_LINGER_MS, ctl_on_stop,
+	loop_timer_set(configd->loop, &configd->stop_timer, VX_STOP_LINGER_MS, ctl_on_stop,
 		       configd);
 }
 

@@ -50,22 +50,34 @@ static void disk_add_all(struct ask *ask, Vx__Reply *reply)
 	}
 }
 
+static void disk_warn_skipped(struct ask *ask, Vx__Reply *reply)
+{
+	size_t skipped = disk_set_skipped(ask->configd->disks);
+
+	if (skipped > 0) {
+		message_add(reply, ask->request->tool, MSG_SCAN_LIMIT, ask->configd->host, skipped, VX_DEVICES_MAX);
+		reply->message[reply->n_message - 1]->severity = VX__SEVERITY__SEV_WARNING;
+		reply->exit_code = 0;
+	}
+}
+
 static void disk_on_scanned(void *ctx)
 {
 	struct ask *ask = ctx;
 	Vx__Reply *reply = ask_reply_new();
 
 	disk_add_all(ask, reply);
+	disk_warn_skipped(ask, reply);
 	ask_answer(ask, reply);
 }
 
-static void disk_scan_for(struct ask *ask, void (*scanned)(void *ctx))
+static void disk_scan_for(struct ask *ask, bool contents, void (*scanned)(void *ctx))
 {
 	Vx__Reply *reply = ask_reply_new();
 
 	if (server_group_known(ask, reply)) {
 		proto_free(reply);
-		disk_scan(ask->configd->disks, scanned, ask);
+		(contents ? disk_scan_contents : disk_scan)(ask->configd->disks, scanned, ask);
 	} else {
 		ask_answer(ask, reply);
 	}
@@ -73,7 +85,7 @@ static void disk_scan_for(struct ask *ask, void (*scanned)(void *ctx))
 
 void server_disk_list(struct ask *ask)
 {
-	disk_scan_for(ask, disk_on_scanned);
+	disk_scan_for(ask, ask->request->group[0] == '\0', disk_on_scanned);
 }
 
 static void disk_on_scanned_path(void *ctx)
@@ -88,7 +100,7 @@ static void disk_on_scanned_path(void *ctx)
 /* Names and groups as this node knows them, paths from every node. */
 void server_disk_path(struct ask *ask)
 {
-	disk_scan_for(ask, disk_on_scanned_path);
+	disk_scan_for(ask, false, disk_on_scanned_path);
 }
 
 /* ---- vxdisk setup: one device after the other; the first mistake ends it ---- */
@@ -120,6 +132,9 @@ static void disk_setup_refuse(struct disk_setup_job *job, const char *device, in
 
 	if (disk == NULL) {
 		message_add(job->reply, tool, MSG_DISK_UNKNOWN, device, node);
+	} else if (error == -VX_E_BUSY && disk->error == -VX_E_COPY) {
+		message_add(job->reply, tool, MSG_DISK_UNFIT, device, disk->reason, device);
+		job->reply->exit_code = vx_exit_code(error);
 	} else if (error == -VX_E_BUSY && disk->label.group[0] != '\0') {
 		message_add(job->reply, tool, MSG_DISK_IN_USE, device, disk->label.group);
 	} else {
@@ -177,15 +192,20 @@ bool server_disk_is_set_up(const struct configd *configd, const struct disk *dis
 	return false;
 }
 
-/* A disk of a group that is in use here, or that a change under way takes, is never prepared anew,
- * not even by force. */
+/*
+ * A disk of a group that is in use here, or that a change under way takes, is never prepared anew, not even by force;
+ * nor is a device that may be such a disk. A label that names an enabled group which lacks the disk is left over.
+ */
 static const struct group *disk_user(struct configd *configd, const struct disk *disk)
 {
-	const struct group *group =
-		group_with_disk(configd, disk->label.diskid, GROUP_PLANS, NULL);
+	const struct disk_label *label = disk->verdict == IDENTITY_AMBIGUOUS ? &disk->read_label : &disk->label;
+	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
 
-	return group != NULL || disk->label.dgid[0] == '\0' ? group
-							     : group_find(configd, disk->label.dgid);
+	if (group == NULL && label->dgid[0] != '\0') {
+		group = group_find(configd, label->dgid);
+		return group != NULL && (group->state != GROUP_ENABLED || group->pending.propose != NULL) ? group : NULL;
+	}
+	return group;
 }
 
 /*
@@ -215,7 +235,7 @@ static bool disk_setup_may(struct disk_setup_job *job, const char *device)
 	const Vx__Dm *lost = NULL;
 
 	if (disk != NULL && disk->error != 0) { /* its label was overwritten: the group has it all the same */
-		loser = group_misses_device(configd, disk->device, &lost);
+		loser = group_misses_device(configd, disk, &lost);
 	}
 	if (disk == NULL) {
 		disk_setup_refuse(job, device, -VX_E_NOTFOUND, "");
@@ -285,7 +305,9 @@ static void disk_setup_on_scanned(void *ctx)
 			return;
 		}
 		for (size_t k = 0; k < i; k++) {
-			if (disk == disk_by_device(configd->disks, request->operand[k])) {
+			const struct disk *other = disk_by_device(configd->disks, request->operand[k]);
+
+			if (disk == other || (other != NULL && disk_is_same_device(disk, other))) {
 				message_add(job->reply, request->tool, MSG_TWICE,
 					    request->operand[i]);
 				disk_setup_end(job);

@@ -24,6 +24,13 @@ static Vx__GroupInfo *query_group(struct group *group)
 	if (group->config != NULL) {
 		info->config = proto_clone(group->config);
 		info->n_path = group_paths(group->configd, group->config, &info->path);
+		for (size_t i = 0; i < group->config->n_dm; i++) {
+			const char *diskid = group->config->dm[i]->diskid;
+
+			if (!disk_is_seen(group->configd->disks, diskid)) {
+				PROTO_ADD(info->missing_disk, info->n_missing_disk, proto_string(diskid));
+			}
+		}
 	} else { /* only its name is known */
 		info->config = PROTO_NEW(vx__config, Vx__Config);
 		info->config->dg = PROTO_NEW(vx__dg, Vx__Dg);

@@ -136,6 +136,11 @@ static void shelf_disks_of_labels(struct shelf *shelf, const char *dgid, struct 
 	}
 }
 
+static const struct disk *shelf_locate(void *ctx, const char *diskid)
+{
+	return disk_by_id(ctx, diskid);
+}
+
 static struct copies *shelf_put(struct shelf *shelf, const char *dgid,
 				const struct shelf_disks *disks)
 {
@@ -157,6 +162,7 @@ static struct copies *shelf_put(struct shelf *shelf, const char *dgid,
 		log_err("dg=%s copies: %s", dgid, vx_strerror(rc));
 		return NULL;
 	}
+	copies_locate_by(copies, shelf_locate, shelf->configd->disks);
 	item = proto_grow(NULL, 0, sizeof(*item));
 	*item = (struct shelf_item){ .dgid = proto_string(dgid), .copies = copies };
 	TAILQ_INSERT_TAIL(&shelf->items, item, next);

@@ -13,6 +13,7 @@
 #include "vxconfigd/record.h"
 #include "vxconfigd/request_queue.h"
 #include "vxconfigd/shelf.h"
+#include "vxconfigd/takeover_names.h"
 #include "vxconfigd/takeover_part.h"
 
 static void takeover_free(struct takeover_run *run)
@@ -383,6 +384,7 @@ static void takeover_add_state(struct takeover_run *run, uint32_t nodeid,
 	}
 	item->runs = item->runs || state->loaded;
 	item->ours = item->ours || state->ours;
+	item->rival_epoch = state->rival_epoch > item->rival_epoch ? state->rival_epoch : item->rival_epoch;
 }
 
 bool takeover_is_new_to(const struct takeover_group *item, uint32_t nodeid)
@@ -425,15 +427,59 @@ static void takeover_modes(struct takeover_group *item)
 	}
 }
 
-/* Else it is a memory only: nobody runs it, and no disk that a node sees says it is this cluster's. */
-static bool takeover_is_candidate(const struct takeover_group *item)
+static struct name_claim takeover_claim(const struct takeover_group *item)
 {
+	struct name_claim claim = { .name = item->name, .in_use = item->runs, .rival_epoch = item->rival_epoch };
+
 	for (size_t i = 0; i < item->node_count; i++) {
-		if (item->node[i].have || item->node[i].pending) {
-			return true;
+		claim.in_use |= item->node[i].have || item->node[i].pending;
+		claim.epoch = item->node[i].epoch > claim.epoch ? item->node[i].epoch : claim.epoch;
+	}
+	return claim;
+}
+
+static void takeover_skip(struct takeover_run *run, struct takeover_group *item)
+{
+	TAILQ_REMOVE(&run->groups, item, next);
+	free(item);
+}
+
+/* Leaves out groups that are only a memory, and those whose name belongs to another group (T21). */
+static void takeover_choose(struct takeover_run *run)
+{
+	static const char *const why[] = {
+		[NAME_TAKEN] = "another disk group of that name is imported",
+		[NAME_SUPERSEDED] = "the cluster last used another disk group of that name",
+		[NAME_CONTESTED] = "two disk groups have that name, and no node knows which one was in use",
+	};
+	struct takeover_group *item, *after, **items = NULL;
+	struct name_claim *claims = NULL;
+	enum name_verdict *verdicts;
+	size_t count = 0, claim_count = 0;
+
+	for (item = TAILQ_FIRST(&run->groups); item != NULL; item = after) {
+		after = TAILQ_NEXT(item, next);
+		if (item->ours || takeover_claim(item).in_use) {
+			PROTO_ADD(items, count, item);
+			PROTO_ADD(claims, claim_count, takeover_claim(item));
+		} else {
+			takeover_skip(run, item);
 		}
 	}
-	return item->runs || item->ours;
+	verdicts = proto_grow(NULL, count, sizeof(*verdicts));
+	for (size_t i = 0; i < count; i++) {
+		verdicts[i] = takeover_name_verdict(claims, count, i);
+	}
+	for (size_t i = 0; i < count; i++) {
+		if (verdicts[i] != NAME_GRANTED) {
+			log_err("dg=%s dgid=%s is not imported: %s (vxdg -s [-n NEW-NAME] import %s)", items[i]->name,
+				items[i]->dgid, why[verdicts[i]], items[i]->dgid);
+			takeover_skip(run, items[i]);
+		}
+	}
+	free(verdicts);
+	free(claims);
+	free(items);
 }
 
 static void takeover_start(struct takeover_group *item)
@@ -468,7 +514,7 @@ void takeover_begin(struct configd *configd)
 {
 	struct cview *cluster = &configd->cluster;
 	struct takeover_run *run = proto_grow(NULL, 0, sizeof(*run));
-	struct takeover_group *item, *after;
+	struct takeover_group *item;
 
 	memset(run, 0, sizeof(*run));
 	run->configd = configd;
@@ -484,14 +530,10 @@ void takeover_begin(struct configd *configd)
 			takeover_add_state(run, cluster->peer[i].nodeid, state->group[k]);
 		}
 	}
-	for (item = TAILQ_FIRST(&run->groups); item != NULL; item = after) {
-		after = TAILQ_NEXT(item, next);
-		if (takeover_is_candidate(item)) {
-			takeover_start(item);
-		} else {
-			TAILQ_REMOVE(&run->groups, item, next);
-			free(item);
-		}
+	takeover_choose(run);
+	TAILQ_FOREACH(item, &run->groups, next)
+	{
+		takeover_start(item);
 	}
 	if (--run->waiting == 0) {
 		takeover_tell(run);

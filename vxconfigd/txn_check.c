@@ -217,14 +217,14 @@ static void txn_check_opens(struct txn_check *check, struct group *group)
 	iod_call(group->configd->iod, &msg, txn_check_on_opens, check);
 }
 
-/* ---- this node's memory (T5): what could not be remembered is refused before it begins ---- */
+/* ---- this node's memory (T5): a group for which it has no place is refused before it begins ---- */
 
 static void txn_check_on_reserved(void *ctx, int error)
 {
 	struct txn_check *check = ctx;
 	char reason[VX_REASON_MAX];
 
-	if (error != 0) {
+	if (error != 0 && !memory_is_unwritable(error)) {
 		memory_explain(check->job.configd->memory, error, reason);
 		txn_check_no(check, error, "%s", reason);
 	}
@@ -435,6 +435,11 @@ static void txn_check_import(struct txn_check *check, struct group *group)
 			     (unsigned long long)known.epoch, (unsigned long long)known.seq,
 			     (unsigned long long)propose->base_epoch,
 			     (unsigned long long)propose->base_seq);
+	}
+	if (propose->by_name && memory_rival(group->configd->memory, group->name, group->dgid, &known)) {
+		txn_check_no(check, -VX_E_EXISTS, /* T21 */
+			     "it last used another disk group of that name (%s); to import this one, give its "
+			     "id (vxdg -s import %s)", known.dgid, group->dgid);
 	}
 	if (check->error != 0) {
 		return;

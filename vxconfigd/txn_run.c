@@ -107,7 +107,7 @@ static void txn_on_remembered(void *ctx, int error)
 {
 	struct txn_job *job = ctx;
 
-	if (error != 0) { /* a node that cannot remember must not acknowledge */
+	if (error != 0) { /* it remembers something newer, or has no place for the group */
 		char reason[VX_REASON_MAX];
 
 		memory_explain(job->configd->memory, error, reason);
@@ -242,7 +242,8 @@ static void txn_timer_set(struct group *group, uint32_t delay_ms)
 	if (delay_ms == 0) {
 		loop_timer_cancel(&group->timer);
 	} else {
-		loop_timer_set(group->configd->loop, &group->timer, delay_ms, txn_on_timer, group);
+		loop_timer_set(group->configd->loop, &group->timer,
+			       delay_ms + clust_stall_ms(group->configd->clust), txn_on_timer, group);
 	}
 }
 

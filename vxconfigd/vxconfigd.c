@@ -35,6 +35,7 @@
 #include "vxconfigd/cfg_steps.h"
 
 #define CONFIGD_MEMORY "groups" /* in the state folder */
+#define CONFIGD_DISKS "disks"	/* the same */
 
 struct configd_options {
 	bool foreground, debug, kill, reset;
@@ -215,6 +216,21 @@ static void on_first_scan(void *ctx)
 	}
 }
 
+static int configd_open_disks(struct configd *configd, char *reason)
+{
+	struct memory *memory;
+	char path[PATH_MAX];
+	int rc = disk_set_create(configd->worker, conf_get(configd->conf, CONF_disks), &configd->disks);
+
+	snprintf(path, sizeof(path), "%s/" CONFIGD_DISKS, path_state_dir());
+	rc = rc != 0 ? rc : memory_open(configd->worker, path, &memory, reason);
+	if (rc == 0) {
+		disk_set_identify_by(configd->disks, memory,
+				     strcmp(conf_get(configd->conf, CONF_disk_identity), "wwid") == 0);
+	}
+	return rc;
+}
+
 static int configd_open(struct configd_main *main_state, char *reason)
 {
 	struct configd *configd = &main_state->configd;
@@ -236,9 +252,7 @@ static int configd_open(struct configd_main *main_state, char *reason)
 	snprintf(path, sizeof(path), "%s/" CONFIGD_MEMORY, path_state_dir());
 	rc = rc != 0 ? rc : worker_create(configd->loop, "vxconfigd-io", 0, &configd->worker);
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &configd->memory, reason);
-	rc = rc != 0 ? rc
-		     : disk_set_create(configd->worker, conf_get(configd->conf, CONF_disks),
-				       &configd->disks);
+	rc = rc != 0 ? rc : configd_open_disks(configd, reason);
 	rc = rc != 0 ? rc : answers_create(&configd->answers);
 	rc = rc != 0 ? rc : endings_create(&configd->endings);
 	rc = rc != 0 ? rc : shelf_create(configd, &configd->shelf);
@@ -265,6 +279,9 @@ static int configd_serve(struct configd_main *main_state, const struct configd_o
 	if (conf_is_missing(configd->conf, reason)) {
 		log_warning("%s", reason);
 		reason[0] = '\0';
+	}
+	for (size_t i = 0; conf_warning(configd->conf, i) != NULL; i++) {
+		log_warning("%s", conf_warning(configd->conf, i));
 	}
 	if (rc == 0) {
 		rc = configd_open(main_state, reason);

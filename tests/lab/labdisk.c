@@ -35,6 +35,7 @@
 #include <unistd.h>
 
 #define LOOP_MAJOR 7
+#define WWID_PREFIX "wwid:" /* of the upper device's reference: the disk's identity (base/udid.h) */
 #define LOOP_TRIES 200
 #define NAME_SIZE 32
 #define LOOP_KEEP 8	/* as many as kernels make at boot */
@@ -151,6 +152,7 @@ static struct cable cable_create(const char *devdir, const char *mark, char *spe
 	char *node = strtok_r(spec, ":", &save);
 	char *disk = strtok_r(NULL, ":", &save);
 	char *path = strtok_r(NULL, "", &save);
+	char wwid[LO_NAME_SIZE];
 	int file_fd, lower_fd;
 
 	if (!path || strlen(node) >= NAME_SIZE || strlen(disk) >= NAME_SIZE) {
@@ -164,7 +166,8 @@ static struct cable cable_create(const char *devdir, const char *mark, char *spe
 	strcpy(cable.disk, disk);
 	cable.size_bytes = (uint64_t)st.st_size;
 	lower_fd = loop_create(devdir, file_fd, mark, &cable.lower);
-	loop_create(devdir, lower_fd, mark, &cable.upper);
+	snprintf(wwid, sizeof(wwid), WWID_PREFIX "%s-%s", mark, disk);
+	loop_create(devdir, lower_fd, wwid, &cable.upper);
 	close(file_fd);
 	return cable;
 }
@@ -312,8 +315,7 @@ static bool loop_reset(const char *mark, unsigned int minor_number)
 		return true;
 	}
 	bound = ioctl(fd, LOOP_GET_STATUS64, &info) == 0;
-	ours = bound && strncmp((const char *)info.lo_file_name, mark,
-				sizeof(info.lo_file_name) - 1) == 0;
+	ours = bound && strstr((const char *)info.lo_file_name, mark) != NULL;
 	/* "fail" leaves it read-only, for whoever binds it next. */
 	if (!bound && ioctl(fd, BLKROSET, &writable) != 0) {
 		die("loop%u: cannot make it writable again: %s", minor_number, strerror(errno));

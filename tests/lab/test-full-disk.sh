@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The node's own disk gets full, then read-only, below /var/lib/vxha and /var/log/vxha: nothing hangs, nothing is
-# half-applied, and who is refused is told node, file and reason.
+# The node's own disk gets full, then read-only, below /var/lib/vxha and /var/log/vxha: nothing hangs, no change
+# fails, and the node logs the file and the reason.
 #
 #	a (master), c	healthy			b	small file systems of its own for state and log
 #
@@ -73,20 +73,19 @@ check "all have the same configuration" same_records
 
 echo "# the file system of b is read-only"
 check "$STATE on b is read-only" on b mount -o remount,ro $STATE
-before=$(config_of a b c)
 for n in a b; do
-	check "a change typed on $n is refused" not change "$n" four
-	OUT=$(change "$n" four 2>&1 || true)
-	check "... with node, file and reason: $OUT" grep -Eq "node b.*$STATE/groups.*[Rr]ead-only" <<<"$OUT"
+	check "a change typed on $n is made" change "$n" "four-$n"
 done
-check_is "nothing was changed anywhere" "$before" "$(config_of a b c)"
+check "all have the same configuration" same_records
+wait_for 10 "b logs the file and the reason" on b grep -E "$STATE/groups.*[Rr]ead-only" /var/log/syslog
 check "vxconfigd of b starts again" on b vxconfigd -k
-wait_for 20 "a change is refused with the file and the reason" output_has "refused by node b: .*$STATE/.*[Rr]ead-only" \
-	on a sh -c "! vxvol -g $GROUP set comment=four vol1 2>&1"
+wait_for 20 "a change is made" change a four
+check "a disk fails" lab_everywhere disk-fail d2
+check "its mirror is detached, and a writes on" io_works a
 check "b does I/O" io_works b
 check "c leaves" on c vxclustadm stopnode
-wait_for 30 "b cannot take part in a view that it cannot remember, a goes on without" settled 1 a
-wait_for 10 "... and b says why" on b grep -E "aborts: $STATE/vxclustd.state.*[Rr]ead-only" /var/log/syslog
+wait_for 30 "b stays a member, although it cannot remember the view" settled 2 a b
+wait_for 10 "... and says so" on b grep -E "$STATE/vxclustd.state.*[Rr]ead-only" /var/log/syslog
 check "a does I/O" io_works a
 check "c joins" on c vxclustadm startnode
 

@@ -15,6 +15,11 @@ daemons_start() {
 		vxiod && vxconfigd && vxclustd'
 }
 
+fails_with() {	# fails_with REGEX NODE COMMAND...: the command fails with such a message
+	local said
+	! said=$(on "${@:2}" 2>&1) && tee /dev/stderr <<<"$said" | grep -Eq -e "$1"
+}
+
 no_marks() {	# no_marks "NODE..." VOLUME: none of them has a region of it marked as dirty
 	local n
 	for n in $1; do

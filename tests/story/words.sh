@@ -41,6 +41,8 @@ await() {
 	local limit=$1 what=$2 from deadline out
 	begins await
 	shift 2
+	# A lab with another token (LAB_TOKEN) needs longer.
+	limit=$((limit + $(. "$TREE/tests/lab/lib/common.sh" && slack_of "$TREE/build/lab/$LAB")))
 	if [ "$PATIENCE" != 0 ] && [ "$limit" -gt "$PATIENCE" ]; then
 		limit=$PATIENCE
 	fi

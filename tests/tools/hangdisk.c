@@ -8,6 +8,7 @@
  * While it is stopped (SIGSTOP) what is asked of DISK does not come back, as where a multipath
  * device queues without a path; the name of the disk and its size are still there. After SIGUSR1
  * it stops itself at the next write. When it ends, all that fails, with ENOTCONN.
+ * SIGUSR2 starts or ends a reservation conflict: writes fail with EBADE.
  * BYTE is in a bad block: it cannot be read until it was written.
  */
 #include <errno.h>
@@ -26,15 +27,18 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include "base/udid.h"
+
 #define IO_MAX (1024 * 1024)
 #define FOREVER 1000000 /* seconds: who asks for size and kind need not ask us */
 
-static volatile sig_atomic_t stop_at_write;
+static volatile sig_atomic_t stop_at_write, conflict;
 
 struct server {
 	int disk, fuse;
 	uint64_t size, bad; /* bad: a byte, or UINT64_MAX */
 	uint8_t *data; /* aligned */
+	char udid[UDID_SIZE];
 };
 
 static void die(const char *fmt, ...) __attribute__((noreturn, format(printf, 1, 2)));
@@ -53,8 +57,11 @@ static void die(const char *fmt, ...)
 
 static void on_signal(int number)
 {
-	(void)number;
-	stop_at_write = 1;
+	if (number == SIGUSR2) {
+		conflict = !conflict;
+	} else {
+		stop_at_write = 1;
+	}
 }
 
 static void reply(const struct server *server, uint64_t unique, int error, const void *data,
@@ -84,6 +91,18 @@ static void serve_attr(const struct server *server, uint64_t unique)
 	reply(server, unique, 0, &out, sizeof(out));
 }
 
+/* The file has the WWID of the disk below it, as a multipath map has that of its paths. */
+static void serve_wwid(const struct server *server, uint64_t unique, const struct fuse_getxattr_in *in)
+{
+	const char *wwid = strchr(server->udid, ':') + 1;
+
+	if (udid_is_global(server->udid) && strcmp((const char *)(in + 1), UDID_XATTR) == 0 && in->size >= strlen(wwid)) {
+		reply(server, unique, 0, wwid, strlen(wwid));
+	} else {
+		reply(server, unique, -ENODATA, NULL, 0);
+	}
+}
+
 static void serve_read(const struct server *server, uint64_t unique, const struct fuse_read_in *in)
 {
 	ssize_t done = pread(server->disk, server->data, in->size, (off_t)in->offset);
@@ -100,6 +119,10 @@ static void serve_write(struct server *server, uint64_t unique, const struct fus
 	struct fuse_write_out out = { 0 };
 	ssize_t done;
 
+	if (conflict) {
+		reply(server, unique, -EBADE, NULL, 0);
+		return;
+	}
 	if (stop_at_write) {
 		stop_at_write = 0;
 		raise(SIGSTOP);
@@ -132,6 +155,9 @@ static void serve(struct server *server, const struct fuse_in_header *head)
 		return;
 	case FUSE_GETATTR:
 		serve_attr(server, head->unique);
+		return;
+	case FUSE_GETXATTR:
+		serve_wwid(server, head->unique, body);
 		return;
 	case FUSE_STATFS:
 		reply(server, head->unique, 0, &(struct fuse_statfs_out){ 0 },
@@ -177,7 +203,8 @@ int main(int argc, char **argv)
 	}
 	server.bad = argc == 3 ? strtoull(argv[2], NULL, 10) : UINT64_MAX;
 	server.disk = open(argv[1], O_RDWR | O_DIRECT | O_CLOEXEC);
-	if (server.disk < 0 || ioctl(server.disk, BLKGETSIZE64, &server.size) != 0) {
+	if (server.disk < 0 || ioctl(server.disk, BLKGETSIZE64, &server.size) != 0 ||
+	    udid_of_fd(server.disk, server.udid) != 0) {
 		die("%s: %s", argv[1], strerror(errno));
 	}
 	server.fuse = open("/dev/fuse", O_RDWR | O_CLOEXEC);
@@ -188,6 +215,7 @@ int main(int argc, char **argv)
 		die("%s: cannot be mounted: %s", argv[1], strerror(errno));
 	}
 	signal(SIGUSR1, on_signal);
+	signal(SIGUSR2, on_signal);
 	if (daemon(0, 0) != 0) {
 		die("%s", strerror(errno));
 	}

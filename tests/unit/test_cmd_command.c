@@ -124,8 +124,10 @@ END_TEST
 
 START_TEST(test_letter_of_the_original_is_no_dry_run)
 {
-	/* -n NEWNAME of vxdg import: until it is there, it must not be taken for something else */
-	ck_assert_int_eq(type(&vxdg_tool, "vxdg -n other import data"), 1);
+	ck_assert_int_eq(type(&vxdg_tool, "vxdg -n other import data"), 0);
+	ck_assert(has_flag("n=other") && command_changes(command));
+	done();
+	ck_assert_int_eq(type(&vxdg_tool, "vxdg -n destroy data"), 1);
 	done();
 	ck_assert_int_eq(type(&vxdg_tool, "vxdg --dry-run import data"), 0);
 	ck_assert(has_flag("dry-run") && !command_changes(command));

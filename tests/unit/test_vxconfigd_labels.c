@@ -206,6 +206,7 @@ START_TEST(a_label_of_another_disk_is_not_written)
 {
 	struct disk_relabel wanted;
 	char other[DISK_ID_SIZE], first[512], second[512];
+	int from, to;
 
 	scan();
 	ck_assert_int_eq(setup_disk("c1", VX_PRIV_LEN_MIN, false), 0);
@@ -219,7 +220,10 @@ START_TEST(a_label_of_another_disk_is_not_written)
 	wanted.kind = (enum disk_relabel_kind)_i;
 	snprintf(first, sizeof(first), "%s/c1", folder);
 	snprintf(second, sizeof(second), "%s/c2", folder);
-	ck_assert_int_eq(rename(second, first), 0);
+	from = open(second, O_RDONLY | O_CLOEXEC);
+	to = open(first, O_WRONLY | O_CLOEXEC);
+	ck_assert_int_eq(copy_file_range(from, NULL, to, NULL, LABEL_BLOCKS * VX_BLOCK, 0), LABEL_BLOCKS * VX_BLOCK);
+	ck_assert(close(from) == 0 && close(to) == 0 && unlink(second) == 0);
 	disk_label_write(set, &wanted, 1, on_written, NULL);
 	wait_answer();
 	ck_assert_int_eq(answer.error, -VX_E_NODISK);

@@ -266,6 +266,30 @@ START_TEST(a_destroyed_group_is_forgotten)
 }
 END_TEST
 
+/* T21: the group of a name that was used last is the rival of the others, also within one view. */
+START_TEST(the_last_group_of_a_name_is_known)
+{
+	struct memory *memory = memory_at(0);
+	struct memory_group rival;
+
+	ck_assert(!memory_rival(memory, "data", "first", &rival));
+	ck_assert_int_eq(remember(memory, "first", 0x100, 9), 0);
+	ck_assert(!memory_rival(memory, "data", "first", &rival));
+	ck_assert(!memory_rival(memory, "other", "second", &rival));
+	ck_assert(memory_rival(memory, "data", "second", &rival));
+	ck_assert_int_eq(remember(memory, "second", 0x100, 1), 0);
+	memory_free(memory);
+	memory = memory_at(0);
+	ck_assert(!memory_rival(memory, "data", "second", &rival));
+	ck_assert(memory_rival(memory, "data", "first", &rival));
+	ck_assert_str_eq(rival.dgid, "second");
+	memory_forget(memory, "second", on_error, NULL);
+	loop_run(loop);
+	ck_assert(!memory_rival(memory, "data", "first", &rival));
+	memory_free(memory);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("memory");
@@ -275,6 +299,7 @@ int main(void)
 	tcase_add_test(files, node_memory);
 	tcase_add_test(files, refusals_are_told);
 	tcase_add_test(files, full_memory);
+	tcase_add_test(files, the_last_group_of_a_name_is_known);
 	tcase_add_loop_test(files, a_destroyed_group_is_forgotten, 0, 2);
 	suite_add_tcase(suite, files);
 	return suite_run(suite);

@@ -26,7 +26,8 @@ static const struct private_layout layout = { 2, 4, { 8, 101 }, 93, 194, 62 };
 static struct disk_label sample_label(void)
 {
 	struct disk_label label = { .diskid = "d1", .dgid = REGION_DGID, .group = "data", .media = "disk1",
-				    .cluster = "demo", .host = "", .shared = true, .stamp = { 0x1203, 40, 17, 11, true } };
+				    .cluster = "demo", .host = "", .shared = true, .stamp = { 0x1203, 40, 17, 11, true },
+				    .origin = { "wwid:naa.600a0b80", 1798300000001, "demo" } };
 	char reason[VX_REASON_MAX];
 
 	ck_assert_int_eq(disk_label_geometry(524288, VX_PRIV_LEN_MIN, &label, reason), 0);
@@ -520,6 +521,31 @@ START_TEST(golden_files)
 }
 END_TEST
 
+/* D2: the blocks of the released format 1.1 are read as they are. */
+START_TEST(format_1_1_is_read)
+{
+	char path[4096], line[128];
+	uint8_t *data = calloc(1, sample[_i].length);
+	FILE *file;
+
+	snprintf(path, sizeof(path), "%s/tests/unit/golden/format-1.1/%s.golden",
+		 getenv("VXHA_TOP") != NULL ? getenv("VXHA_TOP") : ".", sample[_i].name);
+	file = fopen(path, "r");
+	ck_assert_ptr_nonnull(file);
+	while (fgets(line, sizeof(line), file) != NULL && strstr(line, "end") == NULL) {
+		size_t at = strtoul(line, NULL, 16);
+
+		for (size_t i = 0; i < 16; i++) {
+			data[at + i] = (uint8_t)strtoul(line + 8 + 3 * i, NULL, 16);
+		}
+	}
+	fclose(file);
+	ck_assert_uint_eq(data[BLOCK_AT_MINOR], 1);
+	ck_assert_int_eq(sample[_i].decode(data, sample[_i].length), 0);
+	free(data);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("private_region");
@@ -538,6 +564,7 @@ int main(void)
 	tcase_add_test(blocks, label_pick);
 	tcase_add_test(blocks, signatures);
 	tcase_add_loop_test(blocks, golden_files, 0, SAMPLES);
+	tcase_add_loop_test(blocks, format_1_1_is_read, 0, SAMPLE_BODY);
 	tcase_set_timeout(blocks, 60);
 	suite_add_tcase(suite, blocks);
 	return suite_run(suite);

@@ -391,7 +391,7 @@ START_TEST(message_numbers_are_unique)
 
 	for (size_t i = 0; i < VX_COUNT_OF(number); i++) {
 		ck_assert_uint_ge(number[i], 1001);
-		ck_assert_uint_le(number[i], 1099); /* the next hundred is the utilities' */
+		ck_assert(number[i] <= 1099 || number[i] >= 1200); /* that hundred is the utilities' */
 		for (size_t j = 0; j < i; j++) {
 			ck_assert_uint_ne(number[i], number[j]);
 		}

@@ -278,7 +278,7 @@ static int client_tell_failure(const struct client *client, const Vx__Request *r
 	if (error == -VX_E_TIMEOUT && !sent) {
 		return complain(client->err, request->tool, SAY_HANGS);
 	}
-	if (error == -VX_E_NOSHM || (!sent && -error < VX_E_BASE)) {
+	if (error == -VX_E_NOSHM || error == -VX_E_UNTRUSTED || (!sent && -error < VX_E_BASE)) {
 		return complain(client->err, request->tool, SAY_NO_CONNECTION, vx_strerror(error));
 	}
 	if (error == -VX_E_TIMEOUT) {
@@ -347,6 +347,16 @@ static int client_change_end(const struct client *client, const Vx__Request *req
 	return (*out_reply)->exit_code;
 }
 
+int client_query(const struct client *client, const Vx__Request *request, Vx__Reply **out_reply)
+{
+	bool sent;
+	int rc;
+
+	*out_reply = NULL;
+	rc = client_ask(client, request, NULL, &sent, out_reply);
+	return rc != 0 ? client_tell_failure(client, request, rc, sent) : 0;
+}
+
 int client_call(const struct client *client, const Vx__Request *request, bool change,
 		Vx__Reply **out_reply)
 {
@@ -362,9 +372,9 @@ int client_call(const struct client *client, const Vx__Request *request, bool ch
 		sigprocmask(SIG_SETMASK, &before, NULL);
 		return rc;
 	}
-	rc = client_ask(client, request, NULL, &sent, out_reply);
+	rc = client_query(client, request, out_reply);
 	if (rc != 0) {
-		return client_tell_failure(client, request, rc, sent);
+		return rc;
 	}
 	client_tell(client, request, *out_reply);
 	return (*out_reply)->exit_code;

@@ -38,5 +38,7 @@ void client_init(struct client *client, FILE *err);
  */
 int client_call(const struct client *client, const Vx__Request *request, bool change,
 		Vx__Reply **out_reply);
+/* Asks a question and prints none of the reply's messages. 0, or the exit code after a message if no reply came. */
+int client_query(const struct client *client, const Vx__Request *request, Vx__Reply **out_reply);
 
 #endif

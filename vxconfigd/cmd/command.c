@@ -138,7 +138,9 @@ static void command_take_options(struct command *command)
 			break;
 		case OPTION_FLAG:
 			if (request->n_flag < SCAN_OPTIONS_MAX) {
-				command_add_flag(request, "", option->word, strlen(option->word));
+				const char *value = given->argument != NULL ? given->argument : "";
+
+				command_add_flag(request, option->word, value, strlen(value));
 			}
 			break;
 		case OPTION_GROUP:
@@ -410,6 +412,11 @@ void command_verb_set(const struct command *command, const char *verb)
 bool command_changes(const struct command *command)
 {
 	return command->verb->change && !command_has(command, "dry-run");
+}
+
+bool command_takes_devices(const struct command *command)
+{
+	return command->verb->media;
 }
 
 bool command_has(const struct command *command, const char *option)

@@ -40,6 +40,8 @@ Vx__Request *command_request(const struct command *command);
 void command_verb_set(const struct command *command, const char *verb);
 /* Does it change the configuration, so that its outcome must be known? (Not with --dry-run.) */
 bool command_changes(const struct command *command);
+/* Are its operands of the form [NAME=]DEVICE? */
+bool command_takes_devices(const struct command *command);
 /* Was the option given? By its long name. */
 bool command_has(const struct command *command, const char *option);
 /* Argument of the option, NULL if it was not given. */

@@ -77,6 +77,11 @@ void json_disk(struct json_object *object, const Vx__DiskInfo *disk)
 	json_add_number(object, "public_offset", disk->pub_offset);
 	json_add_number(object, "public_length", disk->pub_len);
 	json_add_number(object, "private_length", disk->priv_len);
+	json_add_text(object, "identity", disk->udid);
+	json_add_text(object, "udid", disk->label_udid);
+	json_add_text(object, "device_node", disk->target);
+	json_add_number(object, "sector_bytes", disk->sector_bytes);
+	json_add_text(object, "unused", disk->reason);
 }
 
 void json_mode(struct json_object *object, const Vx__ModeInfo *mode)

@@ -41,6 +41,7 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_bool(object, "exclusive", vol->exclusive);
 	json_add_bool(object, "fastresync", print_record_keeps(vol));
 	json_add_bool(object, "block", vol->block);
+	json_add_number(object, "sector_bytes", vol->sector_bytes);
 	json_add_text(object, "comment", vol->comment);
 	if (upper != NULL) {
 		json_add_text(object, "subvolume_of", upper->name);

@@ -52,6 +52,9 @@ struct listing {
 	unsigned int classes; /* that occur */
 	/* every plex and subdisk of the group, those of one volume or plex side by side */
 	struct listing_item *plex, *sd;
+	/* ids of the disks that this node cannot access: the caller may set them */
+	char *const *missing_disk;
+	size_t missing_disk_count;
 };
 
 /* Free with listing_free(). name_found (may be NULL) gets true at the index of each name found. */

@@ -119,6 +119,16 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 			disk->pub_len);
 		fprintf(out, "private:   offset=0 len=%" PRIu64 "\n", disk->priv_len);
 	}
+	if (disk->udid[0] != '\0') {
+		fprintf(out, "identity:  %s\n", disk->udid);
+		fprintf(out, "iosize:    min=%" PRIu32 " (bytes)\n", disk->sector_bytes);
+	}
+	if (disk->label_udid[0] != '\0') {
+		fprintf(out, "udid:      %s\n", disk->label_udid);
+	}
+	if (disk->reason[0] != '\0') {
+		fprintf(out, "unused:    %s\n", disk->reason);
+	}
 }
 
 void print_disk_details(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out)

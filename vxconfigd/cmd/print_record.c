@@ -7,6 +7,7 @@
 
 #include "base/drl_size.h"
 #include "base/limits.h"
+#include "vxconfigd/cmd/no_device.h"
 #include "vxconfigd/cmd/print_table.h"
 #include "vxconfigd/cmd/words.h"
 
@@ -66,14 +67,16 @@ static void print_record_dg(struct table *table, const Vx__Dg *dg)
 	table_cell(table, "%s", dg->dgid);
 }
 
-static void print_record_dm(struct table *table, const Vx__Dm *dm)
+static void print_record_dm(struct table *table, const struct listing *list, const struct listing_item *item)
 {
+	const Vx__Dm *dm = item->dm;
+
 	table_cell(table, "%s", dm->name);
 	table_cell(table, "%s", dm->device);
 	table_cell(table, PRINT_DISK_TYPE);
 	table_cell(table, "%" PRIu64, dm->priv_len);
 	table_cell(table, "%" PRIu64, dm->pub_len);
-	table_cell(table, "-");
+	table_cell(table, "%s", no_device_state(list, item, "-"));
 }
 
 /* The plex that is read first: policy SELECT prefers the only striped one. */
@@ -92,26 +95,29 @@ static const char *print_record_prefer(const struct listing *list, const Vx__Vol
 	return name;
 }
 
-static void print_record_vol(struct table *table, const struct listing *list, const Vx__Vol *vol)
+static void print_record_vol(struct table *table, const struct listing *list, const struct listing_item *item)
 {
+	const Vx__Vol *vol = item->vol;
+
 	table_cell(table, "%s", vol->name);
 	table_cell(table, "%s", vol->usetype);
 	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)vol->kstate));
-	table_cell(table, "%s", word_enum(&vx__vol_state__descriptor, (int)vol->state));
+	table_cell(table, "%s", no_device_state(list, item, word_enum(&vx__vol_state__descriptor, (int)vol->state)));
 	table_cell(table, "%" PRIu64, vol->len);
 	table_cell(table, "%s", word_enum(&vx__read_policy__descriptor, (int)vol->read_policy));
 	table_cell(table, "%s", print_record_prefer(list, vol));
 }
 
-static void print_record_plex(struct table *table, const Vx__Config *config, const Vx__Plex *plex)
+static void print_record_plex(struct table *table, const struct listing *list, const struct listing_item *item)
 {
-	const Vx__Vol *vol = listing_vol_of(config, plex);
+	const Vx__Plex *plex = item->plex;
+	const Vx__Vol *vol = listing_vol_of(list->config, plex);
 	char columns[64];
 
 	table_cell(table, "%s", plex->name);
 	table_cell(table, "%s", vol != NULL ? vol->name : "-");
 	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)plex->kstate));
-	table_cell(table, "%s", word_enum(&vx__plex_state__descriptor, (int)plex->state));
+	table_cell(table, "%s", no_device_state(list, item, word_enum(&vx__plex_state__descriptor, (int)plex->state)));
 	if (plex->is_log) {
 		table_cell(table, "LOGONLY");
 	} else {
@@ -122,10 +128,11 @@ static void print_record_plex(struct table *table, const Vx__Config *config, con
 	table_cell(table, "%s", print_record_mode(plex));
 }
 
-static void print_record_sd(struct table *table, const Vx__Config *config, const Vx__Sd *sd)
+static void print_record_sd(struct table *table, const struct listing *list, const struct listing_item *item)
 {
-	const Vx__Plex *plex = listing_plex_of(config, sd);
-	const Vx__Dm *dm = listing_dm_of(config, sd);
+	const Vx__Sd *sd = item->sd;
+	const Vx__Plex *plex = listing_plex_of(list->config, sd);
+	const Vx__Dm *dm = listing_dm_of(list->config, sd);
 
 	table_cell(table, "%s", sd->name);
 	table_cell(table, "%s", plex != NULL ? plex->name : "-");
@@ -142,7 +149,7 @@ static void print_record_sd(struct table *table, const Vx__Config *config, const
 		table_cell(table, "%" PRIu64, sd->plex_offset);
 	}
 	table_cell(table, "%s", dm != NULL ? dm->device : "-");
-	table_cell(table, "%s", dm != NULL ? "ENA" : "NDEV");
+	table_cell(table, "%s", dm != NULL && !no_device(list, item) ? "ENA" : "NDEV");
 }
 
 /* Where other plexes have subdisks: NAME PLEX VOLNAME NVOLLAYR LENGTH [COL/]OFF AM/NM MODE, as the original. */
@@ -201,16 +208,16 @@ static void print_record_typed_row(struct table *table, const struct listing *li
 		print_record_dg(table, item->dg);
 		break;
 	case LISTING_DM:
-		print_record_dm(table, item->dm);
+		print_record_dm(table, list, item);
 		break;
 	case LISTING_VOL:
-		print_record_vol(table, list, item->vol);
+		print_record_vol(table, list, item);
 		break;
 	case LISTING_PLEX:
-		print_record_plex(table, list->config, item->plex);
+		print_record_plex(table, list, item);
 		break;
 	case LISTING_SD:
-		print_record_sd(table, list->config, item->sd);
+		print_record_sd(table, list, item);
 		break;
 	case LISTING_CLASS_COUNT:
 		break;
@@ -328,7 +335,7 @@ static void print_record_plain_row(struct table *table, const struct listing *li
 	} else {
 		print_record_number(table, line.has_offset, line.offset);
 	}
-	table_cell(table, "%s", line.state);
+	table_cell(table, "%s", no_device_state(list, item, line.state));
 	table_cell(table, "-");
 	table_cell(table, "-");
 	table_end_row(table);

@@ -5,6 +5,7 @@
 
 #include "base/paths.h"
 #include "vxconfigd/cmd/print_record.h"
+#include "vxconfigd/cmd/no_device.h"
 #include "vxconfigd/cmd/words.h"
 
 /* "a,b,c": the plexes of a volume. */
@@ -107,6 +108,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	}
 	fprintf(out, "device:   minor=%" PRIu32 " path=%s/dsk/%s/%s\n", vol->minor,
 		path_device_dir(), group, vol->name);
+	if (vol->sector_bytes != 0) {
+		fprintf(out, "iosize:   min=%" PRIu32 " (bytes)\n", vol->sector_bytes);
+	}
 	fprintf(out, "perms:    user=root group=root mode=0600\n");
 	fprintf(out, "guid:     %s\n", vol->guid[0] != '\0' ? vol->guid : "-");
 	if (vol->comment[0] != '\0') {
@@ -171,6 +175,9 @@ static void print_long_item(const struct listing *list, const struct listing_ite
 		break;
 	case LISTING_CLASS_COUNT:
 		break;
+	}
+	if (no_device(list, item)) {
+		fprintf(out, "failure:  NODEVICE\n");
 	}
 }
 

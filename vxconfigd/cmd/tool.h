@@ -13,7 +13,7 @@
 
 enum option_use {
 	OPTION_LOCAL, /* for the utility itself: not sent */
-	OPTION_FLAG,  /* sent as the flag `word` */
+	OPTION_FLAG,  /* sent as the flag `word`, followed by its argument if it has one */
 	OPTION_GROUP, /* -g: the disk group */
 	OPTION_EXTRA, /* -o WORD[,WORD]: sent as flags "o:WORD" */
 };

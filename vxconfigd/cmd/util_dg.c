@@ -4,6 +4,7 @@
 
 #include "base/errors.h"
 #include "vxconfigd/cmd/complain.h"
+#include "vxconfigd/cmd/device_names.h"
 #include "vxconfigd/cmd/heap.h"
 #include "vxconfigd/cmd/last_known.h"
 #include "vxconfigd/cmd/print_group.h"
@@ -19,6 +20,8 @@ static const struct tool_option vxdg_options[] = {
 	  "although disks are missing or are still seen as in use", VXDG_CHANGES },
 	{ 'C', "clear", NULL, OPTION_FLAG, "C",
 	  "import: take disks whose owner is another host or cluster", "import" },
+	{ 'n', "new-name", "NAME", OPTION_FLAG, "n=", "import: the group has this name from now on", "import" },
+	OPTION_ROW_WORDS("import: useclonedev=on replaces its disks by their copies", "import"),
 	OPTION_ROW_DRY_RUN(0, VXDG_CHANGES),
 	OPTION_ROW_QUIET("list free"),
 	OPTION_ROW_JSON("list free"),
@@ -31,7 +34,7 @@ static const struct tool_verb vxdg_verbs[] = {
 	  "groups that are imported here, or all about GROUP" },
 	{ "init", "GROUP [NAME=]DEVICE ...", 2, TOOL_MANY, GROUP_UNUSED, true, true,
 	  "cds minor nconfig", "make a group of disks that were set up with vxdisk" },
-	{ "import", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
+	{ "import", "GROUP|ID", 1, 1, GROUP_UNUSED, true, false, NULL,
 	  "take an existing group into use" },
 	{ "deport", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
 	  "give a group up; its data stays" },
@@ -167,6 +170,10 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxdg_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	exit_code = command_takes_devices(command) ? device_resolve(io, command) : 0;
+	if (exit_code != 0) {
+		return tool_end(io, command, exit_code);
 	}
 	exit_code = tool_ask(io, command, &reply);
 	if (exit_code == 0 && reply != NULL) {

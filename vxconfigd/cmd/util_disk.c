@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "vxconfigd/cmd/complain.h"
+#include "vxconfigd/cmd/device_names.h"
 #include "vxconfigd/cmd/print_disk.h"
 #include "vxconfigd/cmd/print_path.h"
 #include "vxconfigd/cmd/utilities.h"
@@ -13,8 +14,9 @@
 static const struct tool_option vxdisk_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "setup: although the disk belongs to a group (its data is lost)", "setup" },
-	OPTION_ROW_DRY_RUN('n', "setup"),
+	  "setup: although its data is lost; updateudid: in an imported group",
+	  "setup updateudid" },
+	OPTION_ROW_DRY_RUN('n', "setup updateudid"),
 	OPTION_ROW_QUIET("list path"),
 	OPTION_ROW_JSON("list path"),
 	OPTION_ROW_PROGRESS(0),
@@ -28,6 +30,8 @@ static const struct tool_verb vxdisk_verbs[] = {
 	  "which node sees which disk, by which device" },
 	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, "privlen",
 	  "prepare disks: label and private region; what is on them is lost" },
+	{ "updateudid", "DEVICE", 1, 1, GROUP_UNUSED, false, false, NULL,
+	  "take a device that is marked as a copy for the disk itself" },
 	{ "scandisks", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
 	  "look for new disks, read all labels again" },
 	VERB_ROW_END,
@@ -116,6 +120,7 @@ static int vxdisk_show(const struct command *command, const Vx__Reply *reply, FI
 {
 	const char *verb = command_request(command)->verb;
 
+	device_rename_operands(command_request(command), reply);
 	tool_print_lines(reply, out);
 	return strcmp(verb, "list") == 0   ? vxdisk_show_list(command, reply, out, err)
 	       : strcmp(verb, "path") == 0 ? vxdisk_show_path(command, reply, out, err)
@@ -124,5 +129,14 @@ static int vxdisk_show(const struct command *command, const Vx__Reply *reply, FI
 
 int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 {
-	return tool_run(io, &vxdisk_tool, argc, argv, vxdisk_show);
+	struct command *command;
+	const char *verb;
+	int exit_code;
+
+	if (!tool_begin(io, &vxdisk_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	verb = command_request(command)->verb;
+	exit_code = strcmp(verb, "setup") == 0 || strcmp(verb, "updateudid") == 0 ? device_rename(io, command) : 0;
+	return exit_code != 0 ? tool_end(io, command, exit_code) : tool_do(io, command, vxdisk_show);
 }

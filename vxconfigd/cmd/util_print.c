@@ -2,6 +2,7 @@
 /* vxprint: show the records of disk groups. */
 #include "vxconfigd/cmd/heap.h"
 #include "vxconfigd/cmd/json.h"
+#include "vxconfigd/cmd/no_device.h"
 #include "vxconfigd/cmd/print_group.h"
 #include "vxconfigd/cmd/print_record.h"
 #include "vxconfigd/cmd/utilities.h"
@@ -96,7 +97,12 @@ static void vxprint_group_json(struct json_object *groups, const struct listing 
 	json_add_text(entry, "group", list->config->dg->name);
 	records = json_list(entry, "records");
 	for (size_t i = 0; i < list->count; i++) {
-		json_record(json_entry(records), list->config, &list->item[i]);
+		struct json_object *record = json_entry(records);
+
+		json_record(record, list->config, &list->item[i]);
+		if (list->item[i].class != LISTING_DG) {
+			json_add_bool(record, "nodevice", no_device(list, &list->item[i]));
+		}
 	}
 }
 
@@ -115,6 +121,8 @@ static int vxprint_show(const struct command *command, const Vx__Reply *reply, F
 		struct listing list;
 
 		listing_make(&list, group[i]->config, &choice, found);
+		list.missing_disk = group[i]->missing_disk;
+		list.missing_disk_count = group[i]->n_missing_disk;
 		if (json) {
 			vxprint_group_json(groups, &list);
 		} else if (list.count > 0 || request->n_operand == 0) {
