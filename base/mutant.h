@@ -82,7 +82,7 @@
 	X(R10_PRESENT, CORE, "who is present is no leaver", NULL) \
 	X(R10_SLOT, CORE, "a leaver's slot is given away after the fold", NULL) \
 	X(R11_ECHO, CORE, "silence is judged only while Corosync delivers", NULL) \
-	X(R11_STALL, MODEL, "the limit of a step allows for a stall of Corosync", NULL) \
+	X(R11_STALL, CORE, "the limit of an abort allows for a stall of Corosync", NULL) \
 	X(R12_OPEN, MODEL, "a clean leave clears the map", NULL) \
 	X(R12_FOLD, MODEL, "no clean leave during a reconfiguration", NULL) \
 	X(R12_BEGIN, MODEL, "a master that is about to leave begins no transaction", NULL) \

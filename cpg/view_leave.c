@@ -90,7 +90,7 @@ void view_abort(struct view_core *core, struct view_effects *fx, const char *for
 
 	effect->token = core->leave_token;
 	snprintf(effect->text, sizeof(effect->text), "%s", core->reason);
-	view_fx_timer(fx, VT_ASK, VX_STEP_STALL_MS + core->stall_ms);
+	view_fx_timer(fx, VT_ASK, VX_STEP_STALL_MS + (MUTANT(R11_STALL) ? 0 : core->stall_ms));
 }
 
 /* ---- leaving ---- */

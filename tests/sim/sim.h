@@ -390,9 +390,10 @@ enum sim_fault_kind {
 	FAULT_HARD = FAULT_OLD_COPIES
 };
 
-/* With a long token, none of these is a reason to fence a node or to abort one (R11). */
+/* With a long token, none of these is a reason to fence a node or to give up a step (R11). */
 #define FAULTS_TOLERATED \
-	(1u << FAULT_PAUSE_COROSYNC | 1u << FAULT_RECONF | 1u << FAULT_SETMASTER | 1u << FAULT_LEAVE)
+	(1u << FAULT_PAUSE_COROSYNC | 1u << FAULT_RECONF | 1u << FAULT_SETMASTER | 1u << FAULT_LEAVE | \
+	 1u << FAULT_ABORT)
 
 struct sim_fault {
 	uint64_t at; /* number of the event before which it happens */

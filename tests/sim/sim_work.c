@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/mutant.h"
 #include "base/timeouts.h"
 #include "tests/sim/sim_check.h"
 #include "tests/sim/sim.h"
@@ -43,7 +42,7 @@ static void work_done_later(struct sim *sim, uint32_t node, uint64_t serial, voi
 
 static uint64_t work_limit(const struct sim *sim)
 {
-	return VX_STEP_STALL_MS * SIM_MS + (MUTANT(R11_STALL) ? 0 : sim->stall);
+	return VX_STEP_STALL_MS * SIM_MS + sim->stall;
 }
 
 static void work_on_stall(struct sim *sim, uint32_t node, uint64_t serial, void *ptr)
