@@ -5,7 +5,8 @@
  * Both ends send whenever they like; a request carries a cookie and the answer repeats it. Packets
  * of one connection keep their order. A packet is copied when it is sent; a packet that is
  * received belongs to this layer and is freed when the callback returns. Large packets are cut and
- * put together here (VX_IPC_MSG_MAX). Only root and the group `vxha` may connect.
+ * put together here (VX_IPC_MSG_MAX). Only root, the server's own user and the group `vxha` may
+ * connect, and a client only talks to a server of root or of its own user.
  * Main thread only.
  */
 #ifndef VX_BASE_IPC_H
@@ -57,8 +58,8 @@ bool ipc_client_is_connected(const struct ipc_client *client);
 /* A utility's connection: blocking, no loop. */
 struct ipc_call;
 /*
- * 0; -VX_E_NODAEMON when nobody serves that name; -EACCES; -VX_E_TIMEOUT when it does not react; -VX_E_NOSHM or
- * -errno when somebody does, but no connection came about.
+ * 0; -VX_E_NODAEMON when nobody serves that name; -EACCES; -VX_E_TIMEOUT when it does not react; -VX_E_NOSHM,
+ * -VX_E_UNTRUSTED or -errno when somebody does, but no connection came about.
  */
 int ipc_call_open(const char *name, struct ipc_call **out_call);
 /* The same, for people who wait: look() is called again and again, and ends it if it is not 0. */

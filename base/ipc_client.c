@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <poll.h>
 #include <stdlib.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <qb/qbipcc.h>
 
@@ -66,6 +68,36 @@ static int ipc_refused(int error)
 	default:
 		return -error;
 	}
+}
+
+/*
+ * Begins a connection, as qb_ipcc_connect_async() does. Any user can take a free name of libqb, so
+ * the server must be root or the caller's own user. Else the result is NULL with errno
+ * VX_E_UNTRUSTED, before the client has mapped any memory of that server.
+ */
+static qb_ipcc_connection_t *ipc_connect(const char *name, int *out_fd)
+{
+	qb_ipcc_connection_t *connection = qb_ipcc_connect_async(name, IPC_QB_BYTES, out_fd);
+	struct ucred server;
+	socklen_t length = sizeof(server);
+	char unread[4096];
+
+	if (connection == NULL) {
+		return NULL;
+	}
+	if (getsockopt(*out_fd, SOL_SOCKET, SO_PEERCRED, &server, &length) == 0 &&
+	    (server.uid == 0 || server.uid == geteuid())) {
+		return connection;
+	}
+	/* libqb closes the socket of an unfinished connection only when its handshake fails. */
+	shutdown(*out_fd, SHUT_RDWR);
+	while (recv(*out_fd, unread, sizeof(unread), MSG_DONTWAIT) > 0) {
+	}
+	if (qb_ipcc_connect_continue(connection) == 0) {
+		qb_ipcc_disconnect(connection);
+	}
+	errno = VX_E_UNTRUSTED;
+	return NULL;
 }
 
 /* ---- a daemon's connection ---- */
@@ -173,7 +205,7 @@ static void ipc_client_try(void *ctx)
 	struct ipc_client *client = ctx;
 	int fd = -1;
 
-	client->connection = qb_ipcc_connect_async(client->name, IPC_QB_BYTES, &fd);
+	client->connection = ipc_connect(client->name, &fd);
 	if (client->connection == NULL) {
 		ipc_client_refused(client, errno);
 		loop_timer_set(client->loop, &client->retry_timer, VX_IPC_RETRY_MS, ipc_client_try,
@@ -260,9 +292,8 @@ static int ipc_call_connect(struct ipc_call *call, const char *name, int (*look)
 	struct pollfd poll_fd = { .events = POLLIN };
 	int rc;
 
-	while ((call->connection = qb_ipcc_connect_async(name, IPC_QB_BYTES, &poll_fd.fd)) ==
-		       NULL &&
-	       errno == EAGAIN && clock_ms() < end) {
+	while ((call->connection = ipc_connect(name, &poll_fd.fd)) == NULL && errno == EAGAIN &&
+	       clock_ms() < end) {
 		rc = look != NULL ? look(ctx) : 0;
 		if (rc != 0) {
 			return rc;

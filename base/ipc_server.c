@@ -103,7 +103,7 @@ static bool ipc_may_connect(const struct ipc_server *server, qb_ipcs_connection_
 {
 	struct qb_ipcs_connection_stats stats;
 
-	return uid == 0 ||
+	return uid == 0 || uid == geteuid() ||
 	       (server->has_group &&
 		(gid == server->group ||
 		 (qb_ipcs_connection_stats_get(c, &stats, 0) == 0 &&

@@ -20,6 +20,8 @@
 #include "base/limits.h"
 #include "tests/unit/suite.h"
 
+#define SOME_USER 64000
+
 static char name[64];
 static pid_t server;
 
@@ -208,6 +210,50 @@ START_TEST(no_room_for_a_connection)
 }
 END_TEST
 
+static void become_user(uid_t uid)
+{
+	ck_assert_int_eq(seteuid(0), 0);
+	ck_assert_int_eq(setresuid(uid, uid, 0), 0);
+}
+
+static int lowest_free_fd(void)
+{
+	int fd = dup(STDERR_FILENO);
+
+	close(fd);
+	return fd;
+}
+
+static void restart_server_as(uid_t uid)
+{
+	teardown();
+	become_user(uid);
+	setup();
+	become_user(0);
+}
+
+/* The server of an ordinary user serves that user and nobody else, root included. */
+START_TEST(a_server_is_root_or_the_same_user)
+{
+	struct ipc_call *call;
+	int free_fd;
+
+	restart_server_as(SOME_USER);
+	free_fd = lowest_free_fd();
+	for (int i = 0; i < 50; i++) {
+		ck_assert_int_eq(ipc_call_open(name, &call), -VX_E_UNTRUSTED);
+	}
+	ck_assert_int_eq(lowest_free_fd(), free_fd);
+	become_user(SOME_USER + 1);
+	ck_assert_int_eq(ipc_call_open(name, &call), -VX_E_UNTRUSTED);
+	become_user(SOME_USER);
+	ck_assert_int_eq(ipc_call_open(name, &call), 0);
+	ask(call, 10);
+	ipc_call_close(call);
+	become_user(0);
+}
+END_TEST
+
 /* A server that hangs is no server that is missing: not even when so many wait that no more can. */
 START_TEST(server_hangs)
 {
@@ -282,6 +328,32 @@ START_TEST(client_connects_again)
 }
 END_TEST
 
+static void stop_loop(void *ctx)
+{
+	loop_stop(ctx);
+}
+
+START_TEST(a_daemon_waits_for_a_server_of_root)
+{
+	static const struct ipc_client_ops ops = { back_on_connected, back_on_message,
+						   back_on_closed };
+	struct back back = { .connected = 1 }; /* the first answer ends the loop */
+	struct loop_timer timer = { 0 };
+
+	restart_server_as(SOME_USER);
+	ck_assert_int_eq(loop_create(&back.loop), 0);
+	ck_assert_int_eq(ipc_client_create(back.loop, name, &ops, &back, &back.client), 0);
+	loop_timer_set(back.loop, &timer, 500, stop_loop, back.loop);
+	loop_run(back.loop);
+	ck_assert_int_eq(back.connected, 1);
+	restart_server_as(0);
+	loop_run(back.loop);
+	ck_assert_int_eq(back.answers, 1);
+	ipc_client_destroy(back.client);
+	loop_destroy(back.loop);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("base_ipc");
@@ -296,6 +368,8 @@ int main(void)
 	tcase_add_test(all, nobody_serves);
 	tcase_add_test(all, server_dies);
 	tcase_add_test(all, no_room_for_a_connection);
+	tcase_add_test(all, a_server_is_root_or_the_same_user);
+	tcase_add_test(all, a_daemon_waits_for_a_server_of_root);
 	tcase_add_test(all, server_hangs);
 	tcase_add_test(all, client_connects_again);
 	suite_add_tcase(suite, all);
