@@ -1,0 +1,171 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash
+#
+# released.sh - for tests that take over what the released program has made: volumes of each kind, and writers on them
+#
+#	data, shared, d1 to d4		vol1 (mirror with a log), layered (stripe-mirror), block (mirror, as a block device)
+#	more, shared, d5 and d6		striped; fixed, which keeps the random bytes that the released program wrote
+#
+# Every node writes its third of the blocks of each volume. A journal lasts for the whole test.
+
+# shellcheck disable=SC2034 # for the tests
+NEW_BUILD=${LAB_BUILD:-build}
+STAMPED='dsk/data/vol1 dsk/data/layered blk/data/block dsk/more/striped'
+FIXED=/dev/vx/dsk/more/fixed
+SPARE_BLOCK=6141 # the writers end before this block
+declare -A stampers=() # by node: the process ids
+
+# The lab that starts next runs the released program.
+released_need() {
+	local status=0 said
+
+	said=$("$TREE/tests/build-released" 2>&1) || status=$?
+	[ "$status" != 77 ] || skip "$said"
+	check "the released program is built${said:+: $said}" test "$status" = 0
+	export LAB_BUILD=build/released
+}
+
+# runs_build BUILD NODE [DAEMON...]: the daemons that run there are the programs of that build.
+runs_build() {
+	local build=$1 node=$2 daemon
+	shift 2
+
+	[ $# -gt 0 ] || set -- vxiod vxconfigd vxclustd
+	for daemon in "$@"; do
+		on "$node" sh -c "cmp /proc/\$(cat /run/vxha/$daemon.pid)/exe $TREE/$build/root/usr/sbin/$daemon" || return 1
+	done
+}
+
+volumes_make() {
+	check "groups with mirrored, layered, block and striped volumes are made" on a sh -ec '
+		vxdisk setup d1 d2 d3 d4 d5 d6
+		vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4
+		vxdg -s init more d5=d5 d6=d6
+		vxassist -g data make vol1 24m layout=mirror logtype=drl
+		vxassist -g data make layered 24m layout=stripe-mirror ncol=2 logtype=drl
+		vxassist -g data make block 24m layout=mirror logtype=drl
+		vxvol -g data set block=on block
+		vxassist -g more make striped 24m layout=stripe ncol=2
+		vxassist -g more make fixed 4m layout=mirror'
+	wait_for 60 "their devices are on all nodes" devices_there
+	wait_for 60 "their mirrors are in sync" all_in_sync
+	head -c 4M /dev/urandom >"$WORK/fixed"
+	check "one volume gets random bytes" on b dd if="$WORK/fixed" of=$FIXED bs=1M oflag=direct conv=notrunc
+}
+
+devices_there() {
+	local node
+
+	for node in $NODES; do
+		on "$node" sh -c "cd /dev/vx && ls $STAMPED $FIXED" || return 1
+	done
+}
+
+# Every volume and every plex is ACTIVE or a log, and nothing is being copied.
+all_in_sync() {
+	local group
+
+	for group in data more; do
+		on a vxprint -g $group -ht | tee /dev/stderr |
+			awk '$1 ~ /^(v|pl)$/ { seen++; bad += $4 != "ENABLED" || $5 !~ /^(ACTIVE|LOG)$/ } END { exit bad || !seen }' ||
+			return 1
+	done
+	[ -z "$(on a vxtask -q list)" ]
+}
+
+stampers_start() {	# stampers_start NODE...
+	local node device before
+
+	for node in "$@"; do
+		before=${NODES%%"$node"*}
+		for device in $STAMPED; do
+			on "$node" "$STAMP" write "/dev/vx/$device" --node "$node" --volume "${device##*/}" --count $SPARE_BLOCK \
+				--step 3 --phase $((${#before} / 2)) --rate 40 --journal "$WORK/journal.${device##*/}.$node" \
+				>>"$WORK/writer.$node" 2>&1 </dev/null &
+			stampers[$node]+=" $!"
+		done
+	done
+}
+
+# stampers_reap NODE: waits for the end of its writers; false if one of them failed.
+stampers_reap() {
+	local pid status=0
+
+	for pid in ${stampers[$1]}; do
+		wait "$pid" || status=1
+	done
+	stampers[$1]=''
+	return "$status"
+}
+
+stampers_stop() {	# stampers_stop NODE: false if a write has ever failed there
+	lab kill "$1" stamp TERM && stampers_reap "$1" || { cat "$WORK/writer.$1" && false; }
+}
+
+# stampers_write NODE...: each of their writers gets more writes acknowledged.
+stampers_write() {
+	local node device journal
+	local -A least=()
+
+	for node in "$@"; do
+		for device in $STAMPED; do
+			journal=$WORK/journal.${device##*/}.$node
+			least[$journal]=$(($(stat -c %s "$journal" 2>/dev/null || echo 0) + 1024))
+		done
+	done
+	wait_for 30 "all writers of $* make progress" journals_have_grown
+}
+
+journals_have_grown() {	# to the sizes in its caller's array "least"
+	local journal
+
+	for journal in "${!least[@]}"; do
+		[ "$(stat -c %s "$journal")" -ge "${least[$journal]}" ] || { echo "$journal stands still" && return 1; }
+	done
+}
+
+data_is_whole() {	# data_is_whole NODE [OPTION of stamp check]
+	local device node journals
+
+	for device in $STAMPED; do
+		journals=()
+		for node in $NODES; do
+			journals+=(--journal "$WORK/journal.${device##*/}.$node")
+		done
+		on "$1" "$STAMP" check "/dev/vx/$device" --volume "${device##*/}" "${journals[@]}" "${@:2}" || return 1
+	done
+	on "$1" cmp "$WORK/fixed" $FIXED
+}
+
+mirrors_are_equal() {
+	local volume
+
+	for volume in 'data vol1' 'data block' 'data layered-L01' 'data layered-L02' 'more fixed'; do
+		# shellcheck disable=SC2086 # group and volume
+		on a "$TREE/tests/tools/plexcmp" $volume || return 1
+	done
+}
+
+# What no upgrade may change: the records with their places on the disks, and the ids of groups and disks.
+layout_print() {
+	on "$1" sh -ec 'for group in data more; do
+		vxprint -g $group -ht | awk "\$1 ~ /^(dg|sd|sv)\$/ { print } \$1 ~ /^(v|pl)\$/ { print \$1, \$2, \$3, \$6, \$7 }"
+	done'
+}
+
+disks_have_udid() {	# disks_have_udid NODE DISK...
+	local node=$1 disk
+	shift
+
+	for disk in "$@"; do
+		on "$node" vxdisk list "$disk" | tee /dev/stderr | grep -E '^udid: +[^ -]' >/dev/null || return 1
+	done
+}
+
+no_daemon_crashed() {
+	local node
+
+	for node in $NODES; do
+		on "$node" sh -c '! ls /var/lib/vxha/*.blackbox' || return 1
+	done
+}
