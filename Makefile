@@ -16,7 +16,9 @@ SAN ?=
 WERROR ?=
 FAULTS ?=
 PROTOCOL_MAX ?=
-B := build$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)$(if $(FAULTS),-faults)
+# FAULTS=1 compiles only the files that have fault points, and takes the other objects from the plain build.
+PLAIN := build$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)
+B := $(PLAIN)$(if $(FAULTS),-faults)
 
 PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libprotobuf-c json-c libsystemd blkid pacemaker-fencing pacemaker
 # The headers of libraries are system headers: our warnings are not for them. A program links only what it calls.
@@ -28,7 +30,7 @@ WARN := -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wswitch-enum -
 CFLAGS ?= -O2 -g
 override CFLAGS += -std=gnu11 -D_GNU_SOURCE -fno-strict-aliasing -pthread $(WARN) $(if $(WERROR),-Werror) \
 	$(if $(SAN),-fsanitize=$(SAN) -fno-omit-frame-pointer)
-CPPFLAGS += -I. -isystem $(B)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"' $(if $(FAULTS),-DVX_FAULTS) $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
+CPPFLAGS += -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"' $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
 LDFLAGS += -pthread $(if $(SAN),-fsanitize=$(SAN))
 ifneq ($(SAN),)
 export LAB_BUILD ?= $(B)
@@ -62,8 +64,9 @@ TOOL_MAIN := $(wildcard tests/tools/*.c tests/lab/*.c tests/bench/*.c)
 TOOL_volio := tests/bench/engine.c
 UNIT_MAIN := $(wildcard tests/unit/test_*.c)
 
-obj = $(patsubst %.c,$(B)/obj/%.o,$(1))
-PB := $(B)/schema/vxha.pb-c.c
+FAULT_SRC := $(if $(FAULTS),$(shell grep -rl --include='*.c' '"base/fault.h"' agent base cpg volio vxconfigd))
+obj = $(foreach c,$(1),$(if $(filter $(c),$(FAULT_SRC)),$(B),$(PLAIN))/obj/$(c:.c=.o))
+PB := $(PLAIN)/schema/vxha.pb-c.c
 L := $(B)/lib
 
 DAEMONS := $(foreach m,$(MAIN_cpg) $(MAIN_volio) $(MAIN_vxconfigd) $(MAIN_agent),$(if $(wildcard $(m)),$(B)/bin/$(notdir $(m:.c=))))
@@ -80,31 +83,35 @@ build: $(DAEMONS) $(CMDS) $(TOOLS)
 
 help:
 	@sed -n '3,10s/^# \{0,1\}//p' Makefile
-	@echo 'targets: deps build demo check check-unit check-lab check-lint check-faults check-crash check-data check-sim check-sim-exhaustive check-datasim check-mutants sim datasim bench bench-control install clean'
+	@echo 'targets: deps build demo check check-unit check-lab check-lint check-faults check-crash check-data check-sim check-sim-exhaustive check-datasim check-mutants check-mutants-short released sim datasim bench bench-control install clean'
 
 # Everything comes after the schema: with another compiler all is made anew.
 .PHONY: always
-$(B)/schema/compiler: always
+$(PLAIN)/schema/compiler: always
 	$(Q)mkdir -p $(@D) && echo '$(CC)' | cmp -s - $@ || echo '$(CC)' >$@
 
-$(PB): base/vxha.proto $(B)/schema/compiler
+$(PB): base/vxha.proto $(PLAIN)/schema/compiler
 	$(call say,PROTO,$<)
 	$(Q)mkdir -p $(@D) && protoc-c --c_out=$(@D) -Ibase $<
 
-$(B)/schema/vxha.pb-c.o: $(PB)
+$(PLAIN)/schema/vxha.pb-c.o: $(PB)
 	$(call say,CC,$<)
 	$(Q)$(CC) -O2 -g -w $(if $(SAN),-fsanitize=$(SAN)) -c -o $@ $<
 
-$(B)/obj/%.o: %.c $(PB)
+$(PLAIN)/obj/%.o: %.c $(PB)
 	$(call say,CC,$<)
 	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -MMD -MP -c -o $@ $<
+
+$(PLAIN)-faults/obj/%.o: %.c $(PB)
+	$(call say,CC,$< (faults))
+	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -DVX_FAULTS -MMD -MP -c -o $@ $<
 
 define library
 $(L)/lib$(1).a: $(call obj,$(LIB_$(1))) $(2)
 	$$(call say,AR,$$@)
 	$(Q)mkdir -p $$(@D) && rm -f $$@ && ar rcs $$@ $$^
 endef
-$(eval $(call library,base,$(B)/schema/vxha.pb-c.o))
+$(eval $(call library,base,$(PLAIN)/schema/vxha.pb-c.o))
 $(foreach l,agent cpg volio vxconfigd cmd,$(eval $(call library,$(l),)))
 
 # A program links its folder's library and what lies below: an upward call does not link.
@@ -124,7 +131,7 @@ $(B)/bin/vxiod: $(call obj,$(MAIN_volio)) $(NEED_volio)
 	$(call link)
 $(B)/bin/vxconfigd: $(call obj,$(MAIN_vxconfigd)) $(NEED_vxconfigd)
 	$(call link)
-$(CMDS): $(B)/bin/%: $(B)/obj/vxconfigd/cmd/%.o $(NEED_cmd)
+$(CMDS): $(B)/bin/%: $(PLAIN)/obj/vxconfigd/cmd/%.o $(NEED_cmd)
 	$(call link)
 define tool
 $(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1)) $(L)/libbase.a
@@ -190,6 +197,10 @@ check-sim: $(B)/tests/vxsim
 check-mutants: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim
 	$(Q)$(if $(filter V%,$(MUTANT)),,$< --mutants $(MUTANT))
 	$(Q)$(if $(filter-out V%,$(MUTANT)),,$(B)/tests/vxdatasim --mutants $(MUTANT))
+# The mutations that are noticed within seconds.
+.PHONY: check-mutants-short
+check-mutants-short: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim
+	$(Q)tests/run-mutants $(B)
 # One fault of each kind at each event of a quiet run.
 check-sim-exhaustive: $(B)/tests/vxsim
 	$(Q)$< --exhaustive
@@ -215,11 +226,17 @@ check-lint: build
 # How tests/lint/c-check has clang-tidy read a file. The compiler, not clang-tidy, gives the warnings.
 .PHONY: tidy-flags
 tidy-flags: $(PB)
-	@echo '-std=gnu11 -D_GNU_SOURCE -w -I. -isystem $(B)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
+	@echo '-std=gnu11 -D_GNU_SOURCE -w -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
+
+# The released commit, from the git history, for the tests that take over its disks and its cluster. Without that
+# history they are skipped.
+.PHONY: released
+released:
+	$(Q)tests/build-released || [ $$? = 77 ]
 
 check-lab: build stage
 	+$(Q)$(again) SAN= FAULTS=1 stage
-	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=10 stage)
+	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=10 stage released)
 	$(Q)tests/run-lab
 
 # Is each check of the story able to fail? Not part of check: it takes its time.
@@ -253,7 +270,7 @@ test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim)
 check: deps
 	+$(Q)$(again) test-programs stage
 	+$(Q)$(again) SAN= FAULTS=1 stage
-	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=10 stage)
+	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=10 stage released)
 	$(Q)$(UNIT_ENV) tests/run-check $(B)
 
 demo: deps
@@ -289,4 +306,4 @@ install: build
 clean:
 	$(Q)rm -rf build build-p* build-san build-faults build-san-faults
 
--include $(shell find $(B)/obj $(B)/sim $(B)/mutants $(B)/datasim -name '*.d' 2>/dev/null)
+-include $(shell find $(sort $(PLAIN)/obj $(B)/obj) $(B)/sim $(B)/mutants $(B)/datasim -name '*.d' 2>/dev/null)
