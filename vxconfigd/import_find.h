@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds the disk group that vxdg import means, among the labels of the last scan (T21, D26). */
+/* Finds the disk group that vxdg import means, among the labels of the last scan (D30, D26). */
 #ifndef VX_VXCONFIGD_IMPORT_FIND_H
 #define VX_VXCONFIGD_IMPORT_FIND_H
 

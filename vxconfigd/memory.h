@@ -40,7 +40,7 @@ bool memory_idle(const struct memory *memory);
 bool memory_get(const struct memory *memory, const char *dgid, struct memory_group *out_group);
 
 /*
- * T21: finds another group of that name which this node used later than dgid, or used while it never used dgid.
+ * D30: finds another group of that name which this node used later than dgid, or used while it never used dgid.
  * Returns false if there is none.
  */
 bool memory_rival(const struct memory *memory, const char *name, const char *dgid, struct memory_group *out_rival);

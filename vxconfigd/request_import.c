@@ -143,7 +143,7 @@ static int import_check_proof(struct import *import, const struct copies_found *
 	return -VX_E_AGAIN;
 }
 
-/* A view claims the copies of each group of this cluster, also of one that it leaves out for its name (T21). */
+/* A view claims the copies of each group of this cluster, also of one that it leaves out for its name (D30). */
 static bool import_needs_epoch(const struct import *import, const struct copies_found *found)
 {
 	uint64_t epoch = cview_epoch(&import->req->configd->cluster);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Decides which of several disk groups with one name a new view takes over (T21). */
+/* Decides which of several disk groups with one name a new view takes over (D30). */
 #include "vxconfigd/takeover_names.h"
 
 #include <string.h>

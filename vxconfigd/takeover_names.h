@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Decides which of several disk groups with one name a new view takes over (T21).
+ * Decides which of several disk groups with one name a new view takes over (D30).
  *
  * Pure. Only the master of the view runs it.
  */

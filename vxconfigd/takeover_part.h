@@ -14,7 +14,7 @@ struct takeover_group {
 	struct takeover decision;
 	bool runs;	    /* a vxiod of the view has it: its dirty maps are in use */
 	bool ours;	    /* a disk that a node sees says that it is this cluster's */
-	uint64_t rival_epoch; /* the highest that a member reports (T21) */
+	uint64_t rival_epoch; /* the highest that a member reports (D30) */
 	bool equal;	    /* nobody used it since all had left, and its plexes are equal (V49) */
 	bool forced;	    /* the copies and disks that are seen are all there is */
 	bool second_read;   /* the first one decided, this one leaves out what does not count */

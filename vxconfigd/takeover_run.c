@@ -444,7 +444,7 @@ static void takeover_skip(struct takeover_run *run, struct takeover_group *item)
 	free(item);
 }
 
-/* Leaves out groups that are only a memory, and those whose name belongs to another group (T21). */
+/* Leaves out groups that are only a memory, and those whose name belongs to another group (D30). */
 static void takeover_choose(struct takeover_run *run)
 {
 	static const char *const why[] = {

@@ -437,7 +437,7 @@ static void txn_check_import(struct txn_check *check, struct group *group)
 			     (unsigned long long)propose->base_seq);
 	}
 	if (propose->by_name && memory_rival(group->configd->memory, group->name, group->dgid, &known)) {
-		txn_check_no(check, -VX_E_EXISTS, /* T21 */
+		txn_check_no(check, -VX_E_EXISTS, /* D30 */
 			     "it last used another disk group of that name (%s); to import this one, give its "
 			     "id (vxdg -s import %s)", known.dgid, group->dgid);
 	}

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A copy of a disk is never taken for the disk (D26), and a group never for another one of its name (T21).
+# A copy of a disk is never taken for the disk (D26), and a group never for another one of its name (D30).
 #
 #	a (master), b	d3 d4: group data, a mirror	d1 d2: their copies	d5: a second group named data
 #

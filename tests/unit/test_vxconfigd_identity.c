@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which device with a label is the disk (D26), and which group gets a name (T21). */
+/* Which device with a label is the disk (D26), and which group gets a name (D30). */
 #include <stdio.h>
 #include <string.h>
 

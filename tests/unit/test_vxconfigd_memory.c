@@ -266,7 +266,7 @@ START_TEST(a_destroyed_group_is_forgotten)
 }
 END_TEST
 
-/* T21: the group of a name that was used last is the rival of the others, also within one view. */
+/* D30: the group of a name that was used last is the rival of the others, also within one view. */
 START_TEST(the_last_group_of_a_name_is_known)
 {
 	struct memory *memory = memory_at(0);
