@@ -53,7 +53,7 @@
 #define VX_RING_STALL_MAX_MS 3600000 /* S counts up to this, so that sums cannot overflow */
 #define VX_FENCE_LOOK_MS 1000	  /* between two looks whether a fencing is under way */
 #define VX_FENCE_STUCK_MS 90000	  /* a fencing under way for so long: its originator is gone */
-#define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way */
+#define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way; again after a stall */
 #define VX_FENCE_ASK_MS 8000	  /* nothing pending or done by then: Pacemaker is held up, the fencer is told */
 #define VX_FENCE_ASK_SOON_MS 3000 /* of a node that runs, but whose vxclustd is gone: Pacemaker is asked (terminate) */
 #define VX_FENCE_AGAIN_MS 5000	  /* asked, and still nothing pending: the fencer itself is told */

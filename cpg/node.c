@@ -339,6 +339,9 @@ static void node_effect(struct node *node, struct view_effect *effect)
 		fx_ask(node, effect);
 		return;
 	case FX_LOOK:
+		if (effect->u.apart && strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") != 0) {
+			node_fencer_sync_begin(node, effect->token);
+		}
 		fence_look(node->fence, effect->token, effect->u.apart);
 		return;
 	case FX_ADMIT:
@@ -442,6 +445,10 @@ static void node_on_looked(void *ctx, uint64_t cookie, int error, const char *co
 		node->fencer_probing = false;
 		node->fencer_error = error;
 		return;
+	}
+	if (error == 0 && node_fencer_sync_stalled(node, cookie)) {
+		log_notice("Corosync stalled while the fencer asked its peers: it asks them again");
+		event.error = -VX_E_AGAIN;
 	}
 	for (size_t i = 0; i < count && i < 2 * VX_NODES_MAX; i++) {
 		nodeid[event.nodeid_count] = names_find(&node->names, name[i]);

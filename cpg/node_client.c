@@ -101,6 +101,17 @@ static void port_say(struct node *node, int index, bool up, bool clean)
 	node_cast(node, &msg);
 }
 
+uint64_t node_port_probe(struct node *node)
+{
+	Vx__Cpg msg = VX__CPG__INIT;
+	Vx__PortState no_port = VX__PORT_STATE__INIT;
+
+	msg.body_case = VX__CPG__BODY_PORT_STATE;
+	msg.port_state = &no_port;
+	node_cast(node, &msg);
+	return msg.serial;
+}
+
 bool node_configd_is_up(const struct node *node, uint32_t nodeid)
 {
 	uint32_t place = cluster_node_place(&node->info, nodeid);

@@ -96,6 +96,14 @@ struct node_attributes {
 	struct loop_timer timer;
 };
 
+/* The probes of Corosync during one query of a fencer that was apart. */
+struct node_fencer_sync {
+	uint64_t token;	 /* of the core's query */
+	uint64_t serial; /* of the last probe */
+	unsigned int sent, returned;
+	struct loop_timer timer;
+};
+
 struct node {
 	struct loop *loop;
 	const struct conf *conf;
@@ -124,6 +132,7 @@ struct node {
 	bool corosync_dead;
 	uint64_t serial; /* of packets */
 	struct fence *fence;
+	struct node_fencer_sync fencer_sync;
 	struct pacemaker *pacemaker;
 	struct node_attributes attributes;
 	bool fencing;	    /* is it enabled */
@@ -192,6 +201,13 @@ void node_names_refresh(struct node *node);
 void node_attributes_set(struct node *node, const char *role, const char *state);
 /* Pacemaker may have been restarted, which erases them. */
 void node_attributes_restore(void *ctx);
+
+/* node_fencer_sync.c (R6). token: of a query for which the fencer asks its peers first. */
+void node_fencer_sync_begin(struct node *node, uint64_t token);
+/* A packet of this process has come back. */
+void node_fencer_sync_delivered(struct node *node, uint64_t serial);
+/* True if the reply to that query must not count. */
+bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
 
 /* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
 void node_shutdown_requested(void *ctx, bool forced);
@@ -263,6 +279,8 @@ void node_client_ring_timing(struct node *node);
 void node_client_registered(struct node *node, enum node_client client);
 void node_port_reset(struct node *node);
 void node_port_announce(struct node *node);
+/* Sends a packet that every program ignores, and returns its serial. */
+uint64_t node_port_probe(struct node *node);
 /* Is vxconfigd (port w) of a node up, as the stream says? */
 bool node_configd_is_up(const struct node *node, uint32_t nodeid);
 void node_port_packet(struct node *node, const Vx__Cpg *msg, uint32_t from, uint32_t pid);

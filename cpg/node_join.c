@@ -41,6 +41,9 @@ static void node_on_packet(void *ctx, uint32_t from, uint32_t pid, const void *d
 			    vx_strerror(rc));
 		return;
 	}
+	if (from == node->info.self && pid == (uint32_t)getpid()) {
+		node_fencer_sync_delivered(node, msg->serial);
+	}
 	if (msg->body_case == VX__CPG__BODY_PORT_STATE ||
 	    msg->body_case == VX__CPG__BODY_PORT_DATA) {
 		node_port_packet(node, msg, from, pid);
@@ -129,6 +132,7 @@ void node_corosync_close(struct node *node)
 	corosync_timing_destroy(node->timing);
 	corosync_cfg_destroy(node->cfg); /* last: it lets a shutdown of Corosync go on (R25) */
 	loop_timer_cancel(&node->shutdown_timer);
+	loop_timer_cancel(&node->fencer_sync.timer);
 	node->cfg = NULL;
 	node->cpg = NULL;
 	node->quorum = NULL;

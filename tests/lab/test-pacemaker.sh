@@ -5,6 +5,7 @@
 #	- the names are Pacemaker's, and the fencing of a lost node counts (R24)
 #	- the node attributes come back after a restart of Pacemaker
 #	- a node that cannot talk to its fencer does not join; our own request follows stonith-action (R6)
+#	- what a fencer learns from its peers while Corosync stalls does not count (R6)
 #	- a node that was removed from the configuration is named, and can be confirmed as off (R24)
 # long: all nodes boot twice, with Pacemaker
 . "$(dirname "$0")/testlib.sh"
@@ -28,6 +29,10 @@ each() {	# each "LAB VERB" "NODE..." [ARGUMENT]
 	done
 }
 
+set_token() {
+	edit_corosync_conf "s/token: [0-9]*/token: $1/" a b c && on a corosync-cfgtool -R
+}
+
 attribute_is() {	# attribute_is NODE VALUE
 	output_has "value=\"$2\"" on a attrd_updater --query --name vxclust-state --node "$1"
 }
@@ -41,7 +46,7 @@ forget_node_c() {	# in the CIB on the disk of node $1, as "pcs cluster node remo
 		on "$1" sh -c "cd /var/lib/pacemaker/cib && sed -i '/<node id=\"3\".*\/>/d' cib.xml && rm -f ./*.sig ./*.raw cib.last"
 }
 
-lab_start 3 --pacemaker --disks 3
+lab_start 3 --pacemaker --disks 3 --token 1000
 check "corosync.conf loses the names of its nodes" edit_corosync_conf 's/ *name: [a-c]\n//g' a b c
 check "all nodes lose power" each crash "a b c"
 check "... and boot" each boot "a b c"
@@ -68,6 +73,16 @@ check "its fence helper cannot run" on c sh -c 'vxiod && vxconfigd && VXHA_FENCE
 check "it does not join, and says why" output_has "V-80-2-2005 .*node c cannot talk to Pacemaker's fencer" \
 	on c sh -c '! vxclustadm startnode 2>&1'
 check "with its helper it joins" on c sh -c 'vxclustadm daemons --stop && vxiod && vxconfigd && vxclustd && vxclustadm startnode'
+
+echo "# a stall while a fencer asks its peers"
+check "the token becomes long" set_token 30000
+check "c leaves" on c vxclustadm stopnode
+check "the fence helper of a hangs" lab pause a vxclustadm
+check "c joins, so a has to query its fencer" on c vxclustadm startnode
+check "Corosync stalls before that helper is replaced" lab pause b corosync
+wait_for 20 "a does not trust what its fencer says now" on a grep "Corosync stalled while the fencer" /var/log/vxha/vxclustd.log
+check "Corosync goes on" lab cont b corosync
+check "the token is short again" set_token 1000
 
 echo "# our own request"
 check "fenced nodes are to stay off" on a crm_attribute --name stonith-action --update off
