@@ -403,7 +403,16 @@ static void iod_lost(struct node *node)
 	if (node->settle == NULL &&
 	    child_spawn(node->loop, &spec, settle_on_end, node, &node->settle) != 0) {
 		node_abort(node, "cluster device open failed: vxiod was lost");
+		return;
 	}
+
+	/*
+	 * Applications here have seen their writes fail, and those writes may still land. So the other
+	 * nodes stop their I/O now. The round cannot end before this node has aborted or is fenced.
+	 */
+	struct view_event event = { .type = VE_RECONF, .reason = "vxiod was lost" };
+
+	node_event(node, &event);
 }
 
 static void configd_lost(struct node *node)

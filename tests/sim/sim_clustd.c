@@ -134,6 +134,7 @@ static void client_down_arrives(struct sim *sim, uint32_t node, uint64_t iod, vo
 		clustd->iod_settling = true; /* vxiod --settle waits for the rest of its I/O */
 		sim_later(sim, (quiet > sim->now ? quiet - sim->now : 0) + 5 * SIM_MS, PROC_CLUSTD,
 			  node, iod_settled, 0, NULL);
+		clustd_ask_view(sim, node, "vxiod was lost"); /* R16 */
 	}
 }
 
