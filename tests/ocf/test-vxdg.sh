@@ -518,8 +518,9 @@ degraded() {
 v   vol1     fsgen    ENABLED ACTIVE    2288    SELECT   -
 pl  vol1-01  vol1     ENABLED ACTIVE    2288    CONCAT   -        RW
 pl  vol1-02  vol1     DETACHED IOFAIL   2288    CONCAT   -        RW
+pl  vol1-03  vol1     DISABLED NODEVICE 2288    CONCAT   -        RW
 PLEXES
-	run vxdg monitor 0 && OCF_CHECK_LEVEL=10 run vxdg monitor 190 "detached: vol1-02"
+	run vxdg monitor 0 && OCF_CHECK_LEVEL=10 run vxdg monitor 190 "detached: vol1-02 vol1-03"
 }
 
 open_volumes() {
