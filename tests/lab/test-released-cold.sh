@@ -81,6 +81,7 @@ for node in $NODES; do
 done
 check "the deported group is imported on b" on b sh -c 'vxdg -s import away && vxdg -g away set activation=sw && vxvol -g away startall'
 wait_for 30 "... with its data" on b cmp "$WORK/fixed" /dev/vx/dsk/away/vol
+wait_for 60 "each label has got the identity of its disk" disks_have_udid c d{1..7}
 stampers_start $NODES
 stampers_write $NODES
 for node in $NODES; do

@@ -134,6 +134,9 @@ upgrade "$last"
 
 check "vxdctl upgrade raises the protocol" on "$second" vxdctl upgrade
 wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
+for node in $NODES; do
+	wait_for 60 "each label has got the identity of its disk, seen from $node" disks_have_udid "$node" d{1..6}
+done
 stampers_write $NODES
 
 echo "# everything is restarted"
