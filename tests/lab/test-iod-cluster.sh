@@ -33,7 +33,7 @@ story_need volume
 echo "# a reservation conflict (V62)"
 check "d2 refuses the writes of b" lab kill b hangdisk USR2
 check "a write on b fails" not put b refused
-check "vxiod names the conflict" logged b vxiod "reservation conflict on /dev/vxdisk/d2"
+check "vxiod names the conflict" logged b vxiod "reservation conflict on /dev/.* of volume $GROUP/$VOLUME"
 wait_for 20 "b has aborted" logged a vxclustd "node=b left: "
 check "d2 takes them again" lab kill b hangdisk USR2
 check "a writes on" put a one
