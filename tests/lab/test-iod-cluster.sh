@@ -3,7 +3,8 @@
 #
 # test-iod-cluster.sh - what a node's disks make of its membership: a reservation conflict, a queued write
 #
-#	a, b: members; b reaches d2 through hangdisk and a loop device	vol1: plexes on d1, d2
+#	a, b: members; b reaches d1 through a loop device over hangdisk, d2 through hangdisk
+#	vol1: plexes on d1, d2
 # long: it starts Pacemaker and waits for a fencing
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -23,8 +24,21 @@ is_claimed() {
 	not on "$1" python3 -c 'import os; os.open("/dev/vxdisk/d1", os.O_RDONLY | os.O_EXCL)'
 }
 
+# The loop device goes when b is fenced: a process of b is its only lasting user.
+queue_in_path() {
+	on b bash -c 'cp "$0" /tmp/slowdisk && /tmp/slowdisk /dev/vxdisk/d1 || exit
+		for _ in 1 2 3 4 5; do
+			loop=$(losetup -f) && loop=${loop%% *}
+			[ -e "$loop" ] || mknod "$loop" b 7 "${loop#/dev/loop}"
+			losetup --direct-io=on "$loop" /dev/vxdisk/d1 && break
+		done
+		exec 3<"$loop" && losetup -d "$loop" && ln -sf "$loop" /dev/vxdisk/d1 &&
+			{ setsid sleep infinity <&3 >/dev/null 2>&1 & }' "$TREE/build/tests/hangdisk"
+}
+
 lab_start 2 --pacemaker --disks 3
 check "b reaches d2 through a path that can misbehave" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
+check "... and d1 through a block device that can queue" queue_in_path
 story_need group
 [ "$(master_node)" = a ] || check "a becomes master" on a vxclustadm setmaster a
 check "a mirror" on a vxassist -g "$GROUP" make "$VOLUME" 8m layout=mirror logtype=drl d1 d2
@@ -52,12 +66,12 @@ wait_for 100 "b joins again" all_members
 wait_for 30 "... and has the volume" device_there
 
 echo "# vxiod dies while a write waits in the path (V29)"
-check "the path hangs at the next write" lab kill b hangdisk USR1
+check "the path hangs at the next write" lab kill b slowdisk USR1
 put b old >/dev/null 2>&1 &
-wait_for 10 "a write waits there" on b sh -c 'grep "^State:.*stopped" /proc/$(pgrep -x hangdisk)/status'
+wait_for 10 "a write waits there" on b sh -c 'grep "^State:.*stopped" /proc/$(pgrep -x slowdisk)/status'
 check "vxiod is killed" lab kill b vxiod
-wait_for 100 "b is fenced" fenced_more_than a b 0
-check "... because nothing proved the end of its I/O" not logged a vxclustd "node=b left: .*vxiod was lost"
-check "a writes on" put a new
+wait_for 10 "the I/O of a stops" output_has "step 1 " on a tail -n 2 /var/log/vxha/vxiod.log
+check "a write on a ends well" put a new
+check "... but not before b was fenced" logged a vxclustd "node=b left: lost"
 wait_for 30 "the mirrors are in sync" volume_synced
 check "... and equal" plexes_equal

@@ -41,7 +41,18 @@ write_is_queued() {
 	on sh -c 'grep -q "^State:.*stopped" /proc/$(pgrep -x hangdisk)/status'
 }
 
+# A seccomp filter answers io_uring_setup(), number 425 on every architecture, with EPERM.
+without_io_uring() {
+	on python3 -c '
+import ctypes, os, struct, sys
+steps = [(0x20, 0, 0, 0), (0x15, 0, 1, 425), (6, 0, 0, 0x50001), (6, 0, 0, 0x7fff0000)]
+code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *step) for step in steps))
+assert ctypes.CDLL(None).prctl(22, 2, struct.pack("HP", len(steps), ctypes.addressof(code))) == 0
+os.execvp(sys.argv[1], sys.argv[1:])' "$@" 2>&1
+}
+
 lab_start 1 --disks 3 --size 32
+check "without io_uring vxiod names the settings" fails_with "kernel.io_uring_disabled.*seccomp" without_io_uring vxiod
 check "vxiod starts" on vxiod
 
 echo "# claims (V59)"
@@ -156,6 +167,18 @@ check "NBD: zeroes that may be a hole" on qemu-io -f raw -d unmap -c "write -z -
 check "block device: zeroes" on blkdiscard -z -o 1536K -l 512K $BLOCK
 check "... are zeroes on the disk" sh_on "dd if=/var/tmp/thin bs=1M skip=3 count=1 iflag=direct | cmp -n 1M - /dev/zero"
 check "the volume goes" ctl unload
+
+echo "# the last close of a claimed device hangs (V59)"
+check "the slow disk is claimed" ctl claim --disk /dev/slow
+check "it has a dirty page" sh_on "dd if=/dev/zero of=/dev/slow bs=4k count=1"
+check "its path will hang" lab kill a hangdisk USR1
+check "a list without it is answered" on timeout 5 "$IODCTL" claim --disk $D2
+check "... although the close hangs" write_is_queued
+check "... and the other disk is claimed" is_claimed $D2
+check "a load is not held up" load_volume --disk $D2
+check "the volume goes" ctl unload
+check "the path works again" lab cont a hangdisk
+wait_for 5 "the slow disk is released" is_free /dev/slow
 
 echo "# vxiod is killed while a write waits where the kernel does not count it (V29)"
 uncounted=$loop
