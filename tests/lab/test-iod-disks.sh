@@ -204,8 +204,9 @@ echo "# what vxiod reads and sets in sysfs (V9); a node's own is read-only and h
 check "a sysfs in which every loop device is a SCSI disk that zeroes without UNMAP" sh_on "mkdir -p /run/sys && cd /run/sys &&
 	mkdir -p dev/block disk/queue disk/device/scsi_disk/0:0:0:0 && echo writesame >disk/device/scsi_disk/0:0:0:0/zeroing_mode &&
 	touch disk/queue/discard_max_bytes && echo 4294966784 >disk/queue/discard_max_hw_bytes &&
-	python3 -c 'import os; [os.symlink(\"../../disk\", f\"dev/block/7:{n}\") for n in range(4096)]'"
-check "vxiod starts with it" on env VXHA_SYSFS_DIR=/run/sys vxiod
+	python3 -c 'import os; [os.symlink(\"/run/sys/disk\", f\"dev/block/7:{n}\") for n in range(4096)]' &&
+	mount --bind dev/block /sys/dev/block"
+check "vxiod starts with it" on vxiod
 check "a volume" load_volume --disk $D1 --block
 wait_for 10 "... with a block device" on test -b $BLOCK
 check_is "... whose discards are short" 4194304 "$(on cat /run/sys/disk/queue/discard_max_bytes)"
