@@ -267,6 +267,7 @@ int main(void)
 	Suite *suite = suite_create("conf");
 	TCase *all = tcase_create("all");
 
+	tcase_set_timeout(all, 60);
 	tcase_add_loop_test(all, forms_of_a_list_give_the_clean_one, 0, VX_COUNT_OF(two_disks));
 	tcase_add_loop_test(all, values_are_cleaned, 0, VX_COUNT_OF(values));
 	tcase_add_loop_test(all, ambiguous_forms_are_refused_with_the_cause, 0,

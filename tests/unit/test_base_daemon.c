@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "base/audit.h"
 #include "base/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
@@ -181,6 +182,24 @@ START_TEST(sighup_reopens_the_log)
 }
 END_TEST
 
+/* The audit file is opened for each entry, so its rotation needs no signal. */
+START_TEST(the_audit_file_can_be_rotated)
+{
+	char before[] = "before", after[] = "after";
+	Vx__Author author = VX__AUTHOR__INIT;
+	Vx__Audit entry = VX__AUDIT__INIT;
+
+	entry.author = &author;
+	author.command_line = before;
+	ck_assert_int_eq(audit_write(NAME, &entry), 0);
+	ck_assert_int_eq(rename("audit." NAME, "rotated"), 0);
+	author.command_line = after;
+	ck_assert_int_eq(audit_write(NAME, &entry), 0);
+	ck_assert(file_has("audit." NAME, after) && !file_has("audit." NAME, before));
+	ck_assert(file_has("rotated", before) && !file_has("rotated", after));
+}
+END_TEST
+
 START_TEST(a_failed_reopen_loses_no_line)
 {
 	start_daemon();
@@ -283,6 +302,7 @@ int main(void)
 	tcase_set_timeout(all, 60);
 	tcase_add_checked_fixture(all, setup, teardown);
 	tcase_add_test(all, sighup_reopens_the_log);
+	tcase_add_test(all, the_audit_file_can_be_rotated);
 	tcase_add_test(all, a_failed_reopen_loses_no_line);
 	tcase_add_test(all, a_hung_log_holds_nothing_up);
 	tcase_add_test(all, it_starts_and_runs_on_full_disks);
