@@ -226,7 +226,6 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 		group_remove(group);
 	}
 	group_notes_save(configd);
-	group_claims_update(configd);
 }
 
 static bool steps_transactions_ended(const struct configd *configd)
@@ -440,6 +439,8 @@ void steps_on_peer(struct configd *configd, uint32_t nodeid, bool up)
 	log_notice("node=%s vxconfigd is not running", cview_name(&configd->cluster, nodeid));
 	peer->ready = false;
 	peer->join = false;
+	proto_free(peer->access);
+	peer->access = NULL;
 	if (!configd->steps->decided) { /* its state must come again */
 		proto_free(peer->state);
 		peer->state = NULL;

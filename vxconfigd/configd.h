@@ -46,6 +46,7 @@ struct peer {
 	bool join;  /* it came back and asked for the groups (T13) */
 	uint64_t join_serial;
 	Vx__CfgState *state; /* what it told in this view; NULL: nothing yet */
+	Vx__DiskAccess *access; /* its last report in this view; NULL: none */
 };
 
 struct cview {

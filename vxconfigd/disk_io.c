@@ -16,6 +16,9 @@
 
 #include "base/errors.h"
 
+#define IO_AGAIN_MAX 100
+#define IO_AGAIN_US 10000
+
 __attribute__((format(printf, 3, 4))) static int io_fail(char *out_reason, int error,
 							   const char *format, ...)
 {
@@ -137,14 +140,25 @@ void disk_io_close(struct disk_io *io)
 	}
 }
 
+/* Returns true if the call that has just failed is to be repeated. SCSI drivers may answer EAGAIN under load. */
+static bool io_retries(unsigned int *tries)
+{
+	if (errno == EAGAIN && ++*tries <= IO_AGAIN_MAX) {
+		usleep(IO_AGAIN_US);
+		return true;
+	}
+	return errno == EINTR;
+}
+
 int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out)
 {
 	size_t length = blocks * VX_BLOCK, done = 0;
+	unsigned int tries = 0;
 
 	while (done < length) {
 		ssize_t rc = pread(io->fd, out + done, length - done, (off_t)(block * VX_BLOCK + done));
 
-		if (rc < 0 && errno == EINTR) {
+		if (rc < 0 && io_retries(&tries)) {
 			continue;
 		}
 		if (rc <= 0) {
@@ -158,11 +172,12 @@ int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out
 int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8_t *data)
 {
 	size_t length = blocks * VX_BLOCK, done = 0;
+	unsigned int tries = 0;
 
 	while (done < length) {
 		ssize_t rc = pwrite(io->fd, data + done, length - done, (off_t)(block * VX_BLOCK + done));
 
-		if (rc < 0 && errno == EINTR) {
+		if (rc < 0 && io_retries(&tries)) {
 			continue;
 		}
 		if (rc <= 0) {

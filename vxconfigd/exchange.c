@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/disk_access.h"
 #include "vxconfigd/endings.h"
 #include "vxconfigd/lookout.h"
 #include "vxconfigd/messages.h"
@@ -243,6 +244,7 @@ static void exchange_on_scanned(void *ctx)
 		configd->steps->scanned = true;
 		lookout_note(configd);
 		steps_moved(configd);
+		disk_access_report(configd);
 		exchange_send_state(configd);
 	}
 	free(scan);
@@ -390,6 +392,8 @@ void steps_on_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *
 		exchange_on_view(configd, from, msg->view);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_READY) {
 		rejoin_on_ready(configd, from, msg->ready);
+	} else if (msg->body_case == VX__CFG_MSG__BODY_ACCESS) {
+		disk_access_receive(configd, from, msg->access);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_JOIN) {
 		rejoin_on_asked(configd, from, msg->join);
 	} else {

@@ -93,6 +93,7 @@ void group_remove(struct group *group)
 	proto_free(group->incoming);
 	gone_forget(&group->lost);
 	server_disk_look_again(group->configd);
+	group_claims_update(group->configd);
 	free(group);
 }
 

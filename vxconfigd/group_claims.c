@@ -91,7 +91,7 @@ static void claims_on_reply(void *ctx, int error, const char *reason, const Vx__
 void group_claims_update(struct configd *configd)
 {
 	struct group_claims *claims = &configd->claims;
-	uint64_t connection = iod_connection(configd->iod);
+	uint64_t connection = configd->iod != NULL ? iod_connection(configd->iod) : 0;
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	if (connection == 0) {

@@ -19,7 +19,7 @@ struct group_claims {
 	char failure[VX_REASON_MAX]; /* logged last */
 };
 
-/* Call after a scan, and after a group was loaded or unloaded. It sends only a list that changed.
+/* Call after a scan, and after a group was loaded or removed. It sends only a list that changed.
  */
 void group_claims_update(struct configd *configd);
 

@@ -305,7 +305,6 @@ void group_unload(struct group *group)
 	group->told.connection = 0;
 	iod_call(configd->iod, &msg, group_on_loaded, group_load_begin(group, NULL, NULL));
 	group_notes_save(configd);
-	group_claims_update(configd);
 }
 
 void group_find_disks(struct group *group)

@@ -17,6 +17,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/copies_keep.h"
+#include "vxconfigd/disk_access.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/sight.h"
 
@@ -67,6 +68,7 @@ static void lookout_tell(struct configd *configd)
 		group_find_disks(group);
 	}
 	group_claims_update(configd);
+	disk_access_report(configd);
 	lookout_note(configd);
 }
 

@@ -198,7 +198,8 @@ bool server_disk_is_set_up(const struct configd *configd, const struct disk *dis
  */
 static const struct group *disk_user(struct configd *configd, const struct disk *disk)
 {
-	const struct disk_label *label = disk->verdict == IDENTITY_AMBIGUOUS ? &disk->read_label : &disk->label;
+	bool in_doubt = disk->verdict != IDENTITY_MISMATCH && !disk_is_seen(configd->disks, disk->read_label.diskid);
+	const struct disk_label *label = in_doubt ? &disk->read_label : &disk->label;
 	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
 
 	if (group == NULL && label->dgid[0] != '\0') {

@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/disk_access.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/messages.h"
@@ -27,7 +28,7 @@ static Vx__GroupInfo *query_group(struct group *group)
 		for (size_t i = 0; i < group->config->n_dm; i++) {
 			const char *diskid = group->config->dm[i]->diskid;
 
-			if (!disk_is_seen(group->configd->disks, diskid)) {
+			if (disk_access_is_lost(group, diskid)) {
 				PROTO_ADD(info->missing_disk, info->n_missing_disk, proto_string(diskid));
 			}
 		}

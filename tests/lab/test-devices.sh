@@ -112,6 +112,9 @@ check "the map's name works" output_has '^disk: +name=z ' on "$slave" vxdisk lis
 check "the slave writes" on "$slave" dd if=/dev/urandom of=$DEVICE bs=4k count=4 oflag=direct conv=notrunc,fsync
 
 echo "# a disk dies"
+check "d3 fails on the slave" lab disk-fail "$slave" d3
+check "... which notices that" on "$slave" vxdisk scandisks
+check "... and does not call the disk lost" not output_has NODEVICE on "$slave" vxprint -g data
 check "d3 fails everywhere" lab_everywhere disk-fail d3
 for line in 'dm z .* NODEVICE$' 'v +vol1 .* NODEVICE ' 'pl vol1-01 .* NODEVICE ' 'sd z-01 .* NDEV$'; do
 	wait_for 25 "vxprint has: $line" output_has "^$line" on "$slave" vxprint -g data -ht

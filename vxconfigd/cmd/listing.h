@@ -52,7 +52,7 @@ struct listing {
 	unsigned int classes; /* that occur */
 	/* every plex and subdisk of the group, those of one volume or plex side by side */
 	struct listing_item *plex, *sd;
-	/* ids of the disks that this node cannot access: the caller may set them */
+	/* ids of the disks that no member can access: the caller may set them */
 	char *const *missing_disk;
 	size_t missing_disk_count;
 };

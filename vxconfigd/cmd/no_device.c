@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which records of a listing lie on a disk that this node cannot access. */
+/* Which records of a listing lie on a disk that no member can access. */
 #include "vxconfigd/cmd/no_device.h"
 
 #include <string.h>

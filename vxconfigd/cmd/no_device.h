@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which records of a listing lie on a disk that this node cannot access (NODEVICE). Pure. */
+/* Which records of a listing lie on a disk that no member can access (NODEVICE). Pure. */
 #ifndef VX_CMD_NO_DEVICE_H
 #define VX_CMD_NO_DEVICE_H
 

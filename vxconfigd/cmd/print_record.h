@@ -2,7 +2,7 @@
 /*
  * Records of a group one a line, as vxprint shows them.
  *
- * Everything but NODEVICE comes from the records, and is the same on every node.
+ * Everything comes from the records, nothing from the node: the same on every node.
  */
 #ifndef VX_CMD_PRINT_RECORD_H
 #define VX_CMD_PRINT_RECORD_H
