@@ -25,7 +25,7 @@ set_token() {
 
 # The length of the stall is the fault here, so this waits for time: longer than VX_MUTE_MS.
 stall_corosync() {	# stall_corosync NODE
-	lab pause "$1" corosync && lab cont "$1" vxiod && sleep 10 && lab cont "$1" corosync
+	lab pause "$1" corosync && lab cont "$1" vxclustd && sleep 10 && lab cont "$1" corosync
 }
 
 lab_start 3 --disks 3 --token 1000
@@ -40,7 +40,7 @@ story_need volume
 echo "# a long token"
 check "Corosync reloads a token of 30 s" set_token
 wait_for 10 "vxclustd follows it" logged c "Corosync may stall for 66000 ms"
-check "vxiod of b holds up the next reconfiguration" lab pause b vxiod
+check "vxclustd of b holds up the next reconfiguration for a moment" lab pause b vxclustd
 on a vxclustadm setmaster c >/dev/null 2>&1 &
 wait_for 10 "a waits for the HELLO of b" output_has 'coordinating: HELLO' on a vxclustadm nodestate
 check "Corosync of b stalls while that HELLO waits to be sent" stall_corosync b
