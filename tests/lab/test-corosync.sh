@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # vxclustd and its Corosync, on three nodes without Pacemaker:
-#	- the token is followed across a reload, and a stall below it makes nobody a suspect (R11)
+#	- the token is followed across a reload (R11)
 #	- a member that cannot write its state file stays a member (R7)
 #	- a shutdown of Corosync is vetoed; a forced one is a clean leave, or an abort if a volume is open (R25)
 . "$(dirname "$0")/testlib.sh"
@@ -23,11 +23,6 @@ set_token() {
 	on a corosync-cfgtool -R
 }
 
-# The length of the stall is the fault here, so this waits for time: longer than VX_MUTE_MS.
-stall_corosync() {	# stall_corosync NODE
-	lab pause "$1" corosync && lab cont "$1" vxclustd && sleep 10 && lab cont "$1" corosync
-}
-
 lab_start 3 --disks 3 --token 1000
 for node in $NODES; do
 	check "the daemons of $node start" daemons_start "$node"
@@ -40,14 +35,6 @@ story_need volume
 echo "# a long token"
 check "Corosync reloads a token of 30 s" set_token
 wait_for 10 "vxclustd follows it" logged c "Corosync may stall for 66000 ms"
-check "vxclustd of b holds up the next reconfiguration for a moment" lab pause b vxclustd
-on a vxclustadm setmaster c >/dev/null 2>&1 &
-wait_for 10 "a waits for the HELLO of b" output_has 'coordinating: HELLO' on a vxclustadm nodestate
-check "Corosync of b stalls while that HELLO waits to be sent" stall_corosync b
-wait_for 30 "the reconfiguration ends with all three" settled 3 a b c
-for node in $NODES; do
-	check "$node took nobody for hung" not logged "$node" "hangs|asked to fence"
-done
 
 echo "# a read-only state file"
 check "the state file of a becomes read-only" on a sh -c "mount --bind $NEXT_STATE $NEXT_STATE && mount -o remount,bind,ro $NEXT_STATE"

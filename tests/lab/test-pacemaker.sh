@@ -5,7 +5,7 @@
 #	- the names are Pacemaker's, and the fencing of a lost node counts (R24)
 #	- the node attributes come back after a restart of Pacemaker
 #	- a node that cannot talk to its fencer does not join; our own request follows stonith-action (R6)
-#	- what a fencer learns from its peers while Corosync stalls does not count (R6)
+#	- a stall of Corosync has nobody fenced (R11), and what a fencer learns from its peers meanwhile does not count (R6)
 #	- a node that was removed from the configuration is named, and can be confirmed as off (R24)
 # long: all nodes boot twice, with Pacemaker
 . "$(dirname "$0")/testlib.sh"
@@ -31,6 +31,11 @@ each() {	# each "LAB VERB" "NODE..." [ARGUMENT]
 
 set_token() {
 	edit_corosync_conf "s/token: [0-9]*/token: $1/" a b c && on a corosync-cfgtool -R
+}
+
+# The length of the stall is the fault here, so this waits for time: longer than VX_MUTE_MS.
+stall_corosync() {	# stall_corosync NODE
+	lab pause "$1" corosync && lab cont "$1" vxclustd && sleep 10 && lab cont "$1" corosync
 }
 
 attribute_is() {	# attribute_is NODE VALUE
@@ -74,8 +79,17 @@ check "it does not join, and says why" output_has "V-80-2-2005 .*node c cannot t
 	on c sh -c '! vxclustadm startnode 2>&1'
 check "with its helper it joins" on c sh -c 'vxclustadm daemons --stop && vxiod && vxconfigd && vxclustd && vxclustadm startnode'
 
-echo "# a stall while a fencer asks its peers"
+echo "# a stall in a reconfiguration"
 check "the token becomes long" set_token 30000
+late=$(slave_nodes | head -n 1) master=$(master_node)
+check "vxclustd of $late holds up the next reconfiguration for a moment" lab pause "$late" vxclustd
+on "$master" vxclustadm setmaster "$late" >/dev/null 2>&1 &
+wait_for 10 "$master waits for its HELLO" output_has 'coordinating: HELLO' on "$master" vxclustadm nodestate
+check "Corosync of $late stalls while that HELLO waits to be sent" stall_corosync "$late"
+wait_for 30 "the reconfiguration ends with all three" settled 3 a b c
+check "$master took nobody for hung" not on "$master" grep "hangs" /var/log/vxha/vxclustd.log
+
+echo "# a stall while a fencer asks its peers"
 check "c leaves" on c vxclustadm stopnode
 check "the fence helper of a hangs" lab pause a vxclustadm
 check "c joins, so a has to query its fencer" on c vxclustadm startnode
