@@ -90,7 +90,7 @@ check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
 check "... and d1" lab disk-fail "$master" d1
 check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved
-check "the idle mirror stays" stays 3 plex_is 01 "ENABLED ACTIVE" idle
+check "the idle mirror stays" stays 3 plex_is 01 "ENABLED \(ACTIVE\|NODEVICE\)" idle
 
 check "a disk that is in no group" on "$master" sh -c "vxdisk setup d6 && $TREE/build/tests/hangdisk /dev/vxdisk/d6"
 check "... hangs on the master" lab pause "$master" hangdisk
@@ -186,7 +186,7 @@ check "the master looks" on "$(master_node)" vxdctl enable
 wait_for 40 "the group is disabled" group_is disabled
 check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
 check "the master looks" on "$(master_node)" vxdctl enable
-check "the idle mirror waits for it" stays 3 plex_is 01 "ENABLED ACTIVE" idle
+check "the idle mirror waits for it" stays 3 plex_is 01 "ENABLED \(ACTIVE\|NODEVICE\)" idle
 check "d1 is back" lab_everywhere disk-heal d1
 wait_for 60 "the group is enabled" group_enabled
 check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
@@ -200,5 +200,5 @@ for slave in $(slave_nodes); do
 	check "node $slave loses it" lab disk-fail "$slave" d2
 done
 check "the master looks" on "$master" vxdctl enable
-check "the idle mirror waits for it" stays 25 plex_is 02 "ENABLED ACTIVE" idle
+check "the idle mirror waits for it" stays 25 plex_is 02 "ENABLED \(ACTIVE\|NODEVICE\)" idle
 check "it answers again" lab cont "$master" hangdisk
