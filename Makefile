@@ -142,9 +142,9 @@ $(B)/tests/engine: $(call obj,$(TOOL_volio)) $(NEED_volio)
 	$(call link)
 # tests/unit/test_FOLDER_NOUN.c links tests/unit/FOLDER_*.c, the library of FOLDER and what lies below
 define unit
-$(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) $(wildcard tests/unit/$(word 2,$(subst _, ,$(notdir $(1:.c=))))_*.c)) \
+$(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) tests/unit/mark_point.c $(wildcard tests/unit/$(word 2,$(subst _, ,$(notdir $(1:.c=))))_*.c)) \
 		$(NEED_$(word 2,$(subst _, ,$(notdir $(1:.c=))))) $(L)/libbase.a
-	$$(call link,$$(shell pkg-config --libs check))
+	$$(call link,-Wl$$(comma)--wrap=_mark_point $$(shell pkg-config --libs check))
 endef
 $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 
