@@ -90,7 +90,7 @@ check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
 check "... and d1" lab disk-fail "$master" d1
 check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved
-check "the idle mirror stays" stays 3 plex_is 01 "ENABLED \(ACTIVE\|NODEVICE\)" idle
+check "the idle mirror stays" stays 3 plex_is 01 "ENABLED ACTIVE" idle
 
 check "a disk that is in no group" on "$master" sh -c "vxdisk setup d6 && $TREE/build/tests/hangdisk /dev/vxdisk/d6"
 check "... hangs on the master" lab pause "$master" hangdisk
