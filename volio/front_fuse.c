@@ -543,6 +543,8 @@ static void fuse_opened(struct opening *opening, int error, const char *reason)
 {
 	struct fuse_ask *ask =
 		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
+	const struct fuse_device *device = fuse_server_owner(ask->server);
+	const struct opens *opens = &device->front->iod->opens;
 
 	(void)reason;
 	ask->handle = (uint64_t)(uintptr_t)opening->entry;
@@ -555,6 +557,7 @@ static void fuse_opened(struct opening *opening, int error, const char *reason)
 		}
 		ask->file->handle = ask->handle;
 		ask->file->thread = ask->pid;
+		ask->file->of_block_device = opens->is_block != NULL && opens->is_block(opens->ctx, ask->pid);
 	}
 	fuse_answer(ask);
 }

@@ -10,7 +10,7 @@
 #include "volio/fuse_slot.h"
 
 #define FUSE_ATTR_SECONDS 1
-#define FUSE_OVERWRITE_BYTES (2 << 20) /* V9: the longest hole that is made by overwriting */
+#define FUSE_OVERWRITE_BYTES (2 << 20) /* V9: the longest overwrite that a block device waits for */
 
 /* Arguments behind the header; what did not fit into head went on in the buffer. */
 static bool fuse_arguments(const struct fuse_slot *slot, const struct fuse_in_header *in, void *out,
@@ -255,7 +255,9 @@ static void fuse_range_done(struct io_request *request, int error)
 {
 	struct fuse_slot *slot = request->front;
 
-	if (error == 0 && request->not_zeroed && slot->end - slot->start <= FUSE_OVERWRITE_BYTES) {
+	if (error == 0 && request->not_zeroed &&
+	    (slot->end - slot->start <= FUSE_OVERWRITE_BYTES ||
+	     !fuse_files_is_block_device(&slot->server->files, slot->range_handle))) {
 		slot->cursor = slot->piece;
 		slot->overwrite_end = slot->end;
 	} else if (error == 0 && request->not_zeroed) {

@@ -52,6 +52,13 @@ struct fuse_file *fuse_files_remove(struct fuse_files *files, uint64_t handle)
 	return file;
 }
 
+bool fuse_files_is_block_device(const struct fuse_files *files, uint64_t handle)
+{
+	const struct fuse_file *file = handle != 0 ? files_find(files, handle, 0) : NULL;
+
+	return file != NULL && file->of_block_device;
+}
+
 const struct fuse_file *fuse_files_truncated_by(const struct fuse_files *files, pid_t thread)
 {
 	return files_find_truncated(files, 0, thread);

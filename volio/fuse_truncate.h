@@ -21,7 +21,8 @@
 struct fuse_file {
 	LIST_ENTRY(fuse_file) link;
 	uint64_t handle;
-	pid_t thread; /* that opened it; once it is truncated, that used it last */
+	pid_t thread;	      /* that opened it; once it is truncated, that used it last */
+	bool of_block_device; /* a loop device has it open (V47) */
 	bool truncated;
 	uint64_t apparent_size; /* if truncated */
 };
@@ -37,6 +38,9 @@ void fuse_files_add(struct fuse_files *files, struct fuse_file *file);
 
 /* Returns the file that has left the set, or NULL if the handle was open for reading only. */
 struct fuse_file *fuse_files_remove(struct fuse_files *files, uint64_t handle);
+
+/* Returns true if a loop device has this handle. */
+bool fuse_files_is_block_device(const struct fuse_files *files, uint64_t handle);
 
 /* Returns a truncated file that the thread has used last, or NULL. */
 const struct fuse_file *fuse_files_truncated_by(const struct fuse_files *files, pid_t thread);

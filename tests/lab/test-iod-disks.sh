@@ -159,8 +159,9 @@ check "the first plex alone has data in the third MiB" sh_on "head -c 8k /dev/ur
 check "FUSE: a short hole over data and free space" on fallocate -p -o 2000001 -l 1M $FILE
 check "... is zeroes, to the byte" sh_on "cmp -n 1M -i 2000001 $FILE /dev/zero && cmp -n $((2000001 - 1048576)) -i 1M:0 $FILE <(yes)"
 check "... on both plexes" sh_on "dd if=$D1 bs=4k skip=1100 count=2 iflag=direct | cmp -n 8k - /dev/zero"
-check "FUSE: a long hole is refused" fails_with "unsupported|not supported" sh_on "fallocate -p -l 8M $FILE"
 on blkdiscard $BLOCK >/dev/null 2>&1 || true # the kernel may pass the refusal on
+check "the block device has left the data of a long discard" sh_on "cmp -n 4k -i 1M:0 $FILE <(yes)"
+check "FUSE: a long hole" sh_on "fallocate -p -o 1792K -l 6M $FILE && cmp -n 6M -i 1792K $FILE /dev/zero"
 check "no discard has taken space" takes_at_most 1100 /var/tmp/thin
 check "the plexes are equal" sh_on "cmp -n 1M <(dd if=$D1 bs=1M skip=3 iflag=direct) <(dd if=/var/tmp/thin bs=1M skip=3 iflag=direct)"
 check "NBD: zeroes that may be a hole" on qemu-io -f raw -d unmap -c "write -z -u 1M 512k" -c "read -P 0 1M 512k" "$URI"
@@ -210,6 +211,8 @@ check "vxiod starts with it" on vxiod
 check "a volume" load_volume --disk $D1 --block
 wait_for 10 "... with a block device" on test -b $BLOCK
 check_is "... whose discards are short" 4194304 "$(on cat /run/sys/disk/queue/discard_max_bytes)"
-check "no hole is punched into such a disk" fails_with "unsupported|not supported" sh_on "fallocate -p -l 4M $FILE"
+check "the volume has data" put five
+check "a trim" on qemu-io -f raw -d unmap -c "discard 0 4M" "$URI"
+check "... punches no hole into such a disk" disk_has $D1 five
 check "the volume goes" ctl unload
 wait_for 5 "... and its loop device has the full limit again" on grep -x 4294966784 /run/sys/disk/queue/discard_max_bytes
