@@ -56,7 +56,8 @@ fault stop-fails 8 'with success' \
 
 broken nobodys-wish vxclustd \
 	cpg/view_leave.c 'case VS_MEMBER:
-		snprintf(core->reason, sizeof(core->reason), "user initiated stop");' 'case VS_MEMBER:
+		snprintf(core->reason, sizeof(core->reason), "%s",
+			 reason != NULL ? reason : "user initiated stop");' 'case VS_MEMBER:
 		core->reason[0] = 0;'
 fault nobodys-wish 8 "node \$node is out, by the user's wish" \
 	use first nobodys-wish
