@@ -3,14 +3,12 @@
 #
 # test-iod-cluster.sh - what a node's disks make of its membership: a reservation conflict, a queued write
 #
-#	a, b: members; b reaches d1 through a loop device over hangdisk, d2 through hangdisk
+#	a, b, c: members; b reaches d1 through a loop device over hangdisk, d2 through hangdisk
 #	vol1: plexes on d1, d2
 # long: it starts Pacemaker and waits for a fencing
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
-
-NODES="a b"
 
 put() { # put NODE WORD: into the first block of the volume
 	on "$1" timeout 100 sh -c "yes $2 | dd of=$DEVICE bs=4k count=1 iflag=fullblock oflag=direct conv=notrunc,fsync"
@@ -36,7 +34,7 @@ queue_in_path() {
 			{ setsid sleep infinity <&3 >/dev/null 2>&1 & }' "$TREE/build/tests/hangdisk"
 }
 
-lab_start 2 --pacemaker --disks 3
+lab_start 3 --pacemaker --disks 3
 check "b reaches d2 through a path that can misbehave" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
 check "... and d1 through a block device that can queue" queue_in_path
 story_need group
