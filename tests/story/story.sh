@@ -237,7 +237,7 @@ change() {
 # pcs, as a user types it: the example's own file. Seven seconds of CPU time go into that, so what comes of it is kept,
 # and the next tests begin with it. What is no cluster is not kept: all of them would wait for members in vain.
 story_pcs() {
-	local example=$TREE/crm-examples/10-vxclust-demo.pcs.sh made=$TREE/build/lab/example.xml
+	local example=$TREE/crm-examples/10-vxclust-demo.pcs.sh made=$TREE/build/lab/example-${NODES// /}.xml
 	if [ "$made" -nt "$example" ]; then
 		on a cibadmin --replace --scope resources --xml-pipe <"$made"
 	else

@@ -18,7 +18,7 @@ fault pacemaker-mute 5 'Pacemaker answers' \
 cluster_refused() {
 	on a pcs resource delete vxclust-clone
 	until_true 20 not all_members
-	rm -f "$TREE/build/lab/example.xml" # what it made for an earlier lab would be taken
+	rm -f "$TREE"/build/lab/example-*.xml # what it made for an earlier lab would be taken
 	wrap a pcs 'case "$*" in *"resource create"*) exit 1 ;; esac; exec "$real" "$@"'
 	spent
 }
