@@ -262,6 +262,15 @@ disabled_by_read() {
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "disk group data is disabled"
 }
 
+# The failed read starts a reconfiguration, which disables the group a second later.
+disabled_by_reconfiguration() {
+	started || return
+	# shellcheck disable=SC2016 # it is for the other shell
+	reads_fail 'echo "reconfig: x" >>"$FAKE/state"
+(sleep 1 && echo disabled >"$FAKE/groupstate" && echo "state: cluster member" >"$FAKE/state") >/dev/null 2>&1 &'
+	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "disk group data is disabled"
+}
+
 # I/O goes on without vxconfigd, and so does the resource.
 without_vxconfigd() {
 	started && rm "$FAKE/run.vxconfigd" && run vxdg monitor 190 "vxconfigd is not running" || return
@@ -591,6 +600,7 @@ check "a disabled group is degraded until it is enabled again" disabled
 check "... one without volumes, too" disabled_empty
 check "... and for a probe, if its volumes are there" disabled_probe
 check "... and if it is disabled by the monitor's own read" disabled_by_read
+check "... also by a reconfiguration that the read starts" disabled_by_reconfiguration
 check "without vxconfigd the group is degraded, and stop starts vxconfigd" without_vxconfigd
 check "vxconfigd hangs: degraded, and nobody waits for it" mute_vxconfigd
 check "other daemons hang: vxiod is a failure, vxclustd is another resource's" mute_others
