@@ -75,6 +75,11 @@ struct identity_policy disk_set_policy(const struct disk_set *set)
 	return (struct identity_policy){ .cluster = set->cluster, .use_wwid = set->use_wwid };
 }
 
+const Vx__DiskMemory *disk_set_known_at(const struct disk_set *set, size_t index)
+{
+	return set->memory != NULL ? memory_disk_at(set->memory, index) : NULL;
+}
+
 const Vx__DiskMemory *disk_set_known(const struct disk_set *set, const char *diskid)
 {
 	return set->memory != NULL ? memory_disk(set->memory, diskid) : NULL;

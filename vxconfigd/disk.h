@@ -56,10 +56,14 @@ void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_
 void disk_set_cluster(struct disk_set *set, const char *cluster);
 /* Returns the device that the node takes for a disk, whether it is accessible or not; NULL: it knows none. */
 const Vx__DiskMemory *disk_set_known(const struct disk_set *set, const char *diskid);
+/* The same by index; NULL: there are no more. */
+const Vx__DiskMemory *disk_set_known_at(const struct disk_set *set, size_t index);
 /* Returns how many paths the last scan left out, because it found more than VX_DEVICES_MAX. */
 size_t disk_set_skipped(const struct disk_set *set);
 /* Makes this node take a device for the disk whose label it has. Its verdict is not IDENTITY_MISMATCH. */
 void disk_set_accept(struct disk_set *set, const struct disk *disk);
+/* Gives up each device that the report of another node proves to be a copy. */
+void disk_set_learn(struct disk_set *set, const Vx__DiskRanks *ranks, const char *node);
 /* Reads every label again. done(ctx) when all answered or timed out. Pointers to a struct disk
  * hold until the next scan is done. */
 void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx);

@@ -222,3 +222,30 @@ void disk_set_accept(struct disk_set *set, const struct disk *disk)
 			known != NULL && known->rank > disk->rank ? known->rank : disk->rank);
 	disk_set_choose(set);
 }
+
+void disk_set_learn(struct disk_set *set, const Vx__DiskRanks *ranks, const char *node)
+{
+	const struct identity_policy policy = disk_set_policy(set);
+	bool changed = false;
+
+	for (size_t i = 0; i < ranks->n_disk; i++) {
+		const Vx__DiskMemory *told = ranks->disk[i];
+		const Vx__DiskMemory *memory = disk_set_known(set, told->diskid);
+		const struct identity_known peer = { told->udid, told->rank };
+		struct identity_known known = { "", 0 };
+		struct identity_known learned;
+
+		if (memory != NULL) {
+			known = (struct identity_known){ memory->udid, memory->rank };
+		}
+		if (identity_learn(&policy, memory != NULL ? &known : NULL, &peer, &learned)) {
+			log_info("disk=%s is %s, as node %s reports", told->diskid, learned.udid,
+				 node);
+			choose_remember(set, told->diskid, learned.udid, learned.rank);
+			changed = true;
+		}
+	}
+	if (changed) {
+		disk_set_choose(set);
+	}
+}

@@ -29,7 +29,7 @@ static void identity_rank(const struct identity_policy *policy,
 	if (comparable && strcmp(wwid, origin->udid) != 0) {
 		candidate->verdict = IDENTITY_MISMATCH;
 	} else if (origin->generation == 0) {
-		candidate->rank = comparable ? 1 : 0;
+		candidate->rank = comparable ? IDENTITY_RANK_WWID : 0;
 	} else if (strcmp(origin->cluster, policy->cluster) == 0) {
 		candidate->rank = origin->generation;
 	}
@@ -87,4 +87,21 @@ void identity_judge(const struct identity_policy *policy, const struct identity_
 	if (known == NULL || known->rank < top || !identity_by_memory(known, candidates, count)) {
 		identity_by_rank(top, candidates, count);
 	}
+}
+
+bool identity_learn(const struct identity_policy *policy, const struct identity_known *known,
+		    const struct identity_known *peer, struct identity_known *out_known)
+{
+	const char *theirs = identity_recordable(policy, peer->udid);
+	const char *ours = known != NULL ? identity_recordable(policy, known->udid) : "";
+	bool comparable = theirs[0] != '\0' && ours[0] != '\0';
+
+	if (peer->rank <= (known != NULL ? known->rank : 0) ||
+	    (comparable ? strcmp(theirs, ours) == 0 : peer->rank == IDENTITY_RANK_WWID)) {
+		return false;
+	}
+	/* With one rank less, the disk itself wins by its label under any UDID. */
+	out_known->udid = theirs[0] != '\0' ? theirs : "a replica that replaced it";
+	out_known->rank = peer->rank - 1;
+	return true;
 }

@@ -13,6 +13,8 @@
 
 #include "vxconfigd/disk_label.h"
 
+#define IDENTITY_RANK_WWID 1 /* a higher rank is the generation of a promotion */
+
 enum identity_verdict {
 	IDENTITY_ORIGINAL,  /* the device is the disk, or a path to it */
 	IDENTITY_MISMATCH,  /* its label records another WWID */
@@ -41,6 +43,13 @@ struct identity_candidate {
 /* Judges devices whose labels have one disk id. known is NULL if the node remembers none. */
 void identity_judge(const struct identity_policy *policy, const struct identity_known *known,
 		    struct identity_candidate *candidates, size_t count);
+
+/*
+ * Another node takes the device peer for a disk. Returns true if that proves this node's choice
+ * (NULL: it has none) outdated, and sets what the node is to remember instead.
+ */
+bool identity_learn(const struct identity_policy *policy, const struct identity_known *known,
+		    const struct identity_known *peer, struct identity_known *out_known);
 
 /* Returns the WWID that a label on a device with this UDID is to record, or "". */
 const char *identity_recordable(const struct identity_policy *policy, const char *udid);

@@ -12,6 +12,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk_access.h"
+#include "vxconfigd/disk_ranks.h"
 #include "vxconfigd/endings.h"
 #include "vxconfigd/lookout.h"
 #include "vxconfigd/messages.h"
@@ -244,6 +245,7 @@ static void exchange_on_scanned(void *ctx)
 		configd->steps->scanned = true;
 		lookout_note(configd);
 		steps_moved(configd);
+		disk_ranks_report(configd, configd->cluster.view->n_joiner > 0);
 		disk_access_report(configd);
 		exchange_send_state(configd);
 	}
@@ -394,6 +396,8 @@ void steps_on_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *
 		rejoin_on_ready(configd, from, msg->ready);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_ACCESS) {
 		disk_access_receive(configd, from, msg->access);
+	} else if (msg->body_case == VX__CFG_MSG__BODY_RANKS) {
+		disk_set_learn(configd->disks, msg->ranks, cview_name(&configd->cluster, from));
 	} else if (msg->body_case == VX__CFG_MSG__BODY_JOIN) {
 		rejoin_on_asked(configd, from, msg->join);
 	} else {

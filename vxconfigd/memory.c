@@ -271,6 +271,11 @@ const Vx__DiskMemory *memory_disk(const struct memory *memory, const char *diski
 	return index < memory->known->n_disk ? memory->known->disk[index] : NULL;
 }
 
+const Vx__DiskMemory *memory_disk_at(const struct memory *memory, size_t index)
+{
+	return index < memory->known->n_disk ? memory->known->disk[index] : NULL;
+}
+
 bool memory_group_at(const struct memory *memory, size_t index, struct memory_group *out_group)
 {
 	if (index >= memory->known->n_group) {

@@ -47,6 +47,8 @@ bool memory_rival(const struct memory *memory, const char *name, const char *dgi
 
 /* D26: the device that this node takes for a disk; NULL: it remembers none. Valid until the next memory_disk_put(). */
 const Vx__DiskMemory *memory_disk(const struct memory *memory, const char *diskid);
+/* The same by index; NULL: there are no more. */
+const Vx__DiskMemory *memory_disk_at(const struct memory *memory, size_t index);
 /* Remembers it at once, and has the file written; done (may be NULL) as that of memory_put(). */
 void memory_disk_put(struct memory *memory, const char *diskid, const char *udid, uint64_t rank,
 		     void (*done)(void *ctx, int error), void *ctx);

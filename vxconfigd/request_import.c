@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "vxconfigd/author.h"
 #include "vxconfigd/copies_place.h"
+#include "vxconfigd/disk_ranks.h"
 #include "vxconfigd/import_find.h"
 #include "vxconfigd/losses.h"
 #include "vxconfigd/messages.h"
@@ -250,6 +251,7 @@ static void import_on_scanned(void *ctx)
 		import_promote(import);
 		return;
 	}
+	disk_ranks_report(req->configd, true); /* a member may still take a replaced disk for the disk */
 	copies = shelf_open(req->configd->shelf, import->target.dgid, NULL);
 	if (copies == NULL) {
 		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,

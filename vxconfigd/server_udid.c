@@ -5,6 +5,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/disk_ranks.h"
 #include "vxconfigd/group.h"
 #include "vxconfigd/messages.h"
 #include "vxconfigd/request_queue.h"
@@ -76,6 +77,7 @@ static void udid_on_promoted(void *ctx, int error, const char *reason)
 	if (error != 0) {
 		udid_refuse(ask, reason);
 	} else {
+		disk_ranks_report(ask->configd, false);
 		server_disk_scan(ask);
 	}
 }

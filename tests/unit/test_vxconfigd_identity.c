@@ -129,6 +129,59 @@ START_TEST(a_free_disk_may_move)
 }
 END_TEST
 
+/* What a node makes of its one device after another node has reported its own. */
+static const struct {
+	const char *what;
+	struct identity_known known;
+	struct identity_known peer;
+	struct device device[DEVICES];
+	const char *verdicts;
+} reports[] = {
+	{ "the node was down when a replica was promoted",
+	  { "wwid:a", 1 },
+	  { "wwid:b", 70 },
+	  { { "wwid:a", { "wwid:a", 0, "" } } },
+	  "U" },
+	{ "the same without WWIDs, beside the replica",
+	  { "bus:/1", 0 },
+	  { "bus:/1", 70 },
+	  { { "bus:/1", { "", 0, "" } }, { "bus:/2", { "", 70, "here" } } },
+	  "UO" },
+	{ "a new node took a snapshot from before the label had a WWID",
+	  { "wwid:b", 0 },
+	  { "wwid:a", 1 },
+	  { { "wwid:b", { "", 0, "" } } },
+	  "U" },
+	{ "the disk has no WWID on this node",
+	  { "bus:/1", 0 },
+	  { "wwid:a", 1 },
+	  { { "bus:/1", { "wwid:a", 0, "" } } },
+	  "O" },
+	{ "an older master dropped the WWID from the label",
+	  { "wwid:a", 0 },
+	  { "wwid:a", 1 },
+	  { { "wwid:a", { "", 0, "" } } },
+	  "O" },
+	{ "the other node missed the promotion",
+	  { "wwid:b", 70 },
+	  { "wwid:a", 1 },
+	  { { "wwid:b", { "wwid:b", 70, "here" } }, { "wwid:a", { "wwid:a", 0, "" } } },
+	  "OU" },
+};
+
+START_TEST(nodes_learn_from_each_other)
+{
+	const struct identity_policy policy = { "here", true };
+	struct identity_known known = reports[_i].known;
+	char verdicts[DEVICES + 1];
+
+	(void)identity_learn(&policy, &reports[_i].known, &reports[_i].peer, &known);
+	judge(&policy, &known, reports[_i].device, "1.1.a", verdicts);
+	ck_assert_msg(strcmp(verdicts, reports[_i].verdicts) == 0, "%s: %s, not %s",
+		      reports[_i].what, verdicts, reports[_i].verdicts);
+}
+END_TEST
+
 /* verdicts has a letter for each group: Granted, Taken, Superseded, Contested. */
 static const struct {
 	struct name_claim claims[2];
@@ -161,6 +214,7 @@ int main(void)
 	tcase_add_loop_test(all, copies_are_told_from_disks, 0, VX_COUNT_OF(cases));
 	tcase_add_test(all, wwids_may_differ_by_node);
 	tcase_add_test(all, a_free_disk_may_move);
+	tcase_add_loop_test(all, nodes_learn_from_each_other, 0, VX_COUNT_OF(reports));
 	tcase_add_loop_test(all, one_group_gets_a_name, 0, VX_COUNT_OF(names));
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
