@@ -215,6 +215,13 @@ static void fuse_open(struct fuse_slot *slot, const struct fuse_in_header *in)
 	}
 	slot->ask.write = (args.flags & O_ACCMODE) != O_RDONLY;
 	slot->ask.look = fuse_is_look(args.flags);
+
+	int rc = slot->ask.write ? fuse_files_open(&slot->server->files, slot->ask.pid) : 0;
+
+	if (rc != 0) {
+		fuse_refuse(slot, rc);
+		return;
+	}
 	fuse_ask_main(slot, FUSE_ASK_OPEN);
 }
 

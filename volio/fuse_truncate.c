@@ -35,6 +35,15 @@ static void file_extend(struct fuse_files *files, struct fuse_file *file, uint64
 	}
 }
 
+int fuse_files_open(struct fuse_files *files, pid_t thread)
+{
+	if (!files->shrunk || thread == 0 || files->emptied_by != thread) {
+		return 0;
+	}
+	files->emptied_by = 0;
+	return -ESPIPE;
+}
+
 void fuse_files_add(struct fuse_files *files, struct fuse_file *file)
 {
 	file->truncated = false;
@@ -82,6 +91,7 @@ int fuse_files_resize(struct fuse_files *files, uint64_t handle, pid_t thread, u
 	}
 	if (size < (truncated ? file->apparent_size : volume_size)) {
 		files->shrunk = true;
+		files->emptied_by = file != NULL && handle != 0 && size == 0 ? file->thread : 0;
 		if (file != NULL) {
 			files->truncated += !truncated;
 			file->truncated = true;

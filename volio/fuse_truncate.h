@@ -32,7 +32,14 @@ struct fuse_files {
 	LIST_HEAD(, fuse_file) list; /* the newest first */
 	uint32_t truncated;	     /* of them */
 	bool shrunk;		     /* no write has followed the last truncation */
+	pid_t emptied_by; /* if shrunk: who opened the file that ftruncate() emptied, or 0 */
 };
+
+/*
+ * Judges an open for writing. Returns 0, or -ESPIPE once if the thread has just emptied the file
+ * through another descriptor: it takes the volume for a new file that holds only zeroes.
+ */
+int fuse_files_open(struct fuse_files *files, pid_t thread);
 
 void fuse_files_add(struct fuse_files *files, struct fuse_file *file);
 

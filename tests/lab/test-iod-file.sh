@@ -43,6 +43,9 @@ echo "# copies (V65)"
 for name in start middle end empty; do
 	image=/var/tmp/$name
 	check "$name: qemu-img convert" copies "$image" "qemu-img convert -O raw $image $FILE"
+	for mode in falloc full; do
+		check "$name: ... preallocation=$mode" copies_or_fails "$image" "qemu-img convert -O raw -o preallocation=$mode $image $FILE"
+	done
 	check "$name: nbdcopy" copies "$image" "nbdcopy $image $FILE"
 	check "$name: cp --sparse=never" copies "$image" "cp --sparse=never $image $FILE"
 	check "$name: cp" copies_or_fails "$image" "cp $image $FILE"
