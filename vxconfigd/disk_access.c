@@ -28,12 +28,18 @@ static Vx__DiskAccess *access_make(struct configd *configd)
 	return report;
 }
 
+static bool access_is_new(struct cview *cluster, const Vx__DiskAccess *report)
+{
+	const struct peer *self = cview_peer(cluster, cluster->self);
+
+	return self == NULL || self->access == NULL || !proto_equal(self->access, report);
+}
+
 /* A vxconfigd that was restarted has no reports, so they are repeated for as long as they matter.
  */
 static bool access_is_due(struct cview *cluster, const Vx__DiskAccess *report)
 {
-	const struct peer *self = cview_peer(cluster, cluster->self);
-	bool due = self == NULL || self->access == NULL || !proto_equal(self->access, report);
+	bool due = access_is_new(cluster, report);
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {
 		due |= cluster->peer[i].access != NULL && cluster->peer[i].access->n_missing > 0;
@@ -62,6 +68,15 @@ void disk_access_receive(struct configd *configd, uint32_t from, const Vx__DiskA
 		proto_free(peer->access);
 		peer->access = proto_clone(report);
 	}
+	/* The sender needs this node's report too, which may not name a new group yet. */
+	if (from != configd->cluster.self && report->n_missing > 0) {
+		Vx__DiskAccess *own = access_make(configd);
+
+		if (access_is_new(&configd->cluster, own)) {
+			disk_access_report(configd);
+		}
+		proto_free(own);
+	}
 }
 
 static bool access_lists(char *const *list, size_t count, const char *id)
@@ -77,12 +92,17 @@ static bool access_lists(char *const *list, size_t count, const char *id)
 bool disk_access_is_lost(const struct group *group, const char *diskid)
 {
 	const struct cview *cluster = &group->configd->cluster;
+	bool all_report = cluster->view != NULL &&
+			  cluster->view->protocol >= VX_PROTOCOL_IDENTITY && group_is_shared(group);
 	bool lost = false;
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {
 		const Vx__DiskAccess *report = cluster->peer[i].access;
 
 		if (report == NULL || !access_lists(report->dgid, report->n_dgid, group->dgid)) {
+			if (all_report && cluster->peer[i].up) {
+				return false;
+			}
 			continue;
 		}
 		if (!access_lists(report->missing, report->n_missing, diskid)) {

@@ -189,7 +189,7 @@ check "the master looks" on "$(master_node)" vxdctl enable
 check "the idle mirror waits for it" stays 3 plex_is 01 "ENABLED \(ACTIVE\|NODEVICE\)" idle
 check "d1 is back" lab_everywhere disk-heal d1
 wait_for 60 "the group is enabled" group_enabled
-check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
+wait_for 30 "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
 check "the configuration is the same everywhere" same_config
 
 echo "# a disk that hangs on the master is not gone"
