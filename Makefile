@@ -8,6 +8,7 @@
 #   make FAULTS=1       daemons that can be stopped at points (build-faults/)
 #   make PROTOCOL_MAX=10 a program of an older cluster protocol (build-p10/)
 #   make install DESTDIR=/tmp/root [PREFIX=/usr]
+#   make deb [SUITE=bookworm|trixie]  Debian packages (build/deb/SUITE/)
 
 PREFIX ?= /usr
 DESTDIR ?=
@@ -38,7 +39,7 @@ export LAB_BUILD ?= $(B)
 LDFLAGS += $(if $(findstring clang,$(CC)),,-static-libasan -static-libubsan)
 UNIT_ENV := UBSAN_OPTIONS=halt_on_error=1 LIMIT=1800 CK_TIMEOUT_MULTIPLIER=10
 endif
-VERSION := 0.1.0
+VERSION := 0.2.0
 export PATH := $(PATH):/usr/sbin:/sbin
 
 comma := ,
@@ -74,21 +75,28 @@ CMDS := $(patsubst vxconfigd/cmd/%.c,$(B)/bin/%,$(CMD_MAIN))
 TOOLS := $(foreach t,$(TOOL_MAIN),$(B)/tests/$(notdir $(t:.c=)))
 UNITS := $(patsubst tests/unit/%.c,$(B)/tests/%,$(UNIT_MAIN))
 
-.PHONY: all build deps demo check check-unit check-lab check-lint check-faults check-crash check-data bench bench-control install clean help
+.PHONY: all build programs deps demo check check-unit check-lab check-lint check-faults check-crash check-data bench bench-control clean help
 .DELETE_ON_ERROR:
 .SECONDARY:
 all: build
 
-build: $(DAEMONS) $(CMDS) $(TOOLS)
+# What is installed; build adds the programs of the tests.
+programs: $(DAEMONS) $(CMDS)
+build: programs $(TOOLS)
 
 help:
-	@sed -n '3,10s/^# \{0,1\}//p' Makefile
-	@echo 'targets: deps build demo check check-unit check-lab check-lint check-faults check-crash check-data check-sim check-sim-exhaustive check-datasim check-mutants check-mutants-short released sim datasim bench bench-control install clean'
+	@sed -n '3,11s/^# \{0,1\}//p' Makefile
+	@echo 'targets: deps build demo check check-unit check-lab check-lint check-faults check-crash check-data check-sim check-sim-exhaustive check-datasim check-mutants check-mutants-short released sim datasim bench bench-control check-vm check-packages deb rpm dist install uninstall clean'
 
 # Everything comes after the schema: with another compiler all is made anew.
 .PHONY: always
 $(PLAIN)/schema/compiler: always
 	$(Q)mkdir -p $(@D) && echo '$(CC)' | cmp -s - $@ || echo '$(CC)' >$@
+
+# The files that print the version are compiled again when it changes.
+$(PLAIN)/schema/version: always
+	$(Q)mkdir -p $(@D) && echo '$(VERSION)' | cmp -s - $@ || echo '$(VERSION)' >$@
+$(call obj,$(shell grep -rl --include='*.c' VXHA_VERSION agent base cpg packaging tests volio vxconfigd)): $(PLAIN)/schema/version
 
 $(PB): base/vxha.proto $(PLAIN)/schema/compiler
 	$(call say,PROTO,$<)
@@ -96,7 +104,7 @@ $(PB): base/vxha.proto $(PLAIN)/schema/compiler
 
 $(PLAIN)/schema/vxha.pb-c.o: $(PB)
 	$(call say,CC,$<)
-	$(Q)$(CC) -O2 -g -w $(if $(SAN),-fsanitize=$(SAN)) -c -o $@ $<
+	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -w -c -o $@ $<
 
 $(PLAIN)/obj/%.o: %.c $(PB)
 	$(call say,CC,$<)
@@ -291,17 +299,8 @@ stage: build
 	+$(Q)$(again) install DESTDIR=$(CURDIR)/$(B)/root PREFIX=/usr >/dev/null
 	$(if $(SAN),+$(Q)$(again) SAN= stage)
 
-OCF_DIR := $(PREFIX)/lib/ocf/resource.d/vxha
-COMPLETION := $(PREFIX)/share/bash-completion/completions
-install: build
-	$(Q)install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)$(OCF_DIR) $(DESTDIR)$(COMPLETION) $(DESTDIR)/etc/vxha \
-		$(foreach s,5 7 8,$(DESTDIR)$(PREFIX)/share/man/man$(s))
-	$(Q)install -m 755 $(DAEMONS) $(CMDS) $(DESTDIR)$(PREFIX)/sbin/
-	$(Q)install -m 755 $(wildcard ocf/vx* ocf/.vx*) $(DESTDIR)$(OCF_DIR)/
-	$(Q)for s in 5 7 8; do install -m 644 man/*.$$s $(DESTDIR)$(PREFIX)/share/man/man$$s/ || exit 1; done
-	$(Q)install -m 644 packaging/bash-completion/vxha $(DESTDIR)$(COMPLETION)/
-	$(Q)for f in $(notdir $(CMDS)) vxclustadm; do ln -sf vxha $(DESTDIR)$(COMPLETION)/$$f; done
-	$(Q)[ -e $(DESTDIR)/etc/vxha/vxha.conf ] || install -m 644 packaging/vxha.conf $(DESTDIR)/etc/vxha/
+include packaging/install.mk packaging/packages.mk
+-include tests/vm/vm.mk
 
 clean:
 	$(Q)rm -rf build build-p* build-san build-faults build-san-faults

@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# make install and make uninstall. Both packages are filled by make install, and both targets read the one list below.
+
+OCF_DIR := $(PREFIX)/lib/ocf/resource.d/vxha
+COMPLETION := $(PREFIX)/share/bash-completion/completions
+DOC_DIR := $(PREFIX)/share/doc/vxha
+
+# An entry is one word, MODE:SOURCE:DESTINATION. $(call entries,MODE,DIRECTORY,SOURCES) keeps the names of the sources.
+entry = $(1):$(2):$(3)
+entries = $(foreach f,$(3),$(call entry,$(1),$(f),$(2)/$(notdir $(f))))
+field = $(word $(1),$(subst :, ,$(2)))
+
+EXAMPLES := $(wildcard crm-examples/*.crm crm-examples/*.md crm-examples/*.conf)
+INSTALLED := \
+	$(call entries,755,$(PREFIX)/sbin,$(DAEMONS) $(CMDS)) \
+	$(call entries,755,$(OCF_DIR),$(wildcard ocf/vx* ocf/.vx*)) \
+	$(foreach s,5 7 8,$(call entries,644,$(PREFIX)/share/man/man$(s),$(wildcard man/*.$(s)))) \
+	$(call entries,644,$(COMPLETION),packaging/bash-completion/vxha) \
+	$(call entry,644,packaging/sysusers.conf,$(PREFIX)/lib/sysusers.d/vxha.conf) \
+	$(call entry,644,packaging/tmpfiles.conf,$(PREFIX)/lib/tmpfiles.d/vxha.conf) \
+	$(call entries,644,$(DOC_DIR),README.md $(wildcard docs/*.md)) \
+	$(call entries,644,$(DOC_DIR)/examples,$(EXAMPLES)) \
+	$(call entries,755,$(DOC_DIR)/examples,$(wildcard crm-examples/*.sh))
+COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
+# The administrator's files: install never replaces one, and uninstall keeps one that was edited.
+CONFIGURATION := \
+	$(call entry,644,packaging/vxha.conf,/etc/vxha/vxha.conf) \
+	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha)
+OWN_DIRS := $(OCF_DIR) $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
+
+destination = $(DESTDIR)$(call field,3,$(1))
+# install(1) makes a new file, so a daemon that runs keeps its old program.
+install_entry = install -D -m $(call field,1,$(1)) $(call field,2,$(1)) "$(call destination,$(1))"
+define newline
+
+
+endef
+
+.PHONY: install uninstall
+install: $(foreach e,$(INSTALLED),$(call field,2,$(e)))
+	$(foreach e,$(INSTALLED),$(Q)$(call install_entry,$(e))$(newline))
+	$(foreach l,$(COMPLETION_LINKS),$(Q)ln -sf vxha "$(DESTDIR)$(l)"$(newline))
+	$(foreach e,$(CONFIGURATION),$(Q)[ -e "$(call destination,$(e))" ] || $(call install_entry,$(e))$(newline))
+
+uninstall:
+	$(Q)rm -f $(foreach e,$(INSTALLED),"$(call destination,$(e))") $(foreach l,$(COMPLETION_LINKS),"$(DESTDIR)$(l)")
+	$(foreach e,$(CONFIGURATION),$(Q)! cmp -s $(call field,2,$(e)) "$(call destination,$(e))" || rm "$(call destination,$(e))"$(newline))
+	$(foreach d,$(OWN_DIRS),$(Q)[ ! -d "$(DESTDIR)$(d)" ] || rmdir --ignore-fail-on-non-empty "$(DESTDIR)$(d)"$(newline))
