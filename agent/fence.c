@@ -13,8 +13,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "agent/child.h"
 #include "agent/fence_text.h"
+#include "base/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"
@@ -169,19 +169,12 @@ static void fence_on_timeout(void *ctx)
 static void fence_helper_path(char out[PATH_MAX])
 {
 	const char *path = secure_getenv("VXHA_FENCE_HELPER");
-	ssize_t length = path != NULL ? -1 : readlink("/proc/self/exe", out, PATH_MAX - 1);
 
 	if (path != NULL) {
 		snprintf(out, PATH_MAX, "%s", path);
-		return;
+	} else {
+		child_path_beside(FENCE_HELPER, out);
 	}
-	while (length > 0 && out[length - 1] != '/') {
-		length--;
-	}
-	if (length < 0 || (size_t)length + sizeof(FENCE_HELPER) > PATH_MAX) {
-		length = 0; /* looked up in PATH */
-	}
-	memcpy(out + length, FENCE_HELPER, sizeof(FENCE_HELPER));
 }
 
 static int fence_helper_spawn(struct fence *fence)

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "agent/child.h"
+#include "base/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

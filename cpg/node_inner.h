@@ -3,9 +3,9 @@
 #ifndef VX_CPG_NODE_INNER_H
 #define VX_CPG_NODE_INNER_H
 
-#include "agent/child.h"
 #include "agent/fence.h"
 #include "agent/pacemaker.h"
+#include "base/child.h"
 #include "base/ipc.h"
 #include "base/timeouts.h"
 #include "base/worker.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * agent/pacemaker and agent/child: what the tools are called with, in which order, what happens
+ * agent/pacemaker and base/child: what the tools are called with, in which order, what happens
  * when they fail, hang, are missing or print too much. The tools are scripts in a folder of PATH.
  */
 #include "agent/pacemaker.h"
@@ -15,7 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "agent/child.h"
+#include "base/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/timeouts.h"

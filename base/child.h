@@ -5,8 +5,8 @@
  * posix_spawn with a clean environment (PATH, LC_ALL=C, VXHA_*), no descriptor of ours, default signals;
  * reaped by pidfd in the loop. Main thread only.
  */
-#ifndef VX_AGENT_CHILD_H
-#define VX_AGENT_CHILD_H
+#ifndef VX_BASE_CHILD_H
+#define VX_BASE_CHILD_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -41,5 +41,14 @@ int child_spawn(struct loop *loop, const struct child_spec *spec,
 void child_kill(struct child *child);
 /* No ended() any more; the program goes on. For the end of our own process. */
 void child_forget(struct child *child);
+
+/* Fills out_path (PATH_MAX) with the program of that name in the running program's directory. */
+void child_path_beside(const char *name, char *out_path);
+/*
+ * Runs the program to its end, for a process that has no loop and may block. Fills out_text (size
+ * bytes, may be 0) with the start of its output. Returns its exit code; -ETIMEDOUT; -EINTR if a
+ * signal ended it; or the error of child_spawn().
+ */
+int child_run(const struct child_spec *spec, char *out_text, size_t size);
 
 #endif
