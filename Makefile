@@ -72,6 +72,7 @@ L := $(B)/lib
 
 DAEMONS := $(foreach m,$(MAIN_cpg) $(MAIN_volio) $(MAIN_vxconfigd) $(MAIN_agent),$(if $(wildcard $(m)),$(B)/bin/$(notdir $(m:.c=))))
 CMDS := $(patsubst vxconfigd/cmd/%.c,$(B)/bin/%,$(CMD_MAIN))
+UDEV_PROBE := $(B)/udev/vxha_id
 TOOLS := $(foreach t,$(TOOL_MAIN),$(B)/tests/$(notdir $(t:.c=)))
 UNITS := $(patsubst tests/unit/%.c,$(B)/tests/%,$(UNIT_MAIN))
 
@@ -81,7 +82,7 @@ UNITS := $(patsubst tests/unit/%.c,$(B)/tests/%,$(UNIT_MAIN))
 all: build
 
 # What is installed; build adds the programs of the tests.
-programs: $(DAEMONS) $(CMDS)
+programs: $(DAEMONS) $(CMDS) $(UDEV_PROBE)
 build: programs $(TOOLS)
 
 help:
@@ -138,6 +139,8 @@ $(B)/bin/vxclustadm: $(call obj,$(MAIN_agent)) $(NEED_agent)
 $(B)/bin/vxiod: $(call obj,$(MAIN_volio)) $(NEED_volio)
 	$(call link)
 $(B)/bin/vxconfigd: $(call obj,$(MAIN_vxconfigd)) $(NEED_vxconfigd)
+	$(call link)
+$(UDEV_PROBE): $(call obj,packaging/udev/vxha_id.c) $(NEED_vxconfigd)
 	$(call link)
 $(CMDS): $(B)/bin/%: $(PLAIN)/obj/vxconfigd/cmd/%.o $(NEED_cmd)
 	$(call link)

@@ -5,6 +5,8 @@
 OCF_DIR := $(PREFIX)/lib/ocf/resource.d/vxha
 COMPLETION := $(PREFIX)/share/bash-completion/completions
 DOC_DIR := $(PREFIX)/share/doc/vxha
+UNIT_DIR := $(PREFIX)/lib/systemd/system
+DROP_IN_DIR := $(UNIT_DIR)/resource-agents-deps.target.d
 
 # An entry is one word, MODE:SOURCE:DESTINATION. $(call entries,MODE,DIRECTORY,SOURCES) keeps the names of the sources.
 entry = $(1):$(2):$(3)
@@ -12,7 +14,13 @@ entries = $(foreach f,$(3),$(call entry,$(1),$(f),$(2)/$(notdir $(f))))
 field = $(word $(1),$(subst :, ,$(2)))
 
 EXAMPLES := $(wildcard crm-examples/*.crm crm-examples/*.md crm-examples/*.conf)
-INSTALLED := \
+# These files name other files by @PREFIX@.
+TEMPLATES := \
+	$(call entries,644,$(PREFIX)/lib/udev/rules.d,$(wildcard packaging/udev/*.rules)) \
+	$(call entries,644,$(UNIT_DIR),packaging/systemd/vxha-shutdown.service)
+INSTALLED := $(TEMPLATES) \
+	$(call entries,755,$(PREFIX)/lib/udev,$(UDEV_PROBE)) \
+	$(call entry,644,packaging/systemd/resource-agents-deps.conf,$(DROP_IN_DIR)/vxha.conf) \
 	$(call entries,755,$(PREFIX)/sbin,$(DAEMONS) $(CMDS)) \
 	$(call entries,755,$(OCF_DIR),$(wildcard ocf/vx* ocf/.vx*)) \
 	$(foreach s,5 7 8,$(call entries,644,$(PREFIX)/share/man/man$(s),$(wildcard man/*.$(s)))) \
@@ -27,7 +35,7 @@ COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
 CONFIGURATION := \
 	$(call entry,644,packaging/vxha.conf,/etc/vxha/vxha.conf) \
 	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha)
-OWN_DIRS := $(OCF_DIR) $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
+OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
 
 destination = $(DESTDIR)$(call field,3,$(1))
 # install(1) makes a new file, so a daemon that runs keeps its old program.
@@ -40,6 +48,7 @@ endef
 .PHONY: install uninstall
 install: $(foreach e,$(INSTALLED),$(call field,2,$(e)))
 	$(foreach e,$(INSTALLED),$(Q)$(call install_entry,$(e))$(newline))
+	$(Q)sed -i 's|@PREFIX@|$(PREFIX)|g' $(foreach e,$(TEMPLATES),"$(call destination,$(e))")
 	$(foreach l,$(COMPLETION_LINKS),$(Q)ln -sf vxha "$(DESTDIR)$(l)"$(newline))
 	$(foreach e,$(CONFIGURATION),$(Q)[ -e "$(call destination,$(e))" ] || $(call install_entry,$(e))$(newline))
 

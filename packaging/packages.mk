@@ -7,6 +7,15 @@ SUITE ?=
 # Counts the builds of one version: a package with a higher one upgrades the other.
 REVISION ?= 1
 
-.PHONY: deb
+.PHONY: deb rpm dist check-packages
+dist:
+	$(Q)packaging/build-dist $(VERSION)
+
+rpm: dist
+	$(Q)packaging/build-rpm $(VERSION) $(REVISION)
+
+check-packages:
+	$(Q)tests/packages/run
+
 deb:
 	$(Q)packaging/build-deb $(VERSION) $(REVISION) $(SUITE)

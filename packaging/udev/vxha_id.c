@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * vxha_id DEVICE - tells udev what a block device is to vxha, as KEY=VALUE lines (61-vxha.rules).
+ *
+ *	VXHA_VOLUME=1		a volume, or a device on top of one; it is not opened
+ *	VXHA_DIGEST		any other device that was read (vxconfigd/disk_udev.h)
+ *	VXHA_DISK_ID		a member disk ...
+ *	VXHA_GROUP		... in this disk group
+ *	VXHA_LABELS		... with so many valid copies of its label: 1 or 2
+ *
+ * The program reads 8 KiB past the page cache. It opens the device neither for writing nor
+ * exclusively. Exit status: 0 it knows; 1 the device cannot be read or does not answer; 2 usage.
+ */
+#include <ctype.h>
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdalign.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/errors.h"
+#include "vxconfigd/disk_io.h"
+#include "vxconfigd/disk_label.h"
+#include "vxconfigd/disk_stack.h"
+#include "vxconfigd/disk_udev.h"
+
+/* Far below the 180 s after which udev gives an event up. */
+#define PROBE_TIMEOUT_MS 10000
+
+struct probe {
+	int error;
+	char reason[VX_REASON_MAX];
+	struct disk_label label; /* zeroes if the device has none */
+	unsigned int valid_labels;
+};
+
+static void probe_decode(const uint8_t *blocks, struct probe *probe)
+{
+	struct disk_label_turn turn;
+	struct disk_label label;
+	uint64_t sequence;
+
+	if (disk_label_pick(blocks, &label, &turn, probe->reason) != 0) {
+		return;
+	}
+	probe->label = label;
+	for (size_t i = 0; i < LABEL_BLOCKS; i++) {
+		probe->valid_labels += disk_label_decode(blocks + (i * VX_BLOCK), &label, &sequence,
+							 probe->reason) == 0;
+	}
+}
+
+static void probe_read(const char *path, struct probe *probe)
+{
+	alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
+	struct disk_io *io;
+
+	probe->error = disk_io_open(path, "", DISK_IO_READ, &io, probe->reason);
+	if (probe->error != 0) {
+		return;
+	}
+	if (io->len >= sizeof(blocks) / VX_SECTOR) {
+		probe->error = disk_io_read(io, 0, LABEL_BLOCKS, blocks);
+		if (probe->error == 0) {
+			probe_decode(blocks, probe);
+		} else {
+			snprintf(probe->reason, sizeof(probe->reason), "cannot be read: %s",
+				 vx_strerror(probe->error));
+		}
+	}
+	disk_io_close(io);
+}
+
+static void probe_fail(struct probe *probe, int error, const char *what)
+{
+	probe->error = error;
+	snprintf(probe->reason, sizeof(probe->reason), "%s: %s", what, vx_strerror(error));
+}
+
+/* No signal ends a read of a disk that hangs. So a child reads, and udev does not wait for it. */
+static void probe_read_bounded(const char *path, struct probe *probe)
+{
+	int ends[2];
+	pid_t child = pipe(ends) == 0 ? fork() : -1;
+
+	if (child < 0) {
+		probe_fail(probe, -errno, "cannot start a process");
+		return;
+	}
+	if (child == 0) {
+		close(STDOUT_FILENO);
+		close(STDERR_FILENO);
+		probe_read(path, probe);
+		_exit(write(ends[1], probe, sizeof(*probe)) < 0);
+	}
+	close(ends[1]);
+
+	struct pollfd reply = { .fd = ends[0], .events = POLLIN };
+
+	if (poll(&reply, 1, PROBE_TIMEOUT_MS) != 1 ||
+	    read(ends[0], probe, sizeof(*probe)) != (ssize_t)sizeof(*probe)) {
+		probe_fail(probe, -ETIMEDOUT, "does not answer");
+		kill(child, SIGKILL);
+	}
+	close(ends[0]);
+}
+
+/* Anyone may have written the label, so its texts must not be able to add a line. */
+static void property_print(const char *key, const char *value)
+{
+	if (value[0] == '\0') {
+		return;
+	}
+	printf("%s=", key);
+	for (const char *at = value; *at != '\0'; at++) {
+		putchar(isalnum((unsigned char)*at) || strchr("-_.", *at) != NULL ? *at : '_');
+	}
+	putchar('\n');
+}
+
+int main(int argc, char **argv)
+{
+	char digest[DISK_UDEV_DIGEST_SIZE];
+	struct probe probe = { 0 };
+
+	if (argc != 2 || argv[1][0] == '-') {
+		fputs("usage: vxha_id DEVICE\n", stderr);
+		return 2;
+	}
+	if (disk_stack_is_own(argv[1])) {
+		property_print("VXHA_VOLUME", "1");
+		return 0;
+	}
+	probe_read_bounded(argv[1], &probe);
+	if (probe.error != 0) {
+		fprintf(stderr, "vxha_id: %s: %s\n", argv[1], probe.reason);
+		return 1;
+	}
+	disk_udev_digest(&probe.label, digest);
+	property_print(DISK_UDEV_DIGEST_PROPERTY, digest);
+	if (probe.valid_labels > 0) {
+		property_print("VXHA_DISK_ID", probe.label.diskid);
+		property_print("VXHA_GROUP", probe.label.group);
+		printf("VXHA_LABELS=%u\n", probe.valid_labels);
+	}
+	return 0;
+}
