@@ -1,0 +1,108 @@
+# frozen_string_literal: true
+
+# SPDX-License-Identifier: GPL-2.0-or-later
+
+require 'fileutils'
+require 'json'
+require 'openssl'
+
+# The settings and the addresses of the lab. Settings come from the environment, and are remembered while any of the
+# lab's machines exists, so that later commands need no variables.
+class VxhaLab
+  Error = Class.new(StandardError)
+
+  # A setting that is fixed cannot change while machines exist.
+  Setting = Struct.new(:default, :pattern, :expected, :fixed)
+  SETTINGS = {
+    'NODES' => Setting.new('2', /\A[23]\z/, '2 or 3', true),
+    'TOOL' => Setting.new('pcs', /\A(pcs|crm)\z/, 'pcs or crm', false),
+    'FENCE' => Setting.new('sbd', /\A(sbd|scsi)\z/, 'sbd or scsi', true),
+    'BOX' => Setting.new('debian/bookworm64', /\A\S+\z/, 'the name of a box', true),
+    'DEBS' => Setting.new('build/deb', /./, 'a directory', false),
+    'MEMORY' => Setting.new('1536', /\A[1-9]\d{3,5}\z/, 'a number of MiB from 1000', false),
+    'CPUS' => Setting.new('2', /\A[1-9]\d?\z/, 'a number from 1 to 99', false),
+    'PCSD' => Setting.new('yes', /\A(yes|no)\z/, 'yes or no', false),
+    'DRIVER' => Setting.new('kvm', /\A(kvm|qemu)\z/, 'kvm or qemu', true),
+    'SLOW' => Setting.new('1', /\A[1-4]\z/, 'a number from 1 to 4', true)
+  }.freeze
+  NUMBERS = %w[NODES MEMORY CPUS SLOW].freeze
+  NETWORKS = %w[vxha-ring vxha-path1 vxha-path2].freeze
+
+  def initialize(state_directory, environment)
+    @directory = File.join(state_directory, 'vxha')
+    stored = Dir.glob('machines/*/*/id', base: state_directory).empty? ? {} : stored_values
+    @values = SETTINGS.to_h { |name, setting| [name, choose(name, setting, environment[name], stored[name])] }
+  end
+
+  def [](name)
+    NUMBERS.include?(name) ? Integer(@values.fetch(name)) : @values.fetch(name)
+  end
+
+  def nodes
+    (1..self['NODES']).map { |number| "node#{number}" }
+  end
+
+  def machines
+    ['san', *nodes]
+  end
+
+  # The scripts in provision/ that a machine runs.
+  def roles(machine)
+    return %w[san] if machine == 'san'
+
+    machine == nodes.last ? %w[node cluster] : %w[node]
+  end
+
+  def interfaces(machine)
+    host = 10 + machines.index(machine)
+    NETWORKS.each_with_index.map do |network, subnet|
+      { network: network, ip: "10.93.#{subnet}.#{host}", mac: "52:54:00:93:0#{subnet}:#{host}" }
+    end
+  end
+
+  # Each machine gets the files of this directory.
+  def upload_directory
+    File.join(@directory, 'upload').tap { |directory| FileUtils.mkdir_p(directory) }
+  end
+
+  def save
+    File.write(File.join(upload_directory, 'vxha-lab.conf'), guest_settings)
+    File.write(settings_file, JSON.pretty_generate(@values))
+    key = File.join(upload_directory, 'id_ecdsa')
+    File.write(key, OpenSSL::PKey::EC.generate('prime256v1').to_pem, perm: 0o600) unless File.exist?(key)
+  end
+
+  private
+
+  def settings_file
+    File.join(@directory, 'settings.json')
+  end
+
+  def stored_values
+    JSON.parse(File.read(settings_file))
+  rescue Errno::ENOENT
+    {}
+  rescue JSON::ParserError
+    raise Error, "#{settings_file} is damaged. Remove it, and give the variables of the first `vagrant up` again."
+  end
+
+  def choose(name, setting, given, stored)
+    return stored || setting.default if given.to_s.empty?
+    raise Error, "#{name}=#{given} is not valid: expected #{setting.expected}." unless setting.pattern.match?(given)
+    return given unless setting.fixed && stored && stored != given
+
+    raise Error, "the machines were made with #{name}=#{stored}. For #{name}=#{given}, first run `vagrant destroy` " \
+                 'without that variable.'
+  end
+
+  def guest_settings
+    san, *portals = interfaces('san').map { |nic| nic[:ip] }
+    <<~SETTINGS
+      NODES="#{nodes.map { |node| "#{node}=#{interfaces(node).first[:ip]}" }.join(' ')}"
+      QNETD=#{san}
+      PORTALS="#{portals.join(' ')}"
+      #{%w[TOOL FENCE PCSD SLOW].map { |name| "#{name}=#{self[name]}" }.join("\n")}
+      DEBS=/opt/vxha-debs
+    SETTINGS
+  end
+end
