@@ -1,0 +1,69 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# GFS2 with DLM on a mirrored volume: appends from both nodes, with a bare disk as the control, and a power-off.
+#
+#	n1, n2 -- /mnt/volume -- data/shared -- LUNs 1 and 2
+#	       \- /mnt/bare ------------------- LUN 3
+# shellcheck source=tests/vm/testlib.sh
+. "$(dirname "$0")/testlib.sh"
+
+DEVICE=/dev/vx/blk/data/shared
+
+# append_from_all FILE [lock]: sets 'written' and 'lost', which count records.
+append_from_all() {
+	local counts
+
+	counts=$(on_all "file-load append $1 20 ${2:-}") || return
+	written=$(($(paste -sd + <<<"$counts")))
+	lost=$((written - $(on n1 "tr -d '\\0' <$1 | grep -E '^n[0-9] [0-9]{12}\$' | sort -u | wc -l")))
+}
+
+files_of() {
+	wc -l <"$STATE/share/files.$1"
+}
+
+has_files() {
+	[ "$(files_of "$1")" -ge "$2" ]
+}
+
+vm_start 2 --luns 3
+cluster_start
+check "a shared group is made" make_group data 1 2
+check "a mirrored block volume is made" make_volume data shared 128m block=on
+check "DLM is configured" add_clone vxdg-data dlm ocf:pacemaker:controld
+wait_for 600 "DLM runs on both nodes" runs_everywhere dlm
+check "GFS2 is made on the volume and on the bare disk" on n1 "
+	mkfs.gfs2 -O -K -p lock_dlm -t lab:volume -j 2 -J 8 $DEVICE; mkfs.gfs2 -O -K -p lock_dlm -t lab:bare -j 2 -J 8 $(lun 3)"
+check "its mount is configured" add_clone dlm fs ocf:heartbeat:Filesystem device=$DEVICE directory=/mnt/volume fstype=gfs2
+wait_for 600 "Pacemaker mounts the volume on both nodes" runs_everywhere fs
+check "both nodes mount the bare disk" on_all "mkdir /mnt/bare; mount -t gfs2 $(lun 3) /mnt/bare"
+
+# GFS2 reads the file's size under a lock that it drops before the write; see gfs2_file_write_iter() in Linux.
+declare -A unlocked_lost
+for place in volume bare; do
+	check "both nodes append to one file ($place)" append_from_all "/mnt/$place/unlocked"
+	note "without flock, $lost of $written appended records were overwritten ($place)"
+	unlocked_lost[$place]=$lost
+	check "both nodes append under flock ($place)" append_from_all "/mnt/$place/locked" lock
+	expect "under flock none of $written records is lost ($place)" test "$lost" = 0
+done
+expect "the volume loses unlocked appends only if the bare disk does" \
+	test "${unlocked_lost[volume]}" = 0 -o "${unlocked_lost[bare]}" -gt 0
+check "the bare disk is unmounted" on_all umount /mnt/bare
+
+check "both nodes create files" on_all ': >/share/files.$HOSTNAME
+	setsid file-load create /mnt/volume /share/files.$HOSTNAME >/share/load.$HOSTNAME 2>&1 & echo $! >/run/load.pid'
+wait_for 600 "each has created 40" each_node has_files 40
+vm off n2
+NODES=n1
+wait_for 300 "n1 goes on alone" members_are n1 n1
+wait_for 600 "n1 creates files again" has_files n1 $(($(files_of n1) + 20))
+check "n1 saw no error" on n1 'kill $(cat /run/load.pid)'
+check "all $(files_of n1) + $(files_of n2) acknowledged files are there" on n1 \
+	'for journal in /share/files.*; do file-load verify /mnt/volume $journal; done'
+check "Pacemaker is told to unmount" on n1 crm_resource -r fs-clone --meta -p target-role -v Stopped
+wait_for 300 "the volume is unmounted" on n1 '! grep /mnt/volume /proc/mounts'
+wait_for 300 "the mirrors are in sync" volume_in_sync data shared
+check "fsck finds nothing" on n1 fsck.gfs2 -n $DEVICE
+check "the mirrors are equal on the LUNs" plexes_equal data shared

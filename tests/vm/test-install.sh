@@ -1,0 +1,75 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Follows docs/install.md word for word on three clean servers, up to the loss of a node.
+#
+#	n1, n2, n3 -- san1, san2 -- two data disks, one sbd disk
+#
+# The test supplies only what the page asks for: names, disks, a watchdog, the package and an apt source.
+# suites: bookworm trixie
+# shellcheck source=tests/vm/testlib.sh
+. "$(dirname "$0")/testlib.sh"
+
+PAGE=$TREE/docs/install.md
+export VM_RUN_LIMIT=2400
+
+# Prints "PROMPT COMMAND" for each command that the page has for the nodes.
+page_commands() {
+	sed -nE 's/^    (all|n[1-3])# /\1 /p' "$PAGE"
+}
+
+# page_output COMMAND: the lines that the page shows below the command.
+page_output() {
+	COMMAND=$1 awk 'shown && /^    / && !/^    [a-z0-9]+# / { print substr($0, 5); next }
+		{ shown = substr($0, index($0, "# ") + 2) == ENVIRON["COMMAND"] }' "$PAGE"
+}
+
+provide_packages() {
+	local lists
+
+	mapfile -t lists < <(page_commands | grep -oP 'apt-get install \K[^|&;]+')
+	mkdir "$STATE/share/"{repo,debs} &&
+		list_packages | xargs cp -t "$STATE/share/debs" && cp "$STATE"/share/debs/* "$STATE/share/repo/" &&
+		"$VM_DIR/mkrepo" "$CACHE" "$STATE/share/repo" "${lists[@]}" '--no-install-recommends open-iscsi' &&
+		on_all 'cp /share/debs/*.deb /root/; echo "deb [trusted=yes] file:/share/repo ./" >/etc/apt/sources.list
+			rm -f /etc/apt/sources.list.d/*'
+}
+
+# One path is enough here, so the servers need no multipath.
+provide_disks() {
+	on_all 'apt-get update -qq; apt-get install -qq -y --no-install-recommends open-iscsi' && login_iscsi 10.91.2.254
+}
+
+# follow PROMPT COMMAND
+follow() {
+	if [ "$1" = all ]; then on_all "$2"; else on "$1" "$2"; fi 2>&1 | tee "$STATE/reply"
+	return "${PIPESTATUS[0]}"
+}
+
+vm_start 3 --clean --luns 3
+check "the servers have no cluster software" on_all '! command -v corosync pacemakerd vxdg'
+check "the servers have the package and an apt source" provide_packages
+check "the servers have the shared disks" provide_disks
+
+mapfile -t commands < <(page_commands)
+check "the page has commands" test ${#commands[@]} -gt 10
+for line in "${commands[@]}"; do
+	prompt=${line%% *} command=${line#* }
+	check "$prompt# $command" follow "$prompt" "$command"
+	# Any node may be the master, so the page's list of members is only an example.
+	case $command in
+	*nidmap) check "all three nodes have joined" members_are n1 n1 n2 n3 ;;
+	*) [ -z "$(page_output "$command")" ] ||
+		check_is "it prints what the page shows" "$(page_output "$command")" "$(cat "$STATE/reply")" ;;
+	esac
+done
+
+check "n3 was reset" is_off n3
+NODES='n1 n2'
+wait_for 300 "n1 and n2 are the members" members_are n1 n1 n2
+check "n1 writes" on n1 'echo "written on n1" | dd of=/dev/vx/dsk/data/vol1 bs=4k seek=1 conv=sync,notrunc,fsync'
+check "n2 reads it" output_has 'written on n1' on n2 'dd if=/dev/vx/dsk/data/vol1 bs=4k skip=1 count=1 | head -n 1'
+wait_for 600 "the mirrors are in sync" volume_in_sync data vol1
+check "the mirrors are equal on the LUNs" plexes_equal data vol1
+check "n3 boots" vm on n3
+wait_for 900 "n3 joins again by itself" members_are n1 n1 n2 n3

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The tests in qemu guests; see tests/vm/README.md.
+
+# The tests to run, such as "sbd gfs2"; the default is all.
+VM_TESTS ?=
+
+.PHONY: check-vm
+check-vm:
+	$(Q)tests/deps
+	+$(Q)$(MAKE) --no-print-directory build/tests/stamp build/tests/stamp_check
+	+$(Q)tests/vm/run $(VM_TESTS)
