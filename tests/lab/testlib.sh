@@ -180,7 +180,7 @@ lab_start() {
 }
 
 lab_suits() {
-	local LAB_NODES=() LAB_DISKS=0 LAB_SIZE=0 LAB_PACEMAKER='' LAB_TOKEN='' nodes=3
+	local LAB_NODES=() LAB_DISKS=0 LAB_SIZE=0 LAB_PACEMAKER='' LAB_TOKEN='' LAB_QDEVICE='' nodes=3
 
 	lab status
 	# shellcheck disable=SC1090
@@ -188,6 +188,7 @@ lab_suits() {
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--pacemaker) [ -n "$LAB_PACEMAKER" ] || return 1 ;;
+		--qdevice) [ -n "$LAB_QDEVICE" ] || return 1 ;;
 		--disks) [ "$LAB_DISKS" -ge "$2" ] || return 1 ;;
 		--size) [ "$LAB_SIZE" -ge "$2" ] || return 1 ;;
 		--token) [ "$LAB_TOKEN" = "$2" ] || return 1 ;;
@@ -201,8 +202,9 @@ lab_suits() {
 	[ "${#LAB_NODES[@]}" = "$nodes" ]
 }
 
+# A quorum device is listed with node id 0, and is no member.
 members_of() {
-	lab run "$1" corosync-quorumtool -l 2>/dev/null | grep -cE '^ +[0-9]+ +[0-9]+ ' || true
+	lab run "$1" corosync-quorumtool -l 2>/dev/null | grep -cE '^ +[1-9][0-9]* +[0-9]+ ' || true
 }
 
 sees_members() {
@@ -284,11 +286,12 @@ fenced_more_than() {
 
 # Plugs all in, boots all, waits until all is as after 'lab up'.
 lab_settle() {
-	local LAB_NODES=() LAB_DISKS=0 LAB_PACEMAKER='' node disk
+	local LAB_NODES=() LAB_DISKS=0 LAB_PACEMAKER='' LAB_QDEVICE='' node disk
 
 	# shellcheck disable=SC1090
 	. "$TEST_DIR/../../build/lab/$LAB/conf"
 	lab autoboot on
+	[ -z "$LAB_QDEVICE" ] || lab heal qnetd
 	for node in "${LAB_NODES[@]}"; do
 		lab heal "$node"
 		for disk in $(seq "$LAB_DISKS"); do

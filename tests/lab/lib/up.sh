@@ -36,7 +36,7 @@ check_machine() {
 
 	[ "$(id -u)" = 0 ] || fatal "the lab needs root"
 	for command in corosync corosync-cmapctl corosync-quorumtool ip flock \
-		${pacemaker:+pacemakerd crm_mon pcs}; do
+		${pacemaker:+pacemakerd crm_mon pcs} ${LAB_QDEVICE:+corosync-qnetd corosync-qdevice}; do
 		command -v "$command" >/dev/null || missing="$missing $command"
 	done
 	[ -z "$missing" ] || fatal "missing on this machine:$missing ('make deps' installs it)"
@@ -50,7 +50,7 @@ write_conf() {
 	local name value
 
 	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS \
-		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK; do
+		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK LAB_QDEVICE LAB_QNET; do
 		value=${!name}
 		printf '%s=%q\n' "$name" "$value"
 	done
@@ -60,11 +60,15 @@ write_conf() {
 
 # How many members node $1 sees; 0 when it does not answer.
 members() {
-	enter "$1" corosync-quorumtool -l 2>/dev/null | grep -cE '^ +[0-9]+ +[0-9]+ ' || true
+	enter "$1" corosync-quorumtool -l 2>/dev/null | grep -cE '^ +[1-9][0-9]* +[0-9]+ ' || true
 }
 
 sees_members() {
 	[ "$(members "$1")" = "$2" ]
+}
+
+has_qdevice_vote() {
+	enter "$1" corosync-quorumtool -s 2>/dev/null | grep -qE '^ +0 +1 +Qdevice$'
 }
 
 # The lab's own copy of what is installed: files are replaced by others when it is installed anew, so
@@ -77,12 +81,13 @@ copy_product() {	# copy_product BUILD-FOLDER TO
 
 # token_slack NODES: the seconds that every wait gets in addition when the lab has another token than its own. That is
 # two changes of membership, of token plus consensus (1.2 tokens) each. Corosync's default token is 3000 ms, and 650 ms
-# more for each node after the second.
+# more for each node after the second. A quorum device with its own timing may hold up each change for 30 s.
 token_slack() {
-	local token_ms=${LAB_TOKEN:-0}
+	local token_ms=${LAB_TOKEN:-0} qdevice_s=0
 
 	[ "$token_ms" != default ] || token_ms=$((3000 + ($1 > 2 ? $1 - 2 : 0) * 650))
-	echo $(((10#$token_ms * 44 + 9999) / 10000))
+	[ -z "$LAB_TOKEN" ] || [ -z "$LAB_QDEVICE" ] || qdevice_s=60
+	echo $(((10#$token_ms * 44 + 9999) / 10000 + qdevice_s))
 }
 
 # Undoes a start that failed or was interrupted.
@@ -103,11 +108,12 @@ lab_up() {
 	local count='' pacemaker='' autoboot=on started=$EPOCHREALTIME name
 	local names
 	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
-	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK
+	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK LAB_QDEVICE='' LAB_QNET=10.77.1
 
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--pacemaker) pacemaker=1 ;;
+		--qdevice) LAB_QDEVICE=1 ;;
 		--4k) LAB_SECTOR=4096 ;;
 		--no-autoboot) autoboot=off ;;
 		--disks | --size)
@@ -137,6 +143,8 @@ lab_up() {
 	done
 	count=${count:-3}
 	check_number "number of nodes" "$count" 1 "${#ALL_NAMES[@]}"
+	[ -z "$LAB_QDEVICE" ] || [ $((10#$count % 2)) = 0 ] ||
+		usage_error "--qdevice needs an even number of nodes, as its algorithm ffsplit does"
 	names=("${ALL_NAMES[@]:0:count}")
 	case $LAB_TOKEN in
 	'' | default) ;;
@@ -168,11 +176,13 @@ lab_up() {
 	for name in "${names[@]}"; do
 		poll $((60 + LAB_SLACK)) - sees_members "$name" "$count" ||
 			fatal "node $name does not see $count members after $((60 + LAB_SLACK)) s"
+		[ -z "$LAB_QDEVICE" ] || poll $((60 + LAB_SLACK)) - has_qdevice_vote "$name" ||
+			fatal "node $name has no vote of the quorum device after $((60 + LAB_SLACK)) s"
 	done
 	[ -z "$pacemaker" ] || pacemaker_start "${names[@]}"
 	trap - EXIT INT TERM HUP
 	echo "lab '$LAB' is up after $(seconds_since "$started") s: nodes ${names[*]}, $LAB_DISKS disks$(
-		[ -z "$pacemaker" ] || echo ", Pacemaker with fencing")"
+		[ -z "$pacemaker" ] || echo ", Pacemaker with fencing")${LAB_QDEVICE:+, a quorum device}"
 }
 
 seconds_since() {

@@ -87,9 +87,10 @@ lab_fence() {
 }
 
 lab_cable() {
-	local node
+	local node=$1
 
-	need_node "$1"
+	need_lab
+	[ "$1" = qnetd ] && [ -n "${LAB_QDEVICE:-}" ] || need_node "$1"
 	enter rack ip link set dev "v$node" "$2"
 }
 
@@ -142,10 +143,18 @@ lab_logs() {
 		set -- "${LAB_NODES[@]}"
 		echo "===== power switch ====="
 		cat "$LAB_STATE/rack.log"
+		if [ -n "${LAB_QDEVICE:-}" ]; then
+			echo "===== qnetd ====="
+			cat "$LAB_STATE/qnetd.log"
+		fi
 	fi
 	for node in "$@"; do
 		enter rack "$LAB_DIR/lib/node-logs" "$node" "$LAB_STATE/rack/nodes/$node"
 	done
+}
+
+cable_of() {
+	if enter rack ip -o link show dev "v$1" | grep -q '[<,]UP[,>]'; then echo ok; else echo cut; fi
 }
 
 lab_status() {
@@ -160,8 +169,7 @@ lab_status() {
 	for name in "${LAB_NODES[@]}"; do
 		id=$((id + 1))
 		power=$(ask status "$name")
-		cable=ok failed='' seen=-
-		enter rack ip -o link show dev "v$name" | grep -q '[<,]UP[,>]' || cable="cut"
+		cable=$(cable_of "$name") failed='' seen=-
 		[ "$power" = off ] || seen=$(members "$name")
 		for disk in $(disks_of "$name"); do
 			[ "$(enter rack "$LAB_BIN/labdisk" state "$LAB_STATE/rack/disks/table" \
@@ -171,6 +179,7 @@ lab_status() {
 		printf '%-5s %-3s %-6s %-6s %-8s %s\n' "$name" "$id" "$power" "$cable" "$seen" \
 			"${failed:- -}"
 	done
+	[ -z "${LAB_QDEVICE:-}" ] || printf '%-5s %-3s %-6s %-6s %-8s %s\n' qnetd - on "$(cable_of qnetd)" - ' -'
 	echo "autoboot is $(ask list | sed 's/^autoboot=\([^ ]*\).*/\1/');" \
 		"disks: $LAB_DISKS of $LAB_SIZE MiB"
 }
