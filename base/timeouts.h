@@ -5,7 +5,13 @@
  * S is the stall that Corosync tolerates: its running token plus consensus time-outs. For so long it may
  * deliver nothing, and then either reports a loss or goes on with the same members. S is 8 s with Corosync's
  * defaults on three nodes and 66 s with a token of 30 s. vxclustd reads S from Corosync, follows it across a
- * reload, and sends it to vxiod and vxconfigd (RingTiming). A time-out is of one of three kinds:
+ * reload, and sends it to vxiod and vxconfigd (RingTiming).
+ *
+ * A quorum device adds its sync_timeout (30 s by default) to S. After each change of the ring Corosync reports
+ * the members at once, but lets no client send, and says nothing of quorum, until corosync-qdevice has
+ * answered or that time is over.
+ *
+ * A time-out is of one of three kinds:
  *
  *   - It waits for a message that Corosync must deliver, or its end aborts the node. S is added to it; it is
  *     marked "+ S" below.
@@ -51,6 +57,10 @@
 #define VX_BASE_TIMEOUTS_H
 
 #define VX_RING_STALL_MAX_MS 3600000 /* S counts up to this, so that sums cannot overflow */
+#define VX_QDEVICE_SYNC_MS 30000 /* Corosync's default of quorum.device.sync_timeout */
+#define VX_SETTINGS_TOOL_MS 10000 /* vxclustadm settings: one tool of Corosync, Pacemaker or sbd */
+#define VX_CHECK_MS 30000	  /* vxdctl check: > 2 x VX_DISK_ANSWER_MS + VX_IO_REPORT_MS */
+#define VX_CHECK_CONF_MS 5000	  /* ... then vxha.conf and the names of its disks */
 #define VX_FENCE_LOOK_MS 1000	  /* between two looks whether a fencing is under way */
 #define VX_FENCE_STUCK_MS 90000	  /* a fencing under way for so long: its originator is gone */
 #define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way; again after a stall */

@@ -146,19 +146,25 @@ uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid)
 #define TIMING_PREFIX "runtime.config.totem."
 #define TIMING_TOKEN TIMING_PREFIX "token"
 #define TIMING_CONSENSUS TIMING_PREFIX "consensus"
+#define QDEVICE_PREFIX "quorum.device."
+#define QDEVICE_MODEL QDEVICE_PREFIX "model"
+#define QDEVICE_SYNC QDEVICE_PREFIX "sync_timeout"
 
 struct corosync_timing {
 	struct loop *loop;
 	cmap_handle_t handle;
 	int fd; /* -1: Corosync is gone */
 	uint32_t token_ms, consensus_ms;
+	bool has_qdevice;
+	uint32_t qdevice_sync_ms;
 	void (*changed)(void *ctx);
 	void *ctx;
 };
 
 uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
 {
-	uint64_t stall_ms = (uint64_t)timing->token_ms + timing->consensus_ms;
+	uint64_t stall_ms = (uint64_t)timing->token_ms + timing->consensus_ms +
+			    (timing->has_qdevice ? timing->qdevice_sync_ms : 0);
 
 	return stall_ms < VX_RING_STALL_MAX_MS ? (uint32_t)stall_ms : VX_RING_STALL_MAX_MS;
 }
@@ -172,8 +178,14 @@ static void timing_on_key(cmap_handle_t handle, cmap_track_handle_t track, int32
 
 	(void)handle;
 	(void)track;
-	(void)event;
 	(void)old_value;
+	if (strcmp(key, QDEVICE_MODEL) == 0) {
+		timing->has_qdevice = event != CMAP_TRACK_DELETE;
+	}
+	if (strcmp(key, QDEVICE_SYNC) == 0 && event == CMAP_TRACK_DELETE) {
+		timing->qdevice_sync_ms = VX_QDEVICE_SYNC_MS;
+		return;
+	}
 	if (value.type != CMAP_VALUETYPE_UINT32 || value.len != sizeof(uint32_t)) {
 		return;
 	}
@@ -181,6 +193,8 @@ static void timing_on_key(cmap_handle_t handle, cmap_track_handle_t track, int32
 		memcpy(&timing->token_ms, value.data, sizeof(timing->token_ms));
 	} else if (strcmp(key, TIMING_CONSENSUS) == 0) {
 		memcpy(&timing->consensus_ms, value.data, sizeof(timing->consensus_ms));
+	} else if (strcmp(key, QDEVICE_SYNC) == 0) {
+		memcpy(&timing->qdevice_sync_ms, value.data, sizeof(timing->qdevice_sync_ms));
 	}
 }
 
@@ -199,6 +213,26 @@ static void timing_on_fd(void *ctx, int revents)
 	timing->changed(timing->ctx);
 }
 
+/* A reload of corosync.conf can add or remove a quorum device, so its keys may come and go. */
+static cs_error_t timing_track_qdevice(struct corosync_timing *timing)
+{
+	cmap_track_handle_t track;
+	cs_error_t error = cmap_track_add(timing->handle, QDEVICE_PREFIX,
+					  CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_DELETE |
+						  CMAP_TRACK_PREFIX,
+					  timing_on_key, timing, &track);
+
+	timing->qdevice_sync_ms = VX_QDEVICE_SYNC_MS;
+	if (error == CS_OK) {
+		error = cmap_get(timing->handle, QDEVICE_MODEL, NULL, NULL, NULL);
+		timing->has_qdevice = error == CS_OK;
+	}
+	if (error == CS_OK || error == CS_ERR_NOT_EXIST) {
+		error = cmap_get_uint32(timing->handle, QDEVICE_SYNC, &timing->qdevice_sync_ms);
+	}
+	return error == CS_ERR_NOT_EXIST ? CS_OK : error;
+}
+
 /* Tracking begins before the values are read, so that no change is missed. */
 static cs_error_t timing_track(struct corosync_timing *timing)
 {
@@ -212,6 +246,9 @@ static cs_error_t timing_track(struct corosync_timing *timing)
 	}
 	if (error == CS_OK) {
 		error = cmap_get_uint32(timing->handle, TIMING_CONSENSUS, &timing->consensus_ms);
+	}
+	if (error == CS_OK) {
+		error = timing_track_qdevice(timing);
 	}
 	return error == CS_OK ? cmap_fd_get(timing->handle, &timing->fd) : error;
 }

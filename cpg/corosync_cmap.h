@@ -34,8 +34,9 @@ const struct cluster_node *cluster_node_find(const struct cluster_info *info, ui
 uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid);
 
 /*
- * Follows the token and consensus time-outs that Corosync runs with. They change with a reload of
- * corosync.conf, also when only the number of nodes changes (token_coefficient).
+ * Follows the token and consensus time-outs that Corosync runs with, and the sync_timeout of its quorum
+ * device. They change with a reload of corosync.conf, also when only the number of nodes changes
+ * (token_coefficient).
  */
 struct corosync_timing;
 
@@ -43,7 +44,10 @@ struct corosync_timing;
 int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
 			   struct corosync_timing **out_timing);
 void corosync_timing_destroy(struct corosync_timing *timing);
-/* Token plus consensus: Corosync may deliver nothing for this long before it reports a loss. */
+/*
+ * Corosync may deliver nothing for this long: token plus consensus until it has a new ring, and then
+ * sync_timeout while it waits for the vote of a quorum device.
+ */
 uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing);
 
 #endif
