@@ -115,8 +115,8 @@ static bool cib_iso_duration(const char *text, uint64_t *out_us)
 	return *text == '\0';
 }
 
-/* Rounds up to whole seconds, which is what stonith_admin takes. 0: not a duration. */
-static uint32_t cib_duration_s(const char *text)
+/* Whole seconds are what stonith_admin takes. */
+uint32_t cib_duration_s(const char *text)
 {
 	uint64_t us = 0;
 	bool valid = strncmp(text, "PT", 2) == 0 ? cib_iso_duration(text + 2, &us)

@@ -38,4 +38,7 @@ struct cib {
  */
 void cib_parse(const char *xml, struct cib *out_cib);
 
+/* A duration in one of Pacemaker's forms, rounded up to whole seconds. 0: not a duration. */
+uint32_t cib_duration_s(const char *text);
+
 #endif

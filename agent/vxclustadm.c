@@ -16,6 +16,7 @@
 #include "agent/adm_fenced.h"
 #include "agent/adm_member.h"
 #include "agent/adm_query.h"
+#include "agent/adm_settings.h"
 #include "agent/adm_volumes.h"
 #include "base/limits.h"
 
@@ -53,6 +54,8 @@ static const struct adm_verb adm_verb_table[] = {
 	  "what vxiod serves on this node, and who has it open", 0, VX_GROUPS_MAX },
 	{ "daemons", adm_daemons, "[--json | --stop] [--timeout SECONDS]",
 	  "processes of vxha on this node, do they answer; end them", 0, 0 },
+	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
+	  "the settings that vxdctl check judges, as JSON", 1, 1 },
 };
 
 enum adm_option {

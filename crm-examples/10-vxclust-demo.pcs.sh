@@ -24,8 +24,9 @@ fencing() {
 	# The power switch of the test lab. On real machines put yours here, one of:
 	#   $pcs stonith create fence_a fence_ipmilan ip=BMC-OF-A username=USER password=PASSWORD \
 	#       lanplus=1 pcmk_host_list=a op monitor interval=60s          (and the same for b and c)
-	#   pcs stonith sbd enable device=/dev/disk/by-id/DISK             (a disk and a watchdog)
-	# The device must end the node: README.md says why fence_scsi is not enough.
+	#   $pcs stonith create fence fence_sbd devices=/dev/disk/by-id/DISK power_timeout=60
+	#   $pcs property set stonith-watchdog-timeout=40s                  (a watchdog alone)
+	# The last two need sbd on each node; docs/fencing.md has all the steps.
 	$pcs stonith create fence fence_vxlab pcmk_host_list="$NODES" pcmk_host_check=static-list \
 		op monitor interval=30s
 }

@@ -7,6 +7,7 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/timeouts.h"
+#include "vxconfigd/cmd/check.h"
 #include "vxconfigd/cmd/complain.h"
 #include "vxconfigd/cmd/json.h"
 #include "vxconfigd/cmd/print_audit.h"
@@ -21,9 +22,10 @@ static const struct tool_option vxdctl_options[] = {
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
 	  "enable: read every label again; forget: although its disks are seen", "enable forget" },
 	{ 'k', "kill", NULL, OPTION_FLAG, "k", "stop: at once", "stop" },
+	{ 'q', "quiet", NULL, OPTION_LOCAL, NULL, "check: leave out what is ok", "check" },
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', "enable disable stop forget upgrade"),
-	OPTION_ROW_JSON("mode list protocolversion protocolrange support outcome audit remembered"),
+	OPTION_ROW_JSON("mode list protocolversion protocolrange support outcome audit remembered check"),
 	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
 };
@@ -55,11 +57,14 @@ static const struct tool_verb vxdctl_verbs[] = {
 	  "the disk groups of which this node knows how new they were" },
 	{ "forget", "GROUP|ID", 1, 1, GROUP_UNUSED, false, false, NULL,
 	  "remember a disk group that is gone for good no longer, on this node" },
+	{ "check", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
+	  "is this node fit? Kernel, disks, fencing, quorum, time-outs, versions" },
 	VERB_ROW_END,
 };
 
 static const struct tool_example vxdctl_examples[] = {
 	{ "is this node the master?", "vxdctl -c mode" },
+	{ "what is wrong with this node, and what helps?", "vxdctl -q check" },
 	{ "find disks that were connected now", "vxdctl enable" },
 	{ "a utility could not learn how its change ended and said its id",
 	  "vxdctl outcome 5b1f0c9d2e7a4f6883d0c1b2a3948576" },
@@ -207,6 +212,9 @@ int vxdctl_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxdctl_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	if (strcmp(command_request(command)->verb, "check") == 0) {
+		return tool_end(io, command, check_run(command, io->out));
 	}
 	dry_mode = command_has(command, "dry-run") ? vxdctl_make_dry(command) : NULL;
 	exit_code = tool_ask(io, command, &reply);

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Gathers the facts (base/facts.h) that `vxdctl check` judges. Each section comes from a process of
+ * its own, so that a daemon, disk or file system that hangs costs only that section. A section that
+ * could not be gathered has "failure", and "not_run" if its program could not be started.
+ *
+ *	root		whether the caller is root; if not, there is nothing else
+ *	kernel		io_uring, fuse, loop: "" or why it cannot be used; io_uring_disabled
+ *	conf		file, error, missing, warnings[], fencing, patterns, devices, changed_s
+ *	vxclustd, vxconfigd, vxiod
+ *			running, error (it does not answer), replaced, started_s
+ *	vxclustd	also state, reason, detail, protocol, members[name, protocol_max]
+ *	storage		groups[name, disabled], nodes[], silent_nodes[],
+ *			disks[name, group, missing_on[], multipath, paths, paths_up]
+ *	corosync, pacemaker, sbd
+ *			the output of `vxclustadm settings`
+ *	coverage	the output of `vxclustadm coverage`
+ */
+#ifndef VX_CMD_CHECK_GATHER_H
+#define VX_CMD_CHECK_GATHER_H
+
+struct json_object;
+
+/* Returns within VX_CHECK_MS + VX_CHECK_CONF_MS. The caller frees the facts. */
+struct json_object *check_gather(void);
+
+#endif
