@@ -51,6 +51,9 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	  "vxclustadm nidmap shows on another node") \
 	X(NODE_UNKNOWN, 2022, \
 	  "node %s: the cluster has no node of that name or id (vxclustadm nidmap shows them)") \
+	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \
+	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
+	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \
 	X(OUTPUT, 2023, "cannot write the output: %s")
 
 enum adm_message {

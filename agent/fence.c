@@ -22,6 +22,7 @@
 
 #define FENCE_HELPER "vxclustadm"
 #define FENCE_RESTART_MS 1000 /* not more than one new helper in this time */
+#define FENCE_BACKOFF_MAX 3   /* a helper gets at most 8 times VX_FENCE_CALL_MS */
 #define FENCE_RETRY_MS 50     /* between two looks whether a new helper may be started */
 
 struct fence_question {
@@ -35,10 +36,12 @@ struct fence {
 	const struct fence_ops *ops;
 	void *ctx;
 	bool unsafe_none;
+	bool reservations; /* as the helper last said */
 	struct fence_question asked; /* under way */
 	struct fence_question waiting;
 	uint64_t serial;      /* of the question under way */
 	uint64_t deadline_ms; /* of the question under way */
+	unsigned int backoff; /* time-outs since the last answer, up to FENCE_BACKOFF_MAX */
 	struct child *helper; /* NULL: none; fd is -1 then */
 	int fd;
 	uint64_t started_ms;	 /* the last helper; 0: none yet */
@@ -145,6 +148,7 @@ static void fence_on_packet(void *ctx, int revents)
 	}
 	switch (word.what) {
 	case FENCE_LOOKED:
+		fence->backoff = 0;
 		fence_tell(fence, word.error, word.node, word.count);
 		return;
 	case FENCE_FENCED:
@@ -156,13 +160,26 @@ static void fence_on_packet(void *ctx, int revents)
 	case FENCE_CONNECTED:
 		fence->ops->connected(fence->ctx);
 		return;
+	case FENCE_RESERVATIONS:
+		fence->reservations = word.reservations;
+		return;
+	case FENCE_UNCOVERED:
+		fence->ops->uncovered(fence->ctx, word.node[0], word.error == 0, word.reason);
+		return;
 	}
 }
 
 static void fence_on_timeout(void *ctx)
 {
-	log_warning("fence: Pacemaker's fencer did not answer in %d s", VX_FENCE_CALL_MS / 1000);
-	fence_helper_lost(ctx, -ETIMEDOUT);
+	struct fence *fence = ctx;
+
+	log_warning("fence: Pacemaker's fencer did not answer in %d s",
+		    (VX_FENCE_CALL_MS << fence->backoff) / 1000);
+	/* On an overloaded node the start of a helper alone can take longer than the limit. */
+	if (fence->backoff < FENCE_BACKOFF_MAX) {
+		fence->backoff++;
+	}
+	fence_helper_lost(fence, -ETIMEDOUT);
 }
 
 /* The helper is beside the daemon; the variable is for tests. */
@@ -180,7 +197,7 @@ static void fence_helper_path(char out[PATH_MAX])
 static int fence_helper_spawn(struct fence *fence)
 {
 	char path[PATH_MAX];
-	const char *const argv[] = { path, "fenced", "--serve", NULL };
+	const char *const argv[] = { path, "fenced", "--serve", FENCE_TEXT_VERSION, NULL };
 	int pair[2];
 
 	fence_helper_path(path);
@@ -286,7 +303,7 @@ static void fence_next(struct fence *fence)
 		loop_timer_set(fence->loop, &fence->timer, 0, fence_on_unsafe, fence);
 		return;
 	}
-	fence->deadline_ms = clock_ms() + VX_FENCE_CALL_MS;
+	fence->deadline_ms = clock_ms() + ((uint64_t)VX_FENCE_CALL_MS << fence->backoff);
 	fence_ask(fence);
 }
 
@@ -294,6 +311,11 @@ void fence_look(struct fence *fence, uint64_t cookie, bool apart)
 {
 	fence->waiting = (struct fence_question){ .cookie = cookie, .apart = apart, .open = true };
 	fence_next(fence);
+}
+
+bool fence_uses_reservations(const struct fence *fence)
+{
+	return fence->reservations;
 }
 
 int fence_create(struct loop *loop, bool unsafe_none, const struct fence_ops *ops, void *ctx,

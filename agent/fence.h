@@ -37,6 +37,11 @@ struct fence_ops {
 	void (*lost)(void *ctx);
 	/* The helper has connected to the fencer, for example after a restart of Pacemaker. */
 	void (*connected)(void *ctx);
+	/*
+	 * In place of fenced(): SCSI-3 reservations may have done it, and they do not cover every shared disk (R26).
+	 * Unless it is certain, the coverage could not be checked, and another fencing may count.
+	 */
+	void (*uncovered)(void *ctx, const char *node, bool certain, const char *reason);
 };
 
 /*
@@ -54,5 +59,8 @@ void fence_destroy(struct fence *fence);
  * waits: a newer one takes the place of the one that waits, which then gets no answer.
  */
 void fence_look(struct fence *fence, uint64_t cookie, bool apart);
+
+/* Returns true if a fencing can succeed by SCSI-3 reservations alone, so that the fenced node runs on. */
+bool fence_uses_reservations(const struct fence *fence);
 
 #endif

@@ -11,8 +11,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "agent/cib_load.h"
+#include "agent/fence_methods.h"
 #include "agent/fence_text.h"
 #include "agent/fencer.h"
+#include "base/child.h"
+#include "base/errors.h"
 #include "base/loop.h"
 #include "base/timeouts.h"
 
@@ -25,6 +29,9 @@ struct helper {
 	uint64_t look_ms;      /* when to look; 0: nobody asked */
 	uint64_t serial;
 	bool failed; /* vxclustd cannot be told */
+	bool old_daemon;
+	bool reservations;  /* a fencing can succeed by them alone, as last read */
+	uint64_t cib_stamp; /* ... from this saved configuration */
 };
 
 static void helper_say(struct helper *helper, const struct fence_word *word)
@@ -32,16 +39,48 @@ static void helper_say(struct helper *helper, const struct fence_word *word)
 	char text[VX_FENCE_TEXT_MAX];
 	size_t length = fence_text_word(text, word);
 
+	if (helper->old_daemon && word->what >= FENCE_CONNECTED) {
+		return;
+	}
 	if (length > 0 && send(STDIN_FILENO, text, length, MSG_NOSIGNAL) < 0) {
 		helper->failed = true;
 	}
 }
 
-static void helper_on_fenced(void *ctx, const char *node)
+/* If the configuration cannot be read, what was read last stays in force. */
+static void helper_read_methods(struct helper *helper)
 {
-	const struct fence_word word = { .what = FENCE_FENCED, .node = { node }, .count = 1 };
+	struct fence_methods methods;
 
-	helper_say(ctx, &word);
+	helper->cib_stamp = cib_saved_stamp();
+	if (fence_methods_load(&methods) == 0) {
+		helper->reservations = methods.count > 0;
+		helper_say(helper, &(const struct fence_word){ .what = FENCE_RESERVATIONS,
+							       .reservations = helper->reservations });
+	}
+	fence_methods_free(&methods);
+}
+
+/* R26. Nothing else is heard or answered meanwhile, so vxclustd learns all in the fencer's order (R6). */
+static void helper_on_fenced(void *ctx, const char *node, bool manual)
+{
+	static const char *const argv[] = { "/proc/self/exe", "coverage", NULL };
+	const struct child_spec spec = { .argv = argv, .socket = -1, .timeout_ms = VX_COVERAGE_MS };
+	struct helper *helper = ctx;
+	char reason[VX_REASON_MAX] = "";
+	struct fence_word word = { .what = FENCE_FENCED, .node = { node }, .count = 1, .reason = reason };
+
+	helper_read_methods(helper);
+
+	int status = helper->reservations && !manual ? child_run(&spec, reason, sizeof(reason)) : 0;
+
+	if (status != 0) {
+		reason[strcspn(reason, "\n")] = '\0';
+		word.what = FENCE_UNCOVERED;
+		word.error = status == VX_EXIT_UNCOVERED ? 0 : -VX_E_AGAIN;
+		word.reason = status < 0 ? vx_strerror(status) : reason;
+	}
+	helper_say(helper, &word);
 }
 
 static void helper_connect(struct helper *helper)
@@ -144,7 +183,7 @@ static void helper_asked(struct helper *helper)
 
 static int helper_wait_ms(const struct helper *helper)
 {
-	uint64_t now = clock_ms(), at = UINT64_MAX;
+	uint64_t now = clock_ms(), at = now + VX_CIB_WATCH_MS;
 
 	if (helper->fencer != NULL && helper->error != 0) {
 		at = helper->connect_ms;
@@ -152,12 +191,12 @@ static int helper_wait_ms(const struct helper *helper)
 	if (helper->look_ms != 0 && helper->look_ms < at) {
 		at = helper->look_ms;
 	}
-	return at == UINT64_MAX ? -1 : at > now ? (int)(at - now) : 0;
+	return at > now ? (int)(at - now) : 0;
 }
 
-int fence_helper_serve(void)
+int fence_helper_serve(bool old_daemon)
 {
-	struct helper helper = { .error = -ENOTCONN };
+	struct helper helper = { .error = -ENOTCONN, .old_daemon = old_daemon };
 	int rc = fencer_open(&helper.fencer);
 
 	if (rc != 0) {
@@ -183,6 +222,9 @@ int fence_helper_serve(void)
 		}
 		if (helper.look_ms != 0 && clock_ms() >= helper.look_ms) {
 			helper_answer(&helper);
+		}
+		if (helper.error == 0 && helper.look_ms == 0 && helper.cib_stamp != cib_saved_stamp()) {
+			helper_read_methods(&helper);
 		}
 	}
 	fencer_close(helper.fencer);

@@ -3,7 +3,12 @@
 #ifndef VX_AGENT_FENCE_HELPER_H
 #define VX_AGENT_FENCE_HELPER_H
 
-/* Until vxclustd closes its end of standard input, which it does also when it dies: exit code. */
-int fence_helper_serve(void);
+#include <stdbool.h>
+
+/*
+ * Until vxclustd closes its end of standard input, which it does also when it dies: exit code.
+ * old_daemon: vxclustd is of release 0.1.0 (fence_text.h).
+ */
+int fence_helper_serve(bool old_daemon);
 
 #endif

@@ -16,6 +16,8 @@ static const char *const fence_text_what[] = {
 	[FENCE_FENCED] = "fenced",
 	[FENCE_LOST] = "lost",
 	[FENCE_CONNECTED] = "connected",
+	[FENCE_RESERVATIONS] = "reservations",
+	[FENCE_UNCOVERED] = "uncovered",
 };
 
 size_t fence_text_look(char *out, uint64_t serial, bool apart)
@@ -28,6 +30,15 @@ size_t fence_text_word(char *out, const struct fence_word *word)
 	struct fence_word failed = { .what = FENCE_LOOKED, .serial = word->serial, .error = -ENOBUFS };
 	int length = snprintf(out, VX_FENCE_TEXT_MAX, "%s", fence_text_what[word->what]);
 
+	if (word->what == FENCE_RESERVATIONS) {
+		return (size_t)(length + snprintf(out + length, VX_FENCE_TEXT_MAX - (size_t)length, " %d",
+						  word->reservations));
+	}
+	if (word->what == FENCE_UNCOVERED) {
+		return (size_t)(length + snprintf(out + length, VX_FENCE_TEXT_MAX - (size_t)length, " %.*s %d %.*s",
+						  VX_NODENAME_MAX, word->node[0], -word->error, VX_REASON_MAX,
+						  word->reason));
+	}
 	if (word->what == FENCE_LOOKED) {
 		length += snprintf(out + length, VX_FENCE_TEXT_MAX - (size_t)length,
 				   " %" PRIu64 " %d", word->serial, -word->error);
@@ -90,6 +101,29 @@ int fence_text_read_look(char *text, uint64_t *out_serial, bool *out_apart)
 	return 0;
 }
 
+static int fence_text_read_reservations(char *text, struct fence_word *word)
+{
+	uint64_t value = 0;
+	int rc = fence_text_number(fence_text_next(&text), 1, &value);
+
+	word->reservations = value != 0;
+	return text == NULL ? rc : -VX_E_PROTO;
+}
+
+static int fence_text_read_uncovered(char *text, struct fence_word *word)
+{
+	uint64_t error;
+
+	word->node[word->count++] = fence_text_next(&text);
+	if (word->node[0] == NULL || fence_text_number(fence_text_next(&text), VX_E_END, &error) != 0 ||
+	    text == NULL) {
+		return -VX_E_PROTO;
+	}
+	word->error = -(int)error;
+	word->reason = text;
+	return 0;
+}
+
 int fence_text_read_word(char *text, struct fence_word *out_word)
 {
 	const char *what = fence_text_next(&text);
@@ -105,6 +139,12 @@ int fence_text_read_word(char *text, struct fence_word *out_word)
 		return -VX_E_PROTO;
 	}
 	out_word->what = (enum fence_what)kind;
+	if (kind == FENCE_RESERVATIONS) {
+		return fence_text_read_reservations(text, out_word);
+	}
+	if (kind == FENCE_UNCOVERED) {
+		return fence_text_read_uncovered(text, out_word);
+	}
 	if (kind == FENCE_LOOKED &&
 	    (fence_text_number(fence_text_next(&text), UINT64_MAX, &out_word->serial) != 0 ||
 	     fence_text_number(fence_text_next(&text), VX_E_END, &error) != 0)) {

@@ -8,8 +8,11 @@
  *              fenced NODE
  *              lost
  *              connected
+ *              reservations 0|1                  can a fencing succeed by SCSI-3 reservations alone?
+ *              uncovered NODE ERROR REASON       a fencing that proves nothing (R26); ERROR 0: for certain
  *
- * Both ends are of one build and start each other, so there is no version.
+ * After an upgrade of the package, a vxclustd of release 0.1.0 may start a newer helper. It takes the last three
+ * for a fault, so the helper says them only if it was started with the operand FENCE_TEXT_VERSION.
  */
 #ifndef VX_AGENT_FENCE_TEXT_H
 #define VX_AGENT_FENCE_TEXT_H
@@ -20,7 +23,9 @@
 
 #include "base/limits.h"
 
-enum fence_what { FENCE_LOOKED, FENCE_FENCED, FENCE_LOST, FENCE_CONNECTED };
+#define FENCE_TEXT_VERSION "2"
+
+enum fence_what { FENCE_LOOKED, FENCE_FENCED, FENCE_LOST, FENCE_CONNECTED, FENCE_RESERVATIONS, FENCE_UNCOVERED };
 
 struct fence_word {
 	enum fence_what what;
@@ -28,6 +33,8 @@ struct fence_word {
 	int error;
 	const char *node[2 * VX_NODES_MAX]; /* in the text that was read, or the caller's */
 	size_t count;
+	bool reservations;
+	const char *reason; /* as node */
 };
 
 /* Length of the text; out holds VX_FENCE_TEXT_MAX. */

@@ -14,11 +14,13 @@
 #define FENCER_TIMEOUT_S 2
 /* Pacemaker 3 no longer has T_STONITH_NOTIFY_FENCE in its public header; the name is part of its protocol. */
 #define FENCER_NOTIFY_FENCE "st_notify_fence"
+/* Pacemaker gives this as the executioner of a manual confirmation. */
+#define FENCER_MANUAL "a human"
 
 struct fencer {
 	stonith_t *api; /* NULL: not connected */
 	int fd;
-	void (*told)(void *ctx, const char *node);
+	void (*told)(void *ctx, const char *node, bool manual);
 	void *ctx;
 };
 
@@ -55,11 +57,13 @@ static void fencer_on_event(stonith_t *api, stonith_event_t *event)
 {
 	(void)api;
 	if (event->result == 0 && event->target != NULL && fencer_is_fencing(event->action)) {
-		fencer_only->told(fencer_only->ctx, event->target);
+		fencer_only->told(fencer_only->ctx, event->target,
+				  event->executioner != NULL && strcmp(event->executioner, FENCER_MANUAL) == 0);
 	}
 }
 
-int fencer_connect(struct fencer *fencer, void (*told)(void *ctx, const char *node), void *ctx)
+int fencer_connect(struct fencer *fencer, void (*told)(void *ctx, const char *node, bool manual),
+		   void *ctx)
 {
 	int rc;
 

@@ -26,9 +26,11 @@ void fencer_close(struct fencer *fencer);
 /*
  * Connects to the fencer of this node. told (NULL: nobody) is called from fencer_hear() for each
  * fencing (off, reboot) that ends with success from now on; what the fencer learns of the past,
- * from others, is not told. 0, -ENOTCONN: it does not run, or another -errno.
+ * from others, is not told. manual: an administrator confirmed that the node is off.
+ * 0, -ENOTCONN: it does not run, or another -errno.
  */
-int fencer_connect(struct fencer *fencer, void (*told)(void *ctx, const char *node), void *ctx);
+int fencer_connect(struct fencer *fencer, void (*told)(void *ctx, const char *node, bool manual),
+		   void *ctx);
 void fencer_disconnect(struct fencer *fencer);
 int fencer_fd(const struct fencer *fencer); /* -1: not connected */
 /* Takes what has come. -ENOTCONN: the connection is lost. */

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "agent/adm.h"
+#include "agent/adm_coverage.h"
 #include "agent/adm_daemons.h"
 #include "agent/adm_fenced.h"
 #include "agent/adm_member.h"
@@ -50,6 +51,8 @@ static const struct adm_verb adm_verb_table[] = {
 	{ "getpreference", adm_getpreference, "[--json]", "print it", 0, 0 },
 	{ "fenced", adm_fenced, "[--json] NODE...",
 	  "when nodes were fenced, as Pacemaker remembers it", 0, VX_NODES_MAX },
+	{ "coverage", adm_coverage, "[--json] [DEVICE...]",
+	  "do fence_scsi and fence_mpath protect the shared disks? Exit status 2: no", 0, VX_DISKS_MAX },
 	{ "volumes", adm_volumes, "[--json] [GROUP...]",
 	  "what vxiod serves on this node, and who has it open", 0, VX_GROUPS_MAX },
 	{ "daemons", adm_daemons, "[--json | --stop] [--timeout SECONDS]",

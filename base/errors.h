@@ -9,6 +9,7 @@
 #define VX_BASE_ERRORS_H
 
 #define VX_E_BASE 20000
+#define VX_EXIT_UNCOVERED 2 /* of vxclustadm coverage: fencing does not protect a disk */
 
 /* X(name, exit code of a utility, text). Exit codes follow vxintro(1M) where it has one. */
 #define VX_ERRORS(X) \

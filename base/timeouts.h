@@ -71,6 +71,10 @@
 #define VX_TOOL_MS 20000	/* one tool of Pacemaker (attrd_updater, crm_resource, crm_mon) */
 #define VX_FENCE_TOOL_MS 120000 /* stonith_admin may take this much longer than stonith-timeout and its delay */
 #define VX_CIB_QUERY_MS 5000	/* node names and fencing policy; after that the last known ones count */
+#define VX_CIB_LOAD_MS 2000	/* the whole configuration; after that Pacemaker's saved copy counts */
+#define VX_CIB_WATCH_MS 2000	/* the fencing helper looks whether that copy has changed */
+#define VX_COVERAGE_MS 13000	/* vxclustadm coverage: above VX_DISK_ANSWER_MS, below VX_VOTE_MS */
+#define VX_FENCED_DRAIN_MS 500	/* a node that is fenced and runs on resets itself if its writes last longer */
 #define VX_ATTRIBUTES_AGAIN_MS 2000 /* after a restart of Pacemaker the node attributes are set again, */
 #define VX_ATTRIBUTES_AGAIN_MAX_MS 128000 /* ... twice as late each time, up to this */
 #define VX_SHUTDOWN_LEAVE_MS 2500 /* Corosync shuts down, and waits 5 s: a leave that takes longer becomes an abort */

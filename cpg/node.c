@@ -161,6 +161,7 @@ static void fx_settled(struct node *node)
 		   last != NULL ? (unsigned long long)(last->end_us - last->begin_us) / 1000 : 0,
 		   last != NULL ? (unsigned long long)timeline_fence_ms(last, clock_us()) : 0);
 	node->reason[0] = '\0';
+	node->uncovered.count = 0;
 	node_attributes_set(node, view->master == node->info.self ? "master" : "slave", "member");
 	node_adm_done(node, ADM_WAITS_START, 0, "");
 	node_adm_settled(node);
@@ -218,6 +219,10 @@ static void fx_abort_local(struct node *node, const struct view_effect *effect)
 {
 	log_err("node=%s aborts: %s", node_self_name(node), effect->text);
 	snprintf(node->reason, sizeof(node->reason), "%s", effect->text);
+	node->fenced.draining = true;
+	if (effect->u.left_behind) {
+		node_fenced_suspect(node);
+	}
 	node_work_start(node, &node_ask_abort, effect->token, NULL);
 }
 
@@ -232,11 +237,27 @@ static bool node_is_split_from(const struct node *node, uint32_t nodeid)
 	return 2 * node->ring_count <= node->info.count;
 }
 
+bool node_is_uncovered(const struct node *node, uint32_t nodeid)
+{
+	for (size_t i = 0; i < node->uncovered.count; i++) {
+		if (node->uncovered.nodeid[i] == nodeid) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static void fx_ask_fence(struct node *node, uint32_t nodeid, bool again)
 {
 	const char *name = node_name(node, nodeid);
 	int rc;
 
+	if (nodeid == node->info.self) {
+		node_fenced_suspect(node);
+	}
+	if (node_is_uncovered(node, nodeid)) { /* R26: a level with a power switch would reset it again and again */
+		return;
+	}
 	if (!names_is_listed(&node->names, nodeid)) { /* R24: its machine may have another job by now */
 		log_err("node=%s (id %u) was a member and is no longer in corosync.conf, so it is not "
 			"fenced automatically. If it is off: pcs stonith confirm %s",
@@ -483,6 +504,30 @@ static void node_on_fenced(void *ctx, const char *name)
 		FAULT(R4_PROOF);
 	}
 	node_event(ctx, &event);
+	if (name != NULL && event.fenced == node->info.self) {
+		node_fenced_told(node);
+	}
+}
+
+static void node_on_uncovered(void *ctx, const char *name, bool certain, const char *reason)
+{
+	struct node *node = ctx;
+	struct node_uncovered *uncovered = &node->uncovered;
+	uint32_t nodeid = names_find(&node->names, name);
+
+	if (nodeid != 0 && nodeid == node->info.self) {
+		node_fenced_told(node);
+	} else if (!certain) {
+		log_err("node=%s was fenced, but that proves nothing while the coverage of the disks is not known: %s",
+			name, reason);
+	} else {
+		log_err("node=%s was fenced, but that proves nothing: %s. Then fence it again (pcs stonith fence %s); "
+			"or switch it off and type pcs stonith confirm %s", name, reason, name, name);
+		snprintf(uncovered->reason, sizeof(uncovered->reason), "%s", reason);
+		if (!node_is_uncovered(node, nodeid) && uncovered->count < VX_NODES_MAX) {
+			uncovered->nodeid[uncovered->count++] = nodeid;
+		}
+	}
 }
 
 static void node_on_fencer_lost(void *ctx)
@@ -537,7 +582,7 @@ int node_create(struct loop *loop, const struct conf *conf, void (*ended)(void *
 		void *ctx, struct node **out_node)
 {
 	static const struct fence_ops fence_ops = { node_on_looked, node_on_fenced,
-						    node_on_fencer_lost, node_attributes_restore };
+						    node_on_fencer_lost, node_attributes_restore, node_on_uncovered };
 	bool unsafe = strcmp(conf_get(conf, CONF_fencing), "unsafe-none") == 0;
 	struct node *node = calloc(1, sizeof(*node));
 
@@ -589,6 +634,7 @@ void node_destroy(struct node *node)
 	loop_timer_cancel(&node->gone_timer);
 	loop_timer_cancel(&node->kept_timer);
 	loop_timer_cancel(&node->attributes.timer);
+	loop_timer_cancel(&node->fenced.deadline);
 	proto_free(round_take(&node->kept));
 	node_corosync_close(node); /* what a client leaves behind is said to nobody any more */
 	ipc_server_destroy(node->server);

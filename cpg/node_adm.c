@@ -97,6 +97,7 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 {
 	uint32_t unfenced[VX_NODES_MAX], coordinator = view_follows(node->core);
 	size_t count = view_unfenced(node->core, unfenced), length;
+	bool uncovered = false;
 
 	view_describe(node->core, out);
 	length = strlen(out);
@@ -111,6 +112,11 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 		snprintf(out + length, VX_REASON_MAX - length,
 			 "%s node %s to be fenced (it is off, and cannot be fenced? pcs stonith confirm %s)",
 			 i == 0 ? ": I/O stands still and waits for" : ", and", name, name);
+		uncovered |= node_is_uncovered(node, unfenced[i]);
+	}
+	if (uncovered) {
+		length = strlen(out);
+		snprintf(out + length, VX_REASON_MAX - length, "; its fencing proved nothing: %.300s", node->uncovered.reason);
 	}
 }
 
@@ -475,6 +481,9 @@ void node_adm_message(struct node *node, struct ipc_peer *peer, const Vx__Ipc *m
 			adm_answer(peer, msg->cookie, 0, "not in the cluster");
 		} else if (adm_add(node, peer, msg->cookie, ADM_WAITS_ABORT) != NULL) {
 			node->abort_meant = ipc_peer_user(peer) == NULL; /* not a daemon (R16) */
+			if (msg->adm_abort->conflict) {
+				node_fenced_suspect(node);
+			}
 			node_event(node, &event);
 		}
 	} else {

@@ -104,6 +104,19 @@ struct node_fencer_sync {
 	struct loop_timer timer;
 };
 
+/* This node was fenced by SCSI-3 reservations, or may have been (R27). */
+struct node_fenced {
+	bool draining; /* it aborts, and its writes are not known to have ended */
+	struct loop_timer deadline;
+};
+
+/* Fencings of other nodes that proved nothing (R26), since the last view that ran. */
+struct node_uncovered {
+	uint32_t nodeid[VX_NODES_MAX];
+	size_t count;
+	char reason[VX_REASON_MAX];
+};
+
 struct node {
 	struct loop *loop;
 	const struct conf *conf;
@@ -133,6 +146,8 @@ struct node {
 	uint64_t serial; /* of packets */
 	struct fence *fence;
 	struct node_fencer_sync fencer_sync;
+	struct node_fenced fenced;
+	struct node_uncovered uncovered;
 	struct pacemaker *pacemaker;
 	struct node_attributes attributes;
 	bool fencing;	    /* is it enabled */
@@ -194,6 +209,8 @@ const char *node_addr(void *ctx, uint32_t nodeid);
 const char *node_self_name(const struct node *node);
 void node_abort(struct node *node, const char *reason);
 void node_fencing_ask(struct node *node);
+/* Returns true if a fencing of that node proved nothing, and another one would not either (R26). */
+bool node_is_uncovered(const struct node *node, uint32_t nodeid);
 /* Reads Pacemaker's node names again, unless vxha runs without Pacemaker (R24). */
 void node_names_refresh(struct node *node);
 
@@ -208,6 +225,12 @@ void node_fencer_sync_begin(struct node *node, uint64_t token);
 void node_fencer_sync_delivered(struct node *node, uint64_t serial);
 /* True if the reply to that query must not count. */
 bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
+
+/* node_fenced.c (R27). Both do nothing unless a fenced node can run on. */
+/* The node aborts, and may be fenced. It resets itself if its writes do not end soon. */
+void node_fenced_suspect(struct node *node);
+/* The fencer says that this node was fenced. */
+void node_fenced_told(struct node *node);
 
 /* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
 void node_shutdown_requested(void *ctx, bool forced);

@@ -119,7 +119,7 @@ static void node_on_timing(void *ctx)
 	if (stall_ms == node->stall_ms) {
 		return;
 	}
-	log_notice("Corosync may stall for %u ms (token + consensus): time-outs allow for that",
+	log_notice("Corosync may stall for %u ms (token, consensus, quorum device): time-outs allow for that",
 		   stall_ms);
 	node->stall_ms = stall_ms;
 	node_client_ring_timing(node);

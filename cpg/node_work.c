@@ -36,6 +36,9 @@ static void work_end(struct node_work *work)
 		return;
 	}
 	proto_free(ended.look);
+	if (ended.ask.event == VE_ABORTED && ended.error == 0) {
+		node->fenced.draining = false;
+	}
 	if (ended.ask.event == VE_ABORTED && ended.error == 0 && node->corosync_dead) {
 		ended.error = -VX_E_NODAEMON; /* "aborted" cannot be said: we must be fenced */
 	}

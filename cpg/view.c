@@ -242,6 +242,7 @@ static void view_on_rstart(struct view_core *core, const struct view_packet *pac
 		return;
 	}
 	if (view_is_left_behind(core, packet) && !MUTANT(R14_STALE)) {
+		core->left_behind = true;
 		view_abort(core, fx, "the cluster went on without this node");
 		return;
 	}

@@ -240,6 +240,7 @@ struct view_effect {
 		uint32_t step;	   /* STEP */
 		uint32_t master;   /* PRESTOP: who is to become master; 0: no switch */
 		enum view_how how; /* GONE */
+		bool left_behind;  /* ABORT_LOCAL: the others have made a view without this node (R14) */
 	} u;
 	uint32_t may_pass_ms; /* GONE: it was refused for a reason that may pass in that time from the start on; 0: no */
 	/* MARK: for log and timeline; GONE, ABORT_LOCAL, REFUSED: the reason */

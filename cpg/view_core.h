@@ -160,6 +160,7 @@ struct view_core {
 	bool let_go; /* vxiod has no shared volumes any more */
 	bool leave_ready, leave_decided; /* decided: nothing new begins here; it stops, and goes */
 	bool leave_closes; /* the last one: it is writing "no members" */
+	bool left_behind;  /* it aborts because of R14 */
 	bool leave_said;   /* LEAVE(clean) is in the stream */
 	uint32_t ready[VX_NODES_MAX]; /* members of this view that are, in the order of the stream */
 	size_t ready_count;

@@ -135,6 +135,7 @@ void view_on_newview(struct view_core *core, const struct view_packet *packet,
 		return; /* R12: it goes when its word comes back, for the reason that it has */
 	}
 	if (self == NULL || self->incarnation != core->self.incarnation) {
+		core->left_behind = true;
 		view_abort(core, fx, "left out of the new view of node %u", packet->from);
 		return;
 	}

@@ -89,6 +89,7 @@ void view_abort(struct view_core *core, struct view_effects *fx, const char *for
 	struct view_effect *effect = view_fx(fx, FX_ABORT_LOCAL);
 
 	effect->token = core->leave_token;
+	effect->u.left_behind = core->left_behind;
 	snprintf(effect->text, sizeof(effect->text), "%s", core->reason);
 	view_fx_timer(fx, VT_ASK, VX_STEP_STALL_MS + (MUTANT(R11_STALL) ? 0 : core->stall_ms));
 }

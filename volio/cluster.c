@@ -93,7 +93,7 @@ void cluster_send(struct iod *iod, const Vx__IodMsg *iod_msg)
 	free(data.data.data);
 }
 
-void cluster_abort(struct iod *iod, const char *reason)
+void cluster_abort_on_conflict(struct iod *iod, const char *reason)
 {
 	Vx__AdmAbort request = VX__ADM_ABORT__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
@@ -104,6 +104,7 @@ void cluster_abort(struct iod *iod, const char *reason)
 	iod->cluster->asked_abort = true;
 	log_err("this node cannot go on in the cluster: %s", reason);
 	request.reason = (char *)(uintptr_t)reason;
+	request.conflict = true;
 	msg.body_case = VX__IPC__BODY_ADM_ABORT;
 	msg.adm_abort = &request;
 	cluster_say(iod->cluster, &msg);

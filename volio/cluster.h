@@ -44,8 +44,8 @@ const char *cluster_name(const struct iod *iod, uint32_t nodeid);
 bool cluster_is_self(const struct iod *iod, uint32_t nodeid);
 /* Sends to port v; dropped when the view is not open. */
 void cluster_send(struct iod *iod, const Vx__IodMsg *msg);
-/* Asks vxclustd to abort the membership of this node, once in a view. */
-void cluster_abort(struct iod *iod, const char *reason);
+/* Asks vxclustd to abort the membership of this node, which a reservation excludes; once in a view. */
+void cluster_abort_on_conflict(struct iod *iod, const char *reason);
 /* Something changed that a step may wait for: an open, a volume, a job, an operation. */
 void cluster_poke(struct iod *iod);
 

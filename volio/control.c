@@ -400,7 +400,7 @@ static bool control_handle_conflict(struct volume *volume, int error)
 			"check the disk's reservation keys", reason);
 	}
 	if (volume->group->shared) {
-		cluster_abort(iod, reason);
+		cluster_abort_on_conflict(iod, reason);
 	} else if (!volume->leaving) {
 		volume_fail_writes(volume);
 	}

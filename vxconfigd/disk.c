@@ -18,7 +18,9 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk_io.h"
+#include "vxconfigd/disk_reservation.h"
 #include "vxconfigd/disk_set.h"
+#include "vxconfigd/disk_udev.h"
 
 static struct disk *disk_alloc(const char *path)
 {
@@ -38,6 +40,7 @@ static void disk_free(struct disk *disk)
 		free(disk->device);
 		free(disk->path);
 		free(disk->target);
+		proto_free(disk->reservation);
 		free(disk);
 	}
 }
@@ -310,6 +313,7 @@ static void label_read_run(struct worker_job *job)
 			disk_fail(disk, disk->error, "cannot read the label: %s", vx_strerror(disk->error));
 		} else {
 			disk->error = disk_label_pick(blocks, &disk->label, &turn, disk->reason);
+			disk_udev_refresh(io->fd, &disk->label);
 		}
 	}
 	if (disk->error == 0 && disk->label.pub_offset + disk->label.pub_len > disk->len) {
@@ -320,6 +324,9 @@ static void label_read_run(struct worker_job *job)
 	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&
 	    (disk->error == 0 || disk->error == -VX_E_NOTFOUND || disk->error == -VX_E_CORRUPT)) {
 		(void)disk_content_find(io, &disk->content); /* vxdisk setup reports a failure */
+	}
+	if (read->contents && io != NULL && (disk->error == 0 || disk->error == -VX_E_NOTFOUND)) {
+		disk->reservation = disk_reservation_read(io->fd);
 	}
 	disk_io_close(io);
 	free(blocks);

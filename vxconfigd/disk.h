@@ -43,6 +43,7 @@ struct disk {
 	bool was_chosen; /* the scan before chose this device among the paths to its disk */
 	struct disk *next_path; /* from the chosen entry, the list of its duplicates */
 	struct disk_content content; /* of a disk in no group, after disk_scan_contents() */
+	Vx__Reservation *reservation; /* after disk_scan_contents(); NULL: not known */
 };
 
 struct disk_set; /* the disks of this node as last scanned */
@@ -67,7 +68,7 @@ void disk_set_learn(struct disk_set *set, const Vx__DiskRanks *ranks, const char
 /* Reads every label again. done(ctx) when all answered or timed out. Pointers to a struct disk
  * hold until the next scan is done. */
 void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx);
-/* The same, and finds what other software keeps on the disks that are in no group. */
+/* The same, with their reservations and what other software keeps on the disks that are in no group. */
 void disk_scan_contents(struct disk_set *set, void (*done)(void *ctx), void *ctx);
 /* device: access name or path. */
 const struct disk *disk_by_device(const struct disk_set *set, const char *device);

@@ -13,6 +13,7 @@
 #include "vxconfigd/disk_io.h"
 #include "vxconfigd/disk_set.h"
 #include "vxconfigd/disk_signature.h"
+#include "vxconfigd/disk_udev.h"
 
 #define WIPE_BLOCKS (DISK_SIGNATURE_BYTES / VX_BLOCK)
 _Static_assert(DISK_SIGNATURE_BYTES <= VX_PRIV_LEN_MIN * VX_SECTOR, "the wipe stays in the region");
@@ -252,6 +253,9 @@ static void write_run(struct worker_job *job)
 		setup_run(write, io, data);
 	} else {
 		owner_run(write, io, data);
+	}
+	if (write->error == 0 && !write->dry_run) {
+		disk_udev_refresh(io->fd, &write->label);
 	}
 	free(data);
 	disk_io_close(io);

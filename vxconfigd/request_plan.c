@@ -85,6 +85,7 @@ static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
 	proto_string_set(&info->label_udid, disk->read_label.origin.udid);
 	proto_string_set(&info->target, disk->target != NULL ? disk->target : "");
 	info->sector_bytes = disk->sector_bytes;
+	info->reservation = disk->reservation != NULL ? proto_clone(disk->reservation) : NULL;
 	for (const struct disk *path = disk->next_path; path != NULL; path = path->next_path) {
 		PROTO_ADD(info->alias, info->n_alias, proto_string(path->device));
 		PROTO_ADD(info->alias, info->n_alias, proto_string(path->path));

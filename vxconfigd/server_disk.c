@@ -85,7 +85,7 @@ static void disk_scan_for(struct ask *ask, bool contents, void (*scanned)(void *
 
 void server_disk_list(struct ask *ask)
 {
-	disk_scan_for(ask, ask->request->group[0] == '\0', disk_on_scanned);
+	disk_scan_for(ask, ask->request->group[0] == '\0' || ask->request->n_operand > 0, disk_on_scanned);
 }
 
 static void disk_on_scanned_path(void *ctx)

@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/detach_policy.h"
+#include "vxconfigd/disk_coverage.h"
 #include "vxconfigd/record.h"
 #include "vxconfigd/server.h"
 #include "vxconfigd/share.h"
@@ -90,6 +91,34 @@ static void txn_check_claims(struct txn_check *check, const struct group *group)
 	}
 }
 
+static void txn_check_on_coverage(void *ctx, const char *refusal)
+{
+	struct txn_check *check = ctx;
+
+	if (refusal != NULL) {
+		txn_check_no(check, -VX_E_NOFENCE, "fencing would not protect the disk: %s", refusal);
+	}
+	txn_check_answered(check);
+}
+
+/* R26: a shared group takes no disk to which a fenced node could still write. */
+static void txn_check_coverage(struct txn_check *check, const struct group *group)
+{
+	const Vx__Propose *propose = group->pending.propose;
+	const char *taken[VX_DISKS_MAX];
+	size_t count = 0;
+
+	for (size_t i = 0; i < propose->n_need_disk && count < VX_DISKS_MAX; i++) {
+		if (group->config == NULL || config_dm_disk(group->config, propose->need_disk[i]) == NULL) {
+			taken[count++] = propose->need_disk[i];
+		}
+	}
+	if (count > 0 && group->pending.after != NULL && group->pending.after->dg->shared &&
+	    disk_coverage_ask(check->job.configd->loop, taken, count, txn_check_on_coverage, check)) {
+		check->waiting++;
+	}
+}
+
 static void txn_check_on_probe(void *ctx, int error, const char *diskid, const char *reason)
 {
 	struct txn_check *check = ctx;
@@ -102,6 +131,9 @@ static void txn_check_on_probe(void *ctx, int error, const char *diskid, const c
 		txn_check_no(check, -VX_E_NODISK, "does not see disk %s (%s): %s",
 			     txn_check_disk_name(check, diskid != NULL ? diskid : ""),
 			     diskid != NULL ? diskid : "", reason);
+	}
+	if (check->error == 0 && group != NULL) {
+		txn_check_coverage(check, group);
 	}
 	txn_check_answered(check);
 }

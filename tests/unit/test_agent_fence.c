@@ -134,7 +134,7 @@ static void on_late(void *ctx)
 
 static void scene_begin(struct scene *scene, bool unsafe_none, const char *helper)
 {
-	static const struct fence_ops ops = { on_looked, on_fenced, on_lost, NULL };
+	static const struct fence_ops ops = { on_looked, on_fenced, on_lost, NULL, NULL };
 	char folder[TEMP_PATH_MAX], self[TEMP_PATH_MAX] = { 0 };
 
 	memset(scene, 0, sizeof(*scene));

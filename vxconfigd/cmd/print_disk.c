@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "vxconfigd/cmd/heap.h"
 #include "vxconfigd/cmd/json.h"
+#include "vxconfigd/cmd/print_reservation.h"
 #include "vxconfigd/cmd/print_table.h"
 
 /* Failed ones, which have no device, come last. */
@@ -88,7 +89,10 @@ void print_disk_list_json(const Vx__Reply *reply, const struct disk_choice *choi
 	size_t count = print_disk_sort(reply, choice, &disk);
 
 	for (size_t i = 0; i < count; i++) {
-		json_disk(json_entry(list), disk[i]);
+		struct json_object *entry = json_entry(list);
+
+		json_disk(entry, disk[i]);
+		print_reservation_json(disk[i]->reservation, entry);
 	}
 	json_print(root, out);
 	free(disk);
@@ -129,6 +133,7 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 	if (disk->reason[0] != '\0') {
 		fprintf(out, "unused:    %s\n", disk->reason);
 	}
+	print_reservation(disk->reservation, out);
 }
 
 void print_disk_details(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out)

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Finds in Pacemaker's configuration the ways in which a fencing can succeed by SCSI-3 reservations
+ * alone (fence_scsi, fence_mpath), so that the fenced node keeps running (R26).
+ *
+ * Such a method is a level of the fencing topology without a device that ends the node, or one
+ * reservation device if some node has no topology. Pacemaker does not say which method it used.
+ */
+#ifndef VX_AGENT_FENCE_METHODS_H
+#define VX_AGENT_FENCE_METHODS_H
+
+#include <stddef.h>
+
+struct fence_method {
+	char *name;  /* the ids of its fence devices, separated by commas */
+	char **disk; /* the entries of their "devices" parameters */
+	size_t disk_count;
+};
+
+struct fence_methods {
+	struct fence_method *method;
+	size_t count;
+};
+
+/* Parses a CIB or its configuration section. Returns 0, or -VX_E_SYNTAX and no methods. */
+int fence_methods_parse(const char *xml, size_t length, struct fence_methods *out_methods);
+
+/*
+ * Parses the CIB that Pacemaker runs, or its saved copy if Pacemaker does not answer. Blocks.
+ * Returns 0, or an error and no methods; -ENOENT means that the node has no CIB.
+ */
+int fence_methods_load(struct fence_methods *out_methods);
+
+void fence_methods_free(struct fence_methods *methods);
+
+#endif
