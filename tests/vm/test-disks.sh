@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Disks under udev, multipath and LVM: a map that appears late, the names of a disk, claims, and a PV on a volume.
+# Disks under udev, multipath and LVM: the names of a disk, claims, a PV on a volume, and a map that appears late.
 #
 #	n1, n2 == san1, san2 == LUNs 1 and 2 (group data), 3 and 4 (whose map names are swapped on n2)
 # shellcheck source=tests/vm/testlib.sh
@@ -55,34 +55,17 @@ check_freeze() {
 
 vm_start 2 --luns 4 --size 512
 check "the packages install" install_packages
-check "the LUNs have two paths and no map" login_iscsi
 bind_names n1 3 4
 bind_names n2 4 3
+check "each LUN has a map with two paths" attach_luns
 check "Corosync is configured" configure_corosync
 check "Pacemaker has all nodes" start_pacemaker
 check "the power switch is the fence device" add_power_fencing
-check "all nodes join" start_vxha
+check "all nodes join" start_vxha '{wwn,lvm}-*'
+check "a shared group is made" make_group data 1 2
 for daemon in vxclustd vxiod vxconfigd; do
 	expect "$daemon is exempt from the OOM killer" on_all "grep -x -e -1000 /proc/\$(pidof $daemon)/oom_score_adj"
 done
-
-# multipathd starts after vxha, and then each path fails in turn.
-check "a shared group is made on single paths" make_group data 1 2
-check "a mirrored volume is made" make_volume data vol1 16m
-check "both nodes write" each_node writer_start data vol1
-check "vxiod uses single paths" not uses_only_maps n2
-check "multipathd makes all maps beside the running vxha" start_multipath
-wait_for 180 "vxiod moves to the maps" each_node uses_only_maps
-for net in san1 san2; do
-	vm cut n2 $net
-	wait_for 300 "n2 has lost its paths on $net" paths_are n2 "$LUNS"
-	check "n2 writes on the other paths" writer_advances n2 vol1
-	vm heal n2 $net
-	wait_for 300 "the paths are back" paths_are n2 $((2 * LUNS))
-done
-expect "no mirror was detached" volume_in_sync data vol1
-check "no writer saw an I/O error" each_node writer_stop vol1
-check "no acknowledged write is lost" writes_intact n1 data vol1
 
 # A name means the disk that has it on the node where the command is typed.
 slave=$(on n1 vxclustadm nidmap | awk '/Slave/ { print $1 }')
@@ -100,7 +83,7 @@ for name in "$wwn" "scsi-3${wwn#wwn-0x}" "dm-uuid-mpath-3${wwn#wwn-0x}" mpathb /
 done
 
 # Other tools refuse the disks of a group, also on the node that has nothing mounted.
-check "a block volume is made" make_volume data fs 16m block=on
+check "a block volume is made" make_volume data fs 8m block=on
 check "n1 mounts it" on n1 'mkfs.ext4 -q /dev/vx/blk/data/fs; mount /dev/vx/blk/data/fs /mnt; echo kept >/mnt/file'
 for device in "$(lun 1)" "/dev/$(path_of n2 2)"; do
 	for tool in 'pvcreate -y' mkfs.xfs mkfs.ext4 'wipefs -a'; do
@@ -110,7 +93,7 @@ done
 check "both labels are intact" test "$(group_of n2 1) $(group_of n2 2)" = 'data data'
 check "the file system is intact" on n1 'umount /mnt; fsck.ext4 -fn /dev/vx/blk/data/fs'
 
-# udev links a PV on a volume in /dev/disk/by-id, where vxha looks for disks by default.
+# udev links a PV on a volume in /dev/disk/by-id, where vxha looks for disks.
 check "a volume becomes an LVM physical volume" on n1 'pvcreate -y /dev/vx/blk/data/fs
 	udevadm trigger --settle --name-match=/dev/block/$(stat -Lc %Hr:%Lr /dev/vx/blk/data/fs)'
 check "the scan's pattern matches it" on n1 'ls /dev/disk/by-id/lvm-pv-uuid-*'
@@ -118,7 +101,27 @@ expect "vxdisk does not offer it as a disk" on n1 'vxdisk scandisks; vxdisk list
 	! grep -E "lvm-pv|loop" /tmp/said'
 check "n2 leaves" on n2 systemctl stop pacemaker
 check_freeze "the leave"
+
+# n2 comes back as a node on which multipathd has never run. Then multipathd starts, and each path fails in turn.
+check "n2 has no maps" on n2 'systemctl stop multipathd multipathd.socket; multipath -F; rm /etc/multipath/wwids
+	udevadm trigger --settle --subsystem-match=block'
 check "n2 starts again" on n2 systemctl start pacemaker
-wait_for 600 "n2 joins" members_are n1 n1 n2
+wait_for 600 "n2 has the group again" runs_everywhere vxdg-data
 check_freeze "the join"
+check "a mirrored volume is made" make_volume data vol1 16m
+check "n2 writes" writer_start n2 data vol1
+check "vxiod uses single paths there" not uses_only_maps n2
+check "multipathd starts" on n2 systemctl start multipathd
+wait_for 120 "it makes all maps beside the running vxha" paths_are n2 $((2 * LUNS))
+wait_for 180 "vxiod moves to the maps" uses_only_maps n2
+for net in san1 san2; do
+	vm cut n2 $net
+	wait_for 300 "n2 has lost its paths on $net" paths_are n2 "$LUNS"
+	check "n2 writes on the other paths" writer_advances n2 vol1
+	vm heal n2 $net
+	wait_for 300 "the paths are back" paths_are n2 $((2 * LUNS))
+done
+check "no mirror was detached" volume_in_sync data vol1
+check "n2 saw no I/O error" writer_stop n2 vol1
+check "no acknowledged write is lost" writes_intact n1 data vol1
 check_is "no node was fenced" 0 "$(fence_count)"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# apt.sh - runs apt on the host for a guest's tree, for mkimage and mkrepo
+# apt.sh - fills a guest's tree with apt on the host and makes a disk of it, for mkimage, mkdisk and mkrepo
 
 # mirror_of LABEL: the address from which the host gets the archive of that label.
 mirror_of() {
@@ -26,4 +26,26 @@ in_tree() {
 	# shellcheck disable=SC2016
 	DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8 unshare --mount --pid --fork \
 		sh -c 'mount -t proc proc "$1/proc" && exec chroot "$@"' sh "$@"
+}
+
+# run_without_services ROOT 'SHELL TEXT'...: afterwards the tree has neither apt's downloads nor its lists.
+run_without_services() {
+	local root=$1 command
+	shift
+
+	printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d"
+	chmod 755 "$root/usr/sbin/policy-rc.d"
+	for command in "$@" 'apt-get clean'; do
+		in_tree "$root" bash -ec "cd /root; $command"
+	done
+	rm -rf "$root/usr/sbin/policy-rc.d" "$root"/var/lib/apt/lists/*
+}
+
+make_disk() {
+	local root=$1 disk=$2
+
+	: >"$root/etc/resolv.conf"
+	touch "$root/etc/.updated" "$root/var/.updated" # the first boot need not rebuild any cache
+	truncate -s 6G "$disk"
+	mke2fs -q -t ext4 -E lazy_itable_init=0,lazy_journal_init=0 -d "$root" "$disk"
 }

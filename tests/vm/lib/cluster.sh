@@ -55,7 +55,7 @@ start_multipath() {
 	on_all "[ -e /etc/multipath.conf ] ||
 			printf 'defaults {\n\tfind_multipaths yes\n\tuser_friendly_names yes\n}\n' >/etc/multipath.conf
 		systemctl -q enable --now multipathd
-		until [ \$(multipathd show paths raw format '%m %t' | grep -c '^[^[].* active') = $((2 * LUNS)) ]; do sleep 2; done
+		until [ \$(multipathd show paths raw format '%m %t' | grep -c '^[^[].* active') = $((2 * LUNS)) ]; do sleep 4; done
 		udevadm settle -t 600; sync"
 }
 
@@ -119,7 +119,7 @@ primitive_xml() {
 	done
 	echo "</instance_attributes><operations>
 		<op id=\"$id-start\" name=\"start\" interval=\"0s\" timeout=\"300s\"/>
-		<op id=\"$id-stop\" name=\"stop\" interval=\"0s\" timeout=\"300s\"/>
+		<op id=\"$id-stop\" name=\"stop\" interval=\"0s\" timeout=\"200s\"/>
 		<op id=\"$id-probe\" name=\"monitor\" interval=\"0s\" timeout=\"120s\"/>
 		<op id=\"$id-monitor\" name=\"monitor\" interval=\"$interval\" timeout=\"120s\"/>
 		</operations></primitive>"
@@ -154,8 +154,11 @@ runs_everywhere() {
 		grep -vc ' pending=')" = "$(wc -w <<<"$NODES")" ]
 }
 
+# start_vxha [PATTERN]. udev makes seven links for a LUN, and the periodic scan of them all overloads an emulated node.
+# shellcheck disable=SC2120
 start_vxha() {
-	add_clone - vxclust ocf:vxha:vxclust && RETRY_PAUSE=5 retry 600 runs_everywhere vxclust
+	on_all "grep -q ^disks /etc/vxha/vxha.conf || echo 'disks = /dev/disk/by-id/${1:-wwn-*}' >>/etc/vxha/vxha.conf; sync" &&
+		add_clone - vxclust ocf:vxha:vxclust && RETRY_PAUSE=5 retry 600 runs_everywhere vxclust
 }
 
 # manage_group GROUP: Pacemaker activates the group for shared writing.

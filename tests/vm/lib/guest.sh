@@ -140,12 +140,11 @@ guest_reports() {
 }
 
 # A saved guest fits only the qemu and the devices with which it was saved.
-guest_restore() {
+guest_load() {
 	local node=$1 saved
 
 	saved=$CACHE/saved/$IMAGE-$node-$ACCEL-$({ qemu-system-x86_64 --version && declare -f guest_start; } | md5sum | cut -c 1-8)
-	mkdir -p "$STATE/$node" "$CACHE/saved"
-	guest_off "$node"
+	mkdir -p "$CACHE/saved"
 	{
 		flock 9
 		[ -e "$saved/complete" ] || guest_save "$node" "$saved"
@@ -155,6 +154,20 @@ guest_restore() {
 	RETRY_PAUSE=0.5 retry 300 guest_reports "$node" 'info status' 'paused.?$' || fatal "$node was not restored."
 	guest_monitor "$node" cont
 	guest_wait "$node"
+}
+
+# Brings the node to its first state, whether it is on or off.
+guest_restore() {
+	local node=$1
+
+	mkdir -p "$STATE/$node"
+	! guest_is_on "$node" || guest_off "$node"
+	if [[ $IMAGE = /* ]]; then
+		qemu-img create -q -f qcow2 -b "$IMAGE" -F raw "$STATE/$node/root.qcow2"
+		guest_boot "$node"
+	else
+		guest_load "$node"
+	fi
 	# qemu saves no guest that has the share mounted.
 	guest_run "$node" "date -s @$EPOCHREALTIME >/dev/null; mkdir /share
 		echo 'share /share 9p trans=virtio,msize=262144,nofail 0 0' >>/etc/fstab; mount /share

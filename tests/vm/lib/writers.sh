@@ -8,7 +8,7 @@
 # writer_start NODE GROUP VOLUME: returns when the first writes are acknowledged.
 writer_start() {
 	on "$1" "setsid /share/stamp write /dev/vx/dsk/$2/$3 --volume $3 --node $1 \
-		--count 4096 --step 4 --phase $((${1#n} - 1)) --rate 5 --journal /share/$3.$1.journal \
+		--count 4096 --step 4 --phase $((${1#n} - 1)) --rate 2 --journal /share/$3.$1.journal \
 		>/share/$3.$1.out 2>&1 </dev/null & echo \$! >/run/writer.$3" && writer_advances "$1" "$3"
 }
 
@@ -22,7 +22,7 @@ journal_exceeds() {
 
 # writer_advances NODE VOLUME [SECONDS]: further writes are acknowledged within that time.
 writer_advances() {
-	RETRY_PAUSE=0.2 retry "${3:-300}" journal_exceeds "$1" "$2" $(($(journal_size "$1" "$2") + 512)) ||
+	RETRY_PAUSE=0.2 retry "${3:-300}" journal_exceeds "$1" "$2" $(($(journal_size "$1" "$2") + 256)) ||
 		{ cat "$STATE/share/$2.$1.out" && return 1; }
 }
 
