@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -69,6 +70,30 @@ static bool stack_multipath_is_installed(void)
 	       access(MULTIPATH_WWIDS, F_OK) == 0;
 }
 
+struct stack_twin {
+	char dir[PATH_MAX];
+	char wwid[PATH_MAX];
+};
+
+static bool stack_is_twin(void *ctx, const char *dir)
+{
+	const struct stack_twin *twin = ctx;
+	char wwid[PATH_MAX];
+
+	return strcmp(dir, twin->dir) != 0 && sysfs_read(dir, "device/wwid", wwid, sizeof(wwid)) &&
+	       strcmp(wwid, twin->wwid) == 0;
+}
+
+/* Asks the kernel, because udev points all links of /dev/disk/by-id at one of the paths. */
+static bool stack_has_second_path(const char *dir)
+{
+	struct stack_twin twin;
+
+	return (sysfs_parent(dir, twin.dir) || realpath(dir, twin.dir) != NULL) &&
+	       sysfs_read(twin.dir, "device/wwid", twin.wwid, sizeof(twin.wwid)) &&
+	       sysfs_any(twin.dir, "subsystem", stack_is_twin, &twin);
+}
+
 enum disk_multipath disk_stack_multipath(const char *path, char *out_node)
 {
 	char dir[PATH_MAX];
@@ -85,7 +110,10 @@ enum disk_multipath disk_stack_multipath(const char *path, char *out_node)
 	if (sysfs_multipath_node(dir, out_node) != -ENOENT) {
 		return MULTIPATH_PATH;
 	}
-	return stack_multipath_is_installed() ? MULTIPATH_POSSIBLE : MULTIPATH_NONE;
+	if (!stack_multipath_is_installed()) {
+		return MULTIPATH_NONE;
+	}
+	return stack_has_second_path(dir) ? MULTIPATH_EXPECTED : MULTIPATH_POSSIBLE;
 }
 
 /* The kernel writes "naa.600a..." where the file has "/3600a.../": the digits are the same. */

@@ -18,7 +18,7 @@ bool disk_stack_is_own(const char *path);
 enum disk_multipath {
 	MULTIPATH_NONE,
 	MULTIPATH_POSSIBLE, /* multipath is installed, and may take a disk that has several paths */
-	MULTIPATH_EXPECTED, /* multipath has had a map for this WWID before */
+	MULTIPATH_EXPECTED, /* ... and this disk has several, or has had a map before */
 	MULTIPATH_PATH,	    /* the device is a path of a map */
 	MULTIPATH_MAP,	    /* the device is a map, or a partition of one */
 };
