@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
 #include <stdarg.h>
@@ -11,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 
 #include "base/conf_patterns.h"
 #include "base/errors.h"
@@ -391,7 +393,17 @@ struct glob_job {
 	struct worker_job job;
 	struct disk_set *set;
 	glob_t paths;
+	dev_t *device; /* as found_device, for each of them */
 };
+
+/* AT_STATX_DONT_SYNC: a path that leads to a file on FUSE or NFS does not wait for its server. */
+static dev_t glob_device(const char *path)
+{
+	struct statx st;
+
+	return statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, STATX_TYPE, &st) == 0 && S_ISBLK(st.stx_mode)
+		       ? makedev(st.stx_rdev_major, st.stx_rdev_minor) : 0;
+}
 
 static void glob_run(struct worker_job *base)
 {
@@ -410,6 +422,10 @@ static void glob_run(struct worker_job *base)
 		flags |= GLOB_APPEND;
 		rest += strlen(one);
 		free(one);
+	}
+	job->device = proto_grow(NULL, job->paths.gl_pathc, sizeof(*job->device));
+	for (size_t i = 0; i < job->paths.gl_pathc; i++) {
+		job->device[i] = glob_device(job->paths.gl_pathv[i]);
 	}
 }
 
@@ -461,7 +477,9 @@ static void scan_finish(struct disk_set *set)
 	disk_set_choose(set);
 	scan_log_copies(set, before, before_count);
 	disks_free(before, before_count);
+	free(set->found_device);
 	set->found = NULL;
+	set->found_device = NULL;
 	set->found_count = 0;
 	set->scanning = false;
 	set->again = false;
@@ -477,11 +495,45 @@ static void scan_finish(struct disk_set *set)
 	}
 }
 
+/* udev gives a LUN up to seven links. The scan reads the device once, by the first of them. */
+static bool scan_is_first_link(const struct disk_set *set, size_t index)
+{
+	for (size_t i = 0; i < index && set->found_device[index] != 0; i++) {
+		if (set->found_device[i] == set->found_device[index]) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static void scan_answer_link(struct disk_set *set, size_t index, const struct label_read *read)
+{
+	struct disk *link = set->found[index];
+	char *device = link->device, *path = link->path;
+
+	if (read->own) {
+		disk_free(link);
+		set->found[index] = NULL;
+		return;
+	}
+	free(link->target);
+	*link = *read->disk;
+	link->device = device;
+	link->path = path;
+	link->target = link->target != NULL ? proto_string(link->target) : NULL;
+	link->reservation = link->reservation != NULL ? proto_clone(link->reservation) : NULL;
+}
+
 static void scan_answer(void *ctx, size_t index, struct label_read *read)
 {
 	struct disk_set *set = ctx;
 
 	assert(set->scanning && index < set->found_count);
+	for (size_t i = index + 1; i < set->found_count && set->found_device[index] != 0; i++) {
+		if (set->found_device[i] == set->found_device[index]) {
+			scan_answer_link(set, i, read);
+		}
+	}
 	disk_free(set->found[index]);
 	set->found[index] = NULL;
 	if (!read->own) {
@@ -522,7 +574,7 @@ static bool scan_had_label(const struct disk_set *set, const char *path)
 }
 
 /* Beyond the limit the scan leaves out paths from the end, but none by which it read a label before. */
-static void scan_list(struct disk_set *set, char *const *paths, size_t count)
+static void scan_list(struct disk_set *set, char *const *paths, const dev_t *device, size_t count)
 {
 	size_t skipped = count > VX_DEVICES_MAX ? count - VX_DEVICES_MAX : 0;
 	size_t left = skipped;
@@ -535,11 +587,13 @@ static void scan_list(struct disk_set *set, char *const *paths, size_t count)
 	set->skipped = skipped;
 	set->found_count = index;
 	set->found = proto_grow(NULL, index, sizeof(struct disk *));
+	set->found_device = proto_grow(NULL, index, sizeof(dev_t));
 	for (size_t i = count; index > 0; i--) {
 		if (left > 0 && !scan_had_label(set, paths[i - 1])) {
 			left--;
 		} else {
 			set->found[--index] = disk_alloc_hung(set, paths[i - 1]);
+			set->found_device[index] = device[i - 1];
 		}
 	}
 }
@@ -549,16 +603,18 @@ static void glob_done(struct worker_job *base)
 	struct glob_job *job = (struct glob_job *)base;
 	struct disk_set *set = job->set;
 
-	scan_list(set, job->paths.gl_pathv, base->error == 0 ? job->paths.gl_pathc : 0);
+	scan_list(set, job->paths.gl_pathv, job->device, base->error == 0 ? job->paths.gl_pathc : 0);
 	set->missing = 0;
 	for (size_t i = 0; i < set->found_count; i++) {
-		if (label_read_start(set, set->found[i]->path, i, set->contents, scan_answer, set) != NULL) {
+		if (scan_is_first_link(set, i) &&
+		    label_read_start(set, set->found[i]->path, i, set->contents, scan_answer, set) != NULL) {
 			set->missing++;
 		}
 	}
 	if (base->error == 0) {
 		globfree(&job->paths);
 	}
+	free(job->device);
 	free(job);
 	loop_timer_set(worker_loop(set->worker), &set->timer, set->missing > 0 ? VX_DISK_ANSWER_MS : 0,
 		       scan_timeout, set);

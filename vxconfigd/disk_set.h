@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>
+#include <sys/types.h>
 
 #include "base/loop.h"
 #include "base/worker.h"
@@ -49,6 +50,7 @@ struct disk_set {
 	bool contents, contents_next; /* this scan, the next one examines contents */
 	struct scan_waiters waiters, waiters_again;
 	struct disk **found;
+	dev_t *found_device; /* the block device to which each path leads; 0: none */
 	size_t found_count, missing;
 	struct loop_timer timer;
 };
