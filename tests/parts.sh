@@ -52,8 +52,13 @@ failures() {
 	local name
 	for name in $broken; do
 		echo "---- failed in $name (all of it: build/log/$name.out)"
-		grep -E '^== |^ *not ok |:[FES]:|^[^ ]+ .* [1-9][0-9]* failed|^seed |^ *\| # (command|\(not true)' "build/log/$name.out" |
-			awk '/^== /{ test = $0; next } /not ok/ && test { print test; test = "" } !seen[$0]++' | tail -n 60
+		awk '/^== /{ test = $0; next }
+			/^ *\| # command/ { output = 6 }
+			/^ *\| # test-.* failed/ { output = 0 }
+			output-- > 0 || /^ *not ok |:[FES]:|^[^ ]+ .* [1-9][0-9]* failed|^seed |^ *\| # \(not true/ {
+				if (/not ok/ && test) { print test; test = "" }
+				if (!seen[$0]++) print
+			}' "build/log/$name.out" | tail -n 60
 	done
 }
 

@@ -113,14 +113,18 @@ stampers_write() {
 			least[$journal]=$(($(stat -c %s "$journal" 2>/dev/null || echo 0) + 1024))
 		done
 	done
-	wait_for 30 "all writers of $* make progress" journals_have_grown
+	wait_for 120 "all writers of $* make progress" journals_have_grown
 }
 
 journals_have_grown() {	# to the sizes in its caller's array "least"
 	local journal
 
 	for journal in "${!least[@]}"; do
-		[ "$(stat -c %s "$journal")" -ge "${least[$journal]}" ] || { echo "$journal stands still" && return 1; }
+		if ! [ "$(stat -c %s "$journal")" -ge "${least[$journal]}" ]; then
+			echo "${journal##*/} stands still; the writers of that node said: $(tail -n 4 "$WORK/writer.${journal##*.}")"
+			on "${journal##*.}" vxclustadm nodestate
+			return 1
+		fi
 	done
 }
 

@@ -33,8 +33,14 @@ install_new() {
 		done"
 }
 
+# A node is a member before Pacemaker has started its groups, and on a busy machine long before.
+pacemaker_is_idle() {
+	on a crm_resource --wait --timeout 10s
+}
+
 all_serve() {
 	wait_for 150 "all nodes are members" runs_with 3 $NODES
+	wait_for 150 "... and Pacemaker has started all resources" pacemaker_is_idle
 	wait_for 60 "... with all devices" devices_there
 	wait_for 90 "... and mirrors in sync" all_in_sync
 }
@@ -77,6 +83,7 @@ lose() {	# lose NODE BUILD: it comes back with that program
 	check "it runs the program that it had" runs_build "$2" "$node"
 	check "it reads all that was written" data_is_whole "$node" --live
 	stampers_start "$node"
+	stampers_write $NODES
 }
 
 restart_all() {
