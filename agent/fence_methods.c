@@ -60,9 +60,11 @@ static const xmlNode *element_next(const xmlNode *root, const xmlNode *at, const
 	return at;
 }
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): the macro declares its first argument */
 #define FOR_EACH_ELEMENT(at, root, name) \
 	for (const xmlNode *at = element_next(root, root, name); (at) != NULL; \
 	     (at) = element_next(root, at, name))
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 static const xmlNode *element_find(const xmlNode *root, const char *name, const char *id)
 {

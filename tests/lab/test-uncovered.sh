@@ -102,7 +102,7 @@ wait_for 60 "the mirrors are in sync" volume_synced
 
 echo "# a fenced node with a queued write resets itself"
 check "the path of c hangs at the next write" lab kill c hangdisk USR1
-on c dd if=/dev/zero of="$DEVICE" bs=4k count=1 oflag=direct conv=notrunc >/dev/null 2>&1 &
+on c dd if=/dev/urandom of="$DEVICE" bs=4k count=1 oflag=direct conv=notrunc >/dev/null 2>&1 &
 wait_for 20 "a write waits there" on c sh -c 'grep "^State:.*stopped" /proc/$(pgrep -x hangdisk)/status'
 cut_and_confirm
 check "c is plugged in" lab heal c
