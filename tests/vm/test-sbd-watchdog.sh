@@ -18,7 +18,8 @@ check "sbd is configured" configure_sbd SBD_WATCHDOG_TIMEOUT=35
 check "Corosync is configured with a quorum device" configure_corosync --qdevice
 check "the quorum device starts with Corosync" on_all 'systemctl -q add-wants corosync corosync-qdevice; sync'
 check "Pacemaker has all nodes" start_pacemaker
-check "Pacemaker relies on the watchdog" on n1 crm_attribute --name stonith-watchdog-timeout --update 70
+check "Pacemaker relies on the watchdog" on n1 'crm_attribute --name stonith-timeout --update 90s
+	crm_attribute --name stonith-watchdog-timeout --update 70s'
 check "all nodes join" start_vxha
 check "a shared group is made" make_group data 1 2
 check "a mirrored volume is made" make_volume data vol1 16m

@@ -9,4 +9,4 @@ VM_TESTS ?=
 check-vm:
 	$(Q)tests/deps
 	+$(Q)$(MAKE) --no-print-directory build/tests/stamp build/tests/stamp_check
-	+$(Q)tests/vm/run $(VM_TESTS)
+	$(Q)tests/vm/run $(VM_TESTS)
