@@ -214,6 +214,12 @@ stop_aborts() {
 	[ ! -e "$FAKE/run.vxiod" ]
 }
 
+stop_meets_the_end_of_vxclustd() {
+	started || return
+	: >"$FAKE/ends.vxclustd"
+	run vxclust stop 0 && [ ! -e "$FAKE/run.vxiod" ]
+}
+
 stop_time() {
 	started || return
 	OCF_RESKEY_CRM_meta_timeout=200000
@@ -305,6 +311,7 @@ check "states of the node" states
 check "daemons that the agent did not start" foreign_daemons
 check "without the programs: not running, not installed" not_installed
 check "a stop that takes too long aborts, and fails only if that fails" stop_aborts
+check "a stop succeeds if vxclustd ends by itself meanwhile" stop_meets_the_end_of_vxclustd
 check "stop keeps within its time-out" stop_time
 check "... also when the clock is set meanwhile" clock_is_set
 check "a daemon that cannot be ended fails the stop" daemon_stays
