@@ -95,7 +95,7 @@ check "volumes are still made" on b vxassist -g "$GROUP" make other 1m
 echo "# a fenced node without writes runs on"
 cut_and_confirm
 check "c is plugged in" lab heal c
-wait_for 180 "it joins again" all_members
+wait_for 180 "it joins again" runs_with 3 a b c
 check "... without a reset" not c_has_reset
 wait_for 60 "it has the volume" device_there
 wait_for 60 "the mirrors are in sync" volume_synced
