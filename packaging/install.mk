@@ -34,7 +34,8 @@ COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
 # The administrator's files: install never replaces one, and uninstall keeps one that was edited.
 CONFIGURATION := \
 	$(call entry,644,packaging/vxha.conf,/etc/vxha/vxha.conf) \
-	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha)
+	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha) \
+	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
 OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
 
 destination = $(DESTDIR)$(call field,3,$(1))
