@@ -51,7 +51,6 @@ static void fenced_on_deadline(void *ctx)
 	if (!node->fenced.draining) {
 		return;
 	}
-	log_err(RESET_REASON);
 	machine_reset();
 	log_err("the reset failed: switch this node off before its disks become reachable");
 }
@@ -59,6 +58,10 @@ static void fenced_on_deadline(void *ctx)
 void node_fenced_suspect(struct node *node)
 {
 	if (fence_uses_reservations(node->fence) && !node->fenced.deadline.armed) {
+		/* A line that is logged at the reset itself reaches no file. */
+		log_warning("this node may be fenced: it resets itself unless its writes end "
+			    "within %d ms",
+			    VX_FENCED_DRAIN_MS);
 		loop_timer_set(node->loop, &node->fenced.deadline, VX_FENCED_DRAIN_MS,
 			       fenced_on_deadline, node);
 	}

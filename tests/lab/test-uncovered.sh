@@ -71,8 +71,9 @@ cut_and_confirm() {
 	wait_for 60 "that counts" runs_with 2 a b
 }
 
+# In a PID namespace, reboot(2) ends the init process.
 c_has_reset() {
-	lab logs c | grep -F 'it resets itself' >/dev/null
+	lab logs | grep -F 'node c: its init ended by itself' >/dev/null
 }
 
 lab_start 3 --pacemaker --disks 4
@@ -106,5 +107,5 @@ on c dd if=/dev/urandom of="$DEVICE" bs=4k count=1 oflag=direct conv=notrunc >/d
 wait_for 20 "a write waits there" on c sh -c 'grep "^State:.*stopped" /proc/$(pgrep -x hangdisk)/status'
 cut_and_confirm
 check "c is plugged in" lab heal c
-wait_for 20 "it resets itself" c_has_reset
-wait_for 30 "... and the write is gone with it" not on c pgrep -x hangdisk
+wait_for 25 "it resets itself" c_has_reset
+check "... and has said why" output_has "it resets itself unless" lab logs c
