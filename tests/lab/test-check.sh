@@ -80,6 +80,12 @@ check "the stop of vxclust gets 10 s" stop_timeout 10s
 check "each is found" finds a 66 "error:quorum.policy error:fencing.devices error:resources.timeouts" \
 	"No fence device covers b." "The stop time-out of vxclust is 10 s"
 check "they are mended" eval 'fence_hosts "a b" && property no-quorum-policy freeze && stop_timeout 200s'
+check "fence_scsi is added, for disks that have no reservations" on a cibadmin --create --scope resources --xml-text \
+	'<primitive id="scsi" class="stonith" type="fence_scsi"><instance_attributes id="scsi-parameters">
+	<nvpair id="scsi-devices" name="devices" value="/dev/vxdisk/d1"/></instance_attributes></primitive>'
+check "each disk is found uncovered" finds a 66 "error:fencing.disks error:fencing.disks error:fencing.disks" \
+	"Device d2 of group data"
+check "fence_scsi is removed" on a cibadmin --delete --xml-text '<primitive id="scsi"/>'
 check "b loses a disk, and the cluster its quorum server" eval 'lab disk-fail b d3 && lab cut qnetd'
 wait_for 60 "a finds both" finds a 66 "error:disks.paths warning:quorum.device" \
 	"Disk d3 of group data is not accessible on b."

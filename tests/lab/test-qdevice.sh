@@ -8,7 +8,7 @@
 #	- with qnetd a cut leaves exactly one node running
 #	- a change outlasts the time for which the quorum device holds up Corosync (R11)
 # No acknowledged write is lost in any of them.
-# long: five changes of membership with Pacemaker, three of them with a boot
+# long: several changes of membership with Pacemaker, and two boots
 . "$(dirname "$0")/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -26,6 +26,25 @@ votes_are() {	# votes_are COUNT NODE...
 
 qdevice_waits() {
 	on "$1" grep -c "waiting for quorum device" /var/log/cluster/corosync.log || true
+}
+
+# stall_is_known NODE [SYNC-TIMEOUT-MS]: the last stall that vxclustd logged is token + consensus + sync_timeout.
+stall_is_known() {
+	local stall_ms
+	stall_ms=$(on "$1" corosync-cmapctl | awk -v given="${2:-}" '
+		BEGIN { sync = 30000 }
+		$1 == "quorum.device.sync_timeout" { sync = $4 }
+		$1 ~ /^runtime.config.totem.(token|consensus)$/ { sum += $4 }
+		END { print sum + (given == "" ? sync : given) }')
+	on "$1" grep "Corosync may stall" /var/log/vxha/vxclustd.log | tail -n 1 | output_has "for $stall_ms ms" cat
+}
+
+reload() {	# reload SED: edits corosync.conf on both nodes
+	local n
+	for n in $NODES; do
+		on "$n" sed -i -z "$1" /etc/corosync/corosync.conf || return 1
+	done
+	on a corosync-cfgtool -R
 }
 
 boots() {
@@ -143,11 +162,11 @@ check "qdevice of $winner hangs as the ring closes" eval "lab pause $winner coro
 wait_for 30 "Corosync waits for it" eval "[ \$(qdevice_waits $winner) -gt $waits ]"
 check "a change that begins meanwhile succeeds" on "$winner" vxvol -g "$GROUP" set comment=held-up "$VOLUME"
 check "qdevice goes on" lab cont "$winner" corosync-qdevice
-stall_ms=$(on "$winner" corosync-cmapctl | awk '
-	BEGIN { sync = 30000 }
-	$1 == "quorum.device.sync_timeout" { sync = $4 }
-	$1 ~ /^runtime.config.totem.(token|consensus)$/ { sum += $4 }
-	END { print sum + sync }')
-check "vxclustd allows for the time that the quorum device may take" \
-	on "$winner" grep "Corosync may stall for $stall_ms ms" /var/log/vxha/vxclustd.log
 both_are_back
+
+echo "# vxclustd follows the time that the quorum device may take"
+check "it is part of the stall" stall_is_known a
+check "sync_timeout is changed by a reload" reload 's/ *sync_timeout: [0-9]*\n//; s/model: net\n/&sync_timeout: 41000\n/'
+wait_for 30 "the stall follows" stall_is_known a 41000
+check "the quorum device is removed by a reload" reload 's/ *device {[^}]*}[^}]*}\n//'
+wait_for 30 "the stall is token plus consensus again" stall_is_known a 0

@@ -97,8 +97,8 @@ static void check_sbd_disks(struct check *check)
 				  "sbd.disks", "The sbd disk %s cannot be read: %s.",
 				  fact_text(disk, "path"), fact_text(disk, "error"));
 			check_remedy(check,
-				     "Restore the path to it. Prepare a new disk with sbd -d "
-				     "DISK create.");
+				     "Restore the path to it, or correct SBD_DEVICE. A new, unused "
+				     "disk needs sbd -d DISK create, which overwrites it.");
 		}
 	}
 	if (count == 0 && has_sbd_device(check)) {
