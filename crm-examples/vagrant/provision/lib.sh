@@ -121,7 +121,12 @@ install_packages() {
 	apt_get install "${missing[@]}"
 }
 
-enable_units() { [ "$(systemctl is-enabled "$@" | sort -u)" = enabled ] || systemctl --quiet enable "$@"; }
+# These only change what starts at boot. A reload of systemd takes long on a slow machine, so the caller does it, once.
+enable_units() { SYSTEMCTL_SKIP_SYSV=1 systemctl --quiet --no-reload enable "$@"; }
+
+disable_unit() {
+	[ "$(systemctl is-enabled "$1" 2>/dev/null)" != enabled ] || SYSTEMCTL_SKIP_SYSV=1 systemctl --quiet --no-reload disable "$1"
+}
 
 runs_everywhere() { [ "$(crm_resource --locate --resource "$1" | grep -c 'is running on')" = ${#NODE_NAMES[@]} ]; }
 

@@ -106,12 +106,9 @@ configure_corosync() {
 
 start_cluster() {
 	local units=(corosync.service pacemaker.service)
-	if uses_qdevice; then
-		units+=(corosync-qdevice.service)
-	elif [ "$(systemctl is-enabled corosync-qdevice.service)" = enabled ]; then
-		systemctl --quiet disable corosync-qdevice.service
-	fi
+	if uses_qdevice; then units+=(corosync-qdevice.service); else disable_unit corosync-qdevice.service; fi
 	enable_units "${units[@]}"
+	systemctl --quiet is-active corosync || systemctl daemon-reload
 	systemctl start corosync
 	# sbd delays Pacemaker's start; cluster.sh waits for it.
 	systemctl start --no-block "${units[@]}"
@@ -119,6 +116,8 @@ start_cluster() {
 		enable_units pcsd.service
 		systemctl start --no-block pcsd
 	elif [ "$(systemctl is-enabled pcsd.service 2>/dev/null)" = enabled ]; then
-		systemctl --quiet disable --now pcsd.service pcsd-ruby.service
+		disable_unit pcsd.service
+		disable_unit pcsd-ruby.service
+		systemctl stop pcsd pcsd-ruby
 	fi
 }

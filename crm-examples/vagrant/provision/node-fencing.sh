@@ -35,7 +35,7 @@ prepare_sbd() {
 		SBD_SYNC_RESOURCE_STARTUP=yes
 		SBD_OPTS="-I $((5 * SLOW))"
 	EOF
-	if update_file /etc/systemd/system/sbd.service.d/vxha-lab.conf <<-EOF; then systemctl daemon-reload; fi
+	write_file /etc/systemd/system/sbd.service.d/vxha-lab.conf <<-EOF
 		[Unit]
 		After=multipathd.service open-iscsi.service
 
@@ -48,7 +48,7 @@ prepare_sbd() {
 # fence_mpath only takes the disks from a node. The watchdog daemon resets the node when its key is gone.
 prepare_key_check() {
 	local changed=
-	[ "$(systemctl is-enabled sbd.service 2>/dev/null)" != enabled ] || systemctl --quiet disable sbd.service
+	disable_unit sbd.service
 	mkdir -p /etc/watchdog.d
 	ln -sf /usr/share/cluster/fence_mpath_check_hardreboot /etc/watchdog.d/
 	# The check also fails while no disk can be read, so it tries again before it resets the node.

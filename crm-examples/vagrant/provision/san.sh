@@ -42,7 +42,7 @@ export_luns() {
 	local commands
 	mkdir -p $files
 	# A portal can only be restored when its address is there.
-	if update_file /etc/systemd/system/rtslib-fb-targetctl.service.d/vxha-lab.conf <<-EOF; then systemctl daemon-reload; fi
+	write_file /etc/systemd/system/rtslib-fb-targetctl.service.d/vxha-lab.conf <<-EOF
 		[Unit]
 		Wants=network-online.target
 		After=network-online.target
