@@ -17,23 +17,6 @@ all_online() {
 		[ "$(crm_node --quorum)" = 1 ]
 }
 
-# Sets FENCE_AGENT, FENCE_PARAMETERS and FENCE_META.
-describe_fence_device() {
-	local index keys=() devices=("${DISK_NAMES[@]/#//dev/mapper/}")
-	if [ "$FENCE" = sbd ]; then
-		FENCE_AGENT=fence_sbd
-		FENCE_PARAMETERS=(devices=/dev/mapper/sbd "pcmk_host_list=${NODE_NAMES[*]}" "power_timeout=$FENCE_TIMEOUT_S")
-		FENCE_META=(failure-timeout=120s)
-		return
-	fi
-	for index in "${!NODE_NAMES[@]}"; do keys+=("${NODE_NAMES[index]}:$(reservation_key "$index")"); done
-	# A reservation protects only the disks that are listed, so the spare disks are listed too.
-	FENCE_AGENT=fence_mpath
-	FENCE_PARAMETERS=("devices=$(IFS=, && echo "${devices[*]}")" "pcmk_host_map=$(IFS=';' && echo "${keys[*]}")"
-		pcmk_host_argument=plug pcmk_reboot_action=off pcmk_monitor_action=metadata)
-	FENCE_META=(failure-timeout=120s provides=unfencing)
-}
-
 # The group gets the first three disks. vxdisk setup refuses a disk that holds anything else.
 make_group() {
 	local disk members=()

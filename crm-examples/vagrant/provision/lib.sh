@@ -65,6 +65,23 @@ uses_qdevice() { [ $((${#NODE_NAMES[@]} % 2)) = 0 ]; }
 # The reservation key of the node with this index, in hexadecimal.
 reservation_key() { printf '%x' $((0xa1 + $1)); }
 
+# Sets FENCE_AGENT, FENCE_PARAMETERS and FENCE_META.
+describe_fence_device() {
+	local index keys=() devices=("${DISK_NAMES[@]/#//dev/mapper/}")
+	if [ "$FENCE" = sbd ]; then
+		FENCE_AGENT=fence_sbd
+		FENCE_PARAMETERS=(devices=/dev/mapper/sbd "pcmk_host_list=${NODE_NAMES[*]}" "power_timeout=$FENCE_TIMEOUT_S")
+		FENCE_META=(failure-timeout=120s)
+		return
+	fi
+	for index in "${!NODE_NAMES[@]}"; do keys+=("${NODE_NAMES[index]}:$(reservation_key "$index")"); done
+	# A reservation protects only the disks that are listed, so the spare disks are listed too.
+	FENCE_AGENT=fence_mpath
+	FENCE_PARAMETERS=("devices=$(IFS=, && echo "${devices[*]}")" "pcmk_host_map=$(IFS=';' && echo "${keys[*]}")"
+		pcmk_host_argument=plug pcmk_reboot_action=off pcmk_monitor_action=metadata)
+	FENCE_META=(failure-timeout=120s provides=unfencing)
+}
+
 # on ADDRESS COMMAND...: runs the command as root on another machine.
 on() { ssh -o BatchMode=yes -o ConnectTimeout=$((20 * SLOW)) "root@$1" "${@:2}"; }
 
