@@ -12,7 +12,7 @@ BLOCKS=2048
 
 all_paths_work() {
 	local paths
-	paths=$(multipathd show paths raw format '%m %t %T')
+	paths=$(multipathd show paths raw format '%m %t %T' | grep -E '^(d[0-9]+|sbd) ') || return 1
 	echo "$paths"
 	! grep -qv ' active ready$' <<<"$paths"
 }
@@ -59,7 +59,7 @@ do_wait_healthy() {
 do_prepare() {
 	do_wait_healthy
 	vxprint -g data drill >/dev/null 2>&1 ||
-		vxassist -g data make drill 32m layout=mirror nmirror=2 logtype=drl "${DISK_NAMES[@]:0:3}"
+		vxassist -g data make drill 32m layout=mirror nmirror=2 logtype=drl d1 d2
 	wait_for 200 "the volume drill to be in sync" mirrors_in_sync
 }
 
