@@ -17,7 +17,7 @@ write_has_ended() {
 vm_start 2 --luns 3
 check "the packages install" install_packages
 check "each LUN has one path" login_iscsi 10.91.2.254
-cluster_start_with_keys fence_scsi "pcmk_host_list=$NODES"
+cluster_start_with_keys fence_scsi "pcmk_host_list=$NODES" sg_persist_path=/share/sg_persist
 expect "vxdisk shows the keys of both nodes" keys_are 2 1
 
 check "LUN 3 is prepared" on n2 vxdisk setup "$(lun 3)"

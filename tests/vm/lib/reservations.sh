@@ -9,6 +9,7 @@ CONTESTED_BLOCK=4096 # lies behind the blocks of writers.sh
 
 # cluster_start_with_keys AGENT [NAME=VALUE...]
 cluster_start_with_keys() {
+	tools_install
 	check "Corosync is configured" configure_corosync
 	check "Pacemaker has all nodes" start_pacemaker
 	check "$1 is the fence device" add_key_fencing "$@"
@@ -16,6 +17,16 @@ cluster_start_with_keys() {
 	check "a shared group is made" make_group data 1 2
 	check "a mirrored volume is made" make_volume data vol1 20m
 	check "the reservations cover it" output_has 'cover 2 of 2 disks' on n2 vxclustadm coverage
+}
+
+# tgt has PREEMPT, but not PREEMPT AND ABORT. The agents get tools that send the first in place of the second.
+tools_install() {
+	cat >"$STATE/share/sg_persist" <<-'END'
+		#!/bin/sh
+		exec "$(basename "$0")" $(echo " $* " | sed 's/ -A / -P /; s/ --preempt-abort / --preempt /')
+	END
+	chmod +x "$STATE/share/sg_persist"
+	cp "$STATE/share/sg_persist" "$STATE/share/mpathpersist"
 }
 
 add_key_fencing() {
