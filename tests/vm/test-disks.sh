@@ -26,7 +26,7 @@ paths_are() {
 
 # group_of NODE LUN
 group_of() {
-	on "$1" vxdisk --json list "$(lun "$2")" | jq -r '.disks[0].group // "-"'
+	on "$1" vxdisk --json list "$(lun "$2")" | jq -r '.disks[0] | if .group == "" then "-" else .group end'
 }
 
 # path_of NODE LUN: one of the LUN's paths, such as sdc.
@@ -85,6 +85,7 @@ done
 # Other tools refuse the disks of a group, also on the node that has nothing mounted.
 check "a block volume is made" make_volume data fs 8m block=on
 check "n1 mounts it" on n1 'mkfs.ext4 -q /dev/vx/blk/data/fs; mount /dev/vx/blk/data/fs /mnt; echo kept >/mnt/file'
+wait_for 600 "both nodes have the group" runs_everywhere vxdg-data
 for device in "$(lun 1)" "/dev/$(path_of n2 2)"; do
 	for tool in 'pvcreate -y' mkfs.xfs mkfs.ext4 'wipefs -a'; do
 		expect "n2 refuses $tool $device" is_refused n2 "$tool $device"

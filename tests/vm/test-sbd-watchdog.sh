@@ -16,7 +16,7 @@ check "each LUN has a map with two paths" attach_luns
 # sbd trusts a quorum device only if the watchdog outlasts its sync_timeout of 30 s.
 check "sbd is configured" configure_sbd SBD_WATCHDOG_TIMEOUT=35
 check "Corosync is configured with a quorum device" configure_corosync --qdevice
-check "the quorum device starts with Corosync" on_all 'systemctl -q add-wants corosync corosync-qdevice; sync'
+check "the quorum device starts with Corosync" on_all 'systemctl -q add-wants corosync.service corosync-qdevice.service; sync'
 check "Pacemaker has all nodes" start_pacemaker
 check "Pacemaker relies on the watchdog" on n1 'crm_attribute --name stonith-timeout --update 90s
 	crm_attribute --name stonith-watchdog-timeout --update 70s'
