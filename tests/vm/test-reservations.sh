@@ -23,7 +23,9 @@ expect "vxdisk shows the keys of both nodes" keys_are 2 1
 check "LUN 3 is prepared" on n2 vxdisk setup "$(lun 3)"
 expect "the group refuses it" output_has 'is not among the devices of fence device keys' \
 	on n2 "! vxdg -g data adddisk d3=$(lun 3) 2>&1"
-check "pcs adds it to the fence device" on n1 pcs stonith update-scsi-devices keys add "$(lun 3)"
+check "it is added to the fence device" on n1 \
+	crm_resource --resource keys --set-parameter devices --parameter-value "$(lun 1),$(lun 2),$(lun 3)"
+check "Pacemaker unfences the nodes and restarts vxha" on n1 crm_resource --wait --timeout 600s
 wait_for 120 "the group takes it" on n2 vxdg -g data adddisk "d3=$(lun 3)"
 
 fence_paused_writer
