@@ -14,7 +14,7 @@ DEVICE=/dev/vx/blk/data/shared
 append_from_all() {
 	local counts
 
-	counts=$(on_all "file-load append $1 20 ${2:-}") || return
+	counts=$(on_all "file-load append $1 40 ${2:-}") || return
 	written=$(($(paste -sd + <<<"$counts")))
 	lost=$((written - $(on n1 "tr -d '\\0' <$1 | grep -E '^n[0-9] [0-9]{12}\$' | sort -u | wc -l")))
 }
@@ -43,6 +43,7 @@ check "both nodes mount the bare disk" on_all "mkdir /mnt/bare; mount -t gfs2 $(
 declare -A unlocked_lost
 for place in volume bare; do
 	check "both nodes append to one file ($place)" append_from_all "/mnt/$place/unlocked"
+	expect "their records are interleaved ($place)" on n1 "[ \$(cut -c 1-2 /mnt/$place/unlocked | uniq | wc -l) -ge 10 ]"
 	note "without flock, $lost of $written appended records were overwritten ($place)"
 	unlocked_lost[$place]=$lost
 	check "both nodes append under flock ($place)" append_from_all "/mnt/$place/locked" lock
