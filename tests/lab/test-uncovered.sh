@@ -45,7 +45,7 @@ exits_with() { # exits_with STATUS COMMAND...
 	[ "$status" = "$want" ]
 }
 
-refused() { # refused COMMAND...
+is_refused() { # is_refused COMMAND...
 	output_has 'fencing would not protect the disk: device d4 has no SCSI-3 reservations' on b sh -c '! "$@" 2>&1' - "$@"
 }
 
@@ -89,8 +89,8 @@ check "vxclustadm coverage fails" exits_with 2 on b vxclustadm coverage
 check "... and names the disks of the group" output_has '^d1 d2 d3$' on b sh -c \
 	"vxclustadm coverage --json | jq -r '.disks[] | select(.covered | not) | .disk' | xargs"
 check "an unknown device is an error" exits_with 1 on b vxclustadm coverage d9
-check "the group takes no further disk" refused vxdg -g "$GROUP" adddisk d4=d4
-check "... nor does a new group" refused vxdg -s init more d4=d4
+check "the group takes no further disk" is_refused vxdg -g "$GROUP" adddisk d4=d4
+check "... nor does a new group" is_refused vxdg -s init more d4=d4
 check "volumes are still made" on b vxassist -g "$GROUP" make other 1m
 
 echo "# a fenced node without writes runs on"

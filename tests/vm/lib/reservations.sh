@@ -64,6 +64,7 @@ fence_paused_writer() {
 	vm cut n2 san2
 	wait_for 60 "a write of n2 waits in its kernel" has_writes_queued n2
 	vm pause n2
+	# shellcheck disable=SC2034 # the steps of cluster.sh read it
 	NODES=n1
 	wait_for 600 "n1 goes on alone" members_are n1 n1
 	check "n1 writes again" writer_advances n1 vol1
