@@ -25,10 +25,10 @@ protocol_is() {
 	done
 }
 
-# The files of the new build cover those of the node now, and are the node's own from its next boot on.
+# The programs and agents of the new build cover those of the node now, and are the node's own from its next boot on.
 install_new() {
 	lab product "$1" "$NEW_BUILD" && on "$1" sh -ec "cd $TREE/build/lab/$LAB/product-$1
-		find sbin lib -type f | while read -r file; do
+		for file in sbin/* lib/ocf/resource.d/vxha; do
 			mount --bind \$file /usr/\$file
 		done"
 }
