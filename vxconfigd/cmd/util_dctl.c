@@ -58,7 +58,7 @@ static const struct tool_verb vxdctl_verbs[] = {
 	{ "forget", "GROUP|ID", 1, 1, GROUP_UNUSED, false, false, NULL,
 	  "remember a disk group that is gone for good no longer, on this node" },
 	{ "check", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "is this node fit? Kernel, disks, fencing, quorum, time-outs, versions" },
+	  "is this node fit? Each finding comes with its remedy" },
 	VERB_ROW_END,
 };
 
