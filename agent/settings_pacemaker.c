@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Pacemaker's settings as facts; the only file that uses libxml2. Parameters of fence devices are
- * picked by name, so that no password gets into the facts.
+ * Pacemaker's settings as facts. Parameters of fence devices are picked by name, so that no
+ * password gets into the facts.
  */
 #include "agent/settings.h"
 
