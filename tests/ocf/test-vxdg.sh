@@ -351,11 +351,13 @@ daemon_dies_during_start() {
 long_token() {
 	member
 	ln -s "$here/fake-vx" "$work/node/bin/corosync-cmapctl"
-	printf 'runtime.config.totem.%s (u32) = %s\n' token 30000 consensus 36000 >"$FAKE/cmap"
+	printf 'runtime.config.totem.%s (u32) = %s\n' token 30000 token_retransmit 7142 consensus 36000 >"$FAKE/cmap"
 	# shellcheck disable=SC2016 # it is for the other shell
 	printf '#!/bin/sh\necho "timeout $*" >>"$FAKE/calls"\nexec /usr/bin/timeout "$@"\n' >"$work/node/bin/timeout"
 	chmod 755 "$work/node/bin/timeout"
-	run vxdg start 0 && called "timeout -k 1 96 vxdg -g data set activation=sw"
+	run vxdg start 0 && called "timeout -k 1 96 vxdg -g data set activation=sw" && run vxdg stop 0 || return
+	printf 'quorum.device.%s\n' 'model (str) = net' 'sync_timeout (u32) = 9000' >>"$FAKE/cmap"
+	run vxdg start 0 && called "timeout -k 1 105 vxdg -g data set activation=sw"
 }
 
 by_id() {

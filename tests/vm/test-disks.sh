@@ -94,8 +94,9 @@ done
 check "both labels are intact" test "$(group_of n2 1) $(group_of n2 2)" = 'data data'
 check "the file system is intact" on n1 'umount /mnt; fsck.ext4 -fn /dev/vx/blk/data/fs'
 
-# udev links a PV on a volume in /dev/disk/by-id, where vxha looks for disks.
+# Without the package's rules, udev links a PV on a volume in /dev/disk/by-id, where vxha looks for disks.
 check "a volume becomes an LVM physical volume" on n1 'pvcreate -y /dev/vx/blk/data/fs
+	ln -s /dev/null /etc/udev/rules.d/61-vxha.rules; udevadm control --reload
 	udevadm trigger --settle --name-match=/dev/block/$(stat -Lc %Hr:%Lr /dev/vx/blk/data/fs)'
 check "the scan's pattern matches it" on n1 'ls /dev/disk/by-id/lvm-pv-uuid-*'
 expect "vxdisk does not offer it as a disk" on n1 'vxdisk scandisks; vxdisk list >/tmp/said; cat /tmp/said

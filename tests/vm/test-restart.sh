@@ -32,7 +32,7 @@ expect "nothing was resynchronized" test "$(resync_count)" = "$resyncs"
 check_is "no node was fenced" 0 "$(fence_count)"
 check "no acknowledged write is lost" writes_intact n2 data vol1
 
-check "the cluster is enabled" on_all 'systemctl -q enable corosync pacemaker; sync'
+check "the cluster is enabled" enable_units corosync pacemaker
 check "both nodes write" each_node writer_start data vol1
 check "both nodes lose power" eval 'vm off n1 && vm off n2'
 check "both nodes boot" vm on n1 n2

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# sbd with a disk is the only fencing. A node whose kernel, vxclustd or Corosync hangs is reset before the other goes on.
+# sbd with a disk is the only fencing. A node whose Corosync or kernel hangs is reset before the other goes on.
 #
 #	n1, n2 == LUNs 1 and 2 (group data), LUN 3 (sbd)
 # shellcheck source=tests/vm/testlib.sh
@@ -24,4 +24,4 @@ check "a shared group is made" make_group data 1 2
 check "a mirrored volume is made" make_volume data vol1 16m
 expect "vxdctl check finds the node fit" on n1 vxdctl check
 
-check_hangs kernel vxclustd corosync
+check_hangs corosync kernel

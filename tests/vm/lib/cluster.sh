@@ -38,6 +38,11 @@ install_packages() {
 		on_all 'DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --reinstall /share/debs/*.deb; sync'
 }
 
+# enable_units UNIT...: without the SysV scripts and their reloads of systemd, which take a minute under emulation.
+enable_units() {
+	on_all "SYSTEMCTL_SKIP_SYSV=1 systemctl -q --no-reload enable $*; sync"
+}
+
 # login_iscsi [PORTAL...]: logs in to these portals or to both, now and at each boot.
 # shellcheck disable=SC2120
 login_iscsi() {
@@ -52,9 +57,9 @@ login_iscsi() {
 
 # A test that needs other settings writes /etc/multipath.conf first.
 start_multipath() {
-	on_all "[ -e /etc/multipath.conf ] ||
+	enable_units multipathd && on_all "[ -e /etc/multipath.conf ] ||
 			printf 'defaults {\n\tfind_multipaths yes\n\tuser_friendly_names yes\n}\n' >/etc/multipath.conf
-		systemctl -q enable --now multipathd
+		systemctl start multipathd
 		until [ \$(multipathd show paths raw format '%m %t' | grep -c '^[^[].* active') = $((2 * LUNS)) ]; do sleep 4; done
 		udevadm settle -t 600; sync"
 }

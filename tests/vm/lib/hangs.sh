@@ -5,7 +5,7 @@
 
 # configure_sbd NAME=VALUE...
 configure_sbd() {
-	on_all "printf '%s\n' $* >>/etc/default/sbd; systemctl -q enable sbd; sync"
+	on_all "printf '%s\n' $* >>/etc/default/sbd" && enable_units sbd && on_all systemctl daemon-reload
 }
 
 # freeze_on_n2 kernel|PROCESS-PATTERN

@@ -13,9 +13,9 @@ mark_is() {
 # Shell text: sets $loop to the kernel's name of the block device.
 FIND_LOOP="loop=\$(lsblk -dnpo KNAME $BLOCK)"
 
-# replay NODE: udev sees the block device as when it has just been attached, and ends what it starts.
+# replay NODE: udev sees the block device as when it has just been attached (md acts on "add", LVM on "change").
 replay() {
-	on "$1" "$FIND_LOOP"'; udevadm settle; udevadm trigger --settle --action add $loop
+	on "$1" "$FIND_LOOP"'; udevadm settle; for action in add change; do udevadm trigger --settle --action $action $loop; done
 		while systemctl list-jobs | grep -q lvm-activate || systemctl -q is-active "lvm-activate-*"; do sleep 1; done'
 }
 
@@ -78,7 +78,7 @@ part_stacks() {
 # Prints what any restart, failure or reconfiguration would change.
 cluster_fingerprint() {
 	on n1 'pgrep -l -x "vxiod|vxconfigd|vxclustd|corosync|pacemakerd"; vxclustadm -v nodestate | grep epoch=
-		crm_failcount --query'
+		cibadmin --query --scope status | grep -c fail-count || true'
 }
 
 part_upgrade() {
@@ -122,10 +122,6 @@ stopped_in_order() {
 		cut -d ' ' -f 1 | xargs | grep -x 'Stopped Stopping'"
 }
 
-enable_cluster() {
-	on_all 'systemctl -q enable corosync pacemaker; sync'
-}
-
 ask_reboot() {
 	on "$1" 'systemctl --no-block reboot' || [ $? = 255 ] # ssh may end first
 }
@@ -133,7 +129,7 @@ ask_reboot() {
 part_reboot() {
 	local began unit
 
-	check "the cluster is enabled at boot" enable_cluster
+	check "the cluster is enabled at boot" enable_units corosync pacemaker
 	check "n2 uses a volume by hand" use_by_hand n2
 	expect "outside a shutdown the release script leaves it alone" on n2 \
 		'/usr/lib/ocf/resource.d/vxha/.vx-release --leave 3; mountpoint "/mnt/by hand"; vxclustadm nodestate | grep member'
@@ -152,25 +148,24 @@ part_reboot() {
 	done
 }
 
-# In maintenance mode the agents do not run, so vxha-shutdown.service has to do the work.
+# n2 goes last and in maintenance mode. The agents do not run then, so vxha-shutdown.service has to do the work.
 part_cold_boot() {
 	local node
 
-	check "the cluster is enabled at boot" enable_cluster
+	check "the cluster is enabled at boot" enable_units corosync pacemaker
 	check "n2 mounts a volume by hand" on n2 "wipefs -qa $BLOCK; mkfs.ext4 -qF $BLOCK; mount $BLOCK /mnt; echo kept >/mnt/file"
+	check "n1 is told to reboot" ask_reboot n1
+	wait_for 600 "n1 goes down" is_off n1
+	wait_for 120 "n2 goes on alone" members_are n2 n2
 	check "n2 is in maintenance mode until its reboot" on n2 \
 		'crm_attribute --node n2 --name maintenance --update true --lifetime reboot; crm_resource --wait --timeout 20s || true'
 	check "n2 is told to reboot" ask_reboot n2
 	wait_for 600 "n2 goes down" is_off n2
-	wait_for 120 "n1 goes on alone" members_are n1 n1
-	check_is "n2 was not fenced" 0 "$(fence_count)"
-	expect "its file system is clean" on n1 "dumpe2fs -h $BLOCK >/tmp/state; ! grep needs_recovery /tmp/state"
-	check "n1 is told to reboot" ask_reboot n1
-	wait_for 600 "n1 goes down" is_off n1
 
 	check "both nodes boot" vm on n1 n2
 	wait_for 900 "the group is active on both without any typing" runs_everywhere vxdg-data
 	check_is "no node was fenced" 0 "$(fence_count)"
+	expect "the file system is clean" on n1 "dumpe2fs -h $BLOCK >/tmp/state; ! grep needs_recovery /tmp/state"
 	expect "the mirrors are in sync" volume_in_sync data blk
 	for node in $NODES; do
 		expect "$node reads the file" on "$node" "debugfs -R 'cat file' $BLOCK | grep -x kept"
