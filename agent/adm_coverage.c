@@ -64,24 +64,16 @@ static int configd_list(const char *tool, Vx__Ipc **out_answer)
 	}
 	request.tool = (char *)tool;
 	request.verb = "list";
-	msg.cookie = 1;
 	msg.body_case = VX__IPC__BODY_REQUEST;
 	msg.request = &request;
-	rc = ipc_call_send(call, &msg);
-	while (rc == 0 && (rc = ipc_call_receive(call, VX_COVERAGE_MS, &answer)) == 0) {
-		bool is_reply = answer->body_case == VX__IPC__BODY_REPLY;
-
-		if (answer->cookie == msg.cookie && (!is_reply || !answer->reply->progress)) {
-			rc = is_reply && answer->reply->exit_code == 0 ? 0 : -VX_E_PROTO;
-			break;
-		}
-		proto_free(answer);
-		answer = NULL;
-	}
+	rc = ipc_call_ask(call, &msg, VX_COVERAGE_MS, &answer);
 	ipc_call_close(call);
 	if (rc != 0) {
-		proto_free(answer);
 		return rc;
+	}
+	if (answer->body_case != VX__IPC__BODY_REPLY || answer->reply->exit_code != 0) {
+		proto_free(answer);
+		return -VX_E_PROTO;
 	}
 	*out_answer = answer;
 	return 0;

@@ -28,16 +28,9 @@ static int volumes_ask(Vx__Ipc **out_answer)
 	}
 	query.volumes = true;
 	query.opens = true;
-	request.cookie = 1;
 	request.body_case = VX__IPC__BODY_IOD_QUERY;
 	request.iod_query = &query;
-	rc = ipc_call_send(call, &request);
-	while (rc == 0 && (rc = ipc_call_receive(call, VX_ADM_ANSWER_MS, &answer)) == 0) {
-		if (answer->cookie == request.cookie) {
-			break;
-		}
-		vx__ipc__free_unpacked(answer, NULL); /* an event */
-	}
+	rc = ipc_call_ask(call, &request, VX_ADM_ANSWER_MS, &answer);
 	ipc_call_close(call);
 	if (rc == 0 && answer->body_case != VX__IPC__BODY_IOD_REPORT) {
 		rc = answer->error != 0 ? answer->error : -VX_E_PROTO;

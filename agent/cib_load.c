@@ -5,13 +5,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
-#include <sys/mman.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <crm_config.h>
 
-#include "base/child.h"
+#include "base/capture.h"
 #include "base/timeouts.h"
 
 #define CIB_SAVED_FILE CRM_CONFIG_DIR "/cib.xml"
@@ -36,20 +36,21 @@ static int cib_take_file(int fd, char **out_xml, size_t *out_length)
 
 int cib_load(char **out_xml, size_t *out_length)
 {
-	/* The shell keeps cibadmin's complaints out of the caller's own output. */
-	static const char *const argv[] = {
-		"sh", "-c", "exec cibadmin --query --scope configuration 2>/dev/null", NULL
-	};
-	int fd = memfd_create("vxha-cib", MFD_CLOEXEC);
-	const struct child_spec spec = { .argv = argv, .socket = fd, .timeout_ms = VX_CIB_LOAD_MS };
+	static const char *const argv[] = { "cibadmin", "--query", "--scope", "configuration",
+					    NULL };
+	struct capture query = { .argv = argv };
 
-	if (fd >= 0 && child_run(&spec, NULL, 0) == 0) {
-		return cib_take_file(fd, out_xml, out_length);
+	capture_run(&query, 1, VX_CIB_LOAD_MS);
+	if (query.status == 0) {
+		*out_xml = query.out;
+		*out_length = strlen(query.out);
+		free(query.err);
+		return 0;
 	}
-	if (fd >= 0) {
-		close(fd);
-	}
-	fd = open(CIB_SAVED_FILE, O_RDONLY | O_CLOEXEC);
+	capture_free(&query, 1);
+
+	int fd = open(CIB_SAVED_FILE, O_RDONLY | O_CLOEXEC);
+
 	return fd < 0 ? -errno : cib_take_file(fd, out_xml, out_length);
 }
 

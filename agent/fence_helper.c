@@ -15,7 +15,7 @@
 #include "agent/fence_methods.h"
 #include "agent/fence_text.h"
 #include "agent/fencer.h"
-#include "base/child.h"
+#include "base/capture.h"
 #include "base/errors.h"
 #include "base/loop.h"
 #include "base/timeouts.h"
@@ -65,22 +65,26 @@ static void helper_read_methods(struct helper *helper)
 static void helper_on_fenced(void *ctx, const char *node, bool manual)
 {
 	static const char *const argv[] = { "/proc/self/exe", "coverage", NULL };
-	const struct child_spec spec = { .argv = argv, .socket = -1, .timeout_ms = VX_COVERAGE_MS };
+	struct capture coverage = { .argv = argv };
 	struct helper *helper = ctx;
-	char reason[VX_REASON_MAX] = "";
-	struct fence_word word = { .what = FENCE_FENCED, .node = { node }, .count = 1, .reason = reason };
+	struct fence_word word = { .what = FENCE_FENCED, .node = { node }, .count = 1, .reason = "" };
 
 	helper_read_methods(helper);
+	if (helper->reservations && !manual) {
+		capture_run(&coverage, 1, VX_COVERAGE_MS);
+	}
+	if (coverage.status != 0) {
+		bool is_verdict = coverage.status == VX_EXIT_UNCOVERED;
 
-	int status = helper->reservations && !manual ? child_run(&spec, reason, sizeof(reason)) : 0;
-
-	if (status != 0) {
-		reason[strcspn(reason, "\n")] = '\0';
+		coverage.out[strcspn(coverage.out, "\n")] = '\0';
 		word.what = FENCE_UNCOVERED;
-		word.error = status == VX_EXIT_UNCOVERED ? 0 : -VX_E_AGAIN;
-		word.reason = status < 0 ? vx_strerror(status) : reason;
+		word.error = is_verdict ? 0 : -VX_E_AGAIN;
+		word.reason = is_verdict	   ? coverage.out
+			      : coverage.timed_out ? vx_strerror(-ETIMEDOUT)
+						   : coverage.err;
 	}
 	helper_say(helper, &word);
+	capture_free(&coverage, 1);
 }
 
 static void helper_connect(struct helper *helper)

@@ -22,6 +22,7 @@
 #include "base/loop.h"
 
 #define CAPTURE_POLL_MS 5
+#define CAPTURE_KILL_MS 50
 #define CAPTURE_OUTPUT_MAX (64 * 1024 * 1024)
 
 struct capture_child {
@@ -109,11 +110,16 @@ static char *capture_text(int fd)
 	return text;
 }
 
-static void capture_finish(struct capture *job, const struct capture_child *child)
+static void capture_finish(struct capture *job, struct capture_child *child)
 {
 	job->timed_out = child->pid != 0;
 	if (job->timed_out) {
 		kill(child->pid, SIGKILL);
+		/* A child that hangs in the kernel stays; any other must not remain a zombie. */
+		for (int ms = 0; ms < CAPTURE_KILL_MS && !capture_reap(job, child);
+		     ms += CAPTURE_POLL_MS) {
+			poll(NULL, 0, CAPTURE_POLL_MS);
+		}
 		job->status = -SIGKILL;
 	}
 	job->out = capture_text(child->out);

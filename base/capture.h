@@ -25,7 +25,7 @@ struct capture {
 	char *out, *err; /* standard output, and the first line of standard error; never NULL */
 };
 
-/* Fills in the results. A job that has not ended after timeout_ms is killed and not waited for. */
+/* Fills in the results. A job that has not ended after timeout_ms is killed. */
 void capture_run(struct capture *job, size_t count, unsigned int timeout_ms);
 void capture_free(struct capture *job, size_t count);
 

@@ -22,7 +22,6 @@
 #define CHILD_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 #define CHILD_PATH_MAX 4096
 #define CHILD_ENVIRONMENT_MAX 16
-#define CHILD_KILL_MS 100
 
 struct child {
 	struct loop *loop;
@@ -274,44 +273,4 @@ void child_path_beside(const char *name, char *out_path)
 		length = 0; /* looked up in PATH */
 	}
 	snprintf(out_path + length, PATH_MAX - (size_t)length, "%s", name);
-}
-
-/* A child that is killed may hang in the kernel, so it is reaped only if it ends soon. */
-static int child_wait(pid_t pid, unsigned int timeout_ms)
-{
-	struct pollfd ended = { .fd = pidfd_open(pid, 0), .events = POLLIN };
-	bool in_time = ended.fd >= 0 && poll(&ended, 1, timeout_ms > 0 ? (int)timeout_ms : -1) == 1;
-	int status = 0;
-
-	if (!in_time) {
-		kill(pid, SIGKILL);
-		(void)poll(&ended, 1, CHILD_KILL_MS);
-	}
-	if (ended.fd >= 0) {
-		close(ended.fd);
-	}
-	if (waitpid(pid, &status, WNOHANG) != pid || !in_time) {
-		return -ETIMEDOUT;
-	}
-	return WIFEXITED(status) ? WEXITSTATUS(status) : -EINTR;
-}
-
-int child_run(const struct child_spec *spec, char *out_text, size_t size)
-{
-	int output = spec->socket >= 0 ? spec->socket : child_output_open();
-	pid_t pid;
-	int rc = output < 0 ? output : child_start(spec, output, &pid);
-
-	if (rc == 0) {
-		rc = child_wait(pid, spec->timeout_ms);
-	}
-	if (size > 0) { /* the file is zero behind what was written */
-		ssize_t got = spec->socket < 0 && output >= 0 ? pread(output, out_text, size - 1, 0) : 0;
-
-		out_text[got > 0 ? got : 0] = '\0';
-	}
-	if (spec->socket < 0 && output >= 0) {
-		close(output);
-	}
-	return rc;
 }

@@ -44,11 +44,5 @@ void child_forget(struct child *child);
 
 /* Fills out_path (PATH_MAX) with the program of that name in the running program's directory. */
 void child_path_beside(const char *name, char *out_path);
-/*
- * Runs the program to its end, for a process that has no loop and may block. Fills out_text (size
- * bytes, may be 0) with the start of its output. Returns its exit code; -ETIMEDOUT; -EINTR if a
- * signal ended it; or the error of child_spawn().
- */
-int child_run(const struct child_spec *spec, char *out_text, size_t size);
 
 #endif

@@ -69,5 +69,7 @@ void ipc_call_close(struct ipc_call *call);
 int ipc_call_send(struct ipc_call *call, const Vx__Ipc *msg);
 /* Next packet, to be freed with vx__ipc__free_unpacked(). 0, -VX_E_TIMEOUT, -VX_E_IPC, -EINTR. */
 int ipc_call_receive(struct ipc_call *call, int timeout_ms, Vx__Ipc **out_msg);
+/* Sends the question and returns its last answer, as ipc_call_receive(). Events and progress are dropped. */
+int ipc_call_ask(struct ipc_call *call, Vx__Ipc *question, int timeout_ms, Vx__Ipc **out_answer);
 
 #endif

@@ -388,3 +388,21 @@ int ipc_call_receive(struct ipc_call *call, int timeout_ms, Vx__Ipc **out_msg)
 		}
 	}
 }
+
+int ipc_call_ask(struct ipc_call *call, Vx__Ipc *question, int timeout_ms, Vx__Ipc **out_answer)
+{
+	int rc;
+
+	question->cookie = 1;
+	rc = ipc_call_send(call, question);
+	while (rc == 0 && (rc = ipc_call_receive(call, timeout_ms, out_answer)) == 0) {
+		const Vx__Ipc *answer = *out_answer;
+		bool progress = answer->body_case == VX__IPC__BODY_REPLY && answer->reply->progress;
+
+		if (answer->cookie == question->cookie && !progress) {
+			return 0;
+		}
+		vx__ipc__free_unpacked(*out_answer, NULL);
+	}
+	return rc;
+}

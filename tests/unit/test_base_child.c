@@ -66,25 +66,6 @@ START_TEST(a_child_has_the_file_that_was_given)
 }
 END_TEST
 
-START_TEST(a_child_that_is_waited_for_gives_its_status_and_output)
-{
-	static const char *const fails[] = { "sh", "-c", "echo out; echo error >&2; exit 3", NULL };
-	static const char *const sleeps[] = { "sleep", "60", NULL };
-	static const char *const absent[] = { "/no/such/program", NULL };
-	struct child_spec spec = { .argv = fails, .socket = -1, .timeout_ms = 60000 };
-	char text[8];
-
-	ck_assert_int_eq(child_run(&spec, text, sizeof(text)), 3);
-	ck_assert_str_eq(text, "out\nerr");
-	spec.argv = absent;
-	ck_assert_int_eq(child_run(&spec, text, sizeof(text)), -ENOENT);
-	ck_assert_str_eq(text, "");
-	spec.argv = sleeps;
-	spec.timeout_ms = 50;
-	ck_assert_int_eq(child_run(&spec, NULL, 0), -ETIMEDOUT);
-}
-END_TEST
-
 int main(void)
 {
 	Suite *suite = suite_create("base_child");
@@ -92,7 +73,6 @@ int main(void)
 
 	tcase_add_test(all, a_child_has_our_files);
 	tcase_add_test(all, a_child_has_the_file_that_was_given);
-	tcase_add_test(all, a_child_that_is_waited_for_gives_its_status_and_output);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

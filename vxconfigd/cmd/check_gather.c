@@ -148,26 +148,6 @@ static bool files_differ(const char *left_path, const char *right_path)
 	return differ;
 }
 
-/* Returns 0 and the daemon's last answer, which the caller frees, or an error of base/ipc.h. */
-static int daemon_ask(struct ipc_call *call, Vx__Ipc *question, int timeout_ms,
-		      Vx__Ipc **out_answer)
-{
-	int rc;
-
-	question->cookie = 1;
-	rc = ipc_call_send(call, question);
-	while (rc == 0 && (rc = ipc_call_receive(call, timeout_ms, out_answer)) == 0) {
-		const Vx__Ipc *answer = *out_answer;
-		bool progress = answer->body_case == VX__IPC__BODY_REPLY && answer->reply->progress;
-
-		if (answer->cookie == question->cookie && !progress) {
-			return 0;
-		}
-		vx__ipc__free_unpacked(*out_answer, NULL);
-	}
-	return rc;
-}
-
 static void note_membership(const Vx__AdmState *state, struct json_object *facts)
 {
 	fact_set_text(facts, "state", "%s",
@@ -203,7 +183,7 @@ static int ask_membership(struct ipc_call *call, struct json_object *facts)
 	rc = ipc_call_send(call, &question);
 	question.body_case = VX__IPC__BODY_ADM_QUERY;
 	question.adm_query = &query;
-	rc = rc != 0 ? rc : daemon_ask(call, &question, VX_ADM_ANSWER_MS, &answer);
+	rc = rc != 0 ? rc : ipc_call_ask(call, &question, VX_ADM_ANSWER_MS, &answer);
 	if (rc != 0) {
 		return rc;
 	}
@@ -343,7 +323,7 @@ static void ask_configd(const char *tool, const char *verb,
 	question.body_case = VX__IPC__BODY_REQUEST;
 	question.request = &request;
 	if (rc == 0) {
-		rc = daemon_ask(call, &question, VX_CHECK_MS, &answer);
+		rc = ipc_call_ask(call, &question, VX_CHECK_MS, &answer);
 		ipc_call_close(call);
 	}
 	if (rc != 0) {
