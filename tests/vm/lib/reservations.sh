@@ -32,9 +32,12 @@ tools_install() {
 add_key_fencing() {
 	local meta='<meta_attributes id="keys-meta"><nvpair id="keys-provides" name="provides" value="unfencing"/></meta_attributes>'
 
+	# Pacemaker gives the agent 5 s for its metadata, which a first run under emulation exceeds.
+	on_all "$1 -o metadata >/dev/null"
 	echo "<resources>$(primitive_xml keys "stonith:$1" "devices=$(lun 1),$(lun 2)" pcmk_reboot_action=off \
 		pcmk_on_timeout=300s pcmk_off_timeout=300s power_timeout=120 "${@:2}")</resources>" |
-		sed "s|</primitive>|$meta&|" | cib_add
+		sed "s|</primitive>|$meta&|" | cib_add &&
+		retry 300 on_all 'stonith_admin --list-registered | grep -w keys'
 }
 
 # keys_are COUNT PATHS: vxdisk shows the reservation of d1, and so many keys with so many paths each.
