@@ -9,8 +9,7 @@
 #
 # VM_APT=guest runs the page's apt-get commands in the guests too, which is the default with KVM. Under emulation
 # that takes too long. So VM_APT=host runs these commands first, in a chroot, and all three guests boot from its tree.
-#
-# suites: bookworm trixie
+# Under emulation pcs also gets a longer time-out for its requests.
 # shellcheck source=tests/vm/testlib.sh
 . "$(dirname "$0")/testlib.sh"
 
@@ -54,6 +53,11 @@ install_on_host() {
 	"$VM_DIR/mkdisk" "$images" "$disk" "$(dirname "${packages%%$'\n'*}")" "${apt[@]}" "apt-get install -y $PREREQUISITES"
 }
 
+# Each SysV script costs "systemctl enable" further reloads of systemd, and all of them have units.
+allow_for_emulation() {
+	on_all 'echo "default_request_timeout = 900" >>/usr/lib/python3/dist-packages/pcs/settings.py; rm -f /etc/init.d/*'
+}
+
 # follow PROMPT COMMAND
 follow() {
 	if [ "$1" = all ]; then on_all "$2"; else on "$1" "$2"; fi 2>&1 | tee "$STATE/reply"
@@ -65,6 +69,7 @@ if [ "${VM_APT:-guest}" = host ]; then
 	mapfile -t commands < <(page_commands | grep -v '^all apt-get ')
 	vm_start 3 --disk "$disk" --luns 3
 	check "the servers have booted" on_all 'systemctl is-system-running --wait || true'
+	check "they allow for the emulation" allow_for_emulation
 else
 	mapfile -t commands < <(page_commands)
 	vm_start 3 --clean --luns 3
