@@ -141,13 +141,13 @@ static void settings_sbd_disks(struct json_object *facts)
 {
 	size_t count = fact_count(facts, "disks");
 	struct capture tool[SBD_DISKS_MAX] = { 0 };
-	const char *argv[SBD_DISKS_MAX][5];
+	const char *argv[SBD_DISKS_MAX][6];
 
 	count = count < SBD_DISKS_MAX ? count : SBD_DISKS_MAX;
 	for (size_t i = 0; i < count; i++) {
-		const char *const words[] = { "sbd", "-d",
-					      fact_text(fact_item(facts, "disks", i), "path"),
-					      "dump", NULL };
+		const char *path = fact_text(fact_item(facts, "disks", i), "path");
+		/* Without -R, sbd takes real-time priority and holds the other probes up. */
+		const char *const words[] = { "sbd", "-R", "-d", path, "dump", NULL };
 
 		tool[i].argv = memcpy(argv[i], words, sizeof(words));
 	}
