@@ -145,8 +145,13 @@ do_recover() {
 	wait_for 60 "vxrecover to attach the mirrors" vxrecover -g data
 }
 
-# The delay lets ssh end first.
-do_power_off() { systemd-run --quiet --on-active=$((3 * SLOW)) --timer-property=AccuracySec=1s systemctl poweroff; }
+# soon COMMAND...: the delay lets ssh end first.
+soon() { systemd-run --quiet --on-active=$((3 * SLOW)) --timer-property=AccuracySec=1s "$@"; }
+
+do_shut_down() { soon systemctl poweroff; }
+
+# With libvirt, "vagrant halt --force" presses the power button first, and the node leaves the cluster in good order.
+do_lose_power() { soon sh -c 'echo o >/proc/sysrq-trigger'; }
 
 do_check_no_resync() {
 	local tasks

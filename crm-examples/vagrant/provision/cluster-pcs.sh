@@ -50,5 +50,5 @@ connect_tool() {
 		on "${NODE_ADDRESSES[index]}" 'chpasswd && systemctl start pcsd' <<<"hacluster:$password"
 		hosts+=("${NODE_NAMES[index]}" "addr=${NODE_ADDRESSES[index]}")
 	done
-	pcs --request-timeout=$((60 * SLOW)) host auth "${hosts[@]}" -u hacluster <<<"$password"
+	pcs --request-timeout=$((60 * SLOW)) host auth "${hosts[@]}" -u hacluster <<<"$password" | sed 's/^Password: //'
 }
