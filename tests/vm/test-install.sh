@@ -9,14 +9,19 @@
 #
 # VM_APT=guest runs the page's apt-get commands in the guests too, which is the default with KVM. Under emulation
 # that takes too long. So VM_APT=host runs these commands first, in a chroot, and all three guests boot from its tree.
-# Under emulation pcs also gets a longer time-out for its requests.
+# That tree also gets the changes of FOR_EMULATION, none of which touches vxha, Corosync, Pacemaker or sbd.
 # shellcheck source=tests/vm/testlib.sh
 . "$(dirname "$0")/testlib.sh"
 
 PAGE=$TREE/docs/install.md
-export VM_RUN_LIMIT=3600
+export VM_RUN_LIMIT=3600 VM_MEMORY=2048
 [ "$VM_ACCEL" = kvm ] || : "${VM_APT:=host}"
 PREREQUISITES='--no-install-recommends open-iscsi' # one path is enough here, so the servers need no multipath
+FOR_EMULATION=(
+	'echo "default_request_timeout = 900" >>/usr/lib/python3/dist-packages/pcs/settings.py'
+	'echo PCSD_WORKER_COUNT=1 >>/etc/default/pcsd' # each of the ten workers would load all of pcs
+	'rm -f /etc/init.d/*' # each costs "systemctl enable" further reloads of systemd, and all have units
+)
 
 # Prints "PROMPT COMMAND" for each command that the page has for the nodes.
 page_commands() {
@@ -46,16 +51,12 @@ install_on_host() {
 	local apt packages images=$VM_CACHE/$VM_SUITE
 
 	mapfile -t apt < <(page_commands | sed -n 's/^all \(apt-get \)/\1/p')
+	apt+=("apt-get install -y $PREREQUISITES" "${FOR_EMULATION[@]}")
 	packages=$(SUITE=$VM_SUITE list_packages) && vm image || return
 	disk=$images/page-$({ xargs cat <<<"$packages" && echo "${apt[*]}"; } | md5sum | cut -c 1-8).raw
 	[ ! -e "$disk" ] || return 0
 	find "$images" -maxdepth 1 -name 'page-*.raw' -mmin +240 -delete
-	"$VM_DIR/mkdisk" "$images" "$disk" "$(dirname "${packages%%$'\n'*}")" "${apt[@]}" "apt-get install -y $PREREQUISITES"
-}
-
-# Each SysV script costs "systemctl enable" further reloads of systemd, and all of them have units.
-allow_for_emulation() {
-	on_all 'echo "default_request_timeout = 900" >>/usr/lib/python3/dist-packages/pcs/settings.py; rm -f /etc/init.d/*'
+	"$VM_DIR/mkdisk" "$images" "$disk" "$(dirname "${packages%%$'\n'*}")" "${apt[@]}"
 }
 
 # follow PROMPT COMMAND
@@ -68,8 +69,7 @@ if [ "${VM_APT:-guest}" = host ]; then
 	check "the page's apt-get commands succeed in a clean $VM_SUITE" install_on_host
 	mapfile -t commands < <(page_commands | grep -v '^all apt-get ')
 	vm_start 3 --disk "$disk" --luns 3
-	check "the servers have booted" on_all 'systemctl is-system-running --wait || true'
-	check "they allow for the emulation" allow_for_emulation
+	check "the servers have ended their boot" on_all 'systemctl is-system-running --wait || true'
 else
 	mapfile -t commands < <(page_commands)
 	vm_start 3 --clean --luns 3
@@ -106,3 +106,4 @@ wait_for 600 "the mirrors are in sync" volume_in_sync data vol1
 check "the mirrors are equal on the LUNs" plexes_equal data vol1
 check "n3 boots" vm on n3
 wait_for 900 "n3 joins again by itself" members_are n1 n1 n2 n3
+wait_for 600 "n3 reads what n1 wrote meanwhile" output_has 'written on n1' on n3 'dd if=/dev/vx/dsk/data/vol1 bs=4k skip=1 count=1 | head -n 1'

@@ -2,7 +2,7 @@
 #
 # The tests in qemu guests; see tests/vm/README.md.
 
-# The tests to run, such as "sbd gfs2"; the default is all.
+# The tests to run, such as "sbd-disk gfs2"; the default is all but "install".
 VM_TESTS ?=
 
 .PHONY: check-vm

@@ -32,7 +32,7 @@ guest_start() {
 	done
 	guest_forget_connection "$node"
 	rm -f "$dir/paused"
-	in_lab qemu-system-x86_64 "${options[@]}" -name "$LAB-$node" -m 1024 -nodefaults -display none -no-reboot \
+	in_lab qemu-system-x86_64 "${options[@]}" -name "$LAB-$node" -m "${VM_MEMORY:-1024}" -nodefaults -display none -no-reboot \
 		-daemonize -pidfile "$dir/pid" -qmp "unix:$dir/qmp,server=on,wait=off" \
 		-chardev "file,id=console,path=$dir/console,append=on" -serial chardev:console \
 		-kernel "$CACHE/vmlinuz" -initrd "$CACHE/initrd" -append "${kernel[*]}" \
