@@ -89,8 +89,9 @@ do_check_data() {
 	vxvol -g data verify drill
 }
 
+# Without --verbose, stonith_admin lists one successful fencing at most.
 do_count_fencings() {
-	stonith_admin --history '*' --output-as=xml |
+	stonith_admin --history '*' --verbose --output-as=xml |
 		awk '/<fence_event / && /status="success"/ && !/action="on"/ { count++ } END { print count + 0 }'
 }
 
