@@ -9,7 +9,7 @@
 #
 # VM_APT=guest runs the page's apt-get commands in the guests too, which is the default with KVM. Under emulation
 # that takes too long. So VM_APT=host runs these commands first, in a chroot, and all three guests boot from its tree.
-# That tree also gets the changes of FOR_EMULATION, none of which touches vxha, Corosync, Pacemaker or sbd.
+# That tree also gets the changes of FOR_EMULATION, so it is not quite the stock Debian that a user has.
 # shellcheck source=tests/vm/testlib.sh
 . "$(dirname "$0")/testlib.sh"
 
