@@ -14,7 +14,7 @@ void id_make(uint8_t out_id[ID_BYTES]);
 uint64_t id_make_u64(void); /* never 0 */
 /*
  * Of a transaction: tells on this node, until it is booted again, how long ago it was made
- * (cpg/PROTOCOL.md T11). 4 bytes of the boot's id, 6 of CLOCK_BOOTTIME in ms, 6 random ones.
+ * (docs/design/PROTOCOL.md T11). 4 bytes of the boot's id, 6 of CLOCK_BOOTTIME in ms, 6 random ones.
  */
 void id_make_txn(uint8_t out_id[ID_BYTES]);
 /* False: it was not made so, or not in this boot. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Single faults in the code that keeps the rules of cpg/PROTOCOL.md: each drops one rule at one
+ * Single faults in the code that keeps the rules of docs/design/PROTOCOL.md: each drops one rule at one
  * place, where MUTANT(name) stands. The simulator must notice every one (make check-mutants).
  * They exist only in vxsim-mutants and vxdatasim (-DVX_MUTANTS): elsewhere MUTANT() is false.
  */
@@ -188,7 +188,7 @@
 	  "the second line: who claims has the proof that others write no more (R4, R6)") \
 	X(D20_IDLE, CORE, "a write that is late is waited for before HELLO", NULL)
 
-/* The same for volio/DESIGN.md and the simulator of the data path: X(name, what is dropped). */
+/* The same for docs/design/DESIGN.md and the simulator of the data path: X(name, what is dropped). */
 #define DATA_MUTANTS(X) \
 	X(V4_DRAIN, "a hold waits for what is in flight") \
 	X(V5_OVERLAP, "overlapping writes run one after the other") \

@@ -28,6 +28,7 @@ INSTALLED := $(TEMPLATES) \
 	$(call entry,644,packaging/sysusers.conf,$(PREFIX)/lib/sysusers.d/vxha.conf) \
 	$(call entry,644,packaging/tmpfiles.conf,$(PREFIX)/lib/tmpfiles.d/vxha.conf) \
 	$(call entries,644,$(DOC_DIR),README.md $(wildcard docs/*.md)) \
+	$(call entries,644,$(DOC_DIR)/design,$(wildcard docs/design/*.md)) \
 	$(call entries,644,$(DOC_DIR)/examples,$(EXAMPLES)) \
 	$(call entries,755,$(DOC_DIR)/examples,$(wildcard crm-examples/*.sh))
 COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
@@ -36,7 +37,7 @@ CONFIGURATION := \
 	$(call entry,644,packaging/vxha.conf,/etc/vxha/vxha.conf) \
 	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha) \
 	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
-OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
+OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
 
 destination = $(DESTDIR)$(call field,3,$(1))
 # install(1) makes a new file, so a daemon that runs keeps its old program.

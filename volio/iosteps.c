@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The steps of a reconfiguration as vxclustd asks for them (cpg/PROTOCOL.md 5): what each does to
+ * The steps of a reconfiguration as vxclustd asks for them (docs/design/PROTOCOL.md 5): what each does to
  * shared volumes.
  *
  *   STOP     gate shut; resyncs and windows end; acknowledged when nothing is in flight (V17)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The configuration copies of one group, on the private regions of its disks. Bytes and rules:
- * DISK-FORMAT.md; the protocol that uses them: cpg/PROTOCOL.md (R4, R5, R7, R12).
+ * DISK-FORMAT.md; the protocol that uses them: docs/design/PROTOCOL.md (R4, R5, R7, R12).
  *
  * A write counts only when a majority of the enabled copies has it on stable storage. Operations
  * of one group run one at a time, in the order given. I/O runs in worker threads; callbacks come on

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Planning for how resyncs go (volio/DESIGN.md V43): vxtask pause, resume, set and abort, and the options
+ * Planning for how resyncs go (docs/design/DESIGN.md V43): vxtask pause, resume, set and abort, and the options
  * -o slow and -o iosize of the commands that begin one.
  *
  * What is asked for stands in the volume's record until its resync has ended (plan_synced).

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Planning for vxvol verify (volio/DESIGN.md V44): that the plexes of a volume are to be compared stands in its record
+ * Planning for vxvol verify (docs/design/DESIGN.md V44): that the plexes of a volume are to be compared stands in its record
  * until that has ended.
  */
 #include "base/errors.h"

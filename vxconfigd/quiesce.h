@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a transaction needs of the volumes that it suspends, beside quiet (volio/DESIGN.md V32, V35, V46). Pure. */
+/* What a transaction needs of the volumes that it suspends, beside quiet (docs/design/DESIGN.md V32, V35, V46). Pure. */
 #ifndef VX_VXCONFIGD_QUIESCE_H
 #define VX_VXCONFIGD_QUIESCE_H
 

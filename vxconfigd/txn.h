@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The deciding core of transactions: one group at one node, as its master and as a member.
- * Rules T1 to T8 and R9 of cpg/PROTOCOL.md.
+ * Rules T1 to T8 and R9 of docs/design/PROTOCOL.md.
  *
  * Pure: txn_step() turns one event into effects. No clock, I/O, thread, randomness or log; what
  * is changed, and how it is checked, written and loaded, the core does not know. The shell

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator of the data path: vxclustd and Corosync as vxiod knows them (cpg/PROTOCOL.md): views, the steps of a
+ * The simulator of the data path: vxclustd and Corosync as vxiod knows them (docs/design/PROTOCOL.md): views, the steps of a
  * reconfiguration, fencing, port v. How the nodes agree on them is not played here (tests/sim does it): one place
  * decides, and each node hears of it at its own moment.
  *
