@@ -11,14 +11,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agent/adm.h"
-#include "agent/adm_coverage.h"
-#include "agent/adm_daemons.h"
-#include "agent/adm_fenced.h"
-#include "agent/adm_member.h"
-#include "agent/adm_query.h"
-#include "agent/adm_settings.h"
-#include "agent/adm_volumes.h"
+#include "agent/adm/adm.h"
+#include "agent/adm/adm_coverage.h"
+#include "agent/adm/adm_daemons.h"
+#include "agent/adm/adm_fenced.h"
+#include "agent/adm/adm_member.h"
+#include "agent/adm/adm_query.h"
+#include "agent/adm/adm_settings.h"
+#include "agent/adm/adm_volumes.h"
 #include "base/limits.h"
 
 #define ADM_SECONDS_MAX 86400

@@ -8,7 +8,7 @@
 
 /* cluster */
 #define VX_NODES_MAX 32 /* members of a view, slots of dirty maps */
-#define VX_PAST_MAX 24	/* members that left, remembered by each node: they fit into its state file (cpg/store.c) */
+#define VX_PAST_MAX 24	/* members that left, remembered by each node: they fit into its state file (cpg/node/store.c) */
 #define VX_NAME_MAX 31	/* names of groups, disks, volumes, plexes, subdisks (as VxVM) */
 #define VX_NODENAME_MAX 255
 #define VX_CLUSTERNAME_MAX 63 /* a label has no more room for its owner */

@@ -13,7 +13,7 @@
 #include "base/loop.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
-#include "cpg/node.h"
+#include "cpg/node/node.h"
 
 #define NAME "vxclustd"
 

@@ -48,13 +48,13 @@ define newline
 endef
 
 .PHONY: install uninstall
-install: $(foreach e,$(INSTALLED),$(call field,2,$(e)))
+install: $(foreach e,$(INSTALLED),$(call field,2,$(e))) ## install the programs and their files: PREFIX, DESTDIR
 	$(foreach e,$(INSTALLED),$(Q)$(call install_entry,$(e))$(newline))
 	$(Q)sed -i 's|@PREFIX@|$(PREFIX)|g' $(foreach e,$(TEMPLATES),"$(call destination,$(e))")
 	$(foreach l,$(COMPLETION_LINKS),$(Q)ln -sf vxha "$(DESTDIR)$(l)"$(newline))
 	$(foreach e,$(CONFIGURATION),$(Q)[ -e "$(call destination,$(e))" ] || $(call install_entry,$(e))$(newline))
 
-uninstall:
+uninstall: ## remove them, but not configuration files that were edited
 	$(Q)rm -f $(foreach e,$(INSTALLED),"$(call destination,$(e))") $(foreach l,$(COMPLETION_LINKS),"$(DESTDIR)$(l)")
 	$(foreach e,$(CONFIGURATION),$(Q)! cmp -s $(call field,2,$(e)) "$(call destination,$(e))" || rm "$(call destination,$(e))"$(newline))
 	$(foreach d,$(OWN_DIRS),$(Q)[ ! -d "$(DESTDIR)$(d)" ] || rmdir --ignore-fail-on-non-empty "$(DESTDIR)$(d)"$(newline))

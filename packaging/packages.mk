@@ -8,14 +8,14 @@ SUITE ?=
 REVISION ?= 1
 
 .PHONY: deb rpm dist check-packages
-dist:
+dist: ## pack the source into build/vxha-VERSION.tar.gz
 	$(Q)packaging/build-dist $(VERSION)
 
-rpm: dist
+rpm: dist ## build the RPM packages
 	$(Q)packaging/build-rpm $(VERSION) $(REVISION)
 
-check-packages:
+check-packages: ## test the packages and the tarball, without a virtual machine
 	$(Q)tests/packages/run
 
-deb:
+deb: ## build the Debian packages into build/deb/SUITE; SUITE=bookworm or trixie
 	$(Q)packaging/build-deb $(VERSION) $(REVISION) $(SUITE)

@@ -18,10 +18,10 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
-#include "volio/io_lock.h"
-#include "volio/loopdev.h"
-#include "volio/mounts.h"
-#include "volio/place.h"
+#include "volio/os/io_lock.h"
+#include "volio/front/loopdev.h"
+#include "volio/os/mounts.h"
+#include "volio/front/place.h"
 
 #define SETTLE_POLL_US 20000
 #define SETTLE_MOUNTS_MAX 4096

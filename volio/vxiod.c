@@ -23,15 +23,15 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
-#include "volio/cluster.h"
-#include "volio/control.h"
-#include "volio/disk_claims.h"
-#include "volio/iod.h"
-#include "volio/loop_helper.h"
-#include "volio/ring_team.h"
+#include "volio/link/cluster.h"
+#include "volio/link/control.h"
+#include "volio/config/disk_claims.h"
+#include "volio/volume/iod.h"
+#include "volio/front/loop_helper.h"
+#include "volio/os/ring_team.h"
 #include "volio/settle.h"
-#include "volio/sync.h"
-#include "volio/volume.h"
+#include "volio/resync/sync.h"
+#include "volio/volume/volume.h"
 
 #define IOD_WORKERS 8 /* ready from the start: memory may be short when they are needed */
 

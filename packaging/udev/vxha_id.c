@@ -3,7 +3,7 @@
  * vxha_id DEVICE - tells udev what a block device is to vxha, as KEY=VALUE lines (61-vxha.rules).
  *
  *	VXHA_VOLUME=1		a volume, or a device on top of one; it is not opened
- *	VXHA_DIGEST		any other device that was read (vxconfigd/disk_udev.h)
+ *	VXHA_DIGEST		any other device that was read (vxconfigd/disk/disk_udev.h)
  *	VXHA_DISK_ID		a member disk ...
  *	VXHA_GROUP		... in this disk group
  *	VXHA_LABELS		... with so many valid copies of its label: 1 or 2
@@ -21,10 +21,10 @@
 #include <unistd.h>
 
 #include "base/errors.h"
-#include "vxconfigd/disk_io.h"
-#include "vxconfigd/disk_label.h"
-#include "vxconfigd/disk_stack.h"
-#include "vxconfigd/disk_udev.h"
+#include "vxconfigd/disk/disk_io.h"
+#include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/disk/disk_stack.h"
+#include "vxconfigd/disk/disk_udev.h"
 
 /* Far below the 180 s after which udev gives an event up. */
 #define PROBE_TIMEOUT_MS 10000

@@ -19,8 +19,8 @@
 
 #include "base/errors.h"
 #include "base/loop.h"
-#include "volio/engine.h"
-#include "volio/ring_team.h"
+#include "volio/engine/engine.h"
+#include "volio/os/ring_team.h"
 
 #define PLEXES 2
 #define BUCKETS 100000 /* of a microsecond */

@@ -16,7 +16,7 @@
 
 #include "base/ipc.h"
 #include "tests/sim/turns.h"
-#include "volio/iod.h"
+#include "volio/volume/iod.h"
 #include "vxha.pb-c.h"
 
 #define DSIM_NODES_MAX 4

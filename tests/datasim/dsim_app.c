@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "tests/datasim/dsim.h"
-#include "volio/vio.h"
+#include "volio/engine/vio.h"
 
 #define SECTORS_MAX 2048
 #define VALUES_MAX 10

@@ -13,10 +13,10 @@
 
 #include "base/proto.h"
 #include "tests/datasim/dsim.h"
-#include "volio/bits.h"
-#include "volio/drl_format.h"
-#include "volio/volconf.h"
-#include "vxconfigd/record.h"
+#include "base/bits.h"
+#include "volio/drl/drl_format.h"
+#include "volio/config/volconf.h"
+#include "vxconfigd/metadata/record.h"
 
 #define MAPS (1 + VX_NODES_MAX) /* of a log: the recovery map, then one for each slot */
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The simulator of the data path: vxconfigd as vxiod knows it. What is planned is planned by the real planners; the
- * agreement on it (vxconfigd/txn.c, takeover.c) is played: one place decides, each vxiod is told at its own moment.
+ * agreement on it (vxconfigd/protocol/txn.c, takeover.c) is played: one place decides, each vxiod is told at its own moment.
  *
  *   IDLE -> SUSPENDING -> FORMATTING -> WRITING -> COMMITTED -> IDLE       a view that closes before WRITING: never was
  */
@@ -13,11 +13,11 @@
 
 #include "base/timeouts.h"
 #include "tests/datasim/dsim.h"
-#include "tests/unit/vxconfigd_sample.h"
-#include "vxconfigd/follow.h"
-#include "vxconfigd/losses.h"
-#include "vxconfigd/quiesce.h"
-#include "vxconfigd/since.h"
+#include "tests/unit/vxconfigd/vxconfigd_sample.h"
+#include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/protocol/quiesce.h"
+#include "vxconfigd/metadata/since.h"
 
 #define WANTS_MAX 24
 
@@ -88,7 +88,7 @@ void configd_init(void)
 	configd_make_volume();
 }
 
-/* ---- loading: as vxconfigd/group_load.c ---- */
+/* ---- loading: as vxconfigd/group/group_load.c ---- */
 
 static ProtobufCBinaryData txn_name(void)
 {

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "tests/datasim/dsim.h"
-#include "vxconfigd/detach_policy.h"
-#include "vxconfigd/record.h"
+#include "vxconfigd/metadata/detach_policy.h"
+#include "vxconfigd/metadata/record.h"
 
 static struct detach_policy_lost lost[DSIM_NODES_MAX + 1]; /* what each node could not write */
 
@@ -29,7 +29,7 @@ static bool detach_reaches(uint32_t node, const char *const *diskid, size_t coun
 	return true;
 }
 
-/* As vxconfigd/iod_events.c: who reaches no data either leaves the log to the others. */
+/* As vxconfigd/monitor/iod_events.c: who reaches no data either leaves the log to the others. */
 static bool detach_is_blind(uint32_t node, uint64_t log)
 {
 	const Vx__Config *config = configd_config();

@@ -13,7 +13,7 @@
 
 #include "base/errors.h"
 #include "tests/datasim/dsim.h"
-#include "volio/volume.h"
+#include "volio/volume/volume.h"
 
 #define DISK_FROM (65536 * (uint64_t)VX_SECTOR) /* where the public region begins */
 #define DISK_BYTES (1024 * 1024)		/* that are used of it, at most */
@@ -339,7 +339,7 @@ bool disk_id_is_good(void *ctx, const char *diskid)
 	return disk_is_good((uint32_t)strtoul(diskid + strlen("id-"), NULL, 10));
 }
 
-/* ---- volio/iodisk.h: their paths are "0", "1" ... ---- */
+/* ---- volio/config/iodisk.h: their paths are "0", "1" ... ---- */
 
 int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason)
 {

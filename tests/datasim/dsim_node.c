@@ -3,11 +3,11 @@
 #include <stdlib.h>
 
 #include "tests/datasim/dsim.h"
-#include "volio/cluster.h"
-#include "volio/control.h"
-#include "volio/engine.h"
-#include "volio/sync.h"
-#include "volio/volume.h"
+#include "volio/link/cluster.h"
+#include "volio/link/control.h"
+#include "volio/engine/engine.h"
+#include "volio/resync/sync.h"
+#include "volio/volume/volume.h"
 
 struct dsim_start {
 	struct iod iod;

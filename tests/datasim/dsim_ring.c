@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "tests/datasim/dsim.h"
-#include "volio/ring.h"
+#include "volio/os/ring.h"
 
 #define BOX_FIRST 1000 /* the main thread's: of node 1 ...; the lane's: BOX_LANE more */
 #define BOX_LANE 100

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator of the data path: the volume, and what tests/unit/vxconfigd_sample.h needs of Check, which is not there.
+ * The simulator of the data path: the volume, and what tests/unit/vxconfigd/vxconfigd_sample.h needs of Check, which is not there.
  */
 #include <check.h>
 #include <stdio.h>

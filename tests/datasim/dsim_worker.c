@@ -135,7 +135,7 @@ struct loop *worker_loop(const struct worker *worker)
 	return NULL;
 }
 
-/* ---- volio/drl_disk.c waits for disks ---- */
+/* ---- volio/drl/drl_disk.c waits for disks ---- */
 
 ssize_t __wrap_pread(int fd, void *data, size_t size, off_t offset);
 ssize_t __wrap_pwrite(int fd, const void *data, size_t size, off_t offset);

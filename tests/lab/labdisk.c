@@ -351,7 +351,7 @@ static int forget(const char *mark, int count, char **minors)
 }
 
 /*
- * Block devices of volumes (volio/front_block.c) belong to the machine and would outlive their node. They are found by
+ * Block devices of volumes (volio/front/front_block.c) belong to the machine and would outlive their node. They are found by
  * their names in its /dev.
  */
 static int release(int mounts_fd)

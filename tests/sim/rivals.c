@@ -18,8 +18,8 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "tests/sim/chance.h"
-#include "vxconfigd/group.h"
-#include "vxconfigd/record.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/record.h"
 
 #define NODES 3 /* ids from 1 on; the first is master */
 #define GROUPS 3

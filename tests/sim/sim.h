@@ -4,7 +4,7 @@
  * take-over) run on some nodes in one process, with a clock, a Corosync, disks, Pacemaker and
  * utilities that do what real ones do at their worst. One seed is one run, the same everywhere.
  *
- * What is real: cpg/view*.c, steps.c, round.c, vxconfigd/txn.c, txn_master.c, takeover.c and all of the
+ * What is real: cpg/membership/, cpg/node/round.c, vxconfigd/protocol/txn.c, txn_master.c, takeover.c and all of the
  * copies: copies_core.c, copies_write.c, copies_set.c, copies_decide.c, copy_image.c and the bytes.
  * What is modelled: all that these cores do not decide, file by file below.
  */
@@ -15,14 +15,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "cpg/round.h"
-#include "cpg/steps.h"
-#include "cpg/view.h"
+#include "cpg/node/round.h"
+#include "cpg/membership/steps.h"
+#include "cpg/membership/view.h"
 #include "tests/sim/turns.h"
-#include "vxconfigd/copies.h"
-#include "vxconfigd/copy_image.h"
-#include "vxconfigd/takeover.h"
-#include "vxconfigd/txn.h"
+#include "vxconfigd/store/copies.h"
+#include "vxconfigd/format/copy_image.h"
+#include "vxconfigd/protocol/takeover.h"
+#include "vxconfigd/protocol/txn.h"
 
 #define SIM_NODES_MAX 5
 #define SIM_COPIES_MAX 5

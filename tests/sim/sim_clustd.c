@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator: the shell around the view core, as cpg/node*.c: questions to the local clients,
+ * The simulator: the shell around the view core, as cpg/node/: questions to the local clients,
  * joining. Their ports: sim_port.c.
  */
 #include <errno.h>

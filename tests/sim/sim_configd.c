@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The simulator: vxconfigd's part in a reconfiguration and the exchange of states, as
- * vxconfigd/cfg_steps.c, exchange.c and rejoin.c. All groups but the first keep their
+ * vxconfigd/reconfig/cfg_steps.c, exchange.c and rejoin.c. All groups but the first keep their
  * content: they are claimed, read and written in each view.
  */
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 #include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "tests/sim/sim_request.h"
-#include "vxconfigd/endings.h"
+#include "vxconfigd/protocol/endings.h"
 
 #define SCAN_MAX_US 20000
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator: the shell around the core of the copies (vxconfigd/copies_core.h), as
- * vxconfigd/copies.c. Each read and write of a copy is under way for a while; a write has steps with a
+ * The simulator: the shell around the core of the copies (vxconfigd/store/copies_core.h), as
+ * vxconfigd/store/copies.c. Each read and write of a copy is under way for a while; a write has steps with a
  * flush after each. A death leaves the step that is under way done, not done or torn. I/O goes on
  * while its process is paused.
  */
@@ -14,7 +14,7 @@
 #include "base/timeouts.h"
 #include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
-#include "vxconfigd/copies_core.h"
+#include "vxconfigd/store/copies_core.h"
 
 #define DECIDE_US 30
 

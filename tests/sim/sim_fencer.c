@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The simulator: Pacemaker's fencers, and the helper of vxclustd that listens to the one of its
- * node (agent/fence.h).
+ * node (agent/pacemaker/fence.h).
  *
  * An operation is known from its beginning by the fencers that its originator reaches, ends its
  * node some time later, and is told as done later again, maybe after the node is back. A fencer

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator: what vxclustd tells its clients, and the port of vxconfigd, as cpg/node_client.c. */
+/* The simulator: what vxclustd tells its clients, and the port of vxconfigd, as cpg/node/node_client.c. */
 #include <string.h>
 
 #include "base/mutant.h"

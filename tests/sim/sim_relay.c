@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator: requests that a slave forwards, and what became of them, as vxconfigd/relay.c and outcome.c around
+/* The simulator: requests that a slave forwards, and what became of them, as vxconfigd/server/relay.c and outcome.c around
  * the real list of endings (T11). */
 #include <string.h>
 

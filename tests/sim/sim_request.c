@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator: requests at the master, as vxconfigd/request_queue.c (T6, T11, T15). */
+/* The simulator: requests at the master, as vxconfigd/request/request_queue.c (T6, T11, T15). */
 #include <string.h>
 
 #include "base/errors.h"

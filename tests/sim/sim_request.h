@@ -4,7 +4,7 @@
 #define VX_TESTS_SIM_REQUEST_H
 
 #include "tests/sim/sim.h"
-#include "vxconfigd/endings.h"
+#include "vxconfigd/protocol/endings.h"
 
 void request_sim_submit(struct sim *sim, uint32_t node, uint8_t txn, uint32_t from,
 			uint64_t cookie);

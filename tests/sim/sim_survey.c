@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator: survey, claim and close of all groups, as vxconfigd/survey.c. */
+/* The simulator: survey, claim and close of all groups, as vxconfigd/reconfig/survey.c. */
 #include "base/errors.h"
 #include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator: what becomes of the group in a new view, as vxconfigd/takeover_run.c (the
+ * The simulator: what becomes of the group in a new view, as vxconfigd/reconfig/takeover_run.c (the
  * master's part, around the core takeover.c) and adopt.c (everybody's).
  */
 #include <string.h>
 
 #include "base/errors.h"
 #include "base/mutant.h"
-#include "cpg/view_core.h"
+#include "cpg/membership/view_core.h"
 #include "tests/sim/sim_check.h"
 #include "tests/sim/sim_disk.h"
 #include "tests/sim/sim_request.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator: the shell around the transaction core, as vxconfigd/txn_run.c and txn_port.c. */
+/* The simulator: the shell around the transaction core, as vxconfigd/txn/txn_run.c and txn_port.c. */
 #include <errno.h>
 #include <string.h>
 

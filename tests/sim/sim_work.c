@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator: what vxclustd asks its local clients to do, as cpg/node_work.c. */
+/* The simulator: what vxclustd asks its local clients to do, as cpg/node/node_work.c. */
 #include <string.h>
 
 #include "base/errors.h"

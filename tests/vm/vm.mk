@@ -6,7 +6,7 @@
 VM_TESTS ?=
 
 .PHONY: check-vm
-check-vm:
+check-vm: ## run the tests in qemu guests; VM_TESTS chooses among them
 	$(Q)tests/deps
 	+$(Q)$(MAKE) --no-print-directory build/tests/stamp build/tests/stamp_check
 	$(Q)tests/vm/run $(VM_TESTS)

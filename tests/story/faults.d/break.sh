@@ -130,7 +130,7 @@ broken_tree() {
 	local tree=$BROKEN/tree
 	rm -rf "$tree"
 	mkdir -p "$tree/build"
-	(cd "$TREE" && cp -a --parents -t "$tree" Makefile ./*/*.[ch] ./*/*/*.[ch] base/vxha.proto)
+	(cd "$TREE" && cp -a --parents -t "$tree" Makefile agent base cpg packaging tests volio vxconfigd)
 	cp -a -t "$tree/build" "$TREE"/build/{obj,lib,schema}
 }
 

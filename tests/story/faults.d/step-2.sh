@@ -4,7 +4,7 @@
 # Faults of step 2: a shared disk group
 
 broken group-forgotten vxconfigd \
-	vxconfigd/txn_run.c 'txn_apply_import_modes(group);
+	vxconfigd/txn/txn_run.c 'txn_apply_import_modes(group);
 		}' 'txn_apply_import_modes(group);
 			group->gone = true;
 		}'

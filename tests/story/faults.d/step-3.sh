@@ -4,7 +4,7 @@
 # Faults of step 3: a mirrored volume, made on a slave
 
 broken other-words vxconfigd \
-	vxconfigd/txn_run.c 'pending->after = NULL;
+	vxconfigd/txn/txn_run.c 'pending->after = NULL;
 		if' 'pending->after = NULL;
 		for (size_t i = 0; i < group->config->n_vol; i++) {
 			((Vx__Config *)group->config)->vol[i]->read_policy = VX__READ_POLICY__READ_ROUND;
@@ -14,7 +14,7 @@ fault other-words 3 'vxprint -ht is the same on all nodes' \
 	use c other-words
 
 broken mirror-too-many vxconfigd \
-	vxconfigd/plan_layout.c 'if (words->mirror && layout->mirrors < 2) {' 'layout->mirrors += words->mirror;
+	vxconfigd/plan/plan_layout.c 'if (words->mirror && layout->mirrors < 2) {' 'layout->mirrors += words->mirror;
 	if (words->mirror && layout->mirrors < 2) {'
 fault mirror-too-many 3 'two data plexes' \
 	use master mirror-too-many
@@ -27,12 +27,12 @@ no_fuse() {
 }
 
 broken never-copied vxiod \
-	volio/sync_begin.c 'sync_start(volume);' ';'
+	volio/resync/sync_begin.c 'sync_start(volume);' ';'
 fault never-copied 3 'the new mirrors are made equal' \
 	use a,b,c never-copied
 
 broken copied-nothing vxiod \
-	volio/copy.c 'if (job->targets == 0) {' 'if (job->targets != 0) {'
+	volio/engine/copy.c 'if (job->targets == 0) {' 'if (job->targets != 0) {'
 fault copied-nothing 3 '... byte by byte, on the disks' \
 	use a,b,c copied-nothing
 
@@ -44,12 +44,12 @@ fault no-nbd-socket 3 "nbdinfo --no-content '\$NBD'" \
 	no_nbd_socket
 
 broken export-too-short vxiod \
-	volio/front_nbd.c '.length = volume->conf->length,' '.length = volume->conf->length - 4096,'
+	volio/front/front_nbd.c '.length = volume->conf->length,' '.length = volume->conf->length - 4096,'
 fault export-too-short 3 'the export has 200 MiB' \
 	use a export-too-short
 
 broken nbd-writes-elsewhere vxiod \
-	volio/nbd_serve.c 'request->offset = command->cursor;' \
+	volio/front/nbd_serve.c 'request->offset = command->cursor;' \
 	'request->offset = command->cursor + (command->kind == IO_WRITE ? 4096 : 0);'
 fault nbd-writes-elsewhere 3 "fio's nbd engine writes and verifies" \
 	use b nbd-writes-elsewhere

@@ -95,7 +95,7 @@ hung_vxiod() {
 }
 
 broken writes-dropped vxiod \
-	volio/request.c 'static void io_mark(struct io_request *request)
+	volio/engine/request.c 'static void io_mark(struct io_request *request)
 {' 'static void io_mark(struct io_request *request)
 {
 	static int turn;
@@ -132,7 +132,7 @@ fault block-changed 5 'both plexes are equal, byte by byte, on the disks' \
 # One node writes its first mirror only. Reads of the other nodes go there as well: nobody but the
 # disks knows.
 broken second-mirror-left-out vxiod \
-	volio/request.c 'request->failed = 0;
+	volio/engine/request.c 'request->failed = 0;
 	request->plexes = bits_lowest(request->vio->conf->written);
 	request->next = io_written;' 'request->failed = 0;
 	request->plexes = 1;

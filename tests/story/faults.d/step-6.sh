@@ -5,9 +5,9 @@
 
 # A write that one mirror does not have is acknowledged.
 broken half-acknowledged vxiod \
-	volio/request.c '(request->failed & good) != good)' \
+	volio/engine/request.c '(request->failed & good) != good)' \
 	'(request->failed & good) != good && request->plexes == 0)' \
-	volio/request.c 'unflushed_stay(request->vio);
+	volio/engine/request.c 'unflushed_stay(request->vio);
 		}
 		io_end(request, request->error);' 'unflushed_stay(request->vio);
 		}
@@ -27,7 +27,7 @@ fault fence-fails 6 'the survivors run a view of two, and I/O goes on' \
 	fence_switch 'exit 1'
 
 broken resume-without-word vxiod \
-	volio/iosteps.c 'step_done(cluster, gather->error, gather->reason);
+	volio/control/iosteps.c 'step_done(cluster, gather->error, gather->reason);
 		if (gather->error == 0) {' 'if (leavers_unclean(cluster->view) == 0) {
 			step_done(cluster, gather->error, gather->reason);
 		}
@@ -36,14 +36,14 @@ fault resume-without-word 6 'the survivors run a view of two, and I/O goes on' \
 	use first resume-without-word
 
 broken gate-stays-shut vxiod \
-	volio/iosteps.c 'each_shared(cluster, resume_release, NULL);' 'if (leavers_unclean(cluster->view) == 0) {
+	volio/control/iosteps.c 'each_shared(cluster, resume_release, NULL);' 'if (leavers_unclean(cluster->view) == 0) {
 				each_shared(cluster, resume_release, NULL);
 			}'
 fault gate-stays-shut 6 'their writers make progress again' \
 	use first gate-stays-shut
 
 broken no-proof vxclustd \
-	cpg/view_coord.c 'return leaver->how != VIEW_LOST ||' 'return true || leaver->how != VIEW_LOST ||'
+	cpg/membership/view_coord.c 'return leaver->how != VIEW_LOST ||' 'return true || leaver->how != VIEW_LOST ||'
 no_proof() {
 	use a,b,c no-proof
 	fence_switch 'sleep 3'
@@ -52,21 +52,21 @@ fault no-proof 6 'Pacemaker had fenced node $victim before that' \
 	no_proof
 
 broken gate-stays-open vxiod \
-	volio/iosteps.c 'volume_hold(volume, VIO_HOLD_CLUSTER, ctx);' '(void)ctx;'
+	volio/control/iosteps.c 'volume_hold(volume, VIO_HOLD_CLUSTER, ctx);' '(void)ctx;'
 fault gate-stays-open 6 'I/O stood still on every survivor until that was proven' \
 	use first gate-stays-open
 
 # ---- the resync ----
 
 broken windows-unanswered vxiod \
-	volio/sync.c 'if (volume->sync != NULL) {
+	volio/resync/sync.c 'if (volume->sync != NULL) {
 		sync_event(volume->sync, RESYNC_ACK, from, serial, 0);' 'if (volume->sync != NULL && from == 0) {
 		sync_event(volume->sync, RESYNC_ACK, from, serial, 0);'
 fault windows-unanswered 6 'the resync of what $victim had dirty is finished' \
 	use a,b,c windows-unanswered
 
 broken nothing-marked vxiod \
-	volio/vio_log.c 'drl_block_encode(block, &log->id, log->sequence, log->drl.bits, &log->drl.changes);' \
+	volio/engine/vio_log.c 'drl_block_encode(block, &log->id, log->sequence, log->drl.bits, &log->drl.changes);' \
 	'static const uint64_t none[VX_BLOCK / 8];
 
 		drl_block_encode(block, &log->id, log->sequence, none, NULL);'
@@ -74,7 +74,7 @@ fault nothing-marked 6 'the resync of what $victim had dirty is finished' \
 	use last nothing-marked
 
 broken all-folded vxiod \
-	volio/drl_disk.c 'bits_or(map, active, regions);' 'bits_put_all(map, regions, true);'
+	volio/drl/drl_disk.c 'bits_or(map, active, regions);' 'bits_put_all(map, regions, true);'
 fault all-folded 6 'a part of the volume was resynced, and only a part' \
 	use a,b,c all-folded
 

@@ -4,13 +4,13 @@
 # Faults of step 7: the master loses power, with a command in flight
 
 broken not-folded vxiod \
-	volio/iosteps.c 'if (volume->conf->logs > 0 && slots != 0 && !volume->leaving' \
+	volio/control/iosteps.c 'if (volume->conf->logs > 0 && slots != 0 && !volume->leaving' \
 	'if (volume->conf->logs > 0 && slots == 0 && !volume->leaving'
 fault not-folded 7 'the resync of what $victim had dirty is finished' \
 	use a,b,c not-folded
 
 broken nobody-master vxconfigd \
-	vxconfigd/server_ctl.c 'cview_is_master(cluster) ? "master" : "slave"' \
+	vxconfigd/server/server_ctl.c 'cview_is_master(cluster) ? "master" : "slave"' \
 	'cview_is_master(cluster) && cluster->view->n_leaver == 0 ? "master" : "slave"'
 fault nobody-master 7 'another node is master now' \
 	use a,b,c nobody-master
@@ -32,12 +32,12 @@ fault no-twice 7 'vxassist -g $GROUP make vol2 20m layout=mirror nmirror=2 logty
 
 # The master dies before it hears of the request, and the next one says that it was done.
 broken outcome-guessed vxconfigd \
-	vxconfigd/relay.c 'outcome_since(configd, ask->request->txid.data, relay->sent_ms)' '"committed"'
+	vxconfigd/server/relay.c 'outcome_since(configd, ask->request->txid.data, relay->sent_ms)' '"committed"'
 fault outcome-guessed 7 'it said yes: the volume is there' \
 	use a,b,c outcome-guessed
 
 broken other-words-after-loss vxconfigd \
-	vxconfigd/server_query.c 'info->config = proto_clone(group->config);' 'info->config = proto_clone(group->config);
+	vxconfigd/server/server_query.c 'info->config = proto_clone(group->config);' 'info->config = proto_clone(group->config);
 		for (size_t i = 0; cluster->member && cluster->view->n_leaver > 0 && i < info->config->n_vol; i++) {
 			info->config->vol[i]->read_policy = VX__READ_POLICY__READ_ROUND;
 		}'

@@ -5,12 +5,12 @@
 
 # Who loads volumes is vxconfigd; a monitor of Pacemaker comes and goes as well.
 broken no-io-without-vxconfigd vxiod \
-	volio/control.c 'struct asker {' 'static uint64_t loader;
+	volio/link/control.c 'struct asker {' 'static uint64_t loader;
 
 struct asker {' \
-	volio/control.c 'IOD_LOAD) {' 'IOD_LOAD) {
+	volio/link/control.c 'IOD_LOAD) {' 'IOD_LOAD) {
 		loader = asker->id;' \
-	volio/control.c '(void)ctx;
+	volio/link/control.c '(void)ctx;
 	if (asker != NULL) {' 'struct iod *iod = ((struct control *)ctx)->iod;
 	struct iod_group *group;
 	struct volume *volume;
@@ -34,23 +34,23 @@ fault no-io-without-vxconfigd 9 'I/O goes on everywhere, on $node too' \
 	use first no-io-without-vxconfigd
 
 broken still-enabled vxdg \
-	vxconfigd/cmd/last_known.c 'heap_text("disabled")' 'heap_text("enabled,shared")'
+	vxconfigd/cmd/tools/last_known.c 'heap_text("disabled")' 'heap_text("enabled,shared")'
 fault still-enabled 9 'vxdg list on $node shows the group disabled' \
 	use first still-enabled
 
 broken refused-without-node vxconfigd \
-	vxconfigd/request_queue.c 'MSG_PEER_MISSING, group, cview_name(cluster, nodeid));' \
+	vxconfigd/request/request_queue.c 'MSG_PEER_MISSING, group, cview_name(cluster, nodeid));' \
 	'MSG_PEER_MISSING, group, "");'
 fault refused-without-node 9 'a change elsewhere fails and names node $node' \
 	use master refused-without-node
 
 # T1 is ignored: the change is made without the node, and the answer says that it was not.
 broken done-without-node vxconfigd \
-	vxconfigd/request_queue.c 'if (!peer->ready &&' 'if (!peer->ready && peer->nodeid == 0 &&' \
-	vxconfigd/request_queue.c 'if (!configd->cluster.peer[i].ready) {' 'if (configd->cluster.peer[i].nodeid == 0) {' \
-	vxconfigd/txn_master.c 'if ((txn->up & (1u << i)) == 0) {' 'if (txn->view.member[i] == 0) {' \
-	vxconfigd/txn_master.c 'txn->answered |= bit;' 'txn->answered |= bit | (txn_all(txn) & ~txn->up);' \
-	vxconfigd/request_queue.c 'char who[VX_REASON_MAX];
+	vxconfigd/request/request_queue.c 'if (!peer->ready &&' 'if (!peer->ready && peer->nodeid == 0 &&' \
+	vxconfigd/request/request_queue.c 'if (!configd->cluster.peer[i].ready) {' 'if (configd->cluster.peer[i].nodeid == 0) {' \
+	vxconfigd/protocol/txn_master.c 'if ((txn->up & (1u << i)) == 0) {' 'if (txn->view.member[i] == 0) {' \
+	vxconfigd/protocol/txn_master.c 'txn->answered |= bit;' 'txn->answered |= bit | (txn_all(txn) & ~txn->up);' \
+	vxconfigd/request/request_queue.c 'char who[VX_REASON_MAX];
 
 	if (error != 0) {
 		request_explain' 'char who[VX_REASON_MAX];

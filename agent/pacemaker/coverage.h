@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Decides whether fencing by SCSI-3 reservations keeps a fenced node off a disk (R26). */
+#ifndef VX_AGENT_COVERAGE_H
+#define VX_AGENT_COVERAGE_H
+
+#include <stdbool.h>
+
+#include "agent/pacemaker/fence_methods.h"
+#include "vxha.pb-c.h"
+
+/*
+ * identity is the disk in the form in which the methods list their disks; "" matches nothing.
+ * reservation is NULL if it could not be read. Returns true if the disk is covered. Otherwise
+ * out_reason (VX_REASON_MAX) gets the cause and the remedy, as words that follow the disk's name.
+ */
+bool coverage_holds(const struct fence_methods *methods, const char *identity,
+		    const Vx__Reservation *reservation, char *out_reason);
+
+#endif

@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Finds the fencing methods that rest on SCSI-3 reservations alone. */
+#include "agent/pacemaker/fence_methods.h"
+
+#include <limits.h>
+#include <regex.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include <libxml/parser.h>
+#include <libxml/tree.h>
+
+#include "agent/pacemaker/cib_load.h"
+#include "base/errors.h"
+#include "base/proto.h"
+
+#define LIST_SEPARATORS ", \t\n"
+
+enum device_kind {
+	DEVICE_ENDS_NODE,
+	DEVICE_RESERVATION,
+	DEVICE_CONDITION, /* decides whether its level may go on, and does nothing to the node */
+};
+
+/* ---- the tree ---- */
+
+static bool element_is(const xmlNode *node, const char *name)
+{
+	return node->type == XML_ELEMENT_NODE && strcmp((const char *)node->name, name) == 0;
+}
+
+/* Returns "" for an attribute that is absent. */
+static const char *element_value(const xmlNode *element, const char *name)
+{
+	const xmlAttr *attribute = xmlHasProp(element, (const xmlChar *)name);
+
+	if (attribute == NULL || attribute->children == NULL ||
+	    attribute->children->content == NULL) {
+		return "";
+	}
+	return (const char *)attribute->children->content;
+}
+
+/* Returns the next element of that name below root after at, which starts as root; or NULL. */
+static const xmlNode *element_next(const xmlNode *root, const xmlNode *at, const char *name)
+{
+	do {
+		if (at->children != NULL) {
+			at = at->children;
+			continue;
+		}
+		while (at != root && at->next == NULL) {
+			at = at->parent;
+		}
+		at = at != root ? at->next : NULL;
+	} while (at != NULL && !element_is(at, name));
+	return at;
+}
+
+/* NOLINTBEGIN(bugprone-macro-parentheses): the macro declares its first argument */
+#define FOR_EACH_ELEMENT(at, root, name) \
+	for (const xmlNode *at = element_next(root, root, name); (at) != NULL; \
+	     (at) = element_next(root, at, name))
+/* NOLINTEND(bugprone-macro-parentheses) */
+
+static const xmlNode *element_find(const xmlNode *root, const char *name, const char *id)
+{
+	FOR_EACH_ELEMENT(element, root, name)
+	{
+		if (strcmp(element_value(element, "id"), id) == 0) {
+			return element;
+		}
+	}
+	return NULL;
+}
+
+/* Returns the value from the first of the resource's own sets that has the name, or NULL. */
+static const char *resource_pair(const xmlNode *resource, const char *set_name, const char *name)
+{
+	for (const xmlNode *set = resource->children; set != NULL; set = set->next) {
+		if (!element_is(set, set_name)) {
+			continue;
+		}
+		FOR_EACH_ELEMENT(pair, set, "nvpair")
+		{
+			if (strcmp(element_value(pair, "name"), name) == 0) {
+				return element_value(pair, "value");
+			}
+		}
+	}
+	return NULL;
+}
+
+/* ---- fence devices ---- */
+
+/* Returns the element that has the class and the type: the template, or the resource itself. */
+static const xmlNode *device_template(const xmlNode *root, const xmlNode *device)
+{
+	const char *id = element_value(device, "template");
+	const xmlNode *template = id[0] != '\0' ? element_find(root, "template", id) : NULL;
+
+	return template != NULL ? template : device;
+}
+
+static enum device_kind device_kind(const xmlNode *root, const xmlNode *device)
+{
+	const char *type = element_value(device_template(root, device), "type");
+
+	if (strcmp(type, "fence_scsi") == 0 || strcmp(type, "fence_mpath") == 0) {
+		return DEVICE_RESERVATION;
+	}
+	return strstr(type, "fence_heuristics") == type ? DEVICE_CONDITION : DEVICE_ENDS_NODE;
+}
+
+/* The fencer does not use a device that is disabled, by itself or by its group or clone. */
+static bool device_is_disabled(const xmlNode *device)
+{
+	for (const xmlNode *at = device; at != NULL && at->type == XML_ELEMENT_NODE;
+	     at = at->parent) {
+		const char *role = resource_pair(at, "meta_attributes", "target-role");
+
+		if (role != NULL) {
+			return strcasecmp(role, "Stopped") == 0;
+		}
+	}
+	return false;
+}
+
+static void method_add_disks(struct fence_method *method, const xmlNode *root,
+			     const xmlNode *device)
+{
+	const char *list = resource_pair(device, "instance_attributes", "devices");
+
+	if (list == NULL) {
+		list = resource_pair(device_template(root, device), "instance_attributes",
+				     "devices");
+	}
+
+	char *copy = proto_string(list != NULL ? list : ""), *rest = NULL;
+
+	for (char *path = strtok_r(copy, LIST_SEPARATORS, &rest); path != NULL;
+	     path = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
+		PROTO_ADD(method->disk, method->disk_count, proto_string(path));
+	}
+	free(copy);
+}
+
+/* ---- methods ---- */
+
+static void method_free(struct fence_method *method)
+{
+	for (size_t i = 0; i < method->disk_count; i++) {
+		free(method->disk[i]);
+	}
+	free((void *)method->disk);
+	free(method->name);
+}
+
+/* Adds the method that these devices make together, unless it ends the node or cannot succeed. */
+static void methods_add(struct fence_methods *methods, const xmlNode *root, const char *ids)
+{
+	struct fence_method method = { .name = proto_string(ids) };
+	char *copy = proto_string(ids), *rest = NULL;
+	bool has_reservation = false, is_other = false;
+
+	for (size_t i = 0; i < methods->count; i++) {
+		is_other |= strcmp(methods->method[i].name, ids) == 0;
+	}
+	for (char *id = strtok_r(copy, LIST_SEPARATORS, &rest); id != NULL && !is_other;
+	     id = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
+		const xmlNode *device = element_find(root, "primitive", id);
+
+		is_other = device == NULL || device_is_disabled(device) ||
+			   device_kind(root, device) == DEVICE_ENDS_NODE;
+		if (!is_other && device_kind(root, device) == DEVICE_RESERVATION) {
+			has_reservation = true;
+			method_add_disks(&method, root, device);
+		}
+	}
+	free(copy);
+	if (has_reservation && !is_other) {
+		PROTO_ADD(methods->method, methods->count, method);
+	} else {
+		method_free(&method);
+	}
+}
+
+static bool level_matches_attribute(const xmlNode *level, const xmlNode *node)
+{
+	const char *name = element_value(level, "target-attribute");
+	const char *value = resource_pair(node, "instance_attributes", name);
+
+	return value != NULL && strcmp(value, element_value(level, "target-value")) == 0;
+}
+
+static bool level_applies(const xmlNode *level, const xmlNode *node)
+{
+	const char *name = element_value(node, "uname");
+	const char *pattern = element_value(level, "target-pattern");
+	bool matches = false;
+	regex_t regex;
+
+	if (pattern[0] != '\0' && regcomp(&regex, pattern, REG_EXTENDED | REG_NOSUB) == 0) {
+		matches = regexec(&regex, name, 0, NULL, 0) == 0;
+		regfree(&regex);
+	}
+	return matches || strcasecmp(element_value(level, "target"), name) == 0 ||
+	       level_matches_attribute(level, node);
+}
+
+/* Without a level for a node, the fencer takes any one device that can fence it. */
+static bool topology_has_all_nodes(const xmlNode *root)
+{
+	bool has_any = false;
+
+	FOR_EACH_ELEMENT(node, root, "node")
+	{
+		bool has_level = strcmp(element_value(node, "type"), "remote") == 0;
+
+		FOR_EACH_ELEMENT(level, root, "fencing-level")
+		{
+			has_level |= level_applies(level, node);
+		}
+		if (!has_level) {
+			return false;
+		}
+		has_any = true;
+	}
+	return has_any;
+}
+
+static void methods_find(struct fence_methods *methods, const xmlNode *root)
+{
+	FOR_EACH_ELEMENT(level, root, "fencing-level")
+	{
+		methods_add(methods, root, element_value(level, "devices"));
+	}
+	if (topology_has_all_nodes(root)) {
+		return;
+	}
+	FOR_EACH_ELEMENT(device, root, "primitive")
+	{
+		if (device_kind(root, device) == DEVICE_RESERVATION) {
+			methods_add(methods, root, element_value(device, "id"));
+		}
+	}
+}
+
+int fence_methods_parse(const char *xml, size_t length, struct fence_methods *out_methods)
+{
+	const int options = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
+	xmlDoc *doc =
+		length <= INT_MAX ? xmlReadMemory(xml, (int)length, NULL, NULL, options) : NULL;
+	const xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
+
+	*out_methods = (struct fence_methods){ 0 };
+	if (root != NULL) {
+		methods_find(out_methods, root);
+	}
+	xmlFreeDoc(doc);
+	return root != NULL ? 0 : -VX_E_SYNTAX;
+}
+
+int fence_methods_load(struct fence_methods *out_methods)
+{
+	char *xml = NULL;
+	size_t length = 0;
+	int rc = cib_load(&xml, &length);
+
+	*out_methods = (struct fence_methods){ 0 };
+	if (rc == 0) {
+		rc = fence_methods_parse(xml, length, out_methods);
+	}
+	free(xml);
+	return rc;
+}
+
+void fence_methods_free(struct fence_methods *methods)
+{
+	for (size_t i = 0; i < methods->count; i++) {
+		method_free(&methods->method[i]);
+	}
+	free(methods->method);
+	*methods = (struct fence_methods){ 0 };
+}

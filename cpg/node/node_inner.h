@@ -1,0 +1,318 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The inside of the shell, shared by node*.c only. */
+#ifndef VX_CPG_NODE_INNER_H
+#define VX_CPG_NODE_INNER_H
+
+#include "agent/pacemaker/fence.h"
+#include "agent/pacemaker/pacemaker.h"
+#include "base/child.h"
+#include "base/ipc.h"
+#include "base/timeouts.h"
+#include "base/worker.h"
+#include "cpg/corosync/corosync_cfg.h"
+#include "cpg/corosync/corosync_cmap.h"
+#include "cpg/corosync/corosync_cpg.h"
+#include "cpg/corosync/corosync_quorum.h"
+#include "cpg/node/names.h"
+#include "cpg/node/node.h"
+#include "cpg/node/packet.h"
+#include "cpg/node/restart.h"
+#include "cpg/node/round.h"
+#include "cpg/node/store.h"
+#include "cpg/node/timeline.h"
+#include "cpg/membership/view.h"
+
+#define NODE_WORKS (16 + VX_NODES_MAX) /* of them ADMIT: one for each joiner (R22) */
+#define CLUSTER_GROUP_MAX 128
+#define NODE_ADMS 16
+#define NODE_PORTS 3
+#define NODE_FENCER_PROBE 0 /* cookie of a fencer query that is not the core's, whose tokens begin at 1 */
+
+enum node_client { NODE_IOD, NODE_CONFIGD, NODE_CLIENTS };
+
+/* A question to local clients, and the event of the core that its end becomes. */
+struct node_ask {
+	Vx__Step step;
+	enum view_event_type event;
+	bool iod, configd; /* who is asked */
+	const char *reason;
+	uint32_t master; /* prestop: who is to become master (R19); 0: no switch */
+	bool equal;	 /* close: all who left said so (R12) */
+};
+
+/* Something that local clients were asked to do; its end becomes an event of the core. */
+struct node_work {
+	bool used;
+	uint64_t serial; /* in StepRun and StepAck */
+	uint64_t token;	 /* of the core */
+	struct node_ask ask;
+	bool waits[NODE_CLIENTS];
+	int error;
+	char reason[VX_REASON_MAX];
+	char progress[VX_REASON_MAX];
+	uint64_t max_epoch;
+	bool unclean, equal;
+	struct view_member durable[VX_NODES_MAX];
+	size_t durable_count;
+	uint64_t open_claim[VX_OPEN_CLAIMS_MAX];
+	size_t open_claim_count;
+	Vx__Look *look;	 /* LOOK: the answer; ADMIT: the joiner's */
+	struct view view; /* what SURVEY and CLAIM speak of; else the core's */
+	bool has_view;
+	struct loop_timer stall, hang;
+	struct node *node;
+};
+
+/* An administrator's request that is not answered yet. */
+struct node_adm {
+	struct ipc_peer *peer;
+	uint64_t cookie;
+	enum {
+		ADM_WAITS_START,
+		ADM_WAITS_STOP,
+		ADM_WAITS_CANCEL,
+		ADM_WAITS_ABORT,
+		ADM_WAITS_STORE,
+		ADM_WAITS_SWITCH
+	} waits;
+};
+
+/* What is remembered on the node's disk. One write at a time, by a thread: a system disk that is
+ * slow must not make this vxclustd mute (R11). */
+struct node_store {
+	struct store wanted, writing; /* what is to be there; what the thread works on */
+	bool busy, again;	      /* again: wanted changed meanwhile */
+	int error;
+	uint64_t token; /* of the core, which waits for the epoch; 0: it does not */
+	struct worker *worker;
+	struct worker_job job;
+	struct loop_timer stall;
+};
+
+/* What Pacemaker is to show as attributes of this node. */
+struct node_attributes {
+	const char *role, *state; /* NULL: never set */
+	uint32_t delay_ms;
+	struct loop_timer timer;
+};
+
+/* The probes of Corosync during one query of a fencer that was apart. */
+struct node_fencer_sync {
+	uint64_t token;	 /* of the core's query */
+	uint64_t serial; /* of the last probe */
+	unsigned int sent, returned;
+	struct loop_timer timer;
+};
+
+/* This node was fenced by SCSI-3 reservations, or may have been (R27). */
+struct node_fenced {
+	bool draining; /* it aborts, and its writes are not known to have ended */
+	struct loop_timer deadline;
+};
+
+/* Fencings of other nodes that proved nothing (R26), since the last view that ran. */
+struct node_uncovered {
+	uint32_t nodeid[VX_NODES_MAX];
+	size_t count;
+	char reason[VX_REASON_MAX];
+};
+
+struct node {
+	struct loop *loop;
+	const struct conf *conf;
+	void (*ended)(void *ctx, int code);
+	void *ctx;
+
+	struct view_core *core;
+	bool in_event;			  /* the core's effects are being carried out */
+	char abort_reason[VX_REASON_MAX]; /* ... and led to this */
+	struct loop_timer timer[VT_COUNT];
+	struct node_timer {
+		struct node *node;
+		enum view_timer which;
+	} timer_ctx[VT_COUNT];
+
+	struct cluster_info info;
+	struct names names;
+	uint32_t ring[2 * VX_NODES_MAX]; /* nodes of the totem ring */
+	size_t ring_count;
+	struct corosync_cfg *cfg;
+	struct loop_timer shutdown_timer;
+	struct corosync_cpg *cpg;
+	struct corosync_quorum *quorum;
+	struct corosync_timing *timing;
+	uint32_t stall_ms; /* Corosync's token plus consensus, as last read; 0: never read */
+	bool corosync_dead;
+	uint64_t serial; /* of packets */
+	struct fence *fence;
+	struct node_fencer_sync fencer_sync;
+	struct node_fenced fenced;
+	struct node_uncovered uncovered;
+	struct pacemaker *pacemaker;
+	struct node_attributes attributes;
+	bool fencing;	    /* is it enabled */
+	bool fencing_asked; /* Pacemaker has not answered yet */
+	enum pacemaker_answer fencing_answer;
+	uint64_t fencing_ms; /* it was asked last */
+	bool fencer_probing; /* a joining node waits for the first reply of its fencer */
+	int fencer_error;    /* of that reply; -EINPROGRESS: there was none yet */
+	uint64_t fencer_probe_ms;
+	struct node_store store;
+	struct timeline timeline;
+	char reason[VX_REASON_MAX]; /* why it is out */
+
+	/* local clients */
+	struct ipc_server *server;
+	struct ipc_peer *client[NODE_CLIENTS];
+	bool configd_rounds;	   /* it takes several packets at once ... */
+	struct round_keeper kept;  /* ... these */
+	struct loop_timer kept_timer;
+	bool iod_clean;
+	bool configd_stopped; /* by hand: not lost */
+	bool configd_died;    /* and is to be started again */
+	bool configd_left;    /* it did not last: not any more */
+	struct restart restart;
+	struct child *settle, *spawned;
+	struct loop_timer spawn_timer; /* vxconfigd is to be started, and does not run */
+	pid_t gone_pid;		       /* a vxconfigd whose connection closed, */
+	uint64_t gone_ms;	       /* then */
+	struct loop_timer gone_timer;
+	char configd_trouble[VX_REASON_MAX]; /* why vxconfigd does not run; empty: it does, or not known */
+	struct node_work work[NODE_WORKS];
+	uint64_t work_serial;
+
+	/* ports: v, w, u */
+	uint64_t port_up[NODE_PORTS]; /* bit = place in the node list */
+	bool port_local[NODE_PORTS];  /* our own "up" was delivered */
+
+	/* joining, administrators */
+	bool start_wanted, terminating;
+	bool abort_meant; /* by an administrator, or by who ends vxclustd */
+	uint32_t start_timeout_ms;
+	struct loop_timer start_timer;
+	uint64_t start_deadline_ms, join_deadline_ms;
+	uint64_t absent_ms; /* Corosync or Pacemaker does not run since then; 0: not known */
+	uint32_t again_ms; /* refused, and it may pass: so long until the next try (R22) */
+	Vx__Look *look;	   /* what vxconfigd of this node saw of the cluster's groups */
+	Vx__Look *asked[VX_NODES_MAX]; /* ... of joiners, by place in the node list */
+	struct node_adm adm[NODE_ADMS];
+	uint32_t switch_to; /* ADM_WAITS_SWITCH: who is to become master */
+	Vx__Audit *switch_asked; /* ... and who wanted that, also when nobody waits for it any more; NULL: nobody */
+	struct loop_timer adm_timer, switch_timer, end_timer;
+	int end_code;
+};
+
+/* node.c */
+void node_event(struct node *node, const struct view_event *event);
+const char *node_name(void *ctx, uint32_t nodeid);
+const char *node_addr(void *ctx, uint32_t nodeid);
+const char *node_self_name(const struct node *node);
+void node_abort(struct node *node, const char *reason);
+void node_fencing_ask(struct node *node);
+/* Returns true if a fencing of that node proved nothing, and another one would not either (R26). */
+bool node_is_uncovered(const struct node *node, uint32_t nodeid);
+/* Reads Pacemaker's node names again, unless vxha runs without Pacemaker (R24). */
+void node_names_refresh(struct node *node);
+
+/* node_attributes.c. role and state are constant strings. */
+void node_attributes_set(struct node *node, const char *role, const char *state);
+/* Pacemaker may have been restarted, which erases them. */
+void node_attributes_restore(void *ctx);
+
+/* node_fencer_sync.c (R6). token: of a query for which the fencer asks its peers first. */
+void node_fencer_sync_begin(struct node *node, uint64_t token);
+/* A packet of this process has come back. */
+void node_fencer_sync_delivered(struct node *node, uint64_t serial);
+/* True if the reply to that query must not count. */
+bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
+
+/* node_fenced.c (R27). Both do nothing unless a fenced node can run on. */
+/* The node aborts, and may be fenced. It resets itself if its writes do not end soon. */
+void node_fenced_suspect(struct node *node);
+/* The fencer says that this node was fenced. */
+void node_fenced_told(struct node *node);
+
+/* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
+void node_shutdown_requested(void *ctx, bool forced);
+
+/* node_join.c: Corosync, joining */
+void node_start_try(void *ctx);
+/* Closes all connections to Corosync. */
+void node_corosync_close(struct node *node);
+/* vxconfigd said what it sees, or that it does not take part; the look is the node's then. */
+void node_start_looked(struct node *node, int error, const char *reason, Vx__Look *look);
+/* It is out, by an abort or cleanly: does it matter for the next join (R16)? */
+void node_join_gone(struct node *node, bool aborted, const char *reason);
+/* Refused for a reason that may pass in that time from the start on: is it tried again? */
+bool node_start_again(struct node *node, uint32_t may_pass_ms);
+
+/* node_list.c: Corosync's node list */
+/* The other one of two, where quorum does not exclude it (R20); 0: none. */
+uint32_t node_list_peer(const struct node *node);
+/* Reads it again, while the node may be a member. 0, or an error with a text in out_reason. */
+int node_list_reread(struct node *node, char *out_reason);
+/* Reads it again if one of these is not in it. */
+void node_list_meet(struct node *node, const struct view_node *member, size_t count);
+
+/* node_work.c: questions to local clients */
+extern const struct node_ask node_ask_abort; /* node.c */
+/* view: what it speaks of; NULL: the core's. */
+void node_work_start(struct node *node, const struct node_ask *ask, uint64_t token,
+		     const struct view *view);
+/* May a joiner that sees this take part (R22)? */
+void node_work_admit(struct node *node, uint64_t token, const Vx__Look *look);
+void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck *ack);
+void node_work_client_up(struct node *node, enum node_client client);
+void node_work_client_down(struct node *node, enum node_client client);
+/* Its connection closed: it says nothing any more, and is waited for until it is gone. */
+void node_work_configd_closed(struct node *node);
+bool node_work_waits_configd(const struct node *node);
+/* It is not started any more: what needs it has stalled. */
+void node_work_configd_given_up(struct node *node);
+void node_work_cancel_all(struct node *node);
+/* Forgets what the core does not wait for any longer: a client that was asked for something newer
+ * since then does not answer it, and its time-out means nothing (R11). */
+void node_work_prune(struct node *node);
+/* Is the work of this step still under way, and on what? NULL if not. */
+const struct node_work *node_work_of(const struct node *node, Vx__Step step);
+
+/* node_configd.c: the life of vxconfigd (R16) */
+/* A step needs it, and it does not run. */
+void node_configd_spawn(struct node *node);
+void node_configd_registered(struct node *node);
+/* Its connection closed: it is gone when the process is. */
+void node_configd_closed(struct node *node, pid_t pid);
+
+/* node_store.c: the node's disk */
+int node_store_create(struct node *node);
+/* Only when it is not busy: else the thread still uses the node's memory. */
+void node_store_free(struct node *node);
+void node_store_write(struct node *node);
+void node_store_epoch(struct node *node, uint64_t token);
+void node_store_reason(struct node *node, const char *reason);
+/* As node_work_prune(). */
+void node_store_prune(struct node *node);
+
+/* node_client.c: the IPC server, registration, ports */
+int node_client_serve(struct node *node);
+/* All that a client that is there is told goes this way: packets that are kept for it come first (R23). */
+void node_client_tell(struct node *node, enum node_client client, const Vx__Ipc *msg);
+void node_client_view(struct node *node);
+void node_client_ring_timing(struct node *node);
+void node_client_registered(struct node *node, enum node_client client);
+void node_port_reset(struct node *node);
+void node_port_announce(struct node *node);
+/* Sends a packet that every program ignores, and returns its serial. */
+uint64_t node_port_probe(struct node *node);
+/* Is vxconfigd (port w) of a node up, as the stream says? */
+bool node_configd_is_up(const struct node *node, uint32_t nodeid);
+void node_port_packet(struct node *node, const Vx__Cpg *msg, uint32_t from, uint32_t pid);
+
+/* node_adm.c: vxclustadm */
+void node_adm_message(struct node *node, struct ipc_peer *peer, const Vx__Ipc *msg);
+void node_adm_closed(struct node *node, const struct ipc_peer *peer);
+void node_adm_done(struct node *node, int waits, int error, const char *reason);
+/* A view runs: is it the one that a new master was asked for (R19)? */
+void node_adm_settled(struct node *node);
+
+#endif

@@ -1,0 +1,115 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# vxdctl check on two nodes with real Corosync, Pacemaker and a quorum device: before vxha runs, on a
+# fit cluster, with mistakes in each part, while daemons hang, and after the cluster was stopped.
+# long: it waits for the time-outs of hung daemons
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+NODES="a b"
+export NODES
+
+# finds NODE EXIT-CODE "STATUS:ID..." [WORDS...]: exactly these findings are not ok, and the report has the words.
+finds() {
+	local node=$1 code=$2 wanted=$3 status=0 report words
+	shift 3
+
+	report=$(on "$node" timeout 120 vxdctl --json check) || status=$?
+	jq -c '.findings[] | select(.status != "ok")' <<<"$report"
+	[ "$status" = "$code" ] || { echo "exit code $status"; return 1; }
+	[ "$(jq -r '[.findings[] | select(.status != "ok") | "\(.status):\(.id)"] | join(" ")' <<<"$report")" = "$wanted" ] ||
+		return 1
+	for words in "$@"; do
+		grep -qF -e "$words" <<<"$report" || { echo "missing: $words"; return 1; }
+	done
+}
+
+is_fit() {
+	finds "$1" 0 ""
+}
+
+property() {
+	on a crm_attribute --name "$1" --update "$2"
+}
+
+fence_hosts() {
+	on a crm_resource --resource fence --set-parameter pcmk_host_list --parameter-value "$1"
+}
+
+stop_timeout() {
+	on a cibadmin --modify --xml-text "<op id=\"vxclust-stop-interval-0s\" timeout=\"$1\"/>"
+}
+
+# What a check must leave as it is.
+state() {
+	on a sh -c 'cibadmin --query --scope configuration; vxdctl audit; vxprint -ht' | cksum
+	epoch_of a
+}
+
+# The time-outs that the check reports are those of the lab's own timing.
+unset LAB_TOKEN
+lab_start 2 --pacemaker --disks 3 --qdevice
+
+echo "# before vxha runs"
+check "without vxha.conf no disk matches, and the daemons cannot be asked" \
+	finds a 66 "skipped:cluster.daemons error:disks.devices skipped:disks.paths warning:resources.config"
+check "vxha.conf gets a typing mistake" on a sh -c 'echo "disk = /dev/vxdisk/*" >/etc/vxha/vxha.conf'
+check "its line is named" \
+	finds a 66 "error:conf.file skipped:cluster.daemons skipped:disks.paths warning:resources.config" vxha.conf:1
+story_conf
+check "with a good file nothing is wrong, but the check is incomplete" \
+	finds a 67 "skipped:cluster.daemons skipped:disks.paths warning:resources.config" "matches 3 devices"
+check "another user is told to be root" output_has "as root" \
+	eval 'on a setpriv --reuid 65534 --regid 65534 --clear-groups vxdctl check; [ $? = 67 ]'
+
+echo "# a fit cluster"
+story_need volume
+wait_for 60 "node a is fit" is_fit a
+before=$(state)
+check "node b is fit, with the stall of this Corosync" finds b 0 "" "Corosync 11 s" "set up (3) is accessible"
+check "the text says so too" output_has '^Node a is fit: 0 errors' on a vxdctl check
+check_is "the checks changed nothing" "$before" "$(state)"
+
+echo "# mistakes"
+check "Pacemaker leaves the resources alone" property maintenance-mode true
+check "the fence device forgets b" fence_hosts a
+check "quorum is ignored" property no-quorum-policy ignore
+check "the stop of vxclust gets 10 s" stop_timeout 10s
+check "each is found" finds a 66 "error:quorum.policy error:fencing.devices error:resources.timeouts" \
+	"No fence device covers b." "The stop time-out of vxclust is 10 s"
+check "they are mended" eval 'fence_hosts "a b" && property no-quorum-policy freeze && stop_timeout 200s'
+check "fence_scsi is added, for disks that have no reservations" on a cibadmin --create --scope resources --xml-text \
+	'<primitive id="scsi" class="stonith" type="fence_scsi"><instance_attributes id="scsi-parameters">
+	<nvpair id="scsi-devices" name="devices" value="/dev/vxdisk/d1"/></instance_attributes></primitive>'
+check "each disk is found uncovered" finds a 66 "error:fencing.disks error:fencing.disks error:fencing.disks" \
+	"Device d2 of group data"
+check "fence_scsi is removed" on a cibadmin --delete --xml-text '<primitive id="scsi"/>'
+check "b loses a disk, and the cluster its quorum server" eval 'lab disk-fail b d3 && lab cut qnetd'
+wait_for 60 "a finds both" finds a 66 "error:disks.paths warning:quorum.device" \
+	"Disk d3 of group data is not accessible on b."
+check "both come back" eval 'lab disk-heal b d3 && lab heal qnetd'
+wait_for 60 "node a is fit again" is_fit a
+check "another vxiod is installed on b, and /dev/fuse is removed" on b sh -c \
+	'{ cat /usr/sbin/vxiod; echo; } >/tmp/vxiod && mount --bind /tmp/vxiod /usr/sbin/vxiod && rm /dev/fuse'
+check "b finds both" finds b 66 "error:kernel.fuse warning:versions.daemons" "is running: vxiod."
+
+echo "# daemons hang"
+check "vxconfigd of b hangs" lab pause b vxconfigd
+check "a misses its report" finds a 67 "skipped:disks.paths" "came from b."
+check "b loses power" eval 'lab autoboot off && lab crash b'
+wait_for 60 "a goes on alone" settled 1 a
+for daemon in pacemakerd pacemaker-controld pacemaker-based corosync vxclustd vxconfigd vxiod; do
+	check "$daemon of a hangs" lab pause a "$daemon"
+done
+check "the check ends, and names them all" finds a 66 "error:cluster.corosync error:cluster.pacemaker $(
+	printf 'error:cluster.daemons %.0s' 1 2 3)skipped:disks.paths" "vxiod does not answer"
+
+echo "# the cluster is stopped"
+for daemon in corosync pacemaker-based vxclustd vxconfigd vxiod; do
+	check "$daemon of a ends" lab kill a "$daemon"
+done
+check "the files of Corosync and Pacemaker are checked instead" \
+	finds a 67 "skipped:cluster.corosync skipped:cluster.pacemaker skipped:cluster.daemons skipped:disks.paths" \
+	"Corosync 11 s" "Every node can be fenced, by fence."

@@ -1,0 +1,104 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# vxvol verify (V44) while all nodes write: plexes that are equal are found equal; blocks that are spoiled on a disk, below the
+# program, are found, these and no others, and made equal; the node that compares loses power, another one goes on.
+#
+#	data	d1 d2: plexes of vol1	d3 d1: its logs
+# shellcheck disable=SC2046  # lists of nodes are split on purpose
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+verify() {	# verify NODE EXIT-STATUS [OPTIONS...]: the result is in $WORK/result
+	local node=$1 wanted=$2 status=0
+	shift 2
+	on "$node" vxvol -g "$GROUP" "$@" --json verify "$VOLUME" >"$WORK/result" || status=$?
+	cat "$WORK/result"
+	[ "$status" = "$wanted" ]
+}
+
+found() {	# found JQ
+	json_is "$1" <"$WORK/result"
+}
+
+# Where a sector of a plex of one subdisk is: path and sector of the disk.
+place_of() {	# place_of PLEX SECTOR
+	on a vxprint -g "$GROUP" --json >"$WORK/records"
+	on a vxdisk --json list >"$WORK/disks"
+	jq -rn --slurpfile r "$WORK/records" --slurpfile d "$WORK/disks" --arg plex "$1" --argjson at "$2" '
+		$r[0].groups[0].records as $all
+		| ($all[] | select(.type == "sd" and .plex == $plex)) as $sd
+		| ($all[] | select(.type == "dm" and .name == $sd.disk)) as $dm
+		| ($d[0].disks[] | select(.disk_id == $dm.disk_id)) as $disk
+		| "\($disk.path) \($dm.public_offset + $sd.disk_offset + $at)"'
+}
+
+spoil() {	# spoil PLEX SECTOR COUNT: other bytes there
+	local path sector
+	read -r path sector <<<"$(place_of "$1" "$2")"
+	on a sh -c "head -c $(($3 * 512)) /dev/urandom | dd of=$path bs=512 seek=$sector oflag=direct conv=notrunc,fsync status=none"
+}
+
+comparing() {	# on NODE: it is under way
+	on "$1" vxtask --json list | tee /dev/stderr |
+		json_is '[.tasks[] | select(.type == "VERIFY" and .done > 0 and .done < .total)] | length == 1'
+}
+
+comparer() {	# who began it last
+	local n
+	for n in $NODES; do
+		! is_member "$n" || echo "$(on "$n" grep -h "vxiod.*vol=$VOLUME: its . plexes are compared$" /var/log/syslog | tail -n 1) $n"
+	done | sort | tail -n 1 | awk '{ print $NF }'
+}
+
+all_well() {
+	stamps_good "$(master_node)" && plexes_equal
+}
+
+lab_start 3 --pacemaker --disks 4 --size 512
+story_need volume
+check "both plexes are equal, vxvol verify says" verify b 0
+check "... of how many it says, too" found '.equal and .places == 0 and .source == "vol1-01"'
+
+# the writers use the first 156 MiB of 200
+writers_start
+wait_for 30 "all six writers have acknowledged writes" writers_acked
+check "they are equal while all nodes write" verify c 0
+wait_for 15 "the writers make progress" writers_grow a b c
+check "sectors are spoiled, on the second plex" spoil vol1-02 400000 8
+check "... some more, over the border of a block" spoil vol1-02 400100 9
+check "they are found, from another node" verify c 65
+check "these, and no others" found '[.differences[] | [.offset, .length, .plexes]] ==
+	[[400000, 8, ["vol1-02"]], [400096, 16, ["vol1-02"]]]'
+check "nothing was made equal" verify a 65
+check "they are made equal" verify b 0 -o fix
+check "... these" found '.fixed and .equal and .places == 2'
+check "there is nothing left" verify a 0
+
+# ---- the node that compares loses power ----
+victim=$(comparer)	# it stays so through a view (V25)
+asker=$(for n in $NODES; do [ "$n" = "$victim" ] || echo "$n"; done | head -n 1)
+check "a sector is spoiled" spoil vol1-02 408000 1
+on "$asker" vxvol -g "$GROUP" -o slow=100,iosize=1m --json verify "$VOLUME" >"$WORK/result" 2>"$WORK/errors" &
+asked=$!
+wait_for 30 "they are compared, slowly" comparing "$asker"
+check_is "node $victim does it" "$victim" "$(comparer)"
+lab autoboot off
+check "node $victim, which compares, loses power" lab crash "$victim"
+wait_writers "$victim"
+wait_for 90 "the others go on" view_without "$victim"
+wait_for 60 "another one compares" comparing "$asker"
+check "not slowly any more" on "$asker" vxtask set slow=0 "$VOLUME"
+status=0
+wait "$asked" || status=$?
+check_is "the command that was typed before has the result" 65 "$status"
+check "... the right one" found '[.differences[] | .offset] == [408000]'
+story_all_back
+writers_stop $NODES
+check "they are made equal" verify c 0 -o fix
+check "no acknowledged write is missing, the plexes are equal" all_well
+check "the configuration is the same everywhere" same_config
+for node in $NODES; do
+	check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'
+done

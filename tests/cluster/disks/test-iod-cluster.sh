@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# test-iod-cluster.sh - what a node's disks make of its membership: a reservation conflict, a queued write
+#
+#	a, b, c: members; b reaches d1 through a loop device over hangdisk, d2 through hangdisk
+#	vol1: plexes on d1, d2
+# long: it starts Pacemaker and waits for a fencing
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+put() { # put NODE WORD: into the first block of the volume
+	on "$1" timeout 100 sh -c "yes $2 | dd of=$DEVICE bs=4k count=1 iflag=fullblock oflag=direct conv=notrunc,fsync"
+}
+
+logged() { # logged NODE DAEMON REGEX
+	on "$1" grep -E "$3" "/var/log/vxha/$2.log"
+}
+
+is_claimed() {
+	not on "$1" python3 -c 'import os; os.open("/dev/vxdisk/d1", os.O_RDONLY | os.O_EXCL)'
+}
+
+# The loop device goes when b is fenced: a process of b is its only lasting user.
+queue_in_path() {
+	on b bash -c 'cp "$0" /tmp/slowdisk && /tmp/slowdisk /dev/vxdisk/d1 || exit
+		for _ in 1 2 3 4 5; do
+			loop=$(losetup -f) && loop=${loop%% *}
+			[ -e "$loop" ] || mknod "$loop" b 7 "${loop#/dev/loop}"
+			losetup --direct-io=on "$loop" /dev/vxdisk/d1 && break
+		done
+		exec 3<"$loop" && losetup -d "$loop" && ln -sf "$loop" /dev/vxdisk/d1 &&
+			{ setsid sleep infinity <&3 >/dev/null 2>&1 & }' "$TREE/build/tests/hangdisk"
+}
+
+lab_start 3 --pacemaker --disks 3
+check "b reaches d2 through a path that can misbehave" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
+check "... and d1 through a block device that can queue" queue_in_path
+story_need group
+[ "$(master_node)" = a ] || check "a becomes master" on a vxclustadm setmaster a
+check "a mirror" on a vxassist -g "$GROUP" make "$VOLUME" 8m layout=mirror logtype=drl d1 d2
+story_need volume
+
+echo "# a reservation conflict (V62)"
+check "d2 refuses the writes of b" lab kill b hangdisk USR2
+check "a write on b fails" not put b refused
+check "vxiod names the conflict" logged b vxiod "reservation conflict on /dev/.* of volume $GROUP/$VOLUME"
+wait_for 20 "b has aborted" logged a vxclustd "node=b left: "
+check "d2 takes them again" lab kill b hangdisk USR2
+check "a writes on" put a one
+check "no plex is detached" not output_has DETACHED on a vxprint -g "$GROUP" -ht
+wait_for 100 "b joins again" all_members
+wait_for 30 "... and has the volume" device_there
+wait_for 30 "the mirrors are in sync" volume_synced
+
+echo "# claims end with the membership (V59)"
+wait_for 10 "b has claimed d1" is_claimed b
+check "b leaves" on a pcs resource ban vxclust-clone b --wait=60
+wait_for 5 "... and releases it" not is_claimed b
+check "a keeps its claim" is_claimed a
+check "b may come back" on a pcs resource clear vxclust-clone b
+wait_for 100 "b joins again" all_members
+wait_for 30 "... and has the volume" device_there
+
+echo "# vxiod dies while a write waits in the path (V29)"
+check "the path hangs at the next write" lab kill b slowdisk USR1
+put b old >/dev/null 2>&1 &
+wait_for 10 "a write waits there" on b sh -c 'grep "^State:.*stopped" /proc/$(pgrep -x slowdisk)/status'
+check "vxiod is killed" lab kill b vxiod
+wait_for 10 "the I/O of a stops" output_has "step 1 " on a tail -n 2 /var/log/vxha/vxiod.log
+check "a write on a ends well" put a new
+check "... but not before b was fenced" logged a vxclustd "node=b left: lost"
+wait_for 30 "the mirrors are in sync" volume_synced
+check "... and equal" plexes_equal

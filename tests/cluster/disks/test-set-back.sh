@@ -1,0 +1,204 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
+# did meanwhile, and whatever else the master misses or waits for. While some node still sees it, idle mirrors stay.
+# The same of one that is set back while the group is deported, or while all nodes are stopped (D25).
+#
+#	data	d1 d2: plexes of each volume; d1 has those that a resync copies from
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+VOLUMES='written read idle stopped detached'
+
+fill() {	# fill LETTER VOLUME
+	on a sh -c "tr '\\0' $1 </dev/zero | dd of=${DEVICE%/*}/$2 bs=1M count=4 iflag=fullblock oflag=direct conv=notrunc,fsync"
+}
+
+reads() {	# reads VOLUME LETTER
+	[ "$(on b sh -c "dd if=${DEVICE%/*}/$1 bs=64k iflag=direct | tr -cd $2 | wc -c")" = $((4 << 20)) ]
+}
+
+is_new() {	# is_new VOLUME [LETTER]: as it is read, and on both disks
+	reads "$1" "${2:-N}" && VOLUME=$1 plexes_equal
+}
+
+group_deported() {
+	on a vxdg deport "$GROUP"
+}
+
+open_deported() {
+	on a vxdg -s import "$GROUP"
+}
+
+group_stopped() {
+	on a pcs resource disable vxclust --wait=120
+}
+
+open_stopped() {
+	on a pcs resource enable vxclust
+}
+
+on_some() {	# on_some COMMAND...: it succeeds on a node
+	on a "$@" || on b "$@" || on c "$@"
+}
+
+each() {	# each COMMAND...: with each volume as its last word
+	local volume
+	for volume in $VOLUMES; do
+		"$@" "$volume" || return 1
+	done
+}
+
+make_one() {
+	on a vxassist -g "$GROUP" make "$1" 4m layout=mirror nmirror=2 logtype=drl init=active d1 d2
+}
+
+plex_is() {	# plex_is NUMBER "KSTATE STATE" VOLUME
+	on b vxprint -g "$GROUP" -ht "$3" | tr -s ' ' | tee /dev/stderr | grep -q "^pl $3-$1 $3 $2 "
+}
+
+copy_has_moved() {	# the master has looked
+	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
+}
+
+knows_of() {	# knows_of COUNT: disks that are gone
+	on "$(master_node)" grep "no node sees $1 of its disks" /var/log/vxha/vxconfigd.log
+}
+
+stays() {	# stays SECONDS COMMAND...: it is true all that time
+	local end=$((SECONDS + $1))
+	while [ $SECONDS -le $end ]; do
+		"${@:2}" || return 1
+	done
+}
+
+lab_start 3 --pacemaker --disks 6 --size 128
+story_need group
+master=$(master_node) slave=$(slave_nodes | head -n 1)
+check "more disks, which will hold no volume" on a sh -c "vxdisk setup d4 d5 && vxdg -g $GROUP adddisk d4=d4 d5=d5"
+check "mirrored volumes" each make_one
+check "... are written" each fill O
+check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+check "they are written anew" each fill N
+wait_for 30 "their logs have forgotten that" each no_marks a
+check "one is stopped" on a vxvol -g "$GROUP" stop stopped
+check "of one the plex on d1 is detached" on a vxplex -g "$GROUP" det detached-01
+
+check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
+check "... and d1" lab disk-fail "$master" d1
+check "... and looks" on "$master" vxdctl enable
+wait_for 30 "it knows" copy_has_moved
+check "the idle mirror stays" stays 3 plex_is 01 "ENABLED ACTIVE" idle
+
+check "a disk that is in no group" on "$master" sh -c "vxdisk setup d6 && $TREE/build/tests/hangdisk /dev/vxdisk/d6"
+check "... hangs on the master" lab pause "$master" hangdisk
+check "all lose d1" lab_everywhere disk-fail d1
+check "one volume is read on a slave" on "$slave" dd if="${DEVICE%/*}/read" of=/dev/null bs=64k iflag=direct
+check "one is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
+wait_for 30 "all plexes on it have failed" each plex_is 01 "DETACHED IOFAIL"
+check "the other one answers again" lab cont "$master" hangdisk
+check "node $slave reaches the disk" lab disk-heal "$slave" d1
+check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "all reach all" lab_everywhere disk-heal d1 d4
+check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+check "no old data is left" each is_new
+
+echo "# most copies of the configuration go with it"
+check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+check "a volume is written anew" fill X idle
+wait_for 30 "its log has forgotten that" no_marks a idle
+check "all lose four of five disks" lab_everywhere disk-fail d1 d3 d4 d5
+wait_for 40 "the group is disabled" group_is disabled
+wait_for 40 "the master knows which are gone" knows_of 4
+check "node $slave reaches d1" lab disk-heal "$slave" d1
+check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "... and looks" on "$slave" vxdisk scandisks
+wait_for 40 "it sees most, and becomes master" eval 'settled 3 a b c && [ "$(master_node)" = "$slave" ]'
+check "all reach all" lab_everywhere disk-heal d1 d3 d4 d5
+wait_for 60 "the group is enabled" group_enabled
+wait_for 30 "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+check "no old data is left" is_new idle X
+
+for way in deported stopped; do
+	echo "# it is set back while the group is $way"
+	check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+	check "a volume is written anew" fill "${way:0:1}" idle
+	check "the group is $way" "group_$way"
+	wait_for 60 "... on all nodes" group_is ''
+	check "d1 is set back" on a dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+	check "the group is opened" "open_$way"
+	wait_for 60 "... on all nodes" group_enabled
+	check "no old data is read" reads idle "${way:0:1}"
+	check "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+	check "... and no others" each plex_is 02 "ENABLED ACTIVE"
+	check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
+	wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+	check "no old data is left" is_new idle "${way:0:1}"
+	check "the group is $way again, with all disks as they are" "group_$way"
+	wait_for 60 "... on all nodes" group_is ''
+	check "... and opened" "open_$way"
+	wait_for 60 "... on all nodes" group_enabled
+	check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
+done
+check "the log names the disk" on_some grep "disk d1 has missed a stop" /var/log/vxha/vxconfigd.log
+
+echo "# ... and both disks of the mirrors come late"
+check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
+check "a volume is written anew" fill L idle
+check "the group is deported" group_deported
+check "d1 is set back" on a dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
+check "all lose both" lab_everywhere disk-fail d1 d2
+check "the group is imported without them" on a vxdg -f -s import "$GROUP"
+check "they come" lab_everywhere disk-heal d1 d2
+check "the volumes are started" on b vxvol -g "$GROUP" startall
+check "no old data is read" reads idle L
+check "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+check "vxrecover attaches them" on b vxrecover -g "$GROUP"
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+check "no old data is left" is_new idle L
+check "the volumes are stopped and started" on b sh -c "vxvol -g $GROUP stopall && vxvol -g $GROUP startall"
+check "what was attached stays" not output_has DETACHED on b vxprint -g "$GROUP" -ht
+
+echo "# both disks of the mirrors miss the stop"
+check "the volumes are stopped" on b vxvol -g "$GROUP" stopall
+check "all lose both" fail_at_once d1 d2
+check "the master looks" on "$(master_node)" vxdisk scandisks
+check "the group is deported" group_deported
+check "they come" lab_everywhere disk-heal d1 d2
+check "the group is imported" open_deported
+check "no volume is started on either" not on b vxvol -g "$GROUP" start idle
+for volume in $VOLUMES; do
+	check "a mirror of $volume is chosen" on b vxmend -g "$GROUP" fix clean "$volume-02"
+done
+check "vxrecover starts them, and attaches the others" on b vxrecover -g "$GROUP" -s
+wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+check "the data is there" is_new idle L
+wait_for 30 "all disks hold a copy again" copies_online "$GROUP" 5
+
+echo "# all disks are away, and come back one after the other"
+check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5
+check "the master looks" on "$(master_node)" vxdctl enable
+wait_for 40 "the group is disabled" group_is disabled
+check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
+check "the master looks" on "$(master_node)" vxdctl enable
+check "the idle mirror waits for it" stays 3 plex_is 01 "ENABLED \(ACTIVE\|NODEVICE\)" idle
+check "d1 is back" lab_everywhere disk-heal d1
+wait_for 60 "the group is enabled" group_enabled
+wait_for 30 "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
+check "the configuration is the same everywhere" same_config
+
+echo "# a disk that hangs on the master is not gone"
+master=$(master_node)
+check "d2 hangs there" on "$master" "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
+check "... from now on" lab pause "$master" hangdisk
+for slave in $(slave_nodes); do
+	check "node $slave loses it" lab disk-fail "$slave" d2
+done
+check "the master looks" on "$master" vxdctl enable
+check "the idle mirror waits for it" stays 25 plex_is 02 "ENABLED \(ACTIVE\|NODEVICE\)" idle
+check "it answers again" lab cont "$master" hangdisk

@@ -1,0 +1,157 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A running cluster of the released program is upgraded node by node, while the other nodes write.
+# long: it builds the released program, and loses and restarts nodes under Pacemaker
+#
+#	a, b, c with Pacemaker; the volumes of released.sh
+#
+# A node is upgraded as a package does it: the files change under the running daemons. Then the new utilities and a new
+# vxconfigd meet the old vxiod and vxclustd, and then the node leaves and joins. While the cluster is mixed it loses a
+# new node and an old one. No write of a node that stays may fail, and none that was acknowledged may be lost.
+# shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+# shellcheck source=tests/lab/released.sh
+. "$TEST_DIR/released.sh"
+newest=$(sed -n 's/^#define VX_PROTOCOL_MAX //p' "$TREE/base/limits.h")
+
+protocol_is() {
+	local node
+
+	for node in $NODES; do
+		output_has "^Cluster running at protocol $1\$" on "$node" vxdctl protocolversion || return 1
+	done
+}
+
+# The programs and agents of the new build cover those of the node now, and are the node's own from its next boot on.
+install_new() {
+	lab product "$1" "$NEW_BUILD" && on "$1" sh -ec "cd $TREE/build/lab/$LAB/product-$1
+		for file in sbin/* lib/ocf/resource.d/vxha; do
+			mount --bind \$file /usr/\$file
+		done"
+}
+
+# A node is a member before Pacemaker has started its groups, and on a busy machine long before.
+pacemaker_is_idle() {
+	on a crm_resource --wait --timeout 10s
+}
+
+all_serve() {
+	wait_for 150 "all nodes are members" runs_with 3 $NODES
+	wait_for 150 "... and Pacemaker has started all resources" pacemaker_is_idle
+	wait_for 60 "... with all devices" devices_there
+	wait_for 90 "... and mirrors in sync" all_in_sync
+}
+
+upgrade() {
+	local node=$1
+
+	echo "# node $node is upgraded"
+	check "the new files are installed on $node" install_new "$node"
+	check "the new utilities change the configuration through the old daemons" change "$node" "new utility on $node"
+	check "... and show them" on "$node" sh -ec 'vxclustadm nodestate; vxclustadm daemons; vxdisk list; vxstat -g data'
+	check "a new vxconfigd replaces the old one" on "$node" vxconfigd -k
+	check "... beside the old vxiod and vxclustd" runs_build build/released "$node" vxiod vxclustd
+	wait_for 30 "... and makes changes" change "$node" "new vxconfigd on $node"
+	stampers_write $NODES
+	check "no write of $node has failed" stampers_stop "$node"
+	check "node $node goes to standby" on "$node" crm_standby -v on
+	wait_for 100 "it has left" runs_with 2 $(others_of "$node")
+	wait_for 60 "its daemons have ended" not on "$node" pgrep -x 'vxiod|vxconfigd|vxclustd'
+	stampers_write $(others_of "$node")
+	check "node $node comes back" on "$node" crm_standby -D
+	all_serve
+	check "it runs the new daemons" runs_build "$NEW_BUILD" "$node"
+	check "it reads all that was written" data_is_whole "$node" --live
+	stampers_start "$node"
+	stampers_write $NODES
+}
+
+lose() {	# lose NODE BUILD: it comes back with that program
+	local node=$1
+
+	lab autoboot off
+	check "node $node loses power in the middle of its writes" lab crash "$node"
+	stampers_reap "$node" || true
+	wait_for 90 "the others go on without it" runs_with 2 $(others_of "$node")
+	stampers_write $(others_of "$node")
+	lab autoboot on
+	check "node $node is switched on" lab boot "$node"
+	all_serve
+	check "it runs the program that it had" runs_build "$2" "$node"
+	check "it reads all that was written" data_is_whole "$node" --live
+	stampers_start "$node"
+	stampers_write $NODES
+}
+
+restart_all() {
+	local node
+
+	for node in $NODES; do
+		check "no write of $node has failed" stampers_stop "$node"
+	done
+	check "the cluster is stopped" on a crm_resource -r vxclust-clone --meta -p target-role -v Stopped
+	for node in $NODES; do
+		wait_for 100 "the daemons of $node have ended" not on "$node" pgrep -x 'vxiod|vxconfigd|vxclustd'
+	done
+	lab autoboot off
+	for node in $NODES; do
+		lab crash "$node"
+	done
+	story_boot_all
+	wait_for 120 "all nodes have booted" pacemaker_online a $NODES
+	check "the cluster is started" on a crm_resource -r vxclust-clone --meta -d target-role
+	all_serve
+}
+
+case $(PATH=$PATH:/usr/sbin pacemakerd --version) in
+'Pacemaker 2'*) ;;
+*) skip "the released program cannot confirm a fencing with Pacemaker 3" ;;
+esac
+released_need
+lab_start 3 --pacemaker --disks 6 --size 192
+story_need cluster
+for node in $NODES; do
+	check "node $node runs the released program" runs_build build/released "$node"
+done
+volumes_make
+check "Pacemaker manages both groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" data more
+layout=$(layout_print a)
+stampers_start $NODES
+stampers_write $NODES
+
+last=$(master_node)
+read -r first second <<<"$(others_of "$last" | xargs)"
+upgrade "$first"
+check "the cluster keeps the released protocol" protocol_is 23
+check "... and refuses to raise it" output_has 'The protocol was not raised' on "$first" sh -c '! vxdctl upgrade 2>&1'
+echo "# two old nodes lose the new one"
+lose "$first" "$NEW_BUILD"
+echo "# an old node and a new one lose the old master"
+lose "$last" build/released
+upgrade "$second"
+echo "# a new master serves an old node"
+[ "$(master_node)" != "$last" ] || check "node $first becomes the master" on "$first" vxclustadm setmaster "$first"
+wait_for 30 "a change typed on the old node is made" change "$last" "typed on the old node"
+check "old and new nodes print the same configuration" same_config
+check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vxdisk scandisks; vxdisk list | grep -c "online shared$"'
+upgrade "$last"
+
+check "vxdctl upgrade raises the protocol" on "$second" vxdctl upgrade
+wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
+for node in $NODES; do
+	wait_for 60 "each label has got the identity of its disk, seen from $node" disks_have_udid "$node" d{1..6}
+done
+stampers_write $NODES
+
+echo "# everything is restarted"
+restart_all
+for node in $NODES; do
+	check "node $node runs the new program" runs_build "$NEW_BUILD" "$node"
+	check "every acknowledged write is there, seen from $node" data_is_whole "$node"
+	check_is "... in the layout of the released program" "$layout" "$(layout_print "$node")"
+done
+check "all mirrors are equal on the disks" mirrors_are_equal
+check "no daemon has crashed" no_daemon_crashed

@@ -1,8 +1,0 @@
-#!/usr/bin/env bash
-# SPDX-License-Identifier: GPL-2.0-or-later
-#
-# step 3 of the story (tests/story/step-3.sh) as a test of its own
-. "$(dirname "$0")/testlib.sh"
-# shellcheck source=tests/story/check.sh
-. "$TEST_DIR/../story/check.sh"
-story_test 3

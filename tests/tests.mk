@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The tests, the demo and the benchmarks; see tests/README.md.
+
+.PHONY: demo check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-control \
+	stage released test-programs tidy-flags
+
+ifneq ($(SAN),)
+export LAB_BUILD ?= $(B)
+UNIT_ENV := UBSAN_OPTIONS=halt_on_error=1 LIMIT=1800 CK_TIMEOUT_MULTIPLIER=10
+endif
+
+# ---- the programs of the tests ----
+
+TOOL_MAIN := $(wildcard tests/tools/*.c tests/lab/*.c tests/bench/*.c)
+TOOLS := $(foreach t,$(TOOL_MAIN),$(B)/tests/$(notdir $(t:.c=)))
+build: $(TOOLS)
+
+# A tool links base only, but for the benchmark of the I/O engine.
+define tool
+$(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1)) $(if $(filter tests/bench/engine.c,$(1)),$(NEED_volio),$(NEED_base))
+	$$(call link)
+endef
+$(foreach t,$(TOOL_MAIN),$(eval $(call tool,$(t))))
+
+# tests/unit/NAME/test_*.c links the fixtures of its directory, tests/unit/lib, and the libraries NEED_NAME.
+UNIT_MAIN := $(wildcard tests/unit/*/test_*.c)
+UNITS := $(foreach t,$(UNIT_MAIN),$(B)/tests/$(notdir $(t:.c=)))
+define unit
+$(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) $(filter-out $(UNIT_MAIN),$(wildcard tests/unit/lib/*.c $(dir $(1))*.c))) \
+		$(NEED_$(word 3,$(subst /, ,$(1))))
+	$$(call link,-Wl$$(comma)--wrap=_mark_point $$(shell pkg-config --libs check))
+endef
+$(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
+
+test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) ## compile the unit tests and the simulators
+	@:
+
+# Each lab mounts a copy of this tree over /usr. The lab's own programs have no sanitizers.
+stage: build ## install below build/root, which is what the nodes of a lab run
+	+$(Q)$(again) install DESTDIR=$(CURDIR)/$(B)/root PREFIX=/usr >/dev/null
+	$(if $(SAN),+$(Q)$(again) SAN= stage)
+
+# Without the git history, the tests that need this build are skipped.
+released: ## build the last release from the git history, for the tests of upgrades
+	$(Q)tests/build-released || [ $$? = 77 ]
+
+# ---- the main targets ----
+
+demo: deps ## start three nodes on this machine and show the main job; KEEP=1 leaves them up
+	+$(Q)$(again) build stage
+	$(Q)tests/demo/demo
+
+check: deps ## run the tests that fit into 20 minutes; LONG=1 adds the other lab tests
+	+$(Q)$(again) test-programs stage
+	+$(Q)$(again) SAN= FAULTS=1 stage
+	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 stage released)
+	$(Q)$(UNIT_ENV) tests/run-check $(B)
+
+# ---- parts of check ----
+
+check-unit: $(UNITS) ## run the unit tests
+	$(Q)$(UNIT_ENV) tests/run-unit $(UNITS)
+
+check-lint: build ## check formatting, static analysis, includes, cited rules and manual pages
+	$(Q)tests/lint/lint
+
+# c-check asks for these flags. The compiler, not clang-tidy, gives the warnings.
+tidy-flags: $(PB)
+	@echo '-std=gnu11 -D_GNU_SOURCE -w -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
+
+# A room is a directory of tests/lint/arrows.txt. All its objects are linked with the libraries of the rooms that it
+# may use, and with no other, so a call that runs upward is an undefined reference.
+ROOMS := $(filter-out tests/% packaging/%,$(shell tests/lint/arrows --rooms))
+room_objects = $(call obj,$(wildcard $(1)/*.c)) $(if $(filter base,$(1)),$(PLAIN)/schema/vxha.pb-c.o)
+check-rooms: $(ROOMS:%=$(B)/rooms/%.linked) ## link each directory with only the directories below it
+.SECONDEXPANSION:
+$(B)/rooms/%.a: $$(call room_objects,$$*)
+	$(Q)mkdir -p $(@D) && rm -f $@ && ar rcsT $@ $^
+$(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/lint/arrows.txt
+	$(call say,LD,$*/)$(CC) $(LDFLAGS) -Wl,-S,--defsym=main=0,--allow-multiple-definition -o $@ $(filter %.o,$^) \
+		$(patsubst %,$(B)/rooms/%.a,$(shell tests/lint/arrows --below $*)) $(PKG_LIBS) -ldl
+
+check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
+	+$(Q)$(again) SAN= FAULTS=1 stage
+	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 stage released)
+	$(Q)tests/run-lab
+
+# ---- longer runs ----
+
+# DATA_SEED chooses the accidents, and DATA_ROUNDS the number of rounds.
+DATA_SEED ?= 1
+DATA_ROUNDS ?= 20
+DATA_LAYOUTS := mirror nolog stripes mirror3 layered concat stripe
+DATA_UNITS := $(filter $(B)/tests/test_volio_%,$(UNITS))
+DATA_TESTS := files layouts layered attach resize disk-lost sick-disk stranded detach bounds block vxiod fastresync verify pace \
+	local policy wide exclusive fuse-queues outage hung-path differs task set-back story-04 blind-master blind-owner half-lost
+check-data: build stage $(B)/tests/vxdatasim $(DATA_UNITS) ## run the long forms of the tests of the data path
+	$(Q)$(UNIT_ENV) tests/run-unit $(DATA_UNITS)
+	$(Q)$(B)/tests/vxdatasim --seeds 30000 --first $$(($(DATA_SEED) * 30000))
+	$(Q)LONG=1 LIMIT=7200 tests/run-lab \
+		$(foreach l,$(DATA_LAYOUTS),"tests/cluster/data/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
+		$(DATA_TESTS:%=tests/cluster/*/test-%.sh)
+
+check-crash: ## kill, cut off and pause daemons at each point of tests/crash/matrix
+	+$(Q)$(again) SAN= FAULTS=1 stage
+	+$(Q)$(again) build
+	$(Q)tests/crash/crash
+
+check-faults: build stage ## break the product in many ways, to show that each check of the demo can fail
+	$(Q)tests/story/faults
+
+# ---- benchmarks ----
+
+bench: build stage ## measure the data path and the cluster beside their peers
+	$(Q)tests/bench/bench
+
+bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
+	$(Q)tests/bench/bench --only control

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* agent/fence_methods and agent/coverage: when does fencing by reservations protect a disk (R26)?
+ */
+#include "agent/pacemaker/coverage.h"
+
+#include <check.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "agent/pacemaker/fence_text.h"
+#include "base/errors.h"
+#include "base/limits.h"
+#include "tests/unit/lib/suite.h"
+
+#define PAIR(set, name, value) "<" set "><nvpair name='" name "' value='" value "'/></" set ">"
+#define DISKS(list) PAIR("instance_attributes", "devices", list)
+#define STOPPED PAIR("meta_attributes", "target-role", "Stopped")
+#define DEVICE(id, type, body) \
+	"<primitive id='" id "' class='stonith' type='" type "'>" body "</primitive>"
+#define LEVEL(target, devices) "<fencing-level " target " devices='" devices "'/>"
+#define POWER DEVICE("power", "fence_ipmilan", "")
+#define SCSI DEVICE("scsi", "fence_scsi", DISKS("/x,/y"))
+#define MPATH DEVICE("mpath", "fence_mpath", DISKS(" /y , /z"))
+#define ALL "target-pattern='.*'"
+
+static const struct {
+	const char *resources, *levels, *methods;
+} configurations[] = {
+	{ POWER, "", "" },
+	{ POWER SCSI, "", "scsi: /x /y;" },
+	{ SCSI MPATH, "", "scsi: /x /y;mpath: /y /z;" },
+	{ DEVICE("lvm", "fence_scsi", ""), "", "lvm:;" },
+	{ "<clone>" SCSI "</clone>", "", "scsi: /x /y;" },
+	{ DEVICE("scsi", "fence_scsi", DISKS("/x") STOPPED), "", "" },
+	{ "<group>" SCSI STOPPED "</group>", "", "" },
+	{ "<template id='t' type='fence_mpath'>" DISKS("/x") "</template>"
+							     "<primitive id='p' template='t'/>",
+	  "", "p: /x;" },
+	{ POWER SCSI, LEVEL(ALL, "power") LEVEL(ALL, "scsi"), "scsi: /x /y;" },
+	{ POWER SCSI, LEVEL(ALL, "scsi,power"), "" },
+	{ POWER SCSI, LEVEL("target='a'", "scsi,power"), "scsi: /x /y;" },
+	{ POWER SCSI, LEVEL("target='a'", "power") LEVEL("target-pattern='^b'", "power"), "" },
+	{ POWER SCSI,
+	  LEVEL("target='a'", "power") LEVEL("target-attribute='rack' target-value='2'", "power"),
+	  "" },
+	{ SCSI MPATH, LEVEL("target='a'", "scsi,mpath") LEVEL("target='b'", "scsi,mpath"),
+	  "scsi,mpath: /x /y /y /z;" },
+	{ SCSI DEVICE("ping", "fence_heuristics_ping", ""), LEVEL(ALL, "ping,scsi"),
+	  "ping,scsi: /x /y;" },
+};
+
+static void methods_make(const char *resources, const char *levels, struct fence_methods *out)
+{
+	char xml[4096];
+
+	snprintf(xml, sizeof(xml),
+		 "<configuration><nodes><node uname='a'/><node uname='b'>%s</node></nodes>"
+		 "<resources>%s</resources><fencing-topology>%s</fencing-topology></configuration>",
+		 PAIR("instance_attributes", "rack", "2"), resources, levels);
+	ck_assert_int_eq(fence_methods_parse(xml, strlen(xml), out), 0);
+}
+
+START_TEST(methods_are_those_that_leave_the_node_running)
+{
+	struct fence_methods methods;
+	char text[256] = "";
+	FILE *out = fmemopen(text, sizeof(text), "w");
+
+	ck_assert_ptr_nonnull(out);
+	methods_make(configurations[_i].resources, configurations[_i].levels, &methods);
+	for (size_t i = 0; i < methods.count; i++) {
+		fprintf(out, "%s:", methods.method[i].name);
+		for (size_t k = 0; k < methods.method[i].disk_count; k++) {
+			fprintf(out, " %s", methods.method[i].disk[k]);
+		}
+		fputc(';', out);
+	}
+	fclose(out);
+	ck_assert_str_eq(text, configurations[_i].methods);
+	fence_methods_free(&methods);
+}
+END_TEST
+
+START_TEST(a_configuration_that_is_cut_off_is_an_error)
+{
+	static const char xml[] = "<configuration><resources>" SCSI;
+	struct fence_methods methods;
+
+	ck_assert_int_eq(fence_methods_parse(xml, strlen(xml), &methods), -VX_E_SYNTAX);
+	ck_assert_uint_eq(methods.count, 0);
+}
+END_TEST
+
+#define UNSUPPORTED (-1)
+#define UNREADABLE (-2)
+
+static const struct {
+	const char *resources, *disk;
+	int type;
+	const char *reason; /* NULL: it is covered */
+} disks[] = {
+	{ SCSI, "/x", 5, NULL },
+	{ SCSI, "/y", 7, NULL },
+	{ SCSI, "/x", UNREADABLE, NULL },
+	{ POWER, "/z", UNSUPPORTED, NULL },
+	{ SCSI MPATH, "/y", 5, NULL },
+	{ SCSI, "/z", 5, "not among the devices of fence device scsi" },
+	{ SCSI, "/z", UNREADABLE, "not among the devices" },
+	{ SCSI MPATH, "/x", 5, "not among the devices of fence device mpath" },
+	{ SCSI, "/x", 0, "is not reserved" },
+	{ SCSI, "/x", 1, "is not reserved" },
+	{ SCSI, "/x", UNSUPPORTED, "has no SCSI-3 reservations" },
+};
+
+START_TEST(a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved)
+{
+	Vx__Reservation reservation = VX__RESERVATION__INIT;
+	struct fence_methods methods;
+	char reason[VX_REASON_MAX];
+
+	reservation.supported = disks[_i].type >= 0;
+	reservation.type = reservation.supported ? (uint32_t)disks[_i].type : 0;
+	methods_make(disks[_i].resources, "", &methods);
+	ck_assert_int_eq(coverage_holds(&methods, disks[_i].disk,
+					disks[_i].type == UNREADABLE ? NULL : &reservation, reason),
+			 disks[_i].reason == NULL);
+	ck_assert_msg(disks[_i].reason == NULL || strstr(reason, disks[_i].reason) != NULL, "%s",
+		      reason);
+	fence_methods_free(&methods);
+}
+END_TEST
+
+START_TEST(a_listed_path_that_leads_nowhere_matches_no_disk)
+{
+	struct fence_methods methods;
+	char reason[VX_REASON_MAX];
+
+	methods_make(SCSI, "", &methods);
+	methods.method[0].disk[0][0] = '\0';
+	ck_assert(!coverage_holds(&methods, "", NULL, reason));
+	fence_methods_free(&methods);
+}
+END_TEST
+
+START_TEST(the_helper_passes_on_the_whole_reason)
+{
+	const struct fence_word sent = {
+		.what = FENCE_UNCOVERED, .node = { "c" }, .error = -VX_E_AGAIN, .reason = "no  key"
+	};
+	struct fence_word got;
+	char text[VX_FENCE_TEXT_MAX];
+
+	ck_assert_uint_gt(fence_text_word(text, &sent), 0);
+	ck_assert_int_eq(fence_text_read_word(text, &got), 0);
+	ck_assert_int_eq(got.what, FENCE_UNCOVERED);
+	ck_assert_str_eq(got.node[0], "c");
+	ck_assert_int_eq(got.error, -VX_E_AGAIN);
+	ck_assert_str_eq(got.reason, "no  key");
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("agent_coverage");
+	TCase *all = tcase_create("all");
+
+	tcase_add_loop_test(all, methods_are_those_that_leave_the_node_running, 0,
+			    VX_COUNT_OF(configurations));
+	tcase_add_test(all, a_configuration_that_is_cut_off_is_an_error);
+	tcase_add_loop_test(all, a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved, 0,
+			    VX_COUNT_OF(disks));
+	tcase_add_test(all, a_listed_path_that_leads_nowhere_matches_no_disk);
+	tcase_add_test(all, the_helper_passes_on_the_whole_reason);
+	suite_add_tcase(suite, all);
+	return suite_run(suite);
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The queue of a group at the master: no node takes all places, and the nodes take turns. */
+#include <check.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/id.h"
+#include "base/limits.h"
+#include "base/loop.h"
+#include "base/proto.h"
+#include "tests/unit/lib/suite.h"
+#include "vxconfigd/request/answers.h"
+#include "vxconfigd/group/configd.h"
+#include "vxconfigd/request/request_queue.h"
+#include "vxconfigd/protocol/share.h"
+
+static struct configd configd;
+static struct group *group;
+static unsigned int refused;
+static char said[VX_REASON_MAX];
+
+static void set_up(void)
+{
+	memset(&configd, 0, sizeof(configd));
+	TAILQ_INIT(&configd.groups);
+	TAILQ_INIT(&configd.creating);
+	ck_assert_int_eq(loop_create(&configd.loop), 0);
+	ck_assert_int_eq(answers_create(&configd.answers), 0);
+	ck_assert_int_eq(group_add(&configd, "1.data", "data", &group), 0);
+	group->state = GROUP_ENABLED;
+	refused = 0;
+}
+
+static void answered(void *ctx, Vx__Reply *reply)
+{
+	(void)ctx;
+	refused++;
+	ck_assert_str_eq(reply->outcome, "aborted");
+	ck_assert_uint_eq(reply->n_message, 1);
+	snprintf(said, sizeof(said), "%s", reply->message[0]->text);
+}
+
+static void submit(uint32_t node, const char *tool, const char *verb)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request.tool = (char *)(uintptr_t)tool;
+	request.verb = (char *)(uintptr_t)verb;
+	request.group = (char *)(uintptr_t)(strcmp(tool, "vxconfigd") == 0 ? "1.data" : "data");
+	request_submit(&configd, &request, node, answered, NULL);
+}
+
+static uint32_t node_taken(void)
+{
+	static struct request *taken[8]; /* as if they were under way */
+	static size_t count;
+
+	taken[count] = request_take(group);
+	return taken[count] != NULL ? taken[count++]->nodeid : 0;
+}
+
+START_TEST(one_node_leaves_places)
+{
+	for (unsigned int i = 0; i < VX_TXN_QUEUE_NODE_MAX; i++) {
+		submit(2, "vxassist", "make");
+	}
+	ck_assert_uint_eq(refused, 0);
+	submit(2, "vxassist", "make");
+	ck_assert_uint_eq(refused, 1);
+	ck_assert_str_eq(said, "Disk group data: too many changes wait (at most 256, 128 of one node): try again later");
+	for (unsigned int i = VX_TXN_QUEUE_NODE_MAX; i < VX_TXN_QUEUE_MAX; i++) {
+		submit(3, "vxassist", "make");
+	}
+	ck_assert_uint_eq(refused, 1);
+	submit(4, "vxassist", "make");
+	ck_assert_uint_eq(refused, 2);
+	submit(4, "vxconfigd", "plexerror"); /* writes wait for it: it always has a place, and comes first */
+	ck_assert_uint_eq(refused, 2);
+	ck_assert_uint_eq(node_taken(), 4);
+}
+END_TEST
+
+START_TEST(nodes_take_turns)
+{
+	static const uint32_t typed[] = { 2, 2, 2, 2, 3, 3, 1 }, turns[] = { 1, 2, 3, 2, 3, 2, 2 };
+
+	for (size_t i = 0; i < VX_COUNT_OF(typed); i++) {
+		submit(typed[i], "vxassist", "make");
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(turns); i++) {
+		ck_assert_uint_eq(node_taken(), turns[i]);
+	}
+	ck_assert_uint_eq(node_taken(), 0);
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("vxconfigd_queue");
+	TCase *all = tcase_create("queue");
+
+	tcase_add_checked_fixture(all, set_up, NULL);
+	tcase_add_test(all, one_node_leaves_places);
+	tcase_add_test(all, nodes_take_turns);
+	suite_add_tcase(suite, all);
+	return suite_run(suite);
+}

@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A disk as vxiod uses it: opened once with O_DIRECT, shared by all volumes on it.
+ *
+ * Made and dropped by the main thread (opening itself blocks and is done by a worker); the I/O
+ * threads only read the fixed fields and add to the counters. A disk is whatever opens with
+ * O_DIRECT: block device or file.
+ */
+#ifndef VX_VOLIO_IODISK_H
+#define VX_VOLIO_IODISK_H
+
+#include <limits.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <string.h>
+#include <sys/queue.h>
+#include <sys/types.h>
+
+#include "base/udid.h"
+#include "volio/config/counters.h"
+
+/* V9: does a punched hole read as zeroes and take no space? */
+enum iodisk_discard { IODISK_DISCARD_UNTESTED, IODISK_DISCARD_WORKS, IODISK_DISCARD_NEVER };
+
+struct iodisk {
+	LIST_ENTRY(iodisk) link;
+	char diskid[64];
+	char path[PATH_MAX];  /* "": absent */
+	char udid[UDID_SIZE]; /* of the open device; "": absent, or unknown */
+	int fd;		      /* -1: absent; the kernel refuses what is sent there */
+	uint64_t size;	      /* bytes */
+	uint32_t block;	      /* unit of I/O: 512 or more */
+	int lock_error;	      /* of io_lock_take() (V29) */
+	bool blocks;	      /* a file of FUSE: who begins a transfer waits for its end */
+	atomic_bool no_punch; /* found out: it cannot zero by itself */
+	_Atomic enum iodisk_discard discard;
+	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */
+	uint32_t users;	      /* main thread */
+	struct io_counters counters;
+};
+
+LIST_HEAD(iodisk_list, iodisk);
+
+struct iodisk_set {
+	struct iodisk_list list;
+};
+
+/* Opens a disk (worker thread). 0 or -errno with a text in out_reason (VX_REASON_MAX). users is 0.
+ * path NULL: it is absent, all I/O to it fails (V48); that does not block. */
+int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason);
+void iodisk_close(struct iodisk *disk);
+
+/* Main thread: the set of open disks, written to the run folder for --settle (V29). A disk
+ * without its lock is refused if that fails. */
+int iodisk_add(struct iodisk_set *set, struct iodisk *disk);
+void iodisk_get(struct iodisk *disk);
+/* Drops a use; the last one closes it. */
+void iodisk_put(struct iodisk_set *set, struct iodisk *disk);
+
+/* V60: returns false if the disk is open on a device with another identity. udid "": any. */
+static inline bool iodisk_has_udid(const struct iodisk *disk, const char *udid)
+{
+	return udid[0] == '\0' || disk->path[0] == '\0' || strcmp(disk->udid, udid) == 0;
+}
+
+/* Main thread. path NULL: the disk is found under any path, or as an absent one. */
+static inline struct iodisk *iodisk_find(const struct iodisk_set *set, const char *diskid,
+					 const char *path, const char *udid)
+{
+	struct iodisk *disk;
+
+	LIST_FOREACH(disk, &set->list, link)
+	{
+		if (strcmp(disk->diskid, diskid) == 0 && iodisk_has_udid(disk, udid) &&
+		    (path == NULL || strcmp(disk->path, path) == 0)) {
+			return disk;
+		}
+	}
+	return NULL;
+}
+
+#endif

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Where the bytes of a plex are. */
+#include "volio/config/layout.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+static const struct layout_sd *layout_find(const struct layout_column *column, uint64_t offset)
+{
+	uint32_t low = 0, high = column->count;
+
+	while (high - low > 1) {
+		uint32_t middle = low + (high - low) / 2;
+
+		if (column->sd[middle].start <= offset) {
+			low = middle;
+		} else {
+			high = middle;
+		}
+	}
+	return &column->sd[low];
+}
+
+static uint64_t layout_least(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+struct layout_place layout_place(const struct layout *layout, uint64_t offset, uint64_t length)
+{
+	uint64_t unit, inside;
+
+	if (layout->columns == 1) {
+		return (struct layout_place){ 0, offset, length };
+	}
+	unit = offset / layout->stripe;
+	inside = offset % layout->stripe;
+	return (struct layout_place){ (uint32_t)(unit % layout->columns),
+				      unit / layout->columns * layout->stripe + inside,
+				      layout_least(length, layout->stripe - inside) };
+}
+
+struct layout_extent layout_map(const struct layout *layout, uint64_t offset, uint64_t length)
+{
+	assert(offset < layout->length && length > 0);
+
+	struct layout_place place =
+		layout_place(layout, offset, layout_least(length, layout->length - offset));
+	const struct layout_sd *sd = layout_find(&layout->column[place.column], place.offset);
+	uint64_t inside = place.offset - sd->start;
+
+	assert(place.offset >= sd->start && inside < sd->length);
+	return (struct layout_extent){ sd->disk, sd->subdisk, sd->disk_offset + inside,
+				       layout_least(place.length, sd->length - inside) };
+}
+
+static int layout_sd_compare(const void *a, const void *b)
+{
+	const struct layout_sd *x = a, *y = b;
+
+	return (x->start > y->start) - (x->start < y->start);
+}
+
+bool layout_check(struct layout *layout, uint64_t length)
+{
+	uint64_t need = length;
+
+	if (layout->columns == 0 || layout->length < length ||
+	    (layout->columns > 1 && layout->stripe == 0)) {
+		return false;
+	}
+	if (layout->columns > 1) {
+		uint64_t row = layout->stripe * layout->columns;
+
+		need = (length / row + (length % row != 0)) * layout->stripe;
+	}
+	for (uint32_t i = 0; i < layout->columns; i++) {
+		struct layout_column *column = &layout->column[i];
+		uint64_t end = 0;
+
+		if (column->count == 0) {
+			return false;
+		}
+		qsort(column->sd, column->count, sizeof(column->sd[0]), layout_sd_compare);
+		for (uint32_t j = 0; j < column->count; j++) {
+			if (column->sd[j].start != end || column->sd[j].length == 0) {
+				return false;
+			}
+			end += column->sd[j].length;
+		}
+		if (end < need) {
+			return false;
+		}
+	}
+	return true;
+}

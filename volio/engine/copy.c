@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Copying a window of a volume from its source plex to others. */
+#include "volio/engine/copy.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+
+#include "base/mutant.h"
+#include "volio/engine/engine.h"
+#include "volio/engine/overdue.h"
+
+struct copy_piece {
+	struct io_request request; /* never at the gate: the job is */
+	struct copy_job *job;
+	SLIST_ENTRY(copy_piece) free;
+	uint8_t *memory; /* one of the request's own */
+	uint32_t plex; /* a comparison has come to this one */
+};
+
+#define COPY_SLOTS_SHARED ((VX_COPY_SLOTS + 3) / 4) /* while applications use the lane (V52) */
+#define COPY_MEMORY_BYTES ((size_t)2 * VX_COPY_SLOTS * VX_IO_BYTES)
+#define COMPARE_BYTES (VX_IO_BYTES / 2) /* the source, and another one */
+
+TAILQ_HEAD(copy_job_list, copy_job);
+SLIST_HEAD(copy_piece_list, copy_piece);
+
+struct copy_engine {
+	struct copy_piece piece[VX_COPY_SLOTS];
+	struct copy_piece_list free;
+	uint32_t busy; /* the others */
+	struct copy_job_list jobs; /* with something left to begin */
+	uint8_t *memory;
+};
+
+static void copy_go(struct lane *lane);
+
+int copy_start(struct lane *lane)
+{
+	struct copy_engine *engine = calloc(1, sizeof(*engine));
+	void *memory = mmap(NULL, COPY_MEMORY_BYTES, PROT_READ | PROT_WRITE,
+			    MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+
+	if (engine == NULL || memory == MAP_FAILED) {
+		free(engine);
+		return -ENOMEM;
+	}
+	engine->memory = memory;
+	TAILQ_INIT(&engine->jobs);
+	SLIST_INIT(&engine->free);
+	for (uint32_t i = 0; i < VX_COPY_SLOTS; i++) {
+		struct io_buffer *own = engine->piece[i].request.own;
+
+		own[0].memory = engine->memory + (size_t)i * VX_IO_BYTES;
+		own[1].memory = own[0].memory + COPY_MEMORY_BYTES / 2;
+		SLIST_INSERT_HEAD(&engine->free, &engine->piece[i], free);
+	}
+	lane->copy = engine;
+	return 0;
+}
+
+void copy_stop(struct lane *lane)
+{
+	if (lane->copy != NULL) {
+		munmap(lane->copy->memory, COPY_MEMORY_BYTES);
+		free(lane->copy);
+		lane->copy = NULL;
+	}
+}
+
+static void copy_piece_free(struct copy_engine *engine, struct copy_piece *piece)
+{
+	SLIST_INSERT_HEAD(&engine->free, piece, free);
+	engine->busy--;
+}
+
+/* V54: its window must outlast a write that may still land where it counts. Meanwhile it is parked, as a request. */
+static void copy_end(struct copy_job *job)
+{
+	struct vio *vio = job->call.vio;
+
+	if (job->differs == NULL && overdue_plex(vio) != NULL && !MUTANT(V54_WINDOW)) {
+		assert(vio->parked_copy == NULL);
+		vio->parked_copy = job;
+		job->parked_ticks = 0;
+		job->error = -ECANCELED; /* it ends under another configuration: it is done again */
+	} else {
+		lane_call_end(&job->call, job->error);
+	}
+	gate_leave(vio);
+}
+
+void copy_tick(struct vio *vio)
+{
+	struct copy_job *job = vio->parked_copy;
+
+	if (job != NULL && overdue_plex(vio) == NULL) {
+		vio->parked_copy = NULL;
+		lane_call_end(&job->call, job->error);
+	} else if (job != NULL && vio->hold == 0 && job->parked_ticks++ % IO_TELL_TICKS == 0) {
+		io_trouble(vio, TROUBLE_WRITE, overdue_plex(vio), job->offset, job->length, -ETIMEDOUT);
+	}
+}
+
+/* vxconfigd detaches them. */
+static void copy_tell(struct io_request *request)
+{
+	io_tell_failed(request->vio, request->failed, request->offset, request->length, request->error);
+}
+
+static void copy_flushed(struct io_request *request)
+{
+	struct copy_piece *piece = (struct copy_piece *)request;
+	struct copy_job *job = piece->job;
+	struct lane *lane = job->call.lane;
+
+	copy_tell(request);
+	job->error = request->failed != 0 ? request->error : 0;
+	copy_piece_free(lane->copy, piece);
+	copy_end(job);
+	copy_go(lane);
+}
+
+/* The last piece of a job flushes, with its own request. */
+static void copy_piece_end(struct copy_piece *piece, int error)
+{
+	struct copy_job *job = piece->job;
+	struct lane *lane = job->call.lane;
+
+	job->error = job->error == 0 ? error : job->error;
+	job->pieces--;
+	if (job->pieces == 0 && job->cursor == job->offset + job->length && job->error == 0 &&
+	    job->differs == NULL && !MUTANT(V24_FLUSH)) {
+		piece->request.kind = IO_FLUSH;
+		piece->request.failed = 0;
+		piece->request.next = copy_flushed;
+		legs_flush(&piece->request);
+		return;
+	}
+	copy_piece_free(lane->copy, piece);
+	if (job->error != 0 && job->cursor < job->offset + job->length) {
+		job->cursor = job->offset + job->length; /* begin no more */
+		TAILQ_REMOVE(&lane->copy->jobs, job, link);
+	}
+	/* Other jobs may have the slots: then it waits with nothing under way. */
+	if (job->pieces == 0 && job->cursor == job->offset + job->length) {
+		copy_end(job);
+	}
+	copy_go(lane);
+}
+
+static void copy_written(struct io_request *request)
+{
+	copy_tell(request);
+	copy_piece_end((struct copy_piece *)request, request->failed != 0 ? request->error : 0);
+}
+
+/* V23: a plex that could not be read gets what another one has. */
+static void copy_read(struct io_request *request)
+{
+	struct copy_job *job = ((struct copy_piece *)request)->job;
+
+	if (request->error != 0 || (job->source_only && (request->failed & 1) != 0)) {
+		job->unreadable = true;
+		copy_piece_end((struct copy_piece *)request, request->error != 0 ? request->error : -EIO);
+		return;
+	}
+	request->kind = IO_WRITE;
+	request->cursor = request->start;
+	request->plexes = job->targets | request->failed;
+	request->failed = 0;
+	request->next = copy_written;
+	legs_run(request);
+}
+
+/* ---- a comparison: the source is read, then each other plex beside it ---- */
+
+static void compare_mark(struct copy_piece *piece, bool all)
+{
+	const struct io_request *request = &piece->request;
+	uint32_t *differs = piece->job->differs + (request->start - piece->job->offset) / VX_BLOCK;
+
+	for (uint64_t at = 0; at < request->length; at += VX_BLOCK) {
+		uint64_t left = request->length - at;
+
+		if (all || memcmp(piece->memory + at, piece->memory + COMPARE_BYTES + at,
+				  left < VX_BLOCK ? left : VX_BLOCK) != 0) {
+			differs[at / VX_BLOCK] |= 1u << piece->plex;
+		}
+	}
+}
+
+static void compare_read(struct io_request *request)
+{
+	struct copy_piece *piece = (struct copy_piece *)request;
+	bool failed = request->error != 0 || (request->failed >> piece->plex & 1) != 0;
+
+	if (failed || piece->plex > 0) { /* of the source another plex may have served it (V23) */
+		compare_mark(piece, failed);
+	}
+	if (++piece->plex >= request->vio->conf->plexes) {
+		copy_piece_end(piece, 0);
+		return;
+	}
+	request->buffer = piece->memory + COMPARE_BYTES;
+	request->cursor = request->start;
+	request->error = 0;
+	request->failed = 0;
+	request->plexes = 1u << piece->plex;
+	legs_run(request);
+}
+
+static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
+{
+	struct io_request *request = &piece->request;
+	uint64_t left = job->offset + job->length - job->cursor;
+	uint64_t most = job->differs != NULL ? COMPARE_BYTES : VX_IO_BYTES;
+
+	piece->job = job;
+	piece->plex = 0;
+	io_request_renew(request);
+	piece->memory = request->buffer;
+	request->vio = job->call.vio;
+	request->kind = IO_READ;
+	request->error = 0;
+	request->failed = 0;
+	request->durable = false;
+	request->start = request->offset = request->cursor = job->cursor;
+	request->length = left < most ? left : most;
+	request->end = request->start + request->length;
+	request->plexes = 1;
+	request->next = job->differs != NULL ? compare_read : copy_read;
+	job->cursor = request->end;
+	job->pieces++;
+	legs_run(request);
+}
+
+static void copy_go(struct lane *lane)
+{
+	struct copy_engine *engine = lane->copy;
+	uint32_t most = lane->now_us < lane->used_until_us ? COPY_SLOTS_SHARED : VX_COPY_SLOTS;
+	struct copy_job *job;
+
+	while ((job = TAILQ_FIRST(&engine->jobs)) != NULL && engine->busy < most) {
+		struct copy_piece *piece = SLIST_FIRST(&engine->free);
+
+		SLIST_REMOVE_HEAD(&engine->free, free);
+		engine->busy++;
+		copy_piece_begin(job, piece);
+		if (job->cursor == job->offset + job->length) {
+			TAILQ_REMOVE(&engine->jobs, job, link);
+		}
+	}
+}
+
+void copy_cancel(struct vio *vio)
+{
+	struct copy_job *job, *next;
+
+	for (job = TAILQ_FIRST(&vio->lane->copy->jobs); job != NULL; job = next) {
+		next = TAILQ_NEXT(job, link);
+		if (job->call.vio == vio) {
+			TAILQ_REMOVE(&vio->lane->copy->jobs, job, link);
+			job->error = -ECANCELED;
+			job->cursor = job->offset + job->length;
+			if (job->pieces == 0) {
+				copy_end(job);
+			}
+		}
+	}
+}
+
+void copy_run(struct lane_call *call)
+{
+	struct copy_job *job = (struct copy_job *)call;
+	struct vio *vio = call->vio;
+
+	job->cursor = job->offset;
+	job->pieces = 0;
+	job->error = 0;
+	job->unreadable = false;
+	if (vio->hold != 0 || vio->dead != 0) {
+		lane_call_end(call, -ECANCELED);
+		return;
+	}
+	gate_enter(vio);
+	if (job->differs != NULL) {
+		memset(job->differs, 0, (job->length + VX_BLOCK - 1) / VX_BLOCK * sizeof(uint32_t));
+	} else if (job->targets == 0) { /* the others were detached: nothing is left to make equal */
+		copy_end(job);
+		return;
+	}
+	TAILQ_INSERT_TAIL(&call->lane->copy->jobs, job, link);
+	copy_go(call->lane);
+}

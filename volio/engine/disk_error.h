@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * V62: errors of a disk that do not mean that the disk has failed. They are a temporary shortage
+ * (EAGAIN, EINTR), a full thin pool (ENOSPC) and a reservation conflict (EBADE).
+ */
+#ifndef VX_VOLIO_DISK_ERROR_H
+#define VX_VOLIO_DISK_ERROR_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "volio/os/ring.h"
+
+#define DISK_FULL_WAIT_MS 60000 /* a mirror waits so long for space before it is detached */
+
+struct iodisk;
+struct vio;
+struct volconf;
+
+/* The attempts of one transfer. All zeroes before the first one. */
+struct disk_retry {
+	uint8_t count;
+	bool paused; /* the operation is a timer at the moment */
+};
+
+enum disk_verdict {
+	DISK_RESULT_FINAL,  /* the result stands */
+	DISK_RETRY_NOW,	    /* the caller issues the transfer again */
+	DISK_RETRY_PENDING, /* the done() of the operation is called again after a pause */
+};
+
+/*
+ * I/O thread: judges the result of op, a transfer to the disk. A shortage that outlasts all
+ * attempts becomes -EIO in *result.
+ */
+enum disk_verdict disk_error_judge(struct ring *ring, struct ring_op *op, struct iodisk *disk,
+				   struct disk_retry *retry, int *result);
+
+/* Worker thread: after a call that failed with -error. Pauses and returns true to repeat it. */
+bool disk_error_repeat(struct iodisk *disk, struct disk_retry *retry, int error);
+
+/*
+ * I/O thread: returns true if a plex that failed with this error gets more time to find space.
+ * The volume's held writes then run again at its next tick.
+ */
+bool disk_error_awaits_space(struct vio *vio, int error);
+
+/* Any thread: returns a disk of the volume that has lately failed with -EBADE or -ENOSPC. */
+const struct iodisk *disk_error_find(const struct volconf *conf, int error);
+
+#endif

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the parts of the I/O path inside a lane have of each other. Lane's thread only. */
+#ifndef VX_VOLIO_ENGINE_H
+#define VX_VOLIO_ENGINE_H
+
+#include "base/timeouts.h"
+#include "volio/engine/vio.h"
+
+#define REQUEST_OF(member, pointer) \
+	((struct io_request *)((char *)(pointer)-offsetof(struct io_request, member)))
+
+/* What is in trouble is told again: vxconfigd may have missed it. */
+#define IO_TELL_TICKS (5000 / VX_DRL_TICK_MS)
+
+/* vio.c: the volume does not go while it is used. Paired. */
+void vio_use(struct vio *vio);
+void vio_unuse(struct vio *vio);
+/* To pin the pages of each transfer costs much: a volume that is busy registers its buffers, once. */
+void vio_tick(struct vio *vio);
+/* ... and its disks always. It is drained. */
+void vio_set_conf(struct vio *vio, const struct volconf *conf);
+/* Whose buffer it works in: its own, or that of the request of which it is a part (V53). */
+struct io_request *io_buffer_owner(struct io_request *request);
+/* One more overdue transfer has its buffer, which no later request gets. NULL: no, it is its last one. */
+struct io_buffer *io_buffer_give_up(struct io_request *request);
+
+/* gate.c: what is in flight; what waits */
+void gate_enter(struct vio *vio);
+void gate_leave(struct vio *vio);
+void gate_admit(struct io_request *request); /* it begins, or begins anew */
+void gate_queue(struct io_request *request);
+void gate_retry(struct vio *vio); /* what is parked runs again as soon as it may, or fails in a dead volume */
+
+/* request.c: one request on its way */
+void io_start(struct io_request *request);
+void io_write(struct io_request *request); /* its regions are marked */
+void io_done(struct io_request *request, int error); /* it is counted, and goes back to its front end */
+void io_note_trouble(struct io_request *request); /* it waits because of a disk: from now on, or as before */
+void io_park(struct io_request *request);
+void io_retry_parked(struct vio *vio);
+void io_expire_parked(struct vio *vio);
+void io_fail_writes(struct vio *vio);  /* V37 */
+void io_fail_waiting(struct vio *vio); /* dead: everything that is not issued fails now */
+void io_range_leave(struct vio *vio, struct range_lock *lock);
+/* Tells the main thread. */
+void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_plex *plex,
+		uint64_t offset, uint64_t length, int error);
+/* ... that these plexes (a bit set) could not be written. */
+void io_tell_failed(struct vio *vio, uint32_t plexes, uint64_t offset, uint64_t length, int error);
+/* Plex to read [start, end) from, none of those in not_these; -1: there is none. */
+int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these);
+
+/* layered.c: a stripe over subvolumes */
+void layered_start(struct io_request *request);
+/* The volume has come into its lane, or is about to go: layered ones find their columns. */
+void layered_link(struct vio *vio, bool there);
+
+/* legs.c: transfers to and from disks */
+int legs_start(struct lane *lane);
+void legs_stop(struct lane *lane);
+void legs_run(
+	struct io_request *request); /* cursor to end on request->plexes, then request->next() */
+void legs_edges(
+	struct io_request *request); /* the blocks at both ends, into the edges of the buffer */
+void legs_flush(struct io_request *request);
+
+/* vio_log.c: the dirty region log */
+void vio_log_tick(struct vio *vio);
+bool vio_log_begin(struct io_request *request); /* true: its regions are marked on disk */
+void vio_log_end(struct io_request *request);
+void vio_log_fail_local(struct vio *vio); /* its plexes stay (V37) */
+/* Marks stay (V12), or one not any more. */
+void vio_log_stick(struct vio *vio, uint32_t first, uint32_t last);
+void vio_log_unstick(struct vio *vio, uint32_t region);
+void vio_log_stick_marked(struct vio *vio); /* all regions that are marked are stuck */
+void vio_recover_show(struct vio *vio);	    /* how many regions are under recovery */
+void vio_log_tell(struct vio *vio); /* io_trouble() for the log plex that failed */
+void vio_log_again(
+	struct io_request *request); /* a parked, unwritten request waits for its mark again */
+
+/* vio_stuck.c */
+void vio_stick(const struct io_request *request); /* its write or flush ended in parts (V12) */
+void vio_stuck_show(struct vio *vio);		  /* tells the main thread that there are some */
+/* V11, of vio->unflushed: are there some, and can they be detached? */
+bool unflushed_can_go(const struct vio *vio);
+void unflushed_stay(struct vio *vio); /* they will not be: what they may lack is stuck */
+void unflushed_carry(struct vio *vio, const struct volconf *old); /* into another configuration */
+
+/* copy.c */
+int copy_start(struct lane *lane);
+void copy_stop(struct lane *lane);
+void copy_tick(struct vio *vio);
+void copy_cancel(struct vio *vio); /* of its copies nothing more begins: it is held, or dead */
+
+#endif

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The gate of a volume: holds, what is in flight, who waits.
+ *
+ * V4: while a volume has a hold nothing of it is issued: new requests wait in order at the gate, a
+ * call that put a hold ends when nothing is in flight. Parked requests (V7) and requests that wait
+ * for a range are not in flight. V8: a dead volume fails what waits at once and lets what is issued
+ * end.
+ */
+#include "volio/engine/gate.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+
+#include "base/mutant.h"
+#include "volio/engine/engine.h"
+#include "volio/engine/stranded.h"
+
+static void gate_show(struct vio *vio)
+{
+	atomic_store_explicit(&vio->shown_in_flight, vio->in_flight, memory_order_relaxed);
+}
+
+void gate_enter(struct vio *vio)
+{
+	vio->in_flight++;
+	gate_show(vio);
+}
+
+void gate_leave(struct vio *vio)
+{
+	assert(vio->in_flight > 0);
+	vio->in_flight--;
+	gate_show(vio);
+	while (vio->in_flight == 0 && !LIST_EMPTY(&vio->drains)) {
+		struct lane_call *call = LIST_FIRST(&vio->drains);
+
+		LIST_REMOVE(call, link);
+		lane_call_end(call, 0);
+	}
+}
+
+/* Who comes back from the wait for a range is older than others here. */
+void gate_queue(struct io_request *request)
+{
+	struct io_request_list *gate = &request->vio->gate;
+	struct io_request *earlier = TAILQ_LAST(gate, io_request_list);
+
+	request->troubled_us = 0; /* V55: meanwhile nobody may be asked about the disks */
+	request->state = IO_GATE;
+	while (earlier != NULL && earlier->number > request->number) {
+		earlier = TAILQ_PREV(earlier, io_request_list, link);
+	}
+	if (earlier != NULL) {
+		TAILQ_INSERT_AFTER(gate, earlier, request, link);
+	} else {
+		TAILQ_INSERT_HEAD(gate, request, link);
+	}
+}
+
+void io_submit(struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	assert(request->state == IO_FRONT);
+	request->number = vio->submitted++;
+	request->began_us = vio->lane->now_us;
+	vio->lane->used_until_us = vio->lane->now_us + VX_IN_USE_MS * 1000;
+	request->troubled_us = 0;
+	request->not_zeroed = request->has_next_plex = false;
+	vio->moved += request->kind == IO_READ || request->kind == IO_WRITE ? request->length : 0;
+	gate_admit(request);
+}
+
+void gate_admit(struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	request->error = 0;
+	request->marked = request->unwritten = request->synced = request->reached = false;
+	if (vio->dead != 0) {
+		request->done(request, vio->dead);
+		return;
+	}
+	if (stranded_keep_new(request)) {
+		return;
+	}
+	if (vio->hold != 0 || !TAILQ_EMPTY(&vio->gate)) {
+		gate_queue(request);
+		return;
+	}
+	io_start(request);
+}
+
+bool io_is_waiting(const struct io_request *request)
+{
+	return request->state == IO_GATE || request->state == IO_STRANDED;
+}
+
+bool io_withdraw(struct io_request *request, int error)
+{
+	struct vio *vio = request->vio;
+
+	if (!io_is_waiting(request)) {
+		return false;
+	}
+	TAILQ_REMOVE(request->state == IO_GATE ? &vio->gate : &vio->stranded, request, link);
+	request->state = IO_FRONT;
+	request->done(request, error);
+	return true;
+}
+
+/* Lets go what waits, in order. A request may close the gate again by what it calls. */
+static void gate_open(struct vio *vio)
+{
+	struct io_request *request;
+
+	if (vio->opening) {
+		return;
+	}
+	vio->opening = true;
+	if (vio->retry && vio->hold == 0) {
+		vio->retry = false;
+		io_retry_parked(vio);
+	}
+	while (vio->hold == 0 && vio->dead == 0 && (request = TAILQ_FIRST(&vio->gate)) != NULL) {
+		TAILQ_REMOVE(&vio->gate, request, link);
+		io_start(request);
+	}
+	vio->opening = false;
+}
+
+void gate_retry(struct vio *vio)
+{
+	if (vio->dead != 0) {
+		io_fail_waiting(vio);
+	} else {
+		vio->retry = true;
+		gate_open(vio);
+	}
+}
+
+void gate_run_hold(struct lane_call *call)
+{
+	struct vio *vio = call->vio;
+
+	if (vio->hold == 0) {
+		vio->held_us = vio->lane->now_us;
+	}
+	vio->hold |= call->bits;
+	copy_cancel(vio);
+	if (vio->in_flight == 0 || MUTANT(V4_DRAIN)) {
+		lane_call_end(call, 0);
+	} else {
+		LIST_INSERT_HEAD(&vio->drains, call, link);
+	}
+}
+
+void gate_run_release(struct lane_call *call)
+{
+	struct vio *vio = call->vio;
+	struct lane_call *drain, *next;
+
+	for (drain = LIST_FIRST(&vio->drains); drain != NULL; drain = next) {
+		next = LIST_NEXT(drain, link);
+		if ((drain->bits & call->bits) != 0) {
+			LIST_REMOVE(drain, link);
+			lane_call_end(drain, -ECANCELED);
+		}
+	}
+	vio->hold &= ~call->bits;
+	if (vio->hold == 0 && vio->held_us != 0) {
+		vio->shown_freezes++;
+		vio->shown_frozen_us += vio->lane->now_us - vio->held_us;
+		vio->held_us = 0;
+	}
+	gate_open(vio);
+	lane_call_end(call, 0);
+}
+
+void gate_run_fail(struct lane_call *call)
+{
+	struct vio *vio = call->vio;
+
+	vio->dead = call->result;
+	io_fail_waiting(vio);
+	copy_cancel(vio);
+	if (vio->in_flight == 0) {
+		lane_call_end(call, 0);
+	} else {
+		LIST_INSERT_HEAD(&vio->drains, call, link);
+	}
+}
+
+void gate_run_fail_writes(struct lane_call *call)
+{
+	io_fail_writes(call->vio);
+	lane_call_end(call, 0);
+}
+
+static const char *gate_kind_name(enum io_kind kind)
+{
+	static const char *const names[] = {
+		[IO_READ] = "read",	  [IO_WRITE] = "write", [IO_ZERO] = "write of zeroes",
+		[IO_DISCARD] = "discard", [IO_FLUSH] = "flush", [IO_HOLE] = "write of zeroes",
+	};
+
+	return names[kind];
+}
+
+void gate_run_slowest(struct lane_call *call)
+{
+	struct gate_slow *slow = (struct gate_slow *)call;
+	const struct vio *vio = call->vio;
+	const struct io_request *oldest = NULL;
+
+	for (uint32_t i = 0; i < VX_VOLUME_REQUESTS; i++) {
+		const struct io_request *request = &vio->request[i];
+
+		if (request->state == IO_ACTIVE &&
+		    (oldest == NULL || request->began_us < oldest->began_us)) {
+			oldest = request;
+		}
+	}
+	if (oldest != NULL) {
+		snprintf(slow->text, sizeof(slow->text),
+			 "%s/%s: %u in flight, the slowest: %s of %llu bytes at %llu since %llu "
+			 "ms, %s%.200s",
+			 vio->conf->group, vio->conf->name, vio->in_flight,
+			 gate_kind_name(oldest->kind), (unsigned long long)oldest->length,
+			 (unsigned long long)oldest->offset,
+			 (unsigned long long)(vio->lane->now_us - oldest->began_us) / 1000,
+			 oldest->slow_disk != NULL ? "disk " : "waits for the dirty region log",
+			 oldest->slow_disk != NULL ? oldest->slow_disk->path : "");
+	} else if (vio->in_flight > 0) {
+		snprintf(slow->text, sizeof(slow->text), "%s/%s: %u log writes or copies in flight",
+			 vio->conf->group, vio->conf->name, vio->in_flight);
+	} else {
+		slow->text[0] = '\0';
+	}
+	lane_call_end(call, 0);
+}

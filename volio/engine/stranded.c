@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Requests that wait for the disks to come back. */
+#include "volio/engine/stranded.h"
+
+#include "volio/engine/engine.h"
+
+/* then_us 0: never. */
+static bool stranded_within(const struct vio *vio, uint64_t then_us, uint64_t ms)
+{
+	return then_us != 0 && vio->lane->now_us - then_us < ms * 1000;
+}
+
+static bool stranded_may_wait(const struct io_request *request)
+{
+	const struct vio *vio = request->vio;
+	uint64_t stall_ms = vio->lane->stall_ms; /* V61: all nodes must answer about their disks */
+	bool outage = stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS + stall_ms);
+
+	return !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS) &&
+	       stranded_within(vio, request->troubled_us,
+			       outage ? vio->outage_ms : VX_OUTAGE_DOUBT_MS + stall_ms);
+}
+
+static bool stranded_add(struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	if (vio->outage_ms == 0 || vio->dead != 0 || request->fail_fast) {
+		return false;
+	}
+	io_note_trouble(request);
+	if (!stranded_may_wait(request)) {
+		vio->gave_up_us = vio->lane->now_us;
+		return false;
+	}
+	request->state = IO_STRANDED;
+	TAILQ_INSERT_TAIL(&vio->stranded, request, link);
+	return true;
+}
+
+/* A second flush would succeed and mean nothing (V11). A buffer that is overdue is not used again (V54). */
+bool stranded_keep(struct io_request *request)
+{
+	return request->kind != IO_FLUSH && request->own[0].overdue + request->own[1].overdue == 0 &&
+	       stranded_add(request);
+}
+
+bool stranded_keep_new(struct io_request *request)
+{
+	return stranded_within(request->vio, request->vio->outage_us, VX_OUTAGE_KNOWN_MS) &&
+	       stranded_add(request);
+}
+
+void stranded_tick(struct vio *vio)
+{
+	struct io_request_list again = TAILQ_HEAD_INITIALIZER(again);
+	struct io_request *request;
+
+	vio->shown_stranded = !TAILQ_EMPTY(&vio->stranded);
+	if (vio->shown_stranded || (vio->outage_ms != 0 && !TAILQ_EMPTY(&vio->parked))) {
+		io_trouble(vio, TROUBLE_STRANDED, NULL, 0, 0, 0);
+	}
+	TAILQ_CONCAT(&again, &vio->stranded, link);
+	while ((request = TAILQ_FIRST(&again)) != NULL) {
+		TAILQ_REMOVE(&again, request, link);
+		request->state = IO_FRONT;
+		gate_admit(request);
+	}
+}
+
+void stranded_run_outage(struct lane_call *call)
+{
+	call->vio->outage_us = call->vio->lane->now_us;
+	lane_call_end(call, 0);
+}

@@ -1,0 +1,593 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The dirty region log of a volume in its lane.
+ *
+ * One log write at a time (V13), to every log plex, durable. If one of them fails, no mark can be
+ * made until the configuration has another set of log plexes: requests that need one are parked as
+ * those with a failed plex.
+ */
+#include "volio/engine/vio_log.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mutant.h"
+#include "base/timeouts.h"
+#include "base/bits.h"
+#include "volio/engine/disk_error.h"
+#include "volio/drl/drl.h"
+#include "volio/drl/drl_format.h"
+#include "volio/engine/engine.h"
+#include "volio/engine/overdue.h"
+#include "volio/drl/reshape.h"
+
+struct log_op {
+	struct ring_op op;
+	struct vio *vio;
+	uint32_t plex; /* of a flush: index of the disk */
+	struct iodisk *disk;
+	const uint8_t *block; /* NULL: a flush */
+	uint64_t offset;
+	struct disk_retry retry;
+};
+
+struct vio_log {
+	struct drl drl;
+	struct drl_block_id id;
+	uint64_t sequence;
+	uint8_t *block;		 /* one for each block of the map, aligned */
+	struct log_op *op;	 /* VX_PLEXES_MAX for each block: log writes */
+	struct log_op *flush_op; /* one for each disk */
+	uint32_t flush_ops;
+	uint32_t writes, flushes; /* in flight */
+	bool write_failed;
+	uint32_t failed_plex; /* log plex that failed last */
+	int failed_error;
+	uint32_t failed_ticks;
+	bool stays; /* its plexes, though one cannot be written here (V37) */
+	struct lane_call *clean;
+};
+
+static void log_do(struct vio *vio, enum drl_event event);
+
+int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *active, bool even,
+		   const struct changes *changes, uint64_t sequence, struct vio_log **out_log)
+{
+	struct vio_log *log = calloc(1, sizeof(*log));
+	uint32_t blocks = drl_map_blocks(conf->regions);
+
+	if (log == NULL || drl_init(&log->drl, conf->regions, VX_DRL_AGE_TICKS) != 0) {
+		free(log);
+		return -ENOMEM;
+	}
+	log->id = (struct drl_block_id){
+		.group_hash = drl_group_hash(conf->dgid),
+		.volume_rid = conf->rid,
+		.region_len = conf->region_bytes / VX_SECTOR,
+		.regions = conf->regions,
+		.kind = DRL_KIND_ACTIVE,
+		.slot = slot,
+	};
+	log->sequence = sequence;
+	log->block = aligned_alloc(VX_BLOCK, (size_t)blocks * VX_BLOCK);
+	log->op = calloc((size_t)blocks * VX_PLEXES_MAX, sizeof(*log->op));
+	log->flush_ops = VX_DISKS_MAX;
+	log->flush_op = calloc(log->flush_ops, sizeof(*log->flush_op));
+	if (log->block == NULL || log->op == NULL || log->flush_op == NULL) {
+		vio_log_free(log);
+		return -ENOMEM;
+	}
+	drl_since(&log->drl, conf->since);
+	if (changes != NULL) {
+		changes_add_other(&log->drl.changes, changes);
+	}
+	for (uint32_t region = 0; active != NULL && region < conf->regions; region++) {
+		if (bits_get(active, region) && (even || MUTANT(V10_READ))) {
+			drl_stick_found(&log->drl, region);
+		} else if (bits_get(active, region)) { /* other nodes may read there that it is clean */
+			drl_stick(&log->drl, region);
+		}
+	}
+	*out_log = log;
+	return 0;
+}
+
+void vio_log_limit(struct vio_log *log, uint64_t bytes)
+{
+	uint64_t most = bytes / VX_SECTOR / log->id.region_len;
+
+	if (bytes > 0 && most < log->drl.regions) {
+		log->drl.most = most > VX_DIRTY_REGIONS_MIN ? (uint32_t)most : VX_DIRTY_REGIONS_MIN;
+	}
+}
+
+void vio_log_free(struct vio_log *log)
+{
+	if (log != NULL) {
+		drl_free(&log->drl);
+		free(log->block);
+		free(log->op);
+		free(log->flush_op);
+		free(log);
+	}
+}
+
+/* ---- log writes ---- */
+
+static void log_marking_go(struct vio *vio)
+{
+	struct io_request *request, *next;
+
+	for (request = TAILQ_FIRST(&vio->marking); request != NULL; request = next) {
+		next = TAILQ_NEXT(request, link);
+		if (drl_ready(&vio->log->drl, request->region_first, request->region_last)) {
+			TAILQ_REMOVE(&vio->marking, request, link);
+			io_write(request);
+		}
+	}
+}
+
+static void log_park(struct io_request *request)
+{
+	request->unwritten = true;
+	request->failed = 0;
+	request->error = -EIO;
+	io_park(request);
+}
+
+static void log_write_ended(struct vio *vio)
+{
+	struct vio_log *log = vio->log;
+	bool failed = log->write_failed;
+	struct io_request *request;
+
+	log->write_failed = false;
+	atomic_fetch_add_explicit(&vio->shown_log_writes, 1, memory_order_relaxed);
+	if (failed) {
+		log_do(vio, DRL_LOG_FAILED);
+		while ((request = TAILQ_FIRST(&vio->marking)) != NULL) {
+			TAILQ_REMOVE(&vio->marking, request, link);
+			log_park(request);
+		}
+	} else {
+		log_do(vio, DRL_LOG_DONE);
+		log_marking_go(vio);
+	}
+	gate_leave(vio);
+}
+
+static void log_issue(struct log_op *op)
+{
+	struct ring *ring = op->vio->lane->ring;
+	struct watched to = overdue_watch(op->vio, &op->op, op->disk, NULL, NULL);
+
+	if (op->block != NULL) {
+		ring_write(ring, to.op, to.fd, op->block, VX_BLOCK, op->offset, true);
+	} else {
+		ring_flush(ring, to.op, to.fd);
+	}
+}
+
+/* V62. Returns true if the transfer is tried again. */
+static bool log_retry(struct log_op *op, int *result)
+{
+	enum disk_verdict verdict =
+		disk_error_judge(op->vio->lane->ring, &op->op, op->disk, &op->retry, result);
+
+	if (verdict == DISK_RETRY_NOW) {
+		log_issue(op);
+	}
+	return verdict != DISK_RESULT_FINAL;
+}
+
+static void log_on_written(struct ring_op *op, int result)
+{
+	struct log_op *write = (struct log_op *)op;
+	struct vio *vio = write->vio;
+	struct vio_log *log = vio->log;
+
+	if (log_retry(write, &result)) {
+		return;
+	}
+	if (result != VX_BLOCK) {
+		log->write_failed = true;
+		log->failed_plex = write->plex;
+		log->failed_error = result < 0 ? result : -EIO;
+		log->stays |= disk_error_awaits_space(vio, result);
+		vio_log_tell(vio);
+	}
+	if (--log->writes == 0) {
+		log_write_ended(vio);
+	}
+}
+
+static void log_write(struct vio *vio, uint32_t blocks)
+{
+	struct vio_log *log = vio->log;
+	const struct volconf *conf = vio->conf;
+	uint32_t used = 0;
+
+	gate_enter(vio);
+	log->sequence++;
+	for (; blocks != 0; blocks &= blocks - 1) {
+		uint32_t index = (uint32_t)__builtin_ctz(blocks);
+		uint8_t *block = log->block + (size_t)index * VX_BLOCK;
+
+		log->id.index = index;
+		drl_block_encode(block, &log->id, log->sequence, log->drl.bits, &log->drl.changes);
+		for (uint32_t i = 0; i < conf->logs; i++) {
+			struct log_op *op = &log->op[used++];
+			struct layout_extent extent = layout_map(
+				&conf->log[i].layout, drl_block_offset(&log->id), VX_BLOCK);
+
+			*op = (struct log_op){ .op.done = log_on_written, .vio = vio, .plex = i,
+					       .disk = conf->disk[extent.disk], .block = block,
+					       .offset = extent.offset };
+			log->writes++;
+			log_issue(op);
+		}
+	}
+	assert(log->writes > 0);
+}
+
+void vio_log_tell(struct vio *vio)
+{
+	if (vio->log != NULL && vio->log->failed_plex < vio->conf->logs) {
+		io_trouble(vio, TROUBLE_WRITE, &vio->conf->log[vio->log->failed_plex], 0, VX_BLOCK,
+			   vio->log->failed_error != 0 ? vio->log->failed_error : -EIO);
+	}
+}
+
+/* ---- flush of the plexes before bits are cleared (V11) ---- */
+
+void vio_log_fail_local(struct vio *vio)
+{
+	if (vio->log != NULL) {
+		vio->log->stays = true;
+	}
+}
+
+static void log_flush_ended(struct vio *vio)
+{
+	log_do(vio, vio->unflushed != 0 ? DRL_FLUSH_FAILED : DRL_FLUSH_DONE);
+	gate_leave(vio);
+}
+
+static void log_on_flushed(struct ring_op *op, int result)
+{
+	struct log_op *flush = (struct log_op *)op;
+	struct vio *vio = flush->vio;
+	struct vio_log *log = vio->log;
+
+	if (log_retry(flush, &result)) {
+		return;
+	}
+	if (result < 0) {
+		vio->unflushed |= volconf_plexes_on(vio->conf, flush->plex);
+		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+	}
+	if (--log->flushes == 0) {
+		log_flush_ended(vio);
+	}
+}
+
+static void log_flush(struct vio *vio)
+{
+	struct vio_log *log = vio->log;
+	const struct volconf *conf = vio->conf;
+
+	gate_enter(vio);
+	assert(conf->disks <= log->flush_ops);
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		if (volconf_plexes_on(conf, i) != 0 && !MUTANT(V11_FLUSH)) {
+			struct log_op *op = &log->flush_op[i];
+
+			*op = (struct log_op){ .op.done = log_on_flushed, .vio = vio, .plex = i,
+					       .disk = conf->disk[i] };
+			log->flushes++;
+			log_issue(op);
+		}
+	}
+	if (log->flushes == 0) {
+		log_flush_ended(vio);
+	}
+}
+
+static void log_do(struct vio *vio, enum drl_event event)
+{
+	struct vio_log *log = vio->log;
+	struct drl_effects effects;
+
+	drl_step(&log->drl, event, &effects);
+	atomic_store_explicit(&vio->shown_dirty, log->drl.marked, memory_order_relaxed);
+	if (effects.write_blocks != 0) {
+		log_write(vio, effects.write_blocks);
+	}
+	if (effects.flush) {
+		log_flush(vio);
+	}
+	if (log->clean != NULL && drl_is_idle(&log->drl)) {
+		struct lane_call *call = log->clean;
+
+		log->clean = NULL;
+		lane_call_end(call, drl_is_clean(&log->drl) && vio->stuck.count == 0 ? 0 : -EIO);
+	}
+}
+
+/* V37: no transaction brings other log plexes: these ones are written again. */
+static void log_try_again(struct vio *vio)
+{
+	struct vio_log *log = vio->log;
+
+	if (log->stays && vio->fail_ticks == 0) {
+		log->stays = false;
+		if (log->drl.broken) {
+			log_do(vio, DRL_RESTART);
+		}
+	}
+}
+
+/* ---- for requests ---- */
+
+void vio_log_tick(struct vio *vio)
+{
+	struct vio_log *log = vio->log;
+
+	if (log == NULL || vio->hold != 0 || vio->dead != 0) {
+		return;
+	}
+	log_try_again(vio);
+	if (vio->unflushed == 0) {
+		/* Nobody else would tell of it again, and no mark would ever be taken back. */
+		bool forgotten = log->drl.broken && !log->stays && TAILQ_EMPTY(&vio->parked) &&
+				 ++log->failed_ticks % IO_TELL_TICKS == 0;
+
+		log_do(vio, forgotten ? DRL_RESTART : DRL_TICK);
+	} else if (++log->failed_ticks % IO_TELL_TICKS == 0) {
+		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+	}
+}
+
+bool vio_log_begin(struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	if (vio->log == NULL) {
+		return true;
+	}
+	request->region_first = volconf_region(vio->conf, request->start);
+	request->region_last = volconf_region(vio->conf, request->end - 1);
+	request->marked = true;
+	if (drl_begin(&vio->log->drl, request->region_first, request->region_last) || MUTANT(V10_MARK)) {
+		return true;
+	}
+	log_try_again(vio);
+	if (vio->log->drl.broken) {
+		log_park(request);
+		return false;
+	}
+	TAILQ_INSERT_TAIL(&vio->marking, request, link);
+	log_do(vio, DRL_POLL);
+	return false;
+}
+
+void vio_log_again(struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	request->unwritten = false;
+	if (!request->marked ||
+	    drl_ready(&vio->log->drl, request->region_first, request->region_last)) {
+		io_write(request);
+	} else if (vio->log->drl.broken) {
+		log_park(request);
+	} else {
+		TAILQ_INSERT_TAIL(&vio->marking, request, link);
+	}
+}
+
+void vio_log_end(struct io_request *request)
+{
+	if (request->vio->log != NULL) {
+		drl_end(&request->vio->log->drl, request->region_first, request->region_last);
+	}
+	request->marked = false;
+}
+
+void vio_log_stick(struct vio *vio, uint32_t first, uint32_t last)
+{
+	for (uint32_t region = first; vio->log != NULL && region <= last; region++) {
+		drl_stick(&vio->log->drl, region);
+	}
+}
+
+void vio_log_unstick(struct vio *vio, uint32_t region)
+{
+	if (vio->log != NULL) {
+		drl_unstick(&vio->log->drl, region);
+	}
+}
+
+void vio_log_stick_marked(struct vio *vio)
+{
+	const uint64_t *bits = vio->log->drl.bits;
+	uint32_t regions = vio->log->drl.regions;
+
+	if (regions != vio->stuck.regions) {
+		return; /* of another length: what was marked is to be recovered anyway (V33) */
+	}
+	for (uint32_t region = bits_next(bits, 0, regions); region < regions;
+	     region = bits_next(bits, region + 1, regions)) {
+		stuck_add(&vio->stuck, region, region);
+		drl_stick(&vio->log->drl, region);
+	}
+}
+
+/* ---- calls ---- */
+
+void vio_recover_show(struct vio *vio)
+{
+	vio->recover_count =
+		vio->recover != NULL ? bits_count(vio->recover, vio->conf->regions) : 0;
+	atomic_store_explicit(&vio->shown_recover, vio->recover_count, memory_order_relaxed);
+}
+
+/* A new log: what is marked there belongs to nobody, what is stuck is not marked there yet. */
+static void log_take_stuck(struct vio *vio)
+{
+	if (vio->log != NULL) {
+		vio_log_stick_marked(vio);
+		for (uint32_t region = 0; region < vio->stuck.regions; region++) {
+			if (bits_get(vio->stuck.map, region)) {
+				drl_stick(&vio->log->drl, region);
+			}
+		}
+		vio_stuck_show(vio);
+	}
+}
+
+void vio_run_maps(struct lane_call *call)
+{
+	struct vio_maps *maps = (struct vio_maps *)call;
+	struct vio *vio = call->vio;
+	uint64_t *recover = vio->recover;
+
+	vio->recover = maps->recover;
+	maps->recover = recover;
+	if (!maps->keep_log) {
+		struct vio_log *log = vio->log;
+
+		struct io_request *request;
+
+		assert(TAILQ_EMPTY(&vio->marking));
+		TAILQ_FOREACH(request, &vio->parked, link)
+		{
+			request->marked = false; /* in no log, or in that of other regions */
+		}
+		vio->log = maps->log;
+		maps->log = log;
+		log_take_stuck(vio);
+		atomic_store_explicit(&vio->shown_dirty,
+				      vio->log != NULL ? vio->log->drl.marked : 0,
+				      memory_order_relaxed);
+	}
+	vio_recover_show(vio);
+	lane_call_end(call, 0);
+}
+
+/* They go on as regions of the other length, and are told again. */
+static void log_reshape_stuck(struct vio *vio, const struct volconf *old, struct stuck *other)
+{
+	struct stuck before = vio->stuck;
+
+	if (before.count > 0 && other->regions > 0) {
+		reshape_bits(before.map, before.regions, old->region_bytes, vio->conf, other->map);
+		memcpy(other->fresh, other->map, bits_words(other->regions) * sizeof(uint64_t));
+		other->count = bits_count(other->map, other->regions);
+	}
+	vio->stuck = *other;
+	*other = before;
+	vio_stuck_show(vio);
+}
+
+void vio_run_apply(struct lane_call *call)
+{
+	struct vio_apply *apply = (struct vio_apply *)call;
+	struct vio *vio = call->vio;
+	const struct volconf *old = vio->conf;
+
+	assert(vio->hold != 0 && vio->in_flight == 0);
+	vio_set_conf(vio, apply->conf);
+	apply->conf = old;
+	vio->latency = (struct latency){ 0 }; /* plexes have other indexes */
+	vio->retry = true;
+	vio->fail_ticks = 0;
+	apply->dropped_log = NULL;
+	apply->dropped_recover = NULL;
+	if (reshape_is_of_regions(old, vio->conf)) {
+		log_reshape_stuck(vio, old, &apply->stuck);
+	}
+	unflushed_carry(vio, old);
+	if (vio->log != NULL && vio->log->drl.regions == vio->conf->regions) {
+		drl_since(&vio->log->drl, vio->conf->since); /* else it is made anew, with its maps */
+	}
+	if (old->regions != vio->conf->regions) {
+		apply->dropped_recover = vio->recover;
+		vio->recover = NULL;
+		vio_recover_show(vio);
+	}
+	if (vio->log != NULL && vio->conf->logs == 0) {
+		struct io_request *request;
+
+		apply->dropped_log = vio->log;
+		vio->log = NULL;
+		TAILQ_FOREACH(request, &vio->parked, link)
+		{
+			request->marked = false;
+		}
+	} else if (vio->log != NULL && apply->logs_changed) {
+		log_do(vio,
+		       DRL_RESTART); /* new log plexes get the whole map before the gate opens */
+	}
+	lane_call_end(call, 0);
+}
+
+static void clean_flushed(struct io_request *request)
+{
+	struct vio_clean *clean = (struct vio_clean *)((char *)request -
+						       offsetof(struct vio_clean, flush));
+	struct vio *vio = request->vio;
+	bool differs = vio->unflushed != 0 || vio->stuck.count > 0 || !TAILQ_EMPTY(&vio->parked);
+
+	lane_call_end(&clean->call, differs && vio->conf->regions > 0 ? -EIO : 0);
+	gate_leave(vio);
+}
+
+static void clean_flush(struct vio_clean *clean)
+{
+	struct vio *vio = clean->call.vio;
+
+	clean->flush = (struct io_request){ .vio = vio, .kind = IO_FLUSH, .next = clean_flushed };
+	gate_enter(vio);
+	legs_flush(&clean->flush);
+}
+
+void vio_run_clean(struct lane_call *call)
+{
+	struct vio *vio = call->vio;
+
+	if (vio->log == NULL) {
+		clean_flush((struct vio_clean *)call);
+		return;
+	}
+	if (vio->unflushed != 0) {
+		lane_call_end(call, -EIO);
+		return;
+	}
+	vio->log->clean = call;
+	log_do(vio, DRL_CLEAR_ALL);
+}
+
+void vio_run_window(struct lane_call *call)
+{
+	struct vio_window *window = (struct vio_window *)call;
+	struct vio *vio = call->vio;
+
+	if (vio->window_call != NULL) {
+		struct lane_call *awaited = vio->window_call;
+
+		vio->window_call = NULL;
+		lane_call_end(awaited, -ECANCELED);
+	}
+	if (vio->window.queued) {
+		io_range_leave(vio, &vio->window);
+	}
+	if (window->start == window->end || MUTANT(V20_WRITE) ||
+	    range_ask(&vio->ranges, &vio->window, window->start, window->end)) {
+		lane_call_end(call, 0);
+	} else {
+		vio->window_call = call;
+	}
+}

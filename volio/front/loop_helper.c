@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Calls of loopdev.h in a process of their own. */
+#include "volio/front/loop_helper.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/errors.h"
+#include "base/limits.h"
+
+/* Both ways; both sides are the same program. */
+struct loop_message {
+	enum loop_verb verb;
+	pid_t asker;
+	int result;
+	struct loopdev loop;
+	char reason[VX_REASON_MAX];
+};
+
+static bool loop_helper_read(int fd, struct loop_message *message)
+{
+	size_t got = 0;
+	ssize_t part = 1;
+
+	while (got < sizeof(*message) && part > 0) {
+		part = read(fd, (char *)message + got, sizeof(*message) - got);
+		got += part > 0 ? (size_t)part : 0;
+	}
+	return got == sizeof(*message);
+}
+
+/* It fits into a pipe: in one piece. */
+static bool loop_helper_write(int fd, const struct loop_message *message)
+{
+	return write(fd, message, sizeof(*message)) == (ssize_t)sizeof(*message);
+}
+
+/* ---- vxiod ---- */
+
+/* in, out: of the helper. Workers block every signal, the helper none. */
+static int loop_helper_start(int in, int out, pid_t *out_pid)
+{
+	char *argv[] = { (char[]){ LOOP_HELPER_NAME }, NULL };
+	posix_spawn_file_actions_t actions;
+	posix_spawnattr_t attr;
+	sigset_t none;
+	int rc;
+
+	sigemptyset(&none);
+	sigaddset(&none, SIGHUP); /* a log rotation may signal every process of this program */
+	posix_spawnattr_init(&attr);
+	posix_spawnattr_setsigmask(&attr, &none);
+	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK);
+	posix_spawn_file_actions_init(&actions);
+	posix_spawn_file_actions_adddup2(&actions, in, STDIN_FILENO);
+	posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
+	rc = posix_spawn(out_pid, "/proc/self/exe", &actions, &attr, argv, environ);
+	posix_spawn_file_actions_destroy(&actions);
+	posix_spawnattr_destroy(&attr);
+	return -rc;
+}
+
+static int loop_helper_talk(int to, int from, struct loopdev *loop, pid_t pid,
+			    struct loop_message *message)
+{
+	bool said;
+
+	atomic_store(&loop->opener, pid);
+	said = loop_helper_write(to, message) && loop_helper_read(from, message);
+	waitpid(pid, NULL, 0);
+	atomic_store(&loop->opener, 0);
+	if (!said) {
+		snprintf(message->reason, sizeof(message->reason), "its helper was killed");
+		return -EIO;
+	}
+	loop->number = message->loop.number;
+	loop->device = message->loop.device;
+	return message->result;
+}
+
+int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason)
+{
+	struct loop_message message = { .verb = verb, .asker = getpid() };
+	int to[2], from[2];
+	pid_t pid;
+	int rc;
+
+	memcpy(&message.loop, loop, sizeof(*loop));
+	if (pipe2(to, O_CLOEXEC) != 0) {
+		rc = -errno;
+	} else if (pipe2(from, O_CLOEXEC) != 0) {
+		rc = -errno;
+		close(to[0]);
+		close(to[1]);
+	} else {
+		rc = loop_helper_start(to[0], from[1], &pid);
+		close(to[0]);
+		close(from[1]);
+		rc = rc == 0 ? loop_helper_talk(to[1], from[0], loop, pid, &message) : rc;
+		close(to[1]);
+		close(from[0]);
+	}
+	if (rc != 0) {
+		snprintf(out_reason, VX_REASON_MAX, "%s",
+			 message.reason[0] != '\0' ? message.reason : vx_strerror(rc));
+	}
+	return rc;
+}
+
+/* ---- the helper ---- */
+
+/* It dies with vxiod: the next one finds all that it had begun (loopdev_settle), and nothing comes
+ * after that. */
+int loop_helper_main(void)
+{
+	struct loop_message message;
+
+	(void)prctl(PR_SET_NAME, LOOP_HELPER_NAME);
+	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || !loop_helper_read(STDIN_FILENO, &message) ||
+	    getppid() != message.asker) {
+		return 1;
+	}
+	message.result = 0;
+	message.reason[0] = '\0';
+	switch (message.verb) {
+	case LOOP_ATTACH:
+		message.result = loopdev_attach(&message.loop, message.reason);
+		break;
+	case LOOP_DETACH:
+		message.result = loopdev_detach(&message.loop, message.reason);
+		break;
+	case LOOP_RESIZE:
+		message.result = loopdev_resize(&message.loop, message.reason);
+		break;
+	}
+	return loop_helper_write(STDOUT_FILENO, &message) ? 0 : 1;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Calls of loopdev.h while vxiod runs: in a process of their own.
+ *
+ * They ask the FUSE server of the volume, which is in this process. A thread that waits for that
+ * when vxiod is killed would wait for ever: the server is dead, and the kernel tells so only when
+ * all threads are gone.
+ *
+ *   worker: start vxiod as the helper -> note who opens the file -> what is to be done ------+
+ *           done, or dead  <------------ what came of it <------ helper: loopdev_attach() <--+
+ */
+#ifndef VX_VOLIO_LOOP_HELPER_H
+#define VX_VOLIO_LOOP_HELPER_H
+
+#include "volio/front/loopdev.h"
+
+#define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
+
+enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE };
+
+/* Blocks, for a worker. As the function of loopdev.h; out_reason (VX_REASON_MAX) is set with every
+ * error. */
+int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason);
+/* main() of the helper. */
+int loop_helper_main(void);
+
+#endif

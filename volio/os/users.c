@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Who uses a block device. */
+#include "volio/os/users.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "volio/front/loop_helper.h"
+#include "volio/os/mounts.h"
+
+#define USERS_SPACES_MAX 64 /* name spaces of mounts that are known; others are read again */
+
+struct users {
+	struct user *user;
+	size_t count;
+	ino_t space[USERS_SPACES_MAX];
+	size_t spaces;
+};
+
+void users_command(pid_t pid, char *out, size_t size)
+{
+	char path[64], line[64];
+
+	snprintf(path, sizeof(path), "/proc/%d/comm", (int)pid);
+
+	FILE *file = fopen(path, "re");
+
+	snprintf(out, size, "?");
+	if (file != NULL) {
+		if (fgets(line, sizeof(line), file) != NULL) {
+			line[strcspn(line, "\n")] = '\0';
+			text_escape(line, out, size);
+		}
+		fclose(file);
+	}
+}
+
+static struct user *users_of(const struct users *users, dev_t device)
+{
+	for (size_t i = 0; i < users->count; i++) {
+		if (users->user[i].device == device && users->user[i].who[0] == '\0') {
+			return &users->user[i];
+		}
+	}
+	return NULL;
+}
+
+static dev_t users_block_device(int folder, const char *name)
+{
+	struct statx status;
+
+	return statx(folder, name, AT_STATX_DONT_SYNC, STATX_TYPE, &status) == 0 &&
+			       S_ISBLK(status.stx_mode)
+		       ? makedev(status.stx_rdev_major, status.stx_rdev_minor)
+		       : 0;
+}
+
+/* Some file systems have a device number of their own: then by what was mounted. */
+static void users_on_mount(void *ctx, const struct mounts_entry *mount)
+{
+	struct user *user = users_of(ctx, mount->device);
+	char point[USERS_WHO_MAX];
+
+	if (user == NULL && major(mount->device) == 0 && strncmp(mount->source, "/dev/", 5) == 0) {
+		user = users_of(ctx, users_block_device(AT_FDCWD, mount->source));
+	}
+	if (user != NULL) {
+		text_escape(mount->point, point, sizeof(point));
+		snprintf(user->who, sizeof(user->who), "mounted at %.100s", point);
+	}
+}
+
+static void users_mounts(struct users *users, const char *process)
+{
+	char path[64];
+	struct stat space;
+
+	snprintf(path, sizeof(path), "/proc/%.32s/ns/mnt", process);
+	if (stat(path, &space) != 0) {
+		return;
+	}
+	for (size_t i = 0; i < users->spaces; i++) {
+		if (users->space[i] == space.st_ino) {
+			return;
+		}
+	}
+	if (users->spaces < USERS_SPACES_MAX) {
+		users->space[users->spaces++] = space.st_ino;
+	}
+	mounts_each(process, users_on_mount, users);
+}
+
+/* udev looks into every block device that somebody has written to, and goes; so does our own
+ * helper. */
+static bool users_passes_by(const char *command)
+{
+	return strcmp(command, "(udev-worker)") == 0 || strcmp(command, "systemd-udevd") == 0 ||
+	       strcmp(command, LOOP_HELPER_NAME) == 0;
+}
+
+static void users_files(struct users *users, const char *process)
+{
+	char path[64], command[USERS_WHO_MAX];
+	const struct dirent *entry;
+
+	snprintf(path, sizeof(path), "/proc/%.32s/fd", process);
+
+	DIR *folder = opendir(path);
+
+	while (folder != NULL && (entry = readdir(folder)) != NULL) {
+		dev_t device = users_block_device(dirfd(folder), entry->d_name);
+		struct user *user = device != 0 ? users_of(users, device) : NULL;
+
+		if (user != NULL) {
+			users_command(atoi(process), command, sizeof(command));
+			if (!users_passes_by(command)) {
+				memcpy(user->who, command, sizeof(user->who));
+				user->pid = atoi(process);
+			}
+		}
+	}
+	if (folder != NULL) {
+		closedir(folder);
+	}
+}
+
+/* Other block devices, of the device mapper for one. */
+static void users_holders(struct user *user)
+{
+	char path[64];
+	const struct dirent *entry;
+
+	snprintf(path, sizeof(path), "/sys/dev/block/%u:%u/holders", major(user->device),
+		 minor(user->device));
+
+	DIR *folder = opendir(path);
+
+	while (folder != NULL && (entry = readdir(folder)) != NULL) {
+		if (entry->d_name[0] != '.') {
+			snprintf(user->who, sizeof(user->who), "%.64s is on it", entry->d_name);
+		}
+	}
+	if (folder != NULL) {
+		closedir(folder);
+	}
+}
+
+void users_find(struct user *user, size_t count)
+{
+	struct users users = { .user = user, .count = count };
+	const struct dirent *entry;
+
+	for (size_t i = 0; i < count; i++) {
+		user[i].pid = 0;
+		user[i].who[0] = '\0';
+		users_holders(&user[i]);
+	}
+	users_mounts(&users, "self"); /* people know these names */
+
+	DIR *folder = opendir("/proc");
+
+	while (folder != NULL && (entry = readdir(folder)) != NULL) {
+		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
+		    atoi(entry->d_name) != getpid()) {
+			users_mounts(&users, entry->d_name);
+			users_files(&users, entry->d_name);
+		}
+	}
+	if (folder != NULL) {
+		closedir(folder);
+	}
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Writing the recovery map of a volume. */
+#include "volio/resync/map_write.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/log.h"
+#include "base/bits.h"
+#include "volio/link/control.h"
+#include "volio/drl/drl_disk.h"
+#include "volio/volume/volume.h"
+
+struct map_write {
+	struct worker_job job;
+	struct volume *volume;
+	struct volconf *conf;
+	struct drl_disk log;
+	struct loop_timer timer;
+	void (*done)(void *ctx); /* NULL: it was given up */
+	void *ctx;
+	uint64_t sequence, map[];
+};
+
+static void map_write_run(struct worker_job *job)
+{
+	struct map_write *write = (struct map_write *)job;
+
+	(void)drl_disk_write_recovery(&write->log, write->map, write->sequence);
+}
+
+static void map_write_on_done(struct worker_job *job)
+{
+	struct map_write *write = (struct map_write *)job;
+	struct volume *volume = write->volume;
+	struct iod *iod = volume->group->iod;
+
+	loop_timer_cancel(&write->timer);
+	iod_job_end(iod, volume->group->shared);
+	if (write->done != NULL) {
+		if (write->conf == volume->conf) {
+			control_log_errors(volume, write->log.failed);
+		}
+		write->done(write->ctx);
+		volume_map_write_end(volume);
+	} else if (--volume->maps_overdue == 0) {
+		volume->hung_log_rid = 0;
+	}
+	volconf_free(&iod->disks, write->conf);
+	free(write);
+	volume_busy_end(volume);
+}
+
+static void map_write_on_overdue(void *ctx);
+
+static struct map_write *map_write_new(struct volume *volume, struct volconf *conf, const uint64_t *map)
+{
+	size_t size = bits_words(conf->regions) * sizeof(uint64_t);
+	struct map_write *write = malloc(sizeof(*write) + size);
+
+	if (write == NULL) {
+		log_bug("out of memory");
+	}
+	*write = (struct map_write){ .job = { .run = map_write_run, .done = map_write_on_done },
+				     .volume = volume,
+				     .conf = volconf_get(conf),
+				     .log.conf = conf,
+				     .sequence = ++volume->map_sequence };
+	memcpy(write->map, map, size);
+	return write;
+}
+
+static void map_write_submit(struct map_write *write, void (*done)(void *ctx), void *ctx)
+{
+	struct iod_group *group = write->volume->group;
+	struct iod *iod = group->iod;
+
+	write->done = done;
+	write->ctx = ctx;
+	iod_job_begin(iod, group->shared);
+	volume_busy_begin(write->volume);
+	if (iod->io_timeout_s > 0) {
+		loop_timer_set(iod->loop, &write->timer, iod->io_timeout_s * 1000, map_write_on_overdue, write);
+	}
+	worker_submit(iod->worker, "", &write->job);
+}
+
+/* Another worker writes it to the other log plexes. */
+static void map_write_on_overdue(void *ctx)
+{
+	struct map_write *write = ctx, *again = map_write_new(write->volume, write->conf, write->map);
+	uint32_t hung = drl_disk_give_up(&write->log);
+
+	if (hung != 0) {
+		write->volume->hung_log_rid = write->conf->log[__builtin_ctz(hung)].rid;
+	}
+	write->volume->maps_overdue++;
+	again->log.hung = write->log.hung | hung;
+	map_write_submit(again, write->done, write->ctx);
+	write->done = NULL;
+}
+
+bool map_write_without(struct volume *volume, uint32_t first, uint32_t last, void (*done)(void *ctx), void *ctx)
+{
+	struct volconf *conf = volume->conf;
+	struct map_write *write;
+
+	if (conf->logs == 0 || bits_next(volume->map, first, last + 1) > last) {
+		return false;
+	}
+	write = map_write_new(volume, conf, volume->map);
+	for (uint32_t region = first; region <= last; region++) {
+		bits_put(write->map, region, false);
+	}
+	for (uint32_t i = 0; i < conf->logs; i++) {
+		write->log.hung |= conf->log[i].rid == volume->hung_log_rid ? 1u << i : 0;
+	}
+	volume_map_write_begin(volume);
+	map_write_submit(write, done, ctx);
+	return true;
+}

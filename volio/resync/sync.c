@@ -1,0 +1,476 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Resyncs that this node owns. */
+#include "volio/resync/sync.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/log.h"
+#include "base/timeouts.h"
+#include "base/bits.h"
+#include "volio/link/cluster.h"
+#include "volio/link/control.h"
+#include "volio/engine/copy.h"
+#include "volio/resync/map_write.h"
+#include "volio/resync/resync.h"
+#include "volio/resync/sync_own.h"
+#include "volio/resync/task.h"
+#include "volio/resync/verify.h"
+#include "volio/volume/volume.h"
+
+#define SYNC_TRIES 3 /* to copy a window */
+
+struct sync {
+	struct volume *volume;
+	struct resync core;
+	struct copy_job copy;
+	bool copying, clearing; /* the lane, a worker has its part */
+	bool failed;		/* the last copy met an error of a disk */
+	uint64_t bad_offset;	/* of a window that cannot be read, */
+	uint32_t bad_times;	/* so many times */
+	uint32_t failures;	/* since something was copied */
+	uint64_t attach[VX_PLEXES_MAX]; /* what is copied becomes clean for these */
+	uint32_t attaches;
+	char plex[VX_NAME_MAX + 1]; /* the only work is to fill this one and perhaps others */
+	struct pass turn;	    /* for a window (V52) */
+	struct loop_timer timer, retry_timer;
+	uint64_t started_ms, told_ms, asked_ms; /* asked: for the window */
+	uint64_t copied; /* bytes */
+	struct rate rate;
+};
+
+static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t nodeid,
+		       uint64_t serial, int result);
+
+static void sync_send_window(struct sync *sync, const struct resync_effects *effects)
+{
+	Vx__Window window = VX__WINDOW__INIT;
+	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+
+	window.dgid = sync->volume->group->dgid;
+	window.vol_rid = sync->volume->conf->rid;
+	window.serial = effects->serial;
+	window.offset = effects->offset / VX_SECTOR;
+	window.len = effects->length / VX_SECTOR;
+	window.clean_from = effects->clean_from / VX_SECTOR;
+	window.clean_len = effects->clean_length / VX_SECTOR;
+	window.attach = sync->attach;
+	window.n_attach = sync->attaches;
+	window.differs = sync->volume->differs.heard;
+	sync->volume->sync_serial = effects->serial;
+	sync->asked_ms = clock_ms();
+	msg.body_case = VX__IOD_MSG__BODY_WINDOW;
+	msg.window = &window;
+	sync_send(sync->volume, &msg);
+}
+
+/* At most one a second; the first, and the last before it is paused, at once. */
+static void sync_send_progress(struct sync *sync)
+{
+	uint64_t now = clock_ms();
+	Vx__Progress progress = VX__PROGRESS__INIT;
+	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+
+	if (sync->told_ms != 0 && now - sync->told_ms < VX_TASK_MS &&
+	    (sync->core.state != RESYNC_RESTING || sync->turn.state == PASS_WAITS)) {
+		return;
+	}
+	sync->told_ms = now;
+	progress.dgid = sync->volume->group->dgid;
+	progress.vol_rid = sync->volume->conf->rid;
+	progress.done = sync->core.cleaned;
+	progress.total = progress.regions = sync->core.total;
+	progress.all_regions = sync->core.regions;
+	progress.elapsed_ms = now - sync->started_ms;
+	progress.plex = sync->plex;
+	progress.id = task_number(sync->volume);
+	progress.rate = rate_take(&sync->rate, now, sync->copied);
+	msg.body_case = VX__IOD_MSG__BODY_PROGRESS;
+	msg.progress = &progress;
+	sync_send(sync->volume, &msg);
+}
+
+/* ---- the effects of the core ---- */
+
+static void sync_free_if_over(struct sync *sync)
+{
+	bool over = sync->core.state == RESYNC_STOPPED || sync->core.state == RESYNC_DONE;
+
+	if (over && !sync->copying && !sync->clearing) {
+		struct volume *volume = sync->volume;
+
+		loop_timer_cancel(&sync->timer);
+		loop_timer_cancel(&sync->retry_timer);
+		resync_free(&sync->core);
+		free(sync);
+		volume_busy_end(volume);
+	}
+}
+
+/* An attach onto what cannot be read would go on for ever: it ends as after a write error. */
+static void sync_give_up(struct sync *sync, int error)
+{
+	struct volume *volume = sync->volume;
+	const struct volconf *conf = volume->conf;
+
+	for (uint32_t i = conf->plexes; i < conf->written; i++) {
+		log_err("dg=%s vol=%s plex=%s: the attach ends: no complete plex can be read at "
+			"%llu: %s; restore what is there, or write it anew, then attach again",
+			conf->group, conf->name, conf->plex[i].name,
+			(unsigned long long)sync->copy.offset, strerror(-error));
+		control_plex_error(volume, conf->plex[i].rid, sync->copy.offset, sync->copy.length,
+				   true, error);
+	}
+}
+
+static void sync_count_unreadable(struct sync *sync, int result)
+{
+	if (sync->copy.offset != sync->bad_offset && sync->bad_times > 0) {
+		return;
+	}
+	sync->bad_offset = sync->copy.offset;
+	if (!sync->failed) {
+		sync->bad_times = 0;
+	} else if (sync->copy.unreadable && ++sync->bad_times == SYNC_TRIES) {
+		sync->bad_times = 0;
+		sync_give_up(sync, result);
+	}
+}
+
+/* What cannot be written is detached, or another node writes it. */
+static bool sync_is_helpless(const struct sync *sync)
+{
+	return sync->failed && (sync->copy.unreadable || sync->failures >= SYNC_TRIES) &&
+	       cluster_may_pass(sync->volume);
+}
+
+/* V25: another node may reach what this one does not. It goes on from the map that all know. */
+static void sync_pass(struct volume *volume)
+{
+	log_warning("dg=%s vol=%s: this node cannot copy it: another one goes on", volume->conf->group,
+		    volume->conf->name);
+	sync_stop(volume);
+	volume->passed++;
+	sync_send_range(volume, ++volume->sync_serial, 0, 0);
+}
+
+static void sync_copied(struct lane_call *call)
+{
+	struct sync *sync = (struct sync *)((char *)call - offsetof(struct sync, copy));
+	struct iod_group *group = sync->volume->group;
+	int result = call->result;
+
+	iod_job_end(group->iod, group->shared);
+	sync->copying = sync->volume->copying = false;
+	if (sync->core.state == RESYNC_STOPPED) {
+		if (!ops_load_group(group->iod, group->dgid)) {
+			sync_start_in(group); /* what the end of a load could not begin */
+		}
+		sync_free_if_over(sync);
+		return;
+	}
+	sync->failed = result != 0 && result != -ECANCELED;
+	sync->failures = sync->failed ? sync->failures + 1 : result == 0 ? 0 : sync->failures;
+	if (sync_is_helpless(sync)) {
+		sync_pass(sync->volume);
+		return;
+	}
+	if (result != -ECANCELED) {
+		sync_count_unreadable(sync, result);
+	}
+	sync->copied += result == 0 ? sync->copy.length : 0;
+	sync_event(sync, RESYNC_COPIED, 0, 0, result);
+}
+
+static void sync_on_retry(void *ctx)
+{
+	struct sync *sync = ctx;
+
+	sync_event(sync, RESYNC_RETRY, 0, 0, 0);
+}
+
+/* Who is behind in the window: all but the source (V21), or only plexes that are being attached. */
+static uint32_t sync_targets(const struct volume *volume, uint64_t offset, uint64_t length)
+{
+	const struct volconf *conf = volume->conf;
+	uint32_t first = volconf_region(conf, offset);
+	uint32_t last = volconf_region(conf, offset + length - 1);
+
+	if (bits_next(volume->map, first, last + 1) <= last) {
+		return bits_lowest(conf->written) & ~1u;
+	}
+	return stale_targets(&volume->stale, conf, first, last);
+}
+
+static void sync_copy(struct sync *sync, const struct resync_effects *effects)
+{
+	struct vio *vio = sync->volume->vio;
+
+	sync->copying = sync->volume->copying = true;
+	iod_job_begin(sync->volume->group->iod, sync->volume->group->shared); /* also while it is parked */
+	sync->copy.offset = effects->offset;
+	sync->copy.length = effects->length;
+	sync->copy.targets = sync_targets(sync->volume, effects->offset, effects->length);
+	sync->copy.source_only = cluster_may_pass(sync->volume);
+	sync->copy.call.lane = vio->lane;
+	sync->copy.call.vio = vio;
+	sync->copy.call.run = copy_run;
+	sync->copy.call.done = sync_copied;
+	lane_call_send(&sync->copy.call);
+}
+
+static void sync_cleared(void *ctx)
+{
+	struct sync *sync = ctx;
+
+	sync->clearing = false;
+	if (sync->core.state == RESYNC_STOPPED) {
+		sync_free_if_over(sync);
+		return;
+	}
+	if (resync_is_clean(&sync->core)) { /* else it was told meanwhile that they differ (V12) */
+		volume_clear_map(sync->volume, sync->core.first, sync->core.last, true);
+		stale_clear(&sync->volume->stale, sync->attach, sync->attaches, sync->core.first,
+			    sync->core.last);
+	}
+	sync_event(sync, RESYNC_CLEARED, 0, 0, 0);
+}
+
+/* V24: the bits go from the disk first, from this node's memory then, from the others' with the
+ * next window. */
+static void sync_clear(struct sync *sync, const struct resync_effects *effects)
+{
+	sync->clearing = map_write_without(sync->volume, effects->first, effects->last, sync_cleared, sync);
+	if (!sync->clearing) {
+		sync_cleared(sync);
+	}
+}
+
+static void sync_on_timer(void *ctx)
+{
+	sync_event(ctx, RESYNC_TIMER, 0, 0, 0);
+}
+
+static void sync_finish(struct sync *sync)
+{
+	struct volume *volume = sync->volume;
+	uint64_t ms = clock_ms() - sync->started_ms, regions = sync->core.total;
+
+	volume->sync = NULL;
+	sync_send_done(volume, regions, ms, sync->attach, sync->attaches);
+	sync_free_if_over(sync);
+}
+
+/* V43: what the configuration says now counts from the next window on. A recovery that was given up rests, then ends. */
+static uint32_t sync_pace(struct sync *sync, bool *out_ends)
+{
+	const struct volume *volume = sync->volume;
+	const struct pace *pace = &volume->conf->pace;
+	uint32_t slow_ms = pace->slow_ms > 0 ? pace->slow_ms : volume->group->iod->resync_slow_ms;
+
+	*out_ends = volconf_is_given_up(volume->conf);
+	sync->core.paused = pace->paused || *out_ends;
+	sync->core.most = volume->conf->written == 1 ? UINT64_MAX : pace->most; /* one plex: nothing is copied */
+	sync->core.slow = slow_ms > 0;
+	return slow_ms;
+}
+
+static void sync_on_turn(void *ctx)
+{
+	sync_event(ctx, RESYNC_GO, 0, 0, 0);
+}
+
+/* V52: until it is its turn it rests, as if it were paused. */
+static void sync_take_turn(struct sync *sync)
+{
+	if (!sync->core.paused && sync->core.may_release) {
+		sync->core.paused =
+			!turnstile_enter(&sync->volume->group->iod->windows, &sync->turn, VX_WINDOWS_MAX);
+	}
+}
+
+/* It keeps its turn while it works in a window, and its place while it rests. */
+static void sync_give_turn(struct sync *sync)
+{
+	struct iod *iod = sync->volume->group->iod;
+	enum resync_state state = sync->core.state;
+	struct pass *turn;
+
+	if (sync->turn.state == PASS_WAITS ? state == RESYNC_RESTING :
+					     state == RESYNC_ASKING || state == RESYNC_COPYING) {
+		return;
+	}
+	turn = turnstile_leave(&iod->windows, &sync->turn);
+	if (turn != NULL) {
+		struct sync *next = (struct sync *)((char *)turn - offsetof(struct sync, turn));
+
+		loop_timer_set(iod->loop, &next->timer, 0, sync_on_turn, next);
+	}
+}
+
+static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t nodeid,
+		       uint64_t serial, int result)
+{
+	const struct resync_event event = { kind, nodeid, serial, result };
+	struct resync_effects effects;
+	struct iod *iod = sync->volume->group->iod;
+	bool ends;
+	uint32_t slow_ms = sync_pace(sync, &ends);
+
+	sync_take_turn(sync);
+	resync_step(&sync->core, &event, &effects);
+	sync_give_turn(sync);
+	sync_send_progress(sync);
+	if (sync->core.state == RESYNC_HELD && kind == RESYNC_COPIED &&
+	    (sync->failed || sync->volume->holds == 0)) {
+		/* A disk failed: vxconfigd detaches the plex, or it was passing. Or the hold is
+		 * over already. */
+		loop_timer_set(iod->loop, &sync->retry_timer, sync->failed ? VX_TASK_MS : 1,
+			       sync_on_retry, sync);
+	}
+	if (effects.window || effects.release) { /* of no length: given back */
+		sync_send_window(sync, &effects);
+	}
+	if (effects.copy) {
+		sync_copy(sync, &effects);
+	}
+	if (effects.clear) {
+		sync_clear(sync, &effects);
+	}
+	if (effects.pause) {
+		loop_timer_set(iod->loop, &sync->timer, slow_ms, sync_on_timer, sync);
+	}
+	if (effects.done) {
+		sync_finish(sync);
+	} else if (ends && sync->core.state == RESYNC_RESTING) {
+		sync_stop(sync->volume);
+	}
+}
+
+/* ---- from outside ---- */
+
+static void sync_take_attaches(struct sync *sync)
+{
+	const struct volume *volume = sync->volume;
+	const struct volconf *conf = volume->conf;
+
+	for (uint32_t i = conf->plexes; i < conf->written; i++) {
+		sync->attach[sync->attaches++] = conf->plex[i].attach;
+		if (sync->plex[0] == '\0' &&
+		    bits_next(volume->map, 0, conf->regions) == conf->regions) {
+			snprintf(sync->plex, sizeof(sync->plex), "%s", conf->plex[i].name);
+		}
+	}
+}
+
+void sync_start(struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+	size_t size = bits_words(conf->regions) * sizeof(uint64_t);
+	struct sync *sync = calloc(1, sizeof(*sync));
+	uint64_t *map = malloc(size);
+	uint32_t member[VX_NODES_MAX], members = cluster_members(volume->group, member);
+
+	assert(volume->sync == NULL && volume->map != NULL);
+	if (sync == NULL || map == NULL) {
+		log_bug("out of memory");
+	}
+	memcpy(map, volume->map, size);
+	stale_or(&volume->stale, map);
+	if (!volume->group->shared) {
+		member[0] = 0; /* itself, by way of sync_send() */
+		members = 1;
+	}
+	sync->volume = volume;
+	sync->started_ms = clock_ms();
+	sync_take_attaches(sync);
+	resync_init(&sync->core, conf->length, conf->region_bytes, conf->regions, map, member,
+		    members, volume->sync_serial);
+	sync->core.may_release = !volume->group->shared ||
+				 cluster_protocol(volume->group->iod) >= VX_PROTOCOL_LOST;
+	volume->sync = sync;
+	volume_busy_begin(volume);
+	volume->sync_cut = false;
+	log_notice("dg=%s vol=%s: %s%s of %u of %u regions begins", conf->group, conf->name,
+		   sync->plex[0] != '\0' ? "attach of " : "resync", sync->plex, sync->core.total,
+		   conf->regions);
+	sync_send_start(volume);
+	sync_event(sync, RESYNC_START, 0, 0, 0);
+}
+
+void sync_stop(struct volume *volume)
+{
+	struct sync *sync = volume->sync;
+	const struct resync_event stop = { .kind = RESYNC_STOP };
+	struct resync_effects effects;
+
+	verify_stop(volume);
+	if (sync == NULL) {
+		return;
+	}
+	volume->sync = NULL;
+	log_info("dg=%s vol=%s: resync stops after %u of %u regions", volume->conf->group,
+		 volume->conf->name, sync->core.cleaned, sync->core.total);
+	resync_step(&sync->core, &stop, &effects);
+	sync_give_turn(sync);
+	loop_timer_cancel(&sync->timer);
+	loop_timer_cancel(&sync->retry_timer);
+	sync_free_if_over(sync);
+}
+
+void sync_differs(struct volume *volume, const uint64_t *map)
+{
+	if (volume->sync != NULL) {
+		resync_differs(&volume->sync->core, map);
+	} else {
+		sync_start_in(volume->group);
+	}
+}
+
+void sync_cut(struct volume *volume)
+{
+	volume->sync_cut = volume->sync_cut || volume->sync != NULL || volume->verify != NULL;
+	sync_stop(volume);
+}
+
+void sync_go(struct volume *volume)
+{
+	sync_event(volume->sync, RESYNC_GO, 0, 0, 0);
+}
+
+void sync_retry(struct volume *volume)
+{
+	if (volume->sync != NULL) {
+		sync_event(volume->sync, RESYNC_RETRY, 0, 0, 0);
+	}
+	verify_retry(volume);
+}
+
+void sync_ack(struct volume *volume, uint32_t from, uint64_t serial)
+{
+	if (volume->sync != NULL) {
+		sync_event(volume->sync, RESYNC_ACK, from, serial, 0);
+	}
+	verify_ack(volume, from, serial);
+}
+
+void sync_waits_for(const struct volume *volume, char *out, size_t size)
+{
+	const struct sync *sync = volume->sync;
+	size_t used = 0;
+
+	out[0] = '\0';
+	if (sync == NULL || sync->core.state != RESYNC_ASKING ||
+	    clock_ms() - sync->asked_ms < VX_TASK_MS) { /* an answer takes its time */
+		return;
+	}
+	for (uint32_t i = 0; i < sync->core.members && used < size; i++) {
+		if (!sync->core.acked[i]) {
+			used += (size_t)snprintf(out + used, size - used, "%snode %s",
+						 used > 0 ? ", " : "",
+						 cluster_name(volume->group->iod, sync->core.member[i]));
+		}
+	}
+}

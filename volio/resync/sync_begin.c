@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which resyncs this node begins: of the volumes that it owns (V25), where something is to be copied. */
+#include "base/bits.h"
+#include "volio/link/cluster.h"
+#include "volio/link/control.h"
+#include "volio/resync/sync.h"
+#include "volio/resync/sync_own.h"
+#include "volio/resync/task.h"
+#include "volio/resync/verify.h"
+#include "volio/volume/volume.h"
+
+/* There is nothing to do for this volume: who may think otherwise is told. */
+static void sync_tell_clean(struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+	bool joiners = volume->group->shared && cluster_has_joiners(volume->group->iod);
+	uint64_t attach[VX_PLEXES_MAX];
+	uint32_t attaches = 0;
+
+	if (volume->sync_cut || (conf->regions > 0 && conf->logs == 0 && joiners)) {
+		volume->sync_cut = false;
+		sync_send_done(volume, 0, 0, NULL, 0);
+	}
+	for (uint32_t i = conf->plexes; i < conf->written; i++) {
+		attach[attaches++] = conf->plex[i].attach;
+	}
+	if (attaches > 0 || conf->is_new ||
+	    (conf->pace.is_set && conf->pace.verify == 0)) {
+		/* The word of its end was lost with a vxconfigd, or came before it was paused: told again. */
+		control_synced(volume, 0, conf->regions, 0, attach, attaches);
+	}
+	if (conf->pace.verify != 0 && !verify_is_wanted(volume)) {
+		control_verified(volume, conf->pace.verify);
+	}
+}
+
+/* Its recovery was given up (V43): the map stays, the window of the resync that was cut does not. */
+static void sync_give_back(struct volume *volume)
+{
+	if (volume->sync_cut) {
+		volume->sync_cut = false;
+		sync_send_range(volume, ++volume->sync_serial, 0, 0);
+	}
+}
+
+static void sync_start_one(struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+	bool differs = conf->regions > 0 && volume->map != NULL &&
+		       bits_count(volume->map, conf->regions) > 0;
+	bool lacks = conf->regions > 0 && volume->map != NULL && stale_any(&volume->stale);
+
+	if (volume->sync != NULL) {
+		sync_go(volume);
+	} else if (volume->copying) {
+		return;
+	} else if (volume->verify != NULL) {
+		verify_go(volume); /* which makes way for what is to be copied */
+	} else if (lacks || (differs && !volconf_is_given_up(conf))) {
+		sync_start(volume);
+	} else if (differs) {
+		sync_give_back(volume);
+	} else {
+		sync_tell_clean(volume);
+		/* of an attach that has ended the transaction is still to come: it begins with that */
+		if (verify_is_wanted(volume) && conf->written == conf->plexes) {
+			verify_start(volume);
+		}
+	}
+}
+
+void sync_start_in(struct iod_group *group)
+{
+	struct volume *volume;
+
+	if (!iod_gate_is_open(group)) {
+		return;
+	}
+	LIST_FOREACH(volume, &group->volumes, link)
+	{
+		if (volconf_is_given_up(volume->conf)) {
+			task_aborted(volume);
+		}
+		/* of a stopped one its map is kept; what an attach lacks is read first (V40) */
+		if (!volume->leaving && volume->maps_ready && volconf_is_usable(volume->conf) &&
+		    !stale_is_in_log(&volume->stale) && cluster_owns(volume)) {
+			sync_start_one(volume);
+		}
+	}
+}
+
+void sync_start_owned(struct iod *iod)
+{
+	struct iod_group *group;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		sync_start_in(group);
+	}
+}

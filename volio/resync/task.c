@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Resyncs as this node tells of them. */
+#include "volio/resync/task.h"
+
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "base/proto.h"
+#include "volio/link/cluster.h"
+#include "volio/volume/volume.h"
+
+/* Above every number that was heard of; of owners that begin at the same time each has its own. */
+uint64_t task_number(struct volume *volume)
+{
+	struct iod *iod = volume->group->iod;
+
+	if (volume->task_id == 0) {
+		uint64_t base = (iod->task_ids + VX_NODES_MAX - 1) / VX_NODES_MAX * VX_NODES_MAX;
+
+		volume->task_id = iod->task_ids = base + cluster_slot(volume->group) + 1;
+	}
+	return volume->task_id;
+}
+
+static Vx__Task *task_of(struct volume *volume)
+{
+	if (volume->task == NULL) {
+		Vx__Task *task = calloc(1, sizeof(*task));
+
+		if (task == NULL) {
+			log_bug("out of memory");
+		}
+		vx__task__init(task);
+		task->id = task_number(volume);
+		proto_string_set(&task->type, "RECOV");
+		proto_string_set(&task->state, "R");
+		proto_string_set(&task->group, volume->conf->group);
+		proto_string_set(&task->volume, volume->conf->name);
+		task->started_ms = clock_wall_ms();
+		volume->task = task;
+	}
+	return volume->task;
+}
+
+void task_progress(struct volume *volume, const Vx__Progress *progress)
+{
+	struct iod *iod = volume->group->iod;
+	Vx__Task *task;
+
+	if (volconf_is_given_up(volume->conf)) { /* its owner did not know yet */
+		task_aborted(volume);
+		return;
+	}
+	if (progress->id != 0 && progress->id != volume->task_id) {
+		task_forget(volume);
+		volume->task_id = progress->id;
+		iod->task_ids = progress->id > iod->task_ids ? progress->id : iod->task_ids;
+	}
+	task = task_of(volume);
+	proto_string_set(&task->type, progress->verify		 ? "VERIFY" :
+				      progress->plex[0] != '\0' ? "ATCOPY" :
+								   "RECOV");
+	proto_string_set(&task->plex, progress->plex);
+	task->done = progress->done;
+	task->total = progress->total;
+	task->regions = progress->regions;
+	task->all_regions = progress->all_regions;
+	task->elapsed_ms = progress->elapsed_ms;
+	task->rate = progress->rate;
+	volume->task_seen_ms = clock_ms();
+}
+
+static void task_end(struct volume *volume, const char *state)
+{
+	struct iod *iod = volume->group->iod;
+	Vx__Task **place = &iod->finished[iod->finished_count++ % VX_TASKS_FINISHED];
+
+	if (*place != NULL) {
+		vx__task__free_unpacked(*place, NULL);
+	}
+	*place = volume->task;
+	proto_string_set(&volume->task->state, state);
+	volume->task->rate = 0;
+	volume->task = NULL;
+	volume->task_id = 0;
+}
+
+void task_done(struct volume *volume, const Vx__SyncDone *done)
+{
+	Vx__Task *task = task_of(volume);
+
+	task->done = task->total = task->regions = done->regions;
+	task->all_regions = done->all_regions;
+	task->elapsed_ms = done->ms;
+	task_end(volume, "D");
+}
+
+void task_verified(struct volume *volume, const Vx__Verified *verified)
+{
+	Vx__Task *task = task_of(volume);
+
+	proto_string_set(&task->type, "VERIFY");
+	task->done = task->total = task->regions = task->all_regions = volume->conf->regions;
+	task->elapsed_ms = verified->ms;
+	task->verified = proto_clone(verified);
+	task_end(volume, "D");
+}
+
+void task_aborted(struct volume *volume)
+{
+	if (volume->task != NULL) {
+		task_end(volume, "A");
+	}
+	volume->task_id = 0;
+}
+
+void task_forget(struct volume *volume)
+{
+	if (volume->task != NULL) {
+		vx__task__free_unpacked(volume->task, NULL);
+		volume->task = NULL;
+	}
+}

@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The plexes of a volume are compared while it is used. */
+#include "volio/resync/verify.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "base/timeouts.h"
+#include "base/bits.h"
+#include "volio/link/cluster.h"
+#include "volio/link/control.h"
+#include "volio/engine/copy.h"
+#include "volio/resync/places.h"
+#include "volio/resync/resync.h"
+#include "volio/resync/sync_own.h"
+#include "volio/resync/task.h"
+#include "volio/volume/volume.h"
+
+struct verify {
+	struct volume *volume;
+	struct resync core; /* of all regions; none of them becomes clean by it */
+	struct copy_job compare;
+	bool comparing; /* the lane has its part */
+	uint64_t number;
+	struct places places;
+	uint64_t *regions; /* with any of them */
+	uint32_t differs[VX_WINDOW_BYTES / VX_BLOCK];
+	struct loop_timer timer, retry_timer;
+	uint64_t started_ms, told_ms, compared;
+	struct rate rate;
+};
+
+static void verify_event(struct verify *verify, enum resync_event_kind kind, uint32_t nodeid,
+			 uint64_t serial, int result);
+
+bool verify_is_wanted(const struct volume *volume)
+{
+	uint64_t number = volume->conf->pace.verify;
+
+	return number != 0 && number != volume->verified;
+}
+
+/* Something is to be copied, which comes first, or nobody wants it any more. */
+static bool verify_ends(const struct verify *verify)
+{
+	const struct volume *volume = verify->volume;
+	const struct volconf *conf = volume->conf;
+
+	return verify->number != conf->pace.verify || conf->written > conf->plexes ||
+	       bits_next(volume->map, 0, conf->regions) < conf->regions;
+}
+
+static void verify_send_progress(struct verify *verify)
+{
+	uint64_t now = clock_ms();
+	Vx__Progress progress = VX__PROGRESS__INIT;
+	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+
+	if (verify->told_ms != 0 && now - verify->told_ms < VX_TASK_MS &&
+	    verify->core.state != RESYNC_RESTING) {
+		return;
+	}
+	verify->told_ms = now;
+	progress.dgid = verify->volume->group->dgid;
+	progress.vol_rid = verify->volume->conf->rid;
+	progress.done = verify->core.cleaned;
+	progress.total = progress.regions = progress.all_regions = verify->core.total;
+	progress.elapsed_ms = now - verify->started_ms;
+	progress.id = task_number(verify->volume);
+	progress.rate = rate_take(&verify->rate, now, verify->compared);
+	progress.verify = true;
+	msg.body_case = VX__IOD_MSG__BODY_PROGRESS;
+	msg.progress = &progress;
+	sync_send(verify->volume, &msg);
+}
+
+/* ---- the end ---- */
+
+static void verify_free_if_over(struct verify *verify)
+{
+	bool over = verify->core.state == RESYNC_STOPPED || verify->core.state == RESYNC_DONE;
+
+	if (over && !verify->comparing) {
+		struct volume *volume = verify->volume;
+
+		loop_timer_cancel(&verify->timer);
+		loop_timer_cancel(&verify->retry_timer);
+		resync_free(&verify->core);
+		free(verify->regions);
+		free(verify);
+		volume_busy_end(volume);
+	}
+}
+
+static void verify_send_result(struct volume *volume, const struct places *places, uint64_t ms)
+{
+	const struct volconf *conf = volume->conf;
+	size_t kept = places->count < VX_PLACES_MAX ? places->count : VX_PLACES_MAX;
+	Vx__Place place[VX_PLACES_MAX], *list[VX_PLACES_MAX];
+	Vx__Verified verified = VX__VERIFIED__INIT;
+	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+	char *plex[VX_PLEXES_MAX];
+
+	for (size_t i = 0; i < kept; i++) {
+		vx__place__init(&place[i]);
+		place[i].offset = places->place[i].offset / VX_SECTOR;
+		place[i].len = places->place[i].length / VX_SECTOR;
+		place[i].plexes = places->place[i].plexes;
+		list[i] = &place[i];
+	}
+	for (uint32_t i = 0; i < conf->plexes; i++) {
+		plex[i] = conf->plex[i].name;
+	}
+	verified.dgid = volume->group->dgid;
+	verified.vol_rid = conf->rid;
+	verified.number = conf->pace.verify;
+	verified.ms = ms;
+	verified.plex = plex;
+	verified.n_plex = conf->plexes;
+	verified.place = list;
+	verified.n_place = kept;
+	verified.places = places->count;
+	verified.len = places->bytes / VX_SECTOR;
+	verified.fix = conf->pace.verify_fix && places->count > 0;
+	msg.body_case = VX__IOD_MSG__BODY_VERIFIED;
+	msg.verified = &verified;
+	sync_send(volume, &msg);
+}
+
+/* What differs is told as what failed writes left (V12): from there on it is read from the source, and made equal
+ * as always. Who hears the result has heard that. */
+static void verify_finish(struct verify *verify)
+{
+	struct volume *volume = verify->volume;
+
+	volume->verify = NULL;
+	sync_send_range(volume, ++volume->sync_serial, 0, 0);
+	if (volume->conf->pace.verify_fix && verify->places.count > 0) {
+		differs_found(volume, verify->regions);
+	}
+	verify_send_result(volume, &verify->places, clock_ms() - verify->started_ms);
+	verify_free_if_over(verify);
+}
+
+/* ---- the effects of the core ---- */
+
+static void verify_take(struct verify *verify)
+{
+	const struct copy_job *job = &verify->compare;
+	uint64_t before = verify->places.count, bytes = verify->places.bytes;
+
+	places_add(&verify->places, job->offset, job->length, verify->differs);
+	verify->compared += job->length;
+	for (uint64_t at = 0; at < job->length && verify->places.bytes > bytes; at += VX_BLOCK) {
+		if (verify->differs[at / VX_BLOCK] != 0) {
+			bits_put(verify->regions,
+				 (uint32_t)((job->offset + at) / verify->core.region_bytes), true);
+		}
+	}
+	if (before == 0 && verify->places.count > 0) {
+		log_warning("dg=%s vol=%s: its plexes differ at %llu", verify->volume->conf->group,
+			    verify->volume->conf->name,
+			    (unsigned long long)verify->places.place[0].offset);
+	}
+}
+
+static void verify_compared(struct lane_call *call)
+{
+	struct verify *verify =
+		(struct verify *)((char *)call - offsetof(struct verify, compare));
+
+	verify->comparing = false;
+	if (verify->core.state == RESYNC_STOPPED) {
+		verify_free_if_over(verify);
+		return;
+	}
+	if (call->result == 0) {
+		verify_take(verify);
+	}
+	verify_event(verify, RESYNC_COPIED, 0, 0, call->result);
+}
+
+static void verify_compare(struct verify *verify, const struct resync_effects *effects)
+{
+	struct vio *vio = verify->volume->vio;
+
+	verify->comparing = true;
+	verify->compare.offset = effects->offset;
+	verify->compare.length = effects->length;
+	verify->compare.differs = verify->differs;
+	verify->compare.call.lane = vio->lane;
+	verify->compare.call.vio = vio;
+	verify->compare.call.run = copy_run;
+	verify->compare.call.done = verify_compared;
+	lane_call_send(&verify->compare.call);
+}
+
+static void verify_on_timer(void *ctx)
+{
+	verify_event(ctx, RESYNC_TIMER, 0, 0, 0);
+}
+
+static void verify_on_retry(void *ctx)
+{
+	verify_event(ctx, RESYNC_RETRY, 0, 0, 0);
+}
+
+/* V43 holds for it as well. */
+static uint32_t verify_pace(struct verify *verify, bool *out_ends)
+{
+	const struct pace *pace = &verify->volume->conf->pace;
+	uint32_t slow_ms =
+		pace->slow_ms > 0 ? pace->slow_ms : verify->volume->group->iod->resync_slow_ms;
+
+	*out_ends = verify_ends(verify);
+	verify->core.paused = pace->paused || *out_ends;
+	verify->core.most = pace->most;
+	verify->core.slow = slow_ms > 0;
+	return slow_ms;
+}
+
+static void verify_event(struct verify *verify, enum resync_event_kind kind, uint32_t nodeid,
+			 uint64_t serial, int result)
+{
+	const struct resync_event event = { kind, nodeid, serial, result };
+	struct volume *volume = verify->volume;
+	struct loop *loop = volume->group->iod->loop;
+	struct resync_effects effects;
+	bool ends;
+	uint32_t slow_ms = verify_pace(verify, &ends);
+
+	resync_step(&verify->core, &event, &effects);
+	verify_send_progress(verify);
+	if (verify->core.state == RESYNC_HELD && kind == RESYNC_COPIED && volume->holds == 0) {
+		loop_timer_set(loop, &verify->retry_timer, 1, verify_on_retry, verify);
+	}
+	if (effects.window || effects.release) {
+		volume->sync_serial = effects.serial;
+		sync_send_range(volume, effects.serial, effects.offset, effects.length);
+	}
+	if (effects.copy) {
+		verify_compare(verify, &effects);
+	}
+	if (effects.pause) {
+		loop_timer_set(loop, &verify->timer, slow_ms, verify_on_timer, verify);
+	}
+	if (effects.clear) {
+		verify_event(verify, RESYNC_CLEARED, 0, 0, 0);
+	} else if (effects.done) {
+		verify_finish(verify);
+	} else if (ends && verify->core.state == RESYNC_RESTING) {
+		verify_stop(volume);
+		volume->task_id = 0;
+		sync_start_in(volume->group);
+	}
+}
+
+/* ---- from outside ---- */
+
+void verify_start(struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+	uint32_t member[VX_NODES_MAX], members = cluster_members(volume->group, member);
+	struct verify *verify;
+	uint64_t *map;
+
+	if (conf->plexes < 2) { /* they were detached meanwhile */
+		static const struct places none;
+
+		verify_send_result(volume, &none, 0);
+		return;
+	}
+	verify = calloc(1, sizeof(*verify));
+	map = bits_new(conf->regions);
+	if (verify != NULL) {
+		verify->regions = bits_new(conf->regions);
+	}
+	if (verify == NULL || map == NULL || verify->regions == NULL) {
+		log_bug("out of memory");
+	}
+	bits_put_all(map, conf->regions, true);
+	if (!volume->group->shared) {
+		member[0] = 0; /* itself, by way of sync_send() */
+		members = 1;
+	}
+	verify->volume = volume;
+	verify->number = conf->pace.verify;
+	verify->started_ms = clock_ms();
+	resync_init(&verify->core, conf->length, conf->region_bytes, conf->regions, map, member,
+		    members, volume->sync_serial);
+	verify->core.may_release = true;
+	volume->verify = verify;
+	volume_busy_begin(volume);
+	log_notice("dg=%s vol=%s: its %u plexes are compared", conf->group, conf->name,
+		   conf->plexes);
+	verify_event(verify, RESYNC_START, 0, 0, 0);
+}
+
+void verify_stop(struct volume *volume)
+{
+	struct verify *verify = volume->verify;
+	const struct resync_event stop = { .kind = RESYNC_STOP };
+	struct resync_effects effects;
+
+	if (verify == NULL) {
+		return;
+	}
+	volume->verify = NULL;
+	log_info("dg=%s vol=%s: the comparison of its plexes stops after %u of %u regions",
+		 volume->conf->group, volume->conf->name, verify->core.cleaned, verify->core.total);
+	resync_step(&verify->core, &stop, &effects);
+	loop_timer_cancel(&verify->timer);
+	loop_timer_cancel(&verify->retry_timer);
+	verify_free_if_over(verify);
+}
+
+void verify_go(struct volume *volume)
+{
+	verify_event(volume->verify, RESYNC_GO, 0, 0, 0);
+}
+
+void verify_retry(struct volume *volume)
+{
+	if (volume->verify != NULL) {
+		verify_event(volume->verify, RESYNC_RETRY, 0, 0, 0);
+	}
+}
+
+void verify_ack(struct volume *volume, uint32_t from, uint64_t serial)
+{
+	if (volume->verify != NULL) {
+		verify_event(volume->verify, RESYNC_ACK, from, serial, 0);
+	}
+}
+
+void verify_receive(struct iod *iod, const Vx__Verified *verified)
+{
+	struct volume *volume = iod_volume(iod, verified->dgid, verified->vol_rid);
+
+	if (volume == NULL) {
+		return;
+	}
+	log_notice("dg=%s vol=%s: its plexes were compared in %llu ms: they differ at %llu places%s",
+		   volume->conf->group, volume->conf->name, (unsigned long long)verified->ms,
+		   (unsigned long long)verified->places, verified->fix ? " and are made equal" : "");
+	volume->verified = verified->number;
+	task_verified(volume, verified);
+	control_verified(volume, verified->number);
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The devices of volumes. */
+#include "volio/volume/devices.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "volio/link/control.h"
+#include "volio/volume/volume.h"
+
+struct devices_asked {
+	uint64_t asker, cookie;
+};
+
+static void device_gone(void *ctx)
+{
+	struct volume *volume = ctx;
+
+	devices_poke(volume->group->iod);
+	if (--volume->devices_going == 0 && volume->devices_waiter != NULL) {
+		gather_end(volume->devices_waiter, 0, NULL);
+	}
+}
+
+static void device_remove(struct volume *volume, enum front_id id)
+{
+	void *device = volume->device[id];
+
+	if (device != NULL) {
+		volume->device[id] = NULL;
+		volume->devices_going++;
+		front_table[id]->remove(volume->group->iod->front[id], device, device_gone, volume);
+	}
+}
+
+void devices_remove(struct volume *volume, struct gather *gather)
+{
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		device_remove(volume, id);
+	}
+	if (volume->devices_going > 0) {
+		gather_add(gather);
+		volume->devices_waiter = gather;
+	}
+}
+
+void devices_update(struct volume *volume)
+{
+	Vx__Activation activation = volume->group->activation;
+	bool wanted = activation != VX__ACTIVATION__ACT_OFF && volconf_is_usable(volume->conf) &&
+		      volume->conf->upper_rid == 0;
+	struct iod *iod = volume->group->iod;
+
+	volume->vio->read_only =
+		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		const struct front_ops *front = front_table[id];
+
+		if (!wanted || iod->front[id] == NULL ||
+		    (front->wanted != NULL && !front->wanted(volume))) {
+			device_remove(volume, id);
+		} else if (volume->device[id] == NULL) {
+			(void)front->add(iod->front[id], volume, &volume->device[id]);
+		} else if (front->changed != NULL) {
+			front->changed(volume->device[id]);
+		}
+	}
+	if (!wanted) {
+		openings_end(volume, -ENODEV, "");
+	}
+}
+
+/* ---- answers that wait for them ---- */
+
+static bool devices_are_busy(const struct iod *iod)
+{
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		const struct front_ops *front = front_table[id];
+
+		if (iod->front[id] != NULL && front->is_busy != NULL && front->is_busy(iod->front[id])) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void devices_answer_all(struct iod *iod)
+{
+	struct devices_wait *wait = &iod->devices;
+
+	loop_timer_cancel(&wait->timer);
+	for (size_t i = 0; i < wait->count; i++) {
+		control_answer(iod, wait->asked[i].asker, wait->asked[i].cookie, 0, NULL);
+	}
+	free(wait->asked);
+	wait->asked = NULL;
+	wait->count = 0;
+}
+
+static void devices_on_time(void *ctx)
+{
+	devices_answer_all(ctx);
+}
+
+void devices_poke(struct iod *iod)
+{
+	if (iod->devices.count > 0 && !devices_are_busy(iod)) {
+		devices_answer_all(iod);
+	}
+}
+
+void devices_answer(struct iod *iod, uint64_t asker, uint64_t cookie)
+{
+	struct devices_wait *wait = &iod->devices;
+	const struct devices_asked asked = { asker, cookie };
+
+	PROTO_ADD(wait->asked, wait->count, asked);
+	devices_poke(iod);
+	if (wait->count == 1) {
+		loop_timer_set(iod->loop, &wait->timer, VX_DEVICE_WAIT_MS, devices_on_time, iod);
+	}
+}

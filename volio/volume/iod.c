@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The I/O daemon as a whole: the objects by name, and what is counted for everybody. */
+#include "volio/volume/iod.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "volio/link/cluster.h"
+#include "volio/config/disk_claims.h"
+#include "volio/volume/volume.h"
+
+const struct front_ops *const front_table[FRONT_COUNT] = {
+#define FRONT_ROW(name) [FRONT_##name] = &front_##name,
+	FRONTS(FRONT_ROW)
+#undef FRONT_ROW
+};
+
+struct iod_group *iod_group(const struct iod *iod, const char *dgid)
+{
+	struct iod_group *group;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		if (strcmp(group->dgid, dgid) == 0) {
+			return group;
+		}
+	}
+	return NULL;
+}
+
+static struct volume *iod_find_volume(const struct iod *iod, const char *dgid, uint64_t rid,
+				      bool leaving)
+{
+	const struct iod_group *group = iod_group(iod, dgid);
+	struct volume *volume;
+
+	if (group != NULL) {
+		LIST_FOREACH(volume, &group->by_rid[rid % IOD_BUCKETS], rid_link)
+		{
+			if (volume->conf->rid == rid && volume->leaving == leaving) {
+				return volume;
+			}
+		}
+	}
+	return NULL;
+}
+
+struct volume *iod_volume(const struct iod *iod, const char *dgid, uint64_t rid)
+{
+	return iod_find_volume(iod, dgid, rid, false);
+}
+
+struct volume *iod_volume_leaving(const struct iod *iod, const char *dgid, uint64_t rid)
+{
+	return iod_find_volume(iod, dgid, rid, true);
+}
+
+struct volume *iod_volume_by_name(const struct iod *iod, const char *group_name, const char *name)
+{
+	const struct iod_group *group;
+	struct volume *volume;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		LIST_FOREACH(volume, &group->volumes, link)
+		{
+			if (strcmp(volume->conf->group, group_name) == 0 &&
+			    strcmp(volume->conf->name, name) == 0 && !volume->leaving) {
+				return volume;
+			}
+		}
+	}
+	return NULL;
+}
+
+bool iod_gate_is_open(const struct iod_group *group)
+{
+	return !group->shared || cluster_gate_is_open(group->iod);
+}
+
+void iod_job_begin(struct iod *iod, bool shared)
+{
+	iod->shared_jobs += shared;
+}
+
+void iod_job_end(struct iod *iod, bool shared)
+{
+	if (shared) {
+		assert(iod->shared_jobs > 0);
+		if (--iod->shared_jobs == 0) {
+			cluster_poke(iod);
+		}
+	}
+}
+
+bool iod_is_clean(const struct iod *iod)
+{
+	const struct iod_group *group;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		if (group->shared && !LIST_EMPTY(&group->volumes)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static bool iod_uses_path(void *ctx, const char *path)
+{
+	const struct iod *iod = ctx;
+	const struct iodisk *disk;
+
+	LIST_FOREACH(disk, &iod->disks.list, link)
+	{
+		if (strcmp(disk->path, path) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void iod_release_claims(struct iod *iod)
+{
+	if (iod->disk_claims != NULL) {
+		disk_claims_retain(iod->disk_claims, iod_uses_path, iod);
+	}
+}
+
+void iod_set_stall(struct iod *iod, uint32_t stall_ms)
+{
+	iod->stall_ms = stall_ms;
+	for (unsigned int i = 0; i < iod->lanes; i++) {
+		iod->lane[i]->stall_ms = stall_ms;
+	}
+}

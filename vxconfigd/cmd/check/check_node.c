@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The rules on this node itself: its kernel, vxha.conf, and the daemons that must run on it. */
+#include "vxconfigd/cmd/check/check_rules.h"
+
+#include "base/limits.h"
+
+static const char *const daemon_name[] = { "vxclustd", "vxconfigd", "vxiod" };
+
+static void check_kernel(struct check *check)
+{
+	const struct json_object *kernel = fact_get(check->facts, "kernel");
+
+	if (!fact_is(kernel, "failure", "")) {
+		check_add(check, CHECK_SKIPPED, "kernel", "The kernel could not be probed: %s.",
+			  fact_text(kernel, "failure"));
+		check_remedy(check, "Look for hung tasks with dmesg.");
+		return;
+	}
+	if (fact_is(kernel, "io_uring", "")) {
+		check_add(check, CHECK_OK, "kernel.io_uring", "io_uring is available.");
+	} else {
+		check_add(check, CHECK_ERROR, "kernel.io_uring",
+			  "io_uring cannot be used (%s), so vxiod does not start.",
+			  fact_text(kernel, "io_uring"));
+		check_remedy(check, "%s",
+			     fact_number(kernel, "io_uring_disabled") == 2
+				     ? "Set kernel.io_uring_disabled=1 in /etc/sysctl.d and run "
+				       "sysctl --system."
+				     : "Use a kernel with CONFIG_IO_URING, and no seccomp filter "
+				       "that forbids it.");
+	}
+	if (!fact_is(kernel, "fuse", "")) {
+		check_add(check, CHECK_ERROR, "kernel.fuse",
+			  "/dev/fuse cannot be opened (%s), so volumes get no devices in /dev/vx.",
+			  fact_text(kernel, "fuse"));
+		check_remedy(check, "Run modprobe fuse, and list fuse in /etc/modules-load.d.");
+	}
+	check_else_ok(check, "kernel.fuse", "FUSE is available.");
+	if (!fact_is(kernel, "loop", "")) {
+		check_add(
+			check, CHECK_WARNING, "kernel.loop",
+			"/dev/loop-control cannot be opened (%s), so volumes with block=on get no "
+			"block devices.",
+			fact_text(kernel, "loop"));
+		check_remedy(check, "Run modprobe loop, and list loop in /etc/modules-load.d.");
+	}
+	check_else_ok(check, "kernel.loop", "Loop devices are available.");
+}
+
+static void check_conf_age(struct check *check)
+{
+	struct check_names older = { 0 };
+
+	for (size_t i = 0; i < VX_COUNT_OF(daemon_name); i++) {
+		int64_t started_s =
+			fact_number(fact_get(check->facts, daemon_name[i]), "started_s");
+
+		if (started_s > 0 && started_s < fact_number(check->conf, "changed_s")) {
+			check_names_add(&older, daemon_name[i]);
+		}
+	}
+	if (older.count > 0) {
+		check_add(check, CHECK_WARNING, "conf.file", "%s was changed after %s read it.",
+			  fact_text(check->conf, "file"), older.text);
+		check_remedy(check, "Put this node in standby and bring it back. For a new `disks` "
+				    "line, vxconfigd -k is enough.");
+	}
+}
+
+static void check_conf(struct check *check)
+{
+	const struct json_object *conf = check->conf;
+	const char *file = fact_text(conf, "file");
+
+	if (!fact_is(conf, "failure", "")) {
+		check_add(check, CHECK_ERROR, "conf.file",
+			  "vxha.conf, or a directory that its `disks` names, cannot be read: %s.",
+			  fact_text(conf, "failure"));
+		check_remedy(check, "Look for a file system that hangs.");
+		return;
+	}
+	if (!fact_is(conf, "error", "")) {
+		check_add(check, CHECK_ERROR, "conf.file", "No daemon starts with this file: %s",
+			  fact_text(conf, "error"));
+		check_remedy(check, "Correct %s; see vxha.conf(5).", file);
+		return;
+	}
+	for (size_t i = 0; fact_word(conf, "warnings", i) != NULL; i++) {
+		check_add(check, CHECK_WARNING, "conf.file", "%s", fact_word(conf, "warnings", i));
+		check_remedy(check, "Correct %s; see vxha.conf(5).", file);
+	}
+	check_conf_age(check);
+	check_else_ok(check, "conf.file", "%s %s.", file,
+		      fact_flag(conf, "missing") ? "does not exist, so the defaults apply"
+						 : "is valid");
+}
+
+/* Corosync or Pacemaker. A member needs both: without them it can have no other node fenced. */
+static void check_service(struct check *check, const struct json_object *service, const char *id,
+			  const char *name)
+{
+	bool member = fact_is(check->vxclustd, "state", "member");
+
+	if (!fact_is(service, "failure", "")) {
+		check_add(check, CHECK_SKIPPED, id, "%s could not be asked: %s.", name,
+			  fact_text(service, "failure"));
+		check_remedy(check, "Run vxclustadm settings by hand to see why.");
+	} else if (fact_is(service, "state", "running")) {
+		check_add(check, CHECK_OK, id, "%s is running.", name);
+	} else if (fact_is(service, "state", "missing")) {
+		check_add(check, CHECK_ERROR, id, "The tools of %s are not installed.", name);
+		check_remedy(check, "Install %s with its command-line tools.", name);
+	} else if (fact_is(service, "state", "silent")) {
+		check_add(check, CHECK_ERROR, id, "%s does not answer.", name);
+		check_remedy(check, "Read its log. If it hangs, fence this node from another one.");
+	} else if (member) {
+		check_add(check, CHECK_ERROR, id,
+			  "%s is not running, although this node is a member. Nothing watches the "
+			  "daemons, and sbd without a disk would not reset this node.",
+			  name);
+		check_remedy(check, "Start it: pcs cluster start, or crm cluster start.");
+	} else if (fact_flag(service, "configured")) {
+		check_add(check, CHECK_SKIPPED, id,
+			  "%s is not running, so only its settings in %s are checked.", name,
+			  fact_text(service, "file"));
+		check_remedy(check, "Start the cluster: pcs cluster start, or crm cluster start.");
+	} else {
+		check_add(check, CHECK_SKIPPED, id,
+			  "%s is not running and has no configuration (%s: %s).", name,
+			  fact_text(service, "file"), fact_text(service, "file_error"));
+		check_remedy(check, "Set up and start the cluster: pcs cluster setup --start, or "
+				    "crm cluster init.");
+	}
+}
+
+static void check_daemons(struct check *check)
+{
+	struct check_names stopped = { 0 };
+
+	for (size_t i = 0; i < VX_COUNT_OF(daemon_name); i++) {
+		const struct json_object *daemon = fact_get(check->facts, daemon_name[i]);
+		const char *error = fact_text(daemon, "failure");
+
+		error = error[0] != '\0' ? error : fact_text(daemon, "error");
+		if (error[0] != '\0') {
+			check_add(check, CHECK_ERROR, "cluster.daemons", "%s does not answer (%s).",
+				  daemon_name[i], error);
+			check_remedy(check,
+				     "Read /var/log/vxha/%s.log. vxconfigd -k replaces a hung "
+				     "vxconfigd; with a hung vxiod or vxclustd, fence this node.",
+				     daemon_name[i]);
+		} else if (!fact_flag(daemon, "running")) {
+			check_names_add(&stopped, daemon_name[i]);
+		}
+	}
+	if (stopped.count == VX_COUNT_OF(daemon_name)) {
+		check_add(check, CHECK_SKIPPED, "cluster.daemons", "No daemon of vxha is running.");
+		check_remedy(check, "The resource ocf:vxha:vxclust starts them. If it exists, "
+				    "crm_mon -1 and vxclustadm nodestate say why it has not.");
+	} else if (stopped.count > 0) {
+		check_add(check, CHECK_ERROR, "cluster.daemons", "Not running: %s.", stopped.text);
+		check_remedy(check, "vxclustadm daemons and crm_mon -1 say why. Start a stopped "
+				    "vxconfigd by typing its name.");
+	}
+	check_else_ok(check, "cluster.daemons", "vxclustd, vxconfigd and vxiod answer.");
+}
+
+static void check_membership(struct check *check)
+{
+	const struct json_object *vxclustd = check->vxclustd;
+	size_t members = fact_count(vxclustd, "members");
+	size_t nodes = fact_count(check->corosync, "nodes");
+
+	if (fact_is(vxclustd, "state", "")) {
+		return; /* cluster.daemons says why */
+	}
+	if (!fact_is(vxclustd, "state", "member")) {
+		check_add(check, CHECK_ERROR, "cluster.member",
+			  "This node is not a member: %s%s%s.", fact_text(vxclustd, "state"),
+			  fact_is(vxclustd, "reason", "") ? "" : ", ",
+			  fact_text(vxclustd, "reason"));
+		check_remedy(check, "vxclustadm -v nodestate and crm_mon -1 say more.");
+	} else if (!fact_is(vxclustd, "detail", "")) {
+		check_add(check, CHECK_ERROR, "cluster.member",
+			  "I/O is suspended for a reconfiguration: %s.",
+			  fact_text(vxclustd, "detail"));
+		check_remedy(check, "Check again in a moment. If it lasts, vxclustadm -v nodestate "
+				    "says what it waits for.");
+	} else if (members < nodes) {
+		check_add(
+			check, CHECK_WARNING, "cluster.member",
+			"Only %zu of %zu nodes are members, so the others' disks are not checked.",
+			members, nodes);
+		check_remedy(check, "vxclustadm nidmap names them. Run vxdctl check there.");
+	}
+	check_else_ok(check, "cluster.member", "This node is one of %zu members.", members);
+}
+
+void check_node(struct check *check)
+{
+	check_kernel(check);
+	check_conf(check);
+	check_service(check, check->corosync, "cluster.corosync", "Corosync");
+	check_service(check, check->pacemaker, "cluster.pacemaker", "Pacemaker");
+	check_daemons(check);
+	check_membership(check);
+}

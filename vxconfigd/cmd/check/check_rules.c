@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The report of `vxdctl check`, and the order in which the rules add to it. */
+#include "vxconfigd/cmd/check/check_rules.h"
+
+#include <assert.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+
+#define CHECK_TEXT_SIZE 1024
+
+/* Texts hold names from files and other programs, which must not reach a terminal raw. */
+static void finding_set(struct json_object *finding, const char *key, const char *format,
+			va_list arguments)
+{
+	char text[CHECK_TEXT_SIZE], plain[CHECK_TEXT_SIZE];
+
+	/* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): each caller has started the list */
+	vsnprintf(text, sizeof(text), format, arguments);
+	text_escape(text, plain, sizeof(plain));
+	fact_set_text(finding, key, "%s", plain);
+}
+
+static struct json_object *finding_new(struct check *check, enum check_status status,
+				       const char *id)
+{
+	static const char *const name[] = {
+		[CHECK_OK] = "ok",
+		[CHECK_WARNING] = "warning",
+		[CHECK_ERROR] = "error",
+		[CHECK_SKIPPED] = "skipped",
+	};
+	struct json_object *finding = fact_add_item(check->report, "findings");
+
+	fact_set_text(finding, "id", "%s", id);
+	fact_set_text(finding, "status", "%s", name[status]);
+	return finding;
+}
+
+void check_add(struct check *check, enum check_status status, const char *id, const char *format,
+	       ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	finding_set(finding_new(check, status, id), "text", format, arguments);
+	va_end(arguments);
+}
+
+void check_remedy(struct check *check, const char *format, ...)
+{
+	size_t count = fact_count(check->report, "findings");
+	va_list arguments;
+
+	assert(count > 0);
+	va_start(arguments, format);
+	finding_set(fact_item(check->report, "findings", count - 1), "remedy", format, arguments);
+	va_end(arguments);
+}
+
+void check_else_ok(struct check *check, const char *id, const char *format, ...)
+{
+	va_list arguments;
+
+	FACT_FOR_EACH (finding, check->report, "findings") {
+		if (fact_is(finding, "id", id)) {
+			return;
+		}
+	}
+	va_start(arguments, format);
+	finding_set(finding_new(check, CHECK_OK, id), "text", format, arguments);
+	va_end(arguments);
+}
+
+static bool check_needs(struct check *check, const char *id, const struct json_object *section,
+			const char *name, const char *finding)
+{
+	if (fact_flag(section, "configured")) {
+		return true;
+	}
+	check_add(check, CHECK_SKIPPED, id, "The configuration of %s is not known.", name);
+	check_remedy(check, "See the finding %s.", finding);
+	return false;
+}
+
+bool check_needs_corosync(struct check *check, const char *id)
+{
+	return check_needs(check, id, check->corosync, "Corosync", "cluster.corosync");
+}
+
+bool check_needs_pacemaker(struct check *check, const char *id)
+{
+	return check_needs(check, id, check->pacemaker, "Pacemaker", "cluster.pacemaker");
+}
+
+void check_names_add(struct check_names *names, const char *name)
+{
+	static const char more[] = ", ...";
+	size_t length = strlen(names->text);
+	size_t room = sizeof(names->text) - length;
+
+	if (strstr(names->text, more) == NULL) {
+		if (strlen(", ") + strlen(name) + sizeof(more) <= room) {
+			snprintf(names->text + length, room, "%s%s", length > 0 ? ", " : "", name);
+		} else {
+			snprintf(names->text + length, room, "%s", more);
+		}
+	}
+	names->count++;
+}
+
+struct check_names check_names_of(const struct json_object *object, const char *key)
+{
+	struct check_names names = { 0 };
+
+	for (size_t i = 0; fact_word(object, key, i) != NULL; i++) {
+		check_names_add(&names, fact_word(object, key, i));
+	}
+	return names;
+}
+
+struct json_object *check_judge(const struct json_object *facts)
+{
+	struct check check = {
+		.facts = facts,
+		.conf = fact_get(facts, "conf"),
+		.storage = fact_get(facts, "storage"),
+		.vxclustd = fact_get(facts, "vxclustd"),
+		.corosync = fact_get(facts, "corosync"),
+		.pacemaker = fact_get(facts, "pacemaker"),
+		.sbd = fact_get(facts, "sbd"),
+		.report = facts_new(),
+	};
+
+	if (!fact_flag(facts, "root")) {
+		check_add(&check, CHECK_SKIPPED, "user",
+			  "Only root can inspect the devices, the daemons and the cluster.");
+		check_remedy(&check, "Run vxdctl check as root.");
+		return check.report;
+	}
+	check_node(&check);
+	check_disks(&check);
+	check_quorum(&check);
+	check_fencing(&check);
+	check_sbd(&check);
+	check_resources(&check);
+	check_versions(&check);
+	return check.report;
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which records of a listing lie on a disk that no member can access. */
+#include "vxconfigd/cmd/print/no_device.h"
+
+#include <string.h>
+
+static bool disk_is_missing(const struct listing *list, const Vx__Dm *dm)
+{
+	for (size_t i = 0; dm != NULL && i < list->missing_disk_count; i++) {
+		if (strcmp(list->missing_disk[i], dm->diskid) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool plex_is_missing(const struct listing *list, const Vx__Plex *plex)
+{
+	const struct listing_item *subdisks;
+	size_t count = listing_subdisks_of(list, plex, &subdisks);
+
+	for (size_t i = 0; i < count; i++) {
+		if (disk_is_missing(list, listing_dm_of(list->config, subdisks[i].sd))) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool plexes_are_missing(const struct listing *list, const Vx__Vol *vol)
+{
+	const struct listing_item *plexes;
+	size_t count = listing_plexes_of(list, vol, &plexes);
+	bool missing = false;
+
+	for (size_t i = 0; i < count; i++) {
+		const Vx__Plex *plex = plexes[i].plex;
+
+		if (plex->state != VX__PLEX_STATE__PLEX_ACTIVE &&
+		    plex->state != VX__PLEX_STATE__PLEX_CLEAN &&
+		    plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
+			continue;
+		}
+		if (!plex_is_missing(list, plex)) {
+			return false;
+		}
+		missing = true;
+	}
+	return missing;
+}
+
+static bool volume_is_missing(const struct listing *list, const Vx__Vol *vol)
+{
+	const Vx__Config *config = list->config;
+
+	for (size_t i = 0; vol->layered && i < config->n_vol; i++) {
+		if (config->vol[i]->upper_rid == vol->rid &&
+		    plexes_are_missing(list, config->vol[i])) {
+			return true;
+		}
+	}
+	return plexes_are_missing(list, vol);
+}
+
+bool no_device(const struct listing *list, const struct listing_item *item)
+{
+	if (list->missing_disk_count == 0) {
+		return false;
+	}
+	switch (item->class) {
+	case LISTING_DM:
+		return disk_is_missing(list, item->dm);
+	case LISTING_SD:
+		return disk_is_missing(list, listing_dm_of(list->config, item->sd));
+	case LISTING_PLEX:
+		return plex_is_missing(list, item->plex);
+	case LISTING_VOL:
+		return volume_is_missing(list, item->vol);
+	case LISTING_DG:
+	case LISTING_CLASS_COUNT:
+		break;
+	}
+	return false;
+}
+
+const char *no_device_state(const struct listing *list, const struct listing_item *item,
+			    const char *state)
+{
+	bool detached =
+		item->class == LISTING_PLEX && item->plex->state == VX__PLEX_STATE__PLEX_IOFAIL;
+
+	return !detached && no_device(list, item) ? "NODEVICE" : state;
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxmend: the administrator says what the cluster cannot know. */
+#include "vxconfigd/cmd/tools/utilities.h"
+
+static const struct tool_option vxmend_options[] = {
+	OPTION_ROW_GROUP,
+	OPTION_ROW_DRY_RUN('n', NULL),
+	OPTION_ROW_FORCE(NULL),
+	OPTION_ROW_END,
+};
+
+static const struct tool_verb vxmend_verbs[] = {
+	{ "fix", "clean PLEX", 2, 2, GROUP_NEEDED, true, false, NULL,
+	  "it holds the data of its volume; the others are detached" },
+	VERB_ROW_END,
+};
+
+static const struct tool_example vxmend_examples[] = {
+	{ "no mirror of a volume is trusted: choose one", "vxmend -g data fix clean vol1-01" },
+	{ "the last complete one is lost for good: go on with older data", "vxmend -g data -f fix clean vol1-02" },
+	EXAMPLE_ROW_END,
+};
+
+const struct tool vxmend_tool = {
+	.name = "vxmend",
+	.purpose = "say which plex holds the data of a volume that cannot be started",
+	.option = vxmend_options,
+	.verb = vxmend_verbs,
+	.example = vxmend_examples,
+	.see_also = "vxvol(8), vxrecover(8), vxplex(8), vxintro(8)",
+};
+
+int vxmend_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_run(io, &vxmend_tool, argc, argv, NULL);
+}

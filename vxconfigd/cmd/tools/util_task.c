@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxtask: what runs in the background on all nodes, and how. */
+#include <string.h>
+#include <unistd.h>
+
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/print/print_task.h"
+#include "vxconfigd/cmd/tools/task_control.h"
+#include "vxconfigd/cmd/tools/utilities.h"
+
+#define VXTASK_INTERVAL_S 5 /* as the original */
+#define VXTASK_INTERVAL_MAX_S 86400
+
+static const struct tool_option vxtask_options[] = {
+	OPTION_ROW_GROUP,
+	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each task, also regions",
+	  "list monitor" },
+	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "also tasks that ended lately", "list monitor" },
+	{ 'w', "interval", "SECONDS", OPTION_LOCAL, NULL, "monitor: time between two looks (5)",
+	  "monitor" },
+	OPTION_ROW_QUIET("list monitor"),
+	OPTION_ROW_JSON("list monitor"),
+	OPTION_ROW_DRY_RUN('n', "pause resume set abort"),
+	OPTION_ROW_END,
+};
+
+static const struct tool_verb vxtask_verbs[] = {
+	{ "list", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	  "tasks of all nodes: resynchronisations, waiting transactions" },
+	{ "monitor", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	  "show them again and again until none is left" },
+	{ "pause", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
+	  "let a resynchronisation rest, on whatever node" },
+	{ "resume", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL, "let it go on" },
+	{ "set", "slow=MS TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, "slow",
+	  "slow it down: milliseconds between two parts; 0: as vxha.conf says" },
+	{ "abort", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
+	  "give it up: a plex is not attached, a recovery waits for vxrecover" },
+	VERB_ROW_END,
+};
+
+static const struct tool_example vxtask_examples[] = {
+	{ "a node died: how far is the recovery?", "vxtask list" },
+	{ "and how much was to be copied? (regions)", "vxtask -l -a list" },
+	{ "wait until vol1 is recovered", "vxtask monitor vol1" },
+	{ "the recovery is in the way of the application", "vxtask set slow=100 33" },
+	EXAMPLE_ROW_END,
+};
+
+const struct tool vxtask_tool = {
+	.name = "vxtask",
+	.purpose = "show and control what runs in the background",
+	.option = vxtask_options,
+	.verb = vxtask_verbs,
+	.example = vxtask_examples,
+	.see_also = "vxrecover(8), vxstat(8), vxintro(8)",
+};
+
+/* Shows the tasks of the answer; returns how many were chosen. */
+static size_t vxtask_show(const struct command *command, const Vx__Reply *reply, bool header,
+			  FILE *out)
+{
+	const Vx__Request *request = command_request(command);
+	const struct task_choice choice = {
+		.group = request->group,
+		.word = request->operand,
+		.word_count = request->n_operand,
+		.finished = command_has(command, "all"),
+	};
+	struct task_row *row;
+	size_t count = print_task_collect(reply, &choice, &row);
+
+	if (command_has(command, "json")) {
+		print_task_json(row, count, out);
+	} else if (command_has(command, "long")) {
+		print_task_long(row, count, out);
+	} else {
+		print_task_list(row, count, header, out);
+	}
+	free(row);
+	return count;
+}
+
+/* The first look is one of "list", which knows each name and number; later they may be gone. */
+static int vxtask_loop(const struct tool_io *io, const struct command *command, uint32_t interval_s)
+{
+	bool monitor = strcmp(command_request(command)->verb, "monitor") == 0;
+	bool header = !command_has(command, "quiet");
+	size_t count;
+
+	command_verb_set(command, "list");
+	do {
+		Vx__Reply *reply;
+		int exit_code = tool_ask(io, command, &reply);
+
+		count = 0;
+		if (exit_code == 0) {
+			tool_warn_silent(command, reply, io->err);
+			count = vxtask_show(command, reply, header, io->out);
+		}
+		if (reply != NULL) {
+			vx__reply__free_unpacked(reply, NULL);
+		}
+		if (exit_code != 0) {
+			return exit_code;
+		}
+		header = false;
+		command_verb_set(command, "monitor");
+		if (fflush(io->out) != 0) {
+			break;
+		}
+		if (monitor && count > 0) {
+			sleep(interval_s);
+		}
+	} while (monitor && count > 0);
+	return 0;
+}
+
+static bool vxtask_controls(const struct command *command)
+{
+	const char *verb = command_request(command)->verb;
+
+	return strcmp(verb, "list") != 0 && strcmp(verb, "monitor") != 0;
+}
+
+int vxtask_run(const struct tool_io *io, int argc, char **argv)
+{
+	struct command *command;
+	uint32_t interval_s;
+	int exit_code;
+
+	if (!tool_begin(io, &vxtask_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	if (vxtask_controls(command)) {
+		return tool_end(io, command, task_control(io, command));
+	}
+	if (command_number(command, "interval", 1, VXTASK_INTERVAL_MAX_S, VXTASK_INTERVAL_S,
+			   io->err, &interval_s) != 0) {
+		return tool_end(io, command, 2);
+	}
+	return tool_end(io, command, vxtask_loop(io, command, interval_s));
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What lies below and above a device in the kernel's stack of block devices. */
+#include "vxconfigd/disk/disk_stack.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "base/paths.h"
+#include "base/sysfs.h"
+
+#define MULTIPATH_WWIDS "/etc/multipath/wwids"
+
+/* The searches call each other down the stack; depth_left ends them. */
+/* NOLINTBEGIN(misc-no-recursion) */
+static bool stack_dir_is_own(void *depth_left, const char *dir);
+
+static bool stack_path_is_own(const char *path, int depth_left)
+{
+	size_t length = strlen(path_device_dir());
+	char dir[PATH_MAX];
+	struct stat status;
+
+	if (strncmp(path, path_device_dir(), length) == 0 && path[length] == '/') {
+		return true;
+	}
+	return stat(path, &status) == 0 &&
+	       sysfs_block_dir(S_ISBLK(status.st_mode) ? status.st_rdev : status.st_dev, dir) ==
+		       0 &&
+	       stack_dir_is_own(&depth_left, dir);
+}
+
+static bool stack_dir_is_own(void *depth_left, const char *dir)
+{
+	int left = *(const int *)depth_left - 1;
+	char below[PATH_MAX];
+
+	if (left < 0) {
+		return false;
+	}
+	if (sysfs_parent(dir, below)) {
+		return stack_dir_is_own(&left, below);
+	}
+	if (sysfs_read(dir, "loop/backing_file", below, sizeof(below))) {
+		return stack_path_is_own(below, left);
+	}
+	return sysfs_any(dir, "slaves", stack_dir_is_own, &left);
+}
+/* NOLINTEND(misc-no-recursion) */
+
+bool disk_stack_is_own(const char *path)
+{
+	return stack_path_is_own(path, VX_STACK_DEPTH_MAX);
+}
+
+static bool stack_is_multipath(void *ctx, const char *dir)
+{
+	(void)ctx;
+	return sysfs_is_multipath(dir);
+}
+
+static bool stack_multipath_is_installed(void)
+{
+	return access("/sbin/multipathd", F_OK) == 0 || access("/etc/multipath.conf", F_OK) == 0 ||
+	       access(MULTIPATH_WWIDS, F_OK) == 0;
+}
+
+struct stack_twin {
+	char dir[PATH_MAX];
+	char wwid[PATH_MAX];
+};
+
+static bool stack_is_twin(void *ctx, const char *dir)
+{
+	const struct stack_twin *twin = ctx;
+	char wwid[PATH_MAX];
+
+	return strcmp(dir, twin->dir) != 0 && sysfs_read(dir, "device/wwid", wwid, sizeof(wwid)) &&
+	       strcmp(wwid, twin->wwid) == 0;
+}
+
+/* Asks the kernel, because udev points all links of /dev/disk/by-id at one of the paths. */
+static bool stack_has_second_path(const char *dir)
+{
+	struct stack_twin twin;
+
+	return (sysfs_parent(dir, twin.dir) || realpath(dir, twin.dir) != NULL) &&
+	       sysfs_read(twin.dir, "device/wwid", twin.wwid, sizeof(twin.wwid)) &&
+	       sysfs_any(twin.dir, "subsystem", stack_is_twin, &twin);
+}
+
+enum disk_multipath disk_stack_multipath(const char *path, char *out_node)
+{
+	char dir[PATH_MAX];
+	struct stat status;
+
+	if (stat(path, &status) != 0 || !S_ISBLK(status.st_mode) ||
+	    sysfs_block_dir(status.st_rdev, dir) != 0) {
+		return MULTIPATH_NONE;
+	}
+	if (sysfs_is_multipath(dir) || sysfs_any(dir, "slaves", stack_is_multipath, NULL)) {
+		return MULTIPATH_MAP;
+	}
+	out_node[0] = '\0';
+	if (sysfs_multipath_node(dir, out_node) != -ENOENT) {
+		return MULTIPATH_PATH;
+	}
+	if (!stack_multipath_is_installed()) {
+		return MULTIPATH_NONE;
+	}
+	return stack_has_second_path(dir) ? MULTIPATH_EXPECTED : MULTIPATH_POSSIBLE;
+}
+
+/* The kernel writes "naa.600a..." where the file has "/3600a.../": the digits are the same. */
+bool disk_stack_multipath_knows(const char *udid)
+{
+	const char *dot = strchr(udid, '.');
+	FILE *file = dot != NULL ? fopen(MULTIPATH_WWIDS, "re") : NULL;
+	char digits[PATH_MAX];
+	char line[PATH_MAX];
+	bool found = false;
+
+	if (file == NULL) {
+		return false;
+	}
+	snprintf(digits, sizeof(digits), "%.*s/", (int)strcspn(dot + 1, "#"), dot + 1);
+	while (!found && fgets(line, sizeof(line), file) != NULL) {
+		found = line[0] == '/' && strstr(line, digits) != NULL;
+	}
+	fclose(file);
+	return found;
+}

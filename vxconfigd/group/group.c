@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One disk group in the daemon. */
+#include "vxconfigd/group/group.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/server/server.h"
+
+static const char *const group_state_names[] = {
+	[GROUP_NEW] = "new",
+	[GROUP_ENABLED] = "enabled",
+	[GROUP_DISABLED] = "disabled",
+};
+
+const char *group_state_name(enum group_state state)
+{
+	return group_state_names[state];
+}
+
+struct group *group_find(struct configd *configd, const char *dgid)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (!group->gone && strcmp(group->dgid, dgid) == 0) {
+			return group;
+		}
+	}
+	return NULL;
+}
+
+struct group *group_by_name(struct configd *configd, const char *name)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (!group->gone && strcmp(group->name, name) == 0) {
+			return group;
+		}
+	}
+	return NULL;
+}
+
+int group_add(struct configd *configd, const char *dgid, const char *name, struct group **out_group)
+{
+	struct group *group;
+	size_t count = 0;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		count++;
+	}
+	if (count >= VX_GROUPS_MAX || strlen(dgid) >= sizeof(group->dgid)) {
+		return -VX_E_FULL;
+	}
+	group = proto_grow(NULL, 0, sizeof(*group));
+	*group = (struct group){ .configd = configd, .state = GROUP_NEW };
+	snprintf(group->dgid, sizeof(group->dgid), "%s", dgid);
+	snprintf(group->name, sizeof(group->name), "%s", name);
+	txn_init(&group->txn);
+	TAILQ_INIT(&group->inputs);
+	TAILQ_INIT(&group->queue);
+	TAILQ_INIT(&group->sharing);
+	TAILQ_INSERT_TAIL(&configd->groups, group, next);
+	*out_group = group;
+	return 0;
+}
+
+void group_remove(struct group *group)
+{
+	group->gone = true;
+	if (group->running) {
+		return; /* txn_run.c calls again */
+	}
+	assert(TAILQ_EMPTY(&group->queue) && group->current == NULL &&
+	       TAILQ_EMPTY(&group->sharing) && TAILQ_EMPTY(&group->inputs));
+	TAILQ_REMOVE(&group->configd->groups, group, next);
+	loop_timer_cancel(&group->timer);
+	proto_free(group->config);
+	proto_free(group->pending.propose);
+	proto_free(group->pending.after);
+	proto_free(group->undecided);
+	proto_free(group->incoming);
+	gone_forget(&group->lost);
+	server_disk_look_again(group->configd);
+	group_claims_update(group->configd);
+	free(group);
+}
+
+void group_config_set(struct group *group, Vx__Config *config)
+{
+	losses_tell(group->config, config);
+	touched_add(&group->touched, group->config, config);
+	proto_free(group->config);
+	group->config = config;
+	snprintf(group->name, sizeof(group->name), "%s", config->dg->name);
+	group->state = GROUP_ENABLED;
+	group->reason[0] = '\0';
+	gone_review(group);
+}
+
+uint64_t group_hash(const struct group *group)
+{
+	return group->config != NULL ? config_hash(group->config) : 0;
+}
+
+void group_disable(struct group *group, const char *reason)
+{
+	if (group->state != GROUP_DISABLED || strcmp(group->reason, reason) != 0) {
+		log_err("dg=%s disabled: %s", group->name, reason);
+	}
+	group->state = GROUP_DISABLED;
+	snprintf(group->reason, sizeof(group->reason), "%s", reason);
+}
+
+bool group_is_shared(const struct group *group)
+{
+	return group->config == NULL || group->config->dg->shared;
+}
+
+Vx__Activation group_activation(const struct group *group)
+{
+	return group_is_shared(group)
+		       ? activation_get(&group->activation, group->configd->cluster.self)
+		       : group->config->dg->activation;
+}
+
+struct remember_call {
+	struct configd *configd;
+	void (*done)(void *ctx, int error);
+	void *ctx;
+};
+
+static void group_on_remembered(void *ctx, int error)
+{
+	struct remember_call *call = ctx;
+	struct configd *configd = call->configd;
+	bool unwritable = memory_is_unwritable(error);
+	char reason[VX_REASON_MAX];
+
+	if (unwritable && error != configd->memory_error) {
+		memory_explain(configd->memory, error, reason);
+		log_err("%s: the node goes on, but after a restart it cannot tell whether disks hold an old "
+			"configuration; repair its file system", reason);
+	}
+	configd->memory_error = error;
+	call->done(call->ctx, unwritable ? 0 : error);
+	free(call);
+}
+
+void group_remember(struct group *group, const Vx__Config *config,
+		    void (*done)(void *ctx, int error), void *ctx)
+{
+	struct remember_call *call = proto_grow(NULL, 0, sizeof(*call));
+	const char *enabled[VX_COPIES_MAX];
+	struct memory_group known = { .dgid = config->dg->dgid,
+				      .name = config->dg->name,
+				      .epoch = config->epoch,
+				      .seq = config->seq,
+				      .enabled = enabled };
+
+	for (size_t i = 0; i < config->n_dm && known.enabled_count < VX_COPIES_MAX; i++) {
+		if (config->dm[i]->nconfig) {
+			enabled[known.enabled_count++] = config->dm[i]->diskid;
+		}
+	}
+	*call = (struct remember_call){ group->configd, done, ctx };
+	memory_put(group->configd->memory, &known, group_on_remembered, call);
+}
+
+void group_config_own(struct configd *configd, Vx__Config *config, bool shared)
+{
+	config->dg->shared = shared;
+	proto_string_set(&config->dg->cluster, shared ? configd->cluster.cluster : "");
+	proto_string_set(&config->dg->host, shared ? "" : configd->host);
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Plexes on disks that have missed the last stop of their group (D25). */
+#include "vxconfigd/metadata/setback.h"
+
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/plan/plan_plex.h"
+#include "vxconfigd/metadata/record.h"
+
+static bool stamp_is_older(const struct disk_stamp *a, const struct disk_stamp *b)
+{
+	return a->epoch != b->epoch ? a->epoch < b->epoch : a->seq < b->seq;
+}
+
+/* The newest that was on all disks; zeroes if there is none. */
+static struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
+{
+	struct disk_stamp last = { 0 };
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const struct disk_stamp *stamp = stamp_of(ctx, config->dm[i]->diskid);
+
+		if (stamp != NULL && stamp->on_all && stamp_is_older(&last, stamp)) {
+			last = *stamp;
+		}
+	}
+	return last;
+}
+
+uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp)
+{
+	return stamp_is_older(stamp, &setback->last) ? setback->last.next_rid : stamp->doubt_rid;
+}
+
+static bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < setback->count; i++) {
+		if (setback->plex_rid[i] == plex->rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void setback_add_disk(struct setback *setback, const Vx__Config *config, const Vx__Dm *dm, uint64_t doubt_rid)
+{
+	for (size_t i = 0; doubt_rid > 0 && i < config->n_sd; i++) {
+		const Vx__Sd *sd = config->sd[i];
+		const Vx__Plex *plex = sd->dm_rid == dm->rid ? config_plex_rid(config, sd->plex_rid) : NULL;
+
+		if (plex != NULL && plex->vol_rid != 0 && plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
+		    sd->rid < doubt_rid && plex->attach < doubt_rid && !setback_doubts(setback, plex)) {
+			PROTO_ADD(setback->plex_rid, setback->count, plex->rid);
+			log_warning("dg=%s plex=%s may have old data: disk %s has missed a stop of the group; it was away then, "
+				    "or has been set back since",
+				    config->dg->name, plex->name, dm->name);
+		}
+	}
+}
+
+void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback)
+{
+	*out_setback = (struct setback){ .last = setback_last(config, stamp_of, ctx) };
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const struct disk_stamp *stamp = stamp_of(ctx, config->dm[i]->diskid);
+
+		if (stamp != NULL) {
+			setback_add_disk(out_setback, config, config->dm[i], setback_doubt_rid(out_setback, stamp));
+		}
+	}
+}
+
+void setback_free(struct setback *setback)
+{
+	free(setback->plex_rid);
+	*setback = (struct setback){ 0 };
+}
+
+static bool plex_is_alone(const Vx__Config *config, const Vx__Plex *plex)
+{
+	return !plex->is_log && volume_plexes(config, config_vol_rid(config, plex->vol_rid), false) == 1;
+}
+
+static void setback_apply(const struct setback *setback, Vx__Config *config, bool runs)
+{
+	if (config->next_rid < setback->last.next_rid) { /* the configuration was set back, too */
+		config->next_rid = setback->last.next_rid;
+	}
+	for (size_t i = 0; i < setback->count; i++) {
+		Vx__Plex *plex = config_plex_rid(config, setback->plex_rid[i]);
+
+		if (runs && plex->kstate == VX__KSTATE__KS_ENABLED) {
+			continue;
+		}
+		if (plex_is_alone(config, plex)) { /* there is nothing better: it counts as filled now */
+			plex->attach = config->next_rid++;
+		} else {
+			losses_detach(config, plex);
+			plex->since = 0; /* no log has kept what it lacks */
+		}
+	}
+}
+
+void setback_distrust(const struct setback *setback, Vx__Config *config)
+{
+	setback_apply(setback, config, true);
+}
+
+bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uint32_t protocol)
+{
+	struct setback setback;
+	Vx__Config *before;
+
+	setback_find(config, stamp_of, ctx, &setback);
+	if (setback.count == 0) {
+		return false;
+	}
+	before = proto_clone(config);
+	setback_apply(&setback, config, false);
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		if (!volume_is_startable(config, vol) && volume_is_startable(before, vol)) {
+			log_err("dg=%s vol=%s is not started: each of its mirrors may have old data; name the one that is to "
+				"count (vxmend -g %s fix clean PLEX), then start it",
+				config->dg->name, vol->name, config->dg->name);
+			losses_stop(config, vol);
+		}
+	}
+	for (size_t i = 0; i < setback.count; i++) { /* it was not in step until now, so no generation begins (V40) */
+		config_plex_rid(before, setback.plex_rid[i])->kstate = VX__KSTATE__KS_DISABLED;
+	}
+	config_follow(before, config, protocol);
+	proto_free(before);
+	setback_free(&setback);
+	return true;
+}

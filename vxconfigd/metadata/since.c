@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* FastResync in the records. */
+#include "vxconfigd/metadata/since.h"
+
+#include <stdlib.h>
+
+#include "base/drl_size.h"
+#include "base/limits.h"
+#include "vxconfigd/plan/plan_plex.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record_list.h"
+
+/* A log plex that vxiod uses as long as the volume is in use, with room for changes. */
+static bool log_keeps(const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	return plex->is_log && plex->vol_rid == vol->rid &&
+	       plex->state == VX__PLEX_STATE__PLEX_LOG &&
+	       plex->kstate == vol->kstate &&
+	       drl_changes_unit(drl_region_count(vol->len, vol->region_len)) != 0;
+}
+
+/* It was a mirror in use. */
+static bool plex_was_complete(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
+	const Vx__Plex *old = config_plex_rid(before, plex->rid);
+
+	return old_vol != NULL && old != NULL && old_vol->kstate == VX__KSTATE__KS_ENABLED &&
+	       old->kstate == VX__KSTATE__KS_ENABLED && plex_is_complete(old_vol, old);
+}
+
+/* Does one go on to keep what it has? */
+static bool log_stays(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *log)
+{
+	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
+	const Vx__Plex *old = config_plex_rid(before, log->rid);
+
+	return old_vol != NULL && old != NULL && log_keeps(old_vol, old) && log_keeps(vol, log);
+}
+
+/* The plex was detached: what is written from now on is what it lacks. */
+static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
+{
+	if (vol->since == 0) {
+		vol->since = config->next_rid++;
+		vol->since_epoch = config->epoch;
+	}
+	plex->since = vol->since;
+}
+
+/* What the volumes of a configuration have, in the order of its list. */
+struct since_volume {
+	bool keeps;  /* a log that goes on */
+	bool lacked; /* a plex that lacks only this generation */
+};
+
+static void since_end(Vx__Config *config, const struct since_volume *volume)
+{
+	struct record_list volumes = record_list(config, RECORD_VOL);
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (!volume[i].lacked) {
+			config->vol[i]->since = config->vol[i]->since_epoch = 0;
+		}
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		size_t index = record_list_find(volumes, plex->vol_rid);
+
+		if (index == config->n_vol || plex->since != config->vol[index]->since) {
+			plex->since = 0;
+		}
+	}
+}
+
+void since_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol)
+{
+	struct record_list volumes = record_list(after, RECORD_VOL);
+	struct since_volume *volume = record_alloc(after->n_vol, sizeof(*volume));
+
+	for (size_t i = 0; i < after->n_plex; i++) {
+		const Vx__Plex *plex = after->plex[i];
+		size_t index = record_list_find(volumes, plex->vol_rid);
+
+		if (index < after->n_vol && plex->is_log && !volume[index].keeps) {
+			volume[index].keeps = protocol >= VX_PROTOCOL_FASTRESYNC &&
+					      log_stays(before, after->vol[index], plex);
+		}
+	}
+	for (size_t i = 0; i < after->n_plex; i++) {
+		Vx__Plex *plex = after->plex[i];
+		size_t index = record_list_find(volumes, plex->vol_rid);
+
+		if (index == after->n_vol || !volume[index].keeps || plex->is_log) {
+			continue;
+		}
+		if (plex_is_complete(after->vol[index], plex)) {
+			plex->since = 0;
+		} else if (plex_was_complete(before, after->vol[index], plex)) {
+			since_begin(after, after->vol[index], plex);
+		}
+		volume[index].lacked = volume[index].lacked ||
+				       (plex->since != 0 && plex->since == after->vol[index]->since);
+	}
+	since_end(after, volume);
+	free(volume);
+}
+
+void since_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol)
+{
+	struct since_volume *volume = record_alloc(config->n_vol, sizeof(*volume));
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		volume[i].lacked = vol->since != 0 && vol->since_epoch == config->epoch &&
+				   protocol >= VX_PROTOCOL_FASTRESYNC;
+		vol->since_epoch = volume[i].lacked ? epoch : 0;
+	}
+	since_end(config, volume);
+	free(volume);
+	config->epoch = epoch;
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The configuration copies follow the disks: vxconfigd's own changes for that (D23). */
+#include "vxconfigd/monitor/copies_keep.h"
+
+#include "base/proto.h"
+#include "vxconfigd/metadata/copies_place.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/internal.h"
+
+static bool keep_is_needed(const struct group *group)
+{
+	Vx__Config *config;
+	bool changed;
+
+	if (group->config == NULL || group->gone || group->state == GROUP_DISABLED) {
+		return false;
+	}
+	if (group_is_shared(group) && !copies_place_sees_most(group->config, disk_is_seen, group->configd->disks)) {
+		return true; /* who plans it asks for a new view (D23) */
+	}
+	config = proto_clone(group->config);
+	changed = copies_place(config, disk_is_seen, group->configd->disks);
+	proto_free(config);
+	return changed;
+}
+
+void copies_keep(struct configd *configd)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (keep_is_needed(group)) {
+			internal_for_group(group, INTERNAL_COPIES);
+		}
+	}
+}
+
+static void keep_on_scanned(void *ctx)
+{
+	copies_keep(ctx);
+}
+
+void copies_keep_soon(struct configd *configd)
+{
+	disk_scan(configd->disks, keep_on_scanned, configd);
+}

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Disks that no node sees any more (V58).
+ *
+ *   suspected -> the master looks -> ... until it sees the same twice -> all nodes look -> noted -> recorded
+ *
+ * The note lasts until the transaction is done: too few copies of the configuration may be left to write it before
+ * the disks are back.
+ */
+#include "vxconfigd/monitor/gone.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/log.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/reconfig/cfg_part.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/server/server.h"
+
+bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
+{
+	for (size_t i = 0; i < paths->n_node; i++) {
+		const Vx__IodReport *report = paths->node[i]->io;
+
+		for (size_t k = 0; report != NULL && k < report->n_path; k++) {
+			if (strcmp(report->path[k]->diskid, diskid) == 0) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+/* Would anything of it be detached for the disks that are not seen? */
+static bool gone_matters(const struct group *group, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	Vx__Config *config = proto_clone(group->config);
+	bool changed = losses_distrust(config, is_seen, ctx);
+
+	proto_free(config);
+	return changed;
+}
+
+/* ---- the note ---- */
+
+bool gone_is_trusted(void *ctx, const char *diskid)
+{
+	const struct gone_note *note = ctx;
+
+	for (size_t i = 0; i < note->count; i++) {
+		if (strcmp(note->diskid[i], diskid) == 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
+void gone_forget(struct gone_note *note)
+{
+	while (note->count > 0) {
+		free(note->diskid[--note->count]);
+	}
+	free(note->diskid);
+	note->diskid = NULL;
+}
+
+void gone_review(struct group *group)
+{
+	if (group->lost.count > 0 && (group->config == NULL || !gone_matters(group, gone_is_trusted, &group->lost))) {
+		gone_forget(&group->lost);
+	}
+}
+
+static void gone_add(struct gone_note *note, const char *diskid)
+{
+	if (gone_is_trusted(note, diskid)) {
+		PROTO_ADD(note->diskid, note->count, proto_string(diskid));
+	}
+}
+
+void gone_tell(const struct group *group, Vx__GroupState *state)
+{
+	for (size_t i = 0; i < group->lost.count; i++) {
+		PROTO_ADD(state->lost, state->n_lost, proto_string(group->lost.diskid[i]));
+	}
+}
+
+void gone_hear(struct configd *configd, const Vx__CfgState *state)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		const Vx__GroupState *told = exchange_find(state, group->dgid);
+
+		if (told == NULL || told->n_lost == 0) {
+			continue;
+		}
+		for (size_t i = 0; i < told->n_lost; i++) {
+			gone_add(&group->lost, told->lost[i]);
+		}
+		gone_review(group);
+	}
+}
+
+/* The master asks for the transactions that the notes wait for. */
+static void gone_record(struct configd *configd)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (cview_is_master(&configd->cluster) && group->lost.count > 0 && !group->gone &&
+		    group->state == GROUP_ENABLED) {
+			internal_for_group(group, INTERNAL_GONE);
+		}
+	}
+}
+
+/* ---- looking ---- */
+
+/*
+ * After all disks of a group were away, they have the time of V55 to come back one by one. Every look counts for that,
+ * also on a slave, which may be the next master.
+ */
+static void gone_follow_outages(struct configd *configd)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (disk_of_group(configd->disks, group->dgid) == NULL) {
+			group->lost.not_before_ms = UINT64_MAX;
+		} else if (group->lost.not_before_ms == UINT64_MAX) {
+			group->lost.not_before_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
+		}
+	}
+}
+
+/* Who went first is not trusted: what goes after it is looked for when that is recorded. */
+static bool gone_is_looked_for(const struct group *group)
+{
+	return !group->gone && group->lost.count == 0 && clock_ms() >= group->lost.not_before_ms &&
+	       group_misses_disk(group) && gone_matters(group, disk_is_seen_or_hangs, group->configd->disks);
+}
+
+static void gone_note(struct group *group, const Vx__Reply *paths)
+{
+	for (size_t i = 0; i < group->config->n_dm; i++) {
+		const char *diskid = group->config->dm[i]->diskid;
+
+		if (!disk_is_seen_or_hangs(group->configd->disks, diskid) && !gone_is_reached(paths, diskid)) {
+			gone_add(&group->lost, diskid);
+		}
+	}
+	gone_review(group);
+	if (group->lost.count > 0) {
+		log_warning("dg=%s no node sees %zu of its disks: the mirrors on them are to be detached", group->name,
+			    group->lost.count);
+	}
+}
+
+static void gone_on_paths(void *ctx, const Vx__Reply *paths)
+{
+	struct configd *configd = ctx;
+	struct group *group;
+	bool answered = paths->n_node > 0;
+
+	for (size_t i = 0; i < paths->n_node; i++) { /* who did not may need the disk */
+		answered = answered && paths->node[i]->io != NULL;
+	}
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (answered && gone_is_looked_for(group)) {
+			gone_note(group, paths);
+		}
+	}
+	gone_record(configd);
+}
+
+static size_t gone_count_seen(const struct disk_set *disks)
+{
+	size_t seen = 0;
+
+	for (size_t i = 0; i < disk_count(disks); i++) {
+		seen += disk_at(disks, i)->error == 0;
+	}
+	return seen;
+}
+
+static void gone_on_time(void *ctx);
+
+static void gone_on_scanned(void *ctx)
+{
+	struct configd *configd = ctx;
+	struct gone *gone = &configd->gone;
+	size_t seen = gone_count_seen(configd->disks);
+	struct group *group;
+	bool matters = false;
+
+	gone_follow_outages(configd);
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		matters = matters || gone_is_looked_for(group);
+	}
+	if (matters && seen != gone->seen) {
+		gone->seen = seen;
+		loop_timer_set(configd->loop, &gone->timer, VX_GONE_MS, gone_on_time, configd);
+		return;
+	}
+	gone->seen = 0;
+	gone->looking = false;
+	if (matters && cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
+		server_paths_internal(configd, gone_on_paths, configd);
+	}
+}
+
+static void gone_on_time(void *ctx)
+{
+	struct configd *configd = ctx;
+
+	disk_scan(configd->disks, gone_on_scanned, configd);
+}
+
+/* One look at a time, and only the master's. */
+static bool gone_begin_look(struct configd *configd)
+{
+	if (configd->gone.looking || !cview_is_master(&configd->cluster)) {
+		return false;
+	}
+	configd->gone.looking = true;
+	return true;
+}
+
+void gone_looked(struct configd *configd)
+{
+	gone_follow_outages(configd);
+	gone_record(configd);
+	if (gone_begin_look(configd)) {
+		gone_on_scanned(configd);
+	}
+}
+
+void gone_suspect(struct configd *configd)
+{
+	if (gone_begin_look(configd)) {
+		loop_timer_set(configd->loop, &configd->gone.timer, 0, gone_on_time, configd);
+	}
+}

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What vxiod tells: a change is needed, and the master makes it. */
+#include "vxconfigd/monitor/iod_events.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/server/server.h"
+
+/* A vxiod that did not take it tells of its trouble again. */
+static void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
+{
+	(void)ctx;
+	(void)answer;
+	if (error != 0) {
+		log_warning("vxiod: %s", reason);
+	}
+}
+
+void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid)
+{
+	Vx__IodLocal local = VX__IOD_LOCAL__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	local.dgid = (char *)(uintptr_t)dgid;
+	local.vol_rid = vol_rid;
+	msg.body_case = VX__IPC__BODY_IOD_LOCAL;
+	msg.iod_local = &local;
+	iod_call(configd->iod, &msg, event_on_told, NULL);
+}
+
+static void on_synced(void *ctx, const Vx__IodSynced *event)
+{
+	if (event->verified != 0) {
+		internal_for_volume(ctx, INTERNAL_VERIFIED, event->dgid, event->vol_rid, &event->verified, 1);
+		return;
+	}
+	log_info("dgid=%s vol=%" PRIu64 " synchronised: %" PRIu64 " of %" PRIu64 " regions",
+		 event->dgid, event->vol_rid, event->regions, event->all_regions);
+	internal_for_volume(ctx, INTERNAL_SYNCED, event->dgid, event->vol_rid, event->attach, event->n_attach);
+}
+
+/* It may be one block, or all disks of a group that nobody changes: then the master finds that most copies are gone. */
+static void event_look(struct configd *configd, const char *dgid, uint64_t vol_rid, uint64_t plex_rid)
+{
+	uint64_t now_ms = clock_ms();
+
+	if (configd->looked_ms == 0 || now_ms - configd->looked_ms >= VX_LOOKOUT_MS) {
+		configd->looked_ms = now_ms;
+		internal_for_volume(configd, INTERNAL_COPIES, dgid, vol_rid, &plex_rid, 1);
+	}
+}
+
+/* ---- a log plex cannot be written ---- */
+
+struct log_failed {
+	struct configd *configd;
+	char dgid[DISK_ID_SIZE];
+	uint64_t vol_rid, plex_rid;
+	size_t waiting; /* for so many plexes with data */
+	bool reaches;	/* one of them */
+};
+
+/* Blind for all of the volume, it may not take the log from the others (V37). */
+static void log_failed_look(struct log_failed *failed)
+{
+	if (--failed->waiting > 0) {
+		return;
+	}
+	if (failed->reaches) {
+		internal_for_volume(failed->configd, INTERNAL_PLEXERROR, failed->dgid, failed->vol_rid,
+				    &failed->plex_rid, 1);
+	} else {
+		log_warning("dgid=%s vol=%" PRIu64 ": this node reaches neither its log nor its data: "
+			    "writes of this node fail, the log stays", failed->dgid, failed->vol_rid);
+		iod_fail_writes(failed->configd, failed->dgid, failed->vol_rid);
+		event_look(failed->configd, failed->dgid, failed->vol_rid, failed->plex_rid);
+	}
+	free(failed);
+}
+
+static void log_failed_probed(void *ctx, int error, const char *diskid, const char *reason)
+{
+	struct log_failed *failed = ctx;
+
+	(void)diskid;
+	(void)reason;
+	failed->reaches = failed->reaches || error == 0;
+	log_failed_look(failed);
+}
+
+static void event_log_failed(struct configd *configd, const Vx__Config *config, const Vx__IodPlexError *event)
+{
+	struct log_failed *failed = proto_grow(NULL, 0, sizeof(*failed));
+
+	*failed = (struct log_failed){ .configd = configd, .vol_rid = event->vol_rid, .plex_rid = event->plex_rid, .waiting = 1 };
+	snprintf(failed->dgid, sizeof(failed->dgid), "%s", event->dgid);
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const char *diskid[VX_DISKS_MAX];
+
+		if (plex->vol_rid == event->vol_rid && !plex->is_log &&
+		    plex->kstate == VX__KSTATE__KS_ENABLED) {
+			failed->waiting++;
+			disk_probe(configd->disks, diskid,
+				   detach_policy_disks(config, plex->rid, diskid), log_failed_probed, failed);
+		}
+	}
+	log_failed_look(failed);
+}
+
+static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
+{
+	struct configd *configd = ctx;
+	const struct group *group = group_find(configd, event->dgid);
+	const Vx__Plex *plex = group != NULL && group->config != NULL
+				       ? config_plex_rid(group->config, event->plex_rid)
+				       : NULL;
+
+	log_err("dgid=%s vol=%" PRIu64 " plex=%" PRIu64 " %s at %" PRIu64 ": %s", event->dgid,
+		event->vol_rid, event->plex_rid, event->write ? "write error" : "I/O error", event->offset,
+		vx_strerror(event->error));
+	if (!event->write) {
+		event_look(configd, event->dgid, event->vol_rid, event->plex_rid);
+		return;
+	}
+	detach_policy_note(&configd->lost, event->plex_rid, clock_ms());
+	if (plex != NULL && plex->is_log) {
+		event_log_failed(configd, group->config, event);
+	} else {
+		internal_for_volume(configd, INTERNAL_PLEXERROR, event->dgid, event->vol_rid, &event->plex_rid, 1);
+	}
+}
+
+/* ---- all disks are away from all nodes (V55) ---- */
+
+/* A node that did not answer sees nothing: to wait does less harm than to fail. */
+static void outage_judge(struct configd *configd, const Vx__Config *config, const Vx__Reply *paths)
+{
+	Vx__IodOutage outage = VX__IOD_OUTAGE__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (gone_is_reached(paths, config->dm[i]->diskid)) {
+			return;
+		}
+	}
+	if (clock_ms() - configd->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
+		configd->outage_told_ms = clock_ms();
+		log_warning("dg=%s: no node sees any of its disks: I/O waits for them (outage_wait_s)",
+			    config->dg->name);
+	}
+	outage.dgid = config->dg->dgid;
+	msg.body_case = VX__IPC__BODY_IOD_OUTAGE;
+	msg.iod_outage = &outage;
+	iod_call(configd->iod, &msg, event_on_told, NULL);
+}
+
+static void outage_on_paths(void *ctx, const Vx__Reply *paths)
+{
+	struct configd *configd = ctx;
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (!group->gone && group->config != NULL) {
+			outage_judge(configd, group->config, paths);
+		}
+	}
+}
+
+/* One question is for all groups. The next does not wait for its answers: a new view may have cut them off. */
+static void on_stranded(void *ctx)
+{
+	struct configd *configd = ctx;
+
+	if (configd->cluster.open && clock_ms() >= configd->outage_next_ms) {
+		configd->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
+		server_paths_internal(configd, outage_on_paths, configd);
+	}
+}
+
+const struct iod_ops iod_events = { .synced = on_synced,
+				    .plex_error = on_plex_error,
+				    .stranded = on_stranded };

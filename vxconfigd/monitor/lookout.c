@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Each node scans its disks periodically while a group is imported (T14, D27):
+ *
+ *   vxiod of this node runs without them, or had them somewhere else -> it is told where they are
+ *   a group is disabled, and this node sees more than before          -> it asks for a new view
+ *   a group is disabled, and another member sees more than the master -> the master asks for that one (sight.h)
+ *   the master before is gone, and a member sees more than the new one -> the same
+ *   a group has fewer copies of its configuration than it wants       -> the master places them anew (D23)
+ *   the master does not see most copies of a group any more           -> it asks for a new view (D23)
+ *   the master does not see a disk any more                           -> it may be gone for all (gone.h)
+ */
+#include "vxconfigd/monitor/lookout.h"
+
+#include <string.h>
+
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/monitor/copies_keep.h"
+#include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/sight.h"
+
+static bool lookout_knows(const struct configd *configd, const char *diskid)
+{
+	for (size_t i = 0; i < configd->noted_disks; i++) {
+		if (strcmp(configd->noted_disk[i], diskid) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Is there a disk that was not seen when they were looked at last? */
+static bool lookout_finds(const struct configd *configd)
+{
+	for (size_t i = 0; i < disk_count(configd->disks); i++) {
+		const struct disk *disk = disk_at(configd->disks, i);
+
+		if (disk->error == 0 && !lookout_knows(configd, disk->label.diskid)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void lookout_note(struct configd *configd)
+{
+	size_t count = disk_count(configd->disks);
+
+	configd->noted_disk = proto_grow(configd->noted_disk, count, sizeof(configd->noted_disk[0]));
+	configd->noted_disks = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct disk *disk = disk_at(configd->disks, i);
+
+		if (disk->error == 0) {
+			memcpy(configd->noted_disk[configd->noted_disks++], disk->label.diskid, DISK_ID_SIZE);
+		}
+	}
+}
+
+static void lookout_tell(struct configd *configd)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		group_find_disks(group);
+	}
+	group_claims_update(configd);
+	disk_access_report(configd);
+	lookout_note(configd);
+}
+
+/* more: disks were found that were not seen before. */
+static void lookout_decide(struct configd *configd, bool more)
+{
+	const struct group *group;
+	bool disabled = false;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		disabled = disabled || (!group->gone && group->state == GROUP_DISABLED);
+	}
+	gone_looked(configd);
+	if (more && disabled && configd->cluster.settled) {
+		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
+	}
+	if (cview_is_master(&configd->cluster)) {
+		copies_keep(configd);
+	}
+}
+
+/* A reconfiguration looks for itself, and what it decides is by that look: what is seen meanwhile is found again. */
+static bool lookout_waits(const struct configd *configd)
+{
+	return configd->cluster.member && !cview_is_settled(&configd->cluster);
+}
+
+void lookout_use(struct configd *configd)
+{
+	if (lookout_waits(configd)) {
+		return;
+	}
+	lookout_tell(configd);
+	lookout_decide(configd, true);
+}
+
+static void lookout_on_scanned(void *ctx)
+{
+	struct configd *configd = ctx;
+	bool more = lookout_finds(configd);
+
+	if (lookout_waits(configd)) {
+		return;
+	}
+	lookout_tell(configd);
+	lookout_decide(configd, more);
+}
+
+static void lookout_on_time(void *ctx);
+
+static void lookout_in(struct configd *configd, uint32_t ms)
+{
+	loop_timer_set(configd->loop, &configd->lookout_timer, ms, lookout_on_time, configd);
+}
+
+static void lookout_on_time(void *ctx)
+{
+	struct configd *configd = ctx;
+	bool waits = lookout_waits(configd), asked = !waits && sight_prefer(configd);
+
+	if (!waits && !asked && !TAILQ_EMPTY(&configd->groups)) {
+		disk_scan(configd->disks, lookout_on_scanned, configd);
+	}
+	lookout_in(configd, asked ? VX_SIGHT_AGAIN_MS : VX_LOOKOUT_MS);
+}
+
+void lookout_start(struct configd *configd)
+{
+	lookout_in(configd, VX_LOOKOUT_MS);
+}
+
+void lookout_soon(struct configd *configd)
+{
+	lookout_in(configd, VX_LOOKOUT_SOON_MS);
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which member sees the disks of the groups. */
+#include "vxconfigd/monitor/sight.h"
+
+#include "vxconfigd/reconfig/cfg_part.h"
+#include "vxconfigd/group/group.h"
+
+/* How many disks of the group the member sees. */
+static uint32_t sight_of(const struct peer *peer, const char *dgid)
+{
+	const Vx__GroupState *group = peer->state != NULL ? exchange_find(peer->state, dgid) : NULL;
+
+	return group != NULL ? group->seen : 0;
+}
+
+static bool sight_is_better(const struct configd *configd, const struct peer *one, const struct peer *other)
+{
+	const struct group *group;
+	bool heir = clock_ms() < configd->cluster.heir_until_ms, gains = false;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		uint32_t now = sight_of(one, group->dgid), then = sight_of(other, group->dgid);
+
+		if (group->gone || !group_is_shared(group)) {
+			continue;
+		}
+		if (then < now) {
+			return false;
+		}
+		gains = gains || (then > now && (heir || group->state == GROUP_DISABLED));
+	}
+	return gains;
+}
+
+/* own if nobody sees more. */
+static const struct peer *sight_best(const struct configd *configd, const struct peer *own, uint32_t except)
+{
+	const struct peer *best = own;
+
+	for (size_t i = 0; i < configd->cluster.peer_count; i++) {
+		const struct peer *peer = &configd->cluster.peer[i];
+
+		if (peer->nodeid != except && peer->ready && sight_is_better(configd, best, peer)) {
+			best = peer;
+		}
+	}
+	return best;
+}
+
+bool sight_prefer(struct configd *configd)
+{
+	struct cview *cluster = &configd->cluster;
+	const struct peer *own = cview_peer(cluster, cluster->self), *best;
+
+	if (!cview_is_master(cluster) || !cview_is_settled(cluster) || own == NULL) {
+		return false;
+	}
+	best = sight_best(configd, own, configd->asked_master); /* who was asked for last may be leaving */
+	if (best == own) {
+		best = sight_best(configd, own, 0);
+	}
+	configd->asked_master = best->nodeid;
+	if (best != own) {
+		clust_ask_master(configd->clust, cview_name(cluster, best->nodeid));
+	}
+	return best != own;
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a transaction needs of the volumes that it suspends. */
+#include "vxconfigd/protocol/quiesce.h"
+
+#include <stdbool.h>
+#include <stdlib.h>
+
+#include "base/proto.h"
+#include "vxconfigd/metadata/record.h"
+
+/* Does vxiod mark in a log what it writes? */
+static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex->vol_rid == vol->rid && plex->is_log && plex->state == VX__PLEX_STATE__PLEX_LOG &&
+		    plex->kstate == VX__KSTATE__KS_ENABLED) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Would a write that lands late do no harm? It keeps all its space, and nothing of it that was detached comes back. */
+static bool volume_bears_late_writes(const Vx__Config *before, const Vx__Config *after, uint64_t rid)
+{
+	const Vx__Vol *was = config_vol_rid(before, rid), *is = config_vol_rid(after, rid);
+	bool bears = was != NULL && is != NULL && is->len == was->len;
+
+	for (size_t i = 0; bears && i < before->n_plex; i++) {
+		const Vx__Plex *old = before->plex[i];
+
+		if (old->vol_rid == rid) {
+			const Vx__Plex *plex = config_plex_rid(after, old->rid);
+
+			bears = plex != NULL && plex->vol_rid == rid &&
+				(plex->kstate == old->kstate || plex->kstate == VX__KSTATE__KS_DETACHED);
+		}
+	}
+	return bears;
+}
+
+void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
+{
+	for (size_t i = 0; i < suspend->n_vol_rid; i++) {
+		const Vx__Vol *was = config_vol_rid(before, suspend->vol_rid[i]);
+		const Vx__Vol *is = config_vol_rid(after, suspend->vol_rid[i]);
+
+		if (!volume_bears_late_writes(before, after, suspend->vol_rid[i])) {
+			PROTO_ADD(suspend->settled_rid, suspend->n_settled_rid, suspend->vol_rid[i]);
+		}
+		if (was == NULL || is == NULL) {
+			continue;
+		}
+		if (is->state == VX__VOL_STATE__VOL_CLEAN && was->state != VX__VOL_STATE__VOL_CLEAN) {
+			PROTO_ADD(suspend->clean_rid, suspend->n_clean_rid, is->rid);
+		}
+		if (is->exclusive && !was->exclusive) {
+			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, is->rid);
+		}
+		if (volume_is_logged(after, is) && !volume_is_logged(before, was)) {
+			PROTO_ADD(suspend->logged_rid, suspend->n_logged_rid, is->rid);
+		}
+	}
+}
+
+void quiesce_needs_free(Vx__IodSuspend *suspend)
+{
+	free(suspend->clean_rid);
+	free(suspend->closed_rid);
+	free(suspend->logged_rid);
+	free(suspend->settled_rid);
+}

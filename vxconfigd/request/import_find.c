@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Finds the disk group that vxdg import means. */
+#include "vxconfigd/request/import_find.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "vxconfigd/api/messages.h"
+#include "vxconfigd/metadata/record.h"
+
+#define import_say(req, name, ...) \
+	message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
+
+const char *import_new_name(const Vx__Request *request)
+{
+	for (size_t i = 0; i < request->n_flag; i++) {
+		if (strncmp(request->flag[i], "n=", 2) == 0) {
+			return request->flag[i] + 2;
+		}
+	}
+	return NULL;
+}
+
+bool import_needs_identity(const Vx__Request *request)
+{
+	return import_new_name(request) != NULL || request_has_flag(request, "o:useclonedev=on");
+}
+
+struct group *import_group(struct configd *configd, const Vx__Request *request)
+{
+	const char *word = plan_group(request);
+
+	if (word == NULL || import_new_name(request) != NULL) {
+		return NULL;
+	}
+
+	struct group *group = group_by_name(configd, word);
+
+	return group != NULL ? group : group_find(configd, word);
+}
+
+/* Returns the label of a device that is a disk, or a copy if that is wanted, in some group. */
+static const struct disk_label *import_label(const struct disk *disk, bool copies)
+{
+	bool wanted = !disk->duplicate && disk->error == (copies ? -VX_E_COPY : 0);
+
+	return wanted && disk->read_label.dgid[0] != '\0' ? &disk->read_label : NULL;
+}
+
+static int import_check_options(struct request *req)
+{
+	const Vx__Request *request = req->request;
+	const char *name = import_new_name(request);
+
+	for (size_t i = 0; i < request->n_flag; i++) {
+		const char *flag = request->flag[i];
+
+		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
+		    strcmp(flag, "o:useclonedev=off") != 0) {
+			return import_say(req, ATTR_UNKNOWN, flag + 2, "useclonedev=on|off");
+		}
+	}
+	if (name != NULL && !record_name_valid(name)) {
+		return import_say(req, NAME_INVALID, name);
+	}
+	return 0;
+}
+
+static int import_not_found(struct request *req, bool copies)
+{
+	const struct disk_set *disks = req->configd->disks;
+	const char *word = plan_group(req->request);
+	const char *node = req->configd->cluster.node;
+
+	for (size_t i = 0; i < disk_count(disks); i++) {
+		const struct disk *disk = disk_at(disks, i);
+		const struct disk_label *label = import_label(disk, disk->error != 0);
+
+		if (label == NULL ||
+		    (strcmp(label->group, word) != 0 && strcmp(label->dgid, word) != 0)) {
+			continue;
+		}
+		if (group_find(req->configd, label->dgid) != NULL) {
+			return import_say(req, GROUP_IMPORTED,
+					  group_find(req->configd, label->dgid)->name);
+		}
+		if (copies) {
+			return import_say(req, IMPORT_FAILED, word,
+					  "no device is a copy of one of its disks: import it "
+					  "without -o useclonedev=on");
+		}
+		return import_say(req, IMPORT_COPIES, word, node, disk->device, disk->reason, word);
+	}
+	return import_say(req, GROUP_NOT_FOUND, word, node);
+}
+
+/* A disk that was away while its group got a new name has the old one, and does not count. */
+static int import_find_id(struct request *req, bool copies, struct import_target *target)
+{
+	const struct disk_set *disks = req->configd->disks;
+	const char *word = plan_group(req->request);
+
+	for (size_t i = 0; i < disk_count(disks); i++) {
+		const struct disk_label *label = import_label(disk_at(disks, i), copies);
+
+		if (label == NULL || group_find(req->configd, label->dgid) != NULL ||
+		    (strcmp(label->group, word) != 0 && strcmp(label->dgid, word) != 0)) {
+			continue;
+		}
+		if (target->dgid[0] != '\0' && strcmp(target->dgid, label->dgid) != 0) {
+			return import_say(req, GROUP_TWICE, word, target->dgid, label->dgid);
+		}
+		snprintf(target->dgid, sizeof(target->dgid), "%s", label->dgid);
+	}
+	return target->dgid[0] != '\0' ? 0 : import_not_found(req, copies);
+}
+
+/* Only its owner may import a group, unless -C says that the owner does not use it any more. */
+static int import_check_owner(struct request *req, const struct disk_label *label)
+{
+	const struct configd *configd = req->configd;
+	char owner[VX_REASON_MAX];
+
+	if (request_has_flag(req->request, "C")) {
+		return 0;
+	}
+	if (label->cluster[0] != '\0' && strcmp(label->cluster, configd->cluster.cluster) != 0) {
+		snprintf(owner, sizeof(owner), "cluster %s", label->cluster);
+	} else if (label->host[0] != '\0' && strcmp(label->host, configd->host) != 0) {
+		snprintf(owner, sizeof(owner), "host %s", label->host);
+	} else {
+		return 0;
+	}
+	return import_say(req, GROUP_OWNED, label->group, owner);
+}
+
+/* The copies of a group must be one set, and none of the disks themselves may be there. */
+static int import_add_copy(struct request *req, const struct disk *copy,
+			   struct import_target *target)
+{
+	const struct disk *disk = disk_of_group(req->configd->disks, target->dgid);
+	const char *word = plan_group(req->request);
+
+	if (disk != NULL) {
+		return import_say(req, IMPORT_MIXED, word, disk->device, copy->device);
+	}
+	for (size_t i = 0; i < target->copy_count; i++) {
+		if (strcmp(target->copy[i]->read_label.diskid, copy->read_label.diskid) == 0) {
+			return import_say(req, IMPORT_TWO_COPIES, word, target->copy[i]->device,
+					  copy->device, copy->read_label.media);
+		}
+	}
+	if (target->copy_count == VX_DISKS_MAX) {
+		return import_say(req, LIMIT, word, VX_DISKS_MAX, "disks");
+	}
+	target->copy[target->copy_count++] = copy;
+	return 0;
+}
+
+int import_find(struct request *req, bool copies, struct import_target *out_target)
+{
+	const struct configd *configd = req->configd;
+	int rc = import_check_options(req);
+
+	memset(out_target, 0, sizeof(*out_target));
+	rc = rc != 0 ? rc : import_find_id(req, copies, out_target);
+	out_target->by_name = strcmp(out_target->dgid, plan_group(req->request)) != 0 &&
+			      import_new_name(req->request) == NULL;
+	for (size_t i = 0; rc == 0 && i < disk_count(configd->disks); i++) {
+		const struct disk *disk = disk_at(configd->disks, i);
+		const struct disk_label *label = import_label(disk, copies);
+
+		if (label == NULL || strcmp(label->dgid, out_target->dgid) != 0) {
+			continue;
+		}
+		out_target->ours |= strcmp(label->cluster, configd->cluster.cluster) == 0;
+		rc = import_check_owner(req, label);
+		rc = rc != 0 || !copies ? rc : import_add_copy(req, disk, out_target);
+	}
+	return rc;
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the disk group that vxdg import means, among the labels of the last scan (D30, D26). */
+#ifndef VX_VXCONFIGD_IMPORT_FIND_H
+#define VX_VXCONFIGD_IMPORT_FIND_H
+
+#include "vxconfigd/request/request_queue.h"
+
+struct import_target {
+	char dgid[DISK_ID_SIZE];
+	bool by_name; /* the request gives no id, and no new name */
+	bool ours;    /* a label says that this cluster owns the group */
+	/* -o useclonedev=on: the copies to promote first. The next scan voids the pointers. */
+	const struct disk *copy[VX_DISKS_MAX];
+	size_t copy_count;
+};
+
+/* Returns the new name of -n, or NULL. */
+const char *import_new_name(const Vx__Request *request);
+
+/* Returns true if the request has an option that a master of an older release would ignore. */
+bool import_needs_identity(const Vx__Request *request);
+
+/* Returns the imported group that is in the way of the request, or that it retries; or NULL. */
+struct group *import_group(struct configd *configd, const Vx__Request *request);
+
+/*
+ * Returns 0, or the error of the message that it added to req->reply. With copies it looks for
+ * copies of a group's disks, and otherwise for the disks themselves.
+ */
+int import_find(struct request *req, bool copies, struct import_target *out_target);
+
+#endif

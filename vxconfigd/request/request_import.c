@@ -1,0 +1,358 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxdg import: the group is found on the disks by its name or id, read, and proposed as it is there. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
+#include "vxconfigd/api/author.h"
+#include "vxconfigd/metadata/copies_place.h"
+#include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/request/import_find.h"
+#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/api/messages.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/request/request_queue.h"
+#include "vxconfigd/metadata/setback.h"
+#include "vxconfigd/group/shelf.h"
+#include "vxconfigd/metadata/since.h"
+#include "vxconfigd/reconfig/cfg_steps.h"
+
+struct import {
+	struct request *req;
+	void (*done)(struct request *req, int error);
+	struct import_target target;
+};
+
+static const char *import_tool(const struct import *import)
+{
+	return import->req->request->tool;
+}
+
+static void import_end(struct import *import, int error)
+{
+	import->done(import->req, error);
+	free(import);
+}
+
+/* Every node must see what this one sees. */
+static void import_need_disks(struct configd *configd, const Vx__Config *config,
+			      Vx__Propose *propose)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (disk_is_seen(configd->disks, config->dm[i]->diskid)) {
+			PROTO_ADD(propose->need_disk, propose->n_need_disk,
+				  proto_string(config->dm[i]->diskid));
+		}
+	}
+}
+
+/* Without -f all disks must be there. */
+static int import_check_disks(struct import *import, const Vx__Config *config)
+{
+	struct request *req = import->req;
+	char reason[VX_REASON_MAX];
+
+	for (size_t i = 0; i < config->n_dm && !request_has_flag(req->request, "f"); i++) {
+		const Vx__Dm *dm = config->dm[i];
+
+		if (!disk_is_seen(req->configd->disks, dm->diskid)) {
+			snprintf(reason, sizeof(reason),
+				 "node %s does not see disk %s (%s); -f imports it without, and "
+				 "detaches what is on it",
+				 req->configd->cluster.node, dm->name, dm->diskid);
+			return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
+					   config->dg->name, reason);
+		}
+	}
+	return 0;
+}
+
+/* The contents as they will be once they are in force. */
+static int import_propose(struct import *import, Vx__Config *config)
+{
+	struct request *req = import->req;
+	struct configd *configd = req->configd;
+	Vx__Propose *propose = PROTO_NEW(vx__propose, Vx__Propose);
+	Vx__Config *found = proto_clone(config);
+
+	req->propose = propose;
+	propose->txid.data = proto_grow(NULL, 0, ID_BYTES);
+	propose->txid.len = ID_BYTES;
+	memcpy(propose->txid.data, req->request->txid.data, ID_BYTES);
+	propose->attempt = req->attempt;
+	propose->kind = VX__TXN_KIND__TXN_IMPORT;
+	propose->nodeid = req->nodeid;
+	propose->dry_run = request_has_flag(req->request, "dry-run");
+	propose->forced = request_has_flag(req->request, "f");
+	propose->by_name = import->target.by_name;
+	proto_string_set(&config->dg->name, req->group->name);
+	proto_string_set(&propose->dgid, config->dg->dgid);
+	proto_string_set(&propose->group, config->dg->name);
+	propose->author = author_new(req->request, cview_name(&configd->cluster, req->nodeid));
+	propose->base_epoch = config->epoch;
+	propose->base_seq = config->seq;
+	if (propose->forced) {
+		copies_place_drop(config, disk_is_seen, configd->disks);
+	}
+	setback_open(config, disk_stamp_of, configd->disks, configd->cluster.view->protocol);
+	losses_leave_out(config, disk_is_seen, configd->disks, false);
+	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
+	losses_tell(found, config);
+	propose->delta = config_diff(found, config);
+	proto_free(found);
+	import_need_disks(configd, config, propose);
+	group_config_own(configd, config, true);
+	config->epoch = cview_epoch(&configd->cluster);
+	config->seq++;
+	propose->hash = config_hash(config);
+	config_outcome_add(config, propose->txid.data, true, propose->author);
+	propose->config = proto_clone(config);
+	if (vx__propose__get_packed_size(propose) > VX_CPG_MSG_MAX - 64) {
+		proto_free(propose->config); /* the members read it from the disks */
+		propose->config = NULL;
+	}
+	return 0;
+}
+
+/* T17: the disks came after the survey of this view. The next one sees them, and waits for the proof. */
+static int import_check_proof(struct import *import, const struct copies_found *found)
+{
+	struct request *req = import->req;
+	struct configd *configd = req->configd;
+	const Vx__Member *life = cview_unproven(configd->cluster.view, found);
+	char reason[VX_REASON_MAX];
+
+	if (life == NULL || !import->target.ours) {
+		return 0;
+	}
+	if (req->view_asked || request_has_flag(req->request, "dry-run")) {
+		snprintf(reason, sizeof(reason), UNPROVEN_TEXT "%s", life->name,
+			 req->view_asked
+				 ? ": try again"
+				 : "; an import makes a new view, which waits for its fencing");
+		return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
+				   found->config->dg->name, reason);
+	}
+	snprintf(reason, sizeof(reason), "disk group %s: " UNPROVEN_TEXT, found->config->dg->name,
+		 life->name);
+	req->view_asked = true;
+	configd->cluster.wait_view = true;
+	clust_ask_view(configd->clust, reason);
+	return -VX_E_AGAIN;
+}
+
+/* A view claims the copies of each group of this cluster, also of one that it leaves out for its name (D30). */
+static bool import_needs_epoch(const struct import *import, const struct copies_found *found)
+{
+	uint64_t epoch = cview_epoch(&import->req->configd->cluster);
+	bool claimed = import->target.ours && found->claimed == epoch && found->config->epoch < epoch;
+
+	return found->max_epoch > epoch || (found->max_epoch == epoch && !claimed);
+}
+
+static void import_on_read(void *ctx, struct copies_found *found)
+{
+	struct import *import = ctx;
+	struct request *req = import->req;
+	struct configd *configd = req->configd;
+	const char *name = import_new_name(req->request);
+	int rc = 0;
+
+	name = name == NULL && found->config != NULL ? found->config->dg->name : name;
+	if (found->config == NULL || (found->error != 0 && !request_has_flag(req->request, "f"))) {
+		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
+				 plan_group(req->request),
+				 found->reason[0] != '\0' ? found->reason
+							  : "its disks hold no configuration");
+	} else if (group_find(configd, import->target.dgid) != NULL) {
+		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request));
+	} else if (group_by_name(configd, name) != NULL) {
+		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
+	} else if (import_check_disks(import, found->config) != 0) {
+		rc = -VX_E_NODISK;
+	} else if ((rc = import_check_proof(import, found)) != 0) {
+		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
+	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {
+		/* it comes from a cluster that counted further: a view with a higher epoch is
+		 * needed (R5) */
+		configd->epoch_floor = found->max_epoch;
+		configd->cluster.wait_view = true;
+		clust_ask_view(configd->clust, "a disk group with a higher epoch is imported");
+		rc = -VX_E_AGAIN;
+	} else {
+		struct group *group;
+
+		rc = group_add(configd, found->config->dg->dgid, name, &group);
+		if (rc != 0) {
+			message_add(req->reply, import_tool(import), MSG_LIMIT,
+				    plan_group(req->request), VX_GROUPS_MAX, "disk groups");
+		} else {
+			req->group = group;
+			steps_open_group(group);
+			rc = import_propose(import, found->config);
+		}
+	}
+	import_end(import, rc);
+}
+
+static void import_on_scanned(void *ctx);
+
+static void import_on_promoted(void *ctx, int error, const char *reason)
+{
+	struct import *import = ctx;
+	struct request *req = import->req;
+
+	if (error != 0) {
+		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
+					       plan_group(req->request), reason));
+		return;
+	}
+	req->promoted = true;
+	disk_scan(req->configd->disks, import_on_scanned, import);
+}
+
+/* D26: the copies become the disks of the group, whatever becomes of the import. */
+static void import_promote(struct import *import)
+{
+	const struct import_target *target = &import->target;
+	struct request *req = import->req;
+
+	if (request_has_flag(req->request, "dry-run")) {
+		for (size_t i = 0; i < target->copy_count; i++) {
+			char text[VX_REASON_MAX];
+
+			snprintf(text, sizeof(text), "update  device %.200s (%s) becomes disk %s", target->copy[i]->device,
+				 target->copy[i]->udid, target->copy[i]->read_label.media);
+			PROTO_ADD(req->reply->line, req->reply->n_line, proto_string(text));
+		}
+		import_end(import, 0);
+		return;
+	}
+	log_warning("dg=%s %zu copies replace its disks", plan_group(req->request), target->copy_count);
+	disk_promote(req->configd->disks, target->copy, target->copy_count, import_on_promoted, import);
+}
+
+static void import_on_scanned(void *ctx)
+{
+	struct import *import = ctx;
+	struct request *req = import->req;
+	struct copies *copies;
+	bool promotes = request_has_flag(req->request, "o:useclonedev=on") && !req->promoted;
+	int rc = req->configd->cluster.member ? import_find(req, promotes, &import->target) : -VX_E_NOTMEMBER;
+
+	if (rc != 0) {
+		import_end(import, rc);
+		return;
+	}
+	if (promotes) {
+		import_promote(import);
+		return;
+	}
+	disk_ranks_report(req->configd, true); /* a member may still take a replaced disk for the disk */
+	copies = shelf_open(req->configd->shelf, import->target.dgid, NULL);
+	if (copies == NULL) {
+		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
+					       plan_group(req->request), "too many disks name it"));
+		return;
+	}
+	if (request_has_flag(req->request, "f")) {
+		log_warning("dg=%s forced import: the majority of its copies is not asked for",
+			    plan_group(req->request));
+		copies_force(copies, true);
+	}
+	copies_read(copies, UINT64_MAX, import_on_read, import);
+}
+
+bool request_import_may(const struct group *group, const Vx__Request *request)
+{
+	return group->state == GROUP_DISABLED && strcmp(request->verb, "import") == 0;
+}
+
+void request_import_refuse(struct request *req, const struct group *group)
+{
+	char reason[2 * VX_REASON_MAX];
+
+	if (group->state != GROUP_DISABLED) {
+		message_add(req->reply, req->request->tool, MSG_GROUP_IMPORTED, group->name);
+		return;
+	}
+	snprintf(reason, sizeof(reason), "it is disabled: %s%s", group->reason,
+		 disk_of_group(req->configd->disks, group->dgid) != NULL ? " (-f: with the copies and disks that are seen)" : "");
+	message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name, reason);
+}
+
+/* The group of this cluster that is disabled: the master looks at it again in a new view, and takes it over
+ * by force if that is wanted. */
+static int import_again(struct request *req, const struct group *group)
+{
+	struct configd *configd = req->configd;
+	char reason[2 * VX_REASON_MAX];
+
+	if (group->state != GROUP_DISABLED) {
+		return 0;
+	}
+	if (!request_has_flag(req->request, "f")) {
+		if (req->view_asked || request_has_flag(req->request, "dry-run")) {
+			request_import_refuse(req, group);
+			return -VX_E_INVAL;
+		}
+		req->view_asked = true;
+		configd->cluster.wait_view = true;
+		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
+		return -VX_E_AGAIN;
+	}
+	if (request_has_flag(req->request, "dry-run")) {
+		snprintf(reason, sizeof(reason),
+			 "it is disabled: %s (what -f takes over cannot be tried: it is known only "
+			 "then)",
+			 group->reason);
+		return message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
+				   reason);
+	}
+	if (req->force_dgid[0] != '\0') {
+		return message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
+				   group->reason);
+	}
+	snprintf(req->force_dgid, sizeof(req->force_dgid), "%s", group->dgid);
+	configd->cluster.wait_view = true;
+	clust_ask_view(configd->clust, "a disk group is imported by force");
+	return -VX_E_AGAIN;
+}
+
+bool request_import_waits(const struct configd *configd, const char *dgid)
+{
+	const struct request *req;
+
+	TAILQ_FOREACH(req, &configd->creating, next)
+	{
+		if (strcmp(req->force_dgid, dgid) == 0) {
+			return !request_is_void(req);
+		}
+	}
+	return false;
+}
+
+void request_plan_import(struct request *req, void (*done)(struct request *req, int error))
+{
+	const struct group *group = import_group(req->configd, req->request);
+
+	if (group != NULL && request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) {
+		done(req, message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
+				      "it is imported, although disabled: give it up first (vxdg -f deport)"));
+		return;
+	}
+	if (group != NULL) {
+		done(req, import_again(req, group));
+		return;
+	}
+
+	struct import *import = proto_grow(NULL, 0, sizeof(*import));
+
+	memset(import, 0, sizeof(*import));
+	import->req = req;
+	import->done = done;
+	disk_scan(req->configd->disks, import_on_scanned, import);
+}
