@@ -216,30 +216,21 @@ bool cluster_has_joiners(const struct iod *iod)
 	return view != NULL && view->n_joiner > 0;
 }
 
-uint32_t cluster_protocol(const struct iod *iod)
-{
-	const Vx__View *view = iod->cluster->view;
-
-	return view != NULL ? view->protocol : 0;
-}
-
 /*
  * V25: the owner is the member number (minor modulo count) in order of slots. Joiners own nothing while
  * there are others: what is in no log (the map of a volume without one, of a plex that is being
  * attached) they do not know, and the owner stays the same whatever the volume becomes in this view.
  */
-static bool cluster_only_old(const Vx__View *view, const struct volconf *conf)
+static bool cluster_only_old(const Vx__View *view)
 {
-	return view->n_joiner < view->n_member &&
-	       (view->protocol >= VX_PROTOCOL_OWNER || conf->logs == 0 ||
-		conf->written > conf->plexes);
+	return view->n_joiner < view->n_member;
 }
 
 /* Who may own it, in order. */
 static size_t cluster_owners(const struct volume *volume, uint32_t out_nodeid[VX_NODES_MAX])
 {
 	const Vx__View *view = volume->group->iod->cluster->view;
-	bool only_old = view != NULL && cluster_only_old(view, volume->conf);
+	bool only_old = view != NULL && cluster_only_old(view);
 	size_t count = 0;
 
 	for (uint32_t nid = 0; view != NULL && nid < VX_NODES_MAX; nid++) {
@@ -270,8 +261,7 @@ bool cluster_may_pass(const struct volume *volume)
 {
 	uint32_t nodeid[VX_NODES_MAX];
 
-	return volume->group->shared && cluster_protocol(volume->group->iod) >= VX_PROTOCOL_PASS &&
-	       volume->passed + 1 < cluster_owners(volume, nodeid);
+	return volume->group->shared && volume->passed + 1 < cluster_owners(volume, nodeid);
 }
 
 uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX])

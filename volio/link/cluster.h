@@ -34,8 +34,6 @@ bool cluster_may_pass(const struct volume *volume);
 /* Node ids of the view's members; 0 of them for a private group. */
 uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX]);
 bool cluster_has_joiners(const struct iod *iod);
-/* That the view runs (R21); 0 without one. */
-uint32_t cluster_protocol(const struct iod *iod);
 /* Is the view open, and does the vxiod of each member hear what is said on port v? */
 bool cluster_all_hear(const struct iod *iod);
 /* Name of a member, "?" if there is none with that id. */

@@ -29,10 +29,7 @@ static uint64_t *differs_map(uint32_t regions)
 
 static bool differs_may_tell(const struct volume *volume)
 {
-	const struct iod *iod = volume->group->iod;
-
-	return !volume->group->shared ||
-	       (cluster_all_hear(iod) && cluster_protocol(iod) >= VX_PROTOCOL_DIFFERS);
+	return !volume->group->shared || cluster_all_hear(volume->group->iod);
 }
 
 static void differs_send(struct volume *volume, const uint64_t *map, bool verified)

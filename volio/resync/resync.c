@@ -169,7 +169,7 @@ static void resync_pause(struct resync *resync, struct resync_effects *effects)
 {
 	resync_move(resync, RESYNC_PAUSING);
 	effects->pause = true;
-	if (resync->slow && resync->may_release) {
+	if (resync->slow) {
 		resync_release(resync, effects);
 	}
 }
@@ -210,7 +210,7 @@ static void resync_failed(struct resync *resync, int result, struct resync_effec
 	uint64_t end = resync->offset + resync->window;
 
 	resync_move(resync, RESYNC_HELD);
-	if (result == -ECANCELED || !resync->may_release) {
+	if (result == -ECANCELED) {
 		return;
 	}
 	resync->next = resync_region_end(resync, (uint32_t)((end - 1) / resync->region_bytes));

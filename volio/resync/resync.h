@@ -80,7 +80,6 @@ struct resync {
 	uint64_t next;			   /* first byte not yet copied */
 	uint64_t clean_from, clean_length; /* not told yet */
 	uint32_t first, last;		   /* being cleared */
-	bool may_release; /* the caller's: all members know a window that is given back */
 	bool released, narrow;
 	bool again; /* the region that next is in is copied from its start */
 	/* The caller's, at any time: they count from the next window on. */

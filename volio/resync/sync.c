@@ -285,7 +285,7 @@ static void sync_on_turn(void *ctx)
 /* V52: until it is its turn it rests, as if it were paused. */
 static void sync_take_turn(struct sync *sync)
 {
-	if (!sync->core.paused && sync->core.may_release) {
+	if (!sync->core.paused) {
 		sync->core.paused =
 			!turnstile_enter(&sync->volume->group->iod->windows, &sync->turn, VX_WINDOWS_MAX);
 	}
@@ -388,8 +388,6 @@ void sync_start(struct volume *volume)
 	sync_take_attaches(sync);
 	resync_init(&sync->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
-	sync->core.may_release = !volume->group->shared ||
-				 cluster_protocol(volume->group->iod) >= VX_PROTOCOL_LOST;
 	volume->sync = sync;
 	volume_busy_begin(volume);
 	volume->sync_cut = false;

@@ -284,11 +284,11 @@ static void sync_on_done(struct iod *iod, const Vx__SyncDone *done)
 		struct note *note = note_make(iod->notes, done->dgid, done->vol_rid);
 
 		note->done = done->differs >= note->differs;
-		note->done_length = done->len != 0 ? done->len : UINT64_MAX;
+		note->done_length = done->len;
 		return;
 	}
 	if ((volume->log_lost && !done->lost) || (done->differs < volume->differs.heard && !MUTANT(V12_HEARD)) ||
-	    (done->len != 0 && done->len < volume->conf->length / VX_SECTOR && !MUTANT(V33_DONE))) {
+	    (done->len < volume->conf->length / VX_SECTOR && !MUTANT(V33_DONE))) {
 		volume_set_window(volume, 0, 0, NULL);
 		return; /* its owner did not know yet what else is to be recovered: it goes on */
 	}

@@ -102,7 +102,7 @@ bool sync_tell_lost(struct volume *volume)
 	Vx__SyncStart start = VX__SYNC_START__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 
-	if (cluster_protocol(volume->group->iod) < VX_PROTOCOL_LOST) {
+	if (!cluster_has_view(volume->group->iod)) {
 		return false;
 	}
 	start.dgid = volume->group->dgid;

@@ -51,7 +51,7 @@ void task_progress(struct volume *volume, const Vx__Progress *progress)
 		task_aborted(volume);
 		return;
 	}
-	if (progress->id != 0 && progress->id != volume->task_id) {
+	if (progress->id != volume->task_id) {
 		task_forget(volume);
 		volume->task_id = progress->id;
 		iod->task_ids = progress->id > iod->task_ids ? progress->id : iod->task_ids;

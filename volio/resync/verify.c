@@ -289,7 +289,6 @@ void verify_start(struct volume *volume)
 	verify->started_ms = clock_ms();
 	resync_init(&verify->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
-	verify->core.may_release = true;
 	volume->verify = verify;
 	volume_busy_begin(volume);
 	log_notice("dg=%s vol=%s: its %u plexes are compared", conf->group, conf->name,

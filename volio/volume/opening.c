@@ -82,13 +82,11 @@ void openings_look(struct volume *volume)
 
 /* ---- asking ---- */
 
-/* Below that protocol nobody would answer: no volume is exclusive there. */
 static bool opening_must_ask(const struct volume *volume)
 {
 	const struct iod *iod = volume->group->iod;
 
 	return volume->conf->exclusive && volume->group->shared &&
-	       (!cluster_has_view(iod) || cluster_protocol(iod) >= VX_PROTOCOL_EXCLUSIVE) &&
 	       !opens_has_of(&iod->opens, volume);
 }
 

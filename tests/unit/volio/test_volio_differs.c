@@ -17,13 +17,13 @@
 
 
 /* A shared group in a view of two nodes; the other one owns the resync. */
-static void shared_open(uint32_t attaching, uint32_t protocol)
+static void shared_open(uint32_t attaching)
 {
 	struct volconf *conf = hand_conf(2, attaching, 0, REGIONS);
 
 	conf->minor = 1;
 	world_open(conf, false);
-	world_share(protocol);
+	world_share();
 }
 
 static void shared_close(void)
@@ -103,6 +103,7 @@ static void hear_done(uint64_t heard)
 	done.dgid = world.group.dgid;
 	done.vol_rid = world.volume->conf->rid;
 	done.regions = 1;
+	done.len = world.volume->conf->length / VX_SECTOR;
 	done.differs = heard;
 	done.attach = attach;
 	done.n_attach = 1;
@@ -164,7 +165,7 @@ END_TEST
 
 START_TEST(only_what_was_heard_is_healed)
 {
-	shared_open(1, VX_PROTOCOL_DIFFERS);
+	shared_open(1);
 	fail_write(3);
 	ck_assert_uint_eq(world.sent, 1);
 	check_map(0);
@@ -202,7 +203,7 @@ END_TEST
 
 START_TEST(another_view_hears_it_again)
 {
-	shared_open(0, VX_PROTOCOL_DIFFERS);
+	shared_open(0);
 	fail_write(3);
 	hear_self();
 	fail_write(4);
@@ -232,24 +233,6 @@ START_TEST(another_view_hears_it_again)
 }
 END_TEST
 
-/* Who speaks an older protocol would not understand it. */
-START_TEST(an_older_view_hears_nothing)
-{
-	shared_open(0, VX_PROTOCOL_DIFFERS - 1);
-	fail_write(3);
-	ck_assert_uint_eq(world.sent, 0);
-	ck_assert_uint_eq(stuck(), 1);
-	hear_done(0);
-	ck_assert_uint_eq(stuck(), 1);
-	world.view.protocol++;
-	sync_forget(&hand.iod);
-	differs_on_view(&hand.iod);
-	hand_turn();
-	ck_assert_uint_eq(world.sent, 1);
-	shared_close();
-}
-END_TEST
-
 static void read_maps(struct volume *volume)
 {
 	volume_hold(volume, VIO_HOLD_MAPS, NULL);
@@ -263,7 +246,7 @@ static void read_maps(struct volume *volume)
 /* What is read does not have it. */
 START_TEST(it_stays_with_what_is_read)
 {
-	shared_open(0, VX_PROTOCOL_DIFFERS);
+	shared_open(0);
 	hear_differs(world.volume->conf->rid, 2);
 	check_map(1 << 2);
 	read_maps(world.volume);
@@ -281,7 +264,7 @@ START_TEST(who_loads_it_late_takes_all)
 	struct volconf *conf = hand_conf(2, 0, 0, REGIONS);
 	struct volume *late;
 
-	shared_open(0, VX_PROTOCOL_DIFFERS);
+	shared_open(0);
 	hear_differs(100, 2);
 	conf->rid = 100;
 	ck_assert_int_eq(volume_create(&world.group, conf, VIO_HOLD_MAPS, &late), 0);
@@ -303,7 +286,7 @@ START_TEST(other_regions_differ_too)
 {
 	struct volconf *conf = hand_conf(2, 0, 0, REGIONS);
 
-	shared_open(0, VX_PROTOCOL_DIFFERS);
+	shared_open(0);
 	fail_write(5);
 	world_hold();
 	conf->minor = 1;
@@ -330,7 +313,6 @@ int main(void)
 	tcase_add_test(all, a_private_volume_becomes_equal);
 	tcase_add_test(all, only_what_was_heard_is_healed);
 	tcase_add_test(all, another_view_hears_it_again);
-	tcase_add_test(all, an_older_view_hears_nothing);
 	tcase_add_test(all, it_stays_with_what_is_read);
 	tcase_add_test(all, who_loads_it_late_takes_all);
 	tcase_add_test(all, other_regions_differ_too);

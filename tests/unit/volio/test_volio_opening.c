@@ -35,7 +35,7 @@ static void shared_open(bool exclusive)
 
 	conf->exclusive = exclusive;
 	world_open(conf, false);
-	world_share(VX_PROTOCOL_EXCLUSIVE);
+	world_share();
 }
 
 static void shared_close(void)
@@ -149,12 +149,11 @@ START_TEST(another_node_has_it)
 }
 END_TEST
 
-/* Others open it at once: not exclusive; private; an older protocol, where nobody would answer. */
+/* Others open it at once: not exclusive; private. */
 START_TEST(nobody_is_asked)
 {
 	shared_open(_i != 0);
 	world.group.shared = _i != 1;
-	world.view.protocol -= _i == 2;
 	ck_assert_int_eq(ask(0, getpid()), 0);
 	ck_assert_uint_eq(world.sent, 0);
 	shared_close();
@@ -251,7 +250,7 @@ int main(void)
 	tcase_add_checked_fixture(all, hand_open, hand_close);
 	tcase_add_test(all, the_first_open_waits);
 	tcase_add_test(all, another_node_has_it);
-	tcase_add_loop_test(all, nobody_is_asked, 0, 3);
+	tcase_add_loop_test(all, nobody_is_asked, 0, 2);
 	tcase_add_test(all, a_killed_process_does_not_wait);
 	tcase_add_test(all, it_becomes_exclusive_when_nobody_has_it);
 	suite_add_tcase(suite, all);

@@ -236,7 +236,7 @@ START_TEST(after_stop_it_says_nothing)
 	Vx__StepRun stop = VX__STEP_RUN__INIT;
 
 	world_open(hand_conf(2, 0, 0, REGIONS), true);
-	world_share(VX_PROTOCOL_MAX);
+	world_share();
 	sync_start_owned(&hand.iod);
 	ck_assert_uint_gt(world.sent, 0);
 	world.sent = 0;

@@ -32,7 +32,6 @@ struct world {
 	uint64_t offset, window; /* acknowledged by all: may be copied */
 	uint32_t told[NODES];	 /* serial that the node acknowledged last */
 	bool copying, clearing, pausing, done;
-	bool may_release;
 	uint32_t released; /* windows that were given back */
 	uint32_t bad;	   /* region that cannot be copied while others are dirty; 0: none */
 	bool writes_fail;
@@ -84,7 +83,7 @@ static void world_do(struct world *world, const struct resync_event *event)
 		}
 	}
 	if (effects.release) { /* writes go where they like */
-		ck_assert(!effects.window && !effects.copy && world->resync.may_release);
+		ck_assert(!effects.window && !effects.copy);
 		world->window = 0;
 		world->released++;
 		memset(world->told, 0, sizeof(world->told));
@@ -121,7 +120,6 @@ static void world_start(struct world *world)
 	memcpy(world->memory, world->disk, bits_words(REGIONS) * sizeof(uint64_t));
 	resync_init(&world->resync, world->length, world->region_bytes, REGIONS, map, members,
 		    NODES, 0);
-	world->resync.may_release = world->may_release;
 	world->acks_count = 0;
 	memset(world->told, 0, sizeof(world->told));
 	world->copying = world->clearing = world->pausing = world->done = false;
@@ -163,9 +161,8 @@ static void world_copied(struct world *world)
 	world->copying = false;
 	world_do(world, &event);
 	ck_assert_uint_eq(world->released - released,
-			  world->may_release && (event.result == -EIO ||
-						 (world->resync.slow &&
-						  world->resync.state == RESYNC_PAUSING)));
+			  event.result == -EIO ||
+				  (world->resync.slow && world->resync.state == RESYNC_PAUSING));
 }
 
 static void world_pace(struct world *world)
@@ -276,7 +273,6 @@ START_TEST(everything_is_copied_and_then_clean)
 {
 	static const uint64_t region_bytes[] = { 65536, 262144, 4194304, 16777216 };
 	struct world world = { .region_bytes = region_bytes[_i % 4],
-			       .may_release = _i / 4 % 2 == 0,
 			       .paced = _i / 4 % 4 == 0 };
 	uint32_t lives = 0;
 
@@ -303,7 +299,6 @@ START_TEST(what_is_told_to_differ_is_copied)
 {
 	static const uint64_t region_bytes[] = { 65536, 262144, 16777216 };
 	struct world world = { .region_bytes = region_bytes[_i % 3],
-			       .may_release = _i % 2 == 0,
 			       .paced = _i % 4 == 0,
 			       .writes_fail = true };
 	uint32_t lives = 0;
@@ -332,7 +327,6 @@ END_TEST
 START_TEST(what_cannot_be_copied_waits)
 {
 	struct world world = { .region_bytes = _i % 2 == 0 ? 262144 : 16777216,
-			       .may_release = true,
 			       .bad = _i % 3 == 0 ? 7 : REGIONS - 1 };
 
 	srand((unsigned int)_i);

@@ -139,7 +139,7 @@ static void on_done(struct io_request *request, int error)
 	io_request_put(request);
 }
 
-/* One that no plex took, in a view below protocol 16, so that nothing is told (V12); one that is parked. */
+/* One that no plex took, without a view, so that nothing is told (V12); one that is parked. */
 START_TEST(nothing_is_clean_after_a_failed_write)
 {
 	struct io_request *request;

@@ -329,7 +329,6 @@ START_TEST(nobody_writes_where_it_is_compared)
 	view.n_member = 2;
 	view.self = SELF;
 	view.master = SELF;
-	view.protocol = VX_PROTOCOL_VERIFY;
 	world.volume->conf->minor = 0;
 	world.cluster.view = &view;
 	world.cluster.live = world.cluster.gate_open = true;

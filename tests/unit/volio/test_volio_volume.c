@@ -286,7 +286,6 @@ START_TEST(the_owner_stays_the_same)
 	view.n_member = 3;
 	view.joiner = &joiner;
 	view.n_joiner = 1;
-	view.protocol = VX_PROTOCOL_OWNER;
 	world.cluster.iod = &hand.iod;
 	hand.iod.cluster = &world.cluster;
 	world.group = (struct iod_group){ .iod = &hand.iod, .shared = true };
@@ -296,8 +295,6 @@ START_TEST(the_owner_stays_the_same)
 		ck_assert(node == 1 || node == 3);
 		ck_assert_uint_eq(owner(&view, minor, detached), node);
 	}
-	view.protocol--; /* all count as the oldest program does */
-	ck_assert_uint_eq(owner(&view, 1, detached), 2);
 	volconf_free(&hand.iod.disks, attaching);
 	volconf_free(&hand.iod.disks, detached);
 }

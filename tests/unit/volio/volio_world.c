@@ -146,7 +146,7 @@ void world_open(struct volconf *conf, bool full)
 	ck_assert(world.gone);
 }
 
-void world_share(uint32_t protocol)
+void world_share(void)
 {
 	static Vx__Member *list[] = { &world.member[0], &world.member[1] };
 
@@ -160,7 +160,7 @@ void world_share(uint32_t protocol)
 	world.view.member = list;
 	world.view.n_member = 2;
 	world.view.self = SELF;
-	world.view.protocol = protocol;
+	world.view.protocol = VX_PROTOCOL_MAX;
 	world.cluster.view = &world.view;
 	world.cluster.live = world.cluster.gate_open = world.group.shared = true;
 	world.cluster.hears = 3;

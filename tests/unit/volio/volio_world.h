@@ -35,8 +35,8 @@ extern struct world world;
 
 /* A private group with a volume that runs, all of it to be recovered if full. */
 void world_open(struct volconf *conf, bool full);
-/* Its group becomes a shared one, in an open view of SELF and OTHER ("b") that runs this protocol. */
-void world_share(uint32_t protocol);
+/* Its group becomes a shared one, in an open view of SELF and OTHER ("b"). */
+void world_share(void);
 void world_close(void);
 /* Of a volume that is gone. */
 void world_end(void);
