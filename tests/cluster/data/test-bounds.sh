@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The bounds of vxiod (V2): 512 volumes with 64 requests each at one time, within the memory that DESIGN.md states.
+# The bounds of vxiod (V2): 512 volumes with 64 requests each at one time, within the memory that docs/performance.md states.
 # Without LONG=1 it is 64 volumes.
 #
 #	node a: vxiod <- iodctl     g/v, g/v1 ... g/v511: plexes on d1, d2
