@@ -18,26 +18,10 @@
 /*
  * Cluster protocol versions that this build speaks (R21). The cluster runs one of them; what a
  * version brought is not used below it. PROTOCOL_MAX= of make builds an older program.
- *   10  the first one
- *   11  vxclustadm setmaster (R19)
- *   12  several requests share a transaction (T15)
- *   13  plexes are attached: written and not read
- *   14  mirrored volumes become longer and shorter
- *   15  a dirty region log that cannot be folded is told, and counts as lost; a window of a resync is
- *       given back; who joined in a view owns no resync in it (V25); the disks that a master sees are
- *       told as bits (T14)
- *   16  regions that a failed write left different are told to all vxiods (V12)
- *   17  what the end of an attach brings beside it: vxplex mv, cp
- *   18  logs keep what detached plexes lack (V38); resyncs that are paused, slowed down, given up: vxtask
- *       (V43); plexes that are compared: vxvol verify (V44)
- *   19  volumes that one node at a time may have open (V46); block devices of volumes (V47)
- *   20  claims of an epoch name who may write after them (R5)
- *   21  who cannot copy passes a resync on (V25)
- *   22  layered volumes: stripe-mirror (V53)
- *   23  a change whose COMMIT was seen is applied while its group is disabled (T20)
+ *   23  the oldest one that a release runs
  *   24  volumes record their sector size; disk groups are imported under a new name
  */
-#define VX_PROTOCOL_MIN 10
+#define VX_PROTOCOL_MIN 23
 #ifndef VX_PROTOCOL_MAX
 #define VX_PROTOCOL_MAX 24
 #endif

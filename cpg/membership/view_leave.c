@@ -181,8 +181,7 @@ static bool view_left_equal(const struct view_core *core)
 static bool view_leave_may(const struct view_core *core)
 {
 	bool quiet = core->settled || (!core->open && core->stop == STOP_DONE) || MUTANT(R12_STEPS);
-	bool heard = !core->have_view || core->view.protocol < VX_PROTOCOL_SETMASTER ||
-		     view_ready_place(core, core->nodeid) < VX_NODES_MAX;
+	bool heard = !core->have_view || view_ready_place(core, core->nodeid) < VX_NODES_MAX;
 
 	return quiet && heard &&
 	       (view_leave_is_alone(core) || !view_leave_is_last(core) ||

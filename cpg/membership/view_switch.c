@@ -27,8 +27,7 @@ void view_leaving_tell(struct view_core *core, struct view_effects *fx)
 
 	core->self.leaving = core->state == VS_LEAVING;
 	if (known != NULL &&
-	    ((core->open && known->leaving != core->self.leaving) || core->leave_ready) &&
-	    core->view.protocol >= VX_PROTOCOL_SETMASTER) {
+	    ((core->open && known->leaving != core->self.leaving) || core->leave_ready)) {
 		struct view_packet *packet = view_fx_send(core, fx, VP_LEAVING);
 
 		packet->leaving = core->self.leaving;

@@ -369,12 +369,6 @@ static int adm_switch_check(const struct node *node, const struct cluster_node *
 	} else if (!view_has_member(view, to->nodeid)) {
 		error = -VX_E_NOTMEMBER;
 		why = "it is not a member of the cluster";
-	} else if (view->protocol < VX_PROTOCOL_SETMASTER) {
-		snprintf(reason, VX_REASON_MAX,
-			 "the cluster runs protocol %u, this needs %d: vxdctl upgrade, when all "
-			 "nodes have the newer program",
-			 view->protocol, VX_PROTOCOL_SETMASTER);
-		return -VX_E_VERSION;
 	} else if (view_is_settled(node->core) && view->master == to->nodeid) {
 		why = "it is the master already";
 	} else if (view_is_settled(node->core) && !node_configd_is_up(node, to->nodeid)) {

@@ -12,7 +12,6 @@
 #include "base/limits.h"
 
 #define PACKET_MAGIC_BYTES 4
-#define PACKET_PROTOCOL_FIRST 10 /* before it was said */
 
 /* ---- framing ---- */
 
@@ -95,16 +94,9 @@ static int how_from(Vx__LeaveHow from, enum view_how *to)
 	return from <= VX__LEAVE_HOW__LEFT_ABORTED ? 0 : -VX_E_PROTO;
 }
 
-static uint32_t first_if_absent(uint32_t protocol)
-{
-	return protocol != 0 ? protocol : PACKET_PROTOCOL_FIRST;
-}
-
 int packet_to_member(const Vx__Member *from, struct view_member *to)
 {
 	MEMBER_FIELDS(COPY)
-	to->proto_min = first_if_absent(to->proto_min);
-	to->proto_max = first_if_absent(to->proto_max);
 	return to->nid < VX_NODES_MAX ? 0 : -VX_E_PROTO;
 }
 
@@ -157,7 +149,6 @@ static int view_from(const Vx__View *from, struct view *to)
 		return -VX_E_PROTO;
 	}
 	VIEW_FIELDS(COPY)
-	to->protocol = first_if_absent(to->protocol);
 	for (size_t i = 0; i < from->n_joiner; i++) {
 		to->joiner[to->joiner_count++] = from->joiner[i];
 	}

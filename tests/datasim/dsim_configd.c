@@ -404,12 +404,12 @@ static bool want_plan(const struct want *want, struct plan **out_plan)
 			detach_stays(want->node, volume);
 			return false;
 		}
-		return plan_detach(config, volume, want->plex_rid, VX_PROTOCOL_MAX, out_plan) == 0;
+		return plan_detach(config, volume, want->plex_rid, out_plan) == 0;
 	}
 	if (want->verified != 0) {
-		return plan_verified(config, volume, want->verified, VX_PROTOCOL_MAX, out_plan) == 0;
+		return plan_verified(config, volume, want->verified, out_plan) == 0;
 	}
-	return plan_synced(config, volume, want->attach, want->attaches, VX_PROTOCOL_MAX, out_plan) == 0;
+	return plan_synced(config, volume, want->attach, want->attaches, out_plan) == 0;
 }
 
 /* What vxconfigd itself wants comes first, as in request_share.c. */
@@ -582,11 +582,11 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 	}
 	c.members = members;
 	c.master = master;
-	since_carry(config, epoch, VX_PROTOCOL_MAX);
+	since_carry(config, epoch, false);
 	if (joiners != 0 || c.loaded == 0) {
 		before = proto_clone(config);
 		losses_leave_out(config, disk_id_is_good, NULL, c.loaded != 0);
-		config_follow(before, config, VX_PROTOCOL_MAX);
+		config_follow(before, config);
 		proto_free(before);
 	}
 	config->seq = c.s->config->seq + 2;

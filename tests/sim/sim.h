@@ -31,9 +31,9 @@
 #define SIM_TXNS_MAX 62 /* a content is a set of transactions, one bit each */
 #define SIM_FAULTS_MAX 16
 #define SIM_CLIENTS 8
-#define SIM_PROTOCOL_MIN 10
-#define SIM_PROTOCOL_MAX VX_PROTOCOL_CLAIMANT /* most clusters know it (R5) */
-#define SIM_PROTOCOL_SHARE 12 /* some clusters know it, some do not (T15) */
+/* The simulated programs negotiate among more versions than exist (R21). */
+#define SIM_PROTOCOL_MIN VX_PROTOCOL_MIN
+#define SIM_PROTOCOL_MAX (VX_PROTOCOL_MIN + 3)
 #define SIM_IPC_US 30	      /* always the same: a connection keeps its order */
 #define SIM_MS UINT64_C(1000) /* time is in microseconds */
 #define SIM_S UINT64_C(1000000)

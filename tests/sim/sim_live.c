@@ -53,15 +53,9 @@ void check_tolerated(struct sim *sim, uint32_t node, const char *what)
 	}
 }
 
-/* Nothing but leaves and what members ask for, of programs that know who is ready. */
+/* Nothing but leaves and what members ask for. */
 static bool check_is_calm(const struct sim *sim)
 {
-	for (uint32_t i = 1; i <= sim->options.nodes; i++) {
-		if (sim->node[i].proto_min < VX_PROTOCOL_SETMASTER) {
-			return false;
-		}
-	}
-
 	const uint32_t calm = 1u << FAULT_LEAVE | 1u << FAULT_LEAVE_ALL | 1u << FAULT_RECONF |
 			      1u << FAULT_SETMASTER | 1u << FAULT_HEAL;
 

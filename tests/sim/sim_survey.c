@@ -79,9 +79,7 @@ void survey_sim_run(struct sim *sim, uint32_t node, const struct sim_work *work)
 		}
 		task->content = own->now;
 		task->epoch = task->op == DISK_CLAIM ? work->view->epoch : own->now.epoch;
-		/* as survey_claim(); without names only two nodes are safe, by R20 (seed 479497) */
-		if (task->op == DISK_CLAIM &&
-		    (work->view->protocol >= VX_PROTOCOL_CLAIMANT || sim->options.nodes > 2)) {
+		if (task->op == DISK_CLAIM) { /* as survey_claim() */
 			task->member[0] = *view_member_of(work->view, node);
 			task->member[1] = *view_member_of(work->view, work->view->master);
 			task->member_count = CLAIMANTS;

@@ -102,7 +102,7 @@ static void takeover_end(struct sim *sim, uint32_t node, uint32_t group, int err
 	configd->group[group].take_error = error;
 	if (error != 0) {
 		takeover_nodes(sim, node, group, list);
-		takeover_disable(list, configd->view.member_count, VX_PROTOCOL_DISABLED, &configd->group[group].decision);
+		takeover_disable(list, configd->view.member_count, &configd->group[group].decision);
 		configd->group[group].deputy = takeover_deputy(list, configd->view.member_count, node);
 	}
 	if (--configd->taking == 0) {

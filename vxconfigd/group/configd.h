@@ -108,7 +108,6 @@ struct configd {
 	uint64_t epoch_floor;	  /* the next view must have a higher epoch than this */
 	struct load_list loads;	  /* what vxiod has not answered yet, in the order told */
 	uint64_t load_serial;	  /* of the last load that vxiod was told */
-	uint64_t iod_whole;	  /* the connection of a vxiod that takes no changes of a configuration */
 	Vx__CfgState *noted;	  /* what the run folder says of them; NULL: it is not known */
 	unsigned int disk_writes; /* label writes in flight */
 	struct detach_policy_lost lost; /* what this node's vxiod could not write lately (T18) */

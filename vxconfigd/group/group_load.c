@@ -135,7 +135,7 @@ static bool group_may_tell_change(const struct group *group, uint64_t paths)
 	const struct group_told *told = &group->told;
 
 	return told->connection != 0 && told->connection == iod_connection(group->configd->iod) &&
-	       told->connection != group->configd->iod_whole && told->paths == paths &&
+	       told->paths == paths &&
 	       told->activation == group_activation(group) && !group->touched.all;
 }
 
@@ -180,7 +180,7 @@ static bool group_tell_change(struct group *group, struct group_load_call *call)
 
 static bool group_is_refused(const struct group_load_call *call, int error)
 {
-	return call->change && (error == -VX_E_STALE || error == -VX_E_PROTO);
+	return call->change && error == -VX_E_STALE;
 }
 
 /* Nothing of the change happened, and what was suspended for it still is. False: it is over anyway. */
@@ -191,9 +191,6 @@ static bool group_tell_again(struct group_load_call *call, int error)
 
 	log_info("dg=%s vxiod is told the whole configuration: %s",
 		 group != NULL ? group->name : call->dgid, vx_strerror(error));
-	if (error == -VX_E_PROTO) { /* an older one, which takes no changes */
-		configd->iod_whole = iod_connection(configd->iod);
-	}
 	if (group == NULL || group->config == NULL || !group->loaded) {
 		return false;
 	}

@@ -44,8 +44,8 @@ static void clean_follow(const Vx__Config *before, Vx__Config *after)
 	}
 }
 
-void config_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol)
+void config_follow(const Vx__Config *before, Vx__Config *after)
 {
 	clean_follow(before, after);
-	since_follow(before, after, protocol);
+	since_follow(before, after);
 }

@@ -7,7 +7,7 @@
 
 #include "vxha.pb-c.h"
 
-/* Changes after accordingly. protocol: that the cluster runs. */
-void config_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol);
+/* Changes after accordingly. */
+void config_follow(const Vx__Config *before, Vx__Config *after);
 
 #endif

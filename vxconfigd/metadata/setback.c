@@ -110,7 +110,7 @@ void setback_distrust(const struct setback *setback, Vx__Config *config)
 	setback_apply(setback, config, true);
 }
 
-bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uint32_t protocol)
+bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
 {
 	struct setback setback;
 	Vx__Config *before;
@@ -134,7 +134,7 @@ bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uin
 	for (size_t i = 0; i < setback.count; i++) { /* it was not in step until now, so no generation begins (V40) */
 		config_plex_rid(before, setback.plex_rid[i])->kstate = VX__KSTATE__KS_DISABLED;
 	}
-	config_follow(before, config, protocol);
+	config_follow(before, config);
 	proto_free(before);
 	setback_free(&setback);
 	return true;

@@ -33,9 +33,8 @@ uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stam
 void setback_distrust(const struct setback *setback, Vx__Config *config);
 
 /*
- * That for all of a group that nobody runs; a volume that has no complete plex left is stopped. protocol: that the cluster
- * runs. True if a plex was in doubt.
+ * That for all of a group that nobody runs; a volume that has no complete plex left is stopped. True if a plex was in doubt.
  */
-bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, uint32_t protocol);
+bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx);
 
 #endif

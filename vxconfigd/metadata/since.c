@@ -73,7 +73,7 @@ static void since_end(Vx__Config *config, const struct since_volume *volume)
 	}
 }
 
-void since_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol)
+void since_follow(const Vx__Config *before, Vx__Config *after)
 {
 	struct record_list volumes = record_list(after, RECORD_VOL);
 	struct since_volume *volume = record_alloc(after->n_vol, sizeof(*volume));
@@ -83,8 +83,7 @@ void since_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol
 		size_t index = record_list_find(volumes, plex->vol_rid);
 
 		if (index < after->n_vol && plex->is_log && !volume[index].keeps) {
-			volume[index].keeps = protocol >= VX_PROTOCOL_FASTRESYNC &&
-					      log_stays(before, after->vol[index], plex);
+			volume[index].keeps = log_stays(before, after->vol[index], plex);
 		}
 	}
 	for (size_t i = 0; i < after->n_plex; i++) {
@@ -106,15 +105,14 @@ void since_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol
 	free(volume);
 }
 
-void since_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol)
+void since_carry(Vx__Config *config, uint64_t epoch, bool end_all)
 {
 	struct since_volume *volume = record_alloc(config->n_vol, sizeof(*volume));
 
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];
 
-		volume[i].lacked = vol->since != 0 && vol->since_epoch == config->epoch &&
-				   protocol >= VX_PROTOCOL_FASTRESYNC;
+		volume[i].lacked = vol->since != 0 && vol->since_epoch == config->epoch && !end_all;
 		vol->since_epoch = volume[i].lacked ? epoch : 0;
 	}
 	since_end(config, volume);

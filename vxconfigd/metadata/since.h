@@ -6,16 +6,15 @@
 #ifndef VX_VXCONFIGD_SINCE_H
 #define VX_VXCONFIGD_SINCE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"
 
-/* Generations begin and end as it follows from the change that made before into after; protocol: that the
- * cluster runs. */
-void since_follow(const Vx__Config *before, Vx__Config *after, uint32_t protocol);
+/* Generations begin and end as it follows from the change that made before into after. */
+void since_follow(const Vx__Config *before, Vx__Config *after);
 
-/* V41: the content goes on in the view of that epoch, which runs that protocol. Too low a one, as 0: all
- * generations end. */
-void since_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol);
+/* V41: the content goes on in the view of that epoch. With end_all, all generations end. */
+void since_carry(Vx__Config *config, uint64_t epoch, bool end_all);
 
 #endif

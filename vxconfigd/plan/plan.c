@@ -277,7 +277,7 @@ static int plan_finish(struct plan_work *work)
 		plan->config = work->after;
 		work->after = NULL;
 	} else if (plan->kind == VX__TXN_KIND__TXN_CHANGE) {
-		config_follow(work->before, work->after, work->env->protocol);
+		config_follow(work->before, work->after);
 		plan->delta = config_diff(work->before, work->after);
 		plan_need_started(work);
 	}

@@ -72,28 +72,24 @@ bool plan_is_change(const Vx__Request *request);
 const char *plan_group(const Vx__Request *request);
 
 /*
- * Plan that detaches a plex after a write error (data: IOFAIL; the volume goes on with the others). protocol: as in
- * plan_env.
+ * Plan that detaches a plex after a write error (data: IOFAIL; the volume goes on with the others).
  * -VX_E_LAST: no other active plex is left. -VX_E_NOTFOUND: no such plex in that volume.
  * -VX_E_STALE: it is not active (any more): nothing to do.
  */
-int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid, uint32_t protocol,
+int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid,
 		struct plan **out_plan);
 /* Plan that places the configuration copies anew (D23). -VX_E_STALE: they are where they should be. -VX_E_MINORITY: most
  * are not seen, so nothing can be changed. */
-int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-		uint32_t protocol, struct plan **out_plan);
+int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, struct plan **out_plan);
 /* Plan that detaches what is on disks that are not seen (V58). -VX_E_STALE: nothing is, or nothing stands in for it. */
-int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-	      uint32_t protocol, struct plan **out_plan);
+int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, struct plan **out_plan);
 /* Plan that makes a volume ACTIVE when its synchronisation ended, and the plexes whose attaches these
  * were. -VX_E_NOTFOUND; -VX_E_STALE: it is not in state SYNC (any more), and no such attach goes on.
  */
-int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count,
-		uint32_t protocol, struct plan **out_plan);
+int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count, struct plan **out_plan);
 /* Plan that ends the comparison of a volume's plexes with that number. -VX_E_NOTFOUND; -VX_E_STALE: there is
  * none. */
-int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, uint32_t protocol,
+int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number,
 		  struct plan **out_plan);
 
 #endif

@@ -49,10 +49,6 @@ static void attach_begin(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 {
-	if (work->env->protocol < VX_PROTOCOL_ATTACH) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol,
-				VX_PROTOCOL_ATTACH);
-	}
 	return vol->kstate == VX__KSTATE__KS_ENABLED ?
 		       plan_check_flat(work, vol) :
 		       plan_say(work, VOLUME_NOT_STARTED, vol->name);
@@ -147,10 +143,6 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 	error = error == 0 ? plan_layout_disks(work, 1, &layout) : error;
 	if (error != 0) {
 		return error;
-	}
-	if (work->env->protocol < VX_PROTOCOL_ATTACH) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol,
-				VX_PROTOCOL_ATTACH);
 	}
 	if (mirrors < 2) {
 		return plan_say(work, LOG_UNMIRRORED, vol->name, plan_group_name(work), vol->name);
@@ -267,14 +259,6 @@ static int move_find_new(struct plan_work *work, const char *name, Vx__Plex **ou
 	return error;
 }
 
-static int move_possible(struct plan_work *work, const Vx__Vol *vol)
-{
-	if (work->env->protocol < VX_PROTOCOL_MOVE) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol, VX_PROTOCOL_MOVE);
-	}
-	return plan_attach_possible(work, vol);
-}
-
 /* Is somebody moving that plex already? */
 static bool move_is_replaced(const Vx__Config *config, const Vx__Plex *plex)
 {
@@ -302,7 +286,7 @@ int plan_plex_move(struct plan_work *work)
 		return plan_say(work, STATE_INVALID, plex->name,
 				plex_is_attaching(plex) ? "being attached" : "being moved");
 	}
-	error = move_possible(work, vol);
+	error = plan_attach_possible(work, vol);
 	error = error == 0 ? move_find_new(work, work->request->operand[1], &other) : error;
 	error = error == 0 ? plan_plex_attach_one(work, vol, other, true) : error;
 	if (error == 0) {
@@ -317,7 +301,7 @@ int plan_plex_copy(struct plan_work *work)
 	Vx__Vol *vol;
 	int error = plan_find_volume(work, work->request->operand[0], &vol);
 
-	error = error == 0 ? move_possible(work, vol) : error;
+	error = error == 0 ? plan_attach_possible(work, vol) : error;
 	error = error == 0 ? plan_check_twice(work, 1) : error;
 	for (size_t i = 1; i < work->request->n_operand && error == 0; i++) {
 		Vx__Plex *plex;
@@ -352,8 +336,7 @@ static void attach_end(Vx__Config *config, Vx__Plex *plex)
 	}
 }
 
-int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count,
-		uint32_t protocol, struct plan **out_plan)
+int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count, struct plan **out_plan)
 {
 	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
 	bool changed = false, quiesce = false;
@@ -382,7 +365,7 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 	}
 	changed |= pace_end(after, config_vol_rid(after, vol_rid));
 	if (changed) {
-		*out_plan = plan_of_change(config, after, protocol);
+		*out_plan = plan_of_change(config, after);
 	}
 	if (quiesce) {
 		plan_add_quiesce(*out_plan, vol_rid);

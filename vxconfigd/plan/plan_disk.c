@@ -181,8 +181,7 @@ int plan_disk_remove(struct plan_work *work)
 	return error;
 }
 
-int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-		uint32_t protocol, struct plan **out_plan)
+int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, struct plan **out_plan)
 {
 	Vx__Config *after;
 	bool changed;
@@ -193,20 +192,19 @@ int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char 
 	after = proto_clone(config);
 	changed = copies_place(after, is_seen, ctx);
 	if (changed) {
-		*out_plan = plan_of_change(config, after, protocol);
+		*out_plan = plan_of_change(config, after);
 	}
 	vx__config__free_unpacked(after, NULL);
 	return changed ? 0 : -VX_E_STALE;
 }
 
-int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-	      uint32_t protocol, struct plan **out_plan)
+int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, struct plan **out_plan)
 {
 	Vx__Config *after = proto_clone(config);
 	bool changed = losses_distrust(after, is_seen, ctx);
 
 	if (changed) {
-		*out_plan = plan_of_change(config, after, protocol);
+		*out_plan = plan_of_change(config, after);
 	}
 	for (size_t i = 0; changed && i < config->n_plex; i++) {
 		if (config->plex[i]->kstate == VX__KSTATE__KS_ENABLED &&

@@ -79,9 +79,6 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol)
 	if (!work->pace.slow && work->pace.io_len == 0) {
 		return 0;
 	}
-	if (work->env->protocol < VX_PROTOCOL_PACE) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol, VX_PROTOCOL_PACE);
-	}
 	vol->sync_slow_ms = work->pace.slow ? work->pace.slow_ms : vol->sync_slow_ms;
 	vol->sync_io_len = work->pace.io_len > 0 ? work->pace.io_len : vol->sync_io_len;
 	return 0;
@@ -96,10 +93,6 @@ static int task_find(struct plan_work *work, Vx__Vol **out_vol)
 
 	if (error != 0) {
 		return error;
-	}
-	if (work->env->protocol < VX_PROTOCOL_PACE) {
-		return plan_say(work, PROTOCOL_LOW, (*out_vol)->name, work->env->protocol,
-				VX_PROTOCOL_PACE);
 	}
 	return (*out_vol)->kstate == VX__KSTATE__KS_ENABLED ?
 		       0 :

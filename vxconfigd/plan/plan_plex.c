@@ -64,11 +64,11 @@ void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)
 	}
 }
 
-struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after, uint32_t protocol)
+struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)
 {
 	struct plan *plan = record_alloc(1, sizeof(*plan));
 
-	config_follow(before, after, protocol);
+	config_follow(before, after);
 	plan->kind = VX__TXN_KIND__TXN_CHANGE;
 	plan->delta = config_diff(before, after);
 	return plan;
@@ -325,7 +325,7 @@ int plan_plex_reduce(struct plan_work *work)
 					      plan_each_part_of(work, 1, reduce_one);
 }
 
-int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid, uint32_t protocol,
+int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid,
 		struct plan **out_plan)
 {
 	const Vx__Plex *plex = config_plex_rid(config, plex_rid);
@@ -349,7 +349,7 @@ int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid, u
 		return -VX_E_LAST;
 	}
 	volume_lost_plex(after, config_vol_rid(after, vol_rid));
-	plan = plan_of_change(config, after, protocol);
+	plan = plan_of_change(config, after);
 	plan_add_quiesce(plan, vol_rid);
 	vx__config__free_unpacked(after, NULL);
 	*out_plan = plan;

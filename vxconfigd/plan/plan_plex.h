@@ -36,6 +36,6 @@ void verify_clear(Vx__Vol *vol);
 bool pace_end(const Vx__Config *config, Vx__Vol *vol);
 
 /* A TXN_CHANGE from before to after, and what follows for FastResync (since.h), without anything else. */
-struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after, uint32_t protocol);
+struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after);
 
 #endif

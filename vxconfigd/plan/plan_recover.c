@@ -79,11 +79,6 @@ static bool plex_must_stay(const struct plan_work *work, const Vx__Vol *vol, con
 {
 	const Vx__Dm *missed = plan_disk_missed(work, plex);
 
-	if (work->env->protocol < VX_PROTOCOL_ATTACH) {
-		snprintf(out_why, VX_REASON_MAX, "the cluster runs protocol %u, this needs %u",
-			 work->env->protocol, VX_PROTOCOL_ATTACH);
-		return true;
-	}
 	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
 		snprintf(out_why, VX_REASON_MAX, "its volume is not started");
 		return true;

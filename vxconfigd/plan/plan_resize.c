@@ -42,10 +42,6 @@ static int resize_len(struct plan_work *work, const Vx__Vol *vol, uint64_t *out_
 
 static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len)
 {
-	if (work->env->protocol < VX_PROTOCOL_RESIZE) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol,
-				VX_PROTOCOL_RESIZE);
-	}
 	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}

@@ -34,10 +34,6 @@ int plan_volume_verify(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (work->env->protocol < VX_PROTOCOL_VERIFY) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol,
-				VX_PROTOCOL_VERIFY);
-	}
 	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
@@ -55,7 +51,7 @@ int plan_volume_verify(struct plan_work *work)
 	return plan_pace(work, vol);
 }
 
-int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, uint32_t protocol,
+int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number,
 		  struct plan **out_plan)
 {
 	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
@@ -70,7 +66,7 @@ int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, u
 	after = proto_clone(config);
 	verify_clear(config_vol_rid(after, vol_rid));
 	(void)pace_end(after, config_vol_rid(after, vol_rid));
-	*out_plan = plan_of_change(config, after, protocol);
+	*out_plan = plan_of_change(config, after);
 	vx__config__free_unpacked(after, NULL);
 	return 0;
 }

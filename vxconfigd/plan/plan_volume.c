@@ -71,11 +71,6 @@ static Vx__VolState volume_first_state(const struct layout *layout)
 
 int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block)
 {
-	uint32_t needed = exclusive ? VX_PROTOCOL_EXCLUSIVE : block ? VX_PROTOCOL_BLOCK : 0;
-
-	if (work->env->protocol < needed) {
-		return plan_say(work, PROTOCOL_LOW, vol->name, work->env->protocol, needed);
-	}
 	if (exclusive && block) {
 		return plan_say(work, USAGE,
 				"exclusive=on and block=on exclude each other: the block device of each node has "
@@ -164,9 +159,6 @@ static int volume_add_layered(struct plan_work *work, const char *name, uint64_t
 	Vx__Plex *stripe;
 	Vx__Vol *vol;
 
-	if (work->env->protocol < VX_PROTOCOL_LAYERED) {
-		return plan_say(work, PROTOCOL_LOW, name, work->env->protocol, VX_PROTOCOL_LAYERED);
-	}
 	if (work->after->n_vol + allocation->plex[0].column_count >= VX_VOLUMES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
 	}

@@ -199,7 +199,7 @@ static const struct takeover_node *takeover_newest(const struct takeover_node *n
 	return newest;
 }
 
-void takeover_disable(const struct takeover_node *node, size_t count, uint32_t protocol, struct takeover *decision)
+void takeover_disable(const struct takeover_node *node, size_t count, struct takeover *decision)
 {
 	const struct takeover_node *newest = takeover_newest(node, count);
 
@@ -211,8 +211,7 @@ void takeover_disable(const struct takeover_node *node, size_t count, uint32_t p
 	decision->base_hash = newest->hash;
 	decision->pending = decision->complete = false;
 	for (size_t i = 0; i < count && !MUTANT(T20_SEEN); i++) {
-		if (node[i].pending && node[i].seen && node[i].kind == VX__TXN_KIND__TXN_CHANGE &&
-		    (protocol >= VX_PROTOCOL_DISABLED || node[i].seq < newest->seq)) {
+		if (node[i].pending && node[i].seen && node[i].kind == VX__TXN_KIND__TXN_CHANGE) {
 			decision->pending = decision->complete = true;
 			memcpy(decision->txid, node[i].txid, sizeof(decision->txid));
 		}

@@ -67,7 +67,7 @@ bool takeover_add_node(struct takeover_node list[VX_NODES_MAX], size_t *count,
 void takeover_decide(const struct takeover_node *node, size_t count,
 		     const struct takeover_disk *disk, struct takeover *out);
 /* T20: it was refused, or could not be stored. Base and pending transaction become what the members run meanwhile. */
-void takeover_disable(const struct takeover_node *node, size_t count, uint32_t protocol, struct takeover *decision);
+void takeover_disable(const struct takeover_node *node, size_t count, struct takeover *decision);
 /* T20: who folds the maps of a disabled group for a master that has none of its volumes. 0: it has them, or nobody has. */
 uint32_t takeover_deputy(const struct takeover_node *node, size_t count, uint32_t master);
 bool takeover_is_newer(uint64_t epoch_a, uint64_t seq_a, uint64_t epoch_b, uint64_t seq_b);

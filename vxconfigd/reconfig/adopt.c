@@ -219,7 +219,7 @@ static void adopt_content(struct adopt *adopt, struct group *group, Vx__Config *
 static void adopt_on_deputy(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
 	(void)answer;
-	adopt_on_loaded(ctx, error == -VX_E_PROTO ? 0 : error, reason); /* an older vxiod */
+	adopt_on_loaded(ctx, error, reason);
 }
 
 /* Every vxiod knows it before step 5, so that only one of them folds. */
@@ -384,7 +384,7 @@ static bool adopt_master_sees(void *ctx, const char *diskid)
 
 	for (size_t i = 0; i < sight->config->n_dm; i++) {
 		if (strcmp(sight->config->dm[i]->diskid, diskid) == 0) {
-			return exchange_names_disk(sight->config, sight->view, i);
+			return exchange_names_disk(sight->view, i);
 		}
 	}
 	return false;
@@ -420,7 +420,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 	} else {
 		config = proto_clone(base);
 	}
-	since_carry(config, view->epoch, group->configd->cluster.view->protocol);
+	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);
 	config->seq = view->seq;
 	if (mine && !view->outcome->committed && view->outcome->author != NULL) {

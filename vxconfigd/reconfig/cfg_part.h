@@ -67,7 +67,7 @@ void exchange_add_modes(Vx__NodeActivation ***list, size_t *count,
 void exchange_add_disks(const struct configd *configd, const Vx__Config *config,
 			Vx__GroupView *view);
 /* ... was this one named? */
-bool exchange_names_disk(const Vx__Config *config, const Vx__GroupView *view, size_t index);
+bool exchange_names_disk(const Vx__GroupView *view, size_t index);
 /* ... and which they are: room for VX_DISKS_MAX, pointers into config. How many. */
 size_t exchange_disks(const Vx__Config *config, const Vx__GroupView *view, const char **out_diskid);
 

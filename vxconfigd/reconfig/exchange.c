@@ -51,33 +51,20 @@ void exchange_add_modes(Vx__NodeActivation ***list, size_t *count, const struct 
 void exchange_add_disks(const struct configd *configd, const Vx__Config *config,
 			Vx__GroupView *view)
 {
-	bool bits = configd->cluster.view->protocol >= VX_PROTOCOL_DISKS;
-
-	if (config != NULL && bits) {
+	if (config != NULL) {
 		view->seen.len = (config->n_dm + 7) / 8;
 		view->seen.data = record_alloc(view->seen.len + 1, 1);
 	}
 	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
-		if (disk_by_id(configd->disks, config->dm[i]->diskid) == NULL) {
-			continue;
-		}
-		if (bits) {
+		if (disk_by_id(configd->disks, config->dm[i]->diskid) != NULL) {
 			view->seen.data[i / 8] |= (uint8_t)(1u << i % 8);
-		} else {
-			PROTO_ADD(view->diskid, view->n_diskid,
-				  proto_string(config->dm[i]->diskid));
 		}
 	}
 }
 
-bool exchange_names_disk(const Vx__Config *config, const Vx__GroupView *view, size_t index)
+bool exchange_names_disk(const Vx__GroupView *view, size_t index)
 {
-	bool seen = index / 8 < view->seen.len && (view->seen.data[index / 8] >> index % 8 & 1) != 0;
-
-	for (size_t i = 0; i < view->n_diskid && !seen; i++) {
-		seen = strcmp(view->diskid[i], config->dm[index]->diskid) == 0;
-	}
-	return seen;
+	return index / 8 < view->seen.len && (view->seen.data[index / 8] >> index % 8 & 1) != 0;
 }
 
 size_t exchange_disks(const Vx__Config *config, const Vx__GroupView *view, const char **out_diskid)
@@ -85,7 +72,7 @@ size_t exchange_disks(const Vx__Config *config, const Vx__GroupView *view, const
 	size_t count = 0;
 
 	for (size_t i = 0; i < config->n_dm && i < VX_DISKS_MAX; i++) {
-		if (exchange_names_disk(config, view, i)) {
+		if (exchange_names_disk(view, i)) {
 			out_diskid[count++] = config->dm[i]->diskid;
 		}
 	}

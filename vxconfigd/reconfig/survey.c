@@ -208,8 +208,7 @@ static void survey_claim(struct survey *survey, struct copies *copies, struct su
 						cview_member(view, view->master) };
 	struct private_claimant by[CLAIMANTS] = { 0 };
 
-	/* an older program would take a claim with names for a damaged one */
-	for (size_t i = 0; i < CLAIMANTS && view->protocol >= VX_PROTOCOL_CLAIMANT; i++) {
+	for (size_t i = 0; i < CLAIMANTS; i++) {
 		if (member[i] != NULL) {
 			by[i] = (struct private_claimant){ member[i]->nodeid, member[i]->nid,
 							   member[i]->incarnation };

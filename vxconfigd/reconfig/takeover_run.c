@@ -105,8 +105,7 @@ static void takeover_tell(struct takeover_run *run)
 	TAILQ_FOREACH(item, &run->groups, next)
 	{
 		if (item->error != 0) {
-			takeover_disable(item->node, item->node_count, run->configd->cluster.view->protocol,
-					 &item->decision);
+			takeover_disable(item->node, item->node_count, &item->decision);
 		}
 		PROTO_ADD(view->group, view->n_group, takeover_group_view(item));
 	}

@@ -132,7 +132,7 @@ void takeover_leave_out(Vx__Config *config, const Vx__View *view, bool by_sight,
 	}
 	before = proto_clone(config);
 	losses_leave_out(config, is_seen, ctx, runs);
-	config_follow(before, config, view->protocol);
+	config_follow(before, config);
 	if (!runs) { /* else each node tells what it loses, when it takes the content over */
 		losses_tell(before, config);
 	}
@@ -168,11 +168,11 @@ void takeover_store(struct takeover_group *item)
 	}
 	FAULT(R7_CONTENT);
 	takeover_new_modes(item);
-	if (!item->runs && setback_open(item->config, disk_stamp_of, configd->disks, view->protocol)) {
+	if (!item->runs && setback_open(item->config, disk_stamp_of, configd->disks)) {
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
-	since_carry(item->config, view->epoch, item->forced ? 0 : view->protocol);
+	since_carry(item->config, view->epoch, item->forced);
 	takeover_leave_out(item->config, view, takeover_by_sight(item), item->runs, disk_is_seen,
 			   configd->disks);
 	item->config->seq = item->decision.seq;

@@ -97,7 +97,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	if (propose->forced) {
 		copies_place_drop(config, disk_is_seen, configd->disks);
 	}
-	setback_open(config, disk_stamp_of, configd->disks, configd->cluster.view->protocol);
+	setback_open(config, disk_stamp_of, configd->disks);
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	losses_tell(found, config);

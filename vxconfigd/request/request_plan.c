@@ -314,7 +314,6 @@ static int request_plan_internal(struct request *req)
 	struct group *group = req->group;
 	uint64_t rid[1 + VX_PLEXES_MAX] = { 0 };
 	size_t count = request->n_operand < VX_COUNT_OF(rid) ? request->n_operand : VX_COUNT_OF(rid);
-	uint32_t protocol = request_protocol(req->configd);
 	enum internal_verb verb = internal_verb(request);
 	struct plan *plan = NULL;
 	int rc = -VX_E_INVAL;
@@ -325,20 +324,20 @@ static int request_plan_internal(struct request *req)
 	switch (verb) {
 	case INTERNAL_PLEXERROR:
 		gone_suspect(req->configd);
-		rc = plan_detach(request_base(req), rid[0], rid[1], protocol, &plan);
+		rc = plan_detach(request_base(req), rid[0], rid[1], &plan);
 		break;
 	case INTERNAL_SYNCED:
-		rc = plan_synced(request_base(req), rid[0], rid + 1, count > 0 ? count - 1 : 0, protocol, &plan);
+		rc = plan_synced(request_base(req), rid[0], rid + 1, count > 0 ? count - 1 : 0, &plan);
 		break;
 	case INTERNAL_VERIFIED:
-		rc = plan_verified(request_base(req), rid[0], rid[1], protocol, &plan);
+		rc = plan_verified(request_base(req), rid[0], rid[1], &plan);
 		break;
 	case INTERNAL_COPIES:
 		gone_suspect(req->configd);
-		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, protocol, &plan);
+		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, &plan);
 		break;
 	case INTERNAL_GONE:
-		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, protocol, &plan);
+		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
 		break;
 	case INTERNAL_NONE:
 		break;

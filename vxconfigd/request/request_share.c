@@ -67,14 +67,12 @@ static bool request_joins(struct request *first, struct request *req, Vx__Config
 void request_gather(struct request *first)
 {
 	struct group *group = first->group;
-	const struct cview *cluster = &group->configd->cluster;
 	Vx__Config *after;
 	struct request *req;
 	bool goes_on = true;
 	char reason[VX_REASON_MAX];
 
-	if (cluster->view->protocol < VX_PROTOCOL_SHARE || !share_allows(first->request) ||
-	    TAILQ_EMPTY(&group->queue)) {
+	if (!share_allows(first->request) || TAILQ_EMPTY(&group->queue)) {
 		return;
 	}
 	after = proto_clone(group->config);

@@ -137,10 +137,6 @@ START_TEST(who_wants_to_leave)
 	struct view_event leave = { .type = VE_LEAVE }, cancel = { .type = VE_LEAVE_CANCEL };
 	uint64_t views;
 
-	for (int i = 0; i < NODES; i++) {
-		w->node[i].proto_min = 10;
-		w->node[i].proto_max = 11;
-	}
 	three();
 	w->node[2].hold = 1u << FX_LEAVE_LOCAL; /* a volume is open */
 	deliver(3, &leave);
@@ -169,10 +165,6 @@ START_TEST(leave_crosses_the_wish)
 	struct view_event leave = { .type = VE_LEAVE };
 	uint64_t views;
 
-	for (int i = 0; i < NODES; i++) {
-		w->node[i].proto_min = 10;
-		w->node[i].proto_max = 11;
-	}
 	three();
 	views = w->node[0].views;
 	w->node[2].hold = 1u << FX_LEAVE_LOCAL;
@@ -190,10 +182,6 @@ START_TEST(leave_in_a_view_change)
 {
 	struct view_event leave = { .type = VE_LEAVE };
 
-	for (int i = 0; i < NODES; i++) {
-		w->node[i].proto_min = 10;
-		w->node[i].proto_max = 11;
-	}
 	three();
 	w->node[0].hold = 1u << FX_SURVEY;
 	boot(4);

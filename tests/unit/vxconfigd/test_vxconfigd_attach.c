@@ -29,7 +29,7 @@ static int synced(const char *vol, const uint64_t *attach, size_t count)
 {
 	struct plan *plan;
 	char reason[VX_REASON_MAX];
-	int error = plan_synced(s->config, sample_vol(s, vol)->rid, attach, count, VX_PROTOCOL_MAX,
+	int error = plan_synced(s->config, sample_vol(s, vol)->rid, attach, count,
 				&plan);
 
 	if (error == 0) {
@@ -80,10 +80,6 @@ START_TEST(mirrors_are_as_the_others)
 	ck_assert_uint_ne(sample_plex(s, "w-04")->attach, sample_plex(s, "w-03")->attach);
 	sample_do(s, "vxvol -g data stop w");
 	sample_refuse(s, "vxassist -g data mirror w", MSG_VOLUME_NOT_STARTED, "w");
-	s->env.protocol = VX_PROTOCOL_ATTACH - 1;
-	sample_refuse(s, "vxassist -g data mirror v", MSG_PROTOCOL_LOW, "vxdctl upgrade");
-	sample_refuse(s, "vxassist -g data addlog v", MSG_PROTOCOL_LOW, "vxdctl upgrade");
-	sample_refuse(s, "vxplex -g data att v v-01", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 }
 END_TEST
 
@@ -206,9 +202,6 @@ START_TEST(what_cannot_be_moved)
 	sample_do(s, "vxplex -g data dis v-05");
 	sample_do(s, "vxplex -g data mv v-01 v-02");
 	sample_refuse(s, "vxplex -g data mv v-01 v-05", MSG_STATE_INVALID, "being moved");
-	s->env.protocol = VX_PROTOCOL_MOVE - 1;
-	sample_refuse(s, "vxplex -g data mv v-01 v-05", MSG_STATE_INVALID, "being moved");
-	sample_refuse(s, "vxplex -g data cp v v-05", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 }
 END_TEST
 
@@ -298,11 +291,6 @@ START_TEST(vxrecover_attaches)
 	ck_assert_uint_eq(s->number, MSG_PLEX_STAYS);
 	ck_assert_ptr_nonnull(strstr(s->text, "node a does not see disk d2"));
 	s->disk[1].status = (char *)"online shared";
-	s->env.protocol = VX_PROTOCOL_ATTACH - 1;
-	ck_assert_int_eq(sample_try(s, "vxrecover -g data recover"), 0);
-	ck_assert_ptr_nonnull(strstr(s->text, "protocol"));
-	IS("v-02", STALE, DETACHED);
-	s->env.protocol = VX_PROTOCOL_MAX;
 	sample_do(s, "vxrecover -g data -n recover");
 	IS("v-02", STALE, DETACHED);
 	sample_do(s, "vxrecover -g data recover");

@@ -19,10 +19,9 @@ static struct disk *disks[VX_DEVICES_MAX];
 static struct disk_set set = { .disk = disks, .count = VX_DEVICES_MAX };
 static Vx__View cluster_view;
 
-static struct configd configd_new(uint32_t protocol)
+static struct configd configd_new(void)
 {
 	vx__view__init(&cluster_view);
-	cluster_view.protocol = protocol;
 	for (size_t i = 0; i < VX_DEVICES_MAX; i++) {
 		disks[i] = &disk[i];
 		snprintf(disk[i].label.diskid, sizeof(disk[i].label.diskid), "%032zx", i);
@@ -65,7 +64,7 @@ static Vx__GroupView *view_make(const struct configd *configd, const Vx__Config 
 /* T10 */
 START_TEST(a_view_near_the_limits_fits)
 {
-	struct configd configd = configd_new(VX_PROTOCOL_DISKS);
+	struct configd configd = configd_new();
 	Vx__CfgView *view = PROTO_NEW(vx__cfg_view, Vx__CfgView);
 	size_t length;
 	uint8_t *data;
@@ -92,34 +91,30 @@ START_TEST(a_view_near_the_limits_fits)
 }
 END_TEST
 
-/* T14: a joiner finds the disks that the master sees, as the master's protocol tells them. */
+/* T14: a joiner finds the disks that the master sees. */
 START_TEST(what_is_seen_is_found_again)
 {
-	static const uint32_t protocol[] = { VX_PROTOCOL_MIN, VX_PROTOCOL_DISKS };
+	struct configd configd = configd_new();
+	Vx__Config *config = config_make(3);
+	const char *diskid[VX_DISKS_MAX];
+	Vx__GroupView *view;
 
-	for (size_t i = 0; i < VX_COUNT_OF(protocol); i++) {
-		struct configd configd = configd_new(protocol[i]);
-		Vx__Config *config = config_make(3);
-		const char *diskid[VX_DISKS_MAX];
-		Vx__GroupView *view;
-
-		disk[3 * DISKS + 1].error = disk[3 * DISKS + 9].error = -1;
-		view = view_make(&configd, config);
-		ck_assert_uint_eq(exchange_disks(config, view, diskid), DISKS - 2);
-		ck_assert_str_eq(diskid[0], config->dm[0]->diskid);
-		ck_assert_str_eq(diskid[1], config->dm[2]->diskid);
-		ck_assert_str_eq(diskid[8], config->dm[10]->diskid);
-		disk[3 * DISKS + 1].error = disk[3 * DISKS + 9].error = 0;
-		proto_free(view);
-		proto_free(config);
-	}
+	disk[3 * DISKS + 1].error = disk[3 * DISKS + 9].error = -1;
+	view = view_make(&configd, config);
+	ck_assert_uint_eq(exchange_disks(config, view, diskid), DISKS - 2);
+	ck_assert_str_eq(diskid[0], config->dm[0]->diskid);
+	ck_assert_str_eq(diskid[1], config->dm[2]->diskid);
+	ck_assert_str_eq(diskid[8], config->dm[10]->diskid);
+	disk[3 * DISKS + 1].error = disk[3 * DISKS + 9].error = 0;
+	proto_free(view);
+	proto_free(config);
 }
 END_TEST
 
 /* It joined while the group was disabled, or the next view came before it had read the group. */
 START_TEST(who_never_had_a_group_is_new_to_it)
 {
-	struct configd configd = configd_new(VX_PROTOCOL_MAX);
+	struct configd configd = configd_new();
 	struct takeover_run run = { .configd = &configd };
 	struct takeover_group item = { .run = &run,
 				       .runs = true,

@@ -125,7 +125,7 @@ static bool plan_without(const char *ids)
 	int rc;
 
 	gone = ids;
-	rc = plan_gone(s->config, is_seen, NULL, s->env.protocol, &plan);
+	rc = plan_gone(s->config, is_seen, NULL, &plan);
 	if (rc == 0) {
 		ck_assert_uint_eq(plan->quiesce_count, kstate("v1-02") == VX__KSTATE__KS_ENABLED);
 		sample_apply(s, plan);

@@ -38,7 +38,7 @@ static int synced(const uint64_t *attach, size_t count)
 {
 	struct plan *plan;
 	char reason[VX_REASON_MAX];
-	int error = plan_synced(s->config, sample_vol(s, "v")->rid, attach, count, VX_PROTOCOL_MAX, &plan);
+	int error = plan_synced(s->config, sample_vol(s, "v")->rid, attach, count, &plan);
 
 	if (error == 0) {
 		ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
@@ -120,7 +120,7 @@ static int verified(uint64_t number)
 {
 	struct plan *plan;
 	char reason[VX_REASON_MAX];
-	int error = plan_verified(s->config, sample_vol(s, "v")->rid, number, VX_PROTOCOL_MAX, &plan);
+	int error = plan_verified(s->config, sample_vol(s, "v")->rid, number, &plan);
 
 	if (error == 0) {
 		ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
@@ -177,12 +177,6 @@ START_TEST(words_that_are_refused)
 	sample_refuse(s, "vxtask -g data set slow=-1 v", MSG_ATTR_INVALID, "slow=-1");
 	sample_refuse(s, "vxtask -g data set v", MSG_USAGE, "slow=MS");
 	sample_refuse(s, "vxtask -g data pause w", MSG_VOLUME_UNKNOWN, "w");
-	s->env.protocol = VX_PROTOCOL_PACE - 1;
-	sample_refuse(s, "vxtask -g data pause v", MSG_PROTOCOL_LOW, "vxdctl upgrade");
-	sample_refuse(s, "vxvol -g data verify v", MSG_PROTOCOL_LOW, "vxdctl upgrade");
-	sample_do(s, "vxplex -g data det v-02");
-	sample_refuse(s, "vxplex -g data -o slow=5 att v v-02", MSG_PROTOCOL_LOW, "vxdctl upgrade");
-	sample_do(s, "vxplex -g data att v v-02");
 }
 END_TEST
 

@@ -397,8 +397,6 @@ START_TEST(settings_change)
 	sample_do(s, "vxvol -g data set vol1 block=off");
 	ck_assert(!sample_vol(s, "vol1")->block);
 	ck_assert_str_eq(sample_vol(s, "vol1")->comment, "");
-	s->env.protocol = VX_PROTOCOL_BLOCK - 1;
-	sample_refuse(s, "vxvol -g data set block=on vol1", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 }
 END_TEST
 
@@ -420,9 +418,6 @@ START_TEST(volumes_are_exclusive)
 	ck_assert_uint_eq(s->plan->quiesce_count, 0);
 	sample_refuse(s, "vxvol -g data set exclusive=yes b", MSG_ATTR_INVALID, "on or off");
 	sample_refuse(s, "vxvol -g data set b", MSG_USAGE, "exclusive=on|off");
-	s->env.protocol = VX_PROTOCOL_EXCLUSIVE - 1;
-	sample_refuse(s, "vxvol -g data set exclusive=on b", MSG_PROTOCOL_LOW, "vxdctl upgrade");
-	sample_refuse(s, "vxassist -g data make c 10m exclusive=on", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 	sample_do(s, "vxvol -g data set exclusive=off a");
 }
 END_TEST
@@ -463,22 +458,22 @@ START_TEST(failed_plexes_are_detached)
 
 	sample_do(s, "vxassist -g data make vol1 10m layout=mirror logtype=drl");
 	vol = sample_vol(s, "vol1")->rid;
-	ck_assert_int_eq(plan_detach(s->config, vol, 4711, VX_PROTOCOL_MAX, &plan), -VX_E_NOTFOUND);
-	ck_assert_int_eq(plan_detach(s->config, 4711, sample_plex(s, "vol1-01")->rid, VX_PROTOCOL_MAX, &plan),
+	ck_assert_int_eq(plan_detach(s->config, vol, 4711, &plan), -VX_E_NOTFOUND);
+	ck_assert_int_eq(plan_detach(s->config, 4711, sample_plex(s, "vol1-01")->rid, &plan),
 			 -VX_E_NOTFOUND);
-	ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, "vol1-01")->rid, VX_PROTOCOL_MAX, &plan), 0);
+	ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, "vol1-01")->rid, &plan), 0);
 	ck_assert_uint_eq(plan->quiesce_count, 1);
 	sample_apply(s, plan);
 	plan_free(plan);
 	ck_assert_int_eq(sample_plex(s, "vol1-01")->state, VX__PLEX_STATE__PLEX_IOFAIL);
-	ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, "vol1-01")->rid, VX_PROTOCOL_MAX, &plan),
+	ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, "vol1-01")->rid, &plan),
 			 -VX_E_STALE);
-	ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, "vol1-02")->rid, VX_PROTOCOL_MAX, &plan),
+	ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, "vol1-02")->rid, &plan),
 			 -VX_E_LAST);
 	for (size_t i = 3; i <= 4; i++) { /* all logs may go: the volume works on without */
 		const char *name = i == 3 ? "vol1-03" : "vol1-04";
 
-		ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, name)->rid, VX_PROTOCOL_MAX, &plan), 0);
+		ck_assert_int_eq(plan_detach(s->config, vol, sample_plex(s, name)->rid, &plan), 0);
 		sample_apply(s, plan);
 		plan_free(plan);
 	}
@@ -491,13 +486,13 @@ START_TEST(synchronised_volumes_become_active)
 	struct plan *plan;
 
 	sample_do(s, "vxassist -g data make vol1 10m layout=mirror");
-	ck_assert_int_eq(plan_synced(s->config, 4711, NULL, 0, VX_PROTOCOL_MAX, &plan), -VX_E_NOTFOUND);
-	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "vol1")->rid, NULL, 0, VX_PROTOCOL_MAX, &plan), 0);
+	ck_assert_int_eq(plan_synced(s->config, 4711, NULL, 0, &plan), -VX_E_NOTFOUND);
+	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "vol1")->rid, NULL, 0, &plan), 0);
 	ck_assert_uint_eq(plan->quiesce_count, 0);
 	sample_apply(s, plan);
 	plan_free(plan);
 	ck_assert_int_eq(sample_vol(s, "vol1")->state, VX__VOL_STATE__VOL_ACTIVE);
-	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "vol1")->rid, NULL, 0, VX_PROTOCOL_MAX, &plan),
+	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "vol1")->rid, NULL, 0, &plan),
 			 -VX_E_STALE);
 }
 END_TEST

@@ -142,8 +142,6 @@ START_TEST(what_is_refused)
 	sample_refuse(s, "vxassist -g data shrinkto g1 5m", MSG_SHRINK_LOSES, "-f");
 	sample_do(s, "vxvol -g data stop v");
 	sample_refuse(s, "vxassist -g data growby v 10m", MSG_VOLUME_NOT_STARTED, "v");
-	s->env.protocol = VX_PROTOCOL_RESIZE - 1;
-	sample_refuse(s, "vxassist -g data growby g1 10m", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 }
 END_TEST
 

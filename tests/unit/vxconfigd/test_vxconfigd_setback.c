@@ -47,7 +47,7 @@ static void set_back(size_t disk)
 static bool group_open(void)
 {
 	char reason[VX_REASON_MAX];
-	bool doubt = setback_open(s->config, stamp_of, NULL, s->env.protocol);
+	bool doubt = setback_open(s->config, stamp_of, NULL);
 
 	ck_assert_msg(config_check(s->config, reason) == 0, "%s", reason);
 	return doubt;

@@ -32,8 +32,7 @@ static void fails(const char *plex)
 {
 	struct plan *plan;
 
-	ck_assert_int_eq(plan_detach(s->config, sample_vol(s, "v")->rid, sample_plex(s, plex)->rid,
-				     s->env.protocol, &plan),
+	ck_assert_int_eq(plan_detach(s->config, sample_vol(s, "v")->rid, sample_plex(s, plex)->rid, &plan),
 			 0);
 	sample_apply(s, plan);
 	plan_free(plan);
@@ -45,7 +44,7 @@ static void synced(const char *plex)
 	struct plan *plan;
 
 	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "v")->rid,
-				     &sample_plex(s, plex)->attach, 1, s->env.protocol, &plan),
+				     &sample_plex(s, plex)->attach, 1, &plan),
 			 0);
 	ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
 	plan_free(plan);
@@ -166,16 +165,6 @@ START_TEST(regions_need_room)
 }
 END_TEST
 
-START_TEST(an_older_protocol_has_none)
-{
-	s->env.protocol = VX_PROTOCOL_FASTRESYNC - 1;
-	sample_do(s, "vxplex -g data det v-02");
-	ck_assert_uint_eq(sample_vol(s, "v")->since, 0);
-	fails("v-03");
-	ck_assert_uint_eq(sample_vol(s, "v")->since, 0);
-}
-END_TEST
-
 static bool not_d2(void *ctx, const char *diskid)
 {
 	const struct sample *sample = ctx;
@@ -190,20 +179,20 @@ START_TEST(the_epoch_vouches)
 
 	s->config->epoch = before->epoch = 0x100;
 	losses_leave_out(s->config, not_d2, s, true); /* T14 */
-	since_follow(before, s->config, VX_PROTOCOL_FASTRESYNC);
+	since_follow(before, s->config);
 	ck_assert(keeps("v-02"));
 	ck_assert_uint_eq(sample_vol(s, "v")->since_epoch, 0x100);
-	since_carry(s->config, 0x200, VX_PROTOCOL_FASTRESYNC);
+	since_carry(s->config, 0x200, false);
 	ck_assert_uint_eq(s->config->epoch, 0x200);
 	ck_assert(keeps("v-02"));
 	ck_assert_uint_eq(sample_vol(s, "v")->since_epoch, 0x200);
 	s->config->epoch = 0x300; /* an older master's view */
-	since_carry(s->config, 0x400, VX_PROTOCOL_FASTRESYNC);
+	since_carry(s->config, 0x400, false);
 	ck_assert_uint_eq(sample_vol(s, "v")->since, 0);
 	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
-	since_follow(before, s->config, VX_PROTOCOL_FASTRESYNC);
+	since_follow(before, s->config);
 	ck_assert(keeps("v-02"));
-	since_carry(s->config, 0x500, VX_PROTOCOL_FASTRESYNC - 1); /* a member is older */
+	since_carry(s->config, 0x500, true); /* a forced takeover */
 	ck_assert_uint_eq(sample_vol(s, "v")->since, 0);
 	proto_free(before);
 }
@@ -220,7 +209,6 @@ int main(void)
 	tcase_add_test(tcase, what_was_not_complete_lacks_all);
 	tcase_add_test(tcase, a_log_keeps_it);
 	tcase_add_test(tcase, regions_need_room);
-	tcase_add_test(tcase, an_older_protocol_has_none);
 	tcase_add_test(tcase, the_epoch_vouches);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);

@@ -54,7 +54,7 @@ START_TEST(a_disabled_group_goes_on_with_what_was_seen)
 	node[1].kind = VX__TXN_KIND__TXN_CHANGE;
 	node[1].seen = _i;
 	takeover_decide(node, 2, &disk, &out);
-	takeover_disable(node, 2, VX_PROTOCOL_DISABLED, &out);
+	takeover_disable(node, 2, &out);
 	ck_assert_int_eq(out.complete, _i);
 	ck_assert_uint_eq(out.base_seq, node[0].seq);
 }
