@@ -18,6 +18,7 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
+#include "volio/config/iodisk.h"
 #include "volio/os/io_lock.h"
 #include "volio/front/loopdev.h"
 #include "volio/os/mounts.h"
@@ -25,11 +26,6 @@
 
 #define SETTLE_POLL_US 20000
 #define SETTLE_MOUNTS_MAX 4096
-
-void settle_list_path(char *out, size_t size)
-{
-	snprintf(out, size, "%s/vxiod.disks", path_run_dir());
-}
 
 /* Returns 0 when the dead vxiod's last descriptor has gone, -ETIMEDOUT, or another -errno. */
 static int settle_locks(uint64_t end_ms)

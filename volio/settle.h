@@ -8,12 +8,7 @@
 #define VX_VOLIO_SETTLE_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
-/* In the list, before the path of a locked disk. An older vxiod reads the line as the same path. */
-#define SETTLE_LOCKED "/.//./"
-
-void settle_list_path(char *out, size_t size);
 /*
  * Blocks until the I/O of a killed vxiod has ended, for limit_ms at most (0: for ever). 0, or an error
  * with a text in out_reason (VX_REASON_MAX): I/O may be in flight. Removes loop devices on volumes (V47),

@@ -23,14 +23,14 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
-#include "volio/link/cluster.h"
-#include "volio/link/control.h"
 #include "volio/config/disk_claims.h"
+#include "volio/control/wiring.h"
+#include "volio/front/fronts.h"
+#include "volio/os/users.h"
 #include "volio/volume/iod.h"
 #include "volio/front/loop_helper.h"
 #include "volio/os/ring_team.h"
 #include "volio/settle.h"
-#include "volio/resync/sync.h"
 #include "volio/volume/volume.h"
 
 #define IOD_WORKERS 8 /* ready from the start: memory may be short when they are needed */
@@ -115,12 +115,6 @@ static void iod_on_mail(void *ctx, int revents)
 	mailbox_deliver(&iod->box);
 }
 
-static void iod_opens_changed(void *ctx)
-{
-	front_block_poke(ctx);
-	cluster_poke(ctx);
-}
-
 static void iod_on_watchdog(void *ctx);
 
 struct watchdog {
@@ -184,13 +178,7 @@ static int iod_start(struct iod *iod)
 	int rc = iod_start_threads(iod);
 
 	if (rc == 0) {
-		rc = notes_create(&iod->notes);
-	}
-	if (rc == 0) {
-		rc = control_create(iod, &iod->control);
-	}
-	if (rc == 0) {
-		rc = cluster_create(iod, &iod->cluster);
+		rc = wiring_connect(iod);
 	}
 	for (int i = 0; rc == 0 && i < FRONT_COUNT; i++) {
 		if (front_table[i]->start(iod, &iod->front[i]) != 0) {
@@ -208,9 +196,7 @@ static void iod_stop(struct iod *iod)
 		}
 	}
 	devices_answer_all(iod);
-	cluster_free(iod->cluster);
-	control_free(iod->control);
-	notes_free(iod->notes);
+	wiring_disconnect(iod);
 	for (unsigned int i = 0; i < iod->lanes; i++) {
 		lane_stop(iod->lane[i]);
 	}
@@ -225,18 +211,7 @@ static void iod_stop(struct iod *iod)
 
 static void iod_free(struct iod *iod)
 {
-	struct iod_group *group;
-
-	while ((group = LIST_FIRST(&iod->groups)) != NULL) {
-		suspensions_lift(iod, group->dgid, true);
-		LIST_REMOVE(group, link);
-		free(group);
-	}
-	for (int i = 0; i < VX_TASKS_FINISHED; i++) {
-		if (iod->finished[i] != NULL) {
-			vx__task__free_unpacked(iod->finished[i], NULL);
-		}
-	}
+	wiring_free(iod);
 	if (iod->box.event_fd > 0) {
 		mailbox_close(&iod->box);
 	}
@@ -257,11 +232,9 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 	}
 	rc = loop_create(&iod.loop);
 	if (rc == 0) {
-		LIST_INIT(&iod.groups);
-		TAILQ_INIT(&iod.ops);
-		LIST_INIT(&iod.suspensions);
-		LIST_INIT(&iod.disks.list);
-		opens_init(&iod.opens, iod_opens_changed, &iod);
+		rc = wiring_init(&iod, front_table);
+	}
+	if (rc == 0) {
 		iod.resync_slow_ms = conf_get_number(iod.conf, CONF_resync_slow_ms);
 		iod.io_timeout_s = conf_get_number(iod.conf, CONF_io_timeout_s);
 		iod.outage_wait_s = conf_get_number(iod.conf, CONF_outage_wait_s);

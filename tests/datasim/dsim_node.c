@@ -3,10 +3,9 @@
 #include <stdlib.h>
 
 #include "tests/datasim/dsim.h"
-#include "volio/link/cluster.h"
-#include "volio/link/control.h"
+#include "volio/control/wiring.h"
 #include "volio/engine/engine.h"
-#include "volio/resync/sync.h"
+#include "volio/front/fronts.h"
 #include "volio/volume/volume.h"
 
 struct dsim_start {
@@ -67,11 +66,6 @@ void node_main_wake(uint32_t node)
 
 /* ---- life ---- */
 
-static void node_opens_changed(void *ctx)
-{
-	cluster_poke(ctx);
-}
-
 static void node_begins(void *ctx, uint64_t arg)
 {
 	struct dsim_start *start = calloc(1, sizeof(*start));
@@ -83,18 +77,13 @@ static void node_begins(void *ctx, uint64_t arg)
 		abort();
 	}
 	dsim.node[dsim.self].start = start;
-	LIST_INIT(&iod->groups);
-	TAILQ_INIT(&iod->ops);
-	LIST_INIT(&iod->suspensions);
-	LIST_INIT(&iod->disks.list);
-	opens_init(&iod->opens, node_opens_changed, iod);
-	if (loop_create(&iod->loop) != 0 || mailbox_open(&iod->box) != 0) {
+	if (loop_create(&iod->loop) != 0 || wiring_init(iod, front_table) != 0 ||
+	    mailbox_open(&iod->box) != 0) {
 		abort();
 	}
 	start->has_box = true;
 	if (lane_create(&iod->box, &iod->lane[0]) != 0 || lane_begin(iod->lane[0]) != 0 ||
-	    notes_create(&iod->notes) != 0 || control_create(iod, &iod->control) != 0 ||
-	    cluster_create(iod, &iod->cluster) != 0) {
+	    wiring_connect(iod) != 0) {
 		abort();
 	}
 	iod->lanes = 1;

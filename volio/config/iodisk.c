@@ -22,7 +22,6 @@
 #include "base/paths.h"
 #include "base/sysfs.h"
 #include "volio/os/io_lock.h"
-#include "volio/settle.h"
 
 static bool iodisk_limit_is_zero(const char *dir, const char *name)
 {
@@ -142,6 +141,11 @@ void iodisk_close(struct iodisk *disk)
 		close(disk->fd);
 	}
 	free(disk);
+}
+
+void settle_list_path(char *out, size_t size)
+{
+	snprintf(out, size, "%s/vxiod.disks", path_run_dir());
 }
 
 /* Written anew for each change, and before the first I/O to a disk: a crash leaves no disk unnamed.

@@ -51,6 +51,11 @@ struct iodisk_set {
 int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason);
 void iodisk_close(struct iodisk *disk);
 
+/* In the list, before the path of a locked disk. An older vxiod reads the line as the same path. */
+#define SETTLE_LOCKED "/.//./"
+
+void settle_list_path(char *out, size_t size);
+
 /* Main thread: the set of open disks, written to the run folder for --settle (V29). A disk
  * without its lock is refused if that fails. */
 int iodisk_add(struct iodisk_set *set, struct iodisk *disk);

@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/bits.h"
+#include "volio/control/internal.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/drl/drl_disk.h"
@@ -37,12 +38,27 @@ static void unload_done(struct gather *gather)
 
 	if (group != NULL && LIST_EMPTY(&group->volumes)) {
 		suspensions_lift(iod, group->dgid, true);
-		notes_clear_group(iod->notes, group->dgid);
+		notes_clear_group(iod, group->dgid);
 		log_notice("dg=%s: unloaded", group->name);
 		LIST_REMOVE(group, link);
 		free(group);
 	}
 	op_end(&unload->op, 0, NULL);
+}
+
+void ops_drop_empty_groups(struct iod *iod)
+{
+	struct iod_group *group, *next;
+
+	for (group = LIST_FIRST(&iod->groups); group != NULL; group = next) {
+		next = LIST_NEXT(group, link);
+		if (group->shared && LIST_EMPTY(&group->volumes)) {
+			suspensions_lift(iod, group->dgid, true);
+			notes_clear_group(iod, group->dgid);
+			LIST_REMOVE(group, link);
+			free(group);
+		}
+	}
 }
 
 static void unload_start(struct op *op)
@@ -232,7 +248,7 @@ static void format_opened(struct gather *gather)
 		format_end(format, gather->error != 0 ? gather->error : rc, gather->reason);
 		return;
 	}
-	if (op->shared && (cluster_has_left(op->iod) || !cluster_has_view(op->iod))) {
+	if (op->shared && (cluster_has_left(op->iod->cluster) || !cluster_has_view(op->iod->cluster))) {
 		/* its volumes are gone, so logs that others use look unused */
 		format_end(format, -VX_E_NOTMEMBER, "this node is in no cluster: it writes no shared log");
 		return;
@@ -308,7 +324,7 @@ void format_log_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	const Vx__IodFormatLog *request = msg->iod_format_log;
 
 	if (request->config == NULL || request->config->dg == NULL) {
-		control_answer(iod, asker, msg->cookie, -VX_E_PROTO,
+		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,
 			       "no configuration in the request");
 		return;
 	}

@@ -21,6 +21,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
+#include "volio/control/internal.h"
 #include "volio/link/cluster_own.h"
 #include "volio/resync/fold.h"
 #include "volio/volume/op.h"
@@ -372,7 +373,7 @@ static void resume_begin(struct cluster *cluster)
 		gather_end(&parts->gather, -VX_E_NOTMEMBER, "no view");
 		return;
 	}
-	if (cluster_is_master(cluster->iod) && cluster_has_joiners(cluster->iod)) {
+	if (cluster_is_master(cluster) && cluster_has_joiners(cluster)) {
 		each_shared(cluster, resume_tell_lost, NULL);
 	}
 	each_shared(cluster, resume_volume, &parts->gather);
@@ -393,7 +394,7 @@ static void leave_removed(struct gather *gather)
 	cluster->gate_open = false;
 	log_notice("left: every shared volume is %s",
 		   cluster->iod->marks_left ? "removed, some need recovery" : "flushed and removed");
-	cluster_ack_left(cluster);
+	cluster_ack_left(cluster, cluster->iod->marks_left, cluster->iod->differs_left);
 	free(parts);
 	steps_poke(cluster);
 }
@@ -434,7 +435,7 @@ static void leave_begin(struct cluster *cluster, uint64_t serial)
 	cluster->leave = LEAVE_WAITING;
 	cluster->leave_serial = serial;
 	cluster->told[0] = '\0';
-	front_block_leave(cluster->iod);
+	devices_leaving(cluster->iod);
 	steps_poke(cluster);
 }
 
@@ -447,7 +448,7 @@ static void leave_cancel(struct cluster *cluster, uint64_t serial)
 	}
 	if (cluster->leave == LEAVE_WAITING) {
 		cluster->leave = LEAVE_NONE;
-		front_block_leave(cluster->iod);
+		devices_leaving(cluster->iod);
 		cluster_ack(cluster, VX__STEP__STEP_LEAVE, cluster->leave_serial, false, -ECANCELED,
 			    "cancelled");
 	}
@@ -514,7 +515,7 @@ void steps_lost(struct cluster *cluster)
 
 	if (cluster->leave == LEAVE_WAITING || cluster->leave == LEAVE_LEFT) {
 		cluster->leave = LEAVE_NONE;
-		front_block_leave(cluster->iod);
+		devices_leaving(cluster->iod);
 	}
 	if (cluster->step != VX__STEP__STEP_ABORT) {
 		cluster->step = VX__STEP__STEP_NONE;

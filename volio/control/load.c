@@ -18,6 +18,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/timeouts.h"
+#include "volio/control/internal.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/fold.h"
@@ -153,12 +154,12 @@ static void load_start(struct op *op)
 {
 	struct load *load = (struct load *)op;
 
-	if (op->shared && cluster_has_left(op->iod)) { /* V16: this node's part of it is over */
+	if (op->shared && cluster_has_left(op->iod->cluster)) { /* V16: this node's part of it is over */
 		load_resume(op);
 		load_end(load, 0, "the volumes of this node are gone");
 		return;
 	}
-	if (op->shared && !cluster_has_view(op->iod)) {
+	if (op->shared && !cluster_has_view(op->iod->cluster)) {
 		load_end(load, -VX_E_NOTMEMBER,
 			 "this node is in no cluster: a shared group cannot be loaded");
 		return;
@@ -454,7 +455,7 @@ static bool load_is_first(const struct load *load)
 static void load_fold(struct gather *gather)
 {
 	struct load *load = gather->ctx;
-	bool alone = !load->op.shared || cluster_is_master(load->op.iod);
+	bool alone = !load->op.shared || cluster_is_master(load->op.iod->cluster);
 
 	if (!load_goes_on(load)) {
 		return;
@@ -545,7 +546,7 @@ void load_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 					   msg->iod_change->config;
 
 	if (!load_is_sane(config)) {
-		control_answer(iod, asker, msg->cookie, -VX_E_PROTO,
+		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,
 			       "no configuration in the request");
 		return;
 	}

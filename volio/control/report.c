@@ -10,6 +10,7 @@
 #include "base/proto.h"
 #include "volio/link/cluster.h"
 #include "volio/resync/sync_own.h"
+#include "volio/resync/task.h"
 #include "volio/volume/volume.h"
 
 #define REPORT_STALE_MS 10000 /* a resync whose owner has not told anything for that long */
@@ -48,17 +49,18 @@ static char *report_text(const char *text)
 static void report_device(const struct volume *volume, enum front_id id, char **out_path,
 			  const char **trouble)
 {
+	const struct front_ops *front = volume->group->iod->front_table[id];
 	const void *device = volume->device[id];
 	char where[PATH_MAX];
 
 	if (device == NULL) {
 		return;
 	}
-	if (front_table[id]->trouble(device)[0] == '\0') {
-		front_table[id]->where(volume->group->iod->front[id], volume, where, sizeof(where));
+	if (front->trouble(device)[0] == '\0') {
+		front->where(volume->group->iod->front[id], volume, where, sizeof(where));
 		*out_path = report_text(where);
 	} else if ((*trouble)[0] == '\0') {
-		*trouble = front_table[id]->trouble(device);
+		*trouble = front->trouble(device);
 	}
 }
 
@@ -89,7 +91,8 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	report_device(volume, FRONT_block, &info->block, &trouble);
 	info->trouble = report_text(trouble);
 	if (volume->device[FRONT_nbd] != NULL) {
-		front_table[FRONT_nbd]->where(iod->front[FRONT_nbd], volume, where, sizeof(where));
+		iod->front_table[FRONT_nbd]->where(iod->front[FRONT_nbd], volume, where,
+						   sizeof(where));
 		info->nbd = report_text(where);
 	}
 	REPORT_ADD(report, vol, info);
@@ -142,11 +145,12 @@ static void report_running_task(Vx__IodReport *report, const struct volume *volu
 
 static void report_finished(Vx__IodReport *report, const struct iod *iod)
 {
-	uint64_t count =
-		iod->finished_count < VX_TASKS_FINISHED ? iod->finished_count : VX_TASKS_FINISHED;
+	const struct task_history *history = task_history(iod);
+	uint64_t count = history->finished_count < VX_TASKS_FINISHED ? history->finished_count :
+								       VX_TASKS_FINISHED;
 
-	for (uint64_t i = iod->finished_count - count; i < iod->finished_count; i++) {
-		REPORT_ADD(report, finished, report_task(iod->finished[i % VX_TASKS_FINISHED]));
+	for (uint64_t i = history->finished_count - count; i < history->finished_count; i++) {
+		REPORT_ADD(report, finished, report_task(history->finished[i % VX_TASKS_FINISHED]));
 	}
 }
 
@@ -305,8 +309,10 @@ static void report_group(Vx__IodReport *report, struct iod_group *group, const V
 /* Only this one, with all that it found: that is too much for the others' list. */
 static void report_verified(Vx__IodReport *report, const struct iod *iod, uint64_t number)
 {
+	const struct task_history *history = task_history(iod);
+
 	for (uint32_t i = 0; i < VX_TASKS_FINISHED; i++) {
-		const Vx__Task *task = iod->finished[i];
+		const Vx__Task *task = history->finished[i];
 
 		if (task != NULL && task->verified != NULL && task->verified->number == number) {
 			Vx__Task *copy = report_task(task);
@@ -329,7 +335,7 @@ Vx__IodReport *report_make(struct iod *iod, const Vx__IodQuery *query)
 		report_verified(report, iod, query->verified);
 		return report;
 	}
-	report->gate = cluster_gate_is_open(iod) ? VX__GATE__GATE_OPEN : VX__GATE__GATE_CLOSED;
+	report->gate = cluster_gate_is_open(iod->cluster) ? VX__GATE__GATE_OPEN : VX__GATE__GATE_CLOSED;
 	LIST_FOREACH(group, &iod->groups, link)
 	{
 		if (query->dgid[0] == '\0' || strcmp(query->dgid, group->dgid) == 0) {

@@ -17,6 +17,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "volio/control/internal.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
@@ -48,7 +49,7 @@ static void suspension_answer(struct suspension *suspension, int error, const ch
 {
 	if (!suspension->answered) {
 		suspension->answered = true;
-		control_answer(suspension->iod, suspension->asker, suspension->cookie, error,
+		control_answer(suspension->iod->control, suspension->asker, suspension->cookie, error,
 			       reason);
 	}
 }
@@ -72,7 +73,7 @@ static void suspension_end(struct suspension *suspension)
 		const struct suspension *other;
 		bool covered = false;
 
-		LIST_FOREACH(other, &iod->suspensions, link)
+		LIST_FOREACH(other, &iod->dispatch->suspensions, link)
 		{
 			covered = covered || (volume != NULL && suspension_covers(other, volume));
 		}
@@ -158,7 +159,7 @@ static void suspension_close(struct volume *volume, struct gather *gather)
 static void suspension_left(struct suspension *suspension)
 {
 	const struct iod_group *group = iod_group(suspension->iod, suspension->asked->dgid);
-	bool left = cluster_has_left(suspension->iod) && (group == NULL || group->shared);
+	bool left = cluster_has_left(suspension->iod->cluster) && (group == NULL || group->shared);
 
 	if (left && suspension->asked->n_clean_rid + suspension->asked->n_logged_rid > 0) {
 		gather_add(&suspension->drained);
@@ -238,7 +239,7 @@ void suspensions_go_on(struct iod *iod, const char *dgid)
 {
 	struct suspension *suspension, *next;
 
-	for (suspension = LIST_FIRST(&iod->suspensions); suspension != NULL; suspension = next) {
+	for (suspension = LIST_FIRST(&iod->dispatch->suspensions); suspension != NULL; suspension = next) {
 		next = LIST_NEXT(suspension, link);
 		if (strcmp(suspension->asked->dgid, dgid) != 0) {
 			continue;
@@ -286,7 +287,7 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	    request->n_closed_rid > request->n_vol_rid ||
 	    request->n_settled_rid > request->n_vol_rid ||
 	    request->n_logged_rid > request->n_vol_rid) {
-		control_answer(iod, asker, msg->cookie, -VX_E_PROTO,
+		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,
 			       "transaction id or list of volumes too long");
 		free(suspension);
 		return;
@@ -298,7 +299,7 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	suspension->asker = asker;
 	suspension->cookie = msg->cookie;
 	suspension->asked = proto_clone(request);
-	LIST_INSERT_HEAD(&iod->suspensions, suspension, link);
+	LIST_INSERT_HEAD(&iod->dispatch->suspensions, suspension, link);
 	loop_timer_set(iod->loop, &suspension->timer, timeout_ms, suspension_on_timer, suspension);
 	suspension_hold(suspension);
 }
@@ -315,7 +316,7 @@ void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool d
 {
 	struct suspension *suspension, *next;
 
-	for (suspension = LIST_FIRST(&iod->suspensions); suspension != NULL; suspension = next) {
+	for (suspension = LIST_FIRST(&iod->dispatch->suspensions); suspension != NULL; suspension = next) {
 		next = LIST_NEXT(suspension, link);
 		if (suspension->asked->txid.len == txid->len &&
 		    (txid->len == 0 || memcmp(suspension->asked->txid.data, txid->data, txid->len) == 0) &&
@@ -328,17 +329,17 @@ void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool d
 void resume_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 {
 	suspensions_resume(iod, &msg->iod_resume->txid, false);
-	control_answer(iod, asker, msg->cookie, 0, NULL);
+	control_answer(iod->control, asker, msg->cookie, 0, NULL);
 }
 
 void suspensions_lift(struct iod *iod, const char *dgid, bool all)
 {
 	struct suspension *suspension, *next;
 
-	for (suspension = LIST_FIRST(&iod->suspensions); suspension != NULL; suspension = next) {
+	for (suspension = LIST_FIRST(&iod->dispatch->suspensions); suspension != NULL; suspension = next) {
 		next = LIST_NEXT(suspension, link);
 		if (strcmp(suspension->asked->dgid, dgid) == 0 &&
-		    (all || !control_asker_is_there(iod, suspension->asker))) {
+		    (all || !control_asker_is_there(iod->control, suspension->asker))) {
 			log_info("dg=%s: a suspension whose asker is gone is lifted", dgid);
 			suspension_end(suspension);
 		}

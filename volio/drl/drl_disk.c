@@ -12,7 +12,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/bits.h"
-#include "volio/engine/disk_error.h"
+#include "volio/config/disk_error.h"
 #include "volio/drl/drl_format.h"
 #include "volio/drl/reshape.h"
 

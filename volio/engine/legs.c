@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "volio/engine/disk_error.h"
+#include "volio/config/disk_error.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 

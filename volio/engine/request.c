@@ -15,7 +15,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
-#include "volio/engine/disk_error.h"
+#include "volio/engine/disk_full.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/engine/stranded.h"

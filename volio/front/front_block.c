@@ -24,6 +24,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/fronts.h"
 #include "volio/link/cluster.h"
 #include "volio/front/loop_helper.h"
 #include "volio/os/users.h"
@@ -182,7 +183,7 @@ static void block_attach(struct block_device *device)
 /* Does this node wait until nobody uses it? */
 static bool block_leaves(const struct block_device *device)
 {
-	return device->volume->group->shared && cluster_is_leaving(device->front->iod);
+	return device->volume->group->shared && cluster_is_leaving(device->front->iod->cluster);
 }
 
 /* all: those too that wait for another try, which opens their file. */
@@ -387,7 +388,7 @@ static void block_leave_looked(struct gather *gather)
 	struct block_front *front = gather->ctx;
 
 	free(gather);
-	if (cluster_is_leaving(front->iod)) {
+	if (cluster_is_leaving(front->iod->cluster)) {
 		loop_timer_set(front->iod->loop, &front->timer, VX_BLOCK_LOOK_MS, block_on_leave,
 			       front);
 	}
@@ -406,12 +407,12 @@ static void block_on_leave(void *ctx)
 	gather_end(gather, 0, NULL);
 }
 
-void front_block_poke(struct iod *iod)
+static void front_block_poke(struct iod *iod)
 {
 	block_each(iod, false);
 }
 
-void front_block_leave(struct iod *iod)
+static void front_block_leave(struct iod *iod)
 {
 	struct block_front *front = iod->front[FRONT_block];
 
@@ -469,6 +470,8 @@ const struct front_ops front_block = {
 	.changed = block_changed,
 	.is_busy = block_is_busy,
 	.look = block_look,
+	.leaving = front_block_leave,
+	.opens_changed = front_block_poke,
 	.remove = block_remove,
 	.trouble = block_trouble,
 	.where = block_where,

@@ -28,6 +28,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/fronts.h"
 #include "volio/os/file_position.h"
 #include "volio/front/fuse_queues.h"
 #include "volio/front/fuse_serve.h"

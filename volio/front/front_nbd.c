@@ -21,6 +21,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/fronts.h"
 #include "volio/front/nbd_negotiate.h"
 #include "volio/front/nbd_serve.h"
 #include "volio/volume/volume.h"

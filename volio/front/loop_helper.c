@@ -14,6 +14,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "volio/os/users.h"
 
 /* Both ways; both sides are the same program. */
 struct loop_message {

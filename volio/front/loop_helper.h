@@ -14,8 +14,6 @@
 
 #include "volio/front/loopdev.h"
 
-#define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
-
 enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE };
 
 /* Blocks, for a worker. As the function of loopdev.h; out_reason (VX_REASON_MAX) is set with every

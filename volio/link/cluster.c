@@ -13,8 +13,6 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "volio/link/cluster_own.h"
-#include "volio/resync/sync.h"
-#include "volio/volume/volume.h"
 
 #define CLUSTER_PORT 'v'
 
@@ -36,7 +34,7 @@ void cluster_register(struct cluster *cluster)
 
 	reg.client = VX__CLIENT__CLIENT_IOD;
 	reg.pid = (uint32_t)getpid();
-	reg.clean = iod_is_clean(cluster->iod) && cluster->iod->shared_jobs == 0;
+	reg.clean = cluster->ops->is_clean(cluster->iod);
 	cluster->said_unclean = !reg.clean;
 	msg.body_case = VX__IPC__BODY_REG;
 	msg.reg = &reg;
@@ -65,20 +63,19 @@ void cluster_ack(struct cluster *cluster, Vx__Step step, uint64_t serial, bool p
 	cluster_say_ack(cluster, &ack);
 }
 
-void cluster_ack_left(struct cluster *cluster)
+void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs)
 {
 	Vx__StepAck ack = VX__STEP_ACK__INIT;
 
 	ack.step = VX__STEP__STEP_LEAVE;
 	ack.serial = cluster->leave_serial;
-	ack.unclean = cluster->iod->marks_left;
-	ack.equal = !cluster->iod->marks_left && !cluster->iod->differs_left;
+	ack.unclean = unclean;
+	ack.equal = !unclean && !differs;
 	cluster_say_ack(cluster, &ack);
 }
 
-void cluster_send(struct iod *iod, const Vx__IodMsg *iod_msg)
+void cluster_send(struct cluster *cluster, const Vx__IodMsg *iod_msg)
 {
-	struct cluster *cluster = iod->cluster;
 	Vx__PortData data = VX__PORT_DATA__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
@@ -93,21 +90,21 @@ void cluster_send(struct iod *iod, const Vx__IodMsg *iod_msg)
 	free(data.data.data);
 }
 
-void cluster_abort_on_conflict(struct iod *iod, const char *reason)
+void cluster_abort_on_conflict(struct cluster *cluster, const char *reason)
 {
 	Vx__AdmAbort request = VX__ADM_ABORT__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	if (iod->cluster->view == NULL || iod->cluster->asked_abort) {
+	if (cluster->view == NULL || cluster->asked_abort) {
 		return;
 	}
-	iod->cluster->asked_abort = true;
+	cluster->asked_abort = true;
 	log_err("this node cannot go on in the cluster: %s", reason);
 	request.reason = (char *)(uintptr_t)reason;
 	request.conflict = true;
 	msg.body_case = VX__IPC__BODY_ADM_ABORT;
 	msg.adm_abort = &request;
-	cluster_say(iod->cluster, &msg);
+	cluster_say(cluster, &msg);
 }
 
 /* ---- view ---- */
@@ -140,28 +137,26 @@ void cluster_set_view(struct cluster *cluster, const Vx__View *view)
 	}
 }
 
-bool cluster_has_view(const struct iod *iod)
+bool cluster_has_view(const struct cluster *cluster)
 {
-	return iod->cluster->view != NULL;
+	return cluster->view != NULL;
 }
 
-bool cluster_all_hear(const struct iod *iod)
+bool cluster_all_hear(const struct cluster *cluster)
 {
-	const struct cluster *cluster = iod->cluster;
-
 	return cluster->live && cluster->hears + 1 == UINT64_C(1) << cluster->view->n_member;
 }
 
-bool cluster_is_self(const struct iod *iod, uint32_t nodeid)
+bool cluster_is_self(const struct cluster *cluster, uint32_t nodeid)
 {
-	const Vx__View *view = iod->cluster->view;
+	const Vx__View *view = cluster->view;
 
 	return view != NULL && view->self == nodeid;
 }
 
-const char *cluster_name(const struct iod *iod, uint32_t nodeid)
+const char *cluster_name(const struct cluster *cluster, uint32_t nodeid)
 {
-	const Vx__View *view = iod->cluster->view;
+	const Vx__View *view = cluster->view;
 
 	for (size_t i = 0; view != NULL && i < view->n_member; i++) {
 		if (view->member[i]->nodeid == nodeid) {
@@ -171,32 +166,37 @@ const char *cluster_name(const struct iod *iod, uint32_t nodeid)
 	return "?";
 }
 
-bool cluster_has_left(const struct iod *iod)
+bool cluster_has_left(const struct cluster *cluster)
 {
-	return (iod->cluster->leave == LEAVE_REMOVING && !MUTANT(V16_LOAD)) ||
-	       iod->cluster->leave == LEAVE_LEFT;
+	return (cluster->leave == LEAVE_REMOVING && !MUTANT(V16_LOAD)) ||
+	       cluster->leave == LEAVE_LEFT;
 }
 
-bool cluster_is_leaving(const struct iod *iod)
+bool cluster_is_leaving(const struct cluster *cluster)
 {
-	return iod->cluster->leave != LEAVE_NONE;
+	return cluster->leave != LEAVE_NONE;
 }
 
-bool cluster_gate_is_open(const struct iod *iod)
+bool cluster_gate_is_open(const struct cluster *cluster)
 {
-	return iod->cluster->gate_open;
+	return cluster->gate_open;
 }
 
-bool cluster_is_master(const struct iod *iod)
+bool cluster_is_master(const struct cluster *cluster)
 {
-	const Vx__View *view = iod->cluster->view;
+	const Vx__View *view = cluster->view;
 
 	return view != NULL && view->master == view->self;
 }
 
-uint32_t cluster_slot(const struct iod_group *group)
+const Vx__View *cluster_view(const struct cluster *cluster)
 {
-	return group->shared ? group->iod->cluster->nid : 0;
+	return cluster->view;
+}
+
+uint32_t cluster_nid(const struct cluster *cluster)
+{
+	return cluster->nid;
 }
 
 bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid)
@@ -209,77 +209,17 @@ bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid)
 	return false;
 }
 
-bool cluster_has_joiners(const struct iod *iod)
+bool cluster_has_joiners(const struct cluster *cluster)
 {
-	const Vx__View *view = iod->cluster->view;
+	const Vx__View *view = cluster->view;
 
 	return view != NULL && view->n_joiner > 0;
 }
 
-/*
- * V25: the owner is the member number (minor modulo count) in order of slots. Joiners own nothing while
- * there are others: what is in no log (the map of a volume without one, of a plex that is being
- * attached) they do not know, and the owner stays the same whatever the volume becomes in this view.
- */
-static bool cluster_only_old(const Vx__View *view)
+void cluster_poke(struct cluster *cluster)
 {
-	return view->n_joiner < view->n_member;
-}
-
-/* Who may own it, in order. */
-static size_t cluster_owners(const struct volume *volume, uint32_t out_nodeid[VX_NODES_MAX])
-{
-	const Vx__View *view = volume->group->iod->cluster->view;
-	bool only_old = view != NULL && cluster_only_old(view);
-	size_t count = 0;
-
-	for (uint32_t nid = 0; view != NULL && nid < VX_NODES_MAX; nid++) {
-		for (size_t i = 0; i < view->n_member; i++) {
-			bool fits = !only_old || !cluster_is_joiner(view, view->member[i]->nodeid);
-
-			if (view->member[i]->nid == nid && fits && count < VX_NODES_MAX) {
-				out_nodeid[count++] = view->member[i]->nodeid;
-			}
-		}
-	}
-	return count;
-}
-
-bool cluster_owns(const struct volume *volume)
-{
-	uint32_t nodeid[VX_NODES_MAX];
-	size_t count;
-
-	if (!volume->group->shared) {
-		return true;
-	}
-	count = cluster_owners(volume, nodeid);
-	return count > 0 && cluster_is_self(volume->group->iod, nodeid[(volume->conf->minor + volume->passed) % count]);
-}
-
-bool cluster_may_pass(const struct volume *volume)
-{
-	uint32_t nodeid[VX_NODES_MAX];
-
-	return volume->group->shared && volume->passed + 1 < cluster_owners(volume, nodeid);
-}
-
-uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX])
-{
-	const Vx__View *view = group->iod->cluster->view;
-	uint32_t count = 0;
-
-	for (size_t i = 0;
-	     group->shared && view != NULL && i < view->n_member && count < VX_NODES_MAX; i++) {
-		out_member[count++] = view->member[i]->nodeid;
-	}
-	return count;
-}
-
-void cluster_poke(struct iod *iod)
-{
-	if (iod->cluster != NULL) {
-		steps_poke(iod->cluster);
+	if (cluster != NULL) {
+		cluster->ops->poke(cluster);
 	}
 }
 
@@ -295,20 +235,22 @@ static void cluster_on_connected(void *ctx)
 
 static void cluster_on_closed(void *ctx)
 {
-	steps_lost(ctx);
+	struct cluster *cluster = ctx;
+
+	cluster->ops->lost(cluster);
 }
 
 static void cluster_on_port(struct cluster *cluster, const Vx__PortIn *in)
 {
 	/* V19: what was said in another view is about windows that are gone. */
 	if (cluster->live && in->port == CLUSTER_PORT && in->epoch == cluster->view->epoch) {
-		sync_receive(cluster->iod, in->from, in->data.data, in->data.len);
+		cluster->ops->message(cluster->iod, in->from, in->data.data, in->data.len);
 	}
 }
 
 void cluster_on_port_event(struct cluster *cluster, const Vx__PortEvent *event)
 {
-	bool all_heard = cluster_all_hear(cluster->iod);
+	bool all_heard = cluster_all_hear(cluster);
 
 	if (!cluster->live || event->port != CLUSTER_PORT) {
 		return;
@@ -320,9 +262,8 @@ void cluster_on_port_event(struct cluster *cluster, const Vx__PortEvent *event)
 			cluster->hears = event->up ? cluster->hears | bit : cluster->hears & ~bit;
 		}
 	}
-	if (!all_heard && cluster_all_hear(cluster->iod)) {
-		differs_on_view(cluster->iod);
-		openings_on_view(cluster->iod);
+	if (!all_heard && cluster_all_hear(cluster)) {
+		cluster->ops->all_connected(cluster->iod);
 	}
 }
 
@@ -331,9 +272,10 @@ static void cluster_on_ring_timing(struct cluster *cluster, const Vx__RingTiming
 {
 	uint32_t stall_ms = timing != NULL ? timing->stall_ms : 0;
 
-	if (stall_ms != cluster->iod->stall_ms) {
+	if (stall_ms != cluster->stall_ms) {
 		log_info("vxclustd: Corosync may stall for %u ms", stall_ms);
-		iod_set_stall(cluster->iod, stall_ms);
+		cluster->stall_ms = stall_ms;
+		cluster->ops->stall_changed(cluster->iod, stall_ms);
 	}
 }
 
@@ -354,7 +296,7 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
 		cluster_set_view(cluster, msg->view);
 	} else if (msg->body_case == VX__IPC__BODY_STEP_RUN) {
-		steps_run(cluster, msg->step_run);
+		cluster->ops->step(cluster, msg->step_run);
 	} else if (msg->body_case == VX__IPC__BODY_PORT_IN) {
 		cluster_on_port(cluster, msg->port_in);
 	} else if (msg->body_case == VX__IPC__BODY_PORT_EVENT) {
@@ -362,7 +304,8 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 	}
 }
 
-int cluster_create(struct iod *iod, struct cluster **out_cluster)
+int cluster_create(struct loop *loop, const struct cluster_ops *cluster_ops, struct iod *iod,
+		   struct cluster **out_cluster)
 {
 	static const struct ipc_client_ops ops = {
 		.connected = cluster_on_connected,
@@ -375,8 +318,9 @@ int cluster_create(struct iod *iod, struct cluster **out_cluster)
 	if (cluster == NULL) {
 		return -ENOMEM;
 	}
+	cluster->ops = cluster_ops;
 	cluster->iod = iod;
-	rc = ipc_client_create(iod->loop, IPC_CLUSTD, &ops, cluster, &cluster->client);
+	rc = ipc_client_create(loop, IPC_CLUSTD, &ops, cluster, &cluster->client);
 	if (rc != 0) {
 		free(cluster);
 		return rc;

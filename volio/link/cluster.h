@@ -9,42 +9,61 @@
 #define VX_VOLIO_CLUSTER_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
-#include "volio/volume/iod.h"
+#include "vxha.pb-c.h"
 
-struct volume;
+struct cluster;
+struct iod;
+struct loop;
 
-int cluster_create(struct iod *iod, struct cluster **out_cluster);
+/* The calls into the rest of vxiod. All are synchronous, and none may be NULL. */
+struct cluster_ops {
+	/* vxclustd asks for a step of a reconfiguration. */
+	void (*step)(struct cluster *cluster, const Vx__StepRun *run);
+	/* The connection to vxclustd has closed. */
+	void (*lost)(struct cluster *cluster);
+	/* cluster_poke() was called: a waiting step tests its condition again. */
+	void (*poke)(struct cluster *cluster);
+	/* A vxiod of the open view, possibly this one, has sent a message to port v. */
+	void (*message)(struct iod *iod, uint32_t from, const uint8_t *data, size_t size);
+	/* Port v is now up on every member of the view. */
+	void (*all_connected)(struct iod *iod);
+	/* V61: Corosync may now deliver nothing for this long without losing a member. */
+	void (*stall_changed)(struct iod *iod, uint32_t stall_ms);
+	/* R4: returns true if no shared volume is loaded and no I/O to one is in flight. */
+	bool (*is_clean)(const struct iod *iod);
+};
+
+int cluster_create(struct loop *loop, const struct cluster_ops *cluster_ops, struct iod *iod,
+		   struct cluster **out_cluster);
 void cluster_free(struct cluster *cluster);
 
-bool cluster_has_view(const struct iod *iod);
+bool cluster_has_view(const struct cluster *cluster);
 /* It lets its shared volumes go, or has, and is on its way out of the cluster. */
-bool cluster_has_left(const struct iod *iod);
+bool cluster_has_left(const struct cluster *cluster);
 /* It has let them go, or will when nobody uses them. */
-bool cluster_is_leaving(const struct iod *iod);
-bool cluster_gate_is_open(const struct iod *iod);
-bool cluster_is_master(const struct iod *iod);
-/* Slot of this node's active map: its nid, 0 for a private group. */
-uint32_t cluster_slot(const struct iod_group *group);
-/* Does this node own the resync of the volume in the present view? Always for a private group. */
-bool cluster_owns(const struct volume *volume);
-/* Is there an owner that has not tried it in this view? */
-bool cluster_may_pass(const struct volume *volume);
-/* Node ids of the view's members; 0 of them for a private group. */
-uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX]);
-bool cluster_has_joiners(const struct iod *iod);
+bool cluster_is_leaving(const struct cluster *cluster);
+bool cluster_gate_is_open(const struct cluster *cluster);
+bool cluster_is_master(const struct cluster *cluster);
+/* Returns the last view, or NULL. It is valid until the next message of vxclustd. */
+const Vx__View *cluster_view(const struct cluster *cluster);
+/* Returns the slot of this node in that view. */
+uint32_t cluster_nid(const struct cluster *cluster);
+bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid);
+bool cluster_has_joiners(const struct cluster *cluster);
 /* Is the view open, and does the vxiod of each member hear what is said on port v? */
-bool cluster_all_hear(const struct iod *iod);
+bool cluster_all_hear(const struct cluster *cluster);
 /* Name of a member, "?" if there is none with that id. */
-const char *cluster_name(const struct iod *iod, uint32_t nodeid);
+const char *cluster_name(const struct cluster *cluster, uint32_t nodeid);
 /* Is that this node's id? */
-bool cluster_is_self(const struct iod *iod, uint32_t nodeid);
+bool cluster_is_self(const struct cluster *cluster, uint32_t nodeid);
 /* Sends to port v; dropped when the view is not open. */
-void cluster_send(struct iod *iod, const Vx__IodMsg *msg);
+void cluster_send(struct cluster *cluster, const Vx__IodMsg *msg);
 /* Asks vxclustd to abort the membership of this node, which a reservation excludes; once in a view. */
-void cluster_abort_on_conflict(struct iod *iod, const char *reason);
+void cluster_abort_on_conflict(struct cluster *cluster, const char *reason);
 /* Something changed that a step may wait for: an open, a volume, a job, an operation. */
-void cluster_poke(struct iod *iod);
+void cluster_poke(struct cluster *cluster);
 
 #endif

@@ -3,17 +3,21 @@
 #ifndef VX_VOLIO_CLUSTER_OWN_H
 #define VX_VOLIO_CLUSTER_OWN_H
 
+#include "base/ipc.h"
+#include "base/limits.h"
+#include "base/loop.h"
 #include "volio/link/cluster.h"
-#include "base/gather.h"
 
 /* From REMOVING on, until this membership is over, nothing shared is loaded any more (V16). */
 enum leave_state { LEAVE_NONE, LEAVE_WAITING, LEAVE_REMOVING, LEAVE_LEFT };
 
 struct cluster {
-	struct iod *iod;
+	const struct cluster_ops *ops;
+	struct iod *iod; /* cluster.c only passes it to ops */
 	struct ipc_client *client;
 	Vx__View *view; /* the last one; NULL: none, or given up */
 	uint32_t nid;
+	uint32_t stall_ms; /* as vxclustd reported it last (V61) */
 	bool live;	   /* between View and stop: port v may be used (R17) */
 	uint64_t hears;	   /* members of the view, by place, whose port v is up: who has stored it */
 	bool gate_open;	   /* between resume and stop */
@@ -30,17 +34,11 @@ struct cluster {
 	struct loop_timer progress, grace;
 };
 
-/* iosteps.c */
-void steps_run(struct cluster *cluster, const Vx__StepRun *run);
-void steps_lost(struct cluster *cluster); /* the connection to vxclustd is gone */
-void steps_poke(struct cluster *cluster);
-
-/* cluster.c */
-/* LEAVE is done. unclean: what was removed needs recovery (V16). */
-void cluster_ack_left(struct cluster *cluster);
+/* LEAVE is done. unclean: what was removed needs recovery (V16); differs: a volume without a log
+ * does (V49). */
+void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs);
 void cluster_ack(struct cluster *cluster, Vx__Step step, uint64_t serial, bool progress, int error,
 		 const char *reason);
-bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid);
 void cluster_register(struct cluster *cluster);
 void cluster_set_view(struct cluster *cluster, const Vx__View *view);
 /* Who has not stored the view yet hears nothing, and would count other than the rest what is told (V12). */

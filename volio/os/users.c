@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 #include "base/text.h"
-#include "volio/front/loop_helper.h"
 #include "volio/os/mounts.h"
 
 #define USERS_SPACES_MAX 64 /* name spaces of mounts that are known; others are read again */

@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <sys/types.h>
 
+#define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
+
 #define USERS_WHO_MAX 128
 
 struct user {

@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "base/bits.h"
+#include "volio/resync/differs.h"
 #include "volio/volume/volume.h"
 
 /* It may outlive its volume: a disk that hangs holds up nobody. */

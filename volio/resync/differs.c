@@ -10,7 +10,7 @@
 #include "base/bits.h"
 #include "volio/link/cluster.h"
 #include "volio/drl/reshape.h"
-#include "volio/resync/sync.h"
+#include "volio/resync/internal.h"
 #include "volio/resync/sync_own.h"
 #include "volio/engine/vio_log.h"
 #include "volio/volume/volume.h"
@@ -29,7 +29,7 @@ static uint64_t *differs_map(uint32_t regions)
 
 static bool differs_may_tell(const struct volume *volume)
 {
-	return !volume->group->shared || cluster_all_hear(volume->group->iod);
+	return !volume->group->shared || cluster_all_hear(volume->group->iod->cluster);
 }
 
 static void differs_send(struct volume *volume, const uint64_t *map, bool verified)
@@ -170,7 +170,7 @@ void differs_receive(struct iod *iod, bool own, uint32_t from, const Vx__Differs
 	struct differs *differs;
 
 	if (volume == NULL) {
-		notes_differs(iod->notes, said->dgid, said->vol_rid);
+		notes_differs(iod->resyncs->notes, said->dgid, said->vol_rid);
 		return;
 	}
 	differs = &volume->differs;
@@ -192,11 +192,6 @@ void differs_receive(struct iod *iod, bool own, uint32_t from, const Vx__Differs
 	if (own && differs->telling > 0 && --differs->telling == 0) {
 		differs_tell(volume, false); /* what came meanwhile */
 	}
-}
-
-bool differs_may_heal(const struct volume *volume)
-{
-	return volume->differs.taking == 0 && volume->differs.telling == 0;
 }
 
 void differs_take_all(struct volume *volume)

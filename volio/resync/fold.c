@@ -6,9 +6,9 @@
 
 #include "base/errors.h"
 #include "base/log.h"
-#include "volio/link/control.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/resync/sync.h"
+#include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 struct fold {

@@ -7,8 +7,8 @@
 
 #include "base/log.h"
 #include "base/bits.h"
-#include "volio/link/control.h"
 #include "volio/drl/drl_disk.h"
+#include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 struct map_write {

@@ -11,13 +11,14 @@
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/link/cluster.h"
-#include "volio/link/control.h"
 #include "volio/engine/copy.h"
+#include "volio/resync/internal.h"
 #include "volio/resync/map_write.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/resync/verify.h"
+#include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 #define SYNC_TRIES 3 /* to copy a window */
@@ -287,7 +288,7 @@ static void sync_take_turn(struct sync *sync)
 {
 	if (!sync->core.paused) {
 		sync->core.paused =
-			!turnstile_enter(&sync->volume->group->iod->windows, &sync->turn, VX_WINDOWS_MAX);
+			!turnstile_enter(&sync->volume->group->iod->resyncs->windows, &sync->turn, VX_WINDOWS_MAX);
 	}
 }
 
@@ -302,7 +303,7 @@ static void sync_give_turn(struct sync *sync)
 					     state == RESYNC_ASKING || state == RESYNC_COPYING) {
 		return;
 	}
-	turn = turnstile_leave(&iod->windows, &sync->turn);
+	turn = turnstile_leave(&iod->resyncs->windows, &sync->turn);
 	if (turn != NULL) {
 		struct sync *next = (struct sync *)((char *)turn - offsetof(struct sync, turn));
 
@@ -350,6 +351,27 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 }
 
 /* ---- from outside ---- */
+
+int resyncs_create(struct resyncs **out_resyncs)
+{
+	struct resyncs *resyncs = calloc(1, sizeof(*resyncs));
+
+	if (resyncs == NULL || notes_create(&resyncs->notes) != 0) {
+		free(resyncs);
+		return -ENOMEM;
+	}
+	*out_resyncs = resyncs;
+	return 0;
+}
+
+void resyncs_free(struct resyncs *resyncs)
+{
+	if (resyncs != NULL) {
+		notes_free(resyncs->notes);
+		task_history_free(&resyncs->history);
+		free(resyncs);
+	}
+}
 
 static void sync_take_attaches(struct sync *sync)
 {
@@ -468,7 +490,7 @@ void sync_waits_for(const struct volume *volume, char *out, size_t size)
 		if (!sync->core.acked[i]) {
 			used += (size_t)snprintf(out + used, size - used, "%snode %s",
 						 used > 0 ? ", " : "",
-						 cluster_name(volume->group->iod, sync->core.member[i]));
+						 cluster_name(volume->group->iod->cluster, sync->core.member[i]));
 		}
 	}
 }

@@ -15,7 +15,11 @@
 struct iod;
 struct volume;
 struct iod_group;
-struct notes;
+struct resyncs;
+
+/* Makes the state of this directory. Returns 0 or -ENOMEM. */
+int resyncs_create(struct resyncs **out_resyncs);
+void resyncs_free(struct resyncs *resyncs);
 
 /* Begins the resyncs that this node owns, in all groups whose gate is open; tells what others wait
  * for. */
@@ -36,9 +40,7 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 void sync_forget(struct iod *iod);
 
 /* Words about volumes that are not loaded yet, kept for their loading. */
-int notes_create(struct notes **out_notes);
-void notes_free(struct notes *notes);
-void notes_clear_group(struct notes *notes, const char *dgid);
+void notes_clear_group(struct iod *iod, const char *dgid);
 /* Applies what was heard about a volume that is now loaded. */
 void notes_apply(struct iod *iod, struct volume *volume);
 

@@ -2,18 +2,66 @@
 /* Which resyncs this node begins: of the volumes that it owns (V25), where something is to be copied. */
 #include "base/bits.h"
 #include "volio/link/cluster.h"
-#include "volio/link/control.h"
 #include "volio/resync/sync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/resync/verify.h"
+#include "volio/volume/events.h"
 #include "volio/volume/volume.h"
+
+/*
+ * V25: the owner is the member number (minor modulo count) in order of slots. Joiners own nothing while
+ * there are others: what is in no log (the map of a volume without one, of a plex that is being
+ * attached) they do not know, and the owner stays the same whatever the volume becomes in this view.
+ */
+static bool cluster_only_old(const Vx__View *view)
+{
+	return view->n_joiner < view->n_member;
+}
+
+/* Who may own it, in order. */
+static size_t cluster_owners(const struct volume *volume, uint32_t out_nodeid[VX_NODES_MAX])
+{
+	const Vx__View *view = cluster_view(volume->group->iod->cluster);
+	bool only_old = view != NULL && cluster_only_old(view);
+	size_t count = 0;
+
+	for (uint32_t nid = 0; view != NULL && nid < VX_NODES_MAX; nid++) {
+		for (size_t i = 0; i < view->n_member; i++) {
+			bool fits = !only_old || !cluster_is_joiner(view, view->member[i]->nodeid);
+
+			if (view->member[i]->nid == nid && fits && count < VX_NODES_MAX) {
+				out_nodeid[count++] = view->member[i]->nodeid;
+			}
+		}
+	}
+	return count;
+}
+
+bool cluster_owns(const struct volume *volume)
+{
+	uint32_t nodeid[VX_NODES_MAX];
+	size_t count;
+
+	if (!volume->group->shared) {
+		return true;
+	}
+	count = cluster_owners(volume, nodeid);
+	return count > 0 && cluster_is_self(volume->group->iod->cluster, nodeid[(volume->conf->minor + volume->passed) % count]);
+}
+
+bool cluster_may_pass(const struct volume *volume)
+{
+	uint32_t nodeid[VX_NODES_MAX];
+
+	return volume->group->shared && volume->passed + 1 < cluster_owners(volume, nodeid);
+}
 
 /* There is nothing to do for this volume: who may think otherwise is told. */
 static void sync_tell_clean(struct volume *volume)
 {
 	const struct volconf *conf = volume->conf;
-	bool joiners = volume->group->shared && cluster_has_joiners(volume->group->iod);
+	bool joiners = volume->group->shared && cluster_has_joiners(volume->group->iod->cluster);
 	uint64_t attach[VX_PLEXES_MAX];
 	uint32_t attaches = 0;
 

@@ -3,15 +3,19 @@
 #ifndef VX_VOLIO_SYNC_OWN_H
 #define VX_VOLIO_SYNC_OWN_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"
 
 struct volume;
-struct notes;
 struct iod_group;
 
+/* Does this node own the resync of the volume in the present view? Always for a private group. */
+bool cluster_owns(const struct volume *volume);
+/* Is there an owner that has not tried it in this view? */
+bool cluster_may_pass(const struct volume *volume);
 /* Sends in the stream; a private group is its own stream. */
 void sync_send(struct volume *volume, const Vx__IodMsg *msg);
 /* Nothing differs any more, and the plexes of these attaches lack nothing. */
@@ -29,8 +33,6 @@ void sync_go(struct volume *volume);
 void sync_start_in(struct iod_group *group);
 /* It was told of these regions that they differ (V12). */
 void sync_differs(struct volume *volume, const uint64_t *map);
-/* The same of a volume that is not loaded here. */
-void notes_differs(struct notes *notes, const char *dgid, uint64_t rid);
 /* A vxiod said that its node has no write in the window serial. */
 void sync_ack(struct volume *volume, uint32_t from, uint64_t serial);
 /* The nodes whose word is missing, "" if none. */

@@ -16,11 +16,13 @@
 #include "base/mutant.h"
 #include "base/bits.h"
 #include "volio/link/cluster.h"
-#include "volio/link/control.h"
+#include "volio/resync/differs.h"
+#include "volio/resync/internal.h"
 #include "volio/resync/sync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/resync/verify.h"
+#include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 /* At most one for each volume of the cluster. */
@@ -95,9 +97,9 @@ static struct note *note_make(struct notes *notes, const char *dgid, uint64_t ri
 	return note;
 }
 
-void notes_clear_group(struct notes *notes, const char *dgid)
+void notes_clear_group(struct iod *iod, const char *dgid)
 {
-	notes_drop(notes, dgid);
+	notes_drop(iod->resyncs->notes, dgid);
 }
 
 void notes_differs(struct notes *notes, const char *dgid, uint64_t rid)
@@ -110,7 +112,7 @@ void notes_differs(struct notes *notes, const char *dgid, uint64_t rid)
 
 void notes_apply(struct iod *iod, struct volume *volume)
 {
-	struct note *note = note_find(iod->notes, volume->group->dgid, volume->conf->rid);
+	struct note *note = note_find(iod->resyncs->notes, volume->group->dgid, volume->conf->rid);
 
 	if (note == NULL) {
 		return;
@@ -132,7 +134,7 @@ void sync_forget(struct iod *iod)
 	struct iod_group *group;
 	struct volume *volume;
 
-	notes_drop(iod->notes, NULL);
+	notes_drop(iod->resyncs->notes, NULL);
 	LIST_FOREACH(group, &iod->groups, link)
 	{
 		LIST_FOREACH(volume, &group->volumes, link)
@@ -176,7 +178,7 @@ static void window_acknowledge(struct iod *iod, char *dgid, uint64_t rid, uint64
 	ack.serial = serial;
 	msg.body_case = VX__IOD_MSG__BODY_ACK;
 	msg.ack = &ack;
-	cluster_send(iod, &msg);
+	cluster_send(iod->cluster, &msg);
 }
 
 static void window_is_free(struct gather *gather)
@@ -220,7 +222,7 @@ static void sync_on_window(struct iod *iod, const Vx__Window *window)
 	struct window_answer *answer;
 
 	if (volume == NULL) {
-		struct note *note = note_make(iod->notes, window->dgid, window->vol_rid);
+		struct note *note = note_make(iod->resyncs->notes, window->dgid, window->vol_rid);
 
 		note->offset = window->offset;
 		note->length = window->len;
@@ -281,7 +283,7 @@ static void sync_on_done(struct iod *iod, const Vx__SyncDone *done)
 	struct volume *volume = iod_volume(iod, done->dgid, done->vol_rid);
 
 	if (volume == NULL) {
-		struct note *note = note_make(iod->notes, done->dgid, done->vol_rid);
+		struct note *note = note_make(iod->resyncs->notes, done->dgid, done->vol_rid);
 
 		note->done = done->differs >= note->differs;
 		note->done_length = done->len;
@@ -391,7 +393,7 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 	case VX__IOD_MSG__BODY_DIFFERS:
 		volume = iod_volume(iod, msg->differs->dgid, msg->differs->vol_rid);
 		differs_receive(iod,
-				cluster_is_self(iod, from) ||
+				cluster_is_self(iod->cluster, from) ||
 					(volume != NULL && !volume->group->shared),
 				from, msg->differs);
 		break;

@@ -15,7 +15,7 @@ void sync_send(struct volume *volume, const Vx__IodMsg *msg)
 	struct iod *iod = volume->group->iod;
 
 	if (volume->group->shared) {
-		cluster_send(iod, msg);
+		cluster_send(iod->cluster, msg);
 	} else {
 		size_t size;
 		uint8_t *data = proto_pack(msg, &size);
@@ -102,7 +102,7 @@ bool sync_tell_lost(struct volume *volume)
 	Vx__SyncStart start = VX__SYNC_START__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 
-	if (!cluster_has_view(volume->group->iod)) {
+	if (!cluster_has_view(volume->group->iod->cluster)) {
 		return false;
 	}
 	start.dgid = volume->group->dgid;

@@ -6,18 +6,18 @@
 
 #include "base/log.h"
 #include "base/proto.h"
-#include "volio/link/cluster.h"
+#include "volio/resync/internal.h"
 #include "volio/volume/volume.h"
 
 /* Above every number that was heard of; of owners that begin at the same time each has its own. */
 uint64_t task_number(struct volume *volume)
 {
-	struct iod *iod = volume->group->iod;
+	struct resyncs *resyncs = volume->group->iod->resyncs;
 
 	if (volume->task_id == 0) {
-		uint64_t base = (iod->task_ids + VX_NODES_MAX - 1) / VX_NODES_MAX * VX_NODES_MAX;
+		uint64_t base = (resyncs->task_ids + VX_NODES_MAX - 1) / VX_NODES_MAX * VX_NODES_MAX;
 
-		volume->task_id = iod->task_ids = base + cluster_slot(volume->group) + 1;
+		volume->task_id = resyncs->task_ids = base + cluster_slot(volume->group) + 1;
 	}
 	return volume->task_id;
 }
@@ -44,7 +44,7 @@ static Vx__Task *task_of(struct volume *volume)
 
 void task_progress(struct volume *volume, const Vx__Progress *progress)
 {
-	struct iod *iod = volume->group->iod;
+	struct resyncs *resyncs = volume->group->iod->resyncs;
 	Vx__Task *task;
 
 	if (volconf_is_given_up(volume->conf)) { /* its owner did not know yet */
@@ -54,7 +54,7 @@ void task_progress(struct volume *volume, const Vx__Progress *progress)
 	if (progress->id != volume->task_id) {
 		task_forget(volume);
 		volume->task_id = progress->id;
-		iod->task_ids = progress->id > iod->task_ids ? progress->id : iod->task_ids;
+		resyncs->task_ids = progress->id > resyncs->task_ids ? progress->id : resyncs->task_ids;
 	}
 	task = task_of(volume);
 	proto_string_set(&task->type, progress->verify		 ? "VERIFY" :
@@ -72,8 +72,8 @@ void task_progress(struct volume *volume, const Vx__Progress *progress)
 
 static void task_end(struct volume *volume, const char *state)
 {
-	struct iod *iod = volume->group->iod;
-	Vx__Task **place = &iod->finished[iod->finished_count++ % VX_TASKS_FINISHED];
+	struct task_history *history = &volume->group->iod->resyncs->history;
+	Vx__Task **place = &history->finished[history->finished_count++ % VX_TASKS_FINISHED];
 
 	if (*place != NULL) {
 		vx__task__free_unpacked(*place, NULL);
@@ -119,5 +119,19 @@ void task_forget(struct volume *volume)
 	if (volume->task != NULL) {
 		vx__task__free_unpacked(volume->task, NULL);
 		volume->task = NULL;
+	}
+}
+
+const struct task_history *task_history(const struct iod *iod)
+{
+	return &iod->resyncs->history;
+}
+
+void task_history_free(struct task_history *history)
+{
+	for (int i = 0; i < VX_TASKS_FINISHED; i++) {
+		if (history->finished[i] != NULL) {
+			vx__task__free_unpacked(history->finished[i], NULL);
+		}
 	}
 }

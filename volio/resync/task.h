@@ -10,9 +10,20 @@
 
 #include <stdint.h>
 
+#include "base/limits.h"
 #include "vxha.pb-c.h"
 
+struct iod;
 struct volume;
+
+/* The tasks that ended last. */
+struct task_history {
+	Vx__Task *finished[VX_TASKS_FINISHED]; /* a ring; the newest is at finished_count - 1 */
+	uint64_t finished_count;
+};
+
+const struct task_history *task_history(const struct iod *iod);
+void task_history_free(struct task_history *history);
 
 /* The number of the resync that this node begins, or goes on with. */
 uint64_t task_number(struct volume *volume);

@@ -8,13 +8,13 @@
 #include "base/log.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
-#include "volio/link/cluster.h"
-#include "volio/link/control.h"
 #include "volio/engine/copy.h"
+#include "volio/resync/differs.h"
 #include "volio/resync/places.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
+#include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 struct verify {

@@ -26,12 +26,13 @@ static void device_gone(void *ctx)
 
 static void device_remove(struct volume *volume, enum front_id id)
 {
+	struct iod *iod = volume->group->iod;
 	void *device = volume->device[id];
 
 	if (device != NULL) {
 		volume->device[id] = NULL;
 		volume->devices_going++;
-		front_table[id]->remove(volume->group->iod->front[id], device, device_gone, volume);
+		iod->front_table[id]->remove(iod->front[id], device, device_gone, volume);
 	}
 }
 
@@ -56,7 +57,7 @@ void devices_update(struct volume *volume)
 	volume->vio->read_only =
 		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		const struct front_ops *front = front_table[id];
+		const struct front_ops *front = iod->front_table[id];
 
 		if (!wanted || iod->front[id] == NULL ||
 		    (front->wanted != NULL && !front->wanted(volume))) {
@@ -72,12 +73,30 @@ void devices_update(struct volume *volume)
 	}
 }
 
+void devices_leaving(struct iod *iod)
+{
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		if (iod->front[id] != NULL && iod->front_table[id]->leaving != NULL) {
+			iod->front_table[id]->leaving(iod);
+		}
+	}
+}
+
+void devices_opens_changed(struct iod *iod)
+{
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		if (iod->front[id] != NULL && iod->front_table[id]->opens_changed != NULL) {
+			iod->front_table[id]->opens_changed(iod);
+		}
+	}
+}
+
 /* ---- answers that wait for them ---- */
 
 static bool devices_are_busy(const struct iod *iod)
 {
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		const struct front_ops *front = front_table[id];
+		const struct front_ops *front = iod->front_table[id];
 
 		if (iod->front[id] != NULL && front->is_busy != NULL && front->is_busy(iod->front[id])) {
 			return true;
@@ -92,7 +111,7 @@ void devices_answer_all(struct iod *iod)
 
 	loop_timer_cancel(&wait->timer);
 	for (size_t i = 0; i < wait->count; i++) {
-		control_answer(iod, wait->asked[i].asker, wait->asked[i].cookie, 0, NULL);
+		control_answer(iod->control, wait->asked[i].asker, wait->asked[i].cookie, 0, NULL);
 	}
 	free(wait->asked);
 	wait->asked = NULL;

@@ -28,6 +28,9 @@ struct devices_wait {
 void devices_update(struct volume *volume);
 /* All go. A part of gather, until no front end has anything of the volume. */
 void devices_remove(struct volume *volume, struct gather *gather);
+/* Each calls the function of that name in every running front end. */
+void devices_leaving(struct iod *iod);
+void devices_opens_changed(struct iod *iod);
 
 /* Says "done" to a request as soon as no device is on its way, after VX_DEVICE_WAIT_MS at the latest. */
 void devices_answer(struct iod *iod, uint64_t asker, uint64_t cookie);

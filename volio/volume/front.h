@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A front end: one way in which applications reach volumes. The table of them is in iod.c.
+ * A front end: one way in which applications reach volumes. The table of them is in front/fronts.c.
  *
  * The functions run in the main thread and do not block. A front end serves a volume in the
  * volume's lane: it gets requests (io_request_get), submits them (io_submit), answers its clients.
@@ -46,6 +46,10 @@ struct front_ops {
 	bool (*is_busy)(const void *front);
 	/* Finds out who uses the devices, for opens (V47). A part of gather. NULL: opens says it. */
 	void (*look)(void *front, struct gather *gather);
+	/* This node begins or ceases to wait for the end of all use of its shared volumes. May be NULL. */
+	void (*leaving)(struct iod *iod);
+	/* A process has opened or closed a volume. May be NULL. */
+	void (*opens_changed)(struct iod *iod);
 	/* Why the device is not there, "" if it is or is about to be. NULL: it always is. */
 	const char *(*trouble)(const void *device);
 	/* Where applications find it: a path or URI. */
@@ -54,24 +58,11 @@ struct front_ops {
 
 #define FRONTS(X) X(fuse) X(nbd) X(block)
 
-#define FRONT_DECLARE(name) extern const struct front_ops front_##name;
-FRONTS(FRONT_DECLARE)
-#undef FRONT_DECLARE
-
 enum front_id {
 #define FRONT_ENUM(name) FRONT_##name,
 	FRONTS(FRONT_ENUM)
 #undef FRONT_ENUM
 		FRONT_COUNT
 };
-
-/* front_fuse.c: does the file of the volume serve? */
-bool front_fuse_serves(const struct volume *volume);
-/* front_block.c: where the block device of a volume is. */
-void front_block_path(const char *group, const char *volume, char *out, size_t size);
-/* This node begins or ceases to wait for the end of all use of its shared volumes. */
-void front_block_leave(struct iod *iod);
-/* Somebody opened or closed a volume. */
-void front_block_poke(struct iod *iod);
 
 #endif

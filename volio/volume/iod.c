@@ -9,12 +9,6 @@
 #include "volio/config/disk_claims.h"
 #include "volio/volume/volume.h"
 
-const struct front_ops *const front_table[FRONT_COUNT] = {
-#define FRONT_ROW(name) [FRONT_##name] = &front_##name,
-	FRONTS(FRONT_ROW)
-#undef FRONT_ROW
-};
-
 struct iod_group *iod_group(const struct iod *iod, const char *dgid)
 {
 	struct iod_group *group;
@@ -75,7 +69,24 @@ struct volume *iod_volume_by_name(const struct iod *iod, const char *group_name,
 
 bool iod_gate_is_open(const struct iod_group *group)
 {
-	return !group->shared || cluster_gate_is_open(group->iod);
+	return !group->shared || cluster_gate_is_open(group->iod->cluster);
+}
+
+uint32_t cluster_slot(const struct iod_group *group)
+{
+	return group->shared ? cluster_nid(group->iod->cluster) : 0;
+}
+
+uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX])
+{
+	const Vx__View *view = cluster_view(group->iod->cluster);
+	uint32_t count = 0;
+
+	for (size_t i = 0;
+	     group->shared && view != NULL && i < view->n_member && count < VX_NODES_MAX; i++) {
+		out_member[count++] = view->member[i]->nodeid;
+	}
+	return count;
 }
 
 void iod_job_begin(struct iod *iod, bool shared)
@@ -88,7 +99,7 @@ void iod_job_end(struct iod *iod, bool shared)
 	if (shared) {
 		assert(iod->shared_jobs > 0);
 		if (--iod->shared_jobs == 0) {
-			cluster_poke(iod);
+			cluster_poke(iod->cluster);
 		}
 	}
 }

@@ -12,23 +12,23 @@
 #include "base/loop.h"
 #include "base/worker.h"
 #include "volio/volume/devices.h"
+#include "volio/volume/events.h"
 #include "volio/volume/front.h"
 #include "volio/config/iodisk.h"
 #include "volio/engine/lane.h"
 #include "volio/volume/op.h"
 #include "volio/volume/opens.h"
-#include "volio/resync/turnstile.h"
 #include "vxha.pb-c.h"
 
 struct volume;
 struct cluster;
 struct control;
 struct disk_claims;
-struct notes;
-struct suspension;
+struct dispatch;
+struct resyncs;
+struct volume_ops;
 
 LIST_HEAD(volume_list, volume);
-LIST_HEAD(suspension_list, suspension);
 
 #define IOD_BUCKETS 509
 
@@ -61,24 +61,23 @@ struct iod {
 	struct disk_claims *disk_claims; /* V59 */
 	struct worker *claim_worker;
 	struct opens opens;
+	const struct volume_ops *volume_ops;
+	const struct front_ops *const *front_table; /* FRONT_COUNT rows */
 	void *front[FRONT_COUNT];
 	struct devices_wait devices;
 	struct iod_group_list groups;
 	struct op_list ops;
-	struct suspension_list suspensions;
 	unsigned int shared_jobs; /* worker jobs that do I/O for shared groups (V17) */
 	struct control *control;  /* toward vxconfigd */
 	struct cluster *cluster;  /* toward vxclustd */
-	struct notes *notes;	  /* words of other nodes about volumes that are not loaded yet */
+	struct dispatch *dispatch; /* private to control/ */
+	struct resyncs *resyncs;   /* private to resync/ */
+	struct events_log events;
 	uint32_t stall_ms;	  /* V61 */
 	uint32_t resync_slow_ms;
 	uint32_t io_timeout_s;	  /* V54 */
 	uint32_t outage_wait_s;	  /* V55 */
 	uint64_t dirty_max_bytes; /* V51 */
-	struct turnstile windows; /* V52 */
-	Vx__Task *finished[VX_TASKS_FINISHED]; /* a ring; the newest is at finished_count - 1 */
-	uint64_t finished_count;
-	uint64_t task_ids; /* the highest that was heard of */
 	uint64_t claims;   /* questions of this vxiod about exclusive volumes (V46) */
 	bool marks_left; /* shared volumes went, and not all of their regions were clean (V16) */
 	bool differs_left; /* ... or one without a log had something to recover (V49) */
@@ -92,6 +91,10 @@ struct volume *iod_volume_leaving(const struct iod *iod, const char *dgid, uint6
 struct volume *iod_volume_by_name(const struct iod *iod, const char *group, const char *volume);
 /* Is the gate of this group open: private, or the gate of shared groups is. */
 bool iod_gate_is_open(const struct iod_group *group);
+/* Slot of this node's active map: its nid, 0 for a private group. */
+uint32_t cluster_slot(const struct iod_group *group);
+/* Node ids of the view's members; 0 of them for a private group. */
+uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX]);
 /* A job with I/O, of a shared group or not: counted so that STOP can wait for it (V17). Paired. */
 void iod_job_begin(struct iod *iod, bool shared);
 void iod_job_end(struct iod *iod, bool shared);
@@ -101,7 +104,5 @@ bool iod_is_clean(const struct iod *iod);
 void iod_release_claims(struct iod *iod);
 /* V61: Corosync may deliver nothing for this long without losing a member. */
 void iod_set_stall(struct iod *iod, uint32_t stall_ms);
-
-extern const struct front_ops *const front_table[FRONT_COUNT];
 
 #endif

@@ -12,7 +12,6 @@
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/volume/iod.h"
-#include "volio/resync/sync.h"
 #include "volio/volume/volume.h"
 
 static void op_run_next(struct iod *iod, const char *dgid)
@@ -36,7 +35,7 @@ static void op_run_next(struct iod *iod, const char *dgid)
 	for (; volume != NULL; volume = LIST_NEXT(volume, link)) {
 		openings_reopen(volume);
 	}
-	suspensions_go_on(iod, dgid);
+	iod->volume_ops->group_idle(iod, dgid);
 }
 
 void op_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg, size_t size, const char *dgid,
@@ -70,14 +69,14 @@ void op_end(struct op *op, int error, const char *reason)
 	if (op->awaits_devices) {
 		devices_answer(iod, op->asker, op->cookie);
 	} else {
-		control_answer(iod, op->asker, op->cookie, error, reason);
+		control_answer(iod->control, op->asker, op->cookie, error, reason);
 	}
 	memcpy(dgid, op->dgid, sizeof(dgid));
 	TAILQ_REMOVE(&iod->ops, op, link);
 	vx__ipc__free_unpacked(op->msg, NULL);
 	free(op);
 	op_run_next(iod, dgid);
-	cluster_poke(iod);
+	cluster_poke(iod->cluster);
 }
 
 bool ops_busy_shared(const struct iod *iod)
@@ -132,26 +131,11 @@ void ops_abort_shared(struct iod *iod)
 		op->aborted = true;
 		if (!op->running) { /* op_end() would run the one behind it: that one is aborted as
 				       well */
-			control_answer(iod, op->asker, op->cookie, -VX_E_NOTMEMBER,
+			control_answer(iod->control, op->asker, op->cookie, -VX_E_NOTMEMBER,
 				       "the node leaves the cluster");
 			TAILQ_REMOVE(&iod->ops, op, link);
 			vx__ipc__free_unpacked(op->msg, NULL);
 			free(op);
-		}
-	}
-}
-
-void ops_drop_empty_groups(struct iod *iod)
-{
-	struct iod_group *group, *next;
-
-	for (group = LIST_FIRST(&iod->groups); group != NULL; group = next) {
-		next = LIST_NEXT(group, link);
-		if (group->shared && LIST_EMPTY(&group->volumes)) {
-			suspensions_lift(iod, group->dgid, true);
-			notes_clear_group(iod->notes, group->dgid);
-			LIST_REMOVE(group, link);
-			free(group);
 		}
 	}
 }

@@ -41,23 +41,5 @@ bool ops_busy_group(const struct iod *iod, const char *dgid);
 bool ops_load_group(const struct iod *iod, const char *dgid); /* is one of them an IodLoad, IodChange? */
 /* Ends what waits and tells what runs. */
 void ops_abort_shared(struct iod *iod);
-/* Forgets shared groups without volumes. */
-void ops_drop_empty_groups(struct iod *iod);
-
-/* The operations. IodLoad, IodChange: */
-void load_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-void unload_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-void deputy_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-void format_log_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-
-/* suspend.c */
-void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-void resume_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-/* No operation of the group is left: what waits for that goes on. */
-void suspensions_go_on(struct iod *iod, const char *dgid);
-/* Lifts those of a transaction. during: by a load, which holds its volumes; else after the loads that were told before. */
-void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool during);
-/* Lifts suspensions of a group whose asker is gone (V27), or all of them. */
-void suspensions_lift(struct iod *iod, const char *dgid, bool all);
 
 #endif

@@ -103,7 +103,7 @@ static void opening_ask(struct volume *volume)
 	claim.serial = iod->claims;
 	msg.body_case = VX__IOD_MSG__BODY_CLAIM;
 	msg.claim = &claim;
-	cluster_send(iod, &msg);
+	cluster_send(iod->cluster, &msg);
 }
 
 static void openings_go_on(struct volume *volume)
@@ -116,7 +116,7 @@ static void openings_go_on(struct volume *volume)
 		return;
 	}
 	exclusive_want(&volume->exclusive);
-	if (volume->exclusive.state == EXCLUSIVE_WANTED && cluster_all_hear(volume->group->iod)) {
+	if (volume->exclusive.state == EXCLUSIVE_WANTED && cluster_all_hear(volume->group->iod->cluster)) {
 		opening_ask(volume);
 	}
 }
@@ -197,14 +197,14 @@ static void opening_say(struct iod *iod, uint32_t nodeid, const Vx__Claim *claim
 	answer.taken = taken;
 	msg.body_case = VX__IOD_MSG__BODY_CLAIM_ANSWER;
 	msg.claim_answer = &answer;
-	cluster_send(iod, &msg);
+	cluster_send(iod->cluster, &msg);
 }
 
 void opening_on_claim(struct iod *iod, uint32_t from, const Vx__Claim *claim)
 {
 	struct volume *volume = iod_volume(iod, claim->dgid, claim->vol_rid);
 
-	if (!cluster_is_self(iod, from)) {
+	if (!cluster_is_self(iod->cluster, from)) {
 		opening_say(iod, from, claim);
 	} else if (volume != NULL) {
 		opening_take(volume, exclusive_hear(&volume->exclusive, claim->serial), "");
@@ -217,10 +217,10 @@ void opening_on_answer(struct iod *iod, uint32_t from, const Vx__ClaimAnswer *an
 	bool taken = answer->taken[0] != '\0';
 	char reason[VX_REASON_MAX];
 
-	if (volume == NULL || !cluster_is_self(iod, answer->nodeid)) {
+	if (volume == NULL || !cluster_is_self(iod->cluster, answer->nodeid)) {
 		return;
 	}
 	snprintf(reason, sizeof(reason), "one node at a time may have it open: node %s: %.400s",
-		 cluster_name(iod, from), answer->taken);
+		 cluster_name(iod->cluster, from), answer->taken);
 	opening_take(volume, exclusive_answer(&volume->exclusive, answer->serial, taken), reason);
 }

@@ -10,15 +10,17 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
-#include "volio/resync/bad_block.h"
 #include "base/bits.h"
-#include "volio/link/control.h"
 #include "volio/engine/gate.h"
 #include "volio/drl/reshape.h"
 #include "volio/engine/stranded.h"
-#include "volio/resync/sync.h"
-#include "volio/resync/task.h"
 #include "volio/engine/vio_log.h"
+#include "volio/volume/events.h"
+
+static const struct volume_ops *volume_ops(const struct volume *volume)
+{
+	return volume->group->iod->volume_ops;
+}
 
 /* A call whose end is a part of a gather. */
 struct volume_call {
@@ -132,7 +134,8 @@ static void volume_on_trouble(struct mail *mail)
 	struct volume *volume = trouble->vio->owner;
 
 	if (trouble->kind == TROUBLE_BLOCK) {
-		bad_block_mend(volume, trouble->plex_rid, trouble->offset, trouble->length);
+		volume_ops(volume)->bad_block(volume, trouble->plex_rid, trouble->offset,
+					      trouble->length);
 	} else if (trouble->kind == TROUBLE_STRANDED) {
 		control_stranded(volume);
 	} else {
@@ -162,8 +165,8 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	struct lane *lane = volume_pick_lane(group->iod, conf);
 
 	if (volume == NULL ||
-	    vio_create(lane, conf, holds, volume, volume_on_trouble, differs_on_stuck,
-		       &volume->vio) != 0) {
+	    vio_create(lane, conf, holds, volume, volume_on_trouble,
+		       group->iod->volume_ops->out_of_sync, &volume->vio) != 0) {
 		free(volume);
 		return -ENOMEM;
 	}
@@ -202,7 +205,7 @@ static void volume_end_free(struct gather *part)
 	vio_log_free(volume->vio->log);
 	vio_destroy(volume->vio);
 	volconf_free(&end->iod->disks, volume->conf);
-	task_forget(volume);
+	end->iod->volume_ops->freed(volume);
 	stale_free(&volume->stale);
 	free(volume->differs.told);
 	free(volume->map);
@@ -292,7 +295,7 @@ void volume_remove(struct volume *volume, bool clean, int error, struct gather *
 	assert(!volume->leaving);
 	volume->leaving = true;
 	openings_end(volume, -ENODEV, "");
-	sync_stop(volume);
+	volume_ops(volume)->removing(volume);
 	gather_add(gather);
 	*end = (struct volume_end){ .volume = volume,
 				    .iod = volume->group->iod,
@@ -377,7 +380,7 @@ void volume_release(struct volume *volume, enum vio_hold hold)
 		volume->holds &= ~(uint32_t)hold;
 		volume_call(volume, gate_run_release, hold, 0, NULL);
 		if (volume->holds == 0) {
-			sync_retry(volume);
+			volume_ops(volume)->resumed(volume);
 		}
 		openings_reopen(volume);
 	}
@@ -441,11 +444,12 @@ static void volume_applied(struct lane_call *call)
 
 	assert(change->apply.conf == old);
 	if (volume->verify != NULL) { /* it begins anew, perhaps with other plexes */
-		sync_cut(volume);
+		volume_ops(volume)->reconfigured(volume);
 	}
 	if (other_regions || old->length != conf->length || !volconf_is_usable(conf) ||
 	    !volconf_attaches_are_same(old, conf)) {
-		sync_cut(volume); /* another one begins with all that is left: load_done() */
+		/* another one begins with all that is left: load_done() */
+		volume_ops(volume)->reconfigured(volume);
 	}
 	volume->conf = conf;
 	if (other_regions) {

@@ -13,7 +13,6 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "volio/resync/differs.h"
 #include "volio/volume/exclusive.h"
 #include "volio/volume/front.h"
 #include "base/gather.h"
@@ -24,6 +23,33 @@
 
 struct sync;
 struct verify;
+
+/* The calls from volume/ into resync/ and control/. All are synchronous, and none may be NULL. */
+struct volume_ops {
+	/* The removal of the volume begins. */
+	void (*removing)(struct volume *volume);
+	/* The volume takes a configuration under which its resync or verification cannot continue. */
+	void (*reconfigured)(struct volume *volume);
+	/* Nothing suspends the volume's I/O any longer. */
+	void (*resumed)(struct volume *volume);
+	/* The volume is about to be freed. Its conf and vio are already gone. */
+	void (*freed)(struct volume *volume);
+	/* V23: one plex could not read these bytes of the volume, and another plex could. */
+	void (*bad_block)(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length);
+	/* V12: a failed write has left regions out of sync. The mail is that of a struct vio_stuck. */
+	void (*out_of_sync)(struct mail *mail);
+	/* The last queued operation of the disk group has ended. */
+	void (*group_idle)(struct iod *iod, const char *dgid);
+};
+
+/* Of a volume. */
+struct differs {
+	bool stuck;	     /* the lane has regions that its writes left different */
+	uint32_t taking;     /* calls that take them from there */
+	uint32_t telling;    /* messages of this node that it has not heard itself */
+	uint64_t heard;	     /* messages of this view, of all nodes */
+	uint64_t *told;	     /* regions: told by anybody, and not made equal since; NULL: none */
+};
 
 struct volume {
 	LIST_ENTRY(volume) link, rid_link;

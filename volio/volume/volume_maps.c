@@ -7,14 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/errors.h"
 #include "base/log.h"
 #include "base/bits.h"
-#include "volio/link/cluster.h"
-#include "volio/link/control.h"
 #include "volio/drl/drl_disk.h"
-#include "volio/resync/sync.h"
 #include "volio/engine/vio_log.h"
+#include "volio/volume/events.h"
 
 /*
  * V18: the recovery map is read anew for each view with leavers that were not clean, and by who has
@@ -276,6 +273,12 @@ static void volume_clear_done(struct lane_call *call)
 
 	volume->differs.stuck = clear->stuck > 0;
 	free(call);
+}
+
+/* What a resync made equal that had heard of all that was told until now: may stuck regions go? */
+static bool differs_may_heal(const struct volume *volume)
+{
+	return volume->differs.taking == 0 && volume->differs.telling == 0;
 }
 
 void volume_clear_map(struct volume *volume, uint32_t first, uint32_t last, bool healed)

@@ -5,11 +5,15 @@
 
 # Who loads volumes is vxconfigd; a monitor of Pacemaker comes and goes as well.
 broken no-io-without-vxconfigd vxiod \
-	volio/link/control.c 'struct asker {' 'static uint64_t loader;
+	volio/link/control.c 'struct asker {' '#include "volio/volume/volume.h"
+
+static uint64_t loader;
 
 struct asker {' \
-	volio/link/control.c 'IOD_LOAD) {' 'IOD_LOAD) {
-		loader = asker->id;' \
+	volio/link/control.c 'control->ops->message(' 'if (msg->body_case == VX__IPC__BODY_IOD_LOAD) {
+			loader = asker->id;
+		}
+		control->ops->message(' \
 	volio/link/control.c '(void)ctx;
 	if (asker != NULL) {' 'struct iod *iod = ((struct control *)ctx)->iod;
 	struct iod_group *group;

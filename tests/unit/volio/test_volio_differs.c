@@ -28,7 +28,7 @@ static void shared_open(uint32_t attaching)
 
 static void shared_close(void)
 {
-	world.cluster.view = NULL;
+	world.cluster->view = NULL;
 	world_close();
 }
 
@@ -66,7 +66,7 @@ static void port_is(uint32_t nodeid, bool up)
 	event.port = 'v';
 	event.nodeid = nodeid;
 	event.up = up;
-	cluster_on_port_event(&world.cluster, &event);
+	cluster_on_port_event(world.cluster, &event);
 	hand_turn();
 }
 
@@ -208,11 +208,11 @@ START_TEST(another_view_hears_it_again)
 	hear_self();
 	fail_write(4);
 	sync_forget(&hand.iod); /* before that one is heard */
-	world.cluster.live = false;
+	world.cluster->live = false;
 	fail_write(5);
 	ck_assert_uint_eq(world.sent, 2);
-	world.cluster.live = true;
-	world.cluster.hears = 0;
+	world.cluster->live = true;
+	world.cluster->hears = 0;
 	port_is(SELF, true);
 	fail_write(5);
 	port_is(SELF, true);

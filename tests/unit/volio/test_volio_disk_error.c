@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Errors that do not mean that a disk has failed (V62), and disks that refuse a discard (V9). */
 #include "tests/unit/lib/suite.h"
-#include "volio/engine/disk_error.h"
+#include "volio/config/disk_error.h"
+#include "volio/engine/disk_full.h"
 #include "tests/unit/volio/volio_vios.h"
 
 #define FIRST_PLEX (UINT64_C(1) << 10)

@@ -4,6 +4,7 @@
  * that nobody opens a volume while it becomes exclusive.
  */
 #include "tests/unit/lib/suite.h"
+#include "volio/control/internal.h"
 #include "volio/volume/opening.h"
 
 #include <check.h>
@@ -40,7 +41,7 @@ static void shared_open(bool exclusive)
 
 static void shared_close(void)
 {
-	world.cluster.view = NULL;
+	world.cluster->view = NULL;
 	while (!LIST_EMPTY(&hand.iod.opens.list)) {
 		opens_remove(&hand.iod.opens, LIST_FIRST(&hand.iod.opens.list));
 	}
@@ -141,7 +142,7 @@ START_TEST(another_node_has_it)
 	ck_assert_ptr_nonnull(strstr(why, "node b: data/vol1: open by pid 7 (db)"));
 	check_claim(world.volume->conf->rid, "");
 	world.sent = 0;
-	world.cluster.hears = 1; /* who does not hear does not answer */
+	world.cluster->hears = 1; /* who does not hear does not answer */
 	ck_assert_int_eq(ask(0, getpid()), RUNS);
 	ck_assert_uint_eq(world.sent, 0);
 	shared_close();

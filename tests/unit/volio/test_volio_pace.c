@@ -9,6 +9,7 @@
 #include <errno.h>
 
 #include "base/bits.h"
+#include "volio/control/internal.h"
 #include "volio/control/report.h"
 #include "volio/resync/sync.h"
 #include "tests/unit/volio/volio_world.h"
@@ -241,11 +242,11 @@ START_TEST(after_stop_it_says_nothing)
 	ck_assert_uint_gt(world.sent, 0);
 	world.sent = 0;
 	stop.step = VX__STEP__STEP_STOP;
-	steps_run(&world.cluster, &stop);
+	steps_run(world.cluster, &stop);
 	hand_end_disk(-1, 0);
 	ck_assert(sync_tell_lost(world.volume));
 	ck_assert_uint_eq(world.sent, 0);
-	loop_timer_cancel(&world.cluster.progress);
+	loop_timer_cancel(&world.cluster->progress);
 	world_close();
 }
 END_TEST

@@ -15,6 +15,7 @@
 
 #include "base/limits.h"
 #include "tests/unit/lib/temp.h"
+#include "volio/config/iodisk.h"
 
 #define LIMIT_MS 10000
 

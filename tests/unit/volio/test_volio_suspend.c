@@ -4,6 +4,7 @@
  * anew that nobody else does (V36), who gives it its first log that no failed write is left (V32).
  */
 #include "tests/unit/lib/suite.h"
+#include "volio/control/internal.h"
 #include "volio/volume/op.h"
 
 #include <check.h>
@@ -87,7 +88,7 @@ START_TEST(nothing_is_clean_while_the_node_leaves)
 {
 	world_open(hand_conf(2, 0, 0, REGIONS), false);
 	world.group.shared = true;
-	world.cluster.leave = LEAVE_REMOVING;
+	world.cluster->leave = LEAVE_REMOVING;
 	suspend(true);
 	hand_end_disk(-1, 0);
 	check_answer(-VX_E_DIFFERS);

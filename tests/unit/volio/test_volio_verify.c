@@ -330,8 +330,8 @@ START_TEST(nobody_writes_where_it_is_compared)
 	view.self = SELF;
 	view.master = SELF;
 	world.volume->conf->minor = 0;
-	world.cluster.view = &view;
-	world.cluster.live = world.cluster.gate_open = true;
+	world.cluster->view = &view;
+	world.cluster->live = world.cluster->gate_open = true;
 	world.group.shared = true;
 	want(NUMBER, false, false);
 	ck_assert_ptr_nonnull(world.volume->verify);
@@ -340,7 +340,7 @@ START_TEST(nobody_writes_where_it_is_compared)
 	ck_assert_uint_eq(hand.ops, 0);
 	hear_ack(OTHER);
 	ck_assert_uint_gt(hand.ops, 0);
-	world.cluster.view = NULL;
+	world.cluster->view = NULL;
 	world.group.shared = false;
 	world_close();
 }

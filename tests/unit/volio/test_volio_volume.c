@@ -4,6 +4,7 @@
  * may see of it between any two turns of the loop.
  */
 #include "tests/unit/lib/suite.h"
+#include "volio/resync/sync_own.h"
 #include "volio/volume/volume.h"
 
 #include <check.h>
@@ -183,7 +184,7 @@ static void hear_window(uint64_t rid)
 static void be_shared(void)
 {
 	world.group.shared = true;
-	world.cluster.live = world.cluster.gate_open = true;
+	world.cluster->live = world.cluster->gate_open = true;
 	world.sent = 0;
 }
 
@@ -257,7 +258,7 @@ static uint32_t owner(Vx__View *view, uint32_t minor, struct volconf *conf)
 	struct volume one = { .group = &world.group, .conf = conf };
 	uint32_t found = 0;
 
-	world.cluster.view = view;
+	world.cluster->view = view;
 	conf->minor = minor;
 	for (view->self = 1; view->self <= 3; view->self++) {
 		if (cluster_owns(&one)) {
@@ -265,7 +266,7 @@ static uint32_t owner(Vx__View *view, uint32_t minor, struct volconf *conf)
 			found = view->self;
 		}
 	}
-	world.cluster.view = NULL;
+	world.cluster->view = NULL;
 	return found;
 }
 
@@ -274,6 +275,7 @@ START_TEST(the_owner_stays_the_same)
 {
 	Vx__Member one = VX__MEMBER__INIT, two = VX__MEMBER__INIT, three = VX__MEMBER__INIT;
 	Vx__Member *member[] = { &one, &two, &three };
+	struct cluster cluster = { .iod = &hand.iod };
 	uint32_t joiner = 2;
 	Vx__View view = VX__VIEW__INIT;
 	struct volconf *attaching = hand_conf(2, 1, 1, REGIONS), *detached = hand_conf(2, 0, 1, REGIONS);
@@ -286,8 +288,7 @@ START_TEST(the_owner_stays_the_same)
 	view.n_member = 3;
 	view.joiner = &joiner;
 	view.n_joiner = 1;
-	world.cluster.iod = &hand.iod;
-	hand.iod.cluster = &world.cluster;
+	hand.iod.cluster = world.cluster = &cluster;
 	world.group = (struct iod_group){ .iod = &hand.iod, .shared = true };
 	for (uint32_t minor = 0; minor < 6; minor++) {
 		uint32_t node = owner(&view, minor, attaching);

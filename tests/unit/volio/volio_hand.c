@@ -8,7 +8,9 @@
 #include <string.h>
 
 #include "base/drl_size.h"
+#include "volio/control/wiring.h"
 #include "volio/engine/engine.h"
+#include "volio/front/fronts.h"
 
 struct hand hand;
 
@@ -187,10 +189,7 @@ void hand_open(void)
 	TAILQ_INIT(&lane->leg_waiters);
 	ck_assert_int_eq(legs_start(lane), 0);
 	ck_assert_int_eq(copy_start(lane), 0);
-	LIST_INIT(&hand.iod.groups);
-	TAILQ_INIT(&hand.iod.ops);
-	LIST_INIT(&hand.iod.suspensions);
-	LIST_INIT(&hand.iod.disks.list);
+	ck_assert_int_eq(wiring_init(&hand.iod, front_table), 0);
 	hand.iod.lane[0] = lane;
 	hand.iod.lanes = 1;
 	for (int i = 0; i < HAND_DISKS; i++) {
@@ -202,6 +201,7 @@ void hand_open(void)
 
 void hand_close(void)
 {
+	wiring_free(&hand.iod);
 	copy_stop(&hand.lane);
 	legs_stop(&hand.lane);
 	mailbox_close(&hand.lane.in);

@@ -6,24 +6,47 @@
 #include <errno.h>
 #include <string.h>
 
+#include "volio/control/wiring.h"
 #include "volio/link/control.h"
-#include "volio/resync/sync.h"
 
 struct world world;
 
 /* ---- instead of control.c ---- */
 
-bool control_asker_is_there(const struct iod *iod, uint64_t asker)
+int control_create(struct loop *loop, const struct control_ops *control_ops, struct iod *iod,
+		   struct control **out_control)
 {
+	(void)loop;
+	(void)control_ops;
 	(void)iod;
+	*out_control = NULL;
+	return 0;
+}
+
+void control_free(struct control *control)
+{
+	(void)control;
+}
+
+bool control_asker_is_there(const struct control *control, uint64_t asker)
+{
+	(void)control;
 	(void)asker;
 	return true;
 }
 
-void control_answer(struct iod *iod, uint64_t asker, uint64_t cookie, int error,
+void control_send(struct control *control, uint64_t asker, const Vx__Ipc *msg)
+{
+	(void)control;
+	(void)asker;
+	world.answers++;
+	world.answer = msg->error;
+}
+
+void control_answer(struct control *control, uint64_t asker, uint64_t cookie, int error,
 		    const char *reason)
 {
-	(void)iod;
+	(void)control;
 	(void)asker;
 	(void)cookie;
 	(void)reason;
@@ -31,44 +54,17 @@ void control_answer(struct iod *iod, uint64_t asker, uint64_t cookie, int error,
 	world.answer = error;
 }
 
-void control_plex_error(struct volume *of, uint64_t plex_rid, uint64_t offset, uint64_t length,
-			bool write, int error)
+void control_event(struct control *control, const Vx__Ipc *msg)
 {
-	(void)of;
-	(void)plex_rid;
-	(void)offset;
-	(void)length;
-	(void)write;
-	(void)error;
-}
-
-void control_synced(struct volume *of, uint64_t regions, uint64_t all_regions, uint64_t ms,
-		    const uint64_t *attach, uint32_t attaches)
-{
-	(void)of;
-	(void)regions;
-	(void)all_regions;
-	(void)ms;
-	(void)attach;
-	(void)attaches;
-	world.synced++;
-}
-
-void control_verified(struct volume *of, uint64_t number)
-{
-	(void)of;
-	world.verified = number;
-}
-
-void control_stranded(struct volume *of)
-{
-	(void)of;
-}
-
-void control_log_errors(struct volume *of, uint32_t plexes)
-{
-	(void)of;
-	(void)plexes;
+	(void)control;
+	if (msg->body_case != VX__IPC__BODY_IOD_SYNCED) {
+		return;
+	}
+	if (msg->iod_synced->verified != 0) {
+		world.verified = msg->iod_synced->verified;
+	} else {
+		world.synced++;
+	}
 }
 
 /* ---- instead of ipc_client.c ---- */
@@ -122,19 +118,12 @@ void world_begin(void)
 	gather_begin(&world.gather, ended, NULL);
 }
 
-static void opens_changed(void *ctx)
-{
-	(void)ctx;
-}
-
 /* A private group with a volume that runs, all of it to be recovered if full. */
 void world_open(struct volconf *conf, bool full)
 {
 	ck_assert_int_eq(loop_create(&hand.iod.loop), 0);
-	ck_assert_int_eq(notes_create(&hand.iod.notes), 0);
-	opens_init(&hand.iod.opens, opens_changed, NULL);
-	world.cluster = (struct cluster){ .iod = &hand.iod };
-	hand.iod.cluster = &world.cluster;
+	ck_assert_int_eq(wiring_connect(&hand.iod), 0);
+	world.cluster = hand.iod.cluster;
 	world.group = (struct iod_group){ .iod = &hand.iod, .dgid = "1.a", .name = "data" };
 	LIST_INSERT_HEAD(&hand.iod.groups, &world.group, link);
 	world.synced = world.answers = 0;
@@ -161,20 +150,18 @@ void world_share(void)
 	world.view.n_member = 2;
 	world.view.self = SELF;
 	world.view.protocol = VX_PROTOCOL_MAX;
-	world.cluster.view = &world.view;
-	world.cluster.live = world.cluster.gate_open = world.group.shared = true;
-	world.cluster.hears = 3;
+	world.cluster->view = &world.view;
+	world.cluster->live = world.cluster->gate_open = world.group.shared = true;
+	world.cluster->hears = 3;
 	world.sent = 0;
 }
 
 void world_end(void)
 {
-	notes_free(hand.iod.notes);
-	for (int i = 0; i < VX_TASKS_FINISHED; i++) {
-		if (hand.iod.finished[i] != NULL) {
-			vx__task__free_unpacked(hand.iod.finished[i], NULL);
-		}
-	}
+	/* The view and the group belong to the test, and are not to be freed. */
+	world.cluster->view = NULL;
+	LIST_REMOVE(&world.group, link);
+	wiring_disconnect(&hand.iod);
 	loop_destroy(hand.iod.loop);
 }
 

@@ -15,7 +15,7 @@
 #define OTHER 2
 
 struct world {
-	struct cluster cluster;
+	struct cluster *cluster;
 	Vx__Member member[2];
 	Vx__View view; /* of world_share() */
 	struct iod_group group;

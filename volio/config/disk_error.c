@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Errors of a disk that do not mean that the disk has failed. */
-#include "volio/engine/disk_error.h"
+#include "volio/config/disk_error.h"
 
 #include <errno.h>
 #include <unistd.h>
 
 #include "base/loop.h"
-#include "volio/engine/vio.h"
+#include "volio/config/volconf.h"
 
 /* The pauses double from 1 ms and add up to 4 s, which is less than any wait for a drain. */
 #define RETRIES_AT_ONCE 2
 #define RETRIES_MAX (RETRIES_AT_ONCE + 12)
-
-/* An error explains later reports of its volume for this long. Reports repeat every 5 s. */
-#define ERROR_RECENT_MS 12000
 
 static bool is_temporary(int error)
 {
@@ -68,21 +65,6 @@ bool disk_error_repeat(struct iodisk *disk, struct disk_retry *retry, int error)
 		usleep(pause_ms * 1000);
 	}
 	return again;
-}
-
-bool disk_error_awaits_space(struct vio *vio, int error)
-{
-	uint64_t now_ms = vio->lane->now_us / 1000;
-
-	if (error != -ENOSPC) {
-		return false;
-	}
-	if (now_ms >= vio->full_until_ms) { /* the first error of this shortage */
-		vio->space_deadline_ms = now_ms + DISK_FULL_WAIT_MS;
-	}
-	vio->full_until_ms = now_ms + ERROR_RECENT_MS;
-	vio->awaits_space = now_ms < vio->space_deadline_ms;
-	return vio->awaits_space;
 }
 
 const struct iodisk *disk_error_find(const struct volconf *conf, int error)

@@ -11,10 +11,10 @@
 
 #include "volio/os/ring.h"
 
-#define DISK_FULL_WAIT_MS 60000 /* a mirror waits so long for space before it is detached */
+/* An error explains later reports of its volume for this long. Reports repeat every 5 s. */
+#define ERROR_RECENT_MS 12000
 
 struct iodisk;
-struct vio;
 struct volconf;
 
 /* The attempts of one transfer. All zeroes before the first one. */
@@ -38,12 +38,6 @@ enum disk_verdict disk_error_judge(struct ring *ring, struct ring_op *op, struct
 
 /* Worker thread: after a call that failed with -error. Pauses and returns true to repeat it. */
 bool disk_error_repeat(struct iodisk *disk, struct disk_retry *retry, int error);
-
-/*
- * I/O thread: returns true if a plex that failed with this error gets more time to find space.
- * The volume's held writes then run again at its next tick.
- */
-bool disk_error_awaits_space(struct vio *vio, int error);
 
 /* Any thread: returns a disk of the volume that has lately failed with -EBADE or -ENOSPC. */
 const struct iodisk *disk_error_find(const struct volconf *conf, int error);

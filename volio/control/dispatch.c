@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Passes each request of a client to its handler, and serves the small requests itself. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
+#include "volio/config/disk_claims.h"
+#include "volio/control/internal.h"
+#include "volio/control/report.h"
+#include "volio/link/control.h"
+#include "volio/volume/volume.h"
+
+/* A request that waits until the claims that an earlier request dropped are released (V59). */
+struct deferred {
+	STAILQ_ENTRY(deferred) link;
+	uint64_t asker;
+	Vx__Ipc *msg;
+};
+
+/* ---- query: with who uses what (V47) ---- */
+
+struct control_report {
+	struct gather gather;
+	struct iod *iod;
+	uint64_t asker, cookie;
+	Vx__IodQuery *query;
+};
+
+static void control_report(struct gather *gather)
+{
+	struct control_report *ask = gather->ctx;
+	Vx__Ipc msg = VX__IPC__INIT;
+	Vx__IodReport *report = report_make(ask->iod, ask->query);
+
+	msg.cookie = ask->cookie;
+	msg.body_case = VX__IPC__BODY_IOD_REPORT;
+	msg.iod_report = report;
+	control_send(ask->iod->control, ask->asker, &msg);
+	vx__iod_report__free_unpacked(report, NULL);
+	proto_free(ask->query);
+	free(ask);
+}
+
+static void control_query(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct control_report *ask = calloc(1, sizeof(*ask));
+
+	if (ask == NULL) {
+		log_bug("out of memory");
+	}
+	ask->iod = iod;
+	ask->asker = asker;
+	ask->cookie = request->cookie;
+	ask->query = proto_clone(request->iod_query);
+	gather_begin(&ask->gather, control_report, ask);
+	for (int i = 0; ask->query->opens && i < FRONT_COUNT; i++) {
+		if (iod->front[i] != NULL && iod->front_table[i]->look != NULL) {
+			iod->front_table[i]->look(iod->front[i], &ask->gather);
+		}
+	}
+	gather_end(&ask->gather, 0, NULL);
+}
+
+static void control_set(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	const Vx__IodSet *set = request->iod_set;
+	char *end;
+	unsigned long number = strtoul(set->value, &end, 10);
+	int rc = 0;
+
+	if (strcmp(set->name, "resync_slow_ms") == 0) {
+		if (set->value[0] == '\0' || *end != '\0' || number > 60000) {
+			rc = -VX_E_SYNTAX;
+		} else {
+			iod->resync_slow_ms = (uint32_t)number;
+		}
+	} else if (strcmp(set->name, "debug") == 0) {
+		log_debug_set(strcmp(set->value, "yes") == 0);
+	} else {
+		rc = -VX_E_NOTFOUND;
+	}
+	control_answer(iod->control, asker, request->cookie, rc,
+		       rc != 0 ? "unknown name or invalid value" : NULL);
+}
+
+/* ---- could devices appear? ---- */
+
+struct control_devices {
+	struct gather gather;
+	struct iod *iod;
+	uint64_t asker, cookie;
+};
+
+static void control_devices_checked(struct gather *gather)
+{
+	struct control_devices *devices = gather->ctx;
+
+	control_answer(devices->iod->control, devices->asker, devices->cookie, gather->error,
+		       gather->reason);
+	free(devices);
+}
+
+/* The request is answered when the gather of the result ends. */
+static struct control_devices *control_devices_begin(struct iod *iod, uint64_t asker,
+						     const Vx__Ipc *request)
+{
+	struct control_devices *devices = calloc(1, sizeof(*devices));
+
+	if (devices == NULL) {
+		log_bug("out of memory");
+	}
+	devices->iod = iod;
+	devices->asker = asker;
+	devices->cookie = request->cookie;
+	gather_begin(&devices->gather, control_devices_checked, devices);
+	return devices;
+}
+
+static void control_devices(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct control_devices *devices = control_devices_begin(iod, asker, request);
+
+	for (int i = 0; i < FRONT_COUNT; i++) {
+		if (iod->front[i] != NULL && iod->front_table[i]->check != NULL) {
+			iod->front_table[i]->check(iod->front[i], request->iod_devices,
+						   &devices->gather);
+		}
+	}
+	gather_end(&devices->gather, 0, NULL);
+}
+
+/* A volume that is gone has nothing to write. */
+static void control_local(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct volume *volume =
+		iod_volume(iod, request->iod_local->dgid, request->iod_local->vol_rid);
+
+	if (volume != NULL) {
+		volume_fail_writes(volume);
+	}
+	control_answer(iod->control, asker, request->cookie, 0, NULL);
+}
+
+static void control_outage(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct iod_group *group = iod_group(iod, request->iod_outage->dgid);
+	struct volume *volume;
+
+	if (group != NULL) {
+		LIST_FOREACH(volume, &group->volumes, link)
+		{
+			volume_outage(volume);
+		}
+	}
+	control_answer(iod->control, asker, request->cookie, 0, NULL);
+}
+
+static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+
+static void control_on_released(struct gather *gather)
+{
+	struct dispatch *dispatch = gather->ctx;
+	struct deferred *request;
+
+	while (dispatch->released.pending == 0 &&
+	       (request = STAILQ_FIRST(&dispatch->deferred)) != NULL) {
+		STAILQ_REMOVE_HEAD(&dispatch->deferred, link);
+		control_serve(dispatch->iod, request->asker, request->msg);
+		proto_free(request->msg);
+		free(request);
+	}
+}
+
+static void control_claim_disks(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct control_devices *reply = control_devices_begin(iod, asker, request);
+	struct gather *released = &iod->dispatch->released;
+
+	gather_begin(released, control_on_released, iod->dispatch);
+	disk_claims_set(iod->disk_claims, request->iod_claim_disks->path,
+			request->iod_claim_disks->n_path, released, &reply->gather);
+	gather_end(&reply->gather, 0, NULL);
+	gather_end(released, 0, NULL);
+}
+
+static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
+{
+	if (msg->body_case == VX__IPC__BODY_IOD_CHANGE ||
+	    msg->body_case == VX__IPC__BODY_IOD_LOAD) {
+		load_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_UNLOAD) {
+		unload_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DEPUTY) {
+		deputy_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND) {
+		suspend_request(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_RESUME) {
+		resume_request(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_FORMAT_LOG) {
+		format_log_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_QUERY) {
+		control_query(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DEVICES) {
+		control_devices(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_LOCAL) {
+		control_local(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {
+		control_outage(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_CLAIM_DISKS) {
+		control_claim_disks(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_SET) {
+		control_set(iod, asker, msg);
+	} else {
+		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,
+			       "not a request that vxiod serves");
+	}
+}
+
+void control_dispatch(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
+{
+	struct deferred *request;
+
+	if (iod->dispatch->released.pending == 0) {
+		control_serve(iod, asker, msg);
+		return;
+	}
+	request = calloc(1, sizeof(*request));
+	if (request == NULL) {
+		log_bug("out of memory");
+	}
+	request->asker = asker;
+	request->msg = proto_clone(msg);
+	STAILQ_INSERT_TAIL(&iod->dispatch->deferred, request, link);
+}

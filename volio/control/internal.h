@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state and the functions that the files of control/ share. Main thread only. */
+#ifndef VX_VOLIO_CONTROL_INTERNAL_H
+#define VX_VOLIO_CONTROL_INTERNAL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+#include "base/gather.h"
+#include "vxha.pb-c.h"
+
+struct cluster;
+struct iod;
+
+/* The requests of vxconfigd that are waiting or in effect. */
+struct dispatch {
+	struct iod *iod;
+	struct gather released; /* requests are deferred while it is pending */
+	STAILQ_HEAD(, deferred) deferred;
+	LIST_HEAD(, suspension) suspensions;
+};
+
+/* dispatch.c: serves a request, or defers it behind a release of disk claims (V59). */
+void control_dispatch(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+
+/* The operations. IodLoad, IodChange: */
+void load_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+void unload_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+void deputy_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+void format_log_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+/* Forgets shared groups without volumes. */
+void ops_drop_empty_groups(struct iod *iod);
+
+/* suspend.c */
+void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+void resume_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+/* No operation of the group is left: what waits for that goes on. */
+void suspensions_go_on(struct iod *iod, const char *dgid);
+/* Lifts those of a transaction. during: by a load, which holds its volumes; else after the loads
+ * that were told before. */
+void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool during);
+/* Lifts suspensions of a group whose asker is gone (V27), or all of them. */
+void suspensions_lift(struct iod *iod, const char *dgid, bool all);
+
+/* iosteps.c */
+void steps_run(struct cluster *cluster, const Vx__StepRun *run);
+void steps_lost(struct cluster *cluster); /* the connection to vxclustd is gone */
+void steps_poke(struct cluster *cluster);
+
+#endif

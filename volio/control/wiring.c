@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The ops tables of vxiod. */
+#include "volio/control/wiring.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "volio/control/internal.h"
+#include "volio/link/cluster.h"
+#include "volio/link/control.h"
+#include "volio/resync/bad_block.h"
+#include "volio/resync/differs.h"
+#include "volio/resync/sync.h"
+#include "volio/resync/task.h"
+#include "volio/volume/volume.h"
+
+static void wiring_on_all_connected(struct iod *iod)
+{
+	differs_on_view(iod);
+	openings_on_view(iod);
+}
+
+static bool wiring_is_clean(const struct iod *iod)
+{
+	return iod_is_clean(iod) && iod->shared_jobs == 0;
+}
+
+static void wiring_on_opens_changed(void *ctx)
+{
+	struct iod *iod = ctx;
+
+	devices_opens_changed(iod);
+	cluster_poke(iod->cluster);
+}
+
+static const struct cluster_ops cluster_ops = {
+	.step = steps_run,
+	.lost = steps_lost,
+	.poke = steps_poke,
+	.message = sync_receive,
+	.all_connected = wiring_on_all_connected,
+	.stall_changed = iod_set_stall,
+	.is_clean = wiring_is_clean,
+};
+
+static const struct control_ops control_ops = {
+	.message = control_dispatch,
+};
+
+static const struct volume_ops volume_ops = {
+	.removing = sync_stop,
+	.reconfigured = sync_cut,
+	.resumed = sync_retry,
+	.freed = task_forget,
+	.bad_block = bad_block_mend,
+	.out_of_sync = differs_on_stuck,
+	.group_idle = suspensions_go_on,
+};
+
+int wiring_init(struct iod *iod, const struct front_ops *const *front_table)
+{
+	iod->volume_ops = &volume_ops;
+	iod->front_table = front_table;
+	LIST_INIT(&iod->groups);
+	TAILQ_INIT(&iod->ops);
+	LIST_INIT(&iod->disks.list);
+	opens_init(&iod->opens, wiring_on_opens_changed, iod);
+	iod->dispatch = calloc(1, sizeof(*iod->dispatch));
+	if (iod->dispatch == NULL) {
+		return -ENOMEM;
+	}
+	iod->dispatch->iod = iod;
+	STAILQ_INIT(&iod->dispatch->deferred);
+	LIST_INIT(&iod->dispatch->suspensions);
+	return resyncs_create(&iod->resyncs);
+}
+
+void wiring_free(struct iod *iod)
+{
+	struct iod_group *group;
+
+	while ((group = LIST_FIRST(&iod->groups)) != NULL) {
+		suspensions_lift(iod, group->dgid, true);
+		LIST_REMOVE(group, link);
+		free(group);
+	}
+	resyncs_free(iod->resyncs);
+	free(iod->dispatch);
+}
+
+int wiring_connect(struct iod *iod)
+{
+	int rc = control_create(iod->loop, &control_ops, iod, &iod->control);
+
+	return rc != 0 ? rc : cluster_create(iod->loop, &cluster_ops, iod, &iod->cluster);
+}
+
+void wiring_disconnect(struct iod *iod)
+{
+	cluster_free(iod->cluster);
+	control_free(iod->control);
+}

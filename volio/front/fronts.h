@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The table of front ends, and the calls between them. */
+#ifndef VX_VOLIO_FRONTS_H
+#define VX_VOLIO_FRONTS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "volio/volume/front.h"
+
+#define FRONT_DECLARE(name) extern const struct front_ops front_##name;
+FRONTS(FRONT_DECLARE)
+#undef FRONT_DECLARE
+
+extern const struct front_ops *const front_table[FRONT_COUNT];
+
+/* front_fuse.c: does the file of the volume serve? */
+bool front_fuse_serves(const struct volume *volume);
+/* front_block.c: where the block device of a volume is. */
+void front_block_path(const char *group, const char *volume, char *out, size_t size);
+
+#endif
