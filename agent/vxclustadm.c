@@ -40,25 +40,25 @@ static const struct adm_verb adm_verb_table[] = {
 	  "leave the cluster when no shared volume is open any more", 0, 0 },
 	{ "abortnode", adm_abortnode, "[-n] [--timeout SECONDS] [REASON]",
 	  "leave at once: I/O of this node fails (emergency)", 0, 1 },
-	{ "nodestate", adm_nodestate, "[-v] [--json]", "state of this node", 0, 0 },
-	{ "nidmap", adm_nidmap, "[--json]", "nodes, their numbers and roles", 0, 0 },
+	{ "nodestate", adm_nodestate, "[-v] [--json]", "show the state of this node", 0, 0 },
+	{ "nidmap", adm_nidmap, "[--json]", "list the nodes with their ids and roles", 0, 0 },
 	{ "reinit", adm_reinit, "", "read Corosync's node list again, while the node is a member", 0,
 	  0 },
 	{ "setmaster", adm_setmaster, "[-n] [--timeout SECONDS] NODE",
-	  "make another member the master; I/O stands still for a reconfiguration", 1, 1 },
+	  "make another member the master; I/O is suspended for one reconfiguration", 1, 1 },
 	{ "setpreference", adm_setpreference, "[-n] N",
-	  "of two equals the higher preference becomes master", 1, 1 },
-	{ "getpreference", adm_getpreference, "[--json]", "print it", 0, 0 },
+	  "set this node's preference: among equally senior members, the highest becomes master", 1, 1 },
+	{ "getpreference", adm_getpreference, "[--json]", "print this node's preference", 0, 0 },
 	{ "fenced", adm_fenced, "[--json] NODE...",
-	  "when nodes were fenced, as Pacemaker remembers it", 0, VX_NODES_MAX },
+	  "show when Pacemaker last fenced the nodes", 0, VX_NODES_MAX },
 	{ "coverage", adm_coverage, "[--json] [DEVICE...]",
 	  "do fence_scsi and fence_mpath protect the shared disks? Exit status 2: no", 0, VX_DISKS_MAX },
 	{ "volumes", adm_volumes, "[--json] [GROUP...]",
-	  "what vxiod serves on this node, and who has it open", 0, VX_GROUPS_MAX },
+	  "list the volumes on this node and the processes that have them open", 0, VX_GROUPS_MAX },
 	{ "daemons", adm_daemons, "[--json | --stop] [--timeout SECONDS]",
-	  "processes of vxha on this node, do they answer; end them", 0, 0 },
+	  "show whether the daemons of this node run and answer, or stop them", 0, 0 },
 	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
-	  "the settings that vxdctl check judges, as JSON", 1, 1 },
+	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
 };
 
 enum adm_option {
@@ -111,28 +111,22 @@ static void adm_help(void)
 		       verb->words, verb->meaning);
 	}
 	printf("\n"
-	       "  -v, --verbose              nodestate: ids, masks, last reconfigurations and "
-	       "their freeze\n"
+	       "  -v, --verbose              nodestate: ids, masks, last reconfigurations and their freeze\n"
 	       "  -n, --dry-run              say what would change, change nothing\n"
 	       "      --json                 print JSON, for programs\n"
 	       "  -j, --join-timeout SECONDS startnode: the node gives up after that (180)\n"
-	       "      --timeout SECONDS      stopnode, abortnode, setmaster: wait no longer "
-	       "(it goes on);\n"
-	       "                             daemons: who needs longer to answer is mute (3 to "
-	       "10);\n"
-	       "                             with --stop: who needs longer to end is killed (30)\n"
-	       "      --cancel               stopnode: end a leave that waits; Ctrl-C does the "
-	       "same\n"
-	       "      --stop                 daemons: end them, for the resource agent\n"
+	       "      --timeout SECONDS      stopnode, abortnode, setmaster: stop waiting (the action continues);\n"
+	       "                             daemons: time for each daemon to answer (3 to 10);\n"
+	       "                             with --stop: time to exit before a daemon is killed (30)\n"
+	       "      --cancel               stopnode: cancel a pending leave; Ctrl-C does the same\n"
+	       "      --stop                 daemons: stop them, for the resource agent\n"
 	       "      --version, --help\n\n"
-	       "Pacemaker normally starts and stops a node (resource agent ocf:vxha:vxclust); to "
-	       "take a node\n"
-	       "out for work use 'pcs node standby NODE' and not stopnode, or Pacemaker brings it "
-	       "back.\n\n"
+	       "Pacemaker normally starts and stops a node (resource agent ocf:vxha:vxclust); to take a node\n"
+	       "out for maintenance use 'pcs node standby NODE' and not stopnode, or Pacemaker brings it back.\n\n"
 	       "Try:\n"
 	       "  vxclustadm nodestate       is this node a member, and if not, why?\n"
-	       "  vxclustadm nidmap          who is there, who is master?\n"
-	       "  vxclustadm -v nodestate    how long did I/O stand still the last time?\n"
+	       "  vxclustadm nidmap          which nodes are members, and which is master?\n"
+	       "  vxclustadm -v nodestate    how long was I/O suspended the last time?\n"
 	       "  vxclustadm daemons         does a daemon hang?\n\n"
 	       "Exit status: 0 done, 1 failed or wrong usage (the reason is on standard error).\n");
 }
@@ -263,7 +257,7 @@ static int adm_check(const struct adm_verb *verb, unsigned int given, int count,
 	for (int i = 0; i < count; i++) {
 		if (word[i][0] == '\0' || strlen(word[i]) > VX_WORD_MAX) {
 			snprintf(text, sizeof(text), "%s: %s", verb->name,
-				 word[i][0] == '\0' ? "an empty word says nothing"
+				 word[i][0] == '\0' ? "an operand is empty"
 						    : "a word is too long");
 			return adm_error(ADM_USAGE, text);
 		}

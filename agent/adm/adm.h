@@ -25,13 +25,12 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	  "crm_mon -1 shows its state") \
 	X(PERMISSION, 2003, \
 	  "permission denied: daemons talk to root and members of group vxha only") \
-	X(NOT_ANSWERING, 2004, "no answer of vxclustd: %s") \
+	X(NOT_ANSWERING, 2004, "no answer from vxclustd: %s") \
 	X(START, 2005, "this node did not join the cluster: %s") \
 	X(STOP, 2006, "this node did not leave the cluster: %s") \
 	X(STOP_CANCELLED, 2007, "leaving was cancelled: this node stays in the cluster") \
 	X(STOP_WAITING, 2008, \
-	  "this node still waits after %u s; it goes on leaving (vxclustadm stopnode " \
-	  "--cancel ends that)") \
+	  "this node still waits after %u s; the leave stays pending (vxclustadm stopnode --cancel cancels it)") \
 	X(ABORT, 2009, "the abort of this node failed: %s") \
 	X(ENDED, 2010, "vxclustd ended before it answered") \
 	X(PREFERENCE, 2011, "preference not changed: %s") \
@@ -40,15 +39,16 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	  "root and members of group haclient may ask it") \
 	X(DAEMON_STAYS, 2014, "%s (process %d) cannot be ended: %s") \
 	X(NO_MEMORY, 2015, "out of memory") \
-	X(START_LATE, 2016, "this node did not join the cluster within %u s (%s); it goes on trying for " \
-	  "another startnode: `vxclustadm stopnode` ends that") \
+	X(START_LATE, 2016, \
+	  "this node did not join the cluster within %u s (%s); the join of an earlier startnode continues: " \
+	  "`vxclustadm stopnode` cancels it") \
 	X(NO_IOD, 2017, "vxiod is not running on this node: it serves no volume") \
-	X(IOD_MUTE, 2018, "no answer of vxiod: %s") \
+	X(IOD_MUTE, 2018, "no answer from vxiod: %s") \
 	X(SETMASTER, 2019, "node %s was not made master: %s") \
 	X(REINIT, 2021, "the node list was not read again: %s") \
 	X(SETMASTER_LOST, 2020, \
-	  "vxclustd of this node ended before it answered; whether node %s is master now, " \
-	  "vxclustadm nidmap shows on another node") \
+	  "vxclustd of this node ended before it answered; run vxclustadm nidmap on another node to see whether node " \
+	  "%s is master") \
 	X(NODE_UNKNOWN, 2022, \
 	  "node %s: the cluster has no node of that name or id (vxclustadm nidmap shows them)") \
 	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \

@@ -116,7 +116,7 @@ not_all_start() {
 	cat >"$FAKE/fail.vxvol" <<'SAID'
 26 vxha vxvol ERROR V-80-1-1140 Volume vol1: not started: Disk group data: refused by node b: does not see disk d2
 vxha vxvol ERROR V-80-1-1140 Volume vol2: not started: Disk group data: refused by node b: does not see disk d2
-vxha vxvol ERROR V-80-1-1052 Volume vol3: cannot be started: no plex holds its data completely
+vxha vxvol ERROR V-80-1-1052 Volume vol3: cannot be started: no plex is up to date
 SAID
 	cat >"$FAKE/plexes" <<'PLEXES'
 v   vol1     fsgen    DISABLED CLEAN   2288    SELECT   -
@@ -133,7 +133,7 @@ volumes_left() {
 	run vxdg start 0 && called "vxdg -g data set activation=sw" && not_called activation=off || return
 	recurring
 	run vxdg monitor 190 "volume vol1 is not started: Disk group data: refused by node b: does not see disk d2; volume vol2" &&
-		run vxdg monitor 190 "; volume vol3 is not started: no plex holds its data completely (" || return
+		run vxdg monitor 190 "; volume vol3 is not started: no plex is up to date (" || return
 	case $reason in
 	*vol4*) echo "$reason"; return 1 ;;
 	esac

@@ -17,7 +17,8 @@
 #define VX_MESSAGES(X) \
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \
-	X(GROUP_OWNED, 1006, OWNER, "Disk group %s: import failed: it is owned by %s (-C: import it nevertheless)") \
+	X(GROUP_OWNED, 1006, OWNER, \
+	  "Disk group %s: import failed: it is owned by %s (if that owner is off, -C takes the group over)") \
 	X(GROUP_TWICE, 1007, EXISTS, "Disk group %s: import failed: disks of two groups have that name (%s, %s); " \
 				     "import one by its id (vxdg -s [-n NEW-NAME] import ID)") \
 	X(GROUP_NOT_FOUND, 1008, NOGROUP, "Disk group %s: import failed: node %s sees no disk of it") \
@@ -25,15 +26,20 @@
 	X(GROUP_NONE, 1003, USAGE, "No disk group given (-g GROUP)") \
 	X(NAME_INVALID, 1004, SYNTAX, "\"%s\": not a valid name: 1 to 31 letters, digits, '_', '-', '.'") \
 	X(NAME_EXISTS, 1005, EXISTS, "%s: an object of that name exists in disk group %s") \
-	X(DISK_UNKNOWN, 1010, NOTFOUND, "Device %s: not known on node %s (vxdisk list shows the devices; " \
-					"disks= in vxha.conf says which are looked at)") \
+	X(DISK_UNKNOWN, 1010, NOTFOUND, \
+	  "Device %s: not known on node %s (vxdisk list shows the devices; disks= in vxha.conf selects which are " \
+	  "scanned)") \
 	X(DISK_NOT_SETUP, 1011, INVAL, "Device %s: not initialised for vxha (use: vxdisk setup %s)") \
 	X(DISK_IN_USE, 1012, BUSY, "Device %s: appears to be owned by disk group %s") \
 	X(DISK_TWICE, 1014, USAGE, "Device %s: is the same disk as %s") \
-	X(DISK_DISABLED, 1017, BUSY, "Device %s: is in disk group %s, which is disabled: %s (vxdg -f destroy %s gives it up)") \
-	X(DISK_LOST, 1018, BUSY, "Device %s: disk group %s has its disk %s there and may still write to it, although no label says so " \
-		"any more: take that out of the group first (vxplex -g %s -o rm dis PLEX for what is on it, then vxdg -g %s rmdisk %s)") \
-	X(DISK_SET_UP, 1016, BUSY, "Device %s: is just being initialised (vxdisk setup): try again") \
+	X(DISK_DISABLED, 1017, BUSY, \
+	  "Device %s: is in disk group %s, which is disabled: %s (vxdg -f destroy %s destroys the group and frees " \
+	  "its disks)") \
+	X(DISK_LOST, 1018, BUSY, \
+	  "Device %s: disk group %s still uses it as disk %s and may write to it, although the label no longer shows " \
+	  "that: remove the disk from the group first (vxplex -g %s -o rm dis PLEX for each plex on it, then vxdg -g " \
+	  "%s rmdisk %s)") \
+	X(DISK_SET_UP, 1016, BUSY, "Device %s: is being initialised (vxdisk setup): try again") \
 	X(DISK_FAILING, 1015, DISKIO, "Device %s on node %s: label cannot be read (status %s)") \
 	X(DISK_UNREACHABLE, 1013, NODISK, "Disk group %s: node %s does not see disk %s (%s): %s") \
 	X(SIZE_INVALID, 1020, SYNTAX, "%s: not a size (examples: 200m, 5g, 4096s; without a unit: sectors)") \
@@ -48,39 +54,41 @@
 	X(OPTION_UNKNOWN, 1029, USAGE, "%s: option %s is not known; usage: %s") \
 	X(VOLUME_UNKNOWN, 1030, NOTFOUND, "Volume %s: not found in disk group %s") \
 	X(PLEX_UNKNOWN, 1032, NOTFOUND, "Plex %s: not found in disk group %s") \
-	X(PLEX_LAST, 1033, LAST, "Plex %s: is the last complete plex of volume %s") \
+	X(PLEX_LAST, 1033, LAST, "Plex %s: is the last up-to-date plex of volume %s") \
 	X(DISK_MEDIA_UNKNOWN, 1034, NOTFOUND, "Disk %s: not found in disk group %s") \
 	X(DISK_MEDIA_BUSY, 1035, ASSOC, "Disk %s: has subdisks (%s)") \
 	X(STATE_INVALID, 1037, INVAL, "%s: not possible in state %s") \
 	X(DISK_LAST, 1038, LAST, "Disk %s: is the last one of disk group %s (use: vxdg destroy %s)") \
 	X(VOLUME_STARTED, 1039, STARTED, "Volume %s: is started already") \
 	X(VOLUME_NOT_STARTED, 1051, NOTSTARTED, "Volume %s: is not started") \
-	X(VOLUME_NO_PLEX, 1052, INVAL, "Volume %s: cannot be started: no plex holds its data completely (see vxmend(8))") \
+	X(VOLUME_NO_PLEX, 1052, INVAL, "Volume %s: cannot be started: no plex is up to date (see vxmend(8))") \
 	X(VOLUME_SET_BACK, 1095, INVAL, \
-	  "Volume %s: cannot be started: each of its mirrors is on a disk that has missed a stop of the group, and may have old " \
-	  "data; name the one that is to count (vxmend -g %s fix clean PLEX)") \
+	  "Volume %s: cannot be started: all of its plexes are on stale disks and may hold old data; choose the plex " \
+	  "to use (vxmend -g %s fix clean PLEX)") \
 	X(PLEX_BETTER, 1073, INVAL, \
-	  "Plex %s: another plex of volume %s is complete, and may have newer data (-f: give that up, it is overwritten when it " \
-	  "is attached again)") \
+	  "Plex %s: another plex of volume %s is up to date and may hold newer data (-f chooses this plex anyway; " \
+	  "the other is overwritten when it is attached again)") \
 	X(PLEX_UNFINISHED, 1074, INVAL, \
-	  "Plex %s: its attach has not ended: it holds only a part of volume %s (-f: take it nevertheless)") \
-	X(PLEX_NOT_OF, 1053, ASSOC, "Plex %s: is no data plex of volume %s") \
+	  "Plex %s: its attach has not finished, so it holds only part of volume %s (-f chooses it anyway)") \
+	X(PLEX_NOT_OF, 1053, ASSOC, "Plex %s: is not a data plex of volume %s") \
 	X(NOT_CLUSTER, 1040, NOTMEMBER, "Node %s is not in a cluster: %s") \
-	X(MASTER_LOST, 1041, LOST, "The master went away; the outcome is not known yet: vxdctl outcome %s") \
+	X(MASTER_LOST, 1041, LOST, "The master was lost; the outcome is not known yet: vxdctl outcome %s") \
 	X(PEER_MISSING, 1042, NOPEER, "Disk group %s: vxconfigd is not running on node %s: nothing was changed") \
 	X(NODE_REFUSED, 1043, REFUSED, "Disk group %s: refused by node %s: %s") \
-	X(NODE_LEFT, 1044, ABORTED, "Disk group %s: the change was given up, nothing was changed: %s") \
+	X(NODE_LEFT, 1044, ABORTED, "Disk group %s: the change was aborted, nothing was changed: %s") \
 	X(RECONFIG, 1045, RECONF, "Cluster reconfiguration in progress: try again") \
 	X(COPIES_LOST, 1046, MINORITY, "Disk group %s: the change was not stored on enough disks: %s") \
 	X(NO_FENCING, 1047, NOFENCE, "Disk group %s: not imported: fencing was not enabled in Pacemaker when node %s joined") \
 	X(ACTIVATION_CONFLICT, 1050, BUSY, "Disk group %s: activation %s conflicts with %s on node %s") \
 	X(IO_FAILED, 1060, DISKIO, "%s (on node %s)") \
-	X(TASK_UNKNOWN, 1061, NOTFOUND, "%s: no task has that number, and no volume that name") \
-	X(PLEX_STAYS, 1062, INVAL, "Plex %s: stays detached (%s): %s; volume %s goes on " \
-				   "with its other plexes (vxplex -g %s -o rm dis %s: remove it)") \
+	X(TASK_UNKNOWN, 1061, NOTFOUND, "%s: neither a task id nor the name of a volume (vxtask list)") \
+	X(PLEX_STAYS, 1062, INVAL, \
+	  "Plex %s: stays detached (%s): %s; volume %s continues on its other plexes (vxplex -g %s -o rm dis %s " \
+	  "removes the plex)") \
 	X(VOLUME_NO_SOURCE, 1075, INVAL, \
-	  "Volume %s: nothing is attached: node %s sees none of its complete plexes (disk %s); try again when that is back. " \
-	  "Keep the detached ones: if it is lost for good, they hold what is left (vxmend(8))") \
+	  "Volume %s: no plex was attached: node %s cannot access any up-to-date plex (disk %s); try again when that " \
+	  "disk is back. Keep the detached plexes: if the disk is permanently lost, they hold the only remaining " \
+	  "data (vxmend(8))") \
 	X(VOLUME_STOP_FIRST, 1076, STARTED, "Volume %s: is started (first: vxvol -g %s stop %s)") \
 	X(GROUP_IMPORTED, 1063, EXISTS, "Disk group %s: import failed: it is imported already") \
 	X(PLEX_LOCAL, 1087, LOCAL, "Disk group %s: not detached (diskdetpolicy=local): node %s %s") \
@@ -88,8 +96,8 @@
 	X(RECORD_UNKNOWN, 1067, NOTFOUND, "%s: not found in any imported disk group") \
 	X(RECORD_UNKNOWN_IN, 1068, NOTFOUND, "%s: not found in disk group %s") \
 	X(WAITS, 1069, TIMEOUT, "waits for %s") \
-	X(REMOVE_WHAT, 1065, USAGE, "remove: \"%s\" says not what is to be removed: vxassist -g %s remove " \
-				    "volume|mirror|log VOLUME") \
+	X(REMOVE_WHAT, 1065, USAGE, \
+	  "remove: \"%s\" is not volume, mirror or log; usage: vxassist -g %s remove volume|mirror|log VOLUME") \
 	X(POLICY_UNKNOWN, 1066, SYNTAX, "%s: not a read policy: round VOLUME, select VOLUME, or prefer VOLUME PLEX") \
 	X(PROTOCOL_LOW, 1080, INVAL, "Volume %s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
 				     "has the newer program)") \
@@ -97,18 +105,21 @@
 	X(LOG_UNMIRRORED, 1082, INVAL, "Volume %s: has one plex: a log serves mirrored volumes only (vxassist -g %s mirror %s)") \
 	X(PLEX_IN_USE, 1091, ASSOC, "Plex %s: belongs to volume %s") \
 	X(PLEX_IS_LOG, 1092, INVAL, "Plex %s: is a log, holds no data") \
-	X(PLEX_FEW, 1083, LAST, "Volume %s: has not so many %s that could be removed%s") \
+	X(PLEX_FEW, 1083, LAST, "Volume %s: has too few %s that can be removed%s") \
 	X(RESIZE_LEN, 1084, INVAL, "Volume %s: is %llu sectors long: %s needs %s than that") \
-	X(RESIZE_ATTACH, 1085, BUSY, "Volume %s: plex %s is being attached: try again when it is complete (vxtask list)") \
-	X(SHRINK_LOSES, 1086, INVAL, "Volume %s: what it holds behind %llu sectors would be lost: make the file system smaller " \
-				     "first (-f: shrink it nevertheless)") \
-	X(VERIFY_ONE, 1096, LAST, "Volume %s: has one complete plex: there is nothing to compare it with") \
+	X(RESIZE_ATTACH, 1085, BUSY, \
+	  "Volume %s: plex %s is being attached: try again when that has finished (vxtask list)") \
+	X(SHRINK_LOSES, 1086, INVAL, \
+	  "Volume %s: the data beyond %llu sectors would be lost: shrink the file system first, then use -f") \
+	X(VERIFY_ONE, 1096, LAST, "Volume %s: has only one up-to-date plex: there is nothing to compare it with") \
 	X(VERIFY_BUSY, 1097, BUSY, "Volume %s: its plexes are being compared already, or will be when its resync has ended (vxtask list)") \
-	X(VERIFY_NEEDSYNC, 1098, INVAL, "Volume %s: is known to differ, its recovery was given up (vxrecover -g %s %s)") \
+	X(VERIFY_NEEDSYNC, 1098, INVAL, \
+	  "Volume %s: its plexes are out of sync because its recovery was aborted (vxrecover -g %s %s)") \
 	X(VOLUME_LAYERED, 1093, INVAL, "Volume %s: is layered: its mirrors are plexes of its subvolumes (vxprint -g %s -ht %s)") \
-	X(SUBVOLUME, 1094, INVAL, "Volume %s: is a column of volume %s: name that one") \
+	X(SUBVOLUME, 1094, INVAL, "Volume %s: is a subvolume of volume %s: name that layered volume instead") \
 	X(UPGRADE, 1071, INVAL, "The protocol was not raised: %s") \
-	X(QUEUE_FULL, 1072, FULL, "Disk group %s: too many changes wait (at most %u, %u of one node): try again later") \
+	X(QUEUE_FULL, 1072, FULL, \
+	  "Disk group %s: too many changes are queued (at most %u, and %u from one node): try again later") \
 	X(MEMORY_UNKNOWN, 1088, NOGROUP, "%s: node %s remembers no disk group of that name or id (vxdctl remembered)") \
 	X(MEMORY_TWICE, 1089, EXISTS, "%s: node %s remembers several disk groups of that name: give the id (%s, %s ...)") \
 	X(MEMORY_USED, 1090, BUSY, "Disk group %s: not forgotten on node %s: %s") \
@@ -124,8 +135,9 @@
 		"one set of copies visible, or choose each with vxdisk updateudid") \
 	X(IMPORT_PROTOCOL, 1208, INVAL, "Disk group %s: import failed: the cluster runs protocol %u, -n and -o useclonedev " \
 		"need %u (vxdctl upgrade, once every node has the newer program)") \
-	X(SECTOR_SIZE, 1209, INVAL, "Volume %s: has sectors of %u bytes for life, and disk %s cannot write less than %u; " \
-		"use a disk with smaller sectors, or copy the data to a new volume on this one") \
+	X(SECTOR_SIZE, 1209, INVAL, \
+	  "Volume %s: has a fixed sector size of %u bytes, and disk %s cannot write less than %u; use a disk with " \
+	  "smaller sectors, or copy the data to a new volume on this one") \
 	X(SCAN_LIMIT, 1210, FULL, "Node %s: %zu paths were not read, because a scan reads at most %d; let disks = in " \
 		"vxha.conf match one link for each disk") \
 	X(IMPORT_NAME_TAKEN, 1211, EXISTS, "Disk group %s: import failed: another disk group named %s is imported " \

@@ -66,13 +66,13 @@ wait_for 20 "the utility says for whom it waits" \
 	said "^vxha vxassist NOTICE V-80-1-1069 waits for vxconfigd of node $master, the master, which does not answer$"
 check "Ctrl-C" lab kill "$slave" vxassist INT
 wait_for 5 "ends it, with the exit code of what is not known" ended_with 6
-check "... and the way to know" said "WARNING V-80-1-1109 interrupted; .*vxdctl outcome [0-9a-f]{32} tells"
+check "... and the way to know" said "WARNING V-80-1-1109 interrupted; .*vxdctl outcome [0-9a-f]{32} shows"
 txid=$(txid_said)
 type_on "$slave" "vxassist -g $GROUP make v2 10m"
 wait_for 20 "another one waits as well" said "V-80-1-1069 waits for vxconfigd of node $master"
 check "vxconfigd of $master goes on" lab cont "$master" vxconfigd
 wait_for 20 "the second change succeeds" ended_with 0
-wait_for 20 "the first one was not called back, as it was said" outcome_is "$slave" "$txid" committed
+wait_for 20 "the first one was not cancelled, as it was said" outcome_is "$slave" "$txid" committed
 check "both volumes are there" on "$slave" vxprint -g "$GROUP" v1 v2
 
 for n in $NODES; do
@@ -96,7 +96,7 @@ check "vxconfigd of $master hangs" lab pause "$master" vxconfigd
 type_on "$slave" "vxassist -g $GROUP make v4 10m"
 wait_for 20 "the utility waits for the master" said "V-80-1-1069 waits for vxconfigd of node $master"
 check "then vxconfigd of $slave hangs too" lab pause "$slave" vxconfigd
-wait_for 20 "the utility sees it" said "NOTICE V-80-1-1136 waits for vxconfigd of this node, which says nothing"
+wait_for 20 "the utility sees it" said "NOTICE V-80-1-1136 waits for vxconfigd of this node, which does not respond"
 check "Ctrl-C" lab kill "$slave" vxassist INT
 wait_for 5 "ends it" ended_with 6
 txid=$(txid_said)
@@ -107,7 +107,7 @@ wait_for 5 "ends it: nothing was asked" ended_with 20
 check "... as it says" said "WARNING V-80-1-1137 interrupted before vxconfigd was asked: nothing was changed"
 type_on "$slave" "vxdg list"
 wait_for 30 "a question ends by itself" ended_with 4
-check "... and says why" said "ERROR V-80-1-1127 vxconfigd of this node does not take the connection: it hangs or was paused"
+check "... and says why" said "ERROR V-80-1-1127 vxconfigd of this node does not accept the connection: it hangs or was paused"
 check "vxconfigd of $slave goes on" lab cont "$slave" vxconfigd
 check "vxconfigd of $master goes on" lab cont "$master" vxconfigd
 wait_for 20 "the change that was under way came about" outcome_is "$slave" "$txid" committed

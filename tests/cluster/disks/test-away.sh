@@ -85,7 +85,7 @@ done
 check "a volume of one plex, on d3" on a vxassist -g "$GROUP" make single 10m d3
 check "all nodes read it" agent_says "returned 0 "
 check "d3 fails on all nodes" lab_everywhere disk-fail d3
-check "its volume cannot be read, which is no failure of a node" agent_says "returned 190 .*works without .*: single"
+check "its volume cannot be read, which is no failure of a node" agent_says "returned 190 .*has unreadable volumes .*: single"
 check "nothing was stopped or started" only_watched
 check_is "nobody was fenced" "$fenced" "$(fenced_sum)"
 wait_for 30 "the log that vol1 has there is detached, unused as it is (V58)" \

@@ -85,7 +85,7 @@ check "none is listed" not output_has '^(file|pv|pv-node|lv) ' on a vxdisk list
 check "they go" on a sh -c 'rm /dev/lun/file /dev/lun/pv /dev/lun/pv-node /dev/lun/lv; kill $(pgrep -n lunpath)'
 
 echo "# sectors"
-check "a mirror on larger sectors is refused" fails_with 'sectors of 512 bytes for life, and disk k' b vxassist -g data mirror vol1 k
+check "a mirror on larger sectors is refused" fails_with 'fixed sector size of 512 bytes, and disk k' b vxassist -g data mirror vol1 k
 check "a volume on them has them" on b vxassist -g data make wide 4m k
 check "... says vxprint" output_has '^iosize: +min=4096' on a vxprint -g data -l wide
 check "... and keeps them on a smaller disk" on a vxassist -g data mirror wide x

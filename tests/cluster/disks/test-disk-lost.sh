@@ -159,7 +159,7 @@ echo "# everything off; meanwhile more disks die"
 lab_everywhere disk-heal d3 d4
 check "the label of d7 is damaged" on b dd if=/dev/urandom of=/dev/vxdisk/d7 bs=4096 count=2 oflag=direct conv=notrunc
 check "... and looked for" on b vxdisk list
-check "it is not taken from the group, not even by force" output_has 'V-80-1-1018 Device d7: disk group data has its disk d7 there' \
+check "it is not taken from the group, not even by force" output_has 'V-80-1-1018 Device d7: disk group data still uses it as disk d7' \
 	on b sh -c '! vxdisk -f setup d7 2>&1'
 check "a block of the journal of d5 is damaged" on b dd if=/dev/urandom of=/dev/vxdisk/d5 bs=4096 seek=3074 count=1 oflag=direct conv=notrunc
 # nothing of it is cleared in its log: it is written until the power goes

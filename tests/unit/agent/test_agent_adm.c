@@ -222,8 +222,8 @@ START_TEST(stopnode)
 
 	verb_end(verb_begin(adm_stopnode, &options, NULL), 1,
 		 WAITING
-		 "vxha vxclustadm ERROR V-80-2-2008 this node still waits after 1 s; it goes on "
-		 "leaving (vxclustadm stopnode --cancel ends that)\n");
+		 "vxha vxclustadm ERROR V-80-2-2008 this node still waits after 1 s; the leave stays "
+		 "pending (vxclustadm stopnode --cancel cancels it)\n");
 	unlink("out");
 	options.timeout_s = 0;
 	pid = verb_begin(adm_stopnode, &options, NULL);
@@ -282,8 +282,8 @@ START_TEST(setmaster)
 			   "node\n");
 	verb_end(verb_begin(adm_setmaster, &options, "c"), 1,
 		 "vxha vxclustadm ERROR V-80-2-2020 vxclustd of this node ended before it "
-		 "answered; whether node c is master now, vxclustadm nidmap shows on another "
-		 "node\n");
+		 "answered; run vxclustadm nidmap on another node to see whether node c is "
+		 "master\n");
 	options.dry_run = true;
 	verb_end(verb_begin(adm_setmaster, &options, "b"), 0, "change  master a->b\ndry run: nothing was changed\n");
 }

@@ -297,7 +297,7 @@ START_TEST(test_no_answer)
 {
 	type(vxdg_run, answer_never, "vxdg list");
 	ck_assert_ptr_nonnull(strstr(result.err, "NOTICE V-80-1-1136 waits for vxconfigd of this "
-						 "node, which says nothing"));
+						 "node, which does not respond"));
 	check(4, "", "ERROR V-80-1-1103 vxconfigd did not answer within 3 seconds");
 }
 END_TEST

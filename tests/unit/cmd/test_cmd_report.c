@@ -144,7 +144,7 @@ START_TEST(test_stats_of_a_missing_node)
 	type(vxstat_run, answer_stats, "vxstat -n a,z");
 	ck_assert_int_eq(result.exit_code, 11);
 	ck_assert_str_eq(result.out, "");
-	ck_assert_ptr_nonnull(strstr(result.err, "ERROR V-80-1-1124 Node z: no report of a node"));
+	ck_assert_ptr_nonnull(strstr(result.err, "ERROR V-80-1-1124 Node z: no node of that name"));
 	sample_result_free(&result);
 }
 END_TEST
@@ -154,7 +154,7 @@ START_TEST(test_stats_of_another_class)
 	type(vxstat_run, answer_stats, "vxstat -g data -p vol1");
 	ck_assert_int_eq(result.exit_code, 11);
 	ck_assert_str_eq(result.out, "");
-	ck_assert_ptr_nonnull(strstr(result.err, "ERROR V-80-1-1138 vol1: is of another class"));
+	ck_assert_ptr_nonnull(strstr(result.err, "ERROR V-80-1-1138 vol1: is not of a selected object type"));
 	sample_result_free(&result);
 }
 END_TEST

@@ -290,7 +290,7 @@ static const struct {
 	  11 },
 	{ vxdg_run, answer_group, "vxdg free d9", "d9: not found in any imported disk group", 11 },
 	{ vxdisk_run, answer_empty, "vxdisk list",
-	  "WARNING V-80-1-1135 no disk of this node is seen: disks= in vxha.conf", 0 },
+	  "WARNING V-80-1-1135 this node has found no disk: disks= in vxha.conf", 0 },
 	{ vxdisk_run, answer_disks, "vxdisk list sdx", "Device sdx: not known on node ", 11 },
 	{ vxdisk_run, answer_disks, "vxdisk --json list sdb sdx", "Device sdx: not known on", 11 },
 	{ vxdisk_run, answer_paths, "vxdisk path sdx", "Device sdx: not known on", 11 },

@@ -344,7 +344,7 @@ START_TEST(what_is_not_recovered_is_told)
 	sample_do(s, "vxrecover -g data recover vol2");
 	ck_assert_int_eq(sample_try(s, "vxrecover -g data -s -n recover"), 0);
 	ck_assert_str_eq(s->text,
-			 "Volume vol3: cannot be started: no plex holds its data completely (see vxmend(8))");
+			 "Volume vol3: cannot be started: no plex is up to date (see vxmend(8))");
 	ck_assert_int_eq(sample_vol(s, "vol2")->kstate, VX__KSTATE__KS_ENABLED);
 	ck_assert_int_eq(sample_vol(s, "vol3")->kstate, VX__KSTATE__KS_DISABLED);
 }

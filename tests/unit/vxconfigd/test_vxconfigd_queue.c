@@ -68,7 +68,7 @@ START_TEST(one_node_leaves_places)
 	ck_assert_uint_eq(refused, 0);
 	submit(2, "vxassist", "make");
 	ck_assert_uint_eq(refused, 1);
-	ck_assert_str_eq(said, "Disk group data: too many changes wait (at most 256, 128 of one node): try again later");
+	ck_assert_str_eq(said, "Disk group data: too many changes are queued (at most 256, and 128 from one node): try again later");
 	for (unsigned int i = VX_TXN_QUEUE_NODE_MAX; i < VX_TXN_QUEUE_MAX; i++) {
 		submit(3, "vxassist", "make");
 	}

@@ -23,8 +23,8 @@ static void teardown(void)
 static void refused(const char *line)
 {
 	ck_assert_int_ne(sample_try(s, line), 0);
-	ck_assert_msg(strstr(s->text, "has sectors of 512 bytes for life") != NULL, "%s: %s", line,
-		      s->text);
+	ck_assert_msg(strstr(s->text, "has a fixed sector size of 512 bytes") != NULL, "%s: %s",
+		      line, s->text);
 }
 
 START_TEST(larger_sectors_are_refused)

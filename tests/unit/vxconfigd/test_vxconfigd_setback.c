@@ -174,7 +174,7 @@ START_TEST(a_late_old_mirror_does_not_stand_in_for_a_detached_one)
 	sample_refuse(s, "vxplex -g data -o rm dis v-02", MSG_PLEX_LAST, "v-02");
 	sample_refuse(s, "vxassist -g data remove mirror v", MSG_PLEX_LAST, "v-02");
 	sample_try(s, "vxrecover -g data recover");
-	ck_assert_msg(strstr(s->text, "vxmend") != NULL && strstr(s->text, "remove it") == NULL, "%s", s->text);
+	ck_assert_msg(strstr(s->text, "vxmend") != NULL && strstr(s->text, "removes the plex") == NULL, "%s", s->text);
 	sample_do(s, "vxmend -g data fix clean v-02");
 }
 END_TEST

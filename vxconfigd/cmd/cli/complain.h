@@ -30,8 +30,7 @@
 	X(UNKNOWN, 1108, ERROR, LOST, \
 	  "the outcome is not known: it may or may not take effect; ask again: vxdctl outcome %s") \
 	X(INTERRUPTED, 1109, WARNING, LOST, \
-	  "interrupted; the command itself was not called back: vxdctl outcome %s tells how it " \
-	  "ended") \
+	  "interrupted; the request was not cancelled: vxdctl outcome %s shows how it ended") \
 	X(NO_MEANING, 1110, ERROR, PROTO, "vxconfigd's answer was not understood: %s") \
 	X(OPTION_UNKNOWN, 1111, ERROR, USAGE, "%s: unknown option (%s --help lists them)") \
 	X(OPTION_NO_ARGUMENT, 1112, ERROR, USAGE, "option %s needs an argument") \
@@ -45,12 +44,13 @@
 	X(GROUP_WHICH, 1120, ERROR, USAGE, "%s: no disk group given; usage: %s") \
 	X(NUMBER_INVALID, 1121, ERROR, SYNTAX, \
 	  "option --%s: \"%s\" is not a number from %u to %u") \
-	X(NODE_UNKNOWN, 1124, ERROR, NOTFOUND, "Node %s: no report of a node of that name") \
+	X(NODE_UNKNOWN, 1124, ERROR, NOTFOUND, \
+	  "Node %s: no node of that name has reported (vxclustadm nidmap lists the nodes)") \
 	X(NODE_SILENT, 1125, WARNING, IPC, "Node %s: no report: %s") \
 	X(OUTPUT, 1126, ERROR, FULL, "cannot write the output: %s") \
 	X(HANGS, 1127, ERROR, IPC, \
-	  "vxconfigd of this node does not take the connection: it hangs or was paused; nothing " \
-	  "was asked of it") \
+	  "vxconfigd of this node does not accept the connection: it hangs or was paused; no request was sent " \
+	  "(vxconfigd -k restarts it)") \
 	X(WORD_TOO_LONG, 1128, ERROR, SYNTAX, "%.40s...: longer than %u bytes") \
 	X(OPTION_TWICE, 1129, ERROR, USAGE, "option --%s is given twice") \
 	X(OPTION_NOT_HERE, 1130, ERROR, USAGE, "%s: takes no option --%s") \
@@ -59,26 +59,24 @@
 	X(MEDIA_WORD, 1133, ERROR, SYNTAX, "%s: a name or a device is missing in NAME=DEVICE") \
 	X(NO_DEVICE, 1134, WARNING, BUSY, "Volume %s: has no device on this node: %s") \
 	X(NO_DISKS, 1135, WARNING, NODISK, \
-	  "no disk of this node is seen: disks= in vxha.conf says which are looked at " \
-	  "(man vxha.conf)") \
+	  "this node has found no disk: disks= in vxha.conf selects which devices are scanned (man vxha.conf)") \
 	X(MUTE, 1136, NOTICE, TIMEOUT, \
-	  "waits for vxconfigd of this node, which says nothing: it hangs or was paused") \
+	  "waits for vxconfigd of this node, which does not respond: it hangs or was paused") \
 	X(NOT_ASKED, 1137, WARNING, ABORTED, \
 	  "interrupted before vxconfigd was asked: nothing was changed") \
 	X(CLASS_OTHER, 1138, ERROR, NOTFOUND, \
-	  "%s: is of another class than those to be shown (-v volumes, -p plexes, -s subdisks, " \
-	  "-d disks)") \
+	  "%s: is not of a selected object type (-v volumes, -p plexes, -s subdisks, -d disks)") \
 	X(NO_CONNECTION, 1139, ERROR, IPC, "no connection to vxconfigd of this node: %s") \
 	X(NOT_STARTED, 1140, ERROR, NOTSTARTED, "Volume %s: not started: %s") \
 	X(UNKNOWN_DISKS, 1141, ERROR, LOST, \
-	  "the outcome is not known: the change may or may not be there when its disks are back and " \
-	  "the disk group is enabled again; look then (vxprint) before you repeat it; transaction %s") \
+	  "the outcome is not known: the change may or may not be in effect when the disks are back and the disk " \
+	  "group is enabled again; check with vxprint before you repeat it; transaction %s") \
 	X(VERIFY_DIFFERS, 1192, ERROR, UNEQUAL, \
-	  "Volume %s: its plexes differ (-o fix makes them equal)") \
+	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
 	X(VERIFY_LOST, 1193, ERROR, LOST, \
-	  "Volume %s: the comparison was given up, or nobody who knows its result is left: try again") \
+	  "Volume %s: verification was aborted or its result was lost: run it again") \
 	X(VERIFY_FIXING, 1194, ERROR, UNEQUAL, \
-	  "Volume %s: its plexes are not equal yet, and nobody is making them so (vxrecover)") \
+	  "Volume %s: its plexes are still out of sync, and no resynchronization is running (vxrecover starts one)") \
 	X(TASK_NONE, 1190, ERROR, NOTFOUND, "%s: no such resynchronisation is under way (vxtask list)") \
 	X(TASK_WHICH, 1191, ERROR, USAGE, \
 	  "%s: several tasks are meant: name one by its number, or the disk group (-g)")

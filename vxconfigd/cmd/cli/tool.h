@@ -79,7 +79,7 @@ struct tool {
 	}
 #define OPTION_ROW_FORCE(verbs) \
 	{ \
-		'f', "force", NULL, OPTION_FLAG, "f", "do it although it is dangerous", verbs \
+		'f', "force", NULL, OPTION_FLAG, "f", "force an operation that would be refused as dangerous", verbs \
 	}
 /* -o, with the words that help names. */
 #define OPTION_ROW_WORDS(help, verbs) \

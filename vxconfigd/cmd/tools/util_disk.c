@@ -31,9 +31,9 @@ static const struct tool_verb vxdisk_verbs[] = {
 	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, "privlen",
 	  "prepare disks: label and private region; what is on them is lost" },
 	{ "updateudid", "DEVICE", 1, 1, GROUP_UNUSED, false, false, NULL,
-	  "take a device that is marked as a copy for the disk itself" },
+	  "accept a device that is marked as a copy as the original disk" },
 	{ "scandisks", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "look for new disks, read all labels again" },
+	  "scan for new disks, read all labels again" },
 	VERB_ROW_END,
 };
 

@@ -11,19 +11,19 @@ static const struct tool_option vxmend_options[] = {
 
 static const struct tool_verb vxmend_verbs[] = {
 	{ "fix", "clean PLEX", 2, 2, GROUP_NEEDED, true, false, NULL,
-	  "it holds the data of its volume; the others are detached" },
+	  "use this plex as the volume's data, and detach the other plexes" },
 	VERB_ROW_END,
 };
 
 static const struct tool_example vxmend_examples[] = {
 	{ "no mirror of a volume is trusted: choose one", "vxmend -g data fix clean vol1-01" },
-	{ "the last complete one is lost for good: go on with older data", "vxmend -g data -f fix clean vol1-02" },
+	{ "the last up-to-date plex is permanently lost: continue with older data", "vxmend -g data -f fix clean vol1-02" },
 	EXAMPLE_ROW_END,
 };
 
 const struct tool vxmend_tool = {
 	.name = "vxmend",
-	.purpose = "say which plex holds the data of a volume that cannot be started",
+	.purpose = "choose the plex from which to start a volume that cannot be started",
 	.option = vxmend_options,
 	.verb = vxmend_verbs,
 	.example = vxmend_examples,

@@ -13,11 +13,11 @@ static const struct tool_option vxplex_options[] = {
 
 static const struct tool_verb vxplex_verbs[] = {
 	{ "att", "VOLUME PLEX ...", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "attach: filled while the volume is used, then one of its mirrors" },
+	  "attach a plex and synchronize it while the volume is in use" },
 	{ "mv", "PLEX NEW-PLEX", 2, 2, GROUP_NEEDED, true, false, NULL,
-	  "move: the new one, of no volume, is filled and takes its place" },
+	  "move: synchronize the dissociated NEW-PLEX, which replaces PLEX" },
 	{ "cp", "VOLUME NEW-PLEX ...", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "copy: plexes of no volume are filled, and are free again" },
+	  "copy the volume onto dissociated plexes, which stay dissociated" },
 	{ "det", "PLEX ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "detach: not read or written any more, stays with its volume" },
 	{ "dis", "PLEX ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
@@ -30,7 +30,7 @@ static const struct tool_example vxplex_examples[] = {
 	{ "... and into use again", "vxplex -g data att vol1 vol1-02" },
 	{ "only a cable to its disk failed: copy no more than what was written since",
 	  "vxplex -g data -o fmr att vol1 vol1-02" },
-	{ "fill a plex of no volume, then free the space of the old one",
+	{ "move a mirror to a dissociated plex, then free the space of the old plex",
 	  "vxplex -g data -o rm mv vol1-02 spare-01" },
 	{ "remove a mirror for good and free its space", "vxplex -g data -o rm dis vol1-02" },
 	EXAMPLE_ROW_END,

@@ -9,10 +9,10 @@
 
 static const struct tool_option vxprint_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'h', "hierarchy", NULL, OPTION_LOCAL, NULL, "below each record what belongs to it",
+	{ 'h', "hierarchy", NULL, OPTION_LOCAL, NULL, "show each record with the records that belong to it",
 	  NULL },
 	{ 't', "typed", NULL, OPTION_LOCAL, NULL,
-	  "a line each, with columns of its own for each class", NULL },
+	  "one line a record, with separate columns for each record type", NULL },
 	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each record", NULL },
 	{ 'G', "groups", NULL, OPTION_LOCAL, NULL, "disk group records", NULL },
 	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "disk media records", NULL },

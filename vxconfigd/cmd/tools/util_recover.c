@@ -6,13 +6,13 @@ static const struct tool_option vxrecover_options[] = {
 	OPTION_ROW_GROUP,
 	{ 's', "start", NULL, OPTION_FLAG, "s", "start volumes that are not started", NULL },
 	{ 'b', "background", NULL, OPTION_FLAG, "b",
-	  "as in the original (recovery always runs in the background)", NULL },
+	  "as in VxVM (recovery always runs in the background)", NULL },
 	{ 'n', "no-recovery", NULL, OPTION_FLAG, "n", "recover nothing (with -s: only start)",
 	  NULL },
 	{ 'p', "print", NULL, OPTION_FLAG, "p", "only print the volumes that -s would start",
 	  NULL },
 	{ 'c', "cluster", NULL, OPTION_FLAG, "c", "volumes of shared groups only", NULL },
-	OPTION_ROW_WORDS("fmr trusts a failed disk, nofmr none; slow[=MS], iosize=SIZE", NULL),
+	OPTION_ROW_WORDS("fmr: copy only changes; nofmr: copy all; slow[=MS], iosize=SIZE", NULL),
 	OPTION_ROW_DRY_RUN(0, NULL),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
@@ -25,7 +25,7 @@ static const struct tool_verb vxrecover_verbs[] = {
 };
 
 static const struct tool_example vxrecover_examples[] = {
-	{ "start every volume of a group and make mirrors equal in the background",
+	{ "start every volume of a group and resynchronize mirrors in the background",
 	  "vxrecover -g data -sb" },
 	{ "recover what is on a disk that came back", "vxrecover -g data d2" },
 	{ "only its cable was pulled: copy no more than what was written since",

@@ -19,12 +19,12 @@ static const struct tool_option vxstat_options[] = {
 	{ 's', "subdisks", NULL, OPTION_LOCAL, NULL, "subdisks", NULL },
 	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "disks", NULL },
 	{ 't', "times", NULL, OPTION_LOCAL, NULL,
-	  "how long requests took: half of them, 99 of 100, all", NULL },
+	  "latencies: median, 99th percentile and maximum", NULL },
 	{ 'e', "events", NULL, OPTION_LOCAL, NULL,
 	  "errors, bad blocks, dirty regions, log writes, freezes", NULL },
 	{ 'i', "interval", "SECONDS", OPTION_LOCAL, NULL,
-	  "again and again; each shows what happened in between", NULL },
-	{ 'c', "count", "NUMBER", OPTION_LOCAL, NULL, "with -i: so many times", NULL },
+	  "repeat; each report shows the activity since the one before", NULL },
+	{ 'c', "count", "NUMBER", OPTION_LOCAL, NULL, "with -i: stop after this number of reports", NULL },
 	{ 'n', "nodes", "NODE[,NODE]", OPTION_LOCAL, NULL,
 	  "only these nodes (without: the total of all)", NULL },
 	{ 'r', "reset", NULL, OPTION_FLAG, "r", "set the counters to zero instead of printing them",
@@ -41,11 +41,11 @@ static const struct tool_verb vxstat_verbs[] = {
 };
 
 static const struct tool_example vxstat_examples[] = {
-	{ "what every second brings, all nodes together", "vxstat -g data -i 1" },
+	{ "the activity of each second, summed over all nodes", "vxstat -g data -i 1" },
 	{ "how much of it comes from node a?", "vxstat -g data -n a -i 1 -c 5" },
 	{ "is the load even over the disks?", "vxstat -g data -d" },
 	{ "is one of them slow now and then?", "vxstat -g data -dt -i 10" },
-	{ "has anything failed, or stood still?", "vxstat -g data -vde" },
+	{ "has any I/O failed, or been suspended?", "vxstat -g data -vde" },
 	EXAMPLE_ROW_END,
 };
 
