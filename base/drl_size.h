@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * How large a dirty region log is: the numbers that the planner (vxconfigd) and the I/O daemon must
- * agree on. The bytes themselves: docs/design/DESIGN.md. Pure, any thread.
+ * agree on. The bytes themselves: volio/drl/drl_format.h. Pure, any thread.
  *
  * A log is whole blocks of 4 KiB: a header, the recovery map, then one active map for each of the
  * VX_NODES_MAX slots. A map is as many blocks as its regions need bits.

@@ -4,6 +4,7 @@
 #define VX_BASE_LIMITS_H
 
 #define VX_SECTOR 512
+#define ALLOCATE_ALIGN_SECTORS 16 /* 8 KiB, as vxdg list shows ("alignment: 8192 (bytes)") */
 #define VX_BLOCK 4096 /* unit of the formats on disk */
 
 /* cluster */

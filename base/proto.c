@@ -230,3 +230,13 @@ void proto_string_set(char **field, const char *value)
 	}
 	*field = copy;
 }
+
+void *record_alloc(size_t count, size_t size)
+{
+	void *memory = calloc(count > 0 ? count : 1, size > 0 ? size : 1);
+
+	if (memory == NULL) {
+		abort();
+	}
+	return memory;
+}

@@ -43,4 +43,7 @@ void *proto_grow(void *list, size_t count, size_t size);
 /* Sets a string field of a message that was unpacked, cloned or made by PROTO_NEW. */
 void proto_string_set(char **field, const char *value);
 
+/* calloc() that aborts when memory is out. count 0 is allowed. */
+void *record_alloc(size_t count, size_t size);
+
 #endif

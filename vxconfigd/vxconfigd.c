@@ -21,18 +21,15 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/request/answers.h"
-#include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
-#include "vxconfigd/server/relay.h"
-#include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/reset.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/cfg_steps.h"
+#include "vxconfigd/wiring.h"
 
 #define CONFIGD_MEMORY "groups" /* in the state folder */
 #define CONFIGD_DISKS "disks"	/* the same */
@@ -237,30 +234,21 @@ static int configd_open(struct configd_main *main_state, char *reason)
 	char path[PATH_MAX];
 	int rc = loop_create(&configd->loop);
 
-	TAILQ_INIT(&configd->groups);
-	TAILQ_INIT(&configd->creating);
-	TAILQ_INIT(&configd->relays);
-	TAILQ_INIT(&configd->io_rounds);
-	TAILQ_INIT(&configd->loads);
-	TAILQ_INIT(&configd->disk_setups);
-	TAILQ_INIT(&configd->disk_waits);
 	configd->enabled = true;
 	configd->serial = id_make_u64();
 	if (gethostname(configd->host, sizeof(configd->host) - 1) != 0) {
 		rc = -errno;
 	}
 	snprintf(path, sizeof(path), "%s/" CONFIGD_MEMORY, path_state_dir());
+	rc = rc != 0 ? rc : configd_wire(configd);
 	rc = rc != 0 ? rc : worker_create(configd->loop, "vxconfigd-io", 0, &configd->worker);
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &configd->memory, reason);
 	rc = rc != 0 ? rc : configd_open_disks(configd, reason);
-	rc = rc != 0 ? rc : answers_create(&configd->answers);
-	rc = rc != 0 ? rc : endings_create(&configd->endings);
 	rc = rc != 0 ? rc : shelf_create(configd, &configd->shelf);
-	rc = rc != 0 ? rc : steps_create(configd);
 	rc = rc != 0 ? rc : iod_create(configd->loop, &iod_events, configd, &configd->iod);
 	rc = rc != 0 ? rc
 		     : clust_create(configd->loop, &configd_clust_ops, configd, &configd->clust);
-	rc = rc != 0 ? rc : server_create(configd, &configd->server);
+	rc = rc != 0 ? rc : server_listen(configd->server);
 	rc = rc != 0 ? rc : loop_signal_add(configd->loop, SIGTERM, on_signal, configd);
 	rc = rc != 0 ? rc : loop_signal_add(configd->loop, SIGINT, on_signal, configd);
 	if (rc == 0) {

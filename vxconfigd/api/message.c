@@ -10,7 +10,6 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/record.h"
 
 #undef message_add
 

@@ -10,16 +10,18 @@
 #ifndef VX_VXCONFIGD_DISK_H
 #define VX_VXCONFIGD_DISK_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/queue.h>
 
 #include "base/worker.h"
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/disk/disk_identity.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/disk/disk_stack.h"
-#include "vxconfigd/store/memory.h"
+#include "vxconfigd/state/memory.h"
 
 struct disk {
 	char *device; /* access name: last part of the path (the whole path if that name is taken) */
@@ -96,6 +98,15 @@ const struct disk *disk_at(const struct disk_set *set, size_t index);
  * dry_run: all of that, and nothing is written. */
 void disk_setup(struct disk_set *set, const char *device, uint64_t priv_len_sectors, bool force,
 		bool dry_run, void (*done)(void *ctx, int error, const char *reason), void *ctx);
+
+/* Marks a disk for as long as vxdisk setup writes it: no change may take it meanwhile (T16). The caller owns the mark. */
+struct disk_setup_mark {
+	LIST_ENTRY(disk_setup_mark) next;
+	char diskid[DISK_ID_SIZE], path[PATH_MAX];
+};
+void disk_setup_mark_add(struct disk_set *set, struct disk_setup_mark *mark, const struct disk *disk);
+void disk_setup_mark_remove(struct disk_setup_mark *mark);
+bool disk_is_being_set_up(const struct disk_set *set, const struct disk *disk);
 
 enum disk_relabel_kind {
 	DISK_TAKE,    /* belongs to what label says (dgid, group, media, cluster, host, shared) */

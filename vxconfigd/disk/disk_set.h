@@ -44,6 +44,7 @@ struct disk_set {
 	bool use_wwid;
 	char cluster[VX_CLUSTERNAME_MAX + 1];
 	LIST_HEAD(, label_read) reads; /* all that are under way, given up or not */
+	LIST_HEAD(, disk_setup_mark) setups;
 
 	/* the scan that runs */
 	bool scanning, again;

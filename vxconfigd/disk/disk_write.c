@@ -400,3 +400,31 @@ void disk_promote(struct disk_set *set, const struct disk *const *copy, size_t c
 		worker_submit(set->worker, write->path, &write->job);
 	}
 }
+
+/* ---- disks that vxdisk setup is writing (T16) ---- */
+
+void disk_setup_mark_add(struct disk_set *set, struct disk_setup_mark *mark, const struct disk *disk)
+{
+	snprintf(mark->diskid, sizeof(mark->diskid), "%s", disk->label.diskid);
+	snprintf(mark->path, sizeof(mark->path), "%s", disk->path);
+	LIST_INSERT_HEAD(&set->setups, mark, next);
+}
+
+void disk_setup_mark_remove(struct disk_setup_mark *mark)
+{
+	LIST_REMOVE(mark, next);
+}
+
+bool disk_is_being_set_up(const struct disk_set *set, const struct disk *disk)
+{
+	const struct disk_setup_mark *mark;
+
+	LIST_FOREACH(mark, &set->setups, next)
+	{
+		if (strcmp(mark->path, disk->path) == 0 ||
+		    (mark->diskid[0] != '\0' && strcmp(mark->diskid, disk->label.diskid) == 0)) {
+			return true;
+		}
+	}
+	return false;
+}

@@ -10,9 +10,9 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/group/context.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/server/server.h"
 
 static const char *const group_state_names[] = {
 	[GROUP_NEW] = "new",
@@ -92,7 +92,7 @@ void group_remove(struct group *group)
 	proto_free(group->undecided);
 	proto_free(group->incoming);
 	gone_forget(&group->lost);
-	server_disk_look_again(group->configd);
+	group->configd->ops->disks_released(group->configd);
 	group_claims_update(group->configd);
 	free(group);
 }
@@ -148,12 +148,12 @@ static void group_on_remembered(void *ctx, int error)
 	bool unwritable = memory_is_unwritable(error);
 	char reason[VX_REASON_MAX];
 
-	if (unwritable && error != configd->memory_error) {
+	if (unwritable && error != configd->group_context->memory_error) {
 		memory_explain(configd->memory, error, reason);
 		log_err("%s: the node goes on, but after a restart it cannot tell whether disks hold an old "
 			"configuration; repair its file system", reason);
 	}
-	configd->memory_error = error;
+	configd->group_context->memory_error = error;
 	call->done(call->ctx, unwritable ? 0 : error);
 	free(call);
 }
@@ -183,4 +183,11 @@ void group_config_own(struct configd *configd, Vx__Config *config, bool shared)
 	config->dg->shared = shared;
 	proto_string_set(&config->dg->cluster, shared ? configd->cluster.cluster : "");
 	proto_string_set(&config->dg->host, shared ? "" : configd->host);
+}
+
+void group_context_create(struct configd *configd)
+{
+	TAILQ_INIT(&configd->groups);
+	configd->group_context = record_alloc(1, sizeof(*configd->group_context));
+	TAILQ_INIT(&configd->group_context->loads);
 }

@@ -6,6 +6,7 @@
 #ifndef VX_VXCONFIGD_GROUP_H
 #define VX_VXCONFIGD_GROUP_H
 
+#include "vxconfigd/group/failed_disks.h"
 #include "vxconfigd/metadata/activation.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/metadata/touched.h"
@@ -30,6 +31,15 @@ struct group_pending {
 	Vx__Propose *propose;
 	Vx__Config *after; /* CHANGE, IMPORT: the configuration once it is in force */
 	bool suspended;	   /* volumes of it were suspended in vxiod */
+};
+
+struct plan;
+
+/* What the master's transaction is for. The queue of requests fills it in, and owns what it points to. */
+struct group_work {
+	Vx__Propose *propose;			   /* NULL: this node has begun none */
+	const struct plan *plan[VX_TXN_SHARE_MAX]; /* of each request; NULL for an import or an activation */
+	size_t count;
 };
 
 /* What vxiod was told last (group_load.c). */
@@ -58,6 +68,7 @@ struct group {
 	bool equal; /* what it will be told next: plexes are equal, for nobody used the group (V49) */
 
 	struct txn txn;
+	struct group_work work;
 	struct group_pending pending;
 	Vx__Propose *undecided; /* it was pending when the group was disabled (T11) */
 	Vx__Propose *incoming; /* PROPOSE that is being handed to the core */
@@ -74,6 +85,8 @@ struct group {
 	uint32_t turn;		  /* the node whose request was begun last */
 	uint32_t parts;		  /* that failed transactions were cut into */
 };
+
+void group_context_create(struct configd *configd);
 
 struct group *group_find(struct configd *configd, const char *dgid);
 /* One that is imported, or is being imported. */
@@ -123,6 +136,10 @@ const struct group *group_misses_device(struct configd *configd, const struct di
 int group_may_take(const struct group *group, const char *diskid, const char *name, bool label_read,
 		   char *out_reason);
 
+/* The disks of this node as the plans and vxdisk list want them. Free with request_disks_free(). */
+size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk);
+void request_disks_free(Vx__DiskInfo **disk, size_t count);
+
 /* ---- what vxiod runs (group_load.c) ---- */
 
 /* Where the disks of config are on this node. Free with group_paths_free(). */
@@ -136,8 +153,13 @@ void group_unload(struct group *group);
 void group_find_disks(struct group *group);
 /* What is suspended for the pending transaction goes on, if that was not said with a load. */
 void group_resume_pending(struct group *group);
-/* Is there a load, told up to that one (configd's load_serial), that vxiod has not answered? */
+/* Is there a load, told up to that one (group_load_serial()), that vxiod has not answered? */
 bool group_is_loading(const struct configd *configd, uint64_t serial);
+uint64_t group_load_serial(const struct configd *configd); /* of the last load */
+/* V37: this node reaches less of the volume than others. Its writes fail for a while, its plexes stay. */
+void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid);
+/* A vxiod that did not take it tells of its trouble again. */
+void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer);
 
 /* What vxiod runs of this node's groups, for a vxconfigd that was killed (in the run folder). */
 void group_notes_save(struct configd *configd);
@@ -171,6 +193,7 @@ void group_labels_give_up_all(struct group_labels *labels, enum disk_relabel_kin
  * done is not called. */
 bool group_labels_write(struct group_labels *labels,
 			void (*done)(void *ctx, int error, const char *reason), void *ctx);
+unsigned int group_label_writes(const struct configd *configd); /* in flight */
 
 const char *group_state_name(enum group_state state);
 

@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
 
 /*
@@ -90,7 +91,7 @@ static void claims_on_reply(void *ctx, int error, const char *reason, const Vx__
 
 void group_claims_update(struct configd *configd)
 {
-	struct group_claims *claims = &configd->claims;
+	struct group_claims *claims = &configd->group_context->claims;
 	uint64_t connection = configd->iod != NULL ? iod_connection(configd->iod) : 0;
 	Vx__Ipc msg = VX__IPC__INIT;
 

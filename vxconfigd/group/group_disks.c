@@ -3,13 +3,13 @@
  * Whose a disk is, as the groups of this node say: a disk is taken by one change at a time (T16).
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/request/request_queue.h"
-#include "vxconfigd/server/server.h"
 
 static bool group_propose_has(const Vx__Propose *propose, const char *diskid)
 {
@@ -33,8 +33,8 @@ const struct group *group_with_disk(struct configd *configd, const char *diskid,
 		if (claim != GROUP_HAS) {
 			has = has || group_propose_has(group->pending.propose, diskid);
 		}
-		if (claim == GROUP_PLANS && group->current != NULL) {
-			has = has || group_propose_has(group->current->propose, diskid);
+		if (claim == GROUP_PLANS) {
+			has = has || group_propose_has(group->work.propose, diskid);
 		}
 		if (has && !group->gone && group != except && diskid[0] != '\0') {
 			return group;
@@ -100,10 +100,103 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 			 disk->device, disk->label.group);
 		return -VX_E_OWNER;
 	}
-	if (disk != NULL && server_disk_is_set_up(configd, disk)) {
+	if (disk != NULL && disk_is_being_set_up(configd->disks, disk)) {
 		snprintf(out_reason, VX_REASON_MAX,
 			 "disk %s: vxdisk setup of device %s is under way there", name, disk->device);
 		return -VX_E_BUSY;
 	}
 	return 0;
+}
+
+/* ---- the disks of this node ---- */
+
+static const char *request_disk_status(const struct disk *disk)
+{
+	if (disk->content.type[0] != '\0') {
+		return strcmp(disk->content.type, DISK_CONTENT_LVM) == 0 ? "LVM" : "foreign";
+	}
+	if (disk->error == -VX_E_COPY) {
+		return disk->verdict == IDENTITY_AMBIGUOUS ? "online udid_ambiguous" : "online udid_mismatch clone_disk";
+	}
+	if (disk->error == -VX_E_NOTFOUND) {
+		return "online invalid";
+	}
+	if (disk->error != 0) {
+		return "error";
+	}
+	return disk->label.shared ? "online shared" : "online";
+}
+
+/* What the device is, what else it is called, and why it is not used. */
+static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
+{
+	char reason[VX_REASON_MAX];
+
+	proto_string_set(&info->udid, disk->udid);
+	proto_string_set(&info->label_udid, disk->read_label.origin.udid);
+	proto_string_set(&info->target, disk->target != NULL ? disk->target : "");
+	info->sector_bytes = disk->sector_bytes;
+	info->reservation = disk->reservation != NULL ? proto_clone(disk->reservation) : NULL;
+	for (const struct disk *path = disk->next_path; path != NULL; path = path->next_path) {
+		PROTO_ADD(info->alias, info->n_alias, proto_string(path->device));
+		PROTO_ADD(info->alias, info->n_alias, proto_string(path->path));
+		PROTO_ADD(info->alias, info->n_alias, proto_string(path->target != NULL ? path->target : ""));
+	}
+	if (disk->content.type[0] != '\0') {
+		snprintf(reason, sizeof(reason), "carries %s", disk->content.words);
+		proto_string_set(&info->reason, reason);
+		proto_string_set(&info->type, disk->content.type);
+	} else if (disk->error == -VX_E_COPY) {
+		proto_string_set(&info->reason, disk->reason);
+		proto_string_set(&info->type, "cdsdisk");
+	}
+}
+
+size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
+{
+	Vx__DiskInfo **list = NULL;
+	size_t count = 0;
+
+	for (size_t i = 0; i < disk_count(configd->disks); i++) {
+		const struct disk *disk = disk_at(configd->disks, i);
+		const struct group *group =
+			group_with_disk(configd, disk->label.diskid, GROUP_HAS, NULL);
+		Vx__DiskInfo *info;
+
+		if (disk->duplicate) {
+			continue;
+		}
+		info = PROTO_NEW(vx__disk_info, Vx__DiskInfo);
+		proto_string_set(&info->device, disk->device);
+		proto_string_set(&info->path, disk->path);
+		proto_string_set(&info->type, disk->error == 0 ? "cdsdisk" : "none");
+		proto_string_set(&info->status, request_disk_status(disk));
+		proto_string_set(&info->diskid, disk->label.diskid);
+		proto_string_set(&info->disk, disk->label.media);
+		if (disk->label.dgid[0] != '\0' || group == NULL) {
+			proto_string_set(&info->group, disk->label.group);
+			proto_string_set(&info->dgid, disk->label.dgid);
+		} else {
+			proto_string_set(&info->group, group->name);
+			proto_string_set(&info->dgid, group->dgid);
+		}
+		proto_string_set(&info->cluster, disk->label.cluster);
+		proto_string_set(&info->host, disk->label.host);
+		info->len = disk->label.len;
+		info->pub_offset = disk->label.pub_offset;
+		info->pub_len = disk->label.pub_len;
+		info->priv_len = disk->label.priv_len;
+		request_disk_device(disk, info);
+		PROTO_ADD(list, count, info);
+	}
+	*out_disk = list;
+	return count;
+}
+
+void request_disks_free(Vx__DiskInfo **disk, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		proto_free(disk[i]);
+	}
+	free(disk);
 }

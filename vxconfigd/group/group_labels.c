@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
+#include "vxconfigd/group/context.h"
+#include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
 
 struct group_labels_call {
@@ -110,7 +111,8 @@ static void group_labels_on_written(void *ctx, int error, const char *reason)
 	struct group_labels_call *call = ctx;
 
 	call->done(call->ctx, error, reason);
-	steps_on_written(call->configd); /* R4: what done() goes on to write is waited for, too */
+	call->configd->group_context->disk_writes--; /* R4: what done() goes on to write is waited for, too */
+	call->configd->ops->label_written(call->configd);
 	free(call);
 }
 
@@ -125,7 +127,7 @@ bool group_labels_write(struct group_labels *labels,
 		*call = (struct group_labels_call){ .configd = labels->configd,
 						    .done = done,
 						    .ctx = ctx };
-		labels->configd->disk_writes++;
+		labels->configd->group_context->disk_writes++;
 		disk_label_write(labels->configd->disks, labels->relabel, labels->count,
 				 group_labels_on_written, call);
 	}
@@ -133,4 +135,9 @@ bool group_labels_write(struct group_labels *labels,
 	labels->relabel = NULL;
 	labels->count = 0;
 	return any;
+}
+
+unsigned int group_label_writes(const struct configd *configd)
+{
+	return configd->group_context->disk_writes;
 }

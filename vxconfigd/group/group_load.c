@@ -14,8 +14,8 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/server/server.h"
 
 struct group_load_call {
 	TAILQ_ENTRY(group_load_call) next;
@@ -216,7 +216,7 @@ static void group_on_loaded(void *ctx, int error, const char *reason, const Vx__
 		error = 0;
 	}
 	group = group_find(configd, call->dgid);
-	TAILQ_REMOVE(&configd->loads, call, next);
+	TAILQ_REMOVE(&configd->group_context->loads, call, next);
 	if (error == 0 && reason[0] != '\0' && group != NULL) { /* it had let go of its volumes: it runs nothing of this */
 		group->touched.all = true;
 	}
@@ -235,7 +235,7 @@ static void group_on_loaded(void *ctx, int error, const char *reason, const Vx__
 		call->done(call->ctx, error, reason);
 	}
 	free(call);
-	server_on_loaded(configd);
+	configd->ops->group_loaded(configd);
 }
 
 static struct group_load_call *group_load_begin(struct group *group,
@@ -247,16 +247,16 @@ static struct group_load_call *group_load_begin(struct group *group,
 	struct configd *configd = group->configd;
 
 	*call = (struct group_load_call){
-		.configd = configd, .serial = ++configd->load_serial, .done = done, .ctx = ctx
+		.configd = configd, .serial = ++configd->group_context->load_serial, .done = done, .ctx = ctx
 	};
 	snprintf(call->dgid, sizeof(call->dgid), "%s", group->dgid);
-	TAILQ_INSERT_TAIL(&configd->loads, call, next);
+	TAILQ_INSERT_TAIL(&configd->group_context->loads, call, next);
 	return call;
 }
 
 bool group_is_loading(const struct configd *configd, uint64_t serial)
 {
-	const struct group_load_call *oldest = TAILQ_FIRST(&configd->loads);
+	const struct group_load_call *oldest = TAILQ_FIRST(&configd->group_context->loads);
 
 	return oldest != NULL && oldest->serial <= serial;
 }
@@ -321,4 +321,30 @@ void group_find_disks(struct group *group)
 		group_load(group, NULL, NULL);
 	}
 	group_paths_free(path, count);
+}
+
+void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
+{
+	(void)ctx;
+	(void)answer;
+	if (error != 0) {
+		log_warning("vxiod: %s", reason);
+	}
+}
+
+void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid)
+{
+	Vx__IodLocal local = VX__IOD_LOCAL__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	local.dgid = (char *)(uintptr_t)dgid;
+	local.vol_rid = vol_rid;
+	msg.body_case = VX__IPC__BODY_IOD_LOCAL;
+	msg.iod_local = &local;
+	iod_call(configd->iod, &msg, event_on_told, NULL);
+}
+
+uint64_t group_load_serial(const struct configd *configd)
+{
+	return configd->group_context->load_serial;
 }

@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
 
 #define NOTES_MAX (64 * 1024)
@@ -73,14 +74,14 @@ void group_notes_save(struct configd *configd)
 {
 	Vx__CfgState *notes = group_notes_make(configd);
 
-	if (configd->noted != NULL && proto_equal(notes, configd->noted)) {
+	if (configd->group_context->noted != NULL && proto_equal(notes, configd->group_context->noted)) {
 		proto_free(notes);
 		return;
 	}
-	proto_free(configd->noted);
-	configd->noted = NULL;
+	proto_free(configd->group_context->noted);
+	configd->group_context->noted = NULL;
 	if (group_notes_write(notes)) {
-		configd->noted = notes;
+		configd->group_context->noted = notes;
 	} else {
 		proto_free(notes);
 	}

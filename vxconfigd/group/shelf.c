@@ -234,3 +234,27 @@ void shelf_when_written(struct shelf *shelf, void (*fn)(void *ctx), void *ctx)
 		loop_timer_set(shelf->configd->loop, &shelf->timer, 0, shelf_look, shelf);
 	}
 }
+
+static bool cview_names(const Vx__View *view, const Vx__Member *life)
+{
+	for (size_t i = 0; view != NULL && i < view->n_leaver; i++) {
+		if (view->leaver[i]->nodeid == life->nodeid &&
+		    view->leaver[i]->incarnation == life->incarnation) {
+			return true;
+		}
+	}
+	return cview_member(view, life->nodeid) != NULL; /* R4: its HELLO is the proof */
+}
+
+const Vx__Member *cview_unproven(const Vx__View *view, const struct copies_found *found)
+{
+	for (size_t i = 0; i < found->durable_count + found->claimant_count; i++) {
+		const Vx__Member *life = i < found->durable_count ? found->durable[i] :
+								    found->claimant[i - found->durable_count];
+
+		if (!cview_names(view, life)) {
+			return life;
+		}
+	}
+	return NULL;
+}

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The cluster as this node sees it. */
+#include "vxconfigd/link/cview.h"
+
 #include <stdio.h>
 #include <string.h>
 
+#include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/group/configd.h"
-#include "vxconfigd/store/copies.h"
 
 static void cview_peers_clear(struct cview *cluster)
 {
@@ -85,30 +86,6 @@ bool cview_is_joiner(const Vx__View *view, uint32_t nodeid)
 	return false;
 }
 
-static bool cview_names(const Vx__View *view, const Vx__Member *life)
-{
-	for (size_t i = 0; view != NULL && i < view->n_leaver; i++) {
-		if (view->leaver[i]->nodeid == life->nodeid &&
-		    view->leaver[i]->incarnation == life->incarnation) {
-			return true;
-		}
-	}
-	return cview_member(view, life->nodeid) != NULL; /* R4: its HELLO is the proof */
-}
-
-const Vx__Member *cview_unproven(const Vx__View *view, const struct copies_found *found)
-{
-	for (size_t i = 0; i < found->durable_count + found->claimant_count; i++) {
-		const Vx__Member *life = i < found->durable_count ? found->durable[i] :
-								    found->claimant[i - found->durable_count];
-
-		if (!cview_names(view, life)) {
-			return life;
-		}
-	}
-	return NULL;
-}
-
 bool cview_is_master(const struct cview *cluster)
 {
 	return cluster->member && cluster->view->master == cluster->self;
@@ -157,4 +134,19 @@ uint64_t cview_incarnation(const struct cview *cluster)
 	const Vx__Member *member = cview_member(cluster->view, cluster->self);
 
 	return member != NULL ? member->incarnation : 0;
+}
+
+bool cview_is_held(const struct cview *cluster)
+{
+	return cluster->held || cluster->left;
+}
+
+Vx__GroupState *exchange_find(const Vx__CfgState *state, const char *dgid)
+{
+	for (size_t i = 0; i < state->n_group; i++) {
+		if (strcmp(state->group[i]->dgid, dgid) == 0) {
+			return state->group[i];
+		}
+	}
+	return NULL;
 }

@@ -4,8 +4,9 @@
 
 #include <stdlib.h>
 
+#include "base/limits.h"
 #include "base/log.h"
-#include "vxconfigd/plan/plan_plex.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 

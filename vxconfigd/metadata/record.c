@@ -13,16 +13,6 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/record_list.h"
 
-void *record_alloc(size_t count, size_t size)
-{
-	void *memory = calloc(count > 0 ? count : 1, size > 0 ? size : 1);
-
-	if (memory == NULL) {
-		abort();
-	}
-	return memory;
-}
-
 /* FNV-1a: equal contents are what is asked, nobody forges here. */
 uint64_t config_hash(const Vx__Config *config)
 {

@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/proto.h"
 #include "vxha.pb-c.h"
 
 /*
@@ -80,9 +81,6 @@ bool config_remove(Vx__Config *config, uint64_t rid);
 /* Removes a plex with its subdisks, a volume with its plexes. */
 void config_plex_remove(Vx__Config *config, uint64_t rid);
 void config_vol_remove(Vx__Config *config, uint64_t rid);
-
-/* calloc() that aborts when memory is out. count 0 is allowed. */
-void *record_alloc(size_t count, size_t size);
 
 /* A plex that serves reads and gets writes of its volume: data, ACTIVE and ENABLED. */
 bool plex_is_good(const Vx__Plex *plex);

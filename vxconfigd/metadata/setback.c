@@ -8,7 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/plan/plan_plex.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 
 static bool stamp_is_older(const struct disk_stamp *a, const struct disk_stamp *b)

@@ -6,7 +6,7 @@
 
 #include "base/drl_size.h"
 #include "base/limits.h"
-#include "vxconfigd/plan/plan_plex.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 

@@ -15,97 +15,10 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
-#include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/server/server.h"
-
-bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
-{
-	for (size_t i = 0; i < paths->n_node; i++) {
-		const Vx__IodReport *report = paths->node[i]->io;
-
-		for (size_t k = 0; report != NULL && k < report->n_path; k++) {
-			if (strcmp(report->path[k]->diskid, diskid) == 0) {
-				return true;
-			}
-		}
-	}
-	return false;
-}
-
-/* Would anything of it be detached for the disks that are not seen? */
-static bool gone_matters(const struct group *group, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
-{
-	Vx__Config *config = proto_clone(group->config);
-	bool changed = losses_distrust(config, is_seen, ctx);
-
-	proto_free(config);
-	return changed;
-}
-
-/* ---- the note ---- */
-
-bool gone_is_trusted(void *ctx, const char *diskid)
-{
-	const struct gone_note *note = ctx;
-
-	for (size_t i = 0; i < note->count; i++) {
-		if (strcmp(note->diskid[i], diskid) == 0) {
-			return false;
-		}
-	}
-	return true;
-}
-
-void gone_forget(struct gone_note *note)
-{
-	while (note->count > 0) {
-		free(note->diskid[--note->count]);
-	}
-	free(note->diskid);
-	note->diskid = NULL;
-}
-
-void gone_review(struct group *group)
-{
-	if (group->lost.count > 0 && (group->config == NULL || !gone_matters(group, gone_is_trusted, &group->lost))) {
-		gone_forget(&group->lost);
-	}
-}
-
-static void gone_add(struct gone_note *note, const char *diskid)
-{
-	if (gone_is_trusted(note, diskid)) {
-		PROTO_ADD(note->diskid, note->count, proto_string(diskid));
-	}
-}
-
-void gone_tell(const struct group *group, Vx__GroupState *state)
-{
-	for (size_t i = 0; i < group->lost.count; i++) {
-		PROTO_ADD(state->lost, state->n_lost, proto_string(group->lost.diskid[i]));
-	}
-}
-
-void gone_hear(struct configd *configd, const Vx__CfgState *state)
-{
-	struct group *group;
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		const Vx__GroupState *told = exchange_find(state, group->dgid);
-
-		if (told == NULL || told->n_lost == 0) {
-			continue;
-		}
-		for (size_t i = 0; i < told->n_lost; i++) {
-			gone_add(&group->lost, told->lost[i]);
-		}
-		gone_review(group);
-	}
-}
 
 /* The master asks for the transactions that the notes wait for. */
 static void gone_record(struct configd *configd)
@@ -197,7 +110,7 @@ static void gone_on_time(void *ctx);
 static void gone_on_scanned(void *ctx)
 {
 	struct configd *configd = ctx;
-	struct gone *gone = &configd->gone;
+	struct gone *gone = &configd->monitor_context->gone;
 	size_t seen = gone_count_seen(configd->disks);
 	struct group *group;
 	bool matters = false;
@@ -229,10 +142,10 @@ static void gone_on_time(void *ctx)
 /* One look at a time, and only the master's. */
 static bool gone_begin_look(struct configd *configd)
 {
-	if (configd->gone.looking || !cview_is_master(&configd->cluster)) {
+	if (configd->monitor_context->gone.looking || !cview_is_master(&configd->cluster)) {
 		return false;
 	}
-	configd->gone.looking = true;
+	configd->monitor_context->gone.looking = true;
 	return true;
 }
 
@@ -248,6 +161,6 @@ void gone_looked(struct configd *configd)
 void gone_suspect(struct configd *configd)
 {
 	if (gone_begin_look(configd)) {
-		loop_timer_set(configd->loop, &configd->gone.timer, 0, gone_on_time, configd);
+		loop_timer_set(configd->loop, &configd->monitor_context->gone.timer, 0, gone_on_time, configd);
 	}
 }

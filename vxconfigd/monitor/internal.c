@@ -10,32 +10,13 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/server/server.h"
 
-/* Between the nodes, and in the audit trail. */
-static const char *const verbs[] = {
-	[INTERNAL_PLEXERROR] = "plexerror",
-	[INTERNAL_SYNCED] = "synced",
-	[INTERNAL_VERIFIED] = "verified",
-	[INTERNAL_COPIES] = "copies",
-	[INTERNAL_GONE] = "gone",
-};
-
-enum internal_verb internal_verb(const Vx__Request *request)
-{
-	for (size_t i = INTERNAL_NONE + 1; i < VX_COUNT_OF(verbs); i++) {
-		if (strcmp(request->verb, verbs[i]) == 0 && strcmp(request->tool, CONFIGD_NAME) == 0) {
-			return (enum internal_verb)i;
-		}
-	}
-	return INTERNAL_NONE;
-}
-
 static void internal_send(struct configd *configd, enum internal_verb verb, const char *dgid, char **operand,
 			  size_t count, char *line)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 
 	request.tool = CONFIGD_NAME;
-	request.verb = (char *)(uintptr_t)verbs[verb];
+	request.verb = (char *)(uintptr_t)internal_verb_name(verb);
 	request.group = (char *)(uintptr_t)dgid;
 	request.operand = operand;
 	request.n_operand = count;
@@ -49,7 +30,7 @@ void internal_for_volume(struct configd *configd, enum internal_verb verb, const
 			 const uint64_t *of, size_t count)
 {
 	char number[1 + VX_PLEXES_MAX][24], *operand[1 + VX_PLEXES_MAX], line[VX_REASON_MAX];
-	size_t used = (size_t)snprintf(line, sizeof(line), "%s %s", CONFIGD_NAME, verbs[verb]);
+	size_t used = (size_t)snprintf(line, sizeof(line), "%s %s", CONFIGD_NAME, internal_verb_name(verb));
 
 	count = 1 + (count < VX_PLEXES_MAX ? count : VX_PLEXES_MAX);
 	for (size_t i = 0; i < count; i++) {
@@ -67,6 +48,6 @@ void internal_for_group(const struct group *group, enum internal_verb verb)
 {
 	char line[VX_REASON_MAX];
 
-	snprintf(line, sizeof(line), "%s %s of disk group %s", CONFIGD_NAME, verbs[verb], group->name);
+	snprintf(line, sizeof(line), "%s %s of disk group %s", CONFIGD_NAME, internal_verb_name(verb), group->name);
 	internal_send(group->configd, verb, group->dgid, NULL, 0, line);
 }

@@ -12,31 +12,10 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/server.h"
-
-/* A vxiod that did not take it tells of its trouble again. */
-static void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
-{
-	(void)ctx;
-	(void)answer;
-	if (error != 0) {
-		log_warning("vxiod: %s", reason);
-	}
-}
-
-void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid)
-{
-	Vx__IodLocal local = VX__IOD_LOCAL__INIT;
-	Vx__Ipc msg = VX__IPC__INIT;
-
-	local.dgid = (char *)(uintptr_t)dgid;
-	local.vol_rid = vol_rid;
-	msg.body_case = VX__IPC__BODY_IOD_LOCAL;
-	msg.iod_local = &local;
-	iod_call(configd->iod, &msg, event_on_told, NULL);
-}
 
 static void on_synced(void *ctx, const Vx__IodSynced *event)
 {
@@ -54,8 +33,8 @@ static void event_look(struct configd *configd, const char *dgid, uint64_t vol_r
 {
 	uint64_t now_ms = clock_ms();
 
-	if (configd->looked_ms == 0 || now_ms - configd->looked_ms >= VX_LOOKOUT_MS) {
-		configd->looked_ms = now_ms;
+	if (configd->monitor_context->looked_ms == 0 || now_ms - configd->monitor_context->looked_ms >= VX_LOOKOUT_MS) {
+		configd->monitor_context->looked_ms = now_ms;
 		internal_for_volume(configd, INTERNAL_COPIES, dgid, vol_rid, &plex_rid, 1);
 	}
 }
@@ -154,8 +133,8 @@ static void outage_judge(struct configd *configd, const Vx__Config *config, cons
 			return;
 		}
 	}
-	if (clock_ms() - configd->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
-		configd->outage_told_ms = clock_ms();
+	if (clock_ms() - configd->monitor_context->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
+		configd->monitor_context->outage_told_ms = clock_ms();
 		log_warning("dg=%s: no node sees any of its disks: I/O waits for them (outage_wait_s)",
 			    config->dg->name);
 	}
@@ -183,8 +162,8 @@ static void on_stranded(void *ctx)
 {
 	struct configd *configd = ctx;
 
-	if (configd->cluster.open && clock_ms() >= configd->outage_next_ms) {
-		configd->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
+	if (configd->cluster.open && clock_ms() >= configd->monitor_context->outage_next_ms) {
+		configd->monitor_context->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
 		server_paths_internal(configd, outage_on_paths, configd);
 	}
 }

@@ -10,7 +10,4 @@
 
 extern const struct iod_ops iod_events; /* ctx: the struct configd */
 
-/* V37: this node reaches less of the volume than others. Its writes fail for a while, its plexes stay. */
-void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid);
-
 #endif

@@ -16,6 +16,7 @@
 
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
@@ -23,8 +24,8 @@
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
 {
-	for (size_t i = 0; i < configd->noted_disks; i++) {
-		if (strcmp(configd->noted_disk[i], diskid) == 0) {
+	for (size_t i = 0; i < configd->monitor_context->noted_disks; i++) {
+		if (strcmp(configd->monitor_context->noted_disk[i], diskid) == 0) {
 			return true;
 		}
 	}
@@ -48,13 +49,13 @@ void lookout_note(struct configd *configd)
 {
 	size_t count = disk_count(configd->disks);
 
-	configd->noted_disk = proto_grow(configd->noted_disk, count, sizeof(configd->noted_disk[0]));
-	configd->noted_disks = 0;
+	configd->monitor_context->noted_disk = proto_grow(configd->monitor_context->noted_disk, count, sizeof(configd->monitor_context->noted_disk[0]));
+	configd->monitor_context->noted_disks = 0;
 	for (size_t i = 0; i < count; i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
 
 		if (disk->error == 0) {
-			memcpy(configd->noted_disk[configd->noted_disks++], disk->label.diskid, DISK_ID_SIZE);
+			memcpy(configd->monitor_context->noted_disk[configd->monitor_context->noted_disks++], disk->label.diskid, DISK_ID_SIZE);
 		}
 	}
 }
@@ -122,7 +123,7 @@ static void lookout_on_time(void *ctx);
 
 static void lookout_in(struct configd *configd, uint32_t ms)
 {
-	loop_timer_set(configd->loop, &configd->lookout_timer, ms, lookout_on_time, configd);
+	loop_timer_set(configd->loop, &configd->monitor_context->lookout_timer, ms, lookout_on_time, configd);
 }
 
 static void lookout_on_time(void *ctx)
@@ -144,4 +145,9 @@ void lookout_start(struct configd *configd)
 void lookout_soon(struct configd *configd)
 {
 	lookout_in(configd, VX_LOOKOUT_SOON_MS);
+}
+
+void monitor_context_create(struct configd *configd)
+{
+	configd->monitor_context = record_alloc(1, sizeof(*configd->monitor_context));
 }

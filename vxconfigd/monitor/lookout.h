@@ -5,6 +5,8 @@
 
 struct configd;
 
+void monitor_context_create(struct configd *configd);
+
 /* From now on, every VX_LOOKOUT_MS while something is missing. */
 void lookout_start(struct configd *configd);
 /* A view runs: the next look comes as soon as all have settled in it. */

@@ -2,8 +2,9 @@
 /* Which member sees the disks of the groups. */
 #include "vxconfigd/monitor/sight.h"
 
-#include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/context.h"
 
 /* How many disks of the group the member sees. */
 static uint32_t sight_of(const struct peer *peer, const char *dgid)
@@ -56,11 +57,11 @@ bool sight_prefer(struct configd *configd)
 	if (!cview_is_master(cluster) || !cview_is_settled(cluster) || own == NULL) {
 		return false;
 	}
-	best = sight_best(configd, own, configd->asked_master); /* who was asked for last may be leaving */
+	best = sight_best(configd, own, configd->monitor_context->asked_master); /* who was asked for last may be leaving */
 	if (best == own) {
 		best = sight_best(configd, own, 0);
 	}
-	configd->asked_master = best->nodeid;
+	configd->monitor_context->asked_master = best->nodeid;
 	if (best != own) {
 		clust_ask_master(configd->clust, cview_name(cluster, best->nodeid));
 	}

@@ -19,8 +19,6 @@
 #include "base/limits.h"
 #include "vxha.pb-c.h"
 
-#define ALLOCATE_ALIGN_SECTORS 16 /* 8 KiB, as vxdg list shows ("alignment: 8192 (bytes)") */
-
 struct allocate_extent {
 	uint64_t dm_rid;
 	uint64_t offset, len; /* sectors in the public region */

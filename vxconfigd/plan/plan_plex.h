@@ -1,22 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the state of plexes means for their volume; plans that are made without a request. */
+/* Changes to the state of plexes; plans that are made without a request. */
 #ifndef VX_VXCONFIGD_PLAN_PLEX_H
 #define VX_VXCONFIGD_PLAN_PLEX_H
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/plan/plan.h"
 
-/* Does the plex hold the volume's data completely, started or not? */
-bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex);
 /* The stop of its volume has broken its attach off. */
 bool plex_is_unfinished(const Vx__Plex *plex);
-/* Does any plex hold it completely? */
-bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
-/* How many logs, or data plexes, it has, in whatever state. */
-size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs);
-/* A plex was detached: a volume that is left with one complete one has nothing to be made equal. */
-void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
 
 /*
  * The plex leaves its volume; what the volume says about it goes too. instead: what takes its place in that, or

@@ -12,10 +12,9 @@ struct takeover_run; /* the master's work on the groups of a new view */
 struct steps {
 	struct configd *configd;
 	uint64_t generation; /* of stop and view: what was begun before does not go on */
-	bool held;	     /* prestop was asked for */
-	bool left;	     /* it said that its part of the leave is done (R12) */
 	Vx__StepRun *hold, *stop, *config, *work, *leave, *abort; /* under way; NULL: not */
-	struct loop_timer progress_timer;
+	uint64_t exits; /* from the cluster: after each it has lost its requests, as another process has (T11) */
+	struct loop_timer progress_timer, leave_timer, ready_timer;
 	const char *progress; /* what is being done, for people */
 	bool moved;	      /* something ended since that was told last */
 	size_t writes;	      /* that were under way then */
@@ -55,9 +54,6 @@ void exchange_send_view(struct configd *configd, Vx__CfgView *view);
 /* One more, one less thing that the adoption waits for. error: 0 or why this node cannot go on. */
 void exchange_wait(struct configd *configd);
 void exchange_done(struct configd *configd, int error, const char *reason);
-
-/* What a member told of a group; NULL: nothing. */
-Vx__GroupState *exchange_find(const Vx__CfgState *state, const char *dgid);
 
 /* Appends the modes of a map to a list of the schema. */
 void exchange_add_modes(Vx__NodeActivation ***list, size_t *count,

@@ -11,6 +11,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/monitor/copies_keep.h"
+#include "vxconfigd/monitor/gone.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/server/relay.h"
@@ -35,7 +36,7 @@ int steps_create(struct configd *configd)
 
 static size_t steps_writes(const struct configd *configd)
 {
-	return configd->disk_writes + shelf_writes(configd->shelf);
+	return group_label_writes(configd) + shelf_writes(configd->shelf);
 }
 
 void steps_moved(struct configd *configd)
@@ -128,7 +129,7 @@ static void steps_idle_look(void *ctx)
 		shelf_when_written(configd->shelf, steps_idle_look, configd);
 		return;
 	}
-	if (configd->disk_writes > 0) {
+	if (group_label_writes(configd) > 0) {
 		return; /* steps_on_written() looks again */
 	}
 	steps_end(configd, &steps->stop, 0, "");
@@ -140,7 +141,6 @@ static void steps_idle_look(void *ctx)
 
 void steps_on_written(struct configd *configd)
 {
-	configd->disk_writes--;
 	steps_moved(configd);
 	steps_idle_look(configd);
 }
@@ -181,15 +181,10 @@ static void steps_hold(struct configd *configd, const Vx__StepRun *run)
 			  "a transaction is in progress. Try again");
 		return;
 	}
-	configd->steps->held = true;
+	configd->cluster.held = true;
 	steps_begin(configd, &configd->steps->hold, run, "a transaction in its commit stage ends");
 	txn_run_all(configd, &event);
 	steps_quiet(configd);
-}
-
-bool steps_is_held(const struct configd *configd)
-{
-	return configd->steps->held || configd->steps->left;
 }
 
 /* ---- leaving ---- */
@@ -204,11 +199,11 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 	struct group *group, *after;
 
 	configd->steps->generation++;
-	configd->steps->left = false;
+	configd->cluster.left = false;
 	steps_forget(&configd->steps->leave);
 	takeover_cancel(configd);
 	survey_forget_looked(configd);
-	configd->exits++;
+	configd->steps->exits++;
 	request_give_up(configd, reason);
 	relay_give_up(configd, reason);
 	endings_break(configd->endings);
@@ -249,11 +244,11 @@ static void steps_leave_look(void *ctx)
 		return;
 	}
 	if (!steps_transactions_ended(configd) || steps_writes(configd) > 0) {
-		loop_timer_set(configd->loop, &configd->leave_timer, VX_LEAVE_POLL_MS,
+		loop_timer_set(configd->loop, &configd->steps->leave_timer, VX_LEAVE_POLL_MS,
 			       steps_leave_look, configd);
 		return;
 	}
-	configd->steps->left = true; /* LEAVE follows: nothing new begins */
+	configd->cluster.left = true; /* LEAVE follows: nothing new begins */
 	steps_end(configd, &configd->steps->leave, 0, "");
 }
 
@@ -361,7 +356,7 @@ void steps_on_view(struct configd *configd, const Vx__View *view)
 	struct steps *steps = configd->steps;
 
 	steps->generation++;
-	steps->held = false;
+	configd->cluster.held = false;
 	steps->decided = false;
 	steps->scanned = false;
 	loop_timer_cancel(&steps->retry_timer);
@@ -373,7 +368,7 @@ void steps_on_view(struct configd *configd, const Vx__View *view)
 	steps_forget(&steps->config);
 	takeover_cancel(configd);
 	cview_set(&configd->cluster, view);
-	configd->mastership += !cview_is_master(&configd->cluster);
+	configd->cluster.mastership += !cview_is_master(&configd->cluster);
 	txn_run_all(configd, &event); /* until the exchange opens them again */
 	log_notice("view=%#llx members=%zu master=%s", (unsigned long long)view->epoch,
 		   view->n_member, cview_name(&configd->cluster, view->master));
@@ -388,9 +383,9 @@ void steps_on_registered(struct configd *configd, const Vx__Registered *register
 		configd->leaving = false;
 	}
 	if (registered->state != VX__NODE_STATE__NODE_LEAVING) {
-		configd->steps->left = false;
+		configd->cluster.left = false;
 	} else if (registered->let_go) { /* R12: the vxconfigd before this one was told to leave */
-		configd->leaving = configd->steps->left = true;
+		configd->leaving = configd->cluster.left = true;
 	}
 	cview_registered(&configd->cluster, registered);
 	disk_set_cluster(configd->disks, configd->cluster.cluster);
@@ -429,7 +424,7 @@ void steps_on_peer(struct configd *configd, uint32_t nodeid, bool up)
 	if (up && !peer->up) {
 		peer->up_ms = clock_ms();
 		peer->refused[0] = '\0';
-		loop_timer_set(configd->loop, &configd->ready_timer, VX_READY_MS + clust_stall_ms(configd->clust),
+		loop_timer_set(configd->loop, &configd->steps->ready_timer, VX_READY_MS + clust_stall_ms(configd->clust),
 			       steps_on_ready_time, configd);
 	}
 	peer->up = up;
@@ -447,27 +442,4 @@ void steps_on_peer(struct configd *configd, uint32_t nodeid, bool up)
 	}
 	txn_run_all(configd, &event);
 	request_kick(configd);
-}
-
-void steps_open_group(struct group *group)
-{
-	const struct cview *cluster = &group->configd->cluster;
-	struct txn_view view = { .epoch = cview_epoch(cluster),
-				 .self = cluster->self,
-				 .master = cluster->view->master,
-				 .count = cluster->peer_count };
-	const struct txn_event open = { .type = TXN_EV_OPEN, .view = &view };
-
-	for (size_t i = 0; i < cluster->peer_count; i++) {
-		view.member[i] = cluster->peer[i].nodeid;
-	}
-	txn_run(group, &open);
-	for (size_t i = 0; i < cluster->peer_count; i++) {
-		if (!cluster->peer[i].ready) {
-			const struct txn_event down = { .type = TXN_EV_NODE_DOWN,
-							.node = cluster->peer[i].nodeid };
-
-			txn_run(group, &down);
-		}
-	}
 }

@@ -24,12 +24,8 @@ void steps_on_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *
 void steps_moved(struct configd *configd);
 /* A label was written. */
 void steps_on_written(struct configd *configd);
-/* Before a join: no transaction may begin (R9). */
-bool steps_is_held(const struct configd *configd);
 /* A group's core has nothing of the master under way. */
 void steps_quiet(struct configd *configd);
-/* A group that was just added takes part in the present view. */
-void steps_open_group(struct group *group);
 /* Master, between two transactions: tells a restarted vxconfigd the groups (T13). */
 void steps_serve_joins(struct configd *configd);
 

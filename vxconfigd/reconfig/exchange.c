@@ -124,16 +124,6 @@ static void exchange_add_notes(struct configd *configd, Vx__CfgState *state)
 	proto_free(notes);
 }
 
-Vx__GroupState *exchange_find(const Vx__CfgState *state, const char *dgid)
-{
-	for (size_t i = 0; i < state->n_group; i++) {
-		if (strcmp(state->group[i]->dgid, dgid) == 0) {
-			return state->group[i];
-		}
-	}
-	return NULL;
-}
-
 /* What the disks say that this node sees, whoever runs the group. */
 static void exchange_add_disk_groups(struct configd *configd, Vx__CfgState *state)
 {
@@ -276,7 +266,7 @@ void exchange_send_view(struct configd *configd, Vx__CfgView *view)
 	Vx__CfgMsg msg = VX__CFG_MSG__INIT;
 
 	view->epoch = cview_epoch(&configd->cluster);
-	view->master_serial = configd->serial + configd->exits;
+	view->master_serial = configd->serial + configd->steps->exits;
 	msg.body_case = VX__CFG_MSG__BODY_VIEW;
 	msg.view = view;
 	if (clust_send_config(configd->clust, &msg) != 0) {

@@ -58,8 +58,8 @@ static void survey_answered(struct survey *survey)
 		return;
 	}
 	if (survey_is_asked_for(survey)) {
-		if (configd->epoch_floor > survey->max_epoch) {
-			survey->max_epoch = configd->epoch_floor;
+		if (configd->cluster.epoch_floor > survey->max_epoch) {
+			survey->max_epoch = configd->cluster.epoch_floor;
 		}
 		ack.error = survey->error;
 		ack.reason = survey->reason;
@@ -330,7 +330,8 @@ static void survey_on_stamped(void *ctx)
 		return;
 	}
 	content.config = group->config;
-	content.equal = item->survey->run->equal && TAILQ_EMPTY(&configd->loads) &&
+	content.equal = item->survey->run->equal &&
+			!group_is_loading(configd, group_load_serial(configd)) &&
 			equal_holds(group->config, &group->touched);
 	copies_close(copies, &content, survey_on_closed, item);
 }

@@ -11,45 +11,15 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
 
 #define OUTCOME_DRIFT 512 /* clocks of two nodes run equally fast, but for one part in so many */
 #define OUTCOME_ROUNDED_MS 2 /* an age and a reach are whole milliseconds of different clocks */
 
-void outcome_note(struct configd *configd, const Vx__Propose *propose, enum ending ending)
-{
-	uint64_t now = clock_ms();
-
-	endings_add(configd->endings, propose->txid.data, ending, now);
-	for (size_t i = 0; i < propose->n_also; i++) {
-		endings_add(configd->endings, propose->also[i]->txid.data, ending, now);
-	}
-}
-
-void outcome_leave_open(struct group *group)
-{
-	proto_free(group->undecided);
-	group->undecided = proto_clone(group->pending.propose);
-	outcome_note(group->configd, group->undecided, ENDING_OPEN);
-}
-
-void outcome_settle(struct group *group)
-{
-	const Vx__Outcome *outcome;
-
-	if (group->undecided == NULL) {
-		return;
-	}
-	outcome = config_outcome_find(group->config, group->undecided->txid.data);
-	outcome_note(group->configd, group->undecided,
-		     outcome != NULL && outcome->committed ? ENDING_COMMITTED : ENDING_DROPPED);
-	proto_free(group->undecided);
-	group->undecided = NULL;
-}
-
 static struct ending_facts outcome_facts(struct configd *configd, const uint8_t *txid)
 {
-	const Vx__Reply *answered = answers_find(configd->answers, txid);
+	const Vx__Reply *answered = answers_find(configd->request_context->answers, txid);
 	struct ending_facts facts = { .answered = answered != NULL ? answered->outcome : NULL,
 				      .waits = request_is_known(configd, txid) };
 	struct group *group;

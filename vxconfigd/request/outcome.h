@@ -9,12 +9,6 @@
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/protocol/endings.h"
 
-/* The transaction, with those that shared it, has ended here. */
-void outcome_note(struct configd *configd, const Vx__Propose *propose, enum ending ending);
-/* The group is disabled: what becomes of its pending transaction nobody can say ... */
-void outcome_leave_open(struct group *group);
-/* ... until a view has given it a content again: that has it, or not. */
-void outcome_settle(struct group *group);
 /* "committed", "aborted", "unknown" (nobody can say yet); NULL: not among what is remembered. */
 const char *outcome_known(struct configd *configd, const uint8_t *txid);
 /* The same, or "aborted" if this node would know it: it began after began_ms (clock_ms()), and the

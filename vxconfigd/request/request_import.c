@@ -10,6 +10,7 @@
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/copies_place.h"
 #include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/api/messages.h"
@@ -18,7 +19,7 @@
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/metadata/since.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
+#include "vxconfigd/txn/txn_run.h"
 
 struct import {
 	struct request *req;
@@ -178,7 +179,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
-		configd->epoch_floor = found->max_epoch;
+		configd->cluster.epoch_floor = found->max_epoch;
 		configd->cluster.wait_view = true;
 		clust_ask_view(configd->clust, "a disk group with a higher epoch is imported");
 		rc = -VX_E_AGAIN;
@@ -326,7 +327,7 @@ bool request_import_waits(const struct configd *configd, const char *dgid)
 {
 	const struct request *req;
 
-	TAILQ_FOREACH(req, &configd->creating, next)
+	TAILQ_FOREACH(req, &configd->request_context->creating, next)
 	{
 		if (strcmp(req->force_dgid, dgid) == 0) {
 			return !request_is_void(req);

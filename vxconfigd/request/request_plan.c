@@ -10,145 +10,17 @@
 #include "base/proto.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/detach_policy.h"
-#include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/txn/txn_run.h"
 
 struct request_scan {
 	struct request *req;
 	void (*done)(struct request *req, int error);
 };
-
-static bool request_is(const Vx__Request *request, const char *tool, const char *verb)
-{
-	return strcmp(request->tool, tool) == 0 && strcmp(request->verb, verb) == 0;
-}
-
-bool request_is_internal(const Vx__Request *request)
-{
-	return internal_verb(request) != INTERNAL_NONE;
-}
-
-bool request_creates(const Vx__Request *request)
-{
-	return request_is(request, "vxdg", "init") || request_is(request, "vxdg", "import");
-}
-
-bool request_has_flag(const Vx__Request *request, const char *flag)
-{
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strcmp(request->flag[i], flag) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
-const char *request_attr(const Vx__Request *request, const char *key)
-{
-	for (size_t i = 0; i < request->n_attr; i++) {
-		if (strcmp(request->attr[i]->key, key) == 0) {
-			return request->attr[i]->value;
-		}
-	}
-	return NULL;
-}
-
-/* ---- the disks of this node ---- */
-
-static const char *request_disk_status(const struct disk *disk)
-{
-	if (disk->content.type[0] != '\0') {
-		return strcmp(disk->content.type, DISK_CONTENT_LVM) == 0 ? "LVM" : "foreign";
-	}
-	if (disk->error == -VX_E_COPY) {
-		return disk->verdict == IDENTITY_AMBIGUOUS ? "online udid_ambiguous" : "online udid_mismatch clone_disk";
-	}
-	if (disk->error == -VX_E_NOTFOUND) {
-		return "online invalid";
-	}
-	if (disk->error != 0) {
-		return "error";
-	}
-	return disk->label.shared ? "online shared" : "online";
-}
-
-/* What the device is, what else it is called, and why it is not used. */
-static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
-{
-	char reason[VX_REASON_MAX];
-
-	proto_string_set(&info->udid, disk->udid);
-	proto_string_set(&info->label_udid, disk->read_label.origin.udid);
-	proto_string_set(&info->target, disk->target != NULL ? disk->target : "");
-	info->sector_bytes = disk->sector_bytes;
-	info->reservation = disk->reservation != NULL ? proto_clone(disk->reservation) : NULL;
-	for (const struct disk *path = disk->next_path; path != NULL; path = path->next_path) {
-		PROTO_ADD(info->alias, info->n_alias, proto_string(path->device));
-		PROTO_ADD(info->alias, info->n_alias, proto_string(path->path));
-		PROTO_ADD(info->alias, info->n_alias, proto_string(path->target != NULL ? path->target : ""));
-	}
-	if (disk->content.type[0] != '\0') {
-		snprintf(reason, sizeof(reason), "carries %s", disk->content.words);
-		proto_string_set(&info->reason, reason);
-		proto_string_set(&info->type, disk->content.type);
-	} else if (disk->error == -VX_E_COPY) {
-		proto_string_set(&info->reason, disk->reason);
-		proto_string_set(&info->type, "cdsdisk");
-	}
-}
-
-size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
-{
-	Vx__DiskInfo **list = NULL;
-	size_t count = 0;
-
-	for (size_t i = 0; i < disk_count(configd->disks); i++) {
-		const struct disk *disk = disk_at(configd->disks, i);
-		const struct group *group =
-			group_with_disk(configd, disk->label.diskid, GROUP_HAS, NULL);
-		Vx__DiskInfo *info;
-
-		if (disk->duplicate) {
-			continue;
-		}
-		info = PROTO_NEW(vx__disk_info, Vx__DiskInfo);
-		proto_string_set(&info->device, disk->device);
-		proto_string_set(&info->path, disk->path);
-		proto_string_set(&info->type, disk->error == 0 ? "cdsdisk" : "none");
-		proto_string_set(&info->status, request_disk_status(disk));
-		proto_string_set(&info->diskid, disk->label.diskid);
-		proto_string_set(&info->disk, disk->label.media);
-		if (disk->label.dgid[0] != '\0' || group == NULL) {
-			proto_string_set(&info->group, disk->label.group);
-			proto_string_set(&info->dgid, disk->label.dgid);
-		} else {
-			proto_string_set(&info->group, group->name);
-			proto_string_set(&info->dgid, group->dgid);
-		}
-		proto_string_set(&info->cluster, disk->label.cluster);
-		proto_string_set(&info->host, disk->label.host);
-		info->len = disk->label.len;
-		info->pub_offset = disk->label.pub_offset;
-		info->pub_len = disk->label.pub_len;
-		info->priv_len = disk->label.priv_len;
-		request_disk_device(disk, info);
-		PROTO_ADD(list, count, info);
-	}
-	*out_disk = list;
-	return count;
-}
-
-void request_disks_free(Vx__DiskInfo **disk, size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		proto_free(disk[i]);
-	}
-	free(disk);
-}
 
 /* ---- proposals ---- */
 
@@ -237,7 +109,7 @@ static void request_plan_env(struct request *req, struct plan_env *env)
 		.host = configd->host,
 		.cluster = configd->cluster.member ? configd->cluster.cluster : "",
 		.now_s = clock_wall_ms() / 1000,
-		.serial = configd->dgids + 1,
+		.serial = configd->request_context->dgids + 1,
 		.protocol = request_protocol(configd),
 	};
 	id_make(env->random);
@@ -259,7 +131,7 @@ static int request_make_group(struct request *req, const Vx__Config *config)
 		return message_add(req->reply, req->request->tool, MSG_LIMIT, config->dg->name,
 				   VX_GROUPS_MAX, "disk groups");
 	}
-	req->configd->dgids++;
+	req->configd->request_context->dgids++;
 	req->group = group;
 	steps_open_group(group);
 	return 0;
@@ -323,7 +195,7 @@ static int request_plan_internal(struct request *req)
 	}
 	switch (verb) {
 	case INTERNAL_PLEXERROR:
-		gone_suspect(req->configd);
+		req->configd->ops->disk_suspected(req->configd);
 		rc = plan_detach(request_base(req), rid[0], rid[1], &plan);
 		break;
 	case INTERNAL_SYNCED:
@@ -333,7 +205,7 @@ static int request_plan_internal(struct request *req)
 		rc = plan_verified(request_base(req), rid[0], rid[1], &plan);
 		break;
 	case INTERNAL_COPIES:
-		gone_suspect(req->configd);
+		req->configd->ops->disk_suspected(req->configd);
 		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, &plan);
 		break;
 	case INTERNAL_GONE:

@@ -12,11 +12,11 @@
 #include "base/timeouts.h"
 #include "vxconfigd/request/answers.h"
 #include "vxconfigd/api/author.h"
+#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/protocol/share.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
 #include "vxconfigd/txn/txn_run.h"
 
 static const char *request_group_name(const struct request *req)
@@ -31,7 +31,7 @@ static void request_end(struct request *req, const char *outcome)
 {
 	proto_string_set(&req->reply->outcome, outcome);
 	if (strcmp(outcome, "unknown") != 0) {
-		answers_add(req->configd->answers, req->request->txid.data, req->reply);
+		answers_add(req->configd->request_context->answers, req->request->txid.data, req->reply);
 	}
 	req->answer(req->ctx, req->reply);
 	request_unplan(req);
@@ -49,7 +49,7 @@ static struct request *request_new(struct configd *configd, const Vx__Request *r
 	req->configd = configd;
 	req->request = proto_clone(request);
 	req->nodeid = nodeid;
-	req->mastership = configd->mastership;
+	req->mastership = configd->cluster.mastership;
 	req->since_ms = clock_wall_ms();
 	req->reply = PROTO_NEW(vx__reply, Vx__Reply);
 	req->answer = answer;
@@ -103,7 +103,7 @@ void request_submit(struct configd *configd, const Vx__Request *request, uint32_
 	struct request_list *list;
 
 	if (creates && (group == NULL || request_import_may(group, request))) {
-		list = &configd->creating;
+		list = &configd->request_context->creating;
 	} else if (creates) {
 		if (strcmp(request->verb, "import") == 0) {
 			request_import_refuse(req, group);
@@ -162,7 +162,7 @@ static void request_begin(struct request *first)
 	request_gather(first);
 	memcpy(event.ref.txid, first->request->txid.data, ID_BYTES);
 	event.quiesce = first->propose->n_quiesce > 0 && !first->propose->no_quiesce;
-	group->current = first;
+	request_set_current(group, first);
 	request_log_begin(first);
 	TAILQ_FOREACH(req, &group->sharing, next)
 	{
@@ -175,7 +175,7 @@ static void request_begin(struct request *first)
 static bool request_may_begin(struct configd *configd)
 {
 	return cview_is_settled(&configd->cluster) && cview_is_master(&configd->cluster) &&
-	       !steps_is_held(configd);
+	       !cview_is_held(&configd->cluster);
 }
 
 /* Whose vxconfigd is missing and not about to come back; 0: nobody's. */
@@ -223,7 +223,7 @@ static void request_refuse_missing(struct request *req, uint32_t nodeid)
  */
 bool request_is_void(const struct request *req)
 {
-	return req->mastership != req->configd->mastership;
+	return req->mastership != req->configd->cluster.mastership;
 }
 
 static void request_end_void(struct request *req)
@@ -245,7 +245,7 @@ static void request_on_planned(struct request *req, int error)
 		group->starting = NULL;
 	}
 	if (request_creates(req->request)) {
-		configd->creating_now = NULL;
+		configd->request_context->creating_now = NULL;
 	}
 	if (req->lost || !configd->cluster.member) {
 		if (created) {
@@ -270,7 +270,7 @@ static void request_on_planned(struct request *req, int error)
 	}
 	if (error == -VX_E_AGAIN || (error == 0 && req->propose != NULL)) {
 		request_unplan(req);
-		TAILQ_INSERT_HEAD(group != NULL ? &group->queue : &configd->creating, req, next);
+		TAILQ_INSERT_HEAD(group != NULL ? &group->queue : &configd->request_context->creating, req, next);
 		return;
 	}
 	if (error == 0 && request_has_flag(req->request, "dry-run")) {
@@ -307,22 +307,22 @@ static void request_kick_group(struct group *group)
 
 static void request_kick_creating(struct configd *configd)
 {
-	struct request *req = TAILQ_FIRST(&configd->creating);
+	struct request *req = TAILQ_FIRST(&configd->request_context->creating);
 	uint32_t node = request_missing_peer(configd);
 
-	if (req == NULL || configd->creating_now != NULL) {
+	if (req == NULL || configd->request_context->creating_now != NULL) {
 		return;
 	}
 	if (node == 0 && !request_peers_ready(configd)) {
 		return;
 	}
-	TAILQ_REMOVE(&configd->creating, req, next);
+	TAILQ_REMOVE(&configd->request_context->creating, req, next);
 	if (node != 0) {
 		request_refuse_missing(req, node);
 		request_kick_creating(configd);
 		return;
 	}
-	configd->creating_now = req;
+	configd->request_context->creating_now = req;
 	req->attempt++;
 	request_plan(req, request_on_planned);
 }
@@ -345,12 +345,12 @@ static void request_on_kick(void *ctx)
 	struct configd *configd = ctx;
 	struct group *group, *after;
 
-	steps_serve_joins(configd);
+	configd->ops->between_transactions(configd);
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		request_list_expire(&group->queue);
 	}
-	request_list_expire(&configd->creating);
+	request_list_expire(&configd->request_context->creating);
 	if (!request_may_begin(configd)) {
 		return;
 	}
@@ -375,14 +375,14 @@ bool request_any(struct configd *configd)
 			return true;
 		}
 	}
-	return configd->creating_now != NULL || !TAILQ_EMPTY(&configd->creating);
+	return configd->request_context->creating_now != NULL || !TAILQ_EMPTY(&configd->request_context->creating);
 }
 
 /* From the loop: whoever asks may be in the middle of something. */
 void request_kick(struct configd *configd)
 {
-	if (!configd->kick_timer.armed) {
-		loop_timer_set(configd->loop, &configd->kick_timer, 0, request_on_kick, configd);
+	if (!configd->request_context->kick_timer.armed) {
+		loop_timer_set(configd->loop, &configd->request_context->kick_timer, 0, request_on_kick, configd);
 	}
 }
 
@@ -460,7 +460,7 @@ void request_ended(struct group *group, int error, uint32_t node, const char *re
 	if (group->state == GROUP_NEW) {
 		group->gone = true; /* it was not made */
 	}
-	group->current = NULL;
+	request_set_current(group, NULL);
 	request_end_one(req, error, node, reason);
 	while ((req = TAILQ_FIRST(&group->sharing)) != NULL) {
 		TAILQ_REMOVE(&group->sharing, req, next);
@@ -482,7 +482,7 @@ void request_aside(struct group *group)
 		TAILQ_REMOVE(&group->queue, req, next);
 		req->group = NULL;
 		group->gone = true;
-		TAILQ_INSERT_HEAD(&group->configd->creating, req, next);
+		TAILQ_INSERT_HEAD(&group->configd->request_context->creating, req, next);
 	}
 }
 
@@ -534,7 +534,7 @@ static void request_end_current(struct group *group, const char *reason)
 	if (req == NULL) {
 		return;
 	}
-	group->current = NULL;
+	request_set_current(group, NULL);
 	request_end_begun(req, unknown, reason);
 	while ((req = TAILQ_FIRST(&group->sharing)) != NULL) {
 		TAILQ_REMOVE(&group->sharing, req, next);
@@ -551,10 +551,10 @@ void request_give_up(struct configd *configd, const char *reason)
 		request_end_current(group, reason);
 		request_list_end(&group->queue, reason);
 	}
-	request_list_end(&configd->creating, reason);
+	request_list_end(&configd->request_context->creating, reason);
 }
 
-static bool request_is(const struct request *req, const uint8_t *txid)
+static bool request_has_txid(const struct request *req, const uint8_t *txid)
 {
 	return req != NULL && memcmp(req->request->txid.data, txid, ID_BYTES) == 0;
 }
@@ -565,7 +565,7 @@ static bool request_list_has(const struct request_list *list, const uint8_t *txi
 
 	TAILQ_FOREACH(req, list, next)
 	{
-		if (request_is(req, txid)) {
+		if (request_has_txid(req, txid)) {
 			return true;
 		}
 	}
@@ -578,7 +578,7 @@ bool request_waits(const struct group *group, const uint8_t *txid)
 
 	TAILQ_FOREACH(req, &group->queue, next)
 	{
-		if (request_is(req, txid)) {
+		if (request_has_txid(req, txid)) {
 			return !request_is_void(req);
 		}
 	}
@@ -588,15 +588,27 @@ bool request_waits(const struct group *group, const uint8_t *txid)
 bool request_is_known(struct configd *configd, const uint8_t *txid)
 {
 	struct group *group;
-	bool known = request_list_has(&configd->creating, txid) ||
-		     request_is(configd->creating_now, txid);
+	bool known = request_list_has(&configd->request_context->creating, txid) ||
+		     request_has_txid(configd->request_context->creating_now, txid);
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		known = known || request_list_has(&group->queue, txid) ||
 			request_list_has(&group->sharing, txid) ||
-			request_is(group->starting, txid) || request_is(group->current, txid) ||
+			request_has_txid(group->starting, txid) || request_has_txid(group->current, txid) ||
 			(group->pending.propose != NULL && share_has(group->pending.propose, txid));
 	}
 	return known;
+}
+
+int request_context_create(struct configd *configd)
+{
+	configd->request_context = record_alloc(1, sizeof(*configd->request_context));
+	TAILQ_INIT(&configd->request_context->creating);
+	return answers_create(&configd->request_context->answers);
+}
+
+const Vx__Reply *request_answered(const struct configd *configd, const uint8_t *txid)
+{
+	return answers_find(configd->request_context->answers, txid);
 }

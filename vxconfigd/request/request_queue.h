@@ -34,6 +34,8 @@ struct request {
 	void *ctx;
 };
 
+int request_context_create(struct configd *configd);
+
 /* On the master only. request is copied. answer is called exactly once, perhaps before this
  * returns. */
 void request_submit(struct configd *configd, const Vx__Request *request, uint32_t nodeid,
@@ -52,6 +54,8 @@ bool request_is_void(const struct request *req);
 void request_give_up(struct configd *configd, const char *reason);
 /* Is a change under way, or waiting? Then no other node is made master (R19). */
 bool request_any(struct configd *configd);
+/* Returns the reply that this master gave lately, or NULL (T11). */
+const Vx__Reply *request_answered(const struct configd *configd, const uint8_t *txid);
 /* Is it waiting or under way here? */
 bool request_is_known(struct configd *configd, const uint8_t *txid);
 /* It was put aside, and is begun again in the view that comes. */
@@ -75,11 +79,6 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 /* The same at once, of a request that may share a transaction, on the result of those before. */
 int request_plan_after(struct request *req, const Vx__Config *base);
 void request_unplan(struct request *req);
-/* Does it make or import a group? */
-bool request_creates(const Vx__Request *request);
-bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
-bool request_has_flag(const Vx__Request *request, const char *flag);
-const char *request_attr(const Vx__Request *request, const char *key); /* NULL: not given */
 
 /* ---- request_dry.c: --dry-run ---- */
 
@@ -94,6 +93,8 @@ void request_tell_nothing(struct request *req);
 struct request *request_take(struct group *group);
 /* first begins: who can share its transaction is put into group->sharing. */
 void request_gather(struct request *first);
+/* Makes first, with group->sharing, the work of the group's transaction; NULL ends that work. */
+void request_set_current(struct group *group, struct request *first);
 /* The current request and those that share its transaction wait again, before all others.
  * halve: for two transactions. */
 void request_scatter(struct group *group, bool halve);
@@ -108,9 +109,5 @@ bool request_import_waits(const struct configd *configd, const char *dgid);
 void request_import_refuse(struct request *req, const struct group *group);
 /* As request_plan(), for vxdg import. */
 void request_plan_import(struct request *req, void (*done)(struct request *req, int error));
-
-/* The disks of this node as the plans and vxdisk list want them. Free with request_disks_free(). */
-size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk);
-void request_disks_free(Vx__DiskInfo **disk, size_t count);
 
 #endif

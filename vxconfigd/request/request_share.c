@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whose turn it is in the queue of a group, and who shares the transaction that begins (T15). */
+#include <assert.h>
 #include <string.h>
 
 #include "base/log.h"
@@ -92,13 +93,32 @@ void request_gather(struct request *first)
 	proto_free(after);
 }
 
+void request_set_current(struct group *group, struct request *first)
+{
+	struct group_work *work = &group->work;
+	const struct request *req;
+
+	group->current = first;
+	*work = (struct group_work){ 0 };
+	if (first == NULL) {
+		return;
+	}
+	work->propose = first->propose;
+	work->plan[work->count++] = first->plan;
+	TAILQ_FOREACH(req, &group->sharing, next)
+	{
+		assert(work->count < VX_COUNT_OF(work->plan));
+		work->plan[work->count++] = req->plan;
+	}
+}
+
 void request_scatter(struct group *group, bool halve)
 {
 	struct request *req;
 	size_t count = 0;
 
 	TAILQ_INSERT_HEAD(&group->sharing, group->current, next);
-	group->current = NULL;
+	request_set_current(group, NULL);
 	TAILQ_FOREACH(req, &group->sharing, next)
 	{
 		count++;

@@ -6,7 +6,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/api/author.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
+#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
 
 static bool wait_is(const struct request *req, const uint8_t *txid)
@@ -71,11 +71,11 @@ static void wait_transaction(struct group *group, char *text)
 /* Nothing of it has begun. */
 static void wait_queue(struct configd *configd, const struct group *group, char *text)
 {
-	const struct request *before = group == NULL		? configd->creating_now
+	const struct request *before = group == NULL		? configd->request_context->creating_now
 				       : group->current != NULL ? group->current
 								: group->starting;
 
-	if (!cview_is_settled(&configd->cluster) || steps_is_held(configd)) {
+	if (!cview_is_settled(&configd->cluster) || cview_is_held(&configd->cluster)) {
 		snprintf(text, VX_REASON_MAX, "the cluster reconfiguration");
 		return;
 	}
@@ -122,11 +122,11 @@ bool request_waits_for(struct configd *configd, const uint8_t *txid, char *out_t
 			return true;
 		}
 	}
-	if (wait_is(configd->creating_now, txid)) {
+	if (wait_is(configd->request_context->creating_now, txid)) {
 		wait_disks(configd, out_text);
 		return true;
 	}
-	if (wait_is_in(&configd->creating, txid)) {
+	if (wait_is_in(&configd->request_context->creating, txid)) {
 		wait_queue(configd, NULL, out_text);
 		return true;
 	}
@@ -199,7 +199,7 @@ void request_report(struct configd *configd, Vx__IodReport *report, size_t room)
 			return;
 		}
 	}
-	if (configd->creating_now == NULL || wait_report(configd->creating_now, report, room)) {
-		wait_report_list(&configd->creating, report, room);
+	if (configd->request_context->creating_now == NULL || wait_report(configd->request_context->creating_now, report, room)) {
+		wait_report_list(&configd->request_context->creating, report, room);
 	}
 }

@@ -17,6 +17,7 @@
 #include "vxconfigd/request/outcome.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/request/request_queue.h"
+#include "vxconfigd/server/context.h"
 
 struct relay {
 	TAILQ_ENTRY(relay) next;
@@ -30,7 +31,7 @@ struct relay {
 
 static void relay_free(struct configd *configd, struct relay *relay)
 {
-	TAILQ_REMOVE(&configd->relays, relay, next);
+	TAILQ_REMOVE(&configd->server->relays, relay, next);
 	free(relay);
 }
 
@@ -100,9 +101,9 @@ void relay_submit(struct configd *configd, struct ask *ask)
 	struct relay *relay = proto_grow(NULL, 0, sizeof(*relay));
 
 	*relay = (struct relay){ .ask = ask,
-				 .cookie = ++configd->cookies,
+				 .cookie = ++configd->server->cookies,
 				 .since_ms = clock_wall_ms() };
-	TAILQ_INSERT_TAIL(&configd->relays, relay, next);
+	TAILQ_INSERT_TAIL(&configd->server->relays, relay, next);
 	/* to a master whose process is known: else nobody could say later whether it has the
 	 * request */
 	if (cview_is_settled(&configd->cluster) && !cview_is_master(&configd->cluster) &&
@@ -119,7 +120,7 @@ void relay_on_reply(struct configd *configd, uint64_t cookie, const Vx__Reply *r
 {
 	struct relay *relay;
 
-	TAILQ_FOREACH(relay, &configd->relays, next)
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
 	{
 		if (relay->cookie == cookie) {
 			struct ask *ask = relay->ask;
@@ -160,7 +161,7 @@ bool relay_waits_for(struct configd *configd, const struct ask *ask, char *out_t
 {
 	const struct relay *relay;
 
-	TAILQ_FOREACH(relay, &configd->relays, next)
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
 	{
 		if (relay->ask == ask) {
 			relay_wait_text(configd, relay, out_text);
@@ -175,7 +176,7 @@ void relay_report(struct configd *configd, Vx__IodReport *report, size_t room)
 	const struct relay *relay;
 	char text[VX_REASON_MAX];
 
-	TAILQ_FOREACH(relay, &configd->relays, next)
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
 	{
 		const Vx__Request *request = relay->ask->request;
 
@@ -194,7 +195,7 @@ void relay_master(struct configd *configd, const Vx__CfgView *view)
 	struct relay *relay;
 
 	configd->cluster.master_serial = view->master_serial;
-	TAILQ_FOREACH(relay, &configd->relays, next)
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
 	{
 		relay->orphan = relay->orphan || (relay->sent_ms != 0 && !same &&
 						  !relay_is_question(relay->ask->request));
@@ -205,7 +206,7 @@ bool relay_has(const struct configd *configd, const uint8_t *txid)
 {
 	const struct relay *relay;
 
-	TAILQ_FOREACH(relay, &configd->relays, next)
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
 	{
 		if (memcmp(relay->ask->request->txid.data, txid, ID_BYTES) == 0) {
 			return true;
@@ -219,7 +220,7 @@ void relay_decided(struct configd *configd)
 {
 	struct relay *relay, *after;
 
-	for (relay = TAILQ_FIRST(&configd->relays); relay != NULL; relay = after) {
+	for (relay = TAILQ_FIRST(&configd->server->relays); relay != NULL; relay = after) {
 		struct ask *ask = relay->ask;
 		Vx__Reply *reply;
 
@@ -247,7 +248,7 @@ void relay_settled(struct configd *configd)
 	if (!cview_is_settled(&configd->cluster) || configd->cluster.master_serial == 0) {
 		return;
 	}
-	for (relay = TAILQ_FIRST(&configd->relays); relay != NULL; relay = after) {
+	for (relay = TAILQ_FIRST(&configd->server->relays); relay != NULL; relay = after) {
 		struct ask *ask = relay->ask;
 
 		after = TAILQ_NEXT(relay, next);
@@ -271,7 +272,7 @@ void relay_give_up(struct configd *configd, const char *reason)
 {
 	struct relay *relay;
 
-	while ((relay = TAILQ_FIRST(&configd->relays)) != NULL) {
+	while ((relay = TAILQ_FIRST(&configd->server->relays)) != NULL) {
 		struct ask *ask = relay->ask;
 		Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
 		bool question = relay_is_question(ask->request);

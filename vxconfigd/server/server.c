@@ -15,14 +15,12 @@
 #include "base/proto.h"
 #include "base/text.h"
 #include "base/timeouts.h"
-#include "vxconfigd/request/answers.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/request/import_find.h"
-#include "vxconfigd/monitor/internal.h"
-#include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/request/outcome.h"
 #include "vxconfigd/plan/plan.h"
+#include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 
@@ -32,14 +30,6 @@ struct caller {
 	TAILQ_ENTRY(caller) next;
 	uint64_t id;
 	struct ipc_peer *peer;
-};
-
-struct server {
-	struct configd *configd;
-	struct ipc_server *ipc;
-	uint64_t ids;
-	TAILQ_HEAD(, caller) callers;
-	struct ask_list loading; /* answers that wait for vxiod */
 };
 
 struct server_row {
@@ -207,12 +197,12 @@ void ask_progress(struct ask *ask, const Vx__Reply *reply)
 
 void ask_answer_loaded(struct ask *ask, Vx__Reply *reply)
 {
-	if (!group_is_loading(ask->configd, ask->configd->load_serial)) {
+	if (!group_is_loading(ask->configd, group_load_serial(ask->configd))) {
 		ask_answer(ask, reply);
 		return;
 	}
 	ask->reply = reply;
-	ask->load_serial = ask->configd->load_serial;
+	ask->load_serial = group_load_serial(ask->configd);
 	TAILQ_INSERT_TAIL(&ask->configd->server->loading, ask, next);
 }
 
@@ -246,7 +236,7 @@ static void server_known(struct ask *ask, const char *outcome)
 
 void server_submit(struct configd *configd, struct ask *ask)
 {
-	const Vx__Reply *answered = answers_find(configd->answers, ask->request->txid.data);
+	const Vx__Reply *answered = request_answered(configd, ask->request->txid.data);
 	const char *outcome = outcome_known(configd, ask->request->txid.data);
 
 	if (answered != NULL) { /* T11: asked again, the same answer */
@@ -497,29 +487,28 @@ static void server_on_closed(void *ctx, struct ipc_peer *peer)
 	}
 }
 
-int server_create(struct configd *configd, struct server **out_server)
+void server_create(struct configd *configd)
+{
+	struct server *server = record_alloc(1, sizeof(*server));
+
+	server->configd = configd;
+	TAILQ_INIT(&server->callers);
+	TAILQ_INIT(&server->loading);
+	TAILQ_INIT(&server->relays);
+	TAILQ_INIT(&server->io_rounds);
+	TAILQ_INIT(&server->disk_waits);
+	configd->server = server;
+}
+
+int server_listen(struct server *server)
 {
 	static const struct ipc_server_ops ops = {
 		.opened = server_on_opened,
 		.message = server_on_message,
 		.closed = server_on_closed,
 	};
-	struct server *server = calloc(1, sizeof(*server));
-	int rc;
 
-	if (server == NULL) {
-		return -ENOMEM;
-	}
-	server->configd = configd;
-	TAILQ_INIT(&server->callers);
-	TAILQ_INIT(&server->loading);
-	rc = ipc_server_create(configd->loop, IPC_CONFIGD, &ops, server, &server->ipc);
-	if (rc != 0) {
-		free(server);
-		return rc;
-	}
-	*out_server = server;
-	return 0;
+	return ipc_server_create(server->configd->loop, IPC_CONFIGD, &ops, server, &server->ipc);
 }
 
 void server_destroy(struct server *server)

@@ -27,8 +27,9 @@ struct ask {
 };
 TAILQ_HEAD(ask_list, ask);
 
+void server_create(struct configd *configd);
 /* 0; -EADDRINUSE: another vxconfigd serves. */
-int server_create(struct configd *configd, struct server **out_server);
+int server_listen(struct server *server);
 void server_destroy(struct server *server);
 
 /* Frees ask and reply. */
@@ -69,8 +70,6 @@ bool server_has_record(const struct ask *ask, const char *name, bool volume);
 server_answer server_audit;
 /* server_disk.c */
 server_answer server_disk_list, server_disk_path, server_disk_setup, server_disk_scan;
-/* Is vxdisk setup of it under way on this node? Then no change may take it (T16). */
-bool server_disk_is_set_up(const struct configd *configd, const struct disk *disk);
 /* A change of a group has ended: vxdisk setup may wait for its disk. */
 void server_disk_look_again(struct configd *configd);
 /* server_udid.c */

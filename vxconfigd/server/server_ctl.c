@@ -9,9 +9,9 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/request/outcome.h"
+#include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
@@ -54,7 +54,7 @@ static void ctl_on_scanned(void *ctx)
 {
 	struct ask *ask = ctx;
 
-	lookout_use(ask->configd);
+	ask->configd->ops->disks_rescanned(ask->configd);
 	ask_answer(ask, ask_reply_new());
 }
 
@@ -94,7 +94,7 @@ void server_stop(struct ask *ask)
 	log_notice("stopped by vxdctl");
 	ask_answer(ask, ask_reply_new());
 	clust_goodbye(configd->clust);
-	loop_timer_set(configd->loop, &configd->stop_timer, VX_STOP_LINGER_MS, ctl_on_stop,
+	loop_timer_set(configd->loop, &configd->server->stop_timer, VX_STOP_LINGER_MS, ctl_on_stop,
 		       configd);
 }
 

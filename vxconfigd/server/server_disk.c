@@ -13,6 +13,7 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/request_queue.h"
+#include "vxconfigd/server/context.h"
 #include "vxconfigd/server/server.h"
 
 /* A disk of an imported group that no device of this node is: as the original shows it. */
@@ -106,8 +107,8 @@ void server_disk_path(struct ask *ask)
 /* ---- vxdisk setup: one device after the other; the first mistake ends it ---- */
 
 struct disk_setup_job {
-	TAILQ_ENTRY(disk_setup_job) next; /* while a disk is being written, or waited for */
-	char diskid[DISK_ID_SIZE], path[PATH_MAX];
+	TAILQ_ENTRY(disk_setup_job) next; /* while a disk is waited for */
+	struct disk_setup_mark mark;	  /* while a disk is being written */
 	struct ask *ask;
 	Vx__Reply *reply;
 	size_t index;
@@ -165,7 +166,7 @@ static void disk_setup_on_done(void *ctx, int error, const char *reason)
 {
 	struct disk_setup_job *job = ctx;
 
-	TAILQ_REMOVE(&job->ask->configd->disk_setups, job, next);
+	disk_setup_mark_remove(&job->mark);
 	if (error != 0) {
 		disk_setup_refuse(job, job->ask->request->operand[job->index], error, reason);
 		disk_setup_end(job);
@@ -176,20 +177,6 @@ static void disk_setup_on_done(void *ctx, int error, const char *reason)
 	}
 	job->index++;
 	disk_setup_next(job);
-}
-
-bool server_disk_is_set_up(const struct configd *configd, const struct disk *disk)
-{
-	const struct disk_setup_job *job;
-
-	TAILQ_FOREACH(job, &configd->disk_setups, next)
-	{
-		if (strcmp(job->path, disk->path) == 0 ||
-		    (job->diskid[0] != '\0' && strcmp(job->diskid, disk->label.diskid) == 0)) {
-			return true;
-		}
-	}
-	return false;
 }
 
 /*
@@ -222,7 +209,7 @@ static bool disk_setup_waits(struct disk_setup_job *job, const char *device)
 	if (user == NULL || user->pending.propose == NULL) {
 		return false;
 	}
-	TAILQ_INSERT_TAIL(&configd->disk_waits, job, next);
+	TAILQ_INSERT_TAIL(&configd->server->disk_waits, job, next);
 	return true;
 }
 
@@ -252,7 +239,7 @@ static bool disk_setup_may(struct disk_setup_job *job, const char *device)
 		} else {
 			message_add(job->reply, tool, MSG_DISK_IN_USE, device, user->name);
 		}
-	} else if (server_disk_is_set_up(configd, disk)) {
+	} else if (disk_is_being_set_up(configd->disks, disk)) {
 		message_add(job->reply, job->ask->request->tool, MSG_DISK_SET_UP, device);
 	} else {
 		return true;
@@ -282,9 +269,7 @@ static void disk_setup_next(struct disk_setup_job *job)
 		return;
 	}
 	disk = disk_by_device(configd->disks, request->operand[job->index]);
-	snprintf(job->diskid, sizeof(job->diskid), "%s", disk->label.diskid);
-	snprintf(job->path, sizeof(job->path), "%s", disk->path);
-	TAILQ_INSERT_TAIL(&configd->disk_setups, job, next);
+	disk_setup_mark_add(configd->disks, &job->mark, disk);
 	disk_setup(configd->disks, request->operand[job->index], job->priv_len,
 		   request_has_flag(request, "f"), disk_setup_is_dry(job), disk_setup_on_done, job);
 }
@@ -324,16 +309,16 @@ static void disk_on_look_again(void *ctx)
 	struct configd *configd = ctx;
 	struct disk_setup_job *job;
 
-	while ((job = TAILQ_FIRST(&configd->disk_waits)) != NULL) {
-		TAILQ_REMOVE(&configd->disk_waits, job, next);
+	while ((job = TAILQ_FIRST(&configd->server->disk_waits)) != NULL) {
+		TAILQ_REMOVE(&configd->server->disk_waits, job, next);
 		disk_scan(configd->disks, disk_setup_on_scanned, job);
 	}
 }
 
 void server_disk_look_again(struct configd *configd)
 {
-	if (!TAILQ_EMPTY(&configd->disk_waits)) {
-		loop_timer_set(configd->loop, &configd->disk_timer, 0, disk_on_look_again, configd);
+	if (!TAILQ_EMPTY(&configd->server->disk_waits)) {
+		loop_timer_set(configd->loop, &configd->server->disk_timer, 0, disk_on_look_again, configd);
 	}
 }
 

@@ -10,6 +10,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
@@ -114,7 +115,7 @@ static void io_round_look(struct io_round *round)
 		return;
 	}
 	loop_timer_cancel(&round->timer);
-	TAILQ_REMOVE(&configd->io_rounds, round, next);
+	TAILQ_REMOVE(&configd->server->io_rounds, round, next);
 	if (strcmp(round->ask->request->verb, "list") == 0) {
 		io_check_tasks(round);
 	}
@@ -182,7 +183,7 @@ static struct io_round *io_round_find(struct configd *configd, uint64_t cookie)
 {
 	struct io_round *round;
 
-	TAILQ_FOREACH(round, &configd->io_rounds, next)
+	TAILQ_FOREACH(round, &configd->server->io_rounds, next)
 	{
 		if (round->cookie == cookie) {
 			return round;
@@ -380,10 +381,10 @@ void server_io_ask(struct ask *ask, Vx__Reply *reply)
 
 	memset(round, 0, sizeof(*round));
 	round->ask = ask;
-	round->cookie = ++configd->cookies;
+	round->cookie = ++configd->server->cookies;
 	round->reply = reply;
 	round->last = VX_NODES_MAX;
-	TAILQ_INSERT_TAIL(&configd->io_rounds, round, next);
+	TAILQ_INSERT_TAIL(&configd->server->io_rounds, round, next);
 	for (size_t i = 0; i < cluster->peer_count; i++) {
 		io_round_add(round, cluster->peer[i].nodeid,
 			     cview_name(cluster, cluster->peer[i].nodeid));

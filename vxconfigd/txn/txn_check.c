@@ -13,7 +13,6 @@
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/disk/disk_coverage.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/server/server.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"

@@ -6,8 +6,6 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
-#include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/txn/txn_run.h"
 
@@ -104,7 +102,7 @@ void txn_cast_propose(struct group *group)
 	Vx__CfgMsg msg = VX__CFG_MSG__INIT;
 
 	msg.body_case = VX__CFG_MSG__BODY_PROPOSE;
-	msg.propose = group->current->propose;
+	msg.propose = group->work.propose;
 	txn_cast(group, &msg);
 }
 

@@ -12,12 +12,8 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
-#include "vxconfigd/request/outcome.h"
 #include "vxconfigd/protocol/quiesce.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/request/request_queue.h"
-#include "vxconfigd/server/server.h"
-#include "vxconfigd/reconfig/cfg_steps.h"
 
 struct txn_input {
 	TAILQ_ENTRY(txn_input) next;
@@ -98,7 +94,7 @@ static void txn_pending_end(struct group *group)
 	proto_free(pending->propose);
 	proto_free(pending->after);
 	*pending = (struct group_pending){ 0 };
-	server_disk_look_again(group->configd);
+	group->configd->ops->disks_released(group->configd);
 }
 
 /* ---- remembering (T5, T12) ---- */
@@ -133,6 +129,37 @@ static void txn_remember(struct group *group, const struct txn_ref *ref)
 }
 
 /* ---- the end ---- */
+
+void outcome_note(struct configd *configd, const Vx__Propose *propose, enum ending ending)
+{
+	uint64_t now = clock_ms();
+
+	endings_add(configd->endings, propose->txid.data, ending, now);
+	for (size_t i = 0; i < propose->n_also; i++) {
+		endings_add(configd->endings, propose->also[i]->txid.data, ending, now);
+	}
+}
+
+void outcome_leave_open(struct group *group)
+{
+	proto_free(group->undecided);
+	group->undecided = proto_clone(group->pending.propose);
+	outcome_note(group->configd, group->undecided, ENDING_OPEN);
+}
+
+void outcome_settle(struct group *group)
+{
+	const Vx__Outcome *outcome;
+
+	if (group->undecided == NULL) {
+		return;
+	}
+	outcome = config_outcome_find(group->config, group->undecided->txid.data);
+	outcome_note(group->configd, group->undecided,
+		     outcome != NULL && outcome->committed ? ENDING_COMMITTED : ENDING_DROPPED);
+	proto_free(group->undecided);
+	group->undecided = NULL;
+}
 
 static void txn_apply_activation(struct group *group)
 {
@@ -223,7 +250,7 @@ static void txn_drop(struct group *group, const struct txn_effect *effect)
 		outcome_leave_open(group);
 	}
 	txn_pending_end(group);
-	if (group->state == GROUP_NEW && group->incoming == NULL && group->current == NULL &&
+	if (group->state == GROUP_NEW && group->incoming == NULL && group->work.propose == NULL &&
 	    !group->taking_over) {
 		group->gone = true; /* an import that did not come about */
 	}
@@ -309,11 +336,11 @@ static void txn_carry_out(struct group *group, const struct txn_effect *effect)
 		return;
 	case TXN_FX_ANSWER:
 		FAULT(P18_ANSWER);
-		request_ended(group, effect->error, effect->node, effect->reason);
+		group->configd->ops->txn_finished(group, effect->error, effect->node, effect->reason);
 		FAULT(P19_ANSWERED);
 		return;
 	case TXN_FX_ASIDE:
-		request_aside(group);
+		group->configd->ops->txn_deferred(group);
 		return;
 	case TXN_FX_ASK_VIEW:
 		clust_ask_view(group->configd->clust, effect->reason);
@@ -322,7 +349,7 @@ static void txn_carry_out(struct group *group, const struct txn_effect *effect)
 		txn_timer_set(group, effect->delay_ms);
 		return;
 	case TXN_FX_QUIET:
-		steps_quiet(group->configd);
+		group->configd->ops->txn_quiesced(group->configd);
 		return;
 	}
 }
@@ -335,7 +362,7 @@ static void txn_input_run(struct group *group, const struct txn_input *input)
 	enum txn_master_state master = group->txn.master;
 
 	event.reason = input->reason;
-	steps_moved(group->configd);
+	group->configd->ops->txn_progressed(group->configd);
 	txn_step(&group->txn, &event, &fx);
 	if (group->txn.member != member || group->txn.master != master) {
 		log_debug("dg=%s txn=%.8s %s: %s/%s -> %s/%s", group->name, "",
@@ -368,9 +395,9 @@ void txn_run(struct group *group, const struct txn_event *event)
 		free(input);
 	}
 	group->running = false;
-	request_kick(group->configd);
+	group->configd->ops->txn_idle(group->configd);
 	if (group->gone && !group->taking_over) {
-		request_refuse_all(group);
+		group->configd->ops->group_removed(group);
 		group_remove(group);
 	}
 }
@@ -398,4 +425,27 @@ bool txn_run_quiet(struct configd *configd)
 		}
 	}
 	return true;
+}
+
+void steps_open_group(struct group *group)
+{
+	const struct cview *cluster = &group->configd->cluster;
+	struct txn_view view = { .epoch = cview_epoch(cluster),
+				 .self = cluster->self,
+				 .master = cluster->view->master,
+				 .count = cluster->peer_count };
+	const struct txn_event open = { .type = TXN_EV_OPEN, .view = &view };
+
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		view.member[i] = cluster->peer[i].nodeid;
+	}
+	txn_run(group, &open);
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		if (!cluster->peer[i].ready) {
+			const struct txn_event down = { .type = TXN_EV_NODE_DOWN,
+							.node = cluster->peer[i].nodeid };
+
+			txn_run(group, &down);
+		}
+	}
 }

@@ -8,6 +8,7 @@
 #define VX_VXCONFIGD_TXN_RUN_H
 
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/protocol/endings.h"
 
 /* May free the group (a deport, an import that failed) once all its events are done. */
 void txn_run(struct group *group, const struct txn_event *event);
@@ -18,8 +19,17 @@ void txn_run_result(struct configd *configd, const char *dgid, enum txn_event_ty
 void txn_run_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *msg);
 /* The same event for every group. */
 void txn_run_all(struct configd *configd, const struct txn_event *event);
+/* A group that was just added takes part in the present view. */
+void steps_open_group(struct group *group);
 /* Nothing of the master is under way in any group. */
 bool txn_run_quiet(struct configd *configd);
+
+/* The transaction, with those that shared it, has ended here. */
+void outcome_note(struct configd *configd, const Vx__Propose *propose, enum ending ending);
+/* The group is disabled: what becomes of its pending transaction nobody can say ... */
+void outcome_leave_open(struct group *group);
+/* ... until a view has given it a content again: that has it, or not. */
+void outcome_settle(struct group *group);
 
 /* For txn_check.c, txn_write.c: what is being done for whom. */
 struct txn_job {

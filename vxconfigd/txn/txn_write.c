@@ -17,9 +17,7 @@
 #include "base/proto.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/group/closing.h"
-#include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
@@ -127,14 +125,11 @@ static void txn_format_add(struct txn_format_job *format, const struct plan *pla
 void txn_format(struct group *group, const struct txn_ref *ref)
 {
 	struct txn_format_job *format = proto_grow(NULL, 0, sizeof(*format));
-	const struct request *req;
 
 	memset(format, 0, sizeof(*format));
 	txn_job_init(&format->job, group, ref);
-	txn_format_add(format, group->current->plan);
-	TAILQ_FOREACH(req, &group->sharing, next)
-	{
-		txn_format_add(format, req->plan);
+	for (size_t i = 0; i < group->work.count; i++) {
+		txn_format_add(format, group->work.plan[i]);
 	}
 	txn_format_next(format);
 }
@@ -154,7 +149,7 @@ static void txn_write_end(struct txn_job *job, int error, const char *reason)
 static bool txn_write_labels(struct txn_job *job, struct group *group,
 			     void (*done)(void *ctx, int error, const char *reason))
 {
-	const struct plan *plan = group->current != NULL ? group->current->plan : NULL;
+	const struct plan *plan = group->work.plan[0];
 	const Vx__Propose *propose = group->pending.propose;
 	const Vx__Config *after = group->pending.after;
 	struct group_labels labels;
@@ -200,7 +195,7 @@ static void txn_look_at_copies(struct group *group)
 	bool lacks = copies != NULL && copies_lack_one(copies);
 
 	if (lacks && !group->lacks_copy) {
-		copies_keep_soon(group->configd);
+		group->configd->ops->copy_failed(group->configd);
 	}
 	group->lacks_copy = lacks;
 }
@@ -220,7 +215,7 @@ static void txn_change_on_stored(void *ctx, int error, const char *reason)
 		txn_write_end(job, error, reason);
 		return;
 	}
-	if (group->current == NULL || !group->current->plan->label_clear ||
+	if (group->work.propose == NULL || !group->work.plan[0]->label_clear ||
 	    !txn_write_labels(job, group, txn_change_on_cleared)) {
 		txn_write_end(job, 0, "");
 	}
@@ -290,7 +285,7 @@ static void txn_change_store(void *ctx, int error, const char *reason)
 
 static void txn_write_change(struct txn_job *job, struct group *group)
 {
-	if (group->current == NULL || group->current->plan->label_clear ||
+	if (group->work.propose == NULL || group->work.plan[0]->label_clear ||
 	    !txn_write_labels(job, group, txn_change_store)) {
 		txn_change_store(job, 0, "");
 	}

@@ -10,6 +10,7 @@
 #include "base/loop.h"
 #include "tests/unit/vxconfigd/region_sample.h"
 #include "tests/unit/lib/temp.h"
+#include "tests/unit/vxconfigd/wired.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/shelf.h"
@@ -54,7 +55,7 @@ static inline void scan(void)
 static inline void start(void)
 {
 	memset(&configd, 0, sizeof(configd));
-	TAILQ_INIT(&configd.groups);
+	wire(&configd);
 	ck_assert_int_eq(loop_create(&configd.loop), 0);
 	ck_assert_int_eq(worker_create(configd.loop, "test", 0, &configd.worker), 0);
 	ck_assert_int_eq(shelf_create(&configd, &configd.shelf), 0);

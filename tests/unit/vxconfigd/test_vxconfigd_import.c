@@ -5,6 +5,7 @@
 
 #include "base/errors.h"
 #include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/wired.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/request/request_queue.h"
@@ -32,8 +33,7 @@ static void setup(void)
 
 	ck_assert_int_eq(loop_create(&configd.loop), 0);
 	ck_assert_int_eq(clust_create(configd.loop, &clust_ops, &configd, &configd.clust), 0);
-	TAILQ_INIT(&configd.groups);
-	TAILQ_INIT(&configd.creating);
+	wire(&configd);
 	data = (struct group){ .configd = &configd,
 			       .dgid = DGID,
 			       .name = "data",
@@ -65,13 +65,13 @@ START_TEST(force_lasts_as_long_as_its_request)
 	ck_assert_int_eq(done_error, -VX_E_AGAIN);
 	ck_assert(configd.cluster.wait_view);
 	ck_assert(!request_import_waits(&configd, DGID));
-	TAILQ_INSERT_HEAD(&configd.creating, &req, next);
+	TAILQ_INSERT_HEAD(&configd.request_context->creating, &req, next);
 	ck_assert(request_import_waits(&configd, DGID));
 	ck_assert(!request_import_waits(&configd, "1700000000.2.a"));
-	configd.mastership++;
+	configd.cluster.mastership++;
 	ck_assert(!request_import_waits(&configd, DGID));
-	configd.mastership--;
-	TAILQ_REMOVE(&configd.creating, &req, next);
+	configd.cluster.mastership--;
+	TAILQ_REMOVE(&configd.request_context->creating, &req, next);
 	request_plan_import(&req, on_done); /* the view came, and it is disabled as before */
 	ck_assert_int_ne(done_error, -VX_E_AGAIN);
 	ck_assert_uint_eq(reply.n_message, 1);

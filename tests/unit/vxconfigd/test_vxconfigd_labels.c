@@ -5,8 +5,10 @@
 #include "tests/unit/vxconfigd/disk_files.h"
 #include "base/proto.h"
 #include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/wired.h"
 #include "vxconfigd/reconfig/cfg_steps.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/server/context.h"
 #include "vxconfigd/server/server.h"
 
 #define DGID "1700000000.1.a"
@@ -123,7 +125,7 @@ static void labels_write(struct group_labels *labels)
 {
 	ck_assert(group_labels_write(labels, on_written, NULL));
 	wait_answer();
-	ck_assert_uint_eq(configd.disk_writes, 0);
+	ck_assert_uint_eq(group_label_writes(&configd), 0);
 }
 
 /* What counts is what the label says, not what was read of it once. */
@@ -134,7 +136,7 @@ START_TEST(a_label_is_cleared_as_it_is_now)
 	struct disk_set *other;
 
 	configd = (struct configd){ .disks = set, .cluster.cluster = "demo" };
-	ck_assert_int_eq(steps_create(&configd), 0);
+	wire(&configd);
 	scan();
 	ck_assert_int_eq(setup_disk("c1", VX_PRIV_LEN_MIN, false), 0);
 	snprintf(id, sizeof(id), "%s", disk_by_device(set, "c1")->label.diskid);
@@ -185,7 +187,7 @@ START_TEST(a_label_of_another_owner_stays)
 	struct group_labels labels;
 
 	configd = (struct configd){ .disks = set };
-	ck_assert_int_eq(steps_create(&configd), 0);
+	wire(&configd);
 	scan();
 	ck_assert_int_eq(setup_disk("c1", VX_PRIV_LEN_MIN, false), 0);
 	snprintf(id, sizeof(id), "%s", disk_by_device(set, "c1")->label.diskid);
@@ -241,7 +243,7 @@ START_TEST(a_label_that_cannot_be_cleared_is_told)
 	struct group_labels labels;
 
 	configd = (struct configd){ .disks = set };
-	ck_assert_int_eq(steps_create(&configd), 0);
+	wire(&configd);
 	scan();
 	group_labels_init(&labels, &configd);
 	group_labels_give_up(&labels, DISK_CLEAR, DGID, "nosuch");
@@ -268,8 +270,7 @@ START_TEST(a_label_counts_if_it_was_read_for_the_vote)
 	char id[DISK_ID_SIZE];
 
 	configd = (struct configd){ .disks = set };
-	TAILQ_INIT(&configd.groups);
-	TAILQ_INIT(&configd.disk_setups);
+	wire(&configd);
 	scan();
 	ck_assert_int_eq(setup_disk("c1", VX_PRIV_LEN_MIN, false), 0);
 	snprintf(id, sizeof(id), "%s", disk_by_device(set, "c1")->label.diskid);
@@ -339,9 +340,7 @@ START_TEST(setup_waits_for_a_change_under_way)
 	char id[DISK_ID_SIZE];
 
 	configd = (struct configd){ .disks = set, .loop = loop };
-	TAILQ_INIT(&configd.groups);
-	TAILQ_INIT(&configd.disk_setups);
-	TAILQ_INIT(&configd.disk_waits);
+	wire(&configd);
 	ck_assert_int_eq(clust_create(loop, &ops, &configd, &configd.clust), 0);
 	scan();
 	ck_assert_int_eq(setup_disk("c1", VX_PRIV_LEN_MIN, false), 0);
@@ -354,7 +353,7 @@ START_TEST(setup_waits_for_a_change_under_way)
 	data->pending.propose = PROTO_NEW(vx__propose, Vx__Propose);
 	setup_asked();
 	let_run();
-	ck_assert(!TAILQ_EMPTY(&configd.disk_waits));
+	ck_assert(!TAILQ_EMPTY(&configd.server->disk_waits));
 	ck_assert_str_eq(disk_by_device(set, "c1")->label.diskid, id);
 	if (_i == 1) { /* the change failed */
 		proto_free(data->pending.propose);
@@ -367,7 +366,7 @@ START_TEST(setup_waits_for_a_change_under_way)
 	for (int i = 0; i < 4; i++) {
 		let_run();
 	}
-	ck_assert(TAILQ_EMPTY(&configd.disk_waits) && TAILQ_EMPTY(&configd.disk_setups));
+	ck_assert(TAILQ_EMPTY(&configd.server->disk_waits) && !disk_is_being_set_up(set, disk_by_device(set, "c1")));
 	ck_assert_int_eq(strcmp(disk_by_device(set, "c1")->label.diskid, id) == 0, _i == 1);
 	clust_destroy(configd.clust);
 }

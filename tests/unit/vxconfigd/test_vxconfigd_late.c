@@ -30,8 +30,6 @@ static void late_setup(void)
 	disks_make(REGION_DISKS);
 	vx__config__free_unpacked(group_make(7), NULL);
 	ck_assert_int_eq(clust_create(configd.loop, &clust_ops, &configd, &configd.clust), 0);
-	ck_assert_int_eq(steps_create(&configd), 0);
-	TAILQ_INIT(&configd.creating);
 	a.nodeid = 1;
 	a.incarnation = 11;
 	c.nodeid = 3;
@@ -119,7 +117,7 @@ START_TEST(import_of_what_is_not_ours)
 	import();
 	ck_assert_int_eq(done_error, -VX_E_AGAIN);
 	ck_assert(!req.view_asked);
-	ck_assert_uint_eq(configd.epoch_floor, 0x101);
+	ck_assert_uint_eq(configd.cluster.epoch_floor, 0x101);
 }
 END_TEST
 

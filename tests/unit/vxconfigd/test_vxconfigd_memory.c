@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The node's memory of groups, in a real file below build/. */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/store/memory.h"
+#include "tests/unit/vxconfigd/wired.h"
+#include "vxconfigd/state/memory.h"
 
 #include <check.h>
 #include <errno.h>
@@ -243,10 +244,8 @@ START_TEST(a_destroyed_group_is_forgotten)
 	const struct txn_event resolve = { .type = TXN_EV_RESOLVE, .complete = true };
 	struct memory_group known;
 
-	TAILQ_INIT(&configd.groups);
+	wire(&configd);
 	TAILQ_INIT(&data.inputs);
-	ck_assert_int_eq(endings_create(&configd.endings), 0);
-	ck_assert_int_eq(steps_create(&configd), 0);
 	ck_assert_int_eq(remember(configd.memory, "g1", 5, 7), 0);
 	data.txn.member = TXN_SEEN;
 	data.txn.view.master = 1;
@@ -258,11 +257,10 @@ START_TEST(a_destroyed_group_is_forgotten)
 	data.pending.propose->destroy = _i != 0;
 	txn_run(&data, &resolve);
 	ck_assert(memory_get(configd.memory, "g1", &known) == (_i == 0));
-	loop_timer_cancel(&configd.kick_timer);
+	loop_timer_cancel(&configd.request_context->kick_timer);
 	ck_assert_int_eq(remember(configd.memory, "g2", 5, 7), 0); /* behind what forgets */
 	memory_free(configd.memory);
-	free(configd.endings);
-	free(configd.steps);
+	unwire(&configd);
 }
 END_TEST
 

@@ -8,6 +8,8 @@
 #include "base/paths.h"
 #include "tests/unit/lib/temp.h"
 #include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/wired.h"
+#include "vxconfigd/group/context.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 
 #define SELF 1
@@ -57,13 +59,13 @@ START_TEST(notes_outlive_two_of_them)
 	temp_template(folder);
 	ck_assert_ptr_nonnull(mkdtemp(folder));
 	setenv("VXHA_RUN_DIR", folder, 1);
-	TAILQ_INIT(&first.groups);
+	wire(&first);
 	group_loaded(&first, "1.a", "data");
 	group_loaded(&first, "2.a", "more");
 	group_loaded(&first, "3.a", "last");
 	group_notes_save(&first);
 
-	TAILQ_INIT(&second.groups);
+	wire(&second);
 	ck_assert_int_eq(group_add(&second, "2.a", "more", &group), 0);
 	group_disable(group, "its master sees no disk of it"); /* it is never loaded by this one */
 	adopt_noted(&second);
@@ -83,8 +85,10 @@ START_TEST(notes_outlive_two_of_them)
 	rmdir(folder);
 	groups_free(&first);
 	groups_free(&second);
-	proto_free(first.noted);
-	proto_free(second.noted);
+	proto_free(first.group_context->noted);
+	unwire(&first);
+	proto_free(second.group_context->noted);
+	unwire(&second);
 }
 END_TEST
 

@@ -48,11 +48,10 @@ START_TEST(a_proposal_takes_its_disks)
 {
 	char *diskid = (char *)"id-0003";
 	Vx__Propose propose = VX__PROPOSE__INIT;
-	struct request req = { .propose = &propose };
 
 	propose.need_disk = &diskid;
 	propose.n_need_disk = 1;
-	made.current = &req;
+	made.work.propose = &propose;
 	ck_assert_ptr_null(with("id-0003", GROUP_HAS));
 	ck_assert_ptr_null(with("id-0003", GROUP_TAKES));
 	ck_assert_ptr_eq(with("id-0003", GROUP_PLANS), &made);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What may be said of a transaction (T11): nothing that is neither known nor proven. */
 #include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/wired.h"
 #include "vxconfigd/request/outcome.h"
 
 #include <check.h>
@@ -12,6 +13,7 @@
 #include "vxconfigd/request/answers.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/txn/txn_run.h"
 
 #define LONG_AGO 60000u /* the machine runs longer than that */
 
@@ -21,17 +23,13 @@ static uint8_t txid[ID_BYTES];
 static void setup(void)
 {
 	configd = record_alloc(1, sizeof(*configd));
-	TAILQ_INIT(&configd->groups);
-	TAILQ_INIT(&configd->creating);
-	ck_assert_int_eq(answers_create(&configd->answers), 0);
-	ck_assert_int_eq(endings_create(&configd->endings), 0);
+	wire(configd);
 	id_make_txn(txid);
 }
 
 static void teardown(void)
 {
-	free(configd->answers);
-	free(configd->endings);
+	unwire(configd);
 	free(configd);
 }
 

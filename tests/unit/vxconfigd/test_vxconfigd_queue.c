@@ -10,6 +10,7 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/wired.h"
 #include "vxconfigd/request/answers.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/request/request_queue.h"
@@ -23,10 +24,8 @@ static char said[VX_REASON_MAX];
 static void set_up(void)
 {
 	memset(&configd, 0, sizeof(configd));
-	TAILQ_INIT(&configd.groups);
-	TAILQ_INIT(&configd.creating);
+	wire(&configd);
 	ck_assert_int_eq(loop_create(&configd.loop), 0);
-	ck_assert_int_eq(answers_create(&configd.answers), 0);
 	ck_assert_int_eq(group_add(&configd, "1.data", "data", &group), 0);
 	group->state = GROUP_ENABLED;
 	refused = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Requests that are forwarded while vxclustd does not take them. */
 #include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/wired.h"
 #include "vxconfigd/server/relay.h"
 
 #include <check.h>
@@ -21,7 +22,7 @@ static void setup(void)
 	static const struct clust_ops ops;
 
 	memset(&configd, 0, sizeof(configd));
-	TAILQ_INIT(&configd.relays);
+	wire(&configd);
 	vx__view__init(&view);
 	view.master = 2;
 	configd.cluster = (struct cview){ .member = true, .open = true, .settled = true, .self = 1,

@@ -41,7 +41,6 @@ START_TEST(the_last_member_closes)
 	snprintf(configd.cluster.cluster, sizeof(configd.cluster.cluster), "demo");
 	TAILQ_INSERT_TAIL(&configd.groups, &data, next);
 	ck_assert_int_eq(clust_create(configd.loop, &clust_ops, &configd, &configd.clust), 0);
-	ck_assert_int_eq(steps_create(&configd), 0);
 	run.step = VX__STEP__STEP_CLOSE;
 	survey_run(&configd, &run);
 	on_step_time(&timer);

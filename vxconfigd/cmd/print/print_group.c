@@ -5,7 +5,6 @@
 #include <inttypes.h>
 
 #include "base/limits.h"
-#include "vxconfigd/plan/allocate.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What this node remembers of the groups that it took part in. */
-#include "vxconfigd/store/memory.h"
+#include "vxconfigd/state/memory.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -16,7 +16,6 @@
 #include "base/proto.h"
 #include "base/state_file.h"
 #include "vxconfigd/format/block_codec.h"
-#include "vxconfigd/metadata/record.h"
 #include "vxha.pb-c.h"
 
 #define MEMORY_BYTES_MAX (16u * 1024 * 1024) /* VX_MEMORY_MAX groups with all their copies, and more */

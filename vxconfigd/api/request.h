@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Accessors of a request, and the verbs of the requests that vxconfigd sends itself. Pure. */
+#ifndef VX_VXCONFIGD_API_REQUEST_H
+#define VX_VXCONFIGD_API_REQUEST_H
+
+#include <stdbool.h>
+
+#include "vxha.pb-c.h"
+
+#define CONFIGD_NAME "vxconfigd"
+
+/* With the operands, which are numbers. */
+enum internal_verb {
+	INTERNAL_NONE,
+	INTERNAL_PLEXERROR, /* volume, plex: that could not be written (V7) */
+	INTERNAL_SYNCED,    /* volume, the attaches that are complete */
+	INTERNAL_VERIFIED,  /* volume, number of the comparison */
+	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
+	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
+};
+
+/* INTERNAL_NONE: it is no such change. */
+enum internal_verb internal_verb(const Vx__Request *request);
+const char *internal_verb_name(enum internal_verb verb);
+
+bool request_is(const Vx__Request *request, const char *tool, const char *verb);
+/* Does it make or import a group? */
+bool request_creates(const Vx__Request *request);
+bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
+bool request_has_flag(const Vx__Request *request, const char *flag);
+const char *request_attr(const Vx__Request *request, const char *key); /* NULL: not given */
+
+#endif

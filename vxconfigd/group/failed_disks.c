@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The disks of a group that no node can access, until the records say so (V58). */
+#include "vxconfigd/group/failed_disks.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/proto.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/losses.h"
+
+bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
+{
+	for (size_t i = 0; i < paths->n_node; i++) {
+		const Vx__IodReport *report = paths->node[i]->io;
+
+		for (size_t k = 0; report != NULL && k < report->n_path; k++) {
+			if (strcmp(report->path[k]->diskid, diskid) == 0) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+bool gone_matters(const struct group *group, bool (*is_seen)(void *ctx, const char *diskid),
+		  void *ctx)
+{
+	Vx__Config *config = proto_clone(group->config);
+	bool changed = losses_distrust(config, is_seen, ctx);
+
+	proto_free(config);
+	return changed;
+}
+
+bool gone_is_trusted(void *ctx, const char *diskid)
+{
+	const struct gone_note *note = ctx;
+
+	for (size_t i = 0; i < note->count; i++) {
+		if (strcmp(note->diskid[i], diskid) == 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
+void gone_forget(struct gone_note *note)
+{
+	while (note->count > 0) {
+		free(note->diskid[--note->count]);
+	}
+	free(note->diskid);
+	note->diskid = NULL;
+}
+
+void gone_review(struct group *group)
+{
+	if (group->lost.count > 0 &&
+	    (group->config == NULL || !gone_matters(group, gone_is_trusted, &group->lost))) {
+		gone_forget(&group->lost);
+	}
+}
+
+void gone_add(struct gone_note *note, const char *diskid)
+{
+	if (gone_is_trusted(note, diskid)) {
+		PROTO_ADD(note->diskid, note->count, proto_string(diskid));
+	}
+}
+
+void gone_tell(const struct group *group, Vx__GroupState *state)
+{
+	for (size_t i = 0; i < group->lost.count; i++) {
+		PROTO_ADD(state->lost, state->n_lost, proto_string(group->lost.diskid[i]));
+	}
+}
+
+void gone_hear(struct configd *configd, const Vx__CfgState *state)
+{
+	struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		const Vx__GroupState *told = exchange_find(state, group->dgid);
+
+		if (told == NULL || told->n_lost == 0) {
+			continue;
+		}
+		for (size_t i = 0; i < told->n_lost; i++) {
+			gone_add(&group->lost, told->lost[i]);
+		}
+		gone_review(group);
+	}
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the states of its plexes mean for a volume. */
+#include "vxconfigd/metadata/plex_state.h"
+
+#include "vxconfigd/metadata/record.h"
+
+bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	if (plex->vol_rid != vol->rid || plex->is_log) {
+		return false;
+	}
+	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
+	       plex->state == VX__PLEX_STATE__PLEX_CLEAN ||
+	       (plex->state == VX__PLEX_STATE__PLEX_EMPTY &&
+		vol->state == VX__VOL_STATE__VOL_EMPTY);
+}
+
+size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		count += config->plex[i]->vol_rid == vol->rid &&
+					 (bool)config->plex[i]->is_log == logs
+				 ? 1
+				 : 0;
+	}
+	return count;
+}
+
+size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (config->plex[i] != plex && plex_is_complete(vol, config->plex[i])) {
+			count++;
+		}
+	}
+	return count;
+}
+
+bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *part;
+
+	for (uint32_t i = 0; (part = config_subvolume(config, vol, i)) != NULL; i++) {
+		if (!volume_is_startable(config, part)) {
+			return false;
+		}
+	}
+	return volume_others(config, vol, NULL) > 0;
+}
+
+void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)
+{
+	if (vol->state == VX__VOL_STATE__VOL_SYNC && volume_others(config, vol, NULL) == 1) {
+		vol->state = VX__VOL_STATE__VOL_ACTIVE;
+	}
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the states of its plexes mean for a volume. Pure. */
+#ifndef VX_VXCONFIGD_METADATA_PLEX_STATE_H
+#define VX_VXCONFIGD_METADATA_PLEX_STATE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "vxha.pb-c.h"
+
+/* Does the plex hold the volume's data completely, started or not? */
+bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex);
+/* Does any plex hold it completely? */
+bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
+/* How many logs, or data plexes, it has, in whatever state. */
+size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs);
+/* A plex was detached: a volume that is left with one complete one has nothing to be made equal. */
+void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
+/* Counts the plexes of the volume that are up to date, apart from plex (which may be NULL). */
+size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex);
+
+#endif

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state that is private to this directory. */
+#ifndef VX_VXCONFIGD_MONITOR_CONTEXT_H
+#define VX_VXCONFIGD_MONITOR_CONTEXT_H
+
+#include "vxconfigd/group/configd.h"
+#include "vxconfigd/monitor/gone.h"
+
+struct monitor_context {
+	struct gone gone;
+
+	/* lookout.c */
+	struct loop_timer lookout_timer;
+	char (*noted_disk)[DISK_ID_SIZE]; /* the disks that the last scan found */
+	size_t noted_disks;
+
+	/* sight.c: the node that this master has proposed in its place; itself or 0 means none. */
+	uint32_t asked_master;
+
+	/* iod_events.c */
+	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */
+	uint64_t outage_told_ms; /* when the outage was logged last */
+	uint64_t looked_ms;	 /* when the master was last asked for a scan */
+};
+
+#endif

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state that is private to this directory. */
+#ifndef VX_VXCONFIGD_SERVER_CONTEXT_H
+#define VX_VXCONFIGD_SERVER_CONTEXT_H
+
+#include "vxconfigd/server/server.h"
+
+struct server {
+	struct configd *configd;
+	struct ipc_server *ipc;
+	uint64_t ids;
+	TAILQ_HEAD(, caller) callers;
+	struct ask_list loading;	      /* answers that wait for vxiod */
+	TAILQ_HEAD(relay_list, relay) relays; /* what this node has forwarded to the master */
+	TAILQ_HEAD(io_round_list, io_round) io_rounds; /* queries to the vxiods of all nodes */
+	uint64_t cookies;			       /* of what was sent over port u */
+	TAILQ_HEAD(disk_setup_list, disk_setup_job)
+	disk_waits;		      /* for a change that holds their disk */
+	struct loop_timer disk_timer; /* makes them check again */
+	struct loop_timer stop_timer; /* ends the daemon after vxdctl stop */
+};
+
+#endif
