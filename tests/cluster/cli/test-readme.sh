@@ -1,65 +1,52 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# README's "Five minutes", typed as it stands there: each command does what the page says, and what it prints has
-# the lines of the page, whatever their numbers.
+# The README's commands are typed as they stand there, and print what it shows. Each code block of the other user pages
+# is typed by a test or marked. The runner of the pages (pagelib.sh) notices each kind of mistake in a page.
+# shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
-README=$TEST_DIR/../../README.md
-where='' command='' expected=''
+# shellcheck source=tests/lab/pagelib.sh
+. "$TEST_DIR/pagelib.sh"
+sample=$(mktemp)
 
-plain() {	# numbers and columns do not matter
-	sed -E 's/0x[0-9a-f]+|[0-9a-f]{32}|[0-9]+/N/g; s/[[:space:]]+/ /g; s/^ | $//g'
+test_cleanup() {
+	rm -f "$sample"
 }
 
-# A command that shows an error must fail; the lines of the page must all be there ("...": others as well).
-says() {
-	local out line status=0
-
-	out=$(lab run "$where" sh -c "$command" 2>&1) || status=$?
-	printf '%s\n(exit status %s)\n' "$out" "$status"
-	if [[ $expected == *" ERROR "* ]]; then
-		[ "$status" != 0 ] || return 1
-	else
-		[ "$status" = 0 ] || return 1
-	fi
-	while IFS= read -r line; do
-		[ "$line" = ... ] || plain <<<"$out" | grep -qxF -e "$(plain <<<"$line")" || return 1
-	done <<<"$expected"
+# A page with a code block that is not marked must be named in a page_run.
+is_covered() {
+	page_lint "$1" || return 1
+	[ -z "$(page_walk "$1" echo : :)" ] || grep -x "page_run $1" "$PAGE_TREE"/tests/cluster/cli/test-*.sh
 }
 
-# What prints nothing changes something, once. What is shown is there for a reader who pastes the page; only new
-# mirrors, and what follows the loss of a node, take their time to come true.
-tried() {
-	case $where:$command in
-	:) ;;
-	:"tests/lab/lab up "*) eval "lab_start ${command#* up }" ;;
-	:"tests/lab/lab down") ended=1 ;;
-	:"tests/lab/lab "*)
-		check "# $command" eval "lab ${command#tests/lab/lab }"
-		[[ $command != *"lab crash "* ]] || patience=120
-		;;
-	:*) check "# $command" false ;;
-	*)
-		if [ -n "$expected" ]; then
-			wait_for $patience "$where# $command: says what README shows" says
-		else
-			check "$where# $command" lab run "$where" sh -c "$command"
-			[[ $command != *layout=mirror* ]] ||
-				wait_for 120 "... the mirrors become equal" not output_has ' SYNC ' lab run "$where" vxprint -g data -ht
-		fi
-		;;
+# passes LINE...: a page of these lines. The subshell keeps its verdict from ending this test.
+passes() {
+	printf '%s\n' "$@" >"$sample"
+	(TEST_OUTPUT=$sample.out && trap 'rm -f "$TEST_OUTPUT"' EXIT && page_run "$sample")
+}
+
+for page in $(cd "$PAGE_TREE" && ls docs/*.md crm-examples/README.md); do
+	case ${page##*/} in
+	architecture.md | CONTRIBUTING.md | CHANGELOG.md | glossary.md | performance.md) ;; # not for administrators
+	*) check "$page: each code block is typed by a test, or marked" is_covered "$page" ;;
 	esac
-}
+done
 
-ended='' patience=3
-while IFS= read -r line <&3; do
-	if [[ $line =~ ^([a-c]?)\#\ (.*)$ ]]; then
-		tried
-		where=${BASH_REMATCH[1]} command=${BASH_REMATCH[2]} expected=''
-	else
-		expected+=${expected:+$'\n'}$line
-	fi
-done 3< <(sed -n '/^## Five minutes/,/^## What works/s/^    //p' "$README")
-tried
-check "README's tour ends with its lab down" test -n "$ended"
+page_run README.md
 check "Pacemaker's library wrote nothing to the log for vxclustd" not lab run a grep -q stonith_api_time /var/log/syslog
+
+typo='    a# vxassist -g data make odd 12zz'
+check "a right page passes" passes '    a# vxdg list' '    ...' '    data  enabled,shared  ...'
+check "a wrong command fails" not passes '    a# vxdg lust'
+check "wrong output fails" not passes '    a# vxdg list' '    ...' '    data  disabled  ...'
+check "a line that the page leaves out fails" not passes '    a# vxdg list' '    NAME STATE ID'
+check "a wrong number fails" not passes '    a# stat -c %s /dev/vx/dsk/data/vol1' '    209715201'
+check "an error passes with any wording" passes '<!-- test: exits 2 -->' "$typo" '    vxha vxassist ERROR V-80-1-1020 no'
+check "... not with another number" not passes '<!-- test: exits 2 -->' "$typo" '    vxha vxassist ERROR V-80-1-1021 no'
+check "... nor exit status" not passes '<!-- test: exits 1 -->' "$typo" '    vxha vxassist ERROR V-80-1-1020 no'
+check "a comment whose code fails, fails" not passes '<!-- test: at a false -->'
+check "a wrong command in a table fails" not passes '<!-- test: table 2 -->' "| \`vgs\` | \`vxdg lust\` |"
+check "a block without a prompt fails" not passes '    apt-get update'
+check "... also a fenced one" not passes '```' 'a# vxdg list' '```'
+check "a marked block is not typed" passes '<!-- not run: a sample -->' '    a# false'
+check "... but the next one is" not passes '<!-- not run: a sample -->' '    a# true' '' '    a# false'

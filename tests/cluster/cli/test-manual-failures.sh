@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Each failure of docs/failures.md is brought about, shows the page's symptoms, and is repaired by the page's commands.
+# The data that was written first is still there at the end.
+# long: it loses and boots nodes under Pacemaker, four times
+#
+#	a (master), b, c with Pacemaker		data: d1 d2 with the mirrors and logs of vol1, and d3
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/lab/pagelib.sh
+. "$TEST_DIR/pagelib.sh"
+DEVICE=/dev/vx/dsk/data/vol1
+
+# writes NODE: the page's application. It keeps to the first block.
+writes() {
+	at "$1" "dd if=/dev/urandom of=$DEVICE bs=4k count=1 conv=nocreat,notrunc,fsync"
+}
+
+# The sum of all but the first MiB, as node $1 reads it.
+checksum() {
+	lab run "$1" bash -o pipefail -c "dd if=$DEVICE bs=1M skip=1 status=none | md5sum"
+}
+
+# snapshot|restore LUN...: the start of the disk, which has its label.
+snapshot() {
+	at a "for lun in $*; do dd if=/etc/luns/\$lun of=/var/tmp/\$lun bs=1M count=1 iflag=direct; done"
+}
+
+restore() {
+	at a "for lun in $*; do dd if=/var/tmp/\$lun of=/etc/luns/\$lun bs=1M oflag=direct; done"
+}
+
+page_cluster_start
+check "the group and the volume of the page" at a 'vxdisk setup lun1 lun2 lun3
+	vxdg -s init data d1=lun1 d2=lun2 d3=lun3
+	vxassist -g data make vol1 100m layout=mirror logtype=drl d1 d2'
+check "the group is a resource" at a "sh $PAGE_TREE/crm-examples/10-vxclust-demo.pcs.sh data"
+check "... and is started" all_joined
+check "the volume has data" at b "dd if=/dev/urandom of=$DEVICE bs=1M count=100 iflag=fullblock conv=nocreat,notrunc,fsync"
+before=$(checksum a)
+
+page_run docs/failures.md
+
+for node in $PAGE_NODES; do
+	check_is "node $node reads the data that was written first" "$before" "$(checksum "$node")"
+done
+check "the mirrors are in sync" at a 'vxvol -g data verify vol1'

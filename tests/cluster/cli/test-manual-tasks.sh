@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The manual's pages about everyday work are typed as they stand, and the commands print what the pages show.
+# long: it starts Pacemaker, and has it stop and start resources and nodes
+#
+#	a (master), b, c with Pacemaker		lun1 to lun6
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/lab/pagelib.sh
+. "$TEST_DIR/pagelib.sh"
+
+page_cluster_start
+page_run docs/tasks.md
+page_run docs/upgrading.md
+page_run docs/concepts.md
+page_run docs/from-lvm.md
+page_run docs/from-vxvm.md
