@@ -7,7 +7,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "volio/config/disk_claims.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/control/report.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"

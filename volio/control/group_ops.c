@@ -8,7 +8,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/bits.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/drl/drl_disk.h"

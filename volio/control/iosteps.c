@@ -21,7 +21,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/link/cluster_own.h"
 #include "volio/resync/fold.h"
 #include "volio/volume/op.h"

@@ -18,7 +18,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/timeouts.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/fold.h"

@@ -17,7 +17,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"

@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/bad_block.h"

@@ -10,7 +10,7 @@
 #include "base/bits.h"
 #include "volio/link/cluster.h"
 #include "volio/drl/reshape.h"
-#include "volio/resync/internal.h"
+#include "volio/resync/context.h"
 #include "volio/resync/sync_own.h"
 #include "volio/engine/vio_log.h"
 #include "volio/volume/volume.h"

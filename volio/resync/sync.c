@@ -12,7 +12,7 @@
 #include "base/bits.h"
 #include "volio/link/cluster.h"
 #include "volio/engine/copy.h"
-#include "volio/resync/internal.h"
+#include "volio/resync/context.h"
 #include "volio/resync/map_write.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/sync_own.h"

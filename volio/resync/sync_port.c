@@ -17,7 +17,7 @@
 #include "base/bits.h"
 #include "volio/link/cluster.h"
 #include "volio/resync/differs.h"
-#include "volio/resync/internal.h"
+#include "volio/resync/context.h"
 #include "volio/resync/sync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"

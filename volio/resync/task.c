@@ -6,7 +6,7 @@
 
 #include "base/log.h"
 #include "base/proto.h"
-#include "volio/resync/internal.h"
+#include "volio/resync/context.h"
 #include "volio/volume/volume.h"
 
 /* Above every number that was heard of; of owners that begin at the same time each has its own. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxconfigd tells what changed (V45): nothing else is touched, and what does not follow is refused. */
 #include "tests/unit/lib/suite.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/control/load.h"
 
 #include <check.h>

@@ -4,7 +4,7 @@
  * that nobody opens a volume while it becomes exclusive.
  */
 #include "tests/unit/lib/suite.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/volume/opening.h"
 
 #include <check.h>

@@ -9,7 +9,7 @@
 #include <errno.h>
 
 #include "base/bits.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/control/report.h"
 #include "volio/resync/sync.h"
 #include "tests/unit/volio/volio_world.h"

@@ -4,7 +4,7 @@
  * anew that nobody else does (V36), who gives it its first log that no failed write is left (V32).
  */
 #include "tests/unit/lib/suite.h"
-#include "volio/control/internal.h"
+#include "volio/control/context.h"
 #include "volio/volume/op.h"
 
 #include <check.h>

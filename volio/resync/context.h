@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The state of resync/ that belongs to no single volume. Main thread only. */
-#ifndef VX_VOLIO_RESYNC_INTERNAL_H
-#define VX_VOLIO_RESYNC_INTERNAL_H
+#ifndef VX_VOLIO_RESYNC_CONTEXT_H
+#define VX_VOLIO_RESYNC_CONTEXT_H
 
 #include <stdint.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The state and the functions that the files of control/ share. Main thread only. */
-#ifndef VX_VOLIO_CONTROL_INTERNAL_H
-#define VX_VOLIO_CONTROL_INTERNAL_H
+#ifndef VX_VOLIO_CONTROL_CONTEXT_H
+#define VX_VOLIO_CONTROL_CONTEXT_H
 
 #include <stdbool.h>
 #include <stdint.h>
