@@ -46,7 +46,7 @@
 	X(AGAIN, 8, "try again") \
 	X(FULL, 5, "a limit is reached") \
 	X(STARTED, 25, "is started already") \
-	X(UNPROVEN, 20, "a node is not proven to be off") \
+	X(UNPROVEN, 20, "the fencing of a node is not confirmed") \
 	X(DIFFERS, 20, "its plexes may differ") \
 	X(UNEQUAL, 65, "its plexes differ") \
 	X(LOCAL, 20, "another node reaches it") \

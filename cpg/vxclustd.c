@@ -27,10 +27,8 @@ struct clustd {
 static void clustd_usage(FILE *out)
 {
 	fputs("usage: vxclustd [-f] [-D] [-c FILE]\n"
-	      "Keeps this node in the cluster of volumes: membership, master, I/O gate, ordered "
-	      "messages.\n"
-	      "Started by the resource agent ocf:vxha:vxclust; `vxclustadm startnode` makes it "
-	      "join.\n\n"
+	      "Keeps this node in the vxha cluster: membership, master, suspension of I/O, ordered messages.\n"
+	      "Started by the resource agent ocf:vxha:vxclust; `vxclustadm startnode` makes it join.\n\n"
 	      "  -f, --foreground   stay in the foreground, log to stderr as well\n"
 	      "  -D, --debug        debug lines in the log file\n"
 	      "  -c, --config FILE  instead of /etc/vxha/vxha.conf\n"
@@ -92,7 +90,7 @@ static int clustd_run(struct clustd *clustd, const struct conf *conf, struct dae
 	}
 	clustd_on_watchdog(clustd);
 	if (daemon_ready(daemon) != 0) {
-		log_err("whoever started vxclustd gave up: ending");
+		log_err("the process that started vxclustd stopped waiting for it: exiting");
 		return 1;
 	}
 	log_notice(NAME " " VXHA_VERSION " started");

@@ -68,8 +68,8 @@ static int reset_check_cluster(char *out_reason)
 	if (answer->body_case != VX__IPC__BODY_ADM_STATE ||
 	    answer->adm_state->state != VX__NODE_STATE__NODE_OUT) {
 		snprintf(out_reason, VX_REASON_MAX,
-			 "this node is in a cluster (vxconfigd -k starts vxconfigd anew, volumes "
-			 "go on; pcs node standby takes the node out)");
+			 "this node is in a cluster (vxconfigd -k restarts vxconfigd without interrupting I/O; pcs "
+			 "node standby takes the node out)");
 		rc = -VX_E_RECONF;
 	}
 	vx__ipc__free_unpacked(answer, NULL);

@@ -46,21 +46,18 @@ struct configd_main {
 static void configd_usage(FILE *out)
 {
 	fputs("usage: vxconfigd [-f] [-D] [-k] [-r reset]\n"
-	      "Keeps the configuration of the disk groups of this node; one of the three daemons "
-	      "of vxha.\n"
-	      "Started by the resource agent ocf:vxha:vxclust, or by hand after it was stopped; "
-	      "volumes\n"
+	      "Keeps the configuration of the disk groups of this node; one of the three daemons of vxha.\n"
+	      "Started by the resource agent ocf:vxha:vxclust, or by hand after it was stopped; volumes\n"
 	      "and the cluster membership go on without it.\n\n"
 	      "  -f, --foreground   stay in the foreground, log to stderr as well\n"
 	      "  -D, --debug        debug lines in the log file\n"
-	      "  -k, --kill         end a vxconfigd that runs first, also one that hangs\n"
+	      "  -k, --kill         first stop the running vxconfigd, even if it hangs\n"
 	      "  -r, --reset reset  begin with nothing loaded: refused while the node is in a cluster\n"
-	      "                     or its vxiod serves a volume; a vxconfigd that runs stays\n"
+	      "                     or its vxiod serves a volume; a running vxconfigd is left alone\n"
 	      "  -h, --help         this text\n"
 	      "      --version      the version\n\n"
-	      "Exit status: 0 it runs; 2 wrong usage; 21 /var/lib/vxha/groups is damaged; otherwise "
-	      "it does not\n"
-	      "run, and the reason was said.\n",
+	      "Exit status: 0 it runs; 2 wrong usage; 21 /var/lib/vxha/groups is damaged; otherwise it does not\n"
+	      "run, and the reason is on standard error.\n",
 	      out);
 }
 
@@ -196,8 +193,8 @@ static void configd_count_disks(struct configd_main *main_state)
 
 	log_notice("started: %zu disks are seen", count);
 	if (count == 0) {
-		log_warning("no disk matches disks = %s: name the disks of this node in %s, then "
-			    "start vxconfigd anew (vxconfigd -k)",
+		log_warning("no disk matches disks = %s: name the disks of this node in %s, then restart vxconfigd "
+			    "(vxconfigd -k)",
 			    conf_get(main_state->configd.conf, CONF_disks), path_conf_file());
 	}
 }
@@ -209,7 +206,7 @@ static void on_first_scan(void *ctx)
 	configd_count_disks(main_state);
 	lookout_start(&main_state->configd);
 	if (daemon_ready(main_state->daemon) != 0) {
-		log_warning("whoever started it did not wait");
+		log_warning("the process that started vxconfigd did not wait for it");
 	}
 }
 

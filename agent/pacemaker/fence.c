@@ -330,10 +330,8 @@ int fence_create(struct loop *loop, bool unsafe_none, const struct fence_ops *op
 		.loop = loop, .ops = ops, .ctx = ctx, .unsafe_none = unsafe_none, .fd = -1
 	};
 	if (unsafe_none) {
-		log_warning("FENCING IS OFF (fencing=unsafe-none in vxha.conf): a node that is "
-			    "gone counts "
-			    "as fenced WITHOUT PROOF. Shared volumes WILL be damaged if it is "
-			    "still alive");
+		log_warning("FENCING IS OFF (fencing=unsafe-none in vxha.conf): a lost node counts as fenced WITHOUT "
+			    "CONFIRMATION. Shared volumes WILL be damaged if it is still alive");
 	} else {
 		(void)fence_helper_start(
 			fence); /* loaded before it is needed; its error is asked for */

@@ -268,8 +268,8 @@ static void fx_ask_fence(struct node *node, uint32_t nodeid, bool again)
 		node_names_refresh(node); /* for the next request */
 	}
 	if (again) {
-		log_warning("node=%s: its fencing is waited for. If it is off and cannot be fenced: "
-			    "pcs stonith confirm %s",
+		log_warning("node=%s: I/O waits for the fencing of that node. If it is off and cannot be fenced: pcs "
+			    "stonith confirm %s",
 			    name, name);
 	}
 	rc = again ? pacemaker_fence(node->pacemaker, name, node_is_split_from(node, nodeid))
@@ -518,11 +518,12 @@ static void node_on_uncovered(void *ctx, const char *name, bool certain, const c
 	if (nodeid != 0 && nodeid == node->info.self) {
 		node_fenced_told(node);
 	} else if (!certain) {
-		log_err("node=%s was fenced, but that proves nothing while the coverage of the disks is not known: %s",
+		log_err("node=%s was fenced, but the fencing does not count until it is known that the reservations "
+			"cover every shared disk: %s",
 			name, reason);
 	} else {
-		log_err("node=%s was fenced, but that proves nothing: %s. Then fence it again (pcs stonith fence %s); "
-			"or switch it off and type pcs stonith confirm %s", name, reason, name, name);
+		log_err("node=%s was fenced, but the fencing does not count: %s. Then fence it again (pcs stonith "
+			"fence %s); or switch it off and type pcs stonith confirm %s", name, reason, name, name);
 		snprintf(uncovered->reason, sizeof(uncovered->reason), "%s", reason);
 		if (!node_is_uncovered(node, nodeid) && uncovered->count < VX_NODES_MAX) {
 			uncovered->nodeid[uncovered->count++] = nodeid;

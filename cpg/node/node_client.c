@@ -493,7 +493,7 @@ static void client_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 					    .reason = msg->reconf_ask->reason,
 					    .upgrade = msg->reconf_ask->upgrade };
 
-		log_notice("a new view is asked for: %s", msg->reconf_ask->reason);
+		log_notice("a reconfiguration is requested: %s", msg->reconf_ask->reason);
 		node_event(node, &event);
 	} else {
 		/* vxconfigd and vxiod may ask for an abort as an administrator may (R16) */

@@ -134,7 +134,7 @@ static void configd_gone_look(void *ctx)
 		return;
 	}
 	if (clock_ms() > node->gone_ms + CONFIGD_GONE_KILL_MS && node_work_waits_configd(node)) {
-		log_err(CONFIGD " (pid %d) has no connection and does not end: it is ended",
+		log_err(CONFIGD " (pid %d) has no connection and does not exit: killing it",
 			(int)node->gone_pid);
 		(void)kill(node->gone_pid, SIGKILL);
 	}

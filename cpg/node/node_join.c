@@ -76,7 +76,7 @@ static void node_on_confchg(void *ctx, const struct view_node *member, size_t me
 
 	node_list_meet(node, member, member_count);
 	for (size_t i = 0; i < left_count; i++) {
-		log_notice("node=%s left the group", node_name(node, left[i].nodeid));
+		log_notice("node=%s left the Corosync process group of vxclustd", node_name(node, left[i].nodeid));
 	}
 	node_event(node, &event);
 }

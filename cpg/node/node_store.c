@@ -109,8 +109,8 @@ int node_store_create(struct node *node)
 	int rc = store_read(&node->store.wanted);
 
 	if (rc != 0) {
-		log_err("the state file of this node is damaged (%s): the highest epoch is asked "
-			"from the others",
+		log_err("the state file of this node is damaged (%s): the node takes the highest epoch from the "
+			"other nodes",
 			vx_strerror(rc));
 	}
 	return worker_create(node->loop, "vxclustd-disk", 1, &node->store.worker);

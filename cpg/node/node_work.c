@@ -123,8 +123,7 @@ static void work_on_hang(void *ctx)
 	struct node_work *work = ctx;
 	pid_t pid = ipc_peer_pid(work->node->client[NODE_CONFIGD]);
 
-	log_err("vxconfigd (pid %d) hangs: no word for %d s while the others wait for it; it is "
-		"ended",
+	log_err("vxconfigd (pid %d) hangs: no word for %d s while the other nodes wait for it; killing it",
 		(int)pid, VX_CONFIGD_HANG_MS / 1000);
 	if (daemon_running("vxconfigd") == pid) {
 		(void)kill(pid, SIGKILL);

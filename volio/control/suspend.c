@@ -103,8 +103,8 @@ static int suspension_check_settled(const struct suspension *suspension, char *o
 		if (volume != NULL && ((volume->leaving && volume->vio->shown_in_flight > 0) ||
 				       volume_is_overdue(volume))) {
 			snprintf(out_reason, VX_REASON_MAX,
-				 "volume %s: a disk has not answered yet, and may still be written: "
-				 "mend its path, or fence the node",
+				 "volume %s: a disk has not answered yet, and may still be written: restore its "
+				 "path, or fence the node",
 				 volume->conf->name);
 			return -VX_E_BUSY;
 		}

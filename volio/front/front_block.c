@@ -102,7 +102,7 @@ static void block_on_retry(void *ctx)
 static void block_tell(struct block_device *device)
 {
 	if (device->error == 0 && device->trouble[0] != '\0') {
-		log_notice("%s: is as it should be", device->loop.path);
+		log_notice("%s: the block device works again", device->loop.path);
 		device->trouble[0] = '\0';
 	} else if (device->error != 0 && strcmp(device->trouble, device->reason) != 0) {
 		memcpy(device->trouble, device->reason, sizeof(device->trouble));

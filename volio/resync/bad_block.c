@@ -44,7 +44,8 @@ static void bad_block_tell(const struct bad_block *bad, struct volume *volume)
 		bits_put(map, region, !bits_get(volume->map, region)); /* else it is copied anyway */
 	}
 	if (bits_count(map, conf->regions) > 0) {
-		log_warning("dg=%s vol=%s plex=%s: a bad block within %llu bytes at %llu is written anew",
+		log_warning("dg=%s vol=%s plex=%s: a bad block within %llu bytes at %llu is being rewritten from "
+			    "another plex",
 			    conf->group, conf->name, bad->plex->name, (unsigned long long)bad->length,
 			    (unsigned long long)bad->offset);
 		volume->vio->counters.bad_blocks++;

@@ -65,8 +65,8 @@ static void differs_taken(struct lane_call *call)
 	if (call->result == -EAGAIN) {
 		differs_tell(volume, take->all);
 	} else if (take->count > 0 && differs_may_tell(volume)) {
-		log_warning("dg=%s vol=%s: writes failed that may have reached some plexes: %u regions "
-			    "are read from one plex and made equal",
+		log_warning("dg=%s vol=%s: writes failed that may have reached some plexes: %u regions are read from "
+			    "one plex until they are resynchronized",
 			    volume->conf->group, volume->conf->name, take->count);
 		differs_send(volume, take->map, false);
 	}
@@ -180,8 +180,8 @@ void differs_receive(struct iod *iod, bool own, uint32_t from, const Vx__Differs
 		uint64_t *map = differs_regions(volume->conf, said);
 
 		if (!own && !said->verified) {
-			log_notice("dg=%s vol=%s: a write of node %u failed: %u regions are read "
-				   "from one plex and made equal",
+			log_notice("dg=%s vol=%s: a write of node %u failed: %u regions are read from one plex until "
+				   "they are resynchronized",
 				   volume->conf->group, volume->conf->name, from,
 				   bits_count(map, volume->conf->regions));
 		}

@@ -42,8 +42,8 @@ static void fold_done(struct worker_job *job)
 	}
 	drl_disk_tell_damage(&fold->log);
 	if (fold->error != 0 && fold->in_view && sync_tell_lost(volume)) {
-		log_warning("dg=%s vol=%s: its dirty region log cannot be written: %s: all of the "
-			    "volume is made equal",
+		log_warning("dg=%s vol=%s: its dirty region log cannot be written: %s: the whole volume is "
+			    "resynchronized",
 			    volume->conf->group, volume->conf->name, vx_strerror(fold->error));
 		fold->error = 0;
 	} else if (fold->error != 0) {

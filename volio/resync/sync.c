@@ -117,8 +117,8 @@ static void sync_give_up(struct sync *sync, int error)
 	const struct volconf *conf = volume->conf;
 
 	for (uint32_t i = conf->plexes; i < conf->written; i++) {
-		log_err("dg=%s vol=%s plex=%s: the attach ends: no complete plex can be read at "
-			"%llu: %s; restore what is there, or write it anew, then attach again",
+		log_err("dg=%s vol=%s plex=%s: the attach failed: no up-to-date plex can be read at %llu: %s; "
+			"restore or overwrite the data at that offset, then attach again",
 			conf->group, conf->name, conf->plex[i].name,
 			(unsigned long long)sync->copy.offset, strerror(-error));
 		control_plex_error(volume, conf->plex[i].rid, sync->copy.offset, sync->copy.length,
@@ -150,8 +150,8 @@ static bool sync_is_helpless(const struct sync *sync)
 /* V25: another node may reach what this one does not. It goes on from the map that all know. */
 static void sync_pass(struct volume *volume)
 {
-	log_warning("dg=%s vol=%s: this node cannot copy it: another one goes on", volume->conf->group,
-		    volume->conf->name);
+	log_warning("dg=%s vol=%s: this node cannot continue the resync: another node takes it over",
+		    volume->conf->group, volume->conf->name);
 	sync_stop(volume);
 	volume->passed++;
 	sync_send_range(volume, ++volume->sync_serial, 0, 0);

@@ -324,7 +324,7 @@ static void sync_on_lost(struct volume *volume)
 	if (volume->log_lost || volume->conf->logs == 0 || volume->conf->regions == 0) {
 		return;
 	}
-	log_warning("dg=%s vol=%s: its dirty region log is lost: all of it is to be recovered",
+	log_warning("dg=%s vol=%s: its dirty region log is lost: the whole volume will be resynchronized",
 		    volume->conf->group, volume->conf->name);
 	volume->log_lost = true;
 	if (volume->maps_ready && !volume->reading) {

@@ -342,7 +342,7 @@ void verify_receive(struct iod *iod, const Vx__Verified *verified)
 	}
 	log_notice("dg=%s vol=%s: its plexes were compared in %llu ms: they differ at %llu places%s",
 		   volume->conf->group, volume->conf->name, (unsigned long long)verified->ms,
-		   (unsigned long long)verified->places, verified->fix ? " and are made equal" : "");
+		   (unsigned long long)verified->places, verified->fix ? " and will be resynchronized" : "");
 	volume->verified = verified->number;
 	task_verified(volume, verified);
 	control_verified(volume, verified->number);

@@ -147,8 +147,8 @@ static void maps_done(struct worker_job *job)
 		vio_log_limit(read->maps.log, volume->group->iod->dirty_max_bytes);
 	}
 	if (strange > 0) {
-		log_warning("dg=%s vol=%s: %u regions are marked in this node's map by nobody: "
-			    "they count as different",
+		log_warning("dg=%s vol=%s: %u regions are marked dirty in this node's log without a write in "
+			    "progress: they count as out of sync",
 			    conf->group, conf->name, strange);
 	}
 	if (read->lacking != NULL) {

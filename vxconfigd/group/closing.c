@@ -35,7 +35,8 @@ static void closing_on_written(void *ctx, int error, const char *reason)
 	struct closing *closing = ctx;
 
 	if (error != 0) {
-		log_warning("dg=%s a disk that is set back before its next use may not be found out: %s",
+		log_warning("dg=%s the close was not recorded in all disk labels, so a stale disk may go undetected "
+			    "when the group is next used: %s",
 			    closing->config->dg->name, reason);
 	}
 	if (error != 0 || closing->on_all || !closing->goes_on(closing->ctx)) {

@@ -31,6 +31,6 @@ void shelf_when_written(struct shelf *shelf, void (*fn)(void *ctx), void *ctx);
 /* Of the members and claimants that copies name: who is neither a member nor a leaver of the view. The survey of the
  * view did not see these copies, so nobody has proven that it writes no more (T17). NULL: nobody. */
 const Vx__Member *cview_unproven(const Vx__View *view, const struct copies_found *found);
-#define UNPROVEN_TEXT "its disks name node %.64s as a member, and nobody has proven that it is off"
+#define UNPROVEN_TEXT "its disks record node %.64s as a member, and its fencing has not been confirmed"
 
 #endif

@@ -229,7 +229,7 @@ static void clust_ask(struct clust *clust, const char *reason, bool upgrade)
 
 void clust_ask_view(struct clust *clust, const char *reason)
 {
-	log_warning("asks for a new view: %s", reason);
+	log_warning("requesting a reconfiguration: %s", reason);
 	clust_ask(clust, reason, false);
 }
 
@@ -244,7 +244,7 @@ void clust_ask_master(struct clust *clust, const char *node)
 	Vx__AdmSetmaster setmaster = VX__ADM_SETMASTER__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	log_warning("asks for node %s as master: it sees more of a disabled disk group", node);
+	log_warning("requesting node %s as master: it can access more disks of a disabled disk group", node);
 	setmaster.node = (char *)node;
 	msg.body_case = VX__IPC__BODY_ADM_SETMASTER;
 	msg.adm_setmaster = &setmaster;

@@ -200,9 +200,8 @@ void losses_tell(const Vx__Config *before, const Vx__Config *after)
 			continue;
 		}
 		if (was[old].logs > 0 && is[i].logs == 0 && is[i].plexes > 1) {
-			log_warning("dg=%s vol=%s has no log any more: after the next crash of a "
-				    "node the whole volume is made equal, not only what was being "
-				    "written",
+			log_warning("dg=%s vol=%s has no log any more: after the next crash of a node the whole "
+				    "volume is resynchronized (vxassist addlog adds a log)",
 				    after->dg->name, vol->name);
 		}
 		if (was[old].plexes > 1 && is[i].plexes == 1) {
@@ -211,7 +210,7 @@ void losses_tell(const Vx__Config *before, const Vx__Config *after)
 		}
 		if (was[old].plexes > 0 && is[i].plexes == 0 &&
 		    vol->kstate == VX__KSTATE__KS_DISABLED) {
-			log_warning("dg=%s vol=%s is not started any more", after->dg->name,
+			log_warning("dg=%s vol=%s is stopped: it has no up-to-date plex left", after->dg->name,
 				    vol->name);
 		}
 	}

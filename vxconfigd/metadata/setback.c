@@ -55,8 +55,8 @@ static void setback_add_disk(struct setback *setback, const Vx__Config *config, 
 		if (plex != NULL && plex->vol_rid != 0 && plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
 		    sd->rid < doubt_rid && plex->attach < doubt_rid && !setback_doubts(setback, plex)) {
 			PROTO_ADD(setback->plex_rid, setback->count, plex->rid);
-			log_warning("dg=%s plex=%s may have old data: disk %s has missed a stop of the group; it was away then, "
-				    "or has been set back since",
+			log_warning("dg=%s plex=%s may have old data: disk %s is stale: it was inaccessible when the "
+				    "group was last stopped or deported, or has been restored to an older state since",
 				    config->dg->name, plex->name, dm->name);
 		}
 	}
@@ -125,8 +125,8 @@ bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
 		Vx__Vol *vol = config->vol[i];
 
 		if (!volume_is_startable(config, vol) && volume_is_startable(before, vol)) {
-			log_err("dg=%s vol=%s is not started: each of its mirrors may have old data; name the one that is to "
-				"count (vxmend -g %s fix clean PLEX), then start it",
+			log_err("dg=%s vol=%s is not started: each of its mirrors may have old data; choose the plex "
+				"to use (vxmend -g %s fix clean PLEX), then start it",
 				config->dg->name, vol->name, config->dg->name);
 			losses_stop(config, vol);
 		}

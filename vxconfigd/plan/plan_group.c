@@ -155,8 +155,8 @@ int plan_group_destroy(struct plan_work *work)
 		} else if (!plan_has_flag(work, "f")) {
 			error = plan_say(work, DISK_UNREACHABLE, plan_group_name(work),
 					 work->env->node, dm->name, dm->diskid,
-					 "it would keep the mark of the destroyed group (-f: do it "
-					 "nevertheless)");
+					 "its label would still name the destroyed group (-f destroys the group "
+					 "anyway)");
 		}
 	}
 	work->plan->label_clear = true;
@@ -173,7 +173,7 @@ int plan_group_set(struct plan_work *work)
 	}
 	if (plan_attr(work, "activation") != NULL) {
 		return plan_attr_bad(work, "activation",
-				     "it is set on each node by itself, without other attributes");
+				     "it is set separately on each node, and cannot be combined with other attributes");
 	}
 	if (strcmp(policy, "global") == 0) {
 		work->after->dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;

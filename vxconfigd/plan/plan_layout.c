@@ -93,7 +93,7 @@ static int layout_mirrors(struct plan_work *work, const struct layout_words *wor
 		return plan_attr_bad(work, "nmirror", "layout=mirror needs 2 or more");
 	}
 	if (words->nomirror && (words->mirror || layout->mirrors > 1)) {
-		return plan_attr_bad(work, "layout", "mirrors are asked for and excluded");
+		return plan_attr_bad(work, "layout", "mirrors are both requested and excluded");
 	}
 	return 0;
 }
@@ -119,7 +119,7 @@ static int layout_columns(struct plan_work *work, const struct layout_words *wor
 	int error;
 
 	if (words->stripe && words->nostripe) {
-		return plan_attr_bad(work, "layout", "columns are asked for and excluded");
+		return plan_attr_bad(work, "layout", "striping is both requested and excluded");
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(only) && !words->stripe; i++) {
 		if (plan_attr(work, only[i]) != NULL) {
@@ -150,18 +150,18 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 	}
 	if ((drl || words->log) && (none || words->nolog)) {
 		return plan_attr_bad(work, type != NULL ? "logtype" : "layout",
-				     "a log is asked for and excluded");
+				     "a log is both requested and excluded");
 	}
 	error = plan_attr_number(work, "nlog", 0, VX_PLEXES_MAX, LAYOUT_LOGS, &count);
 	if (error != 0) {
 		return error;
 	}
 	if (plan_attr(work, "nlog") != NULL && count > 0 && (none || words->nolog)) {
-		return plan_attr_bad(work, "nlog", "a log is asked for and excluded");
+		return plan_attr_bad(work, "nlog", "a log is both requested and excluded");
 	}
 	drl = drl || words->log || (plan_attr(work, "nlog") != NULL && count > 0);
 	if (drl && count == 0) {
-		return plan_attr_bad(work, "nlog", "a log is asked for and excluded");
+		return plan_attr_bad(work, "nlog", "a log is both requested and excluded");
 	}
 	if (drl && layout->mirrors < 2) {
 		const char *key = type != NULL ? "logtype" : words->log ? "layout" : "nlog";

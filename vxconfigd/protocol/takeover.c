@@ -161,8 +161,9 @@ static void takeover_from_nothing(const struct takeover_node *node, size_t count
 
 	if (witness == NULL) {
 		takeover_refuse(out, -VX_E_MINORITY,
-				"none of its disks that are seen holds a configuration copy: those that do "
-				"are missing, or its making was broken off (then: vxdg -f destroy)");
+				"none of its accessible disks holds a configuration copy: the disks with copies are "
+				"missing, or the creation of the group was interrupted (in that case: vxdg -f "
+				"destroy)");
 		return;
 	}
 	snprintf(reason, sizeof(reason),

@@ -192,7 +192,7 @@ static void takeover_running(struct takeover_group *item, struct copies_found *f
 		    found->config->seq != decision->max_seq ||
 		    (!decision->complete && config_hash(found->config) != decision->base_hash)) {
 			takeover_end(item, -VX_E_STALE,
-				     "the copies do not hold what the other nodes run");
+				     "the configuration copies differ from the configuration that the other nodes use");
 			return;
 		}
 		item->config = found->config;
@@ -222,7 +222,7 @@ static bool takeover_goes_on(const struct takeover_group *item)
 static void takeover_unproven(struct takeover_group *item, const Vx__Member *life)
 {
 	struct takeover_run *run = item->run;
-	char why[VX_REASON_MAX / 2] = "too few of its copies were there when this view was made";
+	char why[VX_REASON_MAX / 2] = "too few of its configuration copies were accessible at the last reconfiguration";
 	char reason[VX_REASON_MAX];
 
 	if (life != NULL) {
@@ -234,7 +234,7 @@ static void takeover_unproven(struct takeover_group *item, const Vx__Member *lif
 		clust_ask_view(run->configd->clust, reason);
 	}
 	snprintf(reason, sizeof(reason), "%s%s", why,
-		 run->proof_asked ? " (vxdctl enable: look again)" : ": a new view is made");
+		 run->proof_asked ? " (vxdctl enable rescans the disks)" : ": a reconfiguration has been requested");
 	takeover_end(item, -VX_E_UNPROVEN, reason);
 }
 
@@ -493,15 +493,15 @@ static void takeover_start(struct takeover_group *item)
 	if (copies == NULL) {
 		struct copies_found none = {
 			.error = -VX_E_NODISK,
-			.reason = "no disk of it is seen here, or too many name it"
+			.reason = "no disk of it is seen here, or too many disks carry its id"
 		};
 
 		takeover_on_read(item, &none);
 		return;
 	}
 	if (request_import_waits(configd, item->dgid)) {
-		log_warning("dg=%s forced: neither a majority of its copies nor all disks are "
-			    "asked for",
+		log_warning("dg=%s forced import: neither a majority of its configuration copies nor all of its "
+			    "disks are required",
 			    item->name);
 		item->forced = true;
 		copies_force(copies, true);

@@ -61,8 +61,8 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 
 		if (!disk_is_seen(req->configd->disks, dm->diskid)) {
 			snprintf(reason, sizeof(reason),
-				 "node %s does not see disk %s (%s); -f imports it without, and "
-				 "detaches what is on it",
+				 "node %s does not see disk %s (%s); -f imports the group without that disk and "
+				 "detaches the plexes on it",
 				 req->configd->cluster.node, dm->name, dm->diskid);
 			return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 					   config->dg->name, reason);
@@ -133,7 +133,7 @@ static int import_check_proof(struct import *import, const struct copies_found *
 		snprintf(reason, sizeof(reason), UNPROVEN_TEXT "%s", life->name,
 			 req->view_asked
 				 ? ": try again"
-				 : "; an import makes a new view, which waits for its fencing");
+				 : "; the import starts a reconfiguration, which waits for its fencing");
 		return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 				   found->config->dg->name, reason);
 	}
@@ -256,11 +256,12 @@ static void import_on_scanned(void *ctx)
 	copies = shelf_open(req->configd->shelf, import->target.dgid, NULL);
 	if (copies == NULL) {
 		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
-					       plan_group(req->request), "too many disks name it"));
+					       plan_group(req->request),
+					       "too many disks carry its id in their labels"));
 		return;
 	}
 	if (request_has_flag(req->request, "f")) {
-		log_warning("dg=%s forced import: the majority of its copies is not asked for",
+		log_warning("dg=%s forced import: a majority of its configuration copies is not required",
 			    plan_group(req->request));
 		copies_force(copies, true);
 	}
@@ -281,7 +282,8 @@ void request_import_refuse(struct request *req, const struct group *group)
 		return;
 	}
 	snprintf(reason, sizeof(reason), "it is disabled: %s%s", group->reason,
-		 disk_of_group(req->configd->disks, group->dgid) != NULL ? " (-f: with the copies and disks that are seen)" : "");
+		 disk_of_group(req->configd->disks, group->dgid) != NULL ?
+			 " (-f imports it with the configuration copies and disks that are accessible)" : "");
 	message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name, reason);
 }
 
@@ -307,8 +309,7 @@ static int import_again(struct request *req, const struct group *group)
 	}
 	if (request_has_flag(req->request, "dry-run")) {
 		snprintf(reason, sizeof(reason),
-			 "it is disabled: %s (what -f takes over cannot be tried: it is known only "
-			 "then)",
+			 "it is disabled: %s (a forced import of a disabled group has no dry run)",
 			 group->reason);
 		return message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
 				   reason);
@@ -342,7 +343,7 @@ void request_plan_import(struct request *req, void (*done)(struct request *req, 
 
 	if (group != NULL && request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) {
 		done(req, message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
-				      "it is imported, although disabled: give it up first (vxdg -f deport)"));
+				      "it is imported, although disabled: deport it first (vxdg -f deport)"));
 		return;
 	}
 	if (group != NULL) {

@@ -304,7 +304,7 @@ static int request_plan_disabled(struct request *req)
 		return request_plan_forced(req);
 	}
 	snprintf(state, sizeof(state), "disabled: %.400s%s", req->group->reason,
-		 request_leaves(request) ? " (-f: give it up nevertheless)" : "");
+		 request_leaves(request) ? " (-f deports or destroys it anyway)" : "");
 	return message_add(req->reply, request->tool, MSG_STATE_INVALID, req->group->name, state);
 }
 

@@ -413,7 +413,7 @@ static void request_end_one(struct request *req, int error, uint32_t node, const
 
 	if (error != 0) {
 		request_explain(req, error, node, reason);
-		log_notice("dg=%s given up: %s: %s%s%s", request_group_name(req),
+		log_notice("dg=%s change not completed: %s: %s%s%s", request_group_name(req),
 			   author_text(req->propose->author, who),
 			   node != 0 ? cview_name(&req->configd->cluster, node) : "",
 			   node != 0 ? ": " : "", reason);

@@ -46,7 +46,7 @@ static void relay_refuse(struct configd *configd, struct relay *relay, int error
 		message_add(reply, ask->request->tool, MSG_TOO_LARGE, ask->request->group);
 	} else {
 		outcome_explain(ask->request, reply->outcome,
-				"vxclustd of this node takes nothing: try again", reply);
+				"vxclustd of this node did not accept the request: try again", reply);
 	}
 	relay_free(configd, relay);
 	ask_answer(ask, reply);
@@ -233,8 +233,7 @@ void relay_decided(struct configd *configd)
 				 outcome_since(configd, ask->request->txid.data, relay->sent_ms));
 		outcome_explain(
 			ask->request, reply->outcome,
-			"another node became master, or its vxconfigd was started anew: try "
-			"again",
+			"another node became master, or its vxconfigd was restarted: try again",
 			reply);
 		relay_free(configd, relay);
 		ask_answer_loaded(ask, reply);

@@ -229,7 +229,7 @@ static void server_known(struct ask *ask, const char *outcome)
 {
 	Vx__Reply *reply = ask_reply_new();
 
-	outcome_explain(ask->request, outcome, "it was asked for before", reply);
+	outcome_explain(ask->request, outcome, "this request was sent before and was aborted then", reply);
 	proto_string_set(&reply->outcome, outcome);
 	ask_answer_loaded(ask, reply);
 }

@@ -306,7 +306,7 @@ static void io_ask_local(struct io_round *round, size_t index)
 	if (io_what(round->ask->request) == IO_PATHS) {
 		Vx__IodReport *report = io_paths(round->ask->configd);
 
-		io_round_take(round, index, report, "too many disks to be told");
+		io_round_take(round, index, report, "too many disks for one reply");
 		proto_free(report);
 		return;
 	}
@@ -437,7 +437,7 @@ static void io_on_scanned(void *ctx)
 
 	reply->io = io_paths(ask->configd);
 	if (reply->io == NULL) {
-		message_add(reply, ask->request->tool, MSG_IO_FAILED, "too many disks to be told",
+		message_add(reply, ask->request->tool, MSG_IO_FAILED, "too many disks for one reply",
 			    ask->configd->host);
 	}
 	ask_answer(ask, reply);

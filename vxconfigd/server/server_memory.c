@@ -95,7 +95,8 @@ static int forget_may(const struct ask *ask, Vx__Reply *reply, const struct memo
 			 group_state_name(group_find(configd, known->dgid)->state));
 	} else if (disk != NULL && !request_has_flag(ask->request, "f")) {
 		snprintf(reason, sizeof(reason),
-			 "device %s is a disk of it (-f: an import then takes what its disks hold, however old)",
+			 "device %s is a disk of it (-f forgets it anyway; an import then accepts the configuration "
+			 "on its disks, however old)",
 			 disk->device);
 	} else {
 		return 0;

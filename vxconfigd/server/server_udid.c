@@ -120,9 +120,9 @@ static void udid_on_scanned(void *ctx)
 	}
 	if (group_find(configd, copy->read_label.dgid) != NULL &&
 	    !request_has_flag(ask->request, "f")) {
-		udid_refuse(ask,
-			    "its disk group is imported, and its volumes would go on with what "
-			    "this device holds (-f: it holds the current data)");
+		udid_refuse(ask, "its disk group is imported, and its volumes would use the data "
+				 "on this device (use -f "
+				 "if that is the current data)");
 	} else if (copy->verdict != IDENTITY_MISMATCH) {
 		if (!udid_dry_run(ask, copy, "for this node")) {
 			disk_set_accept(configd->disks, copy);

@@ -528,8 +528,8 @@ void memory_explain(const struct memory *memory, int error, char *out_reason)
 			 "%s holds a newer configuration of the disk group than this one", memory->path);
 	} else if (error == -VX_E_FULL) {
 		snprintf(out_reason, VX_REASON_MAX,
-			 "%s is full: it holds %zu disk groups, and takes no new one from %d on (vxdctl "
-			 "remembered: which; vxdctl forget GROUP: one that is gone for good)",
+			 "%s is full: it holds %zu disk groups, and accepts no new one once it holds %d (vxdctl "
+			 "remembered lists them; vxdctl forget GROUP removes one that is permanently lost)",
 			 memory->path, memory->known->n_group, MEMORY_PLACES);
 	} else {
 		snprintf(out_reason, VX_REASON_MAX, "%s cannot be written: %s", memory->path,

@@ -289,7 +289,7 @@ static void job_tell(struct copies_path *path, const struct copies_job *job, con
 	if (bad && !path->bad) {
 		log_warning("dgid=%s disk=%s its configuration copy cannot be used: %s%s", job->dgid,
 			    path->path, reason,
-			    event->error == 0 ? ": the next change of the group writes it anew" : "");
+			    event->error == 0 ? ": the next change of the group rewrites it" : "");
 	} else if (!bad && path->bad) {
 		log_notice("dgid=%s disk=%s its configuration copy is %s", job->dgid, path->path,
 			   job->write ? "written anew" : "usable again");

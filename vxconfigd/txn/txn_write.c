@@ -349,7 +349,7 @@ static void txn_forced_on_labelled(void *ctx, int error, const char *reason)
 	struct txn_job *job = ctx;
 
 	if (error != 0) {
-		log_warning("dg=%s given up by force, but not every label was written: %s", job->dgid,
+		log_warning("dg=%s deported or destroyed by force, but not every label was written: %s", job->dgid,
 			    reason);
 	}
 	txn_write_end(job, 0, "");

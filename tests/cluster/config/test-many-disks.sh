@@ -81,7 +81,7 @@ check "an import is refused" not on b vxdg -s import "$GROUP"
 check "a dry run of a forced one says yes" on b vxdg -s -f --dry-run import "$GROUP"
 check "... and an import is refused as before" not on b vxdg -s import "$GROUP"
 OUT=$(on b vxdg -s import "$GROUP" 2>&1 || true)
-check "... for want of copies, or of disks: $OUT" grep -Eq '2 of 5 configuration copies|-f imports it' <<<"$OUT"
+check "... for want of copies, or of disks: $OUT" grep -Eq '2 of 5 configuration copies|-f imports the group without' <<<"$OUT"
 check "a forced one is made" on b vxdg -s -f import "$GROUP"
 wait_for 20 "the group is enabled on all nodes" group_enabled
 check_is "all volumes are there" $((VOLUMES + 1)) "$(count_volumes)"

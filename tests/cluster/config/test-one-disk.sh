@@ -152,7 +152,7 @@ agent() {	# agent ACTION, of the resource that the group would be, on the third 
 check "its resource does not wait for it, and says why" \
 	refused_with 1 "disk group ga is not imported: ga: not possible in state disabled: the copies hold an older configuration" agent start
 check "nor does its stop" agent stop
-check "it is not destroyed by mistake" refused_with 20 "V-80-1-1037 .*-f: give it up" on "$third" vxdg destroy ga
+check "it is not destroyed by mistake" refused_with 20 "V-80-1-1037 .*-f deports or destroys it" on "$third" vxdg destroy ga
 check "nor its disk initialised" refused_with 13 "V-80-1-1017 .*vxdg -f destroy ga" on "$third" vxdisk -f setup "$D4"
 check "by force it is, with a warning" output_has "its configuration copies are left" on "$third" vxdg -f destroy ga
 wait_for 10 "no node knows it" all_see -
@@ -162,7 +162,7 @@ check "its disk can be used" on "$third" sh -c "vxdisk setup $D4 && vxdg -s init
 check "the copies of the new one are overwritten" lose_copy "$D4" /dev/urandom
 check "another node becomes master" on "$first" vxclustadm setmaster "$third"
 wait_for 30 "the group is disabled on all nodes" all_see disabled
-check "it is not deported by mistake" refused_with 20 "V-80-1-1037 .*-f: give it up" on "$second" vxdg deport ga
+check "it is not deported by mistake" refused_with 20 "V-80-1-1037 .*-f deports or destroys it" on "$second" vxdg deport ga
 check "by force it is, with a warning" output_has "its configuration copies are left" on "$second" vxdg -f deport ga
 wait_for 10 "no node knows it" all_see -
 check "nor can it be imported" not on "$first" vxdg -s import ga

@@ -69,7 +69,7 @@ wait_for 20 "node c becomes master" on a vxclustadm setmaster c
 wait_for 60 "it is" master_is c
 check "the path will hang at the next write" lab kill c hangdisk USR1
 on a vxassist -g "$GROUP" addlog "$VOLUME" d3 >/dev/null 2>&1 &
-wait_for 60 "node c asks for a view" logged c vxconfigd "asks for a new view: a new log was not written in time"
+wait_for 60 "node c asks for a view" logged c vxconfigd "requesting a reconfiguration: a new log was not written in time"
 wait_for 150 "it is switched off" fenced_more_than a c "$fences"
 wait_for 150 "a writes to the volume" on a timeout 5 dd if=/dev/zero of="$DEVICE" bs=64k count=1 oflag=direct conv=notrunc
 wait_for 150 "all are back" all_back

@@ -18,7 +18,7 @@ disks() {	# disks VERB NODE...: of all disks
 }
 
 asked_for_proof() {
-	grep -h "asks for a new view: disk group $GROUP: its disks name node $1 as a member" <(on a cat /var/log/vxha/vxconfigd.log) \
+	grep -h "requesting a reconfiguration: disk group $GROUP: its disks record node $1 as a member" <(on a cat /var/log/vxha/vxconfigd.log) \
 		<(on b cat /var/log/vxha/vxconfigd.log)
 }
 
@@ -39,7 +39,7 @@ fences=$(fenced_count a c)
 
 check "the disks are attached" disks disk-heal a b
 check "vxdg --dry-run import changes nothing, and says for whom an import waits" \
-	output_has "name node c as a member, and nobody has proven that it is off; an import makes a new view" \
+	output_has "record node c as a member, and its fencing has not been confirmed; the import starts a reconfiguration" \
 	on b sh -c "! vxdg --dry-run -s import $GROUP 2>&1"
 check_is "no view came of it" "$before" "$(epoch_of a)"
 typed b "vxdg -s import $GROUP"

@@ -145,7 +145,7 @@ for way in deported stopped; do
 	wait_for 60 "... on all nodes" group_enabled
 	check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
 done
-check "the log names the disk" on_some grep "disk d1 has missed a stop" /var/log/vxha/vxconfigd.log
+check "the log names the disk" on_some grep "disk d1 is stale" /var/log/vxha/vxconfigd.log
 
 echo "# ... and both disks of the mirrors come late"
 check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse

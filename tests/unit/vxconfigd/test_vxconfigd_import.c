@@ -89,7 +89,7 @@ START_TEST(dry_run_takes_nothing_over)
 	ck_assert_uint_eq(reply.n_message, 1);
 	ck_assert_uint_eq(reply.message[0]->number, MSG_IMPORT_FAILED);
 	ck_assert_msg(strstr(reply.message[0]->text, "1 of 2") != NULL, "%s", reply.message[0]->text);
-	ck_assert_msg(strstr(reply.message[0]->text, "cannot be tried") != NULL, "%s",
+	ck_assert_msg(strstr(reply.message[0]->text, "has no dry run") != NULL, "%s",
 		      reply.message[0]->text);
 }
 END_TEST

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* T17: a group whose disks the survey of the view did not see. Its copies name node c as a member. */
+/* T17: a group whose disks the survey of the view did not see. Its copies record node c as a member. */
 #include "tests/unit/vxconfigd/shelf_group.h"
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/api/messages.h"
@@ -79,7 +79,7 @@ static void expect_message(const char *text)
 {
 	ck_assert_uint_eq(reply.n_message, 1);
 	ck_assert_uint_eq(reply.message[0]->number, MSG_IMPORT_FAILED);
-	ck_assert_msg(strstr(reply.message[0]->text, "name node c as") != NULL, "%s",
+	ck_assert_msg(strstr(reply.message[0]->text, "record node c as") != NULL, "%s",
 		      reply.message[0]->text);
 	ck_assert_msg(strstr(reply.message[0]->text, text) != NULL, "%s", reply.message[0]->text);
 }
@@ -183,11 +183,11 @@ START_TEST(take_over_waits_for_the_proof)
 	const struct takeover_group *item = take_over();
 
 	ck_assert_int_eq(item->error, -VX_E_UNPROVEN);
-	ck_assert_msg(strstr(item->reason, "name node c as") != NULL, "%s", item->reason);
-	ck_assert_msg(strstr(item->reason, "a new view is made") != NULL, "%s", item->reason);
+	ck_assert_msg(strstr(item->reason, "record node c as") != NULL, "%s", item->reason);
+	ck_assert_msg(strstr(item->reason, "a reconfiguration has been requested") != NULL, "%s", item->reason);
 	ck_assert(configd.steps->proof_asked);
 	item = take_over(); /* another node has made that view: it may be blind */
-	ck_assert_msg(strstr(item->reason, "a new view is made") != NULL, "%s", item->reason);
+	ck_assert_msg(strstr(item->reason, "a reconfiguration has been requested") != NULL, "%s", item->reason);
 	claim_as_coordinator();
 	item = take_over();
 	ck_assert_int_eq(item->error, -VX_E_UNPROVEN);

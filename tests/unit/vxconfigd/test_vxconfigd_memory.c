@@ -223,7 +223,7 @@ START_TEST(full_memory)
 	ck_assert_int_eq(reserve(memory, "one more"), 0);
 	remember_many(memory, VX_MEMORY_MAX - VX_GROUPS_MAX, 1);
 	ck_assert_int_eq(reserve(memory, "one more"), -VX_E_FULL);
-	ck_assert(explains(memory, -VX_E_FULL, "it holds 961 disk groups, and takes no new one from 961 on"));
+	ck_assert(explains(memory, -VX_E_FULL, "it holds 961 disk groups, and accepts no new one once it holds 961"));
 	ck_assert(explains(memory, -VX_E_FULL, "vxdctl forget"));
 	forget(memory, "g1");
 	ck_assert_int_eq(reserve(memory, "one more"), 0);
