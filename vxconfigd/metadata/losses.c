@@ -210,8 +210,7 @@ void losses_tell(const Vx__Config *before, const Vx__Config *after)
 		}
 		if (was[old].plexes > 0 && is[i].plexes == 0 &&
 		    vol->kstate == VX__KSTATE__KS_DISABLED) {
-			log_warning("dg=%s vol=%s is stopped: it has no up-to-date plex left", after->dg->name,
-				    vol->name);
+			log_warning("dg=%s vol=%s is stopped", after->dg->name, vol->name);
 		}
 	}
 	free(was);

@@ -178,7 +178,7 @@ for n in $NODES; do
 	check "every acknowledged write is there, seen from $n" stamps_good "$n"
 done
 check "the volume on d6 is not started" eval '! here $SINGLE'
-check "... and the log says why" on "$(master_node)" grep -q 'vol=single is stopped: it has no up-to-date plex left' /var/log/vxha/vxconfigd.log
+check "... and the log says why" on "$(master_node)" grep -q 'vol=single is stopped' /var/log/vxha/vxconfigd.log
 check "a change is made" on b vxvol -g "$GROUP" set comment=on vol1
 check "starting it is refused" not on b vxvol -g "$GROUP" start single
 OUT=$(on b vxvol -g "$GROUP" start single 2>&1 || true)
