@@ -8,6 +8,8 @@
 # With LAB_REUSE the lab of an earlier step serves this one, and what it made is used.
 # shellcheck source=tests/story/story.sh
 . "$(dirname "${BASH_SOURCE[0]}")/story.sh"
+# shellcheck source=tests/story/helpers.sh
+. "$STORY_DIR/helpers.sh"
 
 # Without Pacemaker, whose fencing is then nobody's.
 daemons_start() {

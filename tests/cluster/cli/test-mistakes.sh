@@ -477,10 +477,6 @@ tool_refuses() {
 	on b bash -c "$(declare -f words state_here mistaken all_mistaken); all_mistaken $GROUP" <"$WORK/$1"
 }
 
-b_is_slave() {
-	[ "$(role_of b)" = SLAVE ]
-}
-
 everywhere() {
 	local n
 	for n in $NODES; do
@@ -492,7 +488,7 @@ lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "d4 is set up" on a vxdisk setup d4
 [ "$(role_of b)" = SLAVE ] || check "a becomes master" on a vxclustadm setmaster a
-wait_for 20 "b is a slave" b_is_slave
+wait_for 20 "b is a slave" role_is b SLAVE
 before=$(everywhere)
 for tool in vxassist vxdctl vxdg vxdisk vxinfo vxplex vxprint vxrecover vxstat vxtask vxvol; do
 	"table_$tool" >"$WORK/$tool"

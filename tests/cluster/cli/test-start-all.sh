@@ -18,20 +18,9 @@ states() {	# states WORD...: the kernel states of vol1, vol2, vol3, as every nod
 	done
 }
 
-started() {	# the resource runs on all nodes; while it is degraded crm_mon says "Monitoring"
-	local status
-	status=$(on a crm_mon -1 --exclude=all --include=resources)
-	echo "$status"
-	[ "$(grep -c 'Started: \[ a b c \]' <<<"$status")" = 2 ]
-}
-
-failures() {	# what did not end well: "RESOURCE OPERATION on NODE returned ..."
-	on a crm_mon -1 --exclude=all --include=failures
-}
-
 degraded() {	# on every node, which says why
 	local node said
-	said=$(failures)
+	said=$(failed_operations a)
 	echo "$said"
 	for node in $NODES; do
 		grep -E "$RESOURCE .*on $node .*OCF_DEGRADED.*volume vol1 is not started: .*refused by node $blind: does not see disk d2 " \
@@ -77,7 +66,7 @@ done
 
 check "the disk is back" lab disk-heal "$blind" d2
 check "vol1 is started" on "$other" vxvol -g "$GROUP" startall
-wait_for 60 "nothing is degraded any more" started
+wait_for 60 "nothing is degraded any more" resources_started a
 check "a volume that is stopped on purpose" on "$other" vxvol -g "$GROUP" stop vol1
 check "is no trouble" on "$other" sh -c "OCF_ROOT=/usr/lib/ocf OCF_RESKEY_diskgroup=$GROUP OCF_RESKEY_CRM_meta_interval=5000 \
 	OCF_RESKEY_CRM_meta_timeout=30000 /usr/lib/ocf/resource.d/vxha/vxdg monitor"
@@ -87,5 +76,5 @@ check "is no trouble" on "$other" sh -c "OCF_ROOT=/usr/lib/ocf OCF_RESKEY_diskgr
 check "the resource is disabled" on a pcs resource disable "$RESOURCE" --wait=60
 check "volumes that are to be started are named" on a pcs resource update "$RESOURCE" volumes="vol1 vol2"
 check "the resource is enabled: some are started already" on a pcs resource enable "$RESOURCE"
-wait_for 60 "it runs on all nodes" started
+wait_for 60 "it runs on all nodes" resources_started a
 check "both are started" states ENABLED ENABLED ENABLED

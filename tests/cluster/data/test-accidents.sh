@@ -214,7 +214,7 @@ repaired() {	# power, cables, hung and dead daemons
 
 # What was detached is attached, what was half made is whole.
 all_attached() {
-	on "$(master_node)" vxrecover -g "$GROUP" && volume_synced && ! on a vxprint -g "$GROUP" -ht | grep -E '^pl .* (DETACHED|DISABLED|TEMPRMSD|STALE) '
+	vxrecover_attaches_all "$(master_node)"
 }
 
 accidents_of_round() {

@@ -19,13 +19,6 @@ VOLUME=block$$
 DEVICE=/dev/vx/dsk/$GROUP/$VOLUME BLOCK=/dev/vx/blk/$GROUP/$VOLUME
 MOUNT=/mnt
 
-on_all() {	# on_all COMMAND...
-	local n
-	for n in $NODES; do
-		on "$n" "$@" || return 1
-	done
-}
-
 size_is() {	# size_is BYTES: on each node
 	local n
 	for n in $NODES; do

@@ -72,16 +72,8 @@ fail_in_parts() {
 	check "$victim says why" on "$victim" grep -q "vol=$VOLUME: writes failed that may have reached some plexes" /var/log/vxha/vxiod.log
 }
 
-state_is() {	# state_is NODE KSTATE STATE
-	on "$1" vxprint -g "$GROUP" -ht "$VOLUME" | tee /dev/stderr | grep -Eq "^v +$VOLUME +[a-z]+ +$2 +$3 "
-}
-
 recovering() {	# on NODE a recovery of the volume is under way
 	on "$1" vxtask --json list | json_is '[.tasks[] | select(.volume == "'"$VOLUME"'" and .type == "RECOV" and .done < .total)] | length > 0'
-}
-
-pause_ms() {	# between two windows of a resync, on a and b
-	on a "$IODCTL" set resync_slow_ms "$1" && on b "$IODCTL" set resync_slow_ms "$1"
 }
 
 lab_start 3 --pacemaker --disks 5 --size 128
@@ -101,17 +93,17 @@ fail_in_parts
 volume bare
 check "a volume without a log is made" on a vxassist -g "$GROUP" make bare 40m layout=mirror nmirror=2 d1 d2 d3 d4
 wait_for 60 "its mirrors are made equal" volume_synced
-check "resyncs are slow" pause_ms 3000
+check "resyncs are slow" set_resync_delay 3000 a b
 check "node c loses power" lab crash c
 wait_for 90 "all of it is to be recovered" recovering a
 check "it is stopped in the middle of that" on a vxvol -g "$GROUP" stop bare
-check "it is not CLEAN" state_is a DISABLED NEEDSYNC
-check "resyncs are fast" pause_ms 0
+check "it is not CLEAN" volume_state_is a DISABLED NEEDSYNC
+check "resyncs are fast" set_resync_delay 0 a b
 check "it is started" on b vxvol -g "$GROUP" start bare
 wait_for 60 "its mirrors are made equal" volume_synced
 check "... byte by byte, on the disks" plexes_equal
 check "it is stopped" on a vxvol -g "$GROUP" stop bare
-wait_for 10 "now it is CLEAN" state_is b DISABLED CLEAN
+wait_for 10 "now it is CLEAN" volume_state_is b DISABLED CLEAN
 for node in a b; do
 	check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'
 done

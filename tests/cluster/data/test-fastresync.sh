@@ -38,44 +38,18 @@ bands_acked() {
 	done
 }
 
-nodes_on() {
-	local n
-	for n in $NODES; do
-		! is_member "$n" || echo "$n"
-	done
-}
-
-plex_is() {	# plex_is KSTATE STATE: vol1-02, on every node that is on
-	local n
-	for n in $(nodes_on); do
-		on "$n" vxprint -g "$GROUP" -ht | tr -s ' ' | grep -Eq "^pl vol1-02 [^ ]+ $1 $2 " || return 1
-	done
-}
-
 plex_keeps() {	# plex_keeps [false]: only what changed will be copied
-	on "$(nodes_on | tail -n 1)" vxprint -g "$GROUP" --json vol1-02 | tee /dev/stderr |
+	on "$(member_nodes | tail -n 1)" vxprint -g "$GROUP" --json vol1-02 | tee /dev/stderr |
 		json_is '[.. | objects | select(.name? == "vol1-02") | .fastresync] == [$keeps]' --argjson keeps "${1:-true}"
-}
-
-slow() {	# slow MS: between two windows of a resync, on every node
-	local n
-	for n in $(nodes_on); do
-		on "$n" "$IODCTL" set resync_slow_ms "$1" || return 1
-	done
 }
 
 # Regions of each copy that began since all power was lost, and where; after the loss of a node it is a resync, too.
 copies() {
 	local n
-	for n in $(nodes_on); do
+	for n in $(member_nodes); do
 		on "$n" cat /var/log/syslog |
 			sed -n "s/^\(.*\) vxiod.*vol=vol1: .* of \([0-9]*\) of [0-9]* regions begins\$/\1 \2 $n/p"
 	done | sort
-}
-
-attaching() {	# some of it is copied, some is not
-	on "$(nodes_on | head -n 1)" vxtask --json list | tee /dev/stderr |
-		json_is '[.tasks[] | select(.plex == "vol1-02" and .type == "ATCOPY" and .done > 0 and .done < .total)] | length > 0'
 }
 
 copies_were_of() {	# copies_were_of MOST
@@ -84,13 +58,9 @@ copies_were_of() {	# copies_were_of MOST
 
 # The last attach, as vxtask tells it, was of so many regions.
 copied() {	# copied LEAST MOST
-	on "$(nodes_on | head -n 1)" vxtask --all --json list | tee /dev/stderr |
+	on "$(first_member)" vxtask --all --json list | tee /dev/stderr |
 		json_is '[.tasks[] | select(.plex == "vol1-02" and .state == "done")] | max_by(.started_ms) |
 			.regions >= $least and .regions <= $most and .regions <= .all_regions' --argjson least "$1" --argjson most "$2"
-}
-
-all_well() {
-	stamps_good "$(master_node)" && plexes_equal
 }
 
 c_is_back() {	# Pacemaker may fence it once more, for what it was before
@@ -99,12 +69,12 @@ c_is_back() {	# Pacemaker may fence it once more, for what it was before
 }
 
 # The plex is whole again: as many regions were copied as were written.
-whole_again() {	# whole_again LEAST MOST
-	wait_for 60 "it is a mirror again" plex_is ENABLED ACTIVE
+attach_ends_copying() {	# attach_ends_copying LEAST MOST
+	wait_for 60 "it is a mirror again" plex_state_is vol1-02 ENABLED ACTIVE
 	check "between $1 and $2 regions were copied" copied "$1" "$2"
-	writers_stop $(nodes_on)
+	writers_stop $(member_nodes)
 	wait_for 60 "nothing is left to be copied" volume_synced
-	check "no acknowledged write is missing, both plexes are equal" all_well
+	check "no acknowledged write is missing, both plexes are equal" data_is_intact
 }
 
 lab_start 3 --pacemaker --disks 4 --size 512
@@ -136,14 +106,14 @@ band_start b
 wait_for 30 "all write" bands_acked
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
 # five bands since, and what was marked when it was detached: three more at most
-whole_again 80 $((8 * BAND))
+attach_ends_copying 80 $((8 * BAND))
 
 echo "# its disk fails; all nodes die; who copies dies; it is detached in the middle"
 bands_forget
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 check "the path of node b to the disk fails" lab disk-fail b d2
-wait_for 30 "the plex is detached" plex_is DETACHED IOFAIL
+wait_for 30 "the plex is detached" plex_state_is vol1-02 DETACHED IOFAIL
 check "it will get only what changes" plex_keeps
 wait_for 15 "all writers make progress" bands_acked
 for node in $NODES; do
@@ -152,27 +122,27 @@ done
 wait_writers a b c
 check "the disk is well again" lab disk-heal b d2
 story_all_back
-check "the plex is still detached" plex_is DETACHED IOFAIL
+check "the plex is still detached" plex_state_is vol1-02 DETACHED IOFAIL
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
-check "resyncs are slow" slow 2000
+check "resyncs are slow" set_resync_delay 2000
 check "vxrecover attaches it" on c vxrecover -g "$GROUP" -o fmr "$VOLUME"
-wait_for 30 "some of it is copied" attaching
+wait_for 30 "some of it is copied" attach_is_partway vol1-02
 check "it is detached in the middle" on a vxplex -g "$GROUP" det vol1-02
 check "... and knows what it lacks" plex_keeps
 check "vxrecover attaches it again" on b vxrecover -g "$GROUP" "$VOLUME"
-wait_for 30 "some of it is copied" attaching
+wait_for 30 "some of it is copied" attach_is_partway vol1-02
 victim=$(copies | tail -n 1 | awk '{ print $NF }')
 lab autoboot off
 check "node $victim, which copies, loses power" lab crash "$victim"
 wait_writers "$victim"
 wait_for 60 "the others go on" view_without "$victim"
-check "resyncs are quick" slow 0
-wait_for 60 "it is a mirror again" plex_is ENABLED ACTIVE
+check "resyncs are quick" set_resync_delay 0
+wait_for 60 "it is a mirror again" plex_state_is vol1-02 ENABLED ACTIVE
 check "no copy was of more than what was written" copies_were_of $((8 * BAND))
 writers_stop $(others_of "$victim")
 wait_for 60 "nothing is left to be copied" volume_synced
-check "no acknowledged write is missing, both plexes are equal" all_well
+check "no acknowledged write is missing, both plexes are equal" data_is_intact
 story_all_back
 
 echo "# all power is lost in the middle of writes; its disk is not there at the start"
@@ -185,7 +155,7 @@ for node in $NODES; do
 done
 wait_writers a b c
 story_all_back
-check "the plex is detached" plex_is DETACHED IOFAIL
+check "the plex is detached" plex_state_is vol1-02 DETACHED IOFAIL
 check "it will get only what changes" plex_keeps
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
@@ -194,7 +164,7 @@ for node in $NODES; do
 	check "... and looks" on "$node" vxdctl enable
 done
 check "vxrecover attaches it" on b vxrecover -g "$GROUP" -o fmr "$VOLUME"
-whole_again $((5 * BAND)) $((6 * BAND))
+attach_ends_copying $((5 * BAND)) $((6 * BAND))
 
 echo "# one log goes, another one comes; the volume is stopped, started, and grows"
 bands_forget
@@ -212,7 +182,7 @@ wait_for 30 "the device is there" device_there
 check "it grows by 40 regions" on a vxassist -g "$GROUP" growby "$VOLUME" 10m
 check "the plex knows what it lacks" plex_keeps
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
-whole_again $((2 * BAND + 40)) $((3 * BAND + 41))
+attach_ends_copying $((2 * BAND + 40)) $((3 * BAND + 41))
 
 echo "# without a log all of it is copied"
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02
@@ -220,7 +190,7 @@ check "the log goes" on c vxassist -g "$GROUP" remove log "$VOLUME" nlog=0
 check "the plex lacks all" plex_keeps false
 check "another log comes" on c vxassist -g "$GROUP" addlog "$VOLUME"
 check "the plex is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
-whole_again 840 840
+attach_ends_copying 840 840
 check "the configuration is the same everywhere" same_config
 for node in $NODES; do
 	check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'

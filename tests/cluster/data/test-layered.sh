@@ -14,7 +14,7 @@ active_mirrors() {	# active_mirrors "2/2 2/2": of each column
 	[ "$(on a vxprint -g "$GROUP" -ht "$VOLUME" | tee /dev/stderr | awk '$1 == "sv" { print $8 }' | xargs)" = "$1" ]
 }
 
-whole_again() {
+vxrecover_restores_columns() {
 	on a vxrecover -g "$GROUP" "$VOLUME" && active_mirrors "2/2 2/2" && volume_synced
 }
 
@@ -38,7 +38,7 @@ check "the first mirror of one column fails, and the second of the other" lab_ev
 wait_for 60 "each column has one left" active_mirrors "1/2 1/2"
 wait_for 15 "the writers go on" writers_grow $NODES
 check "the disks come back" lab_everywhere disk-heal d1 d4
-wait_for 90 "vxrecover makes it whole" whole_again
+wait_for 90 "vxrecover makes it whole" vxrecover_restores_columns
 check "it grows" on c vxassist -g "$GROUP" growby "$VOLUME" 30m
 check "it shrinks" on b vxassist -g "$GROUP" -f shrinkby "$VOLUME" 10m
 victim=$(slave_nodes | tail -n 1)

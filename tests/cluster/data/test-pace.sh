@@ -10,13 +10,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-nodes_on() {
-	local n
-	for n in $NODES; do
-		! is_member "$n" || echo "$n"
-	done
-}
-
 task_is() {	# task_is NODE JQ: of the one resync of the volume, as NODE shows it
 	on "$1" vxtask --json list | tee /dev/stderr |
 		json_is "[.tasks[] | select(.volume == \"$VOLUME\")] | length == 1 and (.[0] | $2)"
@@ -28,7 +21,7 @@ number() {
 
 all_show() {	# all_show NUMBER
 	local n
-	for n in $(nodes_on); do
+	for n in $(member_nodes); do
 		[ "$(number "$n")" = "$1" ] || return 1
 	done
 }
@@ -37,36 +30,8 @@ no_task() {
 	[ -z "$(on "$1" vxtask -q list "$VOLUME" | tee /dev/stderr)" ]
 }
 
-plex_is() {	# plex_is PLEX KSTATE STATE
-	on "$(nodes_on | head -n 1)" vxprint -g "$GROUP" -ht | tr -s ' ' | tee /dev/stderr | grep -Eq "^pl $1 [^ ]+ $2 $3 "
-}
-
-volume_is() {	# volume_is STATE
-	on "$(nodes_on | head -n 1)" vxprint -g "$GROUP" -ht "$VOLUME" | tee /dev/stderr | grep -Eq "^v +$VOLUME +[a-z]+ +ENABLED +$1 "
-}
-
-# Who began the last resync copies.
-owner() {
-	local n
-	for n in $(nodes_on); do
-		echo "$(on "$n" grep -h "vxiod.*vol=$VOLUME: .* regions begins$" /var/log/syslog | tail -n 1) $n"
-	done | sort | tail -n 1 | awk '{ print $NF }'
-}
-
 other_than() {	# other_than NODE: one that is on
-	nodes_on | grep -vx "$1" | head -n 1
-}
-
-wrote_all_the_time() {	# plexes_equal needs quiet; the writers are stopped for it
-	writers_stop $(nodes_on)
-	stamps_good "$(master_node)" && plexes_equal
-}
-
-slow_all() {	# slow_all MS: a recovery cannot be told before it begins
-	local n
-	for n in $(nodes_on); do
-		on "$n" "$IODCTL" set resync_slow_ms "$1" || return 1
-	done
+	member_nodes | grep -vx "$1" | head -n 1
 }
 
 lab_start 3 --pacemaker --disks 4 --size 512
@@ -80,7 +45,7 @@ check "... and attached, slowly" on c vxplex -g "$GROUP" -o slow=300,iosize=1m a
 wait_for 30 "it is copied, and how quickly" task_is a '.type == "ATCOPY" and .done > 0 and .bytes_per_s > 0 and .left_ms > 0 and .slow_ms == 300'
 id=$(number a)
 check "all nodes know it as task $id" all_show "$id"
-node=$(owner) other=$(other_than "$(owner)")
+node=$(resync_owner) other=$(other_than "$(resync_owner)")
 check "$other pauses what $node copies" on "$other" vxtask pause "$id"
 wait_for 10 "it is paused" task_is "$node" '.state == "paused"'
 check "it would be quick now" on b vxtask set slow=0 "$id"
@@ -94,11 +59,11 @@ wait_for 30 "their writers make progress" writers_grow $(others_of "$node")
 check "the next one knows that it is paused" task_is "$other" '.state == "paused" and .done < .total'
 check "it has its number" [ "$(number "$other")" = "$id" ]
 check "it goes on" on "$other" vxtask resume "$id"
-wait_for 60 "the plex is whole" plex_is vol1-02 ENABLED ACTIVE
+wait_for 60 "the plex is whole" plex_state_is vol1-02 ENABLED ACTIVE
 wait_for 30 "... and all in sync" volume_synced
 check "task $id has ended" not on "$other" vxtask pause "$id"
 story_all_back
-check "no acknowledged write is missing, both plexes are equal" wrote_all_the_time
+check "no acknowledged write is missing, both plexes are equal" data_is_intact_after_writers
 
 # ---- attaches that are given up ----
 writers_start
@@ -109,32 +74,32 @@ check "... and attached, slowly" on c vxplex -g "$GROUP" -o slow=1000 att "$VOLU
 check "a mirror more" on a vxassist -g "$GROUP" mirror "$VOLUME" d4
 wait_for 30 "they are copied" task_is b '.type == "ATCOPY" and .done > 0 and .done < .total'
 check "what would be given up" on b vxtask --dry-run abort "$VOLUME"
-check "... is not" plex_is vol1-02 ENABLED STALE
+check "... is not" plex_state_is vol1-02 ENABLED STALE
 check "they are given up" on b vxtask abort "$VOLUME"
-check "the old plex is detached" plex_is vol1-02 DETACHED STALE
+check "the old plex is detached" plex_state_is vol1-02 DETACHED STALE
 check "the new one is gone" not on a vxprint -g "$GROUP" vol1-05
 wait_for 10 "no task is left" no_task a
 check "it is shown as aborted" output_has 'ATCOPY/A' on c vxtask -a list "$VOLUME"
 wait_for 30 "the writers make progress" writers_grow a b c
 check "it is attached again, not slowly" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
-wait_for 60 "it is whole" plex_is vol1-02 ENABLED ACTIVE
+wait_for 60 "it is whole" plex_state_is vol1-02 ENABLED ACTIVE
 
 # ---- a recovery that is given up ----
-check "resyncs are slow" slow_all 2000
+check "resyncs are slow" set_resync_delay 2000
 lab autoboot off
 check "node c loses power" lab crash c
 wait_writers c
 wait_for 90 "its writes are being recovered" task_is a '.type == "RECOV" and .done < .total'
 check "it is given up" on b vxtask abort "$VOLUME"
-check "the mirrors are not known to be equal" volume_is NEEDSYNC
-check "resyncs are quick" slow_all 0
+check "the mirrors are not known to be equal" volume_state_is "$(first_member)" ENABLED NEEDSYNC
+check "resyncs are quick" set_resync_delay 0
 wait_for 30 "the writers make progress" writers_grow a b
 story_all_back
-check "nobody began it anew" volume_is NEEDSYNC
+check "nobody began it anew" volume_state_is "$(first_member)" ENABLED NEEDSYNC
 check "... nor shows it" no_task a
 check "vxrecover does" on c vxrecover -g "$GROUP" "$VOLUME"
 wait_for 60 "all is in sync" volume_synced
-check "no acknowledged write is missing, the plexes are equal" wrote_all_the_time
+check "no acknowledged write is missing, the plexes are equal" data_is_intact_after_writers
 check "the configuration is the same everywhere" same_config
 for node in $NODES; do
 	check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'

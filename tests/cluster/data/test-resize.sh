@@ -18,17 +18,6 @@ size_is() {	# size_is VOLUME BYTES: on every node, of the file and for NBD clien
 	done
 }
 
-slow() {	# slow MS: between two windows of a resync, on every node
-	local n
-	for n in $NODES; do
-		on "$n" "$IODCTL" set resync_slow_ms "$1" || return 1
-	done
-}
-
-resyncing() {	# a resync has begun, and is not at its end
-	on "$1" vxtask --json list | json_is '[.tasks[] | select(.type == "RECOV" and .done > 0 and .done < .total)] | length > 0'
-}
-
 only_new_space() {	# the last resync was of less than what the volume has
 	on "$1" vxtask --all --json list | tee /dev/stderr |
 		json_is '[.tasks[] | select(.volume == "vol1" and .state == "done")] | max_by(.started_ms) | .regions > 0 and .regions < .all_regions'
@@ -59,10 +48,10 @@ check "who wrote behind that has got an error" not wait "$behind"
 wait_for 15 "the others make progress" writers_grow a b c
 
 # ---- again, onto other disks; a node is lost meanwhile ----
-check "resyncs are slow" slow 300
+check "resyncs are slow" set_resync_delay 300 $NODES
 check "it grows onto disks that are named" on c vxassist -g "$GROUP" growto "$VOLUME" 500m d4 d5
 wait_for 5 "it is longer for everybody" size_is "$VOLUME" $((500 * 1048576))
-wait_for 30 "the new space is being copied" resyncing a
+wait_for 30 "the new space is being copied" resync_is_partway a
 victim=$(slave_nodes | tail -n 1)
 lab autoboot off
 check "node $victim loses power" lab crash "$victim"

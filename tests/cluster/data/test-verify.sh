@@ -45,15 +45,8 @@ comparing() {	# on NODE: it is under way
 		json_is '[.tasks[] | select(.type == "VERIFY" and .done > 0 and .done < .total)] | length == 1'
 }
 
-comparer() {	# who began it last
-	local n
-	for n in $NODES; do
-		! is_member "$n" || echo "$(on "$n" grep -h "vxiod.*vol=$VOLUME: its . plexes are compared$" /var/log/syslog | tail -n 1) $n"
-	done | sort | tail -n 1 | awk '{ print $NF }'
-}
-
-all_well() {
-	stamps_good "$(master_node)" && plexes_equal
+comparer() {	# the node that began the last comparison
+	last_member_to_log "vxiod.*vol=$VOLUME: its . plexes are compared$"
 }
 
 lab_start 3 --pacemaker --disks 4 --size 512
@@ -97,7 +90,7 @@ check "... the right one" found '[.differences[] | .offset] == [408000]'
 story_all_back
 writers_stop $NODES
 check "they are made equal" verify c 0 -o fix
-check "no acknowledged write is missing, the plexes are equal" all_well
+check "no acknowledged write is missing, the plexes are equal" data_is_intact
 check "the configuration is the same everywhere" same_config
 for node in $NODES; do
 	check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'

@@ -18,11 +18,6 @@ agent_says() {	# agent_says TEXT: of the monitor that reads, on each node
 	done
 }
 
-only_watched() {
-	operations
-	! operations | grep -v '^monitor '
-}
-
 change_waits_for_disks() {	# change_waits_for_disks NODE: who types one is told so, and does not wait
 	local status=0
 	OUT=$(change "$1" "nobody is there" 2>&1) || status=$?
@@ -71,7 +66,7 @@ check "the disks are back" lab_everywhere disk-heal d1 d2 d3
 wait_for 40 "the group is enabled by itself" group_enabled
 wait_for 40 "its resource is well on all nodes" agent_says "returned 0 "
 check "it runs on all nodes" runs_everywhere
-check "nothing was stopped or started" only_watched
+check "nothing was stopped or started" only_monitors_ran
 check_is "nobody was fenced" "$fenced" "$(fenced_sum)"
 check "the volume was open all the time" on b sh -c "ls -l /proc/\$(cat /tmp/opener)/fd | grep -F $DEVICE"
 check "a change is made" change c "as before"
@@ -86,7 +81,7 @@ check "a volume of one plex, on d3" on a vxassist -g "$GROUP" make single 10m d3
 check "all nodes read it" agent_says "returned 0 "
 check "d3 fails on all nodes" lab_everywhere disk-fail d3
 check "its volume cannot be read, which is no failure of a node" agent_says "returned 190 .*has unreadable volumes .*: single"
-check "nothing was stopped or started" only_watched
+check "nothing was stopped or started" only_monitors_ran
 check_is "nobody was fenced" "$fenced" "$(fenced_sum)"
 wait_for 30 "the log that vol1 has there is detached, unused as it is (V58)" \
 	output_has "^pl $VOLUME-03 .*DETACHED" on a vxprint -g "$GROUP" -ht

@@ -9,14 +9,10 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-pattern_of() {	# pattern_of NODE
-	on "$1" sh -ec 'dd if=/dev/vx/dsk/mixed/single bs=64k count=16 iflag=direct 2>/dev/null | md5sum'
-}
-
 same_for_all() {	# the pattern is read by every node
 	local n
 	for n in $NODES; do
-		test "$(pattern_of "$n")" = "$pattern" || return 1
+		test "$(checksum_of "$n" /dev/vx/dsk/mixed/single 1)" = "$pattern" || return 1
 	done
 }
 
@@ -32,7 +28,7 @@ check "a volume of one plex" on a vxassist -g mixed make single 10m d2
 check "a mirror" on b vxassist -g mixed make safe 20m layout=mirror logtype=drl d1 d3 d4
 wait_for 30 "their devices are there" eval '(for n in $NODES; do on $n test -f /dev/vx/dsk/mixed/single -a -f /dev/vx/dsk/mixed/safe || exit 1; done)'
 check "something is written" write_to a single
-pattern=$(pattern_of a)
+pattern=$(checksum_of a /dev/vx/dsk/mixed/single 1)
 
 victim=$(slave_nodes | tail -n 1)
 check "d2 fails everywhere" lab_everywhere disk-fail d2

@@ -7,13 +7,9 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-plex_detached() {
-	on "$1" vxprint -g "$GROUP" -ht | grep -Eq '^pl vol1-02 +vol1 +DETACHED'
-}
-
 back_and_well() {
 	story_boot_all
-	all_members && group_enabled && device_there
+	all_nodes_serve
 }
 
 write_some() {
@@ -25,8 +21,8 @@ story_need volume
 [ "$(master_node)" = a ] || check "node a becomes master" on a vxclustadm setmaster a # b refuses as a slave
 check "the path of node b to the disk of the second plex fails" lab disk-fail b d2
 check "a write on b succeeds all the same" write_some b 0
-wait_for 20 "the plex is detached on every node" plex_detached a
-check "... also in the words of b" plex_detached b
+wait_for 20 "the plex is detached on every node" plex_is_detached vol1-02 a
+check "... also in the words of b" plex_is_detached vol1-02 b
 check "vxdisk list of b shows a device in error" output_has '^d2 +none +- +- +error$' on b vxdisk list
 check "... and the disk of the group that is missing" output_has '^- +- +d2 +data +failed was:d2$' on b vxdisk list
 check "... with the others of the group" output_has '^- +- +d2 +data +failed was:d2$' on b vxdisk -g "$GROUP" list
@@ -45,7 +41,7 @@ check "the path of the master fails" lab disk-fail "$master" d2
 check "it has seen that" output_has '^d2 +none +- +- +error$' on "$master" vxdisk list
 check "the path is whole again" lab disk-heal "$master" d2
 check "vxrecover looks at the disk again" on a vxrecover -g "$GROUP"
-wait_for 30 "the plex is attached" not plex_detached a
+wait_for 30 "the plex is attached" not plex_is_detached vol1-02 a
 check "it is detached" on a vxplex -g "$GROUP" det vol1-02
 for node in c b a; do
 	check "node $node loses power" lab crash "$node"

@@ -18,41 +18,12 @@ plex_on() {	# the plex of vol1 with a subdisk on this disk
 	on a vxprint -g "$GROUP" -ht | awk -v d="$1" '$1 == "sd" && $4 == d { print $3 }'
 }
 
-detached() {	# detached PLEX: on every node
-	local n
-	for n in $NODES; do
-		on "$n" vxprint -g "$GROUP" -ht | grep -Eq "^pl $1 +vol1 +DETACHED" || return 1
-	done
-}
-
 resync_was_whole() {	# resync_was_whole NODE MS: the last one since then
 	resync_since "$@" | tee /dev/stderr | json_is '.regions > 0 and .regions == .all_regions'
 }
 
-slow() {	# slow NODE...: a pause between two windows of a resync
-	local n
-	for n in "$@"; do
-		on "$n" "$IODCTL" set resync_slow_ms 300 || return 1
-	done
-}
-
-resyncing() {	# resyncing NODE: a resync has begun, and is not at its end
-	on "$1" vxtask --json list | json_is '[.tasks[] | select(.type == "RECOV" and .done > 0 and .done < .total)] | length > 0'
-}
-
-pattern_of() {	# pattern_of NODE DEVICE
-	on "$1" sh -c "dd if=$2 bs=64k count=16 iflag=direct 2>/dev/null | md5sum"
-}
-
 pattern_write() {
 	on "$1" dd if=/dev/urandom of="$2" bs=64k count=16 oflag=direct conv=notrunc
-}
-
-here() {	# here FILE: on every node
-	local n
-	for n in $NODES; do
-		on "$n" test -f "$1" || return 1
-	done
 }
 
 late() {	# late FUNCTION ARGUMENT...: about l1 of late
@@ -81,14 +52,14 @@ check "a mirrored volume in the small group" on a vxassist -g pair make p1 10m l
 check "a volume that leaves place for a log on d12" on a vxassist -g late make fill 180m d12
 check "a mirrored volume in the group with one copy, with a log" on a vxassist -g late make l1 100m layout=mirror nmirror=2 nlog=1 d12 d13 d14
 wait_for 30 "the device is there on all nodes" device_there
-wait_for 30 "... and the others'" eval 'here $SINGLE && here $PAIR && here $LATE'
+wait_for 30 "... and the others'" eval 'on_all test -f $SINGLE && on_all test -f $PAIR && on_all test -f $LATE'
 wait_for 60 "the mirrors are in sync" eval 'volume_synced && late volume_synced'
 check "... and one that nobody uses" on a vxassist -g late make l2 20m layout=mirror,nolog nmirror=2 d13 d14
 check "... gets a log" on a vxassist -g late addlog l2 d15
 check "its log is on d15" output_has '^sd .* d15 .* LOG ' on a vxprint -g late -ht l2
 check "the log of l1 is on d12" output_has '^sd .* d12 .* LOG ' on a vxprint -g late -ht l1
 check "something is written" eval 'pattern_write a $SINGLE && pattern_write b $PAIR'
-single=$(pattern_of c $SINGLE) pair=$(pattern_of c $PAIR)
+single=$(checksum_of c $SINGLE 1) pair=$(checksum_of c $PAIR 1)
 for d in d1 d2 d3 d4; do
 	check "$d has a plex" test -n "$(plex_on $d)"
 done
@@ -98,10 +69,10 @@ echo "# the logs"
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 check "d3 fails on all nodes" lab_everywhere disk-fail d3
-wait_for 30 "its log is detached everywhere" detached "$log1"
+wait_for 30 "its log is detached everywhere" plex_is_detached "$log1"
 wait_for 15 "all writers make progress" writers_grow a b c
 check "d4, with the last log, fails on all nodes" lab_everywhere disk-fail d4
-wait_for 30 "the last log is detached everywhere" detached "$log2"
+wait_for 30 "the last log is detached everywhere" plex_is_detached "$log2"
 wait_for 15 "all writers make progress" writers_grow a b c
 for n in $NODES; do
 	check "node $n says what that means" on "$n" grep -E 'vol=vol1 .*no log .*whole' /var/log/vxha/vxconfigd.log
@@ -135,13 +106,13 @@ echo "# a node, and a mirror while it is made equal"
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 # shellcheck disable=SC2046
-check "resyncs of the others are slow" slow $(others_of "$victim")
+check "resyncs of the others are slow" set_resync_delay 300 $(others_of "$victim")
 check "node $victim loses power" lab crash "$victim"
 wait_writers "$victim"
-wait_for 60 "the mirrors are being made equal" resyncing "$survivor"
+wait_for 60 "the mirrors are being made equal" resync_is_partway "$survivor"
 check "d2 fails on all nodes" lab_everywhere disk-fail d2
 wait_for 150 "node $victim is back" all_back
-wait_for 30 "the plex is detached everywhere" detached "$mirror2"
+wait_for 30 "the plex is detached everywhere" plex_is_detached "$mirror2"
 for n in $(others_of "$victim"); do
 	check "node $n says which, and what attaches it again" on "$n" \
 		grep -E "vol=vol1 plex=$mirror2 is detached: its disk \(d2\) .*vxrecover -g data vol1" /var/log/vxha/vxconfigd.log
@@ -177,7 +148,7 @@ wait_for 180 "all nodes are members again, with the group and the device" all_ba
 for n in $NODES; do
 	check "every acknowledged write is there, seen from $n" stamps_good "$n"
 done
-check "the volume on d6 is not started" eval '! here $SINGLE'
+check "the volume on d6 is not started" eval '! on_all test -f $SINGLE'
 check "... and the log says why" on "$(master_node)" grep -q 'vol=single is stopped' /var/log/vxha/vxconfigd.log
 check "a change is made" on b vxvol -g "$GROUP" set comment=on vol1
 check "starting it is refused" not on b vxvol -g "$GROUP" start single
@@ -186,12 +157,12 @@ check "... with the disk's name: $OUT" grep -q 'disk d6' <<<"$OUT"
 lab_everywhere disk-heal d6
 check "the disks are looked at again" eval 'for n in $NODES; do on $n vxdctl enable || exit 1; done'
 check "the volume is started" on b vxvol -g "$GROUP" start single
-wait_for 20 "its device is there" here $SINGLE
-check_is "... with its content" "$single" "$(pattern_of a $SINGLE)"
+wait_for 20 "its device is there" on_all test -f $SINGLE
+check_is "... with its content" "$single" "$(checksum_of a $SINGLE 1)"
 
 echo "# a mirror that was in use is there later than its group: what was being written is made equal then (V28)"
 wait_for 20 "its group is enabled" late group_enabled
-check "it is not started" eval '! here $LATE'
+check "it is not started" eval '! on_all test -f $LATE'
 lab_everywhere disk-heal d13 d14 d15
 check "the disks are looked at again" eval 'for n in $NODES; do on $n vxdctl enable || exit 1; done'
 began=$(now_ms)
@@ -207,16 +178,16 @@ check "a forced one is made" on c vxdg -s -f import pair
 wait_for 20 "the small group is enabled" eval 'GROUP=pair group_enabled'
 check "the disk that was not there at boot is named" output_has 'vol=p1 plex=.* is detached: its disk \(d11\)' \
 	on "$(master_node)" cat /var/log/vxha/vxconfigd.log
-wait_for 20 "... with its device" here $PAIR
-check_is "... and its content" "$pair" "$(pattern_of a $PAIR)"
+wait_for 20 "... with its device" on_all test -f $PAIR
+check_is "... and its content" "$pair" "$(checksum_of a $PAIR 1)"
 check "it can be changed" on a vxassist -g pair make p2 5m
 check "it is deported" on a vxdg deport pair
 check "an import is refused" not on b vxdg -s import pair
 OUT=$(on b vxdg -s import pair 2>&1 || true)
 check "... and names the disk: $OUT" grep -q 'does not see disk d11 .*-f' <<<"$OUT"
 check "a forced one is made" on b vxdg -s -f import pair
-wait_for 20 "the device is there" here $PAIR
-check_is "... with its content" "$pair" "$(pattern_of c $PAIR)"
+wait_for 20 "the device is there" on_all test -f $PAIR
+check_is "... with its content" "$pair" "$(checksum_of c $PAIR 1)"
 check "the configuration is the same everywhere" same_config
 for n in $NODES; do
 	check "no daemon of $n met an impossible state" on "$n" sh -c '! ls /var/lib/vxha/*.blackbox'

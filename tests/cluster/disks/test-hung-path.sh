@@ -11,10 +11,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-logged() {	# logged NODE DAEMON TEXT
-	on "$1" grep -q "$3" "/var/log/vxha/$2.log"
-}
-
 runs_after() {	# runs_after EPOCH NODE...: they run a later view
 	local before=$1 n
 	shift
@@ -23,17 +19,13 @@ runs_after() {	# runs_after EPOCH NODE...: they run a later view
 	done
 }
 
-master_is() {
-	[ "$(role_of "$1")" = MASTER ]
-}
-
 lab_start 3 --pacemaker --disks 4 --size 512
 check "node c has a path to d3 that can hang" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d3
 story_need group
 typed a "vxassist -g $GROUP make $VOLUME 100m layout=mirror nmirror=2 logtype=drl d1 d2"
 wait_for 20 "the device is there on all nodes" device_there
-master_is a || wait_for 20 "node a becomes master" on b vxclustadm setmaster a
-wait_for 60 "it is" master_is a
+role_is a MASTER || wait_for 20 "node a becomes master" on b vxclustadm setmaster a
+wait_for 60 "it is" role_is a MASTER
 
 echo "# a read hangs on a slave; then another node dies and comes back"
 fences=$(fenced_count a c)
@@ -52,11 +44,11 @@ wait_for 30 "all copies are well" not output_has "does not answer" on c vxdg lis
 
 echo "# a write hangs on the master; then another node dies"
 check "node c becomes master" on a vxclustadm setmaster c
-wait_for 60 "it is" master_is c
+wait_for 60 "it is" role_is c MASTER
 check "the path hangs" lab pause c hangdisk
 check "a change is stored on the other disks" change a "three of four"
 check "node b loses its power" lab crash b
-wait_for 60 "node c cannot go on" logged c vxclustd "vxconfigd makes no progress"
+wait_for 60 "node c cannot go on" daemon_logged c vxclustd "vxconfigd makes no progress"
 wait_for 150 "it is switched off" fenced_more_than a c "$fences"
 wait_for 150 "all are back" all_back
 wait_for 30 "changes work" change c "all are back"
@@ -66,10 +58,10 @@ echo "# the write of a new log hangs on the master, while the volume is suspende
 fences=$(fenced_count a c)
 check "node c has a path to d3 that can hang" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d3
 wait_for 20 "node c becomes master" on a vxclustadm setmaster c
-wait_for 60 "it is" master_is c
+wait_for 60 "it is" role_is c MASTER
 check "the path will hang at the next write" lab kill c hangdisk USR1
 on a vxassist -g "$GROUP" addlog "$VOLUME" d3 >/dev/null 2>&1 &
-wait_for 60 "node c asks for a view" logged c vxconfigd "requesting a reconfiguration: a new log was not written in time"
+wait_for 60 "node c asks for a view" daemon_logged c vxconfigd "requesting a reconfiguration: a new log was not written in time"
 wait_for 150 "it is switched off" fenced_more_than a c "$fences"
 wait_for 150 "a writes to the volume" on a timeout 5 dd if=/dev/zero of="$DEVICE" bs=64k count=1 oflag=direct conv=notrunc
 wait_for 150 "all are back" all_back

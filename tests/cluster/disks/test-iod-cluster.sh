@@ -14,10 +14,6 @@ put() { # put NODE WORD: into the first block of the volume
 	on "$1" timeout 100 sh -c "yes $2 | dd of=$DEVICE bs=4k count=1 iflag=fullblock oflag=direct conv=notrunc,fsync"
 }
 
-logged() { # logged NODE DAEMON REGEX
-	on "$1" grep -E "$3" "/var/log/vxha/$2.log"
-}
-
 is_claimed() {
 	not on "$1" python3 -c 'import os; os.open("/dev/vxdisk/d1", os.O_RDONLY | os.O_EXCL)'
 }
@@ -45,8 +41,8 @@ story_need volume
 echo "# a reservation conflict (V62)"
 check "d2 refuses the writes of b" lab kill b hangdisk USR2
 check "a write on b fails" not put b refused
-check "vxiod names the conflict" logged b vxiod "reservation conflict on /dev/.* of volume $GROUP/$VOLUME"
-wait_for 20 "b has aborted" logged a vxclustd "node=b left: "
+check "vxiod names the conflict" daemon_logged b vxiod "reservation conflict on /dev/.* of volume $GROUP/$VOLUME"
+wait_for 20 "b has aborted" daemon_logged a vxclustd "node=b left: "
 check "d2 takes them again" lab kill b hangdisk USR2
 check "a writes on" put a one
 check "no plex is detached" not output_has DETACHED on a vxprint -g "$GROUP" -ht
@@ -70,6 +66,6 @@ wait_for 10 "a write waits there" on b sh -c 'grep "^State:.*stopped" /proc/$(pg
 check "vxiod is killed" lab kill b vxiod
 wait_for 10 "the I/O of a stops" output_has "step 1 " on a tail -n 2 /var/log/vxha/vxiod.log
 check "a write on a ends well" put a new
-check "... but not before b was fenced" logged a vxclustd "node=b left: lost"
+check "... but not before b was fenced" daemon_logged a vxclustd "node=b left: lost"
 wait_for 30 "the mirrors are in sync" volume_synced
 check "... and equal" plexes_equal

@@ -29,10 +29,6 @@ same_everywhere() {	# same_everywhere MIB
 	[ "$(wc -l <<<"$all")" = 1 ]
 }
 
-detached() {	# detached PLEX
-	on a vxprint -g "$GROUP" -ht | grep -Eq "^pl $1 +$VOLUME +DETACHED"
-}
-
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "the policy is local" on b vxdg -g "$GROUP" set diskdetpolicy=local
@@ -60,7 +56,7 @@ for node in $NODES; do
 	check "the path of $node to d2 fails" lab disk-fail "$node" d2
 done
 check "a write of a succeeds" write_at a 60
-wait_for 20 "the plex is detached" detached "$VOLUME-02"
+wait_for 20 "the plex is detached" plex_is_detached "$VOLUME-02" a
 check "writes of b and c succeed" eval 'write_at b 70 && write_at c 80'
 for node in $NODES; do
 	lab disk-heal "$node" d2
@@ -73,14 +69,14 @@ log=$(on a vxprint -g "$GROUP" -ht | awk '$1 == "sd" && $4 == "d3" { print $3 }'
 check "the path of c to d3 fails" lab disk-fail c d3
 check "a write of c fails" not write_at c 90
 check "a write of a succeeds" write_at a 95
-check "the log is in use" not detached "$log"
+check "the log is in use" not plex_is_detached "$log" a
 check "the path is whole again" lab disk-heal c d3
 wait_for 20 "c writes again" write_at c 90
 for node in $NODES; do
 	check "the path of $node to d3 fails" lab disk-fail "$node" d3
 done
 check "a write of c elsewhere succeeds" write_at c 150
-wait_for 20 "the log is detached for all" detached "$log"
+wait_for 20 "the log is detached for all" plex_is_detached "$log" a
 for node in $NODES; do
 	check "the path of $node is whole again" lab disk-heal "$node" d3
 done
@@ -96,13 +92,13 @@ check "a write of c fails" not write_at c 100
 wait_for 10 "its vxconfigd says why" on c grep 'reaches neither its log nor its data: writes of this node fail, the log stays' \
 	/var/log/vxha/vxconfigd.log
 check "a write of a succeeds" write_at a 110
-check "the log is in use" not detached "$log"
+check "the log is in use" not plex_is_detached "$log" a
 check "no plex is detached" all_plexes_active
 for disk in d1 d2 d3; do
 	check "the path of c to $disk is whole again" lab disk-heal c "$disk"
 done
 wait_for 20 "c writes again, with its log" write_at c 100
-check "the log is in use" not detached "$log"
+check "the log is in use" not plex_is_detached "$log" a
 wait_for 60 "no resync is running" volume_synced
 check "both plexes are equal on the disks" plexes_equal
 at=$(now_ms)

@@ -36,7 +36,7 @@ detached() {
 	on a vxprint -g "$GROUP" -ht | grep -c '^pl .*DETACHED' || true
 }
 
-whole_again() {
+vxrecover_restores_writes() {
 	on a vxrecover -g "$GROUP" && [ "$(writes b) $(detached)" = "works 0" ] && volume_synced
 }
 
@@ -53,6 +53,6 @@ for row in "${ROWS[@]}"; do
 	check_is "... is as the table says" "$(xargs <<<"$wanted")" \
 		"$(writes b) $(transfer b if="$DEVICE" of=/dev/null iflag=direct) $(writes a) $(detached)"
 	check "all is plugged in" cables disk-heal "$nodes" "$disks"
-	wait_for 90 "the volume is whole again" whole_again
+	wait_for 90 "the volume is whole again" vxrecover_restores_writes
 	check "both plexes are equal on the disks" plexes_equal
 done

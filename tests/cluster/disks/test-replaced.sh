@@ -12,10 +12,6 @@
 . "$TEST_DIR/../story/check.sh"
 NODES="a b"
 
-checksum() {
-	on "$1" sh -c "dd if=$DEVICE bs=1M count=2 iflag=direct status=none | md5sum"
-}
-
 stop() {
 	on "$1" sh -c 'vxclustadm stopnode && vxclustadm daemons --stop'
 }
@@ -60,7 +56,7 @@ check "b has not heard of the promotion" set_back_b
 wait_for 20 "a imports the group" on a sh -c 'vxdg -q list | grep -q "^data.*enabled" || vxdg -s import data'
 NODES=a wait_for 20 "a has the device" device_there
 check "a writes" on a dd if=/dev/urandom of="$DEVICE" bs=1M count=2 iflag=fullblock oflag=direct conv=notrunc,fsync status=none
-current=$(checksum a)
+current=$(checksum_of a "$DEVICE" 2)
 check "the daemons of b start" daemons_start b
 check "b stays out" fails_with 'cannot find disk on slave node.*disk m1' b vxclustadm startnode
 check "... and marks the replaced disk" output_has '^d4 .*clone_disk' on b vxdisk list
@@ -68,4 +64,4 @@ check "b gets the replica" lab disk-heal b d1
 check "the daemons of b stop" on b vxclustadm daemons --stop
 check "b joins" start b
 wait_for 20 "both have the device" device_there
-check_is "b reads what a wrote" "$current" "$(checksum b)"
+check_is "b reads what a wrote" "$current" "$(checksum_of b "$DEVICE" 2)"

@@ -55,8 +55,8 @@ make_one() {
 	on a vxassist -g "$GROUP" make "$1" 4m layout=mirror nmirror=2 logtype=drl init=active d1 d2
 }
 
-plex_is() {	# plex_is NUMBER "KSTATE STATE" VOLUME
-	on b vxprint -g "$GROUP" -ht "$3" | tr -s ' ' | tee /dev/stderr | grep -q "^pl $3-$1 $3 $2 "
+mirror_state_is() {	# mirror_state_is NUMBER "KSTATE STATE" VOLUME
+	has_record b "pl $3-$1 $3 $2 "
 }
 
 copy_has_moved() {	# the master has looked
@@ -90,20 +90,20 @@ check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
 check "... and d1" lab disk-fail "$master" d1
 check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved
-check "the idle mirror stays" stays 3 plex_is 01 "ENABLED ACTIVE" idle
+check "the idle mirror stays" stays 3 mirror_state_is 01 "ENABLED ACTIVE" idle
 
 check "a disk that is in no group" on "$master" sh -c "vxdisk setup d6 && $TREE/build/tests/hangdisk /dev/vxdisk/d6"
 check "... hangs on the master" lab pause "$master" hangdisk
 check "all lose d1" lab_everywhere disk-fail d1
 check "one volume is read on a slave" on "$slave" dd if="${DEVICE%/*}/read" of=/dev/null bs=64k iflag=direct
 check "one is written" on a sh -c "printf N | dd of=${DEVICE%/*}/written conv=notrunc,fsync"
-wait_for 30 "all plexes on it have failed" each plex_is 01 "DETACHED IOFAIL"
+wait_for 30 "all plexes on it have failed" each mirror_state_is 01 "DETACHED IOFAIL"
 check "the other one answers again" lab cont "$master" hangdisk
 check "node $slave reaches the disk" lab disk-heal "$slave" d1
 check "... and sets all of it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
 check "all reach all" lab_everywhere disk-heal d1 d4
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
-wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
 check "no old data is left" each is_new
 
 echo "# most copies of the configuration go with it"
@@ -119,9 +119,9 @@ check "... and looks" on "$slave" vxdisk scandisks
 wait_for 40 "it sees most, and becomes master" eval 'settled 3 a b c && [ "$(master_node)" = "$slave" ]'
 check "all reach all" lab_everywhere disk-heal d1 d3 d4 d5
 wait_for 60 "the group is enabled" group_enabled
-wait_for 30 "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+wait_for 30 "all plexes on d1 have failed" each mirror_state_is 01 "DETACHED IOFAIL"
 check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
-wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
 check "no old data is left" is_new idle X
 
 for way in deported stopped; do
@@ -134,16 +134,16 @@ for way in deported stopped; do
 	check "the group is opened" "open_$way"
 	wait_for 60 "... on all nodes" group_enabled
 	check "no old data is read" reads idle "${way:0:1}"
-	check "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
-	check "... and no others" each plex_is 02 "ENABLED ACTIVE"
+	check "all plexes on d1 have failed" each mirror_state_is 01 "DETACHED IOFAIL"
+	check "... and no others" each mirror_state_is 02 "ENABLED ACTIVE"
 	check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
-	wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+	wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
 	check "no old data is left" is_new idle "${way:0:1}"
 	check "the group is $way again, with all disks as they are" "group_$way"
 	wait_for 60 "... on all nodes" group_is ''
 	check "... and opened" "open_$way"
 	wait_for 60 "... on all nodes" group_enabled
-	check "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
+	check "no plex has failed" each mirror_state_is 01 "ENABLED ACTIVE"
 done
 check "the log names the disk" on_some grep "disk d1 is stale" /var/log/vxha/vxconfigd.log
 
@@ -157,9 +157,9 @@ check "the group is imported without them" on a vxdg -f -s import "$GROUP"
 check "they come" lab_everywhere disk-heal d1 d2
 check "the volumes are started" on b vxvol -g "$GROUP" startall
 check "no old data is read" reads idle L
-check "all plexes on d1 have failed" each plex_is 01 "DETACHED IOFAIL"
+check "all plexes on d1 have failed" each mirror_state_is 01 "DETACHED IOFAIL"
 check "vxrecover attaches them" on b vxrecover -g "$GROUP"
-wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
 check "no old data is left" is_new idle L
 check "the volumes are stopped and started" on b sh -c "vxvol -g $GROUP stopall && vxvol -g $GROUP startall"
 check "what was attached stays" not output_has DETACHED on b vxprint -g "$GROUP" -ht
@@ -176,7 +176,7 @@ for volume in $VOLUMES; do
 	check "a mirror of $volume is chosen" on b vxmend -g "$GROUP" fix clean "$volume-02"
 done
 check "vxrecover starts them, and attaches the others" on b vxrecover -g "$GROUP" -s
-wait_for 60 "they are mirrors again" each plex_is 01 "ENABLED ACTIVE"
+wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
 check "the data is there" is_new idle L
 wait_for 30 "all disks hold a copy again" copies_online "$GROUP" 5
 
@@ -186,10 +186,10 @@ check "the master looks" on "$(master_node)" vxdctl enable
 wait_for 40 "the group is disabled" group_is disabled
 check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
 check "the master looks" on "$(master_node)" vxdctl enable
-check "the idle mirror waits for it" stays 3 plex_is 01 "ENABLED \(ACTIVE\|NODEVICE\)" idle
+check "the idle mirror waits for it" stays 3 mirror_state_is 01 "ENABLED (ACTIVE|NODEVICE)" idle
 check "d1 is back" lab_everywhere disk-heal d1
 wait_for 60 "the group is enabled" group_enabled
-wait_for 30 "no plex has failed" each plex_is 01 "ENABLED ACTIVE"
+wait_for 30 "no plex has failed" each mirror_state_is 01 "ENABLED ACTIVE"
 check "the configuration is the same everywhere" same_config
 
 echo "# a disk that hangs on the master is not gone"
@@ -200,5 +200,5 @@ for slave in $(slave_nodes); do
 	check "node $slave loses it" lab disk-fail "$slave" d2
 done
 check "the master looks" on "$master" vxdctl enable
-check "the idle mirror waits for it" stays 25 plex_is 02 "ENABLED \(ACTIVE\|NODEVICE\)" idle
+check "the idle mirror waits for it" stays 25 mirror_state_is 02 "ENABLED (ACTIVE|NODEVICE)" idle
 check "it answers again" lab cont "$master" hangdisk

@@ -26,10 +26,6 @@ owned_by_c() {	# the path is of one node, so that one must write the block; volu
 	[ $(($(on a vxprint -g "$GROUP" --json | jq '.groups[0].records | .[0].minor_base + (map(select(.type == "v")) | length)') % 3)) = "$slot" ]
 }
 
-whole_again() {
-	on a vxrecover -g "$GROUP" && volume_synced && ! on a vxprint -g "$GROUP" -ht | grep -E 'DETACHED|STALE'
-}
-
 lab_start 3 --pacemaker --disks 3 --size 512
 check "node c has that path" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d2 $(((PRIVATE_MIB + BAD_MIB) * 1048576 + 700000))
 CONFIGURE+=" && echo 'io_timeout_s = 5' >>/etc/vxha/vxha.conf"
@@ -60,7 +56,7 @@ wait_for 60 "all writers go on" writers_grow $NODES
 check "its space is not given away" output_has "node c.*has not answered" \
 	on a sh -c "! vxplex -g $GROUP -o rm dis $VOLUME-02 2>&1"
 check "the path answers again: what hung is written now" lab cont c hangdisk
-wait_for 90 "vxrecover makes the volume whole" whole_again
+wait_for 90 "vxrecover makes the volume whole" vxrecover_attaches_all
 writers_stop $NODES
 check "no acknowledged write is missing" stamps_good a
 check "both plexes are equal on the disks" plexes_equal
@@ -84,7 +80,7 @@ check "that of the second one goes on" on a vxtask resume second
 wait_for 60 "... and ends so, too" output_has "^pl second-02 .*DETACHED" on a vxprint -g "$GROUP" -ht
 check "the window is free" on b timeout 60 dd if=/dev/urandom of="$DEVICE" bs=1M count=4 oflag=direct
 check "the path answers again" lab cont c hangdisk
-wait_for 90 "vxrecover makes the volume whole" whole_again
+wait_for 90 "vxrecover makes the volume whole" vxrecover_attaches_all
 check "both plexes are equal on the disks" plexes_equal
 check_is "nobody was fenced" "$fences" "$(fenced_sum)"
 
@@ -101,7 +97,7 @@ wait_for 60 "the resync ends" eval 'VOLUME=third volume_synced'
 check "the log's space is not given away" output_has "node c.*has not answered" \
 	on a sh -c "! vxplex -g $GROUP -o rm dis third-03 2>&1"
 check "the path answers again" lab cont c hangdisk
-wait_for 90 "vxrecover makes all whole" whole_again
+wait_for 90 "vxrecover makes all whole" vxrecover_attaches_all
 
 echo "# it hangs under a volume without a mirror: to wait is all that can be done"
 check "that volume is made" on c vxassist -g "$GROUP" make plain 8m d2

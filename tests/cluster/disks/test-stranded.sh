@@ -15,10 +15,6 @@ no_reader() {
 	! on b pgrep -x dd
 }
 
-whole_again() {
-	on a vxrecover -g "$GROUP" && volume_synced && ! on a vxprint -g "$GROUP" -ht | grep -E 'DETACHED|STALE'
-}
-
 lab_start 3 --pacemaker --disks 3 --size 512
 story_need volume
 fences=$(fenced_sum)
@@ -33,7 +29,7 @@ check_is "a look does not wait" 1 "$(read_ends b 30 direct,nonblock)"
 
 check "the disks are back" lab_everywhere disk-heal d1 d2 d3
 wait_for 90 "all writers go on: none has seen an error" writers_grow $NODES
-wait_for 90 "the volume is whole" whole_again
+wait_for 90 "the volume is whole" vxrecover_attaches_all
 writers_stop $NODES
 check "no acknowledged write is missing" stamps_good a
 check "both plexes are equal on the disks" plexes_equal

@@ -19,11 +19,6 @@ known_to_pacemaker() {
 	operations | grep .
 }
 
-only_watched() {
-	operations
-	! operations | grep -v '^monitor '
-}
-
 adopted() {	# adopted TOOL COMMAND...
 	local tool=$1 fenced
 	shift
@@ -32,7 +27,7 @@ adopted() {	# adopted TOOL COMMAND...
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	check "$tool: the group becomes a resource" on a "$@"
 	wait_for 60 "$tool: it is started on all nodes" started
-	check "$tool: nothing was stopped for that" only_watched
+	check "$tool: nothing was stopped for that" only_monitors_ran
 	# shellcheck disable=SC2086
 	check "$tool: all six writers go on" writers_grow $NODES
 	# shellcheck disable=SC2086

@@ -19,10 +19,6 @@ start_is_refused() {
 	[ "$status" = 21 ]
 }
 
-pattern_sum() {
-	on "$1" sh -c "dd if=$DEVICE bs=1M count=4 iflag=direct 2>/dev/null | md5sum"
-}
-
 # Pacemaker forgets the failure before the resource: a start that falls in between finds no resource and fails
 # ("Could not initiate start action ... No such device"), and who cleaned up has to do it again.
 member_again() {
@@ -34,7 +30,7 @@ member_again() {
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "blocks are written" on b dd if=/dev/urandom of="$DEVICE" bs=1M count=4 oflag=direct conv=notrunc
-sum=$(pattern_sum c)
+sum=$(checksum_of c "$DEVICE" 4)
 check "the memory of $BROKEN is damaged" on $BROKEN dd if=/dev/urandom of=$FILE bs=1 seek=300 count=8 conv=notrunc
 for n in $NODES; do
 	check "node $n loses power" lab crash "$n"
@@ -42,7 +38,7 @@ done
 story_boot_all
 wait_for 180 "the others are members, with group and device" others_run
 for n in $OTHERS; do
-	check_is "what was written is there, seen from $n" "$sum" "$(pattern_sum "$n")"
+	check_is "what was written is there, seen from $n" "$sum" "$(checksum_of "$n" "$DEVICE" 4)"
 done
 check "a change is made without $BROKEN" on b vxvol -g "$GROUP" set comment=without vol1
 wait_for 30 "$BROKEN answers" on $BROKEN true

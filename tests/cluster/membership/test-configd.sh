@@ -9,13 +9,9 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-pid_of() {	# pid_of NODE
-	on "$1" vxclustadm daemons --json | jq -r '.daemons[] | select(.name == "vxconfigd") | .pid // empty'
-}
-
 is_back() {	# is_back NODE PID: another one runs, and is ready
 	local pid
-	pid=$(pid_of "$1") && [ -n "$pid" ] && [ "$pid" != "$2" ] && group_enabled "$1"
+	pid=$(daemon_pid "$1" vxconfigd) && [ -n "$pid" ] && [ "$pid" != "$2" ] && group_enabled "$1"
 }
 
 why_not() {	# why_not NODE TEXT: it does not run, and vxclustadm says why
@@ -31,18 +27,14 @@ starts_of() {	# starts_of NODE: how often vxclustd started it
 	on "$1" grep -c "vxconfigd does not run: starting it" /var/log/vxha/vxclustd.log || true
 }
 
-views_of() {
-	on "$1" vxclustadm -v nodestate --json | jq .epoch
-}
-
 # shellcheck disable=SC2086 # a list of nodes
 died() {	# died NODE SIGNAL
 	local node=$1 pid epoch
-	pid=$(pid_of "$node") epoch=$(views_of "$node")
+	pid=$(daemon_pid "$node" vxconfigd) epoch=$(epoch_of "$node")
 	check "vxconfigd of $node dies ($2)" lab kill "$node" vxconfigd "$2"
 	wait_for 30 "it comes back by itself" is_back "$node" "$pid"
 	wait_for 30 "the group is enabled on all nodes" group_enabled
-	[ "$node" = "$M" ] || check_is "... and nobody stood still" "$epoch" "$(views_of "$node")"
+	[ "$node" = "$M" ] || check_is "... and nobody stood still" "$epoch" "$(epoch_of "$node")"
 	wait_for 15 "all writers make progress" writers_grow $NODES
 	wait_for 30 "a change is made elsewhere" change "$(others_of "$node" | head -n 1)" "after the death"
 	wait_for 30 "... and there" change "$node" "and there"
@@ -74,16 +66,12 @@ killed_until() {	# killed_until NODE COMMAND...
 	local node=$1
 	shift
 	"$@" && return 0
-	[ -z "$(pid_of "$node")" ] || lab kill "$node" vxconfigd || true
+	[ -z "$(daemon_pid "$node" vxconfigd)" ] || lab kill "$node" vxconfigd || true
 	return 1
 }
 
 has_aborted() {	# has_aborted NODE: by its log, for Pacemaker may bring it back within a second
 	on "$1" grep "node=$1 aborts" /var/log/vxha/vxclustd.log
-}
-
-all_well() {
-	all_members && group_enabled && device_there
 }
 
 lab_start 3 --pacemaker --disks 4 --size 512
@@ -105,13 +93,13 @@ stays_stopped "$S" lab kill "$S" vxconfigd TERM
 stays_stopped "$M" on "$M" vxdctl stop
 
 echo "# it dies again and again, on a slave"
-epoch=$(views_of "$M")
+epoch=$(epoch_of "$M")
 wait_for 180 "it is given up, and that is said" killed_until "$S" why_not "$S" "is not started again"
 wait_for 10 "... in the log, too" on "$S" grep -q "vxconfigd does not run: .* is not started again" /var/log/vxha/vxclustd.log
 wait_for 60 "... by Pacemaker, too" pacemaker_says "$S" "vxconfigd is not running"
 # shellcheck disable=SC2086
 wait_for 15 "all writers make progress" writers_grow $NODES
-check_is "nobody stood still" "$epoch" "$(views_of "$M")"
+check_is "nobody stood still" "$epoch" "$(epoch_of "$M")"
 refused "$M" "vxassist -g $GROUP make vol3 10m"
 check "a change fails and names node $S" grep -q "node $S" <<<"$OUT"
 check "an administrator starts it" on "$S" vxconfigd
@@ -126,7 +114,7 @@ wait_writers "$M"
 # shellcheck disable=SC2046
 wait_for 60 "their writers make progress" writers_grow $(others_of "$M")
 check "it was said why" output_has "vxconfigd is not enabled: .* is not started again" on "$M" cat /var/log/vxha/vxclustd.log
-wait_for 200 "all nodes are members again" all_well
+wait_for 200 "all nodes are members again" all_nodes_serve
 # shellcheck disable=SC2046
 writers_stop $(others_of "$M")
 wait_for 60 "the resync is finished" volume_synced

@@ -11,10 +11,6 @@
 
 NEXT_STATE=/var/lib/vxha/vxclustd.state.new
 
-logged() {	# logged NODE REGEX
-	on "$1" grep -E "$2" /var/log/vxha/vxclustd.log
-}
-
 set_token() {
 	local n
 	for n in $NODES; do
@@ -34,22 +30,22 @@ story_need volume
 
 echo "# a long token"
 check "Corosync reloads a token of 30 s" set_token
-wait_for 10 "vxclustd follows it" logged c "Corosync may stall for 66000 ms"
+wait_for 10 "vxclustd follows it" daemon_logged c vxclustd "Corosync may stall for 66000 ms"
 
 echo "# a read-only state file"
 check "the state file of a becomes read-only" on a sh -c "mount --bind $NEXT_STATE $NEXT_STATE && mount -o remount,bind,ro $NEXT_STATE"
 check "a new view is made" on b vxclustadm setmaster b
 wait_for 10 "a is in it" settled 3 a b c
-check "... and says what it could not write" logged a "vxclustd.state cannot be written: Read-only"
+check "... and says what it could not write" daemon_logged a vxclustd "vxclustd.state cannot be written: Read-only"
 check "the file is writable again" on a umount "$NEXT_STATE"
 
 echo "# Corosync is shut down"
 check "the shutdown on c is refused" output_has 'Could not shutdown' on c sh -c 'corosync-cfgtool -H 2>&1'
-wait_for 5 "... and vxclustd says why" logged c "shutdown of Corosync was vetoed"
+wait_for 5 "... and vxclustd says why" daemon_logged c vxclustd "shutdown of Corosync was vetoed"
 check "... and all stay members" settled 3 a b c
 check "it is forced, as systemd does" on c corosync-cfgtool -H --force
-wait_for 20 "c has left cleanly" logged a "node=c left: clean"
+wait_for 20 "c has left cleanly" daemon_logged a vxclustd "node=c left: clean"
 on b sh -c "exec 3<$DEVICE; touch /run/holding; exec sleep 60" &
 wait_for 10 "a volume is open on b" on b test -e /run/holding
 check "the shutdown is forced on b" on b corosync-cfgtool -H --force
-wait_for 20 "b has aborted in time, so it needs no fencing" logged a "node 2 aborts: Corosync was shut down"
+wait_for 20 "b has aborted in time, so it needs no fencing" daemon_logged a vxclustd "node 2 aborts: Corosync was shut down"

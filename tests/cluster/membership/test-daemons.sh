@@ -19,9 +19,9 @@ writers_run() {
 killed() {
 	local daemon=$1 victim=$2 before
 	writers_run
-	before=$(views_of "$(others_of "$victim" | head -n 1)")
+	before=$(epoch_of "$(others_of "$victim" | head -n 1)")
 	check "$daemon on $victim is killed" lab kill "$victim" "$daemon"
-	wait_for 90 "the others run a view without $victim's old self" view_after "$victim" "$before"
+	wait_for 90 "the others run a view without $victim's old self" others_reconfigured "$victim" "$before"
 	# shellcheck disable=SC2046
 	wait_for 15 "their writers make progress" writers_grow $(others_of "$victim")
 	# shellcheck disable=SC2046
@@ -37,7 +37,7 @@ hung_vxclustd() {
 	writers_run
 	check "vxclustd on $hung hangs" lab pause "$hung" vxclustd
 	check "$dead loses its power" lab crash "$dead"
-	wait_for 60 "$master found out who hangs" logged "$master" "hangs: no word of its vxclustd"
+	wait_for 60 "$master found out who hangs" daemon_logged "$master" vxclustd "hangs: no word of its vxclustd"
 	wait_for 60 "$hung is fenced and the others run on without its old self" settled_without "$master" "$hung"
 	wait_writers "$dead"
 	wait_writers "$hung"
@@ -57,10 +57,10 @@ slow_disk() {
 	check "$dead loses its power" lab crash "$dead"
 	wait_for 60 "vxclustd on $slow says what it waits for" \
 		output_has 'storing the epoch' on "$slow" vxclustadm -v nodestate
-	wait_for 20 "$master waits for $slow" logged "$master" "step role: waiting for node"
-	check "... and does not believe that it hangs" not logged "$master" "hangs: no word"
+	wait_for 20 "$master waits for $slow" daemon_logged "$master" vxclustd "step role: waiting for node"
+	check "... and does not believe that it hangs" not daemon_logged "$master" vxclustd "hangs: no word"
 	check "the disk answers: with an error" on "$slow" sh -c "exec 3<$file; rm $file; cat <&3 >/dev/null"
-	wait_for 20 "$slow says why" logged "$slow" "vxclustd.state cannot be written"
+	wait_for 20 "$slow says why" daemon_logged "$slow" vxclustd "vxclustd.state cannot be written"
 	wait_writers "$dead"
 	wait_for 150 "the cluster is whole again" all_booted
 	wait_for 15 "the writers of $master and $slow make progress" writers_grow "$master" "$slow"
@@ -72,10 +72,6 @@ slow_disk() {
 settled_without() {
 	on "$1" sed -n '/hangs: no word/,$p' /var/log/vxha/vxclustd.log | grep -q "node=$2 left: lost" &&
 		on "$1" vxclustadm -v nodestate --json | json_is '.reconfigurations | last | .done'
-}
-
-logged() {
-	on "$1" grep -q "$2" /var/log/vxha/vxclustd.log
 }
 
 nothing_lost() {
@@ -94,18 +90,6 @@ all_booted() {
 		lab boot "$n" >/dev/null 2>&1 || true # it is on, or the cluster switched it off
 	done
 	all_members && group_enabled && device_there
-}
-
-views_of() {
-	on "$1" vxclustadm -v nodestate --json | jq .epoch
-}
-
-view_after() {
-	local n
-	for n in $(others_of "$1"); do
-		on "$n" vxclustadm -v nodestate --json |
-			json_is ".epoch > $2 and (.reconfigurations | last | .done)" || return 1
-	done
 }
 
 second_instance() {

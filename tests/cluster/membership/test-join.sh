@@ -22,10 +22,6 @@ nodestate_has() {
 	on "$1" vxclustadm nodestate | tee /dev/stderr | grep -Eq "$2"
 }
 
-logged() {
-	on "$1" grep -Eq "$2" /var/log/vxha/vxclustd.log
-}
-
 # not_joined NODE REASON COMMAND...: what is changed by COMMAND keeps NODE out, and its members see nothing of it.
 not_joined() {
 	local node=$1 reason=$2 others before
@@ -35,7 +31,7 @@ not_joined() {
 	check "$node is refused: $reason" output_has \
 		"^vxha vxclustadm ERROR V-80-2-2005 this node did not join the cluster: $reason" on "$node" sh -c '! vxclustadm startnode --join-timeout 3 2>&1'
 	check "... vxclustadm nodestate says so" nodestate_has "$node" "^reason: $reason"
-	check "... and its log" logged "$node" "$reason"
+	check "... and its log" daemon_logged "$node" vxclustd "$reason"
 	# shellcheck disable=SC2086
 	check_is "... and no member got another view" "$before" "$(epochs $others)"
 }
@@ -78,7 +74,7 @@ typed "$c" "vxclustadm stopnode"
 wait_for 20 "the others run without it" runs_with 2 "$m" "$b"
 check "$c does not see d2" lab disk-fail "$c" d2
 not_joined "$c" "cannot find disk on slave node: disk group $GROUP, disk d2"
-check "... and the master's log has it" logged "$m" "is refused: cannot find disk on slave node"
+check "... and the master's log has it" daemon_logged "$m" vxclustd "is refused: cannot find disk on slave node"
 before=$(tries "$c")
 on "$c" vxclustadm startnode >"$WORK/start" 2>&1 </dev/null &
 start=$!
@@ -119,7 +115,7 @@ check_is "... and nobody stood still" "$before" "$(epochs "$m" "$b")"
 check "$b aborts in between, and does not join with a vxclustd that ends" output_has "about to end|not running" \
 	on "$b" sh -c 'vxclustadm abortnode "a test" && ! vxclustadm startnode 2>&1'
 wait_for 30 "the others run without it" runs_with 2 "$m" "$c"
-wait_for 20 "... and know why" logged "$m" "aborts: a test"
+wait_for 20 "... and know why" daemon_logged "$m" vxclustd "aborts: a test"
 wait_for 20 "$c waits as before" output_has "open by pid" on "$c" vxclustadm nodestate
 check "a change is made meanwhile" change "$m" "while $c waits"
 check "the leave is cancelled" on "$c" vxclustadm stopnode --cancel

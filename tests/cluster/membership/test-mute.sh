@@ -11,24 +11,12 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-# What Pacemaker shows of the operations that did not end well: "RESOURCE OPERATION on NODE returned ...".
-failures() {
-	on "$(others_of "$1" | head -n 1)" crm_mon -1 --exclude=all --include=failures
-}
-
 says() {	# says NODE RESOURCE REGEX
-	failures "$1" | tee /dev/stderr | grep -E "$2 .*on $1 .*$3" >/dev/null
+	failed_operations "$(others_of "$1" | head -n 1)" | tee /dev/stderr | grep -E "$2 .*on $1 .*$3" >/dev/null
 }
 
 degraded() {	# degraded NODE RESOURCE
 	says "$1" "$2" "OCF_DEGRADED.*vxconfigd \\(process [0-9]+\\) does not answer"
-}
-
-all_started() {
-	local status
-	status=$(on "$1" crm_mon -1 --exclude=all --include=resources)
-	echo "$status"
-	[ "$(grep -c 'Started: \[ a b c \]' <<<"$status")" = 2 ] && ! grep -E 'FAILED|Stopp|Starting' <<<"$status"
 }
 
 stopped_on() {	# the resources of NODE, and no others, are stopped
@@ -46,10 +34,6 @@ not_fenced() {
 	check_is "nobody was fenced" "$FENCED" "$(fenced_sum)"
 }
 
-all_well() {
-	all_members && group_enabled && device_there
-}
-
 configd_hangs() {
 	local node=$1 other fences
 	FENCED=$(fenced_sum)
@@ -58,12 +42,12 @@ configd_hangs() {
 	check "vxconfigd of $node hangs" lab pause "$node" vxconfigd
 	wait_for 60 "the group's resource is degraded" degraded "$node" vxdg-data
 	wait_for 60 "the node's resource is degraded" degraded "$node" vxclust
-	check "no resource is restarted" all_started a
+	check "no resource is restarted" resources_started a
 	# shellcheck disable=SC2086
 	wait_for 15 "all writers make progress" writers_grow $NODES
 	check "vxconfigd of $node goes on" lab cont "$node" vxconfigd
 	wait_for 60 "nothing is degraded any more" not says "$node" vx DEGRADED
-	check "all resources are started" all_started a
+	check "all resources are started" resources_started a
 	# shellcheck disable=SC2086
 	writers_stop $NODES
 	not_fenced
@@ -72,30 +56,26 @@ configd_hangs() {
 	check "node $node goes to standby" on a pcs node standby "$node"
 	wait_for 150 "its resources are stopped" stopped_on "$node"
 	check "... and comes back" on a pcs node unstandby "$node"
-	wait_for 150 "all resources are started" all_started a
+	wait_for 150 "all resources are started" resources_started a
 	not_fenced
 
 	other=$(slave_nodes | grep -vx "$node" | head -n 1)
 	fences=$(fenced_count a "$other")
-	CLUSTD=$(pid_of "$node" vxclustd) CONFIGD=$(pid_of "$node" vxconfigd)
+	CLUSTD=$(daemon_pid "$node" vxclustd) CONFIGD=$(daemon_pid "$node" vxconfigd)
 	check "vxconfigd of $node hangs once more" lab pause "$node" vxconfigd
 	check "node $other goes to standby" on a pcs node standby "$other"
 	wait_for 150 "its resources are stopped" stopped_on_at_least "$other"
 	check_is "it was not fenced for what hangs on $node" "$fences" "$(fenced_count a "$other")"
 	wait_for 60 "no change of membership waits for $node: its vxconfigd is replaced" configd_is_new "$node"
-	check_is "... and it stays a member" "$CLUSTD" "$(pid_of "$node" vxclustd)"
+	check_is "... and it stays a member" "$CLUSTD" "$(daemon_pid "$node" vxclustd)"
 	check "node $other comes back" on a pcs node unstandby "$other"
-	wait_for 150 "all nodes are members, with group and device" all_well
-	wait_for 60 "all resources are started" all_started a
+	wait_for 150 "all nodes are members, with group and device" all_nodes_serve
+	wait_for 60 "all resources are started" resources_started a
 }
 
 configd_is_new() {
 	local pid
-	pid=$(pid_of "$1" vxconfigd) && [ -n "$pid" ] && [ "$pid" != "$CONFIGD" ] && is_member "$1"
-}
-
-pid_of() {	# pid_of NODE DAEMON
-	on "$1" vxclustadm daemons --json | jq -r ".daemons[] | select(.name == \"$2\") | .pid // empty"
+	pid=$(daemon_pid "$1" vxconfigd) && [ -n "$pid" ] && [ "$pid" != "$CONFIGD" ] && is_member "$1"
 }
 
 # A hang that is the end of the node: named, fenced, back.
@@ -114,7 +94,7 @@ fatal_hang() {
 	# shellcheck disable=SC2046
 	writers_stop $(others_of "$node")
 	wait_for 150 "all nodes are members again" all_members
-	wait_for 150 "all resources are started" all_started "$other"
+	wait_for 150 "all resources are started" resources_started "$other"
 	wait_for 60 "the resync is finished" volume_synced
 	check "every acknowledged write is there" stamps_good "$other"
 }
@@ -147,7 +127,7 @@ hang_and_loss() {
 	writers_stop "$other"
 	typed "$other" "pcs property set maintenance-mode=false"
 	wait_for 150 "all nodes are members again" all_members
-	wait_for 150 "all resources are started" all_started "$other"
+	wait_for 150 "all resources are started" resources_started "$other"
 	wait_for 60 "the resync is finished" volume_synced
 	check "every acknowledged write is there" stamps_good "$other"
 }
@@ -155,9 +135,9 @@ hang_and_loss() {
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "the group becomes a resource" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" data
-wait_for 60 "all resources are started" all_started a
+wait_for 60 "all resources are started" resources_started a
 check "a stop that cannot succeed shall not take two minutes" on a pcs resource update vxdg-data op stop timeout=50s
-wait_for 60 "all resources are started again" all_started a
+wait_for 60 "all resources are started again" resources_started a
 configd_hangs "$(slave_nodes | tail -n 1)"
 fatal_hang vxclustd "$(slave_nodes | head -n 1)"
 fatal_hang vxiod "$(slave_nodes | head -n 1)"

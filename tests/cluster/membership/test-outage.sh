@@ -30,7 +30,7 @@ cut_off() {
 	fences=$(fenced_count "$other" "$victim")
 	lab autoboot off
 	check "node $victim is cut off" lab cut "$victim"
-	wait_for 60 "the others run a view without it" view_later "$victim" "$before"
+	wait_for 60 "the others run a view without it" others_reconfigured "$victim" "$before"
 	check "only after it was fenced" fenced_more_than "$other" "$victim" "$fences"
 	# shellcheck disable=SC2046
 	wait_for 15 "their writers make progress" writers_grow $(others_of "$victim")
@@ -39,14 +39,6 @@ cut_off() {
 	writers_stop $(others_of "$victim")
 	check "its cable is plugged in" lab heal "$victim"
 	all_good
-}
-
-view_later() {
-	local n
-	for n in $(others_of "$1"); do
-		on "$n" vxclustadm -v nodestate --json |
-			json_is ".epoch > $2 and (.reconfigurations | last | .done)" || return 1
-	done
 }
 
 waits_for_quorum() {
