@@ -75,8 +75,8 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 		};
 	}
 	if (strncmp(mutant_table[mutant].name, "R20_", 4) == 0) {
-		/* Two nodes that lose each other before they have a view. Older programs, which
-		 * every fourth seed has, do not name who claims (R5): there R20 is all there is. */
+		/* Two nodes that lose each other before they have a view. In every fourth seed
+		 * their claims carry no names (R5): there R20 is all there is. */
 		return (struct sim_options){ .seed = 4 * seed + 1,
 					     .kinds = 1u << FAULT_COPY_AWAY,
 					     .nodes = 2,

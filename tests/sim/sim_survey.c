@@ -79,7 +79,11 @@ void survey_sim_run(struct sim *sim, uint32_t node, const struct sim_work *work)
 		}
 		task->content = own->now;
 		task->epoch = task->op == DISK_CLAIM ? work->view->epoch : own->now.epoch;
-		if (task->op == DISK_CLAIM) { /* as survey_claim() */
+		/*
+		 * As survey_claim(). In every fourth seed two nodes leave the names out, so that R20 has to
+		 * hold without R5. More nodes are not safe without the names (seed 479497).
+		 */
+		if (task->op == DISK_CLAIM && (sim->options.seed % 4 != 1 || sim->options.nodes > 2)) {
 			task->member[0] = *view_member_of(work->view, node);
 			task->member[1] = *view_member_of(work->view, work->view->master);
 			task->member_count = CLAIMANTS;
