@@ -6,12 +6,10 @@
 
 #include "base/id.h"
 #include "base/proto.h"
-#include "vxconfigd/request/answers.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
 
 #define OUTCOME_DRIFT 512 /* clocks of two nodes run equally fast, but for one part in so many */
@@ -19,7 +17,7 @@
 
 static struct ending_facts outcome_facts(struct configd *configd, const uint8_t *txid)
 {
-	const Vx__Reply *answered = answers_find(configd->request_context->answers, txid);
+	const Vx__Reply *answered = request_answered(configd, txid);
 	struct ending_facts facts = { .answered = answered != NULL ? answered->outcome : NULL,
 				      .waits = request_is_known(configd, txid) };
 	struct group *group;
