@@ -14,6 +14,8 @@
 
 /* X(key, default, what a value may be: words, "LEAST-MOST" or "" for a list of patterns, meaning) */
 #define CONF_KEYS(X) \
+	X(compat, "1", "1-2", "1 = behave as release 0.1.0, 2 = as VxVM") \
+	X(block_driver, "auto", "auto|ublk|loop", "what makes the block devices of volumes") \
 	X(disks, "/dev/disk/by-id/*", "", "shell patterns of the disks that vxha may see") \
 	X(disk_identity, "wwid", "wwid|node", "whether a disk has the same WWID on all nodes") \
 	X(fencing, "pacemaker", "pacemaker|unsafe-none", "who proves that a lost node is off") \

@@ -164,7 +164,7 @@ struct io_request *io_request_get(struct vio *vio)
 	TAILQ_REMOVE(&vio->free, request, link);
 	assert(request->state == IO_FREE);
 	request->state = IO_FRONT;
-	request->durable = request->fail_fast = false;
+	request->durable = request->fail_fast = request->of_block_device = false;
 	request->read_from = 0;
 	io_request_renew(request);
 	vio_use(vio);

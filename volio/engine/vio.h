@@ -57,6 +57,7 @@ struct io_request {
 	enum io_kind kind;
 	bool durable;		 /* FUA */
 	bool fail_fast;		 /* it does not wait for disks that are away (V55) */
+	bool of_block_device;	 /* of an exclusive volume it needs the lease (V68) */
 	uint64_t offset, length; /* bytes */
 	uint8_t *data;		 /* write: where the data is; read: where it was put, for done() */
 	void (*done)(struct io_request *request, int error);

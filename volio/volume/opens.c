@@ -43,7 +43,7 @@ int opens_add(struct opens *opens, struct volume *volume, pid_t pid, const char 
 	entry->how = how;
 	entry->write = write;
 	entry->since_ms = clock_ms();
-	if (opens->is_block != NULL && opens->is_block(opens->ctx, pid)) {
+	if (how == opens_block || (opens->is_block != NULL && opens->is_block(opens->ctx, pid))) {
 		entry->how = opens_block;
 	} else {
 		users_command(pid, entry->command, sizeof(entry->command));
@@ -53,6 +53,11 @@ int opens_add(struct opens *opens, struct volume *volume, pid_t pid, const char 
 	*out_entry = entry;
 	opens->changed(opens->ctx);
 	return 0;
+}
+
+int opens_add_block(struct opens *opens, struct volume *volume, bool write, struct open_entry **out_entry)
+{
+	return opens_add(opens, volume, 0, opens_block, write, out_entry);
 }
 
 void opens_remove(struct opens *opens, struct open_entry *entry)

@@ -42,6 +42,8 @@ void opens_init(struct opens *opens, void (*changed)(void *ctx), void *ctx);
 /* 0, -VX_E_FULL (VX_OPENS_MAX), -ENOMEM. */
 int opens_add(struct opens *opens, struct volume *volume, pid_t pid, const char *how, bool write,
 	      struct open_entry **out_entry);
+/* The same for the block device of a volume, which has no user yet (V47). */
+int opens_add_block(struct opens *opens, struct volume *volume, bool write, struct open_entry **out_entry);
 void opens_remove(struct opens *opens, struct open_entry *entry);
 /* Ends every open of the volume by that way: its device is gone. */
 void opens_remove_all(struct opens *opens, const struct volume *volume, const char *how);
