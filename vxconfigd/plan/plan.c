@@ -13,6 +13,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/plan_layout.h"
+#include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_sector.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
@@ -57,7 +58,7 @@ static const struct verb verbs[] = {
 	  false },
 	{ "vxdg", "list", VERB_QUERY, NULL, 0, 0, "", "", "", true },
 	{ "vxdg", "free", VERB_QUERY, NULL, 0, 0, "", "", "", false },
-	{ "vxassist", "make", VERB_CHANGE, plan_volume_make, 2, MANY, LAYOUT_ATTRS, "",
+	{ "vxassist", "make", VERB_CHANGE, plan_volume_make, 2, MANY, LAYOUT_ATTRS " user group mode", "",
 	  "vxassist -g GROUP make VOLUME SIZE [ATTRIBUTE=VALUE...] [MEDIA...]", false },
 	{ "vxassist", "mirror", VERB_CHANGE, plan_volume_mirror, 1, MANY,
 	  "layout nmirror ncol stripeunit", "",
@@ -92,6 +93,8 @@ static const struct verb verbs[] = {
 	  false },
 	{ "vxvol", "set", VERB_CHANGE, plan_volume_set, 1, MANY, "comment exclusive block", "",
 	  "vxvol -g GROUP set [comment=TEXT] [exclusive=on|off] [block=on|off] VOLUME...", false },
+	{ "vxedit", "set", VERB_CHANGE, plan_permissions_set, 1, MANY, "user group mode comment", "",
+	  "vxedit -g GROUP set [user=NAME] [group=NAME] [mode=OCTAL] [comment=TEXT] VOLUME...", false },
 	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "", "s n c " ATTACH_FLAGS,
 	  "vxrecover -g GROUP [-s] [-b] [-n] [-c] [-o fmr|nofmr,slow[=MS],iosize=SIZE] [VOLUME|MEDIA...]",
 	  false },

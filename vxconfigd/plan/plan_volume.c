@@ -8,6 +8,7 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/plan_layout.h"
+#include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_work.h"
 
 #define VOLUME_REMOVE_USAGE "usage: vxassist -g GROUP remove volume VOLUME ..."
@@ -71,10 +72,10 @@ static Vx__VolState volume_first_state(const struct layout *layout)
 
 int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block)
 {
-	if (exclusive && block) {
+	if (exclusive && block && work->env->protocol < VX_PROTOCOL_IDENTITY) {
 		return plan_say(work, USAGE,
-				"exclusive=on and block=on exclude each other: the block device of each node has "
-				"the volume open");
+				"exclusive=on and block=on exclude each other before cluster protocol 24 "
+				"(vxdctl upgrade, once every node has the newer program)");
 	}
 	if (exclusive && !vol->exclusive) {
 		plan_quiesce(work, vol->rid); /* V46: nobody opens it meanwhile */
@@ -199,7 +200,7 @@ int plan_volume_make(struct plan_work *work)
 	error = layout.layered ? volume_add_layered(work, name, len, &layout, allocation) :
 				 volume_add_flat(work, name, len, &layout, allocation);
 	allocation_free(allocation);
-	return error;
+	return error == 0 ? plan_permissions(work, config_vol(work->after, name)) : error;
 }
 
 static int volume_remove(struct plan_work *work, Vx__Vol *vol)

@@ -71,6 +71,7 @@
 	X(UNKNOWN_DISKS, 1141, ERROR, LOST, \
 	  "the outcome is not known: the change may or may not be in effect when the disks are back and the disk " \
 	  "group is enabled again; check with vxprint before you repeat it; transaction %s") \
+	X(ACCOUNT_UNKNOWN, 1150, ERROR, NOTFOUND, "%s=%s: this node knows no such %s") \
 	X(VERIFY_DIFFERS, 1192, ERROR, UNEQUAL, \
 	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
 	X(VERIFY_LOST, 1193, ERROR, LOST, \

@@ -27,6 +27,7 @@ static void json_record_dm(struct json_object *object, const Vx__Dm *dm)
 static void json_record_vol(struct json_object *object, const Vx__Config *config, const Vx__Vol *vol)
 {
 	const Vx__Vol *upper = listing_upper_of(config, vol);
+	char mode[16];
 
 	json_add_text(object, "usetype", vol->usetype);
 	json_add_text(object, "kstate", word_enum(&vx__kstate__descriptor, (int)vol->kstate));
@@ -43,6 +44,10 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_bool(object, "block", vol->block);
 	json_add_number(object, "sector_bytes", vol->sector_bytes);
 	json_add_text(object, "comment", vol->comment);
+	json_add_text(object, "user", print_record_account(vol->user));
+	json_add_text(object, "group", print_record_account(vol->group));
+	snprintf(mode, sizeof(mode), "%04o", print_record_permissions(vol));
+	json_add_text(object, "mode", mode);
 	if (upper != NULL) {
 		json_add_text(object, "subvolume_of", upper->name);
 		json_add_number(object, "column", vol->column);

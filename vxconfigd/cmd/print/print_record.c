@@ -359,3 +359,13 @@ void print_record_plain(const struct listing *list, bool header, FILE *out)
 	}
 	table_print(table, out);
 }
+
+const char *print_record_account(const char *stored)
+{
+	return stored[0] != '\0' ? stored : "root";
+}
+
+uint32_t print_record_permissions(const Vx__Vol *vol)
+{
+	return vol->mode != 0 ? vol->mode : 0600;
+}

@@ -28,4 +28,8 @@ const char *print_record_mode(const Vx__Plex *plex);
 const char *print_record_layout(const Vx__Plex *plex);
 const char *print_record_columns(const Vx__Plex *plex, char *out, size_t size);
 
+/* The owner or group, and the mode, of a volume's devices, with the defaults filled in. */
+const char *print_record_account(const char *stored);
+uint32_t print_record_permissions(const Vx__Vol *vol);
+
 #endif

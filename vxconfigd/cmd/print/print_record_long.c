@@ -111,7 +111,8 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	if (vol->sector_bytes != 0) {
 		fprintf(out, "iosize:   min=%" PRIu32 " (bytes)\n", vol->sector_bytes);
 	}
-	fprintf(out, "perms:    user=root group=root mode=0600\n");
+	fprintf(out, "perms:    user=%s group=%s mode=%04" PRIo32 "\n", print_record_account(vol->user),
+		print_record_account(vol->group), print_record_permissions(vol));
 	fprintf(out, "guid:     %s\n", vol->guid[0] != '\0' ? vol->guid : "-");
 	if (vol->comment[0] != '\0') {
 		fprintf(out, "comment:  %s\n", vol->comment);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/tools/accounts.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 #define VXASSIST_SECTORS_PER_MB 2048
@@ -22,7 +23,7 @@ static const struct tool_option vxassist_options[] = {
 
 static const struct tool_verb vxassist_verbs[] = {
 	{ "make", "VOLUME LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block",
+	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block user group mode",
 	  "make a volume, on DISKs or wherever there is room" },
 	{ "mirror", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false,
 	  "layout nmirror ncol stripeunit", "add a mirror and synchronize it while the volume is in use" },
@@ -93,5 +94,17 @@ static int vxassist_show(const struct command *command, const Vx__Reply *reply, 
 
 int vxassist_run(const struct tool_io *io, int argc, char **argv)
 {
-	return tool_run(io, &vxassist_tool, argc, argv, vxassist_show);
+	struct command *command;
+	int exit_code;
+
+	if (!tool_begin(io, &vxassist_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	if (strcmp(command_request(command)->verb, "make") == 0) {
+		exit_code = accounts_check(command_request(command), io->err);
+		if (exit_code != 0) {
+			return tool_end(io, command, exit_code);
+		}
+	}
+	return tool_do(io, command, vxassist_show);
 }

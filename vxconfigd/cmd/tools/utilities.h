@@ -12,6 +12,7 @@
 #define UTILITIES(X) \
 	X(vxassist) \
 	X(vxdctl) \
+	X(vxedit) \
 	X(vxdg) X(vxdisk) X(vxinfo) X(vxmend) X(vxplex) X(vxprint) X(vxrecover) X(vxstat) X(vxtask) X(vxvol)
 
 #define UTILITY_DECLARE(name) \

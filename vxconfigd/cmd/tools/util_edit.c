@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxedit: set the owner, group and mode of volumes. */
+#include "vxconfigd/cmd/tools/accounts.h"
+#include "vxconfigd/cmd/tools/utilities.h"
+
+static const struct tool_option vxedit_options[] = {
+	OPTION_ROW_GROUP,
+	OPTION_ROW_DRY_RUN('n', NULL),
+	OPTION_ROW_END,
+};
+
+static const struct tool_verb vxedit_verbs[] = {
+	{ "set", "NAME=VALUE ... VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
+	  "user group mode comment", "set attributes of volumes, on all nodes" },
+	VERB_ROW_END,
+};
+
+static const struct tool_example vxedit_examples[] = {
+	{ "give a volume to a database that does not run as root",
+	  "vxedit -g data set user=nobody group=nogroup mode=0660 vol1" },
+	{ "take it back", "vxedit -g data set user=root group=root mode=0600 vol1" },
+	EXAMPLE_ROW_END,
+};
+
+const struct tool vxedit_tool = {
+	.name = "vxedit",
+	.purpose = "set the owner, group and mode of volumes",
+	.option = vxedit_options,
+	.verb = vxedit_verbs,
+	.example = vxedit_examples,
+	.see_also = "vxassist(8), vxprint(8), vxvol(8), vxintro(8)",
+};
+
+int vxedit_run(const struct tool_io *io, int argc, char **argv)
+{
+	struct command *command;
+	int exit_code;
+
+	if (!tool_begin(io, &vxedit_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	exit_code = accounts_check(command_request(command), io->err);
+	return exit_code != 0 ? tool_end(io, command, exit_code) : tool_do(io, command, NULL);
+}
