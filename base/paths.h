@@ -17,6 +17,8 @@ int path_conf_file_use(const char *path);
 
 #define PATH_GROUP_NOTES "configd.groups" /* in the run folder: groups that vxconfigd runs */
 #define PATH_NBD_SOCKET "nbd.sock"	  /* in the run folder; export names are GROUP/VOLUME */
+/* In the device directory, with cID or bID appended: the private nodes of a volume's ublk device. */
+#define PATH_UBLK_NODE ".ublk"
 
 /* Names of the IPC services (libqb). */
 #define IPC_CLUSTD "vxha-clustd"

@@ -29,6 +29,7 @@
 #include "volio/os/users.h"
 #include "volio/volume/iod.h"
 #include "volio/front/loop_helper.h"
+#include "volio/front/ublk_helper.h"
 #include "volio/os/ring_team.h"
 #include "volio/settle.h"
 #include "volio/volume/volume.h"
@@ -308,6 +309,9 @@ int main(int argc, char **argv)
 
 	if (argc > 0 && strcmp(argv[0], LOOP_HELPER_NAME) == 0) {
 		return loop_helper_main();
+	}
+	if (argc > 0 && strcmp(argv[0], UBLK_HELPER_NAME) == 0) {
+		return ublk_helper_main();
 	}
 	while ((option = getopt_long(argc, argv, "fDh", longs, NULL)) != -1) {
 		if (option == 'f') {

@@ -184,6 +184,12 @@ int ring_wait(struct ring *ring, bool look)
 	return rc < 0 && rc != -EINTR && rc != -EAGAIN && rc != -EBUSY ? rc : 0;
 }
 
+void ring_submit(struct ring *ring)
+{
+	(void)io_uring_submit(&ring->uring);
+	ring->timers = 0;
+}
+
 void ring_dispatch(struct ring *ring)
 {
 	struct io_uring_cqe *cqe;
@@ -340,12 +346,17 @@ void ring_wait_writable(struct ring *ring, struct ring_op *op, int fd)
 	io_uring_prep_poll_add(sqe, fd, POLLOUT);
 }
 
+bool ring_has_commands(const struct ring *ring)
+{
+	return (ring->uring.flags & IORING_SETUP_SQE128) != 0;
+}
+
 void ring_command(struct ring *ring, struct ring_op *op, int fd, uint32_t number,
 		  const struct iovec *vector, uint32_t count, const void *command, size_t length)
 {
 	struct io_uring_sqe *sqe = ring_sqe(ring, op);
 
-	assert((ring->uring.flags & IORING_SETUP_SQE128) != 0);
+	assert(ring_has_commands(ring));
 	io_uring_prep_rw(IORING_OP_URING_CMD, sqe, fd, vector, count, 0);
 	sqe->cmd_op = number;
 	memcpy((uint8_t *)sqe + offsetof(struct io_uring_sqe, cmd), command, length);

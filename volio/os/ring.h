@@ -27,6 +27,8 @@ void ring_destroy(struct ring *ring);
 /* Submits what was prepared and waits for at least one completion; look: it may look for one before it sleeps. 0 or
  * -errno. */
 int ring_wait(struct ring *ring, bool look);
+/* Submits what was prepared, without waiting. */
+void ring_submit(struct ring *ring);
 /* Calls done() of all completions that are there. */
 void ring_dispatch(struct ring *ring);
 
@@ -59,6 +61,8 @@ void ring_receive(struct ring *ring, struct ring_op *op, int fd, void *data, uin
 void ring_send(struct ring *ring, struct ring_op *op, int fd, const struct msghdr *msg);
 /* done() when the socket can take data, or is shut down. */
 void ring_wait_writable(struct ring *ring, struct ring_op *op, int fd);
+/* Returns true if the kernel is new enough for ring_command(). */
+bool ring_has_commands(const struct ring *ring);
 /* A command of the driver of fd (Linux 6.1). Its bytes, at most 80, are copied. */
 void ring_command(struct ring *ring, struct ring_op *op, int fd, uint32_t number,
 		  const struct iovec *vector, uint32_t count, const void *command, size_t length);

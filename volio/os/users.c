@@ -4,6 +4,8 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <glob.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +13,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/sysfs.h"
 #include "base/text.h"
 #include "volio/os/mounts.h"
 
@@ -101,7 +104,7 @@ static void users_mounts(struct users *users, const char *process)
 static bool users_passes_by(const char *command)
 {
 	return strcmp(command, "(udev-worker)") == 0 || strcmp(command, "systemd-udevd") == 0 ||
-	       strcmp(command, LOOP_HELPER_NAME) == 0;
+	       strcmp(command, LOOP_HELPER_NAME) == 0 || strcmp(command, UBLK_HELPER_NAME) == 0;
 }
 
 static void users_files(struct users *users, const char *process)
@@ -151,6 +154,34 @@ static void users_holders(struct user *user)
 	}
 }
 
+/* The kernel lists a loop device among the holders of no device, and no process has it open. */
+static void users_loops(struct users *users)
+{
+	char backing[PATH_MAX];
+	glob_t found;
+
+	if (glob("/sys/block/loop*/loop", GLOB_NOSORT, NULL, &found) != 0) {
+		return;
+	}
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *name = found.gl_pathv[i] + strlen("/sys/block/");
+		dev_t device = 0;
+
+		if (sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing)) &&
+		    strncmp(backing, "/dev/", strlen("/dev/")) == 0) {
+			device = users_block_device(AT_FDCWD, backing);
+		}
+
+		struct user *user = device != 0 ? users_of(users, device) : NULL;
+
+		if (user != NULL) {
+			snprintf(user->who, sizeof(user->who), "%.*s is on it",
+				 (int)strcspn(name, "/"), name);
+		}
+	}
+	globfree(&found);
+}
+
 void users_find(struct user *user, size_t count)
 {
 	struct users users = { .user = user, .count = count };
@@ -161,6 +192,7 @@ void users_find(struct user *user, size_t count)
 		user[i].who[0] = '\0';
 		users_holders(&user[i]);
 	}
+	users_loops(&users);
 	users_mounts(&users, "self"); /* people know these names */
 
 	DIR *folder = opendir("/proc");

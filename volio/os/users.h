@@ -11,6 +11,7 @@
 #include <sys/types.h>
 
 #define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
+#define UBLK_HELPER_NAME "vxiod-ublk"
 
 #define USERS_WHO_MAX 128
 

@@ -35,6 +35,21 @@ static bool stack_path_is_own(const char *path, int depth_left)
 	       stack_dir_is_own(&depth_left, dir);
 }
 
+/* sysfs does not name the server of a ublk device. vxiod keeps a private node for each of its own.
+ */
+static bool stack_is_own_ublk(const char *dir)
+{
+	char path[PATH_MAX];
+	const char *name = realpath(dir, path) != NULL ? strrchr(path, '/') + 1 : "";
+
+	if (strncmp(name, "ublkb", strlen("ublkb")) != 0) {
+		return false;
+	}
+	snprintf(path, sizeof(path), "%s/" PATH_UBLK_NODE "c%lu", path_device_dir(),
+		 strtoul(name + strlen("ublkb"), NULL, 10));
+	return access(path, F_OK) == 0;
+}
+
 static bool stack_dir_is_own(void *depth_left, const char *dir)
 {
 	int left = *(const int *)depth_left - 1;
@@ -49,7 +64,7 @@ static bool stack_dir_is_own(void *depth_left, const char *dir)
 	if (sysfs_read(dir, "loop/backing_file", below, sizeof(below))) {
 		return stack_path_is_own(below, left);
 	}
-	return sysfs_any(dir, "slaves", stack_dir_is_own, &left);
+	return stack_is_own_ublk(dir) || sysfs_any(dir, "slaves", stack_dir_is_own, &left);
 }
 /* NOLINTEND(misc-no-recursion) */
 

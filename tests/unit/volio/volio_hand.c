@@ -154,6 +154,17 @@ void ring_file_put(struct ring *ring, int fd)
 	(void)fd;
 }
 
+void ring_submit(struct ring *ring)
+{
+	(void)ring;
+}
+
+bool ring_has_commands(const struct ring *ring)
+{
+	(void)ring;
+	return false;
+}
+
 void ring_command(struct ring *ring, struct ring_op *op, int fd, uint32_t number,
 		  const struct iovec *vector, uint32_t count, const void *command, size_t length)
 {

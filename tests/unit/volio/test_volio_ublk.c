@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What vxiod tells the kernel about a ublk device, and what it makes of the requests (V70). */
+#include <errno.h>
+
+#include "tests/unit/lib/suite.h"
+#include "volio/front/ublk_translate.h"
+
+#define KIB UINT64_C(1024)
+#define MIB (KIB * KIB)
+
+static struct ublk_work work_of(uint32_t operation, uint64_t offset, uint64_t length)
+{
+	const struct ublk_descriptor descriptor = { .operation = operation,
+						    .first_sector = offset / 512,
+						    .sectors = (uint32_t)(length / 512) };
+	struct ublk_work work;
+
+	ck_assert_int_eq(ublk_work_of(&descriptor, &work), 0);
+	return work;
+}
+
+static void assert_piece(struct ublk_work *work, enum io_kind kind, uint64_t offset,
+			 uint64_t length)
+{
+	const struct ublk_work piece = ublk_work_take(work);
+
+	ck_assert_int_eq(piece.kind, kind);
+	ck_assert_uint_eq(piece.offset, offset);
+	ck_assert_uint_eq(piece.length, length);
+	ck_assert_int_eq(piece.durable, work->durable);
+}
+
+/* V71. The offers are those of Linux 6.12 and 6.18, and one without USER_COPY. */
+START_TEST(recovery_is_never_chosen)
+{
+	ck_assert_uint_eq(ublk_choose_features(0x1fe), 0xc0);
+	ck_assert_uint_eq(ublk_choose_features(0x7fff), 0x4c0);
+	ck_assert_uint_eq(ublk_choose_features(0x7e), 0);
+}
+END_TEST
+
+START_TEST(sizes_become_powers_of_two_that_divide_them)
+{
+	struct block_shape shape = { .length = (8 * MIB) + 512,
+				     .logical_block = 512,
+				     .physical_block = 4096,
+				     .minimum_io = 64 * KIB,
+				     .optimal_io = 384 * KIB };
+	struct ublk_params params = ublk_params_of(&shape);
+
+	ck_assert_uint_eq(params.sectors, 16385);
+	ck_assert_uint_eq(params.logical_shift, 9);
+	ck_assert_uint_eq(params.physical_shift, 12);
+	ck_assert_uint_eq(params.minimum_shift, 16);
+	ck_assert_uint_eq(params.optimal_shift, 17);
+	ck_assert_uint_eq(params.attributes, UBLK_ATTRIBUTE_WRITE_CACHE | UBLK_ATTRIBUTE_FUA);
+
+	shape.logical_block = 4096;
+	shape.minimum_io = shape.optimal_io = 0;
+	shape.read_only = true;
+	params = ublk_params_of(&shape);
+	ck_assert_uint_eq(params.sectors, 16384);
+	ck_assert_uint_eq(params.minimum_shift, 12);
+	ck_assert_uint_eq(params.optimal_shift, 12);
+	ck_assert(params.attributes & UBLK_ATTRIBUTE_READ_ONLY);
+}
+END_TEST
+
+START_TEST(data_go_in_one_piece)
+{
+	struct ublk_work work = work_of(UBLK_OP_WRITE | UBLK_FLAG_FUA, 512, VX_IO_BYTES);
+
+	ck_assert(work.durable);
+	assert_piece(&work, IO_WRITE, 512, VX_IO_BYTES);
+	work = work_of(UBLK_OP_READ, 4 * MIB * MIB, 512);
+	ck_assert(!work.durable);
+	assert_piece(&work, IO_READ, 4 * MIB * MIB, 512);
+	work = work_of(UBLK_OP_FLUSH, UINT64_MAX, 0);
+	assert_piece(&work, IO_FLUSH, 0, 0);
+}
+END_TEST
+
+/* V9 */
+START_TEST(zeroes_become_a_hole_only_in_whole_blocks_and_if_allowed)
+{
+	struct ublk_work work = work_of(UBLK_OP_WRITE_ZEROES | UBLK_FLAG_FUA, 512, MIB - 512);
+
+	assert_piece(&work, IO_ZERO, 512, 3584);
+	assert_piece(&work, IO_HOLE, 4096, MIB - 4096);
+	ck_assert_uint_eq(work.length, 0);
+	work = work_of(UBLK_OP_WRITE_ZEROES | UBLK_FLAG_NO_UNMAP, 0, MIB + 512);
+	assert_piece(&work, IO_ZERO, 0, MIB);
+	assert_piece(&work, IO_ZERO, MIB, 512);
+	work = work_of(UBLK_OP_DISCARD, 0, MIB);
+	assert_piece(&work, IO_DISCARD, 0, MIB);
+}
+END_TEST
+
+START_TEST(impossible_requests_are_refused)
+{
+	struct ublk_descriptor descriptor = { .operation = 4, .sectors = 8 };
+	struct ublk_work work;
+
+	ck_assert_int_eq(ublk_work_of(&descriptor, &work), -EOPNOTSUPP);
+	descriptor = (struct ublk_descriptor){ .operation = UBLK_OP_WRITE };
+	ck_assert_int_eq(ublk_work_of(&descriptor, &work), -EIO);
+	descriptor.sectors = (VX_IO_BYTES / 512) + 1;
+	ck_assert_int_eq(ublk_work_of(&descriptor, &work), -EIO);
+}
+END_TEST
+
+START_TEST(no_error_asks_the_kernel_to_retry)
+{
+	ck_assert_int_eq(ublk_result_of(0, 4096), 4096);
+	ck_assert_int_eq(ublk_result_of(-ENOSPC, 4096), -ENOSPC);
+	ck_assert_int_eq(ublk_result_of(-EBUSY, 4096), -EIO);
+	ck_assert_int_eq(ublk_result_of(-EAGAIN, 4096), -EIO);
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("volio ublk");
+	TCase *tcase = tcase_create("ublk");
+
+	tcase_add_test(tcase, recovery_is_never_chosen);
+	tcase_add_test(tcase, sizes_become_powers_of_two_that_divide_them);
+	tcase_add_test(tcase, data_go_in_one_piece);
+	tcase_add_test(tcase, zeroes_become_a_hole_only_in_whole_blocks_and_if_allowed);
+	tcase_add_test(tcase, impossible_requests_are_refused);
+	tcase_add_test(tcase, no_error_asks_the_kernel_to_retry);
+	suite_add_tcase(suite, tcase);
+	return suite_run(suite);
+}
