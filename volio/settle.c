@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -20,7 +21,7 @@
 #include "base/paths.h"
 #include "volio/config/iodisk.h"
 #include "volio/os/io_lock.h"
-#include "volio/front/loopdev.h"
+#include "volio/front/block_driver.h"
 #include "volio/os/mounts.h"
 #include "volio/front/place.h"
 
@@ -84,11 +85,11 @@ static void settle_on_mount(void *ctx, const struct mounts_entry *mount)
 	}
 }
 
-static void settle_mounts(void)
+static void settle_mounts(const char *directory)
 {
 	struct settle_found found = { .count = 0 };
 
-	snprintf(found.root, sizeof(found.root), "%s/dsk/", path_device_dir());
+	snprintf(found.root, sizeof(found.root), "%s/%s/", path_device_dir(), directory);
 	mounts_each("self", settle_on_mount, &found);
 	while (found.count > 0) { /* the last mounted first */
 		char *path = found.path[--found.count];
@@ -99,6 +100,20 @@ static void settle_mounts(void)
 			fprintf(stderr, "vxiod: cannot unmount %s: %s\n", path, strerror(-rc));
 		}
 		free(path);
+	}
+}
+
+static void settle_links(void)
+{
+	char pattern[PATH_MAX];
+	glob_t found;
+
+	snprintf(pattern, sizeof(pattern), "%s/rdsk/*/*", path_device_dir());
+	if (glob(pattern, GLOB_NOSORT, NULL, &found) == 0) {
+		for (size_t i = 0; i < found.gl_pathc; i++) {
+			place_unlink(path_device_dir(), found.gl_pathv[i]);
+		}
+		globfree(&found);
 	}
 }
 
@@ -193,8 +208,10 @@ int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
 		rc = -VX_E_BUSY;
 	} else {
 		rc = settle_disks(end_ms, out_reason);
-		loopdev_settle(); /* before what they are on */
-		settle_mounts();
+		block_drivers_settle(); /* before what they are on */
+		settle_links();
+		settle_mounts("dsk");
+		settle_mounts("rdsk");
 	}
 	if (turn_fd >= 0) {
 		close(turn_fd);

@@ -237,6 +237,7 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 	}
 	if (rc == 0) {
 		iod.resync_slow_ms = conf_get_number(iod.conf, CONF_resync_slow_ms);
+		iod.dsk_is_block = conf_get_number(iod.conf, CONF_compat) >= 2;
 		iod.io_timeout_s = conf_get_number(iod.conf, CONF_io_timeout_s);
 		iod.outage_wait_s = conf_get_number(iod.conf, CONF_outage_wait_s);
 		iod.dirty_max_bytes = (uint64_t)conf_get_number(iod.conf, CONF_dirty_max_mib) << 20;

@@ -63,6 +63,7 @@ static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 		return -errno;
 	}
 	disk->block = block;
+	(void)ioctl(disk->fd, BLKPBSZGET, &disk->physical_block);
 	if (sysfs_block_dir(device, dir) == 0 && iodisk_zeroing_allocates(NULL, dir)) {
 		disk->discard = IODISK_DISCARD_NEVER;
 	}

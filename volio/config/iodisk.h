@@ -31,6 +31,7 @@ struct iodisk {
 	int fd;		      /* -1: absent; the kernel refuses what is sent there */
 	uint64_t size;	      /* bytes */
 	uint32_t block;	      /* unit of I/O: 512 or more */
+	uint32_t physical_block; /* 0: unknown */
 	int lock_error;	      /* of io_lock_take() (V29) */
 	bool blocks;	      /* a file of FUSE: who begins a transfer waits for its end */
 	atomic_bool no_punch; /* found out: it cannot zero by itself */

@@ -393,6 +393,9 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->was_clean = vol->state == VX__VOL_STATE__VOL_CLEAN;
 	conf->exclusive = vol->exclusive;
 	conf->has_block_device = vol->block;
+	snprintf(conf->permissions.user, sizeof(conf->permissions.user), "%s", vol->user);
+	snprintf(conf->permissions.group, sizeof(conf->permissions.group), "%s", vol->group);
+	conf->permissions.mode = vol->mode != 0 ? vol->mode & 0777 : 0600;
 	conf->layered = vol->layered;
 	conf->upper_rid = vol->upper_rid;
 	conf->column = vol->column;

@@ -19,6 +19,8 @@
 #include "volio/config/volconf_index.h"
 #include "vxha.pb-c.h"
 
+#define VOLCONF_OWNER_SIZE 257 /* LOGIN_NAME_MAX, and the end of the string */
+
 struct volconf_plex {
 	uint64_t rid;
 	uint64_t attach; /* number of its last attach, 0: none */
@@ -35,6 +37,12 @@ struct volconf_subdisk {
 	struct io_counters counters;
 };
 
+/* The owner, group and mode of a volume's devices, as its record has them (V67). */
+struct volconf_permissions {
+	char user[VOLCONF_OWNER_SIZE], group[VOLCONF_OWNER_SIZE]; /* a name or a number; "": root */
+	uint32_t mode;
+};
+
 struct volconf {
 	uint32_t uses; /* main thread: whoever still needs it frees it */
 	struct volconf *before; /* main thread: keeps disks open on which transfers are overdue (V54) */
@@ -47,6 +55,7 @@ struct volconf {
 	bool was_clean; /* VOL_CLEAN: stopped in order */
 	bool exclusive; /* one node at a time may have it open (V46) */
 	bool has_block_device; /* V47 */
+	struct volconf_permissions permissions;
 	bool layered;	       /* V53: the columns of its plex are subvolumes; it has no disks */
 	uint64_t upper_rid;    /* of a subvolume: whose column it is, and which */
 	uint32_t column;

@@ -89,6 +89,9 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->syncing = volume->task != NULL;
 	report_device(volume, FRONT_fuse, &info->device, &trouble);
 	report_device(volume, FRONT_block, &info->block, &trouble);
+	if (info->block[0] != '\0') {
+		info->block_driver = report_text(iod->front_table[FRONT_block]->driver(iod->front[FRONT_block]));
+	}
 	info->trouble = report_text(trouble);
 	if (volume->device[FRONT_nbd] != NULL) {
 		iod->front_table[FRONT_nbd]->where(iod->front[FRONT_nbd], volume, where,

@@ -70,7 +70,9 @@ void io_submit(struct io_request *request)
 	request->troubled_us = 0;
 	request->not_zeroed = request->has_next_plex = false;
 	vio->moved += request->kind == IO_READ || request->kind == IO_WRITE ? request->length : 0;
-	gate_admit(request);
+	if (!request->of_block_device || lease_admit(request)) {
+		gate_admit(request);
+	}
 }
 
 void gate_admit(struct io_request *request)

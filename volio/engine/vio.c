@@ -36,6 +36,7 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	vio->hold = hold;
 	vio->owner = owner;
 	TAILQ_INIT(&vio->gate);
+	TAILQ_INIT(&vio->lease.waiting);
 	TAILQ_INIT(&vio->stranded);
 	TAILQ_INIT(&vio->parked);
 	TAILQ_INIT(&vio->marking);

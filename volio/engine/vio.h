@@ -17,6 +17,7 @@
 #include "base/limits.h"
 #include "volio/engine/lane.h"
 #include "volio/engine/latency.h"
+#include "volio/engine/lease.h"
 #include "volio/engine/range_lock.h"
 #include "volio/drl/stuck.h"
 #include "volio/config/volconf.h"
@@ -69,6 +70,7 @@ struct io_request {
 	/* The engine's. */
 	struct io_buffer own[2]; /* the second one is used while the first is overdue */
 	uint8_t *upper_data; /* of a subvolume: where this part is in the request of the layered one */
+	void (*front_done)(struct io_request *request, int error); /* while done is that of the lease */
 	enum io_state state;
 	uint64_t number; /* in the order of io_submit() */
 	TAILQ_ENTRY(io_request) link;
@@ -157,6 +159,7 @@ struct vio {
 	uint64_t full_until_ms, space_deadline_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
 	struct range_set ranges;
+	struct vio_lease lease;
 	struct lane_call_list drains;
 	struct vio_log *log; /* NULL: none */
 	uint64_t *recover;   /* regions that may differ: read from the source only (V22); NULL with

@@ -71,4 +71,15 @@ struct block_driver {
 
 extern const struct block_driver block_driver_loop, block_driver_ublk;
 
+/* Returns true if that process is opening the FUSE file for this loop device. */
+bool loop_driver_is_opening(const void *state, pid_t pid);
+
+/*
+ * Returns the driver of that name, or for "auto" the first that works on this kernel. If the named
+ * one does not work, it returns NULL and the reason.
+ */
+const struct block_driver *block_driver_choose(const char *name, char *out_reason);
+/* Removes the block devices that a killed vxiod has left, with their nodes. */
+void block_drivers_settle(void);
+
 #endif

@@ -1,32 +1,34 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The block front end (V47): a loop device on the file of a volume that has block=on.
+ * The block front end (V47): a driver makes the kernel's device of a volume, and this file decides when,
+ * and gives it its nodes.
  *
- *                attach                   detach
- *   add -> OFF -> WORKING -> ON <------> WORKING -> OFF -> remove: gone
- *           ^        |             longer
- *           +--------+ trouble: again 5 s later
+ *   add -> attach -> make nodes -> (resize, update nodes) -> remove nodes -> detach -> remove: gone
+ *            ^                                                                 |
+ *            +-----------------------------------------------------------------+
  *
- * What is to be done follows from the volume and the node whenever one of them changed, or a job
- * ended (block_next). A node that waits to leave detaches: the kernel then lets go of the file when
- * nobody uses the loop device, so that an open that stays is one that somebody needs. If the leave
- * is cancelled, the same one is attached again.
+ * What is to be done follows from the volume and the node whenever one of them changed, or a step
+ * ended (block_next). A step that failed is tried again 5 s later. A node that waits to leave detaches:
+ * the device then ends when nobody uses it, so that an open that stays is one that somebody needs. If the
+ * leave is cancelled, the same one is attached again.
  */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/sysmacros.h>
-
-#include <linux/major.h>
 
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/block_driver.h"
+#include "volio/front/block_nodes.h"
+#include "volio/front/block_uevent.h"
+#include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/link/cluster.h"
 #include "volio/front/loop_helper.h"
+#include "volio/front/place.h"
 #include "volio/os/users.h"
 #include "volio/volume/volume.h"
 
@@ -34,63 +36,93 @@ LIST_HEAD(block_list, block_device);
 
 struct block_front {
 	struct iod *iod;
+	const struct block_driver *driver; /* NULL: the one that vxha.conf names does not work */
+	char trouble[VX_REASON_MAX];	   /* ... and why */
 	struct block_list devices;
+	struct block_watcher watcher;
 	struct loop_timer timer; /* a leave waits: for whom? */
+	uint32_t going;		 /* devices that were removed, and are not gone yet */
 };
 
-enum block_state { BLOCK_OFF, BLOCK_WORKING, BLOCK_ON };
+enum block_work {
+	BLOCK_IDLE,
+	BLOCK_ATTACH,
+	BLOCK_NODES_UPDATE,
+	BLOCK_RESIZE,
+	BLOCK_FIND_USER, /* may it be replaced by one of the new length? */
+	BLOCK_DETACH,
+	BLOCK_DESTROY,
+};
 
 struct block_device {
 	LIST_ENTRY(block_device) link;
 	struct block_front *front;
 	struct volume *volume; /* NULL: removed */
-	enum block_state state;
-	enum block_state next, back; /* WORKING: what it becomes, and with an error */
-	enum loop_verb verb;
-	bool lost;	     /* somebody else detached it */
-	struct loopdev loop; /* WORKING: of the job, but for its opener */
-	dev_t device;	     /* its number, also after it was detached; 0: none */
-	uint64_t length;     /* that it shows */
+	void *state;	       /* the driver's */
+	enum block_work work;
+	struct block_step step;
 	struct worker_job job;
-	struct loop_timer timer; /* OFF, trouble: another try */
-	int error;
-	char reason[VX_REASON_MAX];  /* of error */
+	bool attached;
+	bool fixed_length;	  /* the driver cannot resize it */
+	bool replace;		  /* it is to be detached, and attached anew */
+	bool lost;		  /* somebody else detached it */
+	bool nodes_failed;	  /* nodes says what was tried, not what is there */
+	struct block_shape shape; /* that it shows */
+	struct block_shape next_shape;
+	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
+	int watch[BLOCK_NODES];
+	struct loop_timer timer;     /* another try */
 	char trouble[VX_REASON_MAX]; /* the last one that was told; "": none */
 	void (*done)(void *ctx);     /* of remove */
 	void *ctx;
 };
 
-void front_block_path(const char *group, const char *volume, char *out, size_t size)
-{
-	snprintf(out, size, "%s/blk/%s/%s", path_device_dir(), group, volume);
-}
+#define BLOCK_OF(member, pointer) \
+	((struct block_device *)((char *)(pointer) - offsetof(struct block_device, member)))
 
 static void block_where(void *front, const struct volume *volume, char *out, size_t size)
 {
+	const struct iod *iod = volume->group->iod;
+
 	(void)front;
-	front_block_path(volume->conf->group, volume->conf->name, out, size);
+	if (!device_path(iod, DEVICE_PATH_BLOCK_ALWAYS, volume->conf->group, volume->conf->name, out, size)) {
+		device_path(iod, DEVICE_PATH_BLOCK_ON, volume->conf->group, volume->conf->name, out, size);
+	}
 }
 
 static bool block_wanted(const struct volume *volume)
 {
-	return volume->conf->has_block_device;
+	return volume->conf->has_block_device || volume->group->iod->dsk_is_block;
 }
 
-/* ---- jobs (worker) ---- */
-
-static struct block_device *block_of(struct worker_job *job)
+dev_t front_block_device(const struct volume *volume)
 {
-	return (struct block_device *)((char *)job - offsetof(struct block_device, job));
+	const struct block_device *device = volume->device[FRONT_block];
+
+	return device != NULL && volume->block_opens > 0 ? device->nodes.device : 0;
 }
 
-static void block_run(struct worker_job *job)
+/* The first striped plex gives the preferred sizes. */
+static struct block_shape block_shape_of(const struct volume *volume)
 {
-	struct block_device *device = block_of(job);
+	const struct volconf *conf = volume->conf;
+	struct block_shape shape = { .length = conf->length,
+				     .logical_block = volume_block(volume),
+				     .physical_block = volume_physical_block(volume),
+				     .read_only = volume->vio->read_only };
 
-	device->error = loop_helper_call(device->verb, &device->loop, device->reason);
+	for (uint32_t i = 0; i < conf->plexes && shape.optimal_io == 0; i++) {
+		const struct layout *layout = &conf->plex[i].layout;
+
+		if (layout->columns > 1 && layout->stripe * layout->columns <= UINT32_MAX) {
+			shape.minimum_io = (uint32_t)layout->stripe;
+			shape.optimal_io = shape.minimum_io * layout->columns;
+		}
+	}
+	return shape;
 }
 
-/* ---- life (main thread) ---- */
+/* ---- steps ---- */
 
 static void block_next(struct block_device *device);
 
@@ -101,83 +133,132 @@ static void block_on_retry(void *ctx)
 
 static void block_tell(struct block_device *device)
 {
-	if (device->error == 0 && device->trouble[0] != '\0') {
-		log_notice("%s: the block device works again", device->loop.path);
+	const char *path = device->nodes.path[device->nodes.path[0][0] == '\0'];
+
+	if (device->step.error == 0 && device->trouble[0] != '\0') {
+		log_notice("%s: the block device works again", path);
 		device->trouble[0] = '\0';
-	} else if (device->error != 0 && strcmp(device->trouble, device->reason) != 0) {
-		memcpy(device->trouble, device->reason, sizeof(device->trouble));
-		log_err("%s: TROUBLE WITH THIS BLOCK DEVICE: %s", device->loop.path,
-			device->reason);
+	} else if (device->step.error != 0 && strcmp(device->trouble, device->step.reason) != 0) {
+		memcpy(device->trouble, device->step.reason, sizeof(device->trouble));
+		log_err("%s: TROUBLE WITH THIS BLOCK DEVICE: %s", path, device->step.reason);
 	}
 }
 
-static void block_ended(struct worker_job *job)
+/* Takes the result of the step over. Returns true if the next step has to wait a while. */
+static bool block_take(struct block_device *device, enum block_work work)
 {
-	struct block_device *device = block_of(job);
-	struct iod *iod = device->front->iod;
-	bool later;
+	struct block_step *step = &device->step;
 
-	if (job->error != 0) {
-		device->error = job->error;
-		snprintf(device->reason, sizeof(device->reason), "too many jobs wait");
+	if (work == BLOCK_RESIZE && step->error == -EOPNOTSUPP) {
+		device->fixed_length = true;
+		step->error = 0;
+		return false;
 	}
-	device->device = device->loop.number >= 0
-				 ? makedev(LOOP_MAJOR, (unsigned int)device->loop.number)
-				 : 0;
-	device->state = device->error == 0 ? device->next : device->back;
-	if (device->next == BLOCK_OFF || (device->volume != NULL && !device->volume->leaving)) {
+	if (work == BLOCK_NODES_UPDATE) {
+		device->nodes_failed = step->error != 0;
+		for (size_t i = 0; i < BLOCK_NODES; i++) {
+			device->watch[i] = device->nodes.wanted[i] && step->error == 0 ?
+						   block_watcher_add(&device->front->watcher, device->nodes.path[i]) : -1;
+		}
+	}
+	if (step->error != 0) {
+		return device->volume != NULL || device->attached;
+	}
+	if (work == BLOCK_ATTACH || work == BLOCK_RESIZE) {
+		device->attached = true;
+		device->nodes.device = step->device;
+		device->shape = device->next_shape;
+	} else if (work == BLOCK_DETACH) {
+		bool lost = device->lost;
+
+		device->attached = device->replace = device->lost = false;
+		return lost && device->volume != NULL;
+	}
+	return work == BLOCK_FIND_USER && !device->replace && device->volume != NULL;
+}
+
+static void block_ended(struct block_step *step)
+{
+	struct block_device *device = BLOCK_OF(step, step);
+	struct iod *iod = device->front->iod;
+	enum block_work work = device->work;
+	bool later = block_take(device, work);
+
+	device->work = BLOCK_IDLE;
+	if (work == BLOCK_DETACH || (device->volume != NULL && !device->volume->leaving)) {
 		block_tell(device);
 	}
-	later = (device->error != 0 || device->lost) &&
-		(device->volume != NULL || device->state == BLOCK_ON);
-	device->lost = false;
 	if (later) {
-		device->length = 0; /* not as it should be */
-		loop_timer_set(iod->loop, &device->timer, VX_DEVICE_RETRY_MS, block_on_retry, device);
+		loop_timer_set(iod->loop, &device->timer, step->error != 0 || work == BLOCK_DETACH ?
+			       VX_DEVICE_RETRY_MS : VX_BLOCK_LOOK_MS, block_on_retry, device);
 	} else {
 		block_next(device);
 	}
 	devices_poke(iod);
 }
 
-static void block_work(struct block_device *device, enum loop_verb verb, enum block_state next)
+static struct block_step *block_begin(struct block_device *device, enum block_work work)
 {
-	device->back = device->state;
-	device->next = next;
-	device->state = BLOCK_WORKING;
-	device->error = 0;
-	device->verb = verb;
-	device->job.run = block_run;
-	device->job.done = block_ended;
-	worker_submit(device->front->iod->worker, device->loop.path, &device->job);
+	device->work = work;
+	device->step.error = 0;
+	device->step.done = block_ended;
+	return &device->step;
 }
 
-static bool block_is_volume(void *ctx, const struct volume *volume)
+static void block_job_run(struct worker_job *job)
 {
-	return volume == ctx;
+	struct block_device *device = BLOCK_OF(job, job);
+	struct user user = { .device = device->nodes.device };
+
+	if (device->work == BLOCK_NODES_UPDATE) {
+		device->step.error = block_nodes_update(&device->nodes, device->step.reason);
+	} else if (device->work == BLOCK_FIND_USER) {
+		users_find(&user, 1);
+		device->replace = user.who[0] == '\0';
+	} else {
+		block_nodes_remove(&device->nodes);
+	}
 }
 
-/* Does the kernel have the file open for it? */
+static void block_job_done(struct worker_job *job)
+{
+	struct block_device *device = BLOCK_OF(job, job);
+
+	if (job->error != 0) {
+		device->step.error = job->error;
+		snprintf(device->step.reason, sizeof(device->step.reason), "too many jobs wait");
+	}
+	block_ended(&device->step);
+}
+
+/* One queue for all devices: they share directories, which come and go with them. */
+static void block_job(struct block_device *device, enum block_work work, void (*done)(struct worker_job *job))
+{
+	block_begin(device, work);
+	device->job.run = block_job_run;
+	device->job.done = done;
+	worker_submit(device->front->iod->worker, work == BLOCK_FIND_USER ? "" : "block nodes", &device->job);
+}
+
+/* ---- what comes next ---- */
+
+/* Does the kernel's device still exist? */
 static bool block_is_held(const struct block_device *device)
 {
-	return opens_has_block(&device->front->iod->opens, block_is_volume, device->volume);
+	return device->volume->block_opens > 0;
 }
 
 /* One for reads only, or not any more, is another one; first nobody must use the old one. */
 static void block_attach(struct block_device *device)
 {
-	const struct volume *volume = device->volume;
-
-	if (device->loop.read_only != volume->vio->read_only && device->loop.number >= 0) {
-		if (block_is_held(device)) {
-			return; /* front_block_poke() when it ends */
-		}
-		device->loop.number = -1;
+	device->next_shape = block_shape_of(device->volume);
+	if (block_is_held(device) && device->shape.read_only != device->next_shape.read_only) {
+		return; /* front_block_poke() when it ends */
 	}
-	device->loop.block = volume_block(volume);
-	device->loop.read_only = volume->vio->read_only;
-	device->length = volume->conf->length;
-	block_work(device, LOOP_ATTACH, BLOCK_ON);
+	if (block_is_held(device) && device->fixed_length) {
+		device->next_shape.length = device->shape.length;
+	}
+	device->front->driver->attach(device->state, &device->next_shape, block_begin(device, BLOCK_ATTACH));
 }
 
 /* Does this node wait until nobody uses it? */
@@ -208,50 +289,98 @@ static bool block_is_taken(const struct block_device *device)
 {
 	const struct block_device *other;
 
+	if (device->front->going == 0) {
+		return false;
+	}
 	LIST_FOREACH(other, &device->front->devices, link)
 	{
-		if (other->volume == NULL && strcmp(other->loop.path, device->loop.path) == 0) {
+		if (other->volume == NULL && strcmp(other->nodes.anchor, device->nodes.anchor) == 0) {
 			return true;
 		}
 	}
 	return false;
 }
 
-static void block_gone(struct block_device *device)
+static void block_gone(struct worker_job *job)
 {
+	struct block_device *device = BLOCK_OF(job, job);
 	void (*done)(void *ctx) = device->done;
 	void *ctx = device->ctx;
 	const struct iod *iod = device->front->iod;
 
+	device->front->going--;
 	LIST_REMOVE(device, link);
 	free(device);
 	block_each(iod, false); /* one may wait for its place */
 	done(ctx);
 }
 
+static void block_destroyed(void *device)
+{
+	block_job(device, BLOCK_DESTROY, block_gone);
+}
+
+/* Returns true if it has begun to change the nodes. */
+static bool block_update_nodes(struct block_device *device, bool shown)
+{
+	struct block_nodes *nodes = &device->nodes;
+	bool always = shown && nodes->path[0][0] != '\0';
+	bool on = shown && device->volume->conf->has_block_device;
+
+	nodes->set_permissions = shown && (device->nodes_failed ||
+		!device_permissions_are_same(&nodes->permissions, &device->volume->permissions.current));
+	if (!nodes->set_permissions && nodes->wanted[0] == always && nodes->wanted[1] == on) {
+		return false;
+	}
+	nodes->wanted[0] = always;
+	nodes->wanted[1] = on;
+	if (shown) {
+		nodes->permissions = device->volume->permissions.current;
+	}
+	block_job(device, BLOCK_NODES_UPDATE, block_job_done);
+	return true;
+}
+
+static void block_next_attached(struct block_device *device)
+{
+	const struct block_driver *driver = device->front->driver;
+	const struct volume *volume = device->volume;
+	bool stays;
+
+	device->lost = device->lost || (volume != NULL && !block_is_held(device)); /* losetup -D */
+	stays = volume != NULL && !device->lost && !device->replace && !block_leaves(device) &&
+		device->shape.read_only == volume->vio->read_only;
+	if (block_update_nodes(device, stays)) {
+		return;
+	}
+	if (!stays) {
+		driver->detach(device->state, block_begin(device, BLOCK_DETACH));
+	} else if (device->shape.length != volume->conf->length && device->fixed_length) {
+		block_job(device, BLOCK_FIND_USER, block_job_done);
+	} else if (device->shape.length != volume->conf->length) {
+		device->next_shape = block_shape_of(volume);
+		driver->resize(device->state, &device->next_shape, block_begin(device, BLOCK_RESIZE));
+	}
+}
+
 static void block_next(struct block_device *device)
 {
-	const struct volume *volume = device->volume;
+	const struct block_driver *driver = device->front->driver;
 
-	if (device->state == BLOCK_WORKING) {
+	if (device->work != BLOCK_IDLE) {
 		return; /* block_ended() */
 	}
 	loop_timer_cancel(&device->timer);
-	if (volume == NULL && device->state == BLOCK_OFF) {
-		block_gone(device);
-	} else if (device->state == BLOCK_OFF) {
-		if (front_fuse_serves(volume) && !block_leaves(device) && !block_is_taken(device)) {
-			block_attach(device);
-		}
-	} else if (volume == NULL || block_leaves(device) ||
-		   device->loop.read_only != volume->vio->read_only) {
-		block_work(device, LOOP_DETACH, BLOCK_OFF);
-	} else if (!block_is_held(device)) { /* losetup -D */
-		device->lost = true;
-		block_work(device, LOOP_DETACH, BLOCK_OFF);
-	} else if (device->length != volume->conf->length) {
-		device->length = volume->conf->length;
-		block_work(device, LOOP_RESIZE, BLOCK_ON);
+	if (device->attached) {
+		block_next_attached(device);
+	} else if (device->volume == NULL && driver == NULL) {
+		block_destroyed(device);
+	} else if (device->volume == NULL) {
+		device->work = BLOCK_DESTROY;
+		driver->destroy(device->state, block_destroyed, device);
+	} else if (driver != NULL && (driver->is_ready == NULL || driver->is_ready(device->state)) &&
+		   !block_leaves(device) && !block_is_taken(device)) {
+		block_attach(device);
 	}
 }
 
@@ -259,15 +388,22 @@ static int block_add(void *state, struct volume *volume, void **out_device)
 {
 	struct block_front *front = state;
 	struct block_device *device = calloc(1, sizeof(*device));
+	const char *group = volume->conf->group, *name = volume->conf->name;
 
 	if (device == NULL) {
 		return -ENOMEM;
 	}
 	device->front = front;
 	device->volume = volume;
-	device->loop.number = -1;
-	block_where(front, volume, device->loop.path, sizeof(device->loop.path));
-	front_table[FRONT_fuse]->where(NULL, volume, device->loop.file, sizeof(device->loop.file));
+	device_path(front->iod, DEVICE_PATH_ANCHOR, group, name, device->nodes.anchor, BLOCK_PATH_MAX);
+	device_path(front->iod, DEVICE_PATH_BLOCK_ALWAYS, group, name, device->nodes.path[0], BLOCK_PATH_MAX);
+	device_path(front->iod, DEVICE_PATH_BLOCK_ON, group, name, device->nodes.path[1], BLOCK_PATH_MAX);
+	if (front->driver == NULL) {
+		memcpy(device->trouble, front->trouble, sizeof(device->trouble));
+	} else if ((device->state = front->driver->create(volume, device->nodes.anchor)) == NULL) {
+		free(device);
+		return -ENOMEM;
+	}
 	LIST_INSERT_HEAD(&front->devices, device, link);
 	*out_device = device;
 	block_next(device);
@@ -286,7 +422,7 @@ static bool block_is_busy(const void *state)
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		if (device->state == BLOCK_WORKING) {
+		if (device->work != BLOCK_IDLE) {
 			return true;
 		}
 	}
@@ -303,10 +439,86 @@ static void block_remove(void *state, void *what, void (*done)(void *ctx), void 
 	struct block_device *device = what;
 
 	(void)state;
+	device->front->going++;
 	device->volume = NULL;
 	device->done = done;
 	device->ctx = ctx;
 	block_next(device);
+}
+
+/* ---- is the way free? ---- */
+
+struct block_check {
+	struct worker_job job;
+	struct gather *gather;
+	char reason[VX_REASON_MAX];
+	int error;
+	size_t count;
+	char path[][BLOCK_PATH_MAX];
+};
+
+static void block_check_run(struct worker_job *job)
+{
+	struct block_check *check = (struct block_check *)job;
+
+	for (size_t i = 0; i < check->count && check->error == 0; i++) {
+		check->error = place_check_loop(path_device_dir(), check->path[i], false, check->reason);
+	}
+}
+
+static void block_checked(struct worker_job *job)
+{
+	struct block_check *check = (struct block_check *)job;
+
+	gather_end(check->gather, job->error != 0 ? job->error : check->error,
+		   job->error != 0 ? "too many jobs wait" : check->reason);
+	free(check);
+}
+
+/* A node of this front end stays, or goes before the next one comes. */
+static void block_check_add(const struct block_front *front, struct block_check *check, enum device_path which,
+			    const char *group, const char *volume)
+{
+	char *path = check->path[check->count];
+	const struct block_device *device;
+
+	if (!device_path(front->iod, which, group, volume, path, BLOCK_PATH_MAX)) {
+		return;
+	}
+	LIST_FOREACH(device, &front->devices, link)
+	{
+		size_t index = which == DEVICE_PATH_BLOCK_ON;
+
+		if (device->nodes.wanted[index] && !device->nodes_failed && strcmp(device->nodes.path[index], path) == 0) {
+			return;
+		}
+	}
+	check->count++;
+}
+
+static void block_check(void *state, const Vx__IodDevices *devices, struct gather *gather)
+{
+	const struct block_front *front = state;
+	struct block_check *check = calloc(1, sizeof(*check) + (devices->n_volume + devices->n_block) * BLOCK_PATH_MAX);
+
+	if (check == NULL) {
+		log_bug("out of memory");
+	}
+	for (size_t i = 0; i < devices->n_volume; i++) {
+		block_check_add(front, check, DEVICE_PATH_BLOCK_ALWAYS, devices->group, devices->volume[i]);
+	}
+	for (size_t i = 0; i < devices->n_block; i++) {
+		block_check_add(front, check, DEVICE_PATH_BLOCK_ON, devices->group, devices->block[i]);
+	}
+	if (check->count == 0) {
+		free(check);
+		return;
+	}
+	check->gather = gather;
+	check->job.run = block_check_run;
+	check->job.done = block_checked;
+	gather_add(gather);
+	worker_submit(front->iod->worker, "block nodes", &check->job);
 }
 
 /* ---- who uses them ---- */
@@ -337,9 +549,9 @@ static void block_looked(struct worker_job *job)
 	{
 		for (size_t i = 0; job->error == 0 && i < look->count; i++) {
 			const struct user *user = &look->user[i];
-			bool hidden = user->who[0] == '\0' && device->state == BLOCK_OFF;
+			bool hidden = user->who[0] == '\0' && !device->attached;
 
-			if (device->volume != NULL && device->device == user->device) {
+			if (device->volume != NULL && device->nodes.device == user->device) {
 				opens_use(opens, device->volume, user->pid,
 					  hidden ? "its block device is in use" : user->who);
 			}
@@ -358,7 +570,7 @@ static void block_look(void *state, struct gather *gather)
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		count += device->volume != NULL && device->device != 0;
+		count += device->volume != NULL && device->nodes.device != 0;
 	}
 	if (count == 0) {
 		return;
@@ -371,8 +583,8 @@ static void block_look(void *state, struct gather *gather)
 	look->gather = gather;
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		if (device->volume != NULL && device->device != 0) {
-			look->user[look->count++].device = device->device;
+		if (device->volume != NULL && device->nodes.device != 0) {
+			look->user[look->count++].device = device->nodes.device;
 		}
 	}
 	look->job.run = block_look_run;
@@ -422,33 +634,132 @@ static void front_block_leave(struct iod *iod)
 	}
 }
 
+/* ---- V68: does one of them have a user? ---- */
+
+struct block_probe {
+	struct worker_job job;
+	struct volume *volume; /* the caller keeps it alive */
+	struct gather *gather;
+	struct user user;
+	struct loopdev node;
+};
+
+/* A mount that is under way or was detached lazily is in no table, but it has claimed the device. */
+static void block_probe_run(struct worker_job *job)
+{
+	struct block_probe *probe = (struct block_probe *)job;
+	char reason[VX_REASON_MAX];
+
+	users_find(&probe->user, 1);
+	if (probe->user.who[0] == '\0' && loop_helper_call(LOOP_PROBE_CLAIM, &probe->node, reason) != 0) {
+		snprintf(probe->user.who, sizeof(probe->user.who), "its block device is in use");
+	}
+}
+
+static void block_probed(struct worker_job *job)
+{
+	struct block_probe *probe = (struct block_probe *)job;
+
+	if (job->error == 0) {
+		opens_use(&probe->volume->group->iod->opens, probe->volume, probe->user.pid, probe->user.who);
+	}
+	gather_end(probe->gather, job->error, "too many jobs wait");
+	free(probe);
+}
+
+static void block_find_user(void *what, struct gather *gather)
+{
+	const struct block_device *device = what;
+	struct block_probe *probe;
+
+	if (!block_is_held(device)) {
+		return;
+	}
+	probe = calloc(1, sizeof(*probe));
+	if (probe == NULL) {
+		log_bug("out of memory");
+	}
+	probe->volume = device->volume;
+	probe->gather = gather;
+	probe->user.device = device->nodes.device;
+	snprintf(probe->node.path, sizeof(probe->node.path), "%s", device->nodes.anchor);
+	probe->job.run = block_probe_run;
+	probe->job.done = block_probed;
+	gather_add(gather);
+	worker_submit(device->front->iod->worker, "", &probe->job);
+}
+
+/* ---- udev ---- */
+
+static void block_on_written(void *ctx, int watch)
+{
+	const struct block_front *front = ctx;
+	const struct block_device *device;
+
+	LIST_FOREACH(device, &front->devices, link)
+	{
+		if (device->attached && (device->watch[0] == watch || device->watch[1] == watch)) {
+			block_uevent_change(device->nodes.device);
+		}
+	}
+}
+
+/* udev could not read the device while another node had it. */
+static void block_leased(void *what)
+{
+	const struct block_device *device = what;
+
+	if (device->attached) {
+		block_uevent_change(device->nodes.device);
+	}
+}
+
 /* ---- the front end ---- */
 
 static bool block_is_opening(void *ctx, pid_t pid)
 {
 	const struct iod *iod = ctx;
 	const struct block_front *front = iod->front[FRONT_block];
-	struct block_device *device;
+	const struct block_device *device;
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		if (atomic_load(&device->loop.opener) == pid) {
-			return pid != 0;
+		if (device->work == BLOCK_ATTACH && loop_driver_is_opening(device->state, pid)) {
+			return true;
 		}
 	}
 	return false;
 }
 
+static const char *block_driver_name(const void *state)
+{
+	const struct block_front *front = state;
+
+	return front->driver != NULL ? front->driver->name : "";
+}
+
 static int block_start(struct iod *iod, void **out_front)
 {
 	struct block_front *front = calloc(1, sizeof(*front));
+	const char *name = conf_get(iod->conf, CONF_block_driver);
+	char reason[VX_REASON_MAX];
 
 	if (front == NULL) {
 		return -ENOMEM;
 	}
 	front->iod = iod;
+	front->driver = block_driver_choose(name, reason);
+	if (front->driver == NULL) {
+		snprintf(front->trouble, sizeof(front->trouble), "vxha.conf says block_driver = %s, but %.300s", name, reason);
+		log_err("volumes get no block devices: %s", front->trouble);
+	} else {
+		log_info("block devices are made by %s", front->driver->name);
+	}
+	if (front->driver == &block_driver_loop) {
+		iod->opens.is_block = block_is_opening;
+	}
 	LIST_INIT(&front->devices);
-	iod->opens.is_block = block_is_opening;
+	block_watcher_start(&front->watcher, iod->loop, block_on_written, front);
 	*out_front = front;
 	return 0;
 }
@@ -457,6 +768,7 @@ static void block_stop(void *state)
 {
 	struct block_front *front = state;
 
+	block_watcher_stop(&front->watcher);
 	loop_timer_cancel(&front->timer);
 	free(front);
 }
@@ -465,11 +777,15 @@ const struct front_ops front_block = {
 	.name = "block",
 	.start = block_start,
 	.stop = block_stop,
+	.check = block_check,
 	.wanted = block_wanted,
 	.add = block_add,
 	.changed = block_changed,
 	.is_busy = block_is_busy,
 	.look = block_look,
+	.find_user = block_find_user,
+	.leased = block_leased,
+	.driver = block_driver_name,
 	.leaving = front_block_leave,
 	.opens_changed = front_block_poke,
 	.remove = block_remove,

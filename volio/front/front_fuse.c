@@ -28,6 +28,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/os/file_position.h"
 #include "volio/front/fuse_queues.h"
@@ -36,6 +37,7 @@
 #include "volio/os/mount_spare.h"
 #include "volio/os/mounts.h"
 #include "volio/front/place.h"
+#include "volio/os/users.h"
 #include "volio/volume/volume.h"
 
 #define FUSE_QUEUE "mount"
@@ -77,21 +79,19 @@ struct fuse_device {
 	struct worker_job waiting_job;
 	char name[2 * VX_NAME_MAX + 2]; /* GROUP/VOLUME */
 	char path[PATH_MAX];
+	char link_path[FUSE_PATH_MAX]; /* "": it has no link (V69) */
+	char link_reason[VX_REASON_MAX]; /* why that could not be made; "": it could */
+	struct device_permissions permissions; /* that the server was given last */
 	char reason[VX_REASON_MAX];  /* of error */
 	char trouble[VX_REASON_MAX]; /* the last one that was told; "": none */
 	void (*done)(void *ctx); /* of remove */
 	void *ctx;
 };
 
-static void fuse_path(const char *group, const char *volume, char *out, size_t size)
-{
-	snprintf(out, size, "%s/dsk/%s/%s", path_device_dir(), group, volume);
-}
-
 static void fuse_where(void *front, const struct volume *volume, char *out, size_t size)
 {
 	(void)front;
-	fuse_path(volume->conf->group, volume->conf->name, out, size);
+	device_path(volume->group->iod, DEVICE_PATH_FILE, volume->conf->group, volume->conf->name, out, size);
 }
 
 static void fuse_on_timer(void *ctx);
@@ -170,6 +170,10 @@ static void fuse_mount_run(struct worker_job *job)
 			device->spare = mount_spare_make(device->path);
 			fuse_queues_free(device->queues); /* of an earlier try */
 			device->queues = fuse_queues_open(device->fd, device->path);
+			if (device->link_path[0] == '\0' ||
+			    place_link(path_device_dir(), device->link_path, device->link_reason) == 0) {
+				device->link_reason[0] = '\0';
+			}
 		} else {
 			place_remove(device->path);
 		}
@@ -186,6 +190,9 @@ static void fuse_unmount_run(struct worker_job *job)
 	device->error = there && umount2(device->path, MNT_DETACH) != 0 ? -errno : 0;
 	if (device->mounted) {
 		place_remove(device->path);
+	}
+	if (device->link_path[0] != '\0') {
+		place_unlink(path_device_dir(), device->link_path);
 	}
 	if (device->spare >= 0) {
 		close(device->spare);
@@ -214,7 +221,7 @@ struct fuse_check {
 	struct gather *gather;
 	char reason[VX_REASON_MAX];
 	int error;
-	size_t count, blocks; /* of block devices: behind the others */
+	size_t count;
 	char path[][FUSE_PATH_MAX];
 };
 
@@ -224,10 +231,6 @@ static void fuse_check_run(struct worker_job *job)
 
 	for (size_t i = 0; i < check->count && check->error == 0; i++) {
 		check->error = place_check(path_device_dir(), check->path[i], check->reason);
-	}
-	for (size_t i = 0; i < check->blocks && check->error == 0; i++) {
-		check->error = place_check_loop(path_device_dir(), check->path[check->count + i], false,
-						check->reason);
 	}
 }
 
@@ -257,9 +260,7 @@ static bool fuse_is_own(const struct fuse_front *front, const char *path)
 static void fuse_check(void *state, const Vx__IodDevices *devices, struct gather *gather)
 {
 	struct fuse_front *front = state;
-	struct fuse_check *check =
-		calloc(1, sizeof(*check) +
-				  (devices->n_volume + devices->n_block) * sizeof(check->path[0]));
+	struct fuse_check *check = calloc(1, sizeof(*check) + devices->n_volume * sizeof(check->path[0]));
 
 	if (check == NULL) {
 		log_bug("out of memory");
@@ -268,12 +269,9 @@ static void fuse_check(void *state, const Vx__IodDevices *devices, struct gather
 	for (size_t i = 0; i < devices->n_volume; i++) {
 		char *path = check->path[check->count];
 
-		fuse_path(devices->group, devices->volume[i], path, sizeof(check->path[0]));
+		device_path(front->iod, DEVICE_PATH_FILE, devices->group, devices->volume[i], path,
+			    sizeof(check->path[0]));
 		check->count += !fuse_is_own(front, path);
-	}
-	for (; check->blocks < devices->n_block; check->blocks++) {
-		front_block_path(devices->group, devices->block[check->blocks],
-				 check->path[check->count + check->blocks], sizeof(check->path[0]));
 	}
 	check->job.run = fuse_check_run;
 	check->job.done = fuse_checked;
@@ -544,11 +542,9 @@ static void fuse_opened(struct opening *opening, int error, const char *reason)
 {
 	struct fuse_ask *ask =
 		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
-	const struct fuse_device *device = fuse_server_owner(ask->server);
-	const struct opens *opens = &device->front->iod->opens;
 
 	(void)reason;
-	ask->handle = (uint64_t)(uintptr_t)opening->entry;
+	ask->handle = (uint64_t)(uintptr_t)opening->entry | (opening->of_loop ? FUSE_HANDLE_OF_LOOP : 0);
 	ask->result = error;
 	ask->file = NULL;
 	if (error == 0 && ask->write) {
@@ -558,20 +554,13 @@ static void fuse_opened(struct opening *opening, int error, const char *reason)
 		}
 		ask->file->handle = ask->handle;
 		ask->file->thread = ask->pid;
-		ask->file->of_block_device = opens->is_block != NULL && opens->is_block(opens->ctx, ask->pid);
+		ask->file->of_block_device = opening->of_loop;
 	}
 	fuse_answer(ask);
 }
 
-static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
+static void fuse_open_volume(struct fuse_device *device, struct fuse_ask *ask)
 {
-	ask->opening = (struct opening){
-		.pid = ask->pid,
-		.how = front_fuse.name,
-		.write = ask->write,
-		.look = ask->look,
-		.done = fuse_opened,
-	};
 	if (device->done != NULL) {
 		fuse_opened(&ask->opening, -ENODEV, "");
 	} else {
@@ -579,10 +568,77 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 	}
 }
 
+/* V69: an open for writing must not reach a file system that is mounted from the volume. */
+struct fuse_guard {
+	struct worker_job job;
+	struct fuse_device *device;
+	struct fuse_ask *ask;
+	struct user user;
+};
+
+static void fuse_guard_run(struct worker_job *job)
+{
+	struct fuse_guard *guard = (struct fuse_guard *)job;
+
+	users_find_mount(&guard->user, guard->device->path);
+}
+
+/* Not EBUSY: mount(8) repeats that for ever when it sets up a loop device. */
+static void fuse_guard_done(struct worker_job *job)
+{
+	struct fuse_guard *guard = (struct fuse_guard *)job;
+	struct fuse_device *device = guard->device;
+	struct fuse_ask *ask = guard->ask;
+
+	if (job->error != 0) {
+		fuse_opened(&ask->opening, -EAGAIN, "");
+	} else if (guard->user.who[0] != '\0') {
+		if (ask->pid != device->refused_pid) {
+			log_warning("%s: process %d may not open it for writing: %s", device->path,
+				    (int)ask->pid, guard->user.who);
+		}
+		device->refused_pid = ask->pid;
+		fuse_opened(&ask->opening, -ETXTBSY, "");
+	} else {
+		fuse_open_volume(device, ask);
+	}
+	free(guard);
+}
+
+static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
+{
+	struct iod *iod = device->front->iod;
+	struct fuse_guard *guard;
+
+	ask->opening = (struct opening){
+		.pid = ask->pid,
+		.how = front_fuse.name,
+		.write = ask->write,
+		.look = ask->look,
+		.of_loop = iod->opens.is_block != NULL && iod->opens.is_block(iod->opens.ctx, ask->pid),
+		.done = fuse_opened,
+	};
+	if (!ask->write || ask->opening.of_loop || device->done != NULL ||
+	    (device->volume->block_opens == 0 && !opens_has_of(&iod->opens, device->volume))) {
+		fuse_open_volume(device, ask);
+		return;
+	}
+	guard = calloc(1, sizeof(*guard));
+	if (guard == NULL) {
+		log_bug("out of memory");
+	}
+	guard->device = device;
+	guard->ask = ask;
+	guard->user.device = front_block_device(device->volume);
+	guard->job.run = fuse_guard_run;
+	guard->job.done = fuse_guard_done;
+	worker_submit(iod->worker, "", &guard->job);
+}
+
 static void fuse_on_release(struct fuse_device *device, struct fuse_ask *ask)
 {
 	struct opens *opens = &device->front->iod->opens;
-	struct open_entry *entry = (struct open_entry *)(uintptr_t)ask->handle;
+	struct open_entry *entry = (struct open_entry *)(uintptr_t)(ask->handle & ~FUSE_HANDLE_OF_LOOP);
 
 	if (opens_has(opens, entry)) {
 		opens_remove(opens, entry);
@@ -662,6 +718,11 @@ static void fuse_mounted(struct worker_job *job)
 		fuse_block(device);
 		return;
 	}
+	if (device->link_reason[0] != '\0') {
+		log_warning("%s has no name in rdsk: %s", device->path, device->link_reason);
+	}
+	device->permissions = device->volume->permissions.current;
+	fuse_server_set_permissions(device->server, &device->permissions);
 	device->call.lane = device->volume->vio->lane;
 	device->call.ctx = device->server;
 	device->call.run = fuse_run_start;
@@ -684,6 +745,8 @@ static int fuse_add(void *state, struct volume *volume, void **out_device)
 	snprintf(device->name, sizeof(device->name), "%s/%s", volume->conf->group,
 		 volume->conf->name);
 	fuse_where(front, volume, device->path, sizeof(device->path));
+	device_path(front->iod, DEVICE_PATH_FILE_LINK, volume->conf->group, volume->conf->name,
+		    device->link_path, sizeof(device->link_path));
 	LIST_INSERT_HEAD(&front->devices, device, link);
 	fuse_begin(device);
 	*out_device = device;
@@ -693,9 +756,15 @@ static int fuse_add(void *state, struct volume *volume, void **out_device)
 static void fuse_changed(void *what)
 {
 	struct fuse_device *device = what;
+	const struct device_permissions *permissions = &device->volume->permissions.current;
+	bool same = device_permissions_are_same(&device->permissions, permissions);
 
+	if (device->server != NULL && !same) { /* otherwise a chown by hand stays */
+		device->permissions = *permissions;
+		fuse_server_set_permissions(device->server, permissions);
+	}
 	if (device->server != NULL && device->state != FUSE_ENDING &&
-	    device->length != device->volume->conf->length) {
+	    (device->length != device->volume->conf->length || !same)) {
 		fuse_server_resized(device->server);
 	}
 	device->length = device->volume->conf->length;

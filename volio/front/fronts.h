@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 
 #include "volio/volume/front.h"
 
@@ -16,7 +17,7 @@ extern const struct front_ops *const front_table[FRONT_COUNT];
 
 /* front_fuse.c: does the file of the volume serve? */
 bool front_fuse_serves(const struct volume *volume);
-/* front_block.c: where the block device of a volume is. */
-void front_block_path(const char *group, const char *volume, char *out, size_t size);
+/* front_block.c: the number of the block device of a volume; 0: none. */
+dev_t front_block_device(const struct volume *volume);
 
 #endif

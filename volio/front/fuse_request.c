@@ -69,7 +69,9 @@ static void fuse_getattr(struct fuse_slot *slot)
 	out->attr.ino = FUSE_ROOT_ID;
 	out->attr.size = length;
 	out->attr.blocks = length / 512;
-	out->attr.mode = S_IFREG | 0600;
+	out->attr.mode = S_IFREG | slot->server->mode;
+	out->attr.uid = slot->server->uid;
+	out->attr.gid = slot->server->gid;
 	out->attr.nlink = 1;
 	out->attr.blksize = 4096;
 	out->attr.atime = out->attr.mtime = out->attr.ctime = slot->server->since_s;
@@ -128,15 +130,37 @@ static void fuse_resize(struct fuse_slot *slot, uint64_t handle, uint64_t size)
 	}
 }
 
+void fuse_server_set_permissions(struct fuse_server *server, const struct device_permissions *permissions)
+{
+	server->uid = permissions->uid;
+	server->gid = permissions->gid;
+	server->mode = permissions->mode;
+}
+
+/* V67: the kernel has checked the caller's rights. It lasts until the record changes or the device is made anew. */
+static void fuse_chown(struct fuse_server *server, const struct fuse_setattr_in *args)
+{
+	if ((args->valid & FATTR_UID) != 0) {
+		server->uid = args->uid;
+	}
+	if ((args->valid & FATTR_GID) != 0) {
+		server->gid = args->gid;
+	}
+	if ((args->valid & FATTR_MODE) != 0) {
+		server->mode = args->mode & 0777;
+	}
+}
+
 static void fuse_setattr(struct fuse_slot *slot, const struct fuse_in_header *in)
 {
 	struct fuse_setattr_in args;
 
 	if (!fuse_arguments(slot, in, &args, sizeof(args))) {
 		fuse_reply(slot, -EINVAL, NULL, 0);
-	} else if ((args.valid & (FATTR_MODE | FATTR_UID | FATTR_GID)) != 0) {
-		fuse_reply(slot, -EPERM, NULL, 0);
-	} else if ((args.valid & FATTR_SIZE) != 0) {
+		return;
+	}
+	fuse_chown(slot->server, &args);
+	if ((args.valid & FATTR_SIZE) != 0) {
 		fuse_resize(slot, (args.valid & FATTR_FH) != 0 ? args.fh : 0, args.size);
 	} else {
 		fuse_getattr(slot);
@@ -313,6 +337,7 @@ static void fuse_read(struct fuse_slot *slot, const struct fuse_in_header *in)
 		fuse_reply(slot, 0, NULL, 0);
 		return;
 	}
+	slot->request->of_block_device = (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
 	slot->request->fail_fast = fuse_is_look(args.flags);
 	fuse_submit(slot, IO_READ, args.offset,
 		    args.size < length - args.offset ? args.size : length - args.offset,
@@ -352,6 +377,7 @@ static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 		return;
 	}
 	/* O_SYNC contains it, RWF_DSYNC becomes it: for direct I/O the kernel flushes nothing itself */
+	slot->request->of_block_device = (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
 	slot->request->durable = (args.flags & O_DSYNC) != 0;
 	fuse_submit(slot, IO_WRITE, args.offset,
 		    args.size < length - args.offset ? args.size : length - args.offset,
@@ -465,6 +491,7 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 		fuse_reply(slot, args.length == 0 ? -EINVAL : 0, NULL, 0);
 		return;
 	}
+	slot->request->of_block_device = (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
 	slot->range_handle = args.fh;
 	slot->range_is_resize = false;
 	slot->overwrite_end = slot->checked = 0;

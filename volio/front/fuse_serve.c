@@ -41,6 +41,7 @@ int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
 	server->ask = ask;
 	server->owner = owner;
 	server->wanted = 1;
+	server->mode = 0600;
 	server->waiter.ready = fuse_ready;
 	SLIST_INIT(&server->free);
 	for (uint32_t i = 0; i < FUSE_SLOTS; i++) {

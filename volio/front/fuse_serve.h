@@ -17,10 +17,14 @@
 #include "volio/front/fuse_truncate.h"
 #include "volio/engine/lane.h"
 #include "volio/volume/opening.h"
+#include "volio/volume/permissions.h"
 
 struct vio;
 struct fuse_queues;
 struct fuse_server;
+
+/* This bit of a file handle marks the file of the loop device of vxiod (V68). */
+#define FUSE_HANDLE_OF_LOOP UINT64_C(1)
 
 enum fuse_ask_kind {
 	FUSE_ASK_OPEN,
@@ -67,6 +71,8 @@ void *fuse_server_owner(const struct fuse_server *server);
 bool fuse_server_is_dead(const struct fuse_server *server);
 /* Main thread, before fuse_run_stop(): the kernel forgets the length that it knows. */
 void fuse_server_resized(const struct fuse_server *server);
+/* Any thread. fuse_server_resized() makes the kernel ask for them. */
+void fuse_server_set_permissions(struct fuse_server *server, const struct device_permissions *permissions);
 /* Main thread: sends the answer of an ask back to the lane. */
 void fuse_answer(struct fuse_ask *ask);
 

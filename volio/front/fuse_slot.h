@@ -66,6 +66,7 @@ struct fuse_server {
 	atomic_bool dead;
 	bool stopping;
 	struct fuse_files files;
+	_Atomic uint32_t uid, gid, mode; /* V67 */
 	uint64_t since_s; /* when the device appeared: its times */
 	struct lane_call *stop;
 };

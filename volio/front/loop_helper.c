@@ -137,6 +137,9 @@ int loop_helper_main(void)
 	case LOOP_DETACH:
 		message.result = loopdev_detach(&message.loop, message.reason);
 		break;
+	case LOOP_PROBE_CLAIM:
+		message.result = loopdev_probe_claim(&message.loop, message.reason);
+		break;
 	case LOOP_RESIZE:
 		message.result = loopdev_resize(&message.loop, message.reason);
 		break;

@@ -265,11 +265,22 @@ int loopdev_resize(const struct loopdev *loop, char *out_reason)
 	return rc;
 }
 
+int loopdev_probe_claim(const struct loopdev *loop, char *out_reason)
+{
+	int fd = open(loop->path, O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0) {
+		return loopdev_say(out_reason, loop->path, -errno);
+	}
+	close(fd);
+	return 0;
+}
+
 /* ---- after a killed vxiod ---- */
 
 static void loopdev_settle_one(const char *path)
 {
-	size_t root = strlen(path_device_dir()) + strlen("/blk/");
+	size_t root = (size_t)(strchr(path + strlen(path_device_dir()) + 1, '/') + 1 - path);
 	const char *name = strrchr(path, '/') + 1;
 	struct loopdev loop = { .block = 0 };
 	char reason[VX_REASON_MAX];
@@ -283,6 +294,9 @@ static void loopdev_settle_one(const char *path)
 	snprintf(loop.path, sizeof(loop.path), "%.*s%s", (int)(name - path), path,
 		 name[0] == '.' ? name + 1 : name);
 	snprintf(loop.file, sizeof(loop.file), "%s/dsk/%s", path_device_dir(), loop.path + root);
+	if (mounts_device(loop.file) == 0) { /* compat = 2 */
+		snprintf(loop.file, sizeof(loop.file), "%s/rdsk/%s", path_device_dir(), loop.path + root);
+	}
 	loop.device = mounts_device(loop.file);
 	if (loopdev_detach(&loop, reason) != 0) {
 		fprintf(stderr, "vxiod: %s: %s\n", path, reason);
@@ -294,7 +308,7 @@ void loopdev_settle(void)
 	char pattern[PATH_MAX];
 	glob_t found;
 
-	snprintf(pattern, sizeof(pattern), "%s/blk/*/{,.}[!.]*", path_device_dir());
+	snprintf(pattern, sizeof(pattern), "%s/{.block,blk}/*/{,.}[!.]*", path_device_dir()); /* blk: of 0.1.0 */
 	if (glob(pattern, GLOB_BRACE | GLOB_NOSORT, NULL, &found) == 0) {
 		for (size_t i = 0; i < found.gl_pathc; i++) {
 			loopdev_settle_one(found.gl_pathv[i]);

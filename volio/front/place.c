@@ -161,3 +161,42 @@ void place_remove(const char *path)
 		(void)rmdir(folder);
 	}
 }
+
+/* path is ROOT/DIRECTORY/GROUP/VOLUME. */
+static bool place_is_link(const char *root, const char *path, char *out_target)
+{
+	char found[PATH_MAX];
+	ssize_t length = readlink(path, found, sizeof(found) - 1);
+
+	snprintf(out_target, PATH_MAX, "../../dsk%s", strchr(path + strlen(root) + 1, '/'));
+	found[length > 0 ? length : 0] = '\0';
+	return strcmp(found, out_target) == 0;
+}
+
+int place_link(const char *root, const char *path, char *out_reason)
+{
+	char target[PATH_MAX];
+	int rc;
+
+	if (place_is_link(root, path, target)) {
+		return 0;
+	}
+	rc = place_check(root, path, out_reason);
+	if (rc == 0) {
+		place_remove(path); /* the socket of a vxiod with compat = 2 */
+		rc = place_folders(root, path, true, out_reason);
+	}
+	if (rc == 0 && symlink(target, path) != 0) {
+		rc = place_say(out_reason, -errno, path, strerror(errno));
+	}
+	return rc;
+}
+
+void place_unlink(const char *root, const char *path)
+{
+	char target[PATH_MAX];
+
+	if (place_is_link(root, path, target) && unlink(path) == 0) {
+		place_remove(path);
+	}
+}

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
+#include <linux/major.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,6 +25,7 @@ struct users {
 	size_t count;
 	ino_t space[USERS_SPACES_MAX];
 	size_t spaces;
+	const char *file; /* not NULL: only mounts count, also those of a loop device on this file */
 };
 
 void users_command(pid_t pid, char *out, size_t size)
@@ -64,14 +66,29 @@ static dev_t users_block_device(int folder, const char *name)
 		       : 0;
 }
 
+static bool users_is_loop_on(dev_t device, const char *file)
+{
+	char dir[PATH_MAX], backing[PATH_MAX];
+
+	return major(device) == LOOP_MAJOR && sysfs_block_dir(device, dir) == 0 &&
+	       sysfs_read(dir, "loop/backing_file", backing, sizeof(backing)) && strcmp(backing, file) == 0;
+}
+
 /* Some file systems have a device number of their own: then by what was mounted. */
 static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 {
-	struct user *user = users_of(ctx, mount->device);
+	const struct users *users = ctx;
+	dev_t device = mount->device;
 	char point[USERS_WHO_MAX];
 
-	if (user == NULL && major(mount->device) == 0 && strncmp(mount->source, "/dev/", 5) == 0) {
-		user = users_of(ctx, users_block_device(AT_FDCWD, mount->source));
+	if (major(device) == 0) {
+		device = strncmp(mount->source, "/dev/", 5) == 0 ? users_block_device(AT_FDCWD, mount->source) : 0;
+	}
+
+	struct user *user = device != 0 ? users_of(users, device) : NULL;
+
+	if (user == NULL && users->file != NULL && users_is_loop_on(device, users->file)) {
+		user = users->user;
 	}
 	if (user != NULL) {
 		text_escape(mount->point, point, sizeof(point));
@@ -182,9 +199,9 @@ static void users_loops(struct users *users)
 	globfree(&found);
 }
 
-void users_find(struct user *user, size_t count)
+static void users_search(struct user *user, size_t count, const char *file)
 {
-	struct users users = { .user = user, .count = count };
+	struct users users = { .user = user, .count = count, .file = file };
 	const struct dirent *entry;
 
 	for (size_t i = 0; i < count; i++) {
@@ -192,7 +209,9 @@ void users_find(struct user *user, size_t count)
 		user[i].who[0] = '\0';
 		users_holders(&user[i]);
 	}
-	users_loops(&users);
+	if (file == NULL) {
+		users_loops(&users);
+	}
 	users_mounts(&users, "self"); /* people know these names */
 
 	DIR *folder = opendir("/proc");
@@ -201,10 +220,22 @@ void users_find(struct user *user, size_t count)
 		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
 		    atoi(entry->d_name) != getpid()) {
 			users_mounts(&users, entry->d_name);
-			users_files(&users, entry->d_name);
+			if (file == NULL) {
+				users_files(&users, entry->d_name);
+			}
 		}
 	}
 	if (folder != NULL) {
 		closedir(folder);
 	}
+}
+
+void users_find(struct user *user, size_t count)
+{
+	users_search(user, count, NULL);
+}
+
+void users_find_mount(struct user *user, const char *file)
+{
+	users_search(user, 1, file);
 }

@@ -24,6 +24,8 @@ struct user {
 
 /* Finds one user of each device, but this process. */
 void users_find(struct user *user, size_t count);
+/* Finds a mount of user->device (0: none) or of a loop device on file, or another block device on top of the former. */
+void users_find_mount(struct user *user, const char *file);
 /* The name of a process. */
 void users_command(pid_t pid, char *out, size_t size);
 

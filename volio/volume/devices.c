@@ -56,6 +56,8 @@ void devices_update(struct volume *volume)
 
 	volume->vio->read_only =
 		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
+	volume->vio->lease.required = volume->conf->exclusive && volume->group->shared;
+	permissions_update(volume);
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
 		const struct front_ops *front = iod->front_table[id];
 
@@ -102,7 +104,7 @@ static bool devices_are_busy(const struct iod *iod)
 			return true;
 		}
 	}
-	return false;
+	return iod->devices.lookups > 0;
 }
 
 void devices_answer_all(struct iod *iod)

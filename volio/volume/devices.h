@@ -22,6 +22,7 @@ struct devices_wait {
 	struct devices_asked *asked;
 	size_t count;
 	struct loop_timer timer;
+	uint32_t lookups; /* of owners, which are under way (V67) */
 };
 
 /* They begin to come or go, as the volume and the activation of its group on this node say. */

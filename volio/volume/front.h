@@ -46,6 +46,12 @@ struct front_ops {
 	bool (*is_busy)(const void *front);
 	/* Finds out who uses the devices, for opens (V47). A part of gather. NULL: opens says it. */
 	void (*look)(void *front, struct gather *gather);
+	/* The same for one device, and exactly: it also finds a mount that no process shows (V68). May be NULL. */
+	void (*find_user)(void *device, struct gather *gather);
+	/* This node may use the device again, after other nodes may have written (V68). May be NULL. */
+	void (*leased)(void *device);
+	/* What makes the devices, for people. May be NULL. */
+	const char *(*driver)(const void *front);
 	/* This node begins or ceases to wait for the end of all use of its shared volumes. May be NULL. */
 	void (*leaving)(struct iod *iod);
 	/* A process has opened or closed a volume. May be NULL. */

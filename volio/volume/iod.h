@@ -74,6 +74,7 @@ struct iod {
 	struct resyncs *resyncs;   /* private to resync/ */
 	struct events_log events;
 	uint32_t stall_ms;	  /* V61 */
+	bool dsk_is_block;	  /* compat = 2: dsk/ has the block devices, and rdsk/ the files (V69) */
 	uint32_t resync_slow_ms;
 	uint32_t io_timeout_s;	  /* V54 */
 	uint32_t outage_wait_s;	  /* V55 */

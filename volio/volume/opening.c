@@ -4,11 +4,14 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/log.h"
 #include "volio/link/cluster.h"
 #include "volio/os/killed.h"
 #include "volio/volume/volume.h"
+
+#define OPENING_LOG_MS 1000 /* mount(8) repeats a refused open without a pause */
 
 /* ---- the end of one ---- */
 
@@ -43,7 +46,7 @@ static void opening_end(struct opening *opening, int error, const char *reason)
 
 	error = error == 0 ? opening_check(opening) : error;
 	opening->entry = NULL;
-	if (error == 0 && !opening->look &&
+	if (error == 0 && !opening->look && !opening->lease &&
 	    opens_add(&volume->group->iod->opens, volume, opening->pid, opening->how,
 		      opening->write, &opening->entry) != 0) {
 		error = -EMFILE;
@@ -74,7 +77,7 @@ void openings_look(struct volume *volume)
 
 	for (opening = TAILQ_FIRST(&volume->openings); opening != NULL; opening = next) {
 		next = TAILQ_NEXT(opening, link);
-		if (killed_look(opening->pid, &opening->process)) {
+		if (!opening->lease && killed_look(opening->pid, &opening->process)) {
 			opening_end(opening, -EINTR, "");
 		}
 	}
@@ -87,7 +90,7 @@ static bool opening_must_ask(const struct volume *volume)
 	const struct iod *iod = volume->group->iod;
 
 	return volume->conf->exclusive && volume->group->shared &&
-	       !opens_has_of(&iod->opens, volume);
+	       !opens_has_of(&iod->opens, volume) && volume->lease.state != LEASE_HELD;
 }
 
 static void opening_ask(struct volume *volume)
@@ -153,7 +156,7 @@ void volume_open(struct volume *volume, struct opening *opening)
 	opening->volume = volume;
 	opening->process = 0;
 	TAILQ_INSERT_TAIL(&volume->openings, opening, link);
-	if (opening->look || opening_check(opening) != 0) {
+	if (opening->look || opening->of_loop || opening_check(opening) != 0) {
 		opening_end(opening, 0, "");
 	} else {
 		openings_go_on(volume);
@@ -167,32 +170,36 @@ static void opening_take(struct volume *volume, enum exclusive_result result, co
 	if (result == EXCLUSIVE_OPENED) {
 		openings_end(volume, 0, "");
 	} else if (result == EXCLUSIVE_REFUSED) {
-		log_info("dg=%s vol=%s: an open is refused: %s", volume->conf->group,
-			 volume->conf->name, reason);
+		if (strstr(reason, OPENING_UNDER_WAY) == NULL && clock_ms() - volume->refusal_logged_ms >= OPENING_LOG_MS) {
+			volume->refusal_logged_ms = clock_ms();
+			log_notice("dg=%s vol=%s: an open is refused: %s", volume->conf->group,
+				   volume->conf->name, reason);
+		}
 		openings_end(volume, -EBUSY, reason);
 	}
 }
 
 /* One that is being removed may have I/O in flight still. */
-static void opening_say(struct iod *iod, uint32_t nodeid, const Vx__Claim *claim)
+void opening_reply(struct iod *iod, const char *dgid, uint64_t vol_rid, uint32_t nodeid, uint64_t serial)
 {
-	struct volume *volume = iod_volume(iod, claim->dgid, claim->vol_rid);
+	struct volume *volume = iod_volume(iod, dgid, vol_rid);
 	Vx__ClaimAnswer answer = VX__CLAIM_ANSWER__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 	char taken[VX_REASON_MAX] = "";
 
-	volume = volume != NULL ? volume : iod_volume_leaving(iod, claim->dgid, claim->vol_rid);
+	volume = volume != NULL ? volume : iod_volume_leaving(iod, dgid, vol_rid);
 	if (volume != NULL) {
-		bool open = opens_text_of(&iod->opens, volume, taken, sizeof(taken)) > 0;
+		bool open = opens_has_of(&iod->opens, volume) || block_lease_is_held(volume);
+		bool named = open && opens_text_of(&iod->opens, volume, taken, sizeof(taken)) > 0;
 
-		if (!open && exclusive_is_taken(&volume->exclusive, open)) {
-			snprintf(taken, sizeof(taken), "%s/%s: is being opened",
-				 volume->conf->group, volume->conf->name);
+		if (!named && exclusive_is_taken(&volume->exclusive, open)) {
+			snprintf(taken, sizeof(taken), "%s/%s: %s", volume->conf->group,
+				 volume->conf->name, open ? "its block device is in use" : OPENING_UNDER_WAY);
 		}
 	}
-	answer.dgid = claim->dgid;
-	answer.vol_rid = claim->vol_rid;
-	answer.serial = claim->serial;
+	answer.dgid = (char *)(uintptr_t)dgid;
+	answer.vol_rid = vol_rid;
+	answer.serial = serial;
 	answer.nodeid = nodeid;
 	answer.taken = taken;
 	msg.body_case = VX__IOD_MSG__BODY_CLAIM_ANSWER;
@@ -205,7 +212,9 @@ void opening_on_claim(struct iod *iod, uint32_t from, const Vx__Claim *claim)
 	struct volume *volume = iod_volume(iod, claim->dgid, claim->vol_rid);
 
 	if (!cluster_is_self(iod->cluster, from)) {
-		opening_say(iod, from, claim);
+		if (volume == NULL || !block_lease_defers(volume, from, claim->serial)) {
+			opening_reply(iod, claim->dgid, claim->vol_rid, from, claim->serial);
+		}
 	} else if (volume != NULL) {
 		opening_take(volume, exclusive_hear(&volume->exclusive, claim->serial), "");
 	}

@@ -12,6 +12,9 @@
 
 #include "vxha.pb-c.h"
 
+/* How the reason of a refusal ends if the other node is only asking, too. */
+#define OPENING_UNDER_WAY "is being opened"
+
 struct iod;
 struct open_entry;
 struct volume;
@@ -22,6 +25,8 @@ struct opening {
 	const char *how; /* name of the front end */
 	bool write;
 	bool look; /* it is not counted, and asks nobody (V46): entry stays NULL */
+	bool lease; /* it is for the lease of the block device (V68): it asks, but is not counted */
+	bool of_loop; /* a loop device opens the file: it is counted, but asks nobody (V68) */
 	/*
 	 * 0: entry is counted, opens_remove() tells its end. Else -ENODEV, -EROFS, -EIO, -EMFILE, -EINTR (the process
 	 * is being killed), or -EBUSY: another node has it open, which reason says.
@@ -51,6 +56,8 @@ void openings_end(struct volume *volume, int error, const char *reason);
 
 /* Messages of the view's vxiods, in the order of the stream; own: of this one. */
 void opening_on_claim(struct iod *iod, uint32_t from, const Vx__Claim *claim);
+/* Tells that node whether this one has the volume. */
+void opening_reply(struct iod *iod, const char *dgid, uint64_t vol_rid, uint32_t nodeid, uint64_t serial);
 void opening_on_answer(struct iod *iod, uint32_t from, const Vx__ClaimAnswer *answer);
 
 #endif

@@ -20,7 +20,7 @@ static const char opens_block[] = "block";
 void opens_init(struct opens *opens, void (*changed)(void *ctx), void *ctx)
 {
 	LIST_INIT(&opens->list);
-	opens->count = 0;
+	opens->count = opens->blocks = 0;
 	opens->changed = changed;
 	opens->is_block = NULL;
 	opens->ctx = ctx;
@@ -31,7 +31,7 @@ int opens_add(struct opens *opens, struct volume *volume, pid_t pid, const char 
 {
 	struct open_entry *entry;
 
-	if (opens->count == VX_OPENS_MAX) {
+	if (opens->count - opens->blocks >= VX_OPENS_MAX) {
 		return -VX_E_FULL;
 	}
 	entry = calloc(1, sizeof(*entry));
@@ -45,6 +45,9 @@ int opens_add(struct opens *opens, struct volume *volume, pid_t pid, const char 
 	entry->since_ms = clock_ms();
 	if (how == opens_block || (opens->is_block != NULL && opens->is_block(opens->ctx, pid))) {
 		entry->how = opens_block;
+		entry->of_loop = how != opens_block;
+		volume->block_opens++;
+		opens->blocks++;
 	} else {
 		users_command(pid, entry->command, sizeof(entry->command));
 	}
@@ -60,11 +63,20 @@ int opens_add_block(struct opens *opens, struct volume *volume, bool write, stru
 	return opens_add(opens, volume, 0, opens_block, write, out_entry);
 }
 
-void opens_remove(struct opens *opens, struct open_entry *entry)
+static void opens_free(struct opens *opens, struct open_entry *entry)
 {
+	if (entry->how == opens_block && entry->volume != NULL) {
+		entry->volume->block_opens--;
+	}
+	opens->blocks -= entry->how == opens_block;
 	LIST_REMOVE(entry, link);
 	opens->count--;
 	free(entry);
+}
+
+void opens_remove(struct opens *opens, struct open_entry *entry)
+{
+	opens_free(opens, entry);
 	opens->changed(opens->ctx);
 }
 
@@ -75,10 +87,8 @@ void opens_remove_all(struct opens *opens, const struct volume *volume, const ch
 	for (entry = LIST_FIRST(&opens->list); entry != NULL; entry = next) {
 		next = LIST_NEXT(entry, link);
 		if (entry->volume == volume &&
-		    (strcmp(entry->how, how) == 0 || entry->how == opens_block)) {
-			LIST_REMOVE(entry, link);
-			opens->count--;
-			free(entry);
+		    (strcmp(entry->how, how) == 0 || entry->of_loop)) {
+			opens_free(opens, entry);
 		}
 	}
 	opens->changed(opens->ctx);
@@ -103,7 +113,7 @@ bool opens_has_of(const struct opens *opens, const struct volume *volume)
 
 	LIST_FOREACH(entry, &opens->list, link)
 	{
-		if (entry->volume == volume) {
+		if (entry->volume == volume && entry->how != opens_block) {
 			return true;
 		}
 	}

@@ -24,6 +24,7 @@ struct open_entry {
 	char command[USERS_WHO_MAX]; /* of /proc/PID/comm when it was opened; "": nobody (V47) */
 	const char *how;   /* "fuse", "nbd", "block" */
 	bool write;	   /* may it write? */
+	bool of_loop;	   /* a loop device has the FUSE file open */
 	uint64_t since_ms; /* monotonic */
 };
 
@@ -32,6 +33,7 @@ LIST_HEAD(open_list, open_entry);
 struct opens {
 	struct open_list list;
 	uint32_t count;
+	uint32_t blocks; /* of them, the entries of block devices, for which VX_OPENS_MAX does not hold */
 	void (*changed)(void *ctx);
 	/* V47: does a process open the volume for its block device? NULL: none does. */
 	bool (*is_block)(void *ctx, pid_t pid);
@@ -49,6 +51,7 @@ void opens_remove(struct opens *opens, struct open_entry *entry);
 void opens_remove_all(struct opens *opens, const struct volume *volume, const char *how);
 /* Is it one of them? Handles come back from outside. */
 bool opens_has(const struct opens *opens, const struct open_entry *entry);
+/* The entry of its block device does not count here. */
 bool opens_has_of(const struct opens *opens, const struct volume *volume);
 /* V47: who uses the block devices of that volume; who "": nobody, and it counts as not open. */
 void opens_use(struct opens *opens, const struct volume *volume, pid_t pid, const char *who);

@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/log.h"
@@ -171,6 +172,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 		return -ENOMEM;
 	}
 	lane->load++;
+	block_lease_init(volume);
 	volume->vio->timeout_ticks = group->iod->io_timeout_s * 1000 / VX_DRL_TICK_MS;
 	volume->vio->outage_ms = group->shared && conf->upper_rid == 0 ? group->iod->outage_wait_s * 1000 : 0;
 	volume->group = group;
@@ -205,6 +207,8 @@ static void volume_end_free(struct gather *part)
 	vio_log_free(volume->vio->log);
 	vio_destroy(volume->vio);
 	volconf_free(&end->iod->disks, volume->conf);
+	permissions_forget(volume);
+	block_lease_forget(volume);
 	end->iod->volume_ops->freed(volume);
 	stale_free(&volume->stale);
 	free(volume->differs.told);
@@ -504,6 +508,26 @@ uint32_t volume_block(const struct volume *volume)
 	{
 		if (lower->conf->upper_rid == volume->conf->rid && lower->conf->block > block) {
 			block = lower->conf->block;
+		}
+	}
+	return block;
+}
+
+uint32_t volume_physical_block(const struct volume *volume)
+{
+	uint32_t block = volume_block(volume);
+	const struct volume *lower;
+
+	for (uint32_t i = 0; i < volume->conf->disks; i++) {
+		block = MAX(block, volume->conf->disk[i]->physical_block);
+	}
+	if (!volume->conf->layered) {
+		return MIN(block, VX_BLOCK);
+	}
+	LIST_FOREACH(lower, &volume->group->volumes, link)
+	{
+		if (lower->conf->upper_rid == volume->conf->rid) {
+			block = MAX(block, volume_physical_block(lower));
 		}
 	}
 	return block;

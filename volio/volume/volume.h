@@ -13,6 +13,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
+#include "volio/volume/block_lease.h"
 #include "volio/volume/exclusive.h"
 #include "volio/volume/front.h"
 #include "base/gather.h"
@@ -20,6 +21,7 @@
 #include "volio/volume/opening.h"
 #include "volio/drl/stale.h"
 #include "volio/engine/vio.h"
+#include "volio/volume/permissions.h"
 
 struct sync;
 struct verify;
@@ -77,6 +79,10 @@ struct volume {
 	void *device[FRONT_COUNT]; /* NULL: not there */
 	uint32_t devices_going;	   /* others, which a front end still has */
 	struct gather *devices_waiter;
+	struct permissions permissions;
+	struct block_lease lease;
+	uint32_t block_opens; /* its entries in opens that are of a block device */
+	uint64_t refusal_logged_ms; /* of an open (V46) */
 	struct opening_list openings; /* that wait */
 	struct exclusive exclusive;   /* what for, unless it is closed */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
@@ -162,5 +168,7 @@ void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 
 /* The largest block of its disks, in bytes, or of those of its subvolumes. */
 uint32_t volume_block(const struct volume *volume);
+/* The same for physical blocks, up to a page: the unit that its disks write without reading first. */
+uint32_t volume_physical_block(const struct volume *volume);
 
 #endif

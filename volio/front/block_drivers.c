@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The table of block drivers. */
+#include <stdio.h>
+#include <string.h>
+
+#include "volio/front/block_driver.h"
+#include "volio/front/block_nodes.h"
+
+/* The best one comes first. */
+static const struct block_driver *const drivers[] = { &block_driver_ublk, &block_driver_loop, NULL };
+
+const struct block_driver *block_driver_choose(const char *name, char *out_reason)
+{
+	snprintf(out_reason, VX_REASON_MAX, "this vxiod has no such driver");
+	for (size_t i = 0; drivers[i] != NULL; i++) {
+		if ((strcmp(name, "auto") == 0 || strcmp(name, drivers[i]->name) == 0) &&
+		    drivers[i]->probe(out_reason) == 0) {
+			return drivers[i];
+		}
+	}
+	return NULL;
+}
+
+void block_drivers_settle(void)
+{
+	block_nodes_settle();
+	for (size_t i = 0; drivers[i] != NULL; i++) {
+		drivers[i]->settle();
+	}
+	block_anchors_settle();
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The nodes of a volume's block device (V47). */
+#include "volio/front/block_nodes.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "base/paths.h"
+#include "volio/front/place.h"
+
+/* Returns 0 if path is no block device. It does not ask the server of a FUSE file. */
+static dev_t node_device(const char *path)
+{
+	struct statx status;
+
+	if (statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW | AT_STATX_DONT_SYNC, STATX_TYPE, &status) !=
+		    0 ||
+	    !S_ISBLK(status.stx_mode)) {
+		return 0;
+	}
+	return makedev(status.stx_rdev_major, status.stx_rdev_minor);
+}
+
+static void node_remove(const char *path, dev_t device)
+{
+	if (device != 0 && node_device(path) == device && unlink(path) == 0) {
+		place_remove(path); /* its directory */
+	}
+}
+
+static int node_fail(const char *path, char *out_reason)
+{
+	int error = errno;
+
+	snprintf(out_reason, VX_REASON_MAX, "%.300s: %s", path, strerror(error));
+	return -error;
+}
+
+static int node_make(const char *path, dev_t device, const struct device_permissions *permissions,
+		     bool set_permissions, char *out_reason)
+{
+	if (node_device(path) != device) {
+		int rc = place_check_loop(path_device_dir(), path, true, out_reason);
+
+		if (rc != 0) {
+			return rc;
+		}
+		(void)unlink(path); /* a node that an older vxiod has left */
+		if (mknod(path, S_IFBLK | 0600, device) != 0) {
+			return node_fail(path, out_reason);
+		}
+	} else if (!set_permissions) {
+		return 0;
+	}
+	if (lchown(path, permissions->uid, permissions->gid) != 0 ||
+	    chmod(path, permissions->mode) != 0) {
+		return node_fail(path, out_reason);
+	}
+	return 0;
+}
+
+int block_nodes_update(const struct block_nodes *nodes, char *out_reason)
+{
+	static const struct device_permissions private = { .mode = 0600 };
+	int rc = 0;
+
+	if (nodes->wanted[0] || nodes->wanted[1]) {
+		if (node_device(nodes->anchor) != nodes->device) {
+			(void)unlink(nodes->anchor);
+		}
+		rc = node_make(nodes->anchor, nodes->device, &private, false, out_reason);
+	}
+	for (size_t i = 0; i < BLOCK_NODES; i++) {
+		if (!nodes->wanted[i]) {
+			node_remove(nodes->path[i], nodes->device);
+		} else if (rc == 0) {
+			rc = node_make(nodes->path[i], nodes->device, &nodes->permissions,
+				       nodes->set_permissions, out_reason);
+		}
+	}
+	return rc;
+}
+
+void block_nodes_remove(const struct block_nodes *nodes)
+{
+	for (size_t i = 0; i < BLOCK_NODES; i++) {
+		node_remove(nodes->path[i], nodes->device);
+	}
+	node_remove(nodes->anchor, node_device(nodes->anchor));
+}
+
+/* name is /GROUP/VOLUME. */
+static void anchors_each(void (*fn)(const char *anchor, const char *name))
+{
+	char pattern[PATH_MAX];
+	size_t prefix =
+		(size_t)snprintf(pattern, sizeof(pattern), "%s/.block/*/*", path_device_dir()) -
+		strlen("/*/*");
+	glob_t found;
+
+	if (glob(pattern, GLOB_NOSORT, NULL, &found) == 0) {
+		for (size_t i = 0; i < found.gl_pathc; i++) {
+			fn(found.gl_pathv[i], found.gl_pathv[i] + prefix);
+		}
+		globfree(&found);
+	}
+}
+
+static void nodes_settle(const char *anchor, const char *name)
+{
+	static const char *const directories[BLOCK_NODES] = { "dsk", "blk" };
+	char path[PATH_MAX];
+
+	for (size_t i = 0; i < BLOCK_NODES; i++) {
+		snprintf(path, sizeof(path), "%s/%s%s", path_device_dir(), directories[i], name);
+		node_remove(path, node_device(anchor));
+	}
+}
+
+static void anchor_settle(const char *anchor, const char *name)
+{
+	(void)name;
+	node_remove(anchor, node_device(anchor));
+}
+
+void block_nodes_settle(void)
+{
+	anchors_each(nodes_settle);
+}
+
+void block_anchors_settle(void)
+{
+	anchors_each(anchor_settle);
+}
