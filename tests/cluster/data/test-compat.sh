@@ -39,6 +39,11 @@ mount_is_refused() {	# mount_is_refused NODE PATH: by an error, not by a time-ou
 	[ "$status" = 32 ]
 }
 
+# A lab's /dev has no nodes of loop devices, and other labs may take a free one first.
+mount_through_loop() {	# mount_through_loop NODE FILE
+	on "$1" sh -c "loop=\$(losetup -f | cut -d' ' -f1) && { [ -b \$loop ] || mknod \$loop b 7 \${loop#/dev/loop}; } && mount -o loop=\$loop $2 /mnt"
+}
+
 lab_start 3 --disks 2 --size 512
 check "node a starts at level 2" node_start a 2
 check "node b starts at level 2" node_start b 2
@@ -62,7 +67,8 @@ check "rdsk refuses a writer" write_is_refused a "$RDSK/fs"
 check "... and the log says why" daemon_logged a vxiod "$RDSK/fs: .*mounted at /mnt"
 check "... but not a reader" on a dd if="$RDSK/fs" of=/dev/null bs=4k count=1
 check "it is unmounted" on a umount /mnt
-check "level 1 mounts the file" on c sh -c "mount $DSK/fs /mnt && grep -x first /mnt/file && echo second >/mnt/file"
+wait_for 10 "level 1 mounts the file" mount_through_loop c "$DSK/fs"
+check "... and finds the data" on c sh -c "grep -x first /mnt/file && echo second >/mnt/file"
 check "... which refuses a writer by one name" write_is_refused c "$DSK/fs"
 check "... and by the other" write_is_refused c "$RDSK/fs"
 check "it is unmounted" on c umount /mnt
