@@ -184,7 +184,10 @@ static void users_loops(struct users *users)
 		const char *name = found.gl_pathv[i] + strlen("/sys/block/");
 		dev_t device = 0;
 
-		if (sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing)) &&
+		/* One without a node here belongs to another container, where its path means another file. */
+		snprintf(backing, sizeof(backing), "/dev/%.*s", (int)strcspn(name, "/"), name);
+		if (users_block_device(AT_FDCWD, backing) != 0 &&
+		    sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing)) &&
 		    strncmp(backing, "/dev/", strlen("/dev/")) == 0) {
 			device = users_block_device(AT_FDCWD, backing);
 		}
