@@ -53,8 +53,8 @@ static void usage(FILE *out)
 	      "                     disks it had open, remove its dead devices, then exit with 0\n"
 	      "  -h, --help         this text\n"
 	      "      --version      the version\n\n"
-	      "Volumes appear below /dev/vx/dsk/GROUP/VOLUME and as NBD exports GROUP/VOLUME of\n"
-	      "/run/vxha/" PATH_NBD_SOCKET "; with block=on also as /dev/vx/blk/GROUP/VOLUME.\n",
+	      "A volume appears as the block device /dev/vx/dsk/GROUP/VOLUME (with compat = 2), as the\n"
+	      "file /dev/vx/rdsk/GROUP/VOLUME, and as the NBD export GROUP/VOLUME of /run/vxha/" PATH_NBD_SOCKET ".\n",
 	      out);
 }
 

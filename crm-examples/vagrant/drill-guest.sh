@@ -7,7 +7,7 @@
 # shellcheck source=crm-examples/vagrant/provision/lib.sh
 . "$(dirname "$0")/provision/lib.sh"
 read_settings
-VOLUME=/dev/vx/dsk/data/drill
+VOLUME=/dev/vx/rdsk/data/drill
 BLOCKS=2048
 
 all_paths_work() {

@@ -20,6 +20,10 @@ DEVICE=/dev/vx/dsk/$GROUP/$VOLUME
 NBD="nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
 # shellcheck disable=SC2089 # typed in a node's shell
 CONFIGURE="mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf"
+if [ "${STORY_COMPAT:-1}" = 2 ]; then # as in the demo; most tests keep to the level of the released programs
+	DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
+	CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
+fi
 STAMP=$TREE/build/tests/stamp
 OUT=''
 WORK=$TREE/build/story-$$

@@ -40,7 +40,7 @@ check "a right page passes" passes '    a# vxdg list' '    ...' '    data  enabl
 check "a wrong command fails" not passes '    a# vxdg lust'
 check "wrong output fails" not passes '    a# vxdg list' '    ...' '    data  disabled  ...'
 check "a line that the page leaves out fails" not passes '    a# vxdg list' '    NAME STATE ID'
-check "a wrong number fails" not passes '    a# stat -c %s /dev/vx/dsk/data/vol1' '    209715201'
+check "a wrong number fails" not passes '    a# stat -c %s /dev/vx/rdsk/data/vol1' '    209715201'
 check "an error passes with any wording" passes '<!-- test: exits 2 -->' "$typo" '    vxha vxassist ERROR V-80-1-1020 no'
 check "... not with another number" not passes '<!-- test: exits 2 -->' "$typo" '    vxha vxassist ERROR V-80-1-1021 no'
 check "... nor exit status" not passes '<!-- test: exits 1 -->' "$typo" '    vxha vxassist ERROR V-80-1-1020 no'
