@@ -361,7 +361,7 @@ static int release(int mounts_fd)
 	if (setns(mounts_fd, CLONE_NEWNS) != 0) {
 		die("the mounts of the node: %s", strerror(errno));
 	}
-	if (glob("/dev/vx/blk/*/{,.}[!.]*", GLOB_BRACE | GLOB_NOSORT, NULL, &found) != 0) {
+	if (glob("/dev/vx/{.block,blk}/*/{,.}[!.]*", GLOB_BRACE | GLOB_NOSORT, NULL, &found) != 0) {
 		return 0;
 	}
 	for (size_t i = 0; i < found.gl_pathc; i++) {
