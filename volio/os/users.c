@@ -79,14 +79,13 @@ static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 {
 	const struct users *users = ctx;
 	dev_t device = mount->device;
+	struct user *user = users_of(users, device);
 	char point[USERS_WHO_MAX];
 
-	if (major(device) == 0) {
-		device = strncmp(mount->source, "/dev/", 5) == 0 ? users_block_device(AT_FDCWD, mount->source) : 0;
+	if (user == NULL && major(device) == 0 && strncmp(mount->source, "/dev/", 5) == 0) {
+		device = users_block_device(AT_FDCWD, mount->source);
+		user = device != 0 ? users_of(users, device) : NULL;
 	}
-
-	struct user *user = device != 0 ? users_of(users, device) : NULL;
-
 	if (user == NULL && users->file != NULL && users_is_loop_on(device, users->file)) {
 		user = users->user;
 	}

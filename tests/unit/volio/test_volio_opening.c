@@ -243,6 +243,147 @@ START_TEST(it_becomes_exclusive_when_nobody_has_it)
 }
 END_TEST
 
+/* ---- V68: the lease of the block device ---- */
+
+static int read_result;
+
+static void on_read(struct io_request *request, int error)
+{
+	read_result = error;
+	io_request_put(request);
+}
+
+static void block_read(void)
+{
+	struct io_request *request = io_request_get(world.volume->vio);
+
+	request->of_block_device = true;
+	request->kind = IO_READ;
+	request->offset = 0;
+	request->length = 4096;
+	request->done = on_read;
+	read_result = RUNS;
+	io_submit(request);
+	hand_turn();
+}
+
+/* The first read asks, and the other node answers so. */
+static void lease_ask(const char *taken)
+{
+	block_read();
+	ck_assert_uint_eq(hand.ops, 0);
+	hear_self();
+	hear_answer(taken);
+	hand_turn();
+}
+
+static void lease_open(void)
+{
+	shared_open(true);
+	world.volume->vio->lease.required = true;
+}
+
+static void hear_claim(void)
+{
+	Vx__Claim claim = VX__CLAIM__INIT;
+	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+
+	claim.dgid = world.group.dgid;
+	claim.vol_rid = world.volume->conf->rid;
+	msg.body_case = VX__IOD_MSG__BODY_CLAIM;
+	msg.claim = &claim;
+	hear(&msg);
+}
+
+static bool said_taken(void)
+{
+	Vx__IodMsg *said = vx__iod_msg__unpack(NULL, world.said_size, world.said);
+	bool taken;
+
+	ck_assert_int_eq(said->body_case, VX__IOD_MSG__BODY_CLAIM_ANSWER);
+	taken = said->claim_answer->taken[0] != '\0';
+	vx__iod_msg__free_unpacked(said, NULL);
+	return taken;
+}
+
+START_TEST(a_refused_read_reaches_no_disk)
+{
+	lease_open();
+	lease_ask("data/v: mounted at /mnt");
+	ck_assert_int_eq(read_result, -EIO);
+	ck_assert_uint_eq(hand.ops, 0);
+	check_claim(world.volume->conf->rid, "");
+	shared_close();
+}
+END_TEST
+
+START_TEST(an_unused_lease_is_given_up)
+{
+	unsigned int sent;
+
+	lease_open();
+	lease_ask("");
+	hand_end_disk(-1, 0);
+	ck_assert_int_eq(read_result, 0);
+	sent = world.sent;
+	block_read();
+	hand_end_disk(-1, 0);
+	ck_assert_int_eq(read_result, 0);
+	ck_assert_uint_eq(world.sent, sent); /* it has the lease, and asks nobody */
+	hear_claim();
+	ck_assert_uint_eq(world.sent, sent); /* no answer before the I/O thread has let go */
+	hand_turn();
+	ck_assert(!said_taken());
+	lease_ask("data/v: mounted at /mnt");
+	ck_assert_int_eq(read_result, -EIO);
+	shared_close();
+}
+END_TEST
+
+/* A read is still in flight, or began and ended during the check: it may be that of a mount. */
+START_TEST(a_used_lease_is_kept)
+{
+	unsigned int sent;
+
+	lease_open();
+	lease_ask("");
+	sent = world.sent;
+	if (_i == 1) {
+		hand_end_disk(-1, 0);
+	}
+	hear_claim();
+	if (_i == 1) {
+		world.volume->vio->lease.admitted++;
+	}
+	hand_turn();
+	ck_assert_uint_eq(world.sent, sent);
+	ck_assert(block_lease_is_held(world.volume));
+	hand_end_disk(-1, 0);
+	while (world.sent == sent) { /* the next check finds it idle */
+		usleep(10000);
+		world_loop();
+		hand_turn();
+	}
+	ck_assert(!said_taken());
+	shared_close();
+}
+END_TEST
+
+START_TEST(the_user_of_a_lease_is_named)
+{
+	struct open_entry *entry;
+
+	lease_open();
+	ck_assert_int_eq(opens_add_block(&hand.iod.opens, world.volume, true, &entry), 0);
+	opens_use(&hand.iod.opens, world.volume, 0, "mounted at /mnt");
+	check_claim(world.volume->conf->rid, ""); /* without the lease it can do no I/O */
+	lease_ask("");
+	hand_end_disk(-1, 0);
+	check_claim(world.volume->conf->rid, "mounted at /mnt");
+	shared_close();
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio_opening");
@@ -254,6 +395,10 @@ int main(void)
 	tcase_add_loop_test(all, nobody_is_asked, 0, 2);
 	tcase_add_test(all, a_killed_process_does_not_wait);
 	tcase_add_test(all, it_becomes_exclusive_when_nobody_has_it);
+	tcase_add_test(all, a_refused_read_reaches_no_disk);
+	tcase_add_test(all, an_unused_lease_is_given_up);
+	tcase_add_loop_test(all, a_used_lease_is_kept, 0, 2);
+	tcase_add_test(all, the_user_of_a_lease_is_named);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
