@@ -3,8 +3,14 @@
  * Locks on ranges of a volume: overlapping writes of this node run one after the other (V5), and
  * the window of a resync excludes writes (V20). Pure; no allocation: a lock lives in its owner.
  *
- * Fair: who overlaps a lock that is held or was asked for earlier waits for it, so that a window
- * is not starved by writes. There are at most VX_VOLUME_REQUESTS of them: a list is quick enough.
+ * The locks are fair: a lock waits for every earlier one that it overlaps, held or not, so that
+ * writes cannot starve a window.
+ *
+ * A lock belongs to the first level whose cells (4 KiB, 16 KiB, 64 KiB ...) are at least as long
+ * as the lock, and is hashed by the cell in which it starts. A search probes the cells near its
+ * range on each level in use, so its cost depends on the lengths of the locks and not on their
+ * number. A range with more cells than there are locks walks the list of all locks instead.
+ * A waiting lock is queued at one lock that blocks it, and searches again when that one leaves.
  */
 #ifndef VX_VOLIO_RANGE_LOCK_H
 #define VX_VOLIO_RANGE_LOCK_H
@@ -13,18 +19,33 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
+#define RANGE_BUCKET_BITS 8
+#define RANGE_LEVELS 26 /* the cells of the last one have 2^62 bytes */
+
+TAILQ_HEAD(range_list, range_lock);
+
 struct range_lock {
-	TAILQ_ENTRY(range_lock) link;
 	uint64_t start, end;
+	uint64_t number; /* in order of asking */
+	TAILQ_ENTRY(range_lock) bucket_link;
+	TAILQ_ENTRY(range_lock) link;
+	TAILQ_ENTRY(range_lock) wait_link;
+	struct range_list *waits_in; /* a blocker's waiters, or the set's unblocked; NULL: held */
+	struct range_list waiters;
+	uint8_t level;
 	bool held;   /* in the set and granted */
 	bool queued; /* in the set */
 };
 
-TAILQ_HEAD(range_list, range_lock);
-
 struct range_set {
-	struct range_list all; /* in order of asking */
-	uint32_t waiting;      /* of them not held */
+	struct range_list all;	     /* in order of asking, as is each bucket */
+	struct range_list unblocked; /* their blocker has left; there may be another one */
+	uint64_t asked;
+	uint64_t steps; /* cells and locks that searches have visited; tests measure the cost by it */
+	uint32_t count;
+	uint32_t levels; /* bit set: levels that have locks */
+	uint32_t level_count[RANGE_LEVELS];
+	struct range_list bucket[1 << RANGE_BUCKET_BITS];
 };
 
 void range_set_init(struct range_set *set);

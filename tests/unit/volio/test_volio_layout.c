@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The mapping of plexes against a slow, obvious one; locks on ranges against an obvious model. */
+/* The mapping of plexes against a slow, obvious one. */
 #include "tests/unit/lib/suite.h"
 #include "volio/config/layout.h"
 
@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/drl_size.h"
-#include "volio/engine/range_lock.h"
 
 #define UNIT 512
 #define PLEX_UNITS 240
@@ -176,47 +175,6 @@ START_TEST(holes_and_overlaps_are_refused)
 }
 END_TEST
 
-/* Random asking and leaving: no two held locks overlap, nobody passes who asked earlier and
- * overlaps. */
-START_TEST(range_locks_are_exclusive_and_fair)
-{
-	struct range_lock lock[24];
-	struct range_set set;
-	unsigned int asked[24] = { 0 }, clock = 0;
-
-	memset(lock, 0, sizeof(lock));
-	range_set_init(&set);
-	srand((unsigned int)_i);
-	for (int step = 0; step < 2000; step++) {
-		struct range_lock *one = &lock[rand() % 24];
-		const struct range_lock *given;
-
-		if (one->queued) {
-			range_leave(&set, one);
-			while ((given = range_next(&set)) != NULL) {
-				ck_assert(given->held);
-			}
-		} else {
-			uint64_t start = (uint64_t)rand() % 100;
-
-			asked[one - lock] = ++clock;
-			range_ask(&set, one, start, start + 1 + (uint64_t)rand() % 20);
-		}
-		for (int i = 0; i < 24; i++) {
-			bool must_wait = false;
-
-			for (int j = 0; lock[i].queued && j < 24; j++) {
-				must_wait = must_wait ||
-					    (j != i && lock[j].queued && asked[j] < asked[i] &&
-					     lock[j].start < lock[i].end &&
-					     lock[i].start < lock[j].end);
-			}
-			ck_assert(!lock[i].queued || lock[i].held == !must_wait);
-		}
-	}
-}
-END_TEST
-
 START_TEST(sizes_of_logs)
 {
 	ck_assert_uint_eq(drl_region_len(1), DRL_REGION_MIN_SECTORS);
@@ -244,7 +202,6 @@ int main(void)
 	tcase_add_loop_test(tcase, columns_that_are_too_short_are_refused, 0, 200);
 	tcase_add_loop_test(tcase, every_byte_has_its_own_place, 0, 100);
 	tcase_add_test(tcase, holes_and_overlaps_are_refused);
-	tcase_add_loop_test(tcase, range_locks_are_exclusive_and_fair, 0, 20);
 	tcase_add_test(tcase, sizes_of_logs);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
