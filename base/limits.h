@@ -82,12 +82,16 @@
 /* vxiod */
 #define VX_LANES_MAX 8		 /* I/O threads */
 #define VX_IO_BYTES (256 * 1024) /* data of one request inside vxiod; larger ones are cut */
-#define VX_VOLUME_REQUESTS 64	 /* of one volume in flight or waiting; then back-pressure */
+#define VX_VOLUME_REQUESTS 256	 /* of one volume in flight or waiting; then back-pressure */
+#define VX_VOLUME_RESERVE 4	 /* of these the volume owns; it borrows the others (V74) */
+#define VX_POOL_CHUNKS 32	 /* of the request pool, for all I/O threads together */
+#define VX_CHUNK_REQUESTS 24	 /* in one chunk */
+#define VX_POOL_IDLE_TICKS 10	 /* after which an unused buffer goes back to the kernel (V76) */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
 #define VX_COPY_SLOTS 16	 /* pieces of VX_IO_BYTES that one I/O thread copies at a time */
 #define VX_WINDOW_BYTES (4 * 1024 * 1024) /* part of a volume that a resync copies at a time */
 #define VX_WINDOWS_MAX 4	 /* of the resyncs of one node at a time (V52) */
-#define VX_DIRTY_REGIONS_MIN 128 /* that may be marked, however long they are: two for each request (V51) */
+#define VX_DIRTY_REGIONS_MIN 128 /* that may be marked, however long they are (V51) */
 #define VX_NBD_CLIENTS_MAX 256
 #define VX_NBD_TALKS_MAX 64  /* of them that have not chosen their export yet */
 #define VX_NBD_SEND_BYTES (4 * 1024 * 1024) /* send buffer: answers that a client has not read */
@@ -116,6 +120,10 @@
 #ifdef VX_SMALL_DATA /* the simulator of the data path: the same */
 #undef VX_IO_BYTES
 #undef VX_VOLUME_REQUESTS
+#undef VX_VOLUME_RESERVE
+#undef VX_POOL_CHUNKS
+#undef VX_CHUNK_REQUESTS
+#undef VX_POOL_IDLE_TICKS
 #undef VX_LANE_LEGS
 #undef VX_COPY_SLOTS
 #undef VX_WINDOW_BYTES
@@ -123,6 +131,10 @@
 #define VX_DIRTY_REGIONS_MIN 4
 #define VX_IO_BYTES (16 * 1024)
 #define VX_VOLUME_REQUESTS 12
+#define VX_VOLUME_RESERVE 2
+#define VX_POOL_CHUNKS 5
+#define VX_CHUNK_REQUESTS 2
+#define VX_POOL_IDLE_TICKS 1
 #define VX_LANE_LEGS 40
 #define VX_COPY_SLOTS 2
 #define VX_WINDOW_BYTES (32 * 1024)

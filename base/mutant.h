@@ -229,7 +229,13 @@
 	X(V54_WAITS, "no write ends while an overdue one may land on a plex in use") \
 	X(V54_WINDOW, "a window stays while an overdue copy may land on a plex in use") \
 	X(V54_BUFFER, "the buffer of an overdue transfer is not used again") \
-	X(V54_SETTLED, "a plex with an overdue write is not attached")
+	X(V54_SETTLED, "a plex with an overdue write is not attached") \
+	X(V74_RESERVE, "a volume has its reserve when the pool is empty") \
+	X(V74_SHARE, "a volume borrows no more than it leaves to the others") \
+	X(V74_BUDGET, "the I/O threads hold no more chunks than the pool has") \
+	X(V75_KEEP, "a request with a timed-out transfer stays with its volume") \
+	X(V76_IN_USE, "a chunk is released only when all of its requests are free") \
+	X(V76_PINNED, "a chunk is unregistered before it is released")
 
 enum mutant {
 	MUTANT_NONE,

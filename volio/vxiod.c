@@ -161,7 +161,7 @@ static int iod_start_threads(struct iod *iod)
 		rc = ring_team_create(lanes, &iod->team);
 	}
 	for (; rc == 0 && iod->lanes < lanes; iod->lanes += rc == 0) {
-		rc = lane_start(&iod->box, iod->team, &iod->lane[iod->lanes]);
+		rc = lane_start(&iod->box, iod->team, &iod->budget, &iod->lane[iod->lanes]);
 	}
 	if (rc != 0) {
 		log_err("cannot start the I/O threads: %s%s", vx_strerror(rc),

@@ -25,11 +25,17 @@
 #define PLEXES 2
 #define BUCKETS 100000 /* of a microsecond */
 
+/* One of the requests that are in flight. */
+struct stream {
+	struct run *run;
+	uint64_t start_us;
+};
+
 struct run {
 	bool write;
 	uint64_t blocks, random, length_us, done, began_us;
 	uint32_t block_bytes, depth, busy;
-	uint64_t start_us[VX_VOLUME_REQUESTS];
+	struct stream stream[VX_VOLUME_REQUESTS];
 	uint32_t bucket[BUCKETS];
 	struct vio *vio;
 	struct lane_call *call;
@@ -54,22 +60,25 @@ static uint64_t run_random(struct run *run)
 
 static void run_done(struct io_request *request, int error);
 
-static void run_start(struct run *run, struct io_request *request)
+static void run_start(struct stream *stream, struct io_request *request)
 {
-	request->front = run;
+	struct run *run = stream->run;
+
+	request->front = stream;
 	request->kind = run->write ? IO_WRITE : IO_READ;
 	request->offset = run_random(run) % run->blocks * run->block_bytes;
 	request->length = run->block_bytes;
 	request->data = request->buffer;
 	request->done = run_done;
-	run->start_us[request - run->vio->request] = clock_us();
+	stream->start_us = clock_us();
 	io_submit(request);
 }
 
 static void run_done(struct io_request *request, int error)
 {
-	struct run *run = request->front;
-	uint64_t now = clock_us(), took = now - run->start_us[request - run->vio->request];
+	struct stream *stream = request->front;
+	struct run *run = stream->run;
+	uint64_t now = clock_us(), took = now - stream->start_us;
 
 	if (error != 0) {
 		die("I/O", vx_strerror(error));
@@ -77,7 +86,8 @@ static void run_done(struct io_request *request, int error)
 	run->bucket[took < BUCKETS ? took : BUCKETS - 1]++;
 	run->done++;
 	if (now - run->began_us < run->length_us) {
-		run_start(run, request);
+		io_request_put(request); /* as a front end does */
+		run_start(stream, io_request_get(run->vio));
 		return;
 	}
 	io_request_put(request);
@@ -86,18 +96,34 @@ static void run_done(struct io_request *request, int error)
 	}
 }
 
+/* Registers the buffers as a few busy ticks would: a run is too short to wait for that. */
+static void run_warm_up(struct run *run)
+{
+	struct io_request *request[VX_VOLUME_REQUESTS];
+
+	for (uint32_t tick = 0; tick < VX_POOL_CHUNKS; tick++) {
+		run->vio->moved = UINT32_MAX;
+		vio_tick(run->vio);
+		for (uint32_t i = 0; i < run->depth; i++) {
+			request[i] = io_request_get(run->vio);
+			memset(request[i]->buffer, (int)i, run->block_bytes);
+		}
+		for (uint32_t i = 0; i < run->depth; i++) {
+			io_request_put(request[i]);
+		}
+		pool_tick(run->vio->lane->pool);
+	}
+}
+
 static void run_begin(struct lane_call *call)
 {
 	struct run *run = call->ctx;
 
-	run->vio->moved = UINT32_MAX; /* as after half a second: a run is too short to wait for that */
-	vio_tick(run->vio);
+	run_warm_up(run);
 	run->began_us = clock_us();
 	for (run->busy = 0; run->busy < run->depth; run->busy++) {
-		struct io_request *request = io_request_get(run->vio);
-
-		memset(request->buffer, (int)run->busy, run->block_bytes);
-		run_start(run, request);
+		run->stream[run->busy].run = run;
+		run_start(&run->stream[run->busy], io_request_get(run->vio));
 	}
 }
 
@@ -234,6 +260,7 @@ int main(int argc, char **argv)
 	struct lane *lane[VX_LANES_MAX];
 	unsigned int lanes = argc == 9 ? (unsigned int)strtoul(argv[8], NULL, 10) : 1;
 	struct ring_team *team = NULL;
+	struct pool_budget budget = { 0 };
 	char reason[VX_REASON_MAX];
 	uint64_t bytes;
 	int rc;
@@ -267,7 +294,7 @@ int main(int argc, char **argv)
 		rc = ring_team_create(lanes, &team);
 	}
 	for (unsigned int i = 0; rc == 0 && i < lanes; i++) {
-		rc = lane_start(&box, team, &lane[i]);
+		rc = lane_start(&box, team, &budget, &lane[i]);
 	}
 	if (rc == 0) {
 		rc = vio_create(lane[0], conf, 0, run, no_mail, no_mail, &run->vio);

@@ -123,6 +123,12 @@ void dsim_say(uint32_t node, const char *format, ...) __attribute__((format(prin
 		} \
 	} while (0)
 
+/* ---- dsim_pool.c: the other users of a node's request pool ---- */
+
+void rivals_start(uint32_t node);
+/* The rivals move, and then a client asks for a request: io_request_get(), with checks. */
+struct io_request *rivals_request_get(struct vio *vio);
+
 /* ---- dsim_node.c: vxiod of a node, its life ---- */
 
 void node_start(uint32_t node);

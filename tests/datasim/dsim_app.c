@@ -398,7 +398,7 @@ static void client_goes(void *ctx, uint64_t arg)
 		return;
 	}
 	client_choose(of);
-	if ((of->kind != IO_READ && !write_has_room(of)) || (request = io_request_get(vio)) == NULL) {
+	if ((of->kind != IO_READ && !write_has_room(of)) || (request = rivals_request_get(vio)) == NULL) {
 		client_again(of);
 		return;
 	}

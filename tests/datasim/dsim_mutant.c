@@ -66,6 +66,7 @@ static uint32_t mutant_kinds(enum mutant mutant)
 	case MUTANT_V54_WAITS:
 	case MUTANT_V54_BUFFER:
 	case MUTANT_V54_SETTLED:
+	case MUTANT_V75_KEEP:
 		return BIT(FAULT_DISK_HANGS) | BIT(FAULT_ATTACH);
 	case MUTANT_V54_WINDOW:
 		return BIT(FAULT_DISK_HANGS) | BIT(FAULT_GROW) | BIT(FAULT_CRASH);

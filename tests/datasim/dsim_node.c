@@ -82,7 +82,8 @@ static void node_begins(void *ctx, uint64_t arg)
 		abort();
 	}
 	start->has_box = true;
-	if (lane_create(&iod->box, &iod->lane[0]) != 0 || lane_begin(iod->lane[0]) != 0 ||
+	if (lane_create(&iod->box, &iod->budget, &iod->lane[0]) != 0 ||
+	    lane_begin(iod->lane[0]) != 0 ||
 	    wiring_connect(iod) != 0) {
 		abort();
 	}
@@ -94,6 +95,7 @@ static void node_begins(void *ctx, uint64_t arg)
 	link_again(dsim.self);
 	dsim_trace(0, "node %u is up", dsim.self);
 	clustd_joins(dsim.self);
+	rivals_start(dsim.self);
 	app_start(dsim.self);
 }
 

@@ -138,7 +138,7 @@ static void ring_on_io(struct dsim_io *io, int result)
 	ring_complete(rings[io->node], io->ctx, result);
 }
 
-static void ring_submit(struct ring_op *op, enum dsim_io_kind kind, int fd, void *data,
+static void ring_to_disk(struct ring_op *op, enum dsim_io_kind kind, int fd, void *data,
 			uint64_t length, uint64_t offset, bool durable)
 {
 	const struct dsim_io io = {
@@ -160,7 +160,7 @@ void ring_read(struct ring *ring, struct ring_op *op, int fd, void *data, uint32
 	       uint64_t offset)
 {
 	if (fd < BOX_FIRST) {
-		ring_submit(op, DSIM_READ, fd, data, length, offset, false);
+		ring_to_disk(op, DSIM_READ, fd, data, length, offset, false);
 	} else if (ring->mail) {
 		ring->mail = false;
 		ring_complete(ring, op, (int)length);
@@ -173,13 +173,13 @@ void ring_write(struct ring *ring, struct ring_op *op, int fd, const void *data,
 		uint64_t offset, int durable)
 {
 	(void)ring;
-	ring_submit(op, DSIM_WRITE, fd, (void *)(uintptr_t)data, length, offset, durable != 0);
+	ring_to_disk(op, DSIM_WRITE, fd, (void *)(uintptr_t)data, length, offset, durable != 0);
 }
 
 void ring_flush(struct ring *ring, struct ring_op *op, int fd)
 {
 	(void)ring;
-	ring_submit(op, DSIM_FLUSH, fd, NULL, 0, 0, false);
+	ring_to_disk(op, DSIM_FLUSH, fd, NULL, 0, 0, false);
 }
 
 void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int mode, uint64_t offset,
@@ -187,7 +187,7 @@ void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int mode, uin
 {
 	(void)ring;
 	(void)mode;
-	ring_submit(op, DSIM_ZERO, fd, NULL, length, offset, false);
+	ring_to_disk(op, DSIM_ZERO, fd, NULL, length, offset, false);
 }
 
 static void ring_is_late(void *ctx, uint64_t arg)
@@ -239,13 +239,6 @@ void ring_wait_writable(struct ring *ring, struct ring_op *op, int fd)
 	ring_readv(ring, op, fd, NULL, 0);
 }
 
-void ring_register(struct ring *ring, void *memory, size_t length)
-{
-	(void)ring;
-	(void)memory;
-	(void)length;
-}
-
 void ring_file_get(struct ring *ring, int fd)
 {
 	(void)ring;
@@ -274,12 +267,6 @@ void ring_command(struct ring *ring, struct ring_op *op, int fd, uint32_t number
 {
 	(void)ring, (void)op, (void)fd, (void)number, (void)vector, (void)count, (void)command, (void)length;
 	abort();
-}
-
-void ring_unregister(struct ring *ring, const void *memory)
-{
-	(void)ring;
-	(void)memory;
 }
 
 void ring_cancel(struct ring *ring, struct ring_op *op)

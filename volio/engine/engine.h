@@ -15,14 +15,20 @@
 /* vio.c: the volume does not go while it is used. Paired. */
 void vio_use(struct vio *vio);
 void vio_unuse(struct vio *vio);
-/* To pin the pages of each transfer costs much: a volume that is busy registers its buffers, once. */
-void vio_tick(struct vio *vio);
-/* ... and its disks always. It is drained. */
+/* Registers its disks with the ring. It is drained. */
 void vio_set_conf(struct vio *vio, const struct volconf *conf);
 /* Whose buffer it works in: its own, or that of the request of which it is a part (V53). */
 struct io_request *io_buffer_owner(struct io_request *request);
 /* One more overdue transfer has its buffer, which no later request gets. NULL: no, it is its last one. */
 struct io_buffer *io_buffer_give_up(struct io_request *request);
+
+/* reserve.c */
+int reserve_create(struct vio *vio); /* 0 or -ENOMEM */
+void reserve_destroy(struct vio *vio);
+/* Measures the volume's load, and releases its memory when it is idle (V76). */
+void vio_tick(struct vio *vio);
+/* The timed-out transfer for which io_buffer_give_up() returned this buffer has ended. */
+void io_buffer_regain(struct io_request *request, struct io_buffer *buffer);
 
 /* gate.c: what is in flight; what waits */
 void gate_enter(struct vio *vio);

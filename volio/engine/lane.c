@@ -27,6 +27,7 @@ static void lane_on_tick(struct ring_op *op, int result)
 	lane->was_deep = lane->most_legs > LANE_FEW_LEGS;
 	lane->most_legs = 0;
 	overdue_tick(lane);
+	pool_tick(lane->pool);
 	LIST_FOREACH(vio, &lane->volumes, link)
 	{
 		vio_tick(vio);
@@ -63,7 +64,7 @@ void lane_end_round(struct lane *lane)
 	}
 }
 
-int lane_create(struct mailbox *main_box, struct lane **out_lane)
+int lane_create(struct mailbox *main_box, struct pool_budget *budget, struct lane **out_lane)
 {
 	struct lane *lane = calloc(1, sizeof(*lane));
 	int rc;
@@ -72,6 +73,7 @@ int lane_create(struct mailbox *main_box, struct lane **out_lane)
 		return -ENOMEM;
 	}
 	lane->main = main_box;
+	lane->budget = budget;
 	lane->now_us = clock_us();
 	TAILQ_INIT(&lane->ends);
 	LIST_INIT(&lane->volumes);
@@ -108,6 +110,9 @@ int lane_begin(struct lane *lane)
 		rc = copy_start(lane);
 	}
 	if (rc == 0) {
+		rc = pool_create(lane->budget, lane->ring, &lane->pool);
+	}
+	if (rc == 0) {
 		lane->tick_op.done = lane_on_tick;
 		mailbox_listen(&lane->in, lane->ring);
 		ring_after(lane->ring, &lane->tick_op, VX_DRL_TICK_MS);
@@ -133,6 +138,7 @@ void lane_finish(struct lane *lane)
 	overdue_stop(lane);
 	legs_stop(lane);
 	ring_destroy(lane->ring);
+	pool_destroy(lane->pool);
 	if (lane->zeroes != NULL) {
 		munmap((void *)(uintptr_t)lane->zeroes, VX_IO_BYTES);
 	}

@@ -14,6 +14,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
+#include "volio/engine/pool.h"
 #include "volio/os/mailbox.h"
 #include "volio/os/ring.h"
 
@@ -57,6 +58,8 @@ struct lane {
 	struct watch *watch_memory;
 	struct watch_list watches; /* free ones (overdue.h) */
 	struct copy_engine *copy;
+	struct pool_budget *budget;
+	struct pool *pool;
 	const uint8_t *zeroes; /* VX_IO_BYTES of them */
 	int error;	       /* of the start, or of the ring */
 	bool stop;
@@ -66,12 +69,13 @@ struct lane {
 };
 
 /* Starts a lane, the next one of the team. 0 or -errno. */
-int lane_start(struct mailbox *main_box, struct ring_team *team, struct lane **out_lane);
+int lane_start(struct mailbox *main_box, struct ring_team *team, struct pool_budget *budget,
+	       struct lane **out_lane);
 /* Ends it; no volume may be left. */
 void lane_stop(struct lane *lane);
 
 /* What its thread does (lane_thread.c), for who turns a lane otherwise. 0 or -errno. */
-int lane_create(struct mailbox *main_box, struct lane **out_lane);
+int lane_create(struct mailbox *main_box, struct pool_budget *budget, struct lane **out_lane);
 int lane_begin(struct lane *lane);
 /* Deals with all completions that are there. */
 void lane_round(struct lane *lane);

@@ -32,10 +32,11 @@ static void *lane_main(void *argument)
 	return NULL;
 }
 
-int lane_start(struct mailbox *main_box, struct ring_team *team, struct lane **out_lane)
+int lane_start(struct mailbox *main_box, struct ring_team *team, struct pool_budget *budget,
+	       struct lane **out_lane)
 {
 	struct lane *lane;
-	int rc = lane_create(main_box, &lane);
+	int rc = lane_create(main_box, budget, &lane);
 
 	if (rc != 0) {
 		return rc;

@@ -134,6 +134,9 @@ static bool legs_may(struct io_request *request, uint32_t need)
 	struct lane *lane = request->vio->lane;
 	struct io_request *first = TAILQ_FIRST(&lane->leg_waiters);
 
+	if (request->legs > 0 && lane->legs_free < VX_LANE_LEGS / 2) {
+		return false; /* V74: long requests that hang on a disk must not take them all */
+	}
 	if (lane->legs_free >= need && (first == NULL || first == request || request->legs > 0)) {
 		if (first == request) {
 			TAILQ_REMOVE(&lane->leg_waiters, request, link);

@@ -59,7 +59,7 @@ static void overdue_end(struct watch *watch)
 	LIST_REMOVE(watch, link);
 	vio->shown_overdue--;
 	if (watch->request != NULL) {
-		watch->buffer->overdue--;
+		io_buffer_regain(watch->request, watch->buffer);
 		vio_unuse(watch->lender);
 	}
 	if (!overdue_has(vio, watch->disk)) {

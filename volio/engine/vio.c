@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A volume inside its lane: its life and the pool of its requests. */
+/* A volume inside its lane: its life, the buffers of its requests, and its waiters. */
 #include "volio/engine/vio.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
-#include <sys/mman.h>
 
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
-
-#define VIO_MEMORY_BYTES ((size_t)2 * VX_VOLUME_REQUESTS * IO_BUFFER_BYTES)
-#define VIO_BUSY_BYTES (16 << 20) /* read and written in a tick */
 
 int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, void *owner,
 	       void (*trouble)(struct mail *mail), void (*stuck)(struct mail *mail),
@@ -22,12 +18,9 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	if (vio == NULL) {
 		return -ENOMEM;
 	}
-	vio->memory = mmap(NULL, VIO_MEMORY_BYTES, PROT_READ | PROT_WRITE,
-			   MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-	vio->request = calloc(VX_VOLUME_REQUESTS, sizeof(*vio->request));
 	vio->column = conf->layered ? calloc(VX_SUBDISKS_MAX, sizeof(struct vio *)) : NULL;
-	if (vio->memory == MAP_FAILED || vio->request == NULL ||
-	    (conf->layered && vio->column == NULL) || stuck_init(&vio->stuck, conf->regions) != 0) {
+	if (reserve_create(vio) != 0 || (conf->layered && vio->column == NULL) ||
+	    stuck_init(&vio->stuck, conf->regions) != 0) {
 		vio_destroy(vio);
 		return -ENOMEM;
 	}
@@ -41,16 +34,8 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	TAILQ_INIT(&vio->parked);
 	TAILQ_INIT(&vio->marking);
 	TAILQ_INIT(&vio->splitting);
-	TAILQ_INIT(&vio->free);
-	TAILQ_INIT(&vio->waiters);
 	LIST_INIT(&vio->drains);
 	range_set_init(&vio->ranges);
-	for (uint32_t i = 0; i < VX_VOLUME_REQUESTS; i++) {
-		vio->request[i].vio = vio;
-		vio->request[i].own[0].memory = vio->memory + (size_t)i * IO_BUFFER_BYTES;
-		vio->request[i].own[1].memory = vio->request[i].own[0].memory + VIO_MEMORY_BYTES / 2;
-		TAILQ_INSERT_TAIL(&vio->free, &vio->request[i], link);
-	}
 	for (enum trouble_kind kind = 0; kind < TROUBLE_KINDS; kind++) {
 		vio->trouble[kind].mail.fn = trouble;
 		vio->trouble[kind].vio = vio;
@@ -65,13 +50,10 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 void vio_destroy(struct vio *vio)
 {
 	assert(vio->used == 0 && vio->in_flight == 0);
-	if (vio->memory != MAP_FAILED) {
-		munmap(vio->memory, VIO_MEMORY_BYTES);
-	}
+	reserve_destroy(vio);
 	free(vio->column);
 	stuck_free(&vio->stuck);
 	free(vio->recover);
-	free(vio->request);
 	free(vio);
 }
 
@@ -108,15 +90,6 @@ void vio_run_detach(struct lane_call *call)
 	vio_unuse(vio);
 }
 
-void vio_tick(struct vio *vio)
-{
-	if (vio->moved >= VIO_BUSY_BYTES && !vio->was_busy && vio->conf->upper_rid == 0) {
-		vio->was_busy = true;
-		ring_register(vio->lane->ring, vio->memory, VIO_MEMORY_BYTES / 2);
-	}
-	vio->moved = 0;
-}
-
 void vio_use(struct vio *vio)
 {
 	vio->used++;
@@ -129,7 +102,6 @@ void vio_unuse(struct vio *vio)
 
 		vio->detach_call = NULL;
 		vio_each_disk(vio, vio->conf, ring_file_put);
-		ring_unregister(vio->lane->ring, vio->memory);
 		lane_call_end(call, 0);
 	}
 }
@@ -153,50 +125,6 @@ struct io_buffer *io_buffer_give_up(struct io_request *request)
 void io_request_renew(struct io_request *request)
 {
 	request->buffer = request->own[request->own[0].overdue > 0 && !MUTANT(V54_BUFFER)].memory;
-}
-
-struct io_request *io_request_get(struct vio *vio)
-{
-	struct io_request *request = TAILQ_FIRST(&vio->free);
-
-	if (request == NULL) {
-		return NULL;
-	}
-	TAILQ_REMOVE(&vio->free, request, link);
-	assert(request->state == IO_FREE);
-	request->state = IO_FRONT;
-	request->durable = request->fail_fast = request->of_block_device = false;
-	request->read_from = 0;
-	io_request_renew(request);
-	vio_use(vio);
-	return request;
-}
-
-/* V34: not everybody can use a request that is free (it waits for more, or ends): then the next one is
- * asked, each once. */
-static void vio_wake(struct vio *vio)
-{
-	for (uint32_t left = vio->waiting; left > 0 && !TAILQ_EMPTY(&vio->free); left--) {
-		struct vio_waiter *waiter = TAILQ_FIRST(&vio->waiters);
-
-		if (waiter == NULL) {
-			return; /* others were called from here, and gave requests back */
-		}
-		vio_unwait(vio, waiter);
-		waiter->ready(waiter);
-	}
-}
-
-void io_request_put(struct io_request *request)
-{
-	struct vio *vio = request->vio;
-
-	assert(request->state == IO_FRONT);
-	request->state = IO_FREE;
-	/* The one used last is in the cache. */
-	TAILQ_INSERT_HEAD(&vio->free, request, link);
-	vio_wake(vio);
-	vio_unuse(vio);
 }
 
 void vio_wait(struct vio *vio, struct vio_waiter *waiter)

@@ -69,6 +69,8 @@ struct io_request {
 	uint8_t *buffer; /* one of its own; of a subvolume also upper_data */
 	/* The engine's. */
 	struct io_buffer own[2]; /* the second one is used while the first is overdue */
+	bool pooled;		 /* borrowed from the pool, not of the volume's reserve (V74) */
+	bool resident;		 /* of the reserve: used since its buffers were released (V76) */
 	uint8_t *upper_data; /* of a subvolume: where this part is in the request of the layered one */
 	void (*front_done)(struct io_request *request, int error); /* while done is that of the lease */
 	enum io_state state;
@@ -104,6 +106,12 @@ struct vio_waiter {
 	bool queued;
 };
 TAILQ_HEAD(vio_waiter_list, vio_waiter);
+
+/* A front end that holds requests before it has work for them. recall() makes it return them soon. */
+struct vio_prefetcher {
+	LIST_ENTRY(vio_prefetcher) link;
+	void (*recall)(struct vio_prefetcher *prefetcher);
+};
 
 enum trouble_kind {
 	TROUBLE_READ,
@@ -169,8 +177,11 @@ struct vio {
 	struct lane_call *window_call; /* waits until no write is in the window */
 	uint32_t read_turn;
 	struct latency latency;
-	struct io_request *request; /* VX_VOLUME_REQUESTS of them */
-	struct io_request_list free;
+	struct io_request request[VX_VOLUME_RESERVE];
+	struct io_request_list free; /* of these */
+	struct io_request_list kept; /* free and borrowed, with a timed-out transfer (V75) */
+	uint32_t borrowed;	     /* from the pool, the kept ones included */
+	LIST_HEAD(, vio_prefetcher) prefetchers;
 	struct vio_waiter_list waiters;
 	uint32_t waiting; /* of them */
 	uint32_t used;	  /* requests that are not free, and overdue transfers */
@@ -178,7 +189,10 @@ struct vio {
 	struct lane_call *detach_call;
 	uint8_t *memory;
 	uint64_t moved; /* bytes through it since the last tick */
-	bool was_busy;
+	uint64_t submitted_at_tick;
+	bool busy, active; /* it had many bytes, or many requests, in the last tick */
+	bool recall_when_idle;
+	uint32_t idle_ticks, recall_ticks;
 	struct vio_trouble trouble[TROUBLE_KINDS];
 	struct stuck stuck; /* V12 */
 	struct vio_stuck stuck_mail;
@@ -199,8 +213,15 @@ void vio_destroy(struct vio *vio);
 void vio_run_attach(struct lane_call *call);
 void vio_run_detach(struct lane_call *call); /* ends when no front end has a request */
 
-/* For front ends. A free request, NULL: none (then vio_wait). */
+/*
+ * For front ends. A free request, NULL: none (then vio_wait). Only VX_VOLUME_RESERVE of them are
+ * certain (V74), so a front end holds at most one while it has no work.
+ */
 struct io_request *io_request_get(struct vio *vio);
+/* The same, but never from the reserve: for a caller that may keep the request for long. */
+struct io_request *io_request_borrow(struct vio *vio);
+/* The same for a vio_prefetcher that has no work for it yet. A quiet volume gets none. */
+struct io_request *io_request_prefetch(struct vio *vio);
 void io_request_put(struct io_request *request);
 /* It is done, and is used once more without being put back: its buffer may be another one. */
 void io_request_renew(struct io_request *request);

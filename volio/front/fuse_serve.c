@@ -9,12 +9,15 @@
 
 #include "base/loop.h"
 #include "volio/front/fuse_slot.h"
+#include "volio/os/pages.h"
 
 #define FUSE_POSTED_MAX 16 /* reads of /dev/fuse that wait for a request */
+#define FUSE_SLOTS_BYTES (FUSE_SLOTS * sizeof(struct fuse_slot))
 
 static void fuse_post(struct fuse_server *server);
 static void fuse_on_request(struct ring_op *op, int result);
 static void fuse_on_news(struct lane_end *end);
+static void fuse_recall(struct vio_prefetcher *prefetcher);
 
 static void fuse_ready(struct vio_waiter *waiter)
 {
@@ -27,7 +30,7 @@ int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
 	struct fuse_server *server = calloc(1, sizeof(*server));
 
 	if (server != NULL) {
-		server->slot = calloc(FUSE_SLOTS, sizeof(*server->slot));
+		server->slot = pages_map(FUSE_SLOTS_BYTES);
 	}
 	if (server == NULL || server->slot == NULL) {
 		free(server);
@@ -44,11 +47,7 @@ int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
 	server->mode = 0600;
 	server->waiter.ready = fuse_ready;
 	SLIST_INIT(&server->free);
-	for (uint32_t i = 0; i < FUSE_SLOTS; i++) {
-		server->slot[i].server = server;
-		server->slot[i].ask.server = server;
-		SLIST_INSERT_HEAD(&server->free, &server->slot[i], link);
-	}
+	server->prefetcher.recall = fuse_recall;
 	*out_server = server;
 	return 0;
 }
@@ -61,7 +60,7 @@ void fuse_server_free(struct fuse_server *server)
 		LIST_REMOVE(file, link);
 		free(file);
 	}
-	free(server->slot);
+	pages_unmap(server->slot, FUSE_SLOTS_BYTES);
 	free(server);
 }
 
@@ -96,18 +95,57 @@ static void fuse_slot_free(struct fuse_slot *slot)
 	slot->request = NULL;
 	SLIST_INSERT_HEAD(&server->free, slot, link);
 	server->used--;
+	if (server->used == 0 && server->recalled) { /* V76 */
+		server->recalled = false;
+		server->slots_made = 0;
+		SLIST_INIT(&server->free);
+		pages_release(server->slot, FUSE_SLOTS_BYTES);
+	}
 	io_request_put(request);
+}
+
+static struct fuse_slot *fuse_slot_first_free(struct fuse_server *server)
+{
+	if (SLIST_EMPTY(&server->free) && server->slots_made < FUSE_SLOTS) {
+		struct fuse_slot *slot = &server->slot[server->slots_made++];
+
+		*slot = (struct fuse_slot){ .server = server, .ask.server = server };
+		SLIST_INSERT_HEAD(&server->free, slot, link);
+	}
+	return SLIST_FIRST(&server->free);
+}
+
+static void fuse_cancel_reads(struct fuse_server *server)
+{
+	for (uint32_t i = 0; i < server->slots_made; i++) {
+		struct fuse_slot *slot = &server->slot[i];
+
+		if (slot->request != NULL && slot->op.done == fuse_on_request) {
+			ring_cancel(server->vio->lane->ring, &slot->op);
+		}
+	}
+}
+
+/* V76: a cancelled read has taken nothing from the kernel. The last one to end posts a new one. */
+static void fuse_recall(struct vio_prefetcher *prefetcher)
+{
+	struct fuse_server *server = (struct fuse_server *)((char *)prefetcher -
+							    offsetof(struct fuse_server, prefetcher));
+
+	server->wanted = 1;
+	server->recalled = true;
+	fuse_cancel_reads(server);
 }
 
 /* One with a request. NULL: there is none now; if needed, fuse_post() is called when there is. */
 static struct fuse_slot *fuse_slot_get(struct fuse_server *server, bool needed)
 {
-	struct fuse_slot *slot = SLIST_FIRST(&server->free);
+	struct fuse_slot *slot = fuse_slot_first_free(server);
 
 	if (slot == NULL || server->dead || server->stopping) {
 		return NULL;
 	}
-	slot->request = io_request_get(server->vio);
+	slot->request = needed ? io_request_get(server->vio) : io_request_prefetch(server->vio);
 	if (slot->request == NULL) {
 		if (needed) {
 			vio_wait(server->vio, &server->waiter);
@@ -131,6 +169,7 @@ static void fuse_begin(struct fuse_slot *slot, size_t length)
 	slot->out.unique = in.unique;
 	slot->ask.pid = (pid_t)in.pid;
 	slot->op.done = NULL;
+	slot->server->recalled = false;
 	if (in.len != length) {
 		fuse_reply(slot, -EIO, NULL, 0);
 	} else {
@@ -165,6 +204,9 @@ static void fuse_check_stop(struct fuse_server *server)
 		server->stop = NULL;
 		lane_not_at_end(server->vio->lane, &server->news);
 		vio_unwait(server->vio, &server->waiter);
+		if (server->prefetches) {
+			LIST_REMOVE(&server->prefetcher, link);
+		}
 		close(server->fd); /* the kernel ends what is still open with ENOTCONN */
 		lane_call_end(call, 0);
 	}
@@ -275,7 +317,11 @@ static void fuse_on_request(struct ring_op *op, int result)
 
 void fuse_run_start(struct lane_call *call)
 {
-	fuse_post(call->ctx);
+	struct fuse_server *server = call->ctx;
+
+	server->prefetches = true;
+	LIST_INSERT_HEAD(&server->vio->prefetchers, &server->prefetcher, link);
+	fuse_post(server);
 	lane_call_end(call, 0);
 }
 
@@ -291,7 +337,7 @@ void fuse_run_list(struct lane_call *call)
 		const struct fuse_slot *slot = &server->slot[i];
 		struct fuse_waiter *waiter = &waiting->of[i];
 
-		if (slot->request == NULL || !io_is_waiting(slot->request)) {
+		if (i >= server->slots_made || slot->request == NULL || !io_is_waiting(slot->request)) {
 			*waiter = (struct fuse_waiter){ 0 };
 			continue;
 		}
@@ -308,7 +354,7 @@ void fuse_run_withdraw(struct lane_call *call)
 {
 	const struct fuse_waiting *waiting = call->ctx;
 
-	for (uint32_t i = 0; i < FUSE_SLOTS; i++) {
+	for (uint32_t i = 0; i < waiting->server->slots_made; i++) {
 		const struct fuse_slot *slot = &waiting->server->slot[i];
 
 		if (waiting->of[i].killed && slot->request != NULL &&
@@ -325,12 +371,6 @@ void fuse_run_stop(struct lane_call *call)
 
 	server->stopping = true;
 	server->stop = call;
-	for (uint32_t i = 0; i < FUSE_SLOTS; i++) {
-		struct fuse_slot *slot = &server->slot[i];
-
-		if (slot->request != NULL && slot->op.done == fuse_on_request) {
-			ring_cancel(server->vio->lane->ring, &slot->op);
-		}
-	}
+	fuse_cancel_reads(server);
 	fuse_check_stop(server);
 }

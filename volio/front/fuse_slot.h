@@ -52,8 +52,12 @@ struct fuse_server {
 	int fd;
 	void *owner;
 	void (*ask)(struct mail *mail);
-	struct fuse_slot *slot;
+	struct fuse_slot *slot; /* FUSE_SLOTS, of which only the first slots_made are touched */
+	uint32_t slots_made;
 	struct fuse_slot_list free;
+	struct vio_prefetcher prefetcher;
+	bool prefetches; /* it is in the volume's list */
+	bool recalled;	 /* the posted reads were cancelled, and no request has come since */
 	struct fuse_queues *queues;	/* NULL: none */
 	bool queues_agreed;		/* by the answer to INIT that is on its way */
 	struct fuse_slot_list answered; /* into their entries, in this round */

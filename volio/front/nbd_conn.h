@@ -12,7 +12,7 @@
 #include "volio/front/nbd_serve.h"
 #include "volio/engine/vio.h"
 
-#define NBD_COMMANDS 64 /* of one connection at a time */
+#define NBD_COMMANDS VX_VOLUME_REQUESTS /* of one connection at a time */
 #define NBD_REPLIES (NBD_COMMANDS + VX_VOLUME_REQUESTS)
 #define NBD_SEND_MAX 32 /* replies in one message */
 #define NBD_READ_BYTES 65536

@@ -161,6 +161,15 @@ static bool nbd_may_issue(struct nbd_conn *conn, uint64_t length, bool *out_wait
 	return true;
 }
 
+/* V34: clients that stop in the middle of a large write hold at most half of the reserve. */
+static struct io_request *nbd_request_get(struct nbd_conn *conn)
+{
+	if (conn->large && conn->vio->filling >= VX_VOLUME_RESERVE / 2) {
+		return io_request_borrow(conn->vio);
+	}
+	return io_request_get(conn->vio);
+}
+
 /* Issues pieces of the present command. false: it waits for the socket, or for something that calls
  * again. */
 static bool nbd_issue(struct nbd_conn *conn, bool *out_wait_socket)
@@ -182,7 +191,7 @@ static bool nbd_issue(struct nbd_conn *conn, bool *out_wait_socket)
 		if (!nbd_may_issue(conn, length, out_wait_socket)) {
 			return false;
 		}
-		request = io_request_get(conn->vio);
+		request = nbd_request_get(conn);
 		if (request == NULL) {
 			vio_wait(conn->vio, &conn->waiter);
 			return false;

@@ -17,7 +17,7 @@
 
 #define RING_TIMERS 4
 #define RING_WORKERS 1024 /* of the kernel, for what blocks: a disk that hangs must not have them all */
-#define RING_BUFFERS 16
+#define RING_BUFFERS VX_POOL_CHUNKS
 #define RING_FILES 1024 /* a file is registered under its own number: higher ones are not */
 #define RING_LOOK_NS 50000
 

@@ -57,6 +57,7 @@ struct iod {
 	struct lane *lane[VX_LANES_MAX];
 	unsigned int lanes;
 	struct ring_team *team;
+	struct pool_budget budget;
 	struct iodisk_set disks;
 	struct disk_claims *disk_claims; /* V59 */
 	struct worker *claim_worker;

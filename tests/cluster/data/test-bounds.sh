@@ -1,16 +1,19 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The bounds of vxiod (V2): 512 volumes with 64 requests each at one time, within the memory that docs/performance.md states.
-# Without LONG=1 it is 64 volumes.
+# The bounds of vxiod (V2), within the memory that docs/performance.md states: 512 volumes with 64 small requests each at one
+# time (64 volumes without LONG=1), 200 volumes that are busy with large requests (V74), and the same when idle (V76).
 #
 #	node a: vxiod <- iodctl     g/v, g/v1 ... g/v511: plexes on d1, d2
 . "$(dirname "$0")/../../lab/testlib.sh"
 
 VOLUMES=512 REQUESTS=64
 [ -n "${LONG:-}" ] || VOLUMES=64
-MOST_KIB=$((32 * 1024 + VOLUMES * (96 + REQUESTS * 4))) # requests of 4 KiB
-! grep -sqx Y /sys/module/fuse/parameters/enable_uring || MOST_KIB=$((MOST_KIB + VOLUMES * 32 * $(nproc --all) * 5))
+BASE_KIB=$((32 * 1024))
+VOLUME_KIB=48	# when idle
+QUEUE_BUFFERS=0	# of FUSE over io_uring, for each volume; they are outside the pool
+! grep -sqx Y /sys/module/fuse/parameters/enable_uring || QUEUE_BUFFERS=$((32 * $(nproc --all)))
+MOST_KIB=$((BASE_KIB + VOLUMES * (VOLUME_KIB + 64 + QUEUE_BUFFERS * 5))) # requests of 4 KiB
 
 ctl() {
 	lab run a timeout 100 "$IODCTL" "$@" --volumes $VOLUMES
@@ -25,12 +28,22 @@ memory_kib() {	# memory_kib FIELD
 }
 
 is_pinned() {	# a ring has a buffer of megabytes; VmPin counts it on some kernels only
-	lab run a sh -c 'cd "/proc/$(cat /run/vxha/vxiod.pid)/fdinfo" && grep -sE "^ +[0-9]+: 0x[0-9a-f]+/[0-9]{8}$" * | grep .'
+	lab run a sh -c 'cd "/proc/$(cat /run/vxha/vxiod.pid)/fdinfo" && grep -sE "^ +[0-9]+: 0x[0-9a-f]+/[0-9]{7,}$" * | grep .'
 }
 
 all_wait() {	# the kernel counts what was not answered
 	lab run a sh -c 'for minor in $(stat --cached=always -c %Ld /dev/vx/dsk/g/*); do
 		read -r count <"/mnt/$minor/waiting" && [ "$count" -ge "$0" ] || exit 1; done' $REQUESTS
+}
+
+memory_is_within() {	# memory_is_within FIELD KIB; a sanitizer's memory has no bound
+	[[ ${LAB_BUILD:-} == *san* ]] || [ "$(memory_kib "$1")" -le "$2" ]
+}
+
+fio_on_all() {	# fio_on_all OPTION...: one job for each volume
+	lab run a sh -c 'for file in /dev/vx/dsk/g/*; do printf "[%s]\nfilename=%s\n" "${file##*/}" "$file"; done |
+		{ printf "%s\n" [global] thread ioengine=libaio direct=1 "$@"; cat; } |
+		timeout 700 fio --alloc-size=131072 -' fio "$@" >/dev/null
 }
 
 lanes_wrote() {	# bytes of each
@@ -57,20 +70,40 @@ check "vxiod starts, with few files as a service does" lab run a sh -c 'ulimit -
 check "$VOLUMES volumes are loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len $((REQUESTS * 8)) --no-log --state clean
 wait_for 60 "each has its device" devices $VOLUMES
 check "all are suspended" ctl suspend
-lab run a sh -c 'for file in /dev/vx/dsk/g/*; do printf "[%s]\nfilename=%s\n" "${file##*/}" "$file"; done |
-	{ printf "%s\n" [global] thread ioengine=libaio direct=1 rw=randwrite bs=4k "iodepth=$0" verify=crc32c verify_state_save=0; cat; } |
-	timeout 700 fio --alloc-size=131072 -' $REQUESTS >/dev/null &
+fio_on_all rw=randwrite bs=4k iodepth=$REQUESTS verify=crc32c verify_state_save=0 &
 writers=$!
 wait_for 600 "$REQUESTS writes wait at each" all_wait # on a busy machine fio takes minutes to start
 check "all go on at once" ctl resume
 check "everything was written, and is read back" wait "$writers"
 echo "# at most $(memory_kib VmHWM) KiB were resident, of $MOST_KIB that are allowed"
-[[ ${LAB_BUILD:-} == *san* ]] || check "vxiod has kept to its memory" test "$(memory_kib VmHWM)" -le $MOST_KIB
+check "vxiod has kept to its memory" memory_is_within VmHWM $MOST_KIB
 check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2
 wait_for 20 "all are removed" ctl unload
 wait_for 60 "no device is left" devices 0
 
-echo "# registered buffers: the second volume may get the addresses of the first"
+echo "# 200 busy volumes; vxiod locks all that is resident"
+VOLUMES=200 REQUESTS=16
+QUEUES_KIB=$((VOLUMES * QUEUE_BUFFERS * 257))
+check "$VOLUMES volumes are loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 2048 --no-log --state clean
+wait_for 60 "each has its device" devices $VOLUMES
+check "all are suspended" ctl suspend
+fio_on_all rw=randwrite bs=256k iodepth=$REQUESTS io_size=8m norandommap=1 loops=4 &
+writers=$!
+wait_for 600 "large writes wait at each" all_wait
+check "all go on at once" ctl resume
+check "everything was written" wait "$writers"
+echo "# busy: at most $(memory_kib VmHWM) KiB were resident"
+check "V74: vxiod has kept within 512 MiB" memory_is_within VmHWM $((512 * 1024 + QUEUES_KIB))
+check "the load has filled the reserves and most of the pool" test "$(memory_kib VmHWM)" -ge $((300 * 1024))
+wait_for 120 "V76: the memory goes back when the volumes are idle" \
+	memory_is_within VmRSS $((BASE_KIB + VOLUMES * VOLUME_KIB + QUEUES_KIB))
+echo "# idle: $(memory_kib VmRSS) KiB are resident"
+check "the volumes still serve I/O" fio_on_all rw=write bs=256k iodepth=4 verify=crc32c verify_state_save=0
+check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2
+wait_for 20 "all are removed" ctl unload
+wait_for 60 "no device is left" devices 0
+
+echo "# registered buffers: the second volume gets the addresses of the first, with new pages"
 VOLUMES=1
 for _ in first second; do
 	check "a volume is loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 409600 --no-log --state clean
@@ -81,5 +114,5 @@ for _ in first second; do
 	check "V57: both threads have written for it" all_lanes_wrote_since "$before"
 	check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2
 	wait_for 20 "it is removed" ctl unload
-	wait_for 20 "nothing is pinned any more" not is_pinned
+	wait_for 60 "nothing is pinned any more" not is_pinned
 done

@@ -97,7 +97,7 @@ static void more_disks(void)
 static void use_all(void)
 {
 	for (uint64_t i = 0; hand.lane.legs_free > 0; i++) {
-		if (vios == 1 || !submit(vio[vios - 1], IO_WRITE, i % 64 * BYTES, BYTES, false)) {
+		if (vios == 1 || !submit(vio[vios - 1], IO_WRITE, i % VX_VOLUME_REQUESTS * BYTES, BYTES, false)) {
 			volume_new(conf);
 		}
 	}

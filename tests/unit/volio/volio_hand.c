@@ -200,6 +200,7 @@ void hand_open(void)
 	TAILQ_INIT(&lane->leg_waiters);
 	ck_assert_int_eq(legs_start(lane), 0);
 	ck_assert_int_eq(copy_start(lane), 0);
+	ck_assert_int_eq(pool_create(&hand.iod.budget, NULL, &lane->pool), 0);
 	ck_assert_int_eq(wiring_init(&hand.iod, front_table), 0);
 	hand.iod.lane[0] = lane;
 	hand.iod.lanes = 1;
@@ -213,6 +214,7 @@ void hand_open(void)
 void hand_close(void)
 {
 	wiring_free(&hand.iod);
+	pool_destroy(hand.lane.pool);
 	copy_stop(&hand.lane);
 	legs_stop(&hand.lane);
 	mailbox_close(&hand.lane.in);

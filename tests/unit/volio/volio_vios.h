@@ -16,7 +16,7 @@
 #include "tests/unit/volio/volio_hand.h"
 
 #define REGIONS 24
-#define VOLUMES_MAX 40
+#define VOLUMES_MAX 160
 #define BYTES 4096
 
 static struct vio *vio[VOLUMES_MAX];
