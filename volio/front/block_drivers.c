@@ -7,7 +7,8 @@
 #include "volio/front/block_nodes.h"
 
 /* The best one comes first. */
-static const struct block_driver *const drivers[] = { &block_driver_ublk, &block_driver_loop, NULL };
+static const struct block_driver *const drivers[] = { &block_driver_ublk, &block_driver_loop,
+						      NULL };
 
 const struct block_driver *block_driver_choose(const char *name, char *out_reason)
 {
