@@ -74,7 +74,9 @@ static void loop_submit(struct loop_state *state, enum loop_verb verb, struct bl
 	state->step = step;
 	state->job.run = loop_job_run;
 	state->job.done = loop_job_done;
-	worker_submit(state->volume->group->iod->worker, state->loop.path, &state->job);
+	/* Attaches take turns, or they would all be given the same free loop device. */
+	worker_submit(state->volume->group->iod->worker, verb == LOOP_ATTACH ? "loop attach" : "",
+		      &state->job);
 }
 
 static void loop_attach(void *what, const struct block_shape *shape, struct block_step *step)
