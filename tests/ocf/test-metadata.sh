@@ -7,7 +7,7 @@ set -u
 # shellcheck source=tests/ocf/lib.sh
 . "${0%/*}/lib.sh"
 
-agents="vxclust vxdg"
+agents="vxclust vxdg vxvol"
 
 metadata() {
 	"$tree/ocf/$1" meta-data
@@ -79,7 +79,9 @@ timeouts_suffice() {
 		timeout=$(xpath "$1" "//action[@name='$action']/@timeout")
 		[ "${timeout%s}" -ge 120 ] || { echo "$action: $timeout"; return 1; }
 	done
-	equal monitors "$(xpath "$1" "//action[@name='monitor']/@interval" | sort -u | wc -l)" 2
+	monitors=2
+	[ "$1" != vxvol ] || monitors=1 # vxdg's deep monitor reads the volumes
+	equal monitors "$(xpath "$1" "//action[@name='monitor']/@interval" | sort -u | wc -l)" "$monitors"
 }
 
 for agent in $agents; do

@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "volio/config/disk_claims.h"
 #include "volio/control/context.h"
+#include "volio/control/hold.h"
 #include "volio/control/report.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
@@ -70,6 +71,9 @@ static void control_set(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
 	unsigned long number = strtoul(set->value, &end, 10);
 	int rc = 0;
 
+	if (hold_serve(iod, asker, request)) {
+		return;
+	}
 	if (strcmp(set->name, "resync_slow_ms") == 0) {
 		if (set->value[0] == '\0' || *end != '\0' || number > 60000) {
 			rc = -VX_E_SYNTAX;

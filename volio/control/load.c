@@ -245,6 +245,11 @@ static bool load_stays(const struct load *load, uint64_t rid)
 	return true;
 }
 
+static bool load_is_volume(void *ctx, const struct volume *volume)
+{
+	return volume == ctx;
+}
+
 /* Volumes that are not in the configuration go, and without activation their devices, unless they
  * are open. */
 static int load_compare_gone(struct load *load, char *reason)
@@ -260,7 +265,7 @@ static int load_compare_gone(struct load *load, char *reason)
 			continue;
 		}
 		if (!load->force &&
-		    opens_text_of(&load->op.iod->opens, volume, reason, VX_REASON_MAX) > 0) {
+		    opens_text(&load->op.iod->opens, load_is_volume, volume, "; ", reason, VX_REASON_MAX) > 0) {
 			return -VX_E_OPEN;
 		}
 		if (!stays) {

@@ -72,6 +72,7 @@ void devices_update(struct volume *volume)
 	}
 	if (!wanted) {
 		openings_end(volume, -ENODEV, "");
+		opens_drop_hold(&iod->opens, volume);
 	}
 }
 

@@ -185,10 +185,35 @@ bool opens_writes(const struct opens *opens, const struct open_entry *entry)
 	return false;
 }
 
+struct open_entry *opens_find_hold(const struct opens *opens, const struct volume *volume)
+{
+	struct open_entry *entry;
+
+	LIST_FOREACH(entry, &opens->list, link)
+	{
+		if (entry->volume == volume && entry->is_hold) {
+			return entry;
+		}
+	}
+	return NULL;
+}
+
+void opens_drop_hold(struct opens *opens, const struct volume *volume)
+{
+	struct open_entry *entry = opens_find_hold(opens, volume);
+
+	if (entry != NULL) {
+		LIST_REMOVE(entry, link);
+		opens->count--;
+		free(entry);
+	}
+}
+
 void opens_forget(struct opens *opens, const struct volume *volume)
 {
 	struct open_entry *entry;
 
+	opens_drop_hold(opens, volume);
 	LIST_FOREACH(entry, &opens->list, link)
 	{
 		if (entry->volume == volume) {
@@ -228,8 +253,8 @@ static size_t opens_text_add(const struct open_entry *entry, const char *between
 	return length;
 }
 
-uint32_t opens_text(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
-		    void *ctx, const char *between, char *out, size_t size)
+static uint32_t opens_describe(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
+			       void *ctx, bool with_holds, const char *between, char *out, size_t size)
 {
 	const struct open_entry *entry;
 	uint32_t count = 0, shown = 0;
@@ -239,7 +264,7 @@ uint32_t opens_text(const struct opens *opens, bool (*fn)(void *ctx, const struc
 	LIST_FOREACH(entry, &opens->list, link)
 	{
 		if (entry->volume == NULL || entry->command[0] == '\0' || !fn(ctx, entry->volume) ||
-		    opens_is_again(opens, entry)) {
+		    (entry->is_hold && !with_holds) || opens_is_again(opens, entry)) {
 			continue;
 		}
 
@@ -258,6 +283,12 @@ uint32_t opens_text(const struct opens *opens, bool (*fn)(void *ctx, const struc
 	return count;
 }
 
+uint32_t opens_text(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
+		    void *ctx, const char *between, char *out, size_t size)
+{
+	return opens_describe(opens, fn, ctx, false, between, out, size);
+}
+
 static bool opens_is_of(void *ctx, const struct volume *volume)
 {
 	return volume == ctx;
@@ -265,5 +296,5 @@ static bool opens_is_of(void *ctx, const struct volume *volume)
 
 uint32_t opens_text_of(const struct opens *opens, const struct volume *volume, char *out, size_t size)
 {
-	return opens_text(opens, opens_is_of, (void *)(uintptr_t)volume, "; ", out, size);
+	return opens_describe(opens, opens_is_of, (void *)(uintptr_t)volume, true, "; ", out, size);
 }

@@ -26,6 +26,7 @@ struct open_entry {
 	bool write;	   /* may it write? */
 	bool of_loop;	   /* a loop device has the FUSE file open */
 	uint64_t since_ms; /* monotonic */
+	bool is_hold;	   /* of vxvol hold (control/hold.h) */
 };
 
 LIST_HEAD(open_list, open_entry);
@@ -63,13 +64,17 @@ bool opens_has_block(const struct opens *opens, bool (*fn)(void *ctx, const stru
 bool opens_is_again(const struct opens *opens, const struct open_entry *entry);
 /* May it, or another one of that volume by the same process, write? */
 bool opens_writes(const struct opens *opens, const struct open_entry *entry);
+/* Returns this node's hold of the volume, or NULL. */
+struct open_entry *opens_find_hold(const struct opens *opens, const struct volume *volume);
+/* Ends that hold, if there is one. Nothing waits for a hold, so changed() is not called. */
+void opens_drop_hold(struct opens *opens, const struct volume *volume);
 /* The volume goes away: its entries are of nothing. */
 void opens_forget(struct opens *opens, const struct volume *volume);
 /* "data/vol1: open by pid 1234 (fio) since 12 s" for each that fn chooses, with between between two;
- * "and 3 more" where it does not fit. Returns how many processes there are. */
+ * "and 3 more" where it does not fit. Returns how many processes there are. Holds are left out. */
 uint32_t opens_text(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
 		    void *ctx, const char *between, char *out, size_t size);
-/* The same of one volume. */
+/* The same of one volume, with its hold. */
 uint32_t opens_text_of(const struct opens *opens, const struct volume *volume, char *out, size_t size);
 
 #endif

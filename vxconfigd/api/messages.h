@@ -142,6 +142,8 @@
 		"vxha.conf match one link for each disk") \
 	X(IMPORT_NAME_TAKEN, 1211, EXISTS, "Disk group %s: import failed: another disk group named %s is imported " \
 		"(-n NEW-NAME imports it under another name)") \
+	X(HOLD_TAKEN, 1220, OPEN, "Volume %s: cannot be held: %s") \
+	X(HOLD_FAILED, 1221, INVAL, "Volume %s: %s failed: %s") \
 	X(INTERNAL, 1099, PROTO, "%s")
 
 enum vx_message_id {

@@ -52,6 +52,8 @@ static const struct server_row server_table[] = {
 	{ "vxinfo", NULL, server_info, false },
 	{ "vxassist", "maxsize", server_max_size, false },
 	{ "vxvol", "verified", server_verified, false },
+	{ "vxvol", "hold", server_hold, true },
+	{ "vxvol", "release", server_hold, true },
 	{ "vxrecover", NULL, server_startable, false }, /* -p; everything else is a change */
 	{ "vxtask", NULL, server_io_all, false },
 	{ "vxstat", NULL, server_io_all, false },

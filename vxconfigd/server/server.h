@@ -72,6 +72,8 @@ server_answer server_audit;
 server_answer server_disk_list, server_disk_path, server_disk_setup, server_disk_scan;
 /* A change of a group has ended: vxdisk setup may wait for its disk. */
 void server_disk_look_again(struct configd *configd);
+/* server_hold.c */
+server_answer server_hold;
 /* server_udid.c */
 server_answer server_disk_update_udid;
 /* server_ctl.c */

@@ -205,6 +205,10 @@ static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *ope
 {
 	const Vx__Vol *vol = group->config != NULL ? config_vol(group->config, open->volume) : NULL;
 
+	if (strcmp(open->how, "hold") == 0 && group->pending.propose != NULL &&
+	    group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE) {
+		return false; /* The node's own deactivation ends its holds. */
+	}
 	return group->config == NULL || txn_check_is_cut(group, vol) ||
 	       (strcmp(open->how, "block") == 0 && txn_check_is_unblocked(group, vol));
 }

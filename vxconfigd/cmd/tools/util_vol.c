@@ -8,7 +8,7 @@
 
 static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', NULL),
+	OPTION_ROW_DRY_RUN('n', "start stop startall stopall verify rdpol set"),
 	OPTION_ROW_FORCE(NULL),
 	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle; verify: fix repairs mismatches", "start startall verify"),
 	OPTION_ROW_PROGRESS('v'),
@@ -31,6 +31,9 @@ static const struct tool_verb vxvol_verbs[] = {
 	  "where reads go: select, round, or prefer and the PLEX" },
 	{ "set", "NAME=VALUE ... VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
 	  "comment exclusive block", "set attributes; exclusive=on: one node at a time may open it" },
+	{ "hold", "VOLUME", 1, 1, GROUP_NEEDED, false, false, NULL,
+	  "keep a volume open on this node; reserves an exclusive one" },
+	{ "release", "VOLUME", 1, 1, GROUP_NEEDED, false, false, NULL, "end this node's hold" },
 	VERB_ROW_END,
 };
 
@@ -43,6 +46,7 @@ static const struct tool_example vxvol_examples[] = {
 	{ "are the mirrors in sync? Applications may keep writing", "vxvol -g data verify vol1" },
 	{ "for a file system that is not a cluster file system: one node at a time may open it",
 	  "vxvol -g data set exclusive=on vol1" },
+	{ "keep the other nodes from an exclusive volume", "vxvol -g data hold vol1" },
 	{ "stop a volume; refused while it is open anywhere", "vxvol -g data stop vol1" },
 	EXAMPLE_ROW_END,
 };
