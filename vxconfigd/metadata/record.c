@@ -11,6 +11,7 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/proto.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/record_list.h"
 
 /* FNV-1a: equal contents are what is asked, nobody forges here. */
@@ -197,48 +198,7 @@ bool record_name_valid(const char *name)
 	return length >= 1 && length <= VX_NAME_MAX && name[length] == '\0';
 }
 
-/* How many bits a unit shifts a number of sectors; -1: no such unit. */
-static int record_unit_shift(char unit)
-{
-	switch (unit) {
-	case '\0': case 'b': case 'B': case 's': case 'S':
-		return 0;
-	case 'k': case 'K':
-		return 1;
-	case 'm': case 'M':
-		return 11;
-	case 'g': case 'G':
-		return 21;
-	case 't': case 'T':
-		return 31;
-	case 'p': case 'P':
-		return 41;
-	case 'e': case 'E':
-		return 51;
-	default:
-		return -1;
-	}
-}
-
 int record_size_parse(const char *text, uint64_t *out_sectors)
 {
-	uint64_t number = 0;
-	bool too_big = false;
-	size_t digits = 0;
-	int shift;
-
-	for (; text[digits] >= '0' && text[digits] <= '9'; digits++) {
-		number = number * 10 + (uint64_t)(text[digits] - '0');
-		too_big = too_big || number > VX_SECTORS_MAX;
-		number = too_big ? 0 : number;
-	}
-	shift = record_unit_shift(text[digits]);
-	if (digits == 0 || shift < 0 || (text[digits] != '\0' && text[digits + 1] != '\0')) {
-		return -VX_E_SYNTAX;
-	}
-	if (too_big || number > VX_SECTORS_MAX >> shift) {
-		return -ERANGE;
-	}
-	*out_sectors = number << shift;
-	return 0;
+	return size_parse(text, out_sectors);
 }

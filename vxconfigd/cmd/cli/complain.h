@@ -72,6 +72,22 @@
 	  "the outcome is not known: the change may or may not be in effect when the disks are back and the disk " \
 	  "group is enabled again; check with vxprint before you repeat it; transaction %s") \
 	X(ACCOUNT_UNKNOWN, 1150, ERROR, NOTFOUND, "%s=%s: this node knows no such %s") \
+	X(VOLUME_WHICH, 1151, ERROR, USAGE, "Volume %s: several disk groups have a volume of that name: use -g GROUP") \
+	X(RESIZE_REFUSED, 1152, ERROR, INVAL, "Volume %s: not resized: %s") \
+	X(RESIZE_IN_USE, 1153, ERROR, OPEN, \
+	  "Volume %s: not resized: it is in use; run vxresize where its file system is mounted, or end that use (%s)") \
+	X(RESIZE_DEVICE, 1154, ERROR, INVAL, "Volume %s: not resized: cannot read %s: %s") \
+	X(RESIZE_CONTENT, 1155, ERROR, INVAL, \
+	  "Volume %s: not resized: it holds %s, not %s (vxassist resizes a volume without its content)") \
+	X(RESIZE_TOOL, 1156, ERROR, INVAL, "Volume %s: not resized: %s is not installed (package %s)") \
+	X(RESIZE_MINIMUM, 1157, ERROR, NOSPACE, "Volume %s: not resized: its file system needs at least %llu sectors") \
+	X(RESIZE_TOOL_FAILED, 1158, ERROR, INVAL, "Volume %s: %s failed; %s: %s") \
+	X(RESIZE_HALF, 1159, WARNING, INVAL, \
+	  "Volume %s: its file system has shrunk and is usable; repeat the command with the length %llu to shrink " \
+	  "the volume") \
+	X(RESIZE_NOT_SHOWN, 1160, ERROR, TIMEOUT, \
+	  "Volume %s: has grown, but %s does not show the new length (before Linux 6.16, ublk does so only after " \
+	  "its last user has closed it); then repeat the command with the length %llu to grow the file system") \
 	X(VERIFY_DIFFERS, 1192, ERROR, UNEQUAL, \
 	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
 	X(VERIFY_LOST, 1193, ERROR, LOST, \

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxresize: resize a volume together with its file system. */
+#include "vxconfigd/cmd/tools/resize.h"
+#include "vxconfigd/cmd/tools/utilities.h"
+
+static const struct tool_option vxresize_options[] = {
+	OPTION_ROW_GROUP,
+	OPTION_ROW_DRY_RUN('n', NULL),
+	{ 'x', "expand", NULL, OPTION_LOCAL, NULL, "refuse unless the volume grows", NULL },
+	{ 's', "shrink", NULL, OPTION_LOCAL, NULL, "refuse unless the volume shrinks", NULL },
+	{ 'F', "fstype", "TYPE", OPTION_LOCAL, NULL,
+	  "refuse unless the file system is of this type: ext4 or xfs", NULL },
+	{ 'b', "background", NULL, OPTION_LOCAL, NULL,
+	  "as in VxVM (mirrors are always synchronized in the background)", NULL },
+	{ 'f', "force", NULL, OPTION_LOCAL, NULL, "accepted as in VxVM; it overrides no refusal",
+	  NULL },
+	{ 't', "tag", "TAG", OPTION_LOCAL, NULL, "accepted as in VxVM; tasks have no tags", NULL },
+	{ 0, "json", NULL, OPTION_LOCAL, NULL, "print the result as JSON", NULL },
+	OPTION_ROW_PROGRESS('v'),
+	OPTION_ROW_END,
+};
+
+static const struct tool_verb vxresize_verbs[] = {
+	{ "resize", "VOLUME [+|-]LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_OPTIONAL, true, false,
+	  NULL, "resize to LENGTH, or by it; new space comes from the DISKs" },
+	VERB_ROW_END,
+};
+
+static const struct tool_example vxresize_examples[] = {
+	{ "1 GiB more, on the node that has the file system mounted", "vxresize -g data vol1 +1g" },
+	{ "shrink an ext4 that is not mounted", "vxresize -g data -s vol1 500m" },
+	{ "show the steps, and change nothing", "vxresize -g data -n vol1 2g d3 d4" },
+	EXAMPLE_ROW_END,
+};
+
+const struct tool vxresize_tool = {
+	.name = "vxresize",
+	.purpose = "resize a volume together with its ext4 or XFS file system",
+	.option = vxresize_options,
+	.verb = vxresize_verbs,
+	.verbless = true,
+	.example = vxresize_examples,
+	.see_also = "vxassist(8), vxprint(8), vxintro(8)",
+};
+
+int vxresize_run(const struct tool_io *io, int argc, char **argv)
+{
+	struct command *command;
+	int exit_code;
+
+	if (!tool_begin(io, &vxresize_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	return tool_end(io, command, resize_run(io, command));
+}
