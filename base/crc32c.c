@@ -1,21 +1,52 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* CRC-32C: by the CPU's instruction where there is one, else bit by bit. */
+/* CRC-32C: by the CPU's instruction where there is one, else by a table. */
 #include "base/crc32c.h"
 
 #include <assert.h>
 #include <string.h>
 
-#define CRC32C_POLY 0x82f63b78u
+#if defined(__aarch64__) && defined(__AARCH64EL__)
+#define CRC32C_ARM64
+#include <sys/auxv.h>
+#endif
 
-static uint32_t crc32c_bytes(uint32_t crc, const uint8_t *byte, size_t length)
+#define CRC32C_POLY 0x82f63b78u
+#define SLICES 8
+
+/* crc_table[n][byte] is the remainder of that byte followed by n zero bytes ("slicing by 8"). */
+static uint32_t crc_table[SLICES][256];
+
+/* The table is filled before main() starts a thread, and is constant from then on. */
+__attribute__((constructor)) static void crc32c_fill_table(void)
 {
-	while (length-- > 0) {
-		crc ^= *byte++;
-		for (int bit = 0; bit < 8; bit++) {
-			crc = (crc >> 1) ^ (CRC32C_POLY & (0u - (crc & 1u)));
+	for (uint32_t byte = 0; byte < 256; byte++) {
+		uint32_t crc = byte;
+
+		for (int slice = 0; slice < SLICES; slice++) {
+			for (int bit = 0; bit < 8; bit++) {
+				crc = (crc >> 1) ^ (CRC32C_POLY & (0u - (crc & 1u)));
+			}
+			crc_table[slice][byte] = crc;
 		}
 	}
-	return crc;
+}
+
+uint32_t crc32c_by_table(uint32_t crc, const void *data, size_t length)
+{
+	const uint8_t *byte = data;
+
+	crc = ~crc;
+	for (; length >= SLICES; length -= SLICES, byte += SLICES) {
+		crc = crc_table[7][byte[0] ^ (crc & 0xff)] ^
+		      crc_table[6][byte[1] ^ (crc >> 8 & 0xff)] ^
+		      crc_table[5][byte[2] ^ (crc >> 16 & 0xff)] ^
+		      crc_table[4][byte[3] ^ (crc >> 24)] ^ crc_table[3][byte[4]] ^
+		      crc_table[2][byte[5]] ^ crc_table[1][byte[6]] ^ crc_table[0][byte[7]];
+	}
+	while (length-- > 0) {
+		crc = (crc >> 8) ^ crc_table[0][*byte++ ^ (crc & 0xff)];
+	}
+	return ~crc;
 }
 
 #if defined(__x86_64__)
@@ -34,17 +65,42 @@ __attribute__((target("sse4.2"))) static uint32_t crc32c_cpu(uint32_t crc, const
 	}
 	return crc;
 }
+#elif defined(CRC32C_ARM64)
+/* The instructions are optional in ARMv8.0. GCC and Clang name their built-ins differently. */
+static uint32_t crc32c_cpu(uint32_t crc, const uint8_t *byte, size_t length)
+{
+	uint64_t word;
+
+	for (; length >= sizeof(word); length -= sizeof(word), byte += sizeof(word)) {
+		memcpy(&word, byte, sizeof(word));
+		__asm__(".arch_extension crc\n\tcrc32cx %w0, %w0, %x1" : "+r"(crc) : "r"(word));
+	}
+	while (length-- > 0) {
+		__asm__(".arch_extension crc\n\tcrc32cb %w0, %w0, %w1" : "+r"(crc) : "r"(*byte++));
+	}
+	return crc;
+}
 #endif
+
+bool crc32c_uses_cpu(void)
+{
+#if defined(__x86_64__)
+	return __builtin_cpu_supports("sse4.2");
+#elif defined(CRC32C_ARM64)
+	return (getauxval(AT_HWCAP) & HWCAP_CRC32) != 0;
+#else
+	return false;
+#endif
+}
 
 uint32_t crc32c(uint32_t crc, const void *data, size_t length)
 {
-	crc = ~crc;
-#if defined(__x86_64__)
-	if (__builtin_cpu_supports("sse4.2")) {
-		return ~crc32c_cpu(crc, data, length);
+#if defined(__x86_64__) || defined(CRC32C_ARM64)
+	if (crc32c_uses_cpu()) {
+		return ~crc32c_cpu(~crc, data, length);
 	}
 #endif
-	return ~crc32c_bytes(crc, data, length);
+	return crc32c_by_table(crc, data, length);
 }
 
 uint32_t crc32c_around(const void *data, size_t length, size_t at)

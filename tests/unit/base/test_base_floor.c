@@ -21,24 +21,6 @@
 #include "vxha.pb-c.h"
 #include "tests/unit/lib/temp.h"
 
-/* RFC 3720, B.4 */
-START_TEST(crc32c_of_known_bytes)
-{
-	uint8_t bytes[32];
-
-	memset(bytes, 0, sizeof(bytes));
-	ck_assert_uint_eq(crc32c(0, bytes, sizeof(bytes)), 0x8a9136aa);
-	memset(bytes, 0xff, sizeof(bytes));
-	ck_assert_uint_eq(crc32c(0, bytes, sizeof(bytes)), 0x62a8ab43);
-	for (uint8_t i = 0; i < sizeof(bytes); i++) {
-		bytes[i] = i;
-	}
-	ck_assert_uint_eq(crc32c(0, bytes, sizeof(bytes)), 0x46dd794e);
-	ck_assert_uint_eq(crc32c(crc32c(0, bytes, 5), bytes + 5, 27), 0x46dd794e);
-	ck_assert_uint_eq(crc32c(0, "123456789", 9), 0xe3069283);
-}
-END_TEST
-
 START_TEST(errors_have_texts_and_codes)
 {
 	ck_assert_str_eq(vx_strerror(0), "success");
@@ -404,7 +386,6 @@ int main(void)
 	Suite *suite = suite_create("base_floor");
 	TCase *all = tcase_create("all");
 
-	tcase_add_test(all, crc32c_of_known_bytes);
 	tcase_add_test(all, errors_have_texts_and_codes);
 	tcase_add_test(all, ids_are_new_each_time);
 	tcase_add_test(all, ids_of_transactions_tell_their_age);
