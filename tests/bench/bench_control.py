@@ -27,6 +27,8 @@ DETACHES = 25
 COMMANDS = 20
 CLIENTS = (1, 8, 64)
 MANY = 100
+GROUP_SIZES = (100, 1000)  # volumes
+MAKERS = 20  # clients that make them
 SIM_RUNS = 30000
 LIMITS = {"idle": (4, 1), "used": (6, 2)}  # rounds of CPG and disk writes that a transaction may cost
 STEPS = ("suspend", "fence", "role", "configuration", "recovery map", "resume")
@@ -140,6 +142,47 @@ def measure_simulator(lab):
     if done.returncode != 0:
         raise GroundError(f"the simulator failed: {done.stdout[-600:]}")
     return SIM_RUNS / (after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
+
+
+def measure_group_sizes(lab, rounds):
+    """{volumes: [CPU microseconds of one small change, by round]}.
+
+    One group grows from size to size. Two groups side by side would hide what a daemon does for each of its volumes.
+    """
+    for disk in ("d1", "d2", "d3"):
+        lab.run("a", "vxdisk", "setup", disk)
+    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
+    figures, made = {}, 0
+    for volumes in GROUP_SIZES:
+        say(f"small changes among {volumes} volumes")
+        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror", "nmirror=2",
+             "logtype=none", "init=active", clients=MAKERS)
+        change = ("vxvol", "set", "comment=%", f"v{volumes}.{(volumes - made) // 2}")
+        load(lab, CHANGES, *change)  # The history of outcomes fills, and the new devices appear.
+        figures[volumes], made = [], volumes
+        for _ in range(rounds):
+            before_us = daemons_cpu_us(lab)
+            load(lab, CHANGES, *change)
+            figures[volumes].append((daemons_cpu_us(lab) - before_us) / CHANGES)
+    return figures
+
+
+def scale_part(tree, rounds):
+    """(rows, details, what went wrong) of the cost of a change by the size of its group, in a lab of its own."""
+    lab, figures, why = Lab(tree, SIZES[0]), {}, ""
+    try:
+        lab.up(3, DISK_MIB)
+        bench_lab.start_product(lab)
+        figures = measure_group_sizes(lab, rounds)
+    except (GroundError, KeyError, ValueError) as error:
+        why = f"group sizes: ended early: {error}".replace("\n", " ")
+        say(why)
+    finally:
+        lab.down()
+    small, large = ([us / 1000 for us in figures.get(volumes, ())] for volumes in GROUP_SIZES)
+    row = Row(f"{SIZES[0]} nodes: CPU time of all daemons for a change among {GROUP_SIZES[1]} volumes", "ms",
+              large, small, f"among {GROUP_SIZES[0]}", Goal("<=", 1.5), why)
+    return [row], {"scale": figures}, why
 
 
 class Control:

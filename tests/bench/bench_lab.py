@@ -136,13 +136,17 @@ def measure_cpg(lab):
     return figures
 
 
-def set_up(lab):
+def start_product(lab):
     say("start of the product")
     for node in lab.nodes:
         lab.run(node, "sh", "-c", "mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf")
     lab.run("a", "env", f"NODES={' '.join(lab.nodes)}", "sh",
             os.path.join(lab.tree, "crm-examples/10-vxclust-demo.pcs.sh"))
     lab.wait_members(lab.nodes)
+
+
+def set_up(lab):
+    start_product(lab)
     for disk in ("d1", "d2", "d3"):
         lab.run("a", "vxdisk", "setup", disk)
     lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
