@@ -13,6 +13,7 @@
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/revision.h"
 
 static const char *const group_state_names[] = {
 	[GROUP_NEW] = "new",
@@ -86,7 +87,8 @@ void group_remove(struct group *group)
 	       TAILQ_EMPTY(&group->sharing) && TAILQ_EMPTY(&group->inputs));
 	TAILQ_REMOVE(&group->configd->groups, group, next);
 	loop_timer_cancel(&group->timer);
-	proto_free(group->config);
+	revision_free(group->config, group->pending.after);
+	owner_index_free(&group->owners);
 	proto_free(group->pending.propose);
 	proto_free(group->pending.after);
 	proto_free(group->undecided);
@@ -101,8 +103,10 @@ void group_config_set(struct group *group, Vx__Config *config)
 {
 	losses_tell(group->config, config);
 	touched_add(&group->touched, group->config, config);
-	proto_free(group->config);
+	owner_index_update(&group->owners, group->config, config);
+	revision_free(group->config, group->pending.after);
 	group->config = config;
+	group->config_checked = config == group->pending.after;
 	snprintf(group->name, sizeof(group->name), "%s", config->dg->name);
 	group->state = GROUP_ENABLED;
 	group->reason[0] = '\0';

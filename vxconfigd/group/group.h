@@ -29,7 +29,9 @@ TAILQ_HEAD(txn_input_list, txn_input);
 /* The transaction that is pending here, as a member. */
 struct group_pending {
 	Vx__Propose *propose;
-	Vx__Config *after; /* CHANGE, IMPORT: the configuration once it is in force */
+	/* CHANGE, IMPORT: the configuration once it is in force. That of a change shares records with
+	 * the group's (revision.h). */
+	Vx__Config *after;
 	bool suspended;	   /* volumes of it were suspended in vxiod */
 };
 
@@ -58,6 +60,8 @@ struct group {
 	enum group_state state;
 	char reason[VX_REASON_MAX]; /* DISABLED: why */
 	Vx__Config *config;	    /* in force; NULL: none in memory */
+	struct owner_index owners;  /* of that configuration */
+	bool config_checked;	    /* this node checked exactly that configuration before it voted */
 	struct activation_map activation;
 	bool lacks_copy; /* the last write left a copy out */
 	struct gone_note lost; /* V58 */

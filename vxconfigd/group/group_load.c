@@ -153,7 +153,8 @@ static bool group_tell_change(struct group *group, struct group_load_call *call)
 		group_paths_free(change.path, change.n_path);
 		return false;
 	}
-	touched_pick(&group->touched, group->config, &part, &change.gone_rid, &change.n_gone_rid);
+	touched_pick_indexed(&group->touched, group->config, &group->owners, &part, &change.gone_rid,
+			     &change.n_gone_rid);
 	change.config = &part;
 	change.base_epoch = group->told.epoch;
 	change.base_seq = group->told.seq;

@@ -9,6 +9,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/revision.h"
 
 /* What counts for one volume, in the order of the configuration's list. */
 struct losses_volume {
@@ -182,7 +183,7 @@ void losses_tell(const Vx__Config *before, const Vx__Config *after)
 	struct losses_volume *was, *is;
 	bool *none;
 
-	if (before == NULL) {
+	if (before == NULL || revision_shares_list(before, after, RECORD_PLEX)) {
 		return;
 	}
 	was = record_alloc(before->n_vol, sizeof(*was));

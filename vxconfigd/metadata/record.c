@@ -172,6 +172,11 @@ bool config_name_used(const Vx__Config *config, const char *name)
 	return false;
 }
 
+bool volume_is_flat(const Vx__Vol *vol)
+{
+	return vol != NULL && !vol->layered && vol->upper_rid == 0;
+}
+
 bool plex_is_good(const Vx__Plex *plex)
 {
 	return !plex->is_log && plex->state == VX__PLEX_STATE__PLEX_ACTIVE &&

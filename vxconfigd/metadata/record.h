@@ -82,6 +82,8 @@ bool config_remove(Vx__Config *config, uint64_t rid);
 void config_plex_remove(Vx__Config *config, uint64_t rid);
 void config_vol_remove(Vx__Config *config, uint64_t rid);
 
+/* Returns true for a volume that is neither layered nor a subvolume, and false for NULL. */
+bool volume_is_flat(const Vx__Vol *vol);
 /* A plex that serves reads and gets writes of its volume: data, ACTIVE and ENABLED. */
 bool plex_is_good(const Vx__Plex *plex);
 /* A plex that gets writes of its volume and is being filled: it serves no reads. */

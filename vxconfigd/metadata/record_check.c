@@ -2,6 +2,8 @@
 /*
  * What must always hold in a configuration. Every node checks every change with this before it
  * votes, and every content that comes from a disk or a peer.
+ *
+ * A rule that relates one volume to another must be known to revision_is_local() in revision.c.
  */
 #include <inttypes.h>
 #include <stdarg.h>

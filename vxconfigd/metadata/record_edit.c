@@ -81,8 +81,7 @@ void config_vol_remove(Vx__Config *config, uint64_t rid)
 	config_remove(config, rid);
 }
 
-/* The record of a put and the kind of its list; NULL for the group's record and unknown ones. */
-static struct record_head *put_record(const Vx__Record *put, enum record_kind *out_kind)
+struct record_head *put_record(const Vx__Record *put, enum record_kind *out_kind)
 {
 	if (put->kind_case == VX__RECORD__KIND_DM) {
 		*out_kind = RECORD_DM;

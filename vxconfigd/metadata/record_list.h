@@ -36,5 +36,7 @@ struct record_head *record_list_named(struct record_list list, const char *name)
 /* Puts record (its memory goes to the list) where its rid belongs. */
 void record_list_add(struct record_list list, struct record_head *record);
 void record_list_remove(struct record_list list, size_t index);
+/* The record of a put and the kind of its list; NULL for the group's record and unknown ones. */
+struct record_head *put_record(const Vx__Record *put, enum record_kind *out_kind);
 
 #endif

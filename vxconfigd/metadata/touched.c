@@ -2,11 +2,13 @@
 /* What a change touches. */
 #include "vxconfigd/metadata/touched.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/revision.h"
 
 static bool touched_has(const struct touched *touched, uint64_t vol_rid)
 {
@@ -18,7 +20,7 @@ static bool touched_has(const struct touched *touched, uint64_t vol_rid)
 	return false;
 }
 
-static void touched_volume(struct touched *touched, uint64_t vol_rid)
+void touched_volume(struct touched *touched, uint64_t vol_rid)
 {
 	if (vol_rid == 0 || touched_has(touched, vol_rid)) {
 		return; /* 0: a plex of no volume */
@@ -63,9 +65,19 @@ static void touched_list(struct touched *touched, const Vx__Config *before, cons
 	struct record_list old = record_list(before, kind), new = record_list(after, kind);
 	size_t i = 0, j = 0;
 
+	if (revision_shares_list(before, after, kind)) {
+		return;
+	}
 	while (!touched->all && (i < *old.count || j < *new.count)) {
 		const struct record_head *a = i < *old.count ? (*old.item)[i] : NULL;
 		const struct record_head *b = j < *new.count ? (*new.item)[j] : NULL;
+
+		if (a == b) { /* a revision shares the record with its base */
+			i++;
+			j++;
+			continue;
+		}
+
 		bool gone = b == NULL || (a != NULL && a->rid < b->rid);
 		bool added = a == NULL || (b != NULL && b->rid < a->rid);
 
@@ -111,6 +123,15 @@ static void touched_pick_disk(const Vx__Config *config, uint64_t dm_rid, Vx__Con
 void touched_pick(const struct touched *touched, const Vx__Config *config, Vx__Config *out_part,
 		  uint64_t **out_gone, size_t *out_gone_count)
 {
+	static const struct owner_index none;
+
+	touched_pick_indexed(touched, config, &none, out_part, out_gone, out_gone_count);
+}
+
+void touched_pick_indexed(const struct touched *touched, const Vx__Config *config,
+			  const struct owner_index *index, Vx__Config *out_part, uint64_t **out_gone,
+			  size_t *out_gone_count)
+{
 	Vx__Config part = VX__CONFIG__INIT;
 
 	part.dg = config->dg;
@@ -128,18 +149,50 @@ void touched_pick(const struct touched *touched, const Vx__Config *config, Vx__C
 		}
 	}
 	for (size_t i = 0; part.n_vol > 0 && i < config->n_plex; i++) {
-		if (touched_has(touched, config->plex[i]->vol_rid)) {
+		uint64_t vol_rid = index->vol_rid != NULL ? index->vol_rid[i] : config->plex[i]->vol_rid;
+
+		if (touched_has(touched, vol_rid)) {
+			assert(config->plex[i]->vol_rid == vol_rid);
 			PROTO_ADD(part.plex, part.n_plex, config->plex[i]);
 		}
 	}
 	for (size_t i = 0; part.n_plex > 0 && i < config->n_sd; i++) {
+		uint64_t plex_rid = index->plex_rid != NULL ? index->plex_rid[i] : config->sd[i]->plex_rid;
+
 		/* in order of rid, as in config */
-		if (config_plex_rid(&part, config->sd[i]->plex_rid) != NULL) {
+		if (plex_rid >= part.plex[0]->rid && plex_rid <= part.plex[part.n_plex - 1]->rid &&
+		    config_plex_rid(&part, plex_rid) != NULL) {
+			assert(config->sd[i]->plex_rid == plex_rid);
 			PROTO_ADD(part.sd, part.n_sd, config->sd[i]);
 			touched_pick_disk(config, config->sd[i]->dm_rid, &part);
 		}
 	}
 	*out_part = part;
+}
+
+static int touched_compare_rids(const void *a, const void *b)
+{
+	uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
+
+	return (left > right) - (left < right);
+}
+
+void touched_excerpt(const struct touched *touched, const Vx__Config *config,
+		     const struct owner_index *index, Vx__Config *out_excerpt)
+{
+	struct touched sorted = *touched;
+	uint64_t *removed;
+	size_t removed_count;
+
+	qsort(sorted.vol_rid, sorted.count, sizeof(sorted.vol_rid[0]), touched_compare_rids);
+	touched_pick_indexed(&sorted, config, index, out_excerpt, &removed, &removed_count);
+	free(removed);
+	out_excerpt->next_rid = config->next_rid;
+	out_excerpt->dm = proto_grow(out_excerpt->dm, config->n_dm, sizeof(Vx__Dm *));
+	out_excerpt->n_dm = config->n_dm;
+	for (size_t i = 0; i < config->n_dm; i++) {
+		out_excerpt->dm[i] = config->dm[i];
+	}
 }
 
 void touched_free(Vx__Config *part)

@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "vxconfigd/metadata/owner_index.h"
 #include "vxha.pb-c.h"
 
 #define TOUCHED_MAX 64 /* with more of them it is the whole group */
@@ -27,6 +28,18 @@ void touched_add(struct touched *touched, const Vx__Config *before, const Vx__Co
  * touched_free(); the records stay config's. *out_gone: those of them that config has no more, from malloc. */
 void touched_pick(const struct touched *touched, const Vx__Config *config, Vx__Config *out_part,
 		  uint64_t **out_gone, size_t *out_gone_count);
+/* The same, but faster by the index of config. */
+void touched_pick_indexed(const struct touched *touched, const Vx__Config *config,
+			  const struct owner_index *index, Vx__Config *out_part, uint64_t **out_gone,
+			  size_t *out_gone_count);
+/*
+ * Like touched_pick_indexed(), but the excerpt also has all disks and next_rid, and its volumes are in order
+ * of rid. So config_check() and the planners accept it as a disk group of only these volumes.
+ */
+void touched_excerpt(const struct touched *touched, const Vx__Config *config,
+		     const struct owner_index *index, Vx__Config *out_excerpt);
+/* Adds one volume. */
+void touched_volume(struct touched *touched, uint64_t vol_rid);
 void touched_free(Vx__Config *part);
 
 #endif

@@ -17,6 +17,7 @@
 #include "vxconfigd/plan/plan_sector.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/touched.h"
 
 #define MANY VX_OPERANDS_MAX
 #define PACE_FLAGS "o:slow o:slow= o:iosize=" /* of what begins a resync */
@@ -309,8 +310,8 @@ static Vx__Config *plan_empty_config(void)
 	return config;
 }
 
-int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
-	      struct plan **out_plan, Vx__Reply *reply)
+int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
+		    struct plan **out_plan, Vx__Reply *reply)
 {
 	const struct verb *verb = verb_find(request);
 	struct plan_work work = {
@@ -344,6 +345,40 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	}
 	*out_plan = work.plan;
 	return 0;
+}
+
+/* The operands of these verbs are volumes, and their planners read and change no other volume. */
+static bool plan_is_local(const struct verb *verb)
+{
+	return verb != NULL && (verb->plan == plan_volume_set || verb->plan == plan_permissions_set ||
+				verb->plan == plan_volume_start || verb->plan == plan_volume_stop);
+}
+
+int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
+	      struct plan **out_plan, Vx__Reply *reply)
+{
+	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
+	struct touched named = { .all = config == NULL || env->setback.count > 0 ||
+					!plan_is_local(verb_find(request)) };
+	Vx__Config excerpt;
+	int error;
+
+	for (size_t i = 0; !named.all && i < request->n_operand; i++) {
+		const Vx__Vol *vol = config_vol(config, request->operand[i]);
+
+		if (volume_is_flat(vol)) {
+			touched_volume(&named, vol->rid);
+		} else {
+			named.all = true;
+		}
+	}
+	if (named.all) {
+		return plan_make_whole(config, request, env, out_plan, reply);
+	}
+	touched_excerpt(&named, config, &env->owners, &excerpt);
+	error = plan_make_whole(&excerpt, request, env, out_plan, reply);
+	touched_free(&excerpt);
+	return error;
 }
 
 void plan_free(struct plan *plan)

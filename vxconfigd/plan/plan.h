@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "vxconfigd/metadata/owner_index.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxha.pb-c.h"
 
@@ -25,6 +26,7 @@ struct plan_env {
 	size_t disk_count;
 	uint32_t protocol; /* that the cluster runs: what a later one brought is refused (R21) */
 	struct setback setback; /* each plan begins with what follows from it (D25) */
+	struct owner_index owners; /* of the configuration that is planned on, or zeroed */
 };
 
 struct plan {
@@ -60,6 +62,12 @@ struct plan {
  */
 int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
 	      struct plan **out_plan, Vx__Reply *reply);
+/*
+ * plan_make() plans some verbs on an excerpt that has only the volumes that they name. This function
+ * copies and compares the whole group for every verb, and has the same results.
+ */
+int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
+		    struct plan **out_plan, Vx__Reply *reply);
 void plan_free(struct plan *plan);
 
 /* Does this tool and verb change the configuration (and so goes to the master)? True for vxdg

@@ -152,6 +152,9 @@ static int request_plan_now(struct request *req)
 	if (request_base(req) != NULL) {
 		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &env.setback);
 	}
+	if (group != NULL && request_base(req) == group->config) {
+		env.owners = group->owners;
+	}
 	rc = plan_make(request_base(req), req->request, &env, &plan, req->reply);
 	setback_free(&env.setback);
 	request_disks_free(disk, count);

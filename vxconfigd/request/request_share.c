@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/revision.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/protocol/share.h"
 
@@ -56,7 +57,7 @@ static bool request_joins(struct request *first, struct request *req, Vx__Config
 	    !share_takes(first->group->config, first->propose, req->propose)) {
 		return false;
 	}
-	if (config_replay(after, req->propose->delta, reason) != 0) {
+	if (revision_replay(after, first->group->config, req->propose->delta, reason) != 0) {
 		log_bug("dg=%s a change that was just planned does not fit: %s", first->group->name,
 			reason);
 		return false;
@@ -76,8 +77,8 @@ void request_gather(struct request *first)
 	if (!share_allows(first->request) || TAILQ_EMPTY(&group->queue)) {
 		return;
 	}
-	after = proto_clone(group->config);
-	goes_on = config_replay(after, first->propose->delta, reason) == 0;
+	after = revision_create(group->config);
+	goes_on = revision_replay(after, group->config, first->propose->delta, reason) == 0;
 	while (goes_on && (req = request_next(group)) != NULL && req->part == first->part &&
 	       request_is_internal(req->request) == request_is_internal(first->request) &&
 	       share_allows(req->request)) {
@@ -90,7 +91,7 @@ void request_gather(struct request *first)
 			TAILQ_INSERT_HEAD(&group->queue, req, next);
 		}
 	}
-	proto_free(after);
+	revision_free(after, group->config);
 }
 
 void request_set_current(struct group *group, struct request *first)

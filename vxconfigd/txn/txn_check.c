@@ -13,6 +13,7 @@
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/disk/disk_coverage.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/revision.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
@@ -306,6 +307,9 @@ static void txn_check_devices(struct txn_check *check, struct group *group,
 	for (size_t i = 0; i < after->n_vol; i++) {
 		const Vx__Vol *vol = after->vol[i];
 
+		if (before != NULL && revision_shares_volume(before, after, i)) {
+			continue;
+		}
 		if (!txn_check_runs(after, vol->rid) || vol->upper_rid != 0) {
 			continue;
 		}
@@ -369,12 +373,16 @@ static void txn_check_change(struct txn_check *check, struct group *group)
 		txn_check_no(check, -VX_E_PROTO, "the proposal holds no change");
 		return;
 	}
-	after = proto_clone(group->config);
-	rc = config_replay(after, propose->delta, check->reason);
-	rc = rc == 0 ? config_check(after, check->reason) : rc;
+	after = revision_create(group->config);
+	rc = revision_replay(after, group->config, propose->delta, check->reason);
+	if (rc == 0) {
+		rc = group->config_checked ?
+			     revision_check(after, group->config, &group->owners, check->reason) :
+			     config_check(after, check->reason);
+	}
 	if (rc != 0) {
 		check->error = rc;
-		proto_free(after);
+		revision_free(after, group->config);
 		return;
 	}
 	after->seq = propose->base_seq + 1;
@@ -384,6 +392,9 @@ static void txn_check_change(struct txn_check *check, struct group *group)
 	txn_check_disks(check, (const char *const *)propose->need_disk, propose->n_need_disk);
 	txn_check_lost(check, group);
 	for (size_t i = 0; i < group->config->n_vol; i++) {
+		if (revision_shares_volume(group->config, after, i)) {
+			continue;
+		}
 		cut = cut || txn_check_is_cut(group, group->config->vol[i]) ||
 		      txn_check_is_unblocked(group, group->config->vol[i]);
 	}

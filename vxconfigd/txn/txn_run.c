@@ -14,6 +14,7 @@
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/protocol/quiesce.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/revision.h"
 
 struct txn_input {
 	TAILQ_ENTRY(txn_input) next;
@@ -92,7 +93,7 @@ static void txn_pending_end(struct group *group)
 
 	group_resume_pending(group);
 	proto_free(pending->propose);
-	proto_free(pending->after);
+	revision_free(pending->after, group->config);
 	*pending = (struct group_pending){ 0 };
 	group->configd->ops->disks_released(group->configd);
 }
