@@ -17,6 +17,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/control/context.h"
 #include "volio/link/cluster.h"
@@ -216,33 +217,49 @@ static int load_compare_volume(struct load *load, struct load_entry *entry, cons
 static void load_match(struct load *load)
 {
 	const Vx__Config *config = load->index.config;
-	struct volume *volume;
 
 	for (size_t i = 0; i < config->n_vol; i++) {
-		load_add_entry(load, LOAD_CREATE);
-	}
-	LIST_FOREACH(volume, &load->group->volumes, link)
-	{
-		size_t at = volconf_index_vol(&load->index, volume->conf->rid);
+		struct load_entry *entry = load_add_entry(load, LOAD_CREATE);
+		struct volume *volume = iod_volume(load->op.iod, load->op.dgid, config->vol[i]->rid);
 
-		if (at < config->n_vol && !volume->leaving) {
-			load_entry_take(&load->entry[at], volume);
+		if (volume != NULL && volconf_index_vol(&load->index, volume->conf->rid) == i) {
+			load_entry_take(entry, volume);
 		}
 	}
 }
 
-/* Is the volume part of the group with the new configuration? */
-static bool load_stays(const struct load *load, uint64_t rid)
+/* Adds an entry for each running volume that the change removes. */
+static void load_match_removed(struct load *load)
 {
-	if (load->change == NULL) {
-		return volconf_index_vol(&load->index, rid) < load->config->n_vol;
-	}
+	const uint64_t *rid = load->change->gone_rid;
+
 	for (size_t i = 0; i < load->change->n_gone_rid; i++) {
-		if (load->change->gone_rid[i] == rid) {
-			return false;
+		struct volume *volume = iod_volume(load->op.iod, load->op.dgid, rid[i]);
+		size_t first = 0;
+
+		while (rid[first] != rid[i]) {
+			first++;
+		}
+		if (volume != NULL && first == i) {
+			load_entry_take(load_add_entry(load, LOAD_REMOVE), volume);
 		}
 	}
-	return true;
+}
+
+/* Returns the most volumes that the load can remove. */
+static size_t load_removals_max(const struct load *load)
+{
+	const struct volume *volume;
+	size_t count = 0;
+
+	if (load->change != NULL) {
+		return load->change->n_gone_rid;
+	}
+	LIST_FOREACH(volume, &load->group->volumes, link)
+	{
+		count++;
+	}
+	return count;
 }
 
 static bool load_is_volume(void *ctx, const struct volume *volume)
@@ -257,9 +274,14 @@ static int load_compare_gone(struct load *load, char *reason)
 	bool off = load->activation == VX__ACTIVATION__ACT_OFF;
 	struct volume *volume;
 
+	if (load->change != NULL) {
+		load_match_removed(load);
+		return 0;
+	}
 	LIST_FOREACH(volume, &load->group->volumes, link)
 	{
-		bool stays = volume->leaving || load_stays(load, volume->conf->rid);
+		bool stays = volume->leaving ||
+			     volconf_index_vol(&load->index, volume->conf->rid) < load->config->n_vol;
 
 		if (stays && !off) {
 			continue;
@@ -282,8 +304,7 @@ static void load_compare(struct gather *gather)
 	struct load *load = gather->ctx;
 	const Vx__Config *config = load->config;
 	char reason[VX_REASON_MAX] = "";
-	struct volume *volume;
-	size_t count = config->n_vol;
+	size_t count = config->n_vol + load_removals_max(load);
 	int rc = load_take_disks(load);
 
 	if (gather->error == 0 && rc != 0) {
@@ -291,10 +312,6 @@ static void load_compare(struct gather *gather)
 	}
 	if (!load_goes_on(load)) {
 		return;
-	}
-	LIST_FOREACH(volume, &load->group->volumes, link)
-	{
-		count++;
 	}
 	load->entry = calloc(count > 0 ? count : 1, sizeof(*load->entry));
 	if (load->entry == NULL) {
@@ -510,19 +527,57 @@ static void load_maps(struct gather *gather)
 	gather_end(&load->part, 0, NULL);
 }
 
+/* The device of a layered volume depends on its subvolumes, which can change without it. */
+static void load_update_devices(const struct load *load, struct volume *volume)
+{
+	struct volume *upper = load->change != NULL && volume->conf->upper_rid != 0 ?
+				       iod_volume(load->op.iod, load->op.dgid, volume->conf->upper_rid) :
+				       NULL;
+
+	devices_update(volume);
+	if (upper != NULL) {
+		devices_update(upper);
+	}
+}
+
+/* The resyncs start after the load has released its volumes, which also frees the load. */
+static void load_end_change(struct load *load)
+{
+	struct iod *iod = load->op.iod;
+	size_t count = load->config->n_vol;
+	uint64_t *rid = record_alloc(count, sizeof(*rid));
+	char dgid[sizeof(load->op.dgid)];
+
+	memcpy(dgid, load->op.dgid, sizeof(dgid));
+	for (size_t i = 0; i < count; i++) {
+		rid[i] = load->config->vol[i]->rid;
+	}
+	load_end(load, 0, NULL);
+	for (size_t i = 0; i < count; i++) {
+		struct volume *volume = iod_volume(iod, dgid, rid[i]);
+
+		if (volume != NULL) {
+			sync_start_changed(volume);
+		}
+	}
+	free(rid);
+	sync_start_unfinished(iod);
+}
+
 static void load_done(struct gather *gather)
 {
 	struct load *load = gather->ctx;
 	struct iod *iod = load->op.iod;
-	struct volume *volume;
+	bool whole = load->change == NULL;
 
 	if (!load_goes_on(load)) {
 		return;
 	}
-	LIST_FOREACH(volume, &load->group->volumes, link)
-	{
-		if (!volume->leaving) {
-			devices_update(volume);
+	for (size_t i = load->entries; i > 0; i--) {
+		struct volume *volume = load->entry[i - 1].volume;
+
+		if (volume != NULL && !volume->leaving) {
+			load_update_devices(load, volume);
 		}
 	}
 	if (load->change != NULL) { /* vxconfigd says whose change it is */
@@ -535,8 +590,12 @@ static void load_done(struct gather *gather)
 			   (unsigned long long)load->config->seq, load->config->n_vol);
 	}
 	load->op.awaits_devices = iod_gate_is_open(load->group); /* a freeze waits for none */
-	load_end(load, 0, NULL);
-	sync_start_owned(iod);
+	if (whole) {
+		load_end(load, 0, NULL);
+		sync_start_owned(iod);
+	} else {
+		load_end_change(load);
+	}
 }
 
 static bool load_is_sane(const Vx__Config *config)

@@ -153,6 +153,7 @@ static void suspension_close(struct volume *volume, struct gather *gather)
 		gather_end(gather, -VX_E_OPEN, reason);
 	}
 	volume->closed = true;
+	volume->group->has_closed = true;
 }
 
 /* V16: of volumes that this node lets go of, only its LEAVE says what it left. */

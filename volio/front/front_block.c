@@ -42,6 +42,7 @@ struct block_front {
 	struct block_watcher watcher;
 	struct loop_timer timer; /* a leave waits: for whom? */
 	uint32_t going;		 /* devices that were removed, and are not gone yet */
+	bool idle;		 /* no work began since block_is_busy() last found none */
 };
 
 enum block_work {
@@ -200,6 +201,7 @@ static void block_ended(struct block_step *step)
 static struct block_step *block_begin(struct block_device *device, enum block_work work)
 {
 	device->work = work;
+	device->front->idle = false;
 	device->step.error = 0;
 	device->step.done = block_ended;
 	return &device->step;
@@ -377,6 +379,7 @@ static void block_next(struct block_device *device)
 		block_destroyed(device);
 	} else if (device->volume == NULL) {
 		device->work = BLOCK_DESTROY;
+		device->front->idle = false;
 		driver->destroy(device->state, block_destroyed, device);
 	} else if (driver != NULL && (driver->is_ready == NULL || driver->is_ready(device->state)) &&
 		   !block_leaves(device) && !block_is_taken(device)) {
@@ -415,17 +418,21 @@ static void block_changed(void *device)
 	block_next(device);
 }
 
-static bool block_is_busy(const void *state)
+static bool block_is_busy(void *state)
 {
-	const struct block_front *front = state;
+	struct block_front *front = state;
 	const struct block_device *device;
 
+	if (front->idle) {
+		return false;
+	}
 	LIST_FOREACH(device, &front->devices, link)
 	{
 		if (device->work != BLOCK_IDLE) {
 			return true;
 		}
 	}
+	front->idle = true;
 	return false;
 }
 

@@ -51,6 +51,7 @@ struct fuse_front {
 	struct fuse_list devices;
 	struct loop_timer timer; /* looks at who waits */
 	int mount_table;	 /* /proc/self/mountinfo, which reports changes; -1: none */
+	bool idle;		 /* no device became busy since fuse_is_busy() last found none */
 };
 
 enum fuse_state { FUSE_MOUNTING, FUSE_BLOCKED, FUSE_SERVING, FUSE_ENDING };
@@ -376,6 +377,7 @@ static void fuse_mounted(struct worker_job *job);
 static void fuse_begin(struct fuse_device *device)
 {
 	device->state = FUSE_MOUNTING;
+	device->front->idle = false;
 	device->job.run = fuse_mount_run;
 	device->job.done = fuse_mounted;
 	worker_submit(device->front->iod->worker, FUSE_QUEUE, &device->job);
@@ -770,17 +772,21 @@ static void fuse_changed(void *what)
 	device->length = device->volume->conf->length;
 }
 
-static bool fuse_is_busy(const void *state)
+static bool fuse_is_busy(void *state)
 {
-	const struct fuse_front *front = state;
+	struct fuse_front *front = state;
 	const struct fuse_device *device;
 
+	if (front->idle) {
+		return false;
+	}
 	LIST_FOREACH(device, &front->devices, link)
 	{
 		if (device->state == FUSE_MOUNTING || device->done != NULL) {
 			return true;
 		}
 	}
+	front->idle = true;
 	return false;
 }
 
@@ -802,6 +808,7 @@ static void fuse_remove(void *state, void *what, void (*done)(void *ctx), void *
 
 	(void)state;
 	device->done = done;
+	device->front->idle = false;
 	device->ctx = ctx;
 	if ((device->state == FUSE_SERVING && !device->looking) || device->state == FUSE_BLOCKED) {
 		loop_timer_cancel(&device->timer);

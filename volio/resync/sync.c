@@ -168,6 +168,8 @@ static void sync_copied(struct lane_call *call)
 	if (sync->core.state == RESYNC_STOPPED) {
 		if (!ops_load_group(group->iod, group->dgid)) {
 			sync_start_in(group); /* what the end of a load could not begin */
+		} else {
+			group->resyncs_idle = false; /* the end of the load must examine this volume */
 		}
 		sync_free_if_over(sync);
 		return;

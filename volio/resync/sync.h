@@ -24,6 +24,12 @@ void resyncs_free(struct resyncs *resyncs);
 /* Begins the resyncs that this node owns, in all groups whose gate is open; tells what others wait
  * for. */
 void sync_start_owned(struct iod *iod);
+/*
+ * The end of an incremental load calls the first for each changed volume, and then the second. They do
+ * what sync_start_owned() does, but skip the other volumes of the groups without resync work (V45).
+ */
+void sync_start_changed(struct volume *volume);
+void sync_start_unfinished(struct iod *iod);
 /* Stops this node's resync of the volume, if there is one; nothing new is begun. */
 void sync_stop(struct volume *volume);
 /* The same, in the middle of a view: its window is given back when another one begins, or does not. */

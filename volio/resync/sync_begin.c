@@ -117,22 +117,71 @@ static void sync_start_one(struct volume *volume)
 	}
 }
 
+/* Returns true if the volume has nothing to copy, to verify or to report, and waits for no map. */
+static bool sync_is_idle(const struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+
+	if (volume->sync != NULL || volume->copying || volume->verify != NULL || volume->sync_cut) {
+		return false;
+	}
+	if (volume->leaving || !volconf_is_usable(conf)) {
+		return true;
+	}
+	return volume->maps_ready && !conf->is_new && !conf->pace.is_set && conf->pace.verify == 0 &&
+	       conf->written == conf->plexes && !stale_is_in_log(&volume->stale) &&
+	       (conf->regions == 0 || volume->map == NULL || bits_count(volume->map, conf->regions) == 0);
+}
+
+static void sync_examine(struct volume *volume)
+{
+	if (!sync_is_idle(volume)) {
+		volume->group->resyncs_idle = false;
+	}
+	if (volconf_is_given_up(volume->conf)) {
+		task_aborted(volume);
+	}
+	/* of a stopped one its map is kept; what an attach lacks is read first (V40) */
+	if (!volume->leaving && volume->maps_ready && volconf_is_usable(volume->conf) &&
+	    !stale_is_in_log(&volume->stale) && cluster_owns(volume)) {
+		sync_start_one(volume);
+	}
+}
+
 void sync_start_in(struct iod_group *group)
 {
 	struct volume *volume;
 
+	group->resyncs_idle = iod_gate_is_open(group);
 	if (!iod_gate_is_open(group)) {
 		return;
 	}
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		if (volconf_is_given_up(volume->conf)) {
-			task_aborted(volume);
-		}
-		/* of a stopped one its map is kept; what an attach lacks is read first (V40) */
-		if (!volume->leaving && volume->maps_ready && volconf_is_usable(volume->conf) &&
-		    !stale_is_in_log(&volume->stale) && cluster_owns(volume)) {
-			sync_start_one(volume);
+		sync_examine(volume);
+	}
+}
+
+void sync_start_changed(struct volume *volume)
+{
+	struct iod_group *group = volume->group;
+
+	if (!sync_is_idle(volume) || !iod_gate_is_open(group)) {
+		group->resyncs_idle = false;
+	}
+	if (group->resyncs_idle) { /* Otherwise sync_start_unfinished() examines every volume. */
+		sync_examine(volume);
+	}
+}
+
+void sync_start_unfinished(struct iod *iod)
+{
+	struct iod_group *group;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		if (!group->resyncs_idle) {
+			sync_start_in(group);
 		}
 	}
 }

@@ -43,7 +43,7 @@ struct front_ops {
 	/* The volume of a device may have changed: its length, what it is activated for. NULL: does not matter. */
 	void (*changed)(void *device);
 	/* Is a device just coming, changing or going? devices_poke() tells the end. NULL: that takes no time. */
-	bool (*is_busy)(const void *front);
+	bool (*is_busy)(void *front);
 	/* Finds out who uses the devices, for opens (V47). A part of gather. NULL: opens says it. */
 	void (*look)(void *front, struct gather *gather);
 	/* The same for one device, and exactly: it also finds a mount that no process shows (V68). May be NULL. */

@@ -43,6 +43,8 @@ struct iod_group {
 	struct volume_list by_rid[IOD_BUCKETS]; /* the same, by record id modulo that */
 	uint64_t asker;	     /* the connection that loaded what runs; 0: nobody, or not all of it (V45) */
 	uint64_t epoch, seq; /* ... and which content that is */
+	bool has_closed;     /* a volume may still be closed to opens by a transaction */
+	bool resyncs_idle;   /* no volume had resync work when it was last examined (V45) */
 	uint64_t deputy_epoch; /* in that view ... */
 	uint32_t deputy;       /* ... this member folds its maps (T20) */
 };

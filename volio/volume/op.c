@@ -16,7 +16,7 @@
 
 static void op_run_next(struct iod *iod, const char *dgid)
 {
-	const struct iod_group *group;
+	struct iod_group *group;
 	struct volume *volume;
 	struct op *op;
 
@@ -31,9 +31,13 @@ static void op_run_next(struct iod *iod, const char *dgid)
 		}
 	}
 	group = iod_group(iod, dgid);
-	volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
-	for (; volume != NULL; volume = LIST_NEXT(volume, link)) {
-		openings_reopen(volume);
+	if (group != NULL && group->has_closed) {
+		group->has_closed = false;
+		LIST_FOREACH(volume, &group->volumes, link)
+		{
+			openings_reopen(volume);
+			group->has_closed = group->has_closed || volume->closed;
+		}
 	}
 	iod->volume_ops->group_idle(iod, dgid);
 }

@@ -228,6 +228,29 @@ START_TEST(what_was_suspended_goes_on_with_the_change)
 }
 END_TEST
 
+/* A change of one volume repeats what the others have to report, until none has anything. */
+START_TEST(resync_work_of_other_volumes_is_not_forgotten)
+{
+	begin();
+	ck_assert(world.group.resyncs_idle);
+	records_begin(6);
+	records_add(2, SECTORS);
+	records.vol[0].sync_paused = true; /* Its resync has ended, which vxconfigd must learn. */
+	ck_assert_int_eq(change(MINE, 5, 0, 0), 0);
+	ck_assert_uint_eq(world.synced, 1);
+	records_begin(7);
+	records_add(1, SECTORS);
+	ck_assert_int_eq(change(MINE, 6, 0, 0), 0);
+	ck_assert_uint_eq(world.synced, 2);
+	records_begin(8);
+	records_add(2, SECTORS);
+	ck_assert_int_eq(change(MINE, 7, 0, 0), 0);
+	ck_assert_uint_eq(world.synced, 2);
+	ck_assert(world.group.resyncs_idle);
+	end();
+}
+END_TEST
+
 /* V48: the others run with it, too; where it is comes with a later load. */
 START_TEST(a_disk_that_is_not_seen_keeps_nothing_back)
 {
@@ -266,6 +289,7 @@ int main(void)
 	tcase_add_test(all, only_what_changed_is_touched);
 	tcase_add_test(all, what_does_not_follow_is_refused);
 	tcase_add_test(all, what_was_suspended_goes_on_with_the_change);
+	tcase_add_test(all, resync_work_of_other_volumes_is_not_forgotten);
 	tcase_add_test(all, a_disk_that_is_not_seen_keeps_nothing_back);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
