@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The owner of each plex and subdisk of one configuration, in dense arrays. A search for the parts of
- * a volume reads these instead of every record, which would cost a cache miss each. Pure.
+ * The owner of each plex and subdisk of one configuration, in dense arrays. A search for the parts
+ * of a volume reads these instead of every record, which would cost a cache miss each. Pure.
  */
 #ifndef VX_VXCONFIGD_OWNER_INDEX_H
 #define VX_VXCONFIGD_OWNER_INDEX_H

@@ -31,8 +31,8 @@ int revision_replay(Vx__Config *revision, const Vx__Config *base, const Vx__Delt
 bool revision_is_local(const Vx__Config *revision, const Vx__Config *base);
 
 /*
- * Returns what config_check() returns for the revision, provided that the base passes it. Of a local
- * revision it examines only the changed volumes. The index is that of the base.
+ * Returns what config_check() returns for the revision, provided that the base passes it. Of a
+ * local revision it examines only the changed volumes. The index is that of the base.
  */
 int revision_check(const Vx__Config *revision, const Vx__Config *base,
 		   const struct owner_index *index, char *out_reason);

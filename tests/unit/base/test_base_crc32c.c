@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Each implementation of CRC-32C that runs on this host, against known vectors and the definition. */
+/* Each implementation of CRC-32C that runs on this host, against known vectors and the definition.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -51,15 +52,17 @@ START_TEST(every_alignment_length_and_split)
 		bytes[i] = (uint8_t)(state >> 24);
 	}
 	for (size_t start = 0; start < 16; start++) {
-		for (size_t length = 0; start + length <= sizeof(bytes); length += 1 + length / 32) {
+		for (size_t length = 0; start + length <= sizeof(bytes);
+		     length += 1 + length / 32) {
 			const uint8_t *data = bytes + start;
 			uint32_t wanted = crc32c_by_bits(0, data, length);
 			size_t head = length / 3;
 
 			ck_assert_uint_eq(implementations[_i](0, data, length), wanted);
-			ck_assert_uint_eq(implementations[_i](implementations[1 - _i](0, data, head),
-							      data + head, length - head),
-					  wanted);
+			ck_assert_uint_eq(
+				implementations[_i](implementations[1 - _i](0, data, head),
+						    data + head, length - head),
+				wanted);
 		}
 	}
 }

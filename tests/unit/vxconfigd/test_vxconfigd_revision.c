@@ -212,7 +212,8 @@ static Vx__Delta *random_delta(const Vx__Config *config, unsigned int *seed)
 	Vx__Config *damaged = proto_clone(config);
 
 	for (uint32_t left = 1 + pick(seed, 2); left > 0; left--) {
-		struct record_list list = record_list(damaged, kinds[pick(seed, VX_COUNT_OF(kinds))]);
+		struct record_list list =
+			record_list(damaged, kinds[pick(seed, VX_COUNT_OF(kinds))]);
 
 		if (*list.count > 0) {
 			struct record_head *record = (*list.item)[pick(seed, *list.count)];
