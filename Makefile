@@ -16,7 +16,7 @@
 #   packaging/packages.mk  deb rpm dist check-packages
 #   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-control stage released
 #   tests/simulators.mk    sim datasim check-{sim,sim-exhaustive,datasim,mutants,mutants-short}
-#   tests/vm/vm.mk         check-vm
+#   tests/vm/vm.mk         check-vm bench-vm
 
 PREFIX ?= /usr
 DESTDIR ?=

@@ -10,3 +10,10 @@ check-vm: ## run the tests in qemu guests; VM_TESTS chooses among them
 	$(Q)tests/deps
 	+$(Q)$(MAKE) --no-print-directory build/tests/stamp build/tests/stamp_check
 	$(Q)tests/vm/run $(VM_TESTS)
+
+.PHONY: bench-vm
+bench-vm: ## compare ublk and loop devices with md RAID1 in a qemu guest
+	$(Q)tests/deps
+	+$(Q)$(MAKE) --no-print-directory build/tests/stamp build/tests/stamp_check $(if $(VM_DEBS),,deb SUITE=$(or $(VM_SUITE),bookworm))
+	$(Q)tests/vm/vm image
+	$(Q)tests/vm/bench
