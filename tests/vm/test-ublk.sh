@@ -32,8 +32,13 @@ rejoin() {
 
 # background NAME COMMAND: runs it on n1, and writes its exit status to /run/NAME.status.
 background() {
-	on n1 "rm -f /run/$1.status; setsid bash -c '$2 & echo \$! >/run/$1.pid; wait \$!; echo \$? >/run/$1.status' \
+	on n1 "rm -f /run/$1.status; setsid bash -c '$2; echo \$? >/run/$1.status' \
 		>/run/$1.out 2>&1 </dev/null &"
+}
+
+# hold PROGRAM: returns when that copy of sleep has the raw volume open.
+hold() {
+	on n1 "udevadm settle; exec 3<$RAW; setsid $1 900 <&3 >/dev/null 2>&1 & echo \$! >/run/holder.pid"
 }
 
 test_properties() {
@@ -76,18 +81,18 @@ test_udev() {
 	check "udev knows the volume and its content" output_has $'VXHA_VOLUME=1' on n1 \
 		"udevadm info /dev/$name | grep ID_FS_TYPE=linux_raid_member; udevadm info /dev/$name"
 	check "udev does not assemble the array" not on n1 grep "$name" /proc/mdstat
-	check "a volume cannot become a disk of vxha" output_has 'volume' not on n1 vxdisk -f setup "/dev/$name"
+	check "the scan for disks leaves volumes out" on n1 'vxdisk scandisks; vxdisk list >/tmp/disks; ! grep ublk /tmp/disks'
 	check "a volume gets a partition table" on n1 "wipefs -a $STRIPED; echo , | sfdisk -q --no-tell-kernel $STRIPED"
 }
 
 test_growth() {
 	check "an unused volume grows" on n1 vxassist -g data growto raw 20m
 	wait_for 120 "its device has the new size" on n1 "[ \$(blockdev --getsize64 $RAW) = $((20 << 20)) ]"
-	background holder "sleep 900 <$RAW"
-	check "a volume in use grows" on n1 "until [ -s /run/holder.pid ]; do sleep 0.2; done; vxassist -g data growto raw 24m"
+	hold sleep
+	check "a volume in use grows" on n1 vxassist -g data growto raw 24m
 	note "the device in use shows $(on n1 "echo \$((\$(blockdev --getsize64 $RAW) >> 20)) of 24 MiB on \$(uname -r)")"
 	check "the user's device still works" on n1 'cmp -n 4M /tmp/data /proc/$(cat /run/holder.pid)/fd/0'
-	on n1 'kill $(cat /run/holder.pid); rm /run/holder.pid'
+	on n1 'kill $(cat /run/holder.pid)'
 	wait_for 120 "the device has the new size after the last close" \
 		on n1 "[ \$(blockdev --getsize64 $RAW) = $((24 << 20)) ]"
 }
@@ -112,9 +117,9 @@ test_leave() {
 
 	# The holder has the name of a udev worker. While it has the device open, no close writes the dirty pages.
 	on n1 'cp /bin/sleep /tmp/systemd-udevd'
-	background holder "/tmp/systemd-udevd 900 <$RAW"
-	check "a write stays in the page cache" on n1 "until [ -s /run/holder.pid ]; do sleep 0.2; done
-		sysctl -q vm.dirty_writeback_centisecs=0; head -c 1M /dev/urandom >/tmp/cached
+	hold /tmp/systemd-udevd
+	check "a write stays in the page cache" on n1 "sysctl -q vm.dirty_writeback_centisecs=0
+		head -c 1M /dev/urandom >/tmp/cached
 		dd if=/tmp/cached of=$RAW bs=1M; ! cmp -n 1M /tmp/cached $UNCACHED"
 	check "udev's open does not hold the leave up" alone_stop
 	on n1 'kill $(cat /run/holder.pid); sysctl -q vm.dirty_writeback_centisecs=500'
@@ -151,13 +156,17 @@ test_killed_vxiod() {
 }
 
 test_killed_with_full_queue() {
-	local inflight
+	local sysfs
 
-	inflight=/sys/block/$(kernel_name n1 $RAW)/inflight
+	sysfs=/sys/block/$(kernel_name n1 $RAW)
 	background deep "fio --name deep --filename $RAW --direct 1 --ioengine libaio --iodepth 512 --rw randwrite \
 		--time_based --runtime 900"
-	wait_for 120 "fio has filled the queue" on n1 "[ \$(awk '{ print \$2 }' $inflight) -ge 200 ]"
+	wait_for 120 "fio writes" on n1 "[ \$(awk '{ print \$2 }' $sysfs/inflight) -gt 0 ]"
+	vm cut n1 san1
+	wait_for 50 "the queue is full, because the disks hang" on n1 \
+		"[ \$(awk '{ print \$1 + \$2 }' $sysfs/inflight) = \$(cat $sysfs/queue/nr_requests) ]"
 	check "vxiod is killed" on n1 'kill -KILL $(pidof vxiod)'
+	vm heal n1 san1
 	wait_for 120 "fio ends with an error" output_has '^[1-9]' on n1 cat /run/deep.status
 	wait_for 300 "the next vxiod cleans up, and the node joins" rejoin
 	wait_for 120 "only its own devices exist" output_has '^3$' ublk_devices
@@ -174,7 +183,7 @@ test_abort() {
 }
 
 vm_start 1 --luns 3 --size 512
-check "the node is prepared" alone_prepare 'wwn-*'
+check "the node is prepared" alone_prepare '/dev/disk/by-id/wwn-* /dev/ublkb*'
 check "the node joins" alone_start
 check "the volumes are made" on n1 "vxdisk setup $(lun 1) $(lun 2) $(lun 3)
 	vxdg -s init data d1=$(lun 1) d2=$(lun 2) d3=$(lun 3); vxdg -g data set activation=sw

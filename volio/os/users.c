@@ -14,6 +14,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/paths.h"
 #include "base/sysfs.h"
 #include "base/text.h"
 #include "volio/os/mounts.h"
@@ -170,6 +171,27 @@ static void users_holders(struct user *user)
 	}
 }
 
+/* A leave removes a volume's nodes. Its anchor, .block/GROUP/VOLUME, stays and has the same number. */
+static dev_t users_backing_device(const char *backing)
+{
+	size_t root = strlen(path_device_dir());
+	const char *deleted = strstr(backing, " (deleted)");
+	const char *name = NULL;
+	char anchor[PATH_MAX];
+
+	if (deleted == NULL) {
+		return strncmp(backing, "/dev/", strlen("/dev/")) == 0 ? users_block_device(AT_FDCWD, backing) : 0;
+	}
+	if (strncmp(backing, path_device_dir(), root) == 0 && backing[root] == '/') {
+		name = strchr(backing + root + 1, '/');
+	}
+	if (name == NULL || name > deleted) {
+		return 0;
+	}
+	snprintf(anchor, sizeof(anchor), "%s/.block%.*s", path_device_dir(), (int)(deleted - name), name);
+	return users_block_device(AT_FDCWD, anchor);
+}
+
 /* The kernel lists a loop device among the holders of no device, and no process has it open. */
 static void users_loops(struct users *users)
 {
@@ -186,9 +208,8 @@ static void users_loops(struct users *users)
 		/* One without a node here belongs to another container, where its path means another file. */
 		snprintf(backing, sizeof(backing), "/dev/%.*s", (int)strcspn(name, "/"), name);
 		if (users_block_device(AT_FDCWD, backing) != 0 &&
-		    sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing)) &&
-		    strncmp(backing, "/dev/", strlen("/dev/")) == 0) {
-			device = users_block_device(AT_FDCWD, backing);
+		    sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing))) {
+			device = users_backing_device(backing);
 		}
 
 		struct user *user = device != 0 ? users_of(users, device) : NULL;

@@ -3,11 +3,11 @@
 #
 # alone.sh - n1 as a cluster of one node without Pacemaker, for what needs the guest's kernel but no second node
 
-# alone_prepare PATTERN: the disks are /dev/disk/by-id/PATTERN, on one path.
+# alone_prepare PATTERNS: logs in to the LUNs on one path. PATTERNS is the value of "disks" in vxha.conf.
 alone_prepare() {
 	install_packages && login_iscsi 10.91.2.254 && configure_corosync &&
 		on n1 "systemctl start corosync
-			printf 'compat = 2\nfencing = unsafe-none\ndisks = /dev/disk/by-id/$1\n' >/etc/vxha/vxha.conf"
+			printf 'compat = 2\nfencing = unsafe-none\ndisks = $1\n' >/etc/vxha/vxha.conf"
 }
 
 # alone_start [DRIVER]: starts the daemons that do not run, and joins.
