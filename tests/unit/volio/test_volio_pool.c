@@ -4,6 +4,7 @@
 
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/volio/volio_vios.h"
+#include "volio/os/pages.h"
 
 #define VOLUMES 40
 
@@ -175,6 +176,43 @@ START_TEST(idle_buffers_go_back_to_the_kernel)
 }
 END_TEST
 
+/* vxiod locks all of its memory. */
+START_TEST(locked_pages_are_released_too)
+{
+	uint8_t *memory = pages_map(VX_IO_BYTES);
+
+	ck_assert_int_eq(mlock2(memory, VX_IO_BYTES, MLOCK_ONFAULT), 0);
+	memset(memory, 1, VX_IO_BYTES);
+	pages_release(memory + 1, VX_IO_BYTES - 1);
+	ck_assert(!is_resident(memory + VX_IO_BYTES / 2));
+	ck_assert_uint_eq(memory[0], 1);
+	pages_unmap(memory, VX_IO_BYTES);
+}
+END_TEST
+
+/* Each write spans 64 stripe units, and no disk answers. */
+START_TEST(long_requests_that_hang_leave_child_ios_to_others)
+{
+	struct layout_column columns[2][2];
+	const struct layout concatenated[2] = { conf->plex[0].layout, conf->plex[1].layout };
+
+	for (size_t i = 0; i < 2; i++) {
+		struct layout *layout = &conf->plex[i].layout;
+
+		columns[i][0] = columns[i][1] = layout->column[0];
+		*layout = (struct layout){ columns[i], 2, BYTES, layout->length };
+	}
+	for (uint64_t i = 0; i < 64; i++) {
+		ck_assert(submit(vio[0], IO_WRITE, i * VX_IO_BYTES, VX_IO_BYTES, false));
+	}
+	ck_assert_uint_ge(hand.lane.legs_free, VX_LANE_LEGS / 4);
+	hand_end_disk(-1, 0);
+	ck_assert_uint_eq(ended, 64);
+	conf->plex[0].layout = concatenated[0];
+	conf->plex[1].layout = concatenated[1];
+}
+END_TEST
+
 static void on_ready(struct vio_waiter *waiter)
 {
 	(void)waiter;
@@ -210,6 +248,8 @@ int main(void)
 	tcase_add_test(tcase, a_timed_out_buffer_stays_with_its_volume);
 	tcase_add_test(tcase, idle_buffers_go_back_to_the_kernel);
 	tcase_add_test(tcase, a_waiter_gets_what_other_volumes_have_returned);
+	tcase_add_test(tcase, locked_pages_are_released_too);
+	tcase_add_test(tcase, long_requests_that_hang_leave_child_ios_to_others);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }
