@@ -11,7 +11,7 @@
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/pagelib.sh
 . "$TEST_DIR/pagelib.sh"
-DEVICE=/dev/vx/dsk/data/vol1
+DEVICE=/dev/vx/rdsk/data/vol1
 
 # writes NODE: the page's application. It keeps to the first block.
 writes() {

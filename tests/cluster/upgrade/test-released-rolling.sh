@@ -29,7 +29,7 @@ protocol_is() {
 install_new() {
 	lab product "$1" "$NEW_BUILD" && on "$1" sh -ec "cd $TREE/build/lab/$LAB/product-$1
 		for file in sbin/* lib/ocf/resource.d/vxha; do
-			mount --bind \$file /usr/\$file
+			[ ! -e /usr/\$file ] || mount --bind \$file /usr/\$file # a new program appears at the next boot
 		done"
 }
 
