@@ -97,6 +97,7 @@ test_growth() {
 		on n1 "[ \$(blockdev --getsize64 $RAW) = $((24 << 20)) ]"
 }
 
+# V72
 test_leave() {
 	local name
 
@@ -136,6 +137,7 @@ test_read_only() {
 	wait_for 120 "the device is writable" output_has '^0$' on n1 blockdev --getro $RAW
 }
 
+# V71
 test_killed_vxiod() {
 	check "the volume is cleared" on n1 blkdiscard -f -z $RAW
 	check "the stamped writer runs" writer_start n1 data raw
