@@ -92,6 +92,9 @@ check "node a holds it" on a sh -ec 'vxvol -g data set exclusive=on ext; vxvol -
 check "node b cannot resize it" refuses 'node a: .*held by vxvol hold' b vxresize -g data ext +8m
 check "node a can" on a vxresize -g data ext +8m
 check_is "... with its volume" "64 64" "$(length_mib ext) $(ext4_mib a)"
+check "node a releases it" on a vxvol -g data release ext
+wait_for 30 "node b can resize it then" on b vxresize -g data ext 68m
+check_is "... with its volume" "68 68" "$(length_mib ext) $(ext4_mib b)"
 
 echo "# XFS"
 check "an XFS is made" on b mkfs.xfs -q $XFS

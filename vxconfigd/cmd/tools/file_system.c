@@ -164,7 +164,7 @@ static void __attribute__((noreturn)) tool_exec(const char *const *argv, int out
 	int null_fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
 	char path[PATH_MAX];
 
-	if (setsid() >= 0 && dup2(null_fd, STDIN_FILENO) >= 0 &&
+	if (null_fd >= 0 && setsid() >= 0 && dup2(null_fd, STDIN_FILENO) >= 0 &&
 	    dup2(output_fd, STDOUT_FILENO) >= 0 && dup2(output_fd, STDERR_FILENO) >= 0 &&
 	    setenv("LC_ALL", "C", 1) == 0 && file_system_find_tool(argv[0], path)) {
 		execv(path, (char *const *)argv);
