@@ -29,6 +29,11 @@ lengths() {
 	echo "$(length_mib ext) $(length_mib xfs)"
 }
 
+# Prints the order of the steps of a dry run on the volume ext. Any line but "run" is about the volume's records.
+steps() {	# steps LENGTH
+	on b vxresize -g data -n ext "$1" | awk '!/^dry run/ { print $1 == "run" ? $2 : "volume" }' | uniq | xargs
+}
+
 refuses() {	# refuses REGEX NODE COMMAND...
 	local before
 	before=$(lengths)
@@ -76,6 +81,8 @@ check "a missing program is named" refuses 'resize2fs is not installed' b unshar
 	'mount --bind /dev/null "$(command -v resize2fs)" && vxresize -g data ext +8m'
 before=$(lengths)
 check "a dry run shows the steps" output_has "^run +resize2fs $EXT 131072s" on b vxresize -g data -n ext 64m
+check_is "... the volume grows first" "e2fsck volume resize2fs" "$(steps +8m)"
+check_is "... and shrinks last" "e2fsck resize2fs volume" "$(steps -1m)"
 check_is "... and changes nothing" "$before" "$(lengths)"
 check "it grows, with VxVM's options and without -g" on b vxresize -b -F ext4 -t tag1 ext 64m d1 d2 d3
 check_is "... with its volume" "64 64" "$(length_mib ext) $(ext4_mib b)"
