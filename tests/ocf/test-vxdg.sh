@@ -418,7 +418,7 @@ stop_by_vxiod() {
 		fail.vxconfigd:*"vxconfigd did not start: Disk group data: refused"*) ;;
 		fail.vxconfigd:*) echo "$reason"; return 1 ;;
 		esac
-		rm "$FAKE/open"
+		echo "held by vxvol hold" >"$FAKE/open" # a hold does no I/O
 		run vxdg stop 0 || return
 	done
 	started || return
