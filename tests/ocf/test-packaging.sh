@@ -14,8 +14,8 @@ sample_is_complete() {
 	[ -s "$work/code" ] && diff "$work/code" "$work/sample"
 }
 
-only_comments() {
-	! grep -v '^#' "$tree/packaging/vxha.conf" | grep .
+sets_only_compat() {
+	[ "$(grep -v '^#' "$tree/packaging/vxha.conf" | grep .)" = 'compat = 2' ]
 }
 
 # Every file that a user has to find is there, and nothing is offered that is not.
@@ -59,7 +59,7 @@ completion() {
 }
 
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete
-check "vxha.conf: the sample changes nothing" only_comments
+check "vxha.conf: the sample sets only the compatibility level" sets_only_compat
 check "what is installed has its manual page and completion" installs
 check "completion offers what the programs know" completion
 finish
