@@ -100,7 +100,7 @@ check "a volume becomes an LVM physical volume" on n1 'pvcreate -y /dev/vx/blk/d
 	udevadm trigger --settle --name-match=/dev/block/$(stat -Lc %Hr:%Lr /dev/vx/blk/data/fs)'
 check "the scan's pattern matches it" on n1 'ls /dev/disk/by-id/lvm-pv-uuid-*'
 expect "vxdisk does not offer it as a disk" on n1 'vxdisk scandisks; vxdisk list >/tmp/said; cat /tmp/said
-	! grep -E "lvm-pv|loop" /tmp/said'
+	! grep -E "lvm-pv|loop|ublk" /tmp/said'
 check "n2 leaves" on n2 systemctl stop pacemaker
 check_freeze "the leave"
 

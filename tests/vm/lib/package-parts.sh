@@ -68,9 +68,9 @@ part_stacks() {
 	check "n1 makes an array on the volume" on n1 "$FIND_LOOP"'; wipefs -qa $loop; udevadm settle
 		mdadm -q --create /dev/md9 --run -l 1 -n 2 --homehost any $loop missing; udevadm settle; mdadm -q --stop /dev/md9'
 	check "udev on n2 sees the volume" replay n2
-	expect "md is not assembled there" on n2 '! grep -s loop /proc/mdstat'
+	expect "md is not assembled there" on n2 '! grep -sE "loop|ublk" /proc/mdstat'
 	with_rules n2 no && replay n2
-	expect "control: without the rules udev assembles it" on n2 'grep loop /proc/mdstat'
+	expect "control: without the rules udev assembles it" on n2 'grep -E "loop|ublk" /proc/mdstat'
 	with_rules n2 yes
 	check "the array is stopped and erased" on n2 "$FIND_LOOP"'; udevadm settle; mdadm -q --stop --scan; wipefs -qa $loop'
 }
