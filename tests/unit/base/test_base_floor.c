@@ -141,7 +141,8 @@ START_TEST(conf_missing_is_told)
 	ck_assert_int_eq(conf_read(NULL, &conf, text), 0);
 	ck_assert(conf_is_missing(conf, text));
 	ck_assert_str_eq(text,
-			 "/nonexistent/vxha.conf does not exist, the defaults are used: disks = "
+			 "/nonexistent/vxha.conf does not exist, the defaults are used: compat = 1, "
+			 "block_driver = auto, disks = "
 			 "/dev/disk/by-id/*, disk_identity = wwid, "
 			 "fencing = pacemaker, debug = no, io_threads = 0, "
 			 "io_timeout_s = 60, outage_wait_s = 600, resync_slow_ms = 0, "
