@@ -42,8 +42,8 @@ fault gate-shut-early 8 '... and its volume works' \
 	use first gate-shut-early
 
 broken close-not-heard vxiod \
-	volio/volume/opens.c 'free(entry);
-	opens->changed(opens->ctx);' 'free(entry);'
+	volio/volume/opens.c 'opens_free(opens, entry);
+	opens->changed(opens->ctx);' 'opens_free(opens, entry);'
 fault close-not-heard 8 'it leaves when the volume is closed' \
 	use first close-not-heard
 
