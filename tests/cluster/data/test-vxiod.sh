@@ -81,8 +81,14 @@ loop_is_used() {
 }
 
 # Those of a vxiod that is gone: what they are on has no name any more.
+all_dead_loops() {
+	grep -sx / /sys/block/loop*/loop/backing_file
+}
+
+# Loop devices belong to the machine, so the test ignores those that were dead before it began.
+DEAD_BEFORE=$(all_dead_loops)
 dead_loops() {
-	grep -x / /sys/block/loop*/loop/backing_file
+	all_dead_loops | grep -vxF -e "$DEAD_BEFORE"
 }
 
 test_cleanup() {
