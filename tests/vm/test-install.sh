@@ -100,10 +100,10 @@ done
 check "n3 was reset" is_off n3
 NODES='n1 n2'
 wait_for 300 "n1 and n2 are the members" members_are n1 n1 n2
-check "n1 writes" on n1 'echo "written on n1" | dd of=/dev/vx/dsk/data/vol1 bs=4k seek=1 conv=sync,notrunc,fsync'
-check "n2 reads it" output_has 'written on n1' on n2 'dd if=/dev/vx/dsk/data/vol1 bs=4k skip=1 count=1 | head -n 1'
+check "n1 writes" on n1 'echo "written on n1" | dd of=/dev/vx/rdsk/data/vol1 bs=4k seek=1 conv=sync,notrunc,fsync'
+check "n2 reads it" output_has 'written on n1' on n2 'dd if=/dev/vx/rdsk/data/vol1 bs=4k skip=1 count=1 | head -n 1'
 wait_for 600 "the mirrors are in sync" volume_in_sync data vol1
 check "the mirrors are equal on the LUNs" plexes_equal data vol1
 check "n3 boots" vm on n3
 wait_for 900 "n3 joins again by itself" members_are n1 n1 n2 n3
-wait_for 600 "n3 reads what n1 wrote meanwhile" output_has 'written on n1' on n3 'dd if=/dev/vx/dsk/data/vol1 bs=4k skip=1 count=1 | head -n 1'
+wait_for 600 "n3 reads what n1 wrote meanwhile" output_has 'written on n1' on n3 'dd if=/dev/vx/rdsk/data/vol1 bs=4k skip=1 count=1 | head -n 1'

@@ -97,6 +97,36 @@ test_growth() {
 		on n1 "[ \$(blockdev --getsize64 $RAW) = $((24 << 20)) ]"
 }
 
+# size_of PATH: the blocks of the file system there.
+size_of() {
+	on n1 stat -fc %b "$1"
+}
+
+# The guest's kernel cannot grow a ublk device in use.
+test_resize_refused() {
+	local before
+
+	before=$(on n1 vxprint -g data -ht fs)
+	check "the file system is mounted" on n1 mount $FS /mnt
+	check "vxresize refuses to grow it" output_has 'before Linux 6.16' not on n1 vxresize -g data fs +16m
+	check_is "the refusal has changed nothing" "$before" "$(on n1 vxprint -g data -ht fs)"
+	check "the file system unmounts" on n1 umount /mnt
+}
+
+test_resize_on_loop() {
+	local before
+
+	wait_for 120 "the node leaves" on n1 vxclustadm daemons --stop
+	check "it joins with loop devices" alone_start loop
+	check "the group is activated" alone_activate data raw
+	check "the choice holds" output_has '^loop' kernel_name n1 $RAW
+	check "ext4 is mounted" on n1 "mkfs.ext4 -qF $RAW; mount $RAW /mnt; cp /tmp/data /mnt"
+	before=$(size_of /mnt)
+	check "vxresize grows it while it is mounted" on n1 vxresize -g data raw +16m
+	check "the file system is larger" test "$(size_of /mnt)" -gt "$before"
+	check "it is intact" on n1 "umount /mnt; e2fsck -fn $RAW; mount $RAW /mnt; cmp /tmp/data /mnt/data; umount /mnt"
+}
+
 # V72
 test_leave() {
 	local name
@@ -198,8 +228,10 @@ test_properties
 test_data
 test_udev
 test_growth
+test_resize_refused
 test_leave
 test_read_only
 test_killed_vxiod
 test_killed_with_full_queue
 test_abort
+test_resize_on_loop
