@@ -3,7 +3,7 @@
 # The tests, the demo and the benchmarks; see tests/README.md.
 
 .PHONY: demo check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-control \
-	stage released test-programs tidy-flags
+	stage released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
 export LAB_BUILD ?= $(B)
@@ -33,6 +33,7 @@ $(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) $(filter-out $(UNIT_MAIN),$(wildc
 endef
 $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 
+unit-programs: $(UNITS) ## compile the unit tests
 test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) ## compile the unit tests and the simulators
 	@:
 
