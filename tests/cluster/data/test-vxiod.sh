@@ -86,7 +86,7 @@ all_dead_loops() {
 }
 
 # Loop devices belong to the machine, so the test ignores those that were dead before it began.
-DEAD_BEFORE=$(all_dead_loops)
+DEAD_BEFORE=$(all_dead_loops || true)
 dead_loops() {
 	all_dead_loops | grep -vxF -e "$DEAD_BEFORE"
 }
