@@ -360,19 +360,22 @@ static int volume_step(const struct resize *resize, const Vx__Reply *plan)
 	return exit_code;
 }
 
-static int device_wait(const struct resize *resize)
+/* Returns true when the device shows the new length. A ublk device may be replaced for that. */
+static bool device_wait(const struct resize *resize)
 {
 	if (command_has(resize->command, "dry-run")) {
-		return 0;
+		return true;
 	}
 	for (unsigned int waited_ms = 0; waited_ms < DEVICE_WAIT_MS; waited_ms += DEVICE_POLL_MS) {
-		if (file_system_device_sectors(&resize->fs) >= resize->sectors) {
-			return 0;
+		uint64_t shown = file_system_device_sectors(&resize->fs);
+
+		if (is_shrink(resize) ? shown != 0 && shown <= resize->sectors
+				      : shown >= resize->sectors) {
+			return true;
 		}
 		usleep(DEVICE_POLL_MS * 1000);
 	}
-	return complain(resize->io->err, TOOL, SAY_RESIZE_NOT_SHOWN, resize->name,
-			resize->fs.device, (unsigned long long)resize->sectors);
+	return false;
 }
 
 static int steps_run(const struct resize *resize, const Vx__Reply *plan)
@@ -385,10 +388,17 @@ static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 	}
 	if (is_shrink(resize)) {
 		exit_code = exit_code == 0 ? file_system_step(resize) : exit_code;
-		return exit_code == 0 ? volume_step(resize, plan) : exit_code;
+		exit_code = exit_code == 0 ? volume_step(resize, plan) : exit_code;
+		if (exit_code == 0) {
+			(void)device_wait(resize); /* only for the mount that may follow */
+		}
+		return exit_code;
 	}
 	exit_code = exit_code == 0 ? volume_step(resize, plan) : exit_code;
-	exit_code = exit_code == 0 ? device_wait(resize) : exit_code;
+	if (exit_code == 0 && !device_wait(resize)) {
+		return complain(resize->io->err, TOOL, SAY_RESIZE_NOT_SHOWN, resize->name,
+				resize->fs.device, (unsigned long long)resize->sectors);
+	}
 	return exit_code == 0 ? file_system_step(resize) : exit_code;
 }
 
