@@ -58,7 +58,7 @@ static void control_query(struct iod *iod, uint64_t asker, const Vx__Ipc *reques
 	gather_begin(&ask->gather, control_report, ask);
 	for (int i = 0; ask->query->opens && i < FRONT_COUNT; i++) {
 		if (iod->front[i] != NULL && iod->front_table[i]->look != NULL) {
-			iod->front_table[i]->look(iod->front[i], &ask->gather);
+			iod->front_table[i]->look(iod->front[i], ask->query, &ask->gather);
 		}
 	}
 	gather_end(&ask->gather, 0, NULL);

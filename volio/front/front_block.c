@@ -16,6 +16,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/errors.h"
 #include "base/log.h"
@@ -24,10 +25,10 @@
 #include "volio/front/block_driver.h"
 #include "volio/front/block_nodes.h"
 #include "volio/front/block_uevent.h"
+#include "volio/front/block_users.h"
 #include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/link/cluster.h"
-#include "volio/front/loop_helper.h"
 #include "volio/front/place.h"
 #include "volio/os/users.h"
 #include "volio/volume/volume.h"
@@ -50,7 +51,7 @@ enum block_work {
 	BLOCK_ATTACH,
 	BLOCK_NODES_UPDATE,
 	BLOCK_RESIZE,
-	BLOCK_FIND_USER, /* may it be replaced by one of the new length? */
+	BLOCK_FIND_USER, /* may it be replaced by a writable one, or by one of the new length? */
 	BLOCK_DETACH,
 	BLOCK_DESTROY,
 };
@@ -96,11 +97,16 @@ static bool block_wanted(const struct volume *volume)
 	return volume->conf->has_block_device || volume->group->iod->dsk_is_block;
 }
 
-dev_t front_block_device(const struct volume *volume)
+dev_t front_block_device(const struct volume *volume, char *out_anchor)
 {
 	const struct block_device *device = volume->device[FRONT_block];
 
-	return device != NULL && volume->block_opens > 0 ? device->nodes.device : 0;
+	if (device == NULL || volume->block_opens == 0 || device->nodes.device == 0) {
+		out_anchor[0] = '\0';
+		return 0;
+	}
+	memcpy(out_anchor, device->nodes.anchor, BLOCK_PATH_MAX);
+	return device->nodes.device;
 }
 
 /* The first striped plex gives the preferred sizes. */
@@ -216,6 +222,7 @@ static void block_job_run(struct worker_job *job)
 		device->step.error = block_nodes_update(&device->nodes, device->step.reason);
 	} else if (device->work == BLOCK_FIND_USER) {
 		users_find(&user, 1);
+		block_users_probe(&user, &device->nodes.anchor, 1);
 		device->replace = user.who[0] == '\0';
 	} else {
 		block_nodes_remove(&device->nodes);
@@ -351,17 +358,18 @@ static void block_next_attached(struct block_device *device)
 
 	device->lost = device->lost || (volume != NULL && !block_is_held(device)); /* losetup -D */
 	stays = volume != NULL && !device->lost && !device->replace && !block_leaves(device) &&
-		device->shape.read_only == volume->vio->read_only;
+		(device->shape.read_only || !volume->vio->read_only);
 	if (block_update_nodes(device, stays)) {
 		return;
 	}
 	if (!stays) {
 		driver->detach(device->state, block_begin(device, BLOCK_DETACH));
-	} else if (device->shape.length != volume->conf->length && device->fixed_length) {
-		block_job(device, BLOCK_FIND_USER, block_job_done);
-	} else if (device->shape.length != volume->conf->length) {
-		device->next_shape = block_shape_of(volume);
+	} else if (device->shape.length != volume->conf->length && !device->fixed_length) {
+		device->next_shape = device->shape;
+		device->next_shape.length = volume->conf->length;
 		driver->resize(device->state, &device->next_shape, block_begin(device, BLOCK_RESIZE));
+	} else if (device->shape.length != volume->conf->length || device->shape.read_only != volume->vio->read_only) {
+		block_job(device, BLOCK_FIND_USER, block_job_done);
 	}
 }
 
@@ -534,6 +542,7 @@ struct block_look {
 	struct worker_job job;
 	struct block_front *front;
 	struct gather *gather;
+	char (*anchor)[BLOCK_PATH_MAX]; /* of each user; "": its device is not probed */
 	size_t count;
 	struct user user[];
 };
@@ -543,6 +552,7 @@ static void block_look_run(struct worker_job *job)
 	struct block_look *look = (struct block_look *)job;
 
 	users_find(look->user, look->count);
+	block_users_probe(look->user, look->anchor, look->count);
 }
 
 /* The kernel still has the file of one that was detached: somebody uses it. */
@@ -560,15 +570,29 @@ static void block_looked(struct worker_job *job)
 
 			if (device->volume != NULL && device->nodes.device == user->device) {
 				opens_use(opens, device->volume, user->pid,
-					  hidden ? "its block device is in use" : user->who);
+					  hidden ? BLOCK_USER_HIDDEN : user->who);
 			}
 		}
 	}
 	gather_end(look->gather, job->error, "too many jobs wait");
+	free(look->anchor);
 	free(look);
 }
 
-static void block_look(void *state, struct gather *gather)
+static bool block_is_to_be_lost(const struct block_device *device, const Vx__IodQuery *query)
+{
+	if (query == NULL || !block_is_held(device) || strcmp(device->volume->group->dgid, query->dgid) != 0) {
+		return false;
+	}
+	for (size_t i = 0; i < query->n_losing_rid; i++) {
+		if (query->losing_rid[i] == device->volume->conf->rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void block_look(void *state, const Vx__IodQuery *query, struct gather *gather)
 {
 	struct block_front *front = state;
 	const struct block_device *device;
@@ -583,7 +607,7 @@ static void block_look(void *state, struct gather *gather)
 		return;
 	}
 	look = calloc(1, sizeof(*look) + count * sizeof(look->user[0]));
-	if (look == NULL) {
+	if (look == NULL || (look->anchor = calloc(count, BLOCK_PATH_MAX)) == NULL) {
 		log_bug("out of memory");
 	}
 	look->front = front;
@@ -591,6 +615,9 @@ static void block_look(void *state, struct gather *gather)
 	LIST_FOREACH(device, &front->devices, link)
 	{
 		if (device->volume != NULL && device->nodes.device != 0) {
+			if (block_is_to_be_lost(device, query)) {
+				memcpy(look->anchor[look->count], device->nodes.anchor, BLOCK_PATH_MAX);
+			}
 			look->user[look->count++].device = device->nodes.device;
 		}
 	}
@@ -622,7 +649,7 @@ static void block_on_leave(void *ctx)
 		log_bug("out of memory");
 	}
 	gather_begin(gather, block_leave_looked, front);
-	block_look(front, gather);
+	block_look(front, NULL, gather);
 	gather_end(gather, 0, NULL);
 }
 
@@ -648,18 +675,17 @@ struct block_probe {
 	struct volume *volume; /* the caller keeps it alive */
 	struct gather *gather;
 	struct user user;
-	struct loopdev node;
+	char anchor[BLOCK_PATH_MAX];
 };
 
-/* A mount that is under way or was detached lazily is in no table, but it has claimed the device. */
 static void block_probe_run(struct worker_job *job)
 {
 	struct block_probe *probe = (struct block_probe *)job;
-	char reason[VX_REASON_MAX];
 
 	users_find(&probe->user, 1);
-	if (probe->user.who[0] == '\0' && loop_helper_call(LOOP_PROBE_CLAIM, &probe->node, reason) != 0) {
-		snprintf(probe->user.who, sizeof(probe->user.who), "its block device is in use");
+	block_users_probe(&probe->user, &probe->anchor, 1);
+	if (probe->user.who[0] == '\0' && access(probe->anchor, F_OK) != 0) { /* detached, but not gone */
+		snprintf(probe->user.who, sizeof(probe->user.who), BLOCK_USER_HIDDEN);
 	}
 }
 
@@ -689,7 +715,7 @@ static void block_find_user(void *what, struct gather *gather)
 	probe->volume = device->volume;
 	probe->gather = gather;
 	probe->user.device = device->nodes.device;
-	snprintf(probe->node.path, sizeof(probe->node.path), "%s", device->nodes.anchor);
+	memcpy(probe->anchor, device->nodes.anchor, sizeof(probe->anchor));
 	probe->job.run = block_probe_run;
 	probe->job.done = block_probed;
 	gather_add(gather);

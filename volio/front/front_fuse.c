@@ -28,6 +28,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/block_users.h"
 #include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/os/file_position.h"
@@ -576,6 +577,7 @@ struct fuse_guard {
 	struct fuse_device *device;
 	struct fuse_ask *ask;
 	struct user user;
+	char anchor[BLOCK_PATH_MAX];
 };
 
 static void fuse_guard_run(struct worker_job *job)
@@ -583,6 +585,7 @@ static void fuse_guard_run(struct worker_job *job)
 	struct fuse_guard *guard = (struct fuse_guard *)job;
 
 	users_find_mount(&guard->user, guard->device->path);
+	block_users_probe(&guard->user, &guard->anchor, 1);
 }
 
 /* Not EBUSY: mount(8) repeats that for ever when it sets up a loop device. */
@@ -631,7 +634,7 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 	}
 	guard->device = device;
 	guard->ask = ask;
-	guard->user.device = front_block_device(device->volume);
+	guard->user.device = front_block_device(device->volume, guard->anchor);
 	guard->job.run = fuse_guard_run;
 	guard->job.done = fuse_guard_done;
 	worker_submit(iod->worker, "", &guard->job);

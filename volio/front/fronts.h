@@ -18,6 +18,6 @@ extern const struct front_ops *const front_table[FRONT_COUNT];
 /* front_fuse.c: does the file of the volume serve? */
 bool front_fuse_serves(const struct volume *volume);
 /* front_block.c: the number of the block device of a volume; 0: none. */
-dev_t front_block_device(const struct volume *volume);
+dev_t front_block_device(const struct volume *volume, char *out_anchor); /* BLOCK_PATH_MAX */
 
 #endif

@@ -68,54 +68,96 @@ static int loop_helper_start(int in, int out, pid_t *out_pid)
 	return -rc;
 }
 
-static int loop_helper_talk(int to, int from, struct loopdev *loop, pid_t pid,
-			    struct loop_message *message)
+static int loop_helper_begin(struct loop_helper *helper)
 {
-	bool said;
-
-	atomic_store(&loop->opener, pid);
-	said = loop_helper_write(to, message) && loop_helper_read(from, message);
-	waitpid(pid, NULL, 0);
-	atomic_store(&loop->opener, 0);
-	if (!said) {
-		snprintf(message->reason, sizeof(message->reason), "its helper was killed");
-		return -EIO;
-	}
-	loop->number = message->loop.number;
-	loop->device = message->loop.device;
-	return message->result;
-}
-
-int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason)
-{
-	struct loop_message message = { .verb = verb, .asker = getpid() };
 	int to[2], from[2];
-	pid_t pid;
 	int rc;
 
-	memcpy(&message.loop, loop, sizeof(*loop));
 	if (pipe2(to, O_CLOEXEC) != 0) {
-		rc = -errno;
-	} else if (pipe2(from, O_CLOEXEC) != 0) {
+		return -errno;
+	}
+	if (pipe2(from, O_CLOEXEC) != 0) {
 		rc = -errno;
 		close(to[0]);
 		close(to[1]);
-	} else {
-		rc = loop_helper_start(to[0], from[1], &pid);
-		close(to[0]);
-		close(from[1]);
-		rc = rc == 0 ? loop_helper_talk(to[1], from[0], loop, pid, &message) : rc;
+		return rc;
+	}
+	rc = loop_helper_start(to[0], from[1], &helper->pid);
+	close(to[0]);
+	close(from[1]);
+	helper->to = to[1];
+	helper->from = from[0];
+	if (rc != 0) {
+		helper->pid = 0;
 		close(to[1]);
 		close(from[0]);
-	}
-	if (rc != 0) {
-		snprintf(out_reason, VX_REASON_MAX, "%s",
-			 message.reason[0] != '\0' ? message.reason : vx_strerror(rc));
 	}
 	return rc;
 }
 
+void loop_helper_end(struct loop_helper *helper)
+{
+	if (helper->pid != 0) {
+		close(helper->to);
+		waitpid(helper->pid, NULL, 0);
+		close(helper->from);
+		helper->pid = 0;
+	}
+}
+
+int loop_helper_ask(struct loop_helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason)
+{
+	struct loop_message message = { .verb = verb, .asker = getpid() };
+	int rc = helper->pid == 0 ? loop_helper_begin(helper) : 0;
+
+	if (rc != 0) {
+		snprintf(out_reason, VX_REASON_MAX, "%s", vx_strerror(rc));
+		return rc;
+	}
+	memcpy(&message.loop, loop, sizeof(*loop));
+	atomic_store(&loop->opener, helper->pid);
+	if (loop_helper_write(helper->to, &message) && loop_helper_read(helper->from, &message)) {
+		loop->number = message.loop.number;
+		loop->device = message.loop.device;
+	} else {
+		loop_helper_end(helper);
+		snprintf(message.reason, sizeof(message.reason), "its helper was killed");
+		message.result = -EIO;
+	}
+	atomic_store(&loop->opener, 0);
+	if (message.result != 0) {
+		snprintf(out_reason, VX_REASON_MAX, "%s",
+			 message.reason[0] != '\0' ? message.reason : vx_strerror(message.result));
+	}
+	return message.result;
+}
+
+int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason)
+{
+	struct loop_helper helper = { 0 };
+	int rc = loop_helper_ask(&helper, verb, loop, out_reason);
+
+	loop_helper_end(&helper);
+	return rc;
+}
+
 /* ---- the helper ---- */
+
+static int loop_helper_serve(struct loop_message *message)
+{
+	message->reason[0] = '\0';
+	switch (message->verb) {
+	case LOOP_ATTACH:
+		return loopdev_attach(&message->loop, message->reason);
+	case LOOP_DETACH:
+		return loopdev_detach(&message->loop, message->reason);
+	case LOOP_PROBE_CLAIM:
+		return loopdev_probe_claim(&message->loop, message->reason);
+	case LOOP_RESIZE:
+		return loopdev_resize(&message->loop, message->reason);
+	}
+	return -EINVAL;
+}
 
 /* It dies with vxiod: the next one finds all that it had begun (loopdev_settle), and nothing comes
  * after that. */
@@ -124,25 +166,14 @@ int loop_helper_main(void)
 	struct loop_message message;
 
 	(void)prctl(PR_SET_NAME, LOOP_HELPER_NAME);
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || !loop_helper_read(STDIN_FILENO, &message) ||
-	    getppid() != message.asker) {
+	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) {
 		return 1;
 	}
-	message.result = 0;
-	message.reason[0] = '\0';
-	switch (message.verb) {
-	case LOOP_ATTACH:
-		message.result = loopdev_attach(&message.loop, message.reason);
-		break;
-	case LOOP_DETACH:
-		message.result = loopdev_detach(&message.loop, message.reason);
-		break;
-	case LOOP_PROBE_CLAIM:
-		message.result = loopdev_probe_claim(&message.loop, message.reason);
-		break;
-	case LOOP_RESIZE:
-		message.result = loopdev_resize(&message.loop, message.reason);
-		break;
+	while (loop_helper_read(STDIN_FILENO, &message) && getppid() == message.asker) {
+		message.result = loop_helper_serve(&message);
+		if (!loop_helper_write(STDOUT_FILENO, &message)) {
+			return 1;
+		}
 	}
-	return loop_helper_write(STDOUT_FILENO, &message) ? 0 : 1;
+	return 0;
 }

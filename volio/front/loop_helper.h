@@ -19,6 +19,16 @@ enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM };
 /* Blocks, for a worker. As the function of loopdev.h; out_reason (VX_REASON_MAX) is set with every
  * error. */
 int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason);
+
+/* One process for many calls. The first call starts it. Initialize the struct with zeroes. */
+struct loop_helper {
+	pid_t pid; /* 0: it does not run */
+	int to, from;
+};
+
+int loop_helper_ask(struct loop_helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason);
+void loop_helper_end(struct loop_helper *helper);
+
 /* main() of the helper. */
 int loop_helper_main(void);
 

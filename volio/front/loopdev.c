@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
@@ -265,15 +266,22 @@ int loopdev_resize(const struct loopdev *loop, char *out_reason)
 	return rc;
 }
 
+/* The lock keeps two probes from taking each other for a user. */
 int loopdev_probe_claim(const struct loopdev *loop, char *out_reason)
 {
-	int fd = open(loop->path, O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC);
+	int lock = open(loop->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC), fd = -1, rc = 0;
 
-	if (fd < 0) {
-		return loopdev_say(out_reason, loop->path, -errno);
+	if (lock < 0 || flock(lock, LOCK_EX) != 0 ||
+	    (fd = open(loop->path, O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC)) < 0) {
+		rc = loopdev_say(out_reason, loop->path, -errno);
 	}
-	close(fd);
-	return 0;
+	if (fd >= 0) {
+		close(fd);
+	}
+	if (lock >= 0) {
+		close(lock);
+	}
+	return rc;
 }
 
 /* ---- after a killed vxiod ---- */

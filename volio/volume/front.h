@@ -45,7 +45,7 @@ struct front_ops {
 	/* Is a device just coming, changing or going? devices_poke() tells the end. NULL: that takes no time. */
 	bool (*is_busy)(void *front);
 	/* Finds out who uses the devices, for opens (V47). A part of gather. NULL: opens says it. */
-	void (*look)(void *front, struct gather *gather);
+	void (*look)(void *front, const Vx__IodQuery *query, struct gather *gather);
 	/* The same for one device, and exactly: it also finds a mount that no process shows (V68). May be NULL. */
 	void (*find_user)(void *device, struct gather *gather);
 	/* This node may use the device again, after other nodes may have written (V68). May be NULL. */

@@ -247,10 +247,18 @@ static void txn_check_opens(struct txn_check *check, struct group *group)
 
 	query.opens = true;
 	query.dgid = group->dgid;
+	for (size_t i = 0; group->config != NULL && i < group->config->n_vol; i++) {
+		const Vx__Vol *vol = group->config->vol[i];
+
+		if (txn_check_is_cut(group, vol) || txn_check_is_unblocked(group, vol)) {
+			PROTO_ADD(query.losing_rid, query.n_losing_rid, vol->rid);
+		}
+	}
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
 	msg.iod_query = &query;
 	check->waiting++;
 	iod_call(group->configd->iod, &msg, txn_check_on_opens, check);
+	free(query.losing_rid);
 }
 
 /* ---- this node's memory (T5): a group for which it has no place is refused before it begins ---- */

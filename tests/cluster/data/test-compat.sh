@@ -66,7 +66,20 @@ check "df shows the volume's name" output_has "^$DSK/fs " on a df /mnt
 check "rdsk refuses a writer" write_is_refused a "$RDSK/fs"
 check "... and the log says why" daemon_logged a vxiod "$RDSK/fs: .*mounted at /mnt"
 check "... but not a reader" on a dd if="$RDSK/fs" of=/dev/null bs=4k count=1
-check "it is unmounted" on a umount /mnt
+check "it is unmounted lazily, while a process is in it" on a sh -c \
+	"cd /mnt && { setsid sleep 600 >/dev/null 2>&1 </dev/null & echo \$! >/run/lazy.pid; } && cd / && umount -l /mnt"
+check "... and rdsk still refuses a writer" write_is_refused a "$RDSK/fs"
+check "... and the volume cannot be stopped" fails_with 'node a: volume fs is open: its block device is in use' \
+	b vxvol -g "$GROUP" stop fs
+check "the process ends" on a sh -c "kill \$(cat /run/lazy.pid)"
+wait_for 10 "writers that open rdsk at the same time do not refuse each other" on a sh -c \
+	"seq 64 | xargs -P 16 -I {} dd if=/dev/null of=$RDSK/fs conv=notrunc status=none"
+check "the group is activated for reading" on b vxdg -g "$GROUP" set activation=sr
+wait_for 10 "... and mounted" on b sh -c "[ \$(blockdev --getro $DSK/fs) = 1 ] && mount -o ro $DSK/fs /mnt"
+check "it is activated for writing" on b vxdg -g "$GROUP" set activation=sw
+check "... and the mounted device keeps its name" on b test -b "$DSK/fs"
+check "it is unmounted" on b umount /mnt
+wait_for 10 "... and becomes writable" output_has '^0$' on b blockdev --getro "$DSK/fs"
 wait_for 10 "level 1 mounts the file" mount_through_loop c "$DSK/fs"
 check "... and finds the data" on c sh -c "grep -x first /mnt/file && echo second >/mnt/file"
 check "... which refuses a writer by one name" write_is_refused c "$DSK/fs"
