@@ -108,9 +108,16 @@ test_resize_refused() {
 
 	before=$(on n1 vxprint -g data -ht fs)
 	check "the file system is mounted" on n1 mount $FS /mnt
-	check "vxresize refuses to grow it" output_has 'before Linux 6.16' not on n1 vxresize -g data fs +16m
+	check "vxresize refuses to grow it" output_has 'before Linux 6.16' not on n1 'vxresize -g data fs +16m 2>&1'
 	check_is "the refusal has changed nothing" "$before" "$(on n1 vxprint -g data -ht fs)"
 	check "the file system unmounts" on n1 umount /mnt
+}
+
+# V47: only a claim of the device finds this user.
+test_swap() {
+	check "a volume is used as swap" on n1 "mkswap -f $STRIPED; swapon $STRIPED"
+	check "it cannot be removed" output_has 'its block device is in use' not on n1 'vxassist -g data remove volume striped 2>&1'
+	check "the swap is switched off" on n1 swapoff $STRIPED
 }
 
 test_resize_on_loop() {
@@ -230,6 +237,7 @@ test_udev
 test_growth
 test_resize_refused
 test_leave
+test_swap
 test_read_only
 test_killed_vxiod
 test_killed_with_full_queue
