@@ -156,7 +156,8 @@ test_leave() {
 	# The holder has the name of a udev worker. While it has the device open, no close writes the dirty pages.
 	on n1 'cp /bin/sleep /tmp/systemd-udevd'
 	hold /tmp/systemd-udevd
-	check "a write stays in the page cache" on n1 "sysctl -q vm.dirty_writeback_centisecs=0
+	# A writeback that the kernel has scheduled already may still take the first write.
+	wait_for 60 "a write stays in the page cache" on n1 "sysctl -q vm.dirty_writeback_centisecs=0
 		head -c 1M /dev/urandom >/tmp/cached
 		dd if=/tmp/cached of=$RAW bs=1M; ! cmp -n 1M /tmp/cached $UNCACHED"
 	check "udev's open does not hold the leave up" alone_stop
