@@ -51,6 +51,9 @@ static const char help[] =
 	"        --live               writers are running: the journals are read again after the "
 	"blocks,\n"
 	"                             and a block that changes while it is read is read again\n"
+	"        --taken FROM,UNTIL   FILE is a snapshot that was taken between these times (date +%s%N):\n"
+	"                             it holds every write that was acknowledged before FROM, none that\n"
+	"                             began after UNTIL, and one point in time for all writers\n"
 	"  stamp show FILE B          what block B carries; --offset BYTES: FILE's blocks begin "
 	"there\n"
 	"\n"
@@ -162,7 +165,7 @@ static void writer_fail(struct writer *writer, const char *at, uint64_t block, i
 
 static int lane_note(const struct writer *writer, enum journal_kind kind, const struct stamp *stamp)
 {
-	struct journal_record record = { kind, stamp->block, stamp->generation };
+	struct journal_record record = { .kind = kind, .block = stamp->block, .generation = stamp->generation };
 
 	return writer->journal_fd < 0 ? 0 : journal_put(writer->journal_fd, &record);
 }

@@ -11,6 +11,9 @@
  *   - where nothing is acknowledged, what was there before the journals began may still be there.
  * The acknowledged generations are taken from the journals before the blocks are read. With --live
  * the intended ones are taken after it, so that the check holds while writers write.
+ *
+ * A snapshot (--taken) is checked against the journals as they were while it was taken. It must also
+ * show one point in time: it lacks no write that was acknowledged before one that it holds began.
  */
 #include <getopt.h>
 #include <time.h>
@@ -33,7 +36,8 @@
 	X(FUTURE, "nobody wrote this generation") \
 	X(STRANGER, "block is by a writer that never wrote there") \
 	X(UNREADABLE, "block cannot be read") \
-	X(BEYOND, "acknowledged write is behind the end of the volume")
+	X(BEYOND, "acknowledged write is behind the end of the volume") \
+	X(SKEW, "the snapshot is not one point in time")
 
 enum violation {
 #define VIOLATION_ENUM(name, text) VIOLATION_##name,
@@ -65,6 +69,8 @@ struct check {
 	unsigned int reading; /* index of the journal that is being read */
 	uint32_t block_size;
 	bool live;
+	uint64_t taken_from_ns, taken_until_ns; /* UINT64_MAX: the file is not a snapshot */
+	struct journal_record last_held, first_lacked; /* an intent and an acknowledgement */
 	int fd;
 	uint64_t blocks;
 	struct place *place;
@@ -114,6 +120,9 @@ static int check_take_record(void *ctx, const struct journal_head *head,
 	uint8_t writer = (uint8_t)(check->reading + 1);
 	struct place *place;
 
+	if (record->time_ns > (record->kind == JOURNAL_ACK ? check->taken_from_ns : check->taken_until_ns)) {
+		return 0;
+	}
 	if (record->block >= check->blocks) {
 		if (record->kind == JOURNAL_ACK && !check->only_intended) {
 			check_violation(check, VIOLATION_BEYOND, record->block,
@@ -298,6 +307,59 @@ static void check_judge(struct check *check, uint64_t block)
 	}
 }
 
+static int check_take_moment(void *ctx, const struct journal_head *head, const struct journal_record *record)
+{
+	struct check *check = ctx;
+	const struct place *place;
+	bool held;
+
+	(void)head;
+	if (record->block >= check->blocks) {
+		return 0;
+	}
+	place = &check->place[record->block];
+	held = place->found == check->reading + 1 && place->generation >= record->generation;
+	if (record->kind == JOURNAL_INTENT && held && record->time_ns > check->last_held.time_ns) {
+		check->last_held = *record;
+	} else if (record->kind == JOURNAL_ACK && !held && record->time_ns < check->first_lacked.time_ns) {
+		check->first_lacked = *record;
+	}
+	return 0;
+}
+
+static void check_one_moment(struct check *check)
+{
+	check->first_lacked.time_ns = UINT64_MAX;
+	for (check->reading = 0; check->reading < check->journals; check->reading++) {
+		const char *path = check->journal[check->reading];
+		struct journal_head head;
+		int rc = journal_read(path, &head, check_take_moment, check, NULL);
+
+		if (rc != 0) {
+			stamp_refuse("%s: %s", path, stamp_journal_error(rc));
+		}
+	}
+	if (check->first_lacked.time_ns < check->last_held.time_ns) {
+		check_violation(check, VIOLATION_SKEW, check->first_lacked.block,
+				"it lacks generation %" PRIu64 ", and holds a write to block %" PRIu64
+				" that began %" PRIu64 " ns after that was acknowledged",
+				check->first_lacked.generation, check->last_held.block,
+				check->last_held.time_ns - check->first_lacked.time_ns);
+	}
+}
+
+static void check_parse_taken(struct check *check, char *text)
+{
+	char *comma = strchr(text, ',');
+
+	if (comma == NULL) {
+		stamp_refuse("--taken needs two times: FROM,UNTIL");
+	}
+	*comma = '\0';
+	check->taken_from_ns = stamp_number("--taken", text, 0, INT64_MAX);
+	check->taken_until_ns = stamp_number("--taken", comma + 1, check->taken_from_ns, INT64_MAX);
+}
+
 static int check_report(const struct check *check)
 {
 	printf("checked %" PRIu64 " blocks of %s: %" PRIu64
@@ -332,6 +394,9 @@ static int check_run(struct check *check)
 	}
 	for (uint64_t block = 0; block < check->blocks; block++) {
 		check_judge(check, block);
+	}
+	if (check->taken_until_ns != UINT64_MAX) {
+		check_one_moment(check);
 	}
 	free(check->place);
 	return check_report(check);
@@ -375,10 +440,11 @@ int main(int argc, char **argv)
 		{ "volume", required_argument, NULL, 'V' },
 		{ "journal", required_argument, NULL, 'j' },
 		{ "live", no_argument, NULL, 'l' },
+		{ "taken", required_argument, NULL, 't' },
 		{ "offset", required_argument, NULL, 'o' },
 		{ NULL, 0, NULL, 0 },
 	};
-	struct check check = { .block_size = STAMP_BLOCK_SIZE };
+	struct check check = { .block_size = STAMP_BLOCK_SIZE, .taken_from_ns = UINT64_MAX, .taken_until_ns = UINT64_MAX };
 	uint64_t offset = 0;
 	int option;
 
@@ -392,6 +458,9 @@ int main(int argc, char **argv)
 			break;
 		case 'o':
 			offset = stamp_number("--offset", optarg, 0, STAMP_NUMBER_MAX);
+			break;
+		case 't':
+			check_parse_taken(&check, optarg);
 			break;
 		case 'l':
 			check.live = true;

@@ -42,6 +42,7 @@ struct journal_head {
 struct journal_record {
 	enum journal_kind kind;
 	uint64_t block, generation;
+	uint64_t time_ns; /* journal_put() reads the wall clock itself */
 };
 
 static inline uint32_t journal_crc(const uint8_t *data, size_t size, size_t at)
@@ -121,6 +122,7 @@ static inline int journal_record_get(const uint8_t data[JOURNAL_RECORD],
 	out_record->kind = (enum journal_kind)kind;
 	out_record->block = stamp_get64(data + 8);
 	out_record->generation = stamp_get64(data + 16);
+	out_record->time_ns = stamp_get64(data + 24);
 	return 0;
 }
 

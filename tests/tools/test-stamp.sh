@@ -233,6 +233,20 @@ truncate -s $((blocks * size)) small
 limited() { (trap '' XFSZ; ulimit -f 512; stamp write small --volume v --node a --count 256 --sequential "$@"); }
 expect "an I/O error ends it with 3 and names the block" 3 'write of block 128 failed: File too large' limited --writes 256
 
+# --- snapshots: copies of the volume between three passes over four blocks
+pass() { stamp write moments --volume v --node a --journal moments.log --count 4 --sequential --writes 4 >/dev/null; }
+check_snapshot() { stamp check "$1" --volume v --journal moments.log --taken "$2,$3"; }
+truncate -s $((4 * size)) moments
+pass && cp moments first && after_first=$(date +%s%N)
+pass && cp moments second && after_second=$(date +%s%N)
+pass
+expect "a snapshot holds the writes before it" 0 '^0 violations' check_snapshot second "$after_second" "$after_second"
+expect "... of any moment while it was taken" 0 '^0 violations' check_snapshot first "$after_first" "$after_second"
+expect "a snapshot that is too old" 1 'acknowledged write is missing' check_snapshot first "$after_second" "$after_second"
+expect "a snapshot that is too new" 1 'nobody wrote this generation' check_snapshot second "$after_first" "$after_first"
+dd if=first of=second bs="$size" count=1 conv=notrunc status=none
+expect "a snapshot of two moments" 1 'not one point in time' check_snapshot second "$after_first" "$after_second"
+
 # --- wrong use
 fresh
 expect "a range that is longer than the volume" 2 'range ends behind the end' stamp write vol --volume v --node a --count 257
