@@ -25,7 +25,7 @@ struct task_collector {
 	X('R', "running") X('W', "waiting") X('P', "paused") X('A', "aborted") X('D', "done")
 
 /* "running" for "R", and so on. */
-static const char *print_task_state(const Vx__Task *task)
+const char *print_task_state(const Vx__Task *task)
 {
 	switch (toupper((unsigned char)task->state[0])) {
 #define TASK_STATE_CASE(letter, word) \
@@ -219,7 +219,7 @@ size_t print_task_collect(const Vx__Reply *reply, const struct task_choice *choi
 	return collector.count;
 }
 
-static double task_percent(const Vx__Task *task)
+double task_percent(const Vx__Task *task)
 {
 	if (task->total > 0) {
 		return 100.0 * (double)task->done / (double)task->total;
@@ -228,7 +228,7 @@ static double task_percent(const Vx__Task *task)
 }
 
 /* "118m/s", "90k/s". */
-static void task_rate(const Vx__Task *task, char *out, size_t size)
+void task_rate(const Vx__Task *task, char *out, size_t size)
 {
 	uint64_t kib = task->rate / 1024;
 
@@ -240,7 +240,7 @@ static void task_rate(const Vx__Task *task, char *out, size_t size)
 }
 
 /* "02:10", "1:02:10". */
-static void task_left(const Vx__Task *task, char *out, size_t size)
+void task_left(const Vx__Task *task, char *out, size_t size)
 {
 	uint64_t s = (task->left_ms + 999) / 1000;
 	int used = s >= 3600 ? snprintf(out, size, "%" PRIu64 ":", s / 3600) : 0;

@@ -37,4 +37,10 @@ void print_task_list(const struct task_row *row, size_t count, bool header, FILE
 void print_task_long(const struct task_row *row, size_t count, FILE *out);
 void print_task_json(const struct task_row *row, size_t count, FILE *out);
 
+const char *print_task_state(const Vx__Task *task);
+double task_percent(const Vx__Task *task);
+/* These two leave out empty if the task does not know. */
+void task_rate(const Vx__Task *task, char *out, size_t size);
+void task_left(const Vx__Task *task, char *out, size_t size);
+
 #endif

@@ -5,10 +5,12 @@
 
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/print_task.h"
+#include "vxconfigd/cmd/print/progress_bars.h"
 #include "vxconfigd/cmd/tools/task_control.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 #define VXTASK_INTERVAL_S 5 /* as the original */
+#define VXTASK_BARS_INTERVAL_S 1
 #define VXTASK_INTERVAL_MAX_S 86400
 
 static const struct tool_option vxtask_options[] = {
@@ -16,7 +18,7 @@ static const struct tool_option vxtask_options[] = {
 	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each task, also regions",
 	  "list monitor" },
 	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "also tasks that ended lately", "list monitor" },
-	{ 'w', "interval", "SECONDS", OPTION_LOCAL, NULL, "monitor: time between two reports (5)",
+	{ 'w', "interval", "SECONDS", OPTION_LOCAL, NULL, "monitor: time between two reports (5; bars: 1)",
 	  "monitor" },
 	OPTION_ROW_QUIET("list monitor"),
 	OPTION_ROW_JSON("list monitor"),
@@ -28,7 +30,7 @@ static const struct tool_verb vxtask_verbs[] = {
 	{ "list", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "tasks of all nodes: resynchronisations, waiting transactions" },
 	{ "monitor", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "repeat the list until no task is left" },
+	  "repeat the list until no task is left; on a terminal, show progress bars" },
 	{ "pause", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
 	  "pause a task, whichever node runs it" },
 	{ "resume", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL, "resume a paused task" },
@@ -58,7 +60,7 @@ const struct tool vxtask_tool = {
 
 /* Shows the tasks of the answer; returns how many were chosen. */
 static size_t vxtask_show(const struct command *command, const Vx__Reply *reply, bool header,
-			  FILE *out)
+			  struct progress_bars *bars, FILE *out)
 {
 	const Vx__Request *request = command_request(command);
 	const struct task_choice choice = {
@@ -70,7 +72,9 @@ static size_t vxtask_show(const struct command *command, const Vx__Reply *reply,
 	struct task_row *row;
 	size_t count = print_task_collect(reply, &choice, &row);
 
-	if (command_has(command, "json")) {
+	if (bars != NULL) {
+		progress_bars_draw(bars, row, count);
+	} else if (command_has(command, "json")) {
 		print_task_json(row, count, out);
 	} else if (command_has(command, "long")) {
 		print_task_long(row, count, out);
@@ -82,7 +86,8 @@ static size_t vxtask_show(const struct command *command, const Vx__Reply *reply,
 }
 
 /* The first look is one of "list", which knows each name and number; later they may be gone. */
-static int vxtask_loop(const struct tool_io *io, const struct command *command, uint32_t interval_s)
+static int vxtask_loop(const struct tool_io *io, const struct command *command, uint32_t interval_s,
+		       struct progress_bars *bars)
 {
 	bool monitor = strcmp(command_request(command)->verb, "monitor") == 0;
 	bool header = !command_has(command, "quiet");
@@ -95,8 +100,11 @@ static int vxtask_loop(const struct tool_io *io, const struct command *command, 
 
 		count = 0;
 		if (exit_code == 0) {
+			if (bars != NULL) {
+				progress_bars_erase(bars);
+			}
 			tool_warn_silent(command, reply, io->err);
-			count = vxtask_show(command, reply, header, io->out);
+			count = vxtask_show(command, reply, header, bars, io->out);
 		}
 		if (reply != NULL) {
 			vx__reply__free_unpacked(reply, NULL);
@@ -123,9 +131,18 @@ static bool vxtask_controls(const struct command *command)
 	return strcmp(verb, "list") != 0 && strcmp(verb, "monitor") != 0;
 }
 
+/* An option that chooses a format keeps that format on a terminal too. */
+static bool vxtask_wants_bars(const struct command *command)
+{
+	return strcmp(command_request(command)->verb, "monitor") == 0 && !command_has(command, "json") &&
+	       !command_has(command, "long") && !command_has(command, "quiet") && !command_has(command, "all");
+}
+
 int vxtask_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
+	struct progress_bars bars;
+	bool with_bars;
 	uint32_t interval_s;
 	int exit_code;
 
@@ -135,9 +152,10 @@ int vxtask_run(const struct tool_io *io, int argc, char **argv)
 	if (vxtask_controls(command)) {
 		return tool_end(io, command, task_control(io, command));
 	}
-	if (command_number(command, "interval", 1, VXTASK_INTERVAL_MAX_S, VXTASK_INTERVAL_S,
-			   io->err, &interval_s) != 0) {
+	with_bars = vxtask_wants_bars(command) && progress_bars_open(&bars, io->out);
+	if (command_number(command, "interval", 1, VXTASK_INTERVAL_MAX_S,
+			   with_bars ? VXTASK_BARS_INTERVAL_S : VXTASK_INTERVAL_S, io->err, &interval_s) != 0) {
 		return tool_end(io, command, 2);
 	}
-	return tool_end(io, command, vxtask_loop(io, command, interval_s));
+	return tool_end(io, command, vxtask_loop(io, command, interval_s, with_bars ? &bars : NULL));
 }
