@@ -58,6 +58,9 @@
 #define VX_VOLUMES_MAX 4096	    /* in one group */
 #define VX_PLEXES_MAX 32	    /* of one volume */
 #define VX_SUBDISKS_MAX 256	    /* of one plex */
+#define VX_TAGS_MAX 8		    /* of one disk */
+#define VX_TAG_VALUE_MAX 63	    /* bytes of a tag's value; its name is a record name */
+#define VX_MOVE_SUBDISKS_MAX 64	    /* new subdisks after which a move or relocation ends its transaction */
 #define VX_COPIES_MAX 32	    /* configuration copies of one group */
 #define VX_LOOK_MISSING_MAX 64	    /* disks that a joiner does not see, as far as they are told */
 #define VX_OPEN_CLAIMS_MAX 16	    /* of a survey that are told */

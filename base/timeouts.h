@@ -92,6 +92,7 @@
 #define VX_ABORT_AGAIN_MAX_MS 240000 /* ... twice as late each time, to this */
 #define VX_ABORT_FORGET_MS 600000  /* ... until it has been well for so long */
 #define VX_DISKS_LATE_MS 30000	   /* after a boot the ways to some disks may come later than the node */
+#define VX_MOVE_POLL_MS 250 /* a utility that waits for a move asks this often */
 #define VX_LOOKOUT_MS 10000	  /* between two looks for a disk that a group misses */
 #define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */

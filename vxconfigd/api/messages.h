@@ -111,6 +111,18 @@
 	  "Volume %s: plex %s is being attached: try again when that has finished (vxtask list)") \
 	X(SHRINK_LOSES, 1086, INVAL, \
 	  "Volume %s: the data beyond %llu sectors would be lost: shrink the file system first, then use -f") \
+	X(SPACE_PROTOCOL, 1250, INVAL, "Disk group %s: the cluster runs protocol %u, %s needs %u (vxdctl upgrade, once every " \
+		"node has the newer program)") \
+	X(DISK_FLAGS, 1251, INVAL, "Disk %s: a spare cannot also be reserved or excluded from hot relocation; set the other " \
+		"flag to off in the same command") \
+	X(TAG_INVALID, 1252, SYNTAX, "Not a valid tag: %s") \
+	X(TAG_UNKNOWN, 1253, NOTFOUND, "Disk %s: has no tag %s (vxdisk -g %s listtag)") \
+	X(MIRROR_ACROSS, 1254, INVAL, "Volume %s: its mirrors must lie on disks with different values of tag %s, but %s") \
+	X(MOVE_NO_SPACE, 1255, NOSPACE, "Subdisk %s of volume %s: cannot be moved, and nothing was changed: %s") \
+	X(MOVE_REFUSED, 1256, INVAL, "Subdisk %s: cannot be moved, and nothing was changed: %s") \
+	X(MOVE_NOTHING, 1257, NOTFOUND, "%s: nothing to move: %s") \
+	X(MOVE_PLEX, 1258, BUSY, "Plex %s: is the temporary plex of a move in volume %s; wait for its end, or abort it " \
+		"(vxtask list)") \
 	X(VERIFY_ONE, 1096, LAST, "Volume %s: has only one up-to-date plex: there is nothing to compare it with") \
 	X(VERIFY_BUSY, 1097, BUSY, "Volume %s: its plexes are being compared already, or will be when its resync has ended (vxtask list)") \
 	X(VERIFY_NEEDSYNC, 1098, INVAL, \

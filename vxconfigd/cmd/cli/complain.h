@@ -73,6 +73,13 @@
 	  "group is enabled again; check with vxprint before you repeat it; transaction %s") \
 	X(ACCOUNT_UNKNOWN, 1150, ERROR, NOTFOUND, "%s=%s: this node knows no such %s") \
 	X(VOLUME_WHICH, 1151, ERROR, USAGE, "Volume %s: several disk groups have a volume of that name: use -g GROUP") \
+	X(MOVE_FAILED, 1310, ERROR, INVAL, \
+	  "Subdisk %s: was not moved (%zu in all): the task was aborted, a disk failed or the volume was stopped; the " \
+	  "data are where they were (vxprint -g %s -ht), and the command can be repeated") \
+	X(MOVE_GOES_ON, 1311, WARNING, ABORTED, \
+	  "no longer waiting: the move continues in the background (vxtask list shows it, vxtask abort ends it)%s") \
+	X(TAG_GROUP, 1312, ERROR, USAGE, \
+	  "%s: name disks of one imported disk group, which keeps their tags (vxdisk list), or give -g GROUP") \
 	X(RESIZE_REFUSED, 1152, ERROR, INVAL, "Volume %s: not resized: %s") \
 	X(RESIZE_IN_USE, 1153, ERROR, OPEN, \
 	  "Volume %s: not resized: it is in use; run vxresize where its file system is mounted, or end that use (%s)") \
