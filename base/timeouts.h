@@ -111,6 +111,9 @@
 #define VX_ACK_MS 20000		  /* acknowledgements of a commit; + S */
 #define VX_IOD_WAIT_MS 5000	  /* vxconfigd waits for a vxiod that is not there */
 #define VX_SUSPEND_MS 12000   /* vxiod drains the volumes of one transaction; below VX_VOTE_MS */
+#define VX_FREEZE_MS 12000    /* a node freezes the file systems of a snapshot; below VX_VOTE_MS */
+#define VX_FROZEN_MS 30000    /* ... and thaws them this long after it began, at the latest */
+#define VX_SNAPSHOT_POLL_MS 100 /* a utility asks whether a snapshot mirror is ready */
 #define VX_IO_REPORT_MS 5000  /* vxtask, vxstat: reports of the other nodes */
 #define VX_STOP_WAIT_MS 5000  /* vxdctl stop waits this long for the daemon's end */
 #define VX_STOP_LINGER_MS 100 /* vxdctl stop: answer and word to the cluster go out first */

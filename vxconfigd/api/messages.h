@@ -129,6 +129,20 @@
 	  "Volume %s: its plexes are out of sync because its recovery was aborted (vxrecover -g %s %s)") \
 	X(VOLUME_LAYERED, 1093, INVAL, "Volume %s: is layered: its mirrors are plexes of its subvolumes (vxprint -g %s -ht %s)") \
 	X(SUBVOLUME, 1094, INVAL, "Volume %s: is a subvolume of volume %s: name that layered volume instead") \
+	X(SNAP_NO_MIRROR, 1400, INVAL, "Volume %s: has %zu snapshot mirrors, and this needs %zu (vxassist -g %s snapstart %s adds one)") \
+	X(SNAP_NOT_READY, 1401, BUSY, "Volume %s: snapshot mirror %s is still being synchronized (vxassist -g %s snapwait %s)") \
+	X(SNAP_DETACHED, 1402, INVAL, "Volume %s: snapshot mirror %s is detached (vxrecover -g %s %s attaches it)") \
+	X(SNAP_NOT_SNAPSHOT, 1403, INVAL, "Volume %s: is not a snapshot%s%s (vxsnap -g %s list)") \
+	X(SNAP_COPY_ON_WRITE, 1404, INVAL, \
+	  "%s: vxha has no copy-on-write snapshots; it has third-mirror snapshots, which are full copies (vxsnap addmir " \
+	  "VOLUME, then vxsnap make source=VOLUME/newvol=NAME)") \
+	X(SNAP_LAYERED, 1405, INVAL, "Volume %s: snapshots of layered volumes and of their subvolumes are not supported") \
+	X(SNAP_SHORT, 1406, INVAL, \
+	  "Volume %s: is shorter than volume %s; grow the snapshot first (vxassist -g %s growto %s %llu)") \
+	X(SNAP_EXIST, 1407, BUSY, "Volume %s: %s %s still depends on it (%s)") \
+	X(SNAP_RECOVERY_STOPPED, 1408, BUSY, \
+	  "Volume %s: no snapshot was taken: its plexes may differ, and their resynchronization is %s") \
+	X(SNAP_TUPLE, 1409, SYNTAX, "%s: %s; the form is source=VOLUME/newvol=NAME[/plex=PLEX,...|/nmirror=NUMBER]") \
 	X(UPGRADE, 1071, INVAL, "The protocol was not raised: %s") \
 	X(QUEUE_FULL, 1072, FULL, \
 	  "Disk group %s: too many changes are queued (at most %u, and %u from one node): try again later") \

@@ -80,6 +80,10 @@
 	  "no longer waiting: the move continues in the background (vxtask list shows it, vxtask abort ends it)%s") \
 	X(TAG_GROUP, 1312, ERROR, USAGE, \
 	  "%s: name disks of one imported disk group, which keeps their tags (vxdisk list), or give -g GROUP") \
+	X(SNAP_NO_MIRROR, 1430, ERROR, INVAL, "Volume %s: has no snapshot mirror (vxassist -g %s snapstart %s adds one)") \
+	X(SNAP_FAILED, 1431, ERROR, DISKIO, \
+	  "Volume %s: plex %s is not being synchronized: it is detached, or the volume is stopped (vxrecover -g %s -s %s)") \
+	X(SNAP_WAITS, 1432, NOTICE, TIMEOUT, "waits until the plexes are in sync: %s") \
 	X(RESIZE_REFUSED, 1152, ERROR, INVAL, "Volume %s: not resized: %s") \
 	X(RESIZE_IN_USE, 1153, ERROR, OPEN, \
 	  "Volume %s: not resized: it is in use; run vxresize where its file system is mounted, or end that use (%s)") \
