@@ -39,6 +39,24 @@
 	  "Device %s: disk group %s still uses it as disk %s and may write to it, although the label no longer shows " \
 	  "that: remove the disk from the group first (vxplex -g %s -o rm dis PLEX for each plex on it, then vxdg -g " \
 	  "%s rmdisk %s)") \
+	X(DISK_PROTOCOL, 1270, INVAL, "%s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
+	  "has the newer program)") \
+	X(DISK_LAST_COPY, 1271, LAST, "Disk %s: holds the last accessible, up-to-date plex of volume %s (%s); mirror or " \
+	  "move the volume first (-f stops the volume and gives up its data)") \
+	X(DISK_LOOSE_PLEX, 1272, LAST, "Disk %s: holds the only copy of the data of the dissociated plex %s " \
+	  "(vxplex -g %s -o rm dis %s removes the plex; -f gives up its data)") \
+	X(DISK_REMOVED, 1273, INVAL, "Disk %s: is removed and has no device (vxdg -g %s -k adddisk %s=DEVICE)") \
+	X(DISK_PRESENT, 1274, BUSY, "Disk %s: is still accessible, as device %s of node %s (first: vxdg -g %s -k rmdisk %s)") \
+	X(DISK_TOO_SMALL, 1275, NOSPACE, "Device %s: has %llu sectors for data, and the subdisks of disk %s need %llu") \
+	X(DISK_CUT, 1276, ASSOC, "Disk %s: cannot shrink below %llu sectors, where subdisk %s ends (vxevac moves it away)") \
+	X(DISK_NOT_RESIZED, 1277, INVAL, "Disk %s: was not resized: %s") \
+	X(LABEL_NOT_RESTORED, 1278, INVAL, "Disk %s: its label was not restored: %s") \
+	X(LABEL_LOST, 1279, BUSY, "Device %s: has lost its label, and was a disk of disk group %s (vxdisk flush %s restores " \
+	  "the label; -f sets the device up anyway)") \
+	X(DEVICE_OFFLINE, 1280, INVAL, "Device %s: is offline on node %s (vxdisk online %s)") \
+	X(DEVICE_IN_GROUP, 1281, BUSY, "Device %s: is in use by disk group %s (first deport the group, or remove the disk " \
+	  "with vxdg rmdisk or vxdg -k rmdisk)") \
+	X(OWNER_NOT_CLEARED, 1282, BUSY, "Device %s: its owner was not cleared: %s") \
 	X(DISK_SET_UP, 1016, BUSY, "Device %s: is being initialised (vxdisk setup): try again") \
 	X(DISK_FAILING, 1015, DISKIO, "Device %s on node %s: label cannot be read (status %s)") \
 	X(DISK_UNREACHABLE, 1013, NODISK, "Disk group %s: node %s does not see disk %s (%s): %s") \
