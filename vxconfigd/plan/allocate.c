@@ -9,11 +9,14 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/plan/mirror_rule.h"
 
 /* One disk while a volume is placed. */
 struct pool_disk {
 	const Vx__Dm *dm;
+	size_t index; /* in the configuration */
 	struct allocate_extent *extent; /* its free extents */
 	size_t extent_count;
 	uint64_t free; /* their sum */
@@ -52,7 +55,7 @@ static void extent_add(struct allocate_extent *list, size_t *count, const Vx__Dm
 {
 	from = allocate_align_up(from);
 	to = align_down(to);
-	if (from < to) {
+	if (from < to && !dm->removed) {
 		list[(*count)++] = (struct allocate_extent){ dm->rid, from, to - from };
 	}
 }
@@ -83,14 +86,24 @@ struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *
 	return list;
 }
 
-static bool want_allows(const struct allocate_want *want, uint64_t dm_rid)
+bool allocate_disk_is_ordinary(const Vx__Dm *dm)
+{
+	return !dm->spare && !dm->reserve && !dm->removed;
+}
+
+static bool want_is_across(const struct allocate_want *want)
+{
+	return want->across != NULL && want->across[0] != '\0';
+}
+
+static bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
 {
 	for (size_t i = 0; i < want->disk_count; i++) {
-		if (want->disk[i] == dm_rid) {
+		if (want->disk[i] == dm->rid) {
 			return true;
 		}
 	}
-	return want->disk_count == 0;
+	return want->disk_count == 0 && allocate_disk_is_ordinary(dm);
 }
 
 /* The disks that plexes of the volume are on already. */
@@ -99,13 +112,22 @@ static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64
 	for (size_t i = 0; i < config->n_sd; i++) {
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
 
-		for (size_t d = 0; plex->vol_rid == vol_rid && d < pool->disk_count; d++) {
+		for (size_t d = 0; plex != NULL && plex->vol_rid == vol_rid && d < pool->disk_count; d++) {
 			if (pool->disk[d].dm->rid == config->sd[i]->dm_rid) {
 				pool->disk[d].has_data |= !plex->is_log;
 				pool->disk[d].has_log |= plex->is_log;
 			}
 		}
 	}
+}
+
+/* Sets out_bar for the disks of the configuration, for a new plex of that kind. */
+static void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
+		      enum mirror_bar *out_bar)
+{
+	const struct mirror_rule rule = { want->vol_rid, 0, is_log, want->across };
+
+	mirror_rule_bars(config, &rule, out_bar);
 }
 
 static struct pool *pool_create(const Vx__Config *config, const struct allocate_want *want)
@@ -116,13 +138,13 @@ static struct pool *pool_create(const Vx__Config *config, const struct allocate_
 	assert(config->n_dm <= VX_DISKS_MAX);
 	pool->extent = allocate_free_extents(config, &count);
 	for (size_t i = 0; i < config->n_dm; i++) {
-		struct pool_disk disk = { .dm = config->dm[i], .extent = pool->extent + next };
+		struct pool_disk disk = { .dm = config->dm[i], .index = i, .extent = pool->extent + next };
 
 		for (; next < count && pool->extent[next].dm_rid == disk.dm->rid; next++) {
 			disk.extent_count++;
 			disk.free += pool->extent[next].len;
 		}
-		if (want_allows(want, disk.dm->rid)) {
+		if (want_allows(want, disk.dm)) {
 			pool->disk[pool->disk_count++] = disk;
 		}
 	}
@@ -314,9 +336,28 @@ static bool place_logs(struct pool *pool, const struct allocate_want *want,
 			return i >= want->log_min;
 		}
 		disk->has_log = true;
+		for (size_t d = 0; want_is_across(want) && d < pool->disk_count; d++) {
+			pool->disk[d].has_log |= disk_tag_is_shared(pool->disk[d].dm, disk->dm, want->across);
+		}
 		plex_take(allocation_add(allocation, true, 1), 0, disk, len);
 	}
 	return true;
+}
+
+/* Appends a hint if the group has disks that were passed over because they were not named. */
+static void tell_set_aside(const Vx__Config *config, const struct allocate_want *want, char *out_reason)
+{
+	size_t used = strlen(out_reason);
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+
+		if ((dm->spare || dm->reserve) && !dm->removed && !want_allows(want, dm)) {
+			snprintf(out_reason + used, VX_REASON_MAX - used,
+				 "; a spare or reserved disk, such as %s, is used only if it is named", dm->name);
+			return;
+		}
+	}
 }
 
 /* What is free, as far as the text holds it. */
@@ -357,6 +398,54 @@ static void tell_shortage(const Vx__Config *config, const struct allocate_want *
 		snprintf(out_reason + used, VX_REASON_MAX - used, " no disk");
 	}
 	pool_free(pool);
+	tell_set_aside(config, want, out_reason);
+}
+
+/* Lists the values of the tag with their free space, and names a disk that lacks the tag. */
+static void tell_shortage_across(const Vx__Config *config, const struct allocate_want *want,
+				 const enum mirror_bar *bar, char *out_reason)
+{
+	struct pool *pool = pool_create(config, want);
+	bool listed[VX_DISKS_MAX] = { false };
+	const char *untagged = NULL;
+	size_t values = 0;
+	size_t used = (size_t)snprintf(out_reason, VX_REASON_MAX,
+				       "each %s needs a value of tag %s of its own; free:",
+				       want->data_plexes == 0 ? "log" :
+				       want->log_min > 1      ? "mirror, and each log," : "mirror",
+				       want->across);
+
+	for (size_t i = 0; i < pool->disk_count && used < VX_REASON_MAX / 3; i++) {
+		const Vx__Dm *dm = pool->disk[i].dm;
+		const char *value = disk_tag_value(dm, want->across);
+		uint64_t free_len = 0;
+		bool taken = true;
+
+		untagged = value == NULL && untagged == NULL ? dm->name : untagged;
+		if (value == NULL || listed[i]) {
+			continue;
+		}
+		for (size_t k = i; k < pool->disk_count; k++) {
+			if (disk_tag_is_shared(dm, pool->disk[k].dm, want->across)) {
+				listed[k] = true;
+				free_len += pool->disk[k].free;
+				taken = taken && bar[pool->disk[k].index] != MIRROR_FREE;
+			}
+		}
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used, "%s %s=%s %" PRIu64 "%s",
+					 values++ > 0 ? "," : "", want->across, value, free_len,
+					 taken ? " (used by the volume)" : "");
+	}
+	if (values == 0) {
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used, " none");
+	}
+	if (untagged != NULL) {
+		snprintf(out_reason + used, VX_REASON_MAX - used,
+			 "; disk %s lacks the tag (vxdisk -g %s settag %s %s=VALUE)", untagged,
+			 config->dg->name, untagged, want->across);
+	}
+	pool_free(pool);
+	tell_set_aside(config, want, out_reason);
 }
 
 typedef bool (*place_fn)(struct pool *pool, const struct allocate_want *want, uint64_t len,
@@ -392,6 +481,156 @@ static struct allocation *place(const Vx__Config *config, const struct allocate_
 	return allocation;
 }
 
+/* ---- mirrors on different values of a tag (V80) ---- */
+
+/* The disks that share a value of the tag, such as those of one enclosure. */
+struct domain {
+	const Vx__Dm *first;
+	uint64_t free;
+	bool used;
+};
+
+static int compare_domain(const void *a, const void *b)
+{
+	const struct domain *left = a, *right = b;
+
+	if (left->free != right->free) {
+		return left->free > right->free ? -1 : 1;
+	}
+	return left->first->rid < right->first->rid ? -1 : 1;
+}
+
+/* Returns how many domains the new plexes may use, the one with the most free space first. */
+static size_t domains_find(const Vx__Config *config, const struct allocate_want *want,
+			   const struct pool *pool, struct domain *domain)
+{
+	enum mirror_bar bar[VX_DISKS_MAX];
+	size_t count = 0;
+
+	want_bars(config, want, false, bar);
+	for (size_t i = 0; i < pool->disk_count; i++) {
+		const struct pool_disk *disk = &pool->disk[i];
+		size_t at = 0;
+
+		if (bar[disk->index] != MIRROR_FREE) {
+			continue;
+		}
+		while (at < count && !disk_tag_is_shared(domain[at].first, disk->dm, want->across)) {
+			at++;
+		}
+		if (at == count) {
+			domain[count++] = (struct domain){ .first = disk->dm };
+		}
+		domain[at].free += disk->free;
+	}
+	qsort(domain, count, sizeof(*domain), compare_domain);
+	return count;
+}
+
+/* Places one data plex in those of these domains that are not used. NULL: there is no room. */
+static struct allocation *place_in_domains(const Vx__Config *config, const struct allocate_want *want,
+					   const struct pool *pool, const struct domain *domain, size_t count)
+{
+	uint64_t disk[VX_DISKS_MAX], free_len = 0;
+	struct allocate_want one = *want;
+	struct allocation *allocation;
+
+	one.data_plexes = 1;
+	one.log_min = one.log_max = one.disk_count = 0;
+	one.disk = disk;
+	for (size_t i = 0; i < count; i++) {
+		for (size_t d = 0; !domain[i].used && d < pool->disk_count; d++) {
+			if (disk_tag_is_shared(domain[i].first, pool->disk[d].dm, want->across)) {
+				disk[one.disk_count++] = pool->disk[d].dm->rid;
+				free_len += pool->disk[d].free;
+			}
+		}
+	}
+	if (free_len < want->data_len) {
+		return NULL;
+	}
+	allocation = place(config, &one, place_data_even);
+	return allocation != NULL ? allocation : place(config, &one, place_data_tight);
+}
+
+/* Takes an extent out of the pool; it begins where a free one does. Returns its disk. */
+static const Vx__Dm *pool_take(struct pool *pool, const struct allocate_extent *taken)
+{
+	struct pool_disk *disk = pool->disk;
+
+	while (disk->dm->rid != taken->dm_rid) {
+		disk++;
+	}
+	for (size_t i = 0; i < disk->extent_count; i++) {
+		if (disk->extent[i].offset == taken->offset) {
+			disk->extent[i].offset += taken->len;
+			disk->extent[i].len -= taken->len;
+		}
+	}
+	disk->free -= taken->len;
+	disk->has_data = true;
+	return disk->dm;
+}
+
+/* Adds a data plex in one domain if any holds it, and else in as few as possible. */
+static bool place_plex_across(const Vx__Config *config, const struct allocate_want *want, struct pool *pool,
+			      struct domain *domain, size_t count, struct allocation *allocation)
+{
+	struct allocation *one = NULL;
+	struct allocate_plex *plex;
+
+	for (size_t i = 0; i < count && one == NULL; i++) {
+		one = place_in_domains(config, want, pool, &domain[i], 1);
+	}
+	for (size_t i = 2; i <= count && one == NULL; i++) {
+		one = place_in_domains(config, want, pool, domain, i);
+	}
+	if (one == NULL) {
+		return false;
+	}
+	plex = &allocation->plex[allocation->plex_count++];
+	*plex = one->plex[0];
+	free(one);
+	for (size_t c = 0; c < plex->column_count; c++) {
+		for (size_t e = 0; e < plex->column[c].extent_count; e++) {
+			const Vx__Dm *dm = pool_take(pool, &plex->column[c].extent[e]);
+
+			for (size_t i = 0; i < count; i++) {
+				domain[i].used |= disk_tag_is_shared(domain[i].first, dm, want->across);
+			}
+		}
+	}
+	return true;
+}
+
+static int allocate_across(const Vx__Config *config, const struct allocate_want *want,
+			   struct allocation **out_allocation, char *out_reason)
+{
+	struct pool *pool = pool_create(config, want);
+	struct allocation *allocation = record_alloc(1, sizeof(*allocation));
+	struct domain domain[VX_DISKS_MAX];
+	enum mirror_bar bar[VX_DISKS_MAX];
+	size_t count = domains_find(config, want, pool, domain);
+	bool placed = true;
+
+	for (size_t i = 0; i < want->data_plexes && placed; i++) {
+		placed = place_plex_across(config, want, pool, domain, count, allocation);
+	}
+	want_bars(config, want, placed, bar);
+	for (size_t i = 0; i < pool->disk_count; i++) {
+		pool->disk[i].has_log |= bar[pool->disk[i].index] != MIRROR_FREE;
+	}
+	placed = placed && place_logs(pool, want, allocation);
+	pool_free(pool);
+	if (!placed) {
+		allocation_free(allocation);
+		tell_shortage_across(config, want, bar, out_reason);
+		return -VX_E_NOSPACE;
+	}
+	*out_allocation = allocation;
+	return 0;
+}
+
 int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
 		    struct allocation **out_allocation, char *out_reason)
 {
@@ -401,6 +640,9 @@ int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
 	assert(want->data_plexes + want->log_max <= VX_PLEXES_MAX);
 	assert(want->columns == 1 || (want->columns > 1 && want->stripe_width > 0 &&
 				      want->stripe_width % ALLOCATE_ALIGN_SECTORS == 0));
+	if (want_is_across(want)) {
+		return allocate_across(config, want, out_allocation, out_reason);
+	}
 	for (size_t i = 0; i < VX_COUNT_OF(ways); i++) {
 		struct allocation *allocation = place(config, want, ways[i]);
 
@@ -435,10 +677,10 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 	for (size_t i = 0; i < config->n_sd; i++) {
 		const Vx__Sd *sd = config->sd[i];
 		const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
-		bool own = plex->rid == want->plex->rid && sd->column == want->column;
-		bool other = !own && !plex->is_log && plex->vol_rid == want->plex->vol_rid;
+		bool own = sd->plex_rid == want->plex->rid && sd->column == want->column;
+		bool other = !own && plex != NULL && !plex->is_log && plex->vol_rid == want->plex->vol_rid;
 
-		*out_subdisks += plex->rid == want->plex->rid ? 1 : 0;
+		*out_subdisks += sd->plex_rid == want->plex->rid ? 1 : 0;
 		if (own && (last == NULL || sd->plex_offset > last->plex_offset)) {
 			last = sd;
 		}
@@ -497,7 +739,12 @@ static struct pool_disk *more_disk(struct pool *pool)
 int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		  struct allocate_column *out_column, char *out_reason)
 {
+	const Vx__Vol *vol = config_vol_rid(config, want->plex->vol_rid);
+	const struct mirror_rule rule = { want->plex->vol_rid, want->plex->rid, false,
+					  vol != NULL ? vol->mirror_across : NULL };
+	enum mirror_bar bar[VX_DISKS_MAX];
 	const struct allocate_want disks = {
+		.across = rule.tag,
 		.data_len = want->len,
 		.data_plexes = 1,
 		.columns = 1,
@@ -511,6 +758,10 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 	uint64_t got = more_behind(pool, last, want->len, &column);
 	struct pool_disk *disk;
 
+	mirror_rule_bars(config, &rule, bar);
+	for (size_t i = 0; i < pool->disk_count; i++) {
+		pool->disk[i].has_log |= bar[pool->disk[i].index] != MIRROR_FREE;
+	}
 	while (got < want->len && plex.extent_count < VX_SUBDISKS_MAX &&
 	       (disk = more_disk(pool)) != NULL) {
 		disk->has_data = true;
@@ -519,7 +770,11 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 	pool_free(pool);
 	if (got < want->len) {
 		free(column.extent);
-		tell_shortage(config, &disks, out_reason);
+		if (want_is_across(&disks)) {
+			tell_shortage_across(config, &disks, bar, out_reason);
+		} else {
+			tell_shortage(config, &disks, out_reason);
+		}
 		return -VX_E_NOSPACE;
 	}
 	*out_column = column;

@@ -34,7 +34,8 @@ struct allocate_want {
 	bool log_each_column; /* ... so many times that, aligned, as there are columns */
 	size_t log_min, log_max; /* at least and at most so many */
 	uint64_t vol_rid; /* they come beside the plexes of this volume; 0: none */
-	const uint64_t *disk; /* only these disks (rids); count 0: all */
+	const char *across; /* no two data plexes, and no two logs, share a value of this tag (V80); or NULL, "" */
+	const uint64_t *disk; /* only these disks (rids); count 0: all ordinary ones */
 	size_t disk_count;
 };
 
@@ -66,7 +67,7 @@ struct allocate_more {
 	const Vx__Plex *plex;
 	uint32_t column;
 	uint64_t len; /* a multiple of the alignment */
-	const uint64_t *disk; /* the new space only on these disks; count 0: all */
+	const uint64_t *disk; /* the new space only on these disks; count 0: all ordinary ones */
 	size_t disk_count;
 };
 
@@ -78,7 +79,10 @@ struct allocate_more {
 int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		  struct allocate_column *out_column, char *out_reason);
 
-/* Every usable free extent, in order of disk and offset; free() it. Never NULL. */
+/* Returns true if the disk is used without being named: it is no spare, and neither reserved nor removed. */
+bool allocate_disk_is_ordinary(const Vx__Dm *dm);
+
+/* Every usable free extent (a removed disk has none), in order of disk and offset; free() it. Never NULL. */
 struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *out_count);
 
 uint64_t allocate_align_up(uint64_t sectors);

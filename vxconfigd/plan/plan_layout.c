@@ -220,7 +220,8 @@ static void layout_disks_seen(struct plan_work *work, struct layout *layout)
 	const Vx__Vol *vol = config_vol(config, work->request->operand[0]); /* NULL: it is being made */
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		if (plan_disk_by_id(work, config->dm[i]->diskid) != NULL && plan_sector_fits(work, vol, config->dm[i])) {
+		if (allocate_disk_is_ordinary(config->dm[i]) && plan_disk_by_id(work, config->dm[i]->diskid) != NULL &&
+		    plan_sector_fits(work, vol, config->dm[i])) {
 			layout->disk[layout->disk_count++] = config->dm[i]->rid;
 		}
 	}
@@ -296,6 +297,7 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.log_min = layout->log_min,
 		.log_max = layout->log_max,
 		.vol_rid = layout->vol_rid,
+		.across = layout->across,
 		.disk = layout->disk,
 		.disk_count = layout->disk_count,
 	};
@@ -308,8 +310,8 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 	return error;
 }
 
-void plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
-			     uint64_t plex_offset, const struct allocate_extent *extent)
+Vx__Sd *plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
+				uint64_t plex_offset, const struct allocate_extent *extent)
 {
 	const Vx__Dm *dm = config_dm_rid(work->after, extent->dm_rid);
 	char name[VX_NAME_MAX + 1];
@@ -323,6 +325,7 @@ void plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint3
 	sd->len = extent->len;
 	sd->plex_offset = plex_offset;
 	sd->column = column;
+	return sd;
 }
 
 static void layout_add_column(struct plan_work *work, const Vx__Plex *plex, uint32_t column,

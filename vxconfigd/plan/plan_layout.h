@@ -25,6 +25,7 @@ struct layout {
 	protobuf_c_boolean exclusive; /* V46 */
 	protobuf_c_boolean block; /* V47 */
 	uint64_t vol_rid; /* plexes for this volume, which has some; 0: for a new one */
+	const char *across; /* the tag whose values its mirrors do not share (V80); "": none; NULL: not given */
 	uint64_t disk[VX_DISKS_MAX]; /* rids of the disks that may be used; count 0: all */
 	size_t disk_count;
 };
@@ -53,8 +54,8 @@ Vx__Plex *plan_layout_add_shape(struct plan_work *work, const Vx__Vol *vol, uint
 				const struct allocate_plex *place);
 
 /* A subdisk at that place; whether every node must reach its disk is the caller's. */
-void plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
-			     uint64_t plex_offset, const struct allocate_extent *extent);
+Vx__Sd *plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
+				uint64_t plex_offset, const struct allocate_extent *extent);
 
 /* Places a volume of len sectors. As allocate_volume(). */
 int plan_layout_place(const Vx__Config *config, const struct layout *layout, uint64_t len,

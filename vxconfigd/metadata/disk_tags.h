@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The tags of disks (vxdisk settag). Pure. */
+#ifndef VX_VXCONFIGD_METADATA_DISK_TAGS_H
+#define VX_VXCONFIGD_METADATA_DISK_TAGS_H
+
+#include <stdbool.h>
+
+#include "vxha.pb-c.h"
+
+#define TAG_ENCLOSURE "enclosure" /* the configuration copies are spread over its values */
+
+/* Returns the value of the tag, which may be "", or NULL if the disk does not have the tag. */
+const char *disk_tag_value(const Vx__Dm *dm, const char *name);
+/* Returns true if both disks have the tag, with the same value. */
+bool disk_tag_is_shared(const Vx__Dm *a, const Vx__Dm *b, const char *name);
+/* Returns false, and changes nothing, if the disk has VX_TAGS_MAX other tags. */
+bool disk_tag_set(Vx__Dm *dm, const char *name, const char *value);
+void disk_tag_remove(Vx__Dm *dm, const char *name);
+
+bool disk_tag_value_is_valid(const char *value);
+/* Returns true if the tags are valid, few enough, and in the order of their names. */
+bool disk_tags_are_valid(const Vx__Dm *dm);
+
+#endif

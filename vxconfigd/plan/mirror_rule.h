@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * V80: which disks the plexes of one volume may not share. Two mirrors share no disk, and with
+ * Vol.mirror_across no value of that tag. The same holds for two logs. Pure.
+ */
+#ifndef VX_VXCONFIGD_PLAN_MIRROR_RULE_H
+#define VX_VXCONFIGD_PLAN_MIRROR_RULE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "vxha.pb-c.h"
+
+enum mirror_bar {
+	MIRROR_FREE,
+	MIRROR_SAME_DISK, /* another plex has a subdisk on the disk */
+	MIRROR_SAME_TAG,  /* ... or on a disk with the same value of the tag */
+	MIRROR_NO_TAG,
+};
+
+struct mirror_rule {
+	uint64_t vol_rid;  /* 0: a new volume */
+	uint64_t plex_rid; /* the plex that needs space; 0: a new one */
+	bool is_log;
+	const char *tag; /* NULL or "": none */
+};
+
+/* Sets out_bar[i] for each disk config->dm[i]. */
+void mirror_rule_bars(const Vx__Config *config, const struct mirror_rule *rule,
+		      enum mirror_bar *out_bar);
+/* Returns words that follow the name of a barred disk. */
+const char *mirror_bar_text(enum mirror_bar bar, bool is_log);
+/*
+ * Returns true if the mirrors of the volume lie on disks with different values of the tag. Else
+ * out_reason (VX_REASON_MAX) names a disk.
+ */
+bool mirror_rule_holds(const Vx__Config *config, const Vx__Vol *vol, const char *tag,
+		       char *out_reason);
+
+#endif
