@@ -73,6 +73,14 @@
 #define VX_OPERANDS_MAX 256	    /* words of one command */
 #define VX_WORD_MAX 255		    /* bytes of one of them; shorter than VX_REASON_MAX */
 
+/* description files and backups of the configuration */
+#define VX_DESCRIPTION_MAX (64 * 1024 * 1024) /* of one file */
+#define VX_DESCRIPTION_RECORDS_MAX 131072
+#define VX_BACKUPS_MAX 32	  /* of one group, and as many again from before a removal */
+#define VX_BACKUP_GROUPS_MAX 128  /* groups of which a node keeps backups */
+#define VX_BACKUP_QUEUE_MAX 8192  /* changes that wait for the writer of backups */
+#define VX_BACKUP_RESERVE (4 * 1024 * 1024) /* that backups leave free in their file system */
+
 /* disks of a node */
 #define VX_DEVICES_MAX 1024 /* paths that one scan looks at */
 #define VX_PRIV_LEN 65536   /* private region, sectors: the default, 32 MiB as in the original */

@@ -119,6 +119,21 @@
 	X(POLICY_UNKNOWN, 1066, SYNTAX, "%s: not a read policy: round VOLUME, select VOLUME, or prefer VOLUME PLEX") \
 	X(PROTOCOL_LOW, 1080, INVAL, "Volume %s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
 				     "has the newer program)") \
+	X(DESCRIPTION_INVALID, 1340, INVAL, "%s; nothing was made") \
+	X(SPACE_TAKEN, 1341, BUSY, \
+	  "Subdisk %s: its space on disk %s is used by subdisk %s (%s) now; nothing was made") \
+	X(SUBDISK_UNKNOWN, 1342, NOTFOUND, "Subdisk %s: not found in disk group %s") \
+	X(RECORD_ASSOCIATED, 1343, ASSOC, "%s: belongs to %s %s (%s)") \
+	X(RECORD_HAS_PARTS, 1344, ASSOC, "%s: has %s (vxedit -g %s -r rm %s removes them too)") \
+	X(BUILD_PROTOCOL, 1345, INVAL, \
+	  "Disk group %s: the cluster runs protocol %u, and %s needs %u (vxdctl upgrade, once every node has the " \
+	  "newer program)") \
+	X(BUILD_REFUSED, 1346, INVAL, "%s: %s") \
+	X(RESTORE_REFUSED, 1350, INVAL, "Disk group %s: not restored: %s") \
+	X(RESTORE_DISK, 1351, NODISK, "Disk group %s: not restored: disk %s: %s") \
+	X(RESTORE_FAILED, 1352, DISKIO, \
+	  "Disk group %s: the restore is incomplete: %s; remove the cause and repeat vxconfigrestore -c") \
+	X(BACKUP_FAILED, 1353, DISKIO, "Node %s cannot write backups of the configuration: %s") \
 	X(PLEX_SHORT, 1081, INVAL, "Plex %s: is too short for volume %s") \
 	X(LOG_UNMIRRORED, 1082, INVAL, "Volume %s: has one plex: a log serves mirrored volumes only (vxassist -g %s mirror %s)") \
 	X(PLEX_IN_USE, 1091, ASSOC, "Plex %s: belongs to volume %s") \

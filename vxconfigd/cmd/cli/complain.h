@@ -99,6 +99,22 @@
 	X(RESIZE_NOT_SHOWN, 1160, ERROR, TIMEOUT, \
 	  "Volume %s: has grown, but %s does not show the new length (before Linux 6.16, ublk does so only after " \
 	  "its last user has closed it); then repeat the command with the length %llu to grow the file system") \
+	X(FILE_UNREADABLE, 1370, ERROR, NOTFOUND, "%s: cannot be read: %s") \
+	X(FILE_UNWRITABLE, 1371, ERROR, DISKIO, "%s: cannot be written: %s") \
+	X(DESCRIPTION_SYNTAX, 1372, ERROR, SYNTAX, "%s: %s") \
+	X(DESCRIPTION_LACKS, 1373, ERROR, NOTFOUND, "%s: describes no volume %s") \
+	X(BACKUP_NONE, 1374, ERROR, NOTFOUND, \
+	  "%s: no backup in %s has it (vxconfigbackup --list shows the backups; each node keeps its own)") \
+	X(BACKUP_WHICH, 1375, ERROR, USAGE, \
+	  "%s: several disk groups had that name: give the id (%s, %s ...; vxconfigbackup --list)") \
+	X(PLEX_OUTDATED, 1376, WARNING, INVAL, "Plex %s: is made as a stale plex: %s") \
+	X(VOLUME_OUTDATED, 1377, ERROR, INVAL, \
+	  "Volume %s: not made: no plex of the description holds its last data: %s (-f makes it anyway)") \
+	X(VOLUME_UNCHECKED, 1378, WARNING, INVAL, \
+	  "Volume %s: no backup on this node shows its last state; if a plex was detached after the description was " \
+	  "saved, choose a good one before the start (vxvol -g %s init clean %s PLEX)") \
+	X(RESTORE_NOT_BEGUN, 1379, ERROR, NOTFOUND, \
+	  "Disk group %s: no restore is prepared on this node (first: vxconfigrestore -p %s)") \
 	X(VERIFY_DIFFERS, 1192, ERROR, UNEQUAL, \
 	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
 	X(VERIFY_LOST, 1193, ERROR, LOST, \
