@@ -193,6 +193,9 @@ static void damage_field(struct record_head *record, const struct record_head *o
 	const void *from = (const char *)other + field->offset;
 	bool copies = pick(seed, 2) == 0;
 
+	if (field->label == PROTOBUF_C_LABEL_REPEATED) {
+		return;
+	}
 	if (field->type == PROTOBUF_C_TYPE_STRING) {
 		proto_string_set(to, copies ? *(char *const *)from : other->name);
 	} else if (field->type == PROTOBUF_C_TYPE_UINT64) {

@@ -30,7 +30,7 @@ static const struct tool_verb vxtask_verbs[] = {
 	{ "list", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "tasks of all nodes: resynchronisations, waiting transactions" },
 	{ "monitor", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "repeat the list until no task is left; on a terminal, show progress bars" },
+	  "show the progress until no task is left" },
 	{ "pause", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
 	  "pause a task, whichever node runs it" },
 	{ "resume", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL, "resume a paused task" },
