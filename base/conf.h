@@ -23,6 +23,10 @@
 	X(io_threads, "0", "0-8", "I/O threads of vxiod; 0 = one for two CPUs, at most 8") \
 	X(io_timeout_s, "60", "0-86400", "then a mirror that does not answer has failed; 0 = never") \
 	X(outage_wait_s, "600", "0-86400", "so long I/O waits when no node sees a disk of its group") \
+	X(auto_reattach, "yes", CONF_YES_NO, "attach a failed plex again when its disks are back") \
+	X(disk_heartbeat, "yes", CONF_YES_NO, "write the heartbeats that spare a reattach a full copy") \
+	X(hot_relocation, "yes", CONF_YES_NO, "rebuild the plexes of a failed disk on other disks") \
+	X(relocation_delay_s, "600", "1-604800", "how long a disk must have failed before that") \
 	X(resync_slow_ms, "0", "0-60000", "pause between two windows of a resync") \
 	X(dirty_max_mib, "32768", "0-1073741824", "of a volume, marked by this node; 0 = no limit") \
 	X(realtime, "yes", CONF_YES_NO, "run vxclustd with real-time priority where allowed")

@@ -27,6 +27,7 @@
 #define VX_PROTOCOL_MAX 24
 #endif
 #define VX_PROTOCOL_IDENTITY 24
+#define VX_PROTOCOL_HEAL 24 /* reattach, heartbeats and hot relocation */
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */

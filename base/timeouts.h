@@ -100,6 +100,12 @@
 #define VX_BACKUP_EXIT_MS 3000	  /* an ending vxconfigd waits for the last backups */
 #define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
+#define VX_HEARTBEAT_MS 1000	  /* between two heartbeats of a disk; well below the 4 s after which a region is cleared */
+#define VX_HEARTBEAT_GAP_MS 3500  /* a longer pause between two heartbeats interrupts their run (V78) */
+#define VX_HEAL_CHECK_MS 3000	  /* the master asks all nodes whether the disks of failed plexes are back */
+#define VX_REATTACH_BACKOFF_MS 10000 /* a disk that fails again after a reattach waits this long, */
+#define VX_REATTACH_BACKOFF_MAX_MS 3600000 /* ... twice as long each time, up to this, */
+#define VX_REATTACH_FORGET_MS 600000 /* ... until its plexes have stayed attached for this long */
 #define VX_SIGHT_AGAIN_MS 2000	  /* another master was asked for, and may have been refused */
 #define VX_HEIR_MS 20000	  /* so long a master that follows one that is gone gives way to who sees more disks */
 #define VX_SWITCH_MS 20000	  /* a new master was asked for, and nothing has begun; + S */

@@ -103,6 +103,12 @@
 	X(PLEX_STAYS, 1062, INVAL, \
 	  "Plex %s: stays detached (%s): %s; volume %s continues on its other plexes (vxplex -g %s -o rm dis %s " \
 	  "removes the plex)") \
+	X(REATTACH_NO_DISK, 1230, NOTFOUND, \
+	  "%s: neither a disk of disk group %s nor the device of one on node %s (vxdisk list shows both names)") \
+	X(REATTACH_STAYS, 1231, INVAL, "Plex %s: cannot be reattached: %s") \
+	X(REATTACH_PROTOCOL, 1232, INVAL, \
+	  "Disk group %s: the cluster runs protocol %u, and vxreattach needs %u (vxdctl upgrade, once every node has " \
+	  "the newer program; until then use vxrecover)") \
 	X(VOLUME_NO_SOURCE, 1075, INVAL, \
 	  "Volume %s: no plex was attached: node %s cannot access any up-to-date plex (disk %s); try again when that " \
 	  "disk is back. Keep the detached plexes: if the disk is permanently lost, they hold the only remaining " \
