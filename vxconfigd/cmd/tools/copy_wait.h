@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A utility waits for a copy, with progress bars on a terminal. It polls the vxconfigd of its own
+ * node, so the wait outlasts a change of the master.
+ */
+#ifndef VX_CMD_COPY_WAIT_H
+#define VX_CMD_COPY_WAIT_H
+
+#include "vxconfigd/cmd/cli/tool_run.h"
+
+#define COPY_WAIT_MORE (-1)
+
+struct copy_waiter;
+
+/*
+ * Fetches the groups of the request, or its one group with the state of the volumes on this node.
+ * Returns the exit code. If that is 0, the caller frees *out_reply with proto_free().
+ */
+int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
+
+/*
+ * Calls check() with a new reply of copy_wait_query() until it returns an exit code instead of
+ * COPY_WAIT_MORE. Returns that code, or the code of a query that failed.
+ */
+int copy_wait(const struct tool_io *io, const Vx__Request *request,
+	      int (*check)(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply),
+	      void *ctx);
+
+/* For check(): only the tasks of this volume get a bar, instead of all tasks of the group. */
+void copy_waiter_follow(struct copy_waiter *waiter, const char *volume);
+/* For check(), before it prints: removes the bars. */
+void copy_waiter_erase(struct copy_waiter *waiter);
+
+#endif
