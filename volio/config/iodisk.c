@@ -136,6 +136,17 @@ int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, 
 	return 0;
 }
 
+uint64_t iodisk_measure(const struct iodisk *disk)
+{
+	struct stat status;
+	uint64_t bytes = 0;
+
+	if (fstat(disk->fd, &status) == 0 && S_ISREG(status.st_mode)) {
+		return (uint64_t)status.st_size;
+	}
+	return ioctl(disk->fd, BLKGETSIZE64, &bytes) == 0 ? bytes : 0;
+}
+
 void iodisk_close(struct iodisk *disk)
 {
 	if (disk->fd >= 0) {

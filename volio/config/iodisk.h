@@ -50,6 +50,8 @@ struct iodisk_set {
 /* Opens a disk (worker thread). 0 or -errno with a text in out_reason (VX_REASON_MAX). users is 0.
  * path NULL: it is absent, all I/O to it fails (V48); that does not block. */
 int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason);
+/* Returns the size in bytes that the device has now, or 0. It may block. */
+uint64_t iodisk_measure(const struct iodisk *disk);
 void iodisk_close(struct iodisk *disk);
 
 /* In the list, before the path of a locked disk. An older vxiod reads the line as the same path. */

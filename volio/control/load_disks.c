@@ -17,6 +17,8 @@ struct load_disk {
 	const char *udid;	 /* of the request; "": not checked */
 	char other_udid[UDID_SIZE]; /* what was found at the path instead; "": nothing */
 	struct iodisk *disk;
+	uint64_t end_bytes;  /* where the public region ends */
+	uint64_t size_bytes; /* of a disk that was open already, as the device reports it now */
 	bool fresh; /* opened for this operation, not in the set yet */
 	bool taken;
 	int error;
@@ -80,7 +82,25 @@ static void load_disk_need(void *ctx, const Vx__Dm *dm)
 		snprintf(item->diskid, sizeof(item->diskid), "%s", dm->diskid);
 		item->name = dm->name;
 		item->udid = "";
+		item->end_bytes = (dm->pub_offset + dm->pub_len) * VX_SECTOR;
 	}
+}
+
+static void load_disk_measure(struct worker_job *job)
+{
+	struct load_disk *item = (struct load_disk *)job;
+
+	item->size_bytes = iodisk_measure(item->disk);
+}
+
+static void load_disk_measured(struct worker_job *job)
+{
+	struct load_disk *item = (struct load_disk *)job;
+
+	if (item->size_bytes > item->disk->size) {
+		item->disk->size = item->size_bytes;
+	}
+	gather_end(&item->load->part, 0, "");
 }
 
 static void load_disk_take(struct load_disk *item)
@@ -94,6 +114,12 @@ static void load_disk_open(struct load *load, struct load_disk *item)
 	item->disk = iodisk_find(&load->op.iod->disks, item->diskid, item->path, item->udid);
 	if (item->disk != NULL) { /* its volumes may go while others are opened */
 		load_disk_take(item);
+		if (item->disk->size < item->end_bytes) { /* the disk has been resized since it was opened */
+			gather_add(&load->part);
+			item->job.run = load_disk_measure;
+			item->job.done = load_disk_measured;
+			worker_submit(load->op.iod->worker, item->disk->path, &item->job);
+		}
 		return;
 	}
 	if (item->path == NULL) { /* V48 */

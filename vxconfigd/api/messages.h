@@ -37,8 +37,8 @@
 	  "its disks)") \
 	X(DISK_LOST, 1018, BUSY, \
 	  "Device %s: disk group %s still uses it as disk %s and may write to it, although the label no longer shows " \
-	  "that: remove the disk from the group first (vxplex -g %s -o rm dis PLEX for each plex on it, then vxdg -g " \
-	  "%s rmdisk %s)") \
+	  "that: restore the label (vxdisk -g %s flush DISK), or remove the disk from the group first (vxdg -g " \
+	  "%s -k rmdisk %s)") \
 	X(DISK_PROTOCOL, 1270, INVAL, "%s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
 	  "has the newer program)") \
 	X(DISK_LAST_COPY, 1271, LAST, "Disk %s: holds the last accessible, up-to-date plex of volume %s (%s); mirror or " \
@@ -193,7 +193,8 @@
 	X(UDID_REFUSED, 1203, INVAL, "Device %s: its identity was not updated: %s") \
 	X(UDID_ORIGINAL, 1204, BUSY, "Device %s: its identity was not updated: node %s has the disk itself, as device %s") \
 	X(IMPORT_COPIES, 1205, NOGROUP, "Disk group %s: import failed: node %s sees only copies of its disks; device %s %s. " \
-		"If the copies replace the disks for good: vxdg -s -o useclonedev=on import %s") \
+		"If the copies replace the disks for good: vxdg -s -o useclonedev=on import %s (with -o updateid -n NEW-NAME " \
+		"they become a group of their own)") \
 	X(IMPORT_MIXED, 1206, INVAL, "Disk group %s: import failed: device %s is one of its disks, and %s a copy; to replace " \
 		"single disks by their copies use vxdisk updateudid") \
 	X(IMPORT_TWO_COPIES, 1207, INVAL, "Disk group %s: import failed: devices %s and %s are both copies of disk %s; leave " \

@@ -44,6 +44,13 @@ bool request_creates(const Vx__Request *request)
 	return request_is(request, "vxdg", "init") || request_is(request, "vxdg", "import");
 }
 
+bool request_needs_disk_verbs(const Vx__Request *request)
+{
+	return (strcmp(request->tool, "vxdg") == 0 && request_has_flag(request, "k")) ||
+	       request_is(request, "vxdg", "flush") || request_is(request, "vxdisk", "flush") ||
+	       request_is(request, "vxdisk", "resize");
+}
+
 bool request_has_flag(const Vx__Request *request, const char *flag)
 {
 	for (size_t i = 0; i < request->n_flag; i++) {

@@ -26,6 +26,8 @@ const char *internal_verb_name(enum internal_verb verb);
 bool request_is(const Vx__Request *request, const char *tool, const char *verb);
 /* Does it make or import a group? */
 bool request_creates(const Vx__Request *request);
+/* Does it replace, resize or flush disks? That takes cluster protocol 24, and a fresh scan. */
+bool request_needs_disk_verbs(const Vx__Request *request);
 bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
 bool request_has_flag(const Vx__Request *request, const char *flag);
 const char *request_attr(const Vx__Request *request, const char *key); /* NULL: not given */

@@ -19,8 +19,10 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/disk/disk_reservation.h"
+#include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/disk/disk_udev.h"
 
@@ -110,6 +112,7 @@ void disk_set_free(struct disk_set *set)
 	}
 	assert(!set->scanning && LIST_EMPTY(&set->reads));
 	disks_free(set->disk, set->count);
+	disk_set_unhide(set);
 	free(set->patterns);
 	free(set);
 }
@@ -262,6 +265,15 @@ void disk_set_show(struct disk_set *set, const char *path, const struct disk_lab
 	disks_show(set->found, set->found_count, path, label);
 }
 
+void disk_set_measured(struct disk_set *set, const struct disk *now)
+{
+	for (size_t i = 0; i < set->count; i++) {
+		if (disk_is_same_device(set->disk[i], now)) {
+			set->disk[i]->len = now->len;
+		}
+	}
+}
+
 /* D27: a path of a multipath map is never opened; the map is opened in its place. */
 static void label_read_open(struct disk *disk, struct disk_io **out_io)
 {
@@ -310,8 +322,11 @@ static void label_read_run(struct worker_job *job)
 		memcpy(disk->udid, io->udid, sizeof(disk->udid));
 		disk->identity[0] = S_ISBLK(st.st_mode) ? st.st_rdev : st.st_dev;
 		disk->identity[1] = S_ISBLK(st.st_mode) ? UINT64_MAX : st.st_ino;
-		disk->error = disk_io_read(io, 0, LABEL_BLOCKS, blocks);
-		if (disk->error != 0) {
+		disk->error = disk_excluded_has(read->excluded, disk->udid) ? DISK_ERROR_OFFLINE
+									    : disk_io_read(io, 0, LABEL_BLOCKS, blocks);
+		if (disk->error == DISK_ERROR_OFFLINE) {
+			disk_fail(disk, disk->error, "is offline");
+		} else if (disk->error != 0) {
 			disk_fail(disk, disk->error, "cannot read the label: %s", vx_strerror(disk->error));
 		} else {
 			disk->error = disk_label_pick(blocks, &disk->label, &turn, disk->reason);
@@ -321,6 +336,10 @@ static void label_read_run(struct worker_job *job)
 	if (disk->error == 0 && disk->label.pub_offset + disk->label.pub_len > disk->len) {
 		disk_fail(disk, -VX_E_CORRUPT, "has %llu sectors, its label says %llu",
 			  (unsigned long long)disk->len, (unsigned long long)disk->label.len);
+		disk->truncated = true;
+	}
+	if (disk_lacks_label(disk)) {
+		disk_remnant_read(io, disk);
 	}
 	disk->read_label = disk->label;
 	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&
@@ -346,6 +365,7 @@ static void label_read_done(struct worker_job *job)
 		read->done(read->ctx, read->index, read);
 	}
 	disk_free(read->disk);
+	free(read->excluded);
 	free(read);
 }
 
@@ -372,6 +392,7 @@ struct label_read *label_read_start(struct disk_set *set, const char *path, size
 	read->ctx = ctx;
 	read->index = index;
 	read->contents = contents;
+	read->excluded = disk_excluded_list(set);
 	LIST_INSERT_HEAD(&set->reads, read, next);
 	worker_submit(set->worker, path, &read->job);
 	return read;
@@ -438,7 +459,9 @@ static void scan_collect(struct disk_set *set)
 		struct disk *disk = set->found[i];
 		const struct disk *before = disk != NULL ? disk_set_find(set, disk->label.diskid) : NULL;
 
-		if (disk != NULL) {
+		if (disk != NULL && disk_is_hidden(set, disk)) {
+			disk_free(disk);
+		} else if (disk != NULL) {
 			disk->was_chosen = before != NULL && disk_is_same_device(before, disk);
 			set->found[kept++] = disk;
 		}
@@ -476,6 +499,7 @@ static void scan_finish(struct disk_set *set)
 	set->count = set->found_count;
 	disk_set_choose(set);
 	scan_log_copies(set, before, before_count);
+	disk_log_lost_labels(set, before, before_count);
 	disks_free(before, before_count);
 	free(set->found_device);
 	set->found = NULL;

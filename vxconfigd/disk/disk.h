@@ -20,6 +20,7 @@
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/disk/disk_identity.h"
 #include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/format/remnant.h"
 #include "vxconfigd/disk/disk_stack.h"
 #include "vxconfigd/state/memory.h"
 
@@ -39,6 +40,8 @@ struct disk {
 	char udid[UDID_SIZE]; /* "" if it could not be opened; while it hangs, what it was before */
 	uint32_t sector_bytes;
 	struct disk_label read_label; /* the same as label, but kept for a copy too */
+	bool truncated; /* -VX_E_CORRUPT: the label is valid, and the device is too small for it */
+	struct remnant remnant; /* of a device without a label */
 	enum identity_verdict verdict; /* of a device with a label, with its rank */
 	uint64_t rank;
 	enum disk_multipath multipath;
@@ -85,6 +88,8 @@ const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
 const struct disk *disk_copy_of(const struct disk_set *set, const char *diskid);
 /* Returns true if the label of a disk lacks the WWID that it could record. */
 bool disk_lacks_udid(const struct disk_set *set, const struct disk *disk);
+/* Returns true for a UDID that says only where a device is attached: another device may have it later. */
+bool disk_udid_is_position(const char *udid);
 /* Returns true if two entries are links to one device of the kernel. */
 bool disk_is_same_device(const struct disk *a, const struct disk *b);
 /* One whose label names that group; NULL: none is seen. */
@@ -109,7 +114,7 @@ void disk_setup_mark_remove(struct disk_setup_mark *mark);
 bool disk_is_being_set_up(const struct disk_set *set, const struct disk *disk);
 
 enum disk_relabel_kind {
-	DISK_TAKE,    /* belongs to what label says (dgid, group, media, cluster, host, shared) */
+	DISK_TAKE,    /* belongs to what label says (dgid, group, media, cluster, host, shared), and has its pub_len unless 0 */
 	DISK_RELEASE, /* stays in its group, which nobody owns */
 	DISK_CLEAR,   /* is in no group */
 	DISK_STAMP,   /* stays whose it is, and gets the stamp of label */

@@ -77,6 +77,7 @@ static void probe_answer(void *ctx, size_t index, struct label_read *read)
 		disk_scan(probe->set, NULL, NULL);
 	} else {
 		disk_set_show(probe->set, now->path, &now->label);
+		disk_set_measured(probe->set, now);
 		if (known->error != 0) {
 			probe_fail(disk, -VX_E_NODISK, "device %s %.400s", known->device, known->reason);
 		}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The set of disks from inside: for disk.c, disk_choose.c, disk_probe.c and disk_write.c only. */
+/* The set of disks from inside: for vxconfigd/disk/ only. */
 #ifndef VX_VXCONFIGD_DISK_SET_H
 #define VX_VXCONFIGD_DISK_SET_H
 
@@ -22,6 +22,7 @@ struct label_read {
 	void *ctx; /* NULL: nobody waits any longer */
 	size_t index;
 	bool contents; /* as for disk_scan_contents() */
+	char *excluded; /* disk_excluded_list() */
 	bool own; /* the result: the path is a volume of this node, or lies on one */
 	LIST_ENTRY(label_read) next;
 };
@@ -42,6 +43,8 @@ struct disk_set {
 	struct memory *memory; /* NULL: the set remembers no devices */
 	int memory_error; /* of the last write of that file */
 	bool use_wwid;
+	char **hidden; /* disk_exclude.h */
+	size_t hidden_count;
 	char cluster[VX_CLUSTERNAME_MAX + 1];
 	LIST_HEAD(, label_read) reads; /* all that are under way, given up or not */
 	LIST_HEAD(, disk_setup_mark) setups;
@@ -60,6 +63,11 @@ struct disk *disk_set_find(const struct disk_set *set, const char *diskid);
 /* The label at path is known to be this: from now on the set shows it, and what a scan that is under
  * way found before does not. */
 void disk_set_show(struct disk_set *set, const char *path, const struct disk_label *label);
+/* The same for the size of the device that a read has just found. */
+void disk_set_measured(struct disk_set *set, const struct disk *now);
+/* In a worker thread: writes both blocks of a label (D3). block is an aligned buffer. */
+int disk_label_store(struct disk_io *io, const struct disk_label *label, const struct disk_label_turn *turn,
+		     uint8_t *block);
 /* Sets copies aside, and marks further paths to one disk. */
 void disk_set_choose(struct disk_set *set);
 struct identity_policy disk_set_policy(const struct disk_set *set);

@@ -58,7 +58,7 @@ __attribute__((format(printf, 3, 4))) static int write_fail(struct label_write *
 }
 
 /* Both blocks of the label, one after the other: at any time one of them is whole (D3). */
-static int label_store(struct disk_io *io, const struct disk_label *label,
+int disk_label_store(struct disk_io *io, const struct disk_label *label,
 		       const struct disk_label_turn *turn, uint8_t *block)
 {
 	int rc = 0;
@@ -118,7 +118,7 @@ static int setup_store(struct label_write *write, struct disk_io *io, uint8_t *d
 		rc = disk_io_flush(io);
 	}
 	if (rc == 0) {
-		rc = label_store(io, &write->label, turn, data);
+		rc = disk_label_store(io, &write->label, turn, data);
 	}
 	return rc == 0 ? 0 : write_fail(write, rc, "cannot be written: %s", vx_strerror(rc));
 }
@@ -155,6 +155,15 @@ static void owner_take(const struct disk_label *wanted, struct disk_label *label
 	memcpy(label->cluster, wanted->cluster, sizeof(label->cluster));
 	memcpy(label->host, wanted->host, sizeof(label->host));
 	label->shared = wanted->shared;
+}
+
+/* D33: the label follows the record, but never beyond the end of the device. */
+static void label_resize(struct disk_label *label, uint64_t pub_len, uint64_t device_len)
+{
+	if (pub_len != 0 && pub_len != label->pub_len && label->pub_offset + pub_len <= device_len) {
+		label->pub_len = pub_len;
+		label->len = label->pub_offset + pub_len;
+	}
 }
 
 static bool owner_is_other(const char *owner, const char *self)
@@ -207,20 +216,21 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	}
 	if (write->promote) {
 		label.origin = write->origin;
-		rc = label_store(io, &label, &turn, data);
+		rc = disk_label_store(io, &label, &turn, data);
 	} else if (write->kind == DISK_STAMP) {
 		if (!owner_is_self(&label, wanted)) {
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
 		}
 		label.stamp = wanted->stamp;
-		rc = label_store(io, &label, &turn, data);
+		rc = disk_label_store(io, &label, &turn, data);
 	} else if (write->kind != DISK_TAKE) {
-		rc = owner_leave(write, &label) ? label_store(io, &label, &turn, data) : 0;
+		rc = owner_leave(write, &label) ? disk_label_store(io, &label, &turn, data) : 0;
 	} else if (label.dgid[0] != '\0' && strcmp(label.dgid, wanted->dgid) != 0) {
 		return write_fail(write, -VX_E_OWNER, "appears to be owned by disk group %s", label.group);
 	} else {
 		owner_take(wanted, &label);
-		rc = label_store(io, &label, &turn, data);
+		label_resize(&label, wanted->pub_len, io->len);
+		rc = disk_label_store(io, &label, &turn, data);
 	}
 	write->label = label;
 	return rc == 0 ? 0 : write_fail(write, rc, "label cannot be written: %s", vx_strerror(rc));

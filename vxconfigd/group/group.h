@@ -135,6 +135,8 @@ bool group_misses_disk(const struct group *group);
  * NULL: none. */
 const struct group *group_misses_device(struct configd *configd, const struct disk *disk, const Vx__Dm **out_dm);
 
+/* Returns the name of the group of which a device without a label was a disk, or NULL (D34). */
+const char *group_of_lost_label(struct configd *configd, const struct disk *disk);
 /* Has nobody else the disk, as far as this node knows (T16)? name: what it is called in group. label_read:
  * its label was read for this question; one that was read before says nothing. 0, or who has it. */
 int group_may_take(const struct group *group, const char *diskid, const char *name, bool label_read,
@@ -177,6 +179,7 @@ bool group_note_is_over(struct configd *configd, const char *dgid);
 struct group_labels {
 	struct configd *configd;
 	struct disk_relabel *relabel;
+	bool always; /* group_labels_own() leaves no label out */
 	size_t count;
 };
 

@@ -8,6 +8,8 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
 
@@ -48,7 +50,7 @@ bool group_misses_disk(const struct group *group)
 	const Vx__Config *config = group->config;
 
 	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
-		if (!disk_is_seen(group->configd->disks, config->dm[i]->diskid)) {
+		if (!config->dm[i]->removed && !disk_is_seen(group->configd->disks, config->dm[i]->diskid)) {
 			return true;
 		}
 	}
@@ -72,13 +74,36 @@ const struct group *group_misses_device(struct configd *configd, const struct di
 		for (size_t i = 0; group->config != NULL && !group->gone && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
 
-			if (disk_by_id(configd->disks, dm->diskid) == NULL && group_disk_was_on(configd, dm, disk)) {
+			if (!dm->removed && disk_by_id(configd->disks, dm->diskid) == NULL &&
+			    group_disk_was_on(configd, dm, disk)) {
 				*out_dm = dm;
 				return group;
 			}
 		}
 	}
 	return NULL;
+}
+
+const char *group_of_lost_label(struct configd *configd, const struct disk *disk)
+{
+	struct memory_group known;
+	const Vx__Dm *dm;
+
+	if (!disk_lacks_label(disk)) {
+		return NULL;
+	}
+
+	const struct group *group = group_misses_device(configd, disk, &dm);
+
+	if (group != NULL) {
+		return group->name;
+	}
+	group = group_find(configd, disk->remnant.dgid);
+	if ((group != NULL && group->config != NULL) || disk->remnant.dgid[0] == '\0' ||
+	    disk_is_seen(configd->disks, disk->remnant.diskid)) {
+		return NULL;
+	}
+	return memory_get(configd->memory, disk->remnant.dgid, &known) ? known.name : NULL;
 }
 
 int group_may_take(const struct group *group, const char *diskid, const char *name, bool label_read,
@@ -118,6 +143,9 @@ static const char *request_disk_status(const struct disk *disk)
 	if (disk->error == -VX_E_COPY) {
 		return disk->verdict == IDENTITY_AMBIGUOUS ? "online udid_ambiguous" : "online udid_mismatch clone_disk";
 	}
+	if (disk->error == DISK_ERROR_OFFLINE) {
+		return "offline";
+	}
 	if (disk->error == -VX_E_NOTFOUND) {
 		return "online invalid";
 	}
@@ -149,6 +177,31 @@ static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
 	} else if (disk->error == -VX_E_COPY) {
 		proto_string_set(&info->reason, disk->reason);
 		proto_string_set(&info->type, "cdsdisk");
+	}
+}
+
+/* Marks a device whose label is lost, or still names a group that has given the disk up (D32). */
+static void request_disk_doubt(struct configd *configd, const struct disk *disk, Vx__DiskInfo *info)
+{
+	const struct group *group = group_find(configd, disk->label.dgid);
+	const char *loser = group_of_lost_label(configd, disk);
+	char text[VX_REASON_MAX];
+
+	if (loser != NULL) {
+		snprintf(text, sizeof(text), "%s label_lost", info->status);
+		proto_string_set(&info->status, text);
+		snprintf(text, sizeof(text), "was a disk of disk group %s, and vxdisk flush restores its label", loser);
+		if (info->reason[0] == '\0') {
+			proto_string_set(&info->reason, text);
+		}
+	} else if (group != NULL && group->state == GROUP_ENABLED && group->config != NULL &&
+		   group_with_disk(configd, disk->label.diskid, GROUP_PLANS, NULL) == NULL) {
+		snprintf(text, sizeof(text), "was disk %s of disk group %s, which has removed or replaced it",
+			 disk->label.media, group->name);
+		proto_string_set(&info->reason, text);
+		proto_string_set(&info->status, "online obsolete");
+		proto_string_set(&info->disk, "");
+		proto_string_set(&info->group, "");
 	}
 }
 
@@ -186,7 +239,9 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		info->pub_offset = disk->label.pub_offset;
 		info->pub_len = disk->label.pub_len;
 		info->priv_len = disk->label.priv_len;
+		info->device_len = disk->len;
 		request_disk_device(disk, info);
+		request_disk_doubt(configd, disk, info);
 		PROTO_ADD(list, count, info);
 	}
 	*out_disk = list;

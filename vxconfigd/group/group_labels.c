@@ -37,7 +37,7 @@ static bool group_label_same(const struct disk_label *a, const struct disk_label
 {
 	return strcmp(a->dgid, b->dgid) == 0 && strcmp(a->group, b->group) == 0 &&
 	       strcmp(a->media, b->media) == 0 && strcmp(a->cluster, b->cluster) == 0 &&
-	       strcmp(a->host, b->host) == 0 && a->shared == b->shared;
+	       strcmp(a->host, b->host) == 0 && a->shared == b->shared && a->pub_len == b->pub_len;
 }
 
 void group_labels_own(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm)
@@ -52,7 +52,8 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	snprintf(label->cluster, sizeof(label->cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
 	label->shared = dg->shared;
-	if (disk != NULL && group_label_same(&disk->label, label) &&
+	label->pub_len = dm->pub_len;
+	if (!labels->always && disk != NULL && group_label_same(&disk->label, label) &&
 	    !disk_lacks_udid(labels->configd->disks, disk)) {
 		labels->count--;
 	}

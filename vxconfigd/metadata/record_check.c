@@ -200,6 +200,9 @@ static int check_disks(const Vx__Config *config, char *out_reason)
 		    dm->pub_len > VX_SECTORS_MAX - dm->pub_offset) {
 			return bad(out_reason, "disk %s: impossible size", dm->name);
 		}
+		if (dm->removed && dm->nconfig) {
+			return bad(out_reason, "disk %s: is removed and holds a configuration copy", dm->name);
+		}
 		copies += dm->nconfig ? 1 : 0;
 	}
 	if (copies == 0 || copies > VX_COPIES_MAX) {

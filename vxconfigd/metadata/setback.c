@@ -33,7 +33,9 @@ static struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of
 
 uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp)
 {
-	return stamp_is_older(stamp, &setback->last) ? setback->last.next_rid : stamp->doubt_rid;
+	uint64_t missed = stamp_is_older(stamp, &setback->last) ? setback->last.next_rid : 0;
+
+	return missed > stamp->doubt_rid ? missed : stamp->doubt_rid; /* a restored label may doubt more (D34) */
 }
 
 static bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)

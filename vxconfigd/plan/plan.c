@@ -14,6 +14,7 @@
 #include "base/proto.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
+#include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/plan/plan_sector.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
@@ -44,10 +45,14 @@ struct verb {
 static const struct verb verbs[] = {
 	{ "vxdg", "init", VERB_CHANGE, plan_group_init, 2, MANY, "nconfig cds minor", "s",
 	  "vxdg [-s] init GROUP [MEDIA=]DEVICE...", true },
-	{ "vxdg", "adddisk", VERB_CHANGE, plan_group_add_disks, 1, MANY, "", "",
-	  "vxdg -g GROUP adddisk [MEDIA=]DEVICE...", false },
-	{ "vxdg", "rmdisk", VERB_CHANGE, plan_group_remove_disks, 1, MANY, "", "",
-	  "vxdg -g GROUP rmdisk MEDIA...", false },
+	{ "vxdg", "adddisk", VERB_CHANGE, plan_group_add_disks, 1, MANY, "", "k",
+	  "vxdg -g GROUP [-k] adddisk [MEDIA=]DEVICE...", false },
+	{ "vxdg", "rmdisk", VERB_CHANGE, plan_group_remove_disks, 1, MANY, "", "k",
+	  "vxdg -g GROUP [-k] rmdisk MEDIA...", false },
+	{ "vxdg", "flush", VERB_CHANGE, plan_replace_flush, 0, MANY, "", "", "vxdg flush [GROUP]", false },
+	{ "vxdisk", "flush", VERB_CHANGE, plan_replace_flush, 0, MANY, "", "", "vxdisk flush DISK...", false },
+	{ "vxdisk", "resize", VERB_CHANGE, plan_disk_resize, 1, 1, "length", "",
+	  "vxdisk [-g GROUP] resize DISK [length=SIZE]", false },
 	{ "vxdg", "destroy", VERB_CHANGE, plan_group_destroy, 1, 1, "", "", "vxdg destroy GROUP",
 	  true },
 	{ "vxdg", "deport", VERB_CHANGE, plan_group_deport, 1, 1, "", "", "vxdg deport GROUP",
@@ -282,6 +287,7 @@ static int plan_finish(struct plan_work *work)
 		work->after = NULL;
 	} else if (plan->kind == VX__TXN_KIND__TXN_CHANGE) {
 		config_follow(work->before, work->after);
+		plan_replace_finish(work);
 		plan->delta = config_diff(work->before, work->after);
 		plan_need_started(work);
 	}

@@ -50,6 +50,7 @@ struct plan {
 	char *label_disk[VX_DISKS_MAX];
 	size_t label_disk_count;
 	bool label_clear;
+	bool flush; /* CHANGE: those labels and all configuration copies are written, even if nothing changes */
 };
 
 /*

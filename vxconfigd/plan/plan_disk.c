@@ -37,6 +37,9 @@ static int disk_resolve(struct plan_work *work, size_t operand, const char *devi
 	if (meant->reason[0] != '\0') {
 		return plan_say(work, DISK_UNFIT, device, meant->reason, device);
 	}
+	if (strcmp(meant->status, "offline") == 0) {
+		return plan_say(work, DEVICE_OFFLINE, device, node, device);
+	}
 	if (strncmp(meant->status, "error", strlen("error")) == 0) {
 		return plan_say(work, DISK_FAILING, device, node, meant->status);
 	}
@@ -49,7 +52,7 @@ static int disk_check(struct plan_work *work, const char *device, const Vx__Disk
 {
 	for (size_t i = 0; i < work->after->n_dm; i++) {
 		const Vx__Dm *dm = work->after->dm[i];
-		bool is_old = work->before != NULL && config_dm_rid(work->before, dm->rid) != NULL;
+		bool is_old = work->before != NULL && config_dm_disk(work->before, dm->diskid) != NULL;
 
 		if (strcmp(dm->diskid, disk->diskid) == 0) {
 			return is_old ? plan_say(work, DISK_IN_USE, device, plan_group_name(work)) :
@@ -78,6 +81,38 @@ static void disk_default_name(const Vx__Config *config, char *out)
 	} while (config_name_used(config, out));
 }
 
+int plan_disk_find_free(struct plan_work *work, size_t operand, const char *device, const Vx__DiskInfo **out_disk)
+{
+	int error = disk_resolve(work, operand, device, out_disk);
+
+	return error == 0 ? disk_check(work, device, *out_disk) : error;
+}
+
+void plan_disk_take(struct plan_work *work, Vx__Dm *dm, const Vx__DiskInfo *disk)
+{
+	proto_string_set(&dm->diskid, disk->diskid);
+	proto_string_set(&dm->device, disk->device);
+	dm->pub_offset = disk->pub_offset;
+	dm->pub_len = disk->pub_len;
+	dm->priv_len = disk->priv_len;
+	plan_add_need_disk(work->plan, disk->diskid);
+	plan_add_label(work->plan, disk->diskid);
+}
+
+const Vx__Sd *plan_disk_last_subdisk(const Vx__Config *config, const Vx__Dm *dm)
+{
+	const Vx__Sd *last = NULL;
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Sd *sd = config->sd[i];
+
+		if (sd->dm_rid == dm->rid && (last == NULL || sd->disk_offset > last->disk_offset)) {
+			last = sd;
+		}
+	}
+	return last;
+}
+
 static int disk_add_one(struct plan_work *work, size_t index)
 {
 	const char *operand = work->request->operand[index];
@@ -85,10 +120,8 @@ static int disk_add_one(struct plan_work *work, size_t index)
 	const char *device = equals != NULL ? equals + 1 : operand;
 	const Vx__DiskInfo *disk = NULL;
 	char name[VX_NAME_MAX + 1];
-	int error = disk_resolve(work, index, device, &disk);
-	Vx__Dm *dm;
+	int error = plan_disk_find_free(work, index, device, &disk);
 
-	error = error == 0 ? disk_check(work, device, disk) : error;
 	if (error != 0) {
 		return error;
 	}
@@ -108,14 +141,7 @@ static int disk_add_one(struct plan_work *work, size_t index)
 		}
 		memcpy(name, typed, sizeof(name));
 	}
-	dm = config_dm_add(work->after, name);
-	proto_string_set(&dm->diskid, disk->diskid);
-	proto_string_set(&dm->device, disk->device);
-	dm->pub_offset = disk->pub_offset;
-	dm->pub_len = disk->pub_len;
-	dm->priv_len = disk->priv_len;
-	plan_add_need_disk(work->plan, disk->diskid);
-	plan_add_label(work->plan, disk->diskid);
+	plan_disk_take(work, config_dm_add(work->after, name), disk);
 	return 0;
 }
 

@@ -7,6 +7,12 @@
 
 /* Adds the disks that the operands from `first` on name as [MEDIA=]DEVICE. */
 int plan_disk_add(struct plan_work *work, size_t first);
+/* Finds the disk that the device of this operand is, if it may join the group; or adds the message. */
+int plan_disk_find_free(struct plan_work *work, size_t operand, const char *device, const Vx__DiskInfo **out_disk);
+/* Makes the record describe that disk, which every node must access and which gets the group's label. */
+void plan_disk_take(struct plan_work *work, Vx__Dm *dm, const Vx__DiskInfo *disk);
+/* Returns the subdisk that is nearest to the end of the disk, or NULL. */
+const Vx__Sd *plan_disk_last_subdisk(const Vx__Config *config, const Vx__Dm *dm);
 /* Removes the disks that the operands name by their media names. */
 int plan_disk_remove(struct plan_work *work);
 /* Disks came or went: which of them hold a copy (D23). */

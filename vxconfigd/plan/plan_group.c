@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/plan/plan_disk.h"
+#include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/plan/plan_work.h"
 
 #define GROUP_MINOR_STEP 1000
@@ -99,6 +100,10 @@ int plan_group_init(struct plan_work *work)
 
 int plan_group_add_disks(struct plan_work *work)
 {
+	if (plan_has_flag(work, "k")) {
+		return plan_replace_add(work);
+	}
+
 	int error = plan_disk_add(work, 0);
 
 	if (error == 0) {
@@ -109,6 +114,10 @@ int plan_group_add_disks(struct plan_work *work)
 
 int plan_group_remove_disks(struct plan_work *work)
 {
+	if (plan_has_flag(work, "k")) {
+		return plan_replace_remove(work);
+	}
+
 	int error = plan_disk_remove(work);
 
 	if (error == 0) {
@@ -152,7 +161,7 @@ int plan_group_destroy(struct plan_work *work)
 
 		if (disk != NULL) {
 			plan_add_label(work->plan, disk->diskid);
-		} else if (!plan_has_flag(work, "f")) {
+		} else if (!dm->removed && !plan_has_flag(work, "f")) {
 			error = plan_say(work, DISK_UNREACHABLE, plan_group_name(work),
 					 work->env->node, dm->name, dm->diskid,
 					 "its label would still name the destroyed group (-f destroys the group "

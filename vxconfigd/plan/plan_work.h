@@ -28,6 +28,8 @@ struct plan_work {
 	struct { /* the last disk whose sectors were too large for a volume (plan_sector.h); zeroes: none */
 		uint64_t vol_rid, dm_rid;
 	} misfit;
+	uint64_t suspect[VX_DISKS_MAX]; /* rids of the disks whose data is not trusted (plan_replace.h) */
+	size_t suspect_count;
 };
 
 /* Adds a message of the catalogue to the reply; its error. */

@@ -18,7 +18,7 @@ bool share_allows(const Vx__Request *request)
 			return false;
 		}
 	}
-	return strcmp(request->tool, "vxdg") != 0;
+	return strcmp(request->tool, "vxdg") != 0 && strcmp(request->tool, "vxdisk") != 0; /* they write labels */
 }
 
 /* 0: the group's own record. */

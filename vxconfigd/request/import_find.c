@@ -31,7 +31,7 @@ struct group *import_group(struct configd *configd, const Vx__Request *request)
 {
 	const char *word = plan_group(request);
 
-	if (word == NULL || import_new_name(request) != NULL) {
+	if (word == NULL || import_new_name(request) != NULL || request_has_flag(request, "o:updateid")) {
 		return NULL;
 	}
 
@@ -48,7 +48,7 @@ static const struct disk_label *import_label(const struct disk *disk, bool copie
 	return wanted && disk->read_label.dgid[0] != '\0' ? &disk->read_label : NULL;
 }
 
-static int import_check_options(struct request *req)
+int import_check_options(struct request *req)
 {
 	const Vx__Request *request = req->request;
 	const char *name = import_new_name(request);
@@ -57,8 +57,8 @@ static int import_check_options(struct request *req)
 		const char *flag = request->flag[i];
 
 		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
-		    strcmp(flag, "o:useclonedev=off") != 0) {
-			return import_say(req, ATTR_UNKNOWN, flag + 2, "useclonedev=on|off");
+		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0) {
+			return import_say(req, ATTR_UNKNOWN, flag + 2, "useclonedev=on|off updateid");
 		}
 	}
 	if (name != NULL && !record_name_valid(name)) {

@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/copies_place.h"
 #include "vxconfigd/group/disk_ranks.h"
 #include "vxconfigd/request/context.h"
+#include "vxconfigd/request/import_clone.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/api/messages.h"
@@ -59,7 +60,7 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	for (size_t i = 0; i < config->n_dm && !request_has_flag(req->request, "f"); i++) {
 		const Vx__Dm *dm = config->dm[i];
 
-		if (!disk_is_seen(req->configd->disks, dm->diskid)) {
+		if (!dm->removed && !disk_is_seen(req->configd->disks, dm->diskid)) {
 			snprintf(reason, sizeof(reason),
 				 "node %s does not see disk %s (%s); -f imports the group without that disk and "
 				 "detaches the plexes on it",
@@ -341,6 +342,10 @@ void request_plan_import(struct request *req, void (*done)(struct request *req, 
 {
 	const struct group *group = import_group(req->configd, req->request);
 
+	if (request_has_flag(req->request, "o:updateid")) {
+		import_clone(req, done);
+		return;
+	}
 	if (group != NULL && request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) {
 		done(req, message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
 				      "it is imported, although disabled: deport it first (vxdg -f deport)"));

@@ -161,7 +161,7 @@ static int request_plan_now(struct request *req)
 	if (rc != 0) {
 		return rc;
 	}
-	if (plan->delta != NULL && delta_is_empty(plan->delta)) {
+	if (plan->delta != NULL && delta_is_empty(plan->delta) && !plan->flush) {
 		plan_free(plan);
 		return 0; /* nothing to do */
 	}
@@ -374,7 +374,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	const Vx__Request *request = req->request;
 	/* the disks may have been initialised on another node a moment ago */
 	bool takes = request_is(request, "vxdg", "init") || request_is(request, "vxdg", "adddisk");
-	bool looks = takes || internal_verb(request) == INTERNAL_COPIES;
+	bool looks = takes || request_needs_disk_verbs(request) || internal_verb(request) == INTERNAL_COPIES;
 
 	if (request_is(request, "vxdg", "import")) {
 		request_plan_import(req, done);

@@ -45,6 +45,12 @@ static const struct server_row server_table[] = {
 	{ "vxdisk", "path", server_disk_path, false },
 	{ "vxdisk", "setup", server_disk_setup, true },
 	{ "vxdisk", "updateudid", server_disk_update_udid, true },
+	{ "vxdisk", "relabel", server_relabel, true },
+	{ "vxdg", "relabel", server_relabel, true },
+	{ "vxdisk", "online", server_device, true },
+	{ "vxdisk", "offline", server_device, true },
+	{ "vxdisk", "rm", server_device, true },
+	{ "vxdisk", "clearimport", server_device, true },
 	{ "vxdisk", "devices", server_disk_list, false },
 	{ "vxdg", "devices", server_disk_list, false },
 	{ "vxdisk", "scandisks", server_disk_scan, false },
@@ -308,6 +314,11 @@ static void server_change(struct ask *ask)
 		reply = ask_reply_new();
 		message_add(reply, request->tool, MSG_IMPORT_PROTOCOL, plan_group(request) != NULL ? plan_group(request) : "",
 			    configd->cluster.view->protocol, VX_PROTOCOL_IDENTITY);
+		ask_refuse(ask, reply);
+	} else if (request_needs_disk_verbs(request) && configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
+		reply = ask_reply_new();
+		message_add(reply, request->tool, MSG_DISK_PROTOCOL, request->verb, configd->cluster.view->protocol,
+			    VX_PROTOCOL_IDENTITY);
 		ask_refuse(ask, reply);
 	} else if (cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
 		server_submit(configd, ask);

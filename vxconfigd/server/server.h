@@ -74,6 +74,8 @@ server_answer server_disk_list, server_disk_path, server_disk_setup, server_disk
 void server_disk_look_again(struct configd *configd);
 /* server_hold.c */
 server_answer server_hold;
+/* server_relabel.c, server_device.c */
+server_answer server_relabel, server_device;
 /* server_udid.c */
 server_answer server_disk_update_udid;
 /* server_ctl.c */

@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/request/outcome.h"
@@ -60,6 +61,7 @@ static void ctl_on_scanned(void *ctx)
 
 void server_disk_scan(struct ask *ask)
 {
+	disk_set_unhide(ask->configd->disks);
 	disk_scan(ask->configd->disks, ctl_on_scanned, ask);
 }
 

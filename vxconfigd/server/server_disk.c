@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
@@ -22,7 +23,7 @@ static void disk_add_failed(Vx__Reply *reply, const struct group *group, const V
 	Vx__DiskInfo *info = PROTO_NEW(vx__disk_info, Vx__DiskInfo);
 	char status[VX_REASON_MAX];
 
-	snprintf(status, sizeof(status), "failed was:%s", dm->device);
+	snprintf(status, sizeof(status), "%s was:%s", dm->removed ? "removed" : "failed", dm->device);
 	proto_string_set(&info->disk, dm->name);
 	proto_string_set(&info->diskid, dm->diskid);
 	proto_string_set(&info->group, group->name);
@@ -230,6 +231,11 @@ static bool disk_setup_may(struct disk_setup_job *job, const char *device)
 	} else if (loser != NULL) {
 		message_add(job->reply, job->ask->request->tool, MSG_DISK_LOST, device, loser->name, lost->name,
 			    loser->name, loser->name, lost->name);
+	} else if (disk->error == DISK_ERROR_OFFLINE) {
+		message_add(job->reply, job->ask->request->tool, MSG_DEVICE_OFFLINE, device, configd->host, device);
+	} else if (group_of_lost_label(configd, disk) != NULL && !request_has_flag(job->ask->request, "f")) {
+		message_add(job->reply, job->ask->request->tool, MSG_LABEL_LOST, device,
+			    group_of_lost_label(configd, disk), device);
 	} else if (user != NULL) {
 		const char *tool = job->ask->request->tool;
 

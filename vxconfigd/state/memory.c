@@ -394,6 +394,32 @@ void memory_disk_put(struct memory *memory, const char *diskid, const char *udid
 	memory_write(memory, 0, done, ctx);
 }
 
+const char *memory_offline_at(const struct memory *memory, size_t index)
+{
+	return index < memory->known->n_offline ? memory->known->offline[index] : NULL;
+}
+
+void memory_offline_put(struct memory *memory, const char *udid, bool offline,
+			void (*done)(void *ctx, int error), void *ctx)
+{
+	Vx__Memory *known = memory->known;
+
+	for (size_t i = 0; i < known->n_offline; i++) {
+		if (strcmp(known->offline[i], udid) == 0) {
+			free(known->offline[i]);
+			known->offline[i] = known->offline[--known->n_offline];
+			break;
+		}
+	}
+
+	bool full = offline && known->n_offline >= VX_DEVICES_MAX;
+
+	if (offline && !full) {
+		PROTO_ADD(known->offline, known->n_offline, proto_string(udid));
+	}
+	memory_write(memory, full ? -VX_E_FULL : 0, done, ctx);
+}
+
 void memory_forget(struct memory *memory, const char *dgid, void (*done)(void *ctx, int error),
 		   void *ctx)
 {

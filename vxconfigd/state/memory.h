@@ -53,6 +53,12 @@ const Vx__DiskMemory *memory_disk_at(const struct memory *memory, size_t index);
 void memory_disk_put(struct memory *memory, const char *diskid, const char *udid, uint64_t rank,
 		     void (*done)(void *ctx, int error), void *ctx);
 
+/* The UDIDs of the devices that are offline, by index; NULL: there are no more. */
+const char *memory_offline_at(const struct memory *memory, size_t index);
+/* Changes that list at once; done as that of memory_put(). -VX_E_FULL: it has VX_DEVICES_MAX entries. */
+void memory_offline_put(struct memory *memory, const char *udid, bool offline,
+			void (*done)(void *ctx, int error), void *ctx);
+
 /* The groups that are known, by index; false: no more of them. */
 bool memory_group_at(const struct memory *memory, size_t index, struct memory_group *out_group);
 

@@ -119,6 +119,21 @@ static void txn_check_coverage(struct txn_check *check, const struct group *grou
 	}
 }
 
+/* D33: a node whose kernel still has the old size of a LUN could not use the new space. */
+static void txn_check_disk_size(struct txn_check *check, const struct group *group, const char *diskid)
+{
+	const Vx__Dm *dm = group->pending.after != NULL ? config_dm_disk(group->pending.after, diskid) : NULL;
+	const struct disk *disk = disk_by_id(group->configd->disks, diskid);
+
+	if (dm != NULL && disk != NULL && disk->len < dm->pub_offset + dm->pub_len) {
+		txn_check_no(check, -VX_E_NOSPACE,
+			     "disk %s needs %llu sectors, and device %s has %llu there; if the LUN has grown, "
+			     "let that node's kernel read its size again (vxdisk(8))",
+			     dm->name, (unsigned long long)(dm->pub_offset + dm->pub_len), disk->device,
+			     (unsigned long long)disk->len);
+	}
+}
+
 static void txn_check_on_probe(void *ctx, int error, const char *diskid, const char *reason)
 {
 	struct txn_check *check = ctx;
@@ -126,6 +141,9 @@ static void txn_check_on_probe(void *ctx, int error, const char *diskid, const c
 
 	for (size_t i = 0; group != NULL && i < group->pending.propose->n_need_disk; i++) {
 		txn_check_disk_free(check, group, group->pending.propose->need_disk[i], error == 0);
+		if (error == 0) {
+			txn_check_disk_size(check, group, group->pending.propose->need_disk[i]);
+		}
 	}
 	if (error != 0) {
 		txn_check_no(check, -VX_E_NODISK, "does not see disk %s (%s): %s",

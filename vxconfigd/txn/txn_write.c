@@ -161,6 +161,7 @@ static bool txn_write_labels(struct txn_job *job, struct group *group,
 		}
 		return group_labels_write(&labels, done, job);
 	}
+	labels.always = plan != NULL && plan->flush;
 	for (size_t i = 0; plan != NULL && i < plan->label_disk_count; i++) {
 		const char *diskid = plan->label_disk[i];
 
@@ -270,7 +271,7 @@ static void txn_change_store(void *ctx, int error, const char *reason)
 
 	const Vx__Config *after = group->pending.after;
 
-	if (txn_change_disks(group->config, after)) {
+	if (txn_change_disks(group->config, after) || (group->work.propose != NULL && group->work.plan[0]->flush)) {
 		txn_write_whole(job, group, txn_change_on_stored);
 		return;
 	}

@@ -9,6 +9,9 @@
 static void json_record_dg(struct json_object *object, const Vx__Dg *dg)
 {
 	json_add_text(object, "id", dg->dgid);
+	if (dg->clone_of[0] != '\0') {
+		json_add_text(object, "clone_of", dg->clone_of);
+	}
 	json_add_bool(object, "shared", dg->shared);
 	json_add_number(object, "minor_base", dg->minor_base);
 	json_add_number(object, "version", dg->version);

@@ -89,5 +89,8 @@ const char *no_device_state(const struct listing *list, const struct listing_ite
 	bool detached =
 		item->class == LISTING_PLEX && item->plex->state == VX__PLEX_STATE__PLEX_IOFAIL;
 
+	if (item->class == LISTING_DM && item->dm->removed) {
+		return "REMOVED";
+	}
 	return !detached && no_device(list, item) ? "NODEVICE" : state;
 }

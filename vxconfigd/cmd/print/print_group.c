@@ -134,6 +134,9 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 
 	fprintf(out, "Group:     %s\n", dg->name);
 	fprintf(out, "dgid:      %s\n", dg->dgid);
+	if (dg->clone_of[0] != '\0') {
+		fprintf(out, "clone-of:  %s\n", dg->clone_of);
+	}
 	fprintf(out, "flags:%s\n", dg->shared ? "     shared" : "");
 	if (group->reason[0] != '\0') {
 		fprintf(out, "disabled:  %s\n", group->reason);

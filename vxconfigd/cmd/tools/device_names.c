@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/sysfs.h"
+#include "vxconfigd/cmd/cli/complain.h"
 
 static bool device_is_called(const Vx__DiskInfo *disk, const char *name)
 {
@@ -138,6 +139,87 @@ int device_rename(const struct tool_io *io, const struct command *command)
 
 	if (list != NULL) {
 		device_rename_unless(command_request(command), list, device_is_called);
+	}
+	proto_free(list);
+	return exit_code;
+}
+
+int device_rename_pairs(const struct tool_io *io, const struct command *command)
+{
+	Vx__Request *request = command_request(command);
+	Vx__Reply *list = NULL;
+	int exit_code = device_list(io, command, &list);
+	char pair[PATH_MAX];
+
+	for (size_t i = 0; list != NULL && i < request->n_operand; i++) {
+		const char *equals = strchr(request->operand[i], '=');
+		const Vx__DiskInfo *disk = equals != NULL ? device_find(list, equals + 1) : NULL;
+
+		if (disk != NULL) {
+			snprintf(pair, sizeof(pair), "%.*s=%s", (int)(equals - request->operand[i]),
+				 request->operand[i], disk->device);
+			proto_string_set(&request->operand[i], pair);
+		}
+	}
+	if (list != NULL) {
+		device_rename_operands(request, list);
+	}
+	proto_free(list);
+	return exit_code;
+}
+
+/* Returns the only disk of that name, in the group if one is given; or NULL. */
+static const Vx__DiskInfo *device_of_disk(const Vx__Reply *list, const char *group, const char *name)
+{
+	const Vx__DiskInfo *found = NULL;
+
+	for (size_t i = 0; i < list->n_disk; i++) {
+		const Vx__DiskInfo *disk = list->disk[i];
+
+		if (strcmp(disk->disk, name) == 0 && (group[0] == '\0' || strcmp(disk->group, group) == 0)) {
+			if (found != NULL) {
+				return NULL;
+			}
+			found = disk;
+		}
+	}
+	return found;
+}
+
+static int device_name_disk(const struct tool_io *io, Vx__Request *request, const Vx__Reply *list)
+{
+	const char *name = request->operand[0];
+	const Vx__DiskInfo *named = device_of_disk(list, request->group, name);
+	const Vx__DiskInfo *device = device_find(list, name);
+	const Vx__DiskInfo *disk = device != NULL && (named == NULL || request->group[0] == '\0') ? device : named;
+
+	if (disk == NULL) {
+		return request->group[0] != '\0' ? 0 : complain(io->err, request->tool, MSG_GROUP_NONE);
+	}
+	if (disk->group[0] == '\0') {
+		return complain(io->err, request->tool, MSG_DISK_NOT_RESIZED, name,
+				"it is in no disk group (vxdisk setup gives a free disk its whole size)");
+	}
+	if (request->group[0] != '\0' && strcmp(request->group, disk->group) != 0) {
+		return complain(io->err, request->tool, MSG_DISK_MEDIA_UNKNOWN, name, request->group);
+	}
+
+	Vx__DiskInfo *meant = PROTO_NEW(vx__disk_info, Vx__DiskInfo);
+
+	meant->device_len = disk->device_len;
+	PROTO_ADD(request->disk, request->n_disk, meant);
+	proto_string_set(&request->group, disk->group);
+	proto_string_set(&request->operand[0], disk->disk);
+	return 0;
+}
+
+int device_to_disk(const struct tool_io *io, const struct command *command)
+{
+	Vx__Reply *list = NULL;
+	int exit_code = device_list(io, command, &list);
+
+	if (exit_code == 0 && list != NULL) {
+		exit_code = device_name_disk(io, command_request(command), list);
 	}
 	proto_free(list);
 	return exit_code;

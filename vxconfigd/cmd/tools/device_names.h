@@ -25,4 +25,13 @@ void device_rename_operands(Vx__Request *request, const Vx__Reply *list);
 /* The same, after asking this node's vxconfigd for the list. Returns as device_resolve() does. */
 int device_rename(const struct tool_io *io, const struct command *command);
 
+/* The same for operands that are a disk's name, a device, or DISK=DEVICE. */
+int device_rename_pairs(const struct tool_io *io, const struct command *command);
+
+/*
+ * Turns the only operand, a disk's name or a device, into the group and the name of that disk, and
+ * adds the size that this node sees. Under -g a disk's name comes first, and otherwise a device's.
+ */
+int device_to_disk(const struct tool_io *io, const struct command *command);
+
 #endif

@@ -3,25 +3,29 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/device_names.h"
+#include "vxconfigd/cmd/tools/flush.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/tools/last_known.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
-#define VXDG_CHANGES "init import deport destroy adddisk rmdisk set"
+#define VXDG_CHANGES "init import deport destroy adddisk rmdisk flush set"
 
 static const struct tool_option vxdg_options[] = {
 	OPTION_ROW_GROUP,
 	{ 's', "shared", NULL, OPTION_FLAG, "s",
 	  "init, import: shared group (required); list: only shared groups", "init import list" },
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "import, deport, destroy: although disks are missing", VXDG_CHANGES },
+	  "go on although disks are missing, or although -k loses data", VXDG_CHANGES },
+	{ 'k', "keep", NULL, OPTION_FLAG, "k", "rmdisk, adddisk: the disk's name and subdisks stay",
+	  "adddisk rmdisk" },
 	{ 'C', "clear", NULL, OPTION_FLAG, "C",
 	  "import: take disks whose owner is another host or cluster", "import" },
 	{ 'n', "new-name", "NAME", OPTION_FLAG, "n=", "import: rename the group permanently", "import" },
-	OPTION_ROW_WORDS("import: useclonedev=on replaces its disks by their copies", "import"),
+	OPTION_ROW_WORDS("import: useclonedev=on takes clones; updateid: as a new group", "import"),
 	OPTION_ROW_DRY_RUN(0, VXDG_CHANGES),
 	OPTION_ROW_QUIET("list free"),
 	OPTION_ROW_JSON("list free"),
@@ -41,9 +45,11 @@ static const struct tool_verb vxdg_verbs[] = {
 	{ "destroy", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
 	  "remove a group and all of its volumes" },
 	{ "adddisk", "[NAME=]DEVICE ...", 1, TOOL_MANY, GROUP_NEEDED, true, true, NULL,
-	  "add disks to a group" },
+	  "add disks to a group; -k: in place of removed or dead ones" },
 	{ "rmdisk", "DISK ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "remove disks that hold no subdisks" },
+	  "remove disks that hold no subdisks; -k: keep their records" },
+	{ "flush", "[GROUP]", 0, 1, GROUP_OPTIONAL, true, false, NULL,
+	  "write labels and configuration copies again, also lost ones" },
 	{ "free", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "free space on the disks" },
 	{ "set", "NAME=VALUE ...", 0, 0, GROUP_NEEDED, true, false, "activation diskdetpolicy",
@@ -57,6 +63,7 @@ static const struct tool_example vxdg_examples[] = {
 	{ "is it usable on this node? (STATE says enabled,shared)", "vxdg list" },
 	{ "let this node read and write, as the other nodes do", "vxdg -g data set activation=sw" },
 	{ "would the change be accepted by every node?", "vxdg -g data --dry-run adddisk d4=sde" },
+	{ "replace the dead disk d2 by sdf", "vxdg -g data -k adddisk d2=sdf && vxrecover -g data" },
 	EXAMPLE_ROW_END,
 };
 
@@ -162,6 +169,31 @@ static void vxdg_show_disabled(const struct tool_io *io, const struct command *c
 	vx__reply__free_unpacked(reply, NULL);
 }
 
+static bool vxdg_has_flag(const Vx__Request *request, const char *flag)
+{
+	for (size_t i = 0; i < request->n_flag; i++) {
+		if (strcmp(request->flag[i], flag) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The group may be the operand. Without one, all groups are flushed. */
+static int vxdg_flush(const struct tool_io *io, const struct command *command)
+{
+	Vx__Request *request = command_request(command);
+
+	if (request->n_operand > 0) {
+		if (request->group[0] != '\0' && strcmp(request->group, request->operand[0]) != 0) {
+			return complain(io->err, request->tool, MSG_USAGE, "flush: -g and the operand name different groups");
+		}
+		proto_string_set(&request->group, request->operand[0]);
+		free(request->operand[--request->n_operand]);
+	}
+	return flush_run(io, command);
+}
+
 int vxdg_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -170,6 +202,14 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxdg_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	Vx__Request *request = command_request(command);
+
+	if (strcmp(request->verb, "flush") == 0) {
+		return tool_end(io, command, vxdg_flush(io, command));
+	}
+	if (vxdg_has_flag(request, "o:updateid") && !vxdg_has_flag(request, "s")) {
+		PROTO_ADD(request->flag, request->n_flag, proto_string("s")); /* like the original */
 	}
 	exit_code = command_takes_devices(command) ? device_resolve(io, command) : 0;
 	if (exit_code != 0) {

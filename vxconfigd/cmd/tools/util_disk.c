@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/device_names.h"
+#include "vxconfigd/cmd/tools/flush.h"
 #include "vxconfigd/cmd/print/print_disk.h"
 #include "vxconfigd/cmd/print/print_path.h"
 #include "vxconfigd/cmd/tools/utilities.h"
@@ -14,9 +15,9 @@
 static const struct tool_option vxdisk_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "setup: although its data is lost; updateudid: in an imported group",
-	  "setup updateudid" },
-	OPTION_ROW_DRY_RUN('n', "setup updateudid"),
+	  "override a refusal that names -f; see vxdisk(8)",
+	  "setup updateudid flush clearimport" },
+	OPTION_ROW_DRY_RUN('n', "setup resize flush online offline rm clearimport updateudid"),
 	OPTION_ROW_QUIET("list path"),
 	OPTION_ROW_JSON("list path"),
 	OPTION_ROW_PROGRESS(0),
@@ -30,6 +31,18 @@ static const struct tool_verb vxdisk_verbs[] = {
 	  "which node sees which disk, by which device" },
 	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, "privlen",
 	  "prepare disks: label and private region; what is on them is lost" },
+	{ "resize", "DISK [length=SIZE]", 1, 1, GROUP_OPTIONAL, true, false, "length",
+	  "use the space of a LUN that has grown, or give up its end" },
+	{ "flush", "DISK[=DEVICE] ...", 1, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL,
+	  "write the label and the configuration again, also a lost label" },
+	{ "offline", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
+	  "stop this node from reading and using devices" },
+	{ "online", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
+	  "let this node use offline devices again" },
+	{ "rm", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
+	  "drop devices from this node's list until the next scandisks" },
+	{ "clearimport", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
+	  "clear the owner that another cluster has left in the labels" },
 	{ "updateudid", "DEVICE", 1, 1, GROUP_UNUSED, false, false, NULL,
 	  "accept a device that is marked as a copy as the original disk" },
 	{ "scandisks", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
@@ -42,6 +55,7 @@ static const struct tool_example vxdisk_examples[] = {
 	{ "prepare a disk, then it can go into a group",
 	  "vxdisk setup sdb && vxdg -g data adddisk d4=sdb" },
 	{ "does every node see the disks of the group?", "vxdisk -g data path" },
+	{ "the LUN of disk d1 has grown", "vxdisk -g data resize d1" },
 	{ "a disk was connected while vxconfigd was running", "vxdisk scandisks" },
 	EXAMPLE_ROW_END,
 };
@@ -127,6 +141,18 @@ static int vxdisk_show(const struct command *command, const Vx__Reply *reply, FI
 					   : 0;
 }
 
+static bool vxdisk_takes_devices(const char *verb)
+{
+	static const char *const verbs[] = { "setup", "updateudid", "online", "offline", "rm", "clearimport" };
+
+	for (size_t i = 0; i < VX_COUNT_OF(verbs); i++) {
+		if (strcmp(verbs[i], verb) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -137,6 +163,11 @@ int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 		return exit_code;
 	}
 	verb = command_request(command)->verb;
-	exit_code = strcmp(verb, "setup") == 0 || strcmp(verb, "updateudid") == 0 ? device_rename(io, command) : 0;
+	if (strcmp(verb, "flush") == 0) {
+		exit_code = device_rename_pairs(io, command);
+		return tool_end(io, command, exit_code != 0 ? exit_code : flush_run(io, command));
+	}
+	exit_code = strcmp(verb, "resize") == 0 ? device_to_disk(io, command)
+		    : vxdisk_takes_devices(verb) ? device_rename(io, command) : 0;
 	return exit_code != 0 ? tool_end(io, command, exit_code) : tool_do(io, command, vxdisk_show);
 }

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The planners that change the device behind a disk media record, its size, or its label. */
+#ifndef VX_VXCONFIGD_PLAN_REPLACE_H
+#define VX_VXCONFIGD_PLAN_REPLACE_H
+
+#include "vxconfigd/plan/plan_work.h"
+
+/* vxdg -k rmdisk */
+int plan_replace_remove(struct plan_work *work);
+/* vxdg -k adddisk */
+int plan_replace_add(struct plan_work *work);
+/* vxdg flush and vxdisk flush. The operands are the disks whose lost labels were just restored. */
+int plan_replace_flush(struct plan_work *work);
+/* vxdisk resize */
+int plan_disk_resize(struct plan_work *work);
+
+/*
+ * Runs after config_follow(), which begins a FastResync generation for each plex that a plan
+ * detaches. It ends those of the plexes on the disks in work->suspect.
+ */
+void plan_replace_finish(struct plan_work *work);
+
+#endif

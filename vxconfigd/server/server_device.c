@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxdisk online, offline, rm and clearimport: one device after the other, until one is refused. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
+#include "vxconfigd/api/messages.h"
+#include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/group/shelf.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/server/server.h"
+
+struct device_job {
+	struct ask *ask;
+	struct configd *configd;
+	Vx__Reply *reply;
+	size_t index;
+	struct disk_relabel release; /* clearimport: the label as the scan found it */
+};
+
+static void device_next(struct device_job *job);
+
+static const char *device_name(const struct device_job *job)
+{
+	return job->ask->request->operand[job->index];
+}
+
+static const char *device_node(const struct device_job *job)
+{
+	const struct configd *configd = job->configd;
+
+	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
+}
+
+static bool device_verb_is(const struct device_job *job, const char *verb)
+{
+	return strcmp(job->ask->request->verb, verb) == 0;
+}
+
+static void device_on_rescanned(void *ctx)
+{
+	struct device_job *job = ctx;
+
+	if (device_verb_is(job, "online") && !request_has_flag(job->ask->request, "dry-run")) {
+		job->configd->ops->disks_rescanned(job->configd);
+	}
+	ask_answer(job->ask, job->reply);
+	free(job);
+}
+
+static void device_end(struct device_job *job)
+{
+	disk_scan(job->configd->disks, device_on_rescanned, job);
+}
+
+#define device_refuse(job, name, ...)                                                        \
+	do {                                                                                 \
+		message_add((job)->reply, (job)->ask->request->tool, MSG_##name, __VA_ARGS__); \
+		device_end(job);                                                             \
+	} while (0)
+
+static void device_on_done(void *ctx, int error, const char *reason)
+{
+	struct device_job *job = ctx;
+
+	if (error != 0) {
+		device_refuse(job, IO_FAILED, reason, device_node(job));
+		return;
+	}
+	log_notice("device=%s vxdisk %s", device_name(job), job->ask->request->verb);
+	job->index++;
+	device_next(job);
+}
+
+static void device_on_stored(void *ctx, int error)
+{
+	char reason[VX_REASON_MAX];
+
+	snprintf(reason, sizeof(reason), "Device %.200s: its state was not stored: %s",
+		 device_name(ctx), vx_strerror(error));
+	device_on_done(ctx, error, reason);
+}
+
+/* Returns true if it has only reported what the command would do, and has gone on. */
+static bool device_dry_run(struct device_job *job)
+{
+	char text[VX_REASON_MAX];
+
+	if (!request_has_flag(job->ask->request, "dry-run")) {
+		return false;
+	}
+	snprintf(text, sizeof(text), "%-7s device %.200s", job->ask->request->verb,
+		 device_name(job));
+	PROTO_ADD(job->reply->line, job->reply->n_line, proto_string(text));
+	if (++job->index == job->ask->request->n_operand) {
+		PROTO_ADD(job->reply->line, job->reply->n_line,
+			  proto_string("dry run: nothing was changed"));
+	}
+	device_next(job);
+	return true;
+}
+
+/*
+ * Returns the name of the group that uses the device, or NULL. A node outside the cluster has only
+ * the label to go by, and one that has not reached vxclustd does not know which cluster it is in.
+ */
+static const char *device_user(struct configd *configd, const struct disk *device)
+{
+	const struct disk_label *label = &device->label;
+	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
+	const char *cluster = configd->cluster.cluster;
+	const Vx__Dm *dm = NULL;
+
+	if (group == NULL && device->error != 0 && device->error != DISK_ERROR_OFFLINE) {
+		group = group_misses_device(configd, device, &dm);
+	}
+	if (group != NULL) {
+		return group->name;
+	}
+	group = group_find(configd, label->dgid);
+	if (group != NULL) {
+		return group->state == GROUP_ENABLED ? NULL : group->name;
+	}
+	if (label->cluster[0] != '\0' &&
+	    (cluster[0] == '\0' || strcmp(label->cluster, cluster) == 0)) {
+		return label->group;
+	}
+	return NULL;
+}
+
+/* Only a clean close or a deport leaves a checkpoint without members (R12). */
+static void clear_on_read(void *ctx, struct copies_found *found)
+{
+	struct device_job *job = ctx;
+	const struct disk_label *label = &job->release.label;
+	const Vx__Member *member = found->durable_count > 0    ? found->durable[0]
+				   : found->claimant_count > 0 ? found->claimant[0]
+							       : NULL;
+	char why[2 * VX_REASON_MAX];
+
+	if ((member != NULL || found->error != 0) && !request_has_flag(job->ask->request, "f")) {
+		snprintf(why, sizeof(why),
+			 "cluster %s may still use disk group %s: %s%.64s (use -f if all its nodes "
+			 "are off or cut off from the disks)",
+			 label->cluster, label->group,
+			 member != NULL ? "the disks record the member "
+					: "too few configuration copies are readable",
+			 member != NULL ? member->name : "");
+		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
+	} else if (group_find(job->configd, label->dgid) != NULL) {
+		device_refuse(job, DEVICE_IN_GROUP, device_name(job), label->group);
+	} else if (!device_dry_run(job)) {
+		disk_label_write(job->configd->disks, &job->release, 1, device_on_done, job);
+	}
+}
+
+static void device_clear(struct device_job *job, const struct disk *device)
+{
+	if (device->error != 0) {
+		char why[2 * VX_REASON_MAX];
+
+		snprintf(why, sizeof(why), "the device %s", device->reason);
+		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
+		return;
+	}
+	if (device->label.cluster[0] == '\0' && device->label.host[0] == '\0') {
+		job->index++;
+		device_next(job);
+		return;
+	}
+	if (group_find(job->configd, device->label.dgid) != NULL) {
+		device_refuse(job, DEVICE_IN_GROUP, device_name(job), device->label.group);
+		return;
+	}
+
+	struct copies *copies = shelf_open(job->configd->shelf, device->label.dgid, NULL);
+
+	job->release = (struct disk_relabel){ .kind = DISK_RELEASE, .label = device->label };
+	if (copies == NULL) {
+		device_refuse(job, OWNER_NOT_CLEARED, device_name(job),
+			      "too many disks carry the id of its group");
+		return;
+	}
+	copies_read(copies, UINT64_MAX, clear_on_read, job);
+}
+
+static void device_exclude(struct device_job *job, const struct disk *device)
+{
+	bool offline = device_verb_is(job, "offline");
+
+	if (offline && device->udid[0] == '\0') {
+		device_refuse(job, DISK_FAILING, device_name(job), device_node(job), "error");
+		return;
+	}
+	if (device_dry_run(job)) {
+		return;
+	}
+	if (device_verb_is(job, "rm")) {
+		disk_set_hide(job->configd->disks, device);
+	}
+	disk_set_offline(job->configd->disks, device, offline, device_on_stored, job);
+}
+
+static void device_next(struct device_job *job)
+{
+	if (job->index == job->ask->request->n_operand) {
+		device_end(job);
+		return;
+	}
+
+	const struct disk *device = disk_by_device(job->configd->disks, device_name(job));
+
+	if (device == NULL) {
+		device_refuse(job, DISK_UNKNOWN, device_name(job), device_node(job));
+		return;
+	}
+
+	const char *user = device_verb_is(job, "online") ? NULL : device_user(job->configd, device);
+
+	if (user != NULL) {
+		device_refuse(job, DEVICE_IN_GROUP, device_name(job), user);
+	} else if (device_verb_is(job, "clearimport")) {
+		device_clear(job, device);
+	} else {
+		device_exclude(job, device);
+	}
+}
+
+static void device_on_scanned(void *ctx)
+{
+	device_next(ctx);
+}
+
+void server_device(struct ask *ask)
+{
+	struct device_job *job = record_alloc(1, sizeof(*job));
+
+	job->ask = ask;
+	job->configd = ask->configd;
+	job->reply = ask_reply_new();
+	disk_scan(ask->configd->disks, device_on_scanned, job);
+}
