@@ -18,6 +18,12 @@ writes() {
 	at "$1" "dd if=/dev/urandom of=$DEVICE bs=4k count=1 conv=nocreat,notrunc,fsync"
 }
 
+# keeps_writing NODE: until the node is switched off, so that it has a dirty region then.
+keeps_writing() {
+	writes "$1" && at "$1" "setsid -f sh -c 'while dd if=/dev/urandom of=$DEVICE bs=4k count=1 conv=nocreat,notrunc,fsync
+		do sleep 0.5; done' </dev/null >/dev/null 2>&1"
+}
+
 # The sum of all but the first MiB, as node $1 reads it.
 checksum() {
 	lab run "$1" bash -o pipefail -c "dd if=$DEVICE bs=1M skip=1 status=none | md5sum"
