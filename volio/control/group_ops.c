@@ -124,6 +124,7 @@ struct format {
 	struct drl_disk log, live;
 	struct volconf *old; /* not NULL: the log of another length becomes this one's */
 	struct volconf *bare; /* not NULL: the volume in use has plexes that no log looks after */
+	struct volconf *merged; /* not NULL: the log gains the FastResync map of this volume (V85) */
 	uint64_t *recover;
 	uint32_t folded; /* regions that need recovery after a fold */
 	bool dirty, fold;
@@ -135,6 +136,7 @@ static void format_end(struct format *format, int error, const char *reason)
 	volconf_free(&format->load.op.iod->disks, format->conf);
 	volconf_free(&format->load.op.iod->disks, format->old);
 	volconf_free(&format->load.op.iod->disks, format->bare);
+	volconf_free(&format->load.op.iod->disks, format->merged);
 	free(format->recover);
 	load_close_disks(&format->load);
 	op_end(&format->load.op, error, reason);
@@ -150,6 +152,8 @@ static void format_run(struct worker_job *job)
 	}
 	if (format->bare != NULL && !MUTANT(V32_FLUSH) && drl_disk_settle(format->bare) != 0) {
 		format->error = -VX_E_DISKIO;
+	} else if (format->merged != NULL) {
+		format->error = drl_disk_merge(&format->log, format->merged, &format->folded);
 	} else if (format->old != NULL) {
 		format->error = drl_disk_reshape(&format->log, format->old);
 	} else {
@@ -174,6 +178,10 @@ static void format_done(struct worker_job *job)
 		drl_disk_tell_damage(&format->log);
 		log_notice("dg=%s vol=%s: %u of %u regions need recovery", format->conf->group,
 			   format->conf->name, format->folded, format->conf->regions);
+	} else if (format->error == 0 && format->merged != NULL) {
+		log_notice("dg=%s vol=%s: %u of %u regions were written in snapshot %s",
+			   format->conf->group, format->conf->name, format->folded,
+			   format->conf->regions, format->merged->name);
 	} else if (format->error == 0) {
 		log_notice("dg=%s vol=%s: new dirty region log, %u regions%s", format->conf->group,
 			   format->conf->name, format->conf->regions,
@@ -234,6 +242,17 @@ static void format_recover(struct format *format, const struct volume *volume)
 	}
 }
 
+static int format_make_conf(struct format *format, uint64_t vol_rid, struct volconf **out_conf,
+			    char *out_reason)
+{
+	const Vx__Config *config = format->load.config;
+	size_t at = volconf_index_vol(&format->load.index, vol_rid);
+
+	return at == config->n_vol ? -VX_E_NOTFOUND :
+				     volconf_make(&format->load.index, config->vol[at], format_find_disk,
+						  &format->load, out_conf, out_reason);
+}
+
 static void format_opened(struct gather *gather)
 {
 	struct format *format = gather->ctx;
@@ -242,7 +261,6 @@ static void format_opened(struct gather *gather)
 	char reason[VX_REASON_MAX] = "no such volume";
 	const struct volume *volume;
 	int rc = load_take_disks(&format->load);
-	size_t at;
 
 	if (gather->error != 0 || rc != 0) {
 		format_end(format, gather->error != 0 ? gather->error : rc, gather->reason);
@@ -253,16 +271,16 @@ static void format_opened(struct gather *gather)
 		format_end(format, -VX_E_NOTMEMBER, "this node is in no cluster: it writes no shared log");
 		return;
 	}
-	at = volconf_index_vol(&format->load.index, request->vol_rid);
-	rc = at == request->config->n_vol
-		     ? -VX_E_NOTFOUND
-		     : volconf_make(&format->load.index, request->config->vol[at], format_find_disk,
-				    &format->load, &format->conf, reason);
+	rc = format_make_conf(format, request->vol_rid, &format->conf, reason);
+	if (rc == 0 && request->merge_rid != 0) {
+		rc = format_make_conf(format, request->merge_rid, &format->merged, reason);
+	}
 	if (rc != 0) {
 		format_end(format, rc, reason);
 		return;
 	}
-	volume = iod_volume(op->iod, op->dgid, request->vol_rid);
+	/* A merge writes the log plexes that are in use. */
+	volume = format->merged == NULL ? iod_volume(op->iod, op->dgid, request->vol_rid) : NULL;
 	if (volume != NULL && volume->conf->logs > 0 &&
 	    reshape_is_needed(volume->conf, format->conf)) {
 		format->old = volconf_get(volume->conf);
@@ -284,22 +302,27 @@ static void format_opened(struct gather *gather)
 	worker_submit(op->iod->worker, "", &format->job);
 }
 
+static bool format_names(const Vx__IodFormatLog *request, uint64_t vol_rid)
+{
+	return vol_rid == request->vol_rid || (vol_rid == request->merge_rid && vol_rid != 0);
+}
+
 /* The volume need not be enabled yet: only its log counts here. */
 static void format_shape(Vx__IodFormatLog *request)
 {
 	for (size_t i = 0; i < request->config->n_vol; i++) {
 		Vx__Vol *vol = request->config->vol[i];
 
-		vol->kstate = vol->rid == request->vol_rid ? VX__KSTATE__KS_ENABLED
-							   : VX__KSTATE__KS_DISABLED;
+		vol->kstate = format_names(request, vol->rid) ? VX__KSTATE__KS_ENABLED
+							      : VX__KSTATE__KS_DISABLED;
 	}
 	for (size_t i = 0; i < request->config->n_plex; i++) {
 		Vx__Plex *plex = request->config->plex[i];
 
-		if (plex->vol_rid == request->vol_rid && plex->is_log &&
+		if (format_names(request, plex->vol_rid) && plex->is_log &&
 		    plex->state == VX__PLEX_STATE__PLEX_LOG) {
 			plex->kstate = VX__KSTATE__KS_ENABLED;
-		} else if (plex->vol_rid == request->vol_rid) {
+		} else if (format_names(request, plex->vol_rid)) {
 			plex->vol_rid = 0;
 		}
 	}

@@ -162,7 +162,8 @@ static void suspension_left(struct suspension *suspension)
 	const struct iod_group *group = iod_group(suspension->iod, suspension->asked->dgid);
 	bool left = cluster_has_left(suspension->iod->cluster) && (group == NULL || group->shared);
 
-	if (left && suspension->asked->n_clean_rid + suspension->asked->n_logged_rid > 0) {
+	if (left && suspension->asked->n_clean_rid + suspension->asked->n_logged_rid +
+			    suspension->asked->n_split_rid > 0) {
 		gather_add(&suspension->drained);
 		gather_end(&suspension->drained, suspension->asked->n_clean_rid > 0 ? -VX_E_DIFFERS : -VX_E_AGAIN,
 			   "this node is leaving the cluster");
@@ -204,6 +205,7 @@ static void suspension_drained(struct gather *gather)
 	suspension_each(suspension, asked->clean_rid, asked->n_clean_rid, suspension_clean);
 	suspension_each(suspension, asked->closed_rid, asked->n_closed_rid, suspension_close);
 	suspension_each(suspension, asked->logged_rid, asked->n_logged_rid, volume_is_even);
+	suspension_each(suspension, asked->split_rid, asked->n_split_rid, volume_prepare_split);
 	gather_end(gather, 0, NULL);
 }
 
@@ -287,6 +289,7 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	    request->n_clean_rid > request->n_vol_rid ||
 	    request->n_closed_rid > request->n_vol_rid ||
 	    request->n_settled_rid > request->n_vol_rid ||
+	    request->n_split_rid > request->n_vol_rid ||
 	    request->n_logged_rid > request->n_vol_rid) {
 		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,
 			       "transaction id or list of volumes too long");

@@ -406,6 +406,33 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	return rc;
 }
 
+int drl_disk_merge(struct drl_disk *log, const struct volconf *other, uint32_t *out_regions)
+{
+	const struct volconf *conf = log->conf;
+	struct drl_disk from = { .conf = other };
+	uint64_t *written = bits_new(other->regions), *added = bits_new(conf->regions);
+	uint64_t *recover = bits_new(conf->regions), sequence = 0;
+	struct changes changes;
+	int rc = changes_init(&changes, conf->regions);
+
+	rc = written == NULL || added == NULL || recover == NULL ? -ENOMEM : rc;
+	if (rc == 0) {
+		drl_disk_read_lacking(&from, written);
+		reshape_map(other, written, conf, added);
+		*out_regions = bits_count(added, conf->regions);
+		changes.since = conf->since;
+		drl_disk_read_map(log, DRL_KIND_RECOVERY, 0, recover, &changes, &sequence);
+		changes_add_map(&changes, added);
+		drl_disk_write_map(log, DRL_KIND_RECOVERY, 0, recover, &changes, sequence + 1);
+		rc = drl_disk_flush(log);
+	}
+	changes_free(&changes);
+	free(written);
+	free(added);
+	free(recover);
+	return rc;
+}
+
 int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 {
 	uint32_t regions = log->conf->regions, found = 0;

@@ -51,6 +51,12 @@ int drl_disk_write_recovery(struct drl_disk *log, const uint64_t *map, uint64_t 
  */
 int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions);
 /*
+ * V85: adds the regions that were written in another volume during its generation to the FastResync
+ * map of this log, durably. Both volumes are suspended on all nodes. If the other log cannot be read,
+ * all regions are added. out_regions: how many were added.
+ */
+int drl_disk_merge(struct drl_disk *log, const struct volconf *other, uint32_t *out_regions);
+/*
  * V32: a new log, durable: header, recovery map as given (NULL: all clear), active maps clear.
  * live: other log plexes of the volume, which are in use: what they have is added, with their
  * sequences and changes, so that nothing is forgotten if they are lost. NULL: there are none.

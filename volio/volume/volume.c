@@ -126,6 +126,27 @@ void volume_is_even(struct volume *volume, struct gather *gather)
 	volume_clean_by(volume, vio_run_even, volume_looked, gather);
 }
 
+static void volume_split_ready(struct lane_call *call)
+{
+	call->result = call->result != 0 ? -VX_E_AGAIN : 0;
+	volume_looked(call);
+}
+
+void volume_prepare_split(struct volume *volume, struct gather *gather)
+{
+	const struct volconf *conf = volume->conf;
+	char reason[VX_REASON_MAX];
+
+	if (volume->maps_ready && !volume->reading && !volume->log_lost &&
+	    (volume->map == NULL || bits_count(volume->map, conf->regions) == 0)) {
+		volume_clean_by(volume, vio_run_clean, volume_split_ready, gather);
+		return;
+	}
+	snprintf(reason, sizeof(reason), "volume %s: its recovery has not finished", conf->name);
+	gather_add(gather);
+	gather_end(gather, -VX_E_AGAIN, reason);
+}
+
 /* ---- life ---- */
 
 static void volume_on_trouble(struct mail *mail)

@@ -119,6 +119,11 @@ void volume_release(struct volume *volume, enum vio_hold hold);
 void volume_clean(struct volume *volume, struct gather *gather);
 /* Held and drained, without a log: gather's part is -VX_E_AGAIN while writes of this node have left plexes different. */
 void volume_is_even(struct volume *volume, struct gather *gather);
+/*
+ * V84: flushes a suspended and drained volume, and clears its active map. gather's part is -VX_E_AGAIN while its plexes
+ * may differ anywhere.
+ */
+void volume_prepare_split(struct volume *volume, struct gather *gather);
 /* Has it a log, or nothing to recover as far as this node knows? */
 bool volume_is_equal(const struct volume *volume);
 /* V54: may a transfer that was given up still happen? */

@@ -182,6 +182,7 @@
 	X(SNAP_RECOVERY_STOPPED, 1408, BUSY, \
 	  "Volume %s: no snapshot was taken: its plexes may differ, and their resynchronization is %s") \
 	X(SNAP_TUPLE, 1409, SYNTAX, "%s: %s; the form is source=VOLUME/newvol=NAME[/plex=PLEX,...|/nmirror=NUMBER]") \
+	X(NODE_NOT_YET, 1410, AGAIN, "Disk group %s: refused by node %s for now: %s; try again") \
 	X(UPGRADE, 1071, INVAL, "The protocol was not raised: %s") \
 	X(QUEUE_FULL, 1072, FULL, \
 	  "Disk group %s: too many changes are queued (at most %u, and %u from one node): try again later") \

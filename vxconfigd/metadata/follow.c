@@ -7,6 +7,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 static bool plex_is_log_of(const Vx__Plex *plex, const Vx__Vol *vol)
 {
@@ -47,5 +48,6 @@ static void clean_follow(const Vx__Config *before, Vx__Config *after)
 void config_follow(const Vx__Config *before, Vx__Config *after)
 {
 	clean_follow(before, after);
+	snapshot_follow(before, after);
 	since_follow(before, after);
 }

@@ -64,7 +64,8 @@ static void tell_end(struct tell *tell)
 /* A reference to another record is told by that one's name. */
 static const char *tell_reference(const Vx__Config *config, const char *field, uint64_t rid)
 {
-	if (strcmp(field, "vol_rid") == 0 || strcmp(field, "upper_rid") == 0) {
+	if (strcmp(field, "vol_rid") == 0 || strcmp(field, "upper_rid") == 0 ||
+	    strcmp(field, "snapshot_of") == 0) {
 		const Vx__Vol *vol = config_vol_rid(config, rid);
 
 		return vol != NULL ? vol->name : "-";

@@ -9,6 +9,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 /* A log plex that vxiod uses as long as the volume is in use, with room for changes. */
 static bool log_keeps(const Vx__Vol *vol, const Vx__Plex *plex)
@@ -35,6 +36,9 @@ static bool log_stays(const Vx__Config *before, const Vx__Vol *vol, const Vx__Pl
 	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
 	const Vx__Plex *old = config_plex_rid(before, log->rid);
 
+	if (old_vol == NULL && vol->snapshot_of != 0) { /* V85: its log records from its first write */
+		return log_keeps(vol, log);
+	}
 	return old_vol != NULL && old != NULL && log_keeps(old_vol, old) && log_keeps(vol, log);
 }
 
@@ -51,7 +55,7 @@ static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 /* What the volumes of a configuration have, in the order of its list. */
 struct since_volume {
 	bool keeps;  /* a log that goes on */
-	bool lacked; /* a plex that lacks only this generation */
+	bool lacked; /* a plex that lacks only this generation, or a snapshot that needs it */
 };
 
 static void since_end(Vx__Config *config, const struct since_volume *volume)
@@ -69,6 +73,22 @@ static void since_end(Vx__Config *config, const struct since_volume *volume)
 
 		if (index == config->n_vol || plex->since != config->vol[index]->since) {
 			plex->since = 0;
+		}
+	}
+	snapshot_forget_untracked(config);
+}
+
+/* V85: a snapshot and its origin keep their generations as long as both keep a log. */
+static void since_keep_snapshots(const Vx__Config *config, struct since_volume *volume)
+{
+	struct record_list volumes = record_list(config, RECORD_VOL);
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (volume[i].keeps && snapshot_is_tracked(config, config->vol[i])) {
+			size_t origin = record_list_find(volumes, config->vol[i]->snapshot_of);
+
+			volume[i].lacked = volume[i].lacked || volume[origin].keeps;
+			volume[origin].lacked = volume[origin].keeps;
 		}
 	}
 }
@@ -95,12 +115,14 @@ void since_follow(const Vx__Config *before, Vx__Config *after)
 		}
 		if (plex_is_complete(after->vol[index], plex)) {
 			plex->since = 0;
-		} else if (plex_was_complete(before, after->vol[index], plex)) {
+		} else if (!plex_is_attaching(plex) && /* V86: a restore decides what that lacks */
+			   plex_was_complete(before, after->vol[index], plex)) {
 			since_begin(after, after->vol[index], plex);
 		}
 		volume[index].lacked = volume[index].lacked ||
 				       (plex->since != 0 && plex->since == after->vol[index]->since);
 	}
+	since_keep_snapshots(after, volume);
 	since_end(after, volume);
 	free(volume);
 }

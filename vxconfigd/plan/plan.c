@@ -16,6 +16,7 @@
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/plan/plan_sector.h"
+#include "vxconfigd/plan/plan_snapshot.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/touched.h"
@@ -83,6 +84,35 @@ static const struct verb verbs[] = {
 	  "vxassist -g GROUP shrinkto VOLUME SIZE", false },
 	{ "vxassist", "shrinkby", VERB_CHANGE, plan_volume_resize, 2, 2, "", "",
 	  "vxassist -g GROUP shrinkby VOLUME SIZE", false },
+	{ "vxassist", "snapstart", VERB_CHANGE, plan_snapshot_add_mirror, 1, MANY,
+	  "layout nmirror ncol stripeunit alloc", PACE_FLAGS,
+	  "vxassist -g GROUP [-b] snapstart VOLUME [ATTRIBUTE=VALUE...] [MEDIA...]", false },
+	{ "vxassist", "snapshot", VERB_CHANGE, plan_snapshot_take, 0, MANY, "nmirror comment", "o:allvols",
+	  "vxassist -g GROUP [-o allvols] snapshot [VOLUME [NAME] | VOLUME...]", false },
+	{ "vxassist", "snapback", VERB_CHANGE, plan_snapshot_back, 1, MANY, "",
+	  "o:resyncfromreplica o:resyncfromoriginal o:nofmr " PACE_FLAGS,
+	  "vxassist -g GROUP [-b] [-o resyncfromreplica,nofmr,slow[=MS],iosize=SIZE] snapback SNAPSHOT...", false },
+	{ "vxassist", "snapclear", VERB_CHANGE, plan_snapshot_clear, 1, MANY, "", "",
+	  "vxassist -g GROUP snapclear SNAPSHOT...", false },
+	{ "vxassist", "snapabort", VERB_CHANGE, plan_snapshot_remove_mirror, 1, 1, "", "",
+	  "vxassist -g GROUP snapabort VOLUME", false },
+	{ "vxsnap", "prepare", VERB_CHANGE, plan_snapshot_prepare, 1, MANY, "ndcomirs drl alloc", "",
+	  "vxsnap -g GROUP prepare VOLUME [ndcomirs=NUMBER] [MEDIA...]", false },
+	{ "vxsnap", "unprepare", VERB_CHANGE, plan_snapshot_unprepare, 1, 1, "", "",
+	  "vxsnap -g GROUP [-f] unprepare VOLUME", false },
+	{ "vxsnap", "addmir", VERB_CHANGE, plan_snapshot_add_mirror, 1, MANY,
+	  "layout nmirror ncol stripeunit alloc", PACE_FLAGS,
+	  "vxsnap -g GROUP [-b] addmir VOLUME [ATTRIBUTE=VALUE...] [MEDIA...]", false },
+	{ "vxsnap", "rmmir", VERB_CHANGE, plan_snapshot_remove_mirror, 1, 1, "plex", "",
+	  "vxsnap -g GROUP rmmir VOLUME [plex=PLEX]", false },
+	{ "vxsnap", "make", VERB_CHANGE, plan_snapshot_make, 1, MANY, "comment exclusive block user group mode", "",
+	  "vxsnap -g GROUP make source=VOLUME/newvol=NAME[/plex=PLEX,...|/nmirror=NUMBER]...", false },
+	{ "vxsnap", "reattach", VERB_CHANGE, plan_snapshot_back, 1, MANY, "source", "o:nofmr " PACE_FLAGS,
+	  "vxsnap -g GROUP [-b] [-o nofmr,slow[=MS],iosize=SIZE] reattach SNAPSHOT... [source=VOLUME]", false },
+	{ "vxsnap", "restore", VERB_CHANGE, plan_snapshot_restore, 1, 1, "source destroy", "o:nofmr " PACE_FLAGS,
+	  "vxsnap -g GROUP [-o nofmr,slow[=MS],iosize=SIZE] restore VOLUME source=SNAPSHOT", false },
+	{ "vxsnap", "dis", VERB_CHANGE, plan_snapshot_clear, 1, MANY, "", "",
+	  "vxsnap -g GROUP dis SNAPSHOT...", false },
 	{ "vxassist", "maxsize", VERB_QUERY, NULL, 0, 0, "", "", "", false },
 	{ "vxvol", "start", VERB_CHANGE, plan_volume_start, 1, MANY, "", PACE_FLAGS,
 	  "vxvol -g GROUP [-o slow[=MS],iosize=SIZE] start VOLUME...", false },
@@ -372,7 +402,8 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	for (size_t i = 0; !named.all && i < request->n_operand; i++) {
 		const Vx__Vol *vol = config_vol(config, request->operand[i]);
 
-		if (volume_is_flat(vol)) {
+		/* V85: a generation may depend on a snapshot or an origin outside the excerpt. */
+		if (volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0) {
 			touched_volume(&named, vol->rid);
 		} else {
 			named.all = true;

@@ -85,9 +85,7 @@ int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block
 	return 0;
 }
 
-/* Without plexes. */
-static Vx__Vol *volume_add(struct plan_work *work, const char *name, uint64_t len,
-			   const struct layout *layout)
+Vx__Vol *plan_volume_record(struct plan_work *work, const char *name)
 {
 	uint32_t minor = volume_minor(work->after);
 	char guid[64];
@@ -95,15 +93,24 @@ static Vx__Vol *volume_add(struct plan_work *work, const char *name, uint64_t le
 
 	volume_guid(work->env->random, work->after->n_vol - work->before->n_vol, guid);
 	vol = config_vol_add(work->after, name);
+	proto_string_set(&vol->guid, guid);
+	vol->minor = minor;
+	return vol;
+}
+
+/* Without plexes. */
+static Vx__Vol *volume_add(struct plan_work *work, const char *name, uint64_t len,
+			   const struct layout *layout)
+{
+	Vx__Vol *vol = plan_volume_record(work, name);
+
 	proto_string_set(&vol->usetype, layout->usetype);
 	proto_string_set(&vol->comment, layout->comment);
-	proto_string_set(&vol->guid, guid);
 	vol->len = len;
 	vol->state = volume_first_state(layout);
 	vol->kstate = layout->init == LAYOUT_INIT_NONE ? VX__KSTATE__KS_DISABLED :
 							 VX__KSTATE__KS_ENABLED;
 	vol->read_policy = VX__READ_POLICY__READ_SELECT;
-	vol->minor = minor;
 	vol->region_len = plan_layout_region(layout, len);
 	if (vol->region_len != 0) {
 		plan_add_log(work->plan, vol->rid, false);

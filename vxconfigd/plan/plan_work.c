@@ -304,7 +304,18 @@ void plan_add_log(struct plan *plan, uint64_t vol_rid, bool fold)
 		}
 	}
 	assert(plan->format_log_count < VX_VOLUMES_MAX);
-	plan->format_log[plan->format_log_count++] = (struct plan_log){ vol_rid, fold };
+	plan->format_log[plan->format_log_count++] = (struct plan_log){ .vol_rid = vol_rid, .fold = fold };
+}
+
+bool plan_add_merge(struct plan *plan, uint64_t vol_rid, uint64_t merge_rid)
+{
+	/* Half of the list stays free for plan_add_log(), which cannot fail. */
+	if (plan->format_log_count >= VX_VOLUMES_MAX / 2) {
+		return false;
+	}
+	plan->format_log[plan->format_log_count++] =
+		(struct plan_log){ .vol_rid = vol_rid, .merge_rid = merge_rid };
+	return true;
 }
 
 static void plan_add_text(char **list, size_t *count, const char *text)

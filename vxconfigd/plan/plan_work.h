@@ -107,6 +107,8 @@ int plan_each_part_of(struct plan_work *work, size_t operand,
 /* The message, if it is layered. */
 int plan_check_flat(struct plan_work *work, const Vx__Vol *vol);
 
+/* Adds a volume record that has only its name, a minor number and a GUID. */
+Vx__Vol *plan_volume_record(struct plan_work *work, const char *name);
 /* Is name valid and free in `after`? Else the message. */
 int plan_new_name(struct plan_work *work, const char *name);
 /* BASE-01, BASE-02 ...: the first free one; a long base is cut. out has VX_NAME_MAX + 1 bytes. */
@@ -118,6 +120,8 @@ void plan_quiesce(struct plan_work *work, uint64_t vol_rid);
 /* The log of a volume is written before the change: anew, or its marks are folded (V28). What was
  * said of that volume first holds. */
 void plan_add_log(struct plan *plan, uint64_t vol_rid, bool fold);
+/* V85: before the change, the volume's log gains the other volume's FastResync map. False: the plan is full. */
+bool plan_add_merge(struct plan *plan, uint64_t vol_rid, uint64_t merge_rid);
 void plan_add_need_disk(struct plan *plan, const char *diskid);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */

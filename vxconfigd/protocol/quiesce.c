@@ -7,6 +7,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 /* Does vxiod mark in a log what it writes? */
 static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)
@@ -26,7 +27,7 @@ static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)
 static bool volume_bears_late_writes(const Vx__Config *before, const Vx__Config *after, uint64_t rid)
 {
 	const Vx__Vol *was = config_vol_rid(before, rid), *is = config_vol_rid(after, rid);
-	bool bears = was != NULL && is != NULL && is->len == was->len;
+	bool bears = was != NULL && is != NULL && is->len == was->len && is->restored == was->restored;
 
 	for (size_t i = 0; bears && i < before->n_plex; i++) {
 		const Vx__Plex *old = before->plex[i];
@@ -50,13 +51,19 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (!volume_bears_late_writes(before, after, suspend->vol_rid[i])) {
 			PROTO_ADD(suspend->settled_rid, suspend->n_settled_rid, suspend->vol_rid[i]);
 		}
+		if (was != NULL && is == NULL && was->snapshot_of != 0) { /* V86 */
+			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, was->rid);
+		}
 		if (was == NULL || is == NULL) {
 			continue;
 		}
 		if (is->state == VX__VOL_STATE__VOL_CLEAN && was->state != VX__VOL_STATE__VOL_CLEAN) {
 			PROTO_ADD(suspend->clean_rid, suspend->n_clean_rid, is->rid);
 		}
-		if (is->exclusive && !was->exclusive) {
+		if (snapshot_is_taken(before, after, is->rid)) {
+			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, is->rid);
+		}
+		if ((is->exclusive && !was->exclusive) || is->restored != was->restored) {
 			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, is->rid);
 		}
 		if (volume_is_logged(after, is) && !volume_is_logged(before, was)) {
@@ -71,4 +78,5 @@ void quiesce_needs_free(Vx__IodSuspend *suspend)
 	free(suspend->closed_rid);
 	free(suspend->logged_rid);
 	free(suspend->settled_rid);
+	free(suspend->split_rid);
 }

@@ -18,6 +18,10 @@ bool share_allows(const Vx__Request *request)
 			return false;
 		}
 	}
+	/* A snapshot freezes file systems and merges logs, which no other change is to wait for or disturb. */
+	if (strcmp(request->tool, "vxsnap") == 0 || strncmp(request->verb, "snap", strlen("snap")) == 0) {
+		return false;
+	}
 	return strcmp(request->tool, "vxdg") != 0 && strcmp(request->tool, "vxdisk") != 0; /* they write labels */
 }
 

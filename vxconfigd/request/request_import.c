@@ -20,6 +20,7 @@
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/txn/txn_run.h"
 
 struct import {
@@ -102,6 +103,8 @@ static int import_propose(struct import *import, Vx__Config *config)
 	setback_open(config, disk_stamp_of, configd->disks);
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
+	snapshot_import(config, cview_epoch(&configd->cluster),
+			!propose->forced && !request_has_flag(req->request, "o:useclonedev=on"));
 	losses_tell(found, config);
 	propose->delta = config_diff(found, config);
 	proto_free(found);

@@ -399,6 +399,9 @@ static void request_explain(struct request *req, int error, uint32_t node, const
 		message_add(req->reply, tool, MSG_NODE_LEFT, group, reason);
 	} else if (error == -VX_E_MINORITY || error == -VX_E_LOST) {
 		message_add(req->reply, tool, MSG_COPIES_LOST, group, reason);
+	} else if (error == -VX_E_AGAIN && (request_is(req->request, "vxassist", "snapshot") ||
+					    request_is(req->request, "vxsnap", "make"))) { /* V84 */
+		message_add(req->reply, tool, MSG_NODE_NOT_YET, group, name, reason);
 	} else if (error == -VX_E_LOCAL) {
 		message_add(req->reply, tool, MSG_PLEX_LOCAL, group, name, reason);
 	} else {

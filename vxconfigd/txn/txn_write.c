@@ -84,11 +84,34 @@ static void txn_format_config(const Vx__Config *after, uint64_t vol_rid, Vx__Con
 	}
 }
 
+/* V85: adds the volume whose FastResync map is merged, as it is before the change. */
+static void txn_format_add_merged(const Vx__Config *before, uint64_t vol_rid, Vx__Config *config)
+{
+	Vx__Config other;
+
+	txn_format_config(before, vol_rid, &other);
+	for (size_t i = 0; i < other.n_vol; i++) {
+		PROTO_ADD(config->vol, config->n_vol, other.vol[i]);
+	}
+	for (size_t i = 0; i < other.n_plex; i++) {
+		if (other.plex[i]->is_log) {
+			PROTO_ADD(config->plex, config->n_plex, other.plex[i]);
+		}
+	}
+	for (size_t i = 0; i < other.n_sd; i++) {
+		PROTO_ADD(config->sd, config->n_sd, other.sd[i]);
+	}
+	free(other.vol);
+	free(other.plex);
+	free(other.sd);
+}
+
 static void txn_format_next(struct txn_format_job *format)
 {
 	const struct group *group = txn_job_group(&format->job);
 	Vx__IodFormatLog log = VX__IOD_FORMAT_LOG__INIT;
 	Vx__Config config;
+	Vx__Vol unwritten;
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	if (group == NULL || format->next == format->count) {
@@ -99,6 +122,15 @@ static void txn_format_next(struct txn_format_job *format)
 	const struct txn_format_log *next = &format->log[format->next++];
 
 	txn_format_config(group->pending.after, next->log.vol_rid, &config);
+	if (next->log.merge_rid != 0) {
+		txn_format_add_merged(group->config, next->log.merge_rid, &config);
+	} else if (config.n_vol == 1 && config_vol_rid(group->config, next->log.vol_rid) == NULL) {
+		/* V85: with its generation, the log of a new snapshot would count all as written (V39). */
+		unwritten = *config.vol[0];
+		unwritten.since = 0;
+		config.vol[0] = &unwritten;
+	}
+	log.merge_rid = next->log.merge_rid;
 	log.config = &config;
 	log.n_path = group_paths(group->configd, &config, &log.path);
 	log.vol_rid = next->log.vol_rid;

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the records say about snapshots and snapshot mirrors. */
+#include "vxconfigd/metadata/snapshot.h"
+
+#include <stdlib.h>
+
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record_list.h"
+
+Vx__Vol *snapshot_origin(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return vol->snapshot_of != 0 ? config_vol_rid(config, vol->snapshot_of) : NULL;
+}
+
+Vx__Vol *snapshot_first(const Vx__Config *config, const Vx__Vol *origin)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->snapshot_of == origin->rid) {
+			return config->vol[i];
+		}
+	}
+	return NULL;
+}
+
+static bool generation_is(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
+{
+	return since != 0 && vol->since == since && vol->since_epoch == config->epoch;
+}
+
+bool snapshot_is_tracked(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *origin = snapshot_origin(config, vol);
+
+	return origin != NULL && generation_is(config, origin, vol->origin_since) &&
+	       generation_is(config, vol, vol->snapshot_since);
+}
+
+bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t origin_rid)
+{
+	/* New volumes have the highest record ids, so they are at the end of the list. */
+	for (size_t i = after->n_vol; i > 0 && after->vol[i - 1]->rid >= before->next_rid; i--) {
+		if (after->vol[i - 1]->snapshot_of == origin_rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool plex_is_snapshot_mirror(const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	return plex->vol_rid == vol->rid && plex->snapshot && !plex->is_log;
+}
+
+void snapshot_untie(Vx__Vol *vol)
+{
+	vol->snapshot_of = vol->snapshot_time_s = vol->origin_since = vol->snapshot_since = 0;
+}
+
+void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *other = config->vol[i];
+
+		if (other == vol || other->snapshot_of == vol->rid) {
+			other->origin_since = other->snapshot_since = 0;
+		}
+	}
+}
+
+/* Returns true if the plex now counts as up to date although nothing was copied to it. */
+static bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	if (vol->kstate == VX__KSTATE__KS_ENABLED || !plex_is_complete(vol, plex)) {
+		return false;
+	}
+
+	const Vx__Plex *old = config_plex_rid(before, plex->rid);
+
+	return old == NULL || old->vol_rid != vol->rid || old->attach != plex->attach;
+}
+
+void snapshot_follow(const Vx__Config *before, Vx__Config *after)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < after->n_vol; i++) {
+		Vx__Vol *vol = after->vol[i];
+
+		if (vol->snapshot_of != 0 && snapshot_origin(after, vol) == NULL) {
+			snapshot_untie(vol);
+		}
+		any = any || vol->origin_since != 0;
+	}
+	for (size_t i = 0; any && i < after->n_plex; i++) {
+		const Vx__Vol *vol = config_vol_rid(after, after->plex[i]->vol_rid);
+
+		if (vol != NULL && plex_was_chosen(before, vol, after->plex[i])) {
+			snapshot_end_tracking(after, vol);
+		}
+	}
+}
+
+void snapshot_forget_untracked(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		if (!snapshot_is_tracked(config, vol)) {
+			vol->origin_since = vol->snapshot_since = 0;
+		}
+	}
+}
+
+void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted)
+{
+	struct record_list volumes = record_list(config, RECORD_VOL);
+	bool *kept = record_alloc(config->n_vol + 1, sizeof(*kept));
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		if (trusted && snapshot_is_tracked(config, vol)) {
+			kept[i] = kept[record_list_find(volumes, vol->snapshot_of)] = true;
+		} else {
+			vol->origin_since = vol->snapshot_since = 0;
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (kept[i]) {
+			config->vol[i]->since_epoch = epoch;
+		}
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (kept[record_list_find(volumes, config->plex[i]->vol_rid)]) {
+			config->plex[i]->since = 0;
+		}
+	}
+	free(kept);
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the records say about snapshots and snapshot mirrors (V84 to V86). Pure. */
+#ifndef VX_VXCONFIGD_METADATA_SNAPSHOT_H
+#define VX_VXCONFIGD_METADATA_SNAPSHOT_H
+
+#include <stdbool.h>
+
+#include "vxha.pb-c.h"
+
+/* Returns the volume of which vol is a snapshot, or NULL. */
+Vx__Vol *snapshot_origin(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns the oldest snapshot of the volume, or NULL. */
+Vx__Vol *snapshot_first(const Vx__Config *config, const Vx__Vol *origin);
+/* V85: returns true if the logs of vol and of its origin cover every difference between the two. */
+bool snapshot_is_tracked(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns true if the change takes a snapshot of the volume with this record id. */
+bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t origin_rid);
+/* Returns true for a data plex of the volume that is meant to become a snapshot. */
+bool plex_is_snapshot_mirror(const Vx__Vol *vol, const Vx__Plex *plex);
+
+/* Makes the snapshot an ordinary volume. */
+void snapshot_untie(Vx__Vol *vol);
+/*
+ * Unties the snapshots whose origin the change removes, and ends the tracking where the change
+ * gives a stopped volume other data, as vxmend does.
+ */
+void snapshot_follow(const Vx__Config *before, Vx__Config *after);
+/* Clears the generations in the records of snapshots that are no longer tracked. */
+void snapshot_forget_untracked(Vx__Config *config);
+/* Ends the tracking of the volume's snapshots, and of the volume itself if it is one. */
+void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol);
+/*
+ * V85: an import into the view of this epoch keeps the generations that snapshots depend on, if
+ * trusted is true. Detached plexes of these volumes drop theirs, as after any import.
+ */
+void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted);
+
+#endif
