@@ -28,6 +28,14 @@ const char *word_enum(const ProtobufCEnumDescriptor *descriptor, int value)
 	X(SW, "shared-write", "sw") \
 	X(EW, "exclusive-write", "ew")
 
+const char *word_plex_state(const Vx__Plex *plex)
+{
+	if (plex->snapshot && !plex->is_log && plex->kstate == VX__KSTATE__KS_ENABLED) {
+		return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ? "SNAPDONE" : "SNAPATT";
+	}
+	return word_enum(&vx__plex_state__descriptor, (int)plex->state);
+}
+
 const char *word_activation(Vx__Activation activation)
 {
 	switch (activation) {

@@ -11,6 +11,9 @@
  * a newer schema. descriptor: vx__vol_state__descriptor and so on. */
 const char *word_enum(const ProtobufCEnumDescriptor *descriptor, int value);
 
+/* The state of a plex. A snapshot mirror is SNAPATT while it is being attached, and then SNAPDONE. */
+const char *word_plex_state(const Vx__Plex *plex);
+
 /* Activation mode as `vxdg list GROUP` says it: "shared-write", and short: "sw". */
 const char *word_activation(Vx__Activation activation);
 const char *word_activation_short(Vx__Activation activation);

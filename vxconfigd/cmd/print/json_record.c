@@ -51,6 +51,9 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_text(object, "group", print_record_account(vol->group));
 	snprintf(mode, sizeof(mode), "%04o", print_record_permissions(vol));
 	json_add_text(object, "mode", mode);
+	if (listing_origin_of(config, vol) != NULL) {
+		json_add_text(object, "snapshot_of", listing_origin_of(config, vol)->name);
+	}
 	if (upper != NULL) {
 		json_add_text(object, "subvolume_of", upper->name);
 		json_add_number(object, "column", vol->column);
@@ -64,7 +67,7 @@ static void json_record_plex(struct json_object *object, const Vx__Config *confi
 
 	json_add_text(object, "volume", vol != NULL ? vol->name : "");
 	json_add_text(object, "kstate", word_enum(&vx__kstate__descriptor, (int)plex->kstate));
-	json_add_text(object, "state", word_enum(&vx__plex_state__descriptor, (int)plex->state));
+	json_add_text(object, "state", word_plex_state(plex));
 	json_add_number(object, "length", plex->len);
 	json_add_bool(object, "log_only", plex->is_log);
 	json_add_text(object, "layout", print_record_layout(plex));
@@ -72,6 +75,9 @@ static void json_record_plex(struct json_object *object, const Vx__Config *confi
 	json_add_number(object, "stripe_width", plex->stripe_width);
 	json_add_text(object, "mode", print_record_mode(plex));
 	json_add_bool(object, "fastresync", print_record_lacks_changes(config, plex));
+	if (plex->snapshot && !plex->is_log) {
+		json_add_bool(object, "snapshot_mirror", true);
+	}
 }
 
 static void json_record_sd(struct json_object *object, const Vx__Config *config, const Vx__Sd *sd)

@@ -70,6 +70,11 @@ const Vx__Vol *listing_upper_of(const Vx__Config *config, const Vx__Vol *vol)
 	return LISTING_FIND(config->vol, config->n_vol, vol->upper_rid);
 }
 
+const Vx__Vol *listing_origin_of(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return LISTING_FIND(config->vol, config->n_vol, vol->snapshot_of);
+}
+
 const Vx__Plex *listing_plex_of(const Vx__Config *config, const Vx__Sd *sd)
 {
 	return LISTING_FIND(config->plex, config->n_plex, sd->plex_rid);

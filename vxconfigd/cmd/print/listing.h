@@ -75,6 +75,7 @@ size_t listing_subdisks_of(const struct listing *list, const Vx__Plex *plex,
 /* What a record belongs to. NULL: nothing (dissociated), or not in the configuration. */
 const Vx__Vol *listing_vol_of(const Vx__Config *config, const Vx__Plex *plex);
 const Vx__Vol *listing_upper_of(const Vx__Config *config, const Vx__Vol *vol);
+const Vx__Vol *listing_origin_of(const Vx__Config *config, const Vx__Vol *vol);
 const Vx__Plex *listing_plex_of(const Vx__Config *config, const Vx__Sd *sd);
 const Vx__Dm *listing_dm_of(const Vx__Config *config, const Vx__Sd *sd);
 

@@ -36,7 +36,7 @@ static void print_info_plex(struct table *table, const Vx__Plex *plex)
 {
 	table_cell(table, "plex");
 	table_cell(table, "%s", plex->name);
-	table_cell(table, "%s", word_enum(&vx__plex_state__descriptor, (int)plex->state));
+	table_cell(table, "%s", word_plex_state(plex));
 	table_end_row(table);
 }
 
@@ -110,7 +110,7 @@ void print_info_json(const Vx__GroupInfo *group, char **name, size_t name_count,
 			json_add_text(entry, "name", item->plex->name);
 			json_add_text(
 				entry, "state",
-				word_enum(&vx__plex_state__descriptor, (int)item->plex->state));
+				word_plex_state(item->plex));
 		}
 	}
 	listing_free(&listing);

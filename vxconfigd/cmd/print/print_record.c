@@ -117,7 +117,7 @@ static void print_record_plex(struct table *table, const struct listing *list, c
 	table_cell(table, "%s", plex->name);
 	table_cell(table, "%s", vol != NULL ? vol->name : "-");
 	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)plex->kstate));
-	table_cell(table, "%s", no_device_state(list, item, word_enum(&vx__plex_state__descriptor, (int)plex->state)));
+	table_cell(table, "%s", no_device_state(list, item, word_plex_state(plex)));
 	if (plex->is_log) {
 		table_cell(table, "LOGONLY");
 	} else {
@@ -286,7 +286,7 @@ static struct print_record_line print_record_line(const struct listing *list,
 		vol = listing_vol_of(list->config, item->plex);
 		line.assoc = vol != NULL ? vol->name : "-";
 		line.kstate = word_enum(&vx__kstate__descriptor, (int)item->plex->kstate);
-		line.state = word_enum(&vx__plex_state__descriptor, (int)item->plex->state);
+		line.state = word_plex_state(item->plex);
 		line.length = item->plex->len;
 		line.has_length = true;
 		break;

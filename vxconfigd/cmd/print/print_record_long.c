@@ -114,6 +114,10 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	fprintf(out, "perms:    user=%s group=%s mode=%04" PRIo32 "\n", print_record_account(vol->user),
 		print_record_account(vol->group), print_record_permissions(vol));
 	fprintf(out, "guid:     %s\n", vol->guid[0] != '\0' ? vol->guid : "-");
+	if (listing_origin_of(list->config, vol) != NULL) {
+		fprintf(out, "snapshot: of=%s fastresync=%s\n", listing_origin_of(list->config, vol)->name,
+			vol->origin_since != 0 ? "on" : "off");
+	}
 	if (vol->comment[0] != '\0') {
 		fprintf(out, "comment:  %s\n", vol->comment);
 	}
@@ -129,7 +133,7 @@ static void print_long_plex(const struct listing *list, const Vx__Plex *plex, FI
 	fprintf(out, "type:     layout=%s ncol/width=%s\n", print_record_layout(plex),
 		print_record_columns(plex, columns, sizeof(columns)));
 	fprintf(out, "state:    state=%s kernel=%s io=%s\n",
-		word_enum(&vx__plex_state__descriptor, (int)plex->state),
+		word_plex_state(plex),
 		word_enum(&vx__kstate__descriptor, (int)plex->kstate),
 		strcmp(print_record_mode(plex), "WO") == 0 ? "write-only" : "read-write");
 	if (print_record_lacks_changes(list->config, plex)) {

@@ -5,18 +5,22 @@
 
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/tools/accounts.h"
+#include "vxconfigd/cmd/tools/snapshot_verbs.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 #define VXASSIST_SECTORS_PER_MB 2048
 
 static const struct tool_option vxassist_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', "make mirror addlog growto growby shrinkto shrinkby remove"),
+	OPTION_ROW_DRY_RUN('n', "make mirror addlog growto growby shrinkto shrinkby remove "
+				"snapstart snapshot snapback snapclear snapabort"),
 	{ 'b', "background", NULL, OPTION_FLAG, "b",
-	  "as in VxVM (mirrors are always synchronized in the background)",
-	  "make mirror addlog growto growby" },
+	  "snapstart, snapback: do not wait for the copy (the other operations never wait)",
+	  "make mirror addlog growto growby snapstart snapback" },
+	OPTION_ROW_WORDS("allvols, resyncfromreplica, nofmr, slow[=MS], iosize=SIZE: see vxassist(8)",
+			 "snapstart snapshot snapback"),
 	OPTION_ROW_FORCE("make remove shrinkto shrinkby"),
-	OPTION_ROW_JSON("maxsize"),
+	OPTION_ROW_JSON("maxsize snapprint"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };
@@ -39,6 +43,19 @@ static const struct tool_verb vxassist_verbs[] = {
 	  "shrink a volume by LENGTH; needs -f" },
 	{ "remove", "volume|mirror|log VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
 	  "nmirror nlog", "remove volumes and their data, or a mirror or log" },
+	{ "snapstart", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false,
+	  "layout nmirror ncol stripeunit alloc", "add a snapshot mirror and synchronize it" },
+	{ "snapwait", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, false, false, NULL,
+	  "wait until the snapshot mirrors are synchronized" },
+	{ "snapshot", "VOLUME [NAME] | VOLUME ...", 0, TOOL_MANY, GROUP_NEEDED, true, false,
+	  "nmirror comment", "turn snapshot mirrors into volumes, all at one point in time" },
+	{ "snapback", "SNAPSHOT ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	  "make a snapshot a mirror of its origin again; only changes are copied" },
+	{ "snapclear", "SNAPSHOT ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	  "make a snapshot an ordinary volume" },
+	{ "snapabort", "VOLUME", 1, 1, GROUP_NEEDED, true, false, NULL, "remove a snapshot mirror" },
+	{ "snapprint", "[VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	  "list snapshots, their origins and snapshot mirrors" },
 	{ "maxsize", "[DISK ...]", 0, TOOL_MANY, GROUP_NEEDED, false, false,
 	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block",
 	  "the largest volume that could be made" },
@@ -59,6 +76,8 @@ static const struct tool_example vxassist_examples[] = {
 	{ "one more mirror, with I/O going on; vxtask list shows how far it is",
 	  "vxassist -g data mirror vol1" },
 	{ "one mirror less: the one on that disk", "vxassist -g data remove mirror vol1 '!d2'" },
+	{ "add a snapshot mirror", "vxassist -g data snapstart vol1" },
+	{ "turn it into the volume snap1, with I/O going on", "vxassist -g data snapshot vol1 snap1" },
 	{ "remove the volume; refused while it is open on any node", "vxassist -g data remove volume vol1" },
 	EXAMPLE_ROW_END,
 };
@@ -69,7 +88,7 @@ const struct tool vxassist_tool = {
 	.option = vxassist_options,
 	.verb = vxassist_verbs,
 	.example = vxassist_examples,
-	.see_also = "vxdg(8), vxvol(8), vxprint(8), vxintro(8)",
+	.see_also = "vxdg(8), vxvol(8), vxsnap(8), vxprint(8), vxintro(8)",
 };
 
 static int vxassist_show(const struct command *command, const Vx__Reply *reply, FILE *out,
@@ -99,6 +118,9 @@ int vxassist_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxassist_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	if (strncmp(command_request(command)->verb, "snap", strlen("snap")) == 0) {
+		return snapshot_run(io, command);
 	}
 	if (strcmp(command_request(command)->verb, "make") == 0) {
 		exit_code = accounts_check(command_request(command), io->err);

@@ -14,6 +14,7 @@
 	X(vxdctl) \
 	X(vxedit) \
 	X(vxresize) \
+	X(vxsnap) \
 	X(vxdg) X(vxdisk) X(vxinfo) X(vxmend) X(vxplex) X(vxprint) X(vxrecover) X(vxstat) X(vxtask) X(vxvol)
 
 #define UTILITY_DECLARE(name) \

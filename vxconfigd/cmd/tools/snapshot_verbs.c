@@ -1,0 +1,427 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The snapshot verbs of vxassist and vxsnap.
+ *
+ * Each step of a verb is one transaction, and leaves records from which the administrator can go
+ * on. So an interrupted utility, or a lost master, loses no data.
+ */
+#include "vxconfigd/cmd/tools/snapshot_verbs.h"
+
+#include <inttypes.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/id.h"
+#include "base/limits.h"
+#include "base/loop.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/print/listing.h"
+#include "vxconfigd/cmd/print/print_record.h"
+#include "vxconfigd/cmd/print/print_snapshot.h"
+#include "vxconfigd/cmd/tools/copy_wait.h"
+#include "vxconfigd/cmd/tools/snapshot_wait.h"
+
+struct run {
+	const struct tool_io *io;
+	const struct command *command;
+	const Vx__Request *typed;
+};
+
+/* ---- requests ---- */
+
+/* Returns NULL if the command has no such attribute. */
+static const char *run_attr(const struct run *run, const char *key)
+{
+	for (size_t i = 0; i < run->typed->n_attr; i++) {
+		if (strcmp(run->typed->attr[i]->key, key) == 0) {
+			return run->typed->attr[i]->value;
+		}
+	}
+	return NULL;
+}
+
+/* A further request of the command, without operands, attributes or flags; proto_free() it. */
+static Vx__Request *step_new(const struct run *run, const char *verb)
+{
+	Vx__Request head = *run->typed;
+
+	head.n_operand = head.n_attr = head.n_flag = 0;
+	head.verb = (char *)verb;
+
+	Vx__Request *request = proto_clone(&head);
+
+	id_make_txn(request->txid.data);
+	return request;
+}
+
+static void step_add_operand(Vx__Request *request, const char *operand)
+{
+	PROTO_ADD(request->operand, request->n_operand, proto_string(operand));
+}
+
+static void step_add_attr(Vx__Request *request, const char *key, const char *value)
+{
+	Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
+
+	proto_string_set(&attr->key, key);
+	proto_string_set(&attr->value, value);
+	PROTO_ADD(request->attr, request->n_attr, attr);
+}
+
+/* Returns the exit code. If may_repeat, the refusal of V84 is not printed and returns -1. */
+static int step_send(const struct run *run, const Vx__Request *request, bool may_repeat)
+{
+	struct client client = run->io->client;
+	Vx__Reply *reply = NULL;
+
+	client.progress |= command_has(run->command, "verbose");
+	client.caller_tells = true;
+
+	int exit_code = client_call(&client, request, command_changes(run->command), &reply);
+
+	if (reply == NULL) {
+		return exit_code;
+	}
+	if (may_repeat && reply->n_message == 1 && reply->message[0]->number == MSG_NODE_NOT_YET) {
+		exit_code = -1;
+	} else {
+		complain_reply(run->io->err, request->tool, reply);
+		tool_print_lines(reply, run->io->out);
+	}
+	proto_free(reply);
+	return exit_code;
+}
+
+static int verb_send(const struct run *run)
+{
+	return step_send(run, run->typed, false);
+}
+
+/* ---- taking a snapshot ---- */
+
+/* V84: the nodes refuse while plexes may differ. A recovery or a detach soon ends that. */
+static int snapshot_take(const struct run *run, Vx__Request *request)
+{
+	uint64_t until_ms = clock_ms() + VX_PARK_MS;
+	int exit_code = step_send(run, request, true);
+
+	while (exit_code < 0) {
+		bool waited = false;
+
+		exit_code = snapshot_wait_recovery(run->io, request, &waited);
+		if (exit_code != 0) {
+			return exit_code;
+		}
+		if (waited) {
+			until_ms = clock_ms() + VX_PARK_MS;
+		} else {
+			poll(NULL, 0, VX_TASK_MS);
+		}
+		id_make_txn(request->txid.data);
+		exit_code = step_send(run, request, clock_ms() < until_ms);
+	}
+	return exit_code;
+}
+
+static int verb_take(const struct run *run)
+{
+	return snapshot_take(run, command_request(run->command));
+}
+
+/* ---- attaching ---- */
+
+static const Vx__Config *reply_config(const Vx__Reply *reply)
+{
+	return reply->group[0]->config;
+}
+
+static const Vx__Vol *origin_of(const Vx__Reply *reply, const char *snapshot)
+{
+	const Vx__Vol *vol = snapshot_volume(reply, snapshot);
+
+	return vol != NULL ? listing_origin_of(reply_config(reply), vol) : NULL;
+}
+
+/* Waits for the attaches of the volume that began after the reply before was given. */
+static int attaches_wait(const struct run *run, const Vx__Reply *before, const Vx__Vol *vol)
+{
+	if (vol == NULL || !command_changes(run->command) ||
+	    command_has(run->command, "background")) {
+		return 0;
+	}
+
+	const struct snapshot_awaited awaited = { .volume = vol->name,
+						  .first_attach = reply_config(before)->next_rid };
+
+	return snapshot_wait_plexes(run->io, run->typed, &awaited);
+}
+
+static int verb_add_mirror(const struct run *run)
+{
+	Vx__Reply *before = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
+	if (exit_code == 0) {
+		exit_code =
+			attaches_wait(run, before, snapshot_volume(before, run->typed->operand[0]));
+	}
+	proto_free(before);
+	return exit_code;
+}
+
+static int verb_back(const struct run *run)
+{
+	Vx__Reply *before = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
+	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
+		exit_code = attaches_wait(run, before, origin_of(before, run->typed->operand[i]));
+	}
+	proto_free(before);
+	return exit_code;
+}
+
+static int verb_wait(const struct run *run)
+{
+	const char *count = run_attr(run, "nmirror");
+	struct snapshot_awaited awaited = { .plex = run_attr(run, "mirror") };
+	int exit_code = 0;
+
+	if (count != NULL) {
+		unsigned long number = strtoul(count, NULL, 10);
+
+		if (count[strspn(count, "0123456789")] != '\0' || number < 1 ||
+		    number >= VX_PLEXES_MAX) {
+			return complain(run->io->err, run->typed->tool, MSG_ATTR_INVALID, "nmirror",
+					count, "a number of snapshot mirrors is needed");
+		}
+		awaited.enough = (uint32_t)number;
+	}
+	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
+		awaited.volume = run->typed->operand[i];
+		exit_code = snapshot_wait_plexes(run->io, run->typed, &awaited);
+	}
+	return exit_code;
+}
+
+/* ---- refresh and restore: a snapshot is reattached, and then taken again ---- */
+
+/*
+ * Returns true for a data plex of the snapshot that is not detached. If the snapshot does not
+ * exist, an interrupted command may have reattached its plexes already; they remember its name.
+ */
+static bool plex_is_of_snapshot(const Vx__Plex *plex, const Vx__Vol *vol, const char *name)
+{
+	if (plex->is_log || plex->kstate == VX__KSTATE__KS_DETACHED) {
+		return false;
+	}
+	return vol != NULL ? plex->vol_rid == vol->rid :
+			     plex->snapshot && strcmp(plex->snapshot_name, name) == 0;
+}
+
+/* Returns the origin of a snapshot whose refresh was interrupted, or NULL. */
+static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Reply *reply,
+					    const char *name)
+{
+	const char *source = run_attr(run, "source");
+
+	for (size_t i = 0; reply->n_group > 0 && i < reply_config(reply)->n_plex; i++) {
+		const Vx__Plex *plex = reply_config(reply)->plex[i];
+		const Vx__Vol *vol = listing_vol_of(reply_config(reply), plex);
+
+		if (vol != NULL && snapshot_volume(reply, name) == NULL &&
+		    plex_is_of_snapshot(plex, NULL, name) &&
+		    (source == NULL || strcmp(source, vol->name) == 0)) {
+			return vol;
+		}
+	}
+	return NULL;
+}
+
+/* Adds the tuple that makes the snapshot again from the plexes that it had. */
+static void retake_add(Vx__Request *make, const Vx__Reply *before, const char *name,
+		       const Vx__Vol *origin)
+{
+	const Vx__Config *config = reply_config(before);
+	const Vx__Vol *vol = snapshot_volume(before, name);
+	const char *separator = "/plex=";
+	char *tuple = NULL;
+	size_t length = 0;
+	FILE *text = open_memstream(&tuple, &length);
+
+	if (text == NULL) {
+		abort();
+	}
+	fprintf(text, "source=%s/newvol=%s", origin->name, name);
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex_is_of_snapshot(plex, vol, name) &&
+		    (vol != NULL || plex->vol_rid == origin->rid)) {
+			fprintf(text, "%s%s", separator, plex->name);
+			separator = ",";
+		}
+	}
+	fclose(text);
+	step_add_operand(make, tuple);
+	free(tuple);
+}
+
+/* The new snapshot inherits from its origin, so only what differs from that is passed. */
+static void retake_keep_settings(Vx__Request *make, const Vx__Vol *vol, const Vx__Vol *origin)
+{
+	char mode[16];
+
+	snprintf(mode, sizeof(mode), "%04" PRIo32, print_record_permissions(vol));
+	step_add_attr(make, "comment", vol->comment);
+	step_add_attr(make, "exclusive", vol->exclusive ? "on" : "off");
+	step_add_attr(make, "block", vol->block ? "on" : "off");
+	if (vol->mode != origin->mode) {
+		step_add_attr(make, "mode", mode);
+	}
+	if (strcmp(vol->user, origin->user) != 0) {
+		step_add_attr(make, "user", print_record_account(vol->user));
+	}
+	if (strcmp(vol->group, origin->group) != 0) {
+		step_add_attr(make, "group", print_record_account(vol->group));
+	}
+}
+
+/* Takes the snapshot again when the plexes of the origin that were reattached are up to date. */
+static int snapshot_retake(const struct run *run, const Vx__Reply *before, const char *name,
+			   const Vx__Vol *origin)
+{
+	const Vx__Vol *vol = snapshot_volume(before, name);
+	const struct snapshot_awaited mirrors = { .volume = origin->name };
+	int exit_code = vol != NULL ? attaches_wait(run, before, origin) :
+				      snapshot_wait_plexes(run->io, run->typed, &mirrors);
+	Vx__Request *make = step_new(run, "make");
+
+	retake_add(make, before, name, origin);
+	if (vol != NULL) {
+		retake_keep_settings(make, vol, origin);
+	}
+	if (!command_changes(run->command)) {
+		PROTO_ADD(make->flag, make->n_flag, proto_string("dry-run"));
+	}
+	exit_code = exit_code == 0 ? snapshot_take(run, make) : exit_code;
+	proto_free(make);
+	return exit_code;
+}
+
+static int verb_refresh(const struct run *run)
+{
+	const char *name = run->typed->operand[0];
+	Vx__Reply *before = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+
+	const Vx__Vol *origin = origin_of_interrupted(run, before, name);
+
+	if (origin == NULL) {
+		Vx__Request reattach = *run->typed;
+
+		reattach.verb = "reattach";
+		exit_code = step_send(run, &reattach, false);
+		origin = command_changes(run->command) ? origin_of(before, name) : NULL;
+	}
+	if (exit_code == 0 && origin != NULL) {
+		exit_code = snapshot_retake(run, before, name, origin);
+	}
+	proto_free(before);
+	return exit_code;
+}
+
+static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before, const char *name)
+{
+	const Vx__Config *config = reply_config(before);
+	const Vx__Vol *vol = snapshot_volume(before, name), *origin = origin_of(before, name);
+	int exit_code = attaches_wait(run, before, origin);
+
+	for (size_t i = 0; exit_code == 0 && i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log) {
+			Vx__Request *remove = step_new(run, "rmmir");
+
+			step_add_operand(remove, origin->name);
+			step_add_attr(remove, "plex", config->plex[i]->name);
+			exit_code = step_send(run, remove, false);
+			proto_free(remove);
+		}
+	}
+	return exit_code;
+}
+
+static int verb_restore(const struct run *run)
+{
+	const char *name = run_attr(run, "source");
+	const char *destroy = run_attr(run, "destroy");
+	bool keep = destroy == NULL || strcmp(destroy, "no") == 0;
+	Vx__Reply *before = NULL;
+
+	if (!keep && strcmp(destroy, "yes") != 0) {
+		return complain(run->io->err, run->typed->tool, MSG_ATTR_INVALID, "destroy",
+				destroy, "yes or no");
+	}
+
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
+	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
+		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name)) :
+				   restore_remove_mirrors(run, before, name);
+	}
+	proto_free(before);
+	return exit_code;
+}
+
+/* ---- listing ---- */
+
+static int verb_list(const struct run *run)
+{
+	Vx__Reply *reply = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &reply);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+
+	bool *found = heap_zero(run->typed->n_operand, sizeof(*found));
+
+	print_snapshots(reply, run->typed, found, command_has(run->command, "json"), run->io->out);
+	exit_code = tool_missing(run->command, found, run->io->err);
+	free(found);
+	proto_free(reply);
+	return exit_code;
+}
+
+int snapshot_run(const struct tool_io *io, struct command *command)
+{
+	static const struct {
+		const char *name;
+		int (*run)(const struct run *run);
+	} verbs[] = {
+		{ "snapstart", verb_add_mirror }, { "addmir", verb_add_mirror },
+		{ "snapshot", verb_take },	  { "make", verb_take },
+		{ "snapback", verb_back },	  { "reattach", verb_back },
+		{ "snapwait", verb_wait },	  { "refresh", verb_refresh },
+		{ "restore", verb_restore },	  { "snapprint", verb_list },
+		{ "list", verb_list },		  { "print", verb_list },
+	};
+	const struct run run = { .io = io, .command = command, .typed = command_request(command) };
+
+	for (size_t i = 0; i < VX_COUNT_OF(verbs); i++) {
+		if (strcmp(verbs[i].name, run.typed->verb) == 0) {
+			return tool_end(io, command, verbs[i].run(&run));
+		}
+	}
+	return tool_end(io, command, verb_send(&run));
+}
