@@ -20,6 +20,7 @@
 #include "base/loop.h"
 #include "base/paths.h"
 #include "volio/config/iodisk.h"
+#include "volio/os/fs_freeze.h"
 #include "volio/os/io_lock.h"
 #include "volio/front/block_driver.h"
 #include "volio/os/mounts.h"
@@ -208,6 +209,7 @@ int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
 		rc = -VX_E_BUSY;
 	} else {
 		rc = settle_disks(end_ms, out_reason);
+		fs_freeze_cleanup();
 		block_drivers_settle(); /* before what they are on */
 		settle_links();
 		settle_mounts("dsk");

@@ -26,6 +26,7 @@
 #include "volio/config/disk_claims.h"
 #include "volio/control/wiring.h"
 #include "volio/front/fronts.h"
+#include "volio/os/fs_freeze.h"
 #include "volio/os/users.h"
 #include "volio/volume/iod.h"
 #include "volio/front/loop_helper.h"
@@ -313,6 +314,9 @@ int main(int argc, char **argv)
 	}
 	if (argc > 0 && strcmp(argv[0], UBLK_HELPER_NAME) == 0) {
 		return ublk_helper_main();
+	}
+	if (fs_freeze_is_helper(argc, argv)) {
+		return fs_freeze_main(argv);
 	}
 	while ((option = getopt_long(argc, argv, "fDh", longs, NULL)) != -1) {
 		if (option == 'f') {

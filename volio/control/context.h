@@ -19,6 +19,7 @@ struct dispatch {
 	struct gather released; /* requests are deferred while it is pending */
 	STAILQ_HEAD(, deferred) deferred;
 	LIST_HEAD(, suspension) suspensions;
+	LIST_HEAD(, freeze) freezes;
 };
 
 /* dispatch.c: serves a request, or defers it behind a release of disk claims (V59). */

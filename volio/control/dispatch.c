@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "volio/config/disk_claims.h"
 #include "volio/control/context.h"
+#include "volio/control/freeze.h"
 #include "volio/control/hold.h"
 #include "volio/control/report.h"
 #include "volio/link/control.h"
@@ -198,6 +199,9 @@ static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		unload_submit(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_DEPUTY) {
 		deputy_submit(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND && msg->iod_suspend->n_vol_rid == 0 &&
+		   msg->iod_suspend->n_split_rid > 0) {
+		freeze_request(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND) {
 		suspend_request(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_RESUME) {

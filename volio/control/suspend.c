@@ -18,6 +18,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/control/context.h"
+#include "volio/control/freeze.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
@@ -124,6 +125,9 @@ static void suspension_ready(struct gather *gather)
 	}
 	if (gather->error == 0) {
 		gather->error = suspension_check_settled(suspension, gather->reason);
+	}
+	if (gather->error == 0) { /* V87: what the thaw writes waits at the gate */
+		gather->error = freeze_end(suspension->iod, &suspension->asked->txid, gather->reason);
 	}
 	suspension_answer(suspension, gather->error, gather->reason);
 }
@@ -320,6 +324,7 @@ void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool d
 {
 	struct suspension *suspension, *next;
 
+	(void)freeze_end(iod, txid, NULL);
 	for (suspension = LIST_FIRST(&iod->dispatch->suspensions); suspension != NULL; suspension = next) {
 		next = LIST_NEXT(suspension, link);
 		if (suspension->asked->txid.len == txid->len &&
@@ -340,6 +345,7 @@ void suspensions_lift(struct iod *iod, const char *dgid, bool all)
 {
 	struct suspension *suspension, *next;
 
+	freeze_lift(iod, dgid, all);
 	for (suspension = LIST_FIRST(&iod->dispatch->suspensions); suspension != NULL; suspension = next) {
 		next = LIST_NEXT(suspension, link);
 		if (strcmp(suspension->asked->dgid, dgid) == 0 &&

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "volio/control/context.h"
+#include "volio/control/freeze.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/bad_block.h"
@@ -72,6 +73,7 @@ int wiring_init(struct iod *iod, const struct front_ops *const *front_table)
 	iod->dispatch->iod = iod;
 	STAILQ_INIT(&iod->dispatch->deferred);
 	LIST_INIT(&iod->dispatch->suspensions);
+	LIST_INIT(&iod->dispatch->freezes);
 	return resyncs_create(&iod->resyncs);
 }
 
@@ -97,6 +99,12 @@ int wiring_connect(struct iod *iod)
 
 void wiring_disconnect(struct iod *iod)
 {
+	const struct iod_group *group;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		freeze_lift(iod, group->dgid, true);
+	}
 	cluster_free(iod->cluster);
 	control_free(iod->control);
 }

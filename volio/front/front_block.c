@@ -444,6 +444,13 @@ static bool block_is_busy(void *state)
 	return false;
 }
 
+static dev_t block_device_number(const void *what)
+{
+	const struct block_device *device = what;
+
+	return block_is_held(device) ? device->nodes.device : 0;
+}
+
 static const char *block_trouble(const void *device)
 {
 	return ((const struct block_device *)device)->trouble;
@@ -818,6 +825,7 @@ const struct front_ops front_block = {
 	.look = block_look,
 	.find_user = block_find_user,
 	.leased = block_leased,
+	.device_number = block_device_number,
 	.driver = block_driver_name,
 	.leaving = front_block_leave,
 	.opens_changed = front_block_poke,

@@ -39,14 +39,15 @@ void mounts_each(const char *process, void (*fn)(void *ctx, const struct mounts_
 	while (file != NULL && fgets(line, sizeof(line), file) != NULL) {
 		const char *rest = strstr(line, " - ");
 		unsigned int major, minor;
+		unsigned long id;
 
 		if (rest != NULL &&
-		    sscanf(line, "%*s %*s %u:%u %*s %4095s", &major, &minor, point) == 3 &&
+		    sscanf(line, "%lu %*s %u:%u %*s %4095s", &id, &major, &minor, point) == 4 &&
 		    sscanf(rest, " - %63s %4095s", type, source) == 2) {
 			mounts_unescape(point);
 			mounts_unescape(source);
 			fn(ctx,
-			   &(struct mounts_entry){ makedev(major, minor), point, type, source });
+			   &(struct mounts_entry){ makedev(major, minor), point, type, source, id });
 		}
 	}
 	if (file != NULL) {

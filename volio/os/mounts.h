@@ -9,6 +9,7 @@
 struct mounts_entry {
 	dev_t device;
 	const char *point, *type, *source;
+	unsigned long id;
 };
 
 /* Calls fn for each mount in the name space of a process, a number or "self", in the order in which

@@ -11,6 +11,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 
 #include "vxha.pb-c.h"
 
@@ -50,6 +51,8 @@ struct front_ops {
 	void (*find_user)(void *device, struct gather *gather);
 	/* This node may use the device again, after other nodes may have written (V68). May be NULL. */
 	void (*leased)(void *device);
+	/* The number of a block device; 0: it has none at present. NULL for the other front ends. */
+	dev_t (*device_number)(const void *device);
 	/* What makes the devices, for people. May be NULL. */
 	const char *(*driver)(const void *front);
 	/* This node begins or ceases to wait for the end of all use of its shared volumes. May be NULL. */

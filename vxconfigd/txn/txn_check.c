@@ -14,6 +14,7 @@
 #include "vxconfigd/disk/disk_coverage.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
@@ -21,6 +22,7 @@
 struct txn_check {
 	struct txn_job job;
 	unsigned int waiting; /* questions that were not answered yet */
+	bool freezes;	      /* the file systems of a snapshot are still to be frozen (V87) */
 	bool writers;	      /* of the volumes that are open only those that may be written count */
 	int error;
 	char reason[VX_REASON_MAX];
@@ -42,8 +44,13 @@ static void txn_check_no(struct txn_check *check, int error, const char *format,
 	va_end(args);
 }
 
+static void txn_check_freeze(struct txn_check *check);
+
 static void txn_check_answered(struct txn_check *check)
 {
+	if (check->waiting == 1 && check->freezes && check->error == 0) {
+		txn_check_freeze(check);
+	}
 	if (--check->waiting == 0) {
 		txn_run_result(check->job.configd, check->job.dgid, TXN_EV_CHECKED, &check->job.ref,
 			       check->error, check->reason);
@@ -358,6 +365,33 @@ static void txn_check_devices(struct txn_check *check, struct group *group,
 	free(devices.block);
 }
 
+/* V87: this comes last, so that a snapshot that this node refuses freezes nothing here. */
+static void txn_check_freeze(struct txn_check *check)
+{
+	struct group *group = txn_job_group(&check->job);
+	Vx__IodSuspend freeze = VX__IOD_SUSPEND__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	check->freezes = false;
+	for (size_t i = 0; group != NULL && i < group->pending.propose->n_quiesce; i++) {
+		uint64_t rid = group->pending.propose->quiesce[i];
+
+		if (snapshot_is_taken(group->config, group->pending.after, rid)) {
+			PROTO_ADD(freeze.split_rid, freeze.n_split_rid, rid);
+		}
+	}
+	if (freeze.n_split_rid > 0) {
+		freeze.txid = group->pending.propose->txid;
+		freeze.dgid = group->dgid;
+		msg.body_case = VX__IPC__BODY_IOD_SUSPEND;
+		msg.iod_suspend = &freeze;
+		group->pending.suspended = true; /* so that the end of the transaction thaws them */
+		check->waiting++;
+		iod_call(group->configd->iod, &msg, txn_check_on_devices, check);
+	}
+	free(freeze.split_rid);
+}
+
 /* ---- the kinds ---- */
 
 static bool txn_check_base(struct txn_check *check, struct group *group)
@@ -415,6 +449,7 @@ static void txn_check_change(struct txn_check *check, struct group *group)
 	after->seq = propose->base_seq + 1;
 	share_outcomes_add(after, propose, true);
 	group->pending.after = after;
+	check->freezes = !propose->dry_run;
 	txn_check_memory(check);
 	txn_check_disks(check, (const char *const *)propose->need_disk, propose->n_need_disk);
 	txn_check_lost(check, group);
