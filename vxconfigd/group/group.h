@@ -9,6 +9,7 @@
 #include "vxconfigd/group/failed_disks.h"
 #include "vxconfigd/metadata/activation.h"
 #include "vxconfigd/group/configd.h"
+#include "vxconfigd/group/copy_repair.h"
 #include "vxconfigd/metadata/touched.h"
 #include "vxconfigd/protocol/txn.h"
 
@@ -64,6 +65,7 @@ struct group {
 	bool config_checked;	    /* this node checked exactly that configuration before it voted */
 	struct activation_map activation;
 	bool lacks_copy; /* the last write left a copy out */
+	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */
 	bool loaded; /* vxiod runs it */
 	uint32_t deputy; /* of this view, as in GroupView */

@@ -21,7 +21,7 @@ static bool keep_is_needed(const struct group *group)
 	config = proto_clone(group->config);
 	changed = copies_place(config, disk_is_seen, group->configd->disks);
 	proto_free(config);
-	return changed;
+	return changed || copy_repair_is_due(group);
 }
 
 void copies_keep(struct configd *configd)

@@ -291,6 +291,16 @@ int plan_replace_flush(struct plan_work *work)
 	return 0;
 }
 
+struct plan *plan_replace_checkpoint(const Vx__Config *config)
+{
+	struct plan *plan = record_alloc(1, sizeof(*plan));
+
+	plan->kind = VX__TXN_KIND__TXN_CHANGE;
+	plan->delta = config_diff(config, config);
+	plan->flush = true;
+	return plan;
+}
+
 void plan_replace_finish(struct plan_work *work)
 {
 	if (work->suspect_count == 0) {

@@ -12,6 +12,7 @@
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
@@ -210,6 +211,12 @@ static int request_plan_internal(struct request *req)
 	case INTERNAL_COPIES:
 		req->configd->ops->disk_suspected(req->configd);
 		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, &plan);
+		if (rc == -VX_E_STALE && copy_repair_is_due(group)) {
+			log_notice("dg=%s a configuration copy is out of date, and is written again", group->name);
+			copy_repair_note_attempt(&group->copy_repair, clock_ms());
+			plan = plan_replace_checkpoint(request_base(req));
+			rc = 0;
+		}
 		break;
 	case INTERNAL_GONE:
 		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);

@@ -605,6 +605,16 @@ bool copies_lack_one(const struct copies *copies)
 	return copies_core_lacks_one(&copies->core);
 }
 
+size_t copies_count_current(const struct copies *copies)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < COPIES_ROOM; i++) {
+		count += copies->core.copy[i].enabled && copies->core.copy[i].healthy;
+	}
+	return count;
+}
+
 bool copies_idle(const struct copies *copies)
 {
 	return STAILQ_EMPTY(&copies->ops) && !copies_core_busy(&copies->core);

@@ -111,6 +111,8 @@ int copies_set_disks(struct copies *copies, const struct copies_disk *disk, size
 void copies_force(struct copies *copies, bool force);
 /* Was an enabled copy left out of the last write? */
 bool copies_lack_one(const struct copies *copies);
+/* Returns the number of enabled copies that hold the newest configuration. */
+size_t copies_count_current(const struct copies *copies);
 /* Nothing is in flight or queued. */
 bool copies_idle(const struct copies *copies);
 /* Writes in flight, waited for or not, and operations that are to write (R4, D20). */

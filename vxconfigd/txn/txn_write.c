@@ -265,6 +265,16 @@ static bool txn_change_disks(const Vx__Config *before, const Vx__Config *after)
 	return changed;
 }
 
+static bool txn_change_flushes(const struct group *group)
+{
+	bool flushes = false;
+
+	for (size_t i = 0; group->work.propose != NULL && i < group->work.count; i++) {
+		flushes = flushes || group->work.plan[i]->flush;
+	}
+	return flushes;
+}
+
 /* The whole content goes to the copies that it names. */
 static void txn_write_whole(struct txn_job *job, const struct group *group,
 			    void (*done)(void *ctx, int error, const char *reason))
@@ -303,7 +313,7 @@ static void txn_change_store(void *ctx, int error, const char *reason)
 
 	const Vx__Config *after = group->pending.after;
 
-	if (txn_change_disks(group->config, after) || (group->work.propose != NULL && group->work.plan[0]->flush)) {
+	if (txn_change_disks(group->config, after) || txn_change_flushes(group)) {
 		txn_write_whole(job, group, txn_change_on_stored);
 		return;
 	}

@@ -46,6 +46,13 @@ check "no write was lost" load_is_intact
 check "the mirrors are in sync" plexes_equal
 check "all configuration copies are current" copies_online data 3
 
+echo "# a configuration copy is damaged, and the label is not (D23)"
+check "the checkpoint headers of d3 are overwritten" on a dd if=/dev/urandom of=/dev/vxdisk/d3 bs=4k seek=4 count=2 oflag=direct conv=notrunc
+check "the master reads the copy" on a vxdg list data
+check "the master scans" on a vxdisk scandisks
+wait_for 30 "... and rewrites the copy" copies_online data 3
+check "... by itself" daemon_logged a vxconfigd 'a configuration copy is out of date'
+
 echo "# the labels under unmirrored volumes are overwritten while the cluster is down"
 check "the cluster restarts" restart_all wipe 8 d3 d5
 check "vxdisk list marks the only disk of a group" listed b 'd5 .* label_lost'

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The evidence for a lost label, and the write that restores it (D34). */
+/* The repair of a private region: of a lost label (D34), and of a config copy (D23). */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/disk_files.h"
 #include "vxconfigd/disk/disk_restore.h"
+#include "vxconfigd/group/copy_repair.h"
 
 static const struct {
 	struct restore_evidence evidence;
@@ -21,6 +22,24 @@ static const struct {
 START_TEST(evidence_is_judged)
 {
 	ck_assert_int_eq(restore_judge(&cases[_i].evidence), cases[_i].proof);
+}
+END_TEST
+
+START_TEST(repairs_of_a_failing_copy_back_off)
+{
+	struct copy_repair repair = { 0 };
+
+	copy_repair_note_attempt(&repair, 1000);
+
+	const uint32_t first_ms = repair.pause_ms;
+
+	ck_assert_uint_gt(repair.not_before_ms, 1000);
+	for (unsigned int i = 1; i < 40; i++) {
+		copy_repair_note_attempt(&repair, repair.not_before_ms);
+		ck_assert_uint_eq(repair.pause_ms, first_ms << (i < 7 ? i : 7));
+	}
+	copy_repair_note_attempt(&repair, repair.not_before_ms + 2 * (uint64_t)repair.pause_ms);
+	ck_assert_uint_eq(repair.pause_ms, first_ms);
 }
 END_TEST
 
@@ -102,6 +121,7 @@ int main(void)
 	TCase *files = tcase_create("files");
 
 	tcase_add_loop_test(pure, evidence_is_judged, 0, (int)VX_COUNT_OF(cases));
+	tcase_add_test(pure, repairs_of_a_failing_copy_back_off);
 	tcase_add_checked_fixture(files, files_setup, files_teardown);
 	tcase_set_timeout(files, 60);
 	tcase_add_test(files, a_label_is_restored);
