@@ -95,10 +95,10 @@ static void clone_run(struct worker_job *base)
 	uint8_t *blocks = aligned_alloc(VX_BLOCK, (size_t)LABEL_BLOCKS * VX_BLOCK);
 	struct disk_io *io = NULL;
 
-	job->error = blocks == NULL || job->body == NULL
-			     ? -ENOMEM
-			     : disk_io_open(job->target, job->udid, DISK_IO_EXCLUSIVE, &io,
-					    job->reason);
+	job->error =
+		blocks == NULL || job->body == NULL
+			? -ENOMEM
+			: disk_io_open(job->target, job->udid, DISK_IO_EXCLUSIVE, &io, job->reason);
 	if (job->error == 0) {
 		job->error = clone_convert(job, io, blocks);
 	}
@@ -141,7 +141,10 @@ void disk_clone_convert(struct disk_set *set, const struct disk *clone,
 			   .pub_len = old->pub_len,
 			   .priv_len = old->priv_len,
 			   .layout = old->layout },
-		.header = { .epoch = config->epoch, .seq = config->seq, .generation = 1, .writer = 1 },
+		.header = { .epoch = config->epoch,
+			    .seq = config->seq,
+			    .generation = 1,
+			    .writer = 1 },
 		.done = done,
 		.ctx = ctx,
 	};
@@ -156,6 +159,7 @@ void disk_clone_convert(struct disk_set *set, const struct disk *clone,
 	snprintf(label->origin.udid, sizeof(label->origin.udid), "%s",
 		 identity_recordable(&policy, clone->udid));
 	memcpy(job->header.dgid, label->dgid, sizeof(job->header.dgid));
-	job->body = private_body_encode(checkpoint, &job->header.body_length, &job->header.body_crc);
+	job->body =
+		private_body_encode(checkpoint, &job->header.body_length, &job->header.body_crc);
 	worker_submit(set->worker, clone->path, &job->job);
 }

@@ -26,7 +26,8 @@ void disk_set_unhide(struct disk_set *set);
 /* For the scan. */
 bool disk_is_hidden(const struct disk_set *set, const struct disk *device);
 
-/* Returns the UDIDs of the devices that a worker thread must not read. The caller frees the text. */
+/* Returns the UDIDs of the devices that a worker thread must not read. The caller frees the text.
+ */
 char *disk_excluded_list(const struct disk_set *set);
 bool disk_excluded_has(const char *list, const char *udid);
 

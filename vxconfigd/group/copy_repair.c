@@ -28,7 +28,8 @@ bool copy_repair_is_due(const struct group *group)
 		}
 		count += dm->nconfig;
 	}
-	return 2 * copies_count_current(copies) >= count; /* with fewer, the write could not succeed */
+	return 2 * copies_count_current(copies) >=
+	       count; /* with fewer, the write could not succeed */
 }
 
 void copy_repair_note_attempt(struct copy_repair *repair, uint64_t now_ms)

@@ -40,9 +40,10 @@ static int resize_to(struct plan_work *work, Vx__Dm *dm, uint64_t len)
 	char text[VX_REASON_MAX];
 
 	if (last != NULL && len < dm->pub_offset + last->disk_offset + last->len) {
-		return plan_say(work, DISK_CUT, dm->name,
-				(unsigned long long)(dm->pub_offset + last->disk_offset + last->len),
-				last->name);
+		return plan_say(
+			work, DISK_CUT, dm->name,
+			(unsigned long long)(dm->pub_offset + last->disk_offset + last->len),
+			last->name);
 	}
 	if (disk_label_geometry(len, dm->priv_len, &geometry, text) != 0) {
 		return plan_say(work, DISK_NOT_RESIZED, dm->name, text);

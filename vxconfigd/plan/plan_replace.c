@@ -255,10 +255,11 @@ static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 	}
 	plex->attach = work->after->next_rid++; /* D25: the new label has no close generation */
 	plan_quiesce(work, vol->rid);
-	snprintf(text, sizeof(text),
-		 "warning: volume %s has no other up-to-date plex than on restored disks: check its "
-		 "data if more than the private region of disk %s was overwritten",
-		 vol->name, suspect_of(work, plex)->name);
+	snprintf(
+		text, sizeof(text),
+		"warning: volume %s has no other up-to-date plex than on restored disks: check its "
+		"data if more than the private region of disk %s was overwritten",
+		vol->name, suspect_of(work, plex)->name);
 	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
 }
 
@@ -307,8 +308,17 @@ void plan_replace_finish(struct plan_work *work)
 		return;
 	}
 	for (size_t i = 0; i < work->after->n_plex; i++) {
-		if (suspect_of(work, work->after->plex[i]) != NULL) {
-			work->after->plex[i]->since = 0;
+		Vx__Plex *plex = work->after->plex[i];
+		Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+
+		if (suspect_of(work, plex) == NULL) {
+			continue;
+		}
+		plex->since = 0;
+		/* The volume's data may have changed behind its log, which its snapshots rely on
+		 * too. */
+		if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
+			vol->since = vol->since_epoch = 0;
 		}
 	}
 	since_follow(work->after, work->after); /* ends the generations that no plex needs now */

@@ -90,10 +90,11 @@ static int clone_check_device(const struct clone_import *import, const struct di
 	const struct disk *first = disk_copy_of(import->configd->disks, label->diskid);
 
 	if (first != device) {
-		return clone_fail(import,
-				  "devices %s and %s are both clones of disk %s; take one set out of "
-				  "use on the master (vxdisk offline)",
-				  first->device, device->device, label->media);
+		return clone_fail(
+			import,
+			"devices %s and %s are both clones of disk %s; take one set out of "
+			"use on the master (vxdisk offline)",
+			first->device, device->device, label->media);
 	}
 	if (device->verdict == IDENTITY_MISMATCH) {
 		return 0;
@@ -232,10 +233,11 @@ static int clone_check_set(struct clone_import *import)
 
 		if (device == NULL && !converted && !dm->removed &&
 		    !request_has_flag(req->request, "f")) {
-			return clone_fail(import,
-					  "node %s, the master, sees no clone of disk %s (-f imports "
-					  "the clones without it)",
-					  import->configd->cluster.node, dm->name);
+			return clone_fail(
+				import,
+				"node %s, the master, sees no clone of disk %s (-f imports "
+				"the clones without it)",
+				import->configd->cluster.node, dm->name);
 		}
 		if (device != NULL && request_has_flag(req->request, "dry-run")) {
 			snprintf(text, sizeof(text),

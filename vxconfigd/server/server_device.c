@@ -57,10 +57,10 @@ static void device_end(struct device_job *job)
 	disk_scan(job->configd->disks, device_on_rescanned, job);
 }
 
-#define device_refuse(job, name, ...)                                                        \
-	do {                                                                                 \
+#define device_refuse(job, name, ...) \
+	do { \
 		message_add((job)->reply, (job)->ask->request->tool, MSG_##name, __VA_ARGS__); \
-		device_end(job);                                                             \
+		device_end(job); \
 	} while (0)
 
 static void device_on_done(void *ctx, int error, const char *reason)

@@ -117,16 +117,18 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 	struct disk_label label;
 
 	if (device != NULL && disk_restore_proof(disks, dm->diskid, device) == RESTORE_OTHER) {
-		relabel_refuse(job, dm->name,
-			       "device %s is not that disk, or cannot be read, or has a label; another "
-			       "device replaces the disk with vxdg -g %s -k adddisk %s=DEVICE",
-			       device->device, group->name, dm->name);
+		relabel_refuse(
+			job, dm->name,
+			"device %s is not that disk, or cannot be read, or has a label; another "
+			"device replaces the disk with vxdg -g %s -k adddisk %s=DEVICE",
+			device->device, group->name, dm->name);
 	} else if (proven == NULL && (device == NULL || !relabel_has(job, "f"))) {
-		relabel_refuse(job, dm->name,
-			       "nothing on node %s proves which device it is; try another node, or "
-			       "name the device (vxdisk -g %s -f flush %s=DEVICE), or replace a dead "
-			       "disk (vxdg -g %s -k adddisk %s=DEVICE)",
-			       relabel_node(job), group->name, dm->name, group->name, dm->name);
+		relabel_refuse(
+			job, dm->name,
+			"nothing on node %s proves which device it is; try another node, or "
+			"name the device (vxdisk -g %s -f flush %s=DEVICE), or replace a dead "
+			"disk (vxdg -g %s -k adddisk %s=DEVICE)",
+			relabel_node(job), group->name, dm->name, group->name, dm->name);
 	} else if (proven != NULL && device != NULL && strcmp(proven->udid, device->udid) != 0) {
 		relabel_refuse(job, dm->name, "it is device %s, not %s", proven->device,
 			       device->device);
@@ -134,7 +136,8 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 		relabel_refuse(job, dm->name, "this release cannot write a label of its geometry");
 	} else {
 		device = device != NULL ? device : proven;
-		/* More than the label was overwritten: the disk is stale even if no flush follows. */
+		/* More than the label was overwritten: the disk is stale even if no flush follows.
+		 */
 		if (device->remnant.diskid[0] == '\0') {
 			label.stamp.doubt_rid = group->config->next_rid;
 		}
@@ -208,11 +211,12 @@ static void relabel_device(struct relabel *job, const struct disk *device)
 	} else if (!disk_lacks_label(device)) {
 		relabel_refuse(job, device->device, "the device %s", device->reason);
 	} else {
-		relabel_refuse(job, device->device,
-			       "nothing on node %s proves which disk the device was; import its group "
-			       "(vxdg -s -f import GROUP), and name the disk (vxdisk -g GROUP -f flush "
-			       "DISK=%s), or see vxconfigrestore(8)",
-			       relabel_node(job), device->device);
+		relabel_refuse(
+			job, device->device,
+			"nothing on node %s proves which disk the device was; import its group "
+			"(vxdg -s -f import GROUP), and name the disk (vxdisk -g GROUP -f flush "
+			"DISK=%s), or see vxconfigrestore(8)",
+			relabel_node(job), device->device);
 	}
 }
 
@@ -312,10 +316,11 @@ static void relabel_on_restored(void *ctx, int error, const char *reason)
 	device = device != NULL ? device + 1 : item->path;
 	job->group_found = true;
 	if (error == -VX_E_EXISTS) {
-		relabel_refuse(job, label->media,
-			       "device %s %s, so the data may be lost; replace the disk (vxdg -g %s -k "
-			       "adddisk %s=DEVICE), or overwrite that signature (vxdisk -f flush %s)",
-			       device, reason, label->group, label->media, device);
+		relabel_refuse(
+			job, label->media,
+			"device %s %s, so the data may be lost; replace the disk (vxdg -g %s -k "
+			"adddisk %s=DEVICE), or overwrite that signature (vxdisk -f flush %s)",
+			device, reason, label->group, label->media, device);
 	} else if (error != 0) {
 		relabel_refuse(job, label->media, "device %s %s", device, reason);
 	} else {
@@ -347,8 +352,9 @@ static void relabel_write(struct relabel *job)
 							 restore.device) == RESTORE_OTHER) {
 		relabel_on_restored(job, -VX_E_NODISK, "has changed meanwhile");
 	} else if (gone_is_reached(job->paths, item->label.diskid)) {
-		relabel_on_restored(job, -VX_E_BUSY,
-				    "is not the disk, whose label another node reads (vxdisk path)");
+		relabel_on_restored(
+			job, -VX_E_BUSY,
+			"is not the disk, whose label another node reads (vxdisk path)");
 	} else {
 		disk_label_restore(job->configd->disks, &restore, relabel_on_restored, job);
 	}
@@ -467,7 +473,8 @@ void server_relabel(struct ask *ask)
 	job->configd = ask->configd;
 	job->reply = ask_reply_new();
 	/* Without the transaction, a plex on a restored disk would be trusted. */
-	if (ask->configd->cluster.member && ask->configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
+	if (ask->configd->cluster.member &&
+	    ask->configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
 		message_add(job->reply, ask->request->tool, MSG_DISK_PROTOCOL, "flush",
 			    ask->configd->cluster.view->protocol, VX_PROTOCOL_IDENTITY);
 		ask_answer(ask, job->reply);

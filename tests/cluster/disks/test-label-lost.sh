@@ -34,7 +34,7 @@ echo "# the label and a part of a mirror are overwritten under load"
 check "3 MiB of d2 are zeroed" wipe 3072 d2
 check "vxdisk list says so" listed b 'd2 .* label_lost'
 check "... and so does the log" daemon_logged b vxconfigd 'device=d2 .* has lost its label'
-check "the device is not set up anew" fails_with 'vxdisk flush' b vxdisk setup d2
+check "the device is not set up anew" fails_with 'restore the label' b vxdisk setup d2
 check "another device does not get the label" fails_with 'device d4 is not that disk' b vxdisk -g data -f flush m2=d4
 check "a dry run names the device" output_has '^relabel device d2 as disk m2' on b vxdg --dry-run flush data
 check "... and writes nothing" listed b 'd2 .* label_lost'

@@ -174,12 +174,27 @@ START_TEST(a_flush_distrusts_only_restored_mirrors)
 }
 END_TEST
 
+START_TEST(a_restored_source_ends_the_fast_resync_of_other_plexes)
+{
+	char reason[VX_REASON_MAX];
+
+	sample_do(s, "vxplex -g data det vol-02");
+	ck_assert_uint_ne(sample_plex(s, "vol-02")->since, 0);
+	ck_assert_int_eq(sample_plan(s, "vxdisk -g data flush d1"), 0);
+	ck_assert_int_eq(config_apply(s->config, s->plan->delta, reason), 0);
+	ck_assert_int_eq(sample_plex(s, "vol-01")->kstate, VX__KSTATE__KS_ENABLED);
+	ck_assert_uint_eq(sample_plex(s, "vol-02")->since, 0);
+}
+END_TEST
+
 START_TEST(a_clone_shares_no_identity_with_its_original)
 {
 	const Vx__Config *others[1];
-	const struct clone_identity identity = {
-		.name = "backup", .dgid = "1.2.b", .random = "0123456789abcde", .others = others, .other_count = 1
-	};
+	const struct clone_identity identity = { .name = "backup",
+						 .dgid = "1.2.b",
+						 .random = "0123456789abcde",
+						 .others = others,
+						 .other_count = 1 };
 	char reason[VX_REASON_MAX];
 	char diskid[DISK_ID_SIZE];
 
@@ -223,6 +238,7 @@ int main(void)
 	tcase_add_test(all, a_disk_grows_with_its_device);
 	tcase_add_test(all, a_disk_shrinks_only_to_its_last_subdisk);
 	tcase_add_test(all, a_flush_distrusts_only_restored_mirrors);
+	tcase_add_test(all, a_restored_source_ends_the_fast_resync_of_other_plexes);
 	tcase_add_test(all, a_clone_shares_no_identity_with_its_original);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
