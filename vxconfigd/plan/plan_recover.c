@@ -83,6 +83,10 @@ static bool plex_must_stay(const struct plan_work *work, const Vx__Vol *vol, con
 		snprintf(out_why, VX_REASON_MAX, "its volume is not started");
 		return true;
 	}
+	if (missed != NULL && missed->removed) {
+		snprintf(out_why, VX_REASON_MAX, "disk %s is removed (vxdg -k adddisk gives it a device)", missed->name);
+		return true;
+	}
 	if (missed != NULL) {
 		snprintf(out_why, VX_REASON_MAX, "node %s does not see disk %s", work->env->node, missed->name);
 		return true;

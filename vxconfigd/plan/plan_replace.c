@@ -2,6 +2,7 @@
 /* Plans for disks whose data can no longer be trusted: removed, replaced or relabelled ones. */
 #include "vxconfigd/plan/plan_replace.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -258,8 +259,11 @@ static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 	snprintf(
 		text, sizeof(text),
 		"warning: volume %s has no other up-to-date plex than on restored disks: check its "
-		"data if more than the private region of disk %s was overwritten",
-		vol->name, suspect_of(work, plex)->name);
+		"data if more than the private region of disk %s was overwritten%s",
+		vol->name, suspect_of(work, plex)->name,
+		volume_others(work->after, vol, plex) > 0
+			? ", and compare its mirrors (vxvol verify)"
+			: "");
 	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
 }
 
@@ -302,24 +306,28 @@ struct plan *plan_replace_checkpoint(const Vx__Config *config)
 	return plan;
 }
 
+static void generations_end(struct plan_work *work, Vx__Plex *plex)
+{
+	Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+
+	if (suspect_of(work, plex) == NULL) {
+		return;
+	}
+	plex->since = 0;
+	/* The volume's data may have changed behind its log, which its snapshots rely on too. */
+	if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
+		vol->since = vol->since_epoch = 0;
+	}
+}
+
 void plan_replace_finish(struct plan_work *work)
 {
 	if (work->suspect_count == 0) {
 		return;
 	}
 	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-		Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
-
-		if (suspect_of(work, plex) == NULL) {
-			continue;
-		}
-		plex->since = 0;
-		/* The volume's data may have changed behind its log, which its snapshots rely on
-		 * too. */
-		if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
-			vol->since = vol->since_epoch = 0;
-		}
+		assert(work->after->plex[i] != NULL);
+		generations_end(work, work->after->plex[i]);
 	}
 	since_follow(work->after, work->after); /* ends the generations that no plex needs now */
 }

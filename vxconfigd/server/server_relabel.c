@@ -179,11 +179,15 @@ static bool relabel_can_salvage(const struct relabel *job, const struct disk *de
 {
 	const struct group *group = group_find(job->configd, device->remnant.dgid);
 
-	return disk_lacks_label(device) && device->remnant.diskid[0] != '\0' &&
-	       (group == NULL || group->config == NULL) &&
-	       disk_by_id(job->configd->disks, device->remnant.diskid) == NULL &&
-	       relabel_find_device(job, device->remnant.diskid) != NULL &&
-	       strcmp(relabel_find_device(job, device->remnant.diskid)->udid, device->udid) == 0;
+	if (!disk_lacks_label(device) || device->remnant.diskid[0] == '\0' ||
+	    (group != NULL && group->config != NULL) ||
+	    disk_by_id(job->configd->disks, device->remnant.diskid) != NULL) {
+		return false;
+	}
+
+	const struct disk *proven = relabel_find_device(job, device->remnant.diskid);
+
+	return proven != NULL && strcmp(proven->udid, device->udid) == 0;
 }
 
 static void relabel_device(struct relabel *job, const struct disk *device)

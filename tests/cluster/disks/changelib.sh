@@ -20,6 +20,7 @@ restart_all() {	# restart_all [COMMAND...]: the command runs while the cluster i
 
 # Both nodes write to the first 4 MiB of the volume.
 load_start() {
+	# shellcheck disable=SC2034 # writer_start and writers_stop use it
 	WRITERS=''
 	writer_start a a-own --from 0 --count 512
 	writer_start b b-own --from 512 --count 512

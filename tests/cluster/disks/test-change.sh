@@ -5,6 +5,7 @@
 # long: it restarts the cluster
 #
 #	a (master), b	d1 d2 d3: group data, a mirror on d1 and d2	d4: the new disk	lun: a file that grows
+# shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/cluster/disks/changelib.sh
 . "$TEST_DIR/../cluster/disks/changelib.sh"
@@ -51,6 +52,7 @@ check "m1 is removed" on b vxdg -g data -k rmdisk m1
 check "... and listed so" listed a '- - m1 data removed was:d1'
 check "... and its device is free" listed a 'd1 cdsdisk - - online'
 check "the other mirror stays" fails_with 'last accessible, up-to-date plex of volume vol1' a vxdg -g data -k rmdisk m2
+check "vxrecover names the next command" fails_with 'disk m1 is removed .vxdg -k adddisk' b vxrecover -g data
 check "both write" load_goes_on
 check "the obsolete disk is set up anew, and takes its place" \
 	on a sh -c 'vxdisk -f setup d2 privlen=1m && vxdg -g data -k adddisk m1=d2 && vxrecover -g data -o fmr'

@@ -6,6 +6,7 @@
 # long: it powers the master off
 #
 #	a (master), b	d1 d2: group data, a mirror	d3 d4: their snapshots
+# shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/cluster/disks/changelib.sh
 . "$TEST_DIR/../cluster/disks/changelib.sh"
@@ -17,6 +18,7 @@ snapshot() {	# snapshot FROM TO
 }
 
 originals() {
+	# shellcheck disable=SC2016 # the node expands it
 	on b sh -c 'for disk in d1 d2; do dd if=/dev/vxdisk/$disk bs=4k count=2 iflag=direct status=none; done | md5sum'
 }
 

@@ -5,6 +5,7 @@
 # long: it restarts the cluster
 #
 #	a (master), b	d1 d2 d3: group data, a mirror on d1 and d2, a plain volume on d3	d4: empty	d5: group solo
+# shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/cluster/disks/changelib.sh
 . "$TEST_DIR/../cluster/disks/changelib.sh"
@@ -26,7 +27,8 @@ check "two groups" on a sh -ec "vxdisk setup d1 d2 d3 d5 privlen=1m
 	vxdg -s init data m1=d1 m2=d2 m3=d3; vxassist -g data make vol1 4m layout=mirror logtype=drl init=active m1 m2
 	vxassist -g data make plain 2m m3; vxdg -s init solo s1=d5; vxassist -g solo make one 2m"
 wait_for 20 "both have the device" device_there
-wait_for 20 "the plain volumes can be written" eval 'plain=$(fill a data/plain) && one=$(fill a solo/one)'
+wait_for 20 "a has the plain volumes" on a test -s /dev/vx/dsk/data/plain -a -s /dev/vx/dsk/solo/one
+plain=$(fill a data/plain) one=$(fill a solo/one)
 load_start
 wait_for 20 "both write" load_goes_on
 
