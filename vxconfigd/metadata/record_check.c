@@ -238,6 +238,9 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	if (vol->kstate == VX__KSTATE__KS_ENABLED && count.good == 0) {
 		return bad(out_reason, "volume %s: is started and has no active plex", vol->name);
 	}
+	if (vol->snapshot_of >= vol->rid) {
+		return bad(out_reason, "volume %s: is a snapshot of a volume that is not older", vol->name);
+	}
 	if (vol->since >= config->next_rid) {
 		return bad(out_reason, "volume %s: number of its changes is out of order", vol->name);
 	}

@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 static bool stamp_is_older(const struct disk_stamp *a, const struct disk_stamp *b)
 {
@@ -100,6 +101,7 @@ static void setback_apply(const struct setback *setback, Vx__Config *config, boo
 		}
 		if (plex_is_alone(config, plex)) { /* there is nothing better: it counts as filled now */
 			plex->attach = config->next_rid++;
+			snapshot_end_tracking(config, config_vol_rid(config, plex->vol_rid)); /* V85 */
 		} else {
 			losses_detach(config, plex);
 			plex->since = 0; /* no log has kept what it lacks */

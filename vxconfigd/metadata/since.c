@@ -137,7 +137,7 @@ void since_carry(Vx__Config *config, uint64_t epoch, bool end_all)
 		volume[i].lacked = vol->since != 0 && vol->since_epoch == config->epoch && !end_all;
 		vol->since_epoch = volume[i].lacked ? epoch : 0;
 	}
+	config->epoch = epoch;
 	since_end(config, volume);
 	free(volume);
-	config->epoch = epoch;
 }

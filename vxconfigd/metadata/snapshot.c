@@ -71,13 +71,16 @@ void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)
 /* Returns true if the plex now counts as up to date although nothing was copied to it. */
 static bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
 {
-	if (vol->kstate == VX__KSTATE__KS_ENABLED || !plex_is_complete(vol, plex)) {
+	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
+
+	if (old_vol == NULL || old_vol->kstate == VX__KSTATE__KS_ENABLED ||
+	    !plex_is_complete(vol, plex)) {
 		return false;
 	}
 
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
-	return old == NULL || old->vol_rid != vol->rid || old->attach != plex->attach;
+	return old == NULL || !plex_is_complete(old_vol, old) || old->attach != plex->attach;
 }
 
 void snapshot_follow(const Vx__Config *before, Vx__Config *after)

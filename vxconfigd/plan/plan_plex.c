@@ -120,6 +120,8 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 	Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
 	plex->vol_rid = 0;
+	plex->snapshot = false;
+	proto_string_set(&plex->snapshot_name, "");
 	plex->kstate = VX__KSTATE__KS_DISABLED;
 	plex->state = VX__PLEX_STATE__PLEX_STALE;
 	plex_stays(plex);

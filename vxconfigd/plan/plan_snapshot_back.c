@@ -161,8 +161,8 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 	int error = back_check(work, vol, origin);
 
 	if (error == 0 && restore) {
-		error = source != NULL ? volume_check_no_attach(work, origin) :
-					 plan_say(work, VOLUME_NO_PLEX, vol->name);
+		error = source != NULL ? volume_check_no_attach(work, origin)
+				       : plan_say(work, VOLUME_NO_PLEX, vol->name);
 	}
 	if (error == 0 && fast && !plan_add_merge(work->plan, origin->rid, vol->rid)) {
 		error = plan_say(work, TOO_LARGE, plan_group_name(work));

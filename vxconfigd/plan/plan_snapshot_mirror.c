@@ -177,8 +177,8 @@ int plan_snapshot_prepare(struct plan_work *work)
 	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
 
 	error = error == 0 ? plan_attr_switch(work, "drl", &drl) : error;
-	error = error == 0 ? plan_attr_number(work, "ndcomirs", 1, VX_PLEXES_MAX - 1, 0, &count) :
-			     error;
+	error = error == 0 ? plan_attr_number(work, "ndcomirs", 1, VX_PLEXES_MAX - 1, 0, &count)
+			   : error;
 	if (error == 0 && !drl) {
 		error = plan_attr_bad(work, "drl", "the FastResync map is a part of the log");
 	}

@@ -45,8 +45,8 @@ static int plex_check_ready(struct plan_work *work, const Vx__Vol *origin, const
 		return plan_say(work, SNAP_NOT_READY, origin->name, plex->name,
 				plan_group_name(work), origin->name);
 	}
-	return plex_is_good(plex) ? 0 :
-				    plan_say(work, SNAP_DETACHED, origin->name, plex->name,
+	return plex_is_good(plex) ? 0
+				  : plan_say(work, SNAP_DETACHED, origin->name, plex->name,
 					     plan_group_name(work), origin->name);
 }
 
@@ -63,8 +63,8 @@ static int choose_named(struct plan_work *work, const Vx__Vol *origin, char *nam
 		if (plex->vol_rid != origin->rid || plex->is_log) {
 			return plan_say(work, PLEX_NOT_OF, plex->name, origin->name);
 		}
-		error = chosen_has(chosen, plex) ? plan_say(work, TWICE, plex->name) :
-						   plex_check_ready(work, origin, plex);
+		error = chosen_has(chosen, plex) ? plan_say(work, TWICE, plex->name)
+						 : plex_check_ready(work, origin, plex);
 		if (error != 0) {
 			return error;
 		}
@@ -220,8 +220,6 @@ static int snapshot_split(struct plan_work *work, Vx__Vol *origin, const char *n
 		plex->vol_rid = vol->rid;
 		plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
 		plex->kstate = VX__KSTATE__KS_ENABLED;
-		plex->snapshot = false;
-		proto_string_set(&plex->snapshot_name, "");
 	}
 	plan_quiesce(work, origin->rid);
 
@@ -248,9 +246,8 @@ static int snapshot_take_one(struct plan_work *work, const struct wanted *wanted
 	error = plan_attach_possible(work, origin);
 	error = error == 0 ? plan_new_name(work, wanted->name) : error;
 	if (error == 0) {
-		error = wanted->plexes != NULL ?
-				choose_named(work, origin, wanted->plexes, &chosen) :
-				choose_any(work, origin, wanted, &chosen);
+		error = wanted->plexes != NULL ? choose_named(work, origin, wanted->plexes, &chosen)
+					       : choose_any(work, origin, wanted, &chosen);
 	}
 	return error == 0 ? snapshot_split(work, origin, wanted->name, &chosen) : error;
 }
@@ -300,8 +297,8 @@ static int snapshot_take_all(struct plan_work *work, unsigned int mirrors)
 			error = snapshot_take_unnamed(work, vol->name, mirrors);
 		}
 	}
-	return any ? error :
-		     plan_say(work, STATE_INVALID, plan_group_name(work),
+	return any ? error
+		   : plan_say(work, STATE_INVALID, plan_group_name(work),
 			      "\"no volume has a snapshot mirror\" (vxassist snapstart adds one)");
 }
 

@@ -238,7 +238,7 @@ static inline void sample_check_touched(const Vx__Config *before, const Vx__Conf
 		uint64_t rid = after->vol[i]->rid;
 		Vx__Config *old = sample_volume(before, rid), *new = sample_volume(after, rid);
 
-		if (config_vol_rid(&part, rid) != NULL) {
+		if (config_vol(&part, after->vol[i]->name) != NULL) { /* part is not in order of rid */
 			told++;
 		} else {
 			ck_assert_msg(proto_equal(old, new), "volume %s", after->vol[i]->name);
