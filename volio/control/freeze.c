@@ -149,7 +149,8 @@ static int freezer_spawn(struct freezer *freezer, const char *argument, int sock
 
 	snprintf(device, sizeof(device), "%u:%u", major(freezer->device), minor(freezer->device));
 
-	int error = child_spawn(freezer->freeze->iod->loop, &spec, freezer_on_exit, freezer, &child);
+	int error =
+		child_spawn(freezer->freeze->iod->loop, &spec, freezer_on_exit, freezer, &child);
 
 	freezer->freeze->users += error == 0;
 	return error;
@@ -228,8 +229,9 @@ static void freeze_on_timeout(void *ctx)
 
 	for (size_t i = 0; i < freeze->count; i++) {
 		if (freeze->freezer[i].awaited) {
-			freezer_fail(&freeze->freezer[i], -VX_E_TIMEOUT,
-				     "it takes too long to write its cache; run sync, and try again");
+			freezer_fail(
+				&freeze->freezer[i], -VX_E_TIMEOUT,
+				"it takes too long to write its cache; run sync, and try again");
 			return;
 		}
 	}
@@ -239,9 +241,9 @@ static void freeze_on_timeout(void *ctx)
 static void freeze_add_volume(struct freeze *freeze, const struct volume *volume)
 {
 	const struct front_ops *front = freeze->iod->front_table[FRONT_block];
-	dev_t device = volume != NULL && volume->device[FRONT_block] != NULL ?
-			       front->device_number(volume->device[FRONT_block]) :
-			       0;
+	dev_t device = volume != NULL && volume->device[FRONT_block] != NULL
+			       ? front->device_number(volume->device[FRONT_block])
+			       : 0;
 
 	if (device != 0) {
 		struct freezer *freezer = &freeze->freezer[freeze->count];

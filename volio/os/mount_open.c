@@ -22,15 +22,16 @@ struct search {
 	int result; /* of mount_open() */
 };
 
-/* A file system such as btrfs has a device number of its own, and names the device as its source. */
+/* A file system such as btrfs has a device number of its own, and names the device as its source.
+ */
 static bool mount_is_of(const struct mounts_entry *mount, dev_t device)
 {
 	struct stat source;
 
-	return mount->device == device ||
-	       (major(mount->device) == 0 && strncmp(mount->source, "/dev/", strlen("/dev/")) == 0 &&
-		stat(mount->source, &source) == 0 && S_ISBLK(source.st_mode) &&
-		source.st_rdev == device);
+	return mount->device == device || (major(mount->device) == 0 &&
+					   strncmp(mount->source, "/dev/", strlen("/dev/")) == 0 &&
+					   stat(mount->source, &source) == 0 &&
+					   S_ISBLK(source.st_mode) && source.st_rdev == device);
 }
 
 /* Returns 0 if the kernel does not tell. */

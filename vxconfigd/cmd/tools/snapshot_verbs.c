@@ -72,7 +72,15 @@ static void step_add_attr(Vx__Request *request, const char *key, const char *val
 	PROTO_ADD(request->attr, request->n_attr, attr);
 }
 
-/* Returns the exit code. If may_repeat, the refusal of V84 is not printed and returns -1. */
+/* Returns true for the refusal of V84, and for an abort by a new master. Neither changed anything.
+ */
+static bool reply_is_transient(const Vx__Reply *reply)
+{
+	return reply->n_message == 1 && (reply->message[0]->number == MSG_NODE_NOT_YET ||
+					 reply->message[0]->number == MSG_NODE_LEFT);
+}
+
+/* Returns the exit code. If may_repeat, a transient refusal is not printed and returns -1. */
 static int step_send(const struct run *run, const Vx__Request *request, bool may_repeat)
 {
 	struct client client = run->io->client;
@@ -86,7 +94,7 @@ static int step_send(const struct run *run, const Vx__Request *request, bool may
 	if (reply == NULL) {
 		return exit_code;
 	}
-	if (may_repeat && reply->n_message == 1 && reply->message[0]->number == MSG_NODE_NOT_YET) {
+	if (may_repeat && reply_is_transient(reply)) {
 		exit_code = -1;
 	} else {
 		complain_reply(run->io->err, request->tool, reply);
@@ -106,8 +114,8 @@ static int verb_send(const struct run *run)
 /* V84: the nodes refuse while plexes may differ. A recovery or a detach soon ends that. */
 static int snapshot_take(const struct run *run, Vx__Request *request)
 {
-	uint64_t until_ms = clock_ms() + VX_PARK_MS;
 	int exit_code = step_send(run, request, true);
+	uint64_t until_ms = clock_ms() + VX_PARK_MS;
 
 	while (exit_code < 0) {
 		bool waited = false;
@@ -221,8 +229,8 @@ static bool plex_is_of_snapshot(const Vx__Plex *plex, const Vx__Vol *vol, const 
 	if (plex->is_log || plex->kstate == VX__KSTATE__KS_DETACHED) {
 		return false;
 	}
-	return vol != NULL ? plex->vol_rid == vol->rid :
-			     plex->snapshot && strcmp(plex->snapshot_name, name) == 0;
+	return vol != NULL ? plex->vol_rid == vol->rid
+			   : plex->snapshot && strcmp(plex->snapshot_name, name) == 0;
 }
 
 /* Returns the origin of a snapshot whose refresh was interrupted, or NULL. */
@@ -299,8 +307,8 @@ static int snapshot_retake(const struct run *run, const Vx__Reply *before, const
 {
 	const Vx__Vol *vol = snapshot_volume(before, name);
 	const struct snapshot_awaited mirrors = { .volume = origin->name };
-	int exit_code = vol != NULL ? attaches_wait(run, before, origin) :
-				      snapshot_wait_plexes(run->io, run->typed, &mirrors);
+	int exit_code = vol != NULL ? attaches_wait(run, before, origin)
+				    : snapshot_wait_plexes(run->io, run->typed, &mirrors);
 	Vx__Request *make = step_new(run, "make");
 
 	retake_add(make, before, name, origin);
@@ -367,6 +375,9 @@ static int verb_restore(const struct run *run)
 	bool keep = destroy == NULL || strcmp(destroy, "no") == 0;
 	Vx__Reply *before = NULL;
 
+	if (name == NULL) {
+		return verb_send(run); /* The daemon replies with the usage. */
+	}
 	if (!keep && strcmp(destroy, "yes") != 0) {
 		return complain(run->io->err, run->typed->tool, MSG_ATTR_INVALID, "destroy",
 				destroy, "yes or no");
@@ -376,8 +387,8 @@ static int verb_restore(const struct run *run)
 
 	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
 	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
-		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name)) :
-				   restore_remove_mirrors(run, before, name);
+		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))
+				 : restore_remove_mirrors(run, before, name);
 	}
 	proto_free(before);
 	return exit_code;
@@ -409,12 +420,18 @@ int snapshot_run(const struct tool_io *io, struct command *command)
 		const char *name;
 		int (*run)(const struct run *run);
 	} verbs[] = {
-		{ "snapstart", verb_add_mirror }, { "addmir", verb_add_mirror },
-		{ "snapshot", verb_take },	  { "make", verb_take },
-		{ "snapback", verb_back },	  { "reattach", verb_back },
-		{ "snapwait", verb_wait },	  { "refresh", verb_refresh },
-		{ "restore", verb_restore },	  { "snapprint", verb_list },
-		{ "list", verb_list },		  { "print", verb_list },
+		{ "snapstart", verb_add_mirror },
+		{ "addmir", verb_add_mirror },
+		{ "snapshot", verb_take },
+		{ "make", verb_take },
+		{ "snapback", verb_back },
+		{ "reattach", verb_back },
+		{ "snapwait", verb_wait },
+		{ "refresh", verb_refresh },
+		{ "restore", verb_restore },
+		{ "snapprint", verb_list },
+		{ "list", verb_list },
+		{ "print", verb_list },
 	};
 	const struct run run = { .io = io, .command = command, .typed = command_request(command) };
 

@@ -41,8 +41,8 @@ static struct tally plexes_tally(const Vx__Config *config, const Vx__Vol *vol,
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		bool meant = awaited->first_attach != 0 ? plex->attach >= awaited->first_attach :
-							  plex->snapshot;
+		bool meant = awaited->first_attach != 0 ? plex->attach >= awaited->first_attach
+							: plex->snapshot;
 
 		if (plex->vol_rid != vol->rid || plex->is_log || !meant ||
 		    (awaited->plex != NULL && strcmp(awaited->plex, plex->name) != 0)) {
@@ -92,11 +92,11 @@ static int plexes_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *
 		return complain(err, request->tool, SAY_SNAP_NO_MIRROR, vol->name, request->group,
 				vol->name);
 	}
-	return tally.ready >= awaited->enough ?
-		       0 :
-		       complain(err, request->tool, MSG_SNAP_NO_MIRROR, vol->name,
-				(size_t)tally.ready, (size_t)awaited->enough, request->group,
-				vol->name);
+	return tally.ready >= awaited->enough
+		       ? 0
+		       : complain(err, request->tool, MSG_SNAP_NO_MIRROR, vol->name,
+				  (size_t)tally.ready, (size_t)awaited->enough, request->group,
+				  vol->name);
 }
 
 int snapshot_wait_plexes(const struct tool_io *io, const Vx__Request *request,
@@ -116,11 +116,14 @@ static bool operand_names(const char *operand, const char *name)
 	size_t length = (size_t)snprintf(field, sizeof(field), "source=%s", name);
 	const char *at = operand;
 
+	if (strcmp(operand, name) == 0) {
+		return true;
+	}
 	while (at != NULL && (strcspn(at, "/") != length || strncmp(at, field, length) != 0)) {
 		at = strchr(at, '/');
 		at = at != NULL ? at + 1 : NULL;
 	}
-	return at != NULL || strcmp(operand, name) == 0;
+	return at != NULL;
 }
 
 static bool volume_is_origin(const Vx__Config *config, const Vx__Vol *vol,
@@ -163,9 +166,10 @@ static int recovery_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply
 	}
 	if (vol->sync_paused || vol->state == VX__VOL_STATE__VOL_NEEDSYNC) {
 		copy_waiter_erase(waiter);
-		return complain(wait->err, wait->request->tool, MSG_SNAP_RECOVERY_STOPPED, vol->name,
-				vol->sync_paused ? "paused (vxtask resume)" :
-						   "aborted (vxrecover restarts it)");
+		return complain(wait->err, wait->request->tool, MSG_SNAP_RECOVERY_STOPPED,
+				vol->name,
+				vol->sync_paused ? "paused (vxtask resume)"
+						 : "aborted (vxrecover restarts it)");
 	}
 	if (!wait->waited) {
 		complain(wait->err, wait->request->tool, SAY_SNAP_WAITS, vol->name);

@@ -17,7 +17,8 @@ struct snapshot_awaited {
 /* Returns NULL if the reply's first group has no such volume. */
 const Vx__Vol *snapshot_volume(const Vx__Reply *reply, const char *name);
 
-/* Waits until the plexes are up to date, with progress bars on a terminal. Returns the exit code. */
+/* Waits until the plexes are up to date, with progress bars on a terminal. Returns the exit code.
+ */
 int snapshot_wait_plexes(const struct tool_io *io, const Vx__Request *request,
 			 const struct snapshot_awaited *awaited);
 /*
