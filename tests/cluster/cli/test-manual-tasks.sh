@@ -16,3 +16,4 @@ page_run docs/upgrading.md
 page_run docs/concepts.md
 page_run docs/from-lvm.md
 page_run docs/from-vxvm.md
+page_run docs/snapshots.md
