@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Planning for what an origin needs before a snapshot: a log, and snapshot mirrors. */
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -251,6 +252,7 @@ static Vx__Plex *mirror_choose(const Vx__Config *config, const Vx__Vol *vol)
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
+		assert(plex != NULL);
 		if (plex_is_snapshot_mirror(vol, plex) &&
 		    (best == NULL || plex_is_complete(vol, best) || !plex_is_complete(vol, plex))) {
 			best = plex;

@@ -5,6 +5,7 @@
  * V84: one plan suspends all origins that a command names, so their snapshots share one point in
  * time.
  */
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -198,6 +199,7 @@ static void snapshot_track(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin
 static int snapshot_split(struct plan_work *work, Vx__Vol *origin, const char *name,
 			  const struct chosen *chosen)
 {
+	assert(chosen->count > 0);
 	if (volume_others(work->after, origin, NULL) == chosen->count) {
 		return plan_say(work, PLEX_LAST, chosen->plex[chosen->count - 1]->name,
 				origin->name);
@@ -372,9 +374,6 @@ static int tuple_split(struct plan_work *work, const char *typed, char *text, st
 		const char *key = strsep(&value, "=");
 		char **field = tuple_field(tuple, key);
 
-		if (plan_list_has("cache cachesize autogrow ncachemirror snapvol snap", key)) {
-			return plan_say(work, SNAP_COPY_ON_WRITE, typed);
-		}
 		if (field == NULL || value == NULL || value[0] == '\0') {
 			return plan_say(work, SNAP_TUPLE, typed,
 					field == NULL ? "a key is unknown" : "a value is missing");
@@ -416,10 +415,31 @@ static int tuple_read(struct plan_work *work, const char *typed, char *text, str
 	return 0;
 }
 
+static bool tuple_is_copy_on_write(const char *typed)
+{
+	char *text = proto_string(typed);
+	bool found = false;
+
+	for (char *rest = text; !found && rest != NULL;) {
+		char *field = strsep(&rest, "/");
+
+		found = plan_list_has("cache cachesize autogrow ncachemirror snapvol snap",
+				      strsep(&field, "="));
+	}
+	free(text);
+	return found;
+}
+
 int plan_snapshot_make(struct plan_work *work)
 {
 	int error = 0;
 
+	/* This refusal comes first, because no other advice would help. */
+	for (size_t i = 0; i < work->request->n_operand; i++) {
+		if (tuple_is_copy_on_write(work->request->operand[i])) {
+			return plan_say(work, SNAP_COPY_ON_WRITE, work->request->operand[i]);
+		}
+	}
 	for (size_t i = 0; error == 0 && i < work->request->n_operand; i++) {
 		char *text = proto_string(work->request->operand[i]);
 		struct wanted wanted = { 0 };

@@ -118,6 +118,7 @@ echo "# V84: one point in time"
 writers_begin a b c
 check "no snapshot without a snapshot mirror" fails_with 'snapstart vol1' b vxassist -g "$GROUP" snapshot vol1 snap1
 check "copy-on-write is refused" fails_with third-mirror b vxsnap -g "$GROUP" make source=vol1/newvol=snap1/cachesize=10m
+check "... also outside the tuple" fails_with third-mirror b vxsnap -g "$GROUP" make source=vol1/newvol=snap1 cachesize=10m
 check "a snapshot mirror is added" on b vxassist -g "$GROUP" -b snapstart vol1
 check "another node waits for it" on c vxassist -g "$GROUP" snapwait vol1
 check "it is ready" listed c ' plex mirror vol1 SNAPDONE'
@@ -158,8 +159,12 @@ check "it is removed" on b vxassist -g "$GROUP" remove volume snap2
 TAKEN=$first_taken
 
 echo "# V87: a mounted file system"
-check "b mounts a file system" on b sh -ec "mkfs.ext4 -q $BLK/fs; mount $BLK/fs /mnt"
+check "b makes a file system" on b mkfs.ext4 -q "$BLK/fs"
 check "it gets a snapshot mirror" on c vxassist -g "$GROUP" snapstart fs
+check "a snapshot, while it is mounted in a namespace of its own" on b unshare -m sh -ec "mount $BLK/fs /mnt
+	vxassist -g $GROUP snapshot fs fs-snap; vxassist -g $GROUP snapback fs-snap"
+check "... has frozen it" froze_more_than 0
+wait_for 10 "b mounts it" on b mount "$BLK/fs" /mnt
 check "b writes a file, without a sync" on b sh -c 'echo cached >/mnt/file'
 check "c takes the snapshot" on c vxassist -g "$GROUP" snapshot fs fs-snap
 wait_for 10 "the file system is thawed" is_thawed
