@@ -23,6 +23,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/reset.h"
@@ -205,6 +206,7 @@ static void on_first_scan(void *ctx)
 
 	configd_count_disks(main_state);
 	lookout_start(&main_state->configd);
+	heal_start(&main_state->configd);
 	if (daemon_ready(main_state->daemon) != 0) {
 		log_warning("the process that started vxconfigd did not wait for it");
 	}

@@ -4,6 +4,7 @@
 
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/monitor/gone.h"
+#include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/reconfig/cfg_steps.h"
@@ -23,6 +24,7 @@ static const struct configd_ops configd_ops = {
 	.copy_failed = copies_keep_soon,
 	.between_transactions = steps_serve_joins,
 	.disk_suspected = gone_suspect,
+	.plan_healing = heal_plan,
 	.disks_rescanned = lookout_use,
 };
 

@@ -21,6 +21,8 @@ set -eu
 TEST_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=tests/lab/lib/common.sh
 . "$TEST_DIR/lib/common.sh"
+# Most tests repair by hand what they break. A test of healing sets VXHA_HEALING=on before it sources this file.
+export VXHA_HEALING=${VXHA_HEALING:-off}
 TEST_NAME=$(basename "$0" .sh)
 TEST_OUTPUT=$(mktemp)
 # shellcheck disable=SC2034 # for the tests

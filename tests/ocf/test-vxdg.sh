@@ -525,13 +525,11 @@ TIMEOUT
 
 degraded() {
 	started || return
-	cat >"$FAKE/plexes" <<'PLEXES'
-v   vol1     fsgen    ENABLED ACTIVE    2288    SELECT   -
-pl  vol1-01  vol1     ENABLED ACTIVE    2288    CONCAT   -        RW
-pl  vol1-02  vol1     DETACHED IOFAIL   2288    CONCAT   -        RW
-pl  vol1-03  vol1     DISABLED NODEVICE 2288    CONCAT   -        RW
-PLEXES
-	run vxdg monitor 0 && OCF_CHECK_LEVEL=10 run vxdg monitor 190 "detached: vol1-02 vol1-03"
+	printf '%s\n' "vol1 full 2 of 2 mirrors up to date" "vol2 unmirrored 1 of 1 mirrors up to date" >"$FAKE/redundancy"
+	run vxdg monitor 0 || return
+	printf '%s\n' "vol3 degraded 1 of 2 mirrors up to date" "vol4 rebuilding 1 of 2 mirrors up to date" >>"$FAKE/redundancy"
+	run vxdg monitor 190 "less redundancy: vol3 (degraded) vol4 (rebuilding)" &&
+		OCF_CHECK_LEVEL=10 run vxdg monitor 190 "less redundancy: vol3"
 }
 
 open_volumes() {

@@ -64,6 +64,30 @@ static void report_device(const struct volume *volume, enum front_id id, char **
 	}
 }
 
+/* V78: the copies of a resync are writes that the FastResync map need not cover. */
+static void report_coverage(Vx__VolInfo *info, const struct volume *volume)
+{
+	uint64_t covered_ms = volume->vio->shown_covered_ms, now_ms = clock_ms();
+
+	if (volume->conf->since == 0 || !volume->maps_ready) {
+		return;
+	}
+	covered_ms = volume->window_ms > covered_ms ? volume->window_ms : covered_ms;
+	info->since = volume->conf->since;
+	info->covered_ms = volume->window_open ? 0 : now_ms - covered_ms;
+	for (size_t i = 0; i < VX_COUNT_OF(volume->losses.entry); i++) {
+		const struct plex_loss *entry = &volume->losses.entry[i];
+
+		if (entry->plex_rid != 0) {
+			Vx__PlexLoss *loss = PROTO_NEW(vx__plex_loss, Vx__PlexLoss);
+
+			loss->plex_rid = entry->plex_rid;
+			loss->age_ms = now_ms - entry->time_ms;
+			REPORT_ADD(info, loss, loss);
+		}
+	}
+}
+
 static void report_volume(Vx__IodReport *report, const struct volume *volume)
 {
 	Vx__VolInfo *info = report_alloc(sizeof(*info));
@@ -87,6 +111,7 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->log_writes =
 		atomic_load_explicit(&volume->vio->shown_log_writes, memory_order_relaxed);
 	info->syncing = volume->task != NULL;
+	report_coverage(info, volume);
 	report_device(volume, FRONT_fuse, &info->device, &trouble);
 	report_device(volume, FRONT_block, &info->block, &trouble);
 	if (info->block[0] != '\0') {

@@ -189,7 +189,7 @@ static void drl_choose_for_room(struct drl *drl, struct drl_effects *effects)
 	}
 }
 
-static void drl_flush_end(struct drl *drl, bool done)
+static void drl_flush_end(struct drl *drl, bool done, struct drl_effects *effects)
 {
 	uint32_t kept = 0;
 
@@ -211,6 +211,12 @@ static void drl_flush_end(struct drl *drl, bool done)
 			continue; /* written meanwhile */
 		}
 		if (done) {
+			uint32_t idle_ticks = drl->tick - drl->used[region];
+
+			if (!effects->cleared || idle_ticks < effects->idle_ticks) {
+				effects->idle_ticks = idle_ticks;
+			}
+			effects->cleared = true;
 			drl->state[region] = DRL_CLEARWAIT;
 			drl_bit(drl, region, false);
 			drl_list_add(drl, &drl->clear_wait, region);
@@ -292,7 +298,7 @@ void drl_step(struct drl *drl, enum drl_event event, struct drl_effects *out_eff
 		break;
 	case DRL_FLUSH_DONE:
 	case DRL_FLUSH_FAILED:
-		drl_flush_end(drl, event == DRL_FLUSH_DONE);
+		drl_flush_end(drl, event == DRL_FLUSH_DONE, out_effects);
 		break;
 	case DRL_RESTART:
 		drl->broken = false;

@@ -52,6 +52,8 @@ struct drl_effects {
 	uint32_t write_blocks; /* bit set of map blocks to write to every log plex, then LOG_DONE or
 				  _FAILED */
 	bool flush; /* flush the disks of every active plex, then FLUSH_DONE or _FAILED */
+	bool cleared; /* V78: bits were cleared, */
+	uint32_t idle_ticks; /* ... of regions whose last write ended at least so many ticks ago */
 };
 
 struct drl_list {

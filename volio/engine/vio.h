@@ -200,6 +200,7 @@ struct vio {
 	_Atomic uint32_t shown_in_flight, shown_dirty, shown_recover, shown_overdue;
 	atomic_bool shown_stranded; /* some request was, at the last tick */
 	_Atomic uint64_t shown_log_writes, shown_freezes, shown_frozen_us;
+	_Atomic uint64_t shown_covered_ms; /* V78: the FastResync map covers every write that ended later */
 };
 
 /* Main thread. Makes a volume with these holds; it is not in its lane yet. 0 or -ENOMEM. */

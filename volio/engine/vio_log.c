@@ -49,6 +49,7 @@ struct vio_log {
 	uint32_t failed_ticks;
 	bool stays; /* its plexes, though one cannot be written here (V37) */
 	struct lane_call *clean;
+	uint64_t cleared_ms; /* V78: every write that ended later still has its bit */
 };
 
 static void log_do(struct vio *vio, enum drl_event event);
@@ -296,12 +297,26 @@ static void log_flush(struct vio *vio)
 	}
 }
 
+/* V78. The first of the ticks may have come right after the write, so it does not count. */
+static void log_note_cleared(struct vio *vio, uint32_t idle_ticks)
+{
+	uint64_t now_ms = vio->lane->now_us / 1000;
+	uint64_t idle_ms = idle_ticks > 0 ? (uint64_t)(idle_ticks - 1) * VX_DRL_TICK_MS : 0;
+
+	if (now_ms > vio->log->cleared_ms + idle_ms) {
+		vio->log->cleared_ms = now_ms - idle_ms;
+	}
+}
+
 static void log_do(struct vio *vio, enum drl_event event)
 {
 	struct vio_log *log = vio->log;
 	struct drl_effects effects;
 
 	drl_step(&log->drl, event, &effects);
+	if (effects.cleared) {
+		log_note_cleared(vio, effects.idle_ticks);
+	}
 	atomic_store_explicit(&vio->shown_dirty, log->drl.marked, memory_order_relaxed);
 	if (effects.write_blocks != 0) {
 		log_write(vio, effects.write_blocks);
@@ -469,6 +484,10 @@ void vio_run_maps(struct lane_call *call)
 		}
 		vio->log = maps->log;
 		maps->log = log;
+		if (vio->log != NULL) { /* V78: a new log knows nothing of earlier writes */
+			vio->log->cleared_ms = vio->lane->now_us / 1000;
+			vio->shown_covered_ms = vio->log->cleared_ms;
+		}
 		log_take_stuck(vio);
 		atomic_store_explicit(&vio->shown_dirty,
 				      vio->log != NULL ? vio->log->drl.marked : 0,
@@ -511,6 +530,9 @@ void vio_run_apply(struct lane_call *call)
 		log_reshape_stuck(vio, old, &apply->stuck);
 	}
 	unflushed_carry(vio, old);
+	if (vio->log != NULL && vio->conf->since != old->since) {
+		vio->shown_covered_ms = vio->log->cleared_ms;
+	}
 	if (vio->log != NULL && vio->log->drl.regions == vio->conf->regions) {
 		drl_since(&vio->log->drl, vio->conf->since); /* else it is made anew, with its maps */
 	}

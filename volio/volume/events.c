@@ -74,6 +74,9 @@ void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offse
 	if (control_handle_conflict(volume, error)) {
 		return;
 	}
+	if (write) {
+		plex_losses_add(&volume->losses, volume->conf, plex_rid, clock_ms());
+	}
 	control_log_full(volume, write);
 	if (control_may_log(&iod->events.logged_ms)) {
 		log_err("dg=%s vol=%s plex=%s: %s at %llu: %s", volume->conf->group,

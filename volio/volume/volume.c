@@ -488,6 +488,7 @@ static void volume_applied(struct lane_call *call)
 	}
 	stale_follow(&volume->stale, conf);
 	volume->log_lost = volume->log_lost && conf->logs > 0; /* else V26 */
+	plex_losses_follow(&volume->losses, old, conf, clock_ms());
 	free(change->apply.dropped_recover);
 	stuck_free(&change->apply.stuck);
 	vio_log_free(change->apply.dropped_log);

@@ -22,6 +22,7 @@
 #include "volio/drl/stale.h"
 #include "volio/engine/vio.h"
 #include "volio/volume/permissions.h"
+#include "volio/volume/plex_losses.h"
 
 struct sync;
 struct verify;
@@ -66,6 +67,8 @@ struct volume {
 	struct stale stale;    /* what the plexes that are being attached lack (V31) */
 	struct differs differs;
 	bool window_open;      /* a window of a resync is set in the lane */
+	uint64_t window_ms;    /* V78: when the last one was released */
+	struct plex_losses losses;
 	struct sync *sync;     /* this node owns the resync */
 	struct verify *verify; /* ... or compares the plexes, when there is none */
 	uint64_t verified;     /* number of the last comparison that ended */

@@ -335,6 +335,9 @@ void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 	if (gather != NULL) {
 		gather_add(gather);
 	}
+	if (volume->window_open) {
+		volume->window_ms = clock_ms();
+	}
 	volume->window_open = length > 0;
 	window->gather = gather;
 	window->window.start = offset;

@@ -169,6 +169,13 @@ const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid)
 	return disk != NULL ? &disk->label.stamp : NULL;
 }
 
+struct heartbeat disk_heartbeat_of(void *ctx, const char *diskid)
+{
+	const struct disk *disk = disk_by_id(ctx, diskid);
+
+	return disk != NULL ? disk->heartbeat : (struct heartbeat){ 0 };
+}
+
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid)
 {
 	const struct disk_set *set = ctx;
@@ -342,6 +349,11 @@ static void label_read_run(struct worker_job *job)
 		disk_remnant_read(io, disk);
 	}
 	disk->read_label = disk->label;
+	_Static_assert(HEARTBEAT_BLOCKS <= LABEL_BLOCKS, "the heartbeat is read into the label's buffer");
+	if (disk->error == 0 && disk->label.dgid[0] != '\0' &&
+	    disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS, blocks) == 0) {
+		disk->heartbeat = heartbeat_decode(blocks, disk->label.diskid);
+	}
 	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&
 	    (disk->error == 0 || disk->error == -VX_E_NOTFOUND || disk->error == -VX_E_CORRUPT)) {
 		(void)disk_content_find(io, &disk->content); /* vxdisk setup reports a failure */

@@ -20,6 +20,7 @@
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/disk/disk_identity.h"
 #include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/format/heartbeat.h"
 #include "vxconfigd/format/remnant.h"
 #include "vxconfigd/disk/disk_stack.h"
 #include "vxconfigd/state/memory.h"
@@ -40,6 +41,7 @@ struct disk {
 	char udid[UDID_SIZE]; /* "" if it could not be opened; while it hangs, what it was before */
 	uint32_t sector_bytes;
 	struct disk_label read_label; /* the same as label, but kept for a copy too */
+	struct heartbeat heartbeat; /* of a disk in a group (D31) */
 	bool truncated; /* -VX_E_CORRUPT: the label is valid, and the device is too small for it */
 	struct remnant remnant; /* of a device without a label */
 	enum identity_verdict verdict; /* of a device with a label, with its rank */
@@ -84,6 +86,8 @@ const struct disk *disk_by_id(const struct disk_set *set, const char *diskid);
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
 /* NULL: it is not seen. ctx is the set. */
 const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
+/* Returns the heartbeat that the last scan read, or none. ctx is the set. */
+struct heartbeat disk_heartbeat_of(void *ctx, const char *diskid);
 /* Returns a device that has the disk's label but is not used (D26); NULL: there is none. */
 const struct disk *disk_copy_of(const struct disk_set *set, const char *diskid);
 /* Returns true if the label of a disk lacks the WWID that it could record. */

@@ -25,6 +25,7 @@
 	X(CLAIM, "vxhaCLAM") \
 	X(CHECKPOINT, "vxhaCHKP") \
 	X(RECORD, "vxhaJRNL") \
+	X(HEARTBEAT, "vxhaBEAT") \
 	X(MEMORY, "vxhaMEMO")
 
 enum block_kind {

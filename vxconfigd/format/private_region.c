@@ -11,7 +11,7 @@
 #include "vxconfigd/format/block_codec.h"
 
 #define SECTORS_PER_BLOCK (VX_BLOCK / VX_SECTOR)
-#define LAYOUT_FIXED_BLOCKS 8 /* two each of label, claim, header; two reserved */
+#define LAYOUT_FIXED_BLOCKS 8 /* two each of label, claim, header and heartbeat */
 #define LAYOUT_CLAIM_BLOCK 2
 #define LAYOUT_HEADER_BLOCK 4
 

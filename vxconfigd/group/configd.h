@@ -26,6 +26,8 @@
 
 struct configd;
 struct group;
+struct plan;
+struct plan_env;
 
 TAILQ_HEAD(group_list, group);
 TAILQ_HEAD(request_list, request);
@@ -53,6 +55,8 @@ struct configd_ops {
 	/* from request/ */
 	void (*between_transactions)(struct configd *configd);
 	void (*disk_suspected)(struct configd *configd); /* a node has reported a write error */
+	int (*plan_healing)(struct group *group, enum internal_verb verb, const Vx__Config *config,
+			    const struct plan_env *env, struct plan **out_plan);
 
 	/* from server/ */
 	void (*disks_rescanned)(struct configd *configd);

@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
+#include "vxconfigd/group/redundancy_log.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
@@ -102,6 +103,7 @@ void group_remove(struct group *group)
 void group_config_set(struct group *group, Vx__Config *config)
 {
 	losses_tell(group->config, config);
+	redundancy_log(group->config, config);
 	touched_add(&group->touched, group->config, config);
 	owner_index_update(&group->owners, group->config, config);
 	revision_free(group->config, group->pending.after);

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/since.h"
@@ -50,4 +51,5 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	clean_follow(before, after);
 	snapshot_follow(before, after);
 	since_follow(before, after);
+	reattach_follow(after);
 }

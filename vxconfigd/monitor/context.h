@@ -8,6 +8,7 @@
 
 struct monitor_context {
 	struct gone gone;
+	struct heal *heal; /* heal.c; NULL: healing is switched off */
 
 	/* lookout.c */
 	struct loop_timer lookout_timer;

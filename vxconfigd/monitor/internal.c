@@ -11,7 +11,7 @@
 #include "vxconfigd/server/server.h"
 
 static void internal_send(struct configd *configd, enum internal_verb verb, const char *dgid, char **operand,
-			  size_t count, char *line)
+			  size_t count, char *line, internal_answered *answered, void *ctx)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 
@@ -23,7 +23,7 @@ static void internal_send(struct configd *configd, enum internal_verb verb, cons
 	request.pid = (uint32_t)getpid();
 	request.node = configd->cluster.node;
 	request.command_line = line;
-	server_change_internal(configd, &request);
+	server_change_internal(configd, &request, answered, ctx);
 }
 
 void internal_for_volume(struct configd *configd, enum internal_verb verb, const char *dgid, uint64_t vol_rid,
@@ -41,13 +41,18 @@ void internal_for_volume(struct configd *configd, enum internal_verb verb, const
 						 i == 0 ? "volume" : "plex", number[i]);
 		}
 	}
-	internal_send(configd, verb, dgid, operand, count, line);
+	internal_send(configd, verb, dgid, operand, count, line, NULL, NULL);
 }
 
 void internal_for_group(const struct group *group, enum internal_verb verb)
 {
+	internal_submit(group, verb, NULL, NULL);
+}
+
+void internal_submit(const struct group *group, enum internal_verb verb, internal_answered *answered, void *ctx)
+{
 	char line[VX_REASON_MAX];
 
 	snprintf(line, sizeof(line), "%s %s of disk group %s", CONFIGD_NAME, internal_verb_name(verb), group->name);
-	internal_send(group->configd, verb, group->dgid, NULL, 0, line);
+	internal_send(group->configd, verb, group->dgid, NULL, 0, line, answered, ctx);
 }

@@ -14,6 +14,7 @@
 #include "base/proto.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
+#include "vxconfigd/plan/plan_reattach.h"
 #include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/plan/plan_sector.h"
 #include "vxconfigd/plan/plan_snapshot.h"
@@ -134,6 +135,8 @@ static const struct verb verbs[] = {
 	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "", "s n c " ATTACH_FLAGS,
 	  "vxrecover -g GROUP [-s] [-b] [-n] [-c] [-o fmr|nofmr,slow[=MS],iosize=SIZE] [VOLUME|MEDIA...]",
 	  false },
+	{ "vxreattach", "reattach", VERB_CHANGE, plan_disk_reattach, 0, MANY, "", "",
+	  "vxreattach [-g GROUP] [-b] [-r] [-c] [DEVICE|MEDIA...]", false },
 	{ "vxmend", "fix", VERB_CHANGE, plan_plex_fix, 2, 2, "", "", "vxmend -g GROUP [-f] fix clean PLEX", false },
 	{ "vxplex", "att", VERB_CHANGE, plan_plex_attach, 2, MANY, "", ATTACH_FLAGS,
 	  "vxplex -g GROUP [-o fmr|nofmr,slow[=MS],iosize=SIZE] att VOLUME PLEX...", false },

@@ -14,6 +14,7 @@
 
 #include "base/limits.h"
 #include "vxconfigd/metadata/owner_index.h"
+#include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxha.pb-c.h"
 
@@ -26,6 +27,8 @@ struct plan_env {
 	size_t disk_count;
 	uint32_t protocol; /* that the cluster runs: what a later one brought is refused (R21) */
 	struct setback setback; /* each plan begins with what follows from it (D25) */
+	heartbeat_of_disk *heartbeat_of; /* NULL: no failed plex is proven to be unchanged (V78) */
+	void *heartbeat_ctx;
 	struct owner_index owners; /* of the configuration that is planned on, or zeroed */
 };
 

@@ -188,11 +188,12 @@ static int attach_log(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	return 0;
 }
 
-/* V40: does it hold what it held when it was detached? No mark on a disk that failed could prove that. */
+/* V40: does it hold what it held when it was detached? After a failure its disks must prove that (V78). */
 static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex, bool named)
 {
 	return !plan_has_flag(work, "o:nofmr") &&
-	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || (named && plan_has_flag(work, "o:fmr")));
+	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || (named && plan_has_flag(work, "o:fmr")) ||
+		plex_is_proven(work->after, plex, work->env->heartbeat_of, work->env->heartbeat_ctx));
 }
 
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named)

@@ -40,6 +40,7 @@ static void group_fill(struct plan_work *work, const char *name, unsigned int mi
 	dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;
 	dg->minor_base = minor_base;
 	dg->version = VX_DG_VERSION_MAX;
+	dg->marks_detaches = work->env->protocol >= VX_PROTOCOL_HEAL;
 }
 
 /* nconfig=N|all|default: how many disks hold a copy. */

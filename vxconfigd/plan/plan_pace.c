@@ -129,6 +129,7 @@ static void attach_abort(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 		plex_dissociate(work->after, plex, NULL);
 	} else {
 		plex->kstate = VX__KSTATE__KS_DETACHED;
+		plex->detached_by_command = work->env->protocol >= VX_PROTOCOL_HEAL;
 	}
 	plan_quiesce(work, vol->rid);
 	if (made) {

@@ -33,6 +33,10 @@ int plan_plex_detach(struct plan_work *work)
 		if (error != 0) {
 			return error;
 		}
+		if (plex_has_failed(plex) && work->env->protocol >= VX_PROTOCOL_HEAL) {
+			plex->detached_by_command = true; /* V77: it stays detached when its disk is back */
+			continue;
+		}
 		if (plex->kstate == VX__KSTATE__KS_DETACHED) {
 			return plan_say(work, STATE_INVALID, plex->name, "DETACHED");
 		}
@@ -41,6 +45,7 @@ int plan_plex_detach(struct plan_work *work)
 		}
 		plex->kstate = VX__KSTATE__KS_DETACHED;
 		plex->state = VX__PLEX_STATE__PLEX_STALE;
+		plex->detached_by_command = work->env->protocol >= VX_PROTOCOL_HEAL;
 		plex_stays(plex);
 		volume_lost_plex(work->after, vol);
 		plan_quiesce(work, vol->rid);
@@ -66,6 +71,8 @@ static void fix_clean(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 			losses_detach(config, other);
 			plex_stays(other);
 			other->since = 0;
+			/* V77: the administrator may still choose this one instead. */
+			other->detached_by_command = !other->is_log && work->env->protocol >= VX_PROTOCOL_HEAL;
 		}
 	}
 	plex->kstate = VX__KSTATE__KS_DISABLED;

@@ -112,6 +112,8 @@ static void request_plan_env(struct request *req, struct plan_env *env)
 		.now_s = clock_wall_ms() / 1000,
 		.serial = configd->request_context->dgids + 1,
 		.protocol = request_protocol(configd),
+		.heartbeat_of = disk_heartbeat_of,
+		.heartbeat_ctx = configd->disks,
 	};
 	id_make(env->random);
 }
@@ -184,6 +186,25 @@ static int request_plan_now(struct request *req)
 
 /* ---- requests of vxconfigd itself ---- */
 
+static int request_plan_healing(struct request *req, enum internal_verb verb, struct plan **out_plan)
+{
+	struct plan_env env;
+	Vx__DiskInfo **disk;
+	size_t count = request_disks(req->configd, &disk);
+	int rc;
+
+	request_plan_env(req, &env);
+	env.disk = (const Vx__DiskInfo *const *)disk;
+	env.disk_count = count;
+	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE) {
+		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &env.setback);
+	}
+	rc = req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
+	setback_free(&env.setback);
+	request_disks_free(disk, count);
+	return rc;
+}
+
 static int request_plan_internal(struct request *req)
 {
 	const Vx__Request *request = req->request;
@@ -220,6 +241,12 @@ static int request_plan_internal(struct request *req)
 		break;
 	case INTERNAL_GONE:
 		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
+		break;
+	case INTERNAL_MARK:
+	case INTERNAL_PROOFS:
+	case INTERNAL_REATTACH:
+	case INTERNAL_RELOCATE:
+		rc = request_plan_healing(req, verb, &plan);
 		break;
 	case INTERNAL_NONE:
 		break;
@@ -376,6 +403,12 @@ static void request_on_scanned(void *ctx)
 	free(scan);
 }
 
+/* V78: a plex is trusted only on a heartbeat that was read for this request. */
+static bool request_needs_heartbeats(const struct request *req)
+{
+	return req->group->config != NULL && config_has_proofs(req->group->config);
+}
+
 void request_plan(struct request *req, void (*done)(struct request *req, int error))
 {
 	const Vx__Request *request = req->request;
@@ -388,7 +421,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	} else if (takes && request_disk_is_taken(req)) {
 		done(req, -VX_E_AGAIN);
 	} else if (looks || (!request_is_internal(request) && req->group != NULL &&
-			     group_misses_disk(req->group))) {
+			     (group_misses_disk(req->group) || request_needs_heartbeats(req)))) {
 		/* it may have come back since they were looked at; who hangs costs that time once only */
 		struct request_scan *scan = proto_grow(NULL, 0, sizeof(*scan));
 

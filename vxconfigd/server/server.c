@@ -387,9 +387,27 @@ static struct ask *ask_new(struct configd *configd, const Vx__Request *request, 
 	return ask;
 }
 
-void server_change_internal(struct configd *configd, const Vx__Request *request)
+void server_change_internal(struct configd *configd, const Vx__Request *request,
+			    void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
 {
-	server_change(ask_new(configd, request, 0));
+	struct ask *ask = ask_new(configd, request, 0);
+
+	ask->answered = answered;
+	ask->answered_ctx = ctx;
+	server_change(ask);
+}
+
+void server_volumes_internal(struct configd *configd,
+			     void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	struct ask *ask;
+
+	request.tool = "vxtask";
+	ask = ask_new(configd, &request, 0);
+	ask->answered = answered;
+	ask->answered_ctx = ctx;
+	server_io_all(ask);
 }
 
 void server_paths_internal(struct configd *configd,

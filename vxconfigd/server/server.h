@@ -45,8 +45,12 @@ Vx__Reply *ask_reply_new(void);
 
 /* Gives a change to the queue of its group: this node is the master. Takes ask. */
 void server_submit(struct configd *configd, struct ask *ask);
-/* A change of internal.h: to the master, whoever it is. */
-void server_change_internal(struct configd *configd, const Vx__Request *request);
+/* A change of internal.h: to the master, whoever it is. answered may be NULL. */
+void server_change_internal(struct configd *configd, const Vx__Request *request,
+			    void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
+/* vxconfigd itself asks the vxiod of each node for its volumes and tasks. */
+void server_volumes_internal(struct configd *configd,
+			     void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
 /* vxconfigd itself asks what vxdisk path does. */
 void server_paths_internal(struct configd *configd,
 			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);

@@ -9,6 +9,7 @@
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/redundancy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/query.h"
 #include "vxconfigd/metadata/record.h"
@@ -277,6 +278,8 @@ static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol,
 static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, struct disk_set *disks)
 {
 	Vx__Config *here = proto_clone(info->config);
+	struct redundancy *redundancy = redundancy_of_volumes(info->config);
+	char detail[VX_REASON_MAX];
 
 	losses_leave_out(here, disk_is_seen, disks, false);
 	for (size_t i = 0; i < info->config->n_vol; i++) {
@@ -299,8 +302,12 @@ static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, 
 			item->kstate = vol->kstate;
 		}
 		proto_string_set(&item->condition, query_condition(info->config, vol, here->vol[i], running));
+		redundancy_describe(&redundancy[i], detail);
+		proto_string_set(&item->redundancy, redundancy_word(redundancy[i].state));
+		proto_string_set(&item->redundancy_detail, detail);
 		PROTO_ADD(info->vol, info->n_vol, item);
 	}
+	free(redundancy);
 	proto_free(here);
 }
 

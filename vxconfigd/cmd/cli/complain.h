@@ -58,6 +58,10 @@
 	X(ATTR_TWICE, 1132, ERROR, USAGE, "%s=%s: %s is given twice") \
 	X(MEDIA_WORD, 1133, ERROR, SYNTAX, "%s: a name or a device is missing in NAME=DEVICE") \
 	X(NO_DEVICE, 1134, WARNING, BUSY, "Volume %s: has no device on this node: %s") \
+	X(DEGRADED, 1300, WARNING, BUSY, "Volume %s: is %s: %s") \
+	X(REATTACH_UNKNOWN, 1301, ERROR, NOTFOUND, \
+	  "%s: neither a disk of an imported disk group nor its device on this node (vxdisk list shows both names)") \
+	X(REATTACH_CHECK, 1302, ERROR, USAGE, "-c needs a device or a disk (--dry-run tries all disks)") \
 	X(NO_DISKS, 1135, WARNING, NODISK, \
 	  "this node has found no disk: disks= in vxha.conf selects which devices are scanned (man vxha.conf)") \
 	X(MUTE, 1136, NOTICE, TIMEOUT, \

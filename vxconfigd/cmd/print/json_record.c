@@ -75,6 +75,12 @@ static void json_record_plex(struct json_object *object, const Vx__Config *confi
 	json_add_number(object, "stripe_width", plex->stripe_width);
 	json_add_text(object, "mode", print_record_mode(plex));
 	json_add_bool(object, "fastresync", print_record_lacks_changes(config, plex));
+	if (print_record_has_proof(config, plex)) {
+		json_add_bool(object, "heartbeat_recorded", true);
+	}
+	if (plex->detached_by_command) {
+		json_add_bool(object, "detached_by_command", true);
+	}
 	if (plex->snapshot && !plex->is_log) {
 		json_add_bool(object, "snapshot_mirror", true);
 	}

@@ -75,6 +75,28 @@ void print_info(const Vx__GroupInfo *group, char **name, size_t name_count, bool
 	listing_free(&list);
 }
 
+void print_info_redundancy(const Vx__GroupInfo *group, char **name, size_t name_count, bool *found, FILE *out)
+{
+	static const struct table_column column[] = { { 14, false }, { 10, false }, { 9, false } };
+	struct table *table = table_new(column, VX_COUNT_OF(column));
+	struct listing list;
+
+	print_info_list(&list, group, name, name_count, found);
+	for (size_t i = 0; i < list.count; i++) {
+		if (list.item[i].class == LISTING_VOL) {
+			const Vx__VolInfo *info = print_info_find(group, list.item[i].vol);
+			bool known = info != NULL && info->redundancy[0] != '\0';
+
+			table_cell(table, "%s", list.item[i].vol->name);
+			table_cell(table, "%s", known ? info->redundancy : "-");
+			table_cell(table, "%s", known ? info->redundancy_detail : "-");
+			table_end_row(table);
+		}
+	}
+	table_print(table, out);
+	listing_free(&list);
+}
+
 void print_info_json(const Vx__GroupInfo *group, char **name, size_t name_count, bool *found,
 		     struct json_object *list)
 {
@@ -93,6 +115,8 @@ void print_info_json(const Vx__GroupInfo *group, char **name, size_t name_count,
 			json_add_text(entry, "name", item->vol->name);
 			json_add_text(entry, "usetype", item->vol->usetype);
 			json_add_text(entry, "condition", info != NULL ? info->condition : "");
+			json_add_text(entry, "redundancy", info != NULL ? info->redundancy : "");
+			json_add_text(entry, "redundancy_detail", info != NULL ? info->redundancy_detail : "");
 			json_add_text(entry, "device", info != NULL ? info->device : "");
 			json_add_text(entry, "block", info != NULL ? info->block : "");
 			json_add_text(entry, "block_driver", info != NULL ? info->block_driver : "");

@@ -19,4 +19,7 @@ struct json_object;
 void print_info_json(const Vx__GroupInfo *group, char **name, size_t name_count, bool *found,
 		     struct json_object *list);
 
+/* One line for each volume: its name, its redundancy, and the counts of its mirrors and logs. */
+void print_info_redundancy(const Vx__GroupInfo *group, char **name, size_t name_count, bool *found, FILE *out);
+
 #endif

@@ -43,6 +43,21 @@ bool print_record_lacks_changes(const Vx__Config *config, const Vx__Plex *plex)
 	return vol != NULL && plex->since != 0 && plex->since == vol->since;
 }
 
+bool print_record_has_proof(const Vx__Config *config, const Vx__Plex *plex)
+{
+	bool found = false;
+
+	for (size_t i = 0; plex->since != 0 && i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid) {
+			if (config->sd[i]->heartbeat_series == 0) {
+				return false;
+			}
+			found = true;
+		}
+	}
+	return found;
+}
+
 const char *print_record_layout(const Vx__Plex *plex)
 {
 	return word_enum(&vx__layout__descriptor, (int)plex->layout);

@@ -22,6 +22,8 @@ void print_record_long(const struct listing *list, FILE *out);
 /* FastResync: does the log of the volume have room for what a detached plex lacks? Does the plex lack only that? */
 bool print_record_keeps(const Vx__Vol *vol);
 bool print_record_lacks_changes(const Vx__Config *config, const Vx__Plex *plex);
+/* Returns true if the records name the heartbeats that the disks of this failed plex must show (V78). */
+bool print_record_has_proof(const Vx__Config *config, const Vx__Plex *plex);
 
 /* Words that several formats share. out: at least 64 bytes, returned. */
 const char *print_record_mode(const Vx__Plex *plex);

@@ -137,7 +137,11 @@ static void print_long_plex(const struct listing *list, const Vx__Plex *plex, FI
 		word_enum(&vx__kstate__descriptor, (int)plex->kstate),
 		strcmp(print_record_mode(plex), "WO") == 0 ? "write-only" : "read-write");
 	if (print_record_lacks_changes(list->config, plex)) {
-		fprintf(out, "flags:    fastresync=on\n");
+		fprintf(out, "flags:    fastresync=on%s\n",
+			print_record_has_proof(list->config, plex) ? " heartbeat=recorded" : "");
+	}
+	if (plex->detached_by_command) {
+		fprintf(out, "detach:   by=command\n");
 	}
 	fprintf(out, "assoc:    vol=%s sd=", vol != NULL ? vol->name : "(dissoc)");
 	print_long_subdisks(list, plex, out);

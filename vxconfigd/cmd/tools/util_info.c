@@ -12,6 +12,8 @@
 static const struct tool_option vxinfo_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'p', "plexes", NULL, OPTION_LOCAL, NULL, "show plexes too", NULL },
+	{ 'r', "redundancy", NULL, OPTION_LOCAL, NULL, "show each volume's redundancy instead of its condition",
+	  NULL },
 	OPTION_ROW_JSON(NULL),
 	OPTION_ROW_END,
 };
@@ -25,6 +27,7 @@ static const struct tool_verb vxinfo_verbs[] = {
 static const struct tool_example vxinfo_examples[] = {
 	{ "which volumes are not started?", "vxinfo -g data | grep -v 'Started$'" },
 	{ "a volume and its plexes", "vxinfo -g data -p vol1" },
+	{ "which volumes lack a mirror or a log?", "vxinfo -g data -r | grep -Ew 'degraded|rebuilding'" },
 	EXAMPLE_ROW_END,
 };
 
@@ -38,8 +41,21 @@ const struct tool vxinfo_tool = {
 	.see_also = "vxvol(8), vxprint(8), vxintro(8)",
 };
 
+/* V79. Scripts read the columns, so this goes to standard error. */
+static void vxinfo_warn_degraded(const Vx__GroupInfo *group, const Vx__VolInfo *info, FILE *err)
+{
+	if (strcmp(info->redundancy, "degraded") != 0 && strcmp(info->redundancy, "rebuilding") != 0) {
+		return;
+	}
+	for (size_t i = 0; i < group->config->n_vol; i++) {
+		if (group->config->vol[i]->rid == info->rid && group->config->vol[i]->upper_rid == 0) {
+			complain(err, "vxinfo", SAY_DEGRADED, info->name, info->redundancy, info->redundancy_detail);
+		}
+	}
+}
+
 /* What vxiod of this node would show if it could. */
-static void vxinfo_warn(const Vx__GroupInfo *group, const Vx__Request *request, FILE *err)
+static void vxinfo_warn(const Vx__GroupInfo *group, const Vx__Request *request, bool degraded, FILE *err)
 {
 	for (size_t i = 0; i < group->n_vol; i++) {
 		bool meant = request->n_operand == 0;
@@ -51,6 +67,9 @@ static void vxinfo_warn(const Vx__GroupInfo *group, const Vx__Request *request, 
 			complain(err, request->tool, SAY_NO_DEVICE, group->vol[i]->name,
 				 group->vol[i]->trouble);
 		}
+		if (meant && degraded) {
+			vxinfo_warn_degraded(group, group->vol[i], err);
+		}
 	}
 }
 
@@ -58,17 +77,19 @@ static int vxinfo_show(const struct command *command, const Vx__Reply *reply, FI
 {
 	const Vx__Request *request = command_request(command);
 	bool *found = heap_zero(request->n_operand, sizeof(*found));
-	bool json = command_has(command, "json");
+	bool json = command_has(command, "json"), redundancy = command_has(command, "redundancy");
 	struct json_object *root = json ? json_object_new_object() : NULL;
 	struct json_object *volumes = json ? json_list(root, "volumes") : NULL;
 	const Vx__GroupInfo **group;
 	size_t count = print_group_sort(reply, request->group, &group);
 
 	for (size_t i = 0; i < count; i++) {
-		vxinfo_warn(group[i], request, err);
+		vxinfo_warn(group[i], request, !json && !redundancy, err);
 		if (json) {
 			print_info_json(group[i], request->operand, request->n_operand, found,
 					volumes);
+		} else if (redundancy) {
+			print_info_redundancy(group[i], request->operand, request->n_operand, found, out);
 		} else {
 			print_info(group[i], request->operand, request->n_operand, found,
 				   command_has(command, "plexes"), out);

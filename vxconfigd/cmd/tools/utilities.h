@@ -13,6 +13,7 @@
 	X(vxassist) \
 	X(vxdctl) \
 	X(vxedit) \
+	X(vxreattach) \
 	X(vxresize) \
 	X(vxsnap) \
 	X(vxdg) X(vxdisk) X(vxinfo) X(vxmend) X(vxplex) X(vxprint) X(vxrecover) X(vxstat) X(vxtask) X(vxvol)

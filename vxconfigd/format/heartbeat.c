@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The heartbeat of a disk. */
+#include "vxconfigd/format/heartbeat.h"
+
+#include <string.h>
+
+#include "vxconfigd/format/block_codec.h"
+
+bool heartbeat_fits(const struct private_layout *layout)
+{
+	const uint32_t end = HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS;
+
+	return layout->claim_block + 2 <= HEARTBEAT_BLOCK &&
+	       layout->header_block + 2 <= HEARTBEAT_BLOCK && layout->body_block[0] >= end &&
+	       layout->body_block[1] >= end && layout->journal_block >= end;
+}
+
+static struct heartbeat block_decode(const uint8_t *block, const char *diskid)
+{
+	struct block_head head;
+	struct cursor cursor;
+
+	if (block_open(BLOCK_HEARTBEAT, block, VX_BLOCK, &head, &cursor) != 0 ||
+	    strcmp(head.id, diskid) != 0) {
+		return (struct heartbeat){ 0 };
+	}
+
+	struct heartbeat beat = { .series = cursor_get(&cursor, 8), .count = head.sequence };
+
+	cursor_get_zero(&cursor, VX_BLOCK);
+	return cursor.bad ? (struct heartbeat){ 0 } : beat;
+}
+
+struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid)
+{
+	struct heartbeat even = block_decode(blocks, diskid);
+	struct heartbeat odd = block_decode(blocks + VX_BLOCK, diskid);
+	struct heartbeat newer = even.count > odd.count ? even : odd;
+	struct heartbeat older = even.count > odd.count ? odd : even;
+
+	if (even.series == 0 || even.series != odd.series || even.count % 2 != 0 ||
+	    newer.count - older.count != 1) {
+		return (struct heartbeat){ 0 };
+	}
+	return newer;
+}
+
+void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_blocks)
+{
+	for (uint64_t back = 0; back < HEARTBEAT_BLOCKS; back++) {
+		uint64_t count = beat.count - back;
+		uint8_t *block = out_blocks + count % HEARTBEAT_BLOCKS * VX_BLOCK;
+		struct cursor cursor = block_begin(block, VX_BLOCK);
+
+		cursor_put(&cursor, beat.series, 8);
+		block_seal(BLOCK_HEARTBEAT, count, diskid, block, VX_BLOCK);
+	}
+}
+
+bool heartbeat_reaches(struct heartbeat found, struct heartbeat wanted)
+{
+	return wanted.series != 0 && found.series == wanted.series && found.count >= wanted.count;
+}
+
+struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known, uint64_t new_series)
+{
+	if (heartbeat_reaches(found, known) && found.count < UINT64_MAX) {
+		return (struct heartbeat){ .series = found.series, .count = found.count + 1 };
+	}
+	return (struct heartbeat){ .series = new_series, .count = 1 };
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The heartbeat of a disk: a counter in blocks 6 and 7 of its private region (D31). Pure.
+ *
+ * Within a series the count only rises. So a disk that shows a heartbeat holds at least what it held
+ * when any earlier heartbeat of that series was written.
+ */
+#ifndef VX_VXCONFIGD_FORMAT_HEARTBEAT_H
+#define VX_VXCONFIGD_FORMAT_HEARTBEAT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "vxconfigd/format/disk_label.h"
+
+#define HEARTBEAT_BLOCK 6
+#define HEARTBEAT_BLOCKS 2
+
+struct heartbeat {
+	uint64_t series; /* a random number; 0: there is no heartbeat */
+	uint64_t count;
+};
+
+/* Returns false if the label gives the heartbeat's blocks to something else. */
+bool heartbeat_fits(const struct private_layout *layout);
+
+/* Returns the heartbeat of both blocks, or none unless they are two consecutive ones of this disk. */
+struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid);
+/* Fills both blocks: that of index count % 2 with this heartbeat, the other with its predecessor. */
+void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_blocks);
+
+/* Returns true if found is wanted, or a later heartbeat of the same series. */
+bool heartbeat_reaches(struct heartbeat found, struct heartbeat wanted);
+/*
+ * Returns the heartbeat that follows found. If found does not reach the highest one that is known to
+ * have been written, a new series begins, so that the disk can never count up to that one again.
+ */
+struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known, uint64_t new_series);
+
+#endif

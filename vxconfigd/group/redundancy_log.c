@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Logs how a new configuration changes the redundancy of the volumes. */
+#include "vxconfigd/group/redundancy_log.h"
+
+#include <stdlib.h>
+
+#include "base/limits.h"
+#include "base/log.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/redundancy.h"
+#include "vxconfigd/metadata/revision.h"
+
+static void log_relocated(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < after->n_sd; i++) {
+		const Vx__Sd *sd = after->sd[i];
+
+		if (sd->plex_rid == plex->rid && sd->rid >= before->next_rid &&
+		    sd->orig_disk[0] != '\0') {
+			log_notice("dg=%s plex=%s: subdisk %s on disk %s replaces one of disk %s",
+				   after->dg->name, plex->name, sd->name,
+				   config_dm_rid(after, sd->dm_rid)->name, sd->orig_disk);
+		}
+	}
+}
+
+static void log_attaches(const Vx__Config *before, const Vx__Config *after)
+{
+	for (size_t i = 0; i < before->n_plex; i++) {
+		const Vx__Plex *old = before->plex[i];
+		const Vx__Plex *plex = old->kstate == VX__KSTATE__KS_DETACHED
+					       ? config_plex_rid(after, old->rid)
+					       : NULL;
+
+		if (plex == NULL || plex->kstate != VX__KSTATE__KS_ENABLED) {
+			continue;
+		}
+		log_relocated(before, after, plex);
+		if (plex_is_attaching(plex)) {
+			log_notice("dg=%s plex=%s is being attached: %s", after->dg->name, plex->name,
+				   plex->since != 0 ? "only the changed regions are copied"
+						    : "it is copied in full");
+		}
+	}
+}
+
+static void log_volume(const Vx__Config *config, const Vx__Vol *vol, const struct redundancy *old,
+		       const struct redundancy *now)
+{
+	char text[VX_REASON_MAX];
+
+	if ((old->state < REDUNDANCY_REBUILDING && now->state < REDUNDANCY_REBUILDING) ||
+	    (old->state == now->state && old->mirrors_up_to_date == now->mirrors_up_to_date &&
+	     old->logs_attached == now->logs_attached)) {
+		return;
+	}
+	redundancy_describe(now, text);
+	if (now->state == REDUNDANCY_DEGRADED) {
+		log_warning("dg=%s vol=%s redundancy=degraded: %s", config->dg->name, vol->name, text);
+	} else {
+		log_notice("dg=%s vol=%s redundancy=%s: %s", config->dg->name, vol->name,
+			   redundancy_word(now->state), text);
+	}
+}
+
+void redundancy_log(const Vx__Config *before, const Vx__Config *after)
+{
+	static const struct redundancy unknown = { .state = REDUNDANCY_FULL };
+
+	if (before != NULL && revision_shares_list(before, after, RECORD_PLEX)) {
+		return;
+	}
+
+	struct redundancy *old = before != NULL ? redundancy_of_volumes(before) : NULL;
+	struct redundancy *now = redundancy_of_volumes(after);
+
+	if (before != NULL) {
+		log_attaches(before, after);
+	}
+	for (size_t i = 0; i < after->n_vol; i++) {
+		const struct redundancy *was = &unknown;
+
+		if (before != NULL) {
+			size_t index =
+				record_list_find(record_list(before, RECORD_VOL), after->vol[i]->rid);
+
+			was = index < before->n_vol ? &old[index] : was;
+		}
+		if (after->vol[i]->upper_rid == 0) {
+			log_volume(after, after->vol[i], was, &now[i]);
+		}
+	}
+	free(old);
+	free(now);
+}

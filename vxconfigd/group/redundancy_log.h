@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Logs how a new configuration changes the redundancy of the volumes (V79). */
+#ifndef VX_VXCONFIGD_GROUP_REDUNDANCY_LOG_H
+#define VX_VXCONFIGD_GROUP_REDUNDANCY_LOG_H
+
+#include "vxha.pb-c.h"
+
+/* Without a configuration before (NULL), every volume that lacks something is logged. */
+void redundancy_log(const Vx__Config *before, const Vx__Config *after);
+
+#endif

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The clock of healing. Once a second every member notes which disks hold failed plexes, so that a
+ * new master knows for how long a disk has been dead. The master also writes the heartbeats, and
+ * begins a round of repairs (heal_round.c).
+ */
+#include "vxconfigd/monitor/heal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/metadata/reattach.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/monitor/context.h"
+#include "vxconfigd/monitor/heal_group.h"
+
+struct heal {
+	struct heal_settings settings;
+	LIST_HEAD(, heal_group) groups;
+	struct loop_timer timer;
+	uint64_t epoch, members; /* of the view at the last tick */
+};
+
+static bool node_leads(const struct configd *configd)
+{
+	const struct cview *cluster = &configd->cluster;
+
+	return cview_is_master(cluster) && !configd->leaving &&
+	       cluster->view->protocol >= VX_PROTOCOL_HEAL;
+}
+
+struct group *heal_group_mastered(const struct heal_group *heal)
+{
+	struct configd *configd = heal->configd;
+	struct group *group = group_find(configd, heal->dgid);
+
+	if (!node_leads(configd) || !cview_is_settled(&configd->cluster) || !configd->enabled ||
+	    group == NULL || group->gone || group->state != GROUP_ENABLED) {
+		return NULL;
+	}
+	return group;
+}
+
+struct heal_entry *heal_group_disk(const struct heal_group *heal, const char *diskid)
+{
+	for (size_t i = 0; i < heal->disk_count; i++) {
+		if (strcmp(heal->disk[i].diskid, diskid) == 0) {
+			return &heal->disk[i];
+		}
+	}
+	return NULL;
+}
+
+bool heal_wants_plex(const Vx__Config *config, const Vx__Plex *plex)
+{
+	return plex != NULL && plex_has_failed(plex) &&
+	       config_vol_rid(config, plex->vol_rid)->kstate == VX__KSTATE__KS_ENABLED;
+}
+
+static struct heal_group *heal_find(const struct heal *all, const char *dgid)
+{
+	for (struct heal_group *heal = LIST_FIRST(&all->groups); heal != NULL;
+	     heal = LIST_NEXT(heal, link)) {
+		if (strcmp(heal->dgid, dgid) == 0) {
+			return heal;
+		}
+	}
+	return NULL;
+}
+
+int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *config,
+	      const struct plan_env *env, struct plan **out_plan)
+{
+	const struct heal *all = group->configd->monitor_context->heal;
+	struct heal_group *heal = all != NULL ? heal_find(all, group->dgid) : NULL;
+
+	if (heal == NULL || heal->round == NULL || env->protocol < VX_PROTOCOL_HEAL) {
+		return -VX_E_STALE;
+	}
+	return heal_round_plan(heal->round, verb, config, env, out_plan);
+}
+
+/* Judges by the reports of the members' periodic scans. The master asks the nodes instead. */
+static enum disk_reach reach_reported(const struct group *group, const char *diskid)
+{
+	const struct cview *cluster = &group->configd->cluster;
+
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		if (cluster->peer[i].access == NULL) {
+			return REACH_UNKNOWN;
+		}
+	}
+	return disk_access_is_lost(group, diskid) ? REACH_NONE : REACH_SOME;
+}
+
+static void disks_follow(struct heal_group *heal, const struct group *group, uint64_t now_ms)
+{
+	const Vx__Config *config = group->config;
+	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Sd *sd = config->sd[i];
+
+		if (heal_wants_plex(config, config_plex_rid(config, sd->plex_rid))) {
+			list[record_list_find(record_list(config, RECORD_DM), sd->dm_rid)]
+				.has_failed_plex = true;
+		}
+	}
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const struct heal_entry *old = heal_group_disk(heal, config->dm[i]->diskid);
+		struct heal_entry *disk = &list[i];
+
+		snprintf(disk->diskid, sizeof(disk->diskid), "%s", config->dm[i]->diskid);
+		if (old != NULL) {
+			disk->history = old->history;
+			disk->backoff_logged = old->backoff_logged;
+		}
+		if (!disk->has_failed_plex || config->dm[i]->removed) {
+			disk->has_failed_plex = false;
+			heal_disk_is_well(&disk->history, now_ms);
+		} else if (old == NULL || !old->has_failed_plex) {
+			heal->failed_ms = heal->check_ms = now_ms;
+			heal->obstacle[0] = '\0';
+		} else if (!cview_is_master(&group->configd->cluster)) {
+			heal_disk_observe(&disk->history, reach_reported(group, disk->diskid), now_ms);
+		}
+	}
+	free(heal->disk);
+	heal->disk = list;
+	heal->disk_count = config->n_dm;
+}
+
+/*
+ * V78: a node that has left cannot report on its writes. So heartbeats count only as long as the
+ * members stay the same. Returns false if they may have changed since the last tick.
+ */
+static bool members_are_same(struct heal *all, const struct cview *cluster)
+{
+	uint64_t epoch = cluster->view->epoch, members = 0;
+
+	for (size_t i = 0; i < cluster->view->n_member; i++) {
+		members += cluster->view->member[i]->incarnation;
+	}
+
+	bool same = members == all->members && (epoch >> 8) - (all->epoch >> 8) <= 1;
+
+	all->epoch = epoch;
+	all->members = members;
+	return same;
+}
+
+static void groups_add(struct heal *all, struct configd *configd)
+{
+	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (!group->gone && group->config != NULL && heal_find(all, group->dgid) == NULL) {
+			struct heal_group *heal = record_alloc(1, sizeof(*heal));
+
+			heal->configd = configd;
+			heal->settings = &all->settings;
+			snprintf(heal->dgid, sizeof(heal->dgid), "%s", group->dgid);
+			LIST_INSERT_HEAD(&all->groups, heal, link);
+		}
+	}
+}
+
+static void group_tick(struct heal_group *heal, bool keep_heartbeats)
+{
+	const struct group *group = group_find(heal->configd, heal->dgid);
+	bool imported = group != NULL && !group->gone && group->config != NULL;
+
+	if (!imported || !keep_heartbeats) {
+		heartbeats_stop(&heal->heartbeats);
+	}
+	if (!imported) {
+		if (heal->round == NULL) {
+			LIST_REMOVE(heal, link);
+			free(heal->disk);
+			free(heal);
+		}
+		return;
+	}
+	disks_follow(heal, group, clock_ms());
+	if (heal_group_mastered(heal) == NULL) {
+		return;
+	}
+	if (heal->settings->heartbeat) {
+		heartbeats_write(&heal->heartbeats, group);
+	}
+	if (heal->round == NULL) {
+		heal_round_begin(heal, group);
+	}
+}
+
+static void heal_on_time(void *ctx)
+{
+	struct configd *configd = ctx;
+	struct heal *all = configd->monitor_context->heal;
+	bool keep_heartbeats = node_leads(configd) && members_are_same(all, &configd->cluster);
+	struct heal_group *next;
+
+	groups_add(all, configd);
+	for (struct heal_group *heal = LIST_FIRST(&all->groups); heal != NULL; heal = next) {
+		next = LIST_NEXT(heal, link);
+		group_tick(heal, keep_heartbeats);
+	}
+	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
+}
+
+void heal_start(struct configd *configd)
+{
+	const char *healing = getenv("VXHA_HEALING");
+	const struct conf *conf = configd->conf;
+
+	if (healing != NULL && strcmp(healing, "off") == 0) {
+		log_info("VXHA_HEALING=off: no heartbeats, reattach or hot relocation");
+		return;
+	}
+
+	struct heal *all = record_alloc(1, sizeof(*all));
+
+	all->settings = (struct heal_settings){
+		.reattach = conf_get_bool(conf, CONF_auto_reattach),
+		.heartbeat = conf_get_bool(conf, CONF_disk_heartbeat),
+		.relocate = conf_get_bool(conf, CONF_hot_relocation),
+		.relocation_delay_ms = UINT64_C(1000) * conf_get_number(conf, CONF_relocation_delay_s),
+	};
+	configd->monitor_context->heal = all;
+	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
+}

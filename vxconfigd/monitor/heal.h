@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Healing without a command: heartbeats, reattach and hot relocation (V77, V78). Main thread only. */
+#ifndef VX_VXCONFIGD_MONITOR_HEAL_H
+#define VX_VXCONFIGD_MONITOR_HEAL_H
+
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/plan/plan.h"
+
+void heal_start(struct configd *configd);
+
+/*
+ * Plans a change that this node has submitted for the group. Returns 0, or -VX_E_STALE if there is
+ * nothing to do, as for a request that a former master has left behind.
+ */
+int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *config,
+	      const struct plan_env *env, struct plan **out_plan);
+
+#endif

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state of healing for one disk group, shared by heal.c and heal_round.c. */
+#ifndef VX_VXCONFIGD_MONITOR_HEAL_GROUP_H
+#define VX_VXCONFIGD_MONITOR_HEAL_GROUP_H
+
+#include "vxconfigd/monitor/heal_policy.h"
+#include "vxconfigd/monitor/heartbeats.h"
+
+struct heal_settings {
+	bool reattach, heartbeat, relocate;
+	uint64_t relocation_delay_ms;
+};
+
+struct heal_entry {
+	char diskid[DISK_ID_SIZE];
+	struct heal_disk history;
+	bool has_failed_plex;
+	bool backoff_logged;
+};
+
+struct heal_group {
+	LIST_ENTRY(heal_group) link;
+	struct configd *configd;
+	const struct heal_settings *settings;
+	char dgid[DISK_ID_SIZE];
+	struct heartbeat_list heartbeats;
+	struct heal_entry *disk; /* in the order of config->dm at the last tick */
+	size_t disk_count;
+
+	struct heal_round *round;      /* NULL: none is under way */
+	uint64_t asked_epoch, asked_seq; /* the configuration for which proofs were last sought */
+	uint64_t failed_ms;	       /* when a disk last got its first failed plex */
+	uint64_t check_ms;	       /* the nodes are not asked for their disks before then */
+	uint64_t relocate_ms;	       /* a relocation that was refused is not repeated before then */
+	char obstacle[VX_REASON_MAX];  /* to relocation, as last logged */
+};
+
+/* Returns the group if this node may change it now as its master, or else NULL. */
+struct group *heal_group_mastered(const struct heal_group *heal);
+/* Returns NULL for a disk that has joined the group since the last tick. */
+struct heal_entry *heal_group_disk(const struct heal_group *heal, const char *diskid);
+/* Returns true for a failed plex of a started volume. */
+bool heal_wants_plex(const Vx__Config *config, const Vx__Plex *plex);
+
+/* Begins a round if there is something to do. heal must live until heal->round is NULL again. */
+void heal_round_begin(struct heal_group *heal, const struct group *group);
+int heal_round_plan(struct heal_round *round, enum internal_verb verb, const Vx__Config *config,
+		    const struct plan_env *env, struct plan **out_plan);
+
+#endif

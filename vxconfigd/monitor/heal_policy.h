@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* When the plexes of a failed disk are reattached or relocated (V77). Pure; times are clock_ms(). */
+#ifndef VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
+#define VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* Which nodes can access a disk. */
+enum disk_reach { REACH_UNKNOWN, REACH_NONE, REACH_SOME, REACH_ALL };
+
+/* The recent history of one disk. Zeroes: it has none. */
+struct heal_disk {
+	enum disk_reach reach;
+	uint64_t reach_since_ms;
+	uint32_t reattaches; /* that have not lasted, or not yet */
+	uint64_t reattached_ms;
+};
+
+/* The disk holds a failed plex, and these nodes can access it. */
+void heal_disk_observe(struct heal_disk *disk, enum disk_reach reach, uint64_t now_ms);
+/* The disk holds no failed plex. */
+void heal_disk_is_well(struct heal_disk *disk, uint64_t now_ms);
+/* The master has tried to reattach its plexes. */
+void heal_disk_reattached(struct heal_disk *disk, uint64_t now_ms);
+
+/* Returns for how long all nodes must access the disk without a break before its next reattach. */
+uint64_t heal_backoff_ms(const struct heal_disk *disk);
+bool heal_may_reattach(const struct heal_disk *disk, uint64_t now_ms);
+bool heal_may_relocate(const struct heal_disk *disk, uint64_t now_ms, uint64_t delay_ms);
+
+#endif

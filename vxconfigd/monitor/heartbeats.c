@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The master writes the heartbeats of one disk group's disks, and remembers them. */
+#include "vxconfigd/monitor/heartbeats.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/log.h"
+#include "base/proto.h"
+#include "vxconfigd/disk/disk_heartbeat.h"
+#include "vxconfigd/metadata/reattach.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/monitor/gone.h"
+
+struct heartbeat_disk {
+	LIST_ENTRY(heartbeat_disk) link;
+	struct configd *configd;
+	char dgid[DISK_ID_SIZE], diskid[DISK_ID_SIZE], name[VX_NAME_MAX + 1];
+	struct disk_heartbeat *writer;
+	struct heartbeat_history history;
+	uint64_t begin_ms; /* of the write that is under way */
+	bool wanted;
+};
+
+static struct heartbeat_disk *beat_find(const struct heartbeat_list *list, const char *diskid)
+{
+	for (struct heartbeat_disk *disk = LIST_FIRST(list); disk != NULL;
+	     disk = LIST_NEXT(disk, link)) {
+		if (strcmp(disk->diskid, diskid) == 0) {
+			return disk;
+		}
+	}
+	return NULL;
+}
+
+const struct heartbeat_history *heartbeats_history(const struct heartbeat_list *list,
+						   const char *diskid)
+{
+	const struct heartbeat_disk *disk = beat_find(list, diskid);
+
+	return disk != NULL ? &disk->history : NULL;
+}
+
+static void beat_on_written(void *ctx, int error, struct heartbeat written)
+{
+	struct heartbeat_disk *disk = ctx;
+	const struct group *group = group_find(disk->configd, disk->dgid);
+
+	if (error != 0 || group == NULL || group->config == NULL) {
+		if (!disk->history.interrupted) {
+			gone_suspect(disk->configd);
+		}
+		disk->history.interrupted = true;
+	} else if (history_add(&disk->history, written, disk->begin_ms, clock_ms(),
+			       group->config->next_rid)) {
+		log_warning("dg=%s disk %s has lost its last heartbeat: it was set back or "
+			    "overwritten. Its detached plexes will be copied in full; check the "
+			    "others with vxvol verify",
+			    group->name, disk->name);
+	}
+}
+
+static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const struct group *group,
+					  const Vx__Dm *dm)
+{
+	struct heartbeat_disk *disk = record_alloc(1, sizeof(*disk));
+
+	disk->configd = group->configd;
+	snprintf(disk->dgid, sizeof(disk->dgid), "%s", group->dgid);
+	snprintf(disk->diskid, sizeof(disk->diskid), "%s", dm->diskid);
+	snprintf(disk->name, sizeof(disk->name), "%s", dm->name);
+	disk->writer = disk_heartbeat_create(group->configd->worker, beat_on_written, disk);
+	LIST_INSERT_HEAD(list, disk, link);
+	return disk;
+}
+
+static void beat_write(struct heartbeat_disk *disk, const struct group *group)
+{
+	const struct disk *device = disk_by_id(group->configd->disks, disk->diskid);
+	struct heartbeat known = disk->history.run[0].last;
+
+	if (disk_heartbeat_is_busy(disk->writer)) {
+		return;
+	}
+	if (device == NULL || strcmp(device->label.dgid, group->dgid) != 0 ||
+	    !gone_is_trusted((void *)&group->lost, disk->diskid)) {
+		disk->history.interrupted = true;
+		return;
+	}
+	disk->begin_ms = clock_ms();
+	/* A new master continues the series on the disk, unless the records know a higher count. */
+	disk_heartbeat_write(disk->writer, device,
+			     proofs_raise(group->config, known.series != 0 ? known : device->heartbeat));
+}
+
+/* Returns a flag for each entry of config->dm. The caller frees them. */
+static bool *disks_with_mirrors(const Vx__Config *config)
+{
+	struct record_list disks = record_list(config, RECORD_DM);
+	bool *wanted = record_alloc(config->n_dm + 1, sizeof(*wanted));
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+
+		if (vol != NULL && !plex->is_log && vol->region_len != 0 &&
+		    vol->kstate == VX__KSTATE__KS_ENABLED) {
+			wanted[record_list_find(disks, config->sd[i]->dm_rid)] = true;
+		}
+	}
+	return wanted;
+}
+
+/* Frees the disks that are not wanted, and clears the flag of the others. */
+static void beats_sweep(struct heartbeat_list *list)
+{
+	struct heartbeat_disk *next;
+
+	for (struct heartbeat_disk *disk = LIST_FIRST(list); disk != NULL; disk = next) {
+		next = LIST_NEXT(disk, link);
+		if (disk->wanted) {
+			disk->wanted = false;
+			continue;
+		}
+		LIST_REMOVE(disk, link);
+		disk_heartbeat_free(disk->writer);
+		free(disk);
+	}
+}
+
+void heartbeats_write(struct heartbeat_list *list, const struct group *group)
+{
+	const Vx__Config *config = group->config;
+	bool *wanted = disks_with_mirrors(config);
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (wanted[i] && !config->dm[i]->removed) {
+			struct heartbeat_disk *disk = beat_find(list, config->dm[i]->diskid);
+
+			disk = disk != NULL ? disk : beat_create(list, group, config->dm[i]);
+			disk->wanted = true;
+			beat_write(disk, group);
+		}
+	}
+	free(wanted);
+	beats_sweep(list);
+}
+
+void heartbeats_stop(struct heartbeat_list *list)
+{
+	beats_sweep(list);
+}
