@@ -205,6 +205,17 @@ static void request_disk_doubt(struct configd *configd, const struct disk *disk,
 	}
 }
 
+static void disk_info_add_flags(const struct group *group, Vx__DiskInfo *info)
+{
+	const Vx__Dm *dm = group != NULL && group->config != NULL ? config_dm_disk(group->config, info->diskid) : NULL;
+
+	if (dm != NULL) {
+		info->spare = dm->spare;
+		info->nohotuse = dm->nohotuse;
+		info->reserve = dm->reserve;
+	}
+}
+
 size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 {
 	Vx__DiskInfo **list = NULL;
@@ -240,6 +251,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		info->pub_len = disk->label.pub_len;
 		info->priv_len = disk->label.priv_len;
 		info->device_len = disk->len;
+		disk_info_add_flags(group, info);
 		request_disk_device(disk, info);
 		request_disk_doubt(configd, disk, info);
 		PROTO_ADD(list, count, info);

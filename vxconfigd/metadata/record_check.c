@@ -14,6 +14,7 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/limits.h"
+#include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
@@ -203,6 +204,9 @@ static int check_disks(const Vx__Config *config, char *out_reason)
 		if (dm->removed && dm->nconfig) {
 			return bad(out_reason, "disk %s: is removed and holds a configuration copy", dm->name);
 		}
+		if (!disk_tags_are_valid(dm) || (dm->spare && (dm->nohotuse || dm->reserve))) {
+			return bad(out_reason, "disk %s: invalid tags or flags", dm->name);
+		}
 		copies += dm->nconfig ? 1 : 0;
 	}
 	if (copies == 0 || copies > VX_COPIES_MAX) {
@@ -240,6 +244,9 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	}
 	if (vol->snapshot_of >= vol->rid) {
 		return bad(out_reason, "volume %s: is a snapshot of a volume that is not older", vol->name);
+	}
+	if (text_is_set(vol->mirror_across) && !record_name_valid(vol->mirror_across)) {
+		return bad(out_reason, "volume %s: its mirror rule names no valid tag", vol->name);
 	}
 	if (vol->since >= config->next_rid) {
 		return bad(out_reason, "volume %s: number of its changes is out of order", vol->name);
@@ -464,6 +471,9 @@ static int check_subdisks(const Vx__Config *config, Vx__Sd **sd, char *out_reaso
 
 		if (dm == NULL) {
 			return bad(out_reason, "subdisk %s: its disk does not exist", sd[i]->name);
+		}
+		if (text_is_set(sd[i]->orig_disk) && !record_name_valid(sd[i]->orig_disk)) {
+			return bad(out_reason, "subdisk %s: its original disk has no valid name", sd[i]->name);
 		}
 		if (sd[i]->len == 0 || sd[i]->len > dm->pub_len ||
 		    sd[i]->disk_offset > dm->pub_len - sd[i]->len) {

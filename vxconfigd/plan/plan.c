@@ -12,6 +12,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_reattach.h"
@@ -38,7 +39,7 @@ struct verb {
 	enum verb_kind kind;
 	int (*plan)(struct plan_work *work);
 	size_t min, max; /* operands */
-	const char *attrs; /* known ones, separated by blanks */
+	const char *attrs; /* known ones, separated by blanks; NULL: any */
 	const char *flags; /* ... beside those of every verb; KEY= : with a value */
 	const char *usage;
 	bool operand_is_group; /* the first one, instead of -g */
@@ -66,10 +67,14 @@ static const struct verb verbs[] = {
 	  false },
 	{ "vxdg", "list", VERB_QUERY, NULL, 0, 0, "", "", "", true },
 	{ "vxdg", "free", VERB_QUERY, NULL, 0, 0, "", "", "", false },
+	{ "vxdisk", "settag", VERB_CHANGE, plan_disk_tags, 1, MANY, NULL, "",
+	  "vxdisk [-g GROUP] [-f] settag DISK... NAME[=VALUE]", false },
+	{ "vxdisk", "rmtag", VERB_CHANGE, plan_disk_tags, 1, MANY, NULL, "",
+	  "vxdisk [-g GROUP] [-f] rmtag DISK... NAME", false },
 	{ "vxassist", "make", VERB_CHANGE, plan_volume_make, 2, MANY, LAYOUT_ATTRS " user group mode", "",
 	  "vxassist -g GROUP make VOLUME SIZE [ATTRIBUTE=VALUE...] [MEDIA...]", false },
 	{ "vxassist", "mirror", VERB_CHANGE, plan_volume_mirror, 1, MANY,
-	  "layout nmirror ncol stripeunit", "",
+	  "layout nmirror ncol stripeunit mirror", "",
 	  "vxassist -g GROUP mirror VOLUME [ATTRIBUTE=VALUE...] [MEDIA...]", false },
 	{ "vxassist", "addlog", VERB_CHANGE, plan_volume_add_log, 1, MANY, "nlog", "",
 	  "vxassist -g GROUP addlog VOLUME [nlog=NUMBER] [MEDIA...]", false },
@@ -130,8 +135,8 @@ static const struct verb verbs[] = {
 	  false },
 	{ "vxvol", "set", VERB_CHANGE, plan_volume_set, 1, MANY, "comment exclusive block", "",
 	  "vxvol -g GROUP set [comment=TEXT] [exclusive=on|off] [block=on|off] VOLUME...", false },
-	{ "vxedit", "set", VERB_CHANGE, plan_permissions_set, 1, MANY, "user group mode comment", "",
-	  "vxedit -g GROUP set [user=NAME] [group=NAME] [mode=OCTAL] [comment=TEXT] VOLUME...", false },
+	{ "vxedit", "set", VERB_CHANGE, plan_edit_set, 1, MANY, "user group mode comment mirror spare nohotuse reserve", "",
+	  "vxedit -g GROUP set ATTRIBUTE=VALUE... VOLUME...|MEDIA...", false },
 	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "", "s n c " ATTACH_FLAGS,
 	  "vxrecover -g GROUP [-s] [-b] [-n] [-c] [-o fmr|nofmr,slow[=MS],iosize=SIZE] [VOLUME|MEDIA...]",
 	  false },
@@ -248,7 +253,7 @@ static int plan_check_words(struct plan_work *work, const struct verb *verb)
 	if (request->n_operand < verb->min || request->n_operand > verb->max) {
 		return plan_say(work, USAGE, verb->usage);
 	}
-	error = plan_check_attrs(work, verb->attrs);
+	error = verb->attrs != NULL ? plan_check_attrs(work, verb->attrs) : 0;
 	error = error == 0 ? plan_pace_read(work) : error;
 	if (error != 0) {
 		return error;
@@ -389,7 +394,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 /* The operands of these verbs are volumes, and their planners read and change no other volume. */
 static bool plan_is_local(const struct verb *verb)
 {
-	return verb != NULL && (verb->plan == plan_volume_set || verb->plan == plan_permissions_set ||
+	return verb != NULL && (verb->plan == plan_volume_set || verb->plan == plan_edit_set ||
 				verb->plan == plan_volume_start || verb->plan == plan_volume_stop);
 }
 

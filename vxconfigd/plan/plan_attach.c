@@ -20,6 +20,7 @@
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_plex.h"
 
@@ -70,6 +71,7 @@ static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t
 static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, struct layout *layout)
 {
 	layout->vol_rid = vol->rid;
+	layout->across = vol->mirror_across;
 	if (plan_attr(work, "nmirror") == NULL) {
 		layout->mirrors = 1;
 	}
@@ -119,7 +121,13 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 
 int plan_volume_mirror(struct plan_work *work)
 {
-	return plan_each_part_of(work, 0, mirror_one);
+	const char *tag = NULL;
+	Vx__Vol *vol = NULL;
+	int error = plan_find_volume(work, work->request->operand[0], &vol);
+
+	error = error == 0 ? plan_attr_mirror(work, &tag) : error;
+	error = error == 0 ? plan_mirror_across(work, vol, tag) : error;
+	return error == 0 ? plan_each_part(work, vol, mirror_one) : error;
 }
 
 /* ---- vxassist addlog ---- */
@@ -134,7 +142,7 @@ static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 
 static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 {
-	struct layout layout = { .columns = 1, .vol_rid = 0 };
+	struct layout layout = { .columns = 1, .across = vol->mirror_across };
 	size_t mirrors = volume_plexes(work->after, vol, false), logs = volume_plexes(work->after, vol, true);
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];

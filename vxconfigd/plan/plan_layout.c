@@ -8,6 +8,7 @@
 
 #include "base/drl_size.h"
 #include "base/errors.h"
+#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_sector.h"
 
 #define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
@@ -251,6 +252,9 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 	struct layout layout = { 0 };
 	int error = layout_words(work, &words);
 
+	error = error == 0 ? plan_attr_mirror(work, &layout.across) : error;
+	/* For a new volume, mirror= implies layout=mirror. */
+	words.mirror |= layout.across != NULL && strcmp(work->request->verb, "mirror") != 0;
 	error = error == 0 ? layout_mirrors(work, &words, &layout) : error;
 	error = error == 0 ? layout_columns(work, &words, &layout) : error;
 	error = error == 0 ? layout_logs(work, &words, &layout) : error;

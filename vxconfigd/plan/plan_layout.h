@@ -31,7 +31,7 @@ struct layout {
 };
 
 /* Attributes that plan_layout_read() knows, separated by blanks. */
-#define LAYOUT_ATTRS "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block"
+#define LAYOUT_ATTRS "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block mirror"
 
 /* Reads the attributes; operands from first_disk on are disk media names. 0 or a message. */
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout);

@@ -7,6 +7,7 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/proto.h"
+#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_work.h"
@@ -207,6 +208,7 @@ int plan_volume_make(struct plan_work *work)
 	error = layout.layered ? volume_add_layered(work, name, len, &layout, allocation) :
 				 volume_add_flat(work, name, len, &layout, allocation);
 	allocation_free(allocation);
+	error = error == 0 ? plan_mirror_across(work, config_vol(work->after, name), layout.across) : error;
 	return error == 0 ? plan_permissions(work, config_vol(work->after, name)) : error;
 }
 

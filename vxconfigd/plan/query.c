@@ -51,6 +51,9 @@ Vx__FreeExtent **query_free(const Vx__Config *config, size_t *out_count)
 		proto_string_set(&list[i]->device, dm->device);
 		list[i]->offset = extent[i].offset;
 		list[i]->len = extent[i].len;
+		list[i]->spare = dm->spare;
+		list[i]->nohotuse = dm->nohotuse;
+		list[i]->reserve = dm->reserve;
 	}
 	free(extent);
 	*out_count = count;

@@ -41,6 +41,8 @@ struct server_row {
 static const struct server_row server_table[] = {
 	{ "vxdg", "list", server_group_list, false },
 	{ "vxdg", "free", server_group_free, false },
+	{ "vxdg", "spare", server_group_free, false },
+	{ "vxdg", "nohotuse", server_group_free, false },
 	{ "vxdisk", "list", server_disk_list, false },
 	{ "vxdisk", "path", server_disk_path, false },
 	{ "vxdisk", "setup", server_disk_setup, true },

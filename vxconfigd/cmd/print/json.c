@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
+#include "vxconfigd/cmd/print/print_policy.h"
 
 static struct json_object *json_must(struct json_object *object)
 {
@@ -69,6 +70,7 @@ void json_disk(struct json_object *object, const Vx__DiskInfo *disk)
 	json_add_text(object, "disk", disk->disk);
 	json_add_text(object, "group", disk->group);
 	json_add_text(object, "status", disk->status);
+	json_policy(object, disk->spare, disk->nohotuse, disk->reserve);
 	json_add_text(object, "disk_id", disk->diskid);
 	json_add_text(object, "group_id", disk->dgid);
 	json_add_text(object, "cluster", disk->cluster);
@@ -140,6 +142,7 @@ void json_free_extent(struct json_object *object, const char *group, const Vx__F
 	json_add_text(object, "device", extent->device);
 	json_add_number(object, "offset", extent->offset);
 	json_add_number(object, "length", extent->len);
+	json_policy(object, extent->spare, extent->nohotuse, extent->reserve);
 }
 
 static void json_group_nodes(struct json_object *object, const Vx__GroupInfo *group)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/cli/words.h"
 
@@ -24,6 +25,8 @@ static void json_record_dm(struct json_object *object, const Vx__Dm *dm)
 	json_add_number(object, "public_offset", dm->pub_offset);
 	json_add_number(object, "public_length", dm->pub_len);
 	json_add_number(object, "private_length", dm->priv_len);
+	json_policy(object, dm->spare, dm->nohotuse, dm->reserve);
+	json_policy_tags(object, dm);
 	json_add_bool(object, "config_copy", dm->nconfig);
 }
 
@@ -39,6 +42,7 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_text(object, "read_policy",
 		      word_enum(&vx__read_policy__descriptor, (int)vol->read_policy));
 	json_add_text(object, "preferred_plex", vol->prefer_plex);
+	json_add_text(object, "mirror_across", vol->mirror_across);
 	json_add_number(object, "minor", vol->minor);
 	json_add_text(object, "guid", vol->guid);
 	json_add_number(object, "region_length", vol->region_len);
@@ -73,6 +77,9 @@ static void json_record_plex(struct json_object *object, const Vx__Config *confi
 	json_add_text(object, "layout", print_record_layout(plex));
 	json_add_number(object, "columns", plex->columns);
 	json_add_number(object, "stripe_width", plex->stripe_width);
+	if (plex->moves_for != 0) {
+		json_add_text(object, "moves_for", print_policy_plex_name(config, plex->moves_for));
+	}
 	json_add_text(object, "mode", print_record_mode(plex));
 	json_add_bool(object, "fastresync", print_record_lacks_changes(config, plex));
 	if (print_record_has_proof(config, plex)) {
@@ -98,6 +105,10 @@ static void json_record_sd(struct json_object *object, const Vx__Config *config,
 	json_add_number(object, "length", sd->len);
 	json_add_number(object, "column", sd->column);
 	json_add_number(object, "plex_offset", sd->plex_offset);
+	if (sd->orig_disk[0] != '\0') {
+		json_add_text(object, "original_disk", sd->orig_disk);
+		json_add_number(object, "original_offset", sd->orig_offset);
+	}
 }
 
 void json_record(struct json_object *object, const Vx__Config *config,

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_reservation.h"
 #include "vxconfigd/cmd/print/print_table.h"
 
@@ -74,7 +75,8 @@ void print_disk_list(const Vx__Reply *reply, const struct disk_choice *choice, b
 		table_cell(table, "%s", disk[i]->type);
 		table_cell(table, "%s", disk[i]->disk);
 		table_cell(table, "%s", disk[i]->group);
-		table_cell(table, "%s", disk[i]->status);
+		table_cell(table, "%s%s", disk[i]->status,
+			   print_policy_words(disk[i]->spare, disk[i]->nohotuse, disk[i]->reserve));
 		table_end_row(table);
 	}
 	table_print(table, out);
@@ -115,7 +117,8 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 	fprintf(out, "hostid:    %s\n", disk->host[0] != '\0' ? disk->host : "-");
 	print_disk_pair("disk:", disk->disk, disk->diskid, out);
 	print_disk_pair("group:", disk->group, disk->dgid, out);
-	fprintf(out, "flags:     %s\n", disk->status[0] != '\0' ? disk->status : "-");
+	fprintf(out, "flags:     %s%s\n", disk->status[0] != '\0' ? disk->status : "-",
+		print_policy_words(disk->spare, disk->nohotuse, disk->reserve));
 	fprintf(out, "pubpaths:  block=%s\n", disk->path[0] != '\0' ? disk->path : "-");
 	fprintf(out, "info:      len=%" PRIu64 "\n", disk->len);
 	if (disk->priv_len > 0) {

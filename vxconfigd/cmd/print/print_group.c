@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
 
@@ -187,6 +188,9 @@ bool print_group_has_disk(const Vx__Reply *reply, const char *group, const char 
 
 static bool print_group_free_wanted(const struct free_choice *choice, const Vx__FreeExtent *extent)
 {
+	if ((bool)extent->spare != choice->spare || (choice->nohotuse && !extent->nohotuse)) {
+		return false;
+	}
 	for (size_t i = 0; i < choice->disk_count; i++) {
 		if (strcmp(choice->disk[i], extent->disk) == 0) {
 			return true;
@@ -206,7 +210,7 @@ static void print_group_free_row(struct table *table, const char *name,
 	table_cell(table, "%s", extent->device);
 	table_cell(table, "%" PRIu64, extent->offset);
 	table_cell(table, "%" PRIu64, extent->len);
-	table_cell(table, "-");
+	table_cell(table, "%s", print_policy_letters(extent));
 	table_end_row(table);
 }
 

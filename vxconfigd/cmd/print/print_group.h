@@ -32,6 +32,8 @@ struct free_choice {
 	const char *group; /* "": all */
 	char **disk;	   /* media names; none: all */
 	size_t disk_count;
+	bool spare;    /* the space of the spares, instead of the other disks */
+	bool nohotuse; /* only the space that hot relocation does not use */
 };
 
 /* [GROUP] DISK DEVICE TAG OFFSET LENGTH FLAGS; the column GROUP when no group was named. */

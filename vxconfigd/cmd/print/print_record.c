@@ -8,6 +8,7 @@
 #include "base/drl_size.h"
 #include "base/limits.h"
 #include "vxconfigd/cmd/print/no_device.h"
+#include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
 
@@ -91,7 +92,7 @@ static void print_record_dm(struct table *table, const struct listing *list, con
 	table_cell(table, PRINT_DISK_TYPE);
 	table_cell(table, "%" PRIu64, dm->priv_len);
 	table_cell(table, "%" PRIu64, dm->pub_len);
-	table_cell(table, "%s", no_device_state(list, item, "-"));
+	table_cell(table, "%s", no_device_state(list, item, print_policy_state(dm)));
 }
 
 /* The plex that is read first: policy SELECT prefers the only striped one. */
@@ -287,6 +288,7 @@ static struct print_record_line print_record_line(const struct listing *list,
 		break;
 	case LISTING_DM:
 		line.assoc = item->dm->device;
+		line.state = print_policy_state(item->dm);
 		line.length = item->dm->pub_len;
 		line.has_length = true;
 		break;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/paths.h"
+#include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/cli/words.h"
@@ -52,7 +53,9 @@ static void print_long_dm(const Vx__Dm *dm, FILE *out)
 	fprintf(out, "Disk:     %s\n", dm->name);
 	fprintf(out, "info:     diskid=%s\n", dm->diskid);
 	fprintf(out, "assoc:    device=%s type=auto\n", dm->device);
-	fprintf(out, "flags:    autoconfig%s\n", dm->nconfig ? " configcopy" : "");
+	fprintf(out, "flags:    autoconfig%s%s\n", dm->nconfig ? " configcopy" : "",
+		print_policy_words(dm->spare, dm->nohotuse, dm->reserve));
+	print_policy_tags(dm, out);
 	fprintf(out, "device:   pub_offset=%" PRIu64 " pub_len=%" PRIu64 " priv_len=%" PRIu64 "\n",
 		dm->pub_offset, dm->pub_len, dm->priv_len);
 }
@@ -100,6 +103,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	fprintf(out, "flags:    exclusive=%s fastresync=%s block=%s\n",
 		vol->exclusive ? "on" : "off", print_record_keeps(vol) ? "on" : "off",
 		vol->block ? "on" : "off");
+	if (vol->mirror_across[0] != '\0') {
+		fprintf(out, "alloc:    mirror=%s\n", vol->mirror_across);
+	}
 	if (vol->region_len > 0) {
 		fprintf(out, "logging:  type=REGION loglen=%" PRIu64 " regionlen=%" PRIu64 " (enabled)\n",
 			print_long_log(list, vol), vol->region_len);
@@ -143,6 +149,9 @@ static void print_long_plex(const struct listing *list, const Vx__Plex *plex, FI
 	if (plex->detached_by_command) {
 		fprintf(out, "detach:   by=command\n");
 	}
+	if (plex->moves_for != 0) {
+		fprintf(out, "move:     for=%s\n", print_policy_plex_name(list->config, plex->moves_for));
+	}
 	fprintf(out, "assoc:    vol=%s sd=", vol != NULL ? vol->name : "(dissoc)");
 	print_long_subdisks(list, plex, out);
 }
@@ -162,6 +171,9 @@ static void print_long_sd(const struct listing *list, const Vx__Sd *sd, FILE *ou
 		fprintf(out, "assoc:    (dissoc)\n");
 	}
 	fprintf(out, "device:   device=%s\n", dm != NULL ? dm->device : "-");
+	if (sd->orig_disk[0] != '\0') {
+		fprintf(out, "reloc:    orig_dmname=%s orig_dmoffset=%" PRIu64 "\n", sd->orig_disk, sd->orig_offset);
+	}
 }
 
 static void print_long_item(const struct listing *list, const struct listing_item *item, FILE *out)

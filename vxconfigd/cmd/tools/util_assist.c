@@ -27,10 +27,10 @@ static const struct tool_option vxassist_options[] = {
 
 static const struct tool_verb vxassist_verbs[] = {
 	{ "make", "VOLUME LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block user group mode",
+	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block mirror user group mode",
 	  "make a volume, on DISKs or wherever there is room" },
 	{ "mirror", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "layout nmirror ncol stripeunit", "add a mirror and synchronize it while the volume is in use" },
+	  "layout nmirror ncol stripeunit mirror", "add a mirror and synchronize it while the volume is in use" },
 	{ "addlog", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false, "nlog",
 	  "add a dirty region log to a mirrored volume" },
 	{ "growto", "VOLUME LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
@@ -57,7 +57,7 @@ static const struct tool_verb vxassist_verbs[] = {
 	{ "snapprint", "[VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "list snapshots, their origins and snapshot mirrors" },
 	{ "maxsize", "[DISK ...]", 0, TOOL_MANY, GROUP_NEEDED, false, false,
-	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block",
+	  "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block mirror",
 	  "the largest volume that could be made" },
 	VERB_ROW_END,
 };

@@ -27,8 +27,8 @@ static const struct tool_option vxdg_options[] = {
 	{ 'n', "new-name", "NAME", OPTION_FLAG, "n=", "import: rename the group permanently", "import" },
 	OPTION_ROW_WORDS("import: useclonedev=on takes clones; updateid: as a new group", "import"),
 	OPTION_ROW_DRY_RUN(0, VXDG_CHANGES),
-	OPTION_ROW_QUIET("list free"),
-	OPTION_ROW_JSON("list free"),
+	OPTION_ROW_QUIET("list free spare nohotuse"),
+	OPTION_ROW_JSON("list free spare nohotuse"),
 	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
 };
@@ -52,6 +52,10 @@ static const struct tool_verb vxdg_verbs[] = {
 	  "write labels and configuration copies again, also lost ones" },
 	{ "free", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "free space on the disks" },
+	{ "spare", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	  "free space on the spares for hot relocation" },
+	{ "nohotuse", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	  "free space that hot relocation does not use" },
 	{ "set", "NAME=VALUE ...", 0, 0, GROUP_NEEDED, true, false, "activation diskdetpolicy",
 	  "activation=sw|sr|ew|ro|off (this node), diskdetpolicy=global|local" },
 	VERB_ROW_END,
@@ -127,7 +131,8 @@ static int vxdg_show_free(const struct command *command, const Vx__Reply *reply,
 			  FILE *err)
 {
 	const Vx__Request *request = command_request(command);
-	const struct free_choice choice = { request->group, request->operand, request->n_operand };
+	const struct free_choice choice = { request->group, request->operand, request->n_operand,
+					    strcmp(request->verb, "spare") == 0, strcmp(request->verb, "nohotuse") == 0 };
 	bool *found = heap_zero(request->n_operand, sizeof(*found));
 	int exit_code;
 
@@ -151,7 +156,8 @@ static int vxdg_show(const struct command *command, const Vx__Reply *reply, FILE
 
 	if (strcmp(request->verb, "list") == 0) {
 		exit_code = vxdg_show_list(command, reply, out, err);
-	} else if (strcmp(request->verb, "free") == 0) {
+	} else if (strcmp(request->verb, "free") == 0 || strcmp(request->verb, "spare") == 0 ||
+		   strcmp(request->verb, "nohotuse") == 0) {
 		exit_code = vxdg_show_free(command, reply, out, err);
 	}
 	tool_print_lines(reply, out);

@@ -10,16 +10,17 @@
 #include "vxconfigd/cmd/tools/flush.h"
 #include "vxconfigd/cmd/print/print_disk.h"
 #include "vxconfigd/cmd/print/print_path.h"
+#include "vxconfigd/cmd/tools/tag_command.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxdisk_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
 	  "override a refusal that names -f; see vxdisk(8)",
-	  "setup updateudid flush clearimport" },
-	OPTION_ROW_DRY_RUN('n', "setup resize flush online offline rm clearimport updateudid"),
-	OPTION_ROW_QUIET("list path"),
-	OPTION_ROW_JSON("list path"),
+	  "setup updateudid settag rmtag flush clearimport" },
+	OPTION_ROW_DRY_RUN('n', "setup settag rmtag resize flush online offline rm clearimport updateudid"),
+	OPTION_ROW_QUIET("list path listtag"),
+	OPTION_ROW_JSON("list path listtag"),
 	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
 };
@@ -29,6 +30,10 @@ static const struct tool_verb vxdisk_verbs[] = {
 	  "disks and their state, or all about DEVICE" },
 	{ "path", "[DEVICE ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "which node sees which disk, by which device" },
+	{ "settag", "DISK ... NAME[=VALUE]", 2, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL,
+	  "tag disks of a group, as with the enclosure that they are in" },
+	{ "rmtag", "DISK ... NAME", 2, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL, "remove a tag from disks" },
+	{ "listtag", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL, "the tags of disks" },
 	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, "privlen",
 	  "prepare disks: label and private region; what is on them is lost" },
 	{ "resize", "DISK [length=SIZE]", 1, 1, GROUP_OPTIONAL, true, false, "length",
@@ -161,6 +166,9 @@ int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxdisk_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	if (tag_command_is(command)) {
+		return tool_end(io, command, tag_command_run(io, command));
 	}
 	verb = command_request(command)->verb;
 	if (strcmp(verb, "flush") == 0) {

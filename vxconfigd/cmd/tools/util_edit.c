@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxedit: set the owner, group and mode of volumes. */
+/* vxedit: set attributes of volumes and disks. */
 #include "vxconfigd/cmd/tools/accounts.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxedit_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
+	OPTION_ROW_FORCE(NULL),
 	OPTION_ROW_END,
 };
 
 static const struct tool_verb vxedit_verbs[] = {
-	{ "set", "NAME=VALUE ... VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "user group mode comment", "set attributes of volumes, on all nodes" },
+	{ "set", "NAME=VALUE ... VOLUME|DISK ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
+	  "user group mode comment mirror spare nohotuse reserve",
+	  "set attributes of volumes or of disks, on all nodes" },
 	VERB_ROW_END,
 };
 
@@ -19,12 +21,13 @@ static const struct tool_example vxedit_examples[] = {
 	{ "give a volume to a database that does not run as root",
 	  "vxedit -g data set user=nobody group=nogroup mode=0660 vol1" },
 	{ "take it back", "vxedit -g data set user=root group=root mode=0600 vol1" },
+	{ "keep a disk free for hot relocation", "vxedit -g data set spare=on d3" },
 	EXAMPLE_ROW_END,
 };
 
 const struct tool vxedit_tool = {
 	.name = "vxedit",
-	.purpose = "set the owner, group and mode of volumes",
+	.purpose = "set attributes of volumes and disks",
 	.option = vxedit_options,
 	.verb = vxedit_verbs,
 	.example = vxedit_examples,

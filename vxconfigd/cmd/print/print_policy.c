@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Prints the flags and tags of disks. A spare has no other flag. */
+#include "vxconfigd/cmd/print/print_policy.h"
+
+const char *print_policy_words(bool spare, bool nohotuse, bool reserve)
+{
+	static const char *const words[2][2] = { { "", " reserved" },
+						 { " nohotuse", " nohotuse reserved" } };
+
+	return spare ? " spare" : words[nohotuse][reserve];
+}
+
+const char *print_policy_state(const Vx__Dm *dm)
+{
+	if (dm->spare || dm->reserve) {
+		return dm->spare ? "SPARE" : "RESERVED";
+	}
+	return dm->nohotuse ? "NOHOTUSE" : "-";
+}
+
+const char *print_policy_letters(const Vx__FreeExtent *extent)
+{
+	static const char *const letters[2][2] = { { "", "r" }, { "n", "nr" } };
+
+	return extent->spare ? "s" : letters[extent->nohotuse != 0][extent->reserve != 0];
+}
+
+void json_policy(struct json_object *object, bool spare, bool nohotuse, bool reserve)
+{
+	json_add_bool(object, "spare", spare);
+	json_add_bool(object, "nohotuse", nohotuse);
+	json_add_bool(object, "reserve", reserve);
+}
+
+void print_policy_tags(const Vx__Dm *dm, FILE *out)
+{
+	for (size_t i = 0; i < dm->n_tag; i++) {
+		const Vx__Tag *tag = dm->tag[i];
+
+		fprintf(out, "tag:      %s%s%s\n", tag->name, tag->value[0] != '\0' ? "=" : "",
+			tag->value);
+	}
+}
+
+void json_policy_tags(struct json_object *object, const Vx__Dm *dm)
+{
+	struct json_object *list = json_list(object, "tags");
+
+	for (size_t i = 0; i < dm->n_tag; i++) {
+		struct json_object *entry = json_entry(list);
+
+		json_add_text(entry, "name", dm->tag[i]->name);
+		json_add_text(entry, "value", dm->tag[i]->value);
+	}
+}
+
+const char *print_policy_plex_name(const Vx__Config *config, uint64_t rid)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (config->plex[i]->rid == rid) {
+			return config->plex[i]->name;
+		}
+	}
+	return "-";
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The settings that steer allocation. */
+#include "vxconfigd/plan/plan_disk_policy.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/plan/mirror_rule.h"
+#include "vxconfigd/plan/plan_permissions.h"
+
+#define DISK_ATTRS "spare nohotuse reserve"
+
+int plan_space_protocol(struct plan_work *work, const char *feature)
+{
+	if (work->env->protocol >= VX_PROTOCOL_IDENTITY) {
+		return 0;
+	}
+	return plan_say(work, SPACE_PROTOCOL, plan_group_name(work), work->env->protocol, feature,
+			VX_PROTOCOL_IDENTITY);
+}
+
+/* ---- mirror= ---- */
+
+int plan_attr_mirror(struct plan_work *work, const char **out_tag)
+{
+	const char *tag = plan_attr(work, "mirror");
+
+	if (tag != NULL && !record_name_valid(tag)) {
+		return plan_attr_bad(work, "mirror", "enclosure, the name of another tag, or disk");
+	}
+	if (tag != NULL && plan_list_has("no off none", tag)) {
+		return plan_attr_bad(work, "mirror",
+				     "mirror=disk lifts the rule; layout=nomirror omits mirrors");
+	}
+	if (tag != NULL && plan_list_has("disk yes on", tag)) {
+		tag = "";
+	}
+	*out_tag = tag != NULL && strcmp(tag, "enclr") == 0 ? TAG_ENCLOSURE : tag;
+	return 0;
+}
+
+int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
+{
+	char reason[VX_REASON_MAX];
+
+	if (tag == NULL || strcmp(tag, vol->mirror_across) == 0) {
+		return 0;
+	}
+
+	int error = plan_space_protocol(work, "mirror=");
+
+	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
+		Vx__Vol *part = work->after->vol[i];
+
+		if (part != vol && part->upper_rid != vol->rid) {
+			continue;
+		}
+		if (!plan_has_flag(work, "f") &&
+		    !mirror_rule_holds(work->after, part, tag, reason)) {
+			return plan_say(work, MIRROR_ACROSS, part->name, tag, reason);
+		}
+		proto_string_set(&part->mirror_across, tag);
+	}
+	return error;
+}
+
+/* ---- vxedit set ---- */
+
+static int disk_set_flags(struct plan_work *work, const char *name)
+{
+	Vx__Dm *dm = NULL;
+	int error = plan_find_disk(work, name, &dm);
+
+	error = error == 0 ? plan_attr_switch(work, "spare", &dm->spare) : error;
+	error = error == 0 ? plan_attr_switch(work, "nohotuse", &dm->nohotuse) : error;
+	error = error == 0 ? plan_attr_switch(work, "reserve", &dm->reserve) : error;
+	if (error == 0 && dm->spare && (dm->nohotuse || dm->reserve)) {
+		return plan_say(work, DISK_FLAGS, dm->name);
+	}
+	return error;
+}
+
+static int disks_set(struct plan_work *work)
+{
+	int error = plan_space_protocol(work, "a spare, nohotuse or reserve flag");
+
+	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
+		error = disk_set_flags(work, work->request->operand[i]);
+	}
+	return error;
+}
+
+static int volumes_set(struct plan_work *work)
+{
+	const char *tag = NULL;
+	int error = plan_attr_mirror(work, &tag);
+
+	error = error == 0 ? plan_permissions_set(work) : error;
+	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
+		error = plan_mirror_across(work, config_vol(work->after, work->request->operand[i]),
+					   tag);
+	}
+	return error;
+}
+
+int plan_edit_set(struct plan_work *work)
+{
+	size_t of_disks = 0;
+
+	for (size_t i = 0; i < work->request->n_attr; i++) {
+		of_disks += plan_list_has(DISK_ATTRS, work->request->attr[i]->key);
+	}
+	if (of_disks > 0 && of_disks < work->request->n_attr) {
+		return plan_say(work, USAGE,
+				"vxedit set: spare, nohotuse and reserve are attributes of disks, "
+				"and the others of volumes: use two commands");
+	}
+	return of_disks > 0 ? disks_set(work) : volumes_set(work);
+}
+
+/* ---- vxdisk settag, rmtag ---- */
+
+static int tag_set(struct plan_work *work, Vx__Dm *dm, const Vx__Attr *tag)
+{
+	if (!record_name_valid(tag->key)) {
+		return plan_say(work, TAG_INVALID,
+				"its name needs 1 to 31 letters, digits, '_', '.' or '-'");
+	}
+	if (!disk_tag_value_is_valid(tag->value)) {
+		return plan_say(work, TAG_INVALID,
+				"its value must be one line of at most 63 bytes of UTF-8");
+	}
+	if (!disk_tag_set(dm, tag->key, tag->value)) {
+		return plan_say(work, LIMIT, plan_group_name(work), VX_TAGS_MAX, "tags of a disk");
+	}
+	return 0;
+}
+
+static int tag_remove(struct plan_work *work, Vx__Dm *dm, const Vx__Attr *tag)
+{
+	const char *value = disk_tag_value(dm, tag->key);
+	bool has_value = tag->value[0] != '\0';
+	char typed[VX_REASON_MAX];
+
+	if (value == NULL || (has_value && strcmp(value, tag->value) != 0)) {
+		snprintf(typed, sizeof(typed), "%s%s%s", tag->key, has_value ? "=" : "",
+			 tag->value);
+		return plan_say(work, TAG_UNKNOWN, dm->name, typed, plan_group_name(work));
+	}
+	disk_tag_remove(dm, tag->key);
+	return 0;
+}
+
+/* Refuses tags that break the rule of a volume which has obeyed it so far. */
+static int tags_check_volumes(struct plan_work *work)
+{
+	for (size_t i = 0; i < work->after->n_vol; i++) {
+		const Vx__Vol *vol = work->after->vol[i];
+		const char *tag = vol->mirror_across;
+		char reason[VX_REASON_MAX];
+
+		if (plan_attr(work, tag) != NULL &&
+		    mirror_rule_holds(work->before, vol, tag, reason) &&
+		    !mirror_rule_holds(work->after, vol, tag, reason)) {
+			return plan_say(work, MIRROR_ACROSS, vol->name, tag, reason);
+		}
+	}
+	return 0;
+}
+
+int plan_disk_tags(struct plan_work *work)
+{
+	const Vx__Request *request = work->request;
+	bool set = strcmp(request->verb, "settag") == 0;
+	int error = plan_space_protocol(work, "a disk tag");
+
+	if (error == 0 && request->n_attr == 0) {
+		return plan_say(work, TAG_INVALID, "none was given");
+	}
+	error = error == 0 ? plan_check_twice(work, 0) : error;
+	for (size_t i = 0; i < request->n_operand && error == 0; i++) {
+		Vx__Dm *dm = NULL;
+
+		error = plan_find_disk(work, request->operand[i], &dm);
+		for (size_t k = 0; k < request->n_attr && error == 0; k++) {
+			error = (set ? tag_set : tag_remove)(work, dm, request->attr[k]);
+		}
+	}
+	return error == 0 && !plan_has_flag(work, "f") ? tags_check_volumes(work) : error;
+}
