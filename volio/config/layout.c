@@ -3,6 +3,7 @@
 #include "volio/config/layout.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <stdlib.h>
 
 static const struct layout_sd *layout_find(const struct layout_column *column, uint64_t offset)
@@ -59,6 +60,46 @@ static int layout_sd_compare(const void *a, const void *b)
 	const struct layout_sd *x = a, *y = b;
 
 	return (x->start > y->start) - (x->start < y->start);
+}
+
+static int layout_column_add_holes(struct layout_column *column, uint64_t length)
+{
+	uint32_t count = column->count;
+	struct layout_sd *sd = reallocarray(column->sd, (2 * (size_t)count) + 1, sizeof(*sd));
+	uint64_t end = 0;
+
+	if (sd == NULL) {
+		return -ENOMEM;
+	}
+	column->sd = sd;
+	qsort(sd, count, sizeof(*sd), layout_sd_compare);
+	for (uint32_t i = 0; i <= count; i++) {
+		uint64_t next = i < count ? sd[i].start : length;
+
+		if (next > end) {
+			sd[column->count++] = (struct layout_sd){ end, next - end, 0, LAYOUT_HOLE, LAYOUT_HOLE };
+		}
+		end = i < count ? next + sd[i].length : end;
+	}
+	return 0;
+}
+
+int layout_add_holes(struct layout *layout)
+{
+	int rc = 0;
+
+	for (uint32_t i = 0; i < layout->columns && rc == 0; i++) {
+		rc = layout_column_add_holes(&layout->column[i], layout->length / layout->columns);
+	}
+	return rc;
+}
+
+uint64_t layout_span(const struct layout *layout, const struct layout_sd *sd, uint64_t *out_start)
+{
+	uint64_t unit = layout->columns > 1 ? layout->stripe : 1;
+
+	*out_start = sd->start / unit * unit * layout->columns;
+	return (sd->start + sd->length + unit - 1) / unit * unit * layout->columns;
 }
 
 bool layout_check(struct layout *layout, uint64_t length)

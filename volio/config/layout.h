@@ -13,6 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#define LAYOUT_HOLE UINT32_MAX /* as disk and subdisk: no transfer is made there (V82) */
+
 struct layout_sd {
 	uint64_t start; /* in the column */
 	uint64_t length;
@@ -51,5 +53,10 @@ struct layout_extent layout_map(const struct layout *layout, uint64_t offset, ui
 /* Puts subdisks in order and checks V1 for the first length bytes. false: holes, overlaps, no
  * stripe width. */
 bool layout_check(struct layout *layout, uint64_t length);
+
+/* V82: gives each gap of a sparse plex a subdisk on LAYOUT_HOLE. Returns 0 or -ENOMEM. */
+int layout_add_holes(struct layout *layout);
+/* Returns the end of the stripe rows that hold sd, and their start in *out_start. */
+uint64_t layout_span(const struct layout *layout, const struct layout_sd *sd, uint64_t *out_start);
 
 #endif

@@ -209,6 +209,10 @@ static int volconf_layout(struct volconf_build *build, const Vx__Plex *plex,
 	while (rc == 0 && (sd = volconf_index_sd(build->index, plex->rid, &cursor)) != NULL) {
 		rc = volconf_sd(build, layout, sd, plex->is_log);
 	}
+	out->sparse = plex->moves_for != 0 && out->filling;
+	if (rc == 0 && out->sparse) {
+		rc = layout_add_holes(layout);
+	}
 	if (rc == 0 && !layout_check(layout, need)) {
 		rc = volconf_refuse(build, -VX_E_INVAL, "subdisks do not cover plex", plex->name);
 	}
@@ -236,6 +240,7 @@ static int volconf_plexes(struct volconf_build *build)
 		conf->plexes += plex->state == VX__PLEX_STATE__PLEX_ACTIVE && !plex->is_log;
 		out = plex->is_log ? &conf->log[conf->logs++] : &conf->plex[conf->written++];
 		out->filling = volconf_is_attaching(plex);
+		conf->moves_log |= plex->is_log && plex->moves_for != 0;
 		rc = volconf_layout(build, plex, out, plex->is_log ? log_bytes : conf->length);
 		if (rc != 0) {
 			return rc;
@@ -448,6 +453,12 @@ static bool volconf_layout_is_same(const struct volconf *a, const struct layout 
 		for (uint32_t j = 0; j < p->count; j++) {
 			const struct layout_sd *s = &p->sd[j], *t = &q->sd[j];
 
+			if (s->disk == LAYOUT_HOLE || t->disk == LAYOUT_HOLE) {
+				if (s->disk != t->disk) {
+					return false;
+				}
+				continue; /* The subdisks around them say where they are. */
+			}
 			if (s->start != t->start || s->length != t->length ||
 			    s->disk_offset != t->disk_offset ||
 			    a->subdisk[s->subdisk].rid != b->subdisk[t->subdisk].rid ||
@@ -501,7 +512,7 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       a->prefer == b->prefer && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
 	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
 	       a->block_is_fixed == b->block_is_fixed &&
-	       a->plexes == b->plexes &&
+	       a->plexes == b->plexes && a->moves_log == b->moves_log &&
 	       volconf_plexes_are_same(a, a->plex, a->written, b, b->plex, b->written) &&
 	       volconf_logs_are_same(a, b);
 }

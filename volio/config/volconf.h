@@ -25,6 +25,7 @@ struct volconf_plex {
 	uint64_t rid;
 	uint64_t attach; /* number of its last attach, 0: none */
 	bool filling;	 /* that attach goes on */
+	bool sparse;	 /* it is the target of a move, and has holes (V82) */
 	uint64_t since;	 /* the generation that it lacks, if that is the volume's (V40) */
 	char name[VX_NAME_MAX + 1];
 	struct layout layout;
@@ -54,6 +55,7 @@ struct volconf {
 	bool is_new;	/* VOL_SYNC, VOL_NEEDSYNC: plexes were never made equal */
 	bool was_clean; /* VOL_CLEAN: stopped in order */
 	bool exclusive; /* one node at a time may have it open (V46) */
+	bool moves_log; /* a log has moved, and vxconfigd is to remove the old one (V82) */
 	bool has_block_device; /* V47 */
 	struct volconf_permissions permissions;
 	bool layered;	       /* V53: the columns of its plex are subvolumes; it has no disks */

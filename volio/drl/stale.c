@@ -19,6 +19,23 @@ static struct stale_plex *stale_find(struct stale *stale, uint64_t attach)
 	return NULL;
 }
 
+/* V82: the target of a move lacks only the regions in which it has subdisks. */
+static void stale_mark_subdisks(uint64_t *map, const struct volconf *conf, const struct layout *layout)
+{
+	for (uint32_t c = 0; c < layout->columns; c++) {
+		for (uint32_t i = 0; i < layout->column[c].count; i++) {
+			const struct layout_sd *sd = &layout->column[c].sd[i];
+			uint64_t start, end = layout_span(layout, sd, &start);
+
+			for (uint64_t region = start / conf->region_bytes;
+			     sd->disk != LAYOUT_HOLE && region < conf->regions && region * conf->region_bytes < end;
+			     region++) {
+				bits_put(map, (uint32_t)region, true);
+			}
+		}
+	}
+}
+
 /* The map of an attach before, if it goes on over the same regions; else a full one. */
 static struct stale_plex stale_take(struct stale *before, const struct volconf *conf,
 				    const struct volconf_plex *plex)
@@ -38,7 +55,10 @@ static struct stale_plex stale_take(struct stale *before, const struct volconf *
 	if (taken.map == NULL) {
 		log_bug("out of memory");
 	}
-	bits_put_all(taken.map, conf->regions, true);
+	bits_put_all(taken.map, conf->regions, !plex->sparse);
+	if (plex->sparse) {
+		stale_mark_subdisks(taken.map, conf, &plex->layout);
+	}
 	taken.in_log = in_log;
 	return taken;
 }

@@ -164,7 +164,7 @@ static bool legs_must_test_discard(const struct io_request *request)
 		const struct layout *layout = &conf->plex[__builtin_ctz(left)].layout;
 		uint32_t disk = layout_map(layout, request->cursor, conf->block).disk;
 
-		if (conf->disk[disk]->discard == IODISK_DISCARD_UNTESTED) {
+		if (disk != LAYOUT_HOLE && conf->disk[disk]->discard == IODISK_DISCARD_UNTESTED) {
 			return true;
 		}
 	}
@@ -188,6 +188,7 @@ void legs_run(struct io_request *request)
 	while (request->cursor < request->end) {
 		uint64_t length = request->end - request->cursor;
 		bool test = legs_must_test_discard(request);
+		uint32_t present = 0; /* the plexes that have no hole here (V82) */
 
 		if ((test && request->legs > 0) || !legs_may(request, need)) {
 			return;
@@ -207,10 +208,12 @@ void legs_run(struct io_request *request)
 		}
 		for (uint32_t left = request->plexes; left != 0; left &= left - 1) {
 			const struct layout *layout = &conf->plex[__builtin_ctz(left)].layout;
+			struct layout_extent extent = layout_map(layout, request->cursor, length);
 
-			length = layout_map(layout, request->cursor, length).length;
+			length = extent.length;
+			present |= extent.disk != LAYOUT_HOLE ? 1u << __builtin_ctz(left) : 0;
 		}
-		for (uint32_t left = request->plexes; left != 0; left &= left - 1) {
+		for (uint32_t left = present; left != 0; left &= left - 1) {
 			struct io_leg *leg = leg_make(request, kinds[request->kind],
 						      (uint32_t)__builtin_ctz(left));
 
@@ -220,6 +223,10 @@ void legs_run(struct io_request *request)
 			leg_issue(leg);
 		}
 		request->cursor += length;
+		if (present == 0 && request->cursor == request->end && request->legs == 0) {
+			request->next(request); /* a copy that met only holes has no child I/O to end it */
+			return;
+		}
 	}
 }
 

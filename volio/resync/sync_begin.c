@@ -72,7 +72,7 @@ static void sync_tell_clean(struct volume *volume)
 	for (uint32_t i = conf->plexes; i < conf->written; i++) {
 		attach[attaches++] = conf->plex[i].attach;
 	}
-	if (attaches > 0 || conf->is_new ||
+	if (attaches > 0 || conf->is_new || conf->moves_log ||
 	    (conf->pace.is_set && conf->pace.verify == 0)) {
 		/* The word of its end was lost with a vxconfigd, or came before it was paused: told again. */
 		control_synced(volume, 0, conf->regions, 0, attach, attaches);
@@ -129,7 +129,7 @@ static bool sync_is_idle(const struct volume *volume)
 		return true;
 	}
 	return volume->maps_ready && !conf->is_new && !conf->pace.is_set && conf->pace.verify == 0 &&
-	       conf->written == conf->plexes && !stale_is_in_log(&volume->stale) &&
+	       conf->written == conf->plexes && !conf->moves_log && !stale_is_in_log(&volume->stale) &&
 	       (conf->regions == 0 || volume->map == NULL || bits_count(volume->map, conf->regions) == 0);
 }
 

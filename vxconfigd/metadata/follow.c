@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
@@ -48,6 +49,7 @@ static void clean_follow(const Vx__Config *before, Vx__Config *after)
 
 void config_follow(const Vx__Config *before, Vx__Config *after)
 {
+	moves_follow(after);
 	clean_follow(before, after);
 	snapshot_follow(before, after);
 	since_follow(before, after);

@@ -36,23 +36,6 @@ static uint64_t covered_len(const Vx__Config *config, const Vx__Plex *plex, cons
 	return len;
 }
 
-Vx__Plex *move_of_subdisk(const Vx__Config *config, const Vx__Sd *sd)
-{
-	for (size_t i = 0; sd->plex_rid != 0 && i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex->moves_for == sd->plex_rid && covered_len(config, plex, sd) > 0) {
-			return plex;
-		}
-	}
-	return NULL;
-}
-
-bool move_is_over(const Vx__Plex *plex)
-{
-	return plex->moves_for != 0 && (plex->is_log || plex->kstate == VX__KSTATE__KS_DETACHED);
-}
-
 static void replace_log(Vx__Config *config, Vx__Plex *temporary, const Vx__Plex *old)
 {
 	char name[VX_NAME_MAX + 1];
@@ -105,32 +88,62 @@ static const Vx__Plex *move_real_plex(const Vx__Config *config, const Vx__Plex *
 											 : NULL;
 }
 
-void move_end(Vx__Config *config, Vx__Plex *temporary, bool success)
+static bool move_is_copied(const Vx__Plex *temporary, const uint64_t *attach, size_t count)
 {
-	const Vx__Plex *plex = success ? move_real_plex(config, temporary) : NULL;
+	for (size_t i = 0; i < count; i++) {
+		if (plex_is_attaching(temporary) && temporary->attach == attach[i]) {
+			return true;
+		}
+	}
+	return temporary->is_log && temporary->kstate == VX__KSTATE__KS_ENABLED;
+}
 
-	if (plex != NULL && temporary->is_log) {
-		replace_log(config, temporary, plex);
-		return;
+bool moves_finish(Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count)
+{
+	bool finished = false;
+
+	/* A real plex comes before its temporary one, so no removal makes the loop skip a plex. */
+	for (size_t i = config->n_plex; i > 0; i--) {
+		Vx__Plex *temporary = config->plex[i - 1];
+		const Vx__Plex *plex = move_real_plex(config, temporary);
+
+		if (plex == NULL || plex->vol_rid != vol_rid ||
+		    !move_is_copied(temporary, attach, count)) {
+			continue;
+		}
+		if (temporary->is_log) {
+			replace_log(config, temporary, plex);
+		} else {
+			replace_subdisks(config, temporary, plex);
+			config_plex_remove(config, temporary->rid);
+		}
+		finished = true;
 	}
-	if (plex != NULL) {
-		replace_subdisks(config, temporary, plex);
-	}
-	config_plex_remove(config, temporary->rid);
+	return finished;
+}
+
+/* A plex that an administrator has detached keeps the data of that moment. */
+static bool plex_is_frozen(const Vx__Plex *plex)
+{
+	return plex->kstate == VX__KSTATE__KS_DETACHED && plex->state == VX__PLEX_STATE__PLEX_STALE;
 }
 
 void moves_follow(Vx__Config *config)
 {
 	for (size_t i = config->n_plex; i > 0; i--) {
-		Vx__Plex *plex = config->plex[i - 1];
+		Vx__Plex *temporary = config->plex[i - 1];
 
-		if (plex->moves_for == 0 || move_real_plex(config, plex) != NULL) {
+		if (temporary->moves_for == 0) {
 			continue;
 		}
-		if (plex->is_log) {
-			plex->moves_for = 0; /* It is a whole log, and may be the only one. */
-		} else {
-			config_plex_remove(config, plex->rid);
+
+		const Vx__Plex *plex = move_real_plex(config, temporary);
+
+		if (plex == NULL && temporary->is_log) {
+			temporary->moves_for = 0; /* It is a whole log, and may be the only one. */
+		} else if (plex == NULL || plex_is_frozen(plex) ||
+			   temporary->kstate == VX__KSTATE__KS_DETACHED) {
+			config_plex_remove(config, temporary->rid);
 		}
 	}
 }

@@ -17,17 +17,13 @@
 
 /* Returns the rid of the plex that this one is a future part of, or else its own. */
 uint64_t move_owner_rid(const Vx__Plex *plex);
-/* Returns the temporary plex that has subdisks in place of sd, or NULL. */
-Vx__Plex *move_of_subdisk(const Vx__Config *config, const Vx__Sd *sd);
-/* Returns true for a temporary plex that has nothing left to copy: a log, or one that failed. */
-bool move_is_over(const Vx__Plex *plex);
 
 /*
- * Removes the temporary plex. With success, its subdisks first replace the old ones, which are
- * removed. The volume must be suspended.
+ * Ends the moves of the volume whose attaches are among these, and those of its logs: the new
+ * subdisks replace the old ones. Returns true if any ended; the volume must then be suspended.
  */
-void move_end(Vx__Config *config, Vx__Plex *temporary, bool success);
-/* Removes each temporary plex that has left its volume, or whose real plex has. */
+bool moves_finish(Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count);
+/* Drops each move whose temporary plex has failed, or whose plexes a command has taken away. */
 void moves_follow(Vx__Config *config);
 /* Returns true if the subdisks, sorted by column and offset, and the state fit a temporary plex. */
 bool move_is_valid(const Vx__Plex *temporary, Vx__Sd *const *sd, size_t count);

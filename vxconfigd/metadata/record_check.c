@@ -15,6 +15,7 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
@@ -450,6 +451,9 @@ static int check_plexes(const Vx__Config *config, Vx__Sd **sd, char *out_reason)
 		}
 		if (error == 0 && vol != NULL && vol->layered) {
 			error = check_columns(config, vol, plex, end - first, out_reason);
+		} else if (error == 0 && plex->moves_for != 0 && !plex->is_log) {
+			error = move_is_valid(plex, sd + first, end - first) ? 0 :
+				bad(out_reason, "plex %s: is not valid as the target of a move", plex->name);
 		} else if (error == 0) {
 			error = check_cover(plex, sd + first, end - first, out_reason);
 		}

@@ -14,6 +14,7 @@
 #include "base/proto.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
+#include "vxconfigd/plan/plan_move.h"
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_reattach.h"
 #include "vxconfigd/plan/plan_replace.h"
@@ -78,6 +79,12 @@ static const struct verb verbs[] = {
 	  "vxassist -g GROUP mirror VOLUME [ATTRIBUTE=VALUE...] [MEDIA...]", false },
 	{ "vxassist", "addlog", VERB_CHANGE, plan_volume_add_log, 1, MANY, "nlog", "",
 	  "vxassist -g GROUP addlog VOLUME [nlog=NUMBER] [MEDIA...]", false },
+	{ "vxassist", "move", VERB_CHANGE, plan_volume_move, 2, MANY, "", PACE_FLAGS,
+	  "vxassist -g GROUP [-bf] move VOLUME !MEDIA... [MEDIA...]", false },
+	{ "vxevac", "evac", VERB_CHANGE, plan_evacuate, 1, MANY, "", PACE_FLAGS,
+	  "vxevac -g GROUP [-bf] MEDIA [[!]MEDIA...] [VOLUME...]", false },
+	{ "vxunreloc", "unreloc", VERB_CHANGE, plan_unrelocate, 1, 1, "", "n= " PACE_FLAGS,
+	  "vxunreloc -g GROUP [-bf] [-n MEDIA] MEDIA", false },
 	{ "vxassist", "remove", VERB_CHANGE, plan_volume_remove, 1, MANY, "nmirror nlog", "",
 	  "vxassist -g GROUP remove volume VOLUME..., vxassist -g GROUP remove mirror|log VOLUME "
 	  "[!MEDIA...]",

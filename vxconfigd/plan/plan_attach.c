@@ -20,6 +20,7 @@
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_plex.h"
@@ -361,6 +362,9 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 	if (vol->state == VX__VOL_STATE__VOL_SYNC) {
 		config_vol_rid(after, vol_rid)->state = VX__VOL_STATE__VOL_ACTIVE;
 		changed = true;
+	}
+	if (moves_finish(after, vol_rid, attach, count)) {
+		changed = quiesce = true;
 	}
 	for (size_t i = 0; i < after->n_plex; i++) {
 		Vx__Plex *plex = after->plex[i];

@@ -96,6 +96,9 @@ int plan_plex_fix(struct plan_work *work)
 	if (plex->is_log) {
 		return plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
 	}
+	if (plex->moves_for != 0) {
+		return plan_say(work, MOVE_PLEX, plex->name, vol->name);
+	}
 	if (vol->layered) {
 		return plan_check_flat(work, vol);
 	}
@@ -210,7 +213,7 @@ static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol,
 		bool better = best == NULL || !plex_is_complete(vol, plex) ||
 			      plex_is_complete(vol, best);
 
-		if (plex->vol_rid == vol->rid && plex->is_log == is_log && better &&
+		if (plex->vol_rid == vol->rid && plex->is_log == is_log && better && plex->moves_for == 0 &&
 		    reduce_is_meant(work, plex)) {
 			best = plex;
 		}
@@ -243,7 +246,7 @@ static int reduce_count(struct plan_work *work, const Vx__Vol *vol, bool is_log,
 		return plan_attr_bad(work, other, REDUCE_USAGE);
 	}
 	for (size_t i = 0; i < work->after->n_plex; i++) {
-		have += work->after->plex[i]->vol_rid == vol->rid &&
+		have += work->after->plex[i]->vol_rid == vol->rid && work->after->plex[i]->moves_for == 0 &&
 			work->after->plex[i]->is_log == is_log;
 	}
 	error = plan_attr_number(work, key, is_log ? 0 : 1, VX_PLEXES_MAX, have > 0 ? have - 1 : 0,

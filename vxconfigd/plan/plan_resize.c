@@ -48,7 +48,7 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
-		if (plex->vol_rid == vol->rid && plex_is_attaching(plex)) {
+		if (plex->vol_rid == vol->rid && (plex_is_attaching(plex) || plex->moves_for != 0)) {
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
 	}

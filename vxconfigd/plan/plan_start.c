@@ -192,6 +192,9 @@ int plan_volume_read_policy(struct plan_work *work)
 	if (plex->vol_rid != vol->rid || plex->is_log) {
 		return plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
 	}
+	if (plex->moves_for != 0) {
+		return plan_say(work, MOVE_PLEX, plex->name, vol->name);
+	}
 	vol->read_policy = VX__READ_POLICY__READ_PREFER;
 	proto_string_set(&vol->prefer_plex, plex->name);
 	return 0;

@@ -14,6 +14,7 @@
 #include "vxconfigd/request/import_clone.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/request_queue.h"
@@ -102,6 +103,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	}
 	setback_open(config, disk_stamp_of, configd->disks);
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
+	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster),
 			!propose->forced && !request_has_flag(req->request, "o:useclonedev=on"));

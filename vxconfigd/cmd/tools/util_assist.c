@@ -5,6 +5,7 @@
 
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/tools/accounts.h"
+#include "vxconfigd/cmd/tools/move_command.h"
 #include "vxconfigd/cmd/tools/snapshot_verbs.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
@@ -12,14 +13,14 @@
 
 static const struct tool_option vxassist_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', "make mirror addlog growto growby shrinkto shrinkby remove "
+	OPTION_ROW_DRY_RUN('n', "make mirror addlog move growto growby shrinkto shrinkby remove "
 				"snapstart snapshot snapback snapclear snapabort"),
 	{ 'b', "background", NULL, OPTION_FLAG, "b",
-	  "snapstart, snapback: do not wait for the copy",
-	  "make mirror addlog growto growby snapstart snapback" },
+	  "move, snapstart, snapback: do not wait for the copy",
+	  "make mirror addlog move growto growby snapstart snapback" },
 	OPTION_ROW_WORDS("allvols, resyncfromreplica, nofmr, slow[=MS], iosize=SIZE",
-			 "snapstart snapshot snapback"),
-	OPTION_ROW_FORCE("make remove shrinkto shrinkby"),
+			 "move snapstart snapshot snapback"),
+	OPTION_ROW_FORCE("make move remove shrinkto shrinkby"),
 	OPTION_ROW_JSON("maxsize snapprint"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
@@ -33,6 +34,8 @@ static const struct tool_verb vxassist_verbs[] = {
 	  "layout nmirror ncol stripeunit mirror", "add a mirror and synchronize it while the volume is in use" },
 	{ "addlog", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false, "nlog",
 	  "add a dirty region log to a mirrored volume" },
+	{ "move", "VOLUME !DISK ... [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	  "move the volume off each !DISK while it is in use" },
 	{ "growto", "VOLUME LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "grow a volume to LENGTH while it is in use" },
 	{ "growby", "VOLUME LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
@@ -118,6 +121,9 @@ int vxassist_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxassist_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	if (strcmp(command_request(command)->verb, "move") == 0) {
+		return tool_end(io, command, move_command_run(io, command));
 	}
 	if (strncmp(command_request(command)->verb, "snap", strlen("snap")) == 0) {
 		return snapshot_run(io, command);

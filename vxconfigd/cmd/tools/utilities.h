@@ -13,6 +13,8 @@
 	X(vxassist) \
 	X(vxdctl) \
 	X(vxedit) \
+	X(vxevac) \
+	X(vxunreloc) \
 	X(vxreattach) \
 	X(vxresize) \
 	X(vxsnap) \
