@@ -4,6 +4,9 @@
 
 #include <stddef.h>
 
+#include "base/limits.h"
+#include "vxconfigd/metadata/disk_tags.h"
+
 #define COPIES_DEFAULT 5 /* as the original */
 
 void copies_place_drop(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
@@ -34,6 +37,40 @@ bool copies_place_sees_most(const Vx__Config *config, bool (*is_seen)(void *ctx,
 	return 2 * seen > all;
 }
 
+/* Returns a disk of the enclosure that holds more than half of all copies, or NULL. */
+static const Vx__Dm *copies_place_majority(const Vx__Config *config, size_t all)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		size_t held = 0;
+
+		for (size_t k = 0; config->dm[i]->nconfig && k < config->n_dm; k++) {
+			held += config->dm[k]->nconfig && disk_tag_is_shared(config->dm[i], config->dm[k], TAG_ENCLOSURE);
+		}
+		if (2 * held > all) {
+			return config->dm[i];
+		}
+	}
+	return NULL;
+}
+
+/* D23: adds copies in other enclosures, so that half of them survive the loss of any one (D22). */
+static bool copies_place_spread(Vx__Config *config, size_t all, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	const Vx__Dm *majority = copies_place_majority(config, all);
+	size_t had = all;
+
+	for (size_t i = 0; majority != NULL && i < config->n_dm && all < VX_COPIES_MAX; i++) {
+		Vx__Dm *dm = config->dm[i];
+
+		if (!dm->nconfig && disk_tag_value(dm, TAG_ENCLOSURE) != NULL &&
+		    !disk_tag_is_shared(dm, majority, TAG_ENCLOSURE) && is_seen(ctx, dm->diskid)) {
+			dm->nconfig = true;
+			majority = copies_place_majority(config, ++all);
+		}
+	}
+	return all > had;
+}
+
 bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
 	size_t wanted = config->dg->copies != 0 ? config->dg->copies : COPIES_DEFAULT;
@@ -52,5 +89,5 @@ bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *dis
 			changed = true;
 		}
 	}
-	return changed;
+	return (config->dg->copies == 0 && copies_place_spread(config, all, is_seen, ctx)) || changed;
 }

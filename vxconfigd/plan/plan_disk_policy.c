@@ -7,6 +7,7 @@
 
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/plan/mirror_rule.h"
+#include "vxconfigd/plan/plan_disk.h"
 #include "vxconfigd/plan/plan_permissions.h"
 
 #define DISK_ATTRS "spare nohotuse reserve"
@@ -186,6 +187,9 @@ int plan_disk_tags(struct plan_work *work)
 		for (size_t k = 0; k < request->n_attr && error == 0; k++) {
 			error = (set ? tag_set : tag_remove)(work, dm, request->attr[k]);
 		}
+	}
+	if (error == 0 && plan_attr(work, TAG_ENCLOSURE) != NULL) {
+		plan_disk_place_copies(work);
 	}
 	return error == 0 && !plan_has_flag(work, "f") ? tags_check_volumes(work) : error;
 }

@@ -53,11 +53,13 @@ check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 d6
 small=${DEVICE%/*}/small
 check "a small stripe is made" on a vxassist -g "$GROUP" make small 8m layout=stripe ncol=2 d1 d2
 check "... and filled" on a dd if=/dev/urandom of="$small" bs=1M count=8 oflag=direct conv=notrunc
-check "its move begins" on b vxassist -g "$GROUP" -b -o slow=60000,iosize=4m move small '!d1' d3
-wait_for 20 "... and has copied a part" task_is '.done > 0 and .done < .total'
+check "its move begins" on b vxassist -g "$GROUP" -b -o slow=300,iosize=256k move small '!d1' d3
+wait_for 20 "... and has copied a part" task_is '.done > 2 and .done < .total'
+check "... and is paused" task_command pause
 check "a hole is punched into that part" on c fallocate -p -o 32K -l 512K "$small"
 sum=$(checksum_of c "$small" 8)
 check "the move is throttled no more" task_command set slow=0
+check "... and resumed" task_command resume
 check "the same command waits for its end" on c vxassist -g "$GROUP" move small '!d1' d3
 check_is "the data is the same" "$sum" "$(checksum_of a "$small" 8)"
 check "the small stripe is removed" on a vxassist -g "$GROUP" remove volume small

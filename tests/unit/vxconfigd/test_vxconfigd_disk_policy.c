@@ -110,6 +110,18 @@ START_TEST(a_rule_is_broken_only_by_force)
 }
 END_TEST
 
+/* D23 */
+START_TEST(no_enclosure_holds_most_configuration_copies)
+{
+	sample_do(s, "vxdisk -g data settag d1 d2 d3 enclosure=a");
+	ck_assert(!config_dm(s->config, "d6")->nconfig);
+	sample_do(s, "vxdisk -g data settag d4 d5 d6 enclosure=b");
+	for (size_t i = 0; i < s->config->n_dm; i++) {
+		ck_assert(s->config->dm[i]->nconfig);
+	}
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd_disk_policy");
@@ -122,6 +134,7 @@ int main(void)
 	tcase_add_test(all, mirrors_and_logs_lie_in_different_enclosures);
 	tcase_add_test(all, a_layered_volume_passes_the_rule_to_its_columns);
 	tcase_add_test(all, a_rule_is_broken_only_by_force);
+	tcase_add_test(all, no_enclosure_holds_most_configuration_copies);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
