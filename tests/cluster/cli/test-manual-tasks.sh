@@ -17,3 +17,4 @@ page_run docs/concepts.md
 page_run docs/from-lvm.md
 page_run docs/from-vxvm.md
 page_run docs/snapshots.md
+page_run docs/moving.md
