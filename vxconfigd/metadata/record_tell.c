@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
@@ -70,7 +71,7 @@ static const char *tell_reference(const Vx__Config *config, const char *field, u
 
 		return vol != NULL ? vol->name : "-";
 	}
-	if (strcmp(field, "plex_rid") == 0) {
+	if (strcmp(field, "plex_rid") == 0 || (strcmp(field, "moves_for") == 0 && rid != 0)) {
 		const Vx__Plex *plex = config_plex_rid(config, rid);
 
 		return plex != NULL ? plex->name : "-";
@@ -166,6 +167,19 @@ static bool tell_is_hidden(const ProtobufCFieldDescriptor *field)
 	       strcmp(field->name, "guid") == 0;
 }
 
+/* Adds each tag of dm that other (or NULL) does not have with the same value. */
+static void tell_tags(struct tell *tell, const char *label, const Vx__Dm *dm, const Vx__Dm *other)
+{
+	for (size_t i = 0; dm != NULL && i < dm->n_tag; i++) {
+		const Vx__Tag *tag = dm->tag[i];
+
+		if (other == NULL || !disk_tag_is_shared(dm, other, tag->name)) {
+			tell_add(tell, strchr(tag->value, ' ') != NULL ? " %s:%s=\"%s\"" : " %s:%s=%s", label, tag->name,
+				 tag->value);
+		}
+	}
+}
+
 /* ---- records ---- */
 
 static void tell_record(struct tell *tell, const char *type, const char *name,
@@ -181,6 +195,11 @@ static void tell_record(struct tell *tell, const char *type, const char *name,
 	for (unsigned int i = 0; after != NULL && i < known->n_fields; i++) {
 		const ProtobufCFieldDescriptor *field = &known->fields[i];
 
+		if (field->descriptor == &vx__tag__descriptor) {
+			tell_tags(tell, "rmtag", (const Vx__Dm *)before, (const Vx__Dm *)after);
+			tell_tags(tell, "settag", (const Vx__Dm *)after, (const Vx__Dm *)before);
+			continue;
+		}
 		if (tell_is_hidden(field) ||
 		    (before == NULL ? !tell_is_set(field, after)
 				    : !tell_differs(field, before, after))) {

@@ -275,8 +275,8 @@ int plan_volume_move(struct plan_work *work)
 
 	error = error == 0 ? mover_read_disks(&mover, false) : error;
 	return error == 0 ? mover_run(&mover, "it has no subdisk on a disk that is named as "
-					      "'!DISK' (vxprint -ht)") :
-			    error;
+					      "'!DISK' (vxprint -ht)")
+			  : error;
 }
 
 int plan_unrelocate(struct plan_work *work)

@@ -42,7 +42,8 @@ static const char *plex_obstacle(const Vx__Plex *plex)
 		return "is being attached: wait for the end of that (vxtask list)";
 	}
 	if (plex->kstate != VX__KSTATE__KS_ENABLED && !plex_has_failed(plex)) {
-		return "is detached, and a move would replace its data with the volume's: attach it "
+		return "is detached, and a move would replace its data with the volume's: attach "
+		       "it "
 		       "(vxplex att) or remove it (vxplex -o rm dis)";
 	}
 	return NULL;
@@ -160,9 +161,9 @@ static int targets_check(struct plan_work *work, const Vx__Plex *plex, const Vx_
 	mirror_rule_bars(config, &rule, bar);
 	for (size_t i = 0; i < count; i++) {
 		size_t disk = record_list_find(record_list(config, RECORD_DM), to[i].dm_rid);
-		const char *why = bar[disk] != MIRROR_FREE ?
-					  mirror_bar_text(bar[disk], plex->is_log) :
-					  target_obstacle(work, sd, to, i);
+		const char *why = bar[disk] != MIRROR_FREE
+					  ? mirror_bar_text(bar[disk], plex->is_log)
+					  : target_obstacle(work, sd, to, i);
 
 		if (why != NULL) {
 			return refuse(work, sd, "disk", config->dm[disk]->name, why);

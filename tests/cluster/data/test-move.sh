@@ -7,6 +7,7 @@
 #
 #	a (master), b, c with Pacemaker		data: d1 d2 columns of vol1, d3 to d6 targets, mirror and logs
 # shellcheck disable=SC2046  # lists of nodes are split on purpose
+# shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -3,6 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/space_sample.h"
 #include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/record_tell.h"
 
 static struct sample *s;
 
@@ -110,6 +111,26 @@ START_TEST(a_rule_is_broken_only_by_force)
 }
 END_TEST
 
+static void keep_line(void *ctx, const char *text)
+{
+	snprintf(ctx, VX_REASON_MAX, "%s", text);
+}
+
+START_TEST(a_dry_run_shows_the_tags_that_change)
+{
+	char line[VX_REASON_MAX] = "";
+
+	sample_do(s, "vxdisk -g data settag d1 room=1 rack=7");
+
+	Vx__Config *before = proto_clone(s->config);
+
+	sample_do(s, "vxdisk -g data settag d1 room=2");
+	record_tell(before, s->config, keep_line, line);
+	ck_assert_str_eq(line, "change  dm d1 rmtag:room=1 settag:room=2");
+	proto_free(before);
+}
+END_TEST
+
 /* D23 */
 START_TEST(no_enclosure_holds_most_configuration_copies)
 {
@@ -135,6 +156,7 @@ int main(void)
 	tcase_add_test(all, a_layered_volume_passes_the_rule_to_its_columns);
 	tcase_add_test(all, a_rule_is_broken_only_by_force);
 	tcase_add_test(all, no_enclosure_holds_most_configuration_copies);
+	tcase_add_test(all, a_dry_run_shows_the_tags_that_change);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

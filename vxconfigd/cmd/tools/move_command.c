@@ -16,10 +16,10 @@
 struct move_wait {
 	const struct tool_io *io;
 	const Vx__Request *request;
-	uint32_t moves_left; /* that the last transaction had no room for */
+	uint32_t moves_left;  /* that the last transaction had no room for */
 	uint64_t *failed_rid; /* the failed plexes, which are rebuilt without a temporary plex */
 	size_t failed_count;
-	bool more; /* selected subdisks remain for the next transaction */
+	bool more;     /* selected subdisks remain for the next transaction */
 	bool answered; /* vxconfigd has answered up to the end of the wait */
 };
 
@@ -42,9 +42,9 @@ static int wait_note_failed(struct move_wait *wait)
 
 	for (size_t i = 0; config != NULL && i < config->n_sd; i++) {
 		const Vx__Sd *sd = config->sd[i];
-		const Vx__Plex *plex = move_selects(wait->request, config, sd) ?
-					       plex_find(config, sd->plex_rid) :
-					       NULL;
+		const Vx__Plex *plex = move_selects(wait->request, config, sd)
+					       ? plex_find(config, sd->plex_rid)
+					       : NULL;
 
 		if (plex != NULL && plex->state == VX__PLEX_STATE__PLEX_IOFAIL) {
 			PROTO_ADD(wait->failed_rid, wait->failed_count, plex->rid);
@@ -130,7 +130,8 @@ static int move_send(const struct tool_io *io, const struct command *command, ui
 		tool_print_lines(reply, io->out);
 	}
 	if (exit_code == 0 && *out_left > 0 && !command_changes(command)) {
-		fprintf(io->out, "dry run: %u more subdisks would follow; their space is not checked\n",
+		fprintf(io->out,
+			"dry run: %u more subdisks would follow; their space is not checked\n",
 			*out_left);
 	}
 	proto_free(reply);

@@ -260,8 +260,8 @@ int tag_command_run(const struct tool_io *io, const struct command *command)
 	int exit_code = query(io, typed, "vxdisk", "devices", &devices);
 
 	if (exit_code == 0) {
-		exit_code = strcmp(typed->verb, "listtag") == 0 ? tags_list(io, command, devices) :
-								  tags_change(io, command, devices);
+		exit_code = strcmp(typed->verb, "listtag") == 0 ? tags_list(io, command, devices)
+								: tags_change(io, command, devices);
 	}
 	proto_free(devices);
 	return exit_code;
