@@ -54,7 +54,7 @@ check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 d6
 small=${DEVICE%/*}/small
 check "a small stripe is made" on a vxassist -g "$GROUP" make small 8m layout=stripe ncol=2 d1 d2
 check "... and filled" on a dd if=/dev/urandom of="$small" bs=1M count=8 oflag=direct conv=notrunc
-check "its move begins" on b vxassist -g "$GROUP" -b -o slow=300,iosize=256k move small '!d1' d3
+check "its move begins" on b vxassist -g "$GROUP" -b -o slow=1000,iosize=256k move small '!d1' d3
 wait_for 20 "... and has copied a part" task_is '.done > 2 and .done < .total'
 check "... and is paused" task_command pause
 check "a hole is punched into that part" on c fallocate -p -o 32K -l 512K "$small"
@@ -74,7 +74,7 @@ check "a dry run shows the new subdisk" output_has 'sd d3-01' on b vxevac -g "$G
 check "... and adds none" disk_is_empty d3
 master=$(master_node)
 slave=$(others_of "$master" | xargs -n 1 | tail -n 1)
-move_begin "$slave" vxevac -g "$GROUP" -o slow=500,iosize=4m d1 d3
+move_begin "$slave" vxevac -g "$GROUP" -o slow=2000,iosize=4m d1 d3
 wait_for 30 "vxtask shows the move" attach_is_partway vol1-02
 check "the old subdisk is in use meanwhile" has_record "$slave" 'sd d1-01 vol1-01 d1 '
 lab autoboot off
@@ -96,12 +96,12 @@ check "a mirror on two disks is added" on "$slave" sh -c \
 wait_for 60 "... and is in sync" plex_state_is vol1-02 ENABLED ACTIVE RW
 check "a move beside the other mirror is refused" fails_with 'd2 has another mirror' \
 	"$slave" vxassist -g "$GROUP" move "$VOLUME" '!d5' d2
-move_begin "$slave" vxassist -g "$GROUP" -o slow=500,iosize=4m move "$VOLUME" '!d5' d6
+move_begin "$slave" vxassist -g "$GROUP" -o slow=2000,iosize=4m move "$VOLUME" '!d5' d6
 wait_for 30 "only the regions of that subdisk are copied" task_is '.done > 0 and .total < .all_regions / 2'
 check "both mirrors stay up to date" plex_state_is vol1-02 ENABLED ACTIVE RW
 check "the task is aborted" task_command abort
 wait_for 20 "vxassist reports that" move_failed
-move_begin "$slave" vxassist -g "$GROUP" -o slow=500,iosize=4m move "$VOLUME" '!d5' d1
+move_begin "$slave" vxassist -g "$GROUP" -o slow=2000,iosize=4m move "$VOLUME" '!d5' d1
 wait_for 30 "the move begins again" task_is '.done > 0 and .done < .total'
 check "a path to its new disk fails" lab disk-fail "$slave" d1
 wait_for 30 "vxassist reports that" move_failed
