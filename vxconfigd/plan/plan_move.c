@@ -27,7 +27,7 @@ static int refuse(struct plan_work *work, const Vx__Sd *sd, const char *kind, co
 
 /* ---- the subdisk ---- */
 
-static bool plex_has_failed(const Vx__Plex *plex)
+static bool plex_is_iofail(const Vx__Plex *plex)
 {
 	return plex->kstate == VX__KSTATE__KS_DETACHED &&
 	       plex->state == VX__PLEX_STATE__PLEX_IOFAIL;
@@ -41,7 +41,7 @@ static const char *plex_obstacle(const Vx__Plex *plex)
 	if (plex_is_attaching(plex)) {
 		return "is being attached: wait for the end of that (vxtask list)";
 	}
-	if (plex->kstate != VX__KSTATE__KS_ENABLED && !plex_has_failed(plex)) {
+	if (plex->kstate != VX__KSTATE__KS_ENABLED && !plex_is_iofail(plex)) {
 		return "is detached, and a move would replace its data with the volume's: attach "
 		       "it "
 		       "(vxplex att) or remove it (vxplex -o rm dis)";
@@ -268,7 +268,7 @@ int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd, const struct all
 	if (error != 0) {
 		return error;
 	}
-	if (plex_has_failed(plex)) {
+	if (plex_is_iofail(plex)) {
 		subdisks_add(work, plex, sd, to, count, out_new);
 		config_remove(work->after, sd->rid);
 		plex->since = 0; /* The new subdisks lack everything, not only the recent writes. */
