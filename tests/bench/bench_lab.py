@@ -136,10 +136,11 @@ def measure_cpg(lab):
     return figures
 
 
-def start_product(lab):
+def start_product(lab, *settings):
     say("start of the product")
     for node in lab.nodes:
-        lab.run(node, "sh", "-c", "mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf")
+        lab.run(node, "sh", "-c", 'mkdir -p /etc/vxha && printf "%s\\n" "$@" >/etc/vxha/vxha.conf', "sh",
+                "disks = /dev/vxdisk/*", *settings)
     lab.run("a", "env", f"NODES={' '.join(lab.nodes)}", "sh",
             os.path.join(lab.tree, "crm-examples/10-vxclust-demo.pcs.sh"))
     lab.wait_members(lab.nodes)
