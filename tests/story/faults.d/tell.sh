@@ -20,7 +20,7 @@ TRICK=''
 checks_read() {
 	local file line at function
 	local -A mistakes=() parts=()
-	for file in "$TREE"/tests/story/story.sh "$TREE"/tests/story/step-{1,2,3,4,5,6,7,8,9,10}.sh; do
+	for file in "$TREE"/tests/story/story.sh "$TREE"/tests/story/step-{1,2,3,4,5,6,7,8,9,10,11}.sh; do
 		at=0 function=''
 		while IFS= read -r line; do
 			at=$((at + 1))

@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash
+# shellcheck disable=SC2034
+story_11_title="A disk is pulled for good, and a spare takes over"
+
+disks_of_volume() {
+	on a vxprint -g "$GROUP" -ht "$VOLUME" | awk '$1 == "sd" { print $4 }'
+}
+
+cable_everywhere() {	# cable_everywhere disk-fail|disk-heal DISK
+	local n
+	for n in $NODES; do
+		lab "$1" "$n" "$2" >/dev/null
+	done
+}
+
+is_rebuilt_without() {	# is_rebuilt_without DISK
+	local disks
+	disks=$(disks_of_volume) && grep -qx d4 <<<"$disks" && ! grep -qx "$1" <<<"$disks" &&
+		on b vxinfo -g "$GROUP" -r "$VOLUME" | tee /dev/stderr | grep -q " full "
+}
+
+writes_survived() {
+	writers_acked && stamps_good b
+}
+
+story_11() {
+	local master pulled
+	story_need volume
+	master=$(master_node)
+	say "Disk d4 becomes a spare. Hot relocation normally waits ten minutes for a disk to come back; here the master waits 3 s."
+	on "$master" sh -c "echo 'relocation_delay_s = 3' >>/etc/vxha/vxha.conf"
+	typed "$master" "vxconfigd -k"
+	story_need group
+	typed a "vxdisk setup d4"
+	typed a "vxdg -g $GROUP adddisk d4=d4"
+	typed a "vxedit -g $GROUP set spare=on d4"
+	pulled=$(disks_of_volume | head -n 1)
+	writers_start
+	say "All nodes write, and disk $pulled is pulled. From here on nobody types a command that changes anything."
+	cable_everywhere disk-fail "$pulled"
+	await 30 "the volume is reported as degraded" on b grep "vol=$VOLUME redundancy=degraded" /var/log/vxha/vxconfigd.log
+	typed b "vxinfo -g $GROUP -r"
+	await 90 "the volume is fully redundant again, on the spare" is_rebuilt_without "$pulled"
+	typed b "vxprint -g $GROUP -ht $VOLUME"
+	writers_stop a b c
+	prove "no acknowledged write is missing" writes_survived
+	prove "both plexes are equal, byte by byte, on the disks" plexes_equal
+	cable_everywhere disk-heal "$pulled"
+}
