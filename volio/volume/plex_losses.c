@@ -28,7 +28,8 @@ void plex_losses_add(struct plex_losses *losses, const struct volconf *conf, uin
 		if (loss->plex_rid == plex_rid) {
 			return;
 		}
-		/* The entry of a plex that is still attached must stay: it would come back later. */
+		/* The entry of a plex that is still attached must stay: it would come back later.
+		 */
 		if (!conf_writes(conf, loss->plex_rid) &&
 		    (oldest == NULL || loss->time_ms < oldest->time_ms)) {
 			oldest = loss;

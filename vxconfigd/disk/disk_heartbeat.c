@@ -74,9 +74,10 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 /* A heartbeat that a cache could lose would make a healthy disk look as if it was set back. */
 static int write_durably(const struct disk_io *io, uint8_t *pair, size_t first, size_t count)
 {
-	const struct iovec data = { .iov_base = pair + first * VX_BLOCK, .iov_len = count * VX_BLOCK };
-	ssize_t written =
-		pwritev2(io->fd, &data, 1, (off_t)((HEARTBEAT_BLOCK + first) * VX_BLOCK), RWF_DSYNC);
+	const struct iovec data = { .iov_base = pair + first * VX_BLOCK,
+				    .iov_len = count * VX_BLOCK };
+	ssize_t written = pwritev2(io->fd, &data, 1, (off_t)((HEARTBEAT_BLOCK + first) * VX_BLOCK),
+				   RWF_DSYNC);
 
 	if (written < 0) {
 		return -errno;
@@ -93,13 +94,15 @@ static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
 	int error = 0;
 
 	if (writer->io == NULL) {
-		error = disk_io_open(writer->path, writer->udid, DISK_IO_WRITE, &writer->io, reason);
+		error = disk_io_open(writer->path, writer->udid, DISK_IO_WRITE, &writer->io,
+				     reason);
 	}
 	error = error == 0 ? disk_io_read(writer->io, 0, HEAD_BLOCKS, blocks) : error;
 	error = error == 0 ? disk_label_pick(blocks, &label, &turn, reason) : error;
 	if (error != 0) {
 		return error;
 	}
+	assert(writer->io != NULL);
 	if (strcmp(label.diskid, writer->diskid) != 0 || strcmp(label.dgid, writer->dgid) != 0 ||
 	    !heartbeat_fits(&label.layout)) {
 		return -VX_E_OWNER;

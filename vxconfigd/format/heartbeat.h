@@ -2,8 +2,8 @@
 /*
  * The heartbeat of a disk: a counter in blocks 6 and 7 of its private region (D31). Pure.
  *
- * Within a series the count only rises. So a disk that shows a heartbeat holds at least what it held
- * when any earlier heartbeat of that series was written.
+ * Within a series the count only rises. So a disk that shows a heartbeat holds at least what it
+ * held when any earlier heartbeat of that series was written.
  */
 #ifndef VX_VXCONFIGD_FORMAT_HEARTBEAT_H
 #define VX_VXCONFIGD_FORMAT_HEARTBEAT_H
@@ -24,17 +24,20 @@ struct heartbeat {
 /* Returns false if the label gives the heartbeat's blocks to something else. */
 bool heartbeat_fits(const struct private_layout *layout);
 
-/* Returns the heartbeat of both blocks, or none unless they are two consecutive ones of this disk. */
+/* Returns the heartbeat of both blocks, or none unless they are two consecutive ones of this disk.
+ */
 struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid);
-/* Fills both blocks: that of index count % 2 with this heartbeat, the other with its predecessor. */
+/* Fills both blocks: that of index count % 2 with this heartbeat, the other with its predecessor.
+ */
 void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_blocks);
 
 /* Returns true if found is wanted, or a later heartbeat of the same series. */
 bool heartbeat_reaches(struct heartbeat found, struct heartbeat wanted);
 /*
- * Returns the heartbeat that follows found. If found does not reach the highest one that is known to
- * have been written, a new series begins, so that the disk can never count up to that one again.
+ * Returns the heartbeat that follows found. If found does not reach the highest one that is known
+ * to have been written, a new series begins, so that the disk can never count up to that one again.
  */
-struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known, uint64_t new_series);
+struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known,
+				uint64_t new_series);
 
 #endif

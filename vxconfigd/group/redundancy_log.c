@@ -38,7 +38,8 @@ static void log_attaches(const Vx__Config *before, const Vx__Config *after)
 		}
 		log_relocated(before, after, plex);
 		if (plex_is_attaching(plex)) {
-			log_notice("dg=%s plex=%s is being attached: %s", after->dg->name, plex->name,
+			log_notice("dg=%s plex=%s is being attached: %s", after->dg->name,
+				   plex->name,
 				   plex->since != 0 ? "only the changed regions are copied"
 						    : "it is copied in full");
 		}
@@ -57,7 +58,8 @@ static void log_volume(const Vx__Config *config, const Vx__Vol *vol, const struc
 	}
 	redundancy_describe(now, text);
 	if (now->state == REDUNDANCY_DEGRADED) {
-		log_warning("dg=%s vol=%s redundancy=degraded: %s", config->dg->name, vol->name, text);
+		log_warning("dg=%s vol=%s redundancy=degraded: %s", config->dg->name, vol->name,
+			    text);
 	} else {
 		log_notice("dg=%s vol=%s redundancy=%s: %s", config->dg->name, vol->name,
 			   redundancy_word(now->state), text);
@@ -82,8 +84,8 @@ void redundancy_log(const Vx__Config *before, const Vx__Config *after)
 		const struct redundancy *was = &unknown;
 
 		if (before != NULL) {
-			size_t index =
-				record_list_find(record_list(before, RECORD_VOL), after->vol[i]->rid);
+			size_t index = record_list_find(record_list(before, RECORD_VOL),
+							after->vol[i]->rid);
 
 			was = index < before->n_vol ? &old[index] : was;
 		}

@@ -67,7 +67,8 @@ bool plex_is_proven(const Vx__Config *config, const Vx__Plex *plex, heartbeat_of
 
 		proven = sd->plex_rid != plex->rid ||
 			 heartbeat_reaches(
-				 heartbeat_of(ctx, config_dm_rid(config, sd->dm_rid)->diskid), wanted);
+				 heartbeat_of(ctx, config_dm_rid(config, sd->dm_rid)->diskid),
+				 wanted);
 	}
 	return proven;
 }

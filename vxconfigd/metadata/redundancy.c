@@ -10,7 +10,8 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
-/* Snapshot mirrors, the targets of moves and copies, and mirrors that are being added do not count. */
+/* Snapshot mirrors, the targets of moves and copies, and mirrors that are being added do not count.
+ */
 static bool plex_counts(const Vx__Plex *plex)
 {
 	return plex->moves_for == 0 && (plex->is_log || !plex->snapshot) && !plex->leaves &&

@@ -8,9 +8,9 @@
 #include "vxha.pb-c.h"
 
 /* X(name, word), from the best to the worst. */
-#define REDUNDANCY_STATES(X)                                                   \
-	X(FULL, "full")                                                        \
-	X(UNMIRRORED, "unmirrored") /* it has one mirror by design */          \
+#define REDUNDANCY_STATES(X) \
+	X(FULL, "full") \
+	X(UNMIRRORED, "unmirrored") /* it has one mirror by design */ \
 	X(REBUILDING, "rebuilding") /* all that it lacks is being attached */ \
 	X(DEGRADED, "degraded")
 

@@ -129,7 +129,8 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 			heal->failed_ms = heal->check_ms = now_ms;
 			heal->obstacle[0] = '\0';
 		} else if (!cview_is_master(&group->configd->cluster)) {
-			heal_disk_observe(&disk->history, reach_reported(group, disk->diskid), now_ms);
+			heal_disk_observe(&disk->history, reach_reported(group, disk->diskid),
+					  now_ms);
 		}
 	}
 	free(heal->disk);
@@ -230,7 +231,8 @@ void heal_start(struct configd *configd)
 		.reattach = conf_get_bool(conf, CONF_auto_reattach),
 		.heartbeat = conf_get_bool(conf, CONF_disk_heartbeat),
 		.relocate = conf_get_bool(conf, CONF_hot_relocation),
-		.relocation_delay_ms = UINT64_C(1000) * conf_get_number(conf, CONF_relocation_delay_s),
+		.relocation_delay_ms =
+			UINT64_C(1000) * conf_get_number(conf, CONF_relocation_delay_s),
 	};
 	configd->monitor_context->heal = all;
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Healing without a command: heartbeats, reattach and hot relocation (V77, V78). Main thread only. */
+/* Healing without a command: heartbeats, reattach and hot relocation (V77, V78). Main thread only.
+ */
 #ifndef VX_VXCONFIGD_MONITOR_HEAL_H
 #define VX_VXCONFIGD_MONITOR_HEAL_H
 

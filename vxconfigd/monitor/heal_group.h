@@ -27,12 +27,12 @@ struct heal_group {
 	struct heal_entry *disk; /* in the order of config->dm at the last tick */
 	size_t disk_count;
 
-	struct heal_round *round;      /* NULL: none is under way */
+	struct heal_round *round;	 /* NULL: none is under way */
 	uint64_t asked_epoch, asked_seq; /* the configuration for which proofs were last sought */
-	uint64_t failed_ms;	       /* when a disk last got its first failed plex */
-	uint64_t check_ms;	       /* the nodes are not asked for their disks before then */
-	uint64_t relocate_ms;	       /* a relocation that was refused is not repeated before then */
-	char obstacle[VX_REASON_MAX];  /* to relocation, as last logged */
+	uint64_t failed_ms;		 /* when a disk last got its first failed plex */
+	uint64_t check_ms;		 /* the nodes are not asked for their disks before then */
+	uint64_t relocate_ms; /* a relocation that was refused is not repeated before then */
+	char obstacle[VX_REASON_MAX]; /* to relocation, as last logged */
 };
 
 /* Returns the group if this node may change it now as its master, or else NULL. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When the plexes of a failed disk are reattached or relocated (V77). Pure; times are clock_ms(). */
+/* When the plexes of a failed disk are reattached or relocated (V77). Pure; times are clock_ms().
+ */
 #ifndef VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
 #define VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
 

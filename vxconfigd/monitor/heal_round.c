@@ -21,7 +21,7 @@
 #include "vxconfigd/plan/plan_relocate.h"
 #include "vxconfigd/server/server.h"
 
-#define PROOFS_MAX 400		 /* subdisks in one transaction */
+#define PROOFS_MAX 400		  /* subdisks in one transaction */
 #define CHECK_OFTEN_FOR_MS 120000 /* after that the nodes scan only every VX_LOOKOUT_MS */
 
 struct heal_round {
@@ -117,7 +117,8 @@ static void round_on_relocated(void *ctx, const Vx__Reply *reply)
 			   group->name, round->relocation.relocated);
 		heal->check_ms = 0;
 	}
-	if (obstacle[0] != '\0' && strncmp(obstacle, heal->obstacle, sizeof(heal->obstacle) - 1) != 0) {
+	if (obstacle[0] != '\0' &&
+	    strncmp(obstacle, heal->obstacle, sizeof(heal->obstacle) - 1) != 0) {
 		log_err("dg=%s hot relocation is not possible, and will be tried again: %s",
 			group->name, obstacle);
 	}
@@ -136,7 +137,8 @@ static void round_relocate(struct heal_round *round, const struct group *group)
 
 		if (disk != NULL && disk->has_failed_plex &&
 		    reach_of(round->paths, dm->diskid) == REACH_NONE &&
-		    heal_may_relocate(&disk->history, now_ms, heal->settings->relocation_delay_ms)) {
+		    heal_may_relocate(&disk->history, now_ms,
+				      heal->settings->relocation_delay_ms)) {
 			round->dead[round->dead_count++] = dm->rid;
 		}
 	}
@@ -342,7 +344,8 @@ static void round_on_reports(void *ctx, const Vx__Reply *reports)
 		if (!plex_needs_proof(config, plex)) {
 			continue;
 		}
-		if (!evidence_collect(reports, heal->dgid, plex, round->asked_ms, now_ms, &evidence)) {
+		if (!evidence_collect(reports, heal->dgid, plex, round->asked_ms, now_ms,
+				      &evidence)) {
 			if (now_ms - heal->failed_ms < VX_HEAL_CHECK_MS) {
 				heal->asked_seq = 0; /* A vxiod may still be loading the detach. */
 				round->failed_count = 0;

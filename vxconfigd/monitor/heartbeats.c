@@ -91,8 +91,9 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group)
 	}
 	disk->begin_ms = clock_ms();
 	/* A new master continues the series on the disk, unless the records know a higher count. */
-	disk_heartbeat_write(disk->writer, device,
-			     proofs_raise(group->config, known.series != 0 ? known : device->heartbeat));
+	disk_heartbeat_write(
+		disk->writer, device,
+		proofs_raise(group->config, known.series != 0 ? known : device->heartbeat));
 }
 
 /* Returns a flag for each entry of config->dm. The caller frees them. */

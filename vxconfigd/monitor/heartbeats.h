@@ -10,7 +10,8 @@
 
 LIST_HEAD(heartbeat_list, heartbeat_disk);
 
-/* Writes one heartbeat to each accessible disk that holds a mirror of a started volume with a log. */
+/* Writes one heartbeat to each accessible disk that holds a mirror of a started volume with a log.
+ */
 void heartbeats_write(struct heartbeat_list *list, const struct group *group);
 /* Closes the disks and forgets their histories. */
 void heartbeats_stop(struct heartbeat_list *list);

@@ -68,7 +68,8 @@ bool evidence_collect(const Vx__Reply *reports, const char *dgid, const Vx__Plex
 		return false;
 	}
 	for (size_t i = 0; i < reports->n_node; i++) {
-		const Vx__VolInfo *volume = report_volume(reports->node[i]->io, dgid, plex->vol_rid);
+		const Vx__VolInfo *volume =
+			report_volume(reports->node[i]->io, dgid, plex->vol_rid);
 		const Vx__PlexLoss *loss = report_loss(volume, plex->rid);
 
 		if (loss == NULL || volume->since != plex->since) {
@@ -95,7 +96,8 @@ struct heartbeat proof_choose(const struct heartbeat_history *history, const Vx_
 		const struct heartbeat_run *run = &history->run[i];
 
 		if (attached_rid >= history->suspect_rid && run->last.series != 0 &&
-		    run->first_end_ms < evidence->lost_ms && run->last_begin_ms > evidence->covered_ms) {
+		    run->first_end_ms < evidence->lost_ms &&
+		    run->last_begin_ms > evidence->covered_ms) {
 			return run->last;
 		}
 	}

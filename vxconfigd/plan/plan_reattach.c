@@ -40,7 +40,8 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 			 vol->name, plan_group_name(work), vol->name);
 	} else if (!volume_has_source(work, vol)) {
 		snprintf(out_why, VX_REASON_MAX,
-			 "node %s cannot access any up-to-date plex of volume %s; try again when one "
+			 "node %s cannot access any up-to-date plex of volume %s; try again when "
+			 "one "
 			 "is back",
 			 work->env->node, vol->name);
 	} else {
@@ -138,7 +139,8 @@ static void plan_need_disks(struct plan_work *work, const Vx__Plex *plex)
 		const Vx__Sd *sd = work->after->sd[i];
 
 		if (sd->plex_rid == plex->rid) {
-			plan_add_need_disk(work->plan, config_dm_rid(work->after, sd->dm_rid)->diskid);
+			plan_add_need_disk(work->plan,
+					   config_dm_rid(work->after, sd->dm_rid)->diskid);
 		}
 	}
 }

@@ -7,7 +7,7 @@
 #	data	d1 d2: the mirrors and logs of vol1	d3: full	d4: joins late
 #
 # long: it waits for several failures and their repairs
-VXHA_HEALING=on
+export VXHA_HEALING=on
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

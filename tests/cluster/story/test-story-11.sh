@@ -3,7 +3,7 @@
 #
 # step 11 of the story (tests/story/step-11.sh) as a test of its own
 # long: the demo runs this step too
-VXHA_HEALING=on
+export VXHA_HEALING=on
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -13,7 +13,9 @@
 
 START_TEST(a_flapping_disk_waits_longer_each_time)
 {
-	static const uint64_t wait_s[] = { 0, 10, 20, 40, 80, 160, 320, 640, 1280, 2560, 3600, 3600 };
+	static const uint64_t wait_s[] = {
+		0, 10, 20, 40, 80, 160, 320, 640, 1280, 2560, 3600, 3600
+	};
 	struct heal_disk disk = { 0 };
 	uint64_t now_ms = 5000;
 
@@ -117,7 +119,8 @@ END_TEST
 
 START_TEST(the_evidence_is_the_worst_of_all_nodes)
 {
-	Vx__PlexLoss loss[2] = { { .plex_rid = 9, .age_ms = 900 }, { .plex_rid = 9, .age_ms = 100 } };
+	Vx__PlexLoss loss[2] = { { .plex_rid = 9, .age_ms = 900 },
+				 { .plex_rid = 9, .age_ms = 100 } };
 	Vx__PlexLoss *losses[2] = { &loss[0], &loss[1] };
 	Vx__VolInfo vol[2], *vols[2] = { &vol[0], &vol[1] };
 	Vx__IodReport report[2];
@@ -127,7 +130,9 @@ START_TEST(the_evidence_is_the_worst_of_all_nodes)
 	struct plex_evidence evidence;
 
 	for (size_t i = 0; i < 2; i++) {
-		vol[i] = (Vx__VolInfo){ .rid = 8, .dgid = "id", .since = 30, .loss = &losses[i], .n_loss = 1 };
+		vol[i] = (Vx__VolInfo){
+			.rid = 8, .dgid = "id", .since = 30, .loss = &losses[i], .n_loss = 1
+		};
 		report[i] = (Vx__IodReport){ .vol = &vols[i], .n_vol = 1 };
 		node[i] = (Vx__NodeReport){ .io = &report[i] };
 	}

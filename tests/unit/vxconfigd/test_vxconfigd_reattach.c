@@ -116,7 +116,9 @@ static enum redundancy_state redundancy_of(const char *name)
 
 START_TEST(only_the_recorded_heartbeat_spares_the_full_copy)
 {
-	static const struct heartbeat found[] = { { 7, 10 }, { 7, 11 }, { 7, 9 }, { 8, 99 }, { 0, 0 } };
+	static const struct heartbeat found[] = {
+		{ 7, 10 }, { 7, 11 }, { 7, 9 }, { 8, 99 }, { 0, 0 }
+	};
 
 	for (size_t i = 0; i < VX_COUNT_OF(found); i++) {
 		mirror_fails_with_proof();

@@ -186,7 +186,8 @@ int vxreattach_run(const struct tool_io *io, int argc, char **argv)
 	struct reattach job = { .io = io, .command = command };
 
 	exit_code = reattach_query(&job, "vxprint", "print", &job.groups);
-	exit_code = exit_code == 0 ? reattach_query(&job, "vxdisk", "list", &job.devices) : exit_code;
+	exit_code =
+		exit_code == 0 ? reattach_query(&job, "vxdisk", "list", &job.devices) : exit_code;
 	exit_code = exit_code == 0 ? reattach_all(&job) : exit_code;
 	proto_free(job.groups);
 	proto_free(job.devices);
