@@ -21,6 +21,7 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/heal.h"
@@ -244,6 +245,7 @@ static int configd_open(struct configd_main *main_state, char *reason)
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &configd->memory, reason);
 	rc = rc != 0 ? rc : configd_open_disks(configd, reason);
 	rc = rc != 0 ? rc : shelf_create(configd, &configd->shelf);
+	rc = rc != 0 ? rc : backups_start(configd);
 	rc = rc != 0 ? rc : iod_create(configd->loop, &iod_events, configd, &configd->iod);
 	rc = rc != 0 ? rc
 		     : clust_create(configd->loop, &configd_clust_ops, configd, &configd->clust);
@@ -282,6 +284,7 @@ static int configd_serve(struct configd_main *main_state, const struct configd_o
 	 */
 	clust_destroy(configd->clust);
 	server_destroy(configd->server);
+	backups_finish(configd);
 	log_notice("ended");
 	return 0;
 }

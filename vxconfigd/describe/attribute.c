@@ -17,13 +17,20 @@
 static const struct {
 	const char *field, *name;
 } aliases[] = {
-	{ "usetype", "use_type" },	{ "read_policy", "read_pol" },
-	{ "read_policy", "readpol" },	{ "prefer_plex", "pref_name" },
-	{ "prefer_plex", "prefname" },	{ "columns", "ncolumn" },
-	{ "columns", "ncolumns" },	{ "columns", "ncol" },
-	{ "stripe_width", "st_width" }, { "stripe_width", "stwidth" },
-	{ "disk_offset", "dm_offset" }, { "disk_offset", "offset" },
-	{ "plex_offset", "pl_offset" }, { "len", "len" },
+	{ "usetype", "use_type" },
+	{ "read_policy", "read_pol" },
+	{ "read_policy", "readpol" },
+	{ "prefer_plex", "pref_name" },
+	{ "prefer_plex", "prefname" },
+	{ "columns", "ncolumn" },
+	{ "columns", "ncolumns" },
+	{ "columns", "ncol" },
+	{ "stripe_width", "st_width" },
+	{ "stripe_width", "stwidth" },
+	{ "disk_offset", "dm_offset" },
+	{ "disk_offset", "offset" },
+	{ "plex_offset", "pl_offset" },
+	{ "len", "len" },
 	{ "len", "length" },
 };
 
@@ -206,7 +213,8 @@ void attribute_write(const ProtobufCMessage *message, const ProtobufCFieldDescri
 		size_t count = *(const size_t *)((const char *)message + field->quantifier_offset);
 
 		for (size_t i = 0; i < count; i++) {
-			value_write(field, *(char *const *)place + i * field_value_size(field), out);
+			value_write(field, *(char *const *)place + i * field_value_size(field),
+				    out);
 		}
 	} else if (!brief || !value_is_empty(field, place)) {
 		value_write(field, place, out);

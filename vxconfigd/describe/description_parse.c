@@ -33,7 +33,8 @@ static bool scanner_sees(const struct scanner *scanner, const char *text)
 	       memcmp(scanner->at, text, length) == 0;
 }
 
-/* Besides blanks and tabs there are the no-break space and, in joined files, the byte order mark. */
+/* Besides blanks and tabs there are the no-break space and, in joined files, the byte order mark.
+ */
 static size_t scanner_blank_length(const struct scanner *scanner)
 {
 	if (scanner->at == scanner->end) {
@@ -201,8 +202,8 @@ static int scanner_take_word(struct scanner *scanner, bool first_of_line)
 	}
 	if (scanner_skip_blanks(scanner) && *scanner->at == '=') {
 		scanner->at++;
-		return scanner_take_value(scanner) ?:
-			       reader_attribute(reader, scanner->key, scanner->value);
+		return scanner_take_value(scanner)
+			       ?: reader_attribute(reader, scanner->key, scanner->value);
 	}
 	if (!first_of_line || !reader_is_type(scanner->key)) {
 		return reader_word(reader, scanner->key);

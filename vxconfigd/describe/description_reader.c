@@ -248,10 +248,12 @@ static int reader_link(struct description_reader *reader, const struct link *lin
 	switch (link->kind) {
 	case LINK_OWNER:
 		proto_string_set(&item->owner, value);
-		return reader_check_name(reader, value) ?: reader_mark(reader, link->key, GIVEN_OWNER);
+		return reader_check_name(reader, value)
+			       ?: reader_mark(reader, link->key, GIVEN_OWNER);
 	case LINK_DISK:
 		proto_string_set(&item->disk, value);
-		return reader_check_name(reader, value) ?: reader_mark(reader, link->key, GIVEN_DISK);
+		return reader_check_name(reader, value)
+			       ?: reader_mark(reader, link->key, GIVEN_DISK);
 	case LINK_UDID:
 		proto_string_set(&item->disk, value);
 		return reader_mark(reader, link->key, GIVEN_DISK);
@@ -282,7 +284,8 @@ static int reader_field(struct description_reader *reader, ProtobufCMessage *mes
 				   VX_REASON_MAX - 1);
 	}
 	needed = attribute_read(message, field, value, why);
-	return needed == NULL ? 0 : reader_fail(reader, "%s=%.64s: %s is needed", key, value, needed);
+	return needed == NULL ? 0
+			      : reader_fail(reader, "%s=%.64s: %s is needed", key, value, needed);
 }
 
 int reader_attribute(struct description_reader *reader, const char *key, char *value)

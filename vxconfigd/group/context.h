@@ -13,6 +13,7 @@ struct group_context {
 	unsigned int disk_writes; /* label writes in flight */
 	int memory_error;	  /* of the last write of the state file, as it was logged */
 	struct group_claims claims;
+	struct backups *backups;
 };
 
 #endif

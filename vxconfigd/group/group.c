@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/redundancy_log.h"
 #include "vxconfigd/metadata/losses.h"
@@ -87,6 +88,7 @@ void group_remove(struct group *group)
 	assert(TAILQ_EMPTY(&group->queue) && group->current == NULL &&
 	       TAILQ_EMPTY(&group->sharing) && TAILQ_EMPTY(&group->inputs));
 	TAILQ_REMOVE(&group->configd->groups, group, next);
+	backups_note_removal(group);
 	loop_timer_cancel(&group->timer);
 	revision_free(group->config, group->pending.after);
 	owner_index_free(&group->owners);
@@ -113,6 +115,7 @@ void group_config_set(struct group *group, Vx__Config *config)
 	group->state = GROUP_ENABLED;
 	group->reason[0] = '\0';
 	gone_review(group);
+	backups_note_change(group);
 }
 
 uint64_t group_hash(const struct group *group)

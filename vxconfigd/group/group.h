@@ -64,6 +64,8 @@ struct group {
 	struct owner_index owners;  /* of that configuration */
 	bool config_checked;	    /* this node checked exactly that configuration before it voted */
 	struct activation_map activation;
+	bool backup_follows; /* the writer of backups has got every change so far (D36) */
+	bool destroyed;
 	bool lacks_copy; /* the last write left a copy out */
 	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */

@@ -404,7 +404,7 @@ static int check_shape(const Vx__Config *config, const Vx__Plex *plex, char *out
 	const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 	bool stripe = plex->layout == VX__LAYOUT__LAYOUT_STRIPE;
 
-	if (plex->len == 0 || plex->len > VX_SECTORS_MAX) {
+	if ((plex->len == 0 && vol != NULL) || plex->len > VX_SECTORS_MAX) {
 		return bad(out_reason, "plex %s: impossible size", plex->name);
 	}
 	if (stripe ? plex->columns < 2 || plex->stripe_width == 0 || plex->is_log ||
@@ -437,6 +437,9 @@ static int check_plexes(const Vx__Config *config, Vx__Sd **sd, char *out_reason)
 	size_t first = 0;
 
 	qsort(sd, config->n_sd, sizeof(Vx__Sd *), compare_in_plex);
+	while (first < config->n_sd && sd[first]->plex_rid == 0) { /* V83: dissociated */
+		first++;
+	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
@@ -454,7 +457,7 @@ static int check_plexes(const Vx__Config *config, Vx__Sd **sd, char *out_reason)
 		} else if (error == 0 && plex->moves_for != 0 && !plex->is_log) {
 			error = move_is_valid(plex, sd + first, end - first) ? 0 :
 				bad(out_reason, "plex %s: is not valid as the target of a move", plex->name);
-		} else if (error == 0) {
+		} else if (error == 0 && plex->len != 0) { /* V83: else it is still being built */
 			error = check_cover(plex, sd + first, end - first, out_reason);
 		}
 		if (error != 0) {

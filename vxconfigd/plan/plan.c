@@ -13,6 +13,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
+#include "vxconfigd/plan/plan_build.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_move.h"
 #include "vxconfigd/plan/plan_permissions.h"
@@ -129,6 +130,8 @@ static const struct verb verbs[] = {
 	{ "vxassist", "maxsize", VERB_QUERY, NULL, 0, 0, "", "", "", false },
 	{ "vxvol", "start", VERB_CHANGE, plan_volume_start, 1, MANY, "", PACE_FLAGS,
 	  "vxvol -g GROUP [-o slow[=MS],iosize=SIZE] start VOLUME...", false },
+	{ "vxvol", "init", VERB_CHANGE, plan_build_init, 2, 3, "", "",
+	  "vxvol -g GROUP init clean VOLUME [PLEX], vxvol -g GROUP init active VOLUME", false },
 	{ "vxvol", "stop", VERB_CHANGE, plan_volume_stop, 1, MANY, "", "",
 	  "vxvol -g GROUP stop VOLUME...", false },
 	{ "vxvol", "startall", VERB_CHANGE, plan_volume_start_all, 0, 0, "", PACE_FLAGS,
@@ -150,6 +153,14 @@ static const struct verb verbs[] = {
 	{ "vxreattach", "reattach", VERB_CHANGE, plan_disk_reattach, 0, MANY, "", "",
 	  "vxreattach [-g GROUP] [-b] [-r] [-c] [DEVICE|MEDIA...]", false },
 	{ "vxmend", "fix", VERB_CHANGE, plan_plex_fix, 2, 2, "", "", "vxmend -g GROUP [-f] fix clean PLEX", false },
+	{ "vxmake", "make", VERB_CHANGE, plan_build_records, 0, 0, "", "", "vxmake -g GROUP -d FILE", false },
+	{ "vxedit", "rm", VERB_CHANGE, plan_build_remove, 1, MANY, "", "r", "vxedit -g GROUP [-rf] rm NAME...", false },
+	{ "vxsd", "assoc", VERB_CHANGE, plan_subdisk_associate, 2, MANY, "", "",
+	  "vxsd -g GROUP assoc PLEX SUBDISK[:[COLUMN/]OFFSET]...", false },
+	{ "vxsd", "dis", VERB_CHANGE, plan_subdisk_dissociate, 1, MANY, "", "o:rm",
+	  "vxsd -g GROUP [-o rm] dis SUBDISK...", false },
+	{ "vxsd", "mv", VERB_CHANGE, plan_subdisk_move, 2, MANY, "", "o:rm " PACE_FLAGS,
+	  "vxsd -g GROUP [-o rm,slow[=MS],iosize=SIZE] mv SUBDISK NEW-SUBDISK...", false },
 	{ "vxplex", "att", VERB_CHANGE, plan_plex_attach, 2, MANY, "", ATTACH_FLAGS,
 	  "vxplex -g GROUP [-o fmr|nofmr,slow[=MS],iosize=SIZE] att VOLUME PLEX...", false },
 	{ "vxplex", "mv", VERB_CHANGE, plan_plex_move, 2, 2, "", "o:rm " PACE_FLAGS,
@@ -293,7 +304,7 @@ static bool plan_starts(const struct plan_work *work, const Vx__Plex *plex)
 {
 	const Vx__Plex *old;
 
-	if (plex->kstate != VX__KSTATE__KS_ENABLED) {
+	if (plex == NULL || plex->kstate != VX__KSTATE__KS_ENABLED) {
 		return false;
 	}
 	old = config_plex_rid(work->before, plex->rid);

@@ -12,7 +12,7 @@ static bool volume_is_on(const Vx__Config *config, const Vx__Vol *vol, const Vx_
 {
 	for (size_t i = 0; i < config->n_sd; i++) {
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
-		const Vx__Vol *of = config_vol_rid(config, plex->vol_rid);
+		const Vx__Vol *of = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 
 		if (config->sd[i]->dm_rid == dm->rid && of != NULL &&
 		    (of == vol || of->upper_rid == vol->rid)) {

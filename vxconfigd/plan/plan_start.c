@@ -37,8 +37,10 @@ int plan_start_one(struct plan_work *work, Vx__Vol *vol)
 			complete++;
 		} else if (plex->state == VX__PLEX_STATE__PLEX_LOG) {
 			plex->kstate = VX__KSTATE__KS_ENABLED;
-			/* Nobody looked at the marks in it since the volume was in use. */
-			plan_add_log(work->plan, vol->rid, true);
+			/* Nobody looked at the marks in it since the volume was in use. The log of an
+			 * EMPTY volume may hold anything, so it is written anew, all dirty (V83). */
+			plan_add_log(work->plan, vol->rid, vol->state != VX__VOL_STATE__VOL_EMPTY);
+			work->plan->format_dirty |= vol->state == VX__VOL_STATE__VOL_EMPTY;
 		} else if (plex_is_unfinished(plex)) {
 			plex_attach(config, plex, plex->state);
 		}

@@ -10,12 +10,12 @@
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
+#include "vxconfigd/plan/plan_volume.h"
 #include "vxconfigd/plan/plan_work.h"
 
 #define VOLUME_REMOVE_USAGE "usage: vxassist -g GROUP remove volume VOLUME ..."
 
-/* The lowest minor number from the group's base on that no volume has. */
-static uint32_t volume_minor(const Vx__Config *config)
+uint32_t volume_minor(const Vx__Config *config)
 {
 	bool *used = record_alloc(VX_VOLUMES_MAX + 1, sizeof(*used));
 	uint32_t base = config->dg->minor_base, number = 0;
@@ -34,8 +34,7 @@ static uint32_t volume_minor(const Vx__Config *config)
 	return base + number;
 }
 
-/* A random UUID (version 4) in braces; serial tells those of one plan apart. */
-static void volume_guid(const uint8_t *random, size_t serial, char *out)
+void volume_guid(const uint8_t *random, size_t serial, char *out)
 {
 	uint8_t id[ID_BYTES];
 	char hex[ID_TEXT];

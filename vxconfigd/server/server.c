@@ -22,6 +22,7 @@
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
+#include "vxconfigd/server/server_backup.h"
 #include "vxconfigd/request/request_queue.h"
 
 #define ASK_LINE_MAX 4096
@@ -57,6 +58,8 @@ static const struct server_row server_table[] = {
 	{ "vxdg", "devices", server_disk_list, false },
 	{ "vxdisk", "scandisks", server_disk_scan, false },
 	{ "vxprint", NULL, server_print, false },
+	{ "vxconfigbackup", NULL, server_backup, false },
+	{ "vxconfigrestore", NULL, server_restore, true },
 	{ "vxinfo", NULL, server_info, false },
 	{ "vxassist", "maxsize", server_max_size, false },
 	{ "vxvol", "verified", server_verified, false },

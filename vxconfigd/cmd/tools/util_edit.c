@@ -6,6 +6,7 @@
 static const struct tool_option vxedit_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
+	{ 'r', "recursive", NULL, OPTION_FLAG, "r", "rm: remove the plexes and subdisks of a record too", "rm" },
 	OPTION_ROW_FORCE(NULL),
 	OPTION_ROW_END,
 };
@@ -14,6 +15,8 @@ static const struct tool_verb vxedit_verbs[] = {
 	{ "set", "NAME=VALUE ... VOLUME|DISK ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
 	  "user group mode comment mirror spare nohotuse reserve",
 	  "set attributes of volumes or of disks, on all nodes" },
+	{ "rm", "NAME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	  "remove volumes, or dissociated plexes and subdisks" },
 	VERB_ROW_END,
 };
 

@@ -6,6 +6,7 @@
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/describe/description.h"
 
 static const struct tool_option vxprint_options[] = {
 	OPTION_ROW_GROUP,
@@ -14,12 +15,14 @@ static const struct tool_option vxprint_options[] = {
 	{ 't', "typed", NULL, OPTION_LOCAL, NULL,
 	  "one line a record, with separate columns for each record type", NULL },
 	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each record", NULL },
+	{ 'm', "description", NULL, OPTION_LOCAL, NULL, "a description that vxmake -d reads", NULL },
 	{ 'G', "groups", NULL, OPTION_LOCAL, NULL, "disk group records", NULL },
 	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "disk media records", NULL },
 	{ 'v', "volumes", NULL, OPTION_LOCAL, NULL, "volumes", NULL },
 	{ 'p', "plexes", NULL, OPTION_LOCAL, NULL, "plexes", NULL },
 	{ 's', "subdisks", NULL, OPTION_LOCAL, NULL, "subdisks", NULL },
 	OPTION_ROW_QUIET(NULL),
+	{ 'Q', "no-group", NULL, OPTION_LOCAL, NULL, "no line that names the disk group", NULL },
 	OPTION_ROW_JSON(NULL),
 	OPTION_ROW_END,
 };
@@ -34,6 +37,7 @@ static const struct tool_example vxprint_examples[] = {
 	{ "the whole configuration; the same on every node", "vxprint -ht" },
 	{ "one volume with its plexes and subdisks", "vxprint -g data -ht vol1" },
 	{ "names of all volumes, for a script", "vxprint -g data -qv | awk '{ print $2 }'" },
+	{ "save what vxmake needs to make a volume again", "vxprint -g data -hm vol1 >vol1.desc" },
 	EXAMPLE_ROW_END,
 };
 
@@ -72,15 +76,29 @@ static struct listing_choice vxprint_choice(const struct command *command)
 	return choice;
 }
 
+static void vxprint_description(const struct listing *list, FILE *out)
+{
+	const struct description_style style = { .brief = false };
+	struct description_writer *writer = description_writer_create(list->config, &style, out);
+
+	for (size_t i = 0; i < list->count; i++) {
+		description_write_record(writer, list->item[i].dg); /* a union of all kinds */
+	}
+	description_writer_free(writer);
+}
+
 static void vxprint_group(const struct command *command, const struct listing *list, bool all,
 			  FILE *out)
 {
 	bool header = !command_has(command, "quiet");
 
-	if (header) {
-		fprintf(out, "Disk group: %s\n\n", list->config->dg->name);
+	if (header && !command_has(command, "no-group")) {
+		fprintf(out, "%sDisk group: %s\n\n", command_has(command, "description") ? "# " : "",
+			list->config->dg->name);
 	}
-	if (command_has(command, "long")) {
+	if (command_has(command, "description")) {
+		vxprint_description(list, out);
+	} else if (command_has(command, "long")) {
 		print_record_long(list, out);
 	} else if (command_has(command, "typed")) {
 		print_record_typed(list, header, all, out);

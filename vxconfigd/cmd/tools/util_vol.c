@@ -8,7 +8,7 @@
 
 static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', "start stop startall stopall verify rdpol set"),
+	OPTION_ROW_DRY_RUN('n', "init start stop startall stopall verify rdpol set"),
 	OPTION_ROW_FORCE(NULL),
 	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle; verify: fix repairs mismatches", "start startall verify"),
 	OPTION_ROW_PROGRESS('v'),
@@ -19,6 +19,8 @@ static const struct tool_option vxvol_options[] = {
 static const struct tool_verb vxvol_verbs[] = {
 	{ "start", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "make volumes usable; resynchronises mirrors that may differ" },
+	{ "init", "clean VOLUME [PLEX] | active VOLUME", 2, 3, GROUP_NEEDED, true, false, NULL,
+	  "after vxmake: choose the plex with the data, or start" },
 	{ "stop", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "take volumes out of use" },
 	{ "startall", NULL, 0, 0, GROUP_NEEDED, true, false, NULL,

@@ -12,6 +12,10 @@
 #define UTILITIES(X) \
 	X(vxassist) \
 	X(vxdctl) \
+	X(vxconfigbackup) \
+	X(vxconfigrestore) \
+	X(vxmake) \
+	X(vxsd) \
 	X(vxedit) \
 	X(vxevac) \
 	X(vxunreloc) \

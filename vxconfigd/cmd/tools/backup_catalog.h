@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* How the utilities find and read description files and backups. */
+#ifndef VX_VXCONFIGD_CMD_TOOLS_BACKUP_CATALOG_H
+#define VX_VXCONFIGD_CMD_TOOLS_BACKUP_CATALOG_H
+
+#include <stdio.h>
+
+#include "vxconfigd/describe/backup_file.h"
+
+/* The functions with a tool's name return 0, or the exit code after a message on err. */
+
+/* Parses a file; "-" is the standard input. err may be NULL. */
+int catalog_read(const char *tool, const char *path, FILE *err, Vx__Description **out_description);
+/* Returns the head of a backup, with the group's record; NULL if it cannot be read. */
+Vx__Description *catalog_read_head(const char *path);
+int catalog_copy(const char *tool, const char *from, const char *to, FILE *err);
+
+struct catalog_groups {
+	char **directory; /* sorted */
+	size_t count;
+};
+
+/* Lists the directories of the groups below root, which need not exist. Returns 0 or -errno. */
+int catalog_groups(const char *root, struct catalog_groups *out_groups);
+void catalog_groups_free(struct catalog_groups *groups);
+/* Returns true if word is the name or the id of that group. */
+bool catalog_is_group(const Vx__Dg *dg, const char *word);
+/*
+ * Finds the newest backup of the group with that name or id, and fills out_path (PATH_MAX); ""
+ * means that there is none. It refuses a name that several groups had.
+ */
+int catalog_find_newest(const char *tool, const char *root, const char *word, FILE *err,
+			char *out_path);
+
+#endif

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The states of volumes that are made from a description or a backup (V83). */
+#include "vxconfigd/metadata/revive.h"
+
+#include <stdlib.h>
+
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record_list.h"
+
+void revive_as_stale(Vx__Config *config, Vx__Plex *plex)
+{
+	plex->state = VX__PLEX_STATE__PLEX_STALE;
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	plex->attach = config->next_rid++;
+	plex->since = 0;
+}
+
+static bool plex_was_up_to_date(const Vx__Plex *plex)
+{
+	return !plex->is_log && plex->kstate != VX__KSTATE__KS_DETACHED &&
+	       (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
+		plex->state == VX__PLEX_STATE__PLEX_CLEAN);
+}
+
+static void plex_forget(Vx__Plex *plex)
+{
+	plex->since = 0;
+	plex->leaves = false;
+	plex->replaces = 0;
+	plex->remove_replaced = false;
+	proto_string_set(&plex->snapshot_name, "");
+}
+
+static void plex_revive_dissociated(Vx__Plex *plex)
+{
+	plex->vol_rid = 0;
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	if (plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
+		plex->state = VX__PLEX_STATE__PLEX_STALE;
+	}
+}
+
+/* Of plexes that were never used, the first becomes the source of the others. */
+static void plex_revive(Vx__Config *config, Vx__Plex *plex, bool *has_source)
+{
+	if (plex->kstate == VX__KSTATE__KS_DETACHED) {
+		if (plex->state != VX__PLEX_STATE__PLEX_IOFAIL) {
+			plex->state = VX__PLEX_STATE__PLEX_STALE;
+		}
+		return;
+	}
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	if (plex->is_log) {
+		plex->state = VX__PLEX_STATE__PLEX_LOG;
+	} else if (plex_was_up_to_date(plex)) {
+		plex->state = VX__PLEX_STATE__PLEX_CLEAN;
+	} else if (plex->state == VX__PLEX_STATE__PLEX_EMPTY && !*has_source) {
+		*has_source = true;
+	} else {
+		revive_as_stale(config, plex);
+	}
+}
+
+static void volume_revive(Vx__Vol *vol)
+{
+	vol->state = VX__VOL_STATE__VOL_EMPTY;
+	vol->kstate = VX__KSTATE__KS_DISABLED;
+	vol->since = 0;
+	vol->since_epoch = 0;
+	vol->origin_since = 0;
+	vol->snapshot_since = 0;
+	vol->sync_paused = false;
+	vol->sync_slow_ms = 0;
+	vol->sync_io_len = 0;
+	vol->verify = 0;
+	vol->verify_fix = false;
+}
+
+void revive_records(Vx__Config *config, uint64_t first_rid)
+{
+	struct record_list volumes = record_list(config, RECORD_VOL);
+	bool *has_source = record_alloc(config->n_vol + 1, sizeof(*has_source));
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		has_source[record_list_find(volumes, plex->vol_rid)] |= plex_was_up_to_date(plex);
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		if ((plex->vol_rid != 0 ? plex->vol_rid : plex->rid) < first_rid) {
+			continue;
+		}
+		if (plex->vol_rid == 0 || plex->leaves) {
+			plex_revive_dissociated(plex);
+		} else {
+			plex_revive(config, plex,
+				    &has_source[record_list_find(volumes, plex->vol_rid)]);
+		}
+		plex_forget(plex);
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->rid >= first_rid) {
+			volume_revive(config->vol[i]);
+		}
+	}
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->rid >= first_rid) {
+			config->sd[i]->heartbeat_series = 0;
+			config->sd[i]->heartbeat_count = 0;
+		}
+	}
+	free(has_source);
+}

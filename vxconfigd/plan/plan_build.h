@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Planners for records that an administrator builds by hand or from a description (V83). */
+#ifndef VX_VXCONFIGD_PLAN_PLAN_BUILD_H
+#define VX_VXCONFIGD_PLAN_PLAN_BUILD_H
+
+#include "vxconfigd/plan/plan_work.h"
+
+#define BUILD_ALIGN_SECTORS (VX_BLOCK / VX_SECTOR) /* of each offset and length */
+
+int plan_build_records(struct plan_work *work);	     /* vxmake */
+int plan_build_init(struct plan_work *work);	     /* vxvol init */
+int plan_build_remove(struct plan_work *work);	     /* vxedit rm */
+int plan_subdisk_associate(struct plan_work *work);  /* vxsd assoc */
+int plan_subdisk_dissociate(struct plan_work *work); /* vxsd dis */
+int plan_subdisk_move(struct plan_work *work);	     /* vxsd mv */
+
+/* Refuses the request below the cluster protocol that has dissociated subdisks. */
+int build_check_protocol(struct plan_work *work);
+
+/* Where a subdisk is to lie in its plex. What is not given is chosen: behind the shortest column.
+ */
+struct build_place {
+	bool has_column, has_offset;
+	uint32_t column;
+	uint64_t offset;
+};
+
+/* Associates a dissociated subdisk. Returns NULL, or why it does not fit there. */
+const char *build_place_subdisk(const Vx__Config *config, const Vx__Plex *plex, Vx__Sd *sd,
+				struct build_place place);
+/* Returns the length that the subdisks give the plex; 0 if it has a hole or uneven columns. */
+uint64_t build_plex_len(const Vx__Config *config, const Vx__Plex *plex);
+
+#endif
