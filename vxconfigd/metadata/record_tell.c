@@ -164,7 +164,9 @@ static bool tell_is_set(const ProtobufCFieldDescriptor *field, const ProtobufCMe
 static bool tell_is_hidden(const ProtobufCFieldDescriptor *field)
 {
 	return strcmp(field->name, "rid") == 0 || strcmp(field->name, "name") == 0 ||
-	       strcmp(field->name, "guid") == 0;
+	       strcmp(field->name, "guid") == 0 ||
+	       /* Scripts read the line of vxplex det as release 0.1.0 prints it. */
+	       strcmp(field->name, "detached_by_command") == 0;
 }
 
 /* Adds each tag of dm that other (or NULL) does not have with the same value. */
