@@ -199,8 +199,8 @@ static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		unload_submit(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_DEPUTY) {
 		deputy_submit(iod, asker, msg);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND && msg->iod_suspend->n_vol_rid == 0 &&
-		   msg->iod_suspend->n_split_rid > 0) {
+	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND &&
+		   msg->iod_suspend->n_vol_rid == 0 && msg->iod_suspend->n_split_rid > 0) {
 		freeze_request(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SUSPEND) {
 		suspend_request(iod, asker, msg);

@@ -10,9 +10,9 @@
 static const char *const verbs[] = {
 	[INTERNAL_PLEXERROR] = "plexerror", [INTERNAL_SYNCED] = "synced",
 	[INTERNAL_VERIFIED] = "verified",   [INTERNAL_COPIES] = "copies",
-	[INTERNAL_GONE] = "gone",
-	[INTERNAL_MARK] = "markdetaches",   [INTERNAL_PROOFS] = "recordproofs",
-	[INTERNAL_REATTACH] = "reattach",   [INTERNAL_RELOCATE] = "relocate",
+	[INTERNAL_GONE] = "gone",	    [INTERNAL_MARK] = "markdetaches",
+	[INTERNAL_PROOFS] = "recordproofs", [INTERNAL_REATTACH] = "reattach",
+	[INTERNAL_RELOCATE] = "relocate",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

@@ -21,7 +21,8 @@ size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		count += config->plex[i]->vol_rid == vol->rid &&
-					 (logs || config->plex[i]->moves_for == 0) && /* V82: that is no mirror */
+					 (logs || config->plex[i]->moves_for ==
+							  0) && /* V82: that is no mirror */
 					 (bool)config->plex[i]->is_log == logs
 				 ? 1
 				 : 0;

@@ -19,8 +19,10 @@ struct group;
 void internal_for_volume(struct configd *configd, enum internal_verb verb, const char *dgid,
 			 uint64_t vol_rid, const uint64_t *of, size_t count);
 void internal_for_group(const struct group *group, enum internal_verb verb);
-/* The same for a caller that needs the reply. answered is called once, possibly before this returns. */
+/* The same for a caller that needs the reply. answered is called once, possibly before this
+ * returns. */
 typedef void internal_answered(void *ctx, const Vx__Reply *reply);
-void internal_submit(const struct group *group, enum internal_verb verb, internal_answered *answered, void *ctx);
+void internal_submit(const struct group *group, enum internal_verb verb,
+		     internal_answered *answered, void *ctx);
 
 #endif

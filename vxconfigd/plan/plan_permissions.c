@@ -79,7 +79,8 @@ int plan_permissions_set(struct plan_work *work)
 	if (error == 0 && work->request->n_attr == 0) {
 		error = plan_say(work, USAGE,
 				 "vxedit set: name an attribute: user=NAME, group=NAME, "
-				 "mode=OCTAL, comment=TEXT, mirror=TAG; of a disk: spare, nohotuse or reserve=on|off");
+				 "mode=OCTAL, comment=TEXT, mirror=TAG; of a disk: spare, nohotuse "
+				 "or reserve=on|off");
 	}
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		Vx__Vol *vol;

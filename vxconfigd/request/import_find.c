@@ -31,7 +31,8 @@ struct group *import_group(struct configd *configd, const Vx__Request *request)
 {
 	const char *word = plan_group(request);
 
-	if (word == NULL || import_new_name(request) != NULL || request_has_flag(request, "o:updateid")) {
+	if (word == NULL || import_new_name(request) != NULL ||
+	    request_has_flag(request, "o:updateid")) {
 		return NULL;
 	}
 
@@ -58,7 +59,8 @@ int import_check_options(struct request *req)
 
 		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
 		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0) {
-			return import_say(req, ATTR_UNKNOWN, flag + 2, "useclonedev=on|off updateid");
+			return import_say(req, ATTR_UNKNOWN, flag + 2,
+					  "useclonedev=on|off updateid");
 		}
 	}
 	if (name != NULL && !record_name_valid(name)) {

@@ -169,14 +169,16 @@ int device_rename_pairs(const struct tool_io *io, const struct command *command)
 }
 
 /* Returns the only disk of that name, in the group if one is given; or NULL. */
-static const Vx__DiskInfo *device_of_disk(const Vx__Reply *list, const char *group, const char *name)
+static const Vx__DiskInfo *device_of_disk(const Vx__Reply *list, const char *group,
+					  const char *name)
 {
 	const Vx__DiskInfo *found = NULL;
 
 	for (size_t i = 0; i < list->n_disk; i++) {
 		const Vx__DiskInfo *disk = list->disk[i];
 
-		if (strcmp(disk->disk, name) == 0 && (group[0] == '\0' || strcmp(disk->group, group) == 0)) {
+		if (strcmp(disk->disk, name) == 0 &&
+		    (group[0] == '\0' || strcmp(disk->group, group) == 0)) {
 			if (found != NULL) {
 				return NULL;
 			}
@@ -191,17 +193,21 @@ static int device_name_disk(const struct tool_io *io, Vx__Request *request, cons
 	const char *name = request->operand[0];
 	const Vx__DiskInfo *named = device_of_disk(list, request->group, name);
 	const Vx__DiskInfo *device = device_find(list, name);
-	const Vx__DiskInfo *disk = device != NULL && (named == NULL || request->group[0] == '\0') ? device : named;
+	const Vx__DiskInfo *disk =
+		device != NULL && (named == NULL || request->group[0] == '\0') ? device : named;
 
 	if (disk == NULL) {
-		return request->group[0] != '\0' ? 0 : complain(io->err, request->tool, MSG_GROUP_NONE);
+		return request->group[0] != '\0' ? 0
+						 : complain(io->err, request->tool, MSG_GROUP_NONE);
 	}
 	if (disk->group[0] == '\0') {
-		return complain(io->err, request->tool, MSG_DISK_NOT_RESIZED, name,
-				"it is in no disk group (vxdisk setup gives a free disk its whole size)");
+		return complain(
+			io->err, request->tool, MSG_DISK_NOT_RESIZED, name,
+			"it is in no disk group (vxdisk setup gives a free disk its whole size)");
 	}
 	if (request->group[0] != '\0' && strcmp(request->group, disk->group) != 0) {
-		return complain(io->err, request->tool, MSG_DISK_MEDIA_UNKNOWN, name, request->group);
+		return complain(io->err, request->tool, MSG_DISK_MEDIA_UNKNOWN, name,
+				request->group);
 	}
 
 	Vx__DiskInfo *meant = PROTO_NEW(vx__disk_info, Vx__DiskInfo);

@@ -6,7 +6,8 @@
 static const struct tool_option vxedit_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
-	{ 'r', "recursive", NULL, OPTION_FLAG, "r", "rm: remove the plexes and subdisks of a record too", "rm" },
+	{ 'r', "recursive", NULL, OPTION_FLAG, "r",
+	  "rm: remove the plexes and subdisks of a record too", "rm" },
 	OPTION_ROW_FORCE(NULL),
 	OPTION_ROW_END,
 };
