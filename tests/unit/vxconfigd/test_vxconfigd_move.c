@@ -18,13 +18,6 @@ static void teardown(void)
 	sample_free(s);
 }
 
-static void apply(int error, struct plan **plan)
-{
-	ck_assert_int_eq(error, 0);
-	sample_apply(s, *plan);
-	plan_free(*plan);
-}
-
 /* vxiod reports that every attach of the volume is complete. */
 static void copied(const char *volume)
 {
@@ -50,7 +43,7 @@ static void write_fails(const char *plex_name)
 	const Vx__Plex *plex = sample_plex(s, plex_name);
 	struct plan *plan = NULL;
 
-	apply(plan_detach(s->config, plex->vol_rid, plex->rid, &plan), &plan);
+	sample_apply_planned(s, plan_detach(s->config, plex->vol_rid, plex->rid, &plan), &plan);
 }
 
 static bool is_other_disk(void *ctx, const char *diskid)
@@ -62,8 +55,9 @@ static void disk_dies(const char *name)
 {
 	struct plan *plan = NULL;
 
-	apply(plan_gone(s->config, is_other_disk, config_dm(s->config, name)->diskid, &plan),
-	      &plan);
+	sample_apply_planned(
+		s, plan_gone(s->config, is_other_disk, config_dm(s->config, name)->diskid, &plan),
+		&plan);
 }
 
 /* Returns the number of plexes that are rebuilt. */
@@ -74,7 +68,7 @@ static size_t relocate(const char *name)
 	struct plan *plan = NULL;
 
 	if (plan_relocate(s->config, &s->env, &disks, &plan, &result) == 0) {
-		apply(0, &plan);
+		sample_apply_planned(s, 0, &plan);
 	}
 	return result.relocated;
 }

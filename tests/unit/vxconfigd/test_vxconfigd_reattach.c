@@ -27,19 +27,12 @@ static void teardown(void)
 	sample_free(s);
 }
 
-static void apply(int error, struct plan **plan)
-{
-	ck_assert_int_eq(error, 0);
-	sample_apply(s, *plan);
-	plan_free(*plan);
-}
-
 static void plex_fails(const char *name)
 {
 	const Vx__Plex *plex = sample_plex(s, name);
 	struct plan *plan;
 
-	apply(plan_detach(s->config, plex->vol_rid, plex->rid, &plan), &plan);
+	sample_apply_planned(s, plan_detach(s->config, plex->vol_rid, plex->rid, &plan), &plan);
 }
 
 static bool is_not_d2(void *ctx, const char *diskid)
@@ -52,7 +45,7 @@ static void d2_fails(void)
 {
 	struct plan *plan;
 
-	apply(plan_gone(s->config, is_not_d2, NULL, &plan), &plan);
+	sample_apply_planned(s, plan_gone(s->config, is_not_d2, NULL, &plan), &plan);
 }
 
 static bool reattaches(const char *name)
@@ -64,7 +57,7 @@ static bool reattaches(const char *name)
 		return false;
 	}
 	ck_assert_uint_eq(plan->need_disk_count, 1);
-	apply(0, &plan);
+	sample_apply_planned(s, 0, &plan);
 	return true;
 }
 
@@ -96,7 +89,7 @@ static void mirror_fails_with_proof(void)
 
 	const struct subdisk_proof proof = proof_of_mirror();
 
-	apply(plan_record_proofs(s->config, &proof, 1, &plan), &plan);
+	sample_apply_planned(s, plan_record_proofs(s->config, &proof, 1, &plan), &plan);
 }
 
 static enum redundancy_state redundancy_of(const char *name)
@@ -188,7 +181,7 @@ START_TEST(a_detach_under_protocol_23_is_never_undone)
 	sample_refuse(s, "vxreattach reattach -g data", 1232, "vxdctl upgrade");
 	s->env.protocol = 24;
 	ck_assert(!reattaches("vol-02"));
-	apply(plan_mark_detaches(s->config, &plan), &plan);
+	sample_apply_planned(s, plan_mark_detaches(s->config, &plan), &plan);
 	ck_assert(!reattaches("vol-02"));
 	ck_assert_int_eq(plan_mark_detaches(s->config, &plan), -VX_E_STALE);
 }

@@ -296,6 +296,14 @@ static inline void sample_apply(struct sample *s, struct plan *plan)
 	}
 }
 
+/* Takes a planner's result, which must be 0, and applies and frees the plan that it stored. */
+static inline void sample_apply_planned(struct sample *s, int error, struct plan **plan)
+{
+	ck_assert_int_eq(error, 0);
+	sample_apply(s, *plan);
+	plan_free(*plan);
+}
+
 /* Plans a command line without applying it; s->plan is its plan if 0 is returned. */
 static inline int sample_plan(struct sample *s, const char *line)
 {
