@@ -360,6 +360,11 @@ int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, 
 	return 0;
 }
 
+uint64_t iodisk_measure(const struct iodisk *disk)
+{
+	return disk->size;
+}
+
 void iodisk_close(struct iodisk *disk)
 {
 	free(disk);
