@@ -7,7 +7,7 @@
 # the mirrors must be equal, and the snapshot must hold one point in time.
 #
 #	test-maintenance.sh				two rounds of one seed
-#	test-maintenance.sh LAYOUT SEED ROUNDS		LAYOUT is a mirrored one of accidentlib.sh. Seven rounds run each
+#	test-maintenance.sh LAYOUT SEED ROUNDS		LAYOUT is a mirrored one of accidentlib.sh. Eight rounds run each
 #							operation once. OPERATIONS="evacuate ..." chooses among them.
 #
 # long: it needs a minute for each round
@@ -22,7 +22,7 @@ export VXHA_HEALING=on
 LAYOUT=${1:-mirror} ROUNDS=${3:-2}
 RANDOM=${2:-1}
 WORDS=$(layout_words "$LAYOUT") || { echo "no layout $LAYOUT"; exit 2; }
-read -ra OPERATION <<<"${OPERATIONS:-relocate evacuate flap replace move relabel resize}"
+read -ra OPERATION <<<"${OPERATIONS:-relocate evacuate flap replace move relabel resize remake}"
 SNAPSHOT=snap1
 SNAPSHOT_DEVICE=${DEVICE%/*}/$SNAPSHOT
 
@@ -163,6 +163,17 @@ operation_resize() {
 	achieve "listed 'dm $disk [^ ]+ [^ ]+ [^ ]+ $length '" "vxdisk -g $GROUP resize $disk"
 }
 
+# The second volume has disks of its own, so that nothing else is written in its place while it is removed.
+operation_remake() {
+	local device=${DEVICE%/*}/side
+	achieve "test -s $WORK/side.desc" "vxprint -g $GROUP -hmvps side >$WORK/side.new && mv $WORK/side.new $WORK/side.desc"
+	achieve "unlisted 'v side '" "vxassist -g $GROUP remove volume side"
+	achieve "listed 'v side '" "vxmake -g $GROUP -d $WORK/side.desc"
+	achieve "listed 'v side [^ ]+ ENABLED '" "vxvol -g $GROUP start side"
+	insist "dd if=$device bs=1M iflag=direct status=none | cmp - $WORK/side.data"
+	rm "$WORK/side.desc"
+}
+
 # The snapshot of the last round comes back first. The file "taken" gets the times between which the new one was taken.
 take_snapshot() {
 	local from
@@ -215,14 +226,17 @@ round() {	# round OPERATION
 	check "the snapshot is changed" change_snapshot
 }
 
-lab_start 3 --pacemaker --disks 8 --size 512
+lab_start 3 --pacemaker --disks 10 --size 512
 CONFIGURE+=" && echo 'relocation_delay_s = 10' >>/etc/vxha/vxha.conf"
 story_need group
-check "more disks are set up" on b vxdisk setup d4 d5 d6 d7
-check "... and added to the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 spare=d6 snapdisk=d7
+check "more disks are set up" on b vxdisk setup d4 d5 d6 d7 d9 d10
+check "... and added to the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 spare=d6 snapdisk=d7 side1=d9 side2=d10
 echo d8 >"$WORK/outside"
 check "one is a spare" on c vxedit -g "$GROUP" set spare=on spare
-check "one is reserved for the snapshot" on c vxedit -g "$GROUP" set reserve=on snapdisk
+check "three are reserved, for the snapshot and a second volume" on c vxedit -g "$GROUP" set reserve=on snapdisk side1 side2
+check "the second volume is made" on c vxassist -g "$GROUP" make side 8m layout=mirror logtype=drl side1 side2
+head -c 8M /dev/urandom >"$WORK/side.data"
+check "... and filled" on c dd if="$WORK/side.data" of="${DEVICE%/*}/side" bs=1M oflag=direct conv=notrunc,nocreat
 check "the volume is made: $WORDS" on a vxassist -g "$GROUP" make "$VOLUME" 200m $WORDS
 wait_for 30 "the device is there on all nodes" device_there
 wait_for 60 "the mirrors are in sync" volume_synced
