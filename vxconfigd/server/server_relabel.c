@@ -108,6 +108,19 @@ static const struct disk *relabel_find_device(const struct relabel *job, const c
 	return found;
 }
 
+/* Labels alone would not enable a disabled group that has lost every configuration copy. */
+static bool relabel_needs_restore(const struct relabel *job, const struct group *group)
+{
+	const struct disk_set *disks = job->configd->disks;
+
+	for (size_t i = 0; i < disk_count(disks); i++) {
+		if (strcmp(disk_at(disks, i)->remnant.dgid, group->dgid) == 0) {
+			return false;
+		}
+	}
+	return group->state == GROUP_DISABLED && disk_of_group(disks, group->dgid) == NULL;
+}
+
 /* device is the one that the administrator has named, or NULL. */
 static void relabel_choose(struct relabel *job, const struct group *group, const Vx__Dm *dm,
 			   const struct disk *device)
@@ -132,6 +145,12 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 	} else if (proven != NULL && device != NULL && strcmp(proven->udid, device->udid) != 0) {
 		relabel_refuse(job, dm->name, "it is device %s, not %s", proven->device,
 			       device->device);
+	} else if (relabel_needs_restore(job, group)) {
+		relabel_refuse(job, dm->name,
+			       "no configuration copy of disk group %s is left; close its volumes, "
+			       "deport it (vxdg -f deport %s), and restore it from its backup "
+			       "(vxconfigrestore -p %s)",
+			       group->name, group->name, group->name);
 	} else if (disk_label_of_record(group->config->dg, dm, &label) != 0) {
 		relabel_refuse(job, dm->name, "this release cannot write a label of its geometry");
 	} else {
@@ -288,6 +307,7 @@ static void relabel_groups(struct relabel *job)
 			}
 			if (relabel_find_device(job, dm->diskid) != NULL) {
 				relabel_choose(job, group, dm, NULL);
+				job->group_found = true;
 				continue;
 			}
 			snprintf(text, sizeof(text),

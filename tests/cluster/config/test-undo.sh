@@ -81,3 +81,9 @@ check "so has the volume built by hand" all_read data/hand "$hand"
 check "a dissociated subdisk is removed" on a vxedit -g data rm spare
 wait_for 30 "all plexes are in use" all_attached data
 check "the mirrors are in sync" on a vxvol -g data verify vol1
+
+check "all private regions are wiped while the group is imported" wipe
+wait_for 60 "the group is disabled" on a sh -c "vxdisk scandisks; vxdg list | grep -q disabled"
+check "vxdg flush names the way to restore it" fails_with 'vxconfigrestore -p data' a vxdg flush data
+check "that way works" on a sh -ec "vxdg -f deport data; vxconfigrestore -p data; vxconfigrestore -c data"
+wait_for 30 "the mirror has its data" all_read data/vol1 "$data"

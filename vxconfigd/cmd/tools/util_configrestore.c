@@ -231,29 +231,24 @@ static int restore_import(const struct restoration *restoration)
 	return restore_send(restoration, &request);
 }
 
-/* Starts the volumes that were started, in requests that one transaction can hold. */
+/* Starts the volumes that were started, one by one, so that a failure holds up no other. */
 static int restore_start(const struct restoration *restoration)
 {
 	const Vx__Description *backup = restoration->backup;
 	Vx__Request request = VX__REQUEST__INIT;
-	char *name[VX_TXN_SHARE_MAX];
 	int exit_code = 0;
 
 	request.tool = "vxvol";
 	request.verb = "start";
 	request.group = description_group(backup)->name;
-	request.operand = name;
+	request.n_operand = 1;
 	for (size_t i = 0; i < backup->n_item; i++) {
 		const Vx__Described *item = backup->item[i];
 
 		if (item->record->kind_case == VX__RECORD__KIND_VOL && item->owner[0] == '\0' &&
 		    item->record->vol->kstate == VX__KSTATE__KS_ENABLED) {
-			name[request.n_operand++] = item->record->vol->name;
-		}
-		if (request.n_operand == VX_COUNT_OF(name) ||
-		    (request.n_operand > 0 && i + 1 == backup->n_item)) {
+			request.operand = &item->record->vol->name;
 			exit_code = restore_send(restoration, &request) ?: exit_code;
-			request.n_operand = 0;
 		}
 	}
 	return exit_code;
