@@ -236,6 +236,8 @@ void takeover_decide(const struct takeover_node *node, size_t count,
 	out->seq = max_seq + 1;
 	if (disk->content && newest != NULL && newest->epoch <= disk->epoch) {
 		stateful = takeover_stateful(node, count, disk->epoch);
+	} else if (!disk->content && disk->forced && newest != NULL) {
+		stateful = takeover_stateful(node, count, newest->epoch);
 	}
 	out->shrinks = stateful != NULL && disk->error == -VX_E_MINORITY && disk->blocking;
 	if (newest == NULL) {
@@ -249,7 +251,7 @@ void takeover_decide(const struct takeover_node *node, size_t count,
 		return; /* its disks may be somebody else's by now */
 	} else if (disk->error != 0 && !out->shrinks) {
 		takeover_refuse(out, disk->error, "");
-	} else if (newest != NULL && (!disk->content || newest->epoch > disk->epoch)) {
+	} else if (newest != NULL && stateful == NULL && (!disk->content || newest->epoch > disk->epoch)) {
 		takeover_refuse(out, -VX_E_STALE,
 				"the copies hold an older configuration than the nodes run");
 	} else if (stateful != NULL) {

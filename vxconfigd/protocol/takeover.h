@@ -35,6 +35,7 @@ struct takeover_disk {
 	bool blocking; /* no majority, but no other one without these copies either (D22) */
 	bool unproven; /* they name a member that is not proven off (T17) */
 	bool unclaimed; /* the epoch of this view is not claimed on them (T17) */
+	bool forced;	/* the administrator accepts the members' configuration if the copies are empty (T12) */
 	uint64_t epoch, seq;
 };
 

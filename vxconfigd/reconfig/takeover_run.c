@@ -284,6 +284,7 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 	const Vx__Member *unproven = cview_unproven(cluster->view, found);
 	struct takeover_disk disk = { .error = found->error,
 				      .blocking = found->blocking,
+				      .forced = item->forced,
 				      .unproven = unproven != NULL,
 				      .unclaimed = found->claimed != cview_epoch(cluster) && !item->forced };
 

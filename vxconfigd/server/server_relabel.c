@@ -3,8 +3,9 @@
  * The first half of vxdisk flush and vxdg flush: this node restores lost labels (D34).
  *
  * It needs no transaction, because a group that lacks labels may be unable to run one. The reply
- * lists the enabled groups to flush, and in them the disks whose labels were restored. The utility
- * then sends the transaction that rewrites the labels and configuration copies of each.
+ * lists the groups to flush, and in them the disks whose labels were restored. The utility then
+ * sends the transaction that rewrites the labels and configuration copies of each. Before that, it
+ * imports a group by force that the reply calls disabled.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -67,7 +68,7 @@ relabel_refuse(struct relabel *job, const char *name, const char *format, ...)
 /* Lists a group for the transaction. media is a disk whose label was restored, or "". */
 static void relabel_list(struct relabel *job, const struct group *group, const char *media)
 {
-	if (group != NULL && group->state == GROUP_ENABLED) {
+	if (group != NULL && group->config != NULL) {
 		Vx__DiskInfo *info = PROTO_NEW(vx__disk_info, Vx__DiskInfo);
 
 		proto_string_set(&info->group, group->name);
@@ -108,19 +109,6 @@ static const struct disk *relabel_find_device(const struct relabel *job, const c
 	return found;
 }
 
-/* Labels alone would not enable a disabled group that has lost every configuration copy. */
-static bool relabel_needs_restore(const struct relabel *job, const struct group *group)
-{
-	const struct disk_set *disks = job->configd->disks;
-
-	for (size_t i = 0; i < disk_count(disks); i++) {
-		if (strcmp(disk_at(disks, i)->remnant.dgid, group->dgid) == 0) {
-			return false;
-		}
-	}
-	return group->state == GROUP_DISABLED && disk_of_group(disks, group->dgid) == NULL;
-}
-
 /* device is the one that the administrator has named, or NULL. */
 static void relabel_choose(struct relabel *job, const struct group *group, const Vx__Dm *dm,
 			   const struct disk *device)
@@ -145,12 +133,6 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 	} else if (proven != NULL && device != NULL && strcmp(proven->udid, device->udid) != 0) {
 		relabel_refuse(job, dm->name, "it is device %s, not %s", proven->device,
 			       device->device);
-	} else if (relabel_needs_restore(job, group)) {
-		relabel_refuse(job, dm->name,
-			       "no configuration copy of disk group %s is left; close its volumes, "
-			       "deport it (vxdg -f deport %s), and restore it from its backup "
-			       "(vxconfigrestore -p %s)",
-			       group->name, group->name, group->name);
 	} else if (disk_label_of_record(group->config->dg, dm, &label) != 0) {
 		relabel_refuse(job, dm->name, "this release cannot write a label of its geometry");
 	} else {
@@ -307,7 +289,6 @@ static void relabel_groups(struct relabel *job)
 			}
 			if (relabel_find_device(job, dm->diskid) != NULL) {
 				relabel_choose(job, group, dm, NULL);
-				job->group_found = true;
 				continue;
 			}
 			snprintf(text, sizeof(text),
@@ -432,11 +413,45 @@ static void relabel_on_salvaged(void *ctx, const Vx__Checkpoint *checkpoint)
 	relabel_next(job);
 }
 
+static bool relabel_sees_all_copies(const struct group *group)
+{
+	for (size_t i = 0; i < group->config->n_dm; i++) {
+		const Vx__Dm *dm = group->config->dm[i];
+
+		if (dm->nconfig && !disk_is_seen(group->configd->disks, dm->diskid)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Force is safe for a disabled group if no inaccessible copy can hold something newer. */
+static void relabel_judge_disabled(struct relabel *job)
+{
+	Vx__Reply *reply = job->reply;
+	size_t kept = 0;
+
+	for (size_t i = 0; i < reply->n_disk; i++) {
+		Vx__DiskInfo *info = reply->disk[i];
+		const struct group *group = group_by_name(job->configd, info->group);
+
+		if (group != NULL && group->config != NULL &&
+		    (group->state == GROUP_ENABLED || relabel_sees_all_copies(group))) {
+			proto_string_set(&info->status, group_state_name(group->state));
+			reply->disk[kept++] = info;
+		} else {
+			proto_free(info);
+		}
+	}
+	reply->n_disk = kept;
+}
+
 static void relabel_on_rescanned(void *ctx)
 {
 	struct relabel *job = ctx;
 	const Vx__Request *request = job->ask->request;
 
+	relabel_judge_disabled(job);
 	if (request->n_operand == 0 && request->group[0] != '\0' && !job->group_found) {
 		const struct group *group = group_by_name(job->configd, request->group);
 

@@ -82,8 +82,10 @@ check "a dissociated subdisk is removed" on a vxedit -g data rm spare
 wait_for 30 "all plexes are in use" all_attached data
 check "the mirrors are in sync" on a vxvol -g data verify vol1
 
+check "the disk that another group had leaves" on a sh -ec "vxedit -g data -rf rm hand stripe; vxdg -g data rmdisk m3"
 check "all private regions are wiped while the group is imported" wipe
 wait_for 60 "the group is disabled" on a sh -c "vxdisk scandisks; vxdg list | grep -q disabled"
-check "vxdg flush names the way to restore it" fails_with 'vxconfigrestore -p data' a vxdg flush data
-check "that way works" on a sh -ec "vxdg -f deport data; vxconfigrestore -p data; vxconfigrestore -c data"
-wait_for 30 "the mirror has its data" all_read data/vol1 "$data"
+check "vxdg flush enables it" on b sh -ec "vxdg flush data; vxrecover -g data; vxvol -g data set comment=again vol1"
+wait_for 30 "the mirror is whole" all_attached data
+check "the group survives a deport" on a sh -ec "vxdg deport data; vxdg -s import data"
+wait_for 30 "... with its data" all_read data/vol1 "$data"

@@ -178,7 +178,7 @@ operation_remake() {
 take_snapshot() {
 	local from
 	achieve "unlisted 'v $SNAPSHOT '" "vxassist -g $GROUP -b snapback $SNAPSHOT"
-	achieve "listed 'pl .* $VOLUME .* SNAP(ATT|DONE) '" "vxassist -g $GROUP -b snapstart $VOLUME snapdisk"
+	achieve "listed 'pl .* $VOLUME .* SNAP(ATT|DONE) '" "vxassist -g $GROUP -b snapstart $VOLUME layout=concat snapdisk"
 	await_repair "listed 'pl .* $VOLUME ENABLED SNAPDONE '"
 	achieve "listed 'v $SNAPSHOT '" \
 		"cd $WORK; date +%s%N >from; vxassist -g $GROUP snapshot $VOLUME $SNAPSHOT && date +%s%N >until"

@@ -208,6 +208,12 @@ START_TEST(copies_without_a_content)
 	takeover_decide(node, 2, &empty, &out);
 	ck_assert_int_eq(out.base, TAKEOVER_REFUSE);
 	ck_assert_msg(strstr(out.reason, "node 2 runs") != NULL, "%s", out.reason);
+	node[1] = running(2, 5, 7);
+	takeover_decide(node, 2, &empty, &out);
+	ck_assert_int_eq(out.base, TAKEOVER_REFUSE);
+	takeover_decide(node, 2, &(struct takeover_disk){ .forced = true }, &out);
+	ck_assert_int_eq(out.base, TAKEOVER_RUNNING);
+	ck_assert_uint_eq(out.base_seq, 7);
 }
 END_TEST
 

@@ -18,6 +18,29 @@ static bool flush_is_first_of_group(const Vx__Reply *list, size_t index)
 	return true;
 }
 
+/* The restored labels alone may have enabled the group, so only the flush reports a failure. */
+static void flush_enable(const struct tool_io *io, const struct command *command, char *group)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	struct client quiet = io->client;
+	char *flag[] = { "s", "f" };
+	Vx__Reply *reply = NULL;
+	uint8_t txid[ID_BYTES];
+
+	id_make_txn(txid);
+	request.txid = (ProtobufCBinaryData){ .len = ID_BYTES, .data = txid };
+	request.command_line = command_request(command)->command_line;
+	request.tool = "vxdg";
+	request.verb = "import";
+	request.operand = &group;
+	request.n_operand = 1;
+	request.flag = flag;
+	request.n_flag = 2;
+	quiet.caller_tells = true;
+	(void)client_call(&quiet, &request, true, &reply);
+	proto_free(reply);
+}
+
 static int flush_group(const struct tool_io *io, const struct command *command,
 		       const Vx__Reply *list, char *group)
 {
@@ -60,11 +83,16 @@ int flush_run(const struct tool_io *io, const struct command *command)
 	}
 	tool_print_lines(list, io->out);
 	for (size_t i = 0; i < list->n_disk; i++) {
-		if (flush_is_first_of_group(list, i)) {
-			int flushed = flush_group(io, command, list, list->disk[i]->group);
-
-			exit_code = exit_code != 0 ? exit_code : flushed;
+		if (!flush_is_first_of_group(list, i)) {
+			continue;
 		}
+		if (strcmp(list->disk[i]->status, "disabled") == 0 && command_changes(command)) {
+			flush_enable(io, command, list->disk[i]->group);
+		}
+
+		int flushed = flush_group(io, command, list, list->disk[i]->group);
+
+		exit_code = exit_code != 0 ? exit_code : flushed;
 	}
 	proto_free(list);
 	return exit_code;
