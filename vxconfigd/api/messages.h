@@ -11,10 +11,22 @@
 
 #include <stdio.h>
 
+#include "vxconfigd/api/messages_assist.h"
+#include "vxconfigd/api/messages_disk.h"
+#include "vxconfigd/api/messages_group.h"
+#include "vxconfigd/api/messages_print.h"
+#include "vxconfigd/api/messages_private.h"
+#include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
 
 /* X(name, number, exit code (base/errors.h name), format) */
 #define VX_MESSAGES(X) \
+	PRINT_MESSAGES(X) \
+	DISK_MESSAGES(X) \
+	ASSIST_MESSAGES(X) \
+	VOLUME_MESSAGES(X) \
+	GROUP_MESSAGES(X) \
+	PRIVATE_MESSAGES(X) \
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \
 	X(GROUP_OWNED, 1006, OWNER, \

@@ -11,6 +11,7 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
@@ -253,6 +254,7 @@ static void command_take_caller(Vx__Request *request, int argc, char **argv)
 		used += length > 0 ? (size_t)length : 0;
 	}
 	request->command_line = line;
+	request->compat = compat_level();
 	request->uid = getuid();
 	request->pid = (uint32_t)getpid();
 	request->txid.data = heap_zero(1, ID_BYTES);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
@@ -24,21 +25,27 @@ struct scan_state {
 	struct scan *scan;
 };
 
-static const struct tool_option *scan_by_letter(const struct tool *tool, char letter)
+static const struct tool_option *scan_by_name(const struct tool_option *option, const char *name,
+					      size_t length)
 {
-	for (const struct tool_option *option = tool->option; option->name != NULL; option++) {
-		if (option->letter == letter) {
+	for (; option->name != NULL; option++) {
+		if (strlen(option->name) == length && strncmp(option->name, name, length) == 0) {
 			return option;
 		}
 	}
 	return NULL;
 }
 
-static const struct tool_option *scan_by_name(const struct tool_option *option, const char *name,
-					      size_t length)
+static const struct tool_option *scan_by_letter(const struct tool *tool, char letter)
 {
-	for (; option->name != NULL; option++) {
-		if (strlen(option->name) == length && strncmp(option->name, name, length) == 0) {
+	const char key[] = { letter, '=', '\0' };
+	const char *pair = tool->vxvm_letters != NULL && compat_is_vxvm() ? strstr(tool->vxvm_letters, key) : NULL;
+
+	if (pair != NULL) {
+		return scan_by_name(tool->option, pair + 2, strcspn(pair + 2, " "));
+	}
+	for (const struct tool_option *option = tool->option; option->name != NULL; option++) {
+		if (option->letter == letter) {
 			return option;
 		}
 	}

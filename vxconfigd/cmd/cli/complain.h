@@ -15,6 +15,12 @@
 
 /* X(name, number, severity, exit code (base/errors.h name), format) */
 #define CMD_MESSAGES(X) \
+	PRINT_CMD_MESSAGES(X) \
+	DISK_CMD_MESSAGES(X) \
+	ASSIST_CMD_MESSAGES(X) \
+	VOLUME_CMD_MESSAGES(X) \
+	GROUP_CMD_MESSAGES(X) \
+	PRIVATE_CMD_MESSAGES(X) \
 	X(NO_DAEMON, 1101, ERROR, NODAEMON, \
 	  "vxconfigd is not running on this node (it starts with the cluster: see `pcs status`, " \
 	  "resource vxclust; by hand: vxconfigd)") \

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Messages 1550 to 1599 of the catalogue (messages.h): devices and their paths. */
+#ifndef VX_VXCONFIGD_API_MESSAGES_DISK_H
+#define VX_VXCONFIGD_API_MESSAGES_DISK_H
+
+/* clang-format off */
+/* X(name, number, exit code, format) */
+#define DISK_MESSAGES(X)
+
+/* Only the utilities print these. X(name, number, severity, exit code, format) */
+#define DISK_CMD_MESSAGES(X)
+/* clang-format on */
+
+#endif
