@@ -147,6 +147,9 @@ static void command_take_options(struct command *command)
 		case OPTION_GROUP:
 			request->group = heap_text(given->argument);
 			break;
+		case OPTION_TAG:
+			request->task_tag = heap_text(given->argument);
+			break;
 		case OPTION_EXTRA:
 			command_add_extra(request, given->argument);
 			break;

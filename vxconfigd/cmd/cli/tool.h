@@ -16,6 +16,7 @@ enum option_use {
 	OPTION_FLAG,  /* sent as the flag `word`, followed by its argument if it has one */
 	OPTION_GROUP, /* -g: the disk group */
 	OPTION_EXTRA, /* -o WORD[,WORD]: sent as flags "o:WORD" */
+	OPTION_TAG,   /* -t TAG: sent as Request.task_tag */
 };
 
 struct tool_option {
@@ -93,6 +94,10 @@ struct tool {
 	{ \
 		letter, "verbose", NULL, OPTION_LOCAL, NULL, \
 			"show progress even if stderr is not a terminal", NULL \
+	}
+#define OPTION_ROW_TASK_TAG(verbs) \
+	{ \
+		't', "task-tag", "TAG", OPTION_TAG, NULL, "give the copy a tag by which vxtask selects it", verbs \
 	}
 #define OPTION_ROW_END \
 	{ \
