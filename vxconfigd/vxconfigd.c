@@ -23,7 +23,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/configd.h"
-#include "vxconfigd/group/group.h"
+#include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
@@ -41,7 +41,7 @@ struct configd_options {
 };
 
 struct configd_main {
-	struct configd configd;
+	struct configd configd, private;
 	struct daemon *daemon;
 };
 
@@ -208,6 +208,10 @@ static void on_first_scan(void *ctx)
 	configd_count_disks(main_state);
 	lookout_start(&main_state->configd);
 	heal_start(&main_state->configd);
+	lookout_start(&main_state->private);
+	heal_start(&main_state->private);
+	main_state->private.scanned = true;
+	private_follow_vxiod(&main_state->private);
 	if (daemon_ready(main_state->daemon) != 0) {
 		log_warning("the process that started vxconfigd did not wait for it");
 	}
@@ -228,6 +232,21 @@ static int configd_open_disks(struct configd *configd, char *reason)
 	return rc;
 }
 
+/* T21: the private groups have all of their own that belongs to a view. */
+static int configd_open_private(struct configd *shared, struct configd *private)
+{
+	int rc;
+
+	*private = (struct configd){ .is_private = true, .sibling = shared, .loop = shared->loop,
+				     .conf = shared->conf, .worker = shared->worker, .disks = shared->disks,
+				     .memory = shared->memory, .serial = shared->serial, .enabled = true };
+	memcpy(private->host, shared->host, sizeof(private->host));
+	private->clust = clust_create_solo(private->loop, private->host, &configd_clust_ops, private);
+	rc = configd_wire(private);
+	shared->sibling = private;
+	return rc != 0 ? rc : shelf_create(private, &private->shelf);
+}
+
 static int configd_open(struct configd_main *main_state, char *reason)
 {
 	struct configd *configd = &main_state->configd;
@@ -245,8 +264,10 @@ static int configd_open(struct configd_main *main_state, char *reason)
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &configd->memory, reason);
 	rc = rc != 0 ? rc : configd_open_disks(configd, reason);
 	rc = rc != 0 ? rc : shelf_create(configd, &configd->shelf);
+	rc = rc != 0 ? rc : configd_open_private(configd, &main_state->private);
 	rc = rc != 0 ? rc : backups_start(configd);
 	rc = rc != 0 ? rc : iod_create(configd->loop, &iod_events, configd, &configd->iod);
+	main_state->private.iod = configd->iod;
 	rc = rc != 0 ? rc
 		     : clust_create(configd->loop, &configd_clust_ops, configd, &configd->clust);
 	rc = rc != 0 ? rc : server_listen(configd->server);

@@ -11,10 +11,18 @@
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
 
+static void wiring_disks_released(struct configd *configd)
+{
+	server_disk_look_again(configd);
+	if (configd->sibling != NULL) {
+		server_disk_look_again(configd->sibling);
+	}
+}
+
 static const struct configd_ops configd_ops = {
 	.group_loaded = server_on_loaded,
 	.label_written = steps_on_written,
-	.disks_released = server_disk_look_again,
+	.disks_released = wiring_disks_released,
 	.txn_finished = request_ended,
 	.txn_deferred = request_aside,
 	.txn_progressed = steps_moved,

@@ -99,6 +99,7 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->group = report_text(volume->conf->group);
 	info->name = report_text(volume->conf->name);
 	info->dgid = report_text(volume->group->dgid);
+	info->is_private = !volume->group->shared;
 	info->rid = volume->conf->rid;
 	info->kstate =
 		volconf_is_usable(volume->conf) ? VX__KSTATE__KS_ENABLED : VX__KSTATE__KS_DISABLED;

@@ -5,7 +5,19 @@
 
 /* clang-format off */
 /* X(name, number, exit code, format) */
-#define PRIVATE_MESSAGES(X)
+#define PRIVATE_MESSAGES(X) \
+	X(PRIVATE_NO_VXIOD, 1750, NODAEMON, \
+	  "Host %s: a private disk group needs vxiod, which is not running (systemctl start vxha)") \
+	X(IMPORT_OPTIONS, 1751, USAGE, "Disk group %s: import failed: %s") \
+	X(IMPORT_CLUSTER_ALIVE, 1752, OWNER, \
+	  "Disk group %s: import failed: cluster %s has not closed it, and its node %s may still use it; deport it " \
+	  "there, or add -f if all its nodes are off") \
+	X(IMPORT_NOT_FENCED, 1753, OWNER, \
+	  "Disk group %s: import failed: host %s has imported it after its last fencing, and may still use it") \
+	X(PRIVATE_PROTOCOL, 1754, INVAL, \
+	  "Disk group %s: %s needs cluster protocol %u, and the cluster runs %u (vxdctl upgrade)") \
+	X(HOST_ID_INVALID, 1755, SYNTAX, \
+	  "\"%s\": not a valid host id: give the other machine's host name, as vxdctl list shows it there")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define PRIVATE_CMD_MESSAGES(X)

@@ -63,6 +63,16 @@ bool request_has_flag(const Vx__Request *request, const char *flag)
 	return false;
 }
 
+const char *request_flag_value(const Vx__Request *request, const char *prefix)
+{
+	for (size_t i = 0; i < request->n_flag; i++) {
+		if (strncmp(request->flag[i], prefix, strlen(prefix)) == 0) {
+			return request->flag[i] + strlen(prefix);
+		}
+	}
+	return NULL;
+}
+
 const char *request_attr(const Vx__Request *request, const char *key)
 {
 	for (size_t i = 0; i < request->n_attr; i++) {

@@ -8,6 +8,7 @@
 #include "vxha.pb-c.h"
 
 #define CONFIGD_NAME "vxconfigd"
+#define PATH_PRIVATE_NOTES "configd.private" /* as PATH_GROUP_NOTES, of the private groups */
 
 /* With the operands, which are numbers. */
 enum internal_verb {
@@ -35,6 +36,8 @@ bool request_creates(const Vx__Request *request);
 bool request_needs_disk_verbs(const Vx__Request *request);
 bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
 bool request_has_flag(const Vx__Request *request, const char *flag);
+/* Returns what follows prefix, such as "n=", in a flag; NULL: there is no such flag. */
+const char *request_flag_value(const Vx__Request *request, const char *prefix);
 const char *request_attr(const Vx__Request *request, const char *key); /* NULL: not given */
 
 #endif

@@ -87,7 +87,7 @@ enum restore_proof disk_restore_proof(const struct disk_set *set, const char *di
 
 int disk_label_of_record(const Vx__Dg *dg, const Vx__Dm *dm, struct disk_label *out_label)
 {
-	struct disk_label label = { .shared = dg->shared };
+	struct disk_label label = { .shared = dg->shared, .temporary = dg->temporary };
 	char reason[VX_REASON_MAX];
 
 	if (disk_label_geometry(dm->pub_offset + dm->pub_len, dm->priv_len, &label, reason) != 0 ||

@@ -155,6 +155,7 @@ static void owner_take(const struct disk_label *wanted, struct disk_label *label
 	memcpy(label->cluster, wanted->cluster, sizeof(label->cluster));
 	memcpy(label->host, wanted->host, sizeof(label->host));
 	label->shared = wanted->shared;
+	label->temporary = wanted->temporary;
 }
 
 /* D33: the label follows the record, but never beyond the end of the device. */
@@ -188,7 +189,7 @@ static bool owner_leave(const struct label_write *write, struct disk_label *labe
 		label->stamp = (struct disk_stamp){ 0 };
 	}
 	label->cluster[0] = label->host[0] = '\0';
-	label->shared = false;
+	label->shared = label->temporary = false;
 	return true;
 }
 

@@ -16,7 +16,8 @@
 #define SECTORS_PER_BLOCK (VX_BLOCK / VX_SECTOR)
 #define LABEL_FLAG_SHARED 1u
 #define LABEL_FLAG_ON_ALL 2u
-#define LABEL_FLAGS (LABEL_FLAG_SHARED | LABEL_FLAG_ON_ALL)
+#define LABEL_FLAG_TEMPORARY 4u
+#define LABEL_FLAGS (LABEL_FLAG_SHARED | LABEL_FLAG_ON_ALL | LABEL_FLAG_TEMPORARY)
 
 __attribute__((format(printf, 3, 4))) static int label_fail(char *out_reason, int error,
 							      const char *format, ...)
@@ -71,7 +72,8 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put_text(&cursor, label->media, sizeof(label->media));
 	cursor_put_text(&cursor, label->cluster, sizeof(label->cluster));
 	cursor_put_text(&cursor, label->host, sizeof(label->host));
-	cursor_put(&cursor, (label->shared ? LABEL_FLAG_SHARED : 0) | (label->stamp.on_all ? LABEL_FLAG_ON_ALL : 0), 4);
+	cursor_put(&cursor, (label->shared ? LABEL_FLAG_SHARED : 0) | (label->stamp.on_all ? LABEL_FLAG_ON_ALL : 0) |
+				    (label->temporary ? LABEL_FLAG_TEMPORARY : 0), 4);
 	cursor_put(&cursor, 0, 4);
 	cursor_put(&cursor, label->len, 8);
 	cursor_put(&cursor, label->pub_offset, 8);
@@ -134,6 +136,7 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 
 	uint64_t flags = cursor_get(&cursor, 4);
 
+	label.temporary = (flags & LABEL_FLAG_TEMPORARY) != 0;
 	label.shared = (flags & LABEL_FLAG_SHARED) != 0;
 	cursor_get_zero(&cursor, cursor.offset + 4);
 	label.len = cursor_get(&cursor, 8);

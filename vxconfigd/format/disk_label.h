@@ -48,6 +48,7 @@ struct disk_label {
 	char cluster[VX_CLUSTERNAME_MAX + 1]; /* owner of a shared group */
 	char host[256]; /* owner of a private group */
 	bool shared;
+	bool temporary; /* the host does not import the group at boot */
 	uint64_t len, pub_offset, pub_len, priv_len; /* sectors */
 	struct private_layout layout;
 	struct disk_stamp stamp;

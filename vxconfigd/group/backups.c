@@ -69,6 +69,9 @@ int backups_start(struct configd *configd)
 	backups->writer = backup_writer_create(root);
 	sem_init(&backups->finished, 0, 0);
 	configd->group_context->backups = backups;
+	if (configd->sibling != NULL) {
+		configd->sibling->group_context->backups = backups;
+	}
 	return worker_create(configd->loop, "vxconfigd-bak", 0, &backups->worker);
 }
 
@@ -157,7 +160,7 @@ static void backups_catch_up(struct backups *backups)
 {
 	struct group *group;
 
-	TAILQ_FOREACH(group, &backups->configd->groups, next)
+	GROUP_FOREACH_ON_NODE (group, backups->configd)
 	{
 		if (group->config != NULL && !group->gone && !group->backup_follows) {
 			backups_queue(backups, group, NULL);

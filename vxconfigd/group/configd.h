@@ -62,8 +62,15 @@ struct configd_ops {
 	void (*disks_rescanned)(struct configd *configd);
 };
 
-/* Only what several directories use stands here. */
+/*
+ * Only what several directories use stands here. The daemon has two of these (T21): one for the
+ * shared groups and one for the private groups. They have loop, conf, worker, disks, memory and iod
+ * in common.
+ */
 struct configd {
+	bool is_private;
+	struct configd *sibling; /* the other one; NULL in unit tests */
+	bool scanned;		 /* the disks have been scanned since the start */
 	const struct configd_ops *ops;
 	struct loop *loop;
 	struct conf *conf;

@@ -93,7 +93,7 @@ bool disk_access_is_lost(const struct group *group, const char *diskid)
 {
 	const struct cview *cluster = &group->configd->cluster;
 	bool all_report = cluster->view != NULL &&
-			  cluster->view->protocol >= VX_PROTOCOL_IDENTITY && group_is_shared(group);
+			  cluster->view->protocol >= VX_PROTOCOL_IDENTITY;
 	bool lost = false;
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {

@@ -54,6 +54,59 @@ struct group *group_by_name(struct configd *configd, const char *name)
 	return NULL;
 }
 
+struct group *group_next_on_node(const struct configd *configd, const struct group *group)
+{
+	struct group *next = group != NULL ? TAILQ_NEXT(group, next) : TAILQ_FIRST(&configd->groups);
+
+	if (next == NULL && configd->sibling != NULL && (group == NULL || group->configd == configd)) {
+		return TAILQ_FIRST(&configd->sibling->groups);
+	}
+	return next;
+}
+
+struct group *group_find_on_node(struct configd *configd, const char *dgid)
+{
+	struct group *group = group_find(configd, dgid);
+
+	return group == NULL && configd->sibling != NULL ? group_find(configd->sibling, dgid) : group;
+}
+
+struct group *group_by_name_on_node(struct configd *configd, const char *name)
+{
+	struct group *group = group_by_name(configd, name);
+
+	return group == NULL && configd->sibling != NULL ? group_by_name(configd->sibling, name) : group;
+}
+
+struct configd *group_shared_configd(struct configd *configd)
+{
+	return configd->is_private ? configd->sibling : configd;
+}
+
+bool group_owns_label(const struct configd *configd, const struct disk_label *label)
+{
+	return configd->is_private ? !label->shared && strcmp(label->host, configd->host) == 0 :
+				     label->shared && strcmp(label->cluster, configd->cluster.cluster) == 0;
+}
+
+/* A node that is out of the cluster has only the labels to go by. */
+bool group_name_is_shared(struct configd *configd, const char *name, const char *dgid)
+{
+	struct configd *shared = group_shared_configd(configd);
+	const struct group *group = group_by_name(shared, name);
+
+	for (size_t i = 0; group == NULL && i < disk_count(configd->disks); i++) {
+		const struct disk_label *label = &disk_at(configd->disks, i)->label;
+		bool ours = shared->cluster.cluster[0] == '\0' ? label->shared : group_owns_label(shared, label);
+
+		if (ours && !shared->cluster.member && strcmp(label->group, name) == 0 &&
+		    strcmp(label->dgid, dgid) != 0) {
+			return true;
+		}
+	}
+	return group != NULL;
+}
+
 int group_add(struct configd *configd, const char *dgid, const char *name, struct group **out_group)
 {
 	struct group *group;
@@ -134,14 +187,14 @@ void group_disable(struct group *group, const char *reason)
 
 bool group_is_shared(const struct group *group)
 {
-	return group->config == NULL || group->config->dg->shared;
+	return !group->configd->is_private;
 }
 
 Vx__Activation group_activation(const struct group *group)
 {
 	return group_is_shared(group)
 		       ? activation_get(&group->activation, group->configd->cluster.self)
-		       : group->config->dg->activation;
+		       : VX__ACTIVATION__ACT_EW;
 }
 
 struct remember_call {
@@ -187,8 +240,15 @@ void group_remember(struct group *group, const Vx__Config *config,
 	memory_put(group->configd->memory, &known, group_on_remembered, call);
 }
 
-void group_config_own(struct configd *configd, Vx__Config *config, bool shared)
+void group_config_own(struct configd *configd, Vx__Config *config)
 {
+	bool shared = !configd->is_private;
+
+	if (config->dg->shared != shared) {
+		config->dg->activation = shared ? VX__ACTIVATION__ACT_SW : VX__ACTIVATION__ACT_EW;
+	}
+	config->dg->temporary = false;
+	config->dg->locked_s = shared ? 0 : clock_wall_ms() / 1000;
 	config->dg->shared = shared;
 	proto_string_set(&config->dg->cluster, shared ? configd->cluster.cluster : "");
 	proto_string_set(&config->dg->host, shared ? "" : configd->host);

@@ -99,6 +99,20 @@ void group_context_create(struct configd *configd);
 struct group *group_find(struct configd *configd, const char *dgid);
 /* One that is imported, or is being imported. */
 struct group *group_by_name(struct configd *configd, const char *name);
+
+/* These cover the shared and the private groups of this node. */
+struct group *group_next_on_node(const struct configd *configd, const struct group *group);
+#define GROUP_FOREACH_ON_NODE(group, configd) \
+	for ((group) = group_next_on_node(configd, NULL); (group) != NULL; (group) = group_next_on_node(configd, group))
+struct group *group_find_on_node(struct configd *configd, const char *dgid);
+struct group *group_by_name_on_node(struct configd *configd, const char *name);
+/* Returns the configd of the shared groups. */
+struct configd *group_shared_configd(struct configd *configd);
+/* Returns true if the label gives its disk to this cluster, or for the private configd to this host. */
+bool group_owns_label(const struct configd *configd, const struct disk_label *label);
+/* Returns true if a shared group with another id has the name, be it imported on this node or not. */
+bool group_name_is_shared(struct configd *configd, const char *name, const char *dgid);
+
 /* 0; -VX_E_FULL. */
 int group_add(struct configd *configd, const char *dgid, const char *name,
 	      struct group **out_group);
@@ -117,8 +131,8 @@ Vx__Activation group_activation(const struct group *group); /* of this node */
  * written is logged, and is no error. */
 void group_remember(struct group *group, const Vx__Config *config,
 		    void (*done)(void *ctx, int error), void *ctx);
-/* An imported group belongs to the cluster (shared) or to this host. */
-void group_config_own(struct configd *configd, Vx__Config *config, bool shared);
+/* An imported group belongs to the cluster, or for the private configd to this host. */
+void group_config_own(struct configd *configd, Vx__Config *config);
 
 /* ---- whose a disk is (group_disks.c) ---- */
 
@@ -175,6 +189,7 @@ void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answ
 void group_notes_save(struct configd *configd);
 /* NULL: none, or those of an earlier membership. Free with vx__cfg_state__free_unpacked(). */
 Vx__CfgState *group_notes_read(struct configd *configd);
+bool group_notes_exist(const struct configd *configd);
 /* Do the disks say that the group was deported or destroyed, while that vxconfigd was not there? */
 bool group_note_is_over(struct configd *configd, const char *dgid);
 
@@ -192,6 +207,9 @@ void group_labels_init(struct group_labels *labels, struct configd *configd);
 void group_labels_own(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm);
 void group_labels_own_disk(struct group_labels *labels, const Vx__Config *config,
 			   const char *diskid);
+/* A deport with a new name, or for another host. "" keeps the name, or leaves no lock. */
+void group_labels_pass(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm,
+		       const char *name, const char *host);
 void group_labels_stamp(struct group_labels *labels, const char *dgid, const char *diskid,
 			const struct disk_stamp *stamp);
 /* DISK_RELEASE: deported; DISK_CLEAR: in no group any more. */

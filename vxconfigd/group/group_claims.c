@@ -45,17 +45,18 @@ static bool claims_is_in_use(struct configd *configd, const struct disk *disk)
 	if (disk->error != 0) {
 		group = group_misses_device(configd, disk, &dm);
 	} else if (group == NULL) {
-		group = group_find(configd, disk->label.dgid);
-		return group != NULL && group->config == NULL && group->state == GROUP_DISABLED;
+		group = group_find_on_node(configd, disk->label.dgid);
+		return group != NULL && !group->configd->leaving && group->config == NULL &&
+		       group->state == GROUP_DISABLED;
 	}
-	return group != NULL && group->loaded;
+	return group != NULL && !group->configd->leaving && group->loaded;
 }
 
 static Vx__IodClaimDisks *claims_list(struct configd *configd)
 {
 	Vx__IodClaimDisks *claims = PROTO_NEW(vx__iod_claim_disks, Vx__IodClaimDisks);
 
-	for (size_t i = 0; !configd->leaving && i < disk_count(configd->disks); i++) {
+	for (size_t i = 0; i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
 
 		if (disk->duplicate || disk->udid[0] == '\0' || !claims_is_in_use(configd, disk) ||
@@ -91,7 +92,7 @@ static void claims_on_reply(void *ctx, int error, const char *reason, const Vx__
 
 void group_claims_update(struct configd *configd)
 {
-	struct group_claims *claims = &configd->group_context->claims;
+	struct group_claims *claims = &group_shared_configd(configd)->group_context->claims;
 	uint64_t connection = configd->iod != NULL ? iod_connection(configd->iod) : 0;
 	Vx__Ipc msg = VX__IPC__INIT;
 

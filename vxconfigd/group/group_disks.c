@@ -28,7 +28,7 @@ const struct group *group_with_disk(struct configd *configd, const char *diskid,
 {
 	const struct group *group;
 
-	TAILQ_FOREACH(group, &configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, configd)
 	{
 		bool has = group->config != NULL && config_dm_disk(group->config, diskid) != NULL;
 
@@ -69,7 +69,7 @@ const struct group *group_misses_device(struct configd *configd, const struct di
 {
 	const struct group *group;
 
-	TAILQ_FOREACH(group, &configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, configd)
 	{
 		for (size_t i = 0; group->config != NULL && !group->gone && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
@@ -98,7 +98,7 @@ const char *group_of_lost_label(struct configd *configd, const struct disk *disk
 	if (group != NULL) {
 		return group->name;
 	}
-	group = group_find(configd, disk->remnant.dgid);
+	group = group_find_on_node(configd, disk->remnant.dgid);
 	if ((group != NULL && group->config != NULL) || disk->remnant.dgid[0] == '\0' ||
 	    disk_is_seen(configd->disks, disk->remnant.diskid)) {
 		return NULL;
@@ -183,7 +183,7 @@ static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
 /* Marks a device whose label is lost, or still names a group that has given the disk up (D32). */
 static void request_disk_doubt(struct configd *configd, const struct disk *disk, Vx__DiskInfo *info)
 {
-	const struct group *group = group_find(configd, disk->label.dgid);
+	const struct group *group = group_find_on_node(configd, disk->label.dgid);
 	const char *loser = group_of_lost_label(configd, disk);
 	char text[VX_REASON_MAX];
 
@@ -246,6 +246,8 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		}
 		proto_string_set(&info->cluster, disk->label.cluster);
 		proto_string_set(&info->host, disk->label.host);
+		info->imported = group != NULL || (disk->label.dgid[0] != '\0' && group_find_on_node(configd, disk->label.dgid) != NULL);
+		info->temporary = disk->label.temporary;
 		info->len = disk->label.len;
 		info->pub_offset = disk->label.pub_offset;
 		info->pub_len = disk->label.pub_len;

@@ -37,7 +37,8 @@ static bool group_label_same(const struct disk_label *a, const struct disk_label
 {
 	return strcmp(a->dgid, b->dgid) == 0 && strcmp(a->group, b->group) == 0 &&
 	       strcmp(a->media, b->media) == 0 && strcmp(a->cluster, b->cluster) == 0 &&
-	       strcmp(a->host, b->host) == 0 && a->shared == b->shared && a->pub_len == b->pub_len;
+	       strcmp(a->host, b->host) == 0 && a->shared == b->shared && a->temporary == b->temporary &&
+	       a->pub_len == b->pub_len;
 }
 
 void group_labels_own(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm)
@@ -52,6 +53,7 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	snprintf(label->cluster, sizeof(label->cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
 	label->shared = dg->shared;
+	label->temporary = dg->temporary;
 	label->pub_len = dm->pub_len;
 	if (!labels->always && disk != NULL && group_label_same(&disk->label, label) &&
 	    !disk_lacks_udid(labels->configd->disks, disk)) {
@@ -79,6 +81,17 @@ static struct disk_label *group_labels_add_ours(struct group_labels *labels, enu
 	snprintf(label->cluster, sizeof(label->cluster), "%.63s", labels->configd->cluster.cluster);
 	snprintf(label->host, sizeof(label->host), "%s", labels->configd->host);
 	return label;
+}
+
+void group_labels_pass(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm,
+		       const char *name, const char *host)
+{
+	struct disk_label *label = group_labels_add(labels, DISK_TAKE, dm->diskid);
+
+	snprintf(label->dgid, sizeof(label->dgid), "%s", config->dg->dgid);
+	snprintf(label->group, sizeof(label->group), "%s", name[0] != '\0' ? name : config->dg->name);
+	snprintf(label->media, sizeof(label->media), "%s", dm->name);
+	snprintf(label->host, sizeof(label->host), "%s", host);
 }
 
 void group_labels_stamp(struct group_labels *labels, const char *dgid, const char *diskid,

@@ -308,7 +308,7 @@ void group_unload(struct group *group)
 void group_find_disks(struct group *group)
 {
 	struct configd *configd = group->configd;
-	bool quiet = !group_is_shared(group) || cview_is_settled(&configd->cluster);
+	bool quiet = cview_is_settled(&configd->cluster);
 	Vx__DiskPath **path;
 	size_t count;
 

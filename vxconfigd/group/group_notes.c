@@ -3,6 +3,7 @@
  * Notes in the run folder: which groups this node's vxiod was told to run, and how. A vxconfigd
  * that was killed finds them again; notes of an earlier membership of the node do not count.
  */
+#include <errno.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,9 +18,9 @@
 
 #define NOTES_MAX (64 * 1024)
 
-static void group_notes_path(const char *end, char *out, size_t size)
+static void group_notes_path(const struct configd *configd, const char *end, char *out, size_t size)
 {
-	snprintf(out, size, "%s/" PATH_GROUP_NOTES "%s", path_run_dir(), end);
+	snprintf(out, size, "%s/%s%s", path_run_dir(), configd->is_private ? PATH_PRIVATE_NOTES : PATH_GROUP_NOTES, end);
 }
 
 static Vx__CfgState *group_notes_make(struct configd *configd)
@@ -30,7 +31,7 @@ static Vx__CfgState *group_notes_make(struct configd *configd)
 	notes->serial = cview_incarnation(&configd->cluster);
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		if (group->gone || !group->loaded || !group_is_shared(group)) {
+		if (group->gone || !group->loaded) {
 			continue;
 		}
 
@@ -46,7 +47,7 @@ static Vx__CfgState *group_notes_make(struct configd *configd)
 }
 
 /* The run folder is in memory: this does not wait for a disk. */
-static bool group_notes_write(const Vx__CfgState *notes)
+static bool group_notes_write(const struct configd *configd, const Vx__CfgState *notes)
 {
 	char path[PATH_MAX], temporary[PATH_MAX];
 	size_t length;
@@ -54,8 +55,12 @@ static bool group_notes_write(const Vx__CfgState *notes)
 	FILE *file;
 	bool written;
 
-	group_notes_path("", path, sizeof(path));
-	group_notes_path(".new", temporary, sizeof(temporary));
+	group_notes_path(configd, "", path, sizeof(path));
+	if (configd->is_private && notes->n_group == 0) { /* the resource agents test whether the file exists */
+		free(data);
+		return unlink(path) == 0 || errno == ENOENT;
+	}
+	group_notes_path(configd, ".new", temporary, sizeof(temporary));
 	file = fopen(temporary, "we");
 	written = file != NULL && fwrite(data, 1, length, file) == length;
 	if (!written) {
@@ -80,11 +85,19 @@ void group_notes_save(struct configd *configd)
 	}
 	proto_free(configd->group_context->noted);
 	configd->group_context->noted = NULL;
-	if (group_notes_write(notes)) {
+	if (group_notes_write(configd, notes)) {
 		configd->group_context->noted = notes;
 	} else {
 		proto_free(notes);
 	}
+}
+
+bool group_notes_exist(const struct configd *configd)
+{
+	char path[PATH_MAX];
+
+	group_notes_path(configd, "", path, sizeof(path));
+	return access(path, F_OK) == 0;
 }
 
 Vx__CfgState *group_notes_read(struct configd *configd)
@@ -93,7 +106,7 @@ Vx__CfgState *group_notes_read(struct configd *configd)
 	uint8_t *data = proto_grow(NULL, 0, NOTES_MAX);
 	Vx__CfgState *notes = NULL;
 
-	group_notes_path("", path, sizeof(path));
+	group_notes_path(configd, "", path, sizeof(path));
 
 	FILE *file = fopen(path, "re");
 
@@ -124,8 +137,7 @@ bool group_note_is_over(struct configd *configd, const char *dgid)
 		const struct disk *disk = disk_by_id(configd->disks, known.enabled[i]);
 
 		if (disk == NULL || disk->error != 0 ||
-		    (disk->label.shared && strcmp(disk->label.dgid, dgid) == 0 &&
-		     strcmp(disk->label.cluster, configd->cluster.cluster) == 0)) {
+		    (strcmp(disk->label.dgid, dgid) == 0 && group_owns_label(configd, &disk->label))) {
 			return false;
 		}
 	}

@@ -12,12 +12,14 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "vxconfigd/link/solo.h"
 
 #define PORT_CONFIG 'w'
 #define PORT_COMMAND 'u'
 
 struct clust {
 	struct ipc_client *ipc;
+	struct solo *solo; /* in place of ipc */
 	const struct clust_ops *ops;
 	void *ctx;
 	uint32_t stall_ms;
@@ -25,6 +27,11 @@ struct clust {
 
 static int clust_send(struct clust *clust, const Vx__Ipc *msg)
 {
+	if (clust->solo != NULL) {
+		solo_receive(clust->solo, msg);
+		return 0;
+	}
+
 	int rc = ipc_client_send(clust->ipc, msg);
 
 	if (rc != 0) {
@@ -130,6 +137,19 @@ int clust_create(struct loop *loop, const struct clust_ops *ops, void *ctx,
 	}
 	*out_clust = clust;
 	return 0;
+}
+
+struct clust *clust_create_solo(struct loop *loop, const char *host, const struct clust_ops *ops, void *ctx)
+{
+	struct clust *clust = proto_grow(NULL, 0, sizeof(*clust));
+
+	*clust = (struct clust){ .ops = ops, .ctx = ctx, .solo = solo_create(loop, host, clust_on_message, clust) };
+	return clust;
+}
+
+struct solo *clust_solo(const struct clust *clust)
+{
+	return clust->solo;
 }
 
 void clust_destroy(struct clust *clust)
@@ -272,7 +292,7 @@ void clust_goodbye(struct clust *clust)
 	event.clean = true;
 	msg.body_case = VX__IPC__BODY_PORT_EVENT;
 	msg.port_event = &event;
-	if (ipc_client_is_connected(clust->ipc)) {
+	if (clust->ipc != NULL && ipc_client_is_connected(clust->ipc)) {
 		clust_send(clust, &msg);
 	}
 }

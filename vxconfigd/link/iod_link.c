@@ -67,6 +67,9 @@ static void iod_on_connected(void *ctx)
 			iod_send(iod, request);
 		}
 	}
+	if (iod->ops->connection != NULL) {
+		iod->ops->connection(iod->ctx);
+	}
 }
 
 static struct iod_request *iod_find(struct iod *iod, uint64_t cookie)
@@ -119,6 +122,9 @@ static void iod_on_closed(void *ctx)
 				break;
 			}
 		}
+	}
+	if (iod->ops->connection != NULL) {
+		iod->ops->connection(iod->ctx);
 	}
 }
 

@@ -15,7 +15,7 @@ static bool keep_is_needed(const struct group *group)
 	if (group->config == NULL || group->gone || group->state == GROUP_DISABLED) {
 		return false;
 	}
-	if (group_is_shared(group) && !copies_place_sees_most(group->config, disk_is_seen, group->configd->disks)) {
+	if (!copies_place_sees_most(group->config, disk_is_seen, group->configd->disks)) {
 		return true; /* who plans it asks for a new view (D23) */
 	}
 	config = proto_clone(group->config);

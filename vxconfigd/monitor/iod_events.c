@@ -11,14 +11,22 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/group/group.h"
+#include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/server.h"
 
+static struct configd *event_configd(struct configd *configd, const char *dgid)
+{
+	const struct group *group = group_find_on_node(configd, dgid);
+
+	return group != NULL ? group->configd : configd;
+}
+
 static void on_synced(void *ctx, const Vx__IodSynced *event)
 {
+	ctx = event_configd(ctx, event->dgid);
 	if (event->verified != 0) {
 		internal_for_volume(ctx, INTERNAL_VERIFIED, event->dgid, event->vol_rid, &event->verified, 1);
 		return;
@@ -99,7 +107,7 @@ static void event_log_failed(struct configd *configd, const Vx__Config *config, 
 
 static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
 {
-	struct configd *configd = ctx;
+	struct configd *configd = event_configd(ctx, event->dgid);
 	const struct group *group = group_find(configd, event->dgid);
 	const Vx__Plex *plex = group != NULL && group->config != NULL
 				       ? config_plex_rid(group->config, event->plex_rid)
@@ -168,6 +176,16 @@ static void on_stranded(void *ctx)
 	}
 }
 
+static void on_connection(void *ctx)
+{
+	const struct configd *configd = ctx;
+
+	if (configd->sibling != NULL) {
+		private_follow_vxiod(configd->sibling);
+	}
+}
+
 const struct iod_ops iod_events = { .synced = on_synced,
+				    .connection = on_connection,
 				    .plex_error = on_plex_error,
 				    .stranded = on_stranded };

@@ -19,7 +19,7 @@
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/group/disk_access.h"
-#include "vxconfigd/group/group.h"
+#include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/sight.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
@@ -82,6 +82,9 @@ static void lookout_decide(struct configd *configd, bool more)
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
 		disabled = disabled || (!group->gone && group->state == GROUP_DISABLED);
+		if (group->loaded && configd->cluster.settled && private_is_taken_over(configd, group->dgid)) {
+			clust_ask_view(configd->clust, "the labels of a private disk group name another owner");
+		}
 	}
 	gone_looked(configd);
 	if (more && disabled && configd->cluster.settled) {
@@ -98,13 +101,18 @@ static bool lookout_waits(const struct configd *configd)
 	return configd->cluster.member && !cview_is_settled(&configd->cluster);
 }
 
+static void lookout_use_in(struct configd *configd)
+{
+	if (configd != NULL && !lookout_waits(configd)) {
+		lookout_tell(configd);
+		lookout_decide(configd, true);
+	}
+}
+
 void lookout_use(struct configd *configd)
 {
-	if (lookout_waits(configd)) {
-		return;
-	}
-	lookout_tell(configd);
-	lookout_decide(configd, true);
+	lookout_use_in(configd);
+	lookout_use_in(configd->sibling);
 }
 
 static void lookout_on_scanned(void *ctx)

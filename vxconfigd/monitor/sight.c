@@ -23,7 +23,7 @@ static bool sight_is_better(const struct configd *configd, const struct peer *on
 	{
 		uint32_t now = sight_of(one, group->dgid), then = sight_of(other, group->dgid);
 
-		if (group->gone || !group_is_shared(group)) {
+		if (group->gone) {
 			continue;
 		}
 		if (then < now) {

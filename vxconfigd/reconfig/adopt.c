@@ -436,21 +436,6 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 	return config;
 }
 
-static bool adopt_name_is_taken(struct configd *configd, const struct group *group,
-				const char *name)
-{
-	const struct group *other;
-
-	TAILQ_FOREACH(other, &configd->groups, next)
-	{
-		if (other != group && !other->gone && strcmp(other->name, name) == 0 &&
-		    !group_is_shared(other)) {
-			return true;
-		}
-	}
-	return false;
-}
-
 void adopt_group(struct configd *configd, const Vx__GroupView *view)
 {
 	struct group *group = group_find(configd, view->dgid);
@@ -465,8 +450,8 @@ void adopt_group(struct configd *configd, const Vx__GroupView *view)
 		adopt_end(adopt, 0, "");
 		return;
 	}
-	if (adopt_name_is_taken(configd, group, view->name)) {
-		snprintf(reason, sizeof(reason), "a private disk group %s is imported there",
+	if (!configd->is_private && configd->sibling != NULL && group_by_name(configd->sibling, view->name) != NULL) {
+		snprintf(reason, sizeof(reason), "a private disk group %s is imported on this node; deport or rename it",
 			 view->name);
 		adopt_end(adopt, -VX_E_EXISTS, reason);
 		return;
@@ -522,7 +507,7 @@ void adopt_drop_unnamed(struct configd *configd, const Vx__CfgView *view)
 	struct group *group, *after;
 
 	for (group = TAILQ_FIRST(&configd->groups); group != NULL; group = after) {
-		bool named = group->gone || !group_is_shared(group);
+		bool named = group->gone;
 
 		after = TAILQ_NEXT(group, next);
 		for (size_t i = 0; i < view->n_group && !named; i++) {

@@ -210,7 +210,7 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 	cview_clear(&configd->cluster);
 	for (group = TAILQ_FIRST(&configd->groups); group != NULL; group = after) {
 		after = TAILQ_NEXT(group, next);
-		if (group->gone || !group_is_shared(group)) {
+		if (group->gone) {
 			continue;
 		}
 		group->taking_over = true;
@@ -370,7 +370,8 @@ void steps_on_view(struct configd *configd, const Vx__View *view)
 	cview_set(&configd->cluster, view);
 	configd->cluster.mastership += !cview_is_master(&configd->cluster);
 	txn_run_all(configd, &event); /* until the exchange opens them again */
-	log_notice("view=%#llx members=%zu master=%s", (unsigned long long)view->epoch,
+	log_notice("%sview=%#llx members=%zu master=%s", configd->is_private ? "private " : "",
+		   (unsigned long long)view->epoch,
 		   view->n_member, cview_name(&configd->cluster, view->master));
 }
 
@@ -379,7 +380,7 @@ void steps_on_registered(struct configd *configd, const Vx__Registered *register
 	bool was_member = configd->cluster.member;
 
 	if (registered->state == VX__NODE_STATE__NODE_OUT && was_member) {
-		steps_drop_shared(configd, "this node left the cluster");
+		steps_drop_shared(configd, configd->is_private ? "vxiod ended" : "this node left the cluster");
 		configd->leaving = false;
 	}
 	if (registered->state != VX__NODE_STATE__NODE_LEAVING) {
@@ -388,6 +389,9 @@ void steps_on_registered(struct configd *configd, const Vx__Registered *register
 		configd->leaving = configd->cluster.left = true;
 	}
 	cview_registered(&configd->cluster, registered);
+	if (configd->is_private) {
+		return;
+	}
 	disk_set_cluster(configd->disks, configd->cluster.cluster);
 	log_info("vxclustd: node=%s cluster=%s %s", registered->node, registered->cluster,
 		 configd->cluster.member ? "member" : "not a member");

@@ -13,6 +13,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/group/private.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/api/messages.h"
@@ -116,7 +117,8 @@ static void exchange_add_notes(struct configd *configd, Vx__CfgState *state)
 		const struct group *group = group_find(configd, notes->group[i]->dgid);
 
 		if ((group == NULL || group->config == NULL) &&
-		    !group_note_is_over(configd, notes->group[i]->dgid)) {
+		    !group_note_is_over(configd, notes->group[i]->dgid) &&
+		    !private_is_taken_over(configd, notes->group[i]->dgid)) {
 			notes->group[i]->let_go = configd->leaving;
 			PROTO_ADD(state->group, state->n_group, proto_clone(notes->group[i]));
 		}
@@ -129,11 +131,13 @@ static void exchange_add_disk_groups(struct configd *configd, Vx__CfgState *stat
 {
 	for (size_t i = 0; i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
-		bool ours = strcmp(disk->label.cluster, configd->cluster.cluster) == 0;
+		bool ours = group_owns_label(configd, &disk->label);
 		struct memory_group known = { .epoch = 0 }, rival;
 		Vx__GroupState *group;
+		bool eligible = configd->is_private ? ours && group_find(configd, disk->label.dgid) != NULL :
+						      disk->label.shared;
 
-		if (disk->error != 0 || !disk->label.shared || disk->label.dgid[0] == '\0' ||
+		if (disk->error != 0 || !eligible || disk->label.dgid[0] == '\0' ||
 		    (!memory_get(configd->memory, disk->label.dgid, &known) && !ours)) {
 			continue;
 		}
@@ -173,11 +177,11 @@ static void exchange_send_state(struct configd *configd)
 		if (group->gone) {
 			continue;
 		}
-		if (group_is_shared(group)) {
-			PROTO_ADD(state->group, state->n_group, exchange_group_state(group));
+		if (private_is_taken_over(configd, group->dgid)) { /* T22: unnamed, it is dropped */
+			log_err("dg=%s another owner has taken the disk group over: its volumes are removed",
+				group->name);
 		} else {
-			PROTO_ADD(state->private_group, state->n_private_group,
-				  proto_string(group->name));
+			PROTO_ADD(state->group, state->n_group, exchange_group_state(group));
 		}
 	}
 	exchange_add_notes(configd, state);

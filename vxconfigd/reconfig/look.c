@@ -130,7 +130,7 @@ struct look_ask {
 
 static bool look_is_of(const struct group *group)
 {
-	return !group->gone && group->state == GROUP_ENABLED && group_is_shared(group) &&
+	return !group->gone && group->state == GROUP_ENABLED &&
 	       group->config != NULL;
 }
 

@@ -135,7 +135,7 @@ void steps_serve_joins(struct configd *configd)
 		view->serial = peer->join_serial;
 		TAILQ_FOREACH(group, &configd->groups, next)
 		{
-			if (!group->gone && group->state != GROUP_NEW && group_is_shared(group)) {
+			if (!group->gone && group->state != GROUP_NEW) {
 				PROTO_ADD(view->group, view->n_group, rejoin_group_view(group));
 			}
 		}

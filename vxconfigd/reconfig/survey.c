@@ -242,10 +242,10 @@ static void survey_group(struct survey *survey, const struct disk_label *label)
 	}
 }
 
-static bool survey_is_ours(const struct configd *configd, const struct disk *disk)
+static bool survey_is_ours(struct configd *configd, const struct disk *disk)
 {
-	return disk->error == 0 && !disk->duplicate && disk->label.shared &&
-	       strcmp(disk->label.cluster, configd->cluster.cluster) == 0;
+	return disk->error == 0 && !disk->duplicate && group_owns_label(configd, &disk->label) &&
+	       (!configd->is_private || group_find(configd, disk->label.dgid) != NULL);
 }
 
 static int survey_compare(const void *a, const void *b)
@@ -258,7 +258,7 @@ static int survey_compare(const void *a, const void *b)
 /* The disks of this cluster in order of their groups: each group once. */
 static void survey_groups(struct survey *survey)
 {
-	const struct configd *configd = survey->configd;
+	struct configd *configd = survey->configd;
 	const struct disk **ours = proto_grow(NULL, disk_count(configd->disks), sizeof(*ours));
 	size_t count = 0;
 
@@ -279,7 +279,7 @@ static void survey_groups(struct survey *survey)
 /* Disks whose labels name another cluster: of our groups, if the master says so. */
 static void survey_foreign(struct survey *survey)
 {
-	const struct configd *configd = survey->configd;
+	struct configd *configd = survey->configd;
 
 	for (size_t i = 0; i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
@@ -346,8 +346,7 @@ static void survey_close(void *ctx)
 	{
 		struct survey_group *item;
 
-		if (!survey_is_asked_for(survey) || group->gone || group->state != GROUP_ENABLED ||
-		    !group_is_shared(group)) {
+		if (!survey_is_asked_for(survey) || group->gone || group->state != GROUP_ENABLED) {
 			continue;
 		}
 		item = proto_grow(NULL, 0, sizeof(*item));

@@ -167,6 +167,9 @@ void takeover_store(struct takeover_group *item)
 		return;
 	}
 	FAULT(R7_CONTENT);
+	if (!item->runs && (configd->is_private || !item->config->dg->shared)) {
+		group_config_own(configd, item->config); /* an import may have written only the labels */
+	}
 	takeover_new_modes(item);
 	if (!item->runs && setback_open(item->config, disk_stamp_of, configd->disks)) {
 		item->equal = false; /* a log may have gone, with what it knew */

@@ -394,7 +394,7 @@ static int clone_check_options(const struct clone_import *import)
 		return clone_fail(import, "-o updateid needs -o useclonedev=on, and another name "
 					  "for the new group (-n NEW-NAME)");
 	}
-	if (group_by_name(import->configd, name) != NULL) {
+	if (group_by_name_on_node(import->configd, name) != NULL) {
 		return message_add(req->reply, req->request->tool, MSG_IMPORT_NAME_TAKEN,
 				   plan_group(req->request), name);
 	}

@@ -8,18 +8,14 @@
 #include "base/errors.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/request/ownership.h"
 
 #define import_say(req, name, ...) \
 	message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
 
 const char *import_new_name(const Vx__Request *request)
 {
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strncmp(request->flag[i], "n=", 2) == 0) {
-			return request->flag[i] + 2;
-		}
-	}
-	return NULL;
+	return request_flag_value(request, "n=");
 }
 
 bool import_needs_identity(const Vx__Request *request)
@@ -58,15 +54,16 @@ int import_check_options(struct request *req)
 		const char *flag = request->flag[i];
 
 		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
-		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0) {
+		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0 &&
+		    strcmp(flag, "o:degraded") != 0 && strncmp(flag, IMPORT_FENCED, strlen(IMPORT_FENCED)) != 0) {
 			return import_say(req, ATTR_UNKNOWN, flag + 2,
-					  "useclonedev=on|off updateid");
+					  "useclonedev=on|off updateid degraded fenced=HOSTID:SECONDS");
 		}
 	}
 	if (name != NULL && !record_name_valid(name)) {
 		return import_say(req, NAME_INVALID, name);
 	}
-	return 0;
+	return ownership_check_options(req);
 }
 
 static int import_not_found(struct request *req, bool copies)
@@ -83,9 +80,9 @@ static int import_not_found(struct request *req, bool copies)
 		    (strcmp(label->group, word) != 0 && strcmp(label->dgid, word) != 0)) {
 			continue;
 		}
-		if (group_find(req->configd, label->dgid) != NULL) {
+		if (group_find_on_node(req->configd, label->dgid) != NULL) {
 			return import_say(req, GROUP_IMPORTED,
-					  group_find(req->configd, label->dgid)->name);
+					  group_find_on_node(req->configd, label->dgid)->name);
 		}
 		if (copies) {
 			return import_say(req, IMPORT_FAILED, word,
@@ -106,7 +103,7 @@ static int import_find_id(struct request *req, bool copies, struct import_target
 	for (size_t i = 0; i < disk_count(disks); i++) {
 		const struct disk_label *label = import_label(disk_at(disks, i), copies);
 
-		if (label == NULL || group_find(req->configd, label->dgid) != NULL ||
+		if (label == NULL || group_find_on_node(req->configd, label->dgid) != NULL ||
 		    (strcmp(label->group, word) != 0 && strcmp(label->dgid, word) != 0)) {
 			continue;
 		}
@@ -124,7 +121,7 @@ static int import_check_owner(struct request *req, const struct disk_label *labe
 	const struct configd *configd = req->configd;
 	char owner[VX_REASON_MAX];
 
-	if (request_has_flag(req->request, "C")) {
+	if (request_has_flag(req->request, "C") || ownership_is_fenced(req->request, label->host)) {
 		return 0;
 	}
 	if (label->cluster[0] != '\0' && strcmp(label->cluster, configd->cluster.cluster) != 0) {
@@ -176,7 +173,9 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 		if (label == NULL || strcmp(label->dgid, out_target->dgid) != 0) {
 			continue;
 		}
-		out_target->ours |= strcmp(label->cluster, configd->cluster.cluster) == 0;
+		out_target->ours |= !configd->is_private && strcmp(label->cluster, configd->cluster.cluster) == 0;
+		out_target->of_cluster |= label->cluster[0] != '\0';
+		out_target->of_fenced |= ownership_is_fenced(req->request, label->host);
 		rc = import_check_owner(req, label);
 		rc = rc != 0 || !copies ? rc : import_add_copy(req, disk, out_target);
 	}

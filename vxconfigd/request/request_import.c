@@ -17,6 +17,7 @@
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/request/ownership.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/group/shelf.h"
@@ -59,6 +60,9 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	struct request *req = import->req;
 	char reason[VX_REASON_MAX];
 
+	if (request_has_flag(req->request, "o:degraded")) {
+		return 0;
+	}
 	for (size_t i = 0; i < config->n_dm && !request_has_flag(req->request, "f"); i++) {
 		const Vx__Dm *dm = config->dm[i];
 
@@ -111,7 +115,9 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->delta = config_diff(found, config);
 	proto_free(found);
 	import_need_disks(configd, config, propose);
-	group_config_own(configd, config, true);
+	group_config_own(configd, config);
+	propose->temporary = config->dg->temporary = request_has_flag(req->request, "t");
+	propose->locked_s = config->dg->locked_s;
 	config->epoch = cview_epoch(&configd->cluster);
 	config->seq++;
 	propose->hash = config_hash(config);
@@ -174,10 +180,12 @@ static void import_on_read(void *ctx, struct copies_found *found)
 				 plan_group(req->request),
 				 found->reason[0] != '\0' ? found->reason
 							  : "its disks hold no configuration");
-	} else if (group_find(configd, import->target.dgid) != NULL) {
+	} else if (group_find_on_node(configd, import->target.dgid) != NULL) {
 		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request));
-	} else if (group_by_name(configd, name) != NULL) {
+	} else if (group_by_name_on_node(configd, name) != NULL) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
+	} else if (ownership_check_import(req, &import->target, found) != 0) {
+		rc = -VX_E_OWNER;
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
 	} else if ((rc = import_check_proof(import, found)) != 0) {

@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/request/context.h"
+#include "vxconfigd/request/ownership.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
@@ -74,6 +75,7 @@ static void request_propose_plan(struct request *req, const struct plan *plan)
 		propose->config = proto_clone(plan->config);
 		propose->config->epoch = cview_epoch(&req->configd->cluster);
 		propose->config->seq = 1;
+		group_config_own(req->configd, propose->config);
 		propose->hash = config_hash(propose->config);
 		config_outcome_add(propose->config, propose->txid.data, true, propose->author);
 	}
@@ -181,7 +183,10 @@ static int request_plan_now(struct request *req)
 	if (plan->kind != VX__TXN_KIND__TXN_IMPORT) {
 		request_propose_base(req, group);
 	}
-	return request_propose_fits(req);
+	if (request_is(req->request, "vxdg", "deport")) {
+		rc = ownership_plan_deport(req);
+	}
+	return rc != 0 ? rc : request_propose_fits(req);
 }
 
 /* ---- requests of vxconfigd itself ---- */
@@ -337,7 +342,7 @@ static int request_plan_disabled(struct request *req)
 	const Vx__Request *request = req->request;
 	char state[2 * VX_REASON_MAX];
 
-	if (request_leaves(request) && request_has_flag(request, "f")) {
+	if (request_leaves(request) && request_has_flag(request, "f") && !ownership_is_passed(request)) {
 		return request_plan_forced(req);
 	}
 	snprintf(state, sizeof(state), "disabled: %.400s%s", req->group->reason,

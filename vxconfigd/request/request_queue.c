@@ -608,6 +608,7 @@ int request_context_create(struct configd *configd)
 {
 	configd->request_context = record_alloc(1, sizeof(*configd->request_context));
 	TAILQ_INIT(&configd->request_context->creating);
+	configd->request_context->dgids = configd->is_private ? 1000 : 0; /* so that the ids of the two kinds differ */
 	return answers_create(&configd->request_context->answers);
 }
 

@@ -22,6 +22,7 @@
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
+#include "vxconfigd/server/route.h"
 #include "vxconfigd/server/server_backup.h"
 #include "vxconfigd/request/request_queue.h"
 
@@ -120,7 +121,7 @@ static void ask_send(struct ask *ask, const Vx__Reply *reply)
 		}
 		return;
 	}
-	caller = server_caller(configd->server, ask->caller);
+	caller = server_caller(group_shared_configd(configd)->server, ask->caller);
 	if (caller != NULL) {
 		Vx__Ipc msg = VX__IPC__INIT;
 
@@ -295,6 +296,15 @@ static void server_change(struct ask *ask)
 		reply = ask_reply_new();
 		server_say_disabled(configd, request, reply);
 		ask_refuse(ask, reply);
+	} else if (!configd->cluster.member && configd->is_private) {
+		reply = ask_reply_new();
+		message_add(reply, request->tool, MSG_PRIVATE_NO_VXIOD, configd->host);
+		ask_refuse(ask, reply);
+	} else if (!configd->cluster.member && configd->sibling != NULL && !configd->cluster.registered &&
+		   configd->sibling->cluster.member && !request_creates(request) && plan_group(request) != NULL) {
+		reply = ask_reply_new(); /* a single machine */
+		message_add(reply, request->tool, MSG_GROUP_UNKNOWN, plan_group(request));
+		ask_refuse(ask, reply);
 	} else if (!configd->cluster.member) {
 		reply = ask_reply_new();
 		message_add(reply, request->tool, MSG_NOT_CLUSTER,
@@ -302,12 +312,6 @@ static void server_change(struct ask *ask)
 							     : configd->host,
 			    configd->cluster.registered ? "it has not joined (vxclustadm startnode)"
 							: "vxclustd is not running");
-		ask_refuse(ask, reply);
-	} else if (request_creates(request) && !request_has_flag(request, "s")) {
-		reply = ask_reply_new();
-		message_add(reply, request->tool, MSG_USAGE,
-			    "private disk groups are not supported yet: only shared ones (vxdg -s "
-			    "init, vxdg -s import)");
 		ask_refuse(ask, reply);
 	} else if (request_creates(request) && !configd->cluster.fencing) {
 		reply = ask_reply_new();
@@ -447,12 +451,12 @@ static void server_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 		ipc_peer_disconnect(peer);
 		return;
 	}
-	ask = ask_new(server->configd, msg->request, msg->cookie);
+	ask = ask_new(route_request(server->configd, msg->request), msg->request, msg->cookie);
 	ask->caller = caller->id;
 	ask_wait_begin(ask);
 	ask->request->uid = ipc_peer_uid(peer);
 	ask->request->pid = (uint32_t)ipc_peer_pid(peer);
-	proto_string_set(&ask->request->node, server->configd->cluster.node);
+	proto_string_set(&ask->request->node, ask->configd->cluster.node);
 	server_dispatch(ask);
 }
 

@@ -7,6 +7,7 @@
 #ifndef VX_VXCONFIGD_SERVER_H
 #define VX_VXCONFIGD_SERVER_H
 
+#include "base/id.h"
 #include "vxconfigd/group/configd.h"
 
 struct ask {
@@ -85,6 +86,7 @@ server_answer server_disk_update_udid;
 /* server_ctl.c */
 server_answer server_mode, server_enable, server_disable, server_stop, server_outcome,
 	server_upgrade;
+bool server_parse_txid(const char *text, uint8_t out_txid[ID_BYTES]);
 /* server_memory.c */
 server_answer server_remembered, server_forget;
 /* The master's answer to server_outcome(), or this node's: what it means here. Takes both. */

@@ -65,19 +65,27 @@ void server_disk_scan(struct ask *ask)
 	disk_scan(ask->configd->disks, ctl_on_scanned, ask);
 }
 
+static void ctl_set_enabled(struct configd *configd, bool enabled)
+{
+	configd->enabled = enabled;
+	if (configd->sibling != NULL) {
+		configd->sibling->enabled = enabled;
+	}
+}
+
 void server_enable(struct ask *ask)
 {
 	if (!ask->configd->enabled) {
 		log_notice("enabled");
 	}
-	ask->configd->enabled = true;
+	ctl_set_enabled(ask->configd, true);
 	server_disk_scan(ask);
 }
 
 void server_disable(struct ask *ask)
 {
 	log_notice("disabled: no change is accepted");
-	ask->configd->enabled = false;
+	ctl_set_enabled(ask->configd, false);
 	ask_answer(ask, ask_reply_new());
 }
 
@@ -102,7 +110,7 @@ void server_stop(struct ask *ask)
 
 /* ---- vxdctl outcome ---- */
 
-static bool ctl_parse_txid(const char *text, uint8_t out_txid[ID_BYTES])
+bool server_parse_txid(const char *text, uint8_t out_txid[ID_BYTES])
 {
 	if (strlen(text) != 2 * ID_BYTES ||
 	    strspn(text, "0123456789abcdefABCDEF") != 2 * ID_BYTES) {
@@ -128,7 +136,7 @@ void server_outcome(struct ask *ask)
 	Vx__Reply *reply;
 	const char *outcome;
 
-	if (ask->request->n_operand != 1 || !ctl_parse_txid(ask->request->operand[0], txid)) {
+	if (ask->request->n_operand != 1 || !server_parse_txid(ask->request->operand[0], txid)) {
 		reply = ask_reply_new();
 		message_add(reply, ask->request->tool, MSG_USAGE,
 			    "vxdctl outcome: a transaction is 32 hexadecimal digits");
@@ -152,7 +160,7 @@ void server_outcome_answer(struct ask *ask, Vx__Reply *reply)
 	uint8_t txid[ID_BYTES];
 
 	if (ask->nodeid == 0 && strcmp(reply->outcome, "unknown") == 0 &&
-	    ctl_parse_txid(ask->request->operand[0], txid) &&
+	    server_parse_txid(ask->request->operand[0], txid) &&
 	    !relay_has(ask->configd, txid)) {
 		proto_string_set(&reply->outcome,
 				 outcome_conclude(ask->configd, txid, reply->reach_ms));

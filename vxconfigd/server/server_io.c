@@ -12,6 +12,7 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
+#include "vxconfigd/server/route.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
 
@@ -128,7 +129,7 @@ static void io_name_disk(const struct configd *configd, Vx__ObjStat *stat)
 {
 	const struct group *group;
 
-	TAILQ_FOREACH(group, &configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, configd)
 	{
 		for (size_t i = 0; group->config != NULL && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
@@ -427,6 +428,7 @@ static void io_on_report(void *ctx, int error, const char *reason, const Vx__Ipc
 
 	(void)reason;
 	reply->io = io_report(ask->configd, ask->request, error, answer, VX_CPG_MSG_MAX - 1024);
+	route_hide_private(ask->configd, reply->io);
 	ask_answer(ask, reply);
 }
 

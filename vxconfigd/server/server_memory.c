@@ -15,7 +15,7 @@
 /* In the words of vxdg list; of one that is not in use, whether a disk of it is seen here. */
 static const char *memory_state(struct configd *configd, const char *dgid)
 {
-	const struct group *group = group_find(configd, dgid);
+	const struct group *group = group_find_on_node(configd, dgid);
 
 	if (group != NULL) {
 		return group_state_name(group->state);
@@ -90,9 +90,9 @@ static int forget_may(const struct ask *ask, Vx__Reply *reply, const struct memo
 	const struct disk *disk = disk_of_group(configd->disks, known->dgid);
 	char reason[VX_REASON_MAX];
 
-	if (group_find(configd, known->dgid) != NULL) {
+	if (group_find_on_node(configd, known->dgid) != NULL) {
 		snprintf(reason, sizeof(reason), "it is %s",
-			 group_state_name(group_find(configd, known->dgid)->state));
+			 group_state_name(group_find_on_node(configd, known->dgid)->state));
 	} else if (disk != NULL && !request_has_flag(ask->request, "f")) {
 		snprintf(reason, sizeof(reason),
 			 "device %s is a disk of it (-f forgets it anyway; an import then accepts the configuration "

@@ -38,7 +38,7 @@ static Vx__GroupInfo *query_group(struct group *group)
 		info->config->dg = PROTO_NEW(vx__dg, Vx__Dg);
 		proto_string_set(&info->config->dg->name, group->name);
 		proto_string_set(&info->config->dg->dgid, group->dgid);
-		info->config->dg->shared = true;
+		info->config->dg->shared = shared;
 	}
 	if (group->state == GROUP_ENABLED && group->configd->enabled) {
 		snprintf(state, sizeof(state), "enabled%s", shared ? ",shared" : "");
@@ -47,7 +47,7 @@ static Vx__GroupInfo *query_group(struct group *group)
 		proto_string_set(&info->reason, group->reason);
 	}
 	proto_string_set(&info->state, state);
-	info->activation = activation_get(&group->activation, cluster->self);
+	info->activation = group_activation(group);
 	info->hash = group_hash(group);
 	for (size_t i = 0; shared && i < cluster->peer_count; i++) {
 		Vx__NodeActivation *node = PROTO_NEW(vx__node_activation, Vx__NodeActivation);
@@ -75,7 +75,7 @@ bool server_group_known(const struct ask *ask, Vx__Reply *reply)
 	if (ask->request->group[0] == '\0') {
 		return true;
 	}
-	TAILQ_FOREACH(group, &ask->configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (query_is_wanted(ask->request, group)) {
 			return true;
@@ -89,7 +89,7 @@ bool server_has_record(const struct ask *ask, const char *name, bool volume)
 {
 	const struct group *group;
 
-	TAILQ_FOREACH(group, &ask->configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (group->config != NULL && query_is_wanted(ask->request, group) &&
 		    (volume ? config_vol(group->config, name) != NULL
@@ -105,7 +105,7 @@ static void query_add_groups(const struct ask *ask, Vx__Reply *reply)
 {
 	struct group *group;
 
-	TAILQ_FOREACH(group, &ask->configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (query_is_wanted(ask->request, group)) {
 			PROTO_ADD(reply->group, reply->n_group, query_group(group));
@@ -160,7 +160,7 @@ void server_group_free(struct ask *ask)
 
 	query_groups(ask, reply);
 	for (size_t i = 0; i < reply->n_group; i++) {
-		struct group *group = group_find(ask->configd, reply->group[i]->config->dg->dgid);
+		struct group *group = group_find_on_node(ask->configd, reply->group[i]->config->dg->dgid);
 
 		if (group != NULL) {
 			query_add_free(group, reply->group[i]);
@@ -239,7 +239,7 @@ void server_group_list(struct ask *ask)
 
 	*list = (struct query_list){ .ask = ask, .reply = ask_reply_new(), .waiting = 1 };
 	query_groups(ask, list->reply);
-	TAILQ_FOREACH(group, &ask->configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		struct query_copies *item;
 		struct copies *copies;
@@ -248,7 +248,7 @@ void server_group_list(struct ask *ask)
 		    !query_is_named(ask->request, group->name)) {
 			continue;
 		}
-		copies = query_copies_of(ask->configd, group);
+		copies = query_copies_of(group->configd, group);
 		if (copies != NULL) {
 			item = proto_grow(NULL, 0, sizeof(*item));
 			*item = (struct query_copies){ .list = list };

@@ -178,7 +178,7 @@ static bool relabel_is_meant(const struct relabel *job, const struct group *grou
 /* A surviving checkpoint is used only where no configuration in memory knows better. */
 static bool relabel_can_salvage(const struct relabel *job, const struct disk *device)
 {
-	const struct group *group = group_find(job->configd, device->remnant.dgid);
+	const struct group *group = group_find_on_node(job->configd, device->remnant.dgid);
 
 	if (!disk_lacks_label(device) || device->remnant.diskid[0] == '\0' ||
 	    (group != NULL && group->config != NULL) ||
@@ -196,7 +196,7 @@ static void relabel_device(struct relabel *job, const struct disk *device)
 	const struct disk_set *disks = job->configd->disks;
 	const struct group *group;
 
-	TAILQ_FOREACH(group, &job->configd->groups, next)
+	GROUP_FOREACH_ON_NODE (group, job->configd)
 	{
 		for (size_t i = 0; relabel_is_meant(job, group) && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
@@ -232,7 +232,7 @@ static const struct group *relabel_find_group(struct relabel *job, const char *n
 	const struct group *found = NULL;
 	const struct group *group;
 
-	TAILQ_FOREACH(group, &job->configd->groups, next)
+	GROUP_FOREACH_ON_NODE (group, job->configd)
 	{
 		if (relabel_is_meant(job, group) && config_dm(group->config, name) != NULL) {
 			*out_twice |= found != NULL;
@@ -279,7 +279,7 @@ static void relabel_groups(struct relabel *job)
 	const struct group *group;
 	char text[TEXT_MAX];
 
-	TAILQ_FOREACH(group, &job->configd->groups, next)
+	GROUP_FOREACH_ON_NODE (group, job->configd)
 	{
 		for (size_t i = 0; relabel_is_meant(job, group) && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
@@ -332,7 +332,7 @@ static void relabel_on_restored(void *ctx, int error, const char *reason)
 		snprintf(text, sizeof(text), "%s device %.200s as disk %s of disk group %s",
 			 dry_run ? "relabel" : "relabelled", device, label->media, label->group);
 		PROTO_ADD(job->reply->line, job->reply->n_line, proto_string(text));
-		relabel_list(job, group_find(job->configd, label->dgid),
+		relabel_list(job, group_find_on_node(job->configd, label->dgid),
 			     dry_run ? "" : label->media);
 	}
 	if (error == 0 && !dry_run) {
@@ -377,11 +377,13 @@ static void relabel_set_owner(const struct relabel *job, const Vx__Checkpoint *c
 	if (sibling != NULL) {
 		memcpy(label->group, sibling->label.group, sizeof(label->group));
 		memcpy(label->cluster, sibling->label.cluster, sizeof(label->cluster));
+		memcpy(label->host, sibling->label.host, sizeof(label->host));
 		label->shared = sibling->label.shared;
-	} else if (checkpoint->n_durable == 0 && group_find(job->configd, label->dgid) == NULL &&
-		   strcmp(label->cluster, job->configd->cluster.cluster) == 0) {
-		label->cluster[0] = '\0';
-		label->shared = false;
+		label->temporary = sibling->label.temporary;
+	} else if (checkpoint->n_durable == 0 && group_find_on_node(job->configd, label->dgid) == NULL &&
+		   (!label->shared || strcmp(label->cluster, job->configd->cluster.cluster) == 0)) {
+		label->cluster[0] = label->host[0] = '\0';
+		label->shared = label->temporary = false;
 	}
 }
 
@@ -433,11 +435,12 @@ static void relabel_judge_disabled(struct relabel *job)
 
 	for (size_t i = 0; i < reply->n_disk; i++) {
 		Vx__DiskInfo *info = reply->disk[i];
-		const struct group *group = group_by_name(job->configd, info->group);
+		const struct group *group = group_by_name_on_node(job->configd, info->group);
 
 		if (group != NULL && group->config != NULL &&
 		    (group->state == GROUP_ENABLED || relabel_sees_all_copies(group))) {
 			proto_string_set(&info->status, group_state_name(group->state));
+			proto_string_set(&info->host, group->config->dg->host);
 			reply->disk[kept++] = info;
 		} else {
 			proto_free(info);
@@ -453,7 +456,7 @@ static void relabel_on_rescanned(void *ctx)
 
 	relabel_judge_disabled(job);
 	if (request->n_operand == 0 && request->group[0] != '\0' && !job->group_found) {
-		const struct group *group = group_by_name(job->configd, request->group);
+		const struct group *group = group_by_name_on_node(job->configd, request->group);
 
 		if (group == NULL) {
 			message_add(job->reply, request->tool, MSG_GROUP_UNKNOWN, request->group);

@@ -265,14 +265,14 @@ static int restore_check_node(struct restore *restore)
 		return restore_say(restore, BUILD_PROTOCOL, configd->cluster.view->protocol,
 				   restore->ask->request->tool, VX_PROTOCOL_IDENTITY);
 	}
-	if (group_find(configd, dg->dgid) == NULL) {
+	if (group_find_on_node(configd, dg->dgid) == NULL) {
 		return 0;
 	}
 	snprintf(text, sizeof(text),
 		 "it is imported; vxdg flush %s rewrites its labels and copies, and vxmake "
 		 "--from-backup makes "
 		 "a removed volume again; to restore all of it, first: vxdg %sdeport %s",
-		 dg->name, group_find(configd, dg->dgid)->state == GROUP_DISABLED ? "-f " : "",
+		 dg->name, group_find_on_node(configd, dg->dgid)->state == GROUP_DISABLED ? "-f " : "",
 		 dg->name);
 	return restore_say(restore, RESTORE_REFUSED, text);
 }

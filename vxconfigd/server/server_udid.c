@@ -118,7 +118,7 @@ static void udid_on_scanned(void *ctx)
 	if (copy == NULL) {
 		return;
 	}
-	if (group_find(configd, copy->read_label.dgid) != NULL &&
+	if (group_find_on_node(configd, copy->read_label.dgid) != NULL &&
 	    !request_has_flag(ask->request, "f")) {
 		udid_refuse(ask, "its disk group is imported, and its volumes would use the data "
 				 "on this device (use -f "

@@ -70,7 +70,8 @@ static int target_make_label(struct restore_write *write, struct restore_target 
 	snprintf(label->group, sizeof(label->group), "%s", dg->name);
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	memset(label->cluster, 0, sizeof(label->cluster));
-	label->shared = false;
+	memset(label->host, 0, sizeof(label->host));
+	label->shared = label->temporary = false;
 	return 0;
 }
 

@@ -473,11 +473,15 @@ static void txn_check_name(struct txn_check *check, struct group *group)
 {
 	struct group *other;
 
-	TAILQ_FOREACH(other, &group->configd->groups, next)
+	GROUP_FOREACH_ON_NODE(other, group->configd)
 	{
 		if (other != group && !other->gone && strcmp(other->name, group->name) == 0) {
-			txn_check_no(check, -VX_E_EXISTS, "a disk group of that name exists there");
+			txn_check_no(check, -VX_E_EXISTS, "a %sdisk group of that name exists there",
+				     other->configd == group->configd ? "" : group_is_shared(other) ? "shared " : "private ");
 		}
+	}
+	if (!group_is_shared(group) && group_name_is_shared(group->configd, group->name, group->dgid)) {
+		txn_check_no(check, -VX_E_EXISTS, "the disks of a shared disk group have that name");
 	}
 }
 
@@ -513,7 +517,9 @@ static void txn_check_on_read(void *ctx, struct copies_found *found)
 		    config_apply(group->pending.after, propose->delta, check->reason) != 0) {
 			check->error = -VX_E_STALE;
 		}
-		group_config_own(group->configd, group->pending.after, true);
+		group_config_own(group->configd, group->pending.after);
+		group->pending.after->dg->temporary = propose->temporary;
+		group->pending.after->dg->locked_s = propose->locked_s;
 		group->pending.after->epoch = cview_epoch(&group->configd->cluster);
 		group->pending.after->seq = propose->base_seq + 1;
 		if (config_hash(group->pending.after) != propose->hash) {

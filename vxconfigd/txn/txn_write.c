@@ -199,6 +199,9 @@ static bool txn_write_labels(struct txn_job *job, struct group *group,
 
 		if (plan->label_clear) {
 			group_labels_give_up(&labels, DISK_CLEAR, group->dgid, diskid);
+		} else if (propose->new_name[0] != '\0' || propose->new_host[0] != '\0') {
+			group_labels_pass(&labels, group->config, config_dm_disk(group->config, diskid),
+					  propose->new_name, propose->new_host);
 		} else if (propose->kind == VX__TXN_KIND__TXN_DEPORT) {
 			group_labels_give_up(&labels, DISK_RELEASE, group->dgid, diskid);
 		} else {
@@ -434,6 +437,9 @@ static Vx__Config *txn_deport_content(const struct group *group)
 {
 	Vx__Config *last = proto_clone(group->config);
 
+	if (group->pending.propose->new_name[0] != '\0') {
+		proto_string_set(&last->dg->name, group->pending.propose->new_name);
+	}
 	last->seq++;
 	config_outcome_add(last, group->pending.propose->txid.data, true,
 			   group->pending.propose->author);

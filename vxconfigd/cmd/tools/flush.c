@@ -19,11 +19,11 @@ static bool flush_is_first_of_group(const Vx__Reply *list, size_t index)
 }
 
 /* The restored labels alone may have enabled the group, so only the flush reports a failure. */
-static void flush_enable(const struct tool_io *io, const struct command *command, char *group)
+static void flush_enable(const struct tool_io *io, const struct command *command, Vx__DiskInfo *listed)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 	struct client quiet = io->client;
-	char *flag[] = { "s", "f" };
+	char *flag[] = { "f", "s" };
 	Vx__Reply *reply = NULL;
 	uint8_t txid[ID_BYTES];
 
@@ -32,10 +32,10 @@ static void flush_enable(const struct tool_io *io, const struct command *command
 	request.command_line = command_request(command)->command_line;
 	request.tool = "vxdg";
 	request.verb = "import";
-	request.operand = &group;
+	request.operand = &listed->group;
 	request.n_operand = 1;
 	request.flag = flag;
-	request.n_flag = 2;
+	request.n_flag = listed->host[0] != '\0' ? 1 : 2;
 	quiet.caller_tells = true;
 	(void)client_call(&quiet, &request, true, &reply);
 	proto_free(reply);
@@ -87,7 +87,7 @@ int flush_run(const struct tool_io *io, const struct command *command)
 			continue;
 		}
 		if (strcmp(list->disk[i]->status, "disabled") == 0 && command_changes(command)) {
-			flush_enable(io, command, list->disk[i]->group);
+			flush_enable(io, command, list->disk[i]);
 		}
 
 		int flushed = flush_group(io, command, list, list->disk[i]->group);

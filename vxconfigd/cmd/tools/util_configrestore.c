@@ -220,14 +220,15 @@ static int restore_import(const struct restoration *restoration)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 	char *dgid = description_group(restoration->backup)->dgid;
+	bool shared = description_group(restoration->backup)->shared;
 	char *flag[] = { "s", "f" };
 
 	request.tool = "vxdg";
 	request.verb = "import";
 	request.operand = &dgid;
 	request.n_operand = 1;
-	request.flag = flag;
-	request.n_flag = restoration->lacks_disk ? 2 : 1;
+	request.flag = shared ? flag : flag + 1;
+	request.n_flag = (size_t)shared + restoration->lacks_disk;
 	return restore_send(restoration, &request);
 }
 

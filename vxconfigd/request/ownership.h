@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* How an import takes a disk group from its owner, and how a deport passes it on (T22). */
+#ifndef VX_VXCONFIGD_REQUEST_OWNERSHIP_H
+#define VX_VXCONFIGD_REQUEST_OWNERSHIP_H
+
+#include "vxconfigd/group/shelf.h"
+#include "vxconfigd/request/import_find.h"
+
+#define IMPORT_FENCED "o:fenced=" /* HOSTID:SECONDS: that host was fenced at that time */
+
+/* Returns true if the request says that this host was fenced. */
+bool ownership_is_fenced(const Vx__Request *request, const char *host);
+/* Returns true if a deport renames the group or locks it for a host. */
+bool ownership_is_passed(const Vx__Request *request);
+
+/* These return 0, or an error after a message in the reply. */
+int ownership_check_options(struct request *req);
+int ownership_check_import(struct request *req, const struct import_target *target,
+			   const struct copies_found *found);
+/* Adds -n and -h to the proposal. */
+int ownership_plan_deport(struct request *req);
+
+#endif
