@@ -53,10 +53,10 @@ static const struct adm_verb adm_verb_table[] = {
 	  "show when Pacemaker last fenced the nodes", 0, VX_NODES_MAX },
 	{ "coverage", adm_coverage, "[--json] [DEVICE...]",
 	  "do fence_scsi and fence_mpath protect the shared disks? Exit status 2: no", 0, VX_DISKS_MAX },
-	{ "volumes", adm_volumes, "[--json] [GROUP...]",
+	{ "volumes", adm_volumes, "[--json] [--shared] [GROUP...]",
 	  "list the volumes on this node and the processes that have them open", 0, VX_GROUPS_MAX },
-	{ "daemons", adm_daemons, "[--json | --stop] [--timeout SECONDS]",
-	  "show whether the daemons of this node run and answer, or stop them", 0, 0 },
+	{ "daemons", adm_daemons, "[--json | --stop [DAEMON]] [--timeout SECONDS]",
+	  "show whether the daemons of this node run and answer, or stop them", 0, 1 },
 	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
 	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
 };
@@ -67,6 +67,7 @@ enum adm_option {
 	OPTION_TIMEOUT,
 	OPTION_SERVE,
 	OPTION_STOP,
+	OPTION_SHARED,
 	OPTION_VERSION,
 	OPTION_WORDS,
 };
@@ -83,6 +84,7 @@ static const struct {
 	{ OPTION_CANCEL, "--cancel" },
 	{ OPTION_TIMEOUT, "--timeout" },
 	{ OPTION_STOP, "--stop" },
+	{ OPTION_SHARED, "--shared" },
 };
 
 static const struct option adm_option_table[] = {
@@ -95,6 +97,7 @@ static const struct option adm_option_table[] = {
 	{ "cancel", no_argument, NULL, OPTION_CANCEL },
 	{ "timeout", required_argument, NULL, OPTION_TIMEOUT },
 	{ "stop", no_argument, NULL, OPTION_STOP },
+	{ "shared", no_argument, NULL, OPTION_SHARED },
 	{ "serve", no_argument, NULL, OPTION_SERVE },	   /* for vxclustd only, not in the help */
 	{ "list-words", no_argument, NULL, OPTION_WORDS }, /* for the completion, as well */
 	{ NULL, 0, NULL, 0 },
@@ -120,6 +123,7 @@ static void adm_help(void)
 	       "                             with --stop: time to exit before a daemon is killed (30)\n"
 	       "      --cancel               stopnode: cancel a pending leave; Ctrl-C does the same\n"
 	       "      --stop                 daemons: stop them, for the resource agent\n"
+	       "      --shared               volumes: leave out those of private disk groups\n"
 	       "      --version, --help\n\n"
 	       "Pacemaker normally starts and stops a node (resource agent ocf:vxha:vxclust); to take a node\n"
 	       "out for maintenance use 'pcs node standby NODE' and not stopnode, or Pacemaker brings it back.\n\n"
@@ -216,6 +220,9 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_SERVE:
 			options->serve = true;
+			break;
+		case OPTION_SHARED:
+			options->shared = true;
 			break;
 		case OPTION_STOP:
 			options->stop = true;

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 struct adm_options {
-	bool verbose, json, cancel, serve, stop, dry_run;
+	bool verbose, json, cancel, serve, stop, shared, dry_run;
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */
 };

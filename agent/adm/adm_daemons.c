@@ -190,7 +190,8 @@ static int adm_daemon_stop(const char *name, pid_t pid, uint64_t time_ms)
 	return rc;
 }
 
-static int adm_daemons_stop(unsigned int timeout_s)
+/* only: the name of one daemon; NULL: all. */
+static int adm_daemons_stop(unsigned int timeout_s, const char *only)
 {
 	uint64_t time_ms = (timeout_s > 0 ? timeout_s : ADM_STOP_S) * 1000u / ADM_DAEMONS;
 	int status = 0;
@@ -200,7 +201,7 @@ static int adm_daemons_stop(unsigned int timeout_s)
 	}
 	for (size_t i = 0; i < ADM_DAEMONS; i++) {
 		const char *name = adm_daemon_table[i].name;
-		pid_t pid = daemon_running(name);
+		pid_t pid = only == NULL || strcmp(only, name) == 0 ? daemon_running(name) : 0;
 		int rc = pid != 0 ? adm_daemon_stop(name, pid, time_ms) : 0;
 
 		if (rc != 0) {
@@ -212,10 +213,16 @@ static int adm_daemons_stop(unsigned int timeout_s)
 
 int adm_daemons(const struct adm_options *options, int count, char **word)
 {
-	(void)count;
-	(void)word;
+	bool known = count == 0;
+
+	for (size_t i = 0; i < ADM_DAEMONS && !known; i++) {
+		known = options->stop && strcmp(word[0], adm_daemon_table[i].name) == 0;
+	}
+	if (!known) {
+		return adm_error(ADM_USAGE, options->stop ? "daemons: name vxclustd, vxconfigd or vxiod" : "daemons: too many words");
+	}
 	if (access(path_run_dir(), X_OK) != 0 && errno == EACCES) {
 		return adm_error(ADM_PERMISSION);
 	}
-	return options->stop ? adm_daemons_stop(options->timeout_s) : adm_daemons_show(options);
+	return options->stop ? adm_daemons_stop(options->timeout_s, count > 0 ? word[0] : NULL) : adm_daemons_show(options);
 }

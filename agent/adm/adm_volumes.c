@@ -61,12 +61,12 @@ static bool volumes_wanted(const Vx__VolInfo *volume, int count, char **group)
 }
 
 /* Leaves the volumes of the groups that were asked for, in the order of their names. */
-static void volumes_choose(Vx__IodReport *report, int count, char **group)
+static void volumes_choose(Vx__IodReport *report, bool only_shared, int count, char **group)
 {
 	size_t kept = 0;
 
 	for (size_t i = 0; i < report->n_vol; i++) {
-		if (volumes_wanted(report->vol[i], count, group)) {
+		if (volumes_wanted(report->vol[i], count, group) && !(only_shared && report->vol[i]->is_private)) {
 			report->vol[kept++] = report->vol[i];
 		} else {
 			vx__vol_info__free_unpacked(report->vol[i], NULL);
@@ -92,7 +92,7 @@ int adm_volumes(const struct adm_options *options, int count, char **word)
 	if (rc != 0) {
 		return adm_error(ADM_IOD_MUTE, vx_strerror(rc));
 	}
-	volumes_choose(answer->iod_report, count, word);
+	volumes_choose(answer->iod_report, options->shared, count, word);
 	if (options->json) {
 		rc = adm_json_volumes(stdout, answer->iod_report);
 	} else {

@@ -115,6 +115,21 @@ static int import_find_id(struct request *req, bool copies, struct import_target
 	return target->dgid[0] != '\0' ? 0 : import_not_found(req, copies);
 }
 
+/* A disk that was absent at a deport or an import keeps the lock of an earlier owner. */
+static bool import_lock_is_disputed(const struct request *req, bool copies, const struct disk_label *label)
+{
+	const struct disk_set *disks = req->configd->disks;
+
+	for (size_t i = 0; label->host[0] != '\0' && i < disk_count(disks); i++) {
+		const struct disk_label *other = import_label(disk_at(disks, i), copies);
+
+		if (other != NULL && strcmp(other->dgid, label->dgid) == 0 && strcmp(other->host, label->host) != 0) {
+			return !copies;
+		}
+	}
+	return false;
+}
+
 /* Only its owner may import a group, unless -C says that the owner does not use it any more. */
 static int import_check_owner(struct request *req, const struct disk_label *label)
 {
@@ -176,6 +191,10 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 		out_target->ours |= !configd->is_private && strcmp(label->cluster, configd->cluster.cluster) == 0;
 		out_target->of_cluster |= label->cluster[0] != '\0';
 		out_target->of_fenced |= ownership_is_fenced(req->request, label->host);
+		if (import_lock_is_disputed(req, copies, label)) {
+			out_target->disputed = true;
+			continue;
+		}
 		rc = import_check_owner(req, label);
 		rc = rc != 0 || !copies ? rc : import_add_copy(req, disk, out_target);
 	}

@@ -2,6 +2,7 @@
 /* How an import takes a disk group from its owner, and how a deport passes it on (T22). */
 #include "vxconfigd/request/ownership.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -66,6 +67,14 @@ int ownership_check_import(struct request *req, const struct import_target *targ
 	if (!dg->shared && protocol < VX_PROTOCOL_IDENTITY) {
 		return ownership_say(req, PRIVATE_PROTOCOL, dg->name, "the import of a private group",
 				     VX_PROTOCOL_IDENTITY, protocol);
+	}
+	if (target->disputed && !dg->shared && found->durable_count > 0 &&
+	    strcmp(dg->host, configd->host) != 0 && !request_has_flag(req->request, "C") &&
+	    !ownership_is_fenced(req->request, dg->host)) {
+		char owner[VX_REASON_MAX];
+
+		snprintf(owner, sizeof(owner), "host %s", dg->host);
+		return ownership_say(req, GROUP_OWNED, dg->name, owner);
 	}
 	if (target->of_fenced && !request_has_flag(req->request, "C") &&
 	    ownership_is_fenced(req->request, dg->host) && dg->locked_s > fenced_at_s(req->request)) {
