@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Command lines from public guides and tools for VxVM work with compat = 2, or are refused with their reason.
+# long: it runs some hundred commands
+#
+#	test-vxvm-lines.sh [AREA...]	runs vxvm/AREA.sh, or all of them; each begins with a new fixture (vxvmlib.sh)
+#
+#	a (master), b	d1 to d4: the shared group dg1; d5: free; d6: blank
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/cluster/cli/vxvmlib.sh
+. "$TEST_DIR/../cluster/cli/vxvmlib.sh"
+AREAS=$TEST_DIR/../cluster/cli/vxvm
+
+area_files=("$AREAS"/*.sh)
+if [ $# != 0 ]; then
+	area_files=()
+	for area in "$@"; do
+		area_files+=("$AREAS/$area.sh")
+	done
+fi
+
+lab_start 2 --disks 6 --size 160
+check "node a starts" node_start a
+check "node b starts" node_start b
+for area_file in "${area_files[@]}"; do
+	echo "# ${area_file##*/} begins after $SECONDS s"
+	fixture
+	# shellcheck disable=SC1090
+	. "$area_file"
+done
+
+line_count=$((${#right_lines[@]} + ${#refused_lines[@]}))
+echo "# of $line_count lines, ${#right_lines[@]} are right and ${#refused_lines[@]} are refused"
+[ $# != 0 ] || check "at least 90 % of the lines are right" test $((${#right_lines[@]} * 10)) -ge $((line_count * 9))
+[ "$failed" = 0 ]
