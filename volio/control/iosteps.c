@@ -369,6 +369,11 @@ static void resume_begin(struct cluster *cluster)
 {
 	struct step_parts *parts = step_parts_begin(cluster, resume_read);
 
+	if (cluster->view == NULL && cluster_has_left(cluster)) { /* V16: it left between the view and this step */
+		free(parts);
+		step_done(cluster, 0, NULL);
+		return;
+	}
 	if (cluster->view == NULL) {
 		gather_end(&parts->gather, -VX_E_NOTMEMBER, "no view");
 		return;

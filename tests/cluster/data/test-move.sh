@@ -59,9 +59,10 @@ wait_for 20 "... and has copied a part" task_is '.done > 2 and .done < .total'
 check "... and is paused" task_command pause
 check "a hole is punched into that part" on c fallocate -p -o 32K -l 512K "$small"
 sum=$(checksum_of c "$small" 8)
+check "the same command waits for it" on c sh -c "timeout 2 vxassist -g $GROUP move small '!d1' d3; [ \$? = 124 ]"
 check "the move is throttled no more" task_command set slow=0
 check "... and resumed" task_command resume
-check "the same command waits for its end" on c vxassist -g "$GROUP" move small '!d1' d3
+wait_for 60 "... and ends" on c sh -c "! vxprint -g $GROUP -ht small | grep -E '^sd d1-|TEMPRMSD'"
 check_is "the data is the same" "$sum" "$(checksum_of a "$small" 8)"
 check "the small stripe is removed" on a vxassist -g "$GROUP" remove volume small
 
