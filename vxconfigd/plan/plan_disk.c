@@ -128,7 +128,16 @@ static int disk_add_one(struct plan_work *work, size_t index)
 	if (work->after->n_dm >= VX_DISKS_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_DISKS_MAX, "disks");
 	}
-	if (equals == NULL) {
+	/* The name of the device is the one that it has on the node where the command was typed. */
+	const char *own = work->request->n_disk > 0 ? work->request->disk[index]->device : disk->device;
+
+	if (equals == NULL && work->request->compat >= 2 && record_name_valid(own)) {
+		error = plan_new_name(work, own);
+		if (error != 0) {
+			return error;
+		}
+		snprintf(name, sizeof(name), "%s", own);
+	} else if (equals == NULL) {
 		disk_default_name(work->after, name);
 	} else {
 		/* One byte too many is kept, so that plan_new_name() sees that it is too long. */

@@ -59,13 +59,33 @@ static int group_copies(struct plan_work *work, unsigned int *out_copies)
 	return plan_attr_number(work, "nconfig", 1, VX_COPIES_MAX, 0, out_copies);
 }
 
+/* These attributes of VxVM have one possible value here. */
+static int group_check_fixed(struct plan_work *work, const char *name)
+{
+	const char *cds = plan_attr(work, "cds"), *coordinator = plan_attr(work, "coordinator");
+	const char *fail_policy = plan_attr(work, "dgfailpolicy");
+
+	if (cds != NULL && strcmp(cds, "on") != 0) {
+		return plan_attr_bad(work, "cds",
+				     "the format of vxha is always portable: only cds=on");
+	}
+	if (coordinator != NULL && strcmp(coordinator, "off") != 0) {
+		return plan_say(work, GROUP_NO_COORDINATOR, name);
+	}
+	if (fail_policy != NULL && strcmp(fail_policy, "dgdisable") != 0) {
+		return plan_attr_bad(work, "dgfailpolicy",
+				     "only dgdisable: if the master loses the disks, a node that has them becomes the master");
+	}
+	return 0;
+}
+
 int plan_group_init(struct plan_work *work)
 {
 	const struct plan_env *env = work->env;
-	const char *name = work->request->operand[0], *cds = plan_attr(work, "cds");
+	const char *name = work->request->operand[0];
 	unsigned int minor =
 		GROUP_MINOR_STEP * (1 + (unsigned int)(env->serial % GROUP_MINOR_STEPS));
-	unsigned int copies;
+	unsigned int copies = 0;
 	int error;
 
 	if (work->before != NULL) {
@@ -78,11 +98,8 @@ int plan_group_init(struct plan_work *work)
 		return plan_say(work, NOT_CLUSTER, env->node,
 				"only a member of a cluster can make a shared disk group");
 	}
-	if (cds != NULL && strcmp(cds, "on") != 0) {
-		return plan_attr_bad(work, "cds",
-				     "the format of vxha is always portable: only cds=on");
-	}
-	error = group_copies(work, &copies);
+	error = group_check_fixed(work, name);
+	error = error == 0 ? group_copies(work, &copies) : error;
 	if (error == 0) {
 		error = plan_attr_number(work, "minor", 0, GROUP_MINOR_MAX, minor, &minor);
 	}
@@ -176,6 +193,7 @@ int plan_group_destroy(struct plan_work *work)
 int plan_group_set(struct plan_work *work)
 {
 	const char *policy = plan_attr(work, "diskdetpolicy");
+	int error = group_check_fixed(work, plan_group_name(work));
 
 	if (work->request->n_attr == 0) {
 		return plan_say(work, USAGE,
@@ -184,6 +202,9 @@ int plan_group_set(struct plan_work *work)
 	if (plan_attr(work, "activation") != NULL) {
 		return plan_attr_bad(work, "activation",
 				     "it is set separately on each node, and cannot be combined with other attributes");
+	}
+	if (error != 0 || policy == NULL) {
+		return error;
 	}
 	if (strcmp(policy, "global") == 0) {
 		work->after->dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;

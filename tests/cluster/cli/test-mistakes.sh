@@ -68,7 +68,10 @@ any_verb() {	# any_verb TOOL 'VERB AND OPERANDS'
 
 needs_group() {	# ... of verbs that cannot do without -g
 	any_verb "$1" "-g $GROUP $2"
-	echo "1 1120 $1 $2"
+	case $2 in
+	*vol1* | *d3) ;; # the object's name tells the group
+	*) echo "1 1120 $1 $2" ;;
+	esac
 	wrong_group "$@"
 }
 

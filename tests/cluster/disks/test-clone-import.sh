@@ -11,7 +11,7 @@
 # shellcheck source=tests/cluster/disks/changelib.sh
 . "$TEST_DIR/../cluster/disks/changelib.sh"
 
-IMPORT=(vxdg -n backup -o useclonedev=on -o updateid import data)
+IMPORT=(vxdg -s -n backup -o useclonedev=on -o updateid import data)
 
 snapshot() {	# snapshot FROM TO
 	on b dd if="/dev/vxdisk/$1" of="/dev/vxdisk/$2" bs=1M count=8 iflag=direct oflag=direct conv=notrunc status=none
@@ -43,8 +43,8 @@ load_start
 wait_for 20 "both write" load_goes_on
 
 echo "# beside the original, under load"
-check "updateid needs a new name" fails_with 'needs -o useclonedev=on, and another name' b vxdg -o useclonedev=on -o updateid import data
-check "... and useclonedev" fails_with 'needs -o useclonedev=on' b vxdg -n backup -o updateid import data
+check "updateid needs a new name" fails_with 'needs -o useclonedev=on, and another name' b vxdg -s -o useclonedev=on -o updateid import data
+check "... and useclonedev" fails_with 'needs -o useclonedev=on' b vxdg -s -n backup -o updateid import data
 check "a dry run names the devices" output_has 'device d4 becomes disk m2 of the new disk group backup' on b "${IMPORT[@]}" --dry-run
 check "... and converts none" listed a 'd3 .* clone_disk'
 check "the snapshots are imported" on b "${IMPORT[@]}"

@@ -349,12 +349,20 @@ static int client_change_end(const struct client *client, const Vx__Request *req
 
 int client_query(const struct client *client, const Vx__Request *request, Vx__Reply **out_reply)
 {
+	return client_query_for(client, request->tool, request, out_reply);
+}
+
+int client_query_for(const struct client *client, const char *tool, const Vx__Request *request,
+		     Vx__Reply **out_reply)
+{
+	Vx__Request shown = *request;
 	bool sent;
 	int rc;
 
 	*out_reply = NULL;
+	shown.tool = (char *)tool;
 	rc = client_ask(client, request, NULL, &sent, out_reply);
-	return rc != 0 ? client_tell_failure(client, request, rc, sent) : 0;
+	return rc != 0 ? client_tell_failure(client, &shown, rc, sent) : 0;
 }
 
 int client_call(const struct client *client, const Vx__Request *request, bool change,

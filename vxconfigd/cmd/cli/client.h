@@ -40,5 +40,8 @@ int client_call(const struct client *client, const Vx__Request *request, bool ch
 		Vx__Reply **out_reply);
 /* Asks a question and prints none of the reply's messages. 0, or the exit code after a message if no reply came. */
 int client_query(const struct client *client, const Vx__Request *request, Vx__Reply **out_reply);
+/* As client_query(), with the name of the utility that a message is to carry. */
+int client_query_for(const struct client *client, const char *tool, const Vx__Request *request,
+		     Vx__Reply **out_reply);
 
 #endif

@@ -279,9 +279,6 @@ static int command_check(const struct command *command, FILE *err)
 		return exit_code;
 	}
 	command_verb_usage(tool, verb, usage, sizeof(usage));
-	if (verb->group == GROUP_NEEDED && request->group[0] == '\0') {
-		return complain(err, tool->name, SAY_GROUP_WHICH, verb->name, usage);
-	}
 	if (verb->group == GROUP_UNUSED && request->group[0] != '\0') {
 		return complain(err, tool->name, SAY_GROUP_NOT_USED, verb->name);
 	}
@@ -400,6 +397,19 @@ enum command_want command_want(const struct command *command)
 const struct tool *command_tool(const struct command *command)
 {
 	return command->tool;
+}
+
+const struct tool_verb *command_verb(const struct command *command)
+{
+	return command->verb;
+}
+
+int command_complain_no_group(const struct command *command, FILE *err)
+{
+	char usage[512];
+
+	return complain(err, command->tool->name, SAY_GROUP_WHICH, command->verb->name,
+			command_verb_usage(command->tool, command->verb, usage, sizeof(usage)));
 }
 
 Vx__Request *command_request(const struct command *command)

@@ -2,7 +2,7 @@
 /*
  * What was typed: the words of a command line, understood by the tool's table (tool.h).
  *
- * Checked here: options, the number of operands, that a group is given where one is needed.
+ * Checked here: options, the number of operands. default_group.h finds a missing group.
  * Whether names exist and values make sense is vxconfigd's to say: only it knows the cluster.
  */
 #ifndef VX_CMD_COMMAND_H
@@ -34,6 +34,9 @@ void command_free(struct command *command);
 
 enum command_want command_want(const struct command *command);
 const struct tool *command_tool(const struct command *command);
+const struct tool_verb *command_verb(const struct command *command);
+/* Says that the command needs a disk group, and returns the exit code. */
+int command_complain_no_group(const struct command *command, FILE *err);
 /* The request to send; its txid is new. Belongs to the command. */
 Vx__Request *command_request(const struct command *command);
 /* Another one than was typed is sent. */

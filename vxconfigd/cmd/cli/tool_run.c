@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/usage.h"
 
 void tool_print_lines(const Vx__Reply *reply, FILE *out)
@@ -62,6 +63,11 @@ bool tool_begin(const struct tool_io *io, const struct tool *tool, int argc, cha
 	}
 	switch (command_want(command)) {
 	case COMMAND_RUN:
+		*out_exit = default_group_apply(&io->client, command);
+		if (*out_exit != 0) {
+			command_free(command);
+			return false;
+		}
 		*out_command = command;
 		return true;
 	case COMMAND_HELP:

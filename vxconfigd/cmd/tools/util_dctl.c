@@ -9,6 +9,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/check/check.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_audit.h"
 #include "vxconfigd/cmd/print/print_memory.h"
@@ -24,7 +25,7 @@ static const struct tool_option vxdctl_options[] = {
 	{ 'k', "kill", NULL, OPTION_FLAG, "k", "stop: accepted as in VxVM; it has no effect", "stop" },
 	{ 'q', "quiet", NULL, OPTION_LOCAL, NULL, "check: leave out what is ok", "check" },
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', "enable disable stop forget upgrade"),
+	OPTION_ROW_DRY_RUN('n', "enable disable stop forget upgrade defaultdg"),
 	OPTION_ROW_JSON("mode list protocolversion protocolrange support outcome audit remembered check"),
 	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
@@ -59,6 +60,12 @@ static const struct tool_verb vxdctl_verbs[] = {
 	  "drop this node's record of a disk group that is permanently lost" },
 	{ "check", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
 	  "is this node fit? Each finding comes with its remedy" },
+	{ "defaultdg", "GROUP|nodg", 1, 1, GROUP_UNUSED, false, false, NULL,
+	  "set the group that commands on this node use without -g" },
+	{ "license", "[init]", 0, 1, GROUP_UNUSED, false, false, NULL,
+	  "the available features; vxha needs no license key" },
+	{ "hostid", NULL, 0, 1, GROUP_UNUSED, false, false, NULL, "not supported: the host id is the host name" },
+	{ "init", NULL, 0, 1, GROUP_UNUSED, false, false, NULL, "not supported: there is no volboot file" },
 	VERB_ROW_END,
 };
 
@@ -203,6 +210,35 @@ static void vxdctl_show_dry(const char *mode, const char *wanted, FILE *out)
 	}
 }
 
+static int vxdctl_license(const Vx__Request *request, FILE *out, FILE *err)
+{
+	if (request->n_operand == 0) {
+		fputs("All features are available:\n Mirroring\n Concatenation\n Disk-spanning\n Striping\n"
+		      " Dirty Region Logging\n FastResync\n Clustering-full\n", out);
+	} else if (strcmp(request->operand[0], "init") != 0) {
+		return complain(err, "vxdctl", MSG_USAGE, "usage: vxdctl license [init]");
+	}
+	return 0;
+}
+
+/* Returns true if the verb needs no vxconfigd and is done. */
+static bool vxdctl_answer(const struct tool_io *io, const struct command *command, int *out_exit)
+{
+	const Vx__Request *request = command_request(command);
+
+	if (strcmp(request->verb, "defaultdg") == 0) {
+		*out_exit = default_group_set("vxdctl", request->operand[0], command_has(command, "dry-run"), io->out,
+					      io->err);
+	} else if (strcmp(request->verb, "license") == 0) {
+		*out_exit = vxdctl_license(request, io->out, io->err);
+	} else if (strcmp(request->verb, "hostid") == 0 || strcmp(request->verb, "init") == 0) {
+		*out_exit = complain(io->err, "vxdctl", SAY_DCTL_NO_HOSTID, request->verb);
+	} else {
+		return false;
+	}
+	return true;
+}
+
 int vxdctl_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -215,6 +251,9 @@ int vxdctl_run(const struct tool_io *io, int argc, char **argv)
 	}
 	if (strcmp(command_request(command)->verb, "check") == 0) {
 		return tool_end(io, command, check_run(command, io->out));
+	}
+	if (vxdctl_answer(io, command, &exit_code)) {
+		return tool_end(io, command, exit_code);
 	}
 	dry_mode = command_has(command, "dry-run") ? vxdctl_make_dry(command) : NULL;
 	exit_code = tool_ask(io, command, &reply);

@@ -4,22 +4,25 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/device_names.h"
 #include "vxconfigd/cmd/tools/flush.h"
+#include "vxconfigd/cmd/tools/group_verbs.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/tools/last_known.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
-#define VXDG_CHANGES "init import deport destroy adddisk rmdisk flush set"
+#define VXDG_CHANGES "init import deport destroy adddisk rmdisk flush set reminor upgrade"
+#define VXDG_REFUSED "split join move listmove"
 
 static const struct tool_option vxdg_options[] = {
 	OPTION_ROW_GROUP,
 	{ 's', "shared", NULL, OPTION_FLAG, "s",
-	  "init, import: a shared group, not a private one; list: only shared groups", "init import list" },
+	  "a shared group; list: only those; defaultdg: ignore VXVM_DEFAULTDG", "init import list defaultdg" },
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "go on although disks are missing, or although -k loses data", VXDG_CHANGES },
+	  "go on although disks are missing, or although -k loses data", VXDG_CHANGES " " VXDG_REFUSED },
 	{ 'k', "keep", NULL, OPTION_FLAG, "k", "rmdisk, adddisk: the disk's name and subdisks stay",
 	  "adddisk rmdisk" },
 	{ 'C', "clear", NULL, OPTION_FLAG, "C",
@@ -27,7 +30,9 @@ static const struct tool_option vxdg_options[] = {
 	{ 'n', "new-name", "NAME", OPTION_FLAG, "n=", "import, deport: rename the group permanently", "import deport" },
 	{ 't', "temporary", NULL, OPTION_FLAG, "t", "import: the next boot does not import the private group", "import" },
 	{ 'h', "host", "HOSTID", OPTION_FLAG, "h=", "deport: lock the group for that host", "deport" },
-	OPTION_ROW_WORDS("import: useclonedev=on takes clones; updateid: as a new group", "import"),
+	{ 'T', "group-version", "VERSION", OPTION_LOCAL, NULL, "init, upgrade: the group's version, which must be 1",
+	  "init upgrade" },
+	OPTION_ROW_WORDS("import: useclonedev=on, updateid, degraded, fenced=HOSTID:SECONDS", "import " VXDG_REFUSED),
 	OPTION_ROW_DRY_RUN(0, VXDG_CHANGES),
 	OPTION_ROW_QUIET("list free spare nohotuse"),
 	OPTION_ROW_JSON("list free spare nohotuse"),
@@ -39,11 +44,11 @@ static const struct tool_verb vxdg_verbs[] = {
 	{ "list", "[GROUP ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "groups that are imported here, or all about GROUP" },
 	{ "init", "GROUP [NAME=]DEVICE ...", 2, TOOL_MANY, GROUP_UNUSED, true, true,
-	  "cds minor nconfig", "make a group of disks that were set up with vxdisk" },
+	  "cds coordinator minor nconfig", "make a group of disks that were set up with vxdisk" },
 	{ "import", "GROUP|ID", 1, 1, GROUP_UNUSED, true, false, NULL,
-	  "make an existing group available on all nodes" },
+	  "make an existing group available here; -s: on all nodes" },
 	{ "deport", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
-	  "release a group on all nodes; its data stays on the disks" },
+	  "release a group; its data stays on the disks" },
 	{ "destroy", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
 	  "remove a group and all of its volumes" },
 	{ "adddisk", "[NAME=]DEVICE ...", 1, TOOL_MANY, GROUP_NEEDED, true, true, NULL,
@@ -58,14 +63,28 @@ static const struct tool_verb vxdg_verbs[] = {
 	  "free space on the spares for hot relocation" },
 	{ "nohotuse", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "free space that hot relocation does not use" },
-	{ "set", "NAME=VALUE ...", 0, 0, GROUP_NEEDED, true, false, "activation diskdetpolicy",
+	{ "set", "NAME=VALUE ...", 0, 0, GROUP_NEEDED, true, false, 
+	  "activation cds coordinator dgfailpolicy diskdetpolicy",
 	  "activation=sw|sr|ew|ro|off (this node), diskdetpolicy=global|local" },
+	{ "reminor", "[GROUP] [BASE]", 0, 2, GROUP_OPTIONAL, true, false, NULL,
+	  "give the volumes new minor numbers" },
+	{ "upgrade", "[GROUP]", 0, 1, GROUP_OPTIONAL, false, false, NULL,
+	  "make sure that a group has the newest version" },
+	{ "defaultdg", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
+	  "the group of commands without -g, or nodg" },
+	{ "bootdg", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
+	  "the group of the root file system: always nodg" },
+	{ "split", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
+	{ "join", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
+	{ "move", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
+	{ "listmove", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
 	VERB_ROW_END,
 };
 
 static const struct tool_example vxdg_examples[] = {
 	{ "make a shared group of three disks, named d1 to d3 in it",
 	  "vxdg -s init data d1=sdb d2=sdc d3=sdd" },
+	{ "make a private group of this host", "vxdg init local sde sdf" },
 	{ "is it usable on this node? (STATE says enabled,shared)", "vxdg list" },
 	{ "let this node read and write, as the other nodes do", "vxdg -g data set activation=sw" },
 	{ "would the change be accepted by every node?", "vxdg -g data --dry-run adddisk d4=sde" },
@@ -177,16 +196,6 @@ static void vxdg_show_disabled(const struct tool_io *io, const struct command *c
 	vx__reply__free_unpacked(reply, NULL);
 }
 
-static bool vxdg_has_flag(const Vx__Request *request, const char *flag)
-{
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strcmp(request->flag[i], flag) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* The group may be the operand. Without one, all groups are flushed. */
 static int vxdg_flush(const struct tool_io *io, const struct command *command)
 {
@@ -213,11 +222,11 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	}
 	Vx__Request *request = command_request(command);
 
+	if (group_verb_answer(io, command, &exit_code)) {
+		return tool_end(io, command, exit_code);
+	}
 	if (strcmp(request->verb, "flush") == 0) {
 		return tool_end(io, command, vxdg_flush(io, command));
-	}
-	if (vxdg_has_flag(request, "o:updateid") && !vxdg_has_flag(request, "s")) {
-		PROTO_ADD(request->flag, request->n_flag, proto_string("s")); /* like the original */
 	}
 	exit_code = command_takes_devices(command) ? device_resolve(io, command) : 0;
 	if (exit_code != 0) {
@@ -231,6 +240,9 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	} else if (exit_code == vx_exit_code(-VX_E_NODAEMON) &&
 		   strcmp(command_request(command)->verb, "list") == 0) {
 		vxdg_show_disabled(io, command);
+	}
+	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && strcmp(request->verb, "destroy") == 0 && compat_is_vxvm()) {
+		exit_code = vx_exit_code(-VX_E_NOTFOUND);
 	}
 	if (reply != NULL) {
 		vx__reply__free_unpacked(reply, NULL);

@@ -1,0 +1,335 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The disk group of a command that has no -g. */
+#include "vxconfigd/cmd/cli/default_group.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/paths.h"
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/complain.h"
+
+#define ALIAS "defaultdg"
+#define VARIABLE "VXVM_DEFAULTDG"
+#define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
+
+/* No volume holds the root file system, so bootdg names no group either. */
+static bool name_means_none(const char *name)
+{
+	return strcmp(name, DEFAULT_GROUP_NONE) == 0 || strcmp(name, "bootdg") == 0;
+}
+
+static bool name_is_valid(const char *name)
+{
+	size_t length = strspn(name, NAME_CHARACTERS);
+
+	return length > 0 && length <= VX_NAME_MAX && name[length] == '\0';
+}
+
+bool default_group_is_reserved(const char *name)
+{
+	return name_means_none(name) || strcmp(name, ALIAS) == 0;
+}
+
+/* The file lies beside vxha.conf, where the members of the group vxha can read it too. */
+static void file_path(char out_path[PATH_MAX])
+{
+	const char *conf = path_conf_file();
+	const char *slash = strrchr(conf, '/');
+
+	snprintf(out_path, PATH_MAX, "%.*s" ALIAS, slash != NULL ? (int)(slash + 1 - conf) : 0, conf);
+}
+
+static int name_take(const char *tool, const char *origin, const char *name, FILE *err,
+		     char out_name[DEFAULT_GROUP_SIZE])
+{
+	if (!name_is_valid(name)) {
+		return complain(err, tool, SAY_DEFAULT_GROUP_INVALID, origin, name);
+	}
+	snprintf(out_name, DEFAULT_GROUP_SIZE, "%.*s", VX_NAME_MAX, name_means_none(name) ? "" : name);
+	return 0;
+}
+
+int default_group_get(const char *tool, bool node_only, FILE *err,
+		      char out_name[DEFAULT_GROUP_SIZE])
+{
+	const char *variable = node_only ? NULL : getenv(VARIABLE);
+	char line[2 * DEFAULT_GROUP_SIZE];
+	char path[PATH_MAX];
+	FILE *file;
+
+	out_name[0] = '\0';
+	if (variable != NULL && variable[0] != '\0' && strcmp(variable, ALIAS) != 0) {
+		return name_take(tool, VARIABLE, variable, err, out_name);
+	}
+	file_path(path);
+	file = fopen(path, "re");
+	if (file == NULL) {
+		return errno == ENOENT ? 0 : complain(err, tool, SAY_FILE_UNREADABLE, path, strerror(errno));
+	}
+	if (fgets(line, sizeof(line), file) == NULL) {
+		line[0] = '\0';
+	}
+	fclose(file);
+	line[strcspn(line, "\n")] = '\0';
+	return name_take(tool, path, line, err, out_name);
+}
+
+/* Returns 0 or an errno. A reader sees the old name or the new one. */
+static int file_replace(const char *path, const char *name)
+{
+	char temporary[PATH_MAX + 8];
+	int error = 0;
+	int fd;
+
+	snprintf(temporary, sizeof(temporary), "%s.XXXXXX", path);
+	fd = mkstemp(temporary);
+	if (fd < 0) {
+		return errno;
+	}
+	if (fchmod(fd, 0644) != 0 || dprintf(fd, "%s\n", name) < 0 || fsync(fd) != 0 ||
+	    rename(temporary, path) != 0) {
+		error = errno;
+		unlink(temporary);
+	}
+	close(fd);
+	return error;
+}
+
+int default_group_set(const char *tool, const char *name, bool dry_run, FILE *out, FILE *err)
+{
+	char path[PATH_MAX];
+	int error;
+
+	if (!name_is_valid(name)) {
+		return complain(err, tool, MSG_NAME_INVALID, name);
+	}
+	if (strcmp(name, ALIAS) == 0) {
+		return complain(err, tool, SAY_GROUP_RESERVED, name);
+	}
+	if (dry_run) {
+		fprintf(out, "change  defaultdg %s\ndry run: nothing was changed\n",
+			name_means_none(name) ? DEFAULT_GROUP_NONE : name);
+		return 0;
+	}
+	file_path(path);
+	if (name_means_none(name)) {
+		error = unlink(path) == 0 || errno == ENOENT ? 0 : errno;
+	} else {
+		error = file_replace(path, name);
+	}
+	return error != 0 ? complain(err, tool, SAY_FILE_UNWRITABLE, path, strerror(error)) : 0;
+}
+
+int default_group_list(const struct client *client, const char *tool, Vx__Reply **out_groups)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request.tool = "vxdg";
+	request.verb = "list";
+	return client_query_for(client, tool, &request, out_groups);
+}
+
+static const Vx__Config *groups_find(const Vx__Reply *groups, const char *name)
+{
+	for (size_t i = 0; i < groups->n_group; i++) {
+		if (strcmp(groups->group[i]->config->dg->name, name) == 0) {
+			return groups->group[i]->config;
+		}
+	}
+	return NULL;
+}
+
+/* With compat = 1 a group may itself have the name defaultdg, and then keeps it. */
+int default_group_expand(const struct client *client, const char *tool, char **name)
+{
+	char group[DEFAULT_GROUP_SIZE] = "";
+	Vx__Reply *groups = NULL;
+	int exit_code = strcmp(*name, ALIAS) == 0 ? default_group_get(tool, true, client->err, group) : 0;
+
+	if (exit_code != 0 || group[0] == '\0') {
+		return exit_code;
+	}
+	exit_code = default_group_list(client, tool, &groups);
+	if (exit_code == 0 && groups_find(groups, ALIAS) == NULL) {
+		proto_string_set(name, group);
+	}
+	proto_free(groups);
+	return exit_code;
+}
+
+static bool config_has(const Vx__Config *config, const char *name)
+{
+	bool found = false;
+
+	for (size_t i = 0; i < config->n_vol && !found; i++) {
+		found = strcmp(config->vol[i]->name, name) == 0;
+	}
+	for (size_t i = 0; i < config->n_plex && !found; i++) {
+		found = strcmp(config->plex[i]->name, name) == 0;
+	}
+	for (size_t i = 0; i < config->n_sd && !found; i++) {
+		found = strcmp(config->sd[i]->name, name) == 0;
+	}
+	for (size_t i = 0; i < config->n_dm && !found; i++) {
+		found = strcmp(config->dm[i]->name, name) == 0;
+	}
+	return found;
+}
+
+static bool command_is(const struct command *command, const char *tool, const char *verb)
+{
+	const Vx__Request *request = command_request(command);
+
+	return strcmp(request->tool, tool) == 0 && strcmp(request->verb, verb) == 0;
+}
+
+/* Returns the index of the first operand that is not a keyword, a new name, a length or a device. */
+static size_t operand_first_object(const struct command *command)
+{
+	const char *usage = command_verb(command)->operands ?: "";
+	bool keyword = islower((unsigned char)usage[0]) && usage[strcspn(usage, " =")] != '=';
+
+	if (command_is(command, "vxdg", "adddisk") && !command_has(command, "keep")) {
+		return command_request(command)->n_operand;
+	}
+	if (command_is(command, "vxassist", "make")) {
+		return 2;
+	}
+	if (command_is(command, "vxmake", "make")) {
+		const Vx__Request *request = command_request(command);
+
+		return request->n_operand > 2 ? 2 : request->n_operand;
+	}
+	return keyword || command_is(command, "vxvol", "rdpol") ? 1 : 0;
+}
+
+/* Takes the object's name from words such as !disk01, disk01,0,1m and source=vol1/newvol=snap1. */
+static void operand_object(const char *operand, char out_name[VX_WORD_MAX + 1])
+{
+	static const char *const prefix[] = { "!", "source=", "plex=", "sd=", "disk=" };
+
+	for (size_t i = 0; i < VX_COUNT_OF(prefix); i++) {
+		if (strncmp(operand, prefix[i], strlen(prefix[i])) == 0) {
+			operand += strlen(prefix[i]);
+			break;
+		}
+	}
+	snprintf(out_name, VX_WORD_MAX + 1, "%.*s", (int)strcspn(operand, ",:/="), operand);
+}
+
+/* A group whose records are unknown may have the name as well, so it counts as a candidate. */
+static size_t groups_with(const Vx__Reply *groups, const char *name, bool own_name,
+			  const char **out_group, char out_list[VX_REASON_MAX])
+{
+	size_t count = 0;
+
+	*out_group = NULL;
+	out_list[0] = '\0';
+	for (size_t i = 0; i < groups->n_group; i++) {
+		const Vx__Config *config = groups->group[i]->config;
+		bool has = config_has(config, name) || (own_name && strcmp(config->dg->name, name) == 0);
+		size_t used = strlen(out_list);
+
+		if (has || config->n_dm == 0) {
+			snprintf(out_list + used, VX_REASON_MAX - used, "%s%s%s", count++ > 0 ? ", " : "",
+				 config->dg->name, has ? "" : " (disabled)");
+		}
+		if (has) {
+			*out_group = config->dg->name;
+		}
+	}
+	return count;
+}
+
+/* Only one name decides. Later operands must never settle which of two volumes is meant. */
+int default_group_find(const struct command *command, const Vx__Reply *groups, FILE *err)
+{
+	Vx__Request *request = command_request(command);
+	char candidates[VX_REASON_MAX];
+	char name[VX_WORD_MAX + 1];
+	const char *group;
+
+	for (size_t i = operand_first_object(command); i < request->n_operand; i++) {
+		operand_object(request->operand[i], name);
+
+		size_t count = groups_with(groups, name, command_is(command, "vxedit", "set"), &group,
+					   candidates);
+
+		if (group == NULL) {
+			continue;
+		}
+		if (count > 1) {
+			return complain(err, request->tool, SAY_GROUP_AMBIGUOUS, name, candidates);
+		}
+		proto_string_set(&request->group, group);
+		return 0;
+	}
+	return command_complain_no_group(command, err);
+}
+
+static int apply_needed(const struct client *client, const struct command *command, const char *group)
+{
+	Vx__Request *request = command_request(command);
+	Vx__Reply *groups = NULL;
+	int exit_code;
+
+	if (group[0] != '\0') {
+		proto_string_set(&request->group, group);
+		return 0;
+	}
+	if (operand_first_object(command) >= request->n_operand) {
+		return command_complain_no_group(command, client->err);
+	}
+	exit_code = default_group_list(client, request->tool, &groups);
+	exit_code = exit_code != 0 ? exit_code : default_group_find(command, groups, client->err);
+	proto_free(groups);
+	return exit_code;
+}
+
+/* A change that searches all groups by itself prefers the object in the default group. */
+static int apply_optional(const struct client *client, const struct command *command, const char *group)
+{
+	Vx__Request *request = command_request(command);
+	char name[VX_WORD_MAX + 1];
+	Vx__Reply *groups = NULL;
+	int exit_code = default_group_list(client, request->tool, &groups);
+	const Vx__Config *config = exit_code == 0 ? groups_find(groups, group) : NULL;
+
+	operand_object(request->operand[0], name);
+	if (config != NULL && config_has(config, name)) {
+		proto_string_set(&request->group, group);
+	}
+	proto_free(groups);
+	return exit_code;
+}
+
+int default_group_apply(const struct client *client, const struct command *command)
+{
+	const struct tool_verb *verb = command_verb(command);
+	Vx__Request *request = command_request(command);
+	bool changes_object = verb->group == GROUP_OPTIONAL && verb->change && request->n_operand > 0 &&
+			      strcmp(request->tool, "vxdg") != 0;
+	char group[DEFAULT_GROUP_SIZE];
+	int exit_code;
+
+	if (request->group[0] != '\0') {
+		return default_group_expand(client, request->tool, &request->group);
+	}
+	if (verb->group != GROUP_NEEDED && !changes_object) {
+		return 0;
+	}
+	exit_code = default_group_get(request->tool, false, client->err, group);
+	if (exit_code != 0) {
+		return exit_code;
+	}
+	if (verb->group == GROUP_NEEDED) {
+		return apply_needed(client, command, group);
+	}
+	return group[0] != '\0' ? apply_optional(client, command, group) : 0;
+}
