@@ -23,7 +23,7 @@ right 'vxdctl list' 'has "^Volboot file$" "^hostid: a$"'
 right 'vxdctl license' 'has "^All features are available:$" Mirroring'
 also_refused 'vxdctl hostid other' 'the host id is the host name'
 right 'vxclustadm nidmap' 'has "^a .*Joined: Master" "^b .*Joined: Slave"'
-right 'vxclustadm -v nodestate' 'has "^state: cluster member" "members=0x3"'
+right 'vxclustadm -v nodestate' 'has "^state: cluster member" "members.0.=0x3"'
 given 'dd if=/dev/vxdisk/d5 of=/tmp/d5.label bs=1M count=1 iflag=direct status=none
 	dd if=/dev/zero of=/dev/vxdisk/d5 bs=1M count=1 oflag=direct conv=notrunc status=none; vxdisk scandisks
 	vxdisk list | grep -q "^d5 .*invalid"
@@ -46,8 +46,9 @@ right 'vxdg -g dg1 reminor 45000' 'shows "minors: >= 45000" on b vxprint -l dg1;
 	shows "^renumbered" on b head -c 11 /dev/vx/dsk/dg1/m2'
 also 'vxdg reminor dg1' 'shows "minors: >= 1000$" vxprint -l dg1'
 also_refused 'vxdg -g dg1 reminor 70000' 'from 0 to 65000'
-given 'vxassist -g dg1 -b -o slow=1000,iosize=64k mirror vol1 disk04'
-also_refused 'vxdg reminor dg1 2000' 'volume vol1 is being synchronized'
+given 'vxplex -g dg1 det m2-02; VXHA_CONF=/etc/vxha/level1.conf vxplex -g dg1 -o slow=1000,iosize=64k att m2 m2-02'
+also_refused 'vxdg reminor dg1 2000' 'volume m2 is being synchronized'
+given 'vxtask -g dg1 abort m2'
 fixture
 right 'vxdg -g dg1 set cds=on' 'shows "^flags: .*cds" vxdg list dg1'
 also_refused 'vxdg -g dg1 set cds=off' 'always portable'
@@ -103,9 +104,9 @@ also 'export VXVM_DEFAULTDG=dg2; vxdg defaultdg; vxdg -s defaultdg; vxassist mak
 	'is "$(printf "dg2\ndg1")"; GROUP=dg2 record "^v two "'
 also_refused 'VXVM_DEFAULTDG=nodg vxassist make new 10m' 'no disk group given'
 also_refused 'VXVM_DEFAULTDG=a/b vxassist make new 10m' 'VXVM_DEFAULTDG: "a/b" is not the name'
-also_refused 'vxassist remove volume two' 'two'
+also_refused 'vxassist remove volume two' 'two.*dg1'
 right 'vxassist -b make new 10m' 'record "^v new .* 20480 "'
-given 'vxassist -g dg1 -b mirror big disk04; vxtask monitor; vxplex -g dg1 det big-02'
+given 'vxassist -g dg1 mirror big disk04; vxtask monitor; vxplex -g dg1 det big-02'
 right 'vxrecover -b big' 'soon record "^pl big-02 big ENABLED ACTIVE"'
 right 'vxvol stop vol1' 'record "^v vol1 [^ ]+ DISABLED CLEAN"; GROUP=dg2 record "^v vol1 [^ ]+ ENABLED"'
 right 'vxassist remove volume vol1' 'no_record "^v vol1 "; GROUP=dg2 record "^v vol1 "'

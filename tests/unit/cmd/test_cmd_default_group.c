@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A command without -g gets the group of its object, and help shows the letters of both levels. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "tests/unit/lib/suite.h"
+#include "vxconfigd/cmd/cli/compat.h"
+#include "vxconfigd/cmd/cli/default_group.h"
+#include "vxconfigd/cmd/cli/usage.h"
+#include "vxconfigd/cmd/tools/utilities.h"
+
+#define WORDS_MAX 8
+
+/* A group with one disk and three volumes. */
+struct scene_group {
+	Vx__GroupInfo info;
+	Vx__Config config;
+	Vx__Dg dg;
+	Vx__Dm dm, *dms[1];
+	Vx__Vol vol[3], *vols[3];
+};
+
+static void scene_fill(struct scene_group *group, char *name, char *disk, char *const volume[3])
+{
+	vx__group_info__init(&group->info);
+	vx__config__init(&group->config);
+	vx__dg__init(&group->dg);
+	vx__dm__init(&group->dm);
+	group->info.config = &group->config;
+	group->config.dg = &group->dg;
+	group->dg.name = name;
+	group->dm.name = disk;
+	group->dms[0] = &group->dm;
+	group->config.dm = group->dms;
+	group->config.n_dm = 1;
+	for (size_t i = 0; i < 3; i++) {
+		vx__vol__init(&group->vol[i]);
+		group->vol[i].name = volume[i];
+		group->vols[i] = &group->vol[i];
+	}
+	group->config.vol = group->vols;
+	group->config.n_vol = 3;
+}
+
+static const struct {
+	const struct tool *tool;
+	const char *line;
+	const char *group;   /* "": refused */
+	const char *message; /* part of the refusal */
+	bool second_is_unknown;
+} cases[] = {
+	{ &vxvol_tool, "vxvol stop one", "dg1", "", false },
+	{ &vxvol_tool, "vxvol stop both", "", "-g: dg1, dg2", false },
+	{ &vxvol_tool, "vxvol stop both one", "", "ambiguous", false },
+	{ &vxvol_tool, "vxvol stop nosuch", "", "no disk group given", false },
+	{ &vxvol_tool, "vxvol stop one", "", "dg1, dg2 (disabled)", true },
+	{ &vxassist_tool, "vxassist remove volume one", "dg1", "", false },
+	{ &vxassist_tool, "vxassist remove volume both", "", "ambiguous", false },
+	{ &vxassist_tool, "vxassist growto both 30m", "", "ambiguous", false },
+	{ &vxassist_tool, "vxassist make one 30m", "", "no disk group given", false },
+	{ &vxassist_tool, "vxassist make one 1m !sdc", "dg2", "", false },
+	{ &vxdg_tool, "vxdg adddisk sdb", "", "no disk group given", false },
+	{ &vxdg_tool, "vxdg -k adddisk sdb=sdc", "dg1", "", false },
+	{ &vxdg_tool, "vxdg rmdisk sdc", "dg2", "", false },
+};
+
+START_TEST(test_group_of_the_object)
+{
+	struct scene_group group[2];
+	Vx__GroupInfo *infos[] = { &group[0].info, &group[1].info };
+	Vx__Reply reply = VX__REPLY__INIT;
+	char *line = strdup(cases[_i].line), *argv[WORDS_MAX + 1] = { NULL }, *said = NULL;
+	struct command *command;
+	int argc = 0, exit_code = 0;
+	size_t size;
+	FILE *err = open_memstream(&said, &size);
+
+	scene_fill(&group[0], "dg1", "sdb", (char *[]){ "both", "one", "other" });
+	scene_fill(&group[1], "dg2", "sdc", (char *[]){ "both", "volume", "30m" });
+	if (cases[_i].second_is_unknown) {
+		group[1].config.n_dm = group[1].config.n_vol = 0;
+	}
+	reply.group = infos;
+	reply.n_group = 2;
+	for (char *word = strtok(line, " "); word != NULL; word = strtok(NULL, " ")) {
+		argv[argc++] = word;
+	}
+	ck_assert_int_eq(command_parse(cases[_i].tool, argc, argv, err, &command, &exit_code), 0);
+	exit_code = default_group_find(command, &reply, err);
+	fclose(err);
+	ck_assert_int_eq(exit_code, cases[_i].group[0] == '\0' ? 1 : 0);
+	ck_assert_str_eq(command_request(command)->group, cases[_i].group);
+	ck_assert_ptr_nonnull(strstr(said, cases[_i].message));
+	command_free(command);
+	free(said);
+	free(line);
+}
+END_TEST
+
+START_TEST(test_help_shows_the_letters_of_the_level)
+{
+	static const struct tool_option options[] = {
+		{ 'v', "verbose", NULL, OPTION_LOCAL, NULL, "progress", NULL },
+		{ 0, "volume", NULL, OPTION_LOCAL, NULL, "the volume", NULL },
+		OPTION_ROW_END,
+	};
+	static const char *const wanted[][2] = {
+		{ "  -v, --verbose  ", "compat = 2:\n  -v, --volume\n" },
+		{ "  -v, --volume  ", "compat = 1:\n  -v, --verbose\n" },
+	};
+	struct tool tool = vxvol_tool;
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	tool.option = options;
+	tool.vxvm_letters = "v=volume";
+	compat_level_set((unsigned int)_i + 1);
+	usage_print(&tool, out);
+	fclose(out);
+	ck_assert_ptr_nonnull(strstr(text, wanted[_i][0]));
+	ck_assert_ptr_nonnull(strstr(text, wanted[_i][1]));
+	ck_assert_ptr_null(strstr(text, wanted[1 - _i][0]));
+	free(text);
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("cmd default group");
+	TCase *tcase = tcase_create("default group");
+
+	tcase_add_loop_test(tcase, test_group_of_the_object, 0, VX_COUNT_OF(cases));
+	tcase_add_loop_test(tcase, test_help_shows_the_letters_of_the_level, 0, 2);
+	suite_add_tcase(suite, tcase);
+	return suite_run(suite);
+}
