@@ -16,7 +16,8 @@ static bool reminor_is_busy(const Vx__Config *config, const Vx__Vol *vol)
 		const Vx__Plex *plex = config->plex[i];
 
 		busy = plex->vol_rid == vol->rid && plex->kstate == VX__KSTATE__KS_ENABLED &&
-		       plex->state != VX__PLEX_STATE__PLEX_ACTIVE && plex->state != VX__PLEX_STATE__PLEX_LOG;
+		       plex->state != VX__PLEX_STATE__PLEX_ACTIVE &&
+		       plex->state != VX__PLEX_STATE__PLEX_LOG;
 	}
 	return busy && vol->kstate == VX__KSTATE__KS_ENABLED;
 }
@@ -27,12 +28,13 @@ int plan_reminor(struct plan_work *work)
 	unsigned long base = strtoul(word, NULL, 10);
 	Vx__Config *config = work->after;
 
-	if (word[0] == '\0' || word[strspn(word, "0123456789")] != '\0' || base > REMINOR_BASE_MAX) {
+	if (word[0] == '\0' || word[strspn(word, "0123456789")] != '\0' ||
+	    base > REMINOR_BASE_MAX) {
 		return plan_say(work, ATTR_INVALID, "base", word, "a number from 0 to 65000");
 	}
 	if (work->env->protocol < VX_PROTOCOL_HEAL) {
-		return plan_say(work, BUILD_PROTOCOL, plan_group_name(work), work->env->protocol, "reminor",
-				VX_PROTOCOL_HEAL);
+		return plan_say(work, BUILD_PROTOCOL, plan_group_name(work), work->env->protocol,
+				"reminor", VX_PROTOCOL_HEAL);
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];

@@ -5,8 +5,8 @@
 #include "vxconfigd/plan/verbs.h"
 
 const struct verb group_verbs[] = {
-	{ "vxdg", "init", VERB_CHANGE, plan_group_init, 2, MANY, "nconfig cds coordinator minor", "s",
-	  "vxdg [-s] init GROUP [MEDIA=]DEVICE...", true },
+	{ "vxdg", "init", VERB_CHANGE, plan_group_init, 2, MANY, "nconfig cds coordinator minor",
+	  "s", "vxdg [-s] init GROUP [MEDIA=]DEVICE...", true },
 	{ "vxdg", "adddisk", VERB_CHANGE, plan_group_add_disks, 1, MANY, "", "k",
 	  "vxdg -g GROUP [-k] adddisk [MEDIA=]DEVICE...", false },
 	{ "vxdg", "rmdisk", VERB_CHANGE, plan_group_remove_disks, 1, MANY, "", "k",
@@ -15,8 +15,8 @@ const struct verb group_verbs[] = {
 	  false },
 	{ "vxdg", "destroy", VERB_CHANGE, plan_group_destroy, 1, 1, "", "", "vxdg destroy GROUP",
 	  true },
-	{ "vxdg", "deport", VERB_CHANGE, plan_group_deport, 1, 1, "", "n= h=",
-	  "vxdg [-n NAME] [-h HOSTID] deport GROUP", true },
+	{ "vxdg", "deport", VERB_CHANGE, plan_group_deport, 1, 1, "",
+	  "n= h=", "vxdg [-n NAME] [-h HOSTID] deport GROUP", true },
 	{ "vxdg", "reminor", VERB_CHANGE, plan_reminor, 1, 1, "", "", "vxdg -g GROUP reminor BASE",
 	  false },
 	{ "vxdg", "import", VERB_ELSEWHERE, NULL, 0, 0, "", "", "", true },

@@ -195,7 +195,7 @@ static const struct {
 	{ &vxassist_tool, "vxassist -g data make vol1", 1, SAY_OPERAND_MISSING },
 	{ &vxdctl_tool, "vxdctl outcome", 1, SAY_OPERAND_MISSING },
 	{ &vxdctl_tool, "vxdctl mode now", 1, SAY_OPERAND_TOO_MANY },
-	{ &vxdctl_tool, "vxdctl license", 1, MSG_VERB_UNKNOWN },
+	{ &vxdctl_tool, "vxdctl frobnicate", 1, MSG_VERB_UNKNOWN },
 	{ &vxprint_tool, "vxprint color=red", 2, MSG_ATTR_UNKNOWN },
 	{ &vxdisk_tool, "vxdisk setup sdb color=red", 2, MSG_ATTR_UNKNOWN },
 	{ &vxassist_tool, "vxassist -g data make v 1g nmirror=2 nmirror=3", 1, SAY_ATTR_TWICE },

@@ -42,7 +42,8 @@ static void file_path(char out_path[PATH_MAX])
 	const char *conf = path_conf_file();
 	const char *slash = strrchr(conf, '/');
 
-	snprintf(out_path, PATH_MAX, "%.*s" ALIAS, slash != NULL ? (int)(slash + 1 - conf) : 0, conf);
+	snprintf(out_path, PATH_MAX, "%.*s" ALIAS, slash != NULL ? (int)(slash + 1 - conf) : 0,
+		 conf);
 }
 
 static int name_take(const char *tool, const char *origin, const char *name, FILE *err,
@@ -51,7 +52,8 @@ static int name_take(const char *tool, const char *origin, const char *name, FIL
 	if (!name_is_valid(name)) {
 		return complain(err, tool, SAY_DEFAULT_GROUP_INVALID, origin, name);
 	}
-	snprintf(out_name, DEFAULT_GROUP_SIZE, "%.*s", VX_NAME_MAX, name_means_none(name) ? "" : name);
+	snprintf(out_name, DEFAULT_GROUP_SIZE, "%.*s", VX_NAME_MAX,
+		 name_means_none(name) ? "" : name);
 	return 0;
 }
 
@@ -70,7 +72,9 @@ int default_group_get(const char *tool, bool node_only, FILE *err,
 	file_path(path);
 	file = fopen(path, "re");
 	if (file == NULL) {
-		return errno == ENOENT ? 0 : complain(err, tool, SAY_FILE_UNREADABLE, path, strerror(errno));
+		return errno == ENOENT
+			       ? 0
+			       : complain(err, tool, SAY_FILE_UNREADABLE, path, strerror(errno));
 	}
 	if (fgets(line, sizeof(line), file) == NULL) {
 		line[0] = '\0';
@@ -150,7 +154,8 @@ int default_group_expand(const struct client *client, const char *tool, char **n
 {
 	char group[DEFAULT_GROUP_SIZE] = "";
 	Vx__Reply *groups = NULL;
-	int exit_code = strcmp(*name, ALIAS) == 0 ? default_group_get(tool, true, client->err, group) : 0;
+	int exit_code =
+		strcmp(*name, ALIAS) == 0 ? default_group_get(tool, true, client->err, group) : 0;
 
 	if (exit_code != 0 || group[0] == '\0') {
 		return exit_code;
@@ -189,7 +194,8 @@ static bool command_is(const struct command *command, const char *tool, const ch
 	return strcmp(request->tool, tool) == 0 && strcmp(request->verb, verb) == 0;
 }
 
-/* Returns the index of the first operand that is not a keyword, a new name, a length or a device. */
+/* Returns the index of the first operand that is not a keyword, a new name, a length or a device.
+ */
 static size_t operand_first_object(const struct command *command)
 {
 	const char *usage = command_verb(command)->operands ?: "";
@@ -233,12 +239,14 @@ static size_t groups_with(const Vx__Reply *groups, const char *name, bool own_na
 	out_list[0] = '\0';
 	for (size_t i = 0; i < groups->n_group; i++) {
 		const Vx__Config *config = groups->group[i]->config;
-		bool has = config_has(config, name) || (own_name && strcmp(config->dg->name, name) == 0);
+		bool has = config_has(config, name) ||
+			   (own_name && strcmp(config->dg->name, name) == 0);
 		size_t used = strlen(out_list);
 
 		if (has || config->n_dm == 0) {
-			snprintf(out_list + used, VX_REASON_MAX - used, "%s%s%s", count++ > 0 ? ", " : "",
-				 config->dg->name, has ? "" : " (disabled)");
+			snprintf(out_list + used, VX_REASON_MAX - used, "%s%s%s",
+				 count++ > 0 ? ", " : "", config->dg->name,
+				 has ? "" : " (disabled)");
 		}
 		if (has) {
 			*out_group = config->dg->name;
@@ -258,8 +266,8 @@ int default_group_find(const struct command *command, const Vx__Reply *groups, F
 	for (size_t i = operand_first_object(command); i < request->n_operand; i++) {
 		operand_object(request->operand[i], name);
 
-		size_t count = groups_with(groups, name, command_is(command, "vxedit", "set"), &group,
-					   candidates);
+		size_t count = groups_with(groups, name, command_is(command, "vxedit", "set"),
+					   &group, candidates);
 
 		if (group == NULL) {
 			continue;
@@ -273,7 +281,8 @@ int default_group_find(const struct command *command, const Vx__Reply *groups, F
 	return command_complain_no_group(command, err);
 }
 
-static int apply_needed(const struct client *client, const struct command *command, const char *group)
+static int apply_needed(const struct client *client, const struct command *command,
+			const char *group)
 {
 	Vx__Request *request = command_request(command);
 	Vx__Reply *groups = NULL;
@@ -293,7 +302,8 @@ static int apply_needed(const struct client *client, const struct command *comma
 }
 
 /* A change that searches all groups by itself prefers the object in the default group. */
-static int apply_optional(const struct client *client, const struct command *command, const char *group)
+static int apply_optional(const struct client *client, const struct command *command,
+			  const char *group)
 {
 	Vx__Request *request = command_request(command);
 	char name[VX_WORD_MAX + 1];
@@ -313,8 +323,8 @@ int default_group_apply(const struct client *client, const struct command *comma
 {
 	const struct tool_verb *verb = command_verb(command);
 	Vx__Request *request = command_request(command);
-	bool changes_object = verb->group == GROUP_OPTIONAL && verb->change && request->n_operand > 0 &&
-			      strcmp(request->tool, "vxdg") != 0;
+	bool changes_object = verb->group == GROUP_OPTIONAL && verb->change &&
+			      request->n_operand > 0 && strcmp(request->tool, "vxdg") != 0;
 	char group[DEFAULT_GROUP_SIZE];
 	int exit_code;
 

@@ -54,9 +54,10 @@ static int refuse_unsupported(const struct command *command, FILE *err)
 static int print_default(const struct tool_io *io, const struct command *command)
 {
 	char name[DEFAULT_GROUP_SIZE] = "";
-	int exit_code = verb_is(command, "bootdg")
-				? 0
-				: default_group_get(TOOL, command_has(command, "shared"), io->err, name);
+	int exit_code =
+		verb_is(command, "bootdg")
+			? 0
+			: default_group_get(TOOL, command_has(command, "shared"), io->err, name);
 
 	if (exit_code == 0) {
 		fprintf(io->out, "%s\n", name[0] != '\0' ? name : DEFAULT_GROUP_NONE);
@@ -64,7 +65,8 @@ static int print_default(const struct tool_io *io, const struct command *command
 	return exit_code;
 }
 
-/* Moves the first operand, if it is a group, to request->group. Without one the default group counts. */
+/* Moves the first operand, if it is a group, to request->group. Without one the default group
+ * counts. */
 static int take_group(const struct tool_io *io, const struct command *command, bool is_operand)
 {
 	Vx__Request *request = command_request(command);
@@ -73,11 +75,13 @@ static int take_group(const struct tool_io *io, const struct command *command, b
 
 	if (is_operand) {
 		if (request->group[0] != '\0' && strcmp(request->group, request->operand[0]) != 0) {
-			return complain(io->err, TOOL, MSG_USAGE, "-g and the operand name different groups");
+			return complain(io->err, TOOL, MSG_USAGE,
+					"-g and the operand name different groups");
 		}
 		proto_string_set(&request->group, request->operand[0]);
 		free(request->operand[0]);
-		memmove(request->operand, request->operand + 1, --request->n_operand * sizeof(char *));
+		memmove(request->operand, request->operand + 1,
+			--request->n_operand * sizeof(char *));
 	} else if (request->group[0] == '\0') {
 		exit_code = default_group_get(TOOL, false, io->err, name);
 		if (exit_code == 0 && name[0] == '\0') {
@@ -124,8 +128,9 @@ static uint32_t minor_unused_base(const Vx__Reply *groups, size_t volume_count)
 		for (size_t i = 0; i < groups->n_group; i++) {
 			const Vx__Config *other = groups->group[i]->config;
 
-			taken = taken || (other->dg->minor_base < base + volume_count + MINOR_STEP &&
-					  base < other->dg->minor_base + other->n_vol + MINOR_STEP);
+			taken = taken ||
+				(other->dg->minor_base < base + volume_count + MINOR_STEP &&
+				 base < other->dg->minor_base + other->n_vol + MINOR_STEP);
 		}
 	}
 	return base;

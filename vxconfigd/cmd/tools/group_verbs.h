@@ -5,7 +5,8 @@
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 
-/* Returns true if the command is finished, with *out_exit. Otherwise the caller sends the request. */
+/* Returns true if the command is finished, with *out_exit. Otherwise the caller sends the request.
+ */
 bool group_verb_answer(const struct tool_io *io, const struct command *command, int *out_exit);
 
 #endif
