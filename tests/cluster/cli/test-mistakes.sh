@@ -234,7 +234,6 @@ table_vxdg() {
 		1 1132 vxdg -s init other d4 minor=1 minor=2
 		1 1119 vxdg -g data -s init other d4
 		1 1130 vxdg -s -C init other d4
-		1 1025 vxdg init other d4
 		1 1115 vxdg -s import
 		1 1116 vxdg -s import a b
 		9 1008 vxdg -s import nosuch

@@ -31,7 +31,7 @@ for area_file in "${area_files[@]}"; do
 	. "$area_file"
 done
 
-line_count=$((${#right_lines[@]} + ${#refused_lines[@]}))
-echo "# of $line_count lines, ${#right_lines[@]} are right and ${#refused_lines[@]} are refused"
-[ $# != 0 ] || check "at least 90 % of the lines are right" test $((${#right_lines[@]} * 10)) -ge $((line_count * 9))
+read -r right_count line_count < <(lines_count)
+echo "# of $line_count lines, $right_count are right and $((line_count - right_count)) are refused"
+[ $# != 0 ] || check "at least 90 % of the lines are right" test $((right_count * 10)) -ge $((line_count * 9))
 [ "$failed" = 0 ]

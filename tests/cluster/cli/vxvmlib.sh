@@ -156,6 +156,10 @@ refused() {
 	refused_lines[$1]=1
 }
 
+lines_count() {	# prints the number of lines that are right, and of all lines
+	echo "${#right_lines[@]} $((${#right_lines[@]} + ${#refused_lines[@]}))"
+}
+
 level1() {
 	LINE_KIND="level 1" LINE_CONF=$LEVEL1_CONF also "$@"
 }

@@ -158,7 +158,7 @@ static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Conf
 	for (size_t i = 0; i < before->n_vol; i++) {
 		const Vx__Vol *vol = before->vol[i], *now = config_vol_rid(after, vol->rid);
 		bool changed = now == NULL || now->len != vol->len || now->kstate != vol->kstate ||
-			       (now->exclusive && !vol->exclusive);
+			       now->minor != vol->minor || (now->exclusive && !vol->exclusive);
 		bool quiet = false;
 
 		for (size_t j = 0; j < before->n_plex; j++) {
