@@ -1,0 +1,85 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Pacemaker moves a private disk group under load, and no two nodes ever have it imported (T22).
+# long: it starts Pacemaker, and has a node fenced
+#
+#	a, b, c with Pacemaker and the resource vxclust		d1 d2 d3: the private group data
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+holders() {
+	local node
+	for node in $NODES; do
+		! lab run "$node" test -e "$DEVICE" 2>/dev/null || echo "$node"
+	done | xargs
+}
+
+# A move between two of the three looks shows two holders, so only two equal answers count.
+watch_holders() {
+	local now before=''
+	while [ ! -e "$WORK/end" ] && [ -d "$WORK" ]; do
+		now=$(holders)
+		[[ $now != *" "* || $now != "$before" ]] || echo "$now" >>"$WORK/twice"
+		before=$now
+		sleep 0.2
+	done
+}
+
+runs_on() {	# runs_on NODE
+	[ "$(holders)" = "$1" ] && on "$1" crm_resource --locate -r private | grep -q "on: $1"
+}
+
+runs_elsewhere() {	# runs_elsewhere NODE
+	holder=$(holders)
+	[ -n "$holder" ] && [ "$holder" != "$1" ] && runs_on "$holder"
+}
+
+load() {	# load NODE FIRST_BLOCK
+	writer_start "$1" "$1-$2" --from "$2" --count 512
+	poll 30 - test -s "$WORK/journal.$1-$2" && writes_on "$@"
+}
+
+writes_on() {	# writes_on NODE FIRST_BLOCK
+	local journal=$WORK/journal.$1-$2
+	poll 30 - sh -c "[ \$(wc -c <'$journal') -gt $(($(wc -c <"$journal") + 2000)) ]"
+}
+
+WRITERS=''
+lab_start 3 --pacemaker --disks 3 --size 96
+story_need cluster
+check "a private group is made and deported" on a sh -ec "vxdisk setup d1 d2 d3 privlen=1m; vxdg init data d1 d2 d3
+	vxassist -g data make vol1 16m layout=mirror logtype=drl; vxdg -h c deport data"
+watch_holders &
+check "it becomes a resource that may run on a" on a sh -ec "pcs resource create private ocf:vxha:vxdg diskgroup=data private=1 \
+	op monitor interval=2s meta resource-stickiness=100 --disabled; pcs constraint location private avoids b c
+	pcs resource enable private"
+wait_for 60 "the lock of c, which was not fenced, is not cleared" output_has 'locked by host c' on a crm_mon -1
+check "c gives the lock up" on c sh -ec "vxdg import data; vxdg deport data"
+check "the failure is cleared" on a pcs resource cleanup private
+wait_for 60 "the resource runs on a" runs_on a
+check "it may run anywhere" on a pcs constraint delete location-private-b--INFINITY location-private-c--INFINITY
+
+check "a writes" load a 0
+check "the cluster resource stops on a" on b pcs resource ban vxclust-clone a --wait=100
+check "... and the writer there goes on" writes_on a 0
+check "it stops" writers_stop a
+check "a writes again" load a 512
+check "a loses power" lab crash a
+wait_for 90 "the resource runs on another node" runs_elsewhere a
+check "... which was after the fencing" fenced_more_than "$holder" a 0
+check "every acknowledged write is there" stamps_good "$holder"
+
+first=$holder
+WRITERS=''
+check "$first writes" load "$first" 1024
+check "the writer stops" writers_stop "$first"
+check "the resource is moved" on "$first" pcs resource ban private "$first"
+wait_for 90 "it runs on a third node" runs_elsewhere "$first"
+check "... with no fencing" not fenced_more_than "$holder" "$first" 0
+check "every acknowledged write is there" stamps_good "$holder"
+check "the mirrors are in sync" poll 30 - on "$holder" vxvol -g data verify vol1
+touch "$WORK/end"
+check "no two nodes had the group at one time" not cat "$WORK/twice"
