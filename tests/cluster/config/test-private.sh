@@ -52,7 +52,8 @@ check "a disk is evacuated" on a vxevac -g data m2 m3
 check "a path fails" lab disk-fail a d1
 check "... and a write goes on" on a dd if=/dev/zero of=/dev/vx/rdsk/data/plain bs=4k count=1 oflag=direct conv=notrunc
 check "... and comes back" lab disk-heal a d1
-check "vxrecover attaches what was detached" on a sh -ec "vxdisk scandisks; vxrecover -g data; vxvol -g data verify plain"
+check "vxrecover attaches what was detached" on a sh -ec "vxdisk scandisks; vxrecover -g data"
+wait_for 30 "... and the mirrors are in sync" on a vxvol -g data verify plain
 check "vxconfigd is killed" lab kill a vxconfigd
 wait_for 30 "the service restarts it, and changes go on" on a vxvol -g data set comment=back vol1
 check "vxiod is killed" lab kill a vxiod
