@@ -55,7 +55,7 @@ demo: deps ## start three nodes on this machine and show the main job; KEEP=1 le
 check: deps ## run the tests that fit into 20 minutes; LONG=1 adds the other lab tests
 	+$(Q)$(again) test-programs stage
 	+$(Q)$(again) SAN= FAULTS=1 stage
-	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 stage released)
+	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 CFLAGS=-O0 stage released)
 	$(Q)$(UNIT_ENV) tests/run-check $(B)
 
 # ---- parts of check ----
@@ -84,7 +84,7 @@ $(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/l
 
 check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
 	+$(Q)$(again) SAN= FAULTS=1 stage
-	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 stage released)
+	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 CFLAGS=-O0 stage released)
 	$(Q)tests/run-lab
 
 # ---- longer runs ----

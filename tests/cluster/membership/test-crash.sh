@@ -5,7 +5,7 @@
 # Three nodes, Pacemaker, all write. After each: the same configuration everywhere, the utility was told what came about,
 # no acknowledged write is lost, the mirrors are equal, all nodes are members.
 #
-#	test-crash.sh			the rows of tests/crash/matrix that are marked "check", with LONG=1 also "long"
+#	test-crash.sh			the rows of tests/crash/matrix that are marked "check", with LONG=2 also "long"
 #	test-crash.sh "ROW" ...		these: "P8_WRITE master change power"
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 export LAB_BUILD=build-faults
@@ -332,7 +332,9 @@ lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 SECOND_PLEX=$(second_plex)
 if [ $# = 0 ]; then
-	mapfile -t rows < <(sed -nE "s/[[:space:]]+(check${LONG:+|long})\$//p" "$MATRIX" | grep -v '^#')
+	marks=check
+	[ "${LONG:-}" != 2 ] || marks='check|long'
+	mapfile -t rows < <(sed -nE "s/[[:space:]]+($marks)\$//p" "$MATRIX" | grep -v '^#')
 	set -- "${rows[@]}"
 fi
 for chosen in "$@"; do
