@@ -160,7 +160,7 @@ static void backups_catch_up(struct backups *backups)
 {
 	struct group *group;
 
-	GROUP_FOREACH_ON_NODE (group, backups->configd)
+	GROUP_FOREACH_ON_NODE(group, backups->configd)
 	{
 		if (group->config != NULL && !group->gone && !group->backup_follows) {
 			backups_queue(backups, group, NULL);

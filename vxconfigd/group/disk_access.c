@@ -92,8 +92,7 @@ static bool access_lists(char *const *list, size_t count, const char *id)
 bool disk_access_is_lost(const struct group *group, const char *diskid)
 {
 	const struct cview *cluster = &group->configd->cluster;
-	bool all_report = cluster->view != NULL &&
-			  cluster->view->protocol >= VX_PROTOCOL_IDENTITY;
+	bool all_report = cluster->view != NULL && cluster->view->protocol >= VX_PROTOCOL_IDENTITY;
 	bool lost = false;
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {

@@ -111,8 +111,8 @@ static void solo_on_ack(struct solo *solo, const Vx__StepAck *ack)
 			       solo);
 	}
 	if (solo->stage == SURVEY) {
-		uint64_t highest = ack->max_epoch > solo->view.epoch ? ack->max_epoch
-								     : solo->view.epoch;
+		uint64_t highest =
+			ack->max_epoch > solo->view.epoch ? ack->max_epoch : solo->view.epoch;
 
 		solo->view.epoch = ((highest >> EPOCH_SLOT_BITS) + 1) << EPOCH_SLOT_BITS;
 	} else if (solo->stage == CLAIM) {

@@ -55,9 +55,11 @@ int import_check_options(struct request *req)
 
 		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
 		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0 &&
-		    strcmp(flag, "o:degraded") != 0 && strncmp(flag, IMPORT_FENCED, strlen(IMPORT_FENCED)) != 0) {
-			return import_say(req, ATTR_UNKNOWN, flag + 2,
-					  "useclonedev=on|off updateid degraded fenced=HOSTID:SECONDS");
+		    strcmp(flag, "o:degraded") != 0 &&
+		    strncmp(flag, IMPORT_FENCED, strlen(IMPORT_FENCED)) != 0) {
+			return import_say(
+				req, ATTR_UNKNOWN, flag + 2,
+				"useclonedev=on|off updateid degraded fenced=HOSTID:SECONDS");
 		}
 	}
 	if (name != NULL && !record_name_valid(name)) {
@@ -116,14 +118,16 @@ static int import_find_id(struct request *req, bool copies, struct import_target
 }
 
 /* A disk that was absent at a deport or an import keeps the lock of an earlier owner. */
-static bool import_lock_is_disputed(const struct request *req, bool copies, const struct disk_label *label)
+static bool import_lock_is_disputed(const struct request *req, bool copies,
+				    const struct disk_label *label)
 {
 	const struct disk_set *disks = req->configd->disks;
 
 	for (size_t i = 0; label->host[0] != '\0' && i < disk_count(disks); i++) {
 		const struct disk_label *other = import_label(disk_at(disks, i), copies);
 
-		if (other != NULL && strcmp(other->dgid, label->dgid) == 0 && strcmp(other->host, label->host) != 0) {
+		if (other != NULL && strcmp(other->dgid, label->dgid) == 0 &&
+		    strcmp(other->host, label->host) != 0) {
 			return !copies;
 		}
 	}
@@ -188,7 +192,8 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 		if (label == NULL || strcmp(label->dgid, out_target->dgid) != 0) {
 			continue;
 		}
-		out_target->ours |= !configd->is_private && strcmp(label->cluster, configd->cluster.cluster) == 0;
+		out_target->ours |= !configd->is_private &&
+				    strcmp(label->cluster, configd->cluster.cluster) == 0;
 		out_target->of_cluster |= label->cluster[0] != '\0';
 		out_target->of_fenced |= ownership_is_fenced(req->request, label->host);
 		if (import_lock_is_disputed(req, copies, label)) {

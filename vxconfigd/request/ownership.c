@@ -47,11 +47,13 @@ int ownership_check_options(struct request *req)
 	const char *why = NULL;
 
 	if (request_has_flag(request, "t") && request_has_flag(request, "s")) {
-		why = "-t is for private disk groups; the cluster imports a shared one at each start";
+		why = "-t is for private disk groups; the cluster imports a shared one at each "
+		      "start";
 	} else if (request_has_flag(request, "t") && import_new_name(request) != NULL) {
 		why = "vxha has no temporary names; import it with -n alone, and give it its old "
 		      "name back with vxdg -n OLD-NAME deport";
-	} else if (request_flag_value(request, IMPORT_FENCED) != NULL && fenced_at_s(request) == 0) {
+	} else if (request_flag_value(request, IMPORT_FENCED) != NULL &&
+		   fenced_at_s(request) == 0) {
 		why = "-o fenced= takes HOSTID:SECONDS, with the time of the fencing since 1970";
 	}
 	return why != NULL ? ownership_say(req, IMPORT_OPTIONS, plan_group(request), why) : 0;
@@ -65,8 +67,9 @@ int ownership_check_import(struct request *req, const struct import_target *targ
 	uint32_t protocol = configd->cluster.view->protocol;
 
 	if (!dg->shared && protocol < VX_PROTOCOL_IDENTITY) {
-		return ownership_say(req, PRIVATE_PROTOCOL, dg->name, "the import of a private group",
-				     VX_PROTOCOL_IDENTITY, protocol);
+		return ownership_say(req, PRIVATE_PROTOCOL, dg->name,
+				     "the import of a private group", VX_PROTOCOL_IDENTITY,
+				     protocol);
 	}
 	if (target->disputed && !dg->shared && found->durable_count > 0 &&
 	    strcmp(dg->host, configd->host) != 0 && !request_has_flag(req->request, "C") &&
@@ -77,7 +80,8 @@ int ownership_check_import(struct request *req, const struct import_target *targ
 		return ownership_say(req, GROUP_OWNED, dg->name, owner);
 	}
 	if (target->of_fenced && !request_has_flag(req->request, "C") &&
-	    ownership_is_fenced(req->request, dg->host) && dg->locked_s > fenced_at_s(req->request)) {
+	    ownership_is_fenced(req->request, dg->host) &&
+	    dg->locked_s > fenced_at_s(req->request)) {
 		return ownership_say(req, IMPORT_NOT_FENCED, dg->name, dg->host);
 	}
 	if (configd->is_private && target->of_cluster && found->durable_count > 0 &&
@@ -96,8 +100,8 @@ int ownership_plan_deport(struct request *req)
 	uint32_t protocol = req->configd->cluster.view->protocol;
 
 	if (ownership_is_passed(req->request) && protocol < VX_PROTOCOL_IDENTITY) {
-		return ownership_say(req, PRIVATE_PROTOCOL, req->group->name, "a deport with -n or -h",
-				     VX_PROTOCOL_IDENTITY, protocol);
+		return ownership_say(req, PRIVATE_PROTOCOL, req->group->name,
+				     "a deport with -n or -h", VX_PROTOCOL_IDENTITY, protocol);
 	}
 	if (name != NULL && !record_name_valid(name)) {
 		return ownership_say(req, NAME_INVALID, name);

@@ -54,18 +54,18 @@ struct configd *route_request(struct configd *shared, const Vx__Request *request
 	return route_asks_private_outcome(private, request) ? private : shared;
 }
 
-#define DROP_PRIVATE(private, list, count)                              \
-	do {                                                            \
-		size_t kept = 0;                                        \
-                                                                        \
-		for (size_t i = 0; i < (count); i++) {                  \
+#define DROP_PRIVATE(private, list, count) \
+	do { \
+		size_t kept = 0; \
+\
+		for (size_t i = 0; i < (count); i++) { \
 			if (group_by_name(private, (list)[i]->group)) { \
-				proto_free((list)[i]);                  \
-			} else {                                        \
-				(list)[kept++] = (list)[i];             \
-			}                                               \
-		}                                                       \
-		(count) = kept;                                         \
+				proto_free((list)[i]); \
+			} else { \
+				(list)[kept++] = (list)[i]; \
+			} \
+		} \
+		(count) = kept; \
 	} while (0)
 
 void route_hide_private(struct configd *shared, Vx__IodReport *report)

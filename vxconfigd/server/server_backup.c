@@ -28,7 +28,7 @@ void server_backup(struct ask *ask)
 	const struct group *group;
 
 	ask->reply = ask_reply_new();
-	GROUP_FOREACH_ON_NODE (group, ask->configd)
+	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (group->config != NULL && !group->gone) {
 			Vx__GroupInfo *info = PROTO_NEW(vx__group_info, Vx__GroupInfo);

@@ -196,7 +196,7 @@ static void relabel_device(struct relabel *job, const struct disk *device)
 	const struct disk_set *disks = job->configd->disks;
 	const struct group *group;
 
-	GROUP_FOREACH_ON_NODE (group, job->configd)
+	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
 		for (size_t i = 0; relabel_is_meant(job, group) && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
@@ -232,7 +232,7 @@ static const struct group *relabel_find_group(struct relabel *job, const char *n
 	const struct group *found = NULL;
 	const struct group *group;
 
-	GROUP_FOREACH_ON_NODE (group, job->configd)
+	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
 		if (relabel_is_meant(job, group) && config_dm(group->config, name) != NULL) {
 			*out_twice |= found != NULL;
@@ -279,7 +279,7 @@ static void relabel_groups(struct relabel *job)
 	const struct group *group;
 	char text[TEXT_MAX];
 
-	GROUP_FOREACH_ON_NODE (group, job->configd)
+	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
 		for (size_t i = 0; relabel_is_meant(job, group) && i < group->config->n_dm; i++) {
 			const Vx__Dm *dm = group->config->dm[i];
@@ -380,7 +380,8 @@ static void relabel_set_owner(const struct relabel *job, const Vx__Checkpoint *c
 		memcpy(label->host, sibling->label.host, sizeof(label->host));
 		label->shared = sibling->label.shared;
 		label->temporary = sibling->label.temporary;
-	} else if (checkpoint->n_durable == 0 && group_find_on_node(job->configd, label->dgid) == NULL &&
+	} else if (checkpoint->n_durable == 0 &&
+		   group_find_on_node(job->configd, label->dgid) == NULL &&
 		   (!label->shared || strcmp(label->cluster, job->configd->cluster.cluster) == 0)) {
 		label->cluster[0] = label->host[0] = '\0';
 		label->shared = label->temporary = false;

@@ -272,7 +272,8 @@ static int restore_check_node(struct restore *restore)
 		 "it is imported; vxdg flush %s rewrites its labels and copies, and vxmake "
 		 "--from-backup makes "
 		 "a removed volume again; to restore all of it, first: vxdg %sdeport %s",
-		 dg->name, group_find_on_node(configd, dg->dgid)->state == GROUP_DISABLED ? "-f " : "",
+		 dg->name,
+		 group_find_on_node(configd, dg->dgid)->state == GROUP_DISABLED ? "-f " : "",
 		 dg->name);
 	return restore_say(restore, RESTORE_REFUSED, text);
 }

@@ -19,3 +19,4 @@ page_run docs/from-vxvm.md
 page_run docs/snapshots.md
 page_run docs/moving.md
 page_run docs/undoing.md
+page_run docs/private.md

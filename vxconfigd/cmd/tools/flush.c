@@ -19,7 +19,8 @@ static bool flush_is_first_of_group(const Vx__Reply *list, size_t index)
 }
 
 /* The restored labels alone may have enabled the group, so only the flush reports a failure. */
-static void flush_enable(const struct tool_io *io, const struct command *command, Vx__DiskInfo *listed)
+static void flush_enable(const struct tool_io *io, const struct command *command,
+			 Vx__DiskInfo *listed)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 	struct client quiet = io->client;
