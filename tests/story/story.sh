@@ -145,8 +145,8 @@ same_print() {
 	done
 }
 
-group_state() {	# group_state NODE: the STATE column of vxdg list
-	on "$1" vxdg list 2>/dev/null | awk -v g="$GROUP" '$1 == g { print $2 }'
+group_state() {	# group_state NODE: the STATE column of vxdg list, as at level 1
+	on "$1" vxdg list 2>/dev/null | awk -v g="$GROUP" '$1 == g { sub(/,cds$/, "", $2); print $2 }'
 }
 
 group_is() {	# group_is STATE [NODE...]: on all nodes if none is named
