@@ -60,7 +60,7 @@ LIB_agent := $(wildcard agent/*/*.c)
 LIB_cpg := $(wildcard cpg/*/*.c)
 LIB_volio := $(wildcard volio/*/*.c) volio/settle.c
 LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
-LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c vxconfigd/describe/*.c) vxconfigd/api/move_select.c
+LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c vxconfigd/describe/*.c) vxconfigd/api/move_select.c vxconfigd/api/stat_select.c
 
 FAULT_SRC := $(if $(FAULTS),$(shell grep -rl --include='*.c' '"base/fault.h"' agent base cpg volio vxconfigd))
 obj = $(foreach c,$(1),$(if $(filter $(c),$(FAULT_SRC)),$(B),$(PLAIN))/obj/$(c:.c=.o))

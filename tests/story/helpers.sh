@@ -84,7 +84,7 @@ has_record() {	# has_record NODE REGEX: a line of vxprint -ht begins with it, af
 }
 
 volume_state_is() {	# volume_state_is NODE KSTATE STATE
-	has_record "$1" "v $VOLUME [a-z]+ $2 $3 "
+	has_record "$1" "v $VOLUME [a-z-]+ $2 $3 "
 }
 
 plex_state_is() {	# plex_state_is PLEX KSTATE STATE [MODE]: on every member, and there is one

@@ -19,6 +19,7 @@ struct io_way {
 struct io_counters {
 	struct io_way read, write;
 	_Atomic uint64_t errors;
+	_Atomic uint64_t read_errors; /* a part of errors */
 	_Atomic uint64_t bad_blocks; /* that were to be written anew (V23) */
 };
 

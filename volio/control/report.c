@@ -203,10 +203,29 @@ static uint64_t report_took(uint64_t *took, struct io_way *from, bool reset)
 	return all;
 }
 
+static int report_compare_key(const void *key, const void *element)
+{
+	return strcmp(key, *(char *const *)element);
+}
+
+/* Returns true if the query resets the counters of this object. */
+static bool report_resets(const Vx__IodQuery *query, const Vx__ObjStat *stat)
+{
+	char key[2 * VX_WORD_MAX];
+
+	if (!query->reset || !query->reset_some) {
+		return query->reset;
+	}
+	snprintf(key, sizeof(key), "%s/%s", stat->group, stat->name);
+	return query->n_reset_key > 0 &&
+	       bsearch(key, query->reset_key, query->n_reset_key, sizeof(char *), report_compare_key) != NULL;
+}
+
 /* Adds what from counted to an object's statistics. */
-static void report_count(Vx__ObjStat *stat, struct io_counters *from, bool reset)
+static void report_count(Vx__ObjStat *stat, struct io_counters *from, const Vx__IodQuery *query)
 {
 	Vx__Counters *counters = stat->counters;
+	bool reset = report_resets(query, stat);
 
 	counters->reads += report_took(counters->read_took, &from->read, reset);
 	counters->writes += report_took(counters->write_took, &from->write, reset);
@@ -215,6 +234,7 @@ static void report_count(Vx__ObjStat *stat, struct io_counters *from, bool reset
 	counters->read_ns += report_take(&from->read.us, reset) * 1000;
 	counters->write_ns += report_take(&from->write.us, reset) * 1000;
 	counters->errors += report_take(&from->errors, reset);
+	counters->read_errors += report_take(&from->read_errors, reset);
 	counters->bad_blocks += report_take(&from->bad_blocks, reset);
 }
 
@@ -249,16 +269,18 @@ static void report_add_up(Vx__Counters *sum, const Vx__Counters *part)
 		sum->write_took[i] += part->write_took[i];
 	}
 	sum->errors += part->errors;
+	sum->read_errors += part->read_errors;
 	sum->bad_blocks += part->bad_blocks;
 }
 
-static void report_stats(Vx__IodReport *report, struct volume *volume, bool reset)
+static void report_stats(Vx__IodReport *report, struct volume *volume, const Vx__IodQuery *query)
 {
 	const struct volconf *conf = volume->conf;
 	Vx__ObjStat *stat = report_stat(report, "vol", conf->group, conf->name);
 	struct vio *vio = volume->vio;
+	bool reset = report_resets(query, stat);
 
-	report_count(stat, &vio->counters, reset);
+	report_count(stat, &vio->counters, query);
 	stat->counters->dirty_regions = atomic_load_explicit(&vio->shown_dirty, memory_order_relaxed);
 	stat->counters->log_writes = report_take(&vio->shown_log_writes, reset);
 	stat->counters->freezes = report_take(&vio->shown_freezes, reset);
@@ -272,7 +294,7 @@ static void report_stats(Vx__IodReport *report, struct volume *volume, bool rese
 
 			if (subdisk->plex_rid == conf->plex[i].rid) {
 				part = report_stat(report, "subdisk", conf->group, subdisk->name);
-				report_count(part, &subdisk->counters, reset);
+				report_count(part, &subdisk->counters, query);
 				report_add_up(plex->counters, part->counters);
 			}
 		}
@@ -330,7 +352,7 @@ static void report_group(Vx__IodReport *report, struct iod_group *group, const V
 			report_running_task(report, volume);
 		}
 		if (query->stats) {
-			report_stats(report, volume, query->reset);
+			report_stats(report, volume, query);
 		}
 	}
 }
@@ -381,7 +403,7 @@ Vx__IodReport *report_make(struct iod *iod, const Vx__IodQuery *query)
 		LIST_FOREACH(disk, &iod->disks.list, link)
 		{
 			report_count(report_stat(report, "disk", "", disk->diskid), &disk->counters,
-				     query->reset);
+				     query);
 		}
 	}
 	return report;

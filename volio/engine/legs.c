@@ -369,6 +369,9 @@ static void leg_failed(struct io_leg *leg, int error)
 					  memory_order_relaxed);
 	}
 	if (leg->kind == LEG_READ) {
+		atomic_fetch_add_explicit(&leg->disk->counters.read_errors, 1, memory_order_relaxed);
+		atomic_fetch_add_explicit(&vio->conf->subdisk[leg->subdisk].counters.read_errors, 1,
+					  memory_order_relaxed);
 		leg_read_failed(leg, error);
 		return;
 	}

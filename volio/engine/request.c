@@ -61,6 +61,7 @@ void io_done(struct io_request *request, int error)
 	}
 	if (error != 0) {
 		atomic_fetch_add_explicit(&counters->errors, 1, memory_order_relaxed);
+		atomic_fetch_add_explicit(&counters->read_errors, request->kind == IO_READ, memory_order_relaxed);
 	}
 	request->state = IO_FRONT;
 	request->done(request, error);

@@ -110,7 +110,7 @@ static const char *enum_word(const ProtobufCEnumValue *value)
 	return underscore != NULL ? underscore + 1 : value->name;
 }
 
-static bool field_is_size(const ProtobufCFieldDescriptor *field)
+bool attribute_is_size(const ProtobufCFieldDescriptor *field)
 {
 	const char *underscore = strrchr(field->name, '_');
 	const char *last = underscore != NULL ? underscore + 1 : field->name;
@@ -303,7 +303,7 @@ static const char *integer_read(const ProtobufCFieldDescriptor *field, const cha
 	bool octal = strcmp(field->name, "mode") == 0;
 	uint64_t number;
 
-	if (field->type == PROTOBUF_C_TYPE_UINT64 && field_is_size(field)) {
+	if (field->type == PROTOBUF_C_TYPE_UINT64 && attribute_is_size(field)) {
 		return attribute_read_size(value, place)
 			       ? NULL
 			       : "a number of sectors, or a size such as 200m,";

@@ -18,6 +18,8 @@ const ProtobufCFieldDescriptor *attribute_find(const ProtobufCMessageDescriptor 
 					       const char *name);
 /* Returns true for a record id that a description gives as the name of that record. */
 bool attribute_is_link(const ProtobufCFieldDescriptor *field);
+/* Returns true for a length or an offset in sectors. */
+bool attribute_is_size(const ProtobufCFieldDescriptor *field);
 /* Returns true for an attribute of VxVM that has no meaning in vxha. */
 bool attribute_is_ignored(const char *name);
 

@@ -72,6 +72,7 @@ static void volume_revive(Vx__Vol *vol)
 	vol->sync_paused = false;
 	vol->sync_slow_ms = 0;
 	vol->sync_io_len = 0;
+	proto_string_set(&vol->sync_tag, "");
 	vol->verify = 0;
 	vol->verify_fix = false;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Planning for how resyncs go (docs/design/DESIGN.md V43): vxtask pause, resume, set and abort, and the options
- * -o slow and -o iosize of the commands that begin one.
+ * -o slow, -o iosize and -t of the commands that begin one.
  *
  * What is asked for stands in the volume's record until its resync has ended (plan_synced).
  */
@@ -20,6 +20,7 @@ void pace_clear(Vx__Vol *vol)
 	vol->sync_paused = false;
 	vol->sync_slow_ms = 0;
 	vol->sync_io_len = 0;
+	proto_string_set(&vol->sync_tag, "");
 }
 
 /* ---- -o slow[=MS], -o iosize=SIZE ---- */
@@ -54,12 +55,27 @@ static int pace_read_slow(struct plan_work *work, const char *text, uint32_t *ou
 	return 0;
 }
 
+static int pace_check_tag(struct plan_work *work)
+{
+	const char *tag = work->request->task_tag;
+
+	if (tag == NULL || tag[0] == '\0') {
+		return 0;
+	}
+	if (!record_name_valid(tag)) {
+		return plan_say(work, TASK_TAG_INVALID, tag, VX_NAME_MAX);
+	}
+	return work->env->protocol >= VX_PROTOCOL_IDENTITY ?
+		       0 :
+		       plan_say(work, TASK_TAG_PROTOCOL, tag, work->env->protocol, VX_PROTOCOL_IDENTITY);
+}
+
 int plan_pace_read(struct plan_work *work)
 {
 	const char *slow = pace_option(work, "slow"), *size = pace_option(work, "iosize");
-	int error = 0;
+	int error = pace_check_tag(work);
 
-	if (slow != NULL) {
+	if (slow != NULL && error == 0) {
 		work->pace.slow = true;
 		work->pace.slow_ms = PACE_SLOW_MS;
 		error = slow[0] != '\0' ? pace_read_slow(work, slow, &work->pace.slow_ms) : 0;
@@ -74,8 +90,31 @@ int plan_pace_read(struct plan_work *work)
 	return error;
 }
 
+static bool pace_is_attaching(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == vol->rid && plex_is_attaching(config->plex[i])) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Only the end of a task clears the tag, so a volume that has nothing to copy gets none. */
+static void pace_set_tag(struct plan_work *work, Vx__Vol *vol)
+{
+	const char *tag = work->request->task_tag;
+
+	if (tag != NULL && tag[0] != '\0' &&
+	    (vol->state == VX__VOL_STATE__VOL_SYNC || vol->state == VX__VOL_STATE__VOL_NEEDSYNC || vol->verify != 0 ||
+	     pace_is_attaching(work->after, vol))) {
+		proto_string_set(&vol->sync_tag, tag);
+	}
+}
+
 int plan_pace(struct plan_work *work, Vx__Vol *vol)
 {
+	pace_set_tag(work, vol);
 	if (!work->pace.slow && work->pace.io_len == 0) {
 		return 0;
 	}
@@ -170,12 +209,10 @@ int plan_task_abort(struct plan_work *work)
 bool pace_end(const Vx__Config *config, Vx__Vol *vol)
 {
 	bool needed = vol->state == VX__VOL_STATE__VOL_NEEDSYNC;
-	bool paced = vol->sync_paused || vol->sync_slow_ms > 0 || vol->sync_io_len > 0;
+	bool paced = vol->sync_paused || vol->sync_slow_ms > 0 || vol->sync_io_len > 0 || vol->sync_tag[0] != '\0';
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid && plex_is_attaching(config->plex[i])) {
-			return false; /* another resync has begun meanwhile */
-		}
+	if (pace_is_attaching(config, vol)) {
+		return false; /* another resync has begun meanwhile */
 	}
 	if (needed) {
 		vol->state = VX__VOL_STATE__VOL_ACTIVE;

@@ -10,11 +10,13 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/server/route.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
+#include "vxconfigd/server/server_reset.h"
 
 /* Sets these cookies apart from those of the relays. */
 #define IO_COOKIE (UINT64_C(1) << 63)
@@ -73,14 +75,14 @@ static bool io_is_task(const Vx__IodReport *report, const char *name)
 			i < report->n_task ? report->task[i] : report->finished[i - report->n_task];
 
 		snprintf(id, sizeof(id), "%" PRIu64, task->id);
-		if (strcmp(id, name) == 0) {
+		if (strcmp(id, name) == 0 || strcmp(task->tag, name) == 0) {
 			return true;
 		}
 	}
 	return false;
 }
 
-/* vxtask list: what it names is a volume, or the number of a task that some node told of. */
+/* vxtask list: what it names is a volume, or the number or tag of a task that some node told of. */
 static void io_check_tasks(struct io_round *round)
 {
 	const Vx__Request *request = round->ask->request;
@@ -117,7 +119,8 @@ static void io_round_look(struct io_round *round)
 	}
 	loop_timer_cancel(&round->timer);
 	TAILQ_REMOVE(&configd->server->io_rounds, round, next);
-	if (strcmp(round->ask->request->verb, "list") == 0) {
+	/* As in VxVM, level 2 lists nothing for the tag of a task that has ended. */
+	if (strcmp(round->ask->request->verb, "list") == 0 && round->ask->request->compat < 2) {
 		io_check_tasks(round);
 	}
 	ask_answer(round->ask, round->reply);
@@ -152,6 +155,25 @@ static void io_name_disks(const struct configd *configd, Vx__IodReport *report)
 	}
 }
 
+/* vxiod does not know the tag of a task: it is in the volume's record. */
+static void io_tag_tasks(const struct configd *configd, Vx__IodReport *report)
+{
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		for (size_t i = 0; group->config != NULL && !group->gone && i < report->n_task; i++) {
+			Vx__Task *task = report->task[i];
+			const Vx__Vol *vol =
+				strcmp(task->group, group->name) == 0 ? config_vol(group->config, task->volume) : NULL;
+
+			if (vol != NULL && task->author == NULL) {
+				proto_string_set(&task->tag, vol->sync_tag);
+			}
+		}
+	}
+}
+
 static void io_round_take(struct io_round *round, size_t index, const Vx__IodReport *report,
 			  const char *error)
 {
@@ -163,6 +185,7 @@ static void io_round_take(struct io_round *round, size_t index, const Vx__IodRep
 	} else if (report != NULL) {
 		node->io = proto_clone(report);
 		io_name_disks(round->ask->configd, node->io);
+		io_tag_tasks(round->ask->configd, node->io);
 	} else {
 		proto_string_set(&node->error, error);
 	}
@@ -250,7 +273,9 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	query.reset = request_has_flag(request, "r");
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
 	msg.iod_query = &query;
+	server_reset_select(configd, request, &query);
 	iod_call(configd->iod, &msg, done, ctx);
+	server_reset_release(&query);
 }
 
 /* The last scan's: the label of each device was read. NULL: too many for a packet. */
@@ -323,8 +348,9 @@ static void io_ask_remote(struct io_round *round, size_t index)
 	Vx__CmdMsg msg = VX__CMD_MSG__INIT;
 	Vx__Request request = VX__REQUEST__INIT;
 	Vx__Attr attr = VX__ATTR__INIT;
-	Vx__Attr *attrs[] = { &attr };
-	char *flag[] = { "r" };
+	Vx__Attr group = VX__ATTR__INIT;
+	Vx__Attr *attrs[] = { &attr, &group };
+	const Vx__Request *typed = round->ask->request;
 
 	request.tool = "vxconfigd";
 	request.verb = "io";
@@ -332,8 +358,15 @@ static void io_ask_remote(struct io_round *round, size_t index)
 	attr.value = (char *)(uintptr_t)io_whats[io_what(round->ask->request)].name;
 	request.attr = attrs;
 	request.n_attr = 1;
-	request.flag = flag;
-	request.n_flag = request_has_flag(round->ask->request, "r") ? 1 : 0;
+	if (request_has_flag(typed, "r")) { /* each node selects the objects by itself */
+		group.key = "group";
+		group.value = typed->group;
+		request.n_attr = 2;
+		request.flag = typed->flag;
+		request.n_flag = typed->n_flag;
+		request.operand = typed->operand;
+		request.n_operand = typed->n_operand;
+	}
 	msg.cookie = IO_COOKIE | (round->cookie * VX_NODES_MAX + index);
 	msg.request = &request;
 	if (clust_send_command(round->ask->configd->clust, round->waiting[index], &msg) != 0) {
@@ -410,11 +443,33 @@ void server_io_ask(struct ask *ask, Vx__Reply *reply)
 	io_round_look(round);
 }
 
+/* vxstat needs the records to find the objects that belong to a name. */
+static void io_add_records(const struct ask *ask, Vx__Reply *reply)
+{
+	const Vx__Request *request = ask->request;
+	const struct group *group;
+
+	if (io_what(request) != IO_STATS || request->n_operand == 0) {
+		return;
+	}
+	TAILQ_FOREACH(group, &ask->configd->groups, next)
+	{
+		if (group->config != NULL && !group->gone &&
+		    (request->group[0] == '\0' || strcmp(request->group, group->name) == 0)) {
+			Vx__GroupInfo *info = PROTO_NEW(vx__group_info, Vx__GroupInfo);
+
+			info->config = proto_clone(group->config);
+			PROTO_ADD(reply->group, reply->n_group, info);
+		}
+	}
+}
+
 void server_io_all(struct ask *ask)
 {
 	Vx__Reply *reply = ask_reply_new();
 
 	if (io_names_known(ask, reply)) {
+		io_add_records(ask, reply);
 		server_io_ask(ask, reply);
 	} else {
 		ask_answer(ask, reply);

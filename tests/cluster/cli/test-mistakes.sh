@@ -386,7 +386,6 @@ table_vxstat() {
 		11 1068 vxstat -g data vol1 nosuch
 		11 1068 vxstat -g data -r nosuch
 		11 1067 vxstat "$BAD"
-		11 1138 vxstat -p vol1
 		2 1121 vxstat -i 0
 		2 1121 vxstat -i -1
 		2 1121 vxstat -i 99999999999999999999

@@ -149,16 +149,6 @@ START_TEST(test_stats_of_a_missing_node)
 }
 END_TEST
 
-START_TEST(test_stats_of_another_class)
-{
-	type(vxstat_run, answer_stats, "vxstat -g data -p vol1");
-	ck_assert_int_eq(result.exit_code, 11);
-	ck_assert_str_eq(result.out, "");
-	ck_assert_ptr_nonnull(strstr(result.err, "ERROR V-80-1-1138 vol1: is not of a selected object type"));
-	sample_result_free(&result);
-}
-END_TEST
-
 /* The first look shows all since the start, the next one what came in between. */
 START_TEST(test_intervals)
 {
@@ -358,7 +348,6 @@ int main(void)
 	tcase_set_timeout(tcase, 30);
 	tcase_add_loop_test(tcase, test_stats, 0, VX_COUNT_OF(stats));
 	tcase_add_test(tcase, test_stats_of_a_missing_node);
-	tcase_add_test(tcase, test_stats_of_another_class);
 	tcase_add_test(tcase, test_intervals);
 	tcase_add_test(tcase, test_between);
 	tcase_add_loop_test(tcase, test_tasks, 0, VX_COUNT_OF(tasks));

@@ -6,6 +6,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/plan/plan_work.h"
 
 static struct sample *s;
 
@@ -180,6 +181,23 @@ START_TEST(words_that_are_refused)
 }
 END_TEST
 
+START_TEST(a_tag_lasts_as_long_as_its_task)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	struct plan_work work = { .request = &request, .after = s->config };
+	Vx__Vol *vol = config_vol(s->config, "v");
+
+	request.task_tag = "nightly";
+	ck_assert_int_eq(plan_pace(&work, vol), 0);
+	ck_assert_str_eq(vol->sync_tag, "nightly");
+	ck_assert_int_eq(synced(NULL, 0), 0);
+	vol = config_vol(s->config, "v");
+	ck_assert_str_eq(vol->sync_tag, "");
+	ck_assert_int_eq(plan_pace(&work, vol), 0); /* there is nothing to copy */
+	ck_assert_str_eq(vol->sync_tag, "");
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd_pace");
@@ -190,6 +208,7 @@ int main(void)
 	tcase_add_test(all, a_recovery_is_given_up);
 	tcase_add_test(all, attaches_are_given_up);
 	tcase_add_test(all, plexes_are_compared);
+	tcase_add_test(all, a_tag_lasts_as_long_as_its_task);
 	tcase_add_test(all, words_that_are_refused);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);

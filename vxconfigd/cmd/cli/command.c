@@ -136,6 +136,7 @@ static void command_take_options(struct command *command)
 
 		switch (option->use) {
 		case OPTION_LOCAL:
+		case OPTION_MANY:
 			break;
 		case OPTION_FLAG:
 			if (request->n_flag < SCAN_OPTIONS_MAX) {
@@ -444,6 +445,16 @@ const char *command_argument(const struct command *command, const char *option)
 	const struct scan_option *given = scan_find(&command->scan, option);
 
 	return given != NULL ? given->argument : NULL;
+}
+
+const char *command_argument_at(const struct command *command, const char *option, size_t index)
+{
+	for (size_t i = 0; i < command->scan.option_count; i++) {
+		if (strcmp(command->scan.option[i].option->name, option) == 0 && index-- == 0) {
+			return command->scan.option[i].argument;
+		}
+	}
+	return NULL;
 }
 
 int command_number(const struct command *command, const char *option, uint32_t min, uint32_t max,

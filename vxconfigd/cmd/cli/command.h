@@ -49,6 +49,8 @@ bool command_takes_devices(const struct command *command);
 bool command_has(const struct command *command, const char *option);
 /* Argument of the option, NULL if it was not given. */
 const char *command_argument(const struct command *command, const char *option);
+/* Returns the argument of each use of the option, from index 0 on, and then NULL. */
+const char *command_argument_at(const struct command *command, const char *option, size_t index);
 /*
  * Argument of the option as a number from min to max; fallback if it was not given.
  * 0, or -VX_E_SYNTAX after a message on err.

@@ -71,7 +71,8 @@ static int scan_add(struct scan_state *state, const struct tool_option *option, 
 	if (argument != NULL && argument[0] == '\0') {
 		return complain(state->err, state->tool->name, SAY_OPTION_NO_ARGUMENT, shown);
 	}
-	if (argument != NULL && option->use != OPTION_EXTRA && scan_find(scan, option->name)) {
+	if (argument != NULL && option->use != OPTION_EXTRA && option->use != OPTION_MANY &&
+	    scan_find(scan, option->name)) {
 		return complain(state->err, state->tool->name, SAY_OPTION_TWICE, option->name);
 	}
 	if (scan->option_count == SCAN_OPTIONS_MAX) {

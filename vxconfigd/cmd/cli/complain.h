@@ -74,8 +74,6 @@
 	  "waits for vxconfigd of this node, which does not respond: it hangs or was paused") \
 	X(NOT_ASKED, 1137, WARNING, ABORTED, \
 	  "interrupted before vxconfigd was asked: nothing was changed") \
-	X(CLASS_OTHER, 1138, ERROR, NOTFOUND, \
-	  "%s: is not of a selected object type (-v volumes, -p plexes, -s subdisks, -d disks)") \
 	X(NO_CONNECTION, 1139, ERROR, IPC, "no connection to vxconfigd of this node: %s") \
 	X(NOT_STARTED, 1140, ERROR, NOTSTARTED, "Volume %s: not started: %s") \
 	X(UNKNOWN_DISKS, 1141, ERROR, LOST, \

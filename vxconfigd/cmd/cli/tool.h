@@ -17,6 +17,7 @@ enum option_use {
 	OPTION_GROUP, /* -g: the disk group */
 	OPTION_EXTRA, /* -o WORD[,WORD]: sent as flags "o:WORD" */
 	OPTION_TAG,   /* -t TAG: sent as Request.task_tag */
+	OPTION_MANY,  /* as OPTION_LOCAL, but it may be repeated with other arguments */
 };
 
 struct tool_option {

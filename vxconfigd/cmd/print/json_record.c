@@ -55,6 +55,12 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_text(object, "group", print_record_account(vol->group));
 	snprintf(mode, sizeof(mode), "%04o", print_record_permissions(vol));
 	json_add_text(object, "mode", mode);
+	if (vol->n_tag > 0) {
+		json_policy_tag_list(object, vol->tag, vol->n_tag);
+	}
+	if (vol->sync_tag[0] != '\0') {
+		json_add_text(object, "task_tag", vol->sync_tag);
+	}
 	if (listing_origin_of(config, vol) != NULL) {
 		json_add_text(object, "snapshot_of", listing_origin_of(config, vol)->name);
 	}

@@ -11,6 +11,7 @@ struct listing_maker {
 	const struct listing_choice *choice;
 	unsigned int classes;
 	bool *name_found;
+	bool nested;
 };
 
 const char *listing_class_text(enum listing_class class)
@@ -159,6 +160,7 @@ static void listing_add(struct listing_maker *maker, const struct listing_item *
 	struct listing *list = maker->list;
 
 	list->item[list->count] = *item;
+	list->item[list->count].nested = maker->nested;
 	list->item[list->count++].depth = depth;
 	list->classes |= LISTING_BIT(item->class);
 }
@@ -170,6 +172,7 @@ static bool listing_is_wanted(struct listing_maker *maker, const struct listing_
 	const Vx__Vol *upper = item->class == LISTING_VOL && choice->hierarchy ?
 				       listing_upper_of(maker->list->config, item->vol) :
 				       NULL;
+	const struct listing_item above = { .class = LISTING_VOL, .vol = upper };
 	bool wanted = choice->name_count == 0;
 
 	if ((maker->classes & LISTING_BIT(item->class)) == 0) {
@@ -184,7 +187,11 @@ static bool listing_is_wanted(struct listing_maker *maker, const struct listing_
 			}
 		}
 	}
-	return wanted;
+	if (!wanted || choice->filter == NULL) {
+		return wanted;
+	}
+	return choice->filter(choice->filter_ctx, maker->list, item) ||
+	       (upper != NULL && choice->filter(choice->filter_ctx, maker->list, &above));
 }
 
 static void listing_add_subdisks(struct listing_maker *maker, const Vx__Plex *plex,
@@ -198,6 +205,22 @@ static void listing_add_subdisks(struct listing_maker *maker, const Vx__Plex *pl
 	}
 }
 
+static void listing_add_plexes(struct listing_maker *maker, const Vx__Vol *vol);
+
+static void listing_add_subvolumes(struct listing_maker *maker, const Vx__Vol *upper)
+{
+	const Vx__Config *config = maker->list->config;
+
+	maker->nested = true;
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->upper_rid == upper->rid) {
+			listing_add(maker, &(struct listing_item){ .class = LISTING_VOL, .vol = config->vol[i] }, 2);
+			listing_add_plexes(maker, config->vol[i]);
+		}
+	}
+	maker->nested = false;
+}
+
 static void listing_add_plexes(struct listing_maker *maker, const Vx__Vol *vol)
 {
 	const struct listing_item *plex;
@@ -206,6 +229,9 @@ static void listing_add_plexes(struct listing_maker *maker, const Vx__Vol *vol)
 	for (size_t i = 0; i < count; i++) {
 		listing_add(maker, &plex[i], 1);
 		listing_add_subdisks(maker, plex[i].plex, 2);
+	}
+	if (vol->layered && maker->choice->nest && !maker->nested) {
+		listing_add_subvolumes(maker, vol);
 	}
 }
 
@@ -218,6 +244,10 @@ static bool listing_is_below(struct listing_maker *maker, const struct listing_i
 
 	if (!maker->choice->hierarchy) {
 		return false;
+	}
+	if (item->class == LISTING_VOL && maker->choice->nest) {
+		above.vol = listing_upper_of(config, item->vol);
+		return above.vol != NULL && listing_is_wanted(maker, &above);
 	}
 	if (item->class == LISTING_SD) {
 		plex = listing_plex_of(config, item->sd);
@@ -273,6 +303,23 @@ static void listing_choose_sorted(struct listing_maker *maker, enum listing_clas
 	free(item);
 }
 
+/* A script reads the lines of "vxprint -F %len a b" in the order in which it named the records. */
+static void listing_order_by_names(struct listing *list, const struct listing_choice *choice)
+{
+	size_t placed = 0;
+
+	for (size_t i = 0; i < choice->name_count; i++) {
+		for (size_t k = placed; k < list->count; k++) {
+			struct listing_item item = list->item[k];
+
+			if (strcmp(listing_name(&item), choice->name[i]) == 0) {
+				list->item[k] = list->item[placed];
+				list->item[placed++] = item;
+			}
+		}
+	}
+}
+
 void listing_make(struct listing *list, const Vx__Config *config,
 		  const struct listing_choice *choice, bool *name_found)
 {
@@ -282,7 +329,9 @@ void listing_make(struct listing *list, const Vx__Config *config,
 	void *const *sd = (void *const *)config->sd;
 
 	maker.classes = choice->classes != 0 ? choice->classes : LISTING_ALL;
-	*list = (struct listing){ .config = config };
+	*list = (struct listing){ .config = config,
+				  .missing_disk = choice->missing_disk,
+				  .missing_disk_count = choice->missing_disk_count };
 	list->plex = listing_sort(LISTING_PLEX, plex, config->n_plex, listing_compare_plexes);
 	list->sd = listing_sort(LISTING_SD, sd, config->n_sd, listing_compare_subdisks);
 	/* each record occurs at most once: below another one or for itself */
@@ -290,6 +339,13 @@ void listing_make(struct listing *list, const Vx__Config *config,
 			       sizeof(*list->item));
 	listing_choose_sorted(&maker, LISTING_DG, dg, config->dg != NULL ? 1 : 0);
 	listing_choose_sorted(&maker, LISTING_DM, dm, config->n_dm);
+	if (choice->by_class && !choice->hierarchy) {
+		listing_choose_sorted(&maker, LISTING_SD, sd, config->n_sd);
+		listing_choose_sorted(&maker, LISTING_PLEX, plex, config->n_plex);
+		listing_choose_sorted(&maker, LISTING_VOL, vol, config->n_vol);
+		listing_order_by_names(list, choice);
+		return;
+	}
 	listing_choose_sorted(&maker, LISTING_VOL, vol, config->n_vol);
 	listing_choose_sorted(&maker, LISTING_PLEX, plex, config->n_plex);
 	listing_choose_sorted(&maker, LISTING_SD, sd, config->n_sd);

@@ -29,6 +29,7 @@ enum listing_class {
 struct listing_item {
 	enum listing_class class;
 	unsigned int depth; /* 0: shown for itself, 1 and 2: below a volume or plex */
+	bool nested;	    /* it is, or belongs to, a subvolume that is shown inside its volume */
 	union {
 		const Vx__Dg *dg;
 		const Vx__Dm *dm;
@@ -38,11 +39,20 @@ struct listing_item {
 	};
 };
 
+struct listing;
+
 struct listing_choice {
 	unsigned int classes; /* LISTING_BIT()s; 0: all */
 	bool hierarchy;	      /* what is below a record too */
 	char **name;	      /* only these; none: all */
 	size_t name_count;
+	bool nest;     /* with a hierarchy: subvolumes inside their volume */
+	bool by_class; /* without a hierarchy: in VxVM's order dg, dm, sd, pl, v, or in that of the names */
+	/* Only records for which it returns true; NULL: all. */
+	bool (*filter)(const void *ctx, const struct listing *list, const struct listing_item *item);
+	const void *filter_ctx;
+	char *const *missing_disk; /* as in struct listing */
+	size_t missing_disk_count;
 };
 
 struct listing {
@@ -52,9 +62,12 @@ struct listing {
 	unsigned int classes; /* that occur */
 	/* every plex and subdisk of the group, those of one volume or plex side by side */
 	struct listing_item *plex, *sd;
-	/* ids of the disks that no member can access: the caller may set them */
+	/* ids of the disks that no member can access */
 	char *const *missing_disk;
 	size_t missing_disk_count;
+	/* The caller may set these. */
+	char unit; /* of lengths (unit.h) */
+	bool vxvm; /* the lines of compatibility level 2 */
 };
 
 /* Free with listing_free(). name_found (may be NULL) gets true at the index of each name found. */

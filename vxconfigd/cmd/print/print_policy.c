@@ -2,6 +2,8 @@
 /* Prints the flags and tags of disks. A spare has no other flag. */
 #include "vxconfigd/cmd/print/print_policy.h"
 
+#include "vxconfigd/cmd/print/print_table.h"
+
 const char *print_policy_words(bool spare, bool nohotuse, bool reserve)
 {
 	static const char *const words[2][2] = { { "", " reserved" },
@@ -32,26 +34,32 @@ void json_policy(struct json_object *object, bool spare, bool nohotuse, bool res
 	json_add_bool(object, "reserve", reserve);
 }
 
-void print_policy_tags(const Vx__Dm *dm, FILE *out)
+void print_policy_tags(Vx__Tag *const *tag, size_t count, FILE *out)
 {
-	for (size_t i = 0; i < dm->n_tag; i++) {
-		const Vx__Tag *tag = dm->tag[i];
+	for (size_t i = 0; i < count; i++) {
+		fputs("tag:      ", out);
+		print_text(tag[i]->name, out);
+		fputs(tag[i]->value[0] != '\0' ? "=" : "", out);
+		print_text(tag[i]->value, out);
+		fputc('\n', out);
+	}
+}
 
-		fprintf(out, "tag:      %s%s%s\n", tag->name, tag->value[0] != '\0' ? "=" : "",
-			tag->value);
+void json_policy_tag_list(struct json_object *object, Vx__Tag *const *tag, size_t count)
+{
+	struct json_object *list = json_list(object, "tags");
+
+	for (size_t i = 0; i < count; i++) {
+		struct json_object *entry = json_entry(list);
+
+		json_add_text(entry, "name", tag[i]->name);
+		json_add_text(entry, "value", tag[i]->value);
 	}
 }
 
 void json_policy_tags(struct json_object *object, const Vx__Dm *dm)
 {
-	struct json_object *list = json_list(object, "tags");
-
-	for (size_t i = 0; i < dm->n_tag; i++) {
-		struct json_object *entry = json_entry(list);
-
-		json_add_text(entry, "name", dm->tag[i]->name);
-		json_add_text(entry, "value", dm->tag[i]->value);
-	}
+	json_policy_tag_list(object, dm->tag, dm->n_tag);
 }
 
 const char *print_policy_plex_name(const Vx__Config *config, uint64_t rid)

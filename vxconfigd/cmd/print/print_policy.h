@@ -17,8 +17,9 @@ const char *print_policy_letters(const Vx__FreeExtent *extent);
 void json_policy(struct json_object *object, bool spare, bool nohotuse, bool reserve);
 
 /* Prints a line of vxprint -l for each tag. */
-void print_policy_tags(const Vx__Dm *dm, FILE *out);
+void print_policy_tags(Vx__Tag *const *tag, size_t count, FILE *out);
 void json_policy_tags(struct json_object *object, const Vx__Dm *dm);
+void json_policy_tag_list(struct json_object *object, Vx__Tag *const *tag, size_t count);
 
 /* Returns the name of the plex with this record id, or "-". */
 const char *print_policy_plex_name(const Vx__Config *config, uint64_t rid);

@@ -10,6 +10,7 @@
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/cli/words.h"
 
 #define PRINT_DISK_TYPE "auto" /* the format of the private region is found, not told */
@@ -21,6 +22,20 @@ static const char *const print_record_headers[LISTING_CLASS_COUNT] = {
 	[LISTING_PLEX] = "PL NAME VOLUME KSTATE STATE LENGTH LAYOUT NCOL/WID MODE",
 	[LISTING_SD] = "SD NAME PLEX DISK DISKOFFS LENGTH [COL/]OFF DEVICE MODE",
 };
+
+#define PRINT_VOLUME_HEADER_VXVM "V NAME RVG/VSET/CO KSTATE STATE LENGTH READPOL PREFPLEX UTYPE"
+#define PRINT_SUBVOLUME_HEADER "SV NAME PLEX VOLNAME NVOLLAYR LENGTH [COL/]OFF AM/NM MODE"
+
+static void print_record_length(struct table *table, const struct listing *list, uint64_t sectors)
+{
+	table_cell(table, "%s", unit_format(sectors, list->unit).text);
+}
+
+/* VxVM marks the records of the second layer as v2, p2 and s2. */
+static void print_record_type(struct table *table, const struct listing_item *item)
+{
+	table_cell(table, item->nested ? "%.1s2" : "%s", listing_class_text(item->class));
+}
 
 /* An application's I/O to the plex: a plex that is being filled is only written. */
 const char *print_record_mode(const Vx__Plex *plex)
@@ -64,12 +79,28 @@ const char *print_record_layout(const Vx__Plex *plex)
 	return word_enum(&vx__layout__descriptor, (int)plex->layout);
 }
 
-const char *print_record_columns(const Vx__Plex *plex, char *out, size_t size)
+const char *print_record_columns(const struct listing *list, const Vx__Plex *plex, char *out, size_t size)
 {
 	if (plex->layout == VX__LAYOUT__LAYOUT_STRIPE) {
-		snprintf(out, size, "%" PRIu32 "/%" PRIu64, plex->columns, plex->stripe_width);
+		snprintf(out, size, "%" PRIu32 "/%s", plex->columns, unit_format(plex->stripe_width, list->unit).text);
 	} else {
 		snprintf(out, size, "-");
+	}
+	return out;
+}
+
+const char *print_record_place(const struct listing *list, const Vx__Sd *sd, char *out, size_t size)
+{
+	const Vx__Plex *plex = listing_plex_of(list->config, sd);
+	const struct unit_text offset = unit_format(sd->plex_offset, list->unit);
+
+	if (plex == NULL || plex->is_log) {
+		return plex == NULL ? "-" : "LOG";
+	}
+	if (plex->layout == VX__LAYOUT__LAYOUT_STRIPE) {
+		snprintf(out, size, "%" PRIu32 "/%s", sd->column, offset.text);
+	} else {
+		snprintf(out, size, "%s", offset.text);
 	}
 	return out;
 }
@@ -90,8 +121,8 @@ static void print_record_dm(struct table *table, const struct listing *list, con
 	table_cell(table, "%s", dm->name);
 	table_cell(table, "%s", dm->device);
 	table_cell(table, PRINT_DISK_TYPE);
-	table_cell(table, "%" PRIu64, dm->priv_len);
-	table_cell(table, "%" PRIu64, dm->pub_len);
+	print_record_length(table, list, dm->priv_len);
+	print_record_length(table, list, dm->pub_len);
 	table_cell(table, "%s", no_device_state(list, item, print_policy_state(dm)));
 }
 
@@ -116,12 +147,15 @@ static void print_record_vol(struct table *table, const struct listing *list, co
 	const Vx__Vol *vol = item->vol;
 
 	table_cell(table, "%s", vol->name);
-	table_cell(table, "%s", vol->usetype);
+	table_cell(table, "%s", list->vxvm ? "-" : vol->usetype);
 	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)vol->kstate));
 	table_cell(table, "%s", no_device_state(list, item, word_enum(&vx__vol_state__descriptor, (int)vol->state)));
-	table_cell(table, "%" PRIu64, vol->len);
+	print_record_length(table, list, vol->len);
 	table_cell(table, "%s", word_enum(&vx__read_policy__descriptor, (int)vol->read_policy));
 	table_cell(table, "%s", print_record_prefer(list, vol));
+	if (list->vxvm) {
+		table_cell(table, "%s", vol->usetype);
+	}
 }
 
 static void print_record_plex(struct table *table, const struct listing *list, const struct listing_item *item)
@@ -137,10 +171,10 @@ static void print_record_plex(struct table *table, const struct listing *list, c
 	if (plex->is_log) {
 		table_cell(table, "LOGONLY");
 	} else {
-		table_cell(table, "%" PRIu64, plex->len);
+		print_record_length(table, list, plex->len);
 	}
 	table_cell(table, "%s", print_record_layout(plex));
-	table_cell(table, "%s", print_record_columns(plex, columns, sizeof(columns)));
+	table_cell(table, "%s", print_record_columns(list, plex, columns, sizeof(columns)));
 	table_cell(table, "%s", print_record_mode(plex));
 }
 
@@ -149,21 +183,14 @@ static void print_record_sd(struct table *table, const struct listing *list, con
 	const Vx__Sd *sd = item->sd;
 	const Vx__Plex *plex = listing_plex_of(list->config, sd);
 	const Vx__Dm *dm = listing_dm_of(list->config, sd);
+	char place[64];
 
 	table_cell(table, "%s", sd->name);
 	table_cell(table, "%s", plex != NULL ? plex->name : "-");
 	table_cell(table, "%s", dm != NULL ? dm->name : "-");
-	table_cell(table, "%" PRIu64, sd->disk_offset);
-	table_cell(table, "%" PRIu64, sd->len);
-	if (plex == NULL) {
-		table_cell(table, "-");
-	} else if (plex->is_log) {
-		table_cell(table, "LOG");
-	} else if (plex->layout == VX__LAYOUT__LAYOUT_STRIPE) {
-		table_cell(table, "%" PRIu32 "/%" PRIu64, sd->column, sd->plex_offset);
-	} else {
-		table_cell(table, "%" PRIu64, sd->plex_offset);
-	}
+	print_record_length(table, list, sd->disk_offset);
+	print_record_length(table, list, sd->len);
+	table_cell(table, "%s", print_record_place(list, sd, place, sizeof(place)));
 	table_cell(table, "%s", dm != NULL ? dm->device : "-");
 	table_cell(table, "%s", dm != NULL && !no_device(list, item) ? "ENA" : "NDEV");
 }
@@ -184,23 +211,59 @@ static void print_record_subvolume(struct table *table, const struct listing *li
 	table_cell(table, "%s", stripe->name);
 	table_cell(table, "%s", vol->name);
 	table_cell(table, "1");
-	table_cell(table, "%" PRIu64, vol->len);
-	table_cell(table, "%" PRIu32 "/0", vol->column);
+	print_record_length(table, list, vol->len);
+	table_cell(table, "%" PRIu32 "/%s", vol->column, unit_format(0, list->unit).text);
 	table_cell(table, "%zu/%zu", active, mirrors);
 	table_cell(table, vol->kstate == VX__KSTATE__KS_ENABLED ? "ENA" : "DIS");
 	table_end_row(table);
 }
 
-static void print_record_subvolumes(struct table *table, const struct listing *list,
-				    const Vx__Plex *plex)
+static void print_record_plain_subvolume(struct table *table, const struct listing *list,
+					 const Vx__Plex *stripe, const Vx__Vol *vol)
+{
+	table_cell(table, "sv");
+	table_cell(table, "%s", vol->name);
+	table_cell(table, "%s", stripe->name);
+	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)vol->kstate));
+	print_record_length(table, list, vol->len);
+	print_record_length(table, list, 0);
+	table_words(table, "- - -");
+}
+
+typedef void print_subvolume(struct table *table, const struct listing *list, const Vx__Plex *stripe,
+			     const Vx__Vol *vol);
+
+/* The sv lines that follow a row: all of a layered plex, or the one of the nested subvolume that comes next. */
+static void print_record_subvolumes(struct table *table, const struct listing *list, size_t index,
+				    print_subvolume *print)
 {
 	const Vx__Config *config = list->config;
+	const struct listing_item *item = &list->item[index], *stripe;
 
-	for (size_t i = 0; listing_vol_of(config, plex)->layered && i < config->n_vol; i++) {
-		if (config->vol[i]->upper_rid == plex->vol_rid) {
-			print_record_subvolume(table, list, plex, config->vol[i]);
+	if (index + 1 < list->count && item[1].nested && item[1].class == LISTING_VOL) {
+		if (listing_plexes_of(list, listing_upper_of(config, item[1].vol), &stripe) > 0) {
+			print(table, list, stripe->plex, item[1].vol);
+		}
+		return;
+	}
+	if (item->class != LISTING_PLEX || item->depth == 0 || !listing_vol_of(config, item->plex)->layered) {
+		return;
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->upper_rid == item->plex->vol_rid) {
+			print(table, list, item->plex, config->vol[i]);
 		}
 	}
+}
+
+static bool print_record_has_layers(const struct listing *list)
+{
+	for (size_t i = 0; i + 1 < list->count; i++) {
+		if (list->item[i].class == LISTING_VOL && list->item[i].vol->layered && list->item[i + 1].depth > 0) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* A new paragraph begins: another class, or a record with others below it. */
@@ -218,7 +281,7 @@ static bool print_record_breaks(const struct listing *list, size_t index)
 static void print_record_typed_row(struct table *table, const struct listing *list,
 				   const struct listing_item *item)
 {
-	table_cell(table, "%s", listing_class_text(item->class));
+	print_record_type(table, item);
 	switch (item->class) {
 	case LISTING_DG:
 		print_record_dg(table, item->dg);
@@ -239,9 +302,6 @@ static void print_record_typed_row(struct table *table, const struct listing *li
 		break;
 	}
 	table_end_row(table);
-	if (item->class == LISTING_PLEX && item->depth > 0) {
-		print_record_subvolumes(table, list, item->plex);
-	}
 }
 
 void print_record_typed(const struct listing *list, bool header, bool all_headers, FILE *out)
@@ -253,8 +313,12 @@ void print_record_typed(const struct listing *list, bool header, bool all_header
 
 	for (int class = 0; header && class < LISTING_CLASS_COUNT; class ++) {
 		if (all_headers || (list->classes & LISTING_BIT(class)) != 0) {
-			table_words(table, print_record_headers[class]);
+			table_words(table, class == LISTING_VOL && list->vxvm ? PRINT_VOLUME_HEADER_VXVM
+									      : print_record_headers[class]);
 		}
+	}
+	if (header && list->vxvm && print_record_has_layers(list)) {
+		table_words(table, PRINT_SUBVOLUME_HEADER);
 	}
 	if (header && list->count > 0) {
 		table_end_row(table);
@@ -264,6 +328,7 @@ void print_record_typed(const struct listing *list, bool header, bool all_header
 			table_end_row(table);
 		}
 		print_record_typed_row(table, list, &list->item[i]);
+		print_record_subvolumes(table, list, i, print_record_subvolume);
 	}
 	table_print(table, out);
 }
@@ -323,10 +388,20 @@ static struct print_record_line print_record_line(const struct listing *list,
 	return line;
 }
 
-static void print_record_number(struct table *table, bool has, uint64_t value)
+const char *print_record_state(const struct listing *list, const struct listing_item *item)
+{
+	return no_device_state(list, item, print_record_line(list, item).state);
+}
+
+const char *print_record_kstate(const struct listing *list, const struct listing_item *item)
+{
+	return print_record_line(list, item).kstate;
+}
+
+static void print_record_number(struct table *table, const struct listing *list, bool has, uint64_t value)
 {
 	if (has) {
-		table_cell(table, "%" PRIu64, value);
+		print_record_length(table, list, value);
 	} else {
 		table_cell(table, "-");
 	}
@@ -337,20 +412,20 @@ static void print_record_plain_row(struct table *table, const struct listing *li
 {
 	struct print_record_line line = print_record_line(list, item);
 
-	table_cell(table, "%s", listing_class_text(item->class));
+	print_record_type(table, item);
 	table_cell(table, "%s", listing_name(item));
 	table_cell(table, "%s", line.assoc);
 	table_cell(table, "%s", line.kstate);
 	if (item->class == LISTING_PLEX && item->plex->is_log) {
 		table_cell(table, "LOGONLY");
 	} else {
-		print_record_number(table, line.has_length, line.length);
+		print_record_number(table, list, line.has_length, line.length);
 	}
 	if (item->class == LISTING_SD && line.has_offset &&
 	    listing_plex_of(list->config, item->sd)->is_log) {
 		table_cell(table, "LOG");
 	} else {
-		print_record_number(table, line.has_offset, line.offset);
+		print_record_number(table, list, line.has_offset, line.offset);
 	}
 	table_cell(table, "%s", no_device_state(list, item, line.state));
 	table_cell(table, "-");
@@ -373,6 +448,9 @@ void print_record_plain(const struct listing *list, bool header, FILE *out)
 			table_end_row(table);
 		}
 		print_record_plain_row(table, list, &list->item[i]);
+		if (list->vxvm || (i + 1 < list->count && list->item[i + 1].nested)) {
+			print_record_subvolumes(table, list, i, print_record_plain_subvolume);
+		}
 	}
 	table_print(table, out);
 }

@@ -28,7 +28,11 @@ bool print_record_has_proof(const Vx__Config *config, const Vx__Plex *plex);
 /* Words that several formats share. out: at least 64 bytes, returned. */
 const char *print_record_mode(const Vx__Plex *plex);
 const char *print_record_layout(const Vx__Plex *plex);
-const char *print_record_columns(const Vx__Plex *plex, char *out, size_t size);
+const char *print_record_columns(const struct listing *list, const Vx__Plex *plex, char *out, size_t size);
+/* The columns [COL/]OFF, STATE and KSTATE; "-" where a record has none. */
+const char *print_record_place(const struct listing *list, const Vx__Sd *sd, char *out, size_t size);
+const char *print_record_state(const struct listing *list, const struct listing_item *item);
+const char *print_record_kstate(const struct listing *list, const struct listing_item *item);
 
 /* The owner or group, and the mode, of a volume's devices, with the defaults filled in. */
 const char *print_record_account(const char *stored);

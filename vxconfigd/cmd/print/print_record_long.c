@@ -7,7 +7,11 @@
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/no_device.h"
+#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/cli/words.h"
+
+#define LENGTH(sectors) unit_format(sectors, list->unit).text
 
 /* "a,b,c": the plexes of a volume. */
 static void print_long_plexes(const struct listing *list, const Vx__Vol *vol, FILE *out)
@@ -30,8 +34,8 @@ static void print_long_subdisks(const struct listing *list, const Vx__Plex *plex
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Sd *sd = item[i].sd;
 
-		fprintf(out, "%s%s(%" PRIu64 ":%" PRIu64 ":%" PRIu64 ")", i > 0 ? "," : "",
-			sd->name, sd->plex_offset, sd->len, sd->disk_offset);
+		fprintf(out, "%s%s(%s:%s:%s)", i > 0 ? "," : "", sd->name, LENGTH(sd->plex_offset), LENGTH(sd->len),
+			LENGTH(sd->disk_offset));
 	}
 	fprintf(out, "%s\n", count == 0 ? "(none)" : "");
 }
@@ -48,16 +52,16 @@ static void print_long_dg(const Vx__Dg *dg, FILE *out)
 	fprintf(out, "minors:   >= %" PRIu32 "\n", dg->minor_base);
 }
 
-static void print_long_dm(const Vx__Dm *dm, FILE *out)
+static void print_long_dm(const struct listing *list, const Vx__Dm *dm, FILE *out)
 {
 	fprintf(out, "Disk:     %s\n", dm->name);
 	fprintf(out, "info:     diskid=%s\n", dm->diskid);
 	fprintf(out, "assoc:    device=%s type=auto\n", dm->device);
 	fprintf(out, "flags:    autoconfig%s%s\n", dm->nconfig ? " configcopy" : "",
 		print_policy_words(dm->spare, dm->nohotuse, dm->reserve));
-	print_policy_tags(dm, out);
-	fprintf(out, "device:   pub_offset=%" PRIu64 " pub_len=%" PRIu64 " priv_len=%" PRIu64 "\n",
-		dm->pub_offset, dm->pub_len, dm->priv_len);
+	print_policy_tags(dm->tag, dm->n_tag, out);
+	fprintf(out, "device:   pub_offset=%s pub_len=%s priv_len=%s\n", LENGTH(dm->pub_offset), LENGTH(dm->pub_len),
+		LENGTH(dm->priv_len));
 }
 
 static const char *print_long_read_policy(Vx__ReadPolicy policy)
@@ -86,12 +90,21 @@ static uint64_t print_long_log(const struct listing *list, const Vx__Vol *vol)
 	return shortest;
 }
 
+static void print_long_text(const char *label, const char *text, FILE *out)
+{
+	if (text[0] != '\0') {
+		fputs(label, out);
+		print_text(text, out);
+		fputc('\n', out);
+	}
+}
+
 static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE *out)
 {
 	const char *group = list->config->dg != NULL ? list->config->dg->name : "-";
 
 	fprintf(out, "Volume:   %s\n", vol->name);
-	fprintf(out, "info:     len=%" PRIu64 "\n", vol->len);
+	fprintf(out, "info:     len=%s\n", LENGTH(vol->len));
 	fprintf(out, "type:     usetype=%s\n", vol->usetype);
 	fprintf(out, "state:    state=%s kernel=%s\n",
 		word_enum(&vx__vol_state__descriptor, (int)vol->state),
@@ -107,8 +120,8 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 		fprintf(out, "alloc:    mirror=%s\n", vol->mirror_across);
 	}
 	if (vol->region_len > 0) {
-		fprintf(out, "logging:  type=REGION loglen=%" PRIu64 " regionlen=%" PRIu64 " (enabled)\n",
-			print_long_log(list, vol), vol->region_len);
+		fprintf(out, "logging:  type=REGION loglen=%s regionlen=%s (enabled)\n",
+			LENGTH(print_long_log(list, vol)), LENGTH(vol->region_len));
 	} else {
 		fprintf(out, "logging:  type=NONE\n");
 	}
@@ -119,14 +132,14 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	}
 	fprintf(out, "perms:    user=%s group=%s mode=%04" PRIo32 "\n", print_record_account(vol->user),
 		print_record_account(vol->group), print_record_permissions(vol));
-	fprintf(out, "guid:     %s\n", vol->guid[0] != '\0' ? vol->guid : "-");
+	print_long_text("guid:     ", vol->guid[0] != '\0' ? vol->guid : "-", out);
 	if (listing_origin_of(list->config, vol) != NULL) {
 		fprintf(out, "snapshot: of=%s fastresync=%s\n", listing_origin_of(list->config, vol)->name,
 			vol->origin_since != 0 ? "on" : "off");
 	}
-	if (vol->comment[0] != '\0') {
-		fprintf(out, "comment:  %s\n", vol->comment);
-	}
+	print_policy_tags(vol->tag, vol->n_tag, out);
+	print_long_text("task:     tag=", vol->sync_tag, out);
+	print_long_text("comment:  ", vol->comment, out);
 }
 
 static void print_long_plex(const struct listing *list, const Vx__Plex *plex, FILE *out)
@@ -135,9 +148,9 @@ static void print_long_plex(const struct listing *list, const Vx__Plex *plex, FI
 	char columns[64];
 
 	fprintf(out, "Plex:     %s\n", plex->name);
-	fprintf(out, "info:     len=%" PRIu64 "%s\n", plex->len, plex->is_log ? " (log only)" : "");
+	fprintf(out, "info:     len=%s%s\n", LENGTH(plex->len), plex->is_log ? " (log only)" : "");
 	fprintf(out, "type:     layout=%s ncol/width=%s\n", print_record_layout(plex),
-		print_record_columns(plex, columns, sizeof(columns)));
+		print_record_columns(list, plex, columns, sizeof(columns)));
 	fprintf(out, "state:    state=%s kernel=%s io=%s\n",
 		word_plex_state(plex),
 		word_enum(&vx__kstate__descriptor, (int)plex->kstate),
@@ -162,17 +175,17 @@ static void print_long_sd(const struct listing *list, const Vx__Sd *sd, FILE *ou
 	const Vx__Dm *dm = listing_dm_of(list->config, sd);
 
 	fprintf(out, "Subdisk:  %s\n", sd->name);
-	fprintf(out, "info:     disk=%s offset=%" PRIu64 " len=%" PRIu64 "\n",
-		dm != NULL ? dm->name : "-", sd->disk_offset, sd->len);
+	fprintf(out, "info:     disk=%s offset=%s len=%s\n",
+		dm != NULL ? dm->name : "-", LENGTH(sd->disk_offset), LENGTH(sd->len));
 	if (plex != NULL) {
-		fprintf(out, "assoc:    plex=%s column=%" PRIu32 " offset=%" PRIu64 "\n",
-			plex->name, sd->column, sd->plex_offset);
+		fprintf(out, "assoc:    plex=%s column=%" PRIu32 " offset=%s\n",
+			plex->name, sd->column, LENGTH(sd->plex_offset));
 	} else {
 		fprintf(out, "assoc:    (dissoc)\n");
 	}
 	fprintf(out, "device:   device=%s\n", dm != NULL ? dm->device : "-");
 	if (sd->orig_disk[0] != '\0') {
-		fprintf(out, "reloc:    orig_dmname=%s orig_dmoffset=%" PRIu64 "\n", sd->orig_disk, sd->orig_offset);
+		fprintf(out, "reloc:    orig_dmname=%s orig_dmoffset=%s\n", sd->orig_disk, LENGTH(sd->orig_offset));
 	}
 }
 
@@ -183,7 +196,7 @@ static void print_long_item(const struct listing *list, const struct listing_ite
 		print_long_dg(item->dg, out);
 		break;
 	case LISTING_DM:
-		print_long_dm(item->dm, out);
+		print_long_dm(list, item->dm, out);
 		break;
 	case LISTING_VOL:
 		print_long_vol(list, item->vol, out);

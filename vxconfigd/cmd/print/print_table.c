@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Columns of text: each as wide as its longest cell, and never narrower than the original's. */
+#include "base/text.h"
 #include "vxconfigd/cmd/print/print_table.h"
 
 #include <assert.h>
@@ -46,13 +47,30 @@ struct table *table_new(const struct table_column *column, size_t count)
 	return table;
 }
 
+static char *table_escape(const char *text)
+{
+	size_t size = strlen(text) * strlen("\\xNN") + 1;
+	char *shown = heap_zero(size, 1);
+
+	text_escape(text, shown, size);
+	return shown;
+}
+
+void print_text(const char *text, FILE *out)
+{
+	char *shown = table_escape(text);
+
+	fputs(shown, out);
+	free(shown);
+}
+
 static void table_add(struct table *table, const char *text)
 {
 	struct table_row *row = &table->row[table->row_count];
 
 	assert(row->count < table->column_count);
 
-	row->cell[row->count++] = heap_text(text);
+	row->cell[row->count++] = table_escape(text);
 }
 
 void table_cell(struct table *table, const char *format, ...)

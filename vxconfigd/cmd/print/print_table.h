@@ -29,4 +29,7 @@ void table_words(struct table *table, const char *text);
 /* Prints and frees. */
 void table_print(struct table *table, FILE *out);
 
+/* Prints text that a user gave, escaped as by text_escape(). Every cell is escaped, too. */
+void print_text(const char *text, FILE *out);
+
 #endif

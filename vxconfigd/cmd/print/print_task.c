@@ -44,9 +44,16 @@ static bool task_is_chosen(const struct task_choice *choice, const Vx__Task *tas
 	if (choice->group[0] != '\0' && strcmp(choice->group, task->group) != 0) {
 		return false;
 	}
+	if (choice->volume != NULL && strcmp(choice->volume, task->volume) != 0) {
+		return false;
+	}
+	if ((choice->paused || choice->running) && !(choice->paused && task->state[0] == 'P') &&
+	    !(choice->running && task->state[0] == 'R')) {
+		return false;
+	}
 	snprintf(id, sizeof(id), "%" PRIu64, task->id);
 	for (size_t i = 0; i < choice->word_count; i++) {
-		if (strcmp(choice->word[i], id) == 0 ||
+		if (strcmp(choice->word[i], id) == 0 || strcmp(choice->word[i], task->tag) == 0 ||
 		    strcmp(choice->word[i], task->volume) == 0) {
 			return true;
 		}
@@ -262,11 +269,16 @@ void print_task_list(const struct task_row *row, size_t count, bool header, FILE
 {
 	static const struct table_column column[] = { { 6, true }, { 5, true },	  { 10, false },
 						      { 6, true }, { 28, false }, { 4, false },
-						      { 5, true }, { 5, true } };
+						      { 5, true }, { 5, true }, { 3, false } };
 	struct table *table = table_new(column, VX_COUNT_OF(column));
+	bool tags = false;
 
+	for (size_t i = 0; i < count; i++) {
+		tags |= row[i].task->tag[0] != '\0';
+	}
 	if (header) {
-		table_words(table, "TASKID PTID TYPE/STATE PCT PROGRESS NODE RATE LEFT");
+		table_words(table, tags ? "TASKID PTID TYPE/STATE PCT PROGRESS NODE RATE LEFT TAG"
+					: "TASKID PTID TYPE/STATE PCT PROGRESS NODE RATE LEFT");
 	}
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Task *task = row[i].task;
@@ -297,9 +309,19 @@ void print_task_list(const struct task_row *row, size_t count, bool header, FILE
 		table_cell(table, "%s", rate);
 		task_left(task, left, sizeof(left));
 		table_cell(table, "%s", left);
+		if (tags) {
+			table_cell(table, "%s", task->tag);
+		}
 		table_end_row(table);
 	}
 	table_print(table, out);
+}
+
+static void print_task_line(const char *label, const char *text, FILE *out)
+{
+	fputs(label, out);
+	print_text(text, out);
+	fputc('\n', out);
 }
 
 static void print_task_change(const struct task_row *row, FILE *out)
@@ -309,14 +331,14 @@ static void print_task_change(const struct task_row *row, FILE *out)
 
 	fprintf(out, "Task:      - %s\n", print_task_state(task));
 	fprintf(out, "Type:      %s\n", task->type);
-	fprintf(out, "Operation: %s\n", task->author->command_line);
+	print_task_line("Operation: ", task->author->command_line, out);
 	fprintf(out, "Group:     %s\n", task->group);
 	fprintf(out, "Node:      %s\n", row->node);
 	fprintf(out, "Typed by:  %s (pid %" PRIu32 ")\n", word_user(task->author->uid, user),
 		task->author->pid);
 	fprintf(out, "Wait time: %" PRIu64 ".%03" PRIu64 " seconds\n", task->elapsed_ms / 1000,
 		task->elapsed_ms % 1000);
-	fprintf(out, "Waits for: %s\n", task->waits_for);
+	print_task_line("Waits for: ", task->waits_for, out);
 }
 
 void print_task_long(const struct task_row *row, size_t count, FILE *out)
@@ -332,6 +354,9 @@ void print_task_long(const struct task_row *row, size_t count, FILE *out)
 		}
 		fprintf(out, "Task:      %" PRIu64 " %s\n", task->id, print_task_state(task));
 		fprintf(out, "Type:      %s\n", task->type);
+		if (task->tag[0] != '\0') {
+			print_task_line("Tag:       ", task->tag, out);
+		}
 		fprintf(out, "Operation: %s %s%s%s DG %s\n", print_task_operation(task),
 			task->volume, task->plex[0] != '\0' ? " " : "", task->plex, task->group);
 		fprintf(out, "Node:      %s\n", row[i].node);
@@ -360,8 +385,12 @@ void print_task_json(const struct task_row *row, size_t count, FILE *out)
 	struct json_object *list = json_list(root, "tasks");
 
 	for (size_t i = 0; i < count; i++) {
-		json_task(json_entry(list), row[i].node, print_task_state(row[i].task),
-			  row[i].task);
+		struct json_object *entry = json_entry(list);
+
+		json_task(entry, row[i].node, print_task_state(row[i].task), row[i].task);
+		if (row[i].task->tag[0] != '\0') {
+			json_add_text(entry, "tag", row[i].task->tag);
+		}
 	}
 	json_print(root, out);
 }

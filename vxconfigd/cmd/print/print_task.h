@@ -21,9 +21,11 @@ struct task_row {
 
 struct task_choice {
 	const char *group; /* "": all */
-	char **word;	   /* task ids or names of volumes; none: all */
+	char **word;	   /* task ids, tags or names of volumes; none: all */
 	size_t word_count;
 	bool finished; /* those that ended, too */
+	const char *volume; /* NULL: any */
+	bool paused, running; /* only tasks in these states; neither: in any */
 };
 
 /*

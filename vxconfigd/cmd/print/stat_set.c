@@ -6,10 +6,13 @@
 #include <inttypes.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
+#include "vxconfigd/api/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/unit.h"
 
 #define STAT_NAME_WIDTH 10 /* as in the original; longer names make the column wider */
 
@@ -42,6 +45,72 @@ static bool stat_find_class(const char *type, enum stat_class *out_class)
 	return false;
 }
 
+void stat_choice_types(const struct stat_choice *choice, char out[STAT_CLASS_COUNT + 1])
+{
+#define STAT_CLASS_TYPE(name, letter, text) \
+	if (choice->class[STAT_##name]) { \
+		*out++ = letter; \
+	}
+	STAT_CLASSES(STAT_CLASS_TYPE)
+#undef STAT_CLASS_TYPE
+	*out = '\0';
+}
+
+/* The objects that belong to the names, as "GROUP/NAME", sorted. */
+struct stat_related {
+	const char *group; /* that is being searched */
+	char **key;
+	size_t count;
+};
+
+#define STAT_KEY_SIZE (2 * VX_NAME_MAX + 2)
+
+static void stat_related_add(void *ctx, char type, const char *name)
+{
+	struct stat_related *related = ctx;
+	char key[STAT_KEY_SIZE];
+
+	(void)type;
+	snprintf(key, sizeof(key), "%s/%s", related->group, name);
+	PROTO_ADD(related->key, related->count, heap_text(key));
+}
+
+static int stat_compare_keys(const void *left, const void *right)
+{
+	return strcmp(*(char *const *)left, *(char *const *)right);
+}
+
+static struct stat_related stat_related_find(const Vx__Reply *reply, const struct stat_choice *choice)
+{
+	struct stat_related related = { NULL, NULL, 0 };
+	char types[STAT_CLASS_COUNT + 1];
+
+	stat_choice_types(choice, types);
+	for (size_t i = 0; i < reply->n_group; i++) {
+		const Vx__Config *config = reply->group[i]->config;
+
+		related.group = config->dg->name;
+		for (size_t k = 0; k < choice->name_count; k++) {
+			if (choice->related || strchr(types, stat_select_type(config, choice->name[k])) == NULL) {
+				stat_select(config, choice->name[k], types, stat_related_add, &related);
+			}
+		}
+	}
+	if (related.count > 0) {
+		qsort(related.key, related.count, sizeof(char *), stat_compare_keys);
+	}
+	return related;
+}
+
+static void stat_related_free(struct stat_related *related)
+{
+	for (size_t i = 0; i < related->count; i++) {
+		free(related->key[i]);
+	}
+	free(related->key);
+}
+
+/* Without a choice of classes: the named objects, or else all volumes. */
 static bool stat_is_class_chosen(const struct stat_choice *choice, enum stat_class class)
 {
 	bool any = false;
@@ -49,12 +118,15 @@ static bool stat_is_class_chosen(const struct stat_choice *choice, enum stat_cla
 	for (int i = 0; i < STAT_CLASS_COUNT; i++) {
 		any |= choice->class[i];
 	}
-	return any ? choice->class[class] : class == STAT_VOL;
+	return any ? choice->class[class] : class == STAT_VOL || choice->name_count > 0;
 }
 
-static bool stat_is_chosen(const struct stat_choice *choice, enum stat_class class,
-			   const Vx__ObjStat *stat)
+static bool stat_is_chosen(const struct stat_choice *choice, const struct stat_related *related,
+			   enum stat_class class, const Vx__ObjStat *stat)
 {
+	char text[STAT_KEY_SIZE];
+	const char *key = text;
+
 	if (!stat_is_class_chosen(choice, class)) {
 		return false;
 	}
@@ -66,7 +138,9 @@ static bool stat_is_chosen(const struct stat_choice *choice, enum stat_class cla
 			return true;
 		}
 	}
-	return choice->name_count == 0;
+	snprintf(text, sizeof(text), "%s/%s", stat->group, stat->name);
+	return choice->name_count == 0 ||
+	       (related->count > 0 && bsearch(&key, related->key, related->count, sizeof(char *), stat_compare_keys) != NULL);
 }
 
 /* An older vxiod does not tell it. */
@@ -78,7 +152,7 @@ static void stat_take_took(uint64_t *value, const uint64_t *took, size_t count)
 }
 
 static void stat_take(struct stat_set *set, const struct stat_choice *choice,
-		      const Vx__IodReport *report)
+		      const struct stat_related *related, const Vx__IodReport *report)
 {
 	for (size_t i = 0; report != NULL && i < report->n_stat; i++) {
 		const Vx__ObjStat *stat = report->stat[i];
@@ -86,7 +160,7 @@ static void stat_take(struct stat_set *set, const struct stat_choice *choice,
 		struct stat_row *row = &set->row[set->count];
 
 		if (counters == NULL || !stat_find_class(stat->type, &row->class) ||
-		    !stat_is_chosen(choice, row->class, stat)) {
+		    !stat_is_chosen(choice, related, row->class, stat)) {
 			continue;
 		}
 		snprintf(row->group, sizeof(row->group), "%s", stat->group);
@@ -94,6 +168,7 @@ static void stat_take(struct stat_set *set, const struct stat_choice *choice,
 #define STAT_TAKE(name) row->value[STAT_##name] = counters->name;
 		STAT_COUNTERS(STAT_TAKE)
 #undef STAT_TAKE
+		row->value[STAT_read_errors] = counters->read_errors;
 		stat_take_took(&row->value[STAT_read_took], counters->read_took,
 			       counters->n_read_took);
 		stat_take_took(&row->value[STAT_write_took], counters->write_took,
@@ -168,51 +243,18 @@ static int stat_check_nodes(const Vx__Reply *reply, const char *nodes, FILE *err
 	return 0;
 }
 
-/* Does the report have an object of that name, of a class that is chosen (fits), or of another one? */
-static void stat_look_for(const struct stat_choice *choice, const Vx__IodReport *report, const char *name,
-			  bool *fits, bool *other)
-{
-	enum stat_class class;
-
-	for (size_t i = 0; report != NULL && i < report->n_stat; i++) {
-		const Vx__ObjStat *stat = report->stat[i];
-
-		if (strcmp(stat->name, name) == 0 && stat_find_class(stat->type, &class)) {
-			*(stat_is_class_chosen(choice, class) ? fits : other) = true;
-		}
-	}
-}
-
-/* A name of another class than those that are to be shown is a mistake, not an empty table. */
-static int stat_check_names(const Vx__Reply *reply, const struct stat_choice *choice, FILE *err)
-{
-	for (size_t i = 0; i < choice->name_count; i++) {
-		const char *name = choice->name[i];
-		bool fits = false, other = false;
-
-		stat_look_for(choice, reply->io, name, &fits, &other);
-		for (size_t k = 0; k < reply->n_node; k++) {
-			stat_look_for(choice, reply->node[k]->io, name, &fits, &other);
-		}
-		if (other && !fits) {
-			complain(err, "vxstat", SAY_CLASS_OTHER, name);
-			return -VX_E_NOTFOUND;
-		}
-	}
-	return 0;
-}
-
 int stat_set_make(const Vx__Reply *reply, const struct stat_choice *choice, FILE *err,
 		  struct stat_set *out_set)
 {
 	struct stat_set set = { NULL, 0 };
 	size_t room = reply->io != NULL ? reply->io->n_stat : 0;
 	int rc = stat_check_nodes(reply, choice->nodes, err);
+	struct stat_related related;
 
-	rc = rc == 0 ? stat_check_names(reply, choice, err) : rc;
 	if (rc != 0) {
 		return rc;
 	}
+	related = stat_related_find(reply, choice);
 	for (size_t i = 0; i < reply->n_node; i++) {
 		room += reply->node[i]->io != NULL ? reply->node[i]->io->n_stat : 0;
 	}
@@ -226,11 +268,12 @@ int stat_set_make(const Vx__Reply *reply, const struct stat_choice *choice, FILE
 		if (node->error[0] != '\0') {
 			complain(err, "vxstat", SAY_NODE_SILENT, node->node, node->error);
 		}
-		stat_take(&set, choice, node->io);
+		stat_take(&set, choice, &related, node->io);
 	}
 	if (reply->n_node == 0) {
-		stat_take(&set, choice, reply->io);
+		stat_take(&set, choice, &related, reply->io);
 	}
+	stat_related_free(&related);
 	qsort(set.row, set.count, sizeof(*set.row), stat_compare);
 	stat_add_up(&set);
 	*out_set = set;
@@ -306,10 +349,11 @@ static void stat_cell_took(struct table *table, const uint64_t *took, uint64_t p
 	}
 }
 
-static void stat_cells_took(struct table *table, const struct stat_row *row)
+static void stat_cells_took(struct table *table, const struct stat_style *style, const struct stat_row *row)
 {
 	static const enum stat_value way[] = { STAT_read_took, STAT_write_took };
 
+	(void)style;
 	for (size_t i = 0; i < VX_COUNT_OF(way); i++) {
 		stat_cell_took(table, &row->value[way[i]], 500);
 		stat_cell_took(table, &row->value[way[i]], 990);
@@ -317,21 +361,50 @@ static void stat_cells_took(struct table *table, const struct stat_row *row)
 	}
 }
 
-static void stat_cells_count(struct table *table, const struct stat_row *row)
+/* Programs that read VxVM's output expect whole kilobytes. */
+static void stat_cell_blocks(struct table *table, const struct stat_style *style, uint64_t blocks)
 {
-	table_cell(table, "%" PRIu64, row->value[STAT_reads]);
-	table_cell(table, "%" PRIu64, row->value[STAT_writes]);
-	table_cell(table, "%" PRIu64, row->value[STAT_read_blocks]);
-	table_cell(table, "%" PRIu64, row->value[STAT_write_blocks]);
-	table_cell(table, "%.1f", stat_average_ms(row->value[STAT_read_ns], row->value[STAT_reads]));
-	table_cell(table, "%.1f", stat_average_ms(row->value[STAT_write_ns], row->value[STAT_writes]));
+	if (style->unit == 'k') {
+		table_cell(table, "%" PRIu64 "k", blocks / style->seconds / 2);
+	} else {
+		table_cell(table, "%s", unit_format(blocks / style->seconds, style->unit).text);
+	}
 }
 
-static void stat_cells_events(struct table *table, const struct stat_row *row)
+static void stat_cells_count(struct table *table, const struct stat_style *style, const struct stat_row *row)
+{
+	table_cell(table, "%" PRIu64, row->value[STAT_reads] / style->seconds);
+	table_cell(table, "%" PRIu64, row->value[STAT_writes] / style->seconds);
+	stat_cell_blocks(table, style, row->value[STAT_read_blocks]);
+	stat_cell_blocks(table, style, row->value[STAT_write_blocks]);
+	table_cell(table, "%.*f", style->decimals, stat_average_ms(row->value[STAT_read_ns], row->value[STAT_reads]));
+	table_cell(table, "%.*f", style->decimals, stat_average_ms(row->value[STAT_write_ns], row->value[STAT_writes]));
+}
+
+/* vxiod reads the two counters one after the other, so the part can be ahead of the whole. */
+static void stat_cells_failed(struct table *table, const struct stat_style *style, const struct stat_row *row)
+{
+	uint64_t reads = row->value[STAT_read_errors], all = row->value[STAT_errors];
+
+	(void)style;
+	table_cell(table, "%" PRIu64, reads);
+	table_cell(table, "%" PRIu64, all > reads ? all - reads : 0);
+}
+
+/* As in VxVM, only reads are ever corrected. */
+static void stat_cells_corrected(struct table *table, const struct stat_style *style, const struct stat_row *row)
+{
+	(void)style;
+	table_cell(table, "%" PRIu64, row->value[STAT_bad_blocks]);
+	table_cell(table, "0");
+}
+
+static void stat_cells_events(struct table *table, const struct stat_style *style, const struct stat_row *row)
 {
 	const uint64_t of_volume[] = { row->value[STAT_dirty_regions], row->value[STAT_log_writes],
 				       row->value[STAT_freezes], row->value[STAT_frozen_ns] / 1000000 };
 
+	(void)style;
 	table_cell(table, "%" PRIu64, row->value[STAT_errors]);
 	table_cell(table, "%" PRIu64, row->value[STAT_bad_blocks]);
 	for (size_t i = 0; i < VX_COUNT_OF(of_volume); i++) {
@@ -343,72 +416,99 @@ static void stat_cells_events(struct table *table, const struct stat_row *row)
 	}
 }
 
-/* A kind of table: six columns after the name of the object. */
+#define STAT_VIEW_COLUMNS 6
+
+/* A kind of table: the columns after the name of the object. */
 struct stat_view {
-	const char *title, *columns; /* the title moves with a wider name column */
-	unsigned int width[6];
-	void (*cells)(struct table *table, const struct stat_row *row);
+	const char *title, *heading[STAT_VIEW_COLUMNS]; /* the title moves with a wider name column */
+	unsigned int width[STAT_VIEW_COLUMNS];
+	void (*cells)(struct table *table, const struct stat_style *style, const struct stat_row *row);
 };
 
 static const struct stat_view stat_views[] = {
 	[STAT_TABLE_COUNT] = { "OPERATIONS           BLOCKS        AVG TIME(ms)",
-			       "TYP NAME READ WRITE READ WRITE READ WRITE",
+			       { "READ", "WRITE", "READ", "WRITE", "READ", "WRITE" },
 			       { 9, 9, 9, 9, 6, 6 },
 			       stat_cells_count },
 	[STAT_TABLE_TOOK] = { "READS WITHIN(ms)              WRITES WITHIN(ms)",
-			      "TYP NAME 50% 99% ALL 50% 99% ALL",
+			      { "50%", "99%", "ALL", "50%", "99%", "ALL" },
 			      { 9, 9, 9, 9, 9, 9 },
 			      stat_cells_took },
 	[STAT_TABLE_EVENTS] = { "FAILED                LOG               FROZEN",
-				"TYP NAME ERRORS BADBLOCKS DIRTY WRITES TIMES ALL(ms)",
+				{ "ERRORS", "BADBLOCKS", "DIRTY", "WRITES", "TIMES", "ALL(ms)" },
 				{ 9, 9, 9, 9, 9, 9 },
 				stat_cells_events },
+	[STAT_TABLE_FAILED] = { "FAILED", { "READS", "WRITES" }, { 9, 9 }, stat_cells_failed },
+	[STAT_TABLE_CORRECTED] = { "CORRECTED", { "READS", "WRITES" }, { 9, 9 }, stat_cells_corrected },
 };
 
-static void stat_print_title(const struct stat_view *view, const struct stat_row *row, size_t count,
-			     FILE *out)
+static void stat_print_header(struct table *table, const struct stat_style *style, const struct stat_row *row,
+			      size_t count, FILE *out)
 {
 	size_t width = STAT_NAME_WIDTH;
+	int indent;
 
 	for (size_t i = 0; i < count; i++) {
 		width = strlen(row[i].name) > width ? strlen(row[i].name) : width;
 	}
-	fprintf(out, "%*s%s\n", (int)(22 + width - STAT_NAME_WIDTH), "", view->title);
+	indent = (int)(22 + width - STAT_NAME_WIDTH);
+	table_cell(table, "TYP");
+	table_cell(table, "NAME");
+	for (size_t i = 0; i < style->table_count; i++) {
+		const struct stat_view *view = &stat_views[style->table[i]];
+
+		fprintf(out, "%*s%s", indent, "", view->title);
+		indent = -(int)strlen(view->title);
+		for (size_t k = 0; k < STAT_VIEW_COLUMNS && view->heading[k] != NULL; k++) {
+			table_cell(table, "%s", view->heading[k]);
+			indent += (int)view->width[k] + 1;
+		}
+	}
+	fputc('\n', out);
+	table_end_row(table);
 }
 
-static void stat_print_group(const struct stat_view *view, const struct stat_row *row, size_t count,
-			     bool header, FILE *out)
+static struct table *stat_table_new(const struct stat_style *style)
 {
-	struct table_column column[8] = { { 3, false }, { STAT_NAME_WIDTH, false } };
+	struct table_column column[2 + STAT_TABLES_MAX * STAT_VIEW_COLUMNS] = { { 3, false }, { STAT_NAME_WIDTH, false } };
+	size_t count = 2;
 
-	for (size_t i = 0; i < VX_COUNT_OF(view->width); i++) {
-		column[2 + i] = (struct table_column){ view->width[i], true };
+	for (size_t i = 0; i < style->table_count; i++) {
+		const struct stat_view *view = &stat_views[style->table[i]];
+
+		for (size_t k = 0; k < STAT_VIEW_COLUMNS && view->heading[k] != NULL; k++) {
+			column[count++] = (struct table_column){ view->width[k], true };
+		}
 	}
+	return table_new(column, count);
+}
 
-	struct table *table = table_new(column, VX_COUNT_OF(column));
+static void stat_print_group(const struct stat_style *style, const struct stat_row *row, size_t count, FILE *out)
+{
+	struct table *table = stat_table_new(style);
 
-	if (header) {
-		stat_print_title(view, row, count, out);
-		table_words(table, view->columns);
+	if (style->header) {
+		stat_print_header(table, style, row, count, out);
 	}
 	for (size_t i = 0; i < count; i++) {
 		table_cell(table, "%s", stat_class_text(row[i].class));
 		table_cell(table, "%s", row[i].name);
-		view->cells(table, &row[i]);
+		for (size_t k = 0; k < style->table_count; k++) {
+			stat_views[style->table[k]].cells(table, style, &row[i]);
+		}
 		table_end_row(table);
 	}
 	table_print(table, out);
 }
 
-void stat_set_print(const struct stat_set *set, enum stat_table which, bool header, FILE *out)
+void stat_set_print(const struct stat_set *set, const struct stat_style *style, FILE *out)
 {
-	const struct stat_view *view = &stat_views[which];
 	bool several =
 		set->count > 0 && strcmp(set->row[0].group, set->row[set->count - 1].group) != 0;
 	size_t first = 0;
 
 	if (set->count == 0) {
-		stat_print_group(view, set->row, 0, header, out);
+		stat_print_group(style, set->row, 0, out);
 	}
 	while (first < set->count) {
 		size_t end = first + 1;
@@ -417,11 +517,11 @@ void stat_set_print(const struct stat_set *set, enum stat_table which, bool head
 		       strcmp(set->row[end].group, set->row[first].group) == 0) {
 			end++;
 		}
-		if (several) {
-			fprintf(out, "%sDisk group: %s\n", first > 0 ? "\n" : "",
+		if (several || style->group_lines) {
+			fprintf(out, "%s%s %s\n", first > 0 ? "\n" : "", style->group_lines ? "DG" : "Disk group:",
 				set->row[first].group);
 		}
-		stat_print_group(view, &set->row[first], end - first, header, out);
+		stat_print_group(style, &set->row[first], end - first, out);
 		first = end;
 	}
 }
@@ -455,6 +555,9 @@ void stat_set_json(const struct stat_set *set, FILE *out)
 #define STAT_JSON(counter) json_add_number(entry, #counter, row->value[STAT_##counter]);
 		STAT_COUNTERS(STAT_JSON)
 #undef STAT_JSON
+		if (row->value[STAT_errors] > 0) {
+			json_add_number(entry, "read_errors", row->value[STAT_read_errors]);
+		}
 		stat_json_took(entry, "read_took", &row->value[STAT_read_took]);
 		stat_json_took(entry, "write_took", &row->value[STAT_write_took]);
 	}

@@ -36,19 +36,32 @@ enum stat_value {
 #define STAT_COUNTER_ENUM(name) STAT_##name,
 	STAT_COUNTERS(STAT_COUNTER_ENUM)
 #undef STAT_COUNTER_ENUM
-		STAT_read_took,
+		STAT_read_errors, /* a part of errors */
+	STAT_read_took,
 	STAT_write_took = STAT_read_took + VX_TOOK_CLASSES,
 	STAT_VALUE_COUNT = STAT_write_took + VX_TOOK_CLASSES,
 };
 
 /* How many requests there were; how long they took; what else happened. */
-enum stat_table { STAT_TABLE_COUNT, STAT_TABLE_TOOK, STAT_TABLE_EVENTS };
+enum stat_table { STAT_TABLE_COUNT, STAT_TABLE_TOOK, STAT_TABLE_EVENTS, STAT_TABLE_FAILED, STAT_TABLE_CORRECTED };
+#define STAT_TABLES_MAX 3
+
+struct stat_style {
+	enum stat_table table[STAT_TABLES_MAX]; /* side by side */
+	size_t table_count;
+	bool header;
+	bool group_lines; /* "DG NAME" before the rows of each group */
+	char unit;	  /* of blocks (unit.h) */
+	int decimals;	  /* of average times */
+	uint32_t seconds; /* operations and blocks are divided by it; at least 1 */
+};
 
 struct stat_choice {
 	bool class[STAT_CLASS_COUNT]; /* none: volumes */
 	const char *group;	      /* "": all */
 	char **name;		      /* of objects; none: all */
 	size_t name_count;
+	bool related;	   /* a name of a chosen class, too, stands for the objects that belong to it */
 	const char *nodes; /* "a,b"; NULL: every node */
 };
 
@@ -63,6 +76,9 @@ struct stat_set {
 	size_t count;
 };
 
+/* Writes the letters of the chosen classes, or "" if none is chosen. */
+void stat_choice_types(const struct stat_choice *choice, char out[STAT_CLASS_COUNT + 1]);
+
 /*
  * Adds up what the chosen nodes report. A node that is named and does not report is an error
  * (-VX_E_NOTFOUND); one that answers with an error gives a warning on err. Free with
@@ -74,7 +90,7 @@ void stat_set_free(struct stat_set *set);
 /* What happened between two sets. Counters that went back were reset: shown as they are now. */
 void stat_set_between(const struct stat_set *before, const struct stat_set *now,
 		      struct stat_set *out_set);
-void stat_set_print(const struct stat_set *set, enum stat_table which, bool header, FILE *out);
+void stat_set_print(const struct stat_set *set, const struct stat_style *style, FILE *out);
 void stat_set_json(const struct stat_set *set, FILE *out);
 
 #endif

@@ -47,9 +47,8 @@ int task_control(const struct tool_io *io, const struct command *command)
 	const struct task_choice choice = { .group = request->group,
 					    .word = request->operand,
 					    .word_count = request->n_operand };
-	const Vx__Task *task = NULL;
 	struct task_row *row = NULL;
-	size_t count, found = 0;
+	size_t count, found = 0, tagged = 0;
 	Vx__Reply *reply;
 	int exit_code;
 
@@ -60,17 +59,19 @@ int task_control(const struct tool_io *io, const struct command *command)
 	count = exit_code == 0 ? print_task_collect(reply, &choice, &row) : 0;
 	for (size_t i = 0; i < count; i++) {
 		if (row[i].task->author == NULL) { /* else a change that waits */
-			task = row[i].task;
-			found++;
+			tagged += strcmp(row[i].task->tag, request->operand[0]) == 0;
+			row[found++] = row[i];
 		}
 	}
-	if (exit_code == 0 && found != 1) {
+	if (exit_code == 0 && (found == 0 || (found > 1 && tagged < found))) {
 		exit_code = found == 0 ? complain(io->err, request->tool, SAY_TASK_NONE,
 						  request->operand[0])
 				       : complain(io->err, request->tool, SAY_TASK_WHICH,
 						  request->operand[0]);
 	} else if (exit_code == 0) {
-		exit_code = task_control_change(io, command, task);
+		for (size_t i = 0; i < found; i++) { /* a tag stands for all tasks that have it */
+			exit_code = task_control_change(io, command, row[i].task) ?: exit_code;
+		}
 	}
 	free(row);
 	if (reply != NULL) {

@@ -1,21 +1,35 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxprint: show the records of disk groups. */
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/compat.h"
+#include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/no_device.h"
+#include "vxconfigd/cmd/print/pattern.h"
 #include "vxconfigd/cmd/print/print_group.h"
-#include "vxconfigd/cmd/print/print_record.h"
+#include "vxconfigd/cmd/print/print_listing.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/tools/utilities.h"
-#include "vxconfigd/describe/description.h"
 
 static const struct tool_option vxprint_options[] = {
 	OPTION_ROW_GROUP,
+	{ 'A', "all-groups", NULL, OPTION_LOCAL, NULL, "all imported disk groups, even if there is a default group", NULL },
+	{ 'e', "pattern", "PATTERN", OPTION_LOCAL, NULL, "only records that match, as in 'v_len > 1g'", NULL },
 	{ 'h', "hierarchy", NULL, OPTION_LOCAL, NULL, "show each record with the records that belong to it",
 	  NULL },
+	{ 'r', "layers", NULL, OPTION_LOCAL, NULL, "as -h, with the subvolumes inside their layered volume", NULL },
+	{ 'L', "layers-apart", NULL, OPTION_LOCAL, NULL, "as -h, with each subvolume by itself, even with -r", NULL },
+	{ 'f', "plain", NULL, OPTION_LOCAL, NULL, "one line a record, in the same columns for all types (the default)", NULL },
 	{ 't', "typed", NULL, OPTION_LOCAL, NULL,
 	  "one line a record, with separate columns for each record type", NULL },
 	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each record", NULL },
 	{ 'm', "description", NULL, OPTION_LOCAL, NULL, "a description that vxmake -d reads", NULL },
+	{ 'a', "attributes", NULL, OPTION_LOCAL, NULL, "the description of each record in one line", NULL },
+	{ 'n', "names", NULL, OPTION_LOCAL, NULL, "only the names", NULL },
+	{ 'F', "format", "FORMAT", OPTION_MANY, NULL, "one line a record, as in '%name %{len:12}' or 'sd:%device'", NULL },
+	{ 'S', "summary", NULL, OPTION_LOCAL, NULL, "count the records", NULL },
+	{ 'u', "unit", "UNIT", OPTION_LOCAL, NULL, "lengths in s, k, m, g, t, p, e, or h: the one that fits", NULL },
 	{ 'G', "groups", NULL, OPTION_LOCAL, NULL, "disk group records", NULL },
 	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "disk media records", NULL },
 	{ 'v', "volumes", NULL, OPTION_LOCAL, NULL, "volumes", NULL },
@@ -36,7 +50,9 @@ static const struct tool_verb vxprint_verbs[] = {
 static const struct tool_example vxprint_examples[] = {
 	{ "the whole configuration; the same on every node", "vxprint -ht" },
 	{ "one volume with its plexes and subdisks", "vxprint -g data -ht vol1" },
-	{ "names of all volumes, for a script", "vxprint -g data -qv | awk '{ print $2 }'" },
+	{ "names of all volumes, for a script", "vxprint -g data -vn" },
+	{ "the volumes on disk d1, with their sizes",
+	  "vxprint -g data -u h -F '%name %len' -e 'v_plex.pl_sd.sd_disk == \"d1\"'" },
 	{ "save what vxmake needs to make a volume again", "vxprint -g data -hm vol1 >vol1.desc" },
 	EXAMPLE_ROW_END,
 };
@@ -51,7 +67,19 @@ const struct tool vxprint_tool = {
 	.see_also = "vxdg(8), vxinfo(8), vxintro(8)",
 };
 
-static struct listing_choice vxprint_choice(const struct command *command)
+/* What the options ask for. */
+struct vxprint {
+	const struct command *command;
+	struct listing_choice choice;
+	struct listing_style style;
+	struct pattern *pattern;
+	struct format **format;
+	size_t format_count;
+	char unit;
+	bool group_line;
+};
+
+static unsigned int vxprint_classes(const struct command *command)
 {
 	static const struct {
 		const char *option;
@@ -60,51 +88,124 @@ static struct listing_choice vxprint_choice(const struct command *command)
 		{ "groups", LISTING_DG },   { "disks", LISTING_DM },	{ "volumes", LISTING_VOL },
 		{ "plexes", LISTING_PLEX }, { "subdisks", LISTING_SD },
 	};
-	const Vx__Request *request = command_request(command);
-	struct listing_choice choice = { .name = request->operand,
-					 .name_count = request->n_operand };
+	unsigned int classes = 0;
 
-	for (size_t i = 0; i < sizeof(map) / sizeof(map[0]); i++) {
+	for (size_t i = 0; i < VX_COUNT_OF(map); i++) {
 		if (command_has(command, map[i].option)) {
-			choice.classes |= LISTING_BIT(map[i].class);
+			classes |= LISTING_BIT(map[i].class);
 		}
 	}
-	/* without a choice everything is shown, as it belongs together */
-	choice.hierarchy =
-		command_has(command, "hierarchy") ||
-		(choice.classes == 0 && choice.name_count == 0 && !command_has(command, "long"));
-	return choice;
+	if (classes == 0 && command_has(command, "pattern")) {
+		return LISTING_BIT(LISTING_VOL) | LISTING_BIT(LISTING_PLEX) | LISTING_BIT(LISTING_SD);
+	}
+	return classes;
 }
 
-static void vxprint_description(const struct listing *list, FILE *out)
+static enum listing_form vxprint_form(const struct command *command)
 {
-	const struct description_style style = { .brief = false };
-	struct description_writer *writer = description_writer_create(list->config, &style, out);
+	static const struct {
+		const char *option;
+		enum listing_form form;
+	} precedence[] = {
+		{ "description", FORM_DESCRIPTION }, { "attributes", FORM_ATTRIBUTES }, { "long", FORM_LONG },
+		{ "names", FORM_NAMES },	     { "typed", FORM_TYPED },
+	};
 
-	for (size_t i = 0; i < list->count; i++) {
-		description_write_record(writer, list->item[i].dg); /* a union of all kinds */
+	for (size_t i = 0; i < VX_COUNT_OF(precedence); i++) {
+		if (command_has(command, precedence[i].option)) {
+			return precedence[i].form;
+		}
 	}
-	description_writer_free(writer);
+	return FORM_PLAIN;
 }
 
-static void vxprint_group(const struct command *command, const struct listing *list, bool all,
-			  FILE *out)
+static int vxprint_check_conflicts(const struct command *command, FILE *err)
 {
-	bool header = !command_has(command, "quiet");
+	static const struct {
+		const char *option, *shown, *others_shown, *other[14];
+	} conflicts[] = {
+		{ "json", "--json", "-a, -F, -m, -n or -u", { "attributes", "format", "description", "names", "unit" } },
+		{ "description", "-m, which vxmake reads,", "-u", { "unit" } },
+		{ "attributes", "-a", "-u", { "unit" } },
+		{ "summary", "-S", "options that select records or a format",
+		  { "pattern", "format", "typed", "long", "description", "attributes", "names", "groups", "disks",
+		    "volumes", "plexes", "subdisks" } },
+	};
 
-	if (header && !command_has(command, "no-group")) {
-		fprintf(out, "%sDisk group: %s\n\n", command_has(command, "description") ? "# " : "",
-			list->config->dg->name);
+	for (size_t i = 0; i < VX_COUNT_OF(conflicts); i++) {
+		for (const char *const *other = conflicts[i].other; *other != NULL; other++) {
+			if (command_has(command, conflicts[i].option) && command_has(command, *other)) {
+				return complain(err, "vxprint", SAY_PRINT_CONFLICT, conflicts[i].shown,
+						conflicts[i].others_shown);
+			}
+		}
 	}
-	if (command_has(command, "description")) {
-		vxprint_description(list, out);
-	} else if (command_has(command, "long")) {
-		print_record_long(list, out);
-	} else if (command_has(command, "typed")) {
-		print_record_typed(list, header, all, out);
-	} else {
-		print_record_plain(list, header, out);
+	if (command_has(command, "summary") && command_request(command)->n_operand > 0) {
+		return complain(err, "vxprint", SAY_PRINT_CONFLICT, "-S", "names (-g selects a disk group)");
 	}
+	return 0;
+}
+
+static bool vxprint_filter(const void *ctx, const struct listing *list, const struct listing_item *item)
+{
+	return pattern_matches(ctx, list, item);
+}
+
+/* Parses the arguments of -u, -e and -F. A later format overrides an earlier one. Returns 0 or an exit code. */
+static int vxprint_parse(struct vxprint *job, FILE *err)
+{
+	const char *unit = command_argument(job->command, "unit");
+	const char *text = command_argument(job->command, "pattern");
+	struct syntax_error error;
+	struct format *format;
+
+	if (!unit_parse(unit, &job->unit)) {
+		return complain(err, "vxprint", SAY_PRINT_UNIT, unit);
+	}
+	if (text != NULL && pattern_parse(text, job->choice.classes, &job->pattern, &error) != 0) {
+		return complain(err, "vxprint", SAY_PRINT_SYNTAX, 'e', text, error.position, error.reason);
+	}
+	job->choice.filter = job->pattern != NULL ? vxprint_filter : NULL;
+	job->choice.filter_ctx = job->pattern;
+	while ((text = command_argument_at(job->command, "format", job->format_count)) != NULL) {
+		if (format_parse(text, &format, &error) != 0) {
+			return complain(err, "vxprint", SAY_PRINT_SYNTAX, 'F', text, error.position, error.reason);
+		}
+		PROTO_ADD(job->format, job->format_count, format);
+		for (int class = 0; class < LISTING_CLASS_COUNT; class ++) {
+			if ((format_classes(format) & LISTING_BIT(class)) != 0) {
+				job->style.format[class] = format;
+			}
+		}
+	}
+	return 0;
+}
+
+/* Forms that release 0.1.0 did not have follow VxVM at both levels. */
+static void vxprint_choose(struct vxprint *job)
+{
+	const struct command *command = job->command;
+	const Vx__Request *request = command_request(command);
+	enum listing_form form = vxprint_form(command);
+	bool formatted = command_has(command, "format"), json = command_has(command, "json");
+	bool vxvm = !json && (compat_is_vxvm() || formatted || form == FORM_NAMES || form == FORM_ATTRIBUTES ||
+			      command_has(command, "summary"));
+	struct listing_choice *choice = &job->choice;
+	bool implied;
+
+	choice->classes = vxprint_classes(command);
+	choice->name = request->operand;
+	choice->name_count = request->n_operand;
+	choice->by_class = vxvm && form != FORM_DESCRIPTION;
+	choice->nest = command_has(command, "layers") && !command_has(command, "layers-apart");
+	implied = choice->by_class ? form == FORM_PLAIN && !formatted : request->n_operand == 0 && form != FORM_LONG;
+	choice->hierarchy = command_has(command, "hierarchy") || command_has(command, "layers") ||
+			    command_has(command, "layers-apart") || (implied && choice->classes == 0);
+	job->style.form = form;
+	job->style.header = !command_has(command, "quiet");
+	job->style.all_headers = choice->classes == 0 && request->n_operand == 0;
+	job->group_line = job->style.header && !command_has(command, "no-group") &&
+			  (!vxvm || !command_has(command, "group") || command_has(command, "all-groups"));
 }
 
 static void vxprint_group_json(struct json_object *groups, const struct listing *list)
@@ -124,47 +225,102 @@ static void vxprint_group_json(struct json_object *groups, const struct listing 
 	}
 }
 
-static int vxprint_show(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *err)
+static void vxprint_group(const struct vxprint *job, const struct listing *list, bool first, FILE *out)
 {
+	if (!first) {
+		fputc('\n', out);
+	}
+	if (job->group_line) {
+		fprintf(out, "%sDisk group: %s\n\n", job->style.form == FORM_DESCRIPTION ? "# " : "",
+			list->config->dg->name);
+	}
+	if (command_has(job->command, "summary")) {
+		print_listing_summary(list->config, job->style.header, out);
+	} else {
+		print_listing(list, &job->style, out);
+	}
+}
+
+/* VxVM tells by its exit status that the group of "vxprint -g GROUP -v" has no volumes. */
+static bool vxprint_lacks_volumes(const struct vxprint *job, const struct listing *list)
+{
+	return compat_is_vxvm() && list->count == 0 && command_has(job->command, "volumes") &&
+	       command_has(job->command, "group") && job->pattern == NULL && job->choice.name_count == 0;
+}
+
+static int vxprint_show(struct vxprint *job, const Vx__Reply *reply, FILE *out, FILE *err)
+{
+	const struct command *command = job->command;
 	const Vx__Request *request = command_request(command);
-	struct listing_choice choice = vxprint_choice(command);
 	bool *found = heap_zero(request->n_operand, sizeof(*found));
 	bool json = command_has(command, "json"), first = true;
 	struct json_object *root = json ? json_object_new_object() : NULL;
 	struct json_object *groups = json ? json_list(root, "groups") : NULL;
 	const Vx__GroupInfo **group;
 	size_t count = print_group_sort(reply, request->group, &group);
+	int exit_code = 0;
 
 	for (size_t i = 0; i < count; i++) {
 		struct listing list;
 
-		listing_make(&list, group[i]->config, &choice, found);
-		list.missing_disk = group[i]->missing_disk;
-		list.missing_disk_count = group[i]->n_missing_disk;
-		if (json) {
+		job->choice.missing_disk = group[i]->missing_disk;
+		job->choice.missing_disk_count = group[i]->n_missing_disk;
+		listing_make(&list, group[i]->config, &job->choice, found);
+		list.unit = job->unit;
+		list.vxvm = compat_is_vxvm();
+		if (json && command_has(command, "summary")) {
+			print_listing_summary_json(list.config, json_entry(groups));
+		} else if (json) {
 			vxprint_group_json(groups, &list);
-		} else if (list.count > 0 || request->n_operand == 0) {
-			if (!first) {
-				fputc('\n', out);
-			}
+		} else if (vxprint_lacks_volumes(job, &list)) {
+			exit_code = complain(err, "vxprint", SAY_PRINT_NO_VOLUMES, list.config->dg->name);
+		} else if (list.count > 0 || (request->n_operand == 0 && job->pattern == NULL)) {
+			vxprint_group(job, &list, first, out);
 			first = false;
-			vxprint_group(command, &list,
-				      choice.classes == 0 && request->n_operand == 0, out);
 		}
 		listing_free(&list);
 	}
 	if (json) {
 		json_print(root, out);
 	}
-
-	int exit_code = tool_missing(command, found, err);
-
+	exit_code = tool_missing(command, found, err) ?: exit_code;
 	free(found);
 	free(group);
 	return exit_code;
 }
 
+static int vxprint_ask(struct vxprint *job, const struct tool_io *io)
+{
+	Vx__Reply *reply;
+	int exit_code;
+
+	if (command_has(job->command, "all-groups") && !command_has(job->command, "group")) {
+		proto_string_set(&command_request(job->command)->group, ""); /* not the default group */
+	}
+	exit_code = tool_ask(io, job->command, &reply);
+	if (exit_code == 0 && reply != NULL) {
+		exit_code = vxprint_show(job, reply, io->out, io->err);
+	}
+	proto_free(reply);
+	return exit_code;
+}
+
 int vxprint_run(const struct tool_io *io, int argc, char **argv)
 {
-	return tool_run(io, &vxprint_tool, argc, argv, vxprint_show);
+	struct vxprint job = { 0 };
+	struct command *command;
+	int exit_code;
+
+	if (!tool_begin(io, &vxprint_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	job.command = command;
+	vxprint_choose(&job);
+	exit_code = vxprint_check_conflicts(command, io->err) ?: vxprint_parse(&job, io->err) ?: vxprint_ask(&job, io);
+	for (size_t i = 0; i < job.format_count; i++) {
+		format_free(job.format[i]);
+	}
+	free(job.format);
+	pattern_free(job.pattern);
+	return tool_end(io, command, exit_code);
 }

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxstat: I/O statistics of volumes, plexes, subdisks, disks, added up over the nodes. */
+#include <stdlib.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
+#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/stat_set.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 #define VXSTAT_INTERVAL_MAX_S 86400
@@ -22,6 +28,10 @@ static const struct tool_option vxstat_options[] = {
 	  "latencies: median, 99th percentile and maximum", NULL },
 	{ 'e', "events", NULL, OPTION_LOCAL, NULL,
 	  "errors, bad blocks, dirty regions, log writes, freezes", NULL },
+	{ 'f', "fields", "LETTERS", OPTION_LOCAL, NULL, "s: operations (the default), f: failed, c: corrected", NULL },
+	{ 'u', "unit", "UNIT", OPTION_LOCAL, NULL, "blocks in s, k, m, g, t, p, e, or h: the one that fits", NULL },
+	{ 'o', "option", "WORD", OPTION_LOCAL, NULL, "alldgs: all disk groups, each after a line DG NAME", NULL },
+	{ 'S', "per-second", NULL, OPTION_LOCAL, NULL, "with -i: operations and blocks per second", NULL },
 	{ 'i', "interval", "SECONDS", OPTION_LOCAL, NULL,
 	  "repeat; each report shows the activity since the one before", NULL },
 	{ 'c', "count", "NUMBER", OPTION_LOCAL, NULL, "with -i: stop after this number of reports", NULL },
@@ -46,6 +56,7 @@ static const struct tool_example vxstat_examples[] = {
 	{ "is the load even over the disks?", "vxstat -g data -d" },
 	{ "is one of them slow now and then?", "vxstat -g data -dt -i 10" },
 	{ "has any I/O failed, or been suspended?", "vxstat -g data -vde" },
+	{ "the plexes and subdisks of one volume, with units", "vxstat -g data -ps -u h vol1" },
 	EXAMPLE_ROW_END,
 };
 
@@ -73,16 +84,98 @@ static struct stat_choice vxstat_choice(const struct command *command)
 		.group = request->group,
 		.name = request->operand,
 		.name_count = request->n_operand,
+		.related = compat_is_vxvm(),
 		.nodes = command_argument(command, "nodes"),
 	};
 }
 
-static void vxstat_print(const struct tool_io *io, const struct command *command,
+/* Takes the letters of -f. Returns 0 or an exit code. */
+static int vxstat_take_fields(const char *fields, struct stat_style *style, FILE *err)
+{
+	static const char letters[] = "sfc";
+	static const enum stat_table tables[] = { STAT_TABLE_COUNT, STAT_TABLE_FAILED, STAT_TABLE_CORRECTED };
+
+	style->table_count = 0;
+	for (const char *at = fields; *at != '\0'; at++) {
+		if (strchr(letters, *at) == NULL) {
+			return complain(err, "vxstat", SAY_STAT_FIELD, fields);
+		}
+		if (strchr(fields, *at) == at) {
+			style->table[style->table_count++] = tables[strchr(letters, *at) - letters];
+		}
+	}
+	return 0;
+}
+
+static int vxstat_check_options(const struct command *command, FILE *err)
+{
+	const char *option = command_argument(command, "option");
+	bool other_table = command_has(command, "events") || command_has(command, "times");
+	bool scaled = command_has(command, "unit") || command_has(command, "per-second");
+
+	if (option != NULL && strcmp(option, "alldgs") != 0) {
+		return complain(err, "vxstat", SAY_STAT_OPTION, option);
+	}
+	if (option != NULL && command_has(command, "group")) {
+		return complain(err, "vxstat", SAY_PRINT_CONFLICT, "-o alldgs", "-g");
+	}
+	if (other_table && (scaled || command_has(command, "fields"))) {
+		return complain(err, "vxstat", SAY_PRINT_CONFLICT, "-e or -t", "-f, -S or -u");
+	}
+	if (scaled && command_has(command, "json")) {
+		return complain(err, "vxstat", SAY_PRINT_CONFLICT, "--json", "-S or -u");
+	}
+	if (command_has(command, "per-second") && !command_has(command, "interval")) {
+		return complain(err, "vxstat", SAY_OPTION_NEEDS, "per-second", "interval");
+	}
+	if (command_has(command, "reset") && command_has(command, "nodes") && compat_is_vxvm()) {
+		return complain(err, "vxstat", SAY_PRINT_CONFLICT, "-r, which resets the counters of all nodes,", "-n");
+	}
+	return 0;
+}
+
+/* Returns 0 or an exit code. */
+static int vxstat_style(const struct command *command, struct stat_style *style, FILE *err)
+{
+	const char *fields = command_argument(command, "fields"), *unit = command_argument(command, "unit");
+
+	*style = (struct stat_style){
+		.table = { command_has(command, "events") ? STAT_TABLE_EVENTS :
+			   command_has(command, "times")  ? STAT_TABLE_TOOK :
+							    STAT_TABLE_COUNT },
+		.table_count = 1,
+		.header = !command_has(command, "quiet"),
+		.group_lines = command_has(command, "option"),
+		.decimals = compat_is_vxvm() ? 2 : 1,
+		.seconds = 1,
+	};
+	if (!unit_parse(unit, &style->unit)) {
+		return complain(err, "vxstat", SAY_PRINT_UNIT, unit);
+	}
+	return vxstat_check_options(command, err) ?: fields != NULL ? vxstat_take_fields(fields, style, err) : 0;
+}
+
+/* Level 1 resets every counter. Level 2 resets those of the group, the names and the types that are given. */
+static void vxstat_select_reset(const struct command *command)
+{
+	const struct stat_choice choice = vxstat_choice(command);
+	Vx__Request *request = command_request(command);
+	char types[STAT_CLASS_COUNT + 1], flag[32];
+
+	if (!compat_is_vxvm()) {
+		return;
+	}
+	stat_choice_types(&choice, types);
+	snprintf(flag, sizeof(flag), STAT_SELECT_FLAG "%s", types[0] != '\0' ? types : STAT_SELECT_ALL);
+	while (request->n_flag > 1) { /* a repeated -r must not fill the array */
+		free(request->flag[--request->n_flag]);
+	}
+	request->flag[request->n_flag++] = proto_string(flag);
+}
+
+static void vxstat_print(const struct tool_io *io, const struct command *command, const struct stat_style *style,
 			 const struct stat_set *set, bool dated)
 {
-	enum stat_table which = command_has(command, "events") ? STAT_TABLE_EVENTS :
-				command_has(command, "times")  ? STAT_TABLE_TOOK :
-								 STAT_TABLE_COUNT;
 	char text[64];
 	time_t now = time(NULL);
 	struct tm parts;
@@ -95,14 +188,14 @@ static void vxstat_print(const struct tool_io *io, const struct command *command
 	    strftime(text, sizeof(text), "%a %d %b %Y %H:%M:%S %Z", &parts) > 0) {
 		fprintf(io->out, "%s\n", text);
 	}
-	stat_set_print(set, which, !command_has(command, "quiet"), io->out);
+	stat_set_print(set, style, io->out);
 	if (dated) {
-		fputc('\n', io->out);
+		fputs(style->group_lines ? "\n\n" : "\n", io->out); /* one empty line only ends a group */
 	}
 }
 
 /* One look. before: what the look before saw, becomes what this one saw. */
-static int vxstat_look(const struct tool_io *io, const struct command *command,
+static int vxstat_look(const struct tool_io *io, const struct command *command, const struct stat_style *style,
 		       struct stat_set *before, bool dated)
 {
 	const struct stat_choice choice = vxstat_choice(command);
@@ -114,7 +207,7 @@ static int vxstat_look(const struct tool_io *io, const struct command *command,
 		exit_code = vx_exit_code(stat_set_make(reply, &choice, io->err, &now));
 		if (exit_code == 0) {
 			stat_set_between(before, &now, &shown);
-			vxstat_print(io, command, &shown, dated);
+			vxstat_print(io, command, style, &shown, dated);
 			stat_set_free(&shown);
 			stat_set_free(before);
 			*before = now;
@@ -126,18 +219,21 @@ static int vxstat_look(const struct tool_io *io, const struct command *command,
 	return exit_code;
 }
 
-static int vxstat_loop(const struct tool_io *io, const struct command *command, uint32_t interval_s,
-		       uint32_t count)
+static int vxstat_loop(const struct tool_io *io, const struct command *command, struct stat_style *style,
+		       uint32_t interval_s, uint32_t count)
 {
 	struct stat_set before = { NULL, 0 };
-	int exit_code = vxstat_look(io, command, &before, interval_s > 0);
+	int exit_code = vxstat_look(io, command, style, &before, interval_s > 0);
 
+	if (interval_s > 0 && command_has(command, "per-second")) { /* the first report has the totals */
+		style->seconds = interval_s;
+	}
 	for (uint32_t i = 1; interval_s > 0 && exit_code == 0 && (count == 0 || i < count); i++) {
 		if (fflush(io->out) != 0) {
 			break;
 		}
 		sleep(interval_s);
-		exit_code = vxstat_look(io, command, &before, true);
+		exit_code = vxstat_look(io, command, style, &before, true);
 	}
 	stat_set_free(&before);
 	return exit_code;
@@ -146,6 +242,7 @@ static int vxstat_loop(const struct tool_io *io, const struct command *command, 
 int vxstat_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
+	struct stat_style style;
 	uint32_t interval_s, count;
 	int exit_code;
 
@@ -161,8 +258,16 @@ int vxstat_run(const struct tool_io *io, int argc, char **argv)
 		return tool_end(io, command,
 				complain(io->err, "vxstat", SAY_OPTION_NEEDS, "count", "interval"));
 	}
+	exit_code = vxstat_style(command, &style, io->err);
+	if (exit_code != 0) {
+		return tool_end(io, command, exit_code);
+	}
+	if (style.group_lines) {
+		proto_string_set(&command_request(command)->group, ""); /* not the default group */
+	}
 	if (command_has(command, "reset")) {
+		vxstat_select_reset(command);
 		interval_s = 0;
 	}
-	return tool_end(io, command, vxstat_loop(io, command, interval_s, count));
+	return tool_end(io, command, vxstat_loop(io, command, &style, interval_s, count));
 }

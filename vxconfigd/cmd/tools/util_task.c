@@ -13,11 +13,23 @@
 #define VXTASK_BARS_INTERVAL_S 1
 #define VXTASK_INTERVAL_MAX_S 86400
 
+/* When monitor stops although tasks are left. */
+struct vxtask_limit {
+	uint32_t reports, time_s;
+};
+
 static const struct tool_option vxtask_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each task, also regions",
 	  "list monitor" },
 	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "also tasks that ended lately", "list monitor" },
+	{ 'h', "hierarchy", NULL, OPTION_LOCAL, NULL, "tasks below their parents; no task of vxha has one",
+	  "list monitor" },
+	{ 'p', "paused", NULL, OPTION_LOCAL, NULL, "only paused tasks", "list monitor" },
+	{ 'r', "running", NULL, OPTION_LOCAL, NULL, "only running tasks", "list monitor" },
+	{ 'v', "volume", "VOLUME", OPTION_LOCAL, NULL, "only the tasks of this volume", "list monitor" },
+	{ 'c', "count", "NUMBER", OPTION_LOCAL, NULL, "monitor: stop after this number of reports", "monitor" },
+	{ 't', "time", "SECONDS", OPTION_LOCAL, NULL, "monitor: stop after this time", "monitor" },
 	{ 'w', "interval", "SECONDS", OPTION_LOCAL, NULL, "monitor: time between two reports (5; bars: 1)",
 	  "monitor" },
 	OPTION_ROW_QUIET("list monitor"),
@@ -27,16 +39,16 @@ static const struct tool_option vxtask_options[] = {
 };
 
 static const struct tool_verb vxtask_verbs[] = {
-	{ "list", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	{ "list", "[TASKID|TAG|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "tasks of all nodes: resynchronisations, waiting transactions" },
-	{ "monitor", "[TASKID|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
+	{ "monitor", "[TASKID|TAG|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "show the progress until no task is left" },
-	{ "pause", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
+	{ "pause", "TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
 	  "pause a task, whichever node runs it" },
-	{ "resume", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL, "resume a paused task" },
-	{ "set", "slow=MS TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, "slow",
+	{ "resume", "TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL, "resume a paused task" },
+	{ "set", "slow=MS TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, "slow",
 	  "throttle: milliseconds between two windows; 0: as in vxha.conf" },
-	{ "abort", "TASKID|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
+	{ "abort", "TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
 	  "abort a task; an aborted recovery waits for vxrecover" },
 	VERB_ROW_END,
 };
@@ -46,6 +58,7 @@ static const struct tool_example vxtask_examples[] = {
 	{ "and how much was to be copied? (regions)", "vxtask -l -a list" },
 	{ "wait until vol1 is recovered", "vxtask monitor vol1" },
 	{ "throttle a recovery that slows the application down", "vxtask set slow=100 33" },
+	{ "pause the copies that were begun with -t nightly", "vxtask pause nightly" },
 	EXAMPLE_ROW_END,
 };
 
@@ -68,6 +81,9 @@ static size_t vxtask_show(const struct command *command, const Vx__Reply *reply,
 		.word = request->operand,
 		.word_count = request->n_operand,
 		.finished = command_has(command, "all"),
+		.volume = command_argument(command, "volume"),
+		.paused = command_has(command, "paused"),
+		.running = command_has(command, "running"),
 	};
 	struct task_row *row;
 	size_t count = print_task_collect(reply, &choice, &row);
@@ -87,7 +103,7 @@ static size_t vxtask_show(const struct command *command, const Vx__Reply *reply,
 
 /* The first look is one of "list", which knows each name and number; later they may be gone. */
 static int vxtask_loop(const struct tool_io *io, const struct command *command, uint32_t interval_s,
-		       struct progress_bars *bars)
+		       struct vxtask_limit left, struct progress_bars *bars)
 {
 	bool monitor = strcmp(command_request(command)->verb, "monitor") == 0;
 	bool header = !command_has(command, "quiet");
@@ -114,11 +130,14 @@ static int vxtask_loop(const struct tool_io *io, const struct command *command, 
 		}
 		header = false;
 		command_verb_set(command, "monitor");
-		if (fflush(io->out) != 0) {
+		if (fflush(io->out) != 0 || --left.reports == 0 || left.time_s == 0) {
 			break;
 		}
 		if (monitor && count > 0) {
-			sleep(interval_s);
+			uint32_t pause_s = interval_s < left.time_s ? interval_s : left.time_s;
+
+			sleep(pause_s);
+			left.time_s -= pause_s;
 		}
 	} while (monitor && count > 0);
 	return 0;
@@ -142,6 +161,7 @@ int vxtask_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
 	struct progress_bars bars;
+	struct vxtask_limit limit;
 	bool with_bars;
 	uint32_t interval_s;
 	int exit_code;
@@ -154,8 +174,10 @@ int vxtask_run(const struct tool_io *io, int argc, char **argv)
 	}
 	with_bars = vxtask_wants_bars(command) && progress_bars_open(&bars, io->out);
 	if (command_number(command, "interval", 1, VXTASK_INTERVAL_MAX_S,
-			   with_bars ? VXTASK_BARS_INTERVAL_S : VXTASK_INTERVAL_S, io->err, &interval_s) != 0) {
+			   with_bars ? VXTASK_BARS_INTERVAL_S : VXTASK_INTERVAL_S, io->err, &interval_s) != 0 ||
+	    command_number(command, "count", 1, UINT32_MAX, UINT32_MAX, io->err, &limit.reports) != 0 ||
+	    command_number(command, "time", 1, UINT32_MAX, UINT32_MAX, io->err, &limit.time_s) != 0) {
 		return tool_end(io, command, 2);
 	}
-	return tool_end(io, command, vxtask_loop(io, command, interval_s, with_bars ? &bars : NULL));
+	return tool_end(io, command, vxtask_loop(io, command, interval_s, limit, with_bars ? &bars : NULL));
 }
