@@ -8,7 +8,6 @@
 #include "vxha.pb-c.h"
 
 #define CONFIGD_NAME "vxconfigd"
-#define PATH_PRIVATE_NOTES "configd.private" /* as PATH_GROUP_NOTES, of the private groups */
 
 /* With the operands, which are numbers. */
 enum internal_verb {

@@ -73,6 +73,7 @@ check "... which was after the fencing" fenced_more_than "$holder" a 0
 check "every acknowledged write is there" stamps_good "$holder"
 
 first=$holder
+# shellcheck disable=SC2034 # writers_stop must not wait for the writers of a
 WRITERS=''
 check "$first writes" load "$first" 1024
 check "the writer stops" writers_stop "$first"
@@ -80,6 +81,10 @@ check "the resource is moved" on "$first" pcs resource ban private "$first"
 wait_for 90 "it runs on a third node" runs_elsewhere "$first"
 check "... with no fencing" not fenced_more_than "$holder" "$first" 0
 check "every acknowledged write is there" stamps_good "$holder"
+check "vxiod is killed there" lab kill "$holder" vxiod
+wait_for 30 "... which Pacemaker notices" output_has "private.* on $holder .*error" on "$holder" crm_mon -1
+wait_for 120 "the resource runs again" runs_elsewhere "$first"
+check "... with every acknowledged write" stamps_good "$holder"
 check "the mirrors are in sync" poll 30 - on "$holder" vxvol -g data verify vol1
 touch "$WORK/end"
 check "no two nodes had the group at one time" not cat "$WORK/twice"

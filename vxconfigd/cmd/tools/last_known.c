@@ -7,17 +7,18 @@
 #include <stdio.h>
 
 #include "base/paths.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
 #define NOTES_MAX (64 * 1024)
 
-static Vx__CfgState *last_known_read(void)
+static Vx__CfgState *last_known_read(const char *name)
 {
 	char path[PATH_MAX];
 	Vx__CfgState *notes = NULL;
 	FILE *file;
 
-	snprintf(path, sizeof(path), "%s/" PATH_GROUP_NOTES, path_run_dir());
+	snprintf(path, sizeof(path), "%s/%s", path_run_dir(), name);
 	file = fopen(path, "re");
 	if (file != NULL) {
 		uint8_t *data = heap_zero(1, NOTES_MAX);
@@ -30,7 +31,7 @@ static Vx__CfgState *last_known_read(void)
 	return notes;
 }
 
-static Vx__GroupInfo *last_known_group(const Vx__GroupState *state)
+static Vx__GroupInfo *last_known_group(const Vx__GroupState *state, bool shared)
 {
 	Vx__GroupInfo *group = heap_zero(1, sizeof(*group));
 
@@ -42,22 +43,26 @@ static Vx__GroupInfo *last_known_group(const Vx__GroupState *state)
 	vx__dg__init(group->config->dg);
 	group->config->dg->name = heap_text(state->name);
 	group->config->dg->dgid = heap_text(state->dgid);
-	group->config->dg->shared = true;
+	group->config->dg->shared = shared;
 	return group;
+}
+
+static void last_known_add(Vx__Reply *reply, const char *name, bool shared)
+{
+	Vx__CfgState *notes = last_known_read(name);
+
+	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
+		PROTO_ADD(reply->group, reply->n_group, last_known_group(notes->group[i], shared));
+	}
+	proto_free(notes);
 }
 
 Vx__Reply *last_known_groups(void)
 {
-	Vx__CfgState *notes = last_known_read();
 	Vx__Reply *reply = heap_zero(1, sizeof(*reply));
 
 	vx__reply__init(reply);
-	if (notes != NULL) {
-		reply->group = heap_zero(notes->n_group, sizeof(reply->group[0]));
-		for (size_t i = 0; i < notes->n_group; i++) {
-			reply->group[reply->n_group++] = last_known_group(notes->group[i]);
-		}
-		vx__cfg_state__free_unpacked(notes, NULL);
-	}
+	last_known_add(reply, PATH_GROUP_NOTES, true);
+	last_known_add(reply, PATH_PRIVATE_NOTES, false);
 	return reply;
 }
