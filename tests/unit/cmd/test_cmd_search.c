@@ -181,7 +181,8 @@ START_TEST(damaged_text_is_refused_or_works)
 					      : formats[pick % VX_COUNT_OF(formats)][0]);
 
 		for (int i = 0; i <= round % 3; i++) {
-			int byte = i == 2 ? rand_r(&seed) : marks[rand_r(&seed) % (int)sizeof(marks)];
+			int byte =
+				i == 2 ? rand_r(&seed) : marks[rand_r(&seed) % (int)sizeof(marks)];
 
 			text[rand_r(&seed) % length] = (char)byte;
 		}

@@ -227,11 +227,11 @@ static bool number_read(const char *word, uint64_t *out_number)
 static bool word_is_constant(const char *word)
 {
 	static const ProtobufCEnumDescriptor *const types[] = {
-		&vx__vol_state__descriptor,  &vx__kstate__descriptor,
-		&vx__plex_state__descriptor, &vx__layout__descriptor,
+		&vx__vol_state__descriptor,   &vx__kstate__descriptor,
+		&vx__plex_state__descriptor,  &vx__layout__descriptor,
 		&vx__read_policy__descriptor,
 	};
-	static const char *const others[] = { "NODEVICE", "REMOVED", "SNAPATT",	 "SNAPDONE",
+	static const char *const others[] = { "NODEVICE", "REMOVED",  "SNAPATT",  "SNAPDONE",
 					      "SPARE",	  "RESERVED", "NOHOTUSE", "REGION",
 					      "NONE",	  "RW",	      "WO",	  "RAID" };
 
@@ -384,7 +384,8 @@ static void node_make_numeric(struct pattern_node *node)
 {
 	struct field_value *value = node->constants.value;
 
-	if (node->op == OP_CONSTANTS && !node->numeric && number_read(value->text, &value->number)) {
+	if (node->op == OP_CONSTANTS && !node->numeric &&
+	    number_read(value->text, &value->number)) {
 		free(value->text);
 		value->text = NULL;
 		node->numeric = true;
@@ -401,7 +402,8 @@ static struct pattern_node *node_comparison(struct parser *parser, enum pattern_
 	if (!node_has_values(left) || !node_has_values(right)) {
 		return FAIL(parser, sign, "only values can be compared; join tests with && or ||");
 	}
-	if (left->numeric != right->numeric && left->constants.count + right->constants.count == 1) {
+	if (left->numeric != right->numeric &&
+	    left->constants.count + right->constants.count == 1) {
 		node_make_numeric(left->numeric ? right : left);
 	}
 	if (left->numeric != right->numeric) {
@@ -434,8 +436,9 @@ static struct pattern_node *parse_set(struct parser *parser)
 		value = member->constants.value;
 		field_values_add(&set->constants, value->kind, value->number, value->text);
 	}
-	return set == NULL || parser_take(parser, ")") ? set
-						       : FAIL(parser, parser->at, "expected , or )");
+	return set == NULL || parser_take(parser, ")")
+		       ? set
+		       : FAIL(parser, parser->at, "expected , or )");
 }
 
 static struct pattern_node *parse_test(struct parser *parser)
@@ -444,8 +447,9 @@ static struct pattern_node *parse_test(struct parser *parser)
 		const char *token;
 		enum pattern_op op;
 	} comparisons[] = {
-		{ "==", OP_EQUAL },    { "=", OP_EQUAL }, { "!=", OP_UNEQUAL }, { "<=", OP_AT_MOST },
-		{ ">=", OP_AT_LEAST }, { "<", OP_LESS },  { ">", OP_GREATER },
+		{ "==", OP_EQUAL },   { "=", OP_EQUAL },     { "!=", OP_UNEQUAL },
+		{ "<=", OP_AT_MOST }, { ">=", OP_AT_LEAST }, { "<", OP_LESS },
+		{ ">", OP_GREATER },
 	};
 	struct pattern_node *node = parse_sum(parser);
 	const char *sign = parser_peek(parser);

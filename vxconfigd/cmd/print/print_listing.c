@@ -21,7 +21,8 @@ static void print_description(const struct listing *list, FILE *out)
 	description_writer_free(writer);
 }
 
-/* In a description a tab begins each attribute, an empty line ends a record, and values have neither. */
+/* In a description a tab begins each attribute, an empty line ends a record, and values have
+ * neither. */
 static void print_attributes(const struct listing *list, FILE *out)
 {
 	char *text;
