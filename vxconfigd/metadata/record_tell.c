@@ -9,7 +9,6 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
@@ -169,15 +168,31 @@ static bool tell_is_hidden(const ProtobufCFieldDescriptor *field)
 	       strcmp(field->name, "detached_by_command") == 0;
 }
 
-/* Adds each tag of dm that other (or NULL) does not have with the same value. */
-static void tell_tags(struct tell *tell, const char *label, const Vx__Dm *dm, const Vx__Dm *other)
+/* Returns the tags of a disk or a volume. A record of NULL has none. */
+static size_t tell_tags_of(const ProtobufCFieldDescriptor *field, const ProtobufCMessage *record, Vx__Tag *const **out_tag)
 {
-	for (size_t i = 0; dm != NULL && i < dm->n_tag; i++) {
-		const Vx__Tag *tag = dm->tag[i];
+	const uint8_t *start = (const uint8_t *)record;
 
-		if (other == NULL || !disk_tag_is_shared(dm, other, tag->name)) {
-			tell_add(tell, strchr(tag->value, ' ') != NULL ? " %s:%s=\"%s\"" : " %s:%s=%s", label, tag->name,
-				 tag->value);
+	*out_tag = record != NULL ? *(Vx__Tag *const *const *)(start + field->offset) : NULL;
+	return record != NULL ? *(const size_t *)(start + field->quantifier_offset) : 0;
+}
+
+/* Adds each tag of record that other (or NULL) does not have with the same value. */
+static void tell_tags(struct tell *tell, const char *label, const ProtobufCFieldDescriptor *field,
+		      const ProtobufCMessage *record, const ProtobufCMessage *other)
+{
+	Vx__Tag *const *tag, *const *other_tag;
+	size_t count = tell_tags_of(field, record, &tag), other_count = tell_tags_of(field, other, &other_tag);
+
+	for (size_t i = 0; i < count; i++) {
+		bool shared = false;
+
+		for (size_t k = 0; k < other_count; k++) {
+			shared |= strcmp(tag[i]->name, other_tag[k]->name) == 0 && strcmp(tag[i]->value, other_tag[k]->value) == 0;
+		}
+		if (!shared) {
+			tell_add(tell, strchr(tag[i]->value, ' ') != NULL ? " %s:%s=\"%s\"" : " %s:%s=%s", label, tag[i]->name,
+				 tag[i]->value);
 		}
 	}
 }
@@ -198,8 +213,8 @@ static void tell_record(struct tell *tell, const char *type, const char *name,
 		const ProtobufCFieldDescriptor *field = &known->fields[i];
 
 		if (field->descriptor == &vx__tag__descriptor) {
-			tell_tags(tell, "rmtag", (const Vx__Dm *)before, (const Vx__Dm *)after);
-			tell_tags(tell, "settag", (const Vx__Dm *)after, (const Vx__Dm *)before);
+			tell_tags(tell, "rmtag", field, before, after);
+			tell_tags(tell, "settag", field, after, before);
 			continue;
 		}
 		if (tell_is_hidden(field) ||

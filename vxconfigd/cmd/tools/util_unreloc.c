@@ -9,7 +9,7 @@ static const struct tool_option vxunreloc_options[] = {
 	{ 'f', "force", NULL, OPTION_FLAG, "f", "use other offsets if the original ones are taken",
 	  NULL },
 	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait for the copies", NULL },
-	{ 't', "tag", "TAG", OPTION_LOCAL, NULL, "accepted as in VxVM; tasks have no tags", NULL },
+	OPTION_ROW_TASK_TAG(NULL),
 	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies", NULL),
 	OPTION_ROW_DRY_RUN(0, NULL),
 	OPTION_ROW_PROGRESS('v'),

@@ -119,6 +119,11 @@ right 'vxtask abort TASKID' 'no_record "^pl big-02"; shows "^-$" vxprint -g dg1 
 given 'vxtask set slow=1 nightly; (sleep 2; vxtask resume nightly) >/dev/null 2>&1 &'
 right 'vxtask monitor' 'has " vol1 "; soon record "^pl vol1-02 vol1 ENABLED ACTIVE "; shows "^-$" vxprint -g dg1 -F %task_tag vol1'
 
+given 'vxassist -g dg1 settag big "owner=a \"b\" %s"; vxvol -g dg1 stop big; vxprint -g dg1 -vpshm big >/tmp/big.desc
+	vxassist -g dg1 remove volume big; vxmake -g dg1 -d /tmp/big.desc'
+also 'vxprint -g dg1 -F %tag big; vxprint -l big; vxprint --json big' \
+	'has "^owner=a \"b\" %s$" "^tag: owner=a \"b\" %s$" "\"name\": \"owner\""'
+also 'vxassist -g dg1 --dry-run settag mvol owner=me' 'has "^change v mvol settag:owner=me$"'
 given 'vxassist -g dg1 make layers 8m layout=stripe-mirror ncol=2 init=active'
 also 'vxprint -g dg1 -rt layers' 'has "^sv " "^v2 " "^s2 "; lacks "^sd "'
 also 'vxprint -g dg1 layers' 'words_are 9; has "^sv layers-"'
