@@ -108,6 +108,7 @@ also_refused "vxassist -g dg1 -b -t \$'a\\e[2J' mirror big" '-t a\\x1b\[2J: a ta
 given 'for volume in big vol1; do vxassist -g dg1 -b -t nightly -o slow=1000,iosize=64k mirror $volume disk04; done'
 also true 'soon shows "ATCOPY/R .* big .* nightly$" vxtask list; soon shows " vol1 .* nightly$" vxtask list'
 TASKID=$(vxtask -q list big | awk '{ print $1 }')
+export TASKID
 right 'vxtask -l list' 'has "^Task: $TASKID running$" "^Tag: nightly$"'
 right 'vxtask -h list' 'has "^ ?$TASKID ATCOPY/R "'
 right 'vxtask pause TASKID' 'soon shows ATCOPY/P vxtask list big'
