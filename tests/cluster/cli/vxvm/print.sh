@@ -125,6 +125,8 @@ given 'vxassist -g dg1 settag big "owner=a \"b\" %s"; vxvol -g dg1 stop big; vxp
 also 'vxprint -g dg1 -F %tag big; vxprint -l big; vxprint --json big' \
 	'has "^owner=a \"b\" %s$" "^tag: owner=a \"b\" %s$" "\"name\": \"owner\""'
 also 'vxassist -g dg1 --dry-run settag mvol owner=me' 'has "^change v mvol settag:owner=me$"'
+also_refused "vxedit -g dg1 set comment=\$'a\\n\\e[2J\\xff%n' vol1" 'comment=a\\x0a\\x1b\[2J\\xff%n: '
+also 'vxdctl audit; cat /var/log/vxha/*.log' 'has "comment=a.x0a.x1b\[2J.xff%n"; lacks "$(printf "\033")"'
 given 'vxassist -g dg1 make layers 8m layout=stripe-mirror ncol=2 init=active'
 also 'vxprint -g dg1 -rt layers' 'has "^sv " "^v2 " "^s2 "; lacks "^sd "'
 also 'vxprint -g dg1 layers' 'words_are 9; has "^sv layers-"'
