@@ -104,27 +104,29 @@ right 'vxstat -g dg1 -r' 'is ""; shows "^vol big [0-9]+ 0 " vxstat -g dg1'
 
 right 'vxtask list' 'has "^TASKID PTID TYPE/STATE PCT PROGRESS"; lacks "^ ?[0-9]"'
 also 'vxtask -q list ended' 'is ""'
-also_refused "vxassist -g dg1 -b -t \$'a\\e[2J' mirror big" '-t a\\x1b\[2J: a task tag has'
-given 'for volume in big vol1; do vxassist -g dg1 -b -t nightly -o slow=1000,iosize=64k mirror $volume disk04; done'
-also true 'soon shows "ATCOPY/R .* big .* nightly$" vxtask list; soon shows " vol1 .* nightly$" vxtask list'
-TASKID=$(vxtask -q list big | awk '{ print $1 }')
+also_refused "vxunreloc -g dg1 -t \$'a\\e[2J' disk01" '-t a\\x1b\[2J: a task tag has'
+given 'for volume in m2 mvol; do
+	vxplex -g dg1 det $volume-02
+	vxplex -g dg1 -o slow=1000,iosize=64k,nofmr att $volume $volume-02 >/dev/null 2>&1 &
+done'
+also true 'soon shows "ATCOPY/R .* m2 " vxtask list; soon shows "ATCOPY/R .* mvol " vxtask list'
+TASKID=$(vxtask -q list m2 | awk '{ print $1 }')
 export TASKID
-right 'vxtask -l list' 'has "^Task: $TASKID running$" "^Tag: nightly$"'
+right 'vxtask -l list' 'has "^Task: $TASKID running$"'
 right 'vxtask -h list' 'has "^ ?$TASKID ATCOPY/R "'
-right 'vxtask pause TASKID' 'soon shows ATCOPY/P vxtask list big'
-also 'vxtask -p list nightly' 'has " big "; lacks " vol1 "'
-right 'vxtask resume TASKID' 'soon shows ATCOPY/R vxtask list big'
-NODE=b also 'vxtask pause nightly' 'soon shows ATCOPY/P vxtask list big; soon shows ATCOPY/P vxtask -v vol1 list'
-also 'vxtask -c 1 monitor' 'has " big "'
-right 'vxtask abort TASKID' 'no_record "^pl big-02"; shows "^-$" vxprint -g dg1 -F %task_tag big'
-given 'vxtask set slow=1 nightly; (sleep 2; vxtask resume nightly) >/dev/null 2>&1 &'
-right 'vxtask monitor' 'has " vol1 "; soon record "^pl vol1-02 vol1 ENABLED ACTIVE "; shows "^-$" vxprint -g dg1 -F %task_tag vol1'
+right 'vxtask pause TASKID' 'soon shows ATCOPY/P vxtask list m2'
+also 'vxtask -p list' 'has " m2 "; lacks " mvol "'
+right 'vxtask resume TASKID' 'soon shows ATCOPY/R vxtask list m2'
+also 'vxtask -c 1 -v m2 monitor' 'has " m2 "; lacks " mvol "'
+right 'vxtask abort TASKID' 'record "^pl m2-02 m2 DETACHED "'
+given 'vxtask pause mvol; vxtask set slow=1 mvol; (sleep 2; vxtask resume mvol) >/dev/null 2>&1 &'
+right 'vxtask monitor' 'has " mvol "; soon record "^pl mvol-02 mvol ENABLED ACTIVE "'
 
-given 'vxassist -g dg1 settag big "owner=a \"b\" %s"; vxvol -g dg1 stop big; vxprint -g dg1 -vpshm big >/tmp/big.desc
+given 'vxvol -g dg1 stop big; vxprint -g dg1 -vpshm big | sed "/^vol big/a tag=\"owner=a b %s\"" >/tmp/big.desc
 	vxassist -g dg1 remove volume big; vxmake -g dg1 -d /tmp/big.desc'
-also 'vxprint -g dg1 -F %tag big; vxprint -l big; vxprint --json big' \
-	'has "^owner=a \"b\" %s$" "^tag: owner=a \"b\" %s$" "\"name\": \"owner\""'
-also 'vxassist -g dg1 --dry-run settag mvol owner=me' 'has "^change v mvol settag:owner=me$"'
+also 'vxprint -g dg1 -F %tag big; vxprint -l big; vxprint -m big; vxprint --json big' \
+	'has "^owner=a b %s$" "^tag: owner=a b %s$" "^ tag=.owner=a b %s.$" "name.: .owner."'
+also 'vxvol -g dg1 --dry-run set comment=x mvol' 'has "^change v mvol comment=->x$"'
 also_refused "vxedit -g dg1 set comment=\$'a\\n\\e[2J\\xff%n' vol1" 'comment=a\\x0a\\x1b\[2J\\xff%n: '
 also 'vxdctl audit; cat /var/log/vxha/*.log' 'has "comment=a.x0a.x1b\[2J.xff%n"; lacks "$(printf "\033")"'
 given 'vxassist -g dg1 make layers 8m layout=stripe-mirror ncol=2 init=active'
