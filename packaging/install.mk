@@ -17,7 +17,7 @@ EXAMPLES := $(wildcard crm-examples/*.crm crm-examples/*.md crm-examples/*.conf)
 # These files name other files by @PREFIX@.
 TEMPLATES := \
 	$(call entries,644,$(PREFIX)/lib/udev/rules.d,$(wildcard packaging/udev/*.rules)) \
-	$(call entries,644,$(UNIT_DIR),packaging/systemd/vxha-shutdown.service)
+	$(call entries,644,$(UNIT_DIR),packaging/systemd/vxha-shutdown.service packaging/systemd/vxha.service)
 INSTALLED := $(TEMPLATES) \
 	$(call entries,755,$(PREFIX)/lib/udev,$(UDEV_PROBE)) \
 	$(call entry,644,packaging/systemd/resource-agents-deps.conf,$(DROP_IN_DIR)/vxha.conf) \

@@ -121,7 +121,7 @@ static const char *device_user(struct configd *configd, const struct disk *devic
 	if (group != NULL) {
 		return group->name;
 	}
-	group = group_find(configd, label->dgid);
+	group = group_find_on_node(configd, label->dgid);
 	if (group != NULL) {
 		return group->state == GROUP_ENABLED ? NULL : group->name;
 	}
@@ -142,7 +142,8 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 							       : NULL;
 	char why[2 * VX_REASON_MAX];
 
-	if ((member != NULL || found->error != 0) && !request_has_flag(job->ask->request, "f")) {
+	if (label->cluster[0] != '\0' && (member != NULL || found->error != 0) &&
+	    !request_has_flag(job->ask->request, "f")) {
 		snprintf(why, sizeof(why),
 			 "cluster %s may still use disk group %s: %s%.64s (use -f if all its nodes "
 			 "are off or cut off from the disks)",
@@ -151,7 +152,7 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 					: "too few configuration copies are readable",
 			 member != NULL ? member->name : "");
 		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
-	} else if (group_find(job->configd, label->dgid) != NULL) {
+	} else if (group_find_on_node(job->configd, label->dgid) != NULL) {
 		device_refuse(job, DEVICE_IN_GROUP, device_name(job), label->group);
 	} else if (!device_dry_run(job)) {
 		disk_label_write(job->configd->disks, &job->release, 1, device_on_done, job);
@@ -172,7 +173,7 @@ static void device_clear(struct device_job *job, const struct disk *device)
 		device_next(job);
 		return;
 	}
-	if (group_find(job->configd, device->label.dgid) != NULL) {
+	if (group_find_on_node(job->configd, device->label.dgid) != NULL) {
 		device_refuse(job, DEVICE_IN_GROUP, device_name(job), device->label.group);
 		return;
 	}

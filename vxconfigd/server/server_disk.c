@@ -39,7 +39,7 @@ static void disk_add_all(struct ask *ask, Vx__Reply *reply)
 	const struct group *group;
 
 	reply->n_disk = request_disks(ask->configd, &reply->disk);
-	TAILQ_FOREACH(group, &configd->groups, next)
+	GROUP_FOREACH_ON_NODE(group, configd)
 	{
 		for (size_t i = 0; !group->gone && group->config != NULL && i < group->config->n_dm;
 		     i++) {
@@ -191,7 +191,7 @@ static const struct group *disk_user(struct configd *configd, const struct disk 
 	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
 
 	if (group == NULL && label->dgid[0] != '\0') {
-		group = group_find(configd, label->dgid);
+		group = group_find_on_node(configd, label->dgid);
 		return group != NULL && (group->state != GROUP_ENABLED || group->pending.propose != NULL) ? group : NULL;
 	}
 	return group;
