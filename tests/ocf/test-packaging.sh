@@ -55,7 +55,7 @@ completion() {
 		PATH=$clean_path bash -c '. "$0" && complete -p "$1" >/dev/null' \
 			"$tree/packaging/bash-completion/vxha" "$tool" || return
 	done
-	equal attributes "$(offered vxdg set "" | tr '\n' ' ')" "activation= diskdetpolicy= "
+	equal attributes "$(offered vxdg set "" | tr '\n' ' ')" "activation= cds= coordinator= dgfailpolicy= diskdetpolicy= "
 }
 
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete
