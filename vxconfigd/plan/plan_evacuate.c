@@ -8,13 +8,12 @@
 #include <string.h>
 
 #include "vxconfigd/api/move_select.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/plan/allocate_subdisk.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_move.h"
 #include "vxconfigd/plan/plan_sector.h"
-
-#define NEW_DISK_FLAG "n="
 
 struct mover {
 	struct plan_work *work;
@@ -283,14 +282,7 @@ int plan_unrelocate(struct plan_work *work)
 {
 	const Vx__Request *request = work->request;
 	struct mover mover = { .work = work };
-	const char *home = request->operand[0];
-
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strncmp(request->flag[i], NEW_DISK_FLAG, strlen(NEW_DISK_FLAG)) == 0) {
-			home = request->flag[i] + strlen(NEW_DISK_FLAG);
-		}
-	}
-
+	const char *home = request_flag_value(request, "n=") ?: request->operand[0];
 	int error = mover_mark_disk(&mover, home, false);
 
 	mover.home = config_dm(work->after, home);

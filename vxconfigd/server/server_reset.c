@@ -52,14 +52,9 @@ void server_reset_select(const struct configd *configd, const Vx__Request *reque
 			 Vx__IodQuery *query)
 {
 	const char *name = request_attr(request, "group") ?: request->group;
-	const char *types = NULL;
+	const char *types = request_flag_value(request, STAT_SELECT_FLAG);
 	const struct group *group;
 
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strncmp(request->flag[i], STAT_SELECT_FLAG, strlen(STAT_SELECT_FLAG)) == 0) {
-			types = request->flag[i] + strlen(STAT_SELECT_FLAG);
-		}
-	}
 	if (types == NULL) {
 		return;
 	}

@@ -12,6 +12,7 @@
 
 #include "base/paths.h"
 #include "base/proto.h"
+#include "vxconfigd/api/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 
 #define ALIAS "defaultdg"
@@ -139,7 +140,7 @@ int default_group_list(const struct client *client, const char *tool, Vx__Reply 
 	return client_query_for(client, tool, &request, out_groups);
 }
 
-static const Vx__Config *groups_find(const Vx__Reply *groups, const char *name)
+const Vx__Config *default_group_config(const Vx__Reply *groups, const char *name)
 {
 	for (size_t i = 0; i < groups->n_group; i++) {
 		if (strcmp(groups->group[i]->config->dg->name, name) == 0) {
@@ -161,7 +162,7 @@ int default_group_expand(const struct client *client, const char *tool, char **n
 		return exit_code;
 	}
 	exit_code = default_group_list(client, tool, &groups);
-	if (exit_code == 0 && groups_find(groups, ALIAS) == NULL) {
+	if (exit_code == 0 && default_group_config(groups, ALIAS) == NULL) {
 		proto_string_set(name, group);
 	}
 	proto_free(groups);
@@ -170,21 +171,7 @@ int default_group_expand(const struct client *client, const char *tool, char **n
 
 static bool config_has(const Vx__Config *config, const char *name)
 {
-	bool found = false;
-
-	for (size_t i = 0; i < config->n_vol && !found; i++) {
-		found = strcmp(config->vol[i]->name, name) == 0;
-	}
-	for (size_t i = 0; i < config->n_plex && !found; i++) {
-		found = strcmp(config->plex[i]->name, name) == 0;
-	}
-	for (size_t i = 0; i < config->n_sd && !found; i++) {
-		found = strcmp(config->sd[i]->name, name) == 0;
-	}
-	for (size_t i = 0; i < config->n_dm && !found; i++) {
-		found = strcmp(config->dm[i]->name, name) == 0;
-	}
-	return found;
+	return stat_select_type(config, name) != 0;
 }
 
 static bool command_is(const struct command *command, const char *tool, const char *verb)
@@ -309,7 +296,7 @@ static int apply_optional(const struct client *client, const struct command *com
 	char name[VX_WORD_MAX + 1];
 	Vx__Reply *groups = NULL;
 	int exit_code = default_group_list(client, request->tool, &groups);
-	const Vx__Config *config = exit_code == 0 ? groups_find(groups, group) : NULL;
+	const Vx__Config *config = exit_code == 0 ? default_group_config(groups, group) : NULL;
 
 	operand_object(request->operand[0], name);
 	if (config != NULL && config_has(config, name)) {

@@ -36,5 +36,7 @@ int default_group_find(const struct command *command, const Vx__Reply *groups, F
 
 /* Asks for the records of all imported groups. The caller frees *out_groups. */
 int default_group_list(const struct client *client, const char *tool, Vx__Reply **out_groups);
+/* Returns the records of the named group in a reply, or NULL. */
+const Vx__Config *default_group_config(const Vx__Reply *groups, const char *name);
 
 #endif

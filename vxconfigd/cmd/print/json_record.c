@@ -26,7 +26,7 @@ static void json_record_dm(struct json_object *object, const Vx__Dm *dm)
 	json_add_number(object, "public_length", dm->pub_len);
 	json_add_number(object, "private_length", dm->priv_len);
 	json_policy(object, dm->spare, dm->nohotuse, dm->reserve);
-	json_policy_tags(object, dm);
+	json_policy_tag_list(object, dm->tag, dm->n_tag);
 	json_add_bool(object, "config_copy", dm->nconfig);
 }
 

@@ -57,11 +57,6 @@ void json_policy_tag_list(struct json_object *object, Vx__Tag *const *tag, size_
 	}
 }
 
-void json_policy_tags(struct json_object *object, const Vx__Dm *dm)
-{
-	json_policy_tag_list(object, dm->tag, dm->n_tag);
-}
-
 const char *print_policy_plex_name(const Vx__Config *config, uint64_t rid)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {

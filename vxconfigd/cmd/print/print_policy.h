@@ -18,7 +18,6 @@ void json_policy(struct json_object *object, bool spare, bool nohotuse, bool res
 
 /* Prints a line of vxprint -l for each tag. */
 void print_policy_tags(Vx__Tag *const *tag, size_t count, FILE *out);
-void json_policy_tags(struct json_object *object, const Vx__Dm *dm);
 void json_policy_tag_list(struct json_object *object, Vx__Tag *const *tag, size_t count);
 
 /* Returns the name of the plex with this record id, or "-". */

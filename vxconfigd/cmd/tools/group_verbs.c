@@ -97,7 +97,7 @@ static int upgrade(const struct tool_io *io, const struct command *command)
 {
 	const Vx__Request *request = command_request(command);
 	Vx__Reply *groups = NULL;
-	bool found = false;
+	bool found;
 	int exit_code = take_group(io, command, request->n_operand > 0);
 
 	_Static_assert(VX_DG_VERSION_MIN == VX_DG_VERSION_MAX, "vxdg upgrade needs a planner");
@@ -105,9 +105,7 @@ static int upgrade(const struct tool_io *io, const struct command *command)
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	for (size_t i = 0; i < groups->n_group; i++) {
-		found = found || strcmp(groups->group[i]->config->dg->name, request->group) == 0;
-	}
+	found = default_group_config(groups, request->group) != NULL;
 	proto_free(groups);
 	if (!found) {
 		return complain(io->err, TOOL, MSG_GROUP_UNKNOWN, request->group);
@@ -144,7 +142,7 @@ static int reminor_complete(const struct tool_io *io, const struct command *comm
 			   (request->n_operand == 1 && request->group[0] == '\0' &&
 			    request->operand[0][strspn(request->operand[0], "0123456789")] != '\0');
 	int exit_code = take_group(io, command, names_group);
-	size_t volume_count = 0;
+	const Vx__Config *own;
 	Vx__Reply *groups;
 	char base[16];
 
@@ -155,12 +153,9 @@ static int reminor_complete(const struct tool_io *io, const struct command *comm
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	for (size_t i = 0; i < groups->n_group; i++) {
-		if (strcmp(groups->group[i]->config->dg->name, request->group) == 0) {
-			volume_count = groups->group[i]->config->n_vol;
-		}
-	}
-	snprintf(base, sizeof(base), "%" PRIu32, minor_unused_base(groups, volume_count));
+	own = default_group_config(groups, request->group);
+	snprintf(base, sizeof(base), "%" PRIu32,
+		 minor_unused_base(groups, own != NULL ? own->n_vol : 0));
 	PROTO_ADD(request->operand, request->n_operand, proto_string(base));
 	proto_free(groups);
 	return 0;

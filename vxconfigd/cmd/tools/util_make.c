@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/tools/backup_catalog.h"
 #include "vxconfigd/cmd/tools/remake.h"
 #include "vxconfigd/cmd/tools/utilities.h"
@@ -56,7 +57,7 @@ static int make_list_backups(const struct tool_io *io, const Vx__Request *typed,
 			     struct backup_files *out_backups)
 {
 	Vx__Request request = VX__REQUEST__INIT;
-	const Vx__Dg *dg = NULL;
+	const Vx__Config *config;
 	char root[PATH_MAX];
 	char directory[PATH_MAX];
 	Vx__Reply *reply;
@@ -68,16 +69,12 @@ static int make_list_backups(const struct tool_io *io, const Vx__Request *typed,
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	for (size_t i = 0; i < reply->n_group; i++) {
-		if (strcmp(reply->group[i]->config->dg->name, typed->group) == 0) {
-			dg = reply->group[i]->config->dg;
-		}
-	}
-	if (dg == NULL && reply->exit_code == 0) {
+	config = default_group_config(reply, typed->group);
+	if (config == NULL && reply->exit_code == 0) {
 		exit_code = complain(io->err, typed->tool, MSG_GROUP_UNKNOWN, typed->group);
-	} else if (dg != NULL) {
+	} else if (config != NULL) {
 		backup_root(root);
-		backup_directory(root, dg, directory);
+		backup_directory(root, config->dg, directory);
 		backup_files_list(directory, out_backups);
 	}
 	proto_free(reply);

@@ -294,9 +294,6 @@ static int vxprint_ask(struct vxprint *job, const struct tool_io *io)
 	Vx__Reply *reply;
 	int exit_code;
 
-	if (command_has(job->command, "all-groups") && !command_has(job->command, "group")) {
-		proto_string_set(&command_request(job->command)->group, ""); /* not the default group */
-	}
 	exit_code = tool_ask(io, job->command, &reply);
 	if (exit_code == 0 && reply != NULL) {
 		exit_code = vxprint_show(job, reply, io->out, io->err);

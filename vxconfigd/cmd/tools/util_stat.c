@@ -262,9 +262,6 @@ int vxstat_run(const struct tool_io *io, int argc, char **argv)
 	if (exit_code != 0) {
 		return tool_end(io, command, exit_code);
 	}
-	if (style.group_lines) {
-		proto_string_set(&command_request(command)->group, ""); /* not the default group */
-	}
 	if (command_has(command, "reset")) {
 		vxstat_select_reset(command);
 		interval_s = 0;
