@@ -129,6 +129,10 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 {
 	Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
+	/* A utility that waits for vxplex cp tells a finished copy from an aborted one by this number. */
+	if (!plex->is_log && !plex_is_complete(vol, plex)) {
+		plex->attach = 0;
+	}
 	plex->vol_rid = 0;
 	plex->snapshot = false;
 	proto_string_set(&plex->snapshot_name, "");

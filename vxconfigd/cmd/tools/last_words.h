@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A message that the utility prints if SIGINT, SIGTERM or SIGHUP ends it. The process still dies of
+ * the signal, so that Ctrl-C also stops the script that called it.
+ */
+#ifndef VX_CMD_LAST_WORDS_H
+#define VX_CMD_LAST_WORDS_H
+
+#include <stdio.h>
+
+/* Returns the stream to print the message to. Pass it to last_words_arm() next. */
+FILE *last_words_open(void);
+/* Closes the stream. From now on, a signal prints its text on standard error. */
+void last_words_arm(FILE *text);
+void last_words_disarm(void);
+
+#endif
