@@ -3,7 +3,9 @@
 #include "volio/volume/devices.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -18,8 +20,14 @@ static void device_gone(void *ctx)
 {
 	struct volume *volume = ctx;
 
+	if (--volume->devices_going == 0 && volume->renaming) {
+		volume->renaming = false;
+		if (!volume->leaving) {
+			devices_update(volume);
+		}
+	}
 	devices_poke(volume->group->iod);
-	if (--volume->devices_going == 0 && volume->devices_waiter != NULL) {
+	if (volume->devices_going == 0 && volume->devices_waiter != NULL) {
 		gather_end(volume->devices_waiter, 0, NULL);
 	}
 }
@@ -47,6 +55,19 @@ void devices_remove(struct volume *volume, struct gather *gather)
 	}
 }
 
+/* V88: the old devices go first, because the end of a device drops the opens that its front end recorded. */
+static void devices_follow_name(struct volume *volume)
+{
+	if (strcmp(volume->device_name, volume->conf->name) == 0) {
+		return;
+	}
+	snprintf(volume->device_name, sizeof(volume->device_name), "%s", volume->conf->name);
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		device_remove(volume, id);
+	}
+	volume->renaming = volume->devices_going > 0;
+}
+
 void devices_update(struct volume *volume)
 {
 	Vx__Activation activation = volume->group->activation;
@@ -58,10 +79,11 @@ void devices_update(struct volume *volume)
 		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
 	volume->vio->lease.required = volume->conf->exclusive && volume->group->shared;
 	permissions_update(volume);
+	devices_follow_name(volume);
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
 		const struct front_ops *front = iod->front_table[id];
 
-		if (!wanted || iod->front[id] == NULL ||
+		if (!wanted || volume->renaming || iod->front[id] == NULL ||
 		    (front->wanted != NULL && !front->wanted(volume))) {
 			device_remove(volume, id);
 		} else if (volume->device[id] == NULL) {

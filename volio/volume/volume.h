@@ -82,6 +82,8 @@ struct volume {
 	void *device[FRONT_COUNT]; /* NULL: not there */
 	uint32_t devices_going;	   /* others, which a front end still has */
 	struct gather *devices_waiter;
+	char device_name[VX_NAME_MAX + 1]; /* the volume's name when its devices were made */
+	bool renaming;			   /* V88: its new devices wait until the old ones are gone */
 	struct permissions permissions;
 	struct block_lease lease;
 	uint32_t block_opens; /* its entries in opens that are of a block device */

@@ -8,10 +8,7 @@
 #define VOLUME_MESSAGES(X) \
 	X(PLEX_OFFLINE, 1650, INVAL, "Plex %s: is offline (first: vxmend -g %s on %s)") \
 	X(PLEX_OTHER_VOLUME, 1651, ASSOC, "Plex %s: does not belong to volume %s, which the option names") \
-	X(RENAME_REFUSED, 1652, INVAL, "%s: was not renamed: %s") \
-	X(VOLUME_NOT_EMPTY, 1653, INVAL, \
-	  "Volume %s: only an EMPTY volume can be initialized (vxmend -g %s fix empty %s makes a stopped one EMPTY; " \
-	  "vxmend fix clean chooses one of its plexes)")
+	X(RENAME_REFUSED, 1652, INVAL, "%s: was not renamed: %s")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define VOLUME_CMD_MESSAGES(X) \
@@ -19,9 +16,7 @@
 	  "no longer waiting: the copy is not known to be complete and continues in the background (vxtask list " \
 	  "shows it, vxtask monitor waits for it, vxtask abort ends it)") \
 	X(COPY_FAILED, 1681, ERROR, INVAL, "Volume %s: the copy to %s%s is not complete: %s (vxprint -g %s -ht %s)") \
-	X(RESYNC_FAILED, 1682, ERROR, INVAL, "Volume %s: its plexes are not in sync: %s (vxrecover -g %s -s %s)") \
-	X(ZERO_FAILED, 1683, ERROR, DISKIO, \
-	  "Volume %s: is not filled with zeroes: %s; remove the cause and run vxvol -g %s init zero %s")
+	X(RESYNC_FAILED, 1682, ERROR, INVAL, "Volume %s: its plexes are not in sync: %s (vxrecover -g %s -s %s)")
 /* clang-format on */
 
 #endif

@@ -70,7 +70,9 @@ static bool *losses_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, co
 void losses_detach(Vx__Config *config, Vx__Plex *plex)
 {
 	plex->kstate = VX__KSTATE__KS_DETACHED;
-	plex->state = VX__PLEX_STATE__PLEX_IOFAIL;
+	if (plex->state != VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
+		plex->state = VX__PLEX_STATE__PLEX_IOFAIL;
+	}
 	volume_lost_plex(config, config_vol_rid(config, plex->vol_rid));
 }
 
@@ -131,7 +133,7 @@ bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char 
 
 static bool plex_is_distrusted(const Vx__Plex *plex, const struct losses_volume *volume)
 {
-	return plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
+	return plex->state != VX__PLEX_STATE__PLEX_IOFAIL && plex->state != VX__PLEX_STATE__PLEX_OFFLINE &&
 	       (volume->complete > 0 || plex->kstate == VX__KSTATE__KS_DETACHED);
 }
 

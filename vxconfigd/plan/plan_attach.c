@@ -23,6 +23,7 @@
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
+#include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_plex.h"
 
 /* The log must not be one that was left behind when the volume had one plex: it is written anew,
@@ -216,6 +217,9 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 		return of == vol ? plan_say(work, STATE_INVALID, plex->name, "ENABLED: it is attached already") :
 				   plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
 	}
+	if (plex->state == VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
+		return plan_say(work, PLEX_OFFLINE, plex->name, plan_group_name(work), plex->name);
+	}
 	error = detached ? 0 : attach_check_count(work, vol, 1);
 	if (error != 0) {
 		return error;
@@ -286,6 +290,7 @@ int plan_plex_move(struct plan_work *work)
 	Vx__Vol *vol;
 	int error = plan_find_associated(work, work->request->operand[0], &plex, &vol);
 
+	error = error == 0 ? plan_check_plex_volume(work, plex) : error;
 	if (error != 0) {
 		return error;
 	}

@@ -19,6 +19,9 @@ static int init_choose_source(struct plan_work *work, const Vx__Vol *vol, const 
 	if (error != 0) {
 		return error;
 	}
+	if (source->state == VX__PLEX_STATE__PLEX_OFFLINE) {
+		return plan_say(work, PLEX_OFFLINE, name, plan_group_name(work), name);
+	}
 	if (source->vol_rid != vol->rid || source->is_log) {
 		return plan_say(work, PLEX_NOT_OF, source->name, vol->name);
 	}
@@ -62,6 +65,11 @@ int plan_build_init(struct plan_work *work)
 	Vx__Vol *vol;
 	int error;
 
+	if (strcmp(request->operand[0], "zero") == 0 || strcmp(request->operand[0], "enable") == 0) {
+		return plan_say(work, BUILD_REFUSED, request->operand[0],
+				"vxha does not have this kind of init; vxvol init active starts the "
+				"volume, and its device can then be written");
+	}
 	if (!clean && (strcmp(request->operand[0], "active") != 0 || request->n_operand > 2)) {
 		return plan_say(work, USAGE, INIT_USAGE);
 	}
@@ -69,7 +77,8 @@ int plan_build_init(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (vol->state != VX__VOL_STATE__VOL_EMPTY) {
+	if (vol->state != VX__VOL_STATE__VOL_EMPTY &&
+	    (clean || vol->kstate == VX__KSTATE__KS_ENABLED)) {
 		return plan_say(work, BUILD_REFUSED, vol->name,
 				"only an EMPTY volume can be initialized (vxmend fix clean chooses "
 				"a plex of another one)");

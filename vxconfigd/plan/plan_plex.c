@@ -7,6 +7,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
@@ -30,6 +31,7 @@ int plan_plex_detach(struct plan_work *work)
 		Vx__Vol *vol;
 
 		error = plan_find_associated(work, work->request->operand[i], &plex, &vol);
+		error = error == 0 ? plan_check_plex_volume(work, plex) : error;
 		if (error != 0) {
 			return error;
 		}
@@ -105,6 +107,9 @@ int plan_plex_fix(struct plan_work *work)
 	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
 		return plan_say(work, VOLUME_STOP_FIRST, vol->name, plan_group_name(work), vol->name);
 	}
+	if (plex->state == VX__PLEX_STATE__PLEX_OFFLINE) {
+		return plan_say(work, PLEX_OFFLINE, plex->name, plan_group_name(work), plex->name);
+	}
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
 	}
@@ -166,6 +171,7 @@ int plan_plex_dissociate(struct plan_work *work)
 		Vx__Vol *vol;
 
 		error = plan_find_plex(work, work->request->operand[i], &plex);
+		error = error == 0 ? plan_check_plex_volume(work, plex) : error;
 		if (error != 0) {
 			return error;
 		}

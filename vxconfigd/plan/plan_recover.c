@@ -140,7 +140,8 @@ static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 		char why[VX_REASON_MAX];
 		const Vx__Dm *missed;
 
-		if (plex->vol_rid != vol->rid || plex->kstate != VX__KSTATE__KS_DETACHED) {
+		if (plex->vol_rid != vol->rid || plex->kstate != VX__KSTATE__KS_DETACHED ||
+		    plex->state == VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
 			continue;
 		}
 		missed = volume_source_missed(work, vol);

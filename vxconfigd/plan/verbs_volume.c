@@ -2,9 +2,12 @@
 /* The verbs of the utilities that work on existing records. */
 #include "vxconfigd/plan/plan_build.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
+#include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_move.h"
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_reattach.h"
+#include "vxconfigd/plan/plan_rename.h"
+#include "vxconfigd/plan/plan_volume_state.h"
 #include "vxconfigd/plan/verbs.h"
 
 const struct verb volume_verbs[] = {
@@ -25,6 +28,14 @@ const struct verb volume_verbs[] = {
 	  false },
 	{ "vxvol", "set", VERB_CHANGE, plan_volume_set, 1, MANY, "comment exclusive block", "",
 	  "vxvol -g GROUP set [comment=TEXT] [exclusive=on|off] [block=on|off] VOLUME...", false },
+	{ "vxvol", "setlen", VERB_CHANGE, plan_volume_set_length, 1, MANY,
+	  "len comment exclusive block", "", "vxvol -g GROUP [-f] set len=LENGTH VOLUME...", false },
+	{ "vxvol", "resync", VERB_CHANGE, plan_volume_resync, 1, MANY, "", PACE_FLAGS,
+	  "vxvol -g GROUP [-o bg,slow[=MS],iosize=SIZE] resync VOLUME...", false },
+	{ "vxvol", "maint", VERB_CHANGE, plan_volume_maint, 1, MANY, "", "",
+	  "vxvol -g GROUP maint VOLUME...", false },
+	{ "vxedit", "rename", VERB_CHANGE, plan_rename, 2, 2, "", "",
+	  "vxedit -g GROUP rename NAME NEW-NAME", false },
 	{ "vxedit", "set", VERB_CHANGE, plan_edit_set, 1, MANY,
 	  "user group mode comment mirror spare nohotuse reserve", "",
 	  "vxedit -g GROUP set ATTRIBUTE=VALUE... VOLUME...|MEDIA...", false },
@@ -35,8 +46,12 @@ const struct verb volume_verbs[] = {
 	  false },
 	{ "vxreattach", "reattach", VERB_CHANGE, plan_disk_reattach, 0, MANY, "", "",
 	  "vxreattach [-g GROUP] [-b] [-r] [-c] [DEVICE|MEDIA...]", false },
-	{ "vxmend", "fix", VERB_CHANGE, plan_plex_fix, 2, 2, "", "",
-	  "vxmend -g GROUP [-f] fix clean PLEX", false },
+	{ "vxmend", "fix", VERB_CHANGE, plan_mend_fix, 2, 2, "", "",
+	  "vxmend -g GROUP [-f] fix clean|stale PLEX", false },
+	{ "vxmend", "off", VERB_CHANGE, plan_mend_off, 1, MANY, "", "",
+	  "vxmend -g GROUP [-f] off PLEX...", false },
+	{ "vxmend", "on", VERB_CHANGE, plan_mend_on, 1, MANY, "", "", "vxmend -g GROUP on PLEX...",
+	  false },
 	{ "vxmake", "make", VERB_CHANGE, plan_build_records, 0, 0, "", "",
 	  "vxmake -g GROUP -d FILE", false },
 	{ "vxedit", "rm", VERB_CHANGE, plan_build_remove, 1, MANY, "", "r",
@@ -49,13 +64,13 @@ const struct verb volume_verbs[] = {
 	  "vxsd -g GROUP [-o rm,slow[=MS],iosize=SIZE] mv SUBDISK NEW-SUBDISK...", false },
 	{ "vxplex", "att", VERB_CHANGE, plan_plex_attach, 2, MANY, "", ATTACH_FLAGS,
 	  "vxplex -g GROUP [-o fmr|nofmr,slow[=MS],iosize=SIZE] att VOLUME PLEX...", false },
-	{ "vxplex", "mv", VERB_CHANGE, plan_plex_move, 2, 2, "", "o:rm " PACE_FLAGS,
+	{ "vxplex", "mv", VERB_CHANGE, plan_plex_move, 2, 2, "", "volume= o:rm " PACE_FLAGS,
 	  "vxplex -g GROUP [-o rm,slow[=MS],iosize=SIZE] mv PLEX NEW-PLEX", false },
 	{ "vxplex", "cp", VERB_CHANGE, plan_plex_copy, 2, MANY, "", PACE_FLAGS,
 	  "vxplex -g GROUP [-o slow[=MS],iosize=SIZE] cp VOLUME NEW-PLEX...", false },
-	{ "vxplex", "det", VERB_CHANGE, plan_plex_detach, 1, MANY, "", "",
+	{ "vxplex", "det", VERB_CHANGE, plan_plex_detach, 1, MANY, "", "volume=",
 	  "vxplex -g GROUP det PLEX...", false },
-	{ "vxplex", "dis", VERB_CHANGE, plan_plex_dissociate, 1, MANY, "", "o:rm",
+	{ "vxplex", "dis", VERB_CHANGE, plan_plex_dissociate, 1, MANY, "", "volume= o:rm",
 	  "vxplex -g GROUP [-o rm] dis PLEX...", false },
 	{ "vxtask", "pause", VERB_CHANGE, plan_task_pause, 1, 1, "", "", "vxtask pause TASKID",
 	  false },

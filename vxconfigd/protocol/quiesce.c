@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
@@ -63,7 +64,8 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (snapshot_is_taken(before, after, is->rid)) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, is->rid);
 		}
-		if ((is->exclusive && !was->exclusive) || is->restored != was->restored) {
+		if ((is->exclusive && !was->exclusive) || is->restored != was->restored ||
+		    strcmp(is->name, was->name) != 0) { /* V88 */
 			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, is->rid);
 		}
 		if (volume_is_logged(after, is) && !volume_is_logged(before, was)) {

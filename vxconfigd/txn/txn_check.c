@@ -201,7 +201,7 @@ static void txn_check_lost(struct txn_check *check, const struct group *group)
 
 /* ---- open volumes ---- */
 
-/* Is the volume gone, stopped, restored (V86) or exclusive once the transaction is in force? */
+/* Is the volume gone, stopped, restored (V86), renamed (V88) or exclusive once the transaction is in force? */
 static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 {
 	const Vx__Vol *after;
@@ -214,7 +214,7 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 	}
 	after = config_vol_rid(group->pending.after, before->rid);
 	return after == NULL || after->kstate < before->kstate || (after->exclusive && !before->exclusive) ||
-	       after->restored != before->restored;
+	       after->restored != before->restored || strcmp(after->name, before->name) != 0;
 }
 
 /* Does it lose its block device (V47)? */

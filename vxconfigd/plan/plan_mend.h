@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Planning for vxmend, and for the option of vxplex that names a plex's volume. */
+#ifndef VX_VXCONFIGD_PLAN_MEND_H
+#define VX_VXCONFIGD_PLAN_MEND_H
+
+#include "vxconfigd/plan/plan_work.h"
+
+int plan_mend_off(struct plan_work *work);
+int plan_mend_on(struct plan_work *work);
+int plan_mend_fix(struct plan_work *work);
+
+/* Refuses a plex that does not belong to the volume of --volume, if the request has that option. */
+int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex);
+
+#endif
