@@ -10,8 +10,12 @@ static const struct tool_option vxmend_options[] = {
 };
 
 static const struct tool_verb vxmend_verbs[] = {
-	{ "fix", "clean PLEX", 2, 2, GROUP_NEEDED, true, false, NULL,
-	  "use this plex as the volume's data, and detach the other plexes" },
+	{ "fix", "clean|stale PLEX", 2, 2, GROUP_NEEDED, true, false, NULL,
+	  "clean: use this plex as the volume's data; stale: detach it" },
+	{ "off", "PLEX ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	  "take plexes offline: nothing attaches them" },
+	{ "on", "PLEX ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	  "make offline plexes stale, so that they can be attached" },
 	VERB_ROW_END,
 };
 
@@ -23,7 +27,7 @@ static const struct tool_example vxmend_examples[] = {
 
 const struct tool vxmend_tool = {
 	.name = "vxmend",
-	.purpose = "choose the plex from which to start a volume that cannot be started",
+	.purpose = "change the states of plexes",
 	.option = vxmend_options,
 	.verb = vxmend_verbs,
 	.example = vxmend_examples,

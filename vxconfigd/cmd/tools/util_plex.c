@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxplex: attach, move, copy, detach and dissociate the plexes (mirrors) of volumes. */
+#include <string.h>
+
+#include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxplex_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_FORCE(NULL),
-	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; att, mv, cp: slow[=MS], iosize=SIZE", "att mv cp dis"),
+	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; att, mv, cp: bg, slow[=MS], iosize=SIZE", "att mv cp dis"),
+	{ 'b', "background", NULL, OPTION_LOCAL, NULL, "do not wait for the copy", "att mv cp" },
+	{ 0, "volume", "VOLUME", OPTION_FLAG, "volume=", "refuse a plex of another volume", "mv det dis" },
+	OPTION_ROW_TASK_TAG("att mv cp"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };
@@ -43,9 +49,22 @@ const struct tool vxplex_tool = {
 	.verb = vxplex_verbs,
 	.example = vxplex_examples,
 	.see_also = "vxvol(8), vxrecover(8), vxprint(8), vxintro(8)",
+	.vxvm_letters = "v=volume",
 };
 
 int vxplex_run(const struct tool_io *io, int argc, char **argv)
 {
-	return tool_run(io, &vxplex_tool, argc, argv, NULL);
+	struct command *command;
+	int exit_code;
+
+	if (!tool_begin(io, &vxplex_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+
+	const char *verb = command_request(command)->verb;
+
+	if (strcmp(verb, "det") == 0 || strcmp(verb, "dis") == 0) {
+		return tool_do(io, command, NULL);
+	}
+	return tool_end(io, command, copy_command_run(io, command));
 }

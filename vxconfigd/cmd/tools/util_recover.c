@@ -1,25 +1,34 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxrecover: make mirrors equal again and start volumes after a failure. */
+#include <string.h>
+
+#include "base/id.h"
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/tools/copy_command.h"
+#include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxrecover_options[] = {
 	OPTION_ROW_GROUP,
 	{ 's', "start", NULL, OPTION_FLAG, "s", "start volumes that are not started", NULL },
 	{ 'b', "background", NULL, OPTION_FLAG, "b",
-	  "as in VxVM (recovery always runs in the background)", NULL },
+	  "do not wait for the copies", NULL },
 	{ 'n', "no-recovery", NULL, OPTION_FLAG, "n", "recover nothing (with -s: only start)",
 	  NULL },
 	{ 'p', "print", NULL, OPTION_FLAG, "p", "only print the volumes that -s would start",
 	  NULL },
 	{ 'c', "cluster", NULL, OPTION_FLAG, "c", "volumes of shared groups only", NULL },
-	OPTION_ROW_WORDS("fmr: copy only changes; nofmr: copy all; slow[=MS], iosize=SIZE", NULL),
+	OPTION_ROW_WORDS("fmr: copy only changes; nofmr: copy all; bg, slow[=MS], iosize=SIZE", NULL),
+	OPTION_ROW_TASK_TAG(NULL),
 	OPTION_ROW_DRY_RUN(0, NULL),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };
 
 static const struct tool_verb vxrecover_verbs[] = {
-	{ "recover", "[VOLUME|DISK ...]", 0, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
+	{ "recover", "[VOLUME|DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, true, false, NULL,
 	  "recover these, or all that need it" },
 	VERB_ROW_END,
 };
@@ -43,7 +52,86 @@ const struct tool vxrecover_tool = {
 	.see_also = "vxvol(8), vxplex(8), vxtask(8), vxintro(8)",
 };
 
+static bool group_has(const Vx__Config *config, const char *name)
+{
+	bool has = false;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		has = has || strcmp(config->vol[i]->name, name) == 0;
+	}
+	for (size_t i = 0; i < config->n_dm; i++) {
+		has = has || strcmp(config->dm[i]->name, name) == 0;
+	}
+	return has;
+}
+
+/* Recovers what the operands name in this group, and marks those operands in found. */
+static int recover_group(const struct tool_io *io, const Vx__Request *typed,
+			 const Vx__Config *config, bool waits, bool *found)
+{
+	Vx__Request request = *typed;
+	int exit_code = 0;
+
+	request.group = config->dg->name;
+	request.operand = (char **)heap_zero(typed->n_operand, sizeof(*request.operand));
+	request.n_operand = 0;
+	for (size_t i = 0; i < typed->n_operand; i++) {
+		if (group_has(config, typed->operand[i])) {
+			request.operand[request.n_operand++] = typed->operand[i];
+			found[i] = true;
+		}
+	}
+	if (request.n_operand > 0 || typed->n_operand == 0) {
+		id_make_txn(request.txid.data);
+		exit_code = copy_request_run(io, &request, waits);
+	}
+	free((void *)request.operand);
+	return exit_code;
+}
+
+/* A group that fails does not keep the others from being recovered. */
+static int recover_all(const struct tool_io *io, const struct command *command, bool waits)
+{
+	const Vx__Request *request = command_request(command);
+	Vx__Reply *reply = NULL;
+	int exit_code = copy_wait_query(io, request, &reply);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+
+	bool *found = heap_zero(request->n_operand, sizeof(*found));
+
+	for (size_t i = 0; i < reply->n_group; i++) {
+		int one = recover_group(io, request, reply->group[i]->config, waits, found);
+
+		exit_code = exit_code != 0 ? exit_code : one;
+	}
+
+	int missing = tool_missing(command, found, io->err);
+
+	free(found);
+	proto_free(reply);
+	return exit_code != 0 ? exit_code : missing;
+}
+
 int vxrecover_run(const struct tool_io *io, int argc, char **argv)
 {
-	return tool_run(io, &vxrecover_tool, argc, argv, NULL);
+	struct tool_io verbose_io = *io;
+	struct command *command;
+	int exit_code;
+
+	if (!tool_begin(io, &vxrecover_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+
+	Vx__Request *request = command_request(command);
+	bool waits = copy_command_waits(command) && !command_has(command, "no-recovery") &&
+		     !command_has(command, "print");
+
+	verbose_io.client.progress |= command_has(command, "verbose");
+	copy_request_drop_background(request);
+	exit_code = request->group[0] != '\0' ? copy_request_run(&verbose_io, request, waits)
+					      : recover_all(&verbose_io, command, waits);
+	return tool_end(io, command, exit_code);
 }
