@@ -65,10 +65,12 @@ int plan_build_init(struct plan_work *work)
 	Vx__Vol *vol;
 	int error;
 
-	if (strcmp(request->operand[0], "zero") == 0 || strcmp(request->operand[0], "enable") == 0) {
-		return plan_say(work, BUILD_REFUSED, request->operand[0],
-				"vxha does not have this kind of init; vxvol init active starts the "
-				"volume, and its device can then be written");
+	if (strcmp(request->operand[0], "zero") == 0 ||
+	    strcmp(request->operand[0], "enable") == 0) {
+		return plan_say(
+			work, BUILD_REFUSED, request->operand[0],
+			"vxha does not have this kind of init; vxvol init active starts the "
+			"volume, and its device can then be written");
 	}
 	if (!clean && (strcmp(request->operand[0], "active") != 0 || request->n_operand > 2)) {
 		return plan_say(work, USAGE, INIT_USAGE);

@@ -45,7 +45,8 @@ static int mend_find(struct plan_work *work, const char *name, Vx__Plex **out_pl
 	return plan_check_flat(work, *out_vol);
 }
 
-/* The last up-to-date plex goes only from a stopped volume, and not silently beside older plexes. */
+/* The last up-to-date plex goes only from a stopped volume, and not silently beside older plexes.
+ */
 static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, Vx__PlexState state)
 {
 	bool last = plex_is_complete(vol, plex) && volume_others(work->after, vol, plex) == 0;

@@ -29,19 +29,8 @@ static void rename_plex(struct plan_work *work, Vx__Plex *plex, const char *name
 
 	if (vol != NULL) {
 		name_follow(&vol->prefer_plex, plex->name, name);
-		plan_quiesce(work, vol->rid);
 	}
 	proto_string_set(&plex->name, name);
-}
-
-static void rename_subdisk(struct plan_work *work, Vx__Sd *sd, const char *name)
-{
-	const Vx__Plex *plex = config_plex_rid(work->after, sd->plex_rid);
-
-	if (plex != NULL) {
-		plan_quiesce(work, plex->vol_rid);
-	}
-	proto_string_set(&sd->name, name);
 }
 
 static int rename_disk(struct plan_work *work, Vx__Dm *dm, const char *name)
@@ -79,7 +68,8 @@ int plan_rename(struct plan_work *work)
 	if (vol == NULL && plex == NULL && sd == NULL && dm == NULL) {
 		return strcmp(old_name, group) == 0
 			       ? plan_say(work, RENAME_REFUSED, old_name,
-					  "it is the disk group (vxdg -n NEW-NAME import renames it)")
+					  "it is the disk group (vxdg -n NEW-NAME import renames "
+					  "it)")
 			       : plan_say(work, RECORD_UNKNOWN_IN, old_name, group);
 	}
 
@@ -93,7 +83,7 @@ int plan_rename(struct plan_work *work)
 	} else if (plex != NULL) {
 		rename_plex(work, plex, name);
 	} else if (sd != NULL) {
-		rename_subdisk(work, sd, name);
+		proto_string_set(&sd->name, name);
 	} else {
 		error = rename_disk(work, dm, name);
 	}

@@ -25,9 +25,10 @@ int plan_volume_resync(struct plan_work *work)
 
 int plan_volume_maint(struct plan_work *work)
 {
-	return plan_say(work, BUILD_REFUSED, work->request->operand[0],
-			"vxha has no maintenance mode, because plexes have no devices; vxvol stop "
-			"takes a volume out of use, and vxmend then changes the states of its plexes");
+	return plan_say(
+		work, BUILD_REFUSED, work->request->operand[0],
+		"vxha has no maintenance mode, because plexes have no devices; vxvol stop "
+		"takes a volume out of use, and vxmend then changes the states of its plexes");
 }
 
 /* The planner of vxassist growto and shrinkto does the work, with the same checks. */

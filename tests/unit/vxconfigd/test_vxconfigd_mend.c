@@ -24,10 +24,10 @@ START_TEST(an_offline_plex_is_not_attached)
 	sample_refuse(s, "vxmend -g data off v-01", MSG_PLEX_LAST, "v-01");
 	sample_refuse(s, "vxplex -g data att v v-02", MSG_PLEX_OFFLINE, "on v-02");
 	losses_detach(s->config, sample_plex(s, "v-02"));
-	sample_do(s, "vxrecover -g data");
+	sample_do(s, "vxrecover -g data recover");
 	ck_assert_int_eq(sample_plex(s, "v-02")->state, VX__PLEX_STATE__PLEX_OFFLINE);
 	sample_do(s, "vxmend -g data on v-02");
-	sample_do(s, "vxrecover -g data");
+	sample_do(s, "vxrecover -g data recover");
 	ck_assert(plex_is_attaching(sample_plex(s, "v-02")));
 	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
 }
@@ -91,8 +91,8 @@ END_TEST
 
 START_TEST(an_aborted_copy_loses_its_attach_number)
 {
-	sample_refuse(s, "vxplex -g data -volume=w dis v-02", MSG_PLEX_OTHER_VOLUME, "w");
-	sample_do(s, "vxplex -g data -volume=v dis v-02");
+	sample_refuse(s, "vxplex -g data --volume=w dis v-02", MSG_PLEX_OTHER_VOLUME, "w");
+	sample_do(s, "vxplex -g data --volume=v dis v-02");
 	sample_do(s, "vxplex -g data cp v v-02");
 	ck_assert_uint_ne(sample_plex(s, "v-02")->attach, 0);
 	sample_do(s, "vxtask -g data abort v ATCOPY");

@@ -217,7 +217,7 @@ START_TEST(what_cannot_be_chosen)
 	sample_do(s, "vxvol -g data stop v");
 	sample_refuse(s, "vxmend -g data fix clean v-01", MSG_PLEX_BETTER, "-f");
 	sample_refuse(s, "vxmend -g data -f fix clean v-03", MSG_PLEX_NOT_OF, "data plex");
-	sample_refuse(s, "vxmend -g data -f fix stale v-01", MSG_USAGE, "fix clean");
+	sample_refuse(s, "vxmend -g data -f fix dirty v-01", MSG_USAGE, "fix clean");
 	sample_do(s, "vxmend -g data -f fix clean v-01");
 	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
 }

@@ -116,6 +116,8 @@ static inline void sample_split(struct sample_words *w, const char *line)
 
 			snprintf(extra, sizeof(w->extra[0]), "o:%s", strtok_r(NULL, " ", &save));
 			w->flag[w->request.n_flag++] = extra;
+		} else if (strncmp(word, "--volume=", 9) == 0) {
+			w->flag[w->request.n_flag++] = word + 2;
 		} else if (word[0] == '-' && word[1] != '\0' && word[1] > '9' && word[2] == '\0') {
 			w->flag[w->request.n_flag++] = word + 1;
 		} else if (w->request.verb[0] == '\0') {
@@ -158,7 +160,8 @@ static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Conf
 	for (size_t i = 0; i < before->n_vol; i++) {
 		const Vx__Vol *vol = before->vol[i], *now = config_vol_rid(after, vol->rid);
 		bool changed = now == NULL || now->len != vol->len || now->kstate != vol->kstate ||
-			       now->minor != vol->minor || (now->exclusive && !vol->exclusive);
+			       now->minor != vol->minor || (now->exclusive && !vol->exclusive) ||
+			       strcmp(now->name, vol->name) != 0;
 		bool quiet = false;
 
 		for (size_t j = 0; j < before->n_plex; j++) {

@@ -98,7 +98,8 @@ static bool name_selects(const Vx__Config *config, const char *name, const Vx__V
 static void goal_add_volumes(struct copy_goal *goal, const Vx__Request *request,
 			     const Vx__Config *before)
 {
-	size_t names = goal->kind == GOAL_RECOVERY || request->n_operand == 0 ? request->n_operand : 1;
+	size_t names =
+		goal->kind == GOAL_RECOVERY || request->n_operand == 0 ? request->n_operand : 1;
 
 	goal->volume = heap_zero(before->n_vol, sizeof(*goal->volume));
 	for (size_t i = 0; i < before->n_vol; i++) {

@@ -9,7 +9,7 @@ static const struct tool_option vxplex_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_FORCE(NULL),
-	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; att, mv, cp: bg, slow[=MS], iosize=SIZE", "att mv cp dis"),
+	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; copies: bg, slow[=MS], iosize=SIZE", "att mv cp dis"),
 	{ 'b', "background", NULL, OPTION_LOCAL, NULL, "do not wait for the copy", "att mv cp" },
 	{ 0, "volume", "VOLUME", OPTION_FLAG, "volume=", "refuse a plex of another volume", "mv det dis" },
 	OPTION_ROW_TASK_TAG("att mv cp"),
