@@ -197,6 +197,7 @@ static inline void sample_check_need(const Vx__Config *before, const Vx__Config 
 		const Vx__Dm *dm = config_dm_rid(after, after->sd[i]->dm_rid);
 		const Vx__Plex *plex = config_plex_rid(after, after->sd[i]->plex_rid);
 		bool needed = config_sd(before, after->sd[i]->name) != NULL ||
+			      after->sd[i]->rid < before->next_rid || /* it was renamed */
 			      plex->kstate == VX__KSTATE__KS_DETACHED;
 
 		for (size_t j = 0; j < plan->need_disk_count; j++) {
