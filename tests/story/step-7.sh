@@ -12,12 +12,12 @@ story_7() {
 	await 30 "all six writers have acknowledged writes" writers_acked
 	say "$master, the master, is stuck in a write as in step 6. On $other a second volume is asked for, and $master loses power."
 	write_half "$master"
-	on "$other" vxassist -g "$GROUP" make vol2 20m layout=mirror nmirror=2 logtype=drl >"$WORK/make.out" 2>&1 </dev/null &
+	on "$other" vxassist -g "$GROUP" -b make vol2 20m layout=mirror nmirror=2 logtype=drl >"$WORK/make.out" 2>&1 </dev/null &
 	local make=$!
 	lose_node "$master"
 	status=0
 	wait "$make" || status=$?
-	show "$other# vxassist -g $GROUP make vol2 20m layout=mirror nmirror=2 logtype=drl" "$(cat "$WORK/make.out")" "(exit $status)"
+	show "$other# vxassist -g $GROUP -b make vol2 20m layout=mirror nmirror=2 logtype=drl" "$(cat "$WORK/make.out")" "(exit $status)"
 	prove "another node is master now" one_master_rest_slaves $(others_of "$old")
 	master=$(master_node)
 	if [ "$status" = 0 ]; then

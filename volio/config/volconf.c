@@ -202,7 +202,7 @@ static int volconf_layout(struct volconf_build *build, const Vx__Plex *plex,
 		return -ENOMEM;
 	}
 	if (build->vol->layered) {
-		return layout->stripe > 0 && out == build->conf->plex ?
+		return (layout->stripe > 0 || layout->columns == 1) && out == build->conf->plex ?
 			       0 :
 			       volconf_refuse(build, -VX_E_INVAL, "invalid plex", plex->name);
 	}
@@ -351,7 +351,7 @@ static int volconf_fill(struct volconf_build *build)
 	 * others were detached), unless it keeps what these lack (V39). No plex: only the log is looked at, to
 	 * write it anew.
 	 */
-	if (conf->plexes == 1 && conf->written == 1 && conf->since == 0) {
+	if (conf->plexes == 1 && conf->written == 1 && conf->since == 0 && conf->zeroing == 0) {
 		volconf_plex_free(conf->log, conf->logs);
 		conf->log = NULL;
 		conf->logs = 0;
@@ -397,6 +397,8 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 		vol->state == VX__VOL_STATE__VOL_SYNC || vol->state == VX__VOL_STATE__VOL_NEEDSYNC;
 	conf->was_clean = vol->state == VX__VOL_STATE__VOL_CLEAN;
 	conf->exclusive = vol->exclusive;
+	conf->withheld = vol->zeroing != 0;
+	conf->zeroing = vol->layered ? 0 : vol->zeroing;
 	conf->has_block_device = vol->block;
 	snprintf(conf->permissions.user, sizeof(conf->permissions.user), "%s", vol->user);
 	snprintf(conf->permissions.group, sizeof(conf->permissions.group), "%s", vol->group);
@@ -513,6 +515,7 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
 	       a->block_is_fixed == b->block_is_fixed &&
 	       a->plexes == b->plexes && a->moves_log == b->moves_log &&
+	       a->withheld == b->withheld && a->zeroing == b->zeroing &&
 	       volconf_plexes_are_same(a, a->plex, a->written, b, b->plex, b->written) &&
 	       volconf_logs_are_same(a, b);
 }

@@ -56,6 +56,8 @@ struct volconf {
 	bool was_clean; /* VOL_CLEAN: stopped in order */
 	bool exclusive; /* one node at a time may have it open (V46) */
 	bool moves_log; /* a log has moved, and vxconfigd is to remove the old one (V82) */
+	bool withheld;	/* V91: it has no devices, because it or a subvolume is being zeroed */
+	uint64_t zeroing; /* V91: its resync writes zeroes to all plexes, and reports this number; 0: it copies */
 	bool has_block_device; /* V47 */
 	struct volconf_permissions permissions;
 	bool layered;	       /* V53: the columns of its plex are subvolumes; it has no disks */

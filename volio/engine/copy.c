@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/mman.h>
 
+#include "base/bits.h"
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
@@ -234,6 +235,12 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	request->next = job->differs != NULL ? compare_read : copy_read;
 	job->cursor = request->end;
 	job->pieces++;
+	if (job->differs == NULL && request->vio->conf->zeroing != 0) { /* V91 */
+		memset(request->buffer, 0, request->length);
+		request->kind = IO_WRITE;
+		request->plexes = bits_lowest(request->vio->conf->written);
+		request->next = copy_written;
+	}
 	legs_run(request);
 }
 

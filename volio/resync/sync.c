@@ -201,6 +201,9 @@ static uint32_t sync_targets(const struct volume *volume, uint64_t offset, uint6
 	uint32_t first = volconf_region(conf, offset);
 	uint32_t last = volconf_region(conf, offset + length - 1);
 
+	if (conf->zeroing != 0) { /* V91: the source too */
+		return bits_lowest(conf->written);
+	}
 	if (bits_next(volume->map, first, last + 1) <= last) {
 		return bits_lowest(conf->written) & ~1u;
 	}
@@ -262,6 +265,7 @@ static void sync_finish(struct sync *sync)
 	uint64_t ms = clock_ms() - sync->started_ms, regions = sync->core.total;
 
 	volume->sync = NULL;
+	volume->zeroed = volume->conf->zeroing;
 	sync_send_done(volume, regions, ms, sync->attach, sync->attaches);
 	sync_free_if_over(sync);
 }
@@ -275,7 +279,8 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 
 	*out_ends = volconf_is_given_up(volume->conf);
 	sync->core.paused = pace->paused || *out_ends;
-	sync->core.most = volume->conf->written == 1 ? UINT64_MAX : pace->most; /* one plex: nothing is copied */
+	/* one plex: nothing is copied */
+	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : pace->most;
 	sync->core.slow = slow_ms > 0;
 	return slow_ms;
 }
@@ -410,6 +415,10 @@ void sync_start(struct volume *volume)
 	sync->volume = volume;
 	sync->started_ms = clock_ms();
 	sync_take_attaches(sync);
+	if (conf->zeroing != 0) { /* V91: no map says what is zeroed, so each pass covers the volume. */
+		bits_put_all(map, conf->regions, true);
+		sync->attach[sync->attaches++] = conf->zeroing;
+	}
 	resync_init(&sync->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
 	volume->sync = sync;

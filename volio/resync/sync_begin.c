@@ -72,6 +72,9 @@ static void sync_tell_clean(struct volume *volume)
 	for (uint32_t i = conf->plexes; i < conf->written; i++) {
 		attach[attaches++] = conf->plex[i].attach;
 	}
+	if (conf->zeroing != 0 && volume->zeroed == conf->zeroing) {
+		attach[attaches++] = conf->zeroing;
+	}
 	if (attaches > 0 || conf->is_new || conf->moves_log ||
 	    (conf->pace.is_set && conf->pace.verify == 0)) {
 		/* The word of its end was lost with a vxconfigd, or came before it was paused: told again. */
@@ -95,7 +98,7 @@ static void sync_start_one(struct volume *volume)
 {
 	const struct volconf *conf = volume->conf;
 	bool differs = conf->regions > 0 && volume->map != NULL &&
-		       bits_count(volume->map, conf->regions) > 0;
+		       (bits_count(volume->map, conf->regions) > 0 || volume->zeroed != conf->zeroing);
 	bool lacks = conf->regions > 0 && volume->map != NULL && stale_any(&volume->stale);
 
 	if (volume->sync != NULL) {
@@ -128,7 +131,7 @@ static bool sync_is_idle(const struct volume *volume)
 	if (volume->leaving || !volconf_is_usable(conf)) {
 		return true;
 	}
-	return volume->maps_ready && !conf->is_new && !conf->pace.is_set && conf->pace.verify == 0 &&
+	return volume->maps_ready && !conf->is_new && conf->zeroing == 0 && !conf->pace.is_set && conf->pace.verify == 0 &&
 	       conf->written == conf->plexes && !conf->moves_log && !stale_is_in_log(&volume->stale) &&
 	       (conf->regions == 0 || volume->map == NULL || bits_count(volume->map, conf->regions) == 0);
 }

@@ -72,7 +72,7 @@ void devices_update(struct volume *volume)
 {
 	Vx__Activation activation = volume->group->activation;
 	bool wanted = activation != VX__ACTIVATION__ACT_OFF && volconf_is_usable(volume->conf) &&
-		      volume->conf->upper_rid == 0;
+		      volume->conf->upper_rid == 0 && !volume->conf->withheld;
 	struct iod *iod = volume->group->iod;
 
 	volume->vio->read_only =

@@ -472,11 +472,12 @@ static void volume_applied(struct lane_call *call)
 		volume_ops(volume)->reconfigured(volume);
 	}
 	if (other_regions || old->length != conf->length || !volconf_is_usable(conf) ||
-	    !volconf_attaches_are_same(old, conf)) {
+	    !volconf_attaches_are_same(old, conf) || old->zeroing != conf->zeroing) {
 		/* another one begins with all that is left: load_done() */
 		volume_ops(volume)->reconfigured(volume);
 	}
 	volume->conf = conf;
+	volume->zeroed = 0;
 	if (other_regions) {
 		free(volume->map); /* made or read anew before the gate opens, with what was told */
 		volume->map = NULL;

@@ -72,6 +72,7 @@ struct volume {
 	struct sync *sync;     /* this node owns the resync */
 	struct verify *verify; /* ... or compares the plexes, when there is none */
 	uint64_t verified;     /* number of the last comparison that ended */
+	uint64_t zeroed;       /* V91: number of the zeroing that this node completed under the present conf */
 	uint64_t sync_serial;  /* of its last window, over all resyncs */
 	uint32_t passed;       /* so many owners could not copy it in this view (V25) */
 	bool copying;	       /* the lane has a copy, perhaps of a resync that was cut: its window stays (V54) */

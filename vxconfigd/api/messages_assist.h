@@ -5,10 +5,26 @@
 
 /* clang-format off */
 /* X(name, number, exit code, format) */
-#define ASSIST_MESSAGES(X)
+#define ASSIST_MESSAGES(X) \
+	X(VOLUME_EXISTS, 1600, EXISTS, "Cannot create volume %s: Record already exists in disk group %s") \
+	X(NO_RAID5, 1601, INVAL, \
+	  "vxha has no RAID-5 volumes; use layout=mirror or layout=stripe-mirror, or the RAID of the disk array") \
+	X(STORAGE_CLASS, 1602, SYNTAX, \
+	  "%s: vxha does not know this class of storage; name disks, or enclr:NAME for the disks with the tag enclosure=NAME") \
+	X(STORAGE_ENCLOSURE, 1603, NOTFOUND, \
+	  "%s: no disk of disk group %s is in that enclosure (vxdisk settag DISK enclosure=NAME puts it there)") \
+	X(STORAGE_NONE, 1604, NOSPACE, "Disk group %s: cannot allocate space: the command leaves no disk that may be used") \
+	X(VOLUME_TAG_UNKNOWN, 1605, NOTFOUND, "Volume %s: has no tag %s (vxassist -g %s listtag)") \
+	X(VOLUME_ZEROING, 1606, BUSY, "Volume %s: is being filled with zeroes; try again when that has ended (vxtask list)")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
-#define ASSIST_CMD_MESSAGES(X)
+#define ASSIST_CMD_MESSAGES(X) \
+	X(ASSIST_LACKS, 1620, ERROR, INVAL, "%s: vxha has no %s; %s") \
+	X(ASSIST_USETYPE, 1621, ERROR, INVAL, "Volume %s: has the usage type %s, and -U limits the command to %s") \
+	X(SYNC_ENDED, 1622, ERROR, ABORTED, "Volume %s: its %s did not finish: %s") \
+	X(SYNC_GOES_ON, 1623, WARNING, ABORTED, \
+	  "Volume %s: the command no longer waits, but the %s goes on (vxtask list shows it)") \
+	X(MIRROR_NOTHING, 1624, NOTICE, INVAL, "%s %s: has no volume without a mirror")
 /* clang-format on */
 
 #endif

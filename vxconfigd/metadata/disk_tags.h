@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The tags of disks (vxdisk settag). Pure. */
+/* The tags of disks (vxdisk settag) and of volumes (vxassist settag). Pure. */
 #ifndef VX_VXCONFIGD_METADATA_DISK_TAGS_H
 #define VX_VXCONFIGD_METADATA_DISK_TAGS_H
 
@@ -20,5 +20,11 @@ void disk_tag_remove(Vx__Dm *dm, const char *name);
 bool disk_tag_value_is_valid(const char *value);
 /* Returns true if the tags are valid, few enough, and in the order of their names. */
 bool disk_tags_are_valid(const Vx__Dm *dm);
+
+/* The same for the tags of a volume. */
+const char *volume_tag_value(const Vx__Vol *vol, const char *name);
+bool volume_tag_set(Vx__Vol *vol, const char *name, const char *value);
+void volume_tag_remove(Vx__Vol *vol, const char *name);
+bool volume_tags_are_valid(const Vx__Vol *vol);
 
 #endif

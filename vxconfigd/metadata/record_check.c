@@ -249,6 +249,9 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	if (text_is_set(vol->mirror_across) && !record_name_valid(vol->mirror_across)) {
 		return bad(out_reason, "volume %s: its mirror rule names no valid tag", vol->name);
 	}
+	if (!volume_tags_are_valid(vol)) {
+		return bad(out_reason, "volume %s: invalid tags", vol->name);
+	}
 	if (vol->since >= config->next_rid) {
 		return bad(out_reason, "volume %s: number of its changes is out of order", vol->name);
 	}
@@ -380,7 +383,7 @@ static int check_cover(const Vx__Plex *plex, Vx__Sd *const *sd, size_t count, ch
 static int check_columns(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex,
 			 size_t subdisks, char *out_reason)
 {
-	bool fits = subdisks == 0 && plex->columns > 1 && plex->columns <= VX_SUBDISKS_MAX;
+	bool fits = subdisks == 0 && plex->columns > 0 && plex->columns <= VX_SUBDISKS_MAX;
 	bool taken[VX_SUBDISKS_MAX] = { false };
 	uint32_t count = 0;
 

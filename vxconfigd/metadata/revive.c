@@ -73,6 +73,7 @@ static void volume_revive(Vx__Vol *vol)
 	vol->sync_slow_ms = 0;
 	vol->sync_io_len = 0;
 	proto_string_set(&vol->sync_tag, "");
+	vol->zeroing = 0; /* V91: the volume may have got data since it was described. */
 	vol->verify = 0;
 	vol->verify_fix = false;
 }

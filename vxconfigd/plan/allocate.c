@@ -21,6 +21,7 @@ struct pool_disk {
 	size_t extent_count;
 	uint64_t free; /* their sum */
 	bool has_data, has_log; /* of the volume that is being placed */
+	bool only_log, no_log; /* by logdisk= */
 };
 
 struct pool {
@@ -96,14 +97,20 @@ static bool want_is_across(const struct allocate_want *want)
 	return want->across != NULL && want->across[0] != '\0';
 }
 
-static bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
+static bool rids_have(const uint64_t *rid, size_t count, const Vx__Dm *dm)
 {
-	for (size_t i = 0; i < want->disk_count; i++) {
-		if (want->disk[i] == dm->rid) {
+	for (size_t i = 0; i < count; i++) {
+		if (rid[i] == dm->rid) {
 			return true;
 		}
 	}
-	return want->disk_count == 0 && allocate_disk_is_ordinary(dm);
+	return false;
+}
+
+static bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
+{
+	return want->disk_count == 0 ? allocate_disk_is_ordinary(dm) :
+				       rids_have(want->disk, want->disk_count, dm);
 }
 
 /* The disks that plexes of the volume are on already. */
@@ -144,7 +151,9 @@ static struct pool *pool_create(const Vx__Config *config, const struct allocate_
 			disk.extent_count++;
 			disk.free += pool->extent[next].len;
 		}
-		if (want_allows(want, disk.dm)) {
+		disk.only_log = !want_allows(want, disk.dm);
+		disk.no_log = want->log_disk_count > 0 && !rids_have(want->log_disk, want->log_disk_count, disk.dm);
+		if (!disk.only_log || (want->log_disk_count > 0 && !disk.no_log)) {
 			pool->disk[pool->disk_count++] = disk;
 		}
 	}
@@ -243,7 +252,7 @@ static struct pool_disk *pool_data_disk(struct pool *pool, uint64_t need, bool b
 		bool better = best == NULL || (fits ? disk->free >= need && disk->free < best->free
 						    : disk->free > best->free);
 
-		if (!disk->has_data && disk->free > 0 && better) {
+		if (!disk->has_data && !disk->only_log && disk->free > 0 && better) {
 			best = disk;
 		}
 	}
@@ -305,6 +314,52 @@ static bool place_data_tight(struct pool *pool, const struct allocate_want *want
 	return true;
 }
 
+/* Returns true if a column that still needs so much may take space of the disk. */
+static bool disk_suits(struct pool_disk *disk, const struct allocate_want *want, uint64_t need)
+{
+	if (disk->has_data || disk->only_log || disk->free == 0) {
+		return false;
+	}
+	return want->span == ALLOCATE_SPAN ||
+	       (want->span == ALLOCATE_ONE_DISK ? disk->free : disk_best_extent(disk, need)->len) >= need;
+}
+
+/* Returns the first suitable disk in the order of the command, or else the one with most free space. */
+static struct pool_disk *pool_strict_disk(struct pool *pool, const struct allocate_want *want, uint64_t need)
+{
+	struct pool_disk *best = NULL;
+
+	for (size_t turn = 0; best == NULL && turn < (want->ordered ? want->disk_count : 1); turn++) {
+		for (size_t i = 0; i < pool->disk_count; i++) {
+			struct pool_disk *disk = &pool->disk[i];
+
+			if ((!want->ordered || disk->dm->rid == want->disk[turn]) &&
+			    disk_suits(disk, want, need) && (best == NULL || disk->free > best->free)) {
+				best = disk;
+			}
+		}
+	}
+	return best;
+}
+
+/* The only way for -o ordered, nospan and contig: column after column, and plex after plex. */
+static bool place_data_strict(struct pool *pool, const struct allocate_want *want, uint64_t len,
+			      struct allocation *allocation)
+{
+	for (size_t i = 0; i < want->data_plexes * want->columns; i++) {
+		for (uint64_t need = len; need > 0;) {
+			struct pool_disk *disk = pool_strict_disk(pool, want, need);
+
+			if (disk == NULL) {
+				return false;
+			}
+			disk->has_data = true;
+			need -= plex_take(&allocation->plex[i / want->columns], i % want->columns, disk, need);
+		}
+	}
+	return true;
+}
+
 /* A disk for one more log: without data of the volume if possible, then the one with most free. */
 static struct pool_disk *pool_log_disk(struct pool *pool, uint64_t len)
 {
@@ -317,7 +372,7 @@ static struct pool_disk *pool_log_disk(struct pool *pool, uint64_t len)
 			      (disk->has_data != best->has_data ? best->has_data
 								: disk->free > best->free);
 
-		if (!disk->has_log && extent != NULL && extent->len >= len && better) {
+		if (!disk->has_log && !disk->no_log && extent != NULL && extent->len >= len && better) {
 			best = disk;
 		}
 	}
@@ -396,6 +451,10 @@ static void tell_shortage(const Vx__Config *config, const struct allocate_want *
 	}
 	if (pool->disk_count == 0) {
 		snprintf(out_reason + used, VX_REASON_MAX - used, " no disk");
+	} else if (want->span != ALLOCATE_SPAN && used < VX_REASON_MAX) {
+		snprintf(out_reason + used, VX_REASON_MAX - used, "; %s",
+			 want->span == ALLOCATE_ONE_EXTENT ? "contig needs each column in one piece" :
+			 "nospan and concat-mirror need each column on one disk (mirror-concat spans disks)");
 	}
 	pool_free(pool);
 	tell_set_aside(config, want, out_reason);
@@ -481,6 +540,15 @@ static struct allocation *place(const Vx__Config *config, const struct allocate_
 	return allocation;
 }
 
+/* Tries each way that the wish allows. */
+static struct allocation *place_somehow(const Vx__Config *config, const struct allocate_want *want)
+{
+	if (want->ordered || want->span != ALLOCATE_SPAN) {
+		return place(config, want, place_data_strict);
+	}
+	return place(config, want, place_data_even) ?: place(config, want, place_data_tight);
+}
+
 /* ---- mirrors on different values of a tag (V80) ---- */
 
 /* The disks that share a value of the tag, such as those of one enclosure. */
@@ -512,7 +580,7 @@ static size_t domains_find(const Vx__Config *config, const struct allocate_want 
 		const struct pool_disk *disk = &pool->disk[i];
 		size_t at = 0;
 
-		if (bar[disk->index] != MIRROR_FREE) {
+		if (bar[disk->index] != MIRROR_FREE || disk->only_log) {
 			continue;
 		}
 		while (at < count && !disk_tag_is_shared(domain[at].first, disk->dm, want->across)) {
@@ -533,14 +601,14 @@ static struct allocation *place_in_domains(const Vx__Config *config, const struc
 {
 	uint64_t disk[VX_DISKS_MAX], free_len = 0;
 	struct allocate_want one = *want;
-	struct allocation *allocation;
 
 	one.data_plexes = 1;
-	one.log_min = one.log_max = one.disk_count = 0;
+	one.log_min = one.log_max = one.disk_count = one.log_disk_count = 0;
 	one.disk = disk;
 	for (size_t i = 0; i < count; i++) {
 		for (size_t d = 0; !domain[i].used && d < pool->disk_count; d++) {
-			if (disk_tag_is_shared(domain[i].first, pool->disk[d].dm, want->across)) {
+			if (!pool->disk[d].only_log &&
+			    disk_tag_is_shared(domain[i].first, pool->disk[d].dm, want->across)) {
 				disk[one.disk_count++] = pool->disk[d].dm->rid;
 				free_len += pool->disk[d].free;
 			}
@@ -549,8 +617,7 @@ static struct allocation *place_in_domains(const Vx__Config *config, const struc
 	if (free_len < want->data_len) {
 		return NULL;
 	}
-	allocation = place(config, &one, place_data_even);
-	return allocation != NULL ? allocation : place(config, &one, place_data_tight);
+	return place_somehow(config, &one);
 }
 
 /* Takes an extent out of the pool; it begins where a free one does. Returns its disk. */
@@ -634,25 +701,22 @@ static int allocate_across(const Vx__Config *config, const struct allocate_want 
 int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
 		    struct allocation **out_allocation, char *out_reason)
 {
-	static const place_fn ways[] = { place_data_even, place_data_tight };
+	struct allocation *allocation;
 
 	assert(want->data_len > 0 && want->log_min <= want->log_max);
 	assert(want->data_plexes + want->log_max <= VX_PLEXES_MAX);
 	assert(want->columns == 1 || (want->columns > 1 && want->stripe_width > 0 &&
 				      want->stripe_width % ALLOCATE_ALIGN_SECTORS == 0));
-	if (want_is_across(want)) {
+	if (want_is_across(want) && !want->ordered) {
 		return allocate_across(config, want, out_allocation, out_reason);
 	}
-	for (size_t i = 0; i < VX_COUNT_OF(ways); i++) {
-		struct allocation *allocation = place(config, want, ways[i]);
-
-		if (allocation != NULL) {
-			*out_allocation = allocation;
-			return 0;
-		}
+	allocation = place_somehow(config, want);
+	if (allocation == NULL) {
+		tell_shortage(config, want, out_reason);
+		return -VX_E_NOSPACE;
 	}
-	tell_shortage(config, want, out_reason);
-	return -VX_E_NOSPACE;
+	*out_allocation = allocation;
+	return 0;
 }
 
 void allocation_free(struct allocation *allocation)

@@ -24,6 +24,9 @@ struct allocate_extent {
 	uint64_t offset, len; /* sectors in the public region */
 };
 
+/* How far one column of a data plex may spread. */
+enum allocate_span { ALLOCATE_SPAN, ALLOCATE_ONE_DISK, ALLOCATE_ONE_EXTENT };
+
 /* What is asked for. */
 struct allocate_want {
 	uint64_t data_len; /* of each data plex; rounded up to the alignment, or to whole stripes */
@@ -37,6 +40,11 @@ struct allocate_want {
 	const char *across; /* no two data plexes, and no two logs, share a value of this tag (V80); or NULL, "" */
 	const uint64_t *disk; /* only these disks (rids); count 0: all ordinary ones */
 	size_t disk_count;
+	const uint64_t *log_disk; /* the logs only on these disks; count 0: on those above */
+	size_t log_disk_count;
+	/* The disks are filled in their order: a column, the next column, the next plex. The caller checks `across`. */
+	bool ordered;
+	enum allocate_span span;
 };
 
 struct allocate_column {

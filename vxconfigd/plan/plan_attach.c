@@ -21,10 +21,12 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/moves.h"
+#include "vxconfigd/plan/mirror_rule.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_plex.h"
+#include "vxconfigd/plan/plan_zero.h"
 
 /* The log must not be one that was left behind when the volume had one plex: it is written anew,
  * but where it is in use. */
@@ -118,7 +120,11 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 			     VX__PLEX_STATE__PLEX_TEMPRMSD);
 	}
 	allocation_free(allocation);
-	return 0;
+	if (layout.ordered && vol->mirror_across[0] != '\0' &&
+	    !mirror_rule_holds(work->after, vol, vol->mirror_across, reason)) {
+		return plan_say(work, MIRROR_ACROSS, vol->name, vol->mirror_across, reason);
+	}
+	return plan_pace(work, vol);
 }
 
 int plan_volume_mirror(struct plan_work *work)
@@ -364,6 +370,12 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 		return -VX_E_STALE;
 	}
 	after = proto_clone(config);
+	/* V91: the quiesce stops a pass that another node may have begun meanwhile. */
+	changed = quiesce = plan_zero_finish(after, config_vol_rid(after, vol_rid), attach, count);
+	if (vol->zeroing != 0 && !changed) { /* The report is of an earlier resync. */
+		vx__config__free_unpacked(after, NULL);
+		return -VX_E_STALE;
+	}
 	if (vol->state == VX__VOL_STATE__VOL_SYNC) {
 		config_vol_rid(after, vol_rid)->state = VX__VOL_STATE__VOL_ACTIVE;
 		changed = true;

@@ -4,12 +4,13 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
-#include "vxconfigd/plan/plan_sector.h"
+#include "vxconfigd/plan/plan_storage.h"
 
 #define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
 #define LAYOUT_COLUMNS_MAX 8
@@ -18,7 +19,7 @@
 
 /* What the words of layout= and the other attributes say, before they are put together. */
 struct layout_words {
-	bool mirror, nomirror, stripe, nostripe, log, nolog, layered;
+	bool mirror, nomirror, stripe, nostripe, log, nolog, layered, layered_concat, nospan, contig;
 };
 
 static bool word_is(const char *text, size_t length, const char *word)
@@ -44,6 +45,20 @@ static bool layout_word(const char *at, size_t length, struct layout_words *word
 		{ "stripe-mirror", &words->mirror, &words->layered },
 		{ "log", &words->log, NULL },
 		{ "nolog", &words->nolog, NULL },
+		{ "concat-mirror", &words->mirror, &words->layered_concat },
+		{ "striped", &words->stripe, NULL },
+		{ "mirrored", &words->mirror, NULL },
+		{ "unmirrored", &words->nomirror, NULL },
+		{ "regionlog", &words->log, NULL },
+		{ "noregionlog", &words->nolog, NULL },
+		{ "nospan", &words->nospan, NULL },
+		{ "contig", &words->contig, NULL },
+		/* These describe what vxha does in any case. Its disks have no cylinders. */
+		{ "nocontig", NULL, NULL },
+		{ "noraid5", NULL, NULL },
+		{ "diskalign", NULL, NULL },
+		{ "nodiskalign", NULL, NULL },
+		{ "grow", NULL, NULL },
 	};
 
 	for (size_t i = 0; i < VX_COUNT_OF(known); i++) {
@@ -69,15 +84,20 @@ static int layout_words(struct plan_work *work, struct layout_words *out_words)
 	while (more) {
 		size_t length = strcspn(at, ",");
 
+		if (strncasecmp(at, "raid", strlen("raid")) == 0) {
+			return plan_say(work, NO_RAID5);
+		}
 		if (!layout_word(at, length, out_words)) {
 			return plan_attr_bad(work, "layout",
 					     "words from concat, stripe, mirror, mirror-stripe, "
-					     "stripe-mirror, nostripe, nomirror, log, nolog");
+					     "stripe-mirror, concat-mirror, nostripe, nomirror, log, nolog, "
+					     "nospan, contig");
 		}
 		more = at[length] == ',';
 		at += length + 1;
 	}
 	out_words->stripe |= out_words->layered;
+	out_words->nostripe |= out_words->layered_concat;
 	return 0;
 }
 
@@ -129,6 +149,7 @@ static int layout_columns(struct plan_work *work, const struct layout_words *wor
 	}
 	if (!words->stripe) {
 		layout->columns = 1;
+		layout->layered = words->layered_concat;
 		return 0;
 	}
 	layout->layered = words->layered;
@@ -164,10 +185,11 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 	if (drl && count == 0) {
 		return plan_attr_bad(work, "nlog", "a log is both requested and excluded");
 	}
+	if (layout->mirrors < 2 && type == NULL && plan_attr(work, "nlog") == NULL) {
+		drl = false; /* As in VxVM, layout=log asks for a log only if there are mirrors. */
+	}
 	if (drl && layout->mirrors < 2) {
-		const char *key = type != NULL ? "logtype" : words->log ? "layout" : "nlog";
-
-		return plan_attr_bad(work, key,
+		return plan_attr_bad(work, type != NULL ? "logtype" : "nlog",
 				     "a log serves mirrored volumes only (layout=mirror)");
 	}
 	layout->log_max = drl ? count : 0;
@@ -193,8 +215,10 @@ static int layout_init(struct plan_work *work, struct layout *layout)
 		layout->init = LAYOUT_INIT_ACTIVE;
 	} else if (strcmp(init, "none") == 0) {
 		layout->init = LAYOUT_INIT_NONE;
+	} else if (strcmp(init, "zero") == 0) {
+		layout->init = LAYOUT_INIT_ZERO;
 	} else {
-		return plan_attr_bad(work, "init", "default, active or none");
+		return plan_attr_bad(work, "init", "default, active, zero or none");
 	}
 	return 0;
 }
@@ -204,6 +228,9 @@ static int layout_texts(struct plan_work *work, struct layout *layout)
 	const char *usetype = plan_attr(work, "usetype");
 	int error;
 
+	if (usetype != NULL && strcmp(usetype, "raid5") == 0) {
+		return plan_say(work, NO_RAID5);
+	}
 	if (usetype != NULL && strcmp(usetype, "fsgen") != 0 && strcmp(usetype, "gen") != 0) {
 		return plan_attr_bad(work, "usetype", "fsgen or gen");
 	}
@@ -214,36 +241,57 @@ static int layout_texts(struct plan_work *work, struct layout *layout)
 	return error == 0 ? plan_attr_switch(work, "block", &layout->block) : error;
 }
 
-/* Who names no disks gets those that are seen here: others would refuse the rest, too. */
-static void layout_disks_seen(struct plan_work *work, struct layout *layout)
-{
-	const Vx__Config *config = work->after;
-	const Vx__Vol *vol = config_vol(config, work->request->operand[0]); /* NULL: it is being made */
-
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (allocate_disk_is_ordinary(config->dm[i]) && plan_disk_by_id(work, config->dm[i]->diskid) != NULL &&
-		    plan_sector_fits(work, vol, config->dm[i])) {
-			layout->disk[layout->disk_count++] = config->dm[i]->rid;
-		}
-	}
-}
-
 int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout)
 {
-	int error = plan_check_twice(work, first);
+	return plan_storage_read(work, first, layout->disk, &layout->disk_count);
+}
 
-	for (size_t i = first; error == 0 && i < work->request->n_operand; i++) {
-		Vx__Dm *dm;
+/* logdisk= is a list of storage specifications, as the operands are. */
+static int layout_log_disks(struct plan_work *work, struct layout *layout)
+{
+	const Vx__Request *typed = work->request;
+	const char *disks = plan_attr(work, "logdisk");
 
-		error = plan_find_disk(work, work->request->operand[i], &dm);
-		if (error == 0) {
-			layout->disk[layout->disk_count++] = dm->rid;
-		}
+	if (disks == NULL) {
+		return 0;
 	}
-	if (error == 0 && layout->disk_count == 0 && work->env != NULL) { /* else it is only asked what fits */
-		layout_disks_seen(work, layout);
+	if (layout->log_max == 0) {
+		return plan_attr_bad(work, "logdisk", "the volume gets no log (logtype=drl)");
 	}
+
+	Vx__Request request = *typed;
+	char *list = proto_string(disks);
+
+	request.operand = NULL;
+	request.n_operand = 0;
+	PROTO_ADD(request.operand, request.n_operand, typed->n_operand > 0 ? typed->operand[0] : "");
+	for (char *rest = list; rest != NULL;) {
+		char *word = strsep(&rest, ",");
+
+		PROTO_ADD(request.operand, request.n_operand, word);
+	}
+	work->request = &request;
+
+	int error = plan_storage_read(work, 1, layout->log_disk, &layout->log_disk_count);
+
+	work->request = typed;
+	free(request.operand);
+	free(list);
 	return error;
+}
+
+static int layout_order(struct plan_work *work, size_t first_disk, struct layout *layout)
+{
+	bool named = false;
+
+	layout->ordered = plan_has_flag(work, "o:ordered");
+	for (size_t i = first_disk; i < work->request->n_operand; i++) {
+		named |= work->request->operand[i][0] != '!';
+	}
+	if (layout->ordered && !named) {
+		return plan_say(work, USAGE, "-o ordered: name the disks in the order of their use");
+	}
+	return 0;
 }
 
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout)
@@ -261,7 +309,13 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 	error = error == 0 ? layout_init(work, &layout) : error;
 	error = error == 0 ? layout_texts(work, &layout) : error;
 	error = error == 0 ? plan_layout_disks(work, first_disk, &layout) : error;
+	error = error == 0 ? layout_log_disks(work, &layout) : error;
+	error = error == 0 ? layout_order(work, first_disk, &layout) : error;
 	if (error == 0) {
+		/* The one subvolume of a concat-mirror is as safe as VxVM's only on one disk a mirror. */
+		layout.span = words.contig			     ? ALLOCATE_ONE_EXTENT :
+			      words.nospan || words.layered_concat ? ALLOCATE_ONE_DISK :
+								     ALLOCATE_SPAN;
 		*out_layout = layout;
 	}
 	return error;
@@ -304,6 +358,10 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.across = layout->across,
 		.disk = layout->disk,
 		.disk_count = layout->disk_count,
+		.log_disk = layout->log_disk,
+		.log_disk_count = layout->log_disk_count,
+		.ordered = layout->ordered,
+		.span = layout->span,
 	};
 	int error = allocate_volume(config, &want, out_allocation, out_reason);
 

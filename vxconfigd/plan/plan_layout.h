@@ -10,6 +10,7 @@ enum layout_init {
 	LAYOUT_INIT_SYNC, /* mirrors are made equal in the background */
 	LAYOUT_INIT_ACTIVE, /* usable at once, mirrors may differ where nothing was written */
 	LAYOUT_INIT_NONE, /* not usable before it is started */
+	LAYOUT_INIT_ZERO, /* not usable before it is filled with zeroes (V91) */
 };
 
 #define LAYOUT_LOGS 2 /* log plexes unless nlog= says otherwise: one disk may be lost */
@@ -28,12 +29,16 @@ struct layout {
 	const char *across; /* the tag whose values its mirrors do not share (V80); "": none; NULL: not given */
 	uint64_t disk[VX_DISKS_MAX]; /* rids of the disks that may be used; count 0: all */
 	size_t disk_count;
+	uint64_t log_disk[VX_DISKS_MAX]; /* logdisk=; count 0: the logs may use the same disks */
+	size_t log_disk_count;
+	bool ordered; /* -o ordered */
+	enum allocate_span span;
 };
 
 /* Attributes that plan_layout_read() knows, separated by blanks. */
-#define LAYOUT_ATTRS "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block mirror"
+#define LAYOUT_ATTRS "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block mirror logdisk"
 
-/* Reads the attributes; operands from first_disk on are disk media names. 0 or a message. */
+/* Reads the attributes; operands from first_disk on are storage specifications. 0 or a message. */
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout);
 
 /* A size in sectors, at least 1, rounded up to the alignment. 0 or a message. */
@@ -42,7 +47,7 @@ int plan_layout_size(struct plan_work *work, const char *text, uint64_t *out_len
 /* Dirty region size of a volume of len sectors with this layout; 0: no log. */
 uint64_t plan_layout_region(const struct layout *layout, uint64_t len);
 
-/* Disks named by the operands from first on. 0 or a message. */
+/* Disks chosen by the operands from first on (plan_storage.h). 0 or a message. */
 int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout);
 
 /* The plex at that place, with its subdisks; every node must reach its disks. The states are the

@@ -45,6 +45,9 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
+	if (vol->zeroing != 0) {
+		return plan_say(work, VOLUME_ZEROING, vol->name);
+	}
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
@@ -52,7 +55,9 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
 	}
-	if (len < vol->len && !plan_has_flag(work, "f")) {
+	/* VxVM asks for -f only where the usage type says that the volume holds a file system. */
+	if (len < vol->len && !plan_has_flag(work, "f") &&
+	    (work->request->compat < 2 || strcmp(vol->usetype, "gen") != 0)) {
 		return plan_say(work, SHRINK_LOSES, vol->name, (unsigned long long)len);
 	}
 	return 0;
@@ -196,10 +201,12 @@ static int volume_resize(struct plan_work *work, Vx__Vol *vol, uint64_t len)
 	if (error != 0) {
 		return error;
 	}
+	bool copies = len > vol->len && volume_others(work->after, vol, NULL) > 1;
+
 	vol->len = len;
 	resize_log(work, vol);
 	plan_quiesce(work, vol->rid);
-	return 0;
+	return copies ? plan_pace(work, vol) : 0;
 }
 
 int plan_volume_resize(struct plan_work *work)

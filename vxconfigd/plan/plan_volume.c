@@ -11,7 +11,10 @@
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_volume.h"
+#include "vxconfigd/plan/plan_volume_tags.h"
 #include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/plan_zero.h"
+#include "vxconfigd/plan/query.h"
 
 #define VOLUME_REMOVE_USAGE "usage: vxassist -g GROUP remove volume VOLUME ..."
 
@@ -65,6 +68,7 @@ static Vx__VolState volume_first_state(const struct layout *layout)
 	case LAYOUT_INIT_ACTIVE:
 		return VX__VOL_STATE__VOL_ACTIVE;
 	case LAYOUT_INIT_SYNC:
+	case LAYOUT_INIT_ZERO:
 		return layout->mirrors > 1 ? VX__VOL_STATE__VOL_SYNC : VX__VOL_STATE__VOL_ACTIVE;
 	}
 	abort();
@@ -182,17 +186,56 @@ static int volume_add_layered(struct plan_work *work, const char *name, uint64_t
 	return plan_access(work, vol, layout->exclusive, layout->block);
 }
 
+static int make_check_name(struct plan_work *work, const char *name)
+{
+	if (work->request->compat >= 2 && config_name_used(work->after, name)) {
+		return plan_say(work, VOLUME_EXISTS, name, plan_group_name(work));
+	}
+	return plan_new_name(work, name);
+}
+
+static int make_read(struct plan_work *work, struct layout *out_layout, uint64_t *out_len)
+{
+	const char *length = work->request->operand[1];
+	bool largest = strcmp(length, "maxsize") == 0;
+	int error = largest ? 0 : plan_layout_size(work, length, out_len);
+
+	error = error == 0 ? plan_layout_read(work, 2, out_layout) : error;
+	if (error == 0 && out_layout->layered && out_layout->columns == 1) {
+		error = plan_space_protocol(work, "layout=concat-mirror");
+	}
+	return error == 0 && largest ? query_largest(work, out_layout, out_len) : error;
+}
+
+static int make_pace(struct plan_work *work, Vx__Vol *vol)
+{
+	return vol->state == VX__VOL_STATE__VOL_SYNC ? plan_pace(work, vol) : 0;
+}
+
+/* Applies the attributes that do not concern the place of the volume. */
+static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout *layout)
+{
+	int error = plan_mirror_across(work, vol, layout->across);
+
+	error = error == 0 ? plan_permissions(work, vol) : error;
+	error = error == 0 ? plan_volume_tags_initial(work, vol) : error;
+	if (error != 0) {
+		return error;
+	}
+	return layout->init == LAYOUT_INIT_ZERO ? plan_zero_begin(work, vol) :
+						  plan_each_part(work, vol, make_pace);
+}
+
 int plan_volume_make(struct plan_work *work)
 {
 	const char *name = work->request->operand[0];
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
 	struct layout layout;
-	uint64_t len;
-	int error = plan_new_name(work, name);
+	uint64_t len = 0;
+	int error = make_check_name(work, name);
 
-	error = error == 0 ? plan_layout_size(work, work->request->operand[1], &len) : error;
-	error = error == 0 ? plan_layout_read(work, 2, &layout) : error;
+	error = error == 0 ? make_read(work, &layout, &len) : error;
 	if (error != 0) {
 		return error;
 	}
@@ -207,8 +250,7 @@ int plan_volume_make(struct plan_work *work)
 	error = layout.layered ? volume_add_layered(work, name, len, &layout, allocation) :
 				 volume_add_flat(work, name, len, &layout, allocation);
 	allocation_free(allocation);
-	error = error == 0 ? plan_mirror_across(work, config_vol(work->after, name), layout.across) : error;
-	return error == 0 ? plan_permissions(work, config_vol(work->after, name)) : error;
+	return error == 0 ? make_finish(work, config_vol(work->after, name), &layout) : error;
 }
 
 static int volume_remove(struct plan_work *work, Vx__Vol *vol)

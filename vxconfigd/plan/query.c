@@ -4,12 +4,14 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/proto.h"
 #include "vxconfigd/plan/allocate.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_plex.h"
 #include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/query_growth.h"
 
 enum query_condition query_volume_condition(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -125,26 +127,36 @@ static int query_begin(const Vx__Config *config, const Vx__Request *request, Vx_
 	return 0;
 }
 
+int query_largest(struct plan_work *work, const struct layout *layout, uint64_t *out_len)
+{
+	uint64_t len = max_size_search(work->after, layout);
+
+	if (len == 0) {
+		return plan_say(work, NO_SPACE, plan_group_name(work),
+				(unsigned long long)ALLOCATE_ALIGN_SECTORS,
+				"no free space remains with these constraints");
+	}
+	*out_len = len;
+	return 0;
+}
+
 int query_max_size(const Vx__Config *config, const Vx__Request *request, Vx__Reply *reply)
 {
 	struct plan_work work;
 	struct layout layout;
-	uint64_t len;
 	int error = query_begin(config, request, reply, &work);
 
+	for (size_t i = 0; error == 0 && i < request->n_flag; i++) {
+		if (strncmp(request->flag[i], "o:", 2) == 0 && strcmp(request->flag[i], "o:ordered") != 0) {
+			error = plan_say(&work, USAGE, "maxsize: -o takes only the word ordered");
+		}
+	}
+	if (error == 0 && strcmp(request->verb, "maxgrow") == 0) {
+		return query_max_growth(&work);
+	}
 	error = error == 0 ? plan_check_attrs(&work, LAYOUT_ATTRS) : error;
 	error = error == 0 ? plan_layout_read(&work, 0, &layout) : error;
-	if (error != 0) {
-		return error;
-	}
-	len = max_size_search(config, &layout);
-	if (len == 0) {
-		return plan_say(&work, NO_SPACE, plan_group_name(&work),
-				(unsigned long long)ALLOCATE_ALIGN_SECTORS,
-				"no free space remains with these constraints");
-	}
-	reply->max_size = len;
-	return 0;
+	return error == 0 ? query_largest(&work, &layout, &reply->max_size) : error;
 }
 
 int query_startable(const Vx__Config *config, const Vx__Request *request, Vx__Reply *reply)

@@ -3,14 +3,15 @@
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_move.h"
 #include "vxconfigd/plan/plan_snapshot.h"
+#include "vxconfigd/plan/plan_volume_tags.h"
 #include "vxconfigd/plan/verbs.h"
 
 const struct verb assist_verbs[] = {
 	{ "vxassist", "make", VERB_CHANGE, plan_volume_make, 2, MANY,
-	  LAYOUT_ATTRS " user group mode", "",
+	  LAYOUT_ATTRS " user group mode tag", "o:ordered " PACE_FLAGS,
 	  "vxassist -g GROUP make VOLUME SIZE [ATTRIBUTE=VALUE...] [MEDIA...]", false },
 	{ "vxassist", "mirror", VERB_CHANGE, plan_volume_mirror, 1, MANY,
-	  "layout nmirror ncol stripeunit mirror", "",
+	  "layout nmirror ncol stripeunit mirror", "o:ordered " PACE_FLAGS,
 	  "vxassist -g GROUP mirror VOLUME [ATTRIBUTE=VALUE...] [MEDIA...]", false },
 	{ "vxassist", "addlog", VERB_CHANGE, plan_volume_add_log, 1, MANY, "nlog", "",
 	  "vxassist -g GROUP addlog VOLUME [nlog=NUMBER] [MEDIA...]", false },
@@ -24,9 +25,9 @@ const struct verb assist_verbs[] = {
 	  "vxassist -g GROUP remove volume VOLUME..., vxassist -g GROUP remove mirror|log VOLUME "
 	  "[!MEDIA...]",
 	  false },
-	{ "vxassist", "growto", VERB_CHANGE, plan_volume_resize, 2, MANY, "", "",
+	{ "vxassist", "growto", VERB_CHANGE, plan_volume_resize, 2, MANY, "", PACE_FLAGS,
 	  "vxassist -g GROUP growto VOLUME SIZE [MEDIA...]", false },
-	{ "vxassist", "growby", VERB_CHANGE, plan_volume_resize, 2, MANY, "", "",
+	{ "vxassist", "growby", VERB_CHANGE, plan_volume_resize, 2, MANY, "", PACE_FLAGS,
 	  "vxassist -g GROUP growby VOLUME SIZE [MEDIA...]", false },
 	{ "vxassist", "shrinkto", VERB_CHANGE, plan_volume_resize, 2, 2, "", "",
 	  "vxassist -g GROUP shrinkto VOLUME SIZE", false },
@@ -71,6 +72,13 @@ const struct verb assist_verbs[] = {
 	  false },
 	{ "vxsnap", "dis", VERB_CHANGE, plan_snapshot_clear, 1, MANY, "", "",
 	  "vxsnap -g GROUP dis SNAPSHOT...", false },
+	{ "vxassist", "settag", VERB_CHANGE, plan_volume_tags_set, 2, MANY, "", "",
+	  "vxassist -g GROUP settag VOLUME NAME[=VALUE]...", false },
+	{ "vxassist", "removetag", VERB_CHANGE, plan_volume_tags_remove, 2, MANY, "", "",
+	  "vxassist -g GROUP removetag VOLUME NAME[=VALUE]...", false },
+	{ "vxassist", "replacetag", VERB_CHANGE, plan_volume_tags_replace, 3, 3, "", "",
+	  "vxassist -g GROUP replacetag VOLUME OLD-NAME NEW-NAME[=VALUE]", false },
+	{ "vxassist", "maxgrow", VERB_QUERY, NULL, 0, 0, "", "", "", false },
 	{ "vxassist", "maxsize", VERB_QUERY, NULL, 0, 0, "", "", "", false },
 	{ .tool = NULL },
 };

@@ -63,6 +63,7 @@ static const struct server_row server_table[] = {
 	{ "vxconfigrestore", NULL, server_restore, true },
 	{ "vxinfo", NULL, server_info, false },
 	{ "vxassist", "maxsize", server_max_size, false },
+	{ "vxassist", "maxgrow", server_max_size, false },
 	{ "vxvol", "verified", server_verified, false },
 	{ "vxvol", "hold", server_hold, true },
 	{ "vxvol", "release", server_hold, true },

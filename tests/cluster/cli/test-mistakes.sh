@@ -120,7 +120,7 @@ table_vxassist() {
 		2 1023 vxassist -g data make v 10m layout=
 		2 1023 vxassist -g data make v 10m layout=mirror,nosuch
 		2 1023 vxassist -g data make v 10m "layout=$BAD"
-		2 1023 vxassist -g data make v 10m layout=concat-mirror
+		20 1601 vxassist -g data make v 10m layout=raid5
 		2 1023 vxassist -g data make v 10m layout=stripe ncol=1
 		2 1023 vxassist -g data make v 10m layout=stripe stripeunit=1000
 		2 1023 vxassist -g data make v 10m layout=stripe "stripeunit=$BAD"

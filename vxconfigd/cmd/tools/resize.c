@@ -14,10 +14,12 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "base/size.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/tools/file_system.h"
+#include "vxconfigd/cmd/tools/volume_sync_wait.h"
 
 #define TOOL "vxresize"
 #define DEVICE_WAIT_MS 30000 /* for the device to show the new length */
@@ -54,6 +56,11 @@ static bool is_mounted(const struct resize *resize)
 static bool is_xfs(const struct resize *resize)
 {
 	return strcmp(resize->fs.type, "xfs") == 0;
+}
+
+static bool has_file_system(const struct resize *resize)
+{
+	return resize->fs.type[0] != '\0';
 }
 
 /* ---- requests to vxconfigd ---- */
@@ -219,6 +226,9 @@ static int file_system_identify(struct resize *resize)
 	if (exit_code != 0) {
 		return exit_code;
 	}
+	if (!has_file_system(resize) && wanted == NULL && compat_is_vxvm()) {
+		return 0; /* As in VxVM, only the volume is resized. */
+	}
 	if (strcmp(fs->type, "ext4") != 0 && !is_xfs(resize)) {
 		return complain(resize->io->err, TOOL, SAY_RESIZE_CONTENT, resize->name, found,
 				"ext4 or xfs");
@@ -270,6 +280,13 @@ static int tool_check(const struct resize *resize, const char *name)
 
 static int file_system_check(const struct resize *resize)
 {
+	if (!has_file_system(resize)) {
+		return is_shrink(resize) && !command_has(resize->command, "force")
+			       ? refuse(resize, "it holds no known file system, so the data beyond "
+						"the new end would be lost (-f accepts that)")
+			       : 0;
+	}
+
 	const char *obstacle = file_system_obstacle(resize);
 
 	if (obstacle != NULL) {
@@ -352,7 +369,7 @@ static int volume_step(const struct resize *resize, const Vx__Reply *plan)
 
 	int exit_code = volume_resize(resize, false, &reply);
 
-	if (exit_code != 0 && is_shrink(resize)) {
+	if (exit_code != 0 && is_shrink(resize) && has_file_system(resize)) {
 		complain(resize->io->err, TOOL, SAY_RESIZE_HALF, resize->name,
 			 (unsigned long long)resize->sectors);
 	}
@@ -383,6 +400,13 @@ static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 	const char *const fsck[] = { "e2fsck", "-f", "-p", resize->fs.device, NULL };
 	int exit_code = 0;
 
+	if (!has_file_system(resize)) {
+		exit_code = volume_step(resize, plan);
+		if (exit_code == 0) {
+			(void)device_wait(resize); /* only for the program that may follow */
+		}
+		return exit_code;
+	}
 	if (!is_mounted(resize)) { /* resize2fs insists on it. */
 		exit_code = tool_step(resize, fsck, E2FSCK_CORRECTED, "nothing was resized");
 	}
@@ -472,6 +496,11 @@ int resize_run(const struct tool_io *io, const struct command *command)
 
 	exit_code = exit_code == 0 ? volume_find(&resize, info) : exit_code;
 	exit_code = exit_code == 0 ? resize_volume(&resize) : exit_code;
+	if (exit_code == 0 && resize.vol != NULL && resize.sectors > resize.vol->len &&
+	    compat_is_vxvm() && command_changes(command) && !command_has(command, "background")) {
+		query.group = resize.group;
+		exit_code = volume_growth_wait(io, &query, resize.name, info);
+	}
 	reply_free(info);
 	return exit_code;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxevac: move all subdisks off a disk. */
+#include "vxconfigd/cmd/tools/assist_words.h"
 #include "vxconfigd/cmd/tools/move_command.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
@@ -10,6 +11,7 @@ static const struct tool_option vxevac_options[] = {
 	{ 'f', "force", NULL, OPTION_FLAG, "f", "let columns of a stripe share a disk if need be",
 	  NULL },
 	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies", NULL),
+	OPTION_ROW_TASK_TAG(NULL),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };
@@ -42,7 +44,7 @@ int vxevac_run(const struct tool_io *io, int argc, char **argv)
 	struct command *command = NULL;
 	int exit_code = 0;
 
-	if (!tool_begin(io, &vxevac_tool, argc, argv, &command, &exit_code)) {
+	if (!assist_words_begin(io, &vxevac_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
 	return tool_end(io, command, move_command_run(io, command));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxresize: resize a volume together with its file system. */
+#include "vxconfigd/cmd/tools/assist_words.h"
 #include "vxconfigd/cmd/tools/resize.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
@@ -11,17 +12,17 @@ static const struct tool_option vxresize_options[] = {
 	{ 'F', "fstype", "TYPE", OPTION_LOCAL, NULL,
 	  "refuse unless the file system is of this type: ext4 or xfs", NULL },
 	{ 'b', "background", NULL, OPTION_LOCAL, NULL,
-	  "as in VxVM (mirrors are always synchronized in the background)", NULL },
-	{ 'f', "force", NULL, OPTION_LOCAL, NULL, "accepted as in VxVM; it overrides no refusal",
+	  "do not wait until the mirrors are synchronized in the new space", NULL },
+	{ 'f', "force", NULL, OPTION_LOCAL, NULL, "shrink a volume that holds no file system",
 	  NULL },
-	{ 't', "tag", "TAG", OPTION_LOCAL, NULL, "accepted as in VxVM; tasks have no tags", NULL },
+	OPTION_ROW_TASK_TAG(NULL),
 	{ 0, "json", NULL, OPTION_LOCAL, NULL, "print the result as JSON", NULL },
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
 };
 
 static const struct tool_verb vxresize_verbs[] = {
-	{ "resize", "VOLUME [+|-]LENGTH [DISK ...]", 2, TOOL_MANY, GROUP_OPTIONAL, true, false,
+	{ "resize", "VOLUME [+|-]LENGTH [[!]DISK ...]", 2, TOOL_MANY, GROUP_OPTIONAL, true, false,
 	  NULL, "resize to LENGTH, or by it; new space comes from the DISKs" },
 	VERB_ROW_END,
 };
@@ -48,7 +49,7 @@ int vxresize_run(const struct tool_io *io, int argc, char **argv)
 	struct command *command;
 	int exit_code;
 
-	if (!tool_begin(io, &vxresize_tool, argc, argv, &command, &exit_code)) {
+	if (!assist_words_begin(io, &vxresize_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
 	return tool_end(io, command, resize_run(io, command));

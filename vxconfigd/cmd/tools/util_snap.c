@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxsnap: third-mirror snapshots of volumes. */
+#include "vxconfigd/cmd/tools/assist_words.h"
 #include "vxconfigd/cmd/tools/snapshot_verbs.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
@@ -7,10 +8,11 @@ static const struct tool_option vxsnap_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', "prepare addmir rmmir make reattach refresh restore dis unprepare"),
 	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait until the mirror is synchronized",
-	  "addmir reattach" },
+	  "prepare addmir make reattach" },
 	OPTION_ROW_FORCE("dis unprepare"),
 	OPTION_ROW_WORDS("nofmr: copy everything; slow[=MS], iosize=SIZE: throttle the copy",
 			 "addmir reattach refresh restore"),
+	OPTION_ROW_TASK_TAG("addmir reattach refresh restore"),
 	OPTION_ROW_JSON("list print"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
@@ -69,7 +71,7 @@ int vxsnap_run(const struct tool_io *io, int argc, char **argv)
 	struct command *command = NULL;
 	int exit_code = 0;
 
-	if (!tool_begin(io, &vxsnap_tool, argc, argv, &command, &exit_code)) {
+	if (!assist_words_begin(io, &vxsnap_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
 	return snapshot_run(io, command);

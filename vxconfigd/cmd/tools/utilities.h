@@ -15,6 +15,7 @@
 	X(vxconfigbackup) \
 	X(vxconfigrestore) \
 	X(vxmake) \
+	X(vxmirror) \
 	X(vxsd) \
 	X(vxedit) \
 	X(vxevac) \

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
+#include "vxconfigd/plan/plan_zero.h"
+
+#include "vxconfigd/plan/plan_disk_policy.h"
+
+static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
+{
+	vol->zeroing = work->after->next_rid++;
+	vol->state = VX__VOL_STATE__VOL_SYNC;
+	return plan_pace(work, vol);
+}
+
+int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
+{
+	int error = plan_space_protocol(work, "zeroing a volume");
+
+	if (error == 0 && vol->upper_rid != 0) {
+		error = plan_find_whole(work, vol->name, &vol);
+	}
+	if (error == 0 && vol->layered) {
+		vol->zeroing = work->after->next_rid++;
+	}
+	return error == 0 ? plan_each_part(work, vol, zero_begin_flat) : error;
+}
+
+static void zero_finish_upper(Vx__Config *config, uint64_t upper_rid)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->upper_rid == upper_rid && config->vol[i]->zeroing != 0) {
+			return;
+		}
+	}
+	config_vol_rid(config, upper_rid)->zeroing = 0;
+}
+
+bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported, size_t count)
+{
+	for (size_t i = 0; i < count && vol->zeroing != 0; i++) {
+		if (reported[i] != vol->zeroing) {
+			continue;
+		}
+		vol->zeroing = 0;
+		if (vol->upper_rid != 0) {
+			zero_finish_upper(config, vol->upper_rid);
+		}
+		return true;
+	}
+	return false;
+}

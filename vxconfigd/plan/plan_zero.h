@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
+#ifndef VX_VXCONFIGD_PLAN_ZERO_H
+#define VX_VXCONFIGD_PLAN_ZERO_H
+
+#include "vxconfigd/plan/plan_work.h"
+
+/* Has vxiod zero a volume that this plan starts, with its subvolumes. Returns 0 or a message. */
+int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
+
+/*
+ * Ends the zeroing of the volume if its number is among those that vxiod reported, and that of a
+ * layered volume with its last subvolume. Returns true if it did.
+ */
+bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported, size_t count);
+
+#endif
