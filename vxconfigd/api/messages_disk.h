@@ -5,7 +5,9 @@
 
 /* clang-format off */
 /* X(name, number, exit code, format) */
-#define DISK_MESSAGES(X)
+#define DISK_MESSAGES(X) \
+	X(NOT_BUILT, 1550, USAGE, "vxha has no %s; %s") \
+	X(DMP_UNKNOWN, 1551, NOTFOUND, "No path or device has %s=%s (vxdmpadm getsubpaths lists them)")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define DISK_CMD_MESSAGES(X)

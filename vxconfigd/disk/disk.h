@@ -107,6 +107,8 @@ const struct disk *disk_at(const struct disk_set *set, size_t index);
  * dry_run: all of that, and nothing is written. */
 void disk_setup(struct disk_set *set, const char *device, uint64_t priv_len_sectors, bool force,
 		bool dry_run, void (*done)(void *ctx, int error, const char *reason), void *ctx);
+/* With this length, disk_setup() erases the label instead (vxdiskunsetup), and refuses a device without one. */
+#define DISK_UNSETUP UINT64_MAX
 
 /* Marks a disk for as long as vxdisk setup writes it: no change may take it meanwhile (T16). The caller owns the mark. */
 struct disk_setup_mark {

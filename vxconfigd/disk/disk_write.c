@@ -123,6 +123,36 @@ static int setup_store(struct label_write *write, struct disk_io *io, uint8_t *d
 	return rc == 0 ? 0 : write_fail(write, rc, "cannot be written: %s", vx_strerror(rc));
 }
 
+/* The data in the public region stays. */
+static int unsetup_run(struct label_write *write, struct disk_io *io, uint8_t *data)
+{
+	struct disk_label_turn turn;
+	struct disk_label old;
+	char reason[VX_REASON_MAX];
+	int rc = disk_io_read(io, 0, LABEL_BLOCKS, data);
+
+	if (rc != 0) {
+		return write_fail(write, rc, "cannot be read: %s", vx_strerror(rc));
+	}
+	rc = disk_label_pick(data, &old, &turn, reason);
+	if (rc == -VX_E_NOTFOUND) {
+		return write_fail(write, rc, "has no label of vxha");
+	}
+	if (rc != 0 && !write->force) {
+		return write_fail(write, rc, "%s (use -f to erase it)", reason);
+	}
+	if (rc == 0 && old.dgid[0] != '\0' && !write->force) {
+		return write_fail(write, -VX_E_BUSY, "belongs to disk group %s (use -f to erase it)", old.group);
+	}
+	if (write->dry_run) {
+		return 0;
+	}
+	memset(data, 0, DISK_SIGNATURE_BYTES);
+	rc = disk_io_write(io, 0, WIPE_BLOCKS, data);
+	rc = rc != 0 ? rc : disk_io_flush(io);
+	return rc == 0 ? 0 : write_fail(write, rc, "cannot be written: %s", vx_strerror(rc));
+}
+
 static int setup_run(struct label_write *write, struct disk_io *io, uint8_t *data)
 {
 	struct disk_label_turn turn;
@@ -260,7 +290,9 @@ static void write_run(struct worker_job *job)
 	if (data == NULL) {
 		abort();
 	}
-	if (write->setup) {
+	if (write->setup && write->priv_len == DISK_UNSETUP) {
+		unsetup_run(write, io, data);
+	} else if (write->setup) {
 		setup_run(write, io, data);
 	} else {
 		owner_run(write, io, data);
@@ -280,7 +312,7 @@ static void write_done(struct worker_job *job)
 	if (job->error != 0) {
 		write_fail(write, job->error, "%s", vx_strerror(job->error));
 	}
-	if (write->error == 0 && !write->dry_run) {
+	if (write->error == 0 && !write->dry_run && write->priv_len != DISK_UNSETUP) {
 		disk_set_show(write->set, write->path, &write->label);
 	} else if (write->error != 0 && batch->error == 0) {
 		batch->error = write->error;

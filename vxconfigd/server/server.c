@@ -48,6 +48,7 @@ static const struct server_row server_table[] = {
 	{ "vxdisk", "list", server_disk_list, false },
 	{ "vxdisk", "path", server_disk_path, false },
 	{ "vxdisk", "setup", server_disk_setup, true },
+	{ "vxdisk", "unsetup", server_disk_setup, true },
 	{ "vxdisk", "updateudid", server_disk_update_udid, true },
 	{ "vxdisk", "relabel", server_relabel, true },
 	{ "vxdg", "relabel", server_relabel, true },

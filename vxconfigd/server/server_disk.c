@@ -118,10 +118,21 @@ struct disk_setup_job {
 
 static void disk_setup_next(struct disk_setup_job *job);
 
-static void disk_setup_end(struct disk_setup_job *job)
+static void disk_setup_answer(void *ctx)
 {
+	struct disk_setup_job *job = ctx;
+
 	ask_answer(job->ask, job->reply);
 	free(job);
+}
+
+static void disk_setup_end(struct disk_setup_job *job)
+{
+	if (job->priv_len == DISK_UNSETUP && job->index > 0) {
+		disk_scan(job->ask->configd->disks, disk_setup_answer, job);
+	} else {
+		disk_setup_answer(job);
+	}
 }
 
 static void disk_setup_refuse(struct disk_setup_job *job, const char *device, int error,
@@ -160,6 +171,9 @@ static void disk_setup_tell(struct disk_setup_job *job, const char *device)
 		 device, job->priv_len,
 		 disk != NULL && disk->label.group[0] != '\0' ? ", also its part of disk group " : "",
 		 disk != NULL ? disk->label.group : "");
+	if (job->priv_len == DISK_UNSETUP) {
+		snprintf(text, sizeof(text), "erase   the label of device %.200s", device);
+	}
 	PROTO_ADD(job->reply->line, job->reply->n_line, proto_string(text));
 }
 
@@ -346,7 +360,7 @@ void server_disk_setup(struct ask *ask)
 
 	*job = (struct disk_setup_job){ .ask = ask,
 					.reply = ask_reply_new(),
-					.priv_len = VX_PRIV_LEN };
+					.priv_len = strcmp(ask->request->verb, "unsetup") == 0 ? DISK_UNSETUP : VX_PRIV_LEN };
 	if (privlen != NULL && disk_setup_length(job, privlen) != 0) {
 		disk_setup_end(job);
 		return;

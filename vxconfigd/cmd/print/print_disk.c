@@ -5,8 +5,10 @@
 #include <inttypes.h>
 
 #include "base/limits.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_disk_vxvm.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_reservation.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -40,8 +42,7 @@ bool print_disk_is_chosen(const struct disk_choice *choice, const Vx__DiskInfo *
 	return choice->name_count == 0;
 }
 
-/* The chosen disks by device. Free with free(). */
-static size_t print_disk_sort(const Vx__Reply *reply, const struct disk_choice *choice,
+size_t print_disk_sort(const Vx__Reply *reply, const struct disk_choice *choice,
 			      const Vx__DiskInfo ***out_disk)
 {
 	const Vx__DiskInfo **sorted = heap_zero(reply->n_disk, sizeof(*sorted));
@@ -100,27 +101,36 @@ void print_disk_list_json(const Vx__Reply *reply, const struct disk_choice *choi
 	free(disk);
 }
 
-/* "name=d1 id=..." with "-" for what is not known. */
+static const char *print_disk_none(void)
+{
+	return compat_is_vxvm() ? "" : "-";
+}
+
+/* "name=d1 id=..." */
 static void print_disk_pair(const char *title, const char *name, const char *id, FILE *out)
 {
-	fprintf(out, "%-10s name=%s id=%s\n", title, name[0] != '\0' ? name : "-",
-		id[0] != '\0' ? id : "-");
+	fprintf(out, "%-10s name=%s id=%s\n", title, name[0] != '\0' ? name : print_disk_none(),
+		id[0] != '\0' ? id : print_disk_none());
 }
 
 static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 {
 	fprintf(out, "Device:    %s\n", disk->device[0] != '\0' ? disk->device : "-");
-	fprintf(out, "type:      %s\n", disk->type[0] != '\0' ? disk->type : "-");
+	fprintf(out, "type:      %s\n", disk->type[0] == '\0' ? "-" : compat_is_vxvm() ? "auto" : disk->type);
 	if (disk->cluster[0] != '\0') {
 		fprintf(out, "clusterid: %s\n", disk->cluster);
 	}
-	fprintf(out, "hostid:    %s\n", disk->host[0] != '\0' ? disk->host : "-");
+	fprintf(out, "hostid:    %s\n", disk->host[0] != '\0' ? disk->host : print_disk_none());
 	print_disk_pair("disk:", disk->disk, disk->diskid, out);
 	print_disk_pair("group:", disk->group, disk->dgid, out);
 	fprintf(out, "flags:     %s%s\n", disk->status[0] != '\0' ? disk->status : "-",
 		print_policy_words(disk->spare, disk->nohotuse, disk->reserve));
 	fprintf(out, "pubpaths:  block=%s\n", disk->path[0] != '\0' ? disk->path : "-");
-	fprintf(out, "info:      len=%" PRIu64 "\n", disk->len);
+	if (compat_is_vxvm()) {
+		fprintf(out, "info:      format=%s,len=%" PRIu64 "\n", disk->type, disk->len);
+	} else {
+		fprintf(out, "info:      len=%" PRIu64 "\n", disk->len);
+	}
 	if (disk->priv_len > 0) {
 		fprintf(out, "public:    offset=%" PRIu64 " len=%" PRIu64 "\n", disk->pub_offset,
 			disk->pub_len);
@@ -137,6 +147,9 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 		fprintf(out, "unused:    %s\n", disk->reason);
 	}
 	print_reservation(disk->reservation, out);
+	if (compat_is_vxvm()) {
+		print_disk_vxvm_multipathing(disk, out);
+	}
 }
 
 void print_disk_details(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out)

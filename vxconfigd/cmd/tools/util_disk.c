@@ -5,7 +5,10 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/print/print_disk_vxvm.h"
+#include "vxconfigd/cmd/tools/disk_setup.h"
 #include "vxconfigd/cmd/tools/device_names.h"
 #include "vxconfigd/cmd/tools/flush.h"
 #include "vxconfigd/cmd/print/print_disk.h"
@@ -17,8 +20,13 @@ static const struct tool_option vxdisk_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'f', "force", NULL, OPTION_FLAG, "f",
 	  "override a refusal that names -f; see vxdisk(8)",
-	  "setup updateudid settag rmtag flush clearimport" },
-	OPTION_ROW_DRY_RUN('n', "setup settag rmtag resize flush online offline rm clearimport updateudid"),
+	  "setup init updateudid settag rmtag flush clearimport" },
+	{ 'o', "option", "alldgs", OPTION_LOCAL, NULL, "list: show deported groups in parentheses", "list" },
+	{ 'e', "native", NULL, OPTION_LOCAL, NULL, "list: add the kernel's name of each device", "list" },
+	{ 's', "summary", NULL, OPTION_LOCAL, NULL, "list: the ids and the owner of each disk", "list" },
+	{ 'p', "properties", NULL, OPTION_LOCAL, NULL, "list: vendor, product and size of each disk", "list" },
+	{ 0, "nodes", NULL, OPTION_LOCAL, NULL, "path: the paths of all nodes, as with compat = 1", "path" },
+	OPTION_ROW_DRY_RUN('n', "setup init settag rmtag resize flush online offline rm clearimport updateudid"),
 	OPTION_ROW_QUIET("list path listtag"),
 	OPTION_ROW_JSON("list path listtag"),
 	OPTION_ROW_PROGRESS(0),
@@ -36,6 +44,8 @@ static const struct tool_verb vxdisk_verbs[] = {
 	{ "listtag", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL, "the tags of disks" },
 	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, "privlen",
 	  "prepare disks: label and private region; what is on them is lost" },
+	{ "init", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, DISK_SETUP_ATTRS,
+	  "the same as setup, with the attributes of VxVM" },
 	{ "resize", "DISK [length=SIZE]", 1, 1, GROUP_OPTIONAL, true, false, "length",
 	  "use the space of a LUN that has grown, or give up its end" },
 	{ "flush", "DISK[=DEVICE] ...", 1, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL,
@@ -108,8 +118,16 @@ static int vxdisk_show_list(const struct command *command, const Vx__Reply *repl
 	}
 	if (command_has(command, "json")) {
 		print_disk_list_json(reply, &choice, out);
-	} else if (request->n_operand > 0) {
+	} else if (command_has(command, "summary")) {
+		print_disk_vxvm_summary(reply, &choice, out);
+	} else if (command_has(command, "properties")) {
+		print_disk_vxvm_properties(reply, &choice, out);
+	} else if (request->n_operand > 0 && !command_has(command, "native")) {
 		print_disk_details(reply, &choice, out);
+	} else if (compat_is_vxvm() || command_has(command, "native") || command_has(command, "option")) {
+		const struct disk_list_form form = { !command_has(command, "quiet"), command_has(command, "native") };
+
+		print_disk_vxvm_list(reply, &choice, &form, out);
 	} else {
 		print_disk_list(reply, &choice, !command_has(command, "quiet"), out);
 	}
@@ -128,6 +146,8 @@ static int vxdisk_show_path(const struct command *command, const Vx__Reply *repl
 	tool_warn_silent(command, reply, err);
 	if (command_has(command, "json")) {
 		print_path_json(row, count, out);
+	} else if (compat_is_vxvm() && !command_has(command, "nodes")) {
+		print_disk_vxvm_paths(reply, &choice, !command_has(command, "quiet"), out);
 	} else {
 		print_path_list(row, count, !command_has(command, "quiet"), out);
 	}
@@ -171,6 +191,12 @@ int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 		return tool_end(io, command, tag_command_run(io, command));
 	}
 	verb = command_request(command)->verb;
+	if (strcmp(verb, "init") == 0) {
+		return disk_setup_run(io, command, "setup");
+	}
+	if (command_has(command, "option") && strcmp(command_argument(command, "option"), "alldgs") != 0) {
+		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: -o takes only alldgs"));
+	}
 	if (strcmp(verb, "flush") == 0) {
 		exit_code = device_rename_pairs(io, command);
 		return tool_end(io, command, exit_code != 0 ? exit_code : flush_run(io, command));

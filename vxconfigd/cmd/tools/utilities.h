@@ -12,6 +12,11 @@
 #define UTILITIES(X) \
 	X(vxassist) \
 	X(vxdctl) \
+	X(vxdiskadm) \
+	X(vxdisksetup) \
+	X(vxdiskunsetup) \
+	X(vxdmpadm) \
+	X(vxvset) \
 	X(vxconfigbackup) \
 	X(vxconfigrestore) \
 	X(vxmake) \
