@@ -107,20 +107,21 @@ also 'vxtask -q list ended' 'is ""'
 also_refused "vxunreloc -g dg1 -t \$'a\\e[2J' disk01" '-t a\\x1b\[2J: a task tag has'
 given 'for volume in m2 mvol; do
 	vxplex -g dg1 det $volume-02
-	vxplex -g dg1 -o slow=1000,iosize=64k,nofmr att $volume $volume-02 >/dev/null 2>&1 &
+	vxplex -g dg1 -t nightly -o slow=1000,iosize=64k,nofmr att $volume $volume-02 >/dev/null 2>&1 &
 done'
 also true 'soon shows "ATCOPY/R .* m2 " vxtask list; soon shows "ATCOPY/R .* mvol " vxtask list'
 TASKID=$(vxtask -q list m2 | awk '{ print $1 }')
 export TASKID
-right 'vxtask -l list' 'has "^Task: $TASKID running$"'
+right 'vxtask -l list' 'has "^Task: $TASKID running$" "^Tag: nightly$"'
 right 'vxtask -h list' 'has "^ ?$TASKID ATCOPY/R "'
 right 'vxtask pause TASKID' 'soon shows ATCOPY/P vxtask list m2'
 also 'vxtask -p list' 'has " m2 "; lacks " mvol "'
 right 'vxtask resume TASKID' 'soon shows ATCOPY/R vxtask list m2'
 also 'vxtask -c 1 -v m2 monitor' 'has " m2 "; lacks " mvol "'
+NODE=b also 'vxtask pause nightly' 'soon shows "ATCOPY/P .* nightly$" vxtask list m2; soon shows ATCOPY/P vxtask list mvol'
 right 'vxtask abort TASKID' 'record "^pl m2-02 m2 DETACHED "'
-given 'vxtask pause mvol; vxtask set slow=1 mvol; (sleep 2; vxtask resume mvol) >/dev/null 2>&1 &'
-right 'vxtask monitor' 'has " mvol "; soon record "^pl mvol-02 mvol ENABLED ACTIVE "'
+given 'vxtask set slow=1 nightly; (sleep 2; vxtask resume mvol) >/dev/null 2>&1 &'
+right 'vxtask monitor' 'has " mvol "; soon record "^pl mvol-02 mvol ENABLED ACTIVE "; shows "^-$" vxprint -g dg1 -F %task_tag mvol'
 
 given 'vxvol -g dg1 stop big; vxprint -g dg1 -vpshm big | sed "/^vol big/a tag=\"owner=a b %s\"" >/tmp/big.desc
 	vxassist -g dg1 remove volume big; vxmake -g dg1 -d /tmp/big.desc'
