@@ -86,5 +86,11 @@ wait_for 30 "... which Pacemaker notices" output_has "private.* on $holder .*err
 wait_for 120 "the resource runs again" runs_elsewhere "$first"
 check "... with every acknowledged write" stamps_good "$holder"
 check "the mirrors are in sync" poll 30 - on "$holder" vxvol -g data verify vol1
+check "the resource is deleted, and the group is imported by hand" on "$holder" sh -ec \
+	"pcs resource delete private; vxdg -t import data; test ! -e /dev/vx/rdsk/data/vol1"
+check "the resource is created again" on "$holder" sh -ec "pcs cluster cib /tmp/cib
+	pcs -f /tmp/cib resource create private ocf:vxha:vxdg diskgroup=data private=1
+	pcs -f /tmp/cib constraint location private prefers $holder; pcs cluster cib-push /tmp/cib --config"
+wait_for 60 "... and starts the volumes" on "$holder" test -e /dev/vx/rdsk/data/vol1
 touch "$WORK/end"
 check "no two nodes had the group at one time" not cat "$WORK/twice"

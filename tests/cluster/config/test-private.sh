@@ -44,6 +44,8 @@ check "a private group is made, with a mirror and a file system" on a sh -ec "vx
 	vxassist -g data addlog vol1; vxassist -g data make plain 4m layout=mirror,nolog m1 m2
 	mkfs.ext4 -q /dev/vx/dsk/data/vol1; mount /dev/vx/dsk/data/vol1 /mnt; cp $WORK/proof /mnt; umount /mnt"
 check "vxdg lists it" has_groups a "data enabled"
+check "vxdctl check finds no error without a cluster" on a sh -ec 'mv /etc/corosync/corosync.conf /etc/corosync/aside
+	trap "mv /etc/corosync/aside /etc/corosync/corosync.conf" EXIT; vxdctl check | tee /dev/stderr | grep "only private"; vxdctl check'
 check "its disks are not set up again" fails_with 'disk group data' a vxdisk -f setup d1
 check "a snapshot is taken, refreshed and removed" on a sh -ec "vxsnap -g data addmir vol1 m3
 	vxsnap -g data make source=vol1/newvol=snap; vxsnap -g data refresh snap; e2fsck -fn /dev/vx/rdsk/data/snap

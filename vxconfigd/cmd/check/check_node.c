@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 
+/* vxclustd comes first, because a machine without a cluster does not run it. */
 static const char *const daemon_name[] = { "vxclustd", "vxconfigd", "vxiod" };
 
 static void check_kernel(struct check *check)
@@ -136,8 +137,9 @@ static void check_service(struct check *check, const struct json_object *service
 static void check_daemons(struct check *check)
 {
 	struct check_names stopped = { 0 };
+	bool standalone = check_is_standalone(check);
 
-	for (size_t i = 0; i < VX_COUNT_OF(daemon_name); i++) {
+	for (size_t i = standalone ? 1 : 0; i < VX_COUNT_OF(daemon_name); i++) {
 		const struct json_object *daemon = fact_get(check->facts, daemon_name[i]);
 		const char *error = fact_text(daemon, "failure");
 
@@ -162,7 +164,8 @@ static void check_daemons(struct check *check)
 		check_remedy(check, "vxclustadm daemons and crm_mon -1 say why. Start a stopped "
 				    "vxconfigd by typing its name.");
 	}
-	check_else_ok(check, "cluster.daemons", "vxclustd, vxconfigd and vxiod answer.");
+	check_else_ok(check, "cluster.daemons", "%svxconfigd and vxiod answer.",
+		      standalone ? "" : "vxclustd, ");
 }
 
 static void check_membership(struct check *check)
@@ -196,10 +199,25 @@ static void check_membership(struct check *check)
 	check_else_ok(check, "cluster.member", "This node is one of %zu members.", members);
 }
 
+bool check_is_standalone(const struct check *check)
+{
+	const struct json_object *corosync = check->corosync;
+
+	return fact_flag(fact_get(check->facts, "vxiod"), "running") &&
+	       !fact_flag(check->vxclustd, "running") && !fact_flag(corosync, "configured") &&
+	       (fact_is(corosync, "state", "stopped") || fact_is(corosync, "state", "missing"));
+}
+
 void check_node(struct check *check)
 {
 	check_kernel(check);
 	check_conf(check);
+	if (check_is_standalone(check)) {
+		check_add(check, CHECK_OK, "cluster.corosync",
+			  "Corosync is not set up, so this machine has only private disk groups.");
+		check_daemons(check);
+		return;
+	}
 	check_service(check, check->corosync, "cluster.corosync", "Corosync");
 	check_service(check, check->pacemaker, "cluster.pacemaker", "Pacemaker");
 	check_daemons(check);

@@ -142,10 +142,12 @@ struct json_object *check_judge(const struct json_object *facts)
 	}
 	check_node(&check);
 	check_disks(&check);
-	check_quorum(&check);
-	check_fencing(&check);
-	check_sbd(&check);
-	check_resources(&check);
+	if (!check_is_standalone(&check)) {
+		check_quorum(&check);
+		check_fencing(&check);
+		check_sbd(&check);
+		check_resources(&check);
+	}
 	check_versions(&check);
 	return check.report;
 }

@@ -53,6 +53,9 @@ bool check_trusts_watchdog(const struct check *check);
 /* How long Pacemaker waits for that. */
 int64_t check_watchdog_wait_s(const struct check *check);
 
+/* Returns true if vxiod runs on a machine that belongs to no cluster. */
+bool check_is_standalone(const struct check *check);
+
 void check_node(struct check *check);
 void check_disks(struct check *check);
 void check_quorum(struct check *check);

@@ -39,3 +39,7 @@ also_refused 'vxdg import dg1' 'does not see disk disk04'
 right 'vxdg -f import dg1' 'is_usable dg1'
 check "the path is back" lab disk-heal a d4
 given 'vxdisk scandisks'
+given 'vxdg deport dg1'
+right 'vxdg -s import dg1' 'shows "^dg1 enabled,shared" on b vxdg list'
+given 'vxdg -h b deport dg1'
+right 'vxdg -sC import dg1' 'shows "^dg1 enabled,shared" on b vxdg list; record "^v vol1 "'

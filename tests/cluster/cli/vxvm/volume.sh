@@ -7,6 +7,7 @@
 right 'vxvol -g dg1 stop vol1' 'record "^v vol1 .*DISABLED CLEAN"'
 right 'vxvol -g dg1 start vol1' 'record "^v vol1 .*ENABLED ACTIVE"'
 right 'vxvol -g dg1 stopall' 'no_record "^v .*ENABLED"'
+right 'vxvol -g nodg1 stopall; test $? = 9' 'grep -q "nodg1: no such disk group" <<<"$ERR"'
 right 'vxvol start -g dg1 vol1' 'record "^v vol1 .*ENABLED ACTIVE"'
 right 'vxvol -g dg1 startall' 'no_record "^v .*DISABLED"'
 right 'vxvol -g dg1 -f stopall' 'record "^v m2 .*DISABLED CLEAN"; no_record NEEDSYNC'
@@ -55,6 +56,7 @@ right 'vxedit -g dg1 set nohotuse=on disk04' 'shows "^disk04 " vxdg -g dg1 nohot
 right 'vxedit -g dg1 set reserve=on disk04' 'shows reserve vxprint -g dg1 -l disk04'
 right 'vxedit -g dg1 set user=nobody group=nogroup mode=660 vol1' 'shows nobody vxprint -g dg1 -l vol1'
 also 'vxedit -g dg1 set diskdetpolicy=local dg1' 'shows "^detach-policy: local" vxdg list dg1'
+right 'vxedit set diskdetpolicy=global dg1' 'shows "^detach-policy: global" vxdg list dg1'
 right 'vxedit -g dg1 rename vol1 vol2' 'record "^v vol2 "; soon shows "dg1/vol2 +/" on b vxclustadm volumes'
 given 'vxedit -g dg1 rename vol2 vol1'
 
