@@ -58,6 +58,8 @@
 
 #define VX_RING_STALL_MAX_MS 3600000 /* S counts up to this, so that sums cannot overflow */
 #define VX_QDEVICE_SYNC_MS 30000 /* Corosync's default of quorum.device.sync_timeout */
+#define VX_LOCK_SETTLE_MS 150 /* T22: an import waits so long before it reads its labels back */
+#define VX_LOCK_SETTLE_MAX_MS 2000 /* ... and at most so much longer on slow disks */
 #define VX_SETTINGS_TOOL_MS 20000 /* vxclustadm settings: one tool of Corosync, Pacemaker or sbd */
 #define VX_CHECK_MS 30000	  /* vxdctl check: > 2 x VX_DISK_ANSWER_MS + VX_IO_REPORT_MS */
 #define VX_CHECK_CONF_MS 5000	  /* ... then vxha.conf and the names of its disks */

@@ -121,6 +121,8 @@ bool disk_is_being_set_up(const struct disk_set *set, const struct disk *disk);
 
 enum disk_relabel_kind {
 	DISK_TAKE,    /* belongs to what label says (dgid, group, media, cluster, host, shared), and has its pub_len unless 0 */
+	DISK_LOCK,    /* as DISK_TAKE, but -VX_E_OWNER if its label names another owner (T22) */
+	DISK_CONFIRM, /* is only read: -VX_E_OWNER unless it names the owner of label */
 	DISK_RELEASE, /* stays in its group, which nobody owns */
 	DISK_CLEAR,   /* is in no group */
 	DISK_STAMP,   /* stays whose it is, and gets the stamp of label */

@@ -223,6 +223,21 @@ static bool owner_leave(const struct label_write *write, struct disk_label *labe
 	return true;
 }
 
+/* T22: two simultaneous imports have each written one of the two blocks. Returns the one that is self's. */
+static bool owner_is_contested(const uint8_t *blocks, const struct disk_label *self, struct disk_label *out_label)
+{
+	char reason[VX_REASON_MAX];
+	uint64_t sequence;
+
+	for (size_t i = 0; i < LABEL_BLOCKS; i++) {
+		if (disk_label_decode(blocks + i * VX_BLOCK, out_label, &sequence, reason) == 0 &&
+		    owner_is_self(out_label, self)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Takes the wanted owner into the label that is there. */
 static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *data)
 {
@@ -236,6 +251,12 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 		return write_fail(write, rc, "cannot be read: %s", vx_strerror(rc));
 	}
 	rc = disk_label_pick(data, &label, &turn, reason);
+	if (rc == -VX_E_CORRUPT && (write->kind == DISK_LOCK || write->kind == DISK_CONFIRM)) {
+		return write_fail(write, -VX_E_OWNER, "%s", reason);
+	}
+	if (rc == -VX_E_CORRUPT && write->kind == DISK_RELEASE && owner_is_contested(data, wanted, &label)) {
+		rc = 0;
+	}
 	if (rc != 0) {
 		return write_fail(write, rc, "%s", reason);
 	}
@@ -254,7 +275,13 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 		}
 		label.stamp = wanted->stamp;
 		rc = disk_label_store(io, &label, &turn, data);
-	} else if (write->kind != DISK_TAKE) {
+	} else if (write->kind == DISK_CONFIRM) {
+		if (strcmp(label.host, wanted->host) != 0 || strcmp(label.cluster, wanted->cluster) != 0) {
+			return write_fail(write, -VX_E_OWNER, "has another owner now");
+		}
+	} else if (write->kind == DISK_LOCK && !owner_is_self(&label, wanted)) {
+		return write_fail(write, -VX_E_OWNER, "has another owner now");
+	} else if (write->kind != DISK_TAKE && write->kind != DISK_LOCK) {
 		rc = owner_leave(write, &label) ? disk_label_store(io, &label, &turn, data) : 0;
 	} else if (label.dgid[0] != '\0' && strcmp(label.dgid, wanted->dgid) != 0) {
 		return write_fail(write, -VX_E_OWNER, "appears to be owned by disk group %s", label.group);

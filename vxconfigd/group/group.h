@@ -66,6 +66,7 @@ struct group {
 	struct activation_map activation;
 	bool backup_follows; /* the writer of backups has got every change so far (D36) */
 	bool destroyed;
+	bool found_unlocked; /* no label named an owner when the import began (T22) */
 	bool lacks_copy; /* the last write left a copy out */
 	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */

@@ -195,6 +195,7 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 		out_target->ours |= !configd->is_private &&
 				    strcmp(label->cluster, configd->cluster.cluster) == 0;
 		out_target->of_cluster |= label->cluster[0] != '\0';
+		out_target->of_host |= label->host[0] != '\0';
 		out_target->of_fenced |= ownership_is_fenced(req->request, label->host);
 		if (import_lock_is_disputed(req, copies, label)) {
 			out_target->disputed = true;

@@ -10,6 +10,7 @@ struct import_target {
 	bool by_name;	 /* the request gives no id, and no new name */
 	bool ours;	 /* a label says that this cluster owns the group */
 	bool of_cluster; /* a label names some cluster */
+	bool of_host;	 /* a label names some host */
 	bool of_fenced;	 /* a label names the host of -o fenced= */
 	bool disputed; /* some labels name another host, and others do not: the copies decide (T22)
 			*/

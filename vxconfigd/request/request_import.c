@@ -206,6 +206,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 				    plan_group(req->request), VX_GROUPS_MAX, "disk groups");
 		} else {
 			req->group = group;
+			group->found_unlocked = !import->target.of_cluster && !import->target.of_host;
 			steps_open_group(group);
 			rc = import_propose(import, found->config);
 		}

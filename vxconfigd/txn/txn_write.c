@@ -20,6 +20,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/txn/txn_lock.h"
 #include "vxconfigd/txn/txn_run.h"
 
 /* Logs to be written, one after the other: vxiod does no two things with one group. */
@@ -177,7 +178,7 @@ static void txn_write_end(struct txn_job *job, int error, const char *reason)
 	free(job);
 }
 
-/* Labels of the disks that come (with an import: all that every node sees) or go; false if there are none. */
+/* Labels of the disks that come or go; false if there are none. */
 static bool txn_write_labels(struct txn_job *job, struct group *group,
 			     void (*done)(void *ctx, int error, const char *reason))
 {
@@ -187,12 +188,6 @@ static bool txn_write_labels(struct txn_job *job, struct group *group,
 	struct group_labels labels;
 
 	group_labels_init(&labels, group->configd);
-	if (propose->kind == VX__TXN_KIND__TXN_IMPORT) {
-		for (size_t i = 0; i < propose->n_need_disk; i++) {
-			group_labels_own_disk(&labels, after, propose->need_disk[i]);
-		}
-		return group_labels_write(&labels, done, job);
-	}
 	labels.always = plan != NULL && plan->flush;
 	for (size_t i = 0; plan != NULL && i < plan->label_disk_count; i++) {
 		const char *diskid = plan->label_disk[i];
@@ -380,13 +375,6 @@ static void txn_import_on_labelled(void *ctx, int error, const char *reason)
 	txn_write_whole(job, group, txn_import_on_stored);
 }
 
-static void txn_write_import(struct txn_job *job, struct group *group)
-{
-	if (!txn_write_labels(job, group, txn_import_on_labelled)) {
-		txn_import_on_labelled(job, 0, "");
-	}
-}
-
 /* -- DEPORT -- */
 
 /* One that stays names a group that nobody knows: a later view takes it over, or clears it. */
@@ -496,7 +484,7 @@ void txn_write(struct group *group, const struct txn_ref *ref)
 		txn_write_change(job, group);
 		return;
 	case VX__TXN_KIND__TXN_IMPORT:
-		txn_write_import(job, group);
+		txn_lock_take(job, group, txn_import_on_labelled);
 		return;
 	case VX__TXN_KIND__TXN_DEPORT:
 		txn_write_deport(job, group);

@@ -29,6 +29,19 @@ has_groups() {	# has_groups NODE "NAME STATE ..."
 	[ "$(on "$1" vxdg -q list | awk '{ sub(/,cds/, ""); print $1, $2 }' | sort | xargs | tee /dev/stderr)" = "$2" ]
 }
 
+# Both hosts spin until the same millisecond. The winner, if there is one, deports the group again.
+import_on_both() {
+	local start_us=$((${EPOCHREALTIME/./} + 300000)) node imports=() winners=()
+
+	for node in a b; do
+		on $node bash -c "while ((\${EPOCHREALTIME/./} < $start_us)); do :; done; vxdg import data" &
+		imports+=($!)
+	done
+	if wait "${imports[0]}"; then winners+=(a); fi
+	if wait "${imports[1]}"; then winners+=(b); fi
+	[ ${#winners[@]} = 0 ] || { [ ${#winners[@]} = 1 ] && has_data "${winners[0]}" && on "${winners[0]}" vxdg deport data; }
+}
+
 is_redundant() {	# is_redundant NODE
 	on "$1" vxinfo -g data -r vol1 | tee /dev/stderr | grep -qw full && on "$1" sh -c '[ -z "$(vxtask -q list)" ]'
 }
@@ -73,6 +86,9 @@ check "... and need no resync" not on a sh -c 'tac /var/log/vxha/vxiod.log | sed
 check "the service starts on b" service_start b
 check "b cannot import the group" fails_with 'owned by host a' b vxdg import data
 check "a deports it" on a vxdg deport data
+for round in 1 2 3 4 5 6; do
+	check "of two simultaneous imports at most one succeeds ($round)" import_on_both
+done
 check "b imports it temporarily" on b vxdg -t import data
 check "... with its data" has_data b
 check "b loses power" reboot b
