@@ -161,6 +161,12 @@ static bool disk_setup_is_dry(const struct disk_setup_job *job)
 	return request_has_flag(job->ask->request, "dry-run");
 }
 
+/* Only vxdiskunsetup has -C, which includes -f. */
+static bool disk_setup_is_forced(const struct disk_setup_job *job)
+{
+	return request_has_flag(job->ask->request, "f") || request_has_flag(job->ask->request, "C");
+}
+
 static void disk_setup_tell(struct disk_setup_job *job, const char *device)
 {
 	const struct disk *disk = disk_by_device(job->ask->configd->disks, device);
@@ -194,14 +200,21 @@ static void disk_setup_on_done(void *ctx, int error, const char *reason)
 	disk_setup_next(job);
 }
 
+/* Returns the label that counts for a device: one that is marked as a copy may be the disk itself. */
+static const struct disk_label *disk_label_at_risk(struct configd *configd, const struct disk *disk)
+{
+	bool in_doubt = disk->verdict != IDENTITY_MISMATCH && !disk_is_seen(configd->disks, disk->read_label.diskid);
+
+	return in_doubt ? &disk->read_label : &disk->label;
+}
+
 /*
  * A disk of a group that is in use here, or that a change under way takes, is never prepared anew, not even by force;
  * nor is a device that may be such a disk. A label that names an enabled group which lacks the disk is left over.
  */
 static const struct group *disk_user(struct configd *configd, const struct disk *disk)
 {
-	bool in_doubt = disk->verdict != IDENTITY_MISMATCH && !disk_is_seen(configd->disks, disk->read_label.diskid);
-	const struct disk_label *label = in_doubt ? &disk->read_label : &disk->label;
+	const struct disk_label *label = disk_label_at_risk(configd, disk);
 	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
 
 	if (group == NULL && label->dgid[0] != '\0') {
@@ -228,6 +241,15 @@ static bool disk_setup_waits(struct disk_setup_job *job, const char *device)
 	return true;
 }
 
+/* This node cannot tell whether another host uses its private group, so -f does not override that host's lock. */
+static bool disk_setup_is_locked_out(const struct disk_setup_job *job, const struct disk *disk)
+{
+	struct configd *configd = job->ask->configd;
+	const char *owner = disk_label_at_risk(configd, disk)->host;
+
+	return owner[0] != '\0' && strcmp(owner, configd->host) != 0 && !request_has_flag(job->ask->request, "C");
+}
+
 /* Every name is looked at before the first disk loses what is on it, and each again before its turn. */
 static bool disk_setup_may(struct disk_setup_job *job, const char *device)
 {
@@ -247,7 +269,7 @@ static bool disk_setup_may(struct disk_setup_job *job, const char *device)
 			    loser->name, loser->name, lost->name);
 	} else if (disk->error == DISK_ERROR_OFFLINE) {
 		message_add(job->reply, job->ask->request->tool, MSG_DEVICE_OFFLINE, device, configd->host, device);
-	} else if (group_of_lost_label(configd, disk) != NULL && !request_has_flag(job->ask->request, "f")) {
+	} else if (group_of_lost_label(configd, disk) != NULL && !disk_setup_is_forced(job)) {
 		message_add(job->reply, job->ask->request->tool, MSG_LABEL_LOST, device,
 			    group_of_lost_label(configd, disk), device);
 	} else if (user != NULL) {
@@ -259,6 +281,10 @@ static bool disk_setup_may(struct disk_setup_job *job, const char *device)
 		} else {
 			message_add(job->reply, tool, MSG_DISK_IN_USE, device, user->name);
 		}
+	} else if (disk_setup_is_locked_out(job, disk)) {
+		const struct disk_label *label = disk_label_at_risk(configd, disk);
+
+		message_add(job->reply, job->ask->request->tool, MSG_DISK_LOCKED, device, label->group, label->host, device);
 	} else if (disk_is_being_set_up(configd->disks, disk)) {
 		message_add(job->reply, job->ask->request->tool, MSG_DISK_SET_UP, device);
 	} else {
@@ -291,7 +317,7 @@ static void disk_setup_next(struct disk_setup_job *job)
 	disk = disk_by_device(configd->disks, request->operand[job->index]);
 	disk_setup_mark_add(configd->disks, &job->mark, disk);
 	disk_setup(configd->disks, request->operand[job->index], job->priv_len,
-		   request_has_flag(request, "f"), disk_setup_is_dry(job), disk_setup_on_done, job);
+		   disk_setup_is_forced(job), disk_setup_is_dry(job), disk_setup_on_done, job);
 }
 
 static void disk_setup_on_scanned(void *ctx)

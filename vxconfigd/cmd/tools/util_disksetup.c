@@ -6,7 +6,8 @@
 
 static const struct tool_option vxdisksetup_options[] = {
 	{ 'i', "initialize", NULL, OPTION_LOCAL, NULL, "write the label (required)", NULL },
-	OPTION_ROW_FORCE(NULL),
+	{ 'f', "force", NULL, OPTION_FLAG, "f",
+	  "also overwrite data, or a disk of a deported group", NULL },
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_END,
 };
@@ -49,9 +50,9 @@ int vxdisksetup_run(const struct tool_io *io, int argc, char **argv)
 }
 
 static const struct tool_option vxdiskunsetup_options[] = {
-	{ 'C', "clear", NULL, OPTION_FLAG, "f", "the same as -f", NULL },
-	{ 'f', "force", NULL, OPTION_FLAG, "f", "also erase a disk of a group that is not imported here",
-	  NULL },
+	{ 'C', "clear", NULL, OPTION_FLAG, "C",
+	  "as -f, and also if another host has locked the disk", NULL },
+	{ 'f', "force", NULL, OPTION_FLAG, "f", "also erase a disk of a deported group", NULL },
 	OPTION_ROW_DRY_RUN('n', NULL),
 	OPTION_ROW_END,
 };
@@ -63,7 +64,7 @@ static const struct tool_verb vxdiskunsetup_verbs[] = {
 };
 
 static const struct tool_example vxdiskunsetup_examples[] = {
-	{ "give a disk up that is in no disk group", "vxdiskunsetup sdb" },
+	{ "release a disk that is in no disk group", "vxdiskunsetup sdb" },
 	EXAMPLE_ROW_END,
 };
 
