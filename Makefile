@@ -12,7 +12,7 @@
 # The targets, by the file that has them:
 #
 #   Makefile               all programs build deps clean help
-#   packaging/install.mk   install uninstall
+#   packaging/install.mk   install uninstall install-links uninstall-links
 #   packaging/packages.mk  deb rpm dist check-packages
 #   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-control stage released
 #   tests/simulators.mk    sim datasim check-{sim,sim-exhaustive,datasim,mutants,mutants-short}

@@ -39,6 +39,10 @@ CONFIGURATION := \
 	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
 OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
 
+# Scripts for VxVM call the utilities in these directories.
+LINK_DIRS := /etc/vx/bin /opt/VRTS/bin
+LINKED := $(notdir $(CMDS)) vxclustadm vxconfigd
+
 destination = $(DESTDIR)$(call field,3,$(1))
 # install(1) makes a new file, so a daemon that runs keeps its old program.
 install_entry = install -D -m $(call field,1,$(1)) $(call field,2,$(1)) "$(call destination,$(1))"
@@ -47,7 +51,7 @@ define newline
 
 endef
 
-.PHONY: install uninstall
+.PHONY: install uninstall install-links uninstall-links
 install: $(foreach e,$(INSTALLED),$(call field,2,$(e))) ## install the programs and their files: PREFIX, DESTDIR
 	$(foreach e,$(INSTALLED),$(Q)$(call install_entry,$(e))$(newline))
 	$(Q)sed -i 's|@PREFIX@|$(PREFIX)|g' $(foreach e,$(TEMPLATES),"$(call destination,$(e))")
@@ -58,3 +62,13 @@ uninstall: ## remove them, but not configuration files that were edited
 	$(Q)rm -f $(foreach e,$(INSTALLED),"$(call destination,$(e))") $(foreach l,$(COMPLETION_LINKS),"$(DESTDIR)$(l)")
 	$(foreach e,$(CONFIGURATION),$(Q)! cmp -s $(call field,2,$(e)) "$(call destination,$(e))" || rm "$(call destination,$(e))"$(newline))
 	$(foreach d,$(OWN_DIRS),$(Q)[ ! -d "$(DESTDIR)$(d)" ] || rmdir --ignore-fail-on-non-empty "$(DESTDIR)$(d)"$(newline))
+
+install-links: ## link the utilities into /etc/vx/bin and /opt/VRTS/bin, unless VxVM is installed
+	$(Q)DPKG_ROOT="$(DESTDIR)" VXHA_PREFIX="$(PREFIX)" packaging/links-check
+	$(foreach d,$(LINK_DIRS),$(Q)install -d "$(DESTDIR)$(d)" && ln -sft "$(DESTDIR)$(d)" $(addprefix $(PREFIX)/sbin/,$(LINKED))$(newline))
+
+# VxVM's own links in /opt/VRTS/bin look like ours, so the check comes first here too.
+uninstall-links: ## remove those links
+	$(Q)DPKG_ROOT="$(DESTDIR)" VXHA_PREFIX="$(PREFIX)" packaging/links-check
+	$(foreach d,$(LINK_DIRS),$(Q)rm -f $(foreach l,$(LINKED),"$(DESTDIR)$(d)/$(l)")$(newline))
+	$(foreach d,$(LINK_DIRS) $(dir $(LINK_DIRS)),$(Q)[ ! -d "$(DESTDIR)$(d)" ] || rmdir --ignore-fail-on-non-empty "$(DESTDIR)$(d)"$(newline))
