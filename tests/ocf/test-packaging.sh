@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # test-packaging.sh - the sample of vxha.conf names every key with its default, and nothing else; what is installed;
-# what the shell's completion offers
+# the links at the paths of VxVM; what the shell's completion offers
 # shellcheck disable=SC2317 # functions are called by check
 set -u
 # shellcheck source=tests/ocf/lib.sh
@@ -35,6 +35,42 @@ installs() {
 	done
 }
 
+links_make() {	# links_make TARGET ROOT
+	make -s -C "$tree" "$1" DESTDIR="$2" PREFIX=/usr
+}
+
+# It uses what installs() has left.
+links() {
+	links_make install-links "$work/root" && links_make install-links "$work/root" || return
+	for directory in etc/vx/bin opt/VRTS/bin; do
+		for program in "$work"/root/usr/sbin/*; do
+			tool=${program##*/}
+			case $tool in vxclustd | vxiod) continue ;; esac
+			equal "$directory/$tool" "$(readlink "$work/root/$directory/$tool")" "/usr/sbin/$tool" || return
+		done
+	done
+	touch "$work/root/opt/VRTS/bin/hastatus"
+	links_make uninstall-links "$work/root" || return
+	equal left "$(cd "$work/root" && find etc opt -path 'etc/vx' -o -path 'opt/VRTS/bin/*')" opt/VRTS/bin/hastatus
+}
+
+# links_refuse PATH COMMAND: the command makes a trace of VxVM at that path. Both targets then change nothing.
+links_refuse() {
+	root=$(mktemp -d "$work/vxvm.XXXXXX") && mkdir -p "$root${1%/*}" && $2 "$root$1" || return
+	before=$(find "$root" -printf '%p %i %l\n')
+	for target in install-links uninstall-links; do
+		! links_make "$target" "$root" 2>"$work/refusal" && grep -F "$1 " "$work/refusal" || return
+	done
+	equal files "$(find "$root" -printf '%p %i %l\n')" "$before"
+}
+
+links_spare_vxvm() {
+	links_refuse /etc/vx/bin/vxdisksetup touch &&
+		links_refuse /etc/vx/bin 'ln -s /usr/lib/vxvm/bin' &&
+		links_refuse /opt/VRTS/bin/vxprint 'ln -s /opt/VRTSvxvm/bin/vxprint' &&
+		links_refuse /usr/lib/vxvm/bin/vxdisksetup touch
+}
+
 # offered TOOL WORD...: what completion offers for the last word, which may be empty
 offered() {
 	PATH=$tree/build/bin:$clean_path bash -c '
@@ -55,11 +91,14 @@ completion() {
 		PATH=$clean_path bash -c '. "$0" && complete -p "$1" >/dev/null' \
 			"$tree/packaging/bash-completion/vxha" "$tool" || return
 	done
+	equal vxdisksetup "$(offered vxdisksetup -i f)" format= || return
 	equal attributes "$(offered vxdg set "" | tr '\n' ' ')" "activation= cds= coordinator= dgfailpolicy= diskdetpolicy= "
 }
 
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete
 check "vxha.conf: the sample sets only the compatibility level" sets_only_compat
 check "what is installed has its manual page and completion" installs
+check "the paths of VxVM get links, and lose only those" links
+check "the links do not replace a real VxVM" links_spare_vxvm
 check "completion offers what the programs know" completion
 finish

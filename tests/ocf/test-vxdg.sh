@@ -472,7 +472,7 @@ lost_disk() {
 	echo "sd d4-01 nosuch-01 d4 0 8192 0 d4 ENA" >"$FAKE/plexes"
 	printf '%s\n' "a - d4 data DISABLED" "b - d4 data DISABLED" >"$FAKE/paths"
 	echo "- - d4 data failed was:d4" >"$FAKE/disks"
-	run vxdg monitor 190 "on a disk that no node sees (vxdisk path): nosuch" && called "vxdisk -q -g data path d4" || return
+	run vxdg monitor 190 "on a disk that no node sees (vxdisk path --nodes): nosuch" && called "vxdisk -q -g data path --nodes d4" || return
 	OCF_RESKEY_CRM_meta_timeout=20000 run vxdg monitor 190 "on a disk that no node sees" || return # no time to look again
 	printf '%s\n' "a - d4 data DISABLED" "b d4 d4 data ENABLED" >"$FAKE/paths"
 	run vxdg monitor 1 "volume nosuch of disk group data cannot be read"

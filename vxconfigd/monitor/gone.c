@@ -72,7 +72,7 @@ static void gone_note(struct group *group, const Vx__Reply *paths)
 	}
 	gone_review(group);
 	if (group->lost.count > 0) {
-		log_warning("dg=%s no node sees %zu of its disks: the plexes on them will be detached (vxdisk path "
+		log_warning("dg=%s no node sees %zu of its disks: the plexes on them will be detached (vxdisk path --nodes "
 			    "names the disks)", group->name,
 			    group->lost.count);
 	}

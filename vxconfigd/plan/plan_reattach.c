@@ -31,9 +31,10 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 	const Vx__Dm *missed = plan_disk_missed(work, plex);
 
 	if (missed != NULL) {
-		snprintf(out_why, VX_REASON_MAX,
-			 "node %s cannot access disk %s (vxdisk path shows which nodes can)",
-			 work->env->node, missed->name);
+		snprintf(
+			out_why, VX_REASON_MAX,
+			"node %s cannot access disk %s (vxdisk path --nodes shows which nodes can)",
+			work->env->node, missed->name);
 	} else if (vol->kstate != VX__KSTATE__KS_ENABLED) {
 		snprintf(out_why, VX_REASON_MAX,
 			 "volume %s is not started (vxrecover -g %s -s %s starts and recovers it)",

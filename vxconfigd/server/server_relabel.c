@@ -359,7 +359,7 @@ static void relabel_write(struct relabel *job)
 	} else if (gone_is_reached(job->paths, item->label.diskid)) {
 		relabel_on_restored(
 			job, -VX_E_BUSY,
-			"is not the disk, whose label another node reads (vxdisk path)");
+			"is not the disk, whose label another node reads (vxdisk path --nodes)");
 	} else {
 		disk_label_restore(job->configd->disks, &restore, relabel_on_restored, job);
 	}

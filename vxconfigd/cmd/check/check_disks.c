@@ -33,8 +33,10 @@ static void check_groups(struct check *check)
 		}
 		check_add(check, CHECK_ERROR, "disks.groups", "Disk group %s is disabled: %s.",
 			  fact_text(group, "name"), fact_text(group, "disabled"));
-		check_remedy(check, "Bring its disks back; vxdg list %s and vxdisk path show them.",
-			     fact_text(group, "name"));
+		check_remedy(
+			check,
+			"Bring its disks back; vxdg list %s and vxdisk path --nodes show them.",
+			fact_text(group, "name"));
 	}
 	if (enabled.count > 0) {
 		check_else_ok(check, "disks.groups", "Enabled: %s.", enabled.text);

@@ -53,8 +53,9 @@ void print_disk_vxvm_list(const Vx__Reply *reply, const struct disk_choice *choi
 	size_t count = print_disk_sort(reply, choice, &disk);
 
 	if (form->header) {
-		table_words(table, form->native ? "DEVICE TYPE DISK GROUP STATUS OS_NATIVE_NAME ATTR"
-						: "DEVICE TYPE DISK GROUP STATUS");
+		table_words(table, form->native
+					   ? "DEVICE TYPE DISK GROUP STATUS OS_NATIVE_NAME ATTR"
+					   : "DEVICE TYPE DISK GROUP STATUS");
 	}
 	for (size_t i = 0; i < count; i++) {
 		list_row(table, disk[i], form);

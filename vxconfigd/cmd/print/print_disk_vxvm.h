@@ -7,7 +7,7 @@
 
 struct disk_list_form {
 	bool header;
-	bool native;	 /* -e: with the kernel's name */
+	bool native; /* -e: with the kernel's name */
 };
 
 /* A deported group is in parentheses. */
@@ -15,7 +15,8 @@ void print_disk_vxvm_list(const Vx__Reply *reply, const struct disk_choice *choi
 			  const struct disk_list_form *form, FILE *out);
 /* vxdisk -s list, -p list, and path. */
 void print_disk_vxvm_summary(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out);
-void print_disk_vxvm_properties(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out);
+void print_disk_vxvm_properties(const Vx__Reply *reply, const struct disk_choice *choice,
+				FILE *out);
 void print_disk_vxvm_paths(const Vx__Reply *reply, const struct disk_choice *choice, bool header,
 			   FILE *out);
 /* The last lines of vxdisk list DEVICE. */

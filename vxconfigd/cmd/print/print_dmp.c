@@ -11,6 +11,11 @@
 
 #define RULE "======================================================================"
 
+const char *dmp_node_enclosure(const struct dmp_node *node)
+{
+	return node->enclosure != NULL ? node->enclosure : node->hardware.enclosure;
+}
+
 /* VxVM's parsers skip the header and the rule below it. */
 static struct table *dmp_table(const char *header)
 {
@@ -53,7 +58,7 @@ static const char *dmp_type(const struct dmp_node *node)
 
 static bool dmp_same_enclosure(const struct dmp_node *a, const struct dmp_node *b)
 {
-	return strcmp(a->hardware.enclosure, b->hardware.enclosure) == 0;
+	return strcmp(dmp_node_enclosure(a), dmp_node_enclosure(b)) == 0;
 }
 
 void print_dmp_enclosures(const struct dmp_node *node, size_t count, FILE *out)
@@ -74,7 +79,7 @@ void print_dmp_enclosures(const struct dmp_node *node, size_t count, FILE *out)
 			}
 		}
 		if (first == i) {
-			table_cell(table, "%s", node[i].hardware.enclosure);
+			table_cell(table, "%s", dmp_node_enclosure(&node[i]));
 			table_cell(table, "%s", dmp_type(&node[i]));
 			table_cell(table, "-");
 			table_cell(table, "%s", connected ? "CONNECTED" : "DISCONNECTED");
@@ -120,13 +125,14 @@ void print_dmp_controllers(const struct dmp_node *node, size_t count, FILE *out)
 			bool enabled = false;
 			size_t paths = 0;
 
-			if (dmp_scan_controller(node, count, &node[i], path, &paths, &enabled) != path) {
+			if (dmp_scan_controller(node, count, &node[i], path, &paths, &enabled) !=
+			    path) {
 				continue;
 			}
 			table_cell(table, "%s", path->controller);
 			table_cell(table, "%s", dmp_type(&node[i]));
 			table_cell(table, "%s", dmp_state(enabled));
-			table_cell(table, "%s", node[i].hardware.enclosure);
+			table_cell(table, "%s", dmp_node_enclosure(&node[i]));
 			table_cell(table, "%zu", paths);
 			table_end_row(table);
 		}
@@ -147,7 +153,7 @@ void print_dmp_paths(const struct dmp_node *node, size_t count, FILE *out)
 			table_cell(table, "%s", dmp_state(path->enabled));
 			table_cell(table, "-");
 			table_cell(table, "%s", node[i].name);
-			table_cell(table, "%s", node[i].hardware.enclosure);
+			table_cell(table, "%s", dmp_node_enclosure(&node[i]));
 			table_cell(table, "%s", path->controller);
 			table_cell(table, "-");
 			table_end_row(table);
@@ -169,7 +175,7 @@ void print_dmp_nodes(const struct dmp_node *node, size_t count, FILE *out)
 		table_cell(table, "%zu", hardware->path_count);
 		table_cell(table, "%zu", hardware->enabled_count);
 		table_cell(table, "%zu", hardware->path_count - hardware->enabled_count);
-		table_cell(table, "%s", hardware->enclosure);
+		table_cell(table, "%s", dmp_node_enclosure(&node[i]));
 		table_end_row(table);
 	}
 	dmp_table_print(table, out);
@@ -189,10 +195,11 @@ void print_dmp_details(const struct dmp_node *node, size_t count, FILE *out)
 
 		dmp_print_pair("dmpdev", node[i].name, out);
 		dmp_print_pair("state", hardware->enabled_count > 0 ? "enabled" : "disabled", out);
-		dmp_print_pair("enclosure", hardware->enclosure, out);
+		dmp_print_pair("enclosure", dmp_node_enclosure(&node[i]), out);
 		dmp_print_pair("vid", hardware->vendor, out);
 		dmp_print_pair("pid", hardware->product, out);
-		fprintf(out, "num_paths       = %zu\n###path         = name state type transport ctlr\n",
+		fprintf(out,
+			"num_paths       = %zu\n###path         = name state type transport ctlr\n",
 			hardware->path_count);
 		for (size_t k = 0; k < hardware->path_count; k++) {
 			char text[3 * HARDWARE_NAME_SIZE];
@@ -216,7 +223,7 @@ void print_dmp_json(const struct dmp_node *node, size_t count, FILE *out)
 		struct json_object *entry = json_entry(list);
 
 		json_add_text(entry, "name", node[i].name);
-		json_add_text(entry, "enclosure", hardware->enclosure);
+		json_add_text(entry, "enclosure", dmp_node_enclosure(&node[i]));
 		json_add_text(entry, "vendor", hardware->vendor);
 		json_add_text(entry, "product", hardware->product);
 

@@ -9,8 +9,12 @@
 
 struct dmp_node {
 	const char *name;
+	const char *enclosure; /* the disk's tag "enclosure"; NULL: it has none */
 	struct disk_hardware hardware;
 };
+
+/* Returns the value of the tag, or else the name that is made of vendor and product. */
+const char *dmp_node_enclosure(const struct dmp_node *node);
 
 typedef void dmp_printer(const struct dmp_node *node, size_t count, FILE *out);
 

@@ -21,8 +21,9 @@ static int setup_check_format(const Vx__Request *request, FILE *err)
 			known |= strcmp(attr->value, formats[k]) == 0;
 		}
 		if (!known) {
-			return complain(err, request->tool, MSG_ATTR_INVALID, attr->key, attr->value,
-					"auto, cdsdisk, sliced or simple, which all give one format");
+			return complain(
+				err, request->tool, MSG_ATTR_INVALID, attr->key, attr->value,
+				"auto, cdsdisk, sliced or simple, which all give one format");
 		}
 	}
 	return 0;

@@ -8,17 +8,24 @@
 static const struct tool_option absent_options[] = { OPTION_ROW_END };
 
 static const struct tool_verb absent_verbs[] = {
-	{ "refuse", NULL, 0, 0, GROUP_UNUSED, false, false, NULL, "name the nearest way, and fail" },
+	{ "refuse", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
+	  "name the nearest way, and fail" },
 	VERB_ROW_END,
 };
 
 static const struct tool_example vxdiskadm_examples[] = {
-	{ "replace a disk without the menu", "vxdg -g data -k adddisk d2=sdf && vxrecover -g data" },
+	{ "replace a disk without the menu",
+	  "vxdg -g data -k adddisk d2=sdf && vxrecover -g data" },
 	EXAMPLE_ROW_END,
 };
 
 static const struct tool_example vxvset_examples[] = {
 	{ "spread one volume over several disks", "vxassist -g data make vol1 1g d1 d2" },
+	EXAMPLE_ROW_END,
+};
+
+static const struct tool_example vxlist_examples[] = {
+	{ "list the volumes and the disks", "vxprint -ht && vxdisk list" },
 	EXAMPLE_ROW_END,
 };
 
@@ -42,6 +49,16 @@ const struct tool vxvset_tool = {
 	.see_also = "vxassist(8), vxintro(8)",
 };
 
+const struct tool vxlist_tool = {
+	.name = "vxlist",
+	.purpose = "VxVM's combined listing, which vxha does not have",
+	.option = absent_options,
+	.verb = absent_verbs,
+	.verbless = true,
+	.example = vxlist_examples,
+	.see_also = "vxdisk(8), vxprint(8), vxintro(8)",
+};
+
 /* Only --help and its like are parsed, so that every other line gets the same answer. */
 static int absent_run(const struct tool_io *io, const struct tool *tool, int argc, char **argv,
 		      const char *what, const char *instead)
@@ -54,13 +71,20 @@ static int absent_run(const struct tool_io *io, const struct tool *tool, int arg
 
 int vxdiskadm_run(const struct tool_io *io, int argc, char **argv)
 {
-	return absent_run(io, &vxdiskadm_tool, argc, argv, "menu for disks",
-			  "use vxdisksetup -i, vxdg adddisk and rmdisk (with -k to replace a disk), "
-			  "and vxevac");
+	return absent_run(
+		io, &vxdiskadm_tool, argc, argv, "menu for disks",
+		"use vxdisksetup -i, vxdg adddisk and rmdisk (with -k to replace a disk), "
+		"and vxevac");
 }
 
 int vxvset_run(const struct tool_io *io, int argc, char **argv)
 {
 	return absent_run(io, &vxvset_tool, argc, argv, "volume sets",
 			  "make one volume on several disks with vxassist");
+}
+
+int vxlist_run(const struct tool_io *io, int argc, char **argv)
+{
+	return absent_run(io, &vxlist_tool, argc, argv, "combined listing",
+			  "use vxprint -ht and vxdisk list");
 }

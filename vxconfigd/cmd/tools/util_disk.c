@@ -37,7 +37,7 @@ static const struct tool_verb vxdisk_verbs[] = {
 	{ "list", "[DEVICE ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
 	  "disks and their state, or all about DEVICE" },
 	{ "path", "[DEVICE ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "which node sees which disk, by which device" },
+	  "the paths to the disks; --nodes: which node sees which disk" },
 	{ "settag", "DISK ... NAME[=VALUE]", 2, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL,
 	  "tag disks of a group, as with the enclosure that they are in" },
 	{ "rmtag", "DISK ... NAME", 2, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL, "remove a tag from disks" },
@@ -57,7 +57,7 @@ static const struct tool_verb vxdisk_verbs[] = {
 	{ "rm", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
 	  "drop devices from this node's list until the next scandisks" },
 	{ "clearimport", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "clear the owner that another cluster has left in the labels" },
+	  "clear the owner that another host or cluster has left in the labels" },
 	{ "updateudid", "DEVICE", 1, 1, GROUP_UNUSED, false, false, NULL,
 	  "accept a device that is marked as a copy as the original disk" },
 	{ "scandisks", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
@@ -69,7 +69,7 @@ static const struct tool_example vxdisk_examples[] = {
 	{ "what is there; \"online invalid\" are disks that are not prepared", "vxdisk list" },
 	{ "prepare a disk, then it can go into a group",
 	  "vxdisk setup sdb && vxdg -g data adddisk d4=sdb" },
-	{ "does every node see the disks of the group?", "vxdisk -g data path" },
+	{ "does every node see the disks of the group?", "vxdisk -g data path --nodes" },
 	{ "the LUN of disk d1 has grown", "vxdisk -g data resize d1" },
 	{ "a disk was connected while vxconfigd was running", "vxdisk scandisks" },
 	EXAMPLE_ROW_END,
@@ -196,6 +196,9 @@ int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 	}
 	if (command_has(command, "option") && strcmp(command_argument(command, "option"), "alldgs") != 0) {
 		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: -o takes only alldgs"));
+	}
+	if (command_has(command, "native") + command_has(command, "summary") + command_has(command, "properties") > 1) {
+		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: give only one of -e, -s and -p"));
 	}
 	if (strcmp(verb, "flush") == 0) {
 		exit_code = device_rename_pairs(io, command);

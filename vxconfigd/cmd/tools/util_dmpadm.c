@@ -20,7 +20,7 @@ static const struct tool_option vxdmpadm_options[] = {
 
 static const struct tool_verb vxdmpadm_verbs[] = {
 	{ "listenclosure", "[all|ENCLOSURE]", 0, 1, GROUP_UNUSED, false, false, NULL,
-	  "the arrays, by vendor and product" },
+	  "the arrays, by the tag \"enclosure\" or by vendor and product" },
 	{ "listctlr", "[all]", 0, 1, GROUP_UNUSED, false, false, FILTERS, "the SCSI hosts" },
 	{ "getsubpaths", "[all]", 0, 1, GROUP_UNUSED, false, false, FILTERS,
 	  "each path, with its state" },
@@ -58,7 +58,7 @@ static bool node_apply_filter(struct dmp_node *node, const char *key, const char
 	size_t kept = 0;
 
 	if (strcmp(key, "enclosure") == 0) {
-		return strcmp(hardware->enclosure, value) == 0;
+		return strcmp(dmp_node_enclosure(node), value) == 0;
 	}
 	if (strcmp(key, "dmpnodename") == 0) {
 		return strcmp(node->name, value) == 0;
@@ -101,20 +101,47 @@ static int nodes_select(const Vx__Request *request, struct dmp_node *node, size_
 	int exit_code = 0;
 
 	if (is_list && strcmp(request->operand[0], "dmpnode") != 0) {
-		return complain(err, request->tool, MSG_USAGE, "usage: vxdmpadm list dmpnode [all]");
+		return complain(err, request->tool, MSG_USAGE,
+				"usage: vxdmpadm list dmpnode [all]");
 	}
 	if (strcmp(word, "all") != 0) {
 		exit_code = nodes_filter(node, count, "enclosure", word, err);
 	}
 	for (size_t i = 0; i < request->n_attr && exit_code == 0; i++) {
-		exit_code = nodes_filter(node, count, request->attr[i]->key, request->attr[i]->value,
-					 err);
+		exit_code = nodes_filter(node, count, request->attr[i]->key,
+					 request->attr[i]->value, err);
 	}
 	return exit_code;
 }
 
+static const char *dm_find_enclosure(const Vx__Dm *dm)
+{
+	for (size_t i = 0; i < dm->n_tag; i++) {
+		if (strcmp(dm->tag[i]->name, "enclosure") == 0 && dm->tag[i]->value[0] != '\0') {
+			return dm->tag[i]->value;
+		}
+	}
+	return NULL;
+}
+
+/* Returns the tag by which vxassist keeps mirrors apart, or NULL. It points into records. */
+static const char *disk_find_enclosure(const Vx__DiskInfo *disk, const Vx__Reply *records)
+{
+	for (size_t i = 0; i < records->n_group; i++) {
+		const Vx__Config *config = records->group[i]->config;
+
+		for (size_t k = 0; config != NULL && k < config->n_dm; k++) {
+			if (disk->diskid[0] != '\0' &&
+			    strcmp(config->dm[k]->diskid, disk->diskid) == 0) {
+				return dm_find_enclosure(config->dm[k]);
+			}
+		}
+	}
+	return NULL;
+}
+
 static int vxdmpadm_show(const struct tool_io *io, const struct command *command,
-			 const Vx__Reply *reply)
+			 const Vx__Reply *reply, const Vx__Reply *records)
 {
 	const Vx__Request *request = command_request(command);
 	const Vx__DiskInfo **disk;
@@ -125,6 +152,7 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 
 	for (; count < disks && disk[count]->device[0] != '\0'; count++) {
 		node[count].name = disk[count]->device;
+		node[count].enclosure = disk_find_enclosure(disk[count], records);
 		disk_hardware_read(disk[count], &node[count].hardware);
 	}
 	while (verb + 1 < VX_COUNT_OF(vxdmpadm_printers) &&
@@ -135,8 +163,8 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 	int exit_code = nodes_select(request, node, &count, io->err);
 
 	if (exit_code == 0) {
-		(command_has(command, "json") ? print_dmp_json : vxdmpadm_printers[verb])(node, count,
-											  io->out);
+		(command_has(command, "json") ? print_dmp_json
+					      : vxdmpadm_printers[verb])(node, count, io->out);
 	}
 	free(node);
 	free(disk);
@@ -145,8 +173,9 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 
 static bool vxdmpadm_is_change(int argc, char **argv)
 {
-	static const char *const changes[] = { "enable",  "disable", "setattr", "settune", "exclude",
-					       "include", "start",   "stop",	"iostat",  "native" };
+	static const char *const changes[] = { "enable",  "disable", "setattr", "settune",
+					       "exclude", "include", "start",	"stop",
+					       "iostat",  "native" };
 
 	for (int i = 1; i < argc; i++) {
 		for (size_t k = 0; k < VX_COUNT_OF(changes); k++) {
@@ -158,26 +187,38 @@ static bool vxdmpadm_is_change(int argc, char **argv)
 	return false;
 }
 
+static int vxdmpadm_query(const struct tool_io *io, char *tool, char *verb, Vx__Reply **out_reply)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request.tool = tool;
+	request.verb = verb;
+	return client_call(&io->client, &request, false, out_reply);
+}
+
 int vxdmpadm_run(const struct tool_io *io, int argc, char **argv)
 {
-	Vx__Request list = VX__REQUEST__INIT;
 	Vx__Reply *reply = NULL;
+	Vx__Reply *records = NULL;
 	struct command *command;
 	int exit_code;
 
 	if (vxdmpadm_is_change(argc, argv)) {
-		return complain(io->err, vxdmpadm_tool.name, MSG_NOT_BUILT, "multipathing of its own",
-				"multipath-tools manages the paths (multipathd(8), multipath.conf(5))");
+		return complain(
+			io->err, vxdmpadm_tool.name, MSG_NOT_BUILT, "multipathing of its own",
+			"multipath-tools manages the paths (multipathd(8), multipath.conf(5))");
 	}
 	if (!tool_begin(io, &vxdmpadm_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	list.tool = "vxdisk";
-	list.verb = "list";
-	exit_code = client_call(&io->client, &list, false, &reply);
-	if (exit_code == 0 && reply != NULL) {
-		exit_code = vxdmpadm_show(io, command, reply);
+	exit_code = vxdmpadm_query(io, "vxdisk", "list", &reply);
+	if (exit_code == 0) {
+		exit_code = vxdmpadm_query(io, "vxprint", "print", &records);
 	}
+	if (exit_code == 0 && reply != NULL && records != NULL) {
+		exit_code = vxdmpadm_show(io, command, reply, records);
+	}
+	proto_free(records);
 	proto_free(reply);
 	return tool_end(io, command, exit_code);
 }

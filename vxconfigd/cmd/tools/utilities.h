@@ -17,6 +17,7 @@
 	X(vxdiskunsetup) \
 	X(vxdmpadm) \
 	X(vxvset) \
+	X(vxlist) \
 	X(vxconfigbackup) \
 	X(vxconfigrestore) \
 	X(vxmake) \
