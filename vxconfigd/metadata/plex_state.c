@@ -56,7 +56,8 @@ bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol)
 
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)
 {
-	if (vol->state == VX__VOL_STATE__VOL_SYNC && volume_others(config, vol, NULL) == 1) {
+	if (vol->state == VX__VOL_STATE__VOL_SYNC && vol->zeroing == 0 &&
+	    volume_others(config, vol, NULL) == 1) {
 		vol->state = VX__VOL_STATE__VOL_ACTIVE;
 	}
 }

@@ -11,6 +11,12 @@
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/snapshot.h"
 
+/*
+ * V91: a volume that is being zeroed has no generation, and keeps this in since_epoch. A release
+ * that knows no zeroing resets the field when it opens the group, and so shows that it was there.
+ */
+#define ZEROING_MARK 1
+
 /* A log plex that vxiod uses as long as the volume is in use, with room for changes. */
 static bool log_keeps(const Vx__Vol *vol, const Vx__Plex *plex)
 {
@@ -20,14 +26,15 @@ static bool log_keeps(const Vx__Vol *vol, const Vx__Plex *plex)
 	       drl_changes_unit(drl_region_count(vol->len, vol->region_len)) != 0;
 }
 
-/* It was a mirror in use. */
+/* It was a mirror in use. V91: no map records the zeroes that a detached plex misses. */
 static bool plex_was_complete(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
 	return old_vol != NULL && old != NULL && old_vol->kstate == VX__KSTATE__KS_ENABLED &&
-	       old->kstate == VX__KSTATE__KS_ENABLED && plex_is_complete(old_vol, old);
+	       old_vol->zeroing == 0 && old->kstate == VX__KSTATE__KS_ENABLED &&
+	       plex_is_complete(old_vol, old);
 }
 
 /* Does one go on to keep what it has? */
@@ -64,7 +71,8 @@ static void since_end(Vx__Config *config, const struct since_volume *volume)
 
 	for (size_t i = 0; i < config->n_vol; i++) {
 		if (!volume[i].lacked) {
-			config->vol[i]->since = config->vol[i]->since_epoch = 0;
+			config->vol[i]->since = 0;
+			config->vol[i]->since_epoch = config->vol[i]->zeroing != 0 ? ZEROING_MARK : 0;
 		}
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
@@ -134,6 +142,9 @@ void since_carry(Vx__Config *config, uint64_t epoch, bool end_all)
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];
 
+		if (vol->since != 0 || vol->since_epoch != ZEROING_MARK) {
+			vol->zeroing = 0; /* V91: an older release may have put data on the volume. */
+		}
 		volume[i].lacked = vol->since != 0 && vol->since_epoch == config->epoch && !end_all;
 		vol->since_epoch = volume[i].lacked ? epoch : 0;
 	}

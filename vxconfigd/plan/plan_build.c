@@ -6,9 +6,10 @@
 
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/revive.h"
+#include "vxconfigd/plan/plan_zero.h"
 
 #define INIT_USAGE \
-	"usage: vxvol -g GROUP init clean VOLUME [PLEX], vxvol -g GROUP init active VOLUME"
+	"usage: vxvol -g GROUP init clean VOLUME [PLEX], vxvol -g GROUP init active|zero VOLUME"
 
 static int init_choose_source(struct plan_work *work, const Vx__Vol *vol, const char *name)
 {
@@ -57,6 +58,29 @@ static int init_clean(struct plan_work *work, const Vx__Vol *vol)
 	return 0;
 }
 
+static int init_check_empty(struct plan_work *work, Vx__Vol *vol)
+{
+	if (vol->state == VX__VOL_STATE__VOL_EMPTY) {
+		return 0;
+	}
+	return plan_say(work, BUILD_REFUSED, vol->name,
+			"only an EMPTY volume can be zeroed, because another one may hold data "
+			"(vxassist make with init=zero makes a new volume)");
+}
+
+/* V91: the volume starts without devices, so no application can write before the zeroing ends. */
+static int init_zero(struct plan_work *work, const char *name)
+{
+	Vx__Vol *vol = NULL;
+	int error = plan_find_whole(work, name, &vol);
+
+	error = error == 0 ? init_check_empty(work, vol) : error;
+	error = error == 0 ? plan_each_part(work, vol, init_check_empty) : error;
+	error = error == 0 ? plan_start_check(work, vol) : error;
+	error = error == 0 ? plan_start_one(work, vol) : error;
+	return error == 0 ? plan_zero_begin(work, vol) : error;
+}
+
 /* V83: unlike in VxVM, "init active" does not declare the mirrors to be in sync. */
 int plan_build_init(struct plan_work *work)
 {
@@ -65,8 +89,10 @@ int plan_build_init(struct plan_work *work)
 	Vx__Vol *vol;
 	int error;
 
-	if (strcmp(request->operand[0], "zero") == 0 ||
-	    strcmp(request->operand[0], "enable") == 0) {
+	if (strcmp(request->operand[0], "zero") == 0 && request->n_operand == 2) {
+		return init_zero(work, request->operand[1]);
+	}
+	if (strcmp(request->operand[0], "enable") == 0) {
 		return plan_say(
 			work, BUILD_REFUSED, request->operand[0],
 			"vxha does not have this kind of init; vxvol init active starts the "

@@ -316,7 +316,8 @@ static void generations_end(struct plan_work *work, Vx__Plex *plex)
 	plex->since = 0;
 	/* The volume's data may have changed behind its log, which its snapshots rely on too. */
 	if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
-		vol->since = vol->since_epoch = 0;
+		vol->since = 0;
+		vol->since_epoch = vol->zeroing != 0 ? vol->since_epoch : 0; /* V91 */
 	}
 }
 

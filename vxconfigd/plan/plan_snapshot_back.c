@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_plex.h"
 #include "vxconfigd/plan/plan_snapshot.h"
+#include "vxconfigd/plan/plan_zero.h"
 
 /* origin_name, unless it is NULL, must be the name of the snapshot's origin. */
 static int snapshot_find(struct plan_work *work, const char *name, const char *origin_name,
@@ -65,6 +66,8 @@ static int back_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Vol 
 
 	int error = plan_attach_possible(work, origin);
 
+	error = error == 0 ? plan_zero_check_done(work, origin) : error;
+	error = error == 0 ? plan_zero_check_done(work, vol) : error;
 	return error == 0 ? volume_check_no_attach(work, vol) : error;
 }
 

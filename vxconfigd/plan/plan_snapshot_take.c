@@ -15,6 +15,7 @@
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_plex.h"
 #include "vxconfigd/plan/plan_snapshot.h"
+#include "vxconfigd/plan/plan_zero.h"
 
 /* One snapshot, as the command asks for it. */
 struct wanted {
@@ -246,6 +247,7 @@ static int snapshot_take_one(struct plan_work *work, const struct wanted *wanted
 		return plan_say(work, VOLUME_UNKNOWN, origin->name, plan_group_name(work));
 	}
 	error = plan_attach_possible(work, origin);
+	error = error == 0 ? plan_zero_check_done(work, origin) : error;
 	error = error == 0 ? plan_new_name(work, wanted->name) : error;
 	if (error == 0) {
 		error = wanted->plexes != NULL ? choose_named(work, origin, wanted->plexes, &chosen)

@@ -49,6 +49,9 @@ int plan_start_one(struct plan_work *work, Vx__Vol *vol)
 	vol->state = complete > 1 && vol->state != VX__VOL_STATE__VOL_CLEAN
 			     ? VX__VOL_STATE__VOL_SYNC
 			     : VX__VOL_STATE__VOL_ACTIVE;
+	if (vol->zeroing != 0 && !vol->layered) { /* V91: also with one plex */
+		vol->state = VX__VOL_STATE__VOL_SYNC;
+	}
 	return plan_pace(work, vol);
 }
 

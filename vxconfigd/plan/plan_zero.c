@@ -15,13 +15,15 @@ int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
 {
 	int error = plan_space_protocol(work, "zeroing a volume");
 
-	if (error == 0 && vol->upper_rid != 0) {
-		error = plan_find_whole(work, vol->name, &vol);
-	}
 	if (error == 0 && vol->layered) {
 		vol->zeroing = work->after->next_rid++;
 	}
 	return error == 0 ? plan_each_part(work, vol, zero_begin_flat) : error;
+}
+
+int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
+{
+	return vol->zeroing == 0 ? 0 : plan_say(work, VOLUME_ZEROING, vol->name);
 }
 
 static void zero_finish_upper(Vx__Config *config, uint64_t upper_rid)

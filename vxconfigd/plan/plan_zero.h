@@ -5,8 +5,11 @@
 
 #include "vxconfigd/plan/plan_work.h"
 
-/* Has vxiod zero a volume that this plan starts, with its subvolumes. Returns 0 or a message. */
+/* Has vxiod zero a whole volume that this plan starts, with its subvolumes. Returns 0 or a message. */
 int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
+
+/* Refuses a change that would take a plex or data from or to a volume that is being zeroed. */
+int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol);
 
 /*
  * Ends the zeroing of the volume if its number is among those that vxiod reported, and that of a

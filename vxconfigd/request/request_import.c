@@ -78,6 +78,26 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	return 0;
 }
 
+/* V91: a node of an older protocol would offer the volume while another node zeroes it. */
+static int import_check_zeroing(struct import *import, const Vx__Config *config)
+{
+	char reason[VX_REASON_MAX];
+
+	if (request_protocol(import->req->configd) >= VX_PROTOCOL_IDENTITY) {
+		return 0;
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->zeroing != 0) {
+			snprintf(reason, sizeof(reason),
+				 "volume %s is being zeroed, which needs cluster protocol %u (vxdctl upgrade)",
+				 config->vol[i]->name, VX_PROTOCOL_IDENTITY);
+			return message_add(import->req->reply, import_tool(import), MSG_IMPORT_FAILED,
+					   config->dg->name, reason);
+		}
+	}
+	return 0;
+}
+
 /* The contents as they will be once they are in force. */
 static int import_propose(struct import *import, Vx__Config *config)
 {
@@ -188,6 +208,8 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = -VX_E_OWNER;
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
+	} else if (import_check_zeroing(import, found->config) != 0) {
+		rc = -VX_E_INVAL;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {

@@ -97,8 +97,7 @@ static int request_propose_fits(struct request *req)
 	return 0;
 }
 
-/* That the cluster runs. */
-static uint32_t request_protocol(const struct configd *configd)
+uint32_t request_protocol(const struct configd *configd)
 {
 	return configd->cluster.member ? configd->cluster.view->protocol : VX_PROTOCOL_MAX;
 }

@@ -6,6 +6,7 @@
 #include "tests/unit/vxconfigd/space_sample.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/revive.h"
+#include "vxconfigd/metadata/since.h"
 #include "vxconfigd/plan/query.h"
 
 static struct sample *s;
@@ -188,6 +189,7 @@ START_TEST(only_the_report_of_a_zeroing_ends_it)
 	sample_do(s, "vxvol -g data stop v");
 	sample_do(s, "vxvol -g data start v");
 	ck_assert_uint_ne(sample_vol(s, "v")->zeroing, 0);
+	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_SYNC);
 	zeroed("v");
 	ck_assert_uint_eq(sample_vol(s, "v")->zeroing, 0);
 	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_ACTIVE);
@@ -200,6 +202,43 @@ START_TEST(a_layered_volume_waits_for_its_last_column)
 	zeroed("v-L02");
 	ck_assert_uint_ne(sample_vol(s, "v")->zeroing, 0);
 	zeroed("v-L01");
+	ck_assert_uint_eq(sample_vol(s, "v")->zeroing, 0);
+}
+END_TEST
+
+START_TEST(only_an_empty_volume_is_zeroed_later)
+{
+	sample_do(s, "vxassist -g data make v 10m init=none layout=stripe-mirror ncol=2");
+	sample_refuse(s, "vxvol -g data init zero v-L01", MSG_SUBVOLUME, "v-L01");
+	sample_do(s, "vxvol -g data init zero v");
+	zeroed("v-L01");
+	zeroed("v-L02");
+	sample_refuse(s, "vxvol -g data init zero v", MSG_BUILD_REFUSED, "may hold data");
+	sample_do(s, "vxvol -g data stop v");
+	sample_refuse(s, "vxvol -g data init zero v", MSG_BUILD_REFUSED, "may hold data");
+}
+END_TEST
+
+START_TEST(a_plex_that_is_not_zeroed_never_counts_as_current)
+{
+	sample_do(s, "vxassist -g data make v 10m init=zero layout=mirror,log");
+	sample_refuse(s, "vxsnap -g data make source=v/newvol=s/plex=v-02", MSG_VOLUME_ZEROING,
+		      "zeroes");
+	sample_do(s, "vxplex -g data det v-02");
+	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
+	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_SYNC);
+}
+END_TEST
+
+START_TEST(a_volume_that_an_older_release_offered_is_not_zeroed)
+{
+	sample_do(s, "vxassist -g data make v 10m init=zero layout=mirror,log");
+	sample_do(s, "vxplex -g data det v-02");
+	since_carry(s->config, 0x500, true);
+	since_carry(s->config, 0x600, false);
+	ck_assert_uint_ne(sample_vol(s, "v")->zeroing, 0);
+	config_vol(s->config, "v")->since_epoch = 0; /* as since_carry() of release 0.1.0 does */
+	since_carry(s->config, 0x700, false);
 	ck_assert_uint_eq(sample_vol(s, "v")->zeroing, 0);
 }
 END_TEST
@@ -228,6 +267,9 @@ int main(void)
 	tcase_add_test(all, what_an_older_node_would_mishandle_is_refused);
 	tcase_add_test(all, only_the_report_of_a_zeroing_ends_it);
 	tcase_add_test(all, a_layered_volume_waits_for_its_last_column);
+	tcase_add_test(all, only_an_empty_volume_is_zeroed_later);
+	tcase_add_test(all, a_plex_that_is_not_zeroed_never_counts_as_current);
+	tcase_add_test(all, a_volume_that_an_older_release_offered_is_not_zeroed);
 	tcase_add_test(all, a_restored_volume_is_not_zeroed_again);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);

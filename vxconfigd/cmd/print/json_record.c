@@ -58,6 +58,9 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	if (vol->n_tag > 0) {
 		json_policy_tag_list(object, vol->tag, vol->n_tag);
 	}
+	if (vol->zeroing != 0) {
+		json_add_bool(object, "zeroing", true);
+	}
 	if (vol->sync_tag[0] != '\0') {
 		json_add_text(object, "task_tag", vol->sync_tag);
 	}

@@ -138,6 +138,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 			vol->origin_since != 0 ? "on" : "off");
 	}
 	print_policy_tags(vol->tag, vol->n_tag, out);
+	if (vol->zeroing != 0) {
+		fputs("zeroing:  the volume has no devices until it is filled with zeroes\n", out);
+	}
 	print_long_text("task:     tag=", vol->sync_tag, out);
 	print_long_text("comment:  ", vol->comment, out);
 }

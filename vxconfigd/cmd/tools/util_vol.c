@@ -11,13 +11,14 @@
 #include "vxconfigd/cmd/tools/start_all.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 #include "vxconfigd/cmd/tools/verify_volume.h"
+#include "vxconfigd/cmd/tools/volume_sync_wait.h"
 
 static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', "init start stop startall stopall resync verify rdpol set"),
 	OPTION_ROW_FORCE(NULL),
-	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs mismatches", "start startall resync verify"),
-	OPTION_ROW_TASK_TAG("start startall resync"),
+	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs mismatches", "init start startall resync verify"),
+	OPTION_ROW_TASK_TAG("init start startall resync"),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_JSON("verify"),
 	OPTION_ROW_END,
@@ -26,8 +27,8 @@ static const struct tool_option vxvol_options[] = {
 static const struct tool_verb vxvol_verbs[] = {
 	{ "start", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "make volumes usable; resynchronises mirrors that may differ" },
-	{ "init", "clean VOLUME [PLEX] | active VOLUME", 2, 3, GROUP_NEEDED, true, false, NULL,
-	  "after vxmake: choose the plex with the data, or start" },
+	{ "init", "clean VOLUME [PLEX] | active|zero VOLUME", 2, 3, GROUP_NEEDED, true, false, NULL,
+	  "after vxmake: choose the plex with the data, start, or zero" },
 	{ "stop", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "take volumes out of use" },
 	{ "startall", NULL, 0, 0, GROUP_NEEDED, true, false, NULL,
@@ -112,6 +113,18 @@ static int stop_forced(const struct tool_io *io, const struct command *command)
 	return copy_request_run(io, command_request(command), false);
 }
 
+/* The volume has no device until it is zeroed, so the command waits at both levels. */
+static int init_zero(const struct tool_io *io, const struct command *command, bool background)
+{
+	const Vx__Request *request = command_request(command);
+	int exit_code = copy_request_run(io, request, false);
+
+	if (exit_code != 0 || background || !command_changes(command)) {
+		return exit_code;
+	}
+	return volume_sync_wait(io, request, request->operand[1]);
+}
+
 int vxvol_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -129,6 +142,9 @@ int vxvol_run(const struct tool_io *io, int argc, char **argv)
 	}
 	if (strcmp(request->verb, "resync") == 0) {
 		return tool_end(io, command, copy_request_run(io, request, !background));
+	}
+	if (strcmp(request->verb, "init") == 0 && strcmp(request->operand[0], "zero") == 0) {
+		return tool_end(io, command, init_zero(io, command, background));
 	}
 	if (strncmp(request->verb, "stop", strlen("stop")) == 0 && command_has(command, "force") &&
 	    command_changes(command) && compat_is_vxvm()) {
