@@ -36,7 +36,8 @@ static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word, con
 	struct typed_tag tag;
 	int error = tag_read(work, word, &tag);
 
-	if (error == 0 && !volume_tag_set(vol, tag.name, tag.value != NULL ? tag.value : fallback)) {
+	if (error == 0 &&
+	    !volume_tag_set(vol, tag.name, tag.value != NULL ? tag.value : fallback)) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_TAGS_MAX,
 				"tags of a volume");
 	}

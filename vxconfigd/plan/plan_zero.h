@@ -5,7 +5,8 @@
 
 #include "vxconfigd/plan/plan_work.h"
 
-/* Has vxiod zero a whole volume that this plan starts, with its subvolumes. Returns 0 or a message. */
+/* Has vxiod zero a whole volume that this plan starts, with its subvolumes. Returns 0 or a message.
+ */
 int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
 
 /* Refuses a change that would take a plex or data from or to a volume that is being zeroed. */

@@ -89,7 +89,8 @@ START_TEST(nospan_and_contig_limit_a_column)
 	sample_do(s, "vxassist -g data make a 400m d1");
 	sample_do(s, "vxassist -g data make b 200m d1");
 	sample_do(s, "vxassist -g data remove volume a");
-	sample_refuse(s, "vxassist -g data make v 600m layout=contig d1", MSG_NO_SPACE, "one piece");
+	sample_refuse(s, "vxassist -g data make v 600m layout=contig d1", MSG_NO_SPACE,
+		      "one piece");
 	sample_do(s, "vxassist -g data make v 600m layout=nospan d1");
 	sample_do(s, "vxassist -g data make w maxsize layout=contig");
 	ck_assert_uint_eq(sample_vol(s, "w")->len, SAMPLE_PUB_LEN);
@@ -222,8 +223,8 @@ END_TEST
 START_TEST(a_plex_that_is_not_zeroed_never_counts_as_current)
 {
 	sample_do(s, "vxassist -g data make v 10m init=zero layout=mirror,log");
-	sample_refuse(s, "vxsnap -g data make source=v/newvol=s/plex=v-02", MSG_VOLUME_ZEROING,
-		      "zeroes");
+	sample_do(s, "vxassist -g data snapstart v");
+	sample_refuse(s, "vxassist -g data snapshot v s", MSG_VOLUME_ZEROING, "zeroes");
 	sample_do(s, "vxplex -g data det v-02");
 	ck_assert_uint_eq(sample_plex(s, "v-02")->since, 0);
 	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_SYNC);

@@ -43,11 +43,12 @@ static const struct {
 		    "  stripe-mirror, concat-mirror a layered volume with mirrored subvolumes\n"
 		    "  log, nolog                   a mirrored volume with or without a log\n"
 		    "  nospan, contig               each column on one disk, or in one piece\n" },
-	{ "alloc", "Disks follow the other operands, or stand in alloc=WORD[,WORD...]:\n"
-		   "  DISK, dm:DISK   use this disk\n"
-		   "  enclr:NAME      use the disks with the tag enclosure=NAME\n"
-		   "  !WORD           do not use these disks\n"
-		   "-o ordered fills the disks in their order. logdisk= chooses those of the logs.\n" },
+	{ "alloc",
+	  "Disks follow the other operands, or stand in alloc=WORD[,WORD...]:\n"
+	  "  DISK, dm:DISK   use this disk\n"
+	  "  enclr:NAME      use the disks with the tag enclosure=NAME\n"
+	  "  !WORD           do not use these disks\n"
+	  "-o ordered fills the disks in their order. logdisk= chooses those of the logs.\n" },
 	{ "mirror", "Two mirrors never share a disk.\n"
 		    "  nmirror=NUMBER     so many mirrors\n"
 		    "  mirror=enclosure   each mirror in an enclosure of its own\n"

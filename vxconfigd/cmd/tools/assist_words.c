@@ -239,8 +239,9 @@ static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *e
 
 	for (size_t i = first; exit_code == 0 && i < scan->word_count; i++) {
 		if (strchr(scan->word[i], '=') != NULL && !is_listed(VERBS_WITH_TAGS, verb)) {
-			exit_code = lack_refuse(tool, lacking_attributes,
-						VX_COUNT_OF(lacking_attributes), scan->word[i], err);
+			exit_code =
+				lack_refuse(tool, lacking_attributes,
+					    VX_COUNT_OF(lacking_attributes), scan->word[i], err);
 		}
 	}
 	return exit_code;

@@ -164,15 +164,17 @@ static int mirror_run(const struct tool_io *io, const struct command *command)
 		return by_default != NULL || shows_default
 			       ? 0
 			       : complain(io->err, typed->tool, MSG_USAGE,
-					  "name the disk whose volumes are to be mirrored, or give -a");
+					  "name the disk whose volumes are to be mirrored, or give "
+					  "-a");
 	}
 
 	int exit_code = copy_wait_query(io, typed, &reply);
 
 	if (exit_code == 0) {
-		exit_code = reply->n_group > 0 ? volumes_mirror(io, command, reply->group[0]->config)
-					       : complain(io->err, typed->tool, MSG_GROUP_UNKNOWN,
-							  typed->group);
+		exit_code =
+			reply->n_group > 0
+				? volumes_mirror(io, command, reply->group[0]->config)
+				: complain(io->err, typed->tool, MSG_GROUP_UNKNOWN, typed->group);
 	}
 	proto_free(reply);
 	return exit_code;

@@ -125,7 +125,7 @@ right 'vxassist -g dg1 remove volume vol1' 'no_record vol1; not on b test -e /de
 OLD_DATA='vxassist -g dg1 make old 36m layout=stripe ncol=4
 	tr "\0" x </dev/zero | dd of=/dev/vx/rdsk/dg1/old bs=1M count=36 iflag=fullblock conv=notrunc status=none
 	vxassist -g dg1 remove volume old'
-SLOWLY='slow=1000,iosize=64k'
+SLOWLY='slow=1000,iosize=256k'
 ZERO=/dev/vx/rdsk/dg1/zero
 
 is_withheld() {	# is_withheld NODE...: the volume has no device and no NBD export there
