@@ -18,6 +18,7 @@ fs_has_blocks() {	# fs_has_blocks NUMBER: the ext4 in vol1 has so many blocks of
 
 # ---- questions ----
 right 'vxassist -g dg1 maxsize' 'has "^Maximum volume size: [0-9]+ \([0-9]+Mb\)$"'
+# shellcheck disable=SC2034 # the checks below use it
 largest=$(cut -d' ' -f4 <<<"$OUT")
 right 'vxassist -g dg1 maxsize layout=concat' 'has "^Maximum volume size: $largest "'
 right 'vxassist -g dg1 -p maxsize' 'is "$largest"'
