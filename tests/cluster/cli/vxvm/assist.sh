@@ -150,7 +150,7 @@ holds() {	# holds TEXT: both nodes read the text and then only zeroes, and the p
 	no_record 'DETACHED|STALE|SYNC' && { [ -n "${ONE_PLEX:-}" ] || vxvol -g dg1 verify zero; }
 }
 
-# Node b writes as soon as it has a device. A pass that ran after that would destroy the text.
+# The node writes as soon as it has a device. A pass that ran after that would destroy the text.
 WRITE="until test -e $ZERO; do sleep 0.01; done; printf kept | dd of=$ZERO conv=nocreat,notrunc,fsync status=none"
 AGAIN="vxassist -g dg1 remove volume zero; $OLD_DATA"
 
@@ -173,17 +173,14 @@ also "vxassist -g dg1 -b -o $SLOWLY make zero 8m init=zero layout=mirror,log" 'i
 also 'vxplex -g dg1 det zero-02 && vxdg deport dg1 && vxdg -s import dg1' 'is_withheld a b'
 NODE=b also "vxvol -g dg1 stopall && vxvol -g dg1 startall && $WRITE && vxrecover -g dg1" 'holds kept'
 
-given "$AGAIN"
+# V25: the second minor number of the group belongs to node b.
+given "$AGAIN; vxassist -g dg1 make first 1m disk04"
 also "vxassist -g dg1 -b -o $SLOWLY make zero 8m init=zero layout=mirror,log" 'is_midway'
-# V25: the minor number chooses the node that zeroes.
-zeroer=a survivor=b
-[ $(($(vxprint -g dg1 -F %minor zero) % 2)) = 0 ] || zeroer=b survivor=a
-check "node $zeroer zeroes" output_has 'vol=zero: resync .* begins' on "$zeroer" sh -c 'grep "vxiod.*vol=zero" /var/log/syslog | tail -1'
-check "node $zeroer, which zeroes, loses power" lab crash "$zeroer"
-wait_for 30 "node $survivor is alone" output_has "$zeroer .*Out of Cluster" on "$survivor" vxclustadm nidmap
-NODE=$survivor also 'vxprint -g dg1 zero' 'has " SYNC "; is_withheld $survivor; soon vxtask set slow=0 zero'
-NODE=$survivor given "$WRITE"
-check "node $zeroer boots" lab boot "$zeroer"
-check "node $zeroer joins" node_start "$zeroer"
+check "node b zeroes" output_has 'resync .* begins' on b sh -c 'grep "vxiod.*vol=zero" /var/log/syslog | tail -1'
+check "node b loses power" lab crash b
+wait_for 30 "node a is alone" output_has "^b .*Out of Cluster" on a vxclustadm nidmap
+also 'vxprint -g dg1 zero' 'has " SYNC "; is_withheld a; soon vxtask set slow=0 zero'
+given "$WRITE"
+check "node b boots" lab boot b
+check "node b joins" node_start b
 also 'vxdg deport dg1 && vxdg -s import dg1 && vxrecover -g dg1 -s' 'holds kept'
-[ "$zeroer" = b ] || check "node a is the master again" on a vxclustadm setmaster a
