@@ -167,7 +167,7 @@ table_vxassist() {
 		11 1030 vxassist -g data remove volume nosuch
 		11 1030 vxassist -g data remove volume vol1 "$BAD"
 		1 1064 vxassist -g data remove volume vol1 vol1
-		1 1130 vxassist -g data remove volume vol1 -b
+		1 1130 vxassist -g data remove volume vol1 -p
 		11 1034 vxassist -g data maxsize d9
 		2 1023 vxassist -g data maxsize nmirror=0
 		1 1130 vxassist -g data maxsize -n
