@@ -365,9 +365,11 @@ table_vxprint() {
 }
 
 table_vxrecover() {
-	needs_group vxrecover ""
+	any_verb vxrecover "-g $GROUP"
+	wrong_group vxrecover ""
 	needs_group vxrecover "-s vol1"
-	needs_group vxrecover "-p"
+	any_verb vxrecover "-g $GROUP -p"
+	wrong_group vxrecover "-p"
 	cat <<-'END'
 		11 1030 vxrecover -g data nosuch
 		11 1030 vxrecover -g data vol1 nosuch
