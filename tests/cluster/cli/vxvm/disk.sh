@@ -96,7 +96,10 @@ also 'vxdisk -f setup d5' 'is_free d5'
 also 'vxdiskunsetup -C d6' 'is_blank d6'
 also 'vxdisksetup -i d6' 'is_free d6'
 
-# ---- a deported group, and a failed disk ----
+# ---- a lost label, a deported group, and a failed disk ----
+given 'dd if=/dev/zero of=/dev/vxdisk/d4 bs=4k count=2 oflag=direct conv=notrunc status=none'
+also 'vxdisk list' 'has "^d4 auto:none - - online invalid label_lost$"'
+given 'vxdisk flush d4'
 given 'vxdg deport dg1'
 right 'vxdisk list # dg1 deported' 'has "^d1 auto:cdsdisk - \(dg1\) online"; lacks " dg1 "'
 right 'vxdisk -o alldgs list' 'has "^d1 auto:cdsdisk - \(dg1\) online" "^d5 auto:cdsdisk - - online$"'
