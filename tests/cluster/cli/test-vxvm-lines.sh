@@ -12,6 +12,7 @@
 # shellcheck source=tests/cluster/cli/vxvmlib.sh
 . "$TEST_DIR/../cluster/cli/vxvmlib.sh"
 AREAS=$TEST_DIR/../cluster/cli/vxvm
+SAMPLE_LINES=276
 
 area_files=("$AREAS"/*.sh)
 if [ $# != 0 ]; then
@@ -33,5 +34,6 @@ done
 
 read -r right_count line_count < <(lines_count)
 echo "# of $line_count lines, $right_count are right and $((line_count - right_count)) are refused"
+[ $# != 0 ] || check_is "all lines of the sample were run" "$SAMPLE_LINES" "$line_count"
 [ $# != 0 ] || check "at least 90 % of the lines are right" test $((right_count * 10)) -ge $((line_count * 9))
 [ "$failed" = 0 ]
