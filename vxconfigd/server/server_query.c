@@ -324,7 +324,7 @@ static void query_on_volumes(void *ctx, int error, const char *reason, const Vx_
 	for (size_t i = 0; i < reply->n_group; i++) {
 		query_add_volumes(reply->group[i], report, ask->configd->disks);
 	}
-	ask_answer(ask, reply);
+	(strcmp(ask->request->verb, "loaded") == 0 ? ask_answer_loaded : ask_answer)(ask, reply);
 }
 
 void server_info(struct ask *ask)

@@ -53,6 +53,15 @@ int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Re
 	return query_as(io, request, "vxinfo", "info", out_reply);
 }
 
+int copy_wait_loaded(const struct tool_io *io, const Vx__Request *request)
+{
+	Vx__Reply *reply = NULL;
+	int exit_code = query_as(io, request, "vxinfo", "loaded", &reply);
+
+	proto_free(reply);
+	return exit_code;
+}
+
 void copy_waiter_follow(struct copy_waiter *waiter, const char *volume)
 {
 	snprintf(waiter->volume, sizeof(waiter->volume), "%s", volume);

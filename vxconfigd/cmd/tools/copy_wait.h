@@ -31,4 +31,7 @@ void copy_waiter_follow(struct copy_waiter *waiter, const char *volume);
 /* For check(), before it prints: removes the bars. */
 void copy_waiter_erase(struct copy_waiter *waiter);
 
+/* Returns once this node's vxiod has loaded the present records, and made their devices. */
+int copy_wait_loaded(const struct tool_io *io, const Vx__Request *request);
+
 #endif

@@ -138,8 +138,10 @@ static int wait_run(struct sync_wait *wait)
 int volume_sync_wait(const struct tool_io *io, const Vx__Request *request, const char *volume)
 {
 	struct sync_wait wait = { .io = io, .request = request, .volume = volume };
+	int exit_code = wait_run(&wait);
 
-	return wait_run(&wait);
+	/* A volume that was zeroed gets its devices only now. */
+	return exit_code != 0 ? exit_code : copy_wait_loaded(io, request);
 }
 
 int volume_growth_wait(const struct tool_io *io, const Vx__Request *request, const char *volume,
