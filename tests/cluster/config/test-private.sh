@@ -13,8 +13,12 @@ SERVICE=/usr/lib/ocf/resource.d/vxha/.vx-service
 
 service_start() {	# service_start NODE: as systemd runs vxha.service
 	on "$1" sh -c "mkdir -p /etc/vxha && printf 'disks = /dev/vxdisk/*\nfencing = unsafe-none\ncompat = 2\n' >/etc/vxha/vxha.conf
-		setsid -f $SERVICE start </dev/null >>/var/log/vx-service 2>&1" &&
+		setsid -f sh -c 'echo \$\$ >/run/service.pid; exec $SERVICE start' </dev/null >>/var/log/vx-service 2>&1" &&
 		poll 60 - on "$1" test -e /run/vxha/service
+}
+
+service_stop() {	# service_stop NODE
+	on "$1" sh -c "$SERVICE stop && kill \$(cat /run/service.pid)"
 }
 
 reboot() {	# reboot NODE
@@ -76,8 +80,18 @@ wait_for 60 "the service restarts it, with the volumes" has_data a
 check "the machine loses power" reboot a
 wait_for 60 "the group is imported at boot" has_data a
 wait_for 60 "... and its mirrors are in sync" is_redundant a
-check "the service stops" on a $SERVICE stop
+check "the service stops" service_stop a
 check "... and no daemon is left" not on a pidof vxiod vxconfigd
+for disk in d1 d2 d3; do
+	check "the path to $disk fails" lab disk-fail a $disk
+done
+check "the service starts without its disks" service_start a
+check "... and has no group" has_groups a ''
+for disk in d1 d2 d3; do
+	check "$disk comes late" lab disk-heal a $disk
+done
+wait_for 60 "the group is imported" has_data a
+check "the service stops" service_stop a
 check "the machine boots again" reboot a
 wait_for 60 "the volumes are started" has_data a
 check "... and need no resync" not on a sh -c 'tac /var/log/vxha/vxiod.log | sed "/serves with/q" | grep "resync of"'
