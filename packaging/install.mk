@@ -43,6 +43,8 @@ OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DO
 LINK_DIRS := /etc/vx/bin /opt/VRTS/bin
 LINKED := $(notdir $(CMDS)) vxclustadm vxconfigd
 
+-include packaging/examples.mk
+
 destination = $(DESTDIR)$(call field,3,$(1))
 # install(1) makes a new file, so a daemon that runs keeps its old program.
 install_entry = install -D -m $(call field,1,$(1)) $(call field,2,$(1)) "$(call destination,$(1))"
@@ -72,3 +74,5 @@ uninstall-links: ## remove those links
 	$(Q)DPKG_ROOT="$(DESTDIR)" VXHA_PREFIX="$(PREFIX)" packaging/links-check
 	$(foreach d,$(LINK_DIRS),$(Q)rm -f $(foreach l,$(LINKED),"$(DESTDIR)$(d)/$(l)")$(newline))
 	$(foreach d,$(LINK_DIRS) $(dir $(LINK_DIRS)),$(Q)[ ! -d "$(DESTDIR)$(d)" ] || rmdir --ignore-fail-on-non-empty "$(DESTDIR)$(d)"$(newline))
+
+-include packaging/snmp.mk packaging/cockpit.mk
