@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Runs a command that prints JSON objects, and runs it again when it ends.
+
+const PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+const RETRY_MS = 3000;
+const EXIT_NOT_FOUND = 127;
+
+export class Feed {
+	/**
+	 * @param {string[]} argv
+	 * @param {(object: any, first: boolean) => void} onObject `first` marks the first object of each run.
+	 * @param {() => void} onFailure
+	 */
+	constructor(argv, onObject, onFailure) {
+		this.argv = argv;
+		this.onObject = onObject;
+		this.onFailure = onFailure;
+		/** @type {Spawned | null} */
+		this.process = null;
+		this.retry = 0;
+		/** Why the command ended. Its next object clears this. */
+		this.failure = "";
+		this.startedMs = 0;
+		this.heardMs = 0;
+	}
+
+	start() {
+		this.stop();
+		const process = cockpit.spawn(["/usr/bin/env", PATH, ...this.argv], { superuser: "try", err: "message" });
+		let first = true;
+		const split = splitter(text => {
+			const object = this.parse(text);
+
+			if (object) {
+				this.failure = "";
+				this.heardMs = Date.now();
+				this.onObject(object, first);
+				first = false;
+			}
+		});
+		/** @param {string} reason */
+		const ended = reason => this.process === process && this.fail(reason);
+
+		this.process = process;
+		this.startedMs = Date.now();
+		process.stream(text => {
+			if (this.process === process) {
+				split(text);
+			}
+		});
+		process.then(() => ended("has ended"), error => ended(describe(error)));
+	}
+
+	stop() {
+		const process = this.process;
+
+		this.process = null;
+		window.clearTimeout(this.retry);
+		if (process) {
+			process.close("cancelled");
+		}
+	}
+
+	/** For how long the present run has printed nothing. */
+	silentMs() {
+		return this.process ? Date.now() - Math.max(this.startedMs, this.heardMs) : 0;
+	}
+
+	/** @param {string} reason Follows the name of the command in a sentence. */
+	fail(reason) {
+		this.stop();
+		this.failure = `${this.argv[0]} ${reason}`.replace(/\.?$/, ".");
+		this.retry = window.setTimeout(() => this.start(), RETRY_MS);
+		this.onFailure();
+	}
+
+	/** @param {string} text */
+	parse(text) {
+		try {
+			return JSON.parse(text);
+		} catch (error) {
+			this.fail(`printed something that is not JSON: ${text.slice(0, 80)}`);
+			return null;
+		}
+	}
+}
+
+/**
+ * Cuts a stream into objects. An object is either one line, or indented lines between a "{" and a "}" in the first column.
+ * @param {(text: string) => void} onText
+ * @returns {(chunk: string) => void}
+ */
+function splitter(onText) {
+	let partial = "";
+	let object = "";
+
+	return chunk => {
+		const lines = chunk.split("\n");
+
+		lines[0] = partial + lines[0];
+		partial = lines.pop() || "";
+		for (const line of lines) {
+			object += line;
+			if (/^\S/.test(line) && line !== "{") {
+				onText(object);
+				object = "";
+			}
+		}
+	};
+}
+
+/** @param {SpawnError} error */
+function describe(error) {
+	if (error.exit_status === EXIT_NOT_FOUND) {
+		return "is not installed on this machine: install the package vxha";
+	}
+	return `has ended: ${error.message.trim().split("\n").pop() || error.problem}`;
+}
