@@ -7,6 +7,8 @@ import { badge, button, icon, note, shorten, tag, toneOf } from "./widgets.js";
 const PROBLEMS_SHOWN = 5;
 const TASKS_SHOWN = 4;
 const TASK_TITLES = new Map([["ATCOPY", "Attaching"], ["RECOV", "Resynchronizing"], ["VERIFY", "Verifying"]]);
+/** A command in a remedy. It only decides what is set as code, which one click selects. */
+const COMMAND = /((?<=^|[:;] |, or )(?:vx[a-z]+|pcs|crm|systemctl|sudo|usermod|multipath|corosync-[a-z]+)\b[^;,]*)/;
 const HEALTH_TITLES = new Map([["ok", "Healthy"], ["warning", "Warning"], ["critical", "Critical"]]);
 
 /** @param {Status} status */
@@ -38,8 +40,10 @@ export function attention(status, view) {
 
 /** @param {Problem} item */
 function problem(item) {
+	const parts = item.remedy.split(COMMAND);
+
 	return html("li", {}, badge(item.severity),
-		html("div", {}, html("p", "strong", item.text), item.remedy && html("p", "remedy", item.remedy)));
+		html("div", {}, html("p", "strong", item.text), html("p", "remedy", ...parts.map((part, i) => (i % 2 ? html("code", {}, part) : part)))));
 }
 
 /** @param {Status} status */
@@ -69,7 +73,7 @@ function nodeTile(node) {
 	return html("li", `node ${node.state} ${node.role}`,
 		html("div", "line", html("span", "name", node.name), node.role === "master" && html("span", "crown", "master"),
 			node.local && tag("this node")),
-		html("div", "line", badge(node.state), html("span", "muted", `id ${node.id}`)));
+		html("div", "line", node.silent ? badge("no answer", "warning") : badge(node.state), html("span", "muted", `id ${node.id}`)));
 }
 
 /**

@@ -30,6 +30,11 @@ export function disks(status, view) {
 		html("table", {}, html("thead", {}, head), ...groups.map(group => groupRows(status, view, group, names)))), more];
 }
 
+/** @param {Disk | Group} object */
+function freeSpace(object) {
+	return note(`${bytes(object.free_bytes)} of ${bytes(object.size_bytes)} free`);
+}
+
 /** @param {Disk} disk */
 function isTroubled(disk) {
 	return disk.state !== "online" || disk.paths.some(path => path.state !== "up");
@@ -48,7 +53,7 @@ function groupRows(status, view, group, names) {
 	const colspan = names.length + 3;
 	const heading = html("div", "line", html("span", "strong", group.name), tag(group.shared ? "shared" : "private"),
 		group.shared && group.activation && tag(group.activation), group.state !== "enabled" && badge(group.state),
-		group.reason && note(group.reason), note(`${bytes(group.free_bytes)} of ${bytes(group.size_bytes)} free`));
+		group.reason && note(group.reason), freeSpace(group));
 
 	return html("tbody", {}, html("tr", "group", html("th", { colspan, scope: "rowgroup" }, heading)),
 		...shown.map(disk => diskRow(disk, names)), more && html("tr", {}, html("td", { colspan }, more)));
@@ -66,7 +71,7 @@ function diskRow(disk, names) {
 			disk.device !== disk.name && html("span", "muted device", disk.device), disk.spare && tag("spare")),
 		html("td", {}, badge(disk.state)),
 		...names.map(name => pathCell(disk, name, names.length > NODES_WITH_WORDS)),
-		html("td", "space", html("div", "line", html("div", "progress used", used), note(`${bytes(disk.free_bytes)} of ${bytes(disk.size_bytes)} free`))));
+		html("td", "space", html("div", "line", html("div", "progress used", used), freeSpace(disk))));
 }
 
 /**

@@ -69,10 +69,6 @@ function notice() {
 		return ["warning", "You have no permission to read the state",
 			"Turn on administrative access with the button \"Limited access\" above, or have your account added to the group vxha and log in again."];
 	}
-	if (status.groups.length === 0 && status.daemons.every(daemon => daemon.state === "stopped")) {
-		return ["off", "vxha is not running on this machine",
-			"In a cluster, Pacemaker starts it: check \"pcs status\" or \"crm status\". On a single machine, run \"systemctl start vxha\"."];
-	}
 	if (status.groups.length === 0 && status.health === "ok") {
 		return ["off", "No disk group is imported",
 			"List the disks with \"vxdisk -o alldgs list\". Then import a group with \"vxdg import\", or make one with \"vxdg init\"."];

@@ -18,7 +18,7 @@ interface Status {
 }
 
 interface Problem { id: string; severity: string; object: string; text: string; remedy: string }
-interface ClusterNode { name: string; id: number; state: string; role: string; local: boolean }
+interface ClusterNode { name: string; id: number; state: string; role: string; local: boolean; silent: boolean }
 interface Group { name: string; shared: boolean; state: string; reason: string; activation: string; size_bytes: number; free_bytes: number }
 interface Subdisk { name: string; disk: string; offset_bytes: number; size_bytes: number }
 interface Plex { name: string; log: boolean; state: string; layout: string; subdisks: Subdisk[] }

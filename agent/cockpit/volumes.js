@@ -91,9 +91,9 @@ function volumeTone(volume) {
 
 /** @param {Volume} volume */
 function rank(volume) {
-	const place = WORST_FIRST.indexOf(volumeTone(volume));
+	const position = WORST_FIRST.indexOf(volumeTone(volume));
 
-	return place < 0 ? WORST_FIRST.length : place;
+	return position < 0 ? WORST_FIRST.length : position;
 }
 
 /**
@@ -139,12 +139,12 @@ function plexRow(index, volume, plex) {
 	const task = (index.tasks.get(fullName(volume)) || []).find(item => item.plex === plex.name);
 	const state = plex.state + (task ? ` ${Math.floor(task.percent)}%` : "");
 	const byDisk = [...groupBy(plex.subdisks, subdisk => subdisk.disk)];
-	const layered = index.layers.has(fullName(volume)) && !disks.some(disk => byDisk.some(([name]) => name === disk.name));
+	const layers = index.layers.get(fullName(volume));
 
 	return html("div", `plex${volume.parent ? " layer" : ""}`,
 		html("div", "line", icon(toneOf(plex.state)), plex.name, plex.log && tag("log"), plex.layout === "stripe" && tag("stripe"),
 			plex.state !== "active" && html("span", `word ${toneOf(plex.state)}`, state)),
-		layered ? note(`on the layers ${byDisk.map(([name]) => name).join(", ")}`)
+		layers && byDisk.length === 0 ? note(`on ${count(layers.length, "subvolume")}`)
 			: html("div", { class: disks.length <= COLUMNS_MAX ? "places aligned" : "places", style: `--columns: ${Math.max(4, disks.length)}` },
 				...byDisk.map(([name, subdisks]) => place(disks, name, subdisks, plex.state))));
 }
