@@ -24,6 +24,9 @@ int path_conf_file_use(const char *path);
 /* Names of the IPC services (libqb). */
 #define IPC_CLUSTD "vxha-clustd"
 #define IPC_IOD "vxha-iod"
+
+#define PATH_COROSYNC_CONF "/etc/corosync/corosync.conf"
+#define PATH_HOOK_DIR "/etc/vxha/hooks.d"
 #define IPC_CONFIGD "vxha-configd"
 
 /* Makes the run, state and log folders. 0 or -errno of *out_failed. */

@@ -20,9 +20,9 @@
 #include "base/facts.h"
 #include "base/limits.h"
 #include "base/sysfs.h"
+#include "base/paths.h"
 #include "base/timeouts.h"
 
-#define COROSYNC_FILE "/etc/corosync/corosync.conf"
 #define PACEMAKER_FILE CRM_CONFIG_DIR "/cib.xml"
 #define SBD_FILE_DEBIAN "/etc/default/sbd"
 #define SBD_FILE_OTHERS "/etc/sysconfig/sbd"
@@ -71,7 +71,7 @@ static void settings_corosync(struct json_object *facts)
 		settings_corosync_cmap(tool[0].out, facts);
 		settings_corosync_quorum(tool[1].out, facts);
 	} else {
-		char *text = settings_read(COROSYNC_FILE, facts);
+		char *text = settings_read(PATH_COROSYNC_CONF, facts);
 
 		if (text != NULL) {
 			settings_corosync_file(text, facts);

@@ -18,9 +18,6 @@
 	  "Disk group %s: %s needs cluster protocol %u, and the cluster runs %u (vxdctl upgrade)") \
 	X(HOST_ID_INVALID, 1755, SYNTAX, \
 	  "\"%s\": not a valid host id: give the other machine's host name, as vxdctl list shows it there")
-
-/* Only the utilities print these. X(name, number, severity, exit code, format) */
-#define PRIVATE_CMD_MESSAGES(X)
 /* clang-format on */
 
 #endif

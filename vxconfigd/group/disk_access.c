@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "base/timeouts.h"
 
 static Vx__DiskAccess *access_make(struct configd *configd)
 {
@@ -65,6 +66,9 @@ void disk_access_receive(struct configd *configd, uint32_t from, const Vx__DiskA
 	struct peer *peer = cview_peer(&configd->cluster, from);
 
 	if (peer != NULL) {
+		if (peer->access == NULL && from == configd->cluster.self) {
+			configd->cluster.reported_ms = clock_ms();
+		}
 		proto_free(peer->access);
 		peer->access = proto_clone(report);
 	}
@@ -110,4 +114,23 @@ bool disk_access_is_lost(const struct group *group, const char *diskid)
 		lost = true;
 	}
 	return lost;
+}
+
+/* A node that misses a disk repeats its report at each scan, so a long silence is good news. */
+Vx__PathState disk_access_of_peer(struct cview *cluster, const struct peer *peer,
+				  const char *diskid)
+{
+	const struct peer *self = cview_peer(cluster, cluster->self);
+
+	if (peer->up && peer->access != NULL) {
+		return access_lists(peer->access->missing, peer->access->n_missing, diskid)
+			       ? VX__PATH_STATE__PATH_DOWN
+			       : VX__PATH_STATE__PATH_UP;
+	}
+	if (!peer->up || self == NULL || self->access == NULL ||
+	    cluster->view->protocol < VX_PROTOCOL_IDENTITY ||
+	    clock_ms() - cluster->reported_ms < VX_LOOKOUT_MS) {
+		return VX__PATH_STATE__PATH_UNKNOWN;
+	}
+	return VX__PATH_STATE__PATH_UP;
 }

@@ -16,4 +16,8 @@ void disk_access_receive(struct configd *configd, uint32_t from, const Vx__DiskA
 /* Returns true if each member that has reported on the group misses the disk, and one has. */
 bool disk_access_is_lost(const struct group *group, const char *diskid);
 
+/* Returns what another member has reported of the disk. */
+Vx__PathState disk_access_of_peer(struct cview *cluster, const struct peer *peer,
+				  const char *diskid);
+
 #endif

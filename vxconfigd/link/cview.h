@@ -36,6 +36,7 @@ struct cview {
 	Vx__View *view; /* the last one; NULL: none yet */
 	struct peer peer[VX_NODES_MAX];
 	size_t peer_count;
+	uint64_t reported_ms; /* when this node first reported its access to the disks in this view */
 	bool wait_view;	     /* nothing begins until the next view */
 	bool held;	     /* vxclustd has asked for prestop (R9) */
 	bool left;	     /* this daemon has reported that its part of the leave is done (R12) */

@@ -63,6 +63,7 @@ static const struct server_row server_table[] = {
 	{ "vxconfigbackup", NULL, server_backup, false },
 	{ "vxconfigrestore", NULL, server_restore, true },
 	{ "vxinfo", NULL, server_info, false },
+	{ "vxstatus", NULL, server_status, false },
 	{ "vxassist", "maxsize", server_max_size, false },
 	{ "vxassist", "maxgrow", server_max_size, false },
 	{ "vxvol", "verified", server_verified, false },

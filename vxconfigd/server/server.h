@@ -10,6 +10,8 @@
 #include "base/id.h"
 #include "vxconfigd/group/configd.h"
 
+struct group;
+
 struct ask {
 	struct configd *configd;
 	Vx__Request *request; /* owned; its txid has ID_BYTES */
@@ -67,6 +69,8 @@ typedef void server_answer(struct ask *ask);
 /* server_query.c */
 server_answer server_group_list, server_group_free, server_print, server_info;
 server_answer server_max_size, server_startable, server_verified;
+/* The caller frees it. Without records, its configuration has only the name and id. */
+Vx__GroupInfo *server_group_info(struct group *group, bool records);
 /* Is the group of -g imported here, or none was named? Else reply says that it is not. */
 bool server_group_known(const struct ask *ask, Vx__Reply *reply);
 /* Is there a record (volume: a volume) of that name in it, or in any group? */
@@ -77,6 +81,8 @@ server_answer server_audit;
 server_answer server_disk_list, server_disk_path, server_disk_setup, server_disk_scan;
 /* A change of a group has ended: vxdisk setup may wait for its disk. */
 void server_disk_look_again(struct configd *configd);
+/* server_status.c */
+server_answer server_status;
 /* server_hold.c */
 server_answer server_hold;
 /* server_relabel.c, server_device.c */

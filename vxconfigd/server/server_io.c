@@ -21,7 +21,7 @@
 /* Sets these cookies apart from those of the relays. */
 #define IO_COOKIE (UINT64_C(1) << 63)
 
-enum io_what { IO_TASKS, IO_STATS, IO_PATHS, IO_AUDIT };
+enum io_what { IO_TASKS, IO_STATS, IO_PATHS, IO_AUDIT, IO_PING };
 
 static const struct {
 	const char *name, *tool;
@@ -30,6 +30,7 @@ static const struct {
 	[IO_STATS] = { "stats", "vxstat" },
 	[IO_PATHS] = { "paths", "vxdisk" },
 	[IO_AUDIT] = { "audit", "vxdctl" },
+	[IO_PING] = { "ping", "vxstatus" },
 };
 
 /* What a utility, or another node for one, asks for. */
@@ -37,7 +38,7 @@ static enum io_what io_what(const Vx__Request *request)
 {
 	const char *name = request_attr(request, "what");
 
-	for (enum io_what what = IO_STATS; what <= IO_AUDIT; what++) {
+	for (enum io_what what = IO_STATS; what <= IO_PING; what++) {
 		if (name != NULL ? strcmp(name, io_whats[what].name) == 0
 				 : strcmp(request->tool, io_whats[what].tool) == 0) {
 			return what;
@@ -329,6 +330,10 @@ static void io_ask_local(struct io_round *round, size_t index)
 {
 	struct io_local *local;
 
+	if (io_what(round->ask->request) == IO_PING) {
+		io_round_take(round, index, NULL, "");
+		return;
+	}
 	if (io_what(round->ask->request) == IO_PATHS) {
 		Vx__IodReport *report = io_paths(round->ask->configd);
 
@@ -438,7 +443,9 @@ void server_io_ask(struct ask *ask, Vx__Reply *reply)
 		}
 	}
 	loop_timer_set(configd->loop, &round->timer,
-		       VX_IO_REPORT_MS + (io_what(ask->request) == IO_PATHS ? VX_DISK_ANSWER_MS : 0),
+		       io_what(ask->request) == IO_PING
+			       ? VX_STATUS_PING_MS
+			       : VX_IO_REPORT_MS + (io_what(ask->request) == IO_PATHS ? VX_DISK_ANSWER_MS : 0),
 		       io_on_timeout, round);
 	io_round_look(round);
 }
@@ -502,6 +509,13 @@ static void io_on_scanned(void *ctx)
 
 void server_io_local(struct ask *ask)
 {
+	if (io_what(ask->request) == IO_PING) {
+		Vx__Reply *reply = ask_reply_new();
+
+		reply->io = PROTO_NEW(vx__iod_report, Vx__IodReport);
+		ask_answer(ask, reply);
+		return;
+	}
 	if (io_what(ask->request) == IO_PATHS) {
 		disk_scan(ask->configd->disks, io_on_scanned, ask);
 		return;

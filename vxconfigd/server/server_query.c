@@ -16,14 +16,14 @@
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
 
-static Vx__GroupInfo *query_group(struct group *group)
+Vx__GroupInfo *server_group_info(struct group *group, bool records)
 {
 	struct cview *cluster = &group->configd->cluster;
 	Vx__GroupInfo *info = PROTO_NEW(vx__group_info, Vx__GroupInfo);
 	bool shared = group_is_shared(group);
 	char state[64];
 
-	if (group->config != NULL) {
+	if (group->config != NULL && records) {
 		info->config = proto_clone(group->config);
 		info->n_path = group_paths(group->configd, group->config, &info->path);
 		for (size_t i = 0; i < group->config->n_dm; i++) {
@@ -108,7 +108,7 @@ static void query_add_groups(const struct ask *ask, Vx__Reply *reply)
 	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (query_is_wanted(ask->request, group)) {
-			PROTO_ADD(reply->group, reply->n_group, query_group(group));
+			PROTO_ADD(reply->group, reply->n_group, server_group_info(group, true));
 		}
 	}
 }

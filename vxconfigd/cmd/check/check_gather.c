@@ -224,31 +224,11 @@ static void probe_daemon(const struct probe *probe, struct json_object *facts)
 
 /* ---- disk groups and disks ---- */
 
-struct path_count {
-	int64_t all, up;
-};
-
-/* SCSI calls a usable path "running", and NVMe "live". */
-static bool count_path(void *ctx, const char *dir)
-{
-	struct path_count *count = ctx;
-	char state[32];
-
-	count->all++;
-	count->up += !sysfs_read(dir, "device/state", state, sizeof(state)) ||
-		     strcmp(state, "running") == 0 || strcmp(state, "live") == 0;
-	return false;
-}
-
 static void note_multipath(const char *device, struct json_object *disk)
 {
-	struct path_count count = { 0 };
-	char dir[PATH_MAX];
-	struct stat node;
+	struct sysfs_paths count = sysfs_count_paths(device);
 
-	if (stat(device, &node) == 0 && S_ISBLK(node.st_mode) &&
-	    sysfs_block_dir(node.st_rdev, dir) == 0 && sysfs_is_multipath(dir)) {
-		sysfs_any(dir, "slaves", count_path, &count);
+	if (count.multipath) {
 		fact_set_flag(disk, "multipath", true);
 		fact_set_number(disk, "paths", count.all);
 		fact_set_number(disk, "paths_up", count.up);

@@ -20,7 +20,9 @@
 	ASSIST_CMD_MESSAGES(X) \
 	VOLUME_CMD_MESSAGES(X) \
 	GROUP_CMD_MESSAGES(X) \
-	PRIVATE_CMD_MESSAGES(X) \
+	X(HOOK_FAILED, 1161, WARNING, INVAL, "Hook %s: failed for the event %s: %s") \
+	X(NOTIFY_TIMEOUT, 1162, ERROR, TIMEOUT, "only %u of %u events came within %u seconds") \
+	X(METRICS_WHOLE, 1163, ERROR, USAGE, "--prometheus prints all metrics, and takes no name and no option but --output") \
 	X(NO_DAEMON, 1101, ERROR, NODAEMON, \
 	  "vxconfigd is not running on this node (it starts with the cluster: see `pcs status`, " \
 	  "resource vxclust; by hand: vxconfigd)") \

@@ -53,6 +53,11 @@ struct json_object *json_entry(struct json_object *list)
 	return object;
 }
 
+const char *json_line(struct json_object *object)
+{
+	return json_object_to_json_string_ext(object, JSON_C_TO_STRING_PLAIN | JSON_C_TO_STRING_NOSLASHESCAPE);
+}
+
 void json_print(struct json_object *object, FILE *out)
 {
 	fprintf(out, "%s\n",

@@ -26,6 +26,8 @@ struct json_object *json_list(struct json_object *object, const char *key);
 struct json_object *json_entry(struct json_object *list);
 /* Prints object and frees it. */
 void json_print(struct json_object *object, FILE *out);
+/* Returns object as one line, which belongs to it. */
+const char *json_line(struct json_object *object);
 
 /* Parts of the schema, each as the members of object. */
 void json_group(struct json_object *object, const Vx__GroupInfo *group);

@@ -12,6 +12,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/stat_set.h"
 #include "vxconfigd/cmd/print/unit.h"
+#include "vxconfigd/cmd/tools/metrics_command.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 #define VXSTAT_INTERVAL_MAX_S 86400
@@ -39,6 +40,8 @@ static const struct tool_option vxstat_options[] = {
 	  "only these nodes (without: the total of all)", NULL },
 	{ 'r', "reset", NULL, OPTION_FLAG, "r", "set the counters to zero instead of printing them",
 	  NULL },
+	{ 0, "prometheus", NULL, OPTION_LOCAL, NULL, "the state and this node's I/O as metrics for Prometheus", NULL },
+	{ 0, "output", "FILE", OPTION_LOCAL, NULL, "with --prometheus: replace this file in one step", NULL },
 	OPTION_ROW_QUIET(NULL),
 	OPTION_ROW_JSON(NULL),
 	OPTION_ROW_END,
@@ -248,6 +251,12 @@ int vxstat_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxstat_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	if (command_has(command, "prometheus")) {
+		return tool_end(io, command, metrics_command_run(io, command));
+	}
+	if (command_has(command, "output")) {
+		return tool_end(io, command, complain(io->err, "vxstat", SAY_OPTION_NEEDS, "output", "prometheus"));
 	}
 	if (command_number(command, "interval", 1, VXSTAT_INTERVAL_MAX_S, 0, io->err,
 			   &interval_s) != 0 ||

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The model of the cluster's state, except for its storage and its problems. */
+#include "vxconfigd/cmd/status/status_model.h"
+
+#include <errno.h>
+
+#include "base/errors.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_task.h"
+
+#define STATUS_SCHEMA 1
+
+static const char *daemon_state(int error)
+{
+	switch (error) {
+	case 0:
+		return "running";
+	case -VX_E_NODAEMON:
+		return "stopped";
+	case -VX_E_TIMEOUT:
+		return "hung";
+	case -EACCES:
+		return "denied";
+	default:
+		return "failed";
+	}
+}
+
+static void add_daemons(struct json_object *model, const struct status_answers *answers)
+{
+	struct json_object *list = json_list(model, "daemons");
+
+	for (enum status_daemon i = 0; i < STATUS_DAEMON_COUNT; i++) {
+		struct json_object *daemon = json_entry(list);
+		int error = answers->error[i];
+
+		json_add_text(daemon, "name", status_daemon_name(i));
+		json_add_text(daemon, "state", daemon_state(error));
+		json_add_text(daemon, "reason", error != 0 ? vx_strerror(error) : "");
+	}
+}
+
+static const char *membership(const struct status_answers *answers)
+{
+	if (answers->error[STATUS_CLUSTD] == -VX_E_NODAEMON) {
+		return answers->has_corosync_conf ? "out" : "none";
+	}
+	if (answers->cluster == NULL) {
+		return "unknown";
+	}
+
+	Vx__NodeState state = answers->cluster->state;
+
+	if (state == VX__NODE_STATE__NODE_MEMBER) {
+		return "member";
+	}
+	if (state == VX__NODE_STATE__NODE_JOINING) {
+		return "joining";
+	}
+	return state == VX__NODE_STATE__NODE_LEAVING ? "leaving" : "out";
+}
+
+static const char *master_name(const Vx__AdmState *state)
+{
+	for (size_t i = 0; i < state->n_node; i++) {
+		if (state->node[i]->master && state->node[i]->state == VX__NODE_STATE__NODE_MEMBER) {
+			return state->node[i]->name;
+		}
+	}
+	return "";
+}
+
+static void add_cluster(struct json_object *model, const struct status_answers *answers)
+{
+	static const Vx__AdmState absent = VX__ADM_STATE__INIT;
+	const Vx__AdmState *state = answers->cluster != NULL ? answers->cluster : &absent;
+	struct json_object *cluster = facts_new();
+	bool is_out = state->state == VX__NODE_STATE__NODE_OUT;
+	bool frozen = state->state == VX__NODE_STATE__NODE_MEMBER && !state->view_open;
+
+	json_object_object_add(model, "cluster", cluster);
+	json_add_text(cluster, "name", state->view != NULL ? state->view->cluster : "");
+	json_add_text(cluster, "state", membership(answers));
+	json_add_text(cluster, "reason", is_out ? state->reason : "");
+	json_add_bool(cluster, "quorate", state->quorate);
+	json_add_text(cluster, "master", master_name(state));
+	json_add_number(cluster, "protocol", state->view != NULL ? state->view->protocol : 0);
+	json_add_bool(cluster, "frozen", frozen);
+	json_add_text(cluster, "waits_for", state->reconfig);
+	json_add_number(cluster, "reconfigurations", state->seqnum);
+}
+
+static bool node_is_silent(const Vx__Reply *storage, uint32_t nodeid)
+{
+	for (size_t i = 0; storage != NULL && i < storage->n_node; i++) {
+		if (storage->node[i]->nodeid == nodeid) {
+			return storage->node[i]->error[0] != '\0';
+		}
+	}
+	return false;
+}
+
+static const char *node_role(const Vx__NodeInfo *info)
+{
+	if (info->state != VX__NODE_STATE__NODE_MEMBER) {
+		return "none";
+	}
+	return info->master ? "master" : "slave";
+}
+
+static void add_nodes(struct json_object *model, const struct status_answers *answers)
+{
+	struct json_object *list = json_list(model, "nodes");
+	const Vx__AdmState *state = answers->cluster;
+
+	/* A node without a view knows nothing about the others. */
+	for (size_t i = 0; state != NULL && state->view != NULL && i < state->n_node; i++) {
+		const Vx__NodeInfo *info = state->node[i];
+		struct json_object *node = json_entry(list);
+		bool member = info->state == VX__NODE_STATE__NODE_MEMBER;
+
+		json_add_text(node, "name", info->name);
+		json_add_number(node, "id", info->nodeid);
+		json_add_text(node, "state", member ? "member" : "out");
+		json_add_text(node, "role", node_role(info));
+		json_add_bool(node, "local", info->nodeid == state->self);
+		json_add_bool(node, "silent", member && node_is_silent(answers->storage, info->nodeid));
+	}
+}
+
+static void add_tasks(struct json_object *model, const Vx__IodReport *io)
+{
+	struct json_object *list = json_list(model, "tasks");
+
+	for (size_t i = 0; io != NULL && i < io->n_task; i++) {
+		const Vx__Task *info = io->task[i];
+		struct json_object *task = json_entry(list);
+
+		json_add_number(task, "id", info->id);
+		json_add_text(task, "type", info->type);
+		json_add_text(task, "state", print_task_state(info));
+		json_add_text(task, "group", info->group);
+		json_add_text(task, "volume", info->volume);
+		json_add_text(task, "plex", info->plex);
+		json_add_number(task, "percent", info->total > 0 ? 100 * info->done / info->total : 0);
+		json_add_number(task, "bytes_per_s", info->rate);
+		json_add_number(task, "left_ms", info->left_ms);
+	}
+}
+
+static void add_reconfigurations(struct json_object *model, const Vx__AdmState *state)
+{
+	struct json_object *list = json_list(model, "reconfigurations");
+
+	for (size_t i = 0; state != NULL && i < state->n_reconf; i++) {
+		const Vx__Reconf *info = state->reconf[i];
+		struct json_object *entry = json_entry(list);
+
+		json_add_number(entry, "time_ms", info->wall_ms);
+		json_add_number(entry, "epoch", info->epoch);
+		json_add_text(entry, "cause", info->cause);
+		json_add_bool(entry, "done", info->done);
+		json_add_number(entry, "freeze_ms", info->freeze_ms);
+		json_add_number(entry, "quorum_ms", info->quorum_ms);
+		json_add_number(entry, "fencing_ms", info->fence_ms);
+		json_add_number(entry, "own_ms", info->own_ms);
+	}
+}
+
+static const char *local_name(const struct status_answers *answers)
+{
+	const Vx__AdmState *state = answers->cluster;
+
+	for (size_t i = 0; state != NULL && i < state->n_node; i++) {
+		if (state->node[i]->nodeid == state->self) {
+			return state->node[i]->name;
+		}
+	}
+	return answers->host;
+}
+
+struct json_object *status_model(const struct status_answers *answers)
+{
+	struct json_object *model = facts_new();
+
+	json_add_number(model, "schema", STATUS_SCHEMA);
+	json_add_number(model, "time_ms", answers->time_ms);
+	json_add_text(model, "node", local_name(answers));
+	/* These two are filled in last, but a reader should meet them first. */
+	json_add_text(model, "health", "ok");
+	json_list(model, "problems");
+	add_daemons(model, answers);
+	add_cluster(model, answers);
+	add_nodes(model, answers);
+	status_add_storage(model, answers);
+	add_tasks(model, answers->io);
+	add_reconfigurations(model, answers->cluster);
+	status_add_problems(model);
+	return model;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The model of the cluster's state: the JSON object that vxstatus(8) documents. The screen, the
+ * events and the metrics are all made from it. Pure, and linear in the number of records.
+ */
+#ifndef VX_CMD_STATUS_MODEL_H
+#define VX_CMD_STATUS_MODEL_H
+
+#include "base/facts.h"
+#include "vxconfigd/cmd/status/status_source.h"
+
+/* The caller frees it with json_object_put(). */
+struct json_object *status_model(const struct status_answers *answers);
+
+/* For the parts of the model. */
+void status_add_storage(struct json_object *model, const struct status_answers *answers);
+void status_add_problems(struct json_object *model);
+
+/* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */
+int status_code(const char *health);
+
+#endif

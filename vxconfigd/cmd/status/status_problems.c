@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The rules that find in the model what needs attention. A problem is critical if I/O fails or
+ * waits, and a warning if only redundancy is lost. The ids are stable, and vxstatus(8) lists them.
+ */
+#include <stdarg.h>
+
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/status/status_model.h"
+
+#define LONG_FREEZE_MS 10000
+
+/* From the worst to the best. */
+enum severity { CRITICAL, UNKNOWN, WARNING, SEVERITY_COUNT };
+
+static const char *const severity_word[] = { "critical", "unknown", "warning" };
+
+struct judge {
+	const struct json_object *model;
+	struct json_object *found; /* a list of problems for each severity */
+	struct json_object *last;  /* the newest problem */
+	struct json_object *lost;  /* has "GROUP/DISK" for each disk that some member cannot access */
+};
+
+int status_code(const char *health)
+{
+	static const char *const words[] = { "ok", "warning", "critical" };
+	int code = 0;
+
+	while (code < (int)VX_COUNT_OF(words) && strcmp(health, words[code]) != 0) {
+		code++;
+	}
+	return code;
+}
+
+static void set_formatted(struct json_object *problem, const char *key, const char *format,
+			  va_list arguments)
+{
+	char text[2 * VX_REASON_MAX];
+
+	vsnprintf(text, sizeof(text), format, arguments);
+	json_add_text(problem, key, text);
+}
+
+/* object is an item of the model, or NULL. remedy() must follow. */
+__attribute__((format(printf, 5, 6))) static void problem(struct judge *judge,
+							  enum severity severity, const char *id,
+							  const struct json_object *object,
+							  const char *format, ...)
+{
+	const char *group = fact_text(object, "group");
+	va_list arguments;
+
+	judge->last = fact_add_item(judge->found, severity_word[severity]);
+	json_add_text(judge->last, "id", id);
+	json_add_text(judge->last, "severity", severity_word[severity]);
+	fact_set_text(judge->last, "object", "%s%s%s", group, group[0] != '\0' ? "/" : "",
+		      fact_text(object, "name"));
+	va_start(arguments, format);
+	set_formatted(judge->last, "text", format, arguments);
+	va_end(arguments);
+}
+
+__attribute__((format(printf, 2, 3))) static void remedy(struct judge *judge, const char *format,
+							 ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	set_formatted(judge->last, "remedy", format, arguments);
+	va_end(arguments);
+}
+
+static void judge_daemon(struct judge *judge, const struct json_object *daemon)
+{
+	const char *name = fact_text(daemon, "name");
+	bool configd = strcmp(name, "vxconfigd") == 0;
+
+	if (fact_is(daemon, "state", "hung")) {
+		problem(judge, configd ? UNKNOWN : CRITICAL, "daemon.hung", daemon,
+			"%s does not answer%s.", name,
+			configd ? ", so the state of the volumes is not known" : "");
+		remedy(judge, configd ? "vxconfigd -k" : "From another node: pcs stonith fence %s",
+		       fact_text(judge->model, "node"));
+	} else if (fact_is(daemon, "state", "failed")) {
+		problem(judge, UNKNOWN, "daemon.failed", daemon, "%s cannot be asked: %s.", name,
+			fact_text(daemon, "reason"));
+		remedy(judge, configd ? "vxconfigd -k" : "vxdctl check");
+	} else if (fact_is(daemon, "state", "stopped") && strcmp(name, "vxclustd") != 0) {
+		problem(judge, configd ? UNKNOWN : CRITICAL, "daemon.stopped", daemon,
+			"%s is not running, so %s.", name,
+			configd ? "the state of the volumes is not known" : "this node has no volumes");
+		remedy(judge, configd ? "vxconfigd" : "pcs resource cleanup, or systemctl restart vxha");
+	}
+}
+
+/* Returns false if there is nothing more to judge. */
+static bool judge_daemons(struct judge *judge)
+{
+	size_t stopped = 0, denied = 0;
+
+	FACT_FOR_EACH (daemon, judge->model, "daemons") {
+		stopped += fact_is(daemon, "state", "stopped");
+		denied += fact_is(daemon, "state", "denied");
+	}
+	if (denied > 0) {
+		problem(judge, UNKNOWN, "daemon.denied", NULL,
+			"Only root and the members of the group vxha may ask the daemons.");
+		remedy(judge, "sudo vxstatus, or usermod -aG vxha USER");
+		return false;
+	}
+	if (stopped == STATUS_DAEMON_COUNT) {
+		problem(judge, UNKNOWN, "daemon.none", NULL, "vxha is not running on this node.");
+		remedy(judge, fact_is(fact_get(judge->model, "cluster"), "state", "none")
+				      ? "systemctl start vxha, or set up a cluster"
+				      : "pcs cluster start, or crm cluster start");
+		return false;
+	}
+	FACT_FOR_EACH (daemon, judge->model, "daemons") {
+		judge_daemon(judge, daemon);
+	}
+	return true;
+}
+
+static void judge_cluster(struct judge *judge)
+{
+	const struct json_object *cluster = fact_get(judge->model, "cluster");
+	size_t count = fact_count(judge->model, "reconfigurations");
+	int64_t freeze_ms = fact_number(fact_item(judge->model, "reconfigurations", count - 1), "freeze_ms");
+	const char *why = fact_text(cluster, fact_is(cluster, "state", "out") ? "reason" : "waits_for");
+	const char *colon = why[0] != '\0' ? ": " : "";
+
+	if (fact_is(cluster, "state", "none") || fact_is(cluster, "state", "unknown")) {
+		return;
+	}
+	if (fact_is(cluster, "state", "out")) {
+		problem(judge, CRITICAL, "cluster.out", NULL, "This node is not in the cluster%s%s.",
+			colon, why);
+		remedy(judge, "pcs cluster start; pcs node unstandby; pcs resource cleanup");
+	} else if (!fact_flag(cluster, "quorate")) {
+		problem(judge, CRITICAL, "cluster.quorum", NULL,
+			"The cluster has no quorum, so I/O to shared volumes waits.");
+		remedy(judge, "Start the missing nodes, or repair the network: corosync-quorumtool");
+	} else if (!fact_is(cluster, "state", "member")) {
+		problem(judge, WARNING, "cluster.changing", NULL, "This node is %s%s%s.",
+			fact_text(cluster, "state"), colon, why);
+		remedy(judge, "If that lasts: vxclustadm -v nodestate");
+	} else if (fact_flag(cluster, "frozen")) {
+		problem(judge, freeze_ms >= LONG_FREEZE_MS ? CRITICAL : WARNING, "cluster.frozen", NULL,
+			"I/O waits for a reconfiguration%s%s.", colon, why);
+		remedy(judge, "If that lasts: vxclustadm -v nodestate; pcs stonith history");
+	}
+}
+
+static void judge_node(struct judge *judge, const struct json_object *node)
+{
+	const char *name = fact_text(node, "name");
+
+	if (fact_is(node, "state", "out") && !fact_flag(node, "local")) {
+		problem(judge, WARNING, "node.out", node, "Node %s is not in the cluster.", name);
+		remedy(judge, "On %s: pcs cluster start, or crm cluster start", name);
+	} else if (fact_flag(node, "silent")) {
+		problem(judge, WARNING, "node.silent", node,
+			"vxconfigd on node %s does not answer, so changes wait.", name);
+		remedy(judge, "On %s: vxconfigd -k", name);
+	}
+}
+
+static void judge_group(struct judge *judge, const struct json_object *group)
+{
+	const char *name = fact_text(group, "name");
+
+	if (!fact_is(group, "state", "disabled")) {
+		return;
+	}
+	problem(judge, CRITICAL, "group.disabled", group, "Disk group %s is disabled: %s.", name,
+		fact_is(group, "reason", "") ? "vxconfigd is disabled" : fact_text(group, "reason"));
+	remedy(judge, fact_is(group, "reason", "") ? "vxdctl enable" : "Bring its disks back, then: vxdg %simport %s",
+	       fact_flag(group, "shared") ? "-s " : "", name);
+}
+
+static void disk_key(char *key, size_t size, const char *group, const char *disk)
+{
+	snprintf(key, size, "%s/%s", group, disk);
+}
+
+static void judge_paths(struct judge *judge, const struct json_object *disk)
+{
+	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
+
+	FACT_FOR_EACH (path, disk, "paths") {
+		const char *node = fact_text(path, "node");
+
+		if (fact_is(path, "state", "hung")) {
+			problem(judge, CRITICAL, "path.hung", disk,
+				"Disk %s/%s does not answer on node %s, so I/O to it waits.", group, name, node);
+			remedy(judge, "Repair the path, or make it fail: multipath -ll");
+		} else if (fact_is(path, "state", "down") && fact_is(disk, "state", "partial")) {
+			problem(judge, WARNING, "path.down", disk, "Node %s cannot access disk %s/%s.",
+				node, group, name);
+			remedy(judge, "Repair the path, then on %s: vxdisk scandisks", node);
+		}
+	}
+	if (fact_number(disk, "multipath_up") < fact_number(disk, "multipath")) {
+		problem(judge, WARNING, "path.multipath", disk,
+			"Disk %s/%s has only %s of %s paths on this node.", group, name,
+			fact_text(disk, "multipath_up"), fact_text(disk, "multipath"));
+		remedy(judge, "Repair the path that multipath -ll shows as failed");
+	}
+}
+
+static void judge_disk(struct judge *judge, const struct json_object *disk)
+{
+	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
+	char key[2 * VX_WORD_MAX];
+
+	if (!fact_is(disk, "state", "online")) {
+		disk_key(key, sizeof(key), group, name);
+		fact_set_flag(judge->lost, key, true);
+	}
+	if (fact_is(disk, "state", "removed")) {
+		problem(judge, WARNING, "disk.removed", disk, "Disk %s/%s waits for its replacement.",
+			group, name);
+		remedy(judge, "vxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s", group, name, group);
+		return;
+	}
+	if (fact_is(disk, "state", "failed")) {
+		problem(judge, WARNING, "disk.failed", disk, "No node can access disk %s/%s.", group, name);
+		remedy(judge, "Bring it back, or replace it: vxdg -g %s -k rmdisk %s; vxdg -g %s -k adddisk %s=DEVICE",
+		       group, name, group, name);
+	}
+	judge_paths(judge, disk);
+}
+
+/* Returns the name of an inaccessible disk of the volume, or NULL. */
+static const char *volume_lost_disk(const struct judge *judge, const struct json_object *volume)
+{
+	char key[2 * VX_WORD_MAX];
+
+	FACT_FOR_EACH (plex, volume, "plexes") {
+		FACT_FOR_EACH (subdisk, plex, "subdisks") {
+			disk_key(key, sizeof(key), fact_text(volume, "group"), fact_text(subdisk, "disk"));
+			if (fact_flag(judge->lost, key)) {
+				return fact_text(subdisk, "disk");
+			}
+		}
+	}
+	return NULL;
+}
+
+static void remedy_recover(struct judge *judge, const struct json_object *volume)
+{
+	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
+	const char *disk = volume_lost_disk(judge, volume);
+
+	if (disk != NULL) {
+		remedy(judge, "Repair disk %s, then: vxrecover -g %s %s", disk, group, name);
+	} else {
+		remedy(judge, "vxrecover -g %s %s", group, name);
+	}
+}
+
+/* A layered volume stands for its columns. */
+static void judge_volume(struct judge *judge, const struct json_object *volume)
+{
+	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
+
+	if (!fact_is(volume, "parent", "")) {
+		return;
+	}
+	if (fact_is(volume, "state", "failed")) {
+		problem(judge, CRITICAL, "volume.failed", volume,
+			"Volume %s/%s has no up-to-date mirror that can be read.", group, name);
+		remedy_recover(judge, volume);
+	} else if (!fact_is(volume, "device_error", "")) {
+		problem(judge, CRITICAL, "volume.device", volume, "Volume %s/%s has no device here: %s.",
+			group, name, fact_text(volume, "device_error"));
+		remedy(judge, "Remove the cause, then: vxvol -g %s stop %s; vxvol -g %s start %s", group,
+		       name, group, name);
+	} else if (fact_is(volume, "redundancy", "degraded")) {
+		bool logs = fact_number(volume, "mirrors_up_to_date") == fact_number(volume, "mirrors");
+
+		problem(judge, WARNING, "volume.degraded", volume, "Volume %s/%s has only %s of %s %s.",
+			group, name, fact_text(volume, logs ? "logs_attached" : "mirrors_up_to_date"),
+			fact_text(volume, logs ? "logs" : "mirrors"), logs ? "logs" : "mirrors");
+		remedy_recover(judge, volume);
+	} else if (fact_is(volume, "redundancy", "rebuilding")) {
+		problem(judge, WARNING, "volume.rebuilding", volume,
+			"Volume %s/%s is not redundant until its copy is complete.", group, name);
+		remedy(judge, "Wait: vxtask monitor");
+	} else if (fact_flag(volume, "needs_sync") && fact_is(volume, "state", "started")) {
+		problem(judge, WARNING, "volume.unsynced", volume,
+			"The mirrors of volume %s/%s may differ, and no resync runs.", group, name);
+		remedy_recover(judge, volume);
+	}
+}
+
+static void judge_task(struct judge *judge, const struct json_object *task)
+{
+	if (fact_is(task, "state", "paused")) {
+		problem(judge, WARNING, "task.paused", NULL, "The copy in volume %s/%s is paused.",
+			fact_text(task, "group"), fact_text(task, "volume"));
+		remedy(judge, "vxtask resume %s", fact_text(task, "id"));
+	}
+}
+
+void status_add_problems(struct json_object *model)
+{
+	static const struct {
+		const char *list;
+		void (*rule)(struct judge *judge, const struct json_object *item);
+	} rules[] = {
+		{ "nodes", judge_node },     { "groups", judge_group }, { "disks", judge_disk },
+		{ "volumes", judge_volume }, { "tasks", judge_task },
+	};
+	struct judge judge = { .model = model, .found = facts_new(), .lost = facts_new() };
+	struct json_object *problems = fact_get(model, "problems");
+
+	if (judge_daemons(&judge)) {
+		judge_cluster(&judge);
+		for (size_t i = 0; i < VX_COUNT_OF(rules); i++) {
+			FACT_FOR_EACH (item, model, rules[i].list) {
+				rules[i].rule(&judge, item);
+			}
+		}
+	}
+	for (enum severity severity = 0; severity < SEVERITY_COUNT; severity++) {
+		const char *word = severity_word[severity];
+
+		for (size_t i = 0; i < fact_count(judge.found, word); i++) {
+			json_object_array_add(problems, json_object_get(fact_item(judge.found, word, i)));
+		}
+	}
+	if (fact_count(model, "problems") > 0) {
+		json_add_text(model, "health", fact_text(fact_item(model, "problems", 0), "severity"));
+	}
+	json_object_put(judge.found);
+	json_object_put(judge.lost);
+}

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The model as one screen of text. */
+#include "vxconfigd/cmd/status/status_screen.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <string.h>
+#include <time.h>
+
+#include <json-c/json_object.h>
+
+#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/unit.h"
+#include "vxconfigd/cmd/status/status_model.h"
+
+#define PROBLEMS_OF_A_KIND 3
+#define ROWS_MAX 10
+
+struct section {
+	const char *list, *header;
+	/* Returns false for an item that has no row. */
+	bool (*is_listed)(const struct json_object *item);
+	/* The rows of items that need attention come first. */
+	bool (*is_well)(const struct json_object *item);
+	void (*add_cells)(struct table *table, const struct json_object *item);
+};
+
+static const char *plural(size_t count)
+{
+	return count == 1 ? "" : "s";
+}
+
+static bool is_top_volume(const struct json_object *volume)
+{
+	return fact_is(volume, "parent", "");
+}
+
+/* A monitoring system shows only this line. */
+static void print_headline(const struct json_object *model, FILE *out)
+{
+	size_t problems = fact_count(model, "problems"), groups = fact_count(model, "groups");
+	size_t volumes = 0;
+
+	for (const char *at = fact_text(model, "health"); *at != '\0'; at++) {
+		fputc(toupper((unsigned char)*at), out);
+	}
+	if (problems > 0) {
+		fprintf(out, ": %s", fact_text(fact_item(model, "problems", 0), "text"));
+		if (problems > 1) {
+			fprintf(out, " (%zu more problem%s)", problems - 1, plural(problems - 1));
+		}
+		fputc('\n', out);
+		return;
+	}
+	FACT_FOR_EACH (volume, model, "volumes") {
+		volumes += is_top_volume(volume);
+	}
+	fputs(": ", out);
+	if (fact_count(model, "nodes") > 0) {
+		fprintf(out, "%zu node%s, ", fact_count(model, "nodes"), plural(fact_count(model, "nodes")));
+	}
+	fprintf(out, "%zu disk group%s, %zu volume%s\n", groups, plural(groups), volumes, plural(volumes));
+}
+
+static void print_problems(const struct json_object *model, bool all, FILE *out)
+{
+	struct json_object *seen = facts_new();
+	size_t hidden = 0;
+
+	FACT_FOR_EACH (problem, model, "problems") {
+		const char *id = fact_text(problem, "id");
+
+		fact_set_number(seen, id, fact_number(seen, id) + 1);
+		if (!all && fact_number(seen, id) > PROBLEMS_OF_A_KIND) {
+			hidden++;
+			continue;
+		}
+		fprintf(out, "%s%-9s %s\n          -> %s\n", problem_index == 0 ? "\n" : "",
+			fact_text(problem, "severity"), fact_text(problem, "text"),
+			fact_text(problem, "remedy"));
+	}
+	if (hidden > 0) {
+		fprintf(out, "... and %zu more of these kinds (vxstatus --all)\n", hidden);
+	}
+	json_object_put(seen);
+}
+
+static void print_cluster(const struct json_object *model, FILE *out)
+{
+	const struct json_object *cluster = fact_get(model, "cluster");
+	const struct json_object *last =
+		fact_item(model, "reconfigurations", fact_count(model, "reconfigurations") - 1);
+
+	if (fact_count(model, "nodes") == 0) {
+		return;
+	}
+	fprintf(out, "\nCluster %s %s quorum, and runs protocol %s.\n", fact_text(cluster, "name"),
+		fact_flag(cluster, "quorate") ? "has" : "has no", fact_text(cluster, "protocol"));
+	if (last != NULL) {
+		time_t seconds = (time_t)(fact_number(last, "time_ms") / 1000);
+		struct tm local;
+		char when[32];
+
+		strftime(when, sizeof(when), "%F %T", localtime_r(&seconds, &local));
+		fprintf(out, "%s freeze: %s ms at %s (%s), of which %s ms for fencing.\n",
+			fact_flag(last, "done") ? "Last" : "Present", fact_text(last, "freeze_ms"), when,
+			fact_text(last, "cause"), fact_text(last, "fencing_ms"));
+	}
+}
+
+static void text_cell(struct table *table, const struct json_object *item, const char *key)
+{
+	table_cell(table, "%s", fact_text(item, key));
+}
+
+static void size_cell(struct table *table, const struct json_object *item, const char *key)
+{
+	table_cell(table, "%s", unit_format((uint64_t)fact_number(item, key) / VX_SECTOR, 'h').text);
+}
+
+static void node_cells(struct table *table, const struct json_object *node)
+{
+	text_cell(table, node, "name");
+	text_cell(table, node, "state");
+	table_cell(table, "%s%s", fact_is(node, "role", "none") ? "-" : fact_text(node, "role"),
+		   fact_flag(node, "local") ? " (this node)" : "");
+}
+
+static void group_cells(struct table *table, const struct json_object *group)
+{
+	text_cell(table, group, "name");
+	text_cell(table, group, "state");
+	table_cell(table, "%s", fact_flag(group, "shared") ? "shared" : "private");
+	size_cell(table, group, "size_bytes");
+	size_cell(table, group, "free_bytes");
+	text_cell(table, group, "activation");
+}
+
+static void volume_cells(struct table *table, const struct json_object *volume)
+{
+	table_cell(table, "%s/%s", fact_text(volume, "group"), fact_text(volume, "name"));
+	text_cell(table, volume, "state");
+	text_cell(table, volume, "redundancy");
+	size_cell(table, volume, "size_bytes");
+	table_cell(table, "%s/%s", fact_text(volume, "mirrors_up_to_date"), fact_text(volume, "mirrors"));
+	table_cell(table, "%s/%s", fact_text(volume, "logs_attached"), fact_text(volume, "logs"));
+}
+
+static void disk_cells(struct table *table, const struct json_object *disk)
+{
+	char paths[VX_REASON_MAX] = "";
+
+	FACT_FOR_EACH (path, disk, "paths") {
+		size_t used = strlen(paths);
+
+		snprintf(paths + used, sizeof(paths) - used, "%s%s:%s", used > 0 ? " " : "",
+			 fact_text(path, "node"), fact_text(path, "state"));
+	}
+	table_cell(table, "%s/%s", fact_text(disk, "group"), fact_text(disk, "name"));
+	table_cell(table, "%s%s", fact_text(disk, "state"), fact_flag(disk, "spare") ? ",spare" : "");
+	text_cell(table, disk, "device");
+	size_cell(table, disk, "size_bytes");
+	size_cell(table, disk, "free_bytes");
+	table_cell(table, "%s", paths);
+}
+
+static void task_cells(struct table *table, const struct json_object *task)
+{
+	int64_t left_s = (fact_number(task, "left_ms") + 999) / 1000;
+
+	table_cell(table, "%s %s", fact_text(task, "id"), fact_text(task, "type"));
+	text_cell(table, task, "state");
+	table_cell(table, "%s/%s", fact_text(task, "group"), fact_text(task, "volume"));
+	table_cell(table, "%s%%", fact_text(task, "percent"));
+	size_cell(table, task, "bytes_per_s");
+	table_cell(table, left_s > 0 ? "%" PRId64 ":%02" PRId64 : "-", left_s / 60, left_s % 60);
+}
+
+static bool always(const struct json_object *item)
+{
+	(void)item;
+	return true;
+}
+
+static bool state_is_good(const struct json_object *item)
+{
+	return fact_is(item, "state", "enabled") || fact_is(item, "state", "online");
+}
+
+static bool volume_is_well(const struct json_object *volume)
+{
+	return !fact_is(volume, "state", "failed") &&
+	       (fact_is(volume, "redundancy", "full") || fact_is(volume, "redundancy", "unmirrored"));
+}
+
+static void print_section(const struct json_object *model, const struct section *section, bool all,
+			  FILE *out)
+{
+	static const struct table_column column[] = { { 16, false }, { 9, false }, { 11, false },
+						      { 9, false },  { 9, false }, { 0, false } };
+	size_t rows = 0;
+
+	if (fact_count(model, section->list) == 0) {
+		return;
+	}
+
+	struct table *table = table_new(column, VX_COUNT_OF(column));
+
+	table_words(table, section->header);
+	for (int well = 0; well <= 1; well++) {
+		FACT_FOR_EACH (item, model, section->list) {
+			if (section->is_listed(item) && section->is_well(item) == well &&
+			    (++rows <= ROWS_MAX || all)) {
+				section->add_cells(table, item);
+				table_end_row(table);
+			}
+		}
+	}
+	fputc('\n', out);
+	table_print(table, out);
+	if (rows > ROWS_MAX && !all) {
+		fprintf(out, "... and %zu more (vxstatus --all)\n", rows - ROWS_MAX);
+	}
+}
+
+void status_screen_print(const struct json_object *model, struct screen_style style, FILE *out)
+{
+	static const struct section sections[] = {
+		{ "nodes", "NODE STATE ROLE", always, always, node_cells },
+		{ "groups", "GROUP STATE TYPE SIZE FREE ACTIVATION", always, state_is_good, group_cells },
+		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume, volume_is_well,
+		  volume_cells },
+		{ "disks", "DISK STATE DEVICE SIZE FREE PATHS", always, state_is_good, disk_cells },
+		{ "tasks", "TASK STATE VOLUME DONE RATE LEFT", always, always, task_cells },
+	};
+
+	print_headline(model, out);
+	print_problems(model, style.all, out);
+	if (style.only_problems) {
+		return;
+	}
+	print_cluster(model, out);
+	for (size_t i = 0; i < VX_COUNT_OF(sections); i++) {
+		print_section(model, &sections[i], style.all, out);
+	}
+}

@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Asks the three daemons of this node for their state, each within a time limit. */
+#include "vxconfigd/cmd/status/status_source.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "base/errors.h"
+#include "base/ipc.h"
+#include "base/paths.h"
+#include "base/proto.h"
+#include "base/sysfs.h"
+#include "vxconfigd/cmd/cli/heap.h"
+
+static const struct {
+	const char *name, *service;
+	Vx__Ipc__BodyCase answer;
+} daemons[STATUS_DAEMON_COUNT] = {
+	[STATUS_CLUSTD] = { "vxclustd", IPC_CLUSTD, VX__IPC__BODY_ADM_STATE },
+	[STATUS_CONFIGD] = { "vxconfigd", IPC_CONFIGD, VX__IPC__BODY_REPLY },
+	[STATUS_IOD] = { "vxiod", IPC_IOD, VX__IPC__BODY_IOD_REPORT },
+};
+
+struct status_source {
+	uint32_t answer_ms;
+	struct ipc_call *call[STATUS_DAEMON_COUNT];
+	Vx__Ipc *answer[STATUS_DAEMON_COUNT];
+	struct status_answers answers;
+	char *digest; /* of the last brief answers */
+	size_t digest_size;
+};
+
+const char *status_daemon_name(enum status_daemon daemon)
+{
+	return daemons[daemon].name;
+}
+
+struct status_source *status_source_new(uint32_t answer_ms)
+{
+	struct status_source *source = heap_zero(1, sizeof(*source));
+
+	source->answer_ms = answer_ms;
+	(void)gethostname(source->answers.host, sizeof(source->answers.host) - 1);
+	return source;
+}
+
+static void source_disconnect(struct status_source *source, enum status_daemon daemon)
+{
+	if (source->call[daemon] != NULL) {
+		ipc_call_close(source->call[daemon]);
+		source->call[daemon] = NULL;
+	}
+}
+
+void status_source_free(struct status_source *source)
+{
+	for (enum status_daemon daemon = 0; daemon < STATUS_DAEMON_COUNT; daemon++) {
+		source_disconnect(source, daemon);
+		proto_free(source->answer[daemon]);
+	}
+	free(source->digest);
+	free(source);
+}
+
+static int deadline_check(void *deadline_ms)
+{
+	return clock_ms() >= *(const uint64_t *)deadline_ms ? -VX_E_TIMEOUT : 0;
+}
+
+static int source_connect(struct status_source *source, enum status_daemon daemon)
+{
+	uint64_t deadline_ms = clock_ms() + source->answer_ms;
+	int rc = ipc_call_open_look(daemons[daemon].service, deadline_check, &deadline_ms,
+				    &source->call[daemon]);
+
+	if (rc == 0 && daemon == STATUS_CLUSTD) {
+		Vx__Register hello = VX__REGISTER__INIT;
+		Vx__Ipc message = VX__IPC__INIT;
+
+		hello.client = VX__CLIENT__CLIENT_ADM;
+		hello.pid = (uint32_t)getpid();
+		message.body_case = VX__IPC__BODY_REG;
+		message.reg = &hello;
+		rc = ipc_call_send(source->call[daemon], &message);
+	}
+	return rc;
+}
+
+static int source_try(struct status_source *source, enum status_daemon daemon, Vx__Ipc *question)
+{
+	int rc = source->call[daemon] == NULL ? source_connect(source, daemon) : 0;
+	Vx__Ipc *answer = NULL;
+
+	if (rc == 0) {
+		rc = ipc_call_ask(source->call[daemon], question, (int)source->answer_ms, &answer);
+	}
+	if (rc != 0) {
+		source_disconnect(source, daemon); /* a late answer must not be taken for the next */
+		return rc;
+	}
+	if (answer->body_case != daemons[daemon].answer ||
+	    (daemon == STATUS_CONFIGD && answer->reply->exit_code != 0)) {
+		proto_free(answer);
+		return -VX_E_VERSION;
+	}
+	source->answer[daemon] = answer;
+	return 0;
+}
+
+static const Vx__Ipc *source_ask(struct status_source *source, enum status_daemon daemon,
+				 Vx__Ipc *question)
+{
+	bool was_connected = source->call[daemon] != NULL;
+
+	proto_free(source->answer[daemon]);
+	source->answer[daemon] = NULL;
+
+	int rc = source_try(source, daemon, question);
+
+	if (was_connected && rc != 0 && rc != -VX_E_TIMEOUT) { /* it has ended, or was restarted */
+		rc = source_try(source, daemon, question);
+	}
+	source->answers.error[daemon] = rc;
+	return source->answer[daemon];
+}
+
+static void ask_clustd(struct status_source *source)
+{
+	Vx__AdmQuery query = VX__ADM_QUERY__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+
+	query.verbose = true;
+	question.body_case = VX__IPC__BODY_ADM_QUERY;
+	question.adm_query = &query;
+
+	const Vx__Ipc *answer = source_ask(source, STATUS_CLUSTD, &question);
+
+	source->answers.cluster = answer != NULL ? answer->adm_state : NULL;
+}
+
+static void count_multipath(const Vx__Reply *reply)
+{
+	for (size_t i = 0; i < reply->n_group; i++) {
+		for (size_t k = 0; k < reply->group[i]->n_health; k++) {
+			Vx__DiskHealth *health = reply->group[i]->health[k];
+			struct sysfs_paths paths = sysfs_count_paths(health->target);
+
+			health->multipath = paths.all;
+			health->multipath_up = paths.up;
+		}
+	}
+}
+
+static void ask_configd(struct status_source *source, enum status_depth depth)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+
+	request.tool = "vxstatus";
+	request.verb = depth >= STATUS_PING ? "ping" : "records";
+	if (depth == STATUS_BRIEF) {
+		request.verb = "brief";
+	}
+	question.body_case = VX__IPC__BODY_REQUEST;
+	question.request = &request;
+
+	const Vx__Ipc *answer = source_ask(source, STATUS_CONFIGD, &question);
+
+	source->answers.storage = answer != NULL ? answer->reply : NULL;
+	if (answer != NULL && depth != STATUS_BRIEF) {
+		count_multipath(answer->reply);
+	}
+}
+
+static void ask_iod(struct status_source *source, enum status_depth depth)
+{
+	Vx__IodQuery query = VX__IOD_QUERY__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+
+	query.tasks = true;
+	query.volumes = depth != STATUS_BRIEF;
+	query.stats = depth == STATUS_COUNTERS;
+	question.body_case = VX__IPC__BODY_IOD_QUERY;
+	question.iod_query = &query;
+
+	const Vx__Ipc *answer = source_ask(source, STATUS_IOD, &question);
+
+	source->answers.io = answer != NULL ? answer->iod_report : NULL;
+}
+
+const struct status_answers *status_source_ask(struct status_source *source,
+					       enum status_depth depth)
+{
+	ask_configd(source, depth);
+	ask_iod(source, depth);
+	ask_clustd(source);
+	source->answers.has_corosync_conf = access(PATH_COROSYNC_CONF, F_OK) == 0;
+	source->answers.time_ms = clock_wall_ms();
+	return &source->answers;
+}
+
+static void digest_tasks(FILE *out, Vx__Task *const *task, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		fprintf(out, "%" PRIu64 "%s%" PRIu64 " ", task[i]->id, task[i]->state,
+			task[i]->started_ms);
+	}
+}
+
+/* Writes all that can cause an event, and nothing that changes merely with time. */
+static void digest_write(FILE *out, const struct status_answers *answers)
+{
+	const Vx__AdmState *cluster = answers->cluster;
+
+	fwrite(answers->error, sizeof(answers->error), 1, out);
+	if (cluster != NULL) {
+		fprintf(out, "%d %d %d %" PRIu64 " ", cluster->state, cluster->quorate,
+			cluster->view_open, cluster->seqnum);
+		for (size_t i = 0; i < cluster->n_node; i++) {
+			fprintf(out, "%d%d", cluster->node[i]->state, cluster->node[i]->master);
+		}
+	}
+	if (answers->storage != NULL) {
+		size_t size;
+		uint8_t *packed = proto_pack(answers->storage, &size);
+
+		fwrite(packed, 1, size, out);
+		free(packed);
+	}
+	if (answers->io != NULL) {
+		digest_tasks(out, answers->io->task, answers->io->n_task);
+		digest_tasks(out, answers->io->finished, answers->io->n_finished);
+	}
+}
+
+bool status_source_changed(struct status_source *source)
+{
+	char *digest;
+	size_t size;
+	FILE *out = open_memstream(&digest, &size);
+
+	if (out == NULL) {
+		abort();
+	}
+	digest_write(out, status_source_ask(source, STATUS_BRIEF));
+	if (fclose(out) != 0) {
+		abort();
+	}
+
+	bool changed = size != source->digest_size || memcmp(digest, source->digest, size) != 0;
+
+	free(source->digest);
+	source->digest = digest;
+	source->digest_size = size;
+	return changed;
+}

@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The groups, disks and volumes of the model. */
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/words.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_group.h"
+#include "vxconfigd/cmd/status/status_model.h"
+
+/* The records of a group are sorted by rid, and each of these arrays is parallel to one list. */
+struct storage {
+	const Vx__GroupInfo *info;
+	const Vx__Config *config;
+	struct disk_sum {
+		uint64_t used;
+		bool failed;
+	} *disk;
+	struct volume_sum {
+		struct json_object *json;
+		bool readable, column_failed;
+	} *volume;
+	struct plex_sum {
+		struct json_object *subdisks;
+		bool on_failed_disk;
+	} *plex;
+};
+
+/* Every record begins like a disk record. */
+static int compare_rid(const void *rid, const void *record)
+{
+	uint64_t left = *(const uint64_t *)rid, right = (*(const Vx__Dm *const *)record)->rid;
+
+	return (left > right) - (left < right);
+}
+
+/* Returns the index of the record, or count. */
+static size_t index_of(const void *records, size_t count, uint64_t rid)
+{
+	void *const *found =
+		count > 0 ? (void *const *)bsearch(&rid, records, count, sizeof(void *), compare_rid)
+			  : NULL;
+
+	return found != NULL ? (size_t)(found - (void *const *)records) : count;
+}
+
+#define INDEX_OF(config, kind, rid) index_of((const void *)(config)->kind, (config)->n_##kind, rid)
+
+static const char *path_word(Vx__PathState state)
+{
+	static const char *const words[] = { "unknown", "up", "down", "hung" };
+
+	return (size_t)state < VX_COUNT_OF(words) ? words[state] : words[0];
+}
+
+/* A disk has failed only if every member says so. */
+static const char *disk_state(const Vx__Dm *dm, const Vx__DiskHealth *health)
+{
+	size_t lost = 0;
+
+	for (size_t i = 0; i < health->n_path; i++) {
+		lost += health->path[i]->state == VX__PATH_STATE__PATH_DOWN ||
+			health->path[i]->state == VX__PATH_STATE__PATH_HUNG;
+	}
+	if (dm->removed) {
+		return "removed";
+	}
+	if (lost == 0) {
+		return "online";
+	}
+	return lost == health->n_path ? "failed" : "partial";
+}
+
+static int compare_path(const void *left, const void *right)
+{
+	return strverscmp(fact_text(*(struct json_object *const *)left, "node"),
+			  fact_text(*(struct json_object *const *)right, "node"));
+}
+
+static void add_disk(struct json_object *list, const struct storage *storage, size_t index)
+{
+	const Vx__Dm *dm = storage->config->dm[index];
+	const Vx__DiskHealth *health = storage->info->health[index];
+	struct json_object *disk = json_entry(list);
+
+	json_add_text(disk, "group", storage->config->dg->name);
+	json_add_text(disk, "name", dm->name);
+	json_add_text(disk, "id", dm->diskid);
+	json_add_text(disk, "device", health->device);
+	json_add_text(disk, "state", disk_state(dm, health));
+	json_add_bool(disk, "spare", dm->spare);
+	json_add_number(disk, "size_bytes", dm->pub_len * VX_SECTOR);
+	json_add_number(disk, "free_bytes", (dm->pub_len - storage->disk[index].used) * VX_SECTOR);
+	json_add_number(disk, "multipath", health->multipath);
+	json_add_number(disk, "multipath_up", health->multipath_up);
+
+	struct json_object *paths = json_list(disk, "paths");
+
+	for (size_t i = 0; i < health->n_path; i++) {
+		struct json_object *path = json_entry(paths);
+
+		json_add_text(path, "node", health->path[i]->node);
+		json_add_text(path, "state", path_word(health->path[i]->state));
+	}
+	json_object_array_sort(paths, compare_path);
+}
+
+static void add_group(struct json_object *list, const struct storage *storage)
+{
+	const Vx__Config *config = storage->config;
+	struct json_object *group = json_entry(list);
+	uint64_t size = 0, unused = 0;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		size += config->dm[i]->pub_len;
+		unused += storage->disk[i].failed ? 0 : config->dm[i]->pub_len - storage->disk[i].used;
+	}
+	json_add_text(group, "name", config->dg->name);
+	json_add_text(group, "id", config->dg->dgid);
+	json_add_bool(group, "shared", config->dg->shared);
+	json_add_text(group, "state",
+		      strcmp(storage->info->state, "disabled") == 0 ? "disabled" : "enabled");
+	json_add_text(group, "reason", storage->info->reason);
+	json_add_text(group, "activation", word_activation(storage->info->activation));
+	json_add_number(group, "size_bytes", size * VX_SECTOR);
+	json_add_number(group, "free_bytes", unused * VX_SECTOR);
+}
+
+static void add_volume(struct json_object *list, struct storage *storage, size_t index)
+{
+	const Vx__Config *config = storage->config;
+	const Vx__Vol *vol = config->vol[index];
+	const Vx__VolInfo *info = storage->info->vol[index];
+	size_t parent = INDEX_OF(config, vol, vol->upper_rid);
+	struct json_object *volume = storage->volume[index].json = json_entry(list);
+
+	json_add_text(volume, "group", config->dg->name);
+	json_add_text(volume, "name", vol->name);
+	json_add_text(volume, "parent", parent < config->n_vol ? config->vol[parent]->name : "");
+	json_add_text(volume, "state", vol->kstate == VX__KSTATE__KS_DISABLED ? "stopped" : "started");
+	json_add_text(volume, "redundancy", info->redundancy);
+	json_add_number(volume, "mirrors", info->mirrors);
+	json_add_number(volume, "mirrors_up_to_date", info->mirrors_up_to_date);
+	json_add_number(volume, "logs", info->logs);
+	json_add_number(volume, "logs_attached", info->logs_attached);
+	json_add_bool(volume, "needs_sync", vol->state == VX__VOL_STATE__VOL_NEEDSYNC);
+	json_add_number(volume, "size_bytes", vol->len * VX_SECTOR);
+	json_add_text(volume, "comment", vol->comment);
+	json_add_number(volume, "dirty_regions", 0);
+	json_add_text(volume, "device_error", "");
+	json_list(volume, "plexes");
+}
+
+static bool plex_is_current(const Vx__Plex *plex)
+{
+	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE || plex->state == VX__PLEX_STATE__PLEX_CLEAN;
+}
+
+static const char *plex_state(const Vx__Plex *plex)
+{
+	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
+		return plex->is_log || plex_is_current(plex) ? "active" : "attaching";
+	}
+	return plex->kstate == VX__KSTATE__KS_DETACHED ? "detached" : "stopped";
+}
+
+static void add_plex(struct storage *storage, size_t index)
+{
+	const Vx__Plex *record = storage->config->plex[index];
+	size_t owner = INDEX_OF(storage->config, vol, record->vol_rid);
+
+	if (owner == storage->config->n_vol) {
+		return;
+	}
+
+	struct json_object *plex = fact_add_item(storage->volume[owner].json, "plexes");
+
+	json_add_text(plex, "name", record->name);
+	json_add_bool(plex, "log", record->is_log);
+	json_add_text(plex, "state", plex_state(record));
+	json_add_text(plex, "layout", record->layout == VX__LAYOUT__LAYOUT_STRIPE ? "stripe" : "concat");
+	storage->plex[index].subdisks = json_list(plex, "subdisks");
+}
+
+static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
+{
+	const Vx__Config *config = storage->config;
+	size_t plex = INDEX_OF(config, plex, sd->plex_rid), disk = INDEX_OF(config, dm, sd->dm_rid);
+
+	if (disk == config->n_dm) {
+		return;
+	}
+	storage->disk[disk].used += sd->len;
+	if (plex == config->n_plex || storage->plex[plex].subdisks == NULL) {
+		return;
+	}
+
+	struct json_object *subdisk = json_entry(storage->plex[plex].subdisks);
+
+	storage->plex[plex].on_failed_disk |= storage->disk[disk].failed;
+	json_add_text(subdisk, "name", sd->name);
+	json_add_text(subdisk, "disk", config->dm[disk]->name);
+	json_add_number(subdisk, "offset_bytes", sd->disk_offset * VX_SECTOR);
+	json_add_number(subdisk, "size_bytes", sd->len * VX_SECTOR);
+}
+
+/* A started volume has failed if it, or one of its columns, has no up-to-date plex on good disks. */
+static void mark_failed_volumes(const struct storage *storage)
+{
+	const Vx__Config *config = storage->config;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		size_t owner = INDEX_OF(config, vol, plex->vol_rid);
+
+		if (owner < config->n_vol && !plex->is_log && plex_is_current(plex) &&
+		    !storage->plex[i].on_failed_disk) {
+			storage->volume[owner].readable = true;
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		size_t parent = INDEX_OF(config, vol, config->vol[i]->upper_rid);
+
+		if (parent < config->n_vol && !storage->volume[i].readable) {
+			storage->volume[parent].column_failed = true;
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const struct volume_sum *sum = &storage->volume[i];
+
+		if (config->vol[i]->kstate != VX__KSTATE__KS_DISABLED &&
+		    (config->vol[i]->layered ? sum->column_failed : !sum->readable)) {
+			json_add_text(sum->json, "state", "failed");
+		}
+	}
+}
+
+static void add_local_state(const struct storage *storage, const Vx__IodReport *io)
+{
+	const Vx__Config *config = storage->config;
+
+	for (size_t i = 0; io != NULL && i < io->n_vol; i++) {
+		const Vx__VolInfo *info = io->vol[i];
+		size_t index = strcmp(info->dgid, config->dg->dgid) == 0
+				       ? INDEX_OF(config, vol, info->rid)
+				       : config->n_vol;
+
+		if (index < config->n_vol) {
+			json_add_number(storage->volume[index].json, "dirty_regions", info->dirty_regions);
+			json_add_text(storage->volume[index].json, "device_error", info->trouble);
+		}
+	}
+}
+
+static void add_group_objects(struct json_object *model, const Vx__GroupInfo *info,
+			      const Vx__IodReport *io)
+{
+	const Vx__Config *config = info->config;
+	struct storage storage = {
+		.info = info,
+		.config = config,
+		.disk = heap_zero(config->n_dm, sizeof(*storage.disk)),
+		.volume = heap_zero(config->n_vol, sizeof(*storage.volume)),
+		.plex = heap_zero(config->n_plex, sizeof(*storage.plex)),
+	};
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const char *state = disk_state(config->dm[i], info->health[i]);
+
+		storage.disk[i].failed = strcmp(state, "failed") == 0 || strcmp(state, "removed") == 0;
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		add_volume(fact_get(model, "volumes"), &storage, i);
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		add_plex(&storage, i);
+	}
+	for (size_t i = 0; i < config->n_sd; i++) {
+		add_subdisk(&storage, config->sd[i]);
+	}
+	mark_failed_volumes(&storage);
+	add_local_state(&storage, io);
+	for (size_t i = 0; i < config->n_dm; i++) {
+		add_disk(fact_get(model, "disks"), &storage, i);
+	}
+	add_group(fact_get(model, "groups"), &storage);
+	free(storage.disk);
+	free(storage.volume);
+	free(storage.plex);
+}
+
+void status_add_storage(struct json_object *model, const struct status_answers *answers)
+{
+	const Vx__GroupInfo **group = NULL;
+	size_t count = answers->storage != NULL ? print_group_sort(answers->storage, "", &group) : 0;
+
+	json_list(model, "groups");
+	json_list(model, "volumes");
+	json_list(model, "disks");
+	for (size_t i = 0; i < count; i++) {
+		add_group_objects(model, group[i], answers->io);
+	}
+	free((void *)group);
+}
