@@ -232,10 +232,12 @@ luns() {
 }
 
 # The cluster of the manual: nodes a, b and c are members, and see the empty disks lun1 to lun6.
+# The arguments are further options of lab up.
+# shellcheck disable=SC2120
 page_cluster_start() {
 	local node
 
-	lab_start 3 --pacemaker --disks 6 --size 256
+	lab_start 3 --pacemaker --disks 6 --size 256 "$@"
 	for node in $PAGE_NODES; do
 		# shellcheck disable=SC2016 # the node expands it
 		check "node $node has the disks lun1 to lun6" at "$node" 'mkdir -p /etc/vxha /etc/luns

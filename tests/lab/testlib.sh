@@ -190,6 +190,7 @@ lab_suits() {
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--pacemaker) [ -n "$LAB_PACEMAKER" ] || return 1 ;;
+		--spare) return 1 ;; # a test that needs one uses it up
 		--qdevice) [ -n "$LAB_QDEVICE" ] || return 1 ;;
 		--disks) [ "$LAB_DISKS" -ge "$2" ] || return 1 ;;
 		--size) [ "$LAB_SIZE" -ge "$2" ] || return 1 ;;

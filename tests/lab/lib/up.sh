@@ -50,7 +50,7 @@ write_conf() {
 	local name value
 
 	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS \
-		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK LAB_QDEVICE LAB_QNET; do
+		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK LAB_QDEVICE LAB_QNET LAB_SPARE; do
 		value=${!name}
 		printf '%s=%q\n' "$name" "$value"
 	done
@@ -106,14 +106,15 @@ up_failed() {
 
 lab_up() {
 	local count='' pacemaker='' autoboot=on started=$EPOCHREALTIME name
-	local names
+	local names listed
 	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
-	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK LAB_QDEVICE='' LAB_QNET=10.77.1
+	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK LAB_QDEVICE='' LAB_QNET=10.77.1 LAB_SPARE=''
 
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--pacemaker) pacemaker=1 ;;
 		--qdevice) LAB_QDEVICE=1 ;;
+		--spare) LAB_SPARE=1 ;;
 		--4k) LAB_SECTOR=4096 ;;
 		--no-autoboot) autoboot=off ;;
 		--disks | --size)
@@ -142,10 +143,11 @@ lab_up() {
 		shift
 	done
 	count=${count:-3}
-	check_number "number of nodes" "$count" 1 "${#ALL_NAMES[@]}"
+	check_number "number of nodes" "$count" 1 $((${#ALL_NAMES[@]} - ${LAB_SPARE:-0}))
 	[ -z "$LAB_QDEVICE" ] || [ $((10#$count % 2)) = 0 ] ||
 		usage_error "--qdevice needs an even number of nodes, as its algorithm ffsplit does"
-	names=("${ALL_NAMES[@]:0:count}")
+	listed=("${ALL_NAMES[@]:0:count}")
+	names=("${ALL_NAMES[@]:0:count + ${LAB_SPARE:-0}}")
 	case $LAB_TOKEN in
 	'' | default) ;;
 	*) check_number "--token (or LAB_TOKEN)" "$LAB_TOKEN" 200 600000 ;;
@@ -172,14 +174,15 @@ lab_up() {
 			enter rack touch "$LAB_STATE/rack/nodes/$name/var/lib/vxlab/pacemaker"
 		ask on "$name"
 	done
-	[ -z "$pacemaker" ] || pacemaker_preset "${names[@]}"
-	for name in "${names[@]}"; do
+	[ -z "$pacemaker" ] || pacemaker_preset "${listed[@]}"
+	for name in "${listed[@]}"; do
 		poll $((60 + LAB_SLACK)) - sees_members "$name" "$count" ||
 			fatal "node $name does not see $count members after $((60 + LAB_SLACK)) s"
 		[ -z "$LAB_QDEVICE" ] || poll $((60 + LAB_SLACK)) - has_qdevice_vote "$name" ||
 			fatal "node $name has no vote of the quorum device after $((60 + LAB_SLACK)) s"
 	done
-	[ -z "$pacemaker" ] || pacemaker_start "${names[@]}"
+	[ -z "$pacemaker" ] || pacemaker_start "${listed[@]}"
+	[ -z "$LAB_SPARE" ] || enter rack touch "$LAB_STATE/rack/nodes/${names[-1]}/var/lib/vxlab/go"
 	trap - EXIT INT TERM HUP
 	echo "lab '$LAB' is up after $(seconds_since "$started") s: nodes ${names[*]}, $LAB_DISKS disks$(
 		[ -z "$pacemaker" ] || echo ", Pacemaker with fencing")${LAB_QDEVICE:+, a quorum device}"
