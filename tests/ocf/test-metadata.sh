@@ -7,7 +7,7 @@ set -u
 # shellcheck source=tests/ocf/lib.sh
 . "${0%/*}/lib.sh"
 
-agents="vxclust vxdg vxvol"
+agents="vxclust vxdg vxvol vxtape"
 
 metadata() {
 	"$tree/ocf/$1" meta-data
@@ -81,6 +81,7 @@ timeouts_suffice() {
 	done
 	monitors=2
 	[ "$1" != vxvol ] || monitors=1 # vxdg's deep monitor reads the volumes
+	[ "$1" != vxtape ] || monitors=1
 	equal monitors "$(xpath "$1" "//action[@name='monitor']/@interval" | sort -u | wc -l)" "$monitors"
 }
 
