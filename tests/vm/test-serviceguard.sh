@@ -9,7 +9,7 @@
 # shellcheck source=tests/vm/testlib.sh
 . "$(dirname "$0")/testlib.sh"
 
-# types COMMAND [MORE]: n1 types a command that $PAGE shows for node a. MORE is appended: a password, or a check of the output.
+# types COMMAND [MORE]: n1 types a command that $PAGE shows for node a. MORE is appended: options for the lab, or a check of the output.
 types() {
 	check "$PAGE: a# $1" types_quietly "$@"
 }
@@ -23,6 +23,7 @@ starts_at_boot() {
 }
 
 LOGIN='-u hacluster -p lab-password'
+PATIENTLY=--request-timeout=600 # under emulation, pcsd needs more than a minute to enable or disable units
 
 vm_start 2 --luns 1 --size 64
 check "the packages install" install_packages
@@ -42,9 +43,9 @@ check "n1 edits corosync.conf" on n1 'sed -i "s/to_syslog: yes/&\n\ttimestamp: o
 types 'pcs cluster sync'
 types 'pcs cluster reload corosync'
 wait_for 60 "n2 runs with the change" on n2 'corosync-cmapctl -g logging.timestamp'
-types 'pcs cluster enable --all'
+types 'pcs cluster enable --all' $PATIENTLY
 expect "the cluster starts at boot" starts_at_boot enabled
-types 'pcs cluster disable --all'
+types 'pcs cluster disable --all' $PATIENTLY
 expect "the cluster does not start at boot" starts_at_boot disabled
 types 'pcs cluster stop --all'
 expect "no daemon is left" on_all '! pidof corosync vxclustd vxconfigd vxiod'
@@ -55,16 +56,16 @@ wait_for 120 "n1 goes on alone" members_are n1 n1
 
 PAGE=crm-examples/procedures/replace-node.md
 types 'pcs host auth c' "$LOGIN"
-types 'pcs cluster enable c'
+types 'pcs cluster enable c' $PATIENTLY
 types 'pcs cluster start c'
 wait_for 600 "n2 is a member again" members_are n1 n1 n2
 
 # pcs would fetch a certificate for the new node from pcsd on the quorum server, which has none in the lab.
-check "the quorum device is removed" on n1 pcs quorum device remove
-check "n2 is removed" on n1 'pcs cluster node remove n2; vxclustadm reinit'
+check "the quorum device is removed" on n1 pcs quorum device remove $PATIENTLY
+check "n2 is removed" on n1 "pcs cluster node remove n2 $PATIENTLY; vxclustadm reinit"
 expect "corosync.conf no longer lists it" on n1 '! grep n2 /etc/corosync/corosync.conf'
 PAGE=crm-examples/procedures/add-node.md
 types 'pcs host auth d' "$LOGIN"
-types 'pcs cluster node add d --start --enable'
+types 'pcs cluster node add d --start --enable' $PATIENTLY
 wait_for 600 "n2 is a member" members_are n1 n1 n2
 check_is "no node was fenced" 0 "$(fence_count)"

@@ -73,7 +73,7 @@ has_left() {
 
 loses_with_its_fence_device() {
 	at a 'crm_resource -r fence --meta -p target-role -v Stopped; crm_resource --wait' && at "$1" "rm $CONF" &&
-		lab crash "$1" && eventually a "vxclustadm nodestate | grep 'node $1 to be fenced'"
+		lab crash "$1" && eventually a "vxclustadm nodestate | grep ^reconfig:; crm_mon -1 | grep 'Node $1: UNCLEAN'"
 }
 
 # The lab starts the cluster only at a boot.

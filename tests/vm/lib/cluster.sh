@@ -18,11 +18,11 @@ on_first() {
 	on "${NODES%% *}" "$@"
 }
 
-# Prints the packages of $VM_DEBS, without those of debug symbols and of links.
+# Prints the main package of $VM_DEBS. The others need programs that the guests lack.
 list_packages() {
 	local dir=${VM_DEBS:-$TREE/build/deb/$SUITE}
 
-	find "$dir/" -maxdepth 1 -name '*.deb' ! -name '*-dbgsym_*' ! -name 'vxha-links_*' | grep . || {
+	find "$dir/" -maxdepth 1 -name 'vxha_*.deb' | grep . || {
 		echo "vm: $dir has no package. Run 'make deb SUITE=$SUITE', or name a directory in VM_DEBS." >&2
 		return 1
 	}
