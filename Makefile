@@ -11,8 +11,10 @@
 #
 # The targets, by the file that has them:
 #
-#   Makefile               all programs build deps clean help
+#   Makefile               all programs snmp build deps clean help
 #   packaging/install.mk   install uninstall install-links uninstall-links
+#   packaging/snmp.mk      install-snmp uninstall-snmp
+#   packaging/cockpit.mk   install-cockpit uninstall-cockpit
 #   packaging/packages.mk  deb rpm dist check-packages
 #   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-control stage released
 #   tests/simulators.mk    sim datasim check-{sim,sim-exhaustive,datasim,mutants,mutants-short}
@@ -33,6 +35,8 @@ PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libpro
 # The headers of libraries are system headers: our warnings are not for them. A program links only what it calls.
 PKG_CFLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(PKGS) 2>/dev/null))
 PKG_LIBS := -Wl,--as-needed $(shell pkg-config --libs $(PKGS) 2>/dev/null)
+# Only vxsnmpd needs net-snmp. This is empty where its development files are not installed.
+SNMP_LIBS := $(shell pkg-config --libs netsnmp-agent 2>/dev/null)
 
 WARN := -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wswitch-enum -Wmissing-prototypes \
 	-Wstrict-prototypes -Wpointer-arith -Wundef -Wformat=2 -Wno-format-nonliteral -Wvla
@@ -56,7 +60,7 @@ say = $(if $(V),,@printf '  %-7s %s\n' '$(1)' '$(2)';)
 
 # Each program has one static library of its subdirectories. The files at its top become the program.
 LIB_base := $(wildcard base/*.c)
-LIB_agent := $(wildcard agent/*/*.c)
+LIB_agent := $(filter-out agent/snmp/agentx.c,$(wildcard agent/*/*.c))
 LIB_cpg := $(wildcard cpg/*/*.c)
 LIB_volio := $(wildcard volio/*/*.c) volio/settle.c
 LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
@@ -70,14 +74,16 @@ L := $(B)/lib
 DAEMONS := $(addprefix $(B)/bin/,vxclustd vxiod vxconfigd vxclustadm)
 CMDS := $(patsubst vxconfigd/cmd/%.c,$(B)/bin/%,$(wildcard vxconfigd/cmd/*.c))
 UDEV_PROBE := $(B)/udev/vxha_id
+SNMPD := $(B)/snmp/vxsnmpd
 
-.PHONY: all programs build deps clean help
+.PHONY: all programs snmp build deps clean help
 .DELETE_ON_ERROR:
 .SECONDARY:
 
 all: build ## the same as build
 programs: $(DAEMONS) $(CMDS) $(UDEV_PROBE) ## compile the programs that are installed
-build: programs ## compile them, and the tools of the lab
+snmp: $(SNMPD) ## compile the SNMP subagent, which needs net-snmp
+build: programs $(if $(SNMP_LIBS),snmp) ## compile them, and the tools of the lab
 
 deps: ## install the Debian packages that the build and the tests need
 	$(Q)tests/deps
@@ -137,6 +143,14 @@ $(B)/bin/vxclustd: $(call obj,cpg/vxclustd.c) $(NEED_cpg)
 	$(call link)
 $(B)/bin/vxclustadm: $(call obj,agent/vxclustadm.c) $(NEED_agent)
 	$(call link)
+$(SNMPD): $(call obj,agent/vxsnmpd.c agent/snmp/agentx.c) $(NEED_agent)
+	$(call link,$(SNMP_LIBS))
+ifeq ($(SNMP_LIBS),)
+.PHONY: no-net-snmp
+$(call obj,agent/snmp/agentx.c): no-net-snmp
+no-net-snmp:
+	$(error vxsnmpd needs the development files of net-snmp: install libsnmp-dev or net-snmp-devel)
+endif
 $(B)/bin/vxiod: $(call obj,volio/vxiod.c) $(NEED_volio)
 	$(call link)
 $(B)/bin/vxconfigd: $(call obj,vxconfigd/vxconfigd.c) $(NEED_vxconfigd)

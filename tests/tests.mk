@@ -39,7 +39,8 @@ test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) ## com
 
 # Each lab mounts a copy of this tree over /usr. The lab's own programs have no sanitizers.
 stage: build ## install below build/root, which is what the nodes of a lab run
-	+$(Q)$(again) install DESTDIR=$(CURDIR)/$(B)/root PREFIX=/usr >/dev/null
+	+$(Q)$(again) install $(if $(SNMP_LIBS),install-snmp) $(if $(wildcard packaging/cockpit.mk),install-cockpit) \
+		DESTDIR=$(CURDIR)/$(B)/root PREFIX=/usr >/dev/null
 	$(if $(SAN),+$(Q)$(again) SAN= stage)
 
 # Without the git history, the tests that need this build are skipped.
@@ -80,7 +81,7 @@ $(B)/rooms/%.a: $$(call room_objects,$$*)
 	$(Q)mkdir -p $(@D) && rm -f $@ && ar rcsT $@ $^
 $(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/lint/arrows.txt
 	$(call say,LD,$*/)$(CC) $(LDFLAGS) -Wl,-S,--defsym=main=0,--allow-multiple-definition -o $@ $(filter %.o,$^) \
-		$(patsubst %,$(B)/rooms/%.a,$(shell tests/lint/arrows --below $*)) $(PKG_LIBS) -ldl
+		$(patsubst %,$(B)/rooms/%.a,$(shell tests/lint/arrows --below $*)) $(PKG_LIBS) $(SNMP_LIBS) -ldl
 
 check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
 	+$(Q)$(again) SAN= FAULTS=1 stage
