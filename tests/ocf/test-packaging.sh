@@ -35,6 +35,12 @@ installs() {
 	done
 }
 
+# It uses what installs() has left. A pkg-config that knows no net-snmp would give the empty SNMP_LIBS.
+snmp_is_apart() {
+	equal "files of vxha-snmp" "$(find "$work/root" -name 'vxsnmpd*' -o -name 'VXHA-MIB*')" '' || return
+	make -n -B -C "$tree" programs install SNMP_LIBS= >"$work/commands" && ! grep -E 'agentx|netsnmp' "$work/commands"
+}
+
 links_make() {	# links_make TARGET ROOT
 	make -s -C "$tree" "$1" DESTDIR="$2" PREFIX=/usr
 }
@@ -98,6 +104,7 @@ completion() {
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete
 check "vxha.conf: the sample sets only the compatibility level" sets_only_compat
 check "what is installed has its manual page and completion" installs
+check "the main package is built and installed without net-snmp" snmp_is_apart
 check "the paths of VxVM get links, and lose only those" links
 check "the links do not replace a real VxVM" links_spare_vxvm
 check "completion offers what the programs know" completion
