@@ -99,7 +99,7 @@ static void subagent_on_status(void *ctx, struct json_object *status)
 	}
 	snprintf(agent->node, sizeof(agent->node), "%s", value_string(status, "node"));
 	agent->status_ms = clock_ms();
-	agent->state.data_state = MIB_DATA_CURRENT;
+	agent->state.data_state = MIB_DATA_FRESH;
 	if (agent->stale_reported) {
 		agent->stale_reported = false;
 		subagent_report(agent, "data.current", "info",
@@ -135,7 +135,7 @@ static void subagent_check_sources(struct subagent *agent, uint64_t now_ms)
 	agent->state.data_age_s = (uint32_t)((now_ms - agent->status_ms) / 1000);
 	if (stale && !agent->stale_reported) {
 		agent->stale_reported = true;
-		if (agent->state.data_state == MIB_DATA_CURRENT) {
+		if (agent->state.data_state == MIB_DATA_FRESH) {
 			agent->state.data_state = MIB_DATA_STALE;
 		}
 		subagent_report(agent, "data.stale", "warning",

@@ -322,7 +322,7 @@ static void cluster_value(const struct mib *mib, size_t field, struct mib_value 
 		value_set_number(out, MIB_GAUGE, value_item_count(problems));
 		return;
 	}
-	if (field == CLUSTER_HEALTH && mib->agent->data_state != MIB_DATA_CURRENT) {
+	if (field == CLUSTER_HEALTH && mib->agent->data_state != MIB_DATA_FRESH) {
 		source = NULL; /* A manager that polls only the health must not read an old "ok". */
 	} else if (field == CLUSTER_PROBLEM || field == CLUSTER_REMEDY) {
 		source = value_item(problems, 0);

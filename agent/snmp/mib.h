@@ -20,7 +20,7 @@ struct mib_oid {
 	uint32_t id[MIB_OID_MAX];
 };
 
-enum mib_data_state { MIB_DATA_NONE = 1, MIB_DATA_CURRENT, MIB_DATA_STALE };
+enum mib_data_state { MIB_DATA_NONE = 1, MIB_DATA_FRESH, MIB_DATA_STALE };
 
 /* What the subagent says of itself. */
 struct mib_agent {

@@ -83,7 +83,7 @@ snmp_start() {
 		snmp_run "$node" snmptrapd && snmp_await "$node" lab run "$node" grep -q 'NET-SNMP version' "$SNMP_DIR/snmptrapd.log" &&
 		snmp_run "$node" snmpd && snmp_await "$node" lab run "$node" test -S /var/agentx/master &&
 		snmp_run "$node" vxsnmpd --interval 1 "${@:2}" &&
-		snmp_await "$node" snmp_is "$node" vxhaDataState.0 current &&
+		snmp_await "$node" snmp_is "$node" vxhaDataState.0 fresh &&
 		snmp_await "$node" snmp_is "$node" vxhaEventsRunning.0 true
 }
 

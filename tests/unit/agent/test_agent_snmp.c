@@ -48,7 +48,7 @@ static int load(const char *text)
 
 static void setup(void)
 {
-	agent = (struct mib_agent){ .data_state = MIB_DATA_CURRENT };
+	agent = (struct mib_agent){ .data_state = MIB_DATA_FRESH };
 	mib = mib_create(&agent);
 	ck_assert_int_eq(load(sample), 0);
 }
