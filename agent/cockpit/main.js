@@ -47,9 +47,14 @@ function takeStatus(next) {
 	render();
 }
 
-/** @param {ClusterEvent} event */
+/**
+ * After the event "missed", vxnotify sends the whole state, which the page already has.
+ * @param {ClusterEvent} event
+ */
 function takeEvent(event) {
-	events = [event, ...events.slice(0, EVENTS_KEPT - 1)];
+	if (event.event !== "state") {
+		events = [event, ...events.slice(0, EVENTS_KEPT - 1)];
+	}
 }
 
 function isDenied() {
