@@ -2,7 +2,7 @@
 // The heading, and the sections on problems, nodes and tasks.
 import { html } from "./dom.js";
 import { bytes, count, duration, percent } from "./format.js";
-import { badge, button, icon, note, shorten, tag, toneOf } from "./widgets.js";
+import { badge, button, icon, note, shorten, toneOf } from "./widgets.js";
 
 const PROBLEMS_SHOWN = 5;
 const TASKS_SHOWN = 4;
@@ -71,9 +71,8 @@ export function nodes(status) {
 /** @param {ClusterNode} node */
 function nodeTile(node) {
 	return html("li", `node ${node.state} ${node.role}`,
-		html("div", "line", html("span", "name", node.name), node.role === "master" && html("span", "crown", "master"),
-			node.local && tag("this node")),
-		html("div", "line", node.silent ? badge("no answer", "warning") : badge(node.state), html("span", "muted", `id ${node.id}`)));
+		html("div", "line", html("span", "name", node.name), node.role === "master" && html("span", "crown", "master")),
+		html("div", "line", node.silent ? badge("no answer", "warning") : badge(node.state), note(node.local ? "this node" : `id ${node.id}`)));
 }
 
 /**

@@ -12,7 +12,7 @@
 #	cockpit_shows SELECTOR REGEX	the text of a visible element matches; its white space is squeezed into single blanks
 #	cockpit_lacks SELECTOR REGEX	the page answers, and no such text matches
 #	cockpit_health WORD		the page says Healthy, Warning, Critical or Unknown
-#	cockpit_node NODE REGEX		the tile of the node, such as "a master this node member id 1" or "c out id 3"
+#	cockpit_node NODE REGEX		the tile of the node, such as "a master member this node" or "c out id 3"
 #	cockpit_path GROUP/DISK NODE STATE
 #	cockpit_volume GROUP/VOLUME REGEX	its row, with "redundant", "degraded" or "rebuilding", the comment and the plexes
 #	cockpit_event EVENT REGEX	an event of vxnotify is listed
