@@ -13,14 +13,13 @@ const HEALTH_TITLES = new Map([["ok", "Healthy"], ["warning", "Warning"], ["crit
 
 /** @param {Status} status */
 export function title(status) {
-	const facts = [status.cluster.state === "none" ? "No cluster" : status.cluster.name && `Cluster ${status.cluster.name}`,
-		`seen from ${status.node}`];
+	const facts = [status.cluster.name ? `Cluster ${status.cluster.name}, seen from node ${status.node}` : `Host ${status.node}`];
 
 	if (status.groups.length > 0) {
 		facts.push(count(status.groups.length, "disk group"), count(status.volumes.filter(volume => !volume.parent).length, "volume"),
 			count(status.disks.length, "disk"));
 	}
-	return note(facts.filter(Boolean).join(" · "));
+	return note(facts.join(" · "));
 }
 
 /** @param {string} state */

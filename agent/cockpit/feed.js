@@ -10,11 +10,13 @@ export class Feed {
 	 * @param {string[]} argv
 	 * @param {(object: any, first: boolean) => void} onObject `first` marks the first object of each run.
 	 * @param {() => void} onFailure
+	 * @param {() => void} [onMessage] The command has printed a warning or an error.
 	 */
-	constructor(argv, onObject, onFailure) {
+	constructor(argv, onObject, onFailure, onMessage) {
 		this.argv = argv;
 		this.onObject = onObject;
 		this.onFailure = onFailure;
+		this.onMessage = onMessage;
 		/** @type {Spawned | null} */
 		this.process = null;
 		this.retry = 0;
@@ -26,13 +28,21 @@ export class Feed {
 
 	start() {
 		this.stop();
-		const process = cockpit.spawn(["/usr/bin/env", PATH, ...this.argv], { superuser: "try", err: "message" });
+		const process = cockpit.spawn(["/usr/bin/env", PATH, ...this.argv], { superuser: "try", err: "out" });
 		let first = true;
+		let message = "";
 		const split = splitter(text => {
+			if (!text.startsWith("{")) {
+				message = text;
+				if (this.onMessage) {
+					this.onMessage();
+				}
+				return;
+			}
 			const object = this.parse(text);
 
 			if (object) {
-				this.failure = "";
+				this.failure = message = "";
 				this.heardMs = Date.now();
 				this.onObject(object, first);
 				first = false;
@@ -48,7 +58,7 @@ export class Feed {
 				split(text);
 			}
 		});
-		process.then(() => ended("has ended"), error => ended(describe(error)));
+		process.then(() => ended("has ended"), error => ended(describe(error, message)));
 	}
 
 	stop() {
@@ -86,7 +96,7 @@ export class Feed {
 }
 
 /**
- * Cuts a stream into objects. An object is either one line, or indented lines between a "{" and a "}" in the first column.
+ * Cuts a stream into objects and messages. Each is one line, or else indented lines between a "{" and a "}" in the first column.
  * @param {(text: string) => void} onText
  * @returns {(chunk: string) => void}
  */
@@ -109,10 +119,13 @@ function splitter(onText) {
 	};
 }
 
-/** @param {SpawnError} error */
-function describe(error) {
+/**
+ * @param {SpawnError} error
+ * @param {string} message The command's last message.
+ */
+function describe(error, message) {
 	if (error.exit_status === EXIT_NOT_FOUND) {
 		return "is not installed on this machine: install the package vxha";
 	}
-	return `has ended: ${error.message.trim().split("\n").pop() || error.problem}`;
+	return `has ended: ${message || error.message || error.problem}`;
 }

@@ -31,7 +31,7 @@ let current = false;
 const statusFeed = new Feed(["vxstatus", "--json", "--watch", "--interval", "2"], takeStatus, render);
 const eventFeed = new Feed(["vxnotify", "--json"], takeEvent, renderEvents);
 const statFeed = new Feed(["vxstat", "--json", "-o", "alldgs", "-i", "1"],
-	(report, first) => statistics.add(report, first, status ? status.volumes : []), renderPlots);
+	(report, first) => statistics.add(report, first, status ? status.volumes : []), renderPlots, () => statistics.distrust());
 
 /** @param {Status} next */
 function takeStatus(next) {

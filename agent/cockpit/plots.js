@@ -42,6 +42,12 @@ export class Statistics {
 		/** @type {Sample[]} */
 		this.samples = [];
 		this.reportedMs = 0;
+		this.reportsToSkip = 0;
+	}
+
+	/** vxstat has warned that a node is missing from its next report. Both that report and the one after it are wrong. */
+	distrust() {
+		this.reportsToSkip = 2;
 	}
 
 	/**
@@ -55,7 +61,8 @@ export class Statistics {
 		const sample = { from_ms: this.reportedMs, to_ms: Date.now(), total: { ...IDLE }, busy: new Map() };
 
 		this.reportedMs = sample.to_ms;
-		if (first) {
+		if (first || this.reportsToSkip > 0) {
+			this.reportsToSkip = Math.max(0, this.reportsToSkip - 1);
 			return;
 		}
 		for (const object of report.objects.filter(item => item.reads + item.writes > 0)) {
@@ -77,9 +84,10 @@ export class Statistics {
 export function plots(statistics, view, freezes, failure) {
 	const now = Date.now();
 	const recent = freezes.filter(freeze => freeze.to_ms > now - WINDOW_MS);
-	// vxstat sums the counters of the members. When the members change, its report can hold totals instead of a difference.
-	const samples = statistics.samples.filter(sample => sample.to_ms > now - WINDOW_MS &&
-		!recent.some(freeze => sample.to_ms >= freeze.from_ms && sample.from_ms <= freeze.to_ms + INTERVAL_MS));
+	// vxstat sums the counters of the members. When the members change, that report and the next can hold totals, not differences.
+	const mixed = statistics.samples.map(sample =>
+		recent.some(freeze => sample.to_ms >= freeze.from_ms && sample.from_ms <= freeze.to_ms + INTERVAL_MS));
+	const samples = statistics.samples.filter((sample, i) => sample.to_ms > now - WINDOW_MS && !mixed[i] && !mixed[i - 1]);
 	const scope = `${view.volume || "All volumes"}, summed over the nodes.${recent.length > 0 ? " A shaded band marks a reconfiguration." : ""}`;
 
 	return [html("div", "line scope", note(scope), view.volume && button("plot", "", "Plot all volumes")),

@@ -71,6 +71,6 @@ interface Spawned extends Promise<string> {
 
 declare const cockpit: {
 	hidden: boolean;
-	spawn(argv: string[], options: { superuser: "try"; err: "message" }): Spawned;
+	spawn(argv: string[], options: { superuser: "try"; err: "out" }): Spawned;
 	addEventListener(type: "visibilitychange", listener: () => void): void;
 };
