@@ -5,6 +5,7 @@
 OCF_DIR := $(PREFIX)/lib/ocf/resource.d/vxha
 COMPLETION := $(PREFIX)/share/bash-completion/completions
 DOC_DIR := $(PREFIX)/share/doc/vxha
+SHARE_DIR := $(PREFIX)/share/vxha
 UNIT_DIR := $(PREFIX)/lib/systemd/system
 DROP_IN_DIR := $(UNIT_DIR)/resource-agents-deps.target.d
 
@@ -17,13 +18,14 @@ EXAMPLES := $(wildcard crm-examples/*.crm crm-examples/*.md crm-examples/*.conf)
 # These files name other files by @PREFIX@.
 TEMPLATES := \
 	$(call entries,644,$(PREFIX)/lib/udev/rules.d,$(wildcard packaging/udev/*.rules)) \
-	$(call entries,644,$(UNIT_DIR),packaging/systemd/vxha-shutdown.service packaging/systemd/vxha.service)
+	$(call entries,644,$(UNIT_DIR),$(wildcard packaging/systemd/vxha*))
 INSTALLED := $(TEMPLATES) \
 	$(call entries,755,$(PREFIX)/lib/udev,$(UDEV_PROBE)) \
 	$(call entry,644,packaging/systemd/resource-agents-deps.conf,$(DROP_IN_DIR)/vxha.conf) \
 	$(call entries,755,$(PREFIX)/sbin,$(DAEMONS) $(CMDS)) \
 	$(call entries,755,$(OCF_DIR),$(wildcard ocf/vx* ocf/.vx*)) \
 	$(foreach s,5 7 8,$(call entries,644,$(PREFIX)/share/man/man$(s),$(wildcard man/*.$(s)))) \
+	$(call entries,644,$(SHARE_DIR)/prometheus,$(wildcard packaging/prometheus/*)) \
 	$(call entries,644,$(COMPLETION),packaging/bash-completion/vxha) \
 	$(call entry,644,packaging/sysusers.conf,$(PREFIX)/lib/sysusers.d/vxha.conf) \
 	$(call entry,644,packaging/tmpfiles.conf,$(PREFIX)/lib/tmpfiles.d/vxha.conf) \
@@ -35,9 +37,11 @@ COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
 # The administrator's files: install never replaces one, and uninstall keeps one that was edited.
 CONFIGURATION := \
 	$(call entry,644,packaging/vxha.conf,/etc/vxha/vxha.conf) \
+	$(call entry,644,packaging/hooks/mail.sample,/etc/vxha/hooks.d/mail.sample) \
 	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha) \
 	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
-OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) /etc/vxha
+OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) $(SHARE_DIR)/prometheus $(SHARE_DIR) \
+	/etc/vxha/hooks.d /etc/vxha
 
 # Scripts for VxVM call the utilities in these directories.
 LINK_DIRS := /etc/vx/bin /opt/VRTS/bin

@@ -15,6 +15,7 @@ UNITS = {
     "iops": lambda v: f"{v / 1000:.1f} k/s",
     "mb_s": lambda v: f"{v:.0f} MB/s",
     "ms": lambda v: f"{v:.0f} ms" if v >= 10 else f"{v:.2f} ms",
+    "kib": lambda v: f"{v / 1024:.1f} MiB",
     "us": lambda v: f"{v:.1f} us",
     "s": lambda v: f"{v:.1f} s",
     "per_s": lambda v: f"{v:.0f} /s",

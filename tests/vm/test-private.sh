@@ -21,7 +21,7 @@ check "a private group gets a mirrored file system" on n1 "vxdisksetup -i $(lun 
 	vxdg init local d1=$(lun 1) d2=$(lun 2); vxassist -g local make home 32m layout=mirror logtype=drl
 	mkfs.ext4 -q /dev/vx/dsk/local/home"
 check "/etc/fstab mounts it" on n1 'uuid=$(blkid -p -s UUID -o value /dev/vx/dsk/local/home)
-	echo "UUID=$uuid /srv ext4 _netdev,x-systemd.requires=vxha.service 0 2" >>/etc/fstab
+	echo "UUID=$uuid /srv ext4 _netdev,x-systemd.requires=vxha.service,x-systemd.device-timeout=10min 0 2" >>/etc/fstab
 	systemctl daemon-reload; systemctl start srv.mount; echo first >/srv/first'
 expect "vxdctl check finds no error" on n1 vxdctl check
 

@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# vxstatus answers when a daemon or a disk hangs, and says which. vxnotify runs hooks, and tells a slow reader what it missed.
+# long: it waits for the time-out of a disk
+#
+#	a, b	d1 d2 d3: the group data, with vol1 mirrored on d1 and d2
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+TEXT='$(touch /run/obeyed) "quoted"'
+
+says() {	# says NODE STATUS REGEX [COMMAND...]: vxstatus -q, or the command, ends within 15 s
+	local status=0 command=("${@:4}")
+
+	[ $# -gt 3 ] || command=(vxstatus -q)
+	on "$1" timeout 15 "${command[@]}" >"$WORK/said" 2>&1 || status=$?
+	cat "$WORK/said"
+	[ "$status" = "$2" ] && grep -Eq -e "$3" "$WORK/said"
+}
+
+background() {	# background NODE 'COMMANDS'
+	on "$1" setsid -f sh -c "exec </dev/null >/dev/null 2>&1; $2"
+}
+
+lab_start 2 --disks 3 --size 96
+check "node b has a path to d3 that can hang" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d3
+for node in a b; do
+	check "node $node joins" eval "daemons_start $node && on $node vxclustadm startnode"
+done
+check "a mirrored volume is made" on a sh -ec "vxdisk setup d1 d2 d3 privlen=1m; vxdg -s init data d1=d1 d2=d2 d3=d3
+	vxassist -g data make vol1 8m layout=mirror init=active d1 d2"
+wait_for 20 "all is well" says b 0 '^OK: 2 nodes, 1 disk group, 1 volume$'
+check "a wrong option is unknown, not a warning" says a 3 'unknown option' vxstatus --bogus
+check "another user is told what to do" says a 3 'group vxha' setpriv --reuid=nobody --regid=nogroup --clear-groups vxstatus
+check "--watch repeats" says a 0 '^2$' sh -c 'vxstatus --json --watch -i 1 | head -2 | jq -s length'
+
+# ---- hooks ----
+check "hooks are installed, and a mail command that keeps its letters" on a bash -e <<'END'
+mkdir -p /run/hooks && cd /run/hooks
+printf '#!/bin/sh\n{ echo "$@"; cat; } >>/run/mail\n' >/run/mail-command && chmod 755 /run/mail-command
+printf '#!/bin/sh\nexit 7\n' >10-fails
+printf '#!/bin/sh\nprintf "%%s\\n" "$VXHA_TEXT" >>/run/texts; jq -r .event >>/run/names\n' >20-keeps
+printf '#!/bin/sh\ntouch /run/obeyed\n' | tee 30-writable >40-backup.old
+chmod 755 ./* && chmod 777 30-writable
+END
+check "the sample is enabled" on a sh -c "sed 's,| mail ,| /run/mail-command ,' >/run/hooks/mail && chmod 755 /run/hooks/mail" \
+	<"$TREE/packaging/hooks/mail.sample"
+background a 'vxnotify --state --hook-dir /run/hooks 2>/run/complaints'
+wait_for 20 "a hook hears of the state" on a grep -x state /run/names
+check "a comment has shell syntax" on b vxedit -g data set "comment=$TEXT" vol1
+wait_for 20 "a hook gets it as text" on a grep -F 'touch /run/obeyed' /run/texts
+check "a plex is detached" on b vxplex -g data det vol1-02
+wait_for 20 "the sample mails the problem and its remedy" on a grep -F -e '-> vxrecover -g data vol1' /run/mail
+check "a failed hook is named" on a grep '10-fails.*status 7' /run/complaints
+check "so is one that others can change" on a grep '30-writable.*other users' /run/complaints
+check "neither that, nor a backup, nor the comment was run" not on a test -e /run/obeyed
+check "vxnotify gives up at its time-out" says a 8 'only 0 of 1' vxnotify -e 'quorum.*' -n 1 -t 1
+check "the remedy works" on a vxrecover -g data vol1
+wait_for 30 "... and all is well" says a 0 ^OK
+
+# ---- a slow reader ----
+check "a hook blocks" on b sh -ec 'mkdir /run/slow; cd /run/slow
+	printf "#!/bin/sh\nuntil test -e /run/go; do sleep 0.1; done\n" >wait; chmod 755 wait'
+background b 'vxnotify --json --state --queue 8 -e config.changed --hook-dir /run/slow >/run/events'
+wait_for 20 "its reader has begun" on b test -s /run/events
+check "changes go on meanwhile" on a sh -ec 'for i in $(seq 30); do vxedit -g data set comment=$i vol1; done'
+wait_for 20 "... and another reader gets them" on a grep 'comment=30 ' /run/texts
+check "the hook goes on" on b touch /run/go
+wait_for 40 "the slow reader is told how many it missed, and then the state" on b jq -se '
+	(map(.event) | index("missed")) as $at | $at and .[$at + 1].event == "state" and
+	.[$at].count + (map(select(.event == "config.changed")) | length) >= 30' /run/events
+
+# ---- what hangs ----
+check "vxconfigd of b hangs" lab pause b vxconfigd
+check "b says so" says b 3 'vxconfigd does not answer'
+check "... and so do its metrics" says b 0 'vxha_daemon_up.*vxconfigd"} 0' vxstat --prometheus
+check "a names the node" says a 1 'vxconfigd on node b does not answer'
+check "it goes on" lab cont b vxconfigd
+for daemon in vxiod vxclustd; do
+	check "$daemon of b hangs" lab pause b $daemon
+	check "b says so" says b 2 "$daemon does not answer" vxstatus -t 1
+	check "it goes on" lab cont b $daemon
+done
+wait_for 30 "all is well" says b 0 ^OK
+check "d3 hangs on b" lab pause b hangdisk
+wait_for 40 "b names the disk" says b 2 'Disk data/d3 does not answer on node b'
+wait_for 20 "a names the disk and the node" says a 1 'Node b cannot access disk data/d3'
+check "it answers again" lab cont b hangdisk
+wait_for 40 "all is well" says b 0 ^OK

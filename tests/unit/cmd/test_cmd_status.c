@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The model of the cluster's state, and the problems, events and metrics that follow from it. */
+#include <errno.h>
+#include <semaphore.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <json-c/json_object.h>
+
+#include "base/errors.h"
+#include "base/proto.h"
+#include "tests/unit/lib/suite.h"
+#include "vxconfigd/cmd/status/event_queue.h"
+#include "vxconfigd/cmd/status/status_events.h"
+#include "vxconfigd/cmd/status/status_metrics.h"
+
+/* The nodes a and b share the group data, whose volume vol1 is mirrored on d1 and d2. */
+static struct status_answers answers;
+static Vx__AdmState *cluster;
+static Vx__Reply *storage;
+static Vx__GroupInfo *group;
+static Vx__IodReport *io;
+static struct event_memory memory;
+static char words[1024];
+
+static void add_node(const char *name, uint32_t id)
+{
+	Vx__NodeInfo *node = PROTO_NEW(vx__node_info, Vx__NodeInfo);
+
+	proto_string_set(&node->name, name);
+	node->nodeid = id;
+	node->master = id == 1;
+	node->state = VX__NODE_STATE__NODE_MEMBER;
+	PROTO_ADD(cluster->node, cluster->n_node, node);
+}
+
+static void add_mirror(const char *disk, const char *name, uint64_t number)
+{
+	Vx__Config *config = group->config;
+	Vx__Dm *dm = PROTO_NEW(vx__dm, Vx__Dm);
+	Vx__Plex *plex = PROTO_NEW(vx__plex, Vx__Plex);
+	Vx__Sd *sd = PROTO_NEW(vx__sd, Vx__Sd);
+	Vx__DiskHealth *health = PROTO_NEW(vx__disk_health, Vx__DiskHealth);
+
+	proto_string_set(&dm->name, disk);
+	proto_string_set(&plex->name, name);
+	sd->dm_rid = dm->rid = number;
+	sd->plex_rid = plex->rid = 20 + number;
+	dm->pub_len = 100;
+	sd->len = 40;
+	plex->vol_rid = 10;
+	plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
+	plex->kstate = VX__KSTATE__KS_ENABLED;
+	for (size_t i = 0; i < cluster->n_node; i++) {
+		Vx__NodePath *path = PROTO_NEW(vx__node_path, Vx__NodePath);
+
+		proto_string_set(&path->node, cluster->node[i]->name);
+		path->state = VX__PATH_STATE__PATH_UP;
+		PROTO_ADD(health->path, health->n_path, path);
+	}
+	PROTO_ADD(config->dm, config->n_dm, dm);
+	PROTO_ADD(config->plex, config->n_plex, plex);
+	PROTO_ADD(config->sd, config->n_sd, sd);
+	PROTO_ADD(group->health, group->n_health, health);
+}
+
+static void add_group(void)
+{
+	Vx__Vol *vol = PROTO_NEW(vx__vol, Vx__Vol);
+	Vx__VolInfo *info = PROTO_NEW(vx__vol_info, Vx__VolInfo);
+
+	group = PROTO_NEW(vx__group_info, Vx__GroupInfo);
+	group->config = PROTO_NEW(vx__config, Vx__Config);
+	group->config->dg = PROTO_NEW(vx__dg, Vx__Dg);
+	proto_string_set(&group->config->dg->name, "data");
+	proto_string_set(&group->state, "enabled,shared");
+	proto_string_set(&vol->name, "vol1");
+	proto_string_set(&info->redundancy, "full");
+	vol->rid = 10;
+	vol->kstate = VX__KSTATE__KS_ENABLED;
+	PROTO_ADD(group->config->vol, group->config->n_vol, vol);
+	PROTO_ADD(group->vol, group->n_vol, info);
+	add_mirror("d1", "vol1-01", 1);
+	add_mirror("d2", "vol1-02", 2);
+	PROTO_ADD(storage->group, storage->n_group, group);
+}
+
+/* Returns the values at key of a list, joined by blanks. */
+static const char *joined(const struct json_object *object, const char *list, const char *key)
+{
+	words[0] = '\0';
+	FACT_FOR_EACH (item, object, list) {
+		size_t used = strlen(words);
+
+		snprintf(words + used, sizeof(words) - used, "%s%s", used > 0 ? " " : "", fact_text(item, key));
+	}
+	return words;
+}
+
+static const char *problems(const char *health)
+{
+	struct json_object *model = status_model(&answers);
+
+	ck_assert_str_eq(fact_text(model, "health"), health);
+	joined(model, "problems", "id");
+	json_object_put(model);
+	return words;
+}
+
+static const char *events(void)
+{
+	struct json_object *model = status_model(&answers);
+	struct json_object *found = status_events(&memory, model, &answers);
+
+	joined(found, "events", "event");
+	json_object_put(found);
+	json_object_put(model);
+	return words;
+}
+
+static void setup(void)
+{
+	cluster = PROTO_NEW(vx__adm_state, Vx__AdmState);
+	storage = PROTO_NEW(vx__reply, Vx__Reply);
+	io = PROTO_NEW(vx__iod_report, Vx__IodReport);
+	cluster->view = PROTO_NEW(vx__view, Vx__View);
+	cluster->state = VX__NODE_STATE__NODE_MEMBER;
+	cluster->quorate = cluster->view_open = true;
+	cluster->self = 1;
+	add_node("a", 1);
+	add_node("b", 2);
+	add_group();
+	answers = (struct status_answers){ .has_corosync_conf = true, .cluster = cluster, .storage = storage, .io = io };
+	ck_assert_str_eq(events(), "");
+}
+
+static void teardown(void)
+{
+	event_memory_free(&memory);
+	proto_free(cluster);
+	proto_free(storage);
+	proto_free(io);
+}
+
+static void set_paths(size_t disk, Vx__PathState on_a, Vx__PathState on_b)
+{
+	group->health[disk]->path[0]->state = on_a;
+	group->health[disk]->path[1]->state = on_b;
+}
+
+START_TEST(a_disk_fails_only_if_every_member_has_lost_it)
+{
+	ck_assert_str_eq(problems("ok"), "");
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(problems("warning"), "path.down");
+	ck_assert_str_eq(events(), "path.down health.changed");
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);
+	ck_assert_str_eq(problems("warning"), "disk.failed");
+	ck_assert_str_eq(events(), "path.down disk.failed");
+	set_paths(1, VX__PATH_STATE__PATH_HUNG, VX__PATH_STATE__PATH_DOWN);
+	ck_assert_str_eq(problems("critical"), "path.hung volume.failed disk.failed disk.failed");
+}
+END_TEST
+
+START_TEST(a_path_that_is_not_reported_keeps_its_state)
+{
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);
+	events();
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UNKNOWN);
+	ck_assert_str_eq(events(), "");
+	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(events(), "path.up path.up disk.online health.changed");
+}
+END_TEST
+
+START_TEST(what_happens_while_vxconfigd_hangs_is_reported_afterwards)
+{
+	answers.storage = NULL;
+	answers.error[STATUS_CONFIGD] = -VX_E_TIMEOUT;
+	ck_assert_str_eq(problems("unknown"), "daemon.hung");
+	ck_assert_str_eq(events(), "daemon.down health.changed");
+	group->config->plex[1]->kstate = VX__KSTATE__KS_DETACHED;
+	proto_string_set(&group->vol[0]->redundancy, "degraded");
+	answers.storage = storage;
+	answers.error[STATUS_CONFIGD] = 0;
+	ck_assert_str_eq(events(), "daemon.up plex.detached volume.degraded health.changed");
+	storage->n_group = 0;
+	ck_assert_str_eq(events(), "group.deported health.changed");
+	storage->n_group = 1;
+}
+END_TEST
+
+START_TEST(the_loss_of_the_master_and_of_quorum)
+{
+	cluster->self = 2;
+	cluster->node[0]->state = VX__NODE_STATE__NODE_OUT;
+	cluster->quorate = cluster->view_open = false;
+	ck_assert_str_eq(problems("critical"), "cluster.quorum node.out");
+	ck_assert_str_eq(events(), "node.left quorum.lost health.changed");
+	cluster->quorate = cluster->view_open = cluster->node[1]->master = true;
+	ck_assert_str_eq(events(), "quorum.gained master.changed health.changed");
+}
+END_TEST
+
+START_TEST(only_a_cluster_node_needs_vxclustd)
+{
+	answers.cluster = NULL;
+	answers.error[STATUS_CLUSTD] = -VX_E_NODAEMON;
+	ck_assert_str_eq(problems("critical"), "cluster.out");
+	answers.has_corosync_conf = false;
+	ck_assert_str_eq(problems("ok"), "");
+	answers.error[STATUS_IOD] = -EACCES;
+	ck_assert_str_eq(problems("unknown"), "daemon.denied");
+}
+END_TEST
+
+START_TEST(each_committed_change_has_one_event)
+{
+	for (uint64_t seq = 1; seq <= 3; seq++) {
+		Vx__Outcome *outcome = PROTO_NEW(vx__outcome, Vx__Outcome);
+
+		outcome->seq = group->config->seq = seq;
+		outcome->committed = seq != 2;
+		PROTO_ADD(group->config->outcome, group->config->n_outcome, outcome);
+	}
+	ck_assert_str_eq(events(), "config.changed config.changed");
+	ck_assert_str_eq(events(), "");
+}
+END_TEST
+
+START_TEST(labels_are_escaped_and_buckets_are_cumulative)
+{
+	Vx__ObjStat *stat = PROTO_NEW(vx__obj_stat, Vx__ObjStat);
+	char *text;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	stat->counters = PROTO_NEW(vx__counters, Vx__Counters);
+	for (uint64_t k = 0; k < VX_TOOK_CLASSES; k++) {
+		PROTO_ADD(stat->counters->write_took, stat->counters->n_write_took, 1);
+	}
+	proto_string_set(&stat->type, "vol");
+	PROTO_ADD(io->stat, io->n_stat, stat);
+	proto_string_set(&cluster->view->cluster, "x\"} 1\n");
+
+	struct json_object *model = status_model(&answers);
+
+	status_metrics_print(model, io, out);
+	fclose(out);
+	ck_assert_ptr_nonnull(strstr(text, "vxha_health{cluster=\"x\\\"} 1\\\\x0a\"} 0\n"));
+	ck_assert_ptr_nonnull(strstr(text, "group=\"data\"} 61440\n"));
+	ck_assert_ptr_nonnull(strstr(text, "le=\"0.000016\"} 5\n"));
+	ck_assert_ptr_nonnull(strstr(text, "le=\"4.194304\"} 23\n"));
+	ck_assert_ptr_nonnull(strstr(text, "le=\"+Inf\"} 24\n"));
+	json_object_put(model);
+	free(text);
+}
+END_TEST
+
+static bool consume_slowly(void *permits, struct json_object *event)
+{
+	(void)event;
+	return sem_wait(permits) == 0;
+}
+
+START_TEST(a_full_queue_counts_what_it_drops)
+{
+	struct json_object *missed;
+	sem_t permits;
+
+	sem_init(&permits, 0, 0);
+
+	struct event_queue *queue = event_queue_new(2, consume_slowly, &permits);
+
+	for (int i = 0; i < 5; i++) {
+		event_queue_put(queue, event_new(NULL, "node.left", "info"));
+	}
+	ck_assert_ptr_null(event_queue_take_missed(queue));
+	sem_post(&permits);
+	sem_post(&permits);
+	while ((missed = event_queue_take_missed(queue)) == NULL) {
+		usleep(1000);
+	}
+	ck_assert_int_eq(fact_number(missed, "node.left"), 3);
+	json_object_put(missed);
+	event_queue_free(queue);
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("cmd_status");
+	TCase *all = tcase_create("all");
+
+	tcase_add_checked_fixture(all, setup, teardown);
+	tcase_add_test(all, a_disk_fails_only_if_every_member_has_lost_it);
+	tcase_add_test(all, a_path_that_is_not_reported_keeps_its_state);
+	tcase_add_test(all, what_happens_while_vxconfigd_hangs_is_reported_afterwards);
+	tcase_add_test(all, the_loss_of_the_master_and_of_quorum);
+	tcase_add_test(all, only_a_cluster_node_needs_vxclustd);
+	tcase_add_test(all, each_committed_change_has_one_event);
+	tcase_add_test(all, labels_are_escaped_and_buckets_are_cumulative);
+	tcase_add_test(all, a_full_queue_counts_what_it_drops);
+	suite_add_tcase(suite, all);
+	return suite_run(suite);
+}
