@@ -32,7 +32,7 @@ done
 check "a mirrored volume is made" on a sh -ec "vxdisk setup d1 d2 d3 privlen=1m; vxdg -s init data d1=d1 d2=d2 d3=d3
 	vxassist -g data make vol1 8m layout=mirror init=active d1 d2"
 wait_for 20 "all is well" says b 0 '^OK: 2 nodes, 1 disk group, 1 volume$'
-check "a wrong option is unknown, not a warning" says a 3 'unknown option' vxstatus --bogus
+check "a wrong option is unknown, not a warning" says a 3 'not a number' vxstatus -t soon
 check "another user is told what to do" says a 3 'group vxha' setpriv --reuid=nobody --regid=nogroup --clear-groups vxstatus
 check "--watch repeats" says a 0 '^2$' sh -c 'vxstatus --json --watch -i 1 | head -2 | jq -s length'
 

@@ -94,7 +94,8 @@ static const char *joined(const struct json_object *object, const char *list, co
 	FACT_FOR_EACH (item, object, list) {
 		size_t used = strlen(words);
 
-		snprintf(words + used, sizeof(words) - used, "%s%s", used > 0 ? " " : "", fact_text(item, key));
+		snprintf(words + used, sizeof(words) - used, "%s%s", used > 0 ? " " : "",
+			 fact_text(item, key));
 	}
 	return words;
 }
@@ -132,7 +133,9 @@ static void setup(void)
 	add_node("a", 1);
 	add_node("b", 2);
 	add_group();
-	answers = (struct status_answers){ .has_corosync_conf = true, .cluster = cluster, .storage = storage, .io = io };
+	answers = (struct status_answers){
+		.has_corosync_conf = true, .cluster = cluster, .storage = storage, .io = io
+	};
 	ck_assert_str_eq(events(), "");
 }
 

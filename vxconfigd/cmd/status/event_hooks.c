@@ -45,14 +45,16 @@ static const char *hook_obstacle(const char *path)
 	if (stat(path, &file) != 0 || access(path, X_OK) != 0 || !S_ISREG(file.st_mode)) {
 		return "it is no executable file";
 	}
-	if ((file.st_uid != 0 && file.st_uid != geteuid()) || (file.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
+	if ((file.st_uid != 0 && file.st_uid != geteuid()) ||
+	    (file.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
 		return "other users can change it (chown root, chmod go-w)";
 	}
 	return NULL;
 }
 
 /* The event is in a file in memory, so a hook that does not read it blocks nobody. */
-static int hook_spawn(char *path, struct json_object *event, char *const *environment, pid_t *out_pid)
+static int hook_spawn(char *path, struct json_object *event, char *const *environment,
+		      pid_t *out_pid)
 {
 	int input = memfd_create("event", MFD_CLOEXEC);
 	char *const argv[] = { path, NULL };
@@ -96,7 +98,8 @@ static void hook_wait(pid_t pid, int timeout_ms, char *out_failure)
 	} else if (WIFSIGNALED(status)) {
 		snprintf(out_failure, VX_REASON_MAX, "signal %d ended it", WTERMSIG(status));
 	} else if (WEXITSTATUS(status) != 0) {
-		snprintf(out_failure, VX_REASON_MAX, "it ended with status %d", WEXITSTATUS(status));
+		snprintf(out_failure, VX_REASON_MAX, "it ended with status %d",
+			 WEXITSTATUS(status));
 	}
 }
 
@@ -112,12 +115,14 @@ static void hook_run(const struct event_hooks *hooks, const char *name, struct j
 	int error = obstacle == NULL ? hook_spawn(path, event, environment, &pid) : 0;
 
 	if (obstacle != NULL || error != 0) {
-		snprintf(failure, sizeof(failure), "%s", obstacle != NULL ? obstacle : strerror(error));
+		snprintf(failure, sizeof(failure), "%s",
+			 obstacle != NULL ? obstacle : strerror(error));
 	} else {
 		hook_wait(pid, hooks->timeout_ms, failure);
 	}
 	if (failure[0] != '\0') {
-		complain(hooks->err, "vxnotify", SAY_HOOK_FAILED, path, fact_text(event, "event"), failure);
+		complain(hooks->err, "vxnotify", SAY_HOOK_FAILED, path, fact_text(event, "event"),
+			 failure);
 	}
 }
 
@@ -128,11 +133,13 @@ void event_hooks_run(const struct event_hooks *hooks, struct json_object *event)
 	int count = scandir(hooks->directory, &entry, is_hook_name, alphasort);
 
 	if (count < 0) {
-		complain(hooks->err, "vxnotify", SAY_FILE_UNREADABLE, hooks->directory, strerror(errno));
+		complain(hooks->err, "vxnotify", SAY_FILE_UNREADABLE, hooks->directory,
+			 strerror(errno));
 		return;
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(variables); i++) {
-		if (asprintf(&environment[i], "%s=%s", variables[i].name, fact_text(event, variables[i].key)) < 0) {
+		if (asprintf(&environment[i], "%s=%s", variables[i].name,
+			     fact_text(event, variables[i].key)) < 0) {
 			abort();
 		}
 	}

@@ -49,8 +49,8 @@ static void *queue_run(void *ctx)
 	return NULL;
 }
 
-struct event_queue *event_queue_new(size_t capacity,
-				    bool (*consume)(void *ctx, struct json_object *event), void *ctx)
+struct event_queue *
+event_queue_new(size_t capacity, bool (*consume)(void *ctx, struct json_object *event), void *ctx)
 {
 	struct event_queue *queue = heap_zero(1, sizeof(*queue));
 

@@ -13,8 +13,8 @@ struct json_object;
 struct event_queue;
 
 /* consume() returns false if it can take no more events. */
-struct event_queue *event_queue_new(size_t capacity,
-				    bool (*consume)(void *ctx, struct json_object *event), void *ctx);
+struct event_queue *
+event_queue_new(size_t capacity, bool (*consume)(void *ctx, struct json_object *event), void *ctx);
 /* Waits until the consumer has had all events. */
 void event_queue_free(struct event_queue *queue);
 

@@ -115,10 +115,13 @@ static void diff_report(struct diff *diff, const struct observation *seen, bool 
 			continue;
 		}
 		snprintf(name, sizeof(name), "%s%s%s", seen->group,
-			 seen->group[0] != '\0' && seen->object[0] != '\0' ? "/" : "", seen->object);
-		snprintf(text, sizeof(text), rule->text, name, seen->detail != NULL ? seen->detail : "");
-		json_add_text(diff_add(diff, rule->event, rule->severity, seen->group, seen->object),
-			      "text", text);
+			 seen->group[0] != '\0' && seen->object[0] != '\0' ? "/" : "",
+			 seen->object);
+		snprintf(text, sizeof(text), rule->text, name,
+			 seen->detail != NULL ? seen->detail : "");
+		json_add_text(
+			diff_add(diff, rule->event, rule->severity, seen->group, seen->object),
+			"text", text);
 	}
 }
 
@@ -152,9 +155,10 @@ static void observe_daemons(struct diff *diff, const struct status_answers *answ
 {
 	(void)answers;
 	FACT_FOR_EACH (daemon, diff->model, "daemons") {
-		observe(diff, (struct observation){ "daemon", "", fact_text(daemon, "name"),
-						    fact_is(daemon, "state", "running") ? "up" : "down",
-						    fact_text(daemon, "state"), NULL });
+		observe(diff,
+			(struct observation){ "daemon", "", fact_text(daemon, "name"),
+					      fact_is(daemon, "state", "running") ? "up" : "down",
+					      fact_text(daemon, "state"), NULL });
 	}
 }
 
@@ -166,14 +170,18 @@ static void observe_cluster(struct diff *diff, const struct status_answers *answ
 
 	(void)answers;
 	if (fact_count(diff->model, "nodes") == 0) {
-		observe(diff, (struct observation){ "node", "", fact_text(diff->model, "node"), "out", NULL, NULL });
+		observe(diff, (struct observation){ "node", "", fact_text(diff->model, "node"),
+						    "out", NULL, NULL });
 		return;
 	}
 	FACT_FOR_EACH (node, diff->model, "nodes") {
-		observe(diff, (struct observation){ "node", "", fact_text(node, "name"), fact_text(node, "state"), NULL, NULL });
+		observe(diff, (struct observation){ "node", "", fact_text(node, "name"),
+						    fact_text(node, "state"), NULL, NULL });
 	}
-	observe(diff, (struct observation){ "quorum", "", fact_text(cluster, "name"), quorum, NULL, NULL });
-	observe(diff, (struct observation){ "master", "", master, master[0] != '\0' ? master : UNKNOWN_STATE, NULL, "" });
+	observe(diff, (struct observation){ "quorum", "", fact_text(cluster, "name"), quorum, NULL,
+					    NULL });
+	observe(diff, (struct observation){ "master", "", master,
+					    master[0] != '\0' ? master : UNKNOWN_STATE, NULL, "" });
 }
 
 static const char *path_state(const struct json_object *path)
@@ -194,7 +202,8 @@ static void observe_disk(struct diff *diff, const struct json_object *disk)
 		const char *node = fact_text(path, "node");
 
 		snprintf(key, sizeof(key), "%s/%s %s", group, name, node);
-		observe(diff, (struct observation){ "path", group, name, path_state(path), node, key });
+		observe(diff,
+			(struct observation){ "path", group, name, path_state(path), node, key });
 		state = fact_is(path, "state", "up") ? "online" : state;
 	}
 	observe(diff, (struct observation){ "disk", group, name, state, NULL, NULL });
@@ -203,17 +212,23 @@ static void observe_disk(struct diff *diff, const struct json_object *disk)
 static void observe_volume(struct diff *diff, const struct json_object *volume)
 {
 	const char *group = fact_text(volume, "group"), *name = fact_text(volume, "name");
-	bool whole = fact_is(volume, "redundancy", "full") || fact_is(volume, "redundancy", "unmirrored");
+	bool whole = fact_is(volume, "redundancy", "full") ||
+		     fact_is(volume, "redundancy", "unmirrored");
 
 	FACT_FOR_EACH (plex, volume, "plexes") {
-		const char *state = fact_is(plex, "state", "stopped") ? UNKNOWN_STATE : fact_text(plex, "state");
+		const char *state = fact_is(plex, "state", "stopped") ? UNKNOWN_STATE
+								      : fact_text(plex, "state");
 
-		observe(diff, (struct observation){ "plex", group, fact_text(plex, "name"), state, name, NULL });
+		observe(diff, (struct observation){ "plex", group, fact_text(plex, "name"), state,
+						    name, NULL });
 	}
 	if (fact_is(volume, "parent", "")) {
-		observe(diff, (struct observation){ "redundancy", group, name,
-						    whole ? "whole" : fact_text(volume, "redundancy"), NULL, NULL });
-		observe(diff, (struct observation){ "volume", group, name, fact_text(volume, "state"), NULL, NULL });
+		observe(diff,
+			(struct observation){ "redundancy", group, name,
+					      whole ? "whole" : fact_text(volume, "redundancy"),
+					      NULL, NULL });
+		observe(diff, (struct observation){ "volume", group, name,
+						    fact_text(volume, "state"), NULL, NULL });
 	}
 }
 
@@ -231,7 +246,8 @@ static void report_change(struct diff *diff, const char *group, const Vx__Author
 	json_add_text(diff_add(diff, "config.changed", "info", group, ""), "text", text);
 }
 
-/* The group remembers its last transactions, so none is lost between two looks unless all are new. */
+/* The group remembers its last transactions, so none is lost between two looks unless all are new.
+ */
 static void observe_changes(struct diff *diff, const Vx__Config *config)
 {
 	const char *group = config->dg->name;
@@ -240,18 +256,22 @@ static void observe_changes(struct diff *diff, const Vx__Config *config)
 	snprintf(key, sizeof(key), "version %s", config->dg->dgid);
 
 	struct json_object *before = fact_get(diff->before, key);
-	uint64_t epoch = (uint64_t)fact_number(before, "epoch"), seq = (uint64_t)fact_number(before, "seq");
+	uint64_t epoch = (uint64_t)fact_number(before, "epoch"),
+		 seq = (uint64_t)fact_number(before, "seq");
 
 	if (config->n_dm == 0) { /* The node knows only the group's name for now. */
 		json_object_object_add(diff->now, key, json_object_get(before));
 		return;
 	}
-	if (before != NULL && config->n_outcome == VX_OUTCOMES_MAX && outcome_is_after(config->outcome[0], epoch, seq)) {
+	if (before != NULL && config->n_outcome == VX_OUTCOMES_MAX &&
+	    outcome_is_after(config->outcome[0], epoch, seq)) {
 		fact_set_text(diff_add(diff, "missed", "warning", group, ""), "text",
-			      "Some changes of disk group %s may be missing before the next %d.", group, VX_OUTCOMES_MAX);
+			      "Some changes of disk group %s may be missing before the next %d.",
+			      group, VX_OUTCOMES_MAX);
 	}
 	for (size_t i = 0; before != NULL && i < config->n_outcome; i++) {
-		if (config->outcome[i]->committed && outcome_is_after(config->outcome[i], epoch, seq)) {
+		if (config->outcome[i]->committed &&
+		    outcome_is_after(config->outcome[i], epoch, seq)) {
 			report_change(diff, group, config->outcome[i]->author);
 		}
 	}
@@ -268,7 +288,9 @@ static void report_deported(struct diff *diff)
 
 		snprintf(key, sizeof(key), "import %s/", name);
 		if (fact_get(diff->now, key) == NULL) {
-			diff_report(diff, &(struct observation){ "import", name, "", "gone", NULL, NULL }, false);
+			diff_report(diff,
+				    &(struct observation){ "import", name, "", "gone", NULL, NULL },
+				    false);
 		}
 	}
 }
@@ -280,7 +302,8 @@ static void observe_storage(struct diff *diff, const struct status_answers *answ
 
 		fact_add_word(diff->now, "groups", name);
 		observe(diff, (struct observation){ "import", name, "", "here", NULL, NULL });
-		observe(diff, (struct observation){ "group", name, "", fact_text(group, "state"), fact_text(group, "reason"), NULL });
+		observe(diff, (struct observation){ "group", name, "", fact_text(group, "state"),
+						    fact_text(group, "reason"), NULL });
 	}
 	report_deported(diff);
 	FACT_FOR_EACH (disk, diff->model, "disks") {
@@ -294,11 +317,13 @@ static void observe_storage(struct diff *diff, const struct status_answers *answ
 	}
 }
 
-static void observe_task(struct diff *diff, const char *kind, const Vx__Task *task, const char *state)
+static void observe_task(struct diff *diff, const char *kind, const Vx__Task *task,
+			 const char *state)
 {
 	char key[KEY_MAX], detail[64];
 
-	snprintf(key, sizeof(key), "%s/%s %" PRIu64 " %" PRIu64, task->group, task->volume, task->id, task->started_ms);
+	snprintf(key, sizeof(key), "%s/%s %" PRIu64 " %" PRIu64, task->group, task->volume,
+		 task->id, task->started_ms);
 	snprintf(detail, sizeof(detail), "%" PRIu64 " (%.16s)", task->id, task->type);
 	observe(diff, (struct observation){ kind, task->group, task->volume, state, detail, key });
 }
@@ -307,7 +332,8 @@ static void observe_task(struct diff *diff, const char *kind, const Vx__Task *ta
 static void observe_tasks(struct diff *diff, const struct status_answers *answers)
 {
 	for (size_t i = 0; i < answers->io->n_finished; i++) {
-		observe_task(diff, "end", answers->io->finished[i], print_task_state(answers->io->finished[i]));
+		observe_task(diff, "end", answers->io->finished[i],
+			     print_task_state(answers->io->finished[i]));
 	}
 	for (size_t i = 0; i < answers->io->n_task; i++) {
 		observe_task(diff, "task", answers->io->task[i], "running");
@@ -317,8 +343,10 @@ static void observe_tasks(struct diff *diff, const struct status_answers *answer
 static void observe_health(struct diff *diff, const struct status_answers *answers)
 {
 	(void)answers;
-	observe(diff, (struct observation){ "health", "", fact_text(diff->model, "node"), fact_text(diff->model, "health"),
-					    fact_text(fact_item(diff->model, "problems", 0), "text"), "" });
+	observe(diff, (struct observation){
+			      "health", "", fact_text(diff->model, "node"),
+			      fact_text(diff->model, "health"),
+			      fact_text(fact_item(diff->model, "problems", 0), "text"), "" });
 }
 
 struct json_object *status_events(struct event_memory *memory, const struct json_object *model,
@@ -330,12 +358,16 @@ struct json_object *status_events(struct event_memory *memory, const struct json
 		void (*observe)(struct diff *diff, const struct status_answers *answers);
 	} parts[] = {
 		{ "daemons", true, observe_daemons },
-		{ "cluster", answers->cluster != NULL || fact_is(fact_get(model, "cluster"), "state", "out"), observe_cluster },
+		{ "cluster",
+		  answers->cluster != NULL || fact_is(fact_get(model, "cluster"), "state", "out"),
+		  observe_cluster },
 		{ "storage", answers->storage != NULL, observe_storage },
 		{ "tasks", answers->io != NULL, observe_tasks },
 		{ "health", true, observe_health },
 	};
-	struct diff diff = { .model = model, .result = facts_new(), .learning = memory->known == NULL };
+	struct diff diff = { .model = model,
+			     .result = facts_new(),
+			     .learning = memory->known == NULL };
 
 	json_list(diff.result, "events");
 	if (memory->known == NULL) {

@@ -72,7 +72,8 @@ static void labels_add(struct labels *labels, const char *name, const char *valu
 	if (labels->used + strlen(name) + (2 * strlen(value)) + sizeof(",=\"\"") > LABELS_MAX) {
 		return;
 	}
-	labels->used += (size_t)sprintf(labels->text + labels->used, "%s%s=\"", labels->used > 0 ? "," : "", name);
+	labels->used += (size_t)sprintf(labels->text + labels->used, "%s%s=\"",
+					labels->used > 0 ? "," : "", name);
 	for (const char *at = value; *at != '\0'; at++) {
 		if (*at == '"' || *at == '\\') {
 			labels->text[labels->used++] = '\\';
@@ -96,7 +97,8 @@ static struct labels item_labels(const struct metrics *metrics, const char *list
 		labels_add(&labels, "volume", fact_text(item, "volume"));
 		labels_add(&labels, "type", fact_text(item, "type"));
 	} else {
-		snprintf(kind, sizeof(kind), "%.*s", (int)strlen(list) - 1, list); /* the singular */
+		snprintf(kind, sizeof(kind), "%.*s", (int)strlen(list) - 1,
+			 list); /* the singular */
 		labels_add(&labels, kind, fact_text(item, "name"));
 	}
 	return labels;
@@ -112,7 +114,8 @@ static void print_sample(FILE *out, const char *name, const struct labels *label
 	fprintf(out, "vxha_%s{%s} %.17g\n", name, labels->text, value);
 }
 
-static void print_single(const struct metrics *metrics, const char *name, double value, const char *help)
+static void print_single(const struct metrics *metrics, const char *name, double value,
+			 const char *help)
 {
 	print_head(metrics->out, name, strstr(name, "_total") != NULL ? "counter" : "gauge", help);
 	print_sample(metrics->out, name, &metrics->cluster, value);
@@ -126,23 +129,29 @@ static void print_cluster(const struct metrics *metrics)
 
 	print_single(metrics, "health", status_code(fact_text(model, "health")),
 		     "The exit code of vxstatus: 0 ok, 1 warning, 2 critical, 3 unknown.");
-	print_single(metrics, "problems", (double)fact_count(model, "problems"), "The problems that vxstatus lists.");
-	print_single(metrics, "timestamp_seconds", (double)(fact_number(model, "time_ms") / 1000), /* NOLINT(bugprone-integer-division) */
+	print_single(metrics, "problems", (double)fact_count(model, "problems"),
+		     "The problems that vxstatus lists.");
+	print_single(metrics, "timestamp_seconds", (double)fact_number(model, "time_ms") / 1000,
 		     "When these metrics were read.");
 	if (fact_is(cluster, "state", "none") || fact_is(cluster, "state", "unknown")) {
 		return;
 	}
-	print_single(metrics, "cluster_member", fact_is(cluster, "state", "member"), "1 if this node is a member.");
+	print_single(metrics, "cluster_member", fact_is(cluster, "state", "member"),
+		     "1 if this node is a member.");
 	if (fact_count(model, "nodes") == 0) {
 		return;
 	}
-	print_single(metrics, "cluster_quorate", fact_flag(cluster, "quorate"), "1 if this node has quorum.");
-	print_single(metrics, "cluster_frozen", fact_flag(cluster, "frozen"), "1 while I/O waits for a reconfiguration.");
-	print_single(metrics, "reconfigurations_total", (double)fact_number(cluster, "reconfigurations"),
+	print_single(metrics, "cluster_quorate", fact_flag(cluster, "quorate"),
+		     "1 if this node has quorum.");
+	print_single(metrics, "cluster_frozen", fact_flag(cluster, "frozen"),
+		     "1 while I/O waits for a reconfiguration.");
+	print_single(metrics, "reconfigurations_total",
+		     (double)fact_number(cluster, "reconfigurations"),
 		     "The reconfigurations since vxclustd started.");
 	print_single(metrics, "last_freeze_seconds", (double)fact_number(last, "freeze_ms") / 1000,
 		     "How long the last reconfiguration suspended I/O.");
-	print_single(metrics, "last_fencing_seconds", (double)fact_number(last, "fencing_ms") / 1000,
+	print_single(metrics, "last_fencing_seconds",
+		     (double)fact_number(last, "fencing_ms") / 1000,
 		     "The part of that time that it waited for fencing.");
 }
 
@@ -154,12 +163,14 @@ static void print_gauge(const struct metrics *metrics, const struct gauge *gauge
 	FACT_FOR_EACH (item, metrics->model, gauge->list) {
 		struct labels labels = item_labels(metrics, gauge->list, item);
 
-		if (standalone && strcmp(gauge->list, "daemons") == 0 && fact_is(item, "name", "vxclustd")) {
+		if (standalone && strcmp(gauge->list, "daemons") == 0 &&
+		    fact_is(item, "name", "vxclustd")) {
 			continue;
 		}
 		print_sample(metrics->out, gauge->name, &labels,
-			     gauge->word != NULL ? fact_is(item, gauge->key, gauge->word)
-						 : (double)fact_number(item, gauge->key) / gauge->scale);
+			     gauge->word != NULL
+				     ? fact_is(item, gauge->key, gauge->word)
+				     : (double)fact_number(item, gauge->key) / gauge->scale);
 	}
 }
 
@@ -172,7 +183,8 @@ static void print_paths(const struct metrics *metrics)
 
 			labels_add(&labels, "node", fact_text(path, "node"));
 			if (!fact_is(path, "state", "unknown")) {
-				print_sample(metrics->out, "disk_path_up", &labels, fact_is(path, "state", "up"));
+				print_sample(metrics->out, "disk_path_up", &labels,
+					     fact_is(path, "state", "up"));
 			}
 		}
 	}
@@ -190,9 +202,11 @@ struct io_objects {
 };
 
 /* vxiod names a disk by its id. One that is in no group of the model is left out. */
-static struct io_objects io_objects_find(const struct metrics *metrics, const Vx__IodReport *io, bool disks)
+static struct io_objects io_objects_find(const struct metrics *metrics, const Vx__IodReport *io,
+					 bool disks)
 {
-	struct io_objects found = { disks ? "disk" : "volume", heap_zero(io->n_stat, sizeof(struct io_object)), 0 };
+	struct io_objects found = { disks ? "disk" : "volume",
+				    heap_zero(io->n_stat, sizeof(struct io_object)), 0 };
 	struct json_object *disk_by_id = facts_new();
 
 	for (size_t i = 0; i < fact_count(metrics->model, "disks"); i++) {
@@ -212,13 +226,15 @@ static struct io_objects io_objects_find(const struct metrics *metrics, const Vx
 
 		labels_add(&labels, "group", disks ? fact_text(disk, "group") : stat->group);
 		labels_add(&labels, found.kind, disks ? fact_text(disk, "name") : stat->name);
-		found.object[found.count++] = (struct io_object){ stat->counters, heap_text(labels.text) };
+		found.object[found.count++] =
+			(struct io_object){ stat->counters, heap_text(labels.text) };
 	}
 	json_object_put(disk_by_id);
 	return found;
 }
 
-static void print_counter(FILE *out, const struct io_objects *objects, const struct counter *counter)
+static void print_counter(FILE *out, const struct io_objects *objects,
+			  const struct counter *counter)
 {
 	char name[64];
 
@@ -227,8 +243,10 @@ static void print_counter(FILE *out, const struct io_objects *objects, const str
 	for (size_t i = 0; i < objects->count; i++) {
 		uint64_t value;
 
-		memcpy(&value, (const char *)objects->object[i].counters + counter->offset, sizeof(value));
-		fprintf(out, "vxha_%s{%s} %.17g\n", name, objects->object[i].labels, (double)value * counter->scale);
+		memcpy(&value, (const char *)objects->object[i].counters + counter->offset,
+		       sizeof(value));
+		fprintf(out, "vxha_%s{%s} %.17g\n", name, objects->object[i].labels,
+			(double)value * counter->scale);
 	}
 }
 
@@ -236,7 +254,8 @@ static void print_latencies(FILE *out, const struct io_objects *objects, bool wr
 {
 	char name[64];
 
-	snprintf(name, sizeof(name), "%s_%s_duration_seconds", objects->kind, writes ? "write" : "read");
+	snprintf(name, sizeof(name), "%s_%s_duration_seconds", objects->kind,
+		 writes ? "write" : "read");
 	print_head(out, name, "histogram", "How long the requests of this node took.");
 	for (size_t i = 0; i < objects->count; i++) {
 		const Vx__Counters *figures = objects->object[i].counters;
@@ -247,15 +266,19 @@ static void print_latencies(FILE *out, const struct io_objects *objects, bool wr
 
 		for (size_t k = 0; k < classes; k++) {
 			sum += took[k];
-			if (k >= FIRST_BUCKET_CLASS && k % CLASSES_PER_BUCKET == 0 && k + 1 < classes) {
+			if (k >= FIRST_BUCKET_CLASS && k % CLASSES_PER_BUCKET == 0 &&
+			    k + 1 < classes) {
 				uint64_t limit_us = UINT64_C(1) << k;
 
-				fprintf(out, "vxha_%s_bucket{%s,le=\"%" PRIu64 ".%06" PRIu64 "\"} %" PRIu64 "\n", name,
-					labels, limit_us / 1000000, limit_us % 1000000, sum);
+				fprintf(out,
+					"vxha_%s_bucket{%s,le=\"%" PRIu64 ".%06" PRIu64
+					"\"} %" PRIu64 "\n",
+					name, labels, limit_us / 1000000, limit_us % 1000000, sum);
 			}
 		}
 		fprintf(out, "vxha_%s_bucket{%s,le=\"+Inf\"} %" PRIu64 "\n", name, labels, sum);
-		fprintf(out, "vxha_%s_sum{%s} %.6f\n", name, labels, (double)(writes ? figures->write_ns : figures->read_ns) / 1e9);
+		fprintf(out, "vxha_%s_sum{%s} %.6f\n", name, labels,
+			(double)(writes ? figures->write_ns : figures->read_ns) / 1e9);
 		fprintf(out, "vxha_%s_count{%s} %" PRIu64 "\n", name, labels, sum);
 	}
 }

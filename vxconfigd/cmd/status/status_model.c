@@ -63,7 +63,8 @@ static const char *membership(const struct status_answers *answers)
 static const char *master_name(const Vx__AdmState *state)
 {
 	for (size_t i = 0; i < state->n_node; i++) {
-		if (state->node[i]->master && state->node[i]->state == VX__NODE_STATE__NODE_MEMBER) {
+		if (state->node[i]->master &&
+		    state->node[i]->state == VX__NODE_STATE__NODE_MEMBER) {
 			return state->node[i]->name;
 		}
 	}
@@ -124,7 +125,8 @@ static void add_nodes(struct json_object *model, const struct status_answers *an
 		json_add_text(node, "state", member ? "member" : "out");
 		json_add_text(node, "role", node_role(info));
 		json_add_bool(node, "local", info->nodeid == state->self);
-		json_add_bool(node, "silent", member && node_is_silent(answers->storage, info->nodeid));
+		json_add_bool(node, "silent",
+			      member && node_is_silent(answers->storage, info->nodeid));
 	}
 }
 
@@ -142,7 +144,8 @@ static void add_tasks(struct json_object *model, const Vx__IodReport *io)
 		json_add_text(task, "group", info->group);
 		json_add_text(task, "volume", info->volume);
 		json_add_text(task, "plex", info->plex);
-		json_add_number(task, "percent", info->total > 0 ? 100 * info->done / info->total : 0);
+		json_add_number(task, "percent",
+				info->total > 0 ? 100 * info->done / info->total : 0);
 		json_add_number(task, "bytes_per_s", info->rate);
 		json_add_number(task, "left_ms", info->left_ms);
 	}

@@ -20,7 +20,8 @@ struct judge {
 	const struct json_object *model;
 	struct json_object *found; /* a list of problems for each severity */
 	struct json_object *last;  /* the newest problem */
-	struct json_object *lost;  /* has "GROUP/DISK" for each disk that some member cannot access */
+	struct json_object
+		*lost; /* has "GROUP/DISK" for each disk that some member cannot access */
 };
 
 int status_code(const char *health)
@@ -90,8 +91,10 @@ static void judge_daemon(struct judge *judge, const struct json_object *daemon)
 	} else if (fact_is(daemon, "state", "stopped") && strcmp(name, "vxclustd") != 0) {
 		problem(judge, configd ? UNKNOWN : CRITICAL, "daemon.stopped", daemon,
 			"%s is not running, so %s.", name,
-			configd ? "the state of the volumes is not known" : "this node has no volumes");
-		remedy(judge, configd ? "vxconfigd" : "pcs resource cleanup, or systemctl restart vxha");
+			configd ? "the state of the volumes is not known"
+				: "this node has no volumes");
+		remedy(judge,
+		       configd ? "vxconfigd" : "pcs resource cleanup, or systemctl restart vxha");
 	}
 }
 
@@ -127,28 +130,31 @@ static void judge_cluster(struct judge *judge)
 {
 	const struct json_object *cluster = fact_get(judge->model, "cluster");
 	size_t count = fact_count(judge->model, "reconfigurations");
-	int64_t freeze_ms = fact_number(fact_item(judge->model, "reconfigurations", count - 1), "freeze_ms");
-	const char *why = fact_text(cluster, fact_is(cluster, "state", "out") ? "reason" : "waits_for");
+	int64_t freeze_ms =
+		fact_number(fact_item(judge->model, "reconfigurations", count - 1), "freeze_ms");
+	const char *why =
+		fact_text(cluster, fact_is(cluster, "state", "out") ? "reason" : "waits_for");
 	const char *colon = why[0] != '\0' ? ": " : "";
 
 	if (fact_is(cluster, "state", "none") || fact_is(cluster, "state", "unknown")) {
 		return;
 	}
 	if (fact_is(cluster, "state", "out")) {
-		problem(judge, CRITICAL, "cluster.out", NULL, "This node is not in the cluster%s%s.",
-			colon, why);
+		problem(judge, CRITICAL, "cluster.out", NULL,
+			"This node is not in the cluster%s%s.", colon, why);
 		remedy(judge, "pcs cluster start; pcs node unstandby; pcs resource cleanup");
 	} else if (!fact_flag(cluster, "quorate")) {
 		problem(judge, CRITICAL, "cluster.quorum", NULL,
 			"The cluster has no quorum, so I/O to shared volumes waits.");
-		remedy(judge, "Start the missing nodes, or repair the network: corosync-quorumtool");
+		remedy(judge,
+		       "Start the missing nodes, or repair the network: corosync-quorumtool");
 	} else if (!fact_is(cluster, "state", "member")) {
 		problem(judge, WARNING, "cluster.changing", NULL, "This node is %s%s%s.",
 			fact_text(cluster, "state"), colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate");
 	} else if (fact_flag(cluster, "frozen")) {
-		problem(judge, freeze_ms >= LONG_FREEZE_MS ? CRITICAL : WARNING, "cluster.frozen", NULL,
-			"I/O waits for a reconfiguration%s%s.", colon, why);
+		problem(judge, freeze_ms >= LONG_FREEZE_MS ? CRITICAL : WARNING, "cluster.frozen",
+			NULL, "I/O waits for a reconfiguration%s%s.", colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate; pcs stonith history");
 	}
 }
@@ -175,8 +181,11 @@ static void judge_group(struct judge *judge, const struct json_object *group)
 		return;
 	}
 	problem(judge, CRITICAL, "group.disabled", group, "Disk group %s is disabled: %s.", name,
-		fact_is(group, "reason", "") ? "vxconfigd is disabled" : fact_text(group, "reason"));
-	remedy(judge, fact_is(group, "reason", "") ? "vxdctl enable" : "Bring its disks back, then: vxdg %simport %s",
+		fact_is(group, "reason", "") ? "vxconfigd is disabled"
+					     : fact_text(group, "reason"));
+	remedy(judge,
+	       fact_is(group, "reason", "") ? "vxdctl enable"
+					    : "Bring its disks back, then: vxdg %simport %s",
 	       fact_flag(group, "shared") ? "-s " : "", name);
 }
 
@@ -194,11 +203,12 @@ static void judge_paths(struct judge *judge, const struct json_object *disk)
 
 		if (fact_is(path, "state", "hung")) {
 			problem(judge, CRITICAL, "path.hung", disk,
-				"Disk %s/%s does not answer on node %s, so I/O to it waits.", group, name, node);
+				"Disk %s/%s does not answer on node %s, so I/O to it waits.", group,
+				name, node);
 			remedy(judge, "Repair the path, or make it fail: multipath -ll");
 		} else if (fact_is(path, "state", "down") && fact_is(disk, "state", "partial")) {
-			problem(judge, WARNING, "path.down", disk, "Node %s cannot access disk %s/%s.",
-				node, group, name);
+			problem(judge, WARNING, "path.down", disk,
+				"Node %s cannot access disk %s/%s.", node, group, name);
 			remedy(judge, "Repair the path, then on %s: vxdisk scandisks", node);
 		}
 	}
@@ -220,14 +230,18 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 		fact_set_flag(judge->lost, key, true);
 	}
 	if (fact_is(disk, "state", "removed")) {
-		problem(judge, WARNING, "disk.removed", disk, "Disk %s/%s waits for its replacement.",
-			group, name);
-		remedy(judge, "vxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s", group, name, group);
+		problem(judge, WARNING, "disk.removed", disk,
+			"Disk %s/%s waits for its replacement.", group, name);
+		remedy(judge, "vxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s", group, name,
+		       group);
 		return;
 	}
 	if (fact_is(disk, "state", "failed")) {
-		problem(judge, WARNING, "disk.failed", disk, "No node can access disk %s/%s.", group, name);
-		remedy(judge, "Bring it back, or replace it: vxdg -g %s -k rmdisk %s; vxdg -g %s -k adddisk %s=DEVICE",
+		problem(judge, WARNING, "disk.failed", disk, "No node can access disk %s/%s.",
+			group, name);
+		remedy(judge,
+		       "Bring it back, or replace it: vxdg -g %s -k rmdisk %s; vxdg -g %s -k "
+		       "adddisk %s=DEVICE",
 		       group, name, group, name);
 	}
 	judge_paths(judge, disk);
@@ -240,7 +254,8 @@ static const char *volume_lost_disk(const struct judge *judge, const struct json
 
 	FACT_FOR_EACH (plex, volume, "plexes") {
 		FACT_FOR_EACH (subdisk, plex, "subdisks") {
-			disk_key(key, sizeof(key), fact_text(volume, "group"), fact_text(subdisk, "disk"));
+			disk_key(key, sizeof(key), fact_text(volume, "group"),
+				 fact_text(subdisk, "disk"));
 			if (fact_flag(judge->lost, key)) {
 				return fact_text(subdisk, "disk");
 			}
@@ -274,15 +289,18 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 			"Volume %s/%s has no up-to-date mirror that can be read.", group, name);
 		remedy_recover(judge, volume);
 	} else if (!fact_is(volume, "device_error", "")) {
-		problem(judge, CRITICAL, "volume.device", volume, "Volume %s/%s has no device here: %s.",
-			group, name, fact_text(volume, "device_error"));
-		remedy(judge, "Remove the cause, then: vxvol -g %s stop %s; vxvol -g %s start %s", group,
-		       name, group, name);
+		problem(judge, CRITICAL, "volume.device", volume,
+			"Volume %s/%s has no device here: %s.", group, name,
+			fact_text(volume, "device_error"));
+		remedy(judge, "Remove the cause, then: vxvol -g %s stop %s; vxvol -g %s start %s",
+		       group, name, group, name);
 	} else if (fact_is(volume, "redundancy", "degraded")) {
-		bool logs = fact_number(volume, "mirrors_up_to_date") == fact_number(volume, "mirrors");
+		bool logs =
+			fact_number(volume, "mirrors_up_to_date") == fact_number(volume, "mirrors");
 
-		problem(judge, WARNING, "volume.degraded", volume, "Volume %s/%s has only %s of %s %s.",
-			group, name, fact_text(volume, logs ? "logs_attached" : "mirrors_up_to_date"),
+		problem(judge, WARNING, "volume.degraded", volume,
+			"Volume %s/%s has only %s of %s %s.", group, name,
+			fact_text(volume, logs ? "logs_attached" : "mirrors_up_to_date"),
 			fact_text(volume, logs ? "logs" : "mirrors"), logs ? "logs" : "mirrors");
 		remedy_recover(judge, volume);
 	} else if (fact_is(volume, "redundancy", "rebuilding")) {
@@ -329,11 +347,13 @@ void status_add_problems(struct json_object *model)
 		const char *word = severity_word[severity];
 
 		for (size_t i = 0; i < fact_count(judge.found, word); i++) {
-			json_object_array_add(problems, json_object_get(fact_item(judge.found, word, i)));
+			json_object_array_add(problems,
+					      json_object_get(fact_item(judge.found, word, i)));
 		}
 	}
 	if (fact_count(model, "problems") > 0) {
-		json_add_text(model, "health", fact_text(fact_item(model, "problems", 0), "severity"));
+		json_add_text(model, "health",
+			      fact_text(fact_item(model, "problems", 0), "severity"));
 	}
 	json_object_put(judge.found);
 	json_object_put(judge.lost);

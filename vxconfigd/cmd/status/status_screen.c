@@ -57,9 +57,11 @@ static void print_headline(const struct json_object *model, FILE *out)
 	}
 	fputs(": ", out);
 	if (fact_count(model, "nodes") > 0) {
-		fprintf(out, "%zu node%s, ", fact_count(model, "nodes"), plural(fact_count(model, "nodes")));
+		fprintf(out, "%zu node%s, ", fact_count(model, "nodes"),
+			plural(fact_count(model, "nodes")));
 	}
-	fprintf(out, "%zu disk group%s, %zu volume%s\n", groups, plural(groups), volumes, plural(volumes));
+	fprintf(out, "%zu disk group%s, %zu volume%s\n", groups, plural(groups), volumes,
+		plural(volumes));
 }
 
 static void print_problems(const struct json_object *model, bool all, FILE *out)
@@ -103,8 +105,8 @@ static void print_cluster(const struct json_object *model, FILE *out)
 
 		strftime(when, sizeof(when), "%F %T", localtime_r(&seconds, &local));
 		fprintf(out, "%s freeze: %s ms at %s (%s), of which %s ms for fencing.\n",
-			fact_flag(last, "done") ? "Last" : "Present", fact_text(last, "freeze_ms"), when,
-			fact_text(last, "cause"), fact_text(last, "fencing_ms"));
+			fact_flag(last, "done") ? "Last" : "Present", fact_text(last, "freeze_ms"),
+			when, fact_text(last, "cause"), fact_text(last, "fencing_ms"));
 	}
 }
 
@@ -115,7 +117,8 @@ static void text_cell(struct table *table, const struct json_object *item, const
 
 static void size_cell(struct table *table, const struct json_object *item, const char *key)
 {
-	table_cell(table, "%s", unit_format((uint64_t)fact_number(item, key) / VX_SECTOR, 'h').text);
+	table_cell(table, "%s",
+		   unit_format((uint64_t)fact_number(item, key) / VX_SECTOR, 'h').text);
 }
 
 static void node_cells(struct table *table, const struct json_object *node)
@@ -142,7 +145,8 @@ static void volume_cells(struct table *table, const struct json_object *volume)
 	text_cell(table, volume, "state");
 	text_cell(table, volume, "redundancy");
 	size_cell(table, volume, "size_bytes");
-	table_cell(table, "%s/%s", fact_text(volume, "mirrors_up_to_date"), fact_text(volume, "mirrors"));
+	table_cell(table, "%s/%s", fact_text(volume, "mirrors_up_to_date"),
+		   fact_text(volume, "mirrors"));
 	table_cell(table, "%s/%s", fact_text(volume, "logs_attached"), fact_text(volume, "logs"));
 }
 
@@ -157,7 +161,8 @@ static void disk_cells(struct table *table, const struct json_object *disk)
 			 fact_text(path, "node"), fact_text(path, "state"));
 	}
 	table_cell(table, "%s/%s", fact_text(disk, "group"), fact_text(disk, "name"));
-	table_cell(table, "%s%s", fact_text(disk, "state"), fact_flag(disk, "spare") ? ",spare" : "");
+	table_cell(table, "%s%s", fact_text(disk, "state"),
+		   fact_flag(disk, "spare") ? ",spare" : "");
 	text_cell(table, disk, "device");
 	size_cell(table, disk, "size_bytes");
 	size_cell(table, disk, "free_bytes");
@@ -189,8 +194,8 @@ static bool state_is_good(const struct json_object *item)
 
 static bool volume_is_well(const struct json_object *volume)
 {
-	return !fact_is(volume, "state", "failed") &&
-	       (fact_is(volume, "redundancy", "full") || fact_is(volume, "redundancy", "unmirrored"));
+	return !fact_is(volume, "state", "failed") && (fact_is(volume, "redundancy", "full") ||
+						       fact_is(volume, "redundancy", "unmirrored"));
 }
 
 static void print_section(const struct json_object *model, const struct section *section, bool all,
@@ -227,9 +232,10 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 {
 	static const struct section sections[] = {
 		{ "nodes", "NODE STATE ROLE", always, always, node_cells },
-		{ "groups", "GROUP STATE TYPE SIZE FREE ACTIVATION", always, state_is_good, group_cells },
-		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume, volume_is_well,
-		  volume_cells },
+		{ "groups", "GROUP STATE TYPE SIZE FREE ACTIVATION", always, state_is_good,
+		  group_cells },
+		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
+		  volume_is_well, volume_cells },
 		{ "disks", "DISK STATE DEVICE SIZE FREE PATHS", always, state_is_good, disk_cells },
 		{ "tasks", "TASK STATE VOLUME DONE RATE LEFT", always, always, task_cells },
 	};

@@ -96,7 +96,8 @@ static int source_try(struct status_source *source, enum status_daemon daemon, V
 		rc = ipc_call_ask(source->call[daemon], question, (int)source->answer_ms, &answer);
 	}
 	if (rc != 0) {
-		source_disconnect(source, daemon); /* a late answer must not be taken for the next */
+		source_disconnect(source,
+				  daemon); /* a late answer must not be taken for the next */
 		return rc;
 	}
 	if (answer->body_case != daemons[daemon].answer ||

@@ -35,9 +35,9 @@ static int compare_rid(const void *rid, const void *record)
 /* Returns the index of the record, or count. */
 static size_t index_of(const void *records, size_t count, uint64_t rid)
 {
-	void *const *found =
-		count > 0 ? (void *const *)bsearch(&rid, records, count, sizeof(void *), compare_rid)
-			  : NULL;
+	void *const *found = count > 0 ? (void *const *)bsearch(&rid, records, count,
+								sizeof(void *), compare_rid)
+				       : NULL;
 
 	return found != NULL ? (size_t)(found - (void *const *)records) : count;
 }
@@ -111,7 +111,8 @@ static void add_group(struct json_object *list, const struct storage *storage)
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		size += config->dm[i]->pub_len;
-		unused += storage->disk[i].failed ? 0 : config->dm[i]->pub_len - storage->disk[i].used;
+		unused += storage->disk[i].failed ? 0
+						  : config->dm[i]->pub_len - storage->disk[i].used;
 	}
 	json_add_text(group, "name", config->dg->name);
 	json_add_text(group, "id", config->dg->dgid);
@@ -135,7 +136,8 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_text(volume, "group", config->dg->name);
 	json_add_text(volume, "name", vol->name);
 	json_add_text(volume, "parent", parent < config->n_vol ? config->vol[parent]->name : "");
-	json_add_text(volume, "state", vol->kstate == VX__KSTATE__KS_DISABLED ? "stopped" : "started");
+	json_add_text(volume, "state",
+		      vol->kstate == VX__KSTATE__KS_DISABLED ? "stopped" : "started");
 	json_add_text(volume, "redundancy", info->redundancy);
 	json_add_number(volume, "mirrors", info->mirrors);
 	json_add_number(volume, "mirrors_up_to_date", info->mirrors_up_to_date);
@@ -151,7 +153,8 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 
 static bool plex_is_current(const Vx__Plex *plex)
 {
-	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE || plex->state == VX__PLEX_STATE__PLEX_CLEAN;
+	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
+	       plex->state == VX__PLEX_STATE__PLEX_CLEAN;
 }
 
 static const char *plex_state(const Vx__Plex *plex)
@@ -176,7 +179,8 @@ static void add_plex(struct storage *storage, size_t index)
 	json_add_text(plex, "name", record->name);
 	json_add_bool(plex, "log", record->is_log);
 	json_add_text(plex, "state", plex_state(record));
-	json_add_text(plex, "layout", record->layout == VX__LAYOUT__LAYOUT_STRIPE ? "stripe" : "concat");
+	json_add_text(plex, "layout",
+		      record->layout == VX__LAYOUT__LAYOUT_STRIPE ? "stripe" : "concat");
 	storage->plex[index].subdisks = json_list(plex, "subdisks");
 }
 
@@ -202,7 +206,8 @@ static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 	json_add_number(subdisk, "size_bytes", sd->len * VX_SECTOR);
 }
 
-/* A started volume has failed if it, or one of its columns, has no up-to-date plex on good disks. */
+/* A started volume has failed if it, or one of its columns, has no up-to-date plex on good disks.
+ */
 static void mark_failed_volumes(const struct storage *storage)
 {
 	const Vx__Config *config = storage->config;
@@ -244,7 +249,8 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 				       : config->n_vol;
 
 		if (index < config->n_vol) {
-			json_add_number(storage->volume[index].json, "dirty_regions", info->dirty_regions);
+			json_add_number(storage->volume[index].json, "dirty_regions",
+					info->dirty_regions);
 			json_add_text(storage->volume[index].json, "device_error", info->trouble);
 		}
 	}
@@ -265,7 +271,8 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const char *state = disk_state(config->dm[i], info->health[i]);
 
-		storage.disk[i].failed = strcmp(state, "failed") == 0 || strcmp(state, "removed") == 0;
+		storage.disk[i].failed =
+			strcmp(state, "failed") == 0 || strcmp(state, "removed") == 0;
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		add_volume(fact_get(model, "volumes"), &storage, i);
@@ -290,7 +297,8 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 void status_add_storage(struct json_object *model, const struct status_answers *answers)
 {
 	const Vx__GroupInfo **group = NULL;
-	size_t count = answers->storage != NULL ? print_group_sort(answers->storage, "", &group) : 0;
+	size_t count =
+		answers->storage != NULL ? print_group_sort(answers->storage, "", &group) : 0;
 
 	json_list(model, "groups");
 	json_list(model, "volumes");

@@ -43,11 +43,15 @@ static int metrics_replace(const char *path)
 	}
 	metrics_write(file);
 
-	bool failed = fchmod(fd, 0644) != 0 || ferror(file);
-	int error = 0;
+	int error = fchmod(fd, 0644) != 0 || ferror(file) ? EIO : 0;
 
-	if (fclose(file) != 0 || failed || rename(temporary, path) != 0) {
-		error = errno != 0 ? errno : EIO;
+	if (fclose(file) != 0) {
+		error = errno;
+	}
+	if (error == 0 && rename(temporary, path) != 0) {
+		error = errno;
+	}
+	if (error != 0) {
 		unlink(temporary);
 	}
 	return error;
@@ -57,7 +61,8 @@ int metrics_command_run(const struct tool_io *io, const struct command *command)
 {
 	const char *path = command_argument(command, "output"), *tool = command_tool(command)->name;
 
-	for (const struct tool_option *option = command_tool(command)->option; option->name != NULL; option++) {
+	for (const struct tool_option *option = command_tool(command)->option; option->name != NULL;
+	     option++) {
 		if (command_has(command, option->name) && strcmp(option->name, "prometheus") != 0 &&
 		    strcmp(option->name, "output") != 0) {
 			return complain(io->err, tool, SAY_METRICS_WHOLE);

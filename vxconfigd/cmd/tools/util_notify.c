@@ -30,25 +30,31 @@
 
 static const struct tool_option vxnotify_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'e', "event", "PATTERN", OPTION_MANY, NULL, "only such events, for example 'disk.*'; may be repeated", NULL },
+	{ 'e', "event", "PATTERN", OPTION_MANY, NULL,
+	  "only such events, for example 'disk.*'; may be repeated", NULL },
 	{ 's', "state", NULL, OPTION_LOCAL, NULL, "begin with the present state", NULL },
 	{ 'n', "count", "NUMBER", OPTION_LOCAL, NULL, "end after so many events", NULL },
 	{ 't', "timeout", "SECONDS", OPTION_LOCAL, NULL, "end after this time", NULL },
-	{ 0, "hooks", NULL, OPTION_LOCAL, NULL, "also run the programs in " PATH_HOOK_DIR " for each event", NULL },
-	{ 0, "hook-dir", "DIRECTORY", OPTION_LOCAL, NULL, "as --hooks, with another directory", NULL },
-	{ 0, "queue", "NUMBER", OPTION_LOCAL, NULL, "keep so many events for a slow reader (default: 8192)", NULL },
+	{ 0, "hooks", NULL, OPTION_LOCAL, NULL,
+	  "also run the programs in " PATH_HOOK_DIR " for each event", NULL },
+	{ 0, "hook-dir", "DIRECTORY", OPTION_LOCAL, NULL, "as --hooks, with another directory",
+	  NULL },
+	{ 0, "queue", "NUMBER", OPTION_LOCAL, NULL,
+	  "keep so many events for a slow reader (default: 8192)", NULL },
 	{ 0, "json", NULL, OPTION_LOCAL, NULL, "print one JSON object on each line", NULL },
 	OPTION_ROW_END,
 };
 
 static const struct tool_verb vxnotify_verbs[] = {
-	{ "notify", NULL, 0, 0, GROUP_OPTIONAL, false, false, NULL, "print events until interrupted" },
+	{ "notify", NULL, 0, 0, GROUP_OPTIONAL, false, false, NULL,
+	  "print events until interrupted" },
 	VERB_ROW_END,
 };
 
 static const struct tool_example vxnotify_examples[] = {
 	{ "see what happens", "vxnotify --state" },
-	{ "wait up to an hour for the end of a resync", "vxnotify -g data -e task.ended -n 1 -t 3600" },
+	{ "wait up to an hour for the end of a resync",
+	  "vxnotify -g data -e task.ended -n 1 -t 3600" },
 	{ "feed a program", "vxnotify --json --state" },
 	EXAMPLE_ROW_END,
 };
@@ -86,8 +92,8 @@ static void print_event(struct json_object *event, FILE *out)
 	char when[32];
 
 	strftime(when, sizeof(when), "%FT%T%z", localtime_r(&seconds, &local));
-	fprintf(out, "%s %-8s %-17s %s\n", when, fact_text(event, "severity"), fact_text(event, "event"),
-		fact_text(event, "text"));
+	fprintf(out, "%s %-8s %-17s %s\n", when, fact_text(event, "severity"),
+		fact_text(event, "event"), fact_text(event, "text"));
 	if (fact_get(event, "status") != NULL) {
 		status_screen_print(fact_get(event, "status"), (struct screen_style){ 0 }, out);
 		fputc('\n', out);
@@ -121,7 +127,8 @@ static bool is_wanted(const struct command *command, const struct json_object *e
 	for (size_t i = 0; (pattern = command_argument_at(command, "event", i)) != NULL; i++) {
 		matches |= fnmatch(pattern, fact_text(event, "event"), 0) == 0;
 	}
-	return matches && (group[0] == '\0' || fact_is(event, "group", "") || fact_is(event, "group", group));
+	return matches &&
+	       (group[0] == '\0' || fact_is(event, "group", "") || fact_is(event, "group", group));
 }
 
 static bool watch_is_complete(const struct watch *watch)
@@ -140,7 +147,8 @@ static void put_state(struct watch *watch, struct json_object *model)
 }
 
 /* Takes missed, the number of events for each name. */
-static void put_missed(struct watch *watch, const struct json_object *model, struct json_object *missed)
+static void put_missed(struct watch *watch, const struct json_object *model,
+		       struct json_object *missed)
 {
 	struct json_object *event = event_new(model, "missed", "warning");
 	char names[VX_REASON_MAX] = "";
@@ -161,7 +169,8 @@ static void put_missed(struct watch *watch, const struct json_object *model, str
 	event_queue_put(watch->queue, event);
 }
 
-/* Each event leaves the list before it is queued, because json-c counts references without a lock. */
+/* Each event leaves the list before it is queued, because json-c counts references without a lock.
+ */
 static void put_events(struct watch *watch, struct json_object *found)
 {
 	struct json_object *list = fact_get(found, "events");
@@ -211,10 +220,12 @@ static bool watch_rest(FILE *out)
 	return poll(&reader, 1, VX_NOTIFY_POLL_MS) <= 0;
 }
 
-static int check_access(const struct tool_io *io, struct status_source *source, const char *hook_dir)
+static int check_access(const struct tool_io *io, struct status_source *source,
+			const char *hook_dir)
 {
 	if (hook_dir != NULL && access(hook_dir, R_OK | X_OK) != 0) {
-		return complain(io->err, vxnotify_tool.name, SAY_FILE_UNREADABLE, hook_dir, strerror(errno));
+		return complain(io->err, vxnotify_tool.name, SAY_FILE_UNREADABLE, hook_dir,
+				strerror(errno));
 	}
 	if (status_source_ask(source, STATUS_BRIEF)->error[STATUS_CONFIGD] == -EACCES) {
 		return complain(io->err, vxnotify_tool.name, SAY_NO_ACCESS);
@@ -222,11 +233,14 @@ static int check_access(const struct tool_io *io, struct status_source *source, 
 	return 0;
 }
 
-static int watch_run(const struct tool_io *io, struct watch *watch, uint32_t timeout_s, uint32_t capacity)
+static int watch_run(const struct tool_io *io, struct watch *watch, uint32_t timeout_s,
+		     uint32_t capacity)
 {
 	const struct command *command = watch->command;
 	const char *hook_dir = command_argument(command, "hook-dir");
-	struct delivery delivery = { io->out, command_has(command, "json"), { hook_dir, VX_HOOK_MS, io->err } };
+	struct delivery delivery = { io->out,
+				     command_has(command, "json"),
+				     { hook_dir, VX_HOOK_MS, io->err } };
 	uint64_t end_ms = timeout_s > 0 ? clock_ms() + (1000 * (uint64_t)timeout_s) : UINT64_MAX;
 
 	if (hook_dir == NULL && command_has(command, "hooks")) {
@@ -246,7 +260,8 @@ static int watch_run(const struct tool_io *io, struct watch *watch, uint32_t tim
 	}
 	event_queue_free(watch->queue);
 	if (watch->count < watch->count_max && clock_ms() >= end_ms) {
-		return complain(io->err, vxnotify_tool.name, SAY_NOTIFY_TIMEOUT, watch->count, watch->count_max, timeout_s);
+		return complain(io->err, vxnotify_tool.name, SAY_NOTIFY_TIMEOUT, watch->count,
+				watch->count_max, timeout_s);
 	}
 	return 0;
 }
@@ -263,7 +278,8 @@ int vxnotify_run(const struct tool_io *io, int argc, char **argv)
 	}
 	if (command_number(command, "count", 1, NUMBER_MAX, 0, io->err, &watch.count_max) != 0 ||
 	    command_number(command, "timeout", 1, NUMBER_MAX, 0, io->err, &timeout_s) != 0 ||
-	    command_number(command, "queue", 8, QUEUE_MAX, QUEUE_DEFAULT, io->err, &capacity) != 0) {
+	    command_number(command, "queue", 8, QUEUE_MAX, QUEUE_DEFAULT, io->err, &capacity) !=
+		    0) {
 		return tool_end(io, command, 2);
 	}
 	watch.command = command;

@@ -15,11 +15,14 @@
 #define CLEAR_SCREEN "\033[H\033[2J"
 
 static const struct tool_option vxstatus_options[] = {
-	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "list everything, even if it exceeds a screen", NULL },
+	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "list everything, even if it exceeds a screen",
+	  NULL },
 	{ 'q', "quiet", NULL, OPTION_LOCAL, NULL, "only the health and the problems", NULL },
 	{ 'w', "watch", NULL, OPTION_LOCAL, NULL, "repeat until interrupted", NULL },
-	{ 'i', "interval", "SECONDS", OPTION_LOCAL, NULL, "the pause of --watch (default: 2)", NULL },
-	{ 't', "timeout", "SECONDS", OPTION_LOCAL, NULL, "a daemon that is silent so long hangs (default: 3)", NULL },
+	{ 'i', "interval", "SECONDS", OPTION_LOCAL, NULL, "the pause of --watch (default: 2)",
+	  NULL },
+	{ 't', "timeout", "SECONDS", OPTION_LOCAL, NULL,
+	  "a daemon that is silent so long hangs (default: 3)", NULL },
 	OPTION_ROW_JSON(NULL),
 	OPTION_ROW_END,
 };
@@ -51,7 +54,8 @@ const struct tool vxstatus_tool = {
 static int vxstatus_show(const struct command *command, struct status_source *source, FILE *out)
 {
 	struct json_object *model = status_model(status_source_ask(source, STATUS_PING));
-	const struct screen_style style = { command_has(command, "all"), command_has(command, "quiet") };
+	const struct screen_style style = { command_has(command, "all"),
+					    command_has(command, "quiet") };
 	int exit_code = status_code(fact_text(model, "health"));
 	bool watch = command_has(command, "watch");
 
@@ -79,8 +83,10 @@ int vxstatus_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxstatus_tool, argc, argv, &command, &exit_code)) {
 		return exit_code != 0 ? EXIT_UNKNOWN : 0;
 	}
-	if (command_number(command, "interval", 1, SECONDS_MAX, INTERVAL_DEFAULT_S, io->err, &interval_s) != 0 ||
-	    command_number(command, "timeout", 1, SECONDS_MAX, VX_STATUS_ANSWER_MS / 1000, io->err, &timeout_s) != 0) {
+	if (command_number(command, "interval", 1, SECONDS_MAX, INTERVAL_DEFAULT_S, io->err,
+			   &interval_s) != 0 ||
+	    command_number(command, "timeout", 1, SECONDS_MAX, VX_STATUS_ANSWER_MS / 1000, io->err,
+			   &timeout_s) != 0) {
 		return tool_end(io, command, EXIT_UNKNOWN);
 	}
 	if (command_has(command, "interval") && !command_has(command, "watch")) {
