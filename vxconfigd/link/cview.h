@@ -36,9 +36,9 @@ struct cview {
 	Vx__View *view; /* the last one; NULL: none yet */
 	struct peer peer[VX_NODES_MAX];
 	size_t peer_count;
-	uint64_t reported_ms; /* when this node first reported its access to the disks in this view */
-	bool wait_view;	     /* nothing begins until the next view */
-	bool held;	     /* vxclustd has asked for prestop (R9) */
+	uint64_t reported_ms; /* of this node's first disk access report in this view */
+	bool wait_view;	      /* nothing begins until the next view */
+	bool held;	      /* vxclustd has asked for prestop (R9) */
 	bool left;	     /* this daemon has reported that its part of the leave is done (R12) */
 	uint64_t mastership; /* counts views in which another node was master */
 	uint64_t epoch_floor;	/* the next view must have a higher epoch than this */

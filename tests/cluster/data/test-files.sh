@@ -15,16 +15,23 @@ VOLUME=files$$
 DEVICE=/dev/vx/dsk/$GROUP/$VOLUME
 MOUNT=/mnt
 
-# A node's /dev has only its own disks: any loop device may be the free one.
-loops_there() {	# loops_there NODE
-	on "$1" sh -c 'test -e /dev/loop-control || mknod /dev/loop-control c 10 237
-		for i in $(seq 0 511); do test -e /dev/loop$i || mknod /dev/loop$i b 7 $i; done'
-}
-
-# A lab that is just ending may have left the loop device read-only. It goes with the mount.
+# A node's /dev has only its own disks, and the free loop device may have any number. Another lab may take or remove it
+# first, or leave it read-only. It goes with the mount.
 mounted() {	# mounted NODE TYPE
-	loops_there "$1" && on "$1" sh -c "loop=\$(losetup -f --show $DEVICE) && exec 9<\$loop && losetup -d \$loop &&
-		blockdev --setrw \$loop && mount -t $2 \$loop $MOUNT"
+	on "$1" sh -es "$DEVICE" "$2" "$MOUNT" <<'END'
+test -e /dev/loop-control || mknod /dev/loop-control c 10 237
+for try in 1 2 3 4 5; do
+	ls -l "$1"
+	loop=$(losetup -f) && loop=${loop%% *}
+	test -e "$loop" || mknod "$loop" b 7 "${loop#/dev/loop}"
+	losetup "$loop" "$1" && break
+	[ "$try" != 5 ]
+done
+exec 9<"$loop"
+losetup -d "$loop"
+blockdev --setrw "$loop"
+mount -t "$2" "$loop" "$3"
+END
 }
 
 longer() {

@@ -30,7 +30,7 @@ static const struct lack {
 	{ "evacuate", "such operation", "use vxassist move or vxevac" },
 }, lacking_attributes[] = {
 	{ "cachesize cache autogrow", "space-optimized snapshots",
-	  "take a full copy with vxassist snapstart and vxassist snapshot" },
+	  "take a third-mirror snapshot, a full copy, with vxassist snapstart and vxassist snapshot" },
 	{ "nraid5column nraid5stripe raid5_stwidth raid5_stripeunit nraid5log raid5loglen",
 	  "RAID-5 volumes", "use layout=mirror or layout=stripe-mirror" },
 	{ "regionsize regionsz loglen drlloglen dcolen dcologlen", "such setting",

@@ -154,6 +154,7 @@ holds() {	# holds TEXT: both nodes read the text and then only zeroes, and the p
 WRITE="until test -e $ZERO; do sleep 0.01; done; printf kept | dd of=$ZERO conv=nocreat,notrunc,fsync status=none"
 AGAIN="vxassist -g dg1 remove volume zero; $OLD_DATA"
 
+# shellcheck disable=SC2034 # "also" types on that node
 for NODE in b a; do
 	also 'vxassist -g dg1 make zero 1m init=zero && test -b /dev/vx/dsk/dg1/zero' 'vxassist -g dg1 remove volume zero'
 done
