@@ -178,6 +178,20 @@ START_TEST(a_path_that_is_not_reported_keeps_its_state)
 }
 END_TEST
 
+START_TEST(a_path_that_heals_while_its_node_is_out_is_reported)
+{
+	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_DOWN);
+	events();
+	cluster->node[1]->state = VX__NODE_STATE__NODE_OUT;
+	group->health[0]->n_path = 1;
+	ck_assert_str_eq(events(), "node.left");
+	cluster->node[1]->state = VX__NODE_STATE__NODE_MEMBER;
+	group->health[0]->n_path = 2;
+	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(events(), "node.joined path.up health.changed");
+}
+END_TEST
+
 START_TEST(what_happens_while_vxconfigd_hangs_is_reported_afterwards)
 {
 	answers.storage = NULL;
@@ -300,6 +314,7 @@ int main(void)
 	tcase_add_checked_fixture(all, setup, teardown);
 	tcase_add_test(all, a_disk_fails_only_if_every_member_has_lost_it);
 	tcase_add_test(all, a_path_that_is_not_reported_keeps_its_state);
+	tcase_add_test(all, a_path_that_heals_while_its_node_is_out_is_reported);
 	tcase_add_test(all, what_happens_while_vxconfigd_hangs_is_reported_afterwards);
 	tcase_add_test(all, the_loss_of_the_master_and_of_quorum);
 	tcase_add_test(all, only_a_cluster_node_needs_vxclustd);

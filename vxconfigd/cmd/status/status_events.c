@@ -192,18 +192,27 @@ static const char *path_state(const struct json_object *path)
 	return fact_is(path, "state", "up") ? "up" : "down";
 }
 
+static void observe_path(struct diff *diff, const struct json_object *disk, const char *node,
+			 const char *state)
+{
+	const char *group = fact_text(disk, "group"), *name = fact_text(disk, "name");
+	char key[KEY_MAX];
+
+	snprintf(key, sizeof(key), "%s/%s %s", group, name, node);
+	observe(diff, (struct observation){ "path", group, name, state, node, key });
+}
+
 static void observe_disk(struct diff *diff, const struct json_object *disk)
 {
 	const char *group = fact_text(disk, "group"), *name = fact_text(disk, "name");
 	const char *state = fact_is(disk, "state", "failed") ? "failed" : UNKNOWN_STATE;
-	char key[KEY_MAX];
 
+	/* The model has no path for a node that has left. Its last state counts when it is back. */
+	FACT_FOR_EACH (node, diff->model, "nodes") {
+		observe_path(diff, disk, fact_text(node, "name"), UNKNOWN_STATE);
+	}
 	FACT_FOR_EACH (path, disk, "paths") {
-		const char *node = fact_text(path, "node");
-
-		snprintf(key, sizeof(key), "%s/%s %s", group, name, node);
-		observe(diff,
-			(struct observation){ "path", group, name, path_state(path), node, key });
+		observe_path(diff, disk, fact_text(path, "node"), path_state(path));
 		state = fact_is(path, "state", "up") ? "online" : state;
 	}
 	observe(diff, (struct observation){ "disk", group, name, state, NULL, NULL });
