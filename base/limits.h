@@ -44,6 +44,7 @@
 #define VX_CPG_QUEUE_MAX 1024	   /* packets waiting for Corosync; the view protocol has as many more */
 #define VX_CPG_WINDOW (256 * 1024) /* bytes sent and not yet delivered to ourselves */
 #define VX_IPC_MSG_MAX (16 * 1024 * 1024)
+#define VX_REPORTS_HELD_MAX (32 << 20) /* bytes of reports that other nodes are still fetching */
 #define VX_IPC_QUEUE_MAX 4096 /* packets waiting for one slow client */
 #define VX_IPC_PEERS_MAX 256
 

@@ -273,6 +273,11 @@ static void report_add_up(Vx__Counters *sum, const Vx__Counters *part)
 	sum->bad_blocks += part->bad_blocks;
 }
 
+static bool report_needs(const Vx__IodQuery *query, const char *types)
+{
+	return query->stat_types[0] == '\0' || strpbrk(query->stat_types, types) != NULL;
+}
+
 static void report_stats(Vx__IodReport *report, struct volume *volume, const Vx__IodQuery *query)
 {
 	const struct volconf *conf = volume->conf;
@@ -285,7 +290,7 @@ static void report_stats(Vx__IodReport *report, struct volume *volume, const Vx_
 	stat->counters->log_writes = report_take(&vio->shown_log_writes, reset);
 	stat->counters->freezes = report_take(&vio->shown_freezes, reset);
 	stat->counters->frozen_ns = report_take(&vio->shown_frozen_us, reset) * 1000;
-	for (uint32_t i = 0; i < conf->written; i++) {
+	for (uint32_t i = 0; i < conf->written && report_needs(query, "ps"); i++) {
 		Vx__ObjStat *plex = report_stat(report, "plex", conf->group, conf->plex[i].name);
 
 		for (uint32_t j = 0; j < conf->subdisks; j++) {
@@ -351,7 +356,7 @@ static void report_group(Vx__IodReport *report, struct iod_group *group, const V
 		if (query->tasks) {
 			report_running_task(report, volume);
 		}
-		if (query->stats) {
+		if (query->stats && report_needs(query, "vps")) {
 			report_stats(report, volume, query);
 		}
 	}

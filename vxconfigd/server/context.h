@@ -13,7 +13,9 @@ struct server {
 	struct ask_list loading;	      /* answers that wait for vxiod */
 	TAILQ_HEAD(relay_list, relay) relays; /* what this node has forwarded to the master */
 	TAILQ_HEAD(io_round_list, io_round) io_rounds; /* queries to the vxiods of all nodes */
-	uint64_t cookies;			       /* of what was sent over port u */
+	TAILQ_HEAD(, held_report) held_reports;	       /* that other nodes fetch in parts */
+	size_t held_bytes;
+	uint64_t cookies; /* of what was sent over port u */
 	TAILQ_HEAD(disk_setup_list, disk_setup_job)
 	disk_waits;		      /* for a change that holds their disk */
 	struct loop_timer disk_timer; /* makes them check again */

@@ -539,6 +539,7 @@ void server_create(struct configd *configd)
 	TAILQ_INIT(&server->loading);
 	TAILQ_INIT(&server->relays);
 	TAILQ_INIT(&server->io_rounds);
+	TAILQ_INIT(&server->held_reports);
 	TAILQ_INIT(&server->disk_waits);
 	configd->server = server;
 }

@@ -10,9 +10,11 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/api/stat_select.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
+#include "vxconfigd/server/report_parts.h"
 #include "vxconfigd/server/route.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
@@ -59,12 +61,14 @@ struct io_round {
 	uint64_t cookie;
 	Vx__Reply *reply; /* one node report each; nodeid 0 in waiting[] once it has answered */
 	uint32_t waiting[VX_NODES_MAX];
+	ProtobufCBinaryData parts[VX_NODES_MAX]; /* what has arrived of a large report */
 	size_t count;
 	size_t last; /* this node, which is asked when the others have answered; VX_NODES_MAX: nobody */
 	struct loop_timer timer;
 };
 
 static void io_ask_local(struct io_round *round, size_t index);
+static void io_ask_remote(struct io_round *round, size_t index);
 static void io_on_timeout(void *ctx);
 
 static bool io_is_task(const Vx__IodReport *report, const char *name)
@@ -181,6 +185,8 @@ static void io_round_take(struct io_round *round, size_t index, const Vx__IodRep
 	Vx__NodeReport *node = round->reply->node[index];
 
 	round->waiting[index] = 0;
+	free(round->parts[index].data);
+	round->parts[index] = (ProtobufCBinaryData){ 0 };
 	if (report != NULL && !io_is_answer(io_what(round->ask->request), report)) {
 		proto_string_set(&node->error, "its vxconfigd is of an older release");
 	} else if (report != NULL) {
@@ -217,16 +223,45 @@ static struct io_round *io_round_find(struct configd *configd, uint64_t cookie)
 	return NULL;
 }
 
+/* All reports go to the utility in one reply. Half of it is for this node, and most of the rest for the others. */
+#define IO_LOCAL_ROOM (VX_IPC_MSG_MAX / 2)
+
+static size_t io_remote_room(const struct io_round *round)
+{
+	return (VX_IPC_MSG_MAX - IO_LOCAL_ROOM) / round->count;
+}
+
+static void io_round_take_part(struct io_round *round, size_t index, const Vx__Reply *reply)
+{
+	ProtobufCBinaryData *parts = &round->parts[index];
+
+	if (!report_parts_append(parts, reply, io_remote_room(round))) {
+		io_round_take(round, index, NULL, "its report is too large");
+	} else if (reply->io_more) {
+		io_ask_remote(round, index);
+	} else {
+		Vx__IodReport *report = vx__iod_report__unpack(NULL, parts->len, parts->data);
+
+		io_round_take(round, index, report, "its report is damaged");
+		proto_free(report);
+	}
+}
+
 /* Answers carry the cookie of the round and the index of the node in it. */
 static void io_round_answer(struct configd *configd, uint64_t cookie, size_t index,
-			    const Vx__IodReport *report, const char *error)
+			    const Vx__Reply *reply, const char *error)
 {
 	struct io_round *round = io_round_find(configd, cookie);
 
-	if (round != NULL && index < round->count && round->waiting[index] != 0) {
-		io_round_take(round, index, report, error);
-		io_round_look(round);
+	if (round == NULL || index >= round->count || round->waiting[index] == 0) {
+		return;
 	}
+	if (reply->io_part.len > 0) {
+		io_round_take_part(round, index, reply);
+	} else {
+		io_round_take(round, index, reply->io, error);
+	}
+	io_round_look(round);
 }
 
 bool server_io_on_reply(struct configd *configd, uint64_t cookie, const Vx__Reply *reply)
@@ -235,7 +270,7 @@ bool server_io_on_reply(struct configd *configd, uint64_t cookie, const Vx__Repl
 		return false;
 	}
 	cookie &= ~IO_COOKIE;
-	io_round_answer(configd, cookie / VX_NODES_MAX, cookie % VX_NODES_MAX, reply->io,
+	io_round_answer(configd, cookie / VX_NODES_MAX, cookie % VX_NODES_MAX, reply,
 			reply->n_message > 0 ? reply->message[0]->text : "vxiod does not answer");
 	return true;
 }
@@ -247,7 +282,7 @@ static Vx__IodReport *io_report(struct configd *configd, const Vx__Request *requ
 	Vx__IodReport *report;
 
 	if (error != 0 || answer->body_case != VX__IPC__BODY_IOD_REPORT ||
-	    vx__iod_report__get_packed_size(answer->iod_report) >= room) {
+	    vx__iod_report__get_packed_size(answer->iod_report) >= IO_LOCAL_ROOM) {
 		return NULL;
 	}
 	report = proto_clone(answer->iod_report);
@@ -270,7 +305,7 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	}
 	query.stats = stats;
 	query.tasks = !stats;
-	query.volumes = !stats;
+	query.stat_types = (char *)(uintptr_t)(request_flag_value(request, STAT_SHOW_FLAG) ?: "");
 	query.reset = request_has_flag(request, "r");
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
 	msg.iod_query = &query;
@@ -279,7 +314,7 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	server_reset_release(&query);
 }
 
-/* The last scan's: the label of each device was read. NULL: too many for a packet. */
+/* The last scan's: the label of each device was read. */
 static Vx__IodReport *io_paths(const struct configd *configd)
 {
 	Vx__IodReport *report = PROTO_NEW(vx__iod_report, Vx__IodReport);
@@ -297,10 +332,6 @@ static Vx__IodReport *io_paths(const struct configd *configd)
 		proto_string_set(&path->device, disk->device);
 		PROTO_ADD(report->path, report->n_path, path);
 	}
-	if (vx__iod_report__get_packed_size(report) >= VX_CPG_MSG_MAX - 1024) {
-		proto_free(report);
-		return NULL;
-	}
 	return report;
 }
 
@@ -314,15 +345,14 @@ static void io_on_local(void *ctx, int error, const char *reason, const Vx__Ipc 
 {
 	struct io_local *local = ctx;
 	struct io_round *round = io_round_find(local->configd, local->cookie);
-	Vx__IodReport *report = NULL;
+	Vx__Reply reply = VX__REPLY__INIT;
 
 	if (round != NULL) {
-		report = io_report(local->configd, round->ask->request, error, answer,
-				   VX_IPC_MSG_MAX / 2);
+		reply.io = io_report(local->configd, round->ask->request, error, answer, IO_LOCAL_ROOM);
 	}
-	io_round_answer(local->configd, local->cookie, local->index, report,
+	io_round_answer(local->configd, local->cookie, local->index, &reply,
 			reason[0] != '\0' ? reason : vx_strerror(error));
-	proto_free(report);
+	proto_free(reply.io);
 	free(local);
 }
 
@@ -337,7 +367,7 @@ static void io_ask_local(struct io_round *round, size_t index)
 	if (io_what(round->ask->request) == IO_PATHS) {
 		Vx__IodReport *report = io_paths(round->ask->configd);
 
-		io_round_take(round, index, report, "too many disks for one reply");
+		io_round_take(round, index, report, "");
 		proto_free(report);
 		return;
 	}
@@ -354,21 +384,30 @@ static void io_ask_remote(struct io_round *round, size_t index)
 	Vx__Request request = VX__REQUEST__INIT;
 	Vx__Attr attr = VX__ATTR__INIT;
 	Vx__Attr group = VX__ATTR__INIT;
-	Vx__Attr *attrs[] = { &attr, &group };
+	Vx__Attr room = VX__ATTR__INIT;
+	Vx__Attr offset = VX__ATTR__INIT;
+	Vx__Attr *attrs[] = { &attr, &room, &offset, &group };
 	const Vx__Request *typed = round->ask->request;
+	char room_text[24], offset_text[24];
 
 	request.tool = "vxconfigd";
 	request.verb = "io";
 	attr.key = "what";
 	attr.value = (char *)(uintptr_t)io_whats[io_what(round->ask->request)].name;
+	snprintf(room_text, sizeof(room_text), "%zu", io_remote_room(round));
+	room.key = REPORT_ATTR_ROOM;
+	room.value = room_text;
+	snprintf(offset_text, sizeof(offset_text), "%zu", round->parts[index].len);
+	offset.key = REPORT_ATTR_OFFSET;
+	offset.value = offset_text;
 	request.attr = attrs;
-	request.n_attr = 1;
+	request.n_attr = 3;
+	request.flag = typed->flag;
+	request.n_flag = typed->n_flag;
 	if (request_has_flag(typed, "r")) { /* each node selects the objects by itself */
 		group.key = "group";
 		group.value = typed->group;
-		request.n_attr = 2;
-		request.flag = typed->flag;
-		request.n_flag = typed->n_flag;
+		request.n_attr = 4;
 		request.operand = typed->operand;
 		request.n_operand = typed->n_operand;
 	}
@@ -486,34 +525,27 @@ void server_io_all(struct ask *ask)
 static void io_on_report(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
 	struct ask *ask = ctx;
-	Vx__Reply *reply = ask_reply_new();
+	Vx__IodReport *report = io_report(ask->configd, ask->request, error, answer, report_parts_room(ask->request));
 
 	(void)reason;
-	reply->io = io_report(ask->configd, ask->request, error, answer, VX_CPG_MSG_MAX - 1024);
-	route_hide_private(ask->configd, reply->io);
-	ask_answer(ask, reply);
+	route_hide_private(ask->configd, report);
+	report_parts_answer(ask, report);
 }
 
 static void io_on_scanned(void *ctx)
 {
 	struct ask *ask = ctx;
-	Vx__Reply *reply = ask_reply_new();
 
-	reply->io = io_paths(ask->configd);
-	if (reply->io == NULL) {
-		message_add(reply, ask->request->tool, MSG_IO_FAILED, "too many disks for one reply",
-			    ask->configd->host);
-	}
-	ask_answer(ask, reply);
+	report_parts_answer(ask, io_paths(ask->configd));
 }
 
 void server_io_local(struct ask *ask)
 {
+	if (report_parts_continue(ask)) {
+		return;
+	}
 	if (io_what(ask->request) == IO_PING) {
-		Vx__Reply *reply = ask_reply_new();
-
-		reply->io = PROTO_NEW(vx__iod_report, Vx__IodReport);
-		ask_answer(ask, reply);
+		report_parts_answer(ask, PROTO_NEW(vx__iod_report, Vx__IodReport));
 		return;
 	}
 	if (io_what(ask->request) == IO_PATHS) {

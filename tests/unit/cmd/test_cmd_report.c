@@ -166,6 +166,37 @@ START_TEST(test_intervals)
 }
 END_TEST
 
+/* Node b has done much earlier, and is missing from the second reply. */
+static void answer_with_gap(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int count)
+{
+	Vx__Reply reply = VX__REPLY__INIT;
+	struct sample_node a, b;
+	Vx__NodeReport *list[] = { &a.report, &b.report };
+
+	node_stats(&a, "a", 5 + count);
+	node_stats(&b, "b", 100 + count);
+	reply.n_node = count == 1 ? 1 : 2;
+	reply.node = list;
+	sample_send(peer, msg->cookie, &reply);
+}
+
+START_TEST(test_intervals_while_a_node_goes_and_comes)
+{
+	static const long reads[] = { 1050, 10, 10, 20 };
+
+	type(vxstat_run, answer_with_gap, "vxstat -i 1 -c 4 -q vol1");
+
+	char *at = result.out;
+
+	for (size_t i = 0; i < VX_COUNT_OF(reads); i++) {
+		at = strstr(at, "vol vol1");
+		ck_assert_ptr_nonnull(at);
+		ck_assert_int_eq(strtol(at + strlen("vol vol1"), &at, 10), reads[i]);
+	}
+	sample_result_free(&result);
+}
+END_TEST
+
 START_TEST(test_between)
 {
 	struct stat_row then[] = { { .name = "vol1", .value = { [STAT_reads] = 5, [STAT_read_ns] = 9 } },
@@ -349,6 +380,7 @@ int main(void)
 	tcase_add_loop_test(tcase, test_stats, 0, VX_COUNT_OF(stats));
 	tcase_add_test(tcase, test_stats_of_a_missing_node);
 	tcase_add_test(tcase, test_intervals);
+	tcase_add_test(tcase, test_intervals_while_a_node_goes_and_comes);
 	tcase_add_test(tcase, test_between);
 	tcase_add_loop_test(tcase, test_tasks, 0, VX_COUNT_OF(tasks));
 	suite_add_tcase(suite, tcase);

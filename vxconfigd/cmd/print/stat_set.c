@@ -243,7 +243,48 @@ static int stat_check_nodes(const Vx__Reply *reply, const char *nodes, FILE *err
 	return 0;
 }
 
-int stat_set_make(const Vx__Reply *reply, const struct stat_choice *choice, FILE *err,
+static struct stat_set stat_set_of(const struct stat_choice *choice, const struct stat_related *related,
+				   const Vx__IodReport *report)
+{
+	struct stat_set set = { heap_zero(report->n_stat + 1, sizeof(*set.row)), 0 };
+
+	stat_take(&set, choice, related, report);
+	qsort(set.row, set.count, sizeof(*set.row), stat_compare);
+	stat_add_up(&set);
+	return set;
+}
+
+static const Vx__IodReport *stat_report_of(const Vx__Reply *reply, const char *node)
+{
+	for (size_t i = 0; i < reply->n_node; i++) {
+		if (strcmp(reply->node[i]->node, node) == 0) {
+			return reply->node[i]->io;
+		}
+	}
+	return reply->io;
+}
+
+/* Subtracts node by node, because the sum over the nodes jumps when one of them comes or goes. */
+static void stat_take_since(struct stat_set *set, const struct stat_choice *choice, const struct stat_related *related,
+			    const Vx__Reply *before, const char *node, const Vx__IodReport *report)
+{
+	if (before == NULL || report == NULL) {
+		stat_take(set, choice, related, report);
+		return;
+	}
+
+	struct stat_set then = stat_set_of(choice, related, stat_report_of(before, node) ?: report);
+	struct stat_set now = stat_set_of(choice, related, report), between;
+
+	stat_set_between(&then, &now, &between);
+	memcpy(set->row + set->count, between.row, between.count * sizeof(*set->row));
+	set->count += between.count;
+	stat_set_free(&then);
+	stat_set_free(&now);
+	stat_set_free(&between);
+}
+
+int stat_set_make(const Vx__Reply *before, const Vx__Reply *reply, const struct stat_choice *choice, FILE *err,
 		  struct stat_set *out_set)
 {
 	struct stat_set set = { NULL, 0 };
@@ -268,10 +309,10 @@ int stat_set_make(const Vx__Reply *reply, const struct stat_choice *choice, FILE
 		if (node->error[0] != '\0') {
 			complain(err, "vxstat", SAY_NODE_SILENT, node->node, node->error);
 		}
-		stat_take(&set, choice, &related, node->io);
+		stat_take_since(&set, choice, &related, before, node->node, node->io);
 	}
 	if (reply->n_node == 0) {
-		stat_take(&set, choice, &related, reply->io);
+		stat_take_since(&set, choice, &related, before, "", reply->io);
 	}
 	stat_related_free(&related);
 	qsort(set.row, set.count, sizeof(*set.row), stat_compare);
@@ -540,11 +581,14 @@ static void stat_json_took(struct json_object *entry, const char *key, const uin
 	}
 }
 
-void stat_set_json(const struct stat_set *set, FILE *out)
+void stat_set_json(const struct stat_set *set, const struct stat_style *style, FILE *out)
 {
 	struct json_object *root = json_object_new_object();
 	struct json_object *list = json_list(root, "objects");
 
+	if (style->interval_ms > 0) {
+		json_add_number(root, "interval_ms", style->interval_ms);
+	}
 	for (size_t i = 0; i < set->count; i++) {
 		const struct stat_row *row = &set->row[i];
 		struct json_object *entry = json_entry(list);

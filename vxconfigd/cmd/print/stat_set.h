@@ -54,6 +54,7 @@ struct stat_style {
 	char unit;	  /* of blocks (unit.h) */
 	int decimals;	  /* of average times */
 	uint32_t seconds; /* operations and blocks are divided by it; at least 1 */
+	uint64_t interval_ms; /* the time that the set covers; 0 if it has the totals */
 };
 
 struct stat_choice {
@@ -83,14 +84,17 @@ void stat_choice_types(const struct stat_choice *choice, char out[STAT_CLASS_COU
  * Adds up what the chosen nodes report. A node that is named and does not report is an error
  * (-VX_E_NOTFOUND); one that answers with an error gives a warning on err. Free with
  * stat_set_free().
+ *
+ * With before, an earlier reply, the set holds the activity since then. A node counts only if it
+ * has reported in both replies.
  */
-int stat_set_make(const Vx__Reply *reply, const struct stat_choice *choice, FILE *err,
+int stat_set_make(const Vx__Reply *before, const Vx__Reply *reply, const struct stat_choice *choice, FILE *err,
 		  struct stat_set *out_set);
 void stat_set_free(struct stat_set *set);
 /* What happened between two sets. Counters that went back were reset: shown as they are now. */
 void stat_set_between(const struct stat_set *before, const struct stat_set *now,
 		      struct stat_set *out_set);
 void stat_set_print(const struct stat_set *set, const struct stat_style *style, FILE *out);
-void stat_set_json(const struct stat_set *set, FILE *out);
+void stat_set_json(const struct stat_set *set, const struct stat_style *style, FILE *out);
 
 #endif

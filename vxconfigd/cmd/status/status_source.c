@@ -182,6 +182,7 @@ static void ask_iod(struct status_source *source, enum status_depth depth)
 	query.tasks = true;
 	query.volumes = depth != STATUS_BRIEF;
 	query.stats = depth == STATUS_COUNTERS;
+	query.stat_types = "vd";
 	question.body_case = VX__IPC__BODY_IOD_QUERY;
 	question.iod_query = &query;
 

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/loop.h"
 #include "base/proto.h"
 #include "vxconfigd/api/stat_select.h"
 #include "vxconfigd/cmd/cli/compat.h"
@@ -176,6 +177,18 @@ static void vxstat_select_reset(const struct command *command)
 	request->flag[request->n_flag++] = proto_string(flag);
 }
 
+/* Most of a node's report is about plexes and subdisks, which are seldom shown. A name alone may be of any type. */
+static void vxstat_select_shown(const struct command *command)
+{
+	const struct stat_choice choice = vxstat_choice(command);
+	Vx__Request *request = command_request(command);
+	char types[STAT_CLASS_COUNT + 1], flag[32];
+
+	stat_choice_types(&choice, types);
+	snprintf(flag, sizeof(flag), STAT_SHOW_FLAG "%s", types[0] == '\0' && choice.name_count == 0 ? "v" : types);
+	request->flag[request->n_flag++] = proto_string(flag);
+}
+
 static void vxstat_print(const struct tool_io *io, const struct command *command, const struct stat_style *style,
 			 const struct stat_set *set, bool dated)
 {
@@ -184,7 +197,7 @@ static void vxstat_print(const struct tool_io *io, const struct command *command
 	struct tm parts;
 
 	if (command_has(command, "json")) {
-		stat_set_json(set, io->out);
+		stat_set_json(set, style, io->out);
 		return;
 	}
 	if (dated && localtime_r(&now, &parts) != NULL &&
@@ -199,46 +212,46 @@ static void vxstat_print(const struct tool_io *io, const struct command *command
 
 /* One look. before: what the look before saw, becomes what this one saw. */
 static int vxstat_look(const struct tool_io *io, const struct command *command, const struct stat_style *style,
-		       struct stat_set *before, bool dated)
+		       Vx__Reply **before, bool dated)
 {
 	const struct stat_choice choice = vxstat_choice(command);
-	struct stat_set now, shown;
+	struct stat_set shown;
 	Vx__Reply *reply;
 	int exit_code = tool_ask(io, command, &reply);
 
 	if (exit_code == 0 && !command_has(command, "reset")) {
-		exit_code = vx_exit_code(stat_set_make(reply, &choice, io->err, &now));
+		exit_code = vx_exit_code(stat_set_make(*before, reply, &choice, io->err, &shown));
 		if (exit_code == 0) {
-			stat_set_between(before, &now, &shown);
 			vxstat_print(io, command, style, &shown, dated);
 			stat_set_free(&shown);
-			stat_set_free(before);
-			*before = now;
 		}
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(*before);
+	*before = reply;
 	return exit_code;
 }
 
 static int vxstat_loop(const struct tool_io *io, const struct command *command, struct stat_style *style,
 		       uint32_t interval_s, uint32_t count)
 {
-	struct stat_set before = { NULL, 0 };
+	Vx__Reply *before = NULL;
+	uint64_t asked_ms = clock_ms();
 	int exit_code = vxstat_look(io, command, style, &before, interval_s > 0);
 
-	if (interval_s > 0 && command_has(command, "per-second")) { /* the first report has the totals */
-		style->seconds = interval_s;
-	}
 	for (uint32_t i = 1; interval_s > 0 && exit_code == 0 && (count == 0 || i < count); i++) {
 		if (fflush(io->out) != 0) {
 			break;
 		}
 		sleep(interval_s);
+		/* The nodes read their counters at once, but a silent node delays the reply by seconds. */
+		style->interval_ms = clock_ms() - asked_ms;
+		asked_ms += style->interval_ms;
+		if (command_has(command, "per-second")) {
+			style->seconds = (uint32_t)(style->interval_ms / 1000) ?: 1;
+		}
 		exit_code = vxstat_look(io, command, style, &before, true);
 	}
-	stat_set_free(&before);
+	proto_free(before);
 	return exit_code;
 }
 
@@ -274,6 +287,8 @@ int vxstat_run(const struct tool_io *io, int argc, char **argv)
 	if (command_has(command, "reset")) {
 		vxstat_select_reset(command);
 		interval_s = 0;
+	} else {
+		vxstat_select_shown(command);
 	}
 	return tool_end(io, command, vxstat_loop(io, command, &style, interval_s, count));
 }
