@@ -8,15 +8,13 @@ const EXIT_NOT_FOUND = 127;
 export class Feed {
 	/**
 	 * @param {string[]} argv
-	 * @param {(object: any, first: boolean) => void} onObject `first` marks the first object of each run.
+	 * @param {(object: any) => void} onObject
 	 * @param {() => void} onFailure
-	 * @param {() => void} [onMessage] The command has printed a warning or an error.
 	 */
-	constructor(argv, onObject, onFailure, onMessage) {
+	constructor(argv, onObject, onFailure) {
 		this.argv = argv;
 		this.onObject = onObject;
 		this.onFailure = onFailure;
-		this.onMessage = onMessage;
 		/** @type {Spawned | null} */
 		this.process = null;
 		this.retry = 0;
@@ -29,14 +27,10 @@ export class Feed {
 	start() {
 		this.stop();
 		const process = cockpit.spawn(["/usr/bin/env", PATH, ...this.argv], { superuser: "try", err: "out" });
-		let first = true;
 		let message = "";
 		const split = splitter(text => {
 			if (!text.startsWith("{")) {
 				message = text;
-				if (this.onMessage) {
-					this.onMessage();
-				}
 				return;
 			}
 			const object = this.parse(text);
@@ -44,8 +38,7 @@ export class Feed {
 			if (object) {
 				this.failure = message = "";
 				this.heardMs = Date.now();
-				this.onObject(object, first);
-				first = false;
+				this.onObject(object);
 			}
 		});
 		/** @param {string} reason */

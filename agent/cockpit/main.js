@@ -14,7 +14,6 @@ const SCHEMA = 1;
 const EVENTS_KEPT = 200;
 /** vxstatus reports every 2 s, and takes up to 10 s more if a daemon hangs. */
 const SILENCE_MS = 15000;
-const DENIED_RETRY_MS = 5000;
 
 const openedMs = Date.now();
 const statistics = new Statistics();
@@ -31,7 +30,7 @@ let current = false;
 const statusFeed = new Feed(["vxstatus", "--json", "--watch", "--interval", "2"], takeStatus, render);
 const eventFeed = new Feed(["vxnotify", "--json"], takeEvent, renderEvents);
 const statFeed = new Feed(["vxstat", "--json", "-o", "alldgs", "-i", "1"],
-	(report, first) => statistics.add(report, first, status ? status.volumes : []), renderPlots, () => statistics.distrust());
+	report => statistics.add(report, status ? status.volumes : []), renderPlots);
 
 /** @param {Status} next */
 function takeStatus(next) {
@@ -44,6 +43,10 @@ function takeStatus(next) {
 	}
 	status = next;
 	current = true;
+	// A command keeps the rights that it started with, and the daemons log each refusal.
+	if (isDenied()) {
+		[statusFeed, eventFeed, statFeed].forEach(feed => feed.stop());
+	}
 	render();
 }
 
@@ -152,10 +155,6 @@ function tick() {
 	for (const feed of [statusFeed, statFeed].filter(item => item.silentMs() > SILENCE_MS)) {
 		feed.fail(`has printed nothing for ${SILENCE_MS / 1000} seconds`);
 	}
-	// A command keeps the rights that it started with, so only a new one gains from administrative access.
-	if (isDenied() && Date.now() - statusFeed.startedMs > DENIED_RETRY_MS) {
-		statusFeed.start();
-	}
 	renderPlots();
 	renderEvents();
 }
@@ -184,6 +183,7 @@ filter.addEventListener("input", () => {
 	render();
 });
 cockpit.addEventListener("visibilitychange", followVisibility);
+cockpit.permission({ admin: true }).addEventListener("changed", () => isDenied() && followVisibility());
 window.setInterval(tick, 1000);
 eventFeed.start();
 followVisibility();

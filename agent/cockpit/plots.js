@@ -42,27 +42,20 @@ export class Statistics {
 		/** @type {Sample[]} */
 		this.samples = [];
 		this.reportedMs = 0;
-		this.reportsToSkip = 0;
-	}
-
-	/** vxstat has warned that a node is missing from its next report. Both that report and the one after it are wrong. */
-	distrust() {
-		this.reportsToSkip = 2;
 	}
 
 	/**
-	 * @param {StatReport} report
-	 * @param {boolean} first The first report of a run has the totals, and only starts the clock.
+	 * @param {StatReport} report The first of a run has the totals and no interval, and only starts the clock.
 	 * @param {Volume[]} volumes
 	 */
-	add(report, first, volumes) {
+	add(report, volumes) {
 		const layers = new Set(volumes.filter(volume => volume.parent).map(fullName));
+		const seconds = (report.interval_ms || 0) / 1000;
 		/** @type {Sample} */
-		const sample = { from_ms: this.reportedMs, to_ms: Date.now(), total: { ...IDLE }, busy: new Map() };
+		const sample = { from_ms: this.reportedMs, to_ms: Date.now(), seconds, total: { ...IDLE }, busy: new Map() };
 
 		this.reportedMs = sample.to_ms;
-		if (first || this.reportsToSkip > 0) {
-			this.reportsToSkip = Math.max(0, this.reportsToSkip - 1);
+		if (seconds === 0) {
 			return;
 		}
 		for (const object of report.objects.filter(item => item.reads + item.writes > 0)) {
@@ -84,10 +77,7 @@ export class Statistics {
 export function plots(statistics, view, freezes, failure) {
 	const now = Date.now();
 	const recent = freezes.filter(freeze => freeze.to_ms > now - WINDOW_MS);
-	// vxstat sums the counters of the members. When the members change, that report and the next can hold totals, not differences.
-	const mixed = statistics.samples.map(sample =>
-		recent.some(freeze => sample.to_ms >= freeze.from_ms && sample.from_ms <= freeze.to_ms + INTERVAL_MS));
-	const samples = statistics.samples.filter((sample, i) => sample.to_ms > now - WINDOW_MS && !mixed[i] && !mixed[i - 1]);
+	const samples = statistics.samples.filter(sample => sample.to_ms > now - WINDOW_MS);
 	const scope = `${view.volume || "All volumes"}, summed over the nodes.${recent.length > 0 ? " A shaded band marks a reconfiguration." : ""}`;
 
 	return [html("div", "line scope", note(scope), view.volume && button("plot", "", "Plot all volumes")),
@@ -103,9 +93,7 @@ export function plots(statistics, view, freezes, failure) {
  * @param {number} now
  */
 function figure(plot, samples, volume, freezes, now) {
-	// Reports can arrive in a bunch, but vxstat never takes less than its interval for one.
-	const values = samples.map(sample => plot.values(volume ? sample.busy.get(volume) || IDLE : sample.total,
-		Math.max(INTERVAL_MS, sample.to_ms - sample.from_ms) / 1000));
+	const values = samples.map(sample => plot.values(volume ? sample.busy.get(volume) || IDLE : sample.total, sample.seconds));
 	const peak = Math.max(plot.least, ...values.flat().filter(Number.isFinite));
 	const top = plot.least * 2 ** Math.ceil(Math.log2(peak / plot.least));
 	const last = samples.length > 0 && now - samples[samples.length - 1].to_ms < 5 * INTERVAL_MS ? values[values.length - 1] : [NaN, NaN];

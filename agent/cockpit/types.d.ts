@@ -52,10 +52,10 @@ interface Reconfiguration { time_ms: number; epoch: number; cause: string; done:
 interface ClusterEvent { time_ms: number; event: string; severity: string; text: string }
 
 interface Counters { reads: number; writes: number; read_blocks: number; write_blocks: number; read_ns: number; write_ns: number }
-interface StatReport { objects: (Counters & { group: string; name: string })[] }
+interface StatReport { interval_ms?: number; objects: (Counters & { group: string; name: string })[] }
 
 /** One report of vxstat. Its times are by the browser's clock, and `busy` has only the volumes that had I/O. */
-interface Sample { from_ms: number; to_ms: number; total: Counters; busy: Map<string, Counters> }
+interface Sample { from_ms: number; to_ms: number; seconds: number; total: Counters; busy: Map<string, Counters> }
 
 /** What the user has chosen. */
 interface View { filter: string; page: number; volume: string; expanded: Set<string> }
@@ -71,6 +71,7 @@ interface Spawned extends Promise<string> {
 
 declare const cockpit: {
 	hidden: boolean;
+	permission(options: { admin: true }): { addEventListener(type: "changed", listener: () => void): void };
 	spawn(argv: string[], options: { superuser: "try"; err: "out" }): Spawned;
 	addEventListener(type: "visibilitychange", listener: () => void): void;
 };
