@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxvol startall: all in one change; else what can be started, in several. */
+/* vxvol startall: all in one change; else what can be started, in several. stopall is split only for its size. */
 #include "vxconfigd/cmd/tools/start_all.h"
 
 #include "base/errors.h"
@@ -13,6 +13,7 @@ struct start_all {
 	const struct command *command;
 	struct client client;
 	int exit_code;
+	bool stop;
 	bool ended; /* for a reason that is no volume's */
 };
 
@@ -30,12 +31,15 @@ static void start_all_tell(const struct start_all *all, const Vx__Reply *reply)
 }
 
 /* The message of a refusal for which one of several volumes may be to blame; 0: it is none. */
-static uint32_t start_all_blame(const Vx__Reply *reply)
+static uint32_t start_all_blame(const struct start_all *all, const Vx__Reply *reply)
 {
 	uint32_t number = reply != NULL && reply->exit_code != 0 && reply->n_message > 0 ?
 				  reply->message[reply->n_message - 1]->number :
 				  0;
 
+	if (all->stop) {
+		return number == MSG_TOO_LARGE ? number : 0;
+	}
 	switch (number) {
 	case MSG_NODE_REFUSED: /* who gives no vote in time gives none for any of them */
 		return reply->exit_code != vx_exit_code(-VX_E_TIMEOUT) ? number : 0;
@@ -52,12 +56,12 @@ static uint32_t start_all_blame(const Vx__Reply *reply)
 /* One volume was refused. */
 static void start_all_refused(struct start_all *all, const char *name, const Vx__Reply *reply)
 {
-	uint32_t number = start_all_blame(reply);
+	uint32_t number = start_all_blame(all, reply);
 
 	if (number == MSG_VOLUME_STARTED) {
 		return;
 	}
-	all->exit_code = vx_exit_code(-VX_E_NOTSTARTED);
+	all->exit_code = all->stop ? reply->exit_code : vx_exit_code(-VX_E_NOTSTARTED);
 	if (number == MSG_NODE_REFUSED) {
 		complain(all->io->err, start_all_tool(all), SAY_NOT_STARTED, name,
 			 reply->message[reply->n_message - 1]->text);
@@ -73,7 +77,7 @@ static int start_all_ask(struct start_all *all, char **name, size_t count, Vx__R
 
 	id_make_txn(txid);
 	request.txid.data = txid;
-	request.verb = "start";
+	request.verb = all->stop ? "stop" : "start";
 	request.operand = name;
 	request.n_operand = count;
 	return client_call(&all->client, &request, command_changes(all->command), out_reply);
@@ -92,10 +96,10 @@ static void start_all_some(struct start_all *all, char **name, size_t count)
 	if (fits) {
 		rc = start_all_ask(all, name, count, &reply);
 	}
-	if (!fits || (start_all_blame(reply) != 0 && count > 1)) {
+	if (!fits || (start_all_blame(all, reply) != 0 && count > 1)) {
 		start_all_some(all, name, count / 2);
 		start_all_some(all, name + count / 2, count - count / 2);
-	} else if (start_all_blame(reply) != 0) {
+	} else if (start_all_blame(all, reply) != 0) {
 		start_all_refused(all, name[0], reply);
 	} else {
 		start_all_tell(all, reply);
@@ -107,7 +111,7 @@ static void start_all_some(struct start_all *all, char **name, size_t count)
 	}
 }
 
-/* Those of the group that are not started. */
+/* Those of the group that are not started, or not stopped. */
 static void start_all_apart(struct start_all *all)
 {
 	Vx__Request question = *command_request(all->command);
@@ -125,7 +129,7 @@ static void start_all_apart(struct start_all *all)
 		config = reply->group[0]->config;
 		name = heap_zero(config->n_vol, sizeof(*name));
 		for (size_t i = 0; i < config->n_vol; i++) {
-			if (config->vol[i]->kstate != VX__KSTATE__KS_ENABLED &&
+			if (config->vol[i]->kstate != (all->stop ? VX__KSTATE__KS_DISABLED : VX__KSTATE__KS_ENABLED) &&
 			    config->vol[i]->upper_rid == 0) {
 				name[count++] = config->vol[i]->name;
 			}
@@ -143,11 +147,12 @@ int start_all(const struct tool_io *io, const struct command *command)
 	struct start_all all = { .io = io, .command = command, .client = io->client };
 	Vx__Reply *reply;
 
+	all.stop = strcmp(command_request(command)->verb, "stopall") == 0;
 	all.client.progress |= command_has(command, "verbose");
 	all.client.caller_tells = true;
 	all.exit_code = client_call(&all.client, command_request(command), command_changes(command),
 				    &reply);
-	if (start_all_blame(reply) != 0) {
+	if (start_all_blame(&all, reply) != 0) {
 		start_all_apart(&all);
 	} else {
 		start_all_tell(&all, reply);

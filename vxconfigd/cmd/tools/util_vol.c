@@ -153,7 +153,7 @@ int vxvol_run(const struct tool_io *io, int argc, char **argv)
 	if (sets_length(request)) {
 		command_verb_set(command, "setlen");
 	}
-	if (strcmp(command_request(command)->verb, "startall") == 0) {
+	if (strcmp(request->verb, "startall") == 0 || strcmp(request->verb, "stopall") == 0) {
 		return tool_end(io, command, start_all(io, command));
 	}
 	if (strcmp(command_request(command)->verb, "verify") == 0) {
