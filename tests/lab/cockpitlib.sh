@@ -40,6 +40,7 @@ cockpit_missing() {
 }
 
 # Cockpit asks for no login here. Only the processes of the node can reach its loopback.
+# It must not preload its own overview page, which ends the bridge of Debian 13 on a node without a system bus.
 cockpit_start() {
 	local user=${2:-root}
 
@@ -48,7 +49,8 @@ cockpit_start() {
 	lab run "$1" bash -ec '
 		run=$1 user=$2
 		rm -rf "$run"
-		install -d "$run"
+		install -d "$run" /etc/cockpit
+		echo "{\"preload\": []}" >/etc/cockpit/systemd.override.json
 		install -d -m 700 -o "$user" "$run/home"
 		HOME=$run/home XDG_RUNTIME_DIR=$run/home setsid setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups \
 			"$3" --no-tls --address 127.0.0.1 --port 9090 --local-session cockpit-bridge </dev/null >"$run/ws.log" 2>&1 &
