@@ -38,4 +38,5 @@ wait_for 600 "the file system is mounted, with both files" has_file second
 wait_for 300 "the mirrors are in sync" on n1 vxvol -g local verify home
 
 check "the service restarts" on n1 'systemctl restart vxha'
-wait_for 300 "systemd mounts the file system again" has_file second
+check "the mounts are started, as the page says" on n1 systemctl start remote-fs.target
+check "the file system is back" has_file second
