@@ -63,7 +63,7 @@ actions_exist() {
 	new_node
 	for action in $(xpath "$1" '//action/@name' | sort -u); do
 		[ "$action" != start ] || continue
-		"$tree/ocf/$1" "$action" >/dev/null 2>&1
+		OCF_RESKEY_CRM_meta_promoted_max=1 "$tree/ocf/$1" "$action" >/dev/null 2>&1
 		[ $? != 3 ] || { echo "$action is offered, but refused with status 3"; return 1; }
 	done
 	if xpath "$1" '//action/@name' | grep -qx reload-agent; then

@@ -184,6 +184,22 @@ reload() {
 		run vxdg reload-agent 0 && called "vxdg -g data set activation=sr" && run vxdg monitor 0
 }
 
+roles() {
+	member
+	ln -s /bin/true "$work/node/bin/crm_attribute"
+	run vxdg promote 3 || return
+	export OCF_RESKEY_CRM_meta_promoted_max=1
+	run vxdg start 6 "needs activation=sr" || return
+	export OCF_RESKEY_activation=sr
+	run vxdg start 0 && recurring && run vxdg monitor 0 &&
+		run vxdg promote 0 && called "vxdg -g data set activation=ew" && run vxdg monitor 8 &&
+		run vxdg reload-agent 0 && run vxdg monitor 8 && run vxdg demote 0 && run vxdg monitor 0 &&
+		run vxdg promote 0 && echo disabled >"$FAKE/groupstate" && run vxdg monitor 191 && rm "$FAKE/groupstate" &&
+		run vxdg stop 0 && run vxdg start 0 && run vxdg monitor 0 || return
+	echo '20 vxha vxdg ERROR V-80-1-1043 refused by node b' >"$FAKE/fail.activation.ew"
+	run vxdg promote 1 "refused by node b" && run vxdg monitor 0
+}
+
 activation_refused() {
 	member
 	echo '13 vxha vxdg ERROR V-80-1-1050 Disk group data: activation sw conflicts with ew on node b' \
@@ -627,6 +643,7 @@ check "a detached plex is degraded" degraded
 check "stop waits for open volumes and names who has them open" open_volumes
 check "stop after the node has left" left_meanwhile
 check "without the programs: not running, not installed" not_installed
+check "a promotable clone has exclusive-write while it is promoted" roles
 check "validate-all" validate
 check "unknown actions" unknown_action
 finish
