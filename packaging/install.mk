@@ -14,7 +14,6 @@ entry = $(1):$(2):$(3)
 entries = $(foreach f,$(3),$(call entry,$(1),$(f),$(2)/$(notdir $(f))))
 field = $(word $(1),$(subst :, ,$(2)))
 
-EXAMPLES := $(wildcard crm-examples/*.crm crm-examples/*.md crm-examples/*.conf)
 # These files name other files by @PREFIX@.
 TEMPLATES := \
 	$(call entries,644,$(PREFIX)/lib/udev/rules.d,$(wildcard packaging/udev/*.rules)) \
@@ -30,9 +29,7 @@ INSTALLED := $(TEMPLATES) \
 	$(call entry,644,packaging/sysusers.conf,$(PREFIX)/lib/sysusers.d/vxha.conf) \
 	$(call entry,644,packaging/tmpfiles.conf,$(PREFIX)/lib/tmpfiles.d/vxha.conf) \
 	$(call entries,644,$(DOC_DIR),README.md $(wildcard docs/*.md)) \
-	$(call entries,644,$(DOC_DIR)/design,$(wildcard docs/design/*.md)) \
-	$(call entries,644,$(DOC_DIR)/examples,$(EXAMPLES)) \
-	$(call entries,755,$(DOC_DIR)/examples,$(wildcard crm-examples/*.sh))
+	$(call entries,644,$(DOC_DIR)/design,$(wildcard docs/design/*.md))
 COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
 # The administrator's files: install never replaces one, and uninstall keeps one that was edited.
 CONFIGURATION := \
@@ -47,7 +44,7 @@ OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DO
 LINK_DIRS := /etc/vx/bin /opt/VRTS/bin
 LINKED := $(notdir $(CMDS)) vxclustadm vxconfigd
 
--include packaging/examples.mk
+include packaging/examples.mk
 
 destination = $(DESTDIR)$(call field,3,$(1))
 # install(1) makes a new file, so a daemon that runs keeps its old program.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# test-examples.sh - the configurations in crm-examples/, loaded into files and simulated
+# test-examples.sh - crm-examples/10-vxclust-demo, loaded into files and simulated
 #
 # Runs in a mount namespace of its own, in which the agents of this tree look installed. What
 # Pacemaker would do is compared with golden/*.txt; UPDATE=1 writes these files anew.
@@ -157,20 +157,6 @@ standby() {
 			"vxdg vxclust "
 }
 
-# The second example, on top of the running cluster.
-database_starts() {
-	cp "$work/$1.running.xml" "$work/db.xml"
-	case $1 in
-	pcs) CIB=$work/db.xml sh "$examples/20-vxvol-postgresql.pcs.sh" ;;
-	crm) CIB_file=$work/db.xml crm -F configure load update "$examples/20-vxvol-postgresql.crm" ;;
-	esac || return
-	simulate "$work/after.xml" "$work/db.xml" >/dev/null &&
-		equal order "$(sed -n 's/.* Resource action: \(db-[a-z]*\) *start on .*/\1/p' "$work/simulated" | tr '\n' ' ')" \
-			"db-vol db-fs db-server " &&
-		equal after "$(attribute "$work/db.xml" "//rsc_order[@then='db']/@first")" vxdg-data-clone &&
-		equal with "$(attribute "$work/db.xml" "//rsc_colocation[@rsc='db']/@with-rsc")" vxdg-data-clone
-}
-
 cover || { echo "ok - examples # SKIP the agents' folders cannot be covered"; exit 77; }
 mkdir -p "$golden"
 for tool in pcs crm; do
@@ -192,6 +178,5 @@ for tool in pcs crm; do
 	check "$tool: b goes standby: its group first, then its membership" standby "$tool"
 	check "$tool: no quorum: nothing is stopped, nobody is fenced" \
 		drill "$tool" no-quorum --quorum false --node-fail c
-	check "$tool: the database starts after its volume and file system" database_starts "$tool"
 done
 finish

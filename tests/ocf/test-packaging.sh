@@ -41,6 +41,14 @@ snmp_is_apart() {
 	make -n -B -C "$tree" programs install SNMP_LIBS= >"$work/commands" && ! grep -E 'agentx|netsnmp' "$work/commands"
 }
 
+# It uses what installs() has left.
+examples_are_installed() {
+	diff -r -x vagrant "$tree/crm-examples" "$work/root/usr/share/doc/vxha/examples" &&
+		mkdir -p "$work/copy/usr/share" && cp -a "$work/root/usr/share/doc" "$work/copy/usr/share/" &&
+		make -s -C "$tree" uninstall DESTDIR="$work/copy" PREFIX=/usr &&
+		equal "left by uninstall" "$(find "$work/copy/usr/share/doc" -mindepth 1)" ''
+}
+
 links_make() {	# links_make TARGET ROOT
 	make -s -C "$tree" "$1" DESTDIR="$2" PREFIX=/usr
 }
@@ -104,6 +112,7 @@ completion() {
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete
 check "vxha.conf: the sample sets only the compatibility level" sets_only_compat
 check "what is installed has its manual page and completion" installs
+check "the examples are installed, and uninstalled" examples_are_installed
 check "the main package is built and installed without net-snmp" snmp_is_apart
 check "the paths of VxVM get links, and lose only those" links
 check "the links do not replace a real VxVM" links_spare_vxvm

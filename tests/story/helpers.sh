@@ -59,6 +59,13 @@ last_member_to_log() {	# last_member_to_log REGEX: the member whose syslog has t
 
 # ---- Pacemaker ----
 
+load_example() {	# load_example pcs|crm NAME [PARAMETER=VALUE...]: applies crm-examples/NAME on node a
+	case $1 in
+	pcs) on a env "${@:3}" sh "$TREE/crm-examples/$2/$2.pcs.sh" ;;
+	crm) on a env "${@:3}" sh "$TREE/crm-examples/load-crm.sh" "$TREE/crm-examples/$2/$2.crm" ;;
+	esac
+}
+
 # While a resource is degraded, crm_mon shows "Monitoring" for it and not "Started".
 resources_started() {	# resources_started NODE: it sees both clones started on all three nodes
 	local status

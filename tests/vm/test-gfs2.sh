@@ -31,12 +31,10 @@ vm_start 2 --luns 3
 cluster_start
 check "a shared group is made" make_group data 1 2
 check "a mirrored block volume is made" make_volume data shared 128m block=on
-check "DLM is configured" add_clone vxdg-data dlm ocf:pacemaker:controld
-wait_for 600 "DLM runs on both nodes" runs_everywhere dlm
 check "GFS2 is made on the volume and on the bare disk" on n1 "
 	mkfs.gfs2 -O -K -p lock_dlm -t lab:volume -j 2 -J 8 $DEVICE; mkfs.gfs2 -O -K -p lock_dlm -t lab:bare -j 2 -J 8 $(lun 3)"
-check "its mount is configured" add_clone dlm fs ocf:heartbeat:Filesystem device=$DEVICE directory=/mnt/volume fstype=gfs2
-wait_for 600 "Pacemaker mounts the volume on both nodes" runs_everywhere fs
+check "crm-examples/gfs2 is loaded" load_example gfs2 "DG=data DEVICE=$DEVICE DIRECTORY=/mnt/volume"
+wait_for 600 "Pacemaker mounts the volume on both nodes" runs_everywhere gfs2-fs
 check "both nodes mount the bare disk" on_all "mkdir /mnt/bare; mount -t gfs2 $(lun 3) /mnt/bare"
 
 # GFS2 reads the file's size under a lock that it drops before the write; see gfs2_file_write_iter() in Linux.
@@ -63,7 +61,7 @@ wait_for 600 "n1 creates files again" has_files n1 $(($(files_of n1) + 20))
 check "n1 saw no error" on n1 'kill $(cat /run/load.pid)'
 check "all $(files_of n1) + $(files_of n2) acknowledged files are there" on n1 \
 	'for journal in /share/files.*; do file-load verify /mnt/volume $journal; done'
-check "Pacemaker is told to unmount" on n1 crm_resource -r fs-clone --meta -p target-role -v Stopped
+check "Pacemaker is told to unmount" on n1 crm_resource -r gfs2-clone --meta -p target-role -v Stopped
 wait_for 300 "the volume is unmounted" on n1 '! grep /mnt/volume /proc/mounts'
 wait_for 300 "the mirrors are in sync" volume_in_sync data shared
 check "fsck finds nothing" on n1 fsck.gfs2 -n $DEVICE

@@ -16,7 +16,7 @@ check "the packages install" install_packages
 check "each node has a key of its own" on_all \
 	'printf "defaults {\n\tfind_multipaths yes\n\tno_path_retry queue\n\treservation_key 0x%s\n}\n" "${HOSTNAME#n}" >/etc/multipath.conf'
 check "each LUN has a map with two paths" attach_luns
-cluster_start_with_keys fence_mpath 'pcmk_host_map=n1:1;n2:2' mpathpersist_path=/share/mpathpersist
+cluster_start_with_keys fence_mpath "KEYS='n1:1;n2:2'" mpathpersist_path=/share/mpathpersist
 expect "vxdisk shows the keys of both nodes on both paths" keys_are 2 2
 
 fence_paused_writer

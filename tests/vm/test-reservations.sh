@@ -17,14 +17,14 @@ write_has_ended() {
 vm_start 2 --luns 3
 check "the packages install" install_packages
 check "each LUN has one path" login_iscsi 10.91.2.254
-cluster_start_with_keys fence_scsi "pcmk_host_list=$NODES" sg_persist_path=/share/sg_persist
+cluster_start_with_keys fence_scsi "NODES='$NODES'" sg_persist_path=/share/sg_persist
 expect "vxdisk shows the keys of both nodes" keys_are 2 1
 
 check "LUN 3 is prepared" on n2 vxdisk setup "$(lun 3)"
-expect "the group refuses it" output_has 'is not among the devices of fence device keys' \
+expect "the group refuses it" output_has 'is not among the devices of fence device scsi' \
 	on n2 "! vxdg -g data adddisk d3=$(lun 3) 2>&1"
 check "it is added to the fence device" on n1 \
-	crm_resource --resource keys --set-parameter devices --parameter-value "$(lun 1),$(lun 2),$(lun 3)"
+	crm_resource --resource scsi --set-parameter devices --parameter-value "$(lun 1),$(lun 2),$(lun 3)"
 check "Pacemaker unfences the nodes and restarts vxha" on n1 crm_resource --wait --timeout 600s
 wait_for 120 "the group takes it" on n2 vxdg -g data adddisk "d3=$(lun 3)"
 

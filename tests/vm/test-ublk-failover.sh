@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Applications on ublk devices survive the loss of their node. Both nodes write stamped blocks to a shared volume, and
-# Pacemaker runs PostgreSQL on n1, as crm-examples/20-vxvol-postgresql does. n1 loses power under pgbench.
+# Pacemaker runs PostgreSQL on n1, as crm-examples/postgresql does. n1 loses power under pgbench.
 #
 #	n1, n2 == d1 d2		pgbench -> PostgreSQL -> XFS -> /dev/vx/dsk/data/db (exclusive)
 # shellcheck source=tests/vm/testlib.sh

@@ -29,7 +29,7 @@ watch_holders() {
 }
 
 runs_on() {	# runs_on NODE
-	[ "$(holders)" = "$1" ] && on "$1" crm_resource --locate -r private | grep -q "on: $1"
+	[ "$(holders)" = "$1" ] && on "$1" crm_resource --locate -r vxdg-data | grep -q "on: $1"
 }
 
 runs_elsewhere() {	# runs_elsewhere NODE
@@ -53,14 +53,15 @@ story_need cluster
 check "a private group is made and deported" on a sh -ec "vxdisk setup d1 d2 d3 privlen=1m; vxdg init data d1 d2 d3
 	vxassist -g data make vol1 16m layout=mirror logtype=drl; vxdg -h c deport data"
 watch_holders &
-check "it becomes a resource that may run on a" on a sh -ec "pcs resource create private ocf:vxha:vxdg diskgroup=data private=1 \
-	op monitor interval=2s meta resource-stickiness=100 --disabled; pcs constraint location private avoids b c
-	pcs resource enable private"
+check "its resource may run only on a" on a cibadmin --create --scope constraints --xml-text \
+	'<rsc_location id="only-a" rsc-pattern="data-service"><rule id="not-a" score="-INFINITY">
+	<expression id="other-node" attribute="#uname" operation="ne" value="a"/></rule></rsc_location>'
+check "crm-examples/private-group is loaded" load_example pcs private-group DG=data
 wait_for 60 "the lock of c, which was not fenced, is not cleared" output_has 'locked by host c' on a crm_mon -1
 check "c gives the lock up" on c sh -ec "vxdg import data; vxdg deport data"
-check "the failure is cleared" on a pcs resource cleanup private
+check "the failure is cleared" on a pcs resource cleanup vxdg-data
 wait_for 60 "the resource runs on a" runs_on a
-check "it may run anywhere" on a pcs constraint delete location-private-b--INFINITY location-private-c--INFINITY
+check "it may run anywhere" on a pcs constraint delete only-a
 
 check "a writes" load a 0
 check "the cluster resource stops on a" on b pcs resource ban vxclust-clone a --wait=100
@@ -77,17 +78,17 @@ first=$holder
 WRITERS=''
 check "$first writes" load "$first" 1024
 check "the writer stops" writers_stop "$first"
-check "the resource is moved" on "$first" pcs resource ban private "$first"
+check "the resource is moved" on "$first" pcs resource ban data-service "$first"
 wait_for 90 "it runs on a third node" runs_elsewhere "$first"
 check "... with no fencing" not fenced_more_than "$holder" "$first" 0
 check "every acknowledged write is there" stamps_good "$holder"
 check "vxiod is killed there" lab kill "$holder" vxiod
-wait_for 30 "... which Pacemaker notices" output_has "private.* on $holder .*error" on "$holder" crm_mon -1
+wait_for 60 "... which Pacemaker notices" output_has "vxdg-data.* on $holder .*error" on "$holder" crm_mon -1
 wait_for 120 "the resource runs again" runs_elsewhere "$first"
 check "... with every acknowledged write" stamps_good "$holder"
 check "the mirrors are in sync" poll 30 - on "$holder" vxvol -g data verify vol1
 check "the resource is deleted, and the group is imported by hand" on "$holder" sh -ec \
-	"pcs resource delete private; vxdg -t import data; test ! -e /dev/vx/rdsk/data/vol1"
+	"pcs resource delete data-service; vxdg -t import data; test ! -e /dev/vx/rdsk/data/vol1"
 check "the resource is created again" on "$holder" sh -ec "pcs cluster cib /tmp/cib
 	pcs -f /tmp/cib resource create private ocf:vxha:vxdg diskgroup=data private=1
 	pcs -f /tmp/cib constraint location private prefers $holder; pcs cluster cib-push /tmp/cib --config"

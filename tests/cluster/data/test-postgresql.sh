@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # At compatibility level 2 a volume serves ordinary applications. PostgreSQL in the group of
-# crm-examples/20-vxvol-postgresql.crm loses its node under pgbench, and has every committed row on the next node. A user who
+# crm-examples/postgresql loses its node under pgbench, and then serves every committed row at the same address. A user who
 # is not root passes fio's verification on a volume that belongs to that user.
 # long: it starts Pacemaker, and waits for a fencing and a failover
 #
@@ -23,7 +23,7 @@ as() {	# as USER NODE COMMAND...
 }
 
 sql() {	# sql NODE STATEMENT
-	as postgres "$1" "$PG_BIN/psql" -XAtc "$2"
+	as postgres "$1" "$PG_BIN/psql" -d "host=$address connect_timeout=5" -XAtc "$2"
 }
 
 # Sets server to the node on which Pacemaker runs the database, as node $1 knows it.
@@ -61,13 +61,19 @@ check "mkfs.xfs" on a mkfs.xfs -q $DB
 # The lab's nodes share one kernel, which may still know the UUID from the mount of a node that is off.
 check "it is mounted" on a sh -c "mount -o nouuid $DB /mnt && install -d -o postgres /mnt/data"
 check "initdb" as postgres a "$PG_BIN/initdb" --no-sync --locale=C /mnt/data
-check "it is unmounted" on a sh -c "echo \"listen_addresses = ''\" >>/mnt/data/postgresql.conf && umount /mnt"
-cat "$TREE"/crm-examples/{10-vxclust-demo.group,20-vxvol-postgresql}.crm |
-	sed -e "s|/usr/lib/postgresql/15/bin|$PG_BIN|" -e 's|/srv/db|/mnt|' -e 's/fstype=xfs/& options=nouuid/' >"$WORK/example.crm"
-check "the example is loaded" on a crm configure load update "$WORK/example.crm"
+address=$(on a ip -j -4 address show eth0 | jq -r '.[0].addr_info[0].local | sub("[0-9]+$"; "200")')
+check "it is configured and unmounted" on a sh -ec "echo \"listen_addresses = '$address'\" >>/mnt/data/postgresql.conf
+	echo 'host all all samenet trust' >>/mnt/data/pg_hba.conf; umount /mnt"
+check "the disk group becomes a resource" load_example crm shared-group DG=data
+sed 's/fstype=xfs/& options=nouuid/' "$TREE/crm-examples/postgresql/postgresql.crm" >"$WORK/example.crm"
+check "the example is loaded" on a env DG=data VOLUME=db DIRECTORY=/mnt PG_BIN="$PG_BIN" ADDRESS="$address" PREFIX_LENGTH=24 \
+	sh "$TREE/crm-examples/load-crm.sh" "$WORK/example.crm"
 wait_for 120 "Pacemaker starts the database" find_server a
 victim=$server
 other=$(tr ' ' '\n' <<<"$NODES" | grep -vx "$victim" | head -n 1)
+for node in $(others_of "$victim"); do
+	check "$node reaches it at its address" sql "$node" 'SELECT 1'
+done
 check "df shows the volume's name" output_has "^$DB " on "$victim" df /mnt
 check "$other cannot mount the volume" not on "$other" mount -o nouuid $DB /mnt
 check "... nor hold it" fails_with "node $victim: .*held by vxvol hold" "$other" vxvol -g data hold db
@@ -93,6 +99,8 @@ wait "$clients" || true
 wait_for 180 "Pacemaker starts the database on another node" find_server "$other"
 check "... after it has fenced $victim" fenced_more_than "$other" "$victim" 0
 echo "# $(wc -l <"$WORK/committed") receipts"
+client=$(others_of "$victim" | xargs -n 1 | grep -vx "$server")
+wait_for 30 "$client reaches it at the same address" sql "$client" 'SELECT 1'
 check "every committed row is there" no_row_is_lost
 check_is "pgbench's balances agree with its history" 1 "$(sql "$server" 'SELECT count(DISTINCT sum) FROM (
 	SELECT sum(abalance) FROM pgbench_accounts UNION SELECT sum(tbalance) FROM pgbench_tellers UNION

@@ -109,6 +109,8 @@ both_are_back() {
 }
 
 lab_start 2 --pacemaker --disks 3 --qdevice
+story_conf
+check "crm-examples/two-nodes-qdevice is loaded" load_example crm two-nodes-qdevice
 story_need volume
 both_are_back
 writers_begin

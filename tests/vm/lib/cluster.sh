@@ -143,6 +143,12 @@ add_clone() {
 	} | cib_add
 }
 
+# load_example NAME 'PARAMETER=VALUE...' [ARGUMENT...]: runs the pcs script of crm-examples/NAME. The parameters are shell text.
+load_example() {
+	cp -r "$TREE/crm-examples/lib.sh" "$TREE/crm-examples/$1" "$STATE/share/" &&
+		on_first "$2 sh /share/$1/$1.pcs.sh ${*:3}"
+}
+
 # add_fence_device ID AGENT [NAME=VALUE...]
 add_fence_device() {
 	echo "<resources>$(primitive_xml "$1" "stonith:$2" "${@:3}")</resources>" | cib_add

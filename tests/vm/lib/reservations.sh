@@ -3,11 +3,11 @@
 #
 # reservations.sh - the steps that the tests of fence_scsi and fence_mpath share
 #
-# The fence device "keys" lists the LUNs 1 and 2, which hold the mirrors of data/vol1. LUN 3 is not listed at first.
+# The fence device lists the LUNs 1 and 2, which hold the mirrors of data/vol1. LUN 3 is not listed at first.
 
 CONTESTED_BLOCK=4096 # lies behind the blocks of writers.sh
 
-# cluster_start_with_keys AGENT [NAME=VALUE...]
+# cluster_start_with_keys AGENT PARAMETER OPTION: a parameter of its example, and an option of the fence device.
 cluster_start_with_keys() {
 	tools_install
 	check "Corosync is configured" configure_corosync
@@ -30,14 +30,10 @@ tools_install() {
 }
 
 add_key_fencing() {
-	local meta='<meta_attributes id="keys-meta"><nvpair id="keys-provides" name="provides" value="unfencing"/></meta_attributes>'
-
 	# Pacemaker gives the agent 5 s for its metadata, which a first run under emulation exceeds.
 	on_all "$1 -o metadata >/dev/null"
-	echo "<resources>$(primitive_xml keys "stonith:$1" "devices=$(lun 1),$(lun 2)" pcmk_reboot_action=off \
-		pcmk_on_timeout=300s pcmk_off_timeout=300s power_timeout=120 "${@:2}")</resources>" |
-		sed "s|</primitive>|$meta&|" | cib_add &&
-		retry 300 on_all 'stonith_admin --list-registered | grep -w keys'
+	load_example "${1/_/-}" "DEVICES=$(lun 1),$(lun 2) $2" "$3" pcmk_on_timeout=300s pcmk_off_timeout=300s power_timeout=120 &&
+		retry 300 on_all "stonith_admin --list-registered | grep -w ${1#fence_}"
 }
 
 # keys_are COUNT PATHS: vxdisk shows the reservation of d1, and so many keys with so many paths each.

@@ -1,0 +1,22 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Two nodes with a quorum device, for pcs. Run it on one node, as README.md shows.
+set -eu
+# shellcheck source=crm-examples/lib.sh
+. "$(dirname "$0")/../lib.sh"
+
+begin
+# Start and stop get an extra minute, because Corosync may wait 30 s for the quorum device at each change.
+# Without quorum the volumes are frozen, so Pacemaker must not try to stop their applications.
+pcs property set stonith-enabled=true no-quorum-policy=freeze
+# The failure-timeout retries a node whose disks appear late.
+pcs resource create vxclust ocf:vxha:vxclust \
+	op start timeout=260s \
+	op stop timeout=260s \
+	op monitor interval=10s timeout=30s \
+	op monitor interval=60s timeout=60s OCF_CHECK_LEVEL=10 \
+	meta failure-timeout=120s
+# With interleave, a failure on one node restarts nothing on the others.
+pcs resource clone vxclust meta interleave=true
+commit
