@@ -85,7 +85,9 @@ pcs_loads() {
 		return 1
 	fi
 	# what pcs has to complain about is not fit for an example (a machine without systemd is)
-	! grep -v 'detect init system' "$work/pcs.out" | grep -iE 'warning|deprecated|error'
+	# pcs 0.12 also lets the agents check this machine, which is no node.
+	! grep -vE 'detect init system|using the resource agent itself|result from agent' "$work/pcs.out" |
+		grep -iE 'warning|deprecated|error'
 }
 
 crm_loads() {

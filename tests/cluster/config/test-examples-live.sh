@@ -36,8 +36,10 @@ modes_are_set() {
 		has_one_writer a b c
 }
 
+# The alerts also have the failures that have expired in crm_mon.
 nothing_has_failed() {
-	on a crm_resource --wait --timeout 60s && ! output_has 'Failed Resource' failed_operations a
+	on a crm_resource --wait --timeout 60s && ! output_has 'Failed Resource' failed_operations a &&
+		! on_all cat $ALERTS | grep -E "operation '(start|stop|promote|demote)'" | grep -vi ': ok$'
 }
 
 application_runs_on() {
