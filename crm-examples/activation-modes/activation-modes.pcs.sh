@@ -11,7 +11,7 @@ set -eu
 begin
 # The promoted instance has exclusive write, and the others have shared read.
 pcs resource create "vxdg-$EXCLUSIVE_DG" ocf:vxha:vxdg \
-	diskgroup="$EXCLUSIVE_DG" activation=sr \
+	diskgroup="$EXCLUSIVE_DG" activation=ew \
 	op start timeout=120s \
 	op stop timeout=120s \
 	op monitor interval=20s timeout=30s \
@@ -31,8 +31,13 @@ pcs resource create "vxdg-$READONLY_DG" ocf:vxha:vxdg \
 	op stop timeout=120s \
 	op monitor interval=20s timeout=30s \
 	op monitor interval=120s timeout=60s OCF_CHECK_LEVEL=10 \
+	op monitor interval=19s timeout=30s role=Promoted \
+	op monitor interval=119s timeout=60s role=Promoted OCF_CHECK_LEVEL=10 \
+	op promote timeout=120s \
+	op demote timeout=120s \
 	meta failure-timeout=60s
-pcs resource clone "vxdg-$READONLY_DG" meta interleave=true
+# All nodes are promoted; vxha allows at most 32.
+pcs resource promotable "vxdg-$READONLY_DG" meta interleave=true promoted-max=32
 pcs constraint order start vxclust-clone 'then' "vxdg-$READONLY_DG-clone"
 pcs constraint colocation add "vxdg-$READONLY_DG-clone" with vxclust-clone
 commit

@@ -26,20 +26,22 @@ alerts_are_set() {
 }
 
 promoted_node() {
-	crm_mon -1 | sed -n 's/.* Promoted: \[ \(.*\) \]/\1/p'
+	crm_mon -1 | sed -n 's/.* Promoted: \[ \(n[0-9]\) \]/\1/p'
 }
 
 writer_fails_over() {
 	from=$(promoted_node) && settles --node-fail "$from" && to=$(promoted_node) &&
 		in_order "fence $from, vxdg-ledger promote on $to" &&
-		plays "Start vxclust $from, Start vxdg-ledger $from, Start vxdg-archive $from" --node-up "$from"
+		settles --node-up "$from" && in_order "vxclust start on $from, vxdg-archive start on $from, vxdg-archive promote on $from" &&
+		equal "writer after the return" "$(promoted_node)" "$to"
 }
 
 # The simulator runs no agent, so the promotion scores that vxdg would set are added to the base.
 with_promotion_scores() {
 	cp "$work/three-nodes.xml" "$cib" || return
 	for node in n1 n2 n3; do
-		crm_attribute --type nodes --node $node --name master-vxdg-ledger --update 10 || return
+		crm_attribute --type nodes --node $node --name master-vxdg-ledger --update 10 &&
+			crm_attribute --type nodes --node $node --name master-vxdg-archive --update 10 || return
 	done
 	cp "$cib" "$work/scored.xml"
 }

@@ -188,10 +188,10 @@ roles() {
 	member
 	ln -s /bin/true "$work/node/bin/crm_attribute"
 	run vxdg promote 3 || return
-	export OCF_RESKEY_CRM_meta_promoted_max=1
-	run vxdg start 6 "needs activation=sr" || return
-	export OCF_RESKEY_activation=sr
-	run vxdg start 0 && recurring && run vxdg monitor 0 &&
+	export OCF_RESKEY_activation=ew OCF_RESKEY_CRM_meta_clone_max=3 OCF_RESKEY_CRM_meta_promoted_max=2
+	run vxdg start 6 "is for one node" || return
+	OCF_RESKEY_CRM_meta_promoted_max=1
+	run vxdg start 0 && called "vxdg -g data set activation=sr" && recurring && run vxdg monitor 0 &&
 		run vxdg promote 0 && called "vxdg -g data set activation=ew" && run vxdg monitor 8 &&
 		run vxdg reload-agent 0 && run vxdg monitor 8 && run vxdg demote 0 && run vxdg monitor 0 &&
 		run vxdg promote 0 && echo disabled >"$FAKE/groupstate" && run vxdg monitor 191 && rm "$FAKE/groupstate" &&
