@@ -77,7 +77,8 @@ groups:
           description: "vxtask -l list says whether it is paused or waits."
 
       - alert: VxhaDiskFailed
-        expr: max by (cluster, group, disk) (vxha_disk_failed and on (instance) instance:vxha_current) == 1
+        expr: >
+          max by (cluster, group, disk) ((vxha_disk_failed == 1 or vxha_disk_removed) and on (instance) instance:vxha_current) == 1
         labels: {severity: warning}
         annotations:
           summary: "No node can access disk {{ $labels.group }}/{{ $labels.disk }}."

@@ -192,6 +192,29 @@ START_TEST(a_path_that_heals_while_its_node_is_out_is_reported)
 }
 END_TEST
 
+START_TEST(a_node_without_any_mirror_is_critical)
+{
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UP);
+	set_paths(1, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(problems("critical"), "volume.unreachable path.down path.down");
+	cluster->self = 2;
+	ck_assert_str_eq(problems("warning"), "path.down path.down");
+}
+END_TEST
+
+START_TEST(a_removed_disk_is_back_only_when_it_is_replaced)
+{
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);
+	events();
+	group->config->dm[0]->removed = true;
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(events(), "");
+	group->config->dm[0]->removed = false;
+	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(events(), "path.up path.up disk.online health.changed");
+}
+END_TEST
+
 START_TEST(what_happens_while_vxconfigd_hangs_is_reported_afterwards)
 {
 	answers.storage = NULL;
@@ -315,6 +338,8 @@ int main(void)
 	tcase_add_test(all, a_disk_fails_only_if_every_member_has_lost_it);
 	tcase_add_test(all, a_path_that_is_not_reported_keeps_its_state);
 	tcase_add_test(all, a_path_that_heals_while_its_node_is_out_is_reported);
+	tcase_add_test(all, a_node_without_any_mirror_is_critical);
+	tcase_add_test(all, a_removed_disk_is_back_only_when_it_is_replaced);
 	tcase_add_test(all, what_happens_while_vxconfigd_hangs_is_reported_afterwards);
 	tcase_add_test(all, the_loss_of_the_master_and_of_quorum);
 	tcase_add_test(all, only_a_cluster_node_needs_vxclustd);

@@ -35,6 +35,7 @@ static const struct gauge {
 	{ "volume_size_bytes", "volumes", "size_bytes", NULL, 1, "The size of the volume." },
 	{ "volume_dirty_regions", "volumes", "dirty_regions", NULL, 1, "The regions that this node has marked dirty." },
 	{ "disk_failed", "disks", "state", "failed", 0, "1 if no member can access the disk." },
+	{ "disk_removed", "disks", "state", "removed", 0, "1 if the disk waits for its replacement." },
 	{ "task_progress_ratio", "tasks", "percent", NULL, 100, "The finished part of a resync or verification." },
 	{ "task_left_seconds", "tasks", "left_ms", NULL, 1000, "The time that the task will still take." },
 };

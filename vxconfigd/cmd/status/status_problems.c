@@ -20,8 +20,8 @@ struct judge {
 	const struct json_object *model;
 	struct json_object *found; /* a list of problems for each severity */
 	struct json_object *last;  /* the newest problem */
-	struct json_object
-		*lost; /* has "GROUP/DISK" for each disk that some member cannot access */
+	/* These have "GROUP/DISK" for each disk that some member, or this node, cannot access. */
+	struct json_object *lost, *lost_here;
 };
 
 int status_code(const char *health)
@@ -220,6 +220,16 @@ static void judge_paths(struct judge *judge, const struct json_object *disk)
 	}
 }
 
+static bool is_down_here(const struct judge *judge, const struct json_object *disk)
+{
+	FACT_FOR_EACH (path, disk, "paths") {
+		if (fact_is(path, "node", fact_text(judge->model, "node"))) {
+			return fact_is(path, "state", "down");
+		}
+	}
+	return false;
+}
+
 static void judge_disk(struct judge *judge, const struct json_object *disk)
 {
 	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
@@ -228,40 +238,75 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 	if (!fact_is(disk, "state", "online")) {
 		disk_key(key, sizeof(key), group, name);
 		fact_set_flag(judge->lost, key, true);
+		fact_set_flag(judge->lost_here, key, is_down_here(judge, disk));
 	}
 	if (fact_is(disk, "state", "removed")) {
 		problem(judge, WARNING, "disk.removed", disk,
 			"Disk %s/%s waits for its replacement.", group, name);
-		remedy(judge, "vxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s", group, name,
-		       group);
+		remedy(judge,
+		       "vxdisk setup DEVICE; vxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s",
+		       group, name, group);
 		return;
 	}
 	if (fact_is(disk, "state", "failed")) {
-		problem(judge, WARNING, "disk.failed", disk, "No node can access disk %s/%s.",
-			group, name);
+		/* With one path, as in a private group, the fault may be in this node alone. */
+		problem(judge, WARNING, "disk.failed", disk, "%s access disk %s/%s.",
+			fact_count(disk, "paths") > 1 ? "No node can" : "This node cannot", group,
+			name);
 		remedy(judge,
-		       "Bring it back, or replace it: vxdg -g %s -k rmdisk %s; vxdg -g %s -k "
-		       "adddisk %s=DEVICE",
+		       "Bring it back, or replace it: vxdisk setup DEVICE; vxdg -g %s -k rmdisk "
+		       "%s; "
+		       "vxdg -g %s -k adddisk %s=DEVICE",
 		       group, name, group, name);
 	}
 	judge_paths(judge, disk);
 }
 
-/* Returns the name of an inaccessible disk of the volume, or NULL. */
-static const char *volume_lost_disk(const struct judge *judge, const struct json_object *volume)
+/* Returns the name of a disk of the plex that is in the set, or NULL. */
+static const char *plex_lost_disk(const struct json_object *set, const struct json_object *volume,
+				  const struct json_object *plex)
 {
 	char key[2 * VX_WORD_MAX];
 
-	FACT_FOR_EACH (plex, volume, "plexes") {
-		FACT_FOR_EACH (subdisk, plex, "subdisks") {
-			disk_key(key, sizeof(key), fact_text(volume, "group"),
-				 fact_text(subdisk, "disk"));
-			if (fact_flag(judge->lost, key)) {
-				return fact_text(subdisk, "disk");
-			}
+	FACT_FOR_EACH (subdisk, plex, "subdisks") {
+		disk_key(key, sizeof(key), fact_text(volume, "group"), fact_text(subdisk, "disk"));
+		if (fact_flag(set, key)) {
+			return fact_text(subdisk, "disk");
 		}
 	}
 	return NULL;
+}
+
+/* Returns the name of an inaccessible disk of the volume, or NULL. */
+static const char *volume_lost_disk(const struct judge *judge, const struct json_object *volume)
+{
+	const char *disk = NULL;
+
+	FACT_FOR_EACH (plex, volume, "plexes") {
+		disk = disk ?: plex_lost_disk(judge->lost, volume, plex);
+	}
+	return disk;
+}
+
+/* Other nodes may use a volume of which this node reaches no up-to-date mirror. */
+static void judge_access(struct judge *judge, const struct json_object *volume)
+{
+	const char *disk = NULL;
+
+	FACT_FOR_EACH (plex, volume, "plexes") {
+		if (fact_is(plex, "state", "active") && !fact_flag(plex, "log")) {
+			disk = plex_lost_disk(judge->lost_here, volume, plex);
+			if (disk == NULL) {
+				return;
+			}
+		}
+	}
+	if (disk != NULL && fact_is(volume, "state", "started")) {
+		problem(judge, CRITICAL, "volume.unreachable", volume,
+			"This node can access no up-to-date mirror of volume %s/%s.",
+			fact_text(volume, "group"), fact_text(volume, "name"));
+		remedy(judge, "Repair the path to disk %s, then: vxdisk scandisks", disk);
+	}
 }
 
 static void remedy_recover(struct judge *judge, const struct json_object *volume)
@@ -329,10 +374,12 @@ void status_add_problems(struct json_object *model)
 		const char *list;
 		void (*rule)(struct judge *judge, const struct json_object *item);
 	} rules[] = {
-		{ "nodes", judge_node },     { "groups", judge_group }, { "disks", judge_disk },
-		{ "volumes", judge_volume }, { "tasks", judge_task },
+		{ "nodes", judge_node },     { "groups", judge_group },	  { "disks", judge_disk },
+		{ "volumes", judge_access }, { "volumes", judge_volume }, { "tasks", judge_task },
 	};
-	struct judge judge = { .model = model, .found = facts_new(), .lost = facts_new() };
+	struct judge judge = {
+		.model = model, .found = facts_new(), .lost = facts_new(), .lost_here = facts_new()
+	};
 	struct json_object *problems = fact_get(model, "problems");
 
 	if (judge_daemons(&judge)) {
@@ -357,4 +404,5 @@ void status_add_problems(struct json_object *model)
 	}
 	json_object_put(judge.found);
 	json_object_put(judge.lost);
+	json_object_put(judge.lost_here);
 }

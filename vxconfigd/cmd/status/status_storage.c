@@ -98,7 +98,9 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 		struct json_object *path = json_entry(paths);
 
 		json_add_text(path, "node", health->path[i]->node);
-		json_add_text(path, "state", path_word(health->path[i]->state));
+		/* A removed disk has no device, so the reports of the nodes mean nothing. */
+		json_add_text(path, "state",
+			      dm->removed ? "unknown" : path_word(health->path[i]->state));
 	}
 	json_object_array_sort(paths, compare_path);
 }
