@@ -77,6 +77,10 @@ done
 check "df shows the volume's name" output_has "^$DB " on "$victim" df /mnt
 check "$other cannot mount the volume" not on "$other" mount -o nouuid $DB /mnt
 check "... nor hold it" fails_with "node $victim: .*held by vxvol hold" "$other" vxvol -g data hold db
+check "the disk group is banned from $other" on "$other" crm_resource --resource vxdg-data-clone --ban --node "$other"
+wait_for 60 "... and stops there" not on "$other" test -e /run/vxha/vxdg.data
+check "the ban is lifted" on "$other" sh -c 'crm_resource --resource vxdg-data-clone --clear && crm_resource --wait --timeout 120s'
+check "the group starts although $victim holds a volume" output_has "^$other\$" on "$other" crm_resource -r vxdg-data-clone --locate --quiet
 check "pgbench makes its tables" as postgres "$victim" "$PG_BIN/pgbench" -q -i
 check "... and there is one for receipts" sql "$victim" 'CREATE TABLE receipts (id bigserial PRIMARY KEY)'
 
