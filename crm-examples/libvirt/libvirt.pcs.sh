@@ -17,7 +17,7 @@ pcs resource create "guest-$GUEST" ocf:heartbeat:VirtualDomain \
 	op monitor interval=30s timeout=60s \
 	op migrate_to timeout=300s \
 	op migrate_from timeout=120s \
-	meta allow-migrate=true resource-stickiness=100
+	meta allow-migrate=true resource-stickiness=100 failure-timeout=300s
 pcs constraint order start "vxdg-$DG-clone" 'then' "guest-$GUEST"
 pcs constraint colocation add "guest-$GUEST" with "vxdg-$DG-clone"
 commit

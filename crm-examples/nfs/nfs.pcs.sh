@@ -44,6 +44,8 @@ pcs resource create nfs-ip ocf:heartbeat:IPaddr2 \
 	op monitor interval=10s timeout=60s
 # The address comes last, so that no client reaches a server without the export.
 pcs resource group add nfs nfs-vol nfs-fs nfs-server nfs-export nfs-ip
+# The failure-timeout lets the service return to a node that had lost its disks for a while.
+pcs resource meta nfs failure-timeout=300s
 pcs constraint order start "vxdg-$DG-clone" 'then' nfs
 pcs constraint colocation add nfs with "vxdg-$DG-clone"
 commit

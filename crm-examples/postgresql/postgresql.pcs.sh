@@ -36,6 +36,8 @@ pcs resource create db-server ocf:heartbeat:pgsql --no-default-ops \
 	op stop timeout=120s \
 	op monitor interval=30s timeout=120s
 pcs resource group add db db-vol db-fs db-ip db-server
+# The failure-timeout lets the service return to a node that had lost its disks for a while.
+pcs resource meta db failure-timeout=300s
 pcs constraint order start "vxdg-$DG-clone" 'then' db
 pcs constraint colocation add db with "vxdg-$DG-clone"
 commit
