@@ -98,7 +98,8 @@ check "the disk is well again" on b sh -c "mount -o remount,rw $STATE; rm $STATE
 check "b joins" on b vxclustadm startnode
 wait_for 30 "all are members" settled 3 a b c
 check "a change is made" change b five
-check "all have the same configuration" same_records
+# vxprint shows NODEVICE for d2 only when each member of the new view has reported its disks.
+wait_for 30 "all have the same configuration" same_records
 wait_for 10 "b logs again" on b grep -q comment=five $LOG/vxconfigd.log
 for n in a b c; do
 	check "no daemon of $n met an impossible state" on "$n" sh -c "! ls $STATE/*.blackbox"

@@ -13,7 +13,7 @@ fault not-tied 4 'it comes after vxclust, and only where that is' \
 
 broken agent-lies ocf/vxdg \
 	ocf/vxdg 'start) vxdg_start ;;' 'start) ocf_is_probe; : >"$VXDG_MARK"; exit 0 ;;' \
-	ocf/vxdg 'monitor) vxdg_monitor ;;' 'monitor) [ -e "$VXDG_MARK" ] && exit 0; exit "$OCF_NOT_RUNNING" ;;'
+	ocf/vxdg 'monitor) vxdg_monitor_role ;;' 'monitor) [ -e "$VXDG_MARK" ] && exit 0; exit "$OCF_NOT_RUNNING" ;;'
 fault agent-lies 4 'every node has it shared-write' \
 	use c agent-lies
 
