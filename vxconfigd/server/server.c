@@ -415,7 +415,7 @@ void server_volumes_internal(struct configd *configd,
 	Vx__Request request = VX__REQUEST__INIT;
 	struct ask *ask;
 
-	request.tool = "vxtask";
+	request.tool = "vxinfo";
 	ask = ask_new(configd, &request, 0);
 	ask->answered = answered;
 	ask->answered_ctx = ctx;

@@ -51,7 +51,7 @@ void server_submit(struct configd *configd, struct ask *ask);
 /* A change of internal.h: to the master, whoever it is. answered may be NULL. */
 void server_change_internal(struct configd *configd, const Vx__Request *request,
 			    void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
-/* vxconfigd itself asks the vxiod of each node for its volumes and tasks. */
+/* vxconfigd itself asks the vxiod of each node for its volumes. */
 void server_volumes_internal(struct configd *configd,
 			     void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
 /* vxconfigd itself asks what vxdisk path does. */

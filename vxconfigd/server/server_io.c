@@ -23,13 +23,14 @@
 /* Sets these cookies apart from those of the relays. */
 #define IO_COOKIE (UINT64_C(1) << 63)
 
-enum io_what { IO_TASKS, IO_STATS, IO_PATHS, IO_AUDIT, IO_PING };
+enum io_what { IO_TASKS, IO_STATS, IO_VOLUMES, IO_PATHS, IO_AUDIT, IO_PING };
 
 static const struct {
 	const char *name, *tool;
 } io_whats[] = {
 	[IO_TASKS] = { "tasks", "vxtask" },
 	[IO_STATS] = { "stats", "vxstat" },
+	[IO_VOLUMES] = { "volumes", "vxinfo" },
 	[IO_PATHS] = { "paths", "vxdisk" },
 	[IO_AUDIT] = { "audit", "vxdctl" },
 	[IO_PING] = { "ping", "vxstatus" },
@@ -297,14 +298,15 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 {
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
-	bool stats = io_what(request) == IO_STATS;
+	enum io_what what = io_what(request);
 
-	if (io_what(request) == IO_AUDIT) {
+	if (what == IO_AUDIT) {
 		server_audit_read(configd, done, ctx);
 		return;
 	}
-	query.stats = stats;
-	query.tasks = !stats;
+	query.stats = what == IO_STATS;
+	query.tasks = what == IO_TASKS;
+	query.volumes = what == IO_VOLUMES;
 	query.stat_types = (char *)(uintptr_t)(request_flag_value(request, STAT_SHOW_FLAG) ?: "");
 	query.reset = request_has_flag(request, "r");
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
