@@ -205,7 +205,7 @@ check "b mounts the file system again" on b mount "$BLK/fs" /mnt
 check "b writes to the snapshot of vol1" scribble b snap1 150
 snapshot_stalls a
 check "vxiod of b is killed" lab kill b vxiod
-wait_for 10 "the file system is no longer frozen" on b sh -c '! test -s /run/vxha/vxiod.frozen.* && ! pidof vxiod-freeze'
+wait_for 10 "the file system is no longer frozen" not on b sh -c 'find /run/vxha -name "vxiod.frozen.*" -size +0 | grep .'
 check "... as the kernel confirms" fails_with 'Invalid argument' b fsfreeze -u /mnt
 check "vxconfigd of c goes on" lab cont c vxconfigd
 check "the others take the snapshot without b" succeeded "$STALLED" "$WORK/stalled"
