@@ -51,6 +51,8 @@ wait_for 30 "the stale plex is attached" all_attached data
 check "the newest data has won" all_read data/vol1 "$data"
 check "the stripe has its data" all_read data/stripe "$striped"
 check "the list names the removed volumes" output_has 'vol1\+1' on a vxconfigbackup --list data
+check "... and has a change at once" output_has 'comment=second' on a sh -ec "vxedit -g data set comment=first stripe
+	vxedit -g data set comment=second stripe; vxconfigbackup --list data"
 
 check "a volume is built by hand" on b sh -ec "vxmake -g data sd s1 m3,20m,1m; vxmake -g data sd s2 m3,22m,1m
 	vxmake -g data sd s3 m3,24m,1m; vxmake -g data sd spare m3,26m,1m; vxmake -g data plex p sd=s1

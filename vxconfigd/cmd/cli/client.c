@@ -365,6 +365,16 @@ int client_query_for(const struct client *client, const char *tool, const Vx__Re
 	return rc != 0 ? client_tell_failure(client, &shown, rc, sent) : 0;
 }
 
+void client_try(const struct client *client, const Vx__Request *request)
+{
+	Vx__Reply *reply;
+	bool sent;
+
+	if (client_ask(client, request, NULL, &sent, &reply) == 0) {
+		vx__reply__free_unpacked(reply, NULL);
+	}
+}
+
 int client_call(const struct client *client, const Vx__Request *request, bool change,
 		Vx__Reply **out_reply)
 {

@@ -43,5 +43,7 @@ int client_query(const struct client *client, const Vx__Request *request, Vx__Re
 /* As client_query(), with the name of the utility that a message is to carry. */
 int client_query_for(const struct client *client, const char *tool, const Vx__Request *request,
 		     Vx__Reply **out_reply);
+/* Sends a request and waits for its reply, which it drops. It is no error if vxconfigd does not run. */
+void client_try(const struct client *client, const Vx__Request *request);
 
 #endif

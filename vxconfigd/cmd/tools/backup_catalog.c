@@ -17,6 +17,15 @@
 
 #define HEAD_BYTES 32768 /* the group's record with the longest list of removed volumes fits */
 
+Vx__Request catalog_flush_request(void)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request.tool = "vxconfigbackup";
+	request.verb = "flush";
+	return request;
+}
+
 static int file_load(const char *path, size_t limit, char **out_text, size_t *out_length)
 {
 	int fd = strcmp(path, "-") == 0 ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC);

@@ -7,6 +7,9 @@
 
 #include "vxconfigd/describe/backup_file.h"
 
+/* Returns the request to which vxconfigd replies when it has written the backups that are due. */
+Vx__Request catalog_flush_request(void);
+
 /* The functions with a tool's name return 0, or the exit code after a message on err. */
 
 /* Parses a file; "-" is the standard input. err may be NULL. */

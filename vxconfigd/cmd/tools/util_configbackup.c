@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/text.h"
+#include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -126,6 +127,16 @@ static void report_add(struct report *report, const char *path, FILE *err)
 	proto_free(head);
 }
 
+/* vxconfigd writes the backup of a change some seconds later, unless it is asked for it. */
+static void backup_await_pending(const struct tool_io *io)
+{
+	const Vx__Request flush = catalog_flush_request();
+	struct client client = io->client;
+
+	client.answer_ms = VX_BACKUP_PAUSE_MAX_MS;
+	client_try(&client, &flush);
+}
+
 static int backup_list(struct report *report, const char *root, FILE *err)
 {
 	struct catalog_groups groups;
@@ -201,6 +212,9 @@ static int backup_run(const struct tool_io *io, const struct command *command,
 	int exit_code;
 
 	backup_root(own_root);
+	if (list && root == own_root) {
+		backup_await_pending(io);
+	}
 	exit_code = list ? backup_list(report, root, io->err) : backup_save(io, command, report);
 	for (size_t i = 0; exit_code == 0 && i < request->n_operand; i++) {
 		if (!report->found[i]) {

@@ -155,7 +155,7 @@ static int restore_choose(struct restoration *restoration)
 	const char *file = command_argument(restoration->command, "file");
 	char own_root[PATH_MAX];
 	const char *root = command_argument(restoration->command, "directory") ?: own_root;
-	Vx__Request flush = VX__REQUEST__INIT;
+	Vx__Request flush = catalog_flush_request();
 	FILE *err = restoration->io->err;
 	Vx__Reply *reply;
 	int exit_code;
@@ -165,8 +165,6 @@ static int restore_choose(struct restoration *restoration)
 			 strcmp(file, "-") == 0 ? "./" : "", file);
 		return 0;
 	}
-	flush.tool = "vxconfigbackup";
-	flush.verb = "flush";
 	exit_code = client_query(&restoration->io->client, &flush, &reply);
 	proto_free(reply);
 	backup_root(own_root);

@@ -56,15 +56,13 @@ const struct tool vxmake_tool = {
 static int make_list_backups(const struct tool_io *io, const Vx__Request *typed,
 			     struct backup_files *out_backups)
 {
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = catalog_flush_request();
 	const Vx__Config *config;
 	char root[PATH_MAX];
 	char directory[PATH_MAX];
 	Vx__Reply *reply;
 	int exit_code;
 
-	request.tool = "vxconfigbackup";
-	request.verb = "flush";
 	exit_code = client_query(&io->client, &request, &reply);
 	if (exit_code != 0) {
 		return exit_code;
