@@ -69,7 +69,7 @@ static const struct {
 	{ "vxassist -g data make v m", MSG_SIZE_INVALID, "m: not a size" },
 	{ "vxassist -g data make v EMPTY", MSG_SIZE_INVALID, "not a size" },
 	{ "vxassist -g data make v -200m", MSG_SIZE_INVALID, "-200m" },
-	{ "vxassist -g data make v 1.5g", MSG_SIZE_INVALID, "1.5g" },
+	{ "vxassist -g data make v 1,5g", MSG_SIZE_INVALID, "1,5g" },
 	{ "vxassist -g data make v 0", MSG_SIZE_RANGE, "0" },
 	{ "vxassist -g data make v 0m", MSG_SIZE_RANGE, "0m" },
 	{ "vxassist -g data make v 18446744073709551616", MSG_SIZE_RANGE, "18446744073709551616" },
