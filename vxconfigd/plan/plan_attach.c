@@ -71,11 +71,14 @@ static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t
 
 /* ---- vxassist mirror ---- */
 
+static int add_log_one(struct plan_work *work, Vx__Vol *vol);
+
 /* As the oldest complete plex, unless layout= says otherwise. */
 static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, struct layout *layout)
 {
 	layout->vol_rid = vol->rid;
 	layout->across = vol->mirror_across;
+	layout->log_min = layout->log_max = 0; /* A log gets its place after the mirrors. */
 	if (plan_attr(work, "nmirror") == NULL) {
 		layout->mirrors = 1;
 	}
@@ -124,7 +127,10 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 	    !mirror_rule_holds(work->after, vol, vol->mirror_across, reason)) {
 		return plan_say(work, MIRROR_ACROSS, vol->name, vol->mirror_across, reason);
 	}
-	return plan_pace(work, vol);
+	if (layout.names_log && volume_plexes(work->after, vol, true) == 0) {
+		error = add_log_one(work, vol);
+	}
+	return error == 0 ? plan_pace(work, vol) : error;
 }
 
 int plan_volume_mirror(struct plan_work *work)

@@ -192,6 +192,7 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 		return plan_attr_bad(work, type != NULL ? "logtype" : "nlog",
 				     "a log serves mirrored volumes only (layout=mirror)");
 	}
+	layout->names_log = words->log;
 	layout->log_max = drl ? count : 0;
 	layout->log_min = !drl ? 0 : plan_attr(work, "nlog") != NULL ? count : 1;
 	if (layout->mirrors + layout->log_max > VX_PLEXES_MAX) {

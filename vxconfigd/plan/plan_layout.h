@@ -21,6 +21,7 @@ struct layout {
 	uint64_t stripe_width; /* of a stripe: sectors of one unit */
 	bool layered; /* each column is mirrored for itself (V53): a place for a log has those of all */
 	unsigned int log_min, log_max; /* log plexes */
+	bool names_log; /* layout= has the word log, whatever the number of mirrors */
 	enum layout_init init;
 	const char *usetype, *comment;
 	protobuf_c_boolean exclusive; /* V46 */
