@@ -161,20 +161,23 @@ static void io_name_disks(const struct configd *configd, Vx__IodReport *report)
 	}
 }
 
-/* vxiod does not know the tag of a task: it is in the volume's record. */
-static void io_tag_tasks(const struct configd *configd, Vx__IodReport *report)
+/* vxiod knows neither the tag of a task nor the name of its layered volume: they are in the records. */
+static void io_describe_tasks(const struct configd *configd, Vx__IodReport *report)
 {
 	const struct group *group;
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		for (size_t i = 0; group->config != NULL && !group->gone && i < report->n_task; i++) {
-			Vx__Task *task = report->task[i];
+		for (size_t i = 0; group->config != NULL && !group->gone && i < report->n_task + report->n_finished; i++) {
+			Vx__Task *task = i < report->n_task ? report->task[i] : report->finished[i - report->n_task];
 			const Vx__Vol *vol =
 				strcmp(task->group, group->name) == 0 ? config_vol(group->config, task->volume) : NULL;
 
-			if (vol != NULL && task->author == NULL) {
+			if (vol != NULL && task->author == NULL && i < report->n_task) {
 				proto_string_set(&task->tag, vol->sync_tag);
+			}
+			if (vol != NULL && vol->upper_rid != 0) {
+				proto_string_set(&task->upper, config_vol_rid(group->config, vol->upper_rid)->name);
 			}
 		}
 	}
@@ -193,7 +196,7 @@ static void io_round_take(struct io_round *round, size_t index, const Vx__IodRep
 	} else if (report != NULL) {
 		node->io = proto_clone(report);
 		io_name_disks(round->ask->configd, node->io);
-		io_tag_tasks(round->ask->configd, node->io);
+		io_describe_tasks(round->ask->configd, node->io);
 	} else {
 		proto_string_set(&node->error, error);
 	}

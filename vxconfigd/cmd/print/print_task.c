@@ -37,6 +37,11 @@ const char *print_task_state(const Vx__Task *task)
 	return task->state;
 }
 
+static bool task_is_of_volume(const Vx__Task *task, const char *name)
+{
+	return strcmp(name, task->volume) == 0 || (task->upper[0] != '\0' && strcmp(name, task->upper) == 0);
+}
+
 static bool task_is_chosen(const struct task_choice *choice, const Vx__Task *task)
 {
 	char id[24];
@@ -44,7 +49,7 @@ static bool task_is_chosen(const struct task_choice *choice, const Vx__Task *tas
 	if (choice->group[0] != '\0' && strcmp(choice->group, task->group) != 0) {
 		return false;
 	}
-	if (choice->volume != NULL && strcmp(choice->volume, task->volume) != 0) {
+	if (choice->volume != NULL && !task_is_of_volume(task, choice->volume)) {
 		return false;
 	}
 	if ((choice->paused || choice->running) && !(choice->paused && task->state[0] == 'P') &&
@@ -54,7 +59,7 @@ static bool task_is_chosen(const struct task_choice *choice, const Vx__Task *tas
 	snprintf(id, sizeof(id), "%" PRIu64, task->id);
 	for (size_t i = 0; i < choice->word_count; i++) {
 		if (strcmp(choice->word[i], id) == 0 || strcmp(choice->word[i], task->tag) == 0 ||
-		    strcmp(choice->word[i], task->volume) == 0) {
+		    task_is_of_volume(task, choice->word[i])) {
 			return true;
 		}
 	}

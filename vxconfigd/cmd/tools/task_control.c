@@ -48,7 +48,7 @@ int task_control(const struct tool_io *io, const struct command *command)
 					    .word = request->operand,
 					    .word_count = request->n_operand };
 	struct task_row *row = NULL;
-	size_t count, found = 0, tagged = 0;
+	size_t count, found = 0, tagged = 0, parts = 0;
 	Vx__Reply *reply;
 	int exit_code;
 
@@ -61,15 +61,17 @@ int task_control(const struct tool_io *io, const struct command *command)
 		if (row[i].task->author == NULL) { /* else a change that waits */
 			tagged += strcmp(row[i].task->tag, request->operand[0]) == 0;
 			row[found++] = row[i];
+			parts += strcmp(row[i].task->upper, request->operand[0]) == 0 &&
+				 strcmp(row[i].task->group, row[0].task->group) == 0;
 		}
 	}
-	if (exit_code == 0 && (found == 0 || (found > 1 && tagged < found))) {
+	if (exit_code == 0 && (found == 0 || (found > 1 && tagged < found && parts < found))) {
 		exit_code = found == 0 ? complain(io->err, request->tool, SAY_TASK_NONE,
 						  request->operand[0])
 				       : complain(io->err, request->tool, SAY_TASK_WHICH,
 						  request->operand[0]);
 	} else if (exit_code == 0) {
-		for (size_t i = 0; i < found; i++) { /* a tag stands for all tasks that have it */
+		for (size_t i = 0; i < found; i++) { /* a tag or a layered volume stands for all its tasks */
 			exit_code = task_control_change(io, command, row[i].task) ?: exit_code;
 		}
 	}
