@@ -242,6 +242,22 @@ static size_t groups_with(const Vx__Reply *groups, const char *name, bool own_na
 	return count;
 }
 
+int default_group_check_names(const struct command *command, const Vx__Reply *groups, FILE *err)
+{
+	const Vx__Request *request = command_request(command);
+	char candidates[VX_REASON_MAX];
+	const char *group;
+
+	for (size_t i = 0; i < request->n_operand; i++) {
+		const char *name = request->operand[i];
+
+		if (groups_with(groups, name, false, &group, candidates) > 1 && group != NULL) {
+			return complain(err, request->tool, SAY_GROUP_AMBIGUOUS, name, candidates);
+		}
+	}
+	return 0;
+}
+
 /* Only one name decides. Later operands must never settle which of two volumes is meant. */
 int default_group_find(const struct command *command, const Vx__Reply *groups, FILE *err)
 {
@@ -288,7 +304,7 @@ static int apply_needed(const struct client *client, const struct command *comma
 	return exit_code;
 }
 
-/* A change that searches all groups by itself prefers the object in the default group. */
+/* A command that searches all groups by itself prefers the object in the default group. */
 static int apply_optional(const struct client *client, const struct command *command,
 			  const char *group)
 {
@@ -306,19 +322,36 @@ static int apply_optional(const struct client *client, const struct command *com
 	return exit_code;
 }
 
+/* The operands of vxdg are groups, and those of the listings of vxdisk are devices. */
+static bool command_names_object(const struct command *command)
+{
+	const Vx__Request *request = command_request(command);
+
+	if (request->n_operand == 0 || strcmp(request->tool, "vxdg") == 0) {
+		return false;
+	}
+	if (strcmp(request->tool, "vxprint") == 0) {
+		return !command_has(command, "all-groups");
+	}
+	if (strcmp(request->tool, "vxstat") == 0) {
+		return !command_has(command, "option"); /* -o alldgs */
+	}
+	return command_verb(command)->change ||
+	       (strcmp(request->tool, "vxdisk") != 0 && strcmp(request->verb, "help") != 0);
+}
+
 int default_group_apply(const struct client *client, const struct command *command)
 {
 	const struct tool_verb *verb = command_verb(command);
 	Vx__Request *request = command_request(command);
-	bool changes_object = verb->group == GROUP_OPTIONAL && verb->change &&
-			      request->n_operand > 0 && strcmp(request->tool, "vxdg") != 0;
+	bool names_object = verb->group == GROUP_OPTIONAL && command_names_object(command);
 	char group[DEFAULT_GROUP_SIZE];
 	int exit_code;
 
 	if (request->group[0] != '\0') {
 		return default_group_expand(client, request->tool, &request->group);
 	}
-	if (verb->group != GROUP_NEEDED && !changes_object) {
+	if (verb->group != GROUP_NEEDED && !names_object) {
 		return 0;
 	}
 	exit_code = default_group_get(request->tool, false, client->err, group);

@@ -33,6 +33,8 @@ int default_group_expand(const struct client *client, const char *tool, char **n
 int default_group_apply(const struct client *client, const struct command *command);
 /* Gives the request the one group of the reply that has the first object which it names. */
 int default_group_find(const struct command *command, const Vx__Reply *groups, FILE *err);
+/* Refuses an operand that names objects of several groups in the reply. */
+int default_group_check_names(const struct command *command, const Vx__Reply *groups, FILE *err);
 
 /* Asks for the records of all imported groups. The caller frees *out_groups. */
 int default_group_list(const struct client *client, const char *tool, Vx__Reply **out_groups);

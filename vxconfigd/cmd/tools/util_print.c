@@ -205,7 +205,7 @@ static void vxprint_choose(struct vxprint *job)
 	job->style.header = !command_has(command, "quiet");
 	job->style.all_headers = choice->classes == 0 && request->n_operand == 0;
 	job->group_line = job->style.header && !command_has(command, "no-group") &&
-			  (!vxvm || !command_has(command, "group") || command_has(command, "all-groups"));
+			  (!vxvm || request->group[0] == '\0' || command_has(command, "all-groups"));
 }
 
 static void vxprint_group_json(struct json_object *groups, const struct listing *list)

@@ -5,6 +5,7 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
@@ -96,7 +97,9 @@ static int recover_all(const struct tool_io *io, const struct command *command, 
 	Vx__Reply *reply = NULL;
 	int exit_code = copy_wait_query(io, request, &reply);
 
+	exit_code = exit_code != 0 ? exit_code : default_group_check_names(command, reply, io->err);
 	if (exit_code != 0) {
+		proto_free(reply);
 		return exit_code;
 	}
 
