@@ -8,7 +8,8 @@
 #define VOLUME_MESSAGES(X) \
 	X(PLEX_OFFLINE, 1650, INVAL, "Plex %s: is offline (first: vxmend -g %s on %s)") \
 	X(PLEX_OTHER_VOLUME, 1651, ASSOC, "Plex %s: does not belong to volume %s, which the option names") \
-	X(RENAME_REFUSED, 1652, INVAL, "%s: was not renamed: %s")
+	X(RENAME_REFUSED, 1652, INVAL, "%s: was not renamed: %s") \
+	X(NO_VOLUME_ATTRIBUTES, 1653, NOTFOUND, "%s: is no volume, and only volumes have an owner, a mode and a comment")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define VOLUME_CMD_MESSAGES(X) \
@@ -16,7 +17,8 @@
 	  "no longer waiting: the copy is not known to be complete and continues in the background (vxtask list " \
 	  "shows it, vxtask monitor waits for it, vxtask abort ends it)") \
 	X(COPY_FAILED, 1681, ERROR, INVAL, "Volume %s: the copy to %s%s is not complete: %s (vxprint -g %s -ht %s)") \
-	X(RESYNC_FAILED, 1682, ERROR, INVAL, "Volume %s: its plexes are not in sync: %s (vxrecover -g %s -s %s)")
+	X(RESYNC_FAILED, 1682, ERROR, INVAL, "Volume %s: its plexes are not in sync: %s (vxrecover -g %s -s %s)") \
+	X(RECORD_TYPE, 1683, ERROR, NOTFOUND, "%s: is a %s, and the options select other types (add -%c)")
 /* clang-format on */
 
 #endif

@@ -83,9 +83,14 @@ int plan_permissions_set(struct plan_work *work)
 				 "or reserve=on|off");
 	}
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
+		const char *name = work->request->operand[i];
 		Vx__Vol *vol;
 
-		error = plan_find_whole(work, work->request->operand[i], &vol);
+		if (config_dm(work->after, name) != NULL || config_plex(work->after, name) != NULL ||
+		    config_sd(work->after, name) != NULL) {
+			return plan_say(work, NO_VOLUME_ATTRIBUTES, name);
+		}
+		error = plan_find_whole(work, name, &vol);
 		error = error == 0 ? plan_permissions(work, vol) : error;
 		if (error == 0 && comment != NULL) {
 			proto_string_set(&vol->comment, comment);

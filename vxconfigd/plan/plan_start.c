@@ -85,11 +85,34 @@ int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 							plan_say(work, VOLUME_NO_PLEX, vol->name);
 }
 
+/* VxVM's start attaches stale plexes, so a script may count on that. Here a detach holds (V77). */
+static void start_warn_stale(struct plan_work *work, const Vx__Vol *vol)
+{
+	char text[VX_REASON_MAX];
+
+	for (size_t i = 0; i < work->after->n_plex && work->request->compat >= 2; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+		const Vx__Vol *part = plex->state == VX__PLEX_STATE__PLEX_STALE && !plex_is_unfinished(plex) ?
+					      config_vol_rid(work->after, plex->vol_rid) :
+					      NULL;
+
+		if (part != NULL && (part == vol || part->upper_rid == vol->rid)) {
+			snprintf(text, sizeof(text), "warning: plex %s is stale and stays detached (vxrecover -g %s %s)",
+				 plex->name, plan_group_name(work), vol->name);
+			PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
+		}
+	}
+}
+
 static int start_one(struct plan_work *work, Vx__Vol *vol)
 {
 	int error = plan_start_check(work, vol);
 
-	return error == 0 ? plan_start_one(work, vol) : error;
+	if (error != 0) {
+		return error;
+	}
+	start_warn_stale(work, vol);
+	return plan_start_one(work, vol);
 }
 
 static int stop_one(struct plan_work *work, Vx__Vol *vol)

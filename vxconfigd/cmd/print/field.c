@@ -146,7 +146,7 @@ static const struct field_row rows[] = {
 	NUMBER("len length", DM, SECTORS, get_disk_len),
 	NUMBER("contig_len", PLEX, SECTORS, get_plex_len),
 	NUMBER("dev_offset", SD, SECTORS, get_device_offset),
-	NUMBER("nplex plex_num", VOL, NUMBER, get_member_count),
+	NUMBER("nplex plex_num pl_num", VOL, NUMBER, get_member_count),
 	NUMBER("nsd sd_num", PLEX, NUMBER, get_member_count),
 	NUMBER("log", PLEX, SWITCH, get_is_log),
 	NUMBER("mode", VOL, OCTAL, get_mode),

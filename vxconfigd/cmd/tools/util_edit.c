@@ -2,16 +2,24 @@
 /* vxedit: set attributes of volumes and disks. */
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/proto.h"
+#include "vxconfigd/api/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/accounts.h"
 #include "vxconfigd/cmd/tools/copy_command.h"
+#include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxedit_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n', NULL),
 	{ 'r', "recursive", NULL, OPTION_FLAG, "r",
-	  "rm: remove the plexes and subdisks of a record too", "rm" },
+	  "rm: remove the plexes and subdisks of a record too", "rm set" },
+	{ 'v', "volumes", NULL, OPTION_LOCAL, NULL, "the names must be those of volumes", NULL },
+	{ 'p', "plexes", NULL, OPTION_LOCAL, NULL, "... or of plexes", NULL },
+	{ 's', "subdisks", NULL, OPTION_LOCAL, NULL, "... or of subdisks", NULL },
+	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "... or of disks", NULL },
 	OPTION_ROW_FORCE(NULL),
 	OPTION_ROW_END,
 };
@@ -69,6 +77,52 @@ static int group_set(const struct tool_io *io, const struct command *command)
 	return copy_request_run(io, &request, false);
 }
 
+static const struct {
+	char letter;
+	const char *option, *noun;
+} record_types[] = {
+	{ 'v', "volumes", "volume" },
+	{ 'p', "plexes", "plex" },
+	{ 's', "subdisks", "subdisk" },
+	{ 'd', "disks", "disk" },
+};
+
+static int type_check(const struct command *command, const Vx__Config *config, const char *name, FILE *err)
+{
+	char letter = stat_select_type(config, name);
+
+	for (size_t i = 0; i < VX_COUNT_OF(record_types); i++) {
+		if (record_types[i].letter == letter && !command_has(command, record_types[i].option)) {
+			return complain(err, "vxedit", SAY_RECORD_TYPE, name, record_types[i].noun, letter);
+		}
+	}
+	return 0;
+}
+
+/* Refuses a record of another type than the options select. vxconfigd refuses an unknown name. */
+static int types_check(const struct tool_io *io, const struct command *command)
+{
+	const Vx__Request *request = command_request(command);
+	size_t names = strcmp(request->verb, "rename") == 0 ? 1 : request->n_operand;
+	Vx__Reply *reply = NULL;
+	bool selects = false;
+
+	for (size_t i = 0; i < VX_COUNT_OF(record_types); i++) {
+		selects = selects || command_has(command, record_types[i].option);
+	}
+	if (!selects) {
+		return 0;
+	}
+
+	int exit_code = copy_wait_query(io, request, &reply);
+
+	for (size_t i = 0; exit_code == 0 && reply->n_group > 0 && i < names; i++) {
+		exit_code = type_check(command, reply->group[0]->config, request->operand[i], io->err);
+	}
+	proto_free(reply);
+	return exit_code;
+}
+
 int vxedit_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -80,6 +134,6 @@ int vxedit_run(const struct tool_io *io, int argc, char **argv)
 	if (sets_group(command_request(command))) {
 		return tool_end(io, command, group_set(io, command));
 	}
-	exit_code = accounts_check(command_request(command), io->err);
+	exit_code = accounts_check(command_request(command), io->err) ?: types_check(io, command);
 	return exit_code != 0 ? tool_end(io, command, exit_code) : tool_do(io, command, NULL);
 }
