@@ -33,9 +33,11 @@ service_fails_over() {
 
 others_stay_mounted() {
 	equal policy "$(value "//nvpair[@name='no-quorum-policy']/@value")" freeze &&
+		equal colocation "$(value "//rsc_colocation[@rsc='gfs2-clone']/@with-rsc")" vxdg-data-clone &&
 		plays 'Fence n3, Stop vxclust n3, Stop vxdg-data n3, Stop dlm n3, Stop gfs2-fs n3' --node-fail n3 &&
 		plays 'Start vxclust n3, Start vxdg-data n3, Start dlm n3, Start gfs2-fs n3' --node-up n3 &&
-		in_order 'vxdg-data start on n3, dlm start on n3, gfs2-fs start on n3'
+		in_order 'vxdg-data start on n3, dlm start on n3, gfs2-fs start on n3' &&
+		loses_disk_group gfs2-fs n2
 }
 
 guest_migrates() {
