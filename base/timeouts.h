@@ -60,7 +60,7 @@
 #define VX_QDEVICE_SYNC_MS 30000 /* Corosync's default of quorum.device.sync_timeout */
 #define VX_LOCK_SETTLE_MS 150 /* T22: an import waits so long before it reads its labels back */
 #define VX_LOCK_SETTLE_MAX_MS 2000 /* ... and at most so much longer on slow disks */
-#define VX_STATUS_PING_MS 1500 /* vxstatus: for the vxconfigd of the other nodes */
+#define VX_STATUS_PING_MS 1500 /* vxstatus: for the daemons of the other nodes */
 #define VX_STATUS_ANSWER_MS 3000 /* ... and for each daemon of this node */
 #define VX_NOTIFY_POLL_MS 250 /* vxnotify: between two brief questions */
 #define VX_NOTIFY_REFRESH_MS 10000 /* ... and two full ones, if nothing changes */

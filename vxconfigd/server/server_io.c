@@ -549,10 +549,6 @@ void server_io_local(struct ask *ask)
 	if (report_parts_continue(ask)) {
 		return;
 	}
-	if (io_what(ask->request) == IO_PING) {
-		report_parts_answer(ask, PROTO_NEW(vx__iod_report, Vx__IodReport));
-		return;
-	}
 	if (io_what(ask->request) == IO_PATHS) {
 		disk_scan(ask->configd->disks, io_on_scanned, ask);
 		return;
