@@ -51,11 +51,11 @@ function takeStatus(next) {
 }
 
 /**
- * After the event "missed", vxnotify sends the whole state, which the page already has.
+ * After the event "missed", vxnotify sends the whole state, which the page already has. It also shows all problems.
  * @param {ClusterEvent} event
  */
 function takeEvent(event) {
-	if (event.event !== "state") {
+	if (event.event !== "state" && event.event !== "problem.added") {
 		events = [event, ...events.slice(0, EVENTS_KEPT - 1)];
 	}
 }

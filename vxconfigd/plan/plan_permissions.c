@@ -86,7 +86,8 @@ int plan_permissions_set(struct plan_work *work)
 		const char *name = work->request->operand[i];
 		Vx__Vol *vol;
 
-		if (config_dm(work->after, name) != NULL || config_plex(work->after, name) != NULL ||
+		if (config_dm(work->after, name) != NULL ||
+		    config_plex(work->after, name) != NULL ||
 		    config_sd(work->after, name) != NULL) {
 			return plan_say(work, NO_VOLUME_ATTRIBUTES, name);
 		}

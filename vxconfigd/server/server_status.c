@@ -103,8 +103,10 @@ void server_status(struct ask *ask)
 {
 	const char *verb = ask->request->verb;
 	Vx__Reply *reply = ask_reply_new();
+	const struct peer *self = cview_peer(&ask->configd->cluster, ask->configd->cluster.self);
 	struct group *group;
 
+	reply->groups_pending = self == NULL || !self->ready;
 	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (!group->gone && group->state != GROUP_NEW) {

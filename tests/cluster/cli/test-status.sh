@@ -9,6 +9,7 @@
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
+NODES='a b'
 TEXT='$(touch /run/obeyed) "quoted"'
 
 says() {	# says NODE STATUS REGEX [COMMAND...]: vxstatus -q, or the command, ends within 15 s
@@ -53,12 +54,25 @@ check "a comment has shell syntax" on b vxedit -g data set "comment=$TEXT" vol1
 wait_for 20 "a hook gets it as text" on a grep -F 'touch /run/obeyed' /run/texts
 check "a plex is detached" on b vxplex -g data det vol1-02
 wait_for 20 "the sample mails the problem and its remedy" on a grep -F -e '-> vxrecover -g data vol1' /run/mail
+check "a second problem arises" lab_everywhere disk-fail d3
+wait_for 30 "the sample mails that too" on a grep -E '^-s vxha: .* access disk data/d3' /run/mail
+check "it ends" lab_everywhere disk-heal d3
 check "a failed hook is named" on a grep '10-fails.*status 7' /run/complaints
 check "so is one that others can change" on a grep '30-writable.*other users' /run/complaints
 check "neither that, nor a backup, nor the comment was run" not on a test -e /run/obeyed
 check "vxnotify gives up at its time-out" says a 8 'only 0 of 1' vxnotify -e 'quorum.*' -n 1 -t 1
 check "the remedy works" on a vxrecover -g data vol1
 wait_for 30 "... and all is well" says a 0 ^OK
+
+check "vxconfigd of b hangs" lab pause b vxconfigd
+check "that of a is killed" lab kill a vxconfigd
+wait_for 20 "its successor waits for b, and has no groups yet" says a 0 '^0$' sh -c \
+	'vxstatus --json | jq "select(all(.daemons[]; .state == \"running\")) | .groups | length"'
+check "none comes or goes while it waits" says a 8 'only 0 of 1' vxnotify -e 'group.*' -n 1 -t 1
+check "b goes on" lab cont b vxconfigd
+wait_for 30 "the group changes" on b vxedit -g data set comment=afterwards vol1
+wait_for 20 "a hook hears of that" on a grep afterwards /run/texts
+check "... and of no deport" not on a grep -x group.deported /run/names
 
 # ---- a slow reader ----
 check "a hook blocks" on b sh -ec 'mkdir /run/slow; cd /run/slow
@@ -85,11 +99,12 @@ check "vxstatus shows that" says b 0 '^\["stopped"\]$' sh -c 'vxstatus --json | 
 check "vxconfigd of b hangs" lab pause b vxconfigd
 check "b says so" says b 3 'vxconfigd does not answer'
 check "... and so do its metrics" says b 0 'vxha_daemon_up.*vxconfigd"} 0' vxstat --prometheus
-check "a names the node" says a 1 'vxconfigd on node b does not answer'
+check "a names the node" says a 1 'A daemon on node b does not answer'
 check "it goes on" lab cont b vxconfigd
 for daemon in vxiod vxclustd; do
 	check "$daemon of b hangs" lab pause b $daemon
 	check "b says so" says b 2 "$daemon does not answer" vxstatus -t 1
+	check "a names the node" says a 1 'A daemon on node b does not answer'
 	check "it goes on" lab cont b $daemon
 done
 wait_for 30 "all is well" says b 0 ^OK

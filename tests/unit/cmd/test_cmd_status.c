@@ -78,6 +78,7 @@ static void add_group(void)
 	proto_string_set(&group->state, "enabled,shared");
 	proto_string_set(&vol->name, "vol1");
 	proto_string_set(&info->redundancy, "full");
+	info->mirrors = info->mirrors_up_to_date = 2;
 	vol->rid = 10;
 	vol->kstate = VX__KSTATE__KS_ENABLED;
 	PROTO_ADD(group->config->vol, group->config->n_vol, vol);
@@ -160,8 +161,8 @@ START_TEST(a_disk_fails_only_if_every_member_has_lost_it)
 	ck_assert_str_eq(problems("warning"), "path.down");
 	ck_assert_str_eq(events(), "path.down health.changed");
 	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);
-	ck_assert_str_eq(problems("warning"), "disk.failed");
-	ck_assert_str_eq(events(), "path.down disk.failed");
+	ck_assert_str_eq(problems("warning"), "disk.failed volume.degraded");
+	ck_assert_str_eq(events(), "path.down disk.failed volume.degraded problem.added");
 	set_paths(1, VX__PATH_STATE__PATH_HUNG, VX__PATH_STATE__PATH_DOWN);
 	ck_assert_str_eq(problems("critical"), "path.hung volume.failed disk.failed disk.failed");
 }
@@ -174,7 +175,7 @@ START_TEST(a_path_that_is_not_reported_keeps_its_state)
 	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UNKNOWN);
 	ck_assert_str_eq(events(), "");
 	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_UP);
-	ck_assert_str_eq(events(), "path.up path.up disk.online health.changed");
+	ck_assert_str_eq(events(), "path.up path.up disk.online volume.redundant health.changed");
 }
 END_TEST
 
@@ -184,7 +185,7 @@ START_TEST(a_path_that_heals_while_its_node_is_out_is_reported)
 	events();
 	cluster->node[1]->state = VX__NODE_STATE__NODE_OUT;
 	group->health[0]->n_path = 1;
-	ck_assert_str_eq(events(), "node.left");
+	ck_assert_str_eq(events(), "node.left problem.added");
 	cluster->node[1]->state = VX__NODE_STATE__NODE_MEMBER;
 	group->health[0]->n_path = 2;
 	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_UP);
@@ -211,7 +212,7 @@ START_TEST(a_removed_disk_is_back_only_when_it_is_replaced)
 	ck_assert_str_eq(events(), "");
 	group->config->dm[0]->removed = false;
 	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_UP);
-	ck_assert_str_eq(events(), "path.up path.up disk.online health.changed");
+	ck_assert_str_eq(events(), "path.up path.up disk.online volume.redundant health.changed");
 }
 END_TEST
 
@@ -227,6 +228,33 @@ START_TEST(what_happens_while_vxconfigd_hangs_is_reported_afterwards)
 	answers.error[STATUS_CONFIGD] = 0;
 	ck_assert_str_eq(events(), "daemon.up plex.detached volume.degraded health.changed");
 	storage->n_group = 0;
+	ck_assert_str_eq(events(), "group.deported health.changed");
+	storage->n_group = 1;
+}
+END_TEST
+
+START_TEST(a_mirror_that_cannot_be_detached_holds_up_writes)
+{
+	proto_string_set(&group->state, "disabled");
+	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);
+	ck_assert_str_eq(problems("critical"),
+			 "group.disabled volume.blocked disk.failed volume.degraded");
+	group->config->plex[0]->kstate = VX__KSTATE__KS_DETACHED;
+	group->vol[0]->mirrors_up_to_date = 1;
+	proto_string_set(&group->vol[0]->redundancy, "degraded");
+	ck_assert_str_eq(problems("critical"), "group.disabled disk.failed volume.degraded");
+}
+END_TEST
+
+START_TEST(a_restarted_vxconfigd_has_deported_nothing)
+{
+	storage->n_group = 0;
+	storage->groups_pending = true;
+	ck_assert_str_eq(events(), "");
+	storage->n_group = 1;
+	ck_assert_str_eq(events(), "");
+	storage->n_group = 0;
+	cluster->state = VX__NODE_STATE__NODE_OUT;
 	ck_assert_str_eq(events(), "group.deported health.changed");
 	storage->n_group = 1;
 }
@@ -341,6 +369,8 @@ int main(void)
 	tcase_add_test(all, a_node_without_any_mirror_is_critical);
 	tcase_add_test(all, a_removed_disk_is_back_only_when_it_is_replaced);
 	tcase_add_test(all, what_happens_while_vxconfigd_hangs_is_reported_afterwards);
+	tcase_add_test(all, a_mirror_that_cannot_be_detached_holds_up_writes);
+	tcase_add_test(all, a_restarted_vxconfigd_has_deported_nothing);
 	tcase_add_test(all, the_loss_of_the_master_and_of_quorum);
 	tcase_add_test(all, only_a_cluster_node_needs_vxclustd);
 	tcase_add_test(all, each_committed_change_has_one_event);

@@ -289,6 +289,16 @@ static void observe_changes(struct diff *diff, const Vx__Config *config)
 	json_add_number(fact_get(diff->now, key), "seq", config->seq);
 }
 
+/* A restarted vxconfigd lists the groups of a member only after it has rejoined the view. */
+static bool storage_is_known(const struct event_memory *memory, const struct json_object *model,
+			     const Vx__Reply *storage)
+{
+	return storage != NULL &&
+	       !(storage->groups_pending &&
+		 fact_is(fact_get(model, "cluster"), "state", "member") &&
+		 storage->n_group < fact_count(fact_get(memory->known, "storage"), "groups"));
+}
+
 static void report_deported(struct diff *diff)
 {
 	for (size_t i = 0; i < fact_count(diff->before, "groups"); i++) {
@@ -349,9 +359,46 @@ static void observe_tasks(struct diff *diff, const struct status_answers *answer
 	}
 }
 
+/* These end by themselves, and have events of their own. */
+static bool problem_is_passing(const struct json_object *problem)
+{
+	return fact_is(problem, "id", "volume.rebuilding") ||
+	       fact_is(problem, "id", "cluster.frozen") ||
+	       fact_is(problem, "id", "cluster.changing");
+}
+
+/* Returns the worst new problem, or NULL. Another one of the same object and severity is not new.
+ */
+static const struct json_object *observe_problems(struct diff *diff)
+{
+	const struct json_object *added = NULL;
+	char key[KEY_MAX];
+
+	FACT_FOR_EACH (problem, diff->model, "problems") {
+		snprintf(key, sizeof(key), "problem %s %s", fact_text(problem, "severity"),
+			 fact_text(problem, fact_is(problem, "object", "") ? "id" : "object"));
+		fact_set_flag(diff->now, key, true);
+		if (added == NULL && !fact_flag(diff->before, key) &&
+		    !problem_is_passing(problem)) {
+			added = problem;
+		}
+	}
+	return added;
+}
+
+/* A problem that leaves the health as bad as it was has an event in place of health.changed. */
 static void observe_health(struct diff *diff, const struct status_answers *answers)
 {
+	const struct json_object *added = observe_problems(diff);
+
 	(void)answers;
+	if (added != NULL && fact_is(diff->before, "health ", fact_text(diff->model, "health"))) {
+		const char *severity =
+			fact_is(added, "severity", "critical") ? "critical" : "warning";
+
+		json_add_text(diff_add(diff, "problem.added", severity, "", ""), "text",
+			      fact_text(added, "text"));
+	}
 	observe(diff, (struct observation){
 			      "health", "", fact_text(diff->model, "node"),
 			      fact_text(diff->model, "health"),
@@ -370,7 +417,7 @@ struct json_object *status_events(struct event_memory *memory, const struct json
 		{ "cluster",
 		  answers->cluster != NULL || fact_is(fact_get(model, "cluster"), "state", "out"),
 		  observe_cluster },
-		{ "storage", answers->storage != NULL, observe_storage },
+		{ "storage", storage_is_known(memory, model, answers->storage), observe_storage },
 		{ "tasks", answers->io != NULL, observe_tasks },
 		{ "health", true, observe_health },
 	};

@@ -10,6 +10,7 @@
 #include "vxconfigd/cmd/status/status_model.h"
 
 #define LONG_FREEZE_MS 10000
+#define START_NODE "pcs cluster start, or crm cluster start; after a standby: pcs node unstandby"
 
 /* From the worst to the best. */
 enum severity { CRITICAL, UNKNOWN, WARNING, SEVERITY_COUNT };
@@ -22,6 +23,7 @@ struct judge {
 	struct json_object *last;  /* the newest problem */
 	/* These have "GROUP/DISK" for each disk that some member, or this node, cannot access. */
 	struct json_object *lost, *lost_here;
+	struct json_object *blocking; /* the same for the failed disks of disabled groups */
 };
 
 int status_code(const char *health)
@@ -117,7 +119,7 @@ static bool judge_daemons(struct judge *judge)
 		problem(judge, UNKNOWN, "daemon.none", NULL, "vxha is not running on this node.");
 		remedy(judge, fact_is(fact_get(judge->model, "cluster"), "state", "none")
 				      ? "systemctl start vxha, or set up a cluster"
-				      : "pcs cluster start, or crm cluster start");
+				      : START_NODE);
 		return false;
 	}
 	FACT_FOR_EACH (daemon, judge->model, "daemons") {
@@ -165,11 +167,11 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 
 	if (fact_is(node, "state", "out") && !fact_flag(node, "local")) {
 		problem(judge, WARNING, "node.out", node, "Node %s is not in the cluster.", name);
-		remedy(judge, "On %s: pcs cluster start, or crm cluster start", name);
+		remedy(judge, "On %s: " START_NODE " %s", name, name);
 	} else if (fact_flag(node, "silent")) {
 		problem(judge, WARNING, "node.silent", node,
-			"vxconfigd on node %s does not answer, so changes wait.", name);
-		remedy(judge, "On %s: vxconfigd -k", name);
+			"A daemon on node %s does not answer, so changes wait.", name);
+		remedy(judge, "On %s: vxstatus, which names the daemon", name);
 	}
 }
 
@@ -230,6 +232,16 @@ static bool is_down_here(const struct judge *judge, const struct json_object *di
 	return false;
 }
 
+static bool group_is_disabled(const struct judge *judge, const char *name)
+{
+	FACT_FOR_EACH (group, judge->model, "groups") {
+		if (fact_is(group, "name", name)) {
+			return fact_is(group, "state", "disabled");
+		}
+	}
+	return false;
+}
+
 static void judge_disk(struct judge *judge, const struct json_object *disk)
 {
 	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
@@ -239,6 +251,8 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 		disk_key(key, sizeof(key), group, name);
 		fact_set_flag(judge->lost, key, true);
 		fact_set_flag(judge->lost_here, key, is_down_here(judge, disk));
+		fact_set_flag(judge->blocking, key,
+			      fact_is(disk, "state", "failed") && group_is_disabled(judge, group));
 	}
 	if (fact_is(disk, "state", "removed")) {
 		problem(judge, WARNING, "disk.removed", disk,
@@ -309,6 +323,24 @@ static void judge_access(struct judge *judge, const struct json_object *volume)
 	}
 }
 
+/* A write that a plex has missed ends only when the detach is committed. */
+static void judge_writes(struct judge *judge, const struct json_object *volume)
+{
+	const char *disk = NULL;
+
+	FACT_FOR_EACH (plex, volume, "plexes") {
+		if (disk == NULL && fact_is(plex, "state", "active")) {
+			disk = plex_lost_disk(judge->blocking, volume, plex);
+		}
+	}
+	if (disk != NULL && fact_is(volume, "state", "started")) {
+		problem(judge, CRITICAL, "volume.blocked", volume,
+			"Writes to volume %s/%s wait: its disabled group cannot detach disk %s.",
+			fact_text(volume, "group"), fact_text(volume, "name"), disk);
+		remedy(judge, "Bring the disks of the group back");
+	}
+}
+
 static void remedy_recover(struct judge *judge, const struct json_object *volume)
 {
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
@@ -374,11 +406,17 @@ void status_add_problems(struct json_object *model)
 		const char *list;
 		void (*rule)(struct judge *judge, const struct json_object *item);
 	} rules[] = {
-		{ "nodes", judge_node },     { "groups", judge_group },	  { "disks", judge_disk },
-		{ "volumes", judge_access }, { "volumes", judge_volume }, { "tasks", judge_task },
+		{ "nodes", judge_node },     { "groups", judge_group },
+		{ "disks", judge_disk },     { "volumes", judge_access },
+		{ "volumes", judge_writes }, { "volumes", judge_volume },
+		{ "tasks", judge_task },
 	};
 	struct judge judge = {
-		.model = model, .found = facts_new(), .lost = facts_new(), .lost_here = facts_new()
+		.model = model,
+		.found = facts_new(),
+		.lost = facts_new(),
+		.lost_here = facts_new(),
+		.blocking = facts_new(),
 	};
 	struct json_object *problems = fact_get(model, "problems");
 
@@ -405,4 +443,5 @@ void status_add_problems(struct json_object *model)
 	json_object_put(judge.found);
 	json_object_put(judge.lost);
 	json_object_put(judge.lost_here);
+	json_object_put(judge.blocking);
 }

@@ -13,6 +13,7 @@ struct storage {
 	struct disk_sum {
 		uint64_t used;
 		bool failed;
+		bool lost; /* also while some members have not reported on it */
 	} *disk;
 	struct volume_sum {
 		struct json_object *json;
@@ -20,7 +21,7 @@ struct storage {
 	} *volume;
 	struct plex_sum {
 		struct json_object *subdisks;
-		bool on_failed_disk;
+		bool on_failed_disk, on_lost_disk;
 	} *plex;
 };
 
@@ -67,6 +68,19 @@ static const char *disk_state(const Vx__Dm *dm, const Vx__DiskHealth *health)
 		return "online";
 	}
 	return lost == health->n_path ? "failed" : "partial";
+}
+
+static bool disk_is_lost(const Vx__DiskHealth *health)
+{
+	bool lost = false;
+
+	for (size_t i = 0; i < health->n_path; i++) {
+		if (health->path[i]->state == VX__PATH_STATE__PATH_UP) {
+			return false;
+		}
+		lost = lost || health->path[i]->state != VX__PATH_STATE__PATH_UNKNOWN;
+	}
+	return lost;
 }
 
 static int compare_path(const void *left, const void *right)
@@ -202,6 +216,7 @@ static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 	struct json_object *subdisk = json_entry(storage->plex[plex].subdisks);
 
 	storage->plex[plex].on_failed_disk |= storage->disk[disk].failed;
+	storage->plex[plex].on_lost_disk |= storage->disk[disk].lost;
 	json_add_text(subdisk, "name", sd->name);
 	json_add_text(subdisk, "disk", config->dm[disk]->name);
 	json_add_number(subdisk, "offset_bytes", sd->disk_offset * VX_SECTOR);
@@ -236,6 +251,41 @@ static void mark_failed_volumes(const struct storage *storage)
 		if (config->vol[i]->kstate != VX__KSTATE__KS_DISABLED &&
 		    (config->vol[i]->layered ? sum->column_failed : !sum->readable)) {
 			json_add_text(sum->json, "state", "failed");
+		}
+	}
+}
+
+static void count_down(struct json_object *volume, const char *key)
+{
+	int64_t count = fact_number(volume, key);
+
+	fact_set_number(volume, key, count > 0 ? count - 1 : 0);
+	json_add_text(volume, "redundancy", "degraded");
+}
+
+/* The records count a plex on a failed disk until its detach is committed, which may take long. */
+static void discount_undetached(const struct storage *storage)
+{
+	const Vx__Config *config = storage->config;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		size_t owner = INDEX_OF(config, vol, plex->vol_rid);
+
+		if (owner == config->n_vol || !storage->plex[i].on_lost_disk ||
+		    (plex->snapshot && !plex->is_log) || strcmp(plex_state(plex), "active") != 0 ||
+		    storage->info->vol[owner]->mirrors < 2) {
+			continue;
+		}
+
+		const char *key = plex->is_log ? "logs_attached" : "mirrors_up_to_date";
+		struct json_object *volume = storage->volume[owner].json;
+		size_t parent = INDEX_OF(config, vol, config->vol[owner]->upper_rid);
+
+		count_down(volume, key);
+		if (parent < config->n_vol &&
+		    fact_number(storage->volume[parent].json, key) > fact_number(volume, key)) {
+			count_down(storage->volume[parent].json, key);
 		}
 	}
 }
@@ -275,6 +325,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 
 		storage.disk[i].failed =
 			strcmp(state, "failed") == 0 || strcmp(state, "removed") == 0;
+		storage.disk[i].lost = storage.disk[i].failed || disk_is_lost(info->health[i]);
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		add_volume(fact_get(model, "volumes"), &storage, i);
@@ -286,6 +337,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 		add_subdisk(&storage, config->sd[i]);
 	}
 	mark_failed_volumes(&storage);
+	discount_undetached(&storage);
 	add_local_state(&storage, io);
 	for (size_t i = 0; i < config->n_dm; i++) {
 		add_disk(fact_get(model, "disks"), &storage, i);

@@ -11,7 +11,8 @@
 #include "vxconfigd/cmd/cli/heap.h"
 
 #define VERBS_WITH_DISKS \
-	"make mirror addlog move remove growto growby maxsize maxgrow snapstart resize evac addmir"
+	"make mirror addlog move remove growto growby maxsize maxgrow snapstart resize evac " \
+	"addmir"
 #define VERBS_WITH_TAGS "settag removetag replacetag"
 #define COMMAND_LINE_BYTES 4096
 

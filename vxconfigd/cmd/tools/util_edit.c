@@ -87,13 +87,16 @@ static const struct {
 	{ 'd', "disks", "disk" },
 };
 
-static int type_check(const struct command *command, const Vx__Config *config, const char *name, FILE *err)
+static int type_check(const struct command *command, const Vx__Config *config, const char *name,
+		      FILE *err)
 {
 	char letter = stat_select_type(config, name);
 
 	for (size_t i = 0; i < VX_COUNT_OF(record_types); i++) {
-		if (record_types[i].letter == letter && !command_has(command, record_types[i].option)) {
-			return complain(err, "vxedit", SAY_RECORD_TYPE, name, record_types[i].noun, letter);
+		if (record_types[i].letter == letter &&
+		    !command_has(command, record_types[i].option)) {
+			return complain(err, "vxedit", SAY_RECORD_TYPE, name, record_types[i].noun,
+					letter);
 		}
 	}
 	return 0;
@@ -117,7 +120,8 @@ static int types_check(const struct tool_io *io, const struct command *command)
 	int exit_code = copy_wait_query(io, request, &reply);
 
 	for (size_t i = 0; exit_code == 0 && reply->n_group > 0 && i < names; i++) {
-		exit_code = type_check(command, reply->group[0]->config, request->operand[i], io->err);
+		exit_code =
+			type_check(command, reply->group[0]->config, request->operand[i], io->err);
 	}
 	proto_free(reply);
 	return exit_code;
