@@ -50,7 +50,7 @@ check "the SNMP programs start" snmp_start a
 check "vxnotify starts" on a sh -c 'setsid -f vxnotify --state </dev/null >/run/events 2>&1'
 wait_for 30 "vxnotify: the state" event state ''
 for node in a b; do
-	check "$node reads and writes" on $node sh -c "setsid -f fio --name=load --filename=$DEVICE --direct=1 --rw=randrw \
+	check "$node reads and writes" on $node sh -c "setsid -f fio --disk_util=0 --name=load --filename=$DEVICE --direct=1 --rw=randrw \
 		--rate_iops=10 --time_based --runtime=900 </dev/null >/run/fio 2>&1"
 done
 all_clear

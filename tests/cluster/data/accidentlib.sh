@@ -167,7 +167,8 @@ declare -A FIO
 fio_start() {
 	local node mib=168
 	for node in $NODES; do
-		on "$node" fio --name=f --thread --filename="$DEVICE" --allow_file_create=0 --ioengine=libaio --direct=1 --iodepth=4 \
+		on "$node" fio --disk_util=0 --name=f --thread \
+			--filename="$DEVICE" --allow_file_create=0 --ioengine=libaio --direct=1 --iodepth=4 \
 			--rw=randwrite --bs=100k --offset=${mib}m --size=8000k --rate_iops=20 --time_based --runtime=1h --randrepeat=0 \
 			--verify=crc32c --verify_backlog=16 --verify_fatal=1 --verify_state_save=0 >"$WORK/fio.$node" 2>&1 </dev/null &
 		FIO[$node]=$!

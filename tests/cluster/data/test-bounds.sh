@@ -42,7 +42,7 @@ memory_is_within() {	# memory_is_within FIELD KIB; a sanitizer's memory has no b
 
 fio_on_all() {	# fio_on_all OPTION...: one job for each volume
 	lab run a sh -c 'for file in /dev/vx/dsk/g/*; do printf "[%s]\nfilename=%s\n" "${file##*/}" "$file"; done |
-		{ printf "%s\n" [global] thread ioengine=libaio direct=1 "$@"; cat; } |
+		{ printf "%s\n" [global] thread disk_util=0 ioengine=libaio direct=1 "$@"; cat; } |
 		timeout 700 fio --alloc-size=131072 -' fio "$@" >/dev/null
 }
 
@@ -56,7 +56,7 @@ all_lanes_wrote_since() {	# all_lanes_wrote_since BYTES
 }
 
 write_large() {
-	lab run a fio --name=large --filename=/dev/vx/dsk/g/v --ioengine=libaio --direct=1 \
+	lab run a fio --disk_util=0 --name=large --filename=/dev/vx/dsk/g/v --ioengine=libaio --direct=1 \
 		--rw=randwrite --bsrange=64k-128k --iodepth=16 --randrepeat=0 --verify=crc32c --verify_state_save=0
 }
 
@@ -72,7 +72,7 @@ wait_for 60 "each has its device" devices $VOLUMES
 check "all are suspended" ctl suspend
 fio_on_all rw=randwrite bs=4k iodepth=$REQUESTS verify=crc32c verify_state_save=0 &
 writers=$!
-wait_for 600 "$REQUESTS writes wait at each" all_wait # on a busy machine fio takes minutes to start
+wait_for 600 "$REQUESTS writes wait at each" all_wait
 check "all go on at once" ctl resume
 check "everything was written, and is read back" wait "$writers"
 echo "# at most $(memory_kib VmHWM) KiB were resident, of $MOST_KIB that are allowed"

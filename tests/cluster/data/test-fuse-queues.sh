@@ -25,7 +25,8 @@ lab_start 1 --disks 2 --size 256
 check "vxiod starts" lab run a vxiod
 check "a volume is loaded" load
 check "it has queues" has_queues
-check "more writes than there are entries are read back" lab run a timeout 100 fio --name=many --filename=$FILE --ioengine=libaio \
+check "more writes than there are entries are read back" lab run a timeout 100 fio --disk_util=0 --name=many \
+	--filename=$FILE --ioengine=libaio \
 	--direct=1 --rw=randwrite --bsrange=512-512k --iodepth=100 --verify=crc32c --verify_state_save=0
 check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2
 check "it is removed while it is open and unmounted: its reader gets an error" lab run a timeout 30 sh -c \

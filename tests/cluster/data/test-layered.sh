@@ -27,7 +27,8 @@ check_is "subvolumes have none" "$VOLUME" "$(on c ls "${DEVICE%/*}")"
 check "... and are not exported" not on c nbdinfo "${NBD/$VOLUME/$VOLUME-L01}"
 check "odd writes are as the model has them" on a "$TREE/tests/tools/unaligned" "$DEVICE"
 check "... and what NBD clients do" on b "$TREE/tests/fuzz/nbd" /run/vxha/nbd.sock "$GROUP/$VOLUME" 2 10
-check "fio, with more parts than a subvolume has requests" on c fio --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 \
+check "fio, with more parts than a subvolume has requests" on c fio --disk_util=0 --name=f \
+	--filename="$DEVICE" --ioengine=libaio --direct=1 \
 	--rw=randwrite --bs=256k --iodepth=64 --size=64m --verify=crc32c --verify_state_save=0
 check "all of it becomes a hole" on a sh -c "fallocate -p -l 200MiB $DEVICE && cmp -n 200MiB $DEVICE /dev/zero"
 wait_for 60 "the mirrors are in sync" volume_synced

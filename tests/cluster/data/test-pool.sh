@@ -30,7 +30,7 @@ in_flight() {	# in_flight COUNT [FEWER]: of group g; it may be so many fewer
 }
 
 verified_writes() {	# verified_writes FIO_OPTION...
-	lab run a timeout 600 fio --thread --direct=1 --rw=randwrite --bs=4k --size=2m --iodepth=300 --verify=crc32c \
+	lab run a timeout 600 fio --disk_util=0 --thread --direct=1 --rw=randwrite --bs=4k --size=2m --iodepth=300 --verify=crc32c \
 		--verify_state_save=0 "$@" >/dev/null
 }
 

@@ -49,7 +49,7 @@ check "a volume is made for the user nobody" \
 	on a vxassist -g data make raw 16m layout=mirror logtype=drl user=nobody mode=0600 d2 d3
 for device in /dev/vx/dsk/data/raw /dev/vx/rdsk/data/raw; do
 	wait_for 30 "that user owns $device on node b" output_has '^nobody 600$' on b stat -Lc '%U %a' $device
-	check "... and passes fio's verification there" as nobody b fio --name=verify --filename=$device --size=8m \
+	check "... and passes fio's verification there" as nobody b fio --disk_util=0 --name=verify --filename=$device --size=8m \
 		--rw=randwrite --bs=4k --direct=1 --ioengine=libaio --iodepth=8 --verify=crc32c --verify_state_save=0
 	check "... and another user cannot read it" not as postgres b dd if=$device of=/dev/null count=1
 done

@@ -38,7 +38,7 @@ wait_for 60 "the mirrors are equal again" volume_synced
 check "only the new space and what was being written was copied" only_new_space a
 
 # ---- shorter, with all nodes writing, and one behind the new end ----
-on b fio --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --iodepth=8 --rw=randwrite --offset=290m --size=8m \
+on b fio --disk_util=0 --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --iodepth=8 --rw=randwrite --offset=290m --size=8m \
 	--rate_iops=200 --time_based --runtime=120 >"$WORK/fio" 2>&1 </dev/null &
 behind=$!
 wait_for 30 "b writes near the end" on a sh -c "! cmp -s -n 8M $DEVICE /dev/zero 290M"

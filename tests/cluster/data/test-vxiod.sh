@@ -217,7 +217,7 @@ for i, f in enumerate(readers[:2]):  # nothing was lost of what was read late
 '
 check "nbdcopy out" on nbdcopy "$URI" /run/image
 check "nbdcopy in, qemu-img compare" on sh -c "nbdcopy /run/image '$URI' && qemu-img compare -f raw -F raw '$URI' /run/image"
-check "fio, verified" on fio --name=f --filename=$FILE --ioengine=libaio --direct=1 --rw=randwrite --bsrange=512-256k \
+check "fio, verified" on fio --disk_util=0 --name=f --filename=$FILE --ioengine=libaio --direct=1 --rw=randwrite --bsrange=512-256k \
 	--blockalign=512 --iodepth=16 --size=32m --verify=crc32c --verify_state_save=0 --do_verify=1
 check "the plexes are equal" plexes_equal
 
@@ -237,7 +237,7 @@ check "suspended" ctl suspend --txid two
 begin reader dd if=$FILE of=/dev/null bs=64k count=1
 begin writer dd if=/run/x of=$FILE bs=64k count=1 oflag=direct conv=notrunc
 begin syncer dd if=/run/x of=$FILE bs=64k count=1 conv=notrunc,fsync
-begin fio fio --name=aio --filename=$FILE --ioengine=libaio --direct=1 --rw=write --bs=64k --iodepth=2 --size=128k \
+begin fio fio --disk_util=0 --name=aio --filename=$FILE --ioengine=libaio --direct=1 --rw=write --bs=64k --iodepth=2 --size=128k \
 	--buffer_pattern=0x78
 begin alarmed python3 -c "
 import ctypes, os, signal

@@ -10,7 +10,8 @@
 PLEXES=32 # logs count as plexes
 
 fio_on() {	# fio_on NODE OPTION...: requests that are no whole sectors
-	on "$1" fio --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --rw=randwrite --bs=4608 --iodepth=16 --size=2m \
+	on "$1" fio --disk_util=0 --name=f \
+		--filename="$DEVICE" --ioengine=libaio --direct=1 --rw=randwrite --bs=4608 --iodepth=16 --size=2m \
 		--verify=crc32c --verify_state_save=0 "${@:2}"
 }
 
