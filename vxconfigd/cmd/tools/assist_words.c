@@ -11,7 +11,7 @@
 #include "vxconfigd/cmd/cli/heap.h"
 
 #define VERBS_WITH_DISKS \
-	"make mirror addlog move remove growto growby maxsize maxgrow snapstart resize evac " \
+	"make mirror addlog move growto growby maxsize maxgrow snapstart resize evac " \
 	"addmir"
 #define VERBS_WITH_TAGS "settag removetag replacetag"
 #define COMMAND_LINE_BYTES 4096
@@ -137,8 +137,12 @@ static void attribute_translate(struct translation *line, const char *word)
 	size_t length = strcspn(word, "=");
 	const char *key = word, *value = word + length + 1;
 	bool is_number = value[0] != '\0' && value[strspn(value, "0123456789")] == '\0';
+	/* "remove volume" would take any word but !DISK for one more volume. */
+	bool takes_disks = is_listed(VERBS_WITH_DISKS, line->verb) ||
+			   (strcmp(line->verb, "remove") == 0 && value[0] == '!' &&
+			    strpbrk(value, ", ") == NULL);
 
-	if (list_has("alloc", key, length) && is_listed(VERBS_WITH_DISKS, line->verb)) {
+	if (list_has("alloc", key, length) && takes_disks) {
 		disks_add(line, value);
 		return;
 	}
