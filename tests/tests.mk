@@ -53,7 +53,7 @@ demo: deps ## start three nodes on this machine and show the main job; KEEP=1 le
 	+$(Q)$(again) build stage
 	$(Q)tests/demo/demo
 
-check: deps ## run the tests that fit into 20 minutes; LONG=1 adds the other lab tests
+check: deps ## run the tests that fit into 20 minutes; LONG=1 adds the others
 	+$(Q)$(again) test-programs stage
 	+$(Q)$(again) SAN= FAULTS=1 stage
 	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 CFLAGS=-O0 stage released)
