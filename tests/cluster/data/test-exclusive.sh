@@ -21,7 +21,7 @@ busy() {	# busy NODE
 
 nbd_busy() {	# nbd_busy NODE HOLDER: a client is told who has it
 	output_has "node $2: $GROUP/$VOLUME: open by pid [0-9]+ \(stamp\)" \
-		on "$1" sh -c "! LIBNBD_DEBUG=1 nbdinfo --size '$NBD' 2>&1"
+		on "$1" sh -c "! qemu-img info -f raw '$NBD' 2>&1"
 }
 
 is_longer() {	# is_longer FILE BYTES
