@@ -27,9 +27,11 @@ SAN ?=
 WERROR ?=
 FAULTS ?=
 PROTOCOL_MAX ?=
-# FAULTS=1 compiles only the files that have fault points, and takes the other objects from the plain build.
-PLAIN := build$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)
-B := $(PLAIN)$(if $(FAULTS),-faults)
+# FAULTS and PROTOCOL_MAX make variants. A variant compiles only the files that depend on its macro, and takes the other
+# objects from the plain build. So no header of the product may use VX_PROTOCOL_MAX.
+PLAIN := build$(if $(SAN),-san)
+B := build$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)$(if $(FAULTS),-faults)
+VARIANT_FLAGS := $(if $(FAULTS),-DVX_FAULTS) $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
 
 PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libprotobuf-c json-c libsystemd blkid libxml-2.0 pacemaker-fencing pacemaker
 # The headers of libraries are system headers: our warnings are not for them. A program links only what it calls.
@@ -43,7 +45,7 @@ WARN := -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wswitch-enum -
 CFLAGS ?= -O2 -g
 override CFLAGS += -std=gnu11 -D_GNU_SOURCE -fno-strict-aliasing -pthread $(WARN) $(if $(WERROR),-Werror) \
 	$(if $(SAN),-fsanitize=$(SAN) -fno-omit-frame-pointer)
-CPPFLAGS += -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"' $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
+CPPFLAGS += -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"'
 LDFLAGS += -pthread $(if $(SAN),-fsanitize=$(SAN))
 ifneq ($(SAN),)
 # With gcc's shared ones UBSan ignores log_path, and a daemon has no standard error.
@@ -66,8 +68,9 @@ LIB_volio := $(wildcard volio/*/*.c) volio/settle.c
 LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
 LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c vxconfigd/describe/*.c) vxconfigd/api/move_select.c vxconfigd/api/stat_select.c
 
-FAULT_SRC := $(if $(FAULTS),$(shell grep -rl --include='*.c' '"base/fault.h"' agent base cpg volio vxconfigd))
-obj = $(foreach c,$(1),$(if $(filter $(c),$(FAULT_SRC)),$(B),$(PLAIN))/obj/$(c:.c=.o))
+sources_with = $(shell grep -rl --include='*.c' '$(1)' agent base cpg volio vxconfigd)
+VARIANT_SRC := $(if $(FAULTS),$(call sources_with,"base/fault.h")) $(if $(PROTOCOL_MAX),$(call sources_with,VX_PROTOCOL_MAX))
+obj = $(foreach c,$(1),$(if $(filter $(c),$(VARIANT_SRC)),$(B),$(PLAIN))/obj/$(c:.c=.o))
 PB := $(PLAIN)/schema/vxha.pb-c.c
 L := $(B)/lib
 
@@ -118,9 +121,11 @@ $(PLAIN)/obj/%.o: %.c $(PB)
 	$(call say,CC,$<)
 	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -MMD -MP -c -o $@ $<
 
-$(PLAIN)-faults/obj/%.o: %.c $(PB)
-	$(call say,CC,$< (faults))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -DVX_FAULTS -MMD -MP -c -o $@ $<
+ifneq ($(B),$(PLAIN))
+$(B)/obj/%.o: %.c $(PB)
+	$(call say,CC,$< ($(B)))
+	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) $(VARIANT_FLAGS) -MMD -MP -c -o $@ $<
+endif
 
 define library
 $(L)/lib$(1).a: $(call obj,$(LIB_$(1))) $(2)

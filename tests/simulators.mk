@@ -2,7 +2,7 @@
 #
 # The two deterministic simulators; see tests/README.md.
 
-.PHONY: sim check-sim check-sim-exhaustive datasim check-datasim check-mutants check-mutants-short
+.PHONY: simulators mutant-programs sim check-sim check-sim-exhaustive datasim check-datasim check-mutants check-mutants-short
 
 # SEEDS runs start at seed FIRST. KINDS is a mask of the kinds of faults; with 0 the seed chooses them.
 SEEDS ?= 100000
@@ -15,6 +15,9 @@ COPIES ?= 3
 FAULT_COUNT ?= 5
 DISK_GROUPS ?= 0
 SIM_WORLD = --nodes $(NODES) --copies $(COPIES) --groups $(DISK_GROUPS) --faults $(FAULT_COUNT) --kinds $(KINDS) $(if $(HARD),--hard)
+
+simulators: $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) ## compile the simulators
+mutant-programs: $(addprefix $(B)/tests/,vxsim-mutants vxdatasim) ## compile them with the mutations
 
 sim: $(B)/tests/vxsim ## simulate the cluster with one SEED; TRACE=1 prints its events
 	$(Q)$< --seed $(SEED) $(SIM_WORLD) $(if $(TRACE),--trace)
@@ -35,8 +38,8 @@ check-mutants: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim ## drop each rule i
 	$(Q)$(if $(filter V%,$(MUTANT)),,$< --mutants $(MUTANT))
 	$(Q)$(if $(filter-out V%,$(MUTANT)),,$(B)/tests/vxdatasim --mutants $(MUTANT))
 
-check-mutants-short: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim ## only the mutations that are noticed within seconds
-	$(Q)tests/run-mutants $(B)
+check-mutants-short: ## the same, but each search begins at a seed that is known to notice the mutation
+	$(Q)tests/run tests/sim/test-mutants.sh
 
 # ---- vxsim: the pure cores of the cluster in a simulated world, with small limits ----
 

@@ -3,11 +3,10 @@
 # The tests, the demo and the benchmarks; see tests/README.md.
 
 .PHONY: demo check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-control \
-	stage released unit-programs test-programs tidy-flags
+	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
 export LAB_BUILD ?= $(B)
-UNIT_ENV := UBSAN_OPTIONS=halt_on_error=1 LIMIT=1800 CK_TIMEOUT_MULTIPLIER=10
 endif
 
 # ---- the programs of the tests ----
@@ -33,8 +32,11 @@ $(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) $(filter-out $(UNIT_MAIN),$(wildc
 endef
 $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 
+# The optimizer would take longer over the assertions than they take to run.
+$(call obj,$(UNIT_MAIN)): private override CFLAGS += -O0
+
 unit-programs: $(UNITS) ## compile the unit tests
-test-programs: $(UNITS) $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) ## compile the unit tests and the simulators
+test-programs: $(UNITS) simulators ## compile the unit tests and the simulators
 	@:
 
 # Each lab mounts a copy of this tree over /usr. The lab's own programs have no sanitizers.
@@ -44,25 +46,27 @@ stage: build ## install below build/root, which is what the nodes of a lab run
 	$(if $(SAN),+$(Q)$(again) SAN= stage)
 
 # Without the git history, the tests that need this build are skipped.
-released: ## build the last release from the git history, for the tests of upgrades
+released: ## build both releases from the git history, for the tests of upgrades
 	$(Q)tests/build-released || [ $$? = 77 ]
 
 # ---- the main targets ----
 
-demo: deps ## start three nodes on this machine and show the main job; KEEP=1 leaves them up
-	+$(Q)$(again) build stage
+# dpkg uses one CPU, so the packages of the tests are installed while the product compiles.
+lab-ready:
+	$(Q)tests/deps @build
+	+$(Q)tests/deps @lab $(TEST_PACKAGES) & $(again) stage; status=$$?; wait $$! && exit $$status
+
+demo: lab-ready ## start three nodes on this machine and show the main job; KEEP=1 leaves them up
 	$(Q)tests/demo/demo
 
-check: deps ## run the tests that fit into 20 minutes; LONG=1 adds the others
-	+$(Q)$(again) test-programs stage
-	+$(Q)$(again) SAN= FAULTS=1 stage
-	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 CFLAGS=-O0 stage released)
-	$(Q)$(UNIT_ENV) tests/run-check $(B)
+check: ## run a test of every subject, and lint the changed files; LONG=1 runs all that CI runs
+	+$(Q)$(again) lab-ready TEST_PACKAGES='$(if $(LONG),@lint @integrations @browser,$(if $(shell tests/lint/changed),@lint))'
+	$(Q)tests/run
 
 # ---- parts of check ----
 
-check-unit: $(UNITS) ## run the unit tests
-	$(Q)$(UNIT_ENV) tests/run-unit $(UNITS)
+check-unit: ## run the unit tests
+	$(Q)tests/run tests/unit
 
 check-lint: build ## check formatting, static analysis, includes, cited rules and manual pages
 	$(Q)tests/lint/lint
@@ -84,9 +88,7 @@ $(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/l
 		$(patsubst %,$(B)/rooms/%.a,$(shell tests/lint/arrows --below $*)) $(PKG_LIBS) $(SNMP_LIBS) -ldl
 
 check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
-	+$(Q)$(again) SAN= FAULTS=1 stage
-	$(if $(LONG),+$(Q)$(again) SAN= PROTOCOL_MAX=23 CFLAGS=-O0 stage released)
-	$(Q)tests/run-lab
+	$(Q)tests/run tests/cluster
 
 # ---- longer runs ----
 
@@ -94,13 +96,12 @@ check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of t
 DATA_SEED ?= 1
 DATA_ROUNDS ?= 20
 DATA_LAYOUTS := mirror nolog stripes mirror3 layered concat stripe
-DATA_UNITS := $(filter $(B)/tests/test_volio_%,$(UNITS))
 DATA_TESTS := files layouts layered attach resize disk-lost sick-disk stranded detach bounds block vxiod fastresync verify pace \
 	local policy wide exclusive fuse-queues outage hung-path differs task set-back story-04 blind-master blind-owner half-lost
-check-data: build stage $(B)/tests/vxdatasim $(DATA_UNITS) ## run the long forms of the tests of the data path
-	$(Q)$(UNIT_ENV) tests/run-unit $(DATA_UNITS)
+check-data: build stage $(B)/tests/vxdatasim ## run the long forms of the tests of the data path
+	$(Q)tests/run tests/unit/volio
 	$(Q)$(B)/tests/vxdatasim --seeds 30000 --first $$(($(DATA_SEED) * 30000))
-	$(Q)LONG=1 LIMIT=7200 tests/run-lab \
+	$(Q)LONG=1 LIMIT=7200 tests/run \
 		$(foreach l,$(DATA_LAYOUTS),"tests/cluster/data/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
 		$(DATA_TESTS:%=tests/cluster/*/test-%.sh)
 

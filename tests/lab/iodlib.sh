@@ -8,7 +8,7 @@
 
 TOOLS=${IODCTL%/*}
 D1=/dev/vxdisk/d1 D2=/dev/vxdisk/d2 D3=/dev/vxdisk/d3
-FILE=/dev/vx/dsk/g/v
+FILE=/dev/vx/rdsk/g/v
 BLOCK=/dev/vx/blk/g/v
 URI="nbd+unix:///g/v?socket=/run/vxha/nbd.sock"
 DATA_OFFSET=$((4096 * 512)) # of the volume on each disk

@@ -11,7 +11,7 @@
 #	test_cleanup() { ... }			# optional: called at the end as well
 #
 # LAB_TOKEN=MS|default gives Corosync another timing (lab --help); wait_for then waits longer.
-# A line "# long: REASON" in a test's head comment leaves the test to LONG=1 (run-lab).
+# The nodes start with the vxha.conf of the package. tests/README.md describes the head line that each test needs.
 #
 # LAB_REUSE=name uses a lab that is up and leaves it up: such a test ends with lab_settle, so that
 # the next one finds all well. KEEP=1 leaves the test's own lab up. A failure prints what 'lab logs'
@@ -21,8 +21,6 @@ set -eu
 TEST_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=tests/lab/lib/common.sh
 . "$TEST_DIR/lib/common.sh"
-# Most tests repair by hand what they break. A test of healing sets VXHA_HEALING=on before it sources this file.
-export VXHA_HEALING=${VXHA_HEALING:-off}
 TEST_NAME=$(basename "$0" .sh)
 TEST_OUTPUT=$(mktemp)
 # shellcheck disable=SC2034 # for the tests
@@ -150,8 +148,9 @@ wait_for() {
 			break
 		fi
 		case $((tries += 1)) in # to ask takes CPU time from those who are asked
-		10) pause=0.4 ;;
-		30) pause=1 ;;
+		3) pause=0.25 ;;
+		6) pause=0.5 ;;
+		10) pause=1 ;;
 		esac
 		sleep $pause
 	done
@@ -175,10 +174,18 @@ lab_start() {
 	[ "$(id -u)" = 0 ] || skip "needs root"
 	if [ -n "${LAB_REUSE:-}" ]; then
 		check "the lab '$LAB' to be reused suits this test" lab_suits "$@"
-		return
+	else
+		TEST_OWN_LAB=1
+		check "lab up $*" lab up "$@"
 	fi
-	TEST_OWN_LAB=1
-	check "lab up $*" lab up "$@"
+	install_shipped_conf
+}
+
+# As the package does, this keeps a file that is there. It also reaches nodes that are off.
+install_shipped_conf() {
+	# shellcheck disable=SC2016 # for the inner shell
+	lab run rack sh -ec 'for dir in "$1"/build/lab/"$2"/rack/nodes/*/etc/vxha; do
+		[ -e "$dir/vxha.conf" ] || cp "$1/packaging/vxha.conf" "$dir"; done' sh "${TEST_DIR%/tests/lab}" "$LAB"
 }
 
 lab_suits() {

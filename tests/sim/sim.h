@@ -491,7 +491,7 @@ bool sim_proc_runs(const struct sim *sim, uint32_t node, enum sim_proc proc);
 /* sim_main.c: the same; an assertion of a core is a failure as any other. */
 const struct sim *sim_try(const struct sim_options *options);
 /* sim_mutant.c, sim_exhaustive.c: an exit status. only: NULL for all. */
-int mutants_run(const char *only, int jobs);
+int mutants_run(const char *only, uint64_t first, int jobs);
 int exhaustive_run(const struct sim_options *options, int jobs);
 
 /* ---- sim_clustd.c, sim_port.c, sim_work.c: the shell around the view core ---- */

@@ -268,7 +268,7 @@ int main(int argc, char **argv)
 	runner_catch();
 	mallopt(M_TRIM_THRESHOLD, 1 << 28); /* the next run needs it again */
 	if (mutants) {
-		return mutants_run(argv[optind], runner.jobs);
+		return mutants_run(argv[optind], runner.first, runner.jobs);
 	}
 	if (exhaustive) {
 		return exhaustive_run(&options, runner.jobs);

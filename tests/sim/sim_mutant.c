@@ -18,9 +18,10 @@
 
 #ifndef VX_MUTANTS
 
-int mutants_run(const char *only, int jobs)
+int mutants_run(const char *only, uint64_t first, int jobs)
 {
 	(void)only;
+	(void)first;
 	(void)jobs;
 	fputs("vxsim: no mutations are built in: make check-mutants\n", stderr);
 	return 2;
@@ -127,11 +128,11 @@ static struct sim_options mutant_options(enum mutant mutant, uint64_t seed)
 	};
 }
 
-static void mutant_try(enum mutant mutant, struct mutant_result *out)
+static void mutant_try(enum mutant mutant, uint64_t first, struct mutant_result *out)
 {
 	const uint64_t runs = mutant_table[mutant].why == NULL ? MUTANT_RUNS : ARGUED_RUNS;
 
-	for (uint64_t seed = 1; seed <= runs && out->runs == 0; seed++) {
+	for (uint64_t seed = first; seed < first + runs && out->runs == 0; seed++) {
 		const struct sim_options options = mutant_options(mutant, seed);
 		const struct sim *run;
 
@@ -178,10 +179,11 @@ static bool mutant_print(enum mutant mutant, const struct mutant_result *result)
 				 options->kinds);
 		}
 	}
-	printf("%-15s %-5s %-7s %6llu  %-39s  %s%s%s\n", mutant_table[mutant].name,
+	printf("%-15s %-5s %-7s %7llu %6llu  %-39s  %s%s%s\n", mutant_table[mutant].name,
 	       mutant_table[mutant].where == CORE ? "core" : "model",
 	       result->runs > 0 ? mutant_rule(result, rule) : "-",
-	       (unsigned long long)result->options.seed, how, mutant_table[mutant].what,
+	       (unsigned long long)result->runs, (unsigned long long)result->options.seed,
+	       how, mutant_table[mutant].what,
 	       !result->done		   ? " - NOT TRIED"
 	       : result->baseline	   ? " - FAILS WITHOUT THE MUTATION: "
 	       : result->runs == 0 && good ? " - by argument: "
@@ -204,7 +206,7 @@ static void mutant_wait(const struct mutant_result *result)
 	}
 }
 
-int mutants_run(const char *only, int jobs)
+int mutants_run(const char *only, uint64_t first, int jobs)
 {
 	struct mutant_result *result =
 		mmap(NULL, MUTANT_COUNT * sizeof(*result), PROT_READ | PROT_WRITE,
@@ -224,12 +226,12 @@ int mutants_run(const char *only, int jobs)
 		}
 		for (int i = 1 + job; i < MUTANT_COUNT; i += jobs) {
 			if (only == NULL || strcmp(only, mutant_table[i].name) == 0) {
-				mutant_try((enum mutant)i, &result[i]);
+				mutant_try((enum mutant)i, first, &result[i]);
 			}
 		}
 		_exit(0);
 	}
-	printf("%-15s %-5s %-7s %6s  %-39s  %s\n", "mutation", "where", "rule", "seed", "with",
+	printf("%-15s %-5s %-7s %7s %6s  %-39s  %s\n", "mutation", "where", "rule", "--first", "seed", "with",
 	       "what is dropped");
 	for (int i = 1; i < MUTANT_COUNT; i++) {
 		if (only == NULL || strcmp(only, mutant_table[i].name) == 0) {

@@ -11,10 +11,14 @@
 # shellcheck source=tests/story/helpers.sh
 . "$STORY_DIR/helpers.sh"
 
+# setting KEY VALUE: the test departs from the shipped settings. Call it before the daemons start, and say why.
+setting() {
+	CONFIGURE+=" && sed -i '/^$1 =/d' /etc/vxha/vxha.conf && echo '$1 = $2' >>/etc/vxha/vxha.conf"
+}
+
 # Without Pacemaker, whose fencing is then nobody's.
 daemons_start() {
-	on "$1" sh -c 'mkdir -p /etc/vxha && printf "disks = /dev/vxdisk/*\nfencing = unsafe-none\n" >/etc/vxha/vxha.conf
-		vxiod && vxconfigd && vxclustd'
+	on "$1" sh -c "$CONFIGURE && echo 'fencing = unsafe-none' >>/etc/vxha/vxha.conf && vxiod && vxconfigd && vxclustd"
 }
 
 fails_with() {	# fails_with REGEX NODE COMMAND...: the command fails with such a message

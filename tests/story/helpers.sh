@@ -141,7 +141,7 @@ attach_is_partway() {	# attach_is_partway PLEX: some of it is copied, and not al
 
 vxrecover_attaches_all() {	# vxrecover_attaches_all [NODE]: after vxrecover there, or on a, every plex is in sync
 	local records
-	on "${1:-a}" vxrecover -g "$GROUP" && volume_synced && records=$(on a vxprint -g "$GROUP" -ht) &&
+	on "${1:-a}" vxrecover -g "$GROUP" -b && volume_synced && records=$(on a vxprint -g "$GROUP" -ht) &&
 		! grep -E 'DETACHED|STALE|^pl .* (DISABLED|TEMPRMSD) ' <<<"$records"
 }
 

@@ -16,14 +16,10 @@ STORY_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 TREE=$(cd "$STORY_DIR/../.." && pwd)
 NODES="a b c"
 GROUP=data VOLUME=vol1
-DEVICE=/dev/vx/dsk/$GROUP/$VOLUME
+DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
 NBD="nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
 # shellcheck disable=SC2089 # typed in a node's shell
-CONFIGURE="mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf"
-if [ "${STORY_COMPAT:-1}" = 2 ]; then # as in the demo; most tests keep to the level of the released programs
-	DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
-	CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
-fi
+CONFIGURE="mkdir -p /etc/vxha && printf 'disks = /dev/vxdisk/*\ncompat = 2\n' >/etc/vxha/vxha.conf"
 STAMP=$TREE/build/tests/stamp
 OUT=''
 WORK=$TREE/build/story-$$

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxdctl check on two nodes with real Corosync, Pacemaker and a quorum device: before vxha runs, on a
 # fit cluster, with mistakes in each part, while daemons hang, and after the cluster was stopped.
-# long: it waits for the time-outs of hung daemons
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -53,6 +53,7 @@ unset LAB_TOKEN
 lab_start 2 --pacemaker --disks 3 --qdevice
 
 echo "# before vxha runs"
+check "vxha.conf is removed" on a rm /etc/vxha/vxha.conf
 check "without vxha.conf no disk matches, and the daemons cannot be asked" \
 	finds a 66 "skipped:cluster.daemons error:disks.devices skipped:disks.paths warning:resources.config"
 check "vxha.conf gets a typing mistake" on a sh -c 'echo "disk = /dev/vxdisk/*" >/etc/vxha/vxha.conf'

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=shared seconds=60
 #
 # --dry-run of every changing verb, typed on a slave: every node is asked, what would change is printed, nothing does.
 #
@@ -74,7 +75,7 @@ check "plex v1-02 is free" on a vxplex -g "$GROUP" dis v1-02
 check "vxplex att" dry "$slave" "change  pl v1-02 .*kstate=.*->ENABLED.*" "vxplex -n -g $GROUP att v1 v1-02"
 check "vxplex cp" dry "$slave" "change  pl v1-02 .*leaves=off->on.*" "vxplex -n -g $GROUP cp v1 v1-02"
 check "vxplex mv" dry "$slave" "change  pl v1-02 .*replaces=0->[0-9]+.*" "vxplex -n -g $GROUP mv v1-01 v1-02"
-check "it is attached, slowly" on a vxplex -o slow=10000,iosize=64k -g "$GROUP" att v1 v1-02
+check "it is attached, slowly" on a vxplex -b -o slow=10000,iosize=64k -g "$GROUP" att v1 v1-02
 check "vxtask pause" dry "$slave" "change  v  v1 sync_paused=off->on" "vxtask --dry-run pause v1"
 check "vxtask set" dry "$slave" "change  v  v1 sync_slow_ms=10000->5" "vxtask --dry-run set slow=5 v1"
 check "vxtask abort" dry "$slave" "change  pl v1-02 .*kstate=ENABLED->.*" "vxtask --dry-run abort v1"

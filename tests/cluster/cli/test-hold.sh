@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxvol hold keeps an exclusive volume (V46) for a node, and never keeps that node from leaving. The agent ocf:vxha:vxvol
 # runs against the real daemons. vxedit checks its accounts.
-# long: an agent repeats a refused hold for ten seconds
 #
 #	a, b without Pacemaker		data/vol1: exclusive, data/shared: not
 # shellcheck source=tests/lab/testlib.sh

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Each failure of docs/failures.md is brought about, shows the page's symptoms, and is repaired by the page's commands.
 # The data that was written first is still there at the end.
 # Nodes b and c both rejoin before a fencing fails, so that node a is the senior member and coordinates.
-# long: it loses and boots nodes under Pacemaker, four times
 #
 #	a (master), b, c with Pacemaker		data: d1 d2 with the mirrors and logs of vol1, and d3
 # shellcheck source=tests/lab/testlib.sh

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # "Coming from Serviceguard" and the pages of crm-examples/procedures are typed as they stand, while nodes write.
 # No writer on a surviving node sees an error, and no acknowledged write is lost.
 # In the last page a node that corosync.conf did not list joins, and uses the volume.
-# long: it loses, empties and boots nodes under Pacemaker
 #
 #	a (master), b, c with Pacemaker; d is a spare machine		data: d1 d2 with the mirrors of vol1, and d3
 # shellcheck source=tests/lab/testlib.sh

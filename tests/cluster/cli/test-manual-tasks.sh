@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # The manual's pages about everyday work are typed as they stand, and the commands print what the pages show.
-# long: it starts Pacemaker, and has it stop and start resources and nodes
 #
 #	a (master), b, c with Pacemaker		lun1 to lun6
 # shellcheck source=tests/lab/testlib.sh

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=shared seconds=60
 #
 # Every verb of every utility with every kind of mistake: each is an error of the right number and exit code, in the
 # form of the messages, shows no control byte, and changes nothing.
@@ -104,8 +105,8 @@ table_vxassist() {
 		2 1004 vxassist -g data make $LONG 10m
 		2 1004 vxassist -g data make a/b 10m
 		2 1004 vxassist -g data make -- -v 10m
-		12 1005 vxassist -g data make vol1 10m
-		12 1005 vxassist -g data make d1 10m
+		12 1600 vxassist -g data make vol1 10m
+		12 1600 vxassist -g data make d1 10m
 		2 1026 vxassist -g data make v 99999999999999999999m
 		2 1026 vxassist -g data make v 9223372036854775807p
 		2 1026 vxassist -g data make v 0
@@ -245,8 +246,8 @@ table_vxdg() {
 		1 1119 vxdg -g data deport data
 		1 1130 vxdg -s deport nosuch
 		1 1115 vxdg destroy
-		9 1002 vxdg destroy nosuch
-		9 1002 vxdg destroy "$BAD"
+		11 1002 vxdg destroy nosuch
+		11 1002 vxdg destroy "$BAD"
 		1 1115 vxdg -g data adddisk
 		11 1010 vxdg -g data adddisk d9
 		13 1012 vxdg -g data adddisk d1
@@ -406,10 +407,6 @@ table_vxtask() {
 	for verb in list monitor; do
 		any_verb vxtask $verb
 		wrong_group vxtask $verb
-		echo "11 1061 vxtask $verb nosuch"
-		echo "11 1061 vxtask $verb 77777"
-		echo "11 1061 vxtask -g $GROUP $verb vol1 \"\$BAD\""
-		echo "11 1061 vxtask $verb vol1-01"
 	done
 	cat <<-'END'
 		1 1114 vxtask
@@ -476,8 +473,25 @@ table_vxvol() {
 	END
 }
 
-tool_refuses() {
-	on b bash -c "$(declare -f words state_here mistaken all_mistaken); all_mistaken $GROUP" <"$WORK/$1"
+# These mistakes have another number or exit code at level 1, or are none at level 2.
+table_level1() {
+	local verb
+	for verb in list monitor; do
+		echo "11 1061 vxtask $verb nosuch"
+		echo "11 1061 vxtask $verb 77777"
+		echo "11 1061 vxtask -g $GROUP $verb vol1 \"\$BAD\""
+		echo "11 1061 vxtask $verb vol1-01"
+	done
+	cat <<-'END'
+		12 1005 vxassist -g data make vol1 10m
+		12 1005 vxassist -g data make d1 10m
+		9 1002 vxdg destroy nosuch
+		9 1002 vxdg destroy "$BAD"
+	END
+}
+
+tool_refuses() {	# tool_refuses TABLE [VARIABLE=VALUE]
+	on b env "${@:2}" bash -c "$(declare -f words state_here mistaken all_mistaken); all_mistaken $GROUP" <"$WORK/$1"
 }
 
 everywhere() {
@@ -497,6 +511,9 @@ for tool in vxassist vxdctl vxdg vxdisk vxinfo vxplex vxprint vxrecover vxstat v
 	"table_$tool" >"$WORK/$tool"
 	check "$tool: $(wc -l <"$WORK/$tool") mistakes are refused, change nothing" tool_refuses $tool
 done
+table_level1 >"$WORK/level1"
+check "b gets a vxha.conf of level 1" on b sh -c 'sed "s/compat = 2/compat = 1/" /etc/vxha/vxha.conf >/etc/vxha/level1.conf'
+check "level 1: its own mistakes are refused, change nothing" tool_refuses level1 VXHA_CONF=/etc/vxha/level1.conf
 check "vxclustadm: no node has that name" output_has "V-80-2-2022 node nosuch: the cluster has no node" \
 	on b sh -c '! vxclustadm fenced a nosuch 2>&1'
 check "... and these were never fenced" output_has "^3: last fenced: never" on b vxclustadm fenced a 3

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxsnmpd serves what the MIB describes, keeps comments as text, and outlives snmpd and its own children.
-# long: it waits for a reconnection and for stale data
 #
 #	a (snmpd, snmptrapd, vxsnmpd), b	d1 to d4: the shared group dg1
 # shellcheck source=tests/lab/testlib.sh

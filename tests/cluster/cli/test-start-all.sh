@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxvol startall with a volume that cannot be started: one node does not see the only disk of vol1. The others are started, vol1 is
 # told with the node and the disk; Pacemaker's resource is there on all nodes, degraded, until vol1 is started.
@@ -61,7 +62,7 @@ check "the resource is enabled" on a pcs resource enable "$RESOURCE"
 wait_for 60 "it runs degraded on all nodes" degraded
 check "vol2 and vol3 are started" states DISABLED ENABLED ENABLED
 for n in $NODES; do
-	check "node $n can use vol2" on "$n" dd if="/dev/vx/dsk/$GROUP/vol2" of=/dev/null bs=4096 count=1 iflag=direct
+	check "node $n can use vol2" on "$n" dd if="/dev/vx/rdsk/$GROUP/vol2" of=/dev/null bs=4096 count=1 iflag=direct
 done
 
 check "the disk is back" lab disk-heal "$blind" d2

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxstatus answers when a daemon or a disk hangs, and says which. vxnotify runs hooks, and tells a slow reader what it missed.
-# long: it waits for the time-out of a disk
 #
 #	a, b	d1 d2 d3: the group data, with vol1 mirrored on d1 and d2
 # shellcheck source=tests/lab/testlib.sh

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=shared seconds=60
 #
 # vxtask while a node does not answer: an attach that ends while vxtask waits for that node is not shown as running, and who is
 # waited for has a name.
@@ -20,7 +21,7 @@ story_need volume
 check "resyncs are slow" set_resync_delay 1000 $NODES
 check "a plex is detached" on a vxplex -g "$GROUP" det vol1-02
 check "enough is written for ten windows" on a dd if=/dev/zero of="$DEVICE" bs=1M count=40 oflag=direct conv=notrunc
-check "the plex is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
+check "the plex is attached" on a vxplex -g "$GROUP" -b att "$VOLUME" vol1-02
 wait_for 20 "it is copied" runs a "PLXATT $VOLUME vol1-02"
 check "vxconfigd of node c hangs" lab pause c vxconfigd
 on a vxtask -q list >"$WORK/list" 2>&1 &
@@ -35,7 +36,7 @@ wait_for 60 "all is in sync" volume_synced
 check "resyncs are slow" set_resync_delay 1000 $NODES
 check "a plex is detached" on a vxplex -g "$GROUP" det vol1-02
 check "it is written" on a dd if=/dev/zero of="$DEVICE" bs=1M count=200 oflag=direct conv=notrunc
-check "the plex is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
+check "the plex is attached" on a vxplex -g "$GROUP" -b att "$VOLUME" vol1-02
 wait_for 20 "it is copied" runs a "PLXATT $VOLUME vol1-02"
 # A second without the vxiod of another node, and the five in which vxtask waits for its report: nobody is fenced for that.
 copier=$(resync_owner)

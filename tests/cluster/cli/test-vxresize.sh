@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxresize changes a volume and its file system together, and a refusal changes neither.
-# long: it makes and checks file systems
 #
 #	a, b without Pacemaker		data/ext: ext4, data/xfs: XFS, both mirrored and with block=on
 # shellcheck source=tests/lab/testlib.sh

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Command lines from public guides and tools for VxVM work with compat = 2, or are refused with their reason.
-# long: it runs some hundred commands
 #
 #	test-vxvm-lines.sh [AREA...]	runs vxvm/AREA.sh, or all of them; each begins with a new fixture (vxvmlib.sh)
 #

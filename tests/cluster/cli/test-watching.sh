@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A disk is pulled and a node loses power. vxstatus, vxnotify, Prometheus, SNMP and the Cockpit page each show it, and
 # all clear when the cluster has healed. VERBOSE=1 prints how long each was waited for.
-# long: it starts Prometheus, Cockpit and a browser
 #
 #	a (the five readers) --+
 #	b ---------------------+-- d1 d2 d3: the group data, with vol1 mirrored on d1 and d2
 #	c ---------------------+
-VXHA_HEALING=on
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

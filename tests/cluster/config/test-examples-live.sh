@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # The examples three-nodes, shared-group, activation-modes, alerts and two-sites pass their drills on running nodes.
-# long: it starts Pacemaker, and has two nodes fenced
 #
 #	a, b, c		data: d1 d2 (east), d3 d4 (west)	ledger: d5	archive: d6
 # shellcheck source=tests/lab/testlib.sh

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A group loses half of its configuration copies while it is written to, and goes on with the other half (D22): a mirror
 # on two disks is worth something. What comes back gets its copy again (D23), so that the other disk may fail then.
@@ -21,7 +22,7 @@ volume_runs_on() {	# volume_runs_on GROUP PLEXES: so many are there, on every no
 write_to() {	# write_to GROUP VOLUME: 1 MiB from each node
 	local n
 	for n in a b c; do
-		on "$n" timeout 50 dd if=/dev/urandom of="/dev/vx/dsk/$1/$2" bs=64k count=16 oflag=direct conv=notrunc || return 1
+		on "$n" timeout 50 dd if=/dev/urandom of="/dev/vx/rdsk/$1/$2" bs=64k count=16 oflag=direct conv=notrunc || return 1
 	done
 }
 
@@ -65,7 +66,7 @@ check "... and made equal" on a vxrecover -g four
 wait_for 30 "both plexes are there" volume_runs_on four 2
 wait_for 20 "all copies are there" copies_online four 4
 check "three of four disks fail everywhere" fail_at_once d3 d4 d6
-on c timeout 50 dd if=/dev/urandom of=/dev/vx/dsk/four/w bs=64k count=1 oflag=direct conv=notrunc &
+on c timeout 50 dd if=/dev/urandom of=/dev/vx/rdsk/four/w bs=64k count=1 oflag=direct conv=notrunc &
 writer=$!
 wait_for 30 "the group is disabled" output_has "four +disabled" on c vxdg list
 check "... and says why" output_has "^disabled: .*cop(y|ies)" on c vxdg list four

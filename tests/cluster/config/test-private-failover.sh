@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Pacemaker moves a private disk group under load, and no two nodes ever have it imported (T22).
-# long: it starts Pacemaker, and has a node fenced
 #
 #	a, b, c with Pacemaker and the resource vxclust		d1 d2 d3: the private group data
 # shellcheck source=tests/lab/testlib.sh

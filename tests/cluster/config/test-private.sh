@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # The life of a private disk group (T21, T22): on a machine without Corosync, on another host, as a shared group and back.
-# long: it reboots a node, and starts and stops the cluster
 #
 #	a, b	d1 d2 d3: the private group data; d4: the shared group common
 # shellcheck source=tests/lab/testlib.sh

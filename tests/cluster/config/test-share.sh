@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Many changes of one group at a time, typed on two nodes, while the third one's vxconfigd stands still:
 #	- vxtask list says who waits for what, behind what; another group does not wait
@@ -81,7 +82,7 @@ D4=$(on "$first" vxdisk -q list | awk '/online invalid/ { print $1 }' | head -n 
 check "another disk group" on "$first" sh -c "vxdisk setup $D4 && vxdg -s init other o1=$D4"
 
 echo "# changes wait for node $third"
-check "node $second has something in the way of ${second}3" on "$second" mkdir -p "/dev/vx/dsk/$GROUP/${second}3"
+check "node $second has something in the way of ${second}3" on "$second" mkdir -p "/dev/vx/rdsk/$GROUP/${second}3"
 check "vxconfigd of $third stands still" lab pause "$third" vxconfigd
 on "$first" sh -c "vxassist -g $GROUP make first 1m" 2>"$WORK/first" &
 on "$first" sh -c "vxassist -g other make other 1m" 2>"$WORK/other" &
@@ -127,7 +128,7 @@ check "... the refused one, too, with the reason" output_has " aborted +$second 
 check "there are fewer transactions than changes" [ "$(cut -d' ' -f1 "$WORK/audit" | sort -u | wc -l)" -lt $((2 * MANY - 1)) ]
 check_is "each has its own id" $((2 * MANY + 1)) "$(on "$first" vxdctl audit -g "$GROUP" --json | jq -r '.changes[] | select(.seq) | .transaction' | sort -u | wc -l)"
 check "the configuration is the same everywhere" same_config
-check "something in the way goes" on "$second" rmdir "/dev/vx/dsk/$GROUP/${second}3"
+check "something in the way goes" on "$second" rmdir "/dev/vx/rdsk/$GROUP/${second}3"
 
 echo "# the master loses power"
 begin_many "$second" m 24

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A removed volume and a wiped disk group come back with their data (V83, D36, D37).
-# long: it restarts the cluster
 #
 #	a (master), b	d1 d2 d3: group data, a mirror on d1 and d2, other volumes on d3
 # shellcheck source=tests/lab/testlib.sh

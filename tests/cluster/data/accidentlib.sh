@@ -127,14 +127,14 @@ accident_detach() {
 accident_attach() {
 	local trust
 	any trust fmr fmr nofmr # the disks come back as they went
-	typed_somewhere vxrecover -g "$GROUP" -o "$trust"
+	typed_somewhere vxrecover -g "$GROUP" -b -o "$trust"
 }
 
 accident_mirror() {
 	if [ "$(plexes | wc -w)" -gt "$PLEXES" ]; then
 		typed_somewhere vxassist -g "$GROUP" remove mirror "$VOLUME"
 	else
-		typed_somewhere vxassist -g "$GROUP" mirror "$VOLUME"
+		typed_somewhere vxassist -g "$GROUP" -b mirror "$VOLUME"
 	fi
 }
 
@@ -147,7 +147,7 @@ accident_log() {
 
 accident_grow() {
 	[ $((GROWN += 1)) -le 3 ] || return 0
-	typed_somewhere vxassist -g "$GROUP" growby "$VOLUME" 20m
+	typed_somewhere vxassist -g "$GROUP" -b growby "$VOLUME" 20m
 }
 
 accident_master() {

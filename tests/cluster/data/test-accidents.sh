@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=own seconds=60
 #
 # Accidents and changes in random order, three nodes with Pacemaker, while all write. After each round, once everything
 # is repaired: the same configuration everywhere, no acknowledged write lost, the plexes equal on the disks, nobody
@@ -36,7 +37,7 @@ round() {
 DISKS="d1 d2 d3 d4 d5 d6"
 GROWN=0
 lab_start 3 --pacemaker --disks 6 --size 512
-CONFIGURE+=" && echo 'io_threads = 2' >>/etc/vxha/vxha.conf" # V57
+setting io_threads 2 # V57
 story_need group
 check "more disks are set up" on b vxdisk setup d4 d5 d6
 check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 d6=d6

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Mirrors and logs come and go while three nodes write. In the middle of an attach the node that copies loses power, then
 # all of them; then the disk of the plex fails. A plex is moved, the volume copied. A plex counts as a mirror only when it is one: at the end all plexes are
@@ -41,13 +42,13 @@ check "all nodes see the new copies, too" copies_seen 5
 check "resyncs are slow" set_resync_delay 1000
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "a mirror is added" on b vxassist -g "$GROUP" mirror "$VOLUME"
+check "a mirror is added" on b vxassist -g "$GROUP" -b mirror "$VOLUME"
 wait_for 10 "it is written and not read" plex_state_is vol1-05 ENABLED TEMPRMSD WO
 wait_for 30 "it is being filled" attach_is_partway vol1-05
 check "vxtask says so in the original's words" output_has 'ATCOPY/R +[0-9.]+% 0/800/[0-9]+ PLXATT vol1 vol1-05 data' on a vxtask list
 check "a complete plex may be detached meanwhile" on c vxplex -g "$GROUP" det vol1-02
 check "... but not the last one" not on c vxplex -g "$GROUP" det vol1-01
-check "the first comes back too" on c vxplex -g "$GROUP" att "$VOLUME" vol1-02
+check "the first comes back too" on c vxplex -g "$GROUP" -b att "$VOLUME" vol1-02
 wait_for 10 "as a stale one that is filled" plex_state_is vol1-02 ENABLED STALE WO
 victim=$(resync_owner)
 wait_for 30 "some of it is copied" attach_is_partway vol1-05
@@ -70,7 +71,7 @@ check "a plex is detached" on b vxplex -g "$GROUP" det vol1-05
 check "resyncs are slow" set_resync_delay 200
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "it is attached again" on a vxplex -g "$GROUP" att "$VOLUME" vol1-05
+check "it is attached again" on a vxplex -g "$GROUP" -b att "$VOLUME" vol1-05
 wait_for 30 "some of it is copied" attach_is_partway vol1-05
 for node in $NODES; do
 	check "all power is lost: $node" lab crash "$node"
@@ -86,7 +87,7 @@ check "a plex is detached" on b vxplex -g "$GROUP" det vol1-05
 check "resyncs are slow" set_resync_delay 200
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "vxrecover attaches it" on c vxrecover -g "$GROUP" "$VOLUME"
+check "vxrecover attaches it" on c vxrecover -g "$GROUP" -b "$VOLUME"
 wait_for 30 "some of it is copied" attach_is_partway vol1-05
 check "the path of node b to its disk fails" lab disk-fail b d4
 wait_for 30 "the plex is detached" plex_state_is vol1-05 DETACHED IOFAIL RW
@@ -109,10 +110,10 @@ no_volume() {	# no_volume PLEX: it is of none, on every node that is on
 writers_start
 check "a plex becomes free" on b vxplex -g "$GROUP" dis vol1-05
 check "resyncs are slow" set_resync_delay 200
-check "another one is moved to it" on c vxplex -g "$GROUP" mv vol1-01 vol1-05
+check "another one is moved to it" on c vxplex -g "$GROUP" -b mv vol1-01 vol1-05
 wait_for 30 "some of it is copied" attach_is_partway vol1-05
 check "... and is in use until then" plex_state_is vol1-01 ENABLED ACTIVE RW
-check "it cannot be moved twice" not on a vxplex -g "$GROUP" mv vol1-01 vol1-05
+check "it cannot be moved twice" not on a vxplex -g "$GROUP" -b mv vol1-01 vol1-05
 node=$(resync_owner)
 check "the node that copies loses power: $node" lab crash "$node"
 wait_for 90 "the new plex is whole" plex_state_is vol1-05 ENABLED ACTIVE RW

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=own seconds=60
 #
 # Volumes as block devices (V47): a file system is made and mounted on one node, which writes files, each with fsync, and
 # loses power in the middle. Another node mounts it: every file that was on stable storage is there, and fsck finds nothing.
@@ -57,6 +58,7 @@ refused_as_open() {	# refused_as_open NODE WORDS COMMAND...: a change, because N
 	output_has "refused by node $node: volume $VOLUME is open: $words" on a sh -c "! $* 2>&1"
 }
 
+setting compat 1 # only at this level does a volume lose its block device with block=off; test-compat.sh has level 2
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "the memory of vxiod is locked" memory_is_locked b

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # The bounds of vxiod (V2), within the memory that docs/performance.md states: 512 volumes with 64 small requests each at one
 # time (64 volumes without LONG=1), 200 volumes that are busy with large requests (V74), and the same when idle (V76).
@@ -20,7 +21,7 @@ ctl() {
 }
 
 devices() {
-	[ "$(lab run a grep -c /dev/vx/dsk/g/ /proc/mounts)" = "$1" ]
+	[ "$(lab run a grep -c /dev/vx/rdsk/g/ /proc/mounts)" = "$1" ]
 }
 
 memory_kib() {	# memory_kib FIELD
@@ -32,7 +33,7 @@ is_pinned() {	# a ring has a buffer of megabytes; VmPin counts it on some kernel
 }
 
 all_wait() {	# the kernel counts what was not answered
-	lab run a sh -c 'for minor in $(stat --cached=always -c %Ld /dev/vx/dsk/g/*); do
+	lab run a sh -c 'for minor in $(stat --cached=always -c %Ld /dev/vx/rdsk/g/*); do
 		read -r count <"/mnt/$minor/waiting" && [ "$count" -ge "$0" ] || exit 1; done' $REQUESTS
 }
 
@@ -41,7 +42,7 @@ memory_is_within() {	# memory_is_within FIELD KIB; a sanitizer's memory has no b
 }
 
 fio_on_all() {	# fio_on_all OPTION...: one job for each volume
-	lab run a sh -c 'for file in /dev/vx/dsk/g/*; do printf "[%s]\nfilename=%s\n" "${file##*/}" "$file"; done |
+	lab run a sh -c 'for file in /dev/vx/rdsk/g/*; do printf "[%s]\nfilename=%s\n" "${file##*/}" "$file"; done |
 		{ printf "%s\n" [global] thread disk_util=0 ioengine=libaio direct=1 "$@"; cat; } |
 		timeout 700 fio --alloc-size=131072 -' fio "$@" >/dev/null
 }
@@ -56,7 +57,7 @@ all_lanes_wrote_since() {	# all_lanes_wrote_since BYTES
 }
 
 write_large() {
-	lab run a fio --disk_util=0 --name=large --filename=/dev/vx/dsk/g/v --ioengine=libaio --direct=1 \
+	lab run a fio --disk_util=0 --name=large --filename=/dev/vx/rdsk/g/v --ioengine=libaio --direct=1 \
 		--rw=randwrite --bsrange=64k-128k --iodepth=16 --randrepeat=0 --verify=crc32c --verify_state_save=0
 }
 
@@ -65,7 +66,7 @@ gets_pinned() {
 }
 
 lab_start 1 --disks 2 --size 256
-check "two I/O threads" lab run a sh -c 'mkdir -p /etc/vxha && echo "io_threads = 2" >/etc/vxha/vxha.conf'
+check "two I/O threads" lab run a sh -c 'echo "io_threads = 2" >>/etc/vxha/vxha.conf'
 check "vxiod starts, with few files as a service does" lab run a sh -c 'ulimit -Sn 256 && vxiod && mount -t fusectl none /mnt'
 check "$VOLUMES volumes are loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len $((REQUESTS * 8)) --no-log --state clean
 wait_for 60 "each has its device" devices $VOLUMES

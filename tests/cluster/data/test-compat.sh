@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # The devices of a volume at both compatibility levels, in one cluster: nodes a and b have compat = 2, and c has 1.
 #	- where the block device and the file are, and what the mount table shows (V69)
@@ -7,7 +8,6 @@
 #	- owner, group and mode (V67)
 #	- an exclusive block device (V68)
 #	- what a killed vxiod leaves
-# long: it needs a lab of its own
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

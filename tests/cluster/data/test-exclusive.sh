@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=shared seconds=60
 #
 # An exclusive volume (V46), at three nodes with Pacemaker: one of them at a time has it open.
 #
@@ -65,12 +66,12 @@ check "a may look, as its monitor does" on a dd if="$DEVICE" of=/dev/null bs=4k 
 check "c does not, by NBD" nbd_busy c b
 writers_stop b
 wait_for 5 "a opens it when b has closed it" opens a
-wait_for 5 "c does, by NBD" on c nbdinfo --size "$NBD"
+wait_for 5 "c does, by NBD" on c qemu-img info -f raw "$NBD"
 
 check "vxiod of c does not answer" lab pause c vxiod
 check_is "a process that waits for it is killed" 137 \
 	"$(on a timeout 20 sh -c "timeout -s KILL 1 dd if=$DEVICE of=/dev/null bs=4k count=1 2>/dev/null; echo \$?")"
-check "an NBD client waits, too, and goes away" not on a timeout 1 nbdinfo --size "$NBD"
+check "an NBD client waits, too, and goes away" not on a timeout 1 qemu-img info -f raw "$NBD"
 check "vxiod of c goes on" lab cont c vxiod
 wait_for 5 "b opens it" opens b
 

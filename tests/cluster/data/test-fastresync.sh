@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A plex is detached, by command and because its disk fails, while three nodes write. Nodes die, with marks in the log and
 # without, and their next lives go on with their slots; then all die; logs come and go; the volume grows. Attached again the
@@ -77,6 +78,7 @@ attach_ends_copying() {	# attach_ends_copying LEAST MOST
 	check "no acknowledged write is missing, both plexes are equal" data_is_intact
 }
 
+setting auto_reattach no # the test chooses when and how a failed plex is attached
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "one disk more" on b vxdisk setup d4
@@ -126,11 +128,11 @@ check "the plex is still detached" plex_state_is vol1-02 DETACHED IOFAIL
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
 check "resyncs are slow" set_resync_delay 2000
-check "vxrecover attaches it" on c vxrecover -g "$GROUP" -o fmr "$VOLUME"
+check "vxrecover attaches it" on c vxrecover -g "$GROUP" -b -o fmr "$VOLUME"
 wait_for 30 "some of it is copied" attach_is_partway vol1-02
 check "it is detached in the middle" on a vxplex -g "$GROUP" det vol1-02
 check "... and knows what it lacks" plex_keeps
-check "vxrecover attaches it again" on b vxrecover -g "$GROUP" "$VOLUME"
+check "vxrecover attaches it again" on b vxrecover -g "$GROUP" -b "$VOLUME"
 wait_for 30 "some of it is copied" attach_is_partway vol1-02
 victim=$(copies | tail -n 1 | awk '{ print $NF }')
 lab autoboot off
@@ -179,7 +181,7 @@ writers_stop a b c
 wait_for 10 "the volume is stopped" on b vxvol -g "$GROUP" stop "$VOLUME"
 check "... and started" on c vxvol -g "$GROUP" start "$VOLUME"
 wait_for 30 "the device is there" device_there
-check "it grows by 40 regions" on a vxassist -g "$GROUP" growby "$VOLUME" 10m
+check "it grows by 40 regions" on a vxassist -g "$GROUP" -b growby "$VOLUME" 10m
 check "the plex knows what it lacks" plex_keeps
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
 attach_ends_copying $((2 * BAND + 40)) $((3 * BAND + 41))

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A file system on a volume, through a loop device as one needs it for a mount: a node writes files, each with fsync, and
 # loses power in the middle. Another node mounts it: every file that was on stable storage is there, and fsck finds nothing.
@@ -12,7 +13,7 @@
 
 # Loop devices are the machine's, which has other labs: by this name the test knows its own.
 VOLUME=files$$
-DEVICE=/dev/vx/dsk/$GROUP/$VOLUME
+DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
 MOUNT=/mnt
 
 # A node's /dev has only its own disks, and the free loop device may have any number. Another lab may take or remove it

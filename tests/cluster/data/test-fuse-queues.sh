@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # FUSE over io_uring. Where the kernel has it switched on, all lab tests go that way; this one makes sure of it, and tries
 # the ends that are its own. The switch is the machine's, so no test touches it.
@@ -11,7 +12,7 @@ SWITCH=/sys/module/fuse/parameters/enable_uring
 grep -sqx Y $SWITCH || skip "needs Y in $SWITCH (Linux 6.14)"
 [ "$(nproc --all)" -le 8 ] || skip "not used with more than 8 CPUs"
 
-FILE=/dev/vx/dsk/g/v
+FILE=/dev/vx/rdsk/g/v
 
 load() {
 	lab run a "$IODCTL" load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 131072 --no-log --state clean

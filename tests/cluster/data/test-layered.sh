@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A stripe of mirrors (V53) loses a disk in each column, which a mirror of stripes would not survive, and a node.
 #
@@ -21,7 +22,7 @@ vxrecover_restores_columns() {
 lab_start 3 --pacemaker --disks 6 --size 256
 story_need group
 check "more disks come into the group" on b sh -c "vxdisk setup d4 d5 d6 && vxdg -g $GROUP adddisk d4=d4 d5=d5 d6=d6"
-check "the volume is made" on b vxassist -g "$GROUP" make "$VOLUME" 200m layout=stripe-mirror ncol=2 logtype=drl
+check "the volume is made" on b vxassist -g "$GROUP" -b make "$VOLUME" 200m layout=stripe-mirror ncol=2 logtype=drl
 wait_for 30 "the device is there on all nodes" device_there
 check_is "subvolumes have none" "$VOLUME" "$(on c ls "${DEVICE%/*}")"
 check "... and are not exported" not on c nbdinfo "${NBD/$VOLUME/$VOLUME-L01}"
@@ -40,7 +41,7 @@ wait_for 60 "each column has one left" active_mirrors "1/2 1/2"
 wait_for 15 "the writers go on" writers_grow $NODES
 check "the disks come back" lab_everywhere disk-heal d1 d4
 wait_for 90 "vxrecover makes it whole" vxrecover_restores_columns
-check "it grows" on c vxassist -g "$GROUP" growby "$VOLUME" 30m
+check "it grows" on c vxassist -g "$GROUP" -b growby "$VOLUME" 30m
 check "it shrinks" on b vxassist -g "$GROUP" -f shrinkby "$VOLUME" 10m
 victim=$(slave_nodes | tail -n 1)
 lab autoboot off

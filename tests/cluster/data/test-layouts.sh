@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Striped volumes: three nodes write to a mirror of stripes, one of them loses power; no acknowledged write is lost, and
 # the plexes are equal. What a node writes to a stripe without a mirror another one reads.
@@ -31,7 +32,7 @@ check "a mirror of stripes is made" on b \
 	vxassist -g "$GROUP" make "$VOLUME" 200m layout=mirror-stripe ncol=3 stripeunit=64k logtype=drl
 wait_for 30 "the device is there on all nodes" device_there
 wait_for 60 "the mirrors are in sync" volume_synced
-check "the volume is as long as was asked for" has_line 'v vol1 fsgen ENABLED ACTIVE 409600 SELECT -'
+check "the volume is as long as was asked for" has_line 'v vol1 - ENABLED ACTIVE 409600 SELECT - fsgen'
 for plex in vol1-01 vol1-02; do
 	check "$plex is whole stripes" has_line "pl $plex vol1 ENABLED ACTIVE 409728 STRIPE 3/128 RW"
 done
@@ -60,13 +61,13 @@ story_all_back
 check "as large a stripe as there is room for" on c sh -c "
 	vxassist -g $GROUP maxsize layout=stripe ncol=7 --json &&
 	vxassist -g $GROUP make s1 \$(vxassist -g $GROUP maxsize layout=stripe ncol=7 --json | jq .max_size) layout=stripe ncol=7 stripeunit=24k"
-wait_for 30 "its device is there" eval 'DEVICE=/dev/vx/dsk/$GROUP/s1 device_there'
-check "its plex is read first" has_line 'v s1 fsgen ENABLED ACTIVE [0-9]+ SELECT s1-01'
+wait_for 30 "its device is there" eval 'DEVICE=/dev/vx/rdsk/$GROUP/s1 device_there'
+check "its plex is read first" has_line 'v s1 - ENABLED ACTIVE [0-9]+ SELECT s1-01 fsgen'
 check "a writes all of it, in pieces that cross columns" on a \
-	sh -c "openssl enc -aes-128-ctr -nosalt -pass pass:x -in /dev/zero 2>/dev/null | head -c \$(stat -c %s /dev/vx/dsk/$GROUP/s1) |
-		dd of=/dev/vx/dsk/$GROUP/s1 bs=200k iflag=fullblock oflag=direct conv=notrunc"
-check "c reads the same" same_pattern "/dev/vx/dsk/$GROUP/s1"
+	sh -c "openssl enc -aes-128-ctr -nosalt -pass pass:x -in /dev/zero 2>/dev/null | head -c \$(stat -c %s /dev/vx/rdsk/$GROUP/s1) |
+		dd of=/dev/vx/rdsk/$GROUP/s1 bs=200k iflag=fullblock oflag=direct conv=notrunc"
+check "c reads the same" same_pattern "/dev/vx/rdsk/$GROUP/s1"
 check "... and so does an NBD client" on b sh -c \
-	"nbdcopy 'nbd+unix:///$GROUP/s1?socket=/run/vxha/nbd.sock' - | cmp - /dev/vx/dsk/$GROUP/s1"
+	"nbdcopy 'nbd+unix:///$GROUP/s1?socket=/run/vxha/nbd.sock' - | cmp - /dev/vx/rdsk/$GROUP/s1"
 check "the configuration is the same everywhere" same_config
 check "it is removed" on b vxassist -g "$GROUP" remove volume s1

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Maintenance and random accidents at the same time, on three nodes with Pacemaker, while all of them write. Each round
 # takes a snapshot and runs one other operation, and the accidents hit both in the middle. Afterwards each operation must
@@ -9,10 +10,7 @@
 #	test-maintenance.sh				two rounds of one seed
 #	test-maintenance.sh LAYOUT SEED ROUNDS		LAYOUT is a mirrored one of accidentlib.sh. Eight rounds run each
 #							operation once. OPERATIONS="evacuate ..." chooses among them.
-#
-# long: it needs a minute for each round
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
-export VXHA_HEALING=on
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -138,7 +136,7 @@ operation_replace() {
 	achieve "listed 'dm $disk .*REMOVED'" "vxdg -g $GROUP -k rmdisk $disk"
 	insist "vxdisk -f setup $new"
 	achieve "listed 'dm $disk $new '" "vxdg -g $GROUP -k adddisk $disk=$new"
-	achieve "plex_pair_active && unlisted 'pl .* (DETACHED|DISABLED) '" "vxrecover -g $GROUP && sleep 1"
+	achieve "plex_pair_active && unlisted 'pl .* (DETACHED|DISABLED) '" "vxrecover -g $GROUP -b && sleep 1"
 	echo "$old" >"$WORK/outside"
 }
 
@@ -148,7 +146,7 @@ operation_relabel() {
 	tell "the label of $device is overwritten"
 	insist "dd if=/dev/zero of=/dev/vxdisk/$device bs=4k count=2 oflag=direct status=none"
 	achieve "has_label $device" "vxdg flush $GROUP"
-	achieve "plex_pair_active && unlisted 'pl .* (DETACHED|DISABLED) '" "vxrecover -g $GROUP && sleep 1"
+	achieve "plex_pair_active && unlisted 'pl .* (DETACHED|DISABLED) '" "vxrecover -g $GROUP -b && sleep 1"
 }
 
 has_label() {	# has_label DEVICE
@@ -227,7 +225,7 @@ round() {	# round OPERATION
 }
 
 lab_start 3 --pacemaker --disks 10 --size 512
-CONFIGURE+=" && echo 'relocation_delay_s = 10' >>/etc/vxha/vxha.conf"
+setting relocation_delay_s 10 # the shipped delay is ten minutes
 story_need group
 check "more disks are set up" on b vxdisk setup d4 d5 d6 d7 d9 d10
 check "... and added to the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 spare=d6 snapdisk=d7 side1=d9 side2=d10

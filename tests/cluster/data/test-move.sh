@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Subdisks move while three nodes write (V82): a column of an unmirrored stripe, during which the master loses power;
 # then a part of a mirror and a log. A move that is aborted, or whose new disk fails, leaves the data where it was.
-# long: it waits for Pacemaker to fence the master
 #
 #	a (master), b, c with Pacemaker		data: d1 d2 columns of vol1, d3 to d6 targets, mirror and logs
 # shellcheck disable=SC2046  # lists of nodes are split on purpose

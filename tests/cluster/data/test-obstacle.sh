@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=shared seconds=60
 #
 # Something is in the way of a device on one node. A change that needs the device is refused, with the node and the
 # reason; a node that joins goes on without the device, says so, and has it when the way is free. What others put
@@ -10,7 +11,7 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
-DSK=/dev/vx/dsk/$GROUP
+DSK=/dev/vx/rdsk/$GROUP
 
 # refused_by NODE PATH-PART COMMAND: the form of the message, and nothing came of it.
 refused_by() {

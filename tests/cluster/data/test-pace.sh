@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=shared seconds=60
 #
 # Resyncs under control (V43), typed on any node while all of them write: slow from the beginning, paused, the node that copies
 # loses power, resumed; attaches and a recovery that are given up. At the end all plexes are equal, byte by byte.
@@ -41,7 +42,7 @@ wait_for 30 "all six writers have acknowledged writes" writers_acked
 
 # ---- an attach: slow, paused, its node is lost, resumed ----
 check "a plex is detached" on b vxplex -g "$GROUP" det vol1-02
-check "... and attached, slowly" on c vxplex -g "$GROUP" -o slow=300,iosize=1m att "$VOLUME" vol1-02
+check "... and attached, slowly" on c vxplex -g "$GROUP" -b -o slow=300,iosize=1m att "$VOLUME" vol1-02
 wait_for 30 "it is copied, and how quickly" task_is a '.type == "ATCOPY" and .done > 0 and .bytes_per_s > 0 and .left_ms > 0 and .slow_ms == 300'
 id=$(number a)
 check "all nodes know it as task $id" all_show "$id"
@@ -70,8 +71,8 @@ writers_start
 check "a disk more" on a vxdisk setup d4
 check "... in the group" on a vxdg -g "$GROUP" adddisk d4=d4
 check "a plex is detached" on b vxplex -g "$GROUP" det vol1-02
-check "... and attached, slowly" on c vxplex -g "$GROUP" -o slow=1000 att "$VOLUME" vol1-02
-check "a mirror more" on a vxassist -g "$GROUP" mirror "$VOLUME" d4
+check "... and attached, slowly" on c vxplex -g "$GROUP" -b -o slow=1000 att "$VOLUME" vol1-02
+check "a mirror more" on a vxassist -g "$GROUP" -b mirror "$VOLUME" d4
 wait_for 30 "they are copied" task_is b '.type == "ATCOPY" and .done > 0 and .done < .total'
 check "what would be given up" on b vxtask --dry-run abort "$VOLUME"
 check "... is not" plex_state_is vol1-02 ENABLED STALE

@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # The request pool (V74): a volume has 256 requests in flight, volumes that hang on a disk starve no other volume, and idle
 # volumes are small.
 #
 #	node a: vxiod <- iodctl     g/v, g/v1 ... g/v15 on d1, whose path can hang     h/v on d2
-#
-# long: it mounts 1,000 volumes
 . "$(dirname "$0")/../../lab/testlib.sh"
 
 HUNG=16 IDLE=1000
@@ -20,7 +19,7 @@ ctl() {
 }
 
 devices() {	# devices GROUP COUNT
-	[ "$(lab run a grep -c "/dev/vx/dsk/$1/" /proc/mounts)" = "$2" ]
+	[ "$(lab run a grep -c "/dev/vx/rdsk/$1/" /proc/mounts)" = "$2" ]
 }
 
 in_flight() {	# in_flight COUNT [FEWER]: of group g; it may be so many fewer
@@ -35,7 +34,7 @@ verified_writes() {	# verified_writes FIO_OPTION...
 }
 
 lab_start 1 --disks 2 --size 256
-check "one I/O thread" lab run a sh -c 'mkdir -p /etc/vxha && echo "io_threads = 1" >/etc/vxha/vxha.conf'
+check "one I/O thread" lab run a sh -c 'echo "io_threads = 1" >>/etc/vxha/vxha.conf'
 check "the path to d1 can hang" lab run a "${IODCTL%/*}/hangdisk" /dev/vxdisk/d1
 check "vxiod starts" lab run a vxiod
 check "$HUNG volumes on d1" ctl load --disk /dev/vxdisk/d1 --len 4096 --no-log --state clean --volumes $HUNG
@@ -45,7 +44,7 @@ wait_for 60 "the one on d2 has its device" devices h 1
 
 echo "# the path hangs"
 check "it hangs" lab pause a hangdisk
-verified_writes --ioengine=libaio --name=fuse --filename=/dev/vx/dsk/g/v1 &
+verified_writes --ioengine=libaio --name=fuse --filename=/dev/vx/rdsk/g/v1 &
 first=$!
 wait_for 120 "a volume has 256 requests in flight" in_flight 256
 verified_writes --ioengine=nbd --uri="$NBD" --name=nbd &
@@ -54,12 +53,12 @@ second=$!
 wait_for 120 "a second volume takes half of what is left" in_flight $((256 + RESERVE + (POOL - 252) / 2)) 1
 jobs=()
 for ((i = 2; i < HUNG; i++)); do
-	jobs+=("--name=v$i" "--filename=/dev/vx/dsk/g/v$i")
+	jobs+=("--name=v$i" "--filename=/dev/vx/rdsk/g/v$i")
 done
 verified_writes --ioengine=libaio "${jobs[@]}" &
 others=$!
 wait_for 120 "the hanging volumes hold the whole pool" in_flight $((POOL + HUNG * RESERVE)) 1
-check "the volume on d2 works through FUSE" verified_writes --ioengine=libaio --name=fuse --filename=/dev/vx/dsk/h/v
+check "the volume on d2 works through FUSE" verified_writes --ioengine=libaio --name=fuse --filename=/dev/vx/rdsk/h/v
 check "it works through NBD, with large writes too" \
 	verified_writes --ioengine=nbd --uri="${NBD/g\/v/h/v}" --bsrange=4k-512k --name=nbd
 check "the path answers again" lab cont a hangdisk

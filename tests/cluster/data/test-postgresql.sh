@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # At compatibility level 2 a volume serves ordinary applications. PostgreSQL in the group of
 # crm-examples/postgresql loses its node under pgbench, and then serves every committed row at the same address. A user who
 # is not root passes fio's verification on a volume that belongs to that user.
-# long: it starts Pacemaker, and waits for a fencing and a failover
 #
 #	a, b, c with Pacemaker: pgbench -> PostgreSQL -> XFS -> /dev/vx/dsk/data/db (exclusive) -> two disks
 # shellcheck disable=SC2016 # the nodes expand these
@@ -16,7 +16,6 @@
 DB=/dev/vx/dsk/data/db
 PG_BIN=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 [ -x "$PG_BIN/pgbench" ] || skip "needs PostgreSQL (make deps)"
-CONFIGURE="$CONFIGURE && echo 'compat = 2' >>/etc/vxha/vxha.conf"
 
 as() {	# as USER NODE COMMAND...
 	on "$2" env -C / setpriv --reuid "$1" --regid "$(id -g "$1")" --clear-groups "${@:3}"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A mirrored volume with a log, and a stripe without, become longer and shorter while three nodes write; a node loses power
 # while the new space is made equal. No acknowledged write is lost, plexes are equal, and every client sees the new length.
@@ -13,7 +14,7 @@
 size_is() {	# size_is VOLUME BYTES: on every node, of the file and for NBD clients
 	local n
 	for n in $NODES; do
-		[ "$(on "$n" stat -c %s "/dev/vx/dsk/$GROUP/$1")" = "$2" ] || return 1
+		[ "$(on "$n" stat -c %s "/dev/vx/rdsk/$GROUP/$1")" = "$2" ] || return 1
 		[ "$(on "$n" nbdinfo --size "nbd+unix:///$GROUP/$1?socket=/run/vxha/nbd.sock")" = "$2" ] || return 1
 	done
 }
@@ -49,7 +50,7 @@ wait_for 15 "the others make progress" writers_grow a b c
 
 # ---- again, onto other disks; a node is lost meanwhile ----
 check "resyncs are slow" set_resync_delay 300 $NODES
-check "it grows onto disks that are named" on c vxassist -g "$GROUP" growto "$VOLUME" 500m d4 d5
+check "it grows onto disks that are named" on c vxassist -g "$GROUP" -b growto "$VOLUME" 500m d4 d5
 wait_for 5 "it is longer for everybody" size_is "$VOLUME" $((500 * 1048576))
 wait_for 30 "the new space is being copied" resync_is_partway a
 victim=$(slave_nodes | tail -n 1)
@@ -84,17 +85,17 @@ check "their subdisks on d4 and d5 are gone" not output_has '^sd .* vol1-0[12] +
 # ---- without a log, striped, then mirrored ----
 check "a mirror of stripes without a log" on a vxassist -g "$GROUP" make s 30m layout=mirror-stripe ncol=2 d1 d2 d4 d5
 wait_for 30 "its device is there" size_is s $((30 * 1048576))
-check "a pattern is written" on b sh -c "yes more | dd of=/dev/vx/dsk/$GROUP/s bs=1M count=30 iflag=fullblock oflag=direct conv=notrunc"
-sum=$(on c sh -c "md5sum </dev/vx/dsk/$GROUP/s")
+check "a pattern is written" on b sh -c "yes more | dd of=/dev/vx/rdsk/$GROUP/s bs=1M count=30 iflag=fullblock oflag=direct conv=notrunc"
+sum=$(on c sh -c "md5sum </dev/vx/rdsk/$GROUP/s")
 check "it grows" on c vxassist -g "$GROUP" growto s 70m
 wait_for 5 "for everybody" size_is s $((70 * 1048576))
 VOLUME=s
 wait_for 60 "the mirrors are equal" volume_synced
 check "... byte by byte" plexes_equal
-check_is "what was there is there" "$sum" "$(on a sh -c "head -c 31457280 /dev/vx/dsk/$GROUP/s | md5sum")"
+check_is "what was there is there" "$sum" "$(on a sh -c "head -c 31457280 /dev/vx/rdsk/$GROUP/s | md5sum")"
 check "a file system that was not told is well" on a sh -c "
-	mke2fs -q -F /dev/vx/dsk/$GROUP/s 60m && vxassist -g $GROUP growby s 10m && e2fsck -fn /dev/vx/dsk/$GROUP/s &&
-	resize2fs /dev/vx/dsk/$GROUP/s && e2fsck -fn /dev/vx/dsk/$GROUP/s"
+	mke2fs -q -F /dev/vx/rdsk/$GROUP/s 60m && vxassist -g $GROUP -b growby s 10m && e2fsck -fn /dev/vx/rdsk/$GROUP/s &&
+	resize2fs /dev/vx/rdsk/$GROUP/s && e2fsck -fn /dev/vx/rdsk/$GROUP/s"
 wait_for 60 "the mirrors are equal" volume_synced
 check "... byte by byte" plexes_equal
 check "the configuration is the same everywhere" same_config

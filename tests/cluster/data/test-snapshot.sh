@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Snapshots while three nodes write: one point in time (V84), only changes are copied back (V85), a restore (V86), and a
 # mounted file system is frozen and thawed whatever dies (V87). At the end the master loses power.
@@ -7,14 +8,13 @@
 #	data	vol1: two plexes and a snapshot mirror, 256 regions		wal: one plex		fs: ext4, mounted on b
 #
 # The writers of vol1 share its first 16 regions.
-# long: it follows snapshots through their whole life, with a crash of the master
 # shellcheck disable=SC2034,SC2046,SC2086  # lists of nodes are split on purpose; WRITERS is of check.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
 BAND=16 BLOCKS=64	# regions that the writers share, blocks of a region
-DSK=/dev/vx/dsk/$GROUP BLK=/dev/vx/blk/$GROUP
+DSK=/dev/vx/rdsk/$GROUP BLK=/dev/vx/blk/$GROUP
 WRITERS=''
 
 writers_begin() {	# writers_begin NODE...

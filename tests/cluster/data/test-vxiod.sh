@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # test-vxiod.sh - the I/O daemon alone, driven as vxconfigd would: no cluster, a private group
 #
@@ -11,7 +12,7 @@ TOOLS=$(cd "$TEST_DIR/../../build/tests" && pwd)
 SOURCE=$(cd "$TEST_DIR/../tools" && pwd)
 D1=/dev/vxdisk/d1 D2=/dev/vxdisk/d2 D3=/dev/vxdisk/d3
 SECTORS=262144 # 128 MiB
-FILE=/dev/vx/dsk/g/v
+FILE=/dev/vx/rdsk/g/v
 BLOCK=/dev/vx/blk/g/v
 URI="nbd+unix:///g/v?socket=/run/vxha/nbd.sock"
 
@@ -124,7 +125,7 @@ s = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
 s.bind("\0vxha-iod".ljust(108, "\0"))
 s.listen()
 sys.exit(subprocess.run("vxiod", stderr=sys.stdout).returncode)'
-check "three I/O threads, as on a larger machine (V57)" on sh -c 'mkdir -p /etc/vxha && echo "io_threads = 3" >/etc/vxha/vxha.conf'
+check "three I/O threads, as on a larger machine (V57)" on sh -c 'echo "io_threads = 3" >>/etc/vxha/vxha.conf'
 check "vxiod starts" on vxiod
 check "its NBD socket is not for everybody" output_has '^6[06]0$' on stat -c %a /run/vxha/nbd.sock
 check "a second vxiod says that one runs" output_has "runs already as pid" sh -c "LAB=$LAB '$TEST_DIR/lab' run a vxiod 2>&1; true"
@@ -365,7 +366,7 @@ check "it is a loop device of the machine" loop_is_used
 check "kill" lab kill a vxiod
 wait_for 5 "it is dead" not on dd if=$BLOCK of=/dev/null count=1 iflag=direct
 check "settle" on vxiod --settle
-check "nothing is left" not on ls /dev/vx/blk/g /dev/vx/dsk/g
+check "nothing is left" not on ls /dev/vx/blk/g /dev/vx/rdsk/g
 wait_for 5 "... on the machine either" not loop_is_used
 check "vxiod starts" on vxiod
 check "load" load --block

@@ -44,13 +44,13 @@ load_is_intact() {
 
 fill() {	# fill NODE GROUP/VOLUME: writes 2 MiB, and prints their checksum
 	on "$1" sh -ec "head -c 2M /dev/urandom >/tmp/data
-		dd if=/tmp/data of=/dev/vx/dsk/$2 bs=1M oflag=direct conv=notrunc,fsync status=none; md5sum </tmp/data"
+		dd if=/tmp/data of=/dev/vx/rdsk/$2 bs=1M oflag=direct conv=notrunc,fsync status=none; md5sum </tmp/data"
 }
 
 all_read() {	# all_read GROUP/VOLUME CHECKSUM
 	local n
 	for n in $NODES; do
-		[ "$(on "$n" sh -c "dd if=/dev/vx/dsk/$1 bs=1M count=2 iflag=direct status=none | md5sum")" = "$2" ] || return 1
+		[ "$(on "$n" sh -c "dd if=/dev/vx/rdsk/$1 bs=1M count=2 iflag=direct status=none | md5sum")" = "$2" ] || return 1
 	done
 }
 

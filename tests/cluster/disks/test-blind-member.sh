@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A member sees no disk of a group any more, and the other members lose half of its copies. A new view leaves these copies
 # out (D22), and the next one, for a joiner, the plexes beside them (T14). The member knows what that makes of the
@@ -32,14 +33,14 @@ check "a volume of it" on a vxassist -g data make vol1 20m
 master=$(master_node)
 blind=$(slave_nodes | head -n 1) leaver=$(slave_nodes | tail -n 1)
 wait_for 60 "devices and mirrors are ready" eval 'device_there && GROUP=pair VOLUME=v volume_synced'
-check "the other volume is open on $blind" on "$blind" sh -c "exec 9<>/dev/vx/dsk/data/vol1; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/opener"
+check "the other volume is open on $blind" on "$blind" sh -c "exec 9<>/dev/vx/rdsk/data/vol1; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/opener"
 check "$blind loses its path to d1" lab disk-fail "$blind" d1
 check "d2 fails everywhere" lab_everywhere disk-fail d2
 check "node $leaver leaves: a new view" on "$master" pcs node standby "$leaver"
 wait_for 60 "it runs" runs_with 2 "$master" "$blind"
 check "its copies are half of those before" copies_online pair 1
 check "$blind runs the same configuration" pair_is "$master" "$blind"
-check "it writes to its other group" on "$blind" dd if=/dev/zero of=/dev/vx/dsk/data/vol1 bs=64k count=4 oflag=direct conv=notrunc
+check "it writes to its other group" on "$blind" dd if=/dev/zero of=/dev/vx/rdsk/data/vol1 bs=64k count=4 oflag=direct conv=notrunc
 check "node $leaver comes again: plexes on d2 are detached for it" on "$master" pcs node unstandby "$leaver"
 wait_for 60 "all nodes run the same configuration" pair_is a b c
 check "a plex is detached" output_has "^pl +v-0[12] +.*IOFAIL" on "$blind" vxprint -g pair -ht

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A node dies while another one does not see the mirrors: what that one should make equal the third one does (V25).
 # One volume has a damaged log then (V14).
@@ -12,7 +13,7 @@ VOLUMES="r1 r2 n1 n2 damaged"
 write_all() {	# write_all NODE
 	local v
 	for v in $VOLUMES; do
-		on "$1" dd if=/dev/urandom of="/dev/vx/dsk/$GROUP/$v" bs=64k count=64 oflag=direct conv=notrunc 2>&1 || return 1
+		on "$1" dd if=/dev/urandom of="/dev/vx/rdsk/$GROUP/$v" bs=64k count=64 oflag=direct conv=notrunc 2>&1 || return 1
 	done
 }
 
@@ -39,7 +40,7 @@ for v in n1 n2; do
 done
 check "a mirror whose log is alone on d6" on a sh -c "vxassist -g $GROUP make damaged 30m layout=mirror d4 d5 &&
 	vxassist -g $GROUP addlog damaged d6"
-wait_for 60 "the first resyncs have ended" eval '(for VOLUME in $VOLUMES; do volume_synced && DEVICE=/dev/vx/dsk/$GROUP/$VOLUME device_there || exit 1; done)'
+wait_for 60 "the first resyncs have ended" eval '(for VOLUME in $VOLUMES; do volume_synced && DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME device_there || exit 1; done)'
 for disk in d1 d2; do
 	check "the path of a to $disk fails" lab disk-fail a "$disk"
 done

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Disks are replaced (D32), resized (D33) and taken offline while both nodes write.
-# long: it restarts the cluster
 #
 #	a (master), b	d1 d2 d3: group data, a mirror on d1 and d2	d4: the new disk	lun: a file that grows
 # shellcheck source=tests/lab/testlib.sh
@@ -38,19 +38,19 @@ check "a disk that works is not replaced in one step" fails_with 'm2: is still a
 check "d2 dies" lab_everywhere disk-fail d2
 wait_for 30 "its plex is detached" plex_is_detached vol1-02
 check "a dry run" on b vxdg -g data -k --dry-run adddisk m2=d4
-check "... leaves d4 free" listed a 'd4 cdsdisk - - online'
+check "... leaves d4 free" listed a 'd4 auto:cdsdisk - - online'
 check "d4 takes its place" on b vxdg -g data -k adddisk m2=d4
 check "the plexes are attached, with FastResync where that is possible" on b vxrecover -g data -o fmr
 wait_for 30 "... and become active" all_attached
 check "d2 comes back" lab_everywhere disk-heal d2
-check "... and is obsolete" listed b 'd2 cdsdisk - - online obsolete'
-check "... while d4 is the disk" listed b 'd4 cdsdisk m2 data online shared'
+check "... and is obsolete" listed b 'd2 auto:cdsdisk - - online obsolete'
+check "... while d4 is the disk" listed b 'd4 auto:cdsdisk m2 data online shared'
 
 echo "# a working disk is removed, and put back"
 check "the only plex of a volume stays" fails_with 'last accessible, up-to-date plex of volume plain' b vxdg -g data -k rmdisk m3
 check "m1 is removed" on b vxdg -g data -k rmdisk m1
 check "... and listed so" listed a '- - m1 data removed was:d1'
-check "... and its device is free" listed a 'd1 cdsdisk - - online'
+check "... and its device is free" listed a 'd1 auto:cdsdisk - - online'
 check "the other mirror stays" fails_with 'last accessible, up-to-date plex of volume vol1' a vxdg -g data -k rmdisk m2
 check "vxrecover names the next command" fails_with 'disk m1 is removed .vxdg -k adddisk' b vxrecover -g data
 check "both write" load_goes_on
@@ -69,9 +69,9 @@ check "... gives no space" not on a vxassist -g data growto big 20m m4
 check "the disk is resized" on b vxdisk resize lun
 check "the volume grows" on a vxassist -g data growto big 20m m4
 wait_for 20 "b writes to the new space" on b sh -ec 'head -c 1M /dev/urandom >/tmp/end
-	dd if=/tmp/end of=/dev/vx/dsk/data/big bs=1M seek=19 oflag=direct conv=notrunc,fsync status=none'
+	dd if=/tmp/end of=/dev/vx/rdsk/data/big bs=1M seek=19 oflag=direct conv=notrunc,fsync status=none'
 check_is "a reads that" "$(on b sh -c 'md5sum </tmp/end')" \
-	"$(on a sh -c 'dd if=/dev/vx/dsk/data/big bs=1M skip=19 iflag=direct status=none | md5sum')"
+	"$(on a sh -c 'dd if=/dev/vx/rdsk/data/big bs=1M skip=19 iflag=direct status=none | md5sum')"
 check "the disk does not shrink into a subdisk" fails_with 'cannot shrink below 43008 sectors' b vxdisk -g data resize m4 length=20m
 check "... but down to it" on b vxdisk -g data resize m4 length=21m
 check "... and its label follows" output_has 'public: .*len=40960' on a vxdisk list lun
@@ -82,7 +82,7 @@ echo "# devices are taken out of use on one node"
 check "a disk in use is not taken offline" fails_with 'in use by disk group data' b vxdisk offline d4
 check "... nor dropped" fails_with 'in use by disk group data' b vxdisk rm d4
 check "a dry run" on b vxdisk -n offline d1
-check "... leaves d1 online" listed b 'd1 cdsdisk - - online'
+check "... leaves d1 online" listed b 'd1 auto:cdsdisk - - online'
 check "d1 goes offline on b" on b vxdisk offline d1
 check "m1 is removed, and the cluster restarts" eval 'on a vxdg -g data -k rmdisk m1 && restart_all'
 wait_for 20 "the volume is back without it" stamps_good b
@@ -92,7 +92,7 @@ check "d1 goes online" on b vxdisk online d1
 check "... and joins" on a vxdg -g data -k adddisk m1=d1
 check "d2 is dropped" on b vxdisk rm d2
 check "... from the list" not listed b 'd2 .*'
-check "... until the next scandisks" eval 'on b vxdisk scandisks && listed b "d2 cdsdisk - - online"'
+check "... until the next scandisks" eval 'on b vxdisk scandisks && listed b "d2 auto:cdsdisk - - online"'
 
 echo "# the only plex of a volume is given up"
 check "m3 is replaced by force" on b sh -c 'vxdg -g data -f -k rmdisk m3 && vxdg -g data -k adddisk m3=d2'

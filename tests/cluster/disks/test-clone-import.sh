@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Array snapshots are imported beside their original, also if the master dies meanwhile (D35). vxdisk clearimport
 # frees the disks of another cluster.
-# long: it powers the master off
 #
 #	a (master), b	d1 d2: group data, a mirror	d3 d4: their snapshots
 # shellcheck source=tests/lab/testlib.sh
@@ -62,7 +62,7 @@ check "new snapshots" eval 'snapshot d1 d3 && snapshot d2 d4'
 new=$(fill a data/vol1)
 check "the next write to d4 hangs on a" lab kill a hangdisk USR1
 on a "${IMPORT[@]}" >/dev/null 2>&1 &
-wait_for 20 "d3 is converted" listed b 'd3 cdsdisk m1 backup .*'
+wait_for 20 "d3 is converted" listed b 'd3 auto:cdsdisk - \(backup\) .*'
 check "... and d4 is not" listed b 'd4 .* clone_disk'
 check "a loses power" eval 'lab autoboot off && lab crash a'
 NODES=b

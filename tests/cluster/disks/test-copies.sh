@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=own seconds=60
 #
 # A copy of a disk is never taken for the disk (D26), and a group never for another one of its name (D30).
 #
@@ -61,9 +62,9 @@ check "b scans" on b vxdisk scandisks
 check "the volume is stopped and started" on a sh -c 'vxvol -g data stop vol1 && vxvol -g data start vol1'
 wait_for 10 "both read the current data" all_read "$current"
 for device in d0 d1 d2; do
-	check "vxdisk list marks $device" output_has "^$device +cdsdisk +- +- +online udid_mismatch clone_disk$" on b vxdisk list
+	check "vxdisk list marks $device" output_has "^$device +auto:cdsdisk +- +- +online udid_mismatch clone_disk$" on b vxdisk list
 done
-check "... and still shows the disk" output_has '^d3 +cdsdisk +m1 +data +online shared$' on b vxdisk list
+check "... and still shows the disk" output_has '^d3 +auto:cdsdisk +m1 +data +online shared$' on b vxdisk list
 check "the log names the copy" on b grep 'device=d1 is not used: it is a copy of disk m1 of disk group data' /var/log/vxha/vxconfigd.log
 check "a copy joins no group" fails_with 'is a copy of disk m1' b vxdg -s init other d1
 check "... is not initialised without -f" fails_with 'is a copy of disk m1' b vxdisk setup d1
@@ -112,5 +113,5 @@ check "it is imported under a new name" on b vxdg -s -n old import "$first"
 check "the cluster starts with both" restart_all lab_everywhere disk-heal d5
 check_is "each has its name" "$second $first" "$(group_id b data) $(group_id b old)"
 wait_for 20 "... and its data" all_read "$new"
-DEVICE=/dev/vx/dsk/old/vol1
+DEVICE=/dev/vx/rdsk/old/vol1
 wait_for 20 "... the renamed one too" all_read "$current"

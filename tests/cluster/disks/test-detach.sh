@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=shared seconds=60
 #
 # A plex is detached after a write error on one node, while its logs stay; then nodes come and go. The volume goes on on
 # the other plex, and every node may join again.
@@ -16,6 +17,7 @@ write_some() {
 	on "$1" dd if=/dev/urandom of="$DEVICE" bs=4k count=64 seek="$2" oflag=direct conv=notrunc
 }
 
+setting auto_reattach no # vxrecover must look at the disk again by itself
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 [ "$(master_node)" = a ] || check "node a becomes master" on a vxclustadm setmaster a # b refuses as a slave
@@ -23,22 +25,22 @@ check "the path of node b to the disk of the second plex fails" lab disk-fail b 
 check "a write on b succeeds all the same" write_some b 0
 wait_for 20 "the plex is detached on every node" plex_is_detached vol1-02 a
 check "... also in the words of b" plex_is_detached vol1-02 b
-check "vxdisk list of b shows a device in error" output_has '^d2 +none +- +- +error$' on b vxdisk list
+check "vxdisk list of b shows a device in error" output_has '^d2 +auto:none +- +- +error$' on b vxdisk list
 check "... and the disk of the group that is missing" output_has '^- +- +d2 +data +failed was:d2$' on b vxdisk list
 check "... with the others of the group" output_has '^- +- +d2 +data +failed was:d2$' on b vxdisk -g "$GROUP" list
-check "a sees the disk" output_has '^d2 +cdsdisk +d2 +data +online shared$' on a vxdisk list
+check "a sees the disk" output_has '^d2 +auto:cdsdisk +d2 +data +online shared$' on a vxdisk list
 check "vxrecover says which node does not see it" output_has 'refused by node b: does not see disk d2' \
 	on c sh -c "vxrecover -g $GROUP 2>&1; true"
 check "... and fails, by the disk's name too" not on a vxrecover -g "$GROUP" d2
-check "vxdisk path tells node a of it, ..." output_has '^b +- +d2 +data +DISABLED$' on a vxdisk path
-check "... and that itself sees the disk" output_has '^a +d2 +d2 +data +ENABLED$' on a vxdisk -g "$GROUP" path d2
-check "... as JSON" output_has '^c$' on a sh -c "vxdisk --json path d1 | jq -r '.paths[] | select(.state == \"ENABLED\").node'"
+check "vxdisk path tells node a of it, ..." output_has '^b +- +d2 +data +DISABLED$' on a vxdisk --nodes path
+check "... and that itself sees the disk" output_has '^a +d2 +d2 +data +ENABLED$' on a vxdisk -g "$GROUP" --nodes path d2
+check "... as JSON" output_has '^c$' on a sh -c "vxdisk --nodes --json path d1 | jq -r '.paths[] | select(.state == \"ENABLED\").node'"
 check "the path is whole again" lab disk-heal b d2
-check "... and for a" output_has '^b +d2 +d2 +data +ENABLED$' on a vxdisk path
+check "... and for a" output_has '^b +d2 +d2 +data +ENABLED$' on a vxdisk --nodes path
 check "then b sees it too" not output_has 'failed was' on b vxdisk list
 master=$(master_node)
 check "the path of the master fails" lab disk-fail "$master" d2
-check "it has seen that" output_has '^d2 +none +- +- +error$' on "$master" vxdisk list
+check "it has seen that" output_has '^d2 +auto:none +- +- +error$' on "$master" vxdisk list
 check "the path is whole again" lab disk-heal "$master" d2
 check "vxrecover looks at the disk again" on a vxrecover -g "$GROUP"
 wait_for 30 "the plex is attached" not plex_is_detached vol1-02 a

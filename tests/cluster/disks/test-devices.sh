@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Devices as a real machine has them: names that differ by node, claims, multipath, foreign disks, volumes that look like
 # disks, larger sectors and a dead disk (D5, D27, D28, D29).
@@ -18,7 +19,7 @@ LUNPATH=$TREE/build/tests/lunpath
 node_start() {	# node_start NODE ONE TWO
 	on "$1" sh -ec "mkdir /dev/lun; cd /dev/lun; ln -s ../vxdisk/$2 one; ln -s ../vxdisk/$3 two; ln -s ../vxdisk/d3 ../vxdisk/d4 .
 		ln -s one wwn-one; $LUNPATH /dev/vxdisk/d5 big 4096
-		printf 'disks = /dev/lun/*\nfencing = unsafe-none\n' >/etc/vxha/vxha.conf; cd /; vxiod; vxconfigd; vxclustd"
+		printf 'disks = /dev/lun/*\nfencing = unsafe-none\ncompat = 2\n' >/etc/vxha/vxha.conf; cd /; vxiod; vxconfigd; vxclustd"
 }
 
 kernel_name() {	# kernel_name NODE PATH
@@ -46,8 +47,8 @@ check "setup takes a kernel name" on "$slave" vxdisk setup "$(kernel_name "$slav
 check "... a link outside the patterns, and a node" on "$slave" vxdisk setup /dev/vxdisk/d3 "/dev/$(kernel_name "$slave" /dev/lun/two)" big privlen=1m
 check "two names of one disk are refused" fails_with 'twice' a vxdisk -n setup one wwn-one
 check "a group is made on the slave, of its second link to a disk" on "$slave" vxdg -s init data x=wwn-one
-check "... which is the disk that it meant" output_has '^one +cdsdisk +x +data' on "$slave" vxdisk list
-check "... and has another name on the master" output_has '^two +cdsdisk +x +data' on "$master" vxdisk list
+check "... which is the disk that it meant" output_has '^one +auto:cdsdisk +x +data' on "$slave" vxdisk list
+check "... and has another name on the master" output_has '^two +auto:cdsdisk +x +data' on "$master" vxdisk list
 check "list takes a kernel name" output_has '^disk: +name=x ' on "$slave" vxdisk list "$(kernel_name "$slave" /dev/lun/one)"
 check "adddisk takes one" on "$slave" vxdg -g data adddisk "y=$(kernel_name "$slave" /dev/lun/two)" z=d3 k=big
 check "a volume" on a vxassist -g data make vol1 8m block=on z
@@ -65,7 +66,7 @@ check "... and is free at once" on "$slave" wipefs -a /dev/lun/two
 
 echo "# foreign disks"
 check "a file system on a free disk" on a mkfs.ext4 -q /dev/lun/d4
-check "the other node lists it as such" output_has '^d4 +ext4 +- +- +foreign$' on b vxdisk list
+check "the other node lists it as such" output_has '^d4 +auto:ext4 +- +- +foreign$' on b vxdisk list
 check "... and does not initialise it" fails_with 'carries an ext2, ext3 or ext4' b vxdisk setup d4
 check "... unless forced" on b vxdisk -f setup d4 privlen=1m
 check "a disk leaves the group while it is away" on a vxdg -g data adddisk w=d4
@@ -91,13 +92,13 @@ check "... says vxprint" output_has '^iosize: +min=4096' on a vxprint -g data -l
 check "... and keeps them on a smaller disk" on a vxassist -g data mirror wide x
 wait_for 20 "... once the first plex is gone" on a vxplex -g data -o rm dis wide-01
 check "... across a restart" on a sh -c 'vxvol -g data stop wide && vxvol -g data start wide'
-check_is "... as the device says" 4096 "$(on a stat -f -c %S /dev/vx/dsk/data/wide)"
+check_is "... as the device says" 4096 "$(on a stat -f -c %S /dev/vx/rdsk/data/wide)"
 
 echo "# multipathd starts late on the slave"
 path=$(kernel_name "$slave" /dev/lun/d3)
 check "d3 gets a second path" on "$slave" sh -ec "$LUNPATH /dev/vxdisk/d3 /dev/lun/a-path; vxdisk scandisks"
 wait_for 5 "... which is claimed too" is_claimed "$slave" /dev/lun/a-path
-check "... and listed as the same disk, on the path in use" output_has '^d3 +cdsdisk +z ' on "$slave" vxdisk list
+check "... and listed as the same disk, on the path in use" output_has '^d3 +auto:cdsdisk +z ' on "$slave" vxdisk list
 check "multipath is installed" on "$slave" sh -c 'touch /etc/multipath.conf && vxdisk scandisks'
 wait_for 5 "... and could take the paths" not is_claimed "$slave" /dev/lun/d3
 check "it makes a map, which no pattern matches" on "$slave" sh -ec "$LUNPATH /dev/vxdisk/d3 /dev/mpatha; cd /sys/devices/virtual/block

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Disks fail on all nodes while all write: first the logs, then a mirror. The volume goes on, no acknowledged write is
 # lost; the loss of the last log is told, and after the next crash of a node the whole volume is made equal (V26). A
@@ -38,7 +39,7 @@ late_synced_in_part() {	# late_synced_in_part MS: since then
 	late volume_synced && late resync_since "$(master_node)" "$1" | tee /dev/stderr | json_is '.regions > 0 and .regions < .all_regions'
 }
 
-SINGLE=/dev/vx/dsk/data/single PAIR=/dev/vx/dsk/pair/p1 LATE=/dev/vx/dsk/late/l1
+SINGLE=/dev/vx/rdsk/data/single PAIR=/dev/vx/rdsk/pair/p1 LATE=/dev/vx/rdsk/late/l1
 lab_start 3 --pacemaker --disks 15 --size 256
 story_need cluster
 check "disks are set up" on a sh -ec 'for d in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15; do vxdisk setup d$d; done'

@@ -1,22 +1,18 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Mirrors heal without a command (V77 to V79). A disk that was only away gets the changed regions, and one that was set back
 # gets a full copy. A disk that flaps has to wait, an administrator's detach holds, and a dead disk is replaced.
 #
 #	data	d1 d2: the mirrors and logs of vol1	d3: full	d4: joins late
-#
-# long: it waits for several failures and their repairs
-export VXHA_HEALING=on
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 NODES="a b"
 
 start_node() {
-	on "$1" sh -c 'mkdir -p /etc/vxha &&
-		printf "disks = /dev/vxdisk/*\nfencing = unsafe-none\nrelocation_delay_s = 6\n" >/etc/vxha/vxha.conf &&
-		vxiod && vxconfigd && vxclustd && vxclustadm startnode'
+	daemons_start "$1" && on "$1" vxclustadm startnode
 }
 
 write_mib() {	# write_mib NODE OFFSET: one MiB of new data
@@ -53,6 +49,7 @@ beats_on() {	# beats_on DISK COUNT: the disk gets so many more heartbeats
 	wait_for 30 "$1 gets heartbeats" eval "[ \$(heartbeats_of $1) -ge $((from + $2)) ]"
 }
 
+setting relocation_delay_s 6 # the shipped delay is ten minutes
 lab_start 2 --disks 4 --size 128
 for node in $NODES; do
 	check "node $node starts" start_node "$node"

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # test-iod-cluster.sh - what a node's disks make of its membership: a reservation conflict, a queued write
 #
 #	a, b, c: members; b reaches d1 through a loop device over hangdisk, d2 through hangdisk
 #	vol1: plexes on d1, d2
-# long: it starts Pacemaker and waits for a fencing
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A label that was overwritten is reported and restored, and never written to another device (D34).
-# long: it restarts the cluster
 #
 #	a (master), b	d1 d2 d3: group data, a mirror on d1 and d2, a plain volume on d3	d4: empty	d5: group solo
 # shellcheck source=tests/lab/testlib.sh
@@ -27,7 +27,7 @@ check "two groups" on a sh -ec "vxdisk setup d1 d2 d3 d5 privlen=1m
 	vxdg -s init data m1=d1 m2=d2 m3=d3; vxassist -g data make vol1 4m layout=mirror logtype=drl init=active m1 m2
 	vxassist -g data make plain 2m m3; vxdg -s init solo s1=d5; vxassist -g solo make one 2m"
 wait_for 20 "both have the device" device_there
-wait_for 20 "a has the plain volumes" on a test -s /dev/vx/dsk/data/plain -a -s /dev/vx/dsk/solo/one
+wait_for 20 "a has the plain volumes" on a test -s /dev/vx/rdsk/data/plain -a -s /dev/vx/rdsk/solo/one
 plain=$(fill a data/plain) one=$(fill a solo/one)
 load_start
 wait_for 20 "both write" load_goes_on
@@ -41,7 +41,7 @@ check "another device does not get the label" fails_with 'device d4 is not that 
 check "a dry run names the device" output_has '^relabel device d2 as disk m2' on b vxdg --dry-run flush data
 check "... and writes nothing" listed b 'd2 .* label_lost'
 check "the label is restored" on b vxdg flush data
-check "... for both nodes" listed a 'd2 cdsdisk m2 data online shared'
+check "... for both nodes" listed a 'd2 auto:cdsdisk m2 data online shared'
 check "the plexes are attached, with FastResync where that is possible" on b vxrecover -g data -o fmr
 wait_for 30 "... and become active" all_attached
 check "no write was lost" load_is_intact

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
 # did meanwhile, and whatever else the master misses or waits for. While some node still sees it, idle mirrors stay.
@@ -74,6 +75,7 @@ stays() {	# stays SECONDS COMMAND...: it is true all that time
 	done
 }
 
+setting auto_reattach no # the test inspects the failed plexes before it types vxrecover
 lab_start 3 --pacemaker --disks 6 --size 128
 story_need group
 master=$(master_node) slave=$(slave_nodes | head -n 1)

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A disk that is not just gone: one block cannot be read (V23); then nothing is answered any more (V54).
 #
@@ -28,7 +29,7 @@ owned_by_c() {	# the path is of one node, so that one must write the block; volu
 
 lab_start 3 --pacemaker --disks 3 --size 512
 check "node c has that path" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d2 $(((PRIVATE_MIB + BAD_MIB) * 1048576 + 700000))
-CONFIGURE+=" && echo 'io_timeout_s = 5' >>/etc/vxha/vxha.conf"
+setting io_timeout_s 5 # the path hangs four times, and the shipped limit is a minute
 story_need group
 [ "$(master_node)" != c ] || check "node a becomes master" on b vxclustadm setmaster a
 for filler in one two; do
@@ -71,10 +72,10 @@ for filler in three four; do
 done
 check "a second volume, whose copy gets the same buffers" on a sh -c \
 	"vxassist -g $GROUP make second 8m layout=mirror init=active d1 d2 && vxplex -g $GROUP dis second-02"
-check "its attach begins, and is paused" on a sh -c "vxplex -o slow=500,iosize=64k -g $GROUP att second second-02 && vxtask pause second"
+check "its attach begins, and is paused" on a sh -c "vxplex -b -o slow=500,iosize=64k -g $GROUP att second second-02 && vxtask pause second"
 wait_for 10 "... on c" output_has "ATCOPY/P.* second " on c vxtask list
 check "the path hangs at the next write" lab kill c hangdisk USR1
-check "an attach begins" on a vxplex -g "$GROUP" att "$VOLUME" "$VOLUME-02"
+check "an attach begins" on a vxplex -g "$GROUP" -b att "$VOLUME" "$VOLUME-02"
 wait_for 90 "the plex is detached" output_has "^pl $VOLUME-02 .*DETACHED" on a vxprint -g "$GROUP" -ht
 check "that of the second one goes on" on a vxtask resume second
 wait_for 60 "... and ends so, too" output_has "^pl second-02 .*DETACHED" on a vxprint -g "$GROUP" -ht
@@ -91,7 +92,7 @@ done
 check "a third volume has only its log there" on a sh -c \
 	"vxassist -g $GROUP make third 8m layout=mirror,nolog init=active d1 d3 && vxassist -g $GROUP addlog third nlog=1 d2"
 check "the path hangs at the next write" lab kill c hangdisk USR1
-check "it grows: the new space is to be made equal" on a vxassist -g "$GROUP" growby third 20m d1 d3
+check "it grows: the new space is to be made equal" on a vxassist -g "$GROUP" -b growby third 20m d1 d3
 wait_for 60 "the log is detached" output_has "^pl third-03 .*DETACHED" on a vxprint -g "$GROUP" -ht
 wait_for 60 "the resync ends" eval 'VOLUME=third volume_synced'
 check "the log's space is not given away" output_has "node c.*has not answered" \
@@ -102,7 +103,7 @@ wait_for 90 "vxrecover makes all whole" vxrecover_attaches_all
 echo "# it hangs under a volume without a mirror: to wait is all that can be done"
 check "that volume is made" on c vxassist -g "$GROUP" make plain 8m d2
 check "the path hangs at the next write" lab kill c hangdisk USR1
-on c dd if=/dev/zero of="/dev/vx/dsk/$GROUP/plain" bs=8k seek=3 count=1 oflag=direct conv=notrunc status=none &
+on c dd if=/dev/zero of="/dev/vx/rdsk/$GROUP/plain" bs=8k seek=3 count=1 oflag=direct conv=notrunc status=none &
 writer=$!
 wait_for 20 "... which has come" output_has '^T' on c ps -o stat= -C hangdisk
 check "a change gives up its drain, and names the request" output_has "node c.*the slowest: write of 8192 bytes at 24576 .* disk /dev/" \

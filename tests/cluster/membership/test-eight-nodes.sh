@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=alone seconds=60
 #
 # Eight nodes write to one mirrored volume, and lose first node f by its cable, then the master by its power.
-# long: eight Pacemakers start on the CPUs of one machine
 #
 #	a b c d e f g h with Pacemaker and Corosync's default timing; each writes every eighth block of vol1
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose

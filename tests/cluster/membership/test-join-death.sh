@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # A joiner dies in mid-join, again and again, in a cluster with many volumes: the members go on, none of them is ended for
 # what was asked of it for the joiner's sake, and changes of the configuration go on.
@@ -87,7 +88,7 @@ join b
 wait_for 60 "a and b are members" settled 2 a b
 check "a disk group of $VOLUMES volumes" on a bash -ec 'for d in d1 d2 d3; do vxdisk setup $d; done
 	vxdg -s init data d1=d1 d2=d2 d3=d3
-	for v in $(seq '"$VOLUMES"'); do vxassist -g data make v$v 1m layout=mirror nmirror=2; done'
+	for v in $(seq '"$VOLUMES"'); do vxassist -g data -b make v$v 1m layout=mirror nmirror=2; done'
 pids=$(members_pids)
 join c
 wait_for 60 "c joins" settled 3 a b c

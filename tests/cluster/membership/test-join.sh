@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Joining, leaving and a vxconfigd that comes back, at three nodes with Pacemaker:
 #	- a joiner that cannot take part is refused, says why, and freezes nobody (R22); one that may later tries again
@@ -155,8 +156,8 @@ echo "# all leave at once, and come back"
 typed a "pcs property set maintenance-mode=false"
 check "there is a mirrored volume without a log" on a vxassist -g "$GROUP" make bare 32m layout=mirror,nolog nmirror=2
 wait_for 60 "its mirrors are equal" bare_resynced
-wait_for 20 "$b has its device" on "$b" test -s "/dev/vx/dsk/$GROUP/bare"
-check "$b writes to it" on "$b" dd if=/dev/urandom of="/dev/vx/dsk/$GROUP/bare" bs=1M count=8 oflag=direct conv=notrunc
+wait_for 20 "$b has its device" on "$b" test -s "/dev/vx/rdsk/$GROUP/bare"
+check "$b writes to it" on "$b" dd if=/dev/urandom of="/dev/vx/rdsk/$GROUP/bare" bs=1M count=8 oflag=direct conv=notrunc
 check "the resource is stopped on all nodes at once" on a pcs resource disable vxclust --wait=120
 for n in $NODES; do
 	check "$n has left, by its administrator's wish" nodestate_has "$n" '^reason: user initiated stop$'

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # vxclustd and its Pacemaker, on three nodes whose corosync.conf has no names:
 #	- the names are Pacemaker's, and the fencing of a lost node counts (R24)
@@ -7,7 +8,6 @@
 #	- a node that cannot talk to its fencer does not join; our own request follows stonith-action (R6)
 #	- a stall of Corosync has nobody fenced (R11), and what a fencer learns from its peers meanwhile does not count (R6)
 #	- a node that was removed from the configuration is named, and can be confirmed as off (R24)
-# long: all nodes boot twice, with Pacemaker
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

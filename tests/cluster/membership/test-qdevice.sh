@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Two nodes with a quorum device (corosync-qnetd, ffsplit), while both write to a mirrored volume:
 #	- the loss of qnetd alone stops nothing
@@ -8,7 +9,6 @@
 #	- with qnetd a cut leaves exactly one node running
 #	- a change outlasts the time for which the quorum device holds up Corosync (R11)
 # No acknowledged write is lost in any of them.
-# long: several changes of membership with Pacemaker, and two boots
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=60
 #
 # Fencing that leaves the node running, on disks that no reservation covers (R26, R27).
-# long: it waits for two fencings, with Pacemaker
 #
 #	a, b, c; c reaches d2 through hangdisk
 #

@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=story seconds=60
 #
 # step 11 of the story (tests/story/step-11.sh) as a test of its own
-# long: the demo runs this step too
-export VXHA_HEALING=on
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -18,7 +18,7 @@ slack_of() {
 }
 
 # poll SECONDS PID COMMAND...: tries COMMAND until it is true. Gives up after SECONDS or when process PID (or - for none)
-# is gone. To ask takes CPU time from those who start: after a second it asks less often.
+# is gone. To ask takes CPU time from those who start: after a few tries it asks less often.
 poll() {
 	local deadline=$((SECONDS + $1)) pid=$2 pause=0.1 tries=0
 	shift 2
@@ -26,7 +26,7 @@ poll() {
 	until "$@"; do
 		[ "$SECONDS" -lt "$deadline" ] || return 1
 		[ "$pid" = - ] || kill -0 "$pid" 2>/dev/null || return 1
-		[ $((tries += 1)) -lt 10 ] || pause=0.4
+		[ $((tries += 1)) -lt 5 ] || pause=0.5
 		sleep $pause
 	done
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Where tests make files: in TMPDIR, which tests/run-unit removes with all that an interrupted test left. */
+/* Where tests make files: in TMPDIR, which tests/run removes with all that an interrupted test left. */
 #ifndef VX_TESTS_UNIT_TEMP_H
 #define VX_TESTS_UNIT_TEMP_H
 

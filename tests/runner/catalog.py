@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Finds the tests, and reads their head lines. tests/README.md describes the fields."""
+import os
+import re
+from dataclasses import dataclass
+from pathlib import Path
+
+LONG = bool(os.environ.get("LONG"))
+UNIT_SANITIZERS = os.environ.get("SAN") or ("address,undefined" if LONG else "")
+
+# The arguments of make for each name that a test can need. The builds run one at a time, in this order.
+BUILDS = {
+    "faults": ["SAN=", "FAULTS=1", "stage"],
+    "protocol-23": ["SAN=", "PROTOCOL_MAX=23", "stage"],
+    "released": ["released"],
+    "units": ["SAN="],
+    "units-san": [f"SAN={UNIT_SANITIZERS}"],
+    "simulators": ["simulators"],
+    "mutants": ["mutant-programs"],
+}
+
+HEAD_FORM = "# test: tier=check|ci lab=none|own|shared|story|alone seconds=N [needs=BUILD] [priority=idle]"
+HEAD = re.compile(r"^# test: tier=(check|ci) lab=(none|own|shared|story|alone) seconds=(\d+)"
+                  rf"(?: needs=({'|'.join(BUILDS)}))?( priority=idle)?$", re.MULTILINE)
+
+
+class CatalogError(Exception):
+    pass
+
+
+@dataclass
+class Test:
+    name: str
+    command: list
+    tier: str = "check"
+    lab: str = "none"
+    seconds: int = 1
+    needs: str = None
+    idle: bool = False
+    target: str = None  # The build that the test needs gets this as a further argument.
+
+
+def unit_test(path, suffix):
+    program = f"build{suffix}/tests/{path.stem}"
+    return Test(path.stem + suffix, ["tests/unit/run", program], needs=f"units{suffix}", target=program)
+
+
+def read_tests(path, arguments=()):
+    """A unit test runs once, unless it has cases that cannot run under the sanitizers."""
+    if path.suffix == ".c":
+        tests = [unit_test(path, "-san")] if UNIT_SANITIZERS else []
+        if not tests or "__SANITIZE_ADDRESS__" in path.read_text():
+            tests.append(unit_test(path, ""))
+        return tests
+    heads = HEAD.findall(path.read_text())
+    if len(heads) != 1:
+        raise CatalogError(f"{path} needs one line of this form, with a BUILD of {', '.join(BUILDS)}:\n{HEAD_FORM}")
+    tier, lab, seconds, needs, idle = heads[0]
+    name = re.sub(r"[^\w.-]", "-", "-".join([path.stem, *arguments]))
+    return [Test(name, [f"./{path}", *arguments], tier, lab, int(seconds), needs or None, bool(idle))]
+
+
+def find_tests(directory):
+    """The tests of virtual machines have their own runner."""
+    paths = [*directory.rglob("test-*.sh"), *directory.rglob("test_*.c")]
+    return [test for path in sorted(paths) if not path.is_relative_to("tests/vm") for test in read_tests(path)]
+
+
+def select(words):
+    """Returns the tests that the words name, and the number of those that belong to a longer tier."""
+    tests, left_out = [], 0
+    for word in words or ["tests"]:
+        name, *arguments = word.split()
+        path = Path(name)
+        if path.is_dir():
+            found = find_tests(path)
+            wanted = [test for test in found if LONG or test.tier == "check"]
+            tests += wanted
+            left_out += len(found) - len(wanted)
+        elif path.is_file():
+            tests += read_tests(path, arguments)
+        else:
+            raise CatalogError(f"{path}: no such test or directory")
+    if not tests:
+        raise CatalogError("no test to run" + (f"; LONG=1 selects {left_out}" if left_out else ""))
+    names = [test.name for test in tests]
+    for name in names:
+        if names.count(name) > 1:
+            raise CatalogError(f"two tests have the name {name}, and would share a log")
+    return tests, left_out

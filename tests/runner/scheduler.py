@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The queue. The longest job starts first, and what only computes gets the CPU time that the others leave."""
+import contextlib
+import math
+import os
+import signal
+import threading
+from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
+from dataclasses import dataclass, field
+
+from .catalog import BUILDS
+from .process import Executor
+
+CPUS = len(os.sched_getaffinity(0))
+LAB = "tests/lab/lab"
+SHARED_LAB = "3 --pacemaker --disks 4 --size 512".split()
+SHARED_LAB_SECONDS = 240  # About so much work goes to one shared lab.
+
+
+@dataclass(eq=False)
+class Job:
+    """Either a build, or tests that run one after the other."""
+    tests: list = field(default_factory=list)
+    build: str = None
+    targets: list = field(default_factory=list)
+
+    @property
+    def lab(self):
+        return self.tests[0].lab if self.tests else "none"
+
+    @property
+    def idle(self):
+        return any(test.idle for test in self.tests)
+
+    @property
+    def needs(self):
+        return {test.needs for test in self.tests if test.needs}
+
+
+def plan(tests):
+    """Returns the jobs in the order in which they should start."""
+    shared = sorted((test for test in tests if test.lab == "shared"), key=lambda test: test.seconds)
+    labs = 1 + math.floor(sum(test.seconds for test in shared) / SHARED_LAB_SECONDS)
+    groups = [shared[first::labs] for first in range(labs)]
+    groups += [[test for test in tests if test.lab == "story"]]
+    groups += [[test] for test in tests if test.lab not in ("shared", "story")]
+    jobs = [Job(group) for group in groups if group]
+    jobs.sort(key=lambda job: -sum(test.seconds for test in job.tests))
+    builds = [Job(build=name, targets=[test.target for test in tests if test.needs == name and test.target])
+              for name in BUILDS if any(test.needs == name for test in tests)]
+    return sorted(builds + jobs, key=lambda job: job.lab != "alone")
+
+
+class Scheduler:
+    def __init__(self, report, jobs, limit_seconds):
+        self.report = report
+        self.jobs = jobs
+        self.limit_seconds = limit_seconds
+        self.built = {}  # For each build that has ended: did it succeed?
+        self.interrupted = threading.Event()
+
+    def run(self, tests):
+        """Returns False if the run was interrupted."""
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
+            signal.signal(number, lambda *_: self.interrupted.set())
+        waiting, running = plan(tests), {}
+        with ThreadPoolExecutor(self.jobs + CPUS) as pool:
+            while True:
+                for job in list(waiting):
+                    if self.may_start(job, running.values()):
+                        waiting.remove(job)
+                        running[pool.submit(self.run_job, job)] = job
+                if not running:
+                    return not self.interrupted.is_set()
+                for future in wait(running, return_when=FIRST_COMPLETED).done:
+                    del running[future]
+                    future.result()
+
+    def may_start(self, job, running):
+        if self.interrupted.is_set() or not job.needs <= self.built.keys():
+            return False
+        peers = [other for other in running if other.idle == job.idle]
+        if job.idle:
+            return len(peers) < CPUS
+        if job.build and any(other.build for other in peers):
+            return False
+        return len(peers) < (1 if any(other.lab == "alone" for other in [job, *peers]) else self.jobs)
+
+    def run_job(self, job):
+        with contextlib.closing(Executor(self.limit_seconds, self.interrupted)) as executor:
+            if job.build:
+                command = ["make", "--no-print-directory", f"-j{CPUS}", *BUILDS[job.build], *job.targets]
+                self.built[job.build] = self.report.add_step(executor.run(f"build-{job.build}", command))
+            elif not all(self.built[name] for name in job.needs):
+                self.report.add_unbuilt(len(job.tests))
+            elif job.lab in ("shared", "story"):
+                self.run_in_one_lab(job, executor)
+            else:
+                test, = job.tests
+                self.report.add_test(executor.run(test.name, test.command, idle=test.idle))
+
+    def run_in_one_lab(self, job, executor):
+        """A shared lab is reset between two tests, and that of the story is not. A failure discards the lab."""
+        lab, is_up = f"{job.tests[0].name}-{os.getpid()}", False
+
+        def step(name, *command, **options):
+            return self.report.add_step(executor.run(f"{test.name}.{name}", command, LAB=lab, **options))
+
+        for test in job.tests:
+            if self.interrupted.is_set():
+                break
+            is_up = is_up or step("lab-up", LAB, "up", *SHARED_LAB)
+            if not is_up:
+                continue
+            reusable = self.report.add_test(executor.run(test.name, test.command, LAB_REUSE=lab))
+            if reusable and job.lab == "shared" and test is not job.tests[-1]:
+                reusable = step("lab-reset", "tests/lab/reset", LAB_REUSE=lab)
+            if not reusable:
+                step("lab-down", LAB, "down", interruptible=False)
+                is_up = False
+        if is_up:
+            step("lab-down", LAB, "down", interruptible=False)

@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=none seconds=30 needs=mutants priority=idle
+#
+# A simulator notices each mutation of base/mutant.h, unless that file says why none can.
+#
+# The search for a seed begins where mutant-seeds.txt says. After a change of the simulated code it takes longer again,
+# until "test-mutants.sh --record" has rewritten that file.
+set -u
+cd "$(dirname "$0")/../.." || exit 2
+seeds=tests/sim/mutant-seeds.txt
+found='' status=0
+
+# Prints a line for each mutation: its name, and NULL or the reason why no simulator can notice it.
+mutations() {
+	cc -E -P -I. -include base/mutant.h - <<-'SOURCE' | sed -n 's/^LIST @//p' | tr @ '\n' | sed 's/" *"//g; s/"//g'
+		#define CORE_ROW(name, where, what, why) @name why
+		#define DATA_ROW(name, what) @name NULL
+		LIST MUTANTS(CORE_ROW) DATA_MUTANTS(DATA_ROW)
+	SOURCE
+}
+
+while read -r name reason; do
+	if [ "$reason" != NULL ]; then
+		echo "skip - no simulator can notice the mutation $name: $reason"
+		continue
+	fi
+	simulator=vxsim-mutants seed_column=4
+	[[ $name != V* ]] || simulator=vxdatasim seed_column=3
+	first=$(sed -n "s/^$name //p" $seeds)
+	if output=$("build${SAN:+-san}/tests/$simulator" --jobs 1 --first "${first:-1}" --mutants "$name" 2>&1); then
+		row=$(grep "^$name " <<<"$output")
+		echo "ok - $row"
+		found+=$(awk -v column=$seed_column '{ print $1, $column }' <<<"$row")$'\n'
+	else
+		printf 'not ok - a simulator notices the mutation %s\n%s\n' "$name" "$output"
+		status=1
+	fi
+done < <(mutations)
+[ "${1:-}" != --record ] || printf %s "$found" >$seeds
+exit $status
