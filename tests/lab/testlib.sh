@@ -136,13 +136,13 @@ lab_slack() {
 }
 
 wait_for() {
-	local limit=$1 what=$2 from=$EPOCHREALTIME status=0 deadline pause=0.1 tries=0
+	local limit=$1 what=$2 from=$EPOCHREALTIME status=0 deadline try_began pause=0.1 tries=0
 	shift 2
 
 	limit=$((limit + $(lab_slack)))
 	deadline=$((SECONDS + limit))
-	until "$@" >"$TEST_OUTPUT" 2>&1; do
-		if [ "$SECONDS" -ge "$deadline" ]; then
+	until try_began=$SECONDS && "$@" >"$TEST_OUTPUT" 2>&1; do
+		if [ "$try_began" -ge "$deadline" ]; then # an earlier try may have been slow, and have seen an earlier state
 			status=1
 			echo "(not true within $limit s)" >>"$TEST_OUTPUT"
 			break

@@ -38,6 +38,12 @@ restore() {
 	at a "for lun in $*; do dd if=/var/tmp/\$lun of=/etc/luns/\$lun bs=1M oflag=direct; done"
 }
 
+# master_reattaches yes|no: the symptom of a stale disk can be seen reliably only without the automatic reattach.
+master_reattaches() {
+	at a "sed -i /^auto_reattach/d /etc/vxha/vxha.conf; echo 'auto_reattach = $1' >>/etc/vxha/vxha.conf; vxconfigd -k" &&
+		eventually a 'vxdctl -c mode | grep "enabled: cluster active - MASTER"'
+}
+
 page_cluster_start
 check "the group and the volume of the page" at a 'vxdisk setup lun1 lun2 lun3
 	vxdg -s init data d1=lun1 d2=lun2 d3=lun3

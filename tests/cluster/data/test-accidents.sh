@@ -6,7 +6,7 @@
 # is repaired: the same configuration everywhere, no acknowledged write lost, the plexes equal on the disks, nobody
 # who had no accident disturbed, no daemon in an impossible state.
 #
-#	test-accidents.sh			as in `make check`: one layout, three rounds of one seed
+#	test-accidents.sh			one layout, three rounds of one seed
 #	test-accidents.sh LAYOUT SEED ROUNDS	LAYOUT: one of those below. The seed chooses accidents and pauses between them;
 #						what they meet is chance.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
