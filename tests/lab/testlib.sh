@@ -136,7 +136,7 @@ lab_slack() {
 }
 
 wait_for() {
-	local limit=$1 what=$2 from=$EPOCHREALTIME status=0 deadline try_began pause=0.1 tries=0
+	local limit=$1 what=$2 from=$EPOCHREALTIME status=0 deadline try_began tries=0
 	shift 2
 
 	limit=$((limit + $(lab_slack)))
@@ -147,12 +147,7 @@ wait_for() {
 			echo "(not true within $limit s)" >>"$TEST_OUTPUT"
 			break
 		fi
-		case $((tries += 1)) in # to ask takes CPU time from those who are asked
-		3) pause=0.25 ;;
-		6) pause=0.5 ;;
-		10) pause=1 ;;
-		esac
-		sleep $pause
+		pause_after $((tries += 1))
 	done
 	waited_ms=$(((${EPOCHREALTIME/[.,]/} - ${from/[.,]/}) / 1000))
 	report "$status" "$what${VERBOSE:+ (after $waited_ms ms)}" "$@"
@@ -198,6 +193,7 @@ lab_suits() {
 		case $1 in
 		--pacemaker) [ -n "$LAB_PACEMAKER" ] || return 1 ;;
 		--spare) return 1 ;; # a test that needs one uses it up
+		--array | --memory) return 1 ;;
 		--qdevice) [ -n "$LAB_QDEVICE" ] || return 1 ;;
 		--disks) [ "$LAB_DISKS" -ge "$2" ] || return 1 ;;
 		--size) [ "$LAB_SIZE" -ge "$2" ] || return 1 ;;

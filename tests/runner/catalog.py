@@ -14,7 +14,7 @@ BUILDS = {
     "protocol-23": ["SAN=", "PROTOCOL_MAX=23", "stage"],
     "released": ["released"],
     "units": ["SAN="],
-    "units-san": [f"SAN={UNIT_SANITIZERS}"],
+    "units-san": [f"SAN={UNIT_SANITIZERS}", "CFLAGS=-O0 -g1"],  # With -O2 this build takes three times as long.
     "simulators": ["simulators"],
     "mutants": ["mutant-programs"],
 }

@@ -40,6 +40,7 @@ refuses() {	# refuses REGEX NODE COMMAND...
 	fails_with "$@" && [ "$(lengths)" = "$before" ]
 }
 
+setting compat 1 # only this level refuses a volume without a file system or a block device; vxvm/assist.sh has level 2
 lab_start 2 --disks 3 --size 1024
 for node in $NODES; do
 	check "the daemons of $node start" daemons_start "$node"

@@ -18,15 +18,21 @@ slack_of() {
 }
 
 # poll SECONDS PID COMMAND...: tries COMMAND until it is true. Gives up after SECONDS or when process PID (or - for none)
-# is gone. To ask takes CPU time from those who start: after a few tries it asks less often.
+# is gone.
 poll() {
-	local deadline=$((SECONDS + $1)) pid=$2 pause=0.1 tries=0
+	local deadline=$((SECONDS + $1)) pid=$2 tries=0
 	shift 2
 
 	until "$@"; do
 		[ "$SECONDS" -lt "$deadline" ] || return 1
 		[ "$pid" = - ] || kill -0 "$pid" 2>/dev/null || return 1
-		[ $((tries += 1)) -lt 5 ] || pause=0.5
-		sleep $pause
+		pause_after $((tries += 1))
 	done
+}
+
+# pause_after TRIES: each try takes CPU time from the nodes, so a long wait tries less often.
+pause_after() {
+	local pauses=(0.1 0.1 0.2 0.3 0.4 0.5 0.7)
+
+	sleep "${pauses[$1 - 1]:-1}"
 }
