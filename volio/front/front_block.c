@@ -28,6 +28,7 @@
 #include "volio/front/block_users.h"
 #include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
+#include "volio/front/loop_sweeper.h"
 #include "volio/link/cluster.h"
 #include "volio/front/place.h"
 #include "volio/os/users.h"
@@ -41,6 +42,7 @@ struct block_front {
 	char trouble[VX_REASON_MAX];	   /* ... and why */
 	struct block_list devices;
 	struct block_watcher watcher;
+	struct loop_sweeper *sweeper;
 	struct loop_timer timer; /* a leave waits: for whom? */
 	uint32_t going;		 /* devices that were removed, and are not gone yet */
 	bool idle;		 /* no work began since block_is_busy() last found none */
@@ -192,6 +194,9 @@ static void block_ended(struct block_step *step)
 	bool later = block_take(device, work);
 
 	device->work = BLOCK_IDLE;
+	if (work == BLOCK_ATTACH || work == BLOCK_DETACH) {
+		loop_sweeper_kick(device->front->sweeper);
+	}
 	if (work == BLOCK_DETACH || (device->volume != NULL && !device->volume->leaving)) {
 		block_tell(device);
 	}
@@ -318,6 +323,7 @@ static void block_gone(struct worker_job *job)
 	const struct iod *iod = device->front->iod;
 
 	device->front->going--;
+	loop_sweeper_kick(device->front->sweeper);
 	LIST_REMOVE(device, link);
 	free(device);
 	block_each(iod, false); /* one may wait for its place */
@@ -787,6 +793,14 @@ static int block_start(struct iod *iod, void **out_front)
 	if (front == NULL) {
 		return -ENOMEM;
 	}
+
+	int rc = loop_sweeper_start(iod->loop, &front->sweeper);
+
+	if (rc != 0) {
+		log_err("volumes get no block devices: cannot start a thread: %s", vx_strerror(rc));
+		free(front);
+		return rc;
+	}
 	front->iod = iod;
 	front->driver = block_driver_choose(name, reason);
 	if (front->driver == NULL) {
@@ -808,6 +822,7 @@ static void block_stop(void *state)
 {
 	struct block_front *front = state;
 
+	loop_sweeper_stop(front->sweeper);
 	block_watcher_stop(&front->watcher);
 	loop_timer_cancel(&front->timer);
 	free(front);

@@ -74,7 +74,7 @@ static void loop_submit(struct loop_state *state, enum loop_verb verb, struct bl
 	state->step = step;
 	state->job.run = loop_job_run;
 	state->job.done = loop_job_done;
-	/* Attaches take turns, or they would all be given the same free loop device. */
+	/* Attaches take turns, so that the start of many volumes does not occupy every worker. */
 	worker_submit(state->volume->group->iod->worker, verb == LOOP_ATTACH ? "loop attach" : "",
 		      &state->job);
 }

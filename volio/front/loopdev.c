@@ -24,11 +24,10 @@
 #include "base/paths.h"
 #include "base/sysfs.h"
 #include "volio/os/mounts.h"
+#include "volio/front/loop_registry.h"
 #include "volio/front/place.h"
 
-#define LOOPDEV_CONTROL "/dev/loop-control"
-#define LOOPDEV_TRIES 100 /* others look for a free one, too */
-#define LOOPDEV_AGAIN_US 10000
+#define LOOPDEV_TRIES 100
 #define LOOPDEV_DISCARD_BYTES "4194304"
 
 static int loopdev_say(char *reason, const char *path, int error)
@@ -171,22 +170,26 @@ static int loopdev_configure(struct loopdev *loop, int number, int file)
 	return rc;
 }
 
+/* The number may be taken, or another program may bind or remove the new device first. */
 static int loopdev_find(struct loopdev *loop, int control, int file)
 {
 	int rc = -EBUSY;
 
 	for (int i = 0; i < LOOPDEV_TRIES && (rc == -EBUSY || rc == -ENXIO || rc == -EROFS); i++) {
-		int number = ioctl(control, LOOP_CTL_GET_FREE);
+		int number = loop_registry_add(control);
 
+		if (number == -EEXIST) {
+			continue;
+		}
 		if (number < 0) {
-			return -errno;
+			return number;
 		}
 		rc = loopdev_configure(loop, number, file);
 		if (rc == 0) {
 			loop->number = number;
 			loop->device = mounts_device(loop->file);
 		} else {
-			usleep(LOOPDEV_AGAIN_US);
+			loop_registry_release(number);
 		}
 	}
 	return rc;
@@ -200,17 +203,20 @@ int loopdev_attach(struct loopdev *loop, char *out_reason)
 	if (rc != 0) {
 		return rc;
 	}
-	if (loop->number >= 0 && loopdev_take_back(loop)) {
-		loopdev_limit_discards(loop->number, true);
-		return loopdev_resize(loop, out_reason);
+	if (loop->number >= 0 && loop_registry_retain(loop->number)) {
+		if (loopdev_take_back(loop)) {
+			loopdev_limit_discards(loop->number, true);
+			return loopdev_resize(loop, out_reason);
+		}
+		loop_registry_release(loop->number);
 	}
 	loop->number = -1;
 	file = loopdev_open_file(loop);
-	control = open(LOOPDEV_CONTROL, O_RDWR | O_CLOEXEC);
+	control = open(LOOP_CONTROL_PATH, O_RDWR | O_CLOEXEC);
 	if (file < 0) {
 		rc = loopdev_say(out_reason, loop->file, file);
 	} else if (control < 0) {
-		rc = loopdev_say(out_reason, LOOPDEV_CONTROL, -errno);
+		rc = loopdev_say(out_reason, LOOP_CONTROL_PATH, -errno);
 	} else if ((rc = loopdev_find(loop, control, file)) != 0) {
 		rc = loopdev_say(out_reason, "no loop device can be had", rc);
 	}
@@ -236,7 +242,7 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 	(void)place_check_loop(path_device_dir(), loop->path, true,
 			       out_reason); /* its folder may be gone */
 	fd = loopdev_open(loop, loop->number, O_RDONLY);
-	rc = fd < 0 ? fd : 0;
+	rc = fd < 0 && fd != -ENXIO ? fd : 0; /* ENXIO: another program has detached or removed it */
 	place_remove(loop->path);
 	if (fd >= 0) {
 		if (loopdev_is_ours(loop, fd, &info)) {
@@ -246,7 +252,11 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 		close(fd);
 	}
 	loopdev_unhide(loop);
-	return rc == 0 ? 0 : loopdev_say(out_reason, "a loop device cannot be given up", rc);
+	if (rc != 0) {
+		return loopdev_say(out_reason, "a loop device cannot be given up", rc);
+	}
+	loop_registry_release(loop->number);
+	return 0;
 }
 
 /* The kernel knows a length for a second before it asks again: it is made to. */
@@ -323,4 +333,5 @@ void loopdev_settle(void)
 		}
 		globfree(&found);
 	}
+	loop_registry_cleanup();
 }

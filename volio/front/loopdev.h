@@ -2,7 +2,7 @@
 /*
  * The kernel's loop device on the file of a volume: a block device (V47).
  *
- *   attach: place free -> file open -> a free loop device, its node hidden -> configured -> node at
+ *   attach: place free -> file open -> a new loop device, its node hidden -> configured -> node at
  * its place detach: node hidden -> kernel told to let go -> node gone
  *
  * A loop device that is ours has a node of ours at any time, so a vxiod that was killed leaves none
@@ -40,7 +40,7 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason);
 int loopdev_resize(const struct loopdev *loop, char *out_reason);
 /* For the block device at loop->path, of any driver. Returns -EBUSY if the kernel has claimed it, as for a mount. */
 int loopdev_probe_claim(const struct loopdev *loop, char *out_reason);
-/* Detaches those that a killed vxiod left. */
+/* Detaches those that a killed vxiod left, and removes those that it had added (loop_registry.h). */
 void loopdev_settle(void);
 
 #endif
