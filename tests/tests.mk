@@ -12,13 +12,16 @@ endif
 # ---- the programs of the tests ----
 
 TOOL_MAIN := $(wildcard tests/tools/*.c tests/lab/*.c tests/bench/*.c)
+# Only `lab up --array` needs libfuse, so the product builds without it.
+TOOL_LIBS_labarray := $(shell pkg-config --libs fuse3 2>/dev/null)
+TOOL_MAIN := $(filter-out $(if $(TOOL_LIBS_labarray),,tests/lab/labarray.c),$(TOOL_MAIN))
 TOOLS := $(foreach t,$(TOOL_MAIN),$(B)/tests/$(notdir $(t:.c=)))
 build: $(TOOLS)
 
 # A tool links base only, but for the benchmark of the I/O engine.
 define tool
 $(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1)) $(if $(filter tests/bench/engine.c,$(1)),$(NEED_volio),$(NEED_base))
-	$$(call link)
+	$$(call link,$$(TOOL_LIBS_$$(@F)))
 endef
 $(foreach t,$(TOOL_MAIN),$(eval $(call tool,$(t))))
 

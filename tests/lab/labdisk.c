@@ -14,6 +14,10 @@
  * would answer "end of file" and ENOSPC, which no broken disk does.
  *
  * All loop devices clear themselves when the last opener is gone; this process is that opener.
+ *
+ * The lab adds its own loop devices to the kernel. Each has an empty file, named by its number, in
+ * the directory "loops" of the lab's state directory, which is the working directory of "hold",
+ * "drain" and "forget". "drain" adds the devices of a node's volumes, and "forget" removes them all.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -30,15 +34,21 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/ioctl.h>
+#include <sys/random.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define LOOP_MAJOR 7
 #define WWID_PREFIX "wwid:" /* of the upper device's reference: the disk's identity (base/udid.h) */
 #define LOOP_TRIES 200
 #define NAME_SIZE 32
-#define LOOP_KEEP 8	/* as many as kernels make at boot */
+#define LOOP_FIRST 500000 /* above the numbers of vxiod, and far from what "losetup --find" offers */
+#define LOOP_COUNT 500000
+#define RECORDS "loops"
+#define RECORDS_BEFORE "loops-before" /* the machine's devices at "lab up", as loopN */
+#define PROCESSES_MAX 64
 
 /* One line of the table: "NODE DISK UPPER LOWER BYTES"; UPPER and LOWER are minor numbers. */
 struct cable {
@@ -69,10 +79,12 @@ static void usage(FILE *to)
 	      "           make the loop devices, write TABLE, stay: they vanish with this process\n"
 	      "       labdisk fail TABLE DEVDIR NODE DISK    pull NODE's cable to DISK: EIO\n"
 	      "       labdisk heal TABLE DEVDIR NODE DISK    plug it in again\n"
+	      "       labdisk protect TABLE DEVDIR NODE DISK refuse NODE's writes, until 'heal'\n"
+	      "       labdisk uncache TABLE DEVDIR NODE DISK write and drop NODE's page cache\n"
 	      "       labdisk drain TABLE DEVDIR NODE FD     wait until nothing is in flight; let go of loop\n"
 	      "           devices that its vxiod made (FD: of the mounts of NODE)\n"
-	      "       labdisk state TABLE DEVDIR NODE DISK   print 'ok' or 'failed'\n"
-	      "       labdisk forget MARK MINOR...           tidy up; 1: one is still bound\n"
+	      "       labdisk state TABLE DEVDIR NODE DISK   print 'ok', 'read-only' or 'failed'\n"
+	      "       labdisk forget [MARK]                  remove the loop devices; 1: one is in use\n"
 	      "DEVDIR is a private folder for device nodes; MARK tells whose devices they are.\n",
 	      to);
 }
@@ -97,7 +109,34 @@ static int loop_open(const char *devdir, unsigned int minor_number)
 	return fd;
 }
 
-/* Binds a free loop device to backing_fd; returns it open and its minor number. */
+/* Adds a loop device. Its record comes first, so that an interrupted start leaves none unrecorded. */
+static int loop_add(int control)
+{
+	for (;;) {
+		char record[NAME_SIZE];
+		unsigned int number;
+
+		if (getrandom(&number, sizeof(number), 0) < 0) {
+			die("getrandom: %s", strerror(errno));
+		}
+		number = LOOP_FIRST + number % LOOP_COUNT;
+		snprintf(record, sizeof(record), RECORDS "/%u", number);
+
+		bool recorded = mknod(record, S_IFREG | 0600, 0) == 0;
+
+		if (recorded && ioctl(control, LOOP_CTL_ADD, number) >= 0) {
+			return (int)number;
+		}
+		if (errno != EEXIST) {
+			die("cannot add loop%u: %s", number, strerror(errno));
+		}
+		if (recorded) {
+			unlink(record);
+		}
+	}
+}
+
+/* Binds a new loop device to backing_fd; returns it open and its minor number. */
 static int loop_create(const char *devdir, int backing_fd, const char *mark,
 		       unsigned int *out_minor)
 {
@@ -107,7 +146,6 @@ static int loop_create(const char *devdir, int backing_fd, const char *mark,
 		.block_size = sector != NULL ? (uint32_t)atoi(sector) : 512,
 		.info.lo_flags = LO_FLAGS_AUTOCLEAR | LO_FLAGS_DIRECT_IO,
 	};
-	const int writable = 0;
 	int control;
 	int tries;
 
@@ -117,16 +155,10 @@ static int loop_create(const char *devdir, int backing_fd, const char *mark,
 		die("/dev/loop-control: %s", strerror(errno));
 	}
 	for (tries = 0; tries < LOOP_TRIES; tries++) {
-		int minor_number = ioctl(control, LOOP_CTL_GET_FREE);
-		int fd;
+		int minor_number = loop_add(control);
+		int fd = loop_open(devdir, (unsigned int)minor_number);
 
-		if (minor_number < 0) {
-			die("no free loop device: %s", strerror(errno));
-		}
-		fd = loop_open(devdir, (unsigned int)minor_number);
-		/* A device may still be read-only from a disk that failed in a lab before. */
-		if (fd >= 0 && ioctl(fd, LOOP_CONFIGURE, &config) == 0 &&
-		    ioctl(fd, BLKROSET, &writable) == 0) {
+		if (fd >= 0 && ioctl(fd, LOOP_CONFIGURE, &config) == 0) {
 			close(control);
 			*out_minor = (unsigned int)minor_number;
 			return fd;
@@ -252,15 +284,39 @@ static void loop_drain(const char *devdir, unsigned int minor_number)
 	close(fd);
 }
 
+/* The node's device still looks writable, as a LUN does that the array has just write-protected. */
+static void cable_protect(const char *devdir, const struct cable *cable)
+{
+	const int read_only = 1;
+	int fd = loop_open_alone(devdir, cable->lower);
+
+	if (fd < 0 || ioctl(fd, BLKROSET, &read_only) != 0) {
+		die("loop%u: %s", cable->lower, strerror(errno));
+	}
+	close(fd);
+	loop_drain(devdir, cable->upper);
+}
+
+static void cable_uncache(const char *devdir, const struct cable *cable)
+{
+	int fd = loop_open(devdir, cable->upper);
+
+	if (fd < 0 || ioctl(fd, BLKFLSBUF, 0) != 0) {
+		die("loop%u: cannot drop the cache: %s", cable->upper, strerror(errno));
+	}
+	close(fd);
+}
+
 static void cable_print(const char *devdir, const struct cable *cable)
 {
+	int read_only;
 	struct loop_info64 info;
 	int fd = loop_open(devdir, cable->lower);
 
-	if (fd < 0 || ioctl(fd, LOOP_GET_STATUS64, &info) != 0) {
+	if (fd < 0 || ioctl(fd, LOOP_GET_STATUS64, &info) != 0 || ioctl(fd, BLKROGET, &read_only) != 0) {
 		die("the disks are gone: %s", strerror(errno));
 	}
-	puts(info.lo_offset ? "failed" : "ok");
+	puts(info.lo_offset ? "failed" : read_only ? "read-only" : "ok");
 	close(fd);
 }
 
@@ -286,7 +342,12 @@ static int each_cable(const char *verb, const char *table, const char *devdir, c
 			cable_set(devdir, &cable, false);
 		} else if (strcmp(verb, "state") == 0) {
 			cable_print(devdir, &cable);
+		} else if (strcmp(verb, "protect") == 0) {
+			cable_protect(devdir, &cable);
+		} else if (strcmp(verb, "uncache") == 0) {
+			cable_uncache(devdir, &cable);
 		} else {
+			cable_uncache(devdir, &cable); /* or the kernel would write dirty pages later */
 			loop_drain(devdir, cable.upper);
 			loop_drain(devdir, cable.lower);
 		}
@@ -299,55 +360,130 @@ static int each_cable(const char *verb, const char *table, const char *devdir, c
 }
 
 /*
- * Returns false while the device is ours still. One that is bound again by another is its business.
+ * Calls fn() for each path that matches, in several processes, because the loop driver sleeps for tens of
+ * milliseconds in each call. Returns true if all calls did.
  */
-static bool loop_reset(const char *mark, unsigned int minor_number)
+static bool each_path(const char *pattern, bool (*fn)(const char *path, const void *ctx), const void *ctx)
 {
-	const int writable = 0;
-	struct loop_info64 info = { 0 };
-	char path[32];
-	bool bound, ours;
-	int fd;
+	bool ok = true;
+	glob_t found;
+	int status;
 
-	snprintf(path, sizeof(path), "/dev/loop%u", minor_number);
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd < 0) {
+	if (glob(pattern, GLOB_BRACE | GLOB_NOSORT, NULL, &found) != 0) {
 		return true;
 	}
-	bound = ioctl(fd, LOOP_GET_STATUS64, &info) == 0;
-	ours = bound && strstr((const char *)info.lo_file_name, mark) != NULL;
-	/* "fail" leaves it read-only, for whoever binds it next. */
-	if (!bound && ioctl(fd, BLKROSET, &writable) != 0) {
-		die("loop%u: cannot make it writable again: %s", minor_number, strerror(errno));
+	for (size_t first = 0; first < found.gl_pathc && first < PROCESSES_MAX; first++) {
+		pid_t pid = fork();
+
+		if (pid < 0) {
+			die("fork: %s", strerror(errno));
+		}
+		if (pid == 0) {
+			for (size_t i = first; i < found.gl_pathc; i += PROCESSES_MAX) {
+				ok = fn(found.gl_pathv[i], ctx) && ok;
+			}
+			_exit(ok ? 0 : 1);
+		}
 	}
-	close(fd);
-	return !ours;
+	while (wait(&status) > 0) {
+		ok = ok && status == 0;
+	}
+	globfree(&found);
+	return ok;
 }
 
-/* Devices beyond the first ones were made for us by GET_FREE; one in use stays (EBUSY). */
-static int forget(const char *mark, int count, char **minors)
+static unsigned int record_number(const char *path)
 {
+	return (unsigned int)strtoul(strrchr(path, '/') + 1, NULL, 10);
+}
+
+/* Has another program bound the device since? A device on a dead FUSE file has no status. */
+static bool loop_is_foreign(const char *mark, unsigned int number)
+{
+	struct loop_info64 info = { 0 };
+	char path[NAME_SIZE];
+	bool bound;
+	int fd;
+
+	snprintf(path, sizeof(path), "/dev/loop%u", number);
+	fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd < 0) {
+		return false;
+	}
+	bound = ioctl(fd, LOOP_GET_STATUS64, &info) == 0;
+	close(fd);
+	return bound && strstr((const char *)info.lo_file_name, mark) == NULL;
+}
+
+/* Returns false while the lab still uses the device. Without a mark, any busy device counts as that. */
+static bool loop_forget(const char *record, const void *mark)
+{
+	unsigned int number = record_number(record);
 	int control = open("/dev/loop-control", O_RDWR | O_CLOEXEC);
-	int i;
+	bool busy;
 
 	if (control < 0) {
 		die("/dev/loop-control: %s", strerror(errno));
 	}
-	for (i = 0; i < count; i++) {
-		unsigned int minor_number = (unsigned int)strtoul(minors[i], NULL, 10);
-
-		if (!loop_reset(mark, minor_number)) {
-			close(control);
-			return 1;
-		}
-		if (minor_number >= LOOP_KEEP &&
-		    ioctl(control, LOOP_CTL_REMOVE, minor_number) < 0 &&
-		    errno != EBUSY && errno != ENODEV) {
-			die("loop%s: cannot remove: %s", minors[i], strerror(errno));
-		}
+	busy = ioctl(control, LOOP_CTL_REMOVE, number) < 0 && errno != ENODEV;
+	if (busy && errno != EBUSY) {
+		die("loop%u: cannot remove: %s", number, strerror(errno));
 	}
 	close(control);
-	return 0;
+	return (!busy || (mark != NULL && loop_is_foreign(mark, number))) && unlink(record) == 0;
+}
+
+/* One process at a time: during an attempt to remove a busy device, the kernel answers a second one with ENODEV. */
+static int forget(const char *mark)
+{
+	int lock = open(RECORDS, O_RDONLY | O_CLOEXEC);
+
+	if (lock < 0 || flock(lock, LOCK_EX) != 0) {
+		die(RECORDS ": %s", strerror(errno));
+	}
+	return each_path(RECORDS "/*", loop_forget, mark) ? 0 : 1;
+}
+
+static void record_add(int state_fd, unsigned int number)
+{
+	char record[NAME_SIZE];
+
+	snprintf(record, sizeof(record), RECORDS "/%u", number);
+	if (mknodat(state_fd, record, S_IFREG | 0600, 0) != 0 && errno != EEXIST) {
+		die("%s: %s", record, strerror(errno));
+	}
+}
+
+/* Takes over a record of vxiod (volio/front/loop_registry.h). */
+static bool volume_record(const char *path, const void *state_fd)
+{
+	record_add(*(const int *)state_fd, record_number(path));
+	return true;
+}
+
+/* Older releases of vxiod keep no records. Their device is the lab's if the machine did not have it before. */
+static bool volume_detach(const char *path, const void *ctx)
+{
+	const int *state_fd = ctx;
+	char before[NAME_SIZE];
+	struct stat st;
+	int fd;
+
+	if (lstat(path, &st) != 0 || !S_ISBLK(st.st_mode) || major(st.st_rdev) != LOOP_MAJOR) {
+		return true;
+	}
+	snprintf(before, sizeof(before), RECORDS_BEFORE "/loop%u", minor(st.st_rdev));
+	if (faccessat(*state_fd, before, F_OK, 0) != 0) {
+		record_add(*state_fd, minor(st.st_rdev));
+	}
+	fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd >= 0 && ioctl(fd, LOOP_CLR_FD) != 0 && errno != ENXIO) {
+		die("%s: %s", path, strerror(errno));
+	}
+	if (fd >= 0) {
+		close(fd);
+	}
+	return true;
 }
 
 /*
@@ -356,26 +492,17 @@ static int forget(const char *mark, int count, char **minors)
  */
 static int release(int mounts_fd)
 {
-	glob_t found;
+	int state_fd = open(".", O_PATH | O_CLOEXEC);
+	struct stat machine, node;
 
-	if (setns(mounts_fd, CLONE_NEWNS) != 0) {
+	if (state_fd < 0 || stat("/dev", &machine) != 0 || setns(mounts_fd, CLONE_NEWNS) != 0) {
 		die("the mounts of the node: %s", strerror(errno));
 	}
-	if (glob("/dev/vx/{.block,blk}/*/{,.}[!.]*", GLOB_BRACE | GLOB_NOSORT, NULL, &found) != 0) {
-		return 0;
+	if (stat("/dev", &node) != 0 || node.st_dev == machine.st_dev) {
+		return 0; /* the node lost power before it had its own root */
 	}
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		int fd = open(found.gl_pathv[i], O_RDONLY | O_CLOEXEC);
-
-		if (fd >= 0 && ioctl(fd, LOOP_CLR_FD) != 0 && errno != ENXIO) {
-			die("%s: %s", found.gl_pathv[i], strerror(errno));
-		}
-		if (fd >= 0) {
-			close(fd);
-		}
-	}
-	globfree(&found);
-	return 0;
+	return each_path("/run/vxha/vxiod.loops/*", volume_record, &state_fd) &&
+	       each_path("/dev/vx/{.block,blk}/*/{,.}[!.]*", volume_detach, &state_fd) ? 0 : 1;
 }
 
 int main(int argc, char **argv)
@@ -389,15 +516,18 @@ int main(int argc, char **argv)
 	if (strcmp(verb, "hold") == 0 && argc >= 5) {
 		hold(argv[2], argv[3], argv[4], argc - 5, argv + 5);
 	}
-	if (strcmp(verb, "forget") == 0 && argc >= 3) {
-		return forget(argv[2], argc - 3, argv + 3);
+	if (strcmp(verb, "forget") == 0 && argc <= 3) {
+		return forget(argv[2]);
 	}
 	if ((strcmp(verb, "fail") == 0 || strcmp(verb, "heal") == 0 ||
+	     strcmp(verb, "protect") == 0 || strcmp(verb, "uncache") == 0 ||
 	     strcmp(verb, "state") == 0) && argc == 6) {
 		return each_cable(verb, argv[2], argv[3], argv[4], argv[5]);
 	}
 	if (strcmp(verb, "drain") == 0 && argc == 6) {
-		each_cable(verb, argv[2], argv[3], argv[4], NULL);
+		if (access(argv[2], F_OK) == 0) {
+			each_cable(verb, argv[2], argv[3], argv[4], NULL);
+		}
 		return release(atoi(argv[5]));
 	}
 	usage(stderr);

@@ -276,11 +276,6 @@ static void node_reaped(struct rack *rack, struct node *node, int status)
 	}
 	node->state = NODE_DRAINING;
 	node->drain_failed = false;
-	if (access("rack/disks/table", F_OK) != 0) {
-		close(node->mounts_fd);
-		node_off(rack, node);
-		return;
-	}
 	snprintf(program, sizeof(program), "%s/labdisk", rack->bindir);
 	node->drain_pid = fork();
 	if (node->drain_pid == 0) {
@@ -293,6 +288,18 @@ static void node_reaped(struct rack *rack, struct node *node, int status)
 		die("fork");
 	}
 	close(node->mounts_fd);
+}
+
+/* Removes the loop devices of a dead node's volumes in the background. "lab down" removes any that this misses. */
+static void rack_remove_free_loops(const struct rack *rack)
+{
+	char program[LINE_SIZE];
+
+	snprintf(program, sizeof(program), "%s/labdisk", rack->bindir);
+	if (!rack->ends && fork() == 0) {
+		execl(program, program, "forget", (char *)NULL);
+		die(program);
+	}
 }
 
 static void rack_reap(struct rack *rack)
@@ -313,6 +320,7 @@ static void rack_reap(struct rack *rack)
 			} else if (pid == node->drain_pid) {
 				node->drain_pid = 0;
 				node->drain_failed = status != 0;
+				rack_remove_free_loops(rack);
 				node_off(rack, node);
 			}
 		}

@@ -26,7 +26,7 @@ check_number() {
 	case $2 in
 	'' | *[!0-9]*) usage_error "$1: '$2' is not a number" ;;
 	esac
-	if [ "$2" -lt "$3" ] || [ "$2" -gt "$4" ]; then
+	if [ ${#2} -gt 18 ] || [ "$2" -lt "$3" ] || [ "$2" -gt "$4" ]; then
 		usage_error "$1: $2 is not between $3 and $4"
 	fi
 }
@@ -44,12 +44,14 @@ check_machine() {
 		[ -x "$LAB_BIN/$command" ] ||
 			fatal "$LAB_BIN/$command is missing ('make build' makes it)"
 	done
+	[ -z "$LAB_ARRAY" ] || [ -x "$LAB_BIN/labarray" ] ||
+		fatal "--array, and disks larger than --memory, need $LAB_BIN/labarray (install libfuse3-dev, then 'make build')"
 }
 
 write_conf() {
 	local name value
 
-	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS \
+	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS LAB_MEMORY LAB_ARRAY \
 		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK LAB_QDEVICE LAB_QNET LAB_SPARE; do
 		value=${!name}
 		printf '%s=%q\n' "$name" "$value"
@@ -90,6 +92,26 @@ token_slack() {
 	echo $(((10#$token_ms * 44 + 9999) / 10000 + qdevice_s))
 }
 
+# Disks that can fill their memory need the array. On a tmpfs the write that reaches the cap ends short, and the loop
+# driver of some kernels reports that as a success (lo_complete_rq).
+choose_memory() {
+	local sum=$((LAB_DISKS * LAB_SIZE))
+
+	[ -n "$LAB_MEMORY" ] || LAB_MEMORY=$(awk '$1 == "MemTotal:" { print int($2 / 1024 / 4) }' /proc/meminfo)
+	if [ "$LAB_MEMORY" -ge "$sum" ]; then LAB_MEMORY=$sum; else LAB_ARRAY=1; fi
+}
+
+# Makes the two directories by which labdisk.c knows which loop devices are the lab's.
+prepare_loop_records() {
+	local device
+
+	mkdir "$LAB_STATE"/{loops,loops-before}
+	[ ! -e /dev/loop-control ] || : </dev/loop-control # loads the driver, which adds its first devices
+	for device in /sys/block/loop*; do
+		: >"$LAB_STATE/loops-before/${device##*/}"
+	done
+}
+
 # Undoes a start that failed or was interrupted.
 up_failed() {
 	local status=$?
@@ -109,18 +131,26 @@ lab_up() {
 	local names listed
 	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
 	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK LAB_QDEVICE='' LAB_QNET=10.77.1 LAB_SPARE=''
+	local -x LAB_MEMORY='' LAB_ARRAY=''
 
 	while [ $# -gt 0 ]; do
 		case $1 in
 		--pacemaker) pacemaker=1 ;;
 		--qdevice) LAB_QDEVICE=1 ;;
 		--spare) LAB_SPARE=1 ;;
+		--array) LAB_ARRAY=1 ;;
 		--4k) LAB_SECTOR=4096 ;;
 		--no-autoboot) autoboot=off ;;
-		--disks | --size)
+		--disks)
 			[ $# -gt 1 ] || usage_error "$1 needs a number"
 			check_number "$1" "$2" 1 65536
-			if [ "$1" = --disks ]; then LAB_DISKS=$2; else LAB_SIZE=$2; fi
+			LAB_DISKS=$((10#$2))
+			shift
+			;;
+		--size | --memory)
+			[ $# -gt 1 ] || usage_error "$1 needs a number"
+			check_number "$1" "$2" 1 16777216
+			if [ "$1" = --size ]; then LAB_SIZE=$((10#$2)); else LAB_MEMORY=$((10#$2)); fi
 			shift
 			;;
 		--post)
@@ -154,17 +184,20 @@ lab_up() {
 	esac
 	LAB_SLACK=$(token_slack "$count")
 	LAB_MARK=vxlab-${EPOCHREALTIME/[.,]/}-$$
+	choose_memory
 	check_machine
 	if is_up; then
 		echo "lab: lab '$LAB' is up already ('lab down' removes it; LAB=other is a second one)" >&2
 		exit 3 # nothing was begun: who called leaves it alone
 	fi
+	[ ! -d "$LAB_STATE/loops" ] || lab_down >/dev/null # a killed rack has left its loop devices
 	trap up_failed EXIT
 	trap 'exit 130' INT TERM HUP
 	rm -rf --one-file-system "$LAB_STATE"
 	mkdir -p "$LAB_STATE/rack"
 	copy_product "$LAB_BUILD" "$LAB_STATE/product" || fatal "$LAB_BUILD/root/usr cannot be copied"
 	write_conf >"$LAB_STATE/conf"
+	prepare_loop_records
 	"$LAB_BIN/labrack" "$LAB_STATE" "$LAB_DIR/lib" "$LAB_BIN" "${names[@]}" \
 		</dev/null >"$LAB_STATE/rack.log" 2>&1 || fatal "the rack did not start"
 	[ ! -e "$LAB_STATE/warning" ] || echo "lab: warning: $(cat "$LAB_STATE/warning")" >&2
@@ -207,12 +240,12 @@ rack_gone() {
 # Loop devices clear themselves when the rack is gone; what is left of them is tidied up.
 loops_gone() {
 	# shellcheck disable=SC1091
-	awk '{ print $3, $4 }' "$LAB_STATE/disks" |
-		xargs "$LAB_BIN/labdisk" forget "$(. "$LAB_STATE/conf" && echo "$LAB_MARK")"
+	(cd "$LAB_STATE" && "$LAB_BIN/labdisk" forget "$(. ./conf && echo "$LAB_MARK")")
 }
 
 lab_down() {
 	if is_up; then
+		end_delays >/dev/null 2>&1 || true
 		ask down >/dev/null 2>&1 || true
 		# The lock is held, so the number in the file is the rack's.
 		poll 20 - not_up || kill -KILL "$(cat "$LAB_STATE/pid")" || true
@@ -221,10 +254,10 @@ lab_down() {
 		return
 	fi
 	poll 30 - rack_gone || fatal "the rack (process $(cat "$LAB_STATE/pid")) does not die"
-	if [ -e "$LAB_STATE/disks" ]; then
+	if [ -d "$LAB_STATE/loops" ]; then
 		poll 30 - loops_gone || fatal "loop devices are still in use, see 'losetup -a'"
 	fi
 	rm -rf --one-file-system "$LAB_STATE"
-	rmdir --ignore-fail-on-non-empty "$LAB_TREE/build/lab"
+	rmdir "$LAB_TREE/build/lab" 2>/dev/null || true # another lab may use it, or have removed it
 	echo "lab '$LAB' is down"
 }

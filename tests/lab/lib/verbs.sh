@@ -94,17 +94,6 @@ lab_cable() {
 	enter rack ip link set dev "v$node" "$2"
 }
 
-lab_disk() {
-	local verb=$1 node
-
-	need_node "$2"
-	[ -e "$LAB_STATE/disks" ] || fatal "this lab has no disks on loop devices"
-	grep -q "^$node $3 " "$LAB_STATE/disks" ||
-		fatal "no disk '$3' (there are d1 to d$LAB_DISKS)"
-	enter rack "$LAB_BIN/labdisk" "$verb" "$LAB_STATE/rack/disks/table" \
-		"$LAB_STATE/rack/disks/dev" "$node" "$3"
-}
-
 lab_signal() {
 	local node
 
@@ -158,7 +147,7 @@ cable_of() {
 }
 
 lab_status() {
-	local name id=0 power cable seen failed disk
+	local name id=0 power cable seen failed disk protected=()
 
 	if ! is_up; then
 		echo "lab '$LAB' is not up"
@@ -172,9 +161,11 @@ lab_status() {
 		cable=$(cable_of "$name") failed='' seen=-
 		[ "$power" = off ] || seen=$(members "$name")
 		for disk in $(disks_of "$name"); do
-			[ "$(enter rack "$LAB_BIN/labdisk" state "$LAB_STATE/rack/disks/table" \
-				"$LAB_STATE/rack/disks/dev" "$name" "$disk")" = ok ] ||
-				failed="$failed $disk"
+			case $(path_command state "$name" "$disk") in
+			ok) ;;
+			read-only) protected+=("disk $disk refuses the writes of node $name") ;;
+			*) failed="$failed $disk" ;;
+			esac
 		done
 		printf '%-5s %-3s %-6s %-6s %-8s %s\n' "$name" "$id" "$power" "$cable" "$seen" \
 			"${failed:- -}"
@@ -182,4 +173,6 @@ lab_status() {
 	[ -z "${LAB_QDEVICE:-}" ] || printf '%-5s %-3s %-6s %-6s %-8s %s\n' qnetd - on "$(cable_of qnetd)" - ' -'
 	echo "autoboot is $(ask list | sed 's/^autoboot=\([^ ]*\).*/\1/');" \
 		"disks: $LAB_DISKS of $LAB_SIZE MiB"
+	[ ${#protected[@]} = 0 ] || printf '%s\n' "${protected[@]}"
+	disks_status
 }
