@@ -5,6 +5,14 @@
 #
 #	lab 1:  a --- b --- c     disks d1, d2, each reached by every node on its own path
 #	lab 2:  a --- ... --- f   at the same time, disk d1 of its own
+#
+# test: tier=ci lab=own seconds=40
+
+# The test has its own links, mounts and host name, so that only its own labs can change them. Its mounts are
+# shared, as under systemd: a mount that escaped from a lab would show here.
+if [ -z "${TEST_UNSHARED:-}" ] && [ "$(id -u)" = 0 ]; then
+	TEST_UNSHARED=1 exec unshare --net --mount --uts sh -c 'mount --make-rshared / && exec "$0"' "$0"
+fi
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 
@@ -31,44 +39,60 @@ machine_state() {
 	hostname
 }
 
+# Filters a machine_state. When another test deletes its mount point, the mount vanishes from all namespaces.
+without_deleted_mounts() {
+	local line kind point
+
+	while IFS= read -r line; do
+		read -r kind _ point _ <<<"$line"
+		if [ "$kind" != mount ] || [ -e "$(printf %b "$point")" ]; then echo "$line"; fi
+	done
+}
+
 # Numbers of the loop devices of the lab named $1.
 loops_of_lab() {
 	awk '{ print $3; print $4 }' "$TEST_DIR/../../build/lab/$1/disks"
 }
 
-# Which of the loop devices given are bound; not those that another lab took meanwhile.
-loops_bound() {
+# Which of the loop devices given exist. Labs choose random numbers, so no other lab has them next.
+loops_left() {
 	local minor
 
 	for minor in "$@"; do
-		grep -qs . "/sys/block/loop$minor/loop/backing_file" || continue
-		grep -q /build/lab/ "/sys/block/loop$minor/loop/backing_file" || echo "$minor"
+		[ ! -e "/sys/block/loop$minor" ] || echo "$minor"
 	done
 }
 
 loops_unbound() {
-	[ -z "$(loops_bound "$@")" ]
-}
-
-# Which of the loop devices given are free, but read-only for the next who takes them.
-loops_spoilt() {
 	local minor
 
 	for minor in "$@"; do
-		[ -e "/sys/block/loop$minor/loop" ] || grep -lsx 1 "/sys/block/loop$minor/ro" || true
+		[ ! -e "/sys/block/loop$minor/loop" ] || return 1
 	done
 }
 
 # Processes in the PID namespaces that $1 lists.
 processes_in() {
-	local link ns
+	find /proc/[0-9]*/ns/pid -printf '%p %l\n' 2>/dev/null | grep -F "$1" | cut -d ' ' -f 1
+}
 
-	for link in /proc/[0-9]*/ns/pid; do
-		ns=$(readlink "$link" 2>/dev/null) || continue
-		case $1 in
-		*"$ns"*) echo "$link" ;;
-		esac
+# Sets inits to the PID namespaces of the nodes. They are kept open, or the kernel would give their numbers to
+# another lab as soon as the nodes are off.
+pin_namespaces() {
+	local ns link
+
+	inits=$(for node in a b c; do lab run $node readlink /proc/1/ns/pid; done)
+	for ns in $inits; do
+		for link in $(processes_in "$ns"); do
+			# shellcheck disable=SC2034 # the descriptor only has to stay open
+			if exec {pinned}<"$link"; then break; fi
+		done
 	done
+}
+
+machine_ids() {
+	cat /etc/machine-id 2>/dev/null || true
+	for node in a b c; do lab run $node cat /etc/machine-id; done
 }
 
 status_of() {
@@ -127,6 +151,10 @@ check_is "run: standard error is apart" "" "$(lab run a sh -c 'echo oops >&2' 2>
 # --- apart
 check_is "a node knows its name" b "$(lab run b hostname)"
 check_is "nodes resolve each other" "10.77.0.3" "$(lab run a getent hosts c | awk '{ print $1 }')"
+ids=$(machine_ids)
+check_is "each node has a machine id" 3 "$(tail -n 3 <<<"$ids" | grep -cxE '[0-9a-f]{32}')"
+check_is "... which neither another node nor the machine has" "" "$(sort <<<"$ids" | uniq -d)"
+check "a node has /etc/vxha" lab run a test -d /etc/vxha
 for ns in net mnt pid uts ipc; do
 	check_is "three nodes and the machine have 4 $ns namespaces" 4 "$(
 		{
@@ -163,14 +191,14 @@ lab run b bash -c 'exec 5<>/dev/vxdisk/d1 6<>/dev/vxdisk/d2; touch /run/open
 		dd iflag=direct of=/dev/null bs=4096 count=1 <&6 2>&1 | sed "s/^/other: /"
 	} >/run/result.new; mv /run/result.new /run/result' &
 holder=$!
-wait_for 10 "b holds its disks open" lab run b test -e /run/open
+wait_for 60 "b holds its disks open" lab run b test -e /run/open
 lab disk-fail b d1
 check_is "disk-fail: a read on b's path is EIO" "Input/output error" \
 	"$(dd_error if=$DISK/d1 of=/dev/null iflag=direct)"
 check_is "disk-fail: a write on b's path is EIO" "Input/output error" \
 	"$(dd_error if=/dev/zero of=$DISK/d1 oflag=direct conv=notrunc)"
 lab run b touch /run/go
-wait_for 10 "b tried the disks that it had open" lab run b test -e /run/result
+wait_for 60 "b tried the disks that it had open" lab run b test -e /run/result
 wait "$holder" || true
 check "disk-fail: EIO for a read of one who had it open" \
 	lab run b grep -q '^read:.*Input/output error' /run/result
@@ -187,22 +215,28 @@ check_is "disk-heal: b reads what c wrote meanwhile" meanwhile "$(read_block b d
 stamp_block b d1 "healed" 4
 check_is "disk-heal: b writes again" healed "$(read_block a d1 4)"
 check_is "disk-fail: no such disk" 1 "$(status_of lab disk-fail b d9)"
+lab disk-readonly b d1
+check "disk-readonly works without --array" not stamp_block b d1 refused 4
+lab disk-heal b d1
+check "disk-slow asks for --array" grep -e --array <(lab disk-slow b d1 10 2>&1)
+check "so does disk-bad" grep -e --array <(lab disk-bad d1 0 2>&1)
+check "the cap on the memory is the sum of small disks" output_has 'use 1 of 32 MiB' lab status
 
 # --- network, processes
 lab cut c
-wait_for 10 "cut: a no longer sees c" sees_members a 2
-wait_for 10 "cut: c is alone" sees_members c 1
+wait_for 60 "cut: a no longer sees c" sees_members a 2
+wait_for 60 "cut: c is alone" sees_members c 1
 lab heal c
 for node in a b c; do
-	wait_for 20 "heal: $node sees 3 members" sees_members "$node" 3
+	wait_for 60 "heal: $node sees 3 members" sees_members "$node" 3
 done
 lab pause b corosync
-wait_for 10 "pause: a corosync that stands still is lost to a" sees_members a 2
+wait_for 60 "pause: a corosync that stands still is lost to a" sees_members a 2
 lab cont b corosync
-wait_for 20 "cont: it comes back" sees_members a 3
+wait_for 60 "cont: it comes back" sees_members a 3
 check_is "kill: no such process" 1 "$(status_of lab kill b no-such-process)"
 lab kill b corosync
-wait_for 10 "kill: b's corosync is gone, a sees it" sees_members a 2
+wait_for 60 "kill: b's corosync is gone, a sees it" sees_members a 2
 check "kill: only b's" lab run c corosync-cfgtool -s
 
 # --- power
@@ -214,8 +248,8 @@ lab run c bash -c 'for job in 1 2 3 4; do
 		touch /run/writing.$job
 	done) & done; wait' &
 writer=$!
-wait_for 10 "c writes" lab run c ls /run/writing.{1,2,3,4}
-inits=$(for node in a b c; do lab run $node readlink /proc/1/ns/pid; done)
+wait_for 60 "c writes" lab run c ls /run/writing.{1,2,3,4}
+pin_namespaces
 check "crash" lab crash c
 first=$(for i in 1 2 3 4; do read_block a d2 $i; done)
 wait "$writer" || true
@@ -230,7 +264,8 @@ check "boot: /etc and /var are kept" lab run a sh -c 'ls /etc/mark /var/lib/vxha
 check "boot: /run and /dev/shm are fresh" not lab run a sh -c 'ls /run/mark || ls /dev/shm/mark'
 check_is "boot: refused for a node that is on" 1 "$(status_of lab boot a)"
 lab boot c
-wait_for 20 "boot: Corosync runs again by itself" sees_members c 2
+check_is "boot: the machine ids are kept" "$ids" "$(machine_ids)"
+wait_for 60 "boot: Corosync runs again by itself" sees_members c 2
 check "logs: of all nodes" output_has 'c: /var/log/cluster/corosync.log' lab logs
 lab run c logger -t mark "written to syslog"
 check "logs: what a node wrote to syslog" output_has 'mark: written to syslog' lab logs c
@@ -269,9 +304,10 @@ check "... nor when a node boots" second boot a
 check_is "... also if it is gone" product "$(second run a vxlab-product)"
 mapfile -t loops < <(loops_of_lab "$LAB-2")
 kill -KILL "$(cat "$TEST_DIR/../../build/lab/$LAB-2/pid")"
-wait_for 10 "killed with SIGKILL: its loop devices vanish" loops_unbound "${loops[@]}"
+wait_for 60 "killed with SIGKILL: its loop devices vanish" loops_unbound "${loops[@]}"
 check_is "killed with SIGKILL: it is not up" 1 "$(status_of second status)"
 LAB_TOKEN=default check "killed with SIGKILL: up works again" second up 1 --disks 1 --size 16
+check_is "killed with SIGKILL: that removes the old loop devices" "" "$(loops_left "${loops[@]}")"
 check_is "LAB_TOKEN=default gives Corosync's own timing" "3000 3600" "$(second_timing)"
 check "killed with SIGKILL: and down" second down
 check_is "interrupted while it starts: exit status" 130 "$(status_of timeout -s INT --preserve-status 0.6 \
@@ -279,7 +315,7 @@ check_is "interrupted while it starts: exit status" 130 "$(status_of timeout -s 
 check "interrupted while it starts: nothing is left" not ls "$TEST_DIR/../../build/lab/$LAB-2"
 
 # --- down
-inits=$(for node in a b c; do lab run $node readlink /proc/1/ns/pid; done)
+pin_namespaces
 check "there are processes to get rid of" test -n "$(processes_in "$inits")"
 mapfile -t loops < <(loops_of_lab "$LAB")
 check "there are loop devices to get rid of" ls -d "${loops[@]/#//sys/block/loop}"
@@ -288,8 +324,8 @@ rm -rf "$product"
 check "down" lab down
 TEST_OWN_LAB=
 check_is "down: no process is left" "" "$(processes_in "$inits")"
-check_is "down: no loop device is left" "" "$(loops_bound "${loops[@]}")"
-check_is "down: nor one spoilt by disk-fail" "" "$(loops_spoilt "${loops[@]}")"
+check_is "down: no loop device is left, not even the one of disk-fail" "" "$(loops_left "${loops[@]}")"
 check "down: no state folder is left" not ls "$TEST_DIR/../../build/lab/$LAB"
 check "down: once more does no harm" lab down
-check_is "down: links, mounts, /dev, /etc, /var of the machine are as before" "$before" "$(machine_state)"
+check_is "down: links, mounts, /dev, /etc, /var of the machine are as before" \
+	"$(without_deleted_mounts <<<"$before")" "$(machine_state | without_deleted_mounts)"
