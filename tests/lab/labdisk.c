@@ -430,7 +430,11 @@ static bool loop_forget(const char *record, const void *mark)
 		die("loop%u: cannot remove: %s", number, strerror(errno));
 	}
 	close(control);
-	return (!busy || (mark != NULL && loop_is_foreign(mark, number))) && unlink(record) == 0;
+	if (busy && mark != NULL && loop_is_foreign(mark, number)) {
+		fprintf(stderr, "labdisk: loop%u stays, because another program has bound it\n", number);
+		busy = false;
+	}
+	return !busy && unlink(record) == 0;
 }
 
 /* One process at a time: during an attempt to remove a busy device, the kernel answers a second one with ENODEV. */
