@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# checks.sh - the assertions of the package tests. Each prints "ok - ..." or "not ok - ..." with the command's output.
+# checks.sh - the assertions of the package and ublk tests. Each prints "ok - ..." or "not ok - ..." with the command's output.
 
 # check WHAT COMMAND...: the status is that of the command.
 check() {
@@ -36,12 +36,18 @@ refuses() {
 	[ "$status" != 0 ] && grep -Eq -e "$1" <<<"$output"
 }
 
-# eventually COMMAND...: the command succeeds within a minute.
+# eventually COMMAND...: the command succeeds within EVENTUALLY_S seconds, by default a minute.
 eventually() {
-	local deadline=$((SECONDS + 60))
+	local deadline=$((SECONDS + ${EVENTUALLY_S:-60}))
 
 	until "$@"; do
 		[ "$SECONDS" -lt "$deadline" ] || return 1
-		sleep 0.2
+		sleep "${EVENTUALLY_PAUSE_S:-0.2}"
 	done
+}
+
+# Lists the files below a directory with their modes, but for what the package tools add or compress.
+list_files() {
+	find "$1" ! -type d -printf '%P %M %l\n' | sed 's/\.gz / /' |
+		grep -vE '^usr/(share/doc/[^/]*/(copyright|changelog)|share/licenses/|lib/\.build-id/)' | sort
 }
