@@ -6,12 +6,27 @@
 #	data, shared, d1 to d4		vol1 (mirror with a log), layered (stripe-mirror), block (mirror, as a block device)
 #	more, shared, d5 and d6		striped; fixed, which keeps the random bytes that the released program wrote
 #
+# Release 0.2.0 runs at compat = 2, and also makes a snapshot, configuration backups and a private group on d7 and d8.
+# The test sets RELEASE to the version, and sources this file after check.sh.
+#
 # Every node writes its third of the blocks of each volume. A journal lasts for the whole test.
 
 # shellcheck disable=SC2034 # for the tests
 NEW_BUILD=${LAB_BUILD:-build}
-STAMPED='dsk/data/vol1 dsk/data/layered blk/data/block dsk/more/striped'
-FIXED=/dev/vx/dsk/more/fixed
+# An upgrade keeps the vxha.conf of the release. 0.1.0 refuses the key compat.
+CONFIGURE="mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf"
+case $RELEASE in
+0.1.0) OLD_BUILD=build/released OLD_PROTOCOL=23 OLD_FORMAT=1.1 UNCACHED=dsk ;;
+0.2.0)
+	OLD_BUILD=build/released-0.2.0 OLD_PROTOCOL=24 OLD_FORMAT=1.2 UNCACHED=rdsk
+	CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
+	;;
+esac
+DEVICE=/dev/vx/$UNCACHED/data/vol1
+STAMPED="$UNCACHED/data/vol1 $UNCACHED/data/layered blk/data/block dsk/more/striped"
+FIXED=/dev/vx/$UNCACHED/more/fixed
+SNAPSHOT=/dev/vx/rdsk/data/snap
+PRIVATE=/dev/vx/rdsk/local/home
 SPARE_BLOCK=6141 # the writers end before this block
 declare -A stampers=() # by node: the process ids
 
@@ -19,10 +34,10 @@ declare -A stampers=() # by node: the process ids
 released_need() {
 	local status=0 said
 
-	said=$("$TREE/tests/build-released" 2>&1) || status=$?
+	said=$("$TREE/tests/build-released" "$RELEASE" 2>&1) || status=$?
 	[ "$status" != 77 ] || skip "$said"
-	check "the released program is built${said:+: $said}" test "$status" = 0
-	export LAB_BUILD=build/released
+	check "release $RELEASE is built${said:+: $said}" test "$status" = 0
+	export LAB_BUILD=$OLD_BUILD
 }
 
 # runs_build BUILD NODE [DAEMON...]: the daemons that run there are the programs of that build.
@@ -51,6 +66,53 @@ volumes_make() {
 	wait_for 60 "their mirrors are in sync" all_in_sync
 	head -c 4M /dev/urandom >"$WORK/fixed"
 	check "one volume gets random bytes" on b dd if="$WORK/fixed" of=$FIXED bs=1M oflag=direct conv=notrunc
+	check_is "the labels have disk format $OLD_FORMAT" "$OLD_FORMAT" "$(label_format d1)"
+}
+
+label_format() {	# label_format DISK: prints MAJOR.MINOR, which follow the magic (vxconfigd/format/block_codec.h)
+	on a dd if="/dev/vxdisk/$1" bs=1M count=1 iflag=direct status=none >"$WORK/label"
+	od -An -tu2 -N4 -j $(($(grep -abo vxhaLABL "$WORK/label" | sed -n '1s/:.*//p') + 8)) "$WORK/label" | awk '{ print $1 "." $2 }'
+}
+
+# Makes what release 0.2.0 added. The writers run, and no volume may be made in the group "more" afterwards.
+additions_make() {
+	[ "$RELEASE" != 0.1.0 ] || return 0
+	check "a snapshot is taken under writes" on a sh -ec "vxsnap -g data addmir vol1; vxsnap -g data make source=vol1/newvol=snap"
+	wait_for 60 "... and read" on a dd if=$SNAPSHOT of="$WORK/snapshot" bs=1M
+	check "a private group on a gets a mirrored volume with data" on a sh -ec "vxdisk setup d7 d8; vxdg init local d7=d7 d8=d8
+		vxassist -g local make home 4m layout=mirror logtype=drl
+		dd if=$WORK/fixed of=$PRIVATE bs=1M oflag=direct conv=notrunc,nocreat"
+	check "a volume gets data and is removed, so that only the backups describe it" on a sh -ec "vxassist -g more make removed 4m
+		dd if=$WORK/fixed of=/dev/vx/rdsk/more/removed bs=1M oflag=direct conv=notrunc,nocreat
+		vxconfigbackup more; vxassist -g more remove volume removed"
+}
+
+# The new program uses what additions_make has made. The writers have stopped.
+additions_check() {
+	[ "$RELEASE" != 0.1.0 ] || return 0
+	check "/dev/vx/dsk still has block devices" on_all test -b /dev/vx/dsk/data/vol1
+	check "the snapshot has its data on all nodes" on_all cmp "$WORK/snapshot" $SNAPSHOT
+	check "... and its origin has changed" output_has differ on a cmp $SNAPSHOT $DEVICE
+	check "... and its record of changes is still valid" output_has '^snap .* vol1 +ACTIVE +changes ' on b vxsnap -g data list
+	check "the snapshot is refreshed" on b vxsnap -g data refresh snap
+	wait_for 60 "... and has the data of its origin" on b cmp $SNAPSHOT $DEVICE
+	private_group_start
+	check "... and equal mirrors" on a "$TREE/tests/tools/plexcmp" local home
+	check "... and is still locked for a" fails_with 'host a' b vxdg import local
+	check "the removed volume is made from a backup of the release" on a sh -ec \
+		'vxmake -g more --from-backup removed; vxvol -g more start removed'
+	wait_for 60 "... with its data" on c cmp "$WORK/fixed" /dev/vx/rdsk/more/removed
+}
+
+# These two do what vxha.service does. An imported private group keeps vxiod and vxconfigd running when its node leaves.
+private_group_close() {
+	[ "$RELEASE" != 0.1.0 ] || return 0
+	check "node a closes its private group" on a sh -ec 'vxvol -g local stopall; vxdg -h a deport local'
+}
+
+private_group_start() {
+	[ "$RELEASE" != 0.1.0 ] || return 0
+	wait_for 60 "the private group is imported on a, and has its data" on a sh -ec "vxvol -g local startall; cmp $WORK/fixed $PRIVATE"
 }
 
 devices_there() {

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The README of the released commit works as typed with today's programs. It sets no compatibility level, so that is 1.
+# The README of release 0.1.0 works as typed with today's programs. It sets no compatibility level, so that is 1.
 # The test of that commit types it.
-# long: it needs a lab with Pacemaker of its own
+# test: tier=ci lab=own seconds=90
 . "$(dirname "$0")/../../lab/testlib.sh"
 
 released() {

@@ -1,8 +1,8 @@
-#!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash
 #
 # A running cluster of the released program is upgraded node by node, while the other nodes write.
-# long: it builds the released program, and loses and restarts nodes under Pacemaker
+# The test that sources this file sets RELEASE.
 #
 #	a, b, c with Pacemaker; the volumes of released.sh
 #
@@ -43,6 +43,7 @@ all_serve() {
 	wait_for 150 "... and Pacemaker has started all resources" pacemaker_is_idle
 	wait_for 60 "... with all devices" devices_there
 	wait_for 90 "... and mirrors in sync" all_in_sync
+	private_group_start
 }
 
 upgrade() {
@@ -53,10 +54,11 @@ upgrade() {
 	check "the new utilities change the configuration through the old daemons" change "$node" "new utility on $node"
 	check "... and show them" on "$node" sh -ec 'vxclustadm nodestate; vxclustadm daemons; vxdisk list; vxstat -g data'
 	check "a new vxconfigd replaces the old one" on "$node" vxconfigd -k
-	check "... beside the old vxiod and vxclustd" runs_build build/released "$node" vxiod vxclustd
+	check "... beside the old vxiod and vxclustd" runs_build "$OLD_BUILD" "$node" vxiod vxclustd
 	wait_for 30 "... and makes changes" change "$node" "new vxconfigd on $node"
 	stampers_write $NODES
 	check "no write of $node has failed" stampers_stop "$node"
+	[ "$node" != a ] || private_group_close
 	check "node $node goes to standby" on "$node" crm_standby -v on
 	wait_for 100 "it has left" runs_with 2 $(others_of "$node")
 	wait_for 60 "its daemons have ended" not on "$node" pgrep -x 'vxiod|vxconfigd|vxclustd'
@@ -92,6 +94,7 @@ restart_all() {
 	for node in $NODES; do
 		check "no write of $node has failed" stampers_stop "$node"
 	done
+	private_group_close
 	check "the cluster is stopped" on a crm_resource -r vxclust-clone --meta -p target-role -v Stopped
 	for node in $NODES; do
 		wait_for 100 "the daemons of $node have ended" not on "$node" pgrep -x 'vxiod|vxconfigd|vxclustd'
@@ -108,29 +111,31 @@ restart_all() {
 
 case $(PATH=$PATH:/usr/sbin pacemakerd --version) in
 'Pacemaker 2'*) ;;
-*) skip "the released program cannot confirm a fencing with Pacemaker 3" ;;
+*) [ "$RELEASE" != 0.1.0 ] || skip "release 0.1.0 cannot confirm a fencing with Pacemaker 3" ;;
 esac
 released_need
-lab_start 3 --pacemaker --disks 6 --size 192
+lab_start 3 --pacemaker --disks 8 --size 192
 story_need cluster
 for node in $NODES; do
-	check "node $node runs the released program" runs_build build/released "$node"
+	check "node $node runs the released program" runs_build "$OLD_BUILD" "$node"
 done
 volumes_make
 check "Pacemaker manages both groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" data more
-layout=$(layout_print a)
 stampers_start $NODES
 stampers_write $NODES
+additions_make
+layout=$(layout_print a)
 
 last=$(master_node)
 read -r first second <<<"$(others_of "$last" | xargs)"
 upgrade "$first"
-check "the cluster keeps the released protocol" protocol_is 23
-check "... and refuses to raise it" output_has 'The protocol was not raised' on "$first" sh -c '! vxdctl upgrade 2>&1'
+check "the cluster keeps the released protocol" protocol_is "$OLD_PROTOCOL"
+[ "$OLD_PROTOCOL" = "$newest" ] ||
+	check "... and refuses to raise it" output_has 'The protocol was not raised' on "$first" sh -c '! vxdctl upgrade 2>&1'
 echo "# two old nodes lose the new one"
 lose "$first" "$NEW_BUILD"
 echo "# an old node and a new one lose the old master"
-lose "$last" build/released
+lose "$last" "$OLD_BUILD"
 upgrade "$second"
 echo "# a new master serves an old node"
 [ "$(master_node)" != "$last" ] || check "node $first becomes the master" on "$first" vxclustadm setmaster "$first"
@@ -154,4 +159,5 @@ for node in $NODES; do
 	check_is "... in the layout of the released program" "$layout" "$(layout_print "$node")"
 done
 check "all mirrors are equal on the disks" mirrors_are_equal
+additions_check
 check "no daemon has crashed" no_daemon_crashed

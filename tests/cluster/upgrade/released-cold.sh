@@ -1,10 +1,10 @@
-#!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash
 #
 # The new program takes over disks and state files from the released one, which lost power on all nodes while they wrote.
-# long: it builds the released program
+# The test that sources this file sets RELEASE.
 #
-#	a, b, c without Pacemaker; the volumes of released.sh, and a deported group on d7
+#	a, b, c without Pacemaker; the volumes of released.sh, and a deported group on d9
 # shellcheck disable=SC2086 # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -17,7 +17,8 @@ cluster_start() {
 
 	for node in $NODES; do
 		wait_for 60 "Corosync of $node sees all nodes" sees_members "$node" 3
-		check "the daemons of $node start" daemons_start "$node"
+		check "the daemons of $node start" on "$node" sh -c "$CONFIGURE &&
+			echo 'fencing = unsafe-none' >>/etc/vxha/vxha.conf && vxiod && vxconfigd && vxclustd"
 	done
 	for node in $NODES; do
 		on "$node" vxclustadm startnode >/dev/null &
@@ -34,14 +35,15 @@ groups_activate() {
 }
 
 released_need
-lab_start 3 --disks 7 --size 192
+lab_start 3 --disks 9 --size 192
 cluster_start
-check "they are the released ones" runs_build build/released a
+check "they are the released ones" runs_build "$OLD_BUILD" a
 volumes_make
-check "a group gets data and is deported" on a sh -ec "vxdisk setup d7; vxdg -s init away d7=d7; vxassist -g away make vol 4m
+check "a group gets data and is deported" on a sh -ec "vxdisk setup d9; vxdg -s init away d9=d9; vxassist -g away make vol 4m
 	dd if=$WORK/fixed of=/dev/vx/dsk/away/vol bs=1M oflag=direct conv=notrunc; vxdg deport away"
 stampers_start $NODES
 stampers_write $NODES
+additions_make
 check "a plex is detached, and misses writes" on b vxplex -g data det block-02
 stampers_write $NODES
 layout=$(layout_print a) epoch=$(epoch_of a) place=$(second_plex)
@@ -81,11 +83,12 @@ for node in $NODES; do
 done
 check "the deported group is imported on b" on b sh -c 'vxdg -s import away && vxdg -g away set activation=sw && vxvol -g away startall'
 wait_for 30 "... with its data" on b cmp "$WORK/fixed" /dev/vx/dsk/away/vol
-wait_for 60 "each label has got the identity of its disk" disks_have_udid c d{1..7}
+wait_for 60 "each label has got the identity of its disk" disks_have_udid c d{1..6} d9
 stampers_start $NODES
 stampers_write $NODES
 for node in $NODES; do
 	check "no write of $node fails" stampers_stop "$node"
 done
 check "the new writes are there, too" data_is_whole a
+additions_check
 check "no daemon has crashed" no_daemon_crashed
