@@ -33,7 +33,10 @@ copy_programs() {
 copy_modules() (
 	cd "$KERNEL"
 	modprobe -C /dev/null -d "$KERNEL" -S "$(ls lib/modules)" --show-depends -a virtio_pci virtio_scsi sd_mod fuse ublk_drv |
-		grep -o 'lib/modules/[^ ]*' | sort -u | xargs cp --parents -t "$root" lib/modules/*/modules.*
+		grep -o 'lib/modules/[^ ]*' | sort -u | xargs cp --parents -t "$root" lib/modules/*/modules.{order,builtin*}
+	# Unpacked modules load faster, and modprobe then needs no library that ldd does not show.
+	find "$root/lib/modules" -name '*.xz' -exec busybox unxz {} +
+	depmod -b "$root" "$(ls lib/modules)"
 )
 
 make_initramfs() {
