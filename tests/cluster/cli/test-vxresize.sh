@@ -40,9 +40,10 @@ refuses() {	# refuses REGEX NODE COMMAND...
 	fails_with "$@" && [ "$(lengths)" = "$before" ]
 }
 
-setting compat 1 # only this level refuses a volume without a file system or a block device; vxvm/assist.sh has level 2
 lab_start 2 --disks 3 --size 1024
 for node in $NODES; do
+	# Only level 1 refuses a volume without a file system or a block device.
+	if [ "$node" = a ]; then setting compat 1; else setting compat 2; fi
 	check "the daemons of $node start" daemons_start "$node"
 	check "$node joins" on "$node" vxclustadm startnode
 done

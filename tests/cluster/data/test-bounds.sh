@@ -20,8 +20,9 @@ ctl() {
 	lab run a timeout 100 "$IODCTL" "$@" --volumes $VOLUMES
 }
 
+# The block devices count too: the kernel flushes a volume when it attaches a loop device, and writes wait behind that.
 devices() {
-	[ "$(lab run a grep -c /dev/vx/rdsk/g/ /proc/mounts)" = "$1" ]
+	[ "$(lab run a grep -c /dev/vx/rdsk/g/ /proc/mounts) $(lab run a ls /dev/vx/dsk/g | wc -l)" = "$1 $1" ]
 }
 
 memory_kib() {	# memory_kib FIELD
@@ -69,7 +70,7 @@ lab_start 1 --disks 2 --size 256
 check "two I/O threads" lab run a sh -c 'echo "io_threads = 2" >>/etc/vxha/vxha.conf'
 check "vxiod starts, with few files as a service does" lab run a sh -c 'ulimit -Sn 256 && vxiod && mount -t fusectl none /mnt'
 check "$VOLUMES volumes are loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len $((REQUESTS * 8)) --no-log --state clean
-wait_for 60 "each has its device" devices $VOLUMES
+wait_for 300 "each has its device" devices $VOLUMES
 check "all are suspended" ctl suspend
 fio_on_all rw=randwrite bs=4k iodepth=$REQUESTS verify=crc32c verify_state_save=0 &
 writers=$!
@@ -80,13 +81,13 @@ echo "# at most $(memory_kib VmHWM) KiB were resident, of $MOST_KIB that are all
 check "vxiod has kept to its memory" memory_is_within VmHWM $MOST_KIB
 check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2
 wait_for 20 "all are removed" ctl unload
-wait_for 60 "no device is left" devices 0
+wait_for 300 "no device is left" devices 0
 
 echo "# 200 busy volumes; vxiod locks all that is resident"
 VOLUMES=200 REQUESTS=16
 QUEUES_KIB=$((VOLUMES * QUEUE_BUFFERS * 257))
 check "$VOLUMES volumes are loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 2048 --no-log --state clean
-wait_for 60 "each has its device" devices $VOLUMES
+wait_for 300 "each has its device" devices $VOLUMES
 check "all are suspended" ctl suspend
 fio_on_all rw=randwrite bs=256k iodepth=$REQUESTS io_size=8m norandommap=1 loops=4 &
 writers=$!
@@ -102,7 +103,7 @@ echo "# idle: $(memory_kib VmRSS) KiB are resident"
 check "the volumes still serve I/O" fio_on_all rw=write bs=256k iodepth=4 verify=crc32c verify_state_save=0
 check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2
 wait_for 20 "all are removed" ctl unload
-wait_for 60 "no device is left" devices 0
+wait_for 300 "no device is left" devices 0
 
 echo "# registered buffers: the second volume gets the addresses of the first, with new pages"
 VOLUMES=1

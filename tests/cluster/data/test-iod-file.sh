@@ -69,7 +69,11 @@ check "a write behind a gap fails" fails_with "Illegal seek" after_old_data "dd 
 check "... and zeroes nothing" works
 check "df lists no volume" not output_has "$FILE" on df
 
-echo "# umount (V66)"
+echo "# umount (V66); at level 1, because at level 2 a loop device keeps every volume's file busy"
+check "vxiod stops" on vxclustadm daemons --stop vxiod
+check "it starts at level 1" sh_on "sed -i 's/^compat = 2/compat = 1/' /etc/vxha/vxha.conf && vxiod"
+FILE=/dev/vx/dsk/g/v
+check "the mirror is loaded again" load_volume --disk $D1 --disk $D2
 check "the volume is unmounted" on umount $FILE
 wait_for 5 "... and comes back" works
 check "a program that has it open outlives a lazy unmount" sh_on "exec 3<$FILE && umount -l $FILE &&

@@ -18,8 +18,8 @@ ctl() {
 	lab run a timeout 300 "$IODCTL" "$@"
 }
 
-devices() {	# devices GROUP COUNT
-	[ "$(lab run a grep -c "/dev/vx/rdsk/$1/" /proc/mounts)" = "$2" ]
+devices() {	# devices GROUP COUNT: files and block devices
+	[ "$(lab run a grep -c "/dev/vx/rdsk/$1/" /proc/mounts) $(lab run a ls "/dev/vx/dsk/$1" | wc -l)" = "$2 $2" ]
 }
 
 in_flight() {	# in_flight COUNT [FEWER]: of group g; it may be so many fewer
