@@ -82,6 +82,10 @@ static bool loopdev_is_ours(const struct loopdev *loop, int fd, struct loop_info
 	if (ioctl(fd, LOOP_GET_STATUS64, info) != 0) {
 		return errno == ENOTCONN || errno == ECONNABORTED;
 	}
+	if (loop->device == 0) { /* The file has been unmounted, so only its name is left. */
+		return strncmp((const char *)info->lo_file_name, path_device_dir(),
+			       strnlen(path_device_dir(), LO_NAME_SIZE - 1)) == 0;
+	}
 	return info->lo_device == loop->device;
 }
 

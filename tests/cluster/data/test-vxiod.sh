@@ -329,11 +329,14 @@ wait_for 5 "its device is dead" not on cat $FILE
 check "vxiod starts, without --settle" on vxiod
 check "load" load
 wait_for 10 "the device is there" on test -s $FILE
+wait_for 10 "so is the block device" on test -b /dev/vx/dsk/g/v
+loop=$(on stat -c %Lr /dev/vx/dsk/g/v)
 check "kill" lab kill a vxiod
 check "somebody unmounts" on umount -l $FILE
 check "... and writes: not to a file that nobody would look at" output_has "No such device or address" \
 	on sh -c "! dd if=/dev/zero of=$FILE count=1 2>&1"
 check "vxiod starts" on vxiod
+wait_for 10 "... and detaches the loop device of the unmounted file" not loop_is_used
 check "load" load
 wait_for 10 "the device is there" on test -s $FILE
 check "unload" ctl unload
