@@ -35,8 +35,8 @@ $(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) $(filter-out $(UNIT_MAIN),$(wildc
 endef
 $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 
-# The optimizer would take longer over the assertions than they take to run.
-$(call obj,$(UNIT_MAIN)): private override CFLAGS += -O0
+# The optimizer would take longer over the assertions than they take to run. Without it, gcc cannot bound a number's length.
+$(call obj,$(UNIT_MAIN)): private override CFLAGS += -O0 -Wno-format-truncation
 
 unit-programs: $(UNITS) ## compile the unit tests
 test-programs: $(UNITS) simulators ## compile the unit tests and the simulators

@@ -147,7 +147,8 @@ static void serve(struct server *server, const struct fuse_in_header *head)
 					  .max_write = IO_MAX,
 					  .flags = FUSE_MAX_PAGES,
 					  .max_pages = IO_MAX / 4096 };
-	struct fuse_open_out open_out = { .open_flags = FOPEN_DIRECT_IO };
+	/* As with a block device, a close does not wait for a path that hangs. */
+	struct fuse_open_out open_out = { .open_flags = FOPEN_DIRECT_IO | FOPEN_NOFLUSH };
 
 	switch (head->opcode) {
 	case FUSE_INIT:

@@ -82,7 +82,7 @@ check "-F refuses another type" refuses 'holds ext4, not xfs' b vxresize -g data
 check "a missing program is named" refuses 'resize2fs is not installed' b unshare -m sh -c \
 	'mount --bind /dev/null "$(command -v resize2fs)" && vxresize -g data ext +8m'
 before=$(lengths)
-check "a dry run shows the steps" output_has "^run +resize2fs $EXT 131072s" on b vxresize -g data -n ext 64m
+check "a dry run shows the steps" output_has "^run +resize2fs /dev/vx/dsk/data/ext 131072s" on b vxresize -g data -n ext 64m
 check_is "... the volume grows first" "e2fsck volume resize2fs" "$(steps +8m)"
 check_is "... and shrinks last" "e2fsck resize2fs volume" "$(steps -1m)"
 check_is "... and changes nothing" "$before" "$(lengths)"

@@ -72,4 +72,4 @@ for type in ext4 xfs; do
 	wait_for 60 "no resync is running" volume_synced
 	check "both plexes are equal on the disks" plexes_equal
 done
-check "no loop device is left on a volume" not sh -c "losetup -l -n -O BACK-FILE | grep $DEVICE"
+check_is "no loop device is left on the volume but that of each vxiod" 3 "$(cat /sys/block/loop*/loop/backing_file | grep -cx "$DEVICE")"
