@@ -397,7 +397,10 @@ static unsigned int record_number(const char *path)
 	return (unsigned int)strtoul(strrchr(path, '/') + 1, NULL, 10);
 }
 
-/* Has another program bound the device since? A device on a dead FUSE file has no status. */
+/*
+ * Has another program bound the device since? A device on a dead FUSE file has no status. It is detached here, because
+ * release() misses it if the node lost power at a moment when the device had no name in its /dev.
+ */
 static bool loop_is_foreign(const char *mark, unsigned int number)
 {
 	struct loop_info64 info = { 0 };
@@ -411,6 +414,9 @@ static bool loop_is_foreign(const char *mark, unsigned int number)
 		return false;
 	}
 	bound = ioctl(fd, LOOP_GET_STATUS64, &info) == 0;
+	if (!bound && errno == ENOTCONN) {
+		(void)ioctl(fd, LOOP_CLR_FD);
+	}
 	close(fd);
 	return bound && strstr((const char *)info.lo_file_name, mark) == NULL;
 }

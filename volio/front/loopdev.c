@@ -77,16 +77,16 @@ static int loopdev_show(const struct loopdev *loop)
 }
 
 /* Is it on our file? Of a file whose server is dead the kernel has no status. */
-static bool loopdev_is_ours(const struct loopdev *loop, int fd, struct loop_info64 *info)
+static bool loopdev_is_ours(const struct loopdev *loop, int fd)
 {
-	if (ioctl(fd, LOOP_GET_STATUS64, info) != 0) {
+	struct loop_info64 info = { 0 };
+
+	if (ioctl(fd, LOOP_GET_STATUS64, &info) != 0) {
 		return errno == ENOTCONN || errno == ECONNABORTED;
 	}
-	if (loop->device == 0) { /* The file has been unmounted, so only its name is left. */
-		return strncmp((const char *)info->lo_file_name, path_device_dir(),
-			       strnlen(path_device_dir(), LO_NAME_SIZE - 1)) == 0;
-	}
-	return info->lo_device == loop->device;
+	/* The device number is not known if the file was unmounted early. The name is the one of the attach. */
+	return info.lo_device == loop->device ||
+	       strncmp((const char *)info.lo_file_name, loop->file, strnlen(loop->file, LO_NAME_SIZE - 1)) == 0;
 }
 
 /*
@@ -121,7 +121,7 @@ static bool loopdev_take_back(const struct loopdev *loop)
 	bool taken = false;
 
 	if (fd >= 0) {
-		if (loopdev_is_ours(loop, fd, &info) && info.lo_device != 0) {
+		if (ioctl(fd, LOOP_GET_STATUS64, &info) == 0 && info.lo_device == loop->device) {
 			info.lo_flags &= ~(uint32_t)LO_FLAGS_AUTOCLEAR;
 			taken = ioctl(fd, LOOP_SET_STATUS64, &info) == 0 && loopdev_show(loop) == 0;
 		}
@@ -240,7 +240,6 @@ int loopdev_attach(struct loopdev *loop, char *out_reason)
 
 int loopdev_detach(const struct loopdev *loop, char *out_reason)
 {
-	struct loop_info64 info = { 0 };
 	int fd, rc;
 
 	(void)place_check_loop(path_device_dir(), loop->path, true,
@@ -249,7 +248,7 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 	rc = fd < 0 && fd != -ENXIO ? fd : 0; /* ENXIO: another program has detached or removed it */
 	place_remove(loop->path);
 	if (fd >= 0) {
-		if (loopdev_is_ours(loop, fd, &info)) {
+		if (loopdev_is_ours(loop, fd)) {
 			loopdev_limit_discards(loop->number, false);
 			rc = ioctl(fd, LOOP_CLR_FD) != 0 && errno != ENXIO ? -errno : 0;
 		}
@@ -302,7 +301,6 @@ int loopdev_probe_claim(const struct loopdev *loop, char *out_reason)
 
 static void loopdev_settle_one(const char *path)
 {
-	size_t root = (size_t)(strchr(path + strlen(path_device_dir()) + 1, '/') + 1 - path);
 	const char *name = strrchr(path, '/') + 1;
 	struct loopdev loop = { .block = 0 };
 	char reason[VX_REASON_MAX];
@@ -315,11 +313,7 @@ static void loopdev_settle_one(const char *path)
 	loop.number = (int)minor(status.st_rdev);
 	snprintf(loop.path, sizeof(loop.path), "%.*s%s", (int)(name - path), path,
 		 name[0] == '.' ? name + 1 : name);
-	snprintf(loop.file, sizeof(loop.file), "%s/dsk/%s", path_device_dir(), loop.path + root);
-	if (mounts_device(loop.file) == 0) { /* compat = 2 */
-		snprintf(loop.file, sizeof(loop.file), "%s/rdsk/%s", path_device_dir(), loop.path + root);
-	}
-	loop.device = mounts_device(loop.file);
+	snprintf(loop.file, sizeof(loop.file), "%s/", path_device_dir()); /* all files below it are dead */
 	if (loopdev_detach(&loop, reason) != 0) {
 		fprintf(stderr, "vxiod: %s: %s\n", path, reason);
 	}

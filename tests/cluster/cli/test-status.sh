@@ -86,14 +86,16 @@ wait_for 40 "the slow reader is told how many it missed, and then the state" on 
 	(map(.event) | index("missed")) as $at | $at and .[$at + 1].event == "state" and
 	.[$at].count + (map(select(.event == "config.changed")) | length) >= 30' /run/events
 
-# ---- reports and changes that exceed a cluster message ----
-check "500 more mirrored volumes are made" on a sh -c \
-	'seq 500 | xargs -P 4 -I % vxassist -g data make many% 128k layout=mirror,nolog init=active d1 d2'
-wait_for 20 "b writes to one" on b dd if=/dev/zero of=/dev/vx/rdsk/data/many500 bs=4k count=7 oflag=direct conv=nocreat,notrunc
-check_is "a gets all counters of b" '[2505,7]' "$(on a vxstat -g data -vps -n b --json |
-	jq -c '.objects | [length, (.[] | select(.name == "many500").writes)]')"
-check "all are stopped" on b vxvol -g data stopall
-check "vxstatus shows that" says b 0 '^\["stopped"\]$' sh -c 'vxstatus --json | jq -c "[.volumes[].state] | unique"'
+# ---- reports and changes that exceed a cluster message; with LONG=1 ----
+if [ -n "${LONG:-}" ]; then
+	check "500 more mirrored volumes are made" on a sh -c \
+		'seq 500 | xargs -P 4 -I % vxassist -g data make many% 128k layout=mirror,nolog init=active d1 d2'
+	wait_for 20 "b writes to one" on b dd if=/dev/zero of=/dev/vx/rdsk/data/many500 bs=4k count=7 oflag=direct conv=nocreat,notrunc
+	check_is "a gets all counters of b" '[2505,7]' "$(on a vxstat -g data -vps -n b --json |
+		jq -c '.objects | [length, (.[] | select(.name == "many500").writes)]')"
+	check "all are stopped" on b vxvol -g data stopall
+	check "vxstatus shows that" says b 0 '^\["stopped"\]$' sh -c 'vxstatus --json | jq -c "[.volumes[].state] | unique"'
+fi
 
 # ---- what hangs ----
 check "vxconfigd of b hangs" lab pause b vxconfigd

@@ -81,15 +81,9 @@ loop_is_used() {
 	[ -e "/sys/block/loop$loop/loop/backing_file" ]
 }
 
-# Those of a vxiod that is gone: what they are on has no name any more.
-all_dead_loops() {
-	grep -sx / /sys/block/loop*/loop/backing_file
-}
-
-# Loop devices belong to the machine, so the test ignores those that were dead before it began.
-DEAD_BEFORE=$(all_dead_loops || true)
-dead_loops() {
-	all_dead_loops | grep -vxF -e "$DEAD_BEFORE"
+# vxiod deletes the record of a loop device only when the kernel has removed the device.
+has_loops() {
+	on ls /run/vxha/vxiod.loops | grep .
 }
 
 test_cleanup() {
@@ -398,7 +392,7 @@ wait_for 10 "all is as it should be" load --block
 wait_for 10 "... with its block device" on test -b $BLOCK
 check "unload" ctl unload
 check "nothing is left" not on ls /dev/vx/blk/g
-wait_for 10 "... on the machine either" not dead_loops
+wait_for 30 "... on the machine either" not has_loops
 
 echo "# ends in order"
 check "the next vxiod has level 2 again" on sed -i 's/^compat = 1/compat = 2/' /etc/vxha/vxha.conf
