@@ -1,0 +1,58 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=none seconds=10
+#
+# tests/run counts every way in which a test can fail, and names it at the end. It runs here in a tree of small tests.
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../lab/testlib.sh"
+tree=$(mktemp -d)
+mkdir -p "$tree/tests/runner" "$tree/tests/some"
+cp "$TEST_DIR/../run" "$tree/tests"
+cp "$TEST_DIR"/../runner/*.py "$tree/tests/runner"
+cd "$tree"
+unset LONG
+
+test_cleanup() {
+	rm -rf "$tree"
+}
+
+add_test() {	# add_test NAME TIER COMMANDS [FIELD]
+	printf '#!/bin/sh\n# test: tier=%s lab=none seconds=1%s\n%s\n' "$2" "${4:+ $4}" "$3" >"tests/some/test-$1.sh"
+	chmod +x "tests/some/test-$1.sh"
+}
+
+run() {	# run ARGUMENT...: prints the exit status and the last line
+	local status=0
+	tests/run "$@" >output 2>&1 || status=$?
+	echo "$status: $(tail -n 1 output)"
+}
+
+summary_has() {
+	output_has "$1" tail -n 60 output
+}
+
+add_test good check 'echo "ok 1 - one"; echo "ok - two # SKIP no tool"'
+add_test skips check 'echo "skip - needs a tape"; exit 77'
+add_test totals check 'echo "5 passed, 0 failed"; echo "100%: Checks: 3, Failures: 0, Errors: 0"'
+add_test long ci 'echo "ok 1 - long"'
+check_is "the checks of the short tier are counted" '0: 9 passed, 0 failed, 2 skipped' "$(run tests/some)"
+check "a skip shows its reason" summary_has 'needs a tape'
+check "one line names the longer tier" summary_has 'LONG=1.* 1 tests'
+check_is "LONG=1 adds it" '0: 10 passed, 0 failed, 2 skipped' "$(LONG=1 run tests/some)"
+
+add_test wrong check 'echo "not ok 1 - the sum"; seq 1000'
+add_test dies check 'echo "ok 1 - before"; kill -KILL $$'
+add_test silent check true
+add_test unbuilt check 'echo "ok 1 - never"' needs=faults
+check_is "each failure is counted" '1: 10 passed, 5 failed, 2 skipped' "$(run tests/some)"
+check "a failed check is named with its log" summary_has '^FAILED test-wrong \(build/log/test-wrong.log\): not ok 1 - the sum'
+check "so is a test that dies" summary_has '^FAILED test-dies .* after: ok 1 - before'
+check "so is a test that checks nothing" summary_has '^FAILED test-silent '
+check "so is a build that fails" summary_has '^FAILED build-faults '
+check "the slowest tests are in the summary too" summary_has '^The slowest tests'
+
+add_test hangs check 'trap "exit 0" TERM; sleep 600'
+check_is "a test that hangs has failed" '1: 0 passed, 1 failed, 0 skipped' "$(run --limit 1 tests/some/test-hangs.sh)"
+check "... with that reason" summary_has 'did not end within 1 s'
+add_test headless nosuch true
+check "a test without a valid head line stops the run" output_has '^2: # test: tier=' run tests/some
