@@ -106,7 +106,9 @@ void server_status(struct ask *ask)
 	const struct peer *self = cview_peer(&ask->configd->cluster, ask->configd->cluster.self);
 	struct group *group;
 
-	reply->groups_pending = self == NULL || !self->ready;
+	/* A node is ready before it has read the groups of a new view. */
+	reply->groups_pending =
+		self == NULL || !self->ready || !cview_is_settled(&ask->configd->cluster);
 	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (!group->gone && group->state != GROUP_NEW) {

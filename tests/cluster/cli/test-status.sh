@@ -25,7 +25,7 @@ background() {	# background NODE 'COMMANDS'
 	on "$1" setsid -f sh -c "exec </dev/null >/dev/null 2>&1; $2"
 }
 
-lab_start 2 --disks 3 --size 96
+lab_start 2 --disks 3 --size 96 --array
 check "node b has a path to d3 that can hang" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d3
 for node in a b; do
 	check "node $node joins" eval "daemons_start $node && on $node vxclustadm startnode"
@@ -69,8 +69,10 @@ check "that of a is killed" lab kill a vxconfigd
 wait_for 20 "its successor waits for b, and has no groups yet" says a 0 '^0$' sh -c \
 	'vxstatus --json | jq "select(all(.daemons[]; .state == \"running\")) | .groups | length"'
 check "none comes or goes while it waits" says a 8 'only 0 of 1' vxnotify -e 'group.*' -n 1 -t 1
+check "d1 is slow on a, so that vxnotify asks while a reads the group" lab disk-slow a d1 400
 check "b goes on" lab cont b vxconfigd
 wait_for 30 "the group changes" on b vxedit -g data set comment=afterwards vol1
+check "d1 is quick again" lab disk-heal a d1
 wait_for 20 "a hook hears of that" on a grep afterwards /run/texts
 check "... and of no deport" not on a grep -x group.deported /run/names
 
