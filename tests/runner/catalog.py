@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 LONG = bool(os.environ.get("LONG"))
-UNIT_SANITIZERS = os.environ.get("SAN") or ("address,undefined" if LONG else "")
+SANITIZERS = os.environ.get("SAN")
+UNIT_BUILDS = ["-san"] if SANITIZERS else ["", "-san"] if LONG else [""]
 
 # The arguments of make for each name that a test can need. The builds run one at a time, in this order.
 BUILDS = {
@@ -14,7 +15,7 @@ BUILDS = {
     "protocol-23": ["SAN=", "PROTOCOL_MAX=23", "stage"],
     "released": ["released"],
     "units": ["SAN="],
-    "units-san": [f"SAN={UNIT_SANITIZERS}", "CFLAGS=-O0 -g1"],  # With -O2 this build takes three times as long.
+    "units-san": [f"SAN={SANITIZERS or 'address,undefined'}", "CFLAGS=-O0 -g1"],  # -O2 takes three times as long.
     "simulators": ["simulators"],
     "mutants": ["mutant-programs"],
 }
@@ -46,12 +47,8 @@ def unit_test(path, suffix):
 
 
 def read_tests(path, arguments=()):
-    """A unit test runs once, unless it has cases that cannot run under the sanitizers."""
     if path.suffix == ".c":
-        tests = [unit_test(path, "-san")] if UNIT_SANITIZERS else []
-        if not tests or "__SANITIZE_ADDRESS__" in path.read_text():
-            tests.append(unit_test(path, ""))
-        return tests
+        return [unit_test(path, suffix) for suffix in UNIT_BUILDS]
     heads = HEAD.findall(path.read_text())
     if len(heads) != 1:
         raise CatalogError(f"{path} needs one line of this form, with a BUILD of {', '.join(BUILDS)}:\n{HEAD_FORM}")

@@ -64,6 +64,8 @@ class Report:
         passed, failed, skipped = count_checks(read_log(outcome))
         if outcome.status not in (0, SKIPPED_STATUS) or passed + skipped == 0:
             failed = max(failed, 1)
+        elif outcome.status == SKIPPED_STATUS:
+            skipped = max(skipped, 1)
         self.tests.append(outcome)
         return self.add(outcome, passed, failed, skipped)
 

@@ -31,6 +31,7 @@ copies_seen() {	# copies_seen COUNT: of the configuration, from each node
 	done
 }
 
+setting auto_reattach no # vxrecover must attach the failed plexes
 lab_start 3 --pacemaker --disks 5 --size 512
 story_need volume
 check "more disks are set up" on b vxdisk setup d4 d5

@@ -19,6 +19,7 @@ vxrecover_restores_columns() {
 	on a vxrecover -g "$GROUP" "$VOLUME" && active_mirrors "2/2 2/2" && volume_synced
 }
 
+setting auto_reattach no # vxrecover must attach the failed plexes
 lab_start 3 --pacemaker --disks 6 --size 256
 story_need group
 check "more disks come into the group" on b sh -c "vxdisk setup d4 d5 d6 && vxdg -g $GROUP adddisk d4=d4 d5=d5 d6=d6"

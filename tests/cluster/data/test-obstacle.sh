@@ -50,6 +50,10 @@ lab_start 3 --pacemaker --disks 4 --size 512
 story_need group
 
 echo "# a folder, a file, a link"
+block=/dev/vx/dsk/$GROUP/v1
+check "b has a directory in the way of the block device" on b mkdir -p $block
+check "vxassist make is refused" refused_by b $block "vxassist -g $GROUP make v1 10m"
+check "the directory is there" on b rmdir $block
 check "b has a folder in the way of v1" on b mkdir -p $DSK/v1
 check "vxassist make is refused" refused_by b $DSK/v1 "vxassist -g $GROUP make v1 10m"
 check "... with --dry-run too" refused_by b $DSK/v1 "vxassist -g $GROUP --dry-run make v1 10m"

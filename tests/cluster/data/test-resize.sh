@@ -32,7 +32,7 @@ check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5
 # ---- longer, with all nodes writing ----
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "the volume grows, typed on a slave" on "$(slave_nodes | head -n 1)" vxassist -g "$GROUP" growby "$VOLUME" 100m
+check "the volume grows, typed on a slave" on "$(slave_nodes | head -n 1)" vxassist -g "$GROUP" -b growby "$VOLUME" 100m
 wait_for 5 "it is longer for everybody" size_is "$VOLUME" $((300 * 1048576))
 wait_for 15 "the writers make progress" writers_grow a b c
 wait_for 60 "the mirrors are equal again" volume_synced
@@ -87,7 +87,7 @@ check "a mirror of stripes without a log" on a vxassist -g "$GROUP" make s 30m l
 wait_for 30 "its device is there" size_is s $((30 * 1048576))
 check "a pattern is written" on b sh -c "yes more | dd of=/dev/vx/rdsk/$GROUP/s bs=1M count=30 iflag=fullblock oflag=direct conv=notrunc"
 sum=$(on c sh -c "md5sum </dev/vx/rdsk/$GROUP/s")
-check "it grows" on c vxassist -g "$GROUP" growto s 70m
+check "it grows" on c vxassist -g "$GROUP" -b growto s 70m
 wait_for 5 "for everybody" size_is s $((70 * 1048576))
 VOLUME=s
 wait_for 60 "the mirrors are equal" volume_synced

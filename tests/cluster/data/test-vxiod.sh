@@ -363,7 +363,7 @@ check "it is a loop device of the machine" loop_is_used
 check "kill" lab kill a vxiod
 wait_for 5 "it is dead" not on dd if=$BLOCK of=/dev/null count=1 iflag=direct
 check "settle" on vxiod --settle
-check "nothing is left" not on ls /dev/vx/blk/g /dev/vx/rdsk/g
+check "nothing is left" on test ! -e /dev/vx/blk/g -a ! -e /dev/vx/dsk/g -a ! -e /dev/vx/rdsk/g
 wait_for 5 "... on the machine either" not loop_is_used
 check "vxiod starts" on vxiod
 check "load" load --block

@@ -27,6 +27,7 @@ owned_by_c() {	# the path is of one node, so that one must write the block; volu
 	[ $(($(on a vxprint -g "$GROUP" --json | jq '.groups[0].records | .[0].minor_base + (map(select(.type == "v")) | length)') % 3)) = "$slot" ]
 }
 
+setting auto_reattach no # vxrecover must attach the failed plexes
 lab_start 3 --pacemaker --disks 3 --size 512
 check "node c has that path" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d2 $(((PRIVATE_MIB + BAD_MIB) * 1048576 + 700000))
 setting io_timeout_s 5 # the path hangs four times, and the shipped limit is a minute
