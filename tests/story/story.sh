@@ -184,7 +184,17 @@ story_conf() {
 	done
 }
 
+# The node that Pacemaker happens to start first becomes the master. Tests begin with node a, so that their runs are alike.
+choose_first_master() {
+	for _ in $(seq 60); do
+		[ "$(role_of a)" = MASTER ] && return
+		on a vxclustadm setmaster a >/dev/null 2>&1 || sleep 1
+	done
+	return 1
+}
+
 story_need() {
+	local is_new=''
 	case $1 in
 	cluster)
 		all_members 2>/dev/null && return 0
@@ -193,8 +203,10 @@ story_need() {
 		if ! on a crm_resource -r vxclust-clone -W >/dev/null 2>&1; then
 			story_conf
 			prove "the cluster is made as in the example" story_pcs
+			is_new=1
 		fi
 		await 150 "all nodes are members" all_members
+		[ -z "$is_new" ] || choose_first_master
 		;;
 	group)
 		story_need cluster
