@@ -203,10 +203,11 @@ check "... proves nothing" fails_with "$D1: that vxiod held no lock" sh_on "vxio
 check "the list goes" on rm /run/vxha/vxiod.disks
 
 echo "# what vxiod reads and sets in sysfs (V9); a node's own is read-only and has no SCSI disk"
-check "a sysfs in which every loop device is a SCSI disk that zeroes without UNMAP" sh_on "mkdir -p /run/sys && cd /run/sys &&
+check "a sysfs in which d1, and each loop device that vxiod may add, is a SCSI disk that zeroes without UNMAP" sh_on "mkdir -p /run/sys && cd /run/sys &&
 	mkdir -p dev/block disk/queue disk/device/scsi_disk/0:0:0:0 && echo writesame >disk/device/scsi_disk/0:0:0:0/zeroing_mode &&
 	touch disk/queue/discard_max_bytes && echo 4294966784 >disk/queue/discard_max_hw_bytes &&
-	python3 -c 'import os; [os.symlink(\"/run/sys/disk\", f\"dev/block/7:{n}\") for n in range(4096)]' &&
+	ln -s /run/sys/disk dev/block/\$(stat -Lc %Hr:%Lr $D1) &&
+	python3 -c 'import os; [os.symlink(\"/run/sys/disk\", f\"dev/block/7:{n}\") for n in range(100000, 500000)]' &&
 	mount --bind dev/block /sys/dev/block"
 check "vxiod starts with it" on vxiod
 check "a volume" load_volume --disk $D1 --block
