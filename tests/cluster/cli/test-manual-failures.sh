@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=310
+# test: tier=ci lab=own seconds=230
 #
 # Each failure of docs/failures.md is brought about, shows the page's symptoms, and is repaired by the page's commands.
 # The data that was written first is still there at the end.

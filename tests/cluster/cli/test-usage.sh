@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=25
+# test: tier=check lab=none seconds=15
 #
 # Each utility refuses the mistakes in its usage by itself, with the right message and exit code. No daemon can be reached
 # from the network namespace in which they run, so a utility that sent such a request would report another error.

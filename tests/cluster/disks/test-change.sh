@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=25
+# test: tier=ci lab=own seconds=15
 #
 # Disks are replaced (D32), resized (D33) and taken offline while both nodes write.
 #

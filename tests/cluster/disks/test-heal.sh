@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=60
+# test: tier=check lab=own seconds=65
 #
 # Mirrors heal without a command (V77 to V79). A disk that was only away gets the changed regions, and one that was set back
 # gets a full copy. A disk that flaps has to wait, an administrator's detach holds, and a dead disk is replaced.

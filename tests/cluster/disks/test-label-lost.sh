@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=25
+# test: tier=ci lab=own seconds=15
 #
 # A label that was overwritten is reported and restored, and never written to another device (D34).
 #
