@@ -38,6 +38,10 @@ waits() {	# waits COUNT: it says so, and keeps the time in $until
 	[ -n "$until" ]
 }
 
+shown_waiting() { # COUNT
+	output_has "vxclust.*start.*on c.*by itself $1 times" on a crm_mon -1 --exclude=all --include=failures
+}
+
 lab_start 3 --pacemaker --disks 4
 story_need cluster
 check "Pacemaker tries again soon" on a pcs resource meta vxclust failure-timeout=15s
@@ -47,7 +51,7 @@ for _ in 1 2 3; do
 done
 aborts_again
 wait_for 40 "it waits now" waits 4
-wait_for 30 "... which Pacemaker shows" output_has "vxclust.*start.*on c.*by itself 4 times" on a crm_mon -1 --exclude=all --include=failures
+wait_for 30 "... which Pacemaker shows" shown_waiting 4
 check "... and its log, from the abort on" on c grep -q 'warning: this node left the cluster by itself 4 times' /var/log/vxha/vxclustd.log
 first=$until epoch=$(epoch_of a)
 wait_for 60 "Pacemaker tries again" refused_more_than 1
@@ -56,7 +60,10 @@ check_is "... which is the same" "$first" "$until"
 check_is "nobody stood still for it" "$epoch" "$(epoch_of a)"
 wait_for 100 "it is back" is_member c
 check "... not earlier than it said" [ "$(date +%s)" -ge "$(date -d "$first" +%s)" ]
+# A cleanup makes Pacemaker probe only where it has a failed start on record, and no start is running.
+check "Pacemaker keeps the next failure" on a pcs resource meta vxclust failure-timeout=1h
 aborts_again
 wait_for 40 "it waits again" waits 5
+wait_for 30 "... which Pacemaker shows" shown_waiting 5
 check "Pacemaker is told to forget it" on a crm_resource --cleanup
 wait_for 40 "it is back at once" is_member c
