@@ -236,7 +236,7 @@ void takeover_decide(const struct takeover_node *node, size_t count,
 	out->seq = max_seq + 1;
 	if (disk->content && newest != NULL && newest->epoch <= disk->epoch) {
 		stateful = takeover_stateful(node, count, disk->epoch);
-	} else if (!disk->content && disk->forced && newest != NULL) {
+	} else if (disk->forced && newest != NULL) {
 		stateful = takeover_stateful(node, count, newest->epoch);
 	}
 	out->shrinks = stateful != NULL && disk->error == -VX_E_MINORITY && disk->blocking;

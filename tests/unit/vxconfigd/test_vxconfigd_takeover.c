@@ -214,6 +214,15 @@ START_TEST(copies_without_a_content)
 	takeover_decide(node, 2, &(struct takeover_disk){ .forced = true }, &out);
 	ck_assert_int_eq(out.base, TAKEOVER_RUNNING);
 	ck_assert_uint_eq(out.base_seq, 7);
+
+	struct takeover_disk older = { .content = true, .epoch = 4, .seq = 3 };
+
+	takeover_decide(node, 2, &older, &out);
+	ck_assert_int_eq(out.base, TAKEOVER_REFUSE);
+	older.forced = true;
+	takeover_decide(node, 2, &older, &out);
+	ck_assert_int_eq(out.base, TAKEOVER_RUNNING);
+	ck_assert_uint_eq(out.base_seq, 7);
 }
 END_TEST
 
