@@ -390,7 +390,10 @@ static void takeover_add_state(struct takeover_run *run, uint32_t nodeid,
 bool takeover_is_new_to(const struct takeover_group *item, uint32_t nodeid)
 {
 	for (const struct takeover_node *node = item->node; node < item->node + item->node_count; node++) {
-		if (node->nodeid == nodeid && (node->have || node->runs)) {
+		/* During an import the master's vxiod has the group before the node has an activation mode. */
+		bool imports = node->pending && node->kind == VX__TXN_KIND__TXN_IMPORT;
+
+		if (node->nodeid == nodeid && (node->have || (node->runs && !imports))) {
 			return !item->runs || cview_is_joiner(item->run->configd->cluster.view, nodeid);
 		}
 	}
