@@ -237,14 +237,24 @@
 	X(V76_IN_USE, "a chunk is released only when all of its requests are free") \
 	X(V76_PINNED, "a chunk is unregistered before it is released")
 
+/* The same for the simulator of a disk group's life: X(name, what is dropped). */
+#define LIFE_MUTANTS(X) \
+	X(V86_MIRRORS, "a restore keeps every mirror of the snapshot") \
+	X(V92_ROLE, "a snapshot mirror does not count as a mirror that stays") \
+	X(V93_SOURCE, "a plex is overwritten only from a source that can be read") \
+	X(V93_LENGTH, "a restore keeps the end of the snapshot") \
+	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
+	X(V95_FINISH, "the master finishes a refresh or a restore")
+
 enum mutant {
 	MUTANT_NONE,
 #define MUTANT_ENUM(name, ...) MUTANT_##name,
 	MUTANTS(MUTANT_ENUM)
 		MUTANT_COUNT,
 	DATA_MUTANTS(MUTANT_ENUM)
+		DATA_MUTANT_END,
+	LIFE_MUTANTS(MUTANT_ENUM)
 #undef MUTANT_ENUM
-		DATA_MUTANT_END
 };
 
 #ifdef VX_MUTANTS
@@ -253,5 +263,7 @@ extern enum mutant vx_mutant;
 #else
 #define MUTANT(name) false
 #endif
+/* The build of vxlifesim finds its files by this name. */
+#define LIFE_MUTANT(name) MUTANT(name)
 
 #endif

@@ -9,7 +9,17 @@
 	X(PLEX_OFFLINE, 1650, INVAL, "Plex %s: is offline (first: vxmend -g %s on %s)") \
 	X(PLEX_OTHER_VOLUME, 1651, ASSOC, "Plex %s: does not belong to volume %s, which the option names") \
 	X(RENAME_REFUSED, 1652, INVAL, "%s: was not renamed: %s") \
-	X(NO_VOLUME_ATTRIBUTES, 1653, NOTFOUND, "%s: is no volume, and only volumes have an owner, a mode and a comment")
+	X(NO_VOLUME_ATTRIBUTES, 1653, NOTFOUND, "%s: is no volume, and only volumes have an owner, a mode and a comment") \
+	X(GUARD_SOURCE, 1654, LAST, "Plex %s: would be overwritten, but node %s cannot access disk %s, which has the up-to-date " \
+	  "plex of volume %s; try again when the disk is back (if it is lost, vxmend fix clean chooses an older plex)") \
+	X(GUARD_SNAPSHOT, 1655, LAST, "Snapshot %s: is kept, because node %s cannot access disk %s, which has the up-to-date " \
+	  "plex of volume %s; try again when the disk is back (if it is lost: vxsnap -g %s restore %s source=%s)") \
+	X(GUARD_LENGTH, 1656, LAST, "Volume %s: is shorter than snapshot %s, whose end would be lost; grow the volume first " \
+	  "(vxassist -g %s growto %s %llu)") \
+	X(GUARD_LAST, 1657, LAST, "Plex %s: is the last up-to-date plex of volume %s that node %s can access, because disk %s " \
+	  "is missing; try again when the disk is back, or add a mirror first") \
+	X(GUARD_MIRRORS, 1658, LAST, "Volume %s: would be left with %u of its %u mirrors; add a mirror first " \
+	  "(vxassist -g %s mirror %s)")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define VOLUME_CMD_MESSAGES(X) \

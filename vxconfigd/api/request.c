@@ -12,7 +12,7 @@ static const char *const verbs[] = {
 	[INTERNAL_VERIFIED] = "verified",   [INTERNAL_COPIES] = "copies",
 	[INTERNAL_GONE] = "gone",	    [INTERNAL_MARK] = "markdetaches",
 	[INTERNAL_PROOFS] = "recordproofs", [INTERNAL_REATTACH] = "reattach",
-	[INTERNAL_RELOCATE] = "relocate",
+	[INTERNAL_RELOCATE] = "relocate",   [INTERNAL_FINISH] = "finishsnapshot",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

@@ -17,6 +17,7 @@ enum internal_verb {
 	INTERNAL_VERIFIED,  /* volume, number of the comparison */
 	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
 	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
+	INTERNAL_FINISH,    /* the last step of a refresh or restore (V95) */
 	/* monitor/ plans these, from what it has found out (V77, V78). */
 	INTERNAL_MARK,
 	INTERNAL_PROOFS,

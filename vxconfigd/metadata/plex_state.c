@@ -2,17 +2,12 @@
 /* What the states of its plexes mean for a volume. */
 #include "vxconfigd/metadata/plex_state.h"
 
+#include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 
 bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex)
 {
-	if (plex->vol_rid != vol->rid || plex->is_log) {
-		return false;
-	}
-	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
-	       plex->state == VX__PLEX_STATE__PLEX_CLEAN ||
-	       (plex->state == VX__PLEX_STATE__PLEX_EMPTY &&
-		vol->state == VX__VOL_STATE__VOL_EMPTY);
+	return plex->vol_rid == vol->rid && plex_content(vol, plex) == PLEX_HOLDS_CURRENT;
 }
 
 size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)

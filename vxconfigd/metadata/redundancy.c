@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
@@ -14,8 +15,8 @@
  */
 static bool plex_counts(const Vx__Plex *plex)
 {
-	return plex->moves_for == 0 && (plex->is_log || !plex->snapshot) && !plex->leaves &&
-	       plex->replaces == 0 && plex->state != VX__PLEX_STATE__PLEX_TEMPRMSD;
+	return (plex_role(plex) == PLEX_IS_MIRROR || plex_role(plex) == PLEX_IS_LOG) &&
+	       plex->state != VX__PLEX_STATE__PLEX_TEMPRMSD;
 }
 
 static void plex_count(const Vx__Vol *vol, const Vx__Plex *plex, struct redundancy *sum)

@@ -3,7 +3,9 @@
 #include "vxconfigd/metadata/snapshot.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/proto.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
@@ -50,6 +52,72 @@ bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64
 bool plex_is_snapshot_mirror(const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	return plex->vol_rid == vol->rid && plex->snapshot && !plex->is_log;
+}
+
+bool snapshot_mirrors_are_restored(const Vx__Config *before, const Vx__Config *after,
+				   const Vx__Vol *vol)
+{
+	const Vx__Vol *old = snapshot_origin(before, vol), *origin = snapshot_origin(after, vol);
+
+	return old != NULL && origin != NULL && origin->restored != old->restored &&
+	       config_vol_rid(after, vol->rid) == NULL && volume_others(after, origin, NULL) > 1;
+}
+
+bool plex_has_returned(const Vx__Plex *plex, uint64_t origin_rid, const char *snapshot_name)
+{
+	return plex->returned != NULL && plex->vol_rid == origin_rid &&
+	       strcmp(plex->snapshot_name, snapshot_name) == 0;
+}
+
+void plex_forget_return(Vx__Plex *plex)
+{
+	proto_free(plex->returned);
+	plex->returned = NULL;
+}
+
+/* Returns the volume whose data the subdisk holds for good, or NULL. */
+static const Vx__Vol *subdisk_volume(const Vx__Config *config, const Vx__Sd *sd)
+{
+	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+	const Vx__Plex *real = plex != NULL && plex->moves_for != 0
+				       ? config_plex_rid(config, plex->moves_for)
+				       : plex;
+
+	return real != NULL && !real->is_log && !real->snapshot && !real->leaves
+		       ? config_vol_rid(config, real->vol_rid)
+		       : NULL;
+}
+
+void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_used)
+{
+	struct record_list disks = record_list(config, RECORD_DM);
+
+	memset(out_used, 0, config->n_dm * sizeof(*out_used));
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (subdisk_volume(config, config->sd[i]) == vol) {
+			out_used[record_list_find(disks, config->sd[i]->dm_rid)] = true;
+		}
+	}
+}
+
+bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol **out_relative)
+{
+	struct record_list disks = record_list(config, RECORD_DM);
+	bool has_any =
+		vol != NULL && (vol->snapshot_of != 0 || snapshot_first(config, vol) != NULL);
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		out_relative[i] = NULL;
+	}
+	for (size_t i = 0; has_any && i < config->n_sd; i++) {
+		const Vx__Vol *other = subdisk_volume(config, config->sd[i]);
+
+		if (other != NULL &&
+		    (other->snapshot_of == vol->rid || other->rid == vol->snapshot_of)) {
+			out_relative[record_list_find(disks, config->sd[i]->dm_rid)] = other;
+		}
+	}
+	return has_any;
 }
 
 void snapshot_untie(Vx__Vol *vol)

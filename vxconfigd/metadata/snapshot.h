@@ -17,6 +17,24 @@ bool snapshot_is_tracked(const Vx__Config *config, const Vx__Vol *vol);
 bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t origin_rid);
 /* Returns true for a data plex of the volume that is meant to become a snapshot. */
 bool plex_is_snapshot_mirror(const Vx__Vol *vol, const Vx__Plex *plex);
+/* V86: returns true if the change makes several plexes of the snapshot the sources of its origin.
+ */
+bool snapshot_mirrors_are_restored(const Vx__Config *before, const Vx__Config *after,
+				   const Vx__Vol *vol);
+/* V95: returns true if a refresh or restore has moved the plex from that snapshot to that origin.
+ */
+bool plex_has_returned(const Vx__Plex *plex, uint64_t origin_rid, const char *snapshot_name);
+/* V95: takes the record of its last step from the plex. */
+void plex_forget_return(Vx__Plex *plex);
+
+/* Sets out_used[i] if disk config->dm[i] has data of the volume, other than in a snapshot mirror.
+ */
+void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_used);
+/*
+ * V94: sets out_relative[i] to the origin or a snapshot of the volume that has such data on disk
+ * config->dm[i], or to NULL. Returns true if there is any. vol may be NULL.
+ */
+bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol **out_relative);
 
 /* Makes the snapshot an ordinary volume. */
 void snapshot_untie(Vx__Vol *vol);

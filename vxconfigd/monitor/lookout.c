@@ -14,13 +14,16 @@
 
 #include <string.h>
 
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/private.h"
+#include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
+#include "vxconfigd/plan/plan_snapshot.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
 {
@@ -73,6 +76,20 @@ static void lookout_tell(struct configd *configd)
 	lookout_note(configd);
 }
 
+/* V95: the utility takes that step at once, unless it was interrupted. */
+static void lookout_finish_snapshots(struct configd *configd)
+{
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (!group->gone && group->state == GROUP_ENABLED && snapshot_find_unfinished(group->config) != NULL &&
+		    !LIFE_MUTANT(V95_FINISH)) {
+			internal_for_group(group, INTERNAL_FINISH);
+		}
+	}
+}
+
 /* more: disks were found that were not seen before. */
 static void lookout_decide(struct configd *configd, bool more)
 {
@@ -92,6 +109,7 @@ static void lookout_decide(struct configd *configd, bool more)
 	}
 	if (cview_is_master(&configd->cluster)) {
 		copies_keep(configd);
+		lookout_finish_snapshots(configd);
 	}
 }
 

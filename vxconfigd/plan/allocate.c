@@ -11,6 +11,7 @@
 #include "base/errors.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/mirror_rule.h"
 
 /* One disk while a volume is placed. */
@@ -22,6 +23,7 @@ struct pool_disk {
 	uint64_t free; /* their sum */
 	bool has_data, has_log; /* of the volume that is being placed */
 	bool only_log, no_log; /* by logdisk= */
+	bool has_relative; /* V94: data of the volume's origin or of a snapshot */
 };
 
 struct pool {
@@ -128,6 +130,17 @@ static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64
 	}
 }
 
+static void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, bool apart)
+{
+	const Vx__Vol *relative[VX_DISKS_MAX];
+
+	snapshot_relatives(config, config_vol_rid(config, vol_rid), relative);
+	for (size_t d = 0; d < pool->disk_count; d++) {
+		pool->disk[d].has_relative = relative[pool->disk[d].index] != NULL;
+		pool->disk[d].only_log |= apart && pool->disk[d].has_relative;
+	}
+}
+
 /* Sets out_bar for the disks of the configuration, for a new plex of that kind. */
 static void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
 		      enum mirror_bar *out_bar)
@@ -159,6 +172,7 @@ static struct pool *pool_create(const Vx__Config *config, const struct allocate_
 	}
 	if (want->vol_rid != 0) {
 		pool_note_volume(pool, config, want->vol_rid);
+		pool_note_relatives(pool, config, want->vol_rid, want->apart);
 	}
 	return pool;
 }
@@ -698,8 +712,8 @@ static int allocate_across(const Vx__Config *config, const struct allocate_want 
 	return 0;
 }
 
-int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
-		    struct allocation **out_allocation, char *out_reason)
+static int allocate_once(const Vx__Config *config, const struct allocate_want *want,
+			 struct allocation **out_allocation, char *out_reason)
 {
 	struct allocation *allocation;
 
@@ -717,6 +731,18 @@ int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
 	}
 	*out_allocation = allocation;
 	return 0;
+}
+
+int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
+		    struct allocation **out_allocation, char *out_reason)
+{
+	struct allocate_want apart = *want;
+
+	apart.apart = true;
+	if (want->vol_rid != 0 && !want->ordered && allocate_once(config, &apart, out_allocation, out_reason) == 0) {
+		return 0;
+	}
+	return allocate_once(config, want, out_allocation, out_reason);
 }
 
 void allocation_free(struct allocation *allocation)
@@ -791,6 +817,8 @@ static struct pool_disk *more_disk(struct pool *pool)
 		struct pool_disk *disk = &pool->disk[i];
 		bool better = best == NULL || (disk->has_data != best->has_data
 						       ? disk->has_data
+					       : disk->has_relative != best->has_relative
+						       ? best->has_relative
 						       : disk->free > best->free);
 
 		if (!disk->has_log && disk->free > 0 && better) {
@@ -823,6 +851,7 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 	struct pool_disk *disk;
 
 	mirror_rule_bars(config, &rule, bar);
+	pool_note_relatives(pool, config, want->plex->vol_rid, false);
 	for (size_t i = 0; i < pool->disk_count; i++) {
 		pool->disk[i].has_log |= bar[pool->disk[i].index] != MIRROR_FREE;
 	}

@@ -45,6 +45,7 @@ struct allocate_want {
 	/* The disks are filled in their order: a column, the next column, the next plex. The caller checks `across`. */
 	bool ordered;
 	enum allocate_span span;
+	bool apart; /* allocate.c's own: no data on the disks of the volume's origin or snapshots (V94) */
 };
 
 struct allocate_column {

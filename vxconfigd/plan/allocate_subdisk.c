@@ -10,12 +10,14 @@
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/mirror_rule.h"
 
 struct target {
 	bool is_open;
-	bool is_crowded; /* for data: it has another column; for a log: it has data */
-	bool has_column; /* it has a part of the same column, so it adds no way to fail */
+	bool is_crowded;   /* for data: it has another column; for a log: it has data */
+	bool has_column;   /* it has a part of the same column, so it adds no way to fail */
+	bool has_relative; /* V94: data of the volume's origin or of a snapshot */
 	uint64_t free;
 };
 
@@ -64,12 +66,15 @@ static void search_begin(struct search *search)
 	const struct mirror_rule rule = { search->vol->rid, search->plex->rid, search->plex->is_log,
 					  search->vol->mirror_across };
 	bool may_crowd = search->want->columns_may_share || search->plex->is_log;
+	const Vx__Vol *relative[VX_DISKS_MAX];
 
 	mirror_rule_bars(config, &rule, search->bar);
+	snapshot_relatives(config, search->plex->is_log ? NULL : search->vol, relative);
 	for (size_t i = 0; i < config->n_sd; i++) {
 		search_note_subdisk(search, config->sd[i]);
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
+		search->target[i].has_relative = relative[i] != NULL;
 		search->target[i].is_open = search->want->allowed[i] &&
 					    search->bar[i] == MIRROR_FREE &&
 					    (may_crowd || !search->target[i].is_crowded);
@@ -88,6 +93,9 @@ static bool extent_is_better(struct search *search, const struct allocate_extent
 
 	if (on_a->is_crowded != on_b->is_crowded) {
 		return on_b->is_crowded;
+	}
+	if (on_a->has_relative != on_b->has_relative) {
+		return on_b->has_relative;
 	}
 	if (a->len < len || b->len < len) {
 		return a->len > b->len;

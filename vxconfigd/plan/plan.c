@@ -12,7 +12,11 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/plan/plan_build.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
+#include "vxconfigd/plan/plan_guard.h"
+#include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/plan/plan_sector.h"
@@ -179,8 +183,46 @@ static void plan_need_started(struct plan_work *work)
 	}
 }
 
+static unsigned int plan_purpose(const struct plan_work *work, const struct verb *verb)
+{
+	static const struct {
+		int (*plan)(struct plan_work *work);
+		unsigned int purpose;
+	} purposes[] = {
+		{ plan_plex_detach, PURPOSE_FEWER_MIRRORS },
+		{ plan_plex_dissociate, PURPOSE_FEWER_MIRRORS },
+		{ plan_volume_remove, PURPOSE_FEWER_MIRRORS },
+		{ plan_snapshot_make, PURPOSE_FEWER_MIRRORS },
+		{ plan_group_add_disks, PURPOSE_FEWER_MIRRORS },
+		{ plan_group_remove_disks, PURPOSE_FEWER_MIRRORS },
+		{ plan_replace_flush, PURPOSE_FEWER_MIRRORS },
+		{ plan_mend_off, PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY },
+		{ plan_mend_fix, PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY },
+		{ plan_build_init, PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY | PURPOSE_ANY_DATA },
+	};
+
+	for (size_t i = 0; i < VX_COUNT_OF(purposes) && !plan_has_flag(work, "f"); i++) {
+		if (purposes[i].plan == verb->plan) {
+			return purposes[i].purpose;
+		}
+	}
+	return plan_has_flag(work, "f") ? PURPOSE_FORCED : 0;
+}
+
+/* V92: a plex that the verb has declared up to date is no mixture any more. */
+static void plan_end_mixtures(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		if (plex->mixture && plex_content(config_vol_rid(config, plex->vol_rid), plex) == PLEX_HOLDS_CURRENT) {
+			plex->mixture = false;
+		}
+	}
+}
+
 /* The edited configuration becomes the plan's content. */
-static int plan_finish(struct plan_work *work)
+static int plan_finish(struct plan_work *work, const struct verb *verb)
 {
 	struct plan *plan = work->plan;
 	char reason[VX_REASON_MAX];
@@ -194,6 +236,13 @@ static int plan_finish(struct plan_work *work)
 	} else if (plan->kind == VX__TXN_KIND__TXN_CHANGE) {
 		config_follow(work->before, work->after);
 		plan_replace_finish(work);
+
+		int error = plan_guard(work, &work->env->setback, plan_purpose(work, verb));
+
+		if (error != 0) {
+			return error;
+		}
+		plan_end_mixtures(work->after);
 		plan->delta = config_diff(work->before, work->after);
 		plan_need_started(work);
 	}
@@ -247,7 +296,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 		plan_sector_explain(&work);
 	}
 	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
-	error = error == 0 ? plan_finish(&work) : error;
+	error = error == 0 ? plan_finish(&work, verb) : error;
 	if (work.after != NULL) {
 		vx__config__free_unpacked(work.after, NULL);
 	}

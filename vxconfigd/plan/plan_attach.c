@@ -40,6 +40,7 @@ static void attach_format_log(struct plan_work *work, const Vx__Vol *vol)
 void plex_attach(Vx__Config *config, Vx__Plex *plex, Vx__PlexState state)
 {
 	plex->attach = config->next_rid++;
+	plex->mixture = true;
 	plex->state = state;
 	plex->kstate = VX__KSTATE__KS_ENABLED;
 }
@@ -351,6 +352,7 @@ static void attach_end(Vx__Config *config, Vx__Plex *plex)
 	bool leaves = plex->leaves, remove = plex->remove_replaced;
 
 	plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
+	plex->mixture = false;
 	plex_stays(plex);
 	if (replaced != NULL && replaced->vol_rid == plex->vol_rid) {
 		plex_dissociate(config, replaced, plex);

@@ -6,11 +6,14 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)
 {
@@ -116,9 +119,6 @@ int plan_plex_fix(struct plan_work *work)
 	if (volume_others(work->after, vol, plex) > 0 && !plan_has_flag(work, "f")) {
 		return plan_say(work, PLEX_BETTER, plex->name, vol->name);
 	}
-	if (plex_is_unfinished(plex) && !plan_has_flag(work, "f")) {
-		return plan_say(work, PLEX_UNFINISHED, plex->name, vol->name);
-	}
 	fix_clean(work, vol, plex);
 	plan_quiesce(work, vol->rid);
 	return 0;
@@ -141,6 +141,7 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 	plex->vol_rid = 0;
 	plex->snapshot = false;
 	proto_string_set(&plex->snapshot_name, "");
+	plex_forget_return(plex);
 	plex->kstate = VX__KSTATE__KS_DISABLED;
 	plex->state = VX__PLEX_STATE__PLEX_STALE;
 	plex_stays(plex);
@@ -213,19 +214,48 @@ static bool reduce_is_meant(const struct plan_work *work, const Vx__Plex *plex)
 	return meant;
 }
 
-/* The one to go: what is not complete, then the youngest. NULL: none is meant. */
+/* V92: nmirror= and nlog= count the plexes that stay with the volume. */
+static bool reduce_counts(const Vx__Vol *vol, const Vx__Plex *plex, bool is_log)
+{
+	return plex->vol_rid == vol->rid &&
+	       (plex_role(plex) == (is_log ? PLEX_IS_LOG : PLEX_IS_MIRROR) ||
+		(!is_log && plex->snapshot && !plex->is_log && LIFE_MUTANT(V92_ROLE)));
+}
+
+static unsigned int reduce_have(const struct plan_work *work, const Vx__Vol *vol, bool is_log)
+{
+	unsigned int have = 0;
+
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		have += reduce_counts(vol, work->after->plex[i], is_log);
+	}
+	return have;
+}
+
+/*
+ * The one to go: a plex that counts, unless it is the last such. Among equals it is one that is not
+ * up to date or not accessible, then the youngest. NULL: none is meant.
+ */
 static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol, bool is_log)
 {
+	bool has_several = is_log || reduce_have(work, vol, is_log) > 1;
 	Vx__Plex *best = NULL;
+	int best_rank = 0;
 
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		Vx__Plex *plex = work->after->plex[i];
-		bool better = best == NULL || !plex_is_complete(vol, plex) ||
-			      plex_is_complete(vol, best);
 
-		if (plex->vol_rid == vol->rid && plex->is_log == is_log && better && plex->moves_for == 0 &&
-		    reduce_is_meant(work, plex)) {
+		if (plex->vol_rid != vol->rid || plex->is_log != is_log || plex->moves_for != 0 ||
+		    !reduce_is_meant(work, plex)) {
+			continue;
+		}
+
+		int rank = (reduce_counts(vol, plex, is_log) == has_several ? 4 : 0) +
+			   (!plex_is_complete(vol, plex) ? 2 : plan_disk_missed(work, plex) != NULL);
+
+		if (rank >= best_rank) {
 			best = plex;
+			best_rank = rank;
 		}
 	}
 	return best;
@@ -249,15 +279,11 @@ static int reduce_check_disks(struct plan_work *work)
 static int reduce_count(struct plan_work *work, const Vx__Vol *vol, bool is_log, size_t *out_count)
 {
 	const char *key = is_log ? "nlog" : "nmirror", *other = is_log ? "nmirror" : "nlog";
-	unsigned int have = 0, keep;
+	unsigned int have = reduce_have(work, vol, is_log), keep;
 	int error;
 
 	if (plan_attr(work, other) != NULL) {
 		return plan_attr_bad(work, other, REDUCE_USAGE);
-	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		have += work->after->plex[i]->vol_rid == vol->rid && work->after->plex[i]->moves_for == 0 &&
-			work->after->plex[i]->is_log == is_log;
 	}
 	error = plan_attr_number(work, key, is_log ? 0 : 1, VX_PLEXES_MAX, have > 0 ? have - 1 : 0,
 				 &keep);

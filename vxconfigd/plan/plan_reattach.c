@@ -134,18 +134,6 @@ int plan_disk_reattach(struct plan_work *work)
 
 /* ---- the master's own changes ---- */
 
-static void plan_need_disks(struct plan_work *work, const Vx__Plex *plex)
-{
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
-
-		if (sd->plex_rid == plex->rid) {
-			plan_add_need_disk(work->plan,
-					   config_dm_rid(work->after, sd->dm_rid)->diskid);
-		}
-	}
-}
-
 int plan_reattach(const Vx__Config *config, const struct plan_env *env, const uint64_t *plex_rid,
 		  size_t count, struct plan **out_plan)
 {
@@ -170,7 +158,7 @@ int plan_reattach(const Vx__Config *config, const struct plan_env *env, const ui
 
 		if (plex != NULL && plex_has_failed(plex) && !plex_is_blocked(&work, plex, why) &&
 		    plex_reattach(&work, plex) == 0) {
-			plan_need_disks(&work, plex);
+			plan_need_plex(&work, plex);
 			attached++;
 		}
 	}

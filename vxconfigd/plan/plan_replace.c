@@ -54,18 +54,6 @@ static const Vx__Plex *survivor_of(const struct plan_work *work, const Vx__Vol *
 	return NULL;
 }
 
-static void survivor_require(struct plan_work *work, const Vx__Plex *plex)
-{
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
-
-		if (sd->plex_rid == plex->rid) {
-			plan_add_need_disk(work->plan,
-					   config_dm_rid(work->after, sd->dm_rid)->diskid);
-		}
-	}
-}
-
 static void plex_fail(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 {
 	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
@@ -103,7 +91,7 @@ static int plex_lose(struct plan_work *work, Vx__Plex *plex, const Vx__Dm *dm)
 		if (survivor == NULL) {
 			return plan_say(work, DISK_LAST_COPY, dm->name, vol->name, plex->name);
 		}
-		survivor_require(work, survivor);
+		plan_need_plex(work, survivor);
 	} else if (plex_is_complete(vol, plex) && volume_others(work->after, vol, plex) == 0) {
 		volume_give_up(work, vol);
 	}
@@ -245,7 +233,6 @@ int plan_replace_add(struct plan_work *work)
 static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 {
 	const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
-	char text[VX_REASON_MAX];
 
 	if (vol == NULL) {
 		return;
@@ -256,15 +243,13 @@ static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 	}
 	plex->attach = work->after->next_rid++; /* D25: the new label has no close generation */
 	plan_quiesce(work, vol->rid);
-	snprintf(
-		text, sizeof(text),
-		"warning: volume %s has no other up-to-date plex than on restored disks: check its "
-		"data if more than the private region of disk %s was overwritten%s",
-		vol->name, suspect_of(work, plex)->name,
-		volume_others(work->after, vol, plex) > 0
-			? ", and compare its mirrors (vxvol verify)"
-			: "");
-	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
+	plan_warn(work,
+		  "volume %s has no other up-to-date plex than on restored disks: check its "
+		  "data if more than the private region of disk %s was overwritten%s",
+		  vol->name, suspect_of(work, plex)->name,
+		  volume_others(work->after, vol, plex) > 0
+			  ? ", and compare its mirrors (vxvol verify)"
+			  : "");
 }
 
 int plan_replace_flush(struct plan_work *work)

@@ -29,6 +29,12 @@ int plan_snapshot_back(struct plan_work *work);
 int plan_snapshot_restore(struct plan_work *work);
 int plan_snapshot_clear(struct plan_work *work);
 
+/* plan_snapshot_finish.c: returns a plex for which the last step of V95 is due, or NULL. */
+const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config);
+/* Plans that step, as plan_make() does. -VX_E_STALE: none is due. */
+int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,
+			 struct plan **out_plan, Vx__Reply *reply);
+
 /* Finds a volume that can have snapshots, in a cluster whose protocol has them; or the message. */
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol);
 /*

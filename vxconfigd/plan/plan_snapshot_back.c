@@ -8,6 +8,8 @@
  */
 #include <string.h>
 
+#include "base/mutant.h"
+#include "base/proto.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_plex.h"
 #include "vxconfigd/plan/plan_snapshot.h"
@@ -71,22 +73,64 @@ static int back_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Vol 
 	return error == 0 ? volume_check_no_attach(work, vol) : error;
 }
 
-/* V21: returns the plex from which a recovery of the volume would copy, or NULL. */
-static Vx__Plex *volume_source(const Vx__Config *config, const Vx__Vol *vol)
+/* The plexes of a snapshot from which its origin is restored. */
+struct sources {
+	Vx__Plex *plex[VX_PLEXES_MAX];
+	size_t count;
+};
+
+/* V21: a recovery copies from the plex with the lowest such number. */
+static uint64_t plex_age(const Vx__Plex *plex)
 {
-	Vx__Plex *source = NULL;
-	uint64_t oldest = UINT64_MAX;
+	return plex->attach != 0 ? plex->attach : plex->rid;
+}
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-		uint64_t age = plex->attach != 0 ? plex->attach : plex->rid;
+/*
+ * V86: all mirrors of a started snapshot are sources, and the nodes refuse while they may differ.
+ * Of a stopped one nobody knows that, so only the source of its recovery counts.
+ */
+static int sources_find(struct plan_work *work, const Vx__Vol *vol, struct sources *sources)
+{
+	bool takes_all = vol->kstate == VX__KSTATE__KS_ENABLED &&
+			 vol->state == VX__VOL_STATE__VOL_ACTIVE && !LIFE_MUTANT(V86_MIRRORS);
+	Vx__Plex *oldest = NULL;
 
-		if (plex_is_complete(vol, plex) && age < oldest) {
-			source = plex;
-			oldest = age;
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		Vx__Plex *plex = work->after->plex[i];
+
+		if (!plex_is_complete(vol, plex)) {
+			continue;
+		}
+		oldest = oldest == NULL || plex_age(plex) < plex_age(oldest) ? plex : oldest;
+		if (takes_all && plan_disk_missed(work, plex) == NULL) {
+			sources->plex[sources->count++] = plex;
 		}
 	}
-	return source;
+	if (oldest == NULL) {
+		return plan_say(work, VOLUME_NO_PLEX, vol->name);
+	}
+	if (sources->count == 0) {
+		sources->plex[sources->count++] = oldest;
+	}
+	return 0;
+}
+
+/* V95: returns the step that is left when the copy has ended, or NULL. The caller frees it. */
+static Vx__Returned *last_step_of(const struct plan_work *work, const Vx__Vol *vol)
+{
+	const char *destroy = plan_attr(work, "destroy");
+	bool restores = strcmp(work->request->verb, "restore") == 0;
+
+	if (!restores && !work->request->refreshes) {
+		return NULL;
+	}
+
+	Vx__Returned *step = PROTO_NEW(vx__returned, Vx__Returned);
+
+	step->is_removed = destroy != NULL && strcmp(destroy, "yes") == 0;
+	step->snapshot = proto_clone(vol);
+	step->snapshot->snapshot_time_s = restores ? vol->snapshot_time_s : 0;
+	return step;
 }
 
 /*
@@ -102,9 +146,11 @@ static void back_move_plexes(struct plan_work *work, Vx__Vol *vol, const Vx__Vol
 		if (plex->vol_rid != vol->rid || plex->is_log) {
 			continue;
 		}
+		plex_forget_return(plex);
 		if (plex_is_complete(vol, plex)) {
 			plex_attach(work->after, plex, VX__PLEX_STATE__PLEX_STALE);
 			plex->since = since;
+			plex->returned = last_step_of(work, vol);
 		} else {
 			plex->kstate = VX__KSTATE__KS_DETACHED;
 			plex->since = 0;
@@ -140,32 +186,32 @@ static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint6
 	origin->restored = work->after->next_rid++;
 }
 
-/* The plex becomes the only one that has the origin's data, so every node must access it. */
-static void restore_promote(struct plan_work *work, Vx__Vol *origin, Vx__Plex *plex)
+/* These plexes become the only ones that have the origin's data, so every node must access them. */
+static void restore_promote(struct plan_work *work, Vx__Vol *origin, const struct sources *sources)
 {
-	plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
-	volume_lost_plex(work->after, origin);
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
-
-		if (sd->plex_rid == plex->rid) {
-			plan_add_need_disk(work->plan,
-					   config_dm_rid(work->after, sd->dm_rid)->diskid);
-		}
+	for (size_t i = 0; i < sources->count; i++) {
+		sources->plex[i]->state = VX__PLEX_STATE__PLEX_ACTIVE;
+		plan_need_plex(work, sources->plex[i]);
 	}
+	volume_lost_plex(work->after, origin);
 }
 
 static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 {
 	Vx__Vol *origin = snapshot_origin(work->after, vol);
-	Vx__Plex *source = volume_source(work->after, vol);
+	struct sources sources = { .count = 0 };
 	bool fast = snapshot_is_tracked(work->after, vol) && !plan_has_flag(work, "o:nofmr");
 	uint64_t since = fast ? origin->since : 0;
 	int error = back_check(work, vol, origin);
 
+	/* V95: a refresh begins only if a plex will be attached, of which the new snapshot can be
+	 * made. */
+	if (error == 0 && work->request->refreshes && volume_others(work->after, vol, NULL) == 0) {
+		error = plan_say(work, VOLUME_NO_PLEX, vol->name);
+	}
 	if (error == 0 && restore) {
-		error = source != NULL ? volume_check_no_attach(work, origin)
-				       : plan_say(work, VOLUME_NO_PLEX, vol->name);
+		error = sources_find(work, vol, &sources);
+		error = error == 0 ? volume_check_no_attach(work, origin) : error;
 	}
 	if (error == 0 && fast && !plan_add_merge(work->plan, origin->rid, vol->rid)) {
 		error = plan_say(work, TOO_LARGE, plan_group_name(work));
@@ -181,7 +227,7 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 	}
 	back_move_plexes(work, vol, origin, since);
 	if (restore) {
-		restore_promote(work, origin, source);
+		restore_promote(work, origin, &sources);
 	}
 	plan_quiesce(work, origin->rid);
 	return plan_pace(work, origin);

@@ -28,11 +28,7 @@ int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_v
 
 void plan_snapshot_warn_untracked(struct plan_work *work, const Vx__Vol *vol, const char *why)
 {
-	char text[VX_REASON_MAX];
-
-	snprintf(text, sizeof(text), "warning: volume %s: %s, so a snapback will copy all of it",
-		 vol->name, why);
-	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
+	plan_warn(work, "volume %s: %s, so a snapback will copy all of it", vol->name, why);
 }
 
 /* ---- disks ---- */

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/proto.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
@@ -120,18 +121,46 @@ static int choose_any(struct plan_work *work, const Vx__Vol *origin, const struc
 
 /* ---- the new volume ---- */
 
-static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin)
+/* V95: returns a copy of the snapshot's record from before its refresh or restore, or NULL. */
+static Vx__Vol *snapshot_take_earlier(Vx__Config *config, const Vx__Vol *origin, const char *name)
 {
-	const char *comment = "";
+	Vx__Vol *earlier = NULL;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		if (plex_has_returned(plex, origin->rid, name)) {
+			if (earlier == NULL && plex->returned->snapshot != NULL) {
+				earlier = proto_clone(plex->returned->snapshot);
+			}
+			plex_forget_return(plex);
+		}
+	}
+	return earlier;
+}
+
+/* The snapshot gets the settings of its earlier record, if it had one, and else those of its
+ * origin. */
+static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin,
+				  const Vx__Vol *earlier)
+{
+	const Vx__Vol *model = earlier != NULL ? earlier : origin;
+	const char *comment = earlier != NULL ? earlier->comment : "";
 	int error = plan_attr_comment(work, &comment);
 
+	for (size_t i = 0; earlier != NULL && i < earlier->n_tag; i++) {
+		PROTO_ADD(vol->tag, vol->n_tag, proto_clone(earlier->tag[i]));
+	}
+	if (earlier != NULL && earlier->snapshot_time_s != 0) {
+		vol->snapshot_time_s = earlier->snapshot_time_s;
+	}
 	proto_string_set(&vol->comment, comment);
 	proto_string_set(&vol->usetype, origin->usetype);
-	proto_string_set(&vol->user, origin->user);
-	proto_string_set(&vol->group, origin->group);
-	vol->mode = origin->mode;
-	vol->exclusive = origin->exclusive;
-	vol->block = origin->block;
+	proto_string_set(&vol->user, model->user);
+	proto_string_set(&vol->group, model->group);
+	vol->mode = model->mode;
+	vol->exclusive = model->exclusive;
+	vol->block = model->block;
 	vol->sector_bytes = origin->sector_bytes;
 	error = error == 0 ? plan_attr_switch(work, "exclusive", &vol->exclusive) : error;
 	error = error == 0 ? plan_attr_switch(work, "block", &vol->block) : error;
@@ -209,6 +238,7 @@ static int snapshot_split(struct plan_work *work, Vx__Vol *origin, const char *n
 		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
 	}
 
+	Vx__Vol *earlier = snapshot_take_earlier(work->after, origin, name);
 	Vx__Vol *vol = plan_volume_record(work, name);
 
 	vol->len = origin->len;
@@ -226,8 +256,9 @@ static int snapshot_split(struct plan_work *work, Vx__Vol *origin, const char *n
 	}
 	plan_quiesce(work, origin->rid);
 
-	int error = snapshot_take_settings(work, vol, origin);
+	int error = snapshot_take_settings(work, vol, origin, earlier);
 
+	proto_free(earlier);
 	if (error == 0) {
 		snapshot_track(work, vol, origin, chosen);
 	}

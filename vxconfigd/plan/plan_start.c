@@ -88,8 +88,6 @@ int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 /* VxVM's start attaches stale plexes, so a script may count on that. Here a detach holds (V77). */
 static void start_warn_stale(struct plan_work *work, const Vx__Vol *vol)
 {
-	char text[VX_REASON_MAX];
-
 	for (size_t i = 0; i < work->after->n_plex && work->request->compat >= 2; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 		const Vx__Vol *part = plex->state == VX__PLEX_STATE__PLEX_STALE && !plex_is_unfinished(plex) ?
@@ -97,9 +95,8 @@ static void start_warn_stale(struct plan_work *work, const Vx__Vol *vol)
 					      NULL;
 
 		if (part != NULL && (part == vol || part->upper_rid == vol->rid)) {
-			snprintf(text, sizeof(text), "warning: plex %s is stale and stays detached (vxrecover -g %s %s)",
-				 plex->name, plan_group_name(work), vol->name);
-			PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
+			plan_warn(work, "plex %s is stale and stays detached (vxrecover -g %s %s)", plex->name,
+				  plan_group_name(work), vol->name);
 		}
 	}
 }

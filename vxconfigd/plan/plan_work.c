@@ -3,6 +3,7 @@
 #include "vxconfigd/plan/plan_work.h"
 
 #include <assert.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -361,4 +362,27 @@ const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *ple
 		}
 	}
 	return NULL;
+}
+
+void plan_need_plex(struct plan_work *work, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < work->after->n_sd; i++) {
+		const Vx__Sd *sd = work->after->sd[i];
+
+		if (sd->plex_rid == plex->rid) {
+			plan_add_need_disk(work->plan, config_dm_rid(work->after, sd->dm_rid)->diskid);
+		}
+	}
+}
+
+void plan_warn(struct plan_work *work, const char *format, ...)
+{
+	char text[VX_REASON_MAX] = "warning: ";
+	size_t used = strlen(text);
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text + used, sizeof(text) - used, format, args);
+	va_end(args);
+	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
 }

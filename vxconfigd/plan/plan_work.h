@@ -123,6 +123,10 @@ void plan_add_log(struct plan *plan, uint64_t vol_rid, bool fold);
 /* V85: before the change, the volume's log gains the other volume's FastResync map. False: the plan is full. */
 bool plan_add_merge(struct plan *plan, uint64_t vol_rid, uint64_t merge_rid);
 void plan_add_need_disk(struct plan *plan, const char *diskid);
+/* Every node must access the disks of this plex of `after`. */
+void plan_need_plex(struct plan_work *work, const Vx__Plex *plex);
+/* Adds the line "warning: TEXT" to the reply. */
+__attribute__((format(printf, 2, 3))) void plan_warn(struct plan_work *work, const char *format, ...);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);

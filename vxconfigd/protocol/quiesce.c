@@ -55,6 +55,9 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (was != NULL && is == NULL && was->snapshot_of != 0) { /* V86 */
 			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, was->rid);
 		}
+		if (was != NULL && snapshot_mirrors_are_restored(before, after, was)) {
+			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
+		}
 		if (was == NULL || is == NULL) {
 			continue;
 		}

@@ -12,7 +12,9 @@
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/plan_replace.h"
+#include "vxconfigd/plan/plan_snapshot.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/ownership.h"
 #include "vxconfigd/request/request_queue.h"
@@ -190,7 +192,8 @@ static int request_plan_now(struct request *req)
 
 /* ---- requests of vxconfigd itself ---- */
 
-static int request_plan_healing(struct request *req, enum internal_verb verb, struct plan **out_plan)
+static int request_plan_healing(struct request *req, enum internal_verb verb, const struct setback *setback,
+				struct plan **out_plan)
 {
 	struct plan_env env;
 	Vx__DiskInfo **disk;
@@ -200,16 +203,20 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, st
 	request_plan_env(req, &env);
 	env.disk = (const Vx__DiskInfo *const *)disk;
 	env.disk_count = count;
-	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE) {
-		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &env.setback);
-	}
-	rc = req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
-	setback_free(&env.setback);
+	env.setback = *setback;
+	rc = verb == INTERNAL_FINISH ? plan_snapshot_finish(request_base(req), &env, out_plan, req->reply) :
+				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
 	request_disks_free(disk, count);
 	return rc;
 }
 
-static int request_plan_internal(struct request *req)
+/* V93: only the detach of a plex that has failed may lower the redundancy. */
+static unsigned int request_purpose(enum internal_verb verb)
+{
+	return verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE ? PURPOSE_FEWER_MIRRORS : 0;
+}
+
+static int request_plan_own(struct request *req, const struct setback *setback)
 {
 	const Vx__Request *request = req->request;
 	struct group *group = req->group;
@@ -246,11 +253,12 @@ static int request_plan_internal(struct request *req)
 	case INTERNAL_GONE:
 		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
 		break;
+	case INTERNAL_FINISH:
 	case INTERNAL_MARK:
 	case INTERNAL_PROOFS:
 	case INTERNAL_REATTACH:
 	case INTERNAL_RELOCATE:
-		rc = request_plan_healing(req, verb, &plan);
+		rc = request_plan_healing(req, verb, setback, &plan);
 		break;
 	case INTERNAL_NONE:
 		break;
@@ -267,6 +275,10 @@ static int request_plan_internal(struct request *req)
 				   request->command_line, vx_strerror(rc));
 	}
 	req->plan = plan;
+	rc = plan_guard_automatic(request_base(req), setback, plan, request_purpose(verb), req->reply);
+	if (rc != 0) {
+		return rc;
+	}
 	req->propose = request_propose_new(req, plan->kind, group->dgid, group->name);
 	if (verb == INTERNAL_PLEXERROR && detach_policy_asks(request_base(req), rid[1])) {
 		req->propose->lost_plex = rid[1];
@@ -274,6 +286,20 @@ static int request_plan_internal(struct request *req)
 	request_propose_plan(req, plan);
 	request_propose_base(req, group);
 	return request_propose_fits(req);
+}
+
+static int request_plan_internal(struct request *req)
+{
+	enum internal_verb verb = internal_verb(req->request);
+	struct setback setback = { 0 };
+	int rc;
+
+	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE || verb == INTERNAL_FINISH) {
+		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &setback);
+	}
+	rc = request_plan_own(req, &setback);
+	setback_free(&setback);
+	return rc;
 }
 
 /* ---- vxdg set activation= ---- */

@@ -193,7 +193,7 @@ static void damage_field(struct record_head *record, const struct record_head *o
 	const void *from = (const char *)other + field->offset;
 	bool copies = pick(seed, 2) == 0;
 
-	if (field->label == PROTOBUF_C_LABEL_REPEATED) {
+	if (field->label == PROTOBUF_C_LABEL_REPEATED || field->type == PROTOBUF_C_TYPE_MESSAGE) {
 		return;
 	}
 	if (field->type == PROTOBUF_C_TYPE_STRING) {

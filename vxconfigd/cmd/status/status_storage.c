@@ -2,6 +2,7 @@
 /* The groups, disks and volumes of the model. */
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
+#include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
@@ -273,7 +274,8 @@ static void discount_undetached(const struct storage *storage)
 		size_t owner = INDEX_OF(config, vol, plex->vol_rid);
 
 		if (owner == config->n_vol || !storage->plex[i].on_lost_disk ||
-		    (plex->snapshot && !plex->is_log) || strcmp(plex_state(plex), "active") != 0 ||
+		    plex_role(plex) == PLEX_IS_SNAPSHOT_MIRROR ||
+		    strcmp(plex_state(plex), "active") != 0 ||
 		    storage->info->vol[owner]->mirrors < 2) {
 			continue;
 		}

@@ -29,6 +29,8 @@ struct run {
 	const struct tool_io *io;
 	const struct command *command;
 	const Vx__Request *typed;
+	const Vx__Plex *leaving; /* The step takes this plex from its volume, as the master may do
+				    too (V95). */
 };
 
 /* ---- requests ---- */
@@ -80,6 +82,22 @@ static bool reply_is_transient(const Vx__Reply *reply)
 					 reply->message[0]->number == MSG_NODE_LEFT);
 }
 
+/* V95: returns true if the master has taken the step before the utility's request came. */
+static bool step_is_done(const struct run *run)
+{
+	Vx__Reply *reply = NULL;
+	bool is_done = run->leaving != NULL && copy_wait_query(run->io, run->typed, &reply) == 0 &&
+		       reply->n_group > 0;
+
+	for (size_t i = 0; is_done && i < reply->group[0]->config->n_plex; i++) {
+		const Vx__Plex *plex = reply->group[0]->config->plex[i];
+
+		is_done = plex->rid != run->leaving->rid || !plex->snapshot;
+	}
+	proto_free(reply);
+	return is_done;
+}
+
 /* Returns the exit code. If may_repeat, a transient refusal is not printed and returns -1. */
 static int step_send(const struct run *run, const Vx__Request *request, bool may_repeat)
 {
@@ -96,6 +114,8 @@ static int step_send(const struct run *run, const Vx__Request *request, bool may
 	}
 	if (may_repeat && reply_is_transient(reply)) {
 		exit_code = -1;
+	} else if (exit_code != 0 && step_is_done(run)) {
+		exit_code = 0;
 	} else {
 		complain_reply(run->io->err, request->tool, reply);
 		tool_print_lines(reply, run->io->out);
@@ -252,10 +272,11 @@ static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Rep
 	return NULL;
 }
 
-/* Adds the tuple that makes the snapshot again from the plexes that it had. */
-static void retake_add(Vx__Request *make, const Vx__Reply *before, const char *name,
-		       const Vx__Vol *origin)
+/* Adds the tuple that makes the snapshot again from the plexes that it had. Returns one of them. */
+static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, const char *name,
+				  const Vx__Vol *origin)
 {
+	const Vx__Plex *named = NULL;
 	const Vx__Config *config = reply_config(before);
 	const Vx__Vol *vol = snapshot_volume(before, name);
 	const char *separator = "/plex=";
@@ -274,14 +295,17 @@ static void retake_add(Vx__Request *make, const Vx__Reply *before, const char *n
 		    (vol != NULL || plex->vol_rid == origin->rid)) {
 			fprintf(text, "%s%s", separator, plex->name);
 			separator = ",";
+			named = plex;
 		}
 	}
 	fclose(text);
 	step_add_operand(make, tuple);
 	free(tuple);
+	return named;
 }
 
-/* The new snapshot inherits from its origin, so only what differs from that is passed. */
+/* A master of release 0.2.0 gives the new snapshot the settings of its origin, so what differs is
+ * passed. */
 static void retake_keep_settings(Vx__Request *make, const Vx__Vol *vol, const Vx__Vol *origin)
 {
 	char mode[16];
@@ -310,15 +334,16 @@ static int snapshot_retake(const struct run *run, const Vx__Reply *before, const
 	int exit_code = vol != NULL ? attaches_wait(run, before, origin)
 				    : snapshot_wait_plexes(run->io, run->typed, &mirrors);
 	Vx__Request *make = step_new(run, "make");
+	struct run last_step = *run;
 
-	retake_add(make, before, name, origin);
+	last_step.leaving = retake_add(make, before, name, origin);
 	if (vol != NULL) {
 		retake_keep_settings(make, vol, origin);
 	}
 	if (!command_changes(run->command)) {
 		PROTO_ADD(make->flag, make->n_flag, proto_string("dry-run"));
 	}
-	exit_code = exit_code == 0 ? snapshot_take(run, make) : exit_code;
+	exit_code = exit_code == 0 ? snapshot_take(&last_step, make) : exit_code;
 	proto_free(make);
 	return exit_code;
 }
@@ -339,6 +364,7 @@ static int verb_refresh(const struct run *run)
 		Vx__Request reattach = *run->typed;
 
 		reattach.verb = "reattach";
+		reattach.refreshes = true;
 		exit_code = step_send(run, &reattach, false);
 		origin = command_changes(run->command) ? origin_of(before, name) : NULL;
 	}
@@ -358,10 +384,12 @@ static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before
 	for (size_t i = 0; exit_code == 0 && i < config->n_plex; i++) {
 		if (config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log) {
 			Vx__Request *remove = step_new(run, "rmmir");
+			struct run last_step = *run;
 
+			last_step.leaving = config->plex[i];
 			step_add_operand(remove, origin->name);
 			step_add_attr(remove, "plex", config->plex[i]->name);
-			exit_code = step_send(run, remove, false);
+			exit_code = step_send(&last_step, remove, false);
 			proto_free(remove);
 		}
 	}
@@ -385,7 +413,7 @@ static int verb_restore(const struct run *run)
 
 	int exit_code = copy_wait_query(run->io, run->typed, &before);
 
-	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
+	exit_code = exit_code == 0 ? verb_take(run) : exit_code;
 	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
 		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))
 				 : restore_remove_mirrors(run, before, name);

@@ -4,6 +4,7 @@
 
 #include "base/id.h"
 #include "base/proto.h"
+#include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/tools/copy_command.h"
@@ -48,11 +49,9 @@ const struct tool vxmirror_tool = {
 	.see_also = "vxassist(8), vxevac(8), vxtask(8), vxintro(8)",
 };
 
-/* A snapshot mirror and the target of a move do not last, so they do not count. */
 static bool plex_is_mirror_of(const Vx__Plex *plex, const Vx__Vol *vol)
 {
-	return plex->vol_rid == vol->rid && !plex->is_log && !plex->snapshot &&
-	       plex->moves_for == 0;
+	return plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR;
 }
 
 /*

@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* V93: the check of every plan. */
+#include "vxconfigd/plan/plan_guard.h"
+
+#include <stdlib.h>
+
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/snapshot.h"
+
+struct guard {
+	struct plan_work *work;
+	const Vx__Config *before, *after;
+	unsigned int purpose;
+};
+
+/* The plexes of one volume in one configuration. */
+struct copies_of {
+	const Vx__Plex *current;  /* one that is up to date, or NULL */
+	const Vx__Plex *readable; /* one of those on disks that the master can access, or NULL */
+	const Vx__Dm *missed;	  /* a disk that the master misses for another of them */
+	unsigned int mirrors;	  /* lasting ones that are up to date */
+	unsigned int attaching;	  /* lasting ones that will be */
+};
+
+static enum plex_content content_in(const Vx__Config *config, const Vx__Plex *plex)
+{
+	return plex != NULL ? plex_content(config_vol_rid(config, plex->vol_rid), plex)
+			    : PLEX_HOLDS_NOTHING;
+}
+
+static struct copies_of copies_in(const struct guard *guard, const Vx__Config *config,
+				  const Vx__Vol *vol)
+{
+	struct plan_work view = { .after = (Vx__Config *)config, .env = guard->work->env };
+	struct copies_of copies = { 0 };
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex->vol_rid != vol->rid) {
+			continue;
+		}
+		copies.attaching += plex_role(plex) == PLEX_IS_MIRROR && plex_is_attaching(plex);
+		if (plex_content(vol, plex) != PLEX_HOLDS_CURRENT) {
+			continue;
+		}
+
+		const Vx__Dm *missed = view.env != NULL ? plan_disk_missed(&view, plex) : NULL;
+
+		copies.current = plex;
+		copies.mirrors += plex_role(plex) == PLEX_IS_MIRROR;
+		copies.missed = missed != NULL ? missed : copies.missed;
+		copies.readable =
+			missed == NULL && copies.readable == NULL ? plex : copies.readable;
+	}
+	return copies;
+}
+
+/* ---- what becomes of one plex ---- */
+
+/* The master's last scan may be ten seconds old, so every node reads the source's disks for its
+ * vote. */
+static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx__Plex *old)
+{
+	struct plan_work *work = guard->work;
+	struct copies_of copies = copies_in(guard, guard->after, vol);
+	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
+
+	if (copies.readable != NULL) {
+		if (content_in(guard->before, old) == PLEX_HOLDS_CURRENT && work->plan != NULL) {
+			plan_need_plex(work, copies.readable);
+		}
+		return 0;
+	}
+	if (copies.current == NULL) {
+		return plan_say(work, VOLUME_NO_PLEX, vol->name);
+	}
+	if (from != NULL && from->snapshot_of == vol->rid) {
+		return plan_say(work, GUARD_SNAPSHOT, from->name, work->env->node,
+				copies.missed->name, vol->name, plan_group_name(work), vol->name,
+				from->name);
+	}
+	return plan_say(work, GUARD_SOURCE, old->name, work->env->node, copies.missed->name,
+			vol->name);
+}
+
+static int guard_plex(const struct guard *guard, const Vx__Plex *old, const Vx__Plex *plex)
+{
+	struct plan_work *work = guard->work;
+	const Vx__Vol *vol = config_vol_rid(guard->after, plex->vol_rid);
+	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
+	enum plex_content was = content_in(guard->before, old), is = content_in(guard->after, plex);
+
+	if (vol == NULL || guard->purpose == PURPOSE_FORCED) {
+		return 0;
+	}
+	if (was >= PLEX_HOLDS_OLDER && plex_is_attaching(plex) && !LIFE_MUTANT(V93_SOURCE)) {
+		return guard_source(guard, vol, old);
+	}
+	if (is != PLEX_HOLDS_CURRENT) {
+		return 0;
+	}
+	if (was == PLEX_HOLDS_MIXTURE && !plex_is_attaching(old) &&
+	    (guard->purpose & PURPOSE_ANY_DATA) == 0) {
+		return plan_say(work, PLEX_UNFINISHED, plex->name, vol->name);
+	}
+	if (from != NULL && from->len > vol->len && from->rid != vol->rid &&
+	    !LIFE_MUTANT(V93_LENGTH)) {
+		return plan_say(work, GUARD_LENGTH, vol->name, from->name, plan_group_name(work),
+				vol->name, (unsigned long long)from->len);
+	}
+	return 0;
+}
+
+/* ---- what becomes of one volume ---- */
+
+static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx__Vol *vol)
+{
+	struct plan_work *work = guard->work;
+	struct copies_of was = copies_in(guard, guard->before, old);
+	struct copies_of is = copies_in(guard, guard->after, vol);
+
+	if (was.readable != NULL && is.readable == NULL &&
+	    (guard->purpose & PURPOSE_NO_COPY) == 0) {
+		return is.current == NULL ? plan_say(work, PLEX_LAST, was.readable->name, vol->name)
+					  : plan_say(work, GUARD_LAST, was.readable->name,
+						     vol->name, work->env->node, is.missed->name);
+	}
+	if (is.mirrors + is.attaching < was.mirrors &&
+	    (guard->purpose & PURPOSE_FEWER_MIRRORS) == 0) {
+		return plan_say(work, GUARD_MIRRORS, vol->name, is.mirrors + is.attaching,
+				was.mirrors, plan_group_name(work), vol->name);
+	}
+	return 0;
+}
+
+/* ---- a volume and its snapshots ---- */
+
+static void warn_of_shared_disk(const struct guard *guard, const Vx__Vol *vol)
+{
+	const Vx__Config *after = guard->after;
+	const Vx__Vol *old = config_vol_rid(guard->before, vol->rid);
+	const Vx__Vol *relative[VX_DISKS_MAX], *relative_before[VX_DISKS_MAX];
+	bool is_used[VX_DISKS_MAX], was_used[VX_DISKS_MAX];
+
+	if (old == NULL || after->n_dm != guard->before->n_dm ||
+	    !snapshot_relatives(after, vol, relative)) {
+		return;
+	}
+	snapshot_relatives(guard->before, old, relative_before);
+	volume_data_disks(after, vol, is_used);
+	volume_data_disks(guard->before, old, was_used);
+	for (size_t i = 0; i < after->n_dm; i++) {
+		if (is_used[i] && relative[i] != NULL &&
+		    !(was_used[i] && relative_before[i] != NULL)) {
+			plan_warn(guard->work,
+				  "volume %s and its %s %s now share disk %s, and would be lost "
+				  "together",
+				  vol->name,
+				  relative[i]->snapshot_of == vol->rid ? "snapshot" : "origin",
+				  relative[i]->name, after->dm[i]->name);
+		}
+	}
+}
+
+/* ---- the plan ---- */
+
+static void volume_mark(const Vx__Config *config, uint64_t rid, bool *marks)
+{
+	marks[record_list_find(record_list(config, RECORD_VOL), rid)] = true;
+}
+
+/* Checks the plexes that change, and marks their volumes in the order of after->vol. */
+static int guard_plexes(const struct guard *guard, bool *changed, bool *placed)
+{
+	const Vx__Config *before = guard->before, *after = guard->after;
+	int error = 0;
+
+	for (size_t i = 0; error == 0 && i < before->n_plex; i++) {
+		const Vx__Plex *old = before->plex[i], *plex = config_plex_rid(after, old->rid);
+
+		if (plex != NULL && plex->vol_rid == old->vol_rid &&
+		    plex_role(plex) == plex_role(old) &&
+		    content_in(after, plex) == content_in(before, old)) {
+			continue;
+		}
+		volume_mark(after, old->vol_rid, changed);
+		if (plex != NULL) {
+			volume_mark(after, plex->vol_rid, placed);
+			error = guard_plex(guard, old, plex);
+		}
+	}
+	return error;
+}
+
+static void mark_new_places(const struct guard *guard, bool *placed)
+{
+	struct record_list old = record_list(guard->before, RECORD_SD);
+
+	for (size_t i = 0; i < guard->after->n_sd; i++) {
+		const Vx__Sd *sd = guard->after->sd[i];
+		size_t index = record_list_find(old, sd->rid);
+
+		if (sd->plex_rid != 0 && (index == guard->before->n_sd ||
+					  guard->before->sd[index]->plex_rid != sd->plex_rid)) {
+			volume_mark(guard->after,
+				    config_plex_rid(guard->after, sd->plex_rid)->vol_rid, placed);
+		}
+	}
+}
+
+static int guard_change(struct plan_work *work, const Vx__Config *before, unsigned int purpose)
+{
+	const struct guard guard = { work, before, work->after, purpose };
+	const Vx__Config *after = work->after;
+	/* The last entry of each takes the marks of volumes that do not exist. */
+	bool *changed = record_alloc(after->n_vol + 1, sizeof(*changed));
+	bool *placed = record_alloc(after->n_vol + 1, sizeof(*placed));
+	int error = guard_plexes(&guard, changed, placed);
+
+	for (size_t i = 0; error == 0 && i < after->n_vol; i++) {
+		const Vx__Vol *old = changed[i] ? config_vol_rid(before, after->vol[i]->rid) : NULL;
+
+		error = old != NULL ? guard_volume(&guard, old, after->vol[i]) : 0;
+	}
+	if (error == 0 && work->plan != NULL && !LIFE_MUTANT(V94_WARNING)) {
+		mark_new_places(&guard, placed);
+		for (size_t i = 0; i < after->n_vol; i++) {
+			if (placed[i]) {
+				warn_of_shared_disk(&guard, after->vol[i]);
+			}
+		}
+	}
+	free(changed);
+	free(placed);
+	return error;
+}
+
+int plan_guard(struct plan_work *work, const struct setback *setback, unsigned int purpose)
+{
+	Vx__Config *trusted = setback->count > 0 ? proto_clone(work->before) : NULL;
+
+	if (trusted != NULL) {
+		setback_distrust(setback, trusted);
+	}
+
+	int error = guard_change(work, trusted != NULL ? trusted : work->before, purpose);
+
+	proto_free(trusted);
+	return error;
+}
+
+int plan_guard_automatic(const Vx__Config *before, const struct setback *setback,
+			 const struct plan *plan, unsigned int purpose, Vx__Reply *reply)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	struct plan_work work = {
+		.before = before, .after = proto_clone(before), .request = &request, .reply = reply
+	};
+	char reason[VX_REASON_MAX];
+
+	request.tool = CONFIGD_NAME;
+
+	int error = config_replay(work.after, plan->delta, reason) != 0
+			    ? plan_say(&work, INTERNAL, reason)
+			    : plan_guard(&work, setback, purpose);
+
+	proto_free(work.after);
+	return error;
+}
