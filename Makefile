@@ -17,7 +17,7 @@
 #   packaging/cockpit.mk   install-cockpit uninstall-cockpit
 #   packaging/packages.mk  deb rpm dist check-packages
 #   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-control stage released
-#   tests/simulators.mk    sim datasim check-{sim,sim-exhaustive,datasim,mutants,mutants-short}
+#   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
 #   tests/vm/vm.mk         check-vm bench-vm
 
 PREFIX ?= /usr
@@ -166,4 +166,4 @@ $(CMDS): $(B)/bin/%: $(PLAIN)/obj/vxconfigd/cmd/%.o $(NEED_cmd)
 	$(call link)
 
 include packaging/install.mk packaging/packages.mk tests/tests.mk tests/simulators.mk tests/vm/vm.mk
--include $(shell find $(sort $(PLAIN)/obj $(B)/obj) $(B)/sim $(B)/mutants $(B)/datasim -name '*.d' 2>/dev/null)
+-include $(shell find $(sort $(PLAIN)/obj $(B)/obj) $(B)/sim $(B)/mutants $(B)/datasim $(B)/lifesim -name '*.d' 2>/dev/null)

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The two deterministic simulators; see tests/README.md.
+# The three deterministic simulators; see tests/README.md.
 
-.PHONY: simulators mutant-programs sim check-sim check-sim-exhaustive datasim check-datasim check-mutants check-mutants-short
+.PHONY: simulators mutant-programs sim check-sim check-sim-exhaustive datasim check-datasim lifesim check-lifesim \
+	check-mutants check-mutants-short
 
 # SEEDS runs start at seed FIRST. KINDS is a mask of the kinds of faults; with 0 the seed chooses them.
 SEEDS ?= 100000
@@ -16,8 +17,8 @@ FAULT_COUNT ?= 5
 DISK_GROUPS ?= 0
 SIM_WORLD = --nodes $(NODES) --copies $(COPIES) --groups $(DISK_GROUPS) --faults $(FAULT_COUNT) --kinds $(KINDS) $(if $(HARD),--hard)
 
-simulators: $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim) ## compile the simulators
-mutant-programs: $(addprefix $(B)/tests/,vxsim-mutants vxdatasim) ## compile them with the mutations
+simulators: $(addprefix $(B)/tests/,vxsim vxrivals vxdatasim vxlifesim) ## compile the simulators
+mutant-programs: $(addprefix $(B)/tests/,vxsim-mutants vxdatasim vxlifesim) ## compile them with the mutations
 
 sim: $(B)/tests/vxsim ## simulate the cluster with one SEED; TRACE=1 prints its events
 	$(Q)$< --seed $(SEED) $(SIM_WORLD) $(if $(TRACE),--trace)
@@ -34,9 +35,17 @@ datasim: $(B)/tests/vxdatasim ## simulate the data path with one SEED; TRACE=1 p
 check-datasim: $(B)/tests/vxdatasim ## simulate the data path with many seeds: SEEDS, FIRST
 	$(Q)$< --seeds $(SEEDS) --first $(FIRST) --kinds $(KINDS)
 
-check-mutants: $(B)/tests/vxsim-mutants $(B)/tests/vxdatasim ## drop each rule in turn, and expect a simulator to notice; MUTANT for one
-	$(Q)$(if $(filter V%,$(MUTANT)),,$< --mutants $(MUTANT))
-	$(Q)$(if $(filter-out V%,$(MUTANT)),,$(B)/tests/vxdatasim --mutants $(MUTANT))
+lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with one SEED; TRACE=1 prints its events
+	$(Q)$< --seed $(SEED) $(if $(LIFE_FAULTS),--faults $(LIFE_FAULTS)) $(if $(TRACE),--trace)
+
+check-lifesim: SEEDS = 1000
+check-lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with many seeds: SEEDS, FIRST, LIFE_FAULTS
+	$(Q)$< --seeds $(SEEDS) --first $(FIRST) $(if $(LIFE_FAULTS),--faults $(LIFE_FAULTS))
+
+MUTANT_SIMULATORS = $(if $(MUTANT),$(shell tests/sim/test-mutants.sh --simulator $(MUTANT)),vxsim-mutants vxdatasim vxlifesim)
+check-mutants: mutant-programs ## drop each rule in turn, and expect a simulator to notice; MUTANT for one
+	$(if $(MUTANT_SIMULATORS),,$(error base/mutant.h has no mutation $(MUTANT)))
+	$(Q)set -e; for simulator in $(MUTANT_SIMULATORS); do $(B)/tests/$$simulator --mutants $(MUTANT); done
 
 check-mutants-short: ## the same, but each search begins at a seed that is known to notice the mutation
 	$(Q)tests/run tests/sim/test-mutants.sh
@@ -76,3 +85,21 @@ $(B)/datasim/libvolio.a: $(LIB_volio:%.c=$(B)/datasim/%.o)
 	$(Q)rm -f $@ && ar rcs $@ $^
 $(B)/tests/vxdatasim: $(DSIM_SRC:%.c=$(B)/datasim/%.o) $(B)/datasim/libvolio.a $(L)/libvxconfigd.a $(L)/libbase.a
 	$(call link,$(addprefix -Wl$(comma)--wrap=,$(DSIM_WRAP)))
+
+# ---- vxlifesim: the real daemons and utilities on a simulated machine ----
+
+# It links the objects of the product, apart from the three main() and the files that have one of its mutations.
+LIFE_MAINS := cpg/vxclustd.c vxconfigd/vxconfigd.c volio/vxiod.c
+LIFE_SRC := $(wildcard tests/lifesim/*.c) tests/sim/runner.c $(LIFE_MAINS) $(call sources_with,LIFE_MUTANT)
+LIFE_WRAP := open close pread pwrite pwritev2 fdatasync fsync eventfd read write poll usleep sleep clock_gettime getrandom \
+	getpid kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_
+$(B)/lifesim/%.o: %.c $(PB)
+	$(call say,CC,$< (lifesim))
+	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(if $(filter $<,$(LIFE_MAINS)),$(Q)objcopy --redefine-sym main=$(notdir $*)_main $@)
+# vxiod and vxconfigd each have a function of this name.
+$(B)/lifesim/libvolio.a: $(L)/libvolio.a
+	$(Q)mkdir -p $(@D) && objcopy --redefine-sym steps_run=iod_steps_run $< $@
+$(B)/tests/vxlifesim: $(LIFE_SRC:%.c=$(B)/lifesim/%.o) $(B)/lifesim/libvolio.a \
+		$(addprefix $(L)/lib,cmd.a vxconfigd.a cpg.a agent.a base.a)
+	$(call link,$(addprefix -Wl$(comma)--wrap=,$(LIFE_WRAP)))

@@ -5,28 +5,34 @@
 # A simulator notices each mutation of base/mutant.h, unless that file says why none can.
 #
 # The search for a seed begins where mutant-seeds.txt says. After a change of the simulated code it takes longer again,
-# until "test-mutants.sh --record" has rewritten that file.
+# until "test-mutants.sh --record" has rewritten that file. "--simulator NAME" prints the simulator of a mutation.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 seeds=tests/sim/mutant-seeds.txt
 found='' status=0
 
-# Prints a line for each mutation: its name, and NULL or the reason why no simulator can notice it.
+# Prints a line for each mutation: its name, its simulator, and NULL or the reason why no simulator can notice it.
 mutations() {
 	cc -E -P -I. -include base/mutant.h - <<-'SOURCE' | sed -n 's/^LIST @//p' | tr @ '\n' | sed 's/" *"//g; s/"//g'
-		#define CORE_ROW(name, where, what, why) @name why
-		#define DATA_ROW(name, what) @name NULL
-		LIST MUTANTS(CORE_ROW) DATA_MUTANTS(DATA_ROW)
+		#define CORE_ROW(name, where, what, why) @name vxsim-mutants why
+		#define DATA_ROW(name, what) @name vxdatasim NULL
+		#define LIFE_ROW(name, what) @name vxlifesim NULL
+		LIST MUTANTS(CORE_ROW) DATA_MUTANTS(DATA_ROW) LIFE_MUTANTS(LIFE_ROW)
 	SOURCE
 }
 
-while read -r name reason; do
+if [ "${1:-}" = --simulator ]; then
+	mutations | awk -v name="$2" '$1 == name { print $2 }'
+	exit
+fi
+
+while read -r name simulator reason; do
 	if [ "$reason" != NULL ]; then
 		echo "skip - no simulator can notice the mutation $name: $reason"
 		continue
 	fi
-	simulator=vxsim-mutants seed_column=4
-	[[ $name != V* ]] || simulator=vxdatasim seed_column=3
+	seed_column=3
+	[ "$simulator" != vxsim-mutants ] || seed_column=4
 	first=$(sed -n "s/^$name //p" $seeds)
 	if output=$("build${SAN:+-san}/tests/$simulator" --jobs 1 --first "${first:-1}" --mutants "$name" 2>&1); then
 		row=$(grep "^$name " <<<"$output")

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the administrator may type. */
+#include "tests/lifesim/actions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/plan/verbs.h"
+
+#define BACKGROUND "{||-b|-b -o slow=300,iosize=256k}"
+#define SLOWLY "-b -o slow=700,iosize=256k"
+#define LAYOUT \
+	"{|logtype=drl|layout=mirror|layout=mirror logtype=drl|layout=mirror logtype=drl|" \
+	"layout=mirror nmirror=3 logtype=drl|layout=stripe ncol=2|layout=mirror-stripe ncol=2|" \
+	"layout=stripe-mirror ncol=2 logtype=drl|layout=concat-mirror logtype=drl}"
+
+const struct action actions[] = {
+	/* volumes */
+	{ "vxassist make", 6, "vxassist make %N %L " LAYOUT " {||init=zero|init=active}", 0 },
+	{ "vxassist remove", 2, "vxassist remove volume %V", REMOVES },
+	{ "vxedit rm", 1, "vxedit -rf rm %V", REMOVES },
+	{ "vxassist growto", 2, "vxassist growto %V %L", 0 },
+	{ "vxassist growby", 1, "vxassist growby %V 256k", 0 },
+	{ "vxassist shrinkto", 2, "vxassist -f shrinkto %V %L", 0 },
+	{ "vxassist shrinkby", 2, "vxassist -f shrinkby %V 256k", 0 },
+	/* It needs a block device, and sends the request of growto or shrinkto. */
+	{ "vxresize resize", 1, "vxresize -f %V %L", IS_REFUSED },
+	{ "vxvol setlen", 1, "vxvol -f set len=%L %V", 0 },
+	{ "vxedit rename", 1, "vxedit rename {%V|%P|%D} %N", 0 },
+	{ "vxvol set", 1, "vxvol set {comment=x|exclusive=on|exclusive=off} %V", 0 },
+	{ "vxedit set", 1, "vxedit set {mode=0660|user=4711} %V", 0 },
+	{ "vxvol rdpol", 1, "vxvol rdpol {round %V|select %V|prefer %V %P}", 0 },
+	{ "vxassist settag,vxassist replacetag,vxassist removetag", 1,
+	  "vxassist settag %V %N=1; vxassist replacetag %V %N t; vxassist removetag %V t", 0 },
+	{ "vxvol stop", 1, "vxvol stop %V", 0 },
+	{ "vxvol start", 3, "vxvol start %V", 0 },
+	{ "vxvol stopall,vxvol startall", 1, "vxvol stopall; vxvol startall", 0 },
+	{ "vxvol verify", 1, "vxvol {|-o fix} verify %V", 0 },
+	{ "vxvol resync", 1, "vxvol resync %V", 0 },
+	{ "vxvol maint", 1, "vxvol maint %V", IS_REFUSED },
+
+	/* mirrors and logs */
+	{ "vxassist mirror", 5, "vxassist " BACKGROUND " mirror %V", 0 },
+	{ "vxmirror mirror", 1, "vxmirror %D", 0 },
+	{ "vxassist remove", 2, "vxassist remove mirror %V", DROPS_ONE },
+	{ "vxassist remove", 3, "vxassist remove mirror %V nmirror=2", KEEPS_TWO },
+	{ "vxassist addlog", 2, "vxassist addlog %V", 0 },
+	{ "vxassist remove", 1, "vxassist remove log %V", 0 },
+	{ "vxplex det", 3, "vxplex det %P", DROPS_ONE },
+	{ "vxplex att", 4, "vxplex " BACKGROUND " att %V %Q", 0 },
+	{ "vxplex att", 2, "vxplex " BACKGROUND " att %V %F", 0 },
+	{ "vxplex dis", 2, "vxplex {|-o rm} dis {%P|%Q}", DROPS_ONE },
+	{ "vxplex mv", 2, "vxplex {|-o rm} mv %P %F", 0 },
+	{ "vxplex cp", 2, "vxplex cp %V %F", 0 },
+	{ "vxmend off,vxmend on", 1, "vxmend off %P; vxmend on %P", REPLACES },
+	{ "vxmend fix", 1, "vxvol stop %V; -vxmend fix stale %P; vxvol start %V", REPLACES },
+	{ "vxmend fix", 1, "vxvol stop %V; -vxmend -f fix clean %Q; vxvol start %V", REPLACES },
+	{ "vxrecover recover", 3, "vxrecover {|-b|-s} {|%V}", 0 },
+	{ "vxreattach reattach", 1, "vxreattach {|-b -r}", 0 },
+	{ "vxtask pause,vxtask set,vxtask resume", 1,
+	  "vxassist " SLOWLY " mirror %V; vxtask pause %V; -vxtask set slow=9 %V; vxtask resume %V",
+	  0 },
+	{ "vxtask abort", 1, "vxassist " SLOWLY " mirror %V; vxtask abort %V", 0 },
+
+	/* snapshots */
+	{ "vxsnap prepare", 1, "vxsnap prepare %V", 0 },
+	{ "vxsnap unprepare", 1, "vxsnap unprepare %V", 0 },
+	{ "vxsnap addmir", 3, "vxsnap " BACKGROUND " addmir %V", 0 },
+	{ "vxsnap addmir", 3, "vxsnap addmir %V; vxassist mirror %V", 0 },
+	{ "vxsnap rmmir", 1, "vxsnap rmmir %V", 0 },
+	{ "vxassist snapabort", 1, "vxassist snapabort %V", 0 },
+	{ "vxsnap make", 5, "-vxsnap addmir %V; vxsnap make source=%V/newvol=%N", 0 },
+	{ "vxsnap make", 3,
+	  "-vxsnap addmir %V nmirror=2; vxsnap make source=%V/newvol=%N/nmirror=2", 0 },
+	{ "vxsnap make", 1, "vxsnap make source=%V/newvol=%N/plex=%P", DROPS_ONE },
+	{ "vxassist snapstart,vxassist snapshot", 2,
+	  "-vxassist snapstart %V; vxassist snapshot %V %N", 0 },
+	{ "vxsnap refresh", 8, "vxsnap {||-o slow=300,iosize=256k} refresh %S", RETURNS | RETAKES },
+	{ "vxsnap reattach", 2, "vxsnap " BACKGROUND " reattach %S", RETURNS },
+	{ "vxassist snapback", 2, "vxassist " BACKGROUND " snapback %S", RETURNS },
+	{ "vxsnap restore", 6, "vxsnap {|-o nofmr} restore %V source=%S", RESTORES | RETAKES },
+	{ "vxsnap restore", 2, "vxsnap restore %V source=%S destroy=yes", RESTORES },
+	{ "vxedit set", 1, "vxedit set mode=0640 %S; vxassist settag %S %N=1", 0 },
+	{ "vxassist snapback", 3, "vxassist " BACKGROUND " -o resyncfromreplica snapback %S",
+	  RESTORES },
+	{ "vxsnap dis", 1, "vxsnap dis %S", 0 },
+	{ "vxassist snapclear", 1, "vxassist snapclear %S", 0 },
+
+	/* subdisks */
+	{ "vxassist move", 3, "vxassist " BACKGROUND " move %V !%D", 0 },
+	{ "vxevac evac", 3, "vxevac {|-b} %D", 0 },
+	{ "vxevac evac", 1, "vxevac %D %d", 0 },
+	{ "vxunreloc unreloc", 1, "vxunreloc %D", IS_RARE },
+	{ "vxsd mv", 2, "vxmake sd %N %D,%o,%l; vxsd -o rm mv %U %N", 0 },
+	{ "vxmake make,vxsd assoc", 2, "vxmake sd %Ns %D,%o,1m; vxmake plex %N; vxsd assoc %N %Ns",
+	  0 },
+	{ "vxsd dis", 1, "vxsd {|-o rm} dis %U", DROPS_ONE },
+	{ "vxedit rm", 1, "vxedit -r rm {%F|%u}", 0 },
+	{ "vxmake make,vxvol init", 2,
+	  "vxmake -U gen vol %N plex=%F; vxvol init {clean|active|zero} %N; -vxvol start %N", 0 },
+	{ "vxmake make", 1, "vxmake --from-backup %R; vxrecover -s %R", IS_RARE },
+	{ "vxmake make", 1, "vxassist remove volume %V; vxmake --from-backup %V; vxrecover -s %V",
+	  REMOVES },
+
+	/* disks and the group */
+	{ "vxdg adddisk", 2, "vxdg adddisk %N=%E", 0 },
+	{ "vxdg rmdisk", 1, "vxdg rmdisk %D", IS_RARE },
+	{ "vxdg rmdisk", 1, "vxevac %D; vxdg rmdisk %D", 0 },
+	{ "vxdg rmdisk", 1, "vxdg -k rmdisk %D", DROPS_ONE },
+	{ "vxdg adddisk", 3, "vxdg -k adddisk %X=%E; vxrecover", 0 },
+	{ "vxedit set", 1, "vxedit set {spare|nohotuse|reserve}={on|off|off} %D", 0 },
+	{ "vxdisk settag,vxdisk rmtag", 1, "vxdisk settag %D %N=1; vxdisk rmtag %D %N", 0 },
+	{ "vxdisk resize", 1, "vxdisk resize %D {|length=7m}", 0 },
+	{ "vxdisk flush", 1, "vxdisk flush %D", 0 },
+	{ "vxdg flush", 1, "vxdg flush", 0 },
+	{ "vxdg set", 1, "vxdg set diskdetpolicy={global|global|local}", 0 },
+	{ "vxdg reminor", 1, "vxdg reminor {2000|3000}", 0 },
+	/* The administrator's next step imports the group, or makes it anew. */
+	{ "vxdg deport,vxdg import", 4, "vxdg deport data", 0 },
+	{ "vxdg destroy,vxdg init", 1, "vxdg {|--dry-run|--dry-run} destroy data", ENDS_GROUP },
+};
+
+const size_t action_count = VX_COUNT_OF(actions);
+_Static_assert(VX_COUNT_OF(actions) <= ACTIONS_MAX, "ACTIONS_MAX is too small");
+
+static bool verb_has_action(const char *tool, const char *verb)
+{
+	char wanted[64], listed[128];
+
+	snprintf(wanted, sizeof(wanted), ",%s %s,", tool, verb);
+	for (size_t i = 0; i < action_count; i++) {
+		snprintf(listed, sizeof(listed), ",%s,", actions[i].verbs);
+		if (strstr(listed, wanted) != NULL) {
+			return true;
+		}
+	}
+	printf("%s %s changes a disk group, but tests/lifesim/actions.c has no action for it\n",
+	       tool, verb);
+	return false;
+}
+
+bool actions_cover_verbs(void)
+{
+	static const struct verb *const planned[] = { group_verbs, disk_verbs, assist_verbs,
+						      volume_verbs };
+	static const struct tool *const tools[] = {
+#define UTILITY_TOOL(name) &name##_tool,
+		UTILITIES(UTILITY_TOOL)
+#undef UTILITY_TOOL
+	};
+	bool covered = true;
+
+	for (size_t i = 0; i < VX_COUNT_OF(planned); i++) {
+		for (const struct verb *verb = planned[i]; verb->tool != NULL; verb++) {
+			covered &=
+				verb->kind == VERB_QUERY || verb_has_action(verb->tool, verb->name);
+		}
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(tools); i++) {
+		for (const struct tool_verb *verb = tools[i]->verb;
+		     verb != NULL && verb->name != NULL; verb++) {
+			covered &= !verb->change || verb_has_action(tools[i]->name, verb->name);
+		}
+	}
+	return covered;
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the administrator may type: at least one action for each verb that changes a disk group. */
+#ifndef VX_TESTS_LIFESIM_ACTIONS_H
+#define VX_TESTS_LIFESIM_ACTIONS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#define ACTIONS_MAX 128
+
+/* What an action asks for. All else that it does to the data or the redundancy is a failure. */
+enum action_purpose {
+	REPLACES = 1 << 0,   /* other content, or none, for the volume */
+	REMOVES = 1 << 1,    /* the end of the volume */
+	RETURNS = 1 << 2,    /* the end of the snapshot, whose plexes get the origin's data */
+	RESTORES = 1 << 3,   /* the snapshot's data for the origin */
+	DROPS_ONE = 1 << 4,  /* one mirror less */
+	KEEPS_TWO = 1 << 5,  /* no more than two mirrors */
+	ENDS_GROUP = 1 << 6, /* the end of all volumes */
+	RETAKES = 1 << 7,    /* the snapshot again, afterwards */
+	IS_RARE = 1 << 8,    /* It seldom succeeds, for instance only after a fault. */
+	IS_REFUSED = 1 << 9, /* It never succeeds. */
+};
+
+/*
+ * The script has commands separated by ";". It ends at the first one that fails, unless that
+ * begins with "-". {a|b} is a choice, and these stand for a random record:
+ *
+ *   %V a volume, or the volume of %S, %P, %Q or %U   %S a snapshot   %R a removed volume
+ *   %P an attached data plex   %Q a detached plex   %F a dissociated plex
+ *   %U a subdisk of a plex     %u a dissociated subdisk
+ *   %D, %d two disks           %X a disk that is gone       %E a device in no group
+ *   %N a new name   %L a length   %l the length of %U   %o an offset on a disk
+ */
+struct action {
+	const char *verbs; /* the verbs of the utilities and of vxconfigd, separated by commas */
+	unsigned int weight;
+	const char *script;
+	unsigned int purpose;
+};
+
+extern const struct action actions[];
+extern const size_t action_count;
+
+/* Prints each verb that changes a disk group and has no action. Returns true if there is none. */
+bool actions_cover_verbs(void);
+
+#endif

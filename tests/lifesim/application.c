@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The applications. No two of them use one block at a time, as on any shared disk. */
+#include "tests/lifesim/application.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/limits.h"
+#include "tests/lifesim/front.h"
+#include "tests/lifesim/host.h"
+
+#define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
+
+struct access {
+	struct model_volume *volume;
+	bool write;
+	uint32_t first, count; /* blocks */
+};
+
+static bool stopped;
+
+/* ---- one request ---- */
+
+static bool range_is_free(const struct access *range)
+{
+	for (uint32_t i = range->first; i < range->first + range->count; i++) {
+		const struct process *user = range->volume->block[i].user;
+
+		/* A write of an application that was killed may land a little later. */
+		if (user != NULL && (user->alive || world.now_us < user->ended_us + 10 * MS)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static void range_begin(const struct access *range, uint32_t stamp, uint8_t *data)
+{
+	for (uint32_t i = 0; i < range->count; i++) {
+		struct model_block *block = &range->volume->block[range->first + i];
+
+		block->user = world.running;
+		if (!range->write) {
+			continue;
+		}
+		model_fill_block(data + (size_t)i * VX_BLOCK, stamp, range->first + i);
+		if (block->maybe_count < MODEL_MAYBE_MAX) {
+			block->maybe[block->maybe_count++] = stamp;
+		} else {
+			block->known = false;
+		}
+	}
+}
+
+static void range_succeed(const struct access *range, uint32_t stamp, const uint8_t *data)
+{
+	char what[32];
+
+	snprintf(what, sizeof(what), "READ host %s", world.running->host->node);
+	for (uint32_t i = 0; i < range->count; i++) {
+		if (!range->write) {
+			model_check_block(range->volume, range->first + i,
+					  data + (size_t)i * VX_BLOCK, what);
+		} else if (!range->volume->forfeits) {
+			range->volume->block[range->first + i] =
+				(struct model_block){ .known = true, .stamp = stamp };
+		}
+	}
+}
+
+static int range_transfer(const struct access *range)
+{
+	struct model_volume *volume = range->volume;
+
+	while (!range_is_free(range)) {
+		thread_sleep(200 * MS);
+	}
+	if (!volume->present || !front_has_device(world.running->host, volume->vol->rid)) {
+		return -ENODEV;
+	}
+
+	const uint64_t generation = volume->generation;
+	const uint32_t stamp = range->write ? ++model.last_stamp : 0;
+	const struct front_io io = { .vol_rid = volume->vol->rid,
+				     .write = range->write,
+				     .offset = (uint64_t)range->first * VX_BLOCK,
+				     .length = (uint64_t)range->count * VX_BLOCK,
+				     .data = malloc((size_t)range->count * VX_BLOCK) };
+
+	range_begin(range, stamp, io.data);
+
+	int error = front_transfer(&io);
+
+	if (range->write || error != 0) {
+		world_trace("%s %u of %s, blocks %u+%u: %d", range->write ? "write" : "read", stamp,
+			    volume->vol->name, range->first, range->count, error);
+	}
+	if (error == 0 && generation == volume->generation) {
+		range_succeed(range, stamp, io.data);
+	}
+	for (uint32_t i = range->first; i < range->first + range->count; i++) {
+		volume->block[i].user = NULL;
+		/* The write may have come before or after the change of the content. */
+		volume->block[i].known &= !range->write || generation == volume->generation;
+	}
+	free(io.data);
+	return error;
+}
+
+/* ---- processes ---- */
+
+static int application_main(void *ctx)
+{
+	const struct access whole = *(const struct access *)ctx;
+	int result = 0;
+
+	free(ctx);
+	for (uint32_t done = 0; done < whole.count && result != -ENODEV; done += REQUEST_BLOCKS) {
+		struct access part = whole;
+
+		part.first += done;
+		part.count =
+			whole.count - done < REQUEST_BLOCKS ? whole.count - done : REQUEST_BLOCKS;
+
+		int error = range_transfer(&part);
+
+		result = error != 0 ? error : result;
+	}
+	return result;
+}
+
+static struct process *application_start(struct host *host, struct access access)
+{
+	struct access *copy = world_alloc(sizeof(*copy));
+
+	*copy = access;
+	return process_start(host, "application", application_main, copy);
+}
+
+int application_pass(struct host *host, struct model_volume *volume, bool write)
+{
+	if (host == NULL || !front_has_device(host, volume->vol->rid)) {
+		return -ENODEV;
+	}
+
+	struct process *process =
+		application_start(host, (struct access){ volume, write, 0, volume->blocks });
+
+	process_wait(process, FOREVER);
+	return process->status;
+}
+
+static void applications_tick(void *ctx)
+{
+	struct host *host = host_any();
+	struct model_volume *volume = model_any();
+
+	if (stopped) {
+		return;
+	}
+	if (host != NULL && volume != NULL && volume->blocks > 0 &&
+	    front_has_device(host, volume->vol->rid) && process_find(host, "application") == NULL) {
+		uint32_t first = (uint32_t)world_below(volume->blocks);
+		uint32_t room = volume->blocks - first;
+		uint32_t count = 1 + (uint32_t)world_below(room < 8 ? room : 8);
+
+		application_start(host, (struct access){ volume, world_chance(60), first, count });
+	}
+	world_later(world_delay(5 * MS, 4 * SECONDS), NULL, applications_tick, ctx);
+}
+
+void applications_start(void)
+{
+	applications_tick(NULL);
+}
+
+void applications_stop(void)
+{
+	stopped = true;
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Runs an action, and checks what it has done. */
+#include "tests/lifesim/command.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "tests/lifesim/copies.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/host.h"
+#include "vxconfigd/metadata/record.h"
+
+#define PATIENCE_US (30 * SECONDS) /* Then the administrator presses Ctrl-C. */
+
+/* The volumes as they were before the action. */
+struct before {
+	size_t count;
+	bool present[MODEL_VOLUMES_MAX];
+	uint64_t restored[MODEL_VOLUMES_MAX];
+	struct copy_count copies[MODEL_VOLUMES_MAX];
+};
+
+struct result {
+	bool succeeded, warned;
+	bool is_certain; /* No command was cut off, so nothing of the action can happen later. */
+};
+
+/* ---- running ---- */
+
+static void purpose_announce(const struct drawn *drawn)
+{
+	unsigned int purpose = drawn->action->purpose;
+
+	for (size_t i = 0; (purpose & ENDS_GROUP) != 0 && i < model.count; i++) {
+		model.volume[i]->may_vanish = true;
+	}
+	if (drawn->volume != NULL) {
+		drawn->volume->may_vanish |= (purpose & REMOVES) != 0;
+		drawn->volume->forfeits |= (purpose & REPLACES) != 0;
+	}
+	if (drawn->snapshot != NULL) {
+		drawn->snapshot->may_vanish |= (purpose & (RETURNS | RESTORES)) != 0;
+	}
+	if (drawn->volume != NULL && (purpose & RESTORES) != 0) {
+		drawn->volume->restore_from = drawn->snapshot;
+	}
+}
+
+static void purpose_withdraw(void)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		model.volume[i]->may_vanish = model.volume[i]->forfeits = false;
+	}
+}
+
+static struct result script_run(struct host *host, const struct drawn *drawn)
+{
+	struct result result = { .succeeded = true, .is_certain = true };
+	char script[sizeof(drawn->script)], line[sizeof(script) + 16];
+	char *rest = memcpy(script, drawn->script, sizeof(script));
+
+	while (rest != NULL && result.succeeded) {
+		char *words = strsep(&rest, ";");
+		bool may_fail = words[strspn(words, " ")] == '-';
+
+		words += strspn(words, " -");
+
+		const char *tool = strsep(&words, " ");
+		bool names_group = words != NULL && strstr(words, " data") != NULL;
+
+		snprintf(line, sizeof(line), "%s %s%s", tool, names_group ? "" : "-g data ",
+			 words != NULL ? words : "");
+
+		struct shell_job *job = shell_start(host, line);
+
+		faults.utility = job->process;
+
+		int status = shell_wait(job, PATIENCE_US);
+
+		result.succeeded = status == 0 || may_fail;
+		result.is_certain &= status >= 0;
+		result.warned |= strstr(job->output, "warning") != NULL ||
+				 strstr(job->output, "WARNING") != NULL;
+	}
+	return result;
+}
+
+/* ---- checking ---- */
+
+static void before_take(struct before *before)
+{
+	before->count = model.count;
+	for (size_t i = 0; i < model.count; i++) {
+		before->present[i] = model.volume[i]->present;
+		before->restored[i] = model.volume[i]->vol->restored;
+		before->copies[i] = copies_tally(model.volume[i]);
+	}
+}
+
+static size_t index_of(const struct model_volume *volume)
+{
+	size_t index = 0;
+
+	while (model.volume[index] != volume) {
+		index++;
+	}
+	return index;
+}
+
+static void check_volume(const struct drawn *drawn, const struct model_volume *volume,
+			 struct copy_count was)
+{
+	unsigned int purpose =
+		drawn->volume == volume || drawn->volume == NULL ? drawn->action->purpose : 0;
+	struct copy_count is = copies_tally(volume);
+	unsigned int mirrors = was.mirrors;
+
+	if ((purpose & REPLACES) != 0 || was.sources == 0) {
+		return;
+	}
+	if (is.survivors == 0) {
+		world_fail("LAST \"%s\" leaves no copy of %s", drawn->script, volume->vol->name);
+	}
+	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
+		mirrors--;
+	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {
+		mirrors = 2;
+	}
+	if (is.planned < mirrors) {
+		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", drawn->script,
+			   volume->vol->name, is.planned, was.mirrors);
+	}
+}
+
+static void check_snapshot_end(const struct drawn *drawn, const struct before *before)
+{
+	struct copy_count snapshot = before->copies[index_of(drawn->snapshot)];
+	size_t origin = index_of(drawn->volume);
+
+	if (drawn->volume->vol->restored == before->restored[origin]) {
+		if (snapshot.sources > 0 && before->copies[origin].sources == 0) {
+			world_fail("LAST \"%s\" gives up the snapshot of a volume that has no copy",
+				   drawn->script);
+		}
+	} else if (strstr(drawn->script, " -b") != NULL &&
+		   copies_tally(drawn->volume).sources < snapshot.sources) {
+		world_fail("REDUNDANCY \"%s\" restores from one of %u mirrors", drawn->script,
+			   snapshot.sources);
+	}
+}
+
+/* A snapshot is no protection against the loss of a disk that its origin uses too. */
+static void check_apart(const struct drawn *drawn, const struct before *before, size_t index)
+{
+	const struct model_volume *snapshot = model.volume[index];
+	const struct model_volume *origin = model_find(snapshot->vol->snapshot_of);
+
+	if (origin != NULL &&
+	    (copies_tally(origin).lasting_disks & copies_tally(snapshot).lasting_disks &
+	     ~(before->copies[index_of(origin)].disks & before->copies[index].disks)) != 0) {
+		world_fail(
+			"APART \"%s\" puts %s and its snapshot %s on one disk, and does not say so",
+			drawn->script, origin->vol->name, snapshot->vol->name);
+	}
+}
+
+/* A record without an owner or a mode has the defaults. */
+static bool permissions_are_equal(const Vx__Vol *a, const Vx__Vol *b)
+{
+	return (a->mode != 0 ? a->mode : 0600) == (b->mode != 0 ? b->mode : 0600) &&
+	       strcmp(a->user[0] != '\0' ? a->user : "root",
+		      b->user[0] != '\0' ? b->user : "root") == 0;
+}
+
+/* Returns true if the volume has the snapshot's name and settings again. */
+static bool snapshot_is_back(const struct drawn *drawn)
+{
+	const Vx__Vol *old = drawn->snapshot->vol;
+	const Vx__Vol *vol = config_vol(model.config, old->name);
+
+	if (vol != NULL && (!permissions_are_equal(vol, old) || vol->n_tag != old->n_tag ||
+			    ((drawn->action->purpose & RESTORES) != 0 &&
+			     vol->snapshot_time_s != old->snapshot_time_s))) {
+		world_fail("FINISH \"%s\" has changed the owner, mode, tags or date of %s",
+			   drawn->script, old->name);
+	}
+	return vol != NULL;
+}
+
+/* A refresh or restore that has begun must end with the snapshot, also if its utility was killed.
+ */
+static void check_finish(const struct drawn *drawn)
+{
+	const unsigned int begun = faults.begun;
+	const uint64_t until_us = world.now_us + PATIENCE_US;
+
+	if ((drawn->action->purpose & RETAKES) == 0 || drawn->snapshot == NULL ||
+	    drawn->snapshot->present) {
+		return;
+	}
+	while (!snapshot_is_back(drawn) && faults.begun == begun) {
+		if (world.now_us > until_us) {
+			world_fail("FINISH \"%s\" has begun, and the snapshot does not come back",
+				   drawn->script);
+		}
+		thread_sleep(SECONDS);
+	}
+}
+
+static void check_action(const struct drawn *drawn, const struct before *before, bool warned)
+{
+	for (size_t i = 0; i < before->count; i++) {
+		if (!before->present[i] || !model.volume[i]->present) {
+			continue;
+		}
+		check_volume(drawn, model.volume[i], before->copies[i]);
+		if (!warned) {
+			check_apart(drawn, before, i);
+		}
+	}
+	if (drawn->snapshot != NULL && !drawn->snapshot->present && drawn->volume != NULL) {
+		check_snapshot_end(drawn, before);
+	}
+}
+
+bool command_run(struct host *host, const struct drawn *drawn)
+{
+	const uint64_t changed_us = faults.changed_us;
+	const unsigned int begun = faults.begun;
+	bool calm = faults_are_calm(), is_healthy = begun == 0;
+	struct before before = { 0 };
+
+	before_take(&before);
+	purpose_announce(drawn);
+
+	struct result result = script_run(host, drawn);
+
+	thread_sleep(20 * MS); /* The reply may overtake the load of the change. */
+	if (is_healthy && faults.begun == begun && drawn->volume != NULL &&
+	    !drawn->volume->vol->sync_paused &&
+	    before.copies[index_of(drawn->volume)].mirrors > 0) {
+		check_finish(drawn);
+	}
+	calm &= faults.changed_us == changed_us && result.is_certain;
+	if (calm) {
+		check_action(drawn, &before, result.warned);
+		purpose_withdraw();
+	}
+	for (size_t i = 0; (drawn->action->purpose & ENDS_GROUP) != 0 && result.succeeded &&
+			   strstr(drawn->script, "dry-run") == NULL && i < model.count;
+	     i++) {
+		model.volume[i]->present = false;
+	}
+	return result.succeeded;
+}

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The copies of a volume's data. */
+#include "tests/lifesim/copies.h"
+
+#include <stdio.h>
+
+#include "base/limits.h"
+#include "tests/lifesim/san.h"
+#include "vxconfigd/metadata/record.h"
+
+#define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
+
+static struct san_disk *disk_of(const Vx__Config *config, const Vx__Sd *sd)
+{
+	return san_disk_with_id(config_dm_rid(config, sd->dm_rid)->diskid);
+}
+
+static bool plex_is_up_to_date(const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	return plex->vol_rid == vol->rid && !plex->is_log &&
+	       (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
+		plex->state == VX__PLEX_STATE__PLEX_CLEAN ||
+		(plex->state == VX__PLEX_STATE__PLEX_EMPTY &&
+		 vol->state == VX__VOL_STATE__VOL_EMPTY));
+}
+
+static bool plex_is_on(const Vx__Config *config, const Vx__Plex *plex,
+		       bool (*is_fit)(const struct san_disk *disk))
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid &&
+		    !is_fit(disk_of(config, config->sd[i]))) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static unsigned int plex_disks(const Vx__Config *config, const Vx__Plex *plex)
+{
+	unsigned int disks = 0;
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const struct san_disk *disk = config->sd[i]->plex_rid == plex->rid
+						      ? disk_of(config, config->sd[i])
+						      : NULL;
+
+		disks |= disk != NULL ? 1u << (disk - san.disk) : 0;
+	}
+	return disks;
+}
+
+/* ---- counting ---- */
+
+static bool disk_is_alive(const struct san_disk *disk)
+{
+	return disk != NULL && !disk->dead;
+}
+
+static bool plex_awaits_repair(const Vx__Plex *plex)
+{
+	return plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command;
+}
+
+static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol)
+{
+	struct copy_count count = { 0 };
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		bool current = plex_is_up_to_date(vol, plex);
+
+		if (plex->vol_rid != vol->rid || plex->is_log) {
+			continue;
+		}
+		count.disks |= plex_disks(config, plex);
+		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0
+					       ? 0
+					       : plex_disks(config, plex);
+		count.survivors += current && plex_is_on(config, plex, disk_is_alive);
+		if (plex_is_on(config, plex, san_is_shared)) {
+			bool lasts = !plex->snapshot && plex->moves_for == 0 &&
+				     plex->replaces == 0 && !plex->leaves;
+
+			count.sources += current;
+			count.mirrors += current && lasts;
+			count.planned +=
+				(current || plex_is_attaching(plex) || plex_awaits_repair(plex)) &&
+				lasts;
+		}
+	}
+	return count;
+}
+
+struct copy_count copies_tally(const struct model_volume *volume)
+{
+	struct copy_count worst = flat_count(volume->records, volume->vol);
+	const Vx__Vol *part = NULL;
+
+	for (uint32_t i = 0; (part = config_subvolume(volume->records, volume->vol, i)) != NULL;
+	     i++) {
+		struct copy_count count = flat_count(volume->records, part);
+
+		worst.sources =
+			i == 0 || count.sources < worst.sources ? count.sources : worst.sources;
+		worst.survivors = i == 0 || count.survivors < worst.survivors ? count.survivors
+									      : worst.survivors;
+		worst.mirrors =
+			i == 0 || count.mirrors < worst.mirrors ? count.mirrors : worst.mirrors;
+		worst.planned =
+			i == 0 || count.planned < worst.planned ? count.planned : worst.planned;
+		worst.disks |= count.disks;
+		worst.lasting_disks |= count.lasting_disks;
+	}
+	return worst;
+}
+
+/* ---- the bytes on the disks ---- */
+
+/* Turns a sector of the plex into a sector of the column that it returns. */
+static uint32_t plex_column(const Vx__Plex *plex, uint64_t *sector)
+{
+	if (plex->layout != VX__LAYOUT__LAYOUT_STRIPE) {
+		return 0;
+	}
+
+	uint64_t unit = *sector / plex->stripe_width;
+
+	*sector = unit / plex->columns * plex->stripe_width + *sector % plex->stripe_width;
+	return (uint32_t)(unit % plex->columns);
+}
+
+static const uint8_t *column_bytes(const Vx__Config *config, const Vx__Plex *plex, uint32_t column,
+				   uint64_t sector)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Sd *sd = config->sd[i];
+
+		if (sd->plex_rid == plex->rid && sd->column == column &&
+		    sector >= sd->plex_offset && sector < sd->plex_offset + sd->len) {
+			const struct san_disk *disk = disk_of(config, sd);
+
+			return disk == NULL ? NULL
+					    : disk->bytes + DISK_PUBLIC_OFFSET +
+						      (sd->disk_offset + sector - sd->plex_offset) *
+							      VX_SECTOR;
+		}
+	}
+	return NULL;
+}
+
+/* Checks the block on the up-to-date plexes. Returns true if any plex has it. */
+static bool block_check(const struct model_volume *volume, uint32_t index, const Vx__Vol *vol,
+			uint64_t vol_sector)
+{
+	const Vx__Config *config = volume->records;
+	bool is_held = false;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		uint64_t sector = vol_sector;
+
+		if (plex->vol_rid != vol->rid || plex->is_log) {
+			continue;
+		}
+
+		uint32_t column = plex_column(plex, &sector);
+		const uint8_t *bytes = column_bytes(config, plex, column, sector);
+
+		if (vol->layered) {
+			return block_check(volume, index, config_subvolume(config, vol, column),
+					   sector);
+		}
+		is_held |= bytes != NULL && model_allows_block(volume, index, bytes);
+		if (bytes != NULL && plex_is_up_to_date(vol, plex)) {
+			char what[64];
+
+			snprintf(what, sizeof(what), "MIRROR plex %s", plex->name);
+			model_check_block(volume, index, bytes, what);
+		}
+	}
+	return is_held;
+}
+
+bool copies_check(const struct model_volume *volume)
+{
+	bool is_held = true;
+
+	for (uint32_t i = 0; volume->present && !volume->forfeits && i < volume->blocks; i++) {
+		if (volume->block[i].known) {
+			is_held &= block_check(volume, i, volume->vol, (uint64_t)i * BLOCK_SECTORS);
+		}
+	}
+	return is_held;
+}
+
+/* ---- what healing could do ---- */
+
+static bool disk_is_healthy(const struct san_disk *disk)
+{
+	return san_is_shared(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0;
+}
+
+static bool group_has_empty_disk(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+		bool usable = !dm->reserve && !dm->nohotuse &&
+			      dm->pub_len * VX_SECTOR >= DISK_BYTES / 2 &&
+			      disk_is_healthy(san_disk_with_id(dm->diskid));
+
+		for (size_t k = 0; k < config->n_sd; k++) {
+			usable &= config->sd[k]->dm_rid != dm->rid;
+		}
+		if (usable) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool volume_has_healthy_source(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (plex_is_up_to_date(vol, config->plex[i]) &&
+		    plex_is_on(config, config->plex[i], disk_is_healthy)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool disk_is_in_group(const struct san_disk *disk)
+{
+	return disk != NULL;
+}
+
+const Vx__Plex *copies_find_repairable(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+
+		if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED || plex->is_log ||
+		    !plex_awaits_repair(plex) || !volume_has_healthy_source(config, vol) ||
+		    !plex_is_on(config, plex, disk_is_in_group)) {
+			continue;
+		}
+		if (plex_is_on(config, plex, disk_is_healthy) ||
+		    (!plex->snapshot && plex->layout == VX__LAYOUT__LAYOUT_CONCAT &&
+		     vol->mirror_across[0] == '\0' && group_has_empty_disk(config))) {
+			return plex;
+		}
+	}
+	return NULL;
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The copies of a volume's data, judged from its records and from the disks themselves. This is
+ * deliberately not the product's own reading of the records.
+ */
+#ifndef VX_TESTS_LIFESIM_COPIES_H
+#define VX_TESTS_LIFESIM_COPIES_H
+
+#include "tests/lifesim/model.h"
+
+/* A layered volume has the figures of its worst subvolume. */
+struct copy_count {
+	unsigned int sources;	/* up-to-date plexes on disks that all hosts reach */
+	unsigned int survivors; /* up-to-date plexes on disks that are not dead */
+	unsigned int mirrors;	/* the sources that are no snapshot mirrors */
+	unsigned int planned; /* the mirrors, and the plexes that are being attached or repaired to
+				 become such */
+	unsigned int disks;   /* a bit for each disk with data of the volume */
+	unsigned int
+		lasting_disks; /* the same without snapshot mirrors and the targets of copies */
+};
+
+struct copy_count copies_tally(const struct model_volume *volume);
+/*
+ * Ends the run unless each plex that the records call up to date has all acknowledged writes.
+ * Returns true if each of those writes is on some plex, in whatever state.
+ */
+bool copies_check(const struct model_volume *volume);
+/* Returns a failed plex that vxconfigd could repair by itself, or NULL. */
+const Vx__Plex *copies_find_repairable(const Vx__Config *config);
+
+#endif

@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The interfaces of cpg/corosync/, on a ring that delivers everything in one order. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cpg/corosync/corosync_cfg.h"
+#include "cpg/corosync/corosync_cmap.h"
+#include "cpg/corosync/corosync_cpg.h"
+#include "cpg/corosync/corosync_quorum.h"
+#include "tests/lifesim/cluster.h"
+
+#define TOKEN_US (1 * SECONDS)
+#define STALL_MS 2200
+
+struct corosync_cpg {
+	struct process *process;
+	const struct corosync_cpg_ops *ops;
+	void *ctx;
+	uint64_t last_us;
+	bool destroyed;
+};
+
+struct corosync_quorum {
+	struct process *process;
+	const struct corosync_quorum_ops *ops;
+	void *ctx;
+};
+
+/* One item of the agreed order. */
+struct item {
+	STAILQ_ENTRY(item) link;
+	enum { ITEM_PACKET, ITEM_JOIN, ITEM_LEAVE } kind;
+	struct corosync_cpg *sender;
+	uint8_t *data;
+	size_t length;
+};
+
+/* What one member is told. */
+struct notice {
+	struct corosync_cpg *cpg;
+	const struct item *packet;
+	struct view_node member[HOSTS_MAX], left[HOSTS_MAX];
+	size_t member_count, left_count;
+	bool ring_changing;
+	struct view_ring ring;
+	uint32_t nodeid[HOSTS_MAX];
+	size_t node_count;
+};
+
+static struct {
+	struct view_ring id;
+	unsigned int boots[HOSTS_MAX]; /* of each host in the ring; 0: it is not in it */
+	bool forming;		       /* A host was lost, and nothing is delivered. */
+	STAILQ_HEAD(, item) waiting;
+	struct corosync_cpg *member[HOSTS_MAX];
+	struct corosync_quorum *quorum[HOSTS_MAX];
+} ring = { .waiting = STAILQ_HEAD_INITIALIZER(ring.waiting) };
+
+/* ---- notices ---- */
+
+static struct view_node node_of(const struct corosync_cpg *cpg)
+{
+	return (struct view_node){ cpg->process->host->index + 1, (uint32_t)cpg->process->pid };
+}
+
+static struct notice notice_of_ring(void)
+{
+	struct notice notice = { .ring = ring.id };
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.boots[i] != 0) {
+			notice.nodeid[notice.node_count++] = i + 1;
+		}
+		if (ring.member[i] != NULL) {
+			notice.member[notice.member_count++] = node_of(ring.member[i]);
+		}
+	}
+	return notice;
+}
+
+static void notice_deliver(void *ctx)
+{
+	struct notice *notice = ctx;
+	const struct corosync_cpg *cpg = notice->cpg;
+	const struct item *packet = notice->packet;
+
+	if (!cpg->destroyed && packet != NULL) {
+		struct view_node from = node_of(packet->sender);
+
+		cpg->ops->packet(cpg->ctx, from.nodeid, from.pid, packet->data, packet->length);
+	} else if (!cpg->destroyed && notice->member_count > 0) {
+		cpg->ops->confchg(cpg->ctx, notice->member, notice->member_count, notice->left,
+				  notice->left_count, notice->ring_changing);
+	} else if (!cpg->destroyed) {
+		cpg->ops->ring(cpg->ctx, notice->ring, notice->nodeid, notice->node_count);
+	}
+	free(notice);
+}
+
+static void notice_send(struct corosync_cpg *cpg, const struct notice *notice)
+{
+	struct notice *copy = world_alloc(sizeof(*copy));
+	uint64_t at_us = world.now_us + world_delay(100, 3 * MS);
+
+	*copy = *notice;
+	copy->cpg = cpg;
+	cpg->last_us = at_us > cpg->last_us ? at_us : cpg->last_us;
+	world_later(cpg->last_us - world.now_us, cpg->process, notice_deliver, copy);
+}
+
+static void notice_send_all(const struct notice *notice)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.member[i] != NULL) {
+			notice_send(ring.member[i], notice);
+		}
+	}
+}
+
+static void quorum_deliver(void *ctx)
+{
+	const struct corosync_quorum *quorum = ctx;
+	size_t votes = notice_of_ring().node_count;
+
+	if (ring.quorum[quorum->process->host->index] == quorum) {
+		quorum->ops->quorum(quorum->ctx, ring.id,
+				    world.host_count == 2 || 2 * votes > world.host_count);
+	}
+}
+
+/* ---- the ring ---- */
+
+static void item_order(const struct item *item)
+{
+	struct corosync_cpg **slot = &ring.member[item->sender->process->host->index];
+	struct notice notice = notice_of_ring();
+
+	if (item->kind == ITEM_JOIN) {
+		notice.member_count = 0;
+		notice_send(item->sender, &notice);
+		*slot = item->sender;
+		notice = notice_of_ring();
+	} else if (*slot != item->sender) {
+		return; /* The ring has lost its host. */
+	} else if (item->kind == ITEM_LEAVE) {
+		*slot = NULL;
+		notice = notice_of_ring();
+		notice.left[notice.left_count++] = node_of(item->sender);
+	} else {
+		notice.packet = item;
+	}
+	notice_send_all(&notice);
+}
+
+static void ring_order_waiting(void)
+{
+	while (!ring.forming && !STAILQ_EMPTY(&ring.waiting)) {
+		const struct item *item = STAILQ_FIRST(&ring.waiting);
+		const struct process *process = item->sender->process;
+
+		STAILQ_REMOVE_HEAD(&ring.waiting, link);
+		if (item->kind != ITEM_JOIN || process->alive) {
+			item_order(item);
+		}
+	}
+}
+
+static void ring_submit(struct item item)
+{
+	struct item *copy = world_alloc(sizeof(*copy));
+
+	*copy = item;
+	STAILQ_INSERT_TAIL(&ring.waiting, copy, link);
+	ring_order_waiting();
+}
+
+static void ring_form(void *ctx)
+{
+	struct notice change = { .ring_changing = true };
+
+	(void)ctx;
+	ring.forming = false;
+	ring.id = (struct view_ring){ .seq = ring.id.seq + 4 };
+	for (unsigned int i = world.host_count; i-- > 0;) {
+		const struct host *host = &world.host[i];
+
+		if (ring.member[i] != NULL && (!host->up || host->boots != ring.boots[i])) {
+			change.left[change.left_count++] = node_of(ring.member[i]);
+			ring.member[i] = NULL;
+		}
+		ring.boots[i] = host->up ? host->boots : 0;
+		ring.id.rep = host->up ? i + 1 : ring.id.rep;
+	}
+
+	struct notice notice = notice_of_ring();
+
+	if (change.left_count > 0) {
+		memcpy(change.member, notice.member, sizeof(change.member));
+		change.member_count = notice.member_count;
+		notice_send_all(&change);
+	}
+	notice.member_count = 0;
+	notice_send_all(&notice);
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.quorum[i] != NULL) {
+			world_later(world_delay(100, 5 * MS), ring.quorum[i]->process,
+				    quorum_deliver, ring.quorum[i]);
+		}
+	}
+	ring_order_waiting();
+}
+
+void corosync_on_power(const struct host *host)
+{
+	if (!ring.forming) {
+		ring.forming = true;
+		world_later(host->up ? MS : TOKEN_US + world_below(TOKEN_US), NULL, ring_form,
+			    NULL);
+	}
+}
+
+void corosync_drop(const struct process *process)
+{
+	struct corosync_cpg *cpg = ring.member[process->host->index];
+
+	if (cpg != NULL && cpg->process == process && process->host->up) {
+		corosync_cpg_destroy(cpg);
+	}
+}
+
+/* ---- CPG and quorum ---- */
+
+int corosync_cpg_create(struct loop *loop, const char *group, const struct corosync_cpg_ops *ops,
+			void *ctx, struct corosync_cpg **out_cpg)
+{
+	struct corosync_cpg *cpg = world_alloc(sizeof(*cpg));
+
+	(void)loop, (void)group;
+	*cpg = (struct corosync_cpg){ .process = world.running, .ops = ops, .ctx = ctx };
+	ring_submit((struct item){ .kind = ITEM_JOIN, .sender = cpg });
+	*out_cpg = cpg;
+	return 0;
+}
+
+void corosync_cpg_destroy(struct corosync_cpg *cpg)
+{
+	if (cpg != NULL && !cpg->destroyed) {
+		cpg->destroyed = true;
+		ring_submit((struct item){ .kind = ITEM_LEAVE, .sender = cpg });
+	}
+}
+
+bool corosync_cpg_is_full(const struct corosync_cpg *cpg)
+{
+	(void)cpg;
+	return false;
+}
+
+int corosync_cpg_send(struct corosync_cpg *cpg, uint8_t *data, size_t length)
+{
+	ring_submit((struct item){
+		.kind = ITEM_PACKET, .sender = cpg, .data = data, .length = length });
+	return 0;
+}
+
+int corosync_quorum_create(struct loop *loop, const struct corosync_quorum_ops *ops, void *ctx,
+			   struct corosync_quorum **out_quorum)
+{
+	struct corosync_quorum *quorum = world_alloc(sizeof(*quorum));
+
+	(void)loop;
+	*quorum = (struct corosync_quorum){ world.running, ops, ctx };
+	ring.quorum[world.running->host->index] = quorum;
+	world_later(world_delay(100, 5 * MS), world.running, quorum_deliver, quorum);
+	*out_quorum = quorum;
+	return 0;
+}
+
+void corosync_quorum_destroy(struct corosync_quorum *quorum)
+{
+	if (quorum != NULL) {
+		ring.quorum[quorum->process->host->index] = NULL;
+	}
+}
+
+/* ---- the configuration of Corosync, which never changes ---- */
+
+int corosync_cmap_read(struct cluster_info *out_info, char *out_reason)
+{
+	out_reason[0] = '\0';
+	*out_info = (struct cluster_info){ .name = "sim",
+					   .self = world.running->host->index + 1,
+					   .two_node = world.host_count == 2,
+					   .count = world.host_count };
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		struct cluster_node *node = &out_info->node[i];
+
+		node->nodeid = i + 1;
+		snprintf(node->name, sizeof(node->name), "%.7s", world.host[i].node);
+		snprintf(node->addr, sizeof(node->addr), "192.0.2.%u", node->nodeid);
+	}
+	return 0;
+}
+
+uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid)
+{
+	return nodeid >= 1 && nodeid <= info->count ? nodeid - 1 : VX_NODES_MAX;
+}
+
+const struct cluster_node *cluster_node_find(const struct cluster_info *info, uint32_t nodeid)
+{
+	uint32_t place = cluster_node_place(info, nodeid);
+
+	return place < VX_NODES_MAX ? &info->node[place] : NULL;
+}
+
+int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
+			   struct corosync_timing **out_timing)
+{
+	(void)loop, (void)changed, (void)ctx;
+	*out_timing = NULL;
+	return 0;
+}
+
+void corosync_timing_destroy(struct corosync_timing *timing)
+{
+	(void)timing;
+}
+
+uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
+{
+	(void)timing;
+	return STALL_MS;
+}
+
+int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forced), void *ctx,
+			struct corosync_cfg **out_cfg)
+{
+	(void)loop, (void)shutdown, (void)ctx;
+	*out_cfg = NULL;
+	return 0;
+}
+
+void corosync_cfg_destroy(struct corosync_cfg *cfg)
+{
+	(void)cfg;
+}

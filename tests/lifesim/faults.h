@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What goes wrong in a run. Most faults end by themselves after a while. */
+#ifndef VX_TESTS_LIFESIM_FAULTS_H
+#define VX_TESTS_LIFESIM_FAULTS_H
+
+#include "tests/lifesim/world.h"
+
+/* X(name, what happens) */
+#define FAULT_KINDS(X) \
+	X(crash, "a host loses its power") \
+	X(blackout, "all hosts lose their power") \
+	X(daemon, "a daemon is killed") \
+	X(interrupt, "a utility is killed") \
+	X(path, "one host loses its path to a disk") \
+	X(disk, "a disk is away for all hosts") \
+	X(death, "a disk dies") \
+	X(outage, "all disks are away") \
+	X(stall, "the writes of one host to a disk stall") \
+	X(clock, "the clock of a host jumps") \
+	X(rival, "another host imports the private group, by force if its owner is off") \
+	X(rename, "a host gets another name") \
+	X(site, "two sites are cut apart, one fails, and the other imports its half by force") \
+	X(writes, "a disk fails its writes, perhaps for good") \
+	X(sector, "a sector becomes unreadable")
+
+enum fault_kind {
+#define FAULT_KIND_ENUM(name, what) FAULT_##name,
+	FAULT_KINDS(FAULT_KIND_ENUM)
+#undef FAULT_KIND_ENUM
+		FAULT_KIND_COUNT
+};
+
+#define FAULTS_ALL ((1u << FAULT_KIND_COUNT) - 1)
+/* The product keeps the invariants under these. tests/README.md says how it fails under the others.
+ */
+#define FAULTS_SURVIVED \
+	(FAULTS_ALL & \
+	 ~(1u << FAULT_rename | 1u << FAULT_site | 1u << FAULT_writes | 1u << FAULT_sector))
+
+struct faults {
+	uint32_t kinds;	      /* a bit for each kind that this run may have */
+	unsigned int pending; /* faults that have not begun or not ended */
+	uint64_t changed_us;  /* when the last one began or ended */
+	unsigned int begun;   /* those that harm more than a utility */
+	bool site_is_lost;
+	struct process *utility; /* the one that the administrator waits for */
+};
+
+extern struct faults faults;
+
+static inline bool faults_have(enum fault_kind kind)
+{
+	return (faults.kinds & 1u << kind) != 0;
+}
+
+/* One fault of the run's kinds begins after the delay. */
+void faults_schedule(uint64_t delay_us);
+/* Returns true if all hosts are up, and no fault has begun or ended for so long that all have
+ * noticed. */
+bool faults_are_calm(void);
+
+#endif

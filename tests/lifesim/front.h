@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The front end through which the simulated applications reach the volumes of a vxiod. */
+#ifndef VX_TESTS_LIFESIM_FRONT_H
+#define VX_TESTS_LIFESIM_FRONT_H
+
+#include "tests/lifesim/world.h"
+
+struct front_io {
+	uint64_t vol_rid;
+	bool write;
+	uint64_t offset, length; /* bytes; at most VX_IO_BYTES */
+	void *data;
+};
+
+bool front_has_device(const struct host *host, uint64_t vol_rid);
+/*
+ * Opens the volume on the host of the calling thread, transfers, and closes it. Returns 0, -ENODEV
+ * if the volume cannot be opened there or is too short, or the error of the transfer.
+ */
+int front_transfer(const struct front_io *io);
+
+#endif

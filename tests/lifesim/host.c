@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The hosts: their power, and the supervisor that keeps their daemons running. */
+#include "tests/lifesim/host.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/limits.h"
+#include "base/paths.h"
+#include "base/proto.h"
+#include "tests/lifesim/cluster.h"
+#include "tests/lifesim/ipc.h"
+#include "tests/lifesim/san.h"
+
+#define JOIN_TIMEOUT_MS 60000
+#define MONITOR_US (3 * SECONDS)
+
+static void host_on_process_end(struct process *process)
+{
+	if (process->host == NULL) {
+		return;
+	}
+	daemon_on_end(process);
+	ipc_drop(process);
+	san_drop(process);
+	corosync_drop(process);
+	if (strcmp(process->name, "vxiod") == 0) {
+		while (process_find(process->host, "application") != NULL) {
+			process_kill(process_find(process->host, "application"));
+		}
+	}
+}
+
+void hosts_create(unsigned int count, const char *settings)
+{
+	FILE *conf = fopen(path_conf_file(), "we");
+
+	if (conf == NULL) {
+		world_fail("SETUP cannot write %s", path_conf_file());
+	}
+	fprintf(conf, "compat = 2\nio_threads = 1\ndisks = %s/disks/*\n%s", world.dir, settings);
+	fclose(conf);
+	world.process_ended = host_on_process_end;
+	world.host_count = count;
+	for (unsigned int i = 0; i < count; i++) {
+		struct host *host = &world.host[i];
+
+		host->index = i;
+		host->node[0] = host->name[0] = (char)('a' + i);
+		snprintf(host->state_dir, sizeof(host->state_dir), "%s/%c", world.dir,
+			 host->node[0]);
+		mkdir(host->state_dir, 0700);
+	}
+}
+
+bool host_is_member(struct host *host)
+{
+	Vx__AdmQuery query = VX__ADM_QUERY__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+
+	question.body_case = VX__IPC__BODY_ADM_QUERY;
+	question.adm_query = &query;
+
+	Vx__Ipc *answer = shell_ask(host, IPC_CLUSTD, &question, 1000);
+	bool member = answer != NULL && answer->body_case == VX__IPC__BODY_ADM_STATE &&
+		      answer->adm_state->state == VX__NODE_STATE__NODE_MEMBER;
+
+	proto_free(answer);
+	return member;
+}
+
+static void host_join(struct host *host)
+{
+	Vx__AdmStart start = VX__ADM_START__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+
+	start.join_timeout_ms = JOIN_TIMEOUT_MS;
+	question.body_case = VX__IPC__BODY_ADM_START;
+	question.adm_start = &start;
+	proto_free(shell_ask(host, IPC_CLUSTD, &question, JOIN_TIMEOUT_MS));
+}
+
+static int host_supervise(void *ctx)
+{
+	static const char *const daemons[] = { "vxiod", "vxconfigd", "vxclustd" };
+	struct host *host = ctx;
+
+	for (;;) {
+		for (size_t i = 0; i < VX_COUNT_OF(daemons); i++) {
+			if (process_find(host, daemons[i]) == NULL) {
+				daemon_spawn(host, daemons[i]);
+				thread_sleep(300 * MS);
+			}
+		}
+		if (!host_is_member(host)) {
+			host_join(host);
+		}
+		thread_sleep(MONITOR_US);
+	}
+	return 0;
+}
+
+void host_boot(struct host *host)
+{
+	host->up = true;
+	host->booted_us = world.now_us;
+	snprintf(host->run_dir, sizeof(host->run_dir), "%s/%c.run%u", world.dir, host->node[0],
+		 ++host->boots);
+	mkdir(host->run_dir, 0700);
+	world_trace("%s boots", host->node);
+	corosync_on_power(host);
+	process_start(host, "supervisor", host_supervise, host);
+}
+
+static void host_boot_when_fenced(void *ctx)
+{
+	struct host *host = ctx;
+
+	if (fencer_is_pending(host)) {
+		world_later(SECONDS, NULL, host_boot_when_fenced, host);
+	} else {
+		host_boot(host);
+	}
+}
+
+static struct process *host_first_process(const struct host *host)
+{
+	struct process *process = LIST_FIRST(&world.processes);
+
+	while (process != NULL && process->host != host) {
+		process = LIST_NEXT(process, link);
+	}
+	return process;
+}
+
+void host_crash(struct host *host, uint64_t off_us)
+{
+	if (!host->up) {
+		return;
+	}
+	host->up = false;
+	while (host_first_process(host) != NULL) {
+		process_kill(host_first_process(host));
+	}
+	corosync_on_power(host);
+	fencer_begin(host);
+	world_later(off_us, NULL, host_boot_when_fenced, host);
+}
+
+struct host *host_any(void)
+{
+	uint64_t first = world_below(world.host_count);
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		struct host *host = &world.host[(first + i) % world.host_count];
+
+		if (host->up) {
+			return host;
+		}
+	}
+	return NULL;
+}

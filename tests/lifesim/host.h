@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The hosts: their power, their daemons, and what their administrator types. */
+#ifndef VX_TESTS_LIFESIM_HOST_H
+#define VX_TESTS_LIFESIM_HOST_H
+
+#include "tests/lifesim/world.h"
+#include "vxha.pb-c.h"
+
+/* ---- host.c ---- */
+
+/* Makes the hosts, which are off. settings are lines of their vxha.conf. */
+void hosts_create(unsigned int count, const char *settings);
+/* The host starts its daemons, and keeps them running and in the cluster, as Pacemaker would. */
+void host_boot(struct host *host);
+/* The host loses its power, and boots again when it is fenced and off_us have passed. */
+void host_crash(struct host *host, uint64_t off_us);
+bool host_is_member(struct host *host);
+/* Returns a host that is up, or NULL. */
+struct host *host_any(void);
+
+/* ---- daemon.c ---- */
+
+/* Starts vxclustd, vxconfigd or vxiod. */
+struct process *daemon_spawn(struct host *host, const char *name);
+void daemon_on_end(struct process *process);
+
+/* ---- shell.c ---- */
+
+struct shell_job {
+	struct process *process;
+	char *output; /* standard output and error */
+};
+
+/* Starts a utility. line has its words, separated by blanks. */
+struct shell_job *shell_start(struct host *host, const char *line);
+/* Waits for its end, and interrupts it after limit_us. Returns its exit code, or minus the signal.
+ */
+int shell_wait(struct shell_job *job, uint64_t limit_us);
+/* Both, with a limit that only a command which hangs reaches. */
+__attribute__((format(printf, 2, 3))) int shell_run(struct host *host, const char *format, ...);
+/* Asks a daemon of the host. Returns NULL if it does not answer; proto_free() the answer. */
+Vx__Ipc *shell_ask(struct host *host, const char *service, Vx__Ipc *question, int timeout_ms);
+
+#endif

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What each volume and snapshot must contain. */
+#include "tests/lifesim/model.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/proto.h"
+#include "tests/lifesim/loads.h"
+
+#define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
+
+struct model model;
+
+struct model_volume *model_find(uint64_t rid)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		if (model.volume[i]->present && model.volume[i]->vol->rid == rid) {
+			return model.volume[i];
+		}
+	}
+	return NULL;
+}
+
+struct model_volume *model_any(void)
+{
+	struct model_volume *chosen = NULL;
+	uint64_t seen = 0;
+
+	for (size_t i = 0; i < model.count; i++) {
+		if (model.volume[i]->present && world_below(++seen) == 0) {
+			chosen = model.volume[i];
+		}
+	}
+	return chosen;
+}
+
+static void model_forget_from(struct model_volume *volume, uint32_t first)
+{
+	for (uint32_t i = first; i < MODEL_BLOCKS_MAX; i++) {
+		volume->block[i].known = false;
+	}
+	volume->generation++;
+}
+
+void model_forget(struct model_volume *volume)
+{
+	model_forget_from(volume, 0);
+}
+
+size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block)
+{
+	size_t count = 0;
+
+	for (uint32_t i = from_block; i < volume->blocks; i++) {
+		count += volume->block[i].known;
+	}
+	return count;
+}
+
+/* ---- the bytes of a block ---- */
+
+void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index)
+{
+	const uint32_t word[2] = { stamp, index };
+
+	for (size_t at = 0; at < VX_BLOCK; at += sizeof(word)) {
+		memcpy(data + at, word, sizeof(word));
+	}
+}
+
+bool model_allows_block(const struct model_volume *volume, uint32_t index, const uint8_t *data)
+{
+	const struct model_block *block = &volume->block[index];
+	uint32_t word[2];
+
+	memcpy(word, data, sizeof(word));
+
+	bool allowed = word[0] == block->stamp;
+
+	for (size_t i = 0; i < block->maybe_count; i++) {
+		allowed |= word[0] == block->maybe[i];
+	}
+	return !block->known || (allowed && word[1] == index &&
+				 memcmp(data, data + sizeof(word), VX_BLOCK - sizeof(word)) == 0);
+}
+
+void model_check_block(const struct model_volume *volume, uint32_t index, const uint8_t *data,
+		       const char *what)
+{
+	uint32_t word[2];
+
+	if (!model_allows_block(volume, index, data)) {
+		memcpy(word, data, sizeof(word));
+		world_fail(
+			"%s has write %u of block %u in block %u of %s, which must hold write %u",
+			what, word[0], word[1], index, volume->vol->name,
+			volume->block[index].stamp);
+	}
+}
+
+/* ---- following the configuration ---- */
+
+static void volume_copy(struct model_volume *to, const struct model_volume *from)
+{
+	for (uint32_t i = 0; i < MODEL_BLOCKS_MAX; i++) {
+		const struct process *user = to->block[i].user;
+
+		to->block[i] = from->block[i];
+		to->block[i].user = user;
+	}
+	to->generation++;
+}
+
+static void volume_vanish(struct model_volume *volume)
+{
+	if (!volume->may_vanish && !model.starts_over && model_known_blocks(volume, 0) > 0) {
+		world_fail("LOST volume %s is gone, and no command has asked for that",
+			   volume->vol->name);
+	}
+	volume->present = false;
+	volume->generation++;
+}
+
+static struct model_volume *volume_add(const Vx__Vol *vol)
+{
+	struct model_volume *volume = world_alloc(sizeof(*volume));
+	const struct model_volume *origin = model_find(vol->snapshot_of);
+
+	if (model.count == MODEL_VOLUMES_MAX) {
+		world_fail("SETUP the model has room for %d volumes", MODEL_VOLUMES_MAX);
+	}
+	if (origin != NULL) {
+		volume_copy(volume, origin);
+	}
+	volume->present = true;
+	volume->vol = vol;
+	model.volume[model.count++] = volume;
+	return volume;
+}
+
+static void volume_restore(struct model_volume *volume, uint32_t blocks)
+{
+	const struct model_volume *snapshot = volume->restore_from;
+
+	if (snapshot == NULL) {
+		world_fail("LOST volume %s is restored, and no command has asked for that",
+			   volume->vol->name);
+	}
+	if (model_known_blocks(snapshot, blocks) > 0 && !snapshot->forfeits) {
+		world_fail("LAST the restore of %s drops the end of snapshot %s", volume->vol->name,
+			   snapshot->vol->name);
+	}
+	volume_copy(volume, snapshot);
+}
+
+static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
+{
+	struct model_volume *volume = model_find(vol->rid);
+	uint32_t blocks = vol->len / BLOCK_SECTORS < MODEL_BLOCKS_MAX
+				  ? (uint32_t)(vol->len / BLOCK_SECTORS)
+				  : MODEL_BLOCKS_MAX;
+
+	if (volume != NULL && strcmp(volume->vol->guid, vol->guid) != 0) {
+		volume_vanish(volume);
+		volume = NULL;
+	}
+	volume = volume != NULL ? volume : volume_add(vol);
+	if (volume->forfeits || model.starts_over) {
+		model_forget(volume);
+	} else if (vol->restored != volume->vol->restored) {
+		volume_restore(volume, blocks);
+	}
+	if (blocks != volume->blocks) {
+		model_forget_from(volume, blocks);
+	}
+	volume->blocks = blocks;
+	volume->records = config;
+	volume->vol = vol;
+}
+
+static void model_follow(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->upper_rid == 0) {
+			volume_follow(config, config->vol[i]);
+		}
+	}
+	for (size_t i = 0; i < model.count; i++) {
+		if (model.volume[i]->present && model.volume[i]->records != config) {
+			volume_vanish(model.volume[i]);
+		}
+	}
+	model.config = config;
+	model.starts_over = false;
+}
+
+static bool is_newer(const Vx__Config *config)
+{
+	return config->epoch > model.config->epoch ||
+	       (config->epoch == model.config->epoch && config->seq > model.config->seq);
+}
+
+void model_observe(const Vx__Ipc *msg)
+{
+	if (msg->body_case == VX__IPC__BODY_IOD_LOAD &&
+	    (model.starts_over || is_newer(msg->iod_load->config))) {
+		model_follow(proto_clone(msg->iod_load->config));
+	} else if (msg->body_case == VX__IPC__BODY_IOD_CHANGE &&
+		   is_newer(msg->iod_change->config)) {
+		model_follow(loads_apply_change(model.config, msg->iod_change));
+	}
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What each volume and snapshot must contain. The model learns of volumes, snapshots and restores
+ * from the configurations that vxconfigd loads into vxiod, and of data from the applications.
+ */
+#ifndef VX_TESTS_LIFESIM_MODEL_H
+#define VX_TESTS_LIFESIM_MODEL_H
+
+#include "tests/lifesim/world.h"
+#include "vxha.pb-c.h"
+
+#define MODEL_VOLUMES_MAX 128 /* of one run, the removed ones included */
+#define MODEL_BLOCKS_MAX 768  /* The model knows nothing about later blocks of a volume. */
+#define MODEL_MAYBE_MAX 3
+
+struct model_block {
+	bool known;
+	uint8_t maybe_count;
+	uint32_t stamp;			 /* of the last acknowledged write */
+	uint32_t maybe[MODEL_MAYBE_MAX]; /* of later writes, which have failed or are in progress */
+	const struct process *user;	 /* It reads or writes the block now, if it is alive. */
+};
+
+struct model_volume {
+	bool present;
+	const Vx__Config *records; /* the last load that had the volume */
+	const Vx__Vol *vol;	   /* in records */
+	uint32_t blocks;
+	uint64_t generation; /* It rises when the content changes other than by a write. */
+	bool may_vanish;     /* A command has asked for its removal. */
+	bool forfeits;	     /* A command has asked for other content. */
+	const struct model_volume *restore_from;
+	struct model_block block[MODEL_BLOCKS_MAX];
+};
+
+struct model {
+	struct model_volume *volume[MODEL_VOLUMES_MAX];
+	size_t count;
+	const Vx__Config *config; /* the newest that was loaded */
+	bool starts_over; /* The administrator accepts whichever configuration is loaded next. */
+	uint32_t last_stamp;
+};
+
+extern struct model model;
+
+/* Sees each message that a daemon sends to another daemon of its host. */
+void model_observe(const Vx__Ipc *msg);
+/* Returns the present volume with this record id, or NULL. */
+struct model_volume *model_find(uint64_t rid);
+/* Returns any present volume, or NULL. */
+struct model_volume *model_any(void);
+void model_forget(struct model_volume *volume);
+size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block);
+
+void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index);
+bool model_allows_block(const struct model_volume *volume, uint32_t index, const uint8_t *data);
+/* Ends the run unless the data is what the block may hold. what begins the message. */
+void model_check_block(const struct model_volume *volume, uint32_t index, const uint8_t *data,
+		       const char *what);
+
+#endif

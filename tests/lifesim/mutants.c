@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The mutations of base/mutant.h that this simulator must notice. */
+#include "tests/lifesim/mutants.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/mutant.h"
+#include "tests/lifesim/draw.h"
+#include "tests/lifesim/faults.h"
+
+#define SEARCH_SEEDS 1000
+
+enum mutant vx_mutant;
+
+static const struct mutation {
+	enum mutant mutant;
+	const char *name, *what;
+} mutations[] = {
+#define MUTATION_ROW(name, what) { MUTANT_##name, #name, what },
+	LIFE_MUTANTS(MUTATION_ROW)
+#undef MUTATION_ROW
+};
+
+/* The faults and the actions under which a mutation shows soonest. */
+static const struct {
+	enum mutant mutant;
+	uint32_t kinds;
+	const char *favours;
+} focus[] = {
+	{ MUTANT_V86_MIRRORS, 0, "*@(%N/nmirror=2|resyncfromreplica)*" },
+	{ MUTANT_V92_ROLE, 0, "*@(%V; vxassist mirror|remove mirror %V nmirror)*" },
+	{ MUTANT_V93_SOURCE, 1u << FAULT_death, "*@(vxsnap make|refresh)*" },
+	{ MUTANT_V93_LENGTH, 0, "*@(vxsnap make|shrinkby|restore)*" },
+	{ MUTANT_V94_WARNING, 0, "*@(vxsnap make|vxevac)*" },
+	{ MUTANT_V95_FINISH, 1u << FAULT_interrupt, "*@(vxsnap make|refresh)*" },
+};
+
+bool mutant_choose(const char *name, uint32_t *out_kinds)
+{
+	for (size_t i = 0; i < VX_COUNT_OF(mutations); i++) {
+		if (strcmp(mutations[i].name, name) == 0) {
+			vx_mutant = mutations[i].mutant;
+		}
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(focus); i++) {
+		if (focus[i].mutant == vx_mutant) {
+			*out_kinds = focus[i].kinds;
+			draw_favours = focus[i].favours;
+		}
+	}
+	return vx_mutant != MUTANT_NONE;
+}
+
+/* A seed counts only if it passes without the mutation. */
+static bool mutation_is_noticed(struct runner runner, const struct mutation *mutation)
+{
+	struct runner_result with, without;
+
+	runner.seeds = SEARCH_SEEDS;
+	(void)runner_run(&runner, &with);
+	vx_mutant = MUTANT_NONE;
+	runner.first = with.seed;
+	runner.seeds = 1;
+
+	const char *fault = !with.failed		     ? " - NOT NOTICED"
+			    : !runner_run(&runner, &without) ? " - FAILS WITHOUT THE MUTATION"
+							     : "";
+
+	printf("%-12s %-10.*s %6llu  %s%s\n", mutation->name, (int)strcspn(with.failure, " "),
+	       with.failure, (unsigned long long)with.seed, mutation->what, fault);
+	return fault[0] == '\0';
+}
+
+bool mutants_search(const struct runner *runner, const char *only, uint32_t *out_kinds)
+{
+	unsigned int passed = 0, failed = 0;
+
+	printf("%-12s %-10s %6s  %s\n", "mutation", "finds", "seed", "what is dropped");
+	for (size_t i = 0; i < VX_COUNT_OF(mutations); i++) {
+		if (only == NULL || strcmp(only, mutations[i].name) == 0) {
+			mutant_choose(mutations[i].name, out_kinds);
+			*(mutation_is_noticed(*runner, &mutations[i]) ? &passed : &failed) += 1;
+		}
+	}
+	printf("%u passed, %u failed, 0 skipped\n", passed, failed);
+	return failed == 0 && passed > 0;
+}

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The shared disks. They have no volatile cache: vxdatasim plays the loss of one. */
+#include "tests/lifesim/san.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "base/udid.h"
+
+#define FDS_MAX 1024
+#define LABEL_ID_OFFSET 32
+#define LATE_LANDING_US (5 * MS) /* A write of a process that has ended may land for so long. */
+
+struct transfer {
+	struct san_io io;
+	struct san_disk *disk;
+	struct process *process;
+	int result;
+};
+
+struct waiter {
+	struct thread *thread;
+	int result;
+};
+
+struct san san;
+
+static struct {
+	struct san_disk *disk;
+	const struct process *process;
+} open_files[FDS_MAX];
+
+void san_create(unsigned int disk_count)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/disks", world.dir);
+	mkdir(path, 0700);
+	for (unsigned int i = 0; i < disk_count; i++) {
+		struct san_disk *disk = &san.disk[i];
+
+		snprintf(disk->name, sizeof(disk->name), "lun%hhu", (uint8_t)(i + 1));
+		snprintf(path, sizeof(path), "%s/disks/%s", world.dir, disk->name);
+
+		int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+
+		disk->bytes = mmap(NULL, DISK_BYTES, PROT_READ | PROT_WRITE,
+				   MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+		if (fd < 0 || ftruncate(fd, DISK_BYTES) != 0 || disk->bytes == MAP_FAILED) {
+			world_fail("SETUP %s: %s", path, strerror(errno));
+		}
+		close(fd);
+	}
+	san.disk_count = disk_count;
+}
+
+struct san_disk *san_disk_at_path(const char *path)
+{
+	const char *name = strstr(path, "/disks/lun");
+
+	for (unsigned int i = 0; name != NULL && i < san.disk_count; i++) {
+		if (strcmp(name + strlen("/disks/"), san.disk[i].name) == 0) {
+			return &san.disk[i];
+		}
+	}
+	return NULL;
+}
+
+struct san_disk *san_disk_with_id(const char *diskid)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (strcmp((const char *)san.disk[i].bytes + LABEL_ID_OFFSET, diskid) == 0) {
+			return &san.disk[i];
+		}
+	}
+	return NULL;
+}
+
+bool san_is_reachable(const struct san_disk *disk, const struct host *host)
+{
+	return disk != NULL && !disk->dead && disk->path[host->index].cuts == 0;
+}
+
+bool san_is_shared(const struct san_disk *disk)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (world.host[i].up && !san_is_reachable(disk, &world.host[i])) {
+			return false;
+		}
+	}
+	return disk != NULL && !disk->dead;
+}
+
+/* ---- descriptors ---- */
+
+void san_attach(int fd, struct san_disk *disk)
+{
+	if (fd >= FDS_MAX) {
+		world_fail("LEAK the daemons have opened %d files", fd);
+	}
+	open_files[fd].disk = disk;
+	open_files[fd].process = world.running;
+}
+
+struct san_disk *san_disk_of_fd(int fd)
+{
+	return fd >= 0 && fd < FDS_MAX ? open_files[fd].disk : NULL;
+}
+
+void san_drop(const struct process *process)
+{
+	for (int fd = 0; fd < FDS_MAX; fd++) {
+		if (open_files[fd].disk != NULL && open_files[fd].process == process) {
+			close(fd);
+		}
+	}
+}
+
+/* base/udid.h: each disk has a WWID. */
+int udid_of_fd(int fd, char *out_udid)
+{
+	const struct san_disk *disk = san_disk_of_fd(fd);
+
+	if (disk == NULL) {
+		return -ENODEV;
+	}
+	snprintf(out_udid, UDID_SIZE, "naa.6001405%d", (int)(disk - san.disk));
+	return 0;
+}
+
+bool udid_is_global(const char *udid)
+{
+	return udid[0] != '\0';
+}
+
+/* ---- transfers ---- */
+
+static bool is_zero(const uint8_t *bytes, size_t length)
+{
+	return bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0;
+}
+
+/* Zeroes that land on zeroes touch no page, which keeps a run small. */
+static void disk_store(struct san_disk *disk, const struct san_io *io)
+{
+	uint8_t *place = disk->bytes + io->offset;
+
+	if (io->data != NULL) {
+		memcpy(place, io->data, io->length);
+	} else if (!is_zero(place, io->length)) {
+		memset(place, 0, io->length);
+	}
+}
+
+static int transfer_perform(const struct transfer *transfer)
+{
+	const struct san_io *io = &transfer->io;
+	struct san_disk *disk = transfer->disk;
+
+	if (!san_is_reachable(disk, transfer->process->host) ||
+	    io->offset + io->length > DISK_BYTES ||
+	    (io->op == SAN_WRITE && disk->refuses_writes > 0)) {
+		return -EIO;
+	}
+
+	bool hits_bad_sector = disk->bad_offset != 0 && disk->bad_offset >= io->offset &&
+			       disk->bad_offset < io->offset + io->length;
+
+	if (io->op == SAN_READ && hits_bad_sector) {
+		return -EIO;
+	}
+	if (io->op == SAN_READ) {
+		memcpy(io->data, disk->bytes + io->offset, io->length);
+	} else if (io->op == SAN_WRITE && io->length > 0) {
+		disk_store(disk, io);
+		disk->bad_offset = hits_bad_sector ? 0 : disk->bad_offset;
+	}
+	return io->data != NULL ? (int)io->length : 0;
+}
+
+static void transfer_complete(void *ctx)
+{
+	struct transfer *transfer = ctx;
+
+	transfer->io.done(transfer->io.ctx, transfer->result);
+	free(transfer);
+}
+
+static void transfer_arrive(void *ctx)
+{
+	struct transfer *transfer = ctx;
+	struct process *process = transfer->process;
+
+	if (process->alive) {
+		transfer->result = transfer_perform(transfer);
+		world_later(1, process, transfer_complete, transfer);
+		return;
+	}
+	if (transfer->io.op == SAN_WRITE && world.now_us < process->ended_us + LATE_LANDING_US) {
+		transfer->io.length = world_below(transfer->io.length / VX_BLOCK + 1) * VX_BLOCK;
+		transfer_perform(transfer);
+	}
+	free(transfer);
+}
+
+void san_submit(const struct san_io *io)
+{
+	struct transfer *transfer = world_alloc(sizeof(*transfer));
+	uint64_t delay_us = world_delay(50, 4 * MS);
+
+	*transfer = (struct transfer){ *io, san_disk_of_fd(io->fd), world.running, 0 };
+	if (transfer->disk != NULL && io->op == SAN_WRITE) {
+		uint64_t until_us =
+			transfer->disk->path[world.running->host->index].writes_stall_us;
+
+		delay_us += until_us > world.now_us ? until_us - world.now_us : 0;
+	}
+	world_later(delay_us, NULL, transfer_arrive, transfer);
+}
+
+static void waiter_on_done(void *ctx, int result)
+{
+	struct waiter *waiter = ctx;
+
+	waiter->result = result;
+	thread_wake(waiter->thread);
+}
+
+int san_transfer(struct san_io io)
+{
+	struct waiter waiter = { .thread = thread_self() };
+
+	io.done = waiter_on_done;
+	io.ctx = &waiter;
+	san_submit(&io);
+	thread_wait(FOREVER);
+	return waiter.result;
+}

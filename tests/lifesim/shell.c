@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Runs the real utilities as processes of a simulated host. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/proto.h"
+#include "tests/lifesim/host.h"
+#include "tests/lifesim/ipc.h"
+#include "vxconfigd/cmd/tools/utilities.h"
+
+#define WORDS_MAX 32
+#define HANG_US (120 * SECONDS)
+
+struct job {
+	struct shell_job shown;
+	FILE *stream;
+	size_t length;
+	int argc;
+	char *argv[WORDS_MAX + 1];
+};
+
+struct question {
+	const char *service;
+	Vx__Ipc *msg, *answer;
+	int timeout_ms;
+};
+
+static const struct {
+	const char *name;
+	int (*run)(const struct tool_io *io, int argc, char **argv);
+} utilities[] = {
+#define UTILITY_ROW(name) { #name, name##_run },
+	UTILITIES(UTILITY_ROW)
+#undef UTILITY_ROW
+};
+
+static int job_main(void *ctx)
+{
+	struct job *job = ctx;
+	struct tool_io io = { .out = job->stream, .err = job->stream };
+
+	client_init(&io.client, job->stream);
+	for (size_t i = 0; i < VX_COUNT_OF(utilities); i++) {
+		if (strcmp(utilities[i].name, job->argv[0]) == 0) {
+			return utilities[i].run(&io, job->argc, job->argv);
+		}
+	}
+	world_fail("SETUP there is no utility %s", job->argv[0]);
+}
+
+struct shell_job *shell_start(struct host *host, const char *line)
+{
+	struct job *job = world_alloc(sizeof(*job));
+	char *rest = proto_string(line);
+
+	world_trace("%s# %s", host->node, line);
+	job->argv[job->argc++] = strsep(&rest, " ");
+	while (rest != NULL && job->argc < WORDS_MAX) {
+		char *word = strsep(&rest, " ");
+
+		if (word[0] != '\0') {
+			job->argv[job->argc++] = word;
+		}
+	}
+	job->stream = open_memstream(&job->shown.output, &job->length);
+	job->shown.process = process_start(host, job->argv[0], job_main, job);
+	if (!host->up) {
+		process_kill(job->shown.process);
+	}
+	return &job->shown;
+}
+
+int shell_wait(struct shell_job *job, uint64_t limit_us)
+{
+	if (!process_wait(job->process, limit_us)) {
+		process_kill(job->process);
+	}
+	fflush(((struct job *)job)->stream);
+	if (job->process->status != 0 || job->output[0] != '\0') {
+		world_trace("%s: status %d\n%s", job->process->name, job->process->status,
+			    job->output);
+	}
+	return job->process->status;
+}
+
+int shell_run(struct host *host, const char *format, ...)
+{
+	char line[512];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(line, sizeof(line), format, args);
+	va_end(args);
+	return shell_wait(shell_start(host, line), HANG_US);
+}
+
+static int question_main(void *ctx)
+{
+	struct question *question = ctx;
+	struct ipc_call *call = NULL;
+	int error = ipc_call_open(question->service, &call);
+
+	if (error == 0) {
+		error = ipc_call_ask(call, question->msg, question->timeout_ms, &question->answer);
+		ipc_call_close(call);
+	}
+	return error;
+}
+
+Vx__Ipc *shell_ask(struct host *host, const char *service, Vx__Ipc *question, int timeout_ms)
+{
+	struct question asked = { .service = service, .msg = question, .timeout_ms = timeout_ms };
+
+	if (host->up) {
+		process_wait(process_start(host, "query", question_main, &asked), FOREVER);
+	}
+	return asked.answer;
+}

@@ -1,0 +1,430 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One run: the administrator's steps, and what must hold when all faults have ended. */
+#include "tests/lifesim/story.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/paths.h"
+#include "base/proto.h"
+#include "tests/lifesim/application.h"
+#include "tests/lifesim/command.h"
+#include "tests/lifesim/copies.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/front.h"
+#include "tests/lifesim/host.h"
+#include "tests/lifesim/san.h"
+
+#define STEPS 40
+#define RUN_LIMIT_US (4000 * SECONDS)
+#define RETURN_LIMIT_US (600 * SECONDS)
+
+/* The disk group as one host has imported it. */
+struct imported {
+	struct host *host;
+	Vx__Ipc *answer;
+	const Vx__Config *config;
+};
+
+struct story {
+	struct story_tally *tally;
+	bool prefers_shared;
+	struct host *owner; /* the last host on which the group was private */
+	struct imported group;
+};
+
+/* ---- finding the group ---- */
+
+/* Returns true if the group is imported and enabled on the host. */
+static bool group_query(struct story *story, struct host *host)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+
+	request.tool = "vxinfo";
+	request.verb = "info";
+	request.group = "data";
+	question.body_case = VX__IPC__BODY_REQUEST;
+	question.request = &request;
+	proto_free(story->group.answer);
+	story->group =
+		(struct imported){ host, shell_ask(host, IPC_CONFIGD, &question, 10000), NULL };
+
+	const Vx__Ipc *answer = story->group.answer;
+
+	if (answer == NULL || answer->body_case != VX__IPC__BODY_REPLY ||
+	    answer->reply->n_group == 0 ||
+	    strncmp(answer->reply->group[0]->state, "enabled", strlen("enabled")) != 0) {
+		return false;
+	}
+	story->group.config = answer->reply->group[0]->config;
+	story->owner = story->group.config->dg->shared ? NULL : host;
+	return true;
+}
+
+static bool group_find(struct story *story)
+{
+	uint64_t first = world_below(world.host_count);
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (group_query(story, &world.host[(first + i) % world.host_count])) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool group_exists(void)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		if (model.volume[i]->present && !model.volume[i]->may_vanish) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool group_init(struct host *host, const char *kind)
+{
+	unsigned int count = san.disk_count - (unsigned int)world_below(2);
+	char disks[128] = "";
+
+	for (unsigned int i = 0, used = 0; i < count; i++) {
+		if (san_is_shared(&san.disk[i]) && san.disk[i].refuses_writes == 0) {
+			used += (unsigned int)snprintf(disks + used, sizeof(disks) - used,
+						       " d%u=%s", i + 1, san.disk[i].name);
+		}
+	}
+	model.starts_over = true;
+	return shell_run(host, "vxdg %s init data%s", kind, disks) == 0;
+}
+
+/* An outage during vxdg init leaves labels that name a group without a configuration. */
+static void disks_clear(struct host *host)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		shell_run(host, "vxdisk -f setup %s privlen=%d", san.disk[i].name,
+			  DISK_PRIVATE_SECTORS);
+	}
+}
+
+/* With force, the administrator gives up all that was written to the disks that are away. */
+static bool group_import_by_force(struct host *host, const char *kind)
+{
+	model.starts_over = true;
+
+	const char *clear = faults.site_is_lost ? "-C" : "";
+	bool imported = shell_run(host, "vxdg %s %s -f import data", kind, clear) == 0;
+
+	thread_sleep(SECONDS);
+	model.starts_over = false;
+	return imported;
+}
+
+/* A dead disk may take the majority of the configuration copies with it. */
+static bool disks_are_given_up(void)
+{
+	bool has_dead_disk = false;
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		has_dead_disk |= san.disk[i].dead;
+	}
+	return faults.site_is_lost || (has_dead_disk && faults.pending == 0 && faults_are_calm());
+}
+
+/* Does what an administrator would do when the group is nowhere in use. */
+static void group_bring_up(struct story *story)
+{
+	const char *kind = world_chance(story->prefers_shared ? 90 : 10) ? "-s" : "";
+	struct host *host = host_any();
+
+	if (host == NULL) {
+		return;
+	}
+
+	bool takes = faults_have(FAULT_rival) && story->owner != NULL && !story->owner->up;
+
+	if (shell_run(host, "vxdg %s %s -o degraded import data", kind, takes ? "-C" : "") == 0 ||
+	    (disks_are_given_up() && group_import_by_force(host, kind))) {
+		shell_run(host, "vxvol -g data startall");
+	} else if (!group_exists() && !group_init(host, kind)) {
+		disks_clear(host);
+	}
+}
+
+static bool group_wait(struct story *story, uint64_t limit_us)
+{
+	uint64_t until_us = world.now_us + limit_us;
+
+	while (!group_find(story)) {
+		if (world.now_us > until_us) {
+			return false;
+		}
+		group_bring_up(story);
+		if (!group_find(story)) {
+			thread_sleep(5 * SECONDS);
+		}
+	}
+	return true;
+}
+
+/* ---- steps ---- */
+
+static void step_fill_volumes(struct story *story)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		struct model_volume *volume = model.volume[i];
+
+		if (volume->present && !volume->forfeits &&
+		    model_known_blocks(volume, 0) < volume->blocks / 2) {
+			application_pass(story->group.host, volume, true);
+		}
+	}
+}
+
+static void step_command(struct story *story, const char *verb)
+{
+	struct drawn drawn;
+
+	draw_action(story->group.config, verb, &drawn);
+	story->tally->drawn[drawn.action - actions]++;
+	story->tally->succeeded[drawn.action - actions] += command_run(story->group.host, &drawn);
+	step_fill_volumes(story);
+}
+
+static bool volume_fails_writes(struct host *host, struct model_volume *volume)
+{
+	return volume->present && application_pass(host, volume, true) == -EIO;
+}
+
+static bool group_lacks_disk(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const struct san_disk *disk = san_disk_with_id(config->dm[i]->diskid);
+
+		if (disk != NULL && disk->dead) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The status may say OK only if no disk is dead, and no volume has failed writes for a while. */
+static void step_status(struct story *story)
+{
+	const uint64_t changed_us = faults.changed_us;
+	struct host *host = story->group.host;
+	struct model_volume *volume = model_any();
+	bool is_ill = group_lacks_disk(story->group.config);
+
+	if (volume == NULL || !faults_are_calm()) {
+		return;
+	}
+	if (!is_ill && volume_fails_writes(host, volume)) {
+		thread_sleep(15 * SECONDS);
+		is_ill = volume_fails_writes(host, volume);
+	}
+	if (shell_run(host, "vxstatus -q") == 0 && is_ill && faults.changed_us == changed_us) {
+		world_fail("STATUS vxstatus says OK, although a disk is dead or writes to %s fail",
+			   volume->vol->name);
+	}
+}
+
+static void check_all_copies(void)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		copies_check(model.volume[i]);
+	}
+}
+
+static void story_step(struct story *story, unsigned int fault_percent)
+{
+	uint64_t kind = world_below(100);
+
+	if (world_chance(fault_percent)) {
+		faults_schedule(world_chance(70) ? world_below(40 * MS) : world_below(3 * SECONDS));
+	}
+	if (story->group.config->n_vol < 2) {
+		step_command(story, "vxassist make");
+	} else if (kind < 80) {
+		step_command(story, NULL);
+	} else if (kind < 88 && model_any() != NULL) {
+		application_pass(host_any(), model_any(), false);
+	} else if (kind < 92) {
+		step_status(story);
+	} else {
+		thread_sleep(world_below(45 * SECONDS));
+	}
+	if (world_chance(25)) {
+		check_all_copies();
+	}
+}
+
+/* ---- the end ---- */
+
+static bool group_has_live_copy(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const struct san_disk *disk = san_disk_with_id(config->dm[i]->diskid);
+
+		if (config->dm[i]->nconfig && disk != NULL && !disk->dead) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Returns false if all configuration copies have died, so that only a backup could help. */
+static bool end_wait_for_group(struct story *story)
+{
+	while (faults.pending > 0 || !faults_are_calm()) {
+		thread_sleep(5 * SECONDS);
+	}
+
+	bool is_back = group_wait(story, RETURN_LIMIT_US);
+
+	if (!is_back && group_has_live_copy(model.config)) {
+		world_fail("LIVE the disk group does not come back");
+	}
+	return is_back;
+}
+
+static bool end_wait_for_redundancy(struct story *story)
+{
+	uint64_t until_us = world.now_us + RETURN_LIMIT_US;
+	const Vx__Plex *plex = NULL;
+
+	while ((plex = copies_find_repairable(story->group.config)) != NULL) {
+		if (world.now_us > until_us) {
+			world_fail("HEAL plex %s stays detached, although it could be repaired",
+				   plex->name);
+		}
+		thread_sleep(20 * SECONDS);
+		if (!end_wait_for_group(story)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static bool volume_is_on_damaged_disk(const struct model_volume *volume)
+{
+	unsigned int disks = copies_tally(volume).disks;
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if ((disks & 1u << i) != 0 && (san.disk[i].dead || san.disk[i].bad_offset != 0)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Starts the volume. Returns true if that is refused because its plexes are on stale disks. */
+static bool end_start_needs_choice(struct host *host, const struct model_volume *volume)
+{
+	char line[128];
+
+	snprintf(line, sizeof(line), "vxvol -g data start %s", volume->vol->name);
+
+	struct shell_job *job = shell_start(host, line);
+
+	return shell_wait(job, RETURN_LIMIT_US) != 0 &&
+	       strstr(job->output, "on stale disks") != NULL;
+}
+
+static void end_read_volume(struct story *story, struct model_volume *volume)
+{
+	bool needs_choice = !front_has_device(story->group.host, volume->vol->rid) &&
+			    end_start_needs_choice(story->group.host, volume);
+
+	int error = application_pass(story->group.host, volume, false);
+
+	/* D25: if all plexes were away at a deport, the administrator has to choose one. */
+	if (error == -ENODEV && (needs_choice || copies_tally(volume).sources == 0) &&
+	    copies_check(volume)) {
+		return;
+	}
+	if (error != 0 && !volume_is_on_damaged_disk(volume)) {
+		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
+			   strerror(-error));
+	}
+}
+
+static void story_end(struct story *story)
+{
+	if (!end_wait_for_group(story)) {
+		return;
+	}
+	applications_stop();
+	if (!end_wait_for_redundancy(story)) {
+		return;
+	}
+	step_status(story);
+	check_all_copies();
+	for (size_t i = 0; i < model.count; i++) {
+		if (model.volume[i]->present && model_known_blocks(model.volume[i], 0) > 0) {
+			end_read_volume(story, model.volume[i]);
+		}
+	}
+}
+
+/* ---- the run ---- */
+
+static void story_set_up(void)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		host_boot(&world.host[i]);
+	}
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		while (!host_is_member(&world.host[i])) {
+			thread_sleep(SECONDS);
+		}
+	}
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (shell_run(&world.host[0], "vxdisk setup %s privlen=%d", san.disk[i].name,
+			      DISK_PRIVATE_SECTORS) != 0) {
+			world_fail("SETUP vxdisk setup has failed");
+		}
+	}
+}
+
+static int story_main(void *ctx)
+{
+	struct story *story = ctx;
+	unsigned int fault_percent = 3 + (unsigned int)world_below(15);
+
+	story_set_up();
+	if (!group_init(host_any(), story->prefers_shared ? "-s" : "")) {
+		world_fail("SETUP vxdg init has failed");
+	}
+	applications_start();
+	for (unsigned int step = 0; step < STEPS && group_wait(story, 300 * SECONDS); step++) {
+		story_step(story, fault_percent);
+	}
+	story_end(story);
+	return 0;
+}
+
+void story_run(uint32_t kinds, struct story_tally *tally)
+{
+	struct story story = { .tally = tally, .prefers_shared = world_chance(60) };
+
+	/* A run with a few kinds of faults goes deeper into each. */
+	while (faults.kinds == 0 && kinds != 0) {
+		faults.kinds = kinds & (uint32_t)world_below(UINT32_MAX);
+		faults.kinds &= world_chance(50) ? (uint32_t)world_below(UINT32_MAX) : UINT32_MAX;
+	}
+	san_create(3 + (unsigned int)world_below(DISKS_MAX - 2));
+	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1), "relocation_delay_s = 20\n");
+
+	const struct process *administrator =
+		process_start(NULL, "administrator", story_main, &story);
+
+	while (administrator->alive) {
+		world_step();
+		if (world.now_us > RUN_LIMIT_US) {
+			world_fail("LIVE the run does not end");
+		}
+	}
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The clock, the events and the chance of one run, and the processes and threads that live in it.
+ */
+#ifndef VX_TESTS_LIFESIM_WORLD_H
+#define VX_TESTS_LIFESIM_WORLD_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/queue.h>
+#include <sys/types.h>
+
+#define HOSTS_MAX 3
+#define MS UINT64_C(1000) /* The clock counts microseconds. */
+#define SECONDS (1000 * MS)
+
+struct thread;
+
+struct host {
+	unsigned int index;
+	char node[8];  /* its name in the cluster */
+	char name[32]; /* what gethostname() returns */
+	bool up;
+	unsigned int boots;
+	uint64_t booted_us;
+	int64_t clock_offset_ms;
+	char run_dir[PATH_MAX], state_dir[PATH_MAX];
+};
+
+struct process {
+	LIST_ENTRY(process) link;
+	struct host *host;
+	const char *name;
+	pid_t pid;
+	bool alive, is_daemon;
+	int status; /* once it has ended: its exit code, or minus the signal */
+	uint64_t ended_us;
+	struct thread *waiter;
+	void (*started)(void *ctx, int status); /* a daemon is ready, or has given up */
+	void *started_ctx;
+};
+
+struct world {
+	uint64_t now_us, rng;
+	bool trace;
+	char dir[PATH_MAX / 2]; /* the files of this run */
+	unsigned int host_count;
+	struct host host[HOSTS_MAX];
+	LIST_HEAD(, process) processes; /* those that are alive */
+	struct process *running;	/* NULL: the simulator itself */
+	void (*process_ended)(struct process *process);
+	void (*failed)(const char *text);
+};
+
+extern struct world world;
+
+typedef void event_fn(void *ctx);
+struct event;
+
+/* ---- world.c ---- */
+
+/* Returns zeroed memory. Most of it is never freed, because each run is a process of its own. */
+void *world_alloc(size_t size);
+uint64_t world_below(uint64_t limit);
+bool world_chance(unsigned int percent);
+/* Returns a delay that is mostly near low. */
+uint64_t world_delay(uint64_t low, uint64_t high);
+/* Calls fn as code of the process, unless that has ended by then. */
+struct event *world_later(uint64_t delay_us, struct process *process, event_fn *fn, void *ctx);
+/* The event must not have happened yet. */
+void world_cancel(struct event *event);
+/* Runs the next event. */
+void world_step(void);
+__attribute__((format(printf, 1, 2))) void world_trace(const char *format, ...);
+/* Ends the run. The text begins with the name of the invariant. */
+__attribute__((noreturn, format(printf, 1, 2))) void world_fail(const char *format, ...);
+
+/* ---- process.c ---- */
+
+/* Starts a thread that runs fn. The process ends with its result. */
+struct process *process_start(struct host *host, const char *name, int (*fn)(void *ctx), void *ctx);
+struct process *process_find(const struct host *host, const char *name);
+void process_kill(struct process *process);
+/* The calling thread waits. Returns false if the process is still alive after limit_us. */
+bool process_wait(struct process *process, uint64_t limit_us);
+
+void thread_start(struct process *process, event_fn *fn, void *ctx);
+/* Returns NULL in an event loop, which must not block. */
+struct thread *thread_self(void);
+/* Blocks until thread_wake(), or for limit_us. Returns false if the limit has passed. */
+bool thread_wait(uint64_t limit_us);
+#define FOREVER UINT64_MAX
+/* Does nothing unless the thread is in thread_wait(). */
+void thread_wake(struct thread *thread);
+void thread_sleep(uint64_t delay_us);
+
+/* ---- loop.c ---- */
+
+/* Descriptors from this number on are simulated eventfds. */
+#define EVENTFD_FIRST 100000
+int eventfd_make(void);
+void eventfd_signal(int fd);
+/* Calls fn in the running process whenever the eventfd was signalled. */
+void eventfd_watch(int fd, event_fn *fn, void *ctx);
+
+#endif
