@@ -239,6 +239,8 @@
 
 /* The same for the simulator of a disk group's life: X(name, what is dropped). */
 #define LIFE_MUTANTS(X) \
+	X(D39_NEWER, "a disk that went on without the others is not used") \
+	X(D40_REFUSE, "an import that sees both sides is refused") \
 	X(V86_MIRRORS, "a restore keeps every mirror of the snapshot") \
 	X(V92_ROLE, "a snapshot mirror does not count as a mirror that stays") \
 	X(V93_SOURCE, "a plex is overwritten only from a source that can be read") \

@@ -6,6 +6,8 @@
 
 #include "base/limits.h"
 #include "tests/lifesim/san.h"
+#include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/format/history.h"
 #include "vxconfigd/metadata/record.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
@@ -198,7 +200,13 @@ bool copies_check(const struct model_volume *volume)
 
 static bool disk_is_healthy(const struct san_disk *disk)
 {
-	return san_is_shared(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0;
+	struct disk_label label;
+	struct disk_label_turn turn;
+	char reason[VX_REASON_MAX];
+
+	return san_is_shared(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0 &&
+	       disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
+	       label.history == history_id(model.config->dg->history);
 }
 
 static bool group_has_empty_disk(const Vx__Config *config)

@@ -34,8 +34,7 @@ enum fault_kind {
 /* The product keeps the invariants under these. tests/README.md says how it fails under the others.
  */
 #define FAULTS_SURVIVED \
-	(FAULTS_ALL & \
-	 ~(1u << FAULT_rename | 1u << FAULT_site | 1u << FAULT_writes | 1u << FAULT_sector))
+	(FAULTS_ALL & ~(1u << FAULT_rename | 1u << FAULT_writes | 1u << FAULT_sector))
 
 struct faults {
 	uint32_t kinds;	      /* a bit for each kind that this run may have */

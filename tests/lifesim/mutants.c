@@ -29,6 +29,8 @@ static const struct {
 	uint32_t kinds;
 	const char *favours;
 } focus[] = {
+	{ MUTANT_D39_NEWER, 1u << FAULT_site, NULL },
+	{ MUTANT_D40_REFUSE, 1u << FAULT_site, "*vxdg deport*" },
 	{ MUTANT_V86_MIRRORS, 0, "*@(%N/nmirror=2|resyncfromreplica)*" },
 	{ MUTANT_V92_ROLE, 0, "*@(%V; vxassist mirror|remove mirror %V nmirror)*" },
 	{ MUTANT_V93_SOURCE, 1u << FAULT_death, "*@(vxsnap make|refresh)*" },

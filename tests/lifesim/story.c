@@ -110,16 +110,26 @@ static void disks_clear(struct host *host)
 }
 
 /* With force, the administrator gives up all that was written to the disks that are away. */
-static bool group_import_by_force(struct host *host, const char *kind)
+static bool group_import_by_force(struct host *host, const struct host *owner, const char *kind)
 {
 	model.starts_over = true;
 
-	const char *clear = faults.site_is_lost ? "-C" : "";
+	const char *clear = faults.site_is_lost && (owner == NULL || !owner->up) ? "-C" : "";
 	bool imported = shell_run(host, "vxdg %s %s -f import data", kind, clear) == 0;
 
 	thread_sleep(SECONDS);
 	model.starts_over = false;
 	return imported;
+}
+
+/* If both sites have run alone, the administrator keeps the one that was imported by force. */
+static bool group_import_forced_side(struct host *host, const char *kind)
+{
+	struct shell_job *job = faults_have(FAULT_site) ? shell_start(host, "vxsplitlines") : NULL;
+
+	return job != NULL && shell_wait(job, RETURN_LIMIT_US) == 0 &&
+	       strstr(job->output, "selectcp") != NULL &&
+	       shell_run(host, "vxdg %s -o overridessb import data", kind) == 0;
 }
 
 /* A dead disk may take the majority of the configuration copies with it. */
@@ -146,7 +156,8 @@ static void group_bring_up(struct story *story)
 	bool takes = faults_have(FAULT_rival) && story->owner != NULL && !story->owner->up;
 
 	if (shell_run(host, "vxdg %s %s -o degraded import data", kind, takes ? "-C" : "") == 0 ||
-	    (disks_are_given_up() && group_import_by_force(host, kind))) {
+	    (disks_are_given_up() && group_import_by_force(host, story->owner, kind)) ||
+	    group_import_forced_side(host, kind)) {
 		shell_run(host, "vxvol -g data startall");
 	} else if (!group_exists() && !group_init(host, kind)) {
 		disks_clear(host);

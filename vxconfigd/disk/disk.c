@@ -20,6 +20,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/disk/disk_reservation.h"
 #include "vxconfigd/disk/disk_restore.h"
@@ -45,6 +46,7 @@ static void disk_free(struct disk *disk)
 		free(disk->path);
 		free(disk->target);
 		proto_free(disk->reservation);
+		proto_free(disk->copy);
 		free(disk);
 	}
 }
@@ -113,6 +115,7 @@ void disk_set_free(struct disk_set *set)
 	assert(!set->scanning && LIST_EMPTY(&set->reads));
 	disks_free(set->disk, set->count);
 	disk_set_unhide(set);
+	disk_history_free(set);
 	free(set->patterns);
 	free(set);
 }
@@ -233,7 +236,7 @@ const struct disk *disk_at(const struct disk_set *set, size_t index)
 static bool label_has_same_origin(const struct disk_label *a, const struct disk_label *b)
 {
 	return strcmp(a->diskid, b->diskid) == 0 && strcmp(a->origin.udid, b->origin.udid) == 0 &&
-	       a->origin.generation == b->origin.generation;
+	       a->origin.generation == b->origin.generation && a->history == b->history;
 }
 
 /* Returns true if the devices must be chosen again. */
@@ -354,6 +357,9 @@ static void label_read_run(struct worker_job *job)
 	    disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS, blocks) == 0) {
 		disk->heartbeat = heartbeat_decode(blocks, disk->label.diskid);
 	}
+	if (disk->error == 0 && disk->label.dgid[0] != '\0') {
+		disk_history_read(io, read->doubts, disk);
+	}
 	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&
 	    (disk->error == 0 || disk->error == -VX_E_NOTFOUND || disk->error == -VX_E_CORRUPT)) {
 		(void)disk_content_find(io, &disk->content); /* vxdisk setup reports a failure */
@@ -378,6 +384,7 @@ static void label_read_done(struct worker_job *job)
 	}
 	disk_free(read->disk);
 	free(read->excluded);
+	free(read->doubts);
 	free(read);
 }
 
@@ -405,6 +412,7 @@ struct label_read *label_read_start(struct disk_set *set, const char *path, size
 	read->index = index;
 	read->contents = contents;
 	read->excluded = disk_excluded_list(set);
+	read->doubts = ctx == set && set->doubts != NULL ? proto_string(set->doubts) : NULL;
 	LIST_INSERT_HEAD(&set->reads, read, next);
 	worker_submit(set->worker, path, &read->job);
 	return read;
@@ -481,11 +489,11 @@ static void scan_collect(struct disk_set *set)
 	set->found_count = kept;
 }
 
-static void scan_log_copies(const struct disk_set *set, struct disk *const *before, size_t before_count)
+static void scan_log_copies(const struct disk_set *set, struct disk *const *before, size_t before_count, bool repeats)
 {
 	for (size_t i = 0; i < set->count; i++) {
 		const struct disk *disk = set->disk[i];
-		bool is_new = disk->error == -VX_E_COPY && !disk->duplicate;
+		bool is_new = disk->error == -VX_E_COPY && !disk->duplicate && !(repeats && disk->verdict == IDENTITY_UNPROVEN);
 
 		for (size_t k = 0; k < before_count && is_new; k++) {
 			is_new = strcmp(before[k]->path, disk->path) != 0 || strcmp(before[k]->reason, disk->reason) != 0;
@@ -510,7 +518,11 @@ static void scan_finish(struct disk_set *set)
 	set->disk = set->found;
 	set->count = set->found_count;
 	disk_set_choose(set);
-	scan_log_copies(set, before, before_count);
+
+	/* D39: the waiters get the next scan, which reads the copies that this one has found to matter. */
+	bool repeats = disk_history_note_doubts(set);
+
+	scan_log_copies(set, before, before_count, repeats);
 	disk_log_lost_labels(set, before, before_count);
 	disks_free(before, before_count);
 	free(set->found_device);
@@ -519,9 +531,13 @@ static void scan_finish(struct disk_set *set)
 	set->found_count = 0;
 	set->scanning = false;
 	set->again = false;
-	STAILQ_CONCAT(&waiters, &set->waiters);
+	if (repeats) {
+		set->contents_next |= set->contents;
+	} else {
+		STAILQ_CONCAT(&waiters, &set->waiters);
+	}
 	STAILQ_CONCAT(&set->waiters, &set->waiters_again);
-	if (again) {
+	if (again || repeats) {
 		disk_scan(set, NULL, NULL);
 	}
 	while ((waiter = STAILQ_FIRST(&waiters)) != NULL) {
@@ -557,6 +573,7 @@ static void scan_answer_link(struct disk_set *set, size_t index, const struct la
 	link->device = device;
 	link->path = path;
 	link->target = link->target != NULL ? proto_string(link->target) : NULL;
+	link->copy = link->copy != NULL ? proto_clone(link->copy) : NULL;
 	link->reservation = link->reservation != NULL ? proto_clone(link->reservation) : NULL;
 }
 

@@ -50,6 +50,7 @@ struct disk {
 	bool was_chosen; /* the scan before chose this device among the paths to its disk */
 	struct disk *next_path; /* from the chosen entry, the list of its duplicates */
 	struct disk_content content; /* of a disk in no group, after disk_scan_contents() */
+	Vx__CopySummary *copy; /* read only while the labels of its group differ in their history (D39) */
 	Vx__Reservation *reservation; /* after disk_scan_contents(); NULL: not known */
 };
 
@@ -125,6 +126,7 @@ enum disk_relabel_kind {
 	DISK_CONFIRM, /* is only read: -VX_E_OWNER unless it names the owner of label */
 	DISK_RELEASE, /* stays in its group, which nobody owns */
 	DISK_CLEAR,   /* is in no group */
+	DISK_HISTORY, /* stays whose it is, and gets the history of label */
 	DISK_STAMP,   /* stays whose it is, and gets the stamp of label */
 };
 
@@ -140,7 +142,8 @@ struct disk_relabel {
  * error others may have been written: write again, or clear what was written. */
 void disk_label_write(struct disk_set *set, const struct disk_relabel *relabel, size_t count,
 		      void (*done)(void *ctx, int error, const char *reason), void *ctx);
-/* Promotes copies: from now on each is the disk whose label it has, for all nodes of this cluster (D26). */
+/* Promotes copies: from now on each is the disk whose label it has, for all nodes of this cluster (D26).
+ * A disk whose history is unproven only gets that of its group (D39). */
 void disk_promote(struct disk_set *set, const struct disk *const *copy, size_t count,
 		  void (*done)(void *ctx, int error, const char *reason), void *ctx);
 /* Reads the label of each disk id afresh: error is 0 only if every one is reachable and is that disk.

@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_set.h"
 
 static bool disk_has_label(const struct disk *disk)
@@ -212,6 +213,7 @@ void disk_set_choose(struct disk_set *set)
 	choose_originals(set);
 	choose_paths(set->disk, set->count);
 	choose_names(set->disk, set->count);
+	disk_history_judge(set);
 }
 
 void disk_set_accept(struct disk_set *set, const struct disk *disk)

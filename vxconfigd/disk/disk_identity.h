@@ -20,6 +20,8 @@ enum identity_verdict {
 	IDENTITY_MISMATCH,  /* its label records another WWID */
 	IDENTITY_UNKNOWN,   /* the node knows the disk on another device */
 	IDENTITY_AMBIGUOUS, /* another device has the same label, and nothing tells them apart */
+	IDENTITY_DIVERGED,  /* it is the disk, but has another history than its group (D39) */
+	IDENTITY_UNPROVEN,  /* it is the disk, and may have another history */
 };
 
 struct identity_policy {

@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/format/disk_signature.h"
@@ -217,6 +218,7 @@ static bool owner_leave(const struct label_write *write, struct disk_label *labe
 	if (write->kind == DISK_CLEAR) {
 		label->dgid[0] = label->group[0] = label->media[0] = '\0';
 		label->stamp = (struct disk_stamp){ 0 };
+		label->history = 0;
 	}
 	label->cluster[0] = label->host[0] = '\0';
 	label->shared = label->temporary = false;
@@ -268,6 +270,12 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	}
 	if (write->promote) {
 		label.origin = write->origin;
+		rc = disk_label_store(io, &label, &turn, data);
+	} else if (write->kind == DISK_HISTORY) {
+		if (strcmp(label.dgid, wanted->dgid) != 0) {
+			return write_fail(write, -VX_E_OWNER, "is not in its disk group any more");
+		}
+		label.history = wanted->history;
 		rc = disk_label_store(io, &label, &turn, data);
 	} else if (write->kind == DISK_STAMP) {
 		if (!owner_is_self(&label, wanted)) {
@@ -463,8 +471,10 @@ void disk_promote(struct disk_set *set, const struct disk *const *copy, size_t c
 	for (size_t i = 0; i < count; i++) {
 		struct label_write *write = write_create(set, batch, copy[i], "");
 
-		write->promote = true;
+		write->promote = copy[i]->verdict != IDENTITY_UNPROVEN;
+		write->kind = DISK_HISTORY;
 		write->label = copy[i]->read_label;
+		write->label.history = history_id(disk_history_pinned(set, write->label.dgid));
 		write->origin.generation = promote_generation(set, copy[i]);
 		memcpy(write->origin.cluster, set->cluster, sizeof(write->origin.cluster));
 		worker_submit(set->worker, write->path, &write->job);

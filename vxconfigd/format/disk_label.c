@@ -94,6 +94,7 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put_text(&cursor, label->origin.udid, sizeof(label->origin.udid));
 	cursor_put(&cursor, label->origin.generation, 8);
 	cursor_put_text(&cursor, label->origin.cluster, sizeof(label->origin.cluster));
+	cursor_put(&cursor, label->history, 8);
 	block_seal(BLOCK_LABEL, sequence, label->diskid, out_block, VX_BLOCK);
 }
 
@@ -159,6 +160,7 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	cursor_get_text(&cursor, label.origin.udid, sizeof(label.origin.udid));
 	label.origin.generation = cursor_get(&cursor, 8);
 	cursor_get_text(&cursor, label.origin.cluster, sizeof(label.origin.cluster));
+	label.history = cursor_get(&cursor, 8);
 	cursor_get_zero(&cursor, VX_BLOCK);
 	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||
 	    !label_sane(&label)) {

@@ -53,6 +53,7 @@ struct disk_label {
 	struct private_layout layout;
 	struct disk_stamp stamp;
 	struct disk_origin origin;
+	uint64_t history; /* the id of its group's newest fork (D38); 0: none */
 };
 
 /* Splits len sectors into a private region of priv_len and the public region (rule D4).

@@ -16,6 +16,7 @@
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/disk/disk_history.h"
 
 static const char *const group_state_names[] = {
 	[GROUP_NEW] = "new",
@@ -141,6 +142,9 @@ void group_remove(struct group *group)
 	assert(TAILQ_EMPTY(&group->queue) && group->current == NULL &&
 	       TAILQ_EMPTY(&group->sharing) && TAILQ_EMPTY(&group->inputs));
 	TAILQ_REMOVE(&group->configd->groups, group, next);
+	if (group_find_on_node(group->configd, group->dgid) == NULL) {
+		disk_history_unpin(group->configd->disks, group->dgid);
+	}
 	backups_note_removal(group);
 	loop_timer_cancel(&group->timer);
 	revision_free(group->config, group->pending.after);
@@ -163,6 +167,7 @@ void group_config_set(struct group *group, Vx__Config *config)
 	owner_index_update(&group->owners, group->config, config);
 	revision_free(group->config, group->pending.after);
 	group->config = config;
+	disk_history_pin(group->configd->disks, group->dgid, config->dg->history);
 	group->config_checked = config == group->pending.after;
 	snprintf(group->name, sizeof(group->name), "%s", config->dg->name);
 	group->state = GROUP_ENABLED;

@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
 
@@ -42,6 +43,9 @@ static bool claims_is_in_use(struct configd *configd, const struct disk *disk)
 	const struct group *group = group_with_disk(configd, disk->label.diskid, GROUP_HAS, NULL);
 	const Vx__Dm *dm = NULL;
 
+	if (disk_is_of_other_history(disk)) {
+		return false; /* It may become a disk of another group (D35). */
+	}
 	if (disk->error != 0) {
 		group = group_misses_device(configd, disk, &dm);
 	} else if (group == NULL) {

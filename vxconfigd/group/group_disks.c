@@ -12,6 +12,7 @@
 #include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/disk/disk_history.h"
 
 static bool group_propose_has(const Vx__Propose *propose, const char *diskid)
 {
@@ -140,6 +141,9 @@ static const char *request_disk_status(const struct disk *disk)
 	if (disk->content.type[0] != '\0') {
 		return strcmp(disk->content.type, DISK_CONTENT_LVM) == 0 ? "LVM" : "foreign";
 	}
+	if (disk_is_of_other_history(disk)) {
+		return disk->verdict == IDENTITY_DIVERGED ? "online diverged" : "online unproven";
+	}
 	if (disk->error == -VX_E_COPY) {
 		return disk->verdict == IDENTITY_AMBIGUOUS ? "online udid_ambiguous" : "online udid_mismatch clone_disk";
 	}
@@ -216,6 +220,33 @@ static void disk_info_add_flags(const struct group *group, Vx__DiskInfo *info)
 	}
 }
 
+/* D39: tells the side of a disk whose group has two. */
+static void disk_info_add_side(const struct disk_set *disks, const struct disk *disk, Vx__DiskInfo *info)
+{
+	if (disk->copy == NULL) {
+		return;
+	}
+
+	struct disk_family family = disk_family_find(disks, disk->read_label.dgid);
+	const Vx__CopySummary *side = NULL;
+	bool is_split = !history_choose(family.member, family.count, &side);
+
+	for (size_t i = 0; side != NULL && i < family.count; i++) {
+		is_split |= history_judge(side->history, family.member, family.count, i) == HISTORY_DIVERGED;
+	}
+	for (size_t i = 0; is_split && i < family.count; i++) {
+		if (family.disk[i] == disk) {
+			side = history_side(family.member, family.count, i);
+			info->side = proto_clone(side != NULL ? side : disk->copy);
+			proto_string_set(&info->side_group, disk->read_label.group);
+			proto_string_set(&info->side_dgid, disk->read_label.dgid);
+			proto_string_set(&info->side_disk, disk->read_label.media);
+			proto_string_set(&info->side_diskid, disk->read_label.diskid);
+		}
+	}
+	disk_family_free(&family);
+}
+
 size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 {
 	Vx__DiskInfo **list = NULL;
@@ -254,6 +285,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		info->priv_len = disk->label.priv_len;
 		info->device_len = disk->len;
 		disk_info_add_flags(group, info);
+		disk_info_add_side(configd->disks, disk, info);
 		request_disk_device(disk, info);
 		request_disk_doubt(configd, disk, info);
 		PROTO_ADD(list, count, info);

@@ -15,8 +15,9 @@
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/group_history.h"
 
-#define NOTES_MAX (64 * 1024)
+#define NOTES_MAX (4 * 1024 * 1024) /* The histories of the groups name disks. */
 
 static void group_notes_path(const struct configd *configd, const char *end, char *out, size_t size)
 {
@@ -40,6 +41,7 @@ static Vx__CfgState *group_notes_make(struct configd *configd)
 		proto_string_set(&state->dgid, group->dgid);
 		proto_string_set(&state->name, group->name);
 		state->loaded = true;
+		state->history = group_history_tell(configd, group->dgid);
 		state->activation = activation_get(&group->activation, configd->cluster.self);
 		PROTO_ADD(notes->group, notes->n_group, state);
 	}

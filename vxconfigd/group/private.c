@@ -13,6 +13,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/link/solo.h"
+#include "vxconfigd/disk/disk_history.h"
 
 /* A private view takes over only the groups that are in the list. */
 static void private_expect(struct configd *configd, const char *dgid, const char *name)
@@ -111,14 +112,16 @@ bool private_is_taken_over(const struct configd *configd, const char *dgid)
 
 	for (size_t i = 0; configd->is_private && i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
+		const struct disk_label *label = &disk->read_label;
 
-		if (disk->error != 0 || strcmp(disk->label.dgid, dgid) != 0) {
+		if ((disk->error != 0 && !disk_is_of_other_history(disk)) ||
+		    strcmp(label->dgid, dgid) != 0) {
 			continue;
 		}
-		if (group_owns_label(configd, &disk->label)) {
+		if (group_owns_label(configd, label)) {
 			return false;
 		}
-		foreign |= disk->label.host[0] != '\0' || disk->label.cluster[0] != '\0';
+		foreign |= label->host[0] != '\0' || label->cluster[0] != '\0';
 	}
 	return foreign;
 }

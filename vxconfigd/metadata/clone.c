@@ -84,6 +84,8 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	char diskid[DISK_ID_SIZE];
 
 	dg->minor_base = clone_minor_base(config, identity);
+	proto_free(dg->history);
+	dg->history = NULL;
 	proto_string_set(&dg->clone_of, dg->dgid);
 	proto_string_set(&dg->dgid, identity->dgid);
 	proto_string_set(&dg->name, identity->name);

@@ -24,6 +24,7 @@
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
 #include "vxconfigd/plan/plan_snapshot.h"
+#include "vxconfigd/group/group_history.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
 {
@@ -108,6 +109,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
 	}
 	if (cview_is_master(&configd->cluster)) {
+		group_history_keep(configd);
 		copies_keep(configd);
 		lookout_finish_snapshots(configd);
 	}

@@ -22,6 +22,7 @@
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/protocol/takeover.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/disk/disk_history.h"
 
 struct adopt {
 	struct configd *configd;
@@ -420,6 +421,10 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 	} else {
 		config = proto_clone(base);
 	}
+	if (history_id(view->history) != 0) {
+		proto_free(config->dg->history);
+		config->dg->history = proto_clone(view->history);
+	}
 	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);
 	config->seq = view->seq;
@@ -461,6 +466,9 @@ void adopt_group(struct configd *configd, const Vx__GroupView *view)
 		return;
 	}
 	group->deputy = view->deputy;
+	if (view->history != NULL) {
+		disk_history_pin(configd->disks, view->dgid, view->history);
+	}
 	if (view->disabled[0] != '\0') {
 		adopt_disabled(adopt, group);
 		return;

@@ -22,6 +22,7 @@
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/group/group_history.h"
 
 /* ---- my state ---- */
 
@@ -92,6 +93,7 @@ static Vx__GroupState *exchange_group_state(const struct group *group)
 		state->epoch = group->config->epoch;
 		state->seq = group->config->seq;
 		state->hash = group_hash(group);
+		state->history = group_history_tell(group->configd, group->dgid);
 	}
 	if (propose != NULL && propose->kind != VX__TXN_KIND__TXN_ACTIVATE) {
 		state->txid.data = proto_grow(NULL, 0, ID_BYTES);

@@ -14,6 +14,7 @@
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/group/group_history.h"
 
 struct rejoin_scan {
 	struct configd *configd;
@@ -97,6 +98,7 @@ static Vx__GroupView *rejoin_group_view(const struct group *group)
 		view->deputy = group->deputy;
 	}
 	exchange_add_modes(&view->node, &view->n_node, &group->activation);
+	view->history = group_history_tell(group->configd, group->dgid);
 	exchange_add_disks(group->configd, group->config, view);
 	return view;
 }

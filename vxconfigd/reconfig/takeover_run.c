@@ -15,6 +15,8 @@
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/takeover_names.h"
 #include "vxconfigd/reconfig/takeover_part.h"
+#include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/group/group_history.h"
 
 static void takeover_free(struct takeover_run *run)
 {
@@ -66,6 +68,7 @@ static Vx__GroupView *takeover_group_view(const struct takeover_group *item)
 	view->base_seq = decision->base_seq;
 	view->by_sight = takeover_by_sight(item);
 	view->equal = item->equal;
+	view->history = group_history_tell(item->run->configd, item->dgid);
 	if (item->error != 0) {
 		proto_string_set(&view->disabled, item->reason);
 		view->hash = decision->base_hash;
@@ -485,25 +488,57 @@ static void takeover_choose(struct takeover_run *run)
 	free(items);
 }
 
+/* D39: a group that a member runs keeps its history. Else its disks decide, or the import (D40). */
+static int takeover_settle_history(struct takeover_group *item, const Vx__Request *import, char *out_reason)
+{
+	struct configd *configd = item->run->configd;
+	const Vx__GroupState *newest = NULL;
+
+	for (size_t i = 0; i < configd->cluster.peer_count; i++) {
+		const Vx__CfgState *state = configd->cluster.peer[i].state;
+
+		for (size_t k = 0; k < state->n_group; k++) {
+			if (state->group[k]->history != NULL && strcmp(state->group[k]->dgid, item->dgid) == 0 &&
+			    (newest == NULL || state->group[k]->epoch > newest->epoch)) {
+				newest = state->group[k];
+			}
+		}
+	}
+	if (newest == NULL) {
+		item->is_chosen = group_history_is_chosen(import);
+		return group_history_settle(configd, item->dgid, import, out_reason);
+	}
+	disk_history_pin(configd->disks, item->dgid, newest->history);
+	return 0;
+}
+
 static void takeover_start(struct takeover_group *item)
 {
 	struct configd *configd = item->run->configd;
 	const struct group *group = group_find(configd, item->dgid);
-	struct copies *copies =
-		shelf_open(configd->shelf, item->dgid, group != NULL ? group->config : NULL);
+	const Vx__Request *import = request_import_waiting(configd, item->dgid);
+	struct copies_found none = { .reason = "no disk of it is seen here, or too many disks carry its id" };
+	struct copies *copies = NULL;
 
 	item->run->waiting++;
 	takeover_modes(item);
+	none.error = takeover_settle_history(item, import, none.reason);
+	if (none.error != 0 && configd->is_private && !takeover_claim(item).in_use) {
+		/* The other side may be in use elsewhere, under the name that a disabled group would hold. */
+		log_err("dg=%s is not imported: %s", item->name, none.reason);
+		item->run->waiting--;
+		takeover_skip(item->run, item);
+		return;
+	}
+	if (none.error == 0) {
+		copies = shelf_open(configd->shelf, item->dgid, group != NULL ? group->config : NULL);
+	}
 	if (copies == NULL) {
-		struct copies_found none = {
-			.error = -VX_E_NODISK,
-			.reason = "no disk of it is seen here, or too many disks carry its id"
-		};
-
+		none.error = none.error != 0 ? none.error : -VX_E_NODISK;
 		takeover_on_read(item, &none);
 		return;
 	}
-	if (request_import_waits(configd, item->dgid)) {
+	if (import != NULL) {
 		log_warning("dg=%s forced import: neither a majority of its configuration copies nor all of its "
 			    "disks are required",
 			    item->name);
@@ -517,7 +552,7 @@ void takeover_begin(struct configd *configd)
 {
 	struct cview *cluster = &configd->cluster;
 	struct takeover_run *run = proto_grow(NULL, 0, sizeof(*run));
-	struct takeover_group *item;
+	struct takeover_group *item, *after;
 
 	memset(run, 0, sizeof(*run));
 	run->configd = configd;
@@ -534,8 +569,8 @@ void takeover_begin(struct configd *configd)
 		}
 	}
 	takeover_choose(run);
-	TAILQ_FOREACH(item, &run->groups, next)
-	{
+	for (item = TAILQ_FIRST(&run->groups); item != NULL; item = after) {
+		after = TAILQ_NEXT(item, next);
 		takeover_start(item);
 	}
 	if (--run->waiting == 0) {

@@ -20,6 +20,8 @@
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/reconfig/takeover_part.h"
+#include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/group/group_history.h"
 
 static void takeover_on_loaded(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
@@ -84,6 +86,10 @@ static void takeover_labels(struct takeover_group *item)
 		} else if (strcmp(disk->label.dgid, item->dgid) == 0) {
 			group_labels_give_up(&labels, DISK_CLEAR, item->dgid, disk->label.diskid);
 		}
+	}
+	if (item->config != NULL) {
+		disk_history_pin(configd->disks, item->dgid, item->config->dg->history);
+		group_history_label(&labels, item->config);
 	}
 	if (!group_labels_write(&labels, takeover_on_labelled, item)) {
 		takeover_on_labelled(item, 0, "");
@@ -171,6 +177,10 @@ void takeover_store(struct takeover_group *item)
 		group_config_own(configd, item->config); /* an import may have written only the labels */
 	}
 	takeover_new_modes(item);
+	if (item->forced) { /* A copy that is away may hold the transaction that was pending. */
+		group_history_fork(configd, item->config,
+				   item->config->seq + (item->decision.base == TAKEOVER_RUNNING), item->is_chosen);
+	}
 	if (!item->runs && setback_open(item->config, disk_stamp_of, configd->disks)) {
 		item->equal = false; /* a log may have gone, with what it knew */
 	}

@@ -20,6 +20,7 @@
 #include "vxconfigd/metadata/clone.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/setback.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/store/copies.h"
@@ -99,7 +100,15 @@ static int clone_check_device(const struct clone_import *import, const struct di
 	if (device->verdict == IDENTITY_MISMATCH) {
 		return 0;
 	}
-	if (device->verdict == IDENTITY_AMBIGUOUS || disk_udid_is_position(device->udid)) {
+	if (disk_is_of_other_history(device) && label->host[0] != '\0' &&
+	    strcmp(label->host, import->configd->host) != 0 &&
+	    !request_has_flag(req->request, "C")) {
+		return clone_fail(import,
+				  "host %s may use device %s as a disk (-C takes it anyway)",
+				  label->host, device->device);
+	}
+	if (device->verdict == IDENTITY_AMBIGUOUS ||
+	    (disk_udid_is_position(device->udid) && !disk_is_of_other_history(device))) {
 		return clone_fail(import, "device %s has no WWID, and may be disk %s itself",
 				  device->device, label->media);
 	}

@@ -9,6 +9,7 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/ownership.h"
+#include "vxconfigd/group/group_history.h"
 
 #define import_say(req, name, ...) \
 	message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
@@ -55,11 +56,12 @@ int import_check_options(struct request *req)
 
 		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
 		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0 &&
-		    strcmp(flag, "o:degraded") != 0 &&
+		    strcmp(flag, "o:degraded") != 0 && strcmp(flag, IMPORT_OVERRIDE) != 0 &&
+		    strncmp(flag, IMPORT_SELECT, strlen(IMPORT_SELECT)) != 0 &&
 		    strncmp(flag, IMPORT_FENCED, strlen(IMPORT_FENCED)) != 0) {
-			return import_say(
-				req, ATTR_UNKNOWN, flag + 2,
-				"useclonedev=on|off updateid degraded fenced=HOSTID:SECONDS");
+			return import_say(req, ATTR_UNKNOWN, flag + 2,
+					  "useclonedev=on|off updateid degraded "
+					  "fenced=HOSTID:SECONDS selectcp=DISK overridessb");
 		}
 	}
 	if (name != NULL && !record_name_valid(name)) {
@@ -176,6 +178,15 @@ static int import_add_copy(struct request *req, const struct disk *copy,
 	return 0;
 }
 
+static int import_settle_history(struct request *req, const char *dgid)
+{
+	char reason[VX_REASON_MAX];
+
+	return group_history_settle(req->configd, dgid, req->request, reason) != 0
+		       ? import_say(req, IMPORT_FAILED, plan_group(req->request), reason)
+		       : 0;
+}
+
 int import_find(struct request *req, bool copies, struct import_target *out_target)
 {
 	const struct configd *configd = req->configd;
@@ -183,6 +194,7 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 
 	memset(out_target, 0, sizeof(*out_target));
 	rc = rc != 0 ? rc : import_find_id(req, copies, out_target);
+	rc = rc != 0 || copies ? rc : import_settle_history(req, out_target->dgid);
 	out_target->by_name = strcmp(out_target->dgid, plan_group(req->request)) != 0 &&
 			      import_new_name(req->request) == NULL;
 	for (size_t i = 0; rc == 0 && i < disk_count(configd->disks); i++) {

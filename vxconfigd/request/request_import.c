@@ -24,6 +24,8 @@
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/group/group_history.h"
 
 struct import {
 	struct request *req;
@@ -36,8 +38,18 @@ static const char *import_tool(const struct import *import)
 	return import->req->request->tool;
 }
 
+static bool import_is_forced(const Vx__Request *request)
+{
+	return request_has_flag(request, "f") || group_history_is_chosen(request);
+}
+
 static void import_end(struct import *import, int error)
 {
+	struct configd *configd = import->req->configd;
+
+	if (group_find_on_node(configd, import->target.dgid) == NULL) {
+		disk_history_unpin(configd->disks, import->target.dgid);
+	}
 	import->done(import->req, error);
 	free(import);
 }
@@ -63,7 +75,7 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	if (request_has_flag(req->request, "o:degraded")) {
 		return 0;
 	}
-	for (size_t i = 0; i < config->n_dm && !request_has_flag(req->request, "f"); i++) {
+	for (size_t i = 0; i < config->n_dm && !import_is_forced(req->request); i++) {
 		const Vx__Dm *dm = config->dm[i];
 
 		if (!dm->removed && !disk_is_seen(req->configd->disks, dm->diskid)) {
@@ -114,7 +126,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->kind = VX__TXN_KIND__TXN_IMPORT;
 	propose->nodeid = req->nodeid;
 	propose->dry_run = request_has_flag(req->request, "dry-run");
-	propose->forced = request_has_flag(req->request, "f");
+	propose->forced = import_is_forced(req->request);
 	propose->by_name = import->target.by_name;
 	proto_string_set(&config->dg->name, req->group->name);
 	proto_string_set(&propose->dgid, config->dg->dgid);
@@ -123,8 +135,11 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->base_epoch = config->epoch;
 	propose->base_seq = config->seq;
 	if (propose->forced) {
+		group_history_fork(configd, config, config->seq, group_history_is_chosen(req->request));
 		copies_place_drop(config, disk_is_seen, configd->disks);
 	}
+	disk_history_pin(configd->disks, config->dg->dgid, config->dg->history);
+	propose->history = group_history_tell(configd, config->dg->dgid);
 	setback_open(config, disk_stamp_of, configd->disks);
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
 	moves_follow(config);
@@ -195,7 +210,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	int rc = 0;
 
 	name = name == NULL && found->config != NULL ? found->config->dg->name : name;
-	if (found->config == NULL || (found->error != 0 && !request_has_flag(req->request, "f"))) {
+	if (found->config == NULL || (found->error != 0 && !import_is_forced(req->request))) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 				 plan_group(req->request),
 				 found->reason[0] != '\0' ? found->reason
@@ -297,7 +312,7 @@ static void import_on_scanned(void *ctx)
 					       "too many disks carry its id in their labels"));
 		return;
 	}
-	if (request_has_flag(req->request, "f")) {
+	if (import_is_forced(req->request)) {
 		log_warning("dg=%s forced import: a majority of its configuration copies is not required",
 			    plan_group(req->request));
 		copies_force(copies, true);
@@ -334,7 +349,7 @@ static int import_again(struct request *req, const struct group *group)
 	if (group->state != GROUP_DISABLED) {
 		return 0;
 	}
-	if (!request_has_flag(req->request, "f")) {
+	if (!import_is_forced(req->request)) {
 		if (req->view_asked || request_has_flag(req->request, "dry-run")) {
 			request_import_refuse(req, group);
 			return -VX_E_INVAL;
@@ -361,17 +376,17 @@ static int import_again(struct request *req, const struct group *group)
 	return -VX_E_AGAIN;
 }
 
-bool request_import_waits(const struct configd *configd, const char *dgid)
+const Vx__Request *request_import_waiting(const struct configd *configd, const char *dgid)
 {
 	const struct request *req;
 
 	TAILQ_FOREACH(req, &configd->request_context->creating, next)
 	{
 		if (strcmp(req->force_dgid, dgid) == 0) {
-			return !request_is_void(req);
+			return request_is_void(req) ? NULL : req->request;
 		}
 	}
-	return false;
+	return NULL;
 }
 
 void request_plan_import(struct request *req, void (*done)(struct request *req, int error))
@@ -382,7 +397,9 @@ void request_plan_import(struct request *req, void (*done)(struct request *req, 
 		import_clone(req, done);
 		return;
 	}
-	if (group != NULL && request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) {
+	if (group != NULL && ((request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) ||
+			      (group_history_is_chosen(req->request) && group->state == GROUP_DISABLED &&
+			       group->config != NULL))) {
 		done(req, message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
 				      "it is imported, although disabled: deport it first (vxdg -f deport)"));
 		return;

@@ -103,8 +103,8 @@ void request_scatter(struct group *group, bool halve);
 
 /* vxdg import of a group that could not be taken over: it is looked at again, with -f taken over by force. */
 bool request_import_may(const struct group *group, const Vx__Request *request);
-/* Does such a request wait for the view that takes the group over? */
-bool request_import_waits(const struct configd *configd, const char *dgid);
+/* Returns such a request that waits for the view that takes the group over, or NULL. */
+const Vx__Request *request_import_waiting(const struct configd *configd, const char *dgid);
 /* vxdg import of a group that is there: why not, and what would do. */
 void request_import_refuse(struct request *req, const struct group *group);
 /* Returns the protocol that the cluster runs. */

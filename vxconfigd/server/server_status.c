@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/redundancy.h"
@@ -45,7 +46,9 @@ static Vx__DiskHealth *disk_health(struct configd *configd, const Vx__Dm *dm)
 	const struct disk *disk = disk_by_id(configd->disks, dm->diskid);
 	struct cview *cluster = &configd->cluster;
 	const char *self = group_shared_configd(configd)->cluster.node;
+	const struct disk *unused = disk == NULL ? disk_copy_of(configd->disks, dm->diskid) : NULL;
 
+	health->has_other_history = unused != NULL && disk_is_of_other_history(unused);
 	if (disk != NULL) {
 		proto_string_set(&health->device, disk->device);
 		proto_string_set(&health->target, disk->target != NULL ? disk->target : "");

@@ -118,11 +118,17 @@ static void udid_on_scanned(void *ctx)
 	if (copy == NULL) {
 		return;
 	}
-	if (group_find_on_node(configd, copy->read_label.dgid) != NULL &&
-	    !request_has_flag(ask->request, "f")) {
+	if (copy->verdict == IDENTITY_DIVERGED) {
+		udid_refuse(ask, copy->reason);
+	} else if (group_find_on_node(configd, copy->read_label.dgid) != NULL &&
+		   !request_has_flag(ask->request, "f")) {
 		udid_refuse(ask, "its disk group is imported, and its volumes would use the data "
 				 "on this device (use -f "
 				 "if that is the current data)");
+	} else if (copy->verdict == IDENTITY_UNPROVEN) {
+		if (!udid_dry_run(ask, copy, "for all nodes")) {
+			disk_promote(configd->disks, &copy, 1, udid_on_promoted, ask);
+		}
 	} else if (copy->verdict != IDENTITY_MISMATCH) {
 		if (!udid_dry_run(ask, copy, "for this node")) {
 			disk_set_accept(configd->disks, copy);

@@ -18,6 +18,7 @@
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/disk/disk_history.h"
 
 struct txn_check {
 	struct txn_job job;
@@ -531,6 +532,16 @@ static void txn_check_on_read(void *ctx, struct copies_found *found)
 	txn_check_answered(check);
 }
 
+/* D40: the administrator gives the other side up, however new it is. */
+static bool txn_import_is_chosen(const Vx__Propose *propose)
+{
+	const Vx__History *history = propose->history;
+	const Vx__Fork *fork = history_id(history) != 0 ? history->fork[history->n_fork - 1] : NULL;
+
+	return fork != NULL && fork->is_chosen && fork->base_epoch == propose->base_epoch &&
+	       fork->base_seq == propose->base_seq;
+}
+
 static void txn_check_import(struct txn_check *check, struct group *group)
 {
 	const Vx__Propose *propose = group->pending.propose;
@@ -539,8 +550,10 @@ static void txn_check_import(struct txn_check *check, struct group *group)
 	txn_check_name(check, group);
 	if (group->state != GROUP_NEW) {
 		txn_check_no(check, -VX_E_EXISTS, "the disk group is imported there");
+	} else if (propose->history != NULL) {
+		disk_history_pin(group->configd->disks, group->dgid, propose->history);
 	}
-	if (memory_get(group->configd->memory, group->dgid, &known) &&
+	if (memory_get(group->configd->memory, group->dgid, &known) && !txn_import_is_chosen(propose) &&
 	    (known.epoch > propose->base_epoch ||
 	     (known.epoch == propose->base_epoch && known.seq > propose->base_seq))) {
 		txn_check_no(check, -VX_E_STALE, /* T12 */

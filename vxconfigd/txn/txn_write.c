@@ -22,6 +22,7 @@
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_lock.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/group/group_history.h"
 
 /* Logs to be written, one after the other: vxiod does no two things with one group. */
 struct txn_format_job {
@@ -341,7 +342,7 @@ static void txn_import_on_loaded(void *ctx, int error, const char *reason, const
 }
 
 /* Nobody uses the group yet: the dirty maps of its last users are folded by one vxiod, this one. */
-static void txn_import_on_stored(void *ctx, int error, const char *reason)
+static void txn_import_on_recorded(void *ctx, int error, const char *reason)
 {
 	struct txn_job *job = ctx;
 	struct group *group = txn_job_group(job);
@@ -360,6 +361,22 @@ static void txn_import_on_stored(void *ctx, int error, const char *reason)
 	group->loaded = true;
 	iod_call(group->configd->iod, &msg, txn_import_on_loaded, job);
 	group_paths_free(load.path, load.n_path);
+}
+
+/* D38: the labels name a new history only when a copy has it, and before a volume is used. */
+static void txn_import_on_stored(void *ctx, int error, const char *reason)
+{
+	struct txn_job *job = ctx;
+	struct group *group = txn_job_group(job);
+	struct group_labels labels;
+
+	group_labels_init(&labels, job->configd);
+	if (error == 0 && group != NULL) {
+		group_history_label(&labels, group->pending.after);
+	}
+	if (!group_labels_write(&labels, txn_import_on_recorded, job)) {
+		txn_import_on_recorded(job, error, reason);
+	}
 }
 
 /* Nothing of a private region is touched before the label says whose it is. */

@@ -60,16 +60,16 @@ static void teardown(void)
 /* The take-over is forced for the request that waits for it; not for one that another master will get. */
 START_TEST(force_lasts_as_long_as_its_request)
 {
-	ck_assert(!request_import_waits(&configd, DGID));
+	ck_assert(!request_import_waiting(&configd, DGID));
 	request_plan_import(&req, on_done);
 	ck_assert_int_eq(done_error, -VX_E_AGAIN);
 	ck_assert(configd.cluster.wait_view);
-	ck_assert(!request_import_waits(&configd, DGID));
+	ck_assert(!request_import_waiting(&configd, DGID));
 	TAILQ_INSERT_HEAD(&configd.request_context->creating, &req, next);
-	ck_assert(request_import_waits(&configd, DGID));
-	ck_assert(!request_import_waits(&configd, "1700000000.2.a"));
+	ck_assert(request_import_waiting(&configd, DGID));
+	ck_assert(!request_import_waiting(&configd, "1700000000.2.a"));
 	configd.cluster.mastership++;
-	ck_assert(!request_import_waits(&configd, DGID));
+	ck_assert(!request_import_waiting(&configd, DGID));
 	configd.cluster.mastership--;
 	TAILQ_REMOVE(&configd.request_context->creating, &req, next);
 	request_plan_import(&req, on_done); /* the view came, and it is disabled as before */

@@ -21,14 +21,16 @@ static Vx__Member member;
 static struct configd configd_new(void)
 {
 	static Vx__Member *members[] = { &member };
+	static struct disk_set *disks;
 
+	ck_assert(disks != NULL || disk_set_create(NULL, "", &disks) == 0);
 	vx__view__init(&view);
 	vx__member__init(&member);
 	member.nodeid = SELF;
 	member.incarnation = 7;
 	view.member = members;
 	view.n_member = 1;
-	return (struct configd){ .cluster = { .self = SELF, .view = &view } };
+	return (struct configd){ .cluster = { .self = SELF, .view = &view }, .disks = disks };
 }
 
 static struct group *group_loaded(struct configd *configd, const char *dgid, const char *name)

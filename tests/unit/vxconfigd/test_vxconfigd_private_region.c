@@ -521,15 +521,14 @@ START_TEST(golden_files)
 }
 END_TEST
 
-/* D2: the blocks of the released format 1.1 are read as they are. */
-START_TEST(format_1_1_is_read)
+static void read_released_format(int minor, int _i)
 {
 	char path[4096], line[128];
 	uint8_t *data = calloc(1, sample[_i].length);
 	FILE *file;
 
-	snprintf(path, sizeof(path), "%s/tests/unit/golden/format-1.1/%s.golden",
-		 getenv("VXHA_TOP") != NULL ? getenv("VXHA_TOP") : ".", sample[_i].name);
+	snprintf(path, sizeof(path), "%s/tests/unit/golden/format-1.%d/%s.golden",
+		 getenv("VXHA_TOP") != NULL ? getenv("VXHA_TOP") : ".", minor, sample[_i].name);
 	file = fopen(path, "r");
 	ck_assert_ptr_nonnull(file);
 	while (fgets(line, sizeof(line), file) != NULL && strstr(line, "end") == NULL) {
@@ -540,9 +539,16 @@ START_TEST(format_1_1_is_read)
 		}
 	}
 	fclose(file);
-	ck_assert_uint_eq(data[BLOCK_AT_MINOR], 1);
+	ck_assert_uint_eq(data[BLOCK_AT_MINOR], minor);
 	ck_assert_int_eq(sample[_i].decode(data, sample[_i].length), 0);
 	free(data);
+}
+
+/* D2: the blocks of the released formats 1.1 and 1.2 are read as they are. */
+START_TEST(released_formats_are_read)
+{
+	read_released_format(1, _i);
+	read_released_format(2, _i);
 }
 END_TEST
 
@@ -564,7 +570,7 @@ int main(void)
 	tcase_add_test(blocks, label_pick);
 	tcase_add_test(blocks, signatures);
 	tcase_add_loop_test(blocks, golden_files, 0, SAMPLES);
-	tcase_add_loop_test(blocks, format_1_1_is_read, 0, SAMPLE_BODY);
+	tcase_add_loop_test(blocks, released_formats_are_read, 0, SAMPLE_BODY);
 	tcase_set_timeout(blocks, 60);
 	suite_add_tcase(suite, blocks);
 	return suite_run(suite);

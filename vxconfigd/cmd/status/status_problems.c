@@ -262,6 +262,14 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 		       group, name, group);
 		return;
 	}
+	if (fact_is(disk, "history", "diverged")) {
+		problem(judge, WARNING, "disk.diverged", disk,
+			"Disk %s/%s is not used, because it may have been written apart from the "
+			"others.",
+			group, name);
+		remedy(judge, "vxsplitlines -g %s; vxdisk list", group);
+		return;
+	}
 	if (fact_is(disk, "state", "failed")) {
 		/* With one path, as in a private group, the fault may be in this node alone. */
 		problem(judge, WARNING, "disk.failed", disk, "%s access disk %s/%s.",

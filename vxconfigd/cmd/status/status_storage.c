@@ -101,6 +101,9 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 	json_add_text(disk, "id", dm->diskid);
 	json_add_text(disk, "device", health->device);
 	json_add_text(disk, "state", disk_state(dm, health));
+	if (health->has_other_history) {
+		json_add_text(disk, "history", "diverged");
+	}
 	json_add_bool(disk, "spare", dm->spare);
 	json_add_number(disk, "size_bytes", dm->pub_len * VX_SECTOR);
 	json_add_number(disk, "free_bytes", (dm->pub_len - storage->disk[index].used) * VX_SECTOR);

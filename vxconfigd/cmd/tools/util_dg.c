@@ -32,7 +32,7 @@ static const struct tool_option vxdg_options[] = {
 	{ 'h', "host", "HOSTID", OPTION_FLAG, "h=", "deport: lock the group for that host", "deport" },
 	{ 'T', "group-version", "VERSION", OPTION_LOCAL, NULL, "init, upgrade: the group's version, which must be 1",
 	  "init upgrade" },
-	OPTION_ROW_WORDS("import: useclonedev=on, updateid, degraded, fenced=HOSTID:SECONDS", "import " VXDG_REFUSED),
+	OPTION_ROW_WORDS("import: degraded, selectcp=DISK, useclonedev=on, and more in vxdg(8)", "import " VXDG_REFUSED),
 	OPTION_ROW_DRY_RUN(0, VXDG_CHANGES),
 	OPTION_ROW_QUIET("list free spare nohotuse"),
 	OPTION_ROW_JSON("list free spare nohotuse"),

@@ -28,6 +28,7 @@
 	X(vxunreloc) \
 	X(vxreattach) \
 	X(vxresize) \
+	X(vxsplitlines) \
 	X(vxsnap) X(vxstatus) X(vxnotify) \
 	X(vxdg) X(vxdisk) X(vxinfo) X(vxmend) X(vxplex) X(vxprint) X(vxrecover) X(vxstat) X(vxtask) X(vxvol)
 

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Chooses, forks and records the history of a disk group (D38 to D40). */
+#include "vxconfigd/group/group_history.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/id.h"
+#include "base/log.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/metadata/record.h"
+
+/* ---- choosing ---- */
+
+bool group_history_is_chosen(const Vx__Request *request)
+{
+	return request != NULL && (request_flag_value(request, IMPORT_SELECT) != NULL ||
+				   request_has_flag(request, IMPORT_OVERRIDE));
+}
+
+static const Vx__CopySummary *side_of_name(const struct disk_family *family, const char *name)
+{
+	for (size_t i = 0; i < family->count; i++) {
+		const struct disk *disk = family->disk[i];
+
+		if (strcmp(disk->read_label.diskid, name) == 0 || strcmp(disk->device, name) == 0 ||
+		    strcmp(disk->read_label.media, name) == 0) {
+			return history_side(family->member, family->count, i);
+		}
+	}
+	return NULL;
+}
+
+/* Returns the side with the most forced imports, or NULL if two have as many. */
+static const Vx__CopySummary *side_forced_last(const struct disk_family *family)
+{
+	const Vx__CopySummary *best = NULL;
+	size_t most = 0;
+
+	for (size_t i = 0; i < family->count; i++) {
+		const Vx__CopySummary *side = history_side(family->member, family->count, i);
+		size_t forks = side != NULL && side->history != NULL ? side->history->n_fork : 0;
+
+		if (forks > most) {
+			best = side;
+			most = forks;
+		} else if (forks == most && side != best) {
+			best = NULL;
+		}
+	}
+	return best;
+}
+
+int group_history_settle(struct configd *configd, const char *dgid, const Vx__Request *request,
+			 char *out_reason)
+{
+	const char *name = request != NULL ? request_flag_value(request, IMPORT_SELECT) : NULL;
+	struct disk_family family = disk_family_find(configd->disks, dgid);
+	const Vx__CopySummary *side = NULL;
+	bool is_split =
+		!history_choose(family.member, family.count, &side) && !LIFE_MUTANT(D40_REFUSE);
+
+	if (group_history_is_chosen(request) && (is_split || (side != NULL && name != NULL))) {
+		side = name != NULL ? side_of_name(&family, name) : side_forced_last(&family);
+		is_split = side == NULL;
+	}
+	disk_family_free(&family);
+	if (is_split || side == NULL) {
+		disk_history_unpin(configd->disks, dgid);
+	} else {
+		disk_history_pin(configd->disks, dgid, side->history);
+	}
+	if (is_split && name != NULL) {
+		snprintf(out_reason, VX_REASON_MAX,
+			 "%.100s is no disk of a side that has a configuration copy (vxsplitlines "
+			 "lists them)",
+			 name);
+	} else if (is_split) {
+		snprintf(out_reason, VX_REASON_MAX,
+			 "its disks have diverged: two sides were used apart (vxsplitlines shows "
+			 "them, and "
+			 "vxdg -o selectcp=DISK import chooses one)");
+	}
+	return is_split ? -VX_E_CORRUPT : 0;
+}
+
+/* ---- recording ---- */
+
+void group_history_fork(struct configd *configd, Vx__Config *config, uint64_t base_seq,
+			bool is_chosen)
+{
+	Vx__Fork fork = VX__FORK__INIT;
+	uint8_t random[ID_BYTES];
+
+	id_make(random);
+	memcpy(&fork.id, random, sizeof(fork.id));
+	fork.id |= 1;
+	fork.base_epoch = config->epoch;
+	fork.base_seq = base_seq;
+	fork.is_chosen = is_chosen;
+
+	struct disk_family family = disk_family_find(configd->disks, config->dg->dgid);
+
+	/* The other side may have disks that this configuration does not know. */
+	for (size_t i = 0; i < family.count; i++) {
+		const char *diskid = family.member[i].diskid;
+
+		if (family.disk[i]->error != 0 && config_dm_disk(config, diskid) == NULL) {
+			PROTO_ADD(fork.left_out, fork.n_left_out, (char *)diskid);
+		}
+	}
+	history_fork(config, &fork, disk_is_seen, configd->disks);
+	free((void *)fork.left_out);
+	disk_family_free(&family);
+}
+
+Vx__History *group_history_tell(const struct configd *configd, const char *dgid)
+{
+	const Vx__History *pinned = disk_history_pinned(configd->disks, dgid);
+
+	return pinned != NULL ? proto_clone(pinned) : NULL;
+}
+
+void group_history_label(struct group_labels *labels, const Vx__Config *config)
+{
+	uint64_t id = history_id(config->dg->history);
+
+	for (size_t i = 0; id != 0 && i < config->n_dm; i++) {
+		const struct disk *disk = disk_by_id(labels->configd->disks, config->dm[i]->diskid);
+
+		if (disk != NULL && disk->label.history != id &&
+		    strcmp(disk->label.dgid, config->dg->dgid) == 0) {
+			group_labels_give_up(labels, DISK_HISTORY, config->dg->dgid,
+					     disk->label.diskid);
+			labels->relabel[labels->count - 1].label.history = id;
+		}
+	}
+}
+
+static void history_on_kept(void *ctx, int error, const char *reason)
+{
+	(void)ctx;
+	if (error != 0) {
+		log_info("the history of a disk group is not recorded yet: %s", reason);
+	}
+}
+
+void group_history_keep(struct configd *configd)
+{
+	struct group_labels labels;
+
+	group_labels_init(&labels, configd);
+	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (!group->gone && group->state == GROUP_ENABLED &&
+		    cview_is_settled(&configd->cluster)) {
+			group_history_label(&labels, group->config);
+		}
+	}
+	(void)group_labels_write(&labels, history_on_kept, NULL);
+}
