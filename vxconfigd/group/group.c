@@ -259,6 +259,13 @@ void group_config_own(struct configd *configd, Vx__Config *config)
 	proto_string_set(&config->dg->host, shared ? "" : configd->host);
 }
 
+bool group_is_held_elsewhere(const struct configd *configd, const Vx__Config *config, size_t members)
+{
+	const Vx__Dg *dg = config->dg;
+
+	return members > 0 && (configd->is_private ? dg->shared || strcmp(dg->host, configd->host) != 0 : !dg->shared);
+}
+
 void group_context_create(struct configd *configd)
 {
 	TAILQ_INIT(&configd->groups);

@@ -134,6 +134,11 @@ void group_remember(struct group *group, const Vx__Config *config,
 		    void (*done)(void *ctx, int error), void *ctx);
 /* An imported group belongs to the cluster, or for the private configd to this host. */
 void group_config_own(struct configd *configd, Vx__Config *config);
+/*
+ * T22: returns true if the newest configuration, whose checkpoint lists that many members, shows that another owner has
+ * the group in use. Then a label that says otherwise is stale. Two clusters are told apart by their labels alone.
+ */
+bool group_is_held_elsewhere(const struct configd *configd, const Vx__Config *config, size_t members);
 
 /* ---- whose a disk is (group_disks.c) ---- */
 

@@ -280,6 +280,15 @@ static void takeover_refuse(struct takeover_group *item, const char *found)
 	takeover_end(item, item->decision.error, reason);
 }
 
+/* T22: the group ends here, and its disks are left as they are. */
+static void takeover_yield(struct takeover_group *item, const Vx__Dg *dg)
+{
+	log_warning("dg=%s is not imported: %s %s uses it, although a disk that it could not access names this owner",
+		    item->name, dg->shared ? "cluster" : "host", dg->shared ? dg->cluster : dg->host);
+	item->decision = (struct takeover){ .base = TAKEOVER_NONE };
+	takeover_end(item, 0, "");
+}
+
 static void takeover_on_read(void *ctx, struct copies_found *found)
 {
 	struct takeover_group *item = ctx;
@@ -327,6 +336,10 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 		takeover_running(item, found);
 		return;
 	case TAKEOVER_DISK:
+		if (!item->forced && group_is_held_elsewhere(item->run->configd, found->config, found->durable_count)) {
+			takeover_yield(item, found->config->dg);
+			return;
+		}
 		item->equal = found->equal && !item->runs;
 		item->config = found->config;
 		found->config = NULL;
