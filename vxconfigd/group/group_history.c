@@ -23,17 +23,18 @@ bool group_history_is_chosen(const Vx__Request *request)
 				   request_has_flag(request, IMPORT_OVERRIDE));
 }
 
-static const Vx__CopySummary *side_of_name(const struct disk_family *family, const char *name)
+/* Returns family->count if no disk has that id, device or name. */
+static size_t index_of_name(const struct disk_family *family, const char *name)
 {
 	for (size_t i = 0; i < family->count; i++) {
 		const struct disk *disk = family->disk[i];
 
 		if (strcmp(disk->read_label.diskid, name) == 0 || strcmp(disk->device, name) == 0 ||
 		    strcmp(disk->read_label.media, name) == 0) {
-			return history_side(family->member, family->count, i);
+			return i;
 		}
 	}
-	return NULL;
+	return family->count;
 }
 
 /* Returns the side with the most forced imports, or NULL if two have as many. */
@@ -65,8 +66,13 @@ int group_history_settle(struct configd *configd, const char *dgid, const Vx__Re
 	bool is_split =
 		!history_choose(family.member, family.count, &side) && !LIFE_MUTANT(D40_REFUSE);
 
-	if (group_history_is_chosen(request) && (is_split || (side != NULL && name != NULL))) {
-		side = name != NULL ? side_of_name(&family, name) : side_forced_last(&family);
+	if (name != NULL && index_of_name(&family, name) == family.count) {
+		is_split = true;
+	} else if (name != NULL && (is_split || side != NULL)) {
+		side = history_side(family.member, family.count, index_of_name(&family, name));
+		is_split = side == NULL;
+	} else if (is_split && group_history_is_chosen(request)) {
+		side = side_forced_last(&family);
 		is_split = side == NULL;
 	}
 	disk_family_free(&family);
