@@ -54,6 +54,17 @@ static unsigned int plex_disks(const Vx__Config *config, const Vx__Plex *plex)
 
 /* ---- counting ---- */
 
+/* All hosts reach it, and it has the history of the group. */
+static bool disk_is_usable(const struct san_disk *disk)
+{
+	struct disk_label label;
+	struct disk_label_turn turn;
+	char reason[VX_REASON_MAX];
+
+	return san_is_shared(disk) && disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
+	       label.history == history_id(model.config->dg->history);
+}
+
 static bool disk_is_alive(const struct san_disk *disk)
 {
 	return disk != NULL && !disk->dead;
@@ -80,7 +91,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 					       ? 0
 					       : plex_disks(config, plex);
 		count.survivors += current && plex_is_on(config, plex, disk_is_alive);
-		if (plex_is_on(config, plex, san_is_shared)) {
+		if (plex_is_on(config, plex, disk_is_usable)) {
 			bool lasts = !plex->snapshot && plex->moves_for == 0 &&
 				     plex->replaces == 0 && !plex->leaves;
 
@@ -200,13 +211,7 @@ bool copies_check(const struct model_volume *volume)
 
 static bool disk_is_healthy(const struct san_disk *disk)
 {
-	struct disk_label label;
-	struct disk_label_turn turn;
-	char reason[VX_REASON_MAX];
-
-	return san_is_shared(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0 &&
-	       disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
-	       label.history == history_id(model.config->dg->history);
+	return disk_is_usable(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0;
 }
 
 static bool group_has_empty_disk(const Vx__Config *config)

@@ -19,7 +19,9 @@
 	X(GUARD_LAST, 1657, LAST, "Plex %s: is the last up-to-date plex of volume %s that node %s can access, because disk %s " \
 	  "is missing; try again when the disk is back, or add a mirror first") \
 	X(GUARD_MIRRORS, 1658, LAST, "Volume %s: would be left with %u of its %u mirrors; add a mirror first " \
-	  "(vxassist -g %s mirror %s)")
+	  "(vxassist -g %s mirror %s)") \
+	X(GUARD_DISK, 1659, LAST, "Disk %s: has plex %s, which may hold the newest data of volume %s; choose a plex first " \
+	  "(vxmend -g %s fix clean PLEX), or remove the volume")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define VOLUME_CMD_MESSAGES(X) \

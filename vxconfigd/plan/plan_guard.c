@@ -138,6 +138,47 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	return 0;
 }
 
+/* ---- what becomes of one disk ---- */
+
+/* Nobody knows which plex of a volume without a current one has the newest data. */
+static int guard_removed_disk(const struct guard *guard, const Vx__Dm *dm)
+{
+	const Vx__Config *before = guard->before;
+
+	for (size_t i = 0; i < before->n_sd; i++) {
+		const Vx__Plex *plex = before->sd[i]->dm_rid == dm->rid
+					       ? config_plex_rid(before, before->sd[i]->plex_rid)
+					       : NULL;
+		const Vx__Vol *vol = plex != NULL ? config_vol_rid(before, plex->vol_rid) : NULL;
+
+		if (vol != NULL && plex_content(vol, plex) == PLEX_HOLDS_OLDER &&
+		    copies_in(guard, before, vol).current == NULL) {
+			return plan_say(guard->work, GUARD_DISK, dm->name, plex->name, vol->name,
+					plan_group_name(guard->work));
+		}
+	}
+	return 0;
+}
+
+static int guard_disks(const struct guard *guard)
+{
+	int error = 0;
+
+	for (size_t i = 0; error == 0 && guard->purpose != PURPOSE_FORCED && i < guard->after->n_dm;
+	     i++) {
+		const Vx__Dm *dm = guard->after->dm[i];
+		const Vx__Dm *old = dm->removed && guard->work->env != NULL
+					    ? config_dm_rid(guard->before, dm->rid)
+					    : NULL;
+
+		if (old != NULL && !old->removed &&
+		    plan_disk_by_id(guard->work, old->diskid) != NULL) {
+			error = guard_removed_disk(guard, old);
+		}
+	}
+	return error;
+}
+
 /* ---- a volume and its snapshots ---- */
 
 static void warn_of_shared_disk(const struct guard *guard, const Vx__Vol *vol)
@@ -227,6 +268,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 
 		error = old != NULL ? guard_volume(&guard, old, after->vol[i]) : 0;
 	}
+	error = error == 0 ? guard_disks(&guard) : error;
 	if (error == 0 && work->plan != NULL && !LIFE_MUTANT(V94_WARNING)) {
 		mark_new_places(&guard, placed);
 		for (size_t i = 0; i < after->n_vol; i++) {

@@ -163,6 +163,19 @@ START_TEST(the_last_accessible_plex_stays)
 END_TEST
 
 /* V93 */
+START_TEST(a_disk_stays_until_a_plex_is_chosen)
+{
+	add_mirror("vxassist -g data mirror v d2");
+	sample_do(s, "vxplex -g data det v-02");
+	sample_do(s, "vxvol -g data stop v");
+	sample_do(s, "vxmend -g data -f fix stale v-01");
+	sample_refuse(s, "vxdg -g data -k rmdisk d1", MSG_GUARD_DISK, "fix clean");
+	sample_do(s, "vxmend -g data fix clean v-02");
+	ck_assert_int_eq(sample_plan(s, "vxdg -g data -k rmdisk d1"), 0);
+}
+END_TEST
+
+/* V93 */
 START_TEST(a_restore_keeps_the_end_of_the_snapshot)
 {
 	take_snapshot();
@@ -266,6 +279,7 @@ int main(void)
 	tcase_add_test(tcase, a_snapshot_stays_while_its_origin_cannot_be_read);
 	tcase_add_test(tcase, a_plex_is_not_overwritten_from_a_missing_disk);
 	tcase_add_test(tcase, the_last_accessible_plex_stays);
+	tcase_add_test(tcase, a_disk_stays_until_a_plex_is_chosen);
 	tcase_add_test(tcase, a_restore_keeps_the_end_of_the_snapshot);
 	tcase_add_test(tcase, an_automatic_change_lowers_redundancy_only_as_its_purpose);
 	tcase_add_test(tcase, a_restore_keeps_every_mirror_of_the_snapshot);
