@@ -31,7 +31,7 @@ enum fault_kind {
 };
 
 #define FAULTS_ALL ((1u << FAULT_KIND_COUNT) - 1)
-/* The product keeps the invariants under these. tests/README.md says how it fails under the others.
+/* The default kinds. tests/README.md says how the product fails under the others.
  */
 #define FAULTS_SURVIVED \
 	(FAULTS_ALL & ~(1u << FAULT_rename | 1u << FAULT_writes | 1u << FAULT_sector))

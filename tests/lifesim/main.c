@@ -31,6 +31,7 @@ static struct {
 	uint32_t kinds;
 	bool keeps_going, needs_coverage, searches_mutants;
 	struct story_tally *tally; /* shared with all runs */
+	bool *has_failed;	   /* shared with all runs; set only with keeps_going */
 	char *failure;		   /* shared with the present run */
 } options = { .kinds = FAULTS_SURVIVED };
 
@@ -98,6 +99,7 @@ static bool seed_run(uint64_t seed, const char **out_failure)
 	if (options.keeps_going && options.failure[0] != '\0') {
 		printf("seed %llu: %s\n", (unsigned long long)seed, options.failure);
 		fflush(stdout);
+		*options.has_failed = true;
 		return true;
 	}
 	return options.failure[0] == '\0';
@@ -142,10 +144,12 @@ static bool actions_have_succeeded(void)
 static int seeds_run(struct runner *runner)
 {
 	struct runner_result result;
+	bool *has_failed = shared_alloc(sizeof(*has_failed));
 
+	options.has_failed = has_failed;
 	runner->print = print_progress;
 
-	bool passed = runner_run(runner, &result);
+	bool passed = runner_run(runner, &result) && !*has_failed;
 
 	printf("%s - %llu seeds keep the invariants\n", passed ? "ok" : "not ok",
 	       (unsigned long long)result.done);
