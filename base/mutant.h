@@ -241,6 +241,14 @@
 #define LIFE_MUTANTS(X) \
 	X(D39_NEWER, "a disk that went on without the others is not used") \
 	X(D40_REFUSE, "an import that sees both sides is refused") \
+	X(D42_BID, "of two simultaneous bids for a lease at most one wins") \
+	X(D43_WAIT, "a new owner waits until the former one must have stopped") \
+	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
+	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
+	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
+	X(T24_IDENTITY, "a host with a new name keeps its groups") \
+	X(V55_PRIVATE, "a private group waits through an outage") \
+	X(V96_GATE, "vxiod uses a disk only while it has the lease") \
 	X(V86_MIRRORS, "a restore keeps every mirror of the snapshot") \
 	X(V92_ROLE, "a snapshot mirror does not count as a mirror that stays") \
 	X(V93_SOURCE, "a plex is overwritten only from a source that can be read") \

@@ -60,6 +60,14 @@
 #define VX_QDEVICE_SYNC_MS 30000 /* Corosync's default of quorum.device.sync_timeout */
 #define VX_LOCK_SETTLE_MS 150 /* T22: an import waits so long before it reads its labels back */
 #define VX_LOCK_SETTLE_MAX_MS 2000 /* ... and at most so much longer on slow disks */
+#define VX_LEASE_RENEW_MS 1000 /* D43: between two renewals of a disk's lease */
+#define VX_LEASE_VALID_MS 4000 /* ... a host uses the disk for so long after one has begun */
+#define VX_LEASE_WAIT_MS 5500 /* ... and a new owner waits so long; the rest is for writes in flight */
+#define VX_LEASE_POLL_MS 50 /* a transfer that waits for a lease looks again */
+#define VX_LEASE_BID_MS 20000 /* vxiod gives up a bid that its disks do not decide */
+#define VX_OWNER_WATCH_MS 2500 /* T23: so long a host watches for a sign of the owner's life */
+#define VX_OWNER_LOOK_MS 250 /* ... between two scans meanwhile */
+#define VX_FENCED_SKEW_S 86400 /* T22: a fencing so long before an import is another, older one */
 #define VX_STATUS_PING_MS 1500 /* vxstatus: for the daemons of the other nodes */
 #define VX_STATUS_ANSWER_MS 3000 /* ... and for each daemon of this node */
 #define VX_NOTIFY_POLL_MS 250 /* vxnotify: between two brief questions */

@@ -24,6 +24,7 @@
 #include "base/paths.h"
 #include "base/timeouts.h"
 #include "volio/config/disk_claims.h"
+#include "volio/control/disk_leases.h"
 #include "volio/control/wiring.h"
 #include "volio/front/fronts.h"
 #include "volio/os/fs_freeze.h"
@@ -74,6 +75,15 @@ static void iod_ended(struct gather *gather)
 	free(end);
 }
 
+static void iod_on_volumes_removed(struct gather *gather)
+{
+	struct iod_end *end = gather->ctx;
+
+	gather_begin(&end->gather, iod_ended, end);
+	disk_leases_release_all(end->iod, &end->gather);
+	gather_end(&end->gather, 0, NULL);
+}
+
 static void iod_on_signal(void *ctx, int number)
 {
 	struct iod *iod = ctx;
@@ -92,7 +102,7 @@ static void iod_on_signal(void *ctx, int number)
 		return;
 	}
 	end->iod = iod;
-	gather_begin(&end->gather, iod_ended, end);
+	gather_begin(&end->gather, iod_on_volumes_removed, end);
 	LIST_FOREACH(group, &iod->groups, link)
 	{
 		for (volume = LIST_FIRST(&group->volumes); volume != NULL; volume = next) {
@@ -158,6 +168,9 @@ static int iod_start_threads(struct iod *iod)
 		rc = worker_create(iod->loop, "vxiod-claim", 1, &iod->claim_worker);
 	}
 	if (rc == 0) {
+		rc = disk_leases_create(iod);
+	}
+	if (rc == 0) {
 		iod->disk_claims = disk_claims_create(iod->loop, iod->claim_worker);
 		rc = ring_team_create(lanes, &iod->team);
 	}
@@ -204,6 +217,7 @@ static void iod_stop(struct iod *iod)
 	}
 	ring_team_free(iod->team);
 	worker_free(iod->worker);
+	disk_leases_free(iod);
 	/* vxiod does not wait for a device that hangs: its exit ends the claims as well. */
 	if (iod->disk_claims != NULL && worker_pending(iod->claim_worker) == 0) {
 		disk_claims_free(iod->disk_claims);

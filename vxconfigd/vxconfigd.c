@@ -24,6 +24,7 @@
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/private.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
@@ -239,7 +240,8 @@ static int configd_open_private(struct configd *shared, struct configd *private)
 
 	*private = (struct configd){ .is_private = true, .sibling = shared, .loop = shared->loop,
 				     .conf = shared->conf, .worker = shared->worker, .disks = shared->disks,
-				     .memory = shared->memory, .serial = shared->serial, .enabled = true };
+				     .memory = shared->memory, .tenures = shared->tenures,
+				     .serial = shared->serial, .enabled = true };
 	memcpy(private->host, shared->host, sizeof(private->host));
 	private->clust = clust_create_solo(private->loop, private->host, &configd_clust_ops, private);
 	rc = configd_wire(private);
@@ -255,6 +257,7 @@ static int configd_open(struct configd_main *main_state, char *reason)
 
 	configd->enabled = true;
 	configd->serial = id_make_u64();
+	configd->tenures = tenures_create();
 	if (gethostname(configd->host, sizeof(configd->host) - 1) != 0) {
 		rc = -errno;
 	}

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/limits.h"
+#include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
 
@@ -95,6 +96,11 @@ static int range_transfer(const struct access *range)
 	if (range->write || error != 0) {
 		world_trace("%s %u of %s, blocks %u+%u: %d", range->write ? "write" : "read", stamp,
 			    volume->vol->name, range->first, range->count, error);
+	}
+	if (error == -EIO && faults.kinds == 1u << FAULT_outage && faults.pending > 0 &&
+	    volume->present && generation == volume->generation) {
+		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
+			   volume->vol->name);
 	}
 	if (error == 0 && generation == volume->generation) {
 		range_succeed(range, stamp, io.data);

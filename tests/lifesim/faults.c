@@ -3,6 +3,7 @@
 #include "tests/lifesim/faults.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "tests/lifesim/host.h"
@@ -100,20 +101,64 @@ static void fault_rename(void)
 {
 	struct host *host = &world.host[world_below(world.host_count)];
 
-	snprintf(host->name, sizeof(host->name), "%c.example.org", host->node[0]);
+	snprintf(host->name, sizeof(host->name), "%c%u.example.org", host->node[0], faults.begun);
 	world_trace("FAULT %s is called %s, and its vxconfigd is restarted", host->node,
 		    host->name);
 	process_kill(process_find(host, "vxconfigd"));
 }
 
-static int rival_import(void *ctx)
+static void fault_twin(void)
 {
-	struct host *host = ctx;
+	struct host *host = host_any(), *other = &world.host[world_below(world.host_count)];
 
-	if (shell_run(host, "vxdg -o degraded import data") == 0) {
+	if (host != NULL && host != other) {
+		memcpy(host->name, other->name, sizeof(host->name));
+		world_trace("FAULT %s is called %s", host->node, host->name);
+		power_off(host, SECONDS);
+	}
+}
+
+static int import_with(struct host *host, const char *option)
+{
+	if (shell_run(host, "vxdg %s -o degraded import data", option) == 0) {
 		shell_run(host, "vxvol -g data startall");
 	}
 	return 0;
+}
+
+static int rival_import(void *ctx)
+{
+	return import_with(ctx, "");
+}
+
+static int rival_seize(void *ctx)
+{
+	import_with(ctx, "-C");
+	faults.changed_us = world.now_us;
+	return 0;
+}
+
+static int race_run(void *ctx)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (world.host[i].up) {
+			shell_run(&world.host[i], "vxdg deport data");
+		}
+	}
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (world.host[i].up) {
+			process_start(NULL, "rival", rival_import, &world.host[i]);
+		}
+	}
+	fault_on_end(ctx);
+	return 0;
+}
+
+static void fault_race(void)
+{
+	world_trace("FAULT the group is deported, and all hosts import it");
+	faults.pending++;
+	process_start(NULL, "race", race_run, NULL);
 }
 
 static void fault_rival(void)
@@ -174,6 +219,22 @@ static void fault_disk(void)
 static void fault_outage(void)
 {
 	cut_for((struct cut){ { ~0u, ~0u, ~0u } }, fault_duration());
+}
+
+static void fault_seizure(void)
+{
+	struct host *host = host_any();
+	struct cut cut = { { 0 } };
+
+	if (host == NULL) {
+		return;
+	}
+	world_trace("FAULT %s takes the group with -C", host->node);
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		cut.disks[i] = i != host->index && world_chance(50) ? ~0u : 0;
+	}
+	cut_for(cut, fault_duration());
+	process_start(NULL, "rival", rival_seize, host);
 }
 
 static void fault_stall(void)

@@ -18,7 +18,10 @@
 	X(stall, "the writes of one host to a disk stall") \
 	X(clock, "the clock of a host jumps") \
 	X(rival, "another host imports the private group, by force if its owner is off") \
+	X(race, "all hosts import the group at the same moment") \
+	X(seizure, "another host takes the group with -C from an owner that may be cut off") \
 	X(rename, "a host gets another name") \
+	X(twin, "a host boots with the name of another one") \
 	X(site, "two sites are cut apart, one fails, and the other imports its half by force") \
 	X(writes, "a disk fails its writes, perhaps for good") \
 	X(sector, "a sector becomes unreadable")
@@ -34,7 +37,7 @@ enum fault_kind {
 /* The default kinds. tests/README.md says how the product fails under the others.
  */
 #define FAULTS_SURVIVED \
-	(FAULTS_ALL & ~(1u << FAULT_rename | 1u << FAULT_writes | 1u << FAULT_sector))
+	(FAULTS_ALL & ~(1u << FAULT_writes | 1u << FAULT_sector))
 
 struct faults {
 	uint32_t kinds;	      /* a bit for each kind that this run may have */

@@ -16,6 +16,7 @@ struct device {
 	LIST_ENTRY(device) link;
 	struct process *vxiod;
 	struct volume *volume; /* NULL: the device was removed */
+	uint64_t vol_rid;
 	bool is_private;
 	uint64_t added_us;
 	unsigned int in_flight;
@@ -81,6 +82,7 @@ static int front_add(void *front, struct volume *volume, void **out_device)
 	(void)front;
 	*device = (struct device){ .vxiod = world.running,
 				   .volume = volume,
+				   .vol_rid = volume->conf->rid,
 				   .is_private = !volume->group->shared,
 				   .added_us = world.now_us };
 	LIST_INSERT_HEAD(&devices, device, link);
@@ -145,7 +147,7 @@ static void check_one_writer(const struct transfer *transfer)
 		youngest_writer = device;
 		youngest_writer_us = world.now_us;
 	} else if (other->vxiod->host != device->vxiod->host &&
-		   (device->is_private || other->is_private) &&
+		   (device->is_private || other->is_private) && device->vol_rid == other->vol_rid &&
 		   transfer->began_us > youngest_writer_us) {
 		world_fail(
 			"OWNER host %s still writes after host %s has taken the group and written",

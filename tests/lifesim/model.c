@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "tests/lifesim/loads.h"
+#include "tests/lifesim/owners.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
@@ -205,6 +206,7 @@ void model_observe(const Vx__Ipc *msg)
 {
 	if (msg->body_case == VX__IPC__BODY_IOD_LOAD &&
 	    (model.starts_over || is_newer(msg->iod_load->config))) {
+		owners_on_load(msg->iod_load->config);
 		model_follow(proto_clone(msg->iod_load->config));
 	} else if (msg->body_case == VX__IPC__BODY_IOD_CHANGE &&
 		   is_newer(msg->iod_change->config)) {

@@ -13,6 +13,7 @@
 
 #include "base/limits.h"
 #include "base/udid.h"
+#include "tests/lifesim/owners.h"
 
 #define FDS_MAX 1024
 #define LABEL_ID_OFFSET 32
@@ -22,6 +23,7 @@ struct transfer {
 	struct san_io io;
 	struct san_disk *disk;
 	struct process *process;
+	uint64_t issued_us;
 	int result;
 };
 
@@ -180,6 +182,7 @@ static int transfer_perform(const struct transfer *transfer)
 		memcpy(io->data, disk->bytes + io->offset, io->length);
 	} else if (io->op == SAN_WRITE && io->length > 0) {
 		disk_store(disk, io);
+		owners_on_write(disk, transfer->process->host, io, transfer->issued_us);
 		disk->bad_offset = hits_bad_sector ? 0 : disk->bad_offset;
 	}
 	return io->data != NULL ? (int)io->length : 0;
@@ -215,7 +218,7 @@ void san_submit(const struct san_io *io)
 	struct transfer *transfer = world_alloc(sizeof(*transfer));
 	uint64_t delay_us = world_delay(50, 4 * MS);
 
-	*transfer = (struct transfer){ *io, san_disk_of_fd(io->fd), world.running, 0 };
+	*transfer = (struct transfer){ *io, san_disk_of_fd(io->fd), world.running, world.now_us, 0 };
 	if (transfer->disk != NULL && io->op == SAN_WRITE) {
 		uint64_t until_us =
 			transfer->disk->path[world.running->host->index].writes_stall_us;

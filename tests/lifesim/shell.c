@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/ipc.h"
+#include "tests/lifesim/owners.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 #define WORDS_MAX 32
@@ -57,6 +58,7 @@ struct shell_job *shell_start(struct host *host, const char *line)
 	char *rest = proto_string(line);
 
 	world_trace("%s# %s", host->node, line);
+	owners_on_command(line);
 	job->argv[job->argc++] = strsep(&rest, " ");
 	while (rest != NULL && job->argc < WORDS_MAX) {
 		char *word = strsep(&rest, " ");

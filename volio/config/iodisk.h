@@ -19,6 +19,7 @@
 
 #include "base/udid.h"
 #include "volio/config/counters.h"
+#include "volio/config/lease_gate.h"
 
 /* V9: does a punched hole read as zeroes and take no space? */
 enum iodisk_discard { IODISK_DISCARD_UNTESTED, IODISK_DISCARD_WORKS, IODISK_DISCARD_NEVER };
@@ -37,6 +38,7 @@ struct iodisk {
 	atomic_bool no_punch; /* found out: it cannot zero by itself */
 	_Atomic enum iodisk_discard discard;
 	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */
+	struct lease_gate *_Atomic gate; /* V96; NULL: its I/O needs no lease */
 	uint32_t users;	      /* main thread */
 	struct io_counters counters;
 };

@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "volio/config/disk_claims.h"
 #include "volio/control/context.h"
+#include "volio/control/disk_leases.h"
 #include "volio/control/freeze.h"
 #include "volio/control/hold.h"
 #include "volio/control/report.h"
@@ -218,6 +219,8 @@ static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		control_outage(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_CLAIM_DISKS) {
 		control_claim_disks(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_LEASE) {
+		disk_leases_request(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SET) {
 		control_set(iod, asker, msg);
 	} else {

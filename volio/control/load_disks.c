@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "volio/control/disk_leases.h"
 
 struct load_disk {
 	struct worker_job job;
@@ -107,6 +108,7 @@ static void load_disk_take(struct load_disk *item)
 {
 	iodisk_get(item->disk);
 	item->taken = true;
+	item->disk->gate = item->load->config->dg->shared ? NULL : disk_leases_gate(item->load->op.iod, item->diskid);
 }
 
 static void load_disk_open(struct load *load, struct load_disk *item)

@@ -10,7 +10,9 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/loop.h"
 #include "base/mutant.h"
+#include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/config/disk_error.h"
 #include "volio/drl/drl_format.h"
@@ -44,15 +46,22 @@ uint32_t drl_disk_give_up(struct drl_disk *log)
 }
 
 /* For the next transfer to a log plex; -1, with which it fails, if that hangs or all was given up. */
-static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk)
+static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk, bool writes)
 {
+	const struct iodisk *device = log->conf->disk[disk];
+	uint64_t since_ms = device->gate != NULL ? clock_ms() : 0;
+	enum lease_admission admission = lease_gate_ask(device->gate, writes, since_ms, since_ms);
 	uint32_t at = log->at;
 
 	if ((log->hung >> plex & 1) != 0 || at == DRL_GIVEN_UP ||
 	    !atomic_compare_exchange_strong(&log->at, &at, 1u << plex)) {
 		return -1;
 	}
-	return log->conf->disk[disk]->fd;
+	while (admission == LEASE_WAIT && log->at != DRL_GIVEN_UP) { /* V96 */
+		usleep(VX_LEASE_POLL_MS * 1000);
+		admission = lease_gate_ask(device->gate, writes, since_ms, clock_ms());
+	}
+	return admission == LEASE_GO ? device->fd : -1;
 }
 
 static bool drl_disk_datasync(struct iodisk *disk, int fd)
@@ -77,7 +86,7 @@ static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_bl
 	ssize_t rc;
 
 	do {
-		int fd = drl_disk_fd(log, plex, extent.disk);
+		int fd = drl_disk_fd(log, plex, extent.disk, write);
 
 		rc = write ? pwrite(fd, block, VX_BLOCK, (off_t)extent.offset)
 			   : pread(fd, block, VX_BLOCK, (off_t)extent.offset);
@@ -268,7 +277,7 @@ static int drl_disk_flush(struct drl_disk *log)
 	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
 		struct layout_extent extent = layout_map(&log->conf->log[plex].layout, 0, VX_BLOCK);
 
-		if (!drl_disk_datasync(log->conf->disk[extent.disk], drl_disk_fd(log, plex, extent.disk))) {
+		if (!drl_disk_datasync(log->conf->disk[extent.disk], drl_disk_fd(log, plex, extent.disk, true))) {
 			log->failed |= 1u << plex;
 		}
 	}

@@ -7,6 +7,7 @@
 
 #include "base/mutant.h"
 #include "base/bits.h"
+#include "base/timeouts.h"
 #include "volio/engine/engine.h"
 
 #define OVERDUE_WATCHES (2 * VX_LANE_LEGS) /* as many again for logs; what finds none has no time-out */
@@ -22,6 +23,8 @@ struct watch {
 	struct vio *lender;	    /* ... of which volume */
 	uint64_t written_rid;
 	uint32_t ticks;
+	uint64_t awaits_lease_ms; /* V96: it is not issued, and has waited since then; 0: it is issued */
+	bool writes;
 };
 
 static bool overdue_has(const struct vio *vio, const struct iodisk *disk)
@@ -74,6 +77,16 @@ static void watch_on_done(struct ring_op *op, int result)
 	struct lane *lane = watch->vio->lane;
 	struct ring_op *own = watch->own;
 
+	if (watch->awaits_lease_ms != 0 && own != NULL) {
+		enum lease_admission admission =
+			lease_gate_ask(watch->disk->gate, watch->writes, watch->awaits_lease_ms, lane->now_us / 1000);
+
+		if (admission == LEASE_WAIT) {
+			ring_after(lane->ring, op, VX_LEASE_POLL_MS);
+			return;
+		}
+		result = admission == LEASE_GO ? -EAGAIN : -EIO; /* V62: the caller issues it again */
+	}
 	if (own == NULL) {
 		overdue_end(watch);
 	}
@@ -123,12 +136,16 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, const struct i
 			     struct io_request *request, const struct volconf_plex *written)
 {
 	struct watch *watch = LIST_FIRST(&vio->lane->watches);
+	uint64_t now_ms = vio->lane->now_us / 1000;
+	bool writes = request == NULL || written != NULL;
+	enum lease_admission admission = lease_gate_ask(disk->gate, writes, now_ms, now_ms);
+	int fd = admission == LEASE_GO ? disk->fd : -1;
 
 	if (overdue_has(vio, disk) || overdue_is_to_be_feared(vio, disk, request)) {
 		return (struct watched){ op, -1 };
 	}
-	if (watch == NULL || vio->timeout_ticks == 0) {
-		return (struct watched){ op, disk->fd };
+	if (watch == NULL || (vio->timeout_ticks == 0 && admission != LEASE_WAIT)) {
+		return (struct watched){ op, fd };
 	}
 	LIST_REMOVE(watch, link);
 	*watch = (struct watch){
@@ -138,8 +155,10 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, const struct i
 		.disk = disk,
 		.request = request != NULL ? io_buffer_owner(request) : NULL,
 		.written_rid = written != NULL ? written->rid : 0,
+		.awaits_lease_ms = admission == LEASE_WAIT ? now_ms : 0,
+		.writes = writes,
 	};
-	return (struct watched){ &watch->op, disk->fd };
+	return (struct watched){ &watch->op, fd };
 }
 
 static void overdue_begin(struct watch *watch)
@@ -167,7 +186,7 @@ void overdue_tick(struct lane *lane)
 	for (uint32_t i = 0; i < OVERDUE_WATCHES; i++) {
 		struct watch *watch = &lane->watch_memory[i];
 
-		if (watch->own != NULL &&
+		if (watch->own != NULL && watch->vio->timeout_ticks != 0 &&
 		    (++watch->ticks > watch->vio->timeout_ticks || overdue_has(watch->vio, watch->disk)) &&
 		    overdue_can_do_without(watch->vio, watch->disk)) {
 			overdue_begin(watch);

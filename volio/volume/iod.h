@@ -24,6 +24,7 @@ struct volume;
 struct cluster;
 struct control;
 struct disk_claims;
+struct disk_leases;
 struct dispatch;
 struct resyncs;
 struct volume_ops;
@@ -63,6 +64,7 @@ struct iod {
 	struct iodisk_set disks;
 	struct disk_claims *disk_claims; /* V59 */
 	struct worker *claim_worker;
+	struct disk_leases *disk_leases; /* private to control/ */
 	struct opens opens;
 	const struct volume_ops *volume_ops;
 	const struct front_ops *const *front_table; /* FRONT_COUNT rows */

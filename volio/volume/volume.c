@@ -195,7 +195,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	lane->load++;
 	block_lease_init(volume);
 	volume->vio->timeout_ticks = group->iod->io_timeout_s * 1000 / VX_DRL_TICK_MS;
-	volume->vio->outage_ms = group->shared && conf->upper_rid == 0 ? group->iod->outage_wait_s * 1000 : 0;
+	volume->vio->outage_ms = conf->upper_rid == 0 ? group->iod->outage_wait_s * 1000 : 0;
 	volume->group = group;
 	volume->conf = conf;
 	volume->holds = holds;

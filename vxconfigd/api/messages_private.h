@@ -17,7 +17,13 @@
 	X(PRIVATE_PROTOCOL, 1754, INVAL, \
 	  "Disk group %s: %s needs cluster protocol %u, and the cluster runs %u (vxdctl upgrade)") \
 	X(HOST_ID_INVALID, 1755, SYNTAX, \
-	  "\"%s\": not a valid host id: give the other machine's host name, as vxdctl list shows it there")
+	  "\"%s\": not a valid host id: give the other machine's host name, as vxdctl list shows it there") \
+	X(IMPORT_HOST_ALIVE, 1756, OWNER, \
+	  "Disk group %s: import failed: host %s is alive and uses it; deport it there (-C takes it, and ends its " \
+	  "volumes on that host)") \
+	X(IMPORT_OWNER_ALIVE, 1757, OWNER, \
+	  "Disk group %s: import failed: %s %s is alive and uses it, and -C cannot stop that owner; deport it there") \
+	X(IMPORT_RIVAL, 1758, OWNER, "Disk group %s: import failed: another host imported the group at the same time")
 /* clang-format on */
 
 #endif

@@ -358,6 +358,8 @@ static void label_read_run(struct worker_job *job)
 		disk->heartbeat = heartbeat_decode(blocks, disk->label.diskid);
 	}
 	if (disk->error == 0 && disk->label.dgid[0] != '\0') {
+		(void)disk_io_read_lease(io, disk_label_lease_block(&disk->label.layout), disk->label.diskid,
+					 disk->label.dgid, &disk->lease);
 		disk_history_read(io, read->doubts, disk);
 	}
 	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&

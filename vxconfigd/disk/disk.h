@@ -16,6 +16,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
+#include "base/disk_lease.h"
 #include "base/worker.h"
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/disk/disk_identity.h"
@@ -42,6 +43,7 @@ struct disk {
 	uint32_t sector_bytes;
 	struct disk_label read_label; /* the same as label, but kept for a copy too */
 	struct heartbeat heartbeat; /* of a disk in a group (D31) */
+	struct lease_pair lease; /* the same (D41) */
 	bool truncated; /* -VX_E_CORRUPT: the label is valid, and the device is too small for it */
 	struct remnant remnant; /* of a device without a label */
 	enum identity_verdict verdict; /* of a device with a label, with its rank */

@@ -192,3 +192,15 @@ int disk_io_flush(struct disk_io *io)
 {
 	return fdatasync(io->fd) == 0 ? 0 : -errno;
 }
+
+int disk_io_read_lease(struct disk_io *io, uint32_t block, const char *diskid, const char *dgid,
+		       struct lease_pair *out_pair)
+{
+	_Alignas(VX_BLOCK) uint8_t blocks[LEASE_BLOCKS * VX_BLOCK];
+	int error = disk_io_read(io, block, LEASE_BLOCKS, blocks);
+
+	if (error == 0) {
+		lease_decode(blocks, diskid, dgid, out_pair);
+	}
+	return error;
+}

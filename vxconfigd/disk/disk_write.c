@@ -185,6 +185,7 @@ static void owner_take(const struct disk_label *wanted, struct disk_label *label
 	memcpy(label->media, wanted->media, sizeof(label->media));
 	memcpy(label->cluster, wanted->cluster, sizeof(label->cluster));
 	memcpy(label->host, wanted->host, sizeof(label->host));
+	label->host_id = wanted->host_id;
 	label->shared = wanted->shared;
 	label->temporary = wanted->temporary;
 }
@@ -206,7 +207,7 @@ static bool owner_is_other(const char *owner, const char *self)
 static bool owner_is_self(const struct disk_label *label, const struct disk_label *self)
 {
 	return strcmp(label->dgid, self->dgid) == 0 && !owner_is_other(label->cluster, self->cluster) &&
-	       !owner_is_other(label->host, self->host);
+	       (!owner_is_other(label->host, self->host) || (label->host_id != 0 && label->host_id == self->host_id));
 }
 
 /* Is there anything to give up? */
@@ -221,6 +222,7 @@ static bool owner_leave(const struct label_write *write, struct disk_label *labe
 		label->history = 0;
 	}
 	label->cluster[0] = label->host[0] = '\0';
+	label->host_id = 0;
 	label->shared = label->temporary = false;
 	return true;
 }

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/disk_lease.h"
 #include "base/errors.h"
 #include "vxconfigd/format/block_codec.h"
 #include "vxconfigd/format/private_region.h"
@@ -62,6 +63,11 @@ int disk_label_geometry(uint64_t len, uint64_t priv_len, struct disk_label *out_
 	return 0;
 }
 
+uint32_t disk_label_lease_block(const struct private_layout *layout)
+{
+	return layout->body_block[0] + layout->body_blocks - LEASE_BLOCKS;
+}
+
 void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_t *out_block)
 {
 	const struct private_layout *layout = &label->layout;
@@ -95,6 +101,7 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put(&cursor, label->origin.generation, 8);
 	cursor_put_text(&cursor, label->origin.cluster, sizeof(label->origin.cluster));
 	cursor_put(&cursor, label->history, 8);
+	cursor_put(&cursor, label->host_id, 8);
 	block_seal(BLOCK_LABEL, sequence, label->diskid, out_block, VX_BLOCK);
 }
 
@@ -161,6 +168,7 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	label.origin.generation = cursor_get(&cursor, 8);
 	cursor_get_text(&cursor, label.origin.cluster, sizeof(label.origin.cluster));
 	label.history = cursor_get(&cursor, 8);
+	label.host_id = cursor_get(&cursor, 8);
 	cursor_get_zero(&cursor, VX_BLOCK);
 	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||
 	    !label_sane(&label)) {

@@ -47,6 +47,7 @@ struct disk_label {
 	char dgid[DISK_ID_SIZE], group[VX_NAME_MAX + 1], media[VX_NAME_MAX + 1]; /* "" = in no group */
 	char cluster[VX_CLUSTERNAME_MAX + 1]; /* owner of a shared group */
 	char host[256]; /* owner of a private group */
+	uint64_t host_id; /* the identity of that host (T24); 0: not recorded */
 	bool shared;
 	bool temporary; /* the host does not import the group at boot */
 	uint64_t len, pub_offset, pub_len, priv_len; /* sectors */
@@ -55,6 +56,9 @@ struct disk_label {
 	struct disk_origin origin;
 	uint64_t history; /* the id of its group's newest fork (D38); 0: none */
 };
+
+/* Returns the first of the two lease blocks (D41), which end the first checkpoint body. */
+uint32_t disk_label_lease_block(const struct private_layout *layout);
 
 /* Splits len sectors into a private region of priv_len and the public region (rule D4).
  * 0, -VX_E_NOSPACE or -VX_E_INVAL with a text in out_reason (VX_REASON_MAX). */

@@ -64,8 +64,8 @@ struct configd_ops {
 
 /*
  * Only what several directories use stands here. The daemon has two of these (T21): one for the
- * shared groups and one for the private groups. They have loop, conf, worker, disks, memory and iod
- * in common.
+ * shared groups and one for the private groups. They have loop, conf, worker, disks, memory, iod and
+ * tenures in common.
  */
 struct configd {
 	bool is_private;
@@ -80,6 +80,7 @@ struct configd {
 	struct clust *clust;
 	struct iod *iod;
 	struct shelf *shelf;
+	struct tenures *tenures; /* NULL in unit tests */
 	char host[VX_NODENAME_MAX + 1];
 	uint64_t serial; /* of this process */
 	bool leaving;	 /* vxiod let go of its volumes: the groups are kept in memory only */

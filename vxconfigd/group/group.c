@@ -13,6 +13,7 @@
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/redundancy_log.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
@@ -84,9 +85,14 @@ struct configd *group_shared_configd(struct configd *configd)
 	return configd->is_private ? configd->sibling : configd;
 }
 
+uint64_t group_host_id(const struct configd *configd)
+{
+	return configd->tenures != NULL ? configd->tenures->identity.id : 0;
+}
+
 bool group_owns_label(const struct configd *configd, const struct disk_label *label)
 {
-	return configd->is_private ? !label->shared && strcmp(label->host, configd->host) == 0 :
+	return configd->is_private ? owner_label_is_of_host(label, configd->host, group_host_id(configd)) :
 				     label->shared && strcmp(label->cluster, configd->cluster.cluster) == 0;
 }
 
@@ -146,6 +152,7 @@ void group_remove(struct group *group)
 		disk_history_unpin(group->configd->disks, group->dgid);
 	}
 	backups_note_removal(group);
+	tenure_review(group->configd, group->dgid);
 	loop_timer_cancel(&group->timer);
 	revision_free(group->config, group->pending.after);
 	owner_index_free(&group->owners);
@@ -186,6 +193,7 @@ void group_disable(struct group *group, const char *reason)
 	if (group->state != GROUP_DISABLED || strcmp(group->reason, reason) != 0) {
 		log_err("dg=%s disabled: %s", group->name, reason);
 	}
+	group->outage_is_judged &= group->state == GROUP_DISABLED;
 	group->state = GROUP_DISABLED;
 	snprintf(group->reason, sizeof(group->reason), "%s", reason);
 }
@@ -257,13 +265,6 @@ void group_config_own(struct configd *configd, Vx__Config *config)
 	config->dg->shared = shared;
 	proto_string_set(&config->dg->cluster, shared ? configd->cluster.cluster : "");
 	proto_string_set(&config->dg->host, shared ? "" : configd->host);
-}
-
-bool group_is_held_elsewhere(const struct configd *configd, const Vx__Config *config, size_t members)
-{
-	const Vx__Dg *dg = config->dg;
-
-	return members > 0 && (configd->is_private ? dg->shared || strcmp(dg->host, configd->host) != 0 : !dg->shared);
 }
 
 void group_context_create(struct configd *configd)

@@ -67,6 +67,10 @@ struct group {
 	bool backup_follows; /* the writer of backups has got every change so far (D36) */
 	bool destroyed;
 	bool found_unlocked; /* no label named an owner when the import began (T22) */
+	bool is_refused; /* a private group that this host may not resume (T22) */
+	bool lacks_leases; /* ... or whose bid has failed, so that a later view tries again */
+	bool outage_is_judged; /* V55: the nodes have said which disks they access since it was disabled */
+	uint64_t outage_until_ms; /* ... and until then it counts that no other node accesses more of them */
 	bool lacks_copy; /* the last write left a copy out */
 	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */
@@ -109,6 +113,8 @@ struct group *group_find_on_node(struct configd *configd, const char *dgid);
 struct group *group_by_name_on_node(struct configd *configd, const char *name);
 /* Returns the configd of the shared groups. */
 struct configd *group_shared_configd(struct configd *configd);
+/* Returns the identity of this host (T24). */
+uint64_t group_host_id(const struct configd *configd);
 /* Returns true if the label gives its disk to this cluster, or for the private configd to this host. */
 bool group_owns_label(const struct configd *configd, const struct disk_label *label);
 /* Returns true if a shared group with another id has the name, be it imported on this node or not. */
@@ -134,11 +140,6 @@ void group_remember(struct group *group, const Vx__Config *config,
 		    void (*done)(void *ctx, int error), void *ctx);
 /* An imported group belongs to the cluster, or for the private configd to this host. */
 void group_config_own(struct configd *configd, Vx__Config *config);
-/*
- * T22: returns true if the newest configuration, whose checkpoint lists that many members, shows that another owner has
- * the group in use. Then a label that says otherwise is stale. Two clusters are told apart by their labels alone.
- */
-bool group_is_held_elsewhere(const struct configd *configd, const Vx__Config *config, size_t members);
 
 /* ---- whose a disk is (group_disks.c) ---- */
 

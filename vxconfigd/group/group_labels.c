@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
@@ -37,7 +38,8 @@ static bool group_label_same(const struct disk_label *a, const struct disk_label
 {
 	return strcmp(a->dgid, b->dgid) == 0 && strcmp(a->group, b->group) == 0 &&
 	       strcmp(a->media, b->media) == 0 && strcmp(a->cluster, b->cluster) == 0 &&
-	       strcmp(a->host, b->host) == 0 && a->shared == b->shared && a->temporary == b->temporary &&
+	       strcmp(a->host, b->host) == 0 && a->host_id == b->host_id &&
+	       a->shared == b->shared && a->temporary == b->temporary &&
 	       a->pub_len == b->pub_len;
 }
 
@@ -52,6 +54,7 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	snprintf(label->cluster, sizeof(label->cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
+	label->host_id = dg->shared ? 0 : group_host_id(labels->configd);
 	label->shared = dg->shared;
 	label->temporary = dg->temporary;
 	label->pub_len = dm->pub_len;
@@ -80,7 +83,17 @@ static struct disk_label *group_labels_add_ours(struct group_labels *labels, enu
 	snprintf(label->dgid, sizeof(label->dgid), "%s", dgid);
 	snprintf(label->cluster, sizeof(label->cluster), "%.63s", labels->configd->cluster.cluster);
 	snprintf(label->host, sizeof(label->host), "%s", labels->configd->host);
+	label->host_id = group_host_id(labels->configd);
 	return label;
+}
+
+/* The host may have got a new name since vxconfigd started. */
+static bool group_host_is_self(const struct configd *configd, const char *host)
+{
+	char now[VX_NODENAME_MAX + 1] = "";
+
+	(void)gethostname(now, sizeof(now) - 1);
+	return host[0] != '\0' && (strcmp(host, configd->host) == 0 || strcmp(host, now) == 0);
 }
 
 void group_labels_pass(struct group_labels *labels, const Vx__Config *config, const Vx__Dm *dm,
@@ -92,6 +105,7 @@ void group_labels_pass(struct group_labels *labels, const Vx__Config *config, co
 	snprintf(label->group, sizeof(label->group), "%s", name[0] != '\0' ? name : config->dg->name);
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	snprintf(label->host, sizeof(label->host), "%s", host);
+	label->host_id = group_host_is_self(labels->configd, host) ? group_host_id(labels->configd) : 0;
 }
 
 void group_labels_stamp(struct group_labels *labels, const char *dgid, const char *diskid,

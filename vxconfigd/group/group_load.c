@@ -16,6 +16,7 @@
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/tenure.h"
 
 struct group_load_call {
 	TAILQ_ENTRY(group_load_call) next;
@@ -109,6 +110,7 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	Vx__Config config = *group->config;
 	Vx__Ipc msg = VX__IPC__INIT;
 
+	tenure_follow(configd, group->config);
 	config.n_outcome = 0; /* who asked for what is no business of vxiod's */
 	load.config = &config;
 	load.equal = group->equal;

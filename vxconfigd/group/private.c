@@ -10,10 +10,12 @@
 #include <string.h>
 
 #include "base/daemon.h"
+#include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/link/solo.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/disk/disk_watch.h"
 
 /* A private view takes over only the groups that are in the list. */
 static void private_expect(struct configd *configd, const char *dgid, const char *name)
@@ -34,6 +36,7 @@ static void private_expect_loaded(struct configd *configd)
 	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
 		private_expect(configd, notes->group[i]->dgid, notes->group[i]->name);
 	}
+	tenures_reset(configd, notes);
 	proto_free(notes);
 }
 
@@ -90,6 +93,8 @@ static void private_on_scanned(void *ctx)
 	}
 	if (private_has_disk(configd) || group_notes_exist(configd)) {
 		private_start(configd);
+	} else {
+		tenures_reset(configd, NULL);
 	}
 	if (configd->cluster.member) {
 		private_expect_owned(configd);
@@ -105,23 +110,82 @@ void private_follow_vxiod(struct configd *configd)
 	}
 }
 
-/* One label is not enough: a disk that was absent at a forced import names the previous owner. */
-bool private_is_taken_over(const struct configd *configd, const char *dgid)
+bool private_is_expected(struct configd *configd, const char *dgid)
 {
-	bool foreign = false;
+	return group_find(configd, dgid) != NULL && !private_is_taken_over(configd, dgid);
+}
+
+void private_log_refusal(const struct configd *configd, const char *dgid, const char *name,
+			 const struct owner_ruling *ruling)
+{
+	const struct lease_record *occupant =
+		disk_find_occupant(configd->disks, dgid, configd->tenures->identity.holder);
+
+	if (ruling->verdict != OWNER_IS_OTHER) {
+		log_warning("dg=%s is not imported: host %s uses it, which has the name or the "
+			    "identity of this host",
+			    name, occupant != NULL ? occupant->host : ruling->name);
+	} else if (ruling->name[0] != '\0') {
+		log_warning("dg=%s is not imported: %s %s uses it, although a disk that it could not "
+			    "access names this owner",
+			    name, ruling->is_cluster ? "cluster" : "host", ruling->name);
+	} else {
+		log_warning("dg=%s is not imported: it was deported while a disk that names this "
+			    "owner was away",
+			    name);
+	}
+}
+
+bool private_must_wait(struct configd *configd, const char *dgid, const struct copies_found *found,
+		       bool is_forced)
+{
+	const struct owner_wish wish = { .way = OWNER_RESUMES, .is_forced = is_forced };
+	struct group *group = group_find(configd, dgid);
+	struct owner_ruling ruling;
+
+	if (group == NULL || tenure_is_held(configd, dgid) || found->config == NULL ||
+	    (found->error != 0 && !is_forced)) {
+		return false;
+	}
+
+	int error = tenure_enter(configd, found, &wish, &ruling);
+
+	group->is_refused = error == -VX_E_OWNER && ruling.verdict != OWNER_MAY_TAKE;
+	group->lacks_leases = error != 0 && error != -VX_E_AGAIN;
+	if (group->is_refused) {
+		private_log_refusal(configd, dgid, group->name, &ruling);
+	}
+	return error == -VX_E_AGAIN;
+}
+
+/*
+ * One disk is not enough, because it may have been absent at an import, or the bid for it may have
+ * been given up. A label counts only if a cluster or an older release has written it: any other
+ * host takes the leases first.
+ */
+bool private_is_taken_over(struct configd *configd, const char *dgid)
+{
+	const struct group *group = configd->is_private ? group_find(configd, dgid) : NULL;
+	size_t own = 0, foreign = 0, usable = 0, lost = 0;
 
 	for (size_t i = 0; configd->is_private && i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
 		const struct disk_label *label = &disk->read_label;
 
-		if ((disk->error != 0 && !disk_is_of_other_history(disk)) ||
+		if ((disk->error != 0 && !disk_is_of_other_history(disk)) || disk->duplicate ||
 		    strcmp(label->dgid, dgid) != 0) {
 			continue;
 		}
-		if (group_owns_label(configd, label)) {
-			return false;
-		}
-		foreign |= label->host[0] != '\0' || label->cluster[0] != '\0';
+
+		bool is_lost = tenure_has_lost(configd, disk);
+
+		usable += disk->error == 0;
+		lost += disk->error == 0 && is_lost;
+		own += !is_lost && group_owns_label(configd, label);
+		foreign += is_lost || label->cluster[0] != '\0' ||
+			   (label->host[0] != '\0' &&
+			    (label->host_id == 0 || !tenure_is_held(configd, dgid)));
 	}
-	return foreign;
+	return (group != NULL && group->is_refused) || (own == 0 && foreign > 0) ||
+	       2 * lost > usable;
 }

@@ -4,6 +4,7 @@
 #define VX_VXCONFIGD_GROUP_PRIVATE_H
 
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/tenure.h"
 
 /* Each function takes the configd of the private groups. */
 
@@ -11,7 +12,15 @@
 void private_follow_vxiod(struct configd *configd);
 /* A request needs the view now. It does nothing if vxiod does not run. */
 void private_start(struct configd *configd);
-/* Returns true if the labels say that another owner has taken the group over (T22). */
-bool private_is_taken_over(const struct configd *configd, const char *dgid);
+/* Returns true if the group is in the list of those that the view takes over. */
+bool private_is_expected(struct configd *configd, const char *dgid);
+/* Takes the next step to resume a group (T22). Returns true if its copies must be read again. */
+bool private_must_wait(struct configd *configd, const char *dgid, const struct copies_found *found,
+		       bool is_forced);
+/* Returns true if another owner has the group now (T22). */
+bool private_is_taken_over(struct configd *configd, const char *dgid);
+/* Logs why a group is not resumed. This one takes the configd of the shared groups too. */
+void private_log_refusal(const struct configd *configd, const char *dgid, const char *name,
+			 const struct owner_ruling *ruling);
 
 #endif

@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/tenure.h"
 
 struct shelf_item {
 	TAILQ_ENTRY(shelf_item) next;
@@ -141,6 +142,11 @@ static const struct disk *shelf_locate(void *ctx, const char *diskid)
 	return disk_by_id(ctx, diskid);
 }
 
+static const struct lease_claim *shelf_claim(void *ctx, const char *dgid)
+{
+	return tenure_claim(ctx, dgid);
+}
+
 static struct copies *shelf_put(struct shelf *shelf, const char *dgid,
 				const struct shelf_disks *disks)
 {
@@ -163,6 +169,7 @@ static struct copies *shelf_put(struct shelf *shelf, const char *dgid,
 		return NULL;
 	}
 	copies_locate_by(copies, shelf_locate, shelf->configd->disks);
+	copies_guard_by(copies, shelf_claim, shelf->configd);
 	item = proto_grow(NULL, 0, sizeof(*item));
 	*item = (struct shelf_item){ .dgid = proto_string(dgid), .copies = copies };
 	TAILQ_INSERT_TAIL(&shelf->items, item, next);

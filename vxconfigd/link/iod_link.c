@@ -101,6 +101,8 @@ static void iod_on_message(void *ctx, const Vx__Ipc *msg)
 		iod->ops->plex_error(iod->ctx, msg->iod_plex_error);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {
 		iod->ops->stranded(iod->ctx);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_LEASE) {
+		iod->ops->lease_lost(iod->ctx, msg->iod_lease->dgid);
 	}
 }
 

@@ -19,6 +19,7 @@ struct iod_ops {
 	void (*synced)(void *ctx, const Vx__IodSynced *event);
 	void (*plex_error)(void *ctx, const Vx__IodPlexError *event);
 	void (*stranded)(void *ctx);
+	void (*lease_lost)(void *ctx, const char *dgid);
 	void (*connection)(void *ctx); /* it was made or lost; may be NULL */
 };
 

@@ -14,14 +14,18 @@ struct monitor_context {
 	struct loop_timer lookout_timer;
 	char (*noted_disk)[DISK_ID_SIZE]; /* the disks that the last scan found */
 	size_t noted_disks;
+	uint64_t bid_again_ms; /* a bid for leases that has failed is not repeated before then */
 
 	/* sight.c: the node that this master has proposed in its place; itself or 0 means none. */
 	uint32_t asked_master;
 
-	/* iod_events.c */
+	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */
 	uint64_t outage_told_ms; /* when the outage was logged last */
-	uint64_t looked_ms;	 /* when the master was last asked for a scan */
+	struct loop_timer outage_timer;
+
+	/* iod_events.c */
+	uint64_t looked_ms; /* when the master was last asked for a scan */
 };
 
 #endif

@@ -137,7 +137,8 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group)
 	bool *wanted = disks_with_mirrors(config);
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		if (wanted[i] && !config->dm[i]->removed) {
+		/* T23: those on the copies show other hosts that the cluster is alive. */
+		if ((wanted[i] || (config->dg->shared && config->dm[i]->nconfig)) && !config->dm[i]->removed) {
 			struct heartbeat_disk *disk = beat_find(list, config->dm[i]->diskid);
 
 			disk = disk != NULL ? disk : beat_create(list, group, config->dm[i]);

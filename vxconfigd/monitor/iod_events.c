@@ -14,6 +14,8 @@
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/monitor/lookout.h"
+#include "vxconfigd/monitor/outage.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/server.h"
 
@@ -128,52 +130,17 @@ static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
 	}
 }
 
-/* ---- all disks are away from all nodes (V55) ---- */
-
-/* A node that did not answer sees nothing: to wait does less harm than to fail. */
-static void outage_judge(struct configd *configd, const Vx__Config *config, const Vx__Reply *paths)
-{
-	Vx__IodOutage outage = VX__IOD_OUTAGE__INIT;
-	Vx__Ipc msg = VX__IPC__INIT;
-
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (gone_is_reached(paths, config->dm[i]->diskid)) {
-			return;
-		}
-	}
-	if (clock_ms() - configd->monitor_context->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
-		configd->monitor_context->outage_told_ms = clock_ms();
-		log_warning("dg=%s: no node sees any of its disks: I/O waits for them (outage_wait_s)",
-			    config->dg->name);
-	}
-	outage.dgid = config->dg->dgid;
-	msg.body_case = VX__IPC__BODY_IOD_OUTAGE;
-	msg.iod_outage = &outage;
-	iod_call(configd->iod, &msg, event_on_told, NULL);
-}
-
-static void outage_on_paths(void *ctx, const Vx__Reply *paths)
-{
-	struct configd *configd = ctx;
-	const struct group *group;
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		if (!group->gone && group->config != NULL) {
-			outage_judge(configd, group->config, paths);
-		}
-	}
-}
-
-/* One question is for all groups. The next does not wait for its answers: a new view may have cut them off. */
 static void on_stranded(void *ctx)
 {
-	struct configd *configd = ctx;
+	outage_look(ctx);
+}
 
-	if (configd->cluster.open && clock_ms() >= configd->monitor_context->outage_next_ms) {
-		configd->monitor_context->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
-		server_paths_internal(configd, outage_on_paths, configd);
-	}
+static void on_lease_lost(void *ctx, const char *dgid)
+{
+	struct configd *private = ((struct configd *)ctx)->sibling;
+
+	tenure_note_loss(private, dgid);
+	lookout_soon(private);
 }
 
 static void on_connection(void *ctx)
@@ -188,4 +155,5 @@ static void on_connection(void *ctx)
 const struct iod_ops iod_events = { .synced = on_synced,
 				    .connection = on_connection,
 				    .plex_error = on_plex_error,
-				    .stranded = on_stranded };
+				    .stranded = on_stranded,
+				    .lease_lost = on_lease_lost };

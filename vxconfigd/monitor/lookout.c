@@ -101,11 +101,15 @@ static void lookout_decide(struct configd *configd, bool more)
 	{
 		disabled = disabled || (!group->gone && group->state == GROUP_DISABLED);
 		if (group->loaded && configd->cluster.settled && private_is_taken_over(configd, group->dgid)) {
-			clust_ask_view(configd->clust, "the labels of a private disk group name another owner");
+			clust_ask_view(configd->clust, "a private disk group has another owner");
+		} else if (configd->is_private && group->loaded && group->config != NULL) {
+			tenure_regain(configd, group->config);
 		}
+		more = more || (group->lacks_leases && clock_ms() >= configd->monitor_context->bid_again_ms);
 	}
 	gone_looked(configd);
 	if (more && disabled && configd->cluster.settled) {
+		configd->monitor_context->bid_again_ms = clock_ms() + VX_LOOKOUT_MS;
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
 	}
 	if (cview_is_master(&configd->cluster)) {

@@ -14,6 +14,7 @@
 #include "vxconfigd/monitor/gone.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
+#include "vxconfigd/monitor/outage.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
@@ -297,6 +298,7 @@ static void steps_resume(struct configd *configd, const Vx__StepRun *run)
 		copies_keep(configd);
 	}
 	lookout_soon(configd);
+	outage_follow(configd);
 }
 
 void steps_run(struct configd *configd, const Vx__StepRun *run)

@@ -136,7 +136,7 @@ static void exchange_add_disk_groups(struct configd *configd, Vx__CfgState *stat
 		bool ours = group_owns_label(configd, &disk->label);
 		struct memory_group known = { .epoch = 0 }, rival;
 		Vx__GroupState *group;
-		bool eligible = configd->is_private ? ours && group_find(configd, disk->label.dgid) != NULL :
+		bool eligible = configd->is_private ? ours && private_is_expected(configd, disk->label.dgid) :
 						      disk->label.shared;
 
 		if (disk->error != 0 || !eligible || disk->label.dgid[0] == '\0' ||
@@ -180,8 +180,10 @@ static void exchange_send_state(struct configd *configd)
 			continue;
 		}
 		if (private_is_taken_over(configd, group->dgid)) { /* T22: unnamed, it is dropped */
-			log_err("dg=%s another owner has taken the disk group over: its volumes are removed",
-				group->name);
+			if (!group->is_refused) {
+				log_err("dg=%s another owner has taken the disk group over: its volumes are removed",
+					group->name);
+			}
 		} else {
 			PROTO_ADD(state->group, state->n_group, exchange_group_state(group));
 		}

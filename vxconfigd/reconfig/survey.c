@@ -15,7 +15,9 @@
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/closing.h"
 #include "vxconfigd/metadata/equal.h"
+#include "vxconfigd/group/private.h"
 #include "vxconfigd/reconfig/look.h"
+#include "vxconfigd/request/request_queue.h"
 
 struct survey {
 	struct configd *configd;
@@ -101,11 +103,32 @@ static void survey_add_member(struct survey *survey, const Vx__Member *member)
 	PROTO_ADD(survey->durable, survey->durable_count, proto_clone(member));
 }
 
+static void survey_on_read(void *ctx, struct copies_found *found);
+
+static void survey_read_again(void *ctx)
+{
+	struct survey_group *item = ctx;
+	struct copies *copies = shelf_open(item->survey->configd->shelf, item->dgid, NULL);
+
+	if (copies != NULL) {
+		copies_read(copies, UINT64_MAX, survey_on_read, item);
+	} else {
+		survey_answered(item->survey);
+		free(item);
+	}
+}
+
 static void survey_on_read(void *ctx, struct copies_found *found)
 {
 	struct survey_group *item = ctx;
 	struct survey *survey = item->survey;
+	struct configd *configd = survey->configd;
 
+	if (configd->is_private && survey_is_asked_for(survey) &&
+	    private_must_wait(configd, item->dgid, found, request_import_waiting(configd, item->dgid) != NULL)) {
+		tenure_when_ready(configd, item->dgid, survey_read_again, item);
+		return;
+	}
 	survey_epoch(survey, found->max_epoch);
 	for (size_t i = 0; i < found->durable_count; i++) {
 		survey_add_member(survey, found->durable[i]);
@@ -245,7 +268,7 @@ static void survey_group(struct survey *survey, const struct disk_label *label)
 static bool survey_is_ours(struct configd *configd, const struct disk *disk)
 {
 	return disk->error == 0 && !disk->duplicate && group_owns_label(configd, &disk->label) &&
-	       (!configd->is_private || group_find(configd, disk->label.dgid) != NULL);
+	       (!configd->is_private || private_is_expected(configd, disk->label.dgid));
 }
 
 static int survey_compare(const void *a, const void *b)

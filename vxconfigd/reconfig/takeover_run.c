@@ -12,6 +12,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/request_queue.h"
+#include "vxconfigd/group/private.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/takeover_names.h"
 #include "vxconfigd/reconfig/takeover_part.h"
@@ -280,13 +281,20 @@ static void takeover_refuse(struct takeover_group *item, const char *found)
 	takeover_end(item, item->decision.error, reason);
 }
 
-/* T22: the group ends here, and its disks are left as they are. */
-static void takeover_yield(struct takeover_group *item, const Vx__Dg *dg)
+/* T22: returns true if the group is not this owner's. It then ends here, and its disks are left as they are. */
+static bool takeover_yields(struct takeover_group *item, const struct copies_found *found)
 {
-	log_warning("dg=%s is not imported: %s %s uses it, although a disk that it could not access names this owner",
-		    item->name, dg->shared ? "cluster" : "host", dg->shared ? dg->cluster : dg->host);
+	const struct owner_wish wish = { .way = OWNER_RESUMES };
+	struct owner_ruling ruling;
+
+	tenure_judge(item->run->configd, item->dgid, found, &wish, false, &ruling);
+	if (ruling.verdict != OWNER_IS_OTHER) {
+		return false;
+	}
+	private_log_refusal(item->run->configd, item->dgid, item->name, &ruling);
 	item->decision = (struct takeover){ .base = TAKEOVER_NONE };
 	takeover_end(item, 0, "");
+	return true;
 }
 
 static void takeover_on_read(void *ctx, struct copies_found *found)
@@ -336,8 +344,11 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 		takeover_running(item, found);
 		return;
 	case TAKEOVER_DISK:
-		if (!item->forced && group_is_held_elsewhere(item->run->configd, found->config, found->durable_count)) {
-			takeover_yield(item, found->config->dg);
+		if (takeover_yields(item, found)) {
+			return;
+		}
+		if (item->run->configd->is_private && !tenure_is_held(item->run->configd, item->dgid)) {
+			takeover_end(item, -VX_E_MINORITY, "this host has not got the leases of enough of its disks");
 			return;
 		}
 		item->equal = found->equal && !item->runs;

@@ -18,6 +18,7 @@
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/reconfig/takeover_part.h"
 #include "vxconfigd/disk/disk_history.h"
@@ -41,6 +42,7 @@ static void takeover_load_first(struct takeover_group *item)
 		takeover_end(item, 0, "");
 		return;
 	}
+	tenure_follow(configd, item->config);
 	load.config = item->config;
 	load.first = true;
 	load.equal = item->equal;
@@ -175,6 +177,8 @@ void takeover_store(struct takeover_group *item)
 	FAULT(R7_CONTENT);
 	if (!item->runs && (configd->is_private || !item->config->dg->shared)) {
 		group_config_own(configd, item->config); /* an import may have written only the labels */
+	} else if (configd->is_private) {
+		proto_string_set(&item->config->dg->host, configd->host); /* T24 */
 	}
 	takeover_new_modes(item);
 	if (item->forced) { /* A copy that is away may hold the transaction that was pending. */

@@ -119,42 +119,6 @@ static int import_find_id(struct request *req, bool copies, struct import_target
 	return target->dgid[0] != '\0' ? 0 : import_not_found(req, copies);
 }
 
-/* A disk that was absent at a deport or an import keeps the lock of an earlier owner. */
-static bool import_lock_is_disputed(const struct request *req, bool copies,
-				    const struct disk_label *label)
-{
-	const struct disk_set *disks = req->configd->disks;
-
-	for (size_t i = 0; label->host[0] != '\0' && i < disk_count(disks); i++) {
-		const struct disk_label *other = import_label(disk_at(disks, i), copies);
-
-		if (other != NULL && strcmp(other->dgid, label->dgid) == 0 &&
-		    strcmp(other->host, label->host) != 0) {
-			return !copies;
-		}
-	}
-	return false;
-}
-
-/* Only its owner may import a group, unless -C says that the owner does not use it any more. */
-static int import_check_owner(struct request *req, const struct disk_label *label)
-{
-	const struct configd *configd = req->configd;
-	char owner[VX_REASON_MAX];
-
-	if (request_has_flag(req->request, "C") || ownership_is_fenced(req->request, label->host)) {
-		return 0;
-	}
-	if (label->cluster[0] != '\0' && strcmp(label->cluster, configd->cluster.cluster) != 0) {
-		snprintf(owner, sizeof(owner), "cluster %s", label->cluster);
-	} else if (label->host[0] != '\0' && strcmp(label->host, configd->host) != 0) {
-		snprintf(owner, sizeof(owner), "host %s", label->host);
-	} else {
-		return 0;
-	}
-	return import_say(req, GROUP_OWNED, label->group, owner);
-}
-
 /* The copies of a group must be one set, and none of the disks themselves may be there. */
 static int import_add_copy(struct request *req, const struct disk *copy,
 			   struct import_target *target)
@@ -195,6 +159,7 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 	memset(out_target, 0, sizeof(*out_target));
 	rc = rc != 0 ? rc : import_find_id(req, copies, out_target);
 	rc = rc != 0 || copies ? rc : import_settle_history(req, out_target->dgid);
+	rc = rc != 0 || !copies ? rc : ownership_check_clones(req, out_target->dgid);
 	out_target->by_name = strcmp(out_target->dgid, plan_group(req->request)) != 0 &&
 			      import_new_name(req->request) == NULL;
 	for (size_t i = 0; rc == 0 && i < disk_count(configd->disks); i++) {
@@ -206,15 +171,8 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 		}
 		out_target->ours |= !configd->is_private &&
 				    strcmp(label->cluster, configd->cluster.cluster) == 0;
-		out_target->of_cluster |= label->cluster[0] != '\0';
-		out_target->of_host |= label->host[0] != '\0';
-		out_target->of_fenced |= ownership_is_fenced(req->request, label->host);
-		if (import_lock_is_disputed(req, copies, label)) {
-			out_target->disputed = true;
-			continue;
-		}
-		rc = import_check_owner(req, label);
-		rc = rc != 0 || !copies ? rc : import_add_copy(req, disk, out_target);
+		out_target->is_locked |= label->cluster[0] != '\0' || label->host[0] != '\0';
+		rc = copies ? import_add_copy(req, disk, out_target) : 0;
 	}
 	return rc;
 }

@@ -9,11 +9,7 @@ struct import_target {
 	char dgid[DISK_ID_SIZE];
 	bool by_name;	 /* the request gives no id, and no new name */
 	bool ours;	 /* a label says that this cluster owns the group */
-	bool of_cluster; /* a label names some cluster */
-	bool of_host;	 /* a label names some host */
-	bool of_fenced;	 /* a label names the host of -o fenced= */
-	bool disputed; /* some labels name another host, and others do not: the copies decide (T22)
-			*/
+	bool is_locked;	 /* a label names some owner */
 	/* -o useclonedev=on: the copies to promote first. The next scan voids the pointers. */
 	const struct disk *copy[VX_DISKS_MAX];
 	size_t copy_count;

@@ -6,8 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/disk/disk_watch.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/record.h"
 
 #define HOST_ID_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
@@ -25,14 +28,6 @@ static uint64_t fenced_at_s(const Vx__Request *request)
 		return 0;
 	}
 	return strtoull(colon + 1, NULL, 10);
-}
-
-bool ownership_is_fenced(const Vx__Request *request, const char *host)
-{
-	const char *value = request_flag_value(request, IMPORT_FENCED);
-
-	return fenced_at_s(request) != 0 && strcspn(value, ":") == strlen(host) &&
-	       strncmp(value, host, strlen(host)) == 0;
 }
 
 bool ownership_is_passed(const Vx__Request *request)
@@ -59,38 +54,115 @@ int ownership_check_options(struct request *req)
 	return why != NULL ? ownership_say(req, IMPORT_OPTIONS, plan_group(request), why) : 0;
 }
 
-int ownership_check_import(struct request *req, const struct import_target *target,
-			   const struct copies_found *found)
+static struct owner_wish wish_of(const Vx__Request *request)
+{
+	const char *fenced = request_flag_value(request, IMPORT_FENCED);
+	struct owner_wish wish = { .way = OWNER_IMPORTS,
+				   .clears_lock = request_has_flag(request, "C"),
+				   .is_forced = request_has_flag(request, "f") ||
+						request_has_flag(request, "o:useclonedev=on"),
+				   .fenced_s = fenced_at_s(request) };
+
+	if (wish.fenced_s != 0) {
+		snprintf(wish.fenced_host, sizeof(wish.fenced_host), "%.*s",
+			 (int)strcspn(fenced, ":"), fenced);
+	}
+	return wish;
+}
+
+static int ownership_refuse(struct request *req, const char *dgid, const struct copies_found *found,
+			    const struct owner_ruling *ruling)
 {
 	const struct configd *configd = req->configd;
-	const Vx__Dg *dg = found->config->dg;
-	uint32_t protocol = configd->cluster.view->protocol;
+	const Vx__Dg *dg = found != NULL && found->config != NULL ? found->config->dg : NULL;
+	const char *group = dg != NULL ? dg->name : plan_group(req->request);
+	const struct lease_record *occupant =
+		disk_find_occupant(configd->disks, dgid, configd->tenures->identity.holder);
+	char owner[VX_REASON_MAX];
 
-	if (!dg->shared && protocol < VX_PROTOCOL_IDENTITY) {
-		return ownership_say(req, PRIVATE_PROTOCOL, dg->name,
+	snprintf(owner, sizeof(owner), "%s %s", ruling->is_cluster ? "cluster" : "host",
+		 ruling->name);
+	if (ruling->verdict == OWNER_IS_OTHER) {
+		return ownership_say(req, GROUP_OWNED, group, owner);
+	}
+	if (ruling->verdict == OWNER_IS_NOT_FENCED) {
+		return ownership_say(req, IMPORT_NOT_FENCED, group, ruling->name);
+	}
+	if (ruling->verdict == OWNER_HAS_NOT_CLOSED && found != NULL) {
+		return ownership_say(req, IMPORT_CLUSTER_ALIVE, group, ruling->name,
+				     found->durable[0]->name);
+	}
+	if (ruling->verdict != OWNER_IS_ALIVE || dg == NULL) {
+		return 0;
+	}
+	if (occupant != NULL && !(dg->shared && found->durable_count > 0)) {
+		return ownership_say(req, IMPORT_HOST_ALIVE, group, occupant->host);
+	}
+	return ownership_say(req, IMPORT_OWNER_ALIVE, group, dg->shared ? "cluster" : "host",
+			     dg->shared ? dg->cluster : dg->host);
+}
+
+int ownership_check_clones(struct request *req, const char *dgid)
+{
+	const struct owner_wish wish = wish_of(req->request);
+	struct owner_ruling ruling;
+
+	tenure_judge(req->configd, dgid, NULL, &wish, true, &ruling);
+	return ownership_refuse(req, dgid, NULL, &ruling);
+}
+
+int ownership_check_import(struct request *req, const char *dgid, const struct copies_found *found)
+{
+	const struct owner_wish wish = wish_of(req->request);
+	uint32_t protocol = req->configd->cluster.view->protocol;
+	struct owner_ruling ruling;
+
+	tenure_judge(req->configd, dgid, found, &wish, false, &ruling);
+
+	int error = ownership_refuse(req, dgid, found, &ruling);
+
+	if (error == 0 && found->config != NULL && !found->config->dg->shared &&
+	    protocol < VX_PROTOCOL_IDENTITY) {
+		return ownership_say(req, PRIVATE_PROTOCOL, found->config->dg->name,
 				     "the import of a private group", VX_PROTOCOL_IDENTITY,
 				     protocol);
 	}
-	if (target->disputed && !dg->shared && found->durable_count > 0 &&
-	    strcmp(dg->host, configd->host) != 0 && !request_has_flag(req->request, "C") &&
-	    !ownership_is_fenced(req->request, dg->host)) {
-		char owner[VX_REASON_MAX];
+	return error;
+}
 
-		snprintf(owner, sizeof(owner), "host %s", dg->host);
-		return ownership_say(req, GROUP_OWNED, dg->name, owner);
+int ownership_enter(struct request *req, const struct copies_found *found)
+{
+	const Vx__Dg *dg = found->config->dg;
+	const struct owner_wish wish = wish_of(req->request);
+	struct owner_ruling ruling;
+
+	if (req->tenure_dgid[0] == '\0') {
+		snprintf(req->tenure_dgid, sizeof(req->tenure_dgid), "%s", dg->dgid);
+		tenure_use(req->configd, dg->dgid);
+	} else if (strcmp(req->tenure_dgid, dg->dgid) != 0) {
+		return ownership_say(req, IMPORT_FAILED, dg->name,
+				     "another disk group has got that name meanwhile");
 	}
-	if (target->of_fenced && !request_has_flag(req->request, "C") &&
-	    ownership_is_fenced(req->request, dg->host) &&
-	    dg->locked_s > fenced_at_s(req->request)) {
-		return ownership_say(req, IMPORT_NOT_FENCED, dg->name, dg->host);
+	if (request_has_flag(req->request, "dry-run")) {
+		return tenure_watch(req->configd, found, &wish) ? -VX_E_AGAIN : 0;
 	}
-	if (configd->is_private && target->of_cluster && found->durable_count > 0 &&
-	    !request_has_flag(req->request, "f") &&
-	    !request_has_flag(req->request, "o:useclonedev=on")) {
-		return ownership_say(req, IMPORT_CLUSTER_ALIVE, dg->name, dg->cluster,
-				     found->durable[0]->name);
+
+	int error = tenure_enter(req->configd, found, &wish, &ruling);
+
+	if (error == 0 || error == -VX_E_AGAIN) {
+		return error;
 	}
-	return 0;
+	if (ruling.verdict != OWNER_MAY_TAKE) {
+		return ownership_refuse(req, dg->dgid, found, &ruling);
+	}
+	if (error == -VX_E_OWNER) {
+		return ownership_say(req, IMPORT_RIVAL, dg->name);
+	}
+	return ownership_say(req, IMPORT_FAILED, dg->name,
+			     error == -VX_E_MINORITY
+				     ? "too few of the disks with its configuration copies can be "
+				       "written (-f imports it with those that can)"
+				     : "vxiod is not running");
 }
 
 int ownership_plan_deport(struct request *req)

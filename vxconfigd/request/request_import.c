@@ -210,7 +210,10 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	int rc = 0;
 
 	name = name == NULL && found->config != NULL ? found->config->dg->name : name;
-	if (found->config == NULL || (found->error != 0 && !import_is_forced(req->request))) {
+	if (group_find_on_node(configd, import->target.dgid) == NULL &&
+	    ownership_check_import(req, import->target.dgid, found) != 0) {
+		rc = -VX_E_OWNER;
+	} else if (found->config == NULL || (found->error != 0 && !import_is_forced(req->request))) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 				 plan_group(req->request),
 				 found->reason[0] != '\0' ? found->reason
@@ -219,14 +222,14 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request));
 	} else if (group_by_name_on_node(configd, name) != NULL) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
-	} else if (ownership_check_import(req, &import->target, found) != 0) {
-		rc = -VX_E_OWNER;
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
 	} else if (import_check_zeroing(import, found->config) != 0) {
 		rc = -VX_E_INVAL;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
+	} else if ((rc = ownership_enter(req, found)) != 0) {
+		log_debug("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
@@ -243,7 +246,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 				    plan_group(req->request), VX_GROUPS_MAX, "disk groups");
 		} else {
 			req->group = group;
-			group->found_unlocked = !import->target.of_cluster && !import->target.of_host;
+			group->found_unlocked = !import->target.is_locked;
 			steps_open_group(group);
 			rc = import_propose(import, found->config);
 		}

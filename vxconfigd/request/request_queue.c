@@ -12,6 +12,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/request/answers.h"
 #include "vxconfigd/api/author.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/api/messages.h"
@@ -34,6 +35,9 @@ static void request_end(struct request *req, const char *outcome)
 		answers_add(req->configd->request_context->answers, req->request->txid.data, req->reply);
 	}
 	req->answer(req->ctx, req->reply);
+	if (req->tenure_dgid[0] != '\0') {
+		tenure_unuse(req->configd, req->tenure_dgid);
+	}
 	request_unplan(req);
 	proto_free(req->request);
 	proto_free(req->reply);
@@ -271,6 +275,9 @@ static void request_on_planned(struct request *req, int error)
 	if (error == -VX_E_AGAIN || (error == 0 && req->propose != NULL)) {
 		request_unplan(req);
 		TAILQ_INSERT_HEAD(group != NULL ? &group->queue : &configd->request_context->creating, req, next);
+		if (req->tenure_dgid[0] != '\0') {
+			request_kick(configd);
+		}
 		return;
 	}
 	if (error == 0 && request_has_flag(req->request, "dry-run")) {
@@ -310,6 +317,9 @@ static void request_kick_creating(struct configd *configd)
 	struct request *req = TAILQ_FIRST(&configd->request_context->creating);
 	uint32_t node = request_missing_peer(configd);
 
+	while (req != NULL && tenure_is_busy(configd, req->tenure_dgid)) {
+		req = TAILQ_NEXT(req, next); /* several imports wait for their former owners at the same time */
+	}
 	if (req == NULL || configd->request_context->creating_now != NULL) {
 		return;
 	}

@@ -11,6 +11,7 @@
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/request_queue.h"
@@ -245,9 +246,11 @@ static bool disk_setup_waits(struct disk_setup_job *job, const char *device)
 static bool disk_setup_is_locked_out(const struct disk_setup_job *job, const struct disk *disk)
 {
 	struct configd *configd = job->ask->configd;
-	const char *owner = disk_label_at_risk(configd, disk)->host;
+	const struct disk_label *label = disk_label_at_risk(configd, disk);
+	bool is_own = owner_label_is_of_host(label, configd->host, group_host_id(configd)) &&
+		      !lease_is_occupied(&disk->lease, configd->tenures->identity.holder);
 
-	return owner[0] != '\0' && strcmp(owner, configd->host) != 0 && !request_has_flag(job->ask->request, "C");
+	return label->host[0] != '\0' && !is_own && !request_has_flag(job->ask->request, "C");
 }
 
 /* Every name is looked at before the first disk loses what is on it, and each again before its turn. */

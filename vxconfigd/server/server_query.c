@@ -45,6 +45,8 @@ Vx__GroupInfo *server_group_info(struct group *group, bool records)
 	} else {
 		snprintf(state, sizeof(state), "disabled");
 		proto_string_set(&info->reason, group->reason);
+		info->awaits_disks = !shared && group->state == GROUP_DISABLED && group->config != NULL &&
+				     (!group->outage_is_judged || clock_ms() < group->outage_until_ms);
 	}
 	proto_string_set(&info->state, state);
 	info->activation = group_activation(group);

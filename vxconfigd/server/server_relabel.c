@@ -379,11 +379,13 @@ static void relabel_set_owner(const struct relabel *job, const Vx__Checkpoint *c
 		memcpy(label->cluster, sibling->label.cluster, sizeof(label->cluster));
 		memcpy(label->host, sibling->label.host, sizeof(label->host));
 		label->shared = sibling->label.shared;
+		label->host_id = sibling->label.host_id;
 		label->temporary = sibling->label.temporary;
 	} else if (checkpoint->n_durable == 0 &&
 		   group_find_on_node(job->configd, label->dgid) == NULL &&
 		   (!label->shared || strcmp(label->cluster, job->configd->cluster.cluster) == 0)) {
 		label->cluster[0] = label->host[0] = '\0';
+		label->host_id = 0;
 		label->shared = label->temporary = false;
 	}
 }

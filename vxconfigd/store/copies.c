@@ -50,6 +50,7 @@ struct copies_path {
 	char *path; /* NULL: not seen by this node */
 	char *target; /* the device node that locate() named last; NULL: path itself is opened */
 	char udid[UDID_SIZE];
+	uint32_t lease_block; /* 0: not known */
 	struct disk_io *io; /* NULL: not open, or with a job */
 	bool bad; /* it was told that the copy there cannot be used */
 	unsigned int turn; /* counts changes of path: what a job brings back may be of the old one */
@@ -59,6 +60,8 @@ struct copies {
 	struct worker *worker;
 	copies_locate_fn *locate;
 	void *locate_ctx;
+	copies_claim_fn *claim;
+	void *claim_ctx;
 	struct copies_core core;
 	struct copies_path path[COPIES_ROOM];
 	STAILQ_HEAD(, copies_op) ops; /* the first one runs, once started */
@@ -82,6 +85,8 @@ struct copies_job {
 	char dgid[DISK_ID_SIZE], diskid[DISK_ID_SIZE];
 	struct copy_steps steps;
 	struct copies_body *body;
+	struct lease_claim claim;
+	uint32_t lease_block; /* 0: the write needs no lease */
 
 	int error;
 	char reason[VX_REASON_MAX];
@@ -169,6 +174,12 @@ void copies_locate_by(struct copies *copies, copies_locate_fn *locate, void *ctx
 	copies->locate_ctx = ctx;
 }
 
+void copies_guard_by(struct copies *copies, copies_claim_fn *claim, void *ctx)
+{
+	copies->claim = claim;
+	copies->claim_ctx = ctx;
+}
+
 /* Closes the disk, which is at the path where (owned; may be NULL) from now on. */
 static void copies_path_move(struct copies_path *path, char *where)
 {
@@ -190,6 +201,7 @@ static void copies_path_locate(struct copies *copies, struct copies_path *path, 
 	copies_path_move(path, proto_string(disk->path));
 	path->target = proto_string(disk->target);
 	memcpy(path->udid, disk->udid, sizeof(path->udid));
+	path->lease_block = disk_label_lease_block(&disk->label.layout);
 }
 
 /* Between two operations. */
@@ -232,11 +244,32 @@ static int job_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_t *
 	return disk_io_read(ctx, block, blocks, out);
 }
 
+/* D44: a new owner waits longer after its bid than a write takes to follow this read. */
+static int job_check_lease(struct copies_job *job, const struct copy_write *write)
+{
+	struct lease_pair pair;
+	int error = disk_io_read_lease(job->io, job->lease_block, job->diskid, job->dgid, &pair);
+
+	if (error != 0) {
+		snprintf(job->reason, sizeof(job->reason), "cannot read its lease: %s", vx_strerror(error));
+	} else if (lease_is_superseded(&pair, job->claim)) {
+		snprintf(job->reason, sizeof(job->reason), "host %s has taken its lease", lease_newest(&pair)->host);
+		error = -VX_E_OWNER;
+	} else if (write->block < job->lease_block + LEASE_BLOCKS && write->block + write->blocks > job->lease_block) {
+		snprintf(job->reason, sizeof(job->reason), "the configuration does not fit its private region");
+		error = -VX_E_NOSPACE;
+	}
+	return error;
+}
+
 static void job_write_steps(struct copies_job *job)
 {
 	for (size_t i = 0; i < job->steps.count && job->error == 0; i++) {
 		const struct copy_write *write = &job->steps.write[i];
 
+		if (job->lease_block != 0 && (job->error = job_check_lease(job, write)) != 0) {
+			return;
+		}
 		job->error = disk_io_write(job->io, write->block, write->blocks, write->data);
 		FAULT(P9_PART);
 		if (job->error == 0) {
@@ -348,6 +381,13 @@ static void copies_submit(struct copies *copies, struct copies_effect *effect)
 	memcpy(job->dgid, copies->core.dgid, sizeof(job->dgid));
 	memcpy(job->diskid, copy->diskid, sizeof(job->diskid));
 	memcpy(job->udid, path->udid, sizeof(job->udid));
+
+	const struct lease_claim *claim = copies->claim != NULL ? copies->claim(copies->claim_ctx, job->dgid) : NULL;
+
+	if (claim != NULL) {
+		job->claim = *claim;
+		job->lease_block = path->lease_block;
+	}
 	worker_submit(copies->worker, path->path, &job->job);
 }
 

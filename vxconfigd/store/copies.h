@@ -20,6 +20,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/disk_lease.h"
 #include "base/limits.h"
 #include "base/worker.h"
 #include "vxconfigd/format/private_region.h"
@@ -40,6 +41,11 @@ struct copies_disk {
 typedef const struct disk *copies_locate_fn(void *ctx, const char *diskid);
 /* From now on each read or write goes to the device that locate() names, and only while it has that UDID (D26). */
 void copies_locate_by(struct copies *copies, copies_locate_fn *locate, void *ctx);
+
+/* Returns the claim under which this host writes the copies of the group, or NULL if they need no lease. */
+typedef const struct lease_claim *copies_claim_fn(void *ctx, const char *dgid);
+/* D44: from now on a write fails with -VX_E_OWNER if another host has taken the lease of its disk. */
+void copies_guard_by(struct copies *copies, copies_claim_fn *claim, void *ctx);
 
 struct open_claims {
 	uint64_t epoch[VX_OPEN_CLAIMS_MAX];

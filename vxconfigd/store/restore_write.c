@@ -72,7 +72,7 @@ static int target_make_label(struct restore_write *write, struct restore_target 
 	memset(label->cluster, 0, sizeof(label->cluster));
 	memset(label->host, 0, sizeof(label->host));
 	label->shared = label->temporary = false;
-	label->history = 0;
+	label->history = label->host_id = 0;
 	return 0;
 }
 

@@ -20,6 +20,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/txn/txn_lock.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/group/group_history.h"
@@ -353,6 +354,7 @@ static void txn_import_on_recorded(void *ctx, int error, const char *reason)
 		txn_write_end(job, error != 0 ? error : -VX_E_ABORTED, reason);
 		return;
 	}
+	tenure_follow(group->configd, group->pending.after);
 	load.config = group->pending.after;
 	load.first = true;
 	load.n_path = group_paths(group->configd, load.config, &load.path);

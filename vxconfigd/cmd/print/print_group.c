@@ -149,6 +149,9 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 	if (group->reason[0] != '\0') {
 		fprintf(out, "disabled:  %s\n", group->reason);
 	}
+	if (group->awaits_disks) {
+		fprintf(out, "outage:    waiting for its disks\n");
+	}
 	fprintf(out, "version:   %" PRIu32 "\n", dg->version);
 	fprintf(out, "alignment: %d (bytes)\n", ALLOCATE_ALIGN_SECTORS * VX_SECTOR);
 	if (dg->shared) {

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The invariants of ownership (T22 to T24, D42 to D44, V96). */
+#include "tests/lifesim/owners.h"
+
+#include <string.h>
+
+#include "base/disk_lease.h"
+#include "tests/lifesim/faults.h"
+#include "vxconfigd/format/block_codec.h"
+#include "vxconfigd/format/heartbeat.h"
+
+#define COMMAND_US (150 * SECONDS) /* A command has its effect within this time. */
+#define FIRST_COPY_BLOCK 4
+
+/* The host with the highest generation that has kept the lease of a disk. */
+struct keeper {
+	const struct host *host;
+	char dgid[DISK_ID_SIZE];
+	uint64_t generation, since_us, renewed_us;
+	unsigned int steady_renewals;
+	bool has_released;
+};
+
+static struct keeper keepers[DISKS_MAX];
+static uint64_t generations[HOSTS_MAX]; /* the last that each host has bid with */
+
+static const struct host *private_owner;
+static uint64_t owner_since_us, given_up_us, cleared_us;
+
+void owners_on_command(const char *line)
+{
+	if (strstr(line, " -C") != NULL) {
+		cleared_us = given_up_us = world.now_us;
+	} else if (strstr(line, " deport") != NULL || strstr(line, " destroy") != NULL ||
+		   strstr(line, " init data") != NULL) {
+		given_up_us = world.now_us;
+	}
+}
+
+void owners_on_load(const Vx__Config *config)
+{
+	const struct host *host = config->dg->shared ? NULL : world.running->host;
+
+	if (host == private_owner) {
+		return;
+	}
+	if (private_owner != NULL && given_up_us + COMMAND_US < owner_since_us &&
+	    !faults_have(FAULT_twin) && !faults_have(FAULT_site)) {
+		world_fail("OWNER host %s takes the group from %s, and no command has asked for that",
+			   world.running->host->node, private_owner->node);
+	}
+	private_owner = host;
+	owner_since_us = world.now_us;
+}
+
+static void keeper_check_bid(const struct keeper *keeper, const struct host *host,
+			     const struct lease_record *record)
+{
+	if (record->claim.generation > keeper->generation && !keeper->has_released &&
+	    keeper->steady_renewals > 10 && world.now_us < keeper->renewed_us + 1100 * MS &&
+	    keeper->host == private_owner &&
+	    (cleared_us == 0 || world.now_us > cleared_us + COMMAND_US)) {
+		world_fail("OWNER host %s takes the lease of %s, which is alive, without -C",
+			   host->node, keeper->host->node);
+	}
+}
+
+static void keeper_follow(struct keeper *keeper, const struct host *host,
+			  const struct lease_record *record)
+{
+	bool is_other = keeper->host != NULL && keeper->host != host;
+
+	generations[host->index] = record->claim.generation;
+	if (record->phase == LEASE_BID) {
+		if (is_other) {
+			keeper_check_bid(keeper, host, record);
+		}
+		return;
+	}
+	if (is_other && record->claim.generation == keeper->generation) {
+		world_fail("OWNER hosts %s and %s have both won a lease", host->node,
+			   keeper->host->node);
+	}
+	if (record->claim.generation < keeper->generation) {
+		return;
+	}
+	if (record->claim.generation > keeper->generation) {
+		keeper->since_us = world.now_us;
+	}
+	keeper->steady_renewals = !is_other && world.now_us < keeper->renewed_us + 1100 * MS
+					  ? keeper->steady_renewals + 1
+					  : 0;
+	keeper->host = host;
+	keeper->generation = record->claim.generation;
+	keeper->renewed_us = world.now_us;
+	keeper->has_released = record->phase == LEASE_RELEASED;
+}
+
+static bool write_is_of_lease(struct keeper *keeper, const struct host *host,
+			      const struct san_io *io)
+{
+	uint8_t blocks[LEASE_BLOCKS * VX_BLOCK] = { 0 };
+	const char *diskid = (const char *)blocks + BLOCK_AT_ID;
+	const char *dgid = (const char *)blocks + BLOCK_HEAD_BYTES;
+	struct lease_pair pair;
+
+	if (io->data == NULL || io->length != VX_BLOCK || io->offset >= DISK_PUBLIC_OFFSET) {
+		return false;
+	}
+	memcpy(blocks, io->data, VX_BLOCK);
+	lease_decode(blocks, diskid, dgid, &pair);
+	if (pair.block[0].claim.generation == 0) {
+		return false;
+	}
+	if (strcmp(keeper->dgid, dgid) != 0) {
+		*keeper = (struct keeper){ 0 };
+		memcpy(keeper->dgid, dgid, sizeof(keeper->dgid));
+	}
+	keeper_follow(keeper, host, &pair.block[0]);
+	return true;
+}
+
+/* Labels, epoch reservations and heartbeats are written without a lease. */
+void owners_on_write(const struct san_disk *disk, const struct host *host, const struct san_io *io,
+		     uint64_t issued_us)
+{
+	struct keeper *keeper = &keepers[disk - san.disk];
+	uint64_t block = io->offset / VX_BLOCK;
+
+	if (write_is_of_lease(keeper, host, io) || block < FIRST_COPY_BLOCK ||
+	    (block >= HEARTBEAT_BLOCK && block < HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)) {
+		return;
+	}
+	if (keeper->host != NULL && keeper->host != host && !keeper->has_released &&
+	    issued_us > keeper->since_us && generations[host->index] < keeper->generation &&
+	    (keeper->host == private_owner || host == private_owner)) {
+		world_fail("OWNER host %s writes block %llu of %s, whose lease host %s has",
+			   host->node, (unsigned long long)block, disk->name, keeper->host->node);
+	}
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Watches who has the disk group, and who writes to its disks. */
+#ifndef VX_TESTS_LIFESIM_OWNERS_H
+#define VX_TESTS_LIFESIM_OWNERS_H
+
+#include "tests/lifesim/san.h"
+#include "vxha.pb-c.h"
+
+/* The administrator types this line. */
+void owners_on_command(const char *line);
+/* The running process loads this configuration into vxiod. */
+void owners_on_load(const Vx__Config *config);
+/* A write that the host issued at issued_us has landed. */
+void owners_on_write(const struct san_disk *disk, const struct host *host, const struct san_io *io,
+		     uint64_t issued_us);
+
+#endif

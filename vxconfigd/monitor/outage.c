@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Outages of all disks of a group.
+ *
+ * A node that does not answer, or cannot be asked, counts as one without disks: waiting does less
+ * harm than failing.
+ */
+#include "vxconfigd/monitor/outage.h"
+
+#include "base/log.h"
+#include "base/mutant.h"
+#include "base/timeouts.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/monitor/context.h"
+#include "vxconfigd/server/server.h"
+
+static bool config_is_reached(const Vx__Config *config, const Vx__Reply *paths)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (gone_is_reached(paths, config->dm[i]->diskid)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool others_reach_more(const struct group *group, const Vx__Reply *paths)
+{
+	for (size_t i = 0; i < group->config->n_dm; i++) {
+		const char *diskid = group->config->dm[i]->diskid;
+
+		if (gone_is_reached(paths, diskid) && !disk_is_seen(group->configd->disks, diskid)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void outage_tell(struct group *group)
+{
+	struct configd *configd = group->configd;
+	Vx__IodOutage outage = VX__IOD_OUTAGE__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	if (clock_ms() - configd->monitor_context->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
+		configd->monitor_context->outage_told_ms = clock_ms();
+		log_warning("dg=%s: no node sees any of its disks: I/O waits for them (outage_wait_s)",
+			    group->name);
+	}
+	outage.dgid = group->dgid;
+	msg.body_case = VX__IPC__BODY_IOD_OUTAGE;
+	msg.iod_outage = &outage;
+	iod_call(configd->iod, &msg, event_on_told, NULL);
+}
+
+static void outage_on_paths(void *ctx, const Vx__Reply *paths)
+{
+	struct configd *asker = ctx;
+	struct group *group = NULL;
+
+	GROUP_FOREACH_ON_NODE(group, asker)
+	{
+		bool is_private = !group_is_shared(group);
+
+		if (group->gone || group->config == NULL || (asker->is_private && !is_private) ||
+		    (is_private && LIFE_MUTANT(V55_PRIVATE))) {
+			continue;
+		}
+
+		bool is_away = !config_is_reached(group->config, paths);
+
+		group->outage_is_judged = true;
+		if (is_away || (paths->n_node > 1 && !others_reach_more(group, paths))) {
+			group->outage_until_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
+		}
+		if (is_away) {
+			outage_tell(group);
+		}
+	}
+}
+
+/* The next question does not wait for the answers to the last, which a new view may have cut off. */
+void outage_look(struct configd *configd)
+{
+	struct configd *shared = group_shared_configd(configd);
+	struct configd *asker = shared->cluster.open ? shared : shared->sibling;
+
+	if (asker != NULL && asker->cluster.member &&
+	    clock_ms() >= shared->monitor_context->outage_next_ms) {
+		shared->monitor_context->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
+		server_paths_internal(asker, outage_on_paths, asker);
+	}
+}
+
+static void outage_on_time(void *ctx)
+{
+	outage_follow(ctx);
+}
+
+void outage_follow(struct configd *configd)
+{
+	for (const struct group *group = TAILQ_FIRST(&configd->groups);
+	     configd->is_private && group != NULL; group = TAILQ_NEXT(group, next)) {
+		if (group->state == GROUP_DISABLED && group->config != NULL) {
+			outage_look(configd);
+			loop_timer_set(configd->loop, &configd->monitor_context->outage_timer,
+				       VX_OUTAGE_LOOK_MS, outage_on_time, configd);
+			return;
+		}
+	}
+}

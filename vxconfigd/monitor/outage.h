@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* V55: finds out whether the disks of a group are away from all nodes, so that its I/O waits. */
+#ifndef VX_VXCONFIGD_MONITOR_OUTAGE_H
+#define VX_VXCONFIGD_MONITOR_OUTAGE_H
+
+#include "vxconfigd/group/configd.h"
+
+/* Asks the nodes which disks they access, for all groups of this node. */
+void outage_look(struct configd *configd);
+/* Does so again and again while a private group is disabled. */
+void outage_follow(struct configd *configd);
+
+#endif
