@@ -24,10 +24,11 @@
  */
 #define VX_PROTOCOL_MIN 23
 #ifndef VX_PROTOCOL_MAX
-#define VX_PROTOCOL_MAX 24
+#define VX_PROTOCOL_MAX 25
 #endif
 #define VX_PROTOCOL_IDENTITY 24
 #define VX_PROTOCOL_HEAL 24 /* reattach, heartbeats and hot relocation */
+#define VX_PROTOCOL_HEALTH 25 /* failing disks and unreadable sectors */
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */
@@ -36,6 +37,7 @@
 #define VX_DG_VERSION_MAX 1
 
 /* threads of a daemon for calls that may block */
+#define VX_UNREADABLE_MAX 128 /* ranges of unreadable sectors in a plex; a copy lists half as many */
 #define VX_WORKERS_MAX 64	 /* so many disks may hang at one time */
 #define VX_WORKER_JOBS_MAX 65536 /* calls given and not yet answered */
 

@@ -247,8 +247,13 @@
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
 	X(T24_IDENTITY, "a host with a new name keeps its groups") \
+	X(V28_LOST, "a log that cannot be written does not block the import") \
 	X(V55_PRIVATE, "a private group waits through an outage") \
 	X(V96_GATE, "vxiod uses a disk only while it has the lease") \
+	X(V97_FAILING, "a disk that fails its I/O is marked") \
+	X(V98_INHERIT, "a new mirror inherits the unreadable sectors") \
+	X(V98_READ, "a read of a listed sector fails") \
+	X(V98_WRITE, "a write takes a sector off the list before it is acknowledged") \
 	X(V86_MIRRORS, "a restore keeps every mirror of the snapshot") \
 	X(V92_ROLE, "a snapshot mirror does not count as a mirror that stays") \
 	X(V93_SOURCE, "a plex is overwritten only from a source that can be read") \

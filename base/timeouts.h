@@ -117,6 +117,10 @@
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_HEARTBEAT_MS 1000	  /* between two heartbeats of a disk; well below the 4 s after which a region is cleared */
 #define VX_HEARTBEAT_GAP_MS 3500  /* a longer pause between two heartbeats interrupts their run (V78) */
+#define VX_HEALTH_LOOK_MS 1000	  /* V97: the errors of a disk within this time count once */
+#define VX_HEALTH_RETURN_MS 6000  /* ... and not at all so soon after the disk was away */
+#define VX_HEALTH_STRIKES_MS 3600000 /* ... and three of them within this time make it failing */
+#define VX_HEALTH_ROUND_MS 10000  /* ... its speed is compared with its mirror's over this time */
 #define VX_HEAL_CHECK_MS 3000	  /* the master asks all nodes whether the disks of failed plexes are back */
 #define VX_REATTACH_BACKOFF_MS 10000 /* a disk that fails again after a reattach waits this long, */
 #define VX_REATTACH_BACKOFF_MAX_MS 3600000 /* ... twice as long each time, up to this, */

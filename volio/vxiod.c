@@ -34,6 +34,7 @@
 #include "volio/front/ublk_helper.h"
 #include "volio/os/ring_team.h"
 #include "volio/settle.h"
+#include "volio/volume/disk_health.h"
 #include "volio/volume/volume.h"
 
 #define IOD_WORKERS 8 /* ready from the start: memory may be short when they are needed */
@@ -194,6 +195,7 @@ static int iod_start(struct iod *iod)
 
 	if (rc == 0) {
 		rc = wiring_connect(iod);
+		disk_health_start(iod);
 	}
 	for (int i = 0; rc == 0 && i < FRONT_COUNT; i++) {
 		if (front_table[i]->start(iod, &iod->front[i]) != 0) {
@@ -211,6 +213,7 @@ static void iod_stop(struct iod *iod)
 		}
 	}
 	devices_answer_all(iod);
+	disk_health_stop(iod);
 	wiring_disconnect(iod);
 	for (unsigned int i = 0; i < iod->lanes; i++) {
 		lane_stop(iod->lane[i]);

@@ -109,7 +109,7 @@ const struct action actions[] = {
 	{ "vxdg rmdisk", 1, "vxevac %D; vxdg rmdisk %D", 0 },
 	{ "vxdg rmdisk", 1, "vxdg -k rmdisk %D", DROPS_ONE },
 	{ "vxdg adddisk", 3, "vxdg -k adddisk %X=%E; vxrecover", 0 },
-	{ "vxedit set", 1, "vxedit set {spare|nohotuse|reserve}={on|off|off} %D", 0 },
+	{ "vxedit set", 1, "vxedit set {spare|nohotuse|reserve|failing}={on|off|off} %D", 0 },
 	{ "vxdisk settag,vxdisk rmtag", 1, "vxdisk settag %D %N=1; vxdisk rmtag %D %N", 0 },
 	{ "vxdisk resize", 1, "vxdisk resize %D {|length=7m}", 0 },
 	{ "vxdisk flush", 1, "vxdisk flush %D", 0 },

@@ -5,6 +5,8 @@
 #include <stdio.h>
 
 #include "base/limits.h"
+#include "base/sector_ranges.h"
+#include "tests/lifesim/faults.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/history.h"
@@ -162,6 +164,25 @@ static const uint8_t *column_bytes(const Vx__Config *config, const Vx__Plex *ple
 	return NULL;
 }
 
+static bool plex_lists_block(const Vx__Plex *plex, uint64_t sector)
+{
+	struct sector_ranges ranges;
+
+	return sector_ranges_parse(plex->unreadable, &ranges) &&
+	       sector_ranges_find(&ranges, (struct sector_range){ sector, sector + BLOCK_SECTORS });
+}
+
+/* V98: only a block that was written before a disk lost a sector may be listed as unreadable. */
+static void check_listed(const struct model_volume *volume, uint32_t index, const Vx__Plex *plex)
+{
+	if (!faults.has_lost_sector ||
+	    (volume->block[index].stamp > faults.stamp_at_lost_sector &&
+	     plex_is_up_to_date(volume->vol, plex))) {
+		world_fail("MIRROR plex %s lists block %u of %s as unreadable, which has write %u",
+			   plex->name, index, volume->vol->name, volume->block[index].stamp);
+	}
+}
+
 /* Checks the block on the up-to-date plexes. Returns true if any plex has it. */
 static bool block_check(const struct model_volume *volume, uint32_t index, const Vx__Vol *vol,
 			uint64_t vol_sector)
@@ -183,6 +204,11 @@ static bool block_check(const struct model_volume *volume, uint32_t index, const
 		if (vol->layered) {
 			return block_check(volume, index, config_subvolume(config, vol, column),
 					   sector);
+		}
+		if (plex_lists_block(plex, vol_sector)) {
+			check_listed(volume, index, plex);
+			is_held = true;
+			continue;
 		}
 		is_held |= bytes != NULL && model_allows_block(volume, index, bytes);
 		if (bytes != NULL && plex_is_up_to_date(vol, plex)) {
@@ -218,7 +244,7 @@ static bool group_has_empty_disk(const Vx__Config *config)
 {
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
-		bool usable = !dm->reserve && !dm->nohotuse &&
+		bool usable = !dm->reserve && !dm->nohotuse && !dm->failing &&
 			      dm->pub_len * VX_SECTOR >= DISK_BYTES / 2 &&
 			      disk_is_healthy(san_disk_with_id(dm->diskid));
 

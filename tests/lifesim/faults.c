@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/model.h"
 #include "tests/lifesim/san.h"
 
 #define CALM_US (30 * SECONDS)
@@ -259,6 +260,7 @@ static void site_return(void *ctx)
 static void site_fail(void *ctx)
 {
 	(void)ctx;
+	world.host[0].off_until_us = world.now_us + 100 * SECONDS;
 	power_off(&world.host[0], 100 * SECONDS);
 	faults.site_is_lost = !world.host[0].up;
 	fault_end_after(80 * SECONDS, site_return, NULL);
@@ -313,6 +315,8 @@ static void fault_sector(void)
 
 	if (!has_permanent_damage) {
 		has_permanent_damage = true;
+		faults.has_lost_sector = true;
+		faults.stamp_at_lost_sector = model.last_stamp;
 		disk->bad_offset = DISK_PUBLIC_OFFSET + world_below(2048) * VX_SECTOR;
 		world_trace("FAULT %s cannot read byte %llu", disk->name,
 			    (unsigned long long)disk->bad_offset);

@@ -34,16 +34,14 @@ enum fault_kind {
 };
 
 #define FAULTS_ALL ((1u << FAULT_KIND_COUNT) - 1)
-/* The default kinds. tests/README.md says how the product fails under the others.
- */
-#define FAULTS_SURVIVED \
-	(FAULTS_ALL & ~(1u << FAULT_writes | 1u << FAULT_sector))
 
 struct faults {
 	uint32_t kinds;	      /* a bit for each kind that this run may have */
 	unsigned int pending; /* faults that have not begun or not ended */
 	uint64_t changed_us;  /* when the last one began or ended */
 	unsigned int begun;   /* those that harm more than a utility */
+	bool has_lost_sector;
+	uint32_t stamp_at_lost_sector; /* of the last write that had begun by then */
 	bool site_is_lost;
 	struct process *utility; /* the one that the administrator waits for */
 };

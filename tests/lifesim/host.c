@@ -117,7 +117,7 @@ static void host_boot_when_fenced(void *ctx)
 {
 	struct host *host = ctx;
 
-	if (fencer_is_pending(host)) {
+	if (fencer_is_pending(host) || world.now_us < host->off_until_us) {
 		world_later(SECONDS, NULL, host_boot_when_fenced, host);
 	} else {
 		host_boot(host);

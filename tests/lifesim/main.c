@@ -33,7 +33,7 @@ static struct {
 	struct story_tally *tally; /* shared with all runs */
 	bool *has_failed;	   /* shared with all runs; set only with keeps_going */
 	char *failure;		   /* shared with the present run */
-} options = { .kinds = FAULTS_SURVIVED };
+} options = { .kinds = FAULTS_ALL };
 
 #define FAILURE_SIZE 600
 
@@ -177,12 +177,10 @@ static int usage(FILE *out)
 	      "  --verbs       fail if a verb that changes a disk group has no action\n"
 	      "  --mutant      drop a rule of base/mutant.h\n"
 	      "  --mutants     fail if dropping such a rule goes unnoticed\n"
-	      "  --faults      \"all\", \"none\", or these kinds; the default has those without a "
-	      "*:\n",
+	      "  --faults      \"all\", \"none\", or some of these kinds:\n",
 	      out);
 	for (size_t i = 0; i < VX_COUNT_OF(fault_kinds); i++) {
-		fprintf(out, "  %c %-10s  %s\n", (FAULTS_SURVIVED & 1u << i) != 0 ? ' ' : '*',
-			fault_kinds[i].name, fault_kinds[i].what);
+		fprintf(out, "    %-10s  %s\n", fault_kinds[i].name, fault_kinds[i].what);
 	}
 	return out == stdout ? 0 : 2;
 }

@@ -103,6 +103,9 @@ static bool group_init(struct host *host, const char *kind)
 /* An outage during vxdg init leaves labels that name a group without a configuration. */
 static void disks_clear(struct host *host)
 {
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		shell_run(&world.host[i], "vxdg -f destroy data");
+	}
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		shell_run(host, "vxdisk -f setup %s privlen=%d", san.disk[i].name,
 			  DISK_PRIVATE_SECTORS);
@@ -325,6 +328,11 @@ static bool volume_is_on_damaged_disk(const struct model_volume *volume)
 
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		if ((disks & 1u << i) != 0 && (san.disk[i].dead || san.disk[i].bad_offset != 0)) {
+			return true;
+		}
+	}
+	for (size_t i = 0; i < volume->records->n_plex; i++) {
+		if (volume->records->plex[i]->unreadable[0] != '\0') {
 			return true;
 		}
 	}

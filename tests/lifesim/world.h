@@ -24,6 +24,7 @@ struct host {
 	bool up;
 	unsigned int boots;
 	uint64_t booted_us;
+	uint64_t off_until_us; /* Its site is down until then. */
 	int64_t clock_offset_ms;
 	char run_dir[PATH_MAX], state_dir[PATH_MAX];
 };

@@ -19,10 +19,20 @@
 
 #include "base/udid.h"
 #include "volio/config/counters.h"
+#include "volio/config/health_policy.h"
 #include "volio/config/lease_gate.h"
 
 /* V9: does a punched hole read as zeroes and take no space? */
 enum iodisk_discard { IODISK_DISCARD_UNTESTED, IODISK_DISCARD_WORKS, IODISK_DISCARD_NEVER };
+
+/* What volume/disk_health.c keeps of a disk. */
+struct iodisk_health {
+	struct health_history history;
+	uint64_t errors; /* that it has dealt with */
+	struct health_load total, load; /* until the last round, and in it */
+	enum health_pace pace;
+	bool is_probed, is_slow, is_full;
+};
 
 struct iodisk {
 	LIST_ENTRY(iodisk) link;
@@ -41,6 +51,7 @@ struct iodisk {
 	struct lease_gate *_Atomic gate; /* V96; NULL: its I/O needs no lease */
 	uint32_t users;	      /* main thread */
 	struct io_counters counters;
+	struct iodisk_health health; /* main thread */
 };
 
 LIST_HEAD(iodisk_list, iodisk);

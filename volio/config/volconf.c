@@ -219,6 +219,22 @@ static int volconf_layout(struct volconf_build *build, const Vx__Plex *plex,
 	return rc;
 }
 
+/* V98: what any active plex lacks, the volume lacks. */
+static int volconf_unreadable(struct volconf_build *build, const Vx__Plex *plex)
+{
+	struct volconf *conf = build->conf;
+	struct sector_ranges ranges;
+	bool valid = sector_ranges_parse(plex->unreadable, &ranges);
+
+	if (conf->unreadable == NULL && (conf->unreadable = calloc(1, sizeof(ranges))) == NULL) {
+		return -ENOMEM;
+	}
+	for (size_t i = 0; i < ranges.count && valid; i++) {
+		valid = sector_ranges_add(conf->unreadable, ranges.range[i]);
+	}
+	return valid ? 0 : volconf_refuse(build, -VX_E_INVAL, "invalid list of unreadable sectors: plex", plex->name);
+}
+
 static int volconf_plexes(struct volconf_build *build)
 {
 	struct volconf *conf = build->conf;
@@ -242,6 +258,9 @@ static int volconf_plexes(struct volconf_build *build)
 		out->filling = volconf_is_attaching(plex);
 		conf->moves_log |= plex->is_log && plex->moves_for != 0;
 		rc = volconf_layout(build, plex, out, plex->is_log ? log_bytes : conf->length);
+		if (rc == 0 && plex->unreadable[0] != '\0' && !out->filling) {
+			rc = volconf_unreadable(build, plex);
+		}
 		if (rc != 0) {
 			return rc;
 		}
@@ -437,6 +456,7 @@ void volconf_free(struct iodisk_set *set, struct volconf *conf)
 	volconf_free(set, conf->before);
 	free(conf->disk);
 	free(conf->subdisk);
+	free(conf->unreadable);
 	free(conf);
 }
 
@@ -507,9 +527,31 @@ bool volconf_attaches_are_same(const struct volconf *a, const struct volconf *b)
 	return true;
 }
 
+static bool volconf_unreadable_is_same(const struct sector_ranges *a, const struct sector_ranges *b)
+{
+	return a == NULL || b == NULL ? a == b : sector_ranges_include(a, b) && sector_ranges_include(b, a);
+}
+
+struct volconf_run volconf_next_run(const struct volconf *conf, uint64_t offset, uint64_t end)
+{
+	const struct sector_range wanted = { offset / VX_SECTOR, end / VX_SECTOR };
+	const struct sector_range *range = conf->unreadable != NULL ? sector_ranges_find(conf->unreadable, wanted) : NULL;
+
+	if (range == NULL) {
+		return (struct volconf_run){ end - offset, false };
+	}
+
+	uint64_t first = range->first * VX_SECTOR / conf->block * conf->block;
+	uint64_t last = (range->end * VX_SECTOR + conf->block - 1) / conf->block * conf->block;
+
+	return first > offset ? (struct volconf_run){ first - offset, false } :
+				(struct volconf_run){ (last < end ? last : end) - offset, true };
+}
+
 bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 {
-	return a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
+	return volconf_unreadable_is_same(a->unreadable, b->unreadable) &&
+	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
 	       a->prefer == b->prefer && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
 	       strcmp(a->group, b->group) == 0 && a->block == b->block &&

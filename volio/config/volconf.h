@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/sector_ranges.h"
 #include "volio/config/iodisk.h"
 #include "volio/config/layout.h"
 #include "volio/config/pace.h"
@@ -80,6 +81,13 @@ struct volconf {
 	uint64_t region_bytes; /* also of a volume without a log: unit of its resync */
 	uint32_t regions;      /* 0: one plex, nothing to keep equal, and none that was detached lately */
 	uint64_t since;	       /* generation of changes that the log keeps (V38); 0: none */
+	struct sector_ranges *unreadable; /* V98; NULL: none */
+};
+
+/* Bytes that are all listed as unreadable, or all not. */
+struct volconf_run {
+	uint64_t length;
+	bool is_unreadable;
 };
 
 /* Finds or gives the disk of a diskid; NULL: not there. */
@@ -111,9 +119,18 @@ const struct volconf_plex *volconf_plex(const struct volconf *conf, uint64_t rid
 uint32_t volconf_plexes_on(const struct volconf *conf, uint32_t disk);
 /* V9: returns false if a disk with data of the volume cannot punch holes that take no space. Any thread. */
 bool volconf_can_discard(const struct volconf *conf);
+/* V98: returns the run that begins at offset, and ends at end or before. Any thread. */
+struct volconf_run volconf_next_run(const struct volconf *conf, uint64_t offset, uint64_t end);
 /* The disk ids that the volume needs: calls fn for each (again for each use). */
 void volconf_need_disks(const struct volconf_index *index, const Vx__Vol *vol,
 			void (*fn)(void *ctx, const Vx__Dm *dm), void *ctx);
+
+static inline bool volconf_has_unreadable(const struct volconf *conf, uint64_t offset, uint64_t end)
+{
+	return conf->unreadable != NULL &&
+	       sector_ranges_find(conf->unreadable,
+				  (struct sector_range){ offset / VX_SECTOR, (end + VX_SECTOR - 1) / VX_SECTOR }) != NULL;
+}
 
 /* The region that has this byte. Any thread. */
 static inline uint32_t volconf_region(const struct volconf *conf, uint64_t offset)

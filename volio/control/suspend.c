@@ -21,6 +21,7 @@
 #include "volio/control/freeze.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
+#include "volio/resync/unreadable.h"
 #include "volio/volume/volume.h"
 
 struct suspension {
@@ -210,6 +211,13 @@ static void suspension_drained(struct gather *gather)
 	suspension_each(suspension, asked->closed_rid, asked->n_closed_rid, suspension_close);
 	suspension_each(suspension, asked->logged_rid, asked->n_logged_rid, volume_is_even);
 	suspension_each(suspension, asked->split_rid, asked->n_split_rid, volume_prepare_split);
+	for (size_t i = 0; i < asked->n_unreadable_rid && i < asked->n_unreadable_sector; i++) {
+		struct volume *volume = iod_volume(suspension->iod, asked->dgid, asked->unreadable_rid[i]);
+
+		if (volume != NULL) {
+			unreadable_confirm(volume, asked->unreadable_sector[i] * VX_SECTOR, gather);
+		}
+	}
 	gather_end(gather, 0, NULL);
 }
 

@@ -92,6 +92,8 @@ static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_bl
 			   : pread(fd, block, VX_BLOCK, (off_t)extent.offset);
 	} while (rc < 0 && disk_error_repeat(conf->disk[extent.disk], &retry, -errno));
 	if (rc != VX_BLOCK) {
+		conf->disk[extent.disk]->counters.errors++;
+		conf->disk[extent.disk]->counters.read_errors += !write;
 		log->failed |= 1u << plex;
 	}
 	return rc == VX_BLOCK;

@@ -198,6 +198,10 @@ static void compare_read(struct io_request *request)
 	struct copy_piece *piece = (struct copy_piece *)request;
 	bool failed = request->error != 0 || (request->failed >> piece->plex & 1) != 0;
 
+	if (volconf_has_unreadable(request->vio->conf, request->start, request->end)) { /* V98 */
+		copy_piece_end(piece, 0);
+		return;
+	}
 	if (failed || piece->plex > 0) { /* of the source another plex may have served it (V23) */
 		compare_mark(piece, failed);
 	}
@@ -216,7 +220,8 @@ static void compare_read(struct io_request *request)
 static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 {
 	struct io_request *request = &piece->request;
-	uint64_t left = job->offset + job->length - job->cursor;
+	struct volconf_run run = volconf_next_run(job->call.vio->conf, job->cursor, job->offset + job->length);
+	uint64_t left = run.length;
 	uint64_t most = job->differs != NULL ? COMPARE_BYTES : VX_IO_BYTES;
 
 	piece->job = job;
@@ -239,6 +244,11 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 		memset(request->buffer, 0, request->length);
 		request->kind = IO_WRITE;
 		request->plexes = bits_lowest(request->vio->conf->written);
+		request->next = copy_written;
+	} else if (run.is_unreadable && job->differs == NULL) { /* V98: the targets get no old data there */
+		memset(request->buffer, 0, request->length);
+		request->kind = IO_WRITE;
+		request->plexes = job->targets;
 		request->next = copy_written;
 	}
 	legs_run(request);

@@ -170,11 +170,18 @@ static void io_written(struct io_request *request)
 		legs_flush(request);
 		return;
 	}
+	if (request->rewrites && !LIFE_MUTANT(V98_WRITE)) {
+		io_park(request);
+		return;
+	}
 	io_end(request, 0);
 }
 
 void io_write(struct io_request *request)
 {
+	request->rewrites = request->kind != IO_DISCARD &&
+			    volconf_has_unreadable(request->vio->conf, request->start, request->end);
+	request->durable |= request->rewrites; /* V98: the data is stable before the list says so */
 	request->reached = true;
 	request->cursor = request->start;
 	request->failed = 0;
@@ -227,6 +234,8 @@ static void io_restart(struct io_request *request)
 	io_start(request);
 }
 
+static bool io_needs_unreadable(const struct io_request *request);
+
 /* The range is held. */
 static void io_locked(struct io_request *request)
 {
@@ -240,7 +249,7 @@ static void io_locked(struct io_request *request)
 		return;
 	}
 	if (request->block != vio->conf->block || request->end > vio->conf->length ||
-	    vio->conf->plexes == 0) {
+	    vio->conf->plexes == 0 || io_needs_unreadable(request)) {
 		io_restart(request);
 		return;
 	}
@@ -300,6 +309,22 @@ static bool io_shape(struct io_request *request, uint32_t block)
 	return true;
 }
 
+/* V98: a write of a part of a block reads the rest. */
+static bool io_needs_unreadable(const struct io_request *request)
+{
+	const struct volconf *conf = request->vio->conf;
+	uint64_t start = request->offset, end = request->offset + request->length;
+
+	if (conf->unreadable == NULL || request->kind == IO_FLUSH || request->kind == IO_DISCARD) {
+		return false;
+	}
+	if (request->kind == IO_READ) {
+		return volconf_has_unreadable(conf, start, end) && !LIFE_MUTANT(V98_READ);
+	}
+	return (start % conf->block != 0 && volconf_has_unreadable(conf, start, start + 1)) ||
+	       (end % conf->block != 0 && volconf_has_unreadable(conf, end - 1, end));
+}
+
 /* What has changed since it was opened, or submitted. 0: nothing. */
 static int io_refusal(const struct io_request *request)
 {
@@ -308,7 +333,8 @@ static int io_refusal(const struct io_request *request)
 	if (vio->conf->plexes == 0 && !MUTANT(V8_STOPPED)) {
 		return -ENODEV;
 	}
-	if (request->offset > vio->conf->length || request->length > vio->conf->length - request->offset) {
+	if (request->offset > vio->conf->length || request->length > vio->conf->length - request->offset ||
+	    io_needs_unreadable(request)) {
 		return -EIO;
 	}
 	return request->kind != IO_READ && request->kind != IO_FLUSH && vio->read_only ? -EROFS : 0;
@@ -335,6 +361,7 @@ void io_start(struct io_request *request)
 	}
 	request->cursor = request->start;
 	request->failed = 0;
+	request->rewrites = false;
 	request->state = IO_ACTIVE;
 	switch (request->kind) {
 	case IO_READ:
@@ -386,6 +413,8 @@ static void io_tell(struct io_request *request)
 	}
 	if (request->unwritten) {
 		vio_log_tell(vio);
+	} else if (request->rewrites && request->failed == 0 && overdue == NULL) {
+		io_trouble(vio, TROUBLE_REWRITTEN, NULL, request->start, request->end - request->start, 0);
 	}
 	io_tell_failed(vio, request->failed, request->offset, request->length, request->error);
 }

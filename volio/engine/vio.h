@@ -86,6 +86,7 @@ struct io_request {
 	uint32_t failed; /* bit set of plexes that a write did not reach, that could not be read */
 	int error;
 	bool marked;	/* counted in the dirty region log */
+	bool rewrites;	/* parked until its sectors are no longer listed as unreadable (V98) */
 	bool unwritten; /* parked because of the log */
 	bool reached;	/* a flush, or a write of which something was sent to the plexes */
 	bool synced;	/* durable zeroes: the flush after them is done */
@@ -118,6 +119,7 @@ enum trouble_kind {
 	TROUBLE_WRITE, /* the plex is to be detached */
 	TROUBLE_BLOCK, /* what it could not read, another one could (V23) */
 	TROUBLE_STRANDED, /* of no plex: are all disks away (V55)? */
+	TROUBLE_REWRITTEN, /* a write has reached sectors that are listed as unreadable (V98) */
 	TROUBLE_KINDS,
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/resync/sync.h"
 #include "volio/volume/events.h"
@@ -41,7 +42,11 @@ static void fold_done(struct worker_job *job)
 		control_log_errors(volume, fold->log.failed);
 	}
 	drl_disk_tell_damage(&fold->log);
-	if (fold->error != 0 && fold->in_view && sync_tell_lost(volume)) {
+	if (fold->error != 0 && !fold->in_view && job->error == 0 && !LIFE_MUTANT(V28_LOST)) {
+		volume->log_lost = true; /* V28: the maps are read after this */
+	}
+	if (fold->error != 0 && (fold->in_view || volume->log_lost) &&
+	    (!volume->group->shared || sync_tell_lost(volume))) {
 		log_warning("dg=%s vol=%s: its dirty region log cannot be written: %s: the whole volume is "
 			    "resynchronized",
 			    volume->conf->group, volume->conf->name, vx_strerror(fold->error));

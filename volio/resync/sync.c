@@ -17,11 +17,13 @@
 #include "volio/resync/resync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
+#include "volio/resync/unreadable.h"
 #include "volio/resync/verify.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 #define SYNC_TRIES 3 /* to copy a window */
+#define SYNC_TRIES_REPORTED 10 /* ... while vxconfigd is to record an unreadable block in it */
 
 struct sync {
 	struct volume *volume;
@@ -31,6 +33,7 @@ struct sync {
 	bool failed;		/* the last copy met an error of a disk */
 	uint64_t bad_offset;	/* of a window that cannot be read, */
 	uint32_t bad_times;	/* so many times */
+	uint64_t bad_serial;	/* under that configuration */
 	uint32_t failures;	/* since something was copied */
 	uint64_t attach[VX_PLEXES_MAX]; /* what is copied becomes clean for these */
 	uint32_t attaches;
@@ -128,13 +131,21 @@ static void sync_give_up(struct sync *sync, int error)
 
 static void sync_count_unreadable(struct sync *sync, int result)
 {
+	struct volume *volume = sync->volume;
+
 	if (sync->copy.offset != sync->bad_offset && sync->bad_times > 0) {
 		return;
 	}
 	sync->bad_offset = sync->copy.offset;
 	if (!sync->failed) {
 		sync->bad_times = 0;
-	} else if (sync->copy.unreadable && ++sync->bad_times == SYNC_TRIES) {
+	} else if (sync->copy.unreadable && !volume->searching) {
+		sync->bad_times = volume->confs == sync->bad_serial ? sync->bad_times + 1 : 1;
+		sync->bad_serial = volume->confs;
+		if (sync->bad_times < (volume->unreadable_reported ? SYNC_TRIES_REPORTED : SYNC_TRIES)) {
+			unreadable_search(volume, sync->copy.offset, sync->copy.length); /* V98 */
+			return;
+		}
 		sync->bad_times = 0;
 		sync_give_up(sync, result);
 	}

@@ -32,6 +32,7 @@ struct note {
 	uint64_t rid;
 	uint64_t offset, length; /* window, sectors */
 	uint32_t passed;	 /* V25 */
+	bool lost;		 /* its log could not be written (V15) */
 	bool done;		 /* the resync ended, */
 	uint64_t done_length;	 /* of a volume of so many sectors */
 	uint64_t differs;	 /* it was told so many times (V12) */
@@ -119,7 +120,8 @@ void notes_apply(struct iod *iod, struct volume *volume)
 	}
 	volume->differs.heard = note->differs;
 	volume->passed = note->passed;
-	if (note->done && note->done_length >= volume->conf->length / VX_SECTOR) {
+	volume->log_lost = note->lost && volume->conf->logs > 0;
+	if (note->done && !note->lost && note->done_length >= volume->conf->length / VX_SECTOR) {
 		volume_clear_map(volume, 0, volume->conf->regions - 1, false);
 	} else {
 		if (note->differs > 0) {
@@ -287,6 +289,7 @@ static void sync_on_done(struct iod *iod, const Vx__SyncDone *done)
 
 		note->done = done->differs >= note->differs;
 		note->done_length = done->len;
+		note->lost &= !done->lost;
 		return;
 	}
 	if ((volume->log_lost && !done->lost) || (done->differs < volume->differs.heard && !MUTANT(V12_HEARD)) ||
@@ -341,6 +344,10 @@ static void sync_on_start(struct iod *iod, const Vx__SyncStart *start)
 
 	if (volume != NULL && start->lost) {
 		sync_on_lost(volume);
+		return;
+	}
+	if (start->lost) { /* V28: the master has loaded the group first */
+		note_make(iod->resyncs->notes, start->dgid, start->vol_rid)->lost = true;
 		return;
 	}
 	if (volume != NULL && volume->sync == NULL && start->attach != 0) {

@@ -10,6 +10,7 @@
 #include "volio/config/disk_error.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
+#include "volio/volume/disk_health.h"
 #include "volio/volume/volume.h"
 
 #define CONTROL_LOG_MS 5000 /* one line about I/O errors of a group in that time */
@@ -71,6 +72,7 @@ void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offse
 	Vx__IodPlexError event = VX__IOD_PLEX_ERROR__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
+	disk_health_on_error(iod);
 	if (control_handle_conflict(volume, error)) {
 		return;
 	}
@@ -94,6 +96,21 @@ void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offse
 	msg.body_case = VX__IPC__BODY_IOD_PLEX_ERROR;
 	msg.iod_plex_error = &event;
 	control_event(iod->control, &msg);
+}
+
+void control_unreadable(struct volume *volume, uint64_t offset, uint64_t length, bool is_rewritten)
+{
+	Vx__IodUnreadable event = VX__IOD_UNREADABLE__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	event.dgid = volume->group->dgid;
+	event.vol_rid = volume->conf->rid;
+	event.offset = offset / VX_SECTOR;
+	event.len = length / VX_SECTOR;
+	event.is_rewritten = is_rewritten;
+	msg.body_case = VX__IPC__BODY_IOD_UNREADABLE;
+	msg.iod_unreadable = &event;
+	control_event(volume->group->iod->control, &msg);
 }
 
 void control_stranded(struct volume *volume)

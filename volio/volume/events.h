@@ -25,4 +25,7 @@ void control_stranded(struct volume *volume);
 /* I/O errors on log plexes (bit set of their indexes). */
 void control_log_errors(struct volume *volume, uint32_t plexes);
 
+/* V98: asks vxconfigd to list these bytes as unreadable, or to take them off the list. */
+void control_unreadable(struct volume *volume, uint64_t offset, uint64_t length, bool is_rewritten);
+
 #endif

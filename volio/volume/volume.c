@@ -158,6 +158,8 @@ static void volume_on_trouble(struct mail *mail)
 	if (trouble->kind == TROUBLE_BLOCK) {
 		volume_ops(volume)->bad_block(volume, trouble->plex_rid, trouble->offset,
 					      trouble->length);
+	} else if (trouble->kind == TROUBLE_REWRITTEN) {
+		control_unreadable(volume, trouble->offset, trouble->length, true);
 	} else if (trouble->kind == TROUBLE_STRANDED) {
 		control_stranded(volume);
 	} else {
@@ -478,6 +480,8 @@ static void volume_applied(struct lane_call *call)
 	}
 	volume->conf = conf;
 	volume->zeroed = 0;
+	volume->confs++;
+	volume->unreadable_reported = false;
 	if (other_regions) {
 		free(volume->map); /* made or read anew before the gate opens, with what was told */
 		volume->map = NULL;

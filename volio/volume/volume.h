@@ -71,6 +71,7 @@ struct volume {
 	struct plex_losses losses;
 	struct sync *sync;     /* this node owns the resync */
 	struct verify *verify; /* ... or compares the plexes, when there is none */
+	uint64_t confs;	       /* counts the changes of conf */
 	uint64_t verified;     /* number of the last comparison that ended */
 	uint64_t zeroed;       /* V91: number of the zeroing that this node completed under the present conf */
 	uint64_t sync_serial;  /* of its last window, over all resyncs */
@@ -94,6 +95,8 @@ struct volume {
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool leaving;	  /* being removed: no new opens */
 	bool probing;	  /* the disk of a bad block is being looked at (V23) */
+	bool searching;	  /* ... or a block that no plex can read is being looked for (V98), */
+	bool unreadable_reported; /* ... and was found under the present conf */
 	bool reading;	  /* its maps are being read */
 	bool log_lost;	  /* its log lacks marks of a leaver: all of it is to be recovered (V15) */
 	bool map_dropped; /* ... and its resync ended meanwhile: what is read is old */

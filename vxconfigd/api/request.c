@@ -13,6 +13,8 @@ static const char *const verbs[] = {
 	[INTERNAL_GONE] = "gone",	    [INTERNAL_MARK] = "markdetaches",
 	[INTERNAL_PROOFS] = "recordproofs", [INTERNAL_REATTACH] = "reattach",
 	[INTERNAL_RELOCATE] = "relocate",   [INTERNAL_FINISH] = "finishsnapshot",
+	[INTERNAL_FAILING] = "failing",	    [INTERNAL_UNREADABLE] = "unreadable",
+	[INTERNAL_REWRITTEN] = "rewritten",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

@@ -79,8 +79,8 @@ static int write_durably(const struct disk_io *io, uint8_t *pair, size_t first, 
 	ssize_t written = pwritev2(io->fd, &data, 1, (off_t)((HEARTBEAT_BLOCK + first) * VX_BLOCK),
 				   RWF_DSYNC);
 
-	if (written < 0) {
-		return -errno;
+	if (written < 0) { /* V62: these two are not the disk's fault */
+		return errno == EBADE || errno == ENOSPC ? -errno : -EROFS;
 	}
 	return (size_t)written == data.iov_len ? 0 : -EIO;
 }
@@ -131,7 +131,7 @@ static void beat_run(struct worker_job *job)
 		writer->reopen = false;
 	}
 	writer->error = beat_write(writer, blocks);
-	if (writer->error != 0) {
+	if (writer->error != 0 && writer->error != -EROFS) {
 		close_run(job);
 	}
 	free(blocks);

@@ -14,7 +14,10 @@
 
 struct disk_heartbeat;
 
-/* If error is not 0, the heartbeat may or may not be on the disk. */
+/*
+ * If error is not 0, the heartbeat may or may not be on the disk. -EROFS: the disk could be read,
+ * but has refused the write.
+ */
 typedef void disk_heartbeat_done(void *ctx, int error, struct heartbeat written);
 
 struct disk_heartbeat *disk_heartbeat_create(struct worker *worker, disk_heartbeat_done *done,

@@ -217,6 +217,7 @@ static void disk_info_add_flags(const struct group *group, Vx__DiskInfo *info)
 		info->spare = dm->spare;
 		info->nohotuse = dm->nohotuse;
 		info->reserve = dm->reserve;
+		info->failing = dm->failing;
 	}
 }
 

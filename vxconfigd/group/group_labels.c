@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/record.h"
 
 struct group_labels_call {
@@ -54,7 +55,10 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	snprintf(label->cluster, sizeof(label->cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
-	label->host_id = dg->shared ? 0 : group_host_id(labels->configd);
+	if (!dg->shared) {
+		label->host_id = group_host_id(labels->configd);
+		host_identity_store(&labels->configd->tenures->identity, labels->configd->worker);
+	}
 	label->shared = dg->shared;
 	label->temporary = dg->temporary;
 	label->pub_len = dm->pub_len;

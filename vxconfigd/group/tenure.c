@@ -461,7 +461,6 @@ void tenure_follow(struct configd *configd, const Vx__Config *config)
 	if (tenure->stage == TENURE_IDLE) { /* A new group has had no former owner. */
 		tenure_claim_next(tenure, config);
 	}
-	host_identity_store(&configd->tenures->identity, configd->worker);
 	tenure_tell(tenure, config);
 }
 

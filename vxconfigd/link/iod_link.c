@@ -101,6 +101,10 @@ static void iod_on_message(void *ctx, const Vx__Ipc *msg)
 		iod->ops->plex_error(iod->ctx, msg->iod_plex_error);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {
 		iod->ops->stranded(iod->ctx);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DISK_HEALTH) {
+		iod->ops->disk_health(iod->ctx, msg->iod_disk_health);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_UNREADABLE) {
+		iod->ops->unreadable(iod->ctx, msg->iod_unreadable);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_LEASE) {
 		iod->ops->lease_lost(iod->ctx, msg->iod_lease->dgid);
 	}

@@ -19,6 +19,8 @@ struct iod_ops {
 	void (*synced)(void *ctx, const Vx__IodSynced *event);
 	void (*plex_error)(void *ctx, const Vx__IodPlexError *event);
 	void (*stranded)(void *ctx);
+	void (*disk_health)(void *ctx, const Vx__IodDiskHealth *event);
+	void (*unreadable)(void *ctx, const Vx__IodUnreadable *event);
 	void (*lease_lost)(void *ctx, const char *dgid);
 	void (*connection)(void *ctx); /* it was made or lost; may be NULL */
 };

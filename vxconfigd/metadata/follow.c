@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/unreadable.h"
 
 static bool plex_is_log_of(const Vx__Plex *plex, const Vx__Vol *vol)
 {
@@ -51,6 +52,7 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 {
 	moves_follow(after);
 	clean_follow(before, after);
+	unreadable_follow(after);
 	snapshot_follow(before, after);
 	since_follow(before, after);
 	reattach_follow(after);

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/sector_ranges.h"
 #include "base/id.h"
 #include "base/limits.h"
 #include "vxconfigd/metadata/disk_tags.h"
@@ -446,11 +447,15 @@ static int check_plexes(const Vx__Config *config, Vx__Sd **sd, char *out_reason)
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+		struct sector_ranges unreadable;
 		size_t end = first;
 		int error = check_shape(config, plex, out_reason);
 
 		while (end < config->n_sd && sd[end]->plex_rid == plex->rid) {
 			end++;
+		}
+		if (error == 0 && !sector_ranges_parse(plex->unreadable, &unreadable)) {
+			error = bad(out_reason, "plex %s: invalid list of unreadable sectors", plex->name);
 		}
 		if (error == 0 && end - first > (plex->is_log ? 1 : VX_SUBDISKS_MAX)) {
 			error = bad(out_reason, "plex %s: too many subdisks", plex->name);

@@ -14,6 +14,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/ailment.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
@@ -122,6 +123,7 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
+		heal_disk_follow_ailment(&disk->history, ailment_of(config->dm[i]), now_ms);
 		if (!disk->has_failed_plex || config->dm[i]->removed) {
 			disk->has_failed_plex = false;
 			heal_disk_is_well(&disk->history, now_ms);
@@ -172,6 +174,17 @@ static void groups_add(struct heal *all, struct configd *configd)
 	}
 }
 
+/* Any disk may then be the target of a relocation, so each is probed (V97). */
+static bool repair_is_due(const struct heal_group *heal)
+{
+	for (size_t i = 0; i < heal->disk_count; i++) {
+		if (heal->disk[i].has_failed_plex) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static void group_tick(struct heal_group *heal, bool keep_heartbeats)
 {
 	const struct group *group = group_find(heal->configd, heal->dgid);
@@ -193,7 +206,7 @@ static void group_tick(struct heal_group *heal, bool keep_heartbeats)
 		return;
 	}
 	if (heal->settings->heartbeat) {
-		heartbeats_write(&heal->heartbeats, group);
+		heartbeats_write(&heal->heartbeats, group, repair_is_due(heal));
 	}
 	if (heal->round == NULL) {
 		heal_round_begin(heal, group);

@@ -29,6 +29,7 @@ struct heal_round {
 	uint64_t epoch, asked_ms;
 	uint64_t *failed; /* the plexes; after the scan, only those that may be reattached */
 	size_t failed_count;
+	size_t batch_first, batch_count; /* those of them that one transaction reattaches */
 	struct subdisk_proof proof[PROOFS_MAX];
 	size_t proof_count;
 	Vx__Reply *paths;
@@ -136,7 +137,7 @@ static void round_relocate(struct heal_round *round, const struct group *group)
 		const struct heal_entry *disk = heal_group_disk(heal, dm->diskid);
 
 		if (disk != NULL && disk->has_failed_plex &&
-		    reach_of(round->paths, dm->diskid) == REACH_NONE &&
+		    reach_of(round->paths, dm->diskid) == disk->history.reach &&
 		    heal_may_relocate(&disk->history, now_ms,
 				      heal->settings->relocation_delay_ms)) {
 			round->dead[round->dead_count++] = dm->rid;
@@ -156,7 +157,7 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 {
 	const Vx__Config *config = group->config;
 
-	for (size_t i = 0; i < round->failed_count; i++) {
+	for (size_t i = round->batch_first; i < round->batch_first + round->batch_count; i++) {
 		for (size_t k = 0; k < config->n_sd; k++) {
 			struct heal_entry *disk =
 				entry_of(round, config, config->sd[k], round->failed[i]);
@@ -176,6 +177,8 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 	}
 }
 
+static void round_reattach(struct heal_round *round, const struct group *group, size_t most);
+
 static void round_on_reattached(void *ctx, const Vx__Reply *reply)
 {
 	struct heal_round *round = ctx;
@@ -184,13 +187,28 @@ static void round_on_reattached(void *ctx, const Vx__Reply *reply)
 	if (group == NULL) {
 		return;
 	}
-	if (reply->exit_code == 0 && round->failed_count > REATTACH_PLEXES_MAX &&
-	    round->reattach_planned) {
-		round->heal->check_ms = 0; /* The next round takes the rest. */
-	} else if (round->reattach_planned) {
+	if (reply->exit_code != 0 && round->batch_count > 1) {
+		round_reattach(round, group, round->batch_count / 2); /* One may be to blame. */
+		return;
+	}
+	if (round->reattach_planned) {
 		round_count_reattach(round, group, reply->exit_code != 0);
 	}
-	round_relocate(round, group);
+	round->batch_first += round->batch_count;
+	round_reattach(round, group, REATTACH_PLEXES_MAX);
+}
+
+static void round_reattach(struct heal_round *round, const struct group *group, size_t most)
+{
+	size_t left = round->failed_count - round->batch_first;
+
+	round->batch_count = left < most ? left : most;
+	round->reattach_planned = false;
+	if (left > 0) {
+		internal_submit(group, INTERNAL_REATTACH, round_on_reattached, round);
+	} else {
+		round_relocate(round, group);
+	}
 }
 
 static bool plex_may_reattach(const struct heal_round *round, const struct group *group,
@@ -251,7 +269,7 @@ static void round_on_paths(void *ctx, const Vx__Reply *paths)
 	round->failed_count = ready;
 	/* V58: first the records must know of every disk that has failed. */
 	if (round->heal->settings->reattach && ready > 0 && group->lost.count == 0) {
-		internal_submit(group, INTERNAL_REATTACH, round_on_reattached, round);
+		round_reattach(round, group, REATTACH_PLEXES_MAX);
 	} else {
 		round_relocate(round, group);
 	}
@@ -435,7 +453,7 @@ int heal_round_plan(struct heal_round *round, enum internal_verb verb, const Vx_
 		return plan_relocate(config, env, &disks, out_plan, &round->relocation);
 	}
 
-	int error = plan_reattach(config, env, round->failed, round->failed_count, out_plan);
+	int error = plan_reattach(config, env, round->failed + round->batch_first, round->batch_count, out_plan);
 
 	round->reattach_planned = error == 0;
 	return error;

@@ -12,7 +12,11 @@
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
+
+#define REFUSALS_TO_FAIL 3
+#define WRITES_TO_RECOVER 5
 
 struct heartbeat_disk {
 	LIST_ENTRY(heartbeat_disk) link;
@@ -21,6 +25,7 @@ struct heartbeat_disk {
 	struct disk_heartbeat *writer;
 	struct heartbeat_history history;
 	uint64_t begin_ms; /* of the write that is under way */
+	unsigned int refused, taken; /* the writes in a row that the disk has refused, or taken */
 	bool wanted;
 };
 
@@ -43,6 +48,16 @@ const struct heartbeat_history *heartbeats_history(const struct heartbeat_list *
 	return disk != NULL ? &disk->history : NULL;
 }
 
+/* V97: each heartbeat is also a probe of whether the disk takes writes. */
+static void beat_judge(struct heartbeat_disk *disk, int error)
+{
+	disk->refused = error == -EROFS ? disk->refused + 1 : 0;
+	disk->taken = error == 0 ? disk->taken + 1 : 0;
+	if (disk->refused >= REFUSALS_TO_FAIL || disk->taken >= WRITES_TO_RECOVER) {
+		failing_report(disk->configd, disk->diskid, VX__AILMENT__AILS_WRITES, error == 0);
+	}
+}
+
 static void beat_on_written(void *ctx, int error, struct heartbeat written)
 {
 	struct heartbeat_disk *disk = ctx;
@@ -60,6 +75,7 @@ static void beat_on_written(void *ctx, int error, struct heartbeat written)
 			    "others with vxvol verify",
 			    group->name, disk->name);
 	}
+	beat_judge(disk, error);
 }
 
 static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const struct group *group,
@@ -131,14 +147,15 @@ static void beats_sweep(struct heartbeat_list *list)
 	}
 }
 
-void heartbeats_write(struct heartbeat_list *list, const struct group *group)
+void heartbeats_write(struct heartbeat_list *list, const struct group *group, bool to_all_disks)
 {
 	const Vx__Config *config = group->config;
 	bool *wanted = disks_with_mirrors(config);
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		/* T23: those on the copies show other hosts that the cluster is alive. */
-		if ((wanted[i] || (config->dg->shared && config->dm[i]->nconfig)) && !config->dm[i]->removed) {
+		/* Those on the copies also show other hosts that the owner is alive (T23). */
+		wanted[i] |= config->dm[i]->nconfig || config->dm[i]->failing || to_all_disks;
+		if (wanted[i] && !config->dm[i]->removed) {
 			struct heartbeat_disk *disk = beat_find(list, config->dm[i]->diskid);
 
 			disk = disk != NULL ? disk : beat_create(list, group, config->dm[i]);

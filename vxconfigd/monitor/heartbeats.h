@@ -12,7 +12,7 @@ LIST_HEAD(heartbeat_list, heartbeat_disk);
 
 /* Writes one heartbeat to each accessible disk that holds a mirror of a started volume with a log.
  */
-void heartbeats_write(struct heartbeat_list *list, const struct group *group);
+void heartbeats_write(struct heartbeat_list *list, const struct group *group, bool to_all_disks);
 /* Closes the disks and forgets their histories. */
 void heartbeats_stop(struct heartbeat_list *list);
 /* Returns NULL for a disk that gets no heartbeats. */

@@ -44,6 +44,22 @@ void internal_for_volume(struct configd *configd, enum internal_verb verb, const
 	internal_send(configd, verb, dgid, operand, count, line, NULL, NULL);
 }
 
+void internal_for_record(const struct group *group, enum internal_verb verb, uint64_t rid, const char *name,
+			 const uint64_t *of, size_t count)
+{
+	char number[1 + VX_PLEXES_MAX][24], *operand[1 + VX_PLEXES_MAX], line[VX_REASON_MAX];
+	size_t used = (size_t)snprintf(line, sizeof(line), "%s %s %s", CONFIGD_NAME, internal_verb_name(verb), name);
+
+	for (size_t i = 0; i <= count; i++) {
+		snprintf(number[i], sizeof(number[i]), "%" PRIu64, i == 0 ? rid : of[i - 1]);
+		operand[i] = number[i];
+		if (i > 0 && used < sizeof(line)) {
+			used += (size_t)snprintf(line + used, sizeof(line) - used, " %s", number[i]);
+		}
+	}
+	internal_send(group->configd, verb, group->dgid, operand, 1 + count, line, NULL, NULL);
+}
+
 void internal_for_group(const struct group *group, enum internal_verb verb)
 {
 	internal_submit(group, verb, NULL, NULL);

@@ -13,6 +13,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/context.h"
+#include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/monitor/outage.h"
@@ -135,6 +136,16 @@ static void on_stranded(void *ctx)
 	outage_look(ctx);
 }
 
+static void on_disk_health(void *ctx, const Vx__IodDiskHealth *event)
+{
+	failing_report(ctx, event->diskid, event->ailment, event->is_over);
+}
+
+static void on_unreadable(void *ctx, const Vx__IodUnreadable *event)
+{
+	failing_report_sectors(ctx, event);
+}
+
 static void on_lease_lost(void *ctx, const char *dgid)
 {
 	struct configd *private = ((struct configd *)ctx)->sibling;
@@ -156,4 +167,6 @@ const struct iod_ops iod_events = { .synced = on_synced,
 				    .connection = on_connection,
 				    .plex_error = on_plex_error,
 				    .stranded = on_stranded,
+				    .disk_health = on_disk_health,
+				    .unreadable = on_unreadable,
 				    .lease_lost = on_lease_lost };

@@ -6,12 +6,15 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/context.h"
 
-/* How many disks of the group the member sees. */
-static uint32_t sight_of(const struct peer *peer, const char *dgid)
+/*
+ * Grows with the disks of the group that the member sees. Among equals, a member that has the configuration of a
+ * disabled group in memory comes first: the copies may hold only a change that was never committed (T8).
+ */
+static uint32_t sight_of(const struct peer *peer, const struct group *group)
 {
-	const Vx__GroupState *group = peer->state != NULL ? exchange_find(peer->state, dgid) : NULL;
+	const Vx__GroupState *state = peer->state != NULL ? exchange_find(peer->state, group->dgid) : NULL;
 
-	return group != NULL ? group->seen : 0;
+	return state != NULL ? 2 * state->seen + (state->have && group->state == GROUP_DISABLED) : 0;
 }
 
 static bool sight_is_better(const struct configd *configd, const struct peer *one, const struct peer *other)
@@ -21,7 +24,7 @@ static bool sight_is_better(const struct configd *configd, const struct peer *on
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		uint32_t now = sight_of(one, group->dgid), then = sight_of(other, group->dgid);
+		uint32_t now = sight_of(one, group), then = sight_of(other, group);
 
 		if (group->gone) {
 			continue;

@@ -91,7 +91,7 @@ struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *
 
 bool allocate_disk_is_ordinary(const Vx__Dm *dm)
 {
-	return !dm->spare && !dm->reserve && !dm->removed;
+	return !dm->spare && !dm->reserve && !dm->removed && !dm->failing;
 }
 
 static bool want_is_across(const struct allocate_want *want)
@@ -421,9 +421,9 @@ static void tell_set_aside(const Vx__Config *config, const struct allocate_want 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
 
-		if ((dm->spare || dm->reserve) && !dm->removed && !want_allows(want, dm)) {
-			snprintf(out_reason + used, VX_REASON_MAX - used,
-				 "; a spare or reserved disk, such as %s, is used only if it is named", dm->name);
+		if ((dm->spare || dm->reserve || dm->failing) && !dm->removed && !want_allows(want, dm)) {
+			snprintf(out_reason + used, VX_REASON_MAX - used, "; a %s disk, such as %s, is used only if it is named",
+				 dm->failing ? "failing" : "spare or reserved", dm->name);
 			return;
 		}
 	}

@@ -5,12 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/plan/mirror_rule.h"
 #include "vxconfigd/plan/plan_disk.h"
 #include "vxconfigd/plan/plan_permissions.h"
 
-#define DISK_ATTRS "spare nohotuse reserve"
+#define DISK_ATTRS "spare nohotuse reserve failing"
 
 int plan_space_protocol(struct plan_work *work, const char *feature)
 {
@@ -68,6 +69,23 @@ int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
 
 /* ---- vxedit set ---- */
 
+static int disk_set_failing(struct plan_work *work, Vx__Dm *dm)
+{
+	if (plan_attr(work, "failing") == NULL) {
+		return 0;
+	}
+	if (work->env->protocol < VX_PROTOCOL_HEALTH) {
+		return plan_say(work, SPACE_PROTOCOL, plan_group_name(work), work->env->protocol,
+				"the failing flag", VX_PROTOCOL_HEALTH);
+	}
+
+	int error = plan_attr_switch(work, "failing", &dm->failing);
+
+	proto_string_set(&dm->failing_reason,
+			 dm->failing ? ailment_word(VX__AILMENT__AILS_MARKED) : "");
+	return error;
+}
+
 static int disk_set_flags(struct plan_work *work, const char *name)
 {
 	Vx__Dm *dm = NULL;
@@ -76,6 +94,7 @@ static int disk_set_flags(struct plan_work *work, const char *name)
 	error = error == 0 ? plan_attr_switch(work, "spare", &dm->spare) : error;
 	error = error == 0 ? plan_attr_switch(work, "nohotuse", &dm->nohotuse) : error;
 	error = error == 0 ? plan_attr_switch(work, "reserve", &dm->reserve) : error;
+	error = error == 0 ? disk_set_failing(work, dm) : error;
 	if (error == 0 && dm->spare && (dm->nohotuse || dm->reserve)) {
 		return plan_say(work, DISK_FLAGS, dm->name);
 	}
@@ -114,8 +133,8 @@ int plan_edit_set(struct plan_work *work)
 	}
 	if (of_disks > 0 && of_disks < work->request->n_attr) {
 		return plan_say(work, USAGE,
-				"vxedit set: spare, nohotuse and reserve are attributes of disks, "
-				"and the others of volumes: use two commands");
+				"vxedit set: spare, nohotuse, reserve and failing are attributes of "
+				"disks, and the others of volumes: use two commands");
 	}
 	return of_disks > 0 ? disks_set(work) : volumes_set(work);
 }

@@ -43,7 +43,8 @@ static bool disk_has_failed(const struct relocation *relocation, uint64_t dm_rid
 
 static bool disk_is_usable(const struct relocation *relocation, const Vx__Dm *dm)
 {
-	return !dm->removed && !disk_has_failed(relocation, dm->rid) &&
+	/* A failing disk can still be the source of another plex. */
+	return !dm->removed && (dm->failing || !disk_has_failed(relocation, dm->rid)) &&
 	       relocation->disks->is_usable(relocation->disks->ctx, dm->diskid);
 }
 
@@ -131,7 +132,7 @@ static int subdisk_place(struct relocation *relocation, const Vx__Vol *vol, cons
 		const Vx__Dm *dm = config->dm[i];
 
 		want.allowed[i] = (dm->spare || !only_spares) && !dm->nohotuse && !dm->reserve &&
-				  disk_is_usable(relocation, dm) &&
+				  !dm->failing && disk_is_usable(relocation, dm) &&
 				  plan_sector_fits(&relocation->work, vol, dm);
 	}
 	return allocate_subdisk(config, &want, out_place, out_reason);
@@ -249,9 +250,13 @@ static void relocate_all(struct relocation *relocation)
 	bool *is_hit = record_alloc(config->n_plex + 1, sizeof(*is_hit));
 
 	for (size_t i = 0; i < config->n_sd; i++) {
-		if (disk_has_failed(relocation, config->sd[i]->dm_rid)) {
-			is_hit[record_list_find(plexes, config->sd[i]->plex_rid)] = true;
-		}
+		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
+		size_t plex = record_list_find(plexes, config->sd[i]->plex_rid);
+
+		/* A plex that still works stays on a failing disk. */
+		is_hit[plex] |= disk_has_failed(relocation, dm->rid) && plex < config->n_plex &&
+				(!disk_is_usable(relocation, dm) ||
+				 config->plex[plex]->state == VX__PLEX_STATE__PLEX_IOFAIL);
 	}
 	for (enum urgency urgency = 0; urgency < URGENCIES; urgency++) {
 		for (size_t i = 0; i < config->n_plex; i++) {

@@ -142,6 +142,8 @@ static int remove_one(struct plan_work *work, const char *name)
 		 dm->diskid);
 	proto_string_set(&dm->diskid, placeholder);
 	dm->removed = true;
+	dm->failing = false;
+	proto_string_set(&dm->failing_reason, "");
 	dm->nconfig = false;
 	suspect_add(work, dm);
 	return 0;

@@ -39,7 +39,7 @@ const struct verb volume_verbs[] = {
 	{ "vxedit", "rename", VERB_CHANGE, plan_rename, 2, 2, "", "",
 	  "vxedit -g GROUP rename NAME NEW-NAME", false },
 	{ "vxedit", "set", VERB_CHANGE, plan_edit_set, 1, MANY,
-	  "user group mode comment mirror spare nohotuse reserve", "r",
+	  "user group mode comment mirror spare nohotuse reserve failing", "r",
 	  "vxedit -g GROUP set ATTRIBUTE=VALUE... VOLUME...|MEDIA...", false },
 	{ "vxrecover", "recover", VERB_CHANGE, plan_volume_recover, 0, MANY, "",
 	  "s n c " ATTACH_FLAGS,

@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/unreadable.h"
 
 /* Does vxiod mark in a log what it writes? */
 static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)
@@ -48,6 +49,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 	for (size_t i = 0; i < suspend->n_vol_rid; i++) {
 		const Vx__Vol *was = config_vol_rid(before, suspend->vol_rid[i]);
 		const Vx__Vol *is = config_vol_rid(after, suspend->vol_rid[i]);
+		uint64_t sector;
 
 		if (!volume_bears_late_writes(before, after, suspend->vol_rid[i])) {
 			PROTO_ADD(suspend->settled_rid, suspend->n_settled_rid, suspend->vol_rid[i]);
@@ -71,6 +73,10 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		    strcmp(is->name, was->name) != 0) { /* V88 */
 			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, is->rid);
 		}
+		if (unreadable_is_added(before, after, is->rid, &sector)) {
+			PROTO_ADD(suspend->unreadable_rid, suspend->n_unreadable_rid, is->rid);
+			PROTO_ADD(suspend->unreadable_sector, suspend->n_unreadable_sector, sector);
+		}
 		if (volume_is_logged(after, is) && !volume_is_logged(before, was)) {
 			PROTO_ADD(suspend->logged_rid, suspend->n_logged_rid, is->rid);
 		}
@@ -84,4 +90,6 @@ void quiesce_needs_free(Vx__IodSuspend *suspend)
 	free(suspend->logged_rid);
 	free(suspend->settled_rid);
 	free(suspend->split_rid);
+	free(suspend->unreadable_rid);
+	free(suspend->unreadable_sector);
 }

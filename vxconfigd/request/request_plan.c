@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/plan_replace.h"
+#include "vxconfigd/plan/plan_health.h"
 #include "vxconfigd/plan/plan_snapshot.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/ownership.h"
@@ -252,6 +253,14 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_GONE:
 		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
+		break;
+	case INTERNAL_FAILING:
+		rc = plan_disk_ailment(request_base(req), rid[0], rid[1], rid[2] != 0, &plan);
+		break;
+	case INTERNAL_UNREADABLE:
+	case INTERNAL_REWRITTEN:
+		rc = plan_unreadable(request_base(req), rid[0], (struct sector_range){ rid[1], rid[1] + rid[2] },
+				     verb == INTERNAL_UNREADABLE, &plan);
 		break;
 	case INTERNAL_FINISH:
 	case INTERNAL_MARK:

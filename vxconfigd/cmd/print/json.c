@@ -76,6 +76,7 @@ void json_disk(struct json_object *object, const Vx__DiskInfo *disk)
 	json_add_text(object, "group", disk->group);
 	json_add_text(object, "status", disk->status);
 	json_policy(object, disk->spare, disk->nohotuse, disk->reserve);
+	json_add_bool(object, "failing", disk->failing);
 	json_add_text(object, "disk_id", disk->diskid);
 	json_add_text(object, "group_id", disk->dgid);
 	json_add_text(object, "cluster", disk->cluster);

@@ -26,6 +26,7 @@ static void json_record_dm(struct json_object *object, const Vx__Dm *dm)
 	json_add_number(object, "public_length", dm->pub_len);
 	json_add_number(object, "private_length", dm->priv_len);
 	json_policy(object, dm->spare, dm->nohotuse, dm->reserve);
+	json_add_bool(object, "failing", dm->failing);
 	json_policy_tag_list(object, dm->tag, dm->n_tag);
 	json_add_bool(object, "config_copy", dm->nconfig);
 }
@@ -83,6 +84,9 @@ static void json_record_plex(struct json_object *object, const Vx__Config *confi
 	json_add_text(object, "state", word_plex_state(plex));
 	json_add_number(object, "length", plex->len);
 	json_add_bool(object, "log_only", plex->is_log);
+	if (plex->unreadable[0] != '\0') {
+		json_add_text(object, "unreadable_sectors", plex->unreadable);
+	}
 	json_add_text(object, "layout", print_record_layout(plex));
 	json_add_number(object, "columns", plex->columns);
 	json_add_number(object, "stripe_width", plex->stripe_width);

@@ -76,7 +76,7 @@ void print_disk_list(const Vx__Reply *reply, const struct disk_choice *choice, b
 		table_cell(table, "%s", disk[i]->type);
 		table_cell(table, "%s", disk[i]->disk);
 		table_cell(table, "%s", disk[i]->group);
-		table_cell(table, "%s%s", disk[i]->status,
+		table_cell(table, "%s%s%s", disk[i]->status, disk[i]->failing ? " failing" : "",
 			   print_policy_words(disk[i]->spare, disk[i]->nohotuse, disk[i]->reserve));
 		table_end_row(table);
 	}
@@ -123,7 +123,7 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 	fprintf(out, "hostid:    %s\n", disk->host[0] != '\0' ? disk->host : print_disk_none());
 	print_disk_pair("disk:", disk->disk, disk->diskid, out);
 	print_disk_pair("group:", disk->group, disk->dgid, out);
-	fprintf(out, "flags:     %s%s\n", disk->status[0] != '\0' ? disk->status : "-",
+	fprintf(out, "flags:     %s%s%s\n", disk->status[0] != '\0' ? disk->status : "-", disk->failing ? " failing" : "",
 		print_policy_words(disk->spare, disk->nohotuse, disk->reserve));
 	fprintf(out, "pubpaths:  block=%s\n", disk->path[0] != '\0' ? disk->path : "-");
 	if (compat_is_vxvm()) {

@@ -30,7 +30,7 @@ static void list_row(struct table *table, const Vx__DiskInfo *disk,
 	} else {
 		table_cell(table, "%s", imported ? disk->group : "");
 	}
-	table_cell(table, "%s%s", disk->status,
+	table_cell(table, "%s%s%s", disk->status, disk->failing ? " failing" : "",
 		   print_policy_words(disk->spare, disk->nohotuse, disk->reserve));
 	if (form->native) {
 		struct disk_hardware hardware;

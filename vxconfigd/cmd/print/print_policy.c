@@ -14,6 +14,9 @@ const char *print_policy_words(bool spare, bool nohotuse, bool reserve)
 
 const char *print_policy_state(const Vx__Dm *dm)
 {
+	if (dm->failing) {
+		return "FAILING";
+	}
 	if (dm->spare || dm->reserve) {
 		return dm->spare ? "SPARE" : "RESERVED";
 	}

@@ -57,7 +57,7 @@ static void print_long_dm(const struct listing *list, const Vx__Dm *dm, FILE *ou
 	fprintf(out, "Disk:     %s\n", dm->name);
 	fprintf(out, "info:     diskid=%s\n", dm->diskid);
 	fprintf(out, "assoc:    device=%s type=auto\n", dm->device);
-	fprintf(out, "flags:    autoconfig%s%s\n", dm->nconfig ? " configcopy" : "",
+	fprintf(out, "flags:    autoconfig%s%s%s\n", dm->nconfig ? " configcopy" : "", dm->failing ? " failing" : "",
 		print_policy_words(dm->spare, dm->nohotuse, dm->reserve));
 	print_policy_tags(dm->tag, dm->n_tag, out);
 	fprintf(out, "device:   pub_offset=%s pub_len=%s priv_len=%s\n", LENGTH(dm->pub_offset), LENGTH(dm->pub_len),
@@ -152,6 +152,9 @@ static void print_long_plex(const struct listing *list, const Vx__Plex *plex, FI
 
 	fprintf(out, "Plex:     %s\n", plex->name);
 	fprintf(out, "info:     len=%s%s\n", LENGTH(plex->len), plex->is_log ? " (log only)" : "");
+	if (plex->unreadable[0] != '\0') {
+		fprintf(out, "unreadable: %s\n", plex->unreadable);
+	}
 	fprintf(out, "type:     layout=%s ncol/width=%s\n", print_record_layout(plex),
 		print_record_columns(list, plex, columns, sizeof(columns)));
 	fprintf(out, "state:    state=%s kernel=%s io=%s\n",

@@ -39,6 +39,10 @@ static const struct rule {
 	{ "path", "up", "path.up", "info", false, "Disk %s is accessible on node %s." },
 	{ "disk", "failed", "disk.failed", "warning", true, "No node can access disk %s.%s" },
 	{ "disk", "online", "disk.online", "info", false, "Disk %s is back.%s" },
+	{ "failing", "yes", "disk.failing", "warning", true, "Disk %s is failing: it %s." },
+	{ "failing", "no", "disk.healthy", "info", false, "Disk %s is no longer failing.%s" },
+	{ "unreadable", "some", "volume.unreadable", "warning", true, "Volume %s has unreadable sectors: %s." },
+	{ "unreadable", "none", "volume.readable", "info", false, "Volume %s has no unreadable sectors any more.%s" },
 	{ "plex", "detached", "plex.detached", "warning", true, "Plex %s of volume %s is detached." },
 	{ "plex", "attaching", "plex.attaching", "info", true, "Plex %s of volume %s is being attached." },
 	{ "plex", "active", "plex.attached", "info", false, "Plex %s of volume %s is attached." },
@@ -216,6 +220,9 @@ static void observe_disk(struct diff *diff, const struct json_object *disk)
 		state = fact_is(path, "state", "up") ? "online" : state;
 	}
 	observe(diff, (struct observation){ "disk", group, name, state, NULL, NULL });
+	observe(diff, (struct observation){ "failing", group, name,
+					    fact_flag(disk, "failing") ? "yes" : "no",
+					    fact_text(disk, "failing_text"), NULL });
 }
 
 static void observe_volume(struct diff *diff, const struct json_object *volume)
@@ -231,6 +238,9 @@ static void observe_volume(struct diff *diff, const struct json_object *volume)
 		observe(diff, (struct observation){ "plex", group, fact_text(plex, "name"), state,
 						    name, NULL });
 	}
+	observe(diff, (struct observation){ "unreadable", group, name,
+					    fact_number(volume, "unreadable_bytes") > 0 ? "some" : "none",
+					    fact_text(volume, "unreadable_sectors"), NULL });
 	if (fact_is(volume, "parent", "")) {
 		observe(diff,
 			(struct observation){ "redundancy", group, name,

@@ -242,6 +242,23 @@ static bool group_is_disabled(const struct judge *judge, const char *name)
 	return false;
 }
 
+static void judge_failing(struct judge *judge, const struct json_object *disk)
+{
+	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
+
+	if (!fact_flag(disk, "failing") || fact_is(disk, "state", "failed")) {
+		return;
+	}
+	problem(judge, WARNING, "disk.failing", disk, "Disk %s/%s is failing: it %s.", group, name,
+		fact_text(disk, "failing_text"));
+	if (fact_is(disk, "failing_reason", "full")) {
+		remedy(judge, "Add space to the pool on the array");
+	} else {
+		remedy(judge, "vxevac -g %s %s; or, once it is repaired: vxedit -g %s set failing=off %s",
+		       group, name, group, name);
+	}
+}
+
 static void judge_disk(struct judge *judge, const struct json_object *disk)
 {
 	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
@@ -281,6 +298,7 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 		       "vxdg -g %s -k adddisk %s=DEVICE",
 		       group, name, group, name);
 	}
+	judge_failing(judge, disk);
 	judge_paths(judge, disk);
 }
 
@@ -308,6 +326,17 @@ static const char *volume_lost_disk(const struct judge *judge, const struct json
 		disk = disk ?: plex_lost_disk(judge->lost, volume, plex);
 	}
 	return disk;
+}
+
+static void judge_unreadable(struct judge *judge, const struct json_object *volume)
+{
+	if (fact_number(volume, "unreadable_bytes") > 0) {
+		problem(judge, WARNING, "volume.unreadable", volume,
+			"Volume %s/%s has lost the data of these sectors: %.200s.",
+			fact_text(volume, "group"), fact_text(volume, "name"),
+			fact_text(volume, "unreadable_sectors"));
+		remedy(judge, "Restore the files that they belong to, or overwrite them");
+	}
 }
 
 /* Other nodes may use a volume of which this node reaches no up-to-date mirror. */
@@ -417,7 +446,7 @@ void status_add_problems(struct json_object *model)
 		{ "nodes", judge_node },     { "groups", judge_group },
 		{ "disks", judge_disk },     { "volumes", judge_access },
 		{ "volumes", judge_writes }, { "volumes", judge_volume },
-		{ "tasks", judge_task },
+		{ "volumes", judge_unreadable }, { "tasks", judge_task },
 	};
 	struct judge judge = {
 		.model = model,

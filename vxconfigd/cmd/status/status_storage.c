@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The groups, disks and volumes of the model. */
+#include "base/sector_ranges.h"
+#include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/api/plex_model.h"
@@ -104,6 +106,11 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 	if (health->has_other_history) {
 		json_add_text(disk, "history", "diverged");
 	}
+	if (dm->failing) {
+		json_add_text(disk, "failing_reason", ailment_word(ailment_of(dm)));
+		json_add_text(disk, "failing_text", ailment_text(ailment_of(dm)));
+	}
+	json_add_bool(disk, "failing", dm->failing);
 	json_add_bool(disk, "spare", dm->spare);
 	json_add_number(disk, "size_bytes", dm->pub_len * VX_SECTOR);
 	json_add_number(disk, "free_bytes", (dm->pub_len - storage->disk[index].used) * VX_SECTOR);
@@ -167,6 +174,7 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_number(volume, "size_bytes", vol->len * VX_SECTOR);
 	json_add_text(volume, "comment", vol->comment);
 	json_add_number(volume, "dirty_regions", 0);
+	json_add_number(volume, "unreadable_bytes", 0);
 	json_add_text(volume, "device_error", "");
 	json_list(volume, "plexes");
 }
@@ -185,6 +193,23 @@ static const char *plex_state(const Vx__Plex *plex)
 	return plex->kstate == VX__KSTATE__KS_DETACHED ? "detached" : "stopped";
 }
 
+/* V98: all up-to-date plexes of a volume have the same list. */
+static void add_unreadable(struct json_object *volume, const Vx__Plex *plex)
+{
+	struct sector_ranges ranges;
+	uint64_t sectors = 0;
+
+	if (!plex_is_current(plex) || !sector_ranges_parse(plex->unreadable, &ranges) ||
+	    ranges.count == 0) {
+		return;
+	}
+	for (size_t i = 0; i < ranges.count; i++) {
+		sectors += ranges.range[i].end - ranges.range[i].first;
+	}
+	json_add_number(volume, "unreadable_bytes", sectors * VX_SECTOR);
+	json_add_text(volume, "unreadable_sectors", plex->unreadable);
+}
+
 static void add_plex(struct storage *storage, size_t index)
 {
 	const Vx__Plex *record = storage->config->plex[index];
@@ -201,6 +226,7 @@ static void add_plex(struct storage *storage, size_t index)
 	json_add_text(plex, "state", plex_state(record));
 	json_add_text(plex, "layout",
 		      record->layout == VX__LAYOUT__LAYOUT_STRIPE ? "stripe" : "concat");
+	add_unreadable(storage->volume[owner].json, record);
 	storage->plex[index].subdisks = json_list(plex, "subdisks");
 }
 

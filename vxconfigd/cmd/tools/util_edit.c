@@ -26,7 +26,7 @@ static const struct tool_option vxedit_options[] = {
 
 static const struct tool_verb vxedit_verbs[] = {
 	{ "set", "NAME=VALUE ... VOLUME|DISK ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "user group mode comment mirror spare nohotuse reserve diskdetpolicy",
+	  "user group mode comment mirror spare nohotuse reserve failing diskdetpolicy",
 	  "set attributes of volumes or of disks, on all nodes" },
 	{ "rm", "NAME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
 	  "remove volumes, or dissociated plexes and subdisks" },

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The health of the disks that this node's volumes use. The I/O path only counts. */
+#include "volio/volume/disk_health.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "volio/link/control.h"
+#include "volio/volume/volume.h"
+
+/* A read of the label, which tells a disk that fails transfers from one that is away. */
+struct probe {
+	struct worker_job job;
+	struct iod *iod;
+	struct iodisk *disk;
+	bool has_answered;
+};
+
+#define DISK_FOREACH(disk, iod) \
+	for (struct iodisk *disk = LIST_FIRST(&(iod)->disks.list); (disk) != NULL; \
+	     (disk) = LIST_NEXT(disk, link))
+
+static void health_report(struct iod *iod, const struct iodisk *disk, Vx__Ailment ailment,
+			  bool is_over)
+{
+	Vx__IodDiskHealth event = VX__IOD_DISK_HEALTH__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	event.diskid = (char *)disk->diskid;
+	event.ailment = ailment;
+	event.is_over = is_over;
+	msg.body_case = VX__IPC__BODY_IOD_DISK_HEALTH;
+	msg.iod_disk_health = &event;
+	if (!LIFE_MUTANT(V97_FAILING)) {
+		control_event(iod->control, &msg);
+	}
+}
+
+void disk_health_condemn(struct iod *iod, const struct iodisk *disk)
+{
+	health_report(iod, disk, VX__AILMENT__AILS_ERRORS, false);
+}
+
+/* ---- errors ---- */
+
+static void probe_run(struct worker_job *job)
+{
+	struct probe *probe = (struct probe *)job;
+	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
+
+	probe->has_answered = pread(probe->disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
+}
+
+static void probe_done(struct worker_job *job)
+{
+	struct probe *probe = (struct probe *)job;
+	struct iodisk *disk = probe->disk;
+	uint64_t now_ms = clock_ms();
+
+	disk->health.is_probed = false;
+	disk->health.errors = disk->counters.errors;
+	if (job->error == 0 &&
+	    health_on_errors(&disk->health.history, probe->has_answered, now_ms)) {
+		disk->health.is_full = now_ms < disk->full_until_ms;
+		health_report(probe->iod, disk,
+			      disk->health.is_full ? VX__AILMENT__AILS_FULL
+						   : VX__AILMENT__AILS_ERRORS,
+			      false);
+	}
+	iodisk_put(&probe->iod->disks, disk);
+	free(probe);
+}
+
+/* A reservation conflict (V62) and a lost lease (V96) are no faults of the disk. */
+static bool disk_is_to_blame(const struct iodisk *disk, uint64_t now_ms)
+{
+	const struct lease_gate *gate = disk->gate;
+
+	return disk->fd >= 0 && now_ms >= disk->conflict_until_ms &&
+	       (gate == NULL || gate->failed_ms != UINT64_MAX);
+}
+
+static void health_look(void *ctx)
+{
+	struct iod *iod = ctx;
+
+	iod->health_looked_ms = clock_ms();
+	DISK_FOREACH(disk, iod)
+	{
+		if (disk->health.is_probed || disk->counters.errors == disk->health.errors) {
+			continue;
+		}
+		disk->health.errors = disk->counters.errors;
+		if (disk_is_to_blame(disk, iod->health_looked_ms)) {
+			struct probe *probe = record_alloc(1, sizeof(*probe));
+
+			*probe = (struct probe){ .job = { .run = probe_run, .done = probe_done }, .iod = iod, .disk = disk };
+			disk->health.is_probed = true;
+			iodisk_get(disk);
+			worker_submit(iod->worker, disk->diskid, &probe->job);
+		}
+	}
+}
+
+void disk_health_on_error(struct iod *iod)
+{
+	uint64_t since_ms = clock_ms() - iod->health_looked_ms;
+
+	if (!iod->health_look_timer.armed && iod->health_round_timer.armed) {
+		loop_timer_set(iod->loop, &iod->health_look_timer,
+			       since_ms < VX_HEALTH_LOOK_MS ? VX_HEALTH_LOOK_MS - since_ms : 0,
+			       health_look, iod);
+	}
+}
+
+/* ---- speed ---- */
+
+static struct health_load disk_total_load(const struct iodisk *disk)
+{
+	const struct io_counters *counters = &disk->counters;
+	struct health_load total = { .us = counters->read.us + counters->write.us };
+
+	for (size_t i = 0; i < VX_TOOK_CLASSES; i++) {
+		total.count += counters->read.took[i] + counters->write.took[i];
+	}
+	return total;
+}
+
+static void disk_begin_round(struct iodisk *disk)
+{
+	struct health_load total = disk_total_load(disk), before = disk->health.total;
+	bool was_reset = total.count < before.count || total.us < before.us;
+
+	disk->health.load = was_reset ? total
+				      : (struct health_load){ total.count - before.count,
+							      total.us - before.us };
+	disk->health.total = total;
+	disk->health.pace = PACE_UNKNOWN;
+}
+
+static void volume_compare_disks(const struct volconf *conf)
+{
+	uint32_t plexes[VX_DISKS_MAX];
+
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		plexes[i] = volconf_plexes_on(conf, i);
+	}
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		struct iodisk_health *health = &conf->disk[i]->health;
+
+		for (uint32_t k = 0; k < conf->disks && plexes[i] != 0; k++) {
+			enum health_pace pace =
+				plexes[k] != 0 && (plexes[k] & plexes[i]) == 0
+					? health_compare(health->load, conf->disk[k]->health.load)
+					: PACE_UNKNOWN;
+
+			if (health->pace != PACE_SLOW && pace != PACE_UNKNOWN) {
+				health->pace = pace;
+			}
+		}
+	}
+}
+
+static void disk_end_round(struct iod *iod, struct iodisk *disk)
+{
+	struct iodisk_health *health = &disk->health;
+	enum health_pace pace = health_on_round(&health->history, health->pace);
+
+	if (pace == PACE_SLOW || (pace == PACE_QUICK && health->is_slow)) {
+		health->is_slow = pace == PACE_SLOW;
+		health_report(iod, disk, VX__AILMENT__AILS_SLOW, !health->is_slow);
+	}
+	if (health->is_full && clock_ms() >= disk->full_until_ms) {
+		health->is_full = false;
+		health->history = (struct health_history){ 0 };
+		health_report(iod, disk, VX__AILMENT__AILS_FULL, true);
+	}
+}
+
+static void health_round(void *ctx)
+{
+	struct iod *iod = ctx;
+
+	DISK_FOREACH(disk, iod)
+	{
+		disk_begin_round(disk);
+	}
+	for (const struct iod_group *group = LIST_FIRST(&iod->groups); group != NULL;
+	     group = LIST_NEXT(group, link)) {
+		for (const struct volume *volume = LIST_FIRST(&group->volumes); volume != NULL;
+		     volume = LIST_NEXT(volume, link)) {
+			if (volume->conf->written > 1) {
+				volume_compare_disks(volume->conf);
+			}
+		}
+	}
+	DISK_FOREACH(disk, iod)
+	{
+		disk_end_round(iod, disk);
+	}
+	disk_health_start(iod);
+}
+
+void disk_health_start(struct iod *iod)
+{
+	loop_timer_set(iod->loop, &iod->health_round_timer, VX_HEALTH_ROUND_MS, health_round, iod);
+}
+
+void disk_health_stop(struct iod *iod)
+{
+	loop_timer_cancel(&iod->health_round_timer);
+	loop_timer_cancel(&iod->health_look_timer);
+}

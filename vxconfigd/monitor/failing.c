@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Reports of failing disks and unreadable sectors. */
+#include "vxconfigd/monitor/failing.h"
+
+#include "base/log.h"
+#include "vxconfigd/api/ailment.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/monitor/context.h"
+#include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/plan/plan_health.h"
+
+static bool group_records_health(const struct group *group)
+{
+	const struct cview *cluster = &group->configd->cluster;
+
+	return !group->gone && group->config != NULL && cluster->view != NULL &&
+	       cluster->view->protocol >= VX_PROTOCOL_HEALTH;
+}
+
+void failing_report(struct configd *configd, const char *diskid, Vx__Ailment ailment, bool is_over)
+{
+	const uint64_t operands[] = { ailment, is_over };
+	const struct group *group = NULL;
+
+	GROUP_FOREACH_ON_NODE(group, configd)
+	{
+		const Vx__Dm *dm =
+			group_records_health(group) ? config_dm_disk(group->config, diskid) : NULL;
+
+		if (dm == NULL || group->state != GROUP_ENABLED ||
+		    group->configd->monitor_context->heal == NULL ||
+		    !disk_ailment_changes(dm, ailment, is_over)) {
+			continue;
+		}
+		if (is_over) {
+			log_notice("dg=%s disk %s is no longer failing", group->name, dm->name);
+		} else {
+			log_err("dg=%s disk %s is failing: it %s", group->name, dm->name,
+				ailment_text(ailment));
+		}
+		internal_for_record(group, INTERNAL_FAILING, dm->rid, dm->name, operands,
+				    VX_COUNT_OF(operands));
+		return;
+	}
+}
+
+void failing_report_sectors(struct configd *configd, const Vx__IodUnreadable *event)
+{
+	const struct group *group = group_find_on_node(configd, event->dgid);
+	const Vx__Vol *vol = group != NULL && group_records_health(group)
+				     ? config_vol_rid(group->config, event->vol_rid)
+				     : NULL;
+	const uint64_t operands[] = { event->offset, event->len };
+
+	if (vol != NULL) {
+		internal_for_record(group, event->is_rewritten ? INTERNAL_REWRITTEN : INTERNAL_UNREADABLE,
+				    vol->rid, vol->name, operands, VX_COUNT_OF(operands));
+	}
+}
