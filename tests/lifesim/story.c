@@ -141,7 +141,7 @@ static bool disks_are_given_up(void)
 	bool has_dead_disk = false;
 
 	for (unsigned int i = 0; i < san.disk_count; i++) {
-		has_dead_disk |= san.disk[i].dead;
+		has_dead_disk |= san.disk[i].dead || san.disk[i].refuses_writes > 0;
 	}
 	return faults.site_is_lost || (has_dead_disk && faults.pending == 0 && faults_are_calm());
 }

@@ -17,6 +17,7 @@
 #include "base/conf_patterns.h"
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_exclude.h"
@@ -163,6 +164,27 @@ const struct disk *disk_by_id(const struct disk_set *set, const char *diskid)
 bool disk_is_seen(void *ctx, const char *diskid)
 {
 	return disk_by_id(ctx, diskid) != NULL;
+}
+
+bool disk_is_writable(void *ctx, const char *diskid)
+{
+	const struct disk *disk = disk_by_id(ctx, diskid);
+
+	return disk != NULL && (disk->refuses_until_ms <= clock_ms() || LIFE_MUTANT(D48_REFUSAL));
+}
+
+bool disk_error_is_refusal(int error)
+{
+	return error == -EROFS || error == -EIO || error == -EREMOTEIO || error == -EPERM;
+}
+
+void disk_note_write(struct disk_set *set, const char *diskid, int error)
+{
+	struct disk *disk = disk_set_find(set, diskid);
+
+	if (disk != NULL && (error == 0 || disk_error_is_refusal(error))) {
+		disk->refuses_until_ms = error == 0 ? 0 : clock_ms() + VX_REFUSAL_MS;
+	}
 }
 
 const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid)
@@ -485,6 +507,7 @@ static void scan_collect(struct disk_set *set)
 			disk_free(disk);
 		} else if (disk != NULL) {
 			disk->was_chosen = before != NULL && disk_is_same_device(before, disk);
+			disk->refuses_until_ms = before != NULL ? before->refuses_until_ms : 0;
 			set->found[kept++] = disk;
 		}
 	}

@@ -50,6 +50,7 @@ struct disk {
 	uint64_t rank;
 	enum disk_multipath multipath;
 	bool was_chosen; /* the scan before chose this device among the paths to its disk */
+	uint64_t refuses_until_ms; /* D48: it refused this node's last write of metadata; 0: it did not */
 	struct disk *next_path; /* from the chosen entry, the list of its duplicates */
 	struct disk_content content; /* of a disk in no group, after disk_scan_contents() */
 	Vx__CopySummary *copy; /* read only while the labels of its group differ in their history (D39) */
@@ -85,6 +86,12 @@ const struct disk *disk_by_device(const struct disk_set *set, const char *device
 /* The same as a callback; ctx is the set. */
 bool disk_is_seen(void *ctx, const char *diskid);
 const struct disk *disk_by_id(const struct disk_set *set, const char *diskid);
+/* D48: returns true if the disk is seen, and has not refused this node's last write of metadata. ctx is the set. */
+bool disk_is_writable(void *ctx, const char *diskid);
+/* D48: returns true for the error of a write that the device has refused. */
+bool disk_error_is_refusal(int error);
+/* D48: records the result of a write of metadata. */
+void disk_note_write(struct disk_set *set, const char *diskid, int error);
 /* Is it seen, or on a device that does not answer? ctx is the set. */
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
 /* NULL: it is not seen. ctx is the set. */
@@ -141,7 +148,8 @@ struct disk_relabel {
 /* Writes the ownership part of the labels of count disks, each as it is when it is read for this (D5).
  * -VX_E_OWNER if a disk that is to be taken or stamped turned out to be of another group: its label is left alone;
  * so is that of one that is to be given up and is not in the group any more, or belongs to somebody else. On an
- * error others may have been written: write again, or clear what was written. */
+ * error others may have been written: write again, or clear what was written. A disk that is in the group already
+ * may refuse the write, unless it is a stamp or no label is written at all (D48). */
 void disk_label_write(struct disk_set *set, const struct disk_relabel *relabel, size_t count,
 		      void (*done)(void *ctx, int error, const char *reason), void *ctx);
 /* Promotes copies: from now on each is the disk whose label it has, for all nodes of this cluster (D26).

@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/id.h"
+#include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_io.h"
@@ -30,6 +31,8 @@ struct label_write {
 	uint64_t priv_len;
 	enum disk_relabel_kind kind;
 	struct disk_label label; /* wanted ownership; in the end what is there */
+	bool is_in_group; /* its label names the group already */
+	bool is_stored, is_refused;
 	int error;
 	char reason[VX_REASON_MAX];
 	struct label_batch *batch;
@@ -40,7 +43,9 @@ struct label_batch {
 	void (*done)(void *ctx, int error, const char *reason);
 	void *ctx;
 	size_t missing;
+	size_t succeeded;
 	int error; /* of the first disk that failed */
+	bool is_excusable; /* D48: only disks of the group have failed, and they have refused the write */
 	char reason[VX_REASON_MAX];
 };
 
@@ -242,6 +247,16 @@ static bool owner_is_contested(const uint8_t *blocks, const struct disk_label *s
 	return false;
 }
 
+static int owner_store(struct label_write *write, struct disk_io *io, const struct disk_label *label,
+		       const struct disk_label_turn *turn, uint8_t *block)
+{
+	int rc = disk_label_store(io, label, turn, block);
+
+	write->is_stored = rc == 0;
+	write->is_refused = disk_error_is_refusal(rc);
+	return rc;
+}
+
 /* Takes the wanted owner into the label that is there. */
 static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *data)
 {
@@ -272,19 +287,19 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	}
 	if (write->promote) {
 		label.origin = write->origin;
-		rc = disk_label_store(io, &label, &turn, data);
+		rc = owner_store(write, io, &label, &turn, data);
 	} else if (write->kind == DISK_HISTORY) {
 		if (strcmp(label.dgid, wanted->dgid) != 0) {
 			return write_fail(write, -VX_E_OWNER, "is not in its disk group any more");
 		}
 		label.history = wanted->history;
-		rc = disk_label_store(io, &label, &turn, data);
+		rc = owner_store(write, io, &label, &turn, data);
 	} else if (write->kind == DISK_STAMP) {
 		if (!owner_is_self(&label, wanted)) {
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
 		}
 		label.stamp = wanted->stamp;
-		rc = disk_label_store(io, &label, &turn, data);
+		rc = owner_store(write, io, &label, &turn, data);
 	} else if (write->kind == DISK_CONFIRM) {
 		if (strcmp(label.host, wanted->host) != 0 || strcmp(label.cluster, wanted->cluster) != 0) {
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
@@ -292,13 +307,13 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	} else if (write->kind == DISK_LOCK && !owner_is_self(&label, wanted)) {
 		return write_fail(write, -VX_E_OWNER, "has another owner now");
 	} else if (write->kind != DISK_TAKE && write->kind != DISK_LOCK) {
-		rc = owner_leave(write, &label) ? disk_label_store(io, &label, &turn, data) : 0;
+		rc = owner_leave(write, &label) ? owner_store(write, io, &label, &turn, data) : 0;
 	} else if (label.dgid[0] != '\0' && strcmp(label.dgid, wanted->dgid) != 0) {
 		return write_fail(write, -VX_E_OWNER, "appears to be owned by disk group %s", label.group);
 	} else {
 		owner_take(wanted, &label);
 		label_resize(&label, wanted->pub_len, io->len);
-		rc = disk_label_store(io, &label, &turn, data);
+		rc = owner_store(write, io, &label, &turn, data);
 	}
 	write->label = label;
 	return rc == 0 ? 0 : write_fail(write, rc, "label cannot be written: %s", vx_strerror(rc));
@@ -320,6 +335,7 @@ static void write_run(struct worker_job *job)
 			      reason);
 
 	if (rc != 0) {
+		write->is_refused = rc == -EROFS;
 		write_fail(write, rc, "%s", reason);
 		return;
 	}
@@ -341,6 +357,27 @@ static void write_run(struct worker_job *job)
 	disk_io_close(io);
 }
 
+static void batch_add_failure(struct label_batch *batch, const struct label_write *write)
+{
+	bool is_excusable = write->is_refused && write->is_in_group && write->kind != DISK_STAMP;
+
+	if (batch->error == 0 || (batch->is_excusable && !is_excusable)) {
+		batch->error = write->error;
+		batch->is_excusable = is_excusable;
+		memcpy(batch->reason, write->reason, sizeof(batch->reason));
+	}
+}
+
+static void batch_end(struct label_batch *batch)
+{
+	if (batch->is_excusable && batch->succeeded > 0) {
+		log_warning("%s; the disk keeps its old label", batch->reason);
+		batch->error = 0;
+	}
+	batch->done(batch->ctx, batch->error, batch->reason);
+	free(batch);
+}
+
 static void write_done(struct worker_job *job)
 {
 	struct label_write *write = (struct label_write *)job;
@@ -351,17 +388,19 @@ static void write_done(struct worker_job *job)
 	}
 	if (write->error == 0 && !write->dry_run && write->priv_len != DISK_UNSETUP) {
 		disk_set_show(write->set, write->path, &write->label);
-	} else if (write->error != 0 && batch->error == 0) {
-		batch->error = write->error;
-		memcpy(batch->reason, write->reason, sizeof(batch->reason));
+	} else if (write->error != 0) {
+		batch_add_failure(batch, write);
 	}
+	if (write->is_stored || write->is_refused) {
+		disk_note_write(write->set, write->label.diskid, write->error);
+	}
+	batch->succeeded += write->error == 0;
 	free(write->device);
 	free(write->path);
 	free(write->target);
 	free(write);
 	if (--batch->missing == 0) {
-		batch->done(batch->ctx, batch->error, batch->reason);
-		free(batch);
+		batch_end(batch);
 	}
 }
 
@@ -429,6 +468,7 @@ static void write_owner(struct disk_set *set, struct label_batch *batch,
 
 	write->kind = relabel->kind;
 	write->label = *label;
+	write->is_in_group = disk != NULL && strcmp(disk->label.dgid, label->dgid) == 0;
 	if (disk == NULL) {
 		write_fail(write, -VX_E_NODISK, "no disk with this id is seen here");
 	} else if (label->dgid[0] == '\0' ||

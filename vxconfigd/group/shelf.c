@@ -147,6 +147,11 @@ static const struct lease_claim *shelf_claim(void *ctx, const char *dgid)
 	return tenure_claim(ctx, dgid);
 }
 
+static void shelf_on_written(void *ctx, const char *diskid, int error)
+{
+	disk_note_write(ctx, diskid, error);
+}
+
 static struct copies *shelf_put(struct shelf *shelf, const char *dgid,
 				const struct shelf_disks *disks)
 {
@@ -170,23 +175,53 @@ static struct copies *shelf_put(struct shelf *shelf, const char *dgid,
 	}
 	copies_locate_by(copies, shelf_locate, shelf->configd->disks);
 	copies_guard_by(copies, shelf_claim, shelf->configd);
+	copies_report_to(copies, shelf_on_written, shelf->configd->disks);
 	item = proto_grow(NULL, 0, sizeof(*item));
 	*item = (struct shelf_item){ .dgid = proto_string(dgid), .copies = copies };
 	TAILQ_INSERT_TAIL(&shelf->items, item, next);
 	return copies;
 }
 
-struct copies *shelf_open(struct shelf *shelf, const char *dgid, const Vx__Config *config)
+/* If all disks refuse writes, they stay, so that the error names the true cause. */
+static void shelf_disks_hide_unwritable(struct shelf *shelf, struct shelf_disks *disks)
+{
+	bool has_writable = false;
+
+	for (size_t i = 0; i < disks->count; i++) {
+		has_writable |= disk_is_writable(shelf->configd->disks, disks->disk[i].diskid);
+	}
+	for (size_t i = 0; has_writable && i < disks->count; i++) {
+		if (!disk_is_writable(shelf->configd->disks, disks->disk[i].diskid)) {
+			disks->disk[i].path = NULL;
+		}
+	}
+}
+
+static struct copies *shelf_open_some(struct shelf *shelf, const char *dgid, const Vx__Config *config,
+				      bool only_writable)
 {
 	struct shelf_disks disks = { .count = 0 };
 
 	shelf_disks_of_config(shelf, config, &disks);
 	shelf_disks_of_labels(shelf, dgid, &disks);
+	if (only_writable) {
+		shelf_disks_hide_unwritable(shelf, &disks);
+	}
 	if (disks.full) {
 		log_err("dg=%s more than %d disks name this group: it cannot be read", dgid,
 			VX_DISKS_MAX);
 	}
 	return disks.count == 0 || disks.full ? NULL : shelf_put(shelf, dgid, &disks);
+}
+
+struct copies *shelf_open(struct shelf *shelf, const char *dgid, const Vx__Config *config)
+{
+	return shelf_open_some(shelf, dgid, config, false);
+}
+
+struct copies *shelf_open_writable(struct shelf *shelf, const char *dgid, const Vx__Config *config)
+{
+	return shelf_open_some(shelf, dgid, config, true);
 }
 
 struct copies *shelf_set(struct shelf *shelf, const Vx__Config *config)

@@ -19,6 +19,8 @@ int shelf_create(struct configd *configd, struct shelf **out_shelf);
  * NULL: too many disks, or none.
  */
 struct copies *shelf_open(struct shelf *shelf, const char *dgid, const Vx__Config *config);
+/* D48: the same, but a disk that refuses writes counts as inaccessible. */
+struct copies *shelf_open_writable(struct shelf *shelf, const char *dgid, const Vx__Config *config);
 /* The same with the disks that hold copies of config (a new group, adddisk, rmdisk, a new view). */
 struct copies *shelf_set(struct shelf *shelf, const Vx__Config *config);
 /* As it is in hand; NULL: not opened yet. */

@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include "base/limits.h"
+#include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/disk_tags.h"
 
 #define COPIES_DEFAULT 5 /* as the original */
@@ -37,6 +38,11 @@ bool copies_place_sees_most(const Vx__Config *config, bool (*is_seen)(void *ctx,
 	return 2 * seen > all;
 }
 
+static bool copies_place_may_add(const Vx__Dm *dm)
+{
+	return !dm->nconfig && ailment_of(dm) != VX__AILMENT__AILS_WRITES;
+}
+
 /* Returns a disk of the enclosure that holds more than half of all copies, or NULL. */
 static const Vx__Dm *copies_place_majority(const Vx__Config *config, size_t all)
 {
@@ -62,7 +68,7 @@ static bool copies_place_spread(Vx__Config *config, size_t all, bool (*is_seen)(
 	for (size_t i = 0; majority != NULL && i < config->n_dm && all < VX_COPIES_MAX; i++) {
 		Vx__Dm *dm = config->dm[i];
 
-		if (!dm->nconfig && disk_tag_value(dm, TAG_ENCLOSURE) != NULL &&
+		if (copies_place_may_add(dm) && disk_tag_value(dm, TAG_ENCLOSURE) != NULL &&
 		    !disk_tag_is_shared(dm, majority, TAG_ENCLOSURE) && is_seen(ctx, dm->diskid)) {
 			dm->nconfig = true;
 			majority = copies_place_majority(config, ++all);
@@ -83,7 +89,7 @@ bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *dis
 		changed = true;
 	}
 	for (size_t i = 0; i < config->n_dm && all < wanted; i++) {
-		if (!config->dm[i]->nconfig && is_seen(ctx, config->dm[i]->diskid)) {
+		if (copies_place_may_add(config->dm[i]) && is_seen(ctx, config->dm[i]->diskid)) {
 			config->dm[i]->nconfig = true;
 			all++;
 			changed = true;

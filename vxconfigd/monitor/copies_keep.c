@@ -15,11 +15,11 @@ static bool keep_is_needed(const struct group *group)
 	if (group->config == NULL || group->gone || group->state == GROUP_DISABLED) {
 		return false;
 	}
-	if (!copies_place_sees_most(group->config, disk_is_seen, group->configd->disks)) {
+	if (!copies_place_sees_most(group->config, disk_is_writable, group->configd->disks)) {
 		return true; /* who plans it asks for a new view (D23) */
 	}
 	config = proto_clone(group->config);
-	changed = copies_place(config, disk_is_seen, group->configd->disks);
+	changed = copies_place(config, disk_is_writable, group->configd->disks);
 	proto_free(config);
 	return changed || copy_repair_is_due(group);
 }

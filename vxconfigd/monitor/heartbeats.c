@@ -51,6 +51,9 @@ const struct heartbeat_history *heartbeats_history(const struct heartbeat_list *
 /* V97: each heartbeat is also a probe of whether the disk takes writes. */
 static void beat_judge(struct heartbeat_disk *disk, int error)
 {
+	if (error == 0 || error == -EROFS) {
+		disk_note_write(disk->configd->disks, disk->diskid, error);
+	}
 	disk->refused = error == -EROFS ? disk->refused + 1 : 0;
 	disk->taken = error == 0 ? disk->taken + 1 : 0;
 	if (disk->refused >= REFUSALS_TO_FAIL || disk->taken >= WRITES_TO_RECOVER) {

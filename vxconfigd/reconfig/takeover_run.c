@@ -555,7 +555,10 @@ static void takeover_start(struct takeover_group *item)
 		return;
 	}
 	if (none.error == 0) {
-		copies = shelf_open(configd->shelf, item->dgid, group != NULL ? group->config : NULL);
+		const Vx__Config *known = group != NULL ? group->config : NULL;
+
+		copies = import != NULL ? shelf_open(configd->shelf, item->dgid, known)
+					: shelf_open_writable(configd->shelf, item->dgid, known);
 	}
 	if (copies == NULL) {
 		none.error = none.error != 0 ? none.error : -VX_E_NODISK;

@@ -190,6 +190,9 @@ void takeover_store(struct takeover_group *item)
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
 	since_carry(item->config, view->epoch, item->forced);
+	if (takeover_by_sight(item)) {
+		copies_place_drop(item->config, disk_is_writable, configd->disks);
+	}
 	takeover_leave_out(item->config, view, takeover_by_sight(item), item->runs, disk_is_seen,
 			   configd->disks);
 	item->config->seq = item->decision.seq;

@@ -136,7 +136,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->base_seq = config->seq;
 	if (propose->forced) {
 		group_history_fork(configd, config, config->seq, group_history_is_chosen(req->request));
-		copies_place_drop(config, disk_is_seen, configd->disks);
+		copies_place_drop(config, disk_is_writable, configd->disks);
 	}
 	disk_history_pin(configd->disks, config->dg->dgid, config->dg->history);
 	propose->history = group_history_tell(configd, config->dg->dgid);

@@ -243,7 +243,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_COPIES:
 		req->configd->ops->disk_suspected(req->configd);
-		rc = plan_copies(request_base(req), disk_is_seen, req->configd->disks, &plan);
+		rc = plan_copies(request_base(req), disk_is_writable, req->configd->disks, &plan);
 		if (rc == -VX_E_STALE && copy_repair_is_due(group)) {
 			log_notice("dg=%s a configuration copy is out of date, and is written again", group->name);
 			copy_repair_note_attempt(&group->copy_repair, clock_ms());

@@ -62,6 +62,8 @@ struct copies {
 	void *locate_ctx;
 	copies_claim_fn *claim;
 	void *claim_ctx;
+	copies_written_fn *written;
+	void *written_ctx;
 	struct copies_core core;
 	struct copies_path path[COPIES_ROOM];
 	STAILQ_HEAD(, copies_op) ops; /* the first one runs, once started */
@@ -178,6 +180,12 @@ void copies_guard_by(struct copies *copies, copies_claim_fn *claim, void *ctx)
 {
 	copies->claim = claim;
 	copies->claim_ctx = ctx;
+}
+
+void copies_report_to(struct copies *copies, copies_written_fn *written, void *ctx)
+{
+	copies->written = written;
+	copies->written_ctx = ctx;
 }
 
 /* Closes the disk, which is at the path where (owned; may be NULL) from now on. */
@@ -345,6 +353,9 @@ static void job_done(struct worker_job *base)
 
 	if (path->turn == job->turn) {
 		job_tell(path, job, &event);
+	}
+	if (job->write && copies->written != NULL) {
+		copies->written(copies->written_ctx, job->diskid, event.error);
 	}
 	if (path->turn == job->turn && path->io == NULL) {
 		path->io = job->io;

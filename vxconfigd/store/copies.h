@@ -47,6 +47,10 @@ typedef const struct lease_claim *copies_claim_fn(void *ctx, const char *dgid);
 /* D44: from now on a write fails with -VX_E_OWNER if another host has taken the lease of its disk. */
 void copies_guard_by(struct copies *copies, copies_claim_fn *claim, void *ctx);
 
+typedef void copies_written_fn(void *ctx, const char *diskid, int error);
+/* D48: from now on written() learns the result of each write to a copy. */
+void copies_report_to(struct copies *copies, copies_written_fn *written, void *ctx);
+
 struct open_claims {
 	uint64_t epoch[VX_OPEN_CLAIMS_MAX];
 	size_t count;

@@ -47,7 +47,9 @@ static bool lock_write(struct lock *lock, const struct group *group, enum disk_r
 	for (size_t i = 0; i < propose->n_need_disk; i++) {
 		if (kind == DISK_RELEASE) {
 			group_labels_give_up(&labels, kind, group->dgid, propose->need_disk[i]);
-		} else {
+		} else if (kind != DISK_CONFIRM ||
+			   !disk_is_seen(group->configd->disks, propose->need_disk[i]) ||
+			   disk_is_writable(group->configd->disks, propose->need_disk[i])) {
 			group_labels_own_disk(&labels, group->pending.after, propose->need_disk[i]);
 		}
 	}
