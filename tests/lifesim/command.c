@@ -122,7 +122,7 @@ static void check_volume(const struct drawn *drawn, const struct model_volume *v
 		world_fail("LAST \"%s\" leaves no copy of %s", drawn->script, volume->vol->name);
 	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
-		mirrors--;
+		mirrors -= mirrors > was.crowded ? 1 + was.crowded : mirrors;
 	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {
 		mirrors = 2;
 	}

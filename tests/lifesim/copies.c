@@ -88,6 +88,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 		if (plex->vol_rid != vol->rid || plex->is_log) {
 			continue;
 		}
+		count.crowded += (count.disks & plex_disks(config, plex)) != 0;
 		count.disks |= plex_disks(config, plex);
 		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0
 					       ? 0
@@ -124,6 +125,7 @@ struct copy_count copies_tally(const struct model_volume *volume)
 			i == 0 || count.mirrors < worst.mirrors ? count.mirrors : worst.mirrors;
 		worst.planned =
 			i == 0 || count.planned < worst.planned ? count.planned : worst.planned;
+		worst.crowded += count.crowded;
 		worst.disks |= count.disks;
 		worst.lasting_disks |= count.lasting_disks;
 	}

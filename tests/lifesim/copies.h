@@ -15,6 +15,7 @@ struct copy_count {
 	unsigned int mirrors;	/* the sources that are no snapshot mirrors */
 	unsigned int planned; /* the mirrors, and the plexes that are being attached or repaired to
 				 become such */
+	unsigned int crowded; /* mirrors that the administrator has put on the disk of another */
 	unsigned int disks;   /* a bit for each disk with data of the volume */
 	unsigned int
 		lasting_disks; /* the same without snapshot mirrors and the targets of copies */

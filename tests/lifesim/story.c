@@ -118,7 +118,8 @@ static bool group_import_by_force(struct host *host, const struct host *owner, c
 	model.starts_over = true;
 
 	const char *clear = faults.site_is_lost && (owner == NULL || !owner->up) ? "-C" : "";
-	bool imported = shell_run(host, "vxdg %s %s -f import data", kind, clear) == 0;
+	bool imported = shell_run(host, "vxdg %s %s -f import %s", kind, clear,
+				  group_exists() && world_chance(50) ? model.config->dg->dgid : "data") == 0;
 
 	thread_sleep(SECONDS);
 	model.starts_over = false;
@@ -146,6 +147,13 @@ static bool disks_are_given_up(void)
 	return faults.site_is_lost || (has_dead_disk && faults.pending == 0 && faults_are_calm());
 }
 
+/* A disk that refused writes when an earlier group was destroyed still carries the name. */
+static bool group_import_by_id(struct host *host, const char *kind)
+{
+	return faults_have(FAULT_writes) && group_exists() &&
+	       shell_run(host, "vxdg %s -o degraded import %s", kind, model.config->dg->dgid) == 0;
+}
+
 /* Does what an administrator would do when the group is nowhere in use. */
 static void group_bring_up(struct story *story)
 {
@@ -159,6 +167,7 @@ static void group_bring_up(struct story *story)
 	bool takes = faults_have(FAULT_rival) && story->owner != NULL && !story->owner->up;
 
 	if (shell_run(host, "vxdg %s %s -o degraded import data", kind, takes ? "-C" : "") == 0 ||
+	    group_import_by_id(host, kind) ||
 	    (disks_are_given_up() && group_import_by_force(host, story->owner, kind)) ||
 	    group_import_forced_side(host, kind)) {
 		shell_run(host, "vxvol -g data startall");

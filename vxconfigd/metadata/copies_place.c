@@ -12,8 +12,16 @@
 
 void copies_place_drop(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
+	bool has_copy = false;
+
 	for (size_t i = 0; i < config->n_dm; i++) {
 		config->dm[i]->nconfig = config->dm[i]->nconfig && is_seen(ctx, config->dm[i]->diskid);
+		has_copy |= config->dm[i]->nconfig;
+	}
+	/* D48: a forced import may have read its configuration from disks that all refuse writes. */
+	for (size_t i = 0; i < config->n_dm && !has_copy; i++) {
+		has_copy = is_seen(ctx, config->dm[i]->diskid);
+		config->dm[i]->nconfig = has_copy;
 	}
 }
 
