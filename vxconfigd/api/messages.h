@@ -16,6 +16,7 @@
 #include "vxconfigd/api/messages_group.h"
 #include "vxconfigd/api/messages_print.h"
 #include "vxconfigd/api/messages_private.h"
+#include "vxconfigd/api/messages_restore.h"
 #include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
 
@@ -25,6 +26,7 @@
 	DISK_MESSAGES(X) \
 	ASSIST_MESSAGES(X) \
 	VOLUME_MESSAGES(X) \
+	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \
 	PRIVATE_MESSAGES(X) \
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \

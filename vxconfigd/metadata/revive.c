@@ -4,6 +4,8 @@
 
 #include <stdlib.h>
 
+#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
@@ -24,6 +26,7 @@ static bool plex_was_up_to_date(const Vx__Plex *plex)
 
 static void plex_forget(Vx__Plex *plex)
 {
+	plex->undecided = plex->undecided && plex->kstate == VX__KSTATE__KS_DETACHED;
 	plex->since = 0;
 	plex->leaves = false;
 	plex->replaces = 0;
@@ -114,4 +117,17 @@ void revive_records(Vx__Config *config, uint64_t first_rid)
 		}
 	}
 	free(has_source);
+}
+
+void revive_as_undecided(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+
+		if (vol != NULL && plex_is_complete(vol, plex) &&
+		    volume_plexes(config, vol, false) > 1) {
+			plex_set_undecided(plex);
+		}
+	}
 }

@@ -18,4 +18,7 @@ void revive_records(Vx__Config *config, uint64_t first_rid);
 /* Makes a data plex of a stopped volume stale. The start of the volume copies all of it. */
 void revive_as_stale(Vx__Config *config, Vx__Plex *plex);
 
+/* V100: makes each revived volume with several data plexes wait for a comparison or a choice. */
+void revive_as_undecided(Vx__Config *config);
+
 #endif

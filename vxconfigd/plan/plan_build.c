@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "vxconfigd/api/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/revive.h"
 #include "vxconfigd/plan/plan_zero.h"
@@ -11,7 +12,37 @@
 #define INIT_USAGE \
 	"usage: vxvol -g GROUP init clean VOLUME [PLEX], vxvol -g GROUP init active|zero VOLUME"
 
-static int init_choose_source(struct plan_work *work, const Vx__Vol *vol, const char *name)
+/* V100: gives the plexes of an undecided volume the states that the backup shows. */
+static int init_trust_backup(struct plan_work *work, Vx__Vol *vol)
+{
+	bool undecided = volume_is_undecided(work->after, vol);
+
+	for (size_t i = 0; undecided && i < work->after->n_plex; i++) {
+		Vx__Plex *plex = work->after->plex[i];
+
+		if (!plex_is_candidate(vol, plex)) {
+			continue;
+		}
+		if (plex_awaits_comparison(plex)) {
+			plex->state = VX__PLEX_STATE__PLEX_CLEAN;
+			plex->kstate = VX__KSTATE__KS_DISABLED;
+		}
+		plex->undecided = false;
+	}
+	return 0;
+}
+
+/* The utility has found all plexes equal to this one. A choice that came first stands. */
+static int init_equal(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *source)
+{
+	if (!volume_is_undecided(work->after, vol)) {
+		return 0;
+	}
+	return plex_awaits_comparison(source) ? init_trust_backup(work, vol)
+					      : plan_check_decided(work, work->after, vol);
+}
+
+static int init_choose_source(struct plan_work *work, Vx__Vol *vol, const char *name)
 {
 	Vx__Config *config = work->after;
 	Vx__Plex *source;
@@ -26,6 +57,10 @@ static int init_choose_source(struct plan_work *work, const Vx__Vol *vol, const 
 	if (source->vol_rid != vol->rid || source->is_log) {
 		return plan_say(work, PLEX_NOT_OF, source->name, vol->name);
 	}
+	if (plan_has_flag(work, "o:equal")) {
+		return init_equal(work, vol, source);
+	}
+	init_trust_backup(work, vol);
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
@@ -39,7 +74,7 @@ static int init_choose_source(struct plan_work *work, const Vx__Vol *vol, const 
 	return 0;
 }
 
-static int init_clean(struct plan_work *work, const Vx__Vol *vol)
+static int init_clean(struct plan_work *work, Vx__Vol *vol)
 {
 	if (work->request->n_operand == 3) {
 		return init_choose_source(work, vol, work->request->operand[2]);
@@ -76,6 +111,7 @@ static int init_zero(struct plan_work *work, const char *name)
 
 	error = error == 0 ? init_check_empty(work, vol) : error;
 	error = error == 0 ? plan_each_part(work, vol, init_check_empty) : error;
+	error = error == 0 ? plan_each_part(work, vol, init_trust_backup) : error;
 	error = error == 0 ? plan_start_check(work, vol) : error;
 	error = error == 0 ? plan_start_one(work, vol) : error;
 	return error == 0 ? plan_zero_begin(work, vol) : error;

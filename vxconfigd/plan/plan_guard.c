@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/api/request.h"
+#include "vxconfigd/api/undecided.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/snapshot.h"
 
@@ -179,6 +180,70 @@ static int guard_disks(const struct guard *guard)
 	return error;
 }
 
+/* ---- V100: a volume that waits for a choice ---- */
+
+static bool subdisks_stay(const struct guard *guard, const Vx__Plex *plex)
+{
+	struct record_list subdisks = record_list(guard->after, RECORD_SD);
+
+	for (size_t i = 0; i < guard->before->n_sd; i++) {
+		const Vx__Sd *old = guard->before->sd[i];
+
+		if (old->plex_rid != plex->rid) {
+			continue;
+		}
+
+		size_t index = record_list_find(subdisks, old->rid);
+		const Vx__Sd *sd = index < guard->after->n_sd ? guard->after->sd[index] : NULL;
+
+		if (sd == NULL || sd->plex_rid != old->plex_rid || sd->dm_rid != old->dm_rid ||
+		    sd->disk_offset != old->disk_offset || sd->len < old->len) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Any of its plexes may have the only current data, so all stay as they are. */
+static int guard_undecided_volume(const struct guard *guard, const Vx__Vol *old)
+{
+	const Vx__Vol *vol = config_vol_rid(guard->after, old->rid);
+	bool is_choice = (guard->purpose & PURPOSE_NO_COPY) != 0;
+
+	for (size_t i = 0; !is_choice && i < guard->before->n_plex; i++) {
+		const Vx__Plex *was = guard->before->plex[i];
+		const Vx__Plex *plex =
+			plex_is_candidate(old, was) ? config_plex_rid(guard->after, was->rid) : was;
+
+		if (plex == was || (plex == NULL && vol == NULL)) {
+			continue; /* It is another volume's, or the command removes this volume. */
+		}
+		if (plex == NULL || vol == NULL || plex->vol_rid != vol->rid ||
+		    !volume_is_undecided(guard->after, vol) || !subdisks_stay(guard, was)) {
+			return plan_check_decided(guard->work, guard->before, old);
+		}
+	}
+	return 0;
+}
+
+static int guard_undecided(const struct guard *guard)
+{
+	const Vx__Config *before = guard->before;
+	int error = 0;
+
+	for (size_t i = 0; error == 0 && guard->purpose != PURPOSE_FORCED && i < before->n_plex;
+	     i++) {
+		const Vx__Vol *vol = before->plex[i]->undecided
+					     ? config_vol_rid(before, before->plex[i]->vol_rid)
+					     : NULL;
+
+		if (vol != NULL && volume_is_undecided(before, vol)) {
+			error = guard_undecided_volume(guard, vol);
+		}
+	}
+	return error;
+}
+
 /* ---- a volume and its snapshots ---- */
 
 static void warn_of_shared_disk(const struct guard *guard, const Vx__Vol *vol)
@@ -261,7 +326,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 	/* The last entry of each takes the marks of volumes that do not exist. */
 	bool *changed = record_alloc(after->n_vol + 1, sizeof(*changed));
 	bool *placed = record_alloc(after->n_vol + 1, sizeof(*placed));
-	int error = guard_plexes(&guard, changed, placed);
+	int error = guard_undecided(&guard) ?: guard_plexes(&guard, changed, placed);
 
 	for (size_t i = 0; error == 0 && i < after->n_vol; i++) {
 		const Vx__Vol *old = changed[i] ? config_vol_rid(before, after->vol[i]->rid) : NULL;

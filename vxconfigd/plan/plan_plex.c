@@ -72,6 +72,9 @@ static void fix_clean(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *other = config->plex[i];
 
+		if (other->vol_rid == vol->rid) {
+			other->undecided = false; /* V100 */
+		}
 		if (other->vol_rid == vol->rid && (!other->is_log || plan_disk_missed(work, other) != NULL)) {
 			losses_detach(config, other);
 			plex_stays(other);
@@ -140,6 +143,7 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 	}
 	plex->vol_rid = 0;
 	plex->snapshot = false;
+	plex->undecided = false;
 	proto_string_set(&plex->snapshot_name, "");
 	plex_forget_return(plex);
 	plex->kstate = VX__KSTATE__KS_DISABLED;

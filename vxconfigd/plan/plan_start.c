@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/api/undecided.h"
 #include "vxconfigd/plan/plan_plex.h"
 #include "vxconfigd/plan/plan_work.h"
 
@@ -76,11 +77,29 @@ static void volume_stop(Vx__Config *config, Vx__Vol *vol, bool clean)
 								       VX__VOL_STATE__VOL_NEEDSYNC;
 }
 
+int plan_check_decided(struct plan_work *work, const Vx__Config *config, const Vx__Vol *vol)
+{
+	const char *group = plan_group_name(work);
+	char names[UNDECIDED_NAMES_SIZE];
+	int error = 0;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *part = config->vol[i];
+
+		if (part_is_undecided(config, vol, part)) {
+			error = plan_say(work, VOLUME_UNDECIDED, part->name, undecided_names(config, part, names), group,
+					 part->name, group, group);
+		}
+	}
+	return error;
+}
+
 int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 {
 	if (volume_is_startable(work->after, vol)) {
 		return 0;
 	}
+	(void)plan_check_decided(work, work->after, vol); /* startall goes by the last message */
 	return volume_is_startable(work->before, vol) ? plan_say(work, VOLUME_SET_BACK, vol->name, plan_group_name(work)) :
 							plan_say(work, VOLUME_NO_PLEX, vol->name);
 }

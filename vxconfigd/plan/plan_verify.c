@@ -31,6 +31,7 @@ int plan_volume_verify(struct plan_work *work)
 	int error = plan_find_volume(work, work->request->operand[0], &vol);
 
 	error = error == 0 ? plan_check_flat(work, vol) : error; /* the utility asks for each */
+	error = error == 0 ? plan_check_decided(work, work->after, vol) : error;
 	if (error != 0) {
 		return error;
 	}

@@ -148,6 +148,8 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 /* vxassist remove mirror, log: operands from 1 on. */
 int plan_plex_reduce(struct plan_work *work);
 
+/* V100: adds a message for the volume, or each of its subvolumes, that is undecided. Returns its error, or 0. */
+int plan_check_decided(struct plan_work *work, const Vx__Config *config, const Vx__Vol *vol);
 /* Can it be started? 0, or the message. */
 int plan_start_check(struct plan_work *work, const Vx__Vol *vol);
 /* Makes a startable volume ENABLED, with its complete plexes and logs; or the message. */

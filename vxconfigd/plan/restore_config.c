@@ -106,7 +106,7 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
 	return 0;
 }
 
-void restore_config_revive(Vx__Config *config)
+void restore_config_revive(Vx__Config *config, bool is_newest)
 {
 	for (size_t i = config->n_plex; i > 0; i--) {
 		if (config->plex[i - 1]->moves_for != 0) {
@@ -114,4 +114,7 @@ void restore_config_revive(Vx__Config *config)
 		}
 	}
 	revive_records(config, 0);
+	if (!is_newest) {
+		revive_as_undecided(config);
+	}
 }

@@ -3,6 +3,8 @@
 #ifndef VX_VXCONFIGD_PLAN_RESTORE_CONFIG_H
 #define VX_VXCONFIGD_PLAN_RESTORE_CONFIG_H
 
+#include <stdbool.h>
+
 #include "vxha.pb-c.h"
 
 /*
@@ -11,7 +13,10 @@
  */
 int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, char *out_reason);
 
-/* Drops unfinished moves, and stops the volumes so that their start resynchronizes them (V83). */
-void restore_config_revive(Vx__Config *config);
+/*
+ * Drops unfinished moves, and stops the volumes so that their start resynchronizes them (V83).
+ * Unless the backup is proven to be the newest version, mirrored volumes become undecided (V100).
+ */
+void restore_config_revive(Vx__Config *config, bool is_newest);
 
 #endif

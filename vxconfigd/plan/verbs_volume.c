@@ -13,7 +13,7 @@
 const struct verb volume_verbs[] = {
 	{ "vxvol", "start", VERB_CHANGE, plan_volume_start, 1, MANY, "", PACE_FLAGS,
 	  "vxvol -g GROUP [-o slow[=MS],iosize=SIZE] start VOLUME...", false },
-	{ "vxvol", "init", VERB_CHANGE, plan_build_init, 2, 3, "", PACE_FLAGS,
+	{ "vxvol", "init", VERB_CHANGE, plan_build_init, 2, 3, "", "o:equal " PACE_FLAGS,
 	  "vxvol -g GROUP init clean VOLUME [PLEX], vxvol -g GROUP init active|zero VOLUME",
 	  false },
 	{ "vxvol", "stop", VERB_CHANGE, plan_volume_stop, 1, MANY, "", "",

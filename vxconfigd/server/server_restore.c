@@ -87,7 +87,7 @@ static void restore_run(struct worker_job *job)
 	restore->error = restore_examine(write);
 	if (restore->error == 0 && !restore->dry_run &&
 	    (write->newer_epoch == 0 || restore->force)) {
-		restore_config_revive(write->config);
+		restore_config_revive(write->config, restore_is_newest(write));
 		restore_place_copies(write);
 		restore_set_version(restore);
 		restore->writing = true;

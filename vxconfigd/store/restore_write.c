@@ -110,7 +110,9 @@ static int target_read_copy(struct restore_write *write, struct restore_target *
 	if (error != 0) {
 		return restore_fail(write, target, error, "cannot be used: %.400s", reason);
 	}
-	if (image->body != NULL && !image_has_same_records(image, write->config)) {
+	target->has_same_records =
+		image->body != NULL && image_has_same_records(image, write->config);
+	if (image->body != NULL && !target->has_same_records) {
 		restore_note_version(write, image->place.epoch, image->place.seq);
 	}
 	copy_image_free(image);
@@ -191,6 +193,23 @@ int restore_examine(struct restore_write *write)
 	}
 	restore_share_stamp(write);
 	return error;
+}
+
+/*
+ * V100: one copy proves nothing, because it may lie on the disk that failed. Nor does a majority,
+ * because a forced import needs only one copy.
+ */
+bool restore_is_newest(const struct restore_write *write)
+{
+	size_t copies = 0, agreeing = 0;
+
+	for (size_t i = 0; i < write->config->n_dm; i++) {
+		copies += write->config->dm[i]->nconfig != 0;
+	}
+	for (size_t i = 0; i < write->count; i++) {
+		agreeing += write->target[i].dm->nconfig && write->target[i].has_same_records;
+	}
+	return write->newer_epoch == 0 && copies > 0 && agreeing == copies;
 }
 
 /* ---- writing ---- */

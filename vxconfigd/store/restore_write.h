@@ -22,7 +22,8 @@ struct restore_target {
 	struct disk_io *io;
 	struct disk_label label; /* to be written */
 	struct disk_label_turn turn;
-	bool relabeled; /* the device did not have the disk's label */
+	bool relabeled;	       /* the device did not have the disk's label */
+	bool has_same_records; /* its configuration copy has survived, and agrees with the backup */
 };
 
 struct restore_write {
@@ -39,6 +40,9 @@ struct restore_write {
  * with failed and reason set. restore_close() must follow in either case.
  */
 int restore_examine(struct restore_write *write);
+/* After restore_examine(): returns true if the disks prove that nothing changed after the backup.
+ */
+bool restore_is_newest(const struct restore_write *write);
 /* Writes config on the disks with nconfig, and then all labels. Errors are as above. */
 int restore_commit(struct restore_write *write);
 void restore_close(struct restore_write *write);

@@ -19,6 +19,7 @@
 	DISK_CMD_MESSAGES(X) \
 	ASSIST_CMD_MESSAGES(X) \
 	VOLUME_CMD_MESSAGES(X) \
+	RESTORE_CMD_MESSAGES(X) \
 	GROUP_CMD_MESSAGES(X) \
 	X(HOOK_FAILED, 1161, WARNING, INVAL, "Hook %s: failed for the event %s: %s") \
 	X(NOTIFY_TIMEOUT, 1162, ERROR, TIMEOUT, "only %u of %u events came within %u seconds") \

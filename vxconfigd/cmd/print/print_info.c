@@ -3,6 +3,7 @@
 #include "vxconfigd/cmd/print/print_info.h"
 
 #include "base/limits.h"
+#include "vxconfigd/api/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/listing.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -127,6 +128,9 @@ void print_info_json(const Vx__GroupInfo *group, char **name, size_t name_count,
 					info != NULL ? info->dirty_regions : 0);
 			json_add_number(entry, "recover_regions",
 					info != NULL ? info->recover_regions : 0);
+			if (volume_is_undecided(group->config, item->vol)) {
+				json_add_bool(entry, "undecided", true);
+			}
 			plexes = json_list(entry, "plexes");
 		} else if (item->class == LISTING_PLEX && plexes != NULL) {
 			struct json_object *entry = json_entry(plexes);

@@ -395,6 +395,18 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 {
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
 
+	if (fact_text(volume, "undecided")[0] != '\0') {
+		problem(judge, CRITICAL, "volume.undecided", volume,
+			"Volume %s/%s cannot start: its backup cannot know which of the plexes %s "
+			"is "
+			"current.",
+			group, name, fact_text(volume, "undecided"));
+		remedy(judge,
+		       "vxvol -g %s verify %s; if they differ, look at each (see vxmend(8)), then: "
+		       "vxmend -g %s fix clean PLEX; vxrecover -g %s -s",
+		       group, name, group, group);
+		return;
+	}
 	if (!fact_is(volume, "parent", "")) {
 		return;
 	}

@@ -5,6 +5,7 @@
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/api/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
@@ -176,6 +177,11 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_number(volume, "dirty_regions", 0);
 	json_add_number(volume, "unreadable_bytes", 0);
 	json_add_text(volume, "device_error", "");
+	if (volume_is_undecided(config, vol)) {
+		char names[UNDECIDED_NAMES_SIZE];
+
+		json_add_text(volume, "undecided", undecided_names(config, vol, names));
+	}
 	json_list(volume, "plexes");
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "vxconfigd/api/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/backup_catalog.h"
 #include "vxconfigd/cmd/tools/volume_history.h"
@@ -106,6 +107,7 @@ Vx__Description *remake_find(const struct backup_files *backups, const char *nam
 struct mirrors {
 	Vx__Described *item[VX_PLEXES_MAX];
 	size_t count, trusted;
+	size_t candidates; /* all of its data plexes, in whatever state */
 };
 
 static void mirrors_find(const struct history *history, const char *volume,
@@ -115,6 +117,9 @@ static void mirrors_find(const struct history *history, const char *volume,
 	for (size_t i = 0; i < history->index.count && out_mirrors->count < VX_PLEXES_MAX; i++) {
 		Vx__Described *item = history->index.item[i];
 
+		out_mirrors->candidates += item->record->kind_case == VX__RECORD__KIND_PLEX &&
+					   !item->record->plex->is_log &&
+					   strcmp(item->owner, volume) == 0;
 		if (history_plex_is_up_to_date(item) && strcmp(item->owner, volume) == 0) {
 			out_mirrors->item[out_mirrors->count++] = item;
 			out_mirrors->trusted += history->finding[i].reason[0] == '\0';
@@ -146,8 +151,20 @@ static int volume_check(const struct history *history, size_t at, const char *gr
 				 reason);
 		}
 	}
-	if (!past->certain && mirrors.count > 1) {
-		complain(err, TOOL, SAY_VOLUME_UNCHECKED, name, group, name);
+	if (past->certain || mirrors.candidates < 2) {
+		return 0;
+	}
+	/* A volume without a GUID was described by hand, so its states are the author's choice. */
+	if (history->top[at]->record->vol->guid[0] == '\0') {
+		if (mirrors.count > 1) {
+			complain(err, TOOL, SAY_VOLUME_UNCHECKED, name, group, name);
+		}
+		return 0;
+	}
+	for (size_t i = 0; i < mirrors.count; i++) { /* V100 */
+		if (history_plex_is_up_to_date(mirrors.item[i])) {
+			plex_set_undecided(mirrors.item[i]->record->plex);
+		}
 	}
 	return 0;
 }

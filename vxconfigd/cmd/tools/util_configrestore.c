@@ -11,6 +11,8 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/tools/backup_catalog.h"
+#include "vxconfigd/cmd/tools/plex_compare.h"
+#include "vxconfigd/cmd/tools/plex_reader.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 #include "vxconfigd/describe/description_index.h"
 
@@ -203,13 +205,23 @@ static int restore_prepare(struct restoration *restoration)
 static int restore_send(const struct restoration *restoration, Vx__Request *request)
 {
 	const Vx__Request *typed = command_request(restoration->command);
+	struct client client = restoration->io->client;
 	Vx__Reply *reply;
 	int exit_code;
 
 	request->command_line = typed->command_line;
 	request->txid = typed->txid;
 	id_make_txn(request->txid.data);
-	exit_code = client_call(&restoration->io->client, request, true, &reply);
+	client.caller_tells = true;
+	exit_code = client_call(&client, request, true, &reply);
+	/* The administrator may have chosen a plex, and started the volume, during its comparison.
+	 */
+	if (reply != NULL && reply->n_message == 1 &&
+	    reply->message[0]->number == MSG_VOLUME_STARTED) {
+		exit_code = 0;
+	} else if (reply != NULL) {
+		complain_reply(client.err, request->tool, reply);
+	}
 	proto_free(reply);
 	return exit_code;
 }
@@ -230,26 +242,62 @@ static int restore_import(const struct restoration *restoration)
 	return restore_send(restoration, &request);
 }
 
-/* Starts the volumes that were started, one by one, so that a failure holds up no other. */
-static int restore_start(const struct restoration *restoration)
+/*
+ * A volume that was started is started again, unless the restore is doubtful. Only a volume that
+ * should run makes the command fail.
+ */
+static int restore_volume(const struct restoration *restoration, Vx__Vol *vol, bool undecided)
 {
-	const Vx__Description *backup = restoration->backup;
+	bool starts = !restoration->doubtful && vol->kstate == VX__KSTATE__KS_ENABLED;
 	Vx__Request request = VX__REQUEST__INIT;
 	int exit_code = 0;
 
 	request.tool = "vxvol";
 	request.verb = "start";
-	request.group = description_group(backup)->name;
+	request.group = description_group(restoration->backup)->name;
+	request.operand = &vol->name;
 	request.n_operand = 1;
-	for (size_t i = 0; i < backup->n_item; i++) {
-		const Vx__Described *item = backup->item[i];
+	if (undecided) {
+		exit_code = plex_compare_undecided(restoration->io,
+						   command_request(restoration->command),
+						   request.group, vol->name);
+	}
+	if (!starts || exit_code != 0) {
+		return starts ? exit_code : 0;
+	}
+	return restore_send(restoration, &request);
+}
 
-		if (item->record->kind_case == VX__RECORD__KIND_VOL && item->owner[0] == '\0' &&
-		    item->record->vol->kstate == VX__KSTATE__KS_ENABLED) {
-			request.operand = &item->record->vol->name;
-			exit_code = restore_send(restoration, &request) ?: exit_code;
+/* The volumes go one by one, and those that need a comparison last, so that none holds up another.
+ */
+static int restore_volumes(const struct restoration *restoration)
+{
+	const Vx__Description *backup = restoration->backup;
+	Vx__Reply *reply = NULL;
+	const Vx__GroupInfo *group = plex_reader_query(&restoration->io->client,
+						       description_group(backup)->name, &reply);
+	int exit_code = 0;
+
+	for (int pass = 0; pass < 2; pass++) {
+		for (size_t i = 0; i < backup->n_item; i++) {
+			const Vx__Described *item = backup->item[i];
+
+			if (item->record->kind_case != VX__RECORD__KIND_VOL ||
+			    item->owner[0] != '\0') {
+				continue;
+			}
+
+			Vx__Vol *vol = item->record->vol;
+			bool undecided =
+				group != NULL && volume_needs_comparison(group->config, vol->name);
+
+			if (undecided == (pass == 1)) {
+				exit_code =
+					restore_volume(restoration, vol, undecided) ?: exit_code;
+			}
 		}
 	}
+	proto_free(reply);
 	return exit_code;
 }
 
@@ -279,13 +327,14 @@ static int restore_commit(struct restoration *restoration)
 			"restore on that node.\n",
 			dg->name, dg->dgid);
 	} else if (restoration->doubtful) {
+		exit_code = restore_volumes(restoration);
 		fprintf(io->out,
 			"Disk group %s is restored, and its volumes are stopped. Check their "
 			"plexes "
 			"(vxvol init clean), then: vxvol -g %s startall\n",
 			dg->name, dg->name);
 	} else {
-		exit_code = restore_start(restoration);
+		exit_code = restore_volumes(restoration);
 		fprintf(io->out, "Disk group %s is restored and imported.\n", dg->name);
 	}
 	return exit_code;

@@ -8,6 +8,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/tools/backup_catalog.h"
+#include "vxconfigd/cmd/tools/plex_compare.h"
 #include "vxconfigd/cmd/tools/remake.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 #include "vxconfigd/describe/description_index.h"
@@ -245,6 +246,24 @@ static int make_send_all(const struct tool_io *io, const struct command *command
 	return exit_code;
 }
 
+/* V100: the records are made also if the plexes differ, so that is only a warning. */
+static void make_compare(const struct tool_io *io, const Vx__Request *typed,
+			 const Vx__Description *description)
+{
+	const char *last = "";
+
+	for (size_t i = 0; i < description->n_item; i++) {
+		const Vx__Described *item = description->item[i];
+
+		if (item->record->kind_case == VX__RECORD__KIND_PLEX &&
+		    item->record->plex->undecided && item->owner[0] != '\0' &&
+		    strcmp(item->owner, last) != 0) {
+			last = item->owner;
+			(void)plex_compare_undecided(io, typed, typed->group, last);
+		}
+	}
+}
+
 int vxmake_run(const struct tool_io *io, int argc, char **argv)
 {
 	Vx__Description *description = NULL;
@@ -267,6 +286,9 @@ int vxmake_run(const struct tool_io *io, int argc, char **argv)
 			}
 		}
 		exit_code = make_send_all(io, command, description);
+		if (exit_code == 0 && command_changes(command)) {
+			make_compare(io, command_request(command), description);
+		}
 	}
 	proto_free(description);
 	return tool_end(io, command, exit_code);

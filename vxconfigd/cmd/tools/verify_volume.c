@@ -13,6 +13,7 @@
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/listing.h"
 #include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/tools/plex_compare.h"
 
 #define VERIFY_GONE_TIMES 5 /* vxconfigd may know of its end before vxiod has told the result */
 
@@ -172,6 +173,30 @@ static void verify_json(const Vx__Request *request, const Vx__Verified *verified
 
 static int verify_subvolumes(const struct tool_io *io, const struct command *command);
 
+/* V100: the utility itself compares the plexes of an undecided volume. */
+static bool verify_compares(const struct command *command, const Vx__Reply *reply)
+{
+	return reply != NULL && reply->n_message > 0 && reply->message[0]->number == MSG_VOLUME_UNDECIDED &&
+	       command_changes(command);
+}
+
+static int verify_undecided(const struct tool_io *io, const struct command *command, const Vx__Request *request)
+{
+	int exit_code = plex_compare_undecided(io, request, request->group, request->operand[0]);
+
+	if (command_has(command, "json")) {
+		struct json_object *root = json_object_new_object();
+
+		json_add_text(root, "group", request->group);
+		json_add_text(root, "volume", request->operand[0]);
+		json_add_bool(root, "undecided", exit_code != 0);
+		json_print(root, io->out);
+	} else if (exit_code == 0) {
+		fprintf(io->out, "%s: can be started\n", request->operand[0]);
+	}
+	return exit_code;
+}
+
 /* Asks for it. *out_reply is NULL if the volume is layered, and nothing was told. */
 static int verify_begin(const struct tool_io *io, const struct command *command,
 			const Vx__Request *request, Vx__Reply **out_reply)
@@ -188,7 +213,7 @@ static int verify_begin(const struct tool_io *io, const struct command *command,
 		*out_reply = NULL;
 		return 0;
 	}
-	if (reply != NULL) {
+	if (reply != NULL && !verify_compares(command, reply)) {
 		complain_reply(io->err, request->tool, reply);
 	}
 	*out_reply = reply;
@@ -205,6 +230,10 @@ static int verify_one(const struct tool_io *io, const struct command *command,
 
 	if (exit_code == 0 && reply == NULL) {
 		return verify_subvolumes(io, command);
+	}
+	if (verify_compares(command, reply)) {
+		vx__reply__free_unpacked(reply, NULL);
+		return verify_undecided(io, command, request);
 	}
 	if (exit_code != 0 || !command_changes(command)) {
 		if (reply != NULL) {

@@ -174,6 +174,7 @@ void history_take(struct history *history, const Vx__Description *backup)
 
 	if (history->disk_count == 0) {
 		history_note_disks(history, backup);
+		history->epoch = backup->epoch;
 	}
 	description_index_create(backup, &index);
 	for (size_t i = 0; i < history->index.count; i++) {
@@ -196,7 +197,8 @@ void history_take(struct history *history, const Vx__Description *backup)
 		    backup_has_volume(&index, item->record->vol)) {
 			history->finding[i].found = true;
 			history->finding[i].certain =
-				backup_precedes_removal(backup, described_name(item));
+				backup_precedes_removal(backup, described_name(item)) &&
+				backup->epoch == history->epoch;
 			history->open--;
 		}
 	}

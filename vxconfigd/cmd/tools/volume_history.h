@@ -14,7 +14,7 @@
 /* What is known about one item of the description. */
 struct history_finding {
 	bool found;		    /* of a volume: a backup has it */
-	bool certain;		    /* ... and shows the state in which it was removed */
+	bool certain;		    /* ... and shows the state in which it was last removed */
 	char reason[VX_REASON_MAX]; /* of a volume or plex: why it is outdated; or "" */
 };
 
@@ -25,6 +25,8 @@ struct history {
 	size_t open;			 /* volumes that no backup has shown yet */
 	Vx__Dm **disk;			 /* as the newest backup has them */
 	size_t disk_count;
+	/* Of the newest backup. In an earlier epoch, another node may have made a volume again. */
+	uint64_t epoch;
 };
 
 void history_begin(struct history *history, const Vx__Description *description);

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Reads a plex directly from this node's disks, whether or not its volume is started or activated.
+ * The disks are opened read-only, and the page cache is bypassed. The calls block.
+ */
+#ifndef VX_CMD_TOOLS_PLEX_READER_H
+#define VX_CMD_TOOLS_PLEX_READER_H
+
+#include <stdint.h>
+
+#include "base/limits.h"
+#include "vxha.pb-c.h"
+
+struct plex_reader {
+	const Vx__GroupInfo *group;
+	int fd[VX_DISKS_MAX];	 /* in the order of the disk records; -1: not opened yet */
+	const char *failed_disk; /* the disk of the last error */
+};
+
+/* group comes from plex_reader_query(), and must outlive the reader. */
+void plex_reader_open(struct plex_reader *reader, const Vx__GroupInfo *group);
+void plex_reader_close(struct plex_reader *reader);
+
+struct client;
+
+/*
+ * Fetches the records of a group with the paths of its disks, and prints nothing. Returns the group
+ * or NULL. The caller frees *out_reply with proto_free() in either case.
+ */
+const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *group,
+				       Vx__Reply **out_reply);
+
+/*
+ * Reads a range of a plex that has subdisks into a buffer that is aligned to VX_BLOCK. Returns 0,
+ * or -errno with failed_disk set.
+ */
+int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_sectors,
+	      uint64_t length_sectors, uint8_t *out);
+
+/* Where a sector of a plex lies in its column, and how many sectors follow it there. */
+struct plex_position {
+	uint32_t column;
+	uint64_t offset_sectors, length_sectors;
+};
+
+struct plex_position plex_position_of(const Vx__Plex *plex, uint64_t offset_sectors);
+
+#endif
