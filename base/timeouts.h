@@ -182,6 +182,7 @@
 #define VX_TASK_MS 1000		 /* progress of a resync is told to the other nodes */
 #define VX_DEVICE_WAIT_MS 2000	 /* the answer to a load waits for devices that come or go */
 #define VX_DEVICE_RETRY_MS 5000	 /* vxiod looks again whether the way of a device is free */
+#define VX_CACHE_INSPECT_MS 5000 /* V101: after this, a page cache that cannot be inspected counts as dirty */
 #define VX_BLOCK_LOOK_MS 1000	  /* a leave waits: who uses the block devices? */
 #define VX_KILLED_MS 250	  /* is who waits at a shut gate being killed? */
 #define VX_NBD_NEGOTIATE_MS 10000 /* an NBD client chooses its export */

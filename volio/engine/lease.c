@@ -23,6 +23,14 @@ static void lease_use(struct io_request *request)
 	request->done = lease_on_done;
 }
 
+static void lease_want(struct vio *vio)
+{
+	if (!vio->lease.asked) {
+		vio->lease.asked = true;
+		mailbox_post(vio->lane->main, &vio->lease.wanted);
+	}
+}
+
 bool lease_admit(struct io_request *request)
 {
 	struct vio *vio = request->vio;
@@ -37,11 +45,20 @@ bool lease_admit(struct io_request *request)
 		lease_use(request);
 		return true;
 	}
-	if (TAILQ_EMPTY(&lease->waiting)) {
-		mailbox_post(vio->lane->main, &lease->wanted);
+	if (request->kind != IO_READ) {
+		atomic_store(&lease->write_waits, true);
 	}
+	lease_want(vio);
 	TAILQ_INSERT_TAIL(&lease->waiting, request, link);
 	return false;
+}
+
+void lease_run_want(struct lane_call *call)
+{
+	if (!call->vio->lease.granted && call->vio->dead == 0) {
+		lease_want(call->vio);
+	}
+	lane_call_end(call, 0);
 }
 
 void lease_run_answer(struct lane_call *call)
@@ -52,6 +69,8 @@ void lease_run_answer(struct lane_call *call)
 	int error = call->result;
 
 	lease->granted = error == 0 && call->bits != 0;
+	lease->asked = false;
+	atomic_store(&lease->write_waits, false);
 	TAILQ_CONCAT(&waiting, &lease->waiting, link);
 	/* The main thread learns of this end before the mail of a request that comes from done().
 	 */

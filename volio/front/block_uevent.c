@@ -4,35 +4,48 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/inotify.h>
+#include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/log.h"
+#include "base/sysfs.h"
 
-static void watcher_on_events(void *ctx, int revents)
+void block_watcher_read(const struct block_watcher *watcher)
 {
-	const struct block_watcher *watcher = ctx;
 	struct inotify_event event; /* the event of a watched file has no name behind it */
 
-	(void)revents;
-	while (read(watcher->fd, &event, sizeof(event)) == sizeof(event)) {
-		if ((event.mask & IN_CLOSE_WRITE) != 0) {
-			watcher->written(watcher->ctx, event.wd);
+	while (watcher->fd >= 0 && read(watcher->fd, &event, sizeof(event)) == sizeof(event)) {
+		if ((event.mask & IN_OPEN) != 0) {
+			watcher->report(watcher->ctx, event.wd, BLOCK_OPENED);
+		} else if ((event.mask & IN_CLOSE_WRITE) != 0) {
+			watcher->report(watcher->ctx, event.wd, BLOCK_WRITTEN);
+		} else if ((event.mask & IN_CLOSE_NOWRITE) != 0) {
+			watcher->report(watcher->ctx, event.wd, BLOCK_CLOSED);
 		}
 	}
 }
 
-void block_watcher_start(struct block_watcher *watcher, struct loop *loop,
-			 void (*written)(void *ctx, int watch), void *ctx)
+static void watcher_on_events(void *ctx, int revents)
 {
-	*watcher = (struct block_watcher){ loop, inotify_init1(IN_NONBLOCK | IN_CLOEXEC), written,
+	(void)revents;
+	block_watcher_read(ctx);
+}
+
+void block_watcher_start(struct block_watcher *watcher, struct loop *loop,
+			 void (*report)(void *ctx, int watch, enum block_event event), void *ctx)
+{
+	*watcher = (struct block_watcher){ loop, inotify_init1(IN_NONBLOCK | IN_CLOEXEC), report,
 					   ctx };
 	if (watcher->fd < 0) {
-		log_warning("inotify: %s: udev will not notice a mkfs on a volume",
+		log_warning("inotify: %s: udev will not notice a mkfs on a volume, and the first "
+			    "cached write "
+			    "to an exclusive volume may fail",
 			    strerror(errno));
 	} else if (loop_fd_add(loop, watcher->fd, POLLIN, watcher_on_events, watcher) != 0) {
 		close(watcher->fd);
@@ -51,7 +64,21 @@ void block_watcher_stop(struct block_watcher *watcher)
 int block_watcher_add(const struct block_watcher *watcher, const char *path)
 {
 	return watcher->fd >= 0
-		       ? inotify_add_watch(watcher->fd, path, IN_CLOSE_WRITE | IN_DONT_FOLLOW)
+		       ? inotify_add_watch(watcher->fd, path, IN_OPEN | IN_CLOSE | IN_DONT_FOLLOW)
+		       : -1;
+}
+
+int block_watcher_add_kernel_node(const struct block_watcher *watcher, dev_t device)
+{
+	char dir[PATH_MAX], path[PATH_MAX];
+	struct stat status;
+
+	if (sysfs_block_dir(device, dir) != 0) {
+		return -1;
+	}
+	snprintf(path, sizeof(path), "/dev%.64s", strrchr(dir, '/'));
+	return lstat(path, &status) == 0 && S_ISBLK(status.st_mode) && status.st_rdev == device
+		       ? block_watcher_add(watcher, path)
 		       : -1;
 }
 

@@ -33,3 +33,12 @@ void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t
 	}
 	loop_helper_end(&helper);
 }
+
+int block_users_cache(const char *anchor, bool purge)
+{
+	struct loopdev node = { 0 };
+	char reason[VX_REASON_MAX];
+
+	snprintf(node.path, sizeof(node.path), "%s", anchor);
+	return loop_helper_call(purge ? LOOP_CACHE_PURGE : LOOP_CACHE_INSPECT, &node, reason);
+}

@@ -7,6 +7,7 @@
 #ifndef VX_VOLIO_BLOCK_USERS_H
 #define VX_VOLIO_BLOCK_USERS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "volio/front/block_nodes.h"
@@ -20,5 +21,9 @@
  * It blocks, and is for workers.
  */
 void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t count);
+
+/* V101: block_cache_inspect() or block_cache_purge() in a helper, as vxiod never opens its devices.
+ */
+int block_users_cache(const char *anchor, bool purge);
 
 #endif

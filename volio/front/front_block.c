@@ -75,6 +75,7 @@ struct block_device {
 	struct block_shape next_shape;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
 	int watch[BLOCK_NODES];
+	int kernel_watch; /* of the node in /dev */
 	struct loop_timer timer;     /* another try */
 	char trouble[VX_REASON_MAX]; /* the last one that was told; "": none */
 	void (*done)(void *ctx);     /* of remove */
@@ -168,6 +169,10 @@ static bool block_take(struct block_device *device, enum block_work work)
 		for (size_t i = 0; i < BLOCK_NODES; i++) {
 			device->watch[i] = device->nodes.wanted[i] && step->error == 0 ?
 						   block_watcher_add(&device->front->watcher, device->nodes.path[i]) : -1;
+		}
+		if (device->volume != NULL && (device->watch[0] >= 0 || device->watch[1] >= 0)) {
+			device->kernel_watch = block_watcher_add_kernel_node(&device->front->watcher, device->nodes.device);
+			block_lease_watched(device->volume);
 		}
 	}
 	if (step->error != 0) {
@@ -689,6 +694,8 @@ struct block_probe {
 	struct gather *gather;
 	struct user user;
 	char anchor[BLOCK_PATH_MAX];
+	enum front_cache_step step; /* of block_cache() */
+	int error;
 };
 
 static void block_probe_run(struct worker_job *job)
@@ -700,6 +707,19 @@ static void block_probe_run(struct worker_job *job)
 	if (probe->user.who[0] == '\0' && access(probe->anchor, F_OK) != 0) { /* detached, but not gone */
 		snprintf(probe->user.who, sizeof(probe->user.who), BLOCK_USER_HIDDEN);
 	}
+	if (probe->user.who[0] == '\0') { /* V101: a mapping or udev may still keep pages in the cache */
+		probe->error = block_users_cache(probe->anchor, true);
+	}
+}
+
+static void block_cache_run(struct worker_job *job)
+{
+	struct block_probe *probe = (struct block_probe *)job;
+
+	if (probe->step != FRONT_CACHE_USERS) {
+		probe->error = block_users_cache(probe->anchor, probe->step == FRONT_CACHE_PURGE);
+	}
+	users_find(&probe->user, 1);
 }
 
 static void block_probed(struct worker_job *job)
@@ -709,13 +729,13 @@ static void block_probed(struct worker_job *job)
 	if (job->error == 0) {
 		opens_use(&probe->volume->group->iod->opens, probe->volume, probe->user.pid, probe->user.who);
 	}
-	gather_end(probe->gather, job->error, "too many jobs wait");
+	gather_end(probe->gather, job->error != 0 ? job->error : probe->error, "its users or its cache are not known");
 	free(probe);
 }
 
-static void block_find_user(void *what, struct gather *gather)
+static void block_probe_submit(const struct block_device *device, void (*run)(struct worker_job *job),
+			       enum front_cache_step step, struct gather *gather)
 {
-	const struct block_device *device = what;
 	struct block_probe *probe;
 
 	if (!block_is_held(device)) {
@@ -729,25 +749,55 @@ static void block_find_user(void *what, struct gather *gather)
 	probe->gather = gather;
 	probe->user.device = device->nodes.device;
 	memcpy(probe->anchor, device->nodes.anchor, sizeof(probe->anchor));
-	probe->job.run = block_probe_run;
+	probe->step = step;
+	probe->job.run = run;
 	probe->job.done = block_probed;
 	gather_add(gather);
 	worker_submit(device->front->iod->worker, "", &probe->job);
 }
 
-/* ---- udev ---- */
+static void block_find_user(void *device, struct gather *gather)
+{
+	block_probe_submit(device, block_probe_run, FRONT_CACHE_PURGE, gather);
+}
 
-static void block_on_written(void *ctx, int watch)
+static void block_cache(void *what, enum front_cache_step step, struct gather *gather)
+{
+	const struct block_device *device = what;
+
+	if (device->nodes.device != 0) { /* Before that only the kernel reads it, for a partition table. */
+		block_probe_submit(device, block_cache_run, step, gather);
+	}
+}
+
+/* ---- opens, and udev ---- */
+
+static void block_on_event(void *ctx, int watch, enum block_event event)
 {
 	const struct block_front *front = ctx;
 	const struct block_device *device;
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		if (device->attached && (device->watch[0] == watch || device->watch[1] == watch)) {
+		bool own_node = device->watch[0] == watch || device->watch[1] == watch;
+
+		if (own_node && device->attached && event == BLOCK_WRITTEN) {
 			block_uevent_change(device->nodes.device);
 		}
+		if (device->volume == NULL || (!own_node && device->kernel_watch != watch)) {
+			continue;
+		}
+		if (event == BLOCK_OPENED) {
+			block_lease_opened(device->volume);
+		} else {
+			block_lease_closed(device->volume);
+		}
 	}
+}
+
+static void block_report_opens(void *device)
+{
+	block_watcher_read(&((struct block_device *)device)->front->watcher);
 }
 
 /* udev could not read the device while another node had it. */
@@ -813,7 +863,7 @@ static int block_start(struct iod *iod, void **out_front)
 		iod->opens.is_block = block_is_opening;
 	}
 	LIST_INIT(&front->devices);
-	block_watcher_start(&front->watcher, iod->loop, block_on_written, front);
+	block_watcher_start(&front->watcher, iod->loop, block_on_event, front);
 	*out_front = front;
 	return 0;
 }
@@ -839,6 +889,8 @@ const struct front_ops front_block = {
 	.is_busy = block_is_busy,
 	.look = block_look,
 	.find_user = block_find_user,
+	.cache = block_cache,
+	.report_opens = block_report_opens,
 	.leased = block_leased,
 	.device_number = block_device_number,
 	.driver = block_driver_name,

@@ -14,6 +14,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "volio/os/block_cache.h"
 #include "volio/os/users.h"
 
 /* Both ways; both sides are the same program. */
@@ -153,6 +154,10 @@ static int loop_helper_serve(struct loop_message *message)
 		return loopdev_detach(&message->loop, message->reason);
 	case LOOP_PROBE_CLAIM:
 		return loopdev_probe_claim(&message->loop, message->reason);
+	case LOOP_CACHE_INSPECT:
+		return block_cache_inspect(message->loop.path);
+	case LOOP_CACHE_PURGE:
+		return block_cache_purge(message->loop.path);
 	case LOOP_RESIZE:
 		return loopdev_resize(&message->loop, message->reason);
 	}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The lease of a block device, in the main thread (V68). */
+/* The lease of a block device, in the main thread (V68, V101). */
 #include "volio/volume/block_lease.h"
 
 #include <errno.h>
@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "base/id.h"
+#include "base/log.h"
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "volio/volume/volume.h"
 
 #define LEASE_TRIES 20
@@ -18,7 +20,162 @@
 
 bool block_lease_is_held(const struct volume *volume)
 {
-	return volume->lease.state == LEASE_HELD || volume->lease.state == LEASE_CHECKING;
+	return volume->lease.state != LEASE_NONE && volume->lease.state != LEASE_ASKING;
+}
+
+static void lease_cache_step(struct volume *volume, enum front_cache_step step,
+			     struct gather *gather, void (*done)(struct gather *gather))
+{
+	const struct iod *iod = volume->group->iod;
+
+	gather_begin(gather, done, NULL);
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		if (volume->device[id] != NULL && iod->front_table[id]->cache != NULL) {
+			iod->front_table[id]->cache(volume->device[id], step, gather);
+		}
+	}
+	gather_end(gather, 0, NULL);
+}
+
+/* ---- V101: opens, and users without the lease ---- */
+
+/* The event loop may serve a request or a message before the report of an earlier open. */
+static void lease_collect_opens(const struct volume *volume)
+{
+	const struct iod *iod = volume->group->iod;
+
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		if (volume->device[id] != NULL && iod->front_table[id]->report_opens != NULL) {
+			iod->front_table[id]->report_opens(volume->device[id]);
+		}
+	}
+}
+
+static void lease_on_want_sent(struct lane_call *call)
+{
+	struct volume *volume = VOLUME_OF(want_call, call);
+
+	volume->lease.want_is_sent = false;
+	volume_busy_end(volume);
+}
+
+/* The I/O thread asks, so that there is one question and one answer at a time. */
+static void lease_want(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+
+	if (lease->want_is_sent || volume->leaving) {
+		return;
+	}
+	lease->want_is_sent = true;
+	lease->want_call = (struct lane_call){ .lane = volume->vio->lane,
+					       .vio = volume->vio,
+					       .run = lease_run_want,
+					       .done = lease_on_want_sent };
+	volume_busy_begin(volume);
+	lane_call_send(&lease->want_call);
+}
+
+void block_lease_opened(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+
+	if (!volume->vio->lease.required) {
+		return;
+	}
+	if (lease->state == LEASE_CHECKING) { /* The search for users may have missed it. */
+		atomic_fetch_add(&volume->vio->lease.admitted, 1);
+		lease->is_opened = true;
+	} else if (!block_lease_is_held(volume)) {
+		lease->is_opened = true;
+		lease_want(volume);
+	}
+}
+
+static void survey_begin(void *ctx);
+
+static void survey_on_done(struct gather *gather)
+{
+	struct volume *volume = VOLUME_OF(survey.gather, gather);
+	struct block_lease *lease = &volume->lease;
+	bool used = opens_block_user(&volume->group->iod->opens, volume) != NULL;
+	bool dirty = gather->error != 0 && gather->error != -ENOSYS;
+
+	lease->survey.is_running = false;
+	if (lease->survey.is_outdated) {
+		survey_begin(volume);
+	} else if (lease->survey.may_ask) {
+		lease->survey.may_ask = false;
+		if (used) {
+			block_lease_opened(volume);
+		}
+	} else if (lease->state == LEASE_NONE && !used && !dirty) {
+		lease->is_suspect = false;
+	}
+	/* A mount that was refused ends without a report. */
+	if (lease->is_suspect && !lease->survey.is_running && !volume->leaving &&
+	    ++lease->survey.tries < LEASE_TRIES) {
+		loop_timer_set(volume->group->iod->loop, &lease->survey.timer, LEASE_PAUSE_MS,
+			       survey_begin, volume);
+	}
+	volume_busy_end(volume);
+}
+
+static void survey_begin(void *ctx)
+{
+	struct volume *volume = ctx;
+	struct block_lease *lease = &volume->lease;
+
+	lease->survey.is_outdated = lease->survey.is_running;
+	if (lease->survey.is_running || volume->leaving || block_lease_is_held(volume)) {
+		return;
+	}
+	loop_timer_cancel(&lease->survey.timer);
+	lease->survey.is_running = true;
+	volume_busy_begin(volume);
+	lease_cache_step(volume, lease->is_suspect ? FRONT_CACHE_INSPECT : FRONT_CACHE_USERS,
+			 &lease->survey.gather, survey_on_done);
+}
+
+/* The suspicion ends when the users are gone, so that the next program's writes are not purged. */
+void block_lease_closed(struct volume *volume)
+{
+	if (volume->lease.is_suspect) {
+		volume->lease.survey.tries = 0;
+		survey_begin(volume);
+	}
+}
+
+static void lease_suspect(struct volume *volume)
+{
+	volume->lease.is_suspect = true;
+	block_lease_closed(volume);
+}
+
+void block_lease_watched(struct volume *volume)
+{
+	if (volume->vio->lease.required && !block_lease_is_held(volume)) {
+		volume->lease.survey.may_ask = true;
+		survey_begin(volume);
+	}
+}
+
+void block_lease_require(struct volume *volume, bool required)
+{
+	bool begins = required && !volume->vio->lease.required;
+
+	volume->vio->lease.required = required;
+	if (begins && volume->block_opens > 0) {
+		block_lease_watched(volume);
+	}
+}
+
+void block_lease_passed(struct volume *volume)
+{
+	lease_collect_opens(volume);
+	if (volume->lease.is_opened) {
+		lease_suspect(volume);
+	}
 }
 
 /* ---- asking ---- */
@@ -28,26 +185,114 @@ static void lease_on_answered(struct lane_call *call)
 	(void)call;
 }
 
-/* The waiting requests keep the volume alive until the I/O thread has this call. */
 static void lease_answer(struct volume *volume, int error)
+{
+	struct block_lease *lease = &volume->lease;
+
+	lease->is_wanted = false;
+	lease->answer_call = (struct lane_call){ .lane = volume->vio->lane,
+						 .vio = volume->vio,
+						 .bits = block_lease_is_held(volume),
+						 .result = error,
+						 .run = lease_run_answer,
+						 .done = lease_on_answered };
+	lane_call_send(&lease->answer_call);
+}
+
+static void lease_check_begin(struct volume *volume);
+static void lease_reply_all(struct volume *volume);
+
+/* Ends what lease_on_wanted() began. */
+static void lease_decide(struct volume *volume, int error)
 {
 	struct block_lease *lease = &volume->lease;
 	const struct iod *iod = volume->group->iod;
 	bool granted = error == 0 && volume->conf->exclusive;
 
 	lease->state = granted ? LEASE_HELD : LEASE_NONE;
-	lease->answer_call = (struct lane_call){ .lane = volume->vio->lane,
-						 .vio = volume->vio,
-						 .bits = granted,
-						 .result = error,
-						 .run = lease_run_answer,
-						 .done = lease_on_answered };
-	lane_call_send(&lease->answer_call);
+	lease->is_opened = lease->is_suspect = lease->survey.may_ask = false;
+	if (lease->is_wanted) {
+		lease_answer(volume, error);
+	}
 	for (enum front_id id = 0; granted && id < FRONT_COUNT; id++) {
 		if (volume->device[id] != NULL && iod->front_table[id]->leased != NULL) {
 			iod->front_table[id]->leased(volume->device[id]);
 		}
 	}
+	if (error != 0) {
+		lease_suspect(volume);
+	}
+	if (granted && lease->asker_count > 0) {
+		lease_check_begin(volume);
+	} else {
+		lease_reply_all(volume);
+	}
+	volume_busy_end(volume);
+}
+
+static void lease_on_purged(struct gather *gather)
+{
+	lease_decide(VOLUME_OF(check, gather), gather->error != 0 ? -EIO : 0);
+}
+
+static void lease_fail_requests(void *ctx)
+{
+	struct volume *volume = ctx;
+
+	log_warning(
+		"dg=%s vol=%s: cached writes to its block device are discarded, because another "
+		"node may have had the volume when they were made",
+		volume->conf->group, volume->conf->name);
+	volume->lease.state = LEASE_PURGING;
+	lease_answer(volume, -EIO);
+}
+
+/* A kernel before 6.5 does not count dirty pages, so the first request and the users must tell. */
+static bool lease_cache_is_dirty(struct volume *volume, int error)
+{
+	const struct open_entry *user = opens_block_user(&volume->group->iod->opens, volume);
+
+	if (error != -ENOSYS) {
+		return error != 0;
+	}
+	return atomic_load(&volume->vio->lease.write_waits) ||
+	       (volume->lease.is_suspect && user != NULL && user->pid != 0);
+}
+
+static void lease_on_inspected(struct gather *gather)
+{
+	struct volume *volume = VOLUME_OF(check, gather);
+	struct block_lease *lease = &volume->lease;
+
+	loop_timer_cancel(&lease->timer);
+	if (lease->state == LEASE_INSPECTING && lease_cache_is_dirty(volume, gather->error)) {
+		lease_fail_requests(volume);
+	}
+	if (lease->state == LEASE_PURGING) {
+		lease_cache_step(volume, FRONT_CACHE_PURGE, &lease->check, lease_on_purged);
+	} else {
+		lease_decide(volume, 0);
+	}
+}
+
+/* No other node has the volume, and none gets it before this node has decided. */
+static void lease_on_granted(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+
+	lease_collect_opens(volume);
+
+	bool is_fresh = (lease->is_opened || lease->survey.may_ask) && !lease->is_suspect;
+
+	if (is_fresh || !volume->conf->exclusive) {
+		lease_decide(volume, 0);
+		return;
+	}
+	lease->state = LEASE_INSPECTING;
+	/* The inspection opens the device, and that can wait for a last close that writes back. */
+	loop_timer_set(volume->group->iod->loop, &lease->timer, VX_CACHE_INSPECT_MS,
+		       lease_fail_requests, volume);
+	lease_cache_step(volume, FRONT_CACHE_INSPECT, &lease->check, lease_on_inspected);
 }
 
 static void lease_ask(void *ctx);
@@ -62,8 +307,10 @@ static void lease_on_opened(struct opening *opening, int error, const char *reas
 	    ++lease->tries < LEASE_TRIES) {
 		loop_timer_set(volume->group->iod->loop, &lease->timer,
 			       1 + id_make_u64() % LEASE_PAUSE_MS, lease_ask, volume);
+	} else if (error != 0) {
+		lease_decide(volume, -EIO);
 	} else {
-		lease_answer(volume, error == 0 ? 0 : -EIO);
+		lease_on_granted(volume);
 	}
 }
 
@@ -76,30 +323,58 @@ static void lease_ask(void *ctx)
 	volume_open(volume, &volume->lease.opening);
 }
 
-/* The I/O thread posts this mail only without the lease, and after the end of the call that took
- * it. */
+static void lease_ask_begin(struct volume *volume)
+{
+	volume->lease.state = LEASE_ASKING;
+	volume->lease.tries = 0;
+	volume_busy_begin(volume);
+	lease_ask(volume);
+}
+
+/* The I/O thread posts this mail only without the lease. During a yield, its end answers. */
 static void lease_on_wanted(struct mail *mail)
 {
 	const struct vio *vio = (struct vio *)((char *)mail - offsetof(struct vio, lease.wanted));
 	struct volume *volume = vio->owner;
+	struct block_lease *lease = &volume->lease;
 
-	volume->lease.state = LEASE_ASKING;
-	volume->lease.tries = 0;
-	lease_ask(volume);
+	lease->is_wanted = true;
+	if (volume->leaving || lease->state == LEASE_PURGING) {
+		lease_answer(volume, -EIO);
+	} else if (lease->state == LEASE_NONE) {
+		lease_ask_begin(volume);
+	} else if (!lease->yield_is_sent) { /* The purge has ended. */
+		lease_answer(volume, 0);
+	}
 }
 
 /* ---- giving it up ---- */
+
+static void lease_reply_all(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+
+	for (size_t i = 0; i < lease->asker_count; i++) {
+		opening_reply(volume->group->iod, volume->group->dgid, volume->conf->rid,
+			      lease->asker[i].nodeid, lease->asker[i].serial);
+	}
+	lease->asker_count = 0;
+}
 
 static void lease_check_end(struct volume *volume, enum block_lease_state state)
 {
 	struct block_lease *lease = &volume->lease;
 
 	lease->state = state;
-	for (size_t i = 0; i < lease->asker_count; i++) {
-		opening_reply(volume->group->iod, volume->group->dgid, volume->conf->rid,
-			      lease->asker[i].nodeid, lease->asker[i].serial);
+	lease->is_opened = lease->is_opened && state == LEASE_NONE;
+	lease_reply_all(volume);
+	if (lease->is_wanted && volume->leaving) {
+		lease_answer(volume, -EIO);
+	} else if (lease->is_wanted) {
+		lease_ask_begin(volume);
+	} else if (lease->is_opened) {
+		lease_want(volume);
 	}
-	lease->asker_count = 0;
 	volume_busy_end(volume);
 }
 
@@ -110,6 +385,10 @@ static void lease_on_yielded(struct lane_call *call)
 	struct volume *volume = VOLUME_OF(yield_call, call);
 	struct block_lease *lease = &volume->lease;
 
+	lease->yield_is_sent = false;
+	if (call->result != 0 && lease->is_wanted) {
+		lease_answer(volume, 0);
+	}
 	if (call->result == 0) {
 		lease_check_end(volume, LEASE_NONE);
 	} else if (++lease->tries < LEASE_TRIES && !volume->leaving) { /* udev, or a new user */
@@ -136,6 +415,7 @@ static void lease_on_checked(struct gather *gather)
 						.bits = lease->admitted,
 						.run = lease_run_yield,
 						.done = lease_on_yielded };
+	lease->yield_is_sent = true;
 	lane_call_send(&lease->yield_call);
 }
 
@@ -145,6 +425,7 @@ static void lease_check(void *ctx)
 	struct block_lease *lease = &volume->lease;
 	const struct iod *iod = volume->group->iod;
 
+	lease->is_opened = false;
 	lease->admitted = atomic_load(&volume->vio->lease.admitted);
 	gather_begin(&lease->check, lease_on_checked, NULL);
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
@@ -153,6 +434,14 @@ static void lease_check(void *ctx)
 		}
 	}
 	gather_end(&lease->check, 0, NULL);
+}
+
+static void lease_check_begin(struct volume *volume)
+{
+	volume->lease.state = LEASE_CHECKING;
+	volume->lease.tries = 0;
+	volume_busy_begin(volume);
+	lease_check(volume);
 }
 
 bool block_lease_defers(struct volume *volume, uint32_t nodeid, uint64_t serial)
@@ -166,10 +455,7 @@ bool block_lease_defers(struct volume *volume, uint32_t nodeid, uint64_t serial)
 	}
 	PROTO_ADD(lease->asker, lease->asker_count, asker);
 	if (lease->state == LEASE_HELD) {
-		lease->state = LEASE_CHECKING;
-		lease->tries = 0;
-		volume_busy_begin(volume);
-		lease_check(volume);
+		lease_check_begin(volume);
 	}
 	return true;
 }
@@ -182,5 +468,6 @@ void block_lease_init(struct volume *volume)
 void block_lease_forget(struct volume *volume)
 {
 	loop_timer_cancel(&volume->lease.timer);
+	loop_timer_cancel(&volume->lease.survey.timer);
 	free(volume->lease.asker);
 }

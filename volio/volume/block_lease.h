@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * V68: the lease of an exclusive volume's block device, in the main thread. The first I/O of the
- * device asks the other nodes as an open does (V46). The node keeps the lease until another node
- * asks, and then gives it up if the device has no user.
+ * V68: the lease of an exclusive volume's block device, in the main thread. An open or the first
+ * I/O of the device asks the other nodes as an open of the file does (V46). The node keeps the
+ * lease until another node asks, and then gives it up if the device has no user.
  *
- *         first I/O           no node has it            another node asks
- *   NONE -----------> ASKING ----------------> HELD --------------------> CHECKING
- *    ^                   |                      ^                            |
- *    |                   | refused: EIO         +------ it has a user -------+
- *    +-------------------+------------------------------ it has none --------+
+ *        open or I/O           no node has it           another node asks
+ *   NONE -----------> ASKING -----------------> HELD <-------------------> CHECKING
+ *    ^                 |  |                     ^  ^       it has a user       |
+ *    |    refused: EIO |  | V101          clean |  +---------------+           |
+ *    |                 |  +-------> INSPECTING -+-- dirty --> PURGING          |
+ *    +-----------------+----------------------------------------- it has none -+
+ *
+ * V101: the page cache is inspected if it may have been written while another node had the volume.
+ * All requests fail during the purge, so the dirty pages reach no disk.
  */
 #ifndef VX_VOLIO_VOLUME_BLOCK_LEASE_H
 #define VX_VOLIO_VOLUME_BLOCK_LEASE_H
@@ -22,7 +26,14 @@
 #include "volio/engine/lane.h"
 #include "volio/volume/opening.h"
 
-enum block_lease_state { LEASE_NONE, LEASE_ASKING, LEASE_HELD, LEASE_CHECKING };
+enum block_lease_state {
+	LEASE_NONE,
+	LEASE_ASKING,
+	LEASE_INSPECTING,
+	LEASE_PURGING,
+	LEASE_HELD,
+	LEASE_CHECKING
+};
 
 /* An open of another node that waits for the check. */
 struct block_lease_asker {
@@ -40,13 +51,38 @@ struct block_lease {
 	uint32_t admitted; /* the count of the I/O thread when the check began */
 	struct block_lease_asker *asker;
 	size_t asker_count;
+
+	/* V101 */
+	struct lane_call want_call;
+	bool want_is_sent, yield_is_sent;
+	bool is_wanted;	 /* the I/O thread waits for an answer */
+	bool is_opened;	 /* an open was reported since the last answer */
+	bool is_suspect; /* the device was in use while another node may have had the volume */
+	struct {
+		struct gather gather;
+		struct loop_timer timer;
+		bool is_running;
+		bool is_outdated; /* something has happened since it began */
+		bool may_ask;	  /* a user that it finds counts as a reported open */
+		uint32_t tries;
+	} survey; /* looks for users while this node has no lease */
 };
 
 void block_lease_init(struct volume *volume);
 /* The volume is about to be freed. */
 void block_lease_forget(struct volume *volume);
 
-/* Returns true if the block device on this node may do I/O. */
+/* The volume has become, or has ceased to be, an exclusive one of a shared group. */
+void block_lease_require(struct volume *volume, bool required);
+/* V101: from now on the opens of the block device are reported. It may have a user already. */
+void block_lease_watched(struct volume *volume);
+/* V101: a program has opened or closed the block device. */
+void block_lease_opened(struct volume *volume);
+void block_lease_closed(struct volume *volume);
+/* V101: this node tells another one that it does not have the volume. */
+void block_lease_passed(struct volume *volume);
+
+/* Returns true if the volume is this node's because of its block device. */
 bool block_lease_is_held(const struct volume *volume);
 /*
  * Another node wants to open the volume. Returns true if this node first has to find out whether it

@@ -77,7 +77,7 @@ void devices_update(struct volume *volume)
 
 	volume->vio->read_only =
 		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
-	volume->vio->lease.required = volume->conf->exclusive && volume->group->shared;
+	block_lease_require(volume, volume->conf->exclusive && volume->group->shared);
 	permissions_update(volume);
 	devices_follow_name(volume);
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {

@@ -19,6 +19,17 @@ struct gather;
 struct iod;
 struct volume;
 
+/* V101: what a front end does about the page cache of a device. */
+enum front_cache_step {
+	FRONT_CACHE_USERS, /* only finds a user in /proc, for opens */
+	/*
+	 * The same, and drops the clean pages without any I/O. Fails with -ESTALE if a page is dirty or
+	 * being written, and with -ENOSYS if the kernel does not tell.
+	 */
+	FRONT_CACHE_INSPECT,
+	FRONT_CACHE_PURGE, /* writes the dirty pages back, and drops all pages */
+};
+
 struct front_ops {
 	const char *name;
 	/* Starts the front end as a whole. 0, or -errno after it logged why: the others go on
@@ -49,6 +60,10 @@ struct front_ops {
 	void (*look)(void *front, const Vx__IodQuery *query, struct gather *gather);
 	/* The same for one device, and exactly: it also finds a mount that no process shows (V68). May be NULL. */
 	void (*find_user)(void *device, struct gather *gather);
+	/* A part of gather. NULL: the devices have no page cache. */
+	void (*cache)(void *device, enum front_cache_step step, struct gather *gather);
+	/* Reports the opens that have happened, without waiting for the event loop (V101). May be NULL. */
+	void (*report_opens)(void *device);
 	/* This node may use the device again, after other nodes may have written (V68). May be NULL. */
 	void (*leased)(void *device);
 	/* The number of a block device; 0: it has none at present. NULL for the other front ends. */

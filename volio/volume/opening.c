@@ -196,6 +196,9 @@ void opening_reply(struct iod *iod, const char *dgid, uint64_t vol_rid, uint32_t
 			snprintf(taken, sizeof(taken), "%s/%s: %s", volume->conf->group,
 				 volume->conf->name, open ? "its block device is in use" : OPENING_UNDER_WAY);
 		}
+		if (taken[0] == '\0') {
+			block_lease_passed(volume);
+		}
 	}
 	answer.dgid = (char *)(uintptr_t)dgid;
 	answer.vol_rid = vol_rid;

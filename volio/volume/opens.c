@@ -140,6 +140,19 @@ void opens_use(struct opens *opens, const struct volume *volume, pid_t pid, cons
 	}
 }
 
+const struct open_entry *opens_block_user(const struct opens *opens, const struct volume *volume)
+{
+	const struct open_entry *entry;
+
+	LIST_FOREACH(entry, &opens->list, link)
+	{
+		if (entry->volume == volume && entry->how == opens_block && entry->command[0] != '\0') {
+			return entry;
+		}
+	}
+	return NULL;
+}
+
 bool opens_has_block(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
 		     void *ctx)
 {

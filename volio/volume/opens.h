@@ -56,6 +56,8 @@ bool opens_has(const struct opens *opens, const struct open_entry *entry);
 bool opens_has_of(const struct opens *opens, const struct volume *volume);
 /* V47: who uses the block devices of that volume; who "": nobody, and it counts as not open. */
 void opens_use(struct opens *opens, const struct volume *volume, pid_t pid, const char *who);
+/* Returns the entry of its block device if the last search found a user, or NULL. */
+const struct open_entry *opens_block_user(const struct opens *opens, const struct volume *volume);
 /* Is it open for the block device of a volume that fn chooses, be it used or not? */
 bool opens_has_block(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
 		     void *ctx);

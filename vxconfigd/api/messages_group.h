@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Messages 1700 to 1749 of the catalogue (messages.h): disk groups and the default group. */
+/* Messages 1700, 1701 and 1720 to 1749 of the catalogue (messages.h): disk groups. */
 #ifndef VX_VXCONFIGD_API_MESSAGES_GROUP_H
 #define VX_VXCONFIGD_API_MESSAGES_GROUP_H
 

@@ -384,6 +384,102 @@ START_TEST(the_user_of_a_lease_is_named)
 }
 END_TEST
 
+/* ---- V101: the page cache ---- */
+
+static struct {
+	int inspection; /* what an inspection of the cache gives */
+	unsigned int inspections;
+	struct gather *purge; /* under way */
+} cache;
+
+static void cache_step(void *device, enum front_cache_step step, struct gather *gather)
+{
+	(void)device;
+	gather_add(gather);
+	if (step == FRONT_CACHE_PURGE) {
+		cache.purge = gather;
+		return;
+	}
+	cache.inspections += world.volume->lease.state == LEASE_INSPECTING;
+	gather_end(gather, step == FRONT_CACHE_INSPECT ? cache.inspection : 0, "");
+}
+
+static void cache_open(int inspection)
+{
+	static const struct front_ops front = { .name = "block", .cache = cache_step };
+	static const struct front_ops *const table[FRONT_COUNT] = { [FRONT_block] = &front };
+
+	lease_open();
+	memset(&cache, 0, sizeof(cache));
+	cache.inspection = inspection;
+	hand.iod.front_table = table;
+	world.volume->device[FRONT_block] = &cache;
+}
+
+static void cache_close(void)
+{
+	world.volume->device[FRONT_block] = NULL;
+	shared_close();
+}
+
+static void open_ask(const char *taken)
+{
+	block_lease_opened(world.volume);
+	hand_turn();
+	hear_self();
+	hear_answer(taken);
+	hand_turn();
+}
+
+START_TEST(an_open_gets_the_lease_at_once)
+{
+	cache_open(-ESTALE);
+	open_ask("");
+	ck_assert_int_eq(world.volume->lease.state, LEASE_HELD);
+	ck_assert_uint_eq(cache.inspections, 0);
+	cache_close();
+}
+END_TEST
+
+/* The pages date from an open that was refused, or from one that was not reported. */
+START_TEST(suspect_pages_reach_no_disk)
+{
+	cache_open(-ESTALE);
+	if (_i == 0) {
+		open_ask("data/v: mounted at /mnt");
+		block_lease_opened(world.volume);
+		hand_turn();
+	}
+	lease_ask("");
+	ck_assert_int_eq(read_result, -EIO);
+	block_read();
+	ck_assert_int_eq(read_result, -EIO);
+	ck_assert_uint_eq(hand.ops, 0);
+	gather_end(cache.purge, 0, NULL);
+	block_read();
+	hand_end_disk(-1, 0);
+	ck_assert_int_eq(read_result, 0);
+	cache_close();
+}
+END_TEST
+
+/* Without a count of the dirty pages, only a write is taken for a writeback. */
+START_TEST(an_older_kernel_purges_before_a_write)
+{
+	cache_open(-ENOSYS);
+	world.volume->vio->lease.write_waits = _i == 1;
+	lease_ask("");
+	ck_assert_int_eq(cache.purge != NULL, _i == 1);
+	if (_i == 1) {
+		gather_end(cache.purge, 0, NULL);
+	} else {
+		hand_end_disk(-1, 0);
+	}
+	ck_assert_int_eq(read_result, _i == 1 ? -EIO : 0);
+	cache_close();
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio_opening");
@@ -399,6 +495,9 @@ int main(void)
 	tcase_add_test(all, an_unused_lease_is_given_up);
 	tcase_add_loop_test(all, a_used_lease_is_kept, 0, 2);
 	tcase_add_test(all, the_user_of_a_lease_is_named);
+	tcase_add_test(all, an_open_gets_the_lease_at_once);
+	tcase_add_loop_test(all, suspect_pages_reach_no_disk, 0, 2);
+	tcase_add_loop_test(all, an_older_kernel_purges_before_a_write, 0, 2);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
