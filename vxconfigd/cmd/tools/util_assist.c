@@ -12,6 +12,7 @@
 #include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/move_command.h"
+#include "vxconfigd/cmd/tools/old_signature.h"
 #include "vxconfigd/cmd/tools/snapshot_verbs.h"
 #include "vxconfigd/cmd/tools/snapshot_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
@@ -154,6 +155,9 @@ static int assist_make(const struct tool_io *io, const struct command *command)
 	int exit_code = accounts_check(request, io->err);
 
 	exit_code = exit_code == 0 ? assist_send(io, command) : exit_code;
+	if (exit_code == 0 && command_changes(command) && strcmp(init, "zero") != 0) {
+		old_signature_warn(io, request, request->operand[0]);
+	}
 	if (exit_code == 0 && waits) {
 		exit_code = volume_sync_wait(io, request, request->operand[0]);
 	}

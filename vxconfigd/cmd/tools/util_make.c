@@ -8,6 +8,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/tools/backup_catalog.h"
+#include "vxconfigd/cmd/tools/old_signature.h"
 #include "vxconfigd/cmd/tools/plex_compare.h"
 #include "vxconfigd/cmd/tools/remake.h"
 #include "vxconfigd/cmd/tools/utilities.h"
@@ -264,6 +265,20 @@ static void make_compare(const struct tool_io *io, const Vx__Request *typed,
 	}
 }
 
+/* V102: a volume with a GUID comes back from a description, so its old data is wanted. */
+static void make_warn_of_signatures(const struct tool_io *io, const Vx__Request *typed,
+				    const Vx__Description *description)
+{
+	for (size_t i = 0; i < description->n_item; i++) {
+		const Vx__Described *item = description->item[i];
+
+		if (item->record->kind_case == VX__RECORD__KIND_VOL && item->owner[0] == '\0' &&
+		    item->record->vol->guid[0] == '\0') {
+			old_signature_warn(io, typed, described_name(item));
+		}
+	}
+}
+
 int vxmake_run(const struct tool_io *io, int argc, char **argv)
 {
 	Vx__Description *description = NULL;
@@ -288,6 +303,7 @@ int vxmake_run(const struct tool_io *io, int argc, char **argv)
 		exit_code = make_send_all(io, command, description);
 		if (exit_code == 0 && command_changes(command)) {
 			make_compare(io, command_request(command), description);
+			make_warn_of_signatures(io, command_request(command), description);
 		}
 	}
 	proto_free(description);
