@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/disk_signature.h"
 
 #define SIGNATURES_MAX 4096 /* on one disk; a ZFS member has 512 */
@@ -93,6 +94,9 @@ static int content_ask_table(struct disk_io *io, struct disk_content *content)
 		data != NULL ? disk_io_read(io, 0, DISK_SIGNATURE_BYTES / VX_BLOCK, data) : -ENOMEM;
 	const char *words = rc == 0 ? disk_signature_find(data, DISK_SIGNATURE_BYTES) : NULL;
 
+	if (rc == 0 && disk_label_has_guard(data) && strcmp(content->type, "vxfs") == 0) {
+		*content = (struct disk_content){ "", "" }; /* It is left of a damaged label (D49). */
+	}
 	if (words != NULL) {
 		snprintf(content->words, sizeof(content->words), "%s", words);
 	}

@@ -316,6 +316,7 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 		rc = owner_store(write, io, &label, &turn, data);
 	}
 	write->label = label;
+	write->label.has_guard = write->is_stored ? label.dgid[0] != '\0' : label.has_guard;
 	return rc == 0 ? 0 : write_fail(write, rc, "label cannot be written: %s", vx_strerror(rc));
 }
 

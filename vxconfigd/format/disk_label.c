@@ -20,6 +20,15 @@
 #define LABEL_FLAG_TEMPORARY 4u
 #define LABEL_FLAGS (LABEL_FLAG_SHARED | LABEL_FLAG_ON_ALL | LABEL_FLAG_TEMPORARY)
 
+/* D49: libblkid knows no label of vxha, but it knows this magic of VxFS, and nothing acts on that type by itself. */
+#define GUARD_OFFSET 1024
+static const uint8_t guard[] = { 0xf5, 0xfc, 0x01, 0xa5, 0, 0, 0, 0, 'v', 'x', 'h', 'a' };
+
+bool disk_label_has_guard(const uint8_t *block)
+{
+	return memcmp(block + GUARD_OFFSET, guard, sizeof(guard)) == 0;
+}
+
 __attribute__((format(printf, 3, 4))) static int label_fail(char *out_reason, int error,
 							      const char *format, ...)
 {
@@ -102,6 +111,9 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put_text(&cursor, label->origin.cluster, sizeof(label->origin.cluster));
 	cursor_put(&cursor, label->history, 8);
 	cursor_put(&cursor, label->host_id, 8);
+	if (label->dgid[0] != '\0') {
+		memcpy(out_block + GUARD_OFFSET, guard, sizeof(guard));
+	}
 	block_seal(BLOCK_LABEL, sequence, label->diskid, out_block, VX_BLOCK);
 }
 
@@ -169,6 +181,9 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	cursor_get_text(&cursor, label.origin.cluster, sizeof(label.origin.cluster));
 	label.history = cursor_get(&cursor, 8);
 	label.host_id = cursor_get(&cursor, 8);
+	label.has_guard = disk_label_has_guard(block);
+	cursor_get_zero(&cursor, GUARD_OFFSET);
+	cursor.offset += label.has_guard ? sizeof(guard) : 0;
 	cursor_get_zero(&cursor, VX_BLOCK);
 	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||
 	    !label_sane(&label)) {

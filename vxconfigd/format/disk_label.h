@@ -50,12 +50,16 @@ struct disk_label {
 	uint64_t host_id; /* the identity of that host (T24); 0: not recorded */
 	bool shared;
 	bool temporary; /* the host does not import the group at boot */
+	bool has_guard; /* as it was read (D49); the label of a disk in a group is always written with one */
 	uint64_t len, pub_offset, pub_len, priv_len; /* sectors */
 	struct private_layout layout;
 	struct disk_stamp stamp;
 	struct disk_origin origin;
 	uint64_t history; /* the id of its group's newest fork (D38); 0: none */
 };
+
+/* D49: returns true if the block shows the signature that tells other tools that the disk is in use. */
+bool disk_label_has_guard(const uint8_t *block);
 
 /* Returns the first of the two lease blocks (D41), which end the first checkpoint body. */
 uint32_t disk_label_lease_block(const struct private_layout *layout);

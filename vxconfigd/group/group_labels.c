@@ -63,7 +63,7 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	label->temporary = dg->temporary;
 	label->pub_len = dm->pub_len;
 	if (!labels->always && disk != NULL && group_label_same(&disk->label, label) &&
-	    !disk_lacks_udid(labels->configd->disks, disk)) {
+	    disk->label.has_guard && !disk_lacks_udid(labels->configd->disks, disk)) {
 		labels->count--;
 	}
 }

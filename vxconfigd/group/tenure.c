@@ -380,6 +380,7 @@ static void tenure_bid(struct tenure *tenure, const Vx__Config *config, bool is_
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		copies += config->dm[i]->nconfig;
+		request->disk[i]->has_copy |= is_forced; /* The import may have to move the copies (D48). */
 	}
 	request->needed = is_forced ? 1 : copies / 2 + 1;
 	tenure->stage = TENURE_BIDDING;

@@ -90,6 +90,23 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	return 0;
 }
 
+/* V98: a node of an older protocol would return other data for the sectors that a plex lists. */
+static int import_check_unreadable(struct import *import, const Vx__Config *config)
+{
+	char reason[VX_REASON_MAX];
+
+	for (size_t i = 0; request_protocol(import->req->configd) < VX_PROTOCOL_HEALTH && i < config->n_plex; i++) {
+		if (config->plex[i]->unreadable[0] != '\0') {
+			snprintf(reason, sizeof(reason),
+				 "plex %s lists unreadable sectors, which needs cluster protocol %u (vxdctl upgrade)",
+				 config->plex[i]->name, VX_PROTOCOL_HEALTH);
+			return message_add(import->req->reply, import_tool(import), MSG_IMPORT_FAILED,
+					   config->dg->name, reason);
+		}
+	}
+	return 0;
+}
+
 /* V91: a node of an older protocol would offer the volume while another node zeroes it. */
 static int import_check_zeroing(struct import *import, const Vx__Config *config)
 {
@@ -224,7 +241,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
-	} else if (import_check_zeroing(import, found->config) != 0) {
+	} else if (import_check_zeroing(import, found->config) != 0 || import_check_unreadable(import, found->config) != 0) {
 		rc = -VX_E_INVAL;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));

@@ -146,6 +146,7 @@ static uint32_t stuck(void)
 START_TEST(a_private_volume_becomes_equal)
 {
 	world_open(hand_conf(2, 0, 0, REGIONS), false);
+	world.volume->searching = true; /* This world has no disks on which to search for bad sectors. */
 	fail_write(3);
 	ck_assert_ptr_nonnull(world.volume->sync);
 	check_map(1 << 3);

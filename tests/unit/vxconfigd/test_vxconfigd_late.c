@@ -107,6 +107,22 @@ START_TEST(import_that_is_tried_asks_for_nothing)
 }
 END_TEST
 
+/* The node has watched the disks, and has won their leases (T23, D42). */
+static void leases_hold(void)
+{
+	static const struct iod_ops no_ops;
+	Vx__GroupState held = VX__GROUP_STATE__INIT, *list[] = { &held };
+	Vx__CfgState notes = VX__CFG_STATE__INIT;
+
+	held.dgid = (char *)REGION_DGID;
+	held.lease_generation = 1;
+	notes.group = list;
+	notes.n_group = 1;
+	configd.sibling = &configd;
+	ck_assert_int_eq(iod_create(configd.loop, &no_ops, NULL, &configd.iod), 0);
+	tenures_reset(&configd, &notes);
+}
+
 /* The group of another cluster, with -C: its survey is not ours. */
 START_TEST(import_of_what_is_not_ours)
 {
@@ -114,6 +130,7 @@ START_TEST(import_of_what_is_not_ours)
 	request.n_flag = 1;
 	snprintf(configd.cluster.cluster, sizeof(configd.cluster.cluster), "other");
 	configd.cluster.view->epoch = 0x100; /* below the content's: it asks for that, and for nothing else */
+	leases_hold();
 	import();
 	ck_assert_int_eq(done_error, -VX_E_AGAIN);
 	ck_assert(!req.view_asked);
