@@ -84,6 +84,20 @@ groups:
           summary: "No node can access disk {{ $labels.group }}/{{ $labels.disk }}."
           description: "Bring it back, or replace it."
 
+      - alert: VxhaDiskFailing
+        expr: max by (cluster, group, disk) (vxha_disk_failing and on (instance) instance:vxha_current) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "Disk {{ $labels.group }}/{{ $labels.disk }} is failing."
+          description: "vxstatus says why, and vxevac moves its data away."
+
+      - alert: VxhaVolumeUnreadable
+        expr: max by (cluster, group, volume) (vxha_volume_unreadable_bytes and on (instance) instance:vxha_current) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Volume {{ $labels.group }}/{{ $labels.volume }} has sectors that no mirror could read."
+          description: "vxstatus lists them. Restore the files that they belong to."
+
       - alert: VxhaPathDown
         expr: >
           min by (cluster, group, disk, node) (vxha_disk_path_up and on (instance) instance:vxha_current) == 0

@@ -17,6 +17,8 @@ tests:
       - {series: 'vxha_volume_failed{instance="a",group="g",volume="w"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_group_enabled{instance="a",group="h"}', values: 1 1 0 0 0 0 1x14}
       - {series: 'vxha_disk_failed{instance="a",group="g",disk="d1"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_disk_failing{instance="a",group="g",disk="d3"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_volume_unreadable_bytes{instance="a",group="g",volume="v"}', values: 0 0 4096x3 0x14}
       - {series: 'vxha_disk_path_up{instance="a",group="g",disk="d1",node="a"}', values: 1 1 0 0 0 0 1x14}
       - {series: 'vxha_disk_path_up{instance="a",group="g",disk="d2",node="b"}', values: 1 1 0 0 0 0 1x14}
       - {series: 'vxha_daemon_up{instance="a",daemon="vxconfigd"}', values: 1 1 0 0 0 0 1x14}
@@ -32,6 +34,8 @@ tests:
           - {labels: '{alertname="VxhaVolumeFailed"}', value: 1}
           - {labels: '{alertname="VxhaGroupDisabled"}', value: 1}
           - {labels: '{alertname="VxhaDiskFailed"}', value: 1}
+          - {labels: '{alertname="VxhaDiskFailing"}', value: 1}
+          - {labels: '{alertname="VxhaVolumeUnreadable"}', value: 1}
           - {labels: '{alertname="VxhaPathDown"}', value: 1}
           - {labels: '{alertname="VxhaDaemonDown"}', value: 1}
           - {labels: '{alertname="VxhaFrozen"}', value: 1}
