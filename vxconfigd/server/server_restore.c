@@ -9,7 +9,9 @@
 #include "base/log.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/describe/description_index.h"
+#include "vxconfigd/disk/disk_watch.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/plan/restore_config.h"
 #include "vxconfigd/server/server_backup.h"
@@ -301,7 +303,7 @@ static void restore_match_all(struct restore *restore)
 	}
 }
 
-static void restore_on_scanned(void *ctx)
+static void restore_begin(void *ctx, bool owner_is_alive)
 {
 	struct restore *restore = ctx;
 	struct configd *configd = restore->ask->configd;
@@ -309,6 +311,10 @@ static void restore_on_scanned(void *ctx)
 
 	if (restore_check_node(restore) == 0) {
 		restore_match_all(restore);
+	}
+	if (owner_is_alive && restore->reply->exit_code == 0) {
+		restore_say(restore, RESTORE_REFUSED,
+			    "its disks show that another host or cluster is using it; deport it there");
 	}
 	if (restore->reply->exit_code != 0) {
 		for (size_t i = 0; i < restore->write.count; i++) {
@@ -323,6 +329,25 @@ static void restore_on_scanned(void *ctx)
 	restore->job.run = restore_run;
 	restore->job.done = restore_done;
 	worker_submit(configd->worker, "", &restore->job);
+}
+
+/* T23: the lock may be stale, or name another cluster of this one's name. */
+static void restore_on_scanned(void *ctx)
+{
+	struct restore *restore = ctx;
+	struct configd *configd = restore->ask->configd;
+	const char *dgid = restore->write.config->dg->dgid;
+	const struct owner_wish wish = { .way = OWNER_RESTORES, .clears_lock = true };
+	struct owner_ruling ruling;
+
+	tenure_judge(configd, dgid, NULL, &wish, false, &ruling);
+	if (ruling.verdict == OWNER_MUST_WATCH && disk_of_group(configd->disks, dgid) != NULL &&
+	    group_find_on_node(configd, dgid) == NULL) {
+		disk_watch(configd->disks, dgid, configd->tenures->identity.holder, restore_begin,
+			   restore);
+	} else {
+		restore_begin(restore, ruling.verdict == OWNER_IS_ALIVE);
+	}
 }
 
 void server_restore(struct ask *ask)
