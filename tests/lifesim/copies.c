@@ -72,6 +72,17 @@ static bool disk_is_alive(const struct san_disk *disk)
 	return disk != NULL && !disk->dead;
 }
 
+/* Hot relocation takes any disk rather than none, and may run beside a command. */
+static bool plex_was_relocated(const Vx__Config *config, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid && config->sd[i]->orig_disk[0] != '\0') {
+			return true;
+		}
+	}
+	return false;
+}
+
 static bool plex_awaits_repair(const Vx__Plex *plex)
 {
 	return plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command;
@@ -90,7 +101,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 		}
 		count.crowded += (count.disks & plex_disks(config, plex)) != 0;
 		count.disks |= plex_disks(config, plex);
-		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0
+		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0 || plex_was_relocated(config, plex)
 					       ? 0
 					       : plex_disks(config, plex);
 		count.survivors += current && plex_is_on(config, plex, disk_is_alive);

@@ -127,6 +127,9 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	struct keeper *keeper = &keepers[disk - san.disk];
 	uint64_t block = io->offset / VX_BLOCK;
 
+	if (block == 0 && io->length > VX_BLOCK) { /* vxdisk setup makes another disk of it. */
+		*keeper = (struct keeper){ 0 };
+	}
 	if (write_is_of_lease(keeper, host, io) || block < FIRST_COPY_BLOCK ||
 	    (block >= HEARTBEAT_BLOCK && block < HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)) {
 		return;

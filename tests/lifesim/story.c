@@ -147,11 +147,11 @@ static bool disks_are_given_up(void)
 	return faults.site_is_lost || (has_dead_disk && faults.pending == 0 && faults_are_calm());
 }
 
-/* A disk that refused writes when an earlier group was destroyed still carries the name. */
-static bool group_import_by_id(struct host *host, const char *kind)
+/* A disk that missed the end of an earlier group still carries the name. */
+static bool group_import_by_id(struct host *host, const char *kind, const char *clear)
 {
-	return faults_have(FAULT_writes) && group_exists() &&
-	       shell_run(host, "vxdg %s -o degraded import %s", kind, model.config->dg->dgid) == 0;
+	return group_exists() &&
+	       shell_run(host, "vxdg %s %s -o degraded import %s", kind, clear, model.config->dg->dgid) == 0;
 }
 
 /* Does what an administrator would do when the group is nowhere in use. */
@@ -167,7 +167,7 @@ static void group_bring_up(struct story *story)
 	bool takes = faults_have(FAULT_rival) && story->owner != NULL && !story->owner->up;
 
 	if (shell_run(host, "vxdg %s %s -o degraded import data", kind, takes ? "-C" : "") == 0 ||
-	    group_import_by_id(host, kind) ||
+	    group_import_by_id(host, kind, takes ? "-C" : "") ||
 	    (disks_are_given_up() && group_import_by_force(host, story->owner, kind)) ||
 	    group_import_forced_side(host, kind)) {
 		shell_run(host, "vxvol -g data startall");

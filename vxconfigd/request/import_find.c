@@ -57,10 +57,11 @@ int import_check_options(struct request *req)
 		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
 		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0 &&
 		    strcmp(flag, "o:degraded") != 0 && strcmp(flag, IMPORT_OVERRIDE) != 0 &&
+		    strcmp(flag, "o:autoimport") != 0 &&
 		    strncmp(flag, IMPORT_SELECT, strlen(IMPORT_SELECT)) != 0 &&
 		    strncmp(flag, IMPORT_FENCED, strlen(IMPORT_FENCED)) != 0) {
 			return import_say(req, ATTR_UNKNOWN, flag + 2,
-					  "useclonedev=on|off updateid degraded "
+					  "useclonedev=on|off updateid degraded autoimport "
 					  "fenced=HOSTID:SECONDS selectcp=DISK overridessb");
 		}
 	}

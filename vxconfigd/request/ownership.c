@@ -57,7 +57,8 @@ int ownership_check_options(struct request *req)
 static struct owner_wish wish_of(const Vx__Request *request)
 {
 	const char *fenced = request_flag_value(request, IMPORT_FENCED);
-	struct owner_wish wish = { .way = OWNER_IMPORTS,
+	bool is_automatic = request_has_flag(request, "o:autoimport");
+	struct owner_wish wish = { .way = is_automatic ? OWNER_RESUMES : OWNER_IMPORTS,
 				   .clears_lock = request_has_flag(request, "C"),
 				   .is_forced = request_has_flag(request, "f") ||
 						request_has_flag(request, "o:useclonedev=on"),
@@ -82,6 +83,9 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 
 	snprintf(owner, sizeof(owner), "%s %s", ruling->is_cluster ? "cluster" : "host",
 		 ruling->name);
+	if (ruling->verdict == OWNER_IS_OTHER && request_has_flag(req->request, "o:autoimport")) {
+		return ownership_say(req, IMPORT_NOT_OWN, group);
+	}
 	if (ruling->verdict == OWNER_IS_OTHER) {
 		return ownership_say(req, GROUP_OWNED, group, owner);
 	}

@@ -653,6 +653,11 @@ void copies_force(struct copies *copies, bool force)
 
 bool copies_lack_one(const struct copies *copies)
 {
+	for (size_t i = 0; copies->disks_next != NULL && i < copies->disks_next->count; i++) {
+		if (copies->disks_next->disk[i].path == NULL) {
+			return true;
+		}
+	}
 	return copies_core_lacks_one(&copies->core);
 }
 

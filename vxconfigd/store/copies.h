@@ -119,7 +119,7 @@ int copies_set_disks(struct copies *copies, const struct copies_disk *disk, size
 /* Forced import: to the operation that is given next the disks given are all there is; no majority of the
  * copies named on disk is asked for. */
 void copies_force(struct copies *copies, bool force);
-/* Was an enabled copy left out of the last write? */
+/* Was an enabled copy left out of the last write, or will one be left out of the next? */
 bool copies_lack_one(const struct copies *copies);
 /* Returns the number of enabled copies that hold the newest configuration. */
 size_t copies_count_current(const struct copies *copies);

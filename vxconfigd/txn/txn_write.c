@@ -323,6 +323,9 @@ static void txn_change_store(void *ctx, int error, const char *reason)
 			      "the configuration copies were not read in this view");
 		return;
 	}
+	if (copies_lack_one(copies)) { /* A query may have looked for the disks while they were away. */
+		copies = shelf_set(group->configd->shelf, group->config) ?: copies;
+	}
 	txn_change_append(job, copies, group);
 }
 

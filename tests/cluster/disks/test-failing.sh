@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=45
+#
+# A disk is as healthy as its I/O: an unreadable sector on the only source (V98), and a disk that refuses writes (V97, D48).
+#
+#	a, b without Pacemaker		d1 to d4: the shared group data
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/cluster/disks/changelib.sh
+. "$TEST_DIR/../cluster/disks/changelib.sh"
+
+V=/dev/vx/rdsk/data/vol1
+PRIVATE_SECTORS=2048 BAD_BLOCK=300
+
+block_reads() {	# block_reads NODE BLOCK
+	on "$1" dd if=$V bs=4k skip="$2" count=1 iflag=direct status=none |
+		cmp - <(dd if="$WORK/data" bs=4k skip="$2" count=1 status=none)
+}
+
+has_problem() {	# has_problem ID
+	on b sh -c 'vxstatus --json || true' | jq -e --arg id "$1" '.problems | any(.id == $id)'
+}
+
+is_redundant() {
+	on a vxinfo -g data -r vol1 | tee /dev/stderr | grep -qw full
+}
+
+lab_start 2 --disks 4 --size 48 --array
+setting relocation_delay_s 5
+check "both nodes join" start_all
+head -c 4M /dev/urandom >"$WORK/data"
+check "a volume gets data on one disk" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m
+	vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4; vxassist -g data make vol1 4m d1
+	dd if=$WORK/data of=$V bs=1M oflag=direct conv=notrunc"
+check "blkid sees that the disk is in use (D49)" output_has 'TYPE="vxfs"' on b blkid -p /dev/vxdisk/d1
+
+echo "# an unreadable sector"
+check "it goes bad" lab disk-bad d1 $((PRIVATE_SECTORS + 8 * BAD_BLOCK + 1))
+check "a mirror is made all the same" on a vxassist -g data mirror vol1 d2
+check "the source is marked, and not the target" output_has '^d1$' \
+	on a sh -c "vxdisk list | awk '/failing/ { print \$3 }' | xargs"
+check "the status names the disk" has_problem disk.failing
+check "... and the sector" has_problem volume.unreadable
+check "the source is removed" on a vxplex -g data -o rm dis vol1-01
+check "the group is deported and imported" on a sh -ec "vxdg deport data; vxdg -s import data"
+wait_for 30 "the block before it has its data" block_reads b $((BAD_BLOCK - 1))
+check "... and so has the one after it" block_reads b $((BAD_BLOCK + 1))
+check "the block itself fails on the healthy disk" not on b dd if=$V of=/dev/null bs=4k skip=$BAD_BLOCK count=1 iflag=direct
+check "it is written again" on b dd if="$WORK/data" of=$V bs=4k skip=$BAD_BLOCK seek=$BAD_BLOCK count=1 oflag=direct conv=notrunc
+check "... and the other node reads the whole volume" on a cmp $V "$WORK/data"
+check "... which lists nothing any more" not has_problem volume.unreadable
+
+echo "# a disk that refuses writes"
+check "a new mirror avoids the failing disk" on a sh -ec "vxedit -g data set reserve=on d4; vxassist -g data mirror vol1
+	vxprint -g data -ht vol1 | grep '^sd.* d3 '; vxedit -g data set reserve=off d4"
+check "d3 refuses writes" lab disk-readonly all d3
+check "a write succeeds" on b dd if="$WORK/data" of=$V bs=1M oflag=direct conv=notrunc
+wait_for 30 "d3 is marked" output_has 'd3 is failing: .*refuses writes' on a sh -c 'vxstatus || true'
+wait_for 60 "its mirror is rebuilt on d4" output_has '^sd.* d4 ' on a vxprint -g data -ht vol1
+wait_for 30 "... and is up to date" is_redundant
+check "the group is deported and imported without a label on d3" on a sh -ec "vxdg deport data; vxdg -s import data"
+wait_for 30 "... and has its data" on b cmp $V "$WORK/data"
+check "d3 takes writes again" lab disk-heal all d3
+check "the mark of d1 is cleared by hand" on a vxedit -g data set failing=off d1
+wait_for 30 "... and that of d3 by itself" not has_problem disk.failing
