@@ -101,7 +101,8 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 		}
 		count.crowded += (count.disks & plex_disks(config, plex)) != 0;
 		count.disks |= plex_disks(config, plex);
-		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0 || plex_was_relocated(config, plex)
+		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0 ||
+						       plex_was_relocated(config, plex)
 					       ? 0
 					       : plex_disks(config, plex);
 		count.survivors += current && plex_is_on(config, plex, disk_is_alive);
@@ -188,9 +189,8 @@ static bool plex_lists_block(const Vx__Plex *plex, uint64_t sector)
 /* V98: only a block that was written before a disk lost a sector may be listed as unreadable. */
 static void check_listed(const struct model_volume *volume, uint32_t index, const Vx__Plex *plex)
 {
-	if (!faults.has_lost_sector ||
-	    (volume->block[index].stamp > faults.stamp_at_lost_sector &&
-	     plex_is_up_to_date(volume->vol, plex))) {
+	if (!faults.has_lost_sector || (volume->block[index].stamp > faults.stamp_at_lost_sector &&
+					plex_is_up_to_date(volume->vol, plex))) {
 		world_fail("MIRROR plex %s lists block %u of %s as unreadable, which has write %u",
 			   plex->name, index, volume->vol->name, volume->block[index].stamp);
 	}

@@ -46,8 +46,9 @@ void owners_on_load(const Vx__Config *config)
 	}
 	if (private_owner != NULL && given_up_us + COMMAND_US < owner_since_us &&
 	    !faults_have(FAULT_twin) && !faults_have(FAULT_site)) {
-		world_fail("OWNER host %s takes the group from %s, and no command has asked for that",
-			   world.running->host->node, private_owner->node);
+		world_fail(
+			"OWNER host %s takes the group from %s, and no command has asked for that",
+			world.running->host->node, private_owner->node);
 	}
 	private_owner = host;
 	owner_since_us = world.now_us;

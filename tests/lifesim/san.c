@@ -218,7 +218,8 @@ void san_submit(const struct san_io *io)
 	struct transfer *transfer = world_alloc(sizeof(*transfer));
 	uint64_t delay_us = world_delay(50, 4 * MS);
 
-	*transfer = (struct transfer){ *io, san_disk_of_fd(io->fd), world.running, world.now_us, 0 };
+	*transfer =
+		(struct transfer){ *io, san_disk_of_fd(io->fd), world.running, world.now_us, 0 };
 	if (transfer->disk != NULL && io->op == SAN_WRITE) {
 		uint64_t until_us =
 			transfer->disk->path[world.running->host->index].writes_stall_us;

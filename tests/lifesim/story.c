@@ -119,7 +119,8 @@ static bool group_import_by_force(struct host *host, const struct host *owner, c
 
 	const char *clear = faults.site_is_lost && (owner == NULL || !owner->up) ? "-C" : "";
 	bool imported = shell_run(host, "vxdg %s %s -f import %s", kind, clear,
-				  group_exists() && world_chance(50) ? model.config->dg->dgid : "data") == 0;
+				  group_exists() && world_chance(50) ? model.config->dg->dgid
+								     : "data") == 0;
 
 	thread_sleep(SECONDS);
 	model.starts_over = false;
@@ -150,8 +151,8 @@ static bool disks_are_given_up(void)
 /* A disk that missed the end of an earlier group still carries the name. */
 static bool group_import_by_id(struct host *host, const char *kind, const char *clear)
 {
-	return group_exists() &&
-	       shell_run(host, "vxdg %s %s -o degraded import %s", kind, clear, model.config->dg->dgid) == 0;
+	return group_exists() && shell_run(host, "vxdg %s %s -o degraded import %s", kind, clear,
+					   model.config->dg->dgid) == 0;
 }
 
 /* Does what an administrator would do when the group is nowhere in use. */

@@ -102,7 +102,8 @@ static void io_run(struct worker_job *job)
 	if (io->block != HOLDER_NO_WRITE) {
 		off_t offset = (off_t)(io->offset + (uint64_t)io->block * VX_BLOCK);
 
-		io->error = pwrite(io->disk->fd, io->blocks, VX_BLOCK, offset) == VX_BLOCK ? 0 : -EIO;
+		io->error =
+			pwrite(io->disk->fd, io->blocks, VX_BLOCK, offset) == VX_BLOCK ? 0 : -EIO;
 		return;
 	}
 	io->error = io_open(io);
@@ -297,7 +298,8 @@ static int waiter_judge(const struct disk_leases *all, struct lease_waiter *wait
 			lease->path != NULL;
 	}
 	if (won >= waiter->needed && waiter->deadline_ms > now_ms + VX_LEASE_RENEW_MS) {
-		waiter->deadline_ms = now_ms + VX_LEASE_RENEW_MS; /* One slow disk delays no more. */
+		waiter->deadline_ms =
+			now_ms + VX_LEASE_RENEW_MS; /* One slow disk delays no more. */
 	}
 	if (open > 0 && now_ms < waiter->deadline_ms) {
 		return -VX_E_AGAIN;
@@ -419,7 +421,8 @@ static void lease_want(struct lease *lease, const Vx__IodLease *request, const V
 
 struct lease_gate *disk_leases_gate(const struct iod *iod, const char *diskid)
 {
-	struct lease *lease = iod->disk_leases != NULL ? lease_find(iod->disk_leases, diskid) : NULL;
+	struct lease *lease =
+		iod->disk_leases != NULL ? lease_find(iod->disk_leases, diskid) : NULL;
 
 	return lease != NULL && lease->is_active && !LIFE_MUTANT(V96_GATE) ? &lease->gate : NULL;
 }
@@ -450,7 +453,8 @@ void disk_leases_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	}
 	LEASE_FOREACH(lease, all)
 	{
-		lease->is_wanted &= request->dgid[0] != '\0' && strcmp(lease->dgid, request->dgid) != 0;
+		lease->is_wanted &=
+			request->dgid[0] != '\0' && strcmp(lease->dgid, request->dgid) != 0;
 	}
 	for (size_t i = 0; i < request->n_disk; i++) {
 		const Vx__LeaseDisk *disk = request->disk[i];

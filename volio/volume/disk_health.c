@@ -97,7 +97,9 @@ static void health_look(void *ctx)
 		if (disk_is_to_blame(disk, iod->health_looked_ms)) {
 			struct probe *probe = record_alloc(1, sizeof(*probe));
 
-			*probe = (struct probe){ .job = { .run = probe_run, .done = probe_done }, .iod = iod, .disk = disk };
+			*probe = (struct probe){ .job = { .run = probe_run, .done = probe_done },
+						 .iod = iod,
+						 .disk = disk };
 			disk->health.is_probed = true;
 			iodisk_get(disk);
 			worker_submit(iod->worker, disk->diskid, &probe->job);

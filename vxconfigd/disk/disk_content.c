@@ -95,7 +95,8 @@ static int content_ask_table(struct disk_io *io, struct disk_content *content)
 	const char *words = rc == 0 ? disk_signature_find(data, DISK_SIGNATURE_BYTES) : NULL;
 
 	if (rc == 0 && disk_label_has_guard(data) && strcmp(content->type, "vxfs") == 0) {
-		*content = (struct disk_content){ "", "" }; /* It is left of a damaged label (D49). */
+		*content =
+			(struct disk_content){ "", "" }; /* It is left of a damaged label (D49). */
 	}
 	if (words != NULL) {
 		snprintf(content->words, sizeof(content->words), "%s", words);

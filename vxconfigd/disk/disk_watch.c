@@ -55,10 +55,10 @@ static bool watched_disk_has_advanced(const struct watch *watch, const struct wa
 {
 	const struct disk *now = disk_by_id(watch->set, then->diskid);
 
-	return now != NULL && (lease_has_advanced(&then->lease, &now->lease, watch->holder) ||
-			       (now->heartbeat.series != 0 &&
-				(now->heartbeat.series != then->heartbeat.series ||
-				 now->heartbeat.count != then->heartbeat.count)));
+	return now != NULL &&
+	       (lease_has_advanced(&then->lease, &now->lease, watch->holder) ||
+		(now->heartbeat.series != 0 && (now->heartbeat.series != then->heartbeat.series ||
+						now->heartbeat.count != then->heartbeat.count)));
 }
 
 static void watch_wait(struct watch *watch);

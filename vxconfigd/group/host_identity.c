@@ -57,9 +57,10 @@ static uint64_t holder_load(void)
 	holder = id_make_u64();
 	snprintf(text, sizeof(text), "%016" PRIx64, holder);
 	if (symlink(text, path) != 0) {
-		log_warning("cannot create %s: %m; a restart of vxconfigd would end the private disk "
-			    "groups of this host",
-			    path);
+		log_warning(
+			"cannot create %s: %m; a restart of vxconfigd would end the private disk "
+			"groups of this host",
+			path);
 	}
 	return holder;
 }

@@ -126,9 +126,10 @@ void private_log_refusal(const struct configd *configd, const char *dgid, const 
 			    "identity of this host",
 			    name, occupant != NULL ? occupant->host : ruling->name);
 	} else if (ruling->name[0] != '\0') {
-		log_warning("dg=%s is not imported: %s %s uses it, although a disk that it could not "
-			    "access names this owner",
-			    name, ruling->is_cluster ? "cluster" : "host", ruling->name);
+		log_warning(
+			"dg=%s is not imported: %s %s uses it, although a disk that it could not "
+			"access names this owner",
+			name, ruling->is_cluster ? "cluster" : "host", ruling->name);
 	} else {
 		log_warning("dg=%s is not imported: it was deported while a disk that names this "
 			    "owner was away",

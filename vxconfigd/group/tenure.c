@@ -54,7 +54,8 @@ struct tenures *tenures_create(void)
 
 static struct tenure *tenure_find(const struct configd *configd, const char *dgid)
 {
-	struct tenure *tenure = configd->tenures != NULL ? LIST_FIRST(&configd->tenures->list) : NULL;
+	struct tenure *tenure =
+		configd->tenures != NULL ? LIST_FIRST(&configd->tenures->list) : NULL;
 
 	while (tenure != NULL && strcmp(tenure->dgid, dgid) != 0) {
 		tenure = LIST_NEXT(tenure, link);
@@ -225,7 +226,8 @@ void tenures_reset(struct configd *configd, const Vx__CfgState *notes)
 		}
 	}
 	if (connection != 0) {
-		lease_release(configd, ""); /* A killed vxconfigd may have been importing a group. */
+		lease_release(configd,
+			      ""); /* A killed vxconfigd may have been importing a group. */
 	}
 	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
 		if (notes->group[i]->lease_generation != 0) {
@@ -380,7 +382,8 @@ static void tenure_bid(struct tenure *tenure, const Vx__Config *config, bool is_
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		copies += config->dm[i]->nconfig;
-		request->disk[i]->has_copy |= is_forced; /* The import may have to move the copies (D48). */
+		request->disk[i]->has_copy |=
+			is_forced; /* The import may have to move the copies (D48). */
 	}
 	request->needed = is_forced ? 1 : copies / 2 + 1;
 	tenure->stage = TENURE_BIDDING;

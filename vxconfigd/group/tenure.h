@@ -15,7 +15,7 @@
 struct tenures {
 	struct host_identity identity;
 	struct lease_claim no_claim; /* of a group for which this host has not bid */
-	uint64_t connection; /* to the vxiod that knows which leases to keep */
+	uint64_t connection;	     /* to the vxiod that knows which leases to keep */
 	LIST_HEAD(, tenure) list;
 };
 

@@ -61,7 +61,8 @@ static struct lock lock_of_last_close(const struct owner_facts *facts)
 	const struct disk_label *newest = facts->label[0];
 
 	for (size_t i = 1; i < facts->label_count; i++) {
-		newest = label_is_closed_earlier(newest, facts->label[i]) ? facts->label[i] : newest;
+		newest =
+			label_is_closed_earlier(newest, facts->label[i]) ? facts->label[i] : newest;
 	}
 
 	struct lock found = lock_of_label(newest);
@@ -93,8 +94,8 @@ static struct lock lock_find(const struct owner_facts *facts)
 		return (struct lock){ "", "" };
 	}
 	for (size_t i = 1; i < facts->label_count; i++) {
-		labels_agree &=
-			lock_is_same(lock_of_label(facts->label[0]), lock_of_label(facts->label[i]));
+		labels_agree &= lock_is_same(lock_of_label(facts->label[0]),
+					     lock_of_label(facts->label[i]));
 	}
 	if (labels_agree) {
 		return lock_of_label(facts->label[0]);
@@ -146,10 +147,12 @@ static bool life_matters(const struct owner_facts *facts, bool is_own)
 		return true;
 	}
 	if (facts->cluster != NULL && facts->wish.way == OWNER_RESUMES) {
-		return false; /* The fencing of its members protects the cluster's own group (R6). */
+		return false; /* The fencing of its members protects the cluster's own group (R6).
+			       */
 	}
 	if (facts->leases == LEASES_OCCUPIED) {
-		return cluster_uses_it || !facts->wish.clears_lock; /* The bid stops a host (D43). */
+		return cluster_uses_it ||
+		       !facts->wish.clears_lock; /* The bid stops a host (D43). */
 	}
 	return facts->is_in_use && !(is_own && (cluster_uses_it || facts->leases == LEASES_FREE));
 }
@@ -165,6 +168,7 @@ void owner_decide(const struct owner_facts *facts, struct owner_ruling *out_ruli
 	out_ruling->verdict = lock_judge(facts, lock, is_own);
 	if (out_ruling->verdict == OWNER_MAY_TAKE && facts->watch != WATCH_SILENT &&
 	    life_matters(facts, is_own) && !LIFE_MUTANT(T23_WATCH)) {
-		out_ruling->verdict = facts->watch == WATCH_ALIVE ? OWNER_IS_ALIVE : OWNER_MUST_WATCH;
+		out_ruling->verdict =
+			facts->watch == WATCH_ALIVE ? OWNER_IS_ALIVE : OWNER_MUST_WATCH;
 	}
 }

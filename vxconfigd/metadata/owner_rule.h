@@ -40,9 +40,9 @@ struct owner_facts {
 
 enum owner_verdict {
 	OWNER_MAY_TAKE,
-	OWNER_MUST_WATCH,   /* ask again with the result of a watch */
-	OWNER_IS_OTHER,	    /* another owner has the lock; at a resume, or nobody has it */
-	OWNER_IS_NOT_FENCED, /* the fencing was not that of this owner */
+	OWNER_MUST_WATCH,     /* ask again with the result of a watch */
+	OWNER_IS_OTHER,	      /* another owner has the lock; at a resume, or nobody has it */
+	OWNER_IS_NOT_FENCED,  /* the fencing was not that of this owner */
 	OWNER_HAS_NOT_CLOSED, /* the nodes of a cluster may still use the group */
 	OWNER_IS_ALIVE,
 };

@@ -89,8 +89,9 @@ void unreadable_follow(Vx__Config *config)
 	for (size_t i = 0; has_any && i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
-		const Vx__Plex *source =
-			!plex->is_log && plex_is_attaching(plex) ? volume_source(config, vol) : NULL;
+		const Vx__Plex *source = !plex->is_log && plex_is_attaching(plex)
+						 ? volume_source(config, vol)
+						 : NULL;
 
 		if (source != NULL && !LIFE_MUTANT(V98_INHERIT)) {
 			plex_inherit(plex, source);
@@ -99,8 +100,9 @@ void unreadable_follow(Vx__Config *config)
 			struct sector_ranges ranges = plex_ranges(plex);
 			bool is_zeroed = vol != NULL && vol->zeroing != 0;
 
-			sector_ranges_remove(&ranges, (struct sector_range){ is_zeroed ? 0 : plex->len,
-									     UINT64_MAX });
+			sector_ranges_remove(
+				&ranges,
+				(struct sector_range){ is_zeroed ? 0 : plex->len, UINT64_MAX });
 			plex_set_ranges(plex, &ranges);
 		}
 	}

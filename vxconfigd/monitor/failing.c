@@ -54,7 +54,8 @@ void failing_report_sectors(struct configd *configd, const Vx__IodUnreadable *ev
 	const uint64_t operands[] = { event->offset, event->len };
 
 	if (vol != NULL) {
-		internal_for_record(group, event->is_rewritten ? INTERNAL_REWRITTEN : INTERNAL_UNREADABLE,
+		internal_for_record(group,
+				    event->is_rewritten ? INTERNAL_REWRITTEN : INTERNAL_UNREADABLE,
 				    vol->rid, vol->name, operands, VX_COUNT_OF(operands));
 	}
 }

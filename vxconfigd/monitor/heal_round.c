@@ -453,7 +453,8 @@ int heal_round_plan(struct heal_round *round, enum internal_verb verb, const Vx_
 		return plan_relocate(config, env, &disks, out_plan, &round->relocation);
 	}
 
-	int error = plan_reattach(config, env, round->failed + round->batch_first, round->batch_count, out_plan);
+	int error = plan_reattach(config, env, round->failed + round->batch_first,
+				  round->batch_count, out_plan);
 
 	round->reattach_planned = error == 0;
 	return error;

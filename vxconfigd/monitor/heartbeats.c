@@ -24,7 +24,7 @@ struct heartbeat_disk {
 	char dgid[DISK_ID_SIZE], diskid[DISK_ID_SIZE], name[VX_NAME_MAX + 1];
 	struct disk_heartbeat *writer;
 	struct heartbeat_history history;
-	uint64_t begin_ms; /* of the write that is under way */
+	uint64_t begin_ms;	     /* of the write that is under way */
 	unsigned int refused, taken; /* the writes in a row that the disk has refused, or taken */
 	bool wanted;
 };

@@ -19,8 +19,8 @@ struct group;
 void internal_for_volume(struct configd *configd, enum internal_verb verb, const char *dgid,
 			 uint64_t vol_rid, const uint64_t *of, size_t count);
 /* The same for the disk or volume with that record id and name. */
-void internal_for_record(const struct group *group, enum internal_verb verb, uint64_t rid, const char *name,
-			 const uint64_t *of, size_t count);
+void internal_for_record(const struct group *group, enum internal_verb verb, uint64_t rid,
+			 const char *name, const uint64_t *of, size_t count);
 void internal_for_group(const struct group *group, enum internal_verb verb);
 /* The same for a caller that needs the reply. answered is called once, possibly before this
  * returns. */

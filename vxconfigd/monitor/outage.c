@@ -29,7 +29,8 @@ static bool others_reach_more(const struct group *group, const Vx__Reply *paths)
 	for (size_t i = 0; i < group->config->n_dm; i++) {
 		const char *diskid = group->config->dm[i]->diskid;
 
-		if (gone_is_reached(paths, diskid) && !disk_is_seen(group->configd->disks, diskid)) {
+		if (gone_is_reached(paths, diskid) &&
+		    !disk_is_seen(group->configd->disks, diskid)) {
 			return true;
 		}
 	}
@@ -44,8 +45,9 @@ static void outage_tell(struct group *group)
 
 	if (clock_ms() - configd->monitor_context->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
 		configd->monitor_context->outage_told_ms = clock_ms();
-		log_warning("dg=%s: no node sees any of its disks: I/O waits for them (outage_wait_s)",
-			    group->name);
+		log_warning(
+			"dg=%s: no node sees any of its disks: I/O waits for them (outage_wait_s)",
+			group->name);
 	}
 	outage.dgid = group->dgid;
 	msg.body_case = VX__IPC__BODY_IOD_OUTAGE;
@@ -79,7 +81,8 @@ static void outage_on_paths(void *ctx, const Vx__Reply *paths)
 	}
 }
 
-/* The next question does not wait for the answers to the last, which a new view may have cut off. */
+/* The next question does not wait for the answers to the last, which a new view may have cut off.
+ */
 void outage_look(struct configd *configd)
 {
 	struct configd *shared = group_shared_configd(configd);

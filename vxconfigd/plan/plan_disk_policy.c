@@ -132,9 +132,10 @@ int plan_edit_set(struct plan_work *work)
 		of_disks += plan_list_has(DISK_ATTRS, work->request->attr[i]->key);
 	}
 	if (of_disks > 0 && of_disks < work->request->n_attr) {
-		return plan_say(work, USAGE,
-				"vxedit set: spare, nohotuse, reserve and failing are attributes of "
-				"disks, and the others of volumes: use two commands");
+		return plan_say(
+			work, USAGE,
+			"vxedit set: spare, nohotuse, reserve and failing are attributes of "
+			"disks, and the others of volumes: use two commands");
 	}
 	return of_disks > 0 ? disks_set(work) : volumes_set(work);
 }

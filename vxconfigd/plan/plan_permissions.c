@@ -77,10 +77,11 @@ int plan_permissions_set(struct plan_work *work)
 	int error = plan_attr_comment(work, &comment);
 
 	if (error == 0 && work->request->n_attr == 0) {
-		error = plan_say(work, USAGE,
-				 "vxedit set: name an attribute: user=NAME, group=NAME, "
-				 "mode=OCTAL, comment=TEXT, mirror=TAG; of a disk: spare, nohotuse, "
-				 "reserve or failing=on|off");
+		error = plan_say(
+			work, USAGE,
+			"vxedit set: name an attribute: user=NAME, group=NAME, "
+			"mode=OCTAL, comment=TEXT, mirror=TAG; of a disk: spare, nohotuse, "
+			"reserve or failing=on|off");
 	}
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		const char *name = work->request->operand[i];

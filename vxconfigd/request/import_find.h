@@ -7,9 +7,9 @@
 
 struct import_target {
 	char dgid[DISK_ID_SIZE];
-	bool by_name;	 /* the request gives no id, and no new name */
-	bool ours;	 /* a label says that this cluster owns the group */
-	bool is_locked;	 /* a label names some owner */
+	bool by_name;	/* the request gives no id, and no new name */
+	bool ours;	/* a label says that this cluster owns the group */
+	bool is_locked; /* a label names some owner */
 	/* -o useclonedev=on: the copies to promote first. The next scan voids the pointers. */
 	const struct disk *copy[VX_DISKS_MAX];
 	size_t copy_count;

@@ -313,8 +313,9 @@ static void restore_begin(void *ctx, bool owner_is_alive)
 		restore_match_all(restore);
 	}
 	if (owner_is_alive && restore->reply->exit_code == 0) {
-		restore_say(restore, RESTORE_REFUSED,
-			    "its disks show that another host or cluster is using it; deport it there");
+		restore_say(
+			restore, RESTORE_REFUSED,
+			"its disks show that another host or cluster is using it; deport it there");
 	}
 	if (restore->reply->exit_code != 0) {
 		for (size_t i = 0; i < restore->write.count; i++) {

@@ -238,9 +238,10 @@ static void observe_volume(struct diff *diff, const struct json_object *volume)
 		observe(diff, (struct observation){ "plex", group, fact_text(plex, "name"), state,
 						    name, NULL });
 	}
-	observe(diff, (struct observation){ "unreadable", group, name,
-					    fact_number(volume, "unreadable_bytes") > 0 ? "some" : "none",
-					    fact_text(volume, "unreadable_sectors"), NULL });
+	observe(diff,
+		(struct observation){ "unreadable", group, name,
+				      fact_number(volume, "unreadable_bytes") > 0 ? "some" : "none",
+				      fact_text(volume, "unreadable_sectors"), NULL });
 	if (fact_is(volume, "parent", "")) {
 		observe(diff,
 			(struct observation){ "redundancy", group, name,

@@ -254,7 +254,8 @@ static void judge_failing(struct judge *judge, const struct json_object *disk)
 	if (fact_is(disk, "failing_reason", "full")) {
 		remedy(judge, "Add space to the pool on the array");
 	} else {
-		remedy(judge, "vxevac -g %s %s; or, once it is repaired: vxedit -g %s set failing=off %s",
+		remedy(judge,
+		       "vxevac -g %s %s; or, once it is repaired: vxedit -g %s set failing=off %s",
 		       group, name, group, name);
 	}
 }
@@ -455,9 +456,9 @@ void status_add_problems(struct json_object *model)
 		const char *list;
 		void (*rule)(struct judge *judge, const struct json_object *item);
 	} rules[] = {
-		{ "nodes", judge_node },     { "groups", judge_group },
-		{ "disks", judge_disk },     { "volumes", judge_access },
-		{ "volumes", judge_writes }, { "volumes", judge_volume },
+		{ "nodes", judge_node },	 { "groups", judge_group },
+		{ "disks", judge_disk },	 { "volumes", judge_access },
+		{ "volumes", judge_writes },	 { "volumes", judge_volume },
 		{ "volumes", judge_unreadable }, { "tasks", judge_task },
 	};
 	struct judge judge = {
