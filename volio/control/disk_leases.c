@@ -66,10 +66,6 @@ struct disk_leases {
 	uint64_t exit_deadline_ms;
 };
 
-#define LEASE_FOREACH(lease, all) \
-	for (struct lease *lease = LIST_FIRST(&(all)->leases); (lease) != NULL; \
-	     (lease) = LIST_NEXT(lease, link))
-
 static void leases_run(void *ctx);
 
 static void leases_run_soon(struct disk_leases *all)
@@ -90,7 +86,10 @@ static int io_open(struct lease_io *io)
 
 	int error = io->disk == NULL ? iodisk_open(io->diskid, io->path, &io->disk, reason) : 0;
 
-	return error == 0 && !iodisk_has_udid(io->disk, io->udid) ? -ENODEV : error;
+	if (error == 0 && (io->disk == NULL || !iodisk_has_udid(io->disk, io->udid))) {
+		return -ENODEV;
+	}
+	return error;
 }
 
 /* A failed write leaves the device open, because udev examines it whenever a writer closes it. */
@@ -285,8 +284,8 @@ static int waiter_judge(const struct disk_leases *all, struct lease_waiter *wait
 {
 	uint32_t won = 0, open = 0;
 
-	LEASE_FOREACH(lease, all)
-	{
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
 		if (!lease->is_wanted || strcmp(lease->dgid, waiter->dgid) != 0) {
 			continue;
 		}
@@ -335,8 +334,8 @@ static void leases_run(void *ctx)
 	uint64_t due_ms = waiters_run(all, now_ms);
 	bool is_idle = true;
 
-	LEASE_FOREACH(lease, all)
-	{
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
 		uint64_t lease_ms = lease_run(lease, now_ms);
 
 		due_ms = lease_ms < due_ms ? lease_ms : due_ms;
@@ -360,8 +359,8 @@ static void leases_run(void *ctx)
 
 static struct lease *lease_find(const struct disk_leases *all, const char *diskid)
 {
-	LEASE_FOREACH(lease, all)
-	{
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
 		if (strcmp(lease->diskid, diskid) == 0) {
 			return lease;
 		}
@@ -451,8 +450,8 @@ void disk_leases_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		control_answer(iod->control, asker, msg->cookie, -VX_E_NODAEMON, "vxiod is ending");
 		return;
 	}
-	LEASE_FOREACH(lease, all)
-	{
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
 		lease->is_wanted &=
 			request->dgid[0] != '\0' && strcmp(lease->dgid, request->dgid) != 0;
 	}
@@ -483,8 +482,8 @@ void disk_leases_release_all(struct iod *iod, struct gather *gather)
 {
 	struct disk_leases *all = iod->disk_leases;
 
-	LEASE_FOREACH(lease, all)
-	{
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
 		lease->is_wanted = false;
 	}
 	gather_add(gather);

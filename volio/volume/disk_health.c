@@ -19,10 +19,6 @@ struct probe {
 	bool has_answered;
 };
 
-#define DISK_FOREACH(disk, iod) \
-	for (struct iodisk *disk = LIST_FIRST(&(iod)->disks.list); (disk) != NULL; \
-	     (disk) = LIST_NEXT(disk, link))
-
 static void health_report(struct iod *iod, const struct iodisk *disk, Vx__Ailment ailment,
 			  bool is_over)
 {
@@ -88,8 +84,8 @@ static void health_look(void *ctx)
 	struct iod *iod = ctx;
 
 	iod->health_looked_ms = clock_ms();
-	DISK_FOREACH(disk, iod)
-	{
+	for (struct iodisk *disk = LIST_FIRST(&iod->disks.list); disk != NULL;
+	     disk = LIST_NEXT(disk, link)) {
 		if (disk->health.is_probed || disk->counters.errors == disk->health.errors) {
 			continue;
 		}
@@ -186,8 +182,8 @@ static void health_round(void *ctx)
 {
 	struct iod *iod = ctx;
 
-	DISK_FOREACH(disk, iod)
-	{
+	for (struct iodisk *disk = LIST_FIRST(&iod->disks.list); disk != NULL;
+	     disk = LIST_NEXT(disk, link)) {
 		disk_begin_round(disk);
 	}
 	for (const struct iod_group *group = LIST_FIRST(&iod->groups); group != NULL;
@@ -199,8 +195,8 @@ static void health_round(void *ctx)
 			}
 		}
 	}
-	DISK_FOREACH(disk, iod)
-	{
+	for (struct iodisk *disk = LIST_FIRST(&iod->disks.list); disk != NULL;
+	     disk = LIST_NEXT(disk, link)) {
 		disk_end_round(iod, disk);
 	}
 	disk_health_start(iod);
