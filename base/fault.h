@@ -43,7 +43,12 @@
 	X(R9_CONFIG, vxclustd, member, "step configuration does not begin") \
 	X(R7_CONTENT, vxconfigd, master, "decided; the content is not written") \
 	X(R9_RECOVER, vxclustd, member, "step recovery map does not begin") \
-	X(R9_RESUME, vxclustd, member, "step resume does not begin")
+	X(R9_RESUME, vxclustd, member, "step resume does not begin") \
+	X(C1_WINDOW, vxiod, member, "a window is copied; the other nodes are not told") \
+	X(C2_DONE, vxiod, member, "a copy has ended; that is not reported") \
+	X(I1_LOCKED, vxconfigd, master, "an import has written the labels, and no copy") \
+	X(I2_STORED, vxconfigd, master, "an import has written the copies; vxiod has nothing") \
+	X(I3_LOADED, vxconfigd, master, "vxiod has loaded an import that is not committed")
 
 #ifdef VX_FAULTS
 enum fault {

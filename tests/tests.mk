@@ -108,7 +108,7 @@ check-data: build stage $(B)/tests/vxdatasim ## run the long forms of the tests 
 		$(foreach l,$(DATA_LAYOUTS),"tests/cluster/data/test-accidents.sh $l $(DATA_SEED) $(DATA_ROUNDS)") \
 		$(DATA_TESTS:%=tests/cluster/*/test-%.sh)
 
-check-crash: ## kill, cut off and pause daemons at each point of tests/crash/matrix
+check-crash: ## kill, cut off and pause daemons at each row of tests/crash/matrix and operations
 	+$(Q)$(again) SAN= FAULTS=1 stage
 	+$(Q)$(again) build
 	$(Q)tests/crash/crash

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/fault.h"
 #include "base/log.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
@@ -194,6 +195,7 @@ static void sync_copied(struct lane_call *call)
 	if (result != -ECANCELED) {
 		sync_count_unreadable(sync, result);
 	}
+	FAULT(C1_WINDOW);
 	sync->copied += result == 0 ? sync->copy.length : 0;
 	sync_event(sync, RESYNC_COPIED, 0, 0, result);
 }
@@ -275,6 +277,7 @@ static void sync_finish(struct sync *sync)
 	struct volume *volume = sync->volume;
 	uint64_t ms = clock_ms() - sync->started_ms, regions = sync->core.total;
 
+	FAULT(C2_DONE);
 	volume->sync = NULL;
 	volume->zeroed = volume->conf->zeroing;
 	sync_send_done(volume, regions, ms, sync->attach, sync->attaches);

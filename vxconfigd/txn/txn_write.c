@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/fault.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/plan.h"
@@ -342,6 +343,7 @@ static void txn_write_change(struct txn_job *job, struct group *group)
 static void txn_import_on_loaded(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
 	(void)answer;
+	FAULT(I3_LOADED);
 	txn_write_end(ctx, error, reason);
 }
 
@@ -358,6 +360,7 @@ static void txn_import_on_recorded(void *ctx, int error, const char *reason)
 		return;
 	}
 	tenure_follow(group->configd, group->pending.after);
+	FAULT(I2_STORED);
 	load.config = group->pending.after;
 	load.first = true;
 	load.n_path = group_paths(group->configd, load.config, &load.path);
@@ -394,6 +397,7 @@ static void txn_import_on_labelled(void *ctx, int error, const char *reason)
 		txn_write_end(job, error != 0 ? error : -VX_E_ABORTED, reason);
 		return;
 	}
+	FAULT(I1_LOCKED);
 	txn_write_whole(job, group, txn_import_on_stored);
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=15
+# test: tier=check lab=own seconds=20
 #
 # After a restore from an old backup, nothing is copied over a mirror that differs until the administrator has chosen (V100).
 #
@@ -36,7 +36,7 @@ write_word() {
 	on "$1" sh -ec "mount $V /mnt; echo $2 >/mnt/word; umount /mnt"
 }
 
-lab_start 2 --disks 4 --size 48
+lab_start 2 --disks 4 --size 48 --array
 check "both nodes join" start_all
 check "a private group with mirrors of three layouts" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m; vxdg init data d1 d2 d3 d4
 	vxassist -g data make vol1 4m layout=mirror logtype=none d1 d2
@@ -91,3 +91,15 @@ check "the mirrors of vol1 come to differ, and the group is deported" on a sh -e
 	mount $V /mnt; echo newer >/mnt/word; umount /mnt; vxdg deport data"
 check "a backup that all copies confirm needs no choice" on a sh -ec "vxconfigrestore -p data; vxconfigrestore -c data"
 check "... and the volume has its data" shows newer
+
+check "a larger mirror is made, and the group is deported" on a sh -ec "vxedit -g data -rf rm vol1 equal layers gone
+	vxassist -g data make large 40m layout=mirror,nolog init=zero d3 d4; vxdg deport data"
+check "all private regions are wiped" wipe d1 d2 d3 d4
+check "a disk is slow" lab disk-slow a d4 100
+on a sh -c "vxconfigrestore -p data && vxconfigrestore -c data 2>/tmp/progress" >/dev/null 2>&1 &
+restore=$!
+wait_for 60 "the comparison shows its progress" on a grep -E '^large: [0-9]+ of 40 MiB compared' /tmp/progress
+check "a plex is chosen meanwhile" on a vxmend -g data fix clean large-01
+check "the restore ends without an error" wait "$restore"
+check "... and has started the volume on that plex" output_has 'plex +large-01 +ACTIVE' on a vxinfo -g data -p large
+check "the disk recovers" lab disk-heal a d4
