@@ -95,11 +95,12 @@ check "... and the volume has its data" shows newer
 check "a larger mirror is made, and the group is deported" on a sh -ec "vxedit -g data -rf rm vol1 equal layers gone
 	vxassist -g data make large 40m layout=mirror,nolog init=zero d3 d4; vxdg deport data"
 check "all private regions are wiped" wipe d1 d2 d3 d4
-check "a disk is slow" lab disk-slow a d4 100
-on a sh -c "vxconfigrestore -p data && vxconfigrestore -c data 2>/tmp/progress" >/dev/null 2>&1 &
-restore=$!
-wait_for 60 "the comparison shows its progress" on a grep -E '^large: [0-9]+ of 40 MiB compared' /tmp/progress
+check "its last MiB is changed on one disk" on a dd if=/dev/urandom of=/dev/vxdisk/d4 bs=1M seek=40 count=1 oflag=direct
+check "the restore finds that" fails_with 'at sector 79872' a sh -ec "vxconfigrestore -p data; vxconfigrestore -c data"
+check "a disk is slow" lab disk-slow a d4 300
+on a sh -c "vxvol -g data verify large 2>/tmp/progress" >/dev/null 2>&1 &
+comparison=$!
+wait_for 60 "another comparison shows its progress" on a grep -E '^large: [0-9]+ of 40 MiB compared' /tmp/progress
 check "a plex is chosen meanwhile" on a vxmend -g data fix clean large-01
-check "the restore ends without an error" wait "$restore"
-check "... and has started the volume on that plex" output_has 'plex +large-01 +ACTIVE' on a vxinfo -g data -p large
+check "the comparison ends without an error" wait "$comparison"
 check "the disk recovers" lab disk-heal a d4
