@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The invariants of ownership (T22 to T24, D42 to D44, V96). */
+/* The invariants of ownership (T22, T23, T24, D42 to D44, V96). */
 #include "tests/lifesim/owners.h"
 
 #include <string.h>

@@ -150,9 +150,9 @@ static bool life_matters(const struct owner_facts *facts, bool is_own)
 		return false; /* The fencing of its members protects the cluster's own group (R6).
 			       */
 	}
+	/* The bid stops a host (D43). A cluster does not do that, because it may be a member. */
 	if (facts->leases == LEASES_OCCUPIED) {
-		return cluster_uses_it ||
-		       !facts->wish.clears_lock; /* The bid stops a host (D43). */
+		return cluster_uses_it || !facts->wish.clears_lock || facts->cluster != NULL;
 	}
 	return facts->is_in_use && !(is_own && (cluster_uses_it || facts->leases == LEASES_FREE));
 }

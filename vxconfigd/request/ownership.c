@@ -99,7 +99,7 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 	if (ruling->verdict != OWNER_IS_ALIVE || dg == NULL) {
 		return 0;
 	}
-	if (occupant != NULL && !(dg->shared && found->durable_count > 0)) {
+	if (occupant != NULL && configd->is_private && !(dg->shared && found->durable_count > 0)) {
 		return ownership_say(req, IMPORT_HOST_ALIVE, group, occupant->host);
 	}
 	return ownership_say(req, IMPORT_OWNER_ALIVE, group, dg->shared ? "cluster" : "host",

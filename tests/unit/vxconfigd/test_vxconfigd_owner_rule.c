@@ -71,6 +71,9 @@ START_TEST(only_an_owner_with_leases_can_be_stopped)
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_IS_OTHER);
 	facts.wish.clears_lock = true;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_MAY_TAKE);
+	facts.cluster = "demo";
+	ck_assert_int_eq(verdict(WATCH_ALIVE), OWNER_IS_ALIVE);
+	facts.cluster = NULL;
 	facts.leases = LEASES_NONE;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_MUST_WATCH);
 	ck_assert_int_eq(verdict(WATCH_ALIVE), OWNER_IS_ALIVE);
