@@ -170,6 +170,7 @@
 #define VX_OUTAGE_LOOK_MS 1000	 /* between two questions to all nodes: are the disks away? */
 #define VX_OUTAGE_KNOWN_MS 3000	 /* after a yes nothing is tried: > VX_OUTAGE_LOOK_MS + VX_DRL_TICK_MS */
 #define VX_OUTAGE_DOUBT_MS 5000	 /* a request that failed waits for the first yes */
+#define VX_SOURCE_PROBE_MS 5000 /* V93: a utility reads the source of a snapshot's copy for at most so long */
 #define VX_REFUSAL_MS 600000 /* D48: a disk that refused a write gets no new configuration copy for so long */
 #define VX_OUTAGE_AFTER_MS 20000 /* ... and after the last one: > VX_LOOKOUT_MS + VX_LOCAL_MS */
 #define VX_DRL_TICK_MS 500	 /* dirty regions are looked at for clearing */

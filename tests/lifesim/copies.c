@@ -10,6 +10,7 @@
 #include "tests/lifesim/san.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/history.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
@@ -52,6 +53,24 @@ static unsigned int plex_disks(const Vx__Config *config, const Vx__Plex *plex)
 		disks |= disk != NULL ? 1u << (disk - san.disk) : 0;
 	}
 	return disks;
+}
+
+struct san_disk *copies_spoil_log(struct san_disk *disk)
+{
+	const Vx__Config *config = model.config;
+
+	for (size_t i = 0; config != NULL && i < config->n_sd; i++) {
+		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+		const struct san_disk *found = disk_of(config, config->sd[i]);
+
+		if (plex != NULL && plex->is_log && plex->vol_rid != 0 && found != NULL && volume_plexes(config, config_vol_rid(config, plex->vol_rid), true) == 1) {
+			disk->bad_offset = 0;
+			disk = &san.disk[found - san.disk];
+			disk->bad_offset = DISK_PUBLIC_OFFSET + config->sd[i]->disk_offset * VX_SECTOR;
+			break;
+		}
+	}
+	return disk;
 }
 
 /* ---- counting ---- */

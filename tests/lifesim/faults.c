@@ -2,6 +2,8 @@
 /* What goes wrong in a run. */
 #include "tests/lifesim/faults.h"
 
+#include "tests/lifesim/copies.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -147,6 +149,13 @@ static int race_run(void *ctx)
 		}
 	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
+		uint64_t lands_us = world.now_us + world_below(100 * MS);
+
+		for (unsigned int disk = 0; disk < san.disk_count; disk++) {
+			uint64_t *stall_us = &san.disk[disk].path[i].writes_stall_us;
+
+			*stall_us = lands_us > *stall_us ? lands_us : *stall_us;
+		}
 		if (world.host[i].up) {
 			process_start(NULL, "rival", rival_import, &world.host[i]);
 		}
@@ -318,6 +327,9 @@ static void fault_sector(void)
 		faults.has_lost_sector = true;
 		faults.stamp_at_lost_sector = model.last_stamp;
 		disk->bad_offset = DISK_PUBLIC_OFFSET + world_below(2048) * VX_SECTOR;
+		if (world_chance(50)) {
+			disk = copies_spoil_log(disk);
+		}
 		world_trace("FAULT %s cannot read byte %llu", disk->name,
 			    (unsigned long long)disk->bad_offset);
 	}

@@ -10,6 +10,7 @@
 #include "vxconfigd/format/heartbeat.h"
 
 #define COMMAND_US (150 * SECONDS) /* A command has its effect within this time. */
+#define NOTICE_US (200 * MS)	   /* between the read of a lease and the write that it allows */
 #define FIRST_COPY_BLOCK 4
 
 /* The host with the highest generation that has kept the lease of a disk. */
@@ -17,6 +18,7 @@ struct keeper {
 	const struct host *host;
 	char dgid[DISK_ID_SIZE];
 	uint64_t generation, since_us, renewed_us;
+	uint64_t bid_us, bid_generation; /* of another host's first higher bid; 0: there is none */
 	unsigned int steady_renewals;
 	bool has_released;
 };
@@ -24,11 +26,24 @@ struct keeper {
 static struct keeper keepers[DISKS_MAX];
 static uint64_t generations[HOSTS_MAX]; /* the last that each host has bid with */
 
+static uint64_t asked_us[HOSTS_MAX];    /* when a command last asked to give the host the group */
+static bool is_asked[HOSTS_MAX]; /* ... and it has not taken the group over since */
+
 static const struct host *private_owner;
 static uint64_t owner_since_us, given_up_us, cleared_us;
 
-void owners_on_command(const char *line)
+void owners_on_command(const struct host *host, const char *line)
 {
+	if (strstr(line, " import") != NULL || strstr(line, " init data") != NULL) {
+		asked_us[host->index] = world.now_us;
+		is_asked[host->index] = true;
+	}
+	for (unsigned int i = 0; strstr(line, " -h ") != NULL && i < world.host_count; i++) {
+		is_asked[i] = true;
+	}
+	for (unsigned int i = 0; strstr(line, " init data") != NULL && i < san.disk_count; i++) {
+		keepers[i].bid_us = 0;
+	}
 	if (strstr(line, " -C") != NULL) {
 		cleared_us = given_up_us = world.now_us;
 	} else if (strstr(line, " deport") != NULL || strstr(line, " destroy") != NULL ||
@@ -49,6 +64,14 @@ void owners_on_load(const Vx__Config *config)
 		world_fail(
 			"OWNER host %s takes the group from %s, and no command has asked for that",
 			world.running->host->node, private_owner->node);
+	}
+	if (private_owner != NULL && host != NULL && !is_asked[host->index] &&
+	    asked_us[host->index] < host->booted_us && !faults_have(FAULT_twin) && !faults_have(FAULT_site)) {
+		world_fail("OWNER host %s resumes the group, which %s has had since", host->node,
+			   private_owner->node);
+	}
+	if (host != NULL) {
+		is_asked[host->index] = false;
 	}
 	private_owner = host;
 	owner_since_us = world.now_us;
@@ -76,6 +99,10 @@ static void keeper_follow(struct keeper *keeper, const struct host *host,
 		if (is_other) {
 			keeper_check_bid(keeper, host, record);
 		}
+		if (is_other && keeper->bid_us == 0 && record->claim.generation > keeper->generation) {
+			keeper->bid_us = world.now_us;
+			keeper->bid_generation = record->claim.generation;
+		}
 		return;
 	}
 	if (is_other && record->claim.generation == keeper->generation) {
@@ -87,6 +114,7 @@ static void keeper_follow(struct keeper *keeper, const struct host *host,
 	}
 	if (record->claim.generation > keeper->generation) {
 		keeper->since_us = world.now_us;
+		keeper->bid_us = 0;
 	}
 	keeper->steady_renewals = !is_other && world.now_us < keeper->renewed_us + 1100 * MS
 					  ? keeper->steady_renewals + 1
@@ -134,6 +162,11 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	if (write_is_of_lease(keeper, host, io) || block < FIRST_COPY_BLOCK ||
 	    (block >= HEARTBEAT_BLOCK && block < HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)) {
 		return;
+	}
+	if (keeper->host == host && host == private_owner && !keeper->has_released && keeper->bid_us != 0 &&
+	    issued_us > keeper->bid_us + NOTICE_US && generations[host->index] < keeper->bid_generation &&
+	    io->offset < DISK_PUBLIC_OFFSET) {
+		world_fail("OWNER host %s writes its copy on %s after another host's bid", host->node, disk->name);
 	}
 	if (keeper->host != NULL && keeper->host != host && !keeper->has_released &&
 	    issued_us > keeper->since_us && generations[host->index] < keeper->generation &&

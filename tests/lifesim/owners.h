@@ -7,7 +7,7 @@
 #include "vxha.pb-c.h"
 
 /* The administrator types this line. */
-void owners_on_command(const char *line);
+void owners_on_command(const struct host *host, const char *line);
 /* The running process loads this configuration into vxiod. */
 void owners_on_load(const Vx__Config *config);
 /* A write that the host issued at issued_us has landed. */

@@ -58,7 +58,7 @@ struct shell_job *shell_start(struct host *host, const char *line)
 	char *rest = proto_string(line);
 
 	world_trace("%s# %s", host->node, line);
-	owners_on_command(line);
+	owners_on_command(host, line);
 	job->argv[job->argc++] = strsep(&rest, " ");
 	while (rest != NULL && job->argc < WORDS_MAX) {
 		char *word = strsep(&rest, " ");

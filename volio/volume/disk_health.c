@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/link/control.h"
@@ -30,9 +29,7 @@ static void health_report(struct iod *iod, const struct iodisk *disk, Vx__Ailmen
 	event.is_over = is_over;
 	msg.body_case = VX__IPC__BODY_IOD_DISK_HEALTH;
 	msg.iod_disk_health = &event;
-	if (!LIFE_MUTANT(V97_FAILING)) {
-		control_event(iod->control, &msg);
-	}
+	control_event(iod->control, &msg);
 }
 
 void disk_health_condemn(struct iod *iod, const struct iodisk *disk)

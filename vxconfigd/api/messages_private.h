@@ -23,7 +23,7 @@
 	  "volumes on that host)") \
 	X(IMPORT_OWNER_ALIVE, 1757, OWNER, \
 	  "Disk group %s: import failed: %s %s is alive and uses it, and -C cannot stop that owner; deport it there") \
-	X(IMPORT_NOT_OWN, 1759, OWNER, "Disk group %s: not imported: it is no longer locked for this host") \
+	X(IMPORT_NOT_OWN, 1759, OWNER, "Disk group %s: not imported: it is not locked for this host") \
 	X(IMPORT_RIVAL, 1758, OWNER, "Disk group %s: import failed: another host imported the group at the same time")
 /* clang-format on */
 

@@ -20,6 +20,10 @@
 	  "is missing; try again when the disk is back, or add a mirror first") \
 	X(GUARD_MIRRORS, 1658, LAST, "Volume %s: would be left with %u of its %u mirrors; add a mirror first " \
 	  "(vxassist -g %s mirror %s)") \
+	X(GUARD_SOUND, 1660, LAST, "Plex %s: is the last up-to-date mirror of volume %s that is on no failing disk; " \
+	  "add a mirror first, or remove the one on disk %s") \
+	X(GUARD_HOLES, 1661, LAST, "Plex %s: would be overwritten from volume %s, which has lost the sectors %.200s; " \
+	  "save what you need, and repeat with -f") \
 	X(GUARD_DISK, 1659, LAST, "Disk %s: has plex %s, which may hold the newest data of volume %s; choose a plex first " \
 	  "(vxmend -g %s fix clean PLEX), or remove the volume")
 
@@ -30,6 +34,8 @@
 	  "shows it, vxtask monitor waits for it, vxtask abort ends it)") \
 	X(COPY_FAILED, 1681, ERROR, INVAL, "Volume %s: the copy to %s%s is not complete: %s (vxprint -g %s -ht %s)") \
 	X(RESYNC_FAILED, 1682, ERROR, INVAL, "Volume %s: its plexes are not in sync: %s (vxrecover -g %s -s %s)") \
+	X(SOURCE_UNREADABLE, 1684, ERROR, LAST, "Volume %s: is not copied, and nothing was changed: disk %s cannot read a " \
+	  "sector in the MiB from sector %llu on, which the target may still have; save what you need, and repeat with -f") \
 	X(RECORD_TYPE, 1683, ERROR, NOTFOUND, "%s: is a %s, and the options select other types (add -%c)")
 /* clang-format on */
 

@@ -9,6 +9,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/tenure.h"
 
@@ -133,6 +134,14 @@ static void shelf_disks_of_labels(struct shelf *shelf, const char *dgid, struct 
 
 		if (disk->error == 0 && !disk->duplicate && strcmp(disk->label.dgid, dgid) == 0) {
 			shelf_disks_add(disks, disk->label.diskid, disk->path);
+		}
+	}
+	/* D39: the copies may still have the path of a disk that is now of the other side. */
+	for (size_t i = 0; i < disk_count(shelf->configd->disks); i++) {
+		const struct disk *disk = disk_at(shelf->configd->disks, i);
+
+		if (disk_is_of_other_history(disk) && strcmp(disk->read_label.dgid, dgid) == 0) {
+			shelf_disks_add(disks, disk->read_label.diskid, NULL);
 		}
 	}
 }

@@ -3,6 +3,7 @@
 #include "vxconfigd/monitor/failing.h"
 
 #include "base/log.h"
+#include "base/mutant.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
@@ -28,7 +29,7 @@ void failing_report(struct configd *configd, const char *diskid, Vx__Ailment ail
 		const Vx__Dm *dm =
 			group_records_health(group) ? config_dm_disk(group->config, diskid) : NULL;
 
-		if (dm == NULL || group->state != GROUP_ENABLED ||
+		if (dm == NULL || LIFE_MUTANT(V97_FAILING) || group->state != GROUP_ENABLED ||
 		    group->configd->monitor_context->heal == NULL ||
 		    !disk_ailment_changes(dm, ailment, is_over)) {
 			continue;

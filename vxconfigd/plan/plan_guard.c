@@ -6,9 +6,11 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "base/sector_ranges.h"
 #include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/api/undecided.h"
+#include "vxconfigd/plan/plan_health.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/snapshot.h"
 
@@ -22,6 +24,8 @@ struct guard {
 struct copies_of {
 	const Vx__Plex *current;  /* one that is up to date, or NULL */
 	const Vx__Plex *readable; /* one of those on disks that the master can access, or NULL */
+	const Vx__Plex *sound;	  /* a readable mirror that is on no failing disk, or NULL */
+	const Vx__Dm *failing;	  /* a failing disk of another readable plex */
 	const Vx__Dm *missed;	  /* a disk that the master misses for another of them */
 	unsigned int mirrors;	  /* lasting ones that are up to date */
 	unsigned int attaching;	  /* lasting ones that will be */
@@ -52,6 +56,12 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 
 		const Vx__Dm *missed = view.env != NULL ? plan_disk_missed(&view, plex) : NULL;
 
+		const Vx__Dm *failing = plex_failing_disk(config, plex);
+
+		if (missed == NULL && failing == NULL && plex_role(plex) == PLEX_IS_MIRROR) {
+			copies.sound = plex;
+		}
+		copies.failing = failing != NULL ? failing : copies.failing;
 		copies.current = plex;
 		copies.mirrors += plex_role(plex) == PLEX_IS_MIRROR;
 		copies.missed = missed != NULL ? missed : copies.missed;
@@ -63,6 +73,15 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 
 /* ---- what becomes of one plex ---- */
 
+/* Returns true if the source lists unreadable sectors that the target does not. */
+static bool plex_lacks_more(const Vx__Plex *source, const Vx__Plex *target)
+{
+	struct sector_ranges lacked, had;
+
+	return sector_ranges_parse(source->unreadable, &lacked) &&
+	       sector_ranges_parse(target->unreadable, &had) && !sector_ranges_include(&had, &lacked);
+}
+
 /* The master's last scan may be ten seconds old, so every node reads the source's disks for its
  * vote. */
 static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx__Plex *old)
@@ -71,6 +90,14 @@ static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx_
 	struct copies_of copies = copies_in(guard, guard->after, vol);
 	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
 
+	if (copies.readable != NULL && plex_lacks_more(copies.readable, old) &&
+	    content_in(guard->before, old) == PLEX_HOLDS_CURRENT) {
+		const Vx__Plex *source = config_plex_rid(guard->before, copies.readable->rid);
+		const Vx__Vol *owner = source != NULL ? config_vol_rid(guard->before, source->vol_rid) : NULL;
+
+		return plan_say(work, GUARD_HOLES, old->name, (owner != NULL ? owner : vol)->name,
+				copies.readable->unreadable);
+	}
 	if (copies.readable != NULL) {
 		if (content_in(guard->before, old) == PLEX_HOLDS_CURRENT && work->plan != NULL) {
 			plan_need_plex(work, copies.readable);
@@ -130,6 +157,10 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 		return is.current == NULL ? plan_say(work, PLEX_LAST, was.readable->name, vol->name)
 					  : plan_say(work, GUARD_LAST, was.readable->name,
 						     vol->name, work->env->node, is.missed->name);
+	}
+	if (was.sound != NULL && is.sound == NULL && is.failing != NULL && was.failing != NULL &&
+	    (guard->purpose & PURPOSE_NO_COPY) == 0) {
+		return plan_say(work, GUARD_SOUND, was.sound->name, vol->name, is.failing->name);
 	}
 	if (is.mirrors + is.attaching < was.mirrors &&
 	    (guard->purpose & PURPOSE_FEWER_MIRRORS) == 0) {

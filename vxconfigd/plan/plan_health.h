@@ -17,4 +17,7 @@ int plan_disk_ailment(const Vx__Config *config, uint64_t dm_rid, uint64_t ailmen
 int plan_unreadable(const Vx__Config *config, uint64_t vol_rid, struct sector_range range,
 		    bool lists, struct plan **out_plan);
 
+/* Returns a disk of the plex that may lose data, which a slow or full one does not; or NULL. */
+const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex);
+
 #endif

@@ -10,6 +10,7 @@
 #include "base/proto.h"
 #include "vxconfigd/api/plex_model.h"
 #include "vxconfigd/plan/plan_mend.h"
+#include "vxconfigd/plan/plan_health.h"
 #include "vxconfigd/plan/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
@@ -238,7 +239,7 @@ static unsigned int reduce_have(const struct plan_work *work, const Vx__Vol *vol
 
 /*
  * The one to go: a plex that counts, unless it is the last such. Among equals it is one that is not
- * up to date or not accessible, then the youngest. NULL: none is meant.
+ * up to date, not accessible or on a failing disk, then the youngest. NULL: none is meant.
  */
 static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol, bool is_log)
 {
@@ -255,7 +256,9 @@ static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol,
 		}
 
 		int rank = (reduce_counts(vol, plex, is_log) == has_several ? 4 : 0) +
-			   (!plex_is_complete(vol, plex) ? 2 : plan_disk_missed(work, plex) != NULL);
+			   (!plex_is_complete(vol, plex)	     ? 3
+			    : plan_disk_missed(work, plex) != NULL ? 2
+								   : plex_failing_disk(work->after, plex) != NULL);
 
 		if (rank >= best_rank) {
 			best = plex;

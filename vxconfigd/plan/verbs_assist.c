@@ -40,7 +40,7 @@ const struct verb assist_verbs[] = {
 	  "o:allvols", "vxassist -g GROUP [-o allvols] snapshot [VOLUME [NAME] | VOLUME...]",
 	  false },
 	{ "vxassist", "snapback", VERB_CHANGE, plan_snapshot_back, 1, MANY, "",
-	  "o:resyncfromreplica o:resyncfromoriginal o:nofmr " PACE_FLAGS,
+	  "f o:resyncfromreplica o:resyncfromoriginal o:nofmr " PACE_FLAGS,
 	  "vxassist -g GROUP [-b] [-o resyncfromreplica,nofmr,slow[=MS],iosize=SIZE] snapback "
 	  "SNAPSHOT...",
 	  false },
@@ -62,12 +62,12 @@ const struct verb assist_verbs[] = {
 	  "vxsnap -g GROUP make source=VOLUME/newvol=NAME[/plex=PLEX,...|/nmirror=NUMBER]...",
 	  false },
 	{ "vxsnap", "reattach", VERB_CHANGE, plan_snapshot_back, 1, MANY, "source",
-	  "o:nofmr " PACE_FLAGS,
+	  "f o:nofmr " PACE_FLAGS,
 	  "vxsnap -g GROUP [-b] [-o nofmr,slow[=MS],iosize=SIZE] reattach SNAPSHOT... "
 	  "[source=VOLUME]",
 	  false },
 	{ "vxsnap", "restore", VERB_CHANGE, plan_snapshot_restore, 1, 1, "source destroy",
-	  "o:nofmr " PACE_FLAGS,
+	  "f o:nofmr " PACE_FLAGS,
 	  "vxsnap -g GROUP [-o nofmr,slow[=MS],iosize=SIZE] restore VOLUME source=SNAPSHOT",
 	  false },
 	{ "vxsnap", "dis", VERB_CHANGE, plan_snapshot_clear, 1, MANY, "", "",

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/log.h"
@@ -209,13 +210,38 @@ static int import_check_proof(struct import *import, const struct copies_found *
 	return -VX_E_AGAIN;
 }
 
+/* D40: the side that is given up may have counted further, and the nodes may remember that. */
+static uint64_t import_highest_epoch(const struct import *import, const struct copies_found *found)
+{
+	const struct configd *configd = import->req->configd;
+	uint64_t highest = 0;
+	struct memory_group known;
+
+	if (!group_history_is_chosen(import->req->request)) {
+		return 0;
+	}
+	if (memory_get(configd->memory, found->config->dg->dgid, &known)) {
+		highest = known.epoch;
+	}
+	for (size_t i = 0; i < disk_count(configd->disks); i++) {
+		const struct disk *disk = disk_at(configd->disks, i);
+
+		if (disk->copy != NULL && strcmp(disk->read_label.dgid, import->target.dgid) == 0 &&
+		    disk->copy->epoch > highest) {
+			highest = disk->copy->epoch;
+		}
+	}
+	return highest;
+}
+
 /* A view claims the copies of each group of this cluster, also of one that it leaves out for its name (D30). */
 static bool import_needs_epoch(const struct import *import, const struct copies_found *found)
 {
 	uint64_t epoch = cview_epoch(&import->req->configd->cluster);
 	bool claimed = import->target.ours && found->claimed == epoch && found->config->epoch < epoch;
 
-	return found->max_epoch > epoch || (found->max_epoch == epoch && !claimed);
+	return found->max_epoch > epoch || (found->max_epoch == epoch && !claimed) ||
+	       import_highest_epoch(import, found) >= epoch;
 }
 
 static void import_on_read(void *ctx, struct copies_found *found)
@@ -250,7 +276,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
-		configd->cluster.epoch_floor = found->max_epoch;
+		configd->cluster.epoch_floor = MAX(found->max_epoch, import_highest_epoch(import, found));
 		configd->cluster.wait_view = true;
 		clust_ask_view(configd->clust, "a disk group with a higher epoch is imported");
 		rc = -VX_E_AGAIN;

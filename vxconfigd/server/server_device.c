@@ -12,6 +12,8 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/disk/disk_watch.h"
+#include "vxconfigd/group/tenure.h"
 #include "vxconfigd/server/server.h"
 
 struct device_job {
@@ -20,6 +22,7 @@ struct device_job {
 	Vx__Reply *reply;
 	size_t index;
 	struct disk_relabel release; /* clearimport: the label as the scan found it */
+	char watched_dgid[DISK_ID_SIZE]; /* ... and the group whose owner was silent */
 };
 
 static void device_next(struct device_job *job);
@@ -132,6 +135,24 @@ static const char *device_user(struct configd *configd, const struct disk *devic
 	return NULL;
 }
 
+/* T23: nothing can stop the owner from here, so -f does not help. */
+static void clear_on_watched(void *ctx, bool is_alive)
+{
+	struct device_job *job = ctx;
+	const struct disk_label *label = &job->release.label;
+	char why[2 * VX_REASON_MAX];
+
+	if (is_alive) {
+		snprintf(why, sizeof(why), "its owner is alive and uses disk group %s; deport the group there",
+			 label->group);
+		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
+	} else if (group_find_on_node(job->configd, label->dgid) != NULL) {
+		device_refuse(job, DEVICE_IN_GROUP, device_name(job), label->group);
+	} else if (!device_dry_run(job)) {
+		disk_label_write(job->configd->disks, &job->release, 1, device_on_done, job);
+	}
+}
+
 /* Only a clean close or a deport leaves a checkpoint without members (R12). */
 static void clear_on_read(void *ctx, struct copies_found *found)
 {
@@ -152,10 +173,11 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 					: "too few configuration copies are readable",
 			 member != NULL ? member->name : "");
 		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
-	} else if (group_find_on_node(job->configd, label->dgid) != NULL) {
-		device_refuse(job, DEVICE_IN_GROUP, device_name(job), label->group);
-	} else if (!device_dry_run(job)) {
-		disk_label_write(job->configd->disks, &job->release, 1, device_on_done, job);
+	} else if (label->host[0] != '\0' && strcmp(job->watched_dgid, label->dgid) != 0) {
+		memcpy(job->watched_dgid, label->dgid, sizeof(job->watched_dgid));
+		disk_watch(job->configd->disks, label->dgid, job->configd->tenures->identity.holder, clear_on_watched, job);
+	} else {
+		clear_on_watched(job, false);
 	}
 }
 

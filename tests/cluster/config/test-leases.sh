@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=60 needs=released
+# test: tier=ci lab=own seconds=50 needs=released
 #
 # One owner of a private group (T22 to T24, D43, D44, V96): with a new name, beside its clone, through an outage (V55),
 # and beside a host of release 0.2.0.
 #
-#	a, b: hosts without a cluster	c: the same with release 0.2.0		d1 d2 d3: the private group data
+#	a, b: hosts without a cluster	c: the same with release 0.2.0		d1 d2 d3: the private group data	d4 d5: halves
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -30,7 +30,7 @@ paths() {	# paths fail|heal
 }
 
 said=$("$TREE/tests/build-released" 0.2.0 2>&1) || skip "$said"
-lab_start 3 --disks 3 --size 48
+lab_start 3 --disks 5 --size 48
 check "c gets release 0.2.0" eval 'lab crash c && lab product c build/released-0.2.0 && lab boot c'
 check "a starts" host_start a
 check "a makes a group" on a sh -ec "vxdisk setup d1 d2 d3 privlen=1m; vxdg init data d1=d1 d2=d2 d3=d3
@@ -45,6 +45,7 @@ check "b becomes a clone of a" on b sh -ec "hostname a.example.org; mkdir -p /va
 check "b starts" host_start b
 check "b cannot import the group" fails_with 'V-80-1-1756 ' b vxdg import data
 check "... and has not taken it at its start" not on b test -e $V
+check "... and cannot clear its lock" fails_with 'is alive' b vxdisk -f clearimport d3
 check "a goes on" write_word a second
 
 echo "# an outage that outlasts the leases"
@@ -60,6 +61,20 @@ echo "# -C beside a living owner"
 check "b takes the group" on b sh -ec "vxdg -C import data; vxvol -g data startall"
 check "a can no longer write" not write_word a late
 wait_for 20 "b has the last acknowledged write" shows b third
+
+echo "# a host chooses the other side of a group that it has run (D40)"
+check "a makes a group of two disks" on a sh -ec "vxdisk setup d4 d5 privlen=1m; vxdg init halves d4=d4 d5=d5
+	vxassist -g halves make vol1 1m layout=mirror,nolog init=zero"
+check "each host loses one" eval 'lab disk-fail a d5 && lab disk-fail b d4'
+V=/dev/vx/rdsk/halves/vol1
+wait_for 20 "a goes on with d4" write_word a ours
+check "b takes d5" on b sh -ec "vxdisk scandisks; vxdg -Cf import halves"
+wait_for 20 "... and writes" write_word b theirs
+check "both deport it" eval 'on a vxdg deport halves && on b vxdg deport halves'
+check "the paths are back" eval 'lab disk-heal a d5 && lab disk-heal b d4'
+check "a imports the side of b" on a vxdg -o selectcp=d5 import halves
+wait_for 20 "... with its data" shows a theirs
+V=/dev/vx/rdsk/data/vol1
 
 echo "# release 0.2.0"
 check "c starts" host_start c

@@ -85,6 +85,7 @@ check "... and no daemon is left" not on a pidof vxiod vxconfigd
 for disk in d1 d2 d3; do
 	check "the path to $disk fails" lab disk-fail a $disk
 done
+check "the host gets a new name" on a hostname a.example.org
 check "the service starts without its disks" service_start a
 check "... and has no group" has_groups a ''
 for disk in d1 d2 d3; do

@@ -22,6 +22,14 @@ has_problem() {	# has_problem ID
 	on b sh -c 'vxstatus --json || true' | jq -e --arg id "$1" '.problems | any(.id == $id)'
 }
 
+# Sector 136 of the second column is sector 392 of the stripe.
+column_spoil() {
+	local disk sector
+
+	read -r disk sector < <(on a vxprint -g data -ht wide-L02 | awk '$1 == "sd" { print $4, $5; exit }')
+	lab disk-bad "$disk" $((PRIVATE_SECTORS + sector + 136)) 8
+}
+
 is_redundant() {
 	on a vxinfo -g data -r vol1 | tee /dev/stderr | grep -qw full
 }
@@ -50,6 +58,24 @@ check "the block itself fails on the healthy disk" not on b dd if=$V of=/dev/nul
 check "it is written again" on b dd if="$WORK/data" of=$V bs=4k skip=$BAD_BLOCK seek=$BAD_BLOCK count=1 oflag=direct conv=notrunc
 check "... and the other node reads the whole volume" on a cmp $V "$WORK/data"
 check "... which lists nothing any more" not has_problem volume.unreadable
+
+echo "# the last good copy of a sector"
+check "a volume gets a snapshot" on a sh -ec "vxassist -g data make vol2 4m d3; vxsnap -g data addmir vol2 d4
+	vxsnap -g data make source=vol2/newvol=snap"
+check "a sector of the origin goes bad" lab disk-bad d3 $((PRIVATE_SECTORS + 8 * BAD_BLOCK))
+check "the snapshot is not refreshed" fails_with 'V-80-1-1684 .* disk d3 ' b vxsnap -g data refresh snap
+check "... but the origin is restored from it" on b vxsnap -g data restore vol2 source=snap destroy=yes
+check "the volume is removed" eval 'on a vxassist -g data remove volume vol2 && lab disk-heal all d3'
+check "a mirror is put on the failing disk" on a vxassist -g data mirror vol1 d1
+check "the healthy one is not given up" fails_with 'V-80-1-1660 ' a vxassist -g data remove mirror vol1 '!d2'
+check "... and the failing one goes first" on a sh -ec "vxassist -g data remove mirror vol1; vxprint -g data -ht vol1 | grep '^sd.* d2 '"
+check "a layered volume loses a block in its second column" eval "on a sh -ec 'vxassist -g data make wide 4m \
+	layout=stripe-mirror,nolog ncol=2 stripeunit=64k init=zero d1 d2 d3 d4; vxassist -g data remove mirror wide' && column_spoil"
+check "it is mirrored again" on a vxassist -g data mirror wide d1 d2 d3 d4
+check "the status gives the sectors of the whole volume" output_has 'data/wide has lost .*: 392\+8\.' on a sh -c 'vxstatus || true'
+check "... which are those that fail" not on b dd if=/dev/vx/rdsk/data/wide of=/dev/null bs=4k skip=49 count=1 iflag=direct
+check "the volume is removed" on a sh -ec "vxassist -g data remove volume wide
+	for disk in d2 d3 d4; do vxedit -g data set failing=off \$disk; done"
 
 echo "# a disk that refuses writes"
 check "a new mirror avoids the failing disk" on a sh -ec "vxedit -g data set reserve=on d4; vxassist -g data mirror vol1

@@ -253,6 +253,8 @@ static void judge_failing(struct judge *judge, const struct json_object *disk)
 		fact_text(disk, "failing_text"));
 	if (fact_is(disk, "failing_reason", "full")) {
 		remedy(judge, "Add space to the pool on the array");
+	} else if (fact_is(disk, "failing_reason", "writes")) {
+		remedy(judge, "Make the disk writable again; or: vxevac -g %s %s", group, name);
 	} else {
 		remedy(judge,
 		       "vxevac -g %s %s; or, once it is repaired: vxedit -g %s set failing=off %s",

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The groups, disks and volumes of the model. */
+#include <sys/param.h>
+
 #include "base/sector_ranges.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -199,21 +201,64 @@ static const char *plex_state(const Vx__Plex *plex)
 	return plex->kstate == VX__KSTATE__KS_DETACHED ? "detached" : "stopped";
 }
 
-/* V98: all up-to-date plexes of a volume have the same list. */
-static void add_unreadable(struct json_object *volume, const Vx__Plex *plex)
+/* Returns the stripe of a layered volume, or NULL. */
+static const Vx__Plex *stripe_of(const Vx__Config *config, uint64_t vol_rid)
 {
-	struct sector_ranges ranges;
-	uint64_t sectors = 0;
+	for (size_t i = 0; vol_rid != 0 && i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
 
-	if (!plex_is_current(plex) || !sector_ranges_parse(plex->unreadable, &ranges) ||
-	    ranges.count == 0) {
+		if (plex->vol_rid == vol_rid && plex->layout == VX__LAYOUT__LAYOUT_STRIPE) {
+			return plex;
+		}
+	}
+	return NULL;
+}
+
+/* Adds sectors of a column to a list, at their offsets in the stripe, as far as the list has room. */
+static void ranges_add_column(struct sector_ranges *ranges, const Vx__Plex *stripe, uint32_t column,
+			      struct sector_range range)
+{
+	if (stripe == NULL) {
+		sector_ranges_add(ranges, range);
 		return;
 	}
-	for (size_t i = 0; i < ranges.count; i++) {
-		sectors += ranges.range[i].end - ranges.range[i].first;
+	for (bool has_room = true; has_room && range.first < range.end;) {
+		uint64_t width = stripe->stripe_width, within = range.first % width;
+		uint64_t first = (range.first / width * stripe->columns + column) * width + within;
+		uint64_t count = MIN(range.end - range.first, width - within);
+
+		has_room = sector_ranges_add(ranges, (struct sector_range){ first, first + count });
+		range.first += count;
 	}
+}
+
+/*
+ * V98: all up-to-date plexes of a volume have the same list. A subvolume has no device, so its
+ * sectors count for the layered volume.
+ */
+static void add_unreadable(const struct storage *storage, size_t owner, const Vx__Plex *plex)
+{
+	const Vx__Config *config = storage->config;
+	const Vx__Vol *vol = config->vol[owner];
+	size_t parent = INDEX_OF(config, vol, vol->upper_rid);
+	struct json_object *volume = storage->volume[parent < config->n_vol ? parent : owner].json;
+	struct sector_ranges own, all;
+	char text[SECTOR_RANGES_TEXT_SIZE];
+	uint64_t sectors = 0;
+
+	if (!plex_is_current(plex) || !sector_ranges_parse(plex->unreadable, &own) || own.count == 0 ||
+	    !sector_ranges_parse(fact_text(volume, "unreadable_sectors"), &all)) {
+		return;
+	}
+	for (size_t i = 0; i < own.count; i++) {
+		ranges_add_column(&all, stripe_of(config, vol->upper_rid), vol->column, own.range[i]);
+	}
+	for (size_t i = 0; i < all.count; i++) {
+		sectors += all.range[i].end - all.range[i].first;
+	}
+	sector_ranges_format(&all, text);
 	json_add_number(volume, "unreadable_bytes", sectors * VX_SECTOR);
-	json_add_text(volume, "unreadable_sectors", plex->unreadable);
+	json_add_text(volume, "unreadable_sectors", text);
 }
 
 static void add_plex(struct storage *storage, size_t index)
@@ -232,7 +277,7 @@ static void add_plex(struct storage *storage, size_t index)
 	json_add_text(plex, "state", plex_state(record));
 	json_add_text(plex, "layout",
 		      record->layout == VX__LAYOUT__LAYOUT_STRIPE ? "stripe" : "concat");
-	add_unreadable(storage->volume[owner].json, record);
+	add_unreadable(storage, owner, record);
 	storage->plex[index].subdisks = json_list(plex, "subdisks");
 }
 

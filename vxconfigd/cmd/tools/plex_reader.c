@@ -108,6 +108,18 @@ static int subdisk_read(struct plex_reader *reader, const Vx__Sd *sd, uint64_t o
 	return -ENODEV;
 }
 
+bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer)
+{
+	const Vx__Config *config = reader->group->config;
+
+	for (size_t i = 0; i < config->n_dm && i < VX_DISKS_MAX; i++) {
+		if (strcmp(config->dm[i]->name, reader->failed_disk) == 0) {
+			return reader->fd[i] >= 0 && pread(reader->fd[i], buffer, VX_BLOCK, 0) == VX_BLOCK;
+		}
+	}
+	return false;
+}
+
 static const Vx__Sd *subdisk_at(const Vx__Config *config, const Vx__Plex *plex,
 				struct plex_position position)
 {

@@ -6,6 +6,7 @@
 #ifndef VX_CMD_TOOLS_PLEX_READER_H
 #define VX_CMD_TOOLS_PLEX_READER_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"
@@ -36,6 +37,9 @@ const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *
  */
 int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_sectors,
 	      uint64_t length_sectors, uint8_t *out);
+
+/* Returns true if the label of failed_disk can be read into the buffer, so the disk is not away. */
+bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer);
 
 /* Where a sector of a plex lies in its column, and how many sectors follow it there. */
 struct plex_position {

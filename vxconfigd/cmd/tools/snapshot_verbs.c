@@ -24,6 +24,7 @@
 #include "vxconfigd/cmd/print/print_snapshot.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/snapshot_wait.h"
+#include "vxconfigd/cmd/tools/source_probe.h"
 
 struct run {
 	const struct tool_io *io;
@@ -44,6 +45,16 @@ static const char *run_attr(const struct run *run, const char *key)
 		}
 	}
 	return NULL;
+}
+
+static bool run_has_flag(const struct run *run, const char *flag)
+{
+	for (size_t i = 0; i < run->typed->n_flag; i++) {
+		if (strcmp(run->typed->flag[i], flag) == 0) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* A further request of the command, without operands, attributes or flags; proto_free() it. */
@@ -174,6 +185,17 @@ static const Vx__Vol *origin_of(const Vx__Reply *reply, const char *snapshot)
 	return vol != NULL ? listing_origin_of(reply_config(reply), vol) : NULL;
 }
 
+/* V93: the copy goes from the origin to the snapshot, or the other way round in a restore. */
+static int source_check(const struct run *run, const Vx__Reply *before, const char *snapshot, bool restores)
+{
+	const Vx__Vol *origin = origin_of(before, snapshot);
+
+	if (origin == NULL || run_has_flag(run, "f")) {
+		return 0;
+	}
+	return source_probe(run->io, run->typed, restores ? snapshot : origin->name);
+}
+
 /* Waits for the attaches of the volume that began after the reply before was given. */
 static int attaches_wait(const struct run *run, const Vx__Reply *before, const Vx__Vol *vol)
 {
@@ -207,6 +229,10 @@ static int verb_back(const struct run *run)
 	Vx__Reply *before = NULL;
 	int exit_code = copy_wait_query(run->io, run->typed, &before);
 
+	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
+		exit_code = source_check(run, before, run->typed->operand[i],
+					 run_has_flag(run, "o:resyncfromreplica"));
+	}
 	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
 	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
 		exit_code = attaches_wait(run, before, origin_of(before, run->typed->operand[i]));
@@ -365,7 +391,8 @@ static int verb_refresh(const struct run *run)
 
 		reattach.verb = "reattach";
 		reattach.refreshes = true;
-		exit_code = step_send(run, &reattach, false);
+		exit_code = source_check(run, before, name, false);
+		exit_code = exit_code == 0 ? step_send(run, &reattach, false) : exit_code;
 		origin = command_changes(run->command) ? origin_of(before, name) : NULL;
 	}
 	if (exit_code == 0 && origin != NULL) {
@@ -413,6 +440,7 @@ static int verb_restore(const struct run *run)
 
 	int exit_code = copy_wait_query(run->io, run->typed, &before);
 
+	exit_code = exit_code == 0 ? source_check(run, before, name, true) : exit_code;
 	exit_code = exit_code == 0 ? verb_take(run) : exit_code;
 	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
 		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))

@@ -29,7 +29,7 @@ static const struct tool_option vxassist_options[] = {
 	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait for the copy", VERBS_OF_SPACE },
 	OPTION_ROW_WORDS("ordered, allvols, resyncfromreplica, nofmr, slow[=MS], iosize=SIZE",
 			 VERBS_THAT_COPY " snapshot maxsize"),
-	OPTION_ROW_FORCE(VERBS_OF_SPACE " snapshot snapclear snapabort"),
+	OPTION_ROW_FORCE(VERBS_OF_SPACE " snapshot snapback snapclear snapabort"),
 	OPTION_ROW_TASK_TAG(VERBS_THAT_COPY " addlog shrinkto shrinkby"),
 	{ 'U', "usetype", "TYPE", OPTION_LOCAL, NULL,
 	  "fsgen or gen: the usage type that the volume gets, or must have",

@@ -9,7 +9,7 @@ static const struct tool_option vxsnap_options[] = {
 	OPTION_ROW_DRY_RUN('n', "prepare addmir rmmir make reattach refresh restore dis unprepare"),
 	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait until the mirror is synchronized",
 	  "prepare addmir make reattach" },
-	OPTION_ROW_FORCE("dis unprepare"),
+	OPTION_ROW_FORCE("dis unprepare reattach refresh restore"),
 	OPTION_ROW_WORDS("nofmr: copy everything; slow[=MS], iosize=SIZE: throttle the copy",
 			 "addmir reattach refresh restore"),
 	OPTION_ROW_TASK_TAG("addmir reattach refresh restore"),
