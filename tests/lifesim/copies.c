@@ -55,22 +55,21 @@ static unsigned int plex_disks(const Vx__Config *config, const Vx__Plex *plex)
 	return disks;
 }
 
-struct san_disk *copies_spoil_log(struct san_disk *disk)
+struct san_disk *copies_find_only_log(uint64_t *out_offset)
 {
 	const Vx__Config *config = model.config;
 
 	for (size_t i = 0; config != NULL && i < config->n_sd; i++) {
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
-		const struct san_disk *found = disk_of(config, config->sd[i]);
+		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+		const struct san_disk *disk = disk_of(config, config->sd[i]);
 
-		if (plex != NULL && plex->is_log && plex->vol_rid != 0 && found != NULL && volume_plexes(config, config_vol_rid(config, plex->vol_rid), true) == 1) {
-			disk->bad_offset = 0;
-			disk = &san.disk[found - san.disk];
-			disk->bad_offset = DISK_PUBLIC_OFFSET + config->sd[i]->disk_offset * VX_SECTOR;
-			break;
+		if (vol != NULL && plex->is_log && disk != NULL && volume_plexes(config, vol, true) == 1) {
+			*out_offset = DISK_PUBLIC_OFFSET + config->sd[i]->disk_offset * VX_SECTOR;
+			return &san.disk[disk - san.disk];
 		}
 	}
-	return disk;
+	return NULL;
 }
 
 /* ---- counting ---- */

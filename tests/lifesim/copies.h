@@ -21,8 +21,8 @@ struct copy_count {
 		lasting_disks; /* the same without snapshot mirrors and the targets of copies */
 };
 
-/* Moves the unreadable sector of the disk into the only log of a volume, if there is one. Returns the disk that has it. */
-struct san_disk *copies_spoil_log(struct san_disk *disk);
+/* Returns the disk and the byte offset of a log that is the only one of its volume, or NULL. */
+struct san_disk *copies_find_only_log(uint64_t *out_offset);
 struct copy_count copies_tally(const struct model_volume *volume);
 /*
  * Ends the run unless each plex that the records call up to date has all acknowledged writes.

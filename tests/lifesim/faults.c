@@ -2,12 +2,11 @@
 /* What goes wrong in a run. */
 #include "tests/lifesim/faults.h"
 
-#include "tests/lifesim/copies.h"
-
 #include <stdio.h>
 #include <string.h>
 
 #include "base/limits.h"
+#include "tests/lifesim/copies.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/san.h"
@@ -226,6 +225,23 @@ static void fault_disk(void)
 	cut_for((struct cut){ { disk, disk, disk } }, fault_duration());
 }
 
+static void handover_end(void *ctx)
+{
+	(void)ctx;
+	fault_blackout();
+}
+
+/* The disk that was away still has the lock of the former owner when the hosts boot. */
+static void fault_handover(void)
+{
+	unsigned int disk = 1u << world_below(san.disk_count);
+	uint64_t duration_us = world_below(6 * SECONDS);
+
+	cut_for((struct cut){ { disk, disk, disk } }, duration_us);
+	fault_race();
+	fault_end_after(duration_us, handover_end, NULL);
+}
+
 static void fault_outage(void)
 {
 	cut_for((struct cut){ { ~0u, ~0u, ~0u } }, fault_duration());
@@ -305,9 +321,20 @@ static void writes_heal(void *ctx)
 	disk->refuses_writes--;
 }
 
+/* Logs are so small that chance alone would hardly ever hit one. */
+static struct san_disk *disk_to_damage(uint64_t *out_offset)
+{
+	*out_offset = DISK_PUBLIC_OFFSET + world_below(2048) * VX_SECTOR;
+
+	struct san_disk *disk = world_chance(40) ? copies_find_only_log(out_offset) : NULL;
+
+	return disk != NULL ? disk : disk_any();
+}
+
 static void fault_writes(void)
 {
-	struct san_disk *disk = disk_any();
+	uint64_t offset = 0;
+	struct san_disk *disk = disk_to_damage(&offset);
 
 	world_trace("FAULT %s fails its writes", disk->name);
 	disk->refuses_writes++;
@@ -316,20 +343,21 @@ static void fault_writes(void)
 	} else {
 		has_permanent_damage = true;
 	}
+	if (faults_have(FAULT_blackout) && world_chance(50)) { /* Dirty logs must then be merged. */
+		fault_blackout();
+	}
 }
 
 static void fault_sector(void)
 {
-	struct san_disk *disk = disk_any();
+	uint64_t offset = 0;
+	struct san_disk *disk = disk_to_damage(&offset);
 
 	if (!has_permanent_damage) {
 		has_permanent_damage = true;
 		faults.has_lost_sector = true;
 		faults.stamp_at_lost_sector = model.last_stamp;
-		disk->bad_offset = DISK_PUBLIC_OFFSET + world_below(2048) * VX_SECTOR;
-		if (world_chance(50)) {
-			disk = copies_spoil_log(disk);
-		}
+		disk->bad_offset = offset;
 		world_trace("FAULT %s cannot read byte %llu", disk->name,
 			    (unsigned long long)disk->bad_offset);
 	}
