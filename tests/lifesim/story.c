@@ -133,7 +133,7 @@ static bool group_import_forced_side(struct host *host, const char *kind)
 	struct shell_job *job = faults_have(FAULT_site) ? shell_start(host, "vxsplitlines") : NULL;
 
 	return job != NULL && shell_wait(job, RETURN_LIMIT_US) == 0 &&
-	       strstr(job->output, "selectcp") != NULL &&
+	       strstr(job->output, "the side with") != NULL &&
 	       shell_run(host, "vxdg %s -o overridessb import data", kind) == 0;
 }
 
@@ -155,6 +155,19 @@ static bool group_import_by_id(struct host *host, const char *kind, const char *
 					   model.config->dg->dgid) == 0;
 }
 
+/* The model knows one group, so the old one must not live on where the administrator cannot see it. */
+static bool all_is_in_reach(void)
+{
+	for (unsigned int host = 0; host < world.host_count; host++) {
+		for (unsigned int disk = 0; disk < san.disk_count; disk++) {
+			if (san.disk[disk].path[host].cuts > 0 || !world.host[host].up) {
+				return false;
+			}
+		}
+	}
+	return true;
+}
+
 /* Does what an administrator would do when the group is nowhere in use. */
 static void group_bring_up(struct story *story)
 {
@@ -172,7 +185,7 @@ static void group_bring_up(struct story *story)
 	    (disks_are_given_up() && group_import_by_force(host, story->owner, kind)) ||
 	    group_import_forced_side(host, kind)) {
 		shell_run(host, "vxvol -g data startall");
-	} else if (!group_exists() && !group_init(host, kind)) {
+	} else if (!group_exists() && (model.config == NULL || all_is_in_reach()) && !group_init(host, kind)) {
 		disks_clear(host);
 	}
 }
@@ -358,8 +371,17 @@ static bool end_start_needs_choice(struct host *host, const struct model_volume 
 
 	struct shell_job *job = shell_start(host, line);
 
-	return shell_wait(job, RETURN_LIMIT_US) != 0 &&
-	       strstr(job->output, "on stale disks") != NULL;
+	if (shell_wait(job, RETURN_LIMIT_US) == 0) {
+		return false;
+	}
+
+	bool needs_choice = strstr(job->output, "on stale disks") != NULL;
+
+	if (strstr(job->output, "after vxassist remove log") != NULL) {
+		shell_run(host, "vxassist -g data remove log %s nlog=0", volume->vol->name);
+		shell_run(host, "%s", line);
+	}
+	return needs_choice;
 }
 
 static void end_read_volume(struct story *story, struct model_volume *volume)

@@ -168,6 +168,23 @@ static void format_run(struct worker_job *job)
 	}
 }
 
+/* A log plex that is in use and cannot be written is detached, so that it blocks no further change. */
+static void format_report_errors(const struct format *format)
+{
+	const struct op *op = &format->load.op;
+	struct volume *volume = iod_volume(op->iod, op->dgid, format->conf->rid);
+	uint32_t failed = 0;
+
+	for (uint32_t i = 0; volume != NULL && i < format->fresh.logs; i++) {
+		for (uint32_t k = 0; (format->log.failed >> i & 1) != 0 && k < volume->conf->logs; k++) {
+			failed |= (uint32_t)(volume->conf->log[k].rid == format->fresh.log[i].rid) << k;
+		}
+	}
+	if (failed != 0) {
+		control_log_errors(volume, failed);
+	}
+}
+
 static void format_done(struct worker_job *job)
 {
 	struct format *format = (struct format *)((char *)job - offsetof(struct format, job));
@@ -187,8 +204,11 @@ static void format_done(struct worker_job *job)
 			   format->conf->name, format->conf->regions,
 			   format->dirty ? ", all to be synchronised" : "");
 	}
+	format_report_errors(format);
 	format_end(format, format->error,
-		   format->error != 0 ? "cannot write the dirty region log" : NULL);
+		   format->error == 0 ? NULL :
+		   format->fold	      ? "cannot write the dirty region log (after vxassist remove log the volume starts)" :
+					"cannot write the dirty region log");
 }
 
 static struct iodisk *format_find_disk(void *ctx, const char *diskid)
