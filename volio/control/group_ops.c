@@ -168,20 +168,16 @@ static void format_run(struct worker_job *job)
 	}
 }
 
-/* A log plex that is in use and cannot be written is detached, so that it blocks no further change. */
+/* No I/O reveals a broken log of a volume with one plex. It is detached here, or it would block each attach. */
 static void format_report_errors(const struct format *format)
 {
 	const struct op *op = &format->load.op;
 	struct volume *volume = iod_volume(op->iod, op->dgid, format->conf->rid);
-	uint32_t failed = 0;
 
-	for (uint32_t i = 0; volume != NULL && i < format->fresh.logs; i++) {
-		for (uint32_t k = 0; (format->log.failed >> i & 1) != 0 && k < volume->conf->logs; k++) {
-			failed |= (uint32_t)(volume->conf->log[k].rid == format->fresh.log[i].rid) << k;
+	for (uint32_t i = 0; volume != NULL && volume->conf->logs == 0 && i < format->fresh.logs; i++) {
+		if ((format->log.failed >> i & 1) != 0) {
+			control_plex_error(volume, format->fresh.log[i].rid, 0, VX_BLOCK, true, -EIO);
 		}
-	}
-	if (failed != 0) {
-		control_log_errors(volume, failed);
 	}
 }
 
