@@ -64,7 +64,8 @@ struct san_disk *copies_find_only_log(uint64_t *out_offset)
 		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 		const struct san_disk *disk = disk_of(config, config->sd[i]);
 
-		if (vol != NULL && plex->is_log && disk != NULL && volume_plexes(config, vol, true) == 1) {
+		if (vol != NULL && plex->is_log && disk != NULL &&
+		    volume_plexes(config, vol, true) == 1) {
 			*out_offset = DISK_PUBLIC_OFFSET + config->sd[i]->disk_offset * VX_SECTOR;
 			return &san.disk[disk - san.disk];
 		}

@@ -19,7 +19,8 @@
 	X(clock, "the clock of a host jumps") \
 	X(rival, "another host imports the private group, by force if its owner is off") \
 	X(race, "all hosts import the group at the same moment") \
-	X(handover, "the group changes hands while a disk is away, and then all hosts lose their power") \
+	X(handover, \
+	  "the group changes hands while a disk is away, and then all hosts lose their power") \
 	X(seizure, "another host takes the group with -C from an owner that may be cut off") \
 	X(rename, "a host gets another name") \
 	X(twin, "a host boots with the name of another one") \

@@ -26,8 +26,8 @@ struct keeper {
 static struct keeper keepers[DISKS_MAX];
 static uint64_t generations[HOSTS_MAX]; /* the last that each host has bid with */
 
-static uint64_t asked_us[HOSTS_MAX];    /* when a command last asked to give the host the group */
-static bool is_asked[HOSTS_MAX]; /* ... and it has not taken the group over since */
+static uint64_t asked_us[HOSTS_MAX]; /* when a command last asked to give the host the group */
+static bool is_asked[HOSTS_MAX];     /* ... and it has not taken the group over since */
 
 static const struct host *private_owner;
 static uint64_t owner_since_us, given_up_us, cleared_us;
@@ -66,7 +66,8 @@ void owners_on_load(const Vx__Config *config)
 			world.running->host->node, private_owner->node);
 	}
 	if (private_owner != NULL && host != NULL && !is_asked[host->index] &&
-	    asked_us[host->index] < host->booted_us && !faults_have(FAULT_twin) && !faults_have(FAULT_site)) {
+	    asked_us[host->index] < host->booted_us && !faults_have(FAULT_twin) &&
+	    !faults_have(FAULT_site)) {
 		world_fail("OWNER host %s resumes the group, which %s has had since", host->node,
 			   private_owner->node);
 	}
@@ -99,7 +100,8 @@ static void keeper_follow(struct keeper *keeper, const struct host *host,
 		if (is_other) {
 			keeper_check_bid(keeper, host, record);
 		}
-		if (is_other && keeper->bid_us == 0 && record->claim.generation > keeper->generation) {
+		if (is_other && keeper->bid_us == 0 &&
+		    record->claim.generation > keeper->generation) {
 			keeper->bid_us = world.now_us;
 			keeper->bid_generation = record->claim.generation;
 		}
@@ -163,10 +165,11 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	    (block >= HEARTBEAT_BLOCK && block < HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)) {
 		return;
 	}
-	if (keeper->host == host && host == private_owner && !keeper->has_released && keeper->bid_us != 0 &&
-	    issued_us > keeper->bid_us + NOTICE_US && generations[host->index] < keeper->bid_generation &&
-	    io->offset < DISK_PUBLIC_OFFSET) {
-		world_fail("OWNER host %s writes its copy on %s after another host's bid", host->node, disk->name);
+	if (keeper->host == host && host == private_owner && !keeper->has_released &&
+	    keeper->bid_us != 0 && issued_us > keeper->bid_us + NOTICE_US &&
+	    generations[host->index] < keeper->bid_generation && io->offset < DISK_PUBLIC_OFFSET) {
+		world_fail("OWNER host %s writes its copy on %s after another host's bid",
+			   host->node, disk->name);
 	}
 	if (keeper->host != NULL && keeper->host != host && !keeper->has_released &&
 	    issued_us > keeper->since_us && generations[host->index] < keeper->generation &&

@@ -155,7 +155,8 @@ static bool group_import_by_id(struct host *host, const char *kind, const char *
 					   model.config->dg->dgid) == 0;
 }
 
-/* The model knows one group, so the old one must not live on where the administrator cannot see it. */
+/* The model knows one group, so the old one must not live on where the administrator cannot see it.
+ */
 static bool all_is_in_reach(void)
 {
 	for (unsigned int host = 0; host < world.host_count; host++) {
@@ -185,7 +186,8 @@ static void group_bring_up(struct story *story)
 	    (disks_are_given_up() && group_import_by_force(host, story->owner, kind)) ||
 	    group_import_forced_side(host, kind)) {
 		shell_run(host, "vxvol -g data startall");
-	} else if (!group_exists() && (model.config == NULL || all_is_in_reach()) && !group_init(host, kind)) {
+	} else if (!group_exists() && (model.config == NULL || all_is_in_reach()) &&
+		   !group_init(host, kind)) {
 		disks_clear(host);
 	}
 }

@@ -79,7 +79,8 @@ static bool plex_lacks_more(const Vx__Plex *source, const Vx__Plex *target)
 	struct sector_ranges lacked, had;
 
 	return sector_ranges_parse(source->unreadable, &lacked) &&
-	       sector_ranges_parse(target->unreadable, &had) && !sector_ranges_include(&had, &lacked);
+	       sector_ranges_parse(target->unreadable, &had) &&
+	       !sector_ranges_include(&had, &lacked);
 }
 
 /* The master's last scan may be ten seconds old, so every node reads the source's disks for its
@@ -93,7 +94,8 @@ static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx_
 	if (copies.readable != NULL && plex_lacks_more(copies.readable, old) &&
 	    content_in(guard->before, old) == PLEX_HOLDS_CURRENT) {
 		const Vx__Plex *source = config_plex_rid(guard->before, copies.readable->rid);
-		const Vx__Vol *owner = source != NULL ? config_vol_rid(guard->before, source->vol_rid) : NULL;
+		const Vx__Vol *owner =
+			source != NULL ? config_vol_rid(guard->before, source->vol_rid) : NULL;
 
 		return plan_say(work, GUARD_HOLES, old->name, (owner != NULL ? owner : vol)->name,
 				copies.readable->unreadable);

@@ -24,8 +24,10 @@ const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex)
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
 
-		for (size_t k = 0; ailment_of(dm) >= VX__AILMENT__AILS_ERRORS && k < config->n_sd; k++) {
-			if (config->sd[k]->plex_rid == plex->rid && config->sd[k]->dm_rid == dm->rid) {
+		for (size_t k = 0; ailment_of(dm) >= VX__AILMENT__AILS_ERRORS && k < config->n_sd;
+		     k++) {
+			if (config->sd[k]->plex_rid == plex->rid &&
+			    config->sd[k]->dm_rid == dm->rid) {
 				return dm;
 			}
 		}

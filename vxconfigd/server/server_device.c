@@ -21,7 +21,7 @@ struct device_job {
 	struct configd *configd;
 	Vx__Reply *reply;
 	size_t index;
-	struct disk_relabel release; /* clearimport: the label as the scan found it */
+	struct disk_relabel release;	 /* clearimport: the label as the scan found it */
 	char watched_dgid[DISK_ID_SIZE]; /* ... and the group whose owner was silent */
 };
 
@@ -143,7 +143,8 @@ static void clear_on_watched(void *ctx, bool is_alive)
 	char why[2 * VX_REASON_MAX];
 
 	if (is_alive) {
-		snprintf(why, sizeof(why), "its owner is alive and uses disk group %s; deport the group there",
+		snprintf(why, sizeof(why),
+			 "its owner is alive and uses disk group %s; deport the group there",
 			 label->group);
 		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
 	} else if (group_find_on_node(job->configd, label->dgid) != NULL) {
@@ -175,7 +176,8 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
 	} else if (label->host[0] != '\0' && strcmp(job->watched_dgid, label->dgid) != 0) {
 		memcpy(job->watched_dgid, label->dgid, sizeof(job->watched_dgid));
-		disk_watch(job->configd->disks, label->dgid, job->configd->tenures->identity.holder, clear_on_watched, job);
+		disk_watch(job->configd->disks, label->dgid, job->configd->tenures->identity.holder,
+			   clear_on_watched, job);
 	} else {
 		clear_on_watched(job, false);
 	}

@@ -214,7 +214,8 @@ static const Vx__Plex *stripe_of(const Vx__Config *config, uint64_t vol_rid)
 	return NULL;
 }
 
-/* Adds sectors of a column to a list, at their offsets in the stripe, as far as the list has room. */
+/* Adds sectors of a column to a list, at their offsets in the stripe, as far as the list has room.
+ */
 static void ranges_add_column(struct sector_ranges *ranges, const Vx__Plex *stripe, uint32_t column,
 			      struct sector_range range)
 {
@@ -246,12 +247,13 @@ static void add_unreadable(const struct storage *storage, size_t owner, const Vx
 	char text[SECTOR_RANGES_TEXT_SIZE];
 	uint64_t sectors = 0;
 
-	if (!plex_is_current(plex) || !sector_ranges_parse(plex->unreadable, &own) || own.count == 0 ||
-	    !sector_ranges_parse(fact_text(volume, "unreadable_sectors"), &all)) {
+	if (!plex_is_current(plex) || !sector_ranges_parse(plex->unreadable, &own) ||
+	    own.count == 0 || !sector_ranges_parse(fact_text(volume, "unreadable_sectors"), &all)) {
 		return;
 	}
 	for (size_t i = 0; i < own.count; i++) {
-		ranges_add_column(&all, stripe_of(config, vol->upper_rid), vol->column, own.range[i]);
+		ranges_add_column(&all, stripe_of(config, vol->upper_rid), vol->column,
+				  own.range[i]);
 	}
 	for (size_t i = 0; i < all.count; i++) {
 		sectors += all.range[i].end - all.range[i].first;

@@ -114,7 +114,8 @@ bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer)
 
 	for (size_t i = 0; i < config->n_dm && i < VX_DISKS_MAX; i++) {
 		if (strcmp(config->dm[i]->name, reader->failed_disk) == 0) {
-			return reader->fd[i] >= 0 && pread(reader->fd[i], buffer, VX_BLOCK, 0) == VX_BLOCK;
+			return reader->fd[i] >= 0 &&
+			       pread(reader->fd[i], buffer, VX_BLOCK, 0) == VX_BLOCK;
 		}
 	}
 	return false;

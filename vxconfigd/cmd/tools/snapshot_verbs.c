@@ -186,7 +186,8 @@ static const Vx__Vol *origin_of(const Vx__Reply *reply, const char *snapshot)
 }
 
 /* V93: the copy goes from the origin to the snapshot, or the other way round in a restore. */
-static int source_check(const struct run *run, const Vx__Reply *before, const char *snapshot, bool restores)
+static int source_check(const struct run *run, const Vx__Reply *before, const char *snapshot,
+			bool restores)
 {
 	const Vx__Vol *origin = origin_of(before, snapshot);
 

@@ -42,11 +42,13 @@ static bool plex_has_bad_piece(struct plex_reader *reader, const Vx__Plex *plex,
 
 	for (uint64_t offset = 0; error == 0 && offset < length && clock_ms() < until_ms;
 	     offset += PIECE_SECTORS) {
-		error = plex_read(reader, plex, offset, MIN(PIECE_SECTORS, length - offset), buffer);
+		error = plex_read(reader, plex, offset, MIN(PIECE_SECTORS, length - offset),
+				  buffer);
 		*out_offset = offset;
 	}
 
-	bool is_bad = (error == -EIO || error == -ENODATA) && plex_reader_disk_answers(reader, buffer);
+	bool is_bad =
+		(error == -EIO || error == -ENODATA) && plex_reader_disk_answers(reader, buffer);
 
 	free(buffer);
 	return is_bad;
@@ -63,7 +65,8 @@ int source_probe(const struct tool_io *io, const Vx__Request *typed, const char 
 	int exit_code = 0;
 
 	plex_reader_open(&reader, group);
-	if (plex != NULL && plex->unreadable[0] == '\0' && plex_has_bad_piece(&reader, plex, vol->len, &offset)) {
+	if (plex != NULL && plex->unreadable[0] == '\0' &&
+	    plex_has_bad_piece(&reader, plex, vol->len, &offset)) {
 		exit_code = complain(io->err, typed->tool, SAY_SOURCE_UNREADABLE, vol->name,
 				     reader.failed_disk, (unsigned long long)offset);
 	}
