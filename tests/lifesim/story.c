@@ -137,7 +137,7 @@ static bool group_import_forced_side(struct host *host, const char *kind)
 	       shell_run(host, "vxdg %s -o overridessb import data", kind) == 0;
 }
 
-/* A dead disk may take the majority of the configuration copies with it. */
+/* A dead disk, or one that refuses writes (D48), may take the majority of the copies with it. */
 static bool disks_are_given_up(void)
 {
 	bool has_dead_disk = false;
