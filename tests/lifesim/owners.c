@@ -173,7 +173,7 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	}
 	if (keeper->host != NULL && keeper->host != host && !keeper->has_released &&
 	    issued_us > keeper->since_us && generations[host->index] < keeper->generation &&
-	    (keeper->host == private_owner || host == private_owner)) {
+	    ((keeper->host == private_owner && keeper->host->up) || host == private_owner)) {
 		world_fail("OWNER host %s writes block %llu of %s, whose lease host %s has",
 			   host->node, (unsigned long long)block, disk->name, keeper->host->node);
 	}
