@@ -165,6 +165,16 @@ WRAP(pid_t, getpid, void)
 	return world.running != NULL ? world.running->pid : __real_getpid();
 }
 
+/* A real child would play the rest of the run a second time, in the same state directories. */
+WRAP(pid_t, fork, void)
+{
+	if (world.running == NULL) {
+		return __real_fork();
+	}
+	errno = EAGAIN;
+	return -1;
+}
+
 /* A simulated pid must never reach the real kernel. */
 WRAP(int, kill, pid_t pid, int signal)
 {

@@ -141,6 +141,9 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 
 		if (disk != NULL && disk->label.history != id &&
 		    strcmp(disk->label.dgid, config->dg->dgid) == 0) {
+			/* The disk has missed a forced import, so it may still name the former
+			 * owner. */
+			group_labels_own(labels, config, config->dm[i]);
 			group_labels_give_up(labels, DISK_HISTORY, config->dg->dgid,
 					     disk->label.diskid);
 			labels->relabel[labels->count - 1].label.history = id;

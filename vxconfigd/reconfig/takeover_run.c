@@ -544,6 +544,12 @@ static void takeover_start(struct takeover_group *item)
 	struct copies_found none = { .reason = "no disk of it is seen here, or too many disks carry its id" };
 	struct copies *copies = NULL;
 
+	if (!configd->is_private && group == NULL && group_find_on_node(configd, item->dgid) != NULL) {
+		/* D39: disks of the other side still name the cluster, and must not unsettle this side's history. */
+		log_err("dg=%s is not imported by the cluster: this node uses it as a private group", item->name);
+		takeover_skip(item->run, item);
+		return;
+	}
 	item->run->waiting++;
 	takeover_modes(item);
 	none.error = takeover_settle_history(item, import, none.reason);
