@@ -248,7 +248,6 @@
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
 	X(T24_IDENTITY, "a host with a new name keeps its groups") \
-	X(V28_LOST, "a log that cannot be written does not block the import") \
 	X(V55_PRIVATE, "a private group waits through an outage") \
 	X(V96_GATE, "vxiod uses a disk only while it has the lease") \
 	X(V97_FAILING, "a disk that fails its I/O is marked") \

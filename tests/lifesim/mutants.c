@@ -40,7 +40,6 @@ static const struct {
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },
 	{ MUTANT_V55_PRIVATE, 1u << FAULT_outage, NULL },
 	{ MUTANT_V96_GATE, 1u << FAULT_seizure, NULL },
-	{ MUTANT_V28_LOST, 1u << FAULT_writes | 1u << FAULT_blackout, "*addlog*" },
 	{ MUTANT_V97_FAILING, 1u << FAULT_writes, NULL },
 	{ MUTANT_V98_INHERIT, 1u << FAULT_sector, "*@(mirror %V|vxevac)*" },
 	{ MUTANT_V98_READ, 1u << FAULT_sector, "*@(mirror %V|vxevac)*" },

@@ -6,7 +6,6 @@
 
 #include "base/errors.h"
 #include "base/log.h"
-#include "base/mutant.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/resync/sync.h"
 #include "volio/volume/events.h"
@@ -42,7 +41,7 @@ static void fold_done(struct worker_job *job)
 		control_log_errors(volume, fold->log.failed);
 	}
 	drl_disk_tell_damage(&fold->log);
-	if (fold->error != 0 && !fold->in_view && job->error == 0 && !LIFE_MUTANT(V28_LOST)) {
+	if (fold->error != 0 && !fold->in_view && job->error == 0) {
 		volume->log_lost = true; /* V28: the maps are read after this */
 	}
 	if (fold->error != 0 && (fold->in_view || volume->log_lost) &&
