@@ -34,6 +34,8 @@ struct story {
 	struct imported group;
 };
 
+static bool side_is_chosen;
+
 /* ---- finding the group ---- */
 
 /* Returns true if the group is imported and enabled on the host. */
@@ -132,9 +134,12 @@ static bool group_import_forced_side(struct host *host, const char *kind)
 {
 	struct shell_job *job = faults_have(FAULT_site) ? shell_start(host, "vxsplitlines") : NULL;
 
-	return job != NULL && shell_wait(job, RETURN_LIMIT_US) == 0 &&
-	       strstr(job->output, "the side with") != NULL &&
-	       shell_run(host, "vxdg %s -o overridessb import data", kind) == 0;
+	if (job == NULL || shell_wait(job, RETURN_LIMIT_US) != 0 ||
+	    strstr(job->output, "the side with") == NULL) {
+		return false;
+	}
+	side_is_chosen = true;
+	return shell_run(host, "vxdg %s -o overridessb import data", kind) == 0;
 }
 
 /* A dead disk, or one that refuses writes (D48), may take the majority of the copies with it. */
@@ -169,6 +174,21 @@ static bool all_is_in_reach(void)
 	return true;
 }
 
+/* D40. The check runs only without other faults, which could take a side away in between. */
+static void split_check_refusal(struct host *host)
+{
+	struct shell_job *job = faults.kinds == 1u << FAULT_site && !side_is_chosen
+					? shell_start(host, "vxsplitlines")
+					: NULL;
+
+	if (job != NULL && shell_wait(job, RETURN_LIMIT_US) == 0 &&
+	    strstr(job->output, "forced imports:  0") != NULL &&
+	    strstr(job->output, "forced imports:  1") != NULL &&
+	    shell_run(host, "vxdg -o degraded import data") == 0 && faults.pending == 0) {
+		world_fail("SPLIT an import that sees both sides succeeds without a choice");
+	}
+}
+
 /* Does what an administrator would do when the group is nowhere in use. */
 static void group_bring_up(struct story *story)
 {
@@ -178,6 +198,8 @@ static void group_bring_up(struct story *story)
 	if (host == NULL) {
 		return;
 	}
+
+	split_check_refusal(host);
 
 	bool takes = faults_have(FAULT_rival) && story->owner != NULL && !story->owner->up;
 
