@@ -66,7 +66,8 @@ LIB_agent := $(filter-out agent/snmp/agentx.c,$(wildcard agent/*/*.c))
 LIB_cpg := $(wildcard cpg/*/*.c)
 LIB_volio := $(wildcard volio/*/*.c) volio/settle.c
 LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
-LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c vxconfigd/describe/*.c) vxconfigd/api/move_select.c vxconfigd/api/stat_select.c vxconfigd/api/ailment.c
+LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c vxconfigd/describe/*.c) vxconfigd/api/move_select.c vxconfigd/api/stat_select.c \
+	vxconfigd/api/ailment.c vxconfigd/api/request.c
 
 sources_with = $(shell grep -rl --include='*.c' '$(1)' agent base cpg volio vxconfigd)
 VARIANT_SRC := $(if $(FAULTS),$(call sources_with,"base/fault.h")) $(if $(PROTOCOL_MAX),$(call sources_with,VX_PROTOCOL_MAX))

@@ -241,6 +241,7 @@
 #define LIFE_MUTANTS(X) \
 	X(D39_NEWER, "a disk that went on without the others is not used") \
 	X(D40_REFUSE, "an import that sees both sides is refused") \
+	X(D41_HOLDER, "a clone of a host is another holder of the leases") \
 	X(D42_BID, "of two simultaneous bids for a lease at most one wins") \
 	X(D43_WAIT, "a new owner waits until the former one must have stopped") \
 	X(D48_REFUSAL, "a copy on a disk that refuses writes counts as inaccessible") \
@@ -248,6 +249,7 @@
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
 	X(T24_IDENTITY, "a host with a new name keeps its groups") \
+	X(V24_RESCUE, "the only plex is copied also if its disk refuses a flush") \
 	X(V55_PRIVATE, "a private group waits through an outage") \
 	X(V96_GATE, "vxiod uses a disk only while it has the lease") \
 	X(V97_FAILING, "a disk that fails its I/O is marked") \
@@ -258,6 +260,7 @@
 	X(V92_ROLE, "a snapshot mirror does not count as a mirror that stays") \
 	X(V93_SOURCE, "a plex is overwritten only from a source that can be read") \
 	X(V93_LENGTH, "a restore keeps the end of the snapshot") \
+	X(V100_UNDECIDED, "the mirrors of an old backup wait for a comparison or a choice") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore")
 

@@ -184,4 +184,9 @@ void applications_start(void)
 void applications_stop(void)
 {
 	stopped = true;
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		while (process_find(&world.host[i], "application") != NULL) {
+			thread_sleep(SECONDS);
+		}
+	}
 }

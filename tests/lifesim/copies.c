@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/sector_ranges.h"
 #include "tests/lifesim/faults.h"
+#include "tests/lifesim/owners.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/history.h"
@@ -75,14 +76,14 @@ struct san_disk *copies_find_only_log(uint64_t *out_offset)
 
 /* ---- counting ---- */
 
-/* All hosts reach it, and it has the history of the group. */
+/* Its users reach it, and it has the history of the group. */
 static bool disk_is_usable(const struct san_disk *disk)
 {
 	struct disk_label label;
 	struct disk_label_turn turn;
 	char reason[VX_REASON_MAX];
 
-	return san_is_shared(disk) && disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
+	return owners_reach(disk) && disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
 	       label.history == history_id(model.config->dg->history);
 }
 
@@ -290,11 +291,12 @@ static bool group_has_empty_disk(const Vx__Config *config)
 	return false;
 }
 
-static bool volume_has_healthy_source(const Vx__Config *config, const Vx__Vol *vol)
+static bool volume_has_source_on(const Vx__Config *config, const Vx__Vol *vol,
+				 bool (*is_fit)(const struct san_disk *disk))
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
 		if (plex_is_up_to_date(vol, config->plex[i]) &&
-		    plex_is_on(config, config->plex[i], disk_is_healthy)) {
+		    plex_is_on(config, config->plex[i], is_fit)) {
 			return true;
 		}
 	}
@@ -306,14 +308,33 @@ static bool disk_is_in_group(const struct san_disk *disk)
 	return disk != NULL;
 }
 
+static bool disk_is_readable(const struct san_disk *disk)
+{
+	return disk_is_usable(disk) && disk->bad_offset == 0;
+}
+
+/* A volume that is being zeroed has no data to rescue, and must write to its source too (V91). */
+static bool attach_can_end(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	return plex_is_attaching(plex) && !vol->sync_paused && vol->zeroing == 0 &&
+	       plex_is_on(config, plex, disk_is_healthy) &&
+	       volume_has_source_on(config, vol, disk_is_readable);
+}
+
 const Vx__Plex *copies_find_repairable(const Vx__Config *config)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
-		if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED || plex->is_log ||
-		    !plex_awaits_repair(plex) || !volume_has_healthy_source(config, vol) ||
+		if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED || plex->is_log) {
+			continue;
+		}
+		if (attach_can_end(config, vol, plex)) {
+			return plex;
+		}
+		if (!plex_awaits_repair(plex) ||
+		    !volume_has_source_on(config, vol, disk_is_healthy) ||
 		    !plex_is_on(config, plex, disk_is_in_group)) {
 			continue;
 		}

@@ -11,8 +11,6 @@
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/san.h"
 
-#define CALM_US (30 * SECONDS)
-
 /* The paths that one fault cuts: a bit for each disk, by host. */
 struct cut {
 	unsigned int disks[HOSTS_MAX];
@@ -218,11 +216,19 @@ static void fault_path(void)
 	cut_for(cut, fault_duration());
 }
 
+void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us)
+{
+	unsigned int bit = 1u << (disk - san.disk);
+
+	faults.changed_us = world.now_us;
+	cut_for((struct cut){ { bit, bit, bit } }, duration_us);
+}
+
 static void fault_disk(void)
 {
-	unsigned int disk = 1u << world_below(san.disk_count);
+	const struct san_disk *disk = disk_any();
 
-	cut_for((struct cut){ { disk, disk, disk } }, fault_duration());
+	faults_cut_disk(disk, fault_duration());
 }
 
 static void handover_end(void *ctx)
@@ -234,10 +240,10 @@ static void handover_end(void *ctx)
 /* The disk that was away still has the lock of the former owner when the hosts boot. */
 static void fault_handover(void)
 {
-	unsigned int disk = 1u << world_below(san.disk_count);
+	const struct san_disk *disk = disk_any();
 	uint64_t duration_us = world_below(6 * SECONDS);
 
-	cut_for((struct cut){ { disk, disk, disk } }, duration_us);
+	faults_cut_disk(disk, duration_us);
 	fault_race();
 	fault_end_after(duration_us, handover_end, NULL);
 }
@@ -361,6 +367,11 @@ static void fault_sector(void)
 		world_trace("FAULT %s cannot read byte %llu", disk->name,
 			    (unsigned long long)disk->bad_offset);
 	}
+}
+
+static void fault_wipe(void)
+{
+	faults.wipe_is_due = true;
 }
 
 /* ---- the choice ---- */

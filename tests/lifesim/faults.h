@@ -5,6 +5,8 @@
 
 #include "tests/lifesim/world.h"
 
+#define CALM_US (30 * SECONDS)
+
 /* X(name, what happens) */
 #define FAULT_KINDS(X) \
 	X(crash, "a host loses its power") \
@@ -26,7 +28,8 @@
 	X(twin, "a host boots with the name of another one") \
 	X(site, "two sites are cut apart, one fails, and the other imports its half by force") \
 	X(writes, "a disk fails its writes, perhaps for good") \
-	X(sector, "a sector becomes unreadable")
+	X(sector, "a sector becomes unreadable") \
+	X(wipe, "the private regions are wiped, and a backup is restored")
 
 enum fault_kind {
 #define FAULT_KIND_ENUM(name, what) FAULT_##name,
@@ -45,6 +48,7 @@ struct faults {
 	bool has_lost_sector;
 	uint32_t stamp_at_lost_sector; /* of the last write that had begun by then */
 	bool site_is_lost;
+	bool wipe_is_due;	 /* The administrator's next step plays it. */
 	struct process *utility; /* the one that the administrator waits for */
 };
 
@@ -55,6 +59,10 @@ static inline bool faults_have(enum fault_kind kind)
 	return (faults.kinds & 1u << kind) != 0;
 }
 
+struct san_disk;
+
+/* The disk is away for all hosts, from now on. */
+void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us);
 /* One fault of the run's kinds begins after the delay. */
 void faults_schedule(uint64_t delay_us);
 /* Returns true if all hosts are up, and no fault has begun or ended for so long that all have

@@ -193,7 +193,7 @@ static void model_follow(const Vx__Config *config)
 		}
 	}
 	model.config = config;
-	model.starts_over = false;
+	model.starts_over = model.goes_back = false;
 }
 
 static bool is_newer(const Vx__Config *config)
@@ -205,11 +205,13 @@ static bool is_newer(const Vx__Config *config)
 void model_observe(const Vx__Ipc *msg)
 {
 	if (msg->body_case == VX__IPC__BODY_IOD_LOAD &&
-	    (model.starts_over || is_newer(msg->iod_load->config))) {
+	    (model.starts_over || model.goes_back || is_newer(msg->iod_load->config))) {
 		owners_on_load(msg->iod_load->config);
 		model_follow(proto_clone(msg->iod_load->config));
 	} else if (msg->body_case == VX__IPC__BODY_IOD_CHANGE &&
 		   is_newer(msg->iod_change->config)) {
 		model_follow(loads_apply_change(model.config, msg->iod_change));
+	} else if (msg->body_case == VX__IPC__BODY_IOD_UNLOAD) {
+		owners_on_unload();
 	}
 }

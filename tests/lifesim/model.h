@@ -38,6 +38,7 @@ struct model {
 	size_t count;
 	const Vx__Config *config; /* the newest that was loaded */
 	bool starts_over; /* The administrator accepts whichever configuration is loaded next. */
+	bool goes_back;	  /* The next one comes from a backup, and may have a lower version. */
 	uint32_t last_stamp;
 };
 

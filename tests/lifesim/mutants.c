@@ -31,6 +31,7 @@ static const struct {
 } focus[] = {
 	{ MUTANT_D39_NEWER, 1u << FAULT_site, NULL },
 	{ MUTANT_D40_REFUSE, 1u << FAULT_site, "*vxdg deport*" },
+	{ MUTANT_D41_HOLDER, 1u << FAULT_twin, NULL },
 	{ MUTANT_D42_BID, 1u << FAULT_race, NULL },
 	{ MUTANT_D43_WAIT, 1u << FAULT_seizure, NULL },
 	{ MUTANT_D48_REFUSAL, 1u << FAULT_writes, NULL },
@@ -38,6 +39,7 @@ static const struct {
 	{ MUTANT_T22_NEWEST, 1u << FAULT_handover, NULL },
 	{ MUTANT_T23_WATCH, 1u << FAULT_twin, NULL },
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },
+	{ MUTANT_V24_RESCUE, 1u << FAULT_writes, "*@(mirror %V|vxevac)*" },
 	{ MUTANT_V55_PRIVATE, 1u << FAULT_outage, NULL },
 	{ MUTANT_V96_GATE, 1u << FAULT_seizure, NULL },
 	{ MUTANT_V97_FAILING, 1u << FAULT_writes, NULL },
@@ -48,6 +50,7 @@ static const struct {
 	{ MUTANT_V92_ROLE, 0, "*@(%V; vxassist mirror|remove mirror %V nmirror)*" },
 	{ MUTANT_V93_SOURCE, 1u << FAULT_death, "*@(vxsnap make|refresh)*" },
 	{ MUTANT_V93_LENGTH, 0, "*@(vxsnap make|shrinkby|restore)*" },
+	{ MUTANT_V100_UNDECIDED, 1u << FAULT_wipe, "*mirror %V" },
 	{ MUTANT_V94_WARNING, 0, "*@(vxsnap make|vxevac)*" },
 	{ MUTANT_V95_FINISH, 1u << FAULT_interrupt, "*@(vxsnap make|refresh)*" },
 };

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "base/disk_lease.h"
+#include "base/limits.h"
 #include "tests/lifesim/faults.h"
 #include "vxconfigd/format/block_codec.h"
+#include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/heartbeat.h"
 
 #define COMMAND_US (150 * SECONDS) /* A command has its effect within this time. */
@@ -30,11 +32,13 @@ static uint64_t asked_us[HOSTS_MAX]; /* when a command last asked to give the ho
 static bool is_asked[HOSTS_MAX];     /* ... and it has not taken the group over since */
 
 static const struct host *private_owner;
+static bool owner_has_unloaded;
 static uint64_t owner_since_us, given_up_us, cleared_us;
 
 void owners_on_command(const struct host *host, const char *line)
 {
-	if (strstr(line, " import") != NULL || strstr(line, " init data") != NULL) {
+	if (strstr(line, " import") != NULL || strstr(line, " init data") != NULL ||
+	    strstr(line, "vxconfigrestore") != NULL) {
 		asked_us[host->index] = world.now_us;
 		is_asked[host->index] = true;
 	}
@@ -56,6 +60,7 @@ void owners_on_load(const Vx__Config *config)
 {
 	const struct host *host = config->dg->shared ? NULL : world.running->host;
 
+	owner_has_unloaded = false;
 	if (host == private_owner) {
 		return;
 	}
@@ -76,6 +81,11 @@ void owners_on_load(const Vx__Config *config)
 	}
 	private_owner = host;
 	owner_since_us = world.now_us;
+}
+
+void owners_on_unload(void)
+{
+	owner_has_unloaded |= world.running->host == private_owner;
 }
 
 static void keeper_check_bid(const struct keeper *keeper, const struct host *host,
@@ -151,6 +161,28 @@ static bool write_is_of_lease(struct keeper *keeper, const struct host *host,
 	return true;
 }
 
+bool owners_reach(const struct san_disk *disk)
+{
+	return private_owner != NULL ? disk != NULL && san_is_reachable(disk, private_owner)
+				     : san_is_shared(disk);
+}
+
+void owners_on_wipe(const struct san_disk *disk)
+{
+	keepers[disk - san.disk] = (struct keeper){ 0 };
+}
+
+/* The release of a lease may be late, or fail, when its group is destroyed. */
+static bool disk_has_left(const struct san_disk *disk, const char *dgid)
+{
+	struct disk_label label;
+	struct disk_label_turn turn;
+	char reason[VX_REASON_MAX];
+
+	return disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
+	       strcmp(label.dgid, dgid) != 0;
+}
+
 /* Labels, epoch reservations and heartbeats are written without a lease. */
 void owners_on_write(const struct san_disk *disk, const struct host *host, const struct san_io *io,
 		     uint64_t issued_us)
@@ -159,7 +191,7 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	uint64_t block = io->offset / VX_BLOCK;
 
 	if (block == 0 && io->length > VX_BLOCK) { /* vxdisk setup makes another disk of it. */
-		*keeper = (struct keeper){ 0 };
+		owners_on_wipe(disk);
 	}
 	if (write_is_of_lease(keeper, host, io) || block < FIRST_COPY_BLOCK ||
 	    (block >= HEARTBEAT_BLOCK && block < HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)) {
@@ -173,7 +205,8 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	}
 	if (keeper->host != NULL && keeper->host != host && !keeper->has_released &&
 	    issued_us > keeper->since_us && generations[host->index] < keeper->generation &&
-	    ((keeper->host == private_owner && keeper->host->up) || host == private_owner)) {
+	    ((keeper->host == private_owner && keeper->host->up) || host == private_owner) &&
+	    !owner_has_unloaded && !disk_has_left(disk, keeper->dgid)) {
 		world_fail("OWNER host %s writes block %llu of %s, whose lease host %s has",
 			   host->node, (unsigned long long)block, disk->name, keeper->host->node);
 	}

@@ -13,5 +13,11 @@ void owners_on_load(const Vx__Config *config);
 /* A write that the host issued at issued_us has landed. */
 void owners_on_write(const struct san_disk *disk, const struct host *host, const struct san_io *io,
 		     uint64_t issued_us);
+/* The running process has vxiod unload the group. */
+void owners_on_unload(void);
+/* Returns true if all hosts that use the group reach the disk. */
+bool owners_reach(const struct san_disk *disk);
+/* Whoever held the lease of the disk has no claim any more. */
+void owners_on_wipe(const struct san_disk *disk);
 
 #endif

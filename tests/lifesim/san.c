@@ -161,14 +161,20 @@ static void disk_store(struct san_disk *disk, const struct san_io *io)
 	}
 }
 
+/* Of the disks that refuse writes, every second one refuses a flush too. */
+static bool disk_refuses(const struct san_disk *disk, const struct san_io *io)
+{
+	return disk->refuses_writes > 0 &&
+	       (io->op == SAN_WRITE || (io->op == SAN_FLUSH && (disk - san.disk) % 2 == 0));
+}
+
 static int transfer_perform(const struct transfer *transfer)
 {
 	const struct san_io *io = &transfer->io;
 	struct san_disk *disk = transfer->disk;
 
 	if (!san_is_reachable(disk, transfer->process->host) ||
-	    io->offset + io->length > DISK_BYTES ||
-	    (io->op == SAN_WRITE && disk->refuses_writes > 0)) {
+	    io->offset + io->length > DISK_BYTES || disk_refuses(disk, io)) {
 		return -EIO;
 	}
 

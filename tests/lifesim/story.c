@@ -14,6 +14,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
 
 #define STEPS 40
@@ -109,6 +110,7 @@ static void disks_clear(struct host *host)
 		shell_run(&world.host[i], "vxdg -f destroy data");
 	}
 	for (unsigned int i = 0; i < san.disk_count; i++) {
+		shell_run(host, "vxdisk clearimport %s", san.disk[i].name);
 		shell_run(host, "vxdisk -f setup %s privlen=%d", san.disk[i].name,
 			  DISK_PRIVATE_SECTORS);
 	}
@@ -199,6 +201,9 @@ static void group_bring_up(struct story *story)
 		return;
 	}
 
+	if (restore_is_due() && (!all_is_in_reach() || restore_run(host))) {
+		return;
+	}
 	split_check_refusal(host);
 
 	bool takes = faults_have(FAULT_rival) && story->owner != NULL && !story->owner->up;
@@ -303,6 +308,17 @@ static void story_step(struct story *story, unsigned int fault_percent)
 {
 	uint64_t kind = world_below(100);
 
+	if (faults.wipe_is_due && faults.pending == 0) {
+		faults.wipe_is_due = false;
+		thread_sleep(CALM_US + SECONDS);
+		if (group_find(story)) {
+			restore_make_necessary(story->group.host);
+		}
+		return;
+	}
+	if (world_chance(30)) {
+		restore_choose_plexes(story->group.host, story->group.config);
+	}
 	if (world_chance(fault_percent)) {
 		faults_schedule(world_chance(70) ? world_below(40 * MS) : world_below(3 * SECONDS));
 	}
@@ -324,16 +340,20 @@ static void story_step(struct story *story, unsigned int fault_percent)
 
 /* ---- the end ---- */
 
+/* An import must read one copy and write one, which need not be the same (D48). */
 static bool group_has_live_copy(const Vx__Config *config)
 {
+	bool can_read = false, can_write = false;
+
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const struct san_disk *disk = san_disk_with_id(config->dm[i]->diskid);
 
-		if (config->dm[i]->nconfig && disk != NULL && !disk->dead) {
-			return true;
+		if (disk != NULL && !disk->dead) {
+			can_read |= config->dm[i]->nconfig;
+			can_write |= disk->refuses_writes == 0;
 		}
 	}
-	return false;
+	return can_read && can_write;
 }
 
 /* Returns false if all configuration copies have died, so that only a backup could help. */
@@ -345,7 +365,7 @@ static bool end_wait_for_group(struct story *story)
 
 	bool is_back = group_wait(story, RETURN_LIMIT_US);
 
-	if (!is_back && group_has_live_copy(model.config)) {
+	if (!is_back && group_has_live_copy(model.config) && !restore_lacks_disk()) {
 		world_fail("LIVE the disk group does not come back");
 	}
 	return is_back;
@@ -358,7 +378,7 @@ static bool end_wait_for_redundancy(struct story *story)
 
 	while ((plex = copies_find_repairable(story->group.config)) != NULL) {
 		if (world.now_us > until_us) {
-			world_fail("HEAL plex %s stays detached, although it could be repaired",
+			world_fail("HEAL plex %s stays out of date, although it could be repaired",
 				   plex->name);
 		}
 		thread_sleep(20 * SECONDS);
@@ -420,7 +440,7 @@ static void end_read_volume(struct story *story, struct model_volume *volume)
 	    copies_check(volume)) {
 		return;
 	}
-	if (error != 0 && !volume_is_on_damaged_disk(volume)) {
+	if (error != 0 && !volume_is_on_damaged_disk(volume) && !restore_lacks_disk()) {
 		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
 			   strerror(-error));
 	}
@@ -432,6 +452,7 @@ static void story_end(struct story *story)
 		return;
 	}
 	applications_stop();
+	restore_choose_plexes(story->group.host, story->group.config);
 	if (!end_wait_for_redundancy(story)) {
 		return;
 	}

@@ -169,12 +169,9 @@ static void format_run(struct worker_job *job)
 }
 
 /* No I/O reveals a broken log of a volume with one plex. It is detached here, or it would block each attach. */
-static void format_report_errors(const struct format *format)
+static void format_report_errors(const struct format *format, struct volume *volume)
 {
-	const struct op *op = &format->load.op;
-	struct volume *volume = iod_volume(op->iod, op->dgid, format->conf->rid);
-
-	for (uint32_t i = 0; volume != NULL && volume->conf->logs == 0 && i < format->fresh.logs; i++) {
+	for (uint32_t i = 0; volume->conf->logs == 0 && i < format->fresh.logs; i++) {
 		if ((format->log.failed >> i & 1) != 0) {
 			control_plex_error(volume, format->fresh.log[i].rid, 0, VX_BLOCK, true, -EIO);
 		}
@@ -184,6 +181,8 @@ static void format_report_errors(const struct format *format)
 static void format_done(struct worker_job *job)
 {
 	struct format *format = (struct format *)((char *)job - offsetof(struct format, job));
+	struct volume *volume = iod_volume(format->load.op.iod, format->load.op.dgid, format->conf->rid);
+	bool starts = format->fold || (volume != NULL && !volume->conf->enabled && format->conf->enabled);
 
 	iod_job_end(format->load.op.iod, format->load.op.shared);
 	format->error = job->error != 0 ? job->error : format->error;
@@ -200,10 +199,12 @@ static void format_done(struct worker_job *job)
 			   format->conf->name, format->conf->regions,
 			   format->dirty ? ", all to be synchronised" : "");
 	}
-	format_report_errors(format);
+	if (volume != NULL && !starts) {
+		format_report_errors(format, volume);
+	}
 	format_end(format, format->error,
 		   format->error == 0 ? NULL :
-		   format->fold	      ? "cannot write the dirty region log (after vxassist remove log the volume starts)" :
+		   starts	      ? "cannot write the dirty region log (after vxassist remove log the volume starts)" :
 					"cannot write the dirty region log");
 }
 

@@ -116,7 +116,12 @@ static void copy_flushed(struct io_request *request)
 	struct copy_piece *piece = (struct copy_piece *)request;
 	struct copy_job *job = piece->job;
 	struct lane *lane = job->call.lane;
+	const struct volconf *conf = request->vio->conf;
 
+	/* V24: the only source is rescued also if its disk refuses the flush. V11 remembers that. */
+	if (conf->plexes == 1 && (job->targets & 1) == 0 && !LIFE_MUTANT(V24_RESCUE)) {
+		request->failed &= ~1u;
+	}
 	copy_tell(request);
 	job->error = request->failed != 0 ? request->error : 0;
 	copy_piece_free(lane->copy, piece);

@@ -12,6 +12,7 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/state_file.h"
@@ -69,9 +70,10 @@ void host_identity_load(struct host_identity *out_identity)
 {
 	uint64_t id = id_read();
 
-	*out_identity = (struct host_identity){ .id = id != 0 ? id : id_make_u64(),
-						.holder = holder_load(),
-						.is_stored = id != 0 };
+	*out_identity =
+		(struct host_identity){ .id = id != 0 ? id : id_make_u64(),
+					.holder = LIFE_MUTANT(D41_HOLDER) ? 1 : holder_load(),
+					.is_stored = id != 0 };
 }
 
 static void store_run(struct worker_job *job)

@@ -161,7 +161,7 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 						     vol->name, work->env->node, is.missed->name);
 	}
 	if (was.sound != NULL && is.sound == NULL && is.failing != NULL && was.failing != NULL &&
-	    (guard->purpose & PURPOSE_NO_COPY) == 0) {
+	    (guard->purpose & (PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) == 0) {
 		return plan_say(work, GUARD_SOUND, was.sound->name, vol->name, is.failing->name);
 	}
 	if (is.mirrors + is.attaching < was.mirrors &&

@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/mutant.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
 #include "vxconfigd/metadata/record.h"
@@ -114,7 +115,7 @@ void restore_config_revive(Vx__Config *config, bool is_newest)
 		}
 	}
 	revive_records(config, 0);
-	if (!is_newest) {
+	if (!is_newest && !LIFE_MUTANT(V100_UNDECIDED)) {
 		revive_as_undecided(config);
 	}
 }

@@ -238,7 +238,8 @@ static uint64_t import_highest_epoch(const struct import *import, const struct c
 static bool import_needs_epoch(const struct import *import, const struct copies_found *found)
 {
 	uint64_t epoch = cview_epoch(&import->req->configd->cluster);
-	bool claimed = import->target.ours && found->claimed == epoch && found->config->epoch < epoch;
+	bool claimed = import->target.ours && found->config->epoch < epoch &&
+		       (found->claimed == epoch || import_is_forced(import->req->request)); /* D48 */
 
 	return found->max_epoch > epoch || (found->max_epoch == epoch && !claimed) ||
 	       import_highest_epoch(import, found) >= epoch;

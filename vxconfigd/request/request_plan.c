@@ -211,10 +211,16 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
 	return rc;
 }
 
-/* V93: only the detach of a plex that has failed may lower the redundancy. */
+/*
+ * V93: only the detach of a plex that has failed may lower the redundancy. Neither that detach nor
+ * the end of a copy can wait for a failing disk to recover.
+ */
 static unsigned int request_purpose(enum internal_verb verb)
 {
-	return verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE ? PURPOSE_FEWER_MIRRORS : 0;
+	if (verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE) {
+		return PURPOSE_FEWER_MIRRORS | PURPOSE_FAILING_DISKS;
+	}
+	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
 }
 
 static int request_plan_own(struct request *req, const struct setback *setback)

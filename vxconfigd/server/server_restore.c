@@ -131,6 +131,8 @@ static void restore_done(struct worker_job *job)
 		snprintf(text, sizeof(text), "device %.200s %s", write->failed->path,
 			 write->reason);
 		if (restore->writing) {
+			snprintf(text + strlen(text), sizeof(text) - strlen(text),
+				 "; if it stays so, take it away from this node and use -f");
 			restore_say(restore, RESTORE_FAILED, text);
 		} else {
 			restore_say(restore, RESTORE_DISK, write->failed->dm->name, text);

@@ -31,7 +31,8 @@ static bool label_is_free(const struct restore_wanted *wanted, const struct disk
 		return false;
 	}
 	if (is_other(label->cluster, wanted->cluster) || label->host[0] != '\0') {
-		snprintf(out_text, VX_REASON_MAX, "is in use by %s %s",
+		snprintf(out_text, VX_REASON_MAX,
+			 "is in use by %s %s (vxdisk clearimport removes a lock that is stale)",
 			 label->host[0] != '\0' ? "host" : "cluster",
 			 label->host[0] != '\0' ? label->host : label->cluster);
 		return false;

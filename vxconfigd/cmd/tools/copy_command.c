@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/copy_goal.h"
@@ -21,20 +22,10 @@ struct follow {
 	bool judged; /* the wait has ended with a verdict, not with a failed query */
 };
 
-static bool request_lists_flag(const Vx__Request *request, const char *flag)
-{
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strcmp(request->flag[i], flag) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 bool copy_command_is_background(const struct command *command)
 {
 	return command_has(command, "background") ||
-	       request_lists_flag(command_request(command), BACKGROUND_FLAG);
+	       request_has_flag(command_request(command), BACKGROUND_FLAG);
 }
 
 bool copy_command_waits(const struct command *command)
@@ -111,7 +102,7 @@ static int follow_run(const struct tool_io *io, const Vx__Request *request,
 
 int copy_request_run(const struct tool_io *io, const Vx__Request *request, bool waits)
 {
-	bool changes = !request_lists_flag(request, "dry-run");
+	bool changes = !request_has_flag(request, "dry-run");
 	Vx__Reply *before = NULL, *reply = NULL;
 	int exit_code = waits && changes ? copy_wait_query(io, request, &before) : 0;
 

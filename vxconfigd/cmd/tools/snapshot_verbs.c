@@ -17,6 +17,7 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/listing.h"
@@ -45,16 +46,6 @@ static const char *run_attr(const struct run *run, const char *key)
 		}
 	}
 	return NULL;
-}
-
-static bool run_has_flag(const struct run *run, const char *flag)
-{
-	for (size_t i = 0; i < run->typed->n_flag; i++) {
-		if (strcmp(run->typed->flag[i], flag) == 0) {
-			return true;
-		}
-	}
-	return false;
 }
 
 /* A further request of the command, without operands, attributes or flags; proto_free() it. */
@@ -191,7 +182,7 @@ static int source_check(const struct run *run, const Vx__Reply *before, const ch
 {
 	const Vx__Vol *origin = origin_of(before, snapshot);
 
-	if (origin == NULL || run_has_flag(run, "f")) {
+	if (origin == NULL || request_has_flag(run->typed, "f")) {
 		return 0;
 	}
 	return source_probe(run->io, run->typed, restores ? snapshot : origin->name);
@@ -232,7 +223,7 @@ static int verb_back(const struct run *run)
 
 	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
 		exit_code = source_check(run, before, run->typed->operand[i],
-					 run_has_flag(run, "o:resyncfromreplica"));
+					 request_has_flag(run->typed, "o:resyncfromreplica"));
 	}
 	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
 	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {

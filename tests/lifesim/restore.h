@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The private regions are wiped, and the administrator restores a backup that may be old (V100). */
+#ifndef VX_TESTS_LIFESIM_RESTORE_H
+#define VX_TESTS_LIFESIM_RESTORE_H
+
+#include "tests/lifesim/model.h"
+
+/* Saves a backup, lets mirrors fall behind it, deports the group and wipes its disks. */
+void restore_make_necessary(struct host *host);
+/* Returns true if the disks were wiped, and no host has loaded the group since. */
+bool restore_is_due(void);
+/* Returns true if a wiped disk has not got its label back, while a disk is dead or refuses writes. */
+bool restore_lacks_disk(void);
+/* Returns true if vxconfigrestore has imported the group. */
+bool restore_run(struct host *host);
+/* For each volume that waits for a choice, chooses a plex that was up to date before the wipe. */
+void restore_choose_plexes(struct host *host, const Vx__Config *config);
+
+#endif
