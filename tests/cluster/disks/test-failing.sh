@@ -69,6 +69,9 @@ check "the volume is removed" eval 'on a vxassist -g data remove volume vol2 && 
 check "a mirror is put on the failing disk" on a vxassist -g data mirror vol1 d1
 check "the healthy one is not given up" fails_with 'V-80-1-1660 ' a vxassist -g data remove mirror vol1 '!d2'
 check "... and the failing one goes first" on a sh -ec "vxassist -g data remove mirror vol1; vxprint -g data -ht vol1 | grep '^sd.* d2 '"
+check "a move to a failing disk that the command names ends, although the other mirror is on one too" on a sh -ec "
+	vxassist -g data make moved 1m layout=mirror,nolog init=zero d1 d2; vxedit -g data set failing=on d4
+	timeout 20 vxassist -g data move moved !d2 d4; vxassist -g data remove volume moved; vxedit -g data set failing=off d4"
 check "a layered volume loses a block in its second column" eval "on a sh -ec 'vxassist -g data make wide 4m \
 	layout=stripe-mirror,nolog ncol=2 stripeunit=64k init=zero d1 d2 d3 d4; vxassist -g data remove mirror wide' && column_spoil"
 check "it is mirrored again" on a vxassist -g data mirror wide d1 d2 d3 d4
