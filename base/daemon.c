@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <systemd/sd-daemon.h>
 #include <unistd.h>
@@ -264,6 +265,8 @@ int daemon_told(const char *name)
 
 int daemon_lock_memory(void)
 {
+	(void)prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); /* else each buffer that is touched locks 2 MiB */
+	(void)prctl(PR_SET_IO_FLUSHER, 1, 0, 0, 0);
 	return mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) == 0 ? 0 : -errno;
 }
 

@@ -32,7 +32,10 @@ pid_t daemon_running(const char *name);
 bool daemon_died(const char *name);
 /* --help or --version was printed: 0, or 1 when that could not be written, which it says. */
 int daemon_told(const char *name);
-/* Locks all memory of the process. */
+/*
+ * Locks all memory of the process, and keeps its allocations from waiting for dirty pages, which
+ * may be those of a suspended volume. Child processes inherit the latter.
+ */
 int daemon_lock_memory(void);
 /* SCHED_RR at the lowest real-time priority. -EPERM where it is not allowed. */
 int daemon_realtime(void);

@@ -374,8 +374,6 @@ int main(int argc, char **argv)
 		fprintf(stderr,
 			"vxiod: memory cannot be locked: under memory pressure I/O may stall\n");
 	}
-	(void)prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); /* else each buffer that is touched locks 2 MiB */
-	(void)prctl(PR_SET_IO_FLUSHER, 1, 0, 0, 0); /* it must not wait for dirty pages of its own volumes */
 	rc = iod_main(daemon, conf, &options);
 	daemon_end(daemon);
 	return rc;

@@ -365,6 +365,9 @@ int main(int argc, char **argv)
 		free(main_state);
 		return rc;
 	}
+	if (daemon_lock_memory() != 0) {
+		fprintf(stderr, "vxconfigd: memory cannot be locked: under memory pressure I/O may stall\n");
+	}
 	rc = configd_serve(main_state, &options);
 	log_stop();
 	daemon_end(main_state->daemon);
