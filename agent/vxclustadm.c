@@ -51,7 +51,7 @@ static const struct adm_verb adm_verb_table[] = {
 	{ "getpreference", adm_getpreference, "[--json]", "print this node's preference", 0, 0 },
 	{ "fenced", adm_fenced, "[--json] NODE...",
 	  "show when Pacemaker last fenced the nodes", 0, VX_NODES_MAX },
-	{ "coverage", adm_coverage, "[--json] [DEVICE...]",
+	{ "coverage", adm_coverage, "[--json] [--fenced NODE] [DEVICE...]",
 	  "do fence_scsi and fence_mpath protect the shared disks? Exit status 2: no", 0, VX_DISKS_MAX },
 	{ "volumes", adm_volumes, "[--json] [--shared] [GROUP...]",
 	  "list the volumes on this node and the processes that have them open", 0, VX_GROUPS_MAX },
@@ -68,6 +68,7 @@ enum adm_option {
 	OPTION_SERVE,
 	OPTION_STOP,
 	OPTION_SHARED,
+	OPTION_FENCED,
 	OPTION_VERSION,
 	OPTION_WORDS,
 };
@@ -85,6 +86,7 @@ static const struct {
 	{ OPTION_TIMEOUT, "--timeout" },
 	{ OPTION_STOP, "--stop" },
 	{ OPTION_SHARED, "--shared" },
+	{ OPTION_FENCED, "--fenced" },
 };
 
 static const struct option adm_option_table[] = {
@@ -98,6 +100,7 @@ static const struct option adm_option_table[] = {
 	{ "timeout", required_argument, NULL, OPTION_TIMEOUT },
 	{ "stop", no_argument, NULL, OPTION_STOP },
 	{ "shared", no_argument, NULL, OPTION_SHARED },
+	{ "fenced", required_argument, NULL, OPTION_FENCED },
 	{ "serve", no_argument, NULL, OPTION_SERVE },	   /* for vxclustd only, not in the help */
 	{ "list-words", no_argument, NULL, OPTION_WORDS }, /* for the completion, as well */
 	{ NULL, 0, NULL, 0 },
@@ -124,6 +127,7 @@ static void adm_help(void)
 	       "      --cancel               stopnode: cancel a pending leave; Ctrl-C does the same\n"
 	       "      --stop                 daemons: stop them, for the resource agent\n"
 	       "      --shared               volumes: leave out those of private disk groups\n"
+	       "      --fenced NODE          coverage: the disks must have no key of that node\n"
 	       "      --version, --help\n\n"
 	       "Pacemaker normally starts and stops a node (resource agent ocf:vxha:vxclust); to take a node\n"
 	       "out for maintenance use 'pcs node standby NODE' and not stopnode, or Pacemaker brings it back.\n\n"
@@ -172,7 +176,7 @@ static int adm_option_wrong(int option, char **argv)
 
 	snprintf(text, sizeof(text), "%.40s: %s",
 		 optopt == 0 || optopt >= OPTION_JSON ? argv[optind - 1] : letter,
-		 option == ':' ? "needs a number"
+		 option == ':' ? (optopt == OPTION_FENCED ? "needs a node" : "needs a number")
 		 : known       ? "takes nothing"
 		 : isdigit(optopt) ? "unknown option (a negative number comes after --)"
 			       : "unknown option");
@@ -223,6 +227,9 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_SHARED:
 			options->shared = true;
+			break;
+		case OPTION_FENCED:
+			options->fenced = optarg;
 			break;
 		case OPTION_STOP:
 			options->stop = true;

@@ -7,6 +7,7 @@
 
 struct adm_options {
 	bool verbose, json, cancel, serve, stop, shared, dry_run;
+	const char *fenced;	     /* NULL: no node */
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */
 };
@@ -54,6 +55,7 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \
 	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \
+	X(COVERAGE_COROSYNC, 2043, "cannot read the cluster's name and nodes from Corosync") \
 	X(OUTPUT, 2023, "cannot write the output: %s")
 
 enum adm_message {

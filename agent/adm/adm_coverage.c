@@ -2,10 +2,12 @@
 /* vxclustadm coverage: compares the fence devices in the CIB with the disks that vxconfigd sees. */
 #include "agent/adm/adm_coverage.h"
 
+#include <corosync/cmap.h>
 #include <errno.h>
 #include <json-c/json.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -21,6 +23,8 @@
 
 struct report {
 	struct fence_methods methods; /* with identities in place of paths */
+	struct fence_cluster cluster; /* Its name is NULL if Corosync does not run. */
+	const char *fenced;	      /* the node whose keys must be gone, or NULL */
 	json_object *disks;	      /* NULL: the report is text */
 	size_t covered, uncovered;
 };
@@ -48,6 +52,47 @@ static void methods_identify(struct fence_methods *methods)
 			proto_string_set(&methods->method[i].disk[k], identity);
 		}
 	}
+}
+
+/* fence_scsi knows a node by its name, or else by its first address. */
+static char *cmap_node_name(cmap_handle_t cmap, size_t position)
+{
+	static const char *const fields[] = { "name", "ring0_addr" };
+	char key[CMAP_KEYNAME_MAXLEN], *name = NULL;
+
+	for (size_t i = 0; i < VX_COUNT_OF(fields); i++) {
+		snprintf(key, sizeof(key), "nodelist.node.%zu.%s", position, fields[i]);
+		if (cmap_get_string(cmap, key, &name) == CS_OK) {
+			return name;
+		}
+	}
+	return NULL;
+}
+
+static void cluster_load(struct fence_cluster *cluster)
+{
+	cmap_handle_t cmap = 0;
+	char *name = NULL;
+
+	if (cmap_initialize(&cmap) != CS_OK) {
+		return;
+	}
+	if (cmap_get_string(cmap, "totem.cluster_name", &name) == CS_OK) {
+		cluster->name = name;
+	}
+	while ((name = cmap_node_name(cmap, cluster->node_count)) != NULL) {
+		PROTO_ADD(cluster->node, cluster->node_count, name);
+	}
+	cmap_finalize(cmap);
+}
+
+static void cluster_free(struct fence_cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		free(cluster->node[i]);
+	}
+	free((void *)cluster->node);
+	free(cluster->name);
 }
 
 /* Sends "TOOL list" to vxconfigd. The caller frees the answer. */
@@ -85,7 +130,10 @@ static void report_disk(struct report *report, const Vx__DiskInfo *disk)
 
 	identity_of_path(disk->target, identity);
 
-	bool holds = coverage_holds(&report->methods, identity, disk->reservation, reason);
+	bool holds = coverage_holds(&report->methods, identity, disk->reservation, reason) &&
+		     (report->cluster.name == NULL ||
+		      coverage_keys_hold(&report->methods, &report->cluster, report->fenced,
+					 disk->reservation, reason));
 
 	report->covered += holds;
 	report->uncovered += !holds;
@@ -158,6 +206,14 @@ static int report_disks(struct report *report, int count, char **name)
 		return adm_error(ADM_COVERAGE_DISKS, vx_strerror(rc));
 	}
 	methods_identify(&report->methods);
+	if (fence_methods_reserve(&report->methods)) {
+		cluster_load(&report->cluster);
+	}
+	if (fence_methods_reserve(&report->methods) && report->fenced != NULL &&
+	    report->cluster.name == NULL) {
+		proto_free(answer);
+		return adm_error(ADM_COVERAGE_COROSYNC);
+	}
 	if (count == 0) {
 		rc = report_shared(report, answer->reply);
 	}
@@ -179,15 +235,16 @@ static void report_end(const struct report *report)
 	if (report->disks != NULL) {
 		json_object *root = json_object_new_object();
 
-		json_object_object_add(root, "reservation_fencing",
-				       json_object_new_boolean(report->methods.count > 0));
+		json_object_object_add(
+			root, "reservation_fencing",
+			json_object_new_boolean(fence_methods_reserve(&report->methods)));
 		json_object_object_add(root, "covered",
 				       json_object_new_boolean(report->uncovered == 0));
 		json_object_object_add(root, "disks", json_object_get(report->disks));
 		puts(json_object_to_json_string_ext(root, JSON_C_TO_STRING_PRETTY |
 								  JSON_C_TO_STRING_NOSLASHESCAPE));
 		json_object_put(root);
-	} else if (report->methods.count == 0) {
+	} else if (report->uncovered == 0 && !fence_methods_reserve(&report->methods)) {
 		puts("No fencing relies on SCSI-3 reservations.");
 	} else if (report->uncovered == 0) {
 		printf("SCSI-3 reservations cover %zu of %zu disks.\n", report->covered,
@@ -197,7 +254,7 @@ static void report_end(const struct report *report)
 
 int adm_coverage(const struct adm_options *options, int count, char **word)
 {
-	struct report report = { 0 };
+	struct report report = { .fenced = options->fenced };
 	int rc = fence_methods_load(&report.methods);
 
 	if (rc != 0) {
@@ -214,6 +271,7 @@ int adm_coverage(const struct adm_options *options, int count, char **word)
 		rc = report.uncovered > 0 ? VX_EXIT_UNCOVERED : 0;
 	}
 	json_object_put(report.disks);
+	cluster_free(&report.cluster);
 	fence_methods_free(&report.methods);
 	return rc;
 }

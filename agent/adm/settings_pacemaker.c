@@ -206,6 +206,10 @@ static void add_fence_device(struct reader *resource, struct json_object *device
 	fact_set_number(device, "delay_s", delay_s + cib_duration_s(parameter(resource, "delay")));
 	fact_set_number(device, "timeout_s",
 			cib_duration_s(parameter(resource, "pcmk_reboot_timeout")));
+	fact_set_flag(device, "keys_by_position",
+		      fact_is(device, "agent", "fence_scsi") &&
+			      parameter(resource, "key")[0] == '\0' &&
+			      strcmp(parameter(resource, "key_value"), "hash") != 0);
 	fact_set_flag(device, "disabled",
 		      strcasecmp(meta_attribute(resource, "target-role"), "stopped") == 0);
 	fact_set_text(

@@ -30,7 +30,7 @@ struct helper {
 	uint64_t serial;
 	bool failed; /* vxclustd cannot be told */
 	bool old_daemon;
-	bool reservations;  /* a fencing can succeed by them alone, as last read */
+	bool reservations;  /* a fencing can leave the node running, as last read */
 	uint64_t cib_stamp; /* ... from this saved configuration */
 };
 
@@ -64,7 +64,7 @@ static void helper_read_methods(struct helper *helper)
 /* R26. Nothing else is heard or answered meanwhile, so vxclustd learns all in the fencer's order (R6). */
 static void helper_on_fenced(void *ctx, const char *node, bool manual)
 {
-	static const char *const argv[] = { "/proc/self/exe", "coverage", NULL };
+	const char *const argv[] = { "/proc/self/exe", "coverage", "--fenced", node, NULL };
 	struct capture coverage = { .argv = argv };
 	struct helper *helper = ctx;
 	struct fence_word word = { .what = FENCE_FENCED, .node = { node }, .count = 1, .reason = "" };

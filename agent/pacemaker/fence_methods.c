@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Finds the fencing methods that rest on SCSI-3 reservations alone. */
+/* Finds the fencing methods that leave the node running. */
 #include "agent/pacemaker/fence_methods.h"
 
 #include <limits.h>
@@ -15,6 +15,7 @@
 
 #include "agent/pacemaker/cib_load.h"
 #include "base/errors.h"
+#include "base/limits.h"
 #include "base/proto.h"
 
 #define LIST_SEPARATORS ", \t\n"
@@ -22,6 +23,8 @@
 enum device_kind {
 	DEVICE_ENDS_NODE,
 	DEVICE_RESERVATION,
+	DEVICE_FABRIC,
+	DEVICE_NETWORK,
 	DEVICE_CONDITION, /* decides whether its level may go on, and does nothing to the node */
 };
 
@@ -105,14 +108,58 @@ static const xmlNode *device_template(const xmlNode *root, const xmlNode *device
 	return template != NULL ? template : device;
 }
 
+/* Returns "" if neither the device nor its template has the name. */
+static const char *device_pair(const xmlNode *root, const xmlNode *device, const char *set_name,
+			       const char *name)
+{
+	return resource_pair(device, set_name, name)
+		       ?: resource_pair(device_template(root, device), set_name, name)
+				  ?: "";
+}
+
+static const char *device_parameter(const xmlNode *root, const xmlNode *device, const char *name)
+{
+	return device_pair(root, device, "instance_attributes", name);
+}
+
+/* The fence agents take these words for a flag that is set. */
+static bool device_has_flag(const xmlNode *root, const xmlNode *device, const char *name)
+{
+	const char *value = device_parameter(root, device, name);
+
+	return strcmp(value, "1") == 0 || strcasecmp(value, "yes") == 0 ||
+	       strcasecmp(value, "on") == 0 || strcasecmp(value, "true") == 0;
+}
+
 static enum device_kind device_kind(const xmlNode *root, const xmlNode *device)
 {
+	static const struct {
+		const char *type;
+		enum device_kind kind;
+	} known[] = {
+		{ "fence_scsi", DEVICE_RESERVATION },	 { "fence_mpath", DEVICE_RESERVATION },
+		{ "fence_brocade", DEVICE_FABRIC },	 { "fence_cisco_mds", DEVICE_FABRIC },
+		{ "fence_sanbox2", DEVICE_FABRIC },	 { "fence_ifmib", DEVICE_FABRIC },
+		{ "fence_aws_vpc_net", DEVICE_NETWORK },
+	};
 	const char *type = element_value(device_template(root, device), "type");
 
-	if (strcmp(type, "fence_scsi") == 0 || strcmp(type, "fence_mpath") == 0) {
-		return DEVICE_RESERVATION;
+	for (size_t i = 0; i < VX_COUNT_OF(known); i++) {
+		if (strcmp(type, known[i].type) == 0) {
+			return known[i].kind;
+		}
 	}
-	return strstr(type, "fence_heuristics") == type ? DEVICE_CONDITION : DEVICE_ENDS_NODE;
+	if (strcmp(type, "fence_azure_arm") == 0 &&
+	    (device_has_flag(root, device, "network-fencing") ||
+	     device_has_flag(root, device, "network_fencing"))) {
+		return DEVICE_NETWORK;
+	}
+	if (strstr(type, "fence_heuristics") == type) {
+		return DEVICE_CONDITION;
+	}
+	return strcmp(device_pair(root, device, "meta_attributes", "provides"), "unfencing") == 0
+		       ? DEVICE_FABRIC
+		       : DEVICE_ENDS_NODE;
 }
 
 /* The fencer does not use a device that is disabled, by itself or by its group or clone. */
@@ -132,20 +179,34 @@ static bool device_is_disabled(const xmlNode *device)
 static void method_add_disks(struct fence_method *method, const xmlNode *root,
 			     const xmlNode *device)
 {
-	const char *list = resource_pair(device, "instance_attributes", "devices");
-
-	if (list == NULL) {
-		list = resource_pair(device_template(root, device), "instance_attributes",
-				     "devices");
-	}
-
-	char *copy = proto_string(list != NULL ? list : ""), *rest = NULL;
+	char *copy = proto_string(device_parameter(root, device, "devices")), *rest = NULL;
 
 	for (char *path = strtok_r(copy, LIST_SEPARATORS, &rest); path != NULL;
 	     path = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
 		PROTO_ADD(method->disk, method->disk_count, proto_string(path));
 	}
 	free(copy);
+}
+
+static void methods_add_keys(struct fence_methods *methods, const xmlNode *root,
+			     const xmlNode *device)
+{
+	struct fence_keys keys = {
+		.device = proto_string(element_value(device, "id")),
+		.host_map = proto_string(device_parameter(root, device, "pcmk_host_map")),
+		.host_list = proto_string(device_parameter(root, device, "pcmk_host_list")),
+		.key = proto_string(device_parameter(root, device, "key")),
+	};
+
+	if (keys.key[0] != '\0') {
+		keys.scheme = KEYS_FIXED;
+	} else if (strcmp(element_value(device_template(root, device), "type"), "fence_mpath") ==
+		   0) {
+		keys.scheme = KEYS_BY_MAP;
+	} else if (strcmp(device_parameter(root, device, "key_value"), "hash") == 0) {
+		keys.scheme = KEYS_BY_HASH;
+	}
+	PROTO_ADD(methods->keys, methods->keys_count, keys);
 }
 
 /* ---- methods ---- */
@@ -159,33 +220,57 @@ static void method_free(struct fence_method *method)
 	free(method->name);
 }
 
+/* Returns a bit for each kind of the devices. One that cannot be used counts as ending the node. */
+static unsigned int devices_kinds(const xmlNode *root, const char *ids)
+{
+	char *copy = proto_string(ids), *rest = NULL;
+	unsigned int kinds = 0;
+
+	for (char *id = strtok_r(copy, LIST_SEPARATORS, &rest); id != NULL;
+	     id = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
+		const xmlNode *device = element_find(root, "primitive", id);
+
+		kinds |= 1u << (device == NULL || device_is_disabled(device)
+					? DEVICE_ENDS_NODE
+					: device_kind(root, device));
+	}
+	free(copy);
+	return kinds;
+}
+
 /* Adds the method that these devices make together, unless it ends the node or cannot succeed. */
 static void methods_add(struct fence_methods *methods, const xmlNode *root, const char *ids)
 {
-	struct fence_method method = { .name = proto_string(ids) };
-	char *copy = proto_string(ids), *rest = NULL;
-	bool has_reservation = false, is_other = false;
+	const unsigned int kinds = devices_kinds(root, ids);
+	bool is_other =
+		(kinds & 1u << DEVICE_ENDS_NODE) != 0 || (kinds & ~(1u << DEVICE_CONDITION)) == 0;
 
 	for (size_t i = 0; i < methods->count; i++) {
 		is_other |= strcmp(methods->method[i].name, ids) == 0;
 	}
-	for (char *id = strtok_r(copy, LIST_SEPARATORS, &rest); id != NULL && !is_other;
-	     id = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
+	if (is_other) {
+		return;
+	}
+
+	struct fence_method method = {
+		.name = proto_string(ids),
+		.cut = (kinds & 1u << DEVICE_FABRIC) != 0	 ? CUTS_FABRIC
+		       : (kinds & 1u << DEVICE_RESERVATION) != 0 ? CUTS_KEY
+								 : CUTS_NETWORK,
+	};
+	char *copy = proto_string(ids), *rest = NULL;
+
+	for (char *id = strtok_r(copy, LIST_SEPARATORS, &rest);
+	     id != NULL && method.cut == CUTS_KEY; id = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
 		const xmlNode *device = element_find(root, "primitive", id);
 
-		is_other = device == NULL || device_is_disabled(device) ||
-			   device_kind(root, device) == DEVICE_ENDS_NODE;
-		if (!is_other && device_kind(root, device) == DEVICE_RESERVATION) {
-			has_reservation = true;
+		if (device_kind(root, device) == DEVICE_RESERVATION) {
 			method_add_disks(&method, root, device);
+			methods_add_keys(methods, root, device);
 		}
 	}
 	free(copy);
-	if (has_reservation && !is_other) {
-		PROTO_ADD(methods->method, methods->count, method);
-	} else {
-		method_free(&method);
-	}
+	PROTO_ADD(methods->method, methods->count, method);
 }
 
 static bool level_matches_attribute(const xmlNode *level, const xmlNode *node)
@@ -243,10 +328,15 @@ static void methods_find(struct fence_methods *methods, const xmlNode *root)
 	}
 	FOR_EACH_ELEMENT(device, root, "primitive")
 	{
-		if (device_kind(root, device) == DEVICE_RESERVATION) {
+		if (device_kind(root, device) != DEVICE_ENDS_NODE) {
 			methods_add(methods, root, element_value(device, "id"));
 		}
 	}
+}
+
+bool fence_methods_reserve(const struct fence_methods *methods)
+{
+	return methods->keys_count > 0;
 }
 
 int fence_methods_parse(const char *xml, size_t length, struct fence_methods *out_methods)
@@ -283,6 +373,13 @@ void fence_methods_free(struct fence_methods *methods)
 	for (size_t i = 0; i < methods->count; i++) {
 		method_free(&methods->method[i]);
 	}
+	for (size_t i = 0; i < methods->keys_count; i++) {
+		free(methods->keys[i].device);
+		free(methods->keys[i].host_map);
+		free(methods->keys[i].host_list);
+		free(methods->keys[i].key);
+	}
+	free(methods->keys);
 	free(methods->method);
 	*methods = (struct fence_methods){ 0 };
 }

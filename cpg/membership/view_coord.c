@@ -344,6 +344,17 @@ static bool view_peer_claims(const struct view_core *core, const struct view_eve
 	return false;
 }
 
+/* R6: no member is left, so all nodes may be booting, and no I/O waits for the slower ones. */
+static bool view_coord_is_cold(const struct view_core *core)
+{
+	for (size_t i = 0; i < core->node_count; i++) {
+		if (core->hello[i].here && core->hello[i].member) {
+			return false;
+		}
+	}
+	return true;
+}
+
 void view_coord_judge(struct view_core *core, struct view_effects *fx)
 {
 	size_t waiting = 0;
@@ -375,7 +386,7 @@ void view_coord_judge(struct view_core *core, struct view_effects *fx)
 		view_coord_survey(core, fx, VC_RESURVEY); /* R5c */
 	} else if (core->coord == VC_SURVEY) {
 		core->coord = VC_FENCE;
-		view_fx_timer(fx, VT_ASK, ask_ms);
+		view_fx_timer(fx, VT_ASK, view_coord_is_cold(core) ? VX_FENCE_ASK_COLD_MS : ask_ms);
 	}
 }
 

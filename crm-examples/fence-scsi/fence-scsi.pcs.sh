@@ -11,8 +11,9 @@ set -eu
 
 begin
 # Unfencing registers the key of a node before any resource starts there.
+# With key_value=hash the keys stay the same when a node is removed.
 pcs stonith create scsi fence_scsi \
-	devices="$DEVICES" pcmk_host_list="$NODES" pcmk_reboot_action=off "$@" \
+	devices="$DEVICES" pcmk_host_list="$NODES" key_value=hash pcmk_reboot_action=off "$@" \
 	op start timeout=120s \
 	op monitor interval=120s timeout=120s \
 	meta provides=unfencing

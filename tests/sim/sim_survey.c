@@ -36,6 +36,27 @@ static void survey_add_member(struct sim_disk_task *sum, const struct view_membe
 	}
 }
 
+/* R28 must not end a member that was never fenced. Here every fencing turns its node off. */
+static void survey_check_member(struct sim *sim, uint32_t node, const struct sim_disk_task *task)
+{
+	const struct sim_configd *configd = &sim->node[node].configd;
+	const struct view_member *self = view_member_of(&configd->view, node);
+	bool is_listed = false;
+
+	if (self == NULL || task->op != DISK_READ || !task->has_content ||
+	    !configd->group[task->group].have ||
+	    task->found.epoch <= configd->view.epoch) {
+		return;
+	}
+	for (size_t i = 0; i < task->durable_count; i++) {
+		is_listed |= task->durable[i].nodeid == node &&
+			     task->durable[i].incarnation == self->incarnation;
+	}
+	if (!is_listed) {
+		sim_fail(sim, "R28 node %u would take itself for fenced", node);
+	}
+}
+
 /* A group that cannot be read or claimed will be disabled. */
 static void on_group(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 {
@@ -43,6 +64,9 @@ static void on_group(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 	struct survey *survey = task->ptr;
 	struct sim_disk_task *sum = &survey->sum;
 
+	if (sum->generation == configd->generation && configd->work == sum->token) {
+		survey_check_member(sim, node, task);
+	}
 	sum->max_epoch = task->max_epoch > sum->max_epoch ? task->max_epoch : sum->max_epoch;
 	for (size_t i = 0; i < task->durable_count && task->op == DISK_READ; i++) {
 		survey_add_member(sum, &task->durable[i]);

@@ -118,6 +118,27 @@ static void survey_read_again(void *ctx)
 	}
 }
 
+/* R28: returns true if others have run a group of this member in a later view without it. */
+static bool survey_is_left_behind(struct configd *configd, const char *dgid,
+				  const struct copies_found *found)
+{
+	const Vx__View *view = configd->cluster.view;
+	const Vx__Member *self = view != NULL ? cview_member(view, view->self) : NULL;
+
+	if (configd->is_private || !configd->cluster.member || self == NULL ||
+	    group_find(configd, dgid) == NULL || found->config == NULL ||
+	    found->config->epoch <= view->epoch) {
+		return false;
+	}
+	for (size_t i = 0; i < found->durable_count; i++) {
+		if (found->durable[i]->nodeid == self->nodeid &&
+		    found->durable[i]->incarnation == self->incarnation) {
+			return false;
+		}
+	}
+	return true;
+}
+
 static void survey_on_read(void *ctx, struct copies_found *found)
 {
 	struct survey_group *item = ctx;
@@ -128,6 +149,12 @@ static void survey_on_read(void *ctx, struct copies_found *found)
 	    private_must_wait(configd, item->dgid, found, request_import_waiting(configd, item->dgid) != NULL)) {
 		tenure_when_ready(configd, item->dgid, survey_read_again, item);
 		return;
+	}
+	if (survey_is_asked_for(survey) && survey_is_left_behind(configd, item->dgid, found)) {
+		survey->error = -VX_E_STALE;
+		snprintf(survey->reason, sizeof(survey->reason),
+			 "this node was fenced: another one has used disk group %s without it", item->name);
+		clust_abort(configd->clust, survey->reason);
 	}
 	survey_epoch(survey, found->max_epoch);
 	for (size_t i = 0; i < found->durable_count; i++) {

@@ -84,8 +84,8 @@ check "they are mended" eval 'fence_hosts "a b" && property no-quorum-policy fre
 check "fence_scsi is added, for disks that have no reservations" on a cibadmin --create --scope resources --xml-text \
 	'<primitive id="scsi" class="stonith" type="fence_scsi"><instance_attributes id="scsi-parameters">
 	<nvpair id="scsi-devices" name="devices" value="/dev/vxdisk/d1"/></instance_attributes></primitive>'
-check "each disk is found uncovered" finds a 66 "error:fencing.disks error:fencing.disks error:fencing.disks" \
-	"Device d2 of group data"
+check "each disk is found uncovered, and the keys can shift" finds a 66 \
+	"error:fencing.disks error:fencing.disks error:fencing.disks warning:fencing.keys" "Device d2 of group data" "key_value=hash"
 check "fence_scsi is removed" on a cibadmin --delete --xml-text '<primitive id="scsi"/>'
 check "b loses a disk, and the cluster its quorum server" eval 'lab disk-fail b d3 && lab cut qnetd'
 wait_for 60 "a finds both" finds a 66 "error:disks.paths warning:quorum.device" \

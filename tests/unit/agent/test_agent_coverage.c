@@ -21,6 +21,9 @@
 #define POWER DEVICE("power", "fence_ipmilan", "")
 #define SCSI DEVICE("scsi", "fence_scsi", DISKS("/x,/y"))
 #define MPATH DEVICE("mpath", "fence_mpath", DISKS(" /y , /z"))
+#define FABRIC DEVICE("switch", "fence_brocade", "")
+#define AZURE(value) \
+	DEVICE("azure", "fence_azure_arm", PAIR("instance_attributes", "network-fencing", value))
 #define ALL "target-pattern='.*'"
 
 static const struct {
@@ -47,6 +50,13 @@ static const struct {
 	  "scsi,mpath: /x /y /y /z;" },
 	{ SCSI DEVICE("ping", "fence_heuristics_ping", ""), LEVEL(ALL, "ping,scsi"),
 	  "ping,scsi: /x /y;" },
+	{ DEVICE("ping", "fence_heuristics_ping", ""), "", "" },
+	{ FABRIC, "", "switch:;" },
+	{ DEVICE("own", "fence_own", PAIR("meta_attributes", "provides", "unfencing")), "",
+	  "own:;" },
+	{ AZURE("on"), "", "azure:;" },
+	{ AZURE("off"), "", "" },
+	{ POWER AZURE("on"), LEVEL(ALL, "azure,power"), "" },
 };
 
 static void methods_make(const char *resources, const char *levels, struct fence_methods *out)
@@ -110,6 +120,9 @@ static const struct {
 	{ SCSI, "/x", 0, "is not reserved" },
 	{ SCSI, "/x", 1, "is not reserved" },
 	{ SCSI, "/x", UNSUPPORTED, "has no SCSI-3 reservations" },
+	{ FABRIC, "/z", UNSUPPORTED, NULL },
+	{ AZURE("1"), "/z", UNSUPPORTED, "stays attached" },
+	{ DEVICE("aws", "fence_aws_vpc_net", ""), "/z", 5, "stays attached" },
 };
 
 START_TEST(a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved)
@@ -125,6 +138,58 @@ START_TEST(a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved)
 					disks[_i].type == UNREADABLE ? NULL : &reservation, reason),
 			 disks[_i].reason == NULL);
 	ck_assert_msg(disks[_i].reason == NULL || strstr(reason, disks[_i].reason) != NULL, "%s",
+		      reason);
+	fence_methods_free(&methods);
+}
+END_TEST
+
+/* md5sum gives 0cc1... for "a", 92eb... for "b", 4a8a... for "c" and f966... for "lab". */
+#define KEYED(type, name, value) DEVICE("keyed", type, PAIR("instance_attributes", name, value))
+#define HASHED KEYED("fence_scsi", "key_value", "hash")
+#define MAPPED KEYED("fence_mpath", "pcmk_host_map", "a:1;b:0x2;c=1f")
+#define FIXED(id, node, key) \
+	DEVICE(id, "fence_mpath", \
+	       PAIR("instance_attributes", "pcmk_host_list", node) \
+		       PAIR("instance_attributes", "key", key))
+
+static const struct {
+	const char *resources, *fenced;
+	uint64_t key[3];
+	const char *reason; /* NULL: the keys are right */
+} keys[] = {
+	{ SCSI, "b", { 0xf9660000, 0xf9660002 }, NULL },
+	{ SCSI, "b", { 0xf9660000, 0xf9660001 }, "still has the key 0xf9660001 of node b" },
+	{ SCSI, NULL, { 0xf9660000, 0xf9660001, 0xf9660002 }, NULL },
+	/* The second of four nodes was removed, and the agent has taken its key instead of b's. */
+	{ SCSI, "b", { 0xf9660000, 0xf9660002, 0xf9660003 }, "has the key 0xf9660003 of no node" },
+	{ SCSI, NULL, { 0xf9660000, 0xf9660002, 0xf9660003 }, "key_value=hash" },
+	{ HASHED, "b", { 0xf9660cc1, 0xf9664a8a, 0xf9660003 }, NULL },
+	{ HASHED, "b", { 0xf9660cc1, 0xf96692eb }, "still has the key 0xf96692eb" },
+	{ MAPPED, "b", { 0x1, 0x1f }, NULL },
+	{ MAPPED, "b", { 0x1, 0x2 }, "still has the key 0x2" },
+	{ MAPPED, "c", { 0x1f }, "still has the key 0x1f" },
+	{ FIXED("one", "a", "7") FIXED("two", "b", "8"), "b", { 0x7 }, NULL },
+	{ FIXED("one", "a", "7") FIXED("two", "b", "8"), "b", { 0x7, 0x8 }, "key 0x8" },
+};
+
+START_TEST(a_fencing_counts_only_if_the_key_is_gone)
+{
+	char *node[] = { "a", "b", "c" };
+	const struct fence_cluster cluster = { "lab", node, VX_COUNT_OF(node) };
+	Vx__Reservation reservation = VX__RESERVATION__INIT;
+	struct fence_methods methods;
+	char reason[VX_REASON_MAX] = "";
+
+	reservation.key = (uint64_t *)keys[_i].key;
+	while (reservation.n_key < VX_COUNT_OF(keys[_i].key) &&
+	       reservation.key[reservation.n_key] != 0) {
+		reservation.n_key++;
+	}
+	methods_make(keys[_i].resources, "", &methods);
+	ck_assert_int_eq(
+		coverage_keys_hold(&methods, &cluster, keys[_i].fenced, &reservation, reason),
+		keys[_i].reason == NULL);
+	ck_assert_msg(keys[_i].reason == NULL || strstr(reason, keys[_i].reason) != NULL, "%s",
 		      reason);
 	fence_methods_free(&methods);
 }
@@ -169,6 +234,7 @@ int main(void)
 	tcase_add_test(all, a_configuration_that_is_cut_off_is_an_error);
 	tcase_add_loop_test(all, a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved, 0,
 			    VX_COUNT_OF(disks));
+	tcase_add_loop_test(all, a_fencing_counts_only_if_the_key_is_gone, 0, VX_COUNT_OF(keys));
 	tcase_add_test(all, a_listed_path_that_leads_nowhere_matches_no_disk);
 	tcase_add_test(all, the_helper_passes_on_the_whole_reason);
 	suite_add_tcase(suite, all);

@@ -154,6 +154,12 @@ static const struct {
 	{ "'/coverage':{'reservation_fencing':true,'disks':[{'covered':true},"
 	  "{'device':'sdb','group':'data','reason':'is not listed; add it'}]}",
 	  "error:fencing.disks", "sdb of group data is not listed." },
+	{ "'" DEVICE "keys_by_position':true", "warning:fencing.keys", "key_value=hash" },
+	{ TWO_NODE "'/coverage':{'reservation_fencing':true},'" DEVICE "delay_s':5,'" DEVICE
+		   "agent':'fence_scsi'",
+	  "error:fencing.race", "both nodes can win" },
+	{ TWO_NODE "'/coverage':{'reservation_fencing':true},'" DEVICE "agent':'fence_mpath'", "",
+	  "only one node wins" },
 
 	/* sbd with a disk */
 	{ SBD_DISK, "", "after 15 s" },

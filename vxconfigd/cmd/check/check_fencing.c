@@ -127,18 +127,30 @@ static void check_devices(struct check *check)
 static void check_race(struct check *check)
 {
 	bool delayed = fact_number(check->pacemaker, "priority_delay_s") > 0;
+	bool registers_again = false;
 
 	if (!fact_flag(check->corosync, "two_node") ||
 	    fact_count(check->pacemaker, "fence_devices") == 0) {
 		return;
 	}
 	FACT_FOR_EACH (device, check->pacemaker, "fence_devices") {
-		/* A node whose key was removed cannot remove the other one's. */
-		delayed = delayed ||
-			  (check_device_fences(device) &&
-			   (fact_number(device, "delay_s") > 0 || device_reserves(device)));
+		if (!check_device_fences(device)) {
+			continue;
+		}
+		/* With fence_mpath, a node whose key was removed cannot remove the other one's. */
+		delayed = delayed || fact_number(device, "delay_s") > 0 ||
+			  fact_is(device, "agent", "fence_mpath");
+		registers_again = registers_again || fact_is(device, "agent", "fence_scsi");
 	}
-	if (!delayed) {
+	/* No delay helps, because the loser runs on. */
+	if (registers_again &&
+	    fact_flag(fact_get(check->facts, "coverage"), "reservation_fencing")) {
+		check_add(check, CHECK_ERROR, "fencing.race",
+			  "After a cut, both nodes can win: from fence-agents 4.13 on, fence_scsi "
+			  "registers a fenced node again when that node fences the other one.");
+		check_remedy(check, "Add a quorum device, or use fence_mpath or fencing that ends "
+				    "the node.");
+	} else if (!delayed) {
 		check_add(check, CHECK_WARNING, "fencing.race",
 			  "After a cut, both nodes can fence each other at the same moment.");
 		check_remedy(check, "Give the fence device pcmk_delay_base for one node, or "
@@ -185,12 +197,28 @@ static void check_coverage(struct check *check)
 		      "No fencing relies on reservations for single disks.");
 }
 
+static void check_keys(struct check *check)
+{
+	FACT_FOR_EACH (device, check->pacemaker, "fence_devices") {
+		if (check_device_fences(device) && fact_flag(device, "keys_by_position")) {
+			check_add(check, CHECK_WARNING, "fencing.keys",
+				  "Fence device %s makes each key from the node's place in "
+				  "Corosync's list. After the removal of a node it removes the "
+				  "wrong key.",
+				  fact_text(device, "id"));
+			check_remedy(check, "Set key_value=hash on the device. Pacemaker then "
+					    "unfences each node and restarts the resources.");
+		}
+	}
+}
+
 void check_fencing(struct check *check)
 {
 	check_enabled(check);
 	if (check_needs_pacemaker(check, "fencing")) {
 		check_devices(check);
 		check_coverage(check);
+		check_keys(check);
 		check_race(check);
 	}
 }
