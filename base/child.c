@@ -12,12 +12,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/limits.h"
 #include "base/oom.h"
+#include "base/pidfd.h"
 
 #define CHILD_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 #define CHILD_PATH_MAX 4096
@@ -102,7 +102,7 @@ static void child_on_end(void *ctx, int revents)
 
 void child_kill(struct child *child)
 {
-	pidfd_send_signal(child->pid_fd, SIGKILL, NULL, 0);
+	pidfd_kill(child->pid_fd, SIGKILL);
 }
 
 void child_forget(struct child *child)
@@ -207,7 +207,7 @@ static int child_watch(struct child *child, pid_t pid)
 {
 	int rc;
 
-	child->pid_fd = pidfd_open(pid, 0);
+	child->pid_fd = pidfd_of(pid);
 	rc = child->pid_fd < 0
 		     ? -errno
 		     : loop_fd_add(child->loop, child->pid_fd, POLLIN, child_on_end, child);

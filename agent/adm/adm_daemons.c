@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -23,6 +22,7 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
+#include "base/pidfd.h"
 #include "base/timeouts.h"
 
 #define ADM_STOP_S 30 /* for all daemons, when --timeout does not say */
@@ -87,7 +87,7 @@ static pid_t adm_ask_begin(const char *name, const char *service)
 
 static bool adm_ask_end(pid_t pid, uint64_t end_ms)
 {
-	int pid_fd = pidfd_open(pid, 0);
+	int pid_fd = pidfd_of(pid);
 	int status = -1;
 
 	if (pid_fd < 0 || !adm_wait_exit(pid_fd, end_ms)) {
@@ -170,7 +170,7 @@ static int adm_daemons_show(const struct adm_options *options)
 static int adm_daemon_stop(const char *name, pid_t pid, uint64_t time_ms)
 {
 	uint64_t start = clock_ms();
-	int pid_fd = pidfd_open(pid, 0);
+	int pid_fd = pidfd_of(pid);
 	int rc = 0;
 
 	if (pid_fd < 0) {
@@ -178,11 +178,11 @@ static int adm_daemon_stop(const char *name, pid_t pid, uint64_t time_ms)
 	}
 	/* the number may have been given to another process before it was opened */
 	if (daemon_running(name) == pid) {
-		if (pidfd_send_signal(pid_fd, SIGTERM, NULL, 0) != 0) {
+		if (pidfd_kill(pid_fd, SIGTERM) != 0) {
 			rc = errno == ESRCH ? 0 : -errno;
 		} else if (!adm_wait_exit(pid_fd, start + time_ms * 2 / 3)) {
 			printf("%s (process %d) does not end: killed\n", name, pid);
-			pidfd_send_signal(pid_fd, SIGKILL, NULL, 0);
+			pidfd_kill(pid_fd, SIGKILL);
 			rc = adm_wait_exit(pid_fd, start + time_ms) ? 0 : -ETIMEDOUT;
 		}
 	}

@@ -3,11 +3,12 @@
 #include "volio/front/fuse_queues.h"
 
 #include <fcntl.h>
+#include <linux/mount.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/mount.h>
+#include <sys/syscall.h>
 #include <sys/sysmacros.h>
 #include <sys/sysinfo.h>
 #include <unistd.h>
@@ -78,15 +79,15 @@ static bool queues_are_enabled(void)
 /* Entries keep /dev/fuse open, and cannot be cancelled: only this file of fusectl ends the connection. -1: none. */
 static int queues_open_abort(const char *path)
 {
-	int system = fsopen("fusectl", FSOPEN_CLOEXEC), root = -1, fd = -1;
+	int system = (int)syscall(SYS_fsopen, "fusectl", FSOPEN_CLOEXEC), root = -1, fd = -1;
 	dev_t device = mounts_device(path);
 	char name[32];
 
 	if (system < 0) {
 		return -1;
 	}
-	if (fsconfig(system, FSCONFIG_CMD_CREATE, NULL, NULL, 0) == 0 && device != 0 &&
-	    (root = fsmount(system, FSMOUNT_CLOEXEC, 0)) >= 0) {
+	if (syscall(SYS_fsconfig, system, FSCONFIG_CMD_CREATE, NULL, NULL, 0) == 0 && device != 0 &&
+	    (root = (int)syscall(SYS_fsmount, system, FSMOUNT_CLOEXEC, 0)) >= 0) {
 		snprintf(name, sizeof(name), "%u/abort", minor(device));
 		fd = openat(root, name, O_WRONLY | O_CLOEXEC);
 		close(root);
