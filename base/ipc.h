@@ -7,6 +7,7 @@
  * received belongs to this layer and is freed when the callback returns. Large packets are cut and
  * put together here (VX_IPC_MSG_MAX). Only root, the server's own user and the group `vxha` may
  * connect, and a client only talks to a server of root or of its own user.
+ * A utility that finds no server through libqb tries the socket file (base/ipc_socket.h).
  * Main thread only.
  */
 #ifndef VX_BASE_IPC_H
@@ -25,6 +26,8 @@ struct ipc_server_ops {
 	void (*opened)(void *ctx, struct ipc_peer *peer);
 	void (*message)(void *ctx, struct ipc_peer *peer, const Vx__Ipc *msg);
 	void (*closed)(void *ctx, struct ipc_peer *peer);
+	/* The server also listens on its socket file. Its process must hold the daemon's pid file. */
+	bool socket_file;
 };
 
 /* 0, -EADDRINUSE when another process serves that name, or -errno. */

@@ -12,6 +12,7 @@
 
 #include "base/errors.h"
 #include "base/ipc_frame.h"
+#include "base/ipc_socket.h"
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/timeouts.h"
@@ -37,7 +38,8 @@ struct ipc_client {
 };
 
 struct ipc_call {
-	qb_ipcc_connection_t *connection;
+	qb_ipcc_connection_t *connection; /* NULL: the call uses the socket file */
+	int fd;				  /* of the socket file */
 	struct ipc_in in;
 	struct ipc_out out;
 	uint8_t buffer[IPC_QB_BYTES];
@@ -314,6 +316,54 @@ static int ipc_call_connect(struct ipc_call *call, const char *name, int (*look)
 	return rc == 0 ? 0 : ipc_refused(-rc);
 }
 
+/* The same through the socket file, which is also found from another network namespace. */
+static int ipc_call_connect_file(struct ipc_call *call, const char *name, int (*look)(void *ctx),
+				 void *ctx)
+{
+	uint64_t end = clock_ms() + VX_IPC_CONNECT_MS;
+	struct pollfd poll_fd = { .fd = ipc_socket_connect(name), .events = POLLIN };
+	int rc = 0;
+
+	call->connection = NULL;
+	/* poll() ignores a negative descriptor, so it also is the pause before the next attempt. */
+	while (rc == 0 && (poll_fd.fd >= 0 || poll_fd.fd == -EAGAIN) &&
+	       poll(&poll_fd, 1, IPC_LOOK_MS) <= 0) {
+		rc = look != NULL ? look(ctx) : 0;
+		if (rc == 0 && clock_ms() >= end) {
+			rc = -VX_E_TIMEOUT;
+		}
+		if (rc == 0 && poll_fd.fd < 0) {
+			poll_fd.fd = ipc_socket_connect(name);
+		}
+	}
+	if (rc == 0) {
+		rc = poll_fd.fd < 0 ? poll_fd.fd : ipc_socket_receive_verdict(poll_fd.fd);
+		rc = rc == 0 ? 0 : ipc_refused(-rc);
+	}
+	if (rc == 0) {
+		call->fd = poll_fd.fd;
+	} else if (poll_fd.fd >= 0) {
+		close(poll_fd.fd);
+	}
+	return rc;
+}
+
+static ssize_t ipc_call_send_frame(void *ctx, const struct ipc_frame *frame)
+{
+	const struct ipc_call *call = ctx;
+
+	return call->connection != NULL ? ipc_send_frame(call->connection, frame)
+					: ipc_socket_send(call->fd, frame);
+}
+
+static ssize_t ipc_call_receive_frame(struct ipc_call *call, int timeout_ms)
+{
+	if (call->connection == NULL) {
+		return ipc_socket_receive(call->fd, call->buffer, sizeof(call->buffer), timeout_ms);
+	}
+	return qb_ipcc_event_recv(call->connection, call->buffer, sizeof(call->buffer), timeout_ms);
+}
+
 int ipc_call_open(const char *name, struct ipc_call **out_call)
 {
 	return ipc_call_open_look(name, NULL, NULL, out_call);
@@ -330,6 +380,9 @@ int ipc_call_open_look(const char *name, int (*look)(void *ctx), void *ctx,
 	}
 	STAILQ_INIT(&call->out.queue);
 	rc = ipc_call_connect(call, name, look, ctx);
+	if (rc == -VX_E_NODAEMON) {
+		rc = ipc_call_connect_file(call, name, look, ctx);
+	}
 	if (rc != 0) {
 		free(call);
 		return rc;
@@ -341,7 +394,11 @@ int ipc_call_open_look(const char *name, int (*look)(void *ctx), void *ctx,
 void ipc_call_close(struct ipc_call *call)
 {
 	if (call != NULL) {
-		qb_ipcc_disconnect(call->connection);
+		if (call->connection != NULL) {
+			qb_ipcc_disconnect(call->connection);
+		} else {
+			close(call->fd);
+		}
 		ipc_in_clear(&call->in);
 		ipc_out_clear(&call->out);
 		free(call);
@@ -353,7 +410,7 @@ int ipc_call_send(struct ipc_call *call, const Vx__Ipc *msg)
 	int rc = ipc_out_add(&call->out, msg);
 
 	for (uint64_t end = clock_ms() + VX_IPC_CALL_MS; rc == 0 || rc == -EAGAIN;) {
-		rc = ipc_out_flush(&call->out, ipc_send_frame, call->connection);
+		rc = ipc_out_flush(&call->out, ipc_call_send_frame, call);
 		if (rc == 0) {
 			return 0;
 		}
@@ -368,8 +425,7 @@ int ipc_call_send(struct ipc_call *call, const Vx__Ipc *msg)
 int ipc_call_receive(struct ipc_call *call, int timeout_ms, Vx__Ipc **out_msg)
 {
 	for (;;) {
-		ssize_t size = qb_ipcc_event_recv(call->connection, call->buffer,
-						  sizeof(call->buffer), timeout_ms);
+		ssize_t size = ipc_call_receive_frame(call, timeout_ms);
 
 		if (size == -EAGAIN || size == -ETIMEDOUT) {
 			return -VX_E_TIMEOUT;

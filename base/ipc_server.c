@@ -6,17 +6,20 @@
 #include <grp.h>
 #include <poll.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 
 #include "base/errors.h"
 #include "base/ipc_frame.h"
+#include "base/ipc_socket.h"
 #include "base/limits.h"
 #include "base/log.h"
 
 #define IPC_GROUP "vxha"
 #define IPC_FLUSH_MS 2
+#define IPC_ACCEPT_PAUSE_MS 100
 
 struct ipc_server {
 	struct loop *loop;
@@ -26,11 +29,18 @@ struct ipc_server {
 	gid_t group;
 	bool has_group;
 	unsigned int peers;
+	int listen_fd; /* the socket file; negative: none */
+	struct loop_timer accept_timer;
+	LIST_HEAD(, ipc_peer) socket_peers;
+	uint8_t buffer[sizeof(struct ipc_head) + (size_t)IPC_FRAME_BYTES];
 };
 
 struct ipc_peer {
 	struct ipc_server *server;
-	qb_ipcs_connection_t *connection;
+	qb_ipcs_connection_t *connection; /* NULL for a client of the socket file, which has the next three */
+	int fd;
+	pid_t pid;
+	LIST_ENTRY(ipc_peer) link;
 	struct ipc_in in;
 	struct ipc_out out;
 	struct loop_timer flush_timer;
@@ -98,23 +108,24 @@ static bool ipc_has_group(pid_t pid, gid_t group)
 	return found;
 }
 
-static bool ipc_may_connect(const struct ipc_server *server, qb_ipcs_connection_t *c, uid_t uid,
-			    gid_t gid)
+static bool ipc_may_connect(const struct ipc_server *server, qb_ipcs_connection_t *c, int fd,
+			    uid_t uid, gid_t gid)
 {
 	struct qb_ipcs_connection_stats stats;
 
 	return uid == 0 || uid == geteuid() ||
 	       (server->has_group &&
 		(gid == server->group ||
-		 (qb_ipcs_connection_stats_get(c, &stats, 0) == 0 &&
+		 (c == NULL && ipc_socket_has_group(fd, server->group)) ||
+		 (c != NULL && qb_ipcs_connection_stats_get(c, &stats, 0) == 0 &&
 		  ipc_has_group(stats.client_pid, server->group))));
 }
 
-static int32_t ipc_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gid)
+/* The client has come through libqb (c), or else through the socket file (fd). */
+static int ipc_admit(struct ipc_server *server, qb_ipcs_connection_t *c, int fd, uid_t uid,
+		     gid_t gid, struct ipc_peer **out_peer)
 {
-	struct ipc_server *server = qb_ipcs_connection_service_context_get(c);
-
-	if (!ipc_may_connect(server, c, uid, gid)) {
+	if (!ipc_may_connect(server, c, fd, uid, gid)) {
 		log_warning("ipc: refused a client of uid %u: neither root nor of group " IPC_GROUP,
 			    uid);
 		return -EACCES;
@@ -131,11 +142,23 @@ static int32_t ipc_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gid)
 	}
 	peer->server = server;
 	peer->connection = c;
+	peer->fd = fd;
 	peer->uid = uid;
 	STAILQ_INIT(&peer->out.queue);
-	qb_ipcs_context_set(c, peer);
 	server->peers++;
+	*out_peer = peer;
 	return 0;
+}
+
+static int32_t ipc_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gid)
+{
+	struct ipc_peer *peer;
+	int rc = ipc_admit(qb_ipcs_connection_service_context_get(c), c, -1, uid, gid, &peer);
+
+	if (rc == 0) {
+		qb_ipcs_context_set(c, peer);
+	}
+	return rc;
 }
 
 static void ipc_on_created(qb_ipcs_connection_t *c)
@@ -147,9 +170,8 @@ static void ipc_on_created(qb_ipcs_connection_t *c)
 	}
 }
 
-static int32_t ipc_on_message(qb_ipcs_connection_t *c, void *data, size_t size)
+static int32_t ipc_peer_receive(struct ipc_peer *peer, const void *data, size_t size)
 {
-	struct ipc_peer *peer = qb_ipcs_context_get(c);
 	Vx__Ipc *msg = NULL;
 
 	if (peer->dead) {
@@ -170,10 +192,13 @@ static int32_t ipc_on_message(qb_ipcs_connection_t *c, void *data, size_t size)
 	return 0;
 }
 
-static int32_t ipc_on_closed(qb_ipcs_connection_t *c)
+static int32_t ipc_on_message(qb_ipcs_connection_t *c, void *data, size_t size)
 {
-	struct ipc_peer *peer = qb_ipcs_context_get(c);
+	return ipc_peer_receive(qb_ipcs_context_get(c), data, size);
+}
 
+static int32_t ipc_peer_close(struct ipc_peer *peer)
+{
 	if (peer->server == NULL) {
 		return 0;
 	}
@@ -187,16 +212,134 @@ static int32_t ipc_on_closed(qb_ipcs_connection_t *c)
 	return 0;
 }
 
-static void ipc_on_destroyed(qb_ipcs_connection_t *c)
+static int32_t ipc_on_closed(qb_ipcs_connection_t *c)
 {
-	struct ipc_peer *peer = qb_ipcs_context_get(c);
+	return ipc_peer_close(qb_ipcs_context_get(c));
+}
 
+static void ipc_peer_free(struct ipc_peer *peer)
+{
 	if (peer != NULL) {
 		ipc_in_clear(&peer->in);
 		ipc_out_clear(&peer->out);
 		free(peer);
 	}
 }
+
+static void ipc_on_destroyed(qb_ipcs_connection_t *c)
+{
+	ipc_peer_free(qb_ipcs_context_get(c));
+}
+
+/* ---- clients of the socket file ---- */
+
+static void ipc_file_drop(struct ipc_peer *peer)
+{
+	ipc_dispatch_del(peer->fd);
+	LIST_REMOVE(peer, link);
+	ipc_peer_close(peer);
+	close(peer->fd);
+	ipc_peer_free(peer);
+}
+
+static int32_t ipc_file_on_readable(int32_t fd, int32_t revents, void *data)
+{
+	struct ipc_peer *peer = data;
+	uint8_t *buffer = peer->server->buffer;
+	ssize_t size = ipc_socket_receive(fd, buffer, sizeof(peer->server->buffer), 0);
+
+	(void)revents;
+	if (size > 0) {
+		ipc_peer_receive(peer, buffer, (size_t)size);
+	} else if (size != -EAGAIN) {
+		ipc_peer_disconnect(peer);
+	}
+	return 0;
+}
+
+static int ipc_file_admit(struct ipc_server *server, int fd, const struct ucred *client)
+{
+	struct ipc_peer *peer;
+	int rc = ipc_admit(server, NULL, fd, client->uid, client->gid, &peer);
+
+	if (rc != 0) {
+		return rc;
+	}
+	rc = ipc_dispatch_add(QB_LOOP_MED, fd, POLLIN, peer, ipc_file_on_readable);
+	if (rc != 0) {
+		server->peers--;
+		ipc_peer_free(peer);
+		return rc;
+	}
+	peer->pid = client->pid;
+	LIST_INSERT_HEAD(&server->socket_peers, peer, link);
+	ipc_socket_send_verdict(fd, 0);
+	if (server->ops->opened != NULL) {
+		server->ops->opened(server->ctx, peer);
+	}
+	return 0;
+}
+
+static void ipc_file_watch(void *ctx);
+
+static void ipc_file_on_connect(void *ctx, int revents)
+{
+	struct ipc_server *server = ctx;
+	struct ucred client;
+	int fd = ipc_socket_accept(server->listen_fd, &client);
+
+	(void)revents;
+	if (fd >= 0) {
+		int rc = ipc_file_admit(server, fd, &client);
+
+		if (rc != 0) {
+			ipc_socket_send_verdict(fd, rc);
+			close(fd);
+		}
+	} else if (fd != -EAGAIN) { /* Without a free descriptor the loop would spin. */
+		loop_fd_del(server->loop, server->listen_fd);
+		loop_timer_set(server->loop, &server->accept_timer, IPC_ACCEPT_PAUSE_MS,
+			       ipc_file_watch, server);
+	}
+}
+
+static void ipc_file_watch(void *ctx)
+{
+	struct ipc_server *server = ctx;
+
+	if (loop_fd_add(server->loop, server->listen_fd, POLLIN, ipc_file_on_connect, server) != 0) {
+		loop_timer_set(server->loop, &server->accept_timer, IPC_ACCEPT_PAUSE_MS,
+			       ipc_file_watch, server);
+	}
+}
+
+/* A daemon must also start on a full or read-only /run, so a failure only causes a warning. */
+static void ipc_file_start(struct ipc_server *server, const char *name)
+{
+	server->listen_fd = ipc_socket_listen(name);
+	if (server->listen_fd < 0) {
+		log_warning("ipc: cannot create %s.sock, so utilities in other network namespaces "
+			    "cannot connect: %s",
+			    name, vx_strerror(server->listen_fd));
+		return;
+	}
+	ipc_file_watch(server);
+}
+
+static void ipc_file_stop(struct ipc_server *server)
+{
+	if (server->listen_fd < 0) {
+		return;
+	}
+	loop_timer_cancel(&server->accept_timer);
+	loop_fd_del(server->loop, server->listen_fd);
+	ipc_socket_withdraw(server->listen_fd);
+	while (!LIST_EMPTY(&server->socket_peers)) {
+		ipc_file_drop(LIST_FIRST(&server->socket_peers));
+	}
+}
+
+/* ---- the server ---- */
 
 int ipc_server_create(struct loop *loop, const char *name, const struct ipc_server_ops *ops,
 		      void *ctx, struct ipc_server **out_server)
@@ -247,6 +390,11 @@ int ipc_server_create(struct loop *loop, const char *name, const struct ipc_serv
 		free(server); /* qb_ipcs_run() gave the service up */
 		return rc;
 	}
+	server->listen_fd = -1;
+	LIST_INIT(&server->socket_peers);
+	if (ops->socket_file) {
+		ipc_file_start(server, name);
+	}
 	*out_server = server;
 	return 0;
 }
@@ -254,6 +402,7 @@ int ipc_server_create(struct loop *loop, const char *name, const struct ipc_serv
 void ipc_server_destroy(struct ipc_server *server)
 {
 	if (server != NULL) {
+		ipc_file_stop(server);
 		qb_ipcs_destroy(server->service);
 		free(server);
 	}
@@ -263,6 +412,9 @@ static ssize_t ipc_peer_send_frame(void *ctx, const struct ipc_frame *frame)
 {
 	struct ipc_peer *peer = ctx;
 
+	if (peer->connection == NULL) {
+		return ipc_socket_send(peer->fd, frame);
+	}
 	return qb_ipcs_event_send(peer->connection, &frame->head, frame->length);
 }
 
@@ -303,6 +455,10 @@ static void ipc_peer_cut(void *ctx)
 {
 	struct ipc_peer *peer = ctx;
 
+	if (peer->connection == NULL) {
+		ipc_file_drop(peer);
+		return;
+	}
 	qb_ipcs_disconnect(peer->connection);
 }
 
@@ -319,6 +475,9 @@ pid_t ipc_peer_pid(const struct ipc_peer *peer)
 {
 	struct qb_ipcs_connection_stats stats;
 
+	if (peer->connection == NULL) {
+		return peer->pid;
+	}
 	if (qb_ipcs_connection_stats_get(peer->connection, &stats, QB_FALSE) != 0) {
 		return 0;
 	}

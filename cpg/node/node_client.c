@@ -506,6 +506,7 @@ int node_client_serve(struct node *node)
 	static const struct ipc_server_ops ops = {
 		.message = client_on_message,
 		.closed = client_on_closed,
+		.socket_file = true,
 	};
 
 	return ipc_server_create(node->loop, IPC_CLUSTD, &ops, node, &node->server);

@@ -106,6 +106,7 @@ int control_create(struct loop *loop, const struct control_ops *control_ops, str
 		.opened = control_on_opened,
 		.message = control_on_message,
 		.closed = control_on_closed,
+		.socket_file = true,
 	};
 	struct control *control = calloc(1, sizeof(*control));
 	int rc;

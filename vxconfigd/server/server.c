@@ -550,6 +550,7 @@ int server_listen(struct server *server)
 		.opened = server_on_opened,
 		.message = server_on_message,
 		.closed = server_on_closed,
+		.socket_file = true,
 	};
 
 	return ipc_server_create(server->configd->loop, IPC_CONFIGD, &ops, server, &server->ipc);

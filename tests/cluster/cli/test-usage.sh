@@ -3,14 +3,14 @@
 # test: tier=check lab=none seconds=15
 #
 # Each utility refuses the mistakes in its usage by itself, with the right message and exit code. No daemon can be reached
-# from the network namespace in which they run, so a utility that sent such a request would report another error.
+# from their network namespace and run directory, so a utility that sent such a request would report another error.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/cluster/cli/mistakelib.sh
 . "$TEST_DIR/../cluster/cli/mistakelib.sh"
 TREE=${TEST_DIR%/tests/lab} GROUP=data
 
 refuses_alone() {	# refuses_alone ROWS
-	PATH=$TREE/${LAB_BUILD:-build}/bin:$PATH VXHA_CONF=$TREE/packaging/vxha.conf unshare --net \
+	PATH=$TREE/${LAB_BUILD:-build}/bin:$PATH VXHA_CONF=$TREE/packaging/vxha.conf VXHA_RUN_DIR=/nonexistent unshare --net \
 		bash -c "$(declare -f words mistaken all_mistaken); state_here() { :; }; all_mistaken $GROUP" <<<"$1"
 }
 

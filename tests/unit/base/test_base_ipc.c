@@ -2,6 +2,7 @@
 /* The local IPC between real processes: an echo server and its clients. */
 #include <check.h>
 #include <errno.h>
+#include <grp.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -9,6 +10,7 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -21,9 +23,11 @@
 #include "tests/unit/lib/suite.h"
 
 #define SOME_USER 64000
+#define VXHA_GROUP 64100
 
 static char name[64];
 static pid_t server;
+static bool socket_file;
 
 static void echo_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *msg)
 {
@@ -42,7 +46,7 @@ static void echo_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *msg
 
 __attribute__((noreturn)) static void echo_serve(int ready)
 {
-	static const struct ipc_server_ops ops = { .message = echo_on_message };
+	const struct ipc_server_ops ops = { .message = echo_on_message, .socket_file = socket_file };
 	struct loop *loop;
 	struct ipc_server *ipc;
 
@@ -354,10 +358,117 @@ START_TEST(a_daemon_waits_for_a_server_of_root)
 }
 END_TEST
 
+/* ---- a utility in another network namespace ---- */
+
+/* The server gets a private /tmp as its run directory, and a private /etc/group with the group vxha. */
+static void setup_apart(void)
+{
+	ck_assert_int_eq(unshare(CLONE_NEWNS), 0);
+	ck_assert_int_eq(mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
+	ck_assert_int_eq(mount("tmpfs", "/tmp", "tmpfs", 0, "mode=1777"), 0);
+
+	FILE *groups = fopen("/tmp/group", "we");
+
+	ck_assert_ptr_nonnull(groups);
+	fprintf(groups, "vxha:x:%d:\n", VXHA_GROUP);
+	fclose(groups);
+	ck_assert_int_eq(mount("/tmp/group", "/etc/group", NULL, MS_BIND, NULL), 0);
+	ck_assert_int_eq(setenv("VXHA_RUN_DIR", "/tmp", 1), 0);
+	umask(077);
+	socket_file = true;
+	setup();
+	ck_assert_int_eq(unshare(CLONE_NEWNET), 0);
+}
+
+static int open_as(gid_t primary, gid_t supplementary)
+{
+	const gid_t groups[] = { 1, 2, supplementary };
+	struct ipc_call *call;
+
+	ck_assert_int_eq(setgroups(VX_COUNT_OF(groups), groups), 0);
+	ck_assert_int_eq(setresgid(primary, primary, 0), 0);
+	become_user(SOME_USER);
+
+	int rc = ipc_call_open(name, &call);
+
+	if (rc == 0) {
+		ask(call, 10);
+		ipc_call_close(call);
+	}
+	become_user(0);
+	return rc;
+}
+
+START_TEST(only_the_group_is_admitted)
+{
+	ck_assert_int_eq(open_as(SOME_USER, SOME_USER), -EACCES);
+	ck_assert_int_eq(open_as(VXHA_GROUP, SOME_USER), 0);
+	ck_assert_int_eq(open_as(SOME_USER, VXHA_GROUP), 0);
+}
+END_TEST
+
+START_TEST(the_server_of_another_user_is_not_trusted)
+{
+	struct ipc_call *call;
+
+	ck_assert_int_eq(mkdir("/tmp/user", 0700), 0);
+	ck_assert_int_eq(chown("/tmp/user", SOME_USER, 0), 0);
+	ck_assert_int_eq(setenv("VXHA_RUN_DIR", "/tmp/user", 1), 0);
+	restart_server_as(SOME_USER);
+	ck_assert_int_eq(unshare(CLONE_NEWNET), 0);
+	ck_assert_int_eq(ipc_call_open(name, &call), -VX_E_UNTRUSTED);
+}
+END_TEST
+
+START_TEST(the_file_of_a_killed_server_is_replaced)
+{
+	struct ipc_call *call;
+
+	teardown();
+	ck_assert_int_eq(ipc_call_open(name, &call), -VX_E_NODAEMON);
+	setup();
+	ck_assert_int_eq(unshare(CLONE_NEWNET), 0);
+	ck_assert_int_eq(ipc_call_open(name, &call), 0);
+	ask(call, 10);
+	ipc_call_close(call);
+}
+END_TEST
+
+START_TEST(closed_connections_are_not_counted)
+{
+	for (int i = 0; i < 2 * VX_IPC_PEERS_MAX; i++) {
+		struct ipc_call *call;
+
+		ck_assert_int_eq(ipc_call_open(name, &call), 0);
+		ask(call, 10);
+		ipc_call_close(call);
+	}
+}
+END_TEST
+
+static int give_up(void *ctx)
+{
+	(void)ctx;
+	return -EINTR;
+}
+
+START_TEST(the_wait_for_a_stopped_server_can_be_ended)
+{
+	struct ipc_call *call;
+	int free_fd = lowest_free_fd();
+
+	kill(server, SIGSTOP);
+	waitpid(server, NULL, WUNTRACED);
+	ck_assert_int_eq(ipc_call_open_look(name, give_up, NULL, &call), -EINTR);
+	ck_assert_int_eq(lowest_free_fd(), free_fd);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("base_ipc");
 	TCase *all = tcase_create("all");
+	TCase *apart = tcase_create("apart");
 
 	tcase_set_timeout(all, 60);
 	tcase_add_checked_fixture(all, setup, teardown);
@@ -373,5 +484,16 @@ int main(void)
 	tcase_add_test(all, server_hangs);
 	tcase_add_test(all, client_connects_again);
 	suite_add_tcase(suite, all);
+	tcase_set_timeout(apart, 60);
+	tcase_add_checked_fixture(apart, setup_apart, teardown);
+	tcase_add_test(apart, packets_of_every_size);
+	tcase_add_test(apart, slow_reader_loses_nothing);
+	tcase_add_test(apart, server_dies);
+	tcase_add_test(apart, only_the_group_is_admitted);
+	tcase_add_test(apart, the_server_of_another_user_is_not_trusted);
+	tcase_add_test(apart, the_file_of_a_killed_server_is_replaced);
+	tcase_add_test(apart, closed_connections_are_not_counted);
+	tcase_add_test(apart, the_wait_for_a_stopped_server_can_be_ended);
+	suite_add_tcase(suite, apart);
 	return suite_run(suite);
 }
