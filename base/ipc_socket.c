@@ -88,10 +88,11 @@ int ipc_socket_accept(int listen_fd, struct ucred *out_client)
 bool ipc_socket_has_group(int fd, gid_t group)
 {
 	socklen_t bytes = 0;
+	gid_t none;
 	bool found = false;
 
 	/* The first call fails and returns the size, unless the list is empty. */
-	(void)getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, NULL, &bytes);
+	(void)getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, &none, &bytes);
 
 	gid_t *groups = bytes > 0 ? calloc(1, bytes) : NULL;
 
