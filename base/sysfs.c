@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <sys/sysmacros.h>
 
 #define MULTIPATH_PREFIX "mpath-"
@@ -126,30 +125,4 @@ int sysfs_multipath_node(const char *dir, char *out_node)
 	}
 	snprintf(out_node, PATH_MAX, "/dev%s", strrchr(partition ? part.dir : map.dir, '/'));
 	return 0;
-}
-
-/* SCSI calls a usable path "running", and NVMe "live". */
-static bool count_path(void *ctx, const char *dir)
-{
-	struct sysfs_paths *count = ctx;
-	char state[32];
-
-	count->all++;
-	count->up += !sysfs_read(dir, "device/state", state, sizeof(state)) ||
-		     strcmp(state, "running") == 0 || strcmp(state, "live") == 0;
-	return false;
-}
-
-struct sysfs_paths sysfs_count_paths(const char *device)
-{
-	struct sysfs_paths count = { 0 };
-	char dir[PATH_MAX];
-	struct stat node;
-
-	if (stat(device, &node) == 0 && S_ISBLK(node.st_mode) &&
-	    sysfs_block_dir(node.st_rdev, dir) == 0 && sysfs_is_multipath(dir)) {
-		count.multipath = true;
-		sysfs_any(dir, "slaves", count_path, &count);
-	}
-	return count;
 }

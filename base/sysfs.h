@@ -36,10 +36,4 @@ bool sysfs_is_multipath(const char *dir);
  */
 int sysfs_multipath_node(const char *dir, char *out_node);
 
-struct sysfs_paths {
-	bool multipath; /* false: the device node is no multipath map, and the counts are 0 */
-	unsigned int all, up;
-};
-struct sysfs_paths sysfs_count_paths(const char *device);
-
 #endif

@@ -90,13 +90,28 @@ struct stack_twin {
 	char wwid[PATH_MAX];
 };
 
+/* SCSI has the attribute in its device, and NVMe in the block device itself. */
+static bool stack_read_wwid(const char *dir, char *out_wwid)
+{
+	return sysfs_read(dir, "device/wwid", out_wwid, PATH_MAX) ||
+	       sysfs_read(dir, "wwid", out_wwid, PATH_MAX);
+}
+
+/* The paths of NVMe's native multipath are hidden devices, for which no map will come. */
+static bool stack_is_hidden(const char *dir)
+{
+	char hidden[4];
+
+	return sysfs_read(dir, "hidden", hidden, sizeof(hidden)) && hidden[0] == '1';
+}
+
 static bool stack_is_twin(void *ctx, const char *dir)
 {
 	const struct stack_twin *twin = ctx;
 	char wwid[PATH_MAX];
 
-	return strcmp(dir, twin->dir) != 0 && sysfs_read(dir, "device/wwid", wwid, sizeof(wwid)) &&
-	       strcmp(wwid, twin->wwid) == 0;
+	return strcmp(dir, twin->dir) != 0 && stack_read_wwid(dir, wwid) &&
+	       strcmp(wwid, twin->wwid) == 0 && !stack_is_hidden(dir);
 }
 
 /* Asks the kernel, because udev points all links of /dev/disk/by-id at one of the paths. */
@@ -105,7 +120,7 @@ static bool stack_has_second_path(const char *dir)
 	struct stack_twin twin;
 
 	return (sysfs_parent(dir, twin.dir) || realpath(dir, twin.dir) != NULL) &&
-	       sysfs_read(twin.dir, "device/wwid", twin.wwid, sizeof(twin.wwid)) &&
+	       stack_read_wwid(twin.dir, twin.wwid) &&
 	       sysfs_any(twin.dir, "subsystem", stack_is_twin, &twin);
 }
 

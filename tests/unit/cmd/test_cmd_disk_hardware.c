@@ -132,6 +132,24 @@ START_TEST(test_partition_has_the_path_of_its_disk)
 }
 END_TEST
 
+START_TEST(test_nvme_namespace_has_a_path_for_each_controller)
+{
+	ck_assert_int_eq(mkdir("nvme-subsys0", 0700), 0);
+	ck_assert_int_eq(mkdir("nvme0n1", 0700), 0);
+	link_make("nvme0n1", "device", "nvme-subsys0");
+	device_make("nvme0c0n1", "nvme0", "live");
+	device_make("nvme0c1n1", "nvme1", "connecting");
+	link_make("nvme0", "nvme0c0n1", "nvme0c0n1");
+	link_make("nvme1", "nvme0c1n1", "nvme0c1n1");
+	link_make("nvme-subsys0", "nvme0", "nvme0");
+	link_make("nvme-subsys0", "nvme1", "nvme1");
+	add("nvme0n1");
+	ck_assert_uint_eq(hardware.path_count, 2);
+	path_check("nvme0c0n1", "c-", true);
+	path_check("nvme0c1n1", "c-", false);
+}
+END_TEST
+
 START_TEST(test_paths_are_limited)
 {
 	map_make("mpath-3600a");
@@ -173,6 +191,7 @@ int main(void)
 	tcase_add_test(tcase, test_map_has_each_path_once);
 	tcase_add_test(tcase, test_other_map_is_its_own_path);
 	tcase_add_test(tcase, test_partition_has_the_path_of_its_disk);
+	tcase_add_test(tcase, test_nvme_namespace_has_a_path_for_each_controller);
 	tcase_add_test(tcase, test_paths_are_limited);
 	tcase_add_loop_test(tcase, test_file_has_one_path, 0, 2);
 	suite_add_tcase(suite, tcase);

@@ -96,7 +96,8 @@ static void check_multipath(struct check *check)
 			check_add(check, up == 0 ? CHECK_ERROR : CHECK_WARNING, "disks.multipath",
 				  "Disk %s has %" PRId64 " of %" PRId64 " paths up on this node.",
 				  fact_text(disk, "name"), up, paths);
-			check_remedy(check, "Restore or add a path; multipath -ll shows them.");
+			check_remedy(check, "Restore or add a path; multipath -ll or nvme "
+					    "list-subsys shows them.");
 		}
 	}
 	if (maps > 0) {

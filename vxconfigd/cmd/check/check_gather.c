@@ -21,6 +21,7 @@
 #include "base/conf.h"
 #include "base/conf_patterns.h"
 #include "base/daemon.h"
+#include "base/disk_paths.h"
 #include "base/errors.h"
 #include "base/facts.h"
 #include "base/ipc.h"
@@ -226,7 +227,7 @@ static void probe_daemon(const struct probe *probe, struct json_object *facts)
 
 static void note_multipath(const char *device, struct json_object *disk)
 {
-	struct sysfs_paths count = sysfs_count_paths(device);
+	struct disk_paths count = disk_paths_count(device);
 
 	if (count.multipath) {
 		fact_set_flag(disk, "multipath", true);

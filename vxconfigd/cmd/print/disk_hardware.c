@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/disk_paths.h"
 #include "base/sysfs.h"
 
 /* A SCSI device's directory has the name HOST:CHANNEL:TARGET:LUN. */
@@ -41,47 +42,36 @@ static void hardware_name_enclosure(struct disk_hardware *hardware)
 	}
 }
 
-static bool hardware_add_path(void *ctx, const char *dir)
+static void hardware_add_path(void *ctx, const char *dir, bool up)
 {
 	struct disk_hardware *hardware = ctx;
 	const char *name = strrchr(dir, '/') + 1;
-	char state[HARDWARE_NAME_SIZE];
 
 	for (size_t i = 0; i < hardware->path_count; i++) {
 		if (strcmp(hardware->path[i].name, name) == 0) {
-			return false;
+			return;
 		}
 	}
 	if (hardware->path_count == HARDWARE_PATHS_MAX) {
-		return true;
+		return;
 	}
 
 	struct hardware_path *path = &hardware->path[hardware->path_count++];
 
 	snprintf(path->name, sizeof(path->name), "%s", name);
 	path_find_controller(path, dir);
-	/* SCSI calls a usable device "running", and NVMe calls it "live". */
-	path->enabled = !sysfs_read(dir, "device/state", state, sizeof(state)) ||
-			strcmp(state, "running") == 0 || strcmp(state, "live") == 0;
+	path->enabled = up;
 	hardware->enabled_count += path->enabled;
 	if (hardware->product[0] == '\0') {
 		sysfs_read(dir, "device/vendor", hardware->vendor, sizeof(hardware->vendor));
 		sysfs_read(dir, "device/model", hardware->product, sizeof(hardware->product));
 		hardware_name_enclosure(hardware);
 	}
-	return false;
 }
 
 void disk_hardware_add(struct disk_hardware *hardware, const char *dir)
 {
-	char parent[PATH_MAX];
-
-	dir = sysfs_parent(dir, parent) ? parent : dir;
-	if (sysfs_is_multipath(dir)) {
-		sysfs_any(dir, "slaves", hardware_add_path, hardware);
-	} else {
-		hardware_add_path(hardware, dir);
-	}
+	(void)disk_paths_visit(dir, hardware_add_path, hardware);
 }
 
 static void hardware_add_node(struct disk_hardware *hardware, const char *node)

@@ -26,7 +26,7 @@ struct disk_hardware {
 
 /* A disk that is a file has one path, with the disk's own name. */
 void disk_hardware_read(const Vx__DiskInfo *disk, struct disk_hardware *out_hardware);
-/* Adds the device with that directory in sysfs, or the paths of that multipath map. */
+/* Adds the device with that directory in sysfs, or the paths of that multipath disk. */
 void disk_hardware_add(struct disk_hardware *hardware, const char *dir);
 
 #endif

@@ -218,7 +218,8 @@ static void judge_paths(struct judge *judge, const struct json_object *disk)
 		problem(judge, WARNING, "path.multipath", disk,
 			"Disk %s/%s has only %s of %s paths on this node.", group, name,
 			fact_text(disk, "multipath_up"), fact_text(disk, "multipath"));
-		remedy(judge, "Repair the path that multipath -ll shows as failed");
+		remedy(judge,
+		       "Repair the path that multipath -ll or nvme list-subsys shows as failed");
 	}
 }
 

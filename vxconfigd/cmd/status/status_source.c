@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "base/disk_paths.h"
 #include "base/errors.h"
 #include "base/ipc.h"
 #include "base/paths.h"
 #include "base/proto.h"
-#include "base/sysfs.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
 static const struct {
@@ -145,7 +145,7 @@ static void count_multipath(const Vx__Reply *reply)
 	for (size_t i = 0; i < reply->n_group; i++) {
 		for (size_t k = 0; k < reply->group[i]->n_health; k++) {
 			Vx__DiskHealth *health = reply->group[i]->health[k];
-			struct sysfs_paths paths = sysfs_count_paths(health->target);
+			struct disk_paths paths = disk_paths_count(health->target);
 
 			health->multipath = paths.all;
 			health->multipath_up = paths.up;
