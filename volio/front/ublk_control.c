@@ -17,6 +17,7 @@
 
 #include "base/errors.h"
 #include "base/paths.h"
+#include "volio/front/ublk_limit.h"
 #include "volio/front/ublk_translate.h"
 #include "volio/os/ring.h"
 
@@ -205,6 +206,11 @@ static int control_configure(uint32_t id, const struct block_shape *shape)
 	return rc == 0 ? node_open('c', id, O_RDWR) : rc;
 }
 
+static int control_add(void *info)
+{
+	return control_exchange(UBLK_ADD_DEV, UBLK_ANY_ID, info, sizeof(struct ublk_info));
+}
+
 int ublk_control_add(const struct block_shape *shape, uint32_t *out_id, int *out_fd)
 {
 	struct ublk_info info = { .queues = 1,
@@ -216,7 +222,7 @@ int ublk_control_add(const struct block_shape *shape, uint32_t *out_id, int *out
 	(void)mkdir(path_device_dir(), 0755);
 	info.server_mark = control_mark();
 	if (rc == 0) {
-		rc = control_exchange(UBLK_ADD_DEV, UBLK_ANY_ID, &info, sizeof(info));
+		rc = ublk_limit_add(control_add, &info);
 	}
 	if (rc != 0) {
 		return rc;

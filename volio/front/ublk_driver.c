@@ -13,12 +13,14 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/errors.h"
 #include "base/log.h"
 #include "volio/front/block_driver.h"
 #include "volio/front/ublk_control.h"
 #include "volio/front/ublk_helper.h"
+#include "volio/front/ublk_limit.h"
 #include "volio/front/ublk_queue.h"
 #include "volio/front/ublk_translate.h"
 #include "volio/volume/volume.h"
@@ -317,6 +319,11 @@ static void add_done(struct worker_job *job)
 
 	if (device_job_result(device) != 0) {
 		device_fail_step(device, device_job_result(device), "add");
+
+		size_t length = strlen(device->step->reason);
+
+		snprintf(device->step->reason + length, sizeof(device->step->reason) - length, "%s",
+			 ublk_limit_advice(device->step->error));
 		device_on_absent(device);
 	} else {
 		device_call(device, UBLK_FETCHING, ublk_queue_run_start, fetch_done);

@@ -7,6 +7,9 @@
 /* The most that the engine zeroes in one request. */
 #define UBLK_ZEROES_BYTES_MAX (32U * 1024 * 1024)
 
+/* Linux 7.2 refuses a block or I/O size above 256 MiB. */
+#define UBLK_SHIFT_MAX 28
+
 uint64_t ublk_choose_features(uint64_t offered)
 {
 	const uint64_t needed = UBLK_FEATURE_IOCTL_ENCODE | UBLK_FEATURE_USER_COPY;
@@ -19,6 +22,9 @@ static uint8_t shift_of(uint32_t bytes, uint8_t least_shift)
 {
 	uint8_t shift = bytes != 0 ? (uint8_t)__builtin_ctz(bytes) : 0;
 
+	if (shift > UBLK_SHIFT_MAX) {
+		return UBLK_SHIFT_MAX;
+	}
 	return shift > least_shift ? shift : least_shift;
 }
 

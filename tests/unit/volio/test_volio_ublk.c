@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What vxiod tells the kernel about a ublk device, and what it makes of the requests (V70). */
 #include <errno.h>
+#include <string.h>
 
+#include "base/sysfs.h"
+#include "tests/unit/lib/fake_sys.h"
 #include "tests/unit/lib/suite.h"
+#include "volio/front/ublk_limit.h"
 #include "volio/front/ublk_translate.h"
 
 #define KIB UINT64_C(1024)
@@ -118,6 +122,53 @@ START_TEST(no_error_asks_the_kernel_to_retry)
 }
 END_TEST
 
+START_TEST(huge_stripes_are_reported_as_256_mib)
+{
+	const struct block_shape shape = { .length = 4096 * MIB,
+					   .logical_block = 512,
+					   .minimum_io = 512 * MIB,
+					   .optimal_io = 2048 * MIB };
+	const struct ublk_params params = ublk_params_of(&shape);
+
+	ck_assert_uint_eq(params.minimum_shift, 28);
+	ck_assert_uint_eq(params.optimal_shift, 28);
+}
+END_TEST
+
+/* Adds a device as a kernel does whose limit also binds root. */
+static int kernel_add(void *ctx)
+{
+	long *devices = ctx;
+	char limit[16];
+
+	if (!sysfs_read("/sys/module/ublk_drv/parameters", "ublks_max", limit, sizeof(limit)) ||
+	    *devices >= strtol(limit, NULL, 10)) {
+		return -EACCES;
+	}
+	++*devices;
+	return 0;
+}
+
+START_TEST(the_limit_of_devices_is_raised_or_named)
+{
+	long devices = 0;
+
+	fake_sys_enter();
+	fake_sys_make("put /sys/module/ublk_drv/parameters/ublks_max 64");
+	while (devices < 64) {
+		ck_assert_int_eq(ublk_limit_add(kernel_add, &devices), 0);
+	}
+	ck_assert_int_eq(mount(NULL, "/sys", NULL, MS_REMOUNT | MS_BIND | MS_RDONLY, NULL), 0);
+	ck_assert_int_eq(ublk_limit_add(kernel_add, &devices), -EACCES);
+	ck_assert_ptr_nonnull(strstr(ublk_limit_advice(-EACCES), "ublks_max"));
+	ck_assert_str_eq(ublk_limit_advice(-ENOMEM), "");
+	ck_assert_int_eq(mount(NULL, "/sys", NULL, MS_REMOUNT | MS_BIND, NULL), 0);
+	while (devices < VX_VOLUMES_MAX) {
+		ck_assert_int_eq(ublk_limit_add(kernel_add, &devices), 0);
+	}
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio ublk");
@@ -129,6 +180,8 @@ int main(void)
 	tcase_add_test(tcase, zeroes_become_a_hole_only_in_whole_blocks_and_if_allowed);
 	tcase_add_test(tcase, impossible_requests_are_refused);
 	tcase_add_test(tcase, no_error_asks_the_kernel_to_retry);
+	tcase_add_test(tcase, huge_stripes_are_reported_as_256_mib);
+	tcase_add_test(tcase, the_limit_of_devices_is_raised_or_named);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }
