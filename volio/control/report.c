@@ -116,7 +116,10 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	report_device(volume, FRONT_fuse, &info->device, &trouble);
 	report_device(volume, FRONT_block, &info->block, &trouble);
 	if (info->block[0] != '\0') {
-		info->block_driver = report_text(iod->front_table[FRONT_block]->driver(iod->front[FRONT_block]));
+		const struct front_driver driver = iod->front_table[FRONT_block]->driver(iod->front[FRONT_block]);
+
+		info->block_driver = report_text(driver.name);
+		info->block_grows_in_use = driver.grows_in_use;
 	}
 	info->trouble = report_text(trouble);
 	if (volume->device[FRONT_nbd] != NULL) {
@@ -397,6 +400,12 @@ Vx__IodReport *report_make(struct iod *iod, const Vx__IodQuery *query)
 		if (query->dgid[0] == '\0' || strcmp(query->dgid, group->dgid) == 0) {
 			report_group(report, group, query);
 		}
+	}
+	if (query->block_driver && iod->front[FRONT_block] != NULL && iod->front_table[FRONT_block]->driver != NULL) {
+		const struct front_driver driver = iod->front_table[FRONT_block]->driver(iod->front[FRONT_block]);
+
+		report->block_driver = report_text(driver.name);
+		report->block_driver_reason = report_text(driver.reason);
 	}
 	if (query->opens) {
 		report_opens(report, iod, query->dgid);

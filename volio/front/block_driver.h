@@ -38,6 +38,8 @@ struct block_driver {
 	const char *name;
 	/* Returns 0 if this kernel can do it, or an error and why not. It blocks; for the start. */
 	int (*probe)(char *out_reason);
+	/* Returns true if a device in use can get a new length. It blocks. NULL: it always can. */
+	bool (*can_resize)(void);
 	/*
 	 * Returns the driver's state of one volume, or NULL without memory. The volume stays valid
 	 * until destroy() is done. anchor is the path of a private node (block_nodes.h).
@@ -76,7 +78,8 @@ bool loop_driver_is_opening(const void *state, pid_t pid);
 
 /*
  * Returns the driver of that name, or for "auto" the first that works on this kernel. If the named
- * one does not work, it returns NULL and the reason.
+ * one does not work, it returns NULL and the reason. Otherwise the reason says why "auto" has
+ * passed over a better driver, or is empty.
  */
 const struct block_driver *block_driver_choose(const char *name, char *out_reason);
 /* Removes the block devices that a killed vxiod has left, with their nodes. */

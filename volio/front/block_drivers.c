@@ -12,12 +12,20 @@ static const struct block_driver *const drivers[] = { &block_driver_ublk, &block
 
 const struct block_driver *block_driver_choose(const char *name, char *out_reason)
 {
-	snprintf(out_reason, VX_REASON_MAX, "this vxiod has no such driver");
+	char reason[VX_REASON_MAX];
+
+	out_reason[0] = '\0';
 	for (size_t i = 0; drivers[i] != NULL; i++) {
-		if ((strcmp(name, "auto") == 0 || strcmp(name, drivers[i]->name) == 0) &&
-		    drivers[i]->probe(out_reason) == 0) {
+		if (strcmp(name, "auto") != 0 && strcmp(name, drivers[i]->name) != 0) {
+			continue;
+		}
+		if (drivers[i]->probe(reason) == 0) {
 			return drivers[i];
 		}
+		snprintf(out_reason, VX_REASON_MAX, "%s", reason);
+	}
+	if (out_reason[0] == '\0') {
+		snprintf(out_reason, VX_REASON_MAX, "this vxiod has no such driver");
 	}
 	return NULL;
 }

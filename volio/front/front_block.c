@@ -40,6 +40,8 @@ struct block_front {
 	struct iod *iod;
 	const struct block_driver *driver; /* NULL: the one that vxha.conf names does not work */
 	char trouble[VX_REASON_MAX];	   /* ... and why */
+	char fallback[VX_REASON_MAX];	   /* why "auto" has passed over a better driver */
+	bool grows_in_use;
 	struct block_list devices;
 	struct block_watcher watcher;
 	struct loop_sweeper *sweeper;
@@ -827,11 +829,14 @@ static bool block_is_opening(void *ctx, pid_t pid)
 	return false;
 }
 
-static const char *block_driver_name(const void *state)
+static struct front_driver block_describe_driver(const void *state)
 {
 	const struct block_front *front = state;
 
-	return front->driver != NULL ? front->driver->name : "";
+	if (front->driver == NULL) {
+		return (struct front_driver){ "", front->trouble, false };
+	}
+	return (struct front_driver){ front->driver->name, front->fallback, front->grows_in_use };
 }
 
 static int block_start(struct iod *iod, void **out_front)
@@ -857,7 +862,10 @@ static int block_start(struct iod *iod, void **out_front)
 		snprintf(front->trouble, sizeof(front->trouble), "vxha.conf says block_driver = %s, but %.300s", name, reason);
 		log_err("volumes get no block devices: %s", front->trouble);
 	} else {
-		log_info("block devices are made by %s", front->driver->name);
+		snprintf(front->fallback, sizeof(front->fallback), "%s", reason);
+		front->grows_in_use = front->driver->can_resize == NULL || front->driver->can_resize();
+		log_info("block devices are made by %s%s%s", front->driver->name,
+			 reason[0] != '\0' ? ", because " : "", reason);
 	}
 	if (front->driver == &block_driver_loop) {
 		iod->opens.is_block = block_is_opening;
@@ -893,7 +901,7 @@ const struct front_ops front_block = {
 	.report_opens = block_report_opens,
 	.leased = block_leased,
 	.device_number = block_device_number,
-	.driver = block_driver_name,
+	.driver = block_describe_driver,
 	.leaving = front_block_leave,
 	.opens_changed = front_block_poke,
 	.remove = block_remove,

@@ -468,6 +468,7 @@ static void ublk_destroy(void *state, void (*done)(void *ctx), void *ctx)
 const struct block_driver block_driver_ublk = {
 	.name = "ublk",
 	.probe = ublk_control_probe,
+	.can_resize = ublk_control_can_resize,
 	.create = ublk_create,
 	.attach = ublk_attach,
 	.resize = ublk_attach,

@@ -19,6 +19,13 @@ struct gather;
 struct iod;
 struct volume;
 
+/* What makes the devices of a front end. The strings live as long as the front end. */
+struct front_driver {
+	const char *name;   /* "": none works */
+	const char *reason; /* why there is none, or no better one; may be empty */
+	bool grows_in_use;  /* a device can get a new length while it is open */
+};
+
 /* V101: what a front end does about the page cache of a device. */
 enum front_cache_step {
 	FRONT_CACHE_USERS, /* only finds a user in /proc, for opens */
@@ -69,7 +76,7 @@ struct front_ops {
 	/* The number of a block device; 0: it has none at present. NULL for the other front ends. */
 	dev_t (*device_number)(const void *device);
 	/* What makes the devices, for people. May be NULL. */
-	const char *(*driver)(const void *front);
+	struct front_driver (*driver)(const void *front);
 	/* This node begins or ceases to wait for the end of all use of its shared volumes. May be NULL. */
 	void (*leaving)(struct iod *iod);
 	/* A process has opened or closed a volume. May be NULL. */

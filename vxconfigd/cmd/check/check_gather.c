@@ -197,6 +197,30 @@ static int ask_membership(struct ipc_call *call, struct json_object *facts)
 	return rc;
 }
 
+/* The vxiod of an earlier release leaves both fields empty. */
+static int ask_block_driver(struct ipc_call *call, struct json_object *facts)
+{
+	Vx__IodQuery query = VX__IOD_QUERY__INIT;
+	Vx__Ipc question = VX__IPC__INIT, *answer;
+
+	query.block_driver = true;
+	question.body_case = VX__IPC__BODY_IOD_QUERY;
+	question.iod_query = &query;
+
+	int rc = ipc_call_ask(call, &question, VX_ADM_ANSWER_MS, &answer);
+
+	if (rc != 0) {
+		return rc;
+	}
+	if (answer->body_case == VX__IPC__BODY_IOD_REPORT) {
+		fact_set_text(facts, "block_driver", "%s", answer->iod_report->block_driver);
+		fact_set_text(facts, "block_driver_reason", "%s",
+			      answer->iod_report->block_driver_reason);
+	}
+	vx__ipc__free_unpacked(answer, NULL);
+	return 0;
+}
+
 static void probe_daemon(const struct probe *probe, struct json_object *facts)
 {
 	pid_t pid = daemon_running(probe->section);
@@ -217,7 +241,11 @@ static void probe_daemon(const struct probe *probe, struct json_object *facts)
 	int rc = ipc_call_open(probe->argument, &call);
 
 	if (rc == 0) {
-		rc = strcmp(probe->argument, IPC_CLUSTD) == 0 ? ask_membership(call, facts) : 0;
+		if (strcmp(probe->argument, IPC_CLUSTD) == 0) {
+			rc = ask_membership(call, facts);
+		} else if (strcmp(probe->argument, IPC_IOD) == 0) {
+			rc = ask_block_driver(call, facts);
+		}
 		ipc_call_close(call);
 	}
 	fact_set_text(facts, "error", "%s", rc != 0 ? vx_strerror(rc) : "");

@@ -10,6 +10,7 @@
  *	vxclustd, vxconfigd, vxiod
  *			running, error (it does not answer), replaced, started_s
  *	vxclustd	also state, reason, detail, protocol, members[name, protocol_max]
+ *	vxiod		also block_driver, block_driver_reason
  *	storage		groups[name, disabled], nodes[], silent_nodes[],
  *			disks[name, group, missing_on[], multipath, paths, paths_up]
  *	corosync, pacemaker, sbd

@@ -48,6 +48,23 @@ static void check_kernel(struct check *check)
 	check_else_ok(check, "kernel.loop", "Loop devices are available.");
 }
 
+static void check_block_driver(struct check *check)
+{
+	const struct json_object *vxiod = fact_get(check->facts, "vxiod");
+	const char *driver = fact_text(vxiod, "block_driver");
+	const char *reason = fact_text(vxiod, "block_driver_reason");
+
+	if (driver[0] != '\0') {
+		check_add(check, CHECK_OK, "kernel.block_driver",
+			  "Block devices are made by %s%s%s.", driver,
+			  reason[0] != '\0' ? ", because " : "", reason);
+	} else if (reason[0] != '\0') {
+		check_add(check, CHECK_ERROR, "kernel.block_driver",
+			  "Volumes get no block devices: %s.", reason);
+		check_remedy(check, "Set block_driver = auto in vxha.conf, and restart vxiod.");
+	}
+}
+
 static void check_conf_age(struct check *check)
 {
 	struct check_names older = { 0 };
@@ -211,6 +228,7 @@ bool check_is_standalone(const struct check *check)
 void check_node(struct check *check)
 {
 	check_kernel(check);
+	check_block_driver(check);
 	check_conf(check);
 	if (check_is_standalone(check)) {
 		check_add(check, CHECK_OK, "cluster.corosync",

@@ -129,7 +129,8 @@ bool file_system_device_grows_in_use(const struct file_system *fs)
 	char dir[PATH_MAX];
 	struct utsname kernel;
 
-	if (!device_sysfs_dir(fs, dir) || strstr(dir, "/ublkb") == NULL) {
+	if (fs->driver_grows_in_use || !device_sysfs_dir(fs, dir) ||
+	    strstr(dir, "/ublkb") == NULL) {
 		return true;
 	}
 	return uname(&kernel) == 0 && strverscmp(kernel.release, "6.16") >= 0;

@@ -17,6 +17,7 @@ struct file_system {
 	char mount_point[PATH_MAX]; /* "": it is not mounted in this mount namespace */
 	bool read_only;		    /* the device, or each of its mounts */
 	uint64_t block_bytes;	    /* 0: not known */
+	bool driver_grows_in_use;   /* as vxiod reports it; that of 0.2.0 never does */
 };
 
 /* Fills in the mount point, and the type of a mounted file system. It does not open the device. */
@@ -34,7 +35,7 @@ uint64_t file_system_minimum_sectors(const struct file_system *fs);
 /* Returns the length that the device shows, in sectors, or 0. It does not open the device. */
 uint64_t file_system_device_sectors(const struct file_system *fs);
 
-/* Returns false for a ublk device of a kernel before Linux 6.16. */
+/* Returns false for a ublk device before Linux 6.16, unless vxiod has found the feature there. */
 bool file_system_device_grows_in_use(const struct file_system *fs);
 
 /* Looks in PATH, /usr/sbin and /sbin, and fills out_path (PATH_MAX). */

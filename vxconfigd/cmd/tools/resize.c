@@ -218,6 +218,7 @@ static int file_system_identify(struct resize *resize)
 				      "activated here? vxvol set block=on adds the device)");
 	}
 	fs->device = resize->running->block;
+	fs->driver_grows_in_use = resize->running->block_grows_in_use;
 	file_system_find_mount(fs);
 
 	int exit_code = is_mounted(resize) ? 0 : unmounted_probe(resize);

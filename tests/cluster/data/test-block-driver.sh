@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=own seconds=10
+#
+# vxiod and vxdctl check say which driver makes the block devices, and why. The one node has no ublk in its /dev.
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+start_with() {	# start_with DRIVER
+	on a sh -c "vxclustadm daemons --stop && echo 'block_driver = $1' >/etc/vxha/vxha.conf && vxiod"
+}
+
+finds() {	# finds REGEX: the status and the text of the finding
+	on a sh -c 'vxdctl --json check || true' |
+		jq -r '.findings[] | select(.id == "kernel.block_driver") | [.[] | strings] | join(" ")' | tee /dev/stderr | grep -E "$1"
+}
+
+lab_start 1 --disks 1 --size 16
+check "vxiod starts with auto" start_with auto
+check "the check says why it has chosen loop devices" finds 'ok.*made by loop, because /dev/ublk-control does not exist'
+wait_for 10 "so does the log" on a grep -r 'made by loop, because /dev/ublk-control' /var/log/vxha
+check "vxiod starts with loop" start_with loop
+check "that choice needs no reason" finds 'ok.*made by loop\.'
+check "vxiod starts with ublk" start_with ublk
+check "the check reports an error" finds 'error.*no block devices: vxha.conf says block_driver = ublk'
