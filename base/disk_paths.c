@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -51,13 +52,16 @@ struct map_status {
 	char text[MAPPER_STATUS_BYTES];
 };
 
-/* Returns the status line of the map, as `dmsetup status` shows it, or "" if it is not known. */
-static const char *map_read_status(const char *dir, struct map_status *status)
+/*
+ * Returns the line that `dmsetup status` shows for the map, or with DM_STATUS_TABLE_FLAG that of
+ * `dmsetup table`. Returns "" if it is not known.
+ */
+static const char *map_read_status(const char *dir, uint32_t flags, struct map_status *status)
 {
 	*status = (struct map_status){ .head = { .version = { DM_VERSION_MAJOR },
 						 .data_size = sizeof(*status) - 1,
 						 .data_start = sizeof(status->head),
-						 .flags = DM_NOFLUSH_FLAG } };
+						 .flags = DM_NOFLUSH_FLAG | flags } };
 	if (!sysfs_read(dir, "dm/name", status->head.name, sizeof(status->head.name))) {
 		return "";
 	}
@@ -87,6 +91,16 @@ static bool map_visit_path(void *ctx, const char *dir)
 	visitor->visit(visitor->ctx, dir,
 		       path_is_up(dir) && strstr(visitor->map_status, failed) == NULL);
 	return false;
+}
+
+static bool map_queues(const char *dir)
+{
+	struct map_status status;
+	char parent[PATH_MAX];
+
+	dir = sysfs_parent(dir, parent) ? parent : dir;
+	return sysfs_is_multipath(dir) &&
+	       strstr(map_read_status(dir, DM_STATUS_TABLE_FLAG, &status), " queue_if_no_path ") != NULL;
 }
 
 /* ---- NVMe ---- */
@@ -150,7 +164,7 @@ bool disk_paths_visit(const char *dir, void (*visit)(void *ctx, const char *dir,
 	if (sysfs_is_multipath(dir)) {
 		struct map_status status;
 
-		visitor.map_status = map_read_status(dir, &status);
+		visitor.map_status = map_read_status(dir, 0, &status);
 		sysfs_any(dir, "slaves", map_visit_path, &visitor);
 		return true;
 	}
@@ -181,6 +195,7 @@ struct disk_paths disk_paths_count(const char *device)
 
 	if (stat(device, &node) == 0 && S_ISBLK(node.st_mode) &&
 	    sysfs_block_dir(node.st_rdev, dir) == 0 && disk_paths_visit(dir, count_path, &count)) {
+		count.queues = map_queues(dir);
 		return count;
 	}
 	return (struct disk_paths){ 0 };

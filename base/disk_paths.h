@@ -21,6 +21,7 @@ bool disk_paths_visit(const char *dir, void (*visit)(void *ctx, const char *dir,
 
 struct disk_paths {
 	bool multipath; /* false: the device node is no multipath disk, and the counts are 0 */
+	bool queues;	/* Its map holds writes while it has no path. Only root learns that. */
 	unsigned int all, up;
 };
 struct disk_paths disk_paths_count(const char *device);

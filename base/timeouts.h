@@ -27,8 +27,8 @@
  *     +0.1 s Pacemaker's fencer tells of it: copies are read and claimed, NEWVIEW
  *     +0.1 s steps 3 to 6, I/O resumes
  *
- * A vxclustd hangs at 0 while its Corosync runs. Nothing happens before the next reconfiguration,
- * which cannot go on without its HELLO; its vxiod writes on in the view that it has, and that is
+ * A vxclustd hangs at 0 while its Corosync runs. Its vxiod kills it after VX_SAFETY_MS + S (R29). A
+ * reconfiguration before then cannot go on without its HELLO; its vxiod writes on in the view that it has, and that is
  * safe: no other view can be made without its HELLO or a proof of its fencing.
  *
  *      0 s   somebody joins or is lost: RSTART; all others say HELLO
@@ -90,6 +90,8 @@
 #define VX_CIB_LOAD_MS 2000	/* the whole configuration; after that Pacemaker's saved copy counts */
 #define VX_CIB_WATCH_MS 2000	/* the fencing helper looks whether that copy has changed */
 #define VX_COVERAGE_MS 13000	/* vxclustadm coverage: above VX_DISK_ANSWER_MS, below VX_VOTE_MS */
+#define VX_SAFETY_MS 20000	/* + S: vxiod kills a vxclustd that has not answered for so long (R29) */
+#define VX_SAFETY_TICK_MS 5000
 #define VX_FENCED_DRAIN_MS 500	/* a node that is fenced and runs on resets itself if its writes last longer */
 #define VX_ATTRIBUTES_AGAIN_MS 2000 /* after a restart of Pacemaker the node attributes are set again, */
 #define VX_ATTRIBUTES_AGAIN_MAX_MS 128000 /* ... twice as late each time, up to this */

@@ -33,6 +33,7 @@
 #include "volio/front/loop_helper.h"
 #include "volio/front/ublk_helper.h"
 #include "volio/os/ring_team.h"
+#include "volio/link/safety_timer.h"
 #include "volio/settle.h"
 #include "volio/volume/disk_health.h"
 #include "volio/volume/volume.h"
@@ -242,6 +243,7 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 {
 	struct iod iod = { .conf = conf };
 	struct watchdog watchdog = { 0 };
+	struct safety_timer safety = { 0 };
 	char text[VX_REASON_MAX];
 	int rc;
 
@@ -273,6 +275,7 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 		loop_signal_add(iod.loop, SIGINT, iod_on_signal, &iod);
 		watchdog.loop = iod.loop;
 		iod_on_watchdog(&watchdog);
+		safety_timer_start(&safety, iod.loop, iod.cluster);
 		rc = daemon_ready(daemon);
 	}
 	if (rc == 0) {
@@ -284,6 +287,7 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 	} else {
 		log_err("cannot start: %s", vx_strerror(rc));
 	}
+	safety_timer_stop(&safety);
 	iod_stop(&iod);
 	iod_free(&iod);
 	log_stop();

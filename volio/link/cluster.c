@@ -283,6 +283,7 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 {
 	struct cluster *cluster = ctx;
 
+	cluster->owes_answer = false;
 	if (msg->body_case == VX__IPC__BODY_REGISTERED) {
 		log_info("vxclustd: registered as node %u (%s)", msg->registered->self,
 			 msg->registered->node);

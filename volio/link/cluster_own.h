@@ -22,6 +22,7 @@ struct cluster {
 	uint64_t hears;	   /* members of the view, by place, whose port v is up: who has stored it */
 	bool gate_open;	   /* between resume and stop */
 	bool asked_abort;  /* in this view */
+	bool owes_answer;  /* vxclustd has said nothing since the query of the safety timer */
 	bool said_unclean; /* at the last registration */
 	/* the step that runs; a newer one takes its place */
 	Vx__Step step;

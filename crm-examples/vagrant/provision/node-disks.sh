@@ -14,8 +14,12 @@ multipath_settings() {
 	local entry
 	echo 'multipaths {'
 	for entry in $(used_disks); do
-		printf '\tmultipath {\n\t\twwid %s\n\t\talias %s\n\t\tno_path_retry 4\n' "${entry#*=}" "${entry%=*}"
-		[ "$FENCE" != scsi ] || printf '\t\treservation_key 0x%s\n' "$(reservation_key "$NODE_INDEX")"
+		printf '\tmultipath {\n\t\twwid %s\n\t\talias %s\n' "${entry#*=}" "${entry%=*}"
+		if [ "$FENCE" = scsi ]; then # A queued write of a fenced node could land late.
+			printf '\t\tno_path_retry fail\n\t\treservation_key 0x%s\n' "$(reservation_key "$NODE_INDEX")"
+		else
+			printf '\t\tno_path_retry 4\n'
+		fi
 		printf '\t}\n'
 	done
 	echo '}'

@@ -5,7 +5,7 @@
 # A daemon of one node hangs (SIGSTOP), at three nodes with Pacemaker and the disk group as a resource:
 #	- vxconfigd: the resources are degraded, I/O goes on, nobody is fenced; nor when the node stops meanwhile, nor is
 #	  another one that stops meanwhile
-#	- vxclustd, vxiod: the resource says which one it is, the node is fenced and comes back; the others go on
+#	- vxclustd, vxiod: the safety timer or the resource says which one it is, the node is fenced and comes back; the others go on
 #	- vxiod, while Pacemaker looks away (maintenance), and another node dies: its node asks by itself to be fenced, and
 #	  does not wait for that vxiod twice
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -87,8 +87,13 @@ fatal_hang() {
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	check "$daemon of $node hangs" lab pause "$node" "$daemon"
-	wait_for 60 "the resource names it" says "$node" vxclust "$daemon \\(process [0-9]+\\) does not answer"
-	wait_for 400 "the node is fenced" fenced_more_than "$other" "$node" "$fences"
+	if [ "$daemon" = vxclustd ]; then
+		wait_for 50 "the node is fenced without a wait for the resources (R29)" fenced_more_than "$other" "$node" "$fences"
+		check "its vxiod has said why" output_has 'has not answered for [0-9]+ s: vxiod kills it' lab logs "$node"
+	else
+		wait_for 60 "the resource names it" says "$node" vxclust "$daemon \\(process [0-9]+\\) does not answer"
+		wait_for 400 "the node is fenced" fenced_more_than "$other" "$node" "$fences"
+	fi
 	wait_writers "$node"
 	# shellcheck disable=SC2046
 	wait_for 60 "the others' writers make progress" writers_grow $(others_of "$node")

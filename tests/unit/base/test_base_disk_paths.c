@@ -2,6 +2,7 @@
 /* The paths of dm-multipath maps and NVMe namespaces are counted in a tree like that of sysfs. */
 #include <errno.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
 
@@ -29,6 +30,7 @@
 int ioctl(int fd, unsigned long request, ...)
 {
 	static const char line[] = "2 0 0 0 1 1 A 0 2 2 240:1 A 0 0 1 240:16 F 1 0 1 ";
+	static const char table[] = "1 queue_if_no_path 0 1 1 service-time 0 2 1 240:1 1 240:16 1 ";
 	va_list arguments;
 
 	(void)fd;
@@ -43,7 +45,8 @@ int ioctl(int fd, unsigned long request, ...)
 	}
 	head->target_count = 1;
 	head->data_start = sizeof(*head);
-	memcpy((char *)head + head->data_start + sizeof(struct dm_target_spec), line, sizeof(line));
+	snprintf((char *)head + head->data_start + sizeof(struct dm_target_spec), sizeof(table), "%s",
+		 (head->flags & DM_STATUS_TABLE_FLAG) != 0 ? table : line);
 	return 0;
 }
 
@@ -79,6 +82,14 @@ START_TEST(paths_are_counted)
 }
 END_TEST
 
+START_TEST(a_map_that_queues_is_noticed)
+{
+	fake_sys_make(MAP CONTROL);
+	ck_assert(disk_paths_count("/dev/dm-0").queues);
+	ck_assert(!disk_paths_count("/dev/sd1").queues);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("base disk paths");
@@ -86,6 +97,7 @@ int main(void)
 
 	tcase_add_checked_fixture(tcase, fake_sys_enter, NULL);
 	tcase_add_loop_test(tcase, paths_are_counted, 0, sizeof(cases) / sizeof(cases[0]));
+	tcase_add_test(tcase, a_map_that_queues_is_noticed);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

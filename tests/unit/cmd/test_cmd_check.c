@@ -158,6 +158,10 @@ static const struct {
 	{ "'/coverage':{'reservation_fencing':true,'disks':[{'covered':true},"
 	  "{'device':'sdb','group':'data','reason':'is not listed; add it'}]}",
 	  "error:fencing.disks", "sdb of group data is not listed." },
+	{ "'/storage/disks/0':{'name':'d1','group':'data','queues':true}", "", "" },
+	{ "'/coverage':{'reservation_fencing':true},"
+	  "'/storage/disks/0':{'name':'d1','group':'data','queues':true}",
+	  "warning:fencing.queues", "`overrides`" },
 	{ "'" DEVICE "keys_by_position':true", "warning:fencing.keys", "key_value=hash" },
 	{ TWO_NODE "'/coverage':{'reservation_fencing':true},'" DEVICE "delay_s':5,'" DEVICE
 		   "agent':'fence_scsi'",

@@ -212,6 +212,26 @@ static void check_keys(struct check *check)
 	}
 }
 
+/* R27: a queued write of a fenced node can land when that node is unfenced. */
+static void check_queues(struct check *check)
+{
+	struct check_names disks = { 0 };
+
+	FACT_FOR_EACH (disk, check->storage, "disks") {
+		if (fact_flag(disk, "queues") && !fact_is(disk, "group", "")) {
+			check_names_add(&disks, fact_text(disk, "name"));
+		}
+	}
+	if (disks.count > 0 && fact_flag(fact_get(check->facts, "coverage"), "reservation_fencing")) {
+		check_add(check, CHECK_WARNING, "fencing.queues",
+			  "Multipath queues the writes to %s while no path is up. After a fencing "
+			  "by reservations, such a write can land late.",
+			  disks.text);
+		check_remedy(check, "Set `no_path_retry fail` in the section `overrides` of "
+				    "/etc/multipath.conf, and run multipathd reconfigure.");
+	}
+}
+
 void check_fencing(struct check *check)
 {
 	check_enabled(check);
@@ -219,6 +239,7 @@ void check_fencing(struct check *check)
 		check_devices(check);
 		check_coverage(check);
 		check_keys(check);
+		check_queues(check);
 		check_race(check);
 	}
 }

@@ -261,6 +261,7 @@ static void note_multipath(const char *device, struct json_object *disk)
 		fact_set_flag(disk, "multipath", true);
 		fact_set_number(disk, "paths", count.all);
 		fact_set_number(disk, "paths_up", count.up);
+		fact_set_flag(disk, "queues", count.queues);
 	}
 }
 
