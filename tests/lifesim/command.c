@@ -94,6 +94,9 @@ static void before_take(struct before *before)
 		before->present[i] = model.volume[i]->present;
 		before->restored[i] = model.volume[i]->vol->restored;
 		before->copies[i] = copies_tally(model.volume[i]);
+		if (before->present[i] && copies_may_be_stale(model.volume[i])) {
+			before->copies[i].sources = 0;
+		}
 	}
 }
 

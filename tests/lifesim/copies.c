@@ -3,6 +3,7 @@
 #include "tests/lifesim/copies.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "base/sector_ranges.h"
@@ -138,6 +139,32 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 		}
 	}
 	return count;
+}
+
+static uint64_t disk_close_epoch(const struct san_disk *disk)
+{
+	struct disk_label label;
+	struct disk_label_turn turn;
+	char reason[VX_REASON_MAX];
+
+	return disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
+			       strcmp(label.dgid, model.config->dg->dgid) == 0
+		       ? label.stamp.epoch
+		       : 0;
+}
+
+bool copies_may_be_stale(const struct model_volume *volume)
+{
+	const unsigned int disks = copies_tally(volume).disks;
+	uint64_t newest = 0, oldest = UINT64_MAX;
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		uint64_t epoch = disk_close_epoch(&san.disk[i]);
+
+		newest = epoch > newest ? epoch : newest;
+		oldest = (disks & 1u << i) != 0 && epoch < oldest ? epoch : oldest;
+	}
+	return oldest < newest && volume->vol->kstate != VX__KSTATE__KS_ENABLED;
 }
 
 struct copy_count copies_tally(const struct model_volume *volume)

@@ -25,6 +25,11 @@ struct copy_count {
 struct san_disk *copies_find_only_log(uint64_t *out_offset);
 struct copy_count copies_tally(const struct model_volume *volume);
 /*
+ * Returns true if the volume is stopped, and one of its disks has missed a close of the group. Any
+ * change may then detach the plexes on that disk (D25).
+ */
+bool copies_may_be_stale(const struct model_volume *volume);
+/*
  * Ends the run unless each plex that the records call up to date has all acknowledged writes.
  * Returns true if each of those writes is on some plex, in whatever state.
  */

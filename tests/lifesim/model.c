@@ -109,6 +109,7 @@ static void volume_copy(struct model_volume *to, const struct model_volume *from
 
 		to->block[i] = from->block[i];
 		to->block[i].user = user;
+		to->block[i].known &= user == NULL; /* Its write may land after the restore. */
 	}
 	to->generation++;
 }

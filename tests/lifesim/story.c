@@ -57,7 +57,7 @@ static bool group_query(struct story *story, struct host *host)
 	const Vx__Ipc *answer = story->group.answer;
 
 	if (answer == NULL || answer->body_case != VX__IPC__BODY_REPLY ||
-	    answer->reply->n_group == 0 ||
+	    answer->reply->n_group == 0 || restore_is_due() ||
 	    strncmp(answer->reply->group[0]->state, "enabled", strlen("enabled")) != 0) {
 		return false;
 	}
