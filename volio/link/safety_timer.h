@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * R29: vxiod kills a vxclustd that hangs, so that the other nodes fence this one soon. It counts
- * its own ticks and reads no clock, so a pause of the whole machine does not set it off.
+ * R29: vxiod kills a vxclustd that hangs, so that this node is soon restarted or fenced. It
+ * counts its own ticks and reads no clock, so a pause of the whole machine does not set it off.
  */
 #ifndef VX_VOLIO_LINK_SAFETY_TIMER_H
 #define VX_VOLIO_LINK_SAFETY_TIMER_H

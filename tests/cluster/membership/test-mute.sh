@@ -5,7 +5,8 @@
 # A daemon of one node hangs (SIGSTOP), at three nodes with Pacemaker and the disk group as a resource:
 #	- vxconfigd: the resources are degraded, I/O goes on, nobody is fenced; nor when the node stops meanwhile, nor is
 #	  another one that stops meanwhile
-#	- vxclustd, vxiod: the safety timer or the resource says which one it is, the node is fenced and comes back; the others go on
+#	- vxclustd: vxiod kills it, and the node is restarted or fenced; the others go on
+#	- vxiod: the resource says so, the node is fenced and comes back; the others go on
 #	- vxiod, while Pacemaker looks away (maintenance), and another node dies: its node asks by itself to be fenced, and
 #	  does not wait for that vxiod twice
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -81,14 +82,15 @@ configd_is_new() {
 
 # A hang that is the end of the node: named, fenced, back.
 fatal_hang() {
-	local daemon=$1 node=$2 other fences
+	local daemon=$1 node=$2 other fences line
 	other=$(others_of "$node" | head -n 1)
+	line=$(on "$other" sh -c 'wc -l </var/log/vxha/vxclustd.log')
 	fences=$(fenced_count "$other" "$node")
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	check "$daemon of $node hangs" lab pause "$node" "$daemon"
 	if [ "$daemon" = vxclustd ]; then
-		wait_for 50 "the node is fenced without a wait for the resources (R29)" fenced_more_than "$other" "$node" "$fences"
+		wait_for 50 "the others go on without its old self (R29)" log_has "$other" "$line" "node=$node left: lost"
 		check "its vxiod has said why" output_has 'has not answered for [0-9]+ s: vxiod kills it' lab logs "$node"
 	else
 		wait_for 60 "the resource names it" says "$node" vxclust "$daemon \\(process [0-9]+\\) does not answer"
