@@ -549,6 +549,22 @@ degraded() {
 		OCF_CHECK_LEVEL=10 run vxdg monitor 190 "less redundancy: vol3"
 }
 
+# cibadmin exits with 105 if the CIB has no result of the monitor, and with 102 if it cannot connect.
+degraded_at_first() {
+	started && echo disabled >"$FAKE/groupstate" || return
+	export OCF_RESKEY_CRM_meta_on_node=a
+	run vxdg monitor 190 || return
+	echo 102 >"$FAKE/fail.cibadmin"
+	run vxdg monitor 190 || return
+	echo 105 >"$FAKE/fail.cibadmin"
+	run vxdg monitor 0 && OCF_RESKEY_CRM_meta_interval=0 run vxdg monitor 190 || return
+	ln -s /bin/true "$work/node/bin/crm_attribute"
+	export OCF_RESKEY_CRM_meta_promoted_max=1
+	run vxdg promote 0 && run vxdg monitor 8 || return
+	rm "$FAKE/run.vxiod"
+	run vxdg monitor 1
+}
+
 open_volumes() {
 	started || return
 	echo '31 vxha vxdg ERROR V-80-1-1043 Disk group data: refused by node b: volume vol1 is open: fio (pid 7)' \
@@ -641,6 +657,7 @@ check "without vxiod" without_vxiod
 check "without vxclustd the gate is shut: stop is done" without_vxclustd
 check "the I/O test, at level 10 only, not during a reconfiguration" io_test
 check "a detached plex is degraded" degraded
+check "a monitor is degraded only after Pacemaker has recorded a result of it" degraded_at_first
 check "stop waits for open volumes and names who has them open" open_volumes
 check "stop after the node has left" left_meanwhile
 check "without the programs: not running, not installed" not_installed

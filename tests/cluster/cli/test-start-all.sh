@@ -67,6 +67,7 @@ done
 
 check "the disk is back" lab disk-heal "$blind" d2
 check "vol1 is started" on "$other" vxvol -g "$GROUP" startall
+wait_for 60 "the monitor has seen that" on "$other" test ! -e "/run/vxha/vxdg-left.$GROUP"
 wait_for 60 "nothing is degraded any more" resources_started a
 check "a volume that is stopped on purpose" on "$other" vxvol -g "$GROUP" stop vol1
 check "is no trouble" on "$other" sh -c "OCF_ROOT=/usr/lib/ocf OCF_RESKEY_diskgroup=$GROUP OCF_RESKEY_CRM_meta_interval=5000 \
