@@ -229,6 +229,22 @@ static int64_t operation_timeout_s(struct reader *resource, const char *name)
 			   default_s);
 }
 
+/* A monitor without a role does not run on a promoted instance. Master is the older name. */
+static void add_monitored_roles(struct reader *resource, struct json_object *item)
+{
+	static const char monitor[] = "operations/op[@name='monitor']";
+	static const char promoted[] = "@role='Promoted' or @role='Master'";
+
+	fact_set_flag(item, "promotable",
+		      settings_is_true(meta_attribute(resource, "promotable")) ||
+			      reader_text(resource, "ancestor::master/@id")[0] != '\0');
+	fact_set_flag(item, "monitors_promoted",
+		      reader_text(resource, "%s[%s]/@id", monitor, promoted)[0] != '\0');
+	fact_set_flag(item, "monitors_unpromoted",
+		      reader_text(resource, "%s[not(%s or @role='Stopped')]/@id", monitor,
+				  promoted)[0] != '\0');
+}
+
 static void add_own_resource(struct reader *resource, struct json_object *item)
 {
 	bool monitored = reader_text(resource, "operations/op[@name='monitor']/@id")[0] != '\0';
@@ -239,6 +255,7 @@ static void add_own_resource(struct reader *resource, struct json_object *item)
 	fact_set_number(item, "stop_timeout_s", operation_timeout_s(resource, "stop"));
 	fact_set_number(item, "monitor_timeout_s",
 			monitored ? operation_timeout_s(resource, "monitor") : 0);
+	add_monitored_roles(resource, item);
 	if (fact_is(item, "agent", "vxclust")) {
 		fact_set_number(
 			item, "join_timeout_s",

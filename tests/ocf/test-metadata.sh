@@ -81,9 +81,15 @@ timeouts_suffice() {
 		[ "${timeout%s}" -ge 120 ] || { echo "$action: $timeout"; return 1; }
 	done
 	monitors=2
+	[ "$1" != vxdg ] || monitors=4
 	[ "$1" != vxvol ] || monitors=1 # vxdg's deep monitor reads the volumes
 	[ "$1" != vxtape ] || monitors=1
 	equal monitors "$(xpath "$1" "//action[@name='monitor']/@interval" | sort -u | wc -l)" "$monitors"
+}
+
+# A monitor without a role does not run on a promoted instance.
+promoted_is_monitored() {
+	equal depths "$(xpath vxdg "//action[@name='monitor' and @role='Promoted']/@depth" | tr '\n' ' ')" "0 10 "
 }
 
 for agent in $agents; do
@@ -93,5 +99,6 @@ for agent in $agents; do
 	check "$agent: its actions exist" actions_exist "$agent"
 	check "$agent: time-outs and intervals" timeouts_suffice "$agent"
 done
+check "vxdg: a promoted instance has monitors" promoted_is_monitored
 check "the grammar refuses mistakes" grammar_works
 finish

@@ -164,6 +164,26 @@ START_TEST(own_resources_are_read)
 }
 END_TEST
 
+START_TEST(monitored_roles_are_read)
+{
+	ck_assert(settings_pacemaker_cib(
+		"<cib><configuration><resources><clone id='c'>"
+		"<meta_attributes><nvpair name='promotable' value='true'/></meta_attributes>"
+		"<primitive id='one' provider='vxha' type='vxdg'><operations>"
+		"<op id='m' name='monitor' interval='20'/></operations></primitive></clone>"
+		"<primitive id='two' provider='vxha' type='vxdg'><operations>"
+		"<op id='p' name='monitor' interval='19' role='Promoted'/></operations></primitive>"
+		"</resources></configuration></cib>",
+		facts));
+	ck_assert_str_eq(at("/resources/0/promotable"), "true");
+	ck_assert_str_eq(at("/resources/0/monitors_promoted"), "false");
+	ck_assert_str_eq(at("/resources/0/monitors_unpromoted"), "true");
+	ck_assert_str_eq(at("/resources/1/promotable"), "false");
+	ck_assert_str_eq(at("/resources/1/monitors_promoted"), "true");
+	ck_assert_str_eq(at("/resources/1/monitors_unpromoted"), "false");
+}
+END_TEST
+
 START_TEST(sbd_is_read)
 {
 	settings_sbd_file(
@@ -196,6 +216,7 @@ int main(void)
 	tcase_add_test(all, an_empty_cib_gets_the_defaults);
 	tcase_add_test(all, properties_and_fence_devices_are_read);
 	tcase_add_test(all, own_resources_are_read);
+	tcase_add_test(all, monitored_roles_are_read);
 	tcase_add_test(all, sbd_is_read);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);

@@ -198,6 +198,13 @@ static const struct {
 	{ "'" VXCLUST "cloned':false", "error:resources.config", "only one node" },
 	{ "'" VXCLUST "interleave':false", "warning:resources.config", "interleave=true" },
 	{ "'" VXCLUST "monitor_timeout_s':0", "warning:resources.config", "no monitor" },
+	{ "'" VXCLUST "promotable':true,'" VXCLUST "monitors_unpromoted':true",
+	  "warning:resources.config", "role=Promoted" },
+	{ "'" VXCLUST "promotable':true,'" VXCLUST "monitors_promoted':true",
+	  "warning:resources.config", "role Unpromoted" },
+	{ "'" VXCLUST "promotable':true,'" VXCLUST "monitors_promoted':true,'" VXCLUST
+	  "monitors_unpromoted':true",
+	  "", "" },
 	{ "'" VXCLUST "monitor_timeout_s':20", "warning:resources.timeouts", "30 s or more" },
 	{ "'" VXCLUST "start_timeout_s':180", "warning:resources.timeouts", "join_timeout is 180" },
 	{ "'" VXCLUST "stop_timeout_s':69", "", "" },

@@ -41,6 +41,31 @@ static int64_t fencing_s(const struct check *check)
 	return longest_s + fact_number(check->pacemaker, "priority_delay_s");
 }
 
+static void check_monitors(struct check *check, const struct json_object *resource)
+{
+	const char *id = fact_text(resource, "id");
+	bool promotable = fact_flag(resource, "promotable");
+
+	if (fact_number(resource, "monitor_timeout_s") == 0) {
+		check_add(check, CHECK_WARNING, "resources.config",
+			  "%s has no monitor, so Pacemaker does not notice its failure.", id);
+		check_remedy(check, "Add: op monitor interval=10s timeout=30s.");
+	} else if (promotable && !fact_flag(resource, "monitors_unpromoted")) {
+		check_add(check, CHECK_WARNING, "resources.config",
+			  "%s has no monitor for the role Unpromoted, so Pacemaker does not notice "
+			  "the failure of such an instance.",
+			  id);
+		check_remedy(check, "Add: op monitor interval=20s timeout=30s.");
+	}
+	if (promotable && !fact_flag(resource, "monitors_promoted")) {
+		check_add(check, CHECK_WARNING, "resources.config",
+			  "%s has no monitor for the role Promoted, so Pacemaker does not notice "
+			  "the failure of such an instance.",
+			  id);
+		check_remedy(check, "Add: op monitor interval=19s timeout=30s role=Promoted.");
+	}
+}
+
 static void check_clones(struct check *check)
 {
 	bool has_vxclust = false;
@@ -62,12 +87,7 @@ static void check_clones(struct check *check)
 				id);
 			check_remedy(check, "Set the meta attribute interleave=true on the clone.");
 		}
-		if (fact_number(resource, "monitor_timeout_s") == 0) {
-			check_add(check, CHECK_WARNING, "resources.config",
-				  "%s has no monitor, so Pacemaker does not notice its failure.",
-				  id);
-			check_remedy(check, "Add: op monitor interval=10s timeout=30s.");
-		}
+		check_monitors(check, resource);
 	}
 	if (!has_vxclust) {
 		check_add(
