@@ -144,6 +144,12 @@ daemons_begin_to_hang() {
 	OCF_CHECK_LEVEL=10 run vxclust monitor 190 "vxconfigd is not enabled: vxdctl: no answer within"
 }
 
+# The answer takes longer than a monitor with the advertised time-out waits.
+slow_node() {
+	started && echo 16 >"$FAKE/slow.nodestate" || return
+	OCF_RESKEY_CRM_meta_timeout=120000 run vxclust monitor 0
+}
+
 start_while_one_hangs() {
 	for daemon in vxiod vxconfigd vxclustd; do
 		started || return
@@ -307,6 +313,7 @@ check "vxclustd dead with volumes mapped: asks for fencing" dies_with_volumes
 check "without vxconfigd the node is degraded, not failed" vxconfigd_missing
 check "a daemon that hangs: named; vxconfigd is no failure" daemons_hang
 check "a daemon that begins to hang after it answered" daemons_begin_to_hang
+check "a longer time-out gives a slow node more time" slow_node
 check "start beside a daemon that hangs fails and says which" start_while_one_hangs
 check "states of the node" states
 check "daemons that the agent did not start" foreign_daemons
