@@ -17,6 +17,7 @@
 #include "agent/adm/adm_fenced.h"
 #include "agent/adm/adm_member.h"
 #include "agent/adm/adm_query.h"
+#include "agent/adm/adm_resource.h"
 #include "agent/adm/adm_settings.h"
 #include "agent/adm/adm_volumes.h"
 #include "base/limits.h"
@@ -57,6 +58,8 @@ static const struct adm_verb adm_verb_table[] = {
 	  "list the volumes on this node and the processes that have them open", 0, VX_GROUPS_MAX },
 	{ "daemons", adm_daemons, "[--json | --stop [DAEMON]] [--timeout SECONDS]",
 	  "show whether the daemons of this node run and answer, or stop them", 0, 1 },
+	{ "resourcestate", adm_resourcestate, "[--opens] [--disks] [--dgid ID] [--timeout SECONDS] [GROUP [VOLUME]]",
+	  "print what the resource agents decide by, as key=value lines", 0, 2 },
 	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
 	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
 };
@@ -68,6 +71,9 @@ enum adm_option {
 	OPTION_SERVE,
 	OPTION_STOP,
 	OPTION_SHARED,
+	OPTION_OPENS,
+	OPTION_DISKS,
+	OPTION_DGID,
 	OPTION_VERSION,
 	OPTION_WORDS,
 };
@@ -85,6 +91,9 @@ static const struct {
 	{ OPTION_TIMEOUT, "--timeout" },
 	{ OPTION_STOP, "--stop" },
 	{ OPTION_SHARED, "--shared" },
+	{ OPTION_OPENS, "--opens" },
+	{ OPTION_DISKS, "--disks" },
+	{ OPTION_DGID, "--dgid" },
 };
 
 static const struct option adm_option_table[] = {
@@ -98,6 +107,9 @@ static const struct option adm_option_table[] = {
 	{ "timeout", required_argument, NULL, OPTION_TIMEOUT },
 	{ "stop", no_argument, NULL, OPTION_STOP },
 	{ "shared", no_argument, NULL, OPTION_SHARED },
+	{ "opens", no_argument, NULL, OPTION_OPENS },
+	{ "disks", no_argument, NULL, OPTION_DISKS },
+	{ "dgid", required_argument, NULL, OPTION_DGID },
 	{ "serve", no_argument, NULL, OPTION_SERVE },	   /* for vxclustd only, not in the help */
 	{ "list-words", no_argument, NULL, OPTION_WORDS }, /* for the completion, as well */
 	{ NULL, 0, NULL, 0 },
@@ -120,10 +132,14 @@ static void adm_help(void)
 	       "  -j, --join-timeout SECONDS startnode: the node gives up after that (180)\n"
 	       "      --timeout SECONDS      stopnode, abortnode, setmaster: stop waiting (the action continues);\n"
 	       "                             daemons: time for each daemon to answer (3 to 10);\n"
-	       "                             with --stop: time to exit before a daemon is killed (30)\n"
+	       "                             with --stop: time to exit before a daemon is killed (30);\n"
+	       "                             resourcestate: time for all answers (15)\n"
 	       "      --cancel               stopnode: cancel a pending leave; Ctrl-C does the same\n"
 	       "      --stop                 daemons: stop them, for the resource agent\n"
 	       "      --shared               volumes: leave out those of private disk groups\n"
+	       "      --opens                resourcestate: also list the open volumes\n"
+	       "      --disks                resourcestate: also scan the disks, for lost volumes and locks\n"
+	       "      --dgid ID              resourcestate: the id that the disk group must have\n"
 	       "      --version, --help\n\n"
 	       "Pacemaker normally starts and stops a node (resource agent ocf:vxha:vxclust); to take a node\n"
 	       "out for maintenance use 'pcs node standby NODE' and not stopnode, or Pacemaker brings it back.\n\n"
@@ -172,7 +188,7 @@ static int adm_option_wrong(int option, char **argv)
 
 	snprintf(text, sizeof(text), "%.40s: %s",
 		 optopt == 0 || optopt >= OPTION_JSON ? argv[optind - 1] : letter,
-		 option == ':' ? "needs a number"
+		 option == ':' ? (optopt == OPTION_DGID ? "needs an id" : "needs a number")
 		 : known       ? "takes nothing"
 		 : isdigit(optopt) ? "unknown option (a negative number comes after --)"
 			       : "unknown option");
@@ -223,6 +239,15 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_SHARED:
 			options->shared = true;
+			break;
+		case OPTION_OPENS:
+			options->opens = true;
+			break;
+		case OPTION_DISKS:
+			options->disks = true;
+			break;
+		case OPTION_DGID:
+			options->dgid = optarg;
 			break;
 		case OPTION_STOP:
 			options->stop = true;

@@ -163,6 +163,8 @@
 #define VX_OUTCOME_RETRY_MS 500	 /* ... so often */
 #define VX_GATE_GRACE_MS 10000	 /* vxclustd is gone: after that suspended I/O fails */
 #define VX_WATCHDOG_MS 1000	 /* keep-alive to systemd */
+#define VX_RESOURCE_MS 15000 /* vxclustadm resourcestate: half the time-out of a monitor */
+#define VX_RESOURCE_LEAST_MS 1000 /* ... for one question, even when that time is up */
 #define VX_DISK_ANSWER_MS 10000	 /* a read of a label; then the disk counts as not answering */
 #define VX_COPY_ANSWER_MS 15000	 /* a copy's part of a read or write; less than VX_ACK_MS */
 #define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S */

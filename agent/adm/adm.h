@@ -6,7 +6,8 @@
 #include <stdbool.h>
 
 struct adm_options {
-	bool verbose, json, cancel, serve, stop, shared, dry_run;
+	bool verbose, json, cancel, serve, stop, shared, dry_run, opens, disks;
+	const char *dgid;	     /* NULL: not given */
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */
 };

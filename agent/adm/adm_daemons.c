@@ -29,8 +29,6 @@
 #define ADM_STOP_MIN_MS 1000
 #define ADM_STARTING_MS 50 /* a daemon that starts does not serve yet: it is tried again */
 
-enum { ADM_CLUSTD, ADM_CONFIGD, ADM_IOD, ADM_DAEMONS };
-
 /*
  * In the order of their end: vxclustd first, so that it does not take the others' end for a
  * failure. That vxconfigd is mute costs little, so little patience is enough; for the others it is
@@ -76,7 +74,7 @@ static pid_t adm_ask_begin(const char *name, const char *service)
 		int rc;
 
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
-		while ((rc = ipc_call_open(service, &call)) == -VX_E_NODAEMON &&
+		while (((rc = ipc_call_open(service, &call)) == -VX_E_NODAEMON || rc == -VX_E_TIMEOUT) &&
 		       daemon_running(name) != 0) {
 			poll(NULL, 0, ADM_STARTING_MS);
 		}
@@ -100,10 +98,13 @@ static bool adm_ask_end(pid_t pid, uint64_t end_ms)
 	return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
-/* timeout_s 0: as patient as each of them deserves. */
-static void adm_daemons_ask(struct adm_daemon daemon[ADM_DAEMONS], unsigned int timeout_s)
+const char *adm_daemon_service(enum adm_daemon_index daemon)
 {
-	unsigned int limit_ms = timeout_s > 0 ? timeout_s * 1000u : UINT_MAX;
+	return adm_daemon_table[daemon].service;
+}
+
+void adm_daemons_ask(struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms, double stretch)
+{
 	pid_t asking[ADM_DAEMONS];
 	uint64_t start = clock_ms();
 
@@ -116,7 +117,7 @@ static void adm_daemons_ask(struct adm_daemon daemon[ADM_DAEMONS], unsigned int 
 	}
 	for (size_t i = 0; i < ADM_DAEMONS; i++) {
 		if (asking[i] > 0) {
-			unsigned int patience_ms = adm_daemon_table[i].patience_ms;
+			unsigned int patience_ms = (unsigned int)(adm_daemon_table[i].patience_ms * stretch);
 
 			daemon[i].answers =
 				adm_ask_end(asking[i], start + (patience_ms < limit_ms ? patience_ms
@@ -145,7 +146,7 @@ static int adm_daemons_show(const struct adm_options *options)
 {
 	struct adm_daemon daemon[ADM_DAEMONS];
 
-	adm_daemons_ask(daemon, options->timeout_s);
+	adm_daemons_ask(daemon, options->timeout_s > 0 ? options->timeout_s * 1000u : UINT_MAX, 1);
 	adm_daemons_why(daemon);
 	if (options->json) {
 		return adm_json_daemons(stdout, daemon, ADM_DAEMONS) == 0

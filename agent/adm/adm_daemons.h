@@ -11,6 +11,8 @@
 #include "agent/adm/adm.h"
 #include "base/limits.h"
 
+enum adm_daemon_index { ADM_CLUSTD, ADM_CONFIGD, ADM_IOD, ADM_DAEMONS };
+
 struct adm_daemon {
 	const char *name;
 	pid_t pid;    /* 0: does not run */
@@ -19,5 +21,9 @@ struct adm_daemon {
 };
 
 adm_verb_fn adm_daemons;
+
+/* Asks all daemons at once. Each gets its usual time multiplied by stretch, but at most limit_ms. */
+void adm_daemons_ask(struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms, double stretch);
+const char *adm_daemon_service(enum adm_daemon_index daemon);
 
 #endif

@@ -54,7 +54,7 @@ equal() {
 new_node() {
 	rm -rf "$work/node"
 	mkdir -p "$work/node/bin" "$work/node/fake" "$work/node/dev"
-	for tool in vxclustadm vxiod vxconfigd vxclustd vxdg vxvol vxdisk vxprint vxinfo vxdctl crm_mon attrd_updater cibadmin; do
+	for tool in vxclustadm vxiod vxconfigd vxclustd vxdg vxvol crm_mon attrd_updater cibadmin; do
 		ln -s "$here/fake-vx" "$work/node/bin/$tool"
 	done
 	FAKE=$work/node/fake

@@ -108,7 +108,7 @@ vxconfigd_missing() {
 	OCF_CHECK_LEVEL=10
 	export OCF_CHECK_LEVEL
 	run vxclust monitor 0 || return
-	echo '3 mode: not-running' >"$FAKE/fail.vxdctl"
+	echo '3 no answer from vxconfigd: timed out' >"$FAKE/fail.vxdctl"
 	run vxclust monitor 190 "vxconfigd is not enabled" || return
 	printf 'state: cluster member\nreconfig: master update\n' >"$FAKE/state"
 	run vxclust monitor 0
@@ -140,13 +140,13 @@ daemons_begin_to_hang() {
 	: >"$FAKE/hang.nodestate"
 	run vxclust monitor 1 "vxclustadm: no answer within" || return
 	rm "$FAKE/hang.nodestate"
-	: >"$FAKE/hang.vxdctl"
-	OCF_CHECK_LEVEL=10 run vxclust monitor 190 "vxconfigd is not enabled: vxdctl: no answer within"
+	echo '8 no answer from vxconfigd: timed out' >"$FAKE/fail.vxdctl"
+	OCF_CHECK_LEVEL=10 run vxclust monitor 190 "vxconfigd is not enabled: no answer from vxconfigd"
 }
 
 # The answer takes longer than a monitor with the advertised time-out waits.
 slow_node() {
-	started && echo 16 >"$FAKE/slow.nodestate" || return
+	started && echo 19 >"$FAKE/slow.nodestate" || return
 	OCF_RESKEY_CRM_meta_timeout=120000 run vxclust monitor 0
 }
 
@@ -170,7 +170,7 @@ states() {
 	echo "state: joining" >"$FAKE/state"
 	run vxclust monitor 0 || return
 	printf 'state: cluster aborting\nreason: klog update failed\n' >"$FAKE/state"
-	run vxclust monitor 1 "state: cluster aborting; reason: klog update failed" || return
+	run vxclust monitor 1 "is aborting: klog update failed" || return
 	printf 'state: out of cluster\nreason: user initiated stop\n' >"$FAKE/state"
 	run vxclust monitor 1 "out of the cluster: user initiated stop" || return
 	echo '1 vxha vxclustadm ERROR V-80-2-2004 no answer from vxclustd: timed out' >"$FAKE/fail.nodestate"

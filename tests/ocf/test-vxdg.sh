@@ -75,6 +75,7 @@ start_disabled() {
 	equal "looks" "$(grep -cx 'vxdg -g data set activation=sw' "$FAKE/calls")" 10 || return
 	echo '20 vxha vxdg ERROR V-80-1-1037 data: not possible in state disabled: vxconfigd was started again and waits for the master' \
 		>"$FAKE/fail.activation.sw"
+	echo settling=yes >"$FAKE/keys"
 	: >"$FAKE/calls"
 	# shellcheck disable=SC2016 # it is for the other shell
 	timeout 60 sh -c 'until [ "$(grep -cx "vxdg -g data set activation=sw" "$FAKE/calls")" -gt 11 ]; do sleep 0.1; done
@@ -112,6 +113,10 @@ named_volumes() {
 	run vxdg start 1 "volume v1 of disk group data cannot be started: Disk group data: refused by node b"
 }
 
+stopped() {
+	echo "stopped_volumes=$*" >"$FAKE/keys"
+}
+
 # What vxvol says of volumes of which three cannot be started.
 not_all_start() {
 	cat >"$FAKE/fail.vxvol" <<'SAID'
@@ -119,12 +124,12 @@ not_all_start() {
 vxha vxvol ERROR V-80-1-1140 Volume vol2: not started: Disk group data: refused by node b: does not see disk d2
 vxha vxvol ERROR V-80-1-1052 Volume vol3: cannot be started: no plex is up to date
 SAID
-	cat >"$FAKE/plexes" <<'PLEXES'
-v   vol1     fsgen    DISABLED CLEAN   2288    SELECT   -
-v   vol2     fsgen    DISABLED CLEAN   2288    SELECT   -
-v   vol3     fsgen    DISABLED CLEAN   2288    SELECT   -
-v   vol4     fsgen    DISABLED CLEAN   2288    SELECT   -
-PLEXES
+	for volume in vol1 vol2; do
+		echo '20 vxha vxvol ERROR V-80-1-1043 Disk group data: refused by node b: does not see disk d2' >"$FAKE/fail.vxvol.$volume"
+	done
+	echo '26 vxha vxvol ERROR V-80-1-1052 no plex is up to date' >"$FAKE/fail.vxvol.vol3"
+	echo '25 vxha vxvol ERROR V-80-1-1039 Volume vol4: is started already' >"$FAKE/fail.vxvol.vol4"
+	stopped vol1 vol2 vol3 vol4
 }
 
 # The group is used without them, and the monitor says so until they were started once.
@@ -140,11 +145,11 @@ volumes_left() {
 	esac
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "volume vol1 is not started" || return
 	OCF_CHECK_LEVEL=10 OCF_RESKEY_io_test=vol2 run vxdg monitor 190 "volume vol1 is not started" || return
-	sed -i -e '/vol1/d' -e '/vol2/s/DISABLED/ENABLED /' "$FAKE/plexes"
+	stopped vol3 vol4
 	run vxdg monitor 190 "without: volume vol3 is not started" || return
-	sed -i '/vol3/s/DISABLED/ENABLED /' "$FAKE/plexes"
+	stopped vol4
 	run vxdg monitor 0 || return
-	sed -i 's/ENABLED /DISABLED/' "$FAKE/plexes"
+	stopped vol2 vol3 vol4
 	run vxdg monitor 0
 }
 
@@ -306,10 +311,11 @@ mute_vxconfigd() {
 	run vxdg monitor 190 "vxconfigd (process 4711) does not answer" && not_called "vxdg " || return
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "vxconfigd (process 4711) does not answer" || return
 	rm "$FAKE/mute.vxconfigd"
-	: >"$FAKE/hang.list"
-	run vxdg monitor 190 "not known: vxdg: no answer within" || return
-	equal "questions" "$(grep -c '^vxdg list' "$FAKE/calls")" 1 || return
-	rm "$FAKE/hang.list"
+	echo '8 no answer from vxconfigd: timed out' >"$FAKE/fail.list"
+	: >"$FAKE/calls"
+	run vxdg monitor 190 "not known: no answer from vxconfigd" || return
+	equal "questions" "$(grep -c . "$FAKE/calls")" 1 || return
+	rm "$FAKE/fail.list"
 	run vxdg monitor 0
 }
 
@@ -435,7 +441,7 @@ stop_by_vxiod() {
 		fail.vxconfigd:*"vxconfigd did not start: Disk group data: refused"*) ;;
 		fail.vxconfigd:*) echo "$reason"; return 1 ;;
 		esac
-		echo "held by vxvol hold" >"$FAKE/open" # a hold does no I/O
+		rm "$FAKE/open"
 		run vxdg stop 0 || return
 	done
 	started || return
@@ -486,12 +492,10 @@ lost_disk() {
 	OCF_CHECK_LEVEL=10
 	OCF_RESKEY_io_test="vol1 nosuch"
 	export OCF_CHECK_LEVEL OCF_RESKEY_io_test
-	echo "sd d4-01 nosuch-01 d4 0 8192 0 d4 ENA" >"$FAKE/plexes"
-	printf '%s\n' "a - d4 data DISABLED" "b - d4 data DISABLED" >"$FAKE/paths"
-	echo "- - d4 data failed was:d4" >"$FAKE/disks"
-	run vxdg monitor 190 "on a disk that no node sees (vxdisk path --nodes): nosuch" && called "vxdisk -q -g data path --nodes d4" || return
+	echo "lost_volumes=other nosuch" >"$FAKE/keys"
+	run vxdg monitor 190 "on a disk that no node sees (vxdisk path --nodes): nosuch" || return
 	OCF_RESKEY_CRM_meta_timeout=20000 run vxdg monitor 190 "on a disk that no node sees" || return # no time to look again
-	printf '%s\n' "a - d4 data DISABLED" "b d4 d4 data ENABLED" >"$FAKE/paths"
+	echo "lost_volumes=other nosuch2" >"$FAKE/keys"
 	run vxdg monitor 1 "volume nosuch of disk group data cannot be read"
 }
 
@@ -542,9 +546,9 @@ TIMEOUT
 
 degraded() {
 	started || return
-	printf '%s\n' "vol1 full 2 of 2 mirrors up to date" "vol2 unmirrored 1 of 1 mirrors up to date" >"$FAKE/redundancy"
+	echo degraded=no >"$FAKE/keys"
 	run vxdg monitor 0 || return
-	printf '%s\n' "vol3 degraded 1 of 2 mirrors up to date" "vol4 rebuilding 1 of 2 mirrors up to date" >>"$FAKE/redundancy"
+	printf '%s\n' degraded=yes "degraded_text=vol3 (degraded) vol4 (rebuilding)" >"$FAKE/keys"
 	run vxdg monitor 190 "less redundancy: vol3 (degraded) vol4 (rebuilding)" &&
 		OCF_CHECK_LEVEL=10 run vxdg monitor 190 "less redundancy: vol3"
 }
@@ -563,6 +567,18 @@ degraded_at_first() {
 	run vxdg promote 0 && run vxdg monitor 8 || return
 	rm "$FAKE/run.vxiod"
 	run vxdg monitor 1
+}
+
+# The values of the answer are data, and a parameter that is no name belongs to no disk group.
+one_question() {
+	started || return
+	: >"$FAKE/calls"
+	# shellcheck disable=SC2016 # the agent must not expand it
+	text='$(false) `false` "a=b" *'
+	printf '%s\n' degraded=yes "degraded_text=$text" 'a warning; exit 9' >"$FAKE/keys"
+	run vxdg monitor 190 "$text" && equal questions "$(grep -c . "$FAKE/calls")" 1 || return
+	unset OCF_RESKEY_CRM_meta_interval
+	OCF_RESKEY_diskgroup='' run vxdg monitor 7
 }
 
 open_volumes() {
@@ -658,6 +674,7 @@ check "without vxclustd the gate is shut: stop is done" without_vxclustd
 check "the I/O test, at level 10 only, not during a reconfiguration" io_test
 check "a detached plex is degraded" degraded
 check "a monitor is degraded only after Pacemaker has recorded a result of it" degraded_at_first
+check "a monitor asks one question" one_question
 check "stop waits for open volumes and names who has them open" open_volumes
 check "stop after the node has left" left_meanwhile
 check "without the programs: not running, not installed" not_installed
