@@ -421,7 +421,8 @@ static bool end_start_needs_choice(struct host *host, const struct model_volume 
 
 	bool needs_choice = strstr(job->output, "on stale disks") != NULL;
 
-	if (strstr(job->output, "after vxassist remove log") != NULL) {
+	if (strstr(job->output, "after vxassist remove log") != NULL ||
+	    strstr(job->output, "does not see disk") != NULL) {
 		shell_run(host, "vxassist -g data remove log %s nlog=0", volume->vol->name);
 		shell_run(host, "%s", line);
 	}

@@ -182,7 +182,7 @@ void disk_note_write(struct disk_set *set, const char *diskid, int error)
 {
 	struct disk *disk = disk_set_find(set, diskid);
 
-	if (disk != NULL && (error == 0 || disk_error_is_refusal(error))) {
+	if (disk != NULL && (error == 0 || error == -VX_E_OWNER || disk_error_is_refusal(error))) {
 		disk->refuses_until_ms = error == 0 ? 0 : clock_ms() + VX_REFUSAL_MS;
 	}
 }

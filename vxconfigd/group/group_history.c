@@ -132,22 +132,39 @@ Vx__History *group_history_tell(const struct configd *configd, const char *dgid)
 	return pinned != NULL ? proto_clone(pinned) : NULL;
 }
 
+static void history_add_label(struct group_labels *labels, const Vx__Config *config,
+			      const char *diskid)
+{
+	group_labels_give_up(labels, DISK_HISTORY, config->dg->dgid, diskid);
+	labels->relabel[labels->count - 1].label.history = history_id(config->dg->history);
+}
+
 void group_history_label(struct group_labels *labels, const Vx__Config *config)
 {
 	uint64_t id = history_id(config->dg->history);
+	const char *witness = NULL;
+	bool lacks_id = false;
 
 	for (size_t i = 0; id != 0 && i < config->n_dm; i++) {
-		const struct disk *disk = disk_by_id(labels->configd->disks, config->dm[i]->diskid);
+		const char *diskid = config->dm[i]->diskid;
+		const struct disk *disk = disk_by_id(labels->configd->disks, diskid);
 
-		if (disk != NULL && disk->label.history != id &&
-		    strcmp(disk->label.dgid, config->dg->dgid) == 0) {
+		if (disk == NULL || strcmp(disk->label.dgid, config->dg->dgid) != 0) {
+			continue;
+		}
+		if (disk->label.history != id) {
 			/* The disk has missed a forced import, so it may still name the former
 			 * owner. */
 			group_labels_own(labels, config, config->dm[i]);
-			group_labels_give_up(labels, DISK_HISTORY, config->dg->dgid,
-					     disk->label.diskid);
-			labels->relabel[labels->count - 1].label.history = id;
+			history_add_label(labels, config, diskid);
+			lacks_id = true;
+		} else if (disk_is_writable(labels->configd->disks, diskid)) {
+			witness = diskid;
 		}
+	}
+	/* D48: a disk that refuses its label is excused only if another one takes it. */
+	if (lacks_id && witness != NULL) {
+		history_add_label(labels, config, witness);
 	}
 }
 
