@@ -100,7 +100,8 @@ static bool map_queues(const char *dir)
 
 	dir = sysfs_parent(dir, parent) ? parent : dir;
 	return sysfs_is_multipath(dir) &&
-	       strstr(map_read_status(dir, DM_STATUS_TABLE_FLAG, &status), " queue_if_no_path ") != NULL;
+	       strstr(map_read_status(dir, DM_STATUS_TABLE_FLAG, &status), " queue_if_no_path ") !=
+		       NULL;
 }
 
 /* ---- NVMe ---- */

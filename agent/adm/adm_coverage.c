@@ -2,7 +2,6 @@
 /* vxclustadm coverage: compares the fence devices in the CIB with the disks that vxconfigd sees. */
 #include "agent/adm/adm_coverage.h"
 
-#include <corosync/cmap.h>
 #include <errno.h>
 #include <json-c/json.h>
 #include <limits.h>
@@ -11,8 +10,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "agent/adm/settings.h"
 #include "agent/pacemaker/coverage.h"
+#include "base/capture.h"
 #include "base/errors.h"
+#include "base/facts.h"
 #include "base/ipc.h"
 #include "base/limits.h"
 #include "base/paths.h"
@@ -54,36 +56,23 @@ static void methods_identify(struct fence_methods *methods)
 	}
 }
 
-/* fence_scsi knows a node by its name, or else by its first address. */
-static char *cmap_node_name(cmap_handle_t cmap, size_t position)
-{
-	static const char *const fields[] = { "name", "ring0_addr" };
-	char key[CMAP_KEYNAME_MAXLEN], *name = NULL;
-
-	for (size_t i = 0; i < VX_COUNT_OF(fields); i++) {
-		snprintf(key, sizeof(key), "nodelist.node.%zu.%s", position, fields[i]);
-		if (cmap_get_string(cmap, key, &name) == CS_OK) {
-			return name;
-		}
-	}
-	return NULL;
-}
-
+/* fence_scsi makes its keys from the output of the same tool. */
 static void cluster_load(struct fence_cluster *cluster)
 {
-	cmap_handle_t cmap = 0;
-	char *name = NULL;
+	struct capture tool = { .argv = (const char *const[]){ "corosync-cmapctl", NULL } };
+	struct json_object *facts = facts_new();
 
-	if (cmap_initialize(&cmap) != CS_OK) {
-		return;
+	capture_run(&tool, 1, VX_SETTINGS_TOOL_MS);
+	if (tool.status == 0) {
+		settings_corosync_cmap(tool.out, facts);
+		cluster->name = proto_string(fact_text(facts, "cluster_name"));
 	}
-	if (cmap_get_string(cmap, "totem.cluster_name", &name) == CS_OK) {
-		cluster->name = name;
+	FACT_FOR_EACH (node, facts, "nodes") {
+		PROTO_ADD(cluster->node, cluster->node_count,
+			  proto_string(fact_text(node, "name")));
 	}
-	while ((name = cmap_node_name(cmap, cluster->node_count)) != NULL) {
-		PROTO_ADD(cluster->node, cluster->node_count, name);
-	}
-	cmap_finalize(cmap);
+	json_object_put(facts);
+	capture_free(&tool, 1);
 }
 
 static void cluster_free(struct fence_cluster *cluster)

@@ -32,6 +32,7 @@
  *   I28  the queue of packets that wait for Corosync is never full (R18; sim_net.c)
  *   I29  no torn write damages what a copy held before (D8; sim_disk.c)
  *   I30  a change is applied when the ACK of each member with a vxconfigd was delivered (T5)
+ *   I31  no survey makes a member that was never fenced take itself for fenced (R28; sim_survey.c)
  *   (I7 is a promise of Corosync, and I8 is about keys, of which there are none)
  *   LIVE after the last fault all nodes become members that run, and all answers are known
  *        (R3, R9, R11, R14, R19, R22, T17)

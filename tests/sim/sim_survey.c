@@ -53,7 +53,7 @@ static void survey_check_member(struct sim *sim, uint32_t node, const struct sim
 			     task->durable[i].incarnation == self->incarnation;
 	}
 	if (!is_listed) {
-		sim_fail(sim, "R28 node %u would take itself for fenced", node);
+		sim_fail(sim, "I31 node %u would take itself for fenced", node);
 	}
 }
 

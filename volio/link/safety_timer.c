@@ -24,8 +24,8 @@ static void safety_expire(const struct safety_timer *timer)
 	pid_t pid = daemon_running("vxclustd");
 
 	if (pid > 0) {
-		log_err("vxclustd (process %d) has not answered for %u s: vxiod kills it",
-			(int)pid, timer->silent_ms / 1000);
+		log_err("vxclustd (process %d) has not answered for %u s: vxiod kills it", (int)pid,
+			timer->silent_ms / 1000);
 		kill(pid, SIGKILL);
 	}
 }

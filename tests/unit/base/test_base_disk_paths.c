@@ -45,8 +45,8 @@ int ioctl(int fd, unsigned long request, ...)
 	}
 	head->target_count = 1;
 	head->data_start = sizeof(*head);
-	snprintf((char *)head + head->data_start + sizeof(struct dm_target_spec), sizeof(table), "%s",
-		 (head->flags & DM_STATUS_TABLE_FLAG) != 0 ? table : line);
+	snprintf((char *)head + head->data_start + sizeof(struct dm_target_spec), sizeof(table),
+		 "%s", (head->flags & DM_STATUS_TABLE_FLAG) != 0 ? table : line);
 	return 0;
 }
 

@@ -222,7 +222,8 @@ static void check_queues(struct check *check)
 			check_names_add(&disks, fact_text(disk, "name"));
 		}
 	}
-	if (disks.count > 0 && fact_flag(fact_get(check->facts, "coverage"), "reservation_fencing")) {
+	if (disks.count > 0 &&
+	    fact_flag(fact_get(check->facts, "coverage"), "reservation_fencing")) {
 		check_add(check, CHECK_WARNING, "fencing.queues",
 			  "Multipath queues the writes to %s while no path is up. After a fencing "
 			  "by reservations, such a write can land late.",
