@@ -43,8 +43,9 @@ static void survey_check_member(struct sim *sim, uint32_t node, const struct sim
 	const struct view_member *self = view_member_of(&configd->view, node);
 	bool is_listed = false;
 
-	if (self == NULL || task->op != DISK_READ || !task->has_content ||
-	    !configd->group[task->group].have ||
+	/* The core decides who is a member, because a paused vxconfigd of this model misses a leave. */
+	if (view_current(sim->node[node].clustd.core) == NULL || !configd->member || self == NULL ||
+	    task->op != DISK_READ || !task->has_content || !configd->group[task->group].have ||
 	    task->found.epoch <= configd->view.epoch) {
 		return;
 	}
