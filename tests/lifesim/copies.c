@@ -365,9 +365,11 @@ const Vx__Plex *copies_find_repairable(const Vx__Config *config)
 		    !plex_is_on(config, plex, disk_is_in_group)) {
 			continue;
 		}
+		/* The target of vxplex mv is not relocated, because its original still serves. */
 		if (plex_is_on(config, plex, disk_is_healthy) ||
-		    (!plex->snapshot && plex->layout == VX__LAYOUT__LAYOUT_CONCAT &&
-		     vol->mirror_across[0] == '\0' && group_has_empty_disk(config))) {
+		    (!plex->snapshot && plex->replaces == 0 &&
+		     plex->layout == VX__LAYOUT__LAYOUT_CONCAT && vol->mirror_across[0] == '\0' &&
+		     group_has_empty_disk(config))) {
 			return plex;
 		}
 	}
