@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/ipc.h"
+#include "base/ipc_utility.h"
 #include "base/loop.h"
 #include "base/paths.h"
 #include "base/proto.h"
@@ -22,23 +23,6 @@ struct inquiry {
 	size_t answer_count;
 };
 
-static int check_deadline(void *end_ms)
-{
-	return clock_ms() >= *(const uint64_t *)end_ms ? -VX_E_TIMEOUT : 0;
-}
-
-static int register_as_utility(struct ipc_call *call)
-{
-	Vx__Register hello = VX__REGISTER__INIT;
-	Vx__Ipc message = VX__IPC__INIT;
-
-	hello.client = VX__CLIENT__CLIENT_ADM;
-	hello.pid = (uint32_t)getpid();
-	message.body_case = VX__IPC__BODY_REG;
-	message.reg = &hello;
-	return ipc_call_send(call, &message);
-}
-
 static int call_daemon(enum adm_daemon_index daemon, Vx__Ipc *question, uint64_t end_ms,
 		       Vx__Ipc **out_answer)
 {
@@ -46,10 +30,11 @@ static int call_daemon(enum adm_daemon_index daemon, Vx__Ipc *question, uint64_t
 	int rc;
 
 	do {
-		rc = ipc_call_open_look(adm_daemon_service(daemon), check_deadline, &end_ms, &call);
+		rc = ipc_call_open_look(adm_daemon_service(daemon), ipc_check_deadline, &end_ms,
+					&call);
 	} while (rc == -VX_E_TIMEOUT && clock_ms() < end_ms);
 	if (rc == 0 && daemon == ADM_CLUSTD) {
-		rc = register_as_utility(call);
+		rc = ipc_register_utility(call);
 	}
 	if (rc == 0) {
 		uint64_t now_ms = clock_ms();

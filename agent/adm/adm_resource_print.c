@@ -16,7 +16,7 @@
 /* No release has a field for this state, only the reason of a disabled group. */
 #define REASON_RESTARTED "vxconfigd was started again"
 
-/* Who can access a disk that this node cannot. */
+/* These bits tell whether another node can access a disk that this node cannot. */
 enum { ACCESS_NO_NODE = 1, ACCESS_OTHER_NODE = 2 };
 
 /* A value stays on its line, whatever a process or a device is called. */

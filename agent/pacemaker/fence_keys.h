@@ -17,7 +17,6 @@ enum key_scheme {
 /* The parameters of one fence device. No text is NULL. */
 struct fence_keys {
 	enum key_scheme scheme;
-	char *device;
 	char *host_map, *host_list, *key;
 };
 

@@ -192,7 +192,6 @@ static void methods_add_keys(struct fence_methods *methods, const xmlNode *root,
 			     const xmlNode *device)
 {
 	struct fence_keys keys = {
-		.device = proto_string(element_value(device, "id")),
 		.host_map = proto_string(device_parameter(root, device, "pcmk_host_map")),
 		.host_list = proto_string(device_parameter(root, device, "pcmk_host_list")),
 		.key = proto_string(device_parameter(root, device, "key")),
@@ -374,7 +373,6 @@ void fence_methods_free(struct fence_methods *methods)
 		method_free(&methods->method[i]);
 	}
 	for (size_t i = 0; i < methods->keys_count; i++) {
-		free(methods->keys[i].device);
 		free(methods->keys[i].host_map);
 		free(methods->keys[i].host_list);
 		free(methods->keys[i].key);

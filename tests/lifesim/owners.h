@@ -17,7 +17,7 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 void owners_on_unload(void);
 /* Returns true if all hosts that use the group reach the disk. */
 bool owners_reach(const struct san_disk *disk);
-/* Whoever held the lease of the disk has no claim any more. */
+/* Forgets the holder of the lease on the disk. */
 void owners_on_wipe(const struct san_disk *disk);
 
 #endif

@@ -9,6 +9,7 @@
 #include "base/disk_paths.h"
 #include "base/errors.h"
 #include "base/ipc.h"
+#include "base/ipc_utility.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -63,26 +64,14 @@ void status_source_free(struct status_source *source)
 	free(source);
 }
 
-static int deadline_check(void *deadline_ms)
-{
-	return clock_ms() >= *(const uint64_t *)deadline_ms ? -VX_E_TIMEOUT : 0;
-}
-
 static int source_connect(struct status_source *source, enum status_daemon daemon)
 {
 	uint64_t deadline_ms = clock_ms() + source->answer_ms;
-	int rc = ipc_call_open_look(daemons[daemon].service, deadline_check, &deadline_ms,
+	int rc = ipc_call_open_look(daemons[daemon].service, ipc_check_deadline, &deadline_ms,
 				    &source->call[daemon]);
 
 	if (rc == 0 && daemon == STATUS_CLUSTD) {
-		Vx__Register hello = VX__REGISTER__INIT;
-		Vx__Ipc message = VX__IPC__INIT;
-
-		hello.client = VX__CLIENT__CLIENT_ADM;
-		hello.pid = (uint32_t)getpid();
-		message.body_case = VX__IPC__BODY_REG;
-		message.reg = &hello;
-		rc = ipc_call_send(source->call[daemon], &message);
+		rc = ipc_register_utility(source->call[daemon]);
 	}
 	return rc;
 }
