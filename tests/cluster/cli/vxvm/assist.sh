@@ -47,8 +47,9 @@ makes 'vxassist -b -g dg1 -o ordered make new 12m layout=mirror-stripe ncol=2 di
 	'disks_are new-01 "disk01 disk02"; disks_are new-02 "disk03 disk04"'
 makes 'vxassist -g dg1 make new 10m layout=mirror-concat' 'record "^pl new-02 new .* CONCAT "'
 makes 'vxassist -g dg1 make new 10m layout=concat-mirror' \
-	'record " new-L01-02 new-L01 "; on a dd if=/dev/vxdisk/d1 of=/dev/vx/rdsk/dg1/new bs=64k count=1 conv=notrunc
-	on b cmp -n 65536 /dev/vxdisk/d1 /dev/vx/rdsk/dg1/new'
+	'record " new-L01-02 new-L01 "; head -c 65536 /dev/urandom >"$WORK/pattern"
+	on a dd if="$WORK/pattern" of=/dev/vx/rdsk/dg1/new bs=64k conv=notrunc
+	on b cmp -n 65536 "$WORK/pattern" /dev/vx/rdsk/dg1/new'
 refused 'vxassist -g dg1 make new 10m layout=raid5' 'no RAID-5'
 makes 'vxassist -b -g dg1 make new 10m disk03 disk04' 'record "^sd [^ ]+ new-01 disk0[34] "'
 makes 'vxassist -b -g dg1 make new 10m \!disk01' 'record "^sd [^ ]+ new-01 disk0[234] "'
