@@ -243,6 +243,7 @@
 	X(D40_REFUSE, "an import that sees both sides is refused") \
 	X(D41_HOLDER, "a clone of a host is another holder of the leases") \
 	X(D42_BID, "of two simultaneous bids for a lease at most one wins") \
+	X(D43_QUORUM, "an owner without half of the copies reads no mirror") \
 	X(D43_WAIT, "a new owner waits until the former one must have stopped") \
 	X(D48_REFUSAL, "a copy on a disk that refuses writes counts as inaccessible") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \

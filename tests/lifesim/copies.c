@@ -77,15 +77,29 @@ struct san_disk *copies_find_only_log(uint64_t *out_offset)
 
 /* ---- counting ---- */
 
-/* Its users reach it, and it has the history of the group. */
-static bool disk_is_usable(const struct san_disk *disk)
+static bool disk_has_history(const struct san_disk *disk)
 {
 	struct disk_label label;
 	struct disk_label_turn turn;
 	char reason[VX_REASON_MAX];
 
-	return owners_reach(disk) && disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
+	return disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
 	       label.history == history_id(model.config->dg->history);
+}
+
+bool copies_of_history_are_dead(void)
+{
+	unsigned int dead = 0, alive = 0;
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		*(san.disk[i].dead ? &dead : &alive) += disk_has_history(&san.disk[i]);
+	}
+	return dead > 0 && alive == 0;
+}
+
+static bool disk_is_usable(const struct san_disk *disk)
+{
+	return owners_reach(disk) && disk_has_history(disk);
 }
 
 static bool disk_is_alive(const struct san_disk *disk)

@@ -36,5 +36,7 @@ bool copies_may_be_stale(const struct model_volume *volume);
 bool copies_check(const struct model_volume *volume);
 /* Returns a failed plex that vxconfigd could repair by itself, or NULL. */
 const Vx__Plex *copies_find_repairable(const Vx__Config *config);
+/* Returns true if the history of the model is only on dead disks. */
+bool copies_of_history_are_dead(void);
 
 #endif

@@ -262,8 +262,12 @@ static void fault_seizure(void)
 		return;
 	}
 	world_trace("FAULT %s takes the group with -C", host->node);
+
+	/* The other hosts may keep one disk that the rival cannot reach. */
+	unsigned int kept = world_chance(50) ? 1u << world_below(san.disk_count) : 0;
+
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		cut.disks[i] = i != host->index && world_chance(50) ? ~0u : 0;
+		cut.disks[i] = i == host->index ? kept : world_chance(50) ? ~kept : 0;
 	}
 	cut_for(cut, fault_duration());
 	process_start(NULL, "rival", rival_seize, host);

@@ -56,6 +56,16 @@ bool front_has_device(const struct host *host, uint64_t vol_rid)
 	return device_find(host, vol_rid) != NULL;
 }
 
+void front_renew_devices(const struct host *host)
+{
+	for (struct device *device = LIST_FIRST(&devices); device != NULL;
+	     device = LIST_NEXT(device, link)) {
+		if (device->vxiod->host == host) {
+			device->added_us = world.now_us;
+		}
+	}
+}
+
 /* ---- the operations that vxiod calls ---- */
 
 static int front_start(struct iod *iod, void **out_front)

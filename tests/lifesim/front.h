@@ -13,6 +13,8 @@ struct front_io {
 };
 
 bool front_has_device(const struct host *host, uint64_t vol_rid);
+/* The host takes the group by force, so its devices count as new even if it has kept them. */
+void front_renew_devices(const struct host *host);
 /*
  * Opens the volume on the host of the calling thread, transfers, and closes it. Returns 0, -ENODEV
  * if the volume cannot be opened there or is too short, or the error of the transfer.

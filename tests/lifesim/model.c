@@ -6,8 +6,11 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "tests/lifesim/copies.h"
+#include "tests/lifesim/front.h"
 #include "tests/lifesim/loads.h"
 #include "tests/lifesim/owners.h"
+#include "vxconfigd/format/history.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
@@ -203,8 +206,20 @@ static bool is_newer(const Vx__Config *config)
 	       (config->epoch == model.config->epoch && config->seq > model.config->seq);
 }
 
+/* If all disks of a forced import have died, nothing shows the other side that it has happened. */
+static bool is_last_side(const Vx__Config *config)
+{
+	return history_id(config->dg->history) != history_id(model.config->dg->history) &&
+	       copies_of_history_are_dead();
+}
+
 void model_observe(const Vx__Ipc *msg)
 {
+	if (msg->body_case == VX__IPC__BODY_IOD_LOAD && !model.starts_over && !model.goes_back) {
+		model.starts_over = is_last_side(msg->iod_load->config);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_LOAD && model.starts_over) {
+		front_renew_devices(world.running->host);
+	}
 	if (msg->body_case == VX__IPC__BODY_IOD_LOAD &&
 	    (model.starts_over || model.goes_back || is_newer(msg->iod_load->config))) {
 		owners_on_load(msg->iod_load->config);

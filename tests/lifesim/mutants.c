@@ -33,6 +33,7 @@ static const struct {
 	{ MUTANT_D40_REFUSE, 1u << FAULT_site, "*vxdg deport*" },
 	{ MUTANT_D41_HOLDER, 1u << FAULT_twin, NULL },
 	{ MUTANT_D42_BID, 1u << FAULT_race, NULL },
+	{ MUTANT_D43_QUORUM, 1u << FAULT_seizure, NULL },
 	{ MUTANT_D43_WAIT, 1u << FAULT_seizure, NULL },
 	{ MUTANT_D48_REFUSAL, 1u << FAULT_writes, NULL },
 	{ MUTANT_D44_GUARD, 1u << FAULT_seizure, NULL },

@@ -159,3 +159,23 @@ uint64_t lease_holder_due_ms(const struct lease_holder *holder)
 	}
 	return 0;
 }
+
+struct lease_quorum lease_quorum_of(const struct lease_holder *const *copy, size_t count)
+{
+	struct lease_quorum quorum = { .until_ms = count == 0 ? UINT64_MAX : 0 };
+	size_t lost = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		size_t lasting = 0;
+
+		for (size_t k = 0; k < count; k++) {
+			lasting += copy[k]->read_until_ms >= copy[i]->read_until_ms;
+		}
+		if (2 * lasting >= count && copy[i]->read_until_ms > quorum.until_ms) {
+			quorum.until_ms = copy[i]->read_until_ms;
+		}
+		lost += copy[i]->stage == HOLDER_LOST;
+	}
+	quorum.is_lost = 2 * lost > count;
+	return quorum;
+}

@@ -10,6 +10,8 @@
 #ifndef VX_VOLIO_CONFIG_LEASE_HOLDER_H
 #define VX_VOLIO_CONFIG_LEASE_HOLDER_H
 
+#include <stddef.h>
+
 #include "base/disk_lease.h"
 
 enum holder_stage {
@@ -43,5 +45,13 @@ int lease_holder_release(struct lease_holder *holder, const struct lease_pair *p
 void lease_holder_on_write_error(struct lease_holder *holder);
 /* Returns when the next read is due after a round without an error. */
 uint64_t lease_holder_due_ms(const struct lease_holder *holder);
+
+/* What the leases of the disks with configuration copies say about the whole group. */
+struct lease_quorum {
+	uint64_t until_ms; /* for so long the host has at least half of them */
+	bool is_lost;	   /* other hosts have taken more than half */
+};
+
+struct lease_quorum lease_quorum_of(const struct lease_holder *const *copy, size_t count);
 
 #endif

@@ -44,6 +44,7 @@ struct lease {
 	uint64_t serial; /* counts the changes that make a round in progress meaningless */
 	uint64_t due_ms;
 	struct lease_holder holder;
+	struct lease_quorum quorum; /* of its group */
 	struct lease_gate gate;
 	struct lease_io io;
 };
@@ -128,10 +129,41 @@ static void io_run_close(struct worker_job *job)
 
 static void lease_publish(struct lease *lease)
 {
-	lease->gate.read_until_ms = lease->holder.read_until_ms;
-	lease->gate.write_until_ms = lease->holder.write_until_ms;
-	if (lease->holder.stage == HOLDER_LOST || lease->path == NULL) {
+	bool is_lost = lease->holder.stage == HOLDER_LOST || lease->quorum.is_lost;
+
+	lease->gate.read_until_ms = is_lost ? 0 : lease->holder.read_until_ms;
+	lease->gate.write_until_ms = is_lost ? 0 : lease->holder.write_until_ms;
+	lease->gate.quorum_until_ms = lease->quorum.until_ms;
+	if (is_lost || lease->path == NULL) {
 		lease->gate.failed_ms = UINT64_MAX;
+	}
+}
+
+static bool lease_is_of_group(const struct lease *lease, const char *dgid)
+{
+	return lease->is_active && strcmp(lease->dgid, dgid) == 0;
+}
+
+static void leases_publish_quorum(const struct disk_leases *all, const char *dgid)
+{
+	const struct lease_holder *copy[VX_DISKS_MAX];
+	size_t count = 0;
+
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL && count < VX_DISKS_MAX;
+	     lease = LIST_NEXT(lease, link)) {
+		if (lease->has_copy && lease_is_of_group(lease, dgid) && !LIFE_MUTANT(D43_QUORUM)) {
+			copy[count++] = &lease->holder;
+		}
+	}
+
+	struct lease_quorum quorum = lease_quorum_of(copy, count);
+
+	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
+		if (lease_is_of_group(lease, dgid)) {
+			lease->quorum = quorum;
+			lease_publish(lease);
+		}
 	}
 }
 
@@ -174,6 +206,7 @@ static void lease_on_written(struct worker_job *job)
 
 	if (error != 0 && io->serial == io->lease->serial) {
 		lease_holder_on_write_error(&io->lease->holder);
+		leases_publish_quorum(io->lease->all, io->lease->dgid);
 	}
 	lease_end_round(io->lease, io->lease->holder.stage == HOLDER_UNREAD ? error : 0);
 }
@@ -225,6 +258,9 @@ static void lease_on_read(struct worker_job *job)
 		io->block = lease_holder_on_read(&lease->holder, &pair, io->began_ms, clock_ms());
 		if (lease->holder.stage == HOLDER_LOST) {
 			lease_report_loss(lease, &pair);
+		}
+		if (lease->has_copy) {
+			leases_publish_quorum(lease->all, lease->dgid);
 		}
 	}
 	if (io->block == HOLDER_NO_WRITE) {
@@ -391,10 +427,10 @@ static struct lease *lease_add(struct disk_leases *all, const char *diskid)
 static void lease_want(struct lease *lease, const Vx__IodLease *request, const Vx__LeaseDisk *disk)
 {
 	const struct lease_claim claim = { request->holder, request->generation };
-	bool is_same_group = lease->is_active && strcmp(lease->dgid, request->dgid) == 0;
 
-	if (!is_same_group) {
+	if (!lease_is_of_group(lease, request->dgid)) {
 		lease->holder = (struct lease_holder){ 0 };
+		lease->has_copy = false;
 		lease->serial++;
 		snprintf(lease->dgid, sizeof(lease->dgid), "%s", request->dgid);
 		free(lease->path);
@@ -414,8 +450,17 @@ static void lease_want(struct lease *lease, const Vx__IodLease *request, const V
 		lease->offset = disk->offset;
 	}
 	lease->is_wanted = lease->is_active = true;
-	lease->has_copy = disk->has_copy;
-	lease_publish(lease);
+}
+
+/* A vxconfigd that has restarted names no copy until it has read the configuration. */
+static bool request_names_copies(const Vx__IodLease *request)
+{
+	for (size_t i = 0; i < request->n_disk; i++) {
+		if (request->disk[i]->has_copy) {
+			return true;
+		}
+	}
+	return false;
 }
 
 struct lease_gate *disk_leases_gate(const struct iod *iod, const char *diskid)
@@ -450,17 +495,24 @@ void disk_leases_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		control_answer(iod->control, asker, msg->cookie, -VX_E_NODAEMON, "vxiod is ending");
 		return;
 	}
+
+	bool names_copies = request_names_copies(request);
+
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
 	     lease = LIST_NEXT(lease, link)) {
-		lease->is_wanted &=
-			request->dgid[0] != '\0' && strcmp(lease->dgid, request->dgid) != 0;
+		bool is_other_group = strcmp(lease->dgid, request->dgid) != 0;
+
+		lease->is_wanted &= request->dgid[0] != '\0' && is_other_group;
+		lease->has_copy &= is_other_group || !names_copies;
 	}
 	for (size_t i = 0; i < request->n_disk; i++) {
 		const Vx__LeaseDisk *disk = request->disk[i];
+		struct lease *lease = lease_find(all, disk->diskid) ?: lease_add(all, disk->diskid);
 
-		lease_want(lease_find(all, disk->diskid) ?: lease_add(all, disk->diskid), request,
-			   disk);
+		lease_want(lease, request, disk);
+		lease->has_copy |= disk->has_copy;
 	}
+	leases_publish_quorum(all, request->dgid);
 	leases_gate_open_disks(iod, request->dgid);
 	leases_run_soon(all);
 	if (request->needed == 0) {

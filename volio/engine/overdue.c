@@ -71,6 +71,25 @@ static void overdue_end(struct watch *watch)
 	vio_unuse(vio);
 }
 
+/*
+ * D43: without a quorum, another host may run the volume on the disks whose leases have expired.
+ * A read then depends on all of them. A write does anyway, because it must reach or detach each plex.
+ */
+static struct lease_gate *overdue_gate(const struct vio *vio, const struct iodisk *disk, bool writes, uint64_t now_ms)
+{
+	if (disk->gate == NULL || writes || now_ms < disk->gate->quorum_until_ms) {
+		return disk->gate;
+	}
+	for (uint32_t i = 0; i < vio->conf->disks; i++) {
+		struct lease_gate *gate = vio->conf->disk[i]->gate;
+
+		if (gate != NULL && now_ms >= gate->read_until_ms) {
+			return gate;
+		}
+	}
+	return disk->gate;
+}
+
 static void watch_on_done(struct ring_op *op, int result)
 {
 	struct watch *watch = (struct watch *)op;
@@ -78,8 +97,9 @@ static void watch_on_done(struct ring_op *op, int result)
 	struct ring_op *own = watch->own;
 
 	if (watch->awaits_lease_ms != 0 && own != NULL) {
-		enum lease_admission admission =
-			lease_gate_ask(watch->disk->gate, watch->writes, watch->awaits_lease_ms, lane->now_us / 1000);
+		uint64_t now_ms = lane->now_us / 1000;
+		enum lease_admission admission = lease_gate_ask(overdue_gate(watch->vio, watch->disk, watch->writes, now_ms),
+								watch->writes, watch->awaits_lease_ms, now_ms);
 
 		if (admission == LEASE_WAIT) {
 			ring_after(lane->ring, op, VX_LEASE_POLL_MS);
@@ -138,7 +158,7 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, const struct i
 	struct watch *watch = LIST_FIRST(&vio->lane->watches);
 	uint64_t now_ms = vio->lane->now_us / 1000;
 	bool writes = request == NULL || written != NULL;
-	enum lease_admission admission = lease_gate_ask(disk->gate, writes, now_ms, now_ms);
+	enum lease_admission admission = lease_gate_ask(overdue_gate(vio, disk, writes, now_ms), writes, now_ms, now_ms);
 	int fd = admission == LEASE_GO ? disk->fd : -1;
 
 	if (overdue_has(vio, disk) || overdue_is_to_be_feared(vio, disk, request)) {

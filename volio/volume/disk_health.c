@@ -67,13 +67,13 @@ static void probe_done(struct worker_job *job)
 	free(probe);
 }
 
-/* A reservation conflict (V62) and a lost lease (V96) are no faults of the disk. */
+/* A reservation conflict (V62) and a lost lease or quorum (V96) are no faults of the disk. */
 static bool disk_is_to_blame(const struct iodisk *disk, uint64_t now_ms)
 {
 	const struct lease_gate *gate = disk->gate;
 
 	return disk->fd >= 0 && now_ms >= disk->conflict_until_ms &&
-	       (gate == NULL || gate->failed_ms != UINT64_MAX);
+	       (gate == NULL || (gate->failed_ms != UINT64_MAX && now_ms < gate->quorum_until_ms));
 }
 
 static void health_look(void *ctx)

@@ -159,6 +159,21 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 	return error == -VX_E_AGAIN;
 }
 
+/* An import needs no more than that. The other disks may have refused its bid. */
+static bool copies_are_taken(const struct configd *configd, const Vx__Config *config)
+{
+	int lead = 0;
+
+	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
+		const struct disk *disk = disk_by_id(configd->disks, config->dm[i]->diskid);
+
+		if (config->dm[i]->nconfig) {
+			lead += disk != NULL && tenure_has_lost(configd, disk) ? 1 : -1;
+		}
+	}
+	return lead > 0;
+}
+
 /*
  * One disk is not enough, because it may have been absent at an import, or the bid for it may have
  * been given up. A label counts only if a cluster or an older release has written it: any other
@@ -188,5 +203,5 @@ bool private_is_taken_over(struct configd *configd, const char *dgid)
 			    (label->host_id == 0 || !tenure_is_held(configd, dgid)));
 	}
 	return (group != NULL && group->is_refused) || (own == 0 && foreign > 0) ||
-	       2 * lost > usable;
+	       2 * lost > usable || (group != NULL && copies_are_taken(configd, group->config));
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/timeouts.h"
+#include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/record.h"
 
 /* Who still cannot write it tells of it again within that time. */
@@ -35,10 +36,23 @@ bool detach_policy_failed_here(const struct detach_policy_lost *lost, uint64_t p
 	return false;
 }
 
+/* The other nodes only read a disk before they vote, so they would keep it for ever. */
+static bool plex_is_on_unwritable_disk(const Vx__Config *config, uint64_t plex_rid)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Dm *dm = config->sd[i]->plex_rid == plex_rid ? config_dm_rid(config, config->sd[i]->dm_rid) : NULL;
+
+		if (dm != NULL && ailment_of(dm) == VX__AILMENT__AILS_WRITES) {
+			return true;
+		}
+	}
+	return false;
+}
+
 bool detach_policy_asks(const Vx__Config *config, uint64_t plex_rid)
 {
 	return config->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL &&
-	       config_plex_rid(config, plex_rid) != NULL;
+	       config_plex_rid(config, plex_rid) != NULL && !plex_is_on_unwritable_disk(config, plex_rid);
 }
 
 size_t detach_policy_disks(const Vx__Config *config, uint64_t plex_rid,

@@ -134,6 +134,25 @@ START_TEST(a_transfer_fails_only_after_a_later_renewal_has_failed)
 }
 END_TEST
 
+START_TEST(half_of_the_copies_are_a_quorum)
+{
+	struct lease_holder holder[3] = { { .read_until_ms = 100 },
+					  { .read_until_ms = 300 },
+					  { .read_until_ms = 200 } };
+	const struct lease_holder *copy[3] = { &holder[0], &holder[1], &holder[2] };
+
+	ck_assert_uint_eq(lease_quorum_of(copy, 3).until_ms, 200);
+	ck_assert_uint_eq(lease_quorum_of(copy, 2).until_ms, 300);
+	ck_assert_uint_eq(lease_quorum_of(copy, 1).until_ms, 100);
+	ck_assert_uint_eq(lease_quorum_of(copy, 0).until_ms, UINT64_MAX);
+	holder[0] = (struct lease_holder){ .stage = HOLDER_LOST };
+	ck_assert(lease_quorum_of(copy, 1).is_lost);
+	ck_assert(!lease_quorum_of(copy, 2).is_lost);
+	holder[1] = holder[0];
+	ck_assert(lease_quorum_of(copy, 3).is_lost);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("lease");
@@ -144,6 +163,7 @@ int main(void)
 	tcase_add_test(all, a_released_lease_is_taken_at_once);
 	tcase_add_test(all, a_foreign_or_damaged_block_says_nothing);
 	tcase_add_test(all, a_transfer_fails_only_after_a_later_renewal_has_failed);
+	tcase_add_test(all, half_of_the_copies_are_a_quorum);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
