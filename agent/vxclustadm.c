@@ -52,7 +52,7 @@ static const struct adm_verb adm_verb_table[] = {
 	{ "getpreference", adm_getpreference, "[--json]", "print this node's preference", 0, 0 },
 	{ "fenced", adm_fenced, "[--json] NODE...",
 	  "show when Pacemaker last fenced the nodes", 0, VX_NODES_MAX },
-	{ "coverage", adm_coverage, "[--json] [--fenced NODE] [DEVICE...]",
+	{ "coverage", adm_coverage, "[--json] [--fenced NODE] [--private GROUP | DEVICE...]",
 	  "do fence_scsi and fence_mpath protect the shared disks? Exit status 2: no", 0, VX_DISKS_MAX },
 	{ "volumes", adm_volumes, "[--json] [--shared] [GROUP...]",
 	  "list the volumes on this node and the processes that have them open", 0, VX_GROUPS_MAX },
@@ -72,6 +72,7 @@ enum adm_option {
 	OPTION_STOP,
 	OPTION_SHARED,
 	OPTION_FENCED,
+	OPTION_PRIVATE,
 	OPTION_OPENS,
 	OPTION_DISKS,
 	OPTION_DGID,
@@ -93,6 +94,7 @@ static const struct {
 	{ OPTION_STOP, "--stop" },
 	{ OPTION_SHARED, "--shared" },
 	{ OPTION_FENCED, "--fenced" },
+	{ OPTION_PRIVATE, "--private" },
 	{ OPTION_OPENS, "--opens" },
 	{ OPTION_DISKS, "--disks" },
 	{ OPTION_DGID, "--dgid" },
@@ -110,6 +112,7 @@ static const struct option adm_option_table[] = {
 	{ "stop", no_argument, NULL, OPTION_STOP },
 	{ "shared", no_argument, NULL, OPTION_SHARED },
 	{ "fenced", required_argument, NULL, OPTION_FENCED },
+	{ "private", required_argument, NULL, OPTION_PRIVATE },
 	{ "opens", no_argument, NULL, OPTION_OPENS },
 	{ "disks", no_argument, NULL, OPTION_DISKS },
 	{ "dgid", required_argument, NULL, OPTION_DGID },
@@ -141,6 +144,7 @@ static void adm_help(void)
 	       "      --stop                 daemons: stop them, for the resource agent\n"
 	       "      --shared               volumes: leave out those of private disk groups\n"
 	       "      --fenced NODE          coverage: the disks must have no key of that node\n"
+	       "      --private GROUP        coverage: check the disks of this private disk group\n"
 	       "      --opens                resourcestate: also list the open volumes\n"
 	       "      --disks                resourcestate: also scan the disks, for lost volumes and locks\n"
 	       "      --dgid ID              resourcestate: the id that the disk group must have\n"
@@ -192,7 +196,8 @@ static int adm_option_wrong(int option, char **argv)
 
 	snprintf(text, sizeof(text), "%.40s: %s",
 		 optopt == 0 || optopt >= OPTION_JSON ? argv[optind - 1] : letter,
-		 option == ':' ? (optopt == OPTION_FENCED ? "needs a node" : optopt == OPTION_DGID ? "needs an id" : "needs a number")
+		 option == ':' ? (optopt == OPTION_FENCED ? "needs a node" : optopt == OPTION_DGID ? "needs an id" :
+				  optopt == OPTION_PRIVATE ? "needs a disk group" : "needs a number")
 		 : known       ? "takes nothing"
 		 : isdigit(optopt) ? "unknown option (a negative number comes after --)"
 			       : "unknown option");
@@ -246,6 +251,9 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_FENCED:
 			options->fenced = optarg;
+			break;
+		case OPTION_PRIVATE:
+			options->private_group = optarg;
 			break;
 		case OPTION_OPENS:
 			options->opens = true;

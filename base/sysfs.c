@@ -126,3 +126,17 @@ int sysfs_multipath_node(const char *dir, char *out_node)
 	snprintf(out_node, PATH_MAX, "/dev%s", strrchr(partition ? part.dir : map.dir, '/'));
 	return 0;
 }
+
+dev_t sysfs_parse_device(const char *text)
+{
+	char *end = NULL;
+	unsigned long high = strtoul(text, &end, 10);
+
+	if (*end != ':') {
+		return 0;
+	}
+
+	unsigned long low = strtoul(end + 1, &end, 10);
+
+	return *end == '\0' ? makedev((unsigned int)high, (unsigned int)low) : 0;
+}

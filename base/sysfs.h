@@ -13,6 +13,9 @@
 /* Fills out_dir (PATH_MAX) with the directory of a block device. Returns 0 or -errno. */
 int sysfs_block_dir(dev_t device, char *out_dir);
 
+/* Returns 0 unless the text is MAJOR:MINOR. */
+dev_t sysfs_parse_device(const char *text);
+
 /* Reads the first line of DIR/NAME without blanks at its ends. Returns false if it is empty. */
 bool sysfs_read(const char *dir, const char *name, char *out_text, size_t size);
 

@@ -21,6 +21,7 @@ TEMPLATES := \
 INSTALLED := $(TEMPLATES) \
 	$(call entries,755,$(PREFIX)/lib/udev,$(UDEV_PROBE)) \
 	$(call entry,644,packaging/systemd/resource-agents-deps.conf,$(DROP_IN_DIR)/vxha.conf) \
+	$(call entry,644,packaging/systemd/volume-devices.conf,$(UNIT_DIR)/dev-vx-.device.d/vxha.conf) \
 	$(call entries,755,$(PREFIX)/sbin,$(DAEMONS) $(CMDS)) \
 	$(call entries,755,$(OCF_DIR),$(wildcard ocf/vx* ocf/.vx*)) \
 	$(foreach s,5 7 8,$(call entries,644,$(PREFIX)/share/man/man$(s),$(wildcard man/*.$(s)))) \

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "agent/adm/settings.h"
 #include "agent/pacemaker/coverage.h"
@@ -27,6 +28,7 @@ struct report {
 	struct fence_methods methods; /* with identities in place of paths */
 	struct fence_cluster cluster; /* Its name is NULL if Corosync does not run. */
 	const char *fenced;	      /* the node whose keys must be gone, or NULL */
+	const char *private_group;    /* the name or id of the only group to report, or NULL */
 	json_object *disks;	      /* NULL: the report is text */
 	size_t covered, uncovered;
 };
@@ -143,8 +145,34 @@ static void report_disk(struct report *report, const Vx__DiskInfo *disk)
 	}
 }
 
+/* ocf:vxha:vxdg leaves this mark on the node that runs a private group. */
+static bool group_is_resource(const char *group)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/private.%s", path_run_dir(), group);
+	return access(path, F_OK) == 0;
+}
+
+/* A private group must not hold up a fencing that the shared groups wait for. */
+static bool report_wants(const struct report *report, const Vx__DiskInfo *disk, const char *cluster)
+{
+	if (disk->dgid[0] == '\0') {
+		return false;
+	}
+	if (report->private_group != NULL) {
+		return disk->cluster[0] == '\0' &&
+		       (strcmp(disk->group, report->private_group) == 0 ||
+			strcmp(disk->dgid, report->private_group) == 0);
+	}
+	if (disk->cluster[0] == '\0') {
+		return report->fenced == NULL && disk->imported && group_is_resource(disk->group);
+	}
+	return cluster[0] == '\0' || strcmp(disk->cluster, cluster) == 0;
+}
+
 /* The labels decide, because a cold start fences before any group is imported. */
-static int report_shared(struct report *report, const Vx__Reply *list)
+static int report_groups(struct report *report, const Vx__Reply *list)
 {
 	Vx__Ipc *answer;
 	int rc = configd_list("vxdctl", &answer);
@@ -156,15 +184,14 @@ static int report_shared(struct report *report, const Vx__Reply *list)
 	const char *cluster = answer->reply->mode != NULL ? answer->reply->mode->cluster_name : "";
 
 	for (size_t i = 0; i < list->n_disk; i++) {
-		const Vx__DiskInfo *disk = list->disk[i];
-
-		if (disk->cluster[0] != '\0' && disk->dgid[0] != '\0' &&
-		    (cluster[0] == '\0' || strcmp(disk->cluster, cluster) == 0)) {
-			report_disk(report, disk);
+		if (report_wants(report, list->disk[i], cluster)) {
+			report_disk(report, list->disk[i]);
 		}
 	}
 	proto_free(answer);
-	return 0;
+	return report->private_group != NULL && report->covered + report->uncovered == 0
+		       ? adm_error(ADM_COVERAGE_UNKNOWN, report->private_group)
+		       : 0;
 }
 
 static const Vx__DiskInfo *disk_find(const Vx__Reply *list, const char *name)
@@ -204,7 +231,7 @@ static int report_disks(struct report *report, int count, char **name)
 		return adm_error(ADM_COVERAGE_COROSYNC);
 	}
 	if (count == 0) {
-		rc = report_shared(report, answer->reply);
+		rc = report_groups(report, answer->reply);
 	}
 	for (int i = 0; i < count && rc == 0; i++) {
 		const Vx__DiskInfo *disk = disk_find(answer->reply, name[i]);
@@ -243,7 +270,13 @@ static void report_end(const struct report *report)
 
 int adm_coverage(const struct adm_options *options, int count, char **word)
 {
-	struct report report = { .fenced = options->fenced };
+	struct report report = { .fenced = options->fenced,
+				 .private_group = options->private_group };
+
+	if (report.private_group != NULL && count > 0) {
+		return adm_error(ADM_USAGE, "coverage takes either --private or devices");
+	}
+
 	int rc = fence_methods_load(&report.methods);
 
 	if (rc != 0) {

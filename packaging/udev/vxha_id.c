@@ -3,6 +3,8 @@
  * vxha_id DEVICE - tells udev what a block device is to vxha, as KEY=VALUE lines (61-vxha.rules).
  *
  *	VXHA_VOLUME=1		a volume, or a device on top of one; it is not opened
+ *	VXHA_ROLE		... origin or snapshot; missing until vxiod has named the device
+ *	VXHA_NODES		... the nodes of the volume's own block device in /dev/vx
  *	VXHA_DIGEST		any other device that was read (vxconfigd/disk/disk_udev.h)
  *	VXHA_DISK_ID		a member disk ...
  *	VXHA_GROUP		... in this disk group
@@ -18,9 +20,12 @@
 #include <stdalign.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/paths.h"
+#include "base/volume_facts.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/disk/disk_stack.h"
@@ -120,17 +125,42 @@ static void property_print(const char *key, const char *value)
 	putchar('\n');
 }
 
+static void volume_print(const char *path, const char *name)
+{
+	static const char *const directories[] = { "dsk", "blk" };
+	struct stat status;
+
+	property_print("VXHA_VOLUME", "1");
+	if (name[0] == '\0' || stat(path, &status) != 0) {
+		return;
+	}
+	property_print("VXHA_ROLE", volume_facts_is_snapshot(name) ? "snapshot" : "origin");
+
+	const char *separator = "VXHA_NODES=";
+
+	for (size_t i = 0; i < VX_COUNT_OF(directories); i++) {
+		if (volume_facts_has_node(directories[i], name, status.st_rdev)) {
+			printf("%s%s/%s/%s", separator, path_device_dir(), directories[i], name);
+			separator = " ";
+		}
+	}
+	if (separator[0] == ' ') {
+		putchar('\n');
+	}
+}
+
 int main(int argc, char **argv)
 {
 	char digest[DISK_UDEV_DIGEST_SIZE];
+	char name[VOLUME_FACTS_NAME_SIZE];
 	struct probe probe = { 0 };
 
 	if (argc != 2 || argv[1][0] == '-') {
 		fputs("usage: vxha_id DEVICE\n", stderr);
 		return 2;
 	}
-	if (disk_stack_is_own(argv[1])) {
-		property_print("VXHA_VOLUME", "1");
+	if (disk_stack_find_volume(argv[1], name)) {
+		volume_print(argv[1], name);
 		return 0;
 	}
 	probe_read_bounded(argv[1], &probe);

@@ -1,7 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# GFS2 with DLM on a mirrored volume: appends from both nodes, with a bare disk as the control, and a power-off.
+# GFS2 with DLM on a mirrored volume: appends from both nodes, with a bare disk as the control, snapshots, growth
+# and a power-off.
 #
 #	n1, n2 -- /mnt/volume -- data/shared -- LUNs 1 and 2
 #	       \- /mnt/bare ------------------- LUN 3
@@ -27,7 +28,34 @@ has_files() {
 	[ "$(files_of "$1")" -ge "$2" ]
 }
 
-vm_start 2 --luns 3
+# check_snapshot NODE: both nodes write meanwhile. fsck.gfs2 -n fails on a journal that needs replay.
+check_snapshot() {
+	check "$1 takes a snapshot" on "$1" 'vxassist -g data snapwait shared; vxassist -g data snapshot shared snap'
+	check "both nodes go on" each_node has_more_files
+	check "the snapshot is clean" output_has 'fsck.* complete' on "$1" 'fsck.gfs2 -n /dev/vx/dsk/data/snap >/tmp/fsck; cat /tmp/fsck
+		! grep -i "dirty\|replay" /tmp/fsck'
+	check "it is given back" on "$1" vxassist -g data snapback snap
+}
+
+has_more_files() {
+	retry 300 has_files "$1" $(($(files_of "$1") + 3))
+}
+
+size_on() {
+	on "$1" 'df --output=size /mnt/volume | tail -n 1'
+}
+
+has_grown() {
+	[ "$(size_on "$1")" -gt $((old_size + 100000)) ]
+}
+
+# use_loop_devices NODE
+use_loop_devices() {
+	on "$1" 'echo "block_driver = loop" >>/etc/vxha/vxha.conf; crm_standby -v on; crm_resource --wait --timeout 600s
+		crm_standby -D' && retry 600 runs_everywhere gfs2-fs
+}
+
+vm_start 2 --luns 3 --size 512
 cluster_start
 check "a shared group is made" make_group data 1 2
 check "a mirrored block volume is made" make_volume data shared 128m block=on
@@ -51,9 +79,24 @@ expect "the volume loses unlocked appends only if the bare disk does" \
 	test "${unlocked_lost[volume]}" = 0 -o "${unlocked_lost[bare]}" -gt 0
 check "the bare disk is unmounted" on_all umount /mnt/bare
 
+# Before Linux 6.16 only a loop device grows while it is in use.
+old_size=$(size_on n1)
+check "n1 gets loop devices" use_loop_devices n1
+if on n2 'dpkg --compare-versions $(uname -r) lt 6.16'; then
+	check "vxresize stops at the short device of n2" output_has 'on node n2 does not show' on n1 '! vxresize -g data shared 256m 2>&1'
+	check "... and leaves the file system alone" not has_grown n1
+	check "n2 gets loop devices" use_loop_devices n2
+fi
+
 check "both nodes create files" on_all ': >/share/files.$HOSTNAME
 	setsid file-load create /mnt/volume /share/files.$HOSTNAME >/share/load.$HOSTNAME 2>&1 & echo $! >/run/load.pid'
 wait_for 600 "each has created 40" each_node has_files 40
+check "vxresize grows the file system" on n2 vxresize -g data shared 272m
+wait_for 120 "both nodes have the space" each_node has_grown
+check "the volume gets a snapshot mirror" on n1 vxassist -g data snapstart shared
+check_snapshot n1
+check_snapshot n2
+check "the snapshot mirror is removed" on n1 vxassist -g data snapabort shared
 vm off n2
 NODES=n1
 wait_for 300 "n1 goes on alone" members_are n1 n1

@@ -199,10 +199,10 @@ test_killed_with_full_queue() {
 	local sysfs
 
 	sysfs=/sys/block/$(kernel_name n1 $RAW)
+	# The disks hang first, because the kernel wakes a writer that waits for a tag only when several tags are free.
+	vm cut n1 san1
 	background deep "fio --name deep --filename $RAW --direct 1 --ioengine libaio --iodepth 512 --rw randwrite \
 		--time_based --runtime 900"
-	wait_for 120 "fio writes" on n1 "[ \$(awk '{ print \$2 }' $sysfs/inflight) -gt 0 ]"
-	vm cut n1 san1
 	wait_for 50 "the queue is full, because the disks hang" on n1 \
 		"[ \$(awk '{ print \$1 + \$2 }' $sysfs/inflight) = \$(cat $sysfs/queue/nr_requests) ]"
 	check "vxiod is killed" on n1 'kill -KILL $(pidof vxiod)'
@@ -212,6 +212,21 @@ test_killed_with_full_queue() {
 	wait_for 120 "only its own devices exist" output_has '^3$' ublk_devices
 	wait_for 300 "the dirty regions are resynchronized" volume_in_sync data raw
 	check "the mirrors are equal on the LUNs" plexes_equal data raw
+}
+
+# Each change suspends the volume, while its dirty pages are all that the kernel could reclaim.
+test_memory_pressure() {
+	check "a file in memory leaves little of it" on n1 'mkdir /run/hog; mount -t tmpfs -o size=100% hog /run/hog
+		sysctl -q vm.dirty_ratio=95 vm.dirty_background_ratio=90
+		fallocate -l $(($(awk "/^MemAvailable/ { print \$2 }" /proc/meminfo) - 60000))K /run/hog/file'
+	check "the file system is mounted" on n1 mount $FS /mnt
+	background dirty 'until [ -e /run/dirty.stop ]; do dd if=/dev/zero of=/mnt/dirty bs=1M count=120 || exit; done'
+	wait_for 120 "dirty pages pile up" on n1 '[ $(awk "/^(Dirty|Writeback):/ { sum += \$2 } END { print sum }" /proc/meminfo) -gt 20000 ]'
+	check "ten changes end" on n1 'for round in 1 2 3 4 5; do
+		timeout 120 vxassist -g data -b mirror fs d1; timeout 120 vxassist -g data remove mirror fs \!d1; done'
+	on n1 touch /run/dirty.stop
+	wait_for 300 "the writer saw no error" output_has '^0' on n1 cat /run/dirty.status
+	check "the memory is freed" on n1 'umount /run/hog; rm /mnt/dirty; umount /mnt; sysctl -q vm.dirty_ratio=20 vm.dirty_background_ratio=10'
 }
 
 test_abort() {
@@ -242,5 +257,6 @@ test_swap
 test_read_only
 test_killed_vxiod
 test_killed_with_full_queue
+test_memory_pressure
 test_abort
 test_resize_on_loop

@@ -419,6 +419,7 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->withheld = vol->zeroing != 0;
 	conf->zeroing = vol->layered ? 0 : vol->zeroing;
 	conf->has_block_device = vol->block;
+	conf->is_snapshot = vol->snapshot_of != 0;
 	snprintf(conf->permissions.user, sizeof(conf->permissions.user), "%s", vol->user);
 	snprintf(conf->permissions.group, sizeof(conf->permissions.group), "%s", vol->group);
 	conf->permissions.mode = vol->mode != 0 ? vol->mode & 0777 : 0600;

@@ -60,6 +60,7 @@ struct volconf {
 	bool withheld;	/* V91: it has no devices, because it or a subvolume is being zeroed */
 	uint64_t zeroing; /* V91: its resync writes zeroes to all plexes, and reports this number; 0: it copies */
 	bool has_block_device; /* V47 */
+	bool is_snapshot;      /* V103 */
 	struct volconf_permissions permissions;
 	bool layered;	       /* V53: the columns of its plex are subvolumes; it has no disks */
 	uint64_t upper_rid;    /* of a subvolume: whose column it is, and which */

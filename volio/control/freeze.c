@@ -45,6 +45,7 @@ struct freeze {
 	uint64_t client_id, cookie, began_ms;
 	struct loop_timer timer;
 	bool replied, ended;
+	bool is_for_all_nodes;
 	const struct freezer *lapsed; /* its helper ended before it was told to */
 	size_t awaited;		      /* helpers that have not replied */
 	size_t users;		      /* the worker job, the helpers, and the list */
@@ -127,6 +128,7 @@ static void freezer_on_reply(void *ctx, int revents)
 	loop_fd_del(freeze->iod->loop, freezer->socket);
 	freezer->awaited = false;
 	freezer->frozen = reply.frozen;
+	freeze->is_for_all_nodes |= reply.is_for_all_nodes;
 	if (reply.frozen) {
 		log_notice("vol=%s: its file system is frozen for a snapshot", freezer->volume);
 	}
@@ -297,7 +299,7 @@ static const struct freezer *freeze_lapsed(const struct freeze *freeze)
 	return freeze->lapsed;
 }
 
-int freeze_end(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reason)
+static struct freeze *freeze_find(const struct iod *iod, const ProtobufCBinaryData *txid)
 {
 	struct freeze *freeze = LIST_FIRST(&iod->dispatch->freezes);
 
@@ -305,20 +307,32 @@ int freeze_end(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reaso
 				  memcmp(freeze->request->txid.data, txid->data, txid->len) != 0)) {
 		freeze = LIST_NEXT(freeze, link);
 	}
-	if (freeze == NULL) {
-		return 0;
+	return freeze;
+}
+
+void freeze_end(struct iod *iod, const ProtobufCBinaryData *txid)
+{
+	struct freeze *freeze = freeze_find(iod, txid);
+
+	if (freeze != NULL) {
+		freeze_finish(freeze, -ECANCELED, "the transaction has ended");
 	}
+}
 
-	const struct freezer *lapsed = freeze_lapsed(freeze);
-	int error = lapsed != NULL ? -VX_E_TIMEOUT : 0;
+int freeze_on_drained(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reason)
+{
+	const struct freeze *freeze = freeze_find(iod, txid);
+	const struct freezer *lapsed = freeze != NULL ? freeze_lapsed(freeze) : NULL;
 
-	if (lapsed != NULL && out_reason != NULL) {
+	if (lapsed != NULL) {
 		snprintf(out_reason, VX_REASON_MAX,
 			 "the file system on volume %s was thawed before the snapshot: try again",
 			 lapsed->volume);
 	}
-	freeze_finish(freeze, -ECANCELED, "the transaction has ended");
-	return error;
+	if (freeze != NULL && !freeze->is_for_all_nodes) {
+		freeze_end(iod, txid);
+	}
+	return lapsed != NULL ? -VX_E_TIMEOUT : 0;
 }
 
 void freeze_lift(struct iod *iod, const char *dgid, bool all)

@@ -18,10 +18,13 @@ struct iod;
 
 void freeze_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg);
 /*
- * Thaws the file systems of a transaction. Returns 0 if all were still frozen, and else
- * -VX_E_TIMEOUT with a text in out_reason (VX_REASON_MAX), which may be NULL.
+ * Thaws the file systems of a transaction, unless that would release other nodes, which may not be
+ * drained yet. Returns 0 if all were still frozen, and else -VX_E_TIMEOUT with a text in out_reason
+ * (VX_REASON_MAX).
  */
-int freeze_end(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reason);
+int freeze_on_drained(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reason);
+/* Thaws the file systems of a transaction. */
+void freeze_end(struct iod *iod, const ProtobufCBinaryData *txid);
 /* Thaws the file systems of a group if the client that asked has gone, or in any case. */
 void freeze_lift(struct iod *iod, const char *dgid, bool all);
 

@@ -446,6 +446,7 @@ static void load_apply(struct gather *gather)
 			entry->volume->conf->pace = entry->conf->pace;
 			entry->volume->conf->exclusive = entry->conf->exclusive;
 			entry->volume->conf->has_block_device = entry->conf->has_block_device;
+			entry->volume->conf->is_snapshot = entry->conf->is_snapshot;
 			entry->volume->conf->permissions = entry->conf->permissions;
 			break;
 		case LOAD_CREATE:

@@ -120,6 +120,7 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 
 		info->block_driver = report_text(driver.name);
 		info->block_grows_in_use = driver.grows_in_use;
+		info->block_len = iod->front_table[FRONT_block]->length(volume->device[FRONT_block]) / VX_SECTOR;
 	}
 	info->trouble = report_text(trouble);
 	if (volume->device[FRONT_nbd] != NULL) {

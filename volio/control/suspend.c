@@ -128,7 +128,7 @@ static void suspension_ready(struct gather *gather)
 		gather->error = suspension_check_settled(suspension, gather->reason);
 	}
 	if (gather->error == 0) { /* V87: what the thaw writes waits at the gate */
-		gather->error = freeze_end(suspension->iod, &suspension->asked->txid, gather->reason);
+		gather->error = freeze_on_drained(suspension->iod, &suspension->asked->txid, gather->reason);
 	}
 	suspension_answer(suspension, gather->error, gather->reason);
 }
@@ -332,7 +332,7 @@ void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool d
 {
 	struct suspension *suspension, *next;
 
-	(void)freeze_end(iod, txid, NULL);
+	freeze_end(iod, txid);
 	for (suspension = LIST_FIRST(&iod->dispatch->suspensions); suspension != NULL; suspension = next) {
 		next = LIST_NEXT(suspension, link);
 		if (suspension->asked->txid.len == txid->len &&

@@ -72,6 +72,7 @@ struct block_device {
 	bool fixed_length;	  /* the driver cannot resize it */
 	bool replace;		  /* it is to be detached, and attached anew */
 	bool lost;		  /* somebody else detached it */
+	bool is_snapshot;	  /* when udev last examined it (V103) */
 	bool nodes_failed;	  /* nodes says what was tried, not what is there */
 	struct block_shape shape; /* that it shows */
 	struct block_shape next_shape;
@@ -175,6 +176,9 @@ static bool block_take(struct block_device *device, enum block_work work)
 		if (device->volume != NULL && (device->watch[0] >= 0 || device->watch[1] >= 0)) {
 			device->kernel_watch = block_watcher_add_kernel_node(&device->front->watcher, device->nodes.device);
 			block_lease_watched(device->volume);
+		}
+		if (device->nodes.wanted[0] || device->nodes.wanted[1]) {
+			block_uevent_change(device->nodes.device); /* V103: systemd learns of the nodes */
 		}
 	}
 	if (step->error != 0) {
@@ -419,6 +423,7 @@ static int block_add(void *state, struct volume *volume, void **out_device)
 	}
 	device->front = front;
 	device->volume = volume;
+	device->is_snapshot = volume->conf->is_snapshot;
 	device_path(front->iod, DEVICE_PATH_ANCHOR, group, name, device->nodes.anchor, BLOCK_PATH_MAX);
 	device_path(front->iod, DEVICE_PATH_BLOCK_ALWAYS, group, name, device->nodes.path[0], BLOCK_PATH_MAX);
 	device_path(front->iod, DEVICE_PATH_BLOCK_ON, group, name, device->nodes.path[1], BLOCK_PATH_MAX);
@@ -434,8 +439,14 @@ static int block_add(void *state, struct volume *volume, void **out_device)
 	return 0;
 }
 
-static void block_changed(void *device)
+static void block_changed(void *what)
 {
+	struct block_device *device = what;
+
+	if (device->volume != NULL && device->is_snapshot != device->volume->conf->is_snapshot) {
+		device->is_snapshot = device->volume->conf->is_snapshot;
+		block_uevent_change(device->nodes.device);
+	}
 	block_next(device);
 }
 
@@ -462,6 +473,13 @@ static dev_t block_device_number(const void *what)
 	const struct block_device *device = what;
 
 	return block_is_held(device) ? device->nodes.device : 0;
+}
+
+static uint64_t block_length(const void *what)
+{
+	const struct block_device *device = what;
+
+	return device->shape.length;
 }
 
 static const char *block_trouble(const void *device)
@@ -901,6 +919,7 @@ const struct front_ops front_block = {
 	.report_opens = block_report_opens,
 	.leased = block_leased,
 	.device_number = block_device_number,
+	.length = block_length,
 	.driver = block_describe_driver,
 	.leaving = front_block_leave,
 	.opens_changed = front_block_poke,

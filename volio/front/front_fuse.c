@@ -28,6 +28,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "base/volume_facts.h"
 #include "volio/front/block_users.h"
 #include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
@@ -69,6 +70,7 @@ struct fuse_device {
 	struct loop_timer timer; /* BLOCKED */
 	int fd, error;
 	bool mounted;
+	bool is_snapshot;   /* as udev was told */
 	dev_t file_system;  /* of the mount */
 	int spare;	    /* mount_spare.h; negative: none */
 	uint64_t verify_ms; /* SERVING: when to verify that the mount is there; 0: not due */
@@ -735,6 +737,18 @@ static void fuse_mounted(struct worker_job *job)
 	lane_call_send(&device->call);
 }
 
+/* V103: this comes before any block device of the volume, also one that a user sets up on its file. */
+static void fuse_tell_udev(struct fuse_device *device)
+{
+	device->is_snapshot = device->volume->conf->is_snapshot;
+
+	int error = volume_facts_set_snapshot(device->name, device->is_snapshot);
+
+	if (error != 0) {
+		log_err("%s: udev cannot be told whether it is a snapshot: %s", device->name, vx_strerror(error));
+	}
+}
+
 static int fuse_add(void *state, struct volume *volume, void **out_device)
 {
 	struct fuse_front *front = state;
@@ -753,6 +767,7 @@ static int fuse_add(void *state, struct volume *volume, void **out_device)
 	device_path(front->iod, DEVICE_PATH_FILE_LINK, volume->conf->group, volume->conf->name,
 		    device->link_path, sizeof(device->link_path));
 	LIST_INSERT_HEAD(&front->devices, device, link);
+	fuse_tell_udev(device);
 	fuse_begin(device);
 	*out_device = device;
 	return 0;
@@ -764,6 +779,9 @@ static void fuse_changed(void *what)
 	const struct device_permissions *permissions = &device->volume->permissions.current;
 	bool same = device_permissions_are_same(&device->permissions, permissions);
 
+	if (device->is_snapshot != device->volume->conf->is_snapshot) {
+		fuse_tell_udev(device);
+	}
 	if (device->server != NULL && !same) { /* otherwise a chown by hand stays */
 		device->permissions = *permissions;
 		fuse_server_set_permissions(device->server, permissions);

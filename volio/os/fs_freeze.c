@@ -7,6 +7,7 @@
 #include <glob.h>
 #include <limits.h>
 #include <linux/fs.h>
+#include <linux/gfs2_ondisk.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -19,30 +20,18 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "base/loop.h"
 #include "base/paths.h"
+#include "base/sysfs.h"
 #include "base/timeouts.h"
 #include "volio/os/mount_open.h"
 
 #define HELPER_NAME "vxiod-freeze"
 #define RECORD_PREFIX "vxiod.frozen."
-
-/* Returns 0 unless the text is MAJOR:MINOR. */
-static dev_t device_parse(const char *text)
-{
-	char *end = NULL;
-	unsigned long high = strtoul(text, &end, 10);
-
-	if (*end != ':') {
-		return 0;
-	}
-
-	unsigned long low = strtoul(end + 1, &end, 10);
-
-	return *end == '\0' ? makedev((unsigned int)high, (unsigned int)low) : 0;
-}
+#define TURN_POLL_MS 20
 
 /* Returns the locked record of the device, or -errno. A record is never unlinked. */
 static int record_lock(dev_t device, bool wait)
@@ -126,6 +115,54 @@ static void freeze(int record_fd, int mount_fd, struct fs_freeze_reply *reply)
 	}
 }
 
+static bool is_gfs2(int mount_fd)
+{
+	struct statfs status;
+
+	return fstatfs(mount_fd, &status) == 0 && status.f_type == GFS2_MAGIC;
+}
+
+static bool gfs2_is_frozen(dev_t device)
+{
+	bool is_frozen = false;
+	char text[32];
+	glob_t found;
+
+	if (glob("/sys/fs/gfs2/*", GLOB_NOSORT, NULL, &found) != 0) {
+		return false;
+	}
+	for (size_t i = 0; i < found.gl_pathc && !is_frozen; i++) {
+		is_frozen = sysfs_read(found.gl_pathv[i], "id", text, sizeof(text)) &&
+			    sysfs_parse_device(text) == device &&
+			    sysfs_read(found.gl_pathv[i], "freeze", text, sizeof(text)) &&
+			    strcmp(text, "1") == 0;
+	}
+	globfree(&found);
+	return is_frozen;
+}
+
+/*
+ * One node freezes a GFS2 for all, and a second freeze would wait for its thaw. So the nodes
+ * compete for a lock on its root directory, which GFS2 shares among them. The others wait for the
+ * freeze.
+ */
+static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, struct fs_freeze_reply *reply)
+{
+	struct pollfd release = { .fd = STDIN_FILENO, .events = POLLIN };
+
+	while (flock(mount_fd, LOCK_EX | LOCK_NB) != 0) {
+		if (errno != EWOULDBLOCK) {
+			reply_fail(reply, -errno, "flock");
+			return;
+		}
+		if (gfs2_is_frozen(device) || poll(&release, 1, TURN_POLL_MS) != 0) {
+			return;
+		}
+	}
+	freeze(record_fd, mount_fd, reply);
+	reply->is_for_all_nodes = reply->frozen;
+}
+
 static void await_release(uint64_t until_ms)
 {
 	sigset_t ending;
@@ -152,7 +189,11 @@ static void helper_freeze(dev_t device)
 
 	if (mount_fd >= 0 && record_fd >= 0) {
 		thaw_if_marked(record_fd, device);
-		freeze(record_fd, mount_fd, &reply);
+		if (is_gfs2(mount_fd)) {
+			freeze_gfs2(record_fd, mount_fd, device, &reply);
+		} else {
+			freeze(record_fd, mount_fd, &reply);
+		}
 	} else if (mount_fd >= 0) {
 		reply_fail(&reply, record_fd, path_run_dir());
 	} else if (mount_fd != -ENOENT) {
@@ -177,7 +218,7 @@ static void device_thaw(dev_t device, bool wait)
 
 bool fs_freeze_is_helper(int argc, char **argv)
 {
-	return argc == 3 && device_parse(argv[2]) != 0 &&
+	return argc == 3 && sysfs_parse_device(argv[2]) != 0 &&
 	       (strcmp(argv[1], FS_FREEZE_ARGUMENT) == 0 || strcmp(argv[1], FS_THAW_ARGUMENT) == 0);
 }
 
@@ -191,9 +232,9 @@ int fs_freeze_main(char **argv)
 	(void)setsid();
 	(void)prctl(PR_SET_NAME, HELPER_NAME);
 	if (strcmp(argv[1], FS_FREEZE_ARGUMENT) == 0) {
-		helper_freeze(device_parse(argv[2]));
+		helper_freeze(sysfs_parse_device(argv[2]));
 	} else {
-		device_thaw(device_parse(argv[2]), true);
+		device_thaw(sysfs_parse_device(argv[2]), true);
 	}
 	return 0;
 }
@@ -209,7 +250,7 @@ void fs_freeze_cleanup(void)
 		return;
 	}
 	for (size_t i = 0; i < found.gl_pathc; i++) {
-		device_thaw(device_parse(strrchr(found.gl_pathv[i], '.') + 1), false);
+		device_thaw(sysfs_parse_device(strrchr(found.gl_pathv[i], '.') + 1), false);
 	}
 	globfree(&found);
 }

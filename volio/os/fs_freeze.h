@@ -26,6 +26,7 @@ struct fs_freeze_reply {
 	/* False without an error: nothing is mounted, it was frozen already, or it was only synced.
 	 */
 	bool frozen;
+	bool is_for_all_nodes; /* It is a cluster file system, whose thaw releases them too. */
 	char reason[VX_REASON_MAX];
 };
 

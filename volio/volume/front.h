@@ -75,6 +75,8 @@ struct front_ops {
 	void (*leased)(void *device);
 	/* The number of a block device; 0: it has none at present. NULL for the other front ends. */
 	dev_t (*device_number)(const void *device);
+	/* The length in bytes that a block device shows, which may lag behind its volume's. NULL for the others. */
+	uint64_t (*length)(const void *device);
 	/* What makes the devices, for people. May be NULL. */
 	struct front_driver (*driver)(const void *front);
 	/* This node begins or ceases to wait for the end of all use of its shared volumes. May be NULL. */

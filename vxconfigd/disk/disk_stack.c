@@ -13,31 +13,42 @@
 #include "base/limits.h"
 #include "base/paths.h"
 #include "base/sysfs.h"
+#include "base/volume_facts.h"
 
 #define MULTIPATH_WWIDS "/etc/multipath/wwids"
 
+struct stack_search {
+	int depth_left;
+	char *name; /* gets GROUP/VOLUME if that is known; NULL: nobody asks */
+};
+
 /* The searches call each other down the stack; depth_left ends them. */
 /* NOLINTBEGIN(misc-no-recursion) */
-static bool stack_dir_is_own(void *depth_left, const char *dir);
+static bool stack_dir_is_own(void *ctx, const char *dir);
 
-static bool stack_path_is_own(const char *path, int depth_left)
+static bool stack_path_is_own(const char *path, struct stack_search *search)
 {
 	size_t length = strlen(path_device_dir());
 	char dir[PATH_MAX];
 	struct stat status;
 
 	if (strncmp(path, path_device_dir(), length) == 0 && path[length] == '/') {
+		const char *name = strchr(path + length + 1, '/');
+
+		if (search->name != NULL && name != NULL) {
+			snprintf(search->name, VOLUME_FACTS_NAME_SIZE, "%s", name + 1);
+		}
 		return true;
 	}
 	return stat(path, &status) == 0 &&
 	       sysfs_block_dir(S_ISBLK(status.st_mode) ? status.st_rdev : status.st_dev, dir) ==
 		       0 &&
-	       stack_dir_is_own(&depth_left, dir);
+	       stack_dir_is_own(search, dir);
 }
 
 /* sysfs does not name the server of a ublk device. vxiod keeps a private node for each of its own.
  */
-static bool stack_is_own_ublk(const char *dir)
+static bool stack_is_own_ublk(const char *dir, char *out_name)
 {
 	char path[PATH_MAX];
 	const char *name = realpath(dir, path) != NULL ? strrchr(path, '/') + 1 : "";
@@ -47,30 +58,47 @@ static bool stack_is_own_ublk(const char *dir)
 	}
 	snprintf(path, sizeof(path), "%s/" PATH_UBLK_NODE "c%lu", path_device_dir(),
 		 strtoul(name + strlen("ublkb"), NULL, 10));
-	return access(path, F_OK) == 0;
+	if (access(path, F_OK) != 0) {
+		return false;
+	}
+	if (out_name != NULL && sysfs_read(dir, "dev", path, sizeof(path))) {
+		volume_facts_find_device(sysfs_parse_device(path), out_name);
+	}
+	return true;
 }
 
-static bool stack_dir_is_own(void *depth_left, const char *dir)
+static bool stack_dir_is_own(void *ctx, const char *dir)
 {
-	int left = *(const int *)depth_left - 1;
+	struct stack_search next = *(const struct stack_search *)ctx;
 	char below[PATH_MAX];
 
-	if (left < 0) {
+	if (--next.depth_left < 0) {
 		return false;
 	}
 	if (sysfs_parent(dir, below)) {
-		return stack_dir_is_own(&left, below);
+		return stack_dir_is_own(&next, below);
 	}
 	if (sysfs_read(dir, "loop/backing_file", below, sizeof(below))) {
-		return stack_path_is_own(below, left);
+		return stack_path_is_own(below, &next);
 	}
-	return stack_is_own_ublk(dir) || sysfs_any(dir, "slaves", stack_dir_is_own, &left);
+	return stack_is_own_ublk(dir, next.name) ||
+	       sysfs_any(dir, "slaves", stack_dir_is_own, &next);
 }
 /* NOLINTEND(misc-no-recursion) */
 
+bool disk_stack_find_volume(const char *path, char *out_name)
+{
+	struct stack_search search = { VX_STACK_DEPTH_MAX, out_name };
+
+	out_name[0] = '\0';
+	return stack_path_is_own(path, &search);
+}
+
 bool disk_stack_is_own(const char *path)
 {
-	return stack_path_is_own(path, VX_STACK_DEPTH_MAX);
+	struct stack_search search = { VX_STACK_DEPTH_MAX, NULL };
+
+	return stack_path_is_own(path, &search);
 }
 
 static bool stack_is_multipath(void *ctx, const char *dir)

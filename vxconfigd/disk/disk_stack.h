@@ -14,6 +14,8 @@
  * would wait whenever the volume is suspended.
  */
 bool disk_stack_is_own(const char *path);
+/* The same. out_name (VOLUME_FACTS_NAME_SIZE) gets GROUP/VOLUME, or "" if that is not known yet. */
+bool disk_stack_find_volume(const char *path, char *out_name);
 
 enum disk_multipath {
 	MULTIPATH_NONE,

@@ -9,6 +9,8 @@
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
+# shellcheck source=tests/cluster/scsilib.sh
+. "$TEST_DIR/../cluster/scsilib.sh"
 
 holders() {
 	local node
@@ -95,3 +97,14 @@ check "the resource is created again" on "$holder" sh -ec "pcs cluster cib /tmp/
 wait_for 60 "... and starts the volumes" on "$holder" test -e /dev/vx/rdsk/data/vol1
 touch "$WORK/end"
 check "no two nodes had the group at one time" not cat "$WORK/twice"
+
+echo "# a fencing by reservations that do not cover the disks"
+wait_for 120 "a is online again" output_has '^1 a member' on "$holder" crm_node --list
+check "fence_scsi is installed" agent_install
+check "... and replaces the power switch" devices_replace
+wait_for 60 "... as the fencer knows" only_scsi_fences
+check "the owner's vxclustadm coverage names the disks" output_has '^d1 d2 d3$' on "$holder" sh -c \
+	"vxclustadm coverage --json | jq -r '.disks[] | select(.covered | not) | .disk' | xargs"
+check "the owner loses power" lab crash "$holder"
+wait_for 120 "no other node takes the group" output_has "fencing of host $holder does not protect" on a crm_mon -1
+check "... or has its volume" test -z "$(holders)"

@@ -154,7 +154,7 @@ static const struct {
 	{ "'/coverage':{'failure':'no vxconfigd'},'" DEVICE "agent':'fence_scsi'",
 	  "skipped:fencing.disks", "no vxconfigd" },
 	{ "'/coverage':{'reservation_fencing':true,'disks':[{'covered':true}]}", "",
-	  "cover every shared disk (1)" },
+	  "cover every disk of the cluster (1)" },
 	{ "'/coverage':{'reservation_fencing':true,'disks':[{'covered':true},"
 	  "{'device':'sdb','group':'data','reason':'is not listed; add it'}]}",
 	  "error:fencing.disks", "sdb of group data is not listed." },

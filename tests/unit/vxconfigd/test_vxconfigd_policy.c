@@ -90,6 +90,13 @@ START_TEST(who_is_asked)
 	ck_assert(detach_policy_asks(config, 10));
 	ck_assert(detach_policy_asks(config, 12)); /* a log, too */
 	ck_assert(!detach_policy_asks(config, 13));
+	for (size_t i = 0; i < config->n_dm; i++) {
+		config->dm[i]->failing = true;
+		config->dm[i]->failing_reason = "slow";
+	}
+	ck_assert(detach_policy_asks(config, 10));
+	config->dm[0]->failing_reason = config->dm[1]->failing_reason = "writes";
+	ck_assert(!detach_policy_asks(config, 10));
 	config = sample(VX__DETACH_POLICY__DETACH_GLOBAL);
 	ck_assert(!detach_policy_asks(config, 10));
 }

@@ -190,7 +190,7 @@ static void check_coverage(struct check *check)
 	}
 	if (fact_flag(coverage, "reservation_fencing")) {
 		check_else_ok(check, "fencing.disks",
-			      "The reservations cover every shared disk (%zu).",
+			      "The reservations cover every disk of the cluster (%zu).",
 			      fact_count(coverage, "disks"));
 	}
 	check_else_ok(check, "fencing.disks",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The ext4 or XFS file system on a block device of this node, and the programs that resize it. */
+/* The file system on a block device of this node, and the programs that resize it. */
 #include "vxconfigd/cmd/tools/file_system.h"
 
 #include <errno.h>
@@ -20,6 +20,31 @@
 
 #include "base/sysfs.h"
 
+static const struct file_system_kind kinds[] = {
+	{ .type = "ext4", .title = "ext4", .tool = "resize2fs", .package = "e2fsprogs" },
+	{ .type = "xfs",
+	  .title = "XFS",
+	  .tool = "xfs_growfs",
+	  .package = "xfsprogs",
+	  .only_grows_mounted = true },
+	{ .type = "gfs2",
+	  .title = "GFS2",
+	  .tool = "gfs2_grow",
+	  .package = "gfs2-utils",
+	  .only_grows_mounted = true,
+	  .is_shared = true },
+};
+
+const struct file_system_kind *file_system_kind(const char *type)
+{
+	for (size_t i = 0; i < VX_COUNT_OF(kinds); i++) {
+		if (strcmp(kinds[i].type, type) == 0) {
+			return &kinds[i];
+		}
+	}
+	return NULL;
+}
+
 /* ---- what is on the device ---- */
 
 static bool mount_is_of(const struct mntent *mount, dev_t device)
@@ -27,8 +52,8 @@ static bool mount_is_of(const struct mntent *mount, dev_t device)
 	struct stat st;
 
 	/* The type comes first, because a stat() of a network file system may hang. */
-	return (strcmp(mount->mnt_type, "ext4") == 0 || strcmp(mount->mnt_type, "xfs") == 0) &&
-	       stat(mount->mnt_dir, &st) == 0 && S_ISDIR(st.st_mode) && st.st_dev == device;
+	return file_system_kind(mount->mnt_type) != NULL && stat(mount->mnt_dir, &st) == 0 &&
+	       S_ISDIR(st.st_mode) && st.st_dev == device;
 }
 
 void file_system_find_mount(struct file_system *fs)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The ext4 or XFS file system on a block device of this node, and the programs that resize it. */
+/* The file system on a block device of this node, and the programs that resize it. */
 #ifndef VX_CMD_FILE_SYSTEM_H
 #define VX_CMD_FILE_SYSTEM_H
 
@@ -19,6 +19,16 @@ struct file_system {
 	uint64_t block_bytes;	    /* 0: not known */
 	bool driver_grows_in_use;   /* as vxiod reports it; that of 0.2.0 never does */
 };
+
+struct file_system_kind {
+	const char *type, *title;
+	const char *tool, *package;
+	bool only_grows_mounted; /* and never shrinks; its tool takes the mount point */
+	bool is_shared;		 /* other nodes may have it mounted */
+};
+
+/* Returns NULL for a type that vxresize cannot resize. */
+const struct file_system_kind *file_system_kind(const char *type);
 
 /* Fills in the mount point, and the type of a mounted file system. It does not open the device. */
 void file_system_find_mount(struct file_system *fs);

@@ -24,6 +24,7 @@
 #define TOOL "vxresize"
 #define DEVICE_WAIT_MS 30000 /* for the device to show the new length */
 #define DEVICE_POLL_MS 50
+#define NODES_POLL_MS 500
 #define E2FSCK_CORRECTED 1 /* its highest exit status for a consistent file system */
 
 struct resize {
@@ -36,6 +37,7 @@ struct resize {
 	const Vx__VolInfo *running;
 	uint64_t sectors; /* the new length */
 	struct file_system fs;
+	const struct file_system_kind *kind; /* NULL: it has no file system */
 };
 
 static int refuse(const struct resize *resize, const char *reason)
@@ -51,11 +53,6 @@ static bool is_shrink(const struct resize *resize)
 static bool is_mounted(const struct resize *resize)
 {
 	return resize->fs.mount_point[0] != '\0';
-}
-
-static bool is_xfs(const struct resize *resize)
-{
-	return strcmp(resize->fs.type, "xfs") == 0;
 }
 
 static bool has_file_system(const struct resize *resize)
@@ -230,9 +227,10 @@ static int file_system_identify(struct resize *resize)
 	if (!has_file_system(resize) && wanted == NULL && compat_is_vxvm()) {
 		return 0; /* As in VxVM, only the volume is resized. */
 	}
-	if (strcmp(fs->type, "ext4") != 0 && !is_xfs(resize)) {
+	resize->kind = file_system_kind(fs->type);
+	if (resize->kind == NULL) {
 		return complain(resize->io->err, TOOL, SAY_RESIZE_CONTENT, resize->name, found,
-				"ext4 or xfs");
+				"ext4, xfs or gfs2");
 	}
 	if (wanted != NULL && strcmp(wanted, fs->type) != 0) {
 		return complain(resize->io->err, TOOL, SAY_RESIZE_CONTENT, resize->name, found,
@@ -241,29 +239,35 @@ static int file_system_identify(struct resize *resize)
 	return 0;
 }
 
-/* Returns why the file system cannot follow its volume, or NULL. */
-static const char *file_system_obstacle(const struct resize *resize)
+/* Returns why the file system cannot follow its volume, or NULL. It may use text (VX_REASON_MAX).
+ */
+static const char *file_system_obstacle(const struct resize *resize, char *text)
 {
+	const struct file_system_kind *kind = resize->kind;
+
 	if (resize->fs.read_only) {
 		return "its file system or device is read-only on this node";
 	}
-	if (is_xfs(resize) && is_shrink(resize)) {
-		return "XFS cannot shrink";
+	if (kind->only_grows_mounted && (is_shrink(resize) || !is_mounted(resize))) {
+		snprintf(text, VX_REASON_MAX, "%s %s", kind->title,
+			 is_shrink(resize) ? "cannot shrink"
+					   : "grows only while it is mounted: mount it first");
+		return text;
 	}
 	if (!is_mounted(resize)) {
-		return is_xfs(resize) ? "XFS grows only while it is mounted: mount it first" : NULL;
+		return NULL;
 	}
 	if (is_shrink(resize)) {
 		return "ext4 cannot shrink while it is mounted: unmount it first";
 	}
-	if (!is_xfs(resize) && prctl(PR_CAPBSET_READ, CAP_SYS_RESOURCE) == 0) {
+	if (!kind->only_grows_mounted && prctl(PR_CAPBSET_READ, CAP_SYS_RESOURCE) == 0) {
 		return "a mounted ext4 grows only with the capability CAP_SYS_RESOURCE, which this "
 		       "process cannot get: unmount it first";
 	}
 	if (file_system_device_sectors(&resize->fs) != resize->sectors &&
 	    !file_system_device_grows_in_use(&resize->fs)) {
 		return "before Linux 6.16 a ublk device shows a new length only after its last "
-		       "user has closed it: unmount the file system first (XFS: vxresize(8))";
+		       "user has closed it: unmount the file system first (XFS, GFS2: vxresize(8))";
 	}
 	return NULL;
 }
@@ -276,7 +280,7 @@ static int tool_check(const struct resize *resize, const char *name)
 		return 0;
 	}
 	return complain(resize->io->err, TOOL, SAY_RESIZE_TOOL, resize->name, name,
-			is_xfs(resize) ? "xfsprogs" : "e2fsprogs");
+			resize->kind->package);
 }
 
 static int file_system_check(const struct resize *resize)
@@ -288,13 +292,14 @@ static int file_system_check(const struct resize *resize)
 			       : 0;
 	}
 
-	const char *obstacle = file_system_obstacle(resize);
+	char text[VX_REASON_MAX];
+	const char *obstacle = file_system_obstacle(resize, text);
 
 	if (obstacle != NULL) {
 		return refuse(resize, obstacle);
 	}
 
-	int exit_code = tool_check(resize, is_xfs(resize) ? "xfs_growfs" : "resize2fs");
+	int exit_code = tool_check(resize, resize->kind->tool);
 
 	if (exit_code == 0 && !is_mounted(resize)) {
 		exit_code = tool_check(resize, "e2fsck");
@@ -343,11 +348,15 @@ static int tool_step(const struct resize *resize, const char *const *argv, int s
 static int file_system_step(const struct resize *resize)
 {
 	char length[24];
-	const char *const xfs[] = { "xfs_growfs", "-d", resize->fs.mount_point, NULL };
-	const char *const ext4[] = { "resize2fs", resize->fs.device, length, NULL };
+	const char *const mounted[] = { resize->kind->tool, resize->fs.mount_point, NULL };
+	const char *const xfs[] = { resize->kind->tool, "-d", resize->fs.mount_point, NULL };
+	const char *const ext4[] = { resize->kind->tool, resize->fs.device, length, NULL };
+	const char *const *argv = strcmp(resize->fs.type, "xfs") == 0 ? xfs
+				  : resize->kind->only_grows_mounted  ? mounted
+								      : ext4;
 
 	snprintf(length, sizeof(length), "%" PRIu64 "s", resize->sectors);
-	return tool_step(resize, is_xfs(resize) ? xfs : ext4, 0,
+	return tool_step(resize, argv, 0,
 			 is_shrink(resize) ? "the volume keeps its length"
 					   : "the volume has its new length, so repeat the command "
 					     "with that length to grow the file system");
@@ -396,6 +405,57 @@ static bool device_wait(const struct resize *resize)
 	return false;
 }
 
+/* Returns the name of a node whose block device is not known to show the new length, or NULL. */
+static const char *node_find_short(const struct resize *resize, const Vx__Reply *reply)
+{
+	for (size_t i = 0; i < reply->n_node; i++) {
+		const Vx__IodReport *report = reply->node[i]->io;
+
+		if (report == NULL) {
+			return reply->node[i]->node;
+		}
+		for (size_t k = 0; k < report->n_vol; k++) {
+			const Vx__VolInfo *info = report->vol[k];
+
+			if (strcmp(info->group, resize->group) == 0 &&
+			    info->rid == resize->vol->rid && info->block[0] != '\0' &&
+			    info->block_len < resize->sectors) {
+				return reply->node[i]->node;
+			}
+		}
+	}
+	return NULL;
+}
+
+/* A node withdraws from a cluster file system that reaches beyond the end of its device. */
+static int nodes_wait(const struct resize *resize)
+{
+	Vx__Request request = request_for(resize, "vxstat", "stat");
+	Vx__Attr what = VX__ATTR__INIT, *attr[] = { &what };
+	char where[VX_REASON_MAX] = "";
+
+	what.key = "what";
+	what.value = "volumes";
+	request.attr = attr;
+	request.n_attr = 1;
+	request.n_operand = 0;
+	for (unsigned int waited_ms = 0; waited_ms < DEVICE_WAIT_MS; waited_ms += NODES_POLL_MS) {
+		Vx__Reply *reply = NULL;
+		int exit_code = client_call(&resize->io->client, &request, false, &reply);
+		const char *node = exit_code == 0 ? node_find_short(resize, reply) : NULL;
+
+		if (node == NULL) {
+			reply_free(reply);
+			return exit_code;
+		}
+		snprintf(where, sizeof(where), "its device on node %s", node);
+		reply_free(reply);
+		usleep(NODES_POLL_MS * 1000);
+	}
+	return complain(resize->io->err, TOOL, SAY_RESIZE_NOT_SHOWN, resize->name, where,
+			(unsigned long long)resize->sectors);
+}
+
 static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 {
 	const char *const fsck[] = { "e2fsck", "-f", "-p", resize->fs.device, NULL };
@@ -423,6 +483,9 @@ static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 	if (exit_code == 0 && !device_wait(resize)) {
 		return complain(resize->io->err, TOOL, SAY_RESIZE_NOT_SHOWN, resize->name,
 				resize->fs.device, (unsigned long long)resize->sectors);
+	}
+	if (exit_code == 0 && resize->kind->is_shared && !command_has(resize->command, "dry-run")) {
+		exit_code = nodes_wait(resize);
 	}
 	return exit_code == 0 ? file_system_step(resize) : exit_code;
 }

@@ -10,7 +10,7 @@ static const struct tool_option vxresize_options[] = {
 	{ 'x', "expand", NULL, OPTION_LOCAL, NULL, "refuse unless the volume grows", NULL },
 	{ 's', "shrink", NULL, OPTION_LOCAL, NULL, "refuse unless the volume shrinks", NULL },
 	{ 'F', "fstype", "TYPE", OPTION_LOCAL, NULL,
-	  "refuse unless the file system is of this type: ext4 or xfs", NULL },
+	  "refuse unless the file system is of this type: ext4, xfs or gfs2", NULL },
 	{ 'b', "background", NULL, OPTION_LOCAL, NULL,
 	  "do not wait until the mirrors are synchronized in the new space", NULL },
 	{ 'f', "force", NULL, OPTION_LOCAL, NULL, "shrink a volume that holds no file system",
@@ -36,7 +36,7 @@ static const struct tool_example vxresize_examples[] = {
 
 const struct tool vxresize_tool = {
 	.name = "vxresize",
-	.purpose = "resize a volume together with its ext4 or XFS file system",
+	.purpose = "resize a volume together with its ext4, XFS or GFS2 file system",
 	.option = vxresize_options,
 	.verb = vxresize_verbs,
 	.verbless = true,
