@@ -251,6 +251,7 @@
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
 	X(T24_IDENTITY, "a host with a new name keeps its groups") \
 	X(V24_RESCUE, "the only plex is copied also if its disk refuses a flush") \
+	X(V37_REFUSAL, "a disk that refuses writes is detached under either policy") \
 	X(V55_PRIVATE, "a private group waits through an outage") \
 	X(V96_GATE, "vxiod uses a disk only while it has the lease") \
 	X(V97_FAILING, "a disk that fails its I/O is marked") \

@@ -123,6 +123,21 @@ static bool plex_awaits_repair(const Vx__Plex *plex)
 	return plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command;
 }
 
+/* The record of a removed disk keeps the former id after its last dot. */
+static bool plex_is_on_removed_dead_disk(const Vx__Config *config, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
+		const struct san_disk *disk =
+			dm->removed ? san_disk_with_id(strrchr(dm->diskid, '.') + 1) : NULL;
+
+		if (config->sd[i]->plex_rid == plex->rid && disk != NULL && disk->dead) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol)
 {
 	struct copy_count count = { 0 };
@@ -140,6 +155,8 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 						       plex_was_relocated(config, plex)
 					       ? 0
 					       : plex_disks(config, plex);
+		count.is_on_removed_dead_disk |=
+			current && plex_is_on_removed_dead_disk(config, plex);
 		count.survivors += current && plex_is_on(config, plex, disk_is_alive);
 		if (plex_is_on(config, plex, disk_is_usable)) {
 			bool lasts = !plex->snapshot && plex->moves_for == 0 &&
@@ -199,6 +216,7 @@ struct copy_count copies_tally(const struct model_volume *volume)
 		worst.planned =
 			i == 0 || count.planned < worst.planned ? count.planned : worst.planned;
 		worst.crowded += count.crowded;
+		worst.is_on_removed_dead_disk |= count.is_on_removed_dead_disk;
 		worst.disks |= count.disks;
 		worst.lasting_disks |= count.lasting_disks;
 	}

@@ -19,6 +19,7 @@ struct copy_count {
 	unsigned int disks;   /* a bit for each disk with data of the volume */
 	unsigned int
 		lasting_disks; /* the same without snapshot mirrors and the targets of copies */
+	bool is_on_removed_dead_disk; /* with an up-to-date plex */
 };
 
 /* Returns the disk and the byte offset of a log that is the only one of its volume, or NULL. */

@@ -398,6 +398,9 @@ static bool volume_is_on_damaged_disk(const struct model_volume *volume)
 			return true;
 		}
 	}
+	if (copies_tally(volume).is_on_removed_dead_disk) {
+		return true;
+	}
 	for (size_t i = 0; i < volume->records->n_plex; i++) {
 		if (volume->records->plex[i]->unreadable[0] != '\0') {
 			return true;

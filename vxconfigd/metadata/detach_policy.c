@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/mutant.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/record.h"
@@ -52,7 +53,8 @@ static bool plex_is_on_unwritable_disk(const Vx__Config *config, uint64_t plex_r
 bool detach_policy_asks(const Vx__Config *config, uint64_t plex_rid)
 {
 	return config->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL &&
-	       config_plex_rid(config, plex_rid) != NULL && !plex_is_on_unwritable_disk(config, plex_rid);
+	       config_plex_rid(config, plex_rid) != NULL &&
+	       (!plex_is_on_unwritable_disk(config, plex_rid) || LIFE_MUTANT(V37_REFUSAL));
 }
 
 size_t detach_policy_disks(const Vx__Config *config, uint64_t plex_rid,

@@ -106,5 +106,5 @@ wait_for 60 "... as the fencer knows" only_scsi_fences
 check "the owner's vxclustadm coverage names the disks" output_has '^d1 d2 d3$' on "$holder" sh -c \
 	"vxclustadm coverage --json | jq -r '.disks[] | select(.covered | not) | .disk' | xargs"
 check "the owner loses power" lab crash "$holder"
-wait_for 120 "no other node takes the group" output_has "fencing of host $holder does not protect" on a crm_mon -1
+wait_for 120 "no other node takes the group" output_has "fencing of host $holder does not protect" on "$first" crm_mon -1
 check "... or has its volume" test -z "$(holders)"
