@@ -5,7 +5,7 @@
 # /etc/fstab bring its file system back after a reboot, after a power loss, and when its disks come late. No link in
 # /dev/disk leads to a snapshot.
 #
-#	n1 == d1 d2
+#	n1 == d1 d2 d3
 # shellcheck source=tests/vm/testlib.sh
 . "$(dirname "$0")/testlib.sh"
 
@@ -36,13 +36,13 @@ check_snapshot_links() {
 }
 
 UUID=0a0b0c0d-1111-4222-8333-444455556666
-vm_start 1 --luns 2 --size 256
+vm_start 1 --luns 3 --size 256
 check "the packages install" install_packages
 check "the LUNs are attached" login_iscsi 10.91.2.254
 check "the service starts" on n1 "echo 'disks = /dev/disk/by-id/wwn-*' >>/etc/vxha/vxha.conf
 	systemctl disable --now corosync pacemaker; rm -f /etc/corosync/corosync.conf; systemctl enable --now vxha"
-check "a private group gets a mirrored file system" on n1 "vxdisksetup -i $(lun 1); vxdisksetup -i $(lun 2)
-	vxdg init local d1=$(lun 1) d2=$(lun 2); vxassist -g local make home 32m layout=mirror logtype=drl
+check "a private group gets a mirrored file system" on n1 "vxdisksetup -i $(lun 1); vxdisksetup -i $(lun 2); vxdisksetup -i $(lun 3)
+	vxdg init local d1=$(lun 1) d2=$(lun 2) d3=$(lun 3); vxassist -g local make home 32m layout=mirror logtype=drl
 	mkfs.ext4 -q -U $UUID -L home /dev/vx/dsk/local/home"
 check "/etc/fstab mounts it" on n1 'echo "/dev/vx/dsk/local/home /srv ext4 _netdev 0 2" >>/etc/fstab
 	systemctl daemon-reload; systemctl start srv.mount; echo first >/srv/first'

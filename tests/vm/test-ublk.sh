@@ -217,10 +217,10 @@ test_killed_with_full_queue() {
 # Each change suspends the volume, while its dirty pages are all that the kernel could reclaim.
 test_memory_pressure() {
 	check "a file in memory leaves little of it" on n1 'mkdir /run/hog; mount -t tmpfs -o size=100% hog /run/hog
-		sysctl -q vm.dirty_ratio=95 vm.dirty_background_ratio=90
-		fallocate -l $(($(awk "/^MemAvailable/ { print \$2 }" /proc/meminfo) - 60000))K /run/hog/file'
+		sysctl -q vm.dirty_ratio=60 vm.dirty_background_ratio=50
+		fallocate -l $(($(awk "/^MemAvailable/ { print \$2 }" /proc/meminfo) - 150000))K /run/hog/file'
 	check "the file system is mounted" on n1 mount $FS /mnt
-	background dirty 'until [ -e /run/dirty.stop ]; do dd if=/dev/zero of=/mnt/dirty bs=1M count=120 || exit; done'
+	background dirty 'until [ -e /run/dirty.stop ]; do dd if=/dev/zero of=/mnt/dirty bs=1M count=220 || exit; done'
 	wait_for 120 "dirty pages pile up" on n1 '[ $(awk "/^(Dirty|Writeback):/ { sum += \$2 } END { print sum }" /proc/meminfo) -gt 20000 ]'
 	check "ten changes end" on n1 'for round in 1 2 3 4 5; do
 		timeout 120 vxassist -g data -b mirror fs d1; timeout 120 vxassist -g data remove mirror fs \!d1; done'
