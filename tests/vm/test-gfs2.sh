@@ -28,12 +28,24 @@ has_files() {
 	[ "$(files_of "$1")" -ge "$2" ]
 }
 
-# check_snapshot NODE: both nodes write meanwhile. fsck.gfs2 -n fails on a journal that needs replay.
+freeze_count() {
+	on_all 'grep "frozen for a snapshot" /var/log/vxha/vxiod.log || true' | wc -l
+}
+
+# check_snapshot NODE: both nodes write meanwhile. The totals of a GFS2 lag until it is unmounted, which fsck reports.
 check_snapshot() {
+	local freezes
+
+	freezes=$(freeze_count)
+	cat "$STATE"/share/files.n? >"$STATE/share/before"
 	check "$1 takes a snapshot" on "$1" 'vxassist -g data snapwait shared; vxassist -g data snapshot shared snap'
+	check_is "one node has frozen the file system" $((freezes + 1)) "$(freeze_count)"
 	check "both nodes go on" each_node has_more_files
-	check "the snapshot is clean" output_has 'fsck.* complete' on "$1" 'fsck.gfs2 -n /dev/vx/dsk/data/snap >/tmp/fsck; cat /tmp/fsck
-		! grep -i "dirty\|replay" /tmp/fsck'
+	check "the snapshot's journals are clean" on "$1" 'fsck.gfs2 -n /dev/vx/dsk/data/snap 2>&1 | tee /tmp/fsck || true
+		grep "fsck.gfs2 complete" /tmp/fsck; ! grep -v statfs /tmp/fsck | grep -iE "dirty|replay|not fixed"'
+	check "it has the files" on "$1" 'mkdir -p /mnt/snap
+		mount -t gfs2 -o lockproto=lock_nolock,locktable=snap /dev/vx/dsk/data/snap /mnt/snap
+		file-load verify /mnt/snap /share/before; umount /mnt/snap; udevadm settle'
 	check "it is given back" on "$1" vxassist -g data snapback snap
 }
 
@@ -61,6 +73,8 @@ check "a shared group is made" make_group data 1 2
 check "a mirrored block volume is made" make_volume data shared 128m block=on
 check "GFS2 is made on the volume and on the bare disk" on n1 "
 	mkfs.gfs2 -O -K -p lock_dlm -t lab:volume -j 2 -J 8 $DEVICE; mkfs.gfs2 -O -K -p lock_dlm -t lab:bare -j 2 -J 8 $(lun 3)"
+check "dlm_stonith finds Pacemaker's library, as the example says" on_all 'cd /usr/lib/x86_64-linux-gnu
+	[ -e libstonithd.so.26 ] || ln -s libstonithd.so.56 libstonithd.so.26'
 check "crm-examples/gfs2 is loaded" load_example gfs2 "DG=data DEVICE=$DEVICE DIRECTORY=/mnt/volume"
 wait_for 600 "Pacemaker mounts the volume on both nodes" runs_everywhere gfs2-fs
 check "both nodes mount the bare disk" on_all "mkdir /mnt/bare; mount -t gfs2 $(lun 3) /mnt/bare"
@@ -93,7 +107,8 @@ check "both nodes create files" on_all ': >/share/files.$HOSTNAME
 wait_for 600 "each has created 40" each_node has_files 40
 check "vxresize grows the file system" on n2 vxresize -g data shared 272m
 wait_for 120 "both nodes have the space" each_node has_grown
-check "the volume gets a snapshot mirror" on n1 vxassist -g data snapstart shared
+check "the volume gets a snapshot mirror" on n1 "vxdisk -f setup $(lun 3); vxdg -g data adddisk d3=$(lun 3)
+	vxassist -g data snapstart shared"
 check_snapshot n1
 check_snapshot n2
 check "the snapshot mirror is removed" on n1 vxassist -g data snapabort shared

@@ -237,6 +237,19 @@ test_abort() {
 	check "the kernel has no complaint" not on n1 'dmesg | grep -E "WARNING:|BUG:|blocked for more"'
 }
 
+# On Linux 6.12 a loop device takes the length that FUSE has stored, which a write can keep out of date.
+test_growth_under_writes() {
+	local mib
+
+	background load "fio --name load --filename $RAW --direct 1 --ioengine libaio --iodepth 16 --rw randwrite --size 1m \
+		--time_based --runtime 900"
+	wait_for 120 "fio writes to a loop device" on n1 "[ \$(awk '{ print \$2 }' /sys/block/$(kernel_name n1 $RAW)/inflight) -gt 0 ]"
+	for mib in 41 42 43 44 45; do
+		check "the volume grows to $mib MiB" on n1 vxassist -g data -b growto raw "${mib}m"
+		wait_for 30 "... and so does its device" output_has "^$((mib << 20))\$" on n1 blockdev --getsize64 $RAW
+	done
+}
+
 vm_start 1 --luns 3 --size 512
 check "the node is prepared" alone_prepare '/dev/disk/by-id/wwn-* /dev/ublkb*'
 check "the node joins" alone_start
@@ -260,3 +273,4 @@ test_killed_with_full_queue
 test_memory_pressure
 test_abort
 test_resize_on_loop
+test_growth_under_writes

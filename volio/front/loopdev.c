@@ -21,6 +21,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/loop.h"
 #include "base/paths.h"
 #include "base/sysfs.h"
 #include "volio/os/mounts.h"
@@ -28,6 +29,7 @@
 #include "volio/front/place.h"
 
 #define LOOPDEV_TRIES 100
+#define LOOPDEV_RESIZE_MS 2000
 #define LOOPDEV_DISCARD_BYTES "4194304"
 
 static int loopdev_say(char *reason, const char *path, int error)
@@ -263,20 +265,32 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 }
 
 /* The kernel knows a length for a second before it asks again: it is made to. */
-int loopdev_resize(const struct loopdev *loop, char *out_reason)
+static int loopdev_take_length(const struct loopdev *loop, int fd)
 {
 	struct statx status;
-	int fd = -1, rc = 0;
+	uint64_t shown = 0;
 
 	if (statx(AT_FDCWD, loop->file, AT_STATX_FORCE_SYNC, STATX_SIZE, &status) != 0 ||
-	    (fd = open(loop->path, O_RDONLY | O_CLOEXEC)) < 0 ||
-	    ioctl(fd, LOOP_SET_CAPACITY, 0) != 0) {
-		rc = loopdev_say(out_reason, "its new length cannot be shown", -errno);
+	    ioctl(fd, LOOP_SET_CAPACITY, 0) != 0 || ioctl(fd, BLKGETSIZE64, &shown) != 0) {
+		return -errno;
+	}
+	return shown == status.stx_size ? 0 : -EAGAIN;
+}
+
+/* FUSE reports the new length but does not store it if a write ends while it asks. */
+int loopdev_resize(const struct loopdev *loop, char *out_reason)
+{
+	uint64_t until_ms = clock_ms() + LOOPDEV_RESIZE_MS;
+	int fd = open(loop->path, O_RDONLY | O_CLOEXEC);
+	int rc = fd >= 0 ? loopdev_take_length(loop, fd) : -errno;
+
+	while (rc == -EAGAIN && fd >= 0 && clock_ms() < until_ms) {
+		rc = loopdev_take_length(loop, fd);
 	}
 	if (fd >= 0) {
 		close(fd);
 	}
-	return rc;
+	return rc != 0 ? loopdev_say(out_reason, "its new length cannot be shown", rc) : 0;
 }
 
 /* The lock keeps two probes from taking each other for a user. */
