@@ -50,16 +50,24 @@ bool volume_facts_is_snapshot(const char *name)
 	return access(path, F_OK) == 0;
 }
 
+dev_t volume_facts_node_device(const char *path)
+{
+	struct statx status;
+
+	if (statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW | AT_STATX_DONT_SYNC, STATX_TYPE, &status) !=
+		    0 ||
+	    !S_ISBLK(status.stx_mode)) {
+		return 0;
+	}
+	return makedev(status.stx_rdev_major, status.stx_rdev_minor);
+}
+
 bool volume_facts_has_node(const char *directory, const char *name, dev_t device)
 {
 	char path[PATH_MAX];
-	struct statx status;
 
 	snprintf(path, sizeof(path), "%s/%s/%s", path_device_dir(), directory, name);
-	return statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW | AT_STATX_DONT_SYNC, STATX_TYPE,
-		     &status) == 0 &&
-	       S_ISBLK(status.stx_mode) &&
-	       makedev(status.stx_rdev_major, status.stx_rdev_minor) == device;
+	return device != 0 && volume_facts_node_device(path) == device;
 }
 
 void volume_facts_find_device(dev_t device, char *out_name)

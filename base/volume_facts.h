@@ -21,7 +21,9 @@ int volume_facts_set_snapshot(const char *name, bool is_snapshot);
 bool volume_facts_is_snapshot(const char *name);
 /* out_name (VOLUME_FACTS_NAME_SIZE) gets the volume that has the block device, or "". */
 void volume_facts_find_device(dev_t device, char *out_name);
-/* Returns true if DIRECTORY/NAME below /dev/vx is a node of the device. It asks no FUSE server. */
+/* Returns 0 if path is no block device. It does not ask the server of a FUSE file. */
+dev_t volume_facts_node_device(const char *path);
+/* Returns true if DIRECTORY/NAME below /dev/vx is a node of the device. */
 bool volume_facts_has_node(const char *directory, const char *name, dev_t device);
 
 #endif

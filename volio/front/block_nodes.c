@@ -3,34 +3,20 @@
 #include "volio/front/block_nodes.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glob.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/limits.h"
 #include "base/paths.h"
+#include "base/volume_facts.h"
 #include "volio/front/place.h"
-
-/* Returns 0 if path is no block device. It does not ask the server of a FUSE file. */
-static dev_t node_device(const char *path)
-{
-	struct statx status;
-
-	if (statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW | AT_STATX_DONT_SYNC, STATX_TYPE, &status) !=
-		    0 ||
-	    !S_ISBLK(status.stx_mode)) {
-		return 0;
-	}
-	return makedev(status.stx_rdev_major, status.stx_rdev_minor);
-}
 
 static void node_remove(const char *path, dev_t device)
 {
-	if (device != 0 && node_device(path) == device && unlink(path) == 0) {
+	if (device != 0 && volume_facts_node_device(path) == device && unlink(path) == 0) {
 		place_remove(path); /* its directory */
 	}
 }
@@ -46,7 +32,7 @@ static int node_fail(const char *path, char *out_reason)
 static int node_make(const char *path, dev_t device, const struct device_permissions *permissions,
 		     bool set_permissions, char *out_reason)
 {
-	if (node_device(path) != device) {
+	if (volume_facts_node_device(path) != device) {
 		int rc = place_check_loop(path_device_dir(), path, true, out_reason);
 
 		if (rc != 0) {
@@ -72,7 +58,7 @@ int block_nodes_update(const struct block_nodes *nodes, char *out_reason)
 	int rc = 0;
 
 	if (nodes->wanted[0] || nodes->wanted[1]) {
-		if (node_device(nodes->anchor) != nodes->device) {
+		if (volume_facts_node_device(nodes->anchor) != nodes->device) {
 			(void)unlink(nodes->anchor);
 		}
 		rc = node_make(nodes->anchor, nodes->device, &private, false, out_reason);
@@ -93,7 +79,7 @@ void block_nodes_remove(const struct block_nodes *nodes)
 	for (size_t i = 0; i < BLOCK_NODES; i++) {
 		node_remove(nodes->path[i], nodes->device);
 	}
-	node_remove(nodes->anchor, node_device(nodes->anchor));
+	node_remove(nodes->anchor, volume_facts_node_device(nodes->anchor));
 }
 
 /* name is /GROUP/VOLUME. */
@@ -120,14 +106,14 @@ static void nodes_settle(const char *anchor, const char *name)
 
 	for (size_t i = 0; i < BLOCK_NODES; i++) {
 		snprintf(path, sizeof(path), "%s/%s%s", path_device_dir(), directories[i], name);
-		node_remove(path, node_device(anchor));
+		node_remove(path, volume_facts_node_device(anchor));
 	}
 }
 
 static void anchor_settle(const char *anchor, const char *name)
 {
 	(void)name;
-	node_remove(anchor, node_device(anchor));
+	node_remove(anchor, volume_facts_node_device(anchor));
 }
 
 void block_nodes_settle(void)
