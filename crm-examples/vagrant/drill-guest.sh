@@ -52,7 +52,7 @@ do_wait_healthy() {
 	wait_for 400 "all nodes to join" all_joined
 	wait_for 200 "vxdg-data to start on all nodes" runs_everywhere vxdg-data-clone
 	wait_for 120 "all paths to work" all_paths_work
-	wait_for 200 'all mirrors to be in sync ("vxrecover -g data" attaches detached ones)' mirrors_in_sync
+	wait_for 200 "all mirrors to be in sync (see vxstatus)" mirrors_in_sync
 	vxclustadm nidmap
 }
 
@@ -133,8 +133,8 @@ do_wait_detached() {
 	vxprint -g data -ht drill
 }
 
-# recover DISK
-do_recover() {
+# wait_lun DISK
+do_wait_lun() {
 	local index
 	for index in "${!NODE_NAMES[@]}"; do
 		wait_for 120 "${NODE_NAMES[index]} to read $1" \
@@ -142,8 +142,6 @@ do_recover() {
 		# The target has forgotten the reservation keys of the LUN; unfencing registers them again.
 		[ "$FENCE" != scsi ] || stonith_admin --unfence "${NODE_NAMES[index]}"
 	done
-	vxdisk scandisks
-	wait_for 60 "vxrecover to attach the mirrors" vxrecover -g data
 }
 
 # soon COMMAND...: the delay lets ssh end first.

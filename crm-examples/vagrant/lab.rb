@@ -2,6 +2,7 @@
 
 # SPDX-License-Identifier: GPL-2.0-or-later
 
+require 'digest'
 require 'fileutils'
 require 'json'
 require 'openssl'
@@ -17,7 +18,8 @@ class VxhaLab
     'NODES' => Setting.new('2', /\A[23]\z/, '2 or 3', true),
     'TOOL' => Setting.new('pcs', /\A(pcs|crm)\z/, 'pcs or crm', false),
     'FENCE' => Setting.new('sbd', /\A(sbd|scsi)\z/, 'sbd or scsi', true),
-    'BOX' => Setting.new('debian/bookworm64', /\A\S+\z/, 'the name of a box', true),
+    'BOX' => Setting.new('', /\A\S+\z/, 'the name of a box', true),
+    'BOX_URL' => Setting.new('', /./, 'the address or the path of a box', true),
     'DEBS' => Setting.new('build/deb', /./, 'a directory', false),
     'MEMORY' => Setting.new('1536', /\A[1-9]\d{3,5}\z/, 'a number of MiB from 1000', false),
     'CPUS' => Setting.new('2', /\A[1-9]\d?\z/, 'a number from 1 to 99', false),
@@ -27,15 +29,36 @@ class VxhaLab
   }.freeze
   NUMBERS = %w[NODES MEMORY CPUS SLOW].freeze
   NETWORKS = %w[vxha-ring vxha-path1 vxha-path2].freeze
+  OWN_BOXES = '/var/cache/vxha-box' # make-box writes them.
 
   def initialize(state_directory, environment)
     @directory = File.join(state_directory, 'vxha')
-    stored = Dir.glob('machines/*/*/id', base: state_directory).empty? ? {} : stored_values
+    @has_machines = Dir.glob('machines/*/*/id', base: state_directory).any?
+    stored = @has_machines ? stored_values : {}
     @values = SETTINGS.to_h { |name, setting| [name, choose(name, setting, environment[name], stored[name])] }
   end
 
   def [](name)
     NUMBERS.include?(name) ? Integer(@values.fetch(name)) : @values.fetch(name)
+  end
+
+  # Vagrant fetches a box only if it has none of that name, so each address gets a name of its own.
+  def box
+    return self['BOX'] unless self['BOX'].empty?
+
+    self['BOX_URL'].empty? ? 'vxha/bookworm' : "vxha-url-#{Digest::SHA256.hexdigest(self['BOX_URL'])[0, 8]}"
+  end
+
+  # Without an address Vagrant looks among its own boxes, and then asks its registry.
+  def box_url
+    self['BOX_URL'].empty? ? own_box : self['BOX_URL']
+  end
+
+  def check_box
+    return if own_box.nil? || File.exist?(own_box) || @has_machines
+
+    raise Error, "the box #{own_box} is missing. Build it with `sudo ./make-box #{File.basename(box)}`, " \
+                 'or choose another with BOX or BOX_URL.'
   end
 
   def nodes
@@ -73,6 +96,10 @@ class VxhaLab
   end
 
   private
+
+  def own_box
+    "#{OWN_BOXES}/#{File.basename(box)}.box" if box.start_with?('vxha/') && self['BOX_URL'].empty?
+  end
 
   def settings_file
     File.join(@directory, 'settings.json')

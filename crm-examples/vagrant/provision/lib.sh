@@ -8,6 +8,7 @@ export LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 PROVISION=$(dirname "$(realpath "${BASH_SOURCE[0]}")")
 TREE=$(realpath "$PROVISION/../../..")
 SETTINGS=/etc/vxha-lab.conf
+SUITE=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 TARGET=iqn.2025-01.example.vxha-lab:san
 # shellcheck source=crm-examples/vagrant/provision/packages.sh
 . "$PROVISION/packages.sh"
@@ -138,12 +139,16 @@ install_packages() {
 	apt_get install "${missing[@]}"
 }
 
-# These only change what starts at boot. A reload of systemd takes long on a slow machine, so the caller does it, once.
-enable_units() { SYSTEMCTL_SKIP_SYSV=1 systemctl --quiet --no-reload enable "$@"; }
+# Each change makes systemd reload, which takes long on a slow machine, so these first look whether one is needed.
+is_enabled() { [ "$(systemctl is-enabled "$1" 2>/dev/null)" = enabled ]; }
 
-disable_unit() {
-	[ "$(systemctl is-enabled "$1" 2>/dev/null)" != enabled ] || SYSTEMCTL_SKIP_SYSV=1 systemctl --quiet --no-reload disable "$1"
+enable_units() {
+	local unit missing=()
+	for unit in "$@"; do is_enabled "$unit" || missing+=("$unit"); done
+	[ ${#missing[@]} = 0 ] || SYSTEMCTL_SKIP_SYSV=1 systemctl --quiet enable "${missing[@]}"
 }
+
+disable_unit() { ! is_enabled "$1" || SYSTEMCTL_SKIP_SYSV=1 systemctl --quiet disable "$1"; }
 
 runs_everywhere() { [ "$(crm_resource --locate --resource "$1" | grep -c 'is running on')" = ${#NODE_NAMES[@]} ]; }
 

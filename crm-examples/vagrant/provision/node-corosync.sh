@@ -115,7 +115,7 @@ start_cluster() {
 	if [ "$TOOL" = pcs ] && [ "$PCSD" = yes ]; then
 		enable_units pcsd.service
 		systemctl start --no-block pcsd
-	elif [ "$(systemctl is-enabled pcsd.service 2>/dev/null)" = enabled ]; then
+	elif is_enabled pcsd.service; then
 		disable_unit pcsd.service
 		disable_unit pcsd-ruby.service
 		systemctl stop pcsd pcsd-ruby

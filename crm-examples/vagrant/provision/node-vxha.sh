@@ -15,12 +15,12 @@ archive_tree() {
 		--exclude=./build --exclude='./build-*' .
 }
 
-# build_package SUITE: builds in a copy of the tree, unless the tree is as it was at the last build.
+# Builds in a copy of the tree, unless the tree is as it was at the last build.
 build_package() {
 	local checksum dependencies
 	checksum=$(archive_tree | sha256sum)
 	[ "$checksum" != "$(cat $CACHE/built 2>/dev/null)" ] || return 0
-	say "$DEBS/$1 has no package of vxha. Building one from $TREE."
+	say "$DEBS/$SUITE has no package of vxha. Building one from $TREE."
 	rm -rf $CACHE/tree $CACHE/deb $CACHE/built
 	mkdir -p $CACHE/tree $CACHE/deb
 	archive_tree | tar -C $CACHE/tree -x --touch
@@ -28,7 +28,7 @@ build_package() {
 	install_packages "${dependencies[@]}"
 	make -C $CACHE/tree -j"$(nproc)" deb >$CACHE/build.log 2>&1 ||
 		die "make deb has failed. The end of $CACHE/build.log: $(tail -n 20 $CACHE/build.log)"
-	cp "$CACHE/tree/build/deb/$1"/vxha_*.deb $CACHE/deb/
+	cp "$CACHE/tree/build/deb/$SUITE"/vxha_*.deb $CACHE/deb/
 	echo "$checksum" >$CACHE/built
 }
 
@@ -39,12 +39,11 @@ copy_package() {
 }
 
 install_vxha() {
-	local suite package checksum dependencies
-	suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+	local package checksum dependencies
 	mkdir -p $CACHE
-	package=$(newest_package "$DEBS/$suite")
+	package=$(newest_package "$DEBS/$SUITE")
 	if [ -z "$package" ]; then
-		if [ "$NODE_INDEX" = 0 ]; then build_package "$suite"; else copy_package; fi
+		if [ "$NODE_INDEX" = 0 ]; then build_package; else copy_package; fi
 		package=$(newest_package $CACHE/deb)
 	fi
 

@@ -40,7 +40,7 @@ set_addresses() {
 allow_ssh() {
 	install -d -m 700 /root/.ssh
 	write_file /root/.ssh/id_ecdsa 600 <"$upload/id_ecdsa"
-	touch /root/.ssh/authorized_keys
+	[ -e /root/.ssh/authorized_keys ] || touch /root/.ssh/authorized_keys
 	ssh-keygen -y -f /root/.ssh/id_ecdsa | write_block /root/.ssh/authorized_keys
 	write_file /root/.ssh/config <<-EOF
 		Host san $QNETD ${NODE_NAMES[*]} ${NODE_ADDRESSES[*]}
