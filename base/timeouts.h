@@ -27,7 +27,8 @@
  *     +0.1 s Pacemaker's fencer tells of it: copies are read and claimed, NEWVIEW
  *     +0.1 s steps 3 to 6, I/O resumes
  *
- * A vxclustd hangs at 0 while its Corosync runs. Its vxiod kills it after VX_SAFETY_MS + S (R29). A
+ * A vxclustd hangs at 0 while its Corosync runs. Its vxiod kills it after VX_SAFETY_MS + S (R29),
+ * without the quorum device's part of S, in which Corosync answers its clients. A
  * reconfiguration before then cannot go on without its HELLO; its vxiod writes on in the view that it has, and that is
  * safe: no other view can be made without its HELLO or a proof of its fencing.
  *

@@ -169,6 +169,14 @@ uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
 	return stall_ms < VX_RING_STALL_MAX_MS ? (uint32_t)stall_ms : VX_RING_STALL_MAX_MS;
 }
 
+uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing)
+{
+	uint64_t ring_ms = (uint64_t)timing->token_ms + timing->consensus_ms;
+	uint32_t stall_ms = corosync_timing_stall_ms(timing);
+
+	return stall_ms > ring_ms ? stall_ms - (uint32_t)ring_ms : 0;
+}
+
 /* The notification carries the value. A query would block while Corosync stalls. */
 static void timing_on_key(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
 			  const char *key, struct cmap_notify_value value,

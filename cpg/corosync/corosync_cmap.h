@@ -49,5 +49,7 @@ void corosync_timing_destroy(struct corosync_timing *timing);
  * sync_timeout while it waits for the vote of a quorum device.
  */
 uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing);
+/* Returns the part of the stall that is the wait for that vote. */
+uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing);
 
 #endif

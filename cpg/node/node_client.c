@@ -284,6 +284,7 @@ void node_client_registered(struct node *node, enum node_client client)
 	registered.fencing = node->fencing;
 	registered.let_go = view_has_let_go(node->core);
 	timing.stall_ms = node->stall_ms;
+	timing.vote_ms = node->vote_ms;
 	registered.ring_timing = &timing;
 	msg.body_case = VX__IPC__BODY_REGISTERED;
 	msg.registered = &registered;
@@ -298,6 +299,7 @@ void node_client_ring_timing(struct node *node)
 	Vx__RingTiming timing = VX__RING_TIMING__INIT;
 
 	timing.stall_ms = node->stall_ms;
+	timing.vote_ms = node->vote_ms;
 	msg.body_case = VX__IPC__BODY_RING_TIMING;
 	msg.ring_timing = &timing;
 	for (int client = 0; client < NODE_CLIENTS; client++) {

@@ -142,6 +142,7 @@ struct node {
 	struct corosync_quorum *quorum;
 	struct corosync_timing *timing;
 	uint32_t stall_ms; /* Corosync's token plus consensus, as last read; 0: never read */
+	uint32_t vote_ms;  /* the part of it that a quorum device adds */
 	bool corosync_dead;
 	uint64_t serial; /* of packets */
 	struct fence *fence;

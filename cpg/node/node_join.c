@@ -122,6 +122,7 @@ static void node_on_timing(void *ctx)
 	log_notice("Corosync may stall for %u ms (token, consensus, quorum device): time-outs allow for that",
 		   stall_ms);
 	node->stall_ms = stall_ms;
+	node->vote_ms = corosync_timing_vote_ms(node->timing);
 	node_client_ring_timing(node);
 }
 

@@ -272,6 +272,7 @@ static void cluster_on_ring_timing(struct cluster *cluster, const Vx__RingTiming
 {
 	uint32_t stall_ms = timing != NULL ? timing->stall_ms : 0;
 
+	cluster->pause_ms = timing != NULL ? stall_ms - timing->vote_ms : 0;
 	if (stall_ms != cluster->stall_ms) {
 		log_info("vxclustd: Corosync may stall for %u ms", stall_ms);
 		cluster->stall_ms = stall_ms;

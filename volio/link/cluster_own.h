@@ -18,6 +18,7 @@ struct cluster {
 	Vx__View *view; /* the last one; NULL: none, or given up */
 	uint32_t nid;
 	uint32_t stall_ms; /* as vxclustd reported it last (V61) */
+	uint32_t pause_ms; /* the same without the wait for a quorum device (R29) */
 	bool live;	   /* between View and stop: port v may be used (R17) */
 	uint64_t hears;	   /* members of the view, by place, whose port v is up: who has stored it */
 	bool gate_open;	   /* between resume and stop */

@@ -41,8 +41,8 @@ static void safety_on_tick(void *ctx)
 	if (is_member && !cluster->owes_answer) {
 		safety_ask(cluster);
 	}
-	/* vxclustd waits for its Corosync, for as long as that may stall. */
-	if (timer->silent_ms >= VX_SAFETY_MS + cluster->stall_ms) {
+	/* vxclustd waits for a Corosync that is paused, but not for one that awaits a vote. */
+	if (timer->silent_ms >= VX_SAFETY_MS + cluster->pause_ms) {
 		safety_expire(timer);
 		timer->silent_ms = 0;
 	}
