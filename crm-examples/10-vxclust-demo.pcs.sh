@@ -18,7 +18,8 @@ NODES=${NODES:-a b c}
 
 fencing() {
 	# Without quorum nothing is started or stopped, so volumes stay where they are until it is back.
-	$pcs property set stonith-enabled=true no-quorum-policy=freeze
+	# A busy Pacemaker would start one node at a time, and after a power loss the first start waits for the others.
+	$pcs property set stonith-enabled=true no-quorum-policy=freeze load-threshold=0%
 
 	$pcs stonith config fence >/dev/null 2>&1 && return
 	# The power switch of the test lab. On real machines put yours here, one of:

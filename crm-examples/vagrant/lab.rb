@@ -57,8 +57,8 @@ class VxhaLab
   def check_box
     return if own_box.nil? || File.exist?(own_box) || @has_machines
 
-    raise Error, "the box #{own_box} is missing. Build it with `sudo ./make-box #{File.basename(box)}`, " \
-                 'or choose another with BOX or BOX_URL.'
+    raise Error, "the box #{own_box} is missing. `sudo ./make-box` builds vxha/bookworm, and " \
+                 '`sudo ./make-box trixie` builds vxha/trixie. BOX or BOX_URL chooses another.'
   end
 
   def nodes

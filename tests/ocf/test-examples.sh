@@ -130,6 +130,7 @@ settings() {
 	equal "disabled at first" "$(attribute "$1" "//nvpair[@name='target-role']/@id")" "" &&
 		equal fencing "$(attribute "$1" "//nvpair[@name='stonith-enabled']/@value")" true &&
 		equal quorum "$(attribute "$1" "//nvpair[@name='no-quorum-policy']/@value")" freeze &&
+		equal throttling "$(attribute "$1" "//nvpair[@name='load-threshold']/@value")" 0% &&
 		equal order "$(attribute "$1" "//rsc_order/@first") $(attribute "$1" "//rsc_order/@then")" \
 			"vxclust-clone vxdg-data-clone" &&
 		equal colocation "$(attribute "$1" "//rsc_colocation/@rsc") $(attribute "$1" "//rsc_colocation/@score")" \

@@ -7,11 +7,11 @@ configure_membership() {
 	local parameter quoted=()
 	for parameter in "${FENCE_PARAMETERS[@]}"; do quoted+=("${parameter%%=*}=\"${parameter#*=}\""); done
 	crm configure load update - <<-EOF
-		property stonith-enabled=true stonith-timeout=${FENCE_TIMEOUT_S}s no-quorum-policy=freeze
+		property stonith-enabled=true stonith-timeout=${FENCE_TIMEOUT_S}s no-quorum-policy=freeze load-threshold=0%
 		primitive fence stonith:$FENCE_AGENT params ${quoted[*]} meta ${FENCE_META[*]} \
 			op monitor interval=120s timeout=$((30 * SLOW))s \
 			op start interval=0s timeout=$((30 * SLOW))s
-		primitive vxclust ocf:vxha:vxclust meta failure-timeout=120s \
+		primitive vxclust ocf:vxha:vxclust params join_timeout=$((180 * SLOW)) meta failure-timeout=120s \
 			op start interval=0s timeout=$((200 * SLOW))s \
 			op stop interval=0s timeout=$((200 * SLOW))s \
 			op monitor interval=$((10 * SLOW))s timeout=$((30 * SLOW))s \
