@@ -334,6 +334,12 @@ uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
 	return STALL_MS;
 }
 
+uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing)
+{
+	(void)timing;
+	return 0;
+}
+
 int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forced), void *ctx,
 			struct corosync_cfg **out_cfg)
 {
