@@ -256,13 +256,22 @@ static void port_on_send(struct node *node, enum node_client client, Vx__PortDat
 	node_cast(node, &msg);
 }
 
+static Vx__RingTiming node_ring_timing(const struct node *node)
+{
+	Vx__RingTiming timing = VX__RING_TIMING__INIT;
+
+	timing.stall_ms = node->stall_ms;
+	timing.vote_ms = node->vote_ms;
+	return timing;
+}
+
 /* ---- registration ---- */
 
 void node_client_registered(struct node *node, enum node_client client)
 {
 	Vx__Ipc msg = VX__IPC__INIT;
 	Vx__Registered registered = VX__REGISTERED__INIT;
-	Vx__RingTiming timing = VX__RING_TIMING__INIT;
+	Vx__RingTiming timing = node_ring_timing(node);
 	const struct packet_names names = { node_name, node_addr, node };
 	const struct view *view =
 		view_is_stored(node->core) ? view_current(node->core) : NULL; /* R7 */
@@ -283,8 +292,6 @@ void node_client_registered(struct node *node, enum node_client client)
 	registered.view_open = view_is_settled(node->core);
 	registered.fencing = node->fencing;
 	registered.let_go = view_has_let_go(node->core);
-	timing.stall_ms = node->stall_ms;
-	timing.vote_ms = node->vote_ms;
 	registered.ring_timing = &timing;
 	msg.body_case = VX__IPC__BODY_REGISTERED;
 	msg.registered = &registered;
@@ -296,10 +303,8 @@ void node_client_registered(struct node *node, enum node_client client)
 void node_client_ring_timing(struct node *node)
 {
 	Vx__Ipc msg = VX__IPC__INIT;
-	Vx__RingTiming timing = VX__RING_TIMING__INIT;
+	Vx__RingTiming timing = node_ring_timing(node);
 
-	timing.stall_ms = node->stall_ms;
-	timing.vote_ms = node->vote_ms;
 	msg.body_case = VX__IPC__BODY_RING_TIMING;
 	msg.ring_timing = &timing;
 	for (int client = 0; client < NODE_CLIENTS; client++) {

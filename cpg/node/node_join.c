@@ -114,15 +114,16 @@ static void node_on_timing(void *ctx)
 {
 	struct node *node = ctx;
 	uint32_t stall_ms = corosync_timing_stall_ms(node->timing);
+	uint32_t vote_ms = corosync_timing_vote_ms(node->timing);
 
 	view_set_stall(node->core, stall_ms);
-	if (stall_ms == node->stall_ms) {
+	if (stall_ms == node->stall_ms && vote_ms == node->vote_ms) {
 		return;
 	}
 	log_notice("Corosync may stall for %u ms (token, consensus, quorum device): time-outs allow for that",
 		   stall_ms);
 	node->stall_ms = stall_ms;
-	node->vote_ms = corosync_timing_vote_ms(node->timing);
+	node->vote_ms = vote_ms;
 	node_client_ring_timing(node);
 }
 
