@@ -66,8 +66,7 @@ LIB_agent := $(filter-out agent/snmp/agentx.c,$(wildcard agent/*/*.c))
 LIB_cpg := $(wildcard cpg/*/*.c)
 LIB_volio := $(wildcard volio/*/*.c) volio/settle.c
 LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
-LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c vxconfigd/describe/*.c) vxconfigd/api/move_select.c vxconfigd/api/stat_select.c \
-	vxconfigd/api/ailment.c vxconfigd/api/request.c
+LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c)
 
 sources_with = $(shell grep -rl --include='*.c' '$(1)' agent base cpg volio vxconfigd)
 VARIANT_SRC := $(if $(FAULTS),$(call sources_with,"base/fault.h")) $(if $(PROTOCOL_MAX),$(call sources_with,VX_PROTOCOL_MAX))
@@ -142,7 +141,7 @@ NEED_cpg := $(L)/libcpg.a $(L)/libagent.a $(L)/libbase.a
 NEED_agent := $(L)/libagent.a $(L)/libbase.a
 NEED_volio := $(L)/libvolio.a $(L)/libbase.a
 NEED_vxconfigd := $(L)/libvxconfigd.a $(L)/libbase.a
-NEED_cmd := $(L)/libcmd.a $(L)/libbase.a
+NEED_cmd := $(L)/libcmd.a $(NEED_vxconfigd)
 
 link = $(call say,LD,$@)mkdir -p $(@D) && $(CC) $(LDFLAGS) -o $@ $(filter %.o %.a,$^) $(PKG_LIBS) -ldl $(1)
 $(B)/bin/vxclustd: $(call obj,cpg/vxclustd.c) $(NEED_cpg)

@@ -11,7 +11,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/san.h"
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/record.h"
 
 #define PATIENCE_US (60 * SECONDS)

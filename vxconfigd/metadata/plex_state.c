@@ -2,7 +2,7 @@
 /* What the states of its plexes mean for a volume. */
 #include "vxconfigd/metadata/plex_state.h"
 
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 
 bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The four lists of records of a configuration seen in one way, for record*.c only:
+ * The four lists of records of a configuration seen in one way:
  * what is the same for disks, volumes, plexes and subdisks is written once.
  */
 #ifndef VX_VXCONFIGD_RECORD_LIST_H

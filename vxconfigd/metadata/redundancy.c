@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"

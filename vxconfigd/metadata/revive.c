@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"

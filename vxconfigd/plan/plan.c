@@ -12,7 +12,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/plan/plan_build.h"
 #include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_guard.h"

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/revive.h"
 #include "vxconfigd/plan/plan_zero.h"

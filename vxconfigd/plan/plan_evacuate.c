@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "vxconfigd/api/move_select.h"
+#include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/plan/allocate_subdisk.h"

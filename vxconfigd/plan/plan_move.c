@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "vxconfigd/api/move_select.h"
+#include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/plan/allocate_subdisk.h"
 #include "vxconfigd/plan/mirror_rule.h"

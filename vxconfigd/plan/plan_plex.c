@@ -8,7 +8,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/plan/plan_mend.h"
 #include "vxconfigd/plan/plan_health.h"
 #include "vxconfigd/plan/plan_work.h"

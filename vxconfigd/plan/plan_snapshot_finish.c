@@ -8,7 +8,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_snapshot.h"

@@ -6,7 +6,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/plan/plan_plex.h"
 #include "vxconfigd/plan/plan_work.h"
 

@@ -10,7 +10,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"

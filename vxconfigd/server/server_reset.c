@@ -9,7 +9,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
 

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "tests/unit/cmd/cmd_sample.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/print/pattern.h"
 #include "vxconfigd/cmd/print/print_listing.h"
 #include "vxconfigd/cmd/print/unit.h"

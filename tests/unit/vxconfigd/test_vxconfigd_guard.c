@@ -4,7 +4,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/plan_snapshot.h"

@@ -3,7 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/plan/restore_config.h"
 

@@ -12,7 +12,7 @@
 
 #include "base/paths.h"
 #include "base/proto.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 
 #define ALIAS "defaultdg"

@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/metadata/record.h"
 
 struct listing_maker {
 	struct listing *list;
@@ -45,45 +46,29 @@ const char *listing_name(const struct listing_item *item)
 	abort();
 }
 
-/* Records of a kind are kept in order of rid (vxconfigd/metadata/record.h). NULL: there is none of that rid.
- */
-#define LISTING_FIND(records, count, wanted) \
-	({ \
-		size_t low = 0, high = (count); \
-		while (low < high) { \
-			size_t middle = low + (high - low) / 2; \
-			if ((records)[middle]->rid < (wanted)) { \
-				low = middle + 1; \
-			} else { \
-				high = middle; \
-			} \
-		} \
-		low < (count) && (records)[low]->rid == (wanted) ? (records)[low] : NULL; \
-	})
-
 const Vx__Vol *listing_vol_of(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return LISTING_FIND(config->vol, config->n_vol, plex->vol_rid);
+	return config_vol_rid(config, plex->vol_rid);
 }
 
 const Vx__Vol *listing_upper_of(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return LISTING_FIND(config->vol, config->n_vol, vol->upper_rid);
+	return config_vol_rid(config, vol->upper_rid);
 }
 
 const Vx__Vol *listing_origin_of(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return LISTING_FIND(config->vol, config->n_vol, vol->snapshot_of);
+	return config_vol_rid(config, vol->snapshot_of);
 }
 
 const Vx__Plex *listing_plex_of(const Vx__Config *config, const Vx__Sd *sd)
 {
-	return LISTING_FIND(config->plex, config->n_plex, sd->plex_rid);
+	return config_plex_rid(config, sd->plex_rid);
 }
 
 const Vx__Dm *listing_dm_of(const Vx__Config *config, const Vx__Sd *sd)
 {
-	return LISTING_FIND(config->dm, config->n_dm, sd->dm_rid);
+	return config_dm_rid(config, sd->dm_rid);
 }
 
 static uint64_t listing_parent(const struct listing_item *item)

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "vxconfigd/metadata/plex_model.h"
+
 static bool disk_is_missing(const struct listing *list, const Vx__Dm *dm)
 {
 	for (size_t i = 0; dm != NULL && i < list->missing_disk_count; i++) {
@@ -36,9 +38,7 @@ static bool plexes_are_missing(const struct listing *list, const Vx__Vol *vol)
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Plex *plex = plexes[i].plex;
 
-		if (plex->state != VX__PLEX_STATE__PLEX_ACTIVE &&
-		    plex->state != VX__PLEX_STATE__PLEX_CLEAN &&
-		    plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
+		if (!plex_is_up_to_date(plex) && plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
 			continue;
 		}
 		if (!plex_is_missing(list, plex)) {

@@ -3,6 +3,7 @@
 #include "vxconfigd/cmd/print/print_policy.h"
 
 #include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/metadata/record.h"
 
 const char *print_policy_words(bool spare, bool nohotuse, bool reserve)
 {
@@ -62,10 +63,7 @@ void json_policy_tag_list(struct json_object *object, Vx__Tag *const *tag, size_
 
 const char *print_policy_plex_name(const Vx__Config *config, uint64_t rid)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->rid == rid) {
-			return config->plex[i]->name;
-		}
-	}
-	return "-";
+	const Vx__Plex *plex = config_plex_rid(config, rid);
+
+	return plex != NULL ? plex->name : "-";
 }

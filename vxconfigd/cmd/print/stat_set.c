@@ -7,7 +7,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"

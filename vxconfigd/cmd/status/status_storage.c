@@ -6,8 +6,9 @@
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/api/plex_model.h"
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
@@ -31,25 +32,11 @@ struct storage {
 	} *plex;
 };
 
-/* Every record begins like a disk record. */
-static int compare_rid(const void *rid, const void *record)
+/* Returns the index of the record, or the number of records of that kind. */
+static size_t index_of(const Vx__Config *config, enum record_kind kind, uint64_t rid)
 {
-	uint64_t left = *(const uint64_t *)rid, right = (*(const Vx__Dm *const *)record)->rid;
-
-	return (left > right) - (left < right);
+	return record_list_find(record_list(config, kind), rid);
 }
-
-/* Returns the index of the record, or count. */
-static size_t index_of(const void *records, size_t count, uint64_t rid)
-{
-	void *const *found = count > 0 ? (void *const *)bsearch(&rid, records, count,
-								sizeof(void *), compare_rid)
-				       : NULL;
-
-	return found != NULL ? (size_t)(found - (void *const *)records) : count;
-}
-
-#define INDEX_OF(config, kind, rid) index_of((const void *)(config)->kind, (config)->n_##kind, rid)
 
 static const char *path_word(Vx__PathState state)
 {
@@ -160,7 +147,7 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	const Vx__Config *config = storage->config;
 	const Vx__Vol *vol = config->vol[index];
 	const Vx__VolInfo *info = storage->info->vol[index];
-	size_t parent = INDEX_OF(config, vol, vol->upper_rid);
+	size_t parent = index_of(config, RECORD_VOL, vol->upper_rid);
 	struct json_object *volume = storage->volume[index].json = json_entry(list);
 
 	json_add_text(volume, "group", config->dg->name);
@@ -187,16 +174,10 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_list(volume, "plexes");
 }
 
-static bool plex_is_current(const Vx__Plex *plex)
-{
-	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
-	       plex->state == VX__PLEX_STATE__PLEX_CLEAN;
-}
-
 static const char *plex_state(const Vx__Plex *plex)
 {
 	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
-		return plex->is_log || plex_is_current(plex) ? "active" : "attaching";
+		return plex->is_log || plex_is_up_to_date(plex) ? "active" : "attaching";
 	}
 	return plex->kstate == VX__KSTATE__KS_DETACHED ? "detached" : "stopped";
 }
@@ -241,13 +222,13 @@ static void add_unreadable(const struct storage *storage, size_t owner, const Vx
 {
 	const Vx__Config *config = storage->config;
 	const Vx__Vol *vol = config->vol[owner];
-	size_t parent = INDEX_OF(config, vol, vol->upper_rid);
+	size_t parent = index_of(config, RECORD_VOL, vol->upper_rid);
 	struct json_object *volume = storage->volume[parent < config->n_vol ? parent : owner].json;
 	struct sector_ranges own, all;
 	char text[SECTOR_RANGES_TEXT_SIZE];
 	uint64_t sectors = 0;
 
-	if (!plex_is_current(plex) || !sector_ranges_parse(plex->unreadable, &own) ||
+	if (!plex_is_up_to_date(plex) || !sector_ranges_parse(plex->unreadable, &own) ||
 	    own.count == 0 || !sector_ranges_parse(fact_text(volume, "unreadable_sectors"), &all)) {
 		return;
 	}
@@ -266,7 +247,7 @@ static void add_unreadable(const struct storage *storage, size_t owner, const Vx
 static void add_plex(struct storage *storage, size_t index)
 {
 	const Vx__Plex *record = storage->config->plex[index];
-	size_t owner = INDEX_OF(storage->config, vol, record->vol_rid);
+	size_t owner = index_of(storage->config, RECORD_VOL, record->vol_rid);
 
 	if (owner == storage->config->n_vol) {
 		return;
@@ -286,7 +267,7 @@ static void add_plex(struct storage *storage, size_t index)
 static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 {
 	const Vx__Config *config = storage->config;
-	size_t plex = INDEX_OF(config, plex, sd->plex_rid), disk = INDEX_OF(config, dm, sd->dm_rid);
+	size_t plex = index_of(config, RECORD_PLEX, sd->plex_rid), disk = index_of(config, RECORD_DM, sd->dm_rid);
 
 	if (disk == config->n_dm) {
 		return;
@@ -314,15 +295,15 @@ static void mark_failed_volumes(const struct storage *storage)
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		size_t owner = INDEX_OF(config, vol, plex->vol_rid);
+		size_t owner = index_of(config, RECORD_VOL, plex->vol_rid);
 
-		if (owner < config->n_vol && !plex->is_log && plex_is_current(plex) &&
+		if (owner < config->n_vol && !plex->is_log && plex_is_up_to_date(plex) &&
 		    !storage->plex[i].on_failed_disk) {
 			storage->volume[owner].readable = true;
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
-		size_t parent = INDEX_OF(config, vol, config->vol[i]->upper_rid);
+		size_t parent = index_of(config, RECORD_VOL, config->vol[i]->upper_rid);
 
 		if (parent < config->n_vol && !storage->volume[i].readable) {
 			storage->volume[parent].column_failed = true;
@@ -353,7 +334,7 @@ static void discount_undetached(const struct storage *storage)
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		size_t owner = INDEX_OF(config, vol, plex->vol_rid);
+		size_t owner = index_of(config, RECORD_VOL, plex->vol_rid);
 
 		if (owner == config->n_vol || !storage->plex[i].on_lost_disk ||
 		    plex_role(plex) == PLEX_IS_SNAPSHOT_MIRROR ||
@@ -364,7 +345,7 @@ static void discount_undetached(const struct storage *storage)
 
 		const char *key = plex->is_log ? "logs_attached" : "mirrors_up_to_date";
 		struct json_object *volume = storage->volume[owner].json;
-		size_t parent = INDEX_OF(config, vol, config->vol[owner]->upper_rid);
+		size_t parent = index_of(config, RECORD_VOL, config->vol[owner]->upper_rid);
 
 		count_down(volume, key);
 		if (parent < config->n_vol &&
@@ -381,7 +362,7 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 	for (size_t i = 0; io != NULL && i < io->n_vol; i++) {
 		const Vx__VolInfo *info = io->vol[i];
 		size_t index = strcmp(info->dgid, config->dg->dgid) == 0
-				       ? INDEX_OF(config, vol, info->rid)
+				       ? index_of(config, RECORD_VOL, info->rid)
 				       : config->n_vol;
 
 		if (index < config->n_vol) {

@@ -9,7 +9,7 @@
 
 #include "base/id.h"
 #include "base/proto.h"
-#include "vxconfigd/api/move_select.h"
+#include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 

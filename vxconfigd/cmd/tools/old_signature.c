@@ -21,9 +21,10 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/plex_reader.h"
+#include "vxconfigd/metadata/record.h"
 
 #define EDGE_BYTES \
 	((size_t)1 << 20) /* The first superblock of each format lies this near an end. */
@@ -192,15 +193,11 @@ void old_signature_warn(const struct tool_io *io, const Vx__Request *request, co
 {
 	Vx__Reply *reply = NULL;
 	const Vx__GroupInfo *group = plex_reader_query(&io->client, request->group, &reply);
+	const Vx__Vol *vol = group != NULL ? config_vol(group->config, volume) : NULL;
 	char type[TYPE_SIZE] = "", device[PATH_MAX];
 
-	for (size_t i = 0; group != NULL && i < group->config->n_vol; i++) {
-		const Vx__Vol *vol = group->config->vol[i];
-
-		if (strcmp(vol->name, volume) == 0 && vol->zeroing == 0 &&
-		    disks_are_readable(group)) {
-			signature_find_in_time(group, vol, type);
-		}
+	if (vol != NULL && vol->zeroing == 0 && disks_are_readable(group)) {
+		signature_find_in_time(group, vol, type);
 	}
 	if (type[0] != '\0') {
 		snprintf(device, sizeof(device), "%s/dsk/%s/%s", path_device_dir(),

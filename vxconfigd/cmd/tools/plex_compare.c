@@ -17,7 +17,8 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/plex_reader.h"
 
@@ -39,19 +40,9 @@ struct comparison {
 
 enum outcome { OUTCOME_EQUAL, OUTCOME_UNDECIDED, OUTCOME_CHOSEN };
 
-static const Vx__Vol *volume_named(const Vx__Config *config, const char *name)
-{
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (strcmp(config->vol[i]->name, name) == 0) {
-			return config->vol[i];
-		}
-	}
-	return NULL;
-}
-
 bool volume_needs_comparison(const Vx__Config *config, const char *volume)
 {
-	const Vx__Vol *vol = volume_named(config, volume);
+	const Vx__Vol *vol = config_vol(config, volume);
 
 	for (size_t i = 0; vol != NULL && i < config->n_vol; i++) {
 		if (part_is_undecided(config, vol, config->vol[i])) {
@@ -247,7 +238,7 @@ int plex_compare_undecided(const struct tool_io *io, const Vx__Request *typed, c
 {
 	Vx__Reply *reply = NULL;
 	const Vx__GroupInfo *info = plex_reader_query(&io->client, group, &reply);
-	const Vx__Vol *vol = info != NULL ? volume_named(info->config, volume) : NULL;
+	const Vx__Vol *vol = info != NULL ? config_vol(info->config, volume) : NULL;
 	int exit_code = 0;
 
 	if (vol == NULL) {

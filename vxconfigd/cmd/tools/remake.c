@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/backup_catalog.h"
 #include "vxconfigd/cmd/tools/volume_history.h"

@@ -9,7 +9,7 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/plex_reader.h"
 #include "vxconfigd/cmd/tools/snapshot_wait.h"

@@ -4,7 +4,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/accounts.h"
 #include "vxconfigd/cmd/tools/copy_command.h"

@@ -2,7 +2,8 @@
 /* vxinfo: which volumes are started or could be. */
 #include <string.h>
 
-#include "vxconfigd/api/undecided.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -57,16 +58,13 @@ static void vxinfo_warn_degraded(const Vx__GroupInfo *group, const Vx__VolInfo *
 
 static void vxinfo_warn_undecided(const Vx__Config *config, const char *name, FILE *err)
 {
+	const Vx__Vol *vol = config_vol(config, name);
 	const char *group = config->dg->name;
 	char names[UNDECIDED_NAMES_SIZE];
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *vol = config->vol[i];
-
-		if (vol->state == VX__VOL_STATE__VOL_EMPTY && strcmp(vol->name, name) == 0 && volume_is_undecided(config, vol)) {
-			complain(err, "vxinfo", SAY_UNDECIDED, name, undecided_names(config, vol, names),
-				 "vxvol verify has not found them equal", group, group);
-		}
+	if (vol != NULL && vol->state == VX__VOL_STATE__VOL_EMPTY && volume_is_undecided(config, vol)) {
+		complain(err, "vxinfo", SAY_UNDECIDED, name, undecided_names(config, vol, names),
+			 "vxvol verify has not found them equal", group, group);
 	}
 }
 

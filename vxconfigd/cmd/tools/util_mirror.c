@@ -4,12 +4,13 @@
 
 #include "base/id.h"
 #include "base/proto.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/metadata/record.h"
 
 static const struct tool_option vxmirror_options[] = {
 	OPTION_ROW_GROUP,
@@ -106,32 +107,21 @@ static int volume_mirror(const struct tool_io *io, const struct command *command
 	return exit_code;
 }
 
-/* Returns 0 if the group has no such disk. */
-static uint64_t disk_find(const Vx__Config *config, const char *name)
-{
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (strcmp(config->dm[i]->name, name) == 0) {
-			return config->dm[i]->rid;
-		}
-	}
-	return 0;
-}
-
 /* A volume that is refused does not keep the others from their mirrors. */
 static int volumes_mirror(const struct tool_io *io, const struct command *command,
 			  const Vx__Config *config)
 {
 	const Vx__Request *typed = command_request(command);
 	const char *disk = command_has(command, "all") ? NULL : typed->operand[0];
-	uint64_t dm_rid = disk != NULL ? disk_find(config, disk) : 0;
+	const Vx__Dm *dm = disk != NULL ? config_dm(config, disk) : NULL;
 	size_t count = 0;
 	int exit_code = 0;
 
-	if (disk != NULL && dm_rid == 0) {
+	if (disk != NULL && dm == NULL) {
 		return complain(io->err, typed->tool, MSG_DISK_MEDIA_UNKNOWN, disk, typed->group);
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (volume_needs_mirror(config, config->vol[i], dm_rid)) {
+		if (volume_needs_mirror(config, config->vol[i], dm != NULL ? dm->rid : 0)) {
 			int result = volume_mirror(io, command, config->vol[i]->name);
 
 			exit_code = exit_code != 0 ? exit_code : result;

@@ -10,6 +10,7 @@
 #include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/metadata/record.h"
 
 static const struct tool_option vxrecover_options[] = {
 	OPTION_ROW_GROUP,
@@ -53,19 +54,6 @@ const struct tool vxrecover_tool = {
 	.see_also = "vxvol(8), vxplex(8), vxtask(8), vxintro(8)",
 };
 
-static bool group_has(const Vx__Config *config, const char *name)
-{
-	bool has = false;
-
-	for (size_t i = 0; i < config->n_vol; i++) {
-		has = has || strcmp(config->vol[i]->name, name) == 0;
-	}
-	for (size_t i = 0; i < config->n_dm; i++) {
-		has = has || strcmp(config->dm[i]->name, name) == 0;
-	}
-	return has;
-}
-
 /* Recovers what the operands name in this group, and marks those operands in found. */
 static int recover_group(const struct tool_io *io, const Vx__Request *typed,
 			 const Vx__Config *config, bool waits, bool *found)
@@ -77,7 +65,7 @@ static int recover_group(const struct tool_io *io, const Vx__Request *typed,
 	request.operand = (char **)heap_zero(typed->n_operand, sizeof(*request.operand));
 	request.n_operand = 0;
 	for (size_t i = 0; i < typed->n_operand; i++) {
-		if (group_has(config, typed->operand[i])) {
+		if (config_vol(config, typed->operand[i]) != NULL || config_dm(config, typed->operand[i]) != NULL) {
 			request.operand[request.n_operand++] = typed->operand[i];
 			found[i] = true;
 		}

@@ -8,7 +8,7 @@
 #include "base/errors.h"
 #include "base/loop.h"
 #include "base/proto.h"
-#include "vxconfigd/api/stat_select.h"
+#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/stat_set.h"

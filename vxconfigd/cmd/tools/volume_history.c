@@ -9,6 +9,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
+#include "vxconfigd/metadata/plex_model.h"
 
 /* A volume that was written by hand has no GUID, and no past. */
 static bool item_has_past(const Vx__Described *item)
@@ -53,8 +54,7 @@ bool history_plex_is_up_to_date(const Vx__Described *item)
 
 	return item->record->kind_case == VX__RECORD__KIND_PLEX && !plex->is_log &&
 	       plex->kstate != VX__KSTATE__KS_DETACHED &&
-	       (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
-		plex->state == VX__PLEX_STATE__PLEX_CLEAN);
+	       plex_is_up_to_date(plex);
 }
 
 __attribute__((format(printf, 3, 4))) static void

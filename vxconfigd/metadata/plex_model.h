@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* V92: what a plex is for, and what it holds. vxconfigd and the utilities share this reading. */
-#ifndef VX_VXCONFIGD_API_PLEX_MODEL_H
-#define VX_VXCONFIGD_API_PLEX_MODEL_H
+#ifndef VX_VXCONFIGD_METADATA_PLEX_MODEL_H
+#define VX_VXCONFIGD_METADATA_PLEX_MODEL_H
 
 #include <stdbool.h>
 
@@ -36,6 +36,13 @@ static inline enum plex_role plex_role(const Vx__Plex *plex)
 	return plex->snapshot ? PLEX_IS_SNAPSHOT_MIRROR : PLEX_IS_MIRROR;
 }
 
+/* Returns true if the state says that the plex has the data of its volume. */
+static inline bool plex_is_up_to_date(const Vx__Plex *plex)
+{
+	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
+	       plex->state == VX__PLEX_STATE__PLEX_CLEAN;
+}
+
 /* vol is the plex's volume, or NULL if it has none. */
 static inline enum plex_content plex_content(const Vx__Vol *vol, const Vx__Plex *plex)
 {
@@ -50,7 +57,7 @@ static inline enum plex_content plex_content(const Vx__Vol *vol, const Vx__Plex 
 		return vol != NULL && vol->state == VX__VOL_STATE__VOL_EMPTY ? PLEX_HOLDS_CURRENT
 									     : PLEX_HOLDS_NOTHING;
 	}
-	if (state == VX__PLEX_STATE__PLEX_ACTIVE || state == VX__PLEX_STATE__PLEX_CLEAN) {
+	if (plex_is_up_to_date(plex)) {
 		return vol != NULL ? PLEX_HOLDS_CURRENT : PLEX_HOLDS_OLDER;
 	}
 	/* Older releases did not set Plex.mixture, but their states show an attach that is not

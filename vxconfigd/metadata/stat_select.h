@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the objects that a name on the command line of vxstat stands for. Pure. */
-#ifndef VX_VXCONFIGD_API_STAT_SELECT_H
-#define VX_VXCONFIGD_API_STAT_SELECT_H
+#ifndef VX_VXCONFIGD_METADATA_STAT_SELECT_H
+#define VX_VXCONFIGD_METADATA_STAT_SELECT_H
 
 #include "vxha.pb-c.h"
 

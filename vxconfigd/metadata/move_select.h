@@ -3,8 +3,8 @@
  * Which subdisks a command is to move. The planner moves them, and the utility waits until none is
  * left. Pure.
  */
-#ifndef VX_VXCONFIGD_API_MOVE_SELECT_H
-#define VX_VXCONFIGD_API_MOVE_SELECT_H
+#ifndef VX_VXCONFIGD_METADATA_MOVE_SELECT_H
+#define VX_VXCONFIGD_METADATA_MOVE_SELECT_H
 
 #include <stdbool.h>
 

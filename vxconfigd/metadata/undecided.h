@@ -3,13 +3,13 @@
  * V100: a backup cannot know which mirror is current. vxconfigd and the utilities share this
  * reading of a volume that waits for a comparison of its plexes, or for the administrator's choice.
  */
-#ifndef VX_VXCONFIGD_API_UNDECIDED_H
-#define VX_VXCONFIGD_API_UNDECIDED_H
+#ifndef VX_VXCONFIGD_METADATA_UNDECIDED_H
+#define VX_VXCONFIGD_METADATA_UNDECIDED_H
 
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "vxconfigd/api/plex_model.h"
+#include "vxconfigd/metadata/plex_model.h"
 
 #define UNDECIDED_NAMES_SIZE ((size_t)VX_PLEXES_MAX * (VX_NAME_MAX + 2))
 

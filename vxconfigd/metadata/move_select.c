@@ -1,43 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which subdisks a command is to move. */
-#include "vxconfigd/api/move_select.h"
+#include "vxconfigd/metadata/move_select.h"
 
 #include <string.h>
 
-static const char *disk_name(const Vx__Config *config, const Vx__Sd *sd)
-{
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (config->dm[i]->rid == sd->dm_rid) {
-			return config->dm[i]->name;
-		}
-	}
-	return "";
-}
-
-static const Vx__Vol *volume_named(const Vx__Config *config, const char *name)
-{
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (strcmp(config->vol[i]->name, name) == 0) {
-			return config->vol[i];
-		}
-	}
-	return NULL;
-}
+#include "vxconfigd/metadata/record.h"
 
 /* A layered volume has the subdisks of its subvolumes. */
 static bool volume_has(const Vx__Config *config, const Vx__Vol *vol, const Vx__Sd *sd)
 {
-	uint64_t vol_rid = 0;
+	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+	const Vx__Vol *owner = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 
-	for (size_t i = 0; i < config->n_plex && vol_rid == 0; i++) {
-		vol_rid = config->plex[i]->rid == sd->plex_rid ? config->plex[i]->vol_rid : 0;
-	}
-	for (size_t i = 0; vol->layered && i < config->n_vol; i++) {
-		if (config->vol[i]->rid == vol_rid) {
-			return config->vol[i]->upper_rid == vol->rid;
-		}
-	}
-	return vol_rid == vol->rid;
+	return owner != NULL && (vol->layered ? owner->upper_rid : owner->rid) == vol->rid;
 }
 
 /* vxevac DISK [VOLUME|[!]DISK ...] */
@@ -45,11 +20,11 @@ static bool evac_selects(const Vx__Request *request, const Vx__Config *config, c
 {
 	bool names_volumes = false;
 
-	if (strcmp(disk_name(config, sd), request->operand[0]) != 0) {
+	if (strcmp(config_dm_rid(config, sd->dm_rid)->name, request->operand[0]) != 0) {
 		return false;
 	}
 	for (size_t i = 1; i < request->n_operand; i++) {
-		const Vx__Vol *vol = volume_named(config, request->operand[i]);
+		const Vx__Vol *vol = config_vol(config, request->operand[i]);
 
 		if (vol != NULL && volume_has(config, vol, sd)) {
 			return true;
@@ -62,11 +37,11 @@ static bool evac_selects(const Vx__Request *request, const Vx__Config *config, c
 /* vxassist move VOLUME !DISK ... [DISK ...] */
 static bool assist_selects(const Vx__Request *request, const Vx__Config *config, const Vx__Sd *sd)
 {
-	const char *disk = disk_name(config, sd);
+	const char *disk = config_dm_rid(config, sd->dm_rid)->name;
 
 	for (size_t i = 1; i < request->n_operand; i++) {
 		if (request->operand[i][0] == '!' && strcmp(request->operand[i] + 1, disk) == 0) {
-			const Vx__Vol *vol = volume_named(config, request->operand[0]);
+			const Vx__Vol *vol = config_vol(config, request->operand[0]);
 
 			return vol != NULL && volume_has(config, vol, sd);
 		}
