@@ -19,16 +19,12 @@
 /*
  * Cluster protocol versions that this build speaks (R21). The cluster runs one of them; what a
  * version brought is not used below it. PROTOCOL_MAX= of make builds an older program.
- *   23  the oldest one that a release runs
- *   24  volumes record their sector size; disk groups are imported under a new name
+ * 23 is the oldest one that a release runs. vxconfigd/api/feature.h lists what the later ones brought.
  */
 #define VX_PROTOCOL_MIN 23
 #ifndef VX_PROTOCOL_MAX
 #define VX_PROTOCOL_MAX 25
 #endif
-#define VX_PROTOCOL_IDENTITY 24
-#define VX_PROTOCOL_HEAL 24 /* reattach, heartbeats and hot relocation */
-#define VX_PROTOCOL_HEALTH 25 /* failing disks and unreadable sectors */
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */

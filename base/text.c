@@ -2,6 +2,7 @@
 /* Text that a stranger typed, for people to read. */
 #include "base/text.h"
 
+#include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
@@ -70,4 +71,35 @@ void text_escape(const char *text, char *out, size_t size)
 		at += length > 0 ? length : 1;
 	}
 	out[used] = '\0';
+}
+
+void text_append(char *out, size_t size, const char *format, ...)
+{
+	size_t used = strlen(out);
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(out + used, size - used, format, args);
+	va_end(args);
+}
+
+const char *text_list_next(const char *list)
+{
+	list += strcspn(list, " ");
+	return list + strspn(list, " ");
+}
+
+int text_list_find(const char *list, const char *word, size_t length)
+{
+	for (int place = 0; list != NULL && *list != '\0'; place++, list = text_list_next(list)) {
+		if (strcspn(list, " ") == length && strncmp(list, word, length) == 0) {
+			return place;
+		}
+	}
+	return -1;
+}
+
+bool text_list_has(const char *list, const char *word)
+{
+	return text_list_find(list, word, strlen(word)) >= 0;
 }

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "vxconfigd/cmd/tools/utilities.h"
-#include "vxconfigd/plan/verbs.h"
+#include "base/limits.h"
+#include "vxconfigd/api/verb.h"
 
 #define BACKGROUND "{||-b|-b -o slow=300,iosize=256k}"
 #define SLOWLY "-b -o slow=700,iosize=256k"
@@ -142,26 +142,10 @@ static bool verb_has_action(const char *tool, const char *verb)
 
 bool actions_cover_verbs(void)
 {
-	static const struct verb *const planned[] = { group_verbs, disk_verbs, assist_verbs,
-						      volume_verbs };
-	static const struct tool *const tools[] = {
-#define UTILITY_TOOL(name) &name##_tool,
-		UTILITIES(UTILITY_TOOL)
-#undef UTILITY_TOOL
-	};
 	bool covered = true;
 
-	for (size_t i = 0; i < VX_COUNT_OF(planned); i++) {
-		for (const struct verb *verb = planned[i]; verb->tool != NULL; verb++) {
-			covered &=
-				verb->kind == VERB_QUERY || verb_has_action(verb->tool, verb->name);
-		}
-	}
-	for (size_t i = 0; i < VX_COUNT_OF(tools); i++) {
-		for (const struct tool_verb *verb = tools[i]->verb;
-		     verb != NULL && verb->name != NULL; verb++) {
-			covered &= !verb->change || verb_has_action(tools[i]->name, verb->name);
-		}
+	for (const struct verb *verb = verb_table; verb < verb_table + VERB_COUNT; verb++) {
+		covered &= !verb->changes || verb_has_action(verb->tool, verb->name);
 	}
 	return covered;
 }

@@ -33,11 +33,6 @@ const char *internal_verb_name(enum internal_verb verb)
 	return verbs[verb];
 }
 
-bool request_is(const Vx__Request *request, const char *tool, const char *verb)
-{
-	return strcmp(request->tool, tool) == 0 && strcmp(request->verb, verb) == 0;
-}
-
 bool request_is_internal(const Vx__Request *request)
 {
 	return internal_verb(request) != INTERNAL_NONE;
@@ -45,34 +40,32 @@ bool request_is_internal(const Vx__Request *request)
 
 bool request_creates(const Vx__Request *request)
 {
-	return request_is(request, "vxdg", "init") || request_is(request, "vxdg", "import");
+	return request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_import);
 }
 
 bool request_needs_disk_verbs(const Vx__Request *request)
 {
-	return (strcmp(request->tool, "vxdg") == 0 && request_has_flag(request, "k")) ||
-	       request_is(request, "vxdg", "flush") || request_is(request, "vxdisk", "flush") ||
-	       request_is(request, "vxdisk", "resize");
+	const struct verb *verb = request_verb(request);
+
+	return verb != NULL &&
+	       (verb->needs == FEATURE_DISK_VERBS ||
+		(strcmp(request->tool, "vxdg") == 0 && request_flags(request).keep));
 }
 
-bool request_has_flag(const Vx__Request *request, const char *flag)
+struct flags request_flags(const Vx__Request *request)
 {
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strcmp(request->flag[i], flag) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
+	struct flags flags = { 0 };
 
-const char *request_flag_value(const Vx__Request *request, const char *prefix)
-{
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strncmp(request->flag[i], prefix, strlen(prefix)) == 0) {
-			return request->flag[i] + strlen(prefix);
-		}
+	for (size_t i = request->n_flag; i > 0; i--) {
+		const char *flag = request->flag[i - 1];
+
+#define FLAG(member, option, word) flags.member |= strcmp(flag, word) == 0;
+#define FLAG_VALUE(member, option, prefix) \
+	flags.member = \
+		strncmp(flag, prefix, strlen(prefix)) == 0 ? flag + strlen(prefix) : flags.member;
+#include "vxconfigd/api/flags.def"
 	}
-	return NULL;
+	return flags;
 }
 
 const char *request_attr(const Vx__Request *request, const char *key)

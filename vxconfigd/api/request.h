@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "vxha.pb-c.h"
+#include "vxconfigd/api/verb.h"
 
 #define CONFIGD_NAME "vxconfigd"
 
@@ -32,15 +32,25 @@ enum internal_verb {
 enum internal_verb internal_verb(const Vx__Request *request);
 const char *internal_verb_name(enum internal_verb verb);
 
-bool request_is(const Vx__Request *request, const char *tool, const char *verb);
 /* Does it make or import a group? */
 bool request_creates(const Vx__Request *request);
 /* Does it replace, resize or flush disks? That takes cluster protocol 24, and a fresh scan. */
 bool request_needs_disk_verbs(const Vx__Request *request);
 bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
-bool request_has_flag(const Vx__Request *request, const char *flag);
-/* Returns what follows prefix, such as "n=", in a flag; NULL: there is no such flag. */
-const char *request_flag_value(const Vx__Request *request, const char *prefix);
+
+/* The flag is followed by types, if vxstat -r is to reset only what it selects. */
+#define STAT_SELECT_FLAG "reset:"
+/* The flag is followed by types, if vxstat shows no objects of other types. */
+#define STAT_SHOW_FLAG "show:"
+
+struct flags {
+#define FLAG(member, option, word) bool member;
+#define FLAG_VALUE(member, option, prefix) const char *member;
+#include "vxconfigd/api/flags.def"
+};
+
+/* The texts belong to the request. The first of two values counts. */
+struct flags request_flags(const Vx__Request *request);
 const char *request_attr(const Vx__Request *request, const char *key); /* NULL: not given */
 
 #endif

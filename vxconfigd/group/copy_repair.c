@@ -3,6 +3,7 @@
 #include "vxconfigd/group/copy_repair.h"
 
 #include "base/timeouts.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/shelf.h"
 
@@ -16,7 +17,7 @@ bool copy_repair_is_due(const struct group *group)
 
 	/* The repair is a transaction that changes no record, which protocol 23 does not have. */
 	if (group->state != GROUP_ENABLED || configd->cluster.view == NULL ||
-	    configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY || copies == NULL ||
+	    !protocol_has(configd->cluster.view->protocol, FEATURE_DISK_VERBS) || copies == NULL ||
 	    !copies_lack_one(copies) || clock_ms() < group->copy_repair.not_before_ms) {
 		return false;
 	}

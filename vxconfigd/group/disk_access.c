@@ -6,6 +6,7 @@
 
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/feature.h"
 
 static Vx__DiskAccess *access_make(struct configd *configd)
 {
@@ -96,7 +97,8 @@ static bool access_lists(char *const *list, size_t count, const char *id)
 bool disk_access_is_lost(const struct group *group, const char *diskid)
 {
 	const struct cview *cluster = &group->configd->cluster;
-	bool all_report = cluster->view != NULL && cluster->view->protocol >= VX_PROTOCOL_IDENTITY;
+	bool all_report = cluster->view != NULL &&
+			  protocol_has(cluster->view->protocol, FEATURE_DISK_REPORTS);
 	bool lost = false;
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {
@@ -128,7 +130,7 @@ Vx__PathState disk_access_of_peer(struct cview *cluster, const struct peer *peer
 			       : VX__PATH_STATE__PATH_UP;
 	}
 	if (!peer->up || self == NULL || self->access == NULL ||
-	    cluster->view->protocol < VX_PROTOCOL_IDENTITY ||
+	    !protocol_has(cluster->view->protocol, FEATURE_DISK_REPORTS) ||
 	    clock_ms() - cluster->reported_ms < VX_LOOKOUT_MS) {
 		return VX__PATH_STATE__PATH_UNKNOWN;
 	}

@@ -19,8 +19,8 @@
 
 bool group_history_is_chosen(const Vx__Request *request)
 {
-	return request != NULL && (request_flag_value(request, IMPORT_SELECT) != NULL ||
-				   request_has_flag(request, IMPORT_OVERRIDE));
+	return request != NULL && (request_flags(request).select_copy != NULL ||
+				   request_flags(request).override_history);
 }
 
 /* Returns family->count if no disk has that id, device or name. */
@@ -60,7 +60,7 @@ static const Vx__CopySummary *side_forced_last(const struct disk_family *family)
 int group_history_settle(struct configd *configd, const char *dgid, const Vx__Request *request,
 			 char *out_reason)
 {
-	const char *name = request != NULL ? request_flag_value(request, IMPORT_SELECT) : NULL;
+	const char *name = request != NULL ? request_flags(request).select_copy : NULL;
 	struct disk_family family = disk_family_find(configd->disks, dgid);
 	const Vx__CopySummary *side = NULL;
 	bool is_split =

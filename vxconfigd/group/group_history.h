@@ -5,9 +5,6 @@
 
 #include "vxconfigd/group/group.h"
 
-#define IMPORT_SELECT "o:selectcp="
-#define IMPORT_OVERRIDE "o:overridessb"
-
 /* Returns true if the import chooses a side. request may be NULL. */
 bool group_history_is_chosen(const Vx__Request *request);
 

@@ -43,6 +43,12 @@ static inline bool plex_is_up_to_date(const Vx__Plex *plex)
 	       plex->state == VX__PLEX_STATE__PLEX_CLEAN;
 }
 
+/* Returns true if a copy to the data plex is under way. */
+static inline bool plex_is_filling(const Vx__Plex *plex)
+{
+	return plex->kstate == VX__KSTATE__KS_ENABLED && !plex_is_up_to_date(plex);
+}
+
 /* vol is the plex's volume, or NULL if it has none. */
 static inline enum plex_content plex_content(const Vx__Vol *vol, const Vx__Plex *plex)
 {

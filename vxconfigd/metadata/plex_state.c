@@ -37,6 +37,21 @@ size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Ple
 	return count;
 }
 
+uint32_t volume_detached_plexes(const Vx__Config *config, const Vx__Vol *vol)
+{
+	uint32_t count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *owner = plex->kstate == VX__KSTATE__KS_DETACHED && !plex->is_log
+					       ? config_vol_rid(config, plex->vol_rid)
+					       : NULL;
+
+		count += owner != NULL && (owner->rid == vol->rid || owner->upper_rid == vol->rid);
+	}
+	return count;
+}
+
 bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const Vx__Vol *part;

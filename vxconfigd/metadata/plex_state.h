@@ -18,5 +18,7 @@ size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs);
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
 /* Counts the plexes of the volume that are up to date, apart from plex (which may be NULL). */
 size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex);
+/* Counts the detached data plexes of the volume and of its subvolumes. */
+uint32_t volume_detached_plexes(const Vx__Config *config, const Vx__Vol *vol);
 
 #endif

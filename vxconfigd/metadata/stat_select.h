@@ -6,10 +6,6 @@
 #include "vxha.pb-c.h"
 
 #define STAT_SELECT_ALL "vpsd" /* the types, by the letters of their options */
-/* A request has this flag, followed by types, if vxstat -r is to reset only what it selects. */
-#define STAT_SELECT_FLAG "reset:"
-/* A request has this flag, followed by types, if vxstat shows no objects of other types. */
-#define STAT_SHOW_FLAG "show:"
 
 typedef void stat_select_visit(void *ctx, char type, const char *name);
 

@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "vxconfigd/api/ailment.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/monitor/context.h"
@@ -16,7 +17,7 @@ static bool group_records_health(const struct group *group)
 	const struct cview *cluster = &group->configd->cluster;
 
 	return !group->gone && group->config != NULL && cluster->view != NULL &&
-	       cluster->view->protocol >= VX_PROTOCOL_HEALTH;
+	       protocol_has(cluster->view->protocol, FEATURE_FAILING_DISKS);
 }
 
 void failing_report(struct configd *configd, const char *diskid, Vx__Ailment ailment, bool is_over)

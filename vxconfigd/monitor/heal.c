@@ -15,6 +15,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/ailment.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
@@ -34,7 +35,7 @@ static bool node_leads(const struct configd *configd)
 	const struct cview *cluster = &configd->cluster;
 
 	return cview_is_master(cluster) && !configd->leaving &&
-	       cluster->view->protocol >= VX_PROTOCOL_HEAL;
+	       protocol_has(cluster->view->protocol, FEATURE_HEALING);
 }
 
 struct group *heal_group_mastered(const struct heal_group *heal)
@@ -82,7 +83,7 @@ int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *co
 	const struct heal *all = group->configd->monitor_context->heal;
 	struct heal_group *heal = all != NULL ? heal_find(all, group->dgid) : NULL;
 
-	if (heal == NULL || heal->round == NULL || env->protocol < VX_PROTOCOL_HEAL) {
+	if (heal == NULL || heal->round == NULL || !protocol_has(env->protocol, FEATURE_HEALING)) {
 		return -VX_E_STALE;
 	}
 	return heal_round_plan(heal->round, verb, config, env, out_plan);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * From a request to a plan: what is checked for all verbs (verbs.h) before
+ * From a request to a plan: what is checked for all verbs (api/verbs.def) before
  * and after, the finished plan.
  */
 #include "vxconfigd/plan/plan.h"
@@ -12,62 +12,42 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "base/text.h"
+#include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
-#include "vxconfigd/plan/plan_build.h"
-#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_guard.h"
-#include "vxconfigd/plan/plan_mend.h"
-#include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_replace.h"
 #include "vxconfigd/plan/plan_sector.h"
-#include "vxconfigd/plan/plan_snapshot.h"
 #include "vxconfigd/plan/plan_work.h"
-#include "vxconfigd/plan/verbs.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/touched.h"
 
 #define PROPOSE_OTHER_BYTES 2048 /* of the message that carries a plan: ids, names, packing */
 
-static const struct verb *const verb_tables[] = { group_verbs, disk_verbs, assist_verbs, volume_verbs };
-
-/* Options that every changing verb takes; what they mean is not the planner's business. */
-static const char flags_of_all[] = "dry-run f b q v";
-
-static const struct verb *verb_find(const Vx__Request *request)
-{
-	for (size_t i = 0; i < VX_COUNT_OF(verb_tables); i++) {
-		for (const struct verb *verb = verb_tables[i]; verb->tool != NULL; verb++) {
-			if (strcmp(verb->tool, request->tool) == 0 && strcmp(verb->name, request->verb) == 0) {
-				return verb;
-			}
-		}
-	}
-	return NULL;
-}
+static int (*const planners[VERB_COUNT])(struct plan_work *work) = {
+#define VERB(tool, verb, ...)
+#define PLANNED(tool, verb, planner, ...) [VERB_##tool##_##verb] = planner,
+#include "vxconfigd/api/verbs.def"
+};
 
 bool plan_is_change(const Vx__Request *request)
 {
-	const struct verb *verb = verb_find(request);
+	const struct verb *verb = request_verb(request);
 
-	if (verb == NULL || verb->kind == VERB_QUERY) {
+	if (verb == NULL || !verb->on_master) {
 		return false;
 	}
-	if (verb->plan == plan_group_set && request->n_attr == 1) {
+	if (verb->id == VERB_vxdg_set && request->n_attr == 1) {
 		return strcmp(request->attr[0]->key, "activation") != 0;
 	}
-	for (size_t i = 0; i < request->n_flag && verb->plan == plan_volume_recover; i++) {
-		if (strcmp(request->flag[i], "p") == 0) {
-			return false; /* only print: query_startable() */
-		}
-	}
-	return true;
+	return verb->id != VERB_vxrecover_recover || !request_flags(request).print; /* query_startable() */
 }
 
 const char *plan_group(const Vx__Request *request)
 {
-	const struct verb *verb = verb_find(request);
+	const struct verb *verb = request_verb(request);
 
-	if (verb != NULL && verb->operand_is_group) {
+	if (verb != NULL && verb->names_group) {
 		return request->n_operand > 0 ? request->operand[0] : NULL;
 	}
 	return request->group != NULL && request->group[0] != '\0' ? request->group : NULL;
@@ -76,24 +56,20 @@ const char *plan_group(const Vx__Request *request)
 static int plan_verb_unknown(struct plan_work *work)
 {
 	char known[VX_REASON_MAX / 2] = "";
-	size_t used = 0;
 
-	for (size_t i = 0; i < VX_COUNT_OF(verb_tables); i++) {
-		for (const struct verb *verb = verb_tables[i]; verb->tool != NULL; verb++) {
-			if (strcmp(verb->tool, work->request->tool) == 0 && used < sizeof(known)) {
-				used += (size_t)snprintf(known + used, sizeof(known) - used, "%s%s",
-							 used > 0 ? ", " : "known: ", verb->name);
-			}
+	for (const struct verb *verb = NULL; (verb = verb_next(work->request->tool, verb)) != NULL;) {
+		if (verb->on_master) {
+			text_append(known, sizeof(known), "%s%s", known[0] != '\0' ? ", " : "known: ", verb->name);
 		}
 	}
 	return plan_say(work, VERB_UNKNOWN, work->request->verb,
-			used > 0 ? known : "this tool changes nothing");
+			known[0] != '\0' ? known : "this tool changes nothing");
 }
 
 /* Flags as they are typed: "-o rm", "-f", "--dry-run". */
 static int plan_option_unknown(struct plan_work *work, const struct verb *verb, const char *flag)
 {
-	char typed[VX_WORD_MAX + 8];
+	char typed[VX_WORD_MAX + 8], usage[VX_REASON_MAX];
 
 	if (strncmp(flag, "o:", 2) == 0) {
 		snprintf(typed, sizeof(typed), "-o %.*s", VX_WORD_MAX, flag + 2);
@@ -101,42 +77,36 @@ static int plan_option_unknown(struct plan_work *work, const struct verb *verb, 
 		snprintf(typed, sizeof(typed), "-%s%.*s", strlen(flag) > 1 ? "-" : "", VX_WORD_MAX,
 			 flag);
 	}
-	return plan_say(work, OPTION_UNKNOWN, verb->name, typed, verb->usage);
-}
-
-static bool plan_flag_is_known(const struct verb *verb, const char *flag)
-{
-	char key[VX_WORD_MAX + 8];
-
-	snprintf(key, sizeof(key), "%.*s", (int)strcspn(flag, "=") + 1, flag);
-	return plan_list_has(flags_of_all, flag) || plan_list_has(verb->flags, key);
+	return plan_say(work, OPTION_UNKNOWN, verb->name, typed, verb_usage(verb, true, usage, sizeof(usage)));
 }
 
 static int plan_check_words(struct plan_work *work, const struct verb *verb)
 {
 	const Vx__Request *request = work->request;
+	const char *flag = verb_unknown_flag(verb, request);
+	char usage[VX_REASON_MAX];
 	int error;
 
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (!plan_flag_is_known(verb, request->flag[i])) {
-			return plan_option_unknown(work, verb, request->flag[i]);
-		}
+	if (flag != NULL) {
+		return plan_option_unknown(work, verb, flag);
 	}
-	if (request->n_operand < verb->min || request->n_operand > verb->max) {
-		return plan_say(work, USAGE, verb->usage);
+	if (request->n_operand < (verb->sent.differs ? verb->sent.min : verb->min) ||
+	    request->n_operand > (verb->sent.differs ? verb->sent.max : verb->max)) {
+		return plan_say(work, USAGE, verb_usage(verb, true, usage, sizeof(usage)));
 	}
-	error = verb->attrs != NULL ? plan_check_attrs(work, verb->attrs) : 0;
-	error = error == 0 ? plan_pace_read(work) : error;
+	error = attributes_check(verb, request, work->reply) ?: plan_pace_read(work);
 	if (error != 0) {
 		return error;
 	}
-	if (work->before == NULL && verb->plan != plan_group_init) {
+	if (work->before == NULL && verb->id != VERB_vxdg_init) {
 		const char *group = plan_group(request);
 
 		return group == NULL ? plan_say(work, GROUP_NONE)
 				     : plan_say(work, GROUP_UNKNOWN, group);
 	}
-	return 0;
+	error = feature_check(verb->needs, work->env->protocol, request->tool,
+			      work->before != NULL ? work->before->dg->name : "", work->reply);
+	return error ?: attributes_decode(verb, request, &work->attrs, work->reply);
 }
 
 /* Does the message that proposes the plan fit into one packet? */
@@ -183,32 +153,6 @@ static void plan_need_started(struct plan_work *work)
 	}
 }
 
-static unsigned int plan_purpose(const struct plan_work *work, const struct verb *verb)
-{
-	static const struct {
-		int (*plan)(struct plan_work *work);
-		unsigned int purpose;
-	} purposes[] = {
-		{ plan_plex_detach, PURPOSE_FEWER_MIRRORS },
-		{ plan_plex_dissociate, PURPOSE_FEWER_MIRRORS },
-		{ plan_volume_remove, PURPOSE_FEWER_MIRRORS },
-		{ plan_snapshot_make, PURPOSE_FEWER_MIRRORS },
-		{ plan_group_add_disks, PURPOSE_FEWER_MIRRORS },
-		{ plan_group_remove_disks, PURPOSE_FEWER_MIRRORS },
-		{ plan_replace_flush, PURPOSE_FEWER_MIRRORS },
-		{ plan_mend_off, PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY },
-		{ plan_mend_fix, PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY },
-		{ plan_build_init, PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY | PURPOSE_ANY_DATA },
-	};
-
-	for (size_t i = 0; i < VX_COUNT_OF(purposes) && !plan_has_flag(work, "f"); i++) {
-		if (purposes[i].plan == verb->plan) {
-			return purposes[i].purpose;
-		}
-	}
-	return plan_has_flag(work, "f") ? PURPOSE_FORCED : 0;
-}
-
 /* V92: a plex that the verb has declared up to date is no mixture any more. */
 static void plan_end_mixtures(Vx__Config *config)
 {
@@ -237,7 +181,7 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 		config_follow(work->before, work->after);
 		plan_replace_finish(work);
 
-		int error = plan_guard(work, &work->env->setback, plan_purpose(work, verb));
+		int error = plan_guard(work, &work->env->setback, work->flags.force ? PURPOSE_FORCED : verb->purpose);
 
 		if (error != 0) {
 			return error;
@@ -245,6 +189,11 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 		plan_end_mixtures(work->after);
 		plan->delta = config_diff(work->before, work->after);
 		plan_need_started(work);
+		operations_name(work->request, work->before, work->after, work->reply);
+		/* The reply must fit into a message, also with its lines. The utility can name them itself. */
+		if (work->flags.dry_run || vx__reply__get_packed_size(work->reply) > VX_CPG_MSG_MAX / 4) {
+			operations_clear(work->reply);
+		}
 	}
 	if (!plan_fits(plan)) {
 		const char *name = plan_group(work->request);
@@ -274,13 +223,13 @@ static Vx__Config *plan_empty_config(void)
 int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
 		    struct plan **out_plan, Vx__Reply *reply)
 {
-	const struct verb *verb = verb_find(request);
+	const struct verb *verb = request_verb(request);
 	struct plan_work work = {
-		.before = config, .request = request, .env = env, .reply = reply
+		.before = config, .request = request, .flags = request_flags(request), .env = env, .reply = reply
 	};
 	int error;
 
-	if (verb == NULL || verb->kind != VERB_CHANGE) {
+	if (verb == NULL || planners[verb->id] == NULL) {
 		return plan_verb_unknown(&work);
 	}
 	error = plan_check_words(&work, verb);
@@ -291,7 +240,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	work.plan = record_alloc(1, sizeof(*work.plan));
 	work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
 	setback_distrust(&env->setback, work.after);
-	error = verb->plan(&work);
+	error = planners[verb->id](&work);
 	if (error == -VX_E_NOSPACE) {
 		plan_sector_explain(&work);
 	}
@@ -308,19 +257,13 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	return 0;
 }
 
-/* The operands of these verbs are volumes, and their planners read and change no other volume. */
-static bool plan_is_local(const struct verb *verb)
-{
-	return verb != NULL && (verb->plan == plan_volume_set || verb->plan == plan_edit_set ||
-				verb->plan == plan_volume_start || verb->plan == plan_volume_stop);
-}
-
 int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
 	      struct plan **out_plan, Vx__Reply *reply)
 {
+	const struct verb *verb = request_verb(request);
 	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
 	struct touched named = { .all = config == NULL || env->setback.count > 0 ||
-					!plan_is_local(verb_find(request)) };
+					verb == NULL || !verb->is_confined };
 	Vx__Config excerpt;
 	int error;
 

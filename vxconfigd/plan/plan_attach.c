@@ -80,10 +80,10 @@ static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, stru
 	layout->vol_rid = vol->rid;
 	layout->across = vol->mirror_across;
 	layout->log_min = layout->log_max = 0; /* A log gets its place after the mirrors. */
-	if (plan_attr(work, "nmirror") == NULL) {
+	if (work->attrs.nmirror.text == NULL) {
 		layout->mirrors = 1;
 	}
-	for (size_t i = 0; i < work->after->n_plex && plan_attr(work, "layout") == NULL; i++) {
+	for (size_t i = 0; i < work->after->n_plex && work->attrs.layout.text == NULL; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
 		if (plex_is_complete(vol, plex)) {
@@ -106,7 +106,7 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 		return error;
 	}
 	if (layout.layered) {
-		return plan_attr_bad(work, "layout", "only a new volume can be layered");
+		return plan_attr_bad(work, &work->attrs.layout, "only a new volume can be layered");
 	}
 	mirror_layout(work, vol, &layout);
 	error = attach_check_count(work, vol, layout.mirrors);
@@ -136,12 +136,10 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 
 int plan_volume_mirror(struct plan_work *work)
 {
-	const char *tag = NULL;
 	Vx__Vol *vol = NULL;
 	int error = plan_find_volume(work, work->request->operand[0], &vol);
 
-	error = error == 0 ? plan_attr_mirror(work, &tag) : error;
-	error = error == 0 ? plan_mirror_across(work, vol, tag) : error;
+	error = error == 0 ? plan_mirror_across(work, vol, plan_attr_mirror(work)) : error;
 	return error == 0 ? plan_each_part(work, vol, mirror_one) : error;
 }
 
@@ -161,17 +159,16 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 	size_t mirrors = volume_plexes(work->after, vol, false), logs = volume_plexes(work->after, vol, true);
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
-	int error = plan_attr_number(work, "nlog", 1, VX_PLEXES_MAX, 1, &layout.log_min);
+	int error = plan_layout_disks(work, 1, &layout);
 
-	error = error == 0 ? plan_layout_disks(work, 1, &layout) : error;
 	if (error != 0) {
 		return error;
 	}
 	if (mirrors < 2) {
 		return plan_say(work, LOG_UNMIRRORED, vol->name, plan_group_name(work), vol->name);
 	}
-	layout.log_max = layout.log_min;
-	if (logs == 0 && plan_attr(work, "nlog") == NULL && mirrors + LAYOUT_LOGS <= VX_PLEXES_MAX) {
+	layout.log_max = layout.log_min = value_or(&work->attrs.nlog, 1);
+	if (logs == 0 && work->attrs.nlog.text == NULL && mirrors + LAYOUT_LOGS <= VX_PLEXES_MAX) {
 		layout.log_max = LAYOUT_LOGS; /* as for a new volume */
 	}
 	layout.vol_rid = vol->rid;
@@ -214,8 +211,8 @@ static int attach_log(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 /* V40: does it hold what it held when it was detached? After a failure its disks must prove that (V78). */
 static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex, bool named)
 {
-	return !plan_has_flag(work, "o:nofmr") &&
-	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || (named && plan_has_flag(work, "o:fmr")) ||
+	return !work->flags.no_fast_resync &&
+	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || (named && work->flags.fast_resync) ||
 		plex_is_proven(work->after, plex, work->env->heartbeat_of, work->env->heartbeat_ctx));
 }
 
@@ -319,7 +316,7 @@ int plan_plex_move(struct plan_work *work)
 	error = error == 0 ? plan_plex_attach_one(work, vol, other, true) : error;
 	if (error == 0) {
 		other->replaces = plex->rid;
-		other->remove_replaced = plan_has_flag(work, "o:rm");
+		other->remove_replaced = work->flags.remove;
 	}
 	return error;
 }

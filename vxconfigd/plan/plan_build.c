@@ -57,7 +57,7 @@ static int init_choose_source(struct plan_work *work, Vx__Vol *vol, const char *
 	if (source->vol_rid != vol->rid || source->is_log) {
 		return plan_say(work, PLEX_NOT_OF, source->name, vol->name);
 	}
-	if (plan_has_flag(work, "o:equal")) {
+	if (work->flags.equal) {
 		return init_equal(work, vol, source);
 	}
 	init_trust_backup(work, vol);
@@ -160,10 +160,10 @@ static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 	Vx__Request request = *typed;
 	int error;
 
-	if (!plan_has_flag(work, "r")) {
+	if (!work->flags.recursive) {
 		return plan_say(work, RECORD_HAS_PARTS, name, "plexes", group, name);
 	}
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && !plan_has_flag(work, "f")) {
+	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force) {
 		return plan_say(work, VOLUME_STOP_FIRST, name, group, name);
 	}
 	request.operand = operand;
@@ -183,7 +183,7 @@ static int remove_plex(struct plan_work *work, const Vx__Plex *plex)
 				config_vol_rid(config, plex->vol_rid)->name,
 				"vxplex -o rm dis removes it");
 	}
-	for (size_t i = 0; i < config->n_sd && !plan_has_flag(work, "r"); i++) {
+	for (size_t i = 0; i < config->n_sd && !work->flags.recursive; i++) {
 		if (config->sd[i]->plex_rid == plex->rid) {
 			return plan_say(work, RECORD_HAS_PARTS, plex->name, "subdisks",
 					plan_group_name(work), plex->name);

@@ -7,16 +7,6 @@
 
 #define BUILD_ALIGN_SECTORS (VX_BLOCK / VX_SECTOR) /* of each offset and length */
 
-int plan_build_records(struct plan_work *work);	     /* vxmake */
-int plan_build_init(struct plan_work *work);	     /* vxvol init */
-int plan_build_remove(struct plan_work *work);	     /* vxedit rm */
-int plan_subdisk_associate(struct plan_work *work);  /* vxsd assoc */
-int plan_subdisk_dissociate(struct plan_work *work); /* vxsd dis */
-int plan_subdisk_move(struct plan_work *work);	     /* vxsd mv */
-
-/* Refuses the request below the cluster protocol that has dissociated subdisks. */
-int build_check_protocol(struct plan_work *work);
-
 /* Where a subdisk is to lie in its plex. What is not given is chosen: behind the shortest column.
  */
 struct build_place {

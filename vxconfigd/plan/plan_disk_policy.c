@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/plan/mirror_rule.h"
@@ -13,33 +14,16 @@
 
 #define DISK_ATTRS "spare nohotuse reserve failing"
 
-int plan_space_protocol(struct plan_work *work, const char *feature)
-{
-	if (work->env->protocol >= VX_PROTOCOL_IDENTITY) {
-		return 0;
-	}
-	return plan_say(work, SPACE_PROTOCOL, plan_group_name(work), work->env->protocol, feature,
-			VX_PROTOCOL_IDENTITY);
-}
-
 /* ---- mirror= ---- */
 
-int plan_attr_mirror(struct plan_work *work, const char **out_tag)
+const char *plan_attr_mirror(const struct plan_work *work)
 {
-	const char *tag = plan_attr(work, "mirror");
+	const char *tag = work->attrs.mirror.text;
 
-	if (tag != NULL && !record_name_valid(tag)) {
-		return plan_attr_bad(work, "mirror", "enclosure, the name of another tag, or disk");
+	if (tag != NULL && work->attrs.mirror.number == 0) {
+		return "";
 	}
-	if (tag != NULL && plan_list_has("no off none", tag)) {
-		return plan_attr_bad(work, "mirror",
-				     "mirror=disk lifts the rule; layout=nomirror omits mirrors");
-	}
-	if (tag != NULL && plan_list_has("disk yes on", tag)) {
-		tag = "";
-	}
-	*out_tag = tag != NULL && strcmp(tag, "enclr") == 0 ? TAG_ENCLOSURE : tag;
-	return 0;
+	return tag != NULL && strcmp(tag, "enclr") == 0 ? TAG_ENCLOSURE : tag;
 }
 
 int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
@@ -50,7 +34,7 @@ int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
 		return 0;
 	}
 
-	int error = plan_space_protocol(work, "mirror=");
+	int error = plan_check_feature(work, FEATURE_MIRROR_RULE, NULL);
 
 	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
 		Vx__Vol *part = work->after->vol[i];
@@ -58,8 +42,7 @@ int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
 		if (part != vol && part->upper_rid != vol->rid) {
 			continue;
 		}
-		if (!plan_has_flag(work, "f") &&
-		    !mirror_rule_holds(work->after, part, tag, reason)) {
+		if (!work->flags.force && !mirror_rule_holds(work->after, part, tag, reason)) {
 			return plan_say(work, MIRROR_ACROSS, part->name, tag, reason);
 		}
 		proto_string_set(&part->mirror_across, tag);
@@ -71,16 +54,13 @@ int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
 
 static int disk_set_failing(struct plan_work *work, Vx__Dm *dm)
 {
-	if (plan_attr(work, "failing") == NULL) {
+	if (work->attrs.failing.text == NULL) {
 		return 0;
 	}
-	if (work->env->protocol < VX_PROTOCOL_HEALTH) {
-		return plan_say(work, SPACE_PROTOCOL, plan_group_name(work), work->env->protocol,
-				"the failing flag", VX_PROTOCOL_HEALTH);
-	}
 
-	int error = plan_attr_switch(work, "failing", &dm->failing);
+	int error = plan_check_feature(work, FEATURE_FAILING_DISKS, NULL);
 
+	dm->failing = work->attrs.failing.number != 0;
 	proto_string_set(&dm->failing_reason,
 			 dm->failing ? ailment_word(VX__AILMENT__AILS_MARKED) : "");
 	return error;
@@ -91,10 +71,13 @@ static int disk_set_flags(struct plan_work *work, const char *name)
 	Vx__Dm *dm = NULL;
 	int error = plan_find_disk(work, name, &dm);
 
-	error = error == 0 ? plan_attr_switch(work, "spare", &dm->spare) : error;
-	error = error == 0 ? plan_attr_switch(work, "nohotuse", &dm->nohotuse) : error;
-	error = error == 0 ? plan_attr_switch(work, "reserve", &dm->reserve) : error;
-	error = error == 0 ? disk_set_failing(work, dm) : error;
+	if (error != 0) {
+		return error;
+	}
+	dm->spare = value_or(&work->attrs.spare, dm->spare);
+	dm->nohotuse = value_or(&work->attrs.nohotuse, dm->nohotuse);
+	dm->reserve = value_or(&work->attrs.reserve, dm->reserve);
+	error = disk_set_failing(work, dm);
 	if (error == 0 && dm->spare && (dm->nohotuse || dm->reserve)) {
 		return plan_say(work, DISK_FLAGS, dm->name);
 	}
@@ -103,7 +86,7 @@ static int disk_set_flags(struct plan_work *work, const char *name)
 
 static int disks_set(struct plan_work *work)
 {
-	int error = plan_space_protocol(work, "a spare, nohotuse or reserve flag");
+	int error = plan_check_feature(work, FEATURE_DISK_FLAGS, NULL);
 
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		error = disk_set_flags(work, work->request->operand[i]);
@@ -113,10 +96,9 @@ static int disks_set(struct plan_work *work)
 
 static int volumes_set(struct plan_work *work)
 {
-	const char *tag = NULL;
-	int error = plan_attr_mirror(work, &tag);
+	const char *tag = plan_attr_mirror(work);
+	int error = plan_permissions_set(work);
 
-	error = error == 0 ? plan_permissions_set(work) : error;
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		error = plan_mirror_across(work, config_vol(work->after, work->request->operand[i]),
 					   tag);
@@ -129,7 +111,7 @@ int plan_edit_set(struct plan_work *work)
 	size_t of_disks = 0;
 
 	for (size_t i = 0; i < work->request->n_attr; i++) {
-		of_disks += plan_list_has(DISK_ATTRS, work->request->attr[i]->key);
+		of_disks += text_list_has(DISK_ATTRS, work->request->attr[i]->key);
 	}
 	if (of_disks > 0 && of_disks < work->request->n_attr) {
 		return plan_say(
@@ -181,7 +163,7 @@ static int tags_check_volumes(struct plan_work *work)
 		const char *tag = vol->mirror_across;
 		char reason[VX_REASON_MAX];
 
-		if (plan_attr(work, tag) != NULL &&
+		if (request_attr(work->request, tag) != NULL &&
 		    mirror_rule_holds(work->before, vol, tag, reason) &&
 		    !mirror_rule_holds(work->after, vol, tag, reason)) {
 			return plan_say(work, MIRROR_ACROSS, vol->name, tag, reason);
@@ -190,16 +172,14 @@ static int tags_check_volumes(struct plan_work *work)
 	return 0;
 }
 
+/* The operands are disks, and the attributes are the tags. */
 int plan_disk_tags(struct plan_work *work)
 {
 	const Vx__Request *request = work->request;
-	bool set = strcmp(request->verb, "settag") == 0;
-	int error = plan_space_protocol(work, "a disk tag");
+	bool set = request_is(request, VERB_vxdisk_settag);
+	int error = request->n_attr == 0 ? plan_say(work, TAG_INVALID, "none was given")
+					 : plan_check_twice(work, 0);
 
-	if (error == 0 && request->n_attr == 0) {
-		return plan_say(work, TAG_INVALID, "none was given");
-	}
-	error = error == 0 ? plan_check_twice(work, 0) : error;
 	for (size_t i = 0; i < request->n_operand && error == 0; i++) {
 		Vx__Dm *dm = NULL;
 
@@ -208,8 +188,8 @@ int plan_disk_tags(struct plan_work *work)
 			error = (set ? tag_set : tag_remove)(work, dm, request->attr[k]);
 		}
 	}
-	if (error == 0 && plan_attr(work, TAG_ENCLOSURE) != NULL) {
+	if (error == 0 && request_attr(work->request, TAG_ENCLOSURE) != NULL) {
 		plan_disk_place_copies(work);
 	}
-	return error == 0 && !plan_has_flag(work, "f") ? tags_check_volumes(work) : error;
+	return error == 0 && !work->flags.force ? tags_check_volumes(work) : error;
 }

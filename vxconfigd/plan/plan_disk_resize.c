@@ -16,7 +16,7 @@
 static int resize_length(struct plan_work *work, const Vx__DiskInfo *disk, uint64_t *out_len)
 {
 	const Vx__Request *request = work->request;
-	const char *text = plan_attr(work, "length");
+	const char *text = work->attrs.length.text;
 
 	if (text == NULL) {
 		uint64_t typed = request->n_disk > 0 ? request->disk[0]->device_len : 0;

@@ -11,7 +11,6 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/plan/allocate_subdisk.h"
-#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_move.h"
 #include "vxconfigd/plan/plan_sector.h"
 
@@ -76,7 +75,7 @@ static int mover_place(struct mover *mover, const Vx__Sd *sd, struct allocate_co
 	struct plan_work *work = mover->work;
 	const Vx__Config *config = work->after;
 	const Vx__Vol *vol = config_vol_rid(config, config_plex_rid(config, sd->plex_rid)->vol_rid);
-	struct allocate_subdisk want = { .sd = sd, .columns_may_share = plan_has_flag(work, "f") };
+	struct allocate_subdisk want = { .sd = sd, .columns_may_share = work->flags.force };
 	char reason[VX_REASON_MAX];
 
 	for (size_t i = 0; i < config->n_dm; i++) {
@@ -125,7 +124,7 @@ static int mover_move(struct mover *mover, Vx__Sd *sd)
 		if (plan_move_is_free(mover->work->after, &home)) {
 			return mover_begin(mover, sd, &home, 1);
 		}
-		if (!plan_has_flag(mover->work, "f")) {
+		if (!mover->work->flags.force) {
 			return plan_say(mover->work, MOVE_REFUSED, sd->name,
 					"its original offset is not free (vxdg free); with -f it "
 					"goes to another offset of that disk");
@@ -243,10 +242,11 @@ static int mover_move_all(struct mover *mover)
 static int mover_run(struct mover *mover, const char *if_none)
 {
 	struct plan_work *work = mover->work;
-	int error = plan_space_protocol(work, "a move of subdisks");
 
 	mover->sd = (const Vx__Sd **)record_alloc(work->before->n_sd + 1, sizeof(const Vx__Sd *));
-	error = error == 0 ? mover_select(mover) : error;
+
+	int error = mover_select(mover);
+
 	if (error == 0 && mover->selected == 0 && if_none != NULL) {
 		error = plan_say(work, MOVE_NOTHING, work->request->operand[0], if_none);
 	}
@@ -282,7 +282,7 @@ int plan_unrelocate(struct plan_work *work)
 {
 	const Vx__Request *request = work->request;
 	struct mover mover = { .work = work };
-	const char *home = request_flag_value(request, "n=") ?: request->operand[0];
+	const char *home = work->flags.new_disk ?: request->operand[0];
 	int error = mover_mark_disk(&mover, home, false);
 
 	mover.home = config_dm(work->after, home);

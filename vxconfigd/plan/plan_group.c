@@ -14,7 +14,6 @@
 
 #define GROUP_MINOR_STEP 1000
 #define GROUP_MINOR_STEPS 60
-#define GROUP_MINOR_MAX 65000
 
 static void group_fill(struct plan_work *work, const char *name, unsigned int minor_base)
 {
@@ -29,7 +28,7 @@ static void group_fill(struct plan_work *work, const char *name, unsigned int mi
 		 env->host);
 	proto_string_set(&dg->name, name);
 	proto_string_set(&dg->dgid, dgid);
-	dg->shared = plan_has_flag(work, "s");
+	dg->shared = work->flags.shared;
 	if (dg->shared) {
 		proto_string_set(&dg->cluster, env->cluster);
 	} else {
@@ -40,41 +39,15 @@ static void group_fill(struct plan_work *work, const char *name, unsigned int mi
 	dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;
 	dg->minor_base = minor_base;
 	dg->version = VX_DG_VERSION_MAX;
-	dg->marks_detaches = work->env->protocol >= VX_PROTOCOL_HEAL;
+	dg->marks_detaches = protocol_has(work->env->protocol, FEATURE_HEALING);
 }
 
-/* nconfig=N|all|default: how many disks hold a copy. */
-static int group_copies(struct plan_work *work, unsigned int *out_copies)
-{
-	const char *value = plan_attr(work, "nconfig");
-
-	if (value != NULL && strcmp(value, "all") == 0) {
-		*out_copies = VX_COPIES_MAX;
-		return 0;
-	}
-	if (value != NULL && strcmp(value, "default") == 0) {
-		*out_copies = 0;
-		return 0;
-	}
-	return plan_attr_number(work, "nconfig", 1, VX_COPIES_MAX, 0, out_copies);
-}
-
-/* These attributes of VxVM have one possible value here. */
 static int group_check_fixed(struct plan_work *work, const char *name)
 {
-	const char *cds = plan_attr(work, "cds"), *coordinator = plan_attr(work, "coordinator");
-	const char *fail_policy = plan_attr(work, "dgfailpolicy");
+	const char *coordinator = work->attrs.coordinator.text;
 
-	if (cds != NULL && strcmp(cds, "on") != 0) {
-		return plan_attr_bad(work, "cds",
-				     "the format of vxha is always portable: only cds=on");
-	}
 	if (coordinator != NULL && strcmp(coordinator, "off") != 0) {
 		return plan_say(work, GROUP_NO_COORDINATOR, name);
-	}
-	if (fail_policy != NULL && strcmp(fail_policy, "dgdisable") != 0) {
-		return plan_attr_bad(work, "dgfailpolicy",
-				     "only dgdisable: if the master loses the disks, a node that has them becomes the master");
 	}
 	return 0;
 }
@@ -85,7 +58,6 @@ int plan_group_init(struct plan_work *work)
 	const char *name = work->request->operand[0];
 	unsigned int minor =
 		GROUP_MINOR_STEP * (1 + (unsigned int)(env->serial % GROUP_MINOR_STEPS));
-	unsigned int copies = 0;
 	int error;
 
 	if (work->before != NULL) {
@@ -94,23 +66,19 @@ int plan_group_init(struct plan_work *work)
 	if (!record_name_valid(name)) {
 		return plan_say(work, NAME_INVALID, name);
 	}
-	if (plan_has_flag(work, "s") && env->cluster[0] == '\0') {
+	if (work->flags.shared && env->cluster[0] == '\0') {
 		return plan_say(work, NOT_CLUSTER, env->node,
 				"only a member of a cluster can make a shared disk group");
 	}
 	error = group_check_fixed(work, name);
-	error = error == 0 ? group_copies(work, &copies) : error;
-	if (error == 0) {
-		error = plan_attr_number(work, "minor", 0, GROUP_MINOR_MAX, minor, &minor);
-	}
 	if (error != 0) {
 		return error;
 	}
-	group_fill(work, name, minor);
+	group_fill(work, name, value_or(&work->attrs.minor, minor));
 	work->plan->kind = VX__TXN_KIND__TXN_IMPORT;
 	error = plan_disk_add(work, 1);
 	if (error == 0) {
-		work->after->dg->copies = copies;
+		work->after->dg->copies = value_or(&work->attrs.nconfig, 0);
 		plan_disk_place_copies(work);
 	}
 	return error;
@@ -118,7 +86,7 @@ int plan_group_init(struct plan_work *work)
 
 int plan_group_add_disks(struct plan_work *work)
 {
-	if (plan_has_flag(work, "k")) {
+	if (work->flags.keep) {
 		return plan_replace_add(work);
 	}
 
@@ -132,7 +100,7 @@ int plan_group_add_disks(struct plan_work *work)
 
 int plan_group_remove_disks(struct plan_work *work)
 {
-	if (plan_has_flag(work, "k")) {
+	if (work->flags.keep) {
 		return plan_replace_remove(work);
 	}
 
@@ -179,7 +147,7 @@ int plan_group_destroy(struct plan_work *work)
 
 		if (disk != NULL) {
 			plan_add_label(work->plan, disk->diskid);
-		} else if (!dm->removed && !plan_has_flag(work, "f")) {
+		} else if (!dm->removed && !work->flags.force) {
 			error = plan_say(work, DISK_UNREACHABLE, plan_group_name(work),
 					 work->env->node, dm->name, dm->diskid,
 					 "its label would still name the destroyed group (-f destroys the group "
@@ -192,26 +160,16 @@ int plan_group_destroy(struct plan_work *work)
 
 int plan_group_set(struct plan_work *work)
 {
-	const char *policy = plan_attr(work, "diskdetpolicy");
 	int error = group_check_fixed(work, plan_group_name(work));
 
 	if (work->request->n_attr == 0) {
 		return plan_say(work, USAGE,
 				"vxdg set: name an attribute: diskdetpolicy=global|local");
 	}
-	if (plan_attr(work, "activation") != NULL) {
-		return plan_attr_bad(work, "activation",
+	if (work->attrs.activation.text != NULL) {
+		return plan_attr_bad(work, &work->attrs.activation,
 				     "it is set separately on each node, and cannot be combined with other attributes");
 	}
-	if (error != 0 || policy == NULL) {
-		return error;
-	}
-	if (strcmp(policy, "global") == 0) {
-		work->after->dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;
-	} else if (strcmp(policy, "local") == 0) {
-		work->after->dg->detach_policy = VX__DETACH_POLICY__DETACH_LOCAL;
-	} else {
-		return plan_attr_bad(work, "diskdetpolicy", "global or local");
-	}
-	return 0;
+	work->after->dg->detach_policy = value_or(&work->attrs.diskdetpolicy, work->after->dg->detach_policy);
+	return error;
 }

@@ -15,7 +15,6 @@
 #define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
 #define LAYOUT_COLUMNS_MAX 8
 #define LAYOUT_STRIPE_WIDTH 128 /* 64 KiB, as the original */
-#define LAYOUT_STRIPE_WIDTH_MAX (1U << 21)
 
 /* What the words of layout= and the other attributes say, before they are put together. */
 struct layout_words {
@@ -78,7 +77,7 @@ static bool layout_word(const char *at, size_t length, struct layout_words *word
 
 static int layout_words(struct plan_work *work, struct layout_words *out_words)
 {
-	const char *at = plan_attr(work, "layout");
+	const char *at = work->attrs.layout.text;
 	bool more = at != NULL;
 
 	while (more) {
@@ -88,7 +87,7 @@ static int layout_words(struct plan_work *work, struct layout_words *out_words)
 			return plan_say(work, NO_RAID5);
 		}
 		if (!layout_word(at, length, out_words)) {
-			return plan_attr_bad(work, "layout",
+			return plan_attr_bad(work, &work->attrs.layout,
 					     "words from concat, stripe, mirror, mirror-stripe, "
 					     "stripe-mirror, concat-mirror, nostripe, nomirror, log, nolog, "
 					     "nospan, contig");
@@ -104,31 +103,12 @@ static int layout_words(struct plan_work *work, struct layout_words *out_words)
 static int layout_mirrors(struct plan_work *work, const struct layout_words *words,
 			  struct layout *layout)
 {
-	int error = plan_attr_number(work, "nmirror", 1, VX_PLEXES_MAX, words->mirror ? 2 : 1,
-				     &layout->mirrors);
-
-	if (error != 0) {
-		return error;
-	}
+	layout->mirrors = value_or(&work->attrs.nmirror, words->mirror ? 2 : 1);
 	if (words->mirror && layout->mirrors < 2) {
-		return plan_attr_bad(work, "nmirror", "layout=mirror needs 2 or more");
+		return plan_attr_bad(work, &work->attrs.nmirror, "layout=mirror needs 2 or more");
 	}
 	if (words->nomirror && (words->mirror || layout->mirrors > 1)) {
-		return plan_attr_bad(work, "layout", "mirrors are both requested and excluded");
-	}
-	return 0;
-}
-
-static int layout_stripe_width(struct plan_work *work, struct layout *layout)
-{
-	const char *text = plan_attr(work, "stripeunit");
-
-	layout->stripe_width = LAYOUT_STRIPE_WIDTH;
-	if (text != NULL && (record_size_parse(text, &layout->stripe_width) != 0 ||
-			     layout->stripe_width == 0 ||
-			     layout->stripe_width > LAYOUT_STRIPE_WIDTH_MAX ||
-			     layout->stripe_width % ALLOCATE_ALIGN_SECTORS != 0)) {
-		return plan_attr_bad(work, "stripeunit", "a size from 8k to 1g, a multiple of 8k");
+		return plan_attr_bad(work, &work->attrs.layout, "mirrors are both requested and excluded");
 	}
 	return 0;
 }
@@ -136,14 +116,13 @@ static int layout_stripe_width(struct plan_work *work, struct layout *layout)
 static int layout_columns(struct plan_work *work, const struct layout_words *words,
 			  struct layout *layout)
 {
-	static const char *const only[] = { "ncol", "stripeunit" };
-	int error;
+	const struct value *only[] = { &work->attrs.ncol, &work->attrs.stripeunit };
 
 	if (words->stripe && words->nostripe) {
-		return plan_attr_bad(work, "layout", "striping is both requested and excluded");
+		return plan_attr_bad(work, &work->attrs.layout, "striping is both requested and excluded");
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(only) && !words->stripe; i++) {
-		if (plan_attr(work, only[i]) != NULL) {
+		if (only[i]->text != NULL) {
 			return plan_attr_bad(work, only[i], "only layout=stripe has columns");
 		}
 	}
@@ -153,48 +132,40 @@ static int layout_columns(struct plan_work *work, const struct layout_words *wor
 		return 0;
 	}
 	layout->layered = words->layered;
-	error = plan_attr_number(work, "ncol", LAYOUT_COLUMNS_MIN, VX_SUBDISKS_MAX, 0,
-				 &layout->columns);
-	return error == 0 ? layout_stripe_width(work, layout) : error;
+	layout->columns = value_or(&work->attrs.ncol, 0);
+	layout->stripe_width = value_or(&work->attrs.stripeunit, LAYOUT_STRIPE_WIDTH);
+	return 0;
 }
 
 static int layout_logs(struct plan_work *work, const struct layout_words *words,
 		       struct layout *layout)
 {
-	const char *type = plan_attr(work, "logtype");
-	bool drl = type != NULL && strcmp(type, "drl") == 0;
-	bool none = type != NULL && strcmp(type, "none") == 0;
-	unsigned int count;
-	int error;
+	const char *type = work->attrs.logtype.text;
+	bool drl = work->attrs.logtype.number != 0;
+	bool none = type != NULL && !drl;
+	unsigned int count = value_or(&work->attrs.nlog, LAYOUT_LOGS);
 
-	if (type != NULL && !drl && !none) {
-		return plan_attr_bad(work, "logtype", "drl or none");
-	}
 	if ((drl || words->log) && (none || words->nolog)) {
-		return plan_attr_bad(work, type != NULL ? "logtype" : "layout",
+		return plan_attr_bad(work, type != NULL ? &work->attrs.logtype : &work->attrs.layout,
 				     "a log is both requested and excluded");
 	}
-	error = plan_attr_number(work, "nlog", 0, VX_PLEXES_MAX, LAYOUT_LOGS, &count);
-	if (error != 0) {
-		return error;
+	if (work->attrs.nlog.text != NULL && count > 0 && (none || words->nolog)) {
+		return plan_attr_bad(work, &work->attrs.nlog, "a log is both requested and excluded");
 	}
-	if (plan_attr(work, "nlog") != NULL && count > 0 && (none || words->nolog)) {
-		return plan_attr_bad(work, "nlog", "a log is both requested and excluded");
-	}
-	drl = drl || words->log || (plan_attr(work, "nlog") != NULL && count > 0);
+	drl = drl || words->log || (work->attrs.nlog.text != NULL && count > 0);
 	if (drl && count == 0) {
-		return plan_attr_bad(work, "nlog", "a log is both requested and excluded");
+		return plan_attr_bad(work, &work->attrs.nlog, "a log is both requested and excluded");
 	}
-	if (layout->mirrors < 2 && type == NULL && plan_attr(work, "nlog") == NULL) {
+	if (layout->mirrors < 2 && type == NULL && work->attrs.nlog.text == NULL) {
 		drl = false; /* As in VxVM, layout=log asks for a log only if there are mirrors. */
 	}
 	if (drl && layout->mirrors < 2) {
-		return plan_attr_bad(work, type != NULL ? "logtype" : "nlog",
+		return plan_attr_bad(work, type != NULL ? &work->attrs.logtype : &work->attrs.nlog,
 				     "a log serves mirrored volumes only (layout=mirror)");
 	}
 	layout->names_log = words->log;
 	layout->log_max = drl ? count : 0;
-	layout->log_min = !drl ? 0 : plan_attr(work, "nlog") != NULL ? count : 1;
+	layout->log_min = !drl ? 0 : work->attrs.nlog.text != NULL ? count : 1;
 	if (layout->mirrors + layout->log_max > VX_PLEXES_MAX) {
 		/* Only as many logs as there is room for, unless the number was asked for. */
 		layout->log_max = VX_PLEXES_MAX - layout->mirrors;
@@ -206,40 +177,19 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 	return 0;
 }
 
-static int layout_init(struct plan_work *work, struct layout *layout)
-{
-	const char *init = plan_attr(work, "init");
-
-	if (init == NULL || strcmp(init, "default") == 0) {
-		layout->init = LAYOUT_INIT_SYNC;
-	} else if (strcmp(init, "active") == 0) {
-		layout->init = LAYOUT_INIT_ACTIVE;
-	} else if (strcmp(init, "none") == 0) {
-		layout->init = LAYOUT_INIT_NONE;
-	} else if (strcmp(init, "zero") == 0) {
-		layout->init = LAYOUT_INIT_ZERO;
-	} else {
-		return plan_attr_bad(work, "init", "default, active, zero or none");
-	}
-	return 0;
-}
-
 static int layout_texts(struct plan_work *work, struct layout *layout)
 {
-	const char *usetype = plan_attr(work, "usetype");
-	int error;
+	const char *usetype = work->attrs.usetype.text;
 
 	if (usetype != NULL && strcmp(usetype, "raid5") == 0) {
 		return plan_say(work, NO_RAID5);
 	}
-	if (usetype != NULL && strcmp(usetype, "fsgen") != 0 && strcmp(usetype, "gen") != 0) {
-		return plan_attr_bad(work, "usetype", "fsgen or gen");
-	}
+	layout->init = (enum layout_init)work->attrs.init.number;
 	layout->usetype = usetype != NULL ? usetype : "fsgen";
-	layout->comment = "";
-	error = plan_attr_comment(work, &layout->comment);
-	error = error == 0 ? plan_attr_switch(work, "exclusive", &layout->exclusive) : error;
-	return error == 0 ? plan_attr_switch(work, "block", &layout->block) : error;
+	layout->comment = work->attrs.comment.text ?: "";
+	layout->exclusive = work->attrs.exclusive.number != 0;
+	layout->block = work->attrs.block.number != 0;
+	return 0;
 }
 
 int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout)
@@ -251,13 +201,13 @@ int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layou
 static int layout_log_disks(struct plan_work *work, struct layout *layout)
 {
 	const Vx__Request *typed = work->request;
-	const char *disks = plan_attr(work, "logdisk");
+	const char *disks = work->attrs.logdisk.text;
 
 	if (disks == NULL) {
 		return 0;
 	}
 	if (layout->log_max == 0) {
-		return plan_attr_bad(work, "logdisk", "the volume gets no log (logtype=drl)");
+		return plan_attr_bad(work, &work->attrs.logdisk, "the volume gets no log (logtype=drl)");
 	}
 
 	Vx__Request request = *typed;
@@ -285,7 +235,7 @@ static int layout_order(struct plan_work *work, size_t first_disk, struct layout
 {
 	bool named = false;
 
-	layout->ordered = plan_has_flag(work, "o:ordered");
+	layout->ordered = work->flags.ordered;
 	for (size_t i = first_disk; i < work->request->n_operand; i++) {
 		named |= work->request->operand[i][0] != '!';
 	}
@@ -301,13 +251,12 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 	struct layout layout = { 0 };
 	int error = layout_words(work, &words);
 
-	error = error == 0 ? plan_attr_mirror(work, &layout.across) : error;
+	layout.across = plan_attr_mirror(work);
 	/* For a new volume, mirror= implies layout=mirror. */
-	words.mirror |= layout.across != NULL && strcmp(work->request->verb, "mirror") != 0;
+	words.mirror |= layout.across != NULL && !request_is(work->request, VERB_vxassist_mirror);
 	error = error == 0 ? layout_mirrors(work, &words, &layout) : error;
 	error = error == 0 ? layout_columns(work, &words, &layout) : error;
 	error = error == 0 ? layout_logs(work, &words, &layout) : error;
-	error = error == 0 ? layout_init(work, &layout) : error;
 	error = error == 0 ? layout_texts(work, &layout) : error;
 	error = error == 0 ? plan_layout_disks(work, first_disk, &layout) : error;
 	error = error == 0 ? layout_log_disks(work, &layout) : error;

@@ -6,7 +6,7 @@
 #include "vxconfigd/plan/allocate.h"
 #include "vxconfigd/plan/plan_work.h"
 
-enum layout_init {
+enum layout_init { /* in the order of init= in api/attributes.def */
 	LAYOUT_INIT_SYNC, /* mirrors are made equal in the background */
 	LAYOUT_INIT_ACTIVE, /* usable at once, mirrors may differ where nothing was written */
 	LAYOUT_INIT_NONE, /* not usable before it is started */
@@ -35,9 +35,6 @@ struct layout {
 	bool ordered; /* -o ordered */
 	enum allocate_span span;
 };
-
-/* Attributes that plan_layout_read() knows, separated by blanks. */
-#define LAYOUT_ATTRS "layout nmirror ncol stripeunit logtype nlog init usetype comment exclusive block mirror logdisk"
 
 /* Reads the attributes; operands from first_disk on are storage specifications. 0 or a message. */
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout);

@@ -6,23 +6,13 @@
 
 #include "vxconfigd/plan/plan_plex.h"
 
-#define VOLUME_FLAG "volume="
-
 int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < work->request->n_flag; i++) {
-		const char *flag = work->request->flag[i];
+	const char *name = work->flags.volume;
+	const Vx__Vol *vol = name != NULL ? config_vol(work->after, name) : NULL;
 
-		if (strncmp(flag, VOLUME_FLAG, strlen(VOLUME_FLAG)) != 0) {
-			continue;
-		}
-
-		const Vx__Vol *vol = config_vol(work->after, flag + strlen(VOLUME_FLAG));
-
-		if (vol == NULL || vol->rid != plex->vol_rid) {
-			return plan_say(work, PLEX_OTHER_VOLUME, plex->name,
-					flag + strlen(VOLUME_FLAG));
-		}
+	if (name != NULL && (vol == NULL || vol->rid != plex->vol_rid)) {
+		return plan_say(work, PLEX_OTHER_VOLUME, plex->name, name);
 	}
 	return 0;
 }
@@ -32,12 +22,9 @@ static int mend_find(struct plan_work *work, const char *name, Vx__Plex **out_pl
 {
 	int error = plan_find_associated(work, name, out_plex, out_vol);
 
+	error = error ?: plan_check_feature(work, FEATURE_MEND, (*out_vol)->name);
 	if (error != 0) {
 		return error;
-	}
-	if (work->env->protocol < VX_PROTOCOL_HEAL) {
-		return plan_say(work, PROTOCOL_LOW, (*out_vol)->name, work->env->protocol,
-				VX_PROTOCOL_HEAL);
 	}
 	if ((*out_plex)->moves_for != 0) {
 		return plan_say(work, MOVE_PLEX, name, (*out_vol)->name);
@@ -51,7 +38,7 @@ static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, Vx_
 {
 	bool last = plex_is_complete(vol, plex) && volume_others(work->after, vol, plex) == 0;
 	bool allowed = vol->kstate == VX__KSTATE__KS_DISABLED &&
-		       (plan_has_flag(work, "f") || volume_plexes(work->after, vol, false) == 1);
+		       (work->flags.force || volume_plexes(work->after, vol, false) == 1);
 
 	if (last && !allowed) {
 		return plan_say(work, PLEX_LAST, plex->name, vol->name);

@@ -5,10 +5,6 @@
 
 #include "vxconfigd/plan/plan_work.h"
 
-int plan_mend_off(struct plan_work *work);
-int plan_mend_on(struct plan_work *work);
-int plan_mend_fix(struct plan_work *work);
-
 /* Refuses a plex that does not belong to the volume of --volume, if the request has that option. */
 int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex);
 

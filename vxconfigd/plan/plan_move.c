@@ -9,7 +9,6 @@
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/plan/allocate_subdisk.h"
 #include "vxconfigd/plan/mirror_rule.h"
-#include "vxconfigd/plan/plan_disk_policy.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_plex.h"
 
@@ -72,7 +71,7 @@ int plan_move_check(struct plan_work *work, const Vx__Sd *sd)
 {
 	const Vx__Plex *plex = config_plex_rid(work->after, sd->plex_rid);
 	const Vx__Vol *vol = plex != NULL ? config_vol_rid(work->after, plex->vol_rid) : NULL;
-	int error = plan_space_protocol(work, "a move of subdisks");
+	int error = plan_check_feature(work, FEATURE_MOVES, NULL);
 
 	if (error != 0) {
 		return error;

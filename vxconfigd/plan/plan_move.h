@@ -22,9 +22,4 @@ bool plan_move_is_free(const Vx__Config *config, const struct allocate_extent *e
 int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd, const struct allocate_extent *to,
 		      size_t count, Vx__Sd **out_new);
 
-/* The verbs, in plan_evacuate.c. */
-int plan_evacuate(struct plan_work *work);
-int plan_volume_move(struct plan_work *work);
-int plan_unrelocate(struct plan_work *work);
-
 #endif

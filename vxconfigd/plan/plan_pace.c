@@ -13,7 +13,6 @@
 #include "vxconfigd/plan/plan_work.h"
 
 #define PACE_SLOW_MS 250 /* -o slow alone, as in the original */
-#define PACE_SLOW_MAX_MS 60000
 
 void pace_clear(Vx__Vol *vol)
 {
@@ -42,19 +41,6 @@ static const char *pace_option(const struct plan_work *work, const char *key)
 	return value;
 }
 
-static int pace_read_slow(struct plan_work *work, const char *text, uint32_t *out_ms)
-{
-	size_t digits = strspn(text, "0123456789");
-	unsigned long ms = digits > 0 && digits <= 9 ? strtoul(text, NULL, 10) : PACE_SLOW_MAX_MS + 1;
-
-	if (text[digits] != '\0' || ms > PACE_SLOW_MAX_MS) {
-		return plan_say(work, ATTR_INVALID, "slow", text,
-				"milliseconds from 0 to 60000 are needed");
-	}
-	*out_ms = (uint32_t)ms;
-	return 0;
-}
-
 static int pace_check_tag(struct plan_work *work)
 {
 	const char *tag = work->request->task_tag;
@@ -65,9 +51,7 @@ static int pace_check_tag(struct plan_work *work)
 	if (!record_name_valid(tag)) {
 		return plan_say(work, TASK_TAG_INVALID, tag, VX_NAME_MAX);
 	}
-	return work->env->protocol >= VX_PROTOCOL_IDENTITY ?
-		       0 :
-		       plan_say(work, TASK_TAG_PROTOCOL, tag, work->env->protocol, VX_PROTOCOL_IDENTITY);
+	return plan_check_feature(work, FEATURE_TASK_TAGS, tag);
 }
 
 int plan_pace_read(struct plan_work *work)
@@ -76,9 +60,11 @@ int plan_pace_read(struct plan_work *work)
 	int error = pace_check_tag(work);
 
 	if (slow != NULL && error == 0) {
+		struct value ms = { .key = "slow", .text = slow, .number = PACE_SLOW_MS };
+
+		error = slow[0] != '\0' ? value_decode(&ms, work->request->tool, work->reply) : 0;
 		work->pace.slow = true;
-		work->pace.slow_ms = PACE_SLOW_MS;
-		error = slow[0] != '\0' ? pace_read_slow(work, slow, &work->pace.slow_ms) : 0;
+		work->pace.slow_ms = (uint32_t)ms.number;
 	}
 	if (size != NULL && error == 0) {
 		error = record_size_parse(size, &work->pace.io_len);
@@ -144,19 +130,22 @@ int plan_task_pause(struct plan_work *work)
 	int error = task_find(work, &vol);
 
 	if (error == 0) {
-		vol->sync_paused = strcmp(work->request->verb, "pause") == 0;
+		vol->sync_paused = request_is(work->request, VERB_vxtask_pause);
 	}
 	return error;
 }
 
 int plan_task_set(struct plan_work *work)
 {
-	const char *slow = plan_attr(work, "slow");
+	const char *slow = work->attrs.slow.text;
 	Vx__Vol *vol;
 	int error = slow != NULL ? task_find(work, &vol) :
 				   plan_say(work, USAGE, "set: usage: vxtask set slow=MS TASKID");
 
-	return error == 0 ? pace_read_slow(work, slow, &vol->sync_slow_ms) : error;
+	if (error == 0) {
+		vol->sync_slow_ms = value_or(&work->attrs.slow, 0);
+	}
+	return error;
 }
 
 /* As an I/O error would end it, with all that can be undone: what was of no volume is that again. */
@@ -168,7 +157,7 @@ static void attach_abort(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 		plex_dissociate(work->after, plex, NULL);
 	} else {
 		plex->kstate = VX__KSTATE__KS_DETACHED;
-		plex->detached_by_command = work->env->protocol >= VX_PROTOCOL_HEAL;
+		plex->detached_by_command = protocol_has(work->env->protocol, FEATURE_HEALING);
 	}
 	plan_quiesce(work, vol->rid);
 	if (made) {

@@ -39,7 +39,7 @@ int plan_plex_detach(struct plan_work *work)
 		if (error != 0) {
 			return error;
 		}
-		if (plex_has_failed(plex) && work->env->protocol >= VX_PROTOCOL_HEAL) {
+		if (plex_has_failed(plex) && protocol_has(work->env->protocol, FEATURE_HEALING)) {
 			plex->detached_by_command = true; /* V77: it stays detached when its disk is back */
 			continue;
 		}
@@ -51,7 +51,7 @@ int plan_plex_detach(struct plan_work *work)
 		}
 		plex->kstate = VX__KSTATE__KS_DETACHED;
 		plex->state = VX__PLEX_STATE__PLEX_STALE;
-		plex->detached_by_command = work->env->protocol >= VX_PROTOCOL_HEAL;
+		plex->detached_by_command = protocol_has(work->env->protocol, FEATURE_HEALING);
 		plex_stays(plex);
 		volume_lost_plex(work->after, vol);
 		plan_quiesce(work, vol->rid);
@@ -81,7 +81,7 @@ static void fix_clean(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 			plex_stays(other);
 			other->since = 0;
 			/* V77: the administrator may still choose this one instead. */
-			other->detached_by_command = !other->is_log && work->env->protocol >= VX_PROTOCOL_HEAL;
+			other->detached_by_command = !other->is_log && protocol_has(work->env->protocol, FEATURE_HEALING);
 		}
 	}
 	plex->kstate = VX__KSTATE__KS_DISABLED;
@@ -120,7 +120,7 @@ int plan_plex_fix(struct plan_work *work)
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
 	}
-	if (volume_others(work->after, vol, plex) > 0 && !plan_has_flag(work, "f")) {
+	if (volume_others(work->after, vol, plex) > 0 && !work->flags.force) {
 		return plan_say(work, PLEX_BETTER, plex->name, vol->name);
 	}
 	fix_clean(work, vol, plex);
@@ -169,7 +169,7 @@ static void plex_leave(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *ple
 
 int plan_plex_dissociate(struct plan_work *work)
 {
-	bool remove = plan_has_flag(work, "o:rm");
+	bool remove = work->flags.remove;
 	int error = plan_check_twice(work, 0);
 
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
@@ -285,17 +285,15 @@ static int reduce_check_disks(struct plan_work *work)
 
 static int reduce_count(struct plan_work *work, const Vx__Vol *vol, bool is_log, size_t *out_count)
 {
-	const char *key = is_log ? "nlog" : "nmirror", *other = is_log ? "nmirror" : "nlog";
-	unsigned int have = reduce_have(work, vol, is_log), keep;
-	int error;
+	const struct value *keep = is_log ? &work->attrs.nlog : &work->attrs.nmirror;
+	const struct value *other = is_log ? &work->attrs.nmirror : &work->attrs.nlog;
+	unsigned int have = reduce_have(work, vol, is_log);
 
-	if (plan_attr(work, other) != NULL) {
+	if (other->text != NULL) {
 		return plan_attr_bad(work, other, REDUCE_USAGE);
 	}
-	error = plan_attr_number(work, key, is_log ? 0 : 1, VX_PLEXES_MAX, have > 0 ? have - 1 : 0,
-				 &keep);
-	*out_count = have > keep ? have - keep : plan_attr(work, key) != NULL ? 0 : 1;
-	return error;
+	*out_count = keep->text == NULL ? 1 : have > keep->number ? have - keep->number : 0;
+	return 0;
 }
 
 static int reduce_one(struct plan_work *work, Vx__Vol *vol)

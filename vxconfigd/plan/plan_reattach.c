@@ -102,10 +102,6 @@ static void reply_describe(struct plan_work *work, const Vx__Plex *plex)
 /* As vxrecover, this attaches what it can, and reports the rest as errors. */
 int plan_disk_reattach(struct plan_work *work)
 {
-	if (work->env->protocol < VX_PROTOCOL_HEAL) {
-		return plan_say(work, REATTACH_PROTOCOL, plan_group_name(work), work->env->protocol,
-				VX_PROTOCOL_HEAL);
-	}
 	for (size_t i = 0; i < work->request->n_operand; i++) {
 		if (operand_disk(work, work->request->operand[i]) == NULL) {
 			return plan_say(work, REATTACH_NO_DISK, work->request->operand[i],
@@ -137,7 +133,7 @@ int plan_disk_reattach(struct plan_work *work)
 int plan_reattach(const Vx__Config *config, const struct plan_env *env, const uint64_t *plex_rid,
 		  size_t count, struct plan **out_plan)
 {
-	if (env->protocol < VX_PROTOCOL_HEAL || !config->dg->marks_detaches) {
+	if (!protocol_has(env->protocol, FEATURE_HEALING) || !config->dg->marks_detaches) {
 		return -VX_E_STALE;
 	}
 

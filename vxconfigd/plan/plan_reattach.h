@@ -8,9 +8,6 @@
 /* One transaction reattaches at most this many plexes, so that its proposal fits into a message. */
 #define REATTACH_PLEXES_MAX 100
 
-/* vxreattach */
-int plan_disk_reattach(struct plan_work *work);
-
 /*
  * Plans the reattach of those of the plexes that have failed and can be attached now. Returns 0, or
  * -VX_E_STALE if there is none.

@@ -14,7 +14,6 @@
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/revive.h"
 #include "vxconfigd/plan/plan_build.h"
-#include "vxconfigd/plan/plan_permissions.h"
 #include "vxconfigd/plan/plan_volume.h"
 
 #define STRIPE_WIDTH_SECTORS 128 /* the default of vxassist */
@@ -88,30 +87,22 @@ static void volume_identify(struct build *build, const Vx__Described *item, Vx__
 }
 
 /* The attributes that vxedit set takes are checked as they are there. */
-static int volume_check_permissions(struct build *build, Vx__Vol *vol)
+static int volume_check_permissions(struct build *build, const Vx__Vol *vol)
 {
-	const Vx__Request *typed = build->work->request;
 	char mode[16];
-	Vx__Attr given[] = { { .key = "user", .value = proto_string(vol->user) },
-			     { .key = "group", .value = proto_string(vol->group) },
-			     { .key = "comment", .value = vol->comment },
-			     { .key = "mode", .value = mode } };
-	Vx__Attr *attr[VX_COUNT_OF(given)];
-	Vx__Request request = { .tool = typed->tool, .attr = attr };
-	const char *comment;
-	int error;
+	struct value given[] = { { .key = "user", .text = vol->user },
+				 { .key = "group", .text = vol->group },
+				 { .key = "mode", .text = mode },
+				 { .key = "comment", .text = vol->comment } };
+	int error = 0;
 
 	snprintf(mode, sizeof(mode), "%.0o", vol->mode);
-	for (size_t i = 0; i < VX_COUNT_OF(given); i++) {
-		if (given[i].value[0] != '\0') {
-			attr[request.n_attr++] = &given[i];
+	for (size_t i = 0; i < VX_COUNT_OF(given) && error == 0; i++) {
+		if (given[i].text[0] != '\0') {
+			error = value_decode(&given[i], build->work->request->tool,
+					     build->work->reply);
 		}
 	}
-	build->work->request = &request;
-	error = plan_permissions(build->work, vol) ?: plan_attr_comment(build->work, &comment);
-	build->work->request = typed;
-	free(given[0].value);
-	free(given[1].value);
 	return error;
 }
 
@@ -433,11 +424,8 @@ int plan_build_records(struct plan_work *work)
 	struct build build = { .work = work, .config = work->after };
 	uint64_t first_rid = work->after->next_rid;
 	char reason[VX_REASON_MAX];
-	int error = build_check_protocol(work);
+	int error = 0;
 
-	if (error != 0) {
-		return error;
-	}
 	if (!description_is_well_formed(work->request->description)) {
 		return plan_say(work, DESCRIPTION_INVALID, "No record is described");
 	}

@@ -36,7 +36,7 @@ static bool volume_is_meant(const struct plan_work *work, const Vx__Vol *vol)
 {
 	const Vx__Request *request = work->request;
 
-	if (plan_has_flag(work, "c") && !work->after->dg->shared) {
+	if (work->flags.cluster && !work->after->dg->shared) {
 		return false;
 	}
 	for (size_t i = 0; i < request->n_operand; i++) {
@@ -162,7 +162,7 @@ static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 /* Does what it can. What it cannot is told, so that the utility fails, but ends nothing. */
 int plan_volume_recover(struct plan_work *work)
 {
-	bool start = plan_has_flag(work, "s"), recover = !plan_has_flag(work, "n");
+	bool start = work->flags.start, recover = !work->flags.no_recovery;
 	int error = plan_recover_check(work);
 
 	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The planner of vxdg reminor. */
-#include "vxconfigd/plan/plan_reminor.h"
+#include "vxconfigd/plan/plan_work.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -31,10 +31,6 @@ int plan_reminor(struct plan_work *work)
 	if (word[0] == '\0' || word[strspn(word, "0123456789")] != '\0' ||
 	    base > REMINOR_BASE_MAX) {
 		return plan_say(work, ATTR_INVALID, "base", word, "a number from 0 to 65000");
-	}
-	if (work->env->protocol < VX_PROTOCOL_HEAL) {
-		return plan_say(work, BUILD_PROTOCOL, plan_group_name(work), work->env->protocol,
-				"reminor", VX_PROTOCOL_HEAL);
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];

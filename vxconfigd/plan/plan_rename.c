@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Planning for vxedit rename. Most references use record ids; those that use names follow here. */
-#include "vxconfigd/plan/plan_rename.h"
+#include "vxconfigd/plan/plan_work.h"
 
 #include <string.h>
 
@@ -54,12 +54,6 @@ int plan_rename(struct plan_work *work)
 	const char *old_name = work->request->operand[0], *name = work->request->operand[1];
 	const char *group = plan_group_name(work);
 	Vx__Config *config = work->after;
-
-	if (work->env->protocol < VX_PROTOCOL_IDENTITY) {
-		return plan_say(work, BUILD_PROTOCOL, group, work->env->protocol, "vxedit rename",
-				VX_PROTOCOL_IDENTITY);
-	}
-
 	Vx__Vol *vol = config_vol(config, old_name);
 	Vx__Plex *plex = config_plex(config, old_name);
 	Vx__Sd *sd = config_sd(config, old_name);

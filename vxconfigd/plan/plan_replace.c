@@ -75,7 +75,7 @@ static void volume_give_up(struct plan_work *work, Vx__Vol *vol)
 static int plex_lose(struct plan_work *work, Vx__Plex *plex, const Vx__Dm *dm)
 {
 	Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
-	bool force = plan_has_flag(work, "f");
+	bool force = work->flags.force;
 
 	if (vol == NULL) {
 		if (!force && !plex->is_log && plex->state == VX__PLEX_STATE__PLEX_STALE) {
@@ -254,6 +254,7 @@ static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 			  : "");
 }
 
+/* The operands are the disks whose lost labels were just restored. */
 int plan_replace_flush(struct plan_work *work)
 {
 	const Vx__Config *config = work->after;

@@ -9,12 +9,8 @@
 int plan_replace_remove(struct plan_work *work);
 /* vxdg -k adddisk */
 int plan_replace_add(struct plan_work *work);
-/* vxdg flush and vxdisk flush. The operands are the disks whose lost labels were just restored. */
-int plan_replace_flush(struct plan_work *work);
 /* A transaction that changes no record, and writes a checkpoint to every config copy (D23). */
 struct plan *plan_replace_checkpoint(const Vx__Config *config);
-/* vxdisk resize */
-int plan_disk_resize(struct plan_work *work);
 
 /*
  * Runs after config_follow(), which begins a FastResync generation for each plex that a plan

@@ -56,7 +56,7 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 		}
 	}
 	/* VxVM asks for -f only where the usage type says that the volume holds a file system. */
-	if (len < vol->len && !plan_has_flag(work, "f") &&
+	if (len < vol->len && !work->flags.force &&
 	    (work->request->compat < 2 || strcmp(vol->usetype, "gen") != 0)) {
 		return plan_say(work, SHRINK_LOSES, vol->name, (unsigned long long)len);
 	}

@@ -14,21 +14,6 @@
 
 #include "vxconfigd/plan/plan_work.h"
 
-/* plan_snapshot_mirror.c: the logs and mirrors of an origin. */
-int plan_snapshot_prepare(struct plan_work *work);
-int plan_snapshot_unprepare(struct plan_work *work);
-int plan_snapshot_add_mirror(struct plan_work *work);
-int plan_snapshot_remove_mirror(struct plan_work *work);
-
-/* plan_snapshot_take.c: vxassist snapshot, and vxsnap make. */
-int plan_snapshot_take(struct plan_work *work);
-int plan_snapshot_make(struct plan_work *work);
-
-/* plan_snapshot_back.c */
-int plan_snapshot_back(struct plan_work *work);
-int plan_snapshot_restore(struct plan_work *work);
-int plan_snapshot_clear(struct plan_work *work);
-
 /* plan_snapshot_finish.c: returns a plex for which the last step of V95 is due, or NULL. */
 const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config);
 /* Plans that step, as plan_make() does. -VX_E_STALE: none is due. */

@@ -118,8 +118,7 @@ static int sources_find(struct plan_work *work, const Vx__Vol *vol, struct sourc
 /* V95: returns the step that is left when the copy has ended, or NULL. The caller frees it. */
 static Vx__Returned *last_step_of(const struct plan_work *work, const Vx__Vol *vol)
 {
-	const char *destroy = plan_attr(work, "destroy");
-	bool restores = strcmp(work->request->verb, "restore") == 0;
+	bool restores = request_is(work->request, VERB_vxsnap_restore);
 
 	if (!restores && !work->request->refreshes) {
 		return NULL;
@@ -127,7 +126,7 @@ static Vx__Returned *last_step_of(const struct plan_work *work, const Vx__Vol *v
 
 	Vx__Returned *step = PROTO_NEW(vx__returned, Vx__Returned);
 
-	step->is_removed = destroy != NULL && strcmp(destroy, "yes") == 0;
+	step->is_removed = work->attrs.destroy.number != 0;
 	step->snapshot = proto_clone(vol);
 	step->snapshot->snapshot_time_s = restores ? vol->snapshot_time_s : 0;
 	return step;
@@ -200,7 +199,7 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 {
 	Vx__Vol *origin = snapshot_origin(work->after, vol);
 	struct sources sources = { .count = 0 };
-	bool fast = snapshot_is_tracked(work->after, vol) && !plan_has_flag(work, "o:nofmr");
+	bool fast = snapshot_is_tracked(work->after, vol) && !work->flags.no_fast_resync;
 	uint64_t since = fast ? origin->since : 0;
 	int error = back_check(work, vol, origin);
 
@@ -240,10 +239,10 @@ int plan_snapshot_back(struct plan_work *work)
 	for (size_t i = 0; error == 0 && i < work->request->n_operand; i++) {
 		Vx__Vol *vol = NULL;
 
-		error = snapshot_find(work, work->request->operand[i], plan_attr(work, "source"),
+		error = snapshot_find(work, work->request->operand[i], work->attrs.source.text,
 				      &vol);
 		if (error == 0) {
-			error = back_one(work, vol, plan_has_flag(work, "o:resyncfromreplica"));
+			error = back_one(work, vol, work->flags.from_replica);
 		}
 	}
 	return error;
@@ -251,7 +250,7 @@ int plan_snapshot_back(struct plan_work *work)
 
 int plan_snapshot_restore(struct plan_work *work)
 {
-	const char *source = plan_attr(work, "source");
+	const char *source = work->attrs.source.text;
 	Vx__Vol *vol = NULL;
 
 	if (source == NULL) {

@@ -14,14 +14,11 @@
 
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol)
 {
-	int error = plan_find_volume(work, name, out_vol);
+	int error = plan_find_volume(work, name, out_vol)
+			    ?: plan_check_feature(work, FEATURE_SNAPSHOTS, name);
 
 	if (error != 0) {
 		return error;
-	}
-	if (work->env->protocol < VX_PROTOCOL_IDENTITY) {
-		return plan_say(work, PROTOCOL_LOW, name, work->env->protocol,
-				VX_PROTOCOL_IDENTITY);
 	}
 	return volume_is_flat(*out_vol) ? 0 : plan_say(work, SNAP_LAYERED, name);
 }
@@ -57,7 +54,7 @@ static void placement_init(struct placement *placement, const struct plan_work *
 static void placement_read(struct placement *placement, const struct plan_work *work,
 			   const Vx__Vol *vol)
 {
-	const char *alloc = plan_attr(work, "alloc");
+	const char *alloc = work->attrs.alloc.text;
 
 	placement_init(placement, work, vol, work->request->operand + 1,
 		       work->request->n_operand - 1);
@@ -168,16 +165,13 @@ void plan_snapshot_remove_logs(struct plan_work *work, Vx__Vol *vol)
 
 int plan_snapshot_prepare(struct plan_work *work)
 {
-	protobuf_c_boolean drl = true;
-	unsigned int count = 0;
+	unsigned int count = value_or(&work->attrs.ndcomirs, 0);
 	Vx__Vol *vol = NULL;
 	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
 
-	error = error == 0 ? plan_attr_switch(work, "drl", &drl) : error;
-	error = error == 0 ? plan_attr_number(work, "ndcomirs", 1, VX_PLEXES_MAX - 1, 0, &count)
-			   : error;
-	if (error == 0 && !drl) {
-		error = plan_attr_bad(work, "drl", "the FastResync map is a part of the log");
+	if (error == 0 && !value_or(&work->attrs.drl, true)) {
+		error = plan_attr_bad(work, &work->attrs.drl,
+				      "the FastResync map is a part of the log");
 	}
 	if (error != 0 || volume_plexes(work->after, vol, true) > 0) {
 		return error;
@@ -268,7 +262,7 @@ static int mirror_remove(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 
 int plan_snapshot_remove_mirror(struct plan_work *work)
 {
-	const char *name = plan_attr(work, "plex");
+	const char *name = work->attrs.plex.text;
 	Vx__Plex *plex = NULL;
 	Vx__Vol *vol = NULL;
 	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
@@ -280,7 +274,8 @@ int plan_snapshot_remove_mirror(struct plan_work *work)
 		return error;
 	}
 	if (plex != NULL && !plex_is_snapshot_mirror(vol, plex)) {
-		return plan_attr_bad(work, "plex", "is no snapshot mirror of this volume");
+		return plan_attr_bad(work, &work->attrs.plex,
+				     "is no snapshot mirror of this volume");
 	}
 	plex = plex != NULL ? plex : mirror_choose(work->after, vol);
 	if (plex == NULL) {
@@ -288,7 +283,7 @@ int plan_snapshot_remove_mirror(struct plan_work *work)
 	}
 	error = mirror_remove(work, vol, plex);
 	/* vxsnap leaves the logs to its verb unprepare. */
-	if (error == 0 && strcmp(work->request->verb, "snapabort") == 0 &&
+	if (error == 0 && request_is(work->request, VERB_vxassist_snapabort) &&
 	    volume_plexes(work->after, vol, false) == 1 && vol->snapshot_of == 0 &&
 	    snapshot_first(work->after, vol) == NULL) {
 		plan_snapshot_remove_logs(work, vol);
@@ -305,7 +300,7 @@ int plan_snapshot_unprepare(struct plan_work *work)
 		return error;
 	}
 
-	bool force = plan_has_flag(work, "f");
+	bool force = work->flags.force;
 	Vx__Vol *snapshot = snapshot_first(work->after, vol);
 	Vx__Plex *plex = mirror_choose(work->after, vol);
 

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_layout.h"
 #include "vxconfigd/plan/plan_permissions.h"
@@ -145,8 +146,7 @@ static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx
 				  const Vx__Vol *earlier)
 {
 	const Vx__Vol *model = earlier != NULL ? earlier : origin;
-	const char *comment = earlier != NULL ? earlier->comment : "";
-	int error = plan_attr_comment(work, &comment);
+	const char *comment = work->attrs.comment.text ?: earlier != NULL ? earlier->comment : "";
 
 	for (size_t i = 0; earlier != NULL && i < earlier->n_tag; i++) {
 		PROTO_ADD(vol->tag, vol->n_tag, proto_clone(earlier->tag[i]));
@@ -159,12 +159,10 @@ static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx
 	proto_string_set(&vol->user, model->user);
 	proto_string_set(&vol->group, model->group);
 	vol->mode = model->mode;
-	vol->exclusive = model->exclusive;
-	vol->block = model->block;
+	vol->exclusive = value_or(&work->attrs.exclusive, model->exclusive);
+	vol->block = value_or(&work->attrs.block, model->block);
 	vol->sector_bytes = origin->sector_bytes;
-	error = error == 0 ? plan_attr_switch(work, "exclusive", &vol->exclusive) : error;
-	error = error == 0 ? plan_attr_switch(work, "block", &vol->block) : error;
-	return error == 0 ? plan_permissions(work, vol) : error;
+	return plan_permissions(work, vol);
 }
 
 /* The logs lie on the snapshot's own disks where they can, so that it depends on no others. */
@@ -349,11 +347,10 @@ static bool second_is_name(const struct plan_work *work)
 int plan_snapshot_take(struct plan_work *work)
 {
 	const Vx__Request *request = work->request;
-	bool all = plan_has_flag(work, "o:allvols");
-	unsigned int mirrors = 1;
-	int error = plan_attr_number(work, "nmirror", 1, VX_PLEXES_MAX - 1, 1, &mirrors);
+	bool all = work->flags.all_volumes;
+	unsigned int mirrors = value_or(&work->attrs.nmirror, 1);
+	int error = plan_check_twice(work, 0);
 
-	error = error == 0 ? plan_check_twice(work, 0) : error;
 	if (error != 0) {
 		return error;
 	}
@@ -456,7 +453,7 @@ static bool tuple_is_copy_on_write(const char *typed)
 	for (char *rest = text; !found && rest != NULL;) {
 		char *field = strsep(&rest, "/");
 
-		found = plan_list_has("cache cachesize autogrow ncachemirror snapvol snap",
+		found = text_list_has("cache cachesize autogrow ncachemirror snapvol snap",
 				      strsep(&field, "="));
 	}
 	free(text);

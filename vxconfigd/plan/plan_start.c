@@ -135,7 +135,7 @@ static int stop_one(struct plan_work *work, Vx__Vol *vol)
 {
 	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
 		plan_quiesce(work, vol->rid);
-		volume_stop(work->after, vol, !plan_has_flag(work, "f"));
+		volume_stop(work->after, vol, !work->flags.force);
 	}
 	return vol->layered ? plan_each_part(work, vol, stop_one) : 0;
 }

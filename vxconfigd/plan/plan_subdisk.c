@@ -9,15 +9,6 @@
 #include "vxconfigd/plan/plan_build.h"
 #include "vxconfigd/plan/plan_move.h"
 
-int build_check_protocol(struct plan_work *work)
-{
-	if (work->env->protocol >= VX_PROTOCOL_IDENTITY) {
-		return 0;
-	}
-	return plan_say(work, BUILD_PROTOCOL, plan_group_name(work), work->env->protocol,
-			work->request->tool, VX_PROTOCOL_IDENTITY);
-}
-
 /* ---- the shape of a plex ---- */
 
 struct shape {
@@ -216,8 +207,7 @@ static int subdisk_associate(struct plan_work *work, const Vx__Plex *plex, const
 int plan_subdisk_associate(struct plan_work *work)
 {
 	Vx__Plex *plex = NULL;
-	int error = build_check_protocol(work)
-			    ?: plan_find_plex(work, work->request->operand[0], &plex);
+	int error = plan_find_plex(work, work->request->operand[0], &plex);
 
 	for (size_t i = 1; i < work->request->n_operand && error == 0; i++) {
 		error = subdisk_associate(work, plex, work->request->operand[i]);
@@ -227,7 +217,7 @@ int plan_subdisk_associate(struct plan_work *work)
 
 static int subdisk_dissociate(struct plan_work *work, const char *name, uint64_t *out_plex_rid)
 {
-	bool remove = plan_has_flag(work, "o:rm");
+	bool remove = work->flags.remove;
 	Vx__Sd *sd;
 	int error = subdisk_find(work, name, &sd);
 
@@ -251,7 +241,7 @@ int plan_subdisk_dissociate(struct plan_work *work)
 {
 	size_t count = work->request->n_operand;
 	uint64_t plex_rid[VX_OPERANDS_MAX] = { 0 };
-	int error = build_check_protocol(work) ?: plan_check_twice(work, 0);
+	int error = plan_check_twice(work, 0);
 
 	for (size_t i = 0; i < count && error == 0; i++) {
 		error = subdisk_dissociate(work, work->request->operand[i], &plex_rid[i]);
@@ -275,7 +265,7 @@ int plan_subdisk_move(struct plan_work *work)
 	Vx__Sd *made[VX_OPERANDS_MAX];
 	uint64_t len = 0;
 	Vx__Sd *old = NULL;
-	int error = build_check_protocol(work) ?: plan_check_twice(work, 0);
+	int error = plan_check_twice(work, 0);
 
 	error = error ?: subdisk_find(work, work->request->operand[0], &old);
 	for (size_t i = 0; i < count && error == 0; i++) {

@@ -48,7 +48,7 @@ int plan_volume_verify(struct plan_work *work)
 		return plan_say(work, VERIFY_BUSY, vol->name);
 	}
 	vol->verify = id_number(work->request->txid.data); /* by which the utility asks for the result */
-	vol->verify_fix = plan_has_flag(work, "o:fix");
+	vol->verify_fix = work->flags.fix;
 	return plan_pace(work, vol);
 }
 

@@ -76,10 +76,10 @@ static Vx__VolState volume_first_state(const struct layout *layout)
 
 int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block)
 {
-	if (exclusive && block && work->env->protocol < VX_PROTOCOL_IDENTITY) {
-		return plan_say(work, USAGE,
-				"exclusive=on and block=on exclude each other before cluster protocol 24 "
-				"(vxdctl upgrade, once every node has the newer program)");
+	int error = exclusive && block ? plan_check_feature(work, FEATURE_EXCLUSIVE_BLOCK, NULL) : 0;
+
+	if (error != 0) {
+		return error;
 	}
 	if (exclusive && !vol->exclusive) {
 		plan_quiesce(work, vol->rid); /* V46: nobody opens it meanwhile */
@@ -202,7 +202,7 @@ static int make_read(struct plan_work *work, struct layout *out_layout, uint64_t
 
 	error = error == 0 ? plan_layout_read(work, 2, out_layout) : error;
 	if (error == 0 && out_layout->layered && out_layout->columns == 1) {
-		error = plan_space_protocol(work, "layout=concat-mirror");
+		error = plan_check_feature(work, FEATURE_CONCAT_MIRROR, NULL);
 	}
 	return error == 0 && largest ? query_largest(work, out_layout, out_len) : error;
 }
@@ -288,15 +288,14 @@ int plan_volume_remove(struct plan_work *work)
 
 int plan_volume_set(struct plan_work *work)
 {
-	const char *comment = NULL;
-	int error = plan_attr_comment(work, &comment);
+	const char *comment = work->attrs.comment.text;
+	int error = 0;
 
-	if (error == 0 && work->request->n_attr == 0) {
+	if (work->request->n_attr == 0) {
 		error = plan_say(work, USAGE,
 				 "vxvol set: name an attribute: comment=TEXT, exclusive=on|off, block=on|off");
 	}
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
-		protobuf_c_boolean exclusive, block;
 		Vx__Vol *vol;
 
 		error = plan_find_whole(work, work->request->operand[i], &vol);
@@ -306,11 +305,8 @@ int plan_volume_set(struct plan_work *work)
 		if (comment != NULL) {
 			proto_string_set(&vol->comment, comment);
 		}
-		exclusive = vol->exclusive;
-		block = vol->block;
-		error = plan_attr_switch(work, "exclusive", &exclusive);
-		error = error == 0 ? plan_attr_switch(work, "block", &block) : error;
-		error = error == 0 ? plan_access(work, vol, exclusive, block) : error;
+		error = plan_access(work, vol, value_or(&work->attrs.exclusive, vol->exclusive),
+				    value_or(&work->attrs.block, vol->block));
 	}
 	return error;
 }

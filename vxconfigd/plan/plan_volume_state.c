@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Planning for vxvol resync, maint and set len=. */
-#include "vxconfigd/plan/plan_volume_state.h"
+#include "vxconfigd/plan/plan_work.h"
 
 static int resync_one(struct plan_work *work, Vx__Vol *vol)
 {
@@ -55,7 +55,7 @@ static int length_set(struct plan_work *work, char *name, const char *text, uint
 
 int plan_volume_set_length(struct plan_work *work)
 {
-	const char *text = plan_attr(work, "len");
+	const char *text = work->attrs.len.text;
 	uint64_t len = 0;
 
 	if (text == NULL || record_size_parse(text, &len) != 0) {

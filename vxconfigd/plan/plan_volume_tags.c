@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/plan/plan_disk_policy.h"
 
 struct typed_tag {
 	char name[VX_NAME_MAX + 2]; /* A name that is too long stays invalid when it is cut. */
@@ -28,7 +27,7 @@ static int tag_read(struct plan_work *work, const char *word, struct typed_tag *
 		return plan_say(work, TAG_INVALID,
 				"its value must be one line of at most 63 bytes of UTF-8");
 	}
-	return plan_space_protocol(work, "a volume tag");
+	return 0;
 }
 
 static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word, const char *fallback)
@@ -67,9 +66,9 @@ static int tag_take(struct plan_work *work, Vx__Vol *vol, const char *word, char
 
 int plan_volume_tags_initial(struct plan_work *work, Vx__Vol *vol)
 {
-	const char *typed = plan_attr(work, "tag");
+	const char *typed = work->attrs.tag.text;
 	char *list = typed != NULL ? proto_string(typed) : NULL;
-	int error = 0;
+	int error = list != NULL ? plan_check_feature(work, FEATURE_VOLUME_TAGS, NULL) : 0;
 
 	for (char *rest = list; rest != NULL && error == 0;) {
 		error = tag_store(work, vol, strsep(&rest, ","), "");

@@ -8,8 +8,4 @@
 /* Gives a new volume the tags of the attribute tag=NAME[=VALUE][,...]. */
 int plan_volume_tags_initial(struct plan_work *work, Vx__Vol *vol);
 
-int plan_volume_tags_set(struct plan_work *work);     /* VOLUME NAME[=VALUE]... */
-int plan_volume_tags_remove(struct plan_work *work);  /* VOLUME NAME[=VALUE]... */
-int plan_volume_tags_replace(struct plan_work *work); /* VOLUME OLD NEW[=VALUE] */
-
 #endif

@@ -10,38 +10,9 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "base/text.h"
 
 #define NAME_BASE_MAX (VX_NAME_MAX - 6) /* leaves room for '-' and five digits */
 #define NAME_NUMBERS 65536
-#define COMMENT_BYTES_MAX 40 /* as the original */
-
-bool plan_list_has(const char *list, const char *word)
-{
-	size_t length = strlen(word);
-
-	for (const char *at = list; *at != '\0';) {
-		size_t end = strcspn(at, " ");
-
-		if (end == length && strncmp(at, word, end) == 0) {
-			return true;
-		}
-		at += end + strspn(at + end, " ");
-	}
-	return false;
-}
-
-int plan_check_attrs(struct plan_work *work, const char *known)
-{
-	for (size_t i = 0; i < work->request->n_attr; i++) {
-		const char *key = work->request->attr[i]->key;
-
-		if (!plan_list_has(known, key)) {
-			return plan_say(work, ATTR_UNKNOWN, key, known[0] != '\0' ? known : "none");
-		}
-	}
-	return 0;
-}
 
 int plan_check_twice(struct plan_work *work, size_t first)
 {
@@ -62,81 +33,15 @@ const char *plan_group_name(const struct plan_work *work)
 	return work->after->dg->name;
 }
 
-bool plan_has_flag(const struct plan_work *work, const char *flag)
+int plan_attr_bad(struct plan_work *work, const struct value *value, const char *why)
 {
-	for (size_t i = 0; i < work->request->n_flag; i++) {
-		if (strcmp(work->request->flag[i], flag) == 0) {
-			return true;
-		}
-	}
-	return false;
+	return plan_say(work, ATTR_INVALID, value->key, value->text, why);
 }
 
-const char *plan_attr(const struct plan_work *work, const char *key)
+int plan_check_feature(struct plan_work *work, enum feature feature, const char *subject)
 {
-	for (size_t i = work->request->n_attr; i > 0; i--) {
-		if (strcmp(work->request->attr[i - 1]->key, key) == 0) {
-			return work->request->attr[i - 1]->value;
-		}
-	}
-	return NULL;
-}
-
-int plan_attr_bad(struct plan_work *work, const char *key, const char *why)
-{
-	return plan_say(work, ATTR_INVALID, key, plan_attr(work, key), why);
-}
-
-int plan_attr_number(struct plan_work *work, const char *key, unsigned int min, unsigned int max,
-		     unsigned int fallback, unsigned int *out_number)
-{
-	const char *value = plan_attr(work, key);
-	char why[64];
-	size_t length;
-	unsigned long number;
-
-	if (value == NULL) {
-		*out_number = fallback;
-		return 0;
-	}
-	length = strspn(value, "0123456789");
-	number = length >= 1 && length <= 9 ? strtoul(value, NULL, 10) : 0;
-	if (length < 1 || length > 9 || value[length] != '\0' || number < min || number > max) {
-		snprintf(why, sizeof(why), "a number from %u to %u is needed", min, max);
-		return plan_attr_bad(work, key, why);
-	}
-	*out_number = (unsigned int)number;
-	return 0;
-}
-
-int plan_attr_switch(struct plan_work *work, const char *key, protobuf_c_boolean *out_on)
-{
-	const char *value = plan_attr(work, key);
-
-	if (value != NULL && strcmp(value, "on") != 0 && strcmp(value, "off") != 0) {
-		return plan_attr_bad(work, key, "on or off");
-	}
-	if (value != NULL) {
-		*out_on = strcmp(value, "on") == 0;
-	}
-	return 0;
-}
-
-int plan_attr_comment(struct plan_work *work, const char **out_comment)
-{
-	const char *comment = plan_attr(work, "comment");
-
-	if (comment == NULL) {
-		return 0;
-	}
-	if (strlen(comment) > COMMENT_BYTES_MAX) {
-		return plan_attr_bad(work, "comment", "is longer than 40 bytes");
-	}
-	if (!text_is_plain(comment)) {
-		return plan_attr_bad(work, "comment", "is not one line of text in UTF-8");
-	}
-	*out_comment = comment;
-	return 0;
+	return feature_check(feature, work->env->protocol, work->request->tool,
+			     subject ?: plan_group_name(work), work->reply);
 }
 
 int plan_find_volume(struct plan_work *work, const char *name, Vx__Vol **out_vol)

@@ -10,6 +10,8 @@
 #define VX_VXCONFIGD_PLAN_WORK_H
 
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/plan/attributes.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/metadata/record.h"
 
@@ -17,6 +19,8 @@ struct plan_work {
 	const Vx__Config *before; /* NULL: vxdg init */
 	Vx__Config *after;
 	const Vx__Request *request;
+	struct flags flags; /* of the request that was typed, as are the attributes */
+	struct attributes attrs;
 	const struct plan_env *env;
 	struct plan *plan;
 	Vx__Reply *reply;
@@ -36,58 +40,20 @@ struct plan_work {
 #define plan_say(work, name, ...) \
 	message_add((work)->reply, (work)->request->tool, MSG_##name, ##__VA_ARGS__)
 
-/* What a table row of plan.c calls. */
-int plan_group_init(struct plan_work *work);
-int plan_group_add_disks(struct plan_work *work);
-int plan_group_remove_disks(struct plan_work *work);
-int plan_group_destroy(struct plan_work *work);
-int plan_group_deport(struct plan_work *work);
-int plan_group_set(struct plan_work *work);
-int plan_volume_make(struct plan_work *work);
-int plan_volume_remove(struct plan_work *work);
-int plan_volume_start(struct plan_work *work);
-int plan_volume_stop(struct plan_work *work);
-int plan_volume_start_all(struct plan_work *work);
-int plan_volume_stop_all(struct plan_work *work);
-int plan_volume_read_policy(struct plan_work *work);
-int plan_volume_set(struct plan_work *work);
-int plan_volume_recover(struct plan_work *work);
-int plan_plex_detach(struct plan_work *work);
-int plan_plex_fix(struct plan_work *work);
-int plan_plex_dissociate(struct plan_work *work);
-int plan_plex_attach(struct plan_work *work);
-int plan_plex_move(struct plan_work *work);
-int plan_plex_copy(struct plan_work *work);
-int plan_volume_mirror(struct plan_work *work);
-int plan_volume_add_log(struct plan_work *work);
-int plan_volume_resize(struct plan_work *work);
-int plan_volume_verify(struct plan_work *work);
-int plan_task_pause(struct plan_work *work); /* and resume */
-int plan_task_set(struct plan_work *work);
-int plan_task_abort(struct plan_work *work);
-
-/* Is word in list, whose words are separated by blanks? */
-bool plan_list_has(const char *list, const char *word);
-/* Are all attributes in known? Else the message. */
-int plan_check_attrs(struct plan_work *work, const char *known);
+/* The planners of api/verbs.def. */
+#define VERB(tool, verb, ...)
+#define PLANNED(tool, verb, planner, ...) int planner(struct plan_work *work);
+#include "vxconfigd/api/verbs.def"
 
 /* Is no operand from `first` on given twice? Else the message. */
 int plan_check_twice(struct plan_work *work, size_t first);
 
 /* The name of the group that is planned for. */
 const char *plan_group_name(const struct plan_work *work);
-bool plan_has_flag(const struct plan_work *work, const char *flag);
-/* Value of an attribute, the last one if it is given twice; NULL if it is not given. */
-const char *plan_attr(const struct plan_work *work, const char *key);
-/* Value as a number from min to max, fallback if it is not given. */
-int plan_attr_number(struct plan_work *work, const char *key, unsigned int min, unsigned int max,
-		     unsigned int fallback, unsigned int *out_number);
-/* Value as on or off; *out_on is left alone if it is not given. */
-int plan_attr_switch(struct plan_work *work, const char *key, protobuf_c_boolean *out_on);
-/* comment=, a short line of text; *out_comment is left alone if it is not given. */
-int plan_attr_comment(struct plan_work *work, const char **out_comment);
-/* Adds ATTR_INVALID for a key that is given. */
-int plan_attr_bad(struct plan_work *work, const char *key, const char *why);
+/* Adds ATTR_INVALID for an attribute that is given. */
+int plan_attr_bad(struct plan_work *work, const struct value *value, const char *why);
+/* Refuses a feature that the cluster's protocol lacks. The message names the subject; NULL: the group. */
+int plan_check_feature(struct plan_work *work, enum feature feature, const char *subject);
 
 /* Objects of `after` by name, or the message that they do not exist. */
 int plan_find_volume(struct plan_work *work, const char *name, Vx__Vol **out_vol);
@@ -145,6 +111,8 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol);
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol);
 /* Begins to attach the plex, or the message. named: -o fmr, if it is given, is meant for all its disks. */
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named);
+/* vxmend fix clean */
+int plan_plex_fix(struct plan_work *work);
 /* vxassist remove mirror, log: operands from 1 on. */
 int plan_plex_reduce(struct plan_work *work);
 

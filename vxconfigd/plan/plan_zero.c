@@ -2,8 +2,6 @@
 /* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
 #include "vxconfigd/plan/plan_zero.h"
 
-#include "vxconfigd/plan/plan_disk_policy.h"
-
 static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
 {
 	vol->zeroing = work->after->next_rid++;
@@ -13,7 +11,7 @@ static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
 
 int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
 {
-	int error = plan_space_protocol(work, "zeroing a volume");
+	int error = plan_check_feature(work, FEATURE_ZEROING, NULL);
 
 	if (error == 0 && vol->layered) {
 		vol->zeroing = work->after->next_rid++;

@@ -115,7 +115,8 @@ static int query_begin(const Vx__Config *config, const Vx__Request *request, Vx_
 		       struct plan_work *out_work)
 {
 	struct plan_work work = {
-		.before = config, .after = (Vx__Config *)config, .request = request, .reply = reply
+		.before = config, .after = (Vx__Config *)config, .request = request, .reply = reply,
+		.flags = request_flags(request)
 	};
 	const char *group = plan_group(request);
 
@@ -142,19 +143,19 @@ int query_largest(struct plan_work *work, const struct layout *layout, uint64_t 
 
 int query_max_size(const Vx__Config *config, const Vx__Request *request, Vx__Reply *reply)
 {
+	const struct verb *verb = &verb_table[VERB_vxassist_maxsize];
+	const char *flag = verb_unknown_flag(verb, request);
 	struct plan_work work;
 	struct layout layout;
 	int error = query_begin(config, request, reply, &work);
 
-	for (size_t i = 0; error == 0 && i < request->n_flag; i++) {
-		if (strncmp(request->flag[i], "o:", 2) == 0 && strcmp(request->flag[i], "o:ordered") != 0) {
-			error = plan_say(&work, USAGE, "maxsize: -o takes only the word ordered");
-		}
+	if (error == 0 && flag != NULL && strncmp(flag, "o:", 2) == 0) {
+		error = plan_say(&work, USAGE, "maxsize: -o takes only the word ordered");
 	}
-	if (error == 0 && strcmp(request->verb, "maxgrow") == 0) {
+	if (error == 0 && request_is(request, VERB_vxassist_maxgrow)) {
 		return query_max_growth(&work);
 	}
-	error = error == 0 ? plan_check_attrs(&work, LAYOUT_ATTRS) : error;
+	error = error ?: attributes_check(verb, request, reply) ?: attributes_decode(verb, request, &work.attrs, reply);
 	error = error == 0 ? plan_layout_read(&work, 0, &layout) : error;
 	return error == 0 ? query_largest(&work, &layout, &reply->max_size) : error;
 }

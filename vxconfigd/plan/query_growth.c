@@ -49,7 +49,8 @@ int query_max_growth(struct plan_work *work)
 		return plan_say(work, USAGE, "vxassist -g GROUP maxgrow VOLUME [[!]MEDIA...]");
 	}
 
-	int error = plan_check_attrs(work, "");
+	int error =
+		attributes_check(&verb_table[VERB_vxassist_maxgrow], work->request, work->reply);
 
 	error = error == 0 ? growth_try(work, 1, work->reply) : error;
 	if (error != 0) {

@@ -7,16 +7,15 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/record.h"
 
 #define PACKET_OTHER_BYTES 64 /* of the packet around a proposal */
 
 bool share_allows(const Vx__Request *request)
 {
-	for (size_t i = 0; i < request->n_flag; i++) {
-		if (strcmp(request->flag[i], "dry-run") == 0) {
-			return false;
-		}
+	if (request_flags(request).dry_run) {
+		return false;
 	}
 	/* A snapshot freezes file systems and merges logs, which no other change is to wait for or disturb. */
 	if (strcmp(request->tool, "vxsnap") == 0 || strncmp(request->verb, "snap", strlen("snap")) == 0) {

@@ -101,8 +101,7 @@ static int clone_check_device(const struct clone_import *import, const struct di
 		return 0;
 	}
 	if (disk_is_of_other_history(device) && label->host[0] != '\0' &&
-	    strcmp(label->host, import->configd->host) != 0 &&
-	    !request_has_flag(req->request, "C")) {
+	    strcmp(label->host, import->configd->host) != 0 && !request_flags(req->request).clear) {
 		return clone_fail(import,
 				  "host %s may use device %s as a disk (-C takes it anyway)",
 				  label->host, device->device);
@@ -114,7 +113,7 @@ static int clone_check_device(const struct clone_import *import, const struct di
 	}
 	if (label->cluster[0] != '\0' &&
 	    strcmp(label->cluster, import->configd->cluster.cluster) != 0 &&
-	    !request_has_flag(req->request, "C")) {
+	    !request_flags(req->request).clear) {
 		return clone_fail(import,
 				  "cluster %s may use device %s as a disk (-C takes it anyway)",
 				  label->cluster, device->device);
@@ -241,14 +240,14 @@ static int clone_check_set(struct clone_import *import)
 		bool converted = disk_is_seen(import->configd->disks, dm->diskid);
 
 		if (device == NULL && !converted && !dm->removed &&
-		    !request_has_flag(req->request, "f")) {
+		    !request_flags(req->request).force) {
 			return clone_fail(
 				import,
 				"node %s, the master, sees no clone of disk %s (-f imports "
 				"the clones without it)",
 				import->configd->cluster.node, dm->name);
 		}
-		if (device != NULL && request_has_flag(req->request, "dry-run")) {
+		if (device != NULL && request_flags(req->request).dry_run) {
 			snprintf(text, sizeof(text),
 				 "update  device %.200s becomes disk %s of the new disk group %s",
 				 device->device, dm->name, config->dg->name);
@@ -314,7 +313,7 @@ static int clone_check_found(struct clone_import *import, const struct copies_fo
 					    "another one",
 					    clone_new_name(import), import->new_dgid);
 	}
-	if (config == NULL || (found->error != 0 && !request_has_flag(req->request, "f"))) {
+	if (config == NULL || (found->error != 0 && !request_flags(req->request).force)) {
 		return clone_fail(import, "its clones: %s",
 				  found->reason[0] != '\0' ? found->reason
 							   : "they hold no configuration");
@@ -347,7 +346,7 @@ static void clone_on_read(void *ctx, struct copies_found *found)
 		}
 	}
 	rc = clone_check_set(import);
-	if (rc != 0 || request_has_flag(import->req->request, "dry-run")) {
+	if (rc != 0 || request_flags(import->req->request).dry_run) {
 		clone_end(import, rc);
 	} else {
 		clone_convert_next(import, 0, "");
@@ -384,7 +383,7 @@ static int clone_read(struct clone_import *import)
 	if (rc != 0) {
 		return clone_fail(import, "%s", vx_strerror(rc));
 	}
-	copies_force(import->copies, resumes || request_has_flag(import->req->request, "f"));
+	copies_force(import->copies, resumes || request_flags(import->req->request).force);
 	copies_read(import->copies, UINT64_MAX, clone_on_read, import);
 	return 0;
 }
@@ -398,7 +397,7 @@ static int clone_check_options(const struct clone_import *import)
 	if (rc != 0) {
 		return rc;
 	}
-	if (name == NULL || !request_has_flag(req->request, "o:useclonedev=on") ||
+	if (name == NULL || !request_flags(req->request).use_clones ||
 	    strcmp(name, plan_group(req->request)) == 0) {
 		return clone_fail(import, "-o updateid needs -o useclonedev=on, and another name "
 					  "for the new group (-n NEW-NAME)");

@@ -16,20 +16,19 @@
 
 const char *import_new_name(const Vx__Request *request)
 {
-	return request_flag_value(request, "n=");
+	return request_flags(request).new_name;
 }
 
 bool import_needs_identity(const Vx__Request *request)
 {
-	return import_new_name(request) != NULL || request_has_flag(request, "o:useclonedev=on");
+	return import_new_name(request) != NULL || request_flags(request).use_clones;
 }
 
 struct group *import_group(struct configd *configd, const Vx__Request *request)
 {
 	const char *word = plan_group(request);
 
-	if (word == NULL || import_new_name(request) != NULL ||
-	    request_has_flag(request, "o:updateid")) {
+	if (word == NULL || import_new_name(request) != NULL || request_flags(request).update_id) {
 		return NULL;
 	}
 
@@ -50,20 +49,11 @@ int import_check_options(struct request *req)
 {
 	const Vx__Request *request = req->request;
 	const char *name = import_new_name(request);
+	const struct verb *verb = &verb_table[VERB_vxdg_import];
+	const char *flag = verb_unknown_flag(verb, request);
 
-	for (size_t i = 0; i < request->n_flag; i++) {
-		const char *flag = request->flag[i];
-
-		if (strncmp(flag, "o:", 2) == 0 && strcmp(flag, "o:useclonedev=on") != 0 &&
-		    strcmp(flag, "o:useclonedev=off") != 0 && strcmp(flag, "o:updateid") != 0 &&
-		    strcmp(flag, "o:degraded") != 0 && strcmp(flag, IMPORT_OVERRIDE) != 0 &&
-		    strcmp(flag, "o:autoimport") != 0 &&
-		    strncmp(flag, IMPORT_SELECT, strlen(IMPORT_SELECT)) != 0 &&
-		    strncmp(flag, IMPORT_FENCED, strlen(IMPORT_FENCED)) != 0) {
-			return import_say(req, ATTR_UNKNOWN, flag + 2,
-					  "useclonedev=on|off updateid degraded autoimport "
-					  "fenced=HOSTID:SECONDS selectcp=DISK overridessb");
-		}
+	if (flag != NULL && strncmp(flag, "o:", 2) == 0) {
+		return import_say(req, ATTR_UNKNOWN, flag + 2, verb->words);
 	}
 	if (name != NULL && !record_name_valid(name)) {
 		return import_say(req, NAME_INVALID, name);

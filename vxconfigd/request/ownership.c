@@ -21,7 +21,7 @@
 /* Returns the time of the fencing, or 0 if the option is missing or malformed. */
 static uint64_t fenced_at_s(const Vx__Request *request)
 {
-	const char *value = request_flag_value(request, IMPORT_FENCED);
+	const char *value = request_flags(request).fenced;
 	const char *colon = value != NULL ? strchr(value, ':') : NULL;
 
 	if (colon == NULL || colon == value || colon[1 + strspn(colon + 1, "0123456789")] != '\0') {
@@ -32,8 +32,7 @@ static uint64_t fenced_at_s(const Vx__Request *request)
 
 bool ownership_is_passed(const Vx__Request *request)
 {
-	return request_flag_value(request, "n=") != NULL ||
-	       request_flag_value(request, "h=") != NULL;
+	return request_flags(request).new_name != NULL || request_flags(request).host != NULL;
 }
 
 int ownership_check_options(struct request *req)
@@ -41,14 +40,13 @@ int ownership_check_options(struct request *req)
 	const Vx__Request *request = req->request;
 	const char *why = NULL;
 
-	if (request_has_flag(request, "t") && request_has_flag(request, "s")) {
+	if (request_flags(request).temporary && request_flags(request).shared) {
 		why = "-t is for private disk groups; the cluster imports a shared one at each "
 		      "start";
-	} else if (request_has_flag(request, "t") && import_new_name(request) != NULL) {
+	} else if (request_flags(request).temporary && import_new_name(request) != NULL) {
 		why = "vxha has no temporary names; import it with -n alone, and give it its old "
 		      "name back with vxdg -n OLD-NAME deport";
-	} else if (request_flag_value(request, IMPORT_FENCED) != NULL &&
-		   fenced_at_s(request) == 0) {
+	} else if (request_flags(request).fenced != NULL && fenced_at_s(request) == 0) {
 		why = "-o fenced= takes HOSTID:SECONDS, with the time of the fencing since 1970";
 	}
 	return why != NULL ? ownership_say(req, IMPORT_OPTIONS, plan_group(request), why) : 0;
@@ -56,12 +54,12 @@ int ownership_check_options(struct request *req)
 
 static struct owner_wish wish_of(const Vx__Request *request)
 {
-	const char *fenced = request_flag_value(request, IMPORT_FENCED);
-	bool is_automatic = request_has_flag(request, "o:autoimport");
+	const char *fenced = request_flags(request).fenced;
+	bool is_automatic = request_flags(request).auto_import;
 	struct owner_wish wish = { .way = is_automatic ? OWNER_RESUMES : OWNER_IMPORTS,
-				   .clears_lock = request_has_flag(request, "C"),
-				   .is_forced = request_has_flag(request, "f") ||
-						request_has_flag(request, "o:useclonedev=on"),
+				   .clears_lock = request_flags(request).clear,
+				   .is_forced = request_flags(request).force ||
+						request_flags(request).use_clones,
 				   .fenced_s = fenced_at_s(request) };
 
 	if (wish.fenced_s != 0) {
@@ -83,7 +81,7 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 
 	snprintf(owner, sizeof(owner), "%s %s", ruling->is_cluster ? "cluster" : "host",
 		 ruling->name);
-	if (ruling->verdict == OWNER_IS_OTHER && request_has_flag(req->request, "o:autoimport")) {
+	if (ruling->verdict == OWNER_IS_OTHER && request_flags(req->request).auto_import) {
 		return ownership_say(req, IMPORT_NOT_OWN, group);
 	}
 	if (ruling->verdict == OWNER_IS_OTHER) {
@@ -125,11 +123,9 @@ int ownership_check_import(struct request *req, const char *dgid, const struct c
 
 	int error = ownership_refuse(req, dgid, found, &ruling);
 
-	if (error == 0 && found->config != NULL && !found->config->dg->shared &&
-	    protocol < VX_PROTOCOL_IDENTITY) {
-		return ownership_say(req, PRIVATE_PROTOCOL, found->config->dg->name,
-				     "the import of a private group", VX_PROTOCOL_IDENTITY,
-				     protocol);
+	if (error == 0 && found->config != NULL && !found->config->dg->shared) {
+		return feature_check(FEATURE_PRIVATE_IMPORT, protocol, req->request->tool,
+				     found->config->dg->name, req->reply);
 	}
 	return error;
 }
@@ -147,7 +143,7 @@ int ownership_enter(struct request *req, const struct copies_found *found)
 		return ownership_say(req, IMPORT_FAILED, dg->name,
 				     "another disk group has got that name meanwhile");
 	}
-	if (request_has_flag(req->request, "dry-run")) {
+	if (request_flags(req->request).dry_run) {
 		return tenure_watch(req->configd, found, &wish) ? -VX_E_AGAIN : 0;
 	}
 
@@ -171,13 +167,15 @@ int ownership_enter(struct request *req, const struct copies_found *found)
 
 int ownership_plan_deport(struct request *req)
 {
-	const char *name = request_flag_value(req->request, "n=");
-	const char *host = request_flag_value(req->request, "h=");
+	const char *name = request_flags(req->request).new_name;
+	const char *host = request_flags(req->request).host;
 	uint32_t protocol = req->configd->cluster.view->protocol;
+	int error = feature_check(ownership_is_passed(req->request) ? FEATURE_PASSING_DEPORT
+								    : FEATURE_NONE,
+				  protocol, req->request->tool, req->group->name, req->reply);
 
-	if (ownership_is_passed(req->request) && protocol < VX_PROTOCOL_IDENTITY) {
-		return ownership_say(req, PRIVATE_PROTOCOL, req->group->name,
-				     "a deport with -n or -h", VX_PROTOCOL_IDENTITY, protocol);
+	if (error != 0) {
+		return error;
 	}
 	if (name != NULL && !record_name_valid(name)) {
 		return ownership_say(req, NAME_INVALID, name);

@@ -6,8 +6,6 @@
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/request/import_find.h"
 
-#define IMPORT_FENCED "o:fenced=" /* HOSTID:SECONDS: that host was fenced at that time */
-
 /* Returns true if a deport renames the group or locks it for a host. */
 bool ownership_is_passed(const Vx__Request *request);
 

@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/copies_place.h"
 #include "vxconfigd/group/disk_ranks.h"
@@ -41,7 +42,7 @@ static const char *import_tool(const struct import *import)
 
 static bool import_is_forced(const Vx__Request *request)
 {
-	return request_has_flag(request, "f") || group_history_is_chosen(request);
+	return request_flags(request).force || group_history_is_chosen(request);
 }
 
 static void import_end(struct import *import, int error)
@@ -73,7 +74,7 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	struct request *req = import->req;
 	char reason[VX_REASON_MAX];
 
-	if (request_has_flag(req->request, "o:degraded")) {
+	if (request_flags(req->request).degraded) {
 		return 0;
 	}
 	for (size_t i = 0; i < config->n_dm && !import_is_forced(req->request); i++) {
@@ -91,41 +92,40 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	return 0;
 }
 
-/* V98: a node of an older protocol would return other data for the sectors that a plex lists. */
-static int import_check_unreadable(struct import *import, const Vx__Config *config)
+static int import_check_feature(struct import *import, const Vx__Config *config, enum feature feature,
+				const char *format, const char *name)
 {
 	char reason[VX_REASON_MAX];
 
-	for (size_t i = 0; request_protocol(import->req->configd) < VX_PROTOCOL_HEALTH && i < config->n_plex; i++) {
-		if (config->plex[i]->unreadable[0] != '\0') {
-			snprintf(reason, sizeof(reason),
-				 "plex %s lists unreadable sectors, which needs cluster protocol %u (vxdctl upgrade)",
-				 config->plex[i]->name, VX_PROTOCOL_HEALTH);
-			return message_add(import->req->reply, import_tool(import), MSG_IMPORT_FAILED,
-					   config->dg->name, reason);
-		}
-	}
-	return 0;
-}
-
-/* V91: a node of an older protocol would offer the volume while another node zeroes it. */
-static int import_check_zeroing(struct import *import, const Vx__Config *config)
-{
-	char reason[VX_REASON_MAX];
-
-	if (request_protocol(import->req->configd) >= VX_PROTOCOL_IDENTITY) {
+	if (protocol_has(request_protocol(import->req->configd), feature)) {
 		return 0;
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
+	snprintf(reason, sizeof(reason), format, name);
+	text_append(reason, sizeof(reason), ", which needs cluster protocol %u (vxdctl upgrade)", feature_protocol(feature));
+	return message_add(import->req->reply, import_tool(import), MSG_IMPORT_FAILED, config->dg->name, reason);
+}
+
+/*
+ * A node of an older protocol would offer a volume while another node zeroes it (V91), and would
+ * return other data for the sectors that a plex lists (V98).
+ */
+static int import_check_features(struct import *import, const Vx__Config *config)
+{
+	int error = 0;
+
+	for (size_t i = 0; error == 0 && i < config->n_vol; i++) {
 		if (config->vol[i]->zeroing != 0) {
-			snprintf(reason, sizeof(reason),
-				 "volume %s is being zeroed, which needs cluster protocol %u (vxdctl upgrade)",
-				 config->vol[i]->name, VX_PROTOCOL_IDENTITY);
-			return message_add(import->req->reply, import_tool(import), MSG_IMPORT_FAILED,
-					   config->dg->name, reason);
+			error = import_check_feature(import, config, FEATURE_ZEROING, "volume %s is being zeroed",
+						     config->vol[i]->name);
 		}
 	}
-	return 0;
+	for (size_t i = 0; error == 0 && i < config->n_plex; i++) {
+		if (config->plex[i]->unreadable[0] != '\0') {
+			error = import_check_feature(import, config, FEATURE_UNREADABLE, "plex %s lists unreadable sectors",
+						     config->plex[i]->name);
+		}
+	}
+	return error;
 }
 
 /* The contents as they will be once they are in force. */
@@ -143,7 +143,7 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->attempt = req->attempt;
 	propose->kind = VX__TXN_KIND__TXN_IMPORT;
 	propose->nodeid = req->nodeid;
-	propose->dry_run = request_has_flag(req->request, "dry-run");
+	propose->dry_run = request_flags(req->request).dry_run;
 	propose->forced = import_is_forced(req->request);
 	propose->by_name = import->target.by_name;
 	proto_string_set(&config->dg->name, req->group->name);
@@ -163,13 +163,13 @@ static int import_propose(struct import *import, Vx__Config *config)
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster),
-			!propose->forced && !request_has_flag(req->request, "o:useclonedev=on"));
+			!propose->forced && !request_flags(req->request).use_clones);
 	losses_tell(found, config);
 	propose->delta = config_diff(found, config);
 	proto_free(found);
 	import_need_disks(configd, config, propose);
 	group_config_own(configd, config);
-	propose->temporary = config->dg->temporary = request_has_flag(req->request, "t");
+	propose->temporary = config->dg->temporary = request_flags(req->request).temporary;
 	propose->locked_s = config->dg->locked_s;
 	config->epoch = cview_epoch(&configd->cluster);
 	config->seq++;
@@ -194,7 +194,7 @@ static int import_check_proof(struct import *import, const struct copies_found *
 	if (life == NULL || !import->target.ours) {
 		return 0;
 	}
-	if (req->view_asked || request_has_flag(req->request, "dry-run")) {
+	if (req->view_asked || request_flags(req->request).dry_run) {
 		snprintf(reason, sizeof(reason), UNPROVEN_TEXT "%s", life->name,
 			 req->view_asked
 				 ? ": try again"
@@ -268,13 +268,13 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
-	} else if (import_check_zeroing(import, found->config) != 0 || import_check_unreadable(import, found->config) != 0) {
+	} else if (import_check_features(import, found->config) != 0) {
 		rc = -VX_E_INVAL;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if ((rc = ownership_enter(req, found)) != 0) {
 		log_debug("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
-	} else if (import_needs_epoch(import, found) && !request_has_flag(req->request, "dry-run")) {
+	} else if (import_needs_epoch(import, found) && !request_flags(req->request).dry_run) {
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
 		configd->cluster.epoch_floor = MAX(found->max_epoch, import_highest_epoch(import, found));
@@ -320,7 +320,7 @@ static void import_promote(struct import *import)
 	const struct import_target *target = &import->target;
 	struct request *req = import->req;
 
-	if (request_has_flag(req->request, "dry-run")) {
+	if (request_flags(req->request).dry_run) {
 		for (size_t i = 0; i < target->copy_count; i++) {
 			char text[VX_REASON_MAX];
 
@@ -340,7 +340,7 @@ static void import_on_scanned(void *ctx)
 	struct import *import = ctx;
 	struct request *req = import->req;
 	struct copies *copies;
-	bool promotes = request_has_flag(req->request, "o:useclonedev=on") && !req->promoted;
+	bool promotes = request_flags(req->request).use_clones && !req->promoted;
 	int rc = req->configd->cluster.member ? import_find(req, promotes, &import->target) : -VX_E_NOTMEMBER;
 
 	if (rc != 0) {
@@ -369,7 +369,7 @@ static void import_on_scanned(void *ctx)
 
 bool request_import_may(const struct group *group, const Vx__Request *request)
 {
-	return group->state == GROUP_DISABLED && strcmp(request->verb, "import") == 0;
+	return group->state == GROUP_DISABLED && request_is(request, VERB_vxdg_import);
 }
 
 void request_import_refuse(struct request *req, const struct group *group)
@@ -397,7 +397,7 @@ static int import_again(struct request *req, const struct group *group)
 		return 0;
 	}
 	if (!import_is_forced(req->request)) {
-		if (req->view_asked || request_has_flag(req->request, "dry-run")) {
+		if (req->view_asked || request_flags(req->request).dry_run) {
 			request_import_refuse(req, group);
 			return -VX_E_INVAL;
 		}
@@ -406,7 +406,7 @@ static int import_again(struct request *req, const struct group *group)
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
 		return -VX_E_AGAIN;
 	}
-	if (request_has_flag(req->request, "dry-run")) {
+	if (request_flags(req->request).dry_run) {
 		snprintf(reason, sizeof(reason),
 			 "it is disabled: %s (a forced import of a disabled group has no dry run)",
 			 group->reason);
@@ -440,11 +440,11 @@ void request_plan_import(struct request *req, void (*done)(struct request *req, 
 {
 	const struct group *group = import_group(req->configd, req->request);
 
-	if (request_has_flag(req->request, "o:updateid")) {
+	if (request_flags(req->request).update_id) {
 		import_clone(req, done);
 		return;
 	}
-	if (group != NULL && ((request_has_flag(req->request, "o:useclonedev=on") && !req->promoted) ||
+	if (group != NULL && ((request_flags(req->request).use_clones && !req->promoted) ||
 			      (group_history_is_chosen(req->request) && group->state == GROUP_DISABLED &&
 			       group->config != NULL))) {
 		done(req, message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,

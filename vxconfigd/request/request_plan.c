@@ -52,8 +52,8 @@ static Vx__Propose *request_propose_new(struct request *req, Vx__TxnKind kind, c
 	propose->attempt = req->attempt;
 	propose->kind = kind;
 	propose->nodeid = req->nodeid;
-	propose->dry_run = request_has_flag(req->request, "dry-run");
-	propose->destroy = request_is(req->request, "vxdg", "destroy");
+	propose->dry_run = request_flags(req->request).dry_run;
+	propose->destroy = request_is(req->request, VERB_vxdg_destroy);
 	proto_string_set(&propose->dgid, dgid);
 	proto_string_set(&propose->group, group);
 	propose->author = author_new(req->request, cview_name(&req->configd->cluster, req->nodeid));
@@ -185,7 +185,7 @@ static int request_plan_now(struct request *req)
 	if (plan->kind != VX__TXN_KIND__TXN_IMPORT) {
 		request_propose_base(req, group);
 	}
-	if (request_is(req->request, "vxdg", "deport")) {
+	if (request_is(req->request, VERB_vxdg_deport)) {
 		rc = ownership_plan_deport(req);
 	}
 	return rc != 0 ? rc : request_propose_fits(req);
@@ -374,7 +374,7 @@ static int request_plan_forced(struct request *req)
 
 static bool request_leaves(const Vx__Request *request)
 {
-	return request_is(request, "vxdg", "destroy") || request_is(request, "vxdg", "deport");
+	return request_is(request, VERB_vxdg_destroy) || request_is(request, VERB_vxdg_deport);
 }
 
 static int request_plan_disabled(struct request *req)
@@ -382,7 +382,7 @@ static int request_plan_disabled(struct request *req)
 	const Vx__Request *request = req->request;
 	char state[2 * VX_REASON_MAX];
 
-	if (request_leaves(request) && request_has_flag(request, "f") && !ownership_is_passed(request)) {
+	if (request_leaves(request) && request_flags(request).force && !ownership_is_passed(request)) {
 		return request_plan_forced(req);
 	}
 	snprintf(state, sizeof(state), "disabled: %.400s%s", req->group->reason,
@@ -394,7 +394,7 @@ static int request_plan_choose(struct request *req)
 {
 	const Vx__Request *request = req->request;
 	const char *mode =
-		request_is(request, "vxdg", "set") ? request_attr(request, "activation") : NULL;
+		request_is(request, VERB_vxdg_set) ? request_attr(request, "activation") : NULL;
 
 	if (req->group != NULL && req->group->state == GROUP_DISABLED) {
 		return request_plan_disabled(req);
@@ -458,10 +458,10 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 {
 	const Vx__Request *request = req->request;
 	/* the disks may have been initialised on another node a moment ago */
-	bool takes = request_is(request, "vxdg", "init") || request_is(request, "vxdg", "adddisk");
+	bool takes = request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_adddisk);
 	bool looks = takes || request_needs_disk_verbs(request) || internal_verb(request) == INTERNAL_COPIES;
 
-	if (request_is(request, "vxdg", "import")) {
+	if (request_is(request, VERB_vxdg_import)) {
 		request_plan_import(req, done);
 	} else if (takes && request_disk_is_taken(req)) {
 		done(req, -VX_E_AGAIN);

@@ -92,7 +92,7 @@ static struct group *request_group_find(struct configd *configd, const Vx__Reque
 	if (request_is_internal(request)) {
 		return group_find(configd, request->group);
 	}
-	if (strcmp(request->verb, "import") == 0) {
+	if (request_is(request, VERB_vxdg_import)) {
 		return import_group(configd, request);
 	}
 	return name != NULL ? group_by_name(configd, name) : NULL;
@@ -109,7 +109,7 @@ void request_submit(struct configd *configd, const Vx__Request *request, uint32_
 	if (creates && (group == NULL || request_import_may(group, request))) {
 		list = &configd->request_context->creating;
 	} else if (creates) {
-		if (strcmp(request->verb, "import") == 0) {
+		if (request_is(request, VERB_vxdg_import)) {
 			request_import_refuse(req, group);
 		} else {
 			message_add(req->reply, request->tool, MSG_GROUP_EXISTS, group->name);
@@ -280,7 +280,7 @@ static void request_on_planned(struct request *req, int error)
 		}
 		return;
 	}
-	if (error == 0 && request_has_flag(req->request, "dry-run")) {
+	if (error == 0 && request_flags(req->request).dry_run) {
 		request_tell_nothing(req);
 		request_end(req, "");
 	} else {
@@ -409,8 +409,8 @@ static void request_explain(struct request *req, int error, uint32_t node, const
 		message_add(req->reply, tool, MSG_NODE_LEFT, group, reason);
 	} else if (error == -VX_E_MINORITY || error == -VX_E_LOST) {
 		message_add(req->reply, tool, MSG_COPIES_LOST, group, reason);
-	} else if (error == -VX_E_AGAIN && (request_is(req->request, "vxassist", "snapshot") ||
-					    request_is(req->request, "vxsnap", "make"))) { /* V84 */
+	} else if (error == -VX_E_AGAIN && (request_is(req->request, VERB_vxassist_snapshot) ||
+					    request_is(req->request, VERB_vxsnap_make))) { /* V84 */
 		message_add(req->reply, tool, MSG_NODE_NOT_YET, group, name, reason);
 	} else if (error == -VX_E_LOCAL) {
 		message_add(req->reply, tool, MSG_PLEX_LOCAL, group, name, reason);
@@ -463,7 +463,7 @@ void request_ended(struct group *group, int error, uint32_t node, const char *re
 		request_scatter(group, true);
 		return;
 	}
-	if (error == -VX_E_DIFFERS && !group->taking_over && !request_has_flag(req->request, "f")) {
+	if (error == -VX_E_DIFFERS && !group->taking_over && !request_flags(req->request).force) {
 		log_notice("dg=%s %s: %s: stopped as NEEDSYNC", group->name,
 			   node != 0 ? cview_name(&group->configd->cluster, node) : "", reason);
 		PROTO_ADD(req->request->flag, req->request->n_flag, proto_string("f"));

@@ -18,7 +18,7 @@ static bool route_asks_private_outcome(struct configd *private, const Vx__Reques
 {
 	uint8_t txid[ID_BYTES];
 
-	if (!private->cluster.member || !request_is(request, "vxdctl", "outcome") ||
+	if (!private->cluster.member || !request_is(request, VERB_vxdctl_outcome) ||
 	    request->n_operand != 1 || !server_parse_txid(request->operand[0], txid)) {
 		return false;
 	}
@@ -33,7 +33,7 @@ static bool route_creates_private(const Vx__Request *request)
 
 		return dg != NULL && !dg->shared;
 	}
-	return request_creates(request) && !request_has_flag(request, "s");
+	return request_creates(request) && !request_flags(request).shared;
 }
 
 struct configd *route_request(struct configd *shared, const Vx__Request *request)

@@ -23,7 +23,6 @@
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/server/route.h"
-#include "vxconfigd/server/server_backup.h"
 #include "vxconfigd/request/request_queue.h"
 
 #define ASK_LINE_MAX 4096
@@ -34,59 +33,11 @@ struct caller {
 	struct ipc_peer *peer;
 };
 
-struct server_row {
-	const char *tool, *verb; /* verb NULL: any */
-	server_answer *answer;
-	bool changes; /* something, if not the configuration: who typed it is kept */
-};
-
-static const struct server_row server_table[] = {
-	{ "vxdg", "list", server_group_list, false },
-	{ "vxdg", "free", server_group_free, false },
-	{ "vxdg", "spare", server_group_free, false },
-	{ "vxdg", "nohotuse", server_group_free, false },
-	{ "vxdisk", "list", server_disk_list, false },
-	{ "vxdisk", "path", server_disk_path, false },
-	{ "vxdisk", "setup", server_disk_setup, true },
-	{ "vxdisk", "unsetup", server_disk_setup, true },
-	{ "vxdisk", "updateudid", server_disk_update_udid, true },
-	{ "vxdisk", "relabel", server_relabel, true },
-	{ "vxdg", "relabel", server_relabel, true },
-	{ "vxdisk", "online", server_device, true },
-	{ "vxdisk", "offline", server_device, true },
-	{ "vxdisk", "rm", server_device, true },
-	{ "vxdisk", "clearimport", server_device, true },
-	{ "vxdisk", "devices", server_disk_list, false },
-	{ "vxdg", "devices", server_disk_list, false },
-	{ "vxdisk", "scandisks", server_disk_scan, false },
-	{ "vxprint", NULL, server_print, false },
-	{ "vxconfigbackup", NULL, server_backup, false },
-	{ "vxconfigrestore", NULL, server_restore, true },
-	{ "vxinfo", NULL, server_info, false },
-	{ "vxstatus", NULL, server_status, false },
-	{ "vxassist", "maxsize", server_max_size, false },
-	{ "vxassist", "maxgrow", server_max_size, false },
-	{ "vxvol", "verified", server_verified, false },
-	{ "vxvol", "hold", server_hold, true },
-	{ "vxvol", "release", server_hold, true },
-	{ "vxrecover", NULL, server_startable, false }, /* -p; everything else is a change */
-	{ "vxtask", NULL, server_io_all, false },
-	{ "vxstat", NULL, server_io_all, false },
-	{ "vxconfigd", "io", server_io_local, false },
-	{ "vxdctl", "mode", server_mode, false },
-	{ "vxdctl", "list", server_mode, false },
-	{ "vxdctl", "protocolversion", server_mode, false },
-	{ "vxdctl", "protocolrange", server_mode, false },
-	{ "vxdctl", "support", server_mode, false },
-	{ "vxdctl", "upgrade", server_upgrade, true },
-	{ "vxdctl", "upgradable", server_upgrade, false },
-	{ "vxdctl", "enable", server_enable, true },
-	{ "vxdctl", "disable", server_disable, true },
-	{ "vxdctl", "stop", server_stop, true },
-	{ "vxdctl", "outcome", server_outcome, false },
-	{ "vxdctl", "audit", server_audit, false },
-	{ "vxdctl", "remembered", server_remembered, false },
-	{ "vxdctl", "forget", server_forget, true },
+static server_answer *const server_table[VERB_COUNT] = {
+	[VERB_vxrecover_recover] = server_startable, /* -p; everything else is a change */
+#define VERB(tool, verb, ...)
+#define ANSWERED(tool, verb, handler, ...) [VERB_##tool##_##verb] = handler,
+#include "vxconfigd/api/verbs.def"
 };
 
 /* ---- answers ---- */
@@ -289,50 +240,49 @@ static void server_say_disabled(struct configd *configd, const Vx__Request *requ
 	message_add(reply, request->tool, MSG_STATE_INVALID, what, "disabled (vxdctl enable)");
 }
 
+/* This node checks these features itself, because an older master would ignore their flags. */
+static int server_check_features(const struct configd *configd, const Vx__Request *request, Vx__Reply *reply)
+{
+	uint32_t protocol = configd->cluster.view->protocol;
+
+	if (request_creates(request) && import_needs_identity(request)) {
+		return feature_check(FEATURE_NEW_IDENTITY, protocol, request->tool, plan_group(request) ?: "", reply);
+	}
+	return request_needs_disk_verbs(request) ?
+		       feature_check(FEATURE_DISK_VERBS, protocol, request->tool, request->verb, reply) : 0;
+}
+
 static void server_change(struct ask *ask)
 {
 	struct configd *configd = ask->configd;
 	const Vx__Request *request = ask->request;
-	Vx__Reply *reply;
+	Vx__Reply *reply = ask_reply_new();
 
 	if (!configd->enabled) {
-		reply = ask_reply_new();
 		server_say_disabled(configd, request, reply);
-		ask_refuse(ask, reply);
 	} else if (!configd->cluster.member && configd->is_private) {
-		reply = ask_reply_new();
 		message_add(reply, request->tool, MSG_PRIVATE_NO_VXIOD, configd->host);
-		ask_refuse(ask, reply);
 	} else if (!configd->cluster.member && configd->sibling != NULL && !configd->cluster.registered &&
 		   configd->sibling->cluster.member && !request_creates(request) && plan_group(request) != NULL) {
-		reply = ask_reply_new(); /* a single machine */
-		message_add(reply, request->tool, MSG_GROUP_UNKNOWN, plan_group(request));
-		ask_refuse(ask, reply);
+		message_add(reply, request->tool, MSG_GROUP_UNKNOWN, plan_group(request)); /* a single machine */
 	} else if (!configd->cluster.member) {
-		reply = ask_reply_new();
 		message_add(reply, request->tool, MSG_NOT_CLUSTER,
 			    configd->cluster.node[0] != '\0' ? configd->cluster.node
 							     : configd->host,
 			    configd->cluster.registered ? "it has not joined (vxclustadm startnode)"
 							: "vxclustd is not running");
-		ask_refuse(ask, reply);
 	} else if (request_creates(request) && !configd->cluster.fencing) {
-		reply = ask_reply_new();
 		message_add(reply, request->tool, MSG_NO_FENCING,
 			    plan_group(request) != NULL ? plan_group(request) : "", configd->cluster.node);
+	} else {
+		server_check_features(configd, request, reply);
+	}
+	if (reply->n_message > 0) {
 		ask_refuse(ask, reply);
-	} else if (request_creates(request) && import_needs_identity(request) &&
-		   configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
-		reply = ask_reply_new();
-		message_add(reply, request->tool, MSG_IMPORT_PROTOCOL, plan_group(request) != NULL ? plan_group(request) : "",
-			    configd->cluster.view->protocol, VX_PROTOCOL_IDENTITY);
-		ask_refuse(ask, reply);
-	} else if (request_needs_disk_verbs(request) && configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
-		reply = ask_reply_new();
-		message_add(reply, request->tool, MSG_DISK_PROTOCOL, request->verb, configd->cluster.view->protocol,
-			    VX_PROTOCOL_IDENTITY);
-		ask_refuse(ask, reply);
-	} else if (cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
+		return;
+	}
+	proto_free(reply);
+	if (cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
 		server_submit(configd, ask);
 	} else {
 		relay_submit(configd, ask); /* which waits for the view to be settled */
@@ -344,12 +294,13 @@ static void server_change(struct ask *ask)
 static bool server_is_change(const Vx__Request *request)
 {
 	return plan_is_change(request) || internal_verb(request) != INTERNAL_NONE ||
-	       (strcmp(request->tool, "vxdg") == 0 && strcmp(request->verb, "set") == 0);
+	       request_is(request, VERB_vxdg_set);
 }
 
 static void server_dispatch(struct ask *ask)
 {
 	const Vx__Request *request = ask->request;
+	const struct verb *verb = request_verb(request);
 	Vx__Reply *reply;
 
 	if (server_is_change(request)) {
@@ -357,15 +308,10 @@ static void server_dispatch(struct ask *ask)
 		server_change(ask);
 		return;
 	}
-	for (size_t i = 0; i < VX_COUNT_OF(server_table); i++) {
-		const struct server_row *row = &server_table[i];
-
-		if (strcmp(row->tool, request->tool) == 0 &&
-		    (row->verb == NULL || strcmp(row->verb, request->verb) == 0)) {
-			ask->changes = row->changes;
-			row->answer(ask);
-			return;
-		}
+	if (verb != NULL && server_table[verb->id] != NULL) {
+		ask->changes = verb->is_audited;
+		server_table[verb->id](ask);
+		return;
 	}
 	reply = ask_reply_new();
 	message_add(reply, request->tool, MSG_VERB_UNKNOWN, request->verb, request->tool);
@@ -476,9 +422,9 @@ static void server_on_forwarded(struct configd *configd, uint32_t from, const Vx
 	ask = ask_new(configd, request, msg->cookie);
 	ask->nodeid = from;
 	ask_wait_begin(ask);
-	if (strcmp(request->tool, "vxconfigd") == 0 && strcmp(request->verb, "io") == 0) {
+	if (request_is(request, VERB_vxconfigd_io)) {
 		server_io_local(ask);
-	} else if (strcmp(request->tool, "vxdctl") == 0 && strcmp(request->verb, "outcome") == 0) {
+	} else if (request_is(request, VERB_vxdctl_outcome)) {
 		server_outcome(ask);
 	} else if (cview_is_master(&configd->cluster) && !cview_is_settled(&configd->cluster)) {
 		ask_free(ask); /* a view follows, in which it comes again */

@@ -66,35 +66,23 @@ void server_on_command(struct configd *configd, uint32_t from, const Vx__CmdMsg 
 
 typedef void server_answer(struct ask *ask);
 
+#define VERB(tool, verb, ...)
+#define ANSWERED(tool, verb, handler, ...) server_answer handler;
+#include "vxconfigd/api/verbs.def"
+
 /* server_query.c */
-server_answer server_group_list, server_group_free, server_print, server_info;
-server_answer server_max_size, server_startable, server_verified;
+server_answer server_startable;
 /* The caller frees it. Without records, its configuration has only the name and id. */
 Vx__GroupInfo *server_group_info(struct group *group, bool records);
 /* Is the group of -g imported here, or none was named? Else reply says that it is not. */
 bool server_group_known(const struct ask *ask, Vx__Reply *reply);
 /* Is there a record (volume: a volume) of that name in it, or in any group? */
 bool server_has_record(const struct ask *ask, const char *name, bool volume);
-/* What all nodes keep of requests, beside the changes that the groups have. */
-server_answer server_audit;
 /* server_disk.c */
-server_answer server_disk_list, server_disk_path, server_disk_setup, server_disk_scan;
 /* A change of a group has ended: vxdisk setup may wait for its disk. */
 void server_disk_look_again(struct configd *configd);
-/* server_status.c */
-server_answer server_status;
-/* server_hold.c */
-server_answer server_hold;
-/* server_relabel.c, server_device.c */
-server_answer server_relabel, server_device;
-/* server_udid.c */
-server_answer server_disk_update_udid;
 /* server_ctl.c */
-server_answer server_mode, server_enable, server_disable, server_stop, server_outcome,
-	server_upgrade;
 bool server_parse_txid(const char *text, uint8_t out_txid[ID_BYTES]);
-/* server_memory.c */
-server_answer server_remembered, server_forget;
 /* The master's answer to server_outcome(), or this node's: what it means here. Takes both. */
 void server_outcome_answer(struct ask *ask, Vx__Reply *reply);
 /* server_audit.c */
@@ -103,7 +91,6 @@ void server_audit_keep(const struct ask *ask, const Vx__Reply *reply);
 /* What this node keeps, as if vxiod had been asked (iod_call()). */
 void server_audit_read(struct configd *configd, iod_done *done, void *ctx);
 /* server_io.c */
-server_answer server_io_all, server_io_local;
 /* Asks all nodes and adds what they report to reply, the answer to ask. Takes both. */
 void server_io_ask(struct ask *ask, Vx__Reply *reply);
 /* Answers of server_io_local() on other nodes. False: not one of these. */

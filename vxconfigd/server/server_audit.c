@@ -37,7 +37,7 @@ void server_audit_keep(const struct ask *ask, const Vx__Reply *reply)
 	char transaction[ID_TEXT];
 	Vx__Audit *entry;
 
-	if (!ask->changes || request_has_flag(request, "dry-run") || audit_is_told(ask, reply)) {
+	if (!ask->changes || request_flags(request).dry_run || audit_is_told(ask, reply)) {
 		return;
 	}
 	entry = PROTO_NEW(vx__audit, Vx__Audit);

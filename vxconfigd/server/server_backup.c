@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxconfigbackup: waits for the backups of this node. */
-#include "vxconfigd/server/server_backup.h"
+#include "vxconfigd/server/server.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +23,10 @@ static void backup_on_flushed(void *ctx, int error, const char *reason)
 	ask_answer(ask, reply);
 }
 
+/*
+ * Replies once the backups have caught up, with the record and the version of each imported group.
+ * The verb "backup" writes each current version again.
+ */
 void server_backup(struct ask *ask)
 {
 	const struct group *group;

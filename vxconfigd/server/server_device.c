@@ -48,7 +48,7 @@ static void device_on_rescanned(void *ctx)
 {
 	struct device_job *job = ctx;
 
-	if (device_verb_is(job, "online") && !request_has_flag(job->ask->request, "dry-run")) {
+	if (device_verb_is(job, "online") && !request_flags(job->ask->request).dry_run) {
 		job->configd->ops->disks_rescanned(job->configd);
 	}
 	ask_answer(job->ask, job->reply);
@@ -93,7 +93,7 @@ static bool device_dry_run(struct device_job *job)
 {
 	char text[VX_REASON_MAX];
 
-	if (!request_has_flag(job->ask->request, "dry-run")) {
+	if (!request_flags(job->ask->request).dry_run) {
 		return false;
 	}
 	snprintf(text, sizeof(text), "%-7s device %.200s", job->ask->request->verb,
@@ -165,7 +165,7 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 	char why[2 * VX_REASON_MAX];
 
 	if (label->cluster[0] != '\0' && (member != NULL || found->error != 0) &&
-	    !request_has_flag(job->ask->request, "f")) {
+	    !request_flags(job->ask->request).force) {
 		snprintf(why, sizeof(why),
 			 "cluster %s may still use disk group %s: %s%.64s (use -f if all its nodes "
 			 "are off or cut off from the disks)",

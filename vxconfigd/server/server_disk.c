@@ -159,13 +159,13 @@ static void disk_setup_refuse(struct disk_setup_job *job, const char *device, in
 
 static bool disk_setup_is_dry(const struct disk_setup_job *job)
 {
-	return request_has_flag(job->ask->request, "dry-run");
+	return request_flags(job->ask->request).dry_run;
 }
 
 /* Only vxdiskunsetup has -C, which includes -f. */
 static bool disk_setup_is_forced(const struct disk_setup_job *job)
 {
-	return request_has_flag(job->ask->request, "f") || request_has_flag(job->ask->request, "C");
+	return request_flags(job->ask->request).force || request_flags(job->ask->request).clear;
 }
 
 static void disk_setup_tell(struct disk_setup_job *job, const char *device)
@@ -250,7 +250,7 @@ static bool disk_setup_is_locked_out(const struct disk_setup_job *job, const str
 	bool is_own = owner_label_is_of_host(label, configd->host, group_host_id(configd)) &&
 		      !lease_is_occupied(&disk->lease, configd->tenures->identity.holder);
 
-	return label->host[0] != '\0' && !is_own && !request_has_flag(job->ask->request, "C");
+	return label->host[0] != '\0' && !is_own && !request_flags(job->ask->request).clear;
 }
 
 /* Every name is looked at before the first disk loses what is on it, and each again before its turn. */

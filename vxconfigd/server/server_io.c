@@ -310,8 +310,8 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	query.stats = what == IO_STATS;
 	query.tasks = what == IO_TASKS;
 	query.volumes = what == IO_VOLUMES;
-	query.stat_types = (char *)(uintptr_t)(request_flag_value(request, STAT_SHOW_FLAG) ?: "");
-	query.reset = request_has_flag(request, "r");
+	query.stat_types = (char *)(uintptr_t)(request_flags(request).shown_types ?: "");
+	query.reset = request_flags(request).reset;
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
 	msg.iod_query = &query;
 	server_reset_select(configd, request, &query);
@@ -409,7 +409,7 @@ static void io_ask_remote(struct io_round *round, size_t index)
 	request.n_attr = 3;
 	request.flag = typed->flag;
 	request.n_flag = typed->n_flag;
-	if (request_has_flag(typed, "r")) { /* each node selects the objects by itself */
+	if (request_flags(typed).reset) { /* each node selects the objects by itself */
 		group.key = "group";
 		group.value = typed->group;
 		request.n_attr = 4;

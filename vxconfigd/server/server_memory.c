@@ -93,7 +93,7 @@ static int forget_may(const struct ask *ask, Vx__Reply *reply, const struct memo
 	if (group_find_on_node(configd, known->dgid) != NULL) {
 		snprintf(reason, sizeof(reason), "it is %s",
 			 group_state_name(group_find_on_node(configd, known->dgid)->state));
-	} else if (disk != NULL && !request_has_flag(ask->request, "f")) {
+	} else if (disk != NULL && !request_flags(ask->request).force) {
 		snprintf(reason, sizeof(reason),
 			 "device %s is a disk of it (-f forgets it anyway; an import then accepts the configuration "
 			 "on its disks, however old)",
@@ -147,7 +147,7 @@ static void forget_on_scanned(void *ctx)
 	struct memory_group known;
 
 	if (forget_find(ask, reply, &known) == 0 && forget_may(ask, reply, &known) == 0) {
-		if (!request_has_flag(ask->request, "dry-run")) {
+		if (!request_flags(ask->request).dry_run) {
 			proto_free(reply);
 			forget_log(ask, &known);
 			memory_forget(ask->configd->memory, known.dgid, forget_on_done, ask);

@@ -48,11 +48,6 @@ static const char *relabel_node(const struct relabel *job)
 	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
 }
 
-static bool relabel_has(const struct relabel *job, const char *flag)
-{
-	return request_has_flag(job->ask->request, flag);
-}
-
 __attribute__((format(printf, 3, 4))) static void
 relabel_refuse(struct relabel *job, const char *name, const char *format, ...)
 {
@@ -123,7 +118,7 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 			"device %s is not that disk, or cannot be read, or has a label; another "
 			"device replaces the disk with vxdg -g %s -k adddisk %s=DEVICE",
 			device->device, group->name, dm->name);
-	} else if (proven == NULL && (device == NULL || !relabel_has(job, "f"))) {
+	} else if (proven == NULL && (device == NULL || !request_flags(job->ask->request).force)) {
 		relabel_refuse(
 			job, dm->name,
 			"nothing on node %s proves which device it is; try another node, or "
@@ -315,7 +310,7 @@ static void relabel_on_restored(void *ctx, int error, const char *reason)
 	const struct relabel_item *item = &job->item[job->next++];
 	const struct disk_label *label = &item->label;
 	const char *device = strrchr(item->path, '/');
-	bool dry_run = relabel_has(job, "dry-run");
+	bool dry_run = request_flags(job->ask->request).dry_run;
 	char text[TEXT_MAX];
 
 	device = device != NULL ? device + 1 : item->path;
@@ -349,8 +344,8 @@ static void relabel_write(struct relabel *job)
 	const struct disk_restore restore = {
 		.device = disk_by_device(job->configd->disks, item->path),
 		.label = item->label,
-		.force = relabel_has(job, "f"),
-		.dry_run = relabel_has(job, "dry-run"),
+		.force = request_flags(job->ask->request).force,
+		.dry_run = request_flags(job->ask->request).dry_run,
 	};
 
 	if (restore.device == NULL || disk_restore_proof(job->configd->disks, item->label.diskid,
@@ -468,7 +463,7 @@ static void relabel_on_rescanned(void *ctx)
 				    group_state_name(group->state));
 		}
 	}
-	if (job->count > 0 && !relabel_has(job, "dry-run")) {
+	if (job->count > 0 && !request_flags(job->ask->request).dry_run) {
 		job->configd->ops->disks_rescanned(job->configd);
 	}
 	ask_answer(job->ask, job->reply);
@@ -519,9 +514,8 @@ void server_relabel(struct ask *ask)
 	job->reply = ask_reply_new();
 	/* Without the transaction, a plex on a restored disk would be trusted. */
 	if (ask->configd->cluster.member &&
-	    ask->configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
-		message_add(job->reply, ask->request->tool, MSG_DISK_PROTOCOL, "flush",
-			    ask->configd->cluster.view->protocol, VX_PROTOCOL_IDENTITY);
+	    feature_check(FEATURE_DISK_VERBS, ask->configd->cluster.view->protocol,
+			  ask->request->tool, "flush", job->reply) != 0) {
 		ask_answer(ask, job->reply);
 		free(job);
 		return;

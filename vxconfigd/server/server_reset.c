@@ -52,7 +52,7 @@ void server_reset_select(const struct configd *configd, const Vx__Request *reque
 			 Vx__IodQuery *query)
 {
 	const char *name = request_attr(request, "group") ?: request->group;
-	const char *types = request_flag_value(request, STAT_SELECT_FLAG);
+	const char *types = request_flags(request).reset_types;
 	const struct group *group;
 
 	if (types == NULL) {

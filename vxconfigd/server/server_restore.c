@@ -14,7 +14,7 @@
 #include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/plan/restore_config.h"
-#include "vxconfigd/server/server_backup.h"
+#include "vxconfigd/server/server.h"
 #include "vxconfigd/store/restore_devices.h"
 #include "vxconfigd/store/restore_write.h"
 
@@ -265,9 +265,12 @@ static int restore_check_node(struct restore *restore)
 				   "this node is not a member of a running cluster, so it cannot "
 				   "tell whether the group is in use");
 	}
-	if (configd->cluster.view->protocol < VX_PROTOCOL_IDENTITY) {
-		return restore_say(restore, BUILD_PROTOCOL, configd->cluster.view->protocol,
-				   restore->ask->request->tool, VX_PROTOCOL_IDENTITY);
+
+	int error = feature_check(FEATURE_BUILDING, configd->cluster.view->protocol,
+				  restore->ask->request->tool, dg->name, restore->reply);
+
+	if (error != 0) {
+		return error;
 	}
 	if (group_find_on_node(configd, dg->dgid) == NULL) {
 		return 0;
@@ -353,6 +356,7 @@ static void restore_on_scanned(void *ctx)
 	}
 }
 
+/* Restores the private regions of a group that is not imported. The reply lists the disks. */
 void server_restore(struct ask *ask)
 {
 	struct restore *restore = record_alloc(1, sizeof(*restore));
@@ -361,8 +365,8 @@ void server_restore(struct ask *ask)
 
 	restore->ask = ask;
 	restore->reply = ask_reply_new();
-	restore->force = request_has_flag(request, "f");
-	restore->dry_run = request_has_flag(request, "dry-run");
+	restore->force = request_flags(request).force;
+	restore->dry_run = request_flags(request).dry_run;
 	if (restore_config_read(request->description, &restore->write.config, reason) != 0) {
 		message_add(restore->reply, request->tool, MSG_RESTORE_REFUSED,
 			    request->n_operand > 0 ? request->operand[0] : "", reason);

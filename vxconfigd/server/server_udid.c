@@ -56,7 +56,7 @@ static bool udid_dry_run(struct ask *ask, const struct disk *copy, const char *s
 	char text[2 * VX_REASON_MAX];
 	Vx__Reply *reply;
 
-	if (!request_has_flag(ask->request, "dry-run")) {
+	if (!request_flags(ask->request).dry_run) {
 		log_notice("device=%s udid=%s is disk %s from now on, %s", copy->device, copy->udid,
 			   copy->read_label.diskid, scope);
 		return false;
@@ -121,7 +121,7 @@ static void udid_on_scanned(void *ctx)
 	if (copy->verdict == IDENTITY_DIVERGED) {
 		udid_refuse(ask, copy->reason);
 	} else if (group_find_on_node(configd, copy->read_label.dgid) != NULL &&
-		   !request_has_flag(ask->request, "f")) {
+		   !request_flags(ask->request).force) {
 		udid_refuse(ask, "its disk group is imported, and its volumes would use the data "
 				 "on this device (use -f "
 				 "if that is the current data)");

@@ -2,7 +2,7 @@
 /* When a utility takes the copies of its request for complete, and when for failed. */
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/cmd/tools/copy_goal.h"
+#include "vxconfigd/metadata/operation.h"
 
 #define ON VX__KSTATE__KS_ENABLED
 #define OFF VX__KSTATE__KS_DISABLED
@@ -39,6 +39,8 @@ START_TEST(the_records_decide)
 	char *operand[] = { "v", "p" };
 	Vx__Request request = VX__REQUEST__INIT;
 	Vx__GroupInfo group = VX__GROUP_INFO__INIT;
+	Vx__Reply reply = VX__REPLY__INIT;
+	bool was_running[2] = { false };
 	Vx__Config config = VX__CONFIG__INIT;
 	Vx__Plex plex = VX__PLEX__INIT;
 	Vx__Vol vol = VX__VOL__INIT;
@@ -59,16 +61,15 @@ START_TEST(the_records_decide)
 	config.n_vol = config.n_plex = 1;
 	config.next_rid = 10;
 	group.config = &config;
-
-	struct copy_goal *goal = copy_goal_new(&request, &config);
-
 	vol.state = cases[_i].vol_state;
 	plex.vol_rid = cases[_i].vol_rid;
 	plex.attach = cases[_i].attach;
 	plex.kstate = cases[_i].kstate;
 	plex.state = cases[_i].state;
-	ck_assert_int_eq(copy_goal_judge(goal, &group).state, cases[_i].expected);
-	copy_goal_free(goal);
+	operations_name(&request, &config, &config, &reply);
+	ck_assert_int_eq(operations_judge(&reply, 0, was_running, &group).state,
+			 cases[_i].expected);
+	operations_clear(&reply);
 }
 END_TEST
 

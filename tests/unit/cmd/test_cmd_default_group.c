@@ -101,8 +101,8 @@ END_TEST
 START_TEST(test_help_shows_the_letters_of_the_level)
 {
 	static const struct tool_option options[] = {
-		{ 'v', "verbose", NULL, OPTION_LOCAL, NULL, "progress", NULL },
-		{ 0, "volume", NULL, OPTION_LOCAL, NULL, "the volume", NULL },
+		{ 'v', "verbose", NULL, OPTION_LOCAL, "progress" },
+		{ 0, "volume", NULL, OPTION_LOCAL, "the volume" },
 		OPTION_ROW_END,
 	};
 	static const char *const wanted[][2] = {

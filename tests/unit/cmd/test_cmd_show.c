@@ -452,7 +452,7 @@ START_TEST(test_help)
 	result = sample_type(utilities[_i].run, line, NULL);
 	ck_assert_int_eq(result.exit_code, 0);
 	ck_assert_str_eq(result.err, "");
-	for (const struct tool_verb *verb = tool->verb; verb->name != NULL; verb++) {
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
 		ck_assert_ptr_nonnull(strstr(
 			result.out, verb->help != NULL && !tool->verbless ? verb->help : ""));
 	}
@@ -483,7 +483,7 @@ START_TEST(test_manual_page)
 	ck_assert_msg(file != NULL, "%s is missing (run from the top folder)", path);
 	page[fread(page, 1, sizeof(page) - 1, file)] = '\0';
 	fclose(file);
-	for (const struct tool_verb *verb = tool->verb; verb->name != NULL; verb++) {
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
 		ck_assert_msg(tool->verbless || strstr(page, verb->name) != NULL, "%s %s", path,
 			      verb->name);
 	}

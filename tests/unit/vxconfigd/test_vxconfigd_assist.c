@@ -158,7 +158,7 @@ END_TEST
 
 START_TEST(what_an_older_node_would_mishandle_is_refused)
 {
-	s->env.protocol = VX_PROTOCOL_IDENTITY - 1;
+	s->env.protocol = feature_protocol(FEATURE_ZEROING) - 1;
 	sample_refuse(s, "vxassist -g data make v 1m init=zero", MSG_SPACE_PROTOCOL, "upgrade");
 	sample_refuse(s, "vxassist -g data make v 1m tag=a", MSG_SPACE_PROTOCOL, "upgrade");
 	sample_refuse(s, "vxassist -g data make v 1m layout=concat-mirror", MSG_SPACE_PROTOCOL,

@@ -82,12 +82,12 @@ END_TEST
 
 START_TEST(they_wait_for_protocol_24)
 {
-	s->env.protocol = VX_PROTOCOL_IDENTITY - 1;
+	s->env.protocol = feature_protocol(FEATURE_PERMISSIONS) - 1;
 	sample_refuse(s, "vxedit -g data set user=oracle vol", MSG_PROTOCOL_LOW, "needs 24");
 	sample_refuse(s, "vxassist -g data make new 1m mode=660", MSG_PROTOCOL_LOW, "needs 24");
 	sample_refuse(s, "vxvol -g data set exclusive=on block=on vol", MSG_USAGE, "protocol 24");
 	sample_do(s, "vxedit -g data set comment=old vol");
-	s->env.protocol = VX_PROTOCOL_IDENTITY;
+	s->env.protocol = feature_protocol(FEATURE_PERMISSIONS);
 	sample_do(s, "vxvol -g data set exclusive=on block=on vol");
 	ck_assert(sample_vol(s, "vol")->exclusive && sample_vol(s, "vol")->block);
 }

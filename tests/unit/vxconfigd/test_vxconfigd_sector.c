@@ -51,12 +51,12 @@ END_TEST
 
 START_TEST(smaller_sectors_change_nothing)
 {
-	s->env.protocol = VX_PROTOCOL_IDENTITY - 1;
+	s->env.protocol = feature_protocol(FEATURE_SECTOR_SIZE) - 1;
 	sample_do(s, "vxassist -g data make old 10m layout=mirror init=active k1 d1");
 	sample_do(s, "vxassist -g data make small 10m d2");
 	ck_assert_uint_eq(sample_vol(s, "old")->sector_bytes, 0);
 	refused("vxassist -g data mirror small k2");
-	s->env.protocol = VX_PROTOCOL_IDENTITY;
+	s->env.protocol = feature_protocol(FEATURE_SECTOR_SIZE);
 	sample_do(s, "vxassist -g data remove mirror old !k1");
 	ck_assert_uint_eq(sample_vol(s, "old")->sector_bytes, 4096);
 	sample_do(s, "vxassist -g data mirror old k2");

@@ -244,7 +244,7 @@ START_TEST(what_cannot_be_done_is_refused)
 	sample_refuse(s, "vxassist -g data snapback snap", MSG_SNAP_SHORT, "growto snap");
 	sample_do(s, "vxassist -g data make deep 16m layout=stripe-mirror ncol=2");
 	sample_refuse(s, "vxassist -g data snapstart deep", MSG_SNAP_LAYERED, "deep");
-	s->env.protocol = VX_PROTOCOL_IDENTITY - 1;
+	s->env.protocol = feature_protocol(FEATURE_SNAPSHOTS) - 1;
 	sample_refuse(s, "vxassist -g data snapstart v", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 	sample_vol(s, "snap")->snapshot_of = sample_vol(s, "snap")->rid;
 	ck_assert_int_ne(config_check(s->config, reason), 0);

@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
@@ -19,63 +20,34 @@
 
 struct command {
 	const struct tool *tool;
-	const struct tool_verb *verb;
+	const struct verb *verb;
 	enum command_want want;
 	Vx__Request *request;
+	bool has_bg; /* -o bg, which is not sent */
 	struct scan scan; /* options and words, pointing into argv */
 };
 
-static const struct tool_verb *command_find_verb(const struct tool *tool, const char *name)
+static const struct verb *command_find_verb(const struct tool *tool, const char *name)
 {
-	for (const struct tool_verb *verb = tool->verb; verb->name != NULL; verb++) {
-		if (strcmp(verb->name, name) == 0) {
-			return verb;
-		}
-	}
-	return NULL;
-}
+	const struct verb *verb = verb_next(tool->name, NULL);
 
-/* "usage: vxdg [-options] init GROUP ..." of one verb, for messages. */
-static const char *command_verb_usage(const struct tool *tool, const struct tool_verb *verb,
-				      char *out, size_t size)
-{
-	snprintf(out, size, "%s%s%s%s %s", tool->name,
-		 verb->group == GROUP_NEEDED ? " -g GROUP" : "", tool->verbless ? "" : " ",
-		 tool->verbless ? "" : verb->name, verb->operands != NULL ? verb->operands : "");
-	for (size_t end = strlen(out); end > 0 && out[end - 1] == ' '; end--) {
-		out[end - 1] = '\0';
+	while (verb != NULL && strcmp(verb->name, name) != 0) {
+		verb = verb_next(tool->name, verb);
 	}
-	return out;
+	return verb;
 }
 
 static const char *command_verb_list(const struct tool *tool, char *out, size_t size)
 {
 	out[0] = '\0';
-	for (const struct tool_verb *verb = tool->verb; verb->name != NULL; verb++) {
-		size_t used = strlen(out);
-
-		snprintf(out + used, size - used, "%s%s", used > 0 ? ", " : "", verb->name);
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
+		text_append(out, size, "%s%s", out[0] != '\0' ? ", " : "", verb->name);
 	}
 	return out;
 }
 
-/* Is text (up to length) one of the words in list, which are separated by blanks? */
-static bool command_listed(const char *list, const char *text, size_t length)
-{
-	for (const char *at = list; at != NULL && *at != '\0';) {
-		size_t word = strcspn(at, " ");
-
-		if (word == length && strncmp(at, text, length) == 0) {
-			return true;
-		}
-		at += word;
-		at += strspn(at, " ");
-	}
-	return false;
-}
-
 /* Length of KEY in "KEY=VALUE", 0 if the word is an operand. */
-static size_t command_key_length(const struct tool_verb *verb, const char *word)
+static size_t command_key_length(const struct verb *verb, const char *word)
 {
 	size_t length = strcspn(word, "=");
 
@@ -87,7 +59,7 @@ static size_t command_key_length(const struct tool_verb *verb, const char *word)
 			return 0;
 		}
 	}
-	return verb->media && !command_listed(verb->attrs, word, length) ? 0 : length;
+	return verb->has_pairs && text_list_find(verb->attrs, word, length) < 0 ? 0 : length;
 }
 
 static void command_add_attr(Vx__Request *request, const char *key, size_t key_length,
@@ -113,12 +85,16 @@ static void command_add_flag(Vx__Request *request, const char *prefix, const cha
 }
 
 /* "-o rm,force" -> "o:rm", "o:force". The scan bounds the number of options, not of these words. */
-static void command_add_extra(Vx__Request *request, const char *words)
+static void command_add_extra(struct command *command, const char *words)
 {
+	Vx__Request *request = command->request;
+
 	while (*words != '\0' && request->n_flag < SCAN_OPTIONS_MAX) {
 		size_t length = strcspn(words, ",");
 
-		if (length > 0) {
+		if (text_list_find("bg", words, length) == 0 && text_list_has(command->verb->words, "bg")) {
+			command->has_bg = true;
+		} else if (length > 0) {
 			command_add_flag(request, "o:", words, length);
 		}
 		words += length;
@@ -142,7 +118,7 @@ static void command_take_options(struct command *command)
 			if (request->n_flag < SCAN_OPTIONS_MAX) {
 				const char *value = given->argument != NULL ? given->argument : "";
 
-				command_add_flag(request, option->word, value, strlen(value));
+				command_add_flag(request, flag_of_option(option->name), value, strlen(value));
 			}
 			break;
 		case OPTION_GROUP:
@@ -152,7 +128,7 @@ static void command_take_options(struct command *command)
 			request->task_tag = heap_text(given->argument);
 			break;
 		case OPTION_EXTRA:
-			command_add_extra(request, given->argument);
+			command_add_extra(command, given->argument);
 			break;
 		}
 	}
@@ -177,15 +153,17 @@ static void command_take_words(struct command *command, size_t first)
 /* Each attribute is one of the verb's, and given once: which of two was meant nobody knows. */
 static int command_check_attrs(const struct command *command, FILE *err)
 {
-	const char *tool = command->tool->name, *known = command->verb->attrs;
+	const char *tool = command->tool->name;
 	const Vx__Request *request = command->request;
+	char known[VX_REASON_MAX];
 
+	verb_typed_attrs(command->verb, known, sizeof(known));
 	for (size_t i = 0; i < request->n_attr; i++) {
 		const Vx__Attr *attr = request->attr[i];
 
-		if (!command_listed(known, attr->key, strlen(attr->key))) {
+		if (!text_list_has(known, attr->key)) {
 			return complain(err, tool, MSG_ATTR_UNKNOWN, attr->key,
-					known != NULL ? known : "none");
+					known[0] != '\0' ? known : "none");
 		}
 		for (size_t k = 0; k < i; k++) {
 			if (strcmp(request->attr[k]->key, attr->key) == 0) {
@@ -202,8 +180,9 @@ static int command_check_options(const struct command *command, FILE *err)
 	for (size_t i = 0; i < command->scan.option_count; i++) {
 		const struct tool_option *option = command->scan.option[i].option;
 
-		if (option->verbs != NULL && !command_listed(option->verbs, command->verb->name,
-							     strlen(command->verb->name))) {
+		if (!command->tool->verbless && !text_list_has("group verbose", option->name) &&
+		    !text_list_has(command->verb->options, option->name) &&
+		    (option->use != OPTION_EXTRA || command->verb->words == NULL)) {
 			return complain(err, command->tool->name, SAY_OPTION_NOT_HERE,
 					command->verb->name, option->name);
 		}
@@ -216,7 +195,7 @@ static int command_check_twice(const struct command *command, FILE *err)
 {
 	const Vx__Request *request = command->request;
 
-	for (size_t i = 0; !command->verb->change && i < request->n_operand; i++) {
+	for (size_t i = 0; !command->verb->changes && i < request->n_operand; i++) {
 		for (size_t k = 0; k < i; k++) {
 			if (strcmp(request->operand[k], request->operand[i]) == 0) {
 				return complain(err, command->tool->name, MSG_TWICE,
@@ -237,7 +216,7 @@ static int command_check_operands(const struct command *command, FILE *err)
 		if (word[0] == '\0') {
 			return complain(err, command->tool->name, SAY_WORD_EMPTY);
 		}
-		if (command->verb->media && equals != NULL &&
+		if (command->verb->has_pairs && equals != NULL &&
 		    (equals == word || equals[1] == '\0')) {
 			return complain(err, command->tool->name, SAY_MEDIA_WORD, word);
 		}
@@ -269,7 +248,7 @@ static void command_take_caller(Vx__Request *request, int argc, char **argv)
 static int command_check(const struct command *command, FILE *err)
 {
 	const struct tool *tool = command->tool;
-	const struct tool_verb *verb = command->verb;
+	const struct verb *verb = command->verb;
 	const Vx__Request *request = command->request;
 	char usage[512];
 	int exit_code = command_check_options(command, err);
@@ -279,7 +258,7 @@ static int command_check(const struct command *command, FILE *err)
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	command_verb_usage(tool, verb, usage, sizeof(usage));
+	verb_usage(verb, false, usage, sizeof(usage));
 	if (verb->group == GROUP_UNUSED && request->group[0] != '\0') {
 		return complain(err, tool->name, SAY_GROUP_NOT_USED, verb->name);
 	}
@@ -302,7 +281,7 @@ static int command_take_verb(struct command *command, FILE *err, size_t *out_fir
 
 	*out_first = 0;
 	if (tool->verbless) {
-		command->verb = tool->verb;
+		command->verb = verb_next(tool->name, NULL);
 		name = command->verb->name;
 	} else if (command->scan.word_count == 0) {
 		return complain(err, tool->name, SAY_VERB_NONE,
@@ -400,7 +379,7 @@ const struct tool *command_tool(const struct command *command)
 	return command->tool;
 }
 
-const struct tool_verb *command_verb(const struct command *command)
+const struct verb *command_verb(const struct command *command)
 {
 	return command->verb;
 }
@@ -410,7 +389,7 @@ int command_complain_no_group(const struct command *command, FILE *err)
 	char usage[512];
 
 	return complain(err, command->tool->name, SAY_GROUP_WHICH, command->verb->name,
-			command_verb_usage(command->tool, command->verb, usage, sizeof(usage)));
+			verb_usage(command->verb, false, usage, sizeof(usage)));
 }
 
 Vx__Request *command_request(const struct command *command)
@@ -425,14 +404,19 @@ void command_verb_set(const struct command *command, const char *verb)
 	command->request->verb = heap_text(verb);
 }
 
-bool command_changes(const struct command *command)
+bool command_is(const struct command *command, enum verb_id id)
 {
-	return command->verb->change && !command_has(command, "dry-run");
+	return command->verb->id == id;
 }
 
-bool command_takes_devices(const struct command *command)
+bool command_changes(const struct command *command)
 {
-	return command->verb->media;
+	return command->verb->changes && !command_has(command, "dry-run");
+}
+
+bool command_is_background(const struct command *command)
+{
+	return command->has_bg || command_has(command, "background");
 }
 
 bool command_has(const struct command *command, const char *option)

@@ -34,7 +34,9 @@ void command_free(struct command *command);
 
 enum command_want command_want(const struct command *command);
 const struct tool *command_tool(const struct command *command);
-const struct tool_verb *command_verb(const struct command *command);
+const struct verb *command_verb(const struct command *command);
+/* Was this verb typed? */
+bool command_is(const struct command *command, enum verb_id id);
 /* Says that the command needs a disk group, and returns the exit code. */
 int command_complain_no_group(const struct command *command, FILE *err);
 /* The request to send; its txid is new. Belongs to the command. */
@@ -43,8 +45,8 @@ Vx__Request *command_request(const struct command *command);
 void command_verb_set(const struct command *command, const char *verb);
 /* Does it change the configuration, so that its outcome must be known? (Not with --dry-run.) */
 bool command_changes(const struct command *command);
-/* Are its operands of the form [NAME=]DEVICE? */
-bool command_takes_devices(const struct command *command);
+/* Does it have -b or -o bg? */
+bool command_is_background(const struct command *command);
 /* Was the option given? By its long name. */
 bool command_has(const struct command *command, const char *option);
 /* Argument of the option, NULL if it was not given. */

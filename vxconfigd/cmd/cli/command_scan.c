@@ -11,9 +11,9 @@
 #include "vxconfigd/cmd/cli/heap.h"
 
 const struct tool_option scan_common_options[] = {
-	{ 0, "help", NULL, OPTION_LOCAL, NULL, "this text", NULL },
-	{ 0, "version", NULL, OPTION_LOCAL, NULL, "print the version", NULL },
-	{ 0, "list-words", NULL, OPTION_LOCAL, NULL, NULL, NULL }, /* not for people: no help */
+	{ 0, "help", NULL, OPTION_LOCAL, "this text" },
+	{ 0, "version", NULL, OPTION_LOCAL, "print the version" },
+	{ 0, "list-words", NULL, OPTION_LOCAL, NULL }, /* not for people: no help */
 	OPTION_ROW_END,
 };
 

@@ -174,13 +174,6 @@ static bool config_has(const Vx__Config *config, const char *name)
 	return stat_select_type(config, name) != 0;
 }
 
-static bool command_is(const struct command *command, const char *tool, const char *verb)
-{
-	const Vx__Request *request = command_request(command);
-
-	return strcmp(request->tool, tool) == 0 && strcmp(request->verb, verb) == 0;
-}
-
 /* Returns the index of the first operand that is not a keyword, a new name, a length or a device.
  */
 static size_t operand_first_object(const struct command *command)
@@ -188,18 +181,18 @@ static size_t operand_first_object(const struct command *command)
 	const char *usage = command_verb(command)->operands ?: "";
 	bool keyword = islower((unsigned char)usage[0]) && usage[strcspn(usage, " =")] != '=';
 
-	if (command_is(command, "vxdg", "adddisk") && !command_has(command, "keep")) {
+	if (command_is(command, VERB_vxdg_adddisk) && !command_has(command, "keep")) {
 		return command_request(command)->n_operand;
 	}
-	if (command_is(command, "vxassist", "make")) {
+	if (command_is(command, VERB_vxassist_make)) {
 		return 2;
 	}
-	if (command_is(command, "vxmake", "make")) {
+	if (command_is(command, VERB_vxmake_make)) {
 		const Vx__Request *request = command_request(command);
 
 		return request->n_operand > 2 ? 2 : request->n_operand;
 	}
-	return keyword || command_is(command, "vxvol", "rdpol") ? 1 : 0;
+	return keyword ? 1 : 0;
 }
 
 /* Takes the object's name from words such as !disk01, disk01,0,1m and source=vol1/newvol=snap1. */
@@ -269,7 +262,7 @@ int default_group_find(const struct command *command, const Vx__Reply *groups, F
 	for (size_t i = operand_first_object(command); i < request->n_operand; i++) {
 		operand_object(request->operand[i], name);
 
-		size_t count = groups_with(groups, name, command_is(command, "vxedit", "set"),
+		size_t count = groups_with(groups, name, command_is(command, VERB_vxedit_set),
 					   &group, candidates);
 
 		if (group == NULL) {
@@ -330,19 +323,19 @@ static bool command_names_object(const struct command *command)
 	if (request->n_operand == 0 || strcmp(request->tool, "vxdg") == 0) {
 		return false;
 	}
-	if (strcmp(request->tool, "vxprint") == 0) {
+	if (command_is(command, VERB_vxprint_print)) {
 		return !command_has(command, "all-groups");
 	}
-	if (strcmp(request->tool, "vxstat") == 0) {
+	if (command_is(command, VERB_vxstat_stat)) {
 		return !command_has(command, "option"); /* -o alldgs */
 	}
-	return command_verb(command)->change ||
-	       (strcmp(request->tool, "vxdisk") != 0 && strcmp(request->verb, "help") != 0);
+	return command_verb(command)->changes ||
+	       (strcmp(request->tool, "vxdisk") != 0 && !command_is(command, VERB_vxassist_help));
 }
 
 int default_group_apply(const struct client *client, const struct command *command)
 {
-	const struct tool_verb *verb = command_verb(command);
+	const struct verb *verb = command_verb(command);
 	Vx__Request *request = command_request(command);
 	bool names_object = verb->group == GROUP_OPTIONAL && command_names_object(command);
 	char group[DEFAULT_GROUP_SIZE];

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
 #include "vxconfigd/cmd/cli/compat.h"
 
@@ -40,17 +41,17 @@ static void usage_words(FILE *out, const char *words)
 
 static void usage_verbs(const struct tool *tool, FILE *out)
 {
-	char left[256];
+	char left[256], attrs[VX_REASON_MAX];
 
 	fprintf(out, "\nOperations:\n");
-	for (const struct tool_verb *verb = tool->verb; verb->name != NULL; verb++) {
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
 		snprintf(left, sizeof(left), "%s%s%s%s",
 			 verb->group == GROUP_NEEDED ? "-g GROUP " : "", verb->name,
 			 verb->operands != NULL ? " " : "",
 			 verb->operands != NULL ? verb->operands : "");
 		usage_line(out, left, verb->help);
-		if (verb->attrs != NULL) {
-			usage_words(out, verb->attrs);
+		if (verb_typed_attrs(verb, attrs, sizeof(attrs))[0] != '\0') {
+			usage_words(out, attrs);
 		}
 	}
 }
@@ -115,12 +116,13 @@ void usage_print(const struct tool *tool, FILE *out)
 {
 	fprintf(out, "%s - %s\n\n", tool->name, tool->purpose);
 	if (tool->verbless) {
-		const char *operands = tool->verb->operands;
+		const char *operands = verb_next(tool->name, NULL)->operands;
+		const char *attrs = verb_next(tool->name, NULL)->attrs;
 
 		fprintf(out, "Usage: %s [options]%s%s\n", tool->name, operands != NULL ? " " : "",
 			operands != NULL ? operands : "");
-		if (tool->verb->attrs != NULL) {
-			fprintf(out, "attributes: %s\n", tool->verb->attrs);
+		if (attrs != NULL) {
+			fprintf(out, "attributes: %s\n", attrs);
 		}
 	} else {
 		fprintf(out, "Usage: %s [options] OPERATION [operands]\n", tool->name);
@@ -163,11 +165,13 @@ static void usage_option_words(const struct tool_option *option, FILE *out)
 
 void usage_print_words(const struct tool *tool, FILE *out)
 {
-	for (const struct tool_verb *verb = tool->verb; verb->name != NULL; verb++) {
+	char attrs[VX_REASON_MAX];
+
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
 		if (!tool->verbless) {
 			fprintf(out, "verb %s\n", verb->name);
 		}
-		usage_attr_words(verb->name, verb->attrs, out);
+		usage_attr_words(verb->name, verb_typed_attrs(verb, attrs, sizeof(attrs)), out);
 	}
 	usage_option_words(tool->option, out);
 	usage_option_words(scan_common_options, out);

@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/usage.h"
@@ -178,7 +179,7 @@ static void tags_print(const struct command *command, struct tag_listing *list,
 int assist_list_tags(const struct tool_io *io, const struct command *command)
 {
 	const Vx__Request *request = command_request(command);
-	struct tag_listing list = { .request = request, .wanted = assist_attr(request, "tag") };
+	struct tag_listing list = { .request = request, .wanted = request_attr(request, "tag") };
 	Vx__Reply *reply = NULL;
 
 	if (strcmp(request->verb, "list") == 0 && list.wanted == NULL) {

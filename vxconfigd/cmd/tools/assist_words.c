@@ -6,13 +6,11 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
-#define VERBS_WITH_DISKS \
-	"make mirror addlog move growto growby maxsize maxgrow snapstart resize evac " \
-	"addmir"
 #define VERBS_WITH_TAGS "settag removetag replacetag"
 #define COMMAND_LINE_BYTES 4096
 
@@ -59,29 +57,12 @@ static const char *const attribute_names[] = {
 
 struct translation {
 	const char *verb;
+	bool has_disks;
 	char **word; /* the new argv; each word is from the heap */
 	size_t count;
 	char **disk; /* from alloc=; they follow the other operands */
 	size_t disk_count;
 };
-
-static bool list_has(const char *list, const char *text, size_t length)
-{
-	while (*list != '\0') {
-		size_t word = strcspn(list, " ");
-
-		if (word == length && strncmp(list, text, length) == 0) {
-			return true;
-		}
-		list += word + strspn(list + word, " ");
-	}
-	return false;
-}
-
-static bool is_listed(const char *list, const char *word)
-{
-	return list_has(list, word, strlen(word));
-}
 
 static char *text_join(const char *first, size_t length, const char *between, const char *last)
 {
@@ -111,7 +92,7 @@ static void attribute_add(struct translation *line, const char *key, size_t leng
 			return;
 		}
 		if (strncmp(old, word, length + 1) == 0 &&
-		    list_has("layout tag logdisk", key, length)) {
+		    text_list_find("layout tag logdisk", key, length) >= 0) {
 			line->word[i] = text_join(old, strlen(old), ",", value);
 			free(old);
 			free(word);
@@ -138,27 +119,26 @@ static void attribute_translate(struct translation *line, const char *word)
 	const char *key = word, *value = word + length + 1;
 	bool is_number = value[0] != '\0' && value[strspn(value, "0123456789")] == '\0';
 	/* "remove volume" would take any word but !DISK for one more volume. */
-	bool takes_disks = is_listed(VERBS_WITH_DISKS, line->verb) ||
-			   (strcmp(line->verb, "remove") == 0 && value[0] == '!' &&
-			    strpbrk(value, ", ") == NULL);
+	bool takes_disks = line->has_disks || (strcmp(line->verb, "remove") == 0 &&
+					       value[0] == '!' && strpbrk(value, ", ") == NULL);
 
-	if (list_has("alloc", key, length) && takes_disks) {
+	if (text_list_find("alloc", key, length) >= 0 && takes_disks) {
 		disks_add(line, value);
 		return;
 	}
-	if (is_listed(WORDS_FOR_A_LOG, word) && is_listed("make maxsize", line->verb)) {
+	if (text_list_has(WORDS_FOR_A_LOG, word) && text_list_has("make maxsize", line->verb)) {
 		attribute_add(line, "logtype", strlen("logtype"), "drl");
 		return;
 	}
-	if (is_listed(WORDS_FOR_A_LOG, word) && is_listed("addlog remove", line->verb)) {
+	if (text_list_has(WORDS_FOR_A_LOG, word) && text_list_has("addlog remove", line->verb)) {
 		return; /* There is only this kind of log. */
 	}
-	if (is_number && list_has("mirror stripe", key, length)) {
+	if (is_number && text_list_find("mirror stripe", key, length) >= 0) {
 		key = key[0] == 'm' ? "nmirror" : "ncol";
 		length = strlen(key);
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(attribute_names); i++) {
-		if (list_has(attribute_names[i], key, length)) {
+		if (text_list_find(attribute_names[i], key, length) >= 0) {
 			key = attribute_names[i];
 			length = strcspn(key, " ");
 		}
@@ -172,7 +152,7 @@ static void word_translate(struct translation *line, const char *word)
 
 	if (equals == NULL) {
 		word_add(line, word);
-	} else if (is_listed(VERBS_WITH_TAGS, line->verb)) { /* NAME= is NAME. */
+	} else if (text_list_has(VERBS_WITH_TAGS, line->verb)) { /* NAME= is NAME. */
 		size_t length = equals[1] == '\0' ? (size_t)(equals - word) : strlen(word);
 
 		PROTO_ADD(line->word, line->count, text_join(word, length, "", ""));
@@ -185,11 +165,11 @@ static void word_translate(struct translation *line, const char *word)
 static size_t verb_read(const struct tool *tool, const struct scan *scan, const char **out_verb)
 {
 	if (tool->verbless || scan->word_count == 0) {
-		*out_verb = tool->verbless ? tool->verb->name : "";
+		*out_verb = tool->verbless ? verb_next(tool->name, NULL)->name : "";
 		return 0;
 	}
 	if (scan->word_count > 1 && strcmp(tool->name, "vxassist") == 0 &&
-	    strcmp(scan->word[0], "add") == 0 && is_listed("mirror log", scan->word[1])) {
+	    strcmp(scan->word[0], "add") == 0 && text_list_has("mirror log", scan->word[1])) {
 		*out_verb = scan->word[1][0] == 'm' ? "mirror" : "addlog";
 		return 2;
 	}
@@ -203,7 +183,10 @@ static void line_translate(struct translation *line, const struct tool *tool,
 	size_t verb_words = verb_read(tool, scan, &line->verb), next = 0;
 	const char *usetype = NULL;
 
-	if (scan_find(scan, "usetype") != NULL && is_listed("make maxsize", line->verb)) {
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
+		line->has_disks |= verb->has_disks && strcmp(verb->name, line->verb) == 0;
+	}
+	if (scan_find(scan, "usetype") != NULL && text_list_has("make maxsize", line->verb)) {
 		usetype = scan_find(scan, "usetype")->argument;
 	}
 	for (int i = 0; i < argc; i++) {
@@ -228,7 +211,7 @@ static int lack_refuse(const struct tool *tool, const struct lack *lack, size_t 
 		       const char *word, FILE *err)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (list_has(lack[i].words, word, strcspn(word, "="))) {
+		if (text_list_find(lack[i].words, word, strcspn(word, "=")) >= 0) {
 			return complain(err, tool->name, SAY_ASSIST_LACKS, word, lack[i].what,
 					lack[i].instead);
 		}
@@ -243,7 +226,7 @@ static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *e
 	int exit_code = lack_refuse(tool, lacking_verbs, VX_COUNT_OF(lacking_verbs), verb, err);
 
 	for (size_t i = first; exit_code == 0 && i < scan->word_count; i++) {
-		if (strchr(scan->word[i], '=') != NULL && !is_listed(VERBS_WITH_TAGS, verb)) {
+		if (strchr(scan->word[i], '=') != NULL && !text_list_has(VERBS_WITH_TAGS, verb)) {
 			exit_code =
 				lack_refuse(tool, lacking_attributes,
 					    VX_COUNT_OF(lacking_attributes), scan->word[i], err);
@@ -307,14 +290,4 @@ bool assist_words_begin(const struct tool_io *io, const struct tool *tool, int a
 	free(line.word);
 	free(words);
 	return runs;
-}
-
-const char *assist_attr(const Vx__Request *request, const char *key)
-{
-	for (size_t i = 0; i < request->n_attr; i++) {
-		if (strcmp(request->attr[i]->key, key) == 0) {
-			return request->attr[i]->value;
-		}
-	}
-	return NULL;
 }

@@ -15,7 +15,4 @@
 bool assist_words_begin(const struct tool_io *io, const struct tool *tool, int argc, char **argv,
 			struct command **out_command, int *out_exit);
 
-/* Returns the value of an attribute of the request, or NULL. */
-const char *assist_attr(const Vx__Request *request, const char *key);
-
 #endif

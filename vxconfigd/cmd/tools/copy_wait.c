@@ -11,6 +11,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/progress_bars.h"
+#include "vxconfigd/metadata/record.h"
 
 /* A short copy is noticed soon: each pause is this fraction of the time that has passed. */
 #define PAUSE_FRACTION 16
@@ -51,6 +52,11 @@ static int query_as(const struct tool_io *io, const Vx__Request *request, const 
 int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
 {
 	return query_as(io, request, "vxinfo", "info", out_reply);
+}
+
+const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name)
+{
+	return reply->n_group > 0 ? config_vol(reply->group[0]->config, name) : NULL;
 }
 
 int copy_wait_loaded(const struct tool_io *io, const Vx__Request *request)

@@ -5,8 +5,6 @@
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 
-#define DISK_SETUP_ATTRS "privlen format type"
-
 /* Sends the command as that verb of vxdisk, and frees it. Returns the exit code. */
 int disk_setup_run(const struct tool_io *io, struct command *command, const char *verb);
 

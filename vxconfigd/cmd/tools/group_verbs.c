@@ -14,11 +14,6 @@
 #define TOOL "vxdg"
 #define MINOR_STEP 1000
 
-static bool verb_is(const struct command *command, const char *verb)
-{
-	return strcmp(command_request(command)->verb, verb) == 0;
-}
-
 static int refuse_version(const struct command *command, FILE *err)
 {
 	const char *version = command_argument(command, "group-version");
@@ -33,11 +28,12 @@ static int refuse_version(const struct command *command, FILE *err)
 static int refuse_unsupported(const struct command *command, FILE *err)
 {
 	const Vx__Request *request = command_request(command);
-	const char *new_name = verb_is(command, "init") ? request->operand[0]
-							: command_argument(command, "new-name");
+	const char *new_name = command_is(command, VERB_vxdg_init)
+				       ? request->operand[0]
+				       : command_argument(command, "new-name");
 
-	if (verb_is(command, "split") || verb_is(command, "join") || verb_is(command, "move") ||
-	    verb_is(command, "listmove")) {
+	if (command_is(command, VERB_vxdg_split) || command_is(command, VERB_vxdg_join) ||
+	    command_is(command, VERB_vxdg_move) || command_is(command, VERB_vxdg_listmove)) {
 		return complain(err, TOOL, SAY_GROUP_NO_SPLIT, request->verb);
 	}
 	for (size_t i = 0; i < request->n_flag; i++) {
@@ -55,7 +51,7 @@ static int print_default(const struct tool_io *io, const struct command *command
 {
 	char name[DEFAULT_GROUP_SIZE] = "";
 	int exit_code =
-		verb_is(command, "bootdg")
+		command_is(command, VERB_vxdg_bootdg)
 			? 0
 			: default_group_get(TOOL, command_has(command, "shared"), io->err, name);
 
@@ -164,9 +160,10 @@ static int reminor_complete(const struct tool_io *io, const struct command *comm
 static int expand_operands(const struct tool_io *io, const struct command *command)
 {
 	Vx__Request *request = command_request(command);
-	bool are_groups = verb_is(command, "list") || verb_is(command, "flush") ||
-			  verb_is(command, "deport") || verb_is(command, "upgrade") ||
-			  verb_is(command, "reminor");
+	bool are_groups =
+		command_is(command, VERB_vxdg_list) || command_is(command, VERB_vxdg_flush) ||
+		command_is(command, VERB_vxdg_deport) || command_is(command, VERB_vxdg_upgrade) ||
+		command_is(command, VERB_vxdg_reminor);
 	int exit_code = 0;
 
 	for (size_t i = 0; are_groups && exit_code == 0 && i < request->n_operand; i++) {
@@ -182,15 +179,15 @@ bool group_verb_answer(const struct tool_io *io, const struct command *command, 
 	if (*out_exit != 0) {
 		return true;
 	}
-	if (verb_is(command, "defaultdg") || verb_is(command, "bootdg")) {
+	if (command_is(command, VERB_vxdg_defaultdg) || command_is(command, VERB_vxdg_bootdg)) {
 		*out_exit = print_default(io, command);
 		return true;
 	}
-	if (verb_is(command, "upgrade")) {
+	if (command_is(command, VERB_vxdg_upgrade)) {
 		*out_exit = upgrade(io, command);
 		return true;
 	}
-	if (verb_is(command, "reminor")) {
+	if (command_is(command, VERB_vxdg_reminor)) {
 		*out_exit = reminor_complete(io, command);
 	}
 	return *out_exit != 0;

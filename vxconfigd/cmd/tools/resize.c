@@ -19,7 +19,7 @@
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/tools/file_system.h"
-#include "vxconfigd/cmd/tools/volume_sync_wait.h"
+#include "vxconfigd/cmd/tools/operation.h"
 
 #define TOOL "vxresize"
 #define DEVICE_WAIT_MS 30000 /* for the device to show the new length */
@@ -33,6 +33,7 @@ struct resize {
 	const Vx__Request *typed;
 	const char *name;
 	char *group;
+	const Vx__Config *config;
 	const Vx__Vol *vol;
 	const Vx__VolInfo *running;
 	uint64_t sectors; /* the new length */
@@ -107,13 +108,6 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 	return exit_code;
 }
 
-static void reply_free(Vx__Reply *reply)
-{
-	if (reply != NULL) {
-		proto_free(reply);
-	}
-}
-
 /* ---- checks ---- */
 
 static int volume_find(struct resize *resize, const Vx__Reply *info)
@@ -130,6 +124,7 @@ static int volume_find(struct resize *resize, const Vx__Reply *info)
 						resize->name);
 			}
 			resize->group = group->config->dg->name;
+			resize->config = group->config;
 			resize->vol = group->config->vol[k];
 			resize->running = group->vol[k];
 		}
@@ -198,7 +193,7 @@ static int unmounted_probe(struct resize *resize)
 		exit_code = complain(resize->io->err, TOOL, SAY_RESIZE_DEVICE, resize->name,
 				     resize->fs.device, strerror(-error));
 	}
-	reply_free(reply);
+	proto_free(reply);
 	return exit_code;
 }
 
@@ -383,7 +378,7 @@ static int volume_step(const struct resize *resize, const Vx__Reply *plan)
 		complain(resize->io->err, TOOL, SAY_RESIZE_HALF, resize->name,
 			 (unsigned long long)resize->sectors);
 	}
-	reply_free(reply);
+	proto_free(reply);
 	return exit_code;
 }
 
@@ -445,11 +440,11 @@ static int nodes_wait(const struct resize *resize)
 		const char *node = exit_code == 0 ? node_find_short(resize, reply) : NULL;
 
 		if (node == NULL) {
-			reply_free(reply);
+			proto_free(reply);
 			return exit_code;
 		}
 		snprintf(where, sizeof(where), "its device on node %s", node);
-		reply_free(reply);
+		proto_free(reply);
 		usleep(NODES_POLL_MS * 1000);
 	}
 	return complain(resize->io->err, TOOL, SAY_RESIZE_NOT_SHOWN, resize->name, where,
@@ -537,7 +532,7 @@ static int resize_volume(struct resize *resize)
 	if (exit_code == 0) {
 		result_print(resize);
 	}
-	reply_free(plan);
+	proto_free(plan);
 	return exit_code;
 }
 
@@ -561,10 +556,11 @@ int resize_run(const struct tool_io *io, const struct command *command)
 	exit_code = exit_code == 0 ? volume_find(&resize, info) : exit_code;
 	exit_code = exit_code == 0 ? resize_volume(&resize) : exit_code;
 	if (exit_code == 0 && resize.vol != NULL && resize.sectors > resize.vol->len &&
-	    compat_is_vxvm() && command_changes(command) && !command_has(command, "background")) {
+	    command_waits(command)) {
+		query = *resize.typed;
 		query.group = resize.group;
-		exit_code = volume_growth_wait(io, &query, resize.name, info);
+		exit_code = operation_wait(io, &query, resize.config, NULL);
 	}
-	reply_free(info);
+	proto_free(info);
 	return exit_code;
 }

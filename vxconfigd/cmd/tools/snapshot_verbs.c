@@ -24,6 +24,7 @@
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/print_snapshot.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/cmd/tools/snapshot_wait.h"
 #include "vxconfigd/cmd/tools/source_probe.h"
 
@@ -33,20 +34,10 @@ struct run {
 	const Vx__Request *typed;
 	const Vx__Plex *leaving; /* The step takes this plex from its volume, as the master may do
 				    too (V95). */
+	Vx__Reply **reply;	 /* to the last step, or NULL */
 };
 
 /* ---- requests ---- */
-
-/* Returns NULL if the command has no such attribute. */
-static const char *run_attr(const struct run *run, const char *key)
-{
-	for (size_t i = 0; i < run->typed->n_attr; i++) {
-		if (strcmp(run->typed->attr[i]->key, key) == 0) {
-			return run->typed->attr[i]->value;
-		}
-	}
-	return NULL;
-}
 
 /* A further request of the command, without operands, attributes or flags; proto_free() it. */
 static Vx__Request *step_new(const struct run *run, const char *verb)
@@ -111,6 +102,8 @@ static int step_send(const struct run *run, const Vx__Request *request, bool may
 
 	int exit_code = client_call(&client, request, command_changes(run->command), &reply);
 
+	proto_free(*run->reply);
+	*run->reply = reply;
 	if (reply == NULL) {
 		return exit_code;
 	}
@@ -122,7 +115,6 @@ static int step_send(const struct run *run, const Vx__Request *request, bool may
 		complain_reply(run->io->err, request->tool, reply);
 		tool_print_lines(reply, run->io->out);
 	}
-	proto_free(reply);
 	return exit_code;
 }
 
@@ -171,7 +163,7 @@ static const Vx__Config *reply_config(const Vx__Reply *reply)
 
 static const Vx__Vol *origin_of(const Vx__Reply *reply, const char *snapshot)
 {
-	const Vx__Vol *vol = snapshot_volume(reply, snapshot);
+	const Vx__Vol *vol = reply_volume(reply, snapshot);
 
 	return vol != NULL ? listing_origin_of(reply_config(reply), vol) : NULL;
 }
@@ -182,38 +174,20 @@ static int source_check(const struct run *run, const Vx__Reply *before, const ch
 {
 	const Vx__Vol *origin = origin_of(before, snapshot);
 
-	if (origin == NULL || request_has_flag(run->typed, "f")) {
+	if (origin == NULL || request_flags(run->typed).force) {
 		return 0;
 	}
 	return source_probe(run->io, run->typed, restores ? snapshot : origin->name);
 }
 
-/* Waits for the attaches of the volume that began after the reply before was given. */
-static int attaches_wait(const struct run *run, const Vx__Reply *before, const Vx__Vol *vol)
+/* Waits for the attaches of the last step, which was that request. */
+static int attaches_wait(const struct run *run, const Vx__Request *request, const Vx__Reply *before)
 {
-	if (vol == NULL || !command_changes(run->command) ||
-	    command_has(run->command, "background")) {
+	if (before->n_group == 0 || !command_changes(run->command) ||
+	    command_is_background(run->command)) {
 		return 0;
 	}
-
-	const struct snapshot_awaited awaited = { .volume = vol->name,
-						  .first_attach = reply_config(before)->next_rid };
-
-	return snapshot_wait_plexes(run->io, run->typed, &awaited);
-}
-
-static int verb_add_mirror(const struct run *run)
-{
-	Vx__Reply *before = NULL;
-	int exit_code = copy_wait_query(run->io, run->typed, &before);
-
-	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
-	if (exit_code == 0) {
-		exit_code =
-			attaches_wait(run, before, snapshot_volume(before, run->typed->operand[0]));
-	}
-	proto_free(before);
-	return exit_code;
+	return operation_wait(run->io, request, reply_config(before), *run->reply);
 }
 
 static int verb_back(const struct run *run)
@@ -223,20 +197,17 @@ static int verb_back(const struct run *run)
 
 	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
 		exit_code = source_check(run, before, run->typed->operand[i],
-					 request_has_flag(run->typed, "o:resyncfromreplica"));
+					 request_flags(run->typed).from_replica);
 	}
-	exit_code = exit_code == 0 ? verb_send(run) : exit_code;
-	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
-		exit_code = attaches_wait(run, before, origin_of(before, run->typed->operand[i]));
-	}
+	exit_code = exit_code ?: verb_send(run) ?: attaches_wait(run, run->typed, before);
 	proto_free(before);
 	return exit_code;
 }
 
 static int verb_wait(const struct run *run)
 {
-	const char *count = run_attr(run, "nmirror");
-	struct snapshot_awaited awaited = { .plex = run_attr(run, "mirror") };
+	const char *count = request_attr(run->typed, "nmirror");
+	struct snapshot_mirrors awaited = { .plex = request_attr(run->typed, "mirror") };
 	int exit_code = 0;
 
 	if (count != NULL) {
@@ -251,7 +222,7 @@ static int verb_wait(const struct run *run)
 	}
 	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
 		awaited.volume = run->typed->operand[i];
-		exit_code = snapshot_wait_plexes(run->io, run->typed, &awaited);
+		exit_code = operation_wait_mirrors(run->io, run->typed, &awaited);
 	}
 	return exit_code;
 }
@@ -275,13 +246,13 @@ static bool plex_is_of_snapshot(const Vx__Plex *plex, const Vx__Vol *vol, const 
 static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Reply *reply,
 					    const char *name)
 {
-	const char *source = run_attr(run, "source");
+	const char *source = request_attr(run->typed, "source");
 
 	for (size_t i = 0; reply->n_group > 0 && i < reply_config(reply)->n_plex; i++) {
 		const Vx__Plex *plex = reply_config(reply)->plex[i];
 		const Vx__Vol *vol = listing_vol_of(reply_config(reply), plex);
 
-		if (vol != NULL && snapshot_volume(reply, name) == NULL &&
+		if (vol != NULL && reply_volume(reply, name) == NULL &&
 		    plex_is_of_snapshot(plex, NULL, name) &&
 		    (source == NULL || strcmp(source, vol->name) == 0)) {
 			return vol;
@@ -296,7 +267,7 @@ static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, co
 {
 	const Vx__Plex *named = NULL;
 	const Vx__Config *config = reply_config(before);
-	const Vx__Vol *vol = snapshot_volume(before, name);
+	const Vx__Vol *vol = reply_volume(before, name);
 	const char *separator = "/plex=";
 	char *tuple = NULL;
 	size_t length = 0;
@@ -343,14 +314,11 @@ static void retake_keep_settings(Vx__Request *make, const Vx__Vol *vol, const Vx
 	}
 }
 
-/* Takes the snapshot again when the plexes of the origin that were reattached are up to date. */
+/* Takes the snapshot again from the plexes of the origin that were reattached. */
 static int snapshot_retake(const struct run *run, const Vx__Reply *before, const char *name,
 			   const Vx__Vol *origin)
 {
-	const Vx__Vol *vol = snapshot_volume(before, name);
-	const struct snapshot_awaited mirrors = { .volume = origin->name };
-	int exit_code = vol != NULL ? attaches_wait(run, before, origin)
-				    : snapshot_wait_plexes(run->io, run->typed, &mirrors);
+	const Vx__Vol *vol = reply_volume(before, name);
 	Vx__Request *make = step_new(run, "make");
 	struct run last_step = *run;
 
@@ -361,7 +329,9 @@ static int snapshot_retake(const struct run *run, const Vx__Reply *before, const
 	if (!command_changes(run->command)) {
 		PROTO_ADD(make->flag, make->n_flag, proto_string("dry-run"));
 	}
-	exit_code = exit_code == 0 ? snapshot_take(&last_step, make) : exit_code;
+
+	int exit_code = snapshot_take(&last_step, make);
+
 	proto_free(make);
 	return exit_code;
 }
@@ -383,9 +353,12 @@ static int verb_refresh(const struct run *run)
 
 		reattach.verb = "reattach";
 		reattach.refreshes = true;
-		exit_code = source_check(run, before, name, false);
-		exit_code = exit_code == 0 ? step_send(run, &reattach, false) : exit_code;
+		exit_code = source_check(run, before, name, false) ?: step_send(run, &reattach, false) ?: attaches_wait(run, &reattach, before);
 		origin = command_changes(run->command) ? origin_of(before, name) : NULL;
+	} else {
+		const struct snapshot_mirrors mirrors = { .volume = origin->name };
+
+		exit_code = operation_wait_mirrors(run->io, run->typed, &mirrors);
 	}
 	if (exit_code == 0 && origin != NULL) {
 		exit_code = snapshot_retake(run, before, name, origin);
@@ -397,8 +370,8 @@ static int verb_refresh(const struct run *run)
 static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before, const char *name)
 {
 	const Vx__Config *config = reply_config(before);
-	const Vx__Vol *vol = snapshot_volume(before, name), *origin = origin_of(before, name);
-	int exit_code = attaches_wait(run, before, origin);
+	const Vx__Vol *vol = reply_volume(before, name), *origin = origin_of(before, name);
+	int exit_code = 0;
 
 	for (size_t i = 0; exit_code == 0 && i < config->n_plex; i++) {
 		if (config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log) {
@@ -417,8 +390,8 @@ static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before
 
 static int verb_restore(const struct run *run)
 {
-	const char *name = run_attr(run, "source");
-	const char *destroy = run_attr(run, "destroy");
+	const char *name = request_attr(run->typed, "source");
+	const char *destroy = request_attr(run->typed, "destroy");
 	bool keep = destroy == NULL || strcmp(destroy, "no") == 0;
 	Vx__Reply *before = NULL;
 
@@ -433,7 +406,7 @@ static int verb_restore(const struct run *run)
 	int exit_code = copy_wait_query(run->io, run->typed, &before);
 
 	exit_code = exit_code == 0 ? source_check(run, before, name, true) : exit_code;
-	exit_code = exit_code == 0 ? verb_take(run) : exit_code;
+	exit_code = exit_code ?: verb_take(run) ?: attaches_wait(run, run->typed, before);
 	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
 		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))
 				 : restore_remove_mirrors(run, before, name);
@@ -462,31 +435,39 @@ static int verb_list(const struct run *run)
 	return exit_code;
 }
 
+static int verb_run(const struct run *run)
+{
+	switch ((int)command_verb(run->command)->id) {
+	case VERB_vxassist_snapshot:
+	case VERB_vxsnap_make:
+		return verb_take(run);
+	case VERB_vxassist_snapback:
+	case VERB_vxsnap_reattach:
+		return verb_back(run);
+	case VERB_vxassist_snapwait:
+	case VERB_vxsnap_snapwait:
+		return verb_wait(run);
+	case VERB_vxsnap_refresh:
+		return verb_refresh(run);
+	case VERB_vxsnap_restore:
+		return verb_restore(run);
+	case VERB_vxassist_snapprint:
+	case VERB_vxsnap_list:
+	case VERB_vxsnap_print:
+		return verb_list(run);
+	default:
+		return operation_command(run->io, run->command);
+	}
+}
+
 int snapshot_run(const struct tool_io *io, struct command *command)
 {
-	static const struct {
-		const char *name;
-		int (*run)(const struct run *run);
-	} verbs[] = {
-		{ "snapstart", verb_add_mirror },
-		{ "addmir", verb_add_mirror },
-		{ "snapshot", verb_take },
-		{ "make", verb_take },
-		{ "snapback", verb_back },
-		{ "reattach", verb_back },
-		{ "snapwait", verb_wait },
-		{ "refresh", verb_refresh },
-		{ "restore", verb_restore },
-		{ "snapprint", verb_list },
-		{ "list", verb_list },
-		{ "print", verb_list },
+	Vx__Reply *reply = NULL;
+	const struct run run = {
+		.io = io, .command = command, .typed = command_request(command), .reply = &reply
 	};
-	const struct run run = { .io = io, .command = command, .typed = command_request(command) };
+	int exit_code = verb_run(&run);
 
-	for (size_t i = 0; i < VX_COUNT_OF(verbs); i++) {
-		if (strcmp(verbs[i].name, run.typed->verb) == 0) {
-			return tool_end(io, command, verbs[i].run(&run));
-		}
-	}
-	return tool_end(io, command, verb_send(&run));
+	proto_free(reply);
+	return tool_end(io, command, exit_code);
 }

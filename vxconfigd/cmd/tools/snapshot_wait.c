@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A utility follows the copies that snapshots need. */
+/* V84: a snapshot waits for the recovery of its origin. */
 #include "vxconfigd/cmd/tools/snapshot_wait.h"
 
 #include <string.h>
@@ -11,103 +11,8 @@
 struct wait {
 	FILE *err;
 	const Vx__Request *request;
-	const struct snapshot_awaited *awaited;
-	bool waited; /* for a recovery */
+	bool waited;
 };
-
-const Vx__Vol *snapshot_volume(const Vx__Reply *reply, const char *name)
-{
-	const Vx__Config *config = reply->n_group > 0 ? reply->group[0]->config : NULL;
-
-	for (size_t i = 0; config != NULL && i < config->n_vol; i++) {
-		if (strcmp(config->vol[i]->name, name) == 0) {
-			return config->vol[i];
-		}
-	}
-	return NULL;
-}
-
-/* ---- plexes ---- */
-
-struct tally {
-	uint32_t ready, attaching;
-	const Vx__Plex *failed;
-};
-
-static struct tally plexes_tally(const Vx__Config *config, const Vx__Vol *vol,
-				 const struct snapshot_awaited *awaited)
-{
-	struct tally tally = { 0 };
-
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-		bool meant = awaited->first_attach != 0 ? plex->attach >= awaited->first_attach
-							: plex->snapshot;
-
-		if (plex->vol_rid != vol->rid || plex->is_log || !meant ||
-		    (awaited->plex != NULL && strcmp(awaited->plex, plex->name) != 0)) {
-			continue;
-		}
-		if (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
-		    plex->state == VX__PLEX_STATE__PLEX_CLEAN) {
-			tally.ready++;
-		} else if (plex->kstate == VX__KSTATE__KS_ENABLED) {
-			tally.attaching++;
-		} else {
-			tally.failed = plex;
-		}
-	}
-	return tally;
-}
-
-static int plexes_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply)
-{
-	const struct wait *wait = ctx;
-	const struct snapshot_awaited *awaited = wait->awaited;
-	const Vx__Request *request = wait->request;
-	const Vx__Vol *vol = snapshot_volume(reply, awaited->volume);
-	FILE *err = wait->err;
-	struct tally tally = { 0 };
-
-	if (vol != NULL) {
-		tally = plexes_tally(reply->group[0]->config, vol, awaited);
-	}
-
-	bool enough = awaited->enough > 0 && tally.ready >= awaited->enough;
-
-	if (vol != NULL && !enough && tally.attaching > 0) {
-		copy_waiter_follow(waiter, vol->name);
-		return COPY_WAIT_MORE;
-	}
-	copy_waiter_erase(waiter);
-	if (vol == NULL) {
-		return complain(err, request->tool, MSG_VOLUME_UNKNOWN, awaited->volume,
-				request->group);
-	}
-	if (!enough && tally.failed != NULL) {
-		return complain(err, request->tool, SAY_SNAP_FAILED, vol->name, tally.failed->name,
-				request->group, vol->name);
-	}
-	if (tally.ready == 0) {
-		return complain(err, request->tool, SAY_SNAP_NO_MIRROR, vol->name, request->group,
-				vol->name);
-	}
-	return tally.ready >= awaited->enough
-		       ? 0
-		       : complain(err, request->tool, MSG_SNAP_NO_MIRROR, vol->name,
-				  (size_t)tally.ready, (size_t)awaited->enough, request->group,
-				  vol->name);
-}
-
-int snapshot_wait_plexes(const struct tool_io *io, const Vx__Request *request,
-			 const struct snapshot_awaited *awaited)
-{
-	struct wait wait = { .err = io->err, .request = request, .awaited = awaited };
-
-	return copy_wait(io, request, plexes_check, &wait);
-}
-
-/* ---- recovery ---- */
 
 /* An operand is the name of a volume, or a tuple with a field source=VOLUME. */
 static bool operand_names(const char *operand, const char *name)
@@ -147,7 +52,7 @@ static const Vx__Vol *origin_in_recovery(const Vx__Reply *reply, const Vx__Reque
 	for (size_t i = 0; reply->n_group > 0 && i < reply->group[0]->n_vol; i++) {
 		const Vx__VolInfo *info = reply->group[0]->vol[i];
 		const Vx__Vol *vol =
-			info->recover_regions > 0 ? snapshot_volume(reply, info->name) : NULL;
+			info->recover_regions > 0 ? reply_volume(reply, info->name) : NULL;
 
 		if (vol != NULL && volume_is_origin(reply->group[0]->config, vol, request)) {
 			return vol;

@@ -9,10 +9,10 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/plex_reader.h"
-#include "vxconfigd/cmd/tools/snapshot_wait.h"
 
 #define PIECE_SECTORS 2048
 
@@ -58,7 +58,7 @@ int source_probe(const struct tool_io *io, const Vx__Request *typed, const char 
 {
 	Vx__Reply *reply = NULL;
 	const Vx__GroupInfo *group = plex_reader_query(&io->client, typed->group, &reply);
-	const Vx__Vol *vol = group != NULL ? snapshot_volume(reply, volume) : NULL;
+	const Vx__Vol *vol = group != NULL ? reply_volume(reply, volume) : NULL;
 	const Vx__Plex *plex = vol != NULL ? only_current_plex(group->config, vol) : NULL;
 	struct plex_reader reader;
 	uint64_t offset = 0;

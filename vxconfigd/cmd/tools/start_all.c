@@ -147,7 +147,7 @@ int start_all(const struct tool_io *io, const struct command *command)
 	struct start_all all = { .io = io, .command = command, .client = io->client };
 	Vx__Reply *reply;
 
-	all.stop = strcmp(command_request(command)->verb, "stopall") == 0;
+	all.stop = command_is(command, VERB_vxvol_stopall);
 	all.client.progress |= command_has(command, "verbose");
 	all.client.caller_tells = true;
 	all.exit_code = client_call(&all.client, command_request(command), command_changes(command),

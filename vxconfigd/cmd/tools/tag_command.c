@@ -16,14 +16,6 @@
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/tools/device_names.h"
 
-bool tag_command_is(const struct command *command)
-{
-	const char *verb = command_request(command)->verb;
-
-	return strcmp(verb, "settag") == 0 || strcmp(verb, "rmtag") == 0 ||
-	       strcmp(verb, "listtag") == 0;
-}
-
 /* Returns the exit code. The caller frees *out_reply in any case. */
 static int query(const struct tool_io *io, const Vx__Request *typed, const char *tool,
 		 const char *verb, Vx__Reply **out_reply)
@@ -260,8 +252,9 @@ int tag_command_run(const struct tool_io *io, const struct command *command)
 	int exit_code = query(io, typed, "vxdisk", "devices", &devices);
 
 	if (exit_code == 0) {
-		exit_code = strcmp(typed->verb, "listtag") == 0 ? tags_list(io, command, devices)
-								: tags_change(io, command, devices);
+		exit_code = command_is(command, VERB_vxdisk_listtag)
+				    ? tags_list(io, command, devices)
+				    : tags_change(io, command, devices);
 	}
 	proto_free(devices);
 	return exit_code;

@@ -5,7 +5,6 @@
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 
-bool tag_command_is(const struct command *command);
 /* Returns the exit code. */
 int tag_command_run(const struct tool_io *io, const struct command *command);
 

@@ -7,12 +7,6 @@
 
 static const struct tool_option absent_options[] = { OPTION_ROW_END };
 
-static const struct tool_verb absent_verbs[] = {
-	{ "refuse", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "name the nearest way, and fail" },
-	VERB_ROW_END,
-};
-
 static const struct tool_example vxdiskadm_examples[] = {
 	{ "replace a disk without the menu",
 	  "vxdg -g data -k adddisk d2=sdf && vxrecover -g data" },
@@ -33,7 +27,6 @@ const struct tool vxdiskadm_tool = {
 	.name = "vxdiskadm",
 	.purpose = "VxVM's menu for disks, which vxha does not have",
 	.option = absent_options,
-	.verb = absent_verbs,
 	.verbless = true,
 	.example = vxdiskadm_examples,
 	.see_also = "vxdg(8), vxdisk(8), vxintro(8)",
@@ -43,7 +36,6 @@ const struct tool vxvset_tool = {
 	.name = "vxvset",
 	.purpose = "VxVM's volume sets, which vxha does not have",
 	.option = absent_options,
-	.verb = absent_verbs,
 	.verbless = true,
 	.example = vxvset_examples,
 	.see_also = "vxassist(8), vxintro(8)",
@@ -53,7 +45,6 @@ const struct tool vxlist_tool = {
 	.name = "vxlist",
 	.purpose = "VxVM's combined listing, which vxha does not have",
 	.option = absent_options,
-	.verb = absent_verbs,
 	.verbless = true,
 	.example = vxlist_examples,
 	.see_also = "vxdisk(8), vxprint(8), vxintro(8)",

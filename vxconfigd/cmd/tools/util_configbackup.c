@@ -19,20 +19,13 @@
 #define TOOL "vxconfigbackup"
 
 static const struct tool_option vxconfigbackup_options[] = {
-	{ 'l', "directory", "DIRECTORY", OPTION_LOCAL, NULL,
-	  "save a copy there, or list the backups there", NULL },
-	{ 'f', "force", NULL, OPTION_LOCAL, NULL, "accepted as in VxVM; a backup is always whole",
-	  NULL },
-	{ 0, "list", NULL, OPTION_LOCAL, NULL, "list the backups, the newest first", NULL },
-	OPTION_ROW_QUIET(NULL),
-	OPTION_ROW_JSON(NULL),
+	{ 'l', "directory", "DIRECTORY", OPTION_LOCAL,
+	  "save a copy there, or list the backups there" },
+	{ 'f', "force", NULL, OPTION_LOCAL, "accepted as in VxVM; a backup is always whole" },
+	{ 0, "list", NULL, OPTION_LOCAL, "list the backups, the newest first" },
+	OPTION_ROW_QUIET,
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxconfigbackup_verbs[] = {
-	{ "backup", "[GROUP ...]", 0, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "save the configuration" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxconfigbackup_examples[] = {
@@ -45,7 +38,6 @@ const struct tool vxconfigbackup_tool = {
 	.name = TOOL,
 	.purpose = "save and list backups of the configuration of disk groups",
 	.option = vxconfigbackup_options,
-	.verb = vxconfigbackup_verbs,
 	.verbless = true,
 	.example = vxconfigbackup_examples,
 	.see_also = "vxconfigrestore(8), vxmake(8), vxintro(8)",

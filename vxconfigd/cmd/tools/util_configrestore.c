@@ -19,23 +19,15 @@
 #define TOOL "vxconfigrestore"
 
 static const struct tool_option vxconfigrestore_options[] = {
-	{ 'p', "precommit", NULL, OPTION_LOCAL, NULL,
-	  "choose the backup and show the restore; write on no disk", NULL },
-	{ 'n', "dry-run", NULL, OPTION_LOCAL, NULL, "the same as -p", NULL },
-	{ 'c', "commit", NULL, OPTION_LOCAL, NULL,
-	  "restore what -p has shown, and import the group", NULL },
-	{ 'd', "discard", NULL, OPTION_LOCAL, NULL, "forget the choice of -p", NULL },
-	{ 'l', "directory", "DIRECTORY", OPTION_LOCAL, NULL, "-p: take the newest backup there",
-	  NULL },
-	{ 0, "file", "FILE", OPTION_LOCAL, NULL, "-p: take this backup", NULL },
-	{ 'f', "force", NULL, OPTION_FLAG, "f", "accept an outdated backup, and skip missing disks",
-	  NULL },
+	{ 'p', "precommit", NULL, OPTION_LOCAL,
+	  "choose the backup and show the restore; write on no disk" },
+	{ 'n', "dry-run", NULL, OPTION_LOCAL, "the same as -p" },
+	{ 'c', "commit", NULL, OPTION_LOCAL, "restore what -p has shown, and import the group" },
+	{ 'd', "discard", NULL, OPTION_LOCAL, "forget the choice of -p" },
+	{ 'l', "directory", "DIRECTORY", OPTION_LOCAL, "-p: take the newest backup there" },
+	{ 0, "file", "FILE", OPTION_LOCAL, "-p: take this backup" },
+	{ 'f', "force", NULL, OPTION_FLAG, "accept an outdated backup, and skip missing disks" },
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxconfigrestore_verbs[] = {
-	{ "restore", "GROUP", 1, 1, GROUP_UNUSED, false, false, NULL, "restore a disk group" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxconfigrestore_examples[] = {
@@ -48,7 +40,6 @@ const struct tool vxconfigrestore_tool = {
 	.name = TOOL,
 	.purpose = "restore a disk group from a backup of its configuration",
 	.option = vxconfigrestore_options,
-	.verb = vxconfigrestore_verbs,
 	.verbless = true,
 	.example = vxconfigrestore_examples,
 	.see_also = "vxconfigbackup(8), vxmake(8), vxdg(8), vxintro(8)",

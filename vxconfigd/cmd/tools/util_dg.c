@@ -14,71 +14,23 @@
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
-#define VXDG_CHANGES "init import deport destroy adddisk rmdisk flush set reminor upgrade"
-#define VXDG_REFUSED "split join move listmove"
-
 static const struct tool_option vxdg_options[] = {
 	OPTION_ROW_GROUP,
-	{ 's', "shared", NULL, OPTION_FLAG, "s",
-	  "a shared group; list: only those; defaultdg: ignore VXVM_DEFAULTDG", "init import list defaultdg" },
-	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "go on although disks are missing, or although -k loses data", VXDG_CHANGES " " VXDG_REFUSED },
-	{ 'k', "keep", NULL, OPTION_FLAG, "k", "rmdisk, adddisk: the disk's name and subdisks stay",
-	  "adddisk rmdisk" },
-	{ 'C', "clear", NULL, OPTION_FLAG, "C",
-	  "import: take disks whose owner is another host or cluster", "import" },
-	{ 'n', "new-name", "NAME", OPTION_FLAG, "n=", "import, deport: rename the group permanently", "import deport" },
-	{ 't', "temporary", NULL, OPTION_FLAG, "t", "import: the next boot does not import the private group", "import" },
-	{ 'h', "host", "HOSTID", OPTION_FLAG, "h=", "deport: lock the group for that host", "deport" },
-	{ 'T', "group-version", "VERSION", OPTION_LOCAL, NULL, "init, upgrade: the group's version, which must be 1",
-	  "init upgrade" },
-	OPTION_ROW_WORDS("import: degraded, selectcp=DISK, useclonedev=on, and more in vxdg(8)", "import " VXDG_REFUSED),
-	OPTION_ROW_DRY_RUN(0, VXDG_CHANGES),
-	OPTION_ROW_QUIET("list free spare nohotuse"),
-	OPTION_ROW_JSON("list free spare nohotuse"),
+	{ 's', "shared", NULL, OPTION_FLAG,
+	  "a shared group; list: only those; defaultdg: ignore VXVM_DEFAULTDG" },
+	{ 'f', "force", NULL, OPTION_FLAG, "go on although disks are missing, or although -k loses data" },
+	{ 'k', "keep", NULL, OPTION_FLAG, "rmdisk, adddisk: the disk's name and subdisks stay" },
+	{ 'C', "clear", NULL, OPTION_FLAG, "import: take disks whose owner is another host or cluster" },
+	{ 'n', "new-name", "NAME", OPTION_FLAG, "import, deport: rename the group permanently" },
+	{ 't', "temporary", NULL, OPTION_FLAG, "import: the next boot does not import the private group" },
+	{ 'h', "host", "HOSTID", OPTION_FLAG, "deport: lock the group for that host" },
+	{ 'T', "group-version", "VERSION", OPTION_LOCAL, "init, upgrade: the group's version, which must be 1" },
+	OPTION_ROW_WORDS("import: degraded, selectcp=DISK, useclonedev=on, and more in vxdg(8)"),
+	OPTION_ROW_DRY_RUN(0),
+	OPTION_ROW_QUIET,
+	OPTION_ROW_JSON,
 	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxdg_verbs[] = {
-	{ "list", "[GROUP ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "groups that are imported here, or all about GROUP" },
-	{ "init", "GROUP [NAME=]DEVICE ...", 2, TOOL_MANY, GROUP_UNUSED, true, true,
-	  "cds coordinator minor nconfig", "make a group of disks that were set up with vxdisk" },
-	{ "import", "GROUP|ID", 1, 1, GROUP_UNUSED, true, false, NULL,
-	  "make an existing group available here; -s: on all nodes" },
-	{ "deport", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
-	  "release a group; its data stays on the disks" },
-	{ "destroy", "GROUP", 1, 1, GROUP_UNUSED, true, false, NULL,
-	  "remove a group and all of its volumes" },
-	{ "adddisk", "[NAME=]DEVICE ...", 1, TOOL_MANY, GROUP_NEEDED, true, true, NULL,
-	  "add disks to a group; -k: in place of removed or dead ones" },
-	{ "rmdisk", "DISK ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "remove disks that hold no subdisks; -k: keep their records" },
-	{ "flush", "[GROUP]", 0, 1, GROUP_OPTIONAL, true, false, NULL,
-	  "write labels and configuration copies again, also lost ones" },
-	{ "free", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "free space on the disks" },
-	{ "spare", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "free space on the spares for hot relocation" },
-	{ "nohotuse", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "free space that hot relocation does not use" },
-	{ "set", "NAME=VALUE ...", 0, 0, GROUP_NEEDED, true, false, 
-	  "activation cds coordinator dgfailpolicy diskdetpolicy",
-	  "activation=sw|sr|ew|ro|off (this node), diskdetpolicy=global|local" },
-	{ "reminor", "[GROUP] [BASE]", 0, 2, GROUP_OPTIONAL, true, false, NULL,
-	  "give the volumes new minor numbers" },
-	{ "upgrade", "[GROUP]", 0, 1, GROUP_OPTIONAL, false, false, NULL,
-	  "make sure that a group has the newest version" },
-	{ "defaultdg", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "the group of commands without -g, or nodg" },
-	{ "bootdg", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "the group of the root file system: always nodg" },
-	{ "split", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
-	{ "join", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
-	{ "move", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
-	{ "listmove", NULL, 0, TOOL_MANY, GROUP_OPTIONAL, false, true, NULL, "not supported" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxdg_examples[] = {
@@ -96,7 +48,6 @@ const struct tool vxdg_tool = {
 	.name = "vxdg",
 	.purpose = "manage disk groups",
 	.option = vxdg_options,
-	.verb = vxdg_verbs,
 	.example = vxdg_examples,
 	.see_also = "vxdisk(8), vxassist(8), vxprint(8), vxintro(8)",
 };
@@ -153,7 +104,7 @@ static int vxdg_show_free(const struct command *command, const Vx__Reply *reply,
 {
 	const Vx__Request *request = command_request(command);
 	const struct free_choice choice = { request->group, request->operand, request->n_operand,
-					    strcmp(request->verb, "spare") == 0, strcmp(request->verb, "nohotuse") == 0 };
+					    command_is(command, VERB_vxdg_spare), command_is(command, VERB_vxdg_nohotuse) };
 	bool *found = heap_zero(request->n_operand, sizeof(*found));
 	int exit_code;
 
@@ -172,13 +123,12 @@ static int vxdg_show_free(const struct command *command, const Vx__Reply *reply,
 
 static int vxdg_show(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *err)
 {
-	const Vx__Request *request = command_request(command);
 	int exit_code = 0;
 
-	if (strcmp(request->verb, "list") == 0) {
+	if (command_is(command, VERB_vxdg_list)) {
 		exit_code = vxdg_show_list(command, reply, out, err);
-	} else if (strcmp(request->verb, "free") == 0 || strcmp(request->verb, "spare") == 0 ||
-		   strcmp(request->verb, "nohotuse") == 0) {
+	} else if (command_is(command, VERB_vxdg_free) || command_is(command, VERB_vxdg_spare) ||
+		   command_is(command, VERB_vxdg_nohotuse)) {
 		exit_code = vxdg_show_free(command, reply, out, err);
 	}
 	tool_print_lines(reply, out);
@@ -220,15 +170,13 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxdg_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	Vx__Request *request = command_request(command);
-
 	if (group_verb_answer(io, command, &exit_code)) {
 		return tool_end(io, command, exit_code);
 	}
-	if (strcmp(request->verb, "flush") == 0) {
+	if (command_is(command, VERB_vxdg_flush)) {
 		return tool_end(io, command, vxdg_flush(io, command));
 	}
-	exit_code = command_takes_devices(command) ? device_resolve(io, command) : 0;
+	exit_code = command_verb(command)->has_pairs ? device_resolve(io, command) : 0;
 	if (exit_code != 0) {
 		return tool_end(io, command, exit_code);
 	}
@@ -238,10 +186,10 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	} else if (reply != NULL) {
 		tool_print_lines(reply, io->out);
 	} else if (exit_code == vx_exit_code(-VX_E_NODAEMON) &&
-		   strcmp(command_request(command)->verb, "list") == 0) {
+		   command_is(command, VERB_vxdg_list)) {
 		vxdg_show_disabled(io, command);
 	}
-	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && strcmp(request->verb, "destroy") == 0 && compat_is_vxvm()) {
+	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && command_is(command, VERB_vxdg_destroy) && compat_is_vxvm()) {
 		exit_code = vx_exit_code(-VX_E_NOTFOUND);
 	}
 	if (reply != NULL) {

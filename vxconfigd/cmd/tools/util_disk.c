@@ -18,51 +18,17 @@
 
 static const struct tool_option vxdisk_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "override a refusal that names -f; see vxdisk(8)",
-	  "setup init updateudid settag rmtag flush clearimport" },
-	{ 'o', "option", "alldgs", OPTION_LOCAL, NULL, "list: show deported groups in parentheses", "list" },
-	{ 'e', "native", NULL, OPTION_LOCAL, NULL, "list: add the kernel's name of each device", "list" },
-	{ 's', "summary", NULL, OPTION_LOCAL, NULL, "list: the ids and the owner of each disk", "list" },
-	{ 'p', "properties", NULL, OPTION_LOCAL, NULL, "list: vendor, product and size of each disk", "list" },
-	{ 0, "nodes", NULL, OPTION_LOCAL, NULL, "path: the paths of all nodes, as with compat = 1", "path" },
-	OPTION_ROW_DRY_RUN('n', "setup init settag rmtag resize flush online offline rm clearimport updateudid"),
-	OPTION_ROW_QUIET("list path listtag"),
-	OPTION_ROW_JSON("list path listtag"),
+	{ 'f', "force", NULL, OPTION_FLAG, "override a refusal that names -f; see vxdisk(8)" },
+	{ 'o', "option", "alldgs", OPTION_LOCAL, "list: show deported groups in parentheses" },
+	{ 'e', "native", NULL, OPTION_LOCAL, "list: add the kernel's name of each device" },
+	{ 's', "summary", NULL, OPTION_LOCAL, "list: the ids and the owner of each disk" },
+	{ 'p', "properties", NULL, OPTION_LOCAL, "list: vendor, product and size of each disk" },
+	{ 0, "nodes", NULL, OPTION_LOCAL, "path: the paths of all nodes, as with compat = 1" },
+	OPTION_ROW_DRY_RUN('n'),
+	OPTION_ROW_QUIET,
+	OPTION_ROW_JSON,
 	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxdisk_verbs[] = {
-	{ "list", "[DEVICE ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "disks and their state, or all about DEVICE" },
-	{ "path", "[DEVICE ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "the paths to the disks; --nodes: which node sees which disk" },
-	{ "settag", "DISK ... NAME[=VALUE]", 2, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL,
-	  "tag disks of a group, as with the enclosure that they are in" },
-	{ "rmtag", "DISK ... NAME", 2, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL, "remove a tag from disks" },
-	{ "listtag", "[DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL, "the tags of disks" },
-	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, "privlen",
-	  "prepare disks: label and private region; what is on them is lost" },
-	{ "init", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, DISK_SETUP_ATTRS,
-	  "the same as setup, with the attributes of VxVM" },
-	{ "resize", "DISK [length=SIZE]", 1, 1, GROUP_OPTIONAL, true, false, "length",
-	  "use the space of a LUN that has grown, or give up its end" },
-	{ "flush", "DISK[=DEVICE] ...", 1, TOOL_MANY, GROUP_OPTIONAL, true, true, NULL,
-	  "write the label and the configuration again, also a lost label" },
-	{ "offline", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "stop this node from reading and using devices" },
-	{ "online", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "let this node use offline devices again" },
-	{ "rm", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "drop devices from this node's list until the next scandisks" },
-	{ "clearimport", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "clear the owner that another host or cluster has left in the labels" },
-	{ "updateudid", "DEVICE", 1, 1, GROUP_UNUSED, false, false, NULL,
-	  "accept a device that is marked as a copy as the original disk" },
-	{ "scandisks", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "scan for new disks, read all labels again" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxdisk_examples[] = {
@@ -79,7 +45,6 @@ const struct tool vxdisk_tool = {
 	.name = "vxdisk",
 	.purpose = "list and prepare disks",
 	.option = vxdisk_options,
-	.verb = vxdisk_verbs,
 	.example = vxdisk_examples,
 	.see_also = "vxdg(8), vxdctl(8), vxintro(8)",
 };
@@ -157,41 +122,26 @@ static int vxdisk_show_path(const struct command *command, const Vx__Reply *repl
 
 static int vxdisk_show(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *err)
 {
-	const char *verb = command_request(command)->verb;
-
 	device_rename_operands(command_request(command), reply);
 	tool_print_lines(reply, out);
-	return strcmp(verb, "list") == 0   ? vxdisk_show_list(command, reply, out, err)
-	       : strcmp(verb, "path") == 0 ? vxdisk_show_path(command, reply, out, err)
+	return command_is(command, VERB_vxdisk_list)   ? vxdisk_show_list(command, reply, out, err)
+	       : command_is(command, VERB_vxdisk_path) ? vxdisk_show_path(command, reply, out, err)
 					   : 0;
-}
-
-static bool vxdisk_takes_devices(const char *verb)
-{
-	static const char *const verbs[] = { "setup", "updateudid", "online", "offline", "rm", "clearimport" };
-
-	for (size_t i = 0; i < VX_COUNT_OF(verbs); i++) {
-		if (strcmp(verbs[i], verb) == 0) {
-			return true;
-		}
-	}
-	return false;
 }
 
 int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
-	const char *verb;
 	int exit_code;
 
 	if (!tool_begin(io, &vxdisk_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	if (tag_command_is(command)) {
+	if (command_is(command, VERB_vxdisk_settag) || command_is(command, VERB_vxdisk_rmtag) ||
+	    command_is(command, VERB_vxdisk_listtag)) {
 		return tool_end(io, command, tag_command_run(io, command));
 	}
-	verb = command_request(command)->verb;
-	if (strcmp(verb, "init") == 0) {
+	if (command_is(command, VERB_vxdisk_init)) {
 		return disk_setup_run(io, command, "setup");
 	}
 	if (command_has(command, "option") && strcmp(command_argument(command, "option"), "alldgs") != 0) {
@@ -200,11 +150,11 @@ int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 	if (command_has(command, "native") + command_has(command, "summary") + command_has(command, "properties") > 1) {
 		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: give only one of -e, -s and -p"));
 	}
-	if (strcmp(verb, "flush") == 0) {
+	if (command_is(command, VERB_vxdisk_flush)) {
 		exit_code = device_rename_pairs(io, command);
 		return tool_end(io, command, exit_code != 0 ? exit_code : flush_run(io, command));
 	}
-	exit_code = strcmp(verb, "resize") == 0 ? device_to_disk(io, command)
-		    : vxdisk_takes_devices(verb) ? device_rename(io, command) : 0;
+	exit_code = command_is(command, VERB_vxdisk_resize) ? device_to_disk(io, command)
+		    : strncmp(command_verb(command)->operands ?: "", "DEVICE", strlen("DEVICE")) == 0 ? device_rename(io, command) : 0;
 	return exit_code != 0 ? tool_end(io, command, exit_code) : tool_do(io, command, vxdisk_show);
 }

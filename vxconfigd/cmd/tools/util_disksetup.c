@@ -5,17 +5,10 @@
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxdisksetup_options[] = {
-	{ 'i', "initialize", NULL, OPTION_LOCAL, NULL, "write the label (required)", NULL },
-	{ 'f', "force", NULL, OPTION_FLAG, "f",
-	  "also overwrite data, or a disk of a deported group", NULL },
-	OPTION_ROW_DRY_RUN('n', NULL),
+	{ 'i', "initialize", NULL, OPTION_LOCAL, "write the label (required)" },
+	{ 'f', "force", NULL, OPTION_FLAG, "also overwrite data, or a disk of a deported group" },
+	OPTION_ROW_DRY_RUN('n'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxdisksetup_verbs[] = {
-	{ "setup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, DISK_SETUP_ATTRS,
-	  "prepare disks; what is on them is lost" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxdisksetup_examples[] = {
@@ -27,7 +20,6 @@ const struct tool vxdisksetup_tool = {
 	.name = "vxdisksetup",
 	.purpose = "prepare disks for use in disk groups",
 	.option = vxdisksetup_options,
-	.verb = vxdisksetup_verbs,
 	.verbless = true,
 	.example = vxdisksetup_examples,
 	.see_also = "vxdisk(8), vxdiskunsetup(8), vxintro(8)",
@@ -50,17 +42,10 @@ int vxdisksetup_run(const struct tool_io *io, int argc, char **argv)
 }
 
 static const struct tool_option vxdiskunsetup_options[] = {
-	{ 'C', "clear", NULL, OPTION_FLAG, "C",
-	  "as -f, and also if another host has locked the disk", NULL },
-	{ 'f', "force", NULL, OPTION_FLAG, "f", "also erase a disk of a deported group", NULL },
-	OPTION_ROW_DRY_RUN('n', NULL),
+	{ 'C', "clear", NULL, OPTION_FLAG, "as -f, and also if another host has locked the disk" },
+	{ 'f', "force", NULL, OPTION_FLAG, "also erase a disk of a deported group" },
+	OPTION_ROW_DRY_RUN('n'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxdiskunsetup_verbs[] = {
-	{ "unsetup", "DEVICE ...", 1, TOOL_MANY, GROUP_UNUSED, false, false, NULL,
-	  "erase the label, so that the disk counts as blank" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxdiskunsetup_examples[] = {
@@ -72,7 +57,6 @@ const struct tool vxdiskunsetup_tool = {
 	.name = "vxdiskunsetup",
 	.purpose = "erase the label of disks",
 	.option = vxdiskunsetup_options,
-	.verb = vxdiskunsetup_verbs,
 	.verbless = true,
 	.example = vxdiskunsetup_examples,
 	.see_also = "vxdisk(8), vxdisksetup(8), vxintro(8)",

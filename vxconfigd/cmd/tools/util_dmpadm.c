@@ -11,30 +11,19 @@
 #include "vxconfigd/cmd/print/print_dmp.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
-#define FILTERS "dmpnodename nodename enclosure ctlr"
-
 static const struct tool_option vxdmpadm_options[] = {
-	OPTION_ROW_JSON(NULL),
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
 };
 
-static const struct tool_verb vxdmpadm_verbs[] = {
-	{ "listenclosure", "[all|ENCLOSURE]", 0, 1, GROUP_UNUSED, false, false, NULL,
-	  "the arrays, by the tag \"enclosure\" or by vendor and product" },
-	{ "listctlr", "[all]", 0, 1, GROUP_UNUSED, false, false, FILTERS, "the SCSI hosts" },
-	{ "getsubpaths", "[all]", 0, 1, GROUP_UNUSED, false, false, FILTERS,
-	  "each path, with its state" },
-	{ "getdmpnode", "[all]", 0, 1, GROUP_UNUSED, false, false, FILTERS,
-	  "each disk, with the number of its paths" },
-	{ "list", "dmpnode [all]", 1, 2, GROUP_UNUSED, false, false, FILTERS,
-	  "all that is known of the paths of each disk" },
-	VERB_ROW_END,
-};
-
 /* In the order of the verbs. */
-static dmp_printer *const vxdmpadm_printers[] = { print_dmp_enclosures, print_dmp_controllers,
-						  print_dmp_paths, print_dmp_nodes,
-						  print_dmp_details };
+static dmp_printer *const vxdmpadm_printers[] = {
+	[VERB_vxdmpadm_listenclosure] = print_dmp_enclosures,
+	[VERB_vxdmpadm_listctlr] = print_dmp_controllers,
+	[VERB_vxdmpadm_getsubpaths] = print_dmp_paths,
+	[VERB_vxdmpadm_getdmpnode] = print_dmp_nodes,
+	[VERB_vxdmpadm_list] = print_dmp_details,
+};
 
 static const struct tool_example vxdmpadm_examples[] = {
 	{ "the paths of one disk", "vxdmpadm getsubpaths dmpnodename=mpatha" },
@@ -45,7 +34,6 @@ const struct tool vxdmpadm_tool = {
 	.name = "vxdmpadm",
 	.purpose = "show the paths to the disks",
 	.option = vxdmpadm_options,
-	.verb = vxdmpadm_verbs,
 	.example = vxdmpadm_examples,
 	.see_also = "multipath(8), vxdisk(8), vxintro(8)",
 };
@@ -148,23 +136,19 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 	size_t disks = print_disk_sort(reply, &(struct disk_choice){ .group = "" }, &disk);
 	struct dmp_node *node = heap_zero(disks + 1, sizeof(*node));
 	size_t count = 0;
-	size_t verb = 0;
 
 	for (; count < disks && disk[count]->device[0] != '\0'; count++) {
 		node[count].name = disk[count]->device;
 		node[count].enclosure = disk_find_enclosure(disk[count], records);
 		disk_hardware_read(disk[count], &node[count].hardware);
 	}
-	while (verb + 1 < VX_COUNT_OF(vxdmpadm_printers) &&
-	       strcmp(vxdmpadm_verbs[verb].name, request->verb) != 0) {
-		verb++;
-	}
 
 	int exit_code = nodes_select(request, node, &count, io->err);
 
 	if (exit_code == 0) {
-		(command_has(command, "json") ? print_dmp_json
-					      : vxdmpadm_printers[verb])(node, count, io->out);
+		(command_has(command, "json")
+			 ? print_dmp_json
+			 : vxdmpadm_printers[command_verb(command)->id])(node, count, io->out);
 	}
 	free(node);
 	free(disk);

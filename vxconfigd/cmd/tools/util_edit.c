@@ -4,35 +4,25 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/tools/accounts.h"
-#include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxedit_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', NULL),
-	{ 'r', "recursive", NULL, OPTION_FLAG, "r",
-	  "rm: remove the plexes and subdisks of a record too", "rm set" },
-	{ 'v', "volumes", NULL, OPTION_LOCAL, NULL, "the names must be those of volumes", NULL },
-	{ 'p', "plexes", NULL, OPTION_LOCAL, NULL, "... or of plexes", NULL },
-	{ 's', "subdisks", NULL, OPTION_LOCAL, NULL, "... or of subdisks", NULL },
-	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "... or of disks", NULL },
-	OPTION_ROW_FORCE(NULL),
+	OPTION_ROW_DRY_RUN('n'),
+	{ 'r', "recursive", NULL, OPTION_FLAG,
+	  "rm: remove the plexes and subdisks of a record too" },
+	{ 'v', "volumes", NULL, OPTION_LOCAL, "the names must be those of volumes" },
+	{ 'p', "plexes", NULL, OPTION_LOCAL, "... or of plexes" },
+	{ 's', "subdisks", NULL, OPTION_LOCAL, "... or of subdisks" },
+	{ 'd', "disks", NULL, OPTION_LOCAL, "... or of disks" },
+	OPTION_ROW_FORCE,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxedit_verbs[] = {
-	{ "set", "NAME=VALUE ... VOLUME|DISK ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "user group mode comment mirror spare nohotuse reserve failing diskdetpolicy",
-	  "set attributes of volumes or of disks, on all nodes" },
-	{ "rm", "NAME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "remove volumes, or dissociated plexes and subdisks" },
-	{ "rename", "NAME NEW-NAME", 2, 2, GROUP_NEEDED, true, false, NULL,
-	  "rename a volume, plex, subdisk or disk" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxedit_examples[] = {
@@ -47,20 +37,9 @@ const struct tool vxedit_tool = {
 	.name = "vxedit",
 	.purpose = "set attributes of volumes and disks",
 	.option = vxedit_options,
-	.verb = vxedit_verbs,
 	.example = vxedit_examples,
 	.see_also = "vxassist(8), vxprint(8), vxvol(8), vxintro(8)",
 };
-
-static bool sets_group(const Vx__Request *request)
-{
-	for (size_t i = 0; i < request->n_attr; i++) {
-		if (strcmp(request->attr[i]->key, "diskdetpolicy") == 0) {
-			return true;
-		}
-	}
-	return false;
-}
 
 /* The attribute of a disk group goes to the planner of vxdg set. */
 static int group_set(const struct tool_io *io, const struct command *command)
@@ -74,7 +53,7 @@ static int group_set(const struct tool_io *io, const struct command *command)
 	}
 	request.tool = "vxdg";
 	request.n_operand = 0;
-	return copy_request_run(io, &request, false);
+	return operation_run(io, &request, false);
 }
 
 static const struct {
@@ -106,7 +85,7 @@ static int type_check(const struct command *command, const Vx__Config *config, c
 static int types_check(const struct tool_io *io, const struct command *command)
 {
 	const Vx__Request *request = command_request(command);
-	size_t names = strcmp(request->verb, "rename") == 0 ? 1 : request->n_operand;
+	size_t names = command_is(command, VERB_vxedit_rename) ? 1 : request->n_operand;
 	Vx__Reply *reply = NULL;
 	bool selects = false;
 
@@ -135,7 +114,7 @@ int vxedit_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxedit_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	if (sets_group(command_request(command))) {
+	if (request_attr(command_request(command), "diskdetpolicy") != NULL) {
 		return tool_end(io, command, group_set(io, command));
 	}
 	exit_code = accounts_check(command_request(command), io->err) ?: types_check(io, command);

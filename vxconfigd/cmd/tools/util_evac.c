@@ -1,25 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxevac: move all subdisks off a disk. */
 #include "vxconfigd/cmd/tools/assist_words.h"
-#include "vxconfigd/cmd/tools/move_command.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxevac_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', NULL),
-	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait for the copies", NULL },
-	{ 'f', "force", NULL, OPTION_FLAG, "f", "let columns of a stripe share a disk if need be",
-	  NULL },
-	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies", NULL),
-	OPTION_ROW_TASK_TAG(NULL),
+	OPTION_ROW_DRY_RUN('n'),
+	{ 'b', "background", NULL, OPTION_FLAG, "do not wait for the copies" },
+	{ 'f', "force", NULL, OPTION_FLAG, "let columns of a stripe share a disk if need be" },
+	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies"),
+	OPTION_ROW_TASK_TAG,
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxevac_verbs[] = {
-	{ "evac", "DISK [[!]NEW-DISK ...] [VOLUME ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  NULL, "move its subdisks, or those of the VOLUMEs, to other disks" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxevac_examples[] = {
@@ -33,7 +26,6 @@ const struct tool vxevac_tool = {
 	.name = "vxevac",
 	.purpose = "move all subdisks off a disk while they are in use",
 	.option = vxevac_options,
-	.verb = vxevac_verbs,
 	.verbless = true,
 	.example = vxevac_examples,
 	.see_also = "vxassist(8), vxdg(8), vxtask(8), vxunreloc(8), vxintro(8)",
@@ -47,5 +39,5 @@ int vxevac_run(const struct tool_io *io, int argc, char **argv)
 	if (!assist_words_begin(io, &vxevac_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	return tool_end(io, command, move_command_run(io, command));
+	return tool_end(io, command, operation_command(io, command));
 }

@@ -13,17 +13,10 @@
 
 static const struct tool_option vxinfo_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'p', "plexes", NULL, OPTION_LOCAL, NULL, "show plexes too", NULL },
-	{ 'r', "redundancy", NULL, OPTION_LOCAL, NULL, "show each volume's redundancy instead of its condition",
-	  NULL },
-	OPTION_ROW_JSON(NULL),
+	{ 'p', "plexes", NULL, OPTION_LOCAL, "show plexes too" },
+	{ 'r', "redundancy", NULL, OPTION_LOCAL, "show each volume's redundancy instead of its condition" },
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxinfo_verbs[] = {
-	{ "info", "[VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "the condition of volumes" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxinfo_examples[] = {
@@ -37,7 +30,6 @@ const struct tool vxinfo_tool = {
 	.name = "vxinfo",
 	.purpose = "show which volumes are started or could be",
 	.option = vxinfo_options,
-	.verb = vxinfo_verbs,
 	.verbless = true,
 	.example = vxinfo_examples,
 	.see_also = "vxvol(8), vxprint(8), vxintro(8)",

@@ -18,23 +18,17 @@
 
 static const struct tool_option vxmake_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'd', "description", "FILE", OPTION_LOCAL, NULL,
-	  "read the records from FILE; operands name volumes in it", NULL },
-	{ 0, "from-backup", NULL, OPTION_LOCAL, NULL,
-	  "make removed volumes again from this node's backups", NULL },
-	{ 'U', "usetype", "TYPE", OPTION_LOCAL, NULL, "usage type of volumes: fsgen or gen", NULL },
-	OPTION_ROW_DRY_RUN('n', NULL),
-	OPTION_ROW_FORCE(NULL),
+	{ 'd', "description", "FILE", OPTION_LOCAL,
+	  "read the records from FILE; operands name volumes in it" },
+	{ 0, "from-backup", NULL, OPTION_LOCAL,
+	  "make removed volumes again from this node's backups" },
+	{ 'U', "usetype", "TYPE", OPTION_LOCAL, "usage type of volumes: fsgen or gen" },
+	OPTION_ROW_DRY_RUN('n'),
+	OPTION_ROW_FORCE,
 	OPTION_ROW_END,
 };
 
 /* The parser of descriptions reads the attributes, so they stay operands. */
-static const struct tool_verb vxmake_verbs[] = {
-	{ "make", "[sd|plex|vol NAME [ATTRIBUTE=VALUE ...] | VOLUME ...]", 0, TOOL_MANY,
-	  GROUP_NEEDED, true, true, NULL, "make records" },
-	VERB_ROW_END,
-};
-
 static const struct tool_example vxmake_examples[] = {
 	{ "make a removed volume again, with its data", "vxmake -g data --from-backup vol1" },
 	{ "the same from the output of vxprint -hm", "vxmake -g data -d vol1.desc" },
@@ -48,7 +42,6 @@ const struct tool vxmake_tool = {
 	.name = "vxmake",
 	.purpose = "make subdisks, plexes and volumes from a description",
 	.option = vxmake_options,
-	.verb = vxmake_verbs,
 	.verbless = true,
 	.example = vxmake_examples,
 	.see_also = "vxprint(8), vxsd(8), vxvol(8), vxconfigbackup(8), vxintro(8)",

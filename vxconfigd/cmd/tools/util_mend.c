@@ -4,19 +4,9 @@
 
 static const struct tool_option vxmend_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', NULL),
-	OPTION_ROW_FORCE(NULL),
+	OPTION_ROW_DRY_RUN('n'),
+	OPTION_ROW_FORCE,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxmend_verbs[] = {
-	{ "fix", "clean|stale PLEX", 2, 2, GROUP_NEEDED, true, false, NULL,
-	  "clean: use this plex as the volume's data; stale: detach it" },
-	{ "off", "PLEX ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "take plexes offline: nothing attaches them" },
-	{ "on", "PLEX ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "make offline plexes stale, so that they can be attached" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxmend_examples[] = {
@@ -29,7 +19,6 @@ const struct tool vxmend_tool = {
 	.name = "vxmend",
 	.purpose = "change the states of plexes",
 	.option = vxmend_options,
-	.verb = vxmend_verbs,
 	.example = vxmend_examples,
 	.see_also = "vxvol(8), vxrecover(8), vxplex(8), vxintro(8)",
 };

@@ -4,34 +4,27 @@
 
 #include "base/id.h"
 #include "base/proto.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 #include "vxconfigd/metadata/record.h"
 
 static const struct tool_option vxmirror_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', NULL),
-	{ 'a', "all", NULL, OPTION_LOCAL, NULL,
-	  "all volumes of the group; each operand is a NEW-DISK", NULL },
-	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait for the copies", NULL },
-	{ 'd', "default", "yes|no", OPTION_LOCAL, NULL,
-	  "only no: a new volume is mirrored if its command says so", NULL },
-	{ 'D', "show-default", NULL, OPTION_LOCAL, NULL,
-	  "print whether new volumes are mirrored by default", NULL },
-	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies", NULL),
-	OPTION_ROW_TASK_TAG(NULL),
+	OPTION_ROW_DRY_RUN('n'),
+	{ 'a', "all", NULL, OPTION_LOCAL, "all volumes of the group; each operand is a NEW-DISK" },
+	{ 'b', "background", NULL, OPTION_FLAG, "do not wait for the copies" },
+	{ 'd', "default", "yes|no", OPTION_LOCAL,
+	  "only no: a new volume is mirrored if its command says so" },
+	{ 'D', "show-default", NULL, OPTION_LOCAL,
+	  "print whether new volumes are mirrored by default" },
+	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies"),
+	OPTION_ROW_TASK_TAG,
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxmirror_verbs[] = {
-	{ "mirror", "DISK [[!]NEW-DISK ...]", 0, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "mirror the unmirrored volumes that have data on DISK" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxmirror_examples[] = {
@@ -44,7 +37,6 @@ const struct tool vxmirror_tool = {
 	.name = "vxmirror",
 	.purpose = "mirror the volumes of a disk or of a disk group",
 	.option = vxmirror_options,
-	.verb = vxmirror_verbs,
 	.verbless = true,
 	.example = vxmirror_examples,
 	.see_also = "vxassist(8), vxevac(8), vxtask(8), vxintro(8)",
@@ -100,7 +92,7 @@ static int volume_mirror(const struct tool_io *io, const struct command *command
 	id_make_txn(txid);
 	request.txid.data = txid;
 
-	int exit_code = copy_request_run(
+	int exit_code = operation_run(
 		io, &request, command_changes(command) && !command_has(command, "background"));
 
 	free(request.operand);

@@ -30,25 +30,18 @@
 
 static const struct tool_option vxnotify_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'e', "event", "PATTERN", OPTION_MANY, NULL,
-	  "only such events, for example 'disk.*'; may be repeated", NULL },
-	{ 's', "state", NULL, OPTION_LOCAL, NULL, "begin with the present state", NULL },
-	{ 'n', "count", "NUMBER", OPTION_LOCAL, NULL, "end after so many events", NULL },
-	{ 't', "timeout", "SECONDS", OPTION_LOCAL, NULL, "end after this time", NULL },
-	{ 0, "hooks", NULL, OPTION_LOCAL, NULL,
-	  "also run the programs in " PATH_HOOK_DIR " for each event", NULL },
-	{ 0, "hook-dir", "DIRECTORY", OPTION_LOCAL, NULL, "as --hooks, with another directory",
-	  NULL },
-	{ 0, "queue", "NUMBER", OPTION_LOCAL, NULL,
-	  "keep so many events for a slow reader (default: 8192)", NULL },
-	{ 0, "json", NULL, OPTION_LOCAL, NULL, "print one JSON object on each line", NULL },
+	{ 'e', "event", "PATTERN", OPTION_MANY,
+	  "only such events, for example 'disk.*'; may be repeated" },
+	{ 's', "state", NULL, OPTION_LOCAL, "begin with the present state" },
+	{ 'n', "count", "NUMBER", OPTION_LOCAL, "end after so many events" },
+	{ 't', "timeout", "SECONDS", OPTION_LOCAL, "end after this time" },
+	{ 0, "hooks", NULL, OPTION_LOCAL,
+	  "also run the programs in " PATH_HOOK_DIR " for each event" },
+	{ 0, "hook-dir", "DIRECTORY", OPTION_LOCAL, "as --hooks, with another directory" },
+	{ 0, "queue", "NUMBER", OPTION_LOCAL,
+	  "keep so many events for a slow reader (default: 8192)" },
+	{ 0, "json", NULL, OPTION_LOCAL, "print one JSON object on each line" },
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxnotify_verbs[] = {
-	{ "notify", NULL, 0, 0, GROUP_OPTIONAL, false, false, NULL,
-	  "print events until interrupted" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxnotify_examples[] = {
@@ -63,7 +56,6 @@ const struct tool vxnotify_tool = {
 	.name = "vxnotify",
 	.purpose = "report events as they happen, and run hooks for them",
 	.option = vxnotify_options,
-	.verb = vxnotify_verbs,
 	.verbless = true,
 	.example = vxnotify_examples,
 	.see_also = "vxstatus(8), vxintro(8)",

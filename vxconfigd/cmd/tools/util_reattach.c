@@ -11,21 +11,14 @@
 
 static const struct tool_option vxreattach_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'b', "background", NULL, OPTION_LOCAL, NULL,
-	  "as in VxVM (the copies always run in the background)", NULL },
-	{ 'r', "recover", NULL, OPTION_LOCAL, NULL, "as in VxVM (the plexes are always recovered)",
-	  NULL },
-	{ 'c', "check", NULL, OPTION_LOCAL, NULL,
-	  "only print the group and name of each disk that can be reattached", NULL },
-	OPTION_ROW_DRY_RUN(0, NULL),
+	{ 'b', "background", NULL, OPTION_LOCAL,
+	  "as in VxVM (the copies always run in the background)" },
+	{ 'r', "recover", NULL, OPTION_LOCAL, "as in VxVM (the plexes are always recovered)" },
+	{ 'c', "check", NULL, OPTION_LOCAL,
+	  "only print the group and name of each disk that can be reattached" },
+	OPTION_ROW_DRY_RUN(0),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxreattach_verbs[] = {
-	{ "reattach", "[DEVICE|DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, true, false, NULL,
-	  "attach the failed plexes of these disks, or of all" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxreattach_examples[] = {
@@ -38,7 +31,6 @@ const struct tool vxreattach_tool = {
 	.name = "vxreattach",
 	.purpose = "attach the failed plexes of disks that are back",
 	.option = vxreattach_options,
-	.verb = vxreattach_verbs,
 	.verbless = true,
 	.example = vxreattach_examples,
 	.see_also = "vxrecover(8), vxinfo(8), vxha.conf(5), vxintro(8)",

@@ -7,32 +7,23 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/tools/copy_command.h"
 #include "vxconfigd/cmd/tools/copy_wait.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 #include "vxconfigd/metadata/record.h"
 
 static const struct tool_option vxrecover_options[] = {
 	OPTION_ROW_GROUP,
-	{ 's', "start", NULL, OPTION_FLAG, "s", "start volumes that are not started", NULL },
-	{ 'b', "background", NULL, OPTION_FLAG, "b",
-	  "do not wait for the copies", NULL },
-	{ 'n', "no-recovery", NULL, OPTION_FLAG, "n", "recover nothing (with -s: only start)",
-	  NULL },
-	{ 'p', "print", NULL, OPTION_FLAG, "p", "only print the volumes that -s would start",
-	  NULL },
-	{ 'c', "cluster", NULL, OPTION_FLAG, "c", "volumes of shared groups only", NULL },
-	OPTION_ROW_WORDS("fmr: copy only changes; nofmr: copy all; bg, slow[=MS], iosize=SIZE", NULL),
-	OPTION_ROW_TASK_TAG(NULL),
-	OPTION_ROW_DRY_RUN(0, NULL),
+	{ 's', "start", NULL, OPTION_FLAG, "start volumes that are not started" },
+	{ 'b', "background", NULL, OPTION_FLAG, "do not wait for the copies" },
+	{ 'n', "no-recovery", NULL, OPTION_FLAG, "recover nothing (with -s: only start)" },
+	{ 'p', "print", NULL, OPTION_FLAG, "only print the volumes that -s would start" },
+	{ 'c', "cluster", NULL, OPTION_FLAG, "volumes of shared groups only" },
+	OPTION_ROW_WORDS("fmr: copy only changes; nofmr: copy all; bg, slow[=MS], iosize=SIZE"),
+	OPTION_ROW_TASK_TAG,
+	OPTION_ROW_DRY_RUN(0),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxrecover_verbs[] = {
-	{ "recover", "[VOLUME|DISK ...]", 0, TOOL_MANY, GROUP_OPTIONAL, true, false, NULL,
-	  "recover these, or all that need it" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxrecover_examples[] = {
@@ -48,7 +39,6 @@ const struct tool vxrecover_tool = {
 	.name = "vxrecover",
 	.purpose = "recover and start volumes after a failure",
 	.option = vxrecover_options,
-	.verb = vxrecover_verbs,
 	.verbless = true,
 	.example = vxrecover_examples,
 	.see_also = "vxvol(8), vxplex(8), vxtask(8), vxintro(8)",
@@ -72,7 +62,7 @@ static int recover_group(const struct tool_io *io, const Vx__Request *typed,
 	}
 	if (request.n_operand > 0 || typed->n_operand == 0) {
 		id_make_txn(request.txid.data);
-		exit_code = copy_request_run(io, &request, waits);
+		exit_code = operation_run(io, &request, waits);
 	}
 	free((void *)request.operand);
 	return exit_code;
@@ -117,12 +107,11 @@ int vxrecover_run(const struct tool_io *io, int argc, char **argv)
 	}
 
 	Vx__Request *request = command_request(command);
-	bool waits = copy_command_waits(command) && !command_has(command, "no-recovery") &&
+	bool waits = command_waits(command) && !command_has(command, "no-recovery") &&
 		     !command_has(command, "print");
 
 	verbose_io.client.progress |= command_has(command, "verbose");
-	copy_request_drop_background(request);
-	exit_code = request->group[0] != '\0' ? copy_request_run(&verbose_io, request, waits)
+	exit_code = request->group[0] != '\0' ? operation_run(&verbose_io, request, waits)
 					      : recover_all(&verbose_io, command, waits);
 	return tool_end(io, command, exit_code);
 }

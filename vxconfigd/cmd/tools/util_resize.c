@@ -6,25 +6,18 @@
 
 static const struct tool_option vxresize_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', NULL),
-	{ 'x', "expand", NULL, OPTION_LOCAL, NULL, "refuse unless the volume grows", NULL },
-	{ 's', "shrink", NULL, OPTION_LOCAL, NULL, "refuse unless the volume shrinks", NULL },
-	{ 'F', "fstype", "TYPE", OPTION_LOCAL, NULL,
-	  "refuse unless the file system is of this type: ext4, xfs or gfs2", NULL },
-	{ 'b', "background", NULL, OPTION_LOCAL, NULL,
-	  "do not wait until the mirrors are synchronized in the new space", NULL },
-	{ 'f', "force", NULL, OPTION_LOCAL, NULL, "shrink a volume that holds no file system",
-	  NULL },
-	OPTION_ROW_TASK_TAG(NULL),
-	{ 0, "json", NULL, OPTION_LOCAL, NULL, "print the result as JSON", NULL },
+	OPTION_ROW_DRY_RUN('n'),
+	{ 'x', "expand", NULL, OPTION_LOCAL, "refuse unless the volume grows" },
+	{ 's', "shrink", NULL, OPTION_LOCAL, "refuse unless the volume shrinks" },
+	{ 'F', "fstype", "TYPE", OPTION_LOCAL,
+	  "refuse unless the file system is of this type: ext4, xfs or gfs2" },
+	{ 'b', "background", NULL, OPTION_LOCAL,
+	  "do not wait until the mirrors are synchronized in the new space" },
+	{ 'f', "force", NULL, OPTION_LOCAL, "shrink a volume that holds no file system" },
+	OPTION_ROW_TASK_TAG,
+	{ 0, "json", NULL, OPTION_LOCAL, "print the result as JSON" },
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxresize_verbs[] = {
-	{ "resize", "VOLUME [+|-]LENGTH [[!]DISK ...]", 2, TOOL_MANY, GROUP_OPTIONAL, true, false,
-	  NULL, "resize to LENGTH, or by it; new space comes from the DISKs" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxresize_examples[] = {
@@ -38,7 +31,6 @@ const struct tool vxresize_tool = {
 	.name = "vxresize",
 	.purpose = "resize a volume together with its ext4, XFS or GFS2 file system",
 	.option = vxresize_options,
-	.verb = vxresize_verbs,
 	.verbless = true,
 	.example = vxresize_examples,
 	.see_also = "vxassist(8), vxprint(8), vxintro(8)",

@@ -6,43 +6,14 @@
 
 static const struct tool_option vxsnap_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', "prepare addmir rmmir make reattach refresh restore dis unprepare"),
-	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait until the mirror is synchronized",
-	  "prepare addmir make reattach" },
-	OPTION_ROW_FORCE("dis unprepare reattach refresh restore"),
-	OPTION_ROW_WORDS("nofmr: copy everything; slow[=MS], iosize=SIZE: throttle the copy",
-			 "addmir reattach refresh restore"),
-	OPTION_ROW_TASK_TAG("addmir reattach refresh restore"),
-	OPTION_ROW_JSON("list print"),
+	OPTION_ROW_DRY_RUN('n'),
+	{ 'b', "background", NULL, OPTION_FLAG, "do not wait until the mirror is synchronized" },
+	OPTION_ROW_FORCE,
+	OPTION_ROW_WORDS("nofmr: copy everything; slow[=MS], iosize=SIZE: throttle the copy"),
+	OPTION_ROW_TASK_TAG,
+	OPTION_ROW_JSON,
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxsnap_verbs[] = {
-	{ "prepare", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "ndcomirs drl alloc", "give a volume the log that FastResync needs, if it has none" },
-	{ "addmir", "VOLUME [DISK ...]", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "nmirror layout ncol stripeunit alloc", "add a snapshot mirror and synchronize it" },
-	{ "snapwait", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, false, false, "mirror nmirror",
-	  "wait until the snapshot mirrors are synchronized" },
-	{ "rmmir", "VOLUME", 1, 1, GROUP_NEEDED, true, false, "plex", "remove a snapshot mirror" },
-	{ "make", "source=VOLUME/newvol=NAME[/plex=PLEX] ...", 1, TOOL_MANY, GROUP_NEEDED, true,
-	  true, NULL, "take snapshots, all at one point in time" },
-	{ "list", "[VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "list snapshots, their origins and snapshot mirrors" },
-	{ "print", "[VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "the same as list" },
-	{ "reattach", "SNAPSHOT ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, "source",
-	  "make a snapshot a mirror of its origin again; its data is lost" },
-	{ "refresh", "SNAPSHOT", 1, 1, GROUP_NEEDED, true, false, "source",
-	  "give a snapshot the present data of its origin" },
-	{ "restore", "VOLUME source=SNAPSHOT", 1, 1, GROUP_NEEDED, true, false, "source destroy",
-	  "give a volume the data of its snapshot; its own data is lost" },
-	{ "dis", "SNAPSHOT ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "make a snapshot an ordinary volume" },
-	{ "unprepare", "VOLUME", 1, 1, GROUP_NEEDED, true, false, NULL,
-	  "remove the logs that were added for snapshots" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxsnap_examples[] = {
@@ -61,7 +32,6 @@ const struct tool vxsnap_tool = {
 	.name = "vxsnap",
 	.purpose = "take and manage snapshots of volumes",
 	.option = vxsnap_options,
-	.verb = vxsnap_verbs,
 	.example = vxsnap_examples,
 	.see_also = "vxassist(8), vxtask(8), vxprint(8), vxintro(8)",
 };

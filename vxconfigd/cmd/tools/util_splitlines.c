@@ -9,13 +9,8 @@
 
 static const struct tool_option vxsplitlines_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_JSON(NULL),
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxsplitlines_verbs[] = {
-	{ "list", "", 0, 0, GROUP_OPTIONAL, false, false, NULL, "show the sides" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxsplitlines_examples[] = {
@@ -27,7 +22,6 @@ const struct tool vxsplitlines_tool = {
 	.name = "vxsplitlines",
 	.purpose = "show the sides of a disk group whose disks have diverged",
 	.option = vxsplitlines_options,
-	.verb = vxsplitlines_verbs,
 	.verbless = true,
 	.example = vxsplitlines_examples,
 	.see_also = "vxdg(8), vxdisk(8), vxstatus(8), vxintro(8)",

@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/loop.h"
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
@@ -21,37 +22,26 @@
 
 static const struct tool_option vxstat_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'v', "volumes", NULL, OPTION_LOCAL, NULL, "volumes (without any of -v -p -s -d: these)",
-	  NULL },
-	{ 'p', "plexes", NULL, OPTION_LOCAL, NULL, "plexes", NULL },
-	{ 's', "subdisks", NULL, OPTION_LOCAL, NULL, "subdisks", NULL },
-	{ 'd', "disks", NULL, OPTION_LOCAL, NULL, "disks", NULL },
-	{ 't', "times", NULL, OPTION_LOCAL, NULL,
-	  "latencies: median, 99th percentile and maximum", NULL },
-	{ 'e', "events", NULL, OPTION_LOCAL, NULL,
-	  "errors, bad blocks, dirty regions, log writes, freezes", NULL },
-	{ 'f', "fields", "LETTERS", OPTION_LOCAL, NULL, "s: operations (the default), f: failed, c: corrected", NULL },
-	{ 'u', "unit", "UNIT", OPTION_LOCAL, NULL, "blocks in s, k, m, g, t, p, e, or h: the one that fits", NULL },
-	{ 'o', "option", "WORD", OPTION_LOCAL, NULL, "alldgs: all disk groups, each after a line DG NAME", NULL },
-	{ 'S', "per-second", NULL, OPTION_LOCAL, NULL, "with -i: operations and blocks per second", NULL },
-	{ 'i', "interval", "SECONDS", OPTION_LOCAL, NULL,
-	  "repeat; each report shows the activity since the one before", NULL },
-	{ 'c', "count", "NUMBER", OPTION_LOCAL, NULL, "with -i: stop after this number of reports", NULL },
-	{ 'n', "nodes", "NODE[,NODE]", OPTION_LOCAL, NULL,
-	  "only these nodes (without: the total of all)", NULL },
-	{ 'r', "reset", NULL, OPTION_FLAG, "r", "set the counters to zero instead of printing them",
-	  NULL },
-	{ 0, "prometheus", NULL, OPTION_LOCAL, NULL, "the state and this node's I/O as metrics for Prometheus", NULL },
-	{ 0, "output", "FILE", OPTION_LOCAL, NULL, "with --prometheus: replace this file in one step", NULL },
-	OPTION_ROW_QUIET(NULL),
-	OPTION_ROW_JSON(NULL),
+	{ 'v', "volumes", NULL, OPTION_LOCAL, "volumes (without any of -v -p -s -d: these)" },
+	{ 'p', "plexes", NULL, OPTION_LOCAL, "plexes" },
+	{ 's', "subdisks", NULL, OPTION_LOCAL, "subdisks" },
+	{ 'd', "disks", NULL, OPTION_LOCAL, "disks" },
+	{ 't', "times", NULL, OPTION_LOCAL, "latencies: median, 99th percentile and maximum" },
+	{ 'e', "events", NULL, OPTION_LOCAL, "errors, bad blocks, dirty regions, log writes, freezes" },
+	{ 'f', "fields", "LETTERS", OPTION_LOCAL, "s: operations (the default), f: failed, c: corrected" },
+	{ 'u', "unit", "UNIT", OPTION_LOCAL, "blocks in s, k, m, g, t, p, e, or h: the one that fits" },
+	{ 'o', "option", "WORD", OPTION_LOCAL, "alldgs: all disk groups, each after a line DG NAME" },
+	{ 'S', "per-second", NULL, OPTION_LOCAL, "with -i: operations and blocks per second" },
+	{ 'i', "interval", "SECONDS", OPTION_LOCAL,
+	  "repeat; each report shows the activity since the one before" },
+	{ 'c', "count", "NUMBER", OPTION_LOCAL, "with -i: stop after this number of reports" },
+	{ 'n', "nodes", "NODE[,NODE]", OPTION_LOCAL, "only these nodes (without: the total of all)" },
+	{ 'r', "reset", NULL, OPTION_FLAG, "set the counters to zero instead of printing them" },
+	{ 0, "prometheus", NULL, OPTION_LOCAL, "the state and this node's I/O as metrics for Prometheus" },
+	{ 0, "output", "FILE", OPTION_LOCAL, "with --prometheus: replace this file in one step" },
+	OPTION_ROW_QUIET,
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxstat_verbs[] = {
-	{ "stat", "[NAME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "statistics of objects" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxstat_examples[] = {
@@ -68,7 +58,6 @@ const struct tool vxstat_tool = {
 	.name = "vxstat",
 	.purpose = "show I/O statistics",
 	.option = vxstat_options,
-	.verb = vxstat_verbs,
 	.verbless = true,
 	.example = vxstat_examples,
 	.see_also = "vxtask(8), vxprint(8), vxintro(8)",

@@ -15,22 +15,14 @@
 #define CLEAR_SCREEN "\033[H\033[2J"
 
 static const struct tool_option vxstatus_options[] = {
-	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "list everything, even if it exceeds a screen",
-	  NULL },
-	{ 'q', "quiet", NULL, OPTION_LOCAL, NULL, "only the health and the problems", NULL },
-	{ 'w', "watch", NULL, OPTION_LOCAL, NULL, "repeat until interrupted", NULL },
-	{ 'i', "interval", "SECONDS", OPTION_LOCAL, NULL, "the pause of --watch (default: 2)",
-	  NULL },
-	{ 't', "timeout", "SECONDS", OPTION_LOCAL, NULL,
-	  "a daemon that is silent so long hangs (default: 3)", NULL },
-	OPTION_ROW_JSON(NULL),
+	{ 'a', "all", NULL, OPTION_LOCAL, "list everything, even if it exceeds a screen" },
+	{ 'q', "quiet", NULL, OPTION_LOCAL, "only the health and the problems" },
+	{ 'w', "watch", NULL, OPTION_LOCAL, "repeat until interrupted" },
+	{ 'i', "interval", "SECONDS", OPTION_LOCAL, "the pause of --watch (default: 2)" },
+	{ 't', "timeout", "SECONDS", OPTION_LOCAL,
+	  "a daemon that is silent so long hangs (default: 3)" },
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxstatus_verbs[] = {
-	{ "status", NULL, 0, 0, GROUP_UNUSED, false, false, NULL,
-	  "exit status: 0 ok, 1 warning, 2 critical, 3 unknown" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxstatus_examples[] = {
@@ -44,7 +36,6 @@ const struct tool vxstatus_tool = {
 	.name = "vxstatus",
 	.purpose = "show the state of the cluster and what needs attention",
 	.option = vxstatus_options,
-	.verb = vxstatus_verbs,
 	.verbless = true,
 	.example = vxstatus_examples,
 	.see_also = "vxnotify(8), vxstat(8), vxprint(8), vxintro(8)",

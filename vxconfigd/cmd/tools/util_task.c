@@ -20,37 +20,19 @@ struct vxtask_limit {
 
 static const struct tool_option vxtask_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'l', "long", NULL, OPTION_LOCAL, NULL, "everything about each task, also regions",
-	  "list monitor" },
-	{ 'a', "all", NULL, OPTION_LOCAL, NULL, "also tasks that ended lately", "list monitor" },
-	{ 'h', "hierarchy", NULL, OPTION_LOCAL, NULL, "tasks below their parents; no task of vxha has one",
-	  "list monitor" },
-	{ 'p', "paused", NULL, OPTION_LOCAL, NULL, "only paused tasks", "list monitor" },
-	{ 'r', "running", NULL, OPTION_LOCAL, NULL, "only running tasks", "list monitor" },
-	{ 'v', "volume", "VOLUME", OPTION_LOCAL, NULL, "only the tasks of this volume", "list monitor" },
-	{ 'c', "count", "NUMBER", OPTION_LOCAL, NULL, "monitor: stop after this number of reports", "monitor" },
-	{ 't', "time", "SECONDS", OPTION_LOCAL, NULL, "monitor: stop after this time", "monitor" },
-	{ 'w', "interval", "SECONDS", OPTION_LOCAL, NULL, "monitor: time between two reports (5; bars: 1)",
-	  "monitor" },
-	OPTION_ROW_QUIET("list monitor"),
-	OPTION_ROW_JSON("list monitor"),
-	OPTION_ROW_DRY_RUN('n', "pause resume set abort"),
+	{ 'l', "long", NULL, OPTION_LOCAL, "everything about each task, also regions" },
+	{ 'a', "all", NULL, OPTION_LOCAL, "also tasks that ended lately" },
+	{ 'h', "hierarchy", NULL, OPTION_LOCAL, "tasks below their parents; no task of vxha has one" },
+	{ 'p', "paused", NULL, OPTION_LOCAL, "only paused tasks" },
+	{ 'r', "running", NULL, OPTION_LOCAL, "only running tasks" },
+	{ 'v', "volume", "VOLUME", OPTION_LOCAL, "only the tasks of this volume" },
+	{ 'c', "count", "NUMBER", OPTION_LOCAL, "monitor: stop after this number of reports" },
+	{ 't', "time", "SECONDS", OPTION_LOCAL, "monitor: stop after this time" },
+	{ 'w', "interval", "SECONDS", OPTION_LOCAL, "monitor: time between two reports (5; bars: 1)" },
+	OPTION_ROW_QUIET,
+	OPTION_ROW_JSON,
+	OPTION_ROW_DRY_RUN('n'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxtask_verbs[] = {
-	{ "list", "[TASKID|TAG|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "tasks of all nodes: resynchronisations, waiting transactions" },
-	{ "monitor", "[TASKID|TAG|VOLUME ...]", 0, TOOL_MANY, GROUP_OPTIONAL, false, false, NULL,
-	  "show the progress until no task is left" },
-	{ "pause", "TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
-	  "pause a task, whichever node runs it" },
-	{ "resume", "TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL, "resume a paused task" },
-	{ "set", "slow=MS TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, "slow",
-	  "throttle: milliseconds between two windows; 0: as in vxha.conf" },
-	{ "abort", "TASKID|TAG|VOLUME", 1, 1, GROUP_OPTIONAL, true, false, NULL,
-	  "abort a task; an aborted recovery waits for vxrecover" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxtask_examples[] = {
@@ -66,7 +48,6 @@ const struct tool vxtask_tool = {
 	.name = "vxtask",
 	.purpose = "show and control background tasks",
 	.option = vxtask_options,
-	.verb = vxtask_verbs,
 	.example = vxtask_examples,
 	.see_also = "vxrecover(8), vxstat(8), vxintro(8)",
 };

@@ -1,25 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxunreloc: move subdisks back after hot relocation. */
-#include "vxconfigd/cmd/tools/move_command.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 
 static const struct tool_option vxunreloc_options[] = {
 	OPTION_ROW_GROUP,
-	{ 'n', "new-disk", "DISK", OPTION_FLAG, "n=", "move them to this disk instead", NULL },
-	{ 'f', "force", NULL, OPTION_FLAG, "f", "use other offsets if the original ones are taken",
-	  NULL },
-	{ 'b', "background", NULL, OPTION_FLAG, "b", "do not wait for the copies", NULL },
-	OPTION_ROW_TASK_TAG(NULL),
-	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies", NULL),
-	OPTION_ROW_DRY_RUN(0, NULL),
+	{ 'n', "new-disk", "DISK", OPTION_FLAG, "move them to this disk instead" },
+	{ 'f', "force", NULL, OPTION_FLAG, "use other offsets if the original ones are taken" },
+	{ 'b', "background", NULL, OPTION_FLAG, "do not wait for the copies" },
+	OPTION_ROW_TASK_TAG,
+	OPTION_ROW_WORDS("slow[=MS], iosize=SIZE: throttle the copies"),
+	OPTION_ROW_DRY_RUN(0),
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxunreloc_verbs[] = {
-	{ "unreloc", "DISK", 1, 1, GROUP_NEEDED, true, false, NULL,
-	  "move back the subdisks that were relocated from DISK" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxunreloc_examples[] = {
@@ -32,7 +25,6 @@ const struct tool vxunreloc_tool = {
 	.name = "vxunreloc",
 	.purpose = "move subdisks back after hot relocation",
 	.option = vxunreloc_options,
-	.verb = vxunreloc_verbs,
 	.verbless = true,
 	.example = vxunreloc_examples,
 	.see_also = "vxedit(8), vxevac(8), vxtask(8), vxintro(8)",
@@ -46,5 +38,5 @@ int vxunreloc_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxunreloc_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	return tool_end(io, command, move_command_run(io, command));
+	return tool_end(io, command, operation_command(io, command));
 }

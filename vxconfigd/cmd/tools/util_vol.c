@@ -5,50 +5,23 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/tools/copy_command.h"
+#include "vxconfigd/cmd/tools/operation.h"
 #include "vxconfigd/cmd/tools/start_all.h"
 #include "vxconfigd/cmd/tools/utilities.h"
 #include "vxconfigd/cmd/tools/verify_volume.h"
-#include "vxconfigd/cmd/tools/volume_sync_wait.h"
 
 static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_GROUP,
-	OPTION_ROW_DRY_RUN('n', "init start stop startall stopall resync verify rdpol set"),
-	OPTION_ROW_FORCE(NULL),
-	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs mismatches", "init start startall resync verify"),
-	OPTION_ROW_TASK_TAG("init start startall resync"),
+	OPTION_ROW_DRY_RUN('n'),
+	OPTION_ROW_FORCE,
+	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs mismatches"),
+	OPTION_ROW_TASK_TAG,
 	OPTION_ROW_PROGRESS('v'),
-	OPTION_ROW_JSON("verify"),
+	OPTION_ROW_JSON,
 	OPTION_ROW_END,
-};
-
-static const struct tool_verb vxvol_verbs[] = {
-	{ "start", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "make volumes usable; resynchronises mirrors that may differ" },
-	{ "init", "clean VOLUME [PLEX] | active|zero VOLUME", 2, 3, GROUP_NEEDED, true, false, NULL,
-	  "after vxmake: choose the plex with the data, start, or zero" },
-	{ "stop", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "take volumes out of use" },
-	{ "startall", NULL, 0, 0, GROUP_NEEDED, true, false, NULL,
-	  "start every volume of the group that can be started" },
-	{ "stopall", NULL, 0, 0, GROUP_NEEDED, true, false, NULL,
-	  "stop every volume of the group" },
-	{ "resync", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "resynchronize mirrors that may differ, and wait for that" },
-	{ "maint", "VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false, NULL,
-	  "refused: vxha has no maintenance mode" },
-	{ "verify", "VOLUME", 1, 1, GROUP_NEEDED, true, false, NULL,
-	  "compare the mirrors while in use; -o fix repairs mismatches" },
-	{ "rdpol", "POLICY VOLUME [PLEX]", 2, 3, GROUP_NEEDED, true, false, NULL,
-	  "where reads go: select, round, or prefer and the PLEX" },
-	{ "set", "NAME=VALUE ... VOLUME ...", 1, TOOL_MANY, GROUP_NEEDED, true, false,
-	  "comment exclusive block len", "set attributes; exclusive=on: one node at a time may open it" },
-	{ "hold", "VOLUME", 1, 1, GROUP_NEEDED, false, false, NULL,
-	  "keep a volume open on this node; reserves an exclusive one" },
-	{ "release", "VOLUME", 1, 1, GROUP_NEEDED, false, false, NULL, "end this node's hold" },
-	VERB_ROW_END,
 };
 
 static const struct tool_example vxvol_examples[] = {
@@ -69,20 +42,9 @@ const struct tool vxvol_tool = {
 	.name = "vxvol",
 	.purpose = "start, stop and set volumes",
 	.option = vxvol_options,
-	.verb = vxvol_verbs,
 	.example = vxvol_examples,
 	.see_also = "vxassist(8), vxrecover(8), vxinfo(8), vxintro(8)",
 };
-
-static bool sets_length(const Vx__Request *request)
-{
-	for (size_t i = 0; i < request->n_attr; i++) {
-		if (strcmp(request->attr[i]->key, "len") == 0) {
-			return true;
-		}
-	}
-	return false;
-}
 
 /*
  * At level 2, -f does not mark mirrors that are in sync for recovery. The stop is first tried
@@ -110,19 +72,7 @@ static int stop_forced(const struct tool_io *io, const struct command *command)
 		return exit_code;
 	}
 	id_make_txn(command_request(command)->txid.data);
-	return copy_request_run(io, command_request(command), false);
-}
-
-/* The volume has no device until it is zeroed, so the command waits at both levels. */
-static int init_zero(const struct tool_io *io, const struct command *command, bool background)
-{
-	const Vx__Request *request = command_request(command);
-	int exit_code = copy_request_run(io, request, false);
-
-	if (exit_code != 0 || background || !command_changes(command)) {
-		return exit_code;
-	}
-	return volume_sync_wait(io, request, request->operand[1]);
+	return operation_run(io, command_request(command), false);
 }
 
 int vxvol_run(const struct tool_io *io, int argc, char **argv)
@@ -135,28 +85,24 @@ int vxvol_run(const struct tool_io *io, int argc, char **argv)
 	}
 
 	Vx__Request *request = command_request(command);
-	bool background = copy_command_is_background(command);
+	bool background = command_is_background(command);
 
-	if (strcmp(request->verb, "verify") != 0) {
-		copy_request_drop_background(request);
+	/* The volume has no device until it is zeroed, so init zero waits at both levels. */
+	if (command_is(command, VERB_vxvol_resync) ||
+	    (command_is(command, VERB_vxvol_init) && strcmp(request->operand[0], "zero") == 0)) {
+		return tool_end(io, command, operation_run(io, request, !background));
 	}
-	if (strcmp(request->verb, "resync") == 0) {
-		return tool_end(io, command, copy_request_run(io, request, !background));
-	}
-	if (strcmp(request->verb, "init") == 0 && strcmp(request->operand[0], "zero") == 0) {
-		return tool_end(io, command, init_zero(io, command, background));
-	}
-	if (strncmp(request->verb, "stop", strlen("stop")) == 0 && command_has(command, "force") &&
-	    command_changes(command) && compat_is_vxvm()) {
+	if ((command_is(command, VERB_vxvol_stop) || command_is(command, VERB_vxvol_stopall)) &&
+	    command_has(command, "force") && command_changes(command) && compat_is_vxvm()) {
 		return tool_end(io, command, stop_forced(io, command));
 	}
-	if (sets_length(request)) {
+	if (request_attr(request, "len") != NULL) {
 		command_verb_set(command, "setlen");
 	}
-	if (strcmp(request->verb, "startall") == 0 || strcmp(request->verb, "stopall") == 0) {
+	if (command_is(command, VERB_vxvol_startall) || command_is(command, VERB_vxvol_stopall)) {
 		return tool_end(io, command, start_all(io, command));
 	}
-	if (strcmp(command_request(command)->verb, "verify") == 0) {
+	if (command_is(command, VERB_vxvol_verify)) {
 		return tool_end(io, command, verify_volume(io, command));
 	}
 	return tool_do(io, command, NULL);

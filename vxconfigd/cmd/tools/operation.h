@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Sends a request, and waits for the long operations that its reply names (metadata/operation.h).
+ * Each function returns the exit code, which is not 0 if an operation was aborted or has failed.
+ */
+#ifndef VX_CMD_OPERATION_H
+#define VX_CMD_OPERATION_H
+
+#include "vxconfigd/cmd/cli/tool_run.h"
+
+/* Sends the command, prints the reply, and waits if command_waits(). Does not free the command. */
+int operation_command(const struct tool_io *io, const struct command *command);
+/* Returns true if the verb waits at this compatibility level, and the command has no -b. */
+bool command_waits(const struct command *command);
+
+/* The same for any request. It may give the request another transaction id. */
+int operation_run(const struct tool_io *io, const Vx__Request *request, bool waits);
+
+/* For a caller that sends the request itself. before is the group before that; reply may be NULL.
+ */
+int operation_wait(const struct tool_io *io, const Vx__Request *request, const Vx__Config *before,
+		   const Vx__Reply *reply);
+
+struct snapshot_mirrors {
+	const char *volume;
+	const char *plex; /* only this one; NULL: any */
+	uint32_t enough;  /* the wait ends when so many are up to date; 0: when all are */
+};
+
+/* Waits for snapshot mirrors that other commands have added. */
+int operation_wait_mirrors(const struct tool_io *io, const Vx__Request *request,
+			   const struct snapshot_mirrors *mirrors);
+
+#endif
