@@ -7,32 +7,28 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/loop.h"
 
-#define CAPTURE_POLL_MS 5
 #define CAPTURE_KILL_MS 50
 #define CAPTURE_OUTPUT_MAX (64 * 1024 * 1024)
 
 struct capture_child {
-	pid_t pid; /* 0: it has ended, or was never started */
+	pid_t pid; /* 0: it was never started */
 	int out, err;
 	int error; /* the errno of a start that failed */
 };
 
-static int capture_exec(const char *const *argv)
+static int capture_exec(const void *ctx)
 {
+	const char *const *argv = (const char *const *)ctx;
 	const char *inherited = getenv("PATH");
 	char *path;
 
@@ -46,46 +42,17 @@ static int capture_exec(const char *const *argv)
 	return CAPTURE_NOT_RUN;
 }
 
-static _Noreturn void capture_child_main(const struct capture *job,
-					 const struct capture_child *child)
-{
-	int status;
-
-	prctl(PR_SET_PDEATHSIG, SIGKILL);
-	if (dup2(child->out, STDOUT_FILENO) < 0 || dup2(child->err, STDERR_FILENO) < 0 ||
-	    freopen("/dev/null", "r", stdin) == NULL) {
-		_exit(CAPTURE_NOT_RUN);
-	}
-	close_range(STDERR_FILENO + 1, ~0U, 0);
-	status = job->argv != NULL ? capture_exec(job->argv) : job->run(job->ctx);
-	fflush(stdout);
-	_exit(status);
-}
-
 static void capture_start(const struct capture *job, struct capture_child *child)
 {
-	child->out = memfd_create("out", 0);
-	child->err = memfd_create("err", 0);
+	*child = (struct capture_child){ .out = memfd_create("out", 0),
+					 .err = memfd_create("err", 0) };
 
-	pid_t pid = child->out >= 0 && child->err >= 0 ? fork() : -1;
+	const struct spawn spawn = { .fd = { SPAWN_NULL, child->out, child->err },
+				     .run = job->argv != NULL ? capture_exec : job->run,
+				     .ctx = job->argv != NULL ? (const void *)job->argv
+							      : job->ctx };
 
-	if (pid == 0) {
-		capture_child_main(job, child);
-	}
-	child->error = pid < 0 ? errno : 0;
-	child->pid = pid < 0 ? 0 : pid;
-}
-
-/* Returns true if the child has ended. */
-static bool capture_reap(struct capture *job, struct capture_child *child)
-{
-	int status;
-
-	if (child->pid != 0 && waitpid(child->pid, &status, WNOHANG) == child->pid) {
-		job->status = WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
-		child->pid = 0;
-	}
-	return child->pid == 0;
+	child->error = child->out < 0 || child->err < 0 ? errno : -spawn_start(&spawn, &child->pid);
 }
 
 /* Closes the file. */
@@ -110,16 +77,17 @@ static char *capture_text(int fd)
 	return text;
 }
 
-static void capture_finish(struct capture *job, struct capture_child *child)
+static void capture_finish(struct capture *job, struct capture_child *child, uint64_t end_ms)
 {
-	job->timed_out = child->pid != 0;
+	uint64_t now_ms = clock_ms();
+
+	job->timed_out =
+		child->pid != 0 &&
+		!spawn_wait(child->pid, now_ms < end_ms ? (int)(end_ms - now_ms) : 0, &job->status);
 	if (job->timed_out) {
 		kill(child->pid, SIGKILL);
 		/* A child that hangs in the kernel stays; any other must not remain a zombie. */
-		for (int ms = 0; ms < CAPTURE_KILL_MS && !capture_reap(job, child);
-		     ms += CAPTURE_POLL_MS) {
-			poll(NULL, 0, CAPTURE_POLL_MS);
-		}
+		spawn_wait(child->pid, CAPTURE_KILL_MS, NULL);
 		job->status = -SIGKILL;
 	}
 	job->out = capture_text(child->out);
@@ -145,19 +113,8 @@ void capture_run(struct capture *job, size_t count, unsigned int timeout_ms)
 	for (size_t i = 0; i < count; i++) {
 		capture_start(&job[i], &child[i]);
 	}
-	for (;;) {
-		size_t ended = 0;
-
-		for (size_t i = 0; i < count; i++) {
-			ended += capture_reap(&job[i], &child[i]);
-		}
-		if (ended == count || clock_ms() >= end_ms) {
-			break;
-		}
-		poll(NULL, 0, CAPTURE_POLL_MS);
-	}
 	for (size_t i = 0; i < count; i++) {
-		capture_finish(&job[i], &child[i]);
+		capture_finish(&job[i], &child[i], end_ms);
 	}
 }
 

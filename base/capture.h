@@ -9,8 +9,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/spawn.h"
+
 #define CAPTURE_JOBS_MAX 16
-#define CAPTURE_NOT_RUN 127 /* the status of a program that could not be started */
+#define CAPTURE_NOT_RUN SPAWN_NOT_RUN /* the status of a program that could not be started */
 
 struct capture {
 	/* Either a program, which is looked up in PATH, /usr/sbin and /sbin and has the C locale,

@@ -7,7 +7,6 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +17,7 @@
 #include "base/limits.h"
 #include "base/oom.h"
 #include "base/pidfd.h"
+#include "base/spawn.h"
 
 #define CHILD_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 #define CHILD_PATH_MAX 4096
@@ -120,52 +120,7 @@ static void child_on_timeout(void *ctx)
 	child_kill(child);
 }
 
-static int child_actions(posix_spawn_file_actions_t *actions, int input, int output)
-{
-	int rc = posix_spawn_file_actions_init(actions);
-
-	if (rc != 0) {
-		return -rc;
-	}
-	if (input < 0) {
-		rc = posix_spawn_file_actions_addopen(actions, STDIN_FILENO, "/dev/null", O_RDONLY,
-						      0);
-	} else {
-		rc = posix_spawn_file_actions_adddup2(actions, input, STDIN_FILENO);
-	}
-	if (rc == 0) {
-		rc = posix_spawn_file_actions_adddup2(actions, output, STDOUT_FILENO);
-	}
-	if (rc == 0 && input < 0) {
-		rc = posix_spawn_file_actions_adddup2(actions, output, STDERR_FILENO);
-	}
-	if (rc == 0) {
-		rc = posix_spawn_file_actions_addclosefrom_np(actions, STDERR_FILENO + 1);
-	}
-	if (rc != 0) {
-		posix_spawn_file_actions_destroy(actions);
-	}
-	return -rc;
-}
-
-/* A daemon blocks and catches signals; a tool must not inherit that. */
-static int child_attributes(posix_spawnattr_t *attributes)
-{
-	sigset_t all, none;
-	int rc = posix_spawnattr_init(attributes);
-
-	if (rc != 0) {
-		return -rc;
-	}
-	sigfillset(&all);
-	sigemptyset(&none);
-	posix_spawnattr_setsigdefault(attributes, &all);
-	posix_spawnattr_setsigmask(attributes, &none);
-	posix_spawnattr_setflags(attributes, POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
-	return 0;
-}
-
-/* ... nor our environment, but for where the files of vxha are (base/paths.h). */
+/* A tool does not inherit our environment, but for where the files of vxha are (base/paths.h). */
 static void child_environment(char *path, char *out[CHILD_ENVIRONMENT_MAX])
 {
 	const char *own_path = getenv("PATH");
@@ -185,22 +140,13 @@ static void child_environment(char *path, char *out[CHILD_ENVIRONMENT_MAX])
 static int child_start(const struct child_spec *spec, int output, pid_t *out_pid)
 {
 	char path[CHILD_PATH_MAX], *environment[CHILD_ENVIRONMENT_MAX];
-	posix_spawn_file_actions_t actions;
-	posix_spawnattr_t attributes;
-	int rc = child_actions(&actions, spec->socket, output);
+	const struct spawn spawn = { .fd = { spec->socket < 0 ? SPAWN_NULL : spec->socket, output,
+					     spec->socket < 0 ? output : SPAWN_KEEP },
+				     .argv = spec->argv,
+				     .environment = environment };
 
-	if (rc != 0) {
-		return rc;
-	}
 	child_environment(path, environment);
-	rc = child_attributes(&attributes);
-	if (rc == 0) {
-		rc = -posix_spawnp(out_pid, spec->argv[0], &actions, &attributes,
-				   (char *const *)spec->argv, environment);
-		posix_spawnattr_destroy(&attributes);
-	}
-	posix_spawn_file_actions_destroy(&actions);
-	return rc;
+	return spawn_start(&spawn, out_pid);
 }
 
 static int child_watch(struct child *child, pid_t pid)

@@ -184,6 +184,7 @@
 #define VX_IN_USE_MS 100	 /* after a request of an application resyncs hold back so long */
 #define VX_PROGRESS_MS 2000	 /* vxiod says what a step waits for; less than VX_STEP_STALL_MS */
 #define VX_SIGNATURE_PROBE_MS 2000 /* V102: a new volume is searched for an old signature */
+#define VX_MODPROBE_MS 20000 /* vxiod has the ublk driver loaded; after that it does without */
 #define VX_COMPARE_CHECK_MS 1000 /* V100: a comparison shows its progress, and notices a choice */
 #define VX_COMPARE_LOG_MS 30000	 /* ... but prints a line only this often if it has no terminal */
 #define VX_VERIFY_POLL_MS 200	 /* vxvol verify asks whether the comparison has ended */

@@ -10,8 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "agent/adm/adm_json.h"
@@ -23,6 +21,7 @@
 #include "base/loop.h"
 #include "base/paths.h"
 #include "base/pidfd.h"
+#include "base/spawn.h"
 #include "base/timeouts.h"
 
 #define ADM_STOP_S 30 /* for all daemons, when --timeout does not say */
@@ -63,39 +62,39 @@ static bool adm_wait_exit(int pid_fd, uint64_t end_ms)
 
 /* ---- who runs and answers ---- */
 
+static int adm_ask(const void *ctx)
+{
+	const struct adm_daemon_row *row = ctx;
+	struct ipc_call *call;
+	int rc;
+
+	while (((rc = ipc_call_open(row->service, &call)) == -VX_E_NODAEMON || rc == -VX_E_TIMEOUT) &&
+	       daemon_running(row->name) != 0) {
+		poll(NULL, 0, ADM_STARTING_MS);
+	}
+	return rc == 0 || rc == -EACCES || rc == -VX_E_NOSHM ? 0 : 1; /* who says no is not mute */
+}
+
 /* In a process of its own, so that all are asked at the same time and none is waited for longer
  * than it deserves. */
-static pid_t adm_ask_begin(const char *name, const char *service)
+static pid_t adm_ask_begin(const struct adm_daemon_row *row)
 {
-	pid_t pid = fork();
+	const struct spawn spawn = { .fd = { SPAWN_KEEP, SPAWN_KEEP, SPAWN_KEEP }, .run = adm_ask, .ctx = row };
+	pid_t pid;
 
-	if (pid == 0) {
-		struct ipc_call *call;
-		int rc;
-
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
-		while (((rc = ipc_call_open(service, &call)) == -VX_E_NODAEMON || rc == -VX_E_TIMEOUT) &&
-		       daemon_running(name) != 0) {
-			poll(NULL, 0, ADM_STARTING_MS);
-		}
-		_exit(rc == 0 || rc == -EACCES || rc == -VX_E_NOSHM ? 0 : 1); /* who says no is not mute */
-	}
-	return pid;
+	return spawn_start(&spawn, &pid) == 0 ? pid : -1;
 }
 
 static bool adm_ask_end(pid_t pid, uint64_t end_ms)
 {
-	int pid_fd = pidfd_of(pid);
-	int status = -1;
+	uint64_t now = clock_ms();
+	int status;
 
-	if (pid_fd < 0 || !adm_wait_exit(pid_fd, end_ms)) {
+	if (!spawn_wait(pid, now < end_ms ? (int)(end_ms - now) : 0, &status)) {
 		kill(pid, SIGKILL);
+		spawn_wait(pid, -1, &status);
 	}
-	if (pid_fd >= 0) {
-		close(pid_fd);
-	}
-	waitpid(pid, &status, 0);
-	return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+	return status == 0;
 }
 
 const char *adm_daemon_service(enum adm_daemon_index daemon)
@@ -113,7 +112,7 @@ void adm_daemons_ask(struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_m
 
 		daemon[i] =
 			(struct adm_daemon){ .name = row->name, .pid = daemon_running(row->name) };
-		asking[i] = daemon[i].pid != 0 ? adm_ask_begin(row->name, row->service) : -1;
+		asking[i] = daemon[i].pid != 0 ? adm_ask_begin(row) : -1;
 	}
 	for (size_t i = 0; i < ADM_DAEMONS; i++) {
 		if (asking[i] > 0) {

@@ -7,17 +7,16 @@
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/child.h"
+#include "base/spawn.h"
 
 #define DELAY_MIN_MS 1000
 #define DELAY_MAX_MS 16000
 #define READ_BYTES 65536
-#define EXIT_NOT_RUN 127
 
 int source_init(struct source *source, const char *const *argv,
 		void (*deliver)(void *ctx, struct json_object *object), void *ctx)
@@ -44,42 +43,38 @@ void source_release(struct source *source)
 	lines_release(&source->lines);
 }
 
-__attribute__((noreturn)) static void source_exec(const char *const *argv, int output, pid_t parent)
+static int source_exec(const void *ctx)
 {
+	const char *const *argv = (const char *const *)ctx;
 	char path[PATH_MAX];
 
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent ||
-	    dup2(output, STDOUT_FILENO) < 0) {
-		_exit(EXIT_NOT_RUN);
-	}
-	closefrom(STDERR_FILENO + 1); /* net-snmp's socket would outlive its session */
 	signal(SIGPIPE, SIG_DFL);
 	child_path_beside(argv[0], path);
 	execvp(access(path, X_OK) == 0 ? path : argv[0], (char *const *)argv);
 	fprintf(stderr, "vxsnmpd: cannot run %s: %s. Check that the package vxha is installed.\n",
 		argv[0], strerror(errno));
-	_exit(EXIT_NOT_RUN);
+	return SPAWN_NOT_RUN;
 }
 
 static int source_start(struct source *source)
 {
-	pid_t parent = getpid(), child;
-	int ends[2], rc;
+	int ends[2];
 
 	if (pipe2(ends, O_CLOEXEC) != 0) {
 		return -errno;
 	}
-	child = fcntl(ends[0], F_SETFL, O_NONBLOCK) == 0 ? fork() : -1;
-	rc = -errno;
-	if (child == 0) {
-		source_exec(source->argv, ends[1], parent);
-	}
+
+	const struct spawn spawn = { .fd = { SPAWN_KEEP, ends[1], SPAWN_KEEP },
+				     .run = source_exec,
+				     .ctx = (const void *)source->argv };
+	int rc = fcntl(ends[0], F_SETFL, O_NONBLOCK) == 0 ? spawn_start(&spawn, &source->pid)
+							  : -errno;
+
 	close(ends[1]);
-	if (child < 0) {
+	if (rc != 0) {
 		close(ends[0]);
 		return rc;
 	}
-	source->pid = child;
 	source->fd = ends[0];
 	return 0;
 }
@@ -102,14 +97,10 @@ static void source_reap(struct source *source, uint64_t now_ms)
 	char why[32];
 	int status = 0;
 
-	if (waitpid(source->pid, &status, WNOHANG) == 0) {
+	if (!spawn_wait(source->pid, 0, &status)) {
 		return;
 	}
-	if (WIFSIGNALED(status)) {
-		snprintf(why, sizeof(why), "signal %d", WTERMSIG(status));
-	} else {
-		snprintf(why, sizeof(why), "exit status %d", WEXITSTATUS(status));
-	}
+	snprintf(why, sizeof(why), "%s %d", status < 0 ? "signal" : "exit status", abs(status));
 	source->pid = 0;
 	source_retry(source, now_ms, "has ended", why);
 }

@@ -15,14 +15,13 @@
  */
 #include <ctype.h>
 #include <errno.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdalign.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/capture.h"
 #include "base/errors.h"
 #include "base/paths.h"
 #include "base/volume_facts.h"
@@ -78,38 +77,29 @@ static void probe_read(const char *path, struct probe *probe)
 	disk_io_close(io);
 }
 
-static void probe_fail(struct probe *probe, int error, const char *what)
+static int probe_write(const void *path)
 {
-	probe->error = error;
-	snprintf(probe->reason, sizeof(probe->reason), "%s: %s", what, vx_strerror(error));
+	struct probe probe = { 0 };
+
+	probe_read(path, &probe);
+	return write(STDOUT_FILENO, &probe, sizeof(probe)) != (ssize_t)sizeof(probe);
 }
 
 /* No signal ends a read of a disk that hangs. So a child reads, and udev does not wait for it. */
 static void probe_read_bounded(const char *path, struct probe *probe)
 {
-	int ends[2];
-	pid_t child = pipe(ends) == 0 ? fork() : -1;
+	struct capture job = { .run = probe_write, .ctx = path };
 
-	if (child < 0) {
-		probe_fail(probe, -errno, "cannot start a process");
-		return;
+	capture_run(&job, 1, PROBE_TIMEOUT_MS);
+	if (job.status == 0) {
+		memcpy(probe, job.out, sizeof(*probe));
+	} else {
+		probe->error = -ETIMEDOUT;
+		snprintf(probe->reason, sizeof(probe->reason), "%s%s",
+			 job.status == CAPTURE_NOT_RUN ? job.err : "does not answer: ",
+			 job.status == CAPTURE_NOT_RUN ? "" : vx_strerror(probe->error));
 	}
-	if (child == 0) {
-		close(STDOUT_FILENO);
-		close(STDERR_FILENO);
-		probe_read(path, probe);
-		_exit(write(ends[1], probe, sizeof(*probe)) < 0);
-	}
-	close(ends[1]);
-
-	struct pollfd reply = { .fd = ends[0], .events = POLLIN };
-
-	if (poll(&reply, 1, PROBE_TIMEOUT_MS) != 1 ||
-	    read(ends[0], probe, sizeof(*probe)) != (ssize_t)sizeof(*probe)) {
-		probe_fail(probe, -ETIMEDOUT, "does not answer");
-		kill(child, SIGKILL);
-	}
-	close(ends[0]);
+	capture_free(&job, 1);
 }
 
 /* Anyone may have written the label, so its texts must not be able to add a line. */

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -14,6 +13,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/spawn.h"
 #include "volio/os/block_cache.h"
 #include "volio/os/users.h"
 
@@ -49,24 +49,15 @@ static bool loop_helper_write(int fd, const struct loop_message *message)
 /* in, out: of the helper. Workers block every signal, the helper none. */
 static int loop_helper_start(int in, int out, pid_t *out_pid)
 {
-	char *argv[] = { (char[]){ LOOP_HELPER_NAME }, NULL };
-	posix_spawn_file_actions_t actions;
-	posix_spawnattr_t attr;
 	sigset_t none;
-	int rc;
+	const struct spawn spawn = { .fd = { in, out, SPAWN_KEEP },
+				     .argv = (const char *const[]){ LOOP_HELPER_NAME, NULL },
+				     .path = "/proc/self/exe",
+				     .blocked = &none };
 
 	sigemptyset(&none);
 	sigaddset(&none, SIGHUP); /* a log rotation may signal every process of this program */
-	posix_spawnattr_init(&attr);
-	posix_spawnattr_setsigmask(&attr, &none);
-	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK);
-	posix_spawn_file_actions_init(&actions);
-	posix_spawn_file_actions_adddup2(&actions, in, STDIN_FILENO);
-	posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-	rc = posix_spawn(out_pid, "/proc/self/exe", &actions, &attr, argv, environ);
-	posix_spawn_file_actions_destroy(&actions);
-	posix_spawnattr_destroy(&attr);
-	return -rc;
+	return spawn_start(&spawn, out_pid);
 }
 
 static int loop_helper_begin(struct loop_helper *helper)

@@ -6,17 +6,17 @@
 #include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/errors.h"
 #include "base/paths.h"
+#include "base/spawn.h"
+#include "base/timeouts.h"
 #include "volio/front/ublk_limit.h"
 #include "volio/front/ublk_translate.h"
 #include "volio/os/ring.h"
@@ -102,13 +102,16 @@ static int control_features(uint64_t *out_features)
 /* The control device has no fixed number, so opening it cannot load the module. */
 static void control_load_module(void)
 {
-	char *argv[] = { (char[]){ "/sbin/modprobe" }, (char[]){ "-qb" }, (char[]){ "ublk_drv" },
-			 NULL };
-	pid_t pid;
+	const struct spawn spawn = {
+		.fd = { SPAWN_KEEP, SPAWN_KEEP, SPAWN_KEEP },
+		.argv = (const char *const[]){ "/sbin/modprobe", "-qb", "ublk_drv", NULL },
+	};
+	pid_t pid = 0;
 
-	if (access(UBLK_CONTROL_PATH, F_OK) != 0 &&
-	    posix_spawn(&pid, argv[0], NULL, NULL, argv, environ) == 0) {
-		(void)waitpid(pid, NULL, 0);
+	if (access(UBLK_CONTROL_PATH, F_OK) != 0 && spawn_start(&spawn, &pid) == 0 &&
+	    !spawn_wait(pid, VX_MODPROBE_MS, NULL)) {
+		kill(pid, SIGKILL);
+		spawn_wait(pid, VX_MODPROBE_MS, NULL);
 	}
 }
 

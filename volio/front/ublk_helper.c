@@ -5,13 +5,12 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/spawn.h"
 #include "volio/front/ublk_control.h"
 #include "volio/os/users.h"
 
@@ -25,22 +24,16 @@ struct helper_request {
 
 /* ---- vxiod ---- */
 
-/* The helper inherits the worker's signal mask, which blocks all signals. */
 static int helper_spawn(int socket, pid_t *out_pid)
 {
-	char *argv[] = { (char[]){ UBLK_HELPER_NAME }, NULL };
-	posix_spawn_file_actions_t actions;
-	int rc = posix_spawn_file_actions_init(&actions);
+	sigset_t all;
+	const struct spawn spawn = { .fd = { socket, SPAWN_KEEP, SPAWN_KEEP },
+				     .argv = (const char *const[]){ UBLK_HELPER_NAME, NULL },
+				     .path = "/proc/self/exe",
+				     .blocked = &all };
 
-	if (rc != 0) {
-		return -rc;
-	}
-	rc = posix_spawn_file_actions_adddup2(&actions, socket, STDIN_FILENO);
-	if (rc == 0) {
-		rc = posix_spawn(out_pid, "/proc/self/exe", &actions, NULL, argv, environ);
-	}
-	posix_spawn_file_actions_destroy(&actions);
-	return -rc;
+	sigfillset(&all);
+	return spawn_start(&spawn, out_pid);
 }
 
 static int helper_converse(int socket, const struct ublk_order *order, void (*stopping)(void *ctx),
@@ -78,7 +71,7 @@ int ublk_helper_call(const struct ublk_order *order, void (*stopping)(void *ctx)
 	}
 	close(ends[0]);
 	if (pid > 0) {
-		(void)waitpid(pid, NULL, 0);
+		spawn_wait(pid, -1, NULL);
 	}
 	return rc;
 }

@@ -5,17 +5,14 @@
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
-#include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/facts.h"
 #include "base/limits.h"
+#include "base/spawn.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -53,28 +50,23 @@ static const char *hook_obstacle(const char *path)
 }
 
 /* The event is in a file in memory, so a hook that does not read it blocks nobody. */
-static int hook_spawn(char *path, struct json_object *event, char *const *environment,
+static int hook_spawn(const char *path, struct json_object *event, char *const *environment,
 		      pid_t *out_pid)
 {
 	int input = memfd_create("event", MFD_CLOEXEC);
-	char *const argv[] = { path, NULL };
-	posix_spawn_file_actions_t actions;
-	posix_spawnattr_t attributes;
+	const struct spawn spawn = { .fd = { input, SPAWN_KEEP, SPAWN_KEEP },
+				     .argv = (const char *const[]){ path, NULL },
+				     .environment = environment,
+				     .has_own_group = true };
 
 	if (input < 0) {
 		return errno;
 	}
 	dprintf(input, "%s\n", json_line(event));
 	lseek(input, 0, SEEK_SET);
-	posix_spawn_file_actions_init(&actions);
-	posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
-	posix_spawnattr_init(&attributes);
-	posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
 
-	int error = posix_spawn(out_pid, path, &actions, &attributes, argv, environment);
+	int error = -spawn_start(&spawn, out_pid);
 
-	posix_spawnattr_destroy(&attributes);
-	posix_spawn_file_actions_destroy(&actions);
 	close(input);
 	return error;
 }
@@ -82,24 +74,16 @@ static int hook_spawn(char *path, struct json_object *event, char *const *enviro
 /* Leaves out_failure empty if the hook succeeds. */
 static void hook_wait(pid_t pid, int timeout_ms, char *out_failure)
 {
-	struct pollfd end = { .fd = (int)syscall(SYS_pidfd_open, pid, 0), .events = POLLIN };
-	bool late = end.fd >= 0 && poll(&end, 1, timeout_ms) == 0;
 	int status = 0;
 
-	if (late) {
+	if (!spawn_wait(pid, timeout_ms, &status)) {
 		kill(-pid, SIGKILL);
-	}
-	waitpid(pid, &status, 0);
-	if (end.fd >= 0) {
-		close(end.fd);
-	}
-	if (late) {
+		spawn_wait(pid, -1, NULL);
 		snprintf(out_failure, VX_REASON_MAX, "it was killed after %d s", timeout_ms / 1000);
-	} else if (WIFSIGNALED(status)) {
-		snprintf(out_failure, VX_REASON_MAX, "signal %d ended it", WTERMSIG(status));
-	} else if (WEXITSTATUS(status) != 0) {
-		snprintf(out_failure, VX_REASON_MAX, "it ended with status %d",
-			 WEXITSTATUS(status));
+	} else if (status < 0) {
+		snprintf(out_failure, VX_REASON_MAX, "signal %d ended it", -status);
+	} else if (status > 0) {
+		snprintf(out_failure, VX_REASON_MAX, "it ended with status %d", status);
 	}
 }
 

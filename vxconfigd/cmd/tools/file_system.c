@@ -13,11 +13,11 @@
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/utsname.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <blkid.h>
 
+#include "base/spawn.h"
 #include "base/sysfs.h"
 
 static const struct file_system_kind kinds[] = {
@@ -185,18 +185,17 @@ bool file_system_find_tool(const char *name, char *out_path)
 	       tool_find_in("/usr/sbin:/sbin", name, out_path);
 }
 
-static void __attribute__((noreturn)) tool_exec(const char *const *argv, int output_fd)
+static int tool_exec(const void *ctx)
 {
-	int null_fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
+	const char *const *argv = (const char *const *)ctx;
 	char path[PATH_MAX];
 
-	if (null_fd >= 0 && setsid() >= 0 && dup2(null_fd, STDIN_FILENO) >= 0 &&
-	    dup2(output_fd, STDOUT_FILENO) >= 0 && dup2(output_fd, STDERR_FILENO) >= 0 &&
-	    setenv("LC_ALL", "C", 1) == 0 && file_system_find_tool(argv[0], path)) {
+	if (setsid() >= 0 && setenv("LC_ALL", "C", 1) == 0 &&
+	    file_system_find_tool(argv[0], path)) {
 		execv(path, (char *const *)argv);
 	}
 	perror(argv[0]);
-	_exit(127);
+	return SPAWN_NOT_RUN;
 }
 
 static void output_read_tail(int fd, char *out_output)
@@ -216,19 +215,22 @@ int file_system_run(const char *const *argv, char *out_output)
 {
 	/* With a pipe, the death of this process would send the program SIGPIPE. */
 	int fd = memfd_create(argv[0], MFD_CLOEXEC);
-	pid_t pid = fd >= 0 ? fork() : -1;
+	const struct spawn spawn = { .fd = { SPAWN_NULL, fd, fd },
+				     .run = tool_exec,
+				     .ctx = (const void *)argv,
+				     .outlives_caller = true };
+	pid_t pid = 0;
+	int error = fd >= 0 ? spawn_start(&spawn, &pid) : -errno;
 	int status = -1;
 
-	if (pid == 0) {
-		tool_exec(argv, fd);
-	}
-	if (pid < 0 || TEMP_FAILURE_RETRY(waitpid(pid, &status, 0)) != pid) {
-		snprintf(out_output, FILE_SYSTEM_OUTPUT_MAX, "%s", strerror(errno));
+	if (error != 0) {
+		snprintf(out_output, FILE_SYSTEM_OUTPUT_MAX, "%s", strerror(-error));
 	} else {
+		spawn_wait(pid, -1, &status);
 		output_read_tail(fd, out_output);
 	}
 	if (fd >= 0) {
 		close(fd);
 	}
-	return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+	return status >= 0 ? status : -1;
 }

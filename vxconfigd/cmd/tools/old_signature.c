@@ -9,15 +9,13 @@
 #include <blkid.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/param.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/capture.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -139,43 +137,18 @@ static void signature_find(const Vx__GroupInfo *group, const Vx__Vol *vol, char 
 	}
 }
 
-/* The child keeps no other descriptor, so a script that reads the output never waits for it. */
-__attribute__((noreturn)) static void child_run(const Vx__GroupInfo *group, const Vx__Vol *vol,
-						int result)
+struct target {
+	const Vx__GroupInfo *group;
+	const Vx__Vol *vol;
+};
+
+static int signature_print(const void *ctx)
 {
+	const struct target *target = ctx;
 	char type[TYPE_SIZE] = "";
 
-	if (dup2(result, 0) == 0) {
-		closefrom(1);
-		signature_find(group, vol, type);
-		(void)!write(0, type, sizeof(type));
-	}
-	_exit(0);
-}
-
-static void signature_find_in_time(const Vx__GroupInfo *group, const Vx__Vol *vol,
-				   char out_type[TYPE_SIZE])
-{
-	int ends[2];
-
-	if (pipe2(ends, O_CLOEXEC) != 0) {
-		return;
-	}
-
-	struct pollfd result = { .fd = ends[0], .events = POLLIN };
-	pid_t child = fork();
-
-	if (child == 0) {
-		child_run(group, vol, ends[1]);
-	}
-	close(ends[1]);
-	if (child > 0 && poll(&result, 1, VX_SIGNATURE_PROBE_MS) > 0) {
-		(void)!read(ends[0], out_type, TYPE_SIZE - 1);
-		waitpid(child, NULL, 0);
-	} else if (child > 0) {
-		kill(child, SIGKILL);
-	}
-	close(ends[0]);
+	signature_find(target->group, target->vol, type);
+	return fputs(type, stdout) < 0;
 }
 
 /* A member of the group vxha may make volumes, but may not read the disks. */
@@ -194,15 +167,18 @@ void old_signature_warn(const struct tool_io *io, const Vx__Request *request, co
 	Vx__Reply *reply = NULL;
 	const Vx__GroupInfo *group = plex_reader_query(&io->client, request->group, &reply);
 	const Vx__Vol *vol = group != NULL ? config_vol(group->config, volume) : NULL;
-	char type[TYPE_SIZE] = "", device[PATH_MAX];
+	const struct target target = { group, vol };
+	struct capture job = { .run = signature_print, .ctx = &target };
+	char device[PATH_MAX];
 
 	if (vol != NULL && vol->zeroing == 0 && disks_are_readable(group)) {
-		signature_find_in_time(group, vol, type);
+		capture_run(&job, 1, VX_SIGNATURE_PROBE_MS);
 	}
-	if (type[0] != '\0') {
+	if (job.out != NULL && job.out[0] != '\0') {
 		snprintf(device, sizeof(device), "%s/dsk/%s/%s", path_device_dir(),
 			 group->config->dg->name, volume);
-		complain(io->err, request->tool, SAY_OLD_SIGNATURE, volume, type, device);
+		complain(io->err, request->tool, SAY_OLD_SIGNATURE, volume, job.out, device);
 	}
+	capture_free(&job, 1);
 	proto_free(reply);
 }
