@@ -5,17 +5,13 @@
  */
 #include "agent/adm/settings.h"
 
-#include <limits.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include <libxml/parser.h>
-#include <libxml/xpath.h>
-
 #include "agent/pacemaker/cib.h"
+#include "agent/pacemaker/cib_tree.h"
 #include "base/facts.h"
 #include "base/limits.h"
 #include "base/timeouts.h"
@@ -24,14 +20,8 @@
 #define OPERATION_TIMEOUT_DEFAULT_S 20
 #define FENCING_TIMEOUT_DEFAULT_S 60
 
-#define VALUE_SIZE 8192
-#define XPATH_SIZE 1024
-
-struct reader {
-	xmlXPathContext *xpath;
-	xmlNode *node;		/* relative paths begin here, */
-	xmlNode *template;	/* and then here if that finds nothing; may be NULL */
-	char value[VALUE_SIZE]; /* the last result */
+struct resource {
+	const xmlNode *cib, *own, *template;
 };
 
 bool settings_is_true(const char *word)
@@ -46,59 +36,19 @@ bool settings_is_true(const char *word)
 	return false;
 }
 
-/* Returns the text of the first match, or "". It is valid until the next call. */
-__attribute__((format(printf, 2, 3))) static const char *reader_text(struct reader *reader,
-								     const char *format, ...)
-{
-	xmlNode *const start[] = { reader->node, reader->template };
-	char path[XPATH_SIZE];
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(path, sizeof(path), format, arguments);
-	va_end(arguments);
-	reader->value[0] = '\0';
-	for (size_t i = 0; i < VX_COUNT_OF(start) && start[i] != NULL && reader->value[0] == '\0';
-	     i++) {
-		xmlXPathObject *result = xmlXPathNodeEval(start[i], BAD_CAST path, reader->xpath);
-		xmlChar *text = xmlXPathCastToString(result);
-
-		snprintf(reader->value, VALUE_SIZE, "%s", text != NULL ? (char *)text : "");
-		xmlFree(text);
-		xmlXPathFreeObject(result);
-	}
-	return reader->value;
-}
-
-static void reader_each(const struct reader *reader, const char *path,
-			void (*visit)(struct reader *element, void *ctx), void *ctx)
-{
-	xmlXPathObject *result = xmlXPathNodeEval(reader->node, BAD_CAST path, reader->xpath);
-	const xmlNodeSet *set = result != NULL ? result->nodesetval : NULL;
-
-	for (int i = 0; set != NULL && i < set->nodeNr; i++) {
-		struct reader element = { .xpath = reader->xpath, .node = set->nodeTab[i] };
-
-		visit(&element, ctx);
-	}
-	xmlXPathFreeObject(result);
-}
-
 /* ---- cluster properties ---- */
 
-static const char *property(struct reader *cib, const char *name)
+static const char *property(const xmlNode *cib, const char *name)
 {
-	const char *value = reader_text(
-		cib, "configuration/crm_config/*[@id='cib-bootstrap-options']/*[@name='%s']/@value",
-		name);
+	const xmlNode *config = element_find(cib, "crm_config", NULL);
+	const char *value = set_pair(
+		element_find(config, "cluster_property_set", "cib-bootstrap-options"), name);
 
-	return value[0] != '\0'
-		       ? value
-		       : reader_text(cib, "configuration/crm_config/*/*[@name='%s']/@value", name);
+	return value ?: element_pair(config, NULL, name) ?: "";
 }
 
 /* Later releases of Pacemaker 3 say fencing-* for stonith-*; the new name wins. */
-static const char *fencing_property(struct reader *cib, const char *suffix)
+static const char *fencing_property(const xmlNode *cib, const char *suffix)
 {
 	char name[64];
 
@@ -116,7 +66,7 @@ static int64_t duration_or(const char *text, int64_t fallback_s)
 	return seconds > 0 ? seconds : fallback_s;
 }
 
-static void add_properties(struct reader *cib, struct json_object *facts)
+static void add_properties(const xmlNode *cib, struct json_object *facts)
 {
 	const char *value = fencing_property(cib, "enabled");
 
@@ -131,33 +81,50 @@ static void add_properties(struct reader *cib, struct json_object *facts)
 	fact_set_text(facts, "no_quorum_policy", "%s", value[0] != '\0' ? value : "stop");
 }
 
-static void add_node(struct reader *element, void *facts)
+static void add_nodes(const xmlNode *cib, struct json_object *facts)
 {
-	struct json_object *node = fact_add_item(facts, "nodes");
+	const xmlNode *nodes = element_find(cib, "nodes", NULL);
 
-	fact_set_text(node, "name", "%s", reader_text(element, "@uname"));
-	fact_set_number(node, "id", strtoll(reader_text(element, "@id"), NULL, 10));
+	FOR_EACH_ELEMENT(element, nodes, "node")
+	{
+		if (!element_has(element, "type", "remote")) {
+			struct json_object *node = fact_add_item(facts, "nodes");
+
+			fact_set_text(node, "name", "%s", element_value(element, "uname"));
+			fact_set_number(node, "id",
+					strtoll(element_value(element, "id"), NULL, 10));
+		}
+	}
 }
 
 /* ---- resources ---- */
 
-static const char *parameter(struct reader *resource, const char *name)
+static const char *parameter(const struct resource *resource, const char *name)
 {
-	return reader_text(resource, "instance_attributes/nvpair[@name='%s']/@value", name);
+	return resource_parameter(resource->cib, resource->own, name);
 }
 
 /* The resource inherits it from its group or clone, and from the defaults. */
-static const char *meta_attribute(struct reader *resource, const char *name)
+static const char *meta_attribute(const struct resource *resource, const char *name)
 {
-	const char *value = reader_text(
-		resource, "ancestor-or-self::*[*/nvpair/@name='%s'][1]/*/nvpair[@name='%s']/@value",
-		name, name);
+	const char *value = NULL;
 
-	return value[0] != '\0'
-		       ? value
-		       : reader_text(resource,
-				     "/cib/configuration/rsc_defaults/*/*[@name='%s']/@value",
-				     name);
+	for (const xmlNode *at = resource->own; at != resource->cib && value == NULL;
+	     at = at->parent) {
+		value = element_pair(at, NULL, name);
+	}
+	value = value ?: element_pair(resource->template, NULL, name);
+	return value ?: element_pair(element_find(resource->cib, "rsc_defaults", NULL), NULL, name) ?: "";
+}
+
+static bool resource_is_in(const struct resource *resource, const char *kind)
+{
+	const xmlNode *at = resource->own;
+
+	while (at != NULL && !element_is(at, kind)) {
+		at = at->parent;
+	}
+	return at != NULL;
 }
 
 /* pcmk_host_list is "a b,c", and pcmk_host_map is "a:1;b:2,3". */
@@ -190,7 +157,27 @@ static int64_t longest_delay_s(const char *list)
 	return longest_s;
 }
 
-static void add_fence_device(struct reader *resource, struct json_object *device)
+/* Returns the first node on which the device has failed for good, or "". */
+static const char *device_failed_on(const struct resource *device)
+{
+	char prefix[VX_REASON_MAX];
+	int length = snprintf(prefix, sizeof(prefix), "fail-count-%s#",
+			      element_value(device->own, "id"));
+
+	FOR_EACH_ELEMENT(node, device->cib, "node_state")
+	{
+		FOR_EACH_ELEMENT(pair, node, "nvpair")
+		{
+			if (strncmp(element_value(pair, "name"), prefix, (size_t)length) == 0 &&
+			    element_has(pair, "value", "INFINITY")) {
+				return element_value(node, "uname");
+			}
+		}
+	}
+	return "";
+}
+
+static void add_fence_device(const struct resource *resource, struct json_object *device)
 {
 	const char *check = parameter(resource, "pcmk_host_check");
 	bool is_static = check[0] == '\0' || strcmp(check, "static-list") == 0;
@@ -212,54 +199,68 @@ static void add_fence_device(struct reader *resource, struct json_object *device
 			      strcmp(parameter(resource, "key_value"), "hash") != 0);
 	fact_set_flag(device, "disabled",
 		      strcasecmp(meta_attribute(resource, "target-role"), "stopped") == 0);
-	fact_set_text(
-		device, "failed_on", "%s",
-		reader_text(resource,
-			    "/cib/status/node_state[transient_attributes/*/nvpair"
-			    "[starts-with(@name,'fail-count-%s#') and @value='INFINITY']]/@uname",
-			    fact_text(device, "id")));
+	fact_set_text(device, "failed_on", "%s", device_failed_on(resource));
 }
 
-static int64_t operation_timeout_s(struct reader *resource, const char *name)
-{
-	int64_t default_s = duration_or(
-		reader_text(resource, "/cib/configuration/op_defaults/*/*[@name='timeout']/@value"),
-		OPERATION_TIMEOUT_DEFAULT_S);
+enum role { ROLE_ANY, ROLE_PROMOTED, ROLE_UNPROMOTED };
 
-	return duration_or(reader_text(resource,
-				       "operations/op[@name='%s'][1]/@timeout | "
-				       "operations/op[@name='%s'][1]/*/*[@name='timeout']/@value",
-				       name, name),
-			   default_s);
+/* An operation without a role does not run on a promoted instance. Master is the older name. */
+static const xmlNode *operation_find(const xmlNode *owner, const char *name, enum role role)
+{
+	FOR_EACH_ELEMENT(op, owner, "op")
+	{
+		bool promoted =
+			element_has(op, "role", "Promoted") || element_has(op, "role", "Master");
+		bool unpromoted = !promoted && !element_has(op, "role", "Stopped");
+
+		if (element_has(op, "name", name) &&
+		    (role == ROLE_ANY || (role == ROLE_PROMOTED ? promoted : unpromoted))) {
+			return op;
+		}
+	}
+	return NULL;
 }
 
-/* A monitor without a role does not run on a promoted instance. Master is the older name. */
-static void add_monitored_roles(struct reader *resource, struct json_object *item)
+static bool resource_is_monitored(const struct resource *resource, enum role role)
 {
-	static const char monitor[] = "operations/op[@name='monitor']";
-	static const char promoted[] = "@role='Promoted' or @role='Master'";
-
-	fact_set_flag(item, "promotable",
-		      settings_is_true(meta_attribute(resource, "promotable")) ||
-			      reader_text(resource, "ancestor::master/@id")[0] != '\0');
-	fact_set_flag(item, "monitors_promoted",
-		      reader_text(resource, "%s[%s]/@id", monitor, promoted)[0] != '\0');
-	fact_set_flag(item, "monitors_unpromoted",
-		      reader_text(resource, "%s[not(%s or @role='Stopped')]/@id", monitor,
-				  promoted)[0] != '\0');
+	return operation_find(resource->own, "monitor", role) != NULL ||
+	       operation_find(resource->template, "monitor", role) != NULL;
 }
 
-static void add_own_resource(struct reader *resource, struct json_object *item)
+static const char *operation_timeout(const xmlNode *owner, const char *name)
 {
-	bool monitored = reader_text(resource, "operations/op[@name='monitor']/@id")[0] != '\0';
+	const xmlNode *op = operation_find(owner, name, ROLE_ANY);
 
-	fact_set_flag(item, "cloned", reader_text(resource, "ancestor::clone/@id")[0] != '\0');
+	return op != NULL && !element_has(op, "timeout", "") ? element_value(op, "timeout")
+							     : element_pair(op, NULL, "timeout");
+}
+
+static int64_t operation_timeout_s(const struct resource *resource, const char *name)
+{
+	const char *fallback =
+		element_pair(element_find(resource->cib, "op_defaults", NULL), NULL, "timeout");
+	const char *text = operation_timeout(resource->own, name)
+				   ?: operation_timeout(resource->template, name);
+
+	return duration_or(text ?: "", duration_or(fallback ?: "", OPERATION_TIMEOUT_DEFAULT_S));
+}
+
+static void add_own_resource(const struct resource *resource, struct json_object *item)
+{
+	fact_set_flag(item, "cloned", resource_is_in(resource, "clone"));
 	fact_set_flag(item, "interleave", settings_is_true(meta_attribute(resource, "interleave")));
 	fact_set_number(item, "start_timeout_s", operation_timeout_s(resource, "start"));
 	fact_set_number(item, "stop_timeout_s", operation_timeout_s(resource, "stop"));
 	fact_set_number(item, "monitor_timeout_s",
-			monitored ? operation_timeout_s(resource, "monitor") : 0);
-	add_monitored_roles(resource, item);
+			resource_is_monitored(resource, ROLE_ANY)
+				? operation_timeout_s(resource, "monitor")
+				: 0);
+	fact_set_flag(item, "promotable",
+		      settings_is_true(meta_attribute(resource, "promotable")) ||
+			      resource_is_in(resource, "master"));
+	fact_set_flag(item, "monitors_promoted", resource_is_monitored(resource, ROLE_PROMOTED));
+	fact_set_flag(item, "monitors_unpromoted",
+		      resource_is_monitored(resource, ROLE_UNPROMOTED));
 	if (fact_is(item, "agent", "vxclust")) {
 		fact_set_number(
 			item, "join_timeout_s",
@@ -268,52 +269,37 @@ static void add_own_resource(struct reader *resource, struct json_object *item)
 	}
 }
 
-static void use_template(struct reader *template, void *ctx)
+static void add_resource(const xmlNode *cib, const xmlNode *primitive, struct json_object *facts)
 {
-	struct reader *resource = ctx;
+	const struct resource resource = { cib, primitive, resource_template(cib, primitive) };
+	bool fences = element_has(resource.template, "class", "stonith");
 
-	if (strcmp(reader_text(template, "@id"), reader_text(resource, "@template")) == 0) {
-		resource->template = template->node;
-	}
-}
-
-static void add_resource(struct reader *resource, void *facts)
-{
-	reader_each(resource, "/cib/configuration/resources/template", use_template, resource);
-
-	bool fences = strcmp(reader_text(resource, "@class"), "stonith") == 0;
-
-	if (!fences && strcmp(reader_text(resource, "@provider"), "vxha") != 0) {
+	if (!fences && !element_has(resource.template, "provider", "vxha")) {
 		return;
 	}
 
 	struct json_object *item = fact_add_item(facts, fences ? "fence_devices" : "resources");
 
-	fact_set_text(item, "id", "%s", reader_text(resource, "@id"));
-	fact_set_text(item, "agent", "%s", reader_text(resource, "@type"));
-	(fences ? add_fence_device : add_own_resource)(resource, item);
+	fact_set_text(item, "id", "%s", element_value(primitive, "id"));
+	fact_set_text(item, "agent", "%s", element_value(resource.template, "type"));
+	(fences ? add_fence_device : add_own_resource)(&resource, item);
 }
 
 bool settings_pacemaker_cib(const char *xml, struct json_object *facts)
 {
-	size_t length = strlen(xml);
-	xmlDoc *document = xmlReadMemory(xml, length < INT_MAX ? (int)length : 0, NULL, NULL,
-					 XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-	struct reader cib = { .node = xmlDocGetRootElement(document) };
-
-	if (cib.node != NULL && xmlStrEqual(cib.node->name, BAD_CAST "cib")) {
-		cib.xpath = xmlXPathNewContext(document);
-	}
-
-	bool is_cib = cib.xpath != NULL;
+	xmlDoc *document = cib_tree_parse(xml, strlen(xml));
+	const xmlNode *cib = xmlDocGetRootElement(document);
+	bool is_cib = cib != NULL && element_is(cib, "cib");
 
 	if (is_cib) {
 		fact_set_flag(facts, "configured", true);
-		add_properties(&cib, facts);
-		reader_each(&cib, "configuration/nodes/node[not(@type='remote')]", add_node, facts);
-		reader_each(&cib, "configuration/resources//primitive", add_resource, facts);
+		add_properties(cib, facts);
+		add_nodes(cib, facts);
+		FOR_EACH_ELEMENT(primitive, cib, "primitive")
+		{
+			add_resource(cib, primitive, facts);
+		}
 	}
-	xmlXPathFreeContext(cib.xpath);
 	xmlFreeDoc(document);
 	return is_cib;
 }

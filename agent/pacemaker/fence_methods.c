@@ -2,7 +2,6 @@
 /* Finds the fencing methods that leave the node running. */
 #include "agent/pacemaker/fence_methods.h"
 
-#include <limits.h>
 #include <regex.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -10,10 +9,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include <libxml/parser.h>
-#include <libxml/tree.h>
-
 #include "agent/pacemaker/cib_load.h"
+#include "agent/pacemaker/cib_tree.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -28,104 +25,12 @@ enum device_kind {
 	DEVICE_CONDITION, /* decides whether its level may go on, and does nothing to the node */
 };
 
-/* ---- the tree ---- */
-
-static bool element_is(const xmlNode *node, const char *name)
-{
-	return node->type == XML_ELEMENT_NODE && strcmp((const char *)node->name, name) == 0;
-}
-
-/* Returns "" for an attribute that is absent. */
-static const char *element_value(const xmlNode *element, const char *name)
-{
-	const xmlAttr *attribute = xmlHasProp(element, (const xmlChar *)name);
-
-	if (attribute == NULL || attribute->children == NULL ||
-	    attribute->children->content == NULL) {
-		return "";
-	}
-	return (const char *)attribute->children->content;
-}
-
-/* Returns the next element of that name below root after at, which starts as root; or NULL. */
-static const xmlNode *element_next(const xmlNode *root, const xmlNode *at, const char *name)
-{
-	do {
-		if (at->children != NULL) {
-			at = at->children;
-			continue;
-		}
-		while (at != root && at->next == NULL) {
-			at = at->parent;
-		}
-		at = at != root ? at->next : NULL;
-	} while (at != NULL && !element_is(at, name));
-	return at;
-}
-
-/* NOLINTBEGIN(bugprone-macro-parentheses): the macro declares its first argument */
-#define FOR_EACH_ELEMENT(at, root, name) \
-	for (const xmlNode *at = element_next(root, root, name); (at) != NULL; \
-	     (at) = element_next(root, at, name))
-/* NOLINTEND(bugprone-macro-parentheses) */
-
-static const xmlNode *element_find(const xmlNode *root, const char *name, const char *id)
-{
-	FOR_EACH_ELEMENT(element, root, name)
-	{
-		if (strcmp(element_value(element, "id"), id) == 0) {
-			return element;
-		}
-	}
-	return NULL;
-}
-
-/* Returns the value from the first of the resource's own sets that has the name, or NULL. */
-static const char *resource_pair(const xmlNode *resource, const char *set_name, const char *name)
-{
-	for (const xmlNode *set = resource->children; set != NULL; set = set->next) {
-		if (!element_is(set, set_name)) {
-			continue;
-		}
-		FOR_EACH_ELEMENT(pair, set, "nvpair")
-		{
-			if (strcmp(element_value(pair, "name"), name) == 0) {
-				return element_value(pair, "value");
-			}
-		}
-	}
-	return NULL;
-}
-
 /* ---- fence devices ---- */
-
-/* Returns the element that has the class and the type: the template, or the resource itself. */
-static const xmlNode *device_template(const xmlNode *root, const xmlNode *device)
-{
-	const char *id = element_value(device, "template");
-	const xmlNode *template = id[0] != '\0' ? element_find(root, "template", id) : NULL;
-
-	return template != NULL ? template : device;
-}
-
-/* Returns "" if neither the device nor its template has the name. */
-static const char *device_pair(const xmlNode *root, const xmlNode *device, const char *set_name,
-			       const char *name)
-{
-	return resource_pair(device, set_name, name)
-		       ?: resource_pair(device_template(root, device), set_name, name)
-				  ?: "";
-}
-
-static const char *device_parameter(const xmlNode *root, const xmlNode *device, const char *name)
-{
-	return device_pair(root, device, "instance_attributes", name);
-}
 
 /* The fence agents take these words for a flag that is set. */
 static bool device_has_flag(const xmlNode *root, const xmlNode *device, const char *name)
 {
-	const char *value = device_parameter(root, device, name);
+	const char *value = resource_parameter(root, device, name);
 
 	return strcmp(value, "1") == 0 || strcasecmp(value, "yes") == 0 ||
 	       strcasecmp(value, "on") == 0 || strcasecmp(value, "true") == 0;
@@ -142,7 +47,7 @@ static enum device_kind device_kind(const xmlNode *root, const xmlNode *device)
 		{ "fence_sanbox2", DEVICE_FABRIC },	 { "fence_ifmib", DEVICE_FABRIC },
 		{ "fence_aws_vpc_net", DEVICE_NETWORK },
 	};
-	const char *type = element_value(device_template(root, device), "type");
+	const char *type = element_value(resource_template(root, device), "type");
 
 	for (size_t i = 0; i < VX_COUNT_OF(known); i++) {
 		if (strcmp(type, known[i].type) == 0) {
@@ -157,7 +62,7 @@ static enum device_kind device_kind(const xmlNode *root, const xmlNode *device)
 	if (strstr(type, "fence_heuristics") == type) {
 		return DEVICE_CONDITION;
 	}
-	return strcmp(device_pair(root, device, "meta_attributes", "provides"), "unfencing") == 0
+	return strcmp(resource_pair(root, device, "meta_attributes", "provides"), "unfencing") == 0
 		       ? DEVICE_FABRIC
 		       : DEVICE_ENDS_NODE;
 }
@@ -167,7 +72,7 @@ static bool device_is_disabled(const xmlNode *device)
 {
 	for (const xmlNode *at = device; at != NULL && at->type == XML_ELEMENT_NODE;
 	     at = at->parent) {
-		const char *role = resource_pair(at, "meta_attributes", "target-role");
+		const char *role = element_pair(at, "meta_attributes", "target-role");
 
 		if (role != NULL) {
 			return strcasecmp(role, "Stopped") == 0;
@@ -179,7 +84,7 @@ static bool device_is_disabled(const xmlNode *device)
 static void method_add_disks(struct fence_method *method, const xmlNode *root,
 			     const xmlNode *device)
 {
-	char *copy = proto_string(device_parameter(root, device, "devices")), *rest = NULL;
+	char *copy = proto_string(resource_parameter(root, device, "devices")), *rest = NULL;
 
 	for (char *path = strtok_r(copy, LIST_SEPARATORS, &rest); path != NULL;
 	     path = strtok_r(NULL, LIST_SEPARATORS, &rest)) {
@@ -192,17 +97,17 @@ static void methods_add_keys(struct fence_methods *methods, const xmlNode *root,
 			     const xmlNode *device)
 {
 	struct fence_keys keys = {
-		.host_map = proto_string(device_parameter(root, device, "pcmk_host_map")),
-		.host_list = proto_string(device_parameter(root, device, "pcmk_host_list")),
-		.key = proto_string(device_parameter(root, device, "key")),
+		.host_map = proto_string(resource_parameter(root, device, "pcmk_host_map")),
+		.host_list = proto_string(resource_parameter(root, device, "pcmk_host_list")),
+		.key = proto_string(resource_parameter(root, device, "key")),
 	};
 
 	if (keys.key[0] != '\0') {
 		keys.scheme = KEYS_FIXED;
-	} else if (strcmp(element_value(device_template(root, device), "type"), "fence_mpath") ==
+	} else if (strcmp(element_value(resource_template(root, device), "type"), "fence_mpath") ==
 		   0) {
 		keys.scheme = KEYS_BY_MAP;
-	} else if (strcmp(device_parameter(root, device, "key_value"), "hash") == 0) {
+	} else if (strcmp(resource_parameter(root, device, "key_value"), "hash") == 0) {
 		keys.scheme = KEYS_BY_HASH;
 	}
 	PROTO_ADD(methods->keys, methods->keys_count, keys);
@@ -275,7 +180,7 @@ static void methods_add(struct fence_methods *methods, const xmlNode *root, cons
 static bool level_matches_attribute(const xmlNode *level, const xmlNode *node)
 {
 	const char *name = element_value(level, "target-attribute");
-	const char *value = resource_pair(node, "instance_attributes", name);
+	const char *value = element_pair(node, "instance_attributes", name);
 
 	return value != NULL && strcmp(value, element_value(level, "target-value")) == 0;
 }
@@ -340,9 +245,7 @@ bool fence_methods_reserve(const struct fence_methods *methods)
 
 int fence_methods_parse(const char *xml, size_t length, struct fence_methods *out_methods)
 {
-	const int options = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
-	xmlDoc *doc =
-		length <= INT_MAX ? xmlReadMemory(xml, (int)length, NULL, NULL, options) : NULL;
+	xmlDoc *doc = cib_tree_parse(xml, length);
 	const xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
 
 	*out_methods = (struct fence_methods){ 0 };

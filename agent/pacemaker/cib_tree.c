@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Reads the elements of Pacemaker's configuration. */
+#include "agent/pacemaker/cib_tree.h"
+
+#include <limits.h>
+#include <string.h>
+
+#include <libxml/parser.h>
+
+xmlDoc *cib_tree_parse(const char *xml, size_t length)
+{
+	const int options = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
+
+	return length <= INT_MAX ? xmlReadMemory(xml, (int)length, NULL, NULL, options) : NULL;
+}
+
+bool element_is(const xmlNode *node, const char *name)
+{
+	return node->type == XML_ELEMENT_NODE && strcmp((const char *)node->name, name) == 0;
+}
+
+const char *element_value(const xmlNode *element, const char *name)
+{
+	const xmlAttr *attribute = xmlHasProp(element, (const xmlChar *)name);
+
+	if (attribute == NULL || attribute->children == NULL ||
+	    attribute->children->content == NULL) {
+		return "";
+	}
+	return (const char *)attribute->children->content;
+}
+
+bool element_has(const xmlNode *element, const char *name, const char *value)
+{
+	return strcmp(element_value(element, name), value) == 0;
+}
+
+const xmlNode *element_next(const xmlNode *root, const xmlNode *at, const char *name)
+{
+	if (root == NULL) {
+		return NULL;
+	}
+	do {
+		if (at->children != NULL) {
+			at = at->children;
+			continue;
+		}
+		while (at != root && at->next == NULL) {
+			at = at->parent;
+		}
+		at = at != root ? at->next : NULL;
+	} while (at != NULL && !element_is(at, name));
+	return at;
+}
+
+const xmlNode *element_find(const xmlNode *root, const char *name, const char *id)
+{
+	const xmlNode *element = element_next(root, root, name);
+
+	while (element != NULL && id != NULL && !element_has(element, "id", id)) {
+		element = element_next(root, element, name);
+	}
+	return element;
+}
+
+const char *set_pair(const xmlNode *set, const char *name)
+{
+	for (const xmlNode *pair = set != NULL ? set->children : NULL; pair != NULL;
+	     pair = pair->next) {
+		if (element_is(pair, "nvpair") && element_has(pair, "name", name)) {
+			return element_value(pair, "value");
+		}
+	}
+	return NULL;
+}
+
+const char *element_pair(const xmlNode *element, const char *set_name, const char *name)
+{
+	const char *value = NULL;
+
+	for (const xmlNode *set = element != NULL ? element->children : NULL;
+	     set != NULL && value == NULL; set = set->next) {
+		value = set_name == NULL || element_is(set, set_name) ? set_pair(set, name) : NULL;
+	}
+	return value;
+}
+
+const xmlNode *resource_template(const xmlNode *root, const xmlNode *resource)
+{
+	const char *id = element_value(resource, "template");
+
+	return (id[0] != '\0' ? element_find(root, "template", id) : NULL) ?: resource;
+}
+
+const char *resource_pair(const xmlNode *root, const xmlNode *resource, const char *set_name,
+			  const char *name)
+{
+	const char *own = element_pair(resource, set_name, name);
+
+	return own ?: element_pair(resource_template(root, resource), set_name, name) ?: "";
+}
+
+const char *resource_parameter(const xmlNode *root, const xmlNode *resource, const char *name)
+{
+	return resource_pair(root, resource, "instance_attributes", name);
+}
