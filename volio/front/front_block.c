@@ -16,74 +16,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
-#include "volio/front/block_driver.h"
-#include "volio/front/block_nodes.h"
-#include "volio/front/block_uevent.h"
+#include "volio/front/block_device.h"
 #include "volio/front/block_users.h"
 #include "volio/front/device_paths.h"
 #include "volio/front/fronts.h"
-#include "volio/front/loop_sweeper.h"
 #include "volio/link/cluster.h"
 #include "volio/front/place.h"
 #include "volio/os/users.h"
-#include "volio/volume/volume.h"
-
-LIST_HEAD(block_list, block_device);
-
-struct block_front {
-	struct iod *iod;
-	const struct block_driver *driver; /* NULL: the one that vxha.conf names does not work */
-	char trouble[VX_REASON_MAX];	   /* ... and why */
-	char fallback[VX_REASON_MAX];	   /* why "auto" has passed over a better driver */
-	bool grows_in_use;
-	struct block_list devices;
-	struct block_watcher watcher;
-	struct loop_sweeper *sweeper;
-	struct loop_timer timer; /* a leave waits: for whom? */
-	uint32_t going;		 /* devices that were removed, and are not gone yet */
-	bool idle;		 /* no work began since block_is_busy() last found none */
-};
-
-enum block_work {
-	BLOCK_IDLE,
-	BLOCK_ATTACH,
-	BLOCK_NODES_UPDATE,
-	BLOCK_RESIZE,
-	BLOCK_FIND_USER, /* may it be replaced by a writable one, or by one of the new length? */
-	BLOCK_DETACH,
-	BLOCK_DESTROY,
-};
-
-struct block_device {
-	LIST_ENTRY(block_device) link;
-	struct block_front *front;
-	struct volume *volume; /* NULL: removed */
-	void *state;	       /* the driver's */
-	enum block_work work;
-	struct block_step step;
-	struct worker_job job;
-	bool attached;
-	bool fixed_length;	  /* the driver cannot resize it */
-	bool replace;		  /* it is to be detached, and attached anew */
-	bool lost;		  /* somebody else detached it */
-	bool is_snapshot;	  /* when udev last examined it (V103) */
-	bool nodes_failed;	  /* nodes says what was tried, not what is there */
-	struct block_shape shape; /* that it shows */
-	struct block_shape next_shape;
-	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
-	int watch[BLOCK_NODES];
-	int kernel_watch; /* of the node in /dev */
-	struct loop_timer timer;     /* another try */
-	char trouble[VX_REASON_MAX]; /* the last one that was told; "": none */
-	void (*done)(void *ctx);     /* of remove */
-	void *ctx;
-};
 
 #define BLOCK_OF(member, pointer) \
 	((struct block_device *)((char *)(pointer) - offsetof(struct block_device, member)))
@@ -266,12 +210,6 @@ static void block_job(struct block_device *device, enum block_work work, void (*
 }
 
 /* ---- what comes next ---- */
-
-/* Does the kernel's device still exist? */
-static bool block_is_held(const struct block_device *device)
-{
-	return device->volume->block_opens > 0;
-}
 
 /* One for reads only, or not any more, is another one; first nobody must use the old one. */
 static void block_attach(struct block_device *device)
@@ -574,123 +512,6 @@ static void block_check(void *state, const Vx__IodDevices *devices, struct gathe
 	worker_submit(front->iod->worker, "block nodes", &check->job);
 }
 
-/* ---- who uses them ---- */
-
-struct block_look {
-	struct worker_job job;
-	struct block_front *front;
-	struct gather *gather;
-	char (*anchor)[BLOCK_PATH_MAX]; /* of each user; "": its device is not probed */
-	size_t count;
-	struct user user[];
-};
-
-static void block_look_run(struct worker_job *job)
-{
-	struct block_look *look = (struct block_look *)job;
-
-	users_find(look->user, look->count);
-	block_users_probe(look->user, look->anchor, look->count);
-}
-
-/* The kernel still has the file of one that was detached: somebody uses it. */
-static void block_looked(struct worker_job *job)
-{
-	struct block_look *look = (struct block_look *)job;
-	struct opens *opens = &look->front->iod->opens;
-	const struct block_device *device;
-
-	LIST_FOREACH(device, &look->front->devices, link)
-	{
-		for (size_t i = 0; job->error == 0 && i < look->count; i++) {
-			const struct user *user = &look->user[i];
-			bool hidden = user->who[0] == '\0' && !device->attached;
-
-			if (device->volume != NULL && device->nodes.device == user->device) {
-				opens_use(opens, device->volume, user->pid,
-					  hidden ? BLOCK_USER_HIDDEN : user->who);
-			}
-		}
-	}
-	gather_end(look->gather, job->error, "too many jobs wait");
-	free(look->anchor);
-	free(look);
-}
-
-static bool block_is_to_be_lost(const struct block_device *device, const Vx__IodQuery *query)
-{
-	if (query == NULL || !block_is_held(device) || strcmp(device->volume->group->dgid, query->dgid) != 0) {
-		return false;
-	}
-	for (size_t i = 0; i < query->n_losing_rid; i++) {
-		if (query->losing_rid[i] == device->volume->conf->rid) {
-			return true;
-		}
-	}
-	return false;
-}
-
-static void block_look(void *state, const Vx__IodQuery *query, struct gather *gather)
-{
-	struct block_front *front = state;
-	const struct block_device *device;
-	struct block_look *look;
-	size_t count = 0;
-
-	LIST_FOREACH(device, &front->devices, link)
-	{
-		count += device->volume != NULL && device->nodes.device != 0;
-	}
-	if (count == 0) {
-		return;
-	}
-	look = calloc(1, sizeof(*look) + count * sizeof(look->user[0]));
-	if (look == NULL || (look->anchor = calloc(count, BLOCK_PATH_MAX)) == NULL) {
-		log_bug("out of memory");
-	}
-	look->front = front;
-	look->gather = gather;
-	LIST_FOREACH(device, &front->devices, link)
-	{
-		if (device->volume != NULL && device->nodes.device != 0) {
-			if (block_is_to_be_lost(device, query)) {
-				memcpy(look->anchor[look->count], device->nodes.anchor, BLOCK_PATH_MAX);
-			}
-			look->user[look->count++].device = device->nodes.device;
-		}
-	}
-	look->job.run = block_look_run;
-	look->job.done = block_looked;
-	gather_add(gather);
-	worker_submit(front->iod->worker, "", &look->job);
-}
-
-static void block_on_leave(void *ctx);
-
-static void block_leave_looked(struct gather *gather)
-{
-	struct block_front *front = gather->ctx;
-
-	free(gather);
-	if (cluster_is_leaving(front->iod->cluster)) {
-		loop_timer_set(front->iod->loop, &front->timer, VX_BLOCK_LOOK_MS, block_on_leave,
-			       front);
-	}
-}
-
-static void block_on_leave(void *ctx)
-{
-	struct block_front *front = ctx;
-	struct gather *gather = calloc(1, sizeof(*gather));
-
-	if (gather == NULL) {
-		log_bug("out of memory");
-	}
-	gather_begin(gather, block_leave_looked, front);
-	block_look(front, NULL, gather);
-	gather_end(gather, 0, NULL);
-}
-
 static void front_block_poke(struct iod *iod)
 {
 	block_each(iod, false);
@@ -703,90 +524,6 @@ static void front_block_leave(struct iod *iod)
 	block_each(iod, true);
 	if (front != NULL) {
 		loop_timer_set(iod->loop, &front->timer, VX_BLOCK_LOOK_MS, block_on_leave, front);
-	}
-}
-
-/* ---- V68: does one of them have a user? ---- */
-
-struct block_probe {
-	struct worker_job job;
-	struct volume *volume; /* the caller keeps it alive */
-	struct gather *gather;
-	struct user user;
-	char anchor[BLOCK_PATH_MAX];
-	enum front_cache_step step; /* of block_cache() */
-	int error;
-};
-
-static void block_probe_run(struct worker_job *job)
-{
-	struct block_probe *probe = (struct block_probe *)job;
-
-	users_find(&probe->user, 1);
-	block_users_probe(&probe->user, &probe->anchor, 1);
-	if (probe->user.who[0] == '\0' && access(probe->anchor, F_OK) != 0) { /* detached, but not gone */
-		snprintf(probe->user.who, sizeof(probe->user.who), BLOCK_USER_HIDDEN);
-	}
-	if (probe->user.who[0] == '\0') { /* V101: a mapping or udev may still keep pages in the cache */
-		probe->error = block_users_cache(probe->anchor, true);
-	}
-}
-
-static void block_cache_run(struct worker_job *job)
-{
-	struct block_probe *probe = (struct block_probe *)job;
-
-	if (probe->step != FRONT_CACHE_USERS) {
-		probe->error = block_users_cache(probe->anchor, probe->step == FRONT_CACHE_PURGE);
-	}
-	users_find(&probe->user, 1);
-}
-
-static void block_probed(struct worker_job *job)
-{
-	struct block_probe *probe = (struct block_probe *)job;
-
-	if (job->error == 0) {
-		opens_use(&probe->volume->group->iod->opens, probe->volume, probe->user.pid, probe->user.who);
-	}
-	gather_end(probe->gather, job->error != 0 ? job->error : probe->error, "its users or its cache are not known");
-	free(probe);
-}
-
-static void block_probe_submit(const struct block_device *device, void (*run)(struct worker_job *job),
-			       enum front_cache_step step, struct gather *gather)
-{
-	struct block_probe *probe;
-
-	if (!block_is_held(device)) {
-		return;
-	}
-	probe = calloc(1, sizeof(*probe));
-	if (probe == NULL) {
-		log_bug("out of memory");
-	}
-	probe->volume = device->volume;
-	probe->gather = gather;
-	probe->user.device = device->nodes.device;
-	memcpy(probe->anchor, device->nodes.anchor, sizeof(probe->anchor));
-	probe->step = step;
-	probe->job.run = run;
-	probe->job.done = block_probed;
-	gather_add(gather);
-	worker_submit(device->front->iod->worker, "", &probe->job);
-}
-
-static void block_find_user(void *device, struct gather *gather)
-{
-	block_probe_submit(device, block_probe_run, FRONT_CACHE_PURGE, gather);
-}
-
-static void block_cache(void *what, enum front_cache_step step, struct gather *gather)
-{
-	const struct block_device *device = what;
-
-	if (device->nodes.device != 0) { /* Before that only the kernel reads it, for a partition table. */
-		block_probe_submit(device, block_cache_run, step, gather);
 	}
 }
 

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state of the block front end, for front_block.c and block_usage.c. */
+#ifndef VX_VOLIO_BLOCK_DEVICE_H
+#define VX_VOLIO_BLOCK_DEVICE_H
+
+#include "volio/front/block_driver.h"
+#include "volio/front/block_nodes.h"
+#include "volio/front/block_uevent.h"
+#include "volio/front/loop_sweeper.h"
+#include "volio/volume/front.h"
+#include "volio/volume/volume.h"
+
+LIST_HEAD(block_list, block_device);
+
+struct block_front {
+	struct iod *iod;
+	const struct block_driver *driver; /* NULL: the one that vxha.conf names does not work */
+	char trouble[VX_REASON_MAX];	   /* ... and why */
+	char fallback[VX_REASON_MAX];	   /* why "auto" has passed over a better driver */
+	bool grows_in_use;
+	struct block_list devices;
+	struct block_watcher watcher;
+	struct loop_sweeper *sweeper;
+	struct loop_timer timer; /* a leave waits: for whom? */
+	uint32_t going;		 /* devices that were removed, and are not gone yet */
+	bool idle;		 /* no work began since block_is_busy() last found none */
+};
+
+enum block_work {
+	BLOCK_IDLE,
+	BLOCK_ATTACH,
+	BLOCK_NODES_UPDATE,
+	BLOCK_RESIZE,
+	BLOCK_FIND_USER, /* may it be replaced by a writable one, or by one of the new length? */
+	BLOCK_DETACH,
+	BLOCK_DESTROY,
+};
+
+struct block_device {
+	LIST_ENTRY(block_device) link;
+	struct block_front *front;
+	struct volume *volume; /* NULL: removed */
+	void *state;	       /* the driver's */
+	enum block_work work;
+	struct block_step step;
+	struct worker_job job;
+	bool attached;
+	bool fixed_length;	  /* the driver cannot resize it */
+	bool replace;		  /* it is to be detached, and attached anew */
+	bool lost;		  /* somebody else detached it */
+	bool is_snapshot;	  /* when udev last examined it (V103) */
+	bool nodes_failed;	  /* nodes says what was tried, not what is there */
+	struct block_shape shape; /* that it shows */
+	struct block_shape next_shape;
+	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
+	int watch[BLOCK_NODES];
+	int kernel_watch;	     /* of the node in /dev */
+	struct loop_timer timer;     /* another try */
+	char trouble[VX_REASON_MAX]; /* the last one that was told; "": none */
+	void (*done)(void *ctx);     /* of remove */
+	void *ctx;
+};
+
+/* Does the kernel's device still exist? */
+static inline bool block_is_held(const struct block_device *device)
+{
+	return device->volume->block_opens > 0;
+}
+
+/* block_usage.c: block_on_leave() is a timer, and the others belong to struct front_ops. */
+void block_look(void *state, const Vx__IodQuery *query, struct gather *gather);
+void block_on_leave(void *ctx);
+void block_find_user(void *device, struct gather *gather);
+void block_cache(void *what, enum front_cache_step step, struct gather *gather);
+
+#endif

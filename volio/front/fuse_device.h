@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state of the FUSE front end, for the three files named below. */
+#ifndef VX_VOLIO_FUSE_DEVICE_H
+#define VX_VOLIO_FUSE_DEVICE_H
+
+#include <limits.h>
+
+#include "volio/front/fuse_queues.h"
+#include "volio/front/fuse_serve.h"
+#include "volio/volume/volume.h"
+
+#define FUSE_QUEUE "mount"
+#define FUSE_PATH_MAX 512 /* of those that are checked */
+
+LIST_HEAD(fuse_list, fuse_device);
+
+struct fuse_front {
+	struct iod *iod;
+	struct fuse_list devices;
+	struct loop_timer timer; /* looks at who waits */
+	int mount_table;	 /* /proc/self/mountinfo, which reports changes; -1: none */
+	bool idle;		 /* no device became busy since fuse_is_busy() last found none */
+};
+
+enum fuse_state { FUSE_MOUNTING, FUSE_BLOCKED, FUSE_SERVING, FUSE_ENDING };
+
+struct fuse_device {
+	LIST_ENTRY(fuse_device) link;
+	struct fuse_front *front;
+	struct volume *volume;
+	struct fuse_server *server;
+	struct fuse_queues *queues;
+	enum fuse_state state;
+	struct worker_job job;
+	struct lane_call call;
+	struct loop_timer timer; /* BLOCKED */
+	int fd, error;
+	bool mounted;
+	bool is_snapshot;   /* as udev was told */
+	dev_t file_system;  /* of the mount */
+	int spare;	    /* mount_spare.h; negative: none */
+	uint64_t verify_ms; /* SERVING: when to verify that the mount is there; 0: not due */
+	pid_t refused_pid;  /* the last one in the log (V65) */
+	uint64_t length;    /* that the kernel may remember */
+	/* SERVING: who waits at the gate */
+	bool looking; /* also while the spare mount is attached */
+	struct fuse_waiting waiting;
+	struct lane_call waiting_call;
+	struct worker_job waiting_job;
+	char name[2 * VX_NAME_MAX + 2]; /* GROUP/VOLUME */
+	char path[PATH_MAX];
+	char link_path[FUSE_PATH_MAX];	       /* "": it has no link (V69) */
+	char link_reason[VX_REASON_MAX];       /* why that could not be made; "": it could */
+	struct device_permissions permissions; /* that the server was given last */
+	char reason[VX_REASON_MAX];	       /* of error */
+	char trouble[VX_REASON_MAX];	       /* the last one that was told; "": none */
+	void (*done)(void *ctx);	       /* of remove */
+	void *ctx;
+};
+
+/* front_fuse.c */
+void fuse_unmount(struct fuse_device *device);
+void fuse_note_present(struct fuse_device *device);
+void fuse_note_missing(struct fuse_device *device);
+/* fuse_watch.c: the timer of struct fuse_front. */
+void fuse_on_timer(void *ctx);
+/* fuse_open.c: a question from the I/O thread. */
+void fuse_on_ask(struct mail *mail);
+
+#endif

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Decides on the opens, closes and truncations of a volume's file. */
+#include "volio/front/fuse_device.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "volio/front/block_users.h"
+#include "volio/front/fronts.h"
+#include "volio/os/file_position.h"
+#include "volio/os/users.h"
+
+static void fuse_opened(struct opening *opening, int error, const char *reason)
+{
+	struct fuse_ask *ask =
+		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
+
+	(void)reason;
+	ask->handle =
+		(uint64_t)(uintptr_t)opening->entry | (opening->of_loop ? FUSE_HANDLE_OF_LOOP : 0);
+	ask->result = error;
+	ask->file = NULL;
+	if (error == 0 && ask->write) {
+		ask->file = calloc(1, sizeof(*ask->file));
+		if (ask->file == NULL) {
+			log_bug("out of memory");
+		}
+		ask->file->handle = ask->handle;
+		ask->file->thread = ask->pid;
+		ask->file->of_block_device = opening->of_loop;
+	}
+	fuse_answer(ask);
+}
+
+static void fuse_open_volume(struct fuse_device *device, struct fuse_ask *ask)
+{
+	if (device->done != NULL) {
+		fuse_opened(&ask->opening, -ENODEV, "");
+	} else {
+		volume_open(device->volume, &ask->opening);
+	}
+}
+
+/* V69: an open for writing must not reach a file system that is mounted from the volume. */
+struct fuse_guard {
+	struct worker_job job;
+	struct fuse_device *device;
+	struct fuse_ask *ask;
+	struct user user;
+	char anchor[BLOCK_PATH_MAX];
+};
+
+static void fuse_guard_run(struct worker_job *job)
+{
+	struct fuse_guard *guard = (struct fuse_guard *)job;
+
+	users_find_mount(&guard->user, guard->device->path);
+	block_users_probe(&guard->user, &guard->anchor, 1);
+}
+
+/* Not EBUSY: mount(8) repeats that for ever when it sets up a loop device. */
+static void fuse_guard_done(struct worker_job *job)
+{
+	struct fuse_guard *guard = (struct fuse_guard *)job;
+	struct fuse_device *device = guard->device;
+	struct fuse_ask *ask = guard->ask;
+
+	if (job->error != 0) {
+		fuse_opened(&ask->opening, -EAGAIN, "");
+	} else if (guard->user.who[0] != '\0') {
+		if (ask->pid != device->refused_pid) {
+			log_warning("%s: process %d may not open it for writing: %s", device->path,
+				    (int)ask->pid, guard->user.who);
+		}
+		device->refused_pid = ask->pid;
+		fuse_opened(&ask->opening, -ETXTBSY, "");
+	} else {
+		fuse_open_volume(device, ask);
+	}
+	free(guard);
+}
+
+static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
+{
+	struct iod *iod = device->front->iod;
+	struct fuse_guard *guard;
+
+	ask->opening = (struct opening){
+		.pid = ask->pid,
+		.how = front_fuse.name,
+		.write = ask->write,
+		.look = ask->look,
+		.of_loop = iod->opens.is_block != NULL &&
+			   iod->opens.is_block(iod->opens.ctx, ask->pid),
+		.done = fuse_opened,
+	};
+	if (!ask->write || ask->opening.of_loop || device->done != NULL ||
+	    (device->volume->block_opens == 0 && !opens_has_of(&iod->opens, device->volume))) {
+		fuse_open_volume(device, ask);
+		return;
+	}
+	guard = calloc(1, sizeof(*guard));
+	if (guard == NULL) {
+		log_bug("out of memory");
+	}
+	guard->device = device;
+	guard->ask = ask;
+	guard->user.device = front_block_device(device->volume, guard->anchor);
+	guard->job.run = fuse_guard_run;
+	guard->job.done = fuse_guard_done;
+	worker_submit(iod->worker, "", &guard->job);
+}
+
+static void fuse_on_release(struct fuse_device *device, struct fuse_ask *ask)
+{
+	struct opens *opens = &device->front->iod->opens;
+	struct open_entry *entry =
+		(struct open_entry *)(uintptr_t)(ask->handle & ~FUSE_HANDLE_OF_LOOP);
+
+	if (opens_has(opens, entry)) {
+		opens_remove(opens, entry);
+	}
+	free(ask->file);
+	ask->result = 0;
+	fuse_answer(ask);
+}
+
+/* V65. A program that goes on after the error must not fill the log. */
+static void fuse_on_refused(struct fuse_device *device, struct fuse_ask *ask)
+{
+	if (ask->result == -ESPIPE && ask->pid != device->refused_pid) {
+		device->refused_pid = ask->pid;
+		log_warning(
+			"%s: process %d expects zeroes after a truncation, but a volume keeps its "
+			"data: "
+			"write every byte (cp --sparse=never, dd without conv=sparse), or do not "
+			"truncate (dd conv=notrunc)",
+			device->path, (int)ask->pid);
+	}
+	fuse_answer(ask);
+}
+
+static void fuse_position_run(struct worker_job *job)
+{
+	struct fuse_ask *ask = (struct fuse_ask *)((char *)job - offsetof(struct fuse_ask, job));
+	const struct fuse_device *device = fuse_server_owner(ask->server);
+
+	if (file_position_of_writer(ask->pid, device->file_system) > ask->apparent_size) {
+		ask->result = -ESPIPE;
+	}
+}
+
+static void fuse_position_done(struct worker_job *job)
+{
+	struct fuse_ask *ask = (struct fuse_ask *)((char *)job - offsetof(struct fuse_ask, job));
+
+	fuse_on_refused(fuse_server_owner(ask->server), ask);
+}
+
+void fuse_on_ask(struct mail *mail)
+{
+	struct fuse_ask *ask = (struct fuse_ask *)((char *)mail - offsetof(struct fuse_ask, mail));
+	struct fuse_device *device = fuse_server_owner(ask->server);
+
+	switch (ask->kind) {
+	case FUSE_ASK_OPEN:
+		fuse_on_open(device, ask);
+		break;
+	case FUSE_ASK_RELEASE:
+		fuse_on_release(device, ask);
+		break;
+	case FUSE_ASK_POSITION:
+		ask->result = 0;
+		ask->job.run = fuse_position_run;
+		ask->job.done = fuse_position_done;
+		worker_submit(device->front->iod->worker, "", &ask->job);
+		break;
+	case FUSE_ASK_REFUSED:
+		fuse_on_refused(device, ask);
+		break;
+	}
+}
