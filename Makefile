@@ -64,8 +64,8 @@ say = $(if $(V),,@printf '  %-7s %s\n' '$(1)' '$(2)';)
 LIB_base := $(wildcard base/*.c)
 LIB_agent := $(filter-out agent/snmp/agentx.c,$(wildcard agent/*/*.c))
 LIB_cpg := $(wildcard cpg/*/*.c)
-LIB_volio := $(wildcard volio/*/*.c) volio/settle.c
-LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
+LIB_volio := $(wildcard volio/*/*.c volio/*/*/*.c) volio/settle.c
+LIB_vxconfigd := $(filter-out vxconfigd/cmd/%,$(wildcard vxconfigd/*/*.c vxconfigd/*/*/*.c)) vxconfigd/reset.c vxconfigd/wiring.c
 LIB_cmd := $(wildcard vxconfigd/cmd/*/*.c)
 
 sources_with = $(shell grep -rl --include='*.c' '$(1)' agent base cpg volio vxconfigd)

@@ -22,9 +22,9 @@
 #include "volio/config/iodisk.h"
 #include "volio/os/fs_freeze.h"
 #include "volio/os/io_lock.h"
-#include "volio/front/block_driver.h"
+#include "volio/front/device/block_driver.h"
 #include "volio/os/mounts.h"
-#include "volio/front/place.h"
+#include "volio/front/device/place.h"
 
 #define SETTLE_POLL_US 20000
 #define SETTLE_MOUNTS_MAX 4096

@@ -464,7 +464,7 @@ static void record_add(int state_fd, unsigned int number)
 	}
 }
 
-/* Takes over a record of vxiod (volio/front/loop_registry.h). */
+/* Takes over a record of vxiod (volio/front/loop/loop_registry.h). */
 static bool volume_record(const char *path, const void *state_fd)
 {
 	record_add(*(const int *)state_fd, record_number(path));

@@ -16,8 +16,8 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "tests/lifesim/host.h"
-#include "volio/front/loop_helper.h"
-#include "volio/front/ublk_helper.h"
+#include "volio/front/loop/loop_helper.h"
+#include "volio/front/ublk/ublk_helper.h"
 #include "volio/os/io_lock.h"
 #include "volio/settle.h"
 

@@ -10,7 +10,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/ipc.h"
 #include "tests/lifesim/owners.h"
-#include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 
 #define WORDS_MAX 32
 #define HANG_US (120 * SECONDS)

@@ -3,10 +3,10 @@
 #ifndef VX_VOLIO_BLOCK_DEVICE_H
 #define VX_VOLIO_BLOCK_DEVICE_H
 
-#include "volio/front/block_driver.h"
+#include "volio/front/device/block_driver.h"
 #include "volio/front/block_nodes.h"
 #include "volio/front/block_uevent.h"
-#include "volio/front/loop_sweeper.h"
+#include "volio/front/loop/loop_sweeper.h"
 #include "volio/volume/front.h"
 #include "volio/volume/volume.h"
 

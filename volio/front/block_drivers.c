@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "volio/front/block_driver.h"
+#include "volio/front/device/block_driver.h"
 #include "volio/front/block_nodes.h"
 
 /* The best one comes first. */

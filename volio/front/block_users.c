@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "volio/front/loop_helper.h"
+#include "volio/front/loop/loop_helper.h"
 
 /* A device that is gone has no user. Any other failure counts as one, which is the safe side. */
 static bool probe_finds_user(struct loop_helper *helper, const char *anchor)

@@ -23,10 +23,10 @@
 #include "base/timeouts.h"
 #include "volio/front/block_device.h"
 #include "volio/front/block_users.h"
-#include "volio/front/device_paths.h"
+#include "volio/front/device/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/link/cluster.h"
-#include "volio/front/place.h"
+#include "volio/front/device/place.h"
 #include "volio/os/users.h"
 
 #define BLOCK_OF(member, pointer) \

@@ -27,12 +27,12 @@
 #include "base/paths.h"
 #include "base/timeouts.h"
 #include "base/volume_facts.h"
-#include "volio/front/device_paths.h"
+#include "volio/front/device/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/front/fuse_device.h"
 #include "volio/os/mount_spare.h"
 #include "volio/os/mounts.h"
-#include "volio/front/place.h"
+#include "volio/front/device/place.h"
 
 static void fuse_where(void *front, const struct volume *volume, char *out, size_t size)
 {

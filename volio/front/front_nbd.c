@@ -22,8 +22,8 @@
 #include "base/paths.h"
 #include "base/timeouts.h"
 #include "volio/front/fronts.h"
-#include "volio/front/nbd_negotiate.h"
-#include "volio/front/nbd_serve.h"
+#include "volio/front/nbd/nbd_negotiate.h"
+#include "volio/front/nbd/nbd_serve.h"
 #include "volio/volume/volume.h"
 
 #define NBD_BACKLOG 64

@@ -5,8 +5,8 @@
 
 #include <limits.h>
 
-#include "volio/front/fuse_queues.h"
-#include "volio/front/fuse_serve.h"
+#include "volio/front/fuse/fuse_queues.h"
+#include "volio/front/fuse/fuse_serve.h"
 #include "volio/volume/volume.h"
 
 #define FUSE_QUEUE "mount"

@@ -9,7 +9,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
-#include "volio/front/place.h"
+#include "volio/front/device/place.h"
 #include "volio/os/killed.h"
 #include "volio/os/mount_spare.h"
 #include "volio/os/mounts.h"

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <sys/sysmacros.h>
 
-#include "volio/front/block_driver.h"
+#include "volio/front/device/block_driver.h"
 #include "volio/front/fronts.h"
-#include "volio/front/loop_helper.h"
+#include "volio/front/loop/loop_helper.h"
 #include "volio/volume/volume.h"
 
 struct loop_state {

@@ -17,12 +17,12 @@
 
 #include "base/errors.h"
 #include "base/log.h"
-#include "volio/front/block_driver.h"
-#include "volio/front/ublk_control.h"
-#include "volio/front/ublk_helper.h"
-#include "volio/front/ublk_limit.h"
-#include "volio/front/ublk_queue.h"
-#include "volio/front/ublk_translate.h"
+#include "volio/front/device/block_driver.h"
+#include "volio/front/ublk/ublk_control.h"
+#include "volio/front/ublk/ublk_helper.h"
+#include "volio/front/ublk/ublk_limit.h"
+#include "volio/front/ublk/ublk_queue.h"
+#include "volio/front/ublk/ublk_translate.h"
 #include "volio/volume/volume.h"
 
 /* V72: the pause between two attempts to stop a device that has a user doubles in this range. */

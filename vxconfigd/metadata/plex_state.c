@@ -2,6 +2,7 @@
 /* What the states of its plexes mean for a volume. */
 #include "vxconfigd/metadata/plex_state.h"
 
+#include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 
@@ -70,4 +71,20 @@ void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)
 	    volume_others(config, vol, NULL) == 1) {
 		vol->state = VX__VOL_STATE__VOL_ACTIVE;
 	}
+}
+
+const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+
+		for (size_t k = 0; ailment_of(dm) >= VX__AILMENT__AILS_ERRORS && k < config->n_sd;
+		     k++) {
+			if (config->sd[k]->plex_rid == plex->rid &&
+			    config->sd[k]->dm_rid == dm->rid) {
+				return dm;
+			}
+		}
+	}
+	return NULL;
 }

@@ -20,5 +20,7 @@ void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
 size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex);
 /* Counts the detached data plexes of the volume and of its subvolumes. */
 uint32_t volume_detached_plexes(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns a disk of the plex that may lose data, which a slow or full one does not; or NULL. */
+const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex);
 
 #endif

@@ -10,7 +10,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
-#include "vxconfigd/plan/plan_health.h"
+#include "vxconfigd/plan/disk/plan_health.h"
 
 static bool group_records_health(const struct group *group)
 {

@@ -17,8 +17,8 @@
 #include "base/timeouts.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
-#include "vxconfigd/plan/plan_reattach.h"
-#include "vxconfigd/plan/plan_relocate.h"
+#include "vxconfigd/plan/disk/plan_reattach.h"
+#include "vxconfigd/plan/disk/plan_relocate.h"
 #include "vxconfigd/server/server.h"
 
 #define PROOFS_MAX 400		  /* subdisks in one transaction */

@@ -23,7 +23,7 @@
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
-#include "vxconfigd/plan/plan_snapshot.h"
+#include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/group/group_history.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)

@@ -16,9 +16,10 @@
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/plan/plan_guard.h"
-#include "vxconfigd/plan/plan_replace.h"
-#include "vxconfigd/plan/plan_sector.h"
-#include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/disk/plan_replace.h"
+#include "vxconfigd/plan/work/plan_sector.h"
+#include "vxconfigd/plan/snapshot/plan_snapshot.h"
+#include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/touched.h"
 
@@ -286,22 +287,12 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	return error;
 }
 
-void plan_free(struct plan *plan)
+int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan,
+			 Vx__Reply *reply)
 {
-	if (plan == NULL) {
-		return;
-	}
-	if (plan->config != NULL) {
-		vx__config__free_unpacked(plan->config, NULL);
-	}
-	if (plan->delta != NULL) {
-		vx__delta__free_unpacked(plan->delta, NULL);
-	}
-	for (size_t i = 0; i < plan->need_disk_count; i++) {
-		free(plan->need_disk[i]);
-	}
-	for (size_t i = 0; i < plan->label_disk_count; i++) {
-		free(plan->label_disk[i]);
-	}
-	free(plan);
+	Vx__Request *request = snapshot_last_step(config);
+	int error = request != NULL ? plan_make(config, request, env, out_plan, reply) : -VX_E_STALE;
+
+	proto_free(request);
+	return error;
 }

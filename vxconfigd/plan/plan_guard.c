@@ -9,8 +9,8 @@
 #include "base/sector_ranges.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/api/request.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/undecided.h"
-#include "vxconfigd/plan/plan_health.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/snapshot.h"
 

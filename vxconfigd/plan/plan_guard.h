@@ -6,7 +6,7 @@
 #ifndef VX_VXCONFIGD_PLAN_PLAN_GUARD_H
 #define VX_VXCONFIGD_PLAN_PLAN_GUARD_H
 
-#include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/work/plan_work.h"
 
 /*
  * Returns 0, or the error of a message in work->reply. It may add disks that every node must

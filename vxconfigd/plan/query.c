@@ -7,10 +7,11 @@
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/plan/allocate.h"
-#include "vxconfigd/plan/plan_layout.h"
-#include "vxconfigd/plan/plan_plex.h"
-#include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/allocation/allocate.h"
+#include "vxconfigd/plan/plan.h"
+#include "vxconfigd/plan/allocation/plan_layout.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/plan/query_growth.h"
 
 enum query_condition query_volume_condition(const Vx__Config *config, const Vx__Vol *vol)
@@ -62,42 +63,6 @@ Vx__FreeExtent **query_free(const Vx__Config *config, size_t *out_count)
 	return list;
 }
 
-static bool max_size_fits(const Vx__Config *config, const struct layout *layout, uint64_t len)
-{
-	struct allocation *allocation;
-	char reason[VX_REASON_MAX];
-
-	if (plan_layout_place(config, layout, len, &allocation, reason) != 0) {
-		return false;
-	}
-	allocation_free(allocation);
-	return true;
-}
-
-/* Between a size that fits and one that does not, halved until they are neighbours. */
-static uint64_t max_size_search(const Vx__Config *config, const struct layout *layout)
-{
-	size_t count;
-	struct allocate_extent *extent = allocate_free_extents(config, &count);
-	uint64_t fits = 0, free_len = 0, too_much;
-
-	for (size_t i = 0; i < count; i++) {
-		free_len += extent[i].len;
-	}
-	free(extent);
-	too_much = free_len / layout->mirrors / ALLOCATE_ALIGN_SECTORS + 1;
-	while (too_much - fits > 1) {
-		uint64_t middle = fits + (too_much - fits) / 2;
-
-		if (max_size_fits(config, layout, middle * ALLOCATE_ALIGN_SECTORS)) {
-			fits = middle;
-		} else {
-			too_much = middle;
-		}
-	}
-	return fits * ALLOCATE_ALIGN_SECTORS;
-}
-
 static void reply_line_add(Vx__Reply *reply, const char *line)
 {
 	char **list = realloc(reply->line, (reply->n_line + 1) * sizeof(*list));
@@ -128,19 +93,6 @@ static int query_begin(const Vx__Config *config, const Vx__Request *request, Vx_
 	return 0;
 }
 
-int query_largest(struct plan_work *work, const struct layout *layout, uint64_t *out_len)
-{
-	uint64_t len = max_size_search(work->after, layout);
-
-	if (len == 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work),
-				(unsigned long long)ALLOCATE_ALIGN_SECTORS,
-				"no free space remains with these constraints");
-	}
-	*out_len = len;
-	return 0;
-}
-
 int query_max_size(const Vx__Config *config, const Vx__Request *request, Vx__Reply *reply)
 {
 	const struct verb *verb = &verb_table[VERB_vxassist_maxsize];
@@ -157,7 +109,7 @@ int query_max_size(const Vx__Config *config, const Vx__Request *request, Vx__Rep
 	}
 	error = error ?: attributes_check(verb, request, reply) ?: attributes_decode(verb, request, &work.attrs, reply);
 	error = error == 0 ? plan_layout_read(&work, 0, &layout) : error;
-	return error == 0 ? query_largest(&work, &layout, &reply->max_size) : error;
+	return error == 0 ? plan_layout_largest(&work, &layout, &reply->max_size) : error;
 }
 
 int query_startable(const Vx__Config *config, const Vx__Request *request, Vx__Reply *reply)

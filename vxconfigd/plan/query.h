@@ -37,12 +37,6 @@ Vx__FreeExtent **query_free(const Vx__Config *config, size_t *out_count);
  */
 int query_max_size(const Vx__Config *config, const Vx__Request *request, Vx__Reply *reply);
 
-struct layout;
-struct plan_work;
-
-/* Finds the length of the largest new volume with that layout. Returns 0 or a message. */
-int query_largest(struct plan_work *work, const struct layout *layout, uint64_t *out_len);
-
 /*
  * vxrecover -p: adds a line "VOLUME Startable" for each volume that vxrecover -s would start.
  * Errors as query_max_size().

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "vxconfigd/plan/allocate.h"
+#include "vxconfigd/plan/allocation/allocate.h"
 
 /* Plans a growth by so many allocation units. A refusal goes to reply, unless that is NULL. */
 static int growth_try(const struct plan_work *query, uint64_t units, Vx__Reply *reply)

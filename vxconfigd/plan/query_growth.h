@@ -3,7 +3,7 @@
 #ifndef VX_VXCONFIGD_QUERY_GROWTH_H
 #define VX_VXCONFIGD_QUERY_GROWTH_H
 
-#include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/work/plan_work.h"
 
 /*
  * The operands are VOLUME [[!]DISK...]. Sets max_size and max_growth of the reply, and changes no

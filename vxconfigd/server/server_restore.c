@@ -13,7 +13,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/plan/restore_config.h"
+#include "vxconfigd/plan/group/restore_config.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/store/restore_devices.h"
 #include "vxconfigd/store/restore_write.h"

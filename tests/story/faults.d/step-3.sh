@@ -14,7 +14,7 @@ fault other-words 3 'vxprint -ht is the same on all nodes' \
 	use c other-words
 
 broken mirror-too-many vxconfigd \
-	vxconfigd/plan/plan_layout.c 'if (words->mirror && layout->mirrors < 2) {' 'layout->mirrors += words->mirror;
+	vxconfigd/plan/allocation/plan_layout.c 'if (words->mirror && layout->mirrors < 2) {' 'layout->mirrors += words->mirror;
 	if (words->mirror && layout->mirrors < 2) {'
 fault mirror-too-many 3 'two data plexes' \
 	use master mirror-too-many
@@ -49,7 +49,7 @@ fault export-too-short 3 'the export has 200 MiB' \
 	use a export-too-short
 
 broken nbd-writes-elsewhere vxiod \
-	volio/front/nbd_serve.c 'request->offset = command->cursor;' \
+	volio/front/nbd/nbd_serve.c 'request->offset = command->cursor;' \
 	'request->offset = command->cursor + (command->kind == IO_WRITE ? 4096 : 0);'
 fault nbd-writes-elsewhere 3 "fio's nbd engine writes and verifies" \
 	use b nbd-writes-elsewhere

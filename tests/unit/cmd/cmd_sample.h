@@ -20,7 +20,7 @@
 
 #include "base/ipc.h"
 #include "base/loop.h"
-#include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 
 #define TEXT(text) ((char *)(text))
 #define WORDS_MAX 32

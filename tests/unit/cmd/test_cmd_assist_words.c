@@ -5,8 +5,8 @@
 
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/cmd/tools/assist_words.h"
-#include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/cmd/cli/assist_words.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 
 static void request_print(const Vx__Request *request, FILE *out)
 {

@@ -8,7 +8,7 @@
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/usage.h"
-#include "vxconfigd/cmd/tools/utilities.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 
 #define WORDS_MAX 8
 

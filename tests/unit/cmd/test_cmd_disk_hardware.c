@@ -9,7 +9,7 @@
 
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/lib/temp.h"
-#include "vxconfigd/cmd/print/disk_hardware.h"
+#include "vxconfigd/cmd/disk/disk_hardware.h"
 
 #define NAME_SIZE 128
 

@@ -4,7 +4,7 @@
 
 #include "tests/unit/lib/fake_sys.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/cmd/tools/file_system.h"
+#include "vxconfigd/cmd/volume/file_system.h"
 
 START_TEST(the_report_of_vxiod_outranks_the_version_of_the_kernel)
 {

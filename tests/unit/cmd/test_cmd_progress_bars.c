@@ -8,7 +8,7 @@
 
 #include "tests/unit/cmd/cmd_sample.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/cmd/print/progress_bars.h"
+#include "vxconfigd/cmd/operation/progress_bars.h"
 
 #define TASKS 5
 

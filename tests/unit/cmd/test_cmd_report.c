@@ -4,7 +4,7 @@
 
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/cmd/print/stat_set.h"
+#include "vxconfigd/cmd/status/stat_set.h"
 
 #define OBJECTS 5
 

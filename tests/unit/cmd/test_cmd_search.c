@@ -5,8 +5,8 @@
 #include "tests/unit/cmd/cmd_sample.h"
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/metadata/stat_select.h"
-#include "vxconfigd/cmd/print/pattern.h"
-#include "vxconfigd/cmd/print/print_listing.h"
+#include "vxconfigd/cmd/records/pattern.h"
+#include "vxconfigd/cmd/records/print_listing.h"
 #include "vxconfigd/cmd/print/unit.h"
 
 #define VOLUMES LISTING_BIT(LISTING_VOL)

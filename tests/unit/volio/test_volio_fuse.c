@@ -6,7 +6,7 @@
 
 #include "tests/sim/chance.h"
 #include "tests/unit/lib/suite.h"
-#include "volio/front/fuse_slot.h"
+#include "volio/front/fuse/fuse_slot.h"
 #include "tests/unit/volio/volio_hand.h"
 
 static struct vio *vio;

@@ -2,7 +2,7 @@
 /* The negotiation of NBD clients: the usual ones byte by byte, and random bytes, which must never
  * do harm. */
 #include "tests/unit/lib/suite.h"
-#include "volio/front/nbd_negotiate.h"
+#include "volio/front/nbd/nbd_negotiate.h"
 
 #include <check.h>
 #include <errno.h>

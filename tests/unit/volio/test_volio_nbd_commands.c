@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "tests/unit/lib/suite.h"
-#include "volio/front/nbd_conn.h"
+#include "volio/front/nbd/nbd_conn.h"
 #include "tests/unit/volio/volio_vios.h"
 
 #define END (REGIONS * HAND_REGION) /* of the volume */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What may be in the way of a device, what is taken away, and above all what is not. */
 #include "tests/unit/lib/suite.h"
-#include "volio/front/place.h"
+#include "volio/front/device/place.h"
 
 #include <check.h>
 #include <errno.h>

@@ -6,8 +6,8 @@
 #include "base/sysfs.h"
 #include "tests/unit/lib/fake_sys.h"
 #include "tests/unit/lib/suite.h"
-#include "volio/front/ublk_limit.h"
-#include "volio/front/ublk_translate.h"
+#include "volio/front/ublk/ublk_limit.h"
+#include "volio/front/ublk/ublk_translate.h"
 
 #define KIB UINT64_C(1024)
 #define MIB (KIB * KIB)

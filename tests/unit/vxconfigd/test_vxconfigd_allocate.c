@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Free space and placing: chosen cases, and long random lives of a group that keep every rule. */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/plan/allocate.h"
+#include "vxconfigd/plan/allocation/allocate.h"
 
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"

@@ -7,7 +7,7 @@
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/plan/plan_guard.h"
-#include "vxconfigd/plan/plan_snapshot.h"
+#include "vxconfigd/plan/snapshot/plan_snapshot.h"
 
 static struct sample *s;
 

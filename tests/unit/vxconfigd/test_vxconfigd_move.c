@@ -2,7 +2,7 @@
 /* Moves of subdisks (V82), hot relocation (V81), and the way back. */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/space_sample.h"
-#include "vxconfigd/plan/plan_relocate.h"
+#include "vxconfigd/plan/disk/plan_relocate.h"
 
 static struct sample *s;
 static struct relocate_result result;

@@ -6,7 +6,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/plan/plan_work.h"
+#include "vxconfigd/plan/work/plan_work.h"
 
 static struct sample *s;
 

@@ -3,7 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/metadata/redundancy.h"
-#include "vxconfigd/plan/plan_reattach.h"
+#include "vxconfigd/plan/disk/plan_reattach.h"
 
 static struct sample *s;
 static struct heartbeat on_disk;

@@ -5,7 +5,7 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/plan/restore_config.h"
+#include "vxconfigd/plan/group/restore_config.h"
 
 static struct sample *s;
 

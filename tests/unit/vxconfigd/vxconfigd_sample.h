@@ -14,7 +14,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/api/feature.h"
-#include "vxconfigd/plan/allocate.h"
+#include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/touched.h"

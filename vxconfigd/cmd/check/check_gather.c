@@ -30,7 +30,7 @@
 #include "base/sysfs.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/print/print_path.h"
+#include "vxconfigd/cmd/disk/print_path.h"
 
 #define COMPARE_BYTES 65536
 

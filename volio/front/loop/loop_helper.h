@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Calls of loopdev.h while vxiod runs: in a process of their own.
+ *
+ * They ask the FUSE server of the volume, which is in this process. A thread that waits for that
+ * when vxiod is killed would wait for ever: the server is dead, and the kernel tells so only when
+ * all threads are gone.
+ *
+ *   worker: start vxiod as the helper -> note who opens the file -> what is to be done ------+
+ *           done, or dead  <------------ what came of it <------ helper: loopdev_attach() <--+
+ */
+#ifndef VX_VOLIO_LOOP_HELPER_H
+#define VX_VOLIO_LOOP_HELPER_H
+
+#include "volio/front/loop/loopdev.h"
+
+enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM, LOOP_CACHE_INSPECT, LOOP_CACHE_PURGE };
+
+/* Blocks, for a worker. As the function of loopdev.h; out_reason (VX_REASON_MAX) is set with every
+ * error. */
+int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason);
+
+/* One process for many calls. The first call starts it. Initialize the struct with zeroes. */
+struct loop_helper {
+	pid_t pid; /* 0: it does not run */
+	int to, from;
+};
+
+int loop_helper_ask(struct loop_helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason);
+void loop_helper_end(struct loop_helper *helper);
+
+/* main() of the helper. */
+int loop_helper_main(void);
+
+#endif

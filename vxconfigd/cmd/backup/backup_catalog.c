@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* How the utilities find and read description files and backups. */
+#include "vxconfigd/cmd/backup/backup_catalog.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/errors.h"
+#include "base/limits.h"
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/describe/description_index.h"
+
+#define HEAD_BYTES 32768 /* the group's record with the longest list of removed volumes fits */
+
+Vx__Request catalog_flush_request(void)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request.tool = "vxconfigbackup";
+	request.verb = "flush";
+	return request;
+}
+
+static int file_load(const char *path, size_t limit, char **out_text, size_t *out_length)
+{
+	int fd = strcmp(path, "-") == 0 ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC);
+	int error;
+
+	if (fd < 0) {
+		return errno > 0 ? -errno : -EIO;
+	}
+	error = backup_file_read(fd, limit, out_text, out_length);
+	close(fd);
+	return error;
+}
+
+int catalog_read(const char *tool, const char *path, FILE *err, Vx__Description **out_description)
+{
+	const char *shown = strcmp(path, "-") == 0 ? "standard input" : path;
+	char reason[VX_REASON_MAX];
+	size_t length = 0;
+	char *text = NULL;
+	int error = file_load(path, (size_t)VX_DESCRIPTION_MAX + 1, &text, &length);
+
+	if (error != 0) {
+		return err != NULL
+			       ? complain(err, tool, SAY_FILE_UNREADABLE, shown, strerror(-error))
+			       : vx_exit_code(error);
+	}
+	error = description_parse(text, length, out_description, reason);
+	free(text);
+	if (error != 0 && err != NULL) {
+		return complain(err, tool, SAY_DESCRIPTION_SYNTAX, shown, reason);
+	}
+	return vx_exit_code(error);
+}
+
+Vx__Description *catalog_read_head(const char *path)
+{
+	Vx__Description *head = NULL;
+	char reason[VX_REASON_MAX];
+	size_t length = 0;
+	char *text = NULL;
+
+	if (file_load(path, HEAD_BYTES, &text, &length) == 0 &&
+	    description_parse_head(text, length, &head, reason) == 0 &&
+	    description_group(head) == NULL) {
+		proto_free(head);
+		head = NULL;
+	}
+	free(text);
+	return head;
+}
+
+int catalog_copy(const char *tool, const char *from, const char *to, FILE *err)
+{
+	size_t length = 0;
+	char *text = NULL;
+	int error = file_load(from, VX_DESCRIPTION_MAX, &text, &length);
+
+	if (error != 0) {
+		return complain(err, tool, SAY_FILE_UNREADABLE, from, strerror(-error));
+	}
+	error = backup_file_write(to, text, length);
+	free(text);
+	return error != 0 ? complain(err, tool, SAY_FILE_UNWRITABLE, to, strerror(-error)) : 0;
+}
+
+int catalog_groups(const char *root, struct catalog_groups *out_groups)
+{
+	struct dirent **entry = NULL;
+	int count = scandir(root, &entry, NULL, alphasort);
+	int error = count < 0 && errno != ENOENT ? -errno : 0;
+
+	*out_groups = (struct catalog_groups){ 0 };
+	for (int i = 0; i < count; i++) {
+		char *directory;
+
+		if (entry[i]->d_name[0] != '.' &&
+		    asprintf(&directory, "%s/%s", root, entry[i]->d_name) > 0) {
+			PROTO_ADD(out_groups->directory, out_groups->count, directory);
+		}
+		free(entry[i]);
+	}
+	free(entry);
+	return error;
+}
+
+void catalog_groups_free(struct catalog_groups *groups)
+{
+	for (size_t i = 0; i < groups->count; i++) {
+		free(groups->directory[i]);
+	}
+	free(groups->directory);
+}
+
+/* The directory is named GROUP.DGID. Either part may have dots, so the record must confirm it. */
+static bool directory_is_group(const char *directory, const char *word,
+			       const struct backup_files *files, char *out_dgid)
+{
+	for (size_t i = 0; strstr(strrchr(directory, '/'), word) != NULL && i < files->count; i++) {
+		Vx__Description *head = catalog_read_head(files->file[i].path);
+
+		if (head != NULL) {
+			bool matches = catalog_is_group(description_group(head), word);
+
+			snprintf(out_dgid, VX_WORD_MAX, "%s", description_group(head)->dgid);
+			proto_free(head);
+			return matches;
+		}
+	}
+	return false;
+}
+
+bool catalog_is_group(const Vx__Dg *dg, const char *word)
+{
+	return strcmp(dg->name, word) == 0 || strcmp(dg->dgid, word) == 0;
+}
+
+int catalog_find_newest(const char *tool, const char *root, const char *word, FILE *err,
+			char *out_path)
+{
+	struct backup_file best = { 0 };
+	struct catalog_groups groups;
+	char best_dgid[VX_WORD_MAX] = "";
+	int error = catalog_groups(root, &groups);
+	int exit_code =
+		error != 0 ? complain(err, tool, SAY_FILE_UNREADABLE, root, strerror(-error)) : 0;
+
+	out_path[0] = '\0';
+	for (size_t i = 0; i < groups.count && exit_code == 0; i++) {
+		struct backup_files files;
+		char dgid[VX_WORD_MAX];
+
+		backup_files_list(groups.directory[i], &files);
+		if (!directory_is_group(groups.directory[i], word, &files, dgid)) {
+			backup_files_free(&files);
+			continue;
+		}
+		if (best_dgid[0] != '\0' && strcmp(best_dgid, dgid) != 0) {
+			exit_code = complain(err, tool, SAY_BACKUP_WHICH, word, best_dgid, dgid);
+		} else if (files.file[0].epoch > best.epoch ||
+			   (files.file[0].epoch == best.epoch && files.file[0].seq >= best.seq)) {
+			best = files.file[0];
+			memcpy(best_dgid, dgid, sizeof(best_dgid));
+			snprintf(out_path, PATH_MAX, "%s", best.path);
+		}
+		backup_files_free(&files);
+	}
+	catalog_groups_free(&groups);
+	return exit_code;
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Reads a plex directly from this node's disks. */
+#include "vxconfigd/cmd/disk/plex_reader.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/id.h"
+#include "vxconfigd/cmd/cli/client.h"
+
+void plex_reader_open(struct plex_reader *reader, const Vx__GroupInfo *group)
+{
+	reader->group = group;
+	reader->failed_disk = "";
+	for (size_t i = 0; i < VX_DISKS_MAX; i++) {
+		reader->fd[i] = -1;
+	}
+}
+
+void plex_reader_close(struct plex_reader *reader)
+{
+	for (size_t i = 0; i < VX_DISKS_MAX; i++) {
+		if (reader->fd[i] >= 0) {
+			close(reader->fd[i]);
+			reader->fd[i] = -1;
+		}
+	}
+}
+
+const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *group,
+				       Vx__Reply **out_reply)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	uint8_t txid[ID_BYTES];
+
+	id_make_txn(txid);
+	request.txid = (ProtobufCBinaryData){ sizeof(txid), txid };
+	request.tool = "vxprint";
+	request.verb = "print";
+	request.group = (char *)group;
+	*out_reply = NULL;
+	if (client_query(client, &request, out_reply) != 0 || (*out_reply)->n_group != 1) {
+		return NULL;
+	}
+	return (*out_reply)->group[0]->config != NULL ? (*out_reply)->group[0] : NULL;
+}
+
+struct plex_position plex_position_of(const Vx__Plex *plex, uint64_t offset_sectors)
+{
+	if (plex->layout != VX__LAYOUT__LAYOUT_STRIPE) {
+		return (struct plex_position){ 0, offset_sectors, UINT64_MAX };
+	}
+
+	uint64_t width = plex->stripe_width;
+	uint64_t unit = offset_sectors / width, within = offset_sectors % width;
+
+	return (struct plex_position){ (uint32_t)(unit % plex->columns),
+				       unit / plex->columns * width + within, width - within };
+}
+
+/* Returns the descriptor of the disk with that index, or -errno. */
+static int disk_open(struct plex_reader *reader, size_t index)
+{
+	const Vx__GroupInfo *group = reader->group;
+	const Vx__Dm *dm = group->config->dm[index];
+
+	for (size_t i = 0; reader->fd[index] < 0 && !dm->removed && i < group->n_path; i++) {
+		if (strcmp(group->path[i]->diskid, dm->diskid) == 0) {
+			reader->fd[index] =
+				open(group->path[i]->path, O_RDONLY | O_DIRECT | O_CLOEXEC);
+			if (reader->fd[index] < 0) {
+				return -errno;
+			}
+		}
+	}
+	return reader->fd[index] >= 0 ? reader->fd[index] : -ENODEV;
+}
+
+static int subdisk_read(struct plex_reader *reader, const Vx__Sd *sd, uint64_t offset_sectors,
+			uint64_t length_sectors, uint8_t *out)
+{
+	const Vx__Config *config = reader->group->config;
+
+	for (size_t i = 0; i < config->n_dm && i < VX_DISKS_MAX; i++) {
+		if (config->dm[i]->rid != sd->dm_rid) {
+			continue;
+		}
+
+		uint64_t first = config->dm[i]->pub_offset + sd->disk_offset + offset_sectors;
+		int fd = disk_open(reader, i);
+
+		reader->failed_disk = config->dm[i]->name;
+		if (fd < 0) {
+			return fd;
+		}
+
+		ssize_t got =
+			pread(fd, out, length_sectors * VX_SECTOR, (off_t)(first * VX_SECTOR));
+
+		if (got < 0) {
+			return -errno;
+		}
+		return (uint64_t)got == length_sectors * VX_SECTOR ? 0 : -EIO;
+	}
+	return -ENODEV;
+}
+
+bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer)
+{
+	const Vx__Config *config = reader->group->config;
+
+	for (size_t i = 0; i < config->n_dm && i < VX_DISKS_MAX; i++) {
+		if (strcmp(config->dm[i]->name, reader->failed_disk) == 0) {
+			return reader->fd[i] >= 0 &&
+			       pread(reader->fd[i], buffer, VX_BLOCK, 0) == VX_BLOCK;
+		}
+	}
+	return false;
+}
+
+static const Vx__Sd *subdisk_at(const Vx__Config *config, const Vx__Plex *plex,
+				struct plex_position position)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Sd *sd = config->sd[i];
+
+		if (sd->plex_rid == plex->rid && sd->column == position.column &&
+		    sd->plex_offset <= position.offset_sectors &&
+		    position.offset_sectors - sd->plex_offset < sd->len) {
+			return sd;
+		}
+	}
+	return NULL;
+}
+
+int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_sectors,
+	      uint64_t length_sectors, uint8_t *out)
+{
+	for (uint64_t done = 0; done < length_sectors;) {
+		struct plex_position position = plex_position_of(plex, offset_sectors + done);
+		const Vx__Sd *sd = subdisk_at(reader->group->config, plex, position);
+
+		if (sd == NULL) {
+			reader->failed_disk = "-";
+			return -ENXIO;
+		}
+
+		uint64_t within = position.offset_sectors - sd->plex_offset;
+		uint64_t part = MIN(length_sectors - done, position.length_sectors);
+
+		part = MIN(part, sd->len - within);
+
+		int error = subdisk_read(reader, sd, within, part, out + done * VX_SECTOR);
+
+		if (error != 0) {
+			return error;
+		}
+		done += part;
+	}
+	return 0;
+}

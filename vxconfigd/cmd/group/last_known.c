@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The disk groups that this node's vxconfigd last ran. */
+#include "vxconfigd/cmd/group/last_known.h"
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "base/paths.h"
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/heap.h"
+
+#define NOTES_MAX (64 * 1024)
+
+static Vx__CfgState *last_known_read(const char *name)
+{
+	char path[PATH_MAX];
+	Vx__CfgState *notes = NULL;
+	FILE *file;
+
+	snprintf(path, sizeof(path), "%s/%s", path_run_dir(), name);
+	file = fopen(path, "re");
+	if (file != NULL) {
+		uint8_t *data = heap_zero(1, NOTES_MAX);
+		size_t length = fread(data, 1, NOTES_MAX, file);
+
+		notes = vx__cfg_state__unpack(NULL, length, data);
+		free(data);
+		fclose(file);
+	}
+	return notes;
+}
+
+static Vx__GroupInfo *last_known_group(const Vx__GroupState *state, bool shared)
+{
+	Vx__GroupInfo *group = heap_zero(1, sizeof(*group));
+
+	vx__group_info__init(group);
+	group->state = heap_text("disabled");
+	group->config = heap_zero(1, sizeof(*group->config));
+	vx__config__init(group->config);
+	group->config->dg = heap_zero(1, sizeof(*group->config->dg));
+	vx__dg__init(group->config->dg);
+	group->config->dg->name = heap_text(state->name);
+	group->config->dg->dgid = heap_text(state->dgid);
+	group->config->dg->shared = shared;
+	return group;
+}
+
+static void last_known_add(Vx__Reply *reply, const char *name, bool shared)
+{
+	Vx__CfgState *notes = last_known_read(name);
+
+	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
+		PROTO_ADD(reply->group, reply->n_group, last_known_group(notes->group[i], shared));
+	}
+	proto_free(notes);
+}
+
+Vx__Reply *last_known_groups(void)
+{
+	Vx__Reply *reply = heap_zero(1, sizeof(*reply));
+
+	vx__reply__init(reply);
+	last_known_add(reply, PATH_GROUP_NOTES, true);
+	last_known_add(reply, PATH_PRIVATE_NOTES, false);
+	return reply;
+}

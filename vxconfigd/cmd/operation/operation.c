@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The one wait for long operations, and the messages in which it ends. */
+#include "vxconfigd/cmd/operation/operation.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/id.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/cmd/cli/compat.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/operation/last_words.h"
+#include "vxconfigd/metadata/move_select.h"
+#include "vxconfigd/metadata/operation.h"
+#include "vxconfigd/metadata/record.h"
+
+struct wait {
+	const struct tool_io *io;
+	const Vx__Request *request;
+	enum verb_awaits awaits;
+	const Vx__Config *before;
+	struct snapshot_mirrors mirrors; /* With a volume, they are looked for at each poll. */
+	Vx__Reply *named;
+	bool *was_running;
+	bool has_ended;	 /* with a verdict, and not with a query that failed */
+	bool moves_more; /* Selected subdisks remain for the next transaction. */
+};
+
+static bool awaits_snapshots(enum verb_awaits awaits)
+{
+	return awaits == AWAITS_SNAPSHOT_MIRRORS || awaits == AWAITS_RETURN;
+}
+
+/* ---- messages ---- */
+
+static const char *wait_noun(const struct wait *wait)
+{
+	return wait->named->n_operation > 0 && wait->named->operation[0]->kind == OPERATION(ZEROING)
+		       ? "zeroing"
+		       : "synchronization";
+}
+
+static void tell_goes_on(const struct wait *wait, FILE *out, bool at_signal)
+{
+	const Vx__Request *request = wait->request;
+
+	if (wait->awaits == AWAITS_NEW_VOLUME || wait->awaits == AWAITS_GROWTH) {
+		complain(out, request->tool, SAY_SYNC_GOES_ON,
+			 request->operand[request_is(request, VERB_vxvol_init)],
+			 at_signal ? "task" : wait_noun(wait));
+	} else if (wait->awaits == AWAITS_MOVES && !at_signal) {
+		complain(out, request->tool, SAY_MOVE_GOES_ON,
+			 wait->named->moves_left > 0 ? "; repeat the command for the other subdisks"
+						     : "");
+	} else if (wait->awaits != AWAITS_MOVES && !awaits_snapshots(wait->awaits)) {
+		complain(out, request->tool, SAY_COPY_GOES_ON);
+	}
+}
+
+static int tell_verdict(const struct wait *wait, const struct verdict *verdict)
+{
+	const char *tool = wait->request->tool, *group = wait->request->group;
+	FILE *err = wait->io->err;
+
+	if (verdict->state == COPY_COMPLETE) {
+		return 0;
+	}
+
+	const char *volume = verdict->operation->volume;
+
+	if (verdict->state == COPY_PLEX_FAILED) {
+		return complain(err, tool, SAY_COPY_FAILED, volume,
+				verdict->plex != NULL ? "plex " : "its new plex",
+				verdict->plex != NULL ? verdict->plex->name : "", verdict->reason,
+				group, volume);
+	}
+	return verdict->state == COPY_RESYNC_FAILED ? complain(err, tool, SAY_RESYNC_FAILED, volume,
+							       verdict->reason, group, volume)
+						    : complain(err, tool, SAY_SYNC_ENDED, volume,
+							       wait_noun(wait), verdict->reason);
+}
+
+/* A snapshot mirror that was removed meanwhile does not matter while the volume has another. */
+static int tell_snapshot(const struct wait *wait, const Vx__Operation *operation,
+			 const Vx__GroupInfo *info)
+{
+	struct verdict verdict =
+		operations_judge(wait->named, operation->vol_rid, wait->was_running, info);
+	const char *tool = wait->request->tool, *group = wait->request->group;
+	const char *volume = operation->volume;
+	uint32_t enough = wait->mirrors.enough;
+	FILE *err = wait->io->err;
+
+	if (config_vol_rid(info->config, operation->vol_rid) == NULL) {
+		return complain(err, tool, MSG_VOLUME_UNKNOWN, volume, group);
+	}
+	if (verdict.stalled != NULL && (enough == 0 || verdict.complete < enough)) {
+		return complain(err, tool, SAY_SNAP_FAILED, volume, verdict.stalled->name, group,
+				volume);
+	}
+	if (verdict.complete == 0) {
+		return complain(err, tool, SAY_SNAP_NO_MIRROR, volume, group, volume);
+	}
+	return verdict.complete >= enough
+		       ? 0
+		       : complain(err, tool, MSG_SNAP_NO_MIRROR, volume, (size_t)verdict.complete,
+				  (size_t)enough, group, volume);
+}
+
+/* A selected subdisk that is still there was not moved. */
+static int tell_moves(struct wait *wait, const Vx__Config *config)
+{
+	const Vx__Sd *first = NULL;
+	size_t unmoved = 0;
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (move_selects(wait->request, config, config->sd[i])) {
+			first = unmoved++ == 0 ? config->sd[i] : first;
+		}
+	}
+	wait->moves_more = unmoved > 0;
+	return unmoved <= wait->named->moves_left
+		       ? 0
+		       : complain(wait->io->err, wait->request->tool, SAY_MOVE_FAILED, first->name,
+				  unmoved, wait->request->group);
+}
+
+/* ---- the wait ---- */
+
+static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply)
+{
+	struct wait *wait = ctx;
+	int exit_code = 0;
+
+	/* A group of which the node knows only the name has no disks, and proves nothing. */
+	if (reply->n_group == 0 || reply->group[0]->config->n_dm == 0) {
+		copy_waiter_erase(waiter);
+		return complain(wait->io->err, wait->request->tool, MSG_GROUP_UNKNOWN,
+				wait->request->group);
+	}
+
+	const Vx__GroupInfo *group = reply->group[0];
+
+	if (wait->mirrors.volume != NULL) {
+		operations_name_snapshot_mirrors(group->config, wait->mirrors.volume,
+						 wait->mirrors.plex, wait->named);
+		free(wait->was_running);
+		wait->was_running = NULL;
+	} else if (wait->was_running == NULL && wait->named->n_operation == 0) {
+		operations_name(wait->request, wait->before, group->config, wait->named);
+	}
+	if (wait->was_running == NULL) {
+		wait->was_running = record_alloc(wait->named->n_operation, sizeof(bool));
+	}
+
+	struct verdict verdict = operations_judge(wait->named, 0, wait->was_running, group);
+
+	if (verdict.state == COPY_RUNNING &&
+	    (wait->mirrors.enough == 0 || verdict.complete < wait->mirrors.enough)) {
+		copy_waiter_follow(waiter,
+				   wait->awaits == AWAITS_MOVES ? "" : verdict.operation->volume);
+		return COPY_WAIT_MORE;
+	}
+	wait->has_ended = true;
+	copy_waiter_erase(waiter);
+	if (wait->awaits == AWAITS_MOVES) {
+		return tell_moves(wait, group->config);
+	}
+	if (!awaits_snapshots(wait->awaits)) {
+		return tell_verdict(wait, &verdict);
+	}
+	for (size_t i = 0; exit_code == 0 && i < wait->named->n_operation; i++) {
+		exit_code = tell_snapshot(wait, wait->named->operation[i], group);
+	}
+	return exit_code;
+}
+
+static int wait_run(struct wait *wait, const Vx__Reply *reply)
+{
+	FILE *text = last_words_open();
+
+	wait->named = reply != NULL ? proto_clone(reply) : PROTO_NEW(vx__reply, Vx__Reply);
+	fflush(wait->io->out);
+	tell_goes_on(wait, text, true);
+	last_words_arm(text);
+
+	int exit_code = copy_wait(wait->io, wait->request, wait_check, wait);
+
+	last_words_disarm();
+	if (!wait->has_ended) {
+		tell_goes_on(wait, wait->io->err, false);
+	}
+	proto_free(wait->named);
+	free(wait->was_running);
+	/* A volume that was zeroed gets its devices only now. */
+	return exit_code == 0 && wait->awaits == AWAITS_NEW_VOLUME
+		       ? copy_wait_loaded(wait->io, wait->request)
+		       : exit_code;
+}
+
+static struct wait wait_for(const struct tool_io *io, const Vx__Request *request)
+{
+	return (struct wait){ .io = io,
+			      .request = request,
+			      .awaits = request_verb(request)->awaits };
+}
+
+int operation_wait(const struct tool_io *io, const Vx__Request *request, const Vx__Config *before,
+		   const Vx__Reply *reply)
+{
+	struct wait wait = wait_for(io, request);
+
+	wait.before = before;
+	return wait_run(&wait, reply);
+}
+
+int operation_wait_mirrors(const struct tool_io *io, const Vx__Request *request,
+			   const struct snapshot_mirrors *mirrors)
+{
+	struct wait wait = wait_for(io, request);
+
+	wait.awaits = AWAITS_SNAPSHOT_MIRRORS;
+	wait.mirrors = *mirrors;
+	return wait_run(&wait, NULL);
+}
+
+/* ---- the request ---- */
+
+static int operation_run_once(struct wait *wait, bool waits)
+{
+	const struct tool_io *io = wait->io;
+	bool changes = !request_flags(wait->request).dry_run;
+	Vx__Reply *before = NULL, *reply = NULL;
+
+	if (waits && changes && wait->awaits != AWAITS_NEW_VOLUME) {
+		int exit_code = copy_wait_query(io, wait->request, &before);
+
+		if (exit_code != 0) {
+			return exit_code;
+		}
+		wait->before = before->n_group > 0 ? before->group[0]->config : NULL;
+		waits = wait->before != NULL;
+	}
+
+	int exit_code = client_call(&io->client, wait->request, changes, &reply);
+
+	if (reply != NULL) {
+		tool_print_lines(reply, io->out);
+		wait->moves_more = reply->moves_left > 0 && changes;
+	}
+	if (exit_code == 0 && reply != NULL && reply->moves_left > 0 && !changes) {
+		fprintf(io->out,
+			"dry run: %u more subdisks would follow; their space is not checked\n",
+			reply->moves_left);
+	}
+
+	/* vxrecover fails for what it cannot do, and still starts the other copies. */
+	bool begun = exit_code == 0 || (reply != NULL && strcmp(reply->outcome, "committed") == 0);
+	int wait_code = waits && changes && begun ? wait_run(wait, reply) : 0;
+
+	proto_free(reply);
+	proto_free(before);
+	return exit_code ?: wait_code;
+}
+
+int operation_run(const struct tool_io *io, const Vx__Request *request, bool waits)
+{
+	for (;;) {
+		struct wait wait = wait_for(io, request);
+		int exit_code = operation_run_once(&wait, waits);
+
+		if (exit_code != 0 || !wait.moves_more) {
+			return exit_code;
+		}
+		id_make_txn(request->txid.data);
+	}
+}
+
+/* At level 1 only moves and the verbs of snapshots wait. */
+bool command_waits(const struct command *command)
+{
+	enum verb_awaits awaits = command_verb(command)->awaits;
+
+	return awaits != AWAITS_NOTHING && command_changes(command) &&
+	       !command_is_background(command) &&
+	       (compat_is_vxvm() || awaits == AWAITS_MOVES || awaits_snapshots(awaits));
+}
+
+int operation_command(const struct tool_io *io, const struct command *command)
+{
+	struct tool_io verbose_io = *io;
+
+	verbose_io.client.progress |= command_has(command, "verbose");
+	return operation_run(&verbose_io, command_request(command), command_waits(command));
+}

@@ -1,0 +1,473 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The snapshot verbs of vxassist and vxsnap.
+ *
+ * Each step of a verb is one transaction, and leaves records from which the administrator can go
+ * on. So an interrupted utility, or a lost master, loses no data.
+ */
+#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
+
+#include <inttypes.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/id.h"
+#include "base/limits.h"
+#include "base/loop.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/print/listing.h"
+#include "vxconfigd/cmd/print/print_record.h"
+#include "vxconfigd/cmd/snapshot/print_snapshot.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/snapshot/snapshot_wait.h"
+#include "vxconfigd/cmd/snapshot/source_probe.h"
+
+struct run {
+	const struct tool_io *io;
+	const struct command *command;
+	const Vx__Request *typed;
+	const Vx__Plex *leaving; /* The step takes this plex from its volume, as the master may do
+				    too (V95). */
+	Vx__Reply **reply;	 /* to the last step, or NULL */
+};
+
+/* ---- requests ---- */
+
+/* A further request of the command, without operands, attributes or flags; proto_free() it. */
+static Vx__Request *step_new(const struct run *run, const char *verb)
+{
+	Vx__Request head = *run->typed;
+
+	head.n_operand = head.n_attr = head.n_flag = 0;
+	head.verb = (char *)verb;
+
+	Vx__Request *request = proto_clone(&head);
+
+	id_make_txn(request->txid.data);
+	return request;
+}
+
+static void step_add_operand(Vx__Request *request, const char *operand)
+{
+	PROTO_ADD(request->operand, request->n_operand, proto_string(operand));
+}
+
+static void step_add_attr(Vx__Request *request, const char *key, const char *value)
+{
+	Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
+
+	proto_string_set(&attr->key, key);
+	proto_string_set(&attr->value, value);
+	PROTO_ADD(request->attr, request->n_attr, attr);
+}
+
+/* Returns true for the refusal of V84, and for an abort by a new master. Neither changed anything.
+ */
+static bool reply_is_transient(const Vx__Reply *reply)
+{
+	return reply->n_message == 1 && (reply->message[0]->number == MSG_NODE_NOT_YET ||
+					 reply->message[0]->number == MSG_NODE_LEFT);
+}
+
+/* V95: returns true if the master has taken the step before the utility's request came. */
+static bool step_is_done(const struct run *run)
+{
+	Vx__Reply *reply = NULL;
+	bool is_done = run->leaving != NULL && copy_wait_query(run->io, run->typed, &reply) == 0 &&
+		       reply->n_group > 0;
+
+	for (size_t i = 0; is_done && i < reply->group[0]->config->n_plex; i++) {
+		const Vx__Plex *plex = reply->group[0]->config->plex[i];
+
+		is_done = plex->rid != run->leaving->rid || !plex->snapshot;
+	}
+	proto_free(reply);
+	return is_done;
+}
+
+/* Returns the exit code. If may_repeat, a transient refusal is not printed and returns -1. */
+static int step_send(const struct run *run, const Vx__Request *request, bool may_repeat)
+{
+	struct client client = run->io->client;
+	Vx__Reply *reply = NULL;
+
+	client.progress |= command_has(run->command, "verbose");
+	client.caller_tells = true;
+
+	int exit_code = client_call(&client, request, command_changes(run->command), &reply);
+
+	proto_free(*run->reply);
+	*run->reply = reply;
+	if (reply == NULL) {
+		return exit_code;
+	}
+	if (may_repeat && reply_is_transient(reply)) {
+		exit_code = -1;
+	} else if (exit_code != 0 && step_is_done(run)) {
+		exit_code = 0;
+	} else {
+		complain_reply(run->io->err, request->tool, reply);
+		tool_print_lines(reply, run->io->out);
+	}
+	return exit_code;
+}
+
+static int verb_send(const struct run *run)
+{
+	return step_send(run, run->typed, false);
+}
+
+/* ---- taking a snapshot ---- */
+
+/* V84: the nodes refuse while plexes may differ. A recovery or a detach soon ends that. */
+static int snapshot_take(const struct run *run, Vx__Request *request)
+{
+	int exit_code = step_send(run, request, true);
+	uint64_t until_ms = clock_ms() + VX_PARK_MS;
+
+	while (exit_code < 0) {
+		bool waited = false;
+
+		exit_code = snapshot_wait_recovery(run->io, request, &waited);
+		if (exit_code != 0) {
+			return exit_code;
+		}
+		if (waited) {
+			until_ms = clock_ms() + VX_PARK_MS;
+		} else {
+			poll(NULL, 0, VX_TASK_MS);
+		}
+		id_make_txn(request->txid.data);
+		exit_code = step_send(run, request, clock_ms() < until_ms);
+	}
+	return exit_code;
+}
+
+static int verb_take(const struct run *run)
+{
+	return snapshot_take(run, command_request(run->command));
+}
+
+/* ---- attaching ---- */
+
+static const Vx__Config *reply_config(const Vx__Reply *reply)
+{
+	return reply->group[0]->config;
+}
+
+static const Vx__Vol *origin_of(const Vx__Reply *reply, const char *snapshot)
+{
+	const Vx__Vol *vol = reply_volume(reply, snapshot);
+
+	return vol != NULL ? listing_origin_of(reply_config(reply), vol) : NULL;
+}
+
+/* V93: the copy goes from the origin to the snapshot, or the other way round in a restore. */
+static int source_check(const struct run *run, const Vx__Reply *before, const char *snapshot,
+			bool restores)
+{
+	const Vx__Vol *origin = origin_of(before, snapshot);
+
+	if (origin == NULL || request_flags(run->typed).force) {
+		return 0;
+	}
+	return source_probe(run->io, run->typed, restores ? snapshot : origin->name);
+}
+
+/* Waits for the attaches of the last step, which was that request. */
+static int attaches_wait(const struct run *run, const Vx__Request *request, const Vx__Reply *before)
+{
+	if (before->n_group == 0 || !command_changes(run->command) ||
+	    command_is_background(run->command)) {
+		return 0;
+	}
+	return operation_wait(run->io, request, reply_config(before), *run->reply);
+}
+
+static int verb_back(const struct run *run)
+{
+	Vx__Reply *before = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
+		exit_code = source_check(run, before, run->typed->operand[i],
+					 request_flags(run->typed).from_replica);
+	}
+	exit_code = exit_code ?: verb_send(run) ?: attaches_wait(run, run->typed, before);
+	proto_free(before);
+	return exit_code;
+}
+
+static int verb_wait(const struct run *run)
+{
+	const char *count = request_attr(run->typed, "nmirror");
+	struct snapshot_mirrors awaited = { .plex = request_attr(run->typed, "mirror") };
+	int exit_code = 0;
+
+	if (count != NULL) {
+		unsigned long number = strtoul(count, NULL, 10);
+
+		if (count[strspn(count, "0123456789")] != '\0' || number < 1 ||
+		    number >= VX_PLEXES_MAX) {
+			return complain(run->io->err, run->typed->tool, MSG_ATTR_INVALID, "nmirror",
+					count, "a number of snapshot mirrors is needed");
+		}
+		awaited.enough = (uint32_t)number;
+	}
+	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
+		awaited.volume = run->typed->operand[i];
+		exit_code = operation_wait_mirrors(run->io, run->typed, &awaited);
+	}
+	return exit_code;
+}
+
+/* ---- refresh and restore: a snapshot is reattached, and then taken again ---- */
+
+/*
+ * Returns true for a data plex of the snapshot that is not detached. If the snapshot does not
+ * exist, an interrupted command may have reattached its plexes already; they remember its name.
+ */
+static bool plex_is_of_snapshot(const Vx__Plex *plex, const Vx__Vol *vol, const char *name)
+{
+	if (plex->is_log || plex->kstate == VX__KSTATE__KS_DETACHED) {
+		return false;
+	}
+	return vol != NULL ? plex->vol_rid == vol->rid
+			   : plex->snapshot && strcmp(plex->snapshot_name, name) == 0;
+}
+
+/* Returns the origin of a snapshot whose refresh was interrupted, or NULL. */
+static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Reply *reply,
+					    const char *name)
+{
+	const char *source = request_attr(run->typed, "source");
+
+	for (size_t i = 0; reply->n_group > 0 && i < reply_config(reply)->n_plex; i++) {
+		const Vx__Plex *plex = reply_config(reply)->plex[i];
+		const Vx__Vol *vol = listing_vol_of(reply_config(reply), plex);
+
+		if (vol != NULL && reply_volume(reply, name) == NULL &&
+		    plex_is_of_snapshot(plex, NULL, name) &&
+		    (source == NULL || strcmp(source, vol->name) == 0)) {
+			return vol;
+		}
+	}
+	return NULL;
+}
+
+/* Adds the tuple that makes the snapshot again from the plexes that it had. Returns one of them. */
+static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, const char *name,
+				  const Vx__Vol *origin)
+{
+	const Vx__Plex *named = NULL;
+	const Vx__Config *config = reply_config(before);
+	const Vx__Vol *vol = reply_volume(before, name);
+	const char *separator = "/plex=";
+	char *tuple = NULL;
+	size_t length = 0;
+	FILE *text = open_memstream(&tuple, &length);
+
+	if (text == NULL) {
+		abort();
+	}
+	fprintf(text, "source=%s/newvol=%s", origin->name, name);
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex_is_of_snapshot(plex, vol, name) &&
+		    (vol != NULL || plex->vol_rid == origin->rid)) {
+			fprintf(text, "%s%s", separator, plex->name);
+			separator = ",";
+			named = plex;
+		}
+	}
+	fclose(text);
+	step_add_operand(make, tuple);
+	free(tuple);
+	return named;
+}
+
+/* A master of release 0.2.0 gives the new snapshot the settings of its origin, so what differs is
+ * passed. */
+static void retake_keep_settings(Vx__Request *make, const Vx__Vol *vol, const Vx__Vol *origin)
+{
+	char mode[16];
+
+	snprintf(mode, sizeof(mode), "%04" PRIo32, print_record_permissions(vol));
+	step_add_attr(make, "comment", vol->comment);
+	step_add_attr(make, "exclusive", vol->exclusive ? "on" : "off");
+	step_add_attr(make, "block", vol->block ? "on" : "off");
+	if (vol->mode != origin->mode) {
+		step_add_attr(make, "mode", mode);
+	}
+	if (strcmp(vol->user, origin->user) != 0) {
+		step_add_attr(make, "user", print_record_account(vol->user));
+	}
+	if (strcmp(vol->group, origin->group) != 0) {
+		step_add_attr(make, "group", print_record_account(vol->group));
+	}
+}
+
+/* Takes the snapshot again from the plexes of the origin that were reattached. */
+static int snapshot_retake(const struct run *run, const Vx__Reply *before, const char *name,
+			   const Vx__Vol *origin)
+{
+	const Vx__Vol *vol = reply_volume(before, name);
+	Vx__Request *make = step_new(run, "make");
+	struct run last_step = *run;
+
+	last_step.leaving = retake_add(make, before, name, origin);
+	if (vol != NULL) {
+		retake_keep_settings(make, vol, origin);
+	}
+	if (!command_changes(run->command)) {
+		PROTO_ADD(make->flag, make->n_flag, proto_string("dry-run"));
+	}
+
+	int exit_code = snapshot_take(&last_step, make);
+
+	proto_free(make);
+	return exit_code;
+}
+
+static int verb_refresh(const struct run *run)
+{
+	const char *name = run->typed->operand[0];
+	Vx__Reply *before = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+
+	const Vx__Vol *origin = origin_of_interrupted(run, before, name);
+
+	if (origin == NULL) {
+		Vx__Request reattach = *run->typed;
+
+		reattach.verb = "reattach";
+		reattach.refreshes = true;
+		exit_code = source_check(run, before, name, false) ?: step_send(run, &reattach, false) ?: attaches_wait(run, &reattach, before);
+		origin = command_changes(run->command) ? origin_of(before, name) : NULL;
+	} else {
+		const struct snapshot_mirrors mirrors = { .volume = origin->name };
+
+		exit_code = operation_wait_mirrors(run->io, run->typed, &mirrors);
+	}
+	if (exit_code == 0 && origin != NULL) {
+		exit_code = snapshot_retake(run, before, name, origin);
+	}
+	proto_free(before);
+	return exit_code;
+}
+
+static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before, const char *name)
+{
+	const Vx__Config *config = reply_config(before);
+	const Vx__Vol *vol = reply_volume(before, name), *origin = origin_of(before, name);
+	int exit_code = 0;
+
+	for (size_t i = 0; exit_code == 0 && i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log) {
+			Vx__Request *remove = step_new(run, "rmmir");
+			struct run last_step = *run;
+
+			last_step.leaving = config->plex[i];
+			step_add_operand(remove, origin->name);
+			step_add_attr(remove, "plex", config->plex[i]->name);
+			exit_code = step_send(&last_step, remove, false);
+			proto_free(remove);
+		}
+	}
+	return exit_code;
+}
+
+static int verb_restore(const struct run *run)
+{
+	const char *name = request_attr(run->typed, "source");
+	const char *destroy = request_attr(run->typed, "destroy");
+	bool keep = destroy == NULL || strcmp(destroy, "no") == 0;
+	Vx__Reply *before = NULL;
+
+	if (name == NULL) {
+		return verb_send(run); /* The daemon replies with the usage. */
+	}
+	if (!keep && strcmp(destroy, "yes") != 0) {
+		return complain(run->io->err, run->typed->tool, MSG_ATTR_INVALID, "destroy",
+				destroy, "yes or no");
+	}
+
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+
+	exit_code = exit_code == 0 ? source_check(run, before, name, true) : exit_code;
+	exit_code = exit_code ?: verb_take(run) ?: attaches_wait(run, run->typed, before);
+	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
+		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))
+				 : restore_remove_mirrors(run, before, name);
+	}
+	proto_free(before);
+	return exit_code;
+}
+
+/* ---- listing ---- */
+
+static int verb_list(const struct run *run)
+{
+	Vx__Reply *reply = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &reply);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+
+	bool *found = heap_zero(run->typed->n_operand, sizeof(*found));
+
+	print_snapshots(reply, run->typed, found, command_has(run->command, "json"), run->io->out);
+	exit_code = tool_missing(run->command, found, run->io->err);
+	free(found);
+	proto_free(reply);
+	return exit_code;
+}
+
+static int verb_run(const struct run *run)
+{
+	switch ((int)command_verb(run->command)->id) {
+	case VERB_vxassist_snapshot:
+	case VERB_vxsnap_make:
+		return verb_take(run);
+	case VERB_vxassist_snapback:
+	case VERB_vxsnap_reattach:
+		return verb_back(run);
+	case VERB_vxassist_snapwait:
+	case VERB_vxsnap_snapwait:
+		return verb_wait(run);
+	case VERB_vxsnap_refresh:
+		return verb_refresh(run);
+	case VERB_vxsnap_restore:
+		return verb_restore(run);
+	case VERB_vxassist_snapprint:
+	case VERB_vxsnap_list:
+	case VERB_vxsnap_print:
+		return verb_list(run);
+	default:
+		return operation_command(run->io, run->command);
+	}
+}
+
+int snapshot_run(const struct tool_io *io, struct command *command)
+{
+	Vx__Reply *reply = NULL;
+	const struct run run = {
+		.io = io, .command = command, .typed = command_request(command), .reply = &reply
+	};
+	int exit_code = verb_run(&run);
+
+	proto_free(reply);
+	return tool_end(io, command, exit_code);
+}

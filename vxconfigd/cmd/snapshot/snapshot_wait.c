@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* V84: a snapshot waits for the recovery of its origin. */
+#include "vxconfigd/cmd/snapshot/snapshot_wait.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+
+struct wait {
+	FILE *err;
+	const Vx__Request *request;
+	bool waited;
+};
+
+/* An operand is the name of a volume, or a tuple with a field source=VOLUME. */
+static bool operand_names(const char *operand, const char *name)
+{
+	char field[VX_NAME_MAX + sizeof("source=")];
+	size_t length = (size_t)snprintf(field, sizeof(field), "source=%s", name);
+	const char *at = operand;
+
+	if (strcmp(operand, name) == 0) {
+		return true;
+	}
+	while (at != NULL && (strcspn(at, "/") != length || strncmp(at, field, length) != 0)) {
+		at = strchr(at, '/');
+		at = at != NULL ? at + 1 : NULL;
+	}
+	return at != NULL;
+}
+
+static bool volume_is_origin(const Vx__Config *config, const Vx__Vol *vol,
+			     const Vx__Request *request)
+{
+	bool origin = false;
+
+	for (size_t i = 0; !origin && i < request->n_operand; i++) {
+		origin = operand_names(request->operand[i], vol->name);
+	}
+	for (size_t i = 0; !origin && request->n_operand == 0 && i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		origin = plex->vol_rid == vol->rid && plex->snapshot && !plex->is_log;
+	}
+	return origin;
+}
+
+static const Vx__Vol *origin_in_recovery(const Vx__Reply *reply, const Vx__Request *request)
+{
+	for (size_t i = 0; reply->n_group > 0 && i < reply->group[0]->n_vol; i++) {
+		const Vx__VolInfo *info = reply->group[0]->vol[i];
+		const Vx__Vol *vol =
+			info->recover_regions > 0 ? reply_volume(reply, info->name) : NULL;
+
+		if (vol != NULL && volume_is_origin(reply->group[0]->config, vol, request)) {
+			return vol;
+		}
+	}
+	return NULL;
+}
+
+static int recovery_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply)
+{
+	struct wait *wait = ctx;
+	const Vx__Vol *vol = origin_in_recovery(reply, wait->request);
+
+	if (vol == NULL) {
+		return 0;
+	}
+	if (vol->sync_paused || vol->state == VX__VOL_STATE__VOL_NEEDSYNC) {
+		copy_waiter_erase(waiter);
+		return complain(wait->err, wait->request->tool, MSG_SNAP_RECOVERY_STOPPED,
+				vol->name,
+				vol->sync_paused ? "paused (vxtask resume)"
+						 : "aborted (vxrecover restarts it)");
+	}
+	if (!wait->waited) {
+		complain(wait->err, wait->request->tool, SAY_SNAP_WAITS, vol->name);
+	}
+	wait->waited = true;
+	copy_waiter_follow(waiter, vol->name);
+	return COPY_WAIT_MORE;
+}
+
+int snapshot_wait_recovery(const struct tool_io *io, const Vx__Request *request, bool *out_waited)
+{
+	struct wait wait = { .err = io->err, .request = request };
+	int exit_code = copy_wait(io, request, recovery_check, &wait);
+
+	*out_waited = wait.waited;
+	return exit_code;
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxsnap: third-mirror snapshots of volumes. */
+#include "vxconfigd/cmd/cli/assist_words.h"
+#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
+#include "vxconfigd/cmd/cli/utilities.h"
+
+static const struct tool_option vxsnap_options[] = {
+	OPTION_ROW_GROUP,
+	OPTION_ROW_DRY_RUN('n'),
+	{ 'b', "background", NULL, OPTION_FLAG, "do not wait until the mirror is synchronized" },
+	OPTION_ROW_FORCE,
+	OPTION_ROW_WORDS("nofmr: copy everything; slow[=MS], iosize=SIZE: throttle the copy"),
+	OPTION_ROW_TASK_TAG,
+	OPTION_ROW_JSON,
+	OPTION_ROW_PROGRESS('v'),
+	OPTION_ROW_END,
+};
+
+static const struct tool_example vxsnap_examples[] = {
+	{ "add a snapshot mirror", "vxsnap -g data addmir vol1" },
+	{ "take a snapshot", "vxsnap -g data make source=vol1/newvol=snap1" },
+	{ "two volumes at one point in time",
+	  "vxsnap -g data make source=db/newvol=db-snap source=wal/newvol=wal-snap" },
+	{ "bring the snapshot up to date; only the changes are copied",
+	  "vxsnap -g data refresh snap1" },
+	{ "set the volume back; refused while it is open on any node",
+	  "vxsnap -g data restore vol1 source=snap1" },
+	EXAMPLE_ROW_END,
+};
+
+const struct tool vxsnap_tool = {
+	.name = "vxsnap",
+	.purpose = "take and manage snapshots of volumes",
+	.option = vxsnap_options,
+	.example = vxsnap_examples,
+	.see_also = "vxassist(8), vxtask(8), vxprint(8), vxintro(8)",
+};
+
+int vxsnap_run(const struct tool_io *io, int argc, char **argv)
+{
+	struct command *command = NULL;
+	int exit_code = 0;
+
+	if (!assist_words_begin(io, &vxsnap_tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	return snapshot_run(io, command);
+}

@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxvol verify. */
+#include "vxconfigd/cmd/volume/verify_volume.h"
+
+#include <inttypes.h>
+#include <poll.h>
+#include <string.h>
+
+#include "base/id.h"
+#include "base/limits.h"
+#include "base/timeouts.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/listing.h"
+#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/volume/plex_compare.h"
+
+#define VERIFY_GONE_TIMES 5 /* vxconfigd may know of its end before vxiod has told the result */
+
+/* ---- waiting ---- */
+
+static int verify_ask(const struct tool_io *io, const Vx__Request *request, const char *tool,
+		      const char *verb, char **operand, size_t count, Vx__Reply **out_reply)
+{
+	Vx__Request question = *request;
+
+	question.tool = (char *)(uintptr_t)tool;
+	question.verb = (char *)(uintptr_t)verb;
+	question.operand = operand;
+	question.n_operand = count;
+	question.n_flag = 0;
+	return client_call(&io->client, &question, false, out_reply);
+}
+
+static bool verify_has_result(const Vx__Reply *reply)
+{
+	return reply->io != NULL && reply->io->n_finished == 1 &&
+	       reply->io->finished[0]->verified != NULL;
+}
+
+/* Until there is a result; *out_reply has it. */
+static int verify_wait(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
+{
+	char number[24], *operand[] = { request->operand[0], number };
+	unsigned int gone = 0;
+
+	snprintf(number, sizeof(number), "%" PRIu64, id_number(request->txid.data));
+	for (;;) {
+		int exit_code =
+			verify_ask(io, request, "vxvol", "verified", operand, 2, out_reply);
+
+		if (exit_code != 0 || verify_has_result(*out_reply)) {
+			return exit_code;
+		}
+		gone = strcmp((*out_reply)->outcome, "waits") == 0 ? 0 : gone + 1;
+		vx__reply__free_unpacked(*out_reply, NULL);
+		*out_reply = NULL;
+		if (gone == VERIFY_GONE_TIMES) {
+			return complain(io->err, request->tool, SAY_VERIFY_LOST,
+					request->operand[0]);
+		}
+		poll(NULL, 0, VX_VERIFY_POLL_MS);
+	}
+}
+
+/* Until nothing of the volume is to be recovered. */
+static int verify_wait_fixed(const struct tool_io *io, const Vx__Request *request)
+{
+	bool waits = true, given_up = false;
+
+	while (waits && !given_up) {
+		Vx__Reply *reply;
+		int exit_code = verify_ask(io, request, "vxinfo", "info", request->operand, 1, &reply);
+
+		waits = false;
+		for (size_t i = 0; exit_code == 0 && i < reply->n_group; i++) {
+			const Vx__GroupInfo *group = reply->group[i];
+
+			for (size_t k = 0; k < group->n_vol; k++) {
+				if (strcmp(group->vol[k]->name, request->operand[0]) == 0) {
+					waits = group->vol[k]->recover_regions > 0;
+					given_up = waits && group->config->vol[k]->state ==
+								    VX__VOL_STATE__VOL_NEEDSYNC;
+				}
+			}
+		}
+		if (reply != NULL) {
+			vx__reply__free_unpacked(reply, NULL);
+		}
+		if (exit_code != 0) {
+			return exit_code;
+		}
+		poll(NULL, 0, waits ? VX_VERIFY_POLL_MS : 0);
+	}
+	return given_up ? complain(io->err, request->tool, SAY_VERIFY_FIXING, request->operand[0]) : 0;
+}
+
+/* ---- the result ---- */
+
+static void verify_plexes(const Vx__Verified *verified, const Vx__Place *place, char *out,
+			  size_t size)
+{
+	size_t used = 0;
+
+	out[0] = '\0';
+	for (size_t i = 0; i < verified->n_plex && used < size; i++) {
+		if ((place->plexes >> i & 1) != 0) {
+			used += (size_t)snprintf(out + used, size - used, "%s%s",
+						 used > 0 ? "," : "", verified->plex[i]);
+		}
+	}
+}
+
+/* fixed: they are equal by now. */
+static void verify_print(const Vx__Verified *verified, const char *volume, bool fixed, FILE *out)
+{
+	static const struct table_column column[] = { { 10, true }, { 8, true }, { 6, false } };
+	struct table *table;
+
+	if (verified->places == 0) {
+		fprintf(out, "%s: %zu plexes are equal\n", volume, verified->n_plex);
+		return;
+	}
+	fprintf(out, "%s: differs from plex %s at %" PRIu64 " place%s, %" PRIu64 " sectors%s\n", volume,
+		verified->plex[0], verified->places, verified->places > 1 ? "s" : "", verified->len,
+		fixed ? ": made equal" : "");
+	table = table_new(column, VX_COUNT_OF(column));
+	table_words(table, "OFFSET LENGTH PLEXES");
+	for (size_t i = 0; i < verified->n_place; i++) {
+		char plexes[VX_PLEXES_MAX * (VX_NAME_MAX + 1)];
+
+		verify_plexes(verified, verified->place[i], plexes, sizeof(plexes));
+		table_cell(table, "%" PRIu64, verified->place[i]->offset);
+		table_cell(table, "%" PRIu64, verified->place[i]->len);
+		table_cell(table, "%s", plexes);
+		table_end_row(table);
+	}
+	table_print(table, out);
+	if (verified->places > verified->n_place) {
+		fprintf(out, "and %" PRIu64 " more\n", verified->places - verified->n_place);
+	}
+}
+
+static void verify_json(const Vx__Request *request, const Vx__Verified *verified, bool fixed,
+			FILE *out)
+{
+	struct json_object *root = json_object_new_object(), *list;
+
+	json_add_text(root, "group", request->group);
+	json_add_text(root, "volume", request->operand[0]);
+	json_add_bool(root, "equal", verified->places == 0 || fixed);
+	json_add_bool(root, "fixed", fixed);
+	json_add_text(root, "source", verified->n_plex > 0 ? verified->plex[0] : "");
+	json_add_number(root, "places", verified->places);
+	json_add_number(root, "length", verified->len);
+	json_add_number(root, "elapsed_ms", verified->ms);
+	list = json_list(root, "differences");
+	for (size_t i = 0; i < verified->n_place; i++) {
+		struct json_object *entry = json_entry(list), *plexes;
+
+		json_add_number(entry, "offset", verified->place[i]->offset);
+		json_add_number(entry, "length", verified->place[i]->len);
+		plexes = json_list(entry, "plexes");
+		for (size_t k = 0; k < verified->n_plex; k++) {
+			if ((verified->place[i]->plexes >> k & 1) != 0) {
+				json_object_array_add(plexes,
+						      json_object_new_string(verified->plex[k]));
+			}
+		}
+	}
+	json_print(root, out);
+}
+
+static int verify_subvolumes(const struct tool_io *io, const struct command *command);
+
+/* V100: the utility itself compares the plexes of an undecided volume. */
+static bool verify_compares(const struct command *command, const Vx__Reply *reply)
+{
+	return reply != NULL && reply->n_message > 0 && reply->message[0]->number == MSG_VOLUME_UNDECIDED &&
+	       command_changes(command);
+}
+
+static int verify_undecided(const struct tool_io *io, const struct command *command, const Vx__Request *request)
+{
+	int exit_code = plex_compare_undecided(io, request, request->group, request->operand[0]);
+
+	if (command_has(command, "json")) {
+		struct json_object *root = json_object_new_object();
+
+		json_add_text(root, "group", request->group);
+		json_add_text(root, "volume", request->operand[0]);
+		json_add_bool(root, "undecided", exit_code != 0);
+		json_print(root, io->out);
+	} else if (exit_code == 0) {
+		fprintf(io->out, "%s: can be started\n", request->operand[0]);
+	}
+	return exit_code;
+}
+
+/* Asks for it. *out_reply is NULL if the volume is layered, and nothing was told. */
+static int verify_begin(const struct tool_io *io, const struct command *command,
+			const Vx__Request *request, Vx__Reply **out_reply)
+{
+	struct client client = io->client;
+	Vx__Reply *reply;
+	int exit_code;
+
+	client.progress |= command_has(command, "verbose");
+	client.caller_tells = true;
+	exit_code = client_call(&client, request, command_changes(command), &reply);
+	if (reply != NULL && reply->n_message > 0 && reply->message[0]->number == MSG_VOLUME_LAYERED) {
+		vx__reply__free_unpacked(reply, NULL);
+		*out_reply = NULL;
+		return 0;
+	}
+	if (reply != NULL && !verify_compares(command, reply)) {
+		complain_reply(io->err, request->tool, reply);
+	}
+	*out_reply = reply;
+	return exit_code;
+}
+
+static int verify_one(const struct tool_io *io, const struct command *command,
+		      const Vx__Request *request)
+{
+	const Vx__Verified *verified;
+	Vx__Reply *reply;
+	int exit_code = verify_begin(io, command, request, &reply);
+	bool fixed;
+
+	if (exit_code == 0 && reply == NULL) {
+		return verify_subvolumes(io, command);
+	}
+	if (verify_compares(command, reply)) {
+		vx__reply__free_unpacked(reply, NULL);
+		return verify_undecided(io, command, request);
+	}
+	if (exit_code != 0 || !command_changes(command)) {
+		if (reply != NULL) {
+			tool_print_lines(reply, io->out);
+			vx__reply__free_unpacked(reply, NULL);
+		}
+		return exit_code;
+	}
+	vx__reply__free_unpacked(reply, NULL);
+	exit_code = verify_wait(io, request, &reply);
+	if (exit_code == 0) {
+		verified = reply->io->finished[0]->verified;
+		exit_code = verified->fix ? verify_wait_fixed(io, request) : 0;
+		fixed = verified->fix && exit_code == 0;
+		if (command_has(command, "json")) {
+			verify_json(request, verified, fixed, io->out);
+		} else {
+			verify_print(verified, request->operand[0], fixed, io->out);
+		}
+		if (verified->places > 0 && !verified->fix) {
+			exit_code = complain(io->err, request->tool, SAY_VERIFY_DIFFERS,
+					     request->operand[0]);
+		}
+	}
+	if (reply != NULL) {
+		vx__reply__free_unpacked(reply, NULL);
+	}
+	return exit_code;
+}
+
+/* One after the other, all of them whatever is found. */
+static int verify_subvolumes(const struct tool_io *io, const struct command *command)
+{
+	Vx__Request request = *command_request(command);
+	const char *name = request.operand[0];
+	uint8_t txid[ID_BYTES];
+	Vx__Reply *reply;
+	int exit_code = verify_ask(io, &request, "vxinfo", "info", request.operand, 1, &reply);
+	const Vx__Config *config = exit_code == 0 && reply->n_group > 0 ? reply->group[0]->config : NULL;
+
+	for (size_t i = 0; config != NULL && i < config->n_vol; i++) {
+		const Vx__Vol *upper = listing_upper_of(config, config->vol[i]);
+		int code;
+
+		if (upper != NULL && strcmp(upper->name, name) == 0) {
+			id_make_txn(txid);
+			request.txid.data = txid;
+			request.operand = &config->vol[i]->name;
+			code = verify_one(io, command, &request);
+			exit_code = exit_code != 0 ? exit_code : code;
+		}
+	}
+	if (reply != NULL) {
+		vx__reply__free_unpacked(reply, NULL);
+	}
+	return exit_code;
+}
+
+int verify_volume(const struct tool_io *io, const struct command *command)
+{
+	return verify_one(io, command, command_request(command));
+}

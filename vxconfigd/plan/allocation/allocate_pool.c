@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Finds the free extents of a disk group, and takes space from them. */
+#include "vxconfigd/plan/allocation/allocate_pool.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot.h"
+
+uint64_t allocate_align_up(uint64_t sectors)
+{
+	return (sectors + ALLOCATE_ALIGN_SECTORS - 1) / ALLOCATE_ALIGN_SECTORS *
+	       ALLOCATE_ALIGN_SECTORS;
+}
+
+static uint64_t align_down(uint64_t sectors)
+{
+	return sectors - sectors % ALLOCATE_ALIGN_SECTORS;
+}
+
+static int compare_on_disk(const void *a, const void *b)
+{
+	const Vx__Sd *left = *(const Vx__Sd *const *)a, *right = *(const Vx__Sd *const *)b;
+
+	if (left->dm_rid != right->dm_rid) {
+		return left->dm_rid < right->dm_rid ? -1 : 1;
+	}
+	return (left->disk_offset > right->disk_offset) - (left->disk_offset < right->disk_offset);
+}
+
+static void extent_add(struct allocate_extent *list, size_t *count, const Vx__Dm *dm, uint64_t from,
+		       uint64_t to)
+{
+	from = allocate_align_up(from);
+	to = align_down(to);
+	if (from < to && !dm->removed) {
+		list[(*count)++] = (struct allocate_extent){ dm->rid, from, to - from };
+	}
+}
+
+struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *out_count)
+{
+	/* Between, before and after subdisks: at most one more than there are, on each disk. */
+	struct allocate_extent *list = record_alloc(config->n_sd + config->n_dm, sizeof(*list));
+	Vx__Sd **sd = record_alloc(config->n_sd, sizeof(Vx__Sd *));
+	size_t count = 0, next = 0;
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		sd[i] = config->sd[i];
+	}
+	qsort(sd, config->n_sd, sizeof(Vx__Sd *), compare_on_disk);
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+		uint64_t from = 0;
+
+		for (; next < config->n_sd && sd[next]->dm_rid == dm->rid; next++) {
+			extent_add(list, &count, dm, from, sd[next]->disk_offset);
+			from = sd[next]->disk_offset + sd[next]->len;
+		}
+		extent_add(list, &count, dm, from, dm->pub_len);
+	}
+	free(sd);
+	*out_count = count;
+	return list;
+}
+
+bool allocate_disk_is_ordinary(const Vx__Dm *dm)
+{
+	return !dm->spare && !dm->reserve && !dm->removed && !dm->failing;
+}
+
+bool want_is_across(const struct allocate_want *want)
+{
+	return want->across != NULL && want->across[0] != '\0';
+}
+
+static bool rids_have(const uint64_t *rid, size_t count, const Vx__Dm *dm)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (rid[i] == dm->rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
+{
+	return want->disk_count == 0 ? allocate_disk_is_ordinary(dm)
+				     : rids_have(want->disk, want->disk_count, dm);
+}
+
+/* The disks that plexes of the volume are on already. */
+static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+
+		for (size_t d = 0; plex != NULL && plex->vol_rid == vol_rid && d < pool->disk_count;
+		     d++) {
+			if (pool->disk[d].dm->rid == config->sd[i]->dm_rid) {
+				pool->disk[d].has_data |= !plex->is_log;
+				pool->disk[d].has_log |= plex->is_log;
+			}
+		}
+	}
+}
+
+void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, bool apart)
+{
+	const Vx__Vol *relative[VX_DISKS_MAX];
+
+	snapshot_relatives(config, config_vol_rid(config, vol_rid), relative);
+	for (size_t d = 0; d < pool->disk_count; d++) {
+		pool->disk[d].has_relative = relative[pool->disk[d].index] != NULL;
+		pool->disk[d].only_log |= apart && pool->disk[d].has_relative;
+	}
+}
+
+void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
+	       enum mirror_bar *out_bar)
+{
+	const struct mirror_rule rule = { want->vol_rid, 0, is_log, want->across };
+
+	mirror_rule_bars(config, &rule, out_bar);
+}
+
+struct pool *pool_create(const Vx__Config *config, const struct allocate_want *want)
+{
+	struct pool *pool = record_alloc(1, sizeof(*pool));
+	size_t count, next = 0;
+
+	assert(config->n_dm <= VX_DISKS_MAX);
+	pool->extent = allocate_free_extents(config, &count);
+	for (size_t i = 0; i < config->n_dm; i++) {
+		struct pool_disk disk = { .dm = config->dm[i],
+					  .index = i,
+					  .extent = pool->extent + next };
+
+		for (; next < count && pool->extent[next].dm_rid == disk.dm->rid; next++) {
+			disk.extent_count++;
+			disk.free += pool->extent[next].len;
+		}
+		disk.only_log = !want_allows(want, disk.dm);
+		disk.no_log = want->log_disk_count > 0 &&
+			      !rids_have(want->log_disk, want->log_disk_count, disk.dm);
+		if (!disk.only_log || (want->log_disk_count > 0 && !disk.no_log)) {
+			pool->disk[pool->disk_count++] = disk;
+		}
+	}
+	if (want->vol_rid != 0) {
+		pool_note_volume(pool, config, want->vol_rid);
+		pool_note_relatives(pool, config, want->vol_rid, want->apart);
+	}
+	return pool;
+}
+
+void pool_free(struct pool *pool)
+{
+	free(pool->extent);
+	free(pool);
+}
+
+struct allocate_extent *disk_best_extent(struct pool_disk *disk, uint64_t len)
+{
+	struct allocate_extent *best = NULL;
+
+	for (size_t i = 0; i < disk->extent_count; i++) {
+		struct allocate_extent *extent = &disk->extent[i];
+		bool better = best == NULL ||
+			      (best->len < len ? extent->len > best->len
+					       : extent->len >= len && extent->len < best->len);
+
+		if (extent->len > 0 && better) {
+			best = extent;
+		}
+	}
+	return best;
+}
+
+static int compare_extent(const void *a, const void *b)
+{
+	const struct allocate_extent *left = a, *right = b;
+
+	return (left->offset > right->offset) - (left->offset < right->offset);
+}
+
+void column_add(struct allocate_column *column, struct allocate_extent part)
+{
+	struct allocate_extent *list =
+		reallocarray(column->extent, column->extent_count + 1, sizeof(*column->extent));
+
+	if (list == NULL) {
+		abort();
+	}
+	list[column->extent_count++] = part;
+	column->extent = list;
+}
+
+uint64_t plex_take(struct allocate_plex *plex, size_t index, struct pool_disk *disk, uint64_t len)
+{
+	struct allocate_column *column = &plex->column[index];
+	size_t first = column->extent_count;
+	uint64_t got = 0;
+
+	while (got < len && disk->free > 0 && plex->extent_count < VX_SUBDISKS_MAX) {
+		struct allocate_extent *from = disk_best_extent(disk, len - got);
+		struct allocate_extent part = *from;
+
+		part.len = part.len < len - got ? part.len : len - got;
+		from->offset += part.len;
+		from->len -= part.len;
+		disk->free -= part.len;
+		got += part.len;
+		column_add(column, part);
+		plex->extent_count++;
+	}
+	qsort(column->extent + first, column->extent_count - first, sizeof(*column->extent),
+	      compare_extent);
+	return got;
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Explains why there is no room. */
+#include "vxconfigd/plan/allocation/allocate_pool.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "vxconfigd/metadata/disk_tags.h"
+
+/* Appends a hint if the group has disks that were passed over because they were not named. */
+static void tell_set_aside(const Vx__Config *config, const struct allocate_want *want,
+			   char *out_reason)
+{
+	size_t used = strlen(out_reason);
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+
+		if ((dm->spare || dm->reserve || dm->failing) && !dm->removed &&
+		    !want_allows(want, dm)) {
+			snprintf(out_reason + used, VX_REASON_MAX - used,
+				 "; a %s disk, such as %s, is used only if it is named",
+				 dm->failing ? "failing" : "spare or reserved", dm->name);
+			return;
+		}
+	}
+}
+
+void tell_shortage(const Vx__Config *config, const struct allocate_want *want, char *out_reason)
+{
+	struct pool *pool = pool_create(config, want);
+	char columns[64] = "";
+	size_t used;
+
+	if (want->columns > 1) {
+		snprintf(columns, sizeof(columns), " with %zu columns, each on disks of its own,",
+			 want->columns);
+	} else if (want->data_plexes > 1) {
+		snprintf(columns, sizeof(columns), ", each on disks of its own,");
+	}
+	if (want->data_plexes == 0) {
+		used = (size_t)snprintf(out_reason, VX_REASON_MAX,
+					"%zu logs of %" PRIu64
+					" sectors, each on a disk of its own; free:",
+					want->log_min, want->log_len);
+	} else {
+		used = (size_t)snprintf(
+			out_reason, VX_REASON_MAX,
+			"%zu data plex%s%s of %" PRIu64 " sectors%s; free:", want->data_plexes,
+			want->data_plexes == 1 ? "" : "es", columns, want->data_len,
+			want->log_min > 0 ? " and their logs" : "");
+	}
+	for (size_t i = 0; i < pool->disk_count && used < VX_REASON_MAX / 2; i++) {
+		const struct pool_disk *disk = &pool->disk[i];
+		bool taken = want->vol_rid != 0 &&
+			     (want->data_plexes > 0 ? disk->has_data : disk->has_log);
+
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used,
+					 "%s %s %" PRIu64 "%s", i > 0 ? "," : "", disk->dm->name,
+					 disk->free, taken ? " (has a plex of the volume)" : "");
+	}
+	if (pool->disk_count == 0) {
+		snprintf(out_reason + used, VX_REASON_MAX - used, " no disk");
+	} else if (want->span != ALLOCATE_SPAN && used < VX_REASON_MAX) {
+		snprintf(out_reason + used, VX_REASON_MAX - used, "; %s",
+			 want->span == ALLOCATE_ONE_EXTENT
+				 ? "contig needs each column in one piece"
+				 : "nospan and concat-mirror need each column on one disk "
+				   "(mirror-concat spans disks)");
+	}
+	pool_free(pool);
+	tell_set_aside(config, want, out_reason);
+}
+
+void tell_shortage_across(const Vx__Config *config, const struct allocate_want *want,
+			  const enum mirror_bar *bar, char *out_reason)
+{
+	struct pool *pool = pool_create(config, want);
+	bool listed[VX_DISKS_MAX] = { false };
+	const char *untagged = NULL;
+	size_t values = 0;
+	size_t used = (size_t)snprintf(out_reason, VX_REASON_MAX,
+				       "each %s needs a value of tag %s of its own; free:",
+				       want->data_plexes == 0 ? "log"
+				       : want->log_min > 1    ? "mirror, and each log,"
+							      : "mirror",
+				       want->across);
+
+	for (size_t i = 0; i < pool->disk_count && used < VX_REASON_MAX / 3; i++) {
+		const Vx__Dm *dm = pool->disk[i].dm;
+		const char *value = disk_tag_value(dm, want->across);
+		uint64_t free_len = 0;
+		bool taken = true;
+
+		untagged = value == NULL && untagged == NULL ? dm->name : untagged;
+		if (value == NULL || listed[i]) {
+			continue;
+		}
+		for (size_t k = i; k < pool->disk_count; k++) {
+			if (disk_tag_is_shared(dm, pool->disk[k].dm, want->across)) {
+				listed[k] = true;
+				free_len += pool->disk[k].free;
+				taken = taken && bar[pool->disk[k].index] != MIRROR_FREE;
+			}
+		}
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used,
+					 "%s %s=%s %" PRIu64 "%s", values++ > 0 ? "," : "",
+					 want->across, value, free_len,
+					 taken ? " (used by the volume)" : "");
+	}
+	if (values == 0) {
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used, " none");
+	}
+	if (untagged != NULL) {
+		snprintf(out_reason + used, VX_REASON_MAX - used,
+			 "; disk %s lacks the tag (vxdisk -g %s settag %s %s=VALUE)", untagged,
+			 config->dg->name, untagged, want->across);
+	}
+	pool_free(pool);
+	tell_set_aside(config, want, out_reason);
+}

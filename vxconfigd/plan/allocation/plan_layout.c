@@ -1,0 +1,435 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Reading what a new volume shall look like, and finding its places. */
+#include "vxconfigd/plan/allocation/plan_layout.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/drl_size.h"
+#include "base/errors.h"
+#include "vxconfigd/plan/allocation/mirror_across.h"
+#include "vxconfigd/plan/allocation/plan_storage.h"
+
+#define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
+#define LAYOUT_COLUMNS_MAX 8
+#define LAYOUT_STRIPE_WIDTH 128 /* 64 KiB, as the original */
+
+/* What the words of layout= and the other attributes say, before they are put together. */
+struct layout_words {
+	bool mirror, nomirror, stripe, nostripe, log, nolog, layered, layered_concat, nospan, contig;
+};
+
+static bool word_is(const char *text, size_t length, const char *word)
+{
+	return strlen(word) == length && strncmp(text, word, length) == 0;
+}
+
+/* Notes what the word says; false: there is no such word. */
+static bool layout_word(const char *at, size_t length, struct layout_words *words)
+{
+	const struct {
+		const char *word;
+		bool *says, *says_too;
+	} known[] = {
+		{ "concat", &words->nostripe, NULL },
+		{ "span", NULL, NULL },
+		{ "stripe", &words->stripe, NULL },
+		{ "nostripe", &words->nostripe, NULL },
+		{ "mirror", &words->mirror, NULL },
+		{ "nomirror", &words->nomirror, NULL },
+		{ "mirror-concat", &words->mirror, &words->nostripe },
+		{ "mirror-stripe", &words->mirror, &words->stripe },
+		{ "stripe-mirror", &words->mirror, &words->layered },
+		{ "log", &words->log, NULL },
+		{ "nolog", &words->nolog, NULL },
+		{ "concat-mirror", &words->mirror, &words->layered_concat },
+		{ "striped", &words->stripe, NULL },
+		{ "mirrored", &words->mirror, NULL },
+		{ "unmirrored", &words->nomirror, NULL },
+		{ "regionlog", &words->log, NULL },
+		{ "noregionlog", &words->nolog, NULL },
+		{ "nospan", &words->nospan, NULL },
+		{ "contig", &words->contig, NULL },
+		/* These describe what vxha does in any case. Its disks have no cylinders. */
+		{ "nocontig", NULL, NULL },
+		{ "noraid5", NULL, NULL },
+		{ "diskalign", NULL, NULL },
+		{ "nodiskalign", NULL, NULL },
+		{ "grow", NULL, NULL },
+	};
+
+	for (size_t i = 0; i < VX_COUNT_OF(known); i++) {
+		if (!word_is(at, length, known[i].word)) {
+			continue;
+		}
+		if (known[i].says != NULL) {
+			*known[i].says = true;
+		}
+		if (known[i].says_too != NULL) {
+			*known[i].says_too = true;
+		}
+		return true;
+	}
+	return false;
+}
+
+static int layout_words(struct plan_work *work, struct layout_words *out_words)
+{
+	const char *at = work->attrs.layout.text;
+	bool more = at != NULL;
+
+	while (more) {
+		size_t length = strcspn(at, ",");
+
+		if (strncasecmp(at, "raid", strlen("raid")) == 0) {
+			return plan_say(work, NO_RAID5);
+		}
+		if (!layout_word(at, length, out_words)) {
+			return plan_attr_bad(work, &work->attrs.layout,
+					     "words from concat, stripe, mirror, mirror-stripe, "
+					     "stripe-mirror, concat-mirror, nostripe, nomirror, log, nolog, "
+					     "nospan, contig");
+		}
+		more = at[length] == ',';
+		at += length + 1;
+	}
+	out_words->stripe |= out_words->layered;
+	out_words->nostripe |= out_words->layered_concat;
+	return 0;
+}
+
+static int layout_mirrors(struct plan_work *work, const struct layout_words *words,
+			  struct layout *layout)
+{
+	layout->mirrors = value_or(&work->attrs.nmirror, words->mirror ? 2 : 1);
+	if (words->mirror && layout->mirrors < 2) {
+		return plan_attr_bad(work, &work->attrs.nmirror, "layout=mirror needs 2 or more");
+	}
+	if (words->nomirror && (words->mirror || layout->mirrors > 1)) {
+		return plan_attr_bad(work, &work->attrs.layout, "mirrors are both requested and excluded");
+	}
+	return 0;
+}
+
+static int layout_columns(struct plan_work *work, const struct layout_words *words,
+			  struct layout *layout)
+{
+	const struct value *only[] = { &work->attrs.ncol, &work->attrs.stripeunit };
+
+	if (words->stripe && words->nostripe) {
+		return plan_attr_bad(work, &work->attrs.layout, "striping is both requested and excluded");
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(only) && !words->stripe; i++) {
+		if (only[i]->text != NULL) {
+			return plan_attr_bad(work, only[i], "only layout=stripe has columns");
+		}
+	}
+	if (!words->stripe) {
+		layout->columns = 1;
+		layout->layered = words->layered_concat;
+		return 0;
+	}
+	layout->layered = words->layered;
+	layout->columns = value_or(&work->attrs.ncol, 0);
+	layout->stripe_width = value_or(&work->attrs.stripeunit, LAYOUT_STRIPE_WIDTH);
+	return 0;
+}
+
+static int layout_logs(struct plan_work *work, const struct layout_words *words,
+		       struct layout *layout)
+{
+	const char *type = work->attrs.logtype.text;
+	bool drl = work->attrs.logtype.number != 0;
+	bool none = type != NULL && !drl;
+	unsigned int count = value_or(&work->attrs.nlog, LAYOUT_LOGS);
+
+	if ((drl || words->log) && (none || words->nolog)) {
+		return plan_attr_bad(work, type != NULL ? &work->attrs.logtype : &work->attrs.layout,
+				     "a log is both requested and excluded");
+	}
+	if (work->attrs.nlog.text != NULL && count > 0 && (none || words->nolog)) {
+		return plan_attr_bad(work, &work->attrs.nlog, "a log is both requested and excluded");
+	}
+	drl = drl || words->log || (work->attrs.nlog.text != NULL && count > 0);
+	if (drl && count == 0) {
+		return plan_attr_bad(work, &work->attrs.nlog, "a log is both requested and excluded");
+	}
+	if (layout->mirrors < 2 && type == NULL && work->attrs.nlog.text == NULL) {
+		drl = false; /* As in VxVM, layout=log asks for a log only if there are mirrors. */
+	}
+	if (drl && layout->mirrors < 2) {
+		return plan_attr_bad(work, type != NULL ? &work->attrs.logtype : &work->attrs.nlog,
+				     "a log serves mirrored volumes only (layout=mirror)");
+	}
+	layout->names_log = words->log;
+	layout->log_max = drl ? count : 0;
+	layout->log_min = !drl ? 0 : work->attrs.nlog.text != NULL ? count : 1;
+	if (layout->mirrors + layout->log_max > VX_PLEXES_MAX) {
+		/* Only as many logs as there is room for, unless the number was asked for. */
+		layout->log_max = VX_PLEXES_MAX - layout->mirrors;
+	}
+	if (layout->log_max < layout->log_min) {
+		return plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
+				"plexes of a volume");
+	}
+	return 0;
+}
+
+static int layout_texts(struct plan_work *work, struct layout *layout)
+{
+	const char *usetype = work->attrs.usetype.text;
+
+	if (usetype != NULL && strcmp(usetype, "raid5") == 0) {
+		return plan_say(work, NO_RAID5);
+	}
+	layout->init = (enum layout_init)work->attrs.init.number;
+	layout->usetype = usetype != NULL ? usetype : "fsgen";
+	layout->comment = work->attrs.comment.text ?: "";
+	layout->exclusive = work->attrs.exclusive.number != 0;
+	layout->block = work->attrs.block.number != 0;
+	return 0;
+}
+
+int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout)
+{
+	return plan_storage_read(work, first, layout->disk, &layout->disk_count);
+}
+
+/* logdisk= is a list of storage specifications, as the operands are. */
+static int layout_log_disks(struct plan_work *work, struct layout *layout)
+{
+	const Vx__Request *typed = work->request;
+	const char *disks = work->attrs.logdisk.text;
+
+	if (disks == NULL) {
+		return 0;
+	}
+	if (layout->log_max == 0) {
+		return plan_attr_bad(work, &work->attrs.logdisk, "the volume gets no log (logtype=drl)");
+	}
+
+	Vx__Request request = *typed;
+	char *list = proto_string(disks);
+
+	request.operand = NULL;
+	request.n_operand = 0;
+	PROTO_ADD(request.operand, request.n_operand, typed->n_operand > 0 ? typed->operand[0] : "");
+	for (char *rest = list; rest != NULL;) {
+		char *word = strsep(&rest, ",");
+
+		PROTO_ADD(request.operand, request.n_operand, word);
+	}
+	work->request = &request;
+
+	int error = plan_storage_read(work, 1, layout->log_disk, &layout->log_disk_count);
+
+	work->request = typed;
+	free(request.operand);
+	free(list);
+	return error;
+}
+
+static int layout_order(struct plan_work *work, size_t first_disk, struct layout *layout)
+{
+	bool named = false;
+
+	layout->ordered = work->flags.ordered;
+	for (size_t i = first_disk; i < work->request->n_operand; i++) {
+		named |= work->request->operand[i][0] != '!';
+	}
+	if (layout->ordered && !named) {
+		return plan_say(work, USAGE, "-o ordered: name the disks in the order of their use");
+	}
+	return 0;
+}
+
+int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout)
+{
+	struct layout_words words = { 0 };
+	struct layout layout = { 0 };
+	int error = layout_words(work, &words);
+
+	layout.across = plan_attr_mirror(work);
+	/* For a new volume, mirror= implies layout=mirror. */
+	words.mirror |= layout.across != NULL && !request_is(work->request, VERB_vxassist_mirror);
+	error = error == 0 ? layout_mirrors(work, &words, &layout) : error;
+	error = error == 0 ? layout_columns(work, &words, &layout) : error;
+	error = error == 0 ? layout_logs(work, &words, &layout) : error;
+	error = error == 0 ? layout_texts(work, &layout) : error;
+	error = error == 0 ? plan_layout_disks(work, first_disk, &layout) : error;
+	error = error == 0 ? layout_log_disks(work, &layout) : error;
+	error = error == 0 ? layout_order(work, first_disk, &layout) : error;
+	if (error == 0) {
+		/* The one subvolume of a concat-mirror is as safe as VxVM's only on one disk a mirror. */
+		layout.span = words.contig			     ? ALLOCATE_ONE_EXTENT :
+			      words.nospan || words.layered_concat ? ALLOCATE_ONE_DISK :
+								     ALLOCATE_SPAN;
+		*out_layout = layout;
+	}
+	return error;
+}
+
+int plan_layout_size(struct plan_work *work, const char *text, uint64_t *out_len)
+{
+	uint64_t len;
+	int error = record_size_parse(text, &len);
+
+	if (error == -ERANGE || (error == 0 && len == 0)) {
+		return plan_say(work, SIZE_RANGE, text);
+	}
+	if (error != 0) {
+		return plan_say(work, SIZE_INVALID, text);
+	}
+	*out_len = allocate_align_up(len);
+	return 0;
+}
+
+uint64_t plan_layout_region(const struct layout *layout, uint64_t len)
+{
+	return layout->log_max > 0 ? drl_region_len(len) : 0;
+}
+
+int plan_layout_place(const Vx__Config *config, const struct layout *layout, uint64_t len,
+		      struct allocation **out_allocation, char *out_reason)
+{
+	uint64_t region_len = plan_layout_region(layout, len);
+	struct allocate_want want = {
+		.data_len = len,
+		.data_plexes = layout->mirrors,
+		.columns = layout->columns != 0 ? layout->columns : LAYOUT_COLUMNS_MAX,
+		.stripe_width = layout->stripe_width,
+		.log_len = region_len != 0 ? drl_log_len(len, region_len) : 0,
+		.log_each_column = layout->layered,
+		.log_min = layout->log_min,
+		.log_max = layout->log_max,
+		.vol_rid = layout->vol_rid,
+		.across = layout->across,
+		.disk = layout->disk,
+		.disk_count = layout->disk_count,
+		.log_disk = layout->log_disk,
+		.log_disk_count = layout->log_disk_count,
+		.ordered = layout->ordered,
+		.span = layout->span,
+	};
+	int error = allocate_volume(config, &want, out_allocation, out_reason);
+
+	while (error != 0 && layout->columns == 0 && want.columns > LAYOUT_COLUMNS_MIN) {
+		want.columns--;
+		error = allocate_volume(config, &want, out_allocation, out_reason);
+	}
+	return error;
+}
+
+Vx__Sd *plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
+				uint64_t plex_offset, const struct allocate_extent *extent)
+{
+	const Vx__Dm *dm = config_dm_rid(work->after, extent->dm_rid);
+	char name[VX_NAME_MAX + 1];
+	Vx__Sd *sd;
+
+	plan_next_name(work->after, dm->name, name);
+	sd = config_sd_add(work->after, name);
+	sd->plex_rid = plex->rid;
+	sd->dm_rid = dm->rid;
+	sd->disk_offset = extent->offset;
+	sd->len = extent->len;
+	sd->plex_offset = plex_offset;
+	sd->column = column;
+	return sd;
+}
+
+static void layout_add_column(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
+			      const struct allocate_column *place)
+{
+	uint64_t plex_offset = 0;
+
+	for (size_t i = 0; i < place->extent_count; i++) {
+		const struct allocate_extent *extent = &place->extent[i];
+
+		plan_layout_add_subdisk(work, plex, column, plex_offset, extent);
+		plex_offset += extent->len;
+		plan_add_need_disk(work->plan, config_dm_rid(work->after, extent->dm_rid)->diskid);
+	}
+}
+
+Vx__Plex *plan_layout_add_shape(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
+				const struct allocate_plex *place)
+{
+	bool stripe = place->column_count > 1;
+	char name[VX_NAME_MAX + 1];
+	Vx__Plex *plex;
+
+	plan_next_name(work->after, vol->name, name);
+	plex = config_plex_add(work->after, name);
+	plex->vol_rid = vol->rid;
+	plex->is_log = place->is_log;
+	plex->layout = stripe ? VX__LAYOUT__LAYOUT_STRIPE : VX__LAYOUT__LAYOUT_CONCAT;
+	plex->columns = (uint32_t)place->column_count;
+	plex->stripe_width = stripe ? stripe_width : 0;
+	for (size_t i = 0; i < place->column[0].extent_count; i++) {
+		plex->len += place->column[0].extent[i].len * plex->columns;
+	}
+	return plex;
+}
+
+Vx__Plex *plan_layout_add_plex(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
+			       const struct allocate_plex *place)
+{
+	Vx__Plex *plex = plan_layout_add_shape(work, vol, stripe_width, place);
+
+	for (uint32_t column = 0; column < plex->columns; column++) {
+		layout_add_column(work, plex, column, &place->column[column]);
+	}
+	return plex;
+}
+
+static bool max_size_fits(const Vx__Config *config, const struct layout *layout, uint64_t len)
+{
+	struct allocation *allocation;
+	char reason[VX_REASON_MAX];
+
+	if (plan_layout_place(config, layout, len, &allocation, reason) != 0) {
+		return false;
+	}
+	allocation_free(allocation);
+	return true;
+}
+
+/* Between a size that fits and one that does not, halved until they are neighbours. */
+static uint64_t max_size_search(const Vx__Config *config, const struct layout *layout)
+{
+	size_t count;
+	struct allocate_extent *extent = allocate_free_extents(config, &count);
+	uint64_t fits = 0, free_len = 0, too_much;
+
+	for (size_t i = 0; i < count; i++) {
+		free_len += extent[i].len;
+	}
+	free(extent);
+	too_much = free_len / layout->mirrors / ALLOCATE_ALIGN_SECTORS + 1;
+	while (too_much - fits > 1) {
+		uint64_t middle = fits + (too_much - fits) / 2;
+
+		if (max_size_fits(config, layout, middle * ALLOCATE_ALIGN_SECTORS)) {
+			fits = middle;
+		} else {
+			too_much = middle;
+		}
+	}
+	return fits * ALLOCATE_ALIGN_SECTORS;
+}
+
+int plan_layout_largest(struct plan_work *work, const struct layout *layout, uint64_t *out_len)
+{
+	uint64_t len = max_size_search(work->after, layout);
+
+	if (len == 0) {
+		return plan_say(work, NO_SPACE, plan_group_name(work),
+				(unsigned long long)ALLOCATE_ALIGN_SECTORS,
+				"no free space remains with these constraints");
+	}
+	*out_len = len;
+	return 0;
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* VxVM's storage specifications: the words that choose the disks for new space. */
+#include "vxconfigd/plan/allocation/plan_storage.h"
+
+#include <string.h>
+
+#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/plan/allocation/allocate.h"
+#include "vxconfigd/plan/work/plan_sector.h"
+
+struct disk_set {
+	uint64_t rid[VX_DISKS_MAX];
+	size_t count;
+};
+
+static bool set_has(const struct disk_set *set, uint64_t rid)
+{
+	for (size_t i = 0; i < set->count; i++) {
+		if (set->rid[i] == rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void set_add(struct disk_set *set, uint64_t rid)
+{
+	if (!set_has(set, rid)) {
+		set->rid[set->count++] = rid;
+	}
+}
+
+/* Returns what follows the prefix, or NULL if the word begins otherwise. */
+static const char *word_after(const char *word, const char *prefix)
+{
+	return strncmp(word, prefix, strlen(prefix)) == 0 ? word + strlen(prefix) : NULL;
+}
+
+/* A disk that the master cannot access would make the nodes refuse the whole change. */
+static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
+{
+	if (!allocate_disk_is_ordinary(dm) || work->env == NULL) { /* A query has no env. */
+		return allocate_disk_is_ordinary(dm);
+	}
+	return plan_disk_by_id(work, dm->diskid) != NULL &&
+	       plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
+}
+
+static int enclosure_read(struct plan_work *work, const char *word, const char *name,
+			  struct disk_set *set)
+{
+	bool exists = false;
+
+	for (size_t i = 0; i < work->after->n_dm; i++) {
+		const Vx__Dm *dm = work->after->dm[i];
+		const char *value = disk_tag_value(dm, TAG_ENCLOSURE);
+
+		if (value != NULL && strcmp(value, name) == 0) {
+			exists = true;
+			if (word[0] == '!' || disk_is_candidate(work, dm)) {
+				set_add(set, dm->rid);
+			}
+		}
+	}
+	return exists ? 0 : plan_say(work, STORAGE_ENCLOSURE, word, plan_group_name(work));
+}
+
+static int word_read(struct plan_work *work, const char *word, struct disk_set *set)
+{
+	const char *name = word[0] == '!' ? word + 1 : word;
+	const char *enclosure = word_after(name, "enclr:") ?: word_after(name, "enclosure:");
+	Vx__Dm *dm = NULL;
+
+	if (enclosure != NULL) {
+		return enclosure_read(work, word, enclosure, set);
+	}
+	name = word_after(name, "dm:") ?: word_after(name, "disk:") ?: name;
+	if (strchr(name, ':') != NULL) {
+		return plan_say(work, STORAGE_CLASS, word);
+	}
+
+	int error = plan_find_disk(work, name, &dm);
+
+	if (error == 0) {
+		set_add(set, dm->rid);
+	}
+	return error;
+}
+
+int plan_storage_read(struct plan_work *work, size_t first, uint64_t *out_rid, size_t *out_count)
+{
+	const Vx__Request *request = work->request;
+	struct disk_set allowed = { .count = 0 }, excluded = { .count = 0 };
+	bool named = false;
+	size_t count = 0;
+	int error = plan_check_twice(work, first);
+
+	for (size_t i = first; error == 0 && i < request->n_operand; i++) {
+		const char *word = request->operand[i];
+
+		named |= word[0] != '!';
+		error = word_read(work, word, word[0] == '!' ? &excluded : &allowed);
+	}
+	if (error != 0) {
+		return error;
+	}
+	for (size_t i = 0; !named && i < work->after->n_dm; i++) {
+		if (disk_is_candidate(work, work->after->dm[i])) {
+			allowed.rid[allowed.count++] = work->after->dm[i]->rid;
+		}
+	}
+	for (size_t i = 0; i < allowed.count; i++) {
+		if (!set_has(&excluded, allowed.rid[i])) {
+			out_rid[count++] = allowed.rid[i];
+		}
+	}
+	if (count == 0 && first < request->n_operand) {
+		return plan_say(work, STORAGE_NONE, plan_group_name(work));
+	}
+	*out_count = count;
+	return 0;
+}

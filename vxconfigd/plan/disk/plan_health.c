@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Plans that record what the I/O has found out about disks. */
+#include "vxconfigd/plan/disk/plan_health.h"
+
+#include "base/errors.h"
+#include "base/proto.h"
+#include "vxconfigd/api/ailment.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/unreadable.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/work/plan_work.h"
+
+bool disk_ailment_changes(const Vx__Dm *dm, uint64_t ailment, bool is_over)
+{
+	if (dm->removed || ailment == VX__AILMENT__AILS_NOT ||
+	    ailment >= VX__AILMENT__AILS_MARKED) {
+		return false;
+	}
+	return is_over ? ailment == ailment_of(dm) : ailment > ailment_of(dm);
+}
+
+int plan_disk_ailment(const Vx__Config *config, uint64_t dm_rid, uint64_t ailment, bool is_over,
+		      struct plan **out_plan)
+{
+	const Vx__Dm *old = config_dm_rid(config, dm_rid);
+
+	if (old == NULL || !disk_ailment_changes(old, ailment, is_over)) {
+		return -VX_E_STALE;
+	}
+
+	Vx__Config *after = proto_clone(config);
+	Vx__Dm *dm = config_dm_rid(after, dm_rid);
+
+	dm->failing = !is_over;
+	proto_string_set(&dm->failing_reason, is_over ? "" : ailment_word((Vx__Ailment)ailment));
+	*out_plan = plan_of_change(config, after);
+	proto_free(after);
+	return 0;
+}
+
+int plan_unreadable(const Vx__Config *config, uint64_t vol_rid, struct sector_range range,
+		    bool lists, struct plan **out_plan)
+{
+	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
+
+	if (vol == NULL || range.first >= range.end || (lists && range.end > vol->len)) {
+		return -VX_E_STALE;
+	}
+
+	Vx__Config *after = proto_clone(config);
+	int error = unreadable_change(after, vol_rid, range, lists);
+
+	if (error == 0) {
+		*out_plan = plan_of_change(config, after);
+		plan_add_quiesce(*out_plan, vol_rid);
+	}
+	proto_free(after);
+	return error;
+}

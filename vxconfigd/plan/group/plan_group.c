@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Planning for disk groups: vxdg init, destroy, deport, set. Their disks: plan_disk.c. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/proto.h"
+#include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/plan/disk/plan_disk.h"
+#include "vxconfigd/plan/disk/plan_replace.h"
+#include "vxconfigd/plan/work/plan_work.h"
+
+#define GROUP_MINOR_STEP 1000
+#define GROUP_MINOR_STEPS 60
+
+static void group_fill(struct plan_work *work, const char *name, unsigned int minor_base)
+{
+	const struct plan_env *env = work->env;
+	Vx__Dg *dg = record_alloc(1, sizeof(*dg));
+	char dgid[DISK_ID_SIZE]; /* as much of the host's name as a label holds */
+
+	vx__dg__init(dg);
+	work->after->dg = dg;
+	work->after->next_rid = 1;
+	snprintf(dgid, sizeof(dgid), "%" PRIu64 ".%" PRIu64 ".%s", env->now_s, env->serial,
+		 env->host);
+	proto_string_set(&dg->name, name);
+	proto_string_set(&dg->dgid, dgid);
+	dg->shared = work->flags.shared;
+	if (dg->shared) {
+		proto_string_set(&dg->cluster, env->cluster);
+	} else {
+		proto_string_set(&dg->host, env->host);
+	}
+	/* What the original does where it has no defaults file: usable at once. */
+	dg->activation = dg->shared ? VX__ACTIVATION__ACT_SW : VX__ACTIVATION__ACT_EW;
+	dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;
+	dg->minor_base = minor_base;
+	dg->version = VX_DG_VERSION_MAX;
+	dg->marks_detaches = protocol_has(work->env->protocol, FEATURE_HEALING);
+}
+
+static int group_check_fixed(struct plan_work *work, const char *name)
+{
+	const char *coordinator = work->attrs.coordinator.text;
+
+	if (coordinator != NULL && strcmp(coordinator, "off") != 0) {
+		return plan_say(work, GROUP_NO_COORDINATOR, name);
+	}
+	return 0;
+}
+
+int plan_group_init(struct plan_work *work)
+{
+	const struct plan_env *env = work->env;
+	const char *name = work->request->operand[0];
+	unsigned int minor =
+		GROUP_MINOR_STEP * (1 + (unsigned int)(env->serial % GROUP_MINOR_STEPS));
+	int error;
+
+	if (work->before != NULL) {
+		return plan_say(work, GROUP_EXISTS, name);
+	}
+	if (!record_name_valid(name)) {
+		return plan_say(work, NAME_INVALID, name);
+	}
+	if (work->flags.shared && env->cluster[0] == '\0') {
+		return plan_say(work, NOT_CLUSTER, env->node,
+				"only a member of a cluster can make a shared disk group");
+	}
+	error = group_check_fixed(work, name);
+	if (error != 0) {
+		return error;
+	}
+	group_fill(work, name, value_or(&work->attrs.minor, minor));
+	work->plan->kind = VX__TXN_KIND__TXN_IMPORT;
+	error = plan_disk_add(work, 1);
+	if (error == 0) {
+		work->after->dg->copies = value_or(&work->attrs.nconfig, 0);
+		plan_disk_place_copies(work);
+	}
+	return error;
+}
+
+int plan_group_add_disks(struct plan_work *work)
+{
+	if (work->flags.keep) {
+		return plan_replace_add(work);
+	}
+
+	int error = plan_disk_add(work, 0);
+
+	if (error == 0) {
+		plan_disk_place_copies(work);
+	}
+	return error;
+}
+
+int plan_group_remove_disks(struct plan_work *work)
+{
+	if (work->flags.keep) {
+		return plan_replace_remove(work);
+	}
+
+	int error = plan_disk_remove(work);
+
+	if (error == 0) {
+		work->plan->label_clear = true;
+		plan_disk_place_copies(work);
+	}
+	return error;
+}
+
+/* All volumes are quiet when the group goes. */
+static void group_leave(struct plan_work *work)
+{
+	for (size_t i = 0; i < work->after->n_vol; i++) {
+		plan_quiesce(work, work->after->vol[i]->rid);
+	}
+	work->plan->kind = VX__TXN_KIND__TXN_DEPORT;
+}
+
+int plan_group_deport(struct plan_work *work)
+{
+	group_leave(work);
+	for (size_t i = 0; i < work->after->n_dm; i++) {
+		const Vx__DiskInfo *disk = plan_disk_by_id(work, work->after->dm[i]->diskid);
+
+		/* One that is not seen keeps its owner: at import the copies decide. */
+		if (disk != NULL) {
+			plan_add_label(work->plan, disk->diskid);
+		}
+	}
+	return 0;
+}
+
+int plan_group_destroy(struct plan_work *work)
+{
+	int error = 0;
+
+	group_leave(work);
+	for (size_t i = 0; i < work->after->n_dm && error == 0; i++) {
+		const Vx__Dm *dm = work->after->dm[i];
+		const Vx__DiskInfo *disk = plan_disk_by_id(work, dm->diskid);
+
+		if (disk != NULL) {
+			plan_add_label(work->plan, disk->diskid);
+		} else if (!dm->removed && !work->flags.force) {
+			error = plan_say(work, DISK_UNREACHABLE, plan_group_name(work),
+					 work->env->node, dm->name, dm->diskid,
+					 "its label would still name the destroyed group (-f destroys the group "
+					 "anyway)");
+		}
+	}
+	work->plan->label_clear = true;
+	return error;
+}
+
+int plan_group_set(struct plan_work *work)
+{
+	int error = group_check_fixed(work, plan_group_name(work));
+
+	if (work->request->n_attr == 0) {
+		return plan_say(work, USAGE,
+				"vxdg set: name an attribute: diskdetpolicy=global|local");
+	}
+	if (work->attrs.activation.text != NULL) {
+		return plan_attr_bad(work, &work->attrs.activation,
+				     "it is set separately on each node, and cannot be combined with other attributes");
+	}
+	work->after->dg->detach_policy = value_or(&work->attrs.diskdetpolicy, work->after->dg->detach_policy);
+	return error;
+}

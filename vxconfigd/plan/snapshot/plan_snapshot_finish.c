@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * V95: the last step of a refresh or a restore. The plexes record it (Plex.returned), so the master
+ * takes it if the utility is gone.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/proto.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/plan/snapshot/plan_snapshot.h"
+
+/* A mirror must be up to date too, or the volume would be left with the snapshot's plexes alone. */
+static bool volume_is_ready(const Vx__Config *config, const Vx__Vol *vol)
+{
+	bool has_mirror = false;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex->vol_rid == vol->rid && plex->returned != NULL &&
+		    plex_is_attaching(plex)) {
+			return false;
+		}
+		has_mirror |= plex_is_complete(vol, plex) && plex_role(plex) == PLEX_IS_MIRROR;
+	}
+	return has_mirror && vol->kstate == VX__KSTATE__KS_ENABLED;
+}
+
+const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex->returned != NULL && plex_is_good(plex) &&
+		    (plex->returned->is_removed ||
+		     !config_name_used(config, plex->snapshot_name)) &&
+		    volume_is_ready(config, config_vol_rid(config, plex->vol_rid))) {
+			return plex;
+		}
+	}
+	return NULL;
+}
+
+/* Returns the operand of vxsnap make that names the plex and the others of its snapshot. */
+static char *tuple_of(const Vx__Config *config, const Vx__Plex *first)
+{
+	char *tuple = NULL;
+	size_t length = 0;
+	FILE *text = open_memstream(&tuple, &length);
+
+	if (text == NULL) {
+		abort();
+	}
+	fprintf(text, "source=%s/newvol=%s/plex=%s", config_vol_rid(config, first->vol_rid)->name,
+		first->snapshot_name, first->name);
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex != first && plex_is_good(plex) &&
+		    plex_has_returned(plex, first->vol_rid, first->snapshot_name)) {
+			fprintf(text, ",%s", plex->name);
+		}
+	}
+	fclose(text);
+	return tuple;
+}
+
+Vx__Request *snapshot_last_step(const Vx__Config *config)
+{
+	const Vx__Plex *plex = snapshot_find_unfinished(config);
+
+	if (plex == NULL) {
+		return NULL;
+	}
+
+	bool removes = plex->returned->is_removed;
+	Vx__Request *request = PROTO_NEW(vx__request, Vx__Request);
+
+	proto_string_set(&request->tool, "vxsnap");
+	proto_string_set(&request->verb, removes ? "rmmir" : "make");
+	proto_string_set(&request->group, config->dg->name);
+	PROTO_ADD(request->operand, request->n_operand,
+		  removes ? proto_string(config_vol_rid(config, plex->vol_rid)->name)
+			  : tuple_of(config, plex));
+	if (removes) {
+		Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
+
+		proto_string_set(&attr->key, "plex");
+		proto_string_set(&attr->value, plex->name);
+		PROTO_ADD(request->attr, request->n_attr, attr);
+	}
+	return request;
+}

@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Planning for what an origin needs before a snapshot: a log, and snapshot mirrors. */
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/drl_size.h"
+#include "base/errors.h"
+#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/plan/allocation/plan_layout.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/snapshot/plan_snapshot.h"
+
+int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol)
+{
+	int error = plan_find_volume(work, name, out_vol)
+			    ?: plan_check_feature(work, FEATURE_SNAPSHOTS, name);
+
+	if (error != 0) {
+		return error;
+	}
+	return volume_is_flat(*out_vol) ? 0 : plan_say(work, SNAP_LAYERED, name);
+}
+
+void plan_snapshot_warn_untracked(struct plan_work *work, const Vx__Vol *vol, const char *why)
+{
+	plan_warn(work, "volume %s: %s, so a snapback will copy all of it", vol->name, why);
+}
+
+/* ---- disks ---- */
+
+/* The request with the operands VOLUME [DISK ...], in which the allocating planners read them. */
+struct placement {
+	Vx__Request request;
+	char *alloc; /* the value of alloc=, cut into names */
+};
+
+static void placement_init(struct placement *placement, const struct plan_work *work,
+			   const Vx__Vol *vol, char **disk, size_t disk_count)
+{
+	Vx__Request *request = &placement->request;
+
+	*placement = (struct placement){ .request = *work->request };
+	request->operand = NULL;
+	request->n_operand = 0;
+	PROTO_ADD(request->operand, request->n_operand, vol->name);
+	for (size_t i = 0; i < disk_count; i++) {
+		PROTO_ADD(request->operand, request->n_operand, disk[i]);
+	}
+}
+
+/* The disks are the operands after the volume, and those of alloc=DISK,DISK. */
+static void placement_read(struct placement *placement, const struct plan_work *work,
+			   const Vx__Vol *vol)
+{
+	const char *alloc = work->attrs.alloc.text;
+
+	placement_init(placement, work, vol, work->request->operand + 1,
+		       work->request->n_operand - 1);
+	placement->alloc = alloc != NULL ? proto_string(alloc) : NULL;
+	for (char *rest = placement->alloc; rest != NULL;) {
+		char *name = strsep(&rest, ",");
+
+		PROTO_ADD(placement->request.operand, placement->request.n_operand, name);
+	}
+}
+
+static void placement_free(struct placement *placement)
+{
+	free(placement->request.operand);
+	free(placement->alloc);
+}
+
+static int placement_disks(struct plan_work *work, const struct placement *placement,
+			   struct layout *layout)
+{
+	const Vx__Request *typed = work->request;
+
+	work->request = &placement->request;
+
+	int error = plan_layout_disks(work, 1, layout);
+
+	work->request = typed;
+	return error;
+}
+
+/* ---- logs ---- */
+
+static size_t volume_plex_room(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return VX_PLEXES_MAX - volume_plexes(config, vol, false) - volume_plexes(config, vol, true);
+}
+
+/* Returns 0, -VX_E_NOSPACE with a text in out_reason, or the error of a message. */
+static int logs_place(struct plan_work *work, Vx__Vol *vol, const struct placement *placement,
+		      unsigned int min, unsigned int max, char *out_reason)
+{
+	size_t room = volume_plex_room(work->after, vol);
+	struct layout layout = { .columns = 1, .vol_rid = vol->rid, .log_min = min };
+	struct allocation *allocation = NULL;
+	int error = placement_disks(work, placement, &layout);
+
+	if (error != 0) {
+		return error;
+	}
+	if (room < min) {
+		snprintf(out_reason, VX_REASON_MAX, "the volume has %d plexes", VX_PLEXES_MAX);
+		return -VX_E_NOSPACE;
+	}
+	layout.log_max = max < room ? max : (unsigned int)room;
+	if (plan_layout_place(work->after, &layout, vol->len, &allocation, out_reason) != 0) {
+		return -VX_E_NOSPACE;
+	}
+	vol->region_len = drl_region_len(vol->len);
+	for (size_t i = 0; i < allocation->plex_count; i++) {
+		Vx__Plex *log = plan_layout_add_plex(work, vol, 0, &allocation->plex[i]);
+
+		log->state = VX__PLEX_STATE__PLEX_LOG;
+		log->kstate = vol->kstate;
+		log->snapshot = true;
+	}
+	allocation_free(allocation);
+	plan_add_log(work->plan, vol->rid, false);
+	plan_quiesce(work, vol->rid);
+	return 0;
+}
+
+bool plan_snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, unsigned int count, char **disk,
+			    size_t disk_count)
+{
+	char reason[VX_REASON_MAX];
+	struct placement placement;
+
+	placement_init(&placement, work, vol, disk, disk_count);
+
+	bool placed = logs_place(work, vol, &placement, 1, count, reason) == 0;
+
+	placement_free(&placement);
+	if (!placed && disk_count > 0) {
+		placement_init(&placement, work, vol, NULL, 0);
+		placed = logs_place(work, vol, &placement, 1, count, reason) == 0;
+		placement_free(&placement);
+	}
+	return placed;
+}
+
+static void plex_discard(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
+{
+	plex_dissociate(work->after, plex, NULL);
+	config_plex_remove(work->after, plex->rid);
+	plan_quiesce(work, vol->rid);
+}
+
+void plan_snapshot_remove_logs(struct plan_work *work, Vx__Vol *vol)
+{
+	for (size_t i = work->after->n_plex; i > 0; i--) {
+		Vx__Plex *plex = work->after->plex[i - 1];
+
+		if (plex->vol_rid == vol->rid && plex->is_log && plex->snapshot) {
+			plex_discard(work, vol, plex);
+		}
+	}
+}
+
+int plan_snapshot_prepare(struct plan_work *work)
+{
+	unsigned int count = value_or(&work->attrs.ndcomirs, 0);
+	Vx__Vol *vol = NULL;
+	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
+
+	if (error == 0 && !value_or(&work->attrs.drl, true)) {
+		error = plan_attr_bad(work, &work->attrs.drl,
+				      "the FastResync map is a part of the log");
+	}
+	if (error != 0 || volume_plexes(work->after, vol, true) > 0) {
+		return error;
+	}
+
+	char reason[VX_REASON_MAX];
+	struct placement placement;
+
+	placement_read(&placement, work, vol);
+	error = logs_place(work, vol, &placement, count != 0 ? count : 1,
+			   count != 0 ? count : LAYOUT_LOGS, reason);
+	placement_free(&placement);
+	if (error == -VX_E_NOSPACE) {
+		return plan_say(work, NO_SPACE, plan_group_name(work),
+				(unsigned long long)drl_log_len(vol->len, drl_region_len(vol->len)),
+				reason);
+	}
+	return error;
+}
+
+/* ---- mirrors ---- */
+
+/* A snapshot mirror adds no lasting redundancy, so it need not lie in an enclosure of its own. */
+static int mirrors_add(struct plan_work *work, Vx__Vol *vol, const struct placement *placement)
+{
+	const Vx__Request *typed = work->request;
+	uint64_t first_rid = work->after->next_rid;
+	char *across = proto_string(vol->mirror_across);
+
+	proto_string_set(&vol->mirror_across, "");
+	work->request = &placement->request;
+
+	int error = plan_volume_mirror(work);
+
+	work->request = typed;
+	proto_string_set(&vol->mirror_across, across);
+	free(across);
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		work->after->plex[i]->snapshot |= work->after->plex[i]->rid >= first_rid;
+	}
+	return error;
+}
+
+int plan_snapshot_add_mirror(struct plan_work *work)
+{
+	struct placement placement;
+	Vx__Vol *vol = NULL;
+	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
+
+	if (error != 0) {
+		return error;
+	}
+	placement_read(&placement, work, vol);
+	error = mirrors_add(work, vol, &placement);
+	if (error == 0 && volume_plexes(work->after, vol, true) == 0 &&
+	    !plan_snapshot_add_logs(work, vol, LAYOUT_LOGS, NULL, 0)) {
+		plan_snapshot_warn_untracked(work, vol, "there is no room for a log");
+	}
+	placement_free(&placement);
+	return error == 0 ? plan_pace(work, vol) : error;
+}
+
+/* Prefers a mirror that is not up to date, and then the youngest. Returns NULL if there is none. */
+static Vx__Plex *mirror_choose(const Vx__Config *config, const Vx__Vol *vol)
+{
+	Vx__Plex *best = NULL;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		assert(plex != NULL);
+		if (plex_is_snapshot_mirror(vol, plex) &&
+		    (best == NULL || plex_is_complete(vol, best) || !plex_is_complete(vol, plex))) {
+			best = plex;
+		}
+	}
+	return best;
+}
+
+static int mirror_remove(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
+{
+	if (volume_others(work->after, vol, plex) == 0) {
+		return plan_say(work, PLEX_LAST, plex->name, vol->name);
+	}
+	plex_discard(work, vol, plex);
+	return 0;
+}
+
+int plan_snapshot_remove_mirror(struct plan_work *work)
+{
+	const char *name = work->attrs.plex.text;
+	Vx__Plex *plex = NULL;
+	Vx__Vol *vol = NULL;
+	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
+
+	if (error == 0 && name != NULL) {
+		error = plan_find_plex(work, name, &plex);
+	}
+	if (error != 0) {
+		return error;
+	}
+	if (plex != NULL && !plex_is_snapshot_mirror(vol, plex)) {
+		return plan_attr_bad(work, &work->attrs.plex,
+				     "is no snapshot mirror of this volume");
+	}
+	plex = plex != NULL ? plex : mirror_choose(work->after, vol);
+	if (plex == NULL) {
+		return plan_say(work, PLEX_FEW, vol->name, "snapshot mirrors", "");
+	}
+	error = mirror_remove(work, vol, plex);
+	/* vxsnap leaves the logs to its verb unprepare. */
+	if (error == 0 && request_is(work->request, VERB_vxassist_snapabort) &&
+	    volume_plexes(work->after, vol, false) == 1 && vol->snapshot_of == 0 &&
+	    snapshot_first(work->after, vol) == NULL) {
+		plan_snapshot_remove_logs(work, vol);
+	}
+	return error;
+}
+
+int plan_snapshot_unprepare(struct plan_work *work)
+{
+	Vx__Vol *vol = NULL;
+	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
+
+	if (error != 0) {
+		return error;
+	}
+
+	bool force = work->flags.force;
+	Vx__Vol *snapshot = snapshot_first(work->after, vol);
+	Vx__Plex *plex = mirror_choose(work->after, vol);
+
+	if (!force && (snapshot != NULL || vol->snapshot_of != 0)) {
+		return plan_say(work, SNAP_EXIST, vol->name, "snapshot",
+				snapshot != NULL ? snapshot->name : vol->name,
+				"-f makes the snapshot an ordinary volume");
+	}
+	if (!force && plex != NULL) {
+		return plan_say(work, SNAP_EXIST, vol->name, "snapshot mirror", plex->name,
+				"-f removes the snapshot mirror");
+	}
+	snapshot_untie(vol);
+	while ((snapshot = snapshot_first(work->after, vol)) != NULL) {
+		snapshot_untie(snapshot);
+	}
+	while (error == 0 && (plex = mirror_choose(work->after, vol)) != NULL) {
+		error = mirror_remove(work, vol, plex);
+	}
+	plan_snapshot_remove_logs(work, vol);
+	return error;
+}

@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Planning for volumes as objects: vxassist make and remove, vxvol set. State: plan_start.c. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/id.h"
+#include "base/proto.h"
+#include "vxconfigd/plan/allocation/mirror_across.h"
+#include "vxconfigd/plan/allocation/plan_layout.h"
+#include "vxconfigd/plan/volume/plan_permissions.h"
+#include "vxconfigd/plan/volume/plan_volume.h"
+#include "vxconfigd/plan/volume/plan_volume_tags.h"
+#include "vxconfigd/plan/work/plan_work.h"
+#include "vxconfigd/plan/volume/plan_zero.h"
+
+#define VOLUME_REMOVE_USAGE "usage: vxassist -g GROUP remove volume VOLUME ..."
+
+uint32_t volume_minor(const Vx__Config *config)
+{
+	bool *used = record_alloc(VX_VOLUMES_MAX + 1, sizeof(*used));
+	uint32_t base = config->dg->minor_base, number = 0;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		uint32_t minor = config->vol[i]->minor;
+
+		if (minor >= base && minor - base <= VX_VOLUMES_MAX) {
+			used[minor - base] = true;
+		}
+	}
+	while (used[number]) {
+		number++; /* one of VX_VOLUMES_MAX + 1 is free */
+	}
+	free(used);
+	return base + number;
+}
+
+void volume_guid(const uint8_t *random, size_t serial, char *out)
+{
+	uint8_t id[ID_BYTES];
+	char hex[ID_TEXT];
+
+	memcpy(id, random, sizeof(id));
+	id[0] ^= (uint8_t)serial;
+	id[6] = (uint8_t)((id[6] & 0x0f) | 0x40);
+	id[8] = (uint8_t)((id[8] & 0x3f) | 0x80);
+	id_text(id, sizeof(id), hex);
+	sprintf(out, "{%.8s-%.4s-%.4s-%.4s-%.12s}", hex, hex + 8, hex + 12, hex + 16, hex + 20);
+}
+
+static void plex_set_first_state(Vx__Plex *plex, const struct layout *layout)
+{
+	bool started = layout->init != LAYOUT_INIT_NONE;
+
+	plex->state = plex->is_log ? VX__PLEX_STATE__PLEX_LOG :
+		      started	   ? VX__PLEX_STATE__PLEX_ACTIVE :
+				     VX__PLEX_STATE__PLEX_EMPTY;
+	plex->kstate = started ? VX__KSTATE__KS_ENABLED : VX__KSTATE__KS_DISABLED;
+}
+
+static Vx__VolState volume_first_state(const struct layout *layout)
+{
+	switch (layout->init) {
+	case LAYOUT_INIT_NONE:
+		return VX__VOL_STATE__VOL_EMPTY;
+	case LAYOUT_INIT_ACTIVE:
+		return VX__VOL_STATE__VOL_ACTIVE;
+	case LAYOUT_INIT_SYNC:
+	case LAYOUT_INIT_ZERO:
+		return layout->mirrors > 1 ? VX__VOL_STATE__VOL_SYNC : VX__VOL_STATE__VOL_ACTIVE;
+	}
+	abort();
+}
+
+int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block)
+{
+	int error = exclusive && block ? plan_check_feature(work, FEATURE_EXCLUSIVE_BLOCK, NULL) : 0;
+
+	if (error != 0) {
+		return error;
+	}
+	if (exclusive && !vol->exclusive) {
+		plan_quiesce(work, vol->rid); /* V46: nobody opens it meanwhile */
+	}
+	vol->exclusive = exclusive;
+	vol->block = block;
+	return 0;
+}
+
+Vx__Vol *plan_volume_record(struct plan_work *work, const char *name)
+{
+	uint32_t minor = volume_minor(work->after);
+	char guid[64];
+	Vx__Vol *vol;
+
+	volume_guid(work->env->random, work->after->n_vol - work->before->n_vol, guid);
+	vol = config_vol_add(work->after, name);
+	proto_string_set(&vol->guid, guid);
+	vol->minor = minor;
+	return vol;
+}
+
+/* Without plexes. */
+static Vx__Vol *volume_add(struct plan_work *work, const char *name, uint64_t len,
+			   const struct layout *layout)
+{
+	Vx__Vol *vol = plan_volume_record(work, name);
+
+	proto_string_set(&vol->usetype, layout->usetype);
+	proto_string_set(&vol->comment, layout->comment);
+	vol->len = len;
+	vol->state = volume_first_state(layout);
+	vol->kstate = layout->init == LAYOUT_INIT_NONE ? VX__KSTATE__KS_DISABLED :
+							 VX__KSTATE__KS_ENABLED;
+	vol->read_policy = VX__READ_POLICY__READ_SELECT;
+	vol->region_len = plan_layout_region(layout, len);
+	if (vol->region_len != 0) {
+		plan_add_log(work->plan, vol->rid, false);
+		work->plan->format_dirty = layout->init != LAYOUT_INIT_ACTIVE;
+	}
+	return vol;
+}
+
+static int volume_add_flat(struct plan_work *work, const char *name, uint64_t len,
+			   const struct layout *layout, const struct allocation *allocation)
+{
+	Vx__Vol *vol = volume_add(work, name, len, layout);
+
+	for (size_t i = 0; i < allocation->plex_count; i++) {
+		plex_set_first_state(
+			plan_layout_add_plex(work, vol, layout->stripe_width, &allocation->plex[i]), layout);
+	}
+	return plan_access(work, vol, layout->exclusive, layout->block);
+}
+
+/* It has that column of each place for data, and its share of each place for logs. */
+static void subvolume_add(struct plan_work *work, const Vx__Plex *stripe, uint32_t column,
+			  const struct layout *layout, const struct allocation *allocation)
+{
+	const char *upper = config_vol_rid(work->after, stripe->vol_rid)->name;
+	char name[VX_NAME_MAX + 1];
+	uint16_t number = (uint16_t)column;
+	Vx__Vol *vol;
+
+	do {
+		snprintf(name, sizeof(name), "%.20s-L%02u", upper, ++number);
+	} while (config_name_used(work->after, name));
+	vol = volume_add(work, name, stripe->len / stripe->columns, layout);
+	vol->upper_rid = stripe->vol_rid;
+	vol->column = column;
+	for (size_t i = 0; i < allocation->plex_count; i++) {
+		struct allocate_plex place = allocation->plex[i];
+		struct allocate_extent share = place.column[0].extent[0];
+		struct allocate_column log = { &share, 1 };
+
+		share.len /= stripe->columns;
+		share.offset += column * share.len;
+		place.column = place.is_log ? &log : &place.column[column];
+		place.column_count = 1;
+		plex_set_first_state(plan_layout_add_plex(work, vol, 0, &place), layout);
+	}
+}
+
+/* V53: in the places of a mirror of stripes. */
+static int volume_add_layered(struct plan_work *work, const char *name, uint64_t len,
+			      const struct layout *layout, const struct allocation *allocation)
+{
+	struct layout top = *layout;
+	Vx__Plex *stripe;
+	Vx__Vol *vol;
+
+	if (work->after->n_vol + allocation->plex[0].column_count >= VX_VOLUMES_MAX) {
+		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
+	}
+	top.mirrors = 1;
+	top.log_max = 0;
+	vol = volume_add(work, name, len, &top);
+	vol->layered = true;
+	stripe = plan_layout_add_shape(work, vol, layout->stripe_width, &allocation->plex[0]);
+	plex_set_first_state(stripe, layout);
+	for (uint32_t column = 0; column < stripe->columns; column++) {
+		subvolume_add(work, stripe, column, layout, allocation);
+	}
+	return plan_access(work, vol, layout->exclusive, layout->block);
+}
+
+static int make_check_name(struct plan_work *work, const char *name)
+{
+	if (work->request->compat >= 2 && config_name_used(work->after, name)) {
+		return plan_say(work, VOLUME_EXISTS, name, plan_group_name(work));
+	}
+	return plan_new_name(work, name);
+}
+
+static int make_read(struct plan_work *work, struct layout *out_layout, uint64_t *out_len)
+{
+	const char *length = work->request->operand[1];
+	bool largest = strcmp(length, "maxsize") == 0;
+	int error = largest ? 0 : plan_layout_size(work, length, out_len);
+
+	error = error == 0 ? plan_layout_read(work, 2, out_layout) : error;
+	if (error == 0 && out_layout->layered && out_layout->columns == 1) {
+		error = plan_check_feature(work, FEATURE_CONCAT_MIRROR, NULL);
+	}
+	return error == 0 && largest ? plan_layout_largest(work, out_layout, out_len) : error;
+}
+
+static int make_pace(struct plan_work *work, Vx__Vol *vol)
+{
+	return vol->state == VX__VOL_STATE__VOL_SYNC ? plan_pace(work, vol) : 0;
+}
+
+/* Applies the attributes that do not concern the place of the volume. */
+static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout *layout)
+{
+	int error = plan_mirror_across(work, vol, layout->across);
+
+	error = error == 0 ? plan_permissions(work, vol) : error;
+	error = error == 0 ? plan_volume_tags_initial(work, vol) : error;
+	if (error != 0) {
+		return error;
+	}
+	return layout->init == LAYOUT_INIT_ZERO ? plan_zero_begin(work, vol) :
+						  plan_each_part(work, vol, make_pace);
+}
+
+int plan_volume_make(struct plan_work *work)
+{
+	const char *name = work->request->operand[0];
+	struct allocation *allocation;
+	char reason[VX_REASON_MAX];
+	struct layout layout;
+	uint64_t len = 0;
+	int error = make_check_name(work, name);
+
+	error = error == 0 ? make_read(work, &layout, &len) : error;
+	if (error != 0) {
+		return error;
+	}
+	if (work->after->n_vol >= VX_VOLUMES_MAX) {
+		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
+	}
+	error = plan_layout_place(work->after, &layout, len, &allocation, reason);
+	if (error != 0) {
+		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len,
+				reason);
+	}
+	error = layout.layered ? volume_add_layered(work, name, len, &layout, allocation) :
+				 volume_add_flat(work, name, len, &layout, allocation);
+	allocation_free(allocation);
+	return error == 0 ? make_finish(work, config_vol(work->after, name), &layout) : error;
+}
+
+static int volume_remove(struct plan_work *work, Vx__Vol *vol)
+{
+	int error = vol->layered ? plan_each_part(work, vol, volume_remove) : 0;
+
+	plan_quiesce(work, vol->rid);
+	config_vol_remove(work->after, vol->rid);
+	return error;
+}
+
+int plan_volume_remove(struct plan_work *work)
+{
+	const Vx__Request *request = work->request;
+	int error;
+
+	if (strcmp(request->operand[0], "log") == 0 || strcmp(request->operand[0], "mirror") == 0) {
+		return plan_plex_reduce(work);
+	}
+	if (strcmp(request->operand[0], "volume") != 0) {
+		return plan_say(work, REMOVE_WHAT, request->operand[0], plan_group_name(work));
+	}
+	if (request->n_operand == 1) {
+		return plan_say(work, USAGE, "remove volume: which? " VOLUME_REMOVE_USAGE);
+	}
+	error = plan_check_twice(work, 1);
+	for (size_t i = 1; i < request->n_operand && error == 0; i++) {
+		Vx__Vol *vol;
+
+		error = plan_find_whole(work, request->operand[i], &vol);
+		error = error == 0 ? volume_remove(work, vol) : error;
+	}
+	return error;
+}
+
+int plan_volume_set(struct plan_work *work)
+{
+	const char *comment = work->attrs.comment.text;
+	int error = 0;
+
+	if (work->request->n_attr == 0) {
+		error = plan_say(work, USAGE,
+				 "vxvol set: name an attribute: comment=TEXT, exclusive=on|off, block=on|off");
+	}
+	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
+		Vx__Vol *vol;
+
+		error = plan_find_whole(work, work->request->operand[i], &vol);
+		if (error != 0) {
+			return error;
+		}
+		if (comment != NULL) {
+			proto_string_set(&vol->comment, comment);
+		}
+		error = plan_access(work, vol, value_or(&work->attrs.exclusive, vol->exclusive),
+				    value_or(&work->attrs.block, vol->block));
+	}
+	return error;
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
+#include "vxconfigd/plan/volume/plan_zero.h"
+
+static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
+{
+	vol->zeroing = work->after->next_rid++;
+	vol->state = VX__VOL_STATE__VOL_SYNC;
+	return plan_pace(work, vol);
+}
+
+int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
+{
+	int error = plan_check_feature(work, FEATURE_ZEROING, NULL);
+
+	if (error == 0 && vol->layered) {
+		vol->zeroing = work->after->next_rid++;
+	}
+	return error == 0 ? plan_each_part(work, vol, zero_begin_flat) : error;
+}
+
+int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
+{
+	return vol->zeroing == 0 ? 0 : plan_say(work, VOLUME_ZEROING, vol->name);
+}
+
+static void zero_finish_upper(Vx__Config *config, uint64_t upper_rid)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->upper_rid == upper_rid && config->vol[i]->zeroing != 0) {
+			return;
+		}
+	}
+	config_vol_rid(config, upper_rid)->zeroing = 0;
+}
+
+bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported, size_t count)
+{
+	for (size_t i = 0; i < count && vol->zeroing != 0; i++) {
+		if (reported[i] != vol->zeroing) {
+			continue;
+		}
+		vol->zeroing = 0;
+		if (vol->upper_rid != 0) {
+			zero_finish_upper(config, vol->upper_rid);
+		}
+		return true;
+	}
+	return false;
+}

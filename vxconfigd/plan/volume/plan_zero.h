@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
+#ifndef VX_VXCONFIGD_PLAN_ZERO_H
+#define VX_VXCONFIGD_PLAN_ZERO_H
+
+#include "vxconfigd/plan/work/plan_work.h"
+
+/* Has vxiod zero a whole volume that this plan starts, with its subvolumes. Returns 0 or a message.
+ */
+int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
+
+/* Refuses a change that would take a plex or data from or to a volume that is being zeroed. */
+int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol);
+
+/*
+ * Ends the zeroing of the volume if its number is among those that vxiod reported, and that of a
+ * layered volume with its last subvolume. Returns true if it did.
+ */
+bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported, size_t count);
+
+#endif

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A volume keeps its logical sector size for life (D29). */
+#include "vxconfigd/plan/work/plan_sector.h"
+
+#include "vxconfigd/metadata/record_list.h"
+
+/* Returns 0 if this node cannot access the disk. */
+static uint32_t sector_of_disk(const struct plan_work *work, const Vx__Dm *dm)
+{
+	const Vx__DiskInfo *disk = plan_disk_by_id(work, dm->diskid);
+
+	return disk != NULL ? disk->sector_bytes : 0;
+}
+
+/* The columns of a layered volume have the sector size of the whole. 0: the plex has no volume. */
+static uint64_t sector_volume_rid(const Vx__Config *config, const Vx__Sd *sd)
+{
+	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+	const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+
+	if (vol == NULL) {
+		return 0;
+	}
+	return vol->upper_rid != 0 ? vol->upper_rid : vol->rid;
+}
+
+/* A new volume, and one of an older release, has the largest sector size of its disks. */
+static uint32_t sector_of_volume(const struct plan_work *work, uint64_t rid)
+{
+	const Vx__Config *config =
+		config_vol_rid(work->before, rid) != NULL ? work->before : work->after;
+	uint32_t bytes = config_vol_rid(work->after, rid)->sector_bytes;
+
+	if (bytes != 0) {
+		return bytes;
+	}
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (sector_volume_rid(config, config->sd[i]) == rid) {
+			uint32_t disk_bytes =
+				sector_of_disk(work, config_dm_rid(config, config->sd[i]->dm_rid));
+
+			bytes = disk_bytes > bytes ? disk_bytes : bytes;
+		}
+	}
+	return bytes;
+}
+
+bool plan_sector_fits(struct plan_work *work, const Vx__Vol *vol, const Vx__Dm *dm)
+{
+	if (vol == NULL || sector_of_disk(work, dm) <= VX_SECTOR) {
+		return true;
+	}
+
+	uint64_t rid = vol->upper_rid != 0 ? vol->upper_rid : vol->rid;
+	uint32_t bytes = sector_of_volume(work, rid);
+
+	if (bytes == 0 || sector_of_disk(work, dm) <= bytes) {
+		return true;
+	}
+	work->misfit.vol_rid = rid;
+	work->misfit.dm_rid = dm->rid;
+	return false;
+}
+
+static int sector_refuse(struct plan_work *work)
+{
+	const Vx__Dm *dm = config_dm_rid(work->after, work->misfit.dm_rid);
+
+	return plan_say(work, SECTOR_SIZE, config_vol_rid(work->after, work->misfit.vol_rid)->name,
+			sector_of_volume(work, work->misfit.vol_rid), dm->name,
+			sector_of_disk(work, dm));
+}
+
+void plan_sector_explain(struct plan_work *work)
+{
+	if (work->misfit.dm_rid != 0) {
+		sector_refuse(work);
+	}
+}
+
+static void sector_record(struct plan_work *work, uint64_t rid)
+{
+	const Vx__Vol *whole = config_vol_rid(work->after, rid);
+
+	if (whole == NULL || whole->sector_bytes != 0 ||
+	    !protocol_has(work->env->protocol, FEATURE_SECTOR_SIZE)) {
+		return;
+	}
+
+	uint32_t bytes = sector_of_volume(work, rid);
+
+	for (size_t i = 0; i < work->after->n_vol; i++) {
+		Vx__Vol *vol = work->after->vol[i];
+
+		if (vol->rid == rid || vol->upper_rid == rid) {
+			vol->sector_bytes = bytes;
+		}
+	}
+}
+
+/* Returns the volume that has the subdisk in config but not in other, or 0. */
+static uint64_t sector_changed_volume(const Vx__Config *config, const Vx__Config *other,
+				      const Vx__Sd *sd)
+{
+	size_t index = record_list_find(record_list(other, RECORD_SD), sd->rid);
+	uint64_t rid = sector_volume_rid(config, sd);
+
+	return index == other->n_sd || sector_volume_rid(other, other->sd[index]) != rid ? rid : 0;
+}
+
+int plan_sector_finish(struct plan_work *work)
+{
+	for (size_t i = 0; i < work->after->n_sd; i++) {
+		const Vx__Sd *sd = work->after->sd[i];
+		uint64_t rid = sector_changed_volume(work->after, work->before, sd);
+
+		if (rid != 0 && !plan_sector_fits(work, config_vol_rid(work->after, rid),
+						  config_dm_rid(work->after, sd->dm_rid))) {
+			return sector_refuse(work);
+		}
+		sector_record(work, rid);
+	}
+	for (size_t i = 0; i < work->before->n_sd; i++) {
+		sector_record(work, sector_changed_volume(work->before, work->after,
+							  work->before->sd[i]));
+	}
+	return 0;
+}
