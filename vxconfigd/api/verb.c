@@ -48,6 +48,20 @@ bool request_is(const Vx__Request *request, enum verb_id id)
 	       strcmp(request->tool, verb_table[id].tool) == 0;
 }
 
+void request_set_verb(Vx__Request *request, enum verb_id id)
+{
+	request->tool = (char *)verb_table[id].tool;
+	request->verb = (char *)verb_table[id].name;
+}
+
+Vx__Request request_of_verb(enum verb_id id)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request_set_verb(&request, id);
+	return request;
+}
+
 const struct verb *request_verb(const Vx__Request *request)
 {
 	const struct verb *found = NULL;

@@ -80,6 +80,9 @@ const struct verb *verb_next(const char *tool, const struct verb *verb);
 /* Returns NULL if the request has no known verb. */
 const struct verb *request_verb(const Vx__Request *request);
 bool request_is(const Vx__Request *request, enum verb_id id);
+/* These two are for a request that does not own its texts. */
+void request_set_verb(Vx__Request *request, enum verb_id id);
+Vx__Request request_of_verb(enum verb_id id);
 
 /* Returns the first flag of the request that the verb does not take, or NULL. */
 const char *verb_unknown_flag(const struct verb *verb, const Vx__Request *request);

@@ -219,13 +219,11 @@ static int restore_send(const struct restoration *restoration, Vx__Request *requ
 
 static int restore_import(const struct restoration *restoration)
 {
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(VERB_vxdg_import);
 	char *dgid = description_group(restoration->backup)->dgid;
 	bool shared = description_group(restoration->backup)->shared;
 	char *flag[] = { "s", "f" };
 
-	request.tool = "vxdg";
-	request.verb = "import";
 	request.operand = &dgid;
 	request.n_operand = 1;
 	request.flag = shared ? flag : flag + 1;
@@ -240,11 +238,9 @@ static int restore_import(const struct restoration *restoration)
 static int restore_volume(const struct restoration *restoration, Vx__Vol *vol, bool undecided)
 {
 	bool starts = !restoration->doubtful && vol->kstate == VX__KSTATE__KS_ENABLED;
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(VERB_vxvol_start);
 	int exit_code = 0;
 
-	request.tool = "vxvol";
-	request.verb = "start";
 	request.group = description_group(restoration->backup)->name;
 	request.operand = &vol->name;
 	request.n_operand = 1;

@@ -397,3 +397,11 @@ int client_call(const struct client *client, const Vx__Request *request, bool ch
 	client_tell(client, request, *out_reply);
 	return (*out_reply)->exit_code;
 }
+
+int client_list(const struct client *client, enum verb_id verb, char *group, Vx__Reply **out_reply)
+{
+	Vx__Request request = request_of_verb(verb);
+
+	request.group = group;
+	return client_call(client, &request, false, out_reply);
+}

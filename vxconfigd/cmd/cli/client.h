@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "vxha.pb-c.h"
+#include "vxconfigd/api/verb.h"
 
 struct client {
 	const char *service;	       /* IPC_CONFIGD */
@@ -38,6 +38,8 @@ void client_init(struct client *client, FILE *err);
  */
 int client_call(const struct client *client, const Vx__Request *request, bool change,
 		Vx__Reply **out_reply);
+/* As client_call(), for a question without operands. group may be "". */
+int client_list(const struct client *client, enum verb_id verb, char *group, Vx__Reply **out_reply);
 /* Asks a question and prints none of the reply's messages. 0, or the exit code after a message if no reply came. */
 int client_query(const struct client *client, const Vx__Request *request, Vx__Reply **out_reply);
 /* As client_query(), with the name of the utility that a message is to carry. */

@@ -133,10 +133,8 @@ int default_group_set(const char *tool, const char *name, bool dry_run, FILE *ou
 
 int default_group_list(const struct client *client, const char *tool, Vx__Reply **out_groups)
 {
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(VERB_vxdg_list);
 
-	request.tool = "vxdg";
-	request.verb = "list";
 	return client_query_for(client, tool, &request, out_groups);
 }
 

@@ -44,6 +44,7 @@ struct tool {
 	const char *see_also;
 	/* Letters that mean another option with compat = 2, each with its long name: "v=volume n=names". */
 	const char *vxvm_letters;
+	bool has_synonyms; /* tool_main() translates the spellings of VxVM (assist_words.h) */
 };
 
 /* Options that several utilities have in the same form. */

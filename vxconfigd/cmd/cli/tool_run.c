@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/usage.h"
@@ -130,4 +131,16 @@ int tool_run(const struct tool_io *io, const struct tool *tool, int argc, char *
 		return exit_code;
 	}
 	return tool_do(io, command, show);
+}
+
+int tool_main(const struct tool_io *io, const struct tool *tool, int argc, char **argv,
+	      int (*run)(const struct tool_io *io, const struct command *command))
+{
+	struct command *command;
+	int exit_code;
+
+	if (!(tool->has_synonyms ? assist_words_begin : tool_begin)(io, tool, argc, argv, &command, &exit_code)) {
+		return exit_code;
+	}
+	return tool_end(io, command, run(io, command));
 }

@@ -25,6 +25,10 @@ void tool_io_init(struct tool_io *io);
 int tool_run(const struct tool_io *io, const struct tool *tool, int argc, char **argv,
 	     tool_show *show);
 
+/* A utility that does its work in run(), which returns the exit code. */
+int tool_main(const struct tool_io *io, const struct tool *tool, int argc, char **argv,
+	      int (*run)(const struct tool_io *io, const struct command *command));
+
 /*
  * The parts, for utilities that ask more than once. tool_begin: true if the command is to be run,
  * else everything is done and *out_exit is the exit code.

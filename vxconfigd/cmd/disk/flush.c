@@ -22,7 +22,7 @@ static bool flush_is_first_of_group(const Vx__Reply *list, size_t index)
 static void flush_enable(const struct tool_io *io, const struct command *command,
 			 Vx__DiskInfo *listed)
 {
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(VERB_vxdg_import);
 	struct client quiet = io->client;
 	char *flag[] = { "f", "s" };
 	Vx__Reply *reply = NULL;
@@ -31,8 +31,6 @@ static void flush_enable(const struct tool_io *io, const struct command *command
 	id_make_txn(txid);
 	request.txid = (ProtobufCBinaryData){ .len = ID_BYTES, .data = txid };
 	request.command_line = command_request(command)->command_line;
-	request.tool = "vxdg";
-	request.verb = "import";
 	request.operand = &listed->group;
 	request.n_operand = 1;
 	request.flag = flag;

@@ -33,13 +33,11 @@ void plex_reader_close(struct plex_reader *reader)
 const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *group,
 				       Vx__Reply **out_reply)
 {
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(VERB_vxprint_print);
 	uint8_t txid[ID_BYTES];
 
 	id_make_txn(txid);
 	request.txid = (ProtobufCBinaryData){ sizeof(txid), txid };
-	request.tool = "vxprint";
-	request.verb = "print";
 	request.group = (char *)group;
 	*out_reply = NULL;
 	if (client_query(client, &request, out_reply) != 0 || (*out_reply)->n_group != 1) {

@@ -11,22 +11,11 @@
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/disk/device_names.h"
-
-/* Returns the exit code. The caller frees *out_reply in any case. */
-static int query(const struct tool_io *io, const Vx__Request *typed, const char *tool,
-		 const char *verb, Vx__Reply **out_reply)
-{
-	Vx__Request request = VX__REQUEST__INIT;
-
-	request.tool = (char *)tool;
-	request.verb = (char *)verb;
-	request.group = typed->group;
-	return client_call(&io->client, &request, false, out_reply);
-}
 
 static bool disk_is_in(const Vx__DiskInfo *disk, const char *group)
 {
@@ -120,20 +109,13 @@ static int tags_change(const struct tool_io *io, const struct command *command,
 		       const Vx__Reply *devices)
 {
 	Vx__Request head = *command_request(command);
-	Vx__Reply *reply = NULL;
 
 	head.n_operand = head.n_attr = 0;
 
 	Vx__Request *request = proto_clone(&head);
-	int exit_code = request_fill(io, devices, command_request(command), request);
+	int exit_code = request_fill(io, devices, command_request(command), request)
+				?: operation_run(io, request, false);
 
-	if (exit_code == 0) {
-		exit_code = client_call(&io->client, request, command_changes(command), &reply);
-	}
-	if (reply != NULL) {
-		tool_print_lines(reply, io->out);
-	}
-	proto_free(reply);
 	proto_free(request);
 	return exit_code;
 }
@@ -236,7 +218,7 @@ static int tags_list(const struct tool_io *io, const struct command *command,
 		}
 	}
 
-	int exit_code = query(io, list.typed, "vxprint", "print", &records);
+	int exit_code = client_list(&io->client, VERB_vxprint_print, list.typed->group, &records);
 
 	if (exit_code == 0) {
 		list_print(command, &list, records, io->out);
@@ -249,7 +231,7 @@ int tag_command_run(const struct tool_io *io, const struct command *command)
 {
 	const Vx__Request *typed = command_request(command);
 	Vx__Reply *devices = NULL;
-	int exit_code = query(io, typed, "vxdisk", "devices", &devices);
+	int exit_code = client_list(&io->client, VERB_vxdisk_devices, typed->group, &devices);
 
 	if (exit_code == 0) {
 		exit_code = command_is(command, VERB_vxdisk_listtag)

@@ -171,15 +171,6 @@ static bool vxdmpadm_is_change(int argc, char **argv)
 	return false;
 }
 
-static int vxdmpadm_query(const struct tool_io *io, char *tool, char *verb, Vx__Reply **out_reply)
-{
-	Vx__Request request = VX__REQUEST__INIT;
-
-	request.tool = tool;
-	request.verb = verb;
-	return client_call(&io->client, &request, false, out_reply);
-}
-
 int vxdmpadm_run(const struct tool_io *io, int argc, char **argv)
 {
 	Vx__Reply *reply = NULL;
@@ -195,9 +186,9 @@ int vxdmpadm_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxdmpadm_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	exit_code = vxdmpadm_query(io, "vxdisk", "list", &reply);
+	exit_code = client_list(&io->client, VERB_vxdisk_list, "", &reply);
 	if (exit_code == 0) {
-		exit_code = vxdmpadm_query(io, "vxprint", "print", &records);
+		exit_code = client_list(&io->client, VERB_vxprint_print, "", &records);
 	}
 	if (exit_code == 0 && reply != NULL && records != NULL) {
 		exit_code = vxdmpadm_show(io, command, reply, records);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxevac: move all subdisks off a disk. */
-#include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
@@ -29,15 +28,10 @@ const struct tool vxevac_tool = {
 	.verbless = true,
 	.example = vxevac_examples,
 	.see_also = "vxassist(8), vxdg(8), vxtask(8), vxunreloc(8), vxintro(8)",
+	.has_synonyms = true,
 };
 
 int vxevac_run(const struct tool_io *io, int argc, char **argv)
 {
-	struct command *command = NULL;
-	int exit_code = 0;
-
-	if (!assist_words_begin(io, &vxevac_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	return tool_end(io, command, operation_command(io, command));
+	return tool_main(io, &vxevac_tool, argc, argv, operation_command);
 }

@@ -42,17 +42,6 @@ struct reattach {
 	Vx__Reply *devices, *groups; /* as this node sees them */
 };
 
-static int reattach_query(const struct reattach *job, const char *tool, const char *verb,
-			  Vx__Reply **out_reply)
-{
-	Vx__Request request = *command_request(job->command);
-
-	request.tool = (char *)tool;
-	request.verb = (char *)verb;
-	request.n_operand = request.n_flag = 0;
-	return client_call(&job->io->client, &request, false, out_reply);
-}
-
 static bool disk_has_name(const struct reattach *job, const Vx__Dm *dm, const char *name)
 {
 	for (size_t i = 0; i < job->devices->n_disk; i++) {
@@ -177,9 +166,11 @@ int vxreattach_run(const struct tool_io *io, int argc, char **argv)
 
 	struct reattach job = { .io = io, .command = command };
 
-	exit_code = reattach_query(&job, "vxprint", "print", &job.groups);
-	exit_code =
-		exit_code == 0 ? reattach_query(&job, "vxdisk", "list", &job.devices) : exit_code;
+	exit_code = client_list(&io->client, VERB_vxprint_print, command_request(command)->group,
+				&job.groups);
+	exit_code = exit_code == 0 ? client_list(&io->client, VERB_vxdisk_list,
+						 command_request(command)->group, &job.devices)
+				   : exit_code;
 	exit_code = exit_code == 0 ? reattach_all(&job) : exit_code;
 	proto_free(job.groups);
 	proto_free(job.devices);

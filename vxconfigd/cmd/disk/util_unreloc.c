@@ -32,11 +32,5 @@ const struct tool vxunreloc_tool = {
 
 int vxunreloc_run(const struct tool_io *io, int argc, char **argv)
 {
-	struct command *command = NULL;
-	int exit_code = 0;
-
-	if (!tool_begin(io, &vxunreloc_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	return tool_end(io, command, operation_command(io, command));
+	return tool_main(io, &vxunreloc_tool, argc, argv, operation_command);
 }

@@ -133,7 +133,6 @@ static void sides_print(FILE *out, const Vx__Reply *reply, const char *group, bo
 
 int vxsplitlines_run(const struct tool_io *io, int argc, char **argv)
 {
-	Vx__Request request = VX__REQUEST__INIT;
 	struct command *command = NULL;
 	Vx__Reply *reply = NULL;
 	int exit_code = 0;
@@ -141,9 +140,7 @@ int vxsplitlines_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxsplitlines_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	request.tool = "vxdisk";
-	request.verb = "list";
-	exit_code = client_call(&io->client, &request, false, &reply);
+	exit_code = client_list(&io->client, VERB_vxdisk_list, "", &reply);
 	if (exit_code == 0) {
 		const char *group = command_request(command)->group;
 

@@ -460,7 +460,7 @@ static int verb_run(const struct run *run)
 	}
 }
 
-int snapshot_run(const struct tool_io *io, struct command *command)
+int snapshot_run(const struct tool_io *io, const struct command *command)
 {
 	Vx__Reply *reply = NULL;
 	const struct run run = {
@@ -469,5 +469,5 @@ int snapshot_run(const struct tool_io *io, struct command *command)
 	int exit_code = verb_run(&run);
 
 	proto_free(reply);
-	return tool_end(io, command, exit_code);
+	return exit_code;
 }

@@ -5,7 +5,7 @@
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 
-/* Runs any verb of vxsnap, or a verb snap... of vxassist. Frees command; returns the exit code. */
-int snapshot_run(const struct tool_io *io, struct command *command);
+/* Runs any verb of vxsnap, or a verb snap... of vxassist. Returns the exit code. */
+int snapshot_run(const struct tool_io *io, const struct command *command);
 
 #endif

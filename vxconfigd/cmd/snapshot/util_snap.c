@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxsnap: third-mirror snapshots of volumes. */
-#include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
@@ -34,15 +33,10 @@ const struct tool vxsnap_tool = {
 	.option = vxsnap_options,
 	.example = vxsnap_examples,
 	.see_also = "vxassist(8), vxtask(8), vxprint(8), vxintro(8)",
+	.has_synonyms = true,
 };
 
 int vxsnap_run(const struct tool_io *io, int argc, char **argv)
 {
-	struct command *command = NULL;
-	int exit_code = 0;
-
-	if (!assist_words_begin(io, &vxsnap_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	return snapshot_run(io, command);
+	return tool_main(io, &vxsnap_tool, argc, argv, snapshot_run);
 }

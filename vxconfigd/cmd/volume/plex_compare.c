@@ -165,13 +165,11 @@ static int comparison_commit(const struct comparison *comparison)
 {
 	char *operand[] = { "clean", comparison->vol->name, comparison->source->name };
 	char *flag = "o:equal";
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(VERB_vxvol_init);
 	struct client client = comparison->io->client;
 	uint8_t txid[ID_BYTES];
 
 	client.caller_tells = true;
-	request.tool = "vxvol";
-	request.verb = "init";
 	request.group = comparison->config->dg->name;
 	request.command_line = comparison->typed->command_line;
 	request.txid = (ProtobufCBinaryData){ sizeof(txid), txid };

@@ -130,7 +130,7 @@ int vxassist_run(const struct tool_io *io, int argc, char **argv)
 	case VERB_vxassist_maxgrow:
 		return tool_do(io, command, assist_show_size);
 	default:
-		return strncmp(command_verb(command)->name, "snap", strlen("snap")) == 0 ?
-			       snapshot_run(io, command) : tool_end(io, command, operation_command(io, command));
+		return tool_end(io, command, strncmp(command_verb(command)->name, "snap", strlen("snap")) == 0 ?
+					snapshot_run(io, command) : operation_command(io, command));
 	}
 }

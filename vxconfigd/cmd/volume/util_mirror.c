@@ -163,11 +163,5 @@ static int mirror_run(const struct tool_io *io, const struct command *command)
 
 int vxmirror_run(const struct tool_io *io, int argc, char **argv)
 {
-	struct command *command = NULL;
-	int exit_code = 0;
-
-	if (!tool_begin(io, &vxmirror_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	return tool_end(io, command, mirror_run(io, command));
+	return tool_main(io, &vxmirror_tool, argc, argv, mirror_run);
 }

@@ -38,11 +38,5 @@ const struct tool vxplex_tool = {
 
 int vxplex_run(const struct tool_io *io, int argc, char **argv)
 {
-	struct command *command;
-	int exit_code;
-
-	if (!tool_begin(io, &vxplex_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	return tool_end(io, command, operation_command(io, command));
+	return tool_main(io, &vxplex_tool, argc, argv, operation_command);
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxresize: resize a volume together with its file system. */
-#include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/volume/resize.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
@@ -34,15 +33,10 @@ const struct tool vxresize_tool = {
 	.verbless = true,
 	.example = vxresize_examples,
 	.see_also = "vxassist(8), vxprint(8), vxintro(8)",
+	.has_synonyms = true,
 };
 
 int vxresize_run(const struct tool_io *io, int argc, char **argv)
 {
-	struct command *command;
-	int exit_code;
-
-	if (!assist_words_begin(io, &vxresize_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	return tool_end(io, command, resize_run(io, command));
+	return tool_main(io, &vxresize_tool, argc, argv, resize_run);
 }

@@ -195,7 +195,7 @@ static uint64_t column_len(const struct allocate_want *want)
 static struct allocation *place(const Vx__Config *config, const struct allocate_want *want,
 				place_fn way)
 {
-	struct pool *pool = pool_create(config, want);
+	struct pool *pool = disk_pool_create(config, want);
 	struct allocation *allocation = record_alloc(1, sizeof(*allocation));
 	bool placed = want->data_plexes * want->columns <= pool->disk_count;
 
@@ -204,7 +204,7 @@ static struct allocation *place(const Vx__Config *config, const struct allocate_
 	}
 	placed = placed && way(pool, want, column_len(want), allocation) &&
 		 place_logs(pool, want, allocation);
-	pool_free(pool);
+	disk_pool_free(pool);
 	if (!placed) {
 		allocation_free(allocation);
 		return NULL;
@@ -345,7 +345,7 @@ static bool place_plex_across(const Vx__Config *config, const struct allocate_wa
 static int allocate_across(const Vx__Config *config, const struct allocate_want *want,
 			   struct allocation **out_allocation, char *out_reason)
 {
-	struct pool *pool = pool_create(config, want);
+	struct pool *pool = disk_pool_create(config, want);
 	struct allocation *allocation = record_alloc(1, sizeof(*allocation));
 	struct domain domain[VX_DISKS_MAX];
 	enum mirror_bar bar[VX_DISKS_MAX];
@@ -360,7 +360,7 @@ static int allocate_across(const Vx__Config *config, const struct allocate_want 
 		pool->disk[i].has_log |= bar[pool->disk[i].index] != MIRROR_FREE;
 	}
 	placed = placed && place_logs(pool, want, allocation);
-	pool_free(pool);
+	disk_pool_free(pool);
 	if (!placed) {
 		allocation_free(allocation);
 		tell_shortage_across(config, want, bar, out_reason);

@@ -92,7 +92,7 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		.disk = want->disk,
 		.disk_count = want->disk_count,
 	};
-	struct pool *pool = pool_create(config, &disks);
+	struct pool *pool = disk_pool_create(config, &disks);
 	struct allocate_column column = { 0 };
 	struct allocate_plex plex = { .column = &column, .column_count = 1 };
 	const Vx__Sd *last = more_note_disks(config, want, pool, &plex.extent_count);
@@ -109,7 +109,7 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		disk->has_data = true;
 		got += plex_take(&plex, 0, disk, want->len - got);
 	}
-	pool_free(pool);
+	disk_pool_free(pool);
 	if (got < want->len) {
 		free(column.extent);
 		if (want_is_across(&disks)) {

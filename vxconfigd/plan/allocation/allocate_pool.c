@@ -126,7 +126,7 @@ void want_bars(const Vx__Config *config, const struct allocate_want *want, bool 
 	mirror_rule_bars(config, &rule, out_bar);
 }
 
-struct pool *pool_create(const Vx__Config *config, const struct allocate_want *want)
+struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_want *want)
 {
 	struct pool *pool = record_alloc(1, sizeof(*pool));
 	size_t count, next = 0;
@@ -156,7 +156,7 @@ struct pool *pool_create(const Vx__Config *config, const struct allocate_want *w
 	return pool;
 }
 
-void pool_free(struct pool *pool)
+void disk_pool_free(struct pool *pool)
 {
 	free(pool->extent);
 	free(pool);

@@ -29,8 +29,8 @@ bool want_allows(const struct allocate_want *want, const Vx__Dm *dm);
 /* Sets out_bar for the disks of the configuration, for a new plex of that kind. */
 void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
 	       enum mirror_bar *out_bar);
-struct pool *pool_create(const Vx__Config *config, const struct allocate_want *want);
-void pool_free(struct pool *pool);
+struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_want *want);
+void disk_pool_free(struct pool *pool);
 void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, bool apart);
 /* The extent of disk that is best for len: the smallest that holds it, else the largest. */
 struct allocate_extent *disk_best_extent(struct pool_disk *disk, uint64_t len);

@@ -29,7 +29,7 @@ static void tell_set_aside(const Vx__Config *config, const struct allocate_want 
 
 void tell_shortage(const Vx__Config *config, const struct allocate_want *want, char *out_reason)
 {
-	struct pool *pool = pool_create(config, want);
+	struct pool *pool = disk_pool_create(config, want);
 	char columns[64] = "";
 	size_t used;
 
@@ -69,14 +69,14 @@ void tell_shortage(const Vx__Config *config, const struct allocate_want *want, c
 				 : "nospan and concat-mirror need each column on one disk "
 				   "(mirror-concat spans disks)");
 	}
-	pool_free(pool);
+	disk_pool_free(pool);
 	tell_set_aside(config, want, out_reason);
 }
 
 void tell_shortage_across(const Vx__Config *config, const struct allocate_want *want,
 			  const enum mirror_bar *bar, char *out_reason)
 {
-	struct pool *pool = pool_create(config, want);
+	struct pool *pool = disk_pool_create(config, want);
 	bool listed[VX_DISKS_MAX] = { false };
 	const char *untagged = NULL;
 	size_t values = 0;
@@ -117,6 +117,6 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 			 "; disk %s lacks the tag (vxdisk -g %s settag %s %s=VALUE)", untagged,
 			 config->dg->name, untagged, want->across);
 	}
-	pool_free(pool);
+	disk_pool_free(pool);
 	tell_set_aside(config, want, out_reason);
 }
