@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/api/verb.h"
+#include "tests/lifesim/derive.h"
 
 #define BACKGROUND "{||-b|-b -o slow=300,iosize=256k}"
 #define SLOWLY "-b -o slow=700,iosize=256k"
@@ -15,13 +15,14 @@
 	"layout=mirror nmirror=3 logtype=drl|layout=stripe ncol=2|layout=mirror-stripe ncol=2|" \
 	"layout=stripe-mirror ncol=2 logtype=drl|layout=concat-mirror logtype=drl}"
 
-const struct action actions[] = {
+/* A verb needs a line here if it takes something away, or if its row does not tell how to type it.
+ */
+static const struct action written[] = {
 	/* volumes */
 	{ "vxassist make", 6, "vxassist make %N %L " LAYOUT " {||init=zero|init=active}", 0 },
 	{ "vxassist remove", 2, "vxassist remove volume %V", REMOVES },
 	{ "vxedit rm", 1, "vxedit -rf rm %V", REMOVES },
 	{ "vxassist growto", 2, "vxassist growto %V %L", 0 },
-	{ "vxassist growby", 1, "vxassist growby %V 256k", 0 },
 	{ "vxassist shrinkto", 2, "vxassist -f shrinkto %V %L", 0 },
 	{ "vxassist shrinkby", 2, "vxassist -f shrinkby %V 256k", 0 },
 	/* It needs a block device, and sends the request of growto or shrinkto. */
@@ -33,16 +34,12 @@ const struct action actions[] = {
 	{ "vxvol rdpol", 1, "vxvol rdpol {round %V|select %V|prefer %V %P}", 0 },
 	{ "vxassist settag,vxassist replacetag,vxassist removetag", 1,
 	  "vxassist settag %V %N=1; vxassist replacetag %V %N t; vxassist removetag %V t", 0 },
-	{ "vxvol stop", 1, "vxvol stop %V", 0 },
 	{ "vxvol start", 3, "vxvol start %V", 0 },
 	{ "vxvol stopall,vxvol startall", 1, "vxvol stopall; vxvol startall", 0 },
-	{ "vxvol verify", 1, "vxvol {|-o fix} verify %V", 0 },
-	{ "vxvol resync", 1, "vxvol resync %V", 0 },
 	{ "vxvol maint", 1, "vxvol maint %V", IS_REFUSED },
 
 	/* mirrors and logs */
 	{ "vxassist mirror", 5, "vxassist " BACKGROUND " mirror %V", 0 },
-	{ "vxmirror mirror", 1, "vxmirror %D", 0 },
 	{ "vxassist remove", 2, "vxassist remove mirror %V", DROPS_ONE },
 	{ "vxassist remove", 3, "vxassist remove mirror %V nmirror=2", KEEPS_TWO },
 	{ "vxassist addlog", 2, "vxassist addlog %V", 0 },
@@ -64,12 +61,8 @@ const struct action actions[] = {
 	{ "vxtask abort", 1, "vxassist " SLOWLY " mirror %V; vxtask abort %V", 0 },
 
 	/* snapshots */
-	{ "vxsnap prepare", 1, "vxsnap prepare %V", 0 },
-	{ "vxsnap unprepare", 1, "vxsnap unprepare %V", 0 },
 	{ "vxsnap addmir", 3, "vxsnap " BACKGROUND " addmir %V", 0 },
 	{ "vxsnap addmir", 3, "vxsnap addmir %V; vxassist mirror %V", 0 },
-	{ "vxsnap rmmir", 1, "vxsnap rmmir %V", 0 },
-	{ "vxassist snapabort", 1, "vxassist snapabort %V", 0 },
 	{ "vxsnap make", 5, "-vxsnap addmir %V; vxsnap make source=%V/newvol=%N", 0 },
 	{ "vxsnap make", 3,
 	  "-vxsnap addmir %V nmirror=2; vxsnap make source=%V/newvol=%N/nmirror=2", 0 },
@@ -84,8 +77,6 @@ const struct action actions[] = {
 	{ "vxedit set", 1, "vxedit set mode=0640 %S; vxassist settag %S %N=1", 0 },
 	{ "vxassist snapback", 3, "vxassist " BACKGROUND " -o resyncfromreplica snapback %S",
 	  RESTORES },
-	{ "vxsnap dis", 1, "vxsnap dis %S", 0 },
-	{ "vxassist snapclear", 1, "vxassist snapclear %S", 0 },
 
 	/* subdisks */
 	{ "vxassist move", 3, "vxassist " BACKGROUND " move %V !%D", 0 },
@@ -112,8 +103,6 @@ const struct action actions[] = {
 	{ "vxedit set", 1, "vxedit set {spare|nohotuse|reserve|failing}={on|off|off} %D", 0 },
 	{ "vxdisk settag,vxdisk rmtag", 1, "vxdisk settag %D %N=1; vxdisk rmtag %D %N", 0 },
 	{ "vxdisk resize", 1, "vxdisk resize %D {|length=7m}", 0 },
-	{ "vxdisk flush", 1, "vxdisk flush %D", 0 },
-	{ "vxdg flush", 1, "vxdg flush", 0 },
 	{ "vxdg set", 1, "vxdg set diskdetpolicy={global|global|local}", 0 },
 	{ "vxdg reminor", 1, "vxdg reminor {2000|3000}", 0 },
 	/* The administrator's next step imports the group, or makes it anew. */
@@ -121,31 +110,43 @@ const struct action actions[] = {
 	{ "vxdg destroy,vxdg init", 1, "vxdg {|--dry-run|--dry-run} destroy data", ENDS_GROUP },
 };
 
-const size_t action_count = VX_COUNT_OF(actions);
-_Static_assert(VX_COUNT_OF(actions) <= ACTIONS_MAX, "ACTIONS_MAX is too small");
+struct action actions[ACTIONS_MAX];
+size_t action_count;
+_Static_assert(VX_COUNT_OF(written) <= ACTIONS_MAX, "ACTIONS_MAX is too small");
 
-static bool verb_has_action(const char *tool, const char *verb)
+static bool verb_is_written(const char *name)
 {
-	char wanted[64], listed[128];
+	char wanted[80], listed[128];
 
-	snprintf(wanted, sizeof(wanted), ",%s %s,", tool, verb);
-	for (size_t i = 0; i < action_count; i++) {
-		snprintf(listed, sizeof(listed), ",%s,", actions[i].verbs);
+	snprintf(wanted, sizeof(wanted), ",%s,", name);
+	for (size_t i = 0; i < VX_COUNT_OF(written); i++) {
+		snprintf(listed, sizeof(listed), ",%s,", written[i].verbs);
 		if (strstr(listed, wanted) != NULL) {
 			return true;
 		}
 	}
-	printf("%s %s changes a disk group, but tests/lifesim/actions.c has no action for it\n",
-	       tool, verb);
 	return false;
 }
 
-bool actions_cover_verbs(void)
+bool actions_init(void)
 {
-	bool covered = true;
+	static char name[VERB_COUNT][64], script[VERB_COUNT][256];
 
+	memcpy(actions, written, sizeof(written));
+	action_count = VX_COUNT_OF(written);
 	for (const struct verb *verb = verb_table; verb < verb_table + VERB_COUNT; verb++) {
-		covered &= !verb->changes || verb_has_action(verb->tool, verb->name);
+		snprintf(name[verb->id], sizeof(name[0]), "%s %s", verb->tool, verb->name);
+		if (!verb->changes || verb_is_written(name[verb->id])) {
+			continue;
+		}
+		if (action_count == ACTIONS_MAX ||
+		    !derive_script(verb, script[verb->id], sizeof(script[0]))) {
+			printf("%s changes a disk group, and needs an action in "
+			       "tests/lifesim/actions.c\n",
+			       name[verb->id]);
+			return false;
+		}
+		actions[action_count++] = (struct action){ name[verb->id], 1, script[verb->id], 0 };
 	}
-	return covered;
+	return true;
 }

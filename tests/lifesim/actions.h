@@ -39,10 +39,13 @@ struct action {
 	unsigned int purpose;
 };
 
-extern const struct action actions[];
-extern const size_t action_count;
+extern struct action actions[];
+extern size_t action_count;
 
-/* Prints each verb that changes a disk group and has no action. Returns true if there is none. */
-bool actions_cover_verbs(void);
+/*
+ * Fills the table. A verb that changes a disk group and has no written action gets one from its
+ * row, which may take nothing away. Returns false, after a message, if that is not possible.
+ */
+bool actions_init(void);
 
 #endif

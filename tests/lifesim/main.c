@@ -124,6 +124,14 @@ static void print_progress(const uint64_t *count)
 	printf(": %u actions, of which %u succeeded\n", drawn, succeeded);
 }
 
+static int actions_print(void)
+{
+	for (size_t i = 0; i < action_count; i++) {
+		printf("%s\n", actions[i].script);
+	}
+	return 0;
+}
+
 /* An action that is always refused would only seem to test its verb. */
 static bool actions_have_succeeded(void)
 {
@@ -174,7 +182,7 @@ static int usage(FILE *out)
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
 	      "  --coverage    fail if an action has never succeeded\n"
-	      "  --verbs       fail if a verb that changes a disk group has no action\n"
+	      "  --verbs       print the actions, also those that are derived from the verbs\n"
 	      "  --mutant      drop a rule of base/mutant.h\n"
 	      "  --mutants     fail if dropping such a rule goes unnoticed\n"
 	      "  --faults      \"all\", \"none\", or some of these kinds:\n",
@@ -241,9 +249,12 @@ int main(int argc, char **argv)
 	uint64_t seed = 0;
 	int letter = 0;
 
+	if (!actions_init()) {
+		return 1;
+	}
 	while ((letter = getopt_long(argc, argv, "", longs, NULL)) != -1) {
 		if (letter == 'v') {
-			return actions_cover_verbs() ? 0 : 1;
+			return actions_print();
 		}
 		if (letter == 'h' || letter == '?' || (letter == 'k' && !kinds_parse(optarg)) ||
 		    (letter == 'm' && !mutant_choose(optarg, &options.kinds))) {

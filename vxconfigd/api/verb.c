@@ -42,6 +42,11 @@ const struct verb *verb_next(const char *tool, const struct verb *verb)
 	return NULL;
 }
 
+bool verb_is_only(const struct verb *verb)
+{
+	return verb_next(verb->tool, verb_next(verb->tool, NULL)) == NULL;
+}
+
 bool request_is(const Vx__Request *request, enum verb_id id)
 {
 	return strcmp(request->verb, verb_table[id].name) == 0 &&
@@ -158,8 +163,7 @@ const char *verb_usage(const struct verb *verb, bool with_options, char *out, si
 	if (with_options) {
 		usage_add_options(verb, out, size);
 	}
-	/* The only verb of a utility is not typed. */
-	if (verb_next(verb->tool, verb_next(verb->tool, NULL)) != NULL) {
+	if (!verb_is_only(verb)) {
 		text_append(out, size, " %s", verb->name);
 	}
 	if (verb->operands != NULL) {

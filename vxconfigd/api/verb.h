@@ -77,6 +77,8 @@ extern const struct verb verb_table[VERB_COUNT];
 
 /* Returns the utility's next verb that can be typed, the first one after NULL, or NULL. */
 const struct verb *verb_next(const char *tool, const struct verb *verb);
+/* Returns true if its utility has no other verb, so that this one is not typed. */
+bool verb_is_only(const struct verb *verb);
 /* Returns NULL if the request has no known verb. */
 const struct verb *request_verb(const Vx__Request *request);
 bool request_is(const Vx__Request *request, enum verb_id id);
