@@ -3,7 +3,7 @@
 #
 # Follows docs/install.md word for word on three clean servers, up to the loss of a node.
 #
-#	n1, n2, n3 -- san1, san2 -- two data disks, one sbd disk
+#	n1, n2, n3 -- san1, san2 -- three data disks, one sbd disk
 #
 # The test supplies only what the page asks for: names, disks, a watchdog, the package and an apt source.
 #
@@ -68,11 +68,11 @@ follow() {
 if [ "${VM_APT:-guest}" = host ]; then
 	check "the page's apt-get commands succeed in a clean $VM_SUITE" install_on_host
 	mapfile -t commands < <(page_commands | grep -v '^all apt-get ')
-	vm_start 3 --disk "$disk" --luns 3
+	vm_start 3 --disk "$disk" --luns 4
 	check "the servers have ended their boot" on_all 'systemctl is-system-running --wait || true'
 else
 	mapfile -t commands < <(page_commands)
-	vm_start 3 --clean --luns 3
+	vm_start 3 --clean --luns 4
 	check "the servers have no cluster software" on_all '! command -v corosync pacemakerd vxdg'
 	check "the servers have the package and an apt source" provide_packages
 fi

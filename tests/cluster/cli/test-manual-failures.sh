@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=ci lab=own seconds=230
 #
-# Each failure of docs/failures.md is brought about, shows the page's symptoms, and is repaired by the page's commands.
+# Each failure of docs/failures.md and its two pages is brought about, shows their symptoms, and is repaired by their commands.
 # The data that was written first is still there at the end.
 # Nodes b and c both rejoin before a fencing fails, so that node a is the senior member and coordinates.
 #
@@ -54,6 +54,8 @@ check "the volume has data" at b "dd if=/dev/urandom of=$DEVICE bs=1M count=100 
 before=$(checksum a)
 
 page_run docs/failures.md
+page_run docs/disk-failures.md
+page_run docs/node-failures.md
 
 for node in $PAGE_NODES; do
 	check_is "node $node reads the data that was written first" "$before" "$(checksum "$node")"

@@ -149,6 +149,8 @@ START_TEST(tags_are_set_renamed_and_removed)
 	sample_do(s, "vxassist -g data removetag v a c");
 	ck_assert_uint_eq(sample_vol(s, "v")->n_tag, 0);
 	sample_refuse(s, "vxassist -g data removetag v a", MSG_VOLUME_TAG_UNKNOWN, "listtag");
+	sample_do(s, "vxassist -g data settag v owner=sales");
+	ck_assert_str_eq(volume_tag_value(sample_vol(s, "v"), "owner"), "sales");
 	sample_refuse(s, "vxassist -g data settag v a/b", MSG_TAG_INVALID, "name");
 	sample_refuse(s, "vxassist -g data settag v abcdefghijklmnopqrstuvwxyz0123456789",
 		      MSG_TAG_INVALID, "name");

@@ -11,7 +11,6 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
-#define VERBS_WITH_TAGS "settag removetag replacetag"
 #define COMMAND_LINE_BYTES 4096
 
 #define BY_A_COPY "make a volume with the new layout, and copy the data to it"
@@ -57,7 +56,7 @@ static const char *const attribute_names[] = {
 
 struct translation {
 	const char *verb;
-	bool has_disks;
+	bool has_disks, has_tags;
 	char **word; /* the new argv; each word is from the heap */
 	size_t count;
 	char **disk; /* from alloc=; they follow the other operands */
@@ -152,7 +151,7 @@ static void word_translate(struct translation *line, const char *word)
 
 	if (equals == NULL) {
 		word_add(line, word);
-	} else if (text_list_has(VERBS_WITH_TAGS, line->verb)) { /* NAME= is NAME. */
+	} else if (line->has_tags) { /* NAME= is NAME. */
 		size_t length = equals[1] == '\0' ? (size_t)(equals - word) : strlen(word);
 
 		PROTO_ADD(line->word, line->count, text_join(word, length, "", ""));
@@ -177,15 +176,27 @@ static size_t verb_read(const struct tool *tool, const struct scan *scan, const 
 	return 1;
 }
 
+/* For a verb that the utility lacks, this returns a row that allows nothing. */
+static const struct verb *row_find(const struct tool *tool, const char *name)
+{
+	static const struct verb none;
+
+	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
+		if (strcmp(verb->name, name) == 0) {
+			return verb;
+		}
+	}
+	return &none;
+}
+
 static void line_translate(struct translation *line, const struct tool *tool,
 			   const struct scan *scan, int argc, char **argv)
 {
 	size_t verb_words = verb_read(tool, scan, &line->verb), next = 0;
 	const char *usetype = NULL;
 
-	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
-		line->has_disks |= verb->has_disks && strcmp(verb->name, line->verb) == 0;
-	}
+	line->has_disks = row_find(tool, line->verb)->has_disks;
+	line->has_tags = row_find(tool, line->verb)->has_pairs;
 	if (scan_find(scan, "usetype") != NULL && text_list_has("make maxsize", line->verb)) {
 		usetype = scan_find(scan, "usetype")->argument;
 	}
@@ -226,7 +237,7 @@ static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *e
 	int exit_code = lack_refuse(tool, lacking_verbs, VX_COUNT_OF(lacking_verbs), verb, err);
 
 	for (size_t i = first; exit_code == 0 && i < scan->word_count; i++) {
-		if (strchr(scan->word[i], '=') != NULL && !text_list_has(VERBS_WITH_TAGS, verb)) {
+		if (strchr(scan->word[i], '=') != NULL && !row_find(tool, verb)->has_pairs) {
 			exit_code =
 				lack_refuse(tool, lacking_attributes,
 					    VX_COUNT_OF(lacking_attributes), scan->word[i], err);
