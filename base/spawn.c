@@ -67,7 +67,7 @@ static int function_run(const struct spawn *spawn, pid_t parent)
 
 		/* If from is fd already, dup2() leaves it marked close-on-exec. */
 		if (spawn->fd[fd] != SPAWN_KEEP &&
-		    (dup2(from, fd) < 0 || fcntl(fd, F_SETFD, 0) != 0)) {
+		    (from < 0 || dup2(from, fd) < 0 || fcntl(fd, F_SETFD, 0) != 0)) {
 			return SPAWN_NOT_RUN;
 		}
 	}

@@ -115,8 +115,9 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 static void fuse_on_release(struct fuse_device *device, struct fuse_ask *ask)
 {
 	struct opens *opens = &device->front->iod->opens;
-	struct open_entry *entry =
-		(struct open_entry *)(uintptr_t)(ask->handle & ~FUSE_HANDLE_OF_LOOP);
+	uintptr_t address = ask->handle & ~FUSE_HANDLE_OF_LOOP;
+	/* NOLINTNEXTLINE(performance-no-int-to-ptr): the kernel returns the handle as a number */
+	struct open_entry *entry = (struct open_entry *)address;
 
 	if (opens_has(opens, entry)) {
 		opens_remove(opens, entry);

@@ -66,7 +66,8 @@ static void select_all(const Vx__Config *config, const struct selection *selecti
 	for (const char *type = STAT_SELECT_ALL; *type != '\0'; type++) {
 		struct record_list list = records_of(config, *type);
 
-		for (size_t i = 0; strchr(selection->types, *type) != NULL && i < *list.count; i++) {
+		for (size_t i = 0; strchr(selection->types, *type) != NULL && i < *list.count;
+		     i++) {
 			selection->visit(selection->ctx, *type, (*list.item)[i]->name);
 		}
 	}

@@ -217,8 +217,9 @@ static size_t groups_with(const Vx__Reply *groups, const char *name, bool own_na
 	out_list[0] = '\0';
 	for (size_t i = 0; i < groups->n_group; i++) {
 		const Vx__Config *config = groups->group[i]->config;
-		bool has = config_has(config, name) ||
-			   (own_name && strcmp(config->dg->name, name) == 0);
+		/* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): a name is never NULL */
+		bool has = (own_name && strcmp(config->dg->name, name) == 0) ||
+			   config_has(config, name);
 		size_t used = strlen(out_list);
 
 		if (has || config->n_dm == 0) {

@@ -267,7 +267,8 @@ static void add_plex(struct storage *storage, size_t index)
 static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 {
 	const Vx__Config *config = storage->config;
-	size_t plex = index_of(config, RECORD_PLEX, sd->plex_rid), disk = index_of(config, RECORD_DM, sd->dm_rid);
+	size_t plex = index_of(config, RECORD_PLEX, sd->plex_rid),
+	       disk = index_of(config, RECORD_DM, sd->dm_rid);
 
 	if (disk == config->n_dm) {
 		return;

@@ -223,7 +223,7 @@ int file_system_run(const char *const *argv, char *out_output)
 	int error = fd >= 0 ? spawn_start(&spawn, &pid) : -errno;
 	int status = -1;
 
-	if (error != 0) {
+	if (fd < 0 || error != 0) {
 		snprintf(out_output, FILE_SYSTEM_OUTPUT_MAX, "%s", strerror(-error));
 	} else {
 		spawn_wait(pid, -1, &status);
