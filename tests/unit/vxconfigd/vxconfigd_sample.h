@@ -14,6 +14,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/api/feature.h"
+#include "vxconfigd/api/verb.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/metadata/record.h"
@@ -109,6 +110,8 @@ static inline void sample_split(struct sample_words *w, const char *line)
 		bool media = strcmp(w->request.tool, "vxdg") == 0 && equals != NULL &&
 			     strncmp(word, "nconfig=", 8) != 0 && strncmp(word, "cds=", 4) != 0 &&
 			     strncmp(word, "minor=", 6) != 0 && strcmp(w->request.verb, "set") != 0;
+		bool tag = strcmp(w->request.tool, "vxassist") == 0 && request_verb(&w->request) != NULL &&
+			   request_verb(&w->request)->has_pairs;
 
 		if (strcmp(word, "-g") == 0) {
 			w->request.group = strtok_r(NULL, " ", &save);
@@ -123,7 +126,7 @@ static inline void sample_split(struct sample_words *w, const char *line)
 			w->flag[w->request.n_flag++] = word + 1;
 		} else if (w->request.verb[0] == '\0') {
 			w->request.verb = word;
-		} else if (equals != NULL && !media) {
+		} else if (equals != NULL && !media && !tag) {
 			Vx__Attr *attr = &w->attr[w->request.n_attr];
 
 			vx__attr__init(attr);
