@@ -40,6 +40,21 @@ static inline void bits_put_all(uint64_t *map, uint32_t bits, bool set)
 	}
 }
 
+/* Returns the bits of that word which lie in [first, end). */
+static inline uint64_t bits_mask(size_t word, uint32_t first, uint32_t end)
+{
+	uint64_t mask = word == first / 64 ? UINT64_MAX << (first % 64) : UINT64_MAX;
+
+	return word == end / 64 ? mask & ~(UINT64_MAX << (end % 64)) : mask;
+}
+
+static inline void bits_put_range(uint64_t *map, uint32_t first, uint32_t end, bool set)
+{
+	for (size_t word = first / 64; first < end && word < bits_words(end); word++) {
+		map[word] = set ? map[word] | bits_mask(word, first, end) : map[word] & ~bits_mask(word, first, end);
+	}
+}
+
 static inline uint32_t bits_count(const uint64_t *map, uint32_t bits)
 {
 	uint32_t count = 0;

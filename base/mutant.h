@@ -235,10 +235,32 @@
 	X(V74_BUDGET, "the I/O threads hold no more chunks than the pool has") \
 	X(V75_KEEP, "a request with a timed-out transfer stays with its volume") \
 	X(V76_IN_USE, "a chunk is released only when all of its requests are free") \
-	X(V76_PINNED, "a chunk is unregistered before it is released")
+	X(V76_PINNED, "a chunk is unregistered before it is released") \
+	X(V111_MARKED, "the grains of a marked region are not saved") \
+	X(V111_FLUSH, "the entries are durable before their coarse bit is cleared") \
+	X(V111_FAILED, "a coarse bit stays unless all log plexes have its entries") \
+	X(V112_COARSE, "a coarse bit counts as written") \
+	X(V112_UNION, "the coarse bits of all log plexes count") \
+	X(V112_FOLD, "the recovery map takes over the coarse bits of a departed node") \
+	X(V112_SAVE, "those bits are cleared only when they have entries") \
+	X(V112_FOUND, "a node saves the coarse bits that it finds in its slot") \
+	X(V113_DAMAGE, "a damaged block of a change map counts as written") \
+	X(V113_KEEP, "a save keeps the other entries of its blocks") \
+	X(V114_HELD, "what the volume held before its change maps counts as written") \
+	X(V114_ORDER, "a discard outweighs only the writes of earlier generations") \
+	X(V115_ACK, "the owner learns the unsaved grains of a window") \
+	X(V115_HOLE, "a plex that is being attached gets zeroes for unwritten grains") \
+	X(V115_LENGTH, "a detached plex lacks the space that was new or blank") \
+	X(V116_SOURCE, "the source of blank space is zeroed too") \
+	X(V116_READ, "blank space that was read stays as it is") \
+	X(V116_PART, "a blank grain that is discarded in part counts as written") \
+	X(V116_COARSE, "blank space that is copied for a coarse bit counts as written for good") \
+	X(V117_COPY, "a new log plex gets the change maps") \
+	X(V117_CONVERT, "a converted log keeps the changes of its generation")
 
 /* The same for the simulator of a disk group's life: X(name, what is dropped). */
 #define LIFE_MUTANTS(X) \
+	X(V110_CHOSEN, "the change maps end when an administrator chooses a plex") \
 	X(D39_NEWER, "a disk that went on without the others is not used") \
 	X(D40_REFUSE, "an import that sees both sides is refused") \
 	X(D41_HOLDER, "a clone of a host is another holder of the leases") \

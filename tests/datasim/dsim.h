@@ -16,6 +16,7 @@
 
 #include "base/ipc.h"
 #include "tests/sim/turns.h"
+#include "volio/config/volconf.h"
 #include "volio/volume/iod.h"
 #include "vxha.pb-c.h"
 
@@ -34,7 +35,8 @@
 /* X(name): what may go wrong, or is done, before the n-th event */
 #define DSIM_FAULTS(X) \
 	X(CRASH) X(CRASH_ALL) X(POWER_LOSS) X(PAUSE) X(LEAVE) X(LEAVE_ALL) X(ABORT) X(MASTER) X(DISK_WRITES) X(DISK_READS) X(DISK_FLUSH) \
-	X(DETACH) X(ATTACH) X(GROW) X(SHRINK) X(LOG) X(RESTING) X(VERIFY) X(STOP_VOLUME) X(DISK_HANGS)
+	X(DETACH) X(ATTACH) X(GROW) X(SHRINK) X(LOG) X(RESTING) X(VERIFY) X(STOP_VOLUME) X(DISK_HANGS) \
+	X(MIRROR) X(UPGRADE)
 
 enum dsim_fault_kind {
 #define DSIM_FAULT_ENUM(name) FAULT_##name,
@@ -97,7 +99,7 @@ struct dsim {
 	struct dsim_fault fault[DSIM_FAULTS_MAX];
 	size_t fault_count, fault_next;
 	uint64_t hangs_until; /* the last transfer that hangs */
-	bool over, healing;
+	bool over, healing, disks_failed;
 	char failure[300];
 	uint64_t coverage[FAULT_COUNT];
 	uint64_t writes, reads, views, changes, resyncs; /* how much happened */
@@ -231,6 +233,7 @@ void configd_ends(uint32_t node, bool equal);
 void configd_closed(void);	    /* the view */
 bool configd_may_stop(void);	    /* nothing is being committed (R9) */
 void configd_make_volume(void);
+void configd_upgrade(void); /* to the protocol with change maps; a log without them is converted */
 void configd_command(const char *format, ...) __attribute__((format(printf, 1, 2)));
 bool configd_is_idle(void);
 /* Is there a log of a change that was given up? It counts as all dirty (V33), until somebody folds it. */
@@ -303,6 +306,14 @@ void check_told_equal(void);
 bool check_is_equal(void);
 /* What a plex has in a sector of the volume. */
 const uint8_t *check_sector(uint64_t sector);
+
+/* ---- dsim_maps.c ---- */
+
+void maps_init(void);
+void maps_config(const Vx__Config *stored, volconf_disk_fn *find); /* it changed */
+void maps_check(void);
+/* Is nothing blank, and nothing left to save? */
+bool maps_are_settled(void);
 
 /* ---- dsim_main.c ---- */
 

@@ -4,7 +4,7 @@
  *
  * For each sector all values are remembered that it may have: those of writes that are under way, or of which nobody
  * knows what became of them, and what was there when the last write was acknowledged. Each node writes in blocks of
- * its own (who writes what is up to the applications), and reads everywhere.
+ * its own, or in some runs wherever no other node is writing (that is up to the applications). It reads everywhere.
  *
  *   - an acknowledged write ends what was over before it began;
  *   - a value that was read, and is not being written, ends all others that are not being written either: it does not
@@ -52,7 +52,7 @@ static struct client client[DSIM_NODES_MAX + 1][CLIENTS];
 static uint64_t sectors, resized, writes;
 static uint64_t moment; /* counts what begins and ends */
 static uint32_t run; /* so many blocks in a row belong to one node */
-static bool stops, closes, reads_fail;
+static bool stops, closes, reads_fail, shares;
 static bool source_lost; /* since the last loss of power: what others had copied from it may be in their caches only */
 
 void app_init(void)
@@ -62,6 +62,7 @@ void app_init(void)
 	moment = 1;
 	run = 1 + (uint32_t)dsim_below(3);
 	stops = closes = reads_fail = source_lost = false;
+	shares = dsim_chance(40);
 }
 
 /* ---- values ---- */
@@ -322,7 +323,22 @@ static void client_done(struct io_request *request, int error)
 
 static bool block_is_of(uint64_t block, uint32_t node)
 {
-	return block / run % dsim.nodes + 1 == node;
+	return shares || block / run % dsim.nodes + 1 == node;
+}
+
+static bool write_meets_other_node(const struct client *of)
+{
+	const uint64_t unit = VX_BLOCK / VX_SECTOR;
+
+	for (uint32_t at = 0; at < (DSIM_NODES_MAX + 1) * CLIENTS; at++) {
+		const struct client *other = &client[at / CLIENTS][at % CLIENTS];
+
+		if (other->node != of->node && client_writes(other, other->from) &&
+		    other->from / unit * unit < of->from + of->length && of->from / unit * unit < other->from + other->length) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* Somewhere in the blocks of this node. */
@@ -398,7 +414,8 @@ static void client_goes(void *ctx, uint64_t arg)
 		return;
 	}
 	client_choose(of);
-	if ((of->kind != IO_READ && !write_has_room(of)) || (request = rivals_request_get(vio)) == NULL) {
+	if ((of->kind != IO_READ && (!write_has_room(of) || write_meets_other_node(of))) ||
+	    (request = rivals_request_get(vio)) == NULL) {
 		client_again(of);
 		return;
 	}

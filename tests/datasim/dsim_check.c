@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/map_size.h"
 #include "base/proto.h"
 #include "tests/datasim/dsim.h"
 #include "base/bits.h"
@@ -49,6 +50,7 @@ void check_init(void)
 	if (c.conf != NULL) {
 		volconf_free(NULL, c.conf);
 	}
+	maps_init();
 	memset(&c, 0, sizeof(c));
 	for (int i = 0; i < DSIM_DISKS_MAX; i++) {
 		c.disk[i].fd = i;
@@ -191,11 +193,15 @@ static void check_since(const Vx__Config *config)
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 
-		if (plex->since != 0 && (plex->since != vol->since || plex_is_good(plex))) {
+		if (plex->since != 0 && (plex_is_good(plex) || (volume_has_maps(config, vol) ? plex->since > vol->generation :
+												  plex->since != vol->since))) {
 			dsim_fail("SINCE %s cannot lack generation %d", plex->name, (int)plex->since);
 		}
 		log = log || plex->state == VX__PLEX_STATE__PLEX_LOG;
 		lacked = lacked || plex->since != 0;
+	}
+	if (volume_has_maps(config, vol) && (!log || vol->since != 0)) {
+		dsim_fail("SINCE the change maps should have ended (V110)");
 	}
 	if (vol->since != 0 && (!log || !lacked || vol->since_epoch != config->epoch)) {
 		dsim_fail("SINCE generation %d should have ended", (int)vol->since);
@@ -233,6 +239,7 @@ void check_config(void)
 		c.conf = NULL;
 	}
 	c.differs = c.may = 0;
+	maps_config(config, check_disk);
 	if (config->n_vol == 0) {
 		proto_free(config);
 		return;
@@ -326,7 +333,7 @@ bool check_is_map(uint32_t disk, uint64_t offset)
 
 	for (uint32_t i = 0; c.conf != NULL && i < c.conf->logs; i++) {
 		if (plex_place(&c.conf->log[i].layout, disk, offset, VX_BLOCK, &from, &to)) {
-			return from >= VX_BLOCK;
+			return from >= VX_BLOCK && (from / VX_BLOCK <= MAPS || dsim_chance(50));
 		}
 	}
 	return false;
@@ -404,6 +411,7 @@ void check_event(void)
 		}
 	}
 	check_known();
+	maps_check();
 }
 
 void check_told_equal(void)
@@ -429,6 +437,6 @@ bool check_is_equal(void)
 		}
 	}
 	/* what only one log has to recover is older than what the others say (V14): all power was lost between them */
-	return c.conf != NULL && c.differs == 0 && marked == 0 &&
+	return c.conf != NULL && c.differs == 0 && marked == 0 && maps_are_settled() &&
 	       ((recover & ~c.uncleared) == 0 || recover == UINT64_MAX);
 }

@@ -16,6 +16,8 @@
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/protocol/quiesce.h"
 #include "vxconfigd/metadata/since.h"
 
@@ -31,6 +33,7 @@ struct want {
 	uint64_t attach[VX_PLEXES_MAX];
 	size_t attaches;   /* or these have ended, */
 	uint64_t verified; /* or that comparison */
+	bool converts;	   /* or the log is to get change maps */
 };
 
 static struct {
@@ -84,6 +87,9 @@ void configd_init(void)
 	sample_do(c.s, "vxdg -s init data d0=dev0 d1=dev1 d2=dev2 d3=dev3 d4=dev4");
 	if (dsim_chance(30)) {
 		sample_do(c.s, "vxdg -g data set diskdetpolicy=local");
+	}
+	if (dsim_chance(25)) {
+		c.s->env.protocol = feature_protocol(FEATURE_CHANGE_MAPS) - 1;
 	}
 	configd_make_volume();
 }
@@ -318,6 +324,7 @@ static void txn_format_next(void)
 	format.vol_rid = c.plan->format_log[c.format_next].vol_rid;
 	format.fold = c.plan->format_log[c.format_next].fold;
 	format.dirty = c.plan->format_dirty;
+	format.is_new = c.s->config->n_vol == 0;
 	format.n_path = configd_paths(&format.path);
 	msg.body_case = VX__IPC__BODY_IOD_FORMAT_LOG;
 	msg.iod_format_log = &format;
@@ -406,6 +413,9 @@ static bool want_plan(const struct want *want, struct plan **out_plan)
 		}
 		return plan_detach(config, volume, want->plex_rid, out_plan) == 0;
 	}
+	if (want->converts) {
+		return plan_maps_convert(config, &c.s->env, out_plan) == 0;
+	}
 	if (want->verified != 0) {
 		return plan_verified(config, volume, want->verified, out_plan) == 0;
 	}
@@ -439,6 +449,7 @@ void configd_kick(void)
 		dsim_trace(0, "txn %llu begins: %s", (unsigned long long)c.txid,
 			   want.command[0] != '\0' ? want.command :
 			   want.plex_rid != 0	   ? "a plex failed" :
+			   want.converts	   ? "the log is converted" :
 						     "a resync ended");
 		c.current = want;
 		txn_begin(plan);
@@ -467,6 +478,16 @@ void configd_command(const char *format, ...)
 	va_start(args, format);
 	vsnprintf(want.command, sizeof(want.command), format, args);
 	va_end(args);
+	want_add(&want);
+}
+
+void configd_upgrade(void)
+{
+	struct want want;
+
+	memset(&want, 0, sizeof(want));
+	want.converts = true;
+	c.s->env.protocol = VX_PROTOCOL_MAX;
 	want_add(&want);
 }
 
@@ -582,6 +603,7 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 	}
 	c.members = members;
 	c.master = master;
+	maps_carry(config, epoch, c.s->env.protocol, true);
 	since_carry(config, epoch, false);
 	if (joiners != 0 || c.loaded == 0) {
 		before = proto_clone(config);

@@ -16,7 +16,7 @@
 #include "volio/volume/volume.h"
 
 #define DISK_FROM (65536 * (uint64_t)VX_SECTOR) /* where the public region begins */
-#define DISK_BYTES (1024 * 1024)		/* that are used of it, at most */
+#define DISK_BYTES (4096 * 1024)		/* that are used of it, at most */
 #define DISK_SECTORS (DISK_BYTES / VX_SECTOR)
 #define DISK_PAGES (DISK_BYTES / VX_BLOCK)
 
@@ -51,7 +51,9 @@ void disk_init(void)
 				disk->fresh[page] = true;
 			}
 		}
-		memset(disk->since, 0, sizeof(disk->since));
+		if (disk->first < disk->end) {
+			memset(disk->since + disk->first, 0, (disk->end - disk->first) * sizeof(disk->since[0]));
+		}
 		disk->first = DISK_SECTORS;
 		disk->end = 0;
 		memset(disk->broken, 0, sizeof(disk->broken));
@@ -240,6 +242,7 @@ static uint64_t disk_hang(const struct dsim_io *io)
 		return 0;
 	}
 	dsim.hangs_until = dsim.now + DSIM_HANG_MAX;
+	dsim.disks_failed = true;
 	dsim.node[io->node].hang_us = 0;
 	return us;
 }
@@ -296,7 +299,7 @@ void disk_power_loss(void)
 	for (uint32_t index = 0; index < DSIM_DISKS_MAX; index++) {
 		struct dsim_disk *disk = &disks[index];
 
-		for (size_t i = 0; i < DISK_SECTORS; i++) {
+		for (size_t i = disk->first; i < disk->end; i++) {
 			size_t at = i * VX_SECTOR;
 
 			if (disk->since[i] == 0) {
@@ -318,6 +321,7 @@ void disk_power_loss(void)
 void disk_break(uint32_t disk, enum dsim_io_kind kind, uint32_t nodes)
 {
 	disks[disk].broken[kind] |= nodes;
+	dsim.disks_failed = true;
 }
 
 void disk_mend_all(void)

@@ -227,6 +227,16 @@ static void fault_do(const struct dsim_fault *fault)
 			fault_stop_volume(NULL, 100);
 		}
 		return;
+	case FAULT_MIRROR: /* on a disk that is full of other data */
+		if (how % 3 == 0) {
+			configd_command("vxplex -g data -o rm dis %s", fault_plex(how / 3, false));
+		} else {
+			configd_command("vxassist -g data %s v", how % 3 == 1 ? "mirror" : "addlog");
+		}
+		return;
+	case FAULT_UPGRADE:
+		configd_upgrade();
+		return;
 	case FAULT_COUNT:
 		return;
 	}

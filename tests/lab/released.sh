@@ -213,9 +213,10 @@ mirrors_are_equal() {
 }
 
 # What no upgrade may change: the records with their places on the disks, and the ids of groups and disks.
+# The logs are left out: they get change maps after the upgrade, and grow for that.
 layout_print() {
 	on "$1" sh -ec 'for group in data more; do
-		vxprint -g $group -ht | awk "\$1 ~ /^(dg|sd|sv)\$/ { print } \$1 ~ /^(v|pl)\$/ { print \$1, \$2, \$3, \$6, \$7 }"
+		vxprint -g $group -ht | grep -v " LOG " | awk "\$1 ~ /^(dg|sd|sv)\$/ { print } \$1 ~ /^(v|pl)\$/ { print \$1, \$2, \$3, \$6, \$7 }"
 	done'
 }
 

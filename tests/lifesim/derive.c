@@ -21,6 +21,7 @@
 #define TAG_NAME CHOICE("disk", NULL)
 #define COPY_COUNT CHOICE("default all", NULL)
 #define ALIGNED_SIZE(high, hint) CHOICE("64k", NULL)
+#define POWER_OF_TWO(low, high, hint) CHOICE("64k", NULL)
 
 static const struct attribute {
 	const char *key, *values;

@@ -41,18 +41,43 @@ struct layout_place layout_place(const struct layout *layout, uint64_t offset, u
 				      layout_least(length, layout->stripe - inside) };
 }
 
-struct layout_extent layout_map(const struct layout *layout, uint64_t offset, uint64_t length)
+static struct layout_extent layout_extent_at(const struct layout *layout, struct layout_place place)
 {
-	assert(offset < layout->length && length > 0);
-
-	struct layout_place place =
-		layout_place(layout, offset, layout_least(length, layout->length - offset));
 	const struct layout_sd *sd = layout_find(&layout->column[place.column], place.offset);
 	uint64_t inside = place.offset - sd->start;
 
 	assert(place.offset >= sd->start && inside < sd->length);
 	return (struct layout_extent){ sd->disk, sd->subdisk, sd->disk_offset + inside,
 				       layout_least(place.length, sd->length - inside) };
+}
+
+struct layout_extent layout_map(const struct layout *layout, uint64_t offset, uint64_t length)
+{
+	assert(offset < layout->length && length > 0);
+	return layout_extent_at(layout, layout_place(layout, offset, layout_least(length, layout->length - offset)));
+}
+
+/* Returns how many bytes of the column lie below that offset of a stripe. */
+static uint64_t layout_column_below(const struct layout *layout, uint32_t column, uint64_t offset)
+{
+	uint64_t row = layout->stripe * layout->columns, before = layout->stripe * column;
+
+	return offset / row * layout->stripe + layout_least(offset % row - layout_least(offset % row, before), layout->stripe);
+}
+
+struct layout_extent layout_map_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done)
+{
+	assert(done < length);
+	for (uint32_t column = 0; layout->columns > 1 && column < layout->columns; column++) {
+		uint64_t first = layout_column_below(layout, column, offset);
+		uint64_t part = layout_column_below(layout, column, offset + length) - first;
+
+		if (done < part) {
+			return layout_extent_at(layout, (struct layout_place){ column, first + done, part - done });
+		}
+		done -= part;
+	}
+	return layout_map(layout, offset + done, length - done);
 }
 
 static int layout_sd_compare(const void *a, const void *b)

@@ -50,6 +50,9 @@ struct layout_place layout_place(const struct layout *layout, uint64_t offset, u
 /* The extent at offset (< length of the plex), at most length bytes of it. */
 struct layout_extent layout_map(const struct layout *layout, uint64_t offset, uint64_t length);
 
+/* The same for a range that is taken column by column: the extent that follows its first done bytes. */
+struct layout_extent layout_map_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done);
+
 /* Puts subdisks in order and checks V1 for the first length bytes. false: holes, overlaps, no
  * stripe width. */
 bool layout_check(struct layout *layout, uint64_t length);

@@ -9,6 +9,7 @@
 
 #include "base/drl_size.h"
 #include "base/errors.h"
+#include "base/map_size.h"
 
 struct volconf_build {
 	const struct volconf_index *index;
@@ -188,6 +189,7 @@ static int volconf_layout(struct volconf_build *build, const Vx__Plex *plex,
 	out->rid = plex->rid;
 	out->attach = plex->attach;
 	out->since = plex->since;
+	out->lacks_from = plex->since_len != 0 ? plex->since_len * VX_SECTOR : UINT64_MAX;
 	snprintf(out->name, sizeof(out->name), "%s", plex->name);
 	layout->columns =
 		plex->layout == VX__LAYOUT__LAYOUT_STRIPE && plex->columns > 0 ? plex->columns : 1;
@@ -238,7 +240,9 @@ static int volconf_unreadable(struct volconf_build *build, const Vx__Plex *plex)
 static int volconf_plexes(struct volconf_build *build)
 {
 	struct volconf *conf = build->conf;
-	uint64_t log_bytes = drl_log_len(build->vol->len, build->vol->region_len) * VX_SECTOR;
+	const Vx__Vol *vol = build->vol;
+	uint64_t log_bytes = VX_SECTOR * (conf->maps.id != 0 ? map_log_len(vol->len, vol->region_len, vol->grain_len) :
+								drl_log_len(vol->len, vol->region_len));
 
 	const struct volconf_key *cursor = NULL;
 	const Vx__Plex *plex;
@@ -290,7 +294,31 @@ static uint64_t volconf_since(const struct volconf_build *build, uint32_t region
 	bool counts = vol->since_epoch == build->index->config->epoch && build->conf->logs > 0 &&
 		      drl_changes_unit(regions) != 0;
 
+	if (build->conf->maps.id != 0) {
+		return build->conf->logs > 0 ? build->conf->maps.id : 0;
+	}
 	return counts ? vol->since : 0;
+}
+
+static int volconf_read_maps(struct volconf_build *build)
+{
+	const Vx__Vol *vol = build->vol;
+
+	if (!volume_has_maps(build->index->config, vol)) {
+		return 0;
+	}
+	if (map_log_len(vol->len, vol->region_len, vol->grain_len) == 0 || vol->generation < vol->maps) {
+		return volconf_refuse(build, -VX_E_INVAL, "invalid change maps", "");
+	}
+	build->conf->maps = (struct volconf_maps){
+		.id = vol->maps,
+		.generation = vol->generation,
+		.grain_bytes = vol->grain_len * VX_SECTOR,
+		.unwritten_from = vol->unwritten_from * VX_SECTOR,
+		.blank = vol->blank,
+		.blank_from = vol->blank_from * VX_SECTOR,
+	};
+	return 0;
 }
 
 /* The names become a path and an export's name. */
@@ -355,12 +383,12 @@ static int volconf_fill(struct volconf_build *build)
 	}
 	conf->region_bytes = region * VX_SECTOR;
 	conf->enabled = vol->kstate == VX__KSTATE__KS_ENABLED;
-	if (conf->enabled) {
-		int rc = volconf_plexes(build);
 
-		if (rc != 0) {
-			return rc;
-		}
+	int rc = volconf_read_maps(build);
+
+	rc = rc == 0 && conf->enabled ? volconf_plexes(build) : rc;
+	if (rc != 0) {
+		return rc;
 	}
 	qsort(conf->plex, conf->written, sizeof(conf->plex[0]), volconf_plex_compare);
 	qsort(conf->log, conf->logs, sizeof(conf->log[0]), volconf_plex_compare);
@@ -502,7 +530,7 @@ static bool volconf_plexes_are_same(const struct volconf *a, const struct volcon
 		return false;
 	}
 	for (uint32_t i = 0; i < count; i++) {
-		if (x[i].rid != y[i].rid || x[i].attach != y[i].attach || strcmp(x[i].name, y[i].name) != 0 ||
+		if (x[i].rid != y[i].rid || x[i].attach != y[i].attach || (x[i].filling && x[i].since != y[i].since) || strcmp(x[i].name, y[i].name) != 0 ||
 		    !volconf_layout_is_same(a, &x[i].layout, b, &y[i].layout)) {
 			return false;
 		}
@@ -552,6 +580,7 @@ struct volconf_run volconf_next_run(const struct volconf *conf, uint64_t offset,
 bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 {
 	return volconf_unreadable_is_same(a->unreadable, b->unreadable) &&
+	       memcmp(&a->maps, &b->maps, sizeof(a->maps)) == 0 &&
 	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
 	       a->prefer == b->prefer && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&

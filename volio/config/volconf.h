@@ -28,6 +28,7 @@ struct volconf_plex {
 	bool filling;	 /* that attach goes on */
 	bool sparse;	 /* it is the target of a move, and has holes (V82) */
 	uint64_t since;	 /* the generation that it lacks, if that is the volume's (V40) */
+	uint64_t lacks_from; /* with change maps: it also lacks all bytes from here on */
 	char name[VX_NAME_MAX + 1];
 	struct layout layout;
 };
@@ -43,6 +44,14 @@ struct volconf_subdisk {
 struct volconf_permissions {
 	char user[VOLCONF_OWNER_SIZE], group[VOLCONF_OWNER_SIZE]; /* a name or a number; "": root */
 	uint32_t mode;
+};
+
+/* The change maps of a volume (V110). All zeroes: it has none. */
+struct volconf_maps {
+	uint64_t id, generation;
+	uint64_t grain_bytes;
+	uint64_t unwritten_from; /* V114 */
+	uint64_t blank, blank_from; /* V116 */
 };
 
 struct volconf {
@@ -81,7 +90,8 @@ struct volconf {
 	uint32_t subdisks;
 	uint64_t region_bytes; /* also of a volume without a log: unit of its resync */
 	uint32_t regions;      /* 0: one plex, nothing to keep equal, and none that was detached lately */
-	uint64_t since;	       /* generation of changes that the log keeps (V38); 0: none */
+	uint64_t since;	       /* generation of changes that the log keeps (V38), or the id of its change maps; 0: none */
+	struct volconf_maps maps;
 	struct sector_ranges *unreadable; /* V98; NULL: none */
 };
 
@@ -131,6 +141,16 @@ static inline bool volconf_has_unreadable(const struct volconf *conf, uint64_t o
 	return conf->unreadable != NULL &&
 	       sector_ranges_find(conf->unreadable,
 				  (struct sector_range){ offset / VX_SECTOR, (end + VX_SECTOR - 1) / VX_SECTOR }) != NULL;
+}
+
+static inline bool volconf_has_maps(const struct volconf *conf)
+{
+	return conf->maps.id != 0 && conf->logs > 0;
+}
+
+static inline uint32_t volconf_grains(const struct volconf *conf)
+{
+	return (uint32_t)((conf->length + conf->maps.grain_bytes - 1) / conf->maps.grain_bytes);
 }
 
 /* The region that has this byte. Any thread. */

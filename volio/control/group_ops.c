@@ -12,6 +12,7 @@
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/drl/drl_disk.h"
+#include "volio/maps/map_shared.h"
 #include "volio/resync/fold.h"
 #include "volio/control/load.h"
 #include "volio/drl/reshape.h"
@@ -127,6 +128,7 @@ struct format {
 	struct volconf *merged; /* not NULL: the log gains the FastResync map of this volume (V85) */
 	uint64_t *recover;
 	uint32_t folded; /* regions that need recovery after a fold */
+	struct map_merge merge;
 	bool dirty, fold;
 	int error;
 };
@@ -142,6 +144,19 @@ static void format_end(struct format *format, int error, const char *reason)
 	op_end(&format->load.op, error, reason);
 }
 
+/* V117: the entries are copied after the coarse bits, because a node that is leaving may still save. */
+static int format_maps(struct format *format)
+{
+	const struct volconf *conf = format->conf;
+	struct drl_disk before = { .conf = format->old };
+	struct drl_disk *from = format->old != NULL ? &before : &format->live;
+
+	if (conf->maps.id == 0 || format->merged != NULL) {
+		return 0;
+	}
+	return map_disk_format(&format->log, !format->log.begins_maps && from->conf->logs > 0 ? from : NULL);
+}
+
 static void format_run(struct worker_job *job)
 {
 	struct format *format = (struct format *)((char *)job - offsetof(struct format, job));
@@ -153,7 +168,9 @@ static void format_run(struct worker_job *job)
 	if (format->bare != NULL && !MUTANT(V32_FLUSH) && drl_disk_settle(format->bare) != 0) {
 		format->error = -VX_E_DISKIO;
 	} else if (format->merged != NULL) {
-		format->error = drl_disk_merge(&format->log, format->merged, &format->folded);
+		format->error = map_merge(&format->log, &format->merge, &format->folded);
+	} else if (format->old != NULL && !reshape_is_needed(format->old, format->conf)) {
+		format->error = drl_disk_convert(&format->log, format->old);
 	} else if (format->old != NULL) {
 		format->error = drl_disk_reshape(&format->log, format->old);
 	} else {
@@ -163,7 +180,7 @@ static void format_run(struct worker_job *job)
 							NULL,
 						format->recover);
 	}
-	if (format->error == 0 && format->log.failed != 0) {
+	if (format->error == 0 && (format_maps(format) != 0 || format->log.failed != 0)) {
 		format->error = -VX_E_DISKIO; /* a new log must be whole on every log plex */
 	}
 }
@@ -298,8 +315,11 @@ static void format_opened(struct gather *gather)
 	}
 	/* A merge writes the log plexes that are in use. */
 	volume = format->merged == NULL ? iod_volume(op->iod, op->dgid, request->vol_rid) : NULL;
+	format->merge = (struct map_merge){ format->merged, request->merge_since, request->restores };
+	format->log.begins_maps = format->conf->maps.id != 0 &&
+				  (volume != NULL ? volume->conf->maps.id != format->conf->maps.id : request->is_new);
 	if (volume != NULL && volume->conf->logs > 0 &&
-	    reshape_is_needed(volume->conf, format->conf)) {
+	    (reshape_is_needed(volume->conf, format->conf) || format->log.begins_maps)) {
 		format->old = volconf_get(volume->conf);
 		volume = NULL; /* every log is written */
 	} else if (volume != NULL && volume->conf->logs == 0 && volume->conf->written > 1) {

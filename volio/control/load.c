@@ -413,6 +413,9 @@ static void load_change(struct load *load, struct load_entry *entry)
 	} else if (entry->conf->regions > 0 && volume->conf->regions == 0) {
 		volume->maps_ready = false;
 	}
+	if (reshape_renews_log(volume->conf, entry->conf)) {
+		volume->maps_ready = false;
+	}
 	volume_apply(volume, entry->conf, map, &load->part);
 	entry->conf = NULL;
 }

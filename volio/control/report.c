@@ -64,7 +64,7 @@ static void report_device(const struct volume *volume, enum front_id id, char **
 	}
 }
 
-/* V78: the copies of a resync are writes that the FastResync map need not cover. */
+/* V78: the copies of a recovery are writes that the FastResync map need not cover. */
 static void report_coverage(Vx__VolInfo *info, const struct volume *volume)
 {
 	uint64_t covered_ms = volume->vio->shown_covered_ms, now_ms = clock_ms();
@@ -73,8 +73,8 @@ static void report_coverage(Vx__VolInfo *info, const struct volume *volume)
 		return;
 	}
 	covered_ms = volume->window_ms > covered_ms ? volume->window_ms : covered_ms;
-	info->since = volume->conf->since;
-	info->covered_ms = volume->window_open ? 0 : now_ms - covered_ms;
+	info->since = volume->conf->maps.id != 0 ? volume->conf->maps.generation : volume->conf->since;
+	info->covered_ms = volume->window_recovers ? 0 : now_ms - covered_ms;
 	for (size_t i = 0; i < VX_COUNT_OF(volume->losses.entry); i++) {
 		const struct plex_loss *entry = &volume->losses.entry[i];
 

@@ -64,6 +64,11 @@ void changes_add_other(struct changes *changes, const struct changes *other)
 	bits_or(changes->map, other->map, changes_bits(changes));
 }
 
+bool changes_any(const struct changes *changes)
+{
+	return bits_next(changes->map, 0, changes_bits(changes)) < changes_bits(changes);
+}
+
 void changes_add_all(struct changes *changes)
 {
 	if (changes->since != 0) {

@@ -8,6 +8,7 @@
 #ifndef VX_VOLIO_CHANGES_H
 #define VX_VOLIO_CHANGES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -15,6 +16,8 @@ struct changes {
 	uint64_t since; /* the generation; 0: none, nothing is kept */
 	uint32_t regions, unit;
 	uint64_t *map; /* a bit for each unit */
+	/* V112: the volume has change maps, and these bits stand for what those lack. Bits of the recovery map do not count. */
+	bool lists_unsaved;
 };
 
 /* No generation. 0 or -ENOMEM. */
@@ -31,6 +34,7 @@ void changes_add(struct changes *changes, uint32_t region);
 void changes_add_map(struct changes *changes, const uint64_t *map);
 /* Those of the same volume and generation. */
 void changes_add_other(struct changes *changes, const struct changes *other);
+bool changes_any(const struct changes *changes);
 void changes_add_all(struct changes *changes);
 /* Sets the regions in map that may have changed. */
 void changes_put(const struct changes *changes, uint64_t *map);

@@ -342,6 +342,12 @@ void drl_since(struct drl *drl, uint64_t since)
 	changes_follow(&drl->changes, since, drl->bits);
 }
 
+void drl_forget_change(struct drl *drl, uint32_t bit)
+{
+	bits_put(drl->changes.map, bit, false);
+	drl->changed |= 1u;
+}
+
 bool drl_is_idle(const struct drl *drl)
 {
 	return drl->writing_blocks == 0 && !drl->flush_busy;

@@ -99,6 +99,8 @@ void drl_stick_found(struct drl *drl, uint32_t region);
 void drl_unstick(struct drl *drl, uint32_t region);
 /* V38: another generation begins, or none. No write is on its way to the plexes, no log write either. */
 void drl_since(struct drl *drl, uint64_t since);
+/* V111: the change maps have all changes of this bit of the FastResync map. The next log write lacks it. */
+void drl_forget_change(struct drl *drl, uint32_t bit);
 bool drl_is_idle(const struct drl *drl);
 /* No region is marked, here and on disk. */
 bool drl_is_clean(const struct drl *drl);

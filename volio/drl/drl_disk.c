@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/config/disk_error.h"
@@ -24,8 +25,7 @@
 
 _Static_assert(VX_NODES_MAX == 32, "slots fit a word");
 
-static struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind,
-				       uint32_t slot, uint32_t index)
+struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind, uint32_t slot, uint32_t index)
 {
 	return (struct drl_block_id){
 		.group_hash = drl_group_hash(conf->dgid),
@@ -36,6 +36,14 @@ static struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind
 		.slot = slot,
 		.index = index,
 	};
+}
+
+static int drl_disk_changes_init(struct changes *changes, const struct volconf *conf)
+{
+	int rc = changes_init(changes, conf->regions);
+
+	changes->lists_unsaved = conf->maps.id != 0;
+	return rc;
 }
 
 #define DRL_GIVEN_UP UINT32_MAX
@@ -76,27 +84,31 @@ static bool drl_disk_datasync(struct iodisk *disk, int fd)
 	return true;
 }
 
-static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_block_id *id,
-			uint8_t *block, bool write)
+bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, void *data, size_t size, bool write)
 {
 	const struct volconf *conf = log->conf;
-	struct layout_extent extent =
-		layout_map(&conf->log[plex].layout, drl_block_offset(id), VX_BLOCK);
+	struct layout_extent extent = layout_map(&conf->log[plex].layout, offset, size);
 	struct disk_retry retry = { 0 };
 	ssize_t rc;
 
 	do {
 		int fd = drl_disk_fd(log, plex, extent.disk, write);
 
-		rc = write ? pwrite(fd, block, VX_BLOCK, (off_t)extent.offset)
-			   : pread(fd, block, VX_BLOCK, (off_t)extent.offset);
+		rc = write ? pwrite(fd, data, extent.length, (off_t)extent.offset)
+			   : pread(fd, data, extent.length, (off_t)extent.offset);
 	} while (rc < 0 && disk_error_repeat(conf->disk[extent.disk], &retry, -errno));
-	if (rc != VX_BLOCK) {
+	if (rc != (ssize_t)size) {
 		conf->disk[extent.disk]->counters.errors++;
 		conf->disk[extent.disk]->counters.read_errors += !write;
 		log->failed |= 1u << plex;
 	}
-	return rc == VX_BLOCK;
+	return rc == (ssize_t)size;
+}
+
+static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_block_id *id,
+			uint8_t *block, bool write)
+{
+	return drl_disk_transfer(log, plex, drl_block_offset(id), block, VX_BLOCK, write);
 }
 
 /* The valid block with the highest sequence counts; none: all dirty (V14), and changed (V38). map and
@@ -115,6 +127,10 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 					 ? drl_block_decode(block, id, &sequence, NULL)
 					 : -EIO;
 
+			/* V112: a log plex that has missed a save still has its coarse bits. */
+			if (rc == 0 && changes != NULL && log->conf->maps.id != 0 && !MUTANT(V112_UNION)) {
+				drl_block_changes(block, id, changes);
+			}
 			newer = newer || rc == -VX_E_VERSION;
 			uneven = uneven || rc != 0 || (found && memcmp(block, best, VX_BLOCK) != 0);
 			if (rc == 0 && (!found || sequence > best_sequence)) {
@@ -215,7 +231,7 @@ void drl_disk_read_lacking(struct drl_disk *log, uint64_t *map)
 {
 	struct changes changes;
 
-	if (changes_init(&changes, log->conf->regions) != 0 || log->conf->since == 0) {
+	if (drl_disk_changes_init(&changes, log->conf) != 0 || log->conf->since == 0) {
 		bits_put_all(map, log->conf->regions, true);
 	} else {
 		changes.since = log->conf->since;
@@ -255,20 +271,34 @@ static void drl_disk_replace_map(struct drl_disk *log, struct drl_disk *from, en
 				 uint32_t slot, const uint64_t *map, uint64_t sequence)
 {
 	struct changes changes;
-	uint64_t before;
+	uint64_t before = 0;
 
-	if (changes_init(&changes, log->conf->regions) != 0) {
+	if (drl_disk_changes_init(&changes, log->conf) != 0) {
 		log->failed = DRL_ALL_SLOTS;
 		return;
 	}
-	changes_follow(&changes, log->conf->since, map);
-	if (from == NULL) {
+	changes.since = log->conf->since;
+	/* V116: new space needs recovery, and has not changed. */
+	if (!changes.lists_unsaved || kind != DRL_KIND_RECOVERY || (from == NULL && log->conf->maps.blank == 0)) {
+		changes_add_map(&changes, map);
+	}
+	if (from == NULL && !log->begins_maps && (!changes.lists_unsaved || kind == DRL_KIND_RECOVERY)) {
 		changes_add_all(&changes);
-	} else if (changes.since != 0 && !MUTANT(V39_FOLD)) {
+	} else if (from != NULL && changes.since != 0 && !MUTANT(V39_FOLD)) {
 		drl_disk_read_map(from, kind, slot, NULL, &changes, &before);
 	}
-	drl_disk_write_map(log, kind, slot, map, &changes, sequence);
+	drl_disk_write_map(log, kind, slot, map, &changes, from != log || sequence > before ? sequence : before + 1);
 	changes_free(&changes);
+}
+
+bool drl_disk_sync(struct drl_disk *log, uint32_t plex)
+{
+	struct layout_extent extent = layout_map(&log->conf->log[plex].layout, 0, VX_BLOCK);
+
+	if (!drl_disk_datasync(log->conf->disk[extent.disk], drl_disk_fd(log, plex, extent.disk, true))) {
+		log->failed |= 1u << plex;
+	}
+	return (log->failed >> plex & 1) == 0;
 }
 
 /* 0 if at least one log plex has everything on stable storage. */
@@ -277,11 +307,7 @@ static int drl_disk_flush(struct drl_disk *log)
 	uint32_t all = bits_lowest(log->conf->logs);
 
 	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
-		struct layout_extent extent = layout_map(&log->conf->log[plex].layout, 0, VX_BLOCK);
-
-		if (!drl_disk_datasync(log->conf->disk[extent.disk], drl_disk_fd(log, plex, extent.disk, true))) {
-			log->failed |= 1u << plex;
-		}
+		(void)drl_disk_sync(log, plex);
 	}
 	return (log->failed & all) == all ? -EIO : 0;
 }
@@ -341,7 +367,11 @@ static int drl_disk_reshape_changes(struct drl_disk *before, const struct volcon
 
 	if (rc == 0 && changes->since != 0) {
 		drl_disk_read_lacking(before, was);
-		reshape_map(before->conf, was, conf, map);
+		if (changes->lists_unsaved) {
+			reshape_bits(was, before->conf->regions, before->conf->region_bytes, conf, map);
+		} else {
+			reshape_map(before->conf, was, conf, map);
+		}
 		changes_add_map(changes, map);
 	}
 	free(was);
@@ -373,7 +403,7 @@ static int drl_disk_reshape_all(struct drl_disk *log, struct drl_disk *before, u
 	const struct volconf *conf = log->conf;
 	struct changes changes, unchanged;
 	uint64_t most;
-	int rc = changes_init(&changes, conf->regions) | changes_init(&unchanged, conf->regions);
+	int rc = drl_disk_changes_init(&changes, conf) | changes_init(&unchanged, conf->regions);
 
 	if (rc == 0) {
 		changes_follow(&changes, conf->since, map);
@@ -384,7 +414,9 @@ static int drl_disk_reshape_all(struct drl_disk *log, struct drl_disk *before, u
 		most = drl_disk_reshape_active(log, before, was, map, &unchanged);
 		*out_sequence = most > *out_sequence ? most : *out_sequence;
 		reshape_map(before->conf, was, conf, map);
-		changes_add_map(&changes, map);
+		if (!changes.lists_unsaved) {
+			changes_add_map(&changes, map);
+		}
 		drl_disk_write_map(log, DRL_KIND_RECOVERY, 0, map, &changes, *out_sequence + 1);
 	}
 	changes_free(&changes);
@@ -417,30 +449,97 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	return rc;
 }
 
-int drl_disk_merge(struct drl_disk *log, const struct volconf *other, uint32_t *out_regions)
+void drl_recovery_read(struct drl_disk *log, struct drl_recovery *out_recovery)
 {
-	const struct volconf *conf = log->conf;
-	struct drl_disk from = { .conf = other };
-	uint64_t *written = bits_new(other->regions), *added = bits_new(conf->regions);
-	uint64_t *recover = bits_new(conf->regions), sequence = 0;
-	struct changes changes;
-	int rc = changes_init(&changes, conf->regions);
-
-	rc = written == NULL || added == NULL || recover == NULL ? -ENOMEM : rc;
-	if (rc == 0) {
-		drl_disk_read_lacking(&from, written);
-		reshape_map(other, written, conf, added);
-		*out_regions = bits_count(added, conf->regions);
-		changes.since = conf->since;
-		drl_disk_read_map(log, DRL_KIND_RECOVERY, 0, recover, &changes, &sequence);
-		changes_add_map(&changes, added);
-		drl_disk_write_map(log, DRL_KIND_RECOVERY, 0, recover, &changes, sequence + 1);
-		rc = drl_disk_flush(log);
+	out_recovery->map = record_alloc(bits_words(log->conf->regions), sizeof(uint64_t));
+	if (drl_disk_changes_init(&out_recovery->changes, log->conf) != 0) {
+		log_bug("out of memory");
 	}
-	changes_free(&changes);
-	free(written);
-	free(added);
-	free(recover);
+	out_recovery->changes.since = log->conf->since;
+	drl_disk_read_map(log, DRL_KIND_RECOVERY, 0, out_recovery->map, &out_recovery->changes, &out_recovery->sequence);
+}
+
+int drl_recovery_write(struct drl_disk *log, struct drl_recovery *recovery)
+{
+	drl_disk_write_map(log, DRL_KIND_RECOVERY, 0, recovery->map, &recovery->changes, ++recovery->sequence);
+	return drl_disk_flush(log);
+}
+
+void drl_recovery_free(struct drl_recovery *recovery)
+{
+	changes_free(&recovery->changes);
+	free(recovery->map);
+}
+
+int drl_disk_add_changes(struct drl_disk *log, const uint64_t *regions)
+{
+	struct drl_recovery recovery;
+
+	drl_recovery_read(log, &recovery);
+	changes_add_map(&recovery.changes, regions);
+
+	int rc = drl_recovery_write(log, &recovery);
+
+	drl_recovery_free(&recovery);
+	return rc;
+}
+
+int drl_disk_convert(struct drl_disk *log, const struct volconf *old)
+{
+	struct drl_disk before = { .conf = old };
+	uint64_t *changed = record_alloc(bits_words(old->regions), sizeof(uint64_t)), sequence;
+
+	drl_disk_read_recovery(&before, changed, &sequence);
+	if (old->since != 0 && !MUTANT(V117_CONVERT)) {
+		drl_disk_read_lacking(&before, changed);
+	}
+
+	int rc = drl_disk_format(log, &before, NULL);
+
+	rc = rc == 0 ? drl_disk_add_changes(log, changed) : rc;
+	free(changed);
+	return rc;
+}
+
+/* V112: the recovery map takes over what the change maps lack of these slots. Their maps become empty. */
+static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_header, uint32_t *out_regions)
+{
+	uint32_t regions = log->conf->regions, found = has_header ? 0 : slots;
+	uint64_t sequence[VX_NODES_MAX] = { 0 };
+	struct drl_recovery recovery, slot_map = { .map = record_alloc(bits_words(regions), sizeof(uint64_t)) };
+	int rc = drl_disk_changes_init(&slot_map.changes, log->conf);
+
+	drl_recovery_read(log, &recovery);
+	if (!has_header) {
+		bits_put_all(recovery.map, regions, true);
+		changes_add_all(&recovery.changes);
+	}
+	for (uint32_t left = slots; rc == 0 && left != 0; left &= left - 1) {
+		uint32_t slot = (uint32_t)__builtin_ctz(left);
+
+		slot_map.changes.since = 0;
+		changes_follow(&slot_map.changes, log->conf->since, slot_map.map);
+		drl_disk_read_map(log, DRL_KIND_ACTIVE, slot, recovery.map, &slot_map.changes, &sequence[slot]);
+		found |= changes_any(&slot_map.changes) ? 1u << slot : 0;
+		if (!MUTANT(V112_FOLD)) {
+			changes_add_other(&recovery.changes, &slot_map.changes);
+		}
+	}
+	*out_regions = bits_count(recovery.map, regions);
+	if (rc == 0 && found != 0) {
+		rc = MUTANT(V15_FOLD) ? 0 : drl_recovery_write(log, &recovery);
+		for (; rc == 0 && found != 0; found &= found - 1) {
+			uint32_t slot = (uint32_t)__builtin_ctz(found);
+
+			drl_disk_write_map(log, DRL_KIND_ACTIVE, slot, slot_map.map, NULL, sequence[slot] + 1);
+		}
+		if (rc == 0 && !has_header) {
+			drl_disk_write_map(log, DRL_KIND_HEADER, 0, NULL, NULL, recovery.sequence);
+		}
+		rc = rc == 0 ? drl_disk_flush(log) : rc;
+	}
+	drl_recovery_free(&recovery);
+	drl_recovery_free(&slot_map);
 	return rc;
 }
 
@@ -452,11 +551,17 @@ int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 	int rc = map == NULL || active == NULL ? -ENOMEM : 0;
 	bool has_header = rc == 0 && drl_disk_has_header(log);
 
-	if (rc == 0) {
+	if (rc == 0 && log->conf->maps.id == 0) {
 		drl_disk_read_recovery(log, map, &sequence);
 	}
 	if (rc == 0 && !has_header && log->newer) {
 		rc = -VX_E_VERSION;
+	}
+	if (rc == 0 && log->conf->maps.id != 0) {
+		log->corrupt |= !has_header;
+		free(map);
+		free(active);
+		return drl_disk_fold_unsaved(log, slots, has_header, out_regions);
 	}
 	if (rc == 0 && !has_header) { /* not a log, or of another volume: everything is dirty */
 		log->corrupt = true;

@@ -14,6 +14,7 @@
 
 #include "volio/drl/changes.h"
 #include "volio/config/volconf.h"
+#include "volio/drl/drl_format.h"
 
 struct drl_disk {
 	const struct volconf *conf; /* with at least one log plex */
@@ -22,11 +23,17 @@ struct drl_disk {
 	bool corrupt;		    /* out: some block decoded on no log plex */
 	bool newer;		    /* out: ... for a newer program wrote it */
 	bool uneven;		    /* out: some block that was read is not the same on every log plex */
+	bool begins_maps;	    /* in: its change maps begin with this log, so nothing has changed yet */
 	_Atomic uint32_t at;	    /* bit of the log plex that has the worker's last transfer */
 };
 
 /* From another thread: no further transfer begins. Returns the bit of the log plex where one may be under way, or 0. */
 uint32_t drl_disk_give_up(struct drl_disk *log);
+
+struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind, uint32_t slot, uint32_t index);
+/* These two work on one log plex, and return false after an I/O error. */
+bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, void *data, size_t size, bool write);
+bool drl_disk_sync(struct drl_disk *log, uint32_t plex);
 
 /* Afterwards, in the main thread: a warning if something was corrupt. */
 void drl_disk_tell_damage(const struct drl_disk *log);
@@ -50,12 +57,20 @@ int drl_disk_write_recovery(struct drl_disk *log, const uint64_t *map, uint64_t 
  * then has. -VX_E_VERSION: it is the log of a newer program, nothing was written.
  */
 int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions);
-/*
- * V85: adds the regions that were written in another volume during its generation to the FastResync
- * map of this log, durably. Both volumes are suspended on all nodes. If the other log cannot be read,
- * all regions are added. out_regions: how many were added.
- */
-int drl_disk_merge(struct drl_disk *log, const struct volconf *other, uint32_t *out_regions);
+/* The recovery map with its FastResync bits. */
+struct drl_recovery {
+	uint64_t *map, sequence;
+	struct changes changes;
+};
+
+void drl_recovery_read(struct drl_disk *log, struct drl_recovery *out_recovery);
+/* Writes it durably, with the next sequence. Returns -EIO if no log plex has it. */
+int drl_recovery_write(struct drl_disk *log, struct drl_recovery *recovery);
+void drl_recovery_free(struct drl_recovery *recovery);
+/* Adds regions to those bits, and returns as drl_recovery_write(). */
+int drl_disk_add_changes(struct drl_disk *log, const uint64_t *regions);
+/* V117: the log of old, whose volume is suspended on all nodes, becomes one with change maps. */
+int drl_disk_convert(struct drl_disk *log, const struct volconf *old);
 /*
  * V32: a new log, durable: header, recovery map as given (NULL: all clear), active maps clear.
  * live: other log plexes of the volume, which are in use: what they have is added, with their

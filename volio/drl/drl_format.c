@@ -155,12 +155,14 @@ void drl_block_changes(const uint8_t *block, const struct drl_block_id *id, stru
 	if (changes->since == 0) {
 		return; /* there may be no room for them */
 	}
-	for (uint32_t region = 0; region < id->regions; region++) {
-		if (drl_block_has(block, region)) {
-			changes_add(changes, region);
+	cursor.offset = DRL_BLOCK_HEAD;
+	for (uint32_t first = 0; first < id->regions; first += 64) {
+		uint64_t word = cursor_get(&cursor, 8) & bits_mask(first / 64, 0, id->regions);
+
+		for (; word != 0 && (id->kind != DRL_KIND_RECOVERY || !changes->lists_unsaved); word &= word - 1) {
+			changes_add(changes, first + (uint32_t)__builtin_ctzll(word));
 		}
 	}
-	cursor.offset = DRL_BLOCK_HEAD + bits_words(id->regions) * 8;
 	since = cursor_get(&cursor, 8);
 	if (since > changes->since) {
 		changes_add_all(changes);

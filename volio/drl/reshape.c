@@ -16,6 +16,12 @@ bool reshape_is_of_regions(const struct volconf *old, const struct volconf *conf
 	return old->regions != conf->regions || old->region_bytes != conf->region_bytes;
 }
 
+bool reshape_renews_log(const struct volconf *old, const struct volconf *conf)
+{
+	return old->logs > 0 && volconf_has_maps(conf) &&
+	       (old->maps.id != conf->maps.id || reshape_is_of_regions(old, conf));
+}
+
 /* Regions of conf that [from, to) meets. */
 static void reshape_put(const struct volconf *conf, uint64_t from, uint64_t to, uint64_t *map)
 {

@@ -17,6 +17,8 @@
 bool reshape_is_needed(const struct volconf *old, const struct volconf *conf);
 /* The latter: then the log has another form too. */
 bool reshape_is_of_regions(const struct volconf *old, const struct volconf *conf);
+/* V117: returns true if the log gets change maps, or has them and gets other regions. */
+bool reshape_renews_log(const struct volconf *old, const struct volconf *conf);
 /* Bits of map, of regions of that length, as bits of conf's regions (or'ed). */
 void reshape_bits(const uint64_t *map, uint32_t regions, uint64_t region_bytes,
 		  const struct volconf *conf, uint64_t *out_map);

@@ -8,6 +8,7 @@
 
 #include "base/log.h"
 #include "base/bits.h"
+#include "base/mutant.h"
 
 static struct stale_plex *stale_find(struct stale *stale, uint64_t attach)
 {
@@ -43,7 +44,7 @@ static struct stale_plex stale_take(struct stale *before, const struct volconf *
 	struct stale_plex *old =
 		before->regions == conf->regions ? stale_find(before, plex->attach) : NULL;
 	struct stale_plex taken = { .attach = plex->attach };
-	bool in_log = conf->since != 0 && plex->since == conf->since;
+	bool in_log = volconf_has_maps(conf) ? plex->since != 0 : conf->since != 0 && plex->since == conf->since;
 
 	if (old != NULL) {
 		taken = *old;
@@ -128,6 +129,24 @@ void stale_take_log(struct stale *stale, const uint64_t *map)
 			plex->in_log = false;
 		}
 	}
+}
+
+void stale_take_maps(struct stale *stale, const struct volconf *conf, const uint64_t *generation)
+{
+	for (uint32_t i = conf->plexes; i < conf->written; i++) {
+		const struct volconf_plex *plex = &conf->plex[i];
+		struct stale_plex *lacks = stale_find(stale, plex->attach);
+
+		for (uint32_t region = 0; lacks->in_log && region < stale->regions; region++) {
+			bits_put(lacks->map, region, plex_lacks(plex, generation[region], (region + 1) * conf->region_bytes));
+		}
+		lacks->in_log = false;
+	}
+}
+
+bool plex_lacks(const struct volconf_plex *plex, uint64_t generation, uint64_t end)
+{
+	return generation >= plex->since || (end > plex->lacks_from && !MUTANT(V115_LENGTH));
 }
 
 void stale_or(const struct stale *stale, uint64_t *map)

@@ -39,6 +39,10 @@ void stale_set(struct stale *stale, uint64_t attach, const uint8_t *map, size_t 
 /* V40: is the map of any of them in the log? Takes it from there, unless it was told meanwhile. */
 bool stale_is_in_log(const struct stale *stale);
 void stale_take_log(struct stale *stale, const uint64_t *map);
+/* The same from change maps, which give the latest generation in which each region has changed. */
+void stale_take_maps(struct stale *stale, const struct volconf *conf, const uint64_t *generation);
+/* V115: returns true if the plex lacks a range that ends there, and has last changed in that generation. */
+bool plex_lacks(const struct volconf_plex *plex, uint64_t generation, uint64_t end);
 /* Sets the bits of all of them in map. */
 void stale_or(const struct stale *stale, uint64_t *map);
 bool stale_any(const struct stale *stale);

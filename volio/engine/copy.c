@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/param.h>
 
 #include "base/bits.h"
 #include "base/mutant.h"
@@ -18,6 +19,7 @@ struct copy_piece {
 	struct copy_job *job;
 	SLIST_ENTRY(copy_piece) free;
 	uint8_t *memory; /* one of the request's own */
+	uint32_t targets;
 	uint32_t plex; /* a comparison has come to this one */
 };
 
@@ -32,6 +34,7 @@ struct copy_engine {
 	struct copy_piece piece[VX_COPY_SLOTS];
 	struct copy_piece_list free;
 	uint32_t busy; /* the others */
+	bool going;
 	struct copy_job_list jobs; /* with something left to begin */
 	uint8_t *memory;
 };
@@ -111,6 +114,16 @@ static void copy_tell(struct io_request *request)
 	io_tell_failed(request->vio, request->failed, request->offset, request->length, request->error);
 }
 
+static bool copy_writes_source(const struct copy_job *job)
+{
+	uint32_t targets = 0;
+
+	for (uint32_t i = 0; i < job->extents; i++) {
+		targets |= job->extent[i].targets;
+	}
+	return (targets & 1) != 0;
+}
+
 static void copy_flushed(struct io_request *request)
 {
 	struct copy_piece *piece = (struct copy_piece *)request;
@@ -119,7 +132,7 @@ static void copy_flushed(struct io_request *request)
 	const struct volconf *conf = request->vio->conf;
 
 	/* V24: the only source is rescued also if its disk refuses the flush. V11 remembers that. */
-	if (conf->plexes == 1 && (job->targets & 1) == 0 && !LIFE_MUTANT(V24_RESCUE)) {
+	if (conf->plexes == 1 && !copy_writes_source(job) && !LIFE_MUTANT(V24_RESCUE)) {
 		request->failed &= ~1u;
 	}
 	copy_tell(request);
@@ -163,19 +176,29 @@ static void copy_written(struct io_request *request)
 	copy_piece_end((struct copy_piece *)request, request->failed != 0 ? request->error : 0);
 }
 
+static bool bytes_are_zero(const uint8_t *bytes, size_t length)
+{
+	return bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0;
+}
+
 /* V23: a plex that could not be read gets what another one has. */
 static void copy_read(struct io_request *request)
 {
 	struct copy_job *job = ((struct copy_piece *)request)->job;
 
 	if (request->error != 0 || (job->source_only && (request->failed & 1) != 0)) {
+		if (!job->unreadable || request->offset < job->failed_offset) {
+			job->failed_offset = request->offset;
+			job->failed_length = request->length;
+		}
 		job->unreadable = true;
 		copy_piece_end((struct copy_piece *)request, request->error != 0 ? request->error : -EIO);
 		return;
 	}
-	request->kind = IO_WRITE;
+	/* V119. A sector that could not be read needs a real write. */
+	request->kind = request->failed == 0 && bytes_are_zero(request->buffer, request->length) ? IO_HOLE : IO_WRITE;
 	request->cursor = request->start;
-	request->plexes = job->targets | request->failed;
+	request->plexes = ((struct copy_piece *)request)->targets | request->failed;
 	request->failed = 0;
 	request->next = copy_written;
 	legs_run(request);
@@ -225,11 +248,16 @@ static void compare_read(struct io_request *request)
 static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 {
 	struct io_request *request = &piece->request;
-	struct volconf_run run = volconf_next_run(job->call.vio->conf, job->cursor, job->offset + job->length);
+	const struct copy_extent *extent = &job->extent[job->at];
+	struct volconf_run run = volconf_next_run(job->call.vio->conf, job->cursor, extent->end);
 	uint64_t left = run.length;
 	uint64_t most = job->differs != NULL ? COMPARE_BYTES : VX_IO_BYTES;
 
+	if (extent->is_hole) { /* All slots share it, because a disk may have to write the zeroes. */
+		most = roundup((extent->end - extent->offset + VX_COPY_SLOTS - 1) / VX_COPY_SLOTS, VX_IO_BYTES);
+	}
 	piece->job = job;
+	piece->targets = extent->targets;
 	piece->plex = 0;
 	io_request_renew(request);
 	piece->memory = request->buffer;
@@ -245,15 +273,20 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	request->next = job->differs != NULL ? compare_read : copy_read;
 	job->cursor = request->end;
 	job->pieces++;
-	if (job->differs == NULL && request->vio->conf->zeroing != 0) { /* V91 */
-		memset(request->buffer, 0, request->length);
-		request->kind = IO_WRITE;
-		request->plexes = bits_lowest(request->vio->conf->written);
+	if (job->cursor == extent->end) {
+		job->cursor = ++job->at < job->extents ? extent[1].offset : job->offset + job->length;
+	}
+	if (job->cursor == job->offset + job->length) {
+		TAILQ_REMOVE(&job->call.lane->copy->jobs, job, link);
+	}
+	if (extent->is_hole) {
+		request->kind = IO_HOLE;
+		request->plexes = extent->targets;
 		request->next = copy_written;
 	} else if (run.is_unreadable && job->differs == NULL) { /* V98: the targets get no old data there */
 		memset(request->buffer, 0, request->length);
 		request->kind = IO_WRITE;
-		request->plexes = job->targets;
+		request->plexes = extent->targets;
 		request->next = copy_written;
 	}
 	legs_run(request);
@@ -265,16 +298,18 @@ static void copy_go(struct lane *lane)
 	uint32_t most = lane->now_us < lane->used_until_us ? COPY_SLOTS_SHARED : VX_COPY_SLOTS;
 	struct copy_job *job;
 
+	if (engine->going) { /* A piece that meets only gaps of a move's target ends at once. */
+		return;
+	}
+	engine->going = true;
 	while ((job = TAILQ_FIRST(&engine->jobs)) != NULL && engine->busy < most) {
 		struct copy_piece *piece = SLIST_FIRST(&engine->free);
 
 		SLIST_REMOVE_HEAD(&engine->free, free);
 		engine->busy++;
 		copy_piece_begin(job, piece);
-		if (job->cursor == job->offset + job->length) {
-			TAILQ_REMOVE(&engine->jobs, job, link);
-		}
 	}
+	engine->going = false;
 }
 
 void copy_cancel(struct vio *vio)
@@ -299,8 +334,8 @@ void copy_run(struct lane_call *call)
 	struct copy_job *job = (struct copy_job *)call;
 	struct vio *vio = call->vio;
 
-	job->cursor = job->offset;
-	job->pieces = 0;
+	job->cursor = job->extents > 0 ? job->extent[0].offset : job->offset;
+	job->pieces = job->at = 0;
 	job->error = 0;
 	job->unreadable = false;
 	if (vio->hold != 0 || vio->dead != 0) {
@@ -310,7 +345,8 @@ void copy_run(struct lane_call *call)
 	gate_enter(vio);
 	if (job->differs != NULL) {
 		memset(job->differs, 0, (job->length + VX_BLOCK - 1) / VX_BLOCK * sizeof(uint32_t));
-	} else if (job->targets == 0) { /* the others were detached: nothing is left to make equal */
+	}
+	if (job->extents == 0) { /* the others were detached, or lack nothing here */
 		copy_end(job);
 		return;
 	}

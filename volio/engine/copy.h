@@ -13,10 +13,19 @@
 
 #include "volio/engine/vio.h"
 
+/* A range that some plexes get. */
+struct copy_extent {
+	uint64_t offset, end;
+	uint32_t targets; /* a bit for each plex */
+	bool is_hole;	  /* They get zeroes, and nothing is read. */
+};
+
 struct copy_job {
 	struct lane_call call;	 /* ends with 0, -ECANCELED, or the error of a disk */
 	uint64_t offset, length; /* aligned to blocks; the window is held (V20) */
-	uint32_t targets;	 /* bit set of plexes */
+	const struct copy_extent *extent; /* the work in that range, in its order */
+	uint32_t extents, at;
+	uint64_t failed_offset, failed_length; /* of the piece that could not be read */
 	uint64_t cursor;
 	uint32_t pieces; /* in flight */
 	uint32_t parked_ticks;

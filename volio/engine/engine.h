@@ -53,6 +53,8 @@ void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_pl
 		uint64_t offset, uint64_t length, int error);
 /* ... that these plexes (a bit set) could not be written. */
 void io_tell_failed(struct vio *vio, uint32_t plexes, uint64_t offset, uint64_t length, int error);
+/* V116: returns true if a part of its range may still be zeroed by the first resync. */
+bool io_is_blank(const struct io_request *request);
 /* Plex to read [start, end) from, none of those in not_these; -1: there is none. */
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these);
 
@@ -73,6 +75,9 @@ void legs_flush(struct io_request *request);
 /* vio_log.c: the dirty region log */
 void vio_log_tick(struct vio *vio);
 bool vio_log_begin(struct io_request *request); /* true: its regions are marked on disk */
+/* V111: records its grains. They count on disk already, because its marks are there. */
+void vio_log_note(const struct io_request *request);
+void vio_log_succeeded(const struct io_request *request); /* before vio_log_end() */
 void vio_log_end(struct io_request *request);
 void vio_log_fail_local(struct vio *vio); /* its plexes stay (V37) */
 /* Marks stay (V12), or one not any more. */

@@ -62,9 +62,11 @@ static void leg_issue(struct io_leg *leg)
 	const struct volconf *conf = request->vio->conf;
 	struct ring *ring = request->vio->lane->ring;
 	uint64_t left = leg->length - leg->done;
+	const struct layout *layout = &conf->plex[leg->plex].layout;
 	struct layout_extent extent =
-		layout_map(&conf->plex[leg->plex].layout, leg->position + leg->done,
-			   left < LEG_MOST_BYTES || leg->kind == LEG_ZERO ? left : LEG_MOST_BYTES);
+		leg->kind == LEG_ZERO || leg->kind == LEG_ZERO_WRITE ?
+			layout_map_by_column(layout, leg->position, leg->length, leg->done) :
+			layout_map(layout, leg->position + leg->done, left < LEG_MOST_BYTES ? left : LEG_MOST_BYTES);
 	struct watched to = overdue_watch(request->vio, &leg->op, conf->disk[extent.disk], request,
 					  leg->kind != LEG_READ ? &conf->plex[leg->plex] : NULL);
 	bool durable = request->durable; /* V63 */
@@ -207,10 +209,13 @@ void legs_run(struct io_request *request)
 			length = VX_BLOCK;
 		}
 		for (uint32_t left = request->plexes; left != 0; left &= left - 1) {
-			const struct layout *layout = &conf->plex[__builtin_ctz(left)].layout;
-			struct layout_extent extent = layout_map(layout, request->cursor, length);
+			const struct volconf_plex *plex = &conf->plex[__builtin_ctz(left)];
+			struct layout_extent extent = layout_map(&plex->layout, request->cursor, length);
 
-			length = extent.length;
+			/* V119: a hole in a stripe is one extent of each column, and one child I/O makes them all. */
+			if (request->kind != IO_HOLE || plex->layout.columns == 1 || plex->sparse) {
+				length = extent.length;
+			}
 			present |= extent.disk != LAYOUT_HOLE ? 1u << __builtin_ctz(left) : 0;
 		}
 		for (uint32_t left = present; left != 0; left &= left - 1) {

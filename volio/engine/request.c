@@ -75,6 +75,9 @@ static void io_end(struct io_request *request, int error)
 	if (error != 0 && request->reached) { /* who has what of it nobody knows (V12) */
 		vio_stick(request);
 	}
+	if (request->marked && error == 0) {
+		vio_log_succeeded(request);
+	}
 	if (request->marked) {
 		vio_log_end(request);
 	}
@@ -93,6 +96,15 @@ static bool io_is_recovered(const struct vio *vio, uint64_t start, uint64_t end)
 	uint32_t last = volconf_region(vio->conf, end - 1);
 
 	return bits_next(vio->recover, first, last + 1) > last;
+}
+
+bool io_is_blank(const struct io_request *request)
+{
+	const struct vio *vio = request->vio;
+	const struct volconf_maps *maps = &vio->conf->maps;
+
+	return maps->blank != 0 && request->end > maps->blank_from - maps->blank_from % maps->grain_bytes &&
+	       vio->recover_count > 0 && !io_is_recovered(vio, request->start, request->end);
 }
 
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these)
@@ -179,6 +191,12 @@ static void io_written(struct io_request *request)
 
 void io_write(struct io_request *request)
 {
+	vio_log_note(request);
+	if (request->kind == IO_READ) { /* V116 */
+		request->cursor = request->start;
+		io_read(request);
+		return;
+	}
 	request->rewrites = request->kind != IO_DISCARD &&
 			    volconf_has_unreadable(request->vio->conf, request->start, request->end);
 	request->durable |= request->rewrites; /* V98: the data is stable before the list says so */
@@ -268,7 +286,7 @@ static void io_locked(struct io_request *request)
 			request->length);
 		request->data = request->buffer + (request->offset - request->start);
 	}
-	if (whole) {
+	if (whole || request->kind == IO_READ) {
 		io_mark(request);
 	} else {
 		request->next = io_merge;
@@ -363,7 +381,8 @@ void io_start(struct io_request *request)
 	request->failed = 0;
 	request->rewrites = false;
 	request->state = IO_ACTIVE;
-	switch (request->kind) {
+	/* V116: what was read of blank space must stay, so such a read takes the way of a write. */
+	switch (request->kind == IO_READ && io_is_blank(request) && !MUTANT(V116_READ) ? IO_WRITE : request->kind) {
 	case IO_READ:
 		gate_enter(vio);
 		io_read(request);

@@ -42,7 +42,7 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 		vio->trouble[kind].kind = kind;
 	}
 	vio->stuck_mail.mail.fn = stuck;
-	vio->stuck_mail.vio = vio;
+	vio->stuck_mail.vio = vio->unsaved_mail.vio = vio;
 	*out_vio = vio;
 	return 0;
 }

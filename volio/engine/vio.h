@@ -198,6 +198,7 @@ struct vio {
 	struct vio_trouble trouble[TROUBLE_KINDS];
 	struct stuck stuck; /* V12 */
 	struct vio_stuck stuck_mail;
+	struct vio_stuck unsaved_mail; /* V111: marks were cleared, so there are grains to save */
 	struct io_counters counters;
 	_Atomic uint32_t shown_in_flight, shown_dirty, shown_recover, shown_overdue;
 	atomic_bool shown_stranded; /* some request was, at the last tick */

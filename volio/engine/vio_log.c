@@ -48,7 +48,8 @@ struct vio_log {
 	int failed_error;
 	uint32_t failed_ticks;
 	bool stays; /* its plexes, though one cannot be written here (V37) */
-	struct lane_call *clean;
+	struct lane_call_list cleans;
+	struct unsaved unsaved;
 	uint64_t cleared_ms; /* V78: every write that ended later still has its bit */
 };
 
@@ -92,6 +93,11 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 			drl_stick(&log->drl, region);
 		}
 	}
+	if (conf->maps.id != 0 &&
+	    unsaved_init(&log->unsaved, (uint32_t)(conf->region_bytes / conf->maps.grain_bytes), &log->drl) != 0) {
+		vio_log_free(log);
+		return -ENOMEM;
+	}
 	*out_log = log;
 	return 0;
 }
@@ -109,6 +115,7 @@ void vio_log_free(struct vio_log *log)
 {
 	if (log != NULL) {
 		drl_free(&log->drl);
+		unsaved_free(&log->unsaved);
 		free(log->block);
 		free(log->op);
 		free(log->flush_op);
@@ -308,6 +315,24 @@ static void log_note_cleared(struct vio *vio, uint32_t idle_ticks)
 	}
 }
 
+/* Between a new configuration and its maps, the log is still that of the old one. */
+static bool log_has_maps(const struct vio *vio)
+{
+	const struct vio_log *log = vio->log;
+
+	return log != NULL && log->unsaved.grains > 0 && vio->conf->maps.id != 0 &&
+	       log->drl.changes.since == vio->conf->maps.id &&
+	       log->drl.regions == vio->conf->regions && log->id.region_len * VX_SECTOR == vio->conf->region_bytes;
+}
+
+static void log_tell_unsaved(struct vio *vio)
+{
+	if (log_has_maps(vio) && vio->dead == 0 &&
+	    !atomic_exchange_explicit(&vio->unsaved_mail.posted, true, memory_order_acquire)) {
+		mailbox_post(vio->lane->main, &vio->unsaved_mail.mail);
+	}
+}
+
 static void log_do(struct vio *vio, enum drl_event event)
 {
 	struct vio_log *log = vio->log;
@@ -316,6 +341,7 @@ static void log_do(struct vio *vio, enum drl_event event)
 	drl_step(&log->drl, event, &effects);
 	if (effects.cleared) {
 		log_note_cleared(vio, effects.idle_ticks);
+		log_tell_unsaved(vio);
 	}
 	atomic_store_explicit(&vio->shown_dirty, log->drl.marked, memory_order_relaxed);
 	if (effects.write_blocks != 0) {
@@ -324,10 +350,10 @@ static void log_do(struct vio *vio, enum drl_event event)
 	if (effects.flush) {
 		log_flush(vio);
 	}
-	if (log->clean != NULL && drl_is_idle(&log->drl)) {
-		struct lane_call *call = log->clean;
+	while (!LIST_EMPTY(&log->cleans) && drl_is_idle(&log->drl)) {
+		struct lane_call *call = LIST_FIRST(&log->cleans);
 
-		log->clean = NULL;
+		LIST_REMOVE(call, link);
 		lane_call_end(call, drl_is_clean(&log->drl) && vio->stuck.count == 0 ? 0 : -EIO);
 	}
 }
@@ -363,6 +389,44 @@ void vio_log_tick(struct vio *vio)
 		log_do(vio, forgotten ? DRL_RESTART : DRL_TICK);
 	} else if (++log->failed_ticks % IO_TELL_TICKS == 0) {
 		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+		if (vio->conf->written == 1) { /* The only plex is never detached, so the flush is tried again. */
+			unflushed_stay(vio);
+		}
+	}
+}
+
+static bool request_makes_hole(const struct io_request *request)
+{
+	return request->kind == IO_HOLE || request->kind == IO_DISCARD;
+}
+
+/* V116: the rest of a grain that is still blank may hold anything, and must stay as it is from now on. */
+void vio_log_note(const struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	if (!request->marked || !log_has_maps(vio)) {
+		return;
+	}
+
+	uint64_t grain = vio->conf->maps.grain_bytes;
+	bool is_touched = request_makes_hole(request) && (!io_is_blank(request) || MUTANT(V116_PART));
+
+	unsaved_note(&vio->log->unsaved, (uint32_t)(request->start / grain), (uint32_t)((request->end + grain - 1) / grain),
+		     is_touched ? MAP_TOUCHED : MAP_WRITTEN);
+}
+
+void vio_log_succeeded(const struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	if (request_makes_hole(request) && !request->not_zeroed && log_has_maps(vio)) {
+		uint64_t grain = vio->conf->maps.grain_bytes;
+		uint64_t first = (request->start + grain - 1) / grain, end = request->end / grain;
+
+		if (first < end) {
+			unsaved_note(&vio->log->unsaved, (uint32_t)first, (uint32_t)end, MAP_DISCARDED);
+		}
 	}
 }
 
@@ -438,6 +502,11 @@ void vio_log_stick_marked(struct vio *vio)
 	     region = bits_next(bits, region + 1, regions)) {
 		stuck_add(&vio->stuck, region, region);
 		drl_stick(&vio->log->drl, region);
+		if (log_has_maps(vio)) { /* V114: a disk may have lost a discard there. */
+			uint32_t grains = (uint32_t)(vio->conf->region_bytes / vio->conf->maps.grain_bytes);
+
+			unsaved_doubt_discards(&vio->log->unsaved, region * grains, (region + 1) * grains);
+		}
 	}
 }
 
@@ -489,6 +558,9 @@ void vio_run_maps(struct lane_call *call)
 			vio->shown_covered_ms = vio->log->cleared_ms;
 		}
 		log_take_stuck(vio);
+		if (vio->log != NULL && changes_any(&vio->log->drl.changes)) {
+			log_tell_unsaved(vio);
+		}
 		atomic_store_explicit(&vio->shown_dirty,
 				      vio->log != NULL ? vio->log->drl.marked : 0,
 				      memory_order_relaxed);
@@ -530,8 +602,11 @@ void vio_run_apply(struct lane_call *call)
 		log_reshape_stuck(vio, old, &apply->stuck);
 	}
 	unflushed_carry(vio, old);
-	if (vio->log != NULL && vio->conf->since != old->since) {
+	if (vio->log != NULL && (vio->conf->since != old->since || vio->conf->maps.generation != old->maps.generation)) {
 		vio->shown_covered_ms = vio->log->cleared_ms;
+	}
+	if (log_has_maps(vio) && vio->conf->maps.generation != old->maps.generation) {
+		unsaved_begin_generation(&vio->log->unsaved, &vio->log->drl);
 	}
 	if (vio->log != NULL && vio->log->drl.regions == vio->conf->regions) {
 		drl_since(&vio->log->drl, vio->conf->since); /* else it is made anew, with its maps */
@@ -550,7 +625,7 @@ void vio_run_apply(struct lane_call *call)
 		{
 			request->marked = false;
 		}
-	} else if (vio->log != NULL && apply->logs_changed) {
+	} else if (vio->log != NULL && apply->logs_changed && !apply->renews_log) {
 		log_do(vio,
 		       DRL_RESTART); /* new log plexes get the whole map before the gate opens */
 	}
@@ -589,8 +664,47 @@ void vio_run_clean(struct lane_call *call)
 		lane_call_end(call, -EIO);
 		return;
 	}
-	vio->log->clean = call;
+	LIST_INSERT_HEAD(&vio->log->cleans, call, link);
 	log_do(vio, DRL_CLEAR_ALL);
+}
+
+void vio_run_take_unsaved(struct lane_call *call)
+{
+	struct vio_save *save = (struct vio_save *)call;
+	struct vio *vio = call->vio;
+
+	if (save->conf != vio->conf) {
+		lane_call_end(call, -EAGAIN);
+	} else if (!log_has_maps(vio) || !unsaved_take(&vio->log->unsaved, &vio->log->drl, &save->batch)) {
+		lane_call_end(call, -ENOENT);
+	} else {
+		save->batch.generation = vio->conf->maps.generation;
+		save->slot = vio->log->id.slot;
+		lane_call_end(call, 0);
+	}
+}
+
+void vio_run_saved(struct lane_call *call)
+{
+	const struct vio_save *save = (struct vio_save *)call;
+	struct vio *vio = call->vio;
+
+	if (log_has_maps(vio)) {
+		unsaved_forget(&vio->log->unsaved, &vio->log->drl, &save->batch);
+	}
+	lane_call_end(call, 0);
+}
+
+void vio_run_list_unsaved(struct lane_call *call)
+{
+	struct vio_unsaved *list = (struct vio_unsaved *)call;
+	struct vio *vio = call->vio;
+
+	if (log_has_maps(vio) && vio->conf->maps.id == list->maps) {
+		unsaved_list(&vio->log->unsaved, list->first, list->end, list->map);
+		list->slots = 1u << vio->log->id.slot;
+	}
+	lane_call_end(call, 0);
 }
 
 void vio_run_window(struct lane_call *call)

@@ -10,6 +10,7 @@
 
 #include "volio/drl/changes.h"
 #include "volio/engine/vio.h"
+#include "volio/maps/unsaved.h"
 
 /*
  * Main thread. A log for slot. active: bits found set in the slot's map (they become stuck, V12); even: they are so on
@@ -56,6 +57,7 @@ struct vio_apply {
 	struct lane_call call;
 	const struct volconf *conf;
 	bool logs_changed;
+	bool renews_log; /* the master has written all of the log, and the node reads its own map again */
 	struct stuck stuck; /* empty, of other regions; out: the ones before */
 	/* out, the caller frees them: the volume has no log, or other regions */
 	struct vio_log *dropped_log;
@@ -70,6 +72,30 @@ struct vio_clean {
 	struct io_request flush;
 };
 void vio_run_clean(struct lane_call *call);
+
+/*
+ * V111: takes a batch of unsaved grains, and ends with -ENOENT if none can be saved. The batch has
+ * room for a volume with that configuration; under another one the call ends with -EAGAIN.
+ */
+struct vio_save {
+	struct lane_call call;
+	const struct volconf *conf;
+	struct map_batch batch;
+	uint32_t slot;
+};
+void vio_run_take_unsaved(struct lane_call *call);
+/* The batch is durable. */
+void vio_run_saved(struct lane_call *call);
+
+/* V115: lists the unsaved grains of these change maps in [first, end). slots stays 0 if the node keeps none. */
+struct vio_unsaved {
+	struct lane_call call;
+	uint64_t maps;
+	uint32_t first, end;
+	uint64_t *map;
+	uint32_t slots;
+};
+void vio_run_list_unsaved(struct lane_call *call);
 
 /*
  * The window of a resync (V20): no write is in [start, end) when the call ends, and none goes in

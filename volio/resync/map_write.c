@@ -41,6 +41,7 @@ static void map_write_on_done(struct worker_job *job)
 		if (write->conf == volume->conf) {
 			control_log_errors(volume, write->log.failed);
 		}
+		volume->recovery_writes--;
 		write->done(write->ctx);
 		volume_map_write_end(volume);
 	} else if (--volume->maps_overdue == 0) {
@@ -116,6 +117,7 @@ bool map_write_without(struct volume *volume, uint32_t first, uint32_t last, voi
 		write->log.hung |= conf->log[i].rid == volume->hung_log_rid ? 1u << i : 0;
 	}
 	volume_map_write_begin(volume);
+	volume->recovery_writes++;
 	map_write_submit(write, done, ctx);
 	return true;
 }

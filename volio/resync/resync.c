@@ -107,6 +107,18 @@ static void resync_release(struct resync *resync, struct resync_effects *effects
 	effects->offset = resync->offset;
 }
 
+static uint64_t resync_window_end(const struct resync *resync, uint32_t region, uint64_t start)
+{
+	uint64_t most = resync->span != 0 ? resync->span : resync->most;
+	uint32_t next;
+
+	while (!resync->narrow && (next = bits_next(resync->map, region + 1, resync->regions)) < resync->regions &&
+	       (next == region + 1 || resync->jumps) && resync_region_end(resync, next) - start <= most) {
+		region = next;
+	}
+	return resync_region_end(resync, region) - start > most ? start + most : resync_region_end(resync, region);
+}
+
 /* The next window: from the first byte not copied, over a run of dirty regions, up to the most that is
  * wanted at a time. */
 static void resync_ask(struct resync *resync, struct resync_effects *effects)
@@ -140,14 +152,7 @@ static void resync_ask(struct resync *resync, struct resync_effects *effects)
 	if (resync->next > start && resync->next < resync_region_end(resync, region)) {
 		start = resync->next;
 	}
-	end = resync_region_end(resync, region);
-	while (!resync->narrow && region + 1 < resync->regions && bits_get(resync->map, region + 1) &&
-	       resync_region_end(resync, region + 1) - start <= resync->most) {
-		end = resync_region_end(resync, ++region);
-	}
-	if (end - start > resync->most) {
-		end = start + resync->most;
-	}
+	end = resync_window_end(resync, region, start);
 	resync->offset = start;
 	resync->window = end - start;
 	resync->serial++;
@@ -186,17 +191,16 @@ static void resync_copied(struct resync *resync, struct resync_effects *effects)
 		return;
 	}
 	resync->next = end;
-	if (resync_region_end(resync, last) > end) {
-		assert(first == last);
+	resync->narrow &= resync->span == 0;
+	if (resync_region_end(resync, last) > end && last-- == first) {
 		resync_pause(resync, effects);
 		return;
 	}
 	resync->first = first;
 	resync->last = last;
 	for (uint32_t region = first; region <= last; region++) {
-		assert(bits_get(resync->map, region));
+		resync->cleaned += bits_get(resync->map, region);
 		bits_put(resync->map, region, false);
-		resync->cleaned++;
 	}
 	resync_move(resync, RESYNC_CLEARING);
 	effects->clear = true;
@@ -276,6 +280,9 @@ void resync_step(struct resync *resync, const struct resync_event *event,
 		break;
 	case RESYNC_COPIED:
 		assert(resync->state == RESYNC_COPYING);
+		if (event->end != 0 && event->result != -ECANCELED) {
+			resync->window = event->end - resync->offset;
+		}
 		if (event->result == 0) {
 			resync_copied(resync, out_effects);
 		} else {

@@ -54,6 +54,7 @@ struct resync_event {
 	uint32_t nodeid; /* ACK */
 	uint64_t serial; /* ACK */
 	int result;	 /* COPIED */
+	uint64_t end;	 /* COPIED: the work has covered the window up to here; 0: all of it */
 };
 
 struct resync_effects {
@@ -84,6 +85,8 @@ struct resync {
 	bool again; /* the region that next is in is copied from its start */
 	/* The caller's, at any time: they count from the next window on. */
 	uint64_t most; /* bytes of a window, whole blocks */
+	uint64_t span; /* not 0: it stands in for most, because the caller skips or zeroes much (V115) */
+	bool jumps;    /* ... and a window may have regions that are clean */
 	bool paused;
 	bool slow; /* PAUSING takes time */
 };

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/fault.h"
 #include "base/log.h"
@@ -16,6 +17,7 @@
 #include "volio/resync/context.h"
 #include "volio/resync/map_write.h"
 #include "volio/resync/resync.h"
+#include "volio/resync/stride.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/resync/unreadable.h"
@@ -30,6 +32,11 @@ struct sync {
 	struct volume *volume;
 	struct resync core;
 	struct copy_job copy;
+	struct copy_plan plan;
+	struct survey survey;
+	struct stride stride;
+	uint64_t planned_ms;
+	bool is_planned; /* the plan is that of the present window */
 	bool copying, clearing; /* the lane, a worker has its part */
 	bool failed;		/* the last copy met an error of a disk */
 	uint64_t bad_offset;	/* of a window that cannot be read, */
@@ -40,7 +47,7 @@ struct sync {
 	uint32_t attaches;
 	char plex[VX_NAME_MAX + 1]; /* the only work is to fill this one and perhaps others */
 	struct pass turn;	    /* for a window (V52) */
-	struct loop_timer timer, retry_timer;
+	struct loop_timer timer, retry_timer, cancel_timer;
 	uint64_t started_ms, told_ms, asked_ms; /* asked: for the window */
 	uint64_t copied; /* bytes */
 	struct rate rate;
@@ -48,6 +55,14 @@ struct sync {
 
 static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t nodeid,
 		       uint64_t serial, int result);
+
+/* V115. A recovery alone copies whole regions, whatever the change maps say. */
+static bool sync_surveys(const struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+
+	return volconf_has_maps(conf) && conf->zeroing == 0 && (conf->maps.blank != 0 || stale_any(&volume->stale));
+}
 
 static void sync_send_window(struct sync *sync, const struct resync_effects *effects)
 {
@@ -64,6 +79,9 @@ static void sync_send_window(struct sync *sync, const struct resync_effects *eff
 	window.attach = sync->attach;
 	window.n_attach = sync->attaches;
 	window.differs = sync->volume->differs.heard;
+	survey_begin(&sync->survey, sync->volume->conf, effects->serial, effects->offset,
+		     effects->window && sync_surveys(sync->volume) ? effects->length : 0);
+	window.maps = sync->survey.maps;
 	sync->volume->sync_serial = effects->serial;
 	sync->asked_ms = clock_ms();
 	msg.body_case = VX__IOD_MSG__BODY_WINDOW;
@@ -109,6 +127,7 @@ static void sync_free_if_over(struct sync *sync)
 		loop_timer_cancel(&sync->timer);
 		loop_timer_cancel(&sync->retry_timer);
 		resync_free(&sync->core);
+		survey_begin(&sync->survey, NULL, 0, 0, 0);
 		free(sync);
 		volume_busy_end(volume);
 	}
@@ -124,8 +143,8 @@ static void sync_give_up(struct sync *sync, int error)
 		log_err("dg=%s vol=%s plex=%s: the attach failed: no up-to-date plex can be read at %llu: %s; "
 			"restore or overwrite the data at that offset, then attach again",
 			conf->group, conf->name, conf->plex[i].name,
-			(unsigned long long)sync->copy.offset, strerror(-error));
-		control_plex_error(volume, conf->plex[i].rid, sync->copy.offset, sync->copy.length,
+			(unsigned long long)sync->copy.failed_offset, strerror(-error));
+		control_plex_error(volume, conf->plex[i].rid, sync->copy.failed_offset, sync->copy.failed_length,
 				   true, error);
 	}
 }
@@ -134,17 +153,17 @@ static void sync_count_unreadable(struct sync *sync, int result)
 {
 	struct volume *volume = sync->volume;
 
-	if (sync->copy.offset != sync->bad_offset && sync->bad_times > 0) {
+	if (sync->bad_offset - sync->copy.offset >= sync->copy.length && sync->bad_times > 0) {
 		return;
 	}
-	sync->bad_offset = sync->copy.offset;
 	if (!sync->failed) {
 		sync->bad_times = 0;
 	} else if (sync->copy.unreadable && !volume->searching) {
 		sync->bad_times = volume->confs == sync->bad_serial ? sync->bad_times + 1 : 1;
 		sync->bad_serial = volume->confs;
+		sync->bad_offset = sync->copy.failed_offset;
 		if (sync->bad_times < (volume->unreadable_reported ? SYNC_TRIES_REPORTED : SYNC_TRIES)) {
-			unreadable_search(volume, sync->copy.offset, sync->copy.length); /* V98 */
+			unreadable_search(volume, sync->copy.failed_offset, sync->copy.failed_length); /* V98 */
 			return;
 		}
 		sync->bad_times = 0;
@@ -169,20 +188,14 @@ static void sync_pass(struct volume *volume)
 	sync_send_range(volume, ++volume->sync_serial, 0, 0);
 }
 
-static void sync_copied(struct lane_call *call)
+static void sync_copy_end(struct sync *sync, int result)
 {
-	struct sync *sync = (struct sync *)((char *)call - offsetof(struct sync, copy));
 	struct iod_group *group = sync->volume->group;
-	int result = call->result;
 
 	iod_job_end(group->iod, group->shared);
 	sync->copying = sync->volume->copying = false;
 	if (sync->core.state == RESYNC_STOPPED) {
-		if (!ops_load_group(group->iod, group->dgid)) {
-			sync_start_in(group); /* what the end of a load could not begin */
-		} else {
-			group->resyncs_idle = false; /* the end of the load must examine this volume */
-		}
+		sync_start_soon(group); /* what the end of a load could not begin */
 		sync_free_if_over(sync);
 		return;
 	}
@@ -192,12 +205,21 @@ static void sync_copied(struct lane_call *call)
 		sync_pass(sync->volume);
 		return;
 	}
-	if (result != -ECANCELED) {
+	if (result != -ECANCELED && sync->is_planned) {
 		sync_count_unreadable(sync, result);
 	}
 	FAULT(C1_WINDOW);
-	sync->copied += result == 0 ? sync->copy.length : 0;
+	if (result == 0) {
+		sync->copied += sync->copy.length;
+		stride_adapt(&sync->stride, &sync->plan, sync->core.offset, sync->core.offset + sync->core.window,
+			     clock_ms() - sync->planned_ms);
+	}
 	sync_event(sync, RESYNC_COPIED, 0, 0, result);
+}
+
+static void sync_copied(struct lane_call *call)
+{
+	sync_copy_end((struct sync *)((char *)call - offsetof(struct sync, copy)), call->result);
 }
 
 static void sync_on_retry(void *ctx)
@@ -207,37 +229,71 @@ static void sync_on_retry(void *ctx)
 	sync_event(sync, RESYNC_RETRY, 0, 0, 0);
 }
 
-/* Who is behind in the window: all but the source (V21), or only plexes that are being attached. */
-static uint32_t sync_targets(const struct volume *volume, uint64_t offset, uint64_t length)
+/* V43: a resync that is to be slow takes as many windows for zeroes as for data. */
+static bool sync_is_throttled(const struct sync *sync)
 {
-	const struct volconf *conf = volume->conf;
-	uint32_t first = volconf_region(conf, offset);
-	uint32_t last = volconf_region(conf, offset + length - 1);
-
-	if (conf->zeroing != 0) { /* V91: the source too */
-		return bits_lowest(conf->written);
-	}
-	if (bits_next(volume->map, first, last + 1) <= last) {
-		return bits_lowest(conf->written) & ~1u;
-	}
-	return stale_targets(&volume->stale, conf, first, last);
+	return sync->core.slow || sync->volume->conf->pace.most < VX_WINDOW_BYTES;
 }
 
-static void sync_copy(struct sync *sync, const struct resync_effects *effects)
+static void sync_copy_planned(struct sync *sync, const struct survey *survey)
 {
-	struct vio *vio = sync->volume->vio;
+	const struct volume *volume = sync->volume;
+	const struct copy_need need = {
+		.conf = volume->conf,
+		.recover = volume->map,
+		.stale = &volume->stale,
+		.survey = survey,
+		.offset = sync->core.offset,
+		.end = sync->core.offset + sync->core.window,
+		.copy_bytes = volume->conf->pace.most,
+		.hole_bytes = sync_is_throttled(sync) ? 0 : sync->stride.hole_bytes,
+	};
 
-	sync->copying = sync->volume->copying = true;
-	iod_job_begin(sync->volume->group->iod, sync->volume->group->shared); /* also while it is parked */
-	sync->copy.offset = effects->offset;
-	sync->copy.length = effects->length;
-	sync->copy.targets = sync_targets(sync->volume, effects->offset, effects->length);
-	sync->copy.source_only = cluster_may_pass(sync->volume);
-	sync->copy.call.lane = vio->lane;
-	sync->copy.call.vio = vio;
+	copy_plan_make(&need, &sync->plan);
+	sync->is_planned = true;
+	sync->planned_ms = clock_ms();
+	sync->copy.offset = need.offset;
+	sync->copy.length = sync->plan.end - need.offset;
+	sync->copy.extent = sync->plan.extent;
+	sync->copy.extents = sync->plan.extents;
+	sync->copy.source_only = cluster_may_pass(volume);
+	sync->copy.call.lane = volume->vio->lane;
+	sync->copy.call.vio = volume->vio;
 	sync->copy.call.run = copy_run;
 	sync->copy.call.done = sync_copied;
 	lane_call_send(&sync->copy.call);
+}
+
+static void sync_surveyed(void *ctx, int result)
+{
+	struct sync *sync = ctx;
+
+	if (result == 0 && sync->core.state != RESYNC_STOPPED) {
+		sync_copy_planned(sync, &sync->survey);
+	} else {
+		sync_copy_end(sync, result);
+	}
+}
+
+static void sync_on_cancelled(void *ctx)
+{
+	sync_copy_end(ctx, -ECANCELED);
+}
+
+static void sync_copy(struct sync *sync)
+{
+	struct volume *volume = sync->volume;
+
+	sync->copying = volume->copying = true;
+	sync->is_planned = sync->copy.unreadable = false;
+	iod_job_begin(volume->group->iod, volume->group->shared); /* also while it is parked */
+	if (!survey_counts(&sync->survey, volume->conf)) {
+		sync_copy_planned(sync, NULL);
+	} else if (!survey_can_read(volume)) {
+		loop_timer_set(volume->group->iod->loop, &sync->cancel_timer, 0, sync_on_cancelled, sync);
+	} else {
+		survey_read(volume, &sync->survey, sync_surveyed, sync);
+	}
 }
 
 static void sync_cleared(void *ctx)
@@ -296,6 +352,10 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 	/* one plex: nothing is copied */
 	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : pace->most;
 	sync->core.slow = slow_ms > 0;
+	sync->core.span = sync_surveys(volume)	       ? MIN(sync->stride.span, survey_window_bytes(volume->conf)) :
+			  volume->conf->zeroing != 0 ? sync->stride.span :
+						       0;
+	sync->core.jumps = sync->core.span != 0 && !sync_is_throttled(sync);
 	return slow_ms;
 }
 
@@ -335,7 +395,7 @@ static void sync_give_turn(struct sync *sync)
 static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t nodeid,
 		       uint64_t serial, int result)
 {
-	const struct resync_event event = { kind, nodeid, serial, result };
+	const struct resync_event event = { kind, nodeid, serial, result, sync->is_planned ? sync->plan.end : 0 };
 	struct resync_effects effects;
 	struct iod *iod = sync->volume->group->iod;
 	bool ends;
@@ -356,7 +416,7 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 		sync_send_window(sync, &effects);
 	}
 	if (effects.copy) {
-		sync_copy(sync, &effects);
+		sync_copy(sync);
 	}
 	if (effects.clear) {
 		sync_clear(sync, &effects);
@@ -428,10 +488,14 @@ void sync_start(struct volume *volume)
 	}
 	sync->volume = volume;
 	sync->started_ms = clock_ms();
+	sync->stride = stride_first();
 	sync_take_attaches(sync);
 	if (conf->zeroing != 0) { /* V91: no map says what is zeroed, so each pass covers the volume. */
 		bits_put_all(map, conf->regions, true);
 		sync->attach[sync->attaches++] = conf->zeroing;
+	}
+	if (conf->maps.blank != 0) {
+		sync->attach[sync->attaches++] = conf->maps.blank;
 	}
 	resync_init(&sync->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
@@ -467,8 +531,17 @@ void sync_stop(struct volume *volume)
 
 void sync_differs(struct volume *volume, const uint64_t *map)
 {
-	if (volume->sync != NULL) {
-		resync_differs(&volume->sync->core, map);
+	struct sync *sync = volume->sync;
+
+	if (sync != NULL) {
+		uint32_t end = volconf_region(volume->conf, MAX(sync->plan.end, 1) - 1) + 1;
+
+		/* A copy that is under way for an attach leaves the other plexes as they are. */
+		if (sync->copying && sync->is_planned && !sync->plan.is_recovery &&
+		    bits_next(map, volconf_region(volume->conf, sync->copy.offset), end) < end) {
+			sync->core.again = true;
+		}
+		resync_differs(&sync->core, map);
 	} else {
 		sync_start_in(volume->group);
 	}
@@ -493,12 +566,13 @@ void sync_retry(struct volume *volume)
 	verify_retry(volume);
 }
 
-void sync_ack(struct volume *volume, uint32_t from, uint64_t serial)
+void sync_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack)
 {
 	if (volume->sync != NULL) {
-		sync_event(volume->sync, RESYNC_ACK, from, serial, 0);
+		survey_take_ack(&volume->sync->survey, ack);
+		sync_event(volume->sync, RESYNC_ACK, from, ack->serial, 0);
 	}
-	verify_ack(volume, from, serial);
+	verify_ack(volume, from, ack);
 }
 
 void sync_waits_for(const struct volume *volume, char *out, size_t size)

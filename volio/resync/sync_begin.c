@@ -2,6 +2,7 @@
 /* Which resyncs this node begins: of the volumes that it owns (V25), where something is to be copied. */
 #include "base/bits.h"
 #include "volio/link/cluster.h"
+#include "volio/resync/departed.h"
 #include "volio/resync/sync.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
@@ -75,6 +76,9 @@ static void sync_tell_clean(struct volume *volume)
 	if (conf->zeroing != 0 && volume->zeroed == conf->zeroing) {
 		attach[attaches++] = conf->zeroing;
 	}
+	if (conf->maps.blank != 0 && !volume->reading) {
+		attach[attaches++] = conf->maps.blank;
+	}
 	if (attaches > 0 || conf->is_new || conf->moves_log ||
 	    (conf->pace.is_set && conf->pace.verify == 0)) {
 		/* The word of its end was lost with a vxconfigd, or came before it was paused: told again. */
@@ -116,6 +120,8 @@ static void sync_start_one(struct volume *volume)
 		/* of an attach that has ended the transaction is still to come: it begins with that */
 		if (verify_is_wanted(volume) && conf->written == conf->plexes) {
 			verify_start(volume);
+		} else if (volume->has_departed_changes) {
+			departed_save(volume);
 		}
 	}
 }
@@ -132,6 +138,7 @@ static bool sync_is_idle(const struct volume *volume)
 		return true;
 	}
 	return volume->maps_ready && !conf->is_new && conf->zeroing == 0 && !conf->pace.is_set && conf->pace.verify == 0 &&
+	       conf->maps.blank == 0 && !(volume->has_departed_changes && cluster_owns(volume)) &&
 	       conf->written == conf->plexes && !conf->moves_log && !stale_is_in_log(&volume->stale) &&
 	       (conf->regions == 0 || volume->map == NULL || bits_count(volume->map, conf->regions) == 0);
 }
@@ -162,6 +169,15 @@ void sync_start_in(struct iod_group *group)
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
 		sync_examine(volume);
+	}
+}
+
+void sync_start_soon(struct iod_group *group)
+{
+	if (ops_load_group(group->iod, group->dgid)) {
+		group->resyncs_idle = false;
+	} else {
+		sync_start_in(group);
 	}
 }
 

@@ -23,6 +23,8 @@ void sync_send_done(struct volume *volume, uint64_t regions, uint64_t ms, const 
 		    uint32_t attaches);
 /* Asks for a window, or gives it back (length 0), without a word on what became clean. */
 void sync_send_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length);
+/* The same with the id of the change maps whose unsaved grains the nodes are to tell (V115), or 0. */
+void sync_send_survey(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length, uint64_t maps);
 /* Maps that are in no log: the others learn them here. */
 void sync_send_start(struct volume *volume);
 /* Begins the resync of a volume that has none. */
@@ -31,10 +33,12 @@ void sync_start(struct volume *volume);
 void sync_go(struct volume *volume);
 /* Those of one group, see sync_start_owned(). */
 void sync_start_in(struct iod_group *group);
+/* The same, or at the end of the load that is under way. */
+void sync_start_soon(struct iod_group *group);
 /* It was told of these regions that they differ (V12). */
 void sync_differs(struct volume *volume, const uint64_t *map);
 /* A vxiod said that its node has no write in the window serial. */
-void sync_ack(struct volume *volume, uint32_t from, uint64_t serial);
+void sync_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack);
 /* The nodes whose word is missing, "" if none. */
 void sync_waits_for(const struct volume *volume, char *out, size_t size);
 

@@ -13,8 +13,11 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/map_size.h"
 #include "base/mutant.h"
 #include "base/bits.h"
+#include "base/proto.h"
+#include "volio/engine/vio_log.h"
 #include "volio/link/cluster.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/context.h"
@@ -159,38 +162,83 @@ void sync_forget(struct iod *iod)
 /* ---- windows ---- */
 
 struct window_answer {
+	struct vio_unsaved unsaved; /* V115; its maps are 0 if the owner has not asked */
 	struct gather gather;
 	struct iod *iod;
 	char dgid[128];
 	uint64_t rid, serial;
 };
 
-static void window_acknowledge(struct iod *iod, char *dgid, uint64_t rid, uint64_t serial)
+/* unsaved may be NULL. */
+static void window_acknowledge(struct iod *iod, char *dgid, uint64_t rid, uint64_t serial, const struct vio_unsaved *unsaved)
 {
 	struct volume *volume = iod_volume(iod, dgid, rid);
 	Vx__WindowAck ack = VX__WINDOW_ACK__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 
-	if (volume != NULL && !volume->group->shared) {
-		sync_ack(volume, 0, serial);
-		return;
-	}
 	ack.dgid = dgid;
 	ack.vol_rid = rid;
 	ack.serial = serial;
-	msg.body_case = VX__IOD_MSG__BODY_ACK;
-	msg.ack = &ack;
-	cluster_send(iod->cluster, &msg);
+	if (unsaved != NULL) {
+		ack.slots = unsaved->slots;
+		ack.unsaved_from = unsaved->first;
+		ack.unsaved.len = (unsaved->end - unsaved->first + 7) / 8;
+		ack.unsaved.data = bits_bytes(unsaved->map, unsaved->end - unsaved->first);
+		if (ack.unsaved.data == NULL) {
+			log_bug("out of memory");
+		}
+		while (ack.unsaved.len > 0 && ack.unsaved.data[ack.unsaved.len - 1] == 0) {
+			ack.unsaved.len--;
+		}
+	}
+	if (volume != NULL && !volume->group->shared) {
+		sync_ack(volume, 0, &ack);
+	} else {
+		msg.body_case = VX__IOD_MSG__BODY_ACK;
+		msg.ack = &ack;
+		cluster_send(iod->cluster, &msg);
+	}
+	free(ack.unsaved.data);
+}
+
+static void window_is_listed(struct lane_call *call)
+{
+	struct window_answer *answer = (struct window_answer *)call;
+
+	window_acknowledge(answer->iod, answer->dgid, answer->rid, answer->serial, &answer->unsaved);
+	free(answer->unsaved.map);
+	free(answer);
 }
 
 static void window_is_free(struct gather *gather)
 {
 	struct window_answer *answer = gather->ctx;
+	struct volume *volume = iod_volume(answer->iod, answer->dgid, answer->rid);
 
+	if (gather->error == 0 && answer->unsaved.maps != 0 && volume != NULL) {
+		answer->unsaved.map = record_alloc(bits_words(answer->unsaved.end - answer->unsaved.first), sizeof(uint64_t));
+		answer->unsaved.call = (struct lane_call){
+			.lane = volume->vio->lane, .vio = volume->vio, .run = vio_run_list_unsaved, .done = window_is_listed
+		};
+		lane_call_send(&answer->unsaved.call);
+		return;
+	}
 	if (gather->error == 0) { /* else another window took its place */
-		window_acknowledge(answer->iod, answer->dgid, answer->rid, answer->serial);
+		window_acknowledge(answer->iod, answer->dgid, answer->rid, answer->serial, NULL);
 	}
 	free(answer);
+}
+
+static void window_ask_unsaved(struct vio_unsaved *unsaved, const struct volconf *conf, const Vx__Window *window)
+{
+	if (window->maps != 0 && window->maps == conf->maps.id) {
+		uint64_t grain = conf->maps.grain_bytes / VX_SECTOR;
+		uint64_t first = window->offset / grain, end = (window->offset + window->len + grain - 1) / grain;
+
+		if (end <= MAP_GRAINS_MAX && end - first <= MAP_SEGMENT_GRAINS + 1) {
+			*unsaved = (struct vio_unsaved){ .maps = window->maps, .first = (uint32_t)first, .end = (uint32_t)end };
+		}
+	}
 }
 
 /* Whole regions only: the owner may have spoken of shorter ones, before the volume became longer. */
@@ -232,7 +280,7 @@ static void sync_on_window(struct iod *iod, const Vx__Window *window)
 		note->done = false;
 		volume = iod_volume_leaving(iod, window->dgid, window->vol_rid);
 		if (volume == NULL) {
-			window_acknowledge(iod, window->dgid, window->vol_rid, window->serial);
+			window_acknowledge(iod, window->dgid, window->vol_rid, window->serial, NULL);
 			return;
 		}
 	}
@@ -261,8 +309,9 @@ static void sync_on_window(struct iod *iod, const Vx__Window *window)
 	answer->serial = window->serial;
 	snprintf(answer->dgid, sizeof(answer->dgid), "%s", window->dgid);
 	if (MUTANT(V20_ACK)) {
-		window_acknowledge(iod, answer->dgid, answer->rid, answer->serial);
+		window_acknowledge(iod, answer->dgid, answer->rid, answer->serial, NULL);
 	}
+	window_ask_unsaved(&answer->unsaved, volume->conf, window);
 	gather_begin(&answer->gather, window_is_free, answer);
 	volume_set_window(volume, window->offset * VX_SECTOR, window->len * VX_SECTOR,
 			  &answer->gather);
@@ -315,7 +364,7 @@ static void sync_on_done(struct iod *iod, const Vx__SyncDone *done)
 			   (unsigned long long)done->ms);
 		control_synced(volume, done->regions, done->all_regions, done->ms, done->attach,
 			       (uint32_t)done->n_attach);
-		if (verify_is_wanted(volume)) { /* it has waited for this */
+		if (verify_is_wanted(volume) || volume->has_departed_changes) { /* it has waited for this */
 			sync_start_in(volume->group);
 		}
 	}
@@ -385,7 +434,7 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 	case VX__IOD_MSG__BODY_ACK:
 		volume = iod_volume(iod, msg->ack->dgid, msg->ack->vol_rid);
 		if (volume != NULL) {
-			sync_ack(volume, from, msg->ack->serial);
+			sync_ack(volume, from, msg->ack);
 		}
 		break;
 	case VX__IOD_MSG__BODY_DONE:

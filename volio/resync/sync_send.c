@@ -27,6 +27,11 @@ void sync_send(struct volume *volume, const Vx__IodMsg *msg)
 
 void sync_send_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length)
 {
+	sync_send_survey(volume, serial, offset, length, 0);
+}
+
+void sync_send_survey(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length, uint64_t maps)
+{
 	Vx__Window window = VX__WINDOW__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 
@@ -35,6 +40,7 @@ void sync_send_range(struct volume *volume, uint64_t serial, uint64_t offset, ui
 	window.serial = serial;
 	window.offset = offset / VX_SECTOR;
 	window.len = length / VX_SECTOR;
+	window.maps = maps;
 	window.passed = length == 0 ? volume->passed : 0;
 	msg.body_case = VX__IOD_MSG__BODY_WINDOW;
 	msg.window = &window;

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/log.h"
 #include "base/timeouts.h"
@@ -12,6 +13,7 @@
 #include "volio/resync/differs.h"
 #include "volio/resync/places.h"
 #include "volio/resync/resync.h"
+#include "volio/resync/stride.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/volume/events.h"
@@ -21,12 +23,15 @@ struct verify {
 	struct volume *volume;
 	struct resync core; /* of all regions; none of them becomes clean by it */
 	struct copy_job compare;
+	struct copy_plan plan;
+	struct survey survey;
+	struct stride stride;
 	bool comparing; /* the lane has its part */
 	uint64_t number;
 	struct places places;
 	uint64_t *regions; /* with any of them */
 	uint32_t differs[VX_WINDOW_BYTES / VX_BLOCK];
-	struct loop_timer timer, retry_timer;
+	struct loop_timer timer, retry_timer, cancel_timer;
 	uint64_t started_ms, told_ms, compared;
 	struct rate rate;
 };
@@ -87,6 +92,7 @@ static void verify_free_if_over(struct verify *verify)
 		loop_timer_cancel(&verify->timer);
 		loop_timer_cancel(&verify->retry_timer);
 		resync_free(&verify->core);
+		survey_begin(&verify->survey, NULL, 0, 0, 0);
 		free(verify->regions);
 		free(verify);
 		volume_busy_end(volume);
@@ -151,7 +157,8 @@ static void verify_take(struct verify *verify)
 	uint64_t before = verify->places.count, bytes = verify->places.bytes;
 
 	places_add(&verify->places, job->offset, job->length, verify->differs);
-	verify->compared += job->length;
+	verify->compared += verify->plan.end - verify->core.offset;
+	stride_adapt(&verify->stride, &verify->plan, verify->core.offset, verify->core.offset + verify->core.window, 0);
 	for (uint64_t at = 0; at < job->length && verify->places.bytes > bytes; at += VX_BLOCK) {
 		if (verify->differs[at / VX_BLOCK] != 0) {
 			bits_put(verify->regions,
@@ -165,35 +172,75 @@ static void verify_take(struct verify *verify)
 	}
 }
 
-static void verify_compared(struct lane_call *call)
+static void verify_compare_end(struct verify *verify, int result)
 {
-	struct verify *verify =
-		(struct verify *)((char *)call - offsetof(struct verify, compare));
-
 	verify->comparing = false;
 	if (verify->core.state == RESYNC_STOPPED) {
 		verify_free_if_over(verify);
 		return;
 	}
-	if (call->result == 0) {
+	if (result == 0) {
 		verify_take(verify);
 	}
-	verify_event(verify, RESYNC_COPIED, 0, 0, call->result);
+	verify_event(verify, RESYNC_COPIED, 0, 0, result);
 }
 
-static void verify_compare(struct verify *verify, const struct resync_effects *effects)
+static void verify_compared(struct lane_call *call)
 {
-	struct vio *vio = verify->volume->vio;
+	verify_compare_end((struct verify *)((char *)call - offsetof(struct verify, compare)), call->result);
+}
 
-	verify->comparing = true;
-	verify->compare.offset = effects->offset;
-	verify->compare.length = effects->length;
+static void verify_compare_planned(struct verify *verify, const struct survey *survey)
+{
+	const struct volume *volume = verify->volume;
+	const struct copy_need need = { .conf = volume->conf,
+					.survey = survey,
+					.offset = verify->core.offset,
+					.end = verify->core.offset + verify->core.window,
+					.copy_bytes = volume->conf->pace.most };
+	const struct copy_plan *plan = &verify->plan;
+
+	copy_plan_compare(&need, &verify->plan);
+	verify->compare.offset = plan->extents > 0 ? plan->extent[0].offset : plan->end;
+	verify->compare.length = plan->end - verify->compare.offset;
+	verify->compare.extent = plan->extent;
+	verify->compare.extents = plan->extents;
 	verify->compare.differs = verify->differs;
-	verify->compare.call.lane = vio->lane;
-	verify->compare.call.vio = vio;
+	verify->compare.call.lane = volume->vio->lane;
+	verify->compare.call.vio = volume->vio;
 	verify->compare.call.run = copy_run;
 	verify->compare.call.done = verify_compared;
 	lane_call_send(&verify->compare.call);
+}
+
+static void verify_surveyed(void *ctx, int result)
+{
+	struct verify *verify = ctx;
+
+	if (result == 0 && verify->core.state != RESYNC_STOPPED) {
+		verify_compare_planned(verify, &verify->survey);
+	} else {
+		verify_compare_end(verify, -ECANCELED);
+	}
+}
+
+static void verify_on_cancelled(void *ctx)
+{
+	verify_compare_end(ctx, -ECANCELED);
+}
+
+static void verify_compare(struct verify *verify)
+{
+	struct volume *volume = verify->volume;
+
+	verify->comparing = true;
+	if (!survey_counts(&verify->survey, volume->conf)) {
+		verify_compare_planned(verify, NULL);
+	} else if (!survey_can_read(volume)) {
+		loop_timer_set(volume->group->iod->loop, &verify->cancel_timer, 0, verify_on_cancelled, verify);
+	} else {
+		survey_read(volume, &verify->survey, verify_surveyed, verify);
+	}
 }
 
 static void verify_on_timer(void *ctx)
@@ -209,7 +256,8 @@ static void verify_on_retry(void *ctx)
 /* V43 holds for it as well. */
 static uint32_t verify_pace(struct verify *verify, bool *out_ends)
 {
-	const struct pace *pace = &verify->volume->conf->pace;
+	const struct volconf *conf = verify->volume->conf;
+	const struct pace *pace = &conf->pace;
 	uint32_t slow_ms =
 		pace->slow_ms > 0 ? pace->slow_ms : verify->volume->group->iod->resync_slow_ms;
 
@@ -217,13 +265,16 @@ static uint32_t verify_pace(struct verify *verify, bool *out_ends)
 	verify->core.paused = pace->paused || *out_ends;
 	verify->core.most = pace->most;
 	verify->core.slow = slow_ms > 0;
+	verify->core.span = !volconf_has_maps(conf)			     ? 0 :
+			    slow_ms > 0 || pace->most < VX_WINDOW_BYTES ? pace->most :
+									  MIN(verify->stride.span, survey_window_bytes(conf));
 	return slow_ms;
 }
 
 static void verify_event(struct verify *verify, enum resync_event_kind kind, uint32_t nodeid,
 			 uint64_t serial, int result)
 {
-	const struct resync_event event = { kind, nodeid, serial, result };
+	const struct resync_event event = { kind, nodeid, serial, result, verify->plan.end };
 	struct volume *volume = verify->volume;
 	struct loop *loop = volume->group->iod->loop;
 	struct resync_effects effects;
@@ -237,10 +288,11 @@ static void verify_event(struct verify *verify, enum resync_event_kind kind, uin
 	}
 	if (effects.window || effects.release) {
 		volume->sync_serial = effects.serial;
-		sync_send_range(volume, effects.serial, effects.offset, effects.length);
+		survey_begin(&verify->survey, volume->conf, effects.serial, effects.offset, verify->core.span != 0 ? effects.length : 0);
+		sync_send_survey(volume, effects.serial, effects.offset, effects.length, verify->survey.maps);
 	}
 	if (effects.copy) {
-		verify_compare(verify, &effects);
+		verify_compare(verify);
 	}
 	if (effects.pause) {
 		loop_timer_set(loop, &verify->timer, slow_ms, verify_on_timer, verify);
@@ -287,6 +339,7 @@ void verify_start(struct volume *volume)
 	verify->volume = volume;
 	verify->number = conf->pace.verify;
 	verify->started_ms = clock_ms();
+	verify->stride = stride_first();
 	resync_init(&verify->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
 	volume->verify = verify;
@@ -326,10 +379,11 @@ void verify_retry(struct volume *volume)
 	}
 }
 
-void verify_ack(struct volume *volume, uint32_t from, uint64_t serial)
+void verify_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack)
 {
 	if (volume->verify != NULL) {
-		verify_event(volume->verify, RESYNC_ACK, from, serial, 0);
+		survey_take_ack(&volume->verify->survey, ack);
+		verify_event(volume->verify, RESYNC_ACK, from, ack->serial, 0);
 	}
 }
 

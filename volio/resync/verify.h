@@ -24,7 +24,7 @@ void verify_start(struct volume *volume);
 void verify_stop(struct volume *volume);
 void verify_go(struct volume *volume);
 void verify_retry(struct volume *volume);
-void verify_ack(struct volume *volume, uint32_t from, uint64_t serial);
+void verify_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack);
 /* One has ended, here or elsewhere. */
 void verify_receive(struct iod *iod, const Vx__Verified *verified);
 

@@ -80,6 +80,8 @@ struct volume_clean {
 	struct vio_clean clean;
 	struct volume *volume;
 	struct gather *gather;
+	struct gather saved; /* V111 */
+	void (*done)(struct lane_call *call);
 };
 
 static void volume_cleaned(struct lane_call *call)
@@ -93,11 +95,48 @@ static void volume_cleaned(struct lane_call *call)
 	free(clean);
 }
 
+static void volume_clean_end(struct lane_call *call)
+{
+	struct volume_clean *clean = (struct volume_clean *)call;
+	struct volume *volume = clean->volume;
+
+	clean->done(call);
+	volume_busy_end(volume);
+}
+
+/* The second run writes the active map without the coarse bits of what was saved. */
+static void volume_clean_saved(struct gather *saved)
+{
+	struct volume_clean *clean = saved->ctx;
+	struct volume *volume = clean->volume;
+
+	if (clean->clean.call.result != 0 || volume->holds == 0 || !saver_may_write(volume)) {
+		volume_clean_end(&clean->clean.call);
+		return;
+	}
+	volume_call_init(volume, &clean->clean.call, vio_run_clean, volume_clean_end);
+	lane_call_send(&clean->clean.call);
+}
+
+static void volume_clean_save(struct lane_call *call)
+{
+	struct volume_clean *clean = (struct volume_clean *)call;
+
+	gather_begin(&clean->saved, volume_clean_saved, clean);
+	saver_flush(clean->volume, &clean->saved);
+	gather_end(&clean->saved, 0, NULL);
+}
+
 static void volume_clean_by(struct volume *volume, void (*run)(struct lane_call *call),
 			    void (*done)(struct lane_call *call), struct gather *gather)
 {
 	struct volume_clean *clean = volume_alloc(sizeof(*clean));
 
+	if (run == vio_run_clean && volconf_has_maps(volume->conf)) {
+		clean->done = done;
+		done = volume_clean_save;
+		volume_busy_begin(volume);
+	}
 	volume_call_init(volume, &clean->clean.call, run, done);
 	clean->volume = volume;
 	clean->gather = gather;
@@ -108,6 +147,19 @@ static void volume_clean_by(struct volume *volume, void (*run)(struct lane_call 
 void volume_clean(struct volume *volume, struct gather *gather)
 {
 	volume_clean_by(volume, vio_run_clean, volume_cleaned, gather);
+}
+
+static void volume_saved(struct lane_call *call)
+{
+	call->result = 0;
+	volume_cleaned(call);
+}
+
+void volume_save(struct volume *volume, struct gather *gather)
+{
+	if (volume->conf->logs > 0 && volume->maps_ready && !volume->reading) {
+		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
+	}
 }
 
 static void volume_looked(struct lane_call *call)
@@ -195,6 +247,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 		return -ENOMEM;
 	}
 	lane->load++;
+	volume->vio->unsaved_mail.mail.fn = saver_on_unsaved;
 	block_lease_init(volume);
 	volume->vio->timeout_ticks = group->iod->io_timeout_s * 1000 / VX_DRL_TICK_MS;
 	volume->vio->outage_ms = conf->upper_rid == 0 ? group->iod->outage_wait_s * 1000 : 0;
@@ -301,6 +354,10 @@ static void volume_end_fail(struct gather *part)
 	}
 	gather_begin(&end->part, volume_end_devices, end);
 	volume_call(end->volume, gate_run_fail, 0, end->error, &end->part);
+	if (end->volume->busy > 0) { /* V54: the last save may have timed out. */
+		gather_add(&end->part);
+		end->volume->busy_waiter = &end->part;
+	}
 	gather_end(&end->part, 0, NULL);
 }
 
@@ -321,6 +378,8 @@ void volume_remove(struct volume *volume, bool clean, int error, struct gather *
 
 	assert(!volume->leaving);
 	volume->leaving = true;
+	volume->leaves_clean = clean;
+	loop_timer_cancel(&volume->saver.timer);
 	openings_end(volume, -ENODEV, "");
 	volume_ops(volume)->removing(volume);
 	gather_add(gather);
@@ -478,6 +537,11 @@ static void volume_applied(struct lane_call *call)
 		/* another one begins with all that is left: load_done() */
 		volume_ops(volume)->reconfigured(volume);
 	}
+	for (uint32_t i = old->plexes; i < old->written; i++) { /* V78: no map covers what such a plex has got */
+		const struct volconf_plex *plex = volconf_plex(conf, old->plex[i].rid);
+
+		volume->window_ms = plex != NULL && !plex->filling ? clock_ms() : volume->window_ms;
+	}
 	volume->conf = conf;
 	volume->zeroed = 0;
 	volume->confs++;
@@ -512,6 +576,7 @@ void volume_apply(struct volume *volume, struct volconf *conf, uint64_t *map,
 	volconf_take_counters(conf, volume->conf);
 	change->apply.conf = conf;
 	change->apply.logs_changed = !volconf_logs_are_same(volume->conf, conf);
+	change->apply.renews_log = reshape_renews_log(volume->conf, conf);
 	if (reshape_is_of_regions(volume->conf, conf) &&
 	    stuck_init(&change->apply.stuck, conf->regions) != 0) {
 		log_bug("out of memory");

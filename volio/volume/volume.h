@@ -23,6 +23,7 @@
 #include "volio/engine/vio.h"
 #include "volio/volume/permissions.h"
 #include "volio/volume/plex_losses.h"
+#include "volio/volume/saver.h"
 
 struct sync;
 struct verify;
@@ -67,7 +68,10 @@ struct volume {
 	struct stale stale;    /* what the plexes that are being attached lack (V31) */
 	struct differs differs;
 	bool window_open;      /* a window of a resync is set in the lane */
-	uint64_t window_ms;    /* V78: when the last one was released */
+	bool window_recovers;  /* ... and its copy may write to plexes that are up to date */
+	uint64_t window_ms;    /* V78: when the last such one was released, or an attach has ended */
+	struct saver saver;
+	bool has_departed_changes; /* V112: the recovery map may have coarse bits to save */
 	struct plex_losses losses;
 	struct sync *sync;     /* this node owns the resync */
 	struct verify *verify; /* ... or compares the plexes, when there is none */
@@ -94,6 +98,7 @@ struct volume {
 	struct exclusive exclusive;   /* what for, unless it is closed */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool leaving;	  /* being removed: no new opens */
+	bool leaves_clean; /* ... and it is flushed first (V16) */
 	bool probing;	  /* the disk of a bad block is being looked at (V23) */
 	bool searching;	  /* ... or a block that no plex can read is being looked for (V98), */
 	bool unreadable_reported; /* ... and was found under the present conf */
@@ -102,7 +107,8 @@ struct volume {
 	bool map_dropped; /* ... and its resync ended meanwhile: what is read is old */
 	uint32_t busy;	  /* jobs and copies that use it */
 	struct gather *busy_waiter;
-	uint32_t map_writes; /* jobs that write its recovery map */
+	uint32_t map_writes; /* jobs that write its maps */
+	uint32_t recovery_writes; /* those of them that may write its recovery map */
 	uint32_t maps_overdue; /* others, which were given up (V54), */
 	uint64_t hung_log_rid; /* ... the last one at this log plex */
 	SLIST_HEAD(volume_waiters, volume_waiter) map_waiters;
@@ -126,6 +132,8 @@ void volume_release(struct volume *volume, enum vio_hold hold);
  * of it may differ since writes of this node.
  */
 void volume_clean(struct volume *volume, struct gather *gather);
+/* V117: the same as far as it goes, so that the change maps lack nothing. This part never fails. */
+void volume_save(struct volume *volume, struct gather *gather);
 /* Held and drained, without a log: gather's part is -VX_E_AGAIN while writes of this node have left plexes different. */
 void volume_is_even(struct volume *volume, struct gather *gather);
 /*

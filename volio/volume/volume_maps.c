@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The maps of a volume: read from its log, handed to its lane, cleared as a resync goes on. */
+#include "base/proto.h"
+#include "volio/maps/map_shared.h"
 #include "volio/volume/volume.h"
 
 #include <assert.h>
@@ -26,6 +28,8 @@ struct maps_read {
 	struct drl_disk disk;
 	struct volconf *conf; /* it is read by this one */
 	uint64_t *recover, *active, *lacking;
+	uint64_t *generation; /* in place of lacking, with change maps */
+	bool has_departed_changes;
 	struct changes changes; /* of the own active map */
 	uint64_t recover_sequence, active_sequence;
 	uint32_t slot;
@@ -36,14 +40,22 @@ struct maps_read {
 static void maps_run(struct worker_job *job)
 {
 	struct maps_read *read = (struct maps_read *)job;
+	struct drl_recovery recovery;
 
-	drl_disk_read_recovery(&read->disk, read->recover, &read->recover_sequence);
+	drl_recovery_read(&read->disk, &recovery);
+	bits_or(read->recover, recovery.map, read->conf->regions);
+	read->recover_sequence = recovery.sequence;
+	read->has_departed_changes = read->conf->maps.id != 0 && changes_any(&recovery.changes);
+	drl_recovery_free(&recovery);
 	if (read->first) {
 		drl_disk_read_active(&read->disk, read->slot, read->active, &read->active_sequence);
 		drl_disk_read_changes(&read->disk, read->slot, &read->changes);
 	}
 	if (read->lacking != NULL) {
 		drl_disk_read_lacking(&read->disk, read->lacking);
+	}
+	if (read->generation != NULL) {
+		map_read_regions(&read->disk, read->generation);
 	}
 }
 
@@ -57,6 +69,7 @@ static void maps_end(struct maps_read *read, int error)
 	free(read->recover);
 	free(read->active);
 	free(read->lacking);
+	free(read->generation);
 	changes_free(&read->changes);
 	free(read);
 	volume_busy_end(volume);
@@ -154,6 +167,10 @@ static void maps_done(struct worker_job *job)
 	if (read->lacking != NULL) {
 		stale_take_log(&volume->stale, read->lacking);
 	}
+	if (read->generation != NULL) {
+		stale_take_maps(&volume->stale, conf, read->generation);
+	}
+	volume->has_departed_changes = read->has_departed_changes;
 	maps_give(read);
 }
 
@@ -163,6 +180,10 @@ static void maps_alloc(struct maps_read *read)
 	const struct volconf *conf = read->conf;
 	bool in_log = stale_is_in_log(&read->volume->stale), failed;
 
+	if (in_log && volconf_has_maps(conf)) {
+		read->generation = record_alloc(conf->regions, sizeof(*read->generation));
+		in_log = false;
+	}
 	read->recover = bits_new(conf->regions);
 	read->active = bits_new(conf->regions);
 	read->lacking = in_log ? bits_new(conf->regions) : NULL;
@@ -234,6 +255,7 @@ void volume_set_map(struct volume *volume, uint64_t *map)
 	memcpy(copy, map, size);
 	free(volume->map);
 	volume->map = map;
+	volume->window_recovers = volume->window_open;
 	maps->keep_log = true;
 	maps->recover = copy;
 	maps->call.lane = volume->vio->lane;
@@ -335,10 +357,12 @@ void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 	if (gather != NULL) {
 		gather_add(gather);
 	}
-	if (volume->window_open) {
+	if (volume->window_recovers) {
 		volume->window_ms = clock_ms();
 	}
 	volume->window_open = length > 0;
+	volume->window_recovers = length > 0 && (volume->map == NULL || volume->conf->zeroing != 0 ||
+						 bits_count(volume->map, volume->conf->regions) > 0);
 	window->gather = gather;
 	window->window.start = offset;
 	window->window.end = offset + length;

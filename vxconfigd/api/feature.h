@@ -16,6 +16,7 @@
  */
 #define FEATURES(X) \
 	X(BUILDING, 24, BUILD_PROTOCOL, NULL) \
+	X(CHANGE_MAPS, 25, SPACE_PROTOCOL, "regionsize=") \
 	X(CONCAT_MIRROR, 24, SPACE_PROTOCOL, "layout=concat-mirror") \
 	X(DISK_FLAGS, 24, SPACE_PROTOCOL, "a spare, nohotuse or reserve flag") \
 	X(DISK_REPORTS, 24, SPACE_PROTOCOL, "a report of missing disks") \

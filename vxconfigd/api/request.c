@@ -14,7 +14,7 @@ static const char *const verbs[] = {
 	[INTERNAL_PROOFS] = "recordproofs", [INTERNAL_REATTACH] = "reattach",
 	[INTERNAL_RELOCATE] = "relocate",   [INTERNAL_FINISH] = "finishsnapshot",
 	[INTERNAL_FAILING] = "failing",	    [INTERNAL_UNREADABLE] = "unreadable",
-	[INTERNAL_REWRITTEN] = "rewritten",
+	[INTERNAL_REWRITTEN] = "rewritten", [INTERNAL_MAPS] = "convertlogs",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

@@ -8,6 +8,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/since.h"
 
@@ -102,6 +103,7 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	while (config->n_outcome > 0) {
 		proto_free(config->outcome[--config->n_outcome]);
 	}
+	maps_carry(config, CLONE_EPOCH, VX_PROTOCOL_MAX, false);
 	since_carry(config, CLONE_EPOCH, true); /* the logs carry the old group id */
 	config->seq = 1;
 }

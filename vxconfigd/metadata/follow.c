@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
@@ -53,6 +54,7 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	moves_follow(after);
 	clean_follow(before, after);
 	unreadable_follow(after);
+	maps_follow(before, after);
 	snapshot_follow(before, after);
 	since_follow(before, after);
 	reattach_follow(after);

@@ -253,7 +253,7 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	if (!volume_tags_are_valid(vol)) {
 		return bad(out_reason, "volume %s: invalid tags", vol->name);
 	}
-	if (vol->since >= config->next_rid) {
+	if (vol->since >= config->next_rid || vol->generation >= config->next_rid || vol->maps > vol->generation) {
 		return bad(out_reason, "volume %s: number of its changes is out of order", vol->name);
 	}
 	if ((vol->region_len != 0) != (count.log != 0)) {

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
@@ -27,7 +28,7 @@ static bool plex_was_up_to_date(const Vx__Plex *plex)
 static void plex_forget(Vx__Plex *plex)
 {
 	plex->undecided = plex->undecided && plex->kstate == VX__KSTATE__KS_DETACHED;
-	plex->since = 0;
+	plex->since = plex->since_len = 0;
 	plex->leaves = false;
 	plex->replaces = 0;
 	plex->remove_replaced = false;
@@ -70,6 +71,8 @@ static void volume_revive(Vx__Vol *vol)
 	vol->kstate = VX__KSTATE__KS_DISABLED;
 	vol->since = 0;
 	vol->since_epoch = 0;
+	maps_end(vol);
+	vol->common_len = 0;
 	vol->origin_since = 0;
 	vol->snapshot_since = 0;
 	vol->sync_paused = false;

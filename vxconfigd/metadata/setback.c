@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/snapshot.h"
@@ -102,6 +103,7 @@ static void setback_apply(const struct setback *setback, Vx__Config *config, boo
 		if (plex_is_alone(config, plex)) { /* there is nothing better: it counts as filled now */
 			plex->attach = config->next_rid++;
 			snapshot_end_tracking(config, config_vol_rid(config, plex->vol_rid)); /* V85 */
+			maps_end(config_vol_rid(config, plex->vol_rid));
 		} else {
 			losses_detach(config, plex);
 			plex->since = 0; /* no log has kept what it lacks */

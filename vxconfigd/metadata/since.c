@@ -6,6 +6,7 @@
 
 #include "base/drl_size.h"
 #include "base/limits.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
@@ -52,6 +53,11 @@ static bool log_stays(const Vx__Config *before, const Vx__Vol *vol, const Vx__Pl
 /* The plex was detached: what is written from now on is what it lacks. */
 static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 {
+	if (volume_has_maps(config, vol)) { /* V116: it also lacks the zeroes that blank space is to get. */
+		plex->since = vol->blank == 0 || vol->blank_from > 0 ? maps_next_generation(config, vol) : 0;
+		plex->since_len = vol->blank_from;
+		return;
+	}
 	if (vol->since == 0) {
 		vol->since = config->next_rid++;
 		vol->since_epoch = config->epoch;
@@ -70,7 +76,7 @@ static void since_end(Vx__Config *config, const struct since_volume *volume)
 	struct record_list volumes = record_list(config, RECORD_VOL);
 
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (!volume[i].lacked) {
+		if (!volume[i].lacked || volume_has_maps(config, config->vol[i])) {
 			config->vol[i]->since = 0;
 			config->vol[i]->since_epoch = config->vol[i]->zeroing != 0 ? ZEROING_MARK : 0;
 		}
@@ -79,9 +85,11 @@ static void since_end(Vx__Config *config, const struct since_volume *volume)
 		Vx__Plex *plex = config->plex[i];
 		size_t index = record_list_find(volumes, plex->vol_rid);
 
-		if (index == config->n_vol || plex->since != config->vol[index]->since) {
+		if (index == config->n_vol ||
+		    (plex->since != config->vol[index]->since && !volume_has_maps(config, config->vol[index]))) {
 			plex->since = 0;
 		}
+		plex->since_len = plex->since != 0 ? plex->since_len : 0;
 	}
 	snapshot_forget_untracked(config);
 }
@@ -111,7 +119,7 @@ void since_follow(const Vx__Config *before, Vx__Config *after)
 		size_t index = record_list_find(volumes, plex->vol_rid);
 
 		if (index < after->n_vol && plex->is_log && !volume[index].keeps) {
-			volume[index].keeps = log_stays(before, after->vol[index], plex);
+			volume[index].keeps = volume_has_maps(after, after->vol[index]) || log_stays(before, after->vol[index], plex);
 		}
 	}
 	for (size_t i = 0; i < after->n_plex; i++) {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
@@ -25,17 +26,12 @@ Vx__Vol *snapshot_first(const Vx__Config *config, const Vx__Vol *origin)
 	return NULL;
 }
 
-static bool generation_is(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
-{
-	return since != 0 && vol->since == since && vol->since_epoch == config->epoch;
-}
-
 bool snapshot_is_tracked(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const Vx__Vol *origin = snapshot_origin(config, vol);
 
-	return origin != NULL && generation_is(config, origin, vol->origin_since) &&
-	       generation_is(config, vol, vol->snapshot_since);
+	return origin != NULL && volume_tracks(config, origin, vol->origin_since) &&
+	       volume_tracks(config, vol, vol->snapshot_since);
 }
 
 bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t origin_rid)
@@ -136,8 +132,7 @@ void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)
 	}
 }
 
-/* Returns true if the plex now counts as up to date although nothing was copied to it. */
-static bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
+bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
 
@@ -178,7 +173,7 @@ void snapshot_forget_untracked(Vx__Config *config)
 		Vx__Vol *vol = config->vol[i];
 
 		if (!snapshot_is_tracked(config, vol)) {
-			vol->origin_since = vol->snapshot_since = 0;
+			vol->origin_since = vol->snapshot_since = vol->common_len = 0;
 		}
 	}
 }
@@ -198,6 +193,7 @@ void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted)
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
+		kept[i] &= !volume_has_maps(config, config->vol[i]);
 		if (kept[i]) {
 			config->vol[i]->since_epoch = epoch;
 		}

@@ -53,4 +53,7 @@ void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol);
  */
 void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted);
 
+/* Returns true if the plex now counts as up to date although nothing was copied to it. */
+bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex);
+
 #endif

@@ -94,9 +94,21 @@ static void touched_list(struct touched *touched, const Vx__Config *before, cons
 	}
 }
 
+/* V110: the epoch of the change maps follows each view, and concerns the volumes only if it stops. */
+static bool group_is_same(const Vx__Config *before, const Vx__Config *after)
+{
+	Vx__Dg dg = *before->dg;
+
+	if (after->dg->maps_epoch == after->epoch && (dg.maps_first == 0 || dg.maps_first == after->dg->maps_first)) {
+		dg.maps_epoch = after->dg->maps_epoch;
+		dg.maps_first = after->dg->maps_first;
+	}
+	return proto_equal(&dg, after->dg);
+}
+
 void touched_add(struct touched *touched, const Vx__Config *before, const Vx__Config *after)
 {
-	if (before == NULL || !proto_equal(before->dg, after->dg)) {
+	if (before == NULL || !group_is_same(before, after)) {
 		touched->all = true;
 		return;
 	}

@@ -25,6 +25,8 @@
 #include "vxconfigd/monitor/sight.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/group/group_history.h"
+#include "vxconfigd/plan/volume/plan_maps.h"
+#include "vxconfigd/request/request_queue.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
 {
@@ -91,6 +93,20 @@ static void lookout_finish_snapshots(struct configd *configd)
 	}
 }
 
+/* V117 */
+static void lookout_convert_logs(struct configd *configd)
+{
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (!group->gone && group->state == GROUP_ENABLED &&
+		    protocol_has(request_protocol(configd), FEATURE_CHANGE_MAPS) && maps_are_wanted(group->config)) {
+			internal_for_group(group, INTERNAL_MAPS);
+		}
+	}
+}
+
 /* more: disks were found that were not seen before. */
 static void lookout_decide(struct configd *configd, bool more)
 {
@@ -116,6 +132,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		group_history_keep(configd);
 		copies_keep(configd);
 		lookout_finish_snapshots(configd);
+		lookout_convert_logs(configd);
 	}
 }
 

@@ -72,7 +72,7 @@ bool evidence_collect(const Vx__Reply *reports, const char *dgid, const Vx__Plex
 			report_volume(reports->node[i]->io, dgid, plex->vol_rid);
 		const Vx__PlexLoss *loss = report_loss(volume, plex->rid);
 
-		if (loss == NULL || volume->since != plex->since) {
+		if (loss == NULL || volume->since < plex->since) {
 			return false;
 		}
 

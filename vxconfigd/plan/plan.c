@@ -15,8 +15,10 @@
 #include "base/text.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
+#include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/work/plan_work.h"
@@ -107,7 +109,11 @@ static int plan_check_words(struct plan_work *work, const struct verb *verb)
 	}
 	error = feature_check(verb->needs, work->env->protocol, request->tool,
 			      work->before != NULL ? work->before->dg->name : "", work->reply);
-	return error ?: attributes_decode(verb, request, &work->attrs, work->reply);
+	error = error ?: attributes_decode(verb, request, &work->attrs, work->reply);
+	if (error == 0 && work->attrs.regionsize.text != NULL) {
+		error = feature_check(FEATURE_CHANGE_MAPS, work->env->protocol, request->tool, work->before->dg->name, work->reply);
+	}
+	return error;
 }
 
 /* Does the message that proposes the plan fit into one packet? */
@@ -246,6 +252,9 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 		plan_sector_explain(&work);
 	}
 	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
+	if (error == 0 && config != NULL) {
+		plan_maps_finish(&work);
+	}
 	error = error == 0 ? plan_finish(&work, verb) : error;
 	if (work.after != NULL) {
 		vx__config__free_unpacked(work.after, NULL);
@@ -272,7 +281,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 		const Vx__Vol *vol = config_vol(config, request->operand[i]);
 
 		/* V85: a generation may depend on a snapshot or an origin outside the excerpt. */
-		if (volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0) {
+		if (volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && snapshot_first(config, vol) == NULL) {
 			touched_volume(&named, vol->rid);
 		} else {
 			named.all = true;

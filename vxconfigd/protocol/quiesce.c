@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/map_size.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/snapshot.h"
@@ -29,7 +30,8 @@ static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)
 static bool volume_bears_late_writes(const Vx__Config *before, const Vx__Config *after, uint64_t rid)
 {
 	const Vx__Vol *was = config_vol_rid(before, rid), *is = config_vol_rid(after, rid);
-	bool bears = was != NULL && is != NULL && is->len == was->len && is->restored == was->restored;
+	bool bears = was != NULL && is != NULL && is->len == was->len && is->restored == was->restored &&
+		     (is->maps == 0 || is->maps == was->maps); /* V117: a converted log moves */
 
 	for (size_t i = 0; bears && i < before->n_plex; i++) {
 		const Vx__Plex *old = before->plex[i];
@@ -42,6 +44,15 @@ static bool volume_bears_late_writes(const Vx__Config *before, const Vx__Config 
 		}
 	}
 	return bears;
+}
+
+/* V117: the master is about to read or rewrite its maps. Whatever is unsaved would count by whole regions. */
+static bool volume_needs_saving(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was, const Vx__Vol *is)
+{
+	if (is == NULL) {
+		return was->snapshot_of != 0 && volume_has_maps(before, was);
+	}
+	return volume_has_maps(after, is) && (is->maps != was->maps || is->len != was->len || is->restored != was->restored);
 }
 
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
@@ -59,6 +70,9 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		}
 		if (was != NULL && snapshot_mirrors_are_restored(before, after, was)) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
+		}
+		if (was != NULL && volume_needs_saving(before, after, was, is)) {
+			PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, was->rid);
 		}
 		if (was == NULL || is == NULL) {
 			continue;
@@ -88,6 +102,7 @@ void quiesce_needs_free(Vx__IodSuspend *suspend)
 	free(suspend->clean_rid);
 	free(suspend->closed_rid);
 	free(suspend->logged_rid);
+	free(suspend->saved_rid);
 	free(suspend->settled_rid);
 	free(suspend->split_rid);
 	free(suspend->unreadable_rid);

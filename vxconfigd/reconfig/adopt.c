@@ -13,6 +13,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/link/iod_link.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/request/outcome.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/request_queue.h"
@@ -425,6 +426,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 		proto_free(config->dg->history);
 		config->dg->history = proto_clone(view->history);
 	}
+	maps_carry(config, view->epoch, group->configd->cluster.view->protocol, true);
 	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);
 	config->seq = view->seq;

@@ -12,6 +12,7 @@
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/copies_place.h"
 #include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_clone.h"
 #include "vxconfigd/request/import_find.h"
@@ -164,6 +165,8 @@ static int import_propose(struct import *import, Vx__Config *config)
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster),
 			!propose->forced && !request_flags(req->request).use_clones);
+	maps_carry(config, cview_epoch(&configd->cluster), request_protocol(configd),
+		   !propose->forced && !request_flags(req->request).use_clones);
 	losses_tell(found, config);
 	propose->delta = config_diff(found, config);
 	proto_free(found);

@@ -15,6 +15,7 @@
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/disk/plan_health.h"
+#include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/ownership.h"
 #include "vxconfigd/request/request_queue.h"
@@ -205,6 +206,7 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
 	env.disk_count = count;
 	env.setback = *setback;
 	rc = verb == INTERNAL_FINISH ? plan_snapshot_finish(request_base(req), &env, out_plan, req->reply) :
+	     verb == INTERNAL_MAPS   ? plan_maps_convert(request_base(req), &env, out_plan) :
 				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
 	request_disks_free(disk, count);
 	return rc;
@@ -268,6 +270,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 				     verb == INTERNAL_UNREADABLE, &plan);
 		break;
 	case INTERNAL_FINISH:
+	case INTERNAL_MAPS:
 	case INTERNAL_MARK:
 	case INTERNAL_PROOFS:
 	case INTERNAL_REATTACH:

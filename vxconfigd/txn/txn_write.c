@@ -128,10 +128,14 @@ static void txn_format_next(struct txn_format_job *format)
 	txn_format_config(group->pending.after, next->log.vol_rid, &config);
 	if (next->log.merge_rid != 0) {
 		txn_format_add_merged(group->config, next->log.merge_rid, &config);
+		log.merge_since = config_vol_rid(group->config, next->log.merge_rid)->origin_since;
+		log.restores = config_vol_rid(group->pending.after, next->log.vol_rid)->restored !=
+			       config_vol_rid(group->config, next->log.vol_rid)->restored;
 	} else if (config.n_vol == 1 && config_vol_rid(group->config, next->log.vol_rid) == NULL) {
 		/* V85: with its generation, the log of a new snapshot would count all as written (V39). */
 		unwritten = *config.vol[0];
 		unwritten.since = 0;
+		log.is_new = true;
 		config.vol[0] = &unwritten;
 	}
 	log.merge_rid = next->log.merge_rid;

@@ -60,6 +60,8 @@ writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 check "they are equal while all nodes write" verify c 0
 wait_for 15 "the writers make progress" writers_grow a b c
+check "a piece behind theirs is written, because unwritten ones are not compared (V115)" \
+	on a dd if=/dev/urandom of="$DEVICE" bs=1M seek=195 count=5 oflag=direct conv=notrunc,nocreat
 check "sectors are spoiled, on the second plex" spoil vol1-02 400000 8
 check "... some more, over the border of a block" spoil vol1-02 400100 9
 check "they are found, from another node" verify c 65

@@ -146,6 +146,7 @@ upgrade "$last"
 
 check "vxdctl upgrade raises the protocol" on "$second" vxdctl upgrade
 wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
+wait_for 60 "the log gets change maps under the writes (V117)" output_has '^maps: ' on a vxprint -g data -l vol1
 for node in $NODES; do
 	wait_for 60 "each label has got the identity of its disk, seen from $node" disks_have_udid "$node" d{1..6}
 done

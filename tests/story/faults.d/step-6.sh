@@ -60,8 +60,8 @@ fault gate-stays-open 6 'I/O stood still on every survivor until that was proven
 
 broken windows-unanswered vxiod \
 	volio/resync/sync.c 'if (volume->sync != NULL) {
-		sync_event(volume->sync, RESYNC_ACK, from, serial, 0);' 'if (volume->sync != NULL && from == 0) {
-		sync_event(volume->sync, RESYNC_ACK, from, serial, 0);'
+		survey_take_ack(' 'if (volume->sync != NULL && from == 0) {
+		survey_take_ack('
 fault windows-unanswered 6 'the resync of what $victim had dirty is finished' \
 	use a,b,c windows-unanswered
 

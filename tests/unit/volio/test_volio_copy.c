@@ -22,6 +22,7 @@
 
 struct world_job {
 	struct copy_job job;
+	struct copy_extent extent;
 	struct vio vio;
 	struct lane_call hold;
 	bool held;
@@ -139,8 +140,10 @@ static void world_open(void)
 		job->job.call.lane = &w->lane;
 		job->job.call.vio = &job->vio;
 		job->job.call.done = world_ended;
-		job->job.targets = 2;
 		job->job.length = ((uint64_t)rand() % PIECES_MOST + 1) * VX_IO_BYTES - VX_BLOCK;
+		job->extent = (struct copy_extent){ .end = job->job.length, .targets = 2 };
+		job->job.extent = &job->extent;
+		job->job.extents = 1;
 	}
 }
 
@@ -168,6 +171,9 @@ static void world_answer(bool errors)
 
 	w->under_way[index] = w->under_way[--w->count];
 	job->may_fail |= fails;
+	if (request->kind == IO_READ) {
+		request->buffer[0] = 1; /* V119: zeroes would become a hole */
+	}
 	if (fails && request->kind == IO_READ) {
 		request->error = -EIO;
 	} else if (fails) {
@@ -225,7 +231,7 @@ START_TEST(a_hold_waits_for_no_other_volume)
 {
 	srand(0);
 	world_open();
-	w->job[0].job.length = (uint64_t)PIECES_MOST * VX_IO_BYTES;
+	w->job[0].job.length = w->job[0].extent.end = (uint64_t)PIECES_MOST * VX_IO_BYTES;
 	for (size_t i = 0; i < JOBS; i++) {
 		copy_run(&w->job[i].job.call);
 	}
@@ -249,7 +255,7 @@ START_TEST(the_source_is_another_nodes)
 	for (size_t i = 0; i < JOBS; i++) {
 		struct world_job *job = &w->job[i];
 
-		job->job.length = VX_BLOCK;
+		job->job.length = job->extent.end = VX_BLOCK;
 		job->job.source_only = job->may_fail = i % 2 == 0;
 		copy_run(&job->job.call);
 		ck_assert_uint_eq(w->count, 1);

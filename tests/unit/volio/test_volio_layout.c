@@ -93,6 +93,37 @@ START_TEST(mapping_is_the_obvious_one)
 }
 END_TEST
 
+/* V119 */
+START_TEST(a_range_by_columns_has_the_same_places)
+{
+	struct layout layout;
+	struct layout_column column[8];
+	struct layout_sd sd[8][64];
+	bool taken[PLEX_UNITS] = { false };
+
+	srand((unsigned int)_i);
+	random_layout(&layout, column, sd);
+	ck_assert(layout_check(&layout, layout.length));
+
+	uint64_t first = (uint64_t)rand() % PLEX_UNITS, count = 1 + (uint64_t)rand() % (PLEX_UNITS - first);
+
+	for (uint64_t done = 0; done < count * UNIT;) {
+		struct layout_extent extent = layout_map_by_column(&layout, first * UNIT, count * UNIT, done);
+
+		for (uint64_t at = 0; at < extent.length; at += UNIT, done += UNIT) {
+			uint64_t unit = first;
+
+			while (unit < first + count && (slow_map(&layout, unit).disk != extent.disk ||
+							slow_map(&layout, unit).offset != extent.offset + at)) {
+				unit++;
+			}
+			ck_assert(unit < first + count && !taken[unit]);
+			taken[unit] = true;
+		}
+	}
+}
+END_TEST
+
 /* V1: columns that just reach are enough, a unit less is not; no two bytes are at one place. */
 START_TEST(columns_that_are_too_short_are_refused)
 {
@@ -199,6 +230,7 @@ int main(void)
 	TCase *tcase = tcase_create("layout");
 
 	tcase_add_loop_test(tcase, mapping_is_the_obvious_one, 0, 200);
+	tcase_add_loop_test(tcase, a_range_by_columns_has_the_same_places, 0, 50);
 	tcase_add_loop_test(tcase, columns_that_are_too_short_are_refused, 0, 200);
 	tcase_add_loop_test(tcase, every_byte_has_its_own_place, 0, 100);
 	tcase_add_test(tcase, holes_and_overlaps_are_refused);

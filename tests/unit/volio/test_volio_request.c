@@ -425,7 +425,8 @@ END_TEST
 /* V52; _i: an application has just used the lane. */
 START_TEST(a_copy_makes_room_for_applications)
 {
-	struct copy_job job = { .length = VX_WINDOW_BYTES, .targets = 2 };
+	const struct copy_extent extent = { .end = VX_WINDOW_BYTES, .targets = 2 };
+	struct copy_job job = { .length = VX_WINDOW_BYTES, .extent = &extent, .extents = 1 };
 	bool done;
 
 	ck_assert(!_i || submit(vio[0], IO_READ, 0, BYTES, false));

@@ -103,6 +103,11 @@ void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int mode, uin
 {
 	(void)ring;
 	(void)mode;
+	for (uint64_t done = 0; hand.data != NULL && done < length; done += VX_BLOCK) {
+		uint64_t zeroes[VX_BLOCK / sizeof(uint64_t)] = { 0 };
+
+		hand.data(fd, offset + done, zeroes, VX_BLOCK, true);
+	}
 	hand_keep(op, HAND_ZERO, fd, offset, length, false);
 }
 

@@ -3,6 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/metadata/since.h"
@@ -58,9 +59,7 @@ static bool is_tracked(const char *name)
 
 static bool lacks_only_changes(const char *plex)
 {
-	uint64_t since = sample_vol(s, "v")->since;
-
-	return since != 0 && sample_plex(s, plex)->since == since;
+	return volume_tracks(s->config, sample_vol(s, "v"), sample_plex(s, plex)->since);
 }
 
 static bool plan_merges(void)

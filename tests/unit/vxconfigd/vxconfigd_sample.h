@@ -224,6 +224,7 @@ static inline Vx__Config *sample_volume(const Vx__Config *config, uint64_t vol_r
 	touched_pick(&one, config, &part, &gone, &gone_count);
 	part.epoch = part.seq = 0;
 	found = proto_clone(&part);
+	found->dg->maps_epoch = found->dg->maps_first = 0; /* V110: the first maps of a group set them. */
 	touched_free(&part);
 	free(gone);
 	return found;

@@ -31,8 +31,8 @@ static const struct lack {
 	  "take a third-mirror snapshot, a full copy, with vxassist snapstart and vxassist snapshot" },
 	{ "nraid5column nraid5stripe raid5_stwidth raid5_stripeunit nraid5log raid5loglen",
 	  "RAID-5 volumes", "use layout=mirror or layout=stripe-mirror" },
-	{ "regionsize regionsz loglen drlloglen dcolen dcologlen", "such setting",
-	  "omit it: the sizes of a log and of its regions follow from the length of the volume" },
+	{ "loglen drlloglen dcolen dcologlen", "such setting",
+	  "omit it: the length of a log follows from that of the volume, and from regionsize=" },
 	{ "col_switch", "such setting",
 	  "omit it: with -o ordered a column goes on to the next disk when one is full" },
 };
@@ -47,6 +47,7 @@ static const char *const attribute_names[] = {
 	"usetype use_type",
 	"exclusive excl",
 	"logdisk logdisks",
+	"regionsize regionsz",
 };
 
 /* The log of vxha is also its FastResync map, for which VxVM needs a DCO. */

@@ -2,6 +2,7 @@
 /* Records of a group as JSON: vxprint --json. */
 #include <string.h>
 
+#include "base/map_size.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_record.h"
@@ -47,6 +48,9 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_number(object, "minor", vol->minor);
 	json_add_text(object, "guid", vol->guid);
 	json_add_number(object, "region_length", vol->region_len);
+	if (volume_has_maps(config, vol)) {
+		json_add_number(object, "map_region_length", vol->grain_len);
+	}
 	json_add_bool(object, "exclusive", vol->exclusive);
 	json_add_bool(object, "fastresync", print_record_keeps(vol));
 	json_add_bool(object, "block", vol->block);

@@ -7,6 +7,7 @@
 
 #include "base/drl_size.h"
 #include "base/limits.h"
+#include "base/map_size.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -56,7 +57,7 @@ bool print_record_lacks_changes(const Vx__Config *config, const Vx__Plex *plex)
 {
 	const Vx__Vol *vol = listing_vol_of(config, plex);
 
-	return vol != NULL && plex->since != 0 && plex->since == vol->since;
+	return vol != NULL && plex->since != 0 && (plex->since == vol->since || volume_has_maps(config, vol));
 }
 
 bool print_record_has_proof(const Vx__Config *config, const Vx__Plex *plex)

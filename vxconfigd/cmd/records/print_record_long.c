@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/map_size.h"
 #include "base/paths.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_record.h"
@@ -124,6 +125,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 			LENGTH(print_long_log(list, vol)), LENGTH(vol->region_len));
 	} else {
 		fprintf(out, "logging:  type=NONE\n");
+	}
+	if (volume_has_maps(list->config, vol)) {
+		fprintf(out, "maps:     regionsize=%s\n", LENGTH(vol->grain_len));
 	}
 	fprintf(out, "device:   minor=%" PRIu32 " path=%s/dsk/%s/%s\n", vol->minor,
 		path_device_dir(), group, vol->name);

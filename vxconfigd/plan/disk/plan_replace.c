@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -304,6 +305,7 @@ static void generations_end(struct plan_work *work, Vx__Plex *plex)
 	plex->since = 0;
 	/* The volume's data may have changed behind its log, which its snapshots rely on too. */
 	if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
+		maps_end(vol);
 		vol->since = 0;
 		vol->since_epoch = vol->zeroing != 0 ? vol->since_epoch : 0; /* V91 */
 	}

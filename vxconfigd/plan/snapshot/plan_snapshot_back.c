@@ -10,6 +10,7 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -149,6 +150,7 @@ static void back_move_plexes(struct plan_work *work, Vx__Vol *vol, const Vx__Vol
 		if (plex_is_complete(vol, plex)) {
 			plex_attach(work->after, plex, VX__PLEX_STATE__PLEX_STALE);
 			plex->since = since;
+			plex->since_len = vol->common_len;
 			plex->returned = last_step_of(work, vol);
 		} else {
 			plex->kstate = VX__KSTATE__KS_DETACHED;
@@ -181,6 +183,7 @@ static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint6
 	}
 	if (since == 0) {
 		snapshot_end_tracking(work->after, origin);
+		maps_end(origin);
 	}
 	origin->restored = work->after->next_rid++;
 }
@@ -199,8 +202,12 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 {
 	Vx__Vol *origin = snapshot_origin(work->after, vol);
 	struct sources sources = { .count = 0 };
-	bool fast = snapshot_is_tracked(work->after, vol) && !work->flags.no_fast_resync;
-	uint64_t since = fast ? origin->since : 0;
+	/* V118: only a plex that returns to change maps can be told which space it lacks. */
+	bool is_covered = vol->common_len == 0 || vol->common_len >= origin->len ||
+			  (!restore && volume_has_maps(work->after, origin));
+	bool fast =
+		snapshot_is_tracked(work->after, vol) && !work->flags.no_fast_resync && is_covered;
+	uint64_t since = fast ? vol->origin_since : 0;
 	int error = back_check(work, vol, origin);
 
 	/* V95: a refresh begins only if a plex will be attached, of which the new snapshot can be

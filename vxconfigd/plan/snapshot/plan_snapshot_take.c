@@ -12,6 +12,7 @@
 
 #include "base/proto.h"
 #include "base/text.h"
+#include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
@@ -201,9 +202,13 @@ static bool volume_has_log_in_use(const Vx__Config *config, const Vx__Vol *vol)
 	return false;
 }
 
-/* V85: the origin continues the generation that it has, because other snapshots may need it. */
+/* V85: without change maps the origin continues its generation, because other snapshots may need
+ * it. */
 static uint64_t generation_ensure(Vx__Config *config, Vx__Vol *vol)
 {
+	if (volume_has_maps(config, vol)) {
+		return maps_next_generation(config, vol);
+	}
 	if (vol->since == 0 || vol->since_epoch != config->epoch) {
 		vol->since = config->next_rid++;
 		vol->since_epoch = config->epoch;

@@ -147,6 +147,11 @@ int plan_volume_mirror(struct plan_work *work)
 
 static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
+	/* V32: vxiod reads no log of a stopped volume, so it writes them all anew, and their marks are lost. */
+	if (vol->kstate != VX__KSTATE__KS_ENABLED &&
+	    (vol->state != VX__VOL_STATE__VOL_CLEAN || config_vol_rid(work->before, vol->rid)->region_len != 0)) {
+		work->plan->format_dirty = true;
+	}
 	plex->state = VX__PLEX_STATE__PLEX_LOG;
 	plex->kstate = vol->kstate;
 	attach_format_log(work, vol);
@@ -384,6 +389,12 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 	if (vol->state == VX__VOL_STATE__VOL_SYNC) {
 		config_vol_rid(after, vol_rid)->state = VX__VOL_STATE__VOL_ACTIVE;
 		changed = true;
+	}
+	for (size_t i = 0; i < count; i++) {
+		if (vol->blank != 0 && attach[i] == vol->blank) { /* V116 */
+			config_vol_rid(after, vol_rid)->blank = config_vol_rid(after, vol_rid)->blank_from = 0;
+			changed = true;
+		}
 	}
 	if (moves_finish(after, vol_rid, attach, count)) {
 		changed = quiesce = true;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/map_size.h"
 #include "base/size.h"
 #include "base/text.h"
 #include "vxconfigd/api/messages.h"
@@ -57,6 +58,15 @@ static const char *decode_size(const struct type *type, const char *text, uint64
 {
 	bool valid = size_parse(text, out_number) == 0 && *out_number > 0 &&
 		     *out_number <= type->max && *out_number % ALLOCATE_ALIGN_SECTORS == 0;
+
+	return valid ? NULL : type->needed;
+}
+
+static const char *decode_power_of_two(const struct type *type, const char *text,
+				       uint64_t *out_number)
+{
+	bool valid = decode_size(type, text, out_number) == NULL && *out_number >= type->min &&
+		     (*out_number & (*out_number - 1)) == 0;
 
 	return valid ? NULL : type->needed;
 }
@@ -113,6 +123,8 @@ static const char *decode_tag_name(const struct type *type, const char *text, ui
 #define CHOICE(list, hint) .decode = decode_choice, .words = (list), .needed = (hint)
 #define SWITCH CHOICE("off on", "on or off")
 #define ALIGNED_SIZE(high, hint) .decode = decode_size, .max = (high), .needed = (hint)
+#define POWER_OF_TWO(low, high, hint) \
+	.decode = decode_power_of_two, .min = (low), .max = (high), .needed = (hint)
 #define FILE_MODE .decode = decode_mode, .max = 0777
 #define COMMENT .decode = decode_comment, .max = COMMENT_BYTES_MAX
 #define ACCOUNT .decode = decode_account, .max = ACCOUNT_BYTES_MAX

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Decides which plexes get which parts of a window, and whether they get data or zeroes. */
+#include "volio/resync/copy_plan.h"
+
+#include <sys/param.h>
+
+#include "base/bits.h"
+#include "base/mutant.h"
+
+/* Adds as much of the extent as the limits allow. Returns false if that is not all of it. */
+static bool plan_add(struct copy_plan *plan, const struct copy_need *need, struct copy_extent next)
+{
+	struct copy_extent *last = &plan->extent[MAX(plan->extents, 1) - 1];
+	uint64_t *used = next.is_hole ? &plan->hole_bytes : &plan->copy_bytes, end = next.end;
+	uint64_t room = need->hole_bytes == 0
+				? need->copy_bytes - plan->copy_bytes - plan->hole_bytes
+			: next.is_hole ? need->hole_bytes - plan->hole_bytes
+				       : need->copy_bytes - plan->copy_bytes;
+	bool joins = plan->extents > 0 && last->end == next.offset &&
+		     last->targets == next.targets && last->is_hole == next.is_hole;
+
+	if (next.targets != 0) {
+		if (room == 0 || (!joins && plan->extents == COPY_PLAN_EXTENTS)) {
+			return false;
+		}
+		next.end = next.offset + MIN(room, end - next.offset);
+		*used += next.end - next.offset;
+		if (joins) {
+			last->end = next.end;
+		} else {
+			plan->extent[plan->extents++] = next;
+		}
+	}
+	plan->end = next.end;
+	return next.end == end;
+}
+
+/* V116: in blank space the source is zeroed too. V115: an attach gets only what it lacks. */
+static struct copy_extent grain_extent(const struct copy_need *need, struct copy_extent region,
+				       bool needs_recovery, uint64_t offset)
+{
+	const struct volconf *conf = need->conf;
+	uint32_t grain = (uint32_t)(offset / conf->maps.grain_bytes);
+	uint64_t end = (grain + 1) * conf->maps.grain_bytes;
+	struct copy_extent extent = { offset, MIN(end, region.end), region.targets,
+				      !survey_is_written(need->survey, conf, grain) };
+
+	if (needs_recovery) {
+		extent.is_hole &= conf->maps.blank != 0 && end > conf->maps.blank_from;
+		extent.targets |= extent.is_hole && !MUTANT(V116_SOURCE) ? 1u : 0;
+		return extent;
+	}
+	for (uint32_t left = region.targets; left != 0; left &= left - 1) {
+		uint32_t plex = (uint32_t)__builtin_ctz(left);
+
+		if (!plex_lacks(&conf->plex[plex], survey_generation(need->survey, grain), end) ||
+		    (extent.is_hole && MUTANT(V115_HOLE))) {
+			extent.targets &= ~(1u << plex);
+		}
+	}
+	return extent;
+}
+
+/* Returns false if the plan is full. */
+static bool plan_add_region(struct copy_plan *plan, const struct copy_need *need)
+{
+	const struct volconf *conf = need->conf;
+	uint32_t index = volconf_region(conf, plan->end);
+	bool needs_recovery = bits_get(need->recover, index);
+	struct copy_extent region = { .offset = plan->end,
+				      .end = MIN((index + 1) * conf->region_bytes, need->end) };
+
+	if (conf->zeroing != 0) { /* V91 */
+		region.targets = bits_lowest(conf->written);
+		region.is_hole = true;
+		return plan_add(plan, need, region);
+	}
+	region.targets = needs_recovery ? bits_lowest(conf->written) & ~1u /* V21 */
+					: stale_targets(need->stale, conf, index, index);
+	plan->is_recovery &= needs_recovery;
+	if (need->survey == NULL || (region.targets == 0 && !needs_recovery)) {
+		return plan_add(plan, need, region);
+	}
+	while (plan->end < region.end) {
+		if (!plan_add(plan, need, grain_extent(need, region, needs_recovery, plan->end))) {
+			return false;
+		}
+	}
+	return true;
+}
+
+void copy_plan_compare(const struct copy_need *need, struct copy_plan *out_plan)
+{
+	const struct volconf *conf = need->conf;
+	uint64_t unit = need->survey != NULL ? conf->maps.grain_bytes : conf->length,
+		 end = need->end;
+	bool has_room = true;
+
+	*out_plan = (struct copy_plan){ .end = need->offset };
+	while (out_plan->end < end && has_room) {
+		uint32_t grain = (uint32_t)(out_plan->end / unit);
+		bool is_written =
+			need->survey == NULL || survey_is_written(need->survey, conf, grain);
+
+		if (is_written && out_plan->extents == 0) {
+			end = MIN(end, out_plan->end + need->copy_bytes);
+		}
+		has_room =
+			plan_add(out_plan, need,
+				 (struct copy_extent){ out_plan->end, MIN((grain + 1) * unit, end),
+						       is_written, false });
+	}
+}
+
+void copy_plan_make(const struct copy_need *need, struct copy_plan *out_plan)
+{
+	*out_plan = (struct copy_plan){ .end = need->offset, .is_recovery = true };
+	while (out_plan->end < need->end && plan_add_region(out_plan, need)) {
+	}
+}

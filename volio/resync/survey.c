@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the change maps and the nodes' memories say about the grains of a window. */
+#include "volio/resync/survey.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/bits.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "volio/maps/map_disk.h"
+#include "volio/volume/map_job.h"
+#include "volio/volume/volume.h"
+
+uint64_t survey_window_bytes(const struct volconf *conf)
+{
+	return MAP_SEGMENT_GRAINS * conf->maps.grain_bytes;
+}
+
+void survey_begin(struct survey *survey, const struct volconf *conf, uint64_t serial,
+		  uint64_t offset, uint64_t length)
+{
+	free(survey->unsaved);
+	free(survey->history);
+	*survey = (struct survey){ 0 };
+	if (length > 0) {
+		survey->maps = conf->maps.id;
+		survey->serial = serial;
+		survey->first = (uint32_t)(offset / conf->maps.grain_bytes);
+		survey->end = (uint32_t)howmany(offset + length, conf->maps.grain_bytes);
+		survey->unsaved =
+			record_alloc(bits_words(survey->end - survey->first), sizeof(uint64_t));
+	}
+}
+
+void survey_take_ack(struct survey *survey, const Vx__WindowAck *ack)
+{
+	if (survey->maps == 0 || ack->serial != survey->serial) {
+		return;
+	}
+	survey->slots |= ack->slots;
+	for (size_t i = 0; i < ack->unsaved.len && !MUTANT(V115_ACK); i++) {
+		for (unsigned int byte = ack->unsaved.data[i]; byte != 0; byte &= byte - 1) {
+			uint64_t grain = ack->unsaved_from + 8 * i + (size_t)__builtin_ctz(byte);
+
+			if (grain >= survey->first && grain < survey->end) {
+				bits_put(survey->unsaved, (uint32_t)(grain - survey->first), true);
+			}
+		}
+	}
+}
+
+bool survey_counts(const struct survey *survey, const struct volconf *conf)
+{
+	return volconf_has_maps(conf) && survey->maps == conf->maps.id;
+}
+
+bool survey_can_read(const struct volume *volume)
+{
+	return volume->holds == 0 && volume->recovery_writes == 0;
+}
+
+struct survey_job {
+	struct map_job job;
+	struct map_visit visit;
+	struct map_history *history;
+	uint64_t *coarse; /* the regions that count as written for want of their entries */
+	struct survey *survey;
+	void (*done)(void *ctx, int result);
+	void *ctx;
+};
+
+static void survey_visit(void *ctx, uint32_t first, uint32_t end, const struct map_entry *entry)
+{
+	struct survey_job *read = ctx;
+	const struct volconf *conf = read->job.conf;
+	uint32_t region_grains = (uint32_t)(conf->region_bytes / conf->maps.grain_bytes);
+
+	for (uint32_t grain = first; grain < end; grain++) {
+		map_history_add(&read->history[grain - read->visit.first], entry);
+	}
+	if (entry->generation == MAP_NOW) {
+		bits_put_range(read->coarse, first / region_grains, howmany(end, region_grains),
+			       true);
+	}
+}
+
+/* V116: blank space that is copied instead of zeroed must count as written for good. */
+static int survey_run(struct map_job *job)
+{
+	struct survey_job *read = (struct survey_job *)job;
+	const struct volconf *conf = job->conf;
+
+	map_disk_visit(&job->log, &read->visit);
+	if (conf->maps.blank == 0 || bits_count(read->coarse, conf->regions) == 0 ||
+	    MUTANT(V116_COARSE)) {
+		return 0;
+	}
+	return job->log.failed == 0 && drl_disk_add_changes(&job->log, read->coarse) == 0 &&
+			       job->log.failed == 0
+		       ? 0
+		       : -EIO;
+}
+
+static void survey_on_read(struct map_job *job, int result)
+{
+	struct survey_job *read = (struct survey_job *)job;
+
+	result = job->conf != job->volume->conf ? -ECANCELED : result;
+	job->volume->has_departed_changes |= job->conf->maps.blank != 0;
+	if (result == 0) {
+		free(read->survey->history);
+		read->survey->history = read->history;
+		read->history = NULL;
+	}
+	read->done(read->ctx, result);
+}
+
+static void survey_job_free(struct map_job *job)
+{
+	struct survey_job *read = (struct survey_job *)job;
+
+	free(read->history);
+	free(read->coarse);
+	free(read);
+}
+
+void survey_read(struct volume *volume, struct survey *survey, void (*done)(void *ctx, int result),
+		 void *ctx)
+{
+	static const struct map_job_ops ops = { survey_run, survey_on_read, survey_job_free, true };
+	struct survey_job *read = record_alloc(1, sizeof(*read));
+
+	read->visit =
+		(struct map_visit){ survey->first, survey->end, survey->slots, survey_visit, read };
+	read->history = record_alloc(survey->end - survey->first, sizeof(*read->history));
+	read->coarse = record_alloc(bits_words(volume->conf->regions), sizeof(uint64_t));
+	read->survey = survey;
+	read->done = done;
+	read->ctx = ctx;
+	map_job_submit(volume, &read->job, &ops);
+}
+
+uint64_t survey_generation(const struct survey *survey, uint32_t grain)
+{
+	uint32_t i = grain - survey->first;
+
+	return bits_get(survey->unsaved, i) ? MAP_NOW : survey->history[i].generation;
+}
+
+bool survey_is_written(const struct survey *survey, const struct volconf *conf, uint32_t grain)
+{
+	uint32_t i = grain - survey->first;
+	bool held_data = grain * conf->maps.grain_bytes < conf->maps.unwritten_from;
+
+	return bits_get(survey->unsaved, i) ||
+	       map_history_is_written(&survey->history[i], held_data && !MUTANT(V114_HELD));
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A worker's job on the change maps of a volume that is in use. */
+#include "volio/volume/map_job.h"
+
+#include <errno.h>
+
+#include "volio/volume/events.h"
+#include "volio/volume/volume.h"
+
+static void map_job_run(struct worker_job *work)
+{
+	struct map_job *job = (struct map_job *)work;
+
+	job->result = job->ops->run(job);
+}
+
+static void map_job_report(struct map_job *job, uint32_t failed, int result)
+{
+	struct volume *volume = job->volume;
+
+	volume->recovery_writes -= job->ops->is_shared;
+	if (job->conf == volume->conf) {
+		control_log_errors(volume, failed);
+	}
+	job->ops->done(job, result);
+	volume_map_write_end(volume);
+}
+
+static void map_job_on_done(struct worker_job *work)
+{
+	struct map_job *job = (struct map_job *)work;
+	struct volume *volume = job->volume;
+	struct iod *iod = volume->group->iod;
+
+	loop_timer_cancel(&job->timer);
+	if (!job->has_timed_out) {
+		drl_disk_tell_damage(&job->log);
+		map_job_report(job, job->log.failed, work->error != 0 ? work->error : job->result);
+	} else if (--volume->maps_overdue == 0) {
+		volume->hung_log_rid = 0;
+	}
+	if (!job->has_timed_out || job->ops->is_shared) {
+		iod_job_end(iod, volume->group->shared);
+	}
+	volconf_free(&iod->disks, job->conf);
+	job->ops->free(job);
+	volume_busy_end(volume);
+}
+
+/* No other node writes this node's area, so a STOP need not wait for a late write there. */
+static void map_job_on_timeout(void *ctx)
+{
+	struct map_job *job = ctx;
+	struct volume *volume = job->volume;
+	uint32_t hung = drl_disk_give_up(&job->log);
+
+	job->has_timed_out = true;
+	volume->maps_overdue++;
+	if (hung != 0) {
+		volume->hung_log_rid = job->conf->log[__builtin_ctz(hung)].rid;
+	}
+	map_job_report(job, hung, -ETIMEDOUT);
+	if (!job->ops->is_shared) {
+		iod_job_end(volume->group->iod, volume->group->shared);
+	}
+}
+
+void map_job_submit(struct volume *volume, struct map_job *job, const struct map_job_ops *ops)
+{
+	struct iod *iod = volume->group->iod;
+
+	*job = (struct map_job){ .work = { .run = map_job_run, .done = map_job_on_done },
+				 .ops = ops,
+				 .volume = volume,
+				 .conf = volconf_get(volume->conf),
+				 .log.conf = volume->conf };
+	for (uint32_t i = 0; i < job->conf->logs; i++) {
+		job->log.hung |= job->conf->log[i].rid == volume->hung_log_rid ? 1u << i : 0;
+	}
+	volume->recovery_writes += ops->is_shared;
+	iod_job_begin(iod, volume->group->shared);
+	volume_busy_begin(volume);
+	volume_map_write_begin(volume);
+	if (iod->io_timeout_s > 0) {
+		loop_timer_set(iod->loop, &job->timer, iod->io_timeout_s * UINT64_C(1000),
+			       map_job_on_timeout, job);
+	}
+	worker_submit(iod->worker, "", &job->work);
+}

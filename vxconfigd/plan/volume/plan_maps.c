@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Planning for change maps. */
+#include "vxconfigd/plan/volume/plan_maps.h"
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/drl_size.h"
+#include "base/errors.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/plan/allocation/allocate.h"
+
+#define CONVERT_VOLUMES_MAX 8 /* in one transaction, which suspends them all */
+
+/* ---- room ---- */
+
+/* A log plex, and where it is to lie. */
+struct log_place {
+	Vx__Plex *plex;
+	Vx__Sd *sd;
+	uint64_t offset;
+};
+
+static Vx__Sd *log_subdisk(const Vx__Config *config, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid) {
+			return config->sd[i];
+		}
+	}
+	return NULL;
+}
+
+/*
+ * The master writes the log before the commit, so space that the plan frees does not count. A log
+ * grows where it lies, or else moves to the smallest extent of its disk that holds it.
+ */
+static bool place_find(const struct plan_work *work, struct log_place *place, uint64_t len,
+		       bool prefers_move)
+{
+	const Vx__Sd *sd = place->sd;
+	size_t count;
+	struct allocate_extent *extent = allocate_free_extents(work->after, &count);
+	uint64_t best_len = UINT64_MAX;
+	bool can_stay = false;
+
+	for (size_t i = 0; i < count; i++) {
+		bool is_freed = false;
+
+		for (size_t k = 0; extent[i].dm_rid == sd->dm_rid && k < work->before->n_sd; k++) {
+			const Vx__Sd *old = work->before->sd[k];
+
+			is_freed |= old->dm_rid == sd->dm_rid &&
+				    old->disk_offset < extent[i].offset + MIN(extent[i].len, len) &&
+				    old->disk_offset + old->len > extent[i].offset;
+		}
+		if (extent[i].dm_rid != sd->dm_rid || is_freed) {
+			continue;
+		}
+		can_stay |= extent[i].offset == sd->disk_offset + sd->len &&
+			    sd->len + extent[i].len >= len;
+		if (extent[i].len >= len && extent[i].len < best_len) {
+			best_len = extent[i].len;
+			place->offset = extent[i].offset;
+		}
+	}
+	free(extent);
+	if (can_stay && (!prefers_move || best_len == UINT64_MAX)) {
+		place->offset = sd->disk_offset;
+	}
+	return can_stay || best_len != UINT64_MAX;
+}
+
+/* Makes all logs of the volume that long, or none. A detached log without room stays short. */
+static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t len,
+			  bool prefers_move)
+{
+	struct log_place place[VX_PLEXES_MAX];
+	size_t count = 0;
+
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		Vx__Plex *plex = work->after->plex[i];
+
+		if (plex->vol_rid != vol->rid || !plex->is_log || plex->len >= len) {
+			continue;
+		}
+		place[count] = (struct log_place){ plex, log_subdisk(work->after, plex), 0 };
+
+		/* V80: no two logs of a volume share a disk, so they do not compete for room. */
+		if (place[count].sd != NULL && place_find(work, &place[count], len, prefers_move)) {
+			count++;
+		} else if (plex->state == VX__PLEX_STATE__PLEX_LOG) {
+			return false;
+		}
+	}
+	for (size_t i = 0; i < count; i++) {
+		place[i].sd->disk_offset = place[i].offset;
+		place[i].sd->len = place[i].plex->len = len;
+	}
+	return true;
+}
+
+/* Returns false, and changes nothing, unless the logs have room for the maps afterwards. */
+static bool maps_make_room(struct plan_work *work, Vx__Vol *vol, uint64_t grain_len,
+			   bool is_converted)
+{
+	uint64_t region_len = MAX(MAX(vol->region_len, drl_region_len(vol->len)), grain_len);
+	uint64_t len = allocate_align_up(map_log_len(vol->len, region_len, grain_len));
+
+	/* A conversion that is aborted leaves the old log as it was, if the new one lies elsewhere.
+	 */
+	if (len == 0 || !logs_lengthen(work, vol, len, is_converted)) {
+		return false;
+	}
+	vol->region_len = region_len;
+	vol->grain_len = grain_len;
+	return true;
+}
+
+/* ---- the logs that a verb initializes ---- */
+
+static bool volume_has_log(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; vol != NULL && i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == vol->rid &&
+		    config->plex[i]->state == VX__PLEX_STATE__PLEX_LOG) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void warn_no_room(struct plan_work *work, const Vx__Vol *vol, uint64_t grain_len)
+{
+	uint64_t region_len = MAX(drl_region_len(vol->len), grain_len);
+
+	/* The maps of a smaller volume would be no finer than its log. */
+	if (region_len > grain_len || work->attrs.regionsize.text != NULL) {
+		plan_warn(work,
+			  "volume %s has no change maps, so it is copied in regions of %llu KiB, "
+			  "also "
+			  "where it is unwritten: each log needs %llu KiB in one piece on its disk",
+			  vol->name, (unsigned long long)region_len / 2,
+			  (unsigned long long)map_log_len(vol->len, region_len, grain_len) / 2);
+	}
+}
+
+static void volume_finish(struct plan_work *work, Vx__Vol *vol)
+{
+	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
+	bool has_maps = volume_has_maps(work->after, vol);
+	bool begins = protocol_has(work->env->protocol, FEATURE_CHANGE_MAPS) &&
+		      !volume_has_log(work->before, old) && volume_has_log(work->after, vol);
+	uint64_t grain_len = vol->grain_len ?: map_grain_len(vol->len);
+
+	if (begins && work->attrs.regionsize.text != NULL) {
+		vol->grain_len = grain_len = work->attrs.regionsize.number;
+	}
+	if (!has_maps && !begins) {
+		return;
+	}
+	if (!maps_make_room(work, vol, grain_len, false)) {
+		warn_no_room(work, vol, grain_len);
+		maps_end(vol);
+		return;
+	}
+	if (begins) {
+		maps_begin(work->after, vol);
+	}
+	if (old == NULL && vol->state == VX__VOL_STATE__VOL_SYNC) { /* init=default or init=zero */
+		maps_add_blank(work->after, vol, 0);
+	} else if (old != NULL && vol->len > old->len) {
+		maps_add_blank(work->after, vol, old->len);
+	}
+}
+
+void plan_maps_finish(struct plan_work *work)
+{
+	for (size_t i = 0; i < work->plan->format_log_count; i++) {
+		const struct plan_log *log = &work->plan->format_log[i];
+		Vx__Vol *vol = config_vol_rid(work->after, log->vol_rid);
+
+		if (vol != NULL && !log->fold && log->merge_rid == 0) {
+			volume_finish(work, vol);
+		}
+	}
+}
+
+/* ---- conversion ---- */
+
+/* Returns a flag for each volume whose log vxiod uses without change maps. The caller frees it. */
+static bool *volumes_without_maps(const Vx__Config *config)
+{
+	struct record_list volumes = record_list(config, RECORD_VOL);
+	struct {
+		int data, logs, moving;
+	} *count = record_alloc(config->n_vol + 1, sizeof(*count));
+	bool *wanted = record_alloc(config->n_vol + 1, sizeof(*wanted));
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		size_t index = record_list_find(volumes, plex->vol_rid);
+
+		if (index < config->n_vol && plex->kstate == VX__KSTATE__KS_ENABLED) {
+			count[index].data += !plex->is_log;
+			count[index].logs += plex->is_log;
+			count[index].moving += plex->is_log && plex->moves_for != 0;
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *vol = config->vol[i];
+
+		wanted[i] = !volume_has_maps(config, vol) && vol->zeroing == 0 &&
+			    count[i].logs > 0 && count[i].moving == 0 &&
+			    (count[i].data > 1 || volume_tracks(config, vol, vol->since));
+	}
+	free(count);
+	return wanted;
+}
+
+bool maps_are_wanted(const Vx__Config *config)
+{
+	bool *wanted = volumes_without_maps(config), any = false;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		any |= wanted[i];
+	}
+	free(wanted);
+	return any;
+}
+
+static bool logs_are_accessible(const struct plan_work *work, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+
+		if (plex->vol_rid == vol->rid && plex->state == VX__PLEX_STATE__PLEX_LOG &&
+		    plan_disk_missed(work, plex) != NULL) {
+			return false;
+		}
+	}
+	return true;
+}
+
+int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan)
+{
+	if (!protocol_has(env->protocol, FEATURE_CHANGE_MAPS)) {
+		return -VX_E_STALE;
+	}
+
+	struct plan_work work = { .before = config,
+				  .after = proto_clone(config),
+				  .env = env,
+				  .plan = record_alloc(1, sizeof(struct plan)) };
+	bool *wanted = volumes_without_maps(config);
+
+	for (size_t i = 0; i < config->n_vol && work.plan->quiesce_count < CONVERT_VOLUMES_MAX;
+	     i++) {
+		Vx__Vol *vol = work.after->vol[i];
+
+		if (wanted[i] && logs_are_accessible(&work, vol) &&
+		    maps_make_room(&work, vol, vol->grain_len ?: map_grain_len(vol->len), true)) {
+			maps_begin(work.after, vol);
+			plan_add_log(work.plan, vol->rid, false);
+			plan_quiesce(&work, vol->rid);
+		}
+	}
+	free(wanted);
+
+	int error = work.plan->quiesce_count > 0 ? 0 : -VX_E_STALE;
+
+	if (error == 0) {
+		config_follow(config, work.after);
+		work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
+		work.plan->delta = config_diff(config, work.after);
+		*out_plan = work.plan;
+	} else {
+		plan_free(work.plan);
+	}
+	proto_free(work.after);
+	return error;
+}
