@@ -180,7 +180,7 @@ static void format_run(struct worker_job *job)
 							NULL,
 						format->recover);
 	}
-	if (format->error == 0 && (format_maps(format) != 0 || format->log.failed != 0)) {
+	if (format->error == 0 && (format->log.failed != 0 || format_maps(format) != 0)) {
 		format->error = -VX_E_DISKIO; /* a new log must be whole on every log plex */
 	}
 }

@@ -337,6 +337,10 @@ int drl_disk_format(struct drl_disk *log, struct drl_disk *live, const uint64_t 
 	if (map == NULL) {
 		return -ENOMEM;
 	}
+	if (live == NULL && recover != NULL) { /* The logs of a stopped volume may have marks, which this covers. */
+		drl_disk_replace_map(log, NULL, DRL_KIND_RECOVERY, 0, recover, 1);
+		(void)drl_disk_flush(log);
+	}
 	for (uint32_t slot = 0; slot < VX_NODES_MAX; slot++) {
 		if (live != NULL) {
 			bits_put_all(map, log->conf->regions, false);

@@ -15,18 +15,21 @@ static int departed_run(struct map_job *job)
 	return map_save_departed(&job->log);
 }
 
-/* After an error the bits stay until the maps are read again. They count all the same. */
+/* After an I/O error the bits stay until the maps are read again. They count all the same. */
 static void departed_on_saved(struct map_job *job, int result)
 {
 	struct volume *volume = job->volume;
 
-	volume->has_departed_changes |= result > 0;
+	volume->has_departed_changes |= result > 0 || job->has_timed_out;
 	volume->copying = false;
 	sync_start_soon(volume->group);
 }
 
 static void departed_free(struct map_job *job)
 {
+	if (job->has_timed_out) {
+		sync_start_soon(job->volume->group);
+	}
 	free(job);
 }
 

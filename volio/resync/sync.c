@@ -461,7 +461,8 @@ static void sync_take_attaches(struct sync *sync)
 
 	for (uint32_t i = conf->plexes; i < conf->written; i++) {
 		sync->attach[sync->attaches++] = conf->plex[i].attach;
-		if (sync->plex[0] == '\0' &&
+		/* The task is named after a plex that returns, or else after the first one. */
+		if ((sync->plex[0] == '\0' || (conf->plex[i].since != 0 && conf->plex[conf->plexes].since == 0)) &&
 		    bits_next(volume->map, 0, conf->regions) == conf->regions) {
 			snprintf(sync->plex, sizeof(sync->plex), "%s", conf->plex[i].name);
 		}
