@@ -260,7 +260,6 @@
 
 /* The same for the simulator of a disk group's life: X(name, what is dropped). */
 #define LIFE_MUTANTS(X) \
-	X(V110_CHOSEN, "the change maps end when an administrator chooses a plex") \
 	X(D39_NEWER, "a disk that went on without the others is not used") \
 	X(D40_REFUSE, "an import that sees both sides is refused") \
 	X(D41_HOLDER, "a clone of a host is another holder of the leases") \

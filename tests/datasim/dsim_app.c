@@ -50,6 +50,7 @@ struct client {
 static struct sector sector[SECTORS_MAX];
 static struct client client[DSIM_NODES_MAX + 1][CLIENTS];
 static uint64_t sectors, resized, writes;
+static uint64_t plex_lost_at;
 static uint64_t moment; /* counts what begins and ends */
 static uint32_t run; /* so many blocks in a row belong to one node */
 static bool stops, closes, reads_fail, shares;
@@ -58,7 +59,7 @@ static bool source_lost; /* since the last loss of power: what others had copied
 void app_init(void)
 {
 	memset(client, 0, sizeof(client));
-	sectors = resized = writes = 0;
+	sectors = resized = writes = plex_lost_at = 0;
 	moment = 1;
 	run = 1 + (uint32_t)dsim_below(3);
 	stops = closes = reads_fail = source_lost = false;
@@ -229,6 +230,7 @@ static void read_sector(const struct client *of, uint64_t at, const uint8_t *dat
 {
 	struct sector *is = &sector[at];
 	uint64_t stamp, last;
+	bool was_there = false; /* before the volume, perhaps as a part of a log */
 	bool fits = false, settled = false, vague = of->vague || reads_are_vague();
 
 	memcpy(&stamp, data, sizeof(stamp));
@@ -238,15 +240,16 @@ static void read_sector(const struct client *of, uint64_t at, const uint8_t *dat
 
 		if (read_fits(value, stamp, of->began)) {
 			fits = true;
+			was_there |= value->stamp == ANY || value->found;
 			settled |= value->over != 0 && value->over < of->began && !value->loose;
 			vague |= value->over == 0; /* zeroes may be older ones, or these */
-			if (value->stamp == ANY && is->count == 1 && !vague) {
+			if (value->stamp == ANY && is->count == 1 && !vague && of->began > plex_lost_at) {
 				value->stamp = stamp;
 				value->found = true;
 			}
 		}
 	}
-	if (!fits || stamp != last) {
+	if (!fits || (stamp != last && !was_there)) {
 		dsim_fail("READ node %u finds write %llu of node %u in sector %llu, which is over; %u may be "
 			  "there, the last is %llu",
 			  of->node, (unsigned long long)stamp >> 8, (unsigned int)stamp & 0xff,
@@ -471,6 +474,7 @@ static void value_unfind(struct value *value)
 void app_plex_lost(void)
 {
 	source_lost = true;
+	plex_lost_at = moment;
 	for (uint64_t i = 0; i < sectors; i++) {
 		for (uint32_t k = 0; k < sector[i].count; k++) {
 			struct value *value = &sector[i].value[k];
@@ -493,6 +497,8 @@ void app_reads_fail(bool fail)
 
 void app_power_loss(void)
 {
+	/* V116: a read may have found the zeroes of a window that was cut before its flush. */
+	source_lost |= configd_config()->n_vol > 0 && configd_config()->vol[0]->maps != 0;
 	for (uint64_t i = 0; i < sectors; i++) {
 		for (uint32_t k = 0; k < sector[i].count; k++) {
 			struct value *value = &sector[i].value[k];

@@ -50,6 +50,7 @@ struct vio_log {
 	bool stays; /* its plexes, though one cannot be written here (V37) */
 	struct lane_call_list cleans;
 	struct unsaved unsaved;
+	bool is_on_disk; /* V116: every log plex has the coarse bits of its unsaved grains */
 	uint64_t cleared_ms; /* V78: every write that ended later still has its bit */
 };
 
@@ -74,6 +75,7 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 		.slot = slot,
 	};
 	log->sequence = sequence;
+	log->is_on_disk = even;
 	log->block = aligned_alloc(VX_BLOCK, (size_t)blocks * VX_BLOCK);
 	log->op = calloc((size_t)blocks * VX_PLEXES_MAX, sizeof(*log->op));
 	log->flush_ops = VX_DISKS_MAX;
@@ -161,6 +163,7 @@ static void log_write_ended(struct vio *vio)
 			log_park(request);
 		}
 	} else {
+		log->is_on_disk = true;
 		log_do(vio, DRL_LOG_DONE);
 		log_marking_go(vio);
 	}
@@ -700,7 +703,7 @@ void vio_run_list_unsaved(struct lane_call *call)
 	struct vio_unsaved *list = (struct vio_unsaved *)call;
 	struct vio *vio = call->vio;
 
-	if (log_has_maps(vio) && vio->conf->maps.id == list->maps) {
+	if (log_has_maps(vio) && vio->conf->maps.id == list->maps && vio->log->is_on_disk) {
 		unsaved_list(&vio->log->unsaved, list->first, list->end, list->map);
 		list->slots = 1u << vio->log->id.slot;
 	}

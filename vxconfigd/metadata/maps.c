@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "base/mutant.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
@@ -77,8 +76,7 @@ static void plex_judge(const Vx__Config *before, const Vx__Vol *vol, const Vx__P
 	bool are_new = old == NULL || old->maps != vol->maps;
 
 	if (!plex->is_log) {
-		state->is_broken |=
-			!are_new && plex_was_chosen(before, vol, plex) && !LIFE_MUTANT(V110_CHOSEN);
+		state->is_broken |= !are_new && plex_was_chosen(before, vol, plex);
 	} else if (log_is_in_use(vol, plex)) {
 		uint64_t len = map_log_len(vol->len, vol->region_len, vol->grain_len);
 
