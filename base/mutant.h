@@ -243,7 +243,6 @@
 	X(V112_UNION, "the coarse bits of all log plexes count") \
 	X(V112_FOLD, "the recovery map takes over the coarse bits of a departed node") \
 	X(V112_SAVE, "those bits are cleared only when they have entries") \
-	X(V112_FOUND, "a node saves the coarse bits that it finds in its slot") \
 	X(V113_DAMAGE, "a damaged block of a change map counts as written") \
 	X(V113_KEEP, "a save keeps the other entries of its blocks") \
 	X(V114_HELD, "what the volume held before its change maps counts as written") \

@@ -79,7 +79,6 @@ static uint32_t mutant_kinds(enum mutant mutant)
 	case MUTANT_V115_ACK:
 	case MUTANT_V115_HOLE:
 		return BIT(FAULT_DETACH) | BIT(FAULT_ATTACH) | BIT(FAULT_MIRROR);
-	case MUTANT_V112_FOUND:
 	case MUTANT_V112_UNION:
 	case MUTANT_V117_COPY:
 		return BIT(FAULT_MIRROR) | BIT(FAULT_LEAVE) | BIT(FAULT_DISK_WRITES);

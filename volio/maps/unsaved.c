@@ -31,7 +31,7 @@ int unsaved_init(struct unsaved *unsaved, uint32_t region_grains, const struct d
 		return -ENOMEM;
 	}
 	unsaved->hole = unsaved->data + bits_words(unsaved->grains);
-	for (uint32_t group = 0; group < groups && !MUTANT(V112_FOUND); group++) {
+	for (uint32_t group = 0; group < groups; group++) {
 		if (bits_get(drl->changes.map, group)) {
 			unsaved_note(unsaved, group * unsaved->group_grains,
 				     (group + 1) * unsaved->group_grains, MAP_WRITTEN);

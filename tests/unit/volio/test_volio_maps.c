@@ -149,6 +149,12 @@ START_TEST(a_batch_has_what_was_changed)
 	unsaved_forget(&unsaved, &drl, &batch);
 	ck_assert(!take() && !changes_any(&drl.changes));
 	unsaved_free(&unsaved);
+
+	changes_add(&drl.changes, 3); /* V112: the slot's last node has left this bit. */
+	ck_assert_int_eq(unsaved_init(&unsaved, REGION_GRAINS, &drl), 0);
+	ck_assert(take() && batch.first == 2 * REGION_GRAINS && batch.end == 4 * REGION_GRAINS);
+	ck_assert(change[0] == MAP_WRITTEN && change[2 * REGION_GRAINS - 1] == MAP_WRITTEN);
+	unsaved_free(&unsaved);
 	drl_free(&drl);
 }
 END_TEST
