@@ -61,8 +61,17 @@ uint64_t map_log_len(uint64_t volume_sectors, uint64_t region_sectors, uint64_t 
 	return map_block_offset(0, map_segment_of((grains - 1) / MAP_BLOCK_GRAINS).end) / VX_SECTOR;
 }
 
+static bool id_is_trusted(const Vx__Config *config, uint64_t id)
+{
+	return id != 0 && config->dg->maps_epoch == config->epoch && id >= config->dg->maps_first;
+}
+
 bool volume_has_maps(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return vol->maps != 0 && config->dg->maps_epoch == config->epoch &&
-	       vol->maps >= config->dg->maps_first;
+	return id_is_trusted(config, vol->maps);
+}
+
+uint64_t resume_point_len(const Vx__Config *config, const Vx__ResumePoint *point)
+{
+	return point != NULL && id_is_trusted(config, point->id) ? point->len : 0;
 }

@@ -255,7 +255,9 @@
 	X(V116_PART, "a blank grain that is discarded in part counts as written") \
 	X(V116_COARSE, "blank space that is copied for a coarse bit counts as written for good") \
 	X(V117_COPY, "a new log plex gets the change maps") \
-	X(V117_CONVERT, "a converted log keeps the changes of its generation")
+	X(V117_CONVERT, "a converted log keeps the changes of its generation") \
+	X(V120_AHEAD, "a resume point covers only regions that are copied") \
+	X(V120_DETACH, "a resume point ends when its plex misses a write")
 
 /* The same for the simulator of a disk group's life: X(name, what is dropped). */
 #define LIFE_MUTANTS(X) \

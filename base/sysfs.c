@@ -140,3 +140,46 @@ dev_t sysfs_parse_device(const char *text)
 
 	return *end == '\0' ? makedev((unsigned int)high, (unsigned int)low) : 0;
 }
+
+static bool limit_is_zero(const char *dir, const char *name)
+{
+	char text[32];
+
+	return sysfs_read(dir, name, text, sizeof(text)) && strcmp(text, "0") == 0;
+}
+
+/* In these modes a SCSI disk gets WRITE SAME without the UNMAP bit, or plain writes. */
+static bool scsi_zeroing_allocates(void *ctx, const char *dir)
+{
+	char mode[32];
+
+	(void)ctx;
+	return sysfs_read(dir, "zeroing_mode", mode, sizeof(mode)) && strstr(mode, "unmap") == NULL;
+}
+
+/* The kernel punches a hole into a block device by WRITE ZEROES, which frees space only with UNMAP.
+ */
+static bool zeroing_allocates(void *ctx, const char *dir)
+{
+	char parent[PATH_MAX];
+
+	if (sysfs_parent(dir, parent)) {
+		dir = parent;
+	}
+	return limit_is_zero(dir, "queue/write_zeroes_max_bytes") ||
+	       limit_is_zero(dir, "queue/discard_max_bytes") ||
+	       sysfs_any(dir, "device/scsi_disk", scsi_zeroing_allocates, ctx) ||
+	       sysfs_any(dir, "slaves", zeroing_allocates, ctx);
+}
+
+bool sysfs_punches_holes(const char *dir)
+{
+	return !zeroing_allocates(NULL, dir);
+}
+
+bool sysfs_takes_discards(const char *dir)
+{
+	char parent[PATH_MAX];
+
+	return !limit_is_zero(sysfs_parent(dir, parent) ? parent : dir, "queue/discard_max_bytes");
+}

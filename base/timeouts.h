@@ -188,6 +188,8 @@
 #define VX_COMPARE_CHECK_MS 1000 /* V100: a comparison shows its progress, and notices a choice */
 #define VX_COMPARE_LOG_MS 30000	 /* ... but prints a line only this often if it has no terminal */
 #define VX_VERIFY_POLL_MS 200	 /* vxvol verify asks whether the comparison has ended */
+#define VX_RESUME_POINT_MIN_MS 10000 /* between two records of how far a copy has come (V120), */
+#define VX_RESUME_POINT_MAX_MS 300000 /* ... and when it has run for long */
 #define VX_TASK_MS 1000		 /* progress of a resync is told to the other nodes */
 #define VX_DEVICE_WAIT_MS 2000	 /* the answer to a load waits for devices that come or go */
 #define VX_DEVICE_RETRY_MS 5000	 /* vxiod looks again whether the way of a device is free */

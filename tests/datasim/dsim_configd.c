@@ -33,6 +33,7 @@ struct want {
 	uint64_t attach[VX_PLEXES_MAX];
 	size_t attaches;   /* or these have ended, */
 	uint64_t verified; /* or that comparison */
+	uint64_t reached;  /* or these attaches are complete below that sector */
 	bool converts;	   /* or the log is to get change maps */
 };
 
@@ -417,7 +418,10 @@ static bool want_plan(const struct want *want, struct plan **out_plan)
 		return plan_maps_convert(config, &c.s->env, out_plan) == 0;
 	}
 	if (want->verified != 0) {
-		return plan_verified(config, volume, want->verified, out_plan) == 0;
+		return plan_verified(config, volume, want->verified, NULL, out_plan) == 0;
+	}
+	if (want->reached != 0) {
+		return plan_reached(config, volume, want->reached, want->attach, want->attaches, out_plan) == 0;
 	}
 	return plan_synced(config, volume, want->attach, want->attaches, out_plan) == 0;
 }
@@ -450,6 +454,7 @@ void configd_kick(void)
 			   want.command[0] != '\0' ? want.command :
 			   want.plex_rid != 0	   ? "a plex failed" :
 			   want.converts	   ? "the log is converted" :
+			   want.reached != 0	   ? "a resume point" :
 						     "a resync ended");
 		c.current = want;
 		txn_begin(plan);
@@ -512,6 +517,11 @@ void configd_on_message(uint32_t node, const Vx__Ipc *msg)
 			want.attach[i] = event->attach[i];
 		}
 		dsim.resyncs++;
+		want_add(&want);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_REACHED && protocol_has(c.s->env.protocol, FEATURE_RESUME_POINTS)) {
+		want.reached = msg->iod_reached->len;
+		want.attaches = msg->iod_reached->n_number;
+		memcpy(want.attach, msg->iod_reached->number, want.attaches * sizeof(want.attach[0]));
 		want_add(&want);
 	}
 }

@@ -157,6 +157,16 @@ static void fault_stop_volume(void *ctx, uint64_t tries)
 	}
 }
 
+/* V120: a copy that is paused reports at once how far it has come. */
+static void fault_rest_briefly(void *ctx, uint64_t resumes)
+{
+	(void)ctx;
+	configd_command("vxtask %s v", resumes ? "resume" : "pause");
+	if (!resumes) {
+		dsim_later(40 * DSIM_MS, 0, fault_rest_briefly, NULL, 1);
+	}
+}
+
 static void fault_do(const struct dsim_fault *fault)
 {
 	uint32_t how = fault->how;
@@ -206,6 +216,9 @@ static void fault_do(const struct dsim_fault *fault)
 		return;
 	case FAULT_ATTACH: /* the disks here come back as they went */
 		configd_command("vxrecover -g data %srecover v", how % 4 != 0 ? "-o fmr " : "");
+		if (how / 4 % 3 == 0) {
+			dsim_later((5 + how / 12 % 60) * DSIM_MS, 0, fault_rest_briefly, NULL, 0);
+		}
 		return;
 	case FAULT_GROW:
 	case FAULT_SHRINK:

@@ -91,6 +91,10 @@ static uint32_t mutant_kinds(enum mutant mutant)
 		return BIT(FAULT_UPGRADE) | BIT(FAULT_DETACH) | BIT(FAULT_MIRROR);
 	case MUTANT_V115_LENGTH:
 		return BIT(FAULT_DETACH) | BIT(FAULT_GROW) | BIT(FAULT_ATTACH);
+	case MUTANT_V120_AHEAD:
+	case MUTANT_V120_DETACH:
+		return BIT(FAULT_DETACH) | BIT(FAULT_ATTACH) |
+		       (mutant == MUTANT_V120_AHEAD ? BIT(FAULT_LEAVE_ALL) : 0);
 	case MUTANT_V116_COARSE:
 		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
 	default:

@@ -102,6 +102,7 @@ static const struct action written[] = {
 	{ "vxdg adddisk", 3, "vxdg -k adddisk %X=%E; vxrecover", 0 },
 	{ "vxedit set", 1, "vxedit set {spare|nohotuse|reserve|failing}={on|off|off} %D", 0 },
 	{ "vxdisk settag,vxdisk rmtag", 1, "vxdisk settag %D %N=1; vxdisk rmtag %D %N", 0 },
+	{ "vxdisk reclaim", 1, "vxdisk {|-o all} reclaim %D", 0 },
 	{ "vxdisk resize", 1, "vxdisk resize %D {|length=7m}", 0 },
 	{ "vxdg set", 1, "vxdg set diskdetpolicy={global|global|local}", 0 },
 	{ "vxdg reminor", 1, "vxdg reminor {2000|3000}", 0 },

@@ -23,36 +23,6 @@
 #include "base/sysfs.h"
 #include "volio/os/io_lock.h"
 
-static bool iodisk_limit_is_zero(const char *dir, const char *name)
-{
-	char text[32];
-
-	return sysfs_read(dir, name, text, sizeof(text)) && strcmp(text, "0") == 0;
-}
-
-/* In these modes a SCSI disk gets WRITE SAME without the UNMAP bit, or plain writes. */
-static bool iodisk_scsi_zeroing_allocates(void *ctx, const char *dir)
-{
-	char mode[32];
-
-	(void)ctx;
-	return sysfs_read(dir, "zeroing_mode", mode, sizeof(mode)) && strstr(mode, "unmap") == NULL;
-}
-
-/* The kernel punches a hole into a block device by WRITE ZEROES, which frees space only with UNMAP. */
-static bool iodisk_zeroing_allocates(void *ctx, const char *dir)
-{
-	char parent[PATH_MAX];
-
-	if (sysfs_parent(dir, parent)) {
-		dir = parent;
-	}
-	return iodisk_limit_is_zero(dir, "queue/write_zeroes_max_bytes") ||
-	       iodisk_limit_is_zero(dir, "queue/discard_max_bytes") ||
-	       sysfs_any(dir, "device/scsi_disk", iodisk_scsi_zeroing_allocates, ctx) ||
-	       sysfs_any(dir, "slaves", iodisk_zeroing_allocates, ctx);
-}
-
 static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 {
 	unsigned int block = 0;
@@ -64,7 +34,7 @@ static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 	}
 	disk->block = block;
 	(void)ioctl(disk->fd, BLKPBSZGET, &disk->physical_block);
-	if (sysfs_block_dir(device, dir) == 0 && iodisk_zeroing_allocates(NULL, dir)) {
+	if (sysfs_block_dir(device, dir) == 0 && !sysfs_punches_holes(dir)) {
 		disk->discard = IODISK_DISCARD_NEVER;
 	}
 	return 0;

@@ -3,8 +3,9 @@
 #include "volio/config/pace.h"
 
 #include "base/limits.h"
+#include "base/map_size.h"
 
-struct pace pace_of(const Vx__Vol *vol)
+struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol)
 {
 	struct pace pace = {
 		.paused = vol->sync_paused,
@@ -14,6 +15,8 @@ struct pace pace_of(const Vx__Vol *vol)
 		.most = VX_WINDOW_BYTES,
 		.verify = vol->verify,
 		.verify_fix = vol->verify_fix,
+		.zeroed = resume_point_len(config, vol->zeroed) * VX_SECTOR,
+		.verified = resume_point_len(config, vol->verified) * VX_SECTOR,
 	};
 
 	if (vol->sync_io_len > 0 && vol->sync_io_len < VX_WINDOW_BYTES / VX_SECTOR) {

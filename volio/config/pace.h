@@ -19,10 +19,11 @@ struct pace {
 	uint64_t most;	  /* bytes of a window */
 	uint64_t verify;  /* number of a comparison that is asked for (V44), 0: none */
 	bool verify_fix;
+	uint64_t zeroed, verified; /* V120: the bytes that are done */
 	bool is_set; /* any of them but a comparison, so that the end of the resync is to be told */
 };
 
-struct pace pace_of(const Vx__Vol *vol);
+struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol);
 
 /* Bytes a second, over the last seconds. */
 struct rate {

@@ -189,6 +189,7 @@ static int volconf_layout(struct volconf_build *build, const Vx__Plex *plex,
 	out->rid = plex->rid;
 	out->attach = plex->attach;
 	out->since = plex->since;
+	out->filled = resume_point_len(build->index->config, plex->filled) * VX_SECTOR;
 	out->lacks_from = plex->since_len != 0 ? plex->since_len * VX_SECTOR : UINT64_MAX;
 	snprintf(out->name, sizeof(out->name), "%s", plex->name);
 	layout->columns =
@@ -454,7 +455,8 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->layered = vol->layered;
 	conf->upper_rid = vol->upper_rid;
 	conf->column = vol->column;
-	conf->pace = pace_of(vol);
+	conf->reclaims = vol->reclaims != 0 && vol->reclaims == conf->zeroing;
+	conf->pace = pace_of(index->config, vol);
 	conf->read_policy = vol->read_policy;
 	conf->block_is_fixed = vol->sector_bytes != 0;
 	conf->block = conf->block_is_fixed ? vol->sector_bytes : VX_SECTOR;

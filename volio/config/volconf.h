@@ -29,6 +29,7 @@ struct volconf_plex {
 	bool sparse;	 /* it is the target of a move, and has holes (V82) */
 	uint64_t since;	 /* the generation that it lacks, if that is the volume's (V40) */
 	uint64_t lacks_from; /* with change maps: it also lacks all bytes from here on */
+	uint64_t filled; /* V120: its attach is complete below this byte */
 	char name[VX_NAME_MAX + 1];
 	struct layout layout;
 };
@@ -68,6 +69,7 @@ struct volconf {
 	bool moves_log; /* a log has moved, and vxconfigd is to remove the old one (V82) */
 	bool withheld;	/* V91: it has no devices, because it or a subvolume is being zeroed */
 	uint64_t zeroing; /* V91: its resync writes zeroes to all plexes, and reports this number; 0: it copies */
+	bool reclaims; /* V121: that resync only discards */
 	bool has_block_device; /* V47 */
 	bool is_snapshot;      /* V103 */
 	struct volconf_permissions permissions;

@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/log.h"
 #include "base/bits.h"
@@ -61,6 +62,8 @@ static struct stale_plex stale_take(struct stale *before, const struct volconf *
 		stale_mark_subdisks(taken.map, conf, &plex->layout);
 	}
 	taken.in_log = in_log;
+	taken.filled = MIN(volconf_region(conf, plex->filled), conf->regions);
+	bits_put_range(taken.map, 0, taken.filled, false);
 	return taken;
 }
 
@@ -126,6 +129,7 @@ void stale_take_log(struct stale *stale, const uint64_t *map)
 
 		if (plex->in_log) {
 			memcpy(plex->map, map, bits_words(stale->regions) * sizeof(*map));
+			bits_put_range(plex->map, 0, plex->filled, false);
 			plex->in_log = false;
 		}
 	}
@@ -137,7 +141,7 @@ void stale_take_maps(struct stale *stale, const struct volconf *conf, const uint
 		const struct volconf_plex *plex = &conf->plex[i];
 		struct stale_plex *lacks = stale_find(stale, plex->attach);
 
-		for (uint32_t region = 0; lacks->in_log && region < stale->regions; region++) {
+		for (uint32_t region = lacks->filled; lacks->in_log && region < stale->regions; region++) {
 			bits_put(lacks->map, region, plex_lacks(plex, generation[region], (region + 1) * conf->region_bytes));
 		}
 		lacks->in_log = false;
@@ -154,6 +158,11 @@ void stale_or(const struct stale *stale, uint64_t *map)
 	for (uint32_t i = 0; i < stale->count; i++) {
 		bits_or(map, stale->plex[i].map, stale->regions);
 	}
+}
+
+uint32_t stale_count(struct stale *stale, uint64_t attach)
+{
+	return bits_count(stale_find(stale, attach)->map, stale->regions);
 }
 
 bool stale_any(const struct stale *stale)

@@ -20,6 +20,7 @@
 struct stale_plex {
 	uint64_t attach;
 	uint64_t *map; /* a bit for each region */
+	uint32_t filled; /* V120: the regions below this one were copied before the map was made */
 	bool in_log;   /* the log has it, and it was not read */
 };
 
@@ -45,6 +46,7 @@ void stale_take_maps(struct stale *stale, const struct volconf *conf, const uint
 bool plex_lacks(const struct volconf_plex *plex, uint64_t generation, uint64_t end);
 /* Sets the bits of all of them in map. */
 void stale_or(const struct stale *stale, uint64_t *map);
+uint32_t stale_count(struct stale *stale, uint64_t attach);
 bool stale_any(const struct stale *stale);
 /* Bit set of the plexes of conf that lack something of regions first..last. */
 uint32_t stale_targets(const struct stale *stale, const struct volconf *conf, uint32_t first,

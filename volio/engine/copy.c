@@ -21,6 +21,7 @@ struct copy_piece {
 	uint8_t *memory; /* one of the request's own */
 	uint32_t targets;
 	uint32_t plex; /* a comparison has come to this one */
+	bool has_source; /* ... and has data to compare it with */
 };
 
 #define COPY_SLOTS_SHARED ((VX_COPY_SLOTS + 3) / 4) /* while applications use the lane (V52) */
@@ -217,6 +218,7 @@ static void compare_mark(struct copy_piece *piece, bool all)
 		if (all || memcmp(piece->memory + at, piece->memory + COMPARE_BYTES + at,
 				  left < VX_BLOCK ? left : VX_BLOCK) != 0) {
 			differs[at / VX_BLOCK] |= 1u << piece->plex;
+			piece->job->has_mismatch |= !all && piece->has_source;
 		}
 	}
 }
@@ -230,6 +232,7 @@ static void compare_read(struct io_request *request)
 		copy_piece_end(piece, 0);
 		return;
 	}
+	piece->has_source = piece->plex > 0 ? piece->has_source : request->error == 0;
 	if (failed || piece->plex > 0) { /* of the source another plex may have served it (V23) */
 		compare_mark(piece, failed);
 	}
@@ -280,7 +283,7 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 		TAILQ_REMOVE(&job->call.lane->copy->jobs, job, link);
 	}
 	if (extent->is_hole) {
-		request->kind = IO_HOLE;
+		request->kind = job->call.vio->conf->reclaims ? IO_DISCARD : IO_HOLE;
 		request->plexes = extent->targets;
 		request->next = copy_written;
 	} else if (run.is_unreadable && job->differs == NULL) { /* V98: the targets get no old data there */
@@ -337,7 +340,7 @@ void copy_run(struct lane_call *call)
 	job->cursor = job->extents > 0 ? job->extent[0].offset : job->offset;
 	job->pieces = job->at = 0;
 	job->error = 0;
-	job->unreadable = false;
+	job->unreadable = job->has_mismatch = false;
 	if (vio->hold != 0 || vio->dead != 0) {
 		lane_call_end(call, -ECANCELED);
 		return;

@@ -34,6 +34,7 @@ struct copy_job {
 	bool unreadable;  /* nothing could be read somewhere */
 	/* NULL: it copies. Else for each VX_BLOCK of the window the plexes (a bit set) that differ from the source there. */
 	uint32_t *differs;
+	bool has_mismatch; /* Not all of those differences are sectors that could not be read. */
 	TAILQ_ENTRY(copy_job) link;
 };
 

@@ -14,7 +14,8 @@ struct resyncs {
 	struct notes *notes; /* messages of other nodes about volumes that are not loaded yet */
 	struct turnstile windows; /* V52 */
 	struct task_history history;
-	uint64_t task_ids; /* the highest task id that this node has seen */
+	uint64_t task_ids;   /* the highest task id that this node has seen */
+	uint64_t reached_ms; /* when this node last reported a resume point */
 };
 
 int notes_create(struct notes **out_notes);

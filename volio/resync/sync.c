@@ -16,6 +16,7 @@
 #include "volio/engine/copy.h"
 #include "volio/resync/context.h"
 #include "volio/resync/map_write.h"
+#include "volio/resync/reached.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/stride.h"
 #include "volio/resync/sync_own.h"
@@ -35,6 +36,7 @@ struct sync {
 	struct copy_plan plan;
 	struct survey survey;
 	struct stride stride;
+	struct reached reached;
 	uint64_t planned_ms;
 	bool is_planned; /* the plan is that of the present window */
 	bool copying, clearing; /* the lane, a worker has its part */
@@ -43,9 +45,11 @@ struct sync {
 	uint32_t bad_times;	/* so many times */
 	uint64_t bad_serial;	/* under that configuration */
 	uint32_t failures;	/* since something was copied */
-	uint64_t attach[VX_PLEXES_MAX]; /* what is copied becomes clean for these */
+	uint64_t attach[VX_PLEXES_MAX + 1]; /* what is copied becomes clean for these */
 	uint32_t attaches;
+	bool has_blank;
 	char plex[VX_NAME_MAX + 1]; /* the only work is to fill this one and perhaps others */
+	struct further_plexes further;
 	struct pass turn;	    /* for a window (V52) */
 	struct loop_timer timer, retry_timer, cancel_timer;
 	uint64_t started_ms, told_ms, asked_ms; /* asked: for the window */
@@ -336,7 +340,7 @@ static void sync_finish(struct sync *sync)
 	FAULT(C2_DONE);
 	volume->sync = NULL;
 	volume->zeroed = volume->conf->zeroing;
-	sync_send_done(volume, regions, ms, sync->attach, sync->attaches);
+	sync_send_done(volume, regions, ms, sync->attach, sync->attaches, &sync->further);
 	sync_free_if_over(sync);
 }
 
@@ -405,6 +409,8 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 	resync_step(&sync->core, &event, &effects);
 	sync_give_turn(sync);
 	sync_send_progress(sync);
+	/* Blank space comes last. Its progress is in the log. */
+	reached_report(&sync->reached, sync->volume, &sync->core, sync->attach, sync->attaches - sync->has_blank);
 	if (sync->core.state == RESYNC_HELD && kind == RESYNC_COPIED &&
 	    (sync->failed || sync->volume->holds == 0)) {
 		/* A disk failed: vxconfigd detaches the plex, or it was passing. Or the hold is
@@ -456,14 +462,14 @@ void resyncs_free(struct resyncs *resyncs)
 
 static void sync_take_attaches(struct sync *sync)
 {
-	const struct volume *volume = sync->volume;
+	struct volume *volume = sync->volume;
 	const struct volconf *conf = volume->conf;
 
 	for (uint32_t i = conf->plexes; i < conf->written; i++) {
 		sync->attach[sync->attaches++] = conf->plex[i].attach;
-		/* The task is named after a plex that returns, or else after the first one. */
-		if ((sync->plex[0] == '\0' || (conf->plex[i].since != 0 && conf->plex[conf->plexes].since == 0)) &&
-		    bits_next(volume->map, 0, conf->regions) == conf->regions) {
+		if (sync->plex[0] != '\0') {
+			further_plexes_add(&sync->further, conf->plex[i].name, stale_count(&volume->stale, conf->plex[i].attach));
+		} else if (bits_next(volume->map, 0, conf->regions) == conf->regions) {
 			snprintf(sync->plex, sizeof(sync->plex), "%s", conf->plex[i].name);
 		}
 	}
@@ -482,6 +488,10 @@ void sync_start(struct volume *volume)
 		log_bug("out of memory");
 	}
 	memcpy(map, volume->map, size);
+	if (conf->zeroing != 0) { /* V91: no map says what is zeroed, so a pass covers all from the resume point on. */
+		bits_put_all(map, conf->regions, true);
+		bits_put_range(map, 0, volconf_region(conf, conf->pace.zeroed), false);
+	}
 	stale_or(&volume->stale, map);
 	if (!volume->group->shared) {
 		member[0] = 0; /* itself, by way of sync_send() */
@@ -491,15 +501,16 @@ void sync_start(struct volume *volume)
 	sync->started_ms = clock_ms();
 	sync->stride = stride_first();
 	sync_take_attaches(sync);
-	if (conf->zeroing != 0) { /* V91: no map says what is zeroed, so each pass covers the volume. */
-		bits_put_all(map, conf->regions, true);
+	if (conf->zeroing != 0) {
 		sync->attach[sync->attaches++] = conf->zeroing;
 	}
 	if (conf->maps.blank != 0) {
 		sync->attach[sync->attaches++] = conf->maps.blank;
+		sync->has_blank = true;
 	}
 	resync_init(&sync->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
+	sync->reached = reached_begin(&sync->core);
 	volume->sync = sync;
 	volume_busy_begin(volume);
 	volume->sync_cut = false;

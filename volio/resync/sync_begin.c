@@ -68,7 +68,7 @@ static void sync_tell_clean(struct volume *volume)
 
 	if (volume->sync_cut || (conf->regions > 0 && conf->logs == 0 && joiners)) {
 		volume->sync_cut = false;
-		sync_send_done(volume, 0, 0, NULL, 0);
+		sync_send_done(volume, 0, 0, NULL, 0, NULL);
 	}
 	for (uint32_t i = conf->plexes; i < conf->written; i++) {
 		attach[attaches++] = conf->plex[i].attach;

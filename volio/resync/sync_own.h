@@ -9,6 +9,7 @@
 
 #include "vxha.pb-c.h"
 
+struct further_plexes;
 struct volume;
 struct iod_group;
 
@@ -20,7 +21,7 @@ bool cluster_may_pass(const struct volume *volume);
 void sync_send(struct volume *volume, const Vx__IodMsg *msg);
 /* Nothing differs any more, and the plexes of these attaches lack nothing. */
 void sync_send_done(struct volume *volume, uint64_t regions, uint64_t ms, const uint64_t *attach,
-		    uint32_t attaches);
+		    uint32_t attaches, const struct further_plexes *further);
 /* Asks for a window, or gives it back (length 0), without a word on what became clean. */
 void sync_send_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length);
 /* The same with the id of the change maps whose unsaved grains the nodes are to tell (V115), or 0. */

@@ -8,6 +8,7 @@
 #include "volio/link/cluster.h"
 #include "volio/resync/sync.h"
 #include "volio/resync/sync_own.h"
+#include "volio/resync/task.h"
 #include "volio/volume/volume.h"
 
 void sync_send(struct volume *volume, const Vx__IodMsg *msg)
@@ -48,11 +49,19 @@ void sync_send_survey(struct volume *volume, uint64_t serial, uint64_t offset, u
 }
 
 void sync_send_done(struct volume *volume, uint64_t regions, uint64_t ms, const uint64_t *attach,
-		    uint32_t attaches)
+		    uint32_t attaches, const struct further_plexes *further)
 {
 	Vx__SyncDone done = VX__SYNC_DONE__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+	Vx__Progress also[VX_PLEXES_MAX], *list[VX_PLEXES_MAX];
 
+	done.also = list;
+	for (uint32_t i = 0; further != NULL && i < further->count; i++) {
+		vx__progress__init(list[done.n_also++] = &also[i]);
+		also[i].id = task_new_number(volume);
+		also[i].plex = (char *)further->plex[i].name;
+		also[i].regions = further->plex[i].regions;
+	}
 	done.dgid = volume->group->dgid;
 	done.vol_rid = volume->conf->rid;
 	done.regions = regions;

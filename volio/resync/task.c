@@ -2,6 +2,7 @@
 /* Resyncs as this node tells of them. */
 #include "volio/resync/task.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/log.h"
@@ -10,16 +11,26 @@
 #include "volio/volume/volume.h"
 
 /* Above every number that was heard of; of owners that begin at the same time each has its own. */
-uint64_t task_number(struct volume *volume)
+uint64_t task_new_number(struct volume *volume)
 {
 	struct resyncs *resyncs = volume->group->iod->resyncs;
+	uint64_t base = (resyncs->task_ids + VX_NODES_MAX - 1) / VX_NODES_MAX * VX_NODES_MAX;
 
+	return resyncs->task_ids = base + cluster_slot(volume->group) + 1;
+}
+
+uint64_t task_number(struct volume *volume)
+{
 	if (volume->task_id == 0) {
-		uint64_t base = (resyncs->task_ids + VX_NODES_MAX - 1) / VX_NODES_MAX * VX_NODES_MAX;
-
-		volume->task_id = resyncs->task_ids = base + cluster_slot(volume->group) + 1;
+		volume->task_id = task_new_number(volume);
 	}
 	return volume->task_id;
+}
+
+void further_plexes_add(struct further_plexes *further, const char *name, uint32_t regions)
+{
+	snprintf(further->plex[further->count].name, sizeof(further->plex[0].name), "%s", name);
+	further->plex[further->count++].regions = regions;
 }
 
 static Vx__Task *task_of(struct volume *volume)
@@ -85,14 +96,26 @@ static void task_end(struct volume *volume, const char *state)
 	volume->task_id = 0;
 }
 
-void task_done(struct volume *volume, const Vx__SyncDone *done)
+static void task_finish(struct volume *volume, const Vx__SyncDone *done, uint64_t regions)
 {
 	Vx__Task *task = task_of(volume);
 
-	task->done = task->total = task->regions = done->regions;
+	task->done = task->total = task->regions = regions;
 	task->all_regions = done->all_regions;
 	task->elapsed_ms = done->ms;
 	task_end(volume, "D");
+}
+
+void task_done(struct volume *volume, const Vx__SyncDone *done)
+{
+	uint64_t started_ms = task_of(volume)->started_ms;
+
+	task_finish(volume, done, done->regions);
+	for (size_t i = 0; i < done->n_also; i++) {
+		task_progress(volume, done->also[i]);
+		task_of(volume)->started_ms = started_ms;
+		task_finish(volume, done, done->also[i]->regions);
+	}
 }
 
 void task_verified(struct volume *volume, const Vx__Verified *verified)

@@ -22,11 +22,23 @@ struct task_history {
 	uint64_t finished_count;
 };
 
+/* A task is named after one plex. These are the others that it fills, with what they lacked. */
+struct further_plexes {
+	struct {
+		char name[VX_NAME_MAX + 1];
+		uint32_t regions;
+	} plex[VX_PLEXES_MAX];
+	uint32_t count;
+};
+
+void further_plexes_add(struct further_plexes *further, const char *name, uint32_t regions);
+
 const struct task_history *task_history(const struct iod *iod);
 void task_history_free(struct task_history *history);
 
 /* The number of the resync that this node begins, or goes on with. */
 uint64_t task_number(struct volume *volume);
+uint64_t task_new_number(struct volume *volume);
 void task_progress(struct volume *volume, const Vx__Progress *progress);
 void task_done(struct volume *volume, const Vx__SyncDone *done);
 /* A comparison of plexes ended: what it found is kept with it. */

@@ -12,6 +12,7 @@
 #include "volio/engine/copy.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/places.h"
+#include "volio/resync/reached.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/stride.h"
 #include "volio/resync/sync_own.h"
@@ -26,10 +27,12 @@ struct verify {
 	struct copy_plan plan;
 	struct survey survey;
 	struct stride stride;
+	struct reached reached;
 	bool comparing; /* the lane has its part */
 	uint64_t number;
 	struct places places;
 	uint64_t *regions; /* with any of them */
+	uint64_t *mismatched; /* those in which plexes that could be read have different data */
 	uint32_t differs[VX_WINDOW_BYTES / VX_BLOCK];
 	struct loop_timer timer, retry_timer, cancel_timer;
 	uint64_t started_ms, told_ms, compared;
@@ -94,12 +97,14 @@ static void verify_free_if_over(struct verify *verify)
 		resync_free(&verify->core);
 		survey_begin(&verify->survey, NULL, 0, 0, 0);
 		free(verify->regions);
+		free(verify->mismatched);
 		free(verify);
 		volume_busy_end(volume);
 	}
 }
 
-static void verify_send_result(struct volume *volume, const struct places *places, uint64_t ms)
+static void verify_send_result(struct volume *volume, const struct places *places, uint64_t ms,
+			       bool rewrites, bool only_unreadable)
 {
 	const struct volconf *conf = volume->conf;
 	size_t kept = places->count < VX_PLACES_MAX ? places->count : VX_PLACES_MAX;
@@ -129,6 +134,8 @@ static void verify_send_result(struct volume *volume, const struct places *place
 	verified.places = places->count;
 	verified.len = places->bytes / VX_SECTOR;
 	verified.fix = conf->pace.verify_fix && places->count > 0;
+	verified.rewrites = rewrites;
+	verified.only_unreadable = only_unreadable;
 	msg.body_case = VX__IOD_MSG__BODY_VERIFIED;
 	msg.verified = &verified;
 	sync_send(volume, &msg);
@@ -139,13 +146,23 @@ static void verify_send_result(struct volume *volume, const struct places *place
 static void verify_finish(struct verify *verify)
 {
 	struct volume *volume = verify->volume;
+	uint32_t regions = verify->core.regions;
+	bool fixes = volume->conf->pace.verify_fix;
 
 	volume->verify = NULL;
 	sync_send_range(volume, ++volume->sync_serial, 0, 0);
-	if (volume->conf->pace.verify_fix && verify->places.count > 0) {
+	/* V44: unreadable sectors are rewritten in any case, but only -o fix chooses between two versions. */
+	for (size_t i = 0; !fixes && i < bits_words(regions); i++) {
+		verify->regions[i] &= ~verify->mismatched[i];
+	}
+
+	bool repairs = bits_count(verify->regions, regions) > 0;
+
+	if (repairs) {
 		differs_found(volume, verify->regions);
 	}
-	verify_send_result(volume, &verify->places, clock_ms() - verify->started_ms);
+	verify_send_result(volume, &verify->places, clock_ms() - verify->started_ms, repairs && !fixes,
+			   repairs && bits_count(verify->mismatched, regions) == 0);
 	verify_free_if_over(verify);
 }
 
@@ -161,8 +178,10 @@ static void verify_take(struct verify *verify)
 	stride_adapt(&verify->stride, &verify->plan, verify->core.offset, verify->core.offset + verify->core.window, 0);
 	for (uint64_t at = 0; at < job->length && verify->places.bytes > bytes; at += VX_BLOCK) {
 		if (verify->differs[at / VX_BLOCK] != 0) {
-			bits_put(verify->regions,
-				 (uint32_t)((job->offset + at) / verify->core.region_bytes), true);
+			uint32_t region = (uint32_t)((job->offset + at) / verify->core.region_bytes);
+
+			bits_put(verify->regions, region, true);
+			bits_put(verify->mismatched, region, job->has_mismatch || bits_get(verify->mismatched, region));
 		}
 	}
 	if (before == 0 && verify->places.count > 0) {
@@ -283,6 +302,9 @@ static void verify_event(struct verify *verify, enum resync_event_kind kind, uin
 
 	resync_step(&verify->core, &event, &effects);
 	verify_send_progress(verify);
+	if (verify->places.count == 0) { /* V120: the next owner is to find the differences again. */
+		reached_report(&verify->reached, volume, &verify->core, &verify->number, 1);
+	}
 	if (verify->core.state == RESYNC_HELD && kind == RESYNC_COPIED && volume->holds == 0) {
 		loop_timer_set(loop, &verify->retry_timer, 1, verify_on_retry, verify);
 	}
@@ -320,18 +342,19 @@ void verify_start(struct volume *volume)
 	if (conf->plexes < 2) { /* they were detached meanwhile */
 		static const struct places none;
 
-		verify_send_result(volume, &none, 0);
+		verify_send_result(volume, &none, 0, false, false);
 		return;
 	}
 	verify = calloc(1, sizeof(*verify));
 	map = bits_new(conf->regions);
 	if (verify != NULL) {
 		verify->regions = bits_new(conf->regions);
+		verify->mismatched = bits_new(conf->regions);
 	}
-	if (verify == NULL || map == NULL || verify->regions == NULL) {
+	if (verify == NULL || map == NULL || verify->regions == NULL || verify->mismatched == NULL) {
 		log_bug("out of memory");
 	}
-	bits_put_all(map, conf->regions, true);
+	bits_put_range(map, volconf_region(conf, conf->pace.verified), conf->regions, true);
 	if (!volume->group->shared) {
 		member[0] = 0; /* itself, by way of sync_send() */
 		members = 1;
@@ -342,6 +365,7 @@ void verify_start(struct volume *volume)
 	verify->stride = stride_first();
 	resync_init(&verify->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
+	verify->reached = reached_begin(&verify->core);
 	volume->verify = verify;
 	volume_busy_begin(volume);
 	log_notice("dg=%s vol=%s: its %u plexes are compared", conf->group, conf->name,
@@ -398,6 +422,8 @@ void verify_receive(struct iod *iod, const Vx__Verified *verified)
 		   volume->conf->group, volume->conf->name, (unsigned long long)verified->ms,
 		   (unsigned long long)verified->places, verified->fix ? " and will be resynchronized" : "");
 	volume->verified = verified->number;
+	volume->verified_places = verified->places;
+	volume->verified_fixed = verified->fix || verified->only_unreadable;
 	task_verified(volume, verified);
 	control_verified(volume, verified->number);
 }

@@ -3,7 +3,7 @@
  * The plexes of a volume are compared while it is used (V44): by the owner of its resyncs, when nothing is to be
  * copied, through the same windows. Main thread only.
  *
- * It stands in the volume's record, so the next owner begins it again. What it finds all nodes hear.
+ * It stands in the volume's record, so the next owner goes on from its resume point (V120). What it finds all nodes hear.
  */
 #ifndef VX_VOLIO_VERIFY_H
 #define VX_VOLIO_VERIFY_H

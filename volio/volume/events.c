@@ -152,6 +152,22 @@ void control_synced(struct volume *volume, uint64_t regions, uint64_t all_region
 	control_event(volume->group->iod->control, &msg);
 }
 
+void control_reached(struct volume *volume, uint64_t offset, const uint64_t *number,
+		     uint32_t numbers)
+{
+	Vx__IodReached event = VX__IOD_REACHED__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	event.dgid = volume->group->dgid;
+	event.vol_rid = volume->conf->rid;
+	event.len = offset / VX_SECTOR;
+	event.number = (uint64_t *)number;
+	event.n_number = numbers;
+	msg.body_case = VX__IPC__BODY_IOD_REACHED;
+	msg.iod_reached = &event;
+	control_event(volume->group->iod->control, &msg);
+}
+
 void control_verified(struct volume *volume, uint64_t number)
 {
 	Vx__IodSynced event = VX__IOD_SYNCED__INIT;
@@ -160,6 +176,8 @@ void control_verified(struct volume *volume, uint64_t number)
 	event.dgid = volume->group->dgid;
 	event.vol_rid = volume->conf->rid;
 	event.verified = number;
+	event.places = volume->verified_places;
+	event.fixed = volume->verified_fixed;
 	msg.body_case = VX__IPC__BODY_IOD_SYNCED;
 	msg.iod_synced = &event;
 	control_event(volume->group->iod->control, &msg);

@@ -20,6 +20,8 @@ void control_synced(struct volume *volume, uint64_t regions, uint64_t all_region
 		    const uint64_t *attach, uint32_t attaches);
 /* The comparison with that number has ended. */
 void control_verified(struct volume *volume, uint64_t number);
+/* V120: the operations with these numbers are complete below that byte. */
+void control_reached(struct volume *volume, uint64_t offset, const uint64_t *number, uint32_t numbers);
 /* Requests of it would fail: vxconfigd is to find out whether all disks are away (V55). */
 void control_stranded(struct volume *volume);
 /* I/O errors on log plexes (bit set of their indexes). */

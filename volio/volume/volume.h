@@ -77,6 +77,8 @@ struct volume {
 	struct verify *verify; /* ... or compares the plexes, when there is none */
 	uint64_t confs;	       /* counts the changes of conf */
 	uint64_t verified;     /* number of the last comparison that ended */
+	uint64_t verified_places; /* the differences that it found */
+	bool verified_fixed;      /* ... are all being repaired */
 	uint64_t zeroed;       /* V91: number of the zeroing that this node completed under the present conf */
 	uint64_t sync_serial;  /* of its last window, over all resyncs */
 	uint32_t passed;       /* so many owners could not copy it in this view (V25) */

@@ -32,8 +32,11 @@
 	X(PASSING_DEPORT, 24, PRIVATE_PROTOCOL, "a deport with -n or -h") \
 	X(PERMISSIONS, 24, PROTOCOL_LOW, NULL) \
 	X(PRIVATE_IMPORT, 24, PRIVATE_PROTOCOL, "the import of a private group") \
+	X(RECLAIM, 25, SPACE_PROTOCOL, "vxdisk reclaim") \
 	X(REMINOR, 24, BUILD_PROTOCOL, "reminor") \
 	X(RENAME, 24, BUILD_PROTOCOL, "vxedit rename") \
+	X(RESUME_POINTS, 25, SPACE_PROTOCOL, "a record of progress") \
+	X(SCRUB, 25, SPACE_PROTOCOL, "the date of a verification") \
 	X(SECTOR_SIZE, 24, SPACE_PROTOCOL, "a recorded sector size") \
 	X(SNAPSHOTS, 24, PROTOCOL_LOW, NULL) \
 	X(TASK_TAGS, 24, TASK_TAG_PROTOCOL, NULL) \

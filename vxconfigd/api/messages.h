@@ -176,6 +176,7 @@
 	X(MOVE_NOTHING, 1257, NOTFOUND, "%s: nothing to move: %s") \
 	X(MOVE_PLEX, 1258, BUSY, "Plex %s: is the temporary plex of a move in volume %s; wait for its end, or abort it " \
 		"(vxtask list)") \
+	X(RECLAIM_USED, 1800, BUSY, "Disk %s: its free space has changed meanwhile: run the command again") \
 	X(VERIFY_ONE, 1096, LAST, "Volume %s: has only one up-to-date plex: there is nothing to compare it with") \
 	X(VERIFY_BUSY, 1097, BUSY, "Volume %s: its plexes are being compared already, or will be when its resync has ended (vxtask list)") \
 	X(VERIFY_NEEDSYNC, 1098, INVAL, \

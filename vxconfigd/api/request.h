@@ -14,7 +14,8 @@ enum internal_verb {
 	INTERNAL_NONE,
 	INTERNAL_PLEXERROR, /* volume, plex: that could not be written (V7) */
 	INTERNAL_SYNCED,    /* volume, the attaches that are complete */
-	INTERNAL_VERIFIED,  /* volume, number of the comparison */
+	INTERNAL_VERIFIED,  /* volume, number of the comparison, differences, 1 if they are repaired */
+	INTERNAL_REACHED,   /* volume, sector, the operations that are complete below it (V120) */
 	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
 	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
 	INTERNAL_FINISH,    /* the last step of a refresh or restore (V95) */

@@ -9,6 +9,7 @@
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/metadata/unreadable.h"
@@ -58,4 +59,5 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	snapshot_follow(before, after);
 	since_follow(before, after);
 	reattach_follow(after);
+	resume_follow(before, after);
 }

@@ -17,6 +17,15 @@ bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
 			      (vol->since == since && vol->since_epoch == config->epoch));
 }
 
+uint64_t maps_trusted_id(Vx__Config *config)
+{
+	if (config->dg->maps_first == 0 || config->dg->maps_epoch != config->epoch) {
+		config->dg->maps_epoch = config->epoch;
+		config->dg->maps_first = config->next_rid;
+	}
+	return config->next_rid++;
+}
+
 void maps_begin(Vx__Config *config, Vx__Vol *vol)
 {
 	/* With maps every generation counts, so those that have ended must go first. */
@@ -28,12 +37,8 @@ void maps_begin(Vx__Config *config, Vx__Vol *vol)
 			plex->since = 0;
 		}
 	}
-	if (config->dg->maps_first == 0 || config->dg->maps_epoch != config->epoch) {
-		config->dg->maps_epoch = config->epoch;
-		config->dg->maps_first = config->next_rid;
-	}
 	maps_end(vol);
-	vol->maps = vol->generation = config->next_rid++;
+	vol->maps = vol->generation = maps_trusted_id(config);
 	vol->unwritten_from = vol->len;
 	vol->since = 0;
 }

@@ -5,6 +5,8 @@
 
 #include "base/map_size.h"
 
+/* Returns a new id that counts until somebody may have written past the records (V110). */
+uint64_t maps_trusted_id(Vx__Config *config);
 /*
  * The volume's logs are long enough, and the transaction initializes them. All that the volume
  * holds counts as written, and a FastResync generation that it has goes on.

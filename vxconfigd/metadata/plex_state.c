@@ -88,3 +88,10 @@ const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex)
 	}
 	return NULL;
 }
+
+bool plex_is_unfinished(const Vx__Plex *plex)
+{
+	return plex->attach != 0 && plex->kstate == VX__KSTATE__KS_DISABLED &&
+	       (plex->state == VX__PLEX_STATE__PLEX_TEMPRMSD ||
+		plex->state == VX__PLEX_STATE__PLEX_STALE);
+}

@@ -23,4 +23,7 @@ uint32_t volume_detached_plexes(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns a disk of the plex that may lose data, which a slow or full one does not; or NULL. */
 const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex);
 
+/* The stop of its volume has broken its attach off. */
+bool plex_is_unfinished(const Vx__Plex *plex);
+
 #endif

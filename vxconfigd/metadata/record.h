@@ -86,6 +86,12 @@ void config_vol_remove(Vx__Config *config, uint64_t rid);
 bool volume_is_flat(const Vx__Vol *vol);
 /* A plex that serves reads and gets writes of its volume: data, ACTIVE and ENABLED. */
 bool plex_is_good(const Vx__Plex *plex);
+/* V121: such a volume holds free space while that is discarded. Its name is this one, with a number. */
+#define RECLAIM_VOLUME_NAME "vxreclaim"
+static inline bool volume_reclaims(const Vx__Vol *vol)
+{
+	return vol->zeroing != 0 && vol->reclaims == vol->zeroing;
+}
 /* A plex that gets writes of its volume and is being filled: it serves no reads. */
 bool plex_is_attaching(const Vx__Plex *plex);
 

@@ -9,6 +9,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/resume.h"
 
 void revive_as_stale(Vx__Config *config, Vx__Plex *plex)
 {
@@ -29,6 +30,7 @@ static void plex_forget(Vx__Plex *plex)
 {
 	plex->undecided = plex->undecided && plex->kstate == VX__KSTATE__KS_DETACHED;
 	plex->since = plex->since_len = 0;
+	resume_point_clear(&plex->filled);
 	plex->leaves = false;
 	plex->replaces = 0;
 	plex->remove_replaced = false;
@@ -72,6 +74,8 @@ static void volume_revive(Vx__Vol *vol)
 	vol->since = 0;
 	vol->since_epoch = 0;
 	maps_end(vol);
+	resume_point_clear(&vol->zeroed);
+	resume_point_clear(&vol->verified);
 	vol->common_len = 0;
 	vol->origin_since = 0;
 	vol->snapshot_since = 0;
@@ -80,6 +84,7 @@ static void volume_revive(Vx__Vol *vol)
 	vol->sync_io_len = 0;
 	proto_string_set(&vol->sync_tag, "");
 	vol->zeroing = 0; /* V91: the volume may have got data since it was described. */
+	vol->reclaims = 0;
 	vol->verify = 0;
 	vol->verify_fix = false;
 }

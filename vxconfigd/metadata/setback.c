@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/snapshot.h"
 
 static bool stamp_is_older(const struct disk_stamp *a, const struct disk_stamp *b)
@@ -104,6 +105,7 @@ static void setback_apply(const struct setback *setback, Vx__Config *config, boo
 			plex->attach = config->next_rid++;
 			snapshot_end_tracking(config, config_vol_rid(config, plex->vol_rid)); /* V85 */
 			maps_end(config_vol_rid(config, plex->vol_rid));
+			resume_forget(config, config_vol_rid(config, plex->vol_rid));
 		} else {
 			losses_detach(config, plex);
 			plex->since = 0; /* no log has kept what it lacks */

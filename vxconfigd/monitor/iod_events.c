@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/failing.h"
@@ -31,12 +32,31 @@ static void on_synced(void *ctx, const Vx__IodSynced *event)
 {
 	ctx = event_configd(ctx, event->dgid);
 	if (event->verified != 0) {
-		internal_for_volume(ctx, INTERNAL_VERIFIED, event->dgid, event->vol_rid, &event->verified, 1);
+		const uint64_t result[] = { event->verified, event->places, event->fixed };
+
+		internal_for_volume(ctx, INTERNAL_VERIFIED, event->dgid, event->vol_rid, result, VX_COUNT_OF(result));
 		return;
 	}
 	log_info("dgid=%s vol=%" PRIu64 " synchronised: %" PRIu64 " of %" PRIu64 " regions",
 		 event->dgid, event->vol_rid, event->regions, event->all_regions);
 	internal_for_volume(ctx, INTERNAL_SYNCED, event->dgid, event->vol_rid, event->attach, event->n_attach);
+}
+
+static void on_reached(void *ctx, const Vx__IodReached *event)
+{
+	const struct group *group = group_find_on_node(ctx, event->dgid);
+	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol_rid(group->config, event->vol_rid) : NULL;
+	uint64_t operand[VX_PLEXES_MAX] = { event->len };
+	size_t count = 1;
+
+	if (vol == NULL || group->configd->cluster.view == NULL ||
+	    !protocol_has(group->configd->cluster.view->protocol, FEATURE_RESUME_POINTS)) {
+		return;
+	}
+	for (size_t i = 0; i < event->n_number && count < VX_COUNT_OF(operand); i++) {
+		operand[count++] = event->number[i];
+	}
+	internal_for_record(group, INTERNAL_REACHED, vol->rid, vol->name, operand, count);
 }
 
 /* It may be one block, or all disks of a group that nobody changes: then the master finds that most copies are gone. */
@@ -164,6 +184,7 @@ static void on_connection(void *ctx)
 }
 
 const struct iod_ops iod_events = { .synced = on_synced,
+				    .reached = on_reached,
 				    .connection = on_connection,
 				    .plex_error = on_plex_error,
 				    .stranded = on_stranded,

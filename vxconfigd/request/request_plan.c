@@ -224,6 +224,17 @@ static unsigned int request_purpose(enum internal_verb verb)
 	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
 }
 
+static int request_plan_verified(const struct request *req, const uint64_t *operand, struct plan **out_plan)
+{
+	Vx__Scrub scrub = VX__SCRUB__INIT;
+
+	scrub.time_s = clock_wall_ms() / 1000;
+	scrub.places = operand[2];
+	scrub.fixed = operand[3] != 0;
+	return plan_verified(request_base(req), operand[0], operand[1],
+			     protocol_has(request_protocol(req->configd), FEATURE_SCRUB) ? &scrub : NULL, out_plan);
+}
+
 static int request_plan_own(struct request *req, const struct setback *setback)
 {
 	const Vx__Request *request = req->request;
@@ -246,7 +257,10 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		rc = plan_synced(request_base(req), rid[0], rid + 1, count > 0 ? count - 1 : 0, &plan);
 		break;
 	case INTERNAL_VERIFIED:
-		rc = plan_verified(request_base(req), rid[0], rid[1], &plan);
+		rc = request_plan_verified(req, rid, &plan);
+		break;
+	case INTERNAL_REACHED:
+		rc = plan_reached(request_base(req), rid[0], rid[1], rid + 2, count > 2 ? count - 2 : 0, &plan);
 		break;
 	case INTERNAL_COPIES:
 		req->configd->ops->disk_suspected(req->configd);

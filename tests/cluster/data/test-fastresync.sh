@@ -184,7 +184,8 @@ wait_for 30 "the device is there" device_there
 check "it grows by 40 regions" on a vxassist -g "$GROUP" -b growby "$VOLUME" 10m
 check "the plex knows what it lacks" plex_keeps
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
-attach_ends_copying $((2 * BAND + 40)) $((3 * BAND + 41))
+# Two more bands may have been marked, or not yet saved, when it was detached (V111).
+attach_ends_copying $((2 * BAND + 40)) $((4 * BAND + 41))
 
 echo "# without a log all of it is copied"
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02

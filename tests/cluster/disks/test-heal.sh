@@ -116,11 +116,12 @@ check "the mirrors are equal" plexes_equal
 
 echo "# a disk stays dead"
 wait_for 30 "three disks hold the configuration" copies_online "$GROUP" 3
-before=$(on "$master" grep -c 'hot relocation is not possible' /var/log/vxha/vxconfigd.log || true)
+refusal='hot relocation is not possible.*vol1-02'
+before=$(on "$master" grep -c "$refusal" /var/log/vxha/vxconfigd.log || true)
 check "d2 fails for good" lab_everywhere disk-fail d2
-wait_for 40 "the master says why it cannot relocate" logged $((before + 1)) 'hot relocation is not possible.*vol1-02'
+wait_for 40 "the master says why it cannot relocate" logged $((before + 1)) "$refusal"
 beats_on d1 4
-check "it says so once" logged $((before + 1)) 'hot relocation is not possible'
+check "it says so once" logged $((before + 1)) "$refusal"
 check "node $slave becomes the master" on a vxclustadm setmaster "$slave"
 wait_for 30 "it has taken over" eval "settled 2 a b && role_is $slave MASTER"
 master=$slave

@@ -32,7 +32,7 @@ fault never-copied 3 'the new mirrors are made equal' \
 	use a,b,c never-copied
 
 broken copied-nothing vxiod \
-	volio/engine/copy.c 'if (job->targets == 0) {' 'if (job->targets != 0) {'
+	volio/engine/copy.c 'if (job->extents == 0) {' 'if (job->extents != 0) {'
 fault copied-nothing 3 '... byte by byte, on the disks' \
 	use a,b,c copied-nothing
 

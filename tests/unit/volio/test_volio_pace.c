@@ -26,7 +26,7 @@ static void pace(Vx__VolState state, bool paused, uint32_t slow_ms, uint64_t io_
 	vol.sync_paused = paused;
 	vol.sync_slow_ms = slow_ms;
 	vol.sync_io_len = io_len;
-	world.volume->conf->pace = pace_of(&vol);
+	world.volume->conf->pace = pace_of(NULL, &vol);
 	sync_start_owned(&hand.iod);
 	hand_turn();
 }
@@ -207,8 +207,8 @@ START_TEST(sizes_are_whole_blocks)
 
 	for (size_t i = 0; i < VX_COUNT_OF(sizes); i++) {
 		vol.sync_io_len = sizes[i].io_len;
-		ck_assert_uint_eq(pace_of(&vol).most, sizes[i].most);
-		ck_assert(pace_of(&vol).is_set == (i > 0));
+		ck_assert_uint_eq(pace_of(NULL, &vol).most, sizes[i].most);
+		ck_assert(pace_of(NULL, &vol).is_set == (i > 0));
 	}
 }
 END_TEST

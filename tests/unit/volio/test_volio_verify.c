@@ -58,7 +58,7 @@ static void want(uint64_t number, bool fix, bool paused)
 	vol.verify = number;
 	vol.verify_fix = fix;
 	vol.sync_paused = paused;
-	world.volume->conf->pace = pace_of(&vol);
+	world.volume->conf->pace = pace_of(NULL, &vol);
 	sync_start_owned(&hand.iod);
 	hand_turn();
 }

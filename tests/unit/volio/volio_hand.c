@@ -291,7 +291,7 @@ struct volconf *hand_conf(uint32_t plexes, uint32_t attaching, uint32_t logs, ui
 	const Vx__Vol vol = VX__VOL__INIT;
 
 	ck_assert_uint_le(plexes + attaching, HAND_DISKS);
-	conf->pace = pace_of(&vol);
+	conf->pace = pace_of(NULL, &vol);
 	conf->uses = 1;
 	conf->rid = 1;
 	snprintf(conf->group, sizeof(conf->group), "data");

@@ -121,7 +121,7 @@ static int verified(uint64_t number)
 {
 	struct plan *plan;
 	char reason[VX_REASON_MAX];
-	int error = plan_verified(s->config, sample_vol(s, "v")->rid, number, &plan);
+	int error = plan_verified(s->config, sample_vol(s, "v")->rid, number, NULL, &plan);
 
 	if (error == 0) {
 		ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);

@@ -112,6 +112,7 @@ END_TEST
 START_TEST(a_snapback_copies_the_changes)
 {
 	take();
+	maps_carry(s->config, s->config->epoch + 1, s->env.protocol, true);
 	since_carry(s->config, s->config->epoch + 1, false);
 	sample_do(s, "vxvol -g data stop v snap");
 	sample_do(s, "vxvol -g data start v snap");

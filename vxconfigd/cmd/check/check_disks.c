@@ -107,6 +107,18 @@ static void check_multipath(struct check *check)
 	}
 }
 
+static void check_logs(struct check *check)
+{
+	FACT_FOR_EACH (volume, check->storage, "unlogged") {
+		const char *group = fact_text(volume, "group"), *name = fact_text(volume, "name");
+
+		check_add(check, CHECK_WARNING, "volumes.logs",
+			  "Volume %s/%s has no dirty region log: %s.", group, name,
+			  fact_text(volume, "cost"));
+		check_remedy(check, "Run vxassist -g %s addlog %s.", group, name);
+	}
+}
+
 void check_disks(struct check *check)
 {
 	check_patterns(check);
@@ -120,4 +132,5 @@ void check_disks(struct check *check)
 	check_groups(check);
 	check_reach(check);
 	check_multipath(check);
+	check_logs(check);
 }

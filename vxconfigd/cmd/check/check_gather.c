@@ -31,6 +31,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/print_path.h"
+#include "vxconfigd/metadata/unlogged.h"
 
 #define COMPARE_BYTES 65536
 
@@ -317,6 +318,25 @@ static void note_groups(const Vx__Reply *reply, struct json_object *facts)
 	}
 }
 
+static void note_unlogged(const Vx__Reply *reply, struct json_object *facts)
+{
+	char cost[UNLOGGED_TEXT_SIZE];
+
+	for (size_t i = 0; i < reply->n_group; i++) {
+		const Vx__Config *config = reply->group[i]->config;
+
+		for (size_t k = 0; k < config->n_vol; k++) {
+			if (volume_lacks_log(config, config->vol[k], cost)) {
+				struct json_object *volume = fact_add_item(facts, "unlogged");
+
+				fact_set_text(volume, "group", "%s", config->dg->name);
+				fact_set_text(volume, "name", "%s", config->vol[k]->name);
+				fact_set_text(volume, "cost", "%s", cost);
+			}
+		}
+	}
+}
+
 /* Sends what the utility would send, and has note() turn the reply into facts. */
 static void ask_configd(const char *tool, const char *verb,
 			void (*note)(const Vx__Reply *reply, struct json_object *facts),
@@ -355,6 +375,7 @@ static void probe_storage(const struct probe *probe, struct json_object *facts)
 	(void)probe;
 	ask_configd("vxdg", "list", note_groups, facts);
 	if (fact_is(facts, "failure", "")) {
+		ask_configd("vxinfo", "info", note_unlogged, facts);
 		ask_configd("vxdisk", "path", note_paths, facts);
 	}
 }

@@ -126,8 +126,19 @@
 	  "saved, choose a good one before the start (vxvol -g %s init clean %s PLEX)") \
 	X(RESTORE_NOT_BEGUN, 1379, ERROR, NOTFOUND, \
 	  "Disk group %s: no restore is prepared on this node (first: vxconfigrestore -p %s)") \
+	X(RECLAIM_WHAT, 1801, ERROR, NOTFOUND, \
+	  "%s: no disk of an imported group has that name, device, enclosure or group (vxdisk list)") \
+	X(RECLAIM_THICK, 1802, WARNING, INVAL, \
+	  "Disk %s: skipped: it is no thinrclm disk on this node (vxdisk -o thin list)") \
+	X(RECLAIM_BACKUPS, 1803, ERROR, NOTFOUND, \
+	  "Disk %s: not reclaimed: the backups of disk group %s on this node are missing or damaged, so it is not " \
+	  "known what was removed within the last day (try another node, or -o all)") \
+	X(RECLAIM_STOPPED, 1804, ERROR, LOST, \
+	  "Disk %s: the reclamation was stopped; vxassist -g %s remove volume %s frees the space that it holds") \
 	X(VERIFY_DIFFERS, 1192, ERROR, UNEQUAL, \
 	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
+	X(VERIFY_REWRITES, 1805, WARNING, INVAL, \
+	  "Volume %s: sectors that a plex could not read are being rewritten from another one (verify it again)") \
 	X(VERIFY_LOST, 1193, ERROR, LOST, \
 	  "Volume %s: verification was aborted or its result was lost: run it again") \
 	X(VERIFY_FIXING, 1194, ERROR, UNEQUAL, \

@@ -15,11 +15,13 @@
 #include "vxconfigd/cmd/disk/print_path.h"
 #include "vxconfigd/cmd/disk/tag_command.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/disk/reclaim.h"
+#include "vxconfigd/cmd/disk/thin.h"
 
 static const struct tool_option vxdisk_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'f', "force", NULL, OPTION_FLAG, "override a refusal that names -f; see vxdisk(8)" },
-	{ 'o', "option", "alldgs", OPTION_LOCAL, "list: show deported groups in parentheses" },
+	{ 'o', "option", "WORD", OPTION_LOCAL, "list: alldgs (deported groups) or thin; reclaim: all" },
 	{ 'e', "native", NULL, OPTION_LOCAL, "list: add the kernel's name of each device" },
 	{ 's', "summary", NULL, OPTION_LOCAL, "list: the ids and the owner of each disk" },
 	{ 'p', "properties", NULL, OPTION_LOCAL, "list: vendor, product and size of each disk" },
@@ -37,6 +39,7 @@ static const struct tool_example vxdisk_examples[] = {
 	  "vxdisk setup sdb && vxdg -g data adddisk d4=sdb" },
 	{ "does every node see the disks of the group?", "vxdisk -g data path --nodes" },
 	{ "the LUN of disk d1 has grown", "vxdisk -g data resize d1" },
+	{ "give the free space of thin LUNs back", "vxdisk reclaim data" },
 	{ "a disk was connected while vxconfigd was running", "vxdisk scandisks" },
 	EXAMPLE_ROW_END,
 };
@@ -71,6 +74,11 @@ static int vxdisk_missing(const Vx__Request *request, const Vx__Reply *reply, FI
 	return exit_code;
 }
 
+static bool vxdisk_wants_thin(const struct command *command)
+{
+	return strcmp(command_argument(command, "option") ?: "", "thin") == 0;
+}
+
 static int vxdisk_show_list(const struct command *command, const Vx__Reply *reply, FILE *out,
 			    FILE *err)
 {
@@ -81,7 +89,11 @@ static int vxdisk_show_list(const struct command *command, const Vx__Reply *repl
 	if (reply->n_disk == 0 && request->n_operand == 0) {
 		complain(err, request->tool, SAY_NO_DISKS);
 	}
-	if (command_has(command, "json")) {
+	if (vxdisk_wants_thin(command) && command_has(command, "json")) {
+		print_thin_json(reply, &choice, out);
+	} else if (vxdisk_wants_thin(command)) {
+		print_thin_list(reply, &choice, !command_has(command, "quiet"), out);
+	} else if (command_has(command, "json")) {
 		print_disk_list_json(reply, &choice, out);
 	} else if (command_has(command, "summary")) {
 		print_disk_vxvm_summary(reply, &choice, out);
@@ -144,8 +156,11 @@ int vxdisk_run(const struct tool_io *io, int argc, char **argv)
 	if (command_is(command, VERB_vxdisk_init)) {
 		return disk_setup_run(io, command, "setup");
 	}
-	if (command_has(command, "option") && strcmp(command_argument(command, "option"), "alldgs") != 0) {
-		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: -o takes only alldgs"));
+	if (command_is(command, VERB_vxdisk_reclaim)) {
+		return tool_end(io, command, reclaim_run(io, command));
+	}
+	if (strcmp(command_argument(command, "option") ?: "alldgs", "alldgs") != 0 && !vxdisk_wants_thin(command)) {
+		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: -o takes only alldgs or thin"));
 	}
 	if (command_has(command, "native") + command_has(command, "summary") + command_has(command, "properties") > 1) {
 		return tool_end(io, command, complain(io->err, "vxdisk", MSG_USAGE, "list: give only one of -e, -s and -p"));

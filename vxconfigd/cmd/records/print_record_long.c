@@ -2,6 +2,7 @@
 /* Records of a group as blocks of lines: vxprint -l. */
 #include <inttypes.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/map_size.h"
 #include "base/paths.h"
@@ -100,6 +101,18 @@ static void print_long_text(const char *label, const char *text, FILE *out)
 	}
 }
 
+static void print_long_scrub(const Vx__Scrub *scrub, FILE *out)
+{
+	time_t seconds = scrub != NULL ? (time_t)scrub->time_s : 0;
+	struct tm local;
+	char date[32];
+
+	if (scrub != NULL && localtime_r(&seconds, &local) != NULL && strftime(date, sizeof(date), "%FT%T", &local) > 0) {
+		fprintf(out, "verified: date=%s differences=%" PRIu64 "%s\n", date, scrub->places,
+			scrub->fixed ? " (repaired)" : "");
+	}
+}
+
 static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE *out)
 {
 	const char *group = list->config->dg != NULL ? list->config->dg->name : "-";
@@ -146,6 +159,7 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 		fputs("zeroing:  the volume has no devices until it is filled with zeroes\n", out);
 	}
 	print_long_text("task:     tag=", vol->sync_tag, out);
+	print_long_scrub(vol->scrub, out);
 	print_long_text("comment:  ", vol->comment, out);
 }
 

@@ -35,6 +35,8 @@ static const struct gauge {
 	{ "volume_size_bytes", "volumes", "size_bytes", NULL, 1, "The size of the volume." },
 	{ "volume_dirty_regions", "volumes", "dirty_regions", NULL, 1, "The regions that this node has marked dirty." },
 	{ "volume_unreadable_bytes", "volumes", "unreadable_bytes", NULL, 1, "The data that no mirror could read." },
+	{ "volume_verified_timestamp_seconds", "volumes", "verified_ms", NULL, 1000, "When its last verification ended; 0: never." },
+	{ "volume_mismatches", "volumes", "mismatches", NULL, 1, "The differences which that verification has left." },
 	{ "disk_failed", "disks", "state", "failed", 0, "1 if no member can access the disk." },
 	{ "disk_failing", "disks", "failing", NULL, 1, "1 if the disk answers, but is marked as failing." },
 	{ "disk_removed", "disks", "state", "removed", 0, "1 if the disk waits for its replacement." },

@@ -441,6 +441,11 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 		problem(judge, WARNING, "volume.unsynced", volume,
 			"The mirrors of volume %s/%s may differ, and no resync runs.", group, name);
 		remedy_recover(judge, volume);
+	} else if (fact_number(volume, "mismatches") > 0 && fact_number(volume, "mirrors") > 1) {
+		problem(judge, WARNING, "volume.mismatch", volume,
+			"The last verification found that the mirrors of volume %s/%s differ.",
+			group, name);
+		remedy(judge, "See where: vxvol -g %s verify %s", group, name);
 	}
 }
 

@@ -174,6 +174,38 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_list(volume, "plexes");
 }
 
+static void add_scrub(struct json_object *volume, uint64_t time_s, uint64_t places, uint64_t left)
+{
+	json_add_number(volume, "verified_ms", time_s * 1000);
+	json_add_number(volume, "mismatches", left);
+	json_add_text(volume, "verify_result",
+		      left > 0	    ? "differs"
+		      : time_s == 0 ? "none"
+		      : places > 0  ? "repaired"
+				    : "equal");
+}
+
+/* A layered volume has the oldest date of its columns, and the sum of what they found. */
+static void add_verification(const struct storage *storage, size_t index)
+{
+	const Vx__Config *config = storage->config;
+	const Vx__Vol *vol = config->vol[index];
+	uint64_t time_s = UINT64_MAX, places = 0, left = 0;
+
+	for (size_t i = vol->layered ? 0 : index; i < (vol->layered ? config->n_vol : index + 1);
+	     i++) {
+		const Vx__Scrub *scrub = config->vol[i]->scrub;
+
+		if (vol->layered && config->vol[i]->upper_rid != vol->rid) {
+			continue;
+		}
+		time_s = scrub != NULL ? MIN(time_s, scrub->time_s) : 0;
+		places += scrub != NULL ? scrub->places : 0;
+		left += scrub != NULL && !scrub->fixed ? scrub->places : 0;
+	}
+	add_scrub(storage->volume[index].json, time_s == UINT64_MAX ? 0 : time_s, places, left);
+}
+
 static const char *plex_state(const Vx__Plex *plex)
 {
 	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
@@ -395,6 +427,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		add_volume(fact_get(model, "volumes"), &storage, i);
+		add_verification(&storage, i);
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		add_plex(&storage, i);

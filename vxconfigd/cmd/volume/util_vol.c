@@ -11,12 +11,14 @@
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/volume/start_all.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/volume/scrub.h"
 #include "vxconfigd/cmd/volume/verify_volume.h"
 
 static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_GROUP,
 	OPTION_ROW_DRY_RUN('n'),
 	OPTION_ROW_FORCE,
+	{ 'b', "background", NULL, OPTION_LOCAL, "verify: do not wait for the result" },
 	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs mismatches"),
 	OPTION_ROW_TASK_TAG,
 	OPTION_ROW_PROGRESS('v'),
@@ -102,8 +104,11 @@ int vxvol_run(const struct tool_io *io, int argc, char **argv)
 	if (command_is(command, VERB_vxvol_startall) || command_is(command, VERB_vxvol_stopall)) {
 		return tool_end(io, command, start_all(io, command));
 	}
+	if (command_is(command, VERB_vxvol_verifyall)) {
+		return tool_end(io, command, scrub_run(io, command));
+	}
 	if (command_is(command, VERB_vxvol_verify)) {
-		return tool_end(io, command, verify_volume(io, command));
+		return tool_end(io, command, verify_request(io, command, request));
 	}
 	return tool_do(io, command, NULL);
 }

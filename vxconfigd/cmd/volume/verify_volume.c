@@ -220,8 +220,7 @@ static int verify_begin(const struct tool_io *io, const struct command *command,
 	return exit_code;
 }
 
-static int verify_one(const struct tool_io *io, const struct command *command,
-		      const Vx__Request *request)
+int verify_request(const struct tool_io *io, const struct command *command, const Vx__Request *request)
 {
 	const Vx__Verified *verified;
 	Vx__Reply *reply;
@@ -235,7 +234,7 @@ static int verify_one(const struct tool_io *io, const struct command *command,
 		vx__reply__free_unpacked(reply, NULL);
 		return verify_undecided(io, command, request);
 	}
-	if (exit_code != 0 || !command_changes(command)) {
+	if (exit_code != 0 || !command_changes(command) || command_is_background(command)) {
 		if (reply != NULL) {
 			tool_print_lines(reply, io->out);
 			vx__reply__free_unpacked(reply, NULL);
@@ -252,6 +251,9 @@ static int verify_one(const struct tool_io *io, const struct command *command,
 			verify_json(request, verified, fixed, io->out);
 		} else {
 			verify_print(verified, request->operand[0], fixed, io->out);
+		}
+		if (verified->rewrites) {
+			complain(io->err, request->tool, SAY_VERIFY_REWRITES, request->operand[0]);
 		}
 		if (verified->places > 0 && !verified->fix) {
 			exit_code = complain(io->err, request->tool, SAY_VERIFY_DIFFERS,
@@ -282,7 +284,7 @@ static int verify_subvolumes(const struct tool_io *io, const struct command *com
 			id_make_txn(txid);
 			request.txid.data = txid;
 			request.operand = &config->vol[i]->name;
-			code = verify_one(io, command, &request);
+			code = verify_request(io, command, &request);
 			exit_code = exit_code != 0 ? exit_code : code;
 		}
 	}
@@ -290,9 +292,4 @@ static int verify_subvolumes(const struct tool_io *io, const struct command *com
 		vx__reply__free_unpacked(reply, NULL);
 	}
 	return exit_code;
-}
-
-int verify_volume(const struct tool_io *io, const struct command *command)
-{
-	return verify_one(io, command, command_request(command));
 }

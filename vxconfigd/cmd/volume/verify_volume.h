@@ -9,6 +9,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Exit code; that of VX_E_UNEQUAL if the plexes differ. */
-int verify_volume(const struct tool_io *io, const struct command *command);
+int verify_request(const struct tool_io *io, const struct command *command, const Vx__Request *request);
 
 #endif

@@ -11,6 +11,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -303,6 +304,9 @@ static void generations_end(struct plan_work *work, Vx__Plex *plex)
 		return;
 	}
 	plex->since = 0;
+	if (vol != NULL) {
+		resume_forget(work->after, vol);
+	}
 	/* The volume's data may have changed behind its log, which its snapshots rely on too. */
 	if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
 		maps_end(vol);

@@ -11,6 +11,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -181,6 +182,7 @@ static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint6
 			plex->since = 0;
 		}
 	}
+	resume_forget(work->after, origin);
 	if (since == 0) {
 		snapshot_end_tracking(work->after, origin);
 		maps_end(origin);

@@ -21,6 +21,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/moves.h"
+#include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -140,7 +141,11 @@ int plan_volume_mirror(struct plan_work *work)
 	int error = plan_find_volume(work, work->request->operand[0], &vol);
 
 	error = error == 0 ? plan_mirror_across(work, vol, plan_attr_mirror(work)) : error;
-	return error == 0 ? plan_each_part(work, vol, mirror_one) : error;
+	error = error == 0 ? plan_each_part(work, vol, mirror_one) : error;
+	if (error == 0) {
+		plan_warn_unlogged(work, vol);
+	}
+	return error;
 }
 
 /* ---- vxassist addlog ---- */
@@ -345,6 +350,27 @@ int plan_plex_copy(struct plan_work *work)
 	return error;
 }
 
+int plan_reached(const Vx__Config *config, uint64_t vol_rid, uint64_t sector, const uint64_t *number, size_t count,
+		 struct plan **out_plan)
+{
+	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
+	bool changed = false;
+	Vx__Config *after;
+
+	if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED) {
+		return -VX_E_STALE;
+	}
+	after = proto_clone(config);
+	for (size_t i = 0; i < count; i++) {
+		changed |= resume_advance(after, config_vol_rid(after, vol_rid), number[i], sector);
+	}
+	if (changed) {
+		*out_plan = plan_of_change(config, after);
+	}
+	proto_free(after);
+	return changed ? 0 : -VX_E_STALE;
+}
+
 /* ---- the end ---- */
 
 /* All of the plex was copied, and the volume is quiet. */
@@ -410,6 +436,9 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 		}
 	}
 	changed |= pace_end(after, config_vol_rid(after, vol_rid));
+	if (volume_reclaims(vol)) {
+		config_vol_remove(after, vol_rid);
+	}
 	if (changed) {
 		*out_plan = plan_of_change(config, after);
 	}

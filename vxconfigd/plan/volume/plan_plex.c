@@ -58,12 +58,6 @@ int plan_plex_detach(struct plan_work *work)
 	return error;
 }
 
-bool plex_is_unfinished(const Vx__Plex *plex)
-{
-	return plex->attach != 0 && plex->kstate == VX__KSTATE__KS_DISABLED &&
-	       (plex->state == VX__PLEX_STATE__PLEX_TEMPRMSD || plex->state == VX__PLEX_STATE__PLEX_STALE);
-}
-
 /* Nobody knows where the others differ from it, so each is copied whole (V40). A lost log must not bar the start. */
 static void fix_clean(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 {

@@ -8,9 +8,6 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/plan/work/plan_change.h"
 
-/* The stop of its volume has broken its attach off. */
-bool plex_is_unfinished(const Vx__Plex *plex);
-
 /*
  * The plex leaves its volume; what the volume says about it goes too. instead: what takes its place in that, or
  * NULL. The volume's I/O must be quiet.

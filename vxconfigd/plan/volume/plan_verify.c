@@ -52,7 +52,7 @@ int plan_volume_verify(struct plan_work *work)
 	return plan_pace(work, vol);
 }
 
-int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number,
+int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, const Vx__Scrub *result,
 		  struct plan **out_plan)
 {
 	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
@@ -65,6 +65,10 @@ int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number,
 		return -VX_E_STALE;
 	}
 	after = proto_clone(config);
+	if (result != NULL) {
+		proto_free(config_vol_rid(after, vol_rid)->scrub);
+		config_vol_rid(after, vol_rid)->scrub = proto_clone(result);
+	}
 	verify_clear(config_vol_rid(after, vol_rid));
 	(void)pace_end(after, config_vol_rid(after, vol_rid));
 	*out_plan = plan_of_change(config, after);

@@ -221,6 +221,7 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 	if (error != 0) {
 		return error;
 	}
+	plan_warn_unlogged(work, vol);
 	return layout->init == LAYOUT_INIT_ZERO ? plan_zero_begin(work, vol) :
 						  plan_each_part(work, vol, make_pace);
 }

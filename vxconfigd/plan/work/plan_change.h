@@ -70,9 +70,12 @@ int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *d
  * were. -VX_E_NOTFOUND; -VX_E_STALE: it is not in state SYNC (any more), and no such attach goes on.
  */
 int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count, struct plan **out_plan);
+/* V120: plans the resume points of the operations with these numbers. -VX_E_STALE: none moves on. */
+int plan_reached(const Vx__Config *config, uint64_t vol_rid, uint64_t sector, const uint64_t *number, size_t count,
+		 struct plan **out_plan);
 /* Plan that ends the comparison of a volume's plexes with that number. -VX_E_NOTFOUND; -VX_E_STALE: there is
- * none. */
-int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number,
+ * none. It records the result, unless that is NULL. */
+int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, const Vx__Scrub *result,
 		  struct plan **out_plan);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/unlogged.h"
 
 #define NAME_BASE_MAX (VX_NAME_MAX - 6) /* leaves room for '-' and five digits */
 #define NAME_NUMBERS 65536
@@ -290,6 +291,16 @@ void plan_warn(struct plan_work *work, const char *format, ...)
 	vsnprintf(text + used, sizeof(text) - used, format, args);
 	va_end(args);
 	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
+}
+
+void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol)
+{
+	char cost[UNLOGGED_TEXT_SIZE];
+
+	if (volume_lacks_log(work->after, vol, cost)) {
+		plan_warn(work, "volume %s has no dirty region log: %s (vxassist -g %s addlog %s)", vol->name, cost,
+			  plan_group_name(work), vol->name);
+	}
 }
 
 void plan_free(struct plan *plan)

@@ -93,6 +93,8 @@ void plan_add_need_disk(struct plan *plan, const char *diskid);
 void plan_need_plex(struct plan_work *work, const Vx__Plex *plex);
 /* Adds the line "warning: TEXT" to the reply. */
 __attribute__((format(printf, 2, 3))) void plan_warn(struct plan_work *work, const char *format, ...);
+/* Warns if the volume is a large mirror without a log. */
+void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The owner has the master record how far a long operation has come (V120). Main thread only. */
+#ifndef VX_VOLIO_RESYNC_REACHED_H
+#define VX_VOLIO_RESYNC_REACHED_H
+
+#include <stdint.h>
+
+#include "volio/resync/resync.h"
+
+struct volume;
+
+struct reached {
+	uint64_t started_ms, reported_ms;
+	uint32_t region; /* the last report was complete below this one */
+};
+
+struct reached reached_begin(const struct resync *core);
+/* Reports the first region that is left, for the operations with these numbers, if that is due. */
+void reached_report(struct reached *reached, struct volume *volume, const struct resync *core,
+		    const uint64_t *number, uint32_t numbers);
+
+#endif

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The space that volumes have had lately. */
+#include "vxconfigd/cmd/backup/recent_space.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/proto.h"
+#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/metadata/record.h"
+
+static void space_add(struct recent_space *space, uint64_t dm_rid, const Vx__Sd *sd)
+{
+	const struct recent_extent extent = { dm_rid,
+					      { sd->disk_offset, sd->disk_offset + sd->len } };
+
+	PROTO_ADD(space->extent, space->count, extent);
+}
+
+/* The disk may have had another name then. */
+static void space_add_disk(struct recent_space *space, const Vx__Config *config,
+			   const Vx__Description *backup, const Vx__Dm *then)
+{
+	size_t now = 0;
+
+	while (now < config->n_dm && strcmp(config->dm[now]->diskid, then->diskid) != 0) {
+		now++;
+	}
+	for (size_t i = 0; now < config->n_dm && i < backup->n_item; i++) {
+		const Vx__Described *item = backup->item[i];
+
+		if (item->record->kind_case == VX__RECORD__KIND_SD &&
+		    strcmp(item->disk, then->name) == 0 &&
+		    strncmp(item->owner, RECLAIM_VOLUME_NAME "-", sizeof(RECLAIM_VOLUME_NAME)) !=
+			    0) {
+			space_add(space, config->dm[now]->rid, item->record->sd);
+		}
+	}
+}
+
+static bool space_add_backups(struct recent_space *space, const Vx__Config *config,
+			      uint64_t since_ms)
+{
+	char root[PATH_MAX], directory[PATH_MAX];
+	struct backup_files files = { 0 };
+	bool is_recent = true;
+
+	backup_root(root);
+	backup_directory(root, config->dg, directory);
+
+	bool is_known = backup_files_list(directory, &files) == 0 && files.count > 0;
+
+	for (size_t i = 0; i < files.count && is_recent && is_known; i++) {
+		Vx__Description *backup = NULL;
+
+		is_known = catalog_read("", files.file[i].path, NULL, &backup) == 0;
+		for (size_t k = 0; is_known && k < backup->n_item; k++) {
+			if (backup->item[k]->record->kind_case == VX__RECORD__KIND_DM) {
+				space_add_disk(space, config, backup, backup->item[k]->record->dm);
+			}
+		}
+		is_recent = is_known && backup->time_ms >= since_ms;
+		proto_free(backup);
+	}
+	backup_files_free(&files);
+	return is_known;
+}
+
+static int extent_compare(const void *left, const void *right)
+{
+	const struct recent_extent *a = left, *b = right;
+
+	if (a->dm_rid != b->dm_rid) {
+		return a->dm_rid < b->dm_rid ? -1 : 1;
+	}
+	return (a->sectors.first > b->sectors.first) - (a->sectors.first < b->sectors.first);
+}
+
+bool recent_space_find(const Vx__Config *config, uint64_t since_ms, struct recent_space *out_space)
+{
+	*out_space = (struct recent_space){ 0 };
+	for (size_t i = 0; i < config->n_sd; i++) {
+		space_add(out_space, config->sd[i]->dm_rid, config->sd[i]);
+	}
+
+	bool is_known = since_ms == 0 || space_add_backups(out_space, config, since_ms);
+
+	if (out_space->count > 0) {
+		qsort(out_space->extent, out_space->count, sizeof(*out_space->extent),
+		      extent_compare);
+	}
+	return is_known;
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxvol verifyall. Several nodes may run it at once: each leaves out what another one has begun. */
+#include "vxconfigd/cmd/volume/scrub.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/id.h"
+#include "base/loop.h"
+#include "base/proto.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/volume/verify_volume.h"
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/record.h"
+
+#define DAY_S (UINT64_C(24) * 60 * 60)
+#define AGE_DIGITS_MAX 4
+
+/* before_s: a verification that has ended since then is recent enough. */
+static bool volume_is_due(const Vx__Config *config, const Vx__Vol *vol, uint64_t before_s)
+{
+	size_t complete = 0;
+
+	if (vol == NULL || vol->layered || vol->kstate != VX__KSTATE__KS_ENABLED ||
+	    vol->state != VX__VOL_STATE__VOL_ACTIVE || vol->verify != 0 ||
+	    (vol->scrub != NULL && vol->scrub->time_s > before_s)) {
+		return false;
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		complete += plex_is_complete(vol, config->plex[i]);
+	}
+	return complete > 1;
+}
+
+static int scrub_volume(const struct tool_io *io, const struct command *command, const Vx__Dg *dg,
+			const Vx__Vol *vol, uint64_t before_s)
+{
+	Vx__Request request = *command_request(command);
+	char *name = vol->name;
+	uint8_t txid[ID_BYTES];
+	Vx__Reply *now = NULL;
+
+	id_make_txn(txid);
+	request.txid.data = txid;
+	request_set_verb(&request, VERB_vxvol_verify);
+	request.group = dg->name;
+	request.operand = &name;
+	request.n_operand = 1;
+	request.n_attr = 0;
+
+	int exit_code = copy_wait_query(io, &request, &now);
+
+	if (exit_code == 0 && now->n_group > 0 &&
+	    volume_is_due(now->group[0]->config, reply_volume(now, name), before_s)) {
+		exit_code = verify_request(io, command, &request);
+		fflush(io->out);
+	}
+	proto_free(now);
+	return exit_code;
+}
+
+int scrub_run(const struct tool_io *io, const struct command *command)
+{
+	const Vx__Request *typed = command_request(command);
+	const char *age = request_attr(typed, "age") ?: "0";
+	size_t digits = strspn(age, "0123456789");
+	Vx__Reply *groups = NULL;
+
+	if (digits == 0 || digits > AGE_DIGITS_MAX || age[digits] != '\0') {
+		return complain(io->err, typed->tool, MSG_USAGE,
+				"verifyall: age= needs a number of days from 0 to 9999");
+	}
+
+	uint64_t before_s = (clock_wall_ms() / 1000) - (strtoull(age, NULL, 10) * DAY_S);
+	int exit_code = copy_wait_query(io, typed, &groups);
+
+	for (size_t g = 0; groups != NULL && g < groups->n_group; g++) {
+		const Vx__Config *config = groups->group[g]->config;
+
+		for (size_t i = 0; i < config->n_vol; i++) {
+			int code = volume_is_due(config, config->vol[i], before_s)
+					   ? scrub_volume(io, command, config->dg, config->vol[i],
+							  before_s)
+					   : 0;
+
+			exit_code = exit_code ?: code;
+		}
+	}
+	proto_free(groups);
+	return exit_code;
+}
