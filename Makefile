@@ -16,7 +16,7 @@
 #   packaging/snmp.mk      install-snmp uninstall-snmp
 #   packaging/cockpit.mk   install-cockpit uninstall-cockpit
 #   packaging/packages.mk  deb rpm dist check-packages
-#   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-control stage released
+#   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-{san,control} stage released
 #   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
 #   tests/vm/vm.mk         check-vm bench-vm
 

@@ -99,6 +99,7 @@
 #define VX_CHUNK_REQUESTS 24	 /* in one chunk */
 #define VX_POOL_IDLE_TICKS 10	 /* after which an unused buffer goes back to the kernel (V76) */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
+#define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the same for a discard */
 #define VX_COPY_SLOTS 16	 /* pieces of VX_IO_BYTES that one I/O thread copies at a time */
 #define VX_WINDOW_BYTES (4 * 1024 * 1024) /* part of a volume that a resync copies at a time */
 #define VX_WINDOWS_MAX 4	 /* of the resyncs of one node at a time (V52) */

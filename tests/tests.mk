@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-control \
+.PHONY: demo check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control \
 	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -120,6 +120,9 @@ check-faults: build stage ## break the product in many ways, to show that each c
 
 bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
+
+bench-san: build stage ## measure large volumes, a large disk group, and applications on slow disks
+	$(Q)for part in large group application; do tests/bench/bench --only $$part || exit; done
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control

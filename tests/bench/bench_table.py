@@ -18,6 +18,7 @@ UNITS = {
     "kib": lambda v: f"{v / 1024:.1f} MiB",
     "us": lambda v: f"{v:.1f} us",
     "s": lambda v: f"{v:.1f} s",
+    "percent": lambda v: f"{v:.1f} %",
     "per_s": lambda v: f"{v:.0f} /s",
 }
 

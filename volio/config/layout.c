@@ -65,7 +65,7 @@ static uint64_t layout_column_below(const struct layout *layout, uint32_t column
 	return offset / row * layout->stripe + layout_least(offset % row - layout_least(offset % row, before), layout->stripe);
 }
 
-struct layout_extent layout_map_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done)
+struct layout_place layout_place_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done)
 {
 	assert(done < length);
 	for (uint32_t column = 0; layout->columns > 1 && column < layout->columns; column++) {
@@ -73,11 +73,16 @@ struct layout_extent layout_map_by_column(const struct layout *layout, uint64_t 
 		uint64_t part = layout_column_below(layout, column, offset + length) - first;
 
 		if (done < part) {
-			return layout_extent_at(layout, (struct layout_place){ column, first + done, part - done });
+			return (struct layout_place){ column, first + done, part - done };
 		}
 		done -= part;
 	}
-	return layout_map(layout, offset + done, length - done);
+	return layout_place(layout, offset + done, length - done);
+}
+
+struct layout_extent layout_map_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done)
+{
+	return layout_extent_at(layout, layout_place_by_column(layout, offset, length, done));
 }
 
 static int layout_sd_compare(const void *a, const void *b)

@@ -47,6 +47,8 @@ struct layout_place {
 };
 
 struct layout_place layout_place(const struct layout *layout, uint64_t offset, uint64_t length);
+/* The place that follows the first `done` bytes of a range, if that is taken column by column. */
+struct layout_place layout_place_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done);
 /* The extent at offset (< length of the plex), at most length bytes of it. */
 struct layout_extent layout_map(const struct layout *layout, uint64_t offset, uint64_t length);
 

@@ -152,8 +152,13 @@ void drl_end(struct drl *drl, uint32_t first, uint32_t last)
 static bool drl_choose(struct drl *drl, uint32_t age, uint32_t most)
 {
 	for (uint32_t i = 0; i < drl->regions && drl->flushing.count < most; i++) {
-		uint32_t region = drl->cursor;
+		uint32_t region = drl->cursor, unmarked = 64 - region % 64;
 
+		if (drl->bits[region / 64] >> region % 64 == 0 && region + unmarked < drl->regions && i + unmarked < drl->regions) {
+			drl->cursor += unmarked;
+			i += unmarked - 1;
+			continue;
+		}
 		drl->cursor = region + 1 == drl->regions ? 0 : region + 1;
 		if (drl->state[region] == DRL_DIRTY && (drl->in_flight[region] == 0 || MUTANT(V11_BUSY)) &&
 		    drl->tick - drl->used[region] >= age && !bits_get(drl->stuck, region)) {

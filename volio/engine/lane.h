@@ -45,7 +45,7 @@ struct lane {
 	struct mailbox *main; /* of the main thread */
 	struct ring_op tick_op;
 	uint64_t now_us; /* read once a round */
-	uint64_t used_until_us; /* so long it counts as used by applications */
+	_Atomic uint64_t used_until_us; /* so long it counts as used by applications */
 	_Atomic uint32_t stall_ms; /* V61; set by the main thread */
 	struct lane_end_list ends; /* of this round */
 	struct vio_list volumes;

@@ -88,7 +88,10 @@ static int layered_part(struct io_request *request)
 	if (vio->dead != 0 || vio->conf->plexes == 0) {
 		return vio->dead != 0 ? vio->dead : -ENODEV;
 	}
-	if (request->kind != IO_FLUSH) {
+	if (request->kind == IO_DISCARD) { /* One part for each column. */
+		place = layout_place_by_column(&vio->conf->plex[0].layout, request->offset, request->length,
+					       request->cursor - request->offset);
+	} else if (request->kind != IO_FLUSH) {
 		place = layout_place(&vio->conf->plex[0].layout, request->cursor,
 				     request->end - request->cursor);
 	}

@@ -173,6 +173,23 @@ static bool legs_must_test_discard(const struct io_request *request)
 	return false;
 }
 
+/* V119: a hole in a stripe is one extent of each column, and one child I/O makes them all. */
+static bool legs_go_by_column(const struct io_request *request, const struct volconf_plex *plex, uint64_t length)
+{
+	if (plex->layout.columns == 1 || plex->sparse || (request->kind != IO_HOLE && request->kind != IO_DISCARD)) {
+		return false;
+	}
+	for (uint64_t done = 0; request->kind == IO_DISCARD && done < length;) {
+		struct layout_extent extent = layout_map_by_column(&plex->layout, request->cursor, length, done);
+
+		if (request->vio->conf->disk[extent.disk]->discard == IODISK_DISCARD_UNTESTED) {
+			return false;
+		}
+		done += extent.length;
+	}
+	return true;
+}
+
 void legs_run(struct io_request *request)
 {
 	static const enum leg_kind kinds[] = {
@@ -212,8 +229,7 @@ void legs_run(struct io_request *request)
 			const struct volconf_plex *plex = &conf->plex[__builtin_ctz(left)];
 			struct layout_extent extent = layout_map(&plex->layout, request->cursor, length);
 
-			/* V119: a hole in a stripe is one extent of each column, and one child I/O makes them all. */
-			if (request->kind != IO_HOLE || plex->layout.columns == 1 || plex->sparse) {
+			if (!legs_go_by_column(request, plex, length)) {
 				length = extent.length;
 			}
 			present |= extent.disk != LAYOUT_HOLE ? 1u << __builtin_ctz(left) : 0;

@@ -27,7 +27,7 @@ static bool io_is_zeroing(enum io_kind kind)
 
 uint64_t io_cut(enum io_kind kind, uint64_t offset, uint64_t length)
 {
-	const uint64_t most = io_is_zeroing(kind) ? 32 * 1024 * 1024 : VX_IO_BYTES;
+	const uint64_t most = kind == IO_DISCARD ? VX_DISCARD_BYTES : io_is_zeroing(kind) ? 32 * 1024 * 1024 : VX_IO_BYTES;
 
 	if (kind == IO_ZERO &&
 	    length > IO_EDGE) { /* edges alone: they are merged like small writes */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * V52: how long the windows of a resync are that skips or zeroes much, and how much one of them
- * zeroes. Both follow from the last window. Pure.
+ * V52: how long the windows of a resync are, how much one of them copies and zeroes, and how long
+ * the resync rests between two. All follows from the last window. Pure.
  */
 #ifndef VX_VOLIO_RESYNC_STRIDE_H
 #define VX_VOLIO_RESYNC_STRIDE_H
@@ -11,10 +11,14 @@
 #include "volio/resync/copy_plan.h"
 
 struct stride {
-	uint64_t span, hole_bytes;
+	uint64_t span, hole_bytes, copy_bytes;
+	bool is_idle, is_busy; /* all nodes, or one, have said so of the present window */
+	uint32_t rest_ms;
 };
 
 struct stride stride_first(void);
+void stride_begin_window(struct stride *stride);
+void stride_take_load(struct stride *stride, Vx__NodeLoad load);
 /* The window [offset, end) has carried out that plan in so many milliseconds. */
 void stride_adapt(struct stride *stride, const struct copy_plan *plan, uint64_t offset,
 		  uint64_t end, uint64_t ms);

@@ -38,6 +38,7 @@ struct sync {
 	struct stride stride;
 	struct reached reached;
 	uint64_t planned_ms;
+	uint32_t slow_ms; /* V43 */
 	bool is_planned; /* the plan is that of the present window */
 	bool copying, clearing; /* the lane, a worker has its part */
 	bool failed;		/* the last copy met an error of a disk */
@@ -88,6 +89,7 @@ static void sync_send_window(struct sync *sync, const struct resync_effects *eff
 	window.maps = sync->survey.maps;
 	sync->volume->sync_serial = effects->serial;
 	sync->asked_ms = clock_ms();
+	stride_begin_window(&sync->stride);
 	msg.body_case = VX__IOD_MSG__BODY_WINDOW;
 	msg.window = &window;
 	sync_send(sync->volume, &msg);
@@ -236,7 +238,12 @@ static void sync_on_retry(void *ctx)
 /* V43: a resync that is to be slow takes as many windows for zeroes as for data. */
 static bool sync_is_throttled(const struct sync *sync)
 {
-	return sync->core.slow || sync->volume->conf->pace.most < VX_WINDOW_BYTES;
+	return sync->slow_ms > 0 || sync->volume->conf->pace.most < VX_WINDOW_BYTES;
+}
+
+static uint64_t sync_copy_bytes(const struct sync *sync)
+{
+	return sync_is_throttled(sync) ? sync->volume->conf->pace.most : sync->stride.copy_bytes;
 }
 
 static void sync_copy_planned(struct sync *sync, const struct survey *survey)
@@ -249,7 +256,7 @@ static void sync_copy_planned(struct sync *sync, const struct survey *survey)
 		.survey = survey,
 		.offset = sync->core.offset,
 		.end = sync->core.offset + sync->core.window,
-		.copy_bytes = volume->conf->pace.most,
+		.copy_bytes = sync_copy_bytes(sync),
 		.hole_bytes = sync_is_throttled(sync) ? 0 : sync->stride.hole_bytes,
 	};
 
@@ -349,12 +356,15 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 {
 	const struct volume *volume = sync->volume;
 	const struct pace *pace = &volume->conf->pace;
-	uint32_t slow_ms = pace->slow_ms > 0 ? pace->slow_ms : volume->group->iod->resync_slow_ms;
+
+	sync->slow_ms = pace->slow_ms > 0 ? pace->slow_ms : volume->group->iod->resync_slow_ms;
+
+	uint32_t slow_ms = sync->slow_ms ?: sync->stride.rest_ms;
 
 	*out_ends = volconf_is_given_up(volume->conf);
 	sync->core.paused = pace->paused || *out_ends;
 	/* one plex: nothing is copied */
-	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : pace->most;
+	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : sync_copy_bytes(sync);
 	sync->core.slow = slow_ms > 0;
 	sync->core.span = sync_surveys(volume)	       ? MIN(sync->stride.span, survey_window_bytes(volume->conf)) :
 			  volume->conf->zeroing != 0 ? sync->stride.span :
@@ -582,6 +592,7 @@ void sync_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack)
 {
 	if (volume->sync != NULL) {
 		survey_take_ack(&volume->sync->survey, ack);
+		stride_take_load(&volume->sync->stride, ack->load);
 		sync_event(volume->sync, RESYNC_ACK, from, ack->serial, 0);
 	}
 	verify_ack(volume, from, ack);

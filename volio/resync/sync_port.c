@@ -179,6 +179,8 @@ static void window_acknowledge(struct iod *iod, char *dgid, uint64_t rid, uint64
 	ack.dgid = dgid;
 	ack.vol_rid = rid;
 	ack.serial = serial;
+	ack.load = volume != NULL && volume->vio->lane->used_until_us > clock_us() ? VX__NODE_LOAD__LOAD_BUSY :
+										      VX__NODE_LOAD__LOAD_IDLE;
 	if (unsaved != NULL) {
 		ack.slots = unsaved->slots;
 		ack.unsaved_from = unsaved->first;

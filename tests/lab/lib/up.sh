@@ -149,7 +149,7 @@ lab_up() {
 			;;
 		--size | --memory)
 			[ $# -gt 1 ] || usage_error "$1 needs a number"
-			check_number "$1" "$2" 1 16777216
+			if [ "$1" = --size ]; then check_number "$1" "$2" 1 16777216; else check_number "$1" "$2" 1 268435456; fi
 			if [ "$1" = --size ]; then LAB_SIZE=$((10#$2)); else LAB_MEMORY=$((10#$2)); fi
 			shift
 			;;

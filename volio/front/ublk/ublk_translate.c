@@ -38,7 +38,7 @@ struct ublk_params ublk_params_of(const struct block_shape *shape)
 		.logical_shift = shift_of(shape->logical_block, UBLK_SECTOR_SHIFT),
 		.request_sectors_max = VX_IO_BYTES >> UBLK_SECTOR_SHIFT,
 		.discard_granularity = VX_BLOCK,
-		.discard_sectors_max = UBLK_ZEROES_BYTES_MAX >> UBLK_SECTOR_SHIFT,
+		.discard_sectors_max = VX_DISCARD_BYTES >> UBLK_SECTOR_SHIFT,
 		.zeroes_sectors_max = UBLK_ZEROES_BYTES_MAX >> UBLK_SECTOR_SHIFT,
 		.discard_segments_max = 1,
 	};

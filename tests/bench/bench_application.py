@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What an application feels: fio and pgbench on a mirrored volume with a log, against a bare disk.
+
+The disks answer 1 ms late, as those of a SAN may. Both sides use a block device, and PostgreSQL
+has ext4 on it.
+"""
+import glob
+import re
+
+from bench_ground import GroundError
+from bench_lab import GROUP, say
+from bench_part import Part, Result
+from bench_table import Goal
+
+LATENCY_MS = 1
+SIZE_MIB = 1024
+CLIENTS = 4
+DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3"}
+LOADS = {f"4 KiB random {way}, depth {depth}": f"--rw=rand{way} --bs=4k --iodepth={depth} --size={SIZE_MIB}m"
+         for depth in (1, 8) for way in ("read", "write")}
+
+
+def as_postgres(part: Part, name: str, script: str) -> str:
+    programs = sorted(glob.glob("/usr/lib/postgresql/*/bin"))
+    if not programs:
+        raise GroundError("PostgreSQL is not installed")
+    return part.sh(f"cd /mnt/{name}; runuser -u postgres -- env PATH={programs[-1]}:$PATH PGHOST=/mnt/{name} "
+                   f"PGDATA=/mnt/{name}/db sh -ec '{script}'")
+
+
+def make_database(part: Part, name: str) -> None:
+    part.sh(f"mkfs.ext4 -qF -E lazy_itable_init=0,lazy_journal_init=0 {DEVICES[name]} {SIZE_MIB}m; "
+            f"mkdir -p /mnt/{name}; mount {DEVICES[name]} /mnt/{name}; chown postgres /mnt/{name}")
+    as_postgres(part, name, f'initdb -N; pg_ctl -w -l log -o "-k /mnt/{name} -c listen_addresses=" start; '
+                "pgbench -q -i -s 10 postgres; psql -c checkpoint postgres")
+
+
+def pgbench(part: Part, name: str, seconds: float) -> float:
+    output = as_postgres(part, name, f"pgbench -n -c {CLIENTS} -T {max(1, round(seconds))} postgres")
+    found = re.search(r"^tps = ([0-9.]+)", output, re.MULTILINE)
+    if found is None:
+        raise GroundError(f"pgbench: {output[-300:]}")
+    return float(found[1])
+
+
+def run(tree: str, rounds: int, seconds: float) -> Result:
+    def turns() -> list[str]:
+        return [name for number in range(rounds) for name in sorted(DEVICES, reverse=number % 2 == 1)]
+
+    def steps(part: Part) -> None:
+        part.start(3, SIZE_MIB + 100, "--array")
+        part.make_group(2)
+        part.sh(f"vxassist -g {GROUP} make v {SIZE_MIB}m layout=mirror logtype=drl block=on")
+        part.wait_for_file(DEVICES["volume"])
+        part.lab.wait_synced()
+        for disk in ("d1", "d2", "d3"):
+            part.lab.verb("disk-slow", "all", disk, str(LATENCY_MS))
+        for what, load in LOADS.items():
+            say(what)
+            for name in turns():
+                part.note(f"{name} {what}", part.fio(DEVICES[name], load, 2 * seconds)["iops"])
+        say("pgbench")
+        for name in DEVICES:
+            make_database(part, name)
+        for name in turns():
+            part.note(f"{name} pgbench", pgbench(part, name, 4 * seconds))
+
+    part, goal = Part("application", tree), Goal(">=", 0.9)
+    part.measure(steps)
+    return part.result(
+        [part.row(f"pgbench, {CLIENTS} clients", "per_s", "volume pgbench", ("bare pgbench", "bare disk"), goal)] +
+        [part.row(what, "per_s", f"volume {what}", (f"bare {what}", "bare disk"), goal) for what in LOADS])

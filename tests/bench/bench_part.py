@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What the parts on large volumes, large groups and applications share: a lab, and their figures."""
+import json
+from collections.abc import Callable
+
+from bench_ground import GroundError
+from bench_lab import GROUP, Lab, say, start_product
+from bench_table import Goal, Row
+
+Result = tuple[list[Row], dict[str, dict[str, list[float]]], str]
+
+
+class Part:
+    """Three nodes, and a list of values for each name, with one value from each round."""
+
+    def __init__(self, name: str, tree: str) -> None:
+        self.name, self.lab, self.why = name, Lab(tree), ""
+        self.values: dict[str, list[float]] = {}
+
+    def start(self, disks: int, size_mib: int, *options: str) -> None:
+        say(f"start of 3 nodes with {disks} disks")
+        self.lab.verb("up", "3", "--pacemaker", "--disks", str(disks), "--size", str(size_mib), *options)
+        start_product(self.lab, "compat = 2")  # At this level a command waits for its copies.
+
+    def measure(self, steps: Callable[["Part"], None]) -> None:
+        """A failure keeps what was measured before it."""
+        try:
+            steps(self)
+        except (GroundError, KeyError, ValueError) as error:
+            self.why = f"the part '{self.name}' ended early: {error}".replace("\n", " ")
+            say(self.why)
+        finally:
+            self.lab.down()
+
+    def note(self, name: str, value: float) -> None:
+        self.values.setdefault(name, []).append(value)
+
+    def sh(self, script: str, node: str = "a") -> str:
+        return str(self.lab.run(node, "bash", "-ec", script, timeout=900))
+
+    def seconds(self, script: str, node: str = "a") -> float:
+        timed = f"began=${{EPOCHREALTIME/./}}; {{ {script}; }} >/dev/null; echo $((${{EPOCHREALTIME/./}} - began))"
+        return int(self.sh(timed, node)) / 1e6
+
+    def make_group(self, disks: int) -> None:
+        names = [f"d{number + 1}" for number in range(disks)]
+        self.sh(f"vxdisk setup {' '.join(names)}; vxdg -s init {GROUP} {' '.join(f'{n}={n}' for n in names)}")
+
+    def wait_for_file(self, path: str, node: str = "a") -> None:
+        self.lab.wait(f"{path} is there", 60,
+                      lambda: self.lab.run(node, "sh", "-c", f"test -e {path} && echo yes", check=False).strip())
+
+    def fio(self, path: str, load: str, seconds: float, node: str = "a") -> dict[str, float]:
+        """Requests a second, and the 99th percentile of the writes."""
+        text = self.sh(f"fio --name=bench --output-format=json --filename={path} --direct=1 --ioengine=libaio "
+                       f"--time_based --runtime={round(seconds * 1000)}ms --randrepeat=0 --norandommap {load}", node)
+        job = json.loads(text[text.index("{"):])["jobs"][0]
+        return {"iops": job["read"]["iops"] + job["write"]["iops"],
+                "p99_us": job["write"]["clat_ns"].get("percentile", {}).get("99.000000", 0) / 1000}
+
+    def row(self, what: str, unit: str, ours: str, peer: tuple[str, str] = ("", ""), goal: Goal | None = None) -> Row:
+        """peer is the name of its values, and what the table calls it."""
+        values = self.values.get(ours, [])
+        return Row(what, unit, values, self.values.get(peer[0], []), peer[1], goal, "" if values else self.why)
+
+    def result(self, rows: list[Row]) -> Result:
+        return rows, {self.name: self.values}, self.why
