@@ -100,6 +100,7 @@
 #define VX_POOL_IDLE_TICKS 10	 /* after which an unused buffer goes back to the kernel (V76) */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
 #define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the same for a discard */
+#define VX_DRL_MISSES_MANY 32	 /* writes that wait for a mark within a tick; then marks cover more (V122) */
 #define VX_COPY_SLOTS 16	 /* pieces of VX_IO_BYTES that one I/O thread copies at a time */
 #define VX_WINDOW_BYTES (4 * 1024 * 1024) /* part of a volume that a resync copies at a time */
 #define VX_WINDOWS_MAX 4	 /* of the resyncs of one node at a time (V52) */
@@ -140,6 +141,8 @@
 #undef VX_COPY_SLOTS
 #undef VX_WINDOW_BYTES
 #undef VX_DIRTY_REGIONS_MIN
+#undef VX_DRL_MISSES_MANY
+#define VX_DRL_MISSES_MANY 16
 #define VX_DIRTY_REGIONS_MIN 4
 #define VX_IO_BYTES (16 * 1024)
 #define VX_VOLUME_REQUESTS 12

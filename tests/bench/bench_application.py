@@ -24,14 +24,14 @@ def as_postgres(part: Part, name: str, script: str) -> str:
     programs = sorted(glob.glob("/usr/lib/postgresql/*/bin"))
     if not programs:
         raise GroundError("PostgreSQL is not installed")
-    return part.sh(f"cd /mnt/{name}; runuser -u postgres -- env PATH={programs[-1]}:$PATH PGHOST=/mnt/{name} "
-                   f"PGDATA=/mnt/{name}/db sh -ec '{script}'")
+    return part.sh(f"cd /run/{name}; runuser -u postgres -- env PATH={programs[-1]}:$PATH PGHOST=/run/{name} "
+                   f"PGDATA=/run/{name}/db sh -ec '{script}'")
 
 
 def make_database(part: Part, name: str) -> None:
     part.sh(f"mkfs.ext4 -qF -E lazy_itable_init=0,lazy_journal_init=0 {DEVICES[name]} {SIZE_MIB}m; "
-            f"mkdir -p /mnt/{name}; mount {DEVICES[name]} /mnt/{name}; chown postgres /mnt/{name}")
-    as_postgres(part, name, f'initdb -N; pg_ctl -w -l log -o "-k /mnt/{name} -c listen_addresses=" start; '
+            f"mkdir -p /run/{name}; mount {DEVICES[name]} /run/{name}; chown postgres /run/{name}")
+    as_postgres(part, name, f'initdb -N; pg_ctl -w -l log -o "-k /run/{name} -c listen_addresses=" start; '
                 "pgbench -q -i -s 10 postgres; psql -c checkpoint postgres")
 
 
@@ -58,7 +58,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         for what, load in LOADS.items():
             say(what)
             for name in turns():
-                part.note(f"{name} {what}", part.fio(DEVICES[name], load, 2 * seconds)["iops"])
+                part.note(f"{name} {what}", part.fio(DEVICES[name], f"{load} --ramp_time=1", 2 * seconds)["iops"])
         say("pgbench")
         for name in DEVICES:
             make_database(part, name)

@@ -3,7 +3,7 @@
 import time
 
 from bench_control import daemons_cpu_us, load
-from bench_lab import GROUP, measure_leave_and_join, say
+from bench_lab import GROUP, VOLUME, measure_leave_and_join, say
 from bench_part import Part, Result
 from bench_table import Goal
 
@@ -19,6 +19,8 @@ def grow(part: Part, before: tuple[int, int], after: tuple[int, int]) -> None:
     pairs = " ".join(f"{name}={name}" for name in names)
     part.sh(f"vxdisk setup {' '.join(names)} privlen=4m")
     part.sh(f"vxdg -g {GROUP} adddisk {pairs}" if before[1] else f"vxdg -s init {GROUP} {pairs}")
+    if not before[1]:  # A node that has joined waits for this one.
+        part.sh(f"vxassist -g {GROUP} make {VOLUME} 100m")
     load(part.lab, (after[0] - before[0]) // MAKERS, "vxassist", "make", f"v{after[0]}.%", *LAYOUT, clients=MAKERS)
     part.lab.wait("the volumes are in sync", 600, lambda: not part.sh(f"vxprint -g {GROUP} -vt | grep SYNC || true"))
 
@@ -41,7 +43,7 @@ def measure_size(part: Part, volumes: int, rounds: int) -> None:
 
 def run(tree: str, rounds: int) -> Result:
     def steps(part: Part) -> None:
-        part.start(SIZES[-1][1], 32, "--memory", str(32 * SIZES[-1][1]))
+        part.start(SIZES[-1][1], 32, "--memory", str(32 * SIZES[-1][1]), compat=1)
         for before, after in zip(((0, 0), *SIZES), SIZES):
             say(f"{after[0]} volumes on {after[1]} disks")
             grow(part, before, after)

@@ -17,10 +17,11 @@ class Part:
         self.name, self.lab, self.why = name, Lab(tree), ""
         self.values: dict[str, list[float]] = {}
 
-    def start(self, disks: int, size_mib: int, *options: str) -> None:
+    def start(self, disks: int, size_mib: int, *options: str, compat: int = 2) -> None:
+        """At level 2 a command waits for its copies, and each volume has a block device."""
         say(f"start of 3 nodes with {disks} disks")
         self.lab.verb("up", "3", "--pacemaker", "--disks", str(disks), "--size", str(size_mib), *options)
-        start_product(self.lab, "compat = 2")  # At this level a command waits for its copies.
+        start_product(self.lab, f"compat = {compat}")
 
     def measure(self, steps: Callable[["Part"], None]) -> None:
         """A failure keeps what was measured before it."""

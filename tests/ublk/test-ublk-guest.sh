@@ -6,6 +6,8 @@
 #
 #	guest == d1 d2 d3		SCSI disks, which are sparse files on the host
 #
+# With --count it runs count.sh instead, which is a benchmark and needs fio and perf.
+#
 # The guest runs from an initramfs with BusyBox, the staged programs, the shipped vxha.conf and the host's libraries.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -13,6 +15,8 @@ cd "$(dirname "$0")/../.."
 . tests/packages/checks.sh
 PATH=$PATH:/usr/sbin:/sbin
 
+script=guest.sh more_programs=()
+[ "${1:-}" != --count ] || script=count.sh more_programs=(/usr/bin/{fio,perf})
 KERNEL=$PWD/build/ublk-kernel
 LIMIT_S=900
 if [ "$(uname -m)" != x86_64 ]; then
@@ -26,7 +30,7 @@ trap 'exit 130' INT TERM HUP
 
 copy_programs() {
 	cp -t "$root/bin" build/root/usr/sbin/vx{iod,configd,clustadm,disk,dg,assist,vol,print,task} build/tests/stamp{,_check} \
-		/bin/{bash,busybox,cmp,dd} /sbin/{modprobe,blkdiscard}
+		/bin/{bash,busybox,cmp,dd} /sbin/{modprobe,blkdiscard} "${more_programs[@]}"
 	ldd "$root"/bin/* | awk '/^\t/ && $(NF - 1) ~ /^\// { print $(NF - 1) }' | sort -u | xargs cp -L --parents -t "$root"
 }
 
@@ -45,7 +49,8 @@ make_initramfs() {
 	copy_programs
 	copy_modules
 	cp packaging/vxha.conf "$root/etc/vxha"
-	cp tests/ublk/{init,guest.sh} tests/packages/checks.sh "$root"
+	cp tests/ublk/init tests/packages/checks.sh "$root"
+	cp "tests/ublk/$script" "$root/guest.sh"
 	(cd "$root" && find . | busybox cpio -o -H newc -R 0:0) >"$work/initramfs"
 }
 

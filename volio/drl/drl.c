@@ -6,14 +6,17 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/drl_size.h"
+#include "base/limits.h"
 #include "base/mutant.h"
 #include "base/bits.h"
 
 /* Above the high mark regions are cleared when idle for one tick, down to the low mark. */
 #define DRL_HIGH(regions) ((regions) / 2)
 #define DRL_LOW(regions) ((regions) / 8 * 3)
+#define DRL_MISS_FRACTION 16 /* V122: of the writes, one in so many may wait for a mark */
 
 int drl_init(struct drl *drl, uint32_t regions, uint32_t age_ticks)
 {
@@ -25,6 +28,8 @@ int drl_init(struct drl *drl, uint32_t regions, uint32_t age_ticks)
 	*drl = (struct drl){ .regions = regions,
 			     .blocks = drl_map_blocks(regions),
 			     .most = regions,
+			     .span = 1,
+			     .span_max = 1,
 			     .age_ticks = age_ticks };
 	drl->state = calloc(regions, sizeof(*drl->state));
 	drl->in_flight = calloc(regions, sizeof(*drl->in_flight));
@@ -113,6 +118,35 @@ static bool drl_mark(struct drl *drl, uint32_t region)
 	return false;
 }
 
+void drl_allow_span(struct drl *drl, uint32_t regions)
+{
+	while (2 * drl->span_max <= regions) {
+		drl->span_max *= 2;
+	}
+}
+
+/* Above half of the limit (V51) the writes are spread too widely for larger marks to help. */
+static bool drl_has_room(const struct drl *drl)
+{
+	return drl->most == drl->regions || drl->marked <= drl->most / 2;
+}
+
+void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last)
+{
+	drl->writes++;
+	drl->misses += drl->state[*first] == DRL_CLEAN || drl->state[*last] == DRL_CLEAN;
+	if (drl->misses >= VX_DRL_MISSES_MANY) {
+		bool are_many = drl->misses > drl->writes / DRL_MISS_FRACTION;
+
+		drl->span = !drl_has_room(drl)			? 1 :
+			    are_many && drl->span < drl->span_max ? 2 * drl->span :
+								    drl->span;
+		drl->writes = drl->misses = 0;
+	}
+	*first -= *first % drl->span;
+	*last = MIN(*last | (drl->span - 1), drl->regions - 1);
+}
+
 bool drl_begin(struct drl *drl, uint32_t first, uint32_t last)
 {
 	bool ready = true;
@@ -174,7 +208,7 @@ static void drl_choose_by_age(struct drl *drl, struct drl_effects *effects)
 	if (drl->flush_busy || drl->broken || drl->marked == 0) {
 		return;
 	}
-	if (drl->marked > DRL_HIGH(drl->regions)) {
+	if (drl->marked > DRL_HIGH(drl->regions) && drl->span == 1) {
 		drl_choose(drl, 1, drl->marked - DRL_LOW(drl->regions));
 	} else {
 		drl_choose(drl, drl->age_ticks, drl->regions);
@@ -294,6 +328,8 @@ void drl_step(struct drl *drl, enum drl_event event, struct drl_effects *out_eff
 		break;
 	case DRL_TICK:
 		drl->tick++;
+		drl->writes = drl->misses = 0;
+		drl->span = drl->marked > 0 ? drl->span : 1;
 		drl_choose_by_age(drl, out_effects);
 		break;
 	case DRL_LOG_DONE:

@@ -76,6 +76,8 @@ struct drl {
 	uint32_t tick, cursor, age_ticks;
 	uint32_t most;	 /* V51: no more are to be marked; the caller may set it. At first there is no limit */
 	uint32_t marked; /* bits set in bits */
+	uint32_t span, span_max; /* V122: a write marks an aligned group of so many regions */
+	uint32_t writes, misses; /* since the last tick, or since the span has grown */
 	struct changes changes; /* V38: goes to disk with the bits */
 };
 
@@ -83,6 +85,10 @@ struct drl {
 int drl_init(struct drl *drl, uint32_t regions, uint32_t age_ticks);
 void drl_free(struct drl *drl);
 
+/* V122: from now on the span may grow up to so many regions. */
+void drl_allow_span(struct drl *drl, uint32_t regions);
+/* Gives a write the regions that it is to mark. Call this before drl_begin(). */
+void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last);
 /* Counts a write into regions first..last. true: it may go now (V10). false: after drl_ready(). */
 bool drl_begin(struct drl *drl, uint32_t first, uint32_t last);
 bool drl_ready(const struct drl *drl, uint32_t first, uint32_t last);

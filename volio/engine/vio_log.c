@@ -12,6 +12,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/mutant.h"
 #include "base/timeouts.h"
@@ -23,6 +24,10 @@
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/drl/reshape.h"
+
+/* V122: one mark covers at most this fraction of a volume, and so many bytes. */
+#define SPAN_FRACTION 64
+#define SPAN_BYTES_MAX (UINT64_C(64) << 20)
 
 struct log_op {
 	struct ring_op op;
@@ -99,6 +104,9 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 	    unsaved_init(&log->unsaved, (uint32_t)(conf->region_bytes / conf->maps.grain_bytes), &log->drl) != 0) {
 		vio_log_free(log);
 		return -ENOMEM;
+	}
+	if (conf->maps.id != 0) { /* Otherwise a mark would count as a change for FastResync. */
+		drl_allow_span(&log->drl, (uint32_t)MIN(MAX(conf->regions / SPAN_FRACTION, 2), SPAN_BYTES_MAX / conf->region_bytes));
 	}
 	*out_log = log;
 	return 0;
@@ -443,6 +451,7 @@ bool vio_log_begin(struct io_request *request)
 	request->region_first = volconf_region(vio->conf, request->start);
 	request->region_last = volconf_region(vio->conf, request->end - 1);
 	request->marked = true;
+	drl_widen(&vio->log->drl, &request->region_first, &request->region_last);
 	if (drl_begin(&vio->log->drl, request->region_first, request->region_last) || MUTANT(V10_MARK)) {
 		return true;
 	}

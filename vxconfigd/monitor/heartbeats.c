@@ -95,7 +95,7 @@ static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const str
 	return disk;
 }
 
-static void beat_write(struct heartbeat_disk *disk, const struct group *group)
+static void beat_write(struct heartbeat_disk *disk, const struct group *group, bool has_proofs)
 {
 	const struct disk *device = disk_by_id(group->configd->disks, disk->diskid);
 	struct heartbeat known = disk->history.run[0].last;
@@ -110,9 +110,9 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group)
 	}
 	disk->begin_ms = clock_ms();
 	/* A new master continues the series on the disk, unless the records know a higher count. */
-	disk_heartbeat_write(
-		disk->writer, device,
-		proofs_raise(group->config, known.series != 0 ? known : device->heartbeat));
+	known = known.series != 0 ? known : device->heartbeat;
+	disk_heartbeat_write(disk->writer, device,
+			     has_proofs ? proofs_raise(group->config, known) : known);
 }
 
 /* Returns a flag for each entry of config->dm. The caller frees them. */
@@ -154,7 +154,11 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 {
 	const Vx__Config *config = group->config;
 	bool *wanted = disks_with_mirrors(config);
+	bool has_proofs = false;
 
+	for (size_t i = 0; i < config->n_sd; i++) {
+		has_proofs |= config->sd[i]->heartbeat_series != 0;
+	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		/* Those on the copies also show other hosts that the owner is alive (T23). */
 		wanted[i] |= config->dm[i]->nconfig || config->dm[i]->failing || to_all_disks;
@@ -163,7 +167,7 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 
 			disk = disk != NULL ? disk : beat_create(list, group, config->dm[i]);
 			disk->wanted = true;
-			beat_write(disk, group);
+			beat_write(disk, group, has_proofs);
 		}
 	}
 	free(wanted);

@@ -267,6 +267,31 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	return 0;
 }
 
+/* V85: a generation may depend on a snapshot or an origin outside an excerpt. */
+static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && snapshot_first(config, vol) == NULL;
+}
+
+int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
+		    size_t count, struct plan **out_plan)
+{
+	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
+	struct touched named = { 0 };
+	Vx__Config excerpt;
+	int error;
+
+	/* The end of an attach may dissociate a plex, which then lies outside every excerpt. */
+	if (!volume_stands_alone(config, vol) || count > 1 || (count == 1 && number[0] != vol->blank)) {
+		return plan_synced(config, vol_rid, number, count, out_plan);
+	}
+	touched_volume(&named, vol_rid);
+	touched_excerpt(&named, config, &env->owners, &excerpt);
+	error = plan_synced(&excerpt, vol_rid, number, count, out_plan);
+	touched_free(&excerpt);
+	return error;
+}
+
 int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
 	      struct plan **out_plan, Vx__Reply *reply)
 {
@@ -280,8 +305,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	for (size_t i = 0; !named.all && i < request->n_operand; i++) {
 		const Vx__Vol *vol = config_vol(config, request->operand[i]);
 
-		/* V85: a generation may depend on a snapshot or an origin outside the excerpt. */
-		if (volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && snapshot_first(config, vol) == NULL) {
+		if (volume_stands_alone(config, vol)) {
 			touched_volume(&named, vol->rid);
 		} else {
 			named.all = true;

@@ -36,6 +36,10 @@ bool plan_is_change(const Vx__Request *request);
  * import. NULL if there is none. Belongs to request. */
 const char *plan_group(const Vx__Request *request);
 
+/* As plan_synced(), but on an excerpt where that will do. Of env it uses only the owners. */
+int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
+		    const uint64_t *number, size_t count, struct plan **out_plan);
+
 /* Plans the last step of a refresh or a restore (V95), as plan_make() does. -VX_E_STALE: none is
  * due. */
 int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,

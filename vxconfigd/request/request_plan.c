@@ -224,6 +224,16 @@ static unsigned int request_purpose(enum internal_verb verb)
 	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
 }
 
+static int request_plan_synced(const struct request *req, const uint64_t *operand, size_t count, struct plan **out_plan)
+{
+	struct plan_env env = { 0 };
+
+	if (request_base(req) == req->group->config) {
+		env.owners = req->group->owners;
+	}
+	return plan_resync_end(request_base(req), &env, operand[0], operand + 1, count > 0 ? count - 1 : 0, out_plan);
+}
+
 static int request_plan_verified(const struct request *req, const uint64_t *operand, struct plan **out_plan)
 {
 	Vx__Scrub scrub = VX__SCRUB__INIT;
@@ -254,7 +264,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		rc = plan_detach(request_base(req), rid[0], rid[1], &plan);
 		break;
 	case INTERNAL_SYNCED:
-		rc = plan_synced(request_base(req), rid[0], rid + 1, count > 0 ? count - 1 : 0, &plan);
+		rc = request_plan_synced(req, rid, count, &plan);
 		break;
 	case INTERNAL_VERIFIED:
 		rc = request_plan_verified(req, rid, &plan);
