@@ -9,7 +9,7 @@ DEVICE=/dev/vx/dsk/local/vol
 measure() {	# measure read|write DEPTH
 	perf stat -x ' ' -o /tmp/counts -e raw_syscalls:sys_enter,context-switches -p "$(</run/vxha/vxiod.pid)" -- \
 		fio --name=count --filename=$DEVICE --direct=1 --ioengine=libaio --rw="rand$1" --bs=4k --iodepth="$2" \
-		--number_ios=4000 --norandommap --output=/tmp/fio
+		--number_ios=4000 --norandommap --eta=never --output=/tmp/fio
 	awk -v load="$1, depth $2" -v rate="$(grep -o 'IOPS=[0-9.k]*' /tmp/fio)" '/sys_enter/ { calls = $1 } /context/ { switches = $1 }
 		END { printf "# 4 KiB %s: %.2f system calls, %.2f context switches, %s\n", load, calls / 4000, switches / 4000, rate }' /tmp/counts
 }
