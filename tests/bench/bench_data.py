@@ -222,6 +222,7 @@ class Bench(ShortBench):
         super().__init__(*arguments)
         self.logs = {}  # by the size that is written: a volume with a log, and one without
         self.blocks = {}  # loop devices: on our volume, and on a disk without a mirror
+        self.loop_pair = None
 
     def start_ours(self, processes, loops):
         super().start_ours(processes, loops)
@@ -232,6 +233,7 @@ class Bench(ShortBench):
         self.logs = {HOT_MIB: (self.ours, logless), VOLUME_MIB: (self.ours, logless), HUGE_MIB: huge}
         self.blocks = {"ours": Server("ours", path=loops.over(logless.reach("fuse")["path"])),
                        "loop": Server("loop", path=loops.over(self.peer_disks[0]))}
+        self.loop_pair = Server("loops", path=f"{self.blocks['loop'].path}:{loops.over(self.peer_disks[1])}")
 
     def run(self, processes, loops):
         super().run(processes, loops)
@@ -260,6 +262,9 @@ class Bench(ShortBench):
         for operation in OPERATIONS if self.ours else ():
             self.take_turns(number, [(*block, "block", operation, (SMALL, 32)) for block in self.blocks.items()],
                             self.measure_front)
+        if self.ours:  # Two requests to the pair stand for one mirrored write.
+            pair = measure_server(self.loop_pair, "write", (SMALL, 64), self.seconds, self.folder)
+            self.note(("loops", "block", "write", SMALL, 32), {"iops": pair["iops"] / 2})
         copies = measure_copies(self.peer_disks)
         for name, figure in copies.items():
             self.note((name, "copy"), {"mb_s": figure})
@@ -288,8 +293,8 @@ class Bench(ShortBench):
                         note=self.why_not_ours))
         for operation in OPERATIONS:
             key = ("block", operation, SMALL, 32)
-            rows.append(self.shape_row("block device", "iops", ("ours", *key), ("loop", *key), "loop, no mirror",
-                                       BLOCK_GOAL))
+            peer, name = ("loop", "loop, no mirror") if operation == "read" else ("loops", "two loops")
+            rows.append(self.shape_row("block device", "iops", ("ours", *key), (peer, *key), name, BLOCK_GOAL))
         for front in FRONTS:
             for operation in OPERATIONS:
                 key = (front, operation, SMALL, 32)

@@ -6,7 +6,8 @@
 #
 #	guest == d1 d2 d3		SCSI disks, which are sparse files on the host
 #
-# With --count it runs count.sh instead, which is a benchmark and needs fio and perf.
+# With --count it runs count.sh instead, which is a benchmark and needs fio and perf. UBLK_KERNEL names another directory
+# with vmlinuz and lib/modules.
 #
 # The guest runs from an initramfs with BusyBox, the staged programs, the shipped vxha.conf and the host's libraries.
 set -euo pipefail
@@ -17,7 +18,7 @@ PATH=$PATH:/usr/sbin:/sbin
 
 script=guest.sh more_programs=()
 [ "${1:-}" != --count ] || script=count.sh more_programs=(/usr/bin/{fio,perf})
-KERNEL=$PWD/build/ublk-kernel
+KERNEL=${UBLK_KERNEL:-$PWD/build/ublk-kernel}
 LIMIT_S=900
 if [ "$(uname -m)" != x86_64 ]; then
 	echo "skip - the guest is x86-64, and runs the programs of this machine"
@@ -36,7 +37,7 @@ copy_programs() {
 
 copy_modules() (
 	cd "$KERNEL"
-	modprobe -C /dev/null -d "$KERNEL" -S "$(ls lib/modules)" --show-depends -a virtio_pci virtio_scsi sd_mod fuse ublk_drv |
+	modprobe -C /dev/null -d "$KERNEL" -S "$(ls lib/modules)" --show-depends -a virtio_pci virtio_scsi sd_mod fuse ublk_drv loop |
 		grep -o 'lib/modules/[^ ]*' | sort -u | xargs cp --parents -t "$root" lib/modules/*/modules.{order,builtin*}
 	# Unpacked modules load faster, and modprobe then needs no library that ldd does not show.
 	find "$root/lib/modules" -name '*.xz' -exec busybox unxz {} +
