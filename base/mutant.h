@@ -256,6 +256,8 @@
 	X(V116_COARSE, "blank space that is copied for a coarse bit counts as written for good") \
 	X(V117_COPY, "a new log plex gets the change maps") \
 	X(V117_CONVERT, "a converted log keeps the changes of its generation") \
+	X(V110_LOG, "change maps end with the last log") \
+	X(V119_ZEROES, "a copy punches a hole only where all that it has read is zero") \
 	X(V120_AHEAD, "a resume point covers only regions that are copied") \
 	X(V120_DETACH, "a resume point ends when its plex misses a write")
 
@@ -285,6 +287,8 @@
 	X(V93_SOURCE, "a plex is overwritten only from a source that can be read") \
 	X(V93_LENGTH, "a restore keeps the end of the snapshot") \
 	X(V100_UNDECIDED, "the mirrors of an old backup wait for a comparison or a choice") \
+	X(V118_MERGE, "the plexes of a snapshot return with its own changes undone") \
+	X(V121_RECENT, "the space of a volume that was removed lately is not reclaimed") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore")
 

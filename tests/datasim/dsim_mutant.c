@@ -95,6 +95,8 @@ static uint32_t mutant_kinds(enum mutant mutant)
 	case MUTANT_V120_DETACH:
 		return BIT(FAULT_DETACH) | BIT(FAULT_ATTACH) |
 		       (mutant == MUTANT_V120_AHEAD ? BIT(FAULT_LEAVE_ALL) : 0);
+	case MUTANT_V110_LOG:
+		return BIT(FAULT_DETACH) | BIT(FAULT_LOG);
 	case MUTANT_V116_COARSE:
 		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
 	default:

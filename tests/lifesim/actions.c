@@ -91,6 +91,10 @@ static const struct action written[] = {
 	{ "vxmake make,vxvol init", 2,
 	  "vxmake -U gen vol %N plex=%F; vxvol init {clean|active|zero} %N; -vxvol start %N", 0 },
 	{ "vxmake make", 1, "vxmake --from-backup %R; vxrecover -s %R", IS_RARE },
+	{ "vxmake make", 1,
+	  "vxassist remove volume %V; vxdisk reclaim data; vxmake --from-backup %V; vxrecover -s "
+	  "%V",
+	  REMOVES },
 	{ "vxmake make", 1, "vxassist remove volume %V; vxmake --from-backup %V; vxrecover -s %V",
 	  REMOVES },
 

@@ -179,7 +179,7 @@ static void copy_written(struct io_request *request)
 
 static bool bytes_are_zero(const uint8_t *bytes, size_t length)
 {
-	return bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0;
+	return bytes[0] == 0 && memcmp(bytes, bytes + 1, (MUTANT(V119_ZEROES) ? VX_SECTOR : length) - 1) == 0;
 }
 
 /* V23: a plex that could not be read gets what another one has. */

@@ -179,7 +179,9 @@ int map_merge(struct drl_disk *log, const struct map_merge *merge, uint32_t *out
 	int result;
 
 	changed.map = bitmap_new(bits);
-	changed_read(&changed, merge->snapshot, 0);
+	if (!is_fine || !LIFE_MUTANT(V118_MERGE)) {
+		changed_read(&changed, merge->snapshot, 0);
+	}
 	reshape_bits(changed.map, bits, changed.unit, conf, regions);
 	*out_regions = bits_count(regions, conf->regions);
 	if (!is_fine) {

@@ -415,6 +415,11 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 	bool ends;
 	uint32_t slow_ms = sync_pace(sync, &ends);
 
+	if (kind == RESYNC_TIMER && sync->core.state == RESYNC_PAUSING && sync->core.cleaned == sync->core.total &&
+	    sync->volume->conf->zeroing == 0) {
+		/* A log that was added meanwhile may have bits of regions that this node had copied already. */
+		resync_differs(&sync->core, sync->volume->map);
+	}
 	sync_take_turn(sync);
 	resync_step(&sync->core, &event, &effects);
 	sync_give_turn(sync);

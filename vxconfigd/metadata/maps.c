@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/mutant.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
@@ -129,7 +130,8 @@ void maps_follow(const Vx__Config *before, Vx__Config *after)
 		const Vx__Vol *old =
 			volume_has_maps(after, vol) ? config_vol_rid(before, vol->rid) : NULL;
 
-		if (volume_has_maps(after, vol) && (!state[i].has_log || state[i].is_broken)) {
+		if (volume_has_maps(after, vol) &&
+		    ((!state[i].has_log && !MUTANT(V110_LOG)) || state[i].is_broken)) {
 			maps_end(vol);
 		} else if (old != NULL && old->len != vol->len) {
 			lengths_follow(after, vol, MIN(old->len, vol->len));

@@ -4,6 +4,9 @@
 #
 # accidentlib.sh - the random accidents of test-accidents.sh and test-maintenance.sh, and the checks after each round
 
+VOLUME_TIB=${VOLUME_TIB:-0} # 0: a small volume
+SCATTERED_SETS=0
+
 layout_words() {
 	case $1 in
 	concat) echo layout=concat ;;
@@ -141,7 +144,7 @@ accident_mirror() {
 accident_log() {
 	local what
 	[ "$LAYOUT" != nolog ] || return 0
-	any what "addlog $VOLUME" "remove log $VOLUME nlog=1"
+	any what "addlog $VOLUME" "remove log $VOLUME nlog=$((VOLUME_TIB ? 2 : 1))" # Without its last log all 4 TiB are copied.
 	typed_somewhere vxassist -g "$GROUP" $what
 }
 
@@ -218,12 +221,36 @@ accidents_of_round() {	# accidents_of_round KIND...
 	done
 }
 
+# Each node writes a few blocks anywhere in a large volume, just before the accidents.
+scatter_write() {
+	local node
+	for node in $NODES; do
+		on "$node" "$TREE/tests/tools/scatter" write "$DEVICE" $((SCATTERED_SETS += 1)) 4 || return 1
+	done
+}
+
+scatter_is_there() {
+	local set
+	for ((set = 1; set <= SCATTERED_SETS; set++)); do
+		on "$(any_member)" "$TREE/tests/tools/scatter" check "$DEVICE" $set 4 || return 1
+	done
+}
+
+plexes_are_equal() {
+	if [ "$VOLUME_TIB" = 0 ]; then
+		plexes_equal
+	else
+		plexes_equal --mib 256 && on "$(any_member)" vxvol -g "$GROUP" verify "$VOLUME"
+	fi
+}
+
 round_begins() {
 	HIT='' WEAK=''
 	[ "$PLEXES" -gt 1 ] || WEAK=1
 	writers_start
 	fio_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
+	[ "$VOLUME_TIB" = 0 ] || check "all nodes write all over the volume" scatter_write
 }
 
 repair_nodes() {
@@ -249,7 +276,8 @@ round_ends() {
 	wait_for 60 "no resync is running" volume_synced
 	check "the configuration is the same everywhere" same_config
 	check "every acknowledged write is there, seen from $(any_member)" stamps_good "$(any_member)"
-	[ "$(plexes | wc -w)" = 1 ] || check "all plexes are equal on the disks" plexes_equal
+	[ "$(plexes | wc -w)" = 1 ] || check "all plexes are equal on the disks" plexes_are_equal
+	[ "$VOLUME_TIB" = 0 ] || check "the scattered writes are there" scatter_is_there
 	for node in $NODES; do
 		check "no daemon of $node met an impossible state" on "$node" sh -c '! ls /var/lib/vxha/*.blackbox'
 	done

@@ -36,12 +36,18 @@ round() {
 
 DISKS="d1 d2 d3 d4 d5 d6"
 GROWN=0
-lab_start 3 --pacemaker --disks 6 --size 512
+if [ "$VOLUME_TIB" = 0 ]; then
+	LENGTH=200m
+	lab_start 3 --pacemaker --disks 6 --size 512
+else
+	LENGTH=${VOLUME_TIB}t DISK_MIB=$(((VOLUME_TIB << 20) + 4096))
+	lab_start 3 --pacemaker --disks 6 --size $DISK_MIB --memory $((6 * DISK_MIB))
+fi
 setting io_threads 2 # V57
 story_need group
 check "more disks are set up" on b vxdisk setup d4 d5 d6
 check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 d6=d6
-check "the volume is made: $WORDS" on a vxassist -g "$GROUP" make "$VOLUME" 200m $WORDS
+check "the volume is made: $WORDS" on a vxassist -g "$GROUP" make "$VOLUME" $LENGTH $WORDS
 wait_for 30 "the device is there on all nodes" device_there
 wait_for 60 "the mirrors are in sync" volume_synced
 PLEXES=$(plexes | wc -w)

@@ -102,3 +102,18 @@ check "the cluster is restarted" restart_all
 wait_for 60 "all plexes are in use" all_attached data
 check "a full copy leaves those out" reads_between 300 330 sh -ec "vxplex -g data det v-02; vxplex -g data -o nofmr att v v-02"
 check "the plex has everything" plex_has_sets v-02 1 2 3 4
+
+echo "# a discard of a stripe goes by column (V9)"
+check "the large volume is removed" on a vxassist -g data remove volume v
+head -c 16M /dev/urandom >"$WORK/data"
+cp "$WORK/data" "$WORK/punched"
+fallocate --punch-hole --offset 100K --length 13000K "$WORK/punched"
+for layout in mirror-stripe stripe-mirror; do
+	check "a $layout gets data" on a sh -ec "vxassist -g data make s 1t layout=$layout ncol=2 logtype=drl
+		dd if=$WORK/data of=$RAW/s bs=1M oflag=direct conv=notrunc"
+	check "a range and all its rest are discarded" on a timeout 60 sh -ec "
+		fallocate --punch-hole --offset 100K --length 13000K $RAW/s; fallocate --punch-hole --offset 16M --length 1023G $RAW/s"
+	check "only that range has zeroes" on b cmp -n 16M "$WORK/punched" $RAW/s
+	check "its mirrors are equal" on a "$TREE/tests/tools/plexcmp" data s --mib 16
+	check "it is removed" on a vxassist -g data remove volume s
+done
