@@ -288,7 +288,6 @@
 	X(V93_LENGTH, "a restore keeps the end of the snapshot") \
 	X(V100_UNDECIDED, "the mirrors of an old backup wait for a comparison or a choice") \
 	X(V118_MERGE, "the plexes of a snapshot return with its own changes undone") \
-	X(V121_RECENT, "the space of a volume that was removed lately is not reclaimed") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore")
 

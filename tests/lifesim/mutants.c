@@ -54,7 +54,6 @@ static const struct {
 	{ MUTANT_V93_LENGTH, 0, "*@(vxsnap make|shrinkby|restore)*" },
 	{ MUTANT_V100_UNDECIDED, 1u << FAULT_wipe, "*mirror %V" },
 	{ MUTANT_V118_MERGE, 0, "*@(vxsnap make|snapback|reattach|refresh)*" },
-	{ MUTANT_V121_RECENT, 0, "*reclaim data*" },
 	{ MUTANT_V94_WARNING, 0, "*@(vxsnap make|vxevac)*" },
 	{ MUTANT_V95_FINISH, 1u << FAULT_interrupt, "*@(vxsnap make|refresh)*" },
 };

@@ -236,6 +236,15 @@ scatter_is_there() {
 	done
 }
 
+stamps_are_there() {	# The writers use the first 200 MiB.
+	if [ "$VOLUME_TIB" = 0 ]; then
+		stamps_good "$(any_member)"
+	else
+		on "$(any_member)" dd if="$DEVICE" of="$WORK/beginning" bs=1M count=200 iflag=direct &&
+			DEVICE=$WORK/beginning stamps_good "$(any_member)"
+	fi
+}
+
 plexes_are_equal() {
 	if [ "$VOLUME_TIB" = 0 ]; then
 		plexes_equal
@@ -275,7 +284,7 @@ round_ends() {
 	done
 	wait_for 60 "no resync is running" volume_synced
 	check "the configuration is the same everywhere" same_config
-	check "every acknowledged write is there, seen from $(any_member)" stamps_good "$(any_member)"
+	check "every acknowledged write is there, seen from $(any_member)" stamps_are_there
 	[ "$(plexes | wc -w)" = 1 ] || check "all plexes are equal on the disks" plexes_are_equal
 	[ "$VOLUME_TIB" = 0 ] || check "the scattered writes are there" scatter_is_there
 	for node in $NODES; do

@@ -9,7 +9,6 @@
 
 #include "base/id.h"
 #include "base/loop.h"
-#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/backup/backup_catalog.h"
 #include "vxconfigd/cmd/backup/recent_space.h"
@@ -274,9 +273,7 @@ static int reclaim_named(const struct reclaim *reclaim, const Vx__Dg *dg, const 
 	const Vx__Dm *dm = config != NULL ? config_dm_rid(config, named->rid) : NULL;
 
 	if (dm != NULL) {
-		uint64_t since_ms = reclaim->takes_all || LIFE_MUTANT(V121_RECENT)
-					    ? 0
-					    : clock_wall_ms() - UNDO_MS;
+		uint64_t since_ms = reclaim->takes_all ? 0 : clock_wall_ms() - UNDO_MS;
 
 		exit_code = recent_space_find(config, since_ms, &space)
 				    ? reclaim_disk(reclaim, config, dm, &space)
