@@ -13,7 +13,7 @@
 # shellcheck source=tests/lab/released.sh
 . "$TEST_DIR/released.sh"
 
-NEW_BUILD=build-faults
+NEW_BUILD="build-faults"
 STAMPED=$UNCACHED/data/vol1
 REGIONS=1024 # of 256 MiB. The writers have the first 96.
 

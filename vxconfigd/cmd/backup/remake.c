@@ -8,7 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/backup/volume_history.h"
 
 #define TOOL "vxmake"

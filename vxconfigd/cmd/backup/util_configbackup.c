@@ -12,7 +12,7 @@
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/describe/description_index.h"
 

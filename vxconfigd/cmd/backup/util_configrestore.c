@@ -10,7 +10,7 @@
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/volume/plex_compare.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 #include "vxconfigd/cmd/cli/utilities.h"

@@ -7,7 +7,7 @@
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
-#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/volume/old_signature.h"
 #include "vxconfigd/cmd/volume/plex_compare.h"
 #include "vxconfigd/cmd/backup/remake.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The space that volumes have had lately, which vxmake --from-backup could give back to them. */
-#ifndef VX_CMD_BACKUP_RECENT_SPACE_H
-#define VX_CMD_BACKUP_RECENT_SPACE_H
+#ifndef VX_CMD_CATALOG_RECENT_SPACE_H
+#define VX_CMD_CATALOG_RECENT_SPACE_H
 
 #include "base/sector_ranges.h"
 #include "vxha.pb-c.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* How the utilities find and read description files and backups. */
-#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The space that volumes have had lately. */
-#include "vxconfigd/cmd/backup/recent_space.h"
+#include "vxconfigd/cmd/catalog/recent_space.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/cmd/backup/backup_catalog.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/metadata/record.h"
 
 static void space_add(struct recent_space *space, uint64_t dm_rid, const Vx__Sd *sd)
