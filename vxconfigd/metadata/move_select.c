@@ -52,7 +52,7 @@ static bool assist_selects(const Vx__Request *request, const Vx__Config *config,
 bool move_selects(const Vx__Request *request, const Vx__Config *config, const Vx__Sd *sd)
 {
 	if (strcmp(request->tool, "vxevac") == 0) {
-		return evac_selects(request, config, sd);
+		return evac_selects(request, config, sd) && !subdisk_is_reclaimed(config, sd);
 	}
 	if (strcmp(request->tool, "vxunreloc") == 0) {
 		return sd->orig_disk[0] != '\0' && strcmp(sd->orig_disk, request->operand[0]) == 0;

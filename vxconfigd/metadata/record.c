@@ -183,6 +183,14 @@ bool plex_is_good(const Vx__Plex *plex)
 	       plex->kstate == VX__KSTATE__KS_ENABLED;
 }
 
+bool subdisk_is_reclaimed(const Vx__Config *config, const Vx__Sd *sd)
+{
+	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+	const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+
+	return vol != NULL && volume_reclaims(vol);
+}
+
 bool plex_is_attaching(const Vx__Plex *plex)
 {
 	return !plex->is_log && plex->kstate == VX__KSTATE__KS_ENABLED &&

@@ -92,6 +92,7 @@ static inline bool volume_reclaims(const Vx__Vol *vol)
 {
 	return vol->zeroing != 0 && vol->reclaims == vol->zeroing;
 }
+bool subdisk_is_reclaimed(const Vx__Config *config, const Vx__Sd *sd);
 /* A plex that gets writes of its volume and is being filled: it serves no reads. */
 bool plex_is_attaching(const Vx__Plex *plex);
 

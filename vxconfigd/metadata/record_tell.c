@@ -163,7 +163,7 @@ static bool tell_is_set(const ProtobufCFieldDescriptor *field, const ProtobufCMe
 static bool tell_is_hidden(const ProtobufCFieldDescriptor *field)
 {
 	return strcmp(field->name, "rid") == 0 || strcmp(field->name, "name") == 0 ||
-	       strcmp(field->name, "guid") == 0 ||
+	       strcmp(field->name, "guid") == 0 || field->type == PROTOBUF_C_TYPE_MESSAGE ||
 	       /* Scripts read the line of vxplex det as release 0.1.0 prints it. */
 	       strcmp(field->name, "detached_by_command") == 0;
 }
@@ -232,6 +232,19 @@ static void tell_record(struct tell *tell, const char *type, const char *name,
 	tell_end(tell);
 }
 
+/* The note of freed space follows from the lines of the subdisks. */
+static bool records_are_alike(enum record_kind kind, const struct record_head *a, const struct record_head *b)
+{
+	if (kind != RECORD_DM) {
+		return proto_equal(&a->base, &b->base);
+	}
+
+	Vx__Dm one = *(const Vx__Dm *)a, other = *(const Vx__Dm *)b;
+
+	one.n_freed = other.n_freed = 0;
+	return proto_equal(&one.base, &other.base);
+}
+
 static void tell_list(struct tell *tell, enum record_kind kind)
 {
 	static const Vx__Config none = VX__CONFIG__INIT;
@@ -250,7 +263,7 @@ static void tell_list(struct tell *tell, enum record_kind kind)
 			tell_record(tell, tell_type[kind], b->name, NULL, &b->base);
 			j++;
 		} else {
-			if (!proto_equal(&a->base, &b->base)) {
+			if (!records_are_alike(kind, a, b)) {
 				tell_record(tell, tell_type[kind], b->name, &a->base, &b->base);
 			}
 			i++;

@@ -23,6 +23,7 @@
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/freed.h"
 #include "vxconfigd/metadata/touched.h"
 
 #define PROPOSE_OTHER_BYTES 2048 /* of the message that carries a plan: ids, names, packing */
@@ -194,6 +195,9 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 			return error;
 		}
 		plan_end_mixtures(work->after);
+		if (protocol_has(work->env->protocol, FEATURE_RECLAIM)) {
+			freed_follow(work->before, work->after, work->env->now_s);
+		}
 		plan->delta = config_diff(work->before, work->after);
 		plan_need_started(work);
 		operations_name(work->request, work->before, work->after, work->reply);

@@ -27,6 +27,7 @@ has_data() {	# has_data VOLUME
 lab_start 2 --disks 2 --size $((1024 * 1024))
 check "both nodes join" start_all
 head -c 16M /dev/urandom >"$WORK/data"
+check "node b is away" on b sh -c 'vxclustadm stopnode'
 check "a disk has old data, a volume in use and a removed one, of 16 MiB each" on a sh -ec "
 	dd if=$WORK/data of=/dev/vxdisk/d1 bs=1M seek=5000 oflag=direct conv=notrunc
 	vxdisk setup d1 d2 privlen=1m; vxdg -s init data one=d1 two=d2
@@ -34,6 +35,7 @@ check "a disk has old data, a volume in use and a removed one, of 16 MiB each" o
 		vxassist -g data make \$volume 16m one; dd if=$WORK/data of=$RAW/\$volume bs=1M oflag=direct conv=notrunc
 	done
 	vxassist -g data remove volume gone"
+check "node b joins, and has no backup of the removed volume" on b vxclustadm startnode
 check "the disks are listed as thin" output_has '^d1 +1048576 +N/A +data +thinrclm$' on b vxdisk -o thin list
 check "an unknown name is refused" fails_with 'nine: no disk of an imported group' b vxdisk reclaim one nine
 check "a dry run tells the amounts" output_has '^one: would reclaim 1023.*g; kept 16.00m' on b vxdisk -n reclaim d1

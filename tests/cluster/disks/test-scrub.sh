@@ -29,6 +29,7 @@ wait_for 10 "status has the date and the result" status_is '.verify_result == "e
 check "so have the metrics" output_has '^vxha_volume_verified_timestamp_seconds\{.*volume="v"\} [1-9]' on b vxstat --prometheus
 check "... and vxprint" output_has '^verified: date=.* differences=0$' on b vxprint -g data -l v
 check_is "verifyall takes only what is due" "w: 2 plexes are equal" "$(on b vxvol verifyall age=30)"
+check "two nodes may run it at once" eval 'on a vxvol -o slow=500,iosize=1m verifyall & on b vxvol -o slow=500,iosize=1m verifyall && wait $!'
 check "a wrong age is refused" fails_with 'number of days' b vxvol verifyall age=soon
 
 for disk in d2 d1; do

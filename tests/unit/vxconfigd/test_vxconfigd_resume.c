@@ -3,6 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/metadata/freed.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/since.h"
 
@@ -110,11 +111,38 @@ START_TEST(only_free_space_is_reclaimed)
 
 	ck_assert(volume_reclaims(holder) && holder->len == 816);
 	sample_refuse(s, "vxdisk -g data reclaim d1 30000+8", MSG_RECLAIM_USED, "d1");
+	sample_refuse(s, "vxassist -g data mirror vxreclaim-01", MSG_STATE_INVALID, "reclaim");
 	ck_assert_int_ne(plan_synced(s->config, holder->rid, NULL, 0, &plan), 0);
 	ck_assert_int_eq(plan_synced(s->config, holder->rid, &holder->zeroing, 1, &plan), 0);
 	ck_assert_uint_eq(plan->quiesce_count, 1);
 	apply(plan);
 	ck_assert_ptr_null(config_vol(s->config, "vxreclaim-01"));
+}
+END_TEST
+
+START_TEST(freed_space_is_recorded_for_a_day)
+{
+	char line[64];
+
+	s->env.now_s = 1000;
+	for (int i = 0; i <= FREED_MAX; i++) {
+		snprintf(line, sizeof(line), "vxassist -g data make w%d 1m d4", i);
+		sample_do(s, line);
+	}
+	for (int i = 0; i <= FREED_MAX; i++) {
+		snprintf(line, sizeof(line), "vxassist -g data remove volume w%d", i);
+		sample_do(s, line);
+	}
+
+	const Vx__Dm *dm = config_dm(s->config, "d4");
+
+	ck_assert_uint_eq(dm->n_freed, FREED_MAX);
+	ck_assert(dm->freed[0]->first == 0 && dm->freed[0]->end == 4096);
+	s->env.now_s += FREED_KEEP_S + 1;
+	sample_do(s, "vxassist -g data make w 3m d4");
+	sample_do(s, "vxassist -g data -f shrinkto w 2m");
+	dm = config_dm(s->config, "d4");
+	ck_assert(dm->n_freed == 1 && dm->freed[0]->first == 4096 && dm->freed[0]->end == 6144);
 }
 END_TEST
 
@@ -129,6 +157,7 @@ int main(void)
 			    VX_COUNT_OF(changes));
 	tcase_add_loop_test(all, a_forced_view_or_an_older_release_ends_a_point, 0, 2);
 	tcase_add_test(all, only_free_space_is_reclaimed);
+	tcase_add_test(all, freed_space_is_recorded_for_a_day);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

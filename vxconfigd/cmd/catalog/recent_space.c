@@ -17,6 +17,18 @@ static void space_add(struct recent_space *space, uint64_t dm_rid, const Vx__Sd 
 	PROTO_ADD(space->extent, space->count, extent);
 }
 
+static void space_add_freed(struct recent_space *space, const Vx__Dm *dm, uint64_t since_ms)
+{
+	for (size_t i = 0; i < dm->n_freed; i++) {
+		const struct recent_extent extent = { dm->rid,
+						      { dm->freed[i]->first, dm->freed[i]->end } };
+
+		if (dm->freed[i]->time_s >= since_ms / 1000) {
+			PROTO_ADD(space->extent, space->count, extent);
+		}
+	}
+}
+
 /* The disk may have had another name then. */
 static void space_add_disk(struct recent_space *space, const Vx__Config *config,
 			   const Vx__Description *backup, const Vx__Dm *then)
@@ -81,6 +93,12 @@ bool recent_space_find(const Vx__Config *config, uint64_t since_ms, struct recen
 	*out_space = (struct recent_space){ 0 };
 	for (size_t i = 0; i < config->n_sd; i++) {
 		space_add(out_space, config->sd[i]->dm_rid, config->sd[i]);
+	}
+
+	/* This node may have no backups of the time when it was down, or when another host had the
+	 * group. */
+	for (size_t i = 0; since_ms != 0 && i < config->n_dm; i++) {
+		space_add_freed(out_space, config->dm[i], since_ms);
 	}
 
 	bool is_known = since_ms == 0 || space_add_backups(out_space, config, since_ms);

@@ -18,9 +18,9 @@ struct recent_space {
 };
 
 /*
- * Adds the subdisks of the configuration. Unless since_ms is 0, it also adds those of each backup
- * on this node that was the current version at that time, or later. Returns false if the group
- * has no backup, or if one cannot be read.
+ * Adds the subdisks of the configuration. Unless since_ms is 0, it also adds the space that was
+ * freed since then, and the subdisks of each backup on this node that was the current version then
+ * or later. Returns false if the group has no backup, or if one cannot be read.
  */
 bool recent_space_find(const Vx__Config *config, uint64_t since_ms, struct recent_space *out_space);
 

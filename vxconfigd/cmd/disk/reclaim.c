@@ -20,9 +20,9 @@
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/unit.h"
+#include "vxconfigd/metadata/freed.h"
 #include "vxconfigd/metadata/record.h"
 
-#define UNDO_MS (UINT64_C(24) * 60 * 60 * 1000)
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 #define RANGE_TEXT_SIZE 42
 
@@ -225,6 +225,15 @@ static bool disk_is_named(const struct reclaim *reclaim, const Vx__Config *confi
 
 static int operands_check(const struct reclaim *reclaim, const Vx__Reply *groups)
 {
+	const char *group = reclaim->typed->group;
+	bool has_group = group[0] == '\0';
+
+	for (size_t g = 0; g < groups->n_group; g++) {
+		has_group |= catalog_is_group(groups->group[g]->config->dg, group);
+	}
+	if (!has_group) {
+		return complain(reclaim->io->err, "vxdisk", MSG_GROUP_UNKNOWN, group);
+	}
 	for (size_t i = 0; i < reclaim->typed->n_operand; i++) {
 		const char *word = reclaim->typed->operand[i];
 		bool is_known = false;
@@ -273,7 +282,8 @@ static int reclaim_named(const struct reclaim *reclaim, const Vx__Dg *dg, const 
 	const Vx__Dm *dm = config != NULL ? config_dm_rid(config, named->rid) : NULL;
 
 	if (dm != NULL) {
-		uint64_t since_ms = reclaim->takes_all ? 0 : clock_wall_ms() - UNDO_MS;
+		uint64_t since_ms =
+			reclaim->takes_all ? 0 : clock_wall_ms() - (FREED_KEEP_S * 1000);
 
 		exit_code = recent_space_find(config, since_ms, &space)
 				    ? reclaim_disk(reclaim, config, dm, &space)

@@ -113,7 +113,8 @@ static int volumes_mirror(const struct tool_io *io, const struct command *comman
 		return complain(io->err, typed->tool, MSG_DISK_MEDIA_UNKNOWN, disk, typed->group);
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (volume_needs_mirror(config, config->vol[i], dm != NULL ? dm->rid : 0)) {
+		if (!volume_reclaims(config->vol[i]) &&
+		    volume_needs_mirror(config, config->vol[i], dm != NULL ? dm->rid : 0)) {
 			int result = volume_mirror(io, command, config->vol[i]->name);
 
 			exit_code = exit_code != 0 ? exit_code : result;

@@ -197,6 +197,13 @@ static int verify_undecided(const struct tool_io *io, const struct command *comm
 	return exit_code;
 }
 
+/* verifyall leaves a volume to the node that was quicker. */
+static bool verify_is_taken(const struct command *command, const Vx__Reply *reply)
+{
+	return command_is(command, VERB_vxvol_verifyall) && reply != NULL && reply->n_message > 0 &&
+	       reply->message[0]->number == MSG_VERIFY_BUSY;
+}
+
 /* Asks for it. *out_reply is NULL if the volume is layered, and nothing was told. */
 static int verify_begin(const struct tool_io *io, const struct command *command,
 			const Vx__Request *request, Vx__Reply **out_reply)
@@ -213,7 +220,9 @@ static int verify_begin(const struct tool_io *io, const struct command *command,
 		*out_reply = NULL;
 		return 0;
 	}
-	if (reply != NULL && !verify_compares(command, reply)) {
+	if (verify_is_taken(command, reply)) {
+		exit_code = 0;
+	} else if (reply != NULL && !verify_compares(command, reply)) {
 		complain_reply(io->err, request->tool, reply);
 	}
 	*out_reply = reply;
@@ -234,7 +243,7 @@ int verify_request(const struct tool_io *io, const struct command *command, cons
 		vx__reply__free_unpacked(reply, NULL);
 		return verify_undecided(io, command, request);
 	}
-	if (exit_code != 0 || !command_changes(command) || command_is_background(command)) {
+	if (exit_code != 0 || !command_changes(command) || command_is_background(command) || verify_is_taken(command, reply)) {
 		if (reply != NULL) {
 			tool_print_lines(reply, io->out);
 			vx__reply__free_unpacked(reply, NULL);

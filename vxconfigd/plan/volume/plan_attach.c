@@ -56,6 +56,9 @@ static void attach_begin(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 {
+	if (volume_reclaims(vol)) {
+		return plan_say(work, STATE_INVALID, vol->name, "free space that vxdisk reclaim is discarding");
+	}
 	return vol->kstate == VX__KSTATE__KS_ENABLED ?
 		       plan_check_flat(work, vol) :
 		       plan_say(work, VOLUME_NOT_STARTED, vol->name);

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* V121: the space that commands have freed lately, in the records of its disks. Pure. */
+#ifndef VX_VXCONFIGD_METADATA_FREED_H
+#define VX_VXCONFIGD_METADATA_FREED_H
+
+#include "vxha.pb-c.h"
+
+#define FREED_KEEP_S (UINT64_C(24) * 60 * 60)
+#define FREED_MAX 8 /* for each disk. Beyond that the oldest two become one that covers both. */
+
+/* Records the space of each subdisk that the change removes, shortens or puts elsewhere. */
+void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
+
+#endif
