@@ -108,7 +108,8 @@ static const struct action written[] = {
 	{ "vxdisk settag,vxdisk rmtag", 1, "vxdisk settag %D %N=1; vxdisk rmtag %D %N", 0 },
 	{ "vxdisk reclaim", 1, "vxdisk {|-o all} reclaim %D", 0 },
 	{ "vxdisk resize", 1, "vxdisk resize %D {|length=7m}", 0 },
-	{ "vxdg set", 1, "vxdg set diskdetpolicy={global|global|local}", 0 },
+	{ "vxdg set", 1, "vxdg set diskdetpolicy=global", 0 },
+	{ "vxdg set", 1, "vxdg set diskdetpolicy=local", IS_RARE },
 	{ "vxdg reminor", 1, "vxdg reminor {2000|3000}", 0 },
 	/* The administrator's next step imports the group, or makes it anew. */
 	{ "vxdg deport,vxdg import", 4, "vxdg deport data", 0 },

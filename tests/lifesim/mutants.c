@@ -41,7 +41,7 @@ static const struct {
 	{ MUTANT_T23_WATCH, 1u << FAULT_twin, NULL },
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },
 	{ MUTANT_V24_RESCUE, 1u << FAULT_writes, "*@(mirror %V|vxevac)*" },
-	{ MUTANT_V37_REFUSAL, 1u << FAULT_writes, "*diskdetpolicy*" },
+	{ MUTANT_V37_REFUSAL, 1u << FAULT_writes, "*diskdetpolicy=local*" },
 	{ MUTANT_V55_PRIVATE, 1u << FAULT_outage, NULL },
 	{ MUTANT_V96_GATE, 1u << FAULT_seizure, NULL },
 	{ MUTANT_V97_FAILING, 1u << FAULT_writes, NULL },

@@ -71,7 +71,9 @@ const ProtobufCFieldDescriptor *attribute_find(const ProtobufCMessageDescriptor 
 					       const char *name)
 {
 	for (unsigned int i = 0; i < type->n_fields; i++) {
-		if (strcasecmp(name, type->fields[i].name) == 0) {
+		/* Tags are the only list of messages that a description has. */
+		if (strcasecmp(name, type->fields[i].name) == 0 &&
+		    type->fields[i].descriptor != &vx__freed__descriptor) {
 			return &type->fields[i];
 		}
 	}

@@ -10,9 +10,11 @@
 
 #include "base/errors.h"
 #include "base/id.h"
+#include "base/proto.h"
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/format/copy_image.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/resume.h"
 
 __attribute__((format(printf, 4, 5))) static int restore_fail(struct restore_write *write,
 							      const struct restore_target *target,
@@ -90,13 +92,34 @@ static int target_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_
 	return 0;
 }
 
+/* A backup lacks these, and a restore needs none of them. */
+static void config_drop_notes(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		while (config->dm[i]->n_freed > 0) {
+			proto_free(config->dm[i]->freed[--config->dm[i]->n_freed]);
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		resume_forget(config, config->vol[i]);
+		proto_free(config->vol[i]->scrub);
+		config->vol[i]->scrub = NULL;
+	}
+}
+
 /* A deport or a new view raises the version, but changes no record except the group's. */
 static bool image_has_same_records(const struct copy_image *image, const Vx__Config *config)
 {
-	Vx__Config found = *image->body->config;
+	Vx__Config *found = proto_clone(image->body->config);
 
-	found.dg = config->dg;
-	return image->change_count == 0 && config_hash(&found) == config_hash(config);
+	proto_free(found->dg);
+	found->dg = proto_clone(config->dg);
+	config_drop_notes(found);
+
+	bool is_same = image->change_count == 0 && config_hash(found) == config_hash(config);
+
+	proto_free(found);
+	return is_same;
 }
 
 static int target_read_copy(struct restore_write *write, struct restore_target *target)
