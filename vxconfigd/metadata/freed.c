@@ -52,3 +52,11 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
 		}
 	}
 }
+
+bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)
+{
+	Vx__Dm one = *a, other = *b;
+
+	one.n_freed = other.n_freed = 0;
+	return proto_equal(&one, &other);
+}

@@ -3,6 +3,8 @@
 #ifndef VX_VXCONFIGD_METADATA_FREED_H
 #define VX_VXCONFIGD_METADATA_FREED_H
 
+#include <stdbool.h>
+
 #include "vxha.pb-c.h"
 
 #define FREED_KEEP_S (UINT64_C(24) * 60 * 60)
@@ -10,5 +12,8 @@
 
 /* Records the space of each subdisk that the change removes, shortens or puts elsewhere. */
 void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
+
+/* Returns true if the two records differ in nothing but their freed space. */
+bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b);
 
 #endif

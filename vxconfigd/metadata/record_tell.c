@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/freed.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 
@@ -232,19 +233,6 @@ static void tell_record(struct tell *tell, const char *type, const char *name,
 	tell_end(tell);
 }
 
-/* The note of freed space follows from the lines of the subdisks. */
-static bool records_are_alike(enum record_kind kind, const struct record_head *a, const struct record_head *b)
-{
-	if (kind != RECORD_DM) {
-		return proto_equal(&a->base, &b->base);
-	}
-
-	Vx__Dm one = *(const Vx__Dm *)a, other = *(const Vx__Dm *)b;
-
-	one.n_freed = other.n_freed = 0;
-	return proto_equal(&one.base, &other.base);
-}
-
 static void tell_list(struct tell *tell, enum record_kind kind)
 {
 	static const Vx__Config none = VX__CONFIG__INIT;
@@ -263,7 +251,7 @@ static void tell_list(struct tell *tell, enum record_kind kind)
 			tell_record(tell, tell_type[kind], b->name, NULL, &b->base);
 			j++;
 		} else {
-			if (!records_are_alike(kind, a, b)) {
+			if (kind == RECORD_DM ? !disks_are_alike((const Vx__Dm *)a, (const Vx__Dm *)b) : !proto_equal(&a->base, &b->base)) {
 				tell_record(tell, tell_type[kind], b->name, &a->base, &b->base);
 			}
 			i++;

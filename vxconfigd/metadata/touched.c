@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/proto.h"
+#include "vxconfigd/metadata/freed.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/revision.h"
@@ -81,7 +82,8 @@ static void touched_list(struct touched *touched, const Vx__Config *before, cons
 		bool gone = b == NULL || (a != NULL && a->rid < b->rid);
 		bool added = a == NULL || (b != NULL && b->rid < a->rid);
 
-		if (gone || added || !proto_equal(a, b)) {
+		if (gone || added ||
+		    !(kind == RECORD_DM ? disks_are_alike((const Vx__Dm *)a, (const Vx__Dm *)b) : proto_equal(a, b))) {
 			if (!added) {
 				touched_record(touched, before, kind, a);
 			}

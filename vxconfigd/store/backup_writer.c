@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "vxconfigd/describe/backup_file.h"
+#include "vxconfigd/metadata/freed.h"
 #include "vxconfigd/metadata/record.h"
 
 #define KEPT_MAX 8 /* versions from before a removal that wait in memory for their write */
@@ -196,6 +197,21 @@ static bool delta_removes(const Vx__Config *config, const Vx__Delta *delta)
 	return delta->n_del_rid > 0;
 }
 
+static bool delta_only_removes(const Vx__Config *config, const Vx__Delta *delta)
+{
+	for (size_t i = 0; i < delta->n_put; i++) {
+		const Vx__Record *put = delta->put[i];
+		const Vx__Dm *old = put->kind_case == VX__RECORD__KIND_DM
+					    ? config_dm_rid(config, put->dm->rid)
+					    : NULL;
+
+		if (old == NULL || !disks_are_alike(old, put->dm)) {
+			return false;
+		}
+	}
+	return true;
+}
+
 /* Returns the head of the kept version, or NULL if too many wait for the file system. */
 static Vx__Description *shadow_keep(struct backup_writer *writer, struct shadow *shadow,
 				    size_t more_names)
@@ -237,7 +253,8 @@ static void shadow_note_removal(struct backup_writer *writer, struct shadow *sha
 	for (size_t i = 0; head != NULL && i < count; i++) {
 		PROTO_ADD(head->removed, head->n_removed, proto_string(name[i]));
 	}
-	shadow->removing = head != NULL && count > 0 && delta->n_put == 0;
+	shadow->removing =
+		head != NULL && count > 0 && delta_only_removes(shadow->current.config, delta);
 }
 
 static bool shadow_apply_delta(struct backup_writer *writer, struct shadow *shadow,

@@ -31,7 +31,7 @@ right 'vxdisk -e list' 'has " STATUS OS_NATIVE_NAME ATTR$" "$D1_ROW $D1_PATH -$"
 right 'vxdisk -s list' 'has "^Disk: d1$" "^dgname: dg1$" "^dgid: ." "^hostid: $" "^flags: online shared autoimport imported$"'
 also_refused 'vxdisk -sp list' 'only one of'
 also_refused 'vxdisk -o thick list' 'only alldgs'
-also 'vxdisk -o thin list' 'has "^DEVICE SIZE.mb. PHYS_ALLOC.mb. GROUP TYPE$" "^d1 160 N/A dg1 thinrclm$"'
+also 'vxdisk -o thin list' 'has "^DEVICE SIZE.mb. PHYS_ALLOC.mb. GROUP TYPE$" "^d2 160 N/A dg1 thinrclm$"'
 right 'vxdisk path' 'has "^SUBPATH DANAME DMNAME GROUP STATE$" "^$D1_PATH d1 disk01 dg1 ENABLED$"; [ "$(wc -l <<<"$OUT")" = 7 ]'
 also 'vxdisk path --nodes' 'has "^NODE " "^a d1 disk01 dg1 ENABLED$" "^b d1 disk01 dg1 ENABLED$"'
 level1 'vxdisk path' 'has "^NODE " "^b d1 disk01 dg1 ENABLED$"'
