@@ -225,6 +225,11 @@ static inline Vx__Config *sample_volume(const Vx__Config *config, uint64_t vol_r
 	part.epoch = part.seq = 0;
 	found = proto_clone(&part);
 	found->dg->maps_epoch = found->dg->maps_first = 0; /* V110: the first maps of a group set them. */
+	for (size_t i = 0; i < found->n_dm; i++) { /* V121: vxiod has no use for the freed space of a disk. */
+		while (found->dm[i]->n_freed > 0) {
+			proto_free(found->dm[i]->freed[--found->dm[i]->n_freed]);
+		}
+	}
 	touched_free(&part);
 	free(gone);
 	return found;
