@@ -288,6 +288,19 @@
 	X(V93_LENGTH, "a restore keeps the end of the snapshot") \
 	X(V100_UNDECIDED, "the mirrors of an old backup wait for a comparison or a choice") \
 	X(V118_MERGE, "the plexes of a snapshot return with its own changes undone") \
+	X(V130_ORDER, "a snapshot falls back on the plexes of its origin, not on a later restore") \
+	X(V131_PRESERVE, "a write waits until every snapshot has the old data") \
+	X(V131_RESTORE, "a restore overwrites only what the other snapshots have") \
+	X(V132_TABLE, "a copy is in the table on disk before the origin is overwritten") \
+	X(V133_LOAD, "a node reads a table that it lacks before the round runs") \
+	X(V134_VERIFY, "a read through a link is repeated if its place has changed") \
+	X(V134_ACK, "a write waits until the nodes that read know of the copy") \
+	X(V135_SWEEP, "a slot is free only if no snapshot needs it") \
+	X(V136_INVALID, "an invalid snapshot gives errors") \
+	X(V137_OWN, "a refresh also undoes what was written to the snapshot") \
+	X(V137_WRITTEN, "the end of a fill keeps the record of an application's writes") \
+	X(V138_GUARD, "a command that takes away what a link depends on is refused") \
+	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore")
 

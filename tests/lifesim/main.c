@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "tests/lifesim/draw.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/mutants.h"
 #include "tests/lifesim/story.h"
@@ -182,6 +183,7 @@ static int usage(FILE *out)
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
 	      "  --coverage    fail if an action has never succeeded\n"
+	      "  --favour      draw the actions that match this extended shell pattern more often\n"
 	      "  --verbs       print the actions, also those that are derived from the verbs\n"
 	      "  --mutant      drop a rule of base/mutant.h\n"
 	      "  --mutants     fail if dropping such a rule goes unnoticed\n"
@@ -233,6 +235,7 @@ int main(int argc, char **argv)
 		{ "first", required_argument, NULL, 'f' },
 		{ "jobs", required_argument, NULL, 'j' },
 		{ "faults", required_argument, NULL, 'k' },
+		{ "favour", required_argument, NULL, 'a' },
 		{ "mutant", required_argument, NULL, 'm' },
 		{ "trace", no_argument, NULL, 't' },
 		{ "keep-going", no_argument, NULL, 'g' },
@@ -262,6 +265,7 @@ int main(int argc, char **argv)
 		}
 		seed = letter == '1' ? runner_number(optarg) : seed;
 		world.trace |= letter == 't';
+		draw_favours = letter == 'a' ? optarg : draw_favours;
 		options.keeps_going |= letter == 'g';
 		options.needs_coverage |= letter == 'c';
 		options.searches_mutants |= letter == 'M';

@@ -16,6 +16,8 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/record.h"
 
 #define STEPS 40
 #define RUN_LIMIT_US (4000 * SECONDS)
@@ -304,6 +306,21 @@ static void check_all_copies(void)
 	}
 }
 
+static void step_collide(unsigned int fault_percent)
+{
+	bool has_links = false;
+
+	for (size_t i = 0; i < model.count; i++) {
+		has_links |= model.volume[i]->present && model.volume[i]->vol->link != NULL;
+	}
+	if (has_links && world_chance(fault_percent)) {
+		faults_schedule(world_below(6 * MS));
+	}
+	for (int i = 0; has_links && i < 3 && world_chance(60); i++) {
+		applications_collide();
+	}
+}
+
 static void story_step(struct story *story, unsigned int fault_percent)
 {
 	uint64_t kind = world_below(100);
@@ -333,6 +350,7 @@ static void story_step(struct story *story, unsigned int fault_percent)
 	} else {
 		thread_sleep(world_below(45 * SECONDS));
 	}
+	step_collide(fault_percent);
 	if (world_chance(25)) {
 		check_all_copies();
 	}
@@ -409,6 +427,28 @@ static bool volume_is_on_damaged_disk(const struct model_volume *volume)
 	return false;
 }
 
+/* Returns true if the volume shows data of one that cannot be read, or is invalid (V136). */
+static bool link_is_broken(const Vx__Config *config, const Vx__Vol *vol, uint64_t before_id)
+{
+	const Vx__Link *link = vol->link;
+
+	if (link == NULL || link->id >= before_id) {
+		return false;
+	}
+	const uint64_t needed[] = { link->source_rid, link->store_rid };
+	bool is_broken = before_id == UINT64_MAX && !link_is_valid(config, link);
+
+	for (size_t i = 0; i < VX_COUNT_OF(needed) && !is_broken; i++) {
+		const struct model_volume other = { .records = config,
+						    .vol = config_vol_rid(config, needed[i]) };
+
+		is_broken = other.vol == NULL || other.vol->kstate != VX__KSTATE__KS_ENABLED ||
+			    volume_is_on_damaged_disk(&other) ||
+			    link_is_broken(config, other.vol, link->id);
+	}
+	return is_broken;
+}
+
 /* Starts the volume. Returns true if that is refused because its plexes are on stale disks. */
 static bool end_start_needs_choice(struct host *host, const struct model_volume *volume)
 {
@@ -444,9 +484,47 @@ static void end_read_volume(struct story *story, struct model_volume *volume)
 	    copies_check(volume)) {
 		return;
 	}
-	if (error != 0 && !volume_is_on_damaged_disk(volume) && !restore_lacks_disk()) {
+	if (error != 0 && !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
+	    !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
 		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
 			   strerror(-error));
+	}
+}
+
+static bool disks_are_sound(void)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (san.disk[i].dead || san.disk[i].bad_offset != 0 || san.disk[i].refuses_writes > 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* V137: on sound disks a fill ends by itself. */
+static void end_wait_for_fill(const struct model_volume *volume)
+{
+	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
+
+	while (volume->present && volume->vol->link != NULL && !volume_is_cached(volume->vol) &&
+	       !volume->vol->link->is_paused && volume->vol->kstate == VX__KSTATE__KS_ENABLED &&
+	       disks_are_sound() && !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
+		if (world.now_us > until_us) {
+			world_fail("FILL volume %s is never filled", volume->vol->name);
+		}
+		thread_sleep(SECONDS);
+	}
+}
+
+/* V136: whatever has become of its caches, an origin can be written. */
+static void end_write_origin(struct story *story, struct model_volume *volume)
+{
+	if (volume->present && volume->vol->linked != 0 && volume->vol->link == NULL &&
+	    !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
+	    !volume_is_restoring(config_vol_rid(volume->records, volume->vol->snapshot_of)) &&
+	    application_pass(story->group.host, volume, true) == -EIO &&
+	    !faults_have(FAULT_writes)) {
+		world_fail("ORIGIN a write to %s fails because of its snapshots", volume->vol->name);
 	}
 }
 
@@ -459,6 +537,10 @@ static void story_end(struct story *story)
 	restore_choose_plexes(story->group.host, story->group.config);
 	if (!end_wait_for_redundancy(story)) {
 		return;
+	}
+	for (size_t i = 0; i < model.count; i++) {
+		end_wait_for_fill(model.volume[i]);
+		end_write_origin(story, model.volume[i]);
 	}
 	step_status(story);
 	check_all_copies();

@@ -155,6 +155,7 @@ static void control_outage(struct iod *iod, uint64_t asker, const Vx__Ipc *reque
 	struct volume *volume;
 
 	if (group != NULL) {
+		group->outage_ms = clock_ms();
 		LIST_FOREACH(volume, &group->volumes, link)
 		{
 			volume_outage(volume);

@@ -25,6 +25,7 @@
 	X(EXCLUSIVE_BLOCK, 24, USAGE, "exclusive=on and block=on exclude each other") \
 	X(FAILING_DISKS, 25, SPACE_PROTOCOL, "the failing flag") \
 	X(HEALING, 24, REATTACH_PROTOCOL, NULL) \
+	X(INSTANT_SNAPSHOTS, 25, SPACE_PROTOCOL, "an instant snapshot") \
 	X(MEND, 24, PROTOCOL_LOW, NULL) \
 	X(MIRROR_RULE, 24, SPACE_PROTOCOL, "mirror=") \
 	X(MOVES, 24, SPACE_PROTOCOL, "a move of subdisks") \

@@ -24,6 +24,7 @@ enum internal_verb {
 	INTERNAL_UNREADABLE, /* volume, first sector, length: no plex can read them (V98) */
 	INTERNAL_REWRITTEN, /* the same: they have new data */
 	/* monitor/ plans these, from what it has found out (V77, V78). */
+	INTERNAL_INSTANT,   /* the fields of a Vx__IodInstant, from vol_rid on */
 	INTERNAL_MARK,
 	INTERNAL_PROOFS,
 	INTERNAL_REATTACH,

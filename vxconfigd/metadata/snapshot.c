@@ -38,7 +38,7 @@ bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64
 {
 	/* New volumes have the highest record ids, so they are at the end of the list. */
 	for (size_t i = after->n_vol; i > 0 && after->vol[i - 1]->rid >= before->next_rid; i--) {
-		if (after->vol[i - 1]->snapshot_of == origin_rid) {
+		if (after->vol[i - 1]->snapshot_of == origin_rid && after->vol[i - 1]->link == NULL) {
 			return true;
 		}
 	}
@@ -119,6 +119,7 @@ bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__
 void snapshot_untie(Vx__Vol *vol)
 {
 	vol->snapshot_of = vol->snapshot_time_s = vol->origin_since = vol->snapshot_since = 0;
+	vol->is_instant = false;
 }
 
 void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)

@@ -59,6 +59,17 @@ static void on_reached(void *ctx, const Vx__IodReached *event)
 	internal_for_record(group, INTERNAL_REACHED, vol->rid, vol->name, operand, count);
 }
 
+static void on_instant(void *ctx, const Vx__IodInstant *event)
+{
+	const struct group *group = group_find_on_node(ctx, event->dgid);
+	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol_rid(group->config, event->vol_rid) : NULL;
+	const uint64_t operand[] = { event->need, event->first, event->last, event->source_rid };
+
+	if (vol != NULL) {
+		internal_for_record(group, INTERNAL_INSTANT, vol->rid, vol->name, operand, VX_COUNT_OF(operand));
+	}
+}
+
 /* It may be one block, or all disks of a group that nobody changes: then the master finds that most copies are gone. */
 static void event_look(struct configd *configd, const char *dgid, uint64_t vol_rid, uint64_t plex_rid)
 {
@@ -185,6 +196,7 @@ static void on_connection(void *ctx)
 
 const struct iod_ops iod_events = { .synced = on_synced,
 				    .reached = on_reached,
+				    .instant = on_instant,
 				    .connection = on_connection,
 				    .plex_error = on_plex_error,
 				    .stranded = on_stranded,

@@ -20,6 +20,7 @@
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/work/plan_sector.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
@@ -256,6 +257,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 		plan_sector_explain(&work);
 	}
 	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
+	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
 	if (error == 0 && config != NULL) {
 		plan_maps_finish(&work);
 	}
@@ -274,7 +276,8 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 /* V85: a generation may depend on a snapshot or an origin outside an excerpt. */
 static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && snapshot_first(config, vol) == NULL;
+	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && vol->linked == 0 && vol->store == NULL &&
+	       snapshot_first(config, vol) == NULL;
 }
 
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,

@@ -118,6 +118,9 @@ static int import_check_features(struct import *import, const Vx__Config *config
 		if (config->vol[i]->zeroing != 0) {
 			error = import_check_feature(import, config, FEATURE_ZEROING, "volume %s is being zeroed",
 						     config->vol[i]->name);
+		} else if (config->vol[i]->link != NULL) {
+			error = import_check_feature(import, config, FEATURE_INSTANT_SNAPSHOTS, "volume %s shows data of another one",
+						     config->vol[i]->name);
 		}
 	}
 	for (size_t i = 0; error == 0 && i < config->n_plex; i++) {

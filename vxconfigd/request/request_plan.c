@@ -12,6 +12,7 @@
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/plan/plan_event.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/disk/plan_health.h"
@@ -245,6 +246,27 @@ static int request_plan_verified(const struct request *req, const uint64_t *oper
 			     protocol_has(request_protocol(req->configd), FEATURE_SCRUB) ? &scrub : NULL, out_plan);
 }
 
+static int request_plan_instant(struct request *req, const uint64_t *operand, struct plan **out_plan)
+{
+	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
+	struct plan_env env;
+	Vx__DiskInfo **disk;
+	size_t count = request_disks(req->configd, &disk);
+	int rc;
+
+	request_plan_env(req, &env);
+	env.disk = (const Vx__DiskInfo *const *)disk;
+	env.disk_count = count;
+	event.vol_rid = operand[0];
+	event.need = (Vx__InstantNeed)operand[1];
+	event.first = operand[2];
+	event.last = operand[3];
+	event.source_rid = operand[4];
+	rc = plan_instant_event(request_base(req), &env, &event, out_plan);
+	request_disks_free(disk, count);
+	return rc;
+}
+
 static int request_plan_own(struct request *req, const struct setback *setback)
 {
 	const Vx__Request *request = req->request;
@@ -271,6 +293,9 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_REACHED:
 		rc = plan_reached(request_base(req), rid[0], rid[1], rid + 2, count > 2 ? count - 2 : 0, &plan);
+		break;
+	case INTERNAL_INSTANT:
+		rc = request_plan_instant(req, rid, &plan);
 		break;
 	case INTERNAL_COPIES:
 		req->configd->ops->disk_suspected(req->configd);

@@ -410,6 +410,7 @@ static void request_explain(struct request *req, int error, uint32_t node, const
 	} else if (error == -VX_E_MINORITY || error == -VX_E_LOST) {
 		message_add(req->reply, tool, MSG_COPIES_LOST, group, reason);
 	} else if (error == -VX_E_AGAIN && (request_is(req->request, VERB_vxassist_snapshot) ||
+					    request_is(req->request, VERB_vxsnap_refresh) ||
 					    request_is(req->request, VERB_vxsnap_make))) { /* V84 */
 		message_add(req->reply, tool, MSG_NODE_NOT_YET, group, name, reason);
 	} else if (error == -VX_E_LOCAL) {

@@ -14,6 +14,7 @@
 #include "vxconfigd/disk/disk_coverage.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
@@ -215,6 +216,7 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 	}
 	after = config_vol_rid(group->pending.after, before->rid);
 	return after == NULL || after->kstate < before->kstate || (after->exclusive && !before->exclusive) ||
+	       (after->store != NULL && before->store == NULL) ||
 	       after->restored != before->restored || strcmp(after->name, before->name) != 0;
 }
 
@@ -377,7 +379,8 @@ static void txn_check_freeze(struct txn_check *check)
 	for (size_t i = 0; group != NULL && i < group->pending.propose->n_quiesce; i++) {
 		uint64_t rid = group->pending.propose->quiesce[i];
 
-		if (snapshot_is_taken(group->config, group->pending.after, rid)) {
+		if (snapshot_is_taken(group->config, group->pending.after, rid) ||
+		    link_is_made_from(group->config, group->pending.after, rid)) {
 			PROTO_ADD(freeze.split_rid, freeze.n_split_rid, rid);
 		}
 	}

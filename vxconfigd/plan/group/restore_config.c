@@ -98,6 +98,7 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
 	}
 	description_index_free(&by_rid);
 	description_index_free(&index);
+	revive_links(config, 0);
 	error = error ?: config_check(config, out_reason);
 	if (error != 0) {
 		proto_free(config);
