@@ -108,6 +108,7 @@
 #define VX_CACHE_SLOTS_MAX (1 << 24) /* regions that one cache holds: 1 TiB, for 448 MiB of memory */
 #define VX_COW_COPIES_MAX 64	 /* regions that are being copied for one cache or link */
 #define VX_COW_FILLS_MAX 8	 /* copies in the background, of one disk group */
+#define VX_EXTENT_REGIONS_MAX (1 << 18) /* of one question for changes or holes: 16 GiB */
 #define VX_COW_BATCH_MAX 256	 /* copies that one write of a table records */
 #define VX_NBD_CLIENTS_MAX 256
 #define VX_NBD_TALKS_MAX 64  /* of them that have not chosen their export yet */

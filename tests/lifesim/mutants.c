@@ -67,6 +67,7 @@ static const struct {
 	{ MUTANT_V137_WRITTEN, 0, "*@(snapvol|refresh %I|syncresume)*" },
 	{ MUTANT_V138_GUARD, 0, "*@(cachesize|remove volume %V|shrinkby)*" },
 	{ MUTANT_V139_LAYERS, 0, "*cachesize*" },
+	{ MUTANT_V140_OWN, 0, "*@(addmir %V; vxsnap make|snapvol)*" },
 	{ MUTANT_V94_WARNING, 0, "*@(vxsnap make|vxevac)*" },
 	{ MUTANT_V95_FINISH, 1u << FAULT_interrupt, "*@(vxsnap make|refresh)*" },
 };

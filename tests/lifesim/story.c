@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/paths.h"
@@ -306,6 +307,58 @@ static void check_all_copies(void)
 	}
 }
 
+static bool output_covers(const char *output, uint64_t offset)
+{
+	for (char *at = (char *)output; *at != '\0'; at += strspn(at, "\n")) {
+		uint64_t first = strtoull(at, &at, 10), length = strtoull(at, &at, 10);
+
+		if (length == 0 || (first <= offset && offset < first + length)) {
+			return length != 0;
+		}
+	}
+	return false;
+}
+
+static bool blocks_differ(const struct model_block *a, const struct model_block *b)
+{
+	return a->known && b->known && a->maybe_count + b->maybe_count == 0 && a->stamp != b->stamp;
+}
+
+/* V140: vxsnap diff names every block in which two snapshots differed all the time. */
+static void step_diff(struct story *story)
+{
+	const struct model_volume *a = model_any(), *b = NULL;
+	static bool differs[MODEL_BLOCKS_MAX];
+	char line[128];
+
+	for (size_t i = 0; a != NULL && a->vol->snapshot_of != 0 && i < model.count; i++) {
+		const struct model_volume *other = model.volume[i];
+
+		if (other != a && other->present && other->vol->snapshot_of == a->vol->snapshot_of &&
+		    (b == NULL || world_chance(50))) {
+			b = other;
+		}
+	}
+	if (b == NULL) {
+		return;
+	}
+	const uint64_t generations = a->generation + b->generation;
+
+	for (uint32_t i = 0; i < MODEL_BLOCKS_MAX; i++) {
+		differs[i] = blocks_differ(&a->block[i], &b->block[i]);
+	}
+	snprintf(line, sizeof(line), "vxsnap -g data diff %s %s", a->vol->name, b->vol->name);
+	struct shell_job *job = shell_start(story->group.host, line);
+	bool is_valid = shell_wait(job, RETURN_LIMIT_US) == 0 &&
+			generations == a->generation + b->generation;
+
+	for (uint32_t i = 0; is_valid && i < MODEL_BLOCKS_MAX; i++) {
+		if (differs[i] && !output_covers(job->output, (uint64_t)i * VX_BLOCK)) {
+			world_fail("DIFF \"%s\" leaves out block %u", line, i);
+		}
+	}
+}
+
 static void step_collide(unsigned int fault_percent)
 {
 	bool has_links = false;
@@ -351,6 +404,7 @@ static void story_step(struct story *story, unsigned int fault_percent)
 		thread_sleep(world_below(45 * SECONDS));
 	}
 	step_collide(fault_percent);
+	step_diff(story);
 	if (world_chance(25)) {
 		check_all_copies();
 	}

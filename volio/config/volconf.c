@@ -494,6 +494,8 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->zeroing = vol->layered ? 0 : vol->zeroing;
 	conf->has_block_device = vol->block;
 	conf->is_snapshot = vol->snapshot_of != 0;
+	conf->snapshot = (struct volconf_snapshot){ vol->snapshot_of, vol->origin_since, vol->snapshot_since,
+						    (vol->common_len ?: vol->len) * VX_SECTOR };
 	snprintf(conf->permissions.user, sizeof(conf->permissions.user), "%s", vol->user);
 	snprintf(conf->permissions.group, sizeof(conf->permissions.group), "%s", vol->group);
 	conf->permissions.mode = vol->mode != 0 ? vol->mode & 0777 : 0600;

@@ -66,6 +66,12 @@ struct volconf_link {
 	} base;
 };
 
+/* V85, V140: a generation of 0 has ended. All zeroes: the volume is no snapshot. */
+struct volconf_snapshot {
+	uint64_t origin, origin_since, own_since;
+	uint64_t common_length; /* The two may differ anywhere from here on. */
+};
+
 /* Of a cache or a map volume. All zeroes: it is neither. */
 struct volconf_store {
 	uint64_t id;
@@ -118,6 +124,7 @@ struct volconf {
 	bool has_link, is_cached;
 	struct volconf_link link;   /* main thread */
 	struct volconf_store store; /* main thread */
+	struct volconf_snapshot snapshot; /* main thread */
 };
 
 /* Bytes that are all listed as unreadable, or all not. */

@@ -467,6 +467,7 @@ static void load_apply(struct gather *gather)
 			entry->volume->conf->is_snapshot = entry->conf->is_snapshot;
 			entry->volume->conf->permissions = entry->conf->permissions;
 			entry->volume->conf->link = entry->conf->link;
+			entry->volume->conf->snapshot = entry->conf->snapshot;
 			entry->volume->conf->store = entry->conf->store;
 			break;
 		case LOAD_CREATE:

@@ -9,6 +9,7 @@
  *   trouble.c      what follows from their errors (V136)
  *   fill.c         the copies in the background (V137)
  *   store.c        the tables on disk (V132)
+ *   extents.c      changes and holes, for backups (V140)
  *   instant_io.c   the transfers of all of them
  */
 #ifndef VX_VOLIO_INSTANT_CONTEXT_H
@@ -192,6 +193,8 @@ void round_restart(struct instant *instant);
 /* Enters the next phase if its time has come. */
 void round_advance(struct instant *instant);
 void round_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind);
+/* V134: returns true if this node may read through the links now. It sees to it that it may soon. */
+bool round_admits_read(struct instant *instant);
 void round_deliver_own(struct instant *instant);
 /* The coordinator has committed store->batch. */
 void round_announce(struct store *store);

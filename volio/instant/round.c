@@ -253,6 +253,15 @@ void round_advance(struct instant *instant)
 
 /* ---- changes of a table (V134) ---- */
 
+bool round_admits_read(struct instant *instant)
+{
+	instant->read_ms = clock_ms() ?: 1;
+	if (instant_is_running(instant) && (instant->round.readers & instant->round.self) == 0) {
+		round_restart(instant);
+	}
+	return instant_is_running(instant);
+}
+
 /* The coordinator and this node have a change before they learn of anything else. */
 static void store_stabilize(struct store *store)
 {

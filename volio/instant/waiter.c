@@ -139,9 +139,7 @@ static void read_run(struct waiter *waiter)
 	struct instant *instant = waiter->instant;
 	struct cow_place place = { 0 };
 
-	instant->read_ms = clock_ms() ?: 1;
-	if ((instant->round.readers & instant->round.self) == 0) {
-		round_restart(instant);
+	if (!round_admits_read(instant)) {
 		return;
 	}
 	uint64_t length = waiter_locate(waiter, VX_IO_BYTES, &place);

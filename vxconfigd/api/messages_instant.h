@@ -20,6 +20,7 @@
 	  "Volume %s: its data is needed, but node %s can access none of its up-to-date plexes; nothing was changed") \
 	X(INSTANT_LOSES, 1911, BUSY, "Volume %s: would become invalid, because it shows data that this changes; -f accepts that") \
 	X(INSTANT_LENGTH, 1912, INVAL, "Volume %s: must be as long as volume %s (vxassist -g %s %s %s %llu)") \
+	X(INSTANT_DIFF, 1913, INVAL, "Volumes %s and %s: cannot be compared: %s") \
 	X(INSTANT_PAUSED, 1910, BUSY, "Volume %s: is not being filled: %s")
 /* clang-format on */
 

@@ -167,11 +167,11 @@ int reader_begin(struct description_reader *reader, const char *type, const char
 
 static int reader_mark(struct description_reader *reader, const char *key, ptrdiff_t bit)
 {
-	if (bits_get(reader->given, bit)) {
+	if (bits_get(reader->given, (uint32_t)bit)) {
 		return reader_fail(reader, "%s %s: %s is given twice", item_type(reader->item),
 				   described_name(reader->item), key);
 	}
-	bits_put(reader->given, bit, true);
+	bits_put(reader->given, (uint32_t)bit, true);
 	return 0;
 }
 

@@ -25,6 +25,7 @@
 #include "vxconfigd/cmd/snapshot/print_snapshot.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/snapshot/snapshot_diff.h"
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 #include "vxconfigd/cmd/snapshot/source_probe.h"
 #include "vxconfigd/metadata/instant.h"
@@ -557,6 +558,8 @@ static int verb_run(const struct run *run)
 		return verb_refresh(run);
 	case VERB_vxsnap_restore:
 		return verb_restore(run);
+	case VERB_vxsnap_diff:
+		return snapshot_diff(run->io, run->command);
 	case VERB_vxsnap_syncwait:
 		return verb_sync_wait(run);
 	case VERB_vxsnap_dis:

@@ -26,6 +26,7 @@ static const struct tool_example vxsnap_examples[] = {
 	  "vxsnap -g data make source=db/newvol=db-snap source=wal/newvol=wal-snap" },
 	{ "bring the snapshot up to date; only the changes are copied",
 	  "vxsnap -g data refresh snap1" },
+	{ "the bytes that an incremental backup must read", "vxsnap -g data diff snap0 snap1" },
 	{ "set the volume back; refused while it is open on any node",
 	  "vxsnap -g data restore vol1 source=snap1" },
 	EXAMPLE_ROW_END,
