@@ -498,6 +498,7 @@ static bool link_is_broken(const Vx__Config *config, const Vx__Vol *vol, uint64_
 
 		is_broken = other.vol == NULL || other.vol->kstate != VX__KSTATE__KS_ENABLED ||
 			    volume_is_on_damaged_disk(&other) ||
+			    (!volume_is_cached(other.vol) && copies_tally(&other).sources == 0) ||
 			    link_is_broken(config, other.vol, link->id);
 	}
 	return is_broken;

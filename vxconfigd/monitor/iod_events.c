@@ -61,12 +61,19 @@ static void on_reached(void *ctx, const Vx__IodReached *event)
 
 static void on_instant(void *ctx, const Vx__IodInstant *event)
 {
+	static const char *const what[] = {
+		[VX__INSTANT_NEED__INSTANT_FORMATTED] = "formatted", [VX__INSTANT_NEED__INSTANT_GROW] = "nearly full",
+		[VX__INSTANT_NEED__INSTANT_FULL] = "full",	     [VX__INSTANT_NEED__INSTANT_OVERFLOW] = "still full",
+		[VX__INSTANT_NEED__INSTANT_FAILED] = "a copy failed", [VX__INSTANT_NEED__INSTANT_FILLED] = "filled",
+	};
+	char subject[2 * VX_NAME_MAX];
 	const struct group *group = group_find_on_node(ctx, event->dgid);
 	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol_rid(group->config, event->vol_rid) : NULL;
 	const uint64_t operand[] = { event->need, event->first, event->last, event->source_rid };
 
-	if (vol != NULL) {
-		internal_for_record(group, INTERNAL_INSTANT, vol->rid, vol->name, operand, VX_COUNT_OF(operand));
+	if (vol != NULL && (size_t)event->need < VX_COUNT_OF(what)) {
+		snprintf(subject, sizeof(subject), "%s (%s)", vol->name, what[event->need]);
+		internal_for_record(group, INTERNAL_INSTANT, vol->rid, subject, operand, VX_COUNT_OF(operand));
 	}
 }
 

@@ -379,7 +379,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 		mark_new_places(&guard, placed);
 		for (size_t i = 0; i < after->n_vol; i++) {
 			if (placed[i]) {
-				warn_of_shared_disk(&guard, after->vol[i]);
+				warn_of_shared_disk(&guard, volume_whole(after, after->vol[i]));
 			}
 		}
 	}

@@ -69,31 +69,41 @@ void plan_store_format(struct plan_work *work, Vx__Vol *vol)
 	vol->store->is_formatted = false;
 }
 
-/* Lists the accessible disks of the volume's data. Returns how many mirrors that has. */
+static void layout_add_disk(struct layout *layout, uint64_t dm_rid)
+{
+	size_t at = 0;
+
+	while (at < layout->disk_count && layout->disk[at] != dm_rid) {
+		at++;
+	}
+	layout->disk[at] = dm_rid;
+	layout->disk_count = MAX(layout->disk_count, at + 1);
+}
+
+/* Lists the disks of the volume's accessible, up-to-date plexes. Returns how many these are. */
 static unsigned int volume_list_disks(const struct plan_work *work, const Vx__Vol *whole,
 				      struct layout *layout)
 {
 	const Vx__Config *config = work->after;
-	bool is_used[VX_DISKS_MAX], is_listed[VX_DISKS_MAX] = { false };
-	size_t mirrors = 1;
+	const Vx__Vol *counted = config_subvolume(config, whole, 0) ?: whole;
+	unsigned int mirrors = 0;
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *vol = config->vol[i];
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
-		if (vol != whole && vol->upper_rid != whole->rid) {
+		if (vol == NULL || volume_whole(config, vol) != whole || !plex_is_complete(vol, plex) ||
+		    plex->snapshot || plan_disk_missed(work, plex) != NULL) {
 			continue;
 		}
-		mirrors = MAX(mirrors, volume_others(config, vol, NULL));
-		volume_data_disks(config, vol, is_used);
-		for (size_t k = 0; k < config->n_dm; k++) {
-			if (is_used[k] && !is_listed[k] &&
-			    plan_disk_by_id(work, config->dm[k]->diskid) != NULL) {
-				is_listed[k] = true;
-				layout->disk[layout->disk_count++] = config->dm[k]->rid;
+		mirrors += vol == counted;
+		for (size_t k = 0; k < config->n_sd; k++) {
+			if (config->sd[k]->plex_rid == plex->rid) {
+				layout_add_disk(layout, config->sd[k]->dm_rid);
 			}
 		}
 	}
-	return (unsigned int)MIN(mirrors, MAP_MIRRORS_MAX);
+	return MAX(1, MIN(mirrors, MAP_MIRRORS_MAX));
 }
 
 /* The volume is of no use without its map, so that has as many mirrors, on its disks if possible. */
@@ -114,6 +124,14 @@ int plan_link_add_map(struct plan_work *work, Vx__Vol *vol)
 			return error;
 		}
 		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
+	}
+	while (error != 0 && layout.mirrors > 1) { /* A restore may be urgent. */
+		layout.mirrors--;
+		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
+		if (error == 0) {
+			plan_warn(work, "until volume %s is filled, it depends on a map with only %u mirror%s",
+				  vol->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
+		}
 	}
 	if (error != 0) {
 		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len, reason);
