@@ -270,6 +270,13 @@
 	X(D43_QUORUM, "an owner without half of the copies reads no mirror") \
 	X(D43_WAIT, "a new owner waits until the former one must have stopped") \
 	X(D48_REFUSAL, "a copy on a disk that refuses writes counts as inaccessible") \
+	X(D50_KEEP, "a takeover leaves the labels of moving disks alone") \
+	X(D51_IDENTITY, "a moved volume still reads its logs") \
+	X(D52_TRUST, "change maps stay trusted in another group") \
+	X(D53_LASTED, "a snapshot that returns is copied in full unless both maps have lasted") \
+	X(T25_FINISH, "the master finishes a move between groups") \
+	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
+	X(T27_PROOF, "a move is undone only if all labels name the source") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \

@@ -137,6 +137,9 @@ static const struct action written[] = {
 	{ "vxdg set", 1, "vxdg set diskdetpolicy=global", 0 },
 	{ "vxdg set", 1, "vxdg set diskdetpolicy=local", IS_RARE },
 	{ "vxdg reminor", 1, "vxdg reminor {2000|3000}", 0 },
+	/* This story knows one group. moves.c plays these verbs. */
+	{ "vxdg split,vxdg move,vxdg join,vxdg recover", 1,
+	  "-vxdg --dry-run -o expand split data other {%V|%D}; vxdg recover data", 0 },
 	/* The administrator's next step imports the group, or makes it anew. */
 	{ "vxdg deport,vxdg import", 4, "vxdg deport data", 0 },
 	{ "vxdg destroy,vxdg init", 1, "vxdg {|--dry-run|--dry-run} destroy data", ENDS_GROUP },

@@ -9,6 +9,7 @@
 #include "base/mutant.h"
 #include "tests/lifesim/draw.h"
 #include "tests/lifesim/faults.h"
+#include "tests/lifesim/estate.h"
 
 #define SEARCH_SEEDS 1000
 
@@ -22,6 +23,8 @@ static const struct mutation {
 	LIFE_MUTANTS(MUTATION_ROW)
 #undef MUTATION_ROW
 };
+
+static const char MOVES[] = "the story of moves, in place of a pattern of actions";
 
 /* The faults and the actions under which a mutation shows soonest. */
 static const struct {
@@ -37,6 +40,13 @@ static const struct {
 	{ MUTANT_D43_WAIT, 1u << FAULT_seizure, NULL },
 	{ MUTANT_D48_REFUSAL, 1u << FAULT_writes, NULL },
 	{ MUTANT_D44_GUARD, 1u << FAULT_seizure, NULL },
+	{ MUTANT_D50_KEEP, 1u << FAULT_blackout, MOVES },
+	{ MUTANT_D51_IDENTITY, 0, MOVES },
+	{ MUTANT_D52_TRUST, 0, MOVES },
+	{ MUTANT_D53_LASTED, 0, MOVES },
+	{ MUTANT_T25_FINISH, 1u << FAULT_interrupt, MOVES },
+	{ MUTANT_T26_FROZEN, 1u << FAULT_interrupt, MOVES },
+	{ MUTANT_T27_PROOF, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T22_NEWEST, 1u << FAULT_handover, NULL },
 	{ MUTANT_T23_WATCH, 1u << FAULT_twin, NULL },
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },
@@ -83,6 +93,7 @@ bool mutant_choose(const char *name, uint32_t *out_kinds)
 		if (focus[i].mutant == vx_mutant) {
 			*out_kinds = focus[i].kinds;
 			draw_favours = focus[i].favours;
+			estate.is_played = draw_favours == MOVES;
 		}
 	}
 	return vx_mutant != MUTANT_NONE;

@@ -19,6 +19,8 @@
 #include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
+#include "tests/lifesim/estate.h"
+#include "tests/lifesim/moves.h"
 
 #define STEPS 40
 #define RUN_LIMIT_US (4000 * SECONDS)
@@ -334,7 +336,8 @@ static void step_diff(struct story *story)
 	for (size_t i = 0; a != NULL && a->vol->snapshot_of != 0 && i < model.count; i++) {
 		const struct model_volume *other = model.volume[i];
 
-		if (other != a && other->present && other->vol->snapshot_of == a->vol->snapshot_of &&
+		if (other != a && other->present &&
+		    other->vol->snapshot_of == a->vol->snapshot_of &&
 		    (b == NULL || world_chance(50))) {
 			b = other;
 		}
@@ -549,7 +552,8 @@ static void end_read_volume(struct story *story, struct model_volume *volume)
 static bool disks_are_sound(void)
 {
 	for (unsigned int i = 0; i < san.disk_count; i++) {
-		if (san.disk[i].dead || san.disk[i].bad_offset != 0 || san.disk[i].refuses_writes > 0) {
+		if (san.disk[i].dead || san.disk[i].bad_offset != 0 ||
+		    san.disk[i].refuses_writes > 0) {
 			return false;
 		}
 	}
@@ -579,7 +583,8 @@ static void end_write_origin(struct story *story, struct model_volume *volume)
 	    !volume_is_restoring(config_vol_rid(volume->records, volume->vol->snapshot_of)) &&
 	    application_pass(story->group.host, volume, true) == -EIO &&
 	    !faults_have(FAULT_writes)) {
-		world_fail("ORIGIN a write to %s fails because of its snapshots", volume->vol->name);
+		world_fail("ORIGIN a write to %s fails because of its snapshots",
+			   volume->vol->name);
 	}
 }
 
@@ -632,6 +637,10 @@ static int story_main(void *ctx)
 	unsigned int fault_percent = 3 + (unsigned int)world_below(15);
 
 	story_set_up();
+	if (estate.is_played) {
+		moves_play();
+		return 0;
+	}
 	if (!group_init(host_any(), story->prefers_shared ? "-s" : "")) {
 		world_fail("SETUP vxdg init has failed");
 	}
@@ -647,13 +656,15 @@ void story_run(uint32_t kinds, struct story_tally *tally)
 {
 	struct story story = { .tally = tally, .prefers_shared = world_chance(60) };
 
+	kinds &= estate.is_played ? MOVES_FAULTS : UINT32_MAX;
 	/* A run with a few kinds of faults goes deeper into each. */
 	while (faults.kinds == 0 && kinds != 0) {
 		faults.kinds = kinds & (uint32_t)world_below(UINT32_MAX);
 		faults.kinds &= world_chance(50) ? (uint32_t)world_below(UINT32_MAX) : UINT32_MAX;
 	}
-	san_create(3 + (unsigned int)world_below(DISKS_MAX - 2));
-	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1), "relocation_delay_s = 20\n");
+	san_create(estate.is_played ? DISKS_MAX : 3 + (unsigned int)world_below(DISKS_MAX - 2));
+	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1),
+		     estate.is_played ? "hot_relocation = no\n" : "relocation_delay_s = 20\n");
 
 	const struct process *administrator =
 		process_start(NULL, "administrator", story_main, &story);

@@ -484,6 +484,9 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	snprintf(conf->name, sizeof(conf->name), "%s", vol->name);
 	conf->uses = 1;
 	conf->rid = vol->rid;
+	snprintf(conf->log_dgid, sizeof(conf->log_dgid), "%s",
+		 vol->log_identity != NULL ? vol->log_identity->dgid : conf->dgid);
+	conf->log_rid = vol->log_identity != NULL ? vol->log_identity->rid : vol->rid;
 	conf->length = vol->len * VX_SECTOR;
 	conf->minor = vol->minor;
 	conf->is_new =

@@ -95,6 +95,8 @@ struct volconf {
 	uint64_t zeroing; /* V91: its resync writes zeroes to all plexes, and reports this number; 0: it copies */
 	bool reclaims; /* V121: that resync only discards */
 	bool has_block_device; /* V47 */
+	char log_dgid[128];    /* D51: the blocks of its logs carry this group id ... */
+	uint64_t log_rid;      /* ... and this record id */
 	bool is_snapshot;      /* V103 */
 	struct volconf_permissions permissions;
 	bool layered;	       /* V53: the columns of its plex are subvolumes; it has no disks */

@@ -18,6 +18,7 @@
 #include "vxconfigd/api/messages_print.h"
 #include "vxconfigd/api/messages_private.h"
 #include "vxconfigd/api/messages_restore.h"
+#include "vxconfigd/api/messages_transit.h"
 #include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
 
@@ -30,6 +31,7 @@
 	VOLUME_MESSAGES(X) \
 	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \
+	TRANSIT_MESSAGES(X) \
 	PRIVATE_MESSAGES(X) \
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \

@@ -78,6 +78,9 @@ static int check_group(const Vx__Config *config, char *out_reason)
 	if (config->n_outcome > VX_OUTCOMES_MAX) {
 		return bad(out_reason, "disk group %s: too many outcomes", dg->name);
 	}
+	if (dg->transit != NULL && check_enums(&dg->transit->base, dg->name, out_reason) != 0) {
+		return -VX_E_INVAL;
+	}
 	return check_enums(&dg->base, dg->name, out_reason);
 }
 
@@ -264,7 +267,11 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	if (vol->kstate == VX__KSTATE__KS_ENABLED && count.good == 0 && !volume_is_cached(vol)) {
 		return bad(out_reason, "volume %s: is started and has no active plex", vol->name);
 	}
-	if (vol->snapshot_of == vol->rid || (vol->snapshot_of > vol->rid && !vol->is_instant)) {
+	/* D53: an origin that comes from another group gets a new record id. */
+	const Vx__Vol *origin = vol->snapshot_of > vol->rid ? config_vol_rid(config, vol->snapshot_of) : NULL;
+
+	if (vol->snapshot_of == vol->rid ||
+	    (vol->snapshot_of > vol->rid && !vol->is_instant && (origin == NULL || origin->log_identity == NULL))) {
 		return bad(out_reason, "volume %s: is a snapshot of a volume that is not older", vol->name);
 	}
 	if (text_is_set(vol->mirror_across) && !record_name_valid(vol->mirror_across)) {

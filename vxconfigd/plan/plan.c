@@ -13,6 +13,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "base/text.h"
+#include "vxconfigd/metadata/parcel.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/snapshot.h"
@@ -183,6 +184,12 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 	if (config_check(work->after, reason) != 0) {
 		return plan_say(work, INTERNAL, reason);
 	}
+
+	const char *clash = work->after->parcel != NULL ? parcel_find_clash(work->after->parcel, work->after) : NULL;
+
+	if (clash != NULL && plan->kind == VX__TXN_KIND__TXN_CHANGE) { /* T26 */
+		return plan_say(work, NAME_EXISTS, clash, plan_group_name(work));
+	}
 	if (plan->kind == VX__TXN_KIND__TXN_IMPORT) {
 		plan->config = work->after;
 		work->after = NULL;
@@ -304,7 +311,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 {
 	const struct verb *verb = request_verb(request);
 	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
-	struct touched named = { .all = config == NULL || env->setback.count > 0 ||
+	struct touched named = { .all = config == NULL || config->parcel != NULL || env->setback.count > 0 ||
 					verb == NULL || !verb->is_confined };
 	Vx__Config excerpt;
 	int error;

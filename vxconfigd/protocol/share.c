@@ -14,7 +14,7 @@
 
 bool share_allows(const Vx__Request *request)
 {
-	if (request_flags(request).dry_run) {
+	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_TRANSIT) {
 		return false;
 	}
 	/* A snapshot freezes file systems and merges logs, which no other change is to wait for or disturb. */

@@ -179,6 +179,13 @@ static void judge_group(struct judge *judge, const struct json_object *group)
 {
 	const char *name = fact_text(group, "name");
 
+	if (fact_text(group, "moving_to")[0] != '\0') {
+		problem(judge, WARNING, "group.moving", group,
+			"Disk group %s has a pending move from %s to %s, whose volumes are "
+			"stopped.",
+			name, fact_text(group, "moving_from"), fact_text(group, "moving_to"));
+		remedy(judge, "vxdg recover %s", name);
+	}
 	if (!fact_is(group, "state", "disabled")) {
 		return;
 	}

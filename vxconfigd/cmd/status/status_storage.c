@@ -137,6 +137,10 @@ static void add_group(struct json_object *list, const struct storage *storage)
 	json_add_text(group, "state",
 		      strcmp(storage->info->state, "disabled") == 0 ? "disabled" : "enabled");
 	json_add_text(group, "reason", storage->info->reason);
+	if (config->dg->transit != NULL) {
+		json_add_text(group, "moving_from", config->dg->transit->source);
+		json_add_text(group, "moving_to", config->dg->transit->target);
+	}
 	json_add_text(group, "activation", word_activation(storage->info->activation));
 	json_add_number(group, "size_bytes", size * VX_SECTOR);
 	json_add_number(group, "free_bytes", unused * VX_SECTOR);

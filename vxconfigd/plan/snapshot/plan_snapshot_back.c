@@ -17,6 +17,7 @@
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
+#include "vxconfigd/metadata/apart.h"
 
 /* origin_name, unless it is NULL, must be the name of the snapshot's origin. */
 static int snapshot_find(struct plan_work *work, const char *name, const char *origin_name,
@@ -295,6 +296,10 @@ int plan_snapshot_clear(struct plan_work *work)
 
 		if (vol != NULL && vol->link != NULL) {
 			error = plan_instant_dissociate(work, vol);
+			continue;
+		}
+		if (vol != NULL && vol->apart != NULL) { /* D53 */
+			apart_forget(vol);
 			continue;
 		}
 		error = snapshot_find(work, work->request->operand[i], NULL, &vol);
