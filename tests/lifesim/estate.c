@@ -2,7 +2,6 @@
 /* The model of the story of moves. */
 #include "tests/lifesim/estate.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <string.h>
 
@@ -53,8 +52,8 @@ static void disk_check(const Vx__Config *config, const Vx__Dm *dm)
 			   dm->name, label.group);
 	}
 	for (size_t i = 0; newest[i] != NULL; i++) {
-		if (newest[i] != config && !is_dissolving(newest[i]) &&
-		    config_dm_disk(newest[i], dm->diskid) != NULL) {
+		if (strcmp(newest[i]->dg->dgid, config->dg->dgid) != 0 &&
+		    !is_dissolving(newest[i]) && config_dm_disk(newest[i], dm->diskid) != NULL) {
 			world_fail("ONE groups %s and %s both have disk %s", config->dg->name,
 				   newest[i]->dg->name, dm->name);
 		}
@@ -79,10 +78,9 @@ void estate_observe(const Vx__Ipc *msg)
 		return;
 	}
 	*known = proto_clone(config);
-	assert(*known != NULL);
 	for (size_t i = 0; i < config->n_dm && !is_dissolving(config); i++) {
 		if (!config->dm[i]->removed) {
-			disk_check(*known, config->dm[i]);
+			disk_check(config, config->dm[i]);
 		}
 	}
 }

@@ -55,8 +55,8 @@ hit() {	# hit ACTION TYPIST
 }
 
 row() {	# row OPERATION POINT[:N] ACTION
-	local from=$GROUP to=side words="split $GROUP side guest" undo="join side $GROUP" armed typist home epoch=0
-	[ "$1" = split ] || from=side to=$GROUP words=$undo undo="split $GROUP side guest"
+	local from=$GROUP to=side typed="split $GROUP side guest" undo="join side $GROUP" armed typist home epoch=0
+	[ "$1" = split ] || from=side to=$GROUP typed=$undo undo="split $GROUP side guest"
 	# shellcheck disable=SC2086 # words
 	[ "$(home_of_guest)" = "$from" ] || check "guest goes to $from" on a vxdg $undo
 	armed=$(master_node) typist=$(slave_nodes | tail -n 1)
@@ -65,7 +65,7 @@ row() {	# row OPERATION POINT[:N] ACTION
 	case $3 in power | all) epoch=$(epoch_of a) ;; esac
 	check "$2 is armed" arm "$2" "$armed"
 	# shellcheck disable=SC2086 # words
-	command_begin "$typist" vxdg $words
+	command_begin "$typist" vxdg $typed
 	wait_for 60 "vxconfigd comes there" has_stopped "$armed"
 	check "$3 on $STOPPED" hit "$3" "$typist"
 	wait_for 150 "all nodes are members" eval "all_back && [ \"\$(epoch_of a)\" -gt $epoch ]"

@@ -26,7 +26,7 @@ static const struct tool_option vxdg_options[] = {
 	{ 't', "temporary", NULL, OPTION_FLAG, "import: the next boot does not import the private group" },
 	{ 'h', "host", "HOSTID", OPTION_FLAG, "deport: lock the group for that host" },
 	{ 'T', "group-version", "VERSION", OPTION_LOCAL, "init, upgrade: the group's version, which must be 1" },
-	OPTION_ROW_WORDS("import: degraded, selectcp=DISK; split, move: expand; more in vxdg(8)"),
+	OPTION_ROW_WORDS("import: degraded; split, move: expand; and more in vxdg(8)"),
 	OPTION_ROW_DRY_RUN(0),
 	OPTION_ROW_QUIET,
 	OPTION_ROW_JSON,
