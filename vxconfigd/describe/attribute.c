@@ -97,8 +97,9 @@ bool attribute_is_link(const ProtobufCFieldDescriptor *field)
 bool attribute_is_ignored(const char *name)
 {
 	static const char *const ignored[] = {
-		"putil0",  "putil1",	 "putil2", "tutil0",   "tutil1",    "tutil2",	  "fstype",
-		"compact", "contig_len", "sd_num", "plex_num", "writeback", "update_tid", "comment",
+		"putil0",     "putil1",	 "putil2",	"tutil0",  "tutil1",   "tutil2",
+		"fstype",     "compact", "contig_len",	"sd_num",  "plex_num", "writeback",
+		"update_tid", "comment", "dcoregionsz", "restore",
 	};
 
 	return word_is_listed(name, ignored, VX_COUNT_OF(ignored));
@@ -171,7 +172,8 @@ static void tag_write(const char *name, const Vx__Tag *tag, FILE *out)
 	free(text);
 }
 
-/* V138: a description only says that the plexes lack data. What it makes of that is an invalid link. */
+/* V138: a description only says that the plexes lack data. What it makes of that is an invalid
+ * link. */
 static void link_write_kind(const char *name, const Vx__Link *link, FILE *out)
 {
 	if (link != NULL) {
