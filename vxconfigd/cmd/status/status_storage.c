@@ -2,6 +2,7 @@
 /* The groups, disks and volumes of the model. */
 #include <sys/param.h>
 
+#include "base/cow_size.h"
 #include "base/sector_ranges.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -346,6 +347,7 @@ static void mark_failed_volumes(const struct storage *storage)
 		const struct volume_sum *sum = &storage->volume[i];
 
 		if (config->vol[i]->kstate != VX__KSTATE__KS_DISABLED &&
+		    !volume_is_cached(config->vol[i]) &&
 		    (config->vol[i]->layered ? sum->column_failed : !sum->readable)) {
 			json_add_text(sum->json, "state", "failed");
 		}
