@@ -15,8 +15,7 @@ static const char *const verbs[] = {
 	[INTERNAL_RELOCATE] = "relocate",   [INTERNAL_FINISH] = "finishsnapshot",
 	[INTERNAL_FAILING] = "failing",	    [INTERNAL_UNREADABLE] = "unreadable",
 	[INTERNAL_REWRITTEN] = "rewritten", [INTERNAL_MAPS] = "convertlogs",
-	[INTERNAL_REACHED] = "reached",	    [INTERNAL_INSTANT] = "instant",
-	[INTERNAL_TRANSIT] = "finishmove",
+	[INTERNAL_REACHED] = "reached",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

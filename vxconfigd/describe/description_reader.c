@@ -8,7 +8,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/bits.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -17,9 +16,9 @@
 #include "vxconfigd/describe/description.h"
 
 /* The bits of description_reader.given that stand for no field of the record. */
-#define GIVEN_OWNER 127
-#define GIVEN_DISK 126
-#define GIVEN_HEAD 112 /* and up: the fields of a backup's version */
+#define GIVEN_OWNER 63
+#define GIVEN_DISK 62
+#define GIVEN_HEAD 48 /* and up: the fields of a backup's version */
 
 int reader_fail(struct description_reader *reader, const char *format, ...)
 {
@@ -112,7 +111,7 @@ static bool reader_was_given(const struct description_reader *reader, const char
 {
 	const ProtobufCMessageDescriptor *type = item_message(reader->item)->descriptor;
 
-	return bits_get(reader->given, (uint32_t)(attribute_find(type, name) - type->fields));
+	return (reader->given >> (attribute_find(type, name) - type->fields) & 1) != 0;
 }
 
 /* A subdisk says where data lies, so no part of its place has a default. */
@@ -158,7 +157,7 @@ int reader_begin(struct description_reader *reader, const char *type, const char
 		reader->description = PROTO_NEW(vx__description, Vx__Description);
 	}
 	PROTO_ADD(reader->description->item, reader->description->n_item, reader->item);
-	memset(reader->given, 0, sizeof(reader->given));
+	reader->given = 0;
 	reader->listed = 0;
 	return 0;
 }
@@ -167,11 +166,11 @@ int reader_begin(struct description_reader *reader, const char *type, const char
 
 static int reader_mark(struct description_reader *reader, const char *key, ptrdiff_t bit)
 {
-	if (bits_get(reader->given, (uint32_t)bit)) {
+	if ((reader->given >> bit & 1) != 0) {
 		return reader_fail(reader, "%s %s: %s is given twice", item_type(reader->item),
 				   described_name(reader->item), key);
 	}
-	bits_put(reader->given, (uint32_t)bit, true);
+	reader->given |= UINT64_C(1) << bit;
 	return 0;
 }
 
