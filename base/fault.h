@@ -46,6 +46,12 @@
 	X(R9_RESUME, vxclustd, member, "step resume does not begin") \
 	X(C1_WINDOW, vxiod, member, "a window is copied; the other nodes are not told") \
 	X(C2_DONE, vxiod, member, "a copy has ended; that is not reported") \
+	X(W1_COPIED, vxiod, master, "old data is copied; the header of the table is not written") \
+	X(W2_INTENT, vxiod, master, "the copies and the header are flushed; the table is not written") \
+	X(W3_RECORDED, vxiod, master, "the table is written; the other nodes are not told") \
+	X(M1_LABEL, vxconfigd, master, "one label has passed to the target of a move") \
+	X(M2_DISSOLVED, vxconfigd, master, "a join has written all labels; the source is still there") \
+	X(M3_TAKEN, vxconfigd, master, "the target of a move has written the labels, and no copy") \
 	X(I1_LOCKED, vxconfigd, master, "an import has written the labels, and no copy") \
 	X(I2_STORED, vxconfigd, master, "an import has written the copies; vxiod has nothing") \
 	X(I3_LOADED, vxconfigd, master, "vxiod has loaded an import that is not committed")

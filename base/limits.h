@@ -99,12 +99,17 @@
 #define VX_CHUNK_REQUESTS 24	 /* in one chunk */
 #define VX_POOL_IDLE_TICKS 10	 /* after which an unused buffer goes back to the kernel (V76) */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
-#define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the same for a discard */
+#define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the most that one request discards */
 #define VX_DRL_MISSES_MANY 32	 /* writes that wait for a mark within a tick; then marks cover more (V122) */
 #define VX_COPY_SLOTS 16	 /* pieces of VX_IO_BYTES that one I/O thread copies at a time */
 #define VX_WINDOW_BYTES (4 * 1024 * 1024) /* part of a volume that a resync copies at a time */
 #define VX_WINDOWS_MAX 4	 /* of the resyncs of one node at a time (V52) */
 #define VX_DIRTY_REGIONS_MIN 128 /* that may be marked, however long they are (V51) */
+#define VX_CACHE_SLOTS_MAX (1 << 24) /* regions that one cache holds: 1 TiB, for 448 MiB of memory */
+#define VX_COW_COPIES_MAX 64	 /* regions that are being copied for one cache or link */
+#define VX_COW_FILLS_MAX 8	 /* copies in the background, of one disk group */
+#define VX_EXTENT_REGIONS_MAX (1 << 18) /* of one question for changes or holes: 16 GiB */
+#define VX_COW_BATCH_MAX 256	 /* copies that one write of a table records */
 #define VX_NBD_CLIENTS_MAX 256
 #define VX_NBD_TALKS_MAX 64  /* of them that have not chosen their export yet */
 #define VX_NBD_SEND_BYTES (4 * 1024 * 1024) /* send buffer: answers that a client has not read */

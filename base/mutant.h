@@ -270,6 +270,13 @@
 	X(D43_QUORUM, "an owner without half of the copies reads no mirror") \
 	X(D43_WAIT, "a new owner waits until the former one must have stopped") \
 	X(D48_REFUSAL, "a copy on a disk that refuses writes counts as inaccessible") \
+	X(D50_KEEP, "a takeover leaves the labels of moving disks alone") \
+	X(D51_IDENTITY, "a moved volume still reads its logs") \
+	X(D52_TRUST, "change maps stay trusted in another group") \
+	X(D53_LASTED, "a snapshot that returns is copied in full unless both maps have lasted") \
+	X(T25_FINISH, "the master finishes a move between groups") \
+	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
+	X(T27_PROOF, "a move is undone only if all labels name the source") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
@@ -288,6 +295,20 @@
 	X(V93_LENGTH, "a restore keeps the end of the snapshot") \
 	X(V100_UNDECIDED, "the mirrors of an old backup wait for a comparison or a choice") \
 	X(V118_MERGE, "the plexes of a snapshot return with its own changes undone") \
+	X(V130_ORDER, "a snapshot falls back on the plexes of its origin, not on a later restore") \
+	X(V131_PRESERVE, "a write waits until every snapshot has the old data") \
+	X(V131_RESTORE, "a restore overwrites only what the other snapshots have") \
+	X(V132_TABLE, "a copy is in the table on disk before the origin is overwritten") \
+	X(V133_LOAD, "a node reads a table that it lacks before the round runs") \
+	X(V134_VERIFY, "a read through a link is repeated if its place has changed") \
+	X(V134_ACK, "a write waits until the nodes that read know of the copy") \
+	X(V135_SWEEP, "a slot is free only if no snapshot needs it") \
+	X(V136_INVALID, "an invalid snapshot gives errors") \
+	X(V137_OWN, "a refresh also undoes what was written to the snapshot") \
+	X(V137_WRITTEN, "the end of a fill keeps the record of an application's writes") \
+	X(V138_GUARD, "a command that takes away what a link depends on is refused") \
+	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
+	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore")
 

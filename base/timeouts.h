@@ -179,6 +179,11 @@
 #define VX_SOURCE_PROBE_MS 5000 /* V93: a utility reads the source of a snapshot's copy for at most so long */
 #define VX_REFUSAL_MS 600000 /* D48: a disk that refused a write gets no new configuration copy for so long */
 #define VX_OUTAGE_AFTER_MS 20000 /* ... and after the last one: > VX_LOOKOUT_MS + VX_LOCAL_MS */
+#define VX_COW_RETRY_MS 250	 /* after an error, until the next node tries the copy (V136) */
+#define VX_COW_TRIES 4		 /* of them at least, before a snapshot is given up */
+#define VX_COW_REST_MS 5000	 /* until it is tried again after that */
+#define VX_COW_READ_WAIT_MS 3000 /* a read waits for a table that could not be read */
+#define VX_COW_GROW_MS 10000	 /* a write waits for the growth of a full cache */
 #define VX_DRL_TICK_MS 500	 /* dirty regions are looked at for clearing */
 #define VX_DRL_AGE_TICKS 8	 /* a region without a write for that long is cleared */
 #define VX_IN_USE_MS 100	 /* after a request of an application resyncs hold back so long */

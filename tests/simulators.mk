@@ -95,11 +95,11 @@ LIFE_WRAP := open close pread pwrite pwritev2 fdatasync fsync eventfd read write
 	getpid fork kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<
 	$(if $(filter $<,$(LIFE_MAINS)),$(Q)objcopy --redefine-sym main=$(notdir $*)_main $@)
 # vxiod and vxconfigd each have a function of this name.
 $(B)/lifesim/libvolio.a: $(L)/libvolio.a
 	$(Q)mkdir -p $(@D) && objcopy --redefine-sym steps_run=iod_steps_run $< $@
 $(B)/tests/vxlifesim: $(LIFE_SRC:%.c=$(B)/lifesim/%.o) $(B)/lifesim/libvolio.a \
 		$(addprefix $(L)/lib,cmd.a vxconfigd.a cpg.a agent.a base.a)
-	$(call link,$(addprefix -Wl$(comma)--wrap=,$(LIFE_WRAP)))
+	$(call link,$(addprefix -Wl$(comma)--wrap=,$(LIFE_WRAP)) $(if $(SAN),,-lmimalloc))

@@ -6,7 +6,7 @@ import { badge, button, icon, note, shorten, toneOf } from "./widgets.js";
 
 const PROBLEMS_SHOWN = 5;
 const TASKS_SHOWN = 4;
-const TASK_TITLES = new Map([["ATCOPY", "Attaching"], ["RECOV", "Resynchronizing"], ["VERIFY", "Verifying"]]);
+const TASK_TITLES = new Map([["ATCOPY", "Attaching"], ["RECOV", "Resynchronizing"], ["VERIFY", "Verifying"], ["SNAPSYNC", "Filling"]]);
 /** A command in a remedy. It only decides what is set as code, which one click selects. */
 const COMMAND = /((?<=^|[:;] |, or )(?:vx[a-z]+|pcs|crm|systemctl|sudo|usermod|multipath|corosync-[a-z]+)\b[^;,]*)/;
 const HEALTH_TITLES = new Map([["ok", "Healthy"], ["warning", "Warning"], ["critical", "Critical"]]);
@@ -92,7 +92,7 @@ export function tasks(status, view) {
 function taskItem(task) {
 	const volume = `${task.group}/${task.volume}`;
 	const running = task.state === "running";
-	const facts = [`task ${task.id}`, running && task.bytes_per_s > 0 && `${bytes(task.bytes_per_s)}/s`,
+	const facts = [task.id > 0 && `task ${task.id}`, running && task.bytes_per_s > 0 && `${bytes(task.bytes_per_s)}/s`,
 		running && task.left_ms > 0 && `${duration(Math.ceil(task.left_ms / 1000) * 1000)} left`];
 
 	return html("li", {},

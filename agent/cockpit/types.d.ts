@@ -14,6 +14,9 @@ interface Status {
 	volumes: Volume[];
 	disks: Disk[];
 	tasks: Task[];
+	snapshots?: Snapshot[];
+	restores?: Restore[];
+	caches?: SnapshotCache[];
 	reconfigurations: Reconfiguration[];
 }
 
@@ -35,6 +38,10 @@ interface Volume {
 	comment: string;
 	plexes: Plex[];
 }
+
+interface Snapshot { group: string; name: string; origin: string; type: string; cache: string; state: string; reason: string; percent: number }
+interface Restore { group: string; name: string; source: string; state: string; reason: string; percent: number }
+interface SnapshotCache { group: string; name: string; volume: string; state: string; snapshots: number; size_bytes: number; used_bytes: number; limit_bytes: number; percent: number }
 
 interface Disk {
 	group: string;

@@ -2,6 +2,7 @@
 // The volumes, worst first and a page at a time, each with its plexes drawn where they lie on the disks.
 import { html } from "./dom.js";
 import { bytes, count, fullName, number, percent } from "./format.js";
+import { snapshotCondition, snapshotIndex, snapshotRows } from "./snapshots.js";
 import { badge, button, icon, legend, note, shorten, tag, toneOf } from "./widgets.js";
 
 const PAGE_LENGTH = 10;
@@ -17,6 +18,7 @@ const collator = new Intl.Collator("en", { numeric: true });
  * @property {Map<string, Volume[]>} layers The volumes below each layered volume.
  * @property {Map<string, Disk[]>} disks The disks of each group.
  * @property {Map<string, Task[]>} tasks The tasks of each volume.
+ * @property {import("./snapshots.js").SnapshotIndex} instant
  */
 
 /**
@@ -47,10 +49,11 @@ export function volumes(status, view) {
 		layers: groupBy(status.volumes, volume => `${volume.group}/${volume.parent}`),
 		disks: groupBy(status.disks, disk => disk.group),
 		tasks: groupBy(status.tasks, task => `${task.group}/${task.volume}`),
+		instant: snapshotIndex(status),
 	};
 	const words = view.filter.toLowerCase().split(/\s+/).filter(Boolean);
 	const found = status.volumes.filter(volume => !volume.parent && words.every(word => matches(index, volume, word)))
-		.sort((a, b) => rank(a) - rank(b) || collator.compare(a.group, b.group) || collator.compare(a.name, b.name));
+		.sort((a, b) => rank(index, a) - rank(index, b) || collator.compare(a.group, b.group) || collator.compare(a.name, b.name));
 	const page = Math.max(0, Math.min(view.page, Math.ceil(found.length / PAGE_LENGTH) - 1));
 
 	if (status.volumes.length === 0) {
@@ -75,23 +78,28 @@ function matches(index, volume, word) {
 	const names = [volume.name, ...volume.plexes.flatMap(plex => plex.subdisks.map(subdisk => subdisk.disk))];
 
 	return names.some(name => `${volume.group}/${name}`.toLowerCase() === word) ||
-		[...names, volume.group, volume.state, volume.redundancy, condition(volume), volume.comment].join(" ").toLowerCase().includes(word) ||
+		[...names, volume.group, volume.state, volume.redundancy, condition(index, volume)[0], volume.comment].join(" ")
+			.toLowerCase().includes(word) ||
 		(index.layers.get(fullName(volume)) || []).some(layer => matches(index, layer, word));
 }
 
-/** @param {Volume} volume */
-function condition(volume) {
-	return volume.state !== "started" ? volume.state : volume.redundancy === "full" ? "redundant" : volume.redundancy;
+/**
+ * @param {Index} index
+ * @param {Volume} volume
+ * @returns {[string, Tone]}
+ */
+function condition(index, volume) {
+	const state = volume.state === "started" ? volume.redundancy : volume.state;
+
+	return snapshotCondition(index.instant, volume) || [state === "full" ? "redundant" : state, toneOf(state)];
 }
 
-/** @param {Volume} volume */
-function volumeTone(volume) {
-	return toneOf(volume.state === "started" ? volume.redundancy : volume.state);
-}
-
-/** @param {Volume} volume */
-function rank(volume) {
-	const position = WORST_FIRST.indexOf(volumeTone(volume));
+/**
+ * @param {Index} index
+ * @param {Volume} volume
+ */
+function rank(index, volume) {
+	const position = WORST_FIRST.indexOf(condition(index, volume)[1]);
 
 	return position < 0 ? WORST_FIRST.length : position;
 }
@@ -118,15 +126,17 @@ function pager(page, total) {
  */
 function volumeItem(index, view, volume) {
 	const name = fullName(volume);
-	const [layers, more] = shorten(view, `layers ${name}`, [...index.layers.get(name) || []].sort((a, b) => rank(a) - rank(b)), LAYERS_SHOWN);
+	const worstFirst = [...index.layers.get(name) || []].sort((a, b) => rank(index, a) - rank(index, b));
+	const [layers, more] = shorten(view, `layers ${name}`, worstFirst, LAYERS_SHOWN);
 	const mirrors = volume.mirrors > 1 ? ` · ${volume.mirrors_up_to_date} of ${volume.mirrors} mirrors up to date` : "";
 
 	return html("li", { "data-volume": name },
 		html("div", "about",
 			html("div", "line", button("plot", name, name, { class: "strong", title: "Plot the I/O of this volume" }),
-				badge(condition(volume), volumeTone(volume))),
+				badge(...condition(index, volume))),
 			note(bytes(volume.size_bytes) + mirrors), volume.comment && html("p", "comment", html("bdi", {}, volume.comment))),
-		html("div", "plexes", ...[volume, ...layers].flatMap(part => part.plexes.map(plex => plexRow(index, part, plex))), more));
+		html("div", "plexes", ...snapshotRows(index.instant, volume),
+			...[volume, ...layers].flatMap(part => part.plexes.map(plex => plexRow(index, part, plex))), more));
 }
 
 /**

@@ -67,6 +67,28 @@ groups:
           summary: "Volume {{ $labels.group }}/{{ $labels.volume }} lacks a mirror or a log."
           description: "vxstatus names the repair."
 
+      - alert: VxhaCacheFilling
+        expr: >
+          max by (cluster, group, cache) ((vxha_cache_full == 1 or vxha_cache_low) and on (instance) instance:vxha_current) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "Cache {{ $labels.group }}/{{ $labels.cache }} runs out of space, and its oldest snapshot will become invalid."
+          description: "Grow it with vxcache, or remove a snapshot."
+
+      - alert: VxhaSnapshotInvalid
+        expr: max by (cluster, group, snapshot) (vxha_snapshot_invalid and on (instance) instance:vxha_current) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "Snapshot {{ $labels.group }}/{{ $labels.snapshot }} has lost its data."
+          description: "vxstatus says why. Refresh or remove it."
+
+      - alert: VxhaRestoreFailed
+        expr: max by (cluster, group, volume) (vxha_restore_invalid and on (instance) instance:vxha_current) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "Volume {{ $labels.group }}/{{ $labels.volume }} cannot be read, because its restore has failed."
+          description: "vxstatus says why. Restore it again."
+
       - alert: VxhaTaskStalled
         expr: >
           max by (cluster, group, volume) (changes(vxha_task_progress_ratio[1h])

@@ -78,6 +78,32 @@ static const struct action written[] = {
 	{ "vxassist snapback", 3, "vxassist " BACKGROUND " -o resyncfromreplica snapback %S",
 	  RESTORES },
 
+	/* instant snapshots */
+	{ "vxsnap make", 5,
+	  "vxsnap make source=%V/newvol=%N/cachesize={256k|512k|1m}{||/ncachemirror=2|/autogrow=no}", 0 },
+	{ "vxcache make,vxcache start", 2,
+	  "vxassist make %Nv {512k|2m} " LAYOUT "; vxmake cache %Nc cachevolname=%Nv; vxcache start %Nc; "
+	  "vxsnap make source=%V/newvol=%N/cache=%Nc",
+	  0 },
+	{ "vxsnap make", 6, "vxsnap make source=%V/newvol=%N/cache=%C", 0 },
+	{ "vxsnap make", 4,
+	  "-vxsnap prepare %V; vxassist make %N %v " LAYOUT "; -vxsnap prepare %N; "
+	  "vxsnap make source=%V/snapvol=%N{||/syncing=no}",
+	  0 },
+	{ "vxsnap refresh", 5, "vxsnap refresh %I source=%V {||syncing=no}", 0 },
+	{ "vxsnap refresh", 1, "vxsnap refresh %S syncing=yes; -vxsnap syncwait %S", 0 },
+	{ "vxsnap restore", 5, "vxsnap restore %V source=%I {||syncing=no}", 0 },
+	{ "vxsnap syncpause,vxsnap syncstop", 1, "vxsnap syncpause %V; vxsnap syncstop %V", 0 },
+	{ "vxsnap syncresume,vxsnap syncstart", 3,
+	  "-vxsnap syncresume %I; vxsnap syncstart %V; -vxsnap syncwait %V", 0 },
+	{ "vxsnap dis", 1, "vxsnap {|-f} dis {%I|%V}", 0 },
+	{ "vxcache set", 1, "vxcache set {autogrow=off|maxautogrow=3m|highwatermark=50} %C", 0 },
+	{ "vxcache growcacheto,vxcache growcacheby", 1,
+	  "-vxcache growcacheto %C 1m; vxcache growcacheby %C 256k", 0 },
+	{ "vxcache stop,vxcache shrinkcacheto,vxcache shrinkcacheby", 1,
+	  "-vxcache shrinkcacheby %C 64k; -vxcache shrinkcacheto %C 256k; vxcache stop %C; "
+	  "{vxcache start|vxedit -r rm} %C",
+	  IS_RARE },
 	/* subdisks */
 	{ "vxassist move", 3, "vxassist " BACKGROUND " move %V !%D", 0 },
 	{ "vxevac evac", 3, "vxevac {|-b} %D", 0 },
@@ -111,6 +137,9 @@ static const struct action written[] = {
 	{ "vxdg set", 1, "vxdg set diskdetpolicy=global", 0 },
 	{ "vxdg set", 1, "vxdg set diskdetpolicy=local", IS_RARE },
 	{ "vxdg reminor", 1, "vxdg reminor {2000|3000}", 0 },
+	/* This story knows one group. moves.c plays these verbs. */
+	{ "vxdg split,vxdg move,vxdg join,vxdg recover", 1,
+	  "-vxdg --dry-run -o expand split data other {%V|%D}; vxdg recover data", 0 },
 	/* The administrator's next step imports the group, or makes it anew. */
 	{ "vxdg deport,vxdg import", 4, "vxdg deport data", 0 },
 	{ "vxdg destroy,vxdg init", 1, "vxdg {|--dry-run|--dry-run} destroy data", ENDS_GROUP },

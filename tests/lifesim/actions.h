@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define ACTIONS_MAX 128
+#define ACTIONS_MAX 160
 
 /* What an action asks for. All else that it does to the data or the redundancy is a failure. */
 enum action_purpose {
@@ -30,6 +30,7 @@ enum action_purpose {
  *   %P an attached data plex   %Q a detached plex   %F a dissociated plex
  *   %U a subdisk of a plex     %u a dissociated subdisk
  *   %D, %d two disks           %X a disk that is gone       %E a device in no group
+ *   %C a cache      %I an instant snapshot, in place of %S   %v the length of %V
  *   %N a new name   %L a length   %l the length of %U   %o an offset on a disk
  */
 struct action {

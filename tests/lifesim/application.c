@@ -5,13 +5,17 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
+#include "base/cow_size.h"
 #include "base/limits.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
 
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
+
+#define COLLISION_REQUESTS 4
 
 struct access {
 	struct model_volume *volume;
@@ -155,6 +159,66 @@ int application_pass(struct host *host, struct model_volume *volume, bool write)
 
 	process_wait(process, FOREVER);
 	return process->status;
+}
+
+static struct model_volume *family_any(const struct model_volume *member)
+{
+	uint64_t origin = member != NULL ? member->vol->snapshot_of ?: member->vol->rid : 0;
+	struct model_volume *chosen = NULL;
+	uint64_t seen = 0;
+
+	for (size_t i = 0; i < model.count; i++) {
+		const Vx__Vol *vol = model.volume[i]->vol;
+		unsigned int weight = vol->rid == origin ? 2 : origin == 0 || vol->snapshot_of == origin;
+
+		if (model.volume[i]->present && vol->linked != 0 && weight > 0 &&
+		    world_below(seen += weight) < weight) {
+			chosen = model.volume[i];
+		}
+	}
+	return chosen;
+}
+
+static int collision_main(void *ctx)
+{
+	const struct access around = *(const struct access *)ctx;
+
+	thread_sleep(world_below(2 * MS));
+	for (int i = 0; i < COLLISION_REQUESTS; i++) {
+		struct access access = { family_any(around.volume), false, around.first, 1 };
+
+		access.first += (uint32_t)world_below(around.count);
+		if (access.volume != NULL && access.first < access.volume->blocks) {
+			access.write = world_chance(access.volume->vol->snapshot_of == 0 ? 80 : 15);
+			access.count = access.write ? 1 : MIN(around.count, access.volume->blocks - access.first);
+			(void)range_transfer(&access);
+		}
+	}
+	return 0;
+}
+
+void applications_collide(void)
+{
+	const uint32_t region = COW_REGION_BYTES / VX_BLOCK;
+	struct access *around = world_alloc(sizeof(*around));
+	struct process *process[HOSTS_MAX * 2] = { 0 };
+
+	around->volume = family_any(NULL);
+	if (around->volume == NULL) {
+		return;
+	}
+	around->first = (uint32_t)world_below(around->volume->blocks) / region * region;
+	around->count = region;
+	for (unsigned int i = 0; i < world.host_count * 2; i++) {
+		if (world.host[i / 2].up) {
+			process[i] = process_start(&world.host[i / 2], "application", collision_main, around);
+		}
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(process); i++) {
+		if (process[i] != NULL) {
+			process_wait(process[i], SECONDS);
+		}
+	}
 }
 
 static void applications_tick(void *ctx)

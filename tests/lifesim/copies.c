@@ -317,6 +317,9 @@ bool copies_check(const struct model_volume *volume)
 {
 	bool is_held = true;
 
+	if (volume->vol->link != NULL) {
+		return true; /* Only reads show what it holds. */
+	}
 	for (uint32_t i = 0; volume->present && !volume->forfeits && i < volume->blocks; i++) {
 		if (volume->block[i].known) {
 			is_held &= block_check(volume, i, volume->vol, (uint64_t)i * BLOCK_SECTORS);

@@ -14,6 +14,7 @@
 #define NUMBER(low, high, hint) .is_number = true, .least = (low)
 #define CHOICE(list, hint) .values = (list)
 #define SWITCH CHOICE("off on", NULL)
+#define YES_OR_ON SWITCH
 #define ANY_TEXT CHOICE(NULL, NULL)
 #define COMMENT CHOICE("x", NULL)
 #define ACCOUNT CHOICE("4711", NULL)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tests/lifesim/san.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
 
 #define VOLUMES_ENOUGH 5
@@ -77,6 +78,16 @@ static const Vx__Vol *volume_any(const Vx__Config *config, bool snapshot)
 	return choice.chosen;
 }
 
+static const Vx__Vol *volume_any_with(const Vx__Config *config, bool (*is_fit)(const Vx__Vol *vol))
+{
+	struct choice choice = { 0 };
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		choice_offer(&choice, config->vol[i], is_fit(config->vol[i]));
+	}
+	return choice.chosen;
+}
+
 static void words_of_disks(struct words *words, const Vx__Config *config)
 {
 	struct choice gone = { 0 }, unused = { 0 };
@@ -119,9 +130,16 @@ static const Vx__Vol *words_of_records(struct words *words, const Vx__Config *co
 	const Vx__Plex *spare_plex = plex_any(config, 'F');
 	const Vx__Sd *sd = subdisk_any(config, true), *spare_sd = subdisk_any(config, false);
 	const Vx__Vol *snapshot = volume_any(config, true);
+	const Vx__Vol *instant = volume_any_with(config, snapshot_is_instant);
+	const Vx__Vol *cache = volume_any_with(config, volume_is_cache);
 
 	word_set(words, 'F', spare_plex != NULL ? spare_plex->name : "");
 	word_set(words, 'u', spare_sd != NULL ? spare_sd->name : "");
+	word_set(words, 'C', cache != NULL ? cache->store->cache : "");
+	if (strstr(drawn->script, "%I") != NULL && instant != NULL) {
+		word_set(words, 'I', instant->name);
+		return config_vol_rid(config, instant->snapshot_of);
+	}
 	if (strstr(drawn->script, "%S") != NULL && snapshot != NULL) {
 		word_set(words, 'S', snapshot->name);
 		drawn->snapshot = model_find(snapshot->rid);
@@ -235,6 +253,7 @@ static bool draw_once(const Vx__Config *config, const char *verb, struct drawn *
 
 	if (vol != NULL) {
 		word_set(&words, 'V', vol->name);
+		snprintf(words.of['v'], WORD_SIZE, "%llu", (unsigned long long)vol->len);
 		drawn->volume = model_find(vol->upper_rid != 0 ? vol->upper_rid : vol->rid);
 	}
 	return script_fill(drawn, &words);

@@ -39,6 +39,10 @@ enum fault_kind {
 };
 
 #define FAULTS_ALL ((1u << FAULT_KIND_COUNT) - 1)
+/* Those that leave no disk behind the others. */
+#define FAULTS_HARMLESS \
+	(1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_interrupt | \
+	 1u << FAULT_outage | 1u << FAULT_clock)
 
 struct faults {
 	uint32_t kinds;	      /* a bit for each kind that this run may have */

@@ -51,6 +51,22 @@ static struct device *device_find(const struct host *host, uint64_t vol_rid)
 	return device;
 }
 
+static struct device *device_find_named(const struct host *host, const char *name)
+{
+	struct device *device = LIST_FIRST(&devices);
+
+	while (device != NULL && (!device->vxiod->alive || device->vxiod->host != host ||
+				  strcmp(device->volume->conf->name, name) != 0)) {
+		device = LIST_NEXT(device, link);
+	}
+	return device;
+}
+
+bool front_has_device_named(const struct host *host, const char *name)
+{
+	return device_find_named(host, name) != NULL;
+}
+
 bool front_has_device(const struct host *host, uint64_t vol_rid)
 {
 	return device_find(host, vol_rid) != NULL;
@@ -179,7 +195,7 @@ static void transfer_on_lane_done(struct lane_call *call)
 	struct transfer *transfer = call->ctx;
 	struct device *device = transfer->device;
 
-	if (call->result == 0 && transfer->io.write) {
+	if (call->result == 0 && transfer->io.write && transfer->io.name == NULL) {
 		check_one_writer(transfer);
 	}
 	transfer_end(transfer, call->result);
@@ -259,7 +275,8 @@ int front_transfer(const struct front_io *io)
 	struct transfer transfer = {
 		.opening = { .pid = 0, .how = "sim", .write = io->write, .done = transfer_on_open },
 		.io = *io,
-		.device = device_find(world.running->host, io->vol_rid),
+		.device = io->name != NULL ? device_find_named(world.running->host, io->name)
+					   : device_find(world.running->host, io->vol_rid),
 		.thread = thread_self(),
 		.began_us = world.now_us,
 	};

@@ -7,12 +7,14 @@
 
 struct front_io {
 	uint64_t vol_rid;
+	const char *name; /* in place of vol_rid, which two groups may both have; or NULL */
 	bool write;
 	uint64_t offset, length; /* bytes; at most VX_IO_BYTES */
 	void *data;
 };
 
 bool front_has_device(const struct host *host, uint64_t vol_rid);
+bool front_has_device_named(const struct host *host, const char *name);
 /* The host takes the group by force, so its devices count as new even if it has kept them. */
 void front_renew_devices(const struct host *host);
 /*

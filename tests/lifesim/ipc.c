@@ -9,6 +9,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "tests/lifesim/model.h"
+#include "tests/lifesim/estate.h"
 
 #define RECONNECT_US (100 * MS)
 
@@ -297,7 +298,7 @@ int ipc_client_send(struct ipc_client *client, const Vx__Ipc *msg)
 	if (client->connection == NULL) {
 		return -ENOTCONN;
 	}
-	model_observe(msg);
+	(estate.is_played ? estate_observe : model_observe)(msg);
 	return connection_send(client->connection, true, msg);
 }
 

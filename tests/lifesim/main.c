@@ -12,10 +12,12 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "tests/lifesim/draw.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/mutants.h"
 #include "tests/lifesim/story.h"
 #include "tests/sim/runner.h"
+#include "tests/lifesim/estate.h"
 
 #define RUN_CPU_S 60
 
@@ -174,14 +176,16 @@ static int usage(FILE *out)
 	fputs("usage: vxlifesim [--faults KIND,...] [--mutant NAME] --seed N [--trace]\n"
 	      "       vxlifesim [--faults KIND,...] [--mutant NAME] --seeds N | --seconds S "
 	      "[--first N]\n"
-	      "                 [--jobs N] [--keep-going] [--coverage]\n"
+	      "                 [--jobs N] [--keep-going] [--coverage] [--moves]\n"
 	      "       vxlifesim --mutants [NAME]\n"
 	      "       vxlifesim --verbs\n\n"
 	      "Plays the life of a disk group with the real daemons and utilities.\n\n"
 	      "  --trace       print the commands, the faults and the logs; DEBUG=1 adds debug "
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
+	      "  --moves       play splits, joins and moves between several groups instead\n"
 	      "  --coverage    fail if an action has never succeeded\n"
+	      "  --favour      draw the actions that match this extended shell pattern more often\n"
 	      "  --verbs       print the actions, also those that are derived from the verbs\n"
 	      "  --mutant      drop a rule of base/mutant.h\n"
 	      "  --mutants     fail if dropping such a rule goes unnoticed\n"
@@ -233,10 +237,12 @@ int main(int argc, char **argv)
 		{ "first", required_argument, NULL, 'f' },
 		{ "jobs", required_argument, NULL, 'j' },
 		{ "faults", required_argument, NULL, 'k' },
+		{ "favour", required_argument, NULL, 'a' },
 		{ "mutant", required_argument, NULL, 'm' },
 		{ "trace", no_argument, NULL, 't' },
 		{ "keep-going", no_argument, NULL, 'g' },
 		{ "coverage", no_argument, NULL, 'c' },
+		{ "moves", no_argument, NULL, 'o' },
 		{ "verbs", no_argument, NULL, 'v' },
 		{ "help", no_argument, NULL, 'h' },
 		{ "mutants", no_argument, NULL, 'M' },
@@ -262,6 +268,8 @@ int main(int argc, char **argv)
 		}
 		seed = letter == '1' ? runner_number(optarg) : seed;
 		world.trace |= letter == 't';
+		draw_favours = letter == 'a' ? optarg : draw_favours;
+		estate.is_played |= letter == 'o';
 		options.keeps_going |= letter == 'g';
 		options.needs_coverage |= letter == 'c';
 		options.searches_mutants |= letter == 'M';

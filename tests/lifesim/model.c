@@ -4,9 +4,11 @@
 
 #include <string.h>
 
+#include "base/cow_size.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/loads.h"
 #include "tests/lifesim/owners.h"
@@ -105,9 +107,9 @@ void model_check_block(const struct model_volume *volume, uint32_t index, const 
 
 /* ---- following the configuration ---- */
 
-static void volume_copy(struct model_volume *to, const struct model_volume *from)
+static void volume_copy(struct model_volume *to, const struct model_volume *from, uint64_t blocks)
 {
-	for (uint32_t i = 0; i < MODEL_BLOCKS_MAX; i++) {
+	for (uint32_t i = 0; i < MODEL_BLOCKS_MAX && i < blocks; i++) {
 		const struct process *user = to->block[i].user;
 
 		to->block[i] = from->block[i];
@@ -136,7 +138,7 @@ static struct model_volume *volume_add(const Vx__Vol *vol)
 		world_fail("SETUP the model has room for %d volumes", MODEL_VOLUMES_MAX);
 	}
 	if (origin != NULL) {
-		volume_copy(volume, origin);
+		volume_copy(volume, origin, MODEL_BLOCKS_MAX);
 	}
 	volume->present = true;
 	volume->vol = vol;
@@ -156,7 +158,28 @@ static void volume_restore(struct model_volume *volume, uint32_t blocks)
 		world_fail("LAST the restore of %s drops the end of snapshot %s", volume->vol->name,
 			   snapshot->vol->name);
 	}
-	volume_copy(volume, snapshot);
+	volume_copy(volume, snapshot, MODEL_BLOCKS_MAX);
+}
+
+/* V130: the volume shows from now on what its source holds at this moment. */
+static void volume_link(struct model_volume *volume, const Vx__Link *link)
+{
+	const struct model_volume *source = model_find(link->source_rid);
+
+	if (source != NULL) {
+		volume_copy(volume, source, link->len / BLOCK_SECTORS);
+	} else {
+		model_forget(volume);
+	}
+}
+
+/* V136: a crash or an outage of all disks is no reason to give a snapshot up. */
+static void link_check_fault(const Vx__Vol *vol)
+{
+	if (vol->link != NULL && vol->link->fault == VX__LINK_FAULT__LINK_FAILED &&
+	    (faults.kinds & ~FAULTS_HARMLESS) == 0) {
+		world_fail("INVALID snapshot %s is given up, although no disk has failed", vol->name);
+	}
 }
 
 static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
@@ -171,9 +194,16 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 		volume = NULL;
 	}
 	volume = volume != NULL ? volume : volume_add(vol);
-	if (volume->forfeits || model.starts_over) {
+	link_check_fault(vol);
+	if (volume->forfeits || model.starts_over || vol->store != NULL) {
 		model_forget(volume);
-	} else if (vol->restored != volume->vol->restored) {
+	} else if (vol->restored == volume->vol->restored) {
+		/* It has the same content. */
+	} else if (vol->link != NULL && vol->link->id == vol->restored) {
+		volume_link(volume, vol->link);
+	} else if (volume->vol->link != NULL) {
+		model_forget(volume); /* vxsnap dis */
+	} else {
 		volume_restore(volume, blocks);
 	}
 	if (blocks != volume->blocks) {
@@ -187,7 +217,8 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 static void model_follow(const Vx__Config *config)
 {
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->upper_rid == 0) {
+		if (config->vol[i]->upper_rid == 0 &&
+		    (config->vol[i]->store == NULL || volume_is_cache(config->vol[i]))) {
 			volume_follow(config, config->vol[i]);
 		}
 	}

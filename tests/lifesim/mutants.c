@@ -9,6 +9,7 @@
 #include "base/mutant.h"
 #include "tests/lifesim/draw.h"
 #include "tests/lifesim/faults.h"
+#include "tests/lifesim/estate.h"
 
 #define SEARCH_SEEDS 1000
 
@@ -22,6 +23,8 @@ static const struct mutation {
 	LIFE_MUTANTS(MUTATION_ROW)
 #undef MUTATION_ROW
 };
+
+static const char MOVES[] = "the story of moves, in place of a pattern of actions";
 
 /* The faults and the actions under which a mutation shows soonest. */
 static const struct {
@@ -37,6 +40,13 @@ static const struct {
 	{ MUTANT_D43_WAIT, 1u << FAULT_seizure, NULL },
 	{ MUTANT_D48_REFUSAL, 1u << FAULT_writes, NULL },
 	{ MUTANT_D44_GUARD, 1u << FAULT_seizure, NULL },
+	{ MUTANT_D50_KEEP, 1u << FAULT_blackout, MOVES },
+	{ MUTANT_D51_IDENTITY, 0, MOVES },
+	{ MUTANT_D52_TRUST, 0, MOVES },
+	{ MUTANT_D53_LASTED, 0, MOVES },
+	{ MUTANT_T25_FINISH, 1u << FAULT_interrupt, MOVES },
+	{ MUTANT_T26_FROZEN, 1u << FAULT_interrupt, MOVES },
+	{ MUTANT_T27_PROOF, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T22_NEWEST, 1u << FAULT_handover, NULL },
 	{ MUTANT_T23_WATCH, 1u << FAULT_twin, NULL },
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },
@@ -54,6 +64,20 @@ static const struct {
 	{ MUTANT_V93_LENGTH, 0, "*@(vxsnap make|shrinkby|restore)*" },
 	{ MUTANT_V100_UNDECIDED, 1u << FAULT_wipe, "*mirror %V" },
 	{ MUTANT_V118_MERGE, 0, "*@(vxsnap make|snapback|reattach|refresh)*" },
+	{ MUTANT_V130_ORDER, 0, "*@(cachesize|cache=%C|source=%I)*" },
+	{ MUTANT_V131_PRESERVE, 0, "*@(cachesize|snapvol)*" },
+	{ MUTANT_V131_RESTORE, 0, "*@(cachesize|cache=%C|source=%I)*" },
+	{ MUTANT_V132_TABLE, 0, "*@(cachesize|vxdg deport)*" },
+	{ MUTANT_V133_LOAD, 0, "*@(cachesize|vxdg deport)*" },
+	{ MUTANT_V134_VERIFY, 0, "*@(cachesize|refresh %I)*" },
+	{ MUTANT_V134_ACK, 0, "*@(cachesize|refresh %I)*" },
+	{ MUTANT_V135_SWEEP, 0, "*@(cachesize|cache=%C|refresh %I)*" },
+	{ MUTANT_V136_INVALID, 0, "*cachesize*" },
+	{ MUTANT_V137_OWN, 0, "*@(snapvol|refresh %I)*" },
+	{ MUTANT_V137_WRITTEN, 0, "*@(snapvol|refresh %I|syncresume)*" },
+	{ MUTANT_V138_GUARD, 0, "*@(cachesize|remove volume %V|shrinkby)*" },
+	{ MUTANT_V139_LAYERS, 0, "*cachesize*" },
+	{ MUTANT_V140_OWN, 0, "*@(addmir %V; vxsnap make|snapvol)*" },
 	{ MUTANT_V94_WARNING, 0, "*@(vxsnap make|vxevac)*" },
 	{ MUTANT_V95_FINISH, 1u << FAULT_interrupt, "*@(vxsnap make|refresh)*" },
 };
@@ -69,6 +93,7 @@ bool mutant_choose(const char *name, uint32_t *out_kinds)
 		if (focus[i].mutant == vx_mutant) {
 			*out_kinds = focus[i].kinds;
 			draw_favours = focus[i].favours;
+			estate.is_played = draw_favours == MOVES;
 		}
 	}
 	return vx_mutant != MUTANT_NONE;

@@ -2,6 +2,7 @@
 /* Processes and threads. A thread is a coroutine that gives way wherever a real one would block. */
 #include <assert.h>
 #include <signal.h>
+#include <setjmp.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -18,7 +19,8 @@ struct thread {
 	event_fn *fn;
 	void *ctx;
 	struct event *timeout;
-	bool waits, woken;
+	jmp_buf place;
+	bool has_begun, waits, woken;
 	SLIST_ENTRY(thread) link;
 };
 
@@ -29,7 +31,7 @@ struct main_call {
 
 static SLIST_HEAD(, thread) idle_threads;
 static struct thread *current;
-static ucontext_t scheduler;
+static jmp_buf scheduler; /* swapcontext() would make a system call at each switch. */
 static pid_t last_pid = 100;
 
 /* ---- threads ---- */
@@ -37,14 +39,22 @@ static pid_t last_pid = 100;
 static void thread_resume(void *ctx)
 {
 	current = ctx;
-	swapcontext(&scheduler, &current->context);
+	if (_setjmp(scheduler) == 0) {
+		if (current->has_begun) {
+			_longjmp(current->place, 1);
+		}
+		current->has_begun = true;
+		setcontext(&current->context);
+	}
 	current = NULL;
 }
 
 static void thread_yield(void)
 {
 	assert(current != NULL); /* An event loop must never block. */
-	swapcontext(&current->context, &scheduler);
+	if (_setjmp(current->place) == 0) {
+		_longjmp(scheduler, 1);
+	}
 }
 
 static void thread_main(void)

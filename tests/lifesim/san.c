@@ -14,6 +14,7 @@
 #include "base/limits.h"
 #include "base/udid.h"
 #include "tests/lifesim/owners.h"
+#include "tests/lifesim/estate.h"
 
 #define FDS_MAX 1024
 #define LABEL_ID_OFFSET 32
@@ -189,6 +190,7 @@ static int transfer_perform(const struct transfer *transfer)
 	} else if (io->op == SAN_WRITE && io->length > 0) {
 		disk_store(disk, io);
 		owners_on_write(disk, transfer->process->host, io, transfer->issued_us);
+		estate_on_write(disk, io);
 		disk->bad_offset = hits_bad_sector ? 0 : disk->bad_offset;
 	}
 	return io->data != NULL ? (int)io->length : 0;

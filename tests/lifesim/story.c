@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/paths.h"
@@ -16,6 +17,10 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/record.h"
+#include "tests/lifesim/estate.h"
+#include "tests/lifesim/moves.h"
 
 #define STEPS 40
 #define RUN_LIMIT_US (4000 * SECONDS)
@@ -304,6 +309,74 @@ static void check_all_copies(void)
 	}
 }
 
+static bool output_covers(const char *output, uint64_t offset)
+{
+	for (char *at = (char *)output; *at != '\0'; at += strspn(at, "\n")) {
+		uint64_t first = strtoull(at, &at, 10), length = strtoull(at, &at, 10);
+
+		if (length == 0 || (first <= offset && offset < first + length)) {
+			return length != 0;
+		}
+	}
+	return false;
+}
+
+static bool blocks_differ(const struct model_block *a, const struct model_block *b)
+{
+	return a->known && b->known && a->maybe_count + b->maybe_count == 0 && a->stamp != b->stamp;
+}
+
+/* V140: vxsnap diff names every block in which two snapshots differed all the time. */
+static void step_diff(struct story *story)
+{
+	const struct model_volume *a = model_any(), *b = NULL;
+	static bool differs[MODEL_BLOCKS_MAX];
+	char line[128];
+
+	for (size_t i = 0; a != NULL && a->vol->snapshot_of != 0 && i < model.count; i++) {
+		const struct model_volume *other = model.volume[i];
+
+		if (other != a && other->present &&
+		    other->vol->snapshot_of == a->vol->snapshot_of &&
+		    (b == NULL || world_chance(50))) {
+			b = other;
+		}
+	}
+	if (b == NULL) {
+		return;
+	}
+	const uint64_t generations = a->generation + b->generation;
+
+	for (uint32_t i = 0; i < MODEL_BLOCKS_MAX; i++) {
+		differs[i] = blocks_differ(&a->block[i], &b->block[i]);
+	}
+	snprintf(line, sizeof(line), "vxsnap -g data diff %s %s", a->vol->name, b->vol->name);
+	struct shell_job *job = shell_start(story->group.host, line);
+	bool is_valid = shell_wait(job, RETURN_LIMIT_US) == 0 &&
+			generations == a->generation + b->generation;
+
+	for (uint32_t i = 0; is_valid && i < MODEL_BLOCKS_MAX; i++) {
+		if (differs[i] && !output_covers(job->output, (uint64_t)i * VX_BLOCK)) {
+			world_fail("DIFF \"%s\" leaves out block %u", line, i);
+		}
+	}
+}
+
+static void step_collide(unsigned int fault_percent)
+{
+	bool has_links = false;
+
+	for (size_t i = 0; i < model.count; i++) {
+		has_links |= model.volume[i]->present && model.volume[i]->vol->link != NULL;
+	}
+	if (has_links && world_chance(fault_percent)) {
+		faults_schedule(world_below(6 * MS));
+	}
+	for (int i = 0; has_links && i < 3 && world_chance(60); i++) {
+		applications_collide();
+	}
+}
+
 static void story_step(struct story *story, unsigned int fault_percent)
 {
 	uint64_t kind = world_below(100);
@@ -333,6 +406,8 @@ static void story_step(struct story *story, unsigned int fault_percent)
 	} else {
 		thread_sleep(world_below(45 * SECONDS));
 	}
+	step_collide(fault_percent);
+	step_diff(story);
 	if (world_chance(25)) {
 		check_all_copies();
 	}
@@ -409,6 +484,29 @@ static bool volume_is_on_damaged_disk(const struct model_volume *volume)
 	return false;
 }
 
+/* Returns true if the volume shows data of one that cannot be read, or is invalid (V136). */
+static bool link_is_broken(const Vx__Config *config, const Vx__Vol *vol, uint64_t before_id)
+{
+	const Vx__Link *link = vol->link;
+
+	if (link == NULL || link->id >= before_id) {
+		return false;
+	}
+	const uint64_t needed[] = { link->source_rid, link->store_rid };
+	bool is_broken = before_id == UINT64_MAX && !link_is_valid(config, link);
+
+	for (size_t i = 0; i < VX_COUNT_OF(needed) && !is_broken; i++) {
+		const struct model_volume other = { .records = config,
+						    .vol = config_vol_rid(config, needed[i]) };
+
+		is_broken = other.vol == NULL || other.vol->kstate != VX__KSTATE__KS_ENABLED ||
+			    volume_is_on_damaged_disk(&other) ||
+			    (!volume_is_cached(other.vol) && copies_tally(&other).sources == 0) ||
+			    link_is_broken(config, other.vol, link->id);
+	}
+	return is_broken;
+}
+
 /* Starts the volume. Returns true if that is refused because its plexes are on stale disks. */
 static bool end_start_needs_choice(struct host *host, const struct model_volume *volume)
 {
@@ -444,9 +542,49 @@ static void end_read_volume(struct story *story, struct model_volume *volume)
 	    copies_check(volume)) {
 		return;
 	}
-	if (error != 0 && !volume_is_on_damaged_disk(volume) && !restore_lacks_disk()) {
+	if (error != 0 && !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
+	    !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
 		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
 			   strerror(-error));
+	}
+}
+
+static bool disks_are_sound(void)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (san.disk[i].dead || san.disk[i].bad_offset != 0 ||
+		    san.disk[i].refuses_writes > 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* V137: on sound disks a fill ends by itself. */
+static void end_wait_for_fill(const struct model_volume *volume)
+{
+	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
+
+	while (volume->present && volume->vol->link != NULL && !volume_is_cached(volume->vol) &&
+	       !volume->vol->link->is_paused && volume->vol->kstate == VX__KSTATE__KS_ENABLED &&
+	       disks_are_sound() && !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
+		if (world.now_us > until_us) {
+			world_fail("FILL volume %s is never filled", volume->vol->name);
+		}
+		thread_sleep(SECONDS);
+	}
+}
+
+/* V136: whatever has become of its caches, an origin can be written. */
+static void end_write_origin(struct story *story, struct model_volume *volume)
+{
+	if (volume->present && volume->vol->linked != 0 && volume->vol->link == NULL &&
+	    !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
+	    !volume_is_restoring(config_vol_rid(volume->records, volume->vol->snapshot_of)) &&
+	    application_pass(story->group.host, volume, true) == -EIO &&
+	    !faults_have(FAULT_writes)) {
+		world_fail("ORIGIN a write to %s fails because of its snapshots",
+			   volume->vol->name);
 	}
 }
 
@@ -459,6 +597,10 @@ static void story_end(struct story *story)
 	restore_choose_plexes(story->group.host, story->group.config);
 	if (!end_wait_for_redundancy(story)) {
 		return;
+	}
+	for (size_t i = 0; i < model.count; i++) {
+		end_wait_for_fill(model.volume[i]);
+		end_write_origin(story, model.volume[i]);
 	}
 	step_status(story);
 	check_all_copies();
@@ -495,6 +637,10 @@ static int story_main(void *ctx)
 	unsigned int fault_percent = 3 + (unsigned int)world_below(15);
 
 	story_set_up();
+	if (estate.is_played) {
+		moves_play();
+		return 0;
+	}
 	if (!group_init(host_any(), story->prefers_shared ? "-s" : "")) {
 		world_fail("SETUP vxdg init has failed");
 	}
@@ -510,13 +656,15 @@ void story_run(uint32_t kinds, struct story_tally *tally)
 {
 	struct story story = { .tally = tally, .prefers_shared = world_chance(60) };
 
+	kinds &= estate.is_played ? MOVES_FAULTS : UINT32_MAX;
 	/* A run with a few kinds of faults goes deeper into each. */
 	while (faults.kinds == 0 && kinds != 0) {
 		faults.kinds = kinds & (uint32_t)world_below(UINT32_MAX);
 		faults.kinds &= world_chance(50) ? (uint32_t)world_below(UINT32_MAX) : UINT32_MAX;
 	}
-	san_create(3 + (unsigned int)world_below(DISKS_MAX - 2));
-	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1), "relocation_delay_s = 20\n");
+	san_create(estate.is_played ? DISKS_MAX : 3 + (unsigned int)world_below(DISKS_MAX - 2));
+	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1),
+		     estate.is_played ? "hot_relocation = no\n" : "relocation_delay_s = 20\n");
 
 	const struct process *administrator =
 		process_start(NULL, "administrator", story_main, &story);

@@ -5,4 +5,5 @@
 # The simulator of a disk group's life. LONG=1 runs ten times the seeds, and expects that each action succeeds in them.
 simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
 
+"$simulator" --moves --seeds "20${LONG:+0}" --jobs 1 || exit
 exec "$simulator" --seeds "60${LONG:+0}" --jobs 1 ${LONG:+--coverage}

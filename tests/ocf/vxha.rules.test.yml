@@ -15,6 +15,12 @@ tests:
       - {series: 'vxha_volume_degraded{instance="a",group="g",volume="v"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_volume_degraded{instance="b",group="g",volume="v"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_volume_failed{instance="a",group="g",volume="w"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_cache_full{instance="a",group="g",cache="c1"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_cache_low{instance="a",group="g",cache="c1"}', values: 0x20}
+      - {series: 'vxha_cache_full{instance="a",group="g",cache="c2"}', values: 0x20}
+      - {series: 'vxha_cache_low{instance="a",group="g",cache="c2"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_snapshot_invalid{instance="a",group="g",snapshot="s"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_restore_invalid{instance="a",group="g",volume="r"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_group_enabled{instance="a",group="h"}', values: 1 1 0 0 0 0 1x14}
       - {series: 'vxha_disk_failed{instance="a",group="g",disk="d1"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_disk_failing{instance="a",group="g",disk="d3"}', values: 0 0 1 1 1 1 0x14}
@@ -32,6 +38,9 @@ tests:
           - {labels: '{alertname="VxhaNodeOut"}', value: 1}
           - {labels: '{alertname="VxhaVolumeDegraded"}', value: 1}
           - {labels: '{alertname="VxhaVolumeFailed"}', value: 1}
+          - {labels: '{alertname="VxhaCacheFilling"}', value: 2}
+          - {labels: '{alertname="VxhaSnapshotInvalid"}', value: 1}
+          - {labels: '{alertname="VxhaRestoreFailed"}', value: 1}
           - {labels: '{alertname="VxhaGroupDisabled"}', value: 1}
           - {labels: '{alertname="VxhaDiskFailed"}', value: 1}
           - {labels: '{alertname="VxhaDiskFailing"}', value: 1}

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/bits.h"
+#include "base/cow_size.h"
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "base/map_size.h"
@@ -124,7 +126,7 @@ static int volconf_sd(struct volconf_build *build, struct layout *layout, const 
 {
 	const Vx__Dm *dm = volconf_index_dm(build->index, sd->dm_rid);
 	struct layout_sd *out;
-	uint32_t disk, subdisk;
+	uint32_t disk = 0, subdisk;
 
 	if (dm == NULL || sd->column >= layout->columns || sd->len == 0 || sd->len > dm->pub_len ||
 	    sd->disk_offset > dm->pub_len - sd->len ||
@@ -322,6 +324,49 @@ static int volconf_read_maps(struct volconf_build *build)
 	return 0;
 }
 
+static int volconf_read_link(struct volconf_build *build)
+{
+	const Vx__Vol *vol = build->vol;
+	const Vx__Link *link = vol->link;
+	struct volconf *conf = build->conf;
+
+	if (vol->store != NULL) {
+		bool grows = vol->store->autogrow && vol->len < vol->store->max_len;
+
+		conf->store = (struct volconf_store){ vol->store->id, vol->store->is_formatted,
+						      grows ? vol->store->highwater : 0 };
+		conf->withheld = true;
+	}
+	if (vol->linked == 0 && link == NULL) {
+		return 0;
+	}
+	if (vol->linked == 0 || vol->len > COW_VOLUME_MAX_SECTORS || (link != NULL && (link->len == 0 || link->len > vol->len))) {
+		return volconf_refuse(build, -VX_E_INVAL, "invalid link", "");
+	}
+	conf->linked = vol->linked;
+	conf->has_link = link != NULL;
+	conf->is_cached = volume_is_cached(vol);
+	if (link != NULL) {
+		conf->link = (struct volconf_link){ .id = link->id,
+						    .linked = vol->linked,
+						    .source = link->source_rid,
+						    .store = link->store_rid,
+						    .length = link->len * VX_SECTOR,
+						    .kind = link->kind,
+						    .is_valid = link_is_valid(build->index->config, link),
+						    .is_paused = link->is_paused };
+	}
+	if (link != NULL && link->common != NULL) {
+		conf->link.base.source_maps = link->common->source_maps;
+		conf->link.base.source_since = link->common->source_since;
+		conf->link.base.own_maps = link->common->own_maps;
+		conf->link.base.own_since = link->common->own_since;
+		conf->link.base.length = link->common->len * VX_SECTOR;
+	}
+	conf->writable = calloc(bits_words(cow_regions(conf->length)), sizeof(*conf->writable));
+	return conf->writable != NULL ? 0 : -ENOMEM;
+}
+
 /* The names become a path and an export's name. */
 static bool volconf_name_is_valid(const char *name)
 {
@@ -385,7 +430,7 @@ static int volconf_fill(struct volconf_build *build)
 	conf->region_bytes = region * VX_SECTOR;
 	conf->enabled = vol->kstate == VX__KSTATE__KS_ENABLED;
 
-	int rc = volconf_read_maps(build);
+	int rc = volconf_read_maps(build) ?: volconf_read_link(build);
 
 	rc = rc == 0 && conf->enabled ? volconf_plexes(build) : rc;
 	if (rc != 0) {
@@ -399,7 +444,7 @@ static int volconf_fill(struct volconf_build *build)
 	 * others were detached), unless it keeps what these lack (V39). No plex: only the log is looked at, to
 	 * write it anew.
 	 */
-	if (conf->plexes == 1 && conf->written == 1 && conf->since == 0 && conf->zeroing == 0) {
+	if (conf->is_cached || (conf->plexes == 1 && conf->written == 1 && conf->since == 0 && conf->zeroing == 0)) {
 		volconf_plex_free(conf->log, conf->logs);
 		conf->log = NULL;
 		conf->logs = 0;
@@ -439,6 +484,9 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	snprintf(conf->name, sizeof(conf->name), "%s", vol->name);
 	conf->uses = 1;
 	conf->rid = vol->rid;
+	snprintf(conf->log_dgid, sizeof(conf->log_dgid), "%s",
+		 vol->log_identity != NULL ? vol->log_identity->dgid : conf->dgid);
+	conf->log_rid = vol->log_identity != NULL ? vol->log_identity->rid : vol->rid;
 	conf->length = vol->len * VX_SECTOR;
 	conf->minor = vol->minor;
 	conf->is_new =
@@ -449,6 +497,8 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->zeroing = vol->layered ? 0 : vol->zeroing;
 	conf->has_block_device = vol->block;
 	conf->is_snapshot = vol->snapshot_of != 0;
+	conf->snapshot = (struct volconf_snapshot){ vol->snapshot_of, vol->origin_since, vol->snapshot_since,
+						    (vol->common_len ?: vol->len) * VX_SECTOR };
 	snprintf(conf->permissions.user, sizeof(conf->permissions.user), "%s", vol->user);
 	snprintf(conf->permissions.group, sizeof(conf->permissions.group), "%s", vol->group);
 	conf->permissions.mode = vol->mode != 0 ? vol->mode & 0777 : 0600;
@@ -488,6 +538,7 @@ void volconf_free(struct iodisk_set *set, struct volconf *conf)
 	free(conf->disk);
 	free(conf->subdisk);
 	free(conf->unreadable);
+	free(conf->writable);
 	free(conf);
 }
 
@@ -589,6 +640,7 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
 	       a->block_is_fixed == b->block_is_fixed &&
 	       a->plexes == b->plexes && a->moves_log == b->moves_log &&
+	       a->linked == b->linked && a->link.id == b->link.id &&
 	       a->withheld == b->withheld && a->zeroing == b->zeroing &&
 	       volconf_plexes_are_same(a, a->plex, a->written, b, b->plex, b->written) &&
 	       volconf_logs_are_same(a, b);
@@ -612,7 +664,7 @@ bool volconf_is_given_up(const struct volconf *conf)
 
 bool volconf_is_usable(const struct volconf *conf)
 {
-	return conf->enabled && conf->plexes > 0;
+	return conf->enabled && (conf->plexes > 0 || conf->is_cached);
 }
 
 const struct volconf_plex *volconf_plex(const struct volconf *conf, uint64_t rid)

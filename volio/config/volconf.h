@@ -55,6 +55,30 @@ struct volconf_maps {
 	uint64_t blank, blank_from; /* V116 */
 };
 
+/* The link of a volume (V130). All zeroes: it has none. */
+struct volconf_link {
+	uint64_t id, source, store, length;
+	uint64_t linked; /* of its volume */
+	Vx__LinkKind kind;
+	bool is_valid, is_paused;
+	struct { /* V137; a length of 0: there is none */
+		uint64_t source_maps, source_since, own_maps, own_since, length;
+	} base;
+};
+
+/* V85, V140: a generation of 0 has ended. All zeroes: the volume is no snapshot. */
+struct volconf_snapshot {
+	uint64_t origin, origin_since, own_since;
+	uint64_t common_length; /* The two may differ anywhere from here on. */
+};
+
+/* Of a cache or a map volume. All zeroes: it is neither. */
+struct volconf_store {
+	uint64_t id;
+	bool is_formatted;
+	uint32_t grows_at; /* per cent; 0: it does not grow */
+};
+
 struct volconf {
 	uint32_t uses; /* main thread: whoever still needs it frees it */
 	struct volconf *before; /* main thread: keeps disks open on which transfers are overdue (V54) */
@@ -71,6 +95,8 @@ struct volconf {
 	uint64_t zeroing; /* V91: its resync writes zeroes to all plexes, and reports this number; 0: it copies */
 	bool reclaims; /* V121: that resync only discards */
 	bool has_block_device; /* V47 */
+	char log_dgid[128];    /* D51: the blocks of its logs carry this group id ... */
+	uint64_t log_rid;      /* ... and this record id */
 	bool is_snapshot;      /* V103 */
 	struct volconf_permissions permissions;
 	bool layered;	       /* V53: the columns of its plex are subvolumes; it has no disks */
@@ -95,6 +121,12 @@ struct volconf {
 	uint64_t since;	       /* generation of changes that the log keeps (V38), or the id of its change maps; 0: none */
 	struct volconf_maps maps;
 	struct sector_ranges *unreadable; /* V98; NULL: none */
+	uint64_t linked;	    /* Vol.linked */
+	_Atomic uint64_t *writable; /* V131: the regions that a write need not wait for; NULL: all */
+	bool has_link, is_cached;
+	struct volconf_link link;   /* main thread */
+	struct volconf_store store; /* main thread */
+	struct volconf_snapshot snapshot; /* main thread */
 };
 
 /* Bytes that are all listed as unreadable, or all not. */

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Passes each request of a client to its handler, and serves the small requests itself. */
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/bits.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
@@ -12,6 +14,7 @@
 #include "volio/control/freeze.h"
 #include "volio/control/hold.h"
 #include "volio/control/report.h"
+#include "volio/instant/extents.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
 
@@ -137,6 +140,46 @@ static void control_devices(struct iod *iod, uint64_t asker, const Vx__Ipc *requ
 	gather_end(&devices->gather, 0, NULL);
 }
 
+/* ---- where do two snapshots differ? ---- */
+
+struct control_diff {
+	struct iod *iod;
+	uint64_t asker, cookie;
+	uint32_t count;
+};
+
+static void control_on_diff(void *ctx, int error, const uint64_t *bits)
+{
+	struct control_diff *ask = ctx;
+	Vx__IodDiff diff = VX__IOD_DIFF__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	diff.bits.data = error == 0 ? bits_bytes(bits, ask->count) : NULL;
+	diff.bits.len = diff.bits.data != NULL ? (ask->count + 7) / 8 : 0;
+	msg.cookie = ask->cookie;
+	msg.error = error ?: diff.bits.data == NULL ? -ENOMEM : 0;
+	msg.body_case = VX__IPC__BODY_IOD_DIFF;
+	msg.iod_diff = &diff;
+	control_send(ask->iod->control, ask->asker, &msg);
+	free(diff.bits.data);
+	free(ask);
+}
+
+static void control_diff(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	const Vx__IodDiff *diff = request->iod_diff;
+	const struct iod_group *group = iod_group(iod, diff->dgid);
+	struct control_diff *ask = record_alloc(1, sizeof(*ask));
+
+	*ask = (struct control_diff){ iod, asker, request->cookie, diff->count };
+	if (group == NULL || diff->count == 0 || diff->count > VX_EXTENT_REGIONS_MAX) {
+		control_on_diff(ask, group == NULL ? -ENOENT : -EINVAL, NULL);
+		return;
+	}
+	extents_query(group, &(struct extent_query){ diff->vol_rid, diff->base_rid, diff->first, diff->count,
+						     control_on_diff, ask });
+}
+
 /* A volume that is gone has nothing to write. */
 static void control_local(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
 {
@@ -155,6 +198,7 @@ static void control_outage(struct iod *iod, uint64_t asker, const Vx__Ipc *reque
 	struct volume *volume;
 
 	if (group != NULL) {
+		group->outage_ms = clock_ms();
 		LIST_FOREACH(volume, &group->volumes, link)
 		{
 			volume_outage(volume);
@@ -213,6 +257,8 @@ static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		control_query(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_DEVICES) {
 		control_devices(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_DIFF) {
+		control_diff(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_LOCAL) {
 		control_local(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {

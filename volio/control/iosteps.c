@@ -22,6 +22,7 @@
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/control/context.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster_own.h"
 #include "volio/resync/fold.h"
 #include "volio/volume/op.h"
@@ -198,6 +199,7 @@ static void stop_begin(struct cluster *cluster)
 	cluster->live = false;
 	each_shared(cluster, stop_volume, &parts->gather);
 	sync_forget(cluster->iod);
+	instants_on_stop(cluster->iod);
 	gather_end(&parts->gather, 0, NULL);
 }
 
@@ -529,6 +531,7 @@ void steps_lost(struct cluster *cluster)
 	cluster->live = false;
 	each_shared(cluster, stop_volume, &parts->gather);
 	sync_forget(cluster->iod);
+	instants_on_stop(cluster->iod);
 	gather_end(&parts->gather, 0, NULL);
 	if (!iod_is_clean(cluster->iod)) {
 		log_err("vxclustd: the connection is lost: I/O to shared volumes stops");

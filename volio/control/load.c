@@ -20,6 +20,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/control/context.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/fold.h"
@@ -43,11 +44,25 @@ static void load_note(struct load *load, bool known)
 	load->group->seq = load->config->seq;
 }
 
+/* V133: the links are those of the new configuration before its volumes resume. */
+static void load_follow_links(const struct load *load)
+{
+	bool has_links = false;
+
+	for (size_t i = 0; i < load->entries; i++) {
+		has_links |= load->entry[i].volume != NULL && load->entry[i].volume->conf->linked != 0;
+	}
+	if (load->group != NULL) {
+		instant_on_load(load->group, has_links);
+	}
+}
+
 static void load_end(struct load *load, int error, const char *reason)
 {
 	struct iod *iod = load->op.iod;
 
 	loop_timer_cancel(&load->timer);
+	load_follow_links(load);
 	for (size_t i = 0; i < load->entries; i++) {
 		struct load_entry *entry = &load->entry[i];
 
@@ -451,6 +466,9 @@ static void load_apply(struct gather *gather)
 			entry->volume->conf->has_block_device = entry->conf->has_block_device;
 			entry->volume->conf->is_snapshot = entry->conf->is_snapshot;
 			entry->volume->conf->permissions = entry->conf->permissions;
+			entry->volume->conf->link = entry->conf->link;
+			entry->volume->conf->snapshot = entry->conf->snapshot;
+			entry->volume->conf->store = entry->conf->store;
 			break;
 		case LOAD_CREATE:
 			load_create(load, entry);

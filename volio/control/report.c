@@ -8,6 +8,7 @@
 
 #include "base/log.h"
 #include "base/proto.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
@@ -113,6 +114,7 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 		atomic_load_explicit(&volume->vio->shown_log_writes, memory_order_relaxed);
 	info->syncing = volume->task != NULL;
 	report_coverage(info, volume);
+	instant_report(volume, info);
 	report_device(volume, FRONT_fuse, &info->device, &trouble);
 	report_device(volume, FRONT_block, &info->block, &trouble);
 	if (info->block[0] != '\0') {

@@ -19,6 +19,7 @@
 #include "base/timeouts.h"
 #include "volio/control/context.h"
 #include "volio/control/freeze.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/unreadable.h"
@@ -168,7 +169,8 @@ static void suspension_left(struct suspension *suspension)
 	bool left = cluster_has_left(suspension->iod->cluster) && (group == NULL || group->shared);
 
 	if (left && suspension->asked->n_clean_rid + suspension->asked->n_logged_rid +
-			    suspension->asked->n_split_rid > 0) {
+			    suspension->asked->n_split_rid + suspension->asked->n_point_rid +
+			    suspension->asked->n_unwritten_rid > 0) {
 		gather_add(&suspension->drained);
 		gather_end(&suspension->drained, suspension->asked->n_clean_rid > 0 ? -VX_E_DIFFERS : -VX_E_AGAIN,
 			   "this node is leaving the cluster");
@@ -212,6 +214,8 @@ static void suspension_drained(struct gather *gather)
 	suspension_each(suspension, asked->closed_rid, asked->n_closed_rid, suspension_close);
 	suspension_each(suspension, asked->logged_rid, asked->n_logged_rid, volume_is_even);
 	suspension_each(suspension, asked->split_rid, asked->n_split_rid, volume_prepare_split);
+	suspension_each(suspension, asked->point_rid, asked->n_point_rid, volume_prepare_point);
+	suspension_each(suspension, asked->unwritten_rid, asked->n_unwritten_rid, instant_check_unwritten);
 	for (size_t i = 0; i < asked->n_unreadable_rid && i < asked->n_unreadable_sector; i++) {
 		struct volume *volume = iod_volume(suspension->iod, asked->dgid, asked->unreadable_rid[i]);
 
@@ -303,6 +307,8 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	    request->n_closed_rid > request->n_vol_rid ||
 	    request->n_settled_rid > request->n_vol_rid ||
 	    request->n_split_rid > request->n_vol_rid ||
+	    request->n_point_rid > request->n_vol_rid ||
+	    request->n_unwritten_rid > request->n_vol_rid ||
 	    request->n_saved_rid > request->n_vol_rid ||
 	    request->n_logged_rid > request->n_vol_rid) {
 		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,

@@ -7,6 +7,7 @@
 
 #include "volio/control/context.h"
 #include "volio/control/freeze.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/resync/bad_block.h"
@@ -19,6 +20,19 @@ static void wiring_on_all_connected(struct iod *iod)
 {
 	differs_on_view(iod);
 	openings_on_view(iod);
+	instants_on_view(iod);
+}
+
+static void wiring_on_removing(struct volume *volume)
+{
+	sync_stop(volume);
+	instant_on_removing(volume);
+}
+
+static void wiring_on_resumed(struct volume *volume)
+{
+	sync_retry(volume);
+	instant_on_resumed(volume);
 }
 
 static bool wiring_is_clean(const struct iod *iod)
@@ -49,12 +63,13 @@ static const struct control_ops control_ops = {
 };
 
 static const struct volume_ops volume_ops = {
-	.removing = sync_stop,
+	.removing = wiring_on_removing,
 	.reconfigured = sync_cut,
-	.resumed = sync_retry,
+	.resumed = wiring_on_resumed,
 	.freed = task_forget,
 	.bad_block = bad_block_mend,
 	.out_of_sync = differs_on_stuck,
+	.detour = instant_on_detour,
 	.group_idle = suspensions_go_on,
 };
 
@@ -74,6 +89,7 @@ int wiring_init(struct iod *iod, const struct front_ops *const *front_table)
 	STAILQ_INIT(&iod->dispatch->deferred);
 	LIST_INIT(&iod->dispatch->suspensions);
 	LIST_INIT(&iod->dispatch->freezes);
+	instants_create(iod);
 	return resyncs_create(&iod->resyncs);
 }
 
@@ -86,6 +102,7 @@ void wiring_free(struct iod *iod)
 		LIST_REMOVE(group, link);
 		free(group);
 	}
+	instants_free(iod);
 	resyncs_free(iod->resyncs);
 	free(iod->dispatch);
 }

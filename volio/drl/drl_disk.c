@@ -28,8 +28,8 @@ _Static_assert(VX_NODES_MAX == 32, "slots fit a word");
 struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind, uint32_t slot, uint32_t index)
 {
 	return (struct drl_block_id){
-		.group_hash = drl_group_hash(conf->dgid),
-		.volume_rid = conf->rid,
+		.group_hash = drl_group_hash(conf->log_dgid),
+		.volume_rid = conf->log_rid,
 		.region_len = conf->region_bytes / VX_SECTOR,
 		.regions = conf->regions,
 		.kind = kind,

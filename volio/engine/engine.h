@@ -41,6 +41,7 @@ void gate_retry(struct vio *vio); /* what is parked runs again as soon as it may
 void io_start(struct io_request *request);
 void io_write(struct io_request *request); /* its regions are marked */
 void io_done(struct io_request *request, int error); /* it is counted, and goes back to its front end */
+void io_count_end(struct io_request *request, int error); /* the same, but it waits for no disk */
 void io_note_trouble(struct io_request *request); /* it waits because of a disk: from now on, or as before */
 void io_park(struct io_request *request);
 void io_retry_parked(struct vio *vio);

@@ -217,7 +217,7 @@ void gate_run_slowest(struct lane_call *call)
 	const struct vio *vio = call->vio;
 	const struct io_request *oldest = NULL;
 
-	for (uint32_t i = 0; i < POOL_REQUESTS + VX_VOLUME_RESERVE; i++) {
+	for (uint32_t i = 0; i <= POOL_REQUESTS + VX_VOLUME_RESERVE; i++) {
 		const struct io_request *request = i < POOL_REQUESTS ?
 							   pool_lent(vio->lane->pool, i) :
 							   &vio->request[i - POOL_REQUESTS];

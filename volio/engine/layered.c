@@ -103,6 +103,7 @@ static int layered_part(struct io_request *request)
 		return -EAGAIN;
 	}
 	part->front = request;
+	part->upper_request = request;
 	part->done = layered_part_done;
 	part->kind = request->kind;
 	part->read_from = request->read_from;

@@ -201,9 +201,21 @@ static void overdue_begin(struct watch *watch)
 	own->done(own, -ETIMEDOUT);
 }
 
+static bool lane_is_idle(const struct lane *lane)
+{
+	const struct vio *vio = LIST_FIRST(&lane->volumes);
+
+	while (vio != NULL && vio->in_flight == 0) {
+		vio = LIST_NEXT(vio, link);
+	}
+	return vio == NULL;
+}
+
 void overdue_tick(struct lane *lane)
 {
-	for (uint32_t i = 0; i < OVERDUE_WATCHES; i++) {
+	const uint32_t watches = lane_is_idle(lane) ? 0 : OVERDUE_WATCHES;
+
+	for (uint32_t i = 0; i < watches; i++) {
 		struct watch *watch = &lane->watch_memory[i];
 
 		if (watch->own != NULL && watch->vio->timeout_ticks != 0 &&

@@ -15,6 +15,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
+#include "volio/engine/detour.h"
 #include "volio/engine/disk_full.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
@@ -49,12 +50,16 @@ enum io_kind io_kind_of_hole(uint64_t offset, uint64_t length)
 
 void io_done(struct io_request *request, int error)
 {
+	if (error == 0 || !stranded_keep(request)) {
+		io_count_end(request, error);
+	}
+}
+
+void io_count_end(struct io_request *request, int error)
+{
 	struct io_counters *counters = &request->vio->counters;
 	uint64_t us = request->vio->lane->now_us - request->began_us;
 
-	if (error != 0 && stranded_keep(request)) {
-		return;
-	}
 	if (request->kind != IO_FLUSH) {
 		io_way_count(request->kind == IO_READ ? &counters->read : &counters->write,
 			     request->length, us);
@@ -276,6 +281,11 @@ static void io_locked(struct io_request *request)
 		io_done(request, -EIO);
 		return;
 	}
+	if ((vio->conf->linked != 0 || request->transfer != NULL) && !detour_admits(request)) {
+		io_range_leave(vio, &request->range);
+		detour_begin(request);
+		return;
+	}
 	gate_enter(vio);
 	request->state = IO_ACTIVE;
 	request->cursor = request->start;
@@ -348,14 +358,16 @@ static int io_refusal(const struct io_request *request)
 {
 	const struct vio *vio = request->vio;
 
-	if (vio->conf->plexes == 0 && !MUTANT(V8_STOPPED)) {
+	if (!volconf_is_usable(vio->conf) && !MUTANT(V8_STOPPED)) {
 		return -ENODEV;
 	}
 	if (request->offset > vio->conf->length || request->length > vio->conf->length - request->offset ||
 	    io_needs_unreadable(request)) {
 		return -EIO;
 	}
-	return request->kind != IO_READ && request->kind != IO_FLUSH && vio->read_only ? -EROFS : 0;
+	bool is_read_only = vio->read_only && request->transfer == NULL;
+
+	return request->kind != IO_READ && request->kind != IO_FLUSH && is_read_only ? -EROFS : 0;
 }
 
 void io_start(struct io_request *request)
@@ -366,6 +378,10 @@ void io_start(struct io_request *request)
 	if (error != 0) {
 		request->state = IO_FRONT;
 		request->done(request, error);
+		return;
+	}
+	if (vio->conf->has_link && request->transfer == NULL && (vio->conf->is_cached || request->kind == IO_READ)) {
+		detour_begin(request);
 		return;
 	}
 	if (vio->column != NULL) {

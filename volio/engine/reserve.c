@@ -13,7 +13,8 @@
 #include "volio/engine/engine.h"
 #include "volio/os/pages.h"
 
-#define RESERVE_BYTES ((size_t)2 * VX_VOLUME_RESERVE * IO_BUFFER_BYTES)
+#define RESERVE_BYTES ((size_t)2 * (VX_VOLUME_RESERVE + 1) * IO_BUFFER_BYTES)
+#define SPARE(vio) (&(vio)->request[VX_VOLUME_RESERVE])
 /* In one tick. A busy volume wants registered buffers, and an active one may prefetch. */
 #define BUSY_BYTES ((uint64_t)64 * VX_IO_BYTES)
 #define ACTIVE_REQUESTS 32
@@ -30,13 +31,15 @@ int reserve_create(struct vio *vio)
 	if (vio->memory == NULL) {
 		return -ENOMEM;
 	}
-	for (size_t i = 0; i < VX_VOLUME_RESERVE; i++) {
+	for (size_t i = 0; i <= VX_VOLUME_RESERVE; i++) {
 		struct io_request *request = &vio->request[i];
 
 		request->vio = vio;
 		request->own[0].memory = vio->memory + i * IO_BUFFER_BYTES;
 		request->own[1].memory = request->own[0].memory + RESERVE_BYTES / 2;
-		TAILQ_INSERT_TAIL(&vio->free, request, link);
+		if (request != SPARE(vio)) {
+			TAILQ_INSERT_TAIL(&vio->free, request, link);
+		}
 	}
 	return 0;
 }
@@ -56,7 +59,9 @@ static struct io_request *request_hand_out(struct vio *vio, struct io_request *r
 	request->state = IO_FRONT;
 	request->durable = request->fail_fast = request->of_block_device = false;
 	request->read_from = 0;
+	request->upper_request = NULL;
 	request->upper_data = NULL;
+	request->transfer = NULL;
 	request->slow_disk = NULL;
 	request->resident = true;
 	io_request_renew(request);
@@ -114,6 +119,11 @@ struct io_request *io_request_get(struct vio *vio)
 	return request;
 }
 
+struct io_request *io_request_for_transfer(struct vio *vio)
+{
+	return SPARE(vio)->state == IO_FREE ? request_hand_out(vio, SPARE(vio)) : io_request_borrow(vio);
+}
+
 struct io_request *io_request_prefetch(struct vio *vio)
 {
 	bool active = vio->active || vio->submitted - vio->submitted_at_tick >= ACTIVE_REQUESTS;
@@ -159,6 +169,10 @@ void io_request_put(struct io_request *request)
 
 	assert(request->state == IO_FRONT);
 	request->state = IO_FREE;
+	if (request == SPARE(vio)) {
+		vio_unuse(vio);
+		return;
+	}
 	if (request->pooled && request_is_overdue(request) && !MUTANT(V75_KEEP)) {
 		TAILQ_INSERT_HEAD(&vio->kept, request, link);
 	} else if (request->pooled) {
@@ -189,11 +203,8 @@ void io_buffer_regain(struct io_request *request, struct io_buffer *buffer)
 /* Returns false if some buffers have to wait for the next tick. */
 static bool reserve_release(struct vio *vio)
 {
-	struct io_request *request;
-
-	TAILQ_FOREACH(request, &vio->free, link)
-	{
-		if (request->resident && !request_is_overdue(request)) {
+	for (struct io_request *request = vio->request; request <= SPARE(vio); request++) {
+		if (request->state == IO_FREE && request->resident && !request_is_overdue(request)) {
 			if (!pool_release_buffers(vio->lane->pool, request)) {
 				return false;
 			}

@@ -34,6 +34,7 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	TAILQ_INIT(&vio->parked);
 	TAILQ_INIT(&vio->marking);
 	TAILQ_INIT(&vio->splitting);
+	TAILQ_INIT(&vio->transfers);
 	LIST_INIT(&vio->drains);
 	range_set_init(&vio->ranges);
 	for (enum trouble_kind kind = 0; kind < TROUBLE_KINDS; kind++) {

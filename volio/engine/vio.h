@@ -45,7 +45,10 @@ enum io_state {
 	IO_BELOW,  /* of a layered volume: its parts are requests of the subvolumes (V53) */
 	IO_PARKED, /* failed on a plex or the log, waits for another configuration (V7) */
 	IO_STRANDED, /* waits for the disks to come back (V55) */
+	IO_DETOUR,   /* the main thread has it (V131) */
 };
+
+struct vio_transfer;
 
 struct io_buffer {
 	uint8_t *memory;  /* IO_BUFFER_BYTES */
@@ -59,6 +62,7 @@ struct io_request {
 	bool durable;		 /* FUA */
 	bool fail_fast;		 /* it does not wait for disks that are away (V55) */
 	bool of_block_device;	 /* of an exclusive volume it needs the lease (V68) */
+	const struct vio_transfer *transfer; /* it is one for the plexes themselves, whatever links say (V130) */
 	uint64_t offset, length; /* bytes */
 	uint8_t *data;		 /* write: where the data is; read: where it was put, for done() */
 	void (*done)(struct io_request *request, int error);
@@ -71,12 +75,14 @@ struct io_request {
 	struct io_buffer own[2]; /* the second one is used while the first is overdue */
 	bool pooled;		 /* borrowed from the pool, not of the volume's reserve (V74) */
 	bool resident;		 /* of the reserve: used since its buffers were released (V76) */
+	const struct io_request *upper_request; /* of a subvolume: the request of which this is a part */
 	uint8_t *upper_data; /* of a subvolume: where this part is in the request of the layered one */
 	void (*front_done)(struct io_request *request, int error); /* while done is that of the lease */
 	enum io_state state;
 	uint64_t number; /* in the order of io_submit() */
 	TAILQ_ENTRY(io_request) link;
 	struct range_lock range;
+	struct lane_call detour;
 	uint64_t start, end;			  /* offset and its end, aligned to blocks */
 	uint32_t block;				  /* of that length */
 	uint64_t cursor;			  /* legs were made up to here */
@@ -179,8 +185,11 @@ struct vio {
 	struct lane_call *window_call; /* waits until no write is in the window */
 	uint32_t read_turn;
 	struct latency latency;
-	struct io_request request[VX_VOLUME_RESERVE];
+	struct io_request request[VX_VOLUME_RESERVE + 1]; /* The last one is only for transfers. */
 	struct io_request_list free; /* of these */
+	TAILQ_HEAD(, vio_transfer) transfers; /* that wait for a request */
+	bool starts_transfers;
+	void (*detour)(struct lane_call *call); /* gets io_request.detour in the main thread */
 	struct io_request_list kept; /* free and borrowed, with a timed-out transfer (V75) */
 	uint32_t borrowed;	     /* from the pool, the kept ones included */
 	LIST_HEAD(, vio_prefetcher) prefetchers;
@@ -226,6 +235,8 @@ struct io_request *io_request_get(struct vio *vio);
 struct io_request *io_request_borrow(struct vio *vio);
 /* The same for a vio_prefetcher that has no work for it yet. A quiet volume gets none. */
 struct io_request *io_request_prefetch(struct vio *vio);
+/* The same for a transfer, which the requests that wait for it cannot starve (V131). */
+struct io_request *io_request_for_transfer(struct vio *vio);
 void io_request_put(struct io_request *request);
 /* It is done, and is used once more without being put back: its buffer may be another one. */
 void io_request_renew(struct io_request *request);

@@ -72,8 +72,8 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 		return -ENOMEM;
 	}
 	log->id = (struct drl_block_id){
-		.group_hash = drl_group_hash(conf->dgid),
-		.volume_rid = conf->rid,
+		.group_hash = drl_group_hash(conf->log_dgid),
+		.volume_rid = conf->log_rid,
 		.region_len = conf->region_bytes / VX_SECTOR,
 		.regions = conf->regions,
 		.kind = DRL_KIND_ACTIVE,

@@ -21,9 +21,11 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
+#include "volio/front/block_status.h"
 #include "volio/front/fronts.h"
 #include "volio/front/nbd/nbd_negotiate.h"
 #include "volio/front/nbd/nbd_serve.h"
+#include "volio/instant/extents.h"
 #include "volio/volume/volume.h"
 
 #define NBD_BACKLOG 64
@@ -45,6 +47,7 @@ struct nbd_client {
 	struct volume *volume;
 	struct open_entry *open;
 	struct nbd_conn *conn;
+	struct block_status *status; /* that is being answered */
 	struct lane_call call;
 	bool call_busy, closed, stopping;
 };
@@ -158,9 +161,34 @@ static void nbd_client_called(struct lane_call *call)
 	nbd_client_end_if_over(client);
 }
 
+static void nbd_status_done(void *ctx, int error, uint8_t *chunks, size_t length)
+{
+	struct nbd_client *client = ctx;
+
+	client->status = NULL;
+	nbd_conn_status_end(client->conn, error, chunks, length);
+}
+
+static void nbd_status(void *owner, const struct nbd_status_request *request)
+{
+	struct nbd_client *client = owner;
+	const struct block_status_query query = { *request, client->talk.context, client->talk.contexts,
+						  nbd_status_done, client };
+
+	if (client->stopping) {
+		nbd_status_done(client, -ENODEV, NULL, 0);
+	} else {
+		client->status = block_status_begin(client->volume, &query);
+	}
+}
+
 static void nbd_client_stop(struct nbd_client *client)
 {
 	client->stopping = true;
+	if (client->status != NULL) { /* It may wait for the volume, which waits for this client. */
+		block_status_cancel(client->status);
+		nbd_status_done(client, -ENODEV, NULL, 0);
+	}
 	if (!client->call_busy && !client->closed) {
 		client->call_busy = true;
 		client->call.run = nbd_run_stop;
@@ -258,6 +286,24 @@ static void nbd_list(void *ctx, struct nbd_talk *talk)
 	}
 }
 
+static void nbd_bases(void *ctx, const char *name, struct nbd_talk *talk)
+{
+	const struct nbd_client *client = ctx;
+	const struct volume *volume = nbd_volume(client->front, name), *other;
+
+	if (volume == NULL) {
+		return;
+	}
+	LIST_FOREACH(other, &volume->group->volumes, link)
+	{
+		if (extents_are_comparable(volume, other)) {
+			const struct nbd_base base = block_status_base(other);
+
+			nbd_talk_offer(talk, other->conf->name, &base);
+		}
+	}
+}
+
 /* The export is chosen and everything was said: the lane takes over. */
 static int nbd_client_hand_over(struct nbd_client *client)
 {
@@ -266,11 +312,12 @@ static int nbd_client_hand_over(struct nbd_client *client)
 		.vio = client->volume->vio,
 		.fd = client->fd,
 		.structured = client->talk.structured,
-		.has_status = client->talk.has_status,
+		.has_status = client->talk.contexts > 0,
 		.read_only = client->volume->vio->read_only,
 		.early = client->talk.in,
 		.early_length = client->talk.in_length,
 		.closed = nbd_client_closed,
+		.status = nbd_status,
 		.owner = client,
 	};
 	int rc = nbd_conn_create(&setup, &client->conn);
@@ -359,7 +406,8 @@ static void nbd_on_accept(void *ctx, int revents)
 {
 	static const struct nbd_talk_ops ops = { .find = nbd_find,
 						 .open = nbd_open,
-						 .list = nbd_list };
+						 .list = nbd_list,
+						 .bases = nbd_bases };
 	struct nbd_front *front = ctx;
 	struct ucred who = { 0 };
 	socklen_t size = sizeof(who);

@@ -37,8 +37,8 @@ static struct map_io *map_io_new(struct drl_disk *log)
 
 static struct map_block_id block_id(const struct volconf *conf, uint32_t area, uint32_t index)
 {
-	return (struct map_block_id){ .group_hash = drl_group_hash(conf->dgid),
-				      .volume_rid = conf->rid,
+	return (struct map_block_id){ .group_hash = drl_group_hash(conf->log_dgid),
+				      .volume_rid = conf->log_rid,
 				      .maps = conf->maps.id,
 				      .grain_len = conf->maps.grain_bytes / VX_SECTOR,
 				      .area = area,

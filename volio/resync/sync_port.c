@@ -18,6 +18,7 @@
 #include "base/bits.h"
 #include "base/proto.h"
 #include "volio/engine/vio_log.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/context.h"
@@ -460,6 +461,9 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 		break;
 	case VX__IOD_MSG__BODY_CLAIM_ANSWER:
 		opening_on_answer(iod, from, msg->claim_answer);
+		break;
+	case VX__IOD_MSG__BODY_COW:
+		instant_receive(iod, from, msg->cow);
 		break;
 	case VX__IOD_MSG__BODY_VERIFIED:
 		verify_receive(iod, msg->verified);

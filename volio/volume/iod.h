@@ -26,6 +26,7 @@ struct control;
 struct disk_claims;
 struct disk_leases;
 struct dispatch;
+struct instants;
 struct resyncs;
 struct volume_ops;
 
@@ -46,6 +47,7 @@ struct iod_group {
 	uint64_t epoch, seq; /* ... and which content that is */
 	bool has_closed;     /* a volume may still be closed to opens by a transaction */
 	bool resyncs_idle;   /* no volume had resync work when it was last examined (V45) */
+	uint64_t outage_ms;  /* V55: when no node was last known to reach its disks; 0: never */
 	uint64_t deputy_epoch; /* in that view ... */
 	uint32_t deputy;       /* ... this member folds its maps (T20) */
 };
@@ -77,6 +79,7 @@ struct iod {
 	struct cluster *cluster;  /* toward vxclustd */
 	struct dispatch *dispatch; /* private to control/ */
 	struct resyncs *resyncs;   /* private to resync/ */
+	struct instants *instants; /* private to instant/ */
 	struct events_log events;
 	struct loop_timer health_look_timer, health_round_timer; /* V97 */
 	uint64_t health_looked_ms;

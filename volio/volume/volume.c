@@ -199,6 +199,20 @@ void volume_prepare_split(struct volume *volume, struct gather *gather)
 	gather_end(gather, -VX_E_AGAIN, reason);
 }
 
+static void volume_run_flush(struct lane_call *call)
+{
+	vio_run_clean(call);
+}
+
+void volume_prepare_point(struct volume *volume, struct gather *gather)
+{
+	if (volume->maps_ready && !volume->reading) {
+		volume_clean_by(volume, volume_run_flush, volume_split_ready, gather);
+	} else {
+		volume_prepare_split(volume, gather);
+	}
+}
+
 /* ---- life ---- */
 
 static void volume_on_trouble(struct mail *mail)
@@ -248,6 +262,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	}
 	lane->load++;
 	volume->vio->unsaved_mail.mail.fn = saver_on_unsaved;
+	volume->vio->detour = group->iod->volume_ops->detour;
 	block_lease_init(volume);
 	volume->vio->timeout_ticks = group->iod->io_timeout_s * 1000 / VX_DRL_TICK_MS;
 	volume->vio->outage_ms = conf->upper_rid == 0 ? group->iod->outage_wait_s * 1000 : 0;

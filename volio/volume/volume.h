@@ -28,7 +28,7 @@
 struct sync;
 struct verify;
 
-/* The calls from volume/ into resync/ and control/. All are synchronous, and none may be NULL. */
+/* The calls from volume/ into resync/, instant/ and control/. All are synchronous, and none may be NULL. */
 struct volume_ops {
 	/* The removal of the volume begins. */
 	void (*removing)(struct volume *volume);
@@ -42,6 +42,8 @@ struct volume_ops {
 	void (*bad_block)(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length);
 	/* V12: a failed write has left regions out of sync. The mail is that of a struct vio_stuck. */
 	void (*out_of_sync)(struct mail *mail);
+	/* V131: the I/O thread hands over a request of a linked volume (engine/detour.h). */
+	void (*detour)(struct lane_call *call);
 	/* The last queued operation of the disk group has ended. */
 	void (*group_idle)(struct iod *iod, const char *dgid);
 };
@@ -143,6 +145,8 @@ void volume_is_even(struct volume *volume, struct gather *gather);
  * may differ anywhere.
  */
 void volume_prepare_split(struct volume *volume, struct gather *gather);
+/* V139: the same, but only a write that has failed on a plex is in the way, and nothing is saved. */
+void volume_prepare_point(struct volume *volume, struct gather *gather);
 /* Has it a log, or nothing to recover as far as this node knows? */
 bool volume_is_equal(const struct volume *volume);
 /* V54: may a transfer that was given up still happen? */

@@ -24,7 +24,9 @@
 	X(DISK_VERBS, 24, DISK_PROTOCOL, NULL) \
 	X(EXCLUSIVE_BLOCK, 24, USAGE, "exclusive=on and block=on exclude each other") \
 	X(FAILING_DISKS, 25, SPACE_PROTOCOL, "the failing flag") \
+	X(GROUP_MOVES, 25, SPACE_PROTOCOL, "a move between disk groups") \
 	X(HEALING, 24, REATTACH_PROTOCOL, NULL) \
+	X(INSTANT_SNAPSHOTS, 25, SPACE_PROTOCOL, "an instant snapshot") \
 	X(MEND, 24, PROTOCOL_LOW, NULL) \
 	X(MIRROR_RULE, 24, SPACE_PROTOCOL, "mirror=") \
 	X(MOVES, 24, SPACE_PROTOCOL, "a move of subdisks") \

@@ -14,9 +14,11 @@
 #include "vxconfigd/api/messages_assist.h"
 #include "vxconfigd/api/messages_disk.h"
 #include "vxconfigd/api/messages_group.h"
+#include "vxconfigd/api/messages_instant.h"
 #include "vxconfigd/api/messages_print.h"
 #include "vxconfigd/api/messages_private.h"
 #include "vxconfigd/api/messages_restore.h"
+#include "vxconfigd/api/messages_transit.h"
 #include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
 
@@ -25,9 +27,11 @@
 	PRINT_MESSAGES(X) \
 	DISK_MESSAGES(X) \
 	ASSIST_MESSAGES(X) \
+	INSTANT_MESSAGES(X) \
 	VOLUME_MESSAGES(X) \
 	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \
+	TRANSIT_MESSAGES(X) \
 	PRIVATE_MESSAGES(X) \
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \
@@ -187,16 +191,15 @@
 	X(SNAP_NOT_READY, 1401, BUSY, "Volume %s: snapshot mirror %s is still being synchronized (vxassist -g %s snapwait %s)") \
 	X(SNAP_DETACHED, 1402, INVAL, "Volume %s: snapshot mirror %s is detached (vxrecover -g %s %s attaches it)") \
 	X(SNAP_NOT_SNAPSHOT, 1403, INVAL, "Volume %s: is not a snapshot%s%s (vxsnap -g %s list)") \
-	X(SNAP_COPY_ON_WRITE, 1404, INVAL, \
-	  "%s: vxha has no copy-on-write snapshots; it has third-mirror snapshots, which are full copies (vxsnap addmir " \
-	  "VOLUME, then vxsnap make source=VOLUME/newvol=NAME)") \
-	X(SNAP_LAYERED, 1405, INVAL, "Volume %s: snapshots of layered volumes and of their subvolumes are not supported") \
+	/* Release 0.2.0 has used 1404. */ \
+	X(SNAP_LAYERED, 1405, INVAL, "Volume %s: layered volumes have only instant snapshots (vxsnap make with cachesize= or snapvol=), and subvolumes none") \
 	X(SNAP_SHORT, 1406, INVAL, \
 	  "Volume %s: is shorter than volume %s; grow the snapshot first (vxassist -g %s growto %s %llu)") \
 	X(SNAP_EXIST, 1407, BUSY, "Volume %s: %s %s still depends on it (%s)") \
 	X(SNAP_RECOVERY_STOPPED, 1408, BUSY, \
 	  "Volume %s: no snapshot was taken: its plexes may differ, and their resynchronization is %s") \
-	X(SNAP_TUPLE, 1409, SYNTAX, "%s: %s; the form is source=VOLUME/newvol=NAME[/plex=PLEX,...|/nmirror=NUMBER]") \
+	X(SNAP_TUPLE, 1409, SYNTAX, "%s: %s; the form is source=VOLUME/newvol=NAME[/plex=PLEX,...|/nmirror=NUMBER|/cache=CACHE|/cachesize=SIZE], " \
+	  "or source=VOLUME/snapvol=VOLUME") \
 	X(NODE_NOT_YET, 1410, AGAIN, "Disk group %s: refused by node %s for now: %s; try again") \
 	X(UPGRADE, 1071, INVAL, "The protocol was not raised: %s") \
 	X(QUEUE_FULL, 1072, FULL, \

@@ -18,9 +18,6 @@
 	X(DEFAULT_GROUP_INVALID, 1721, ERROR, SYNTAX, \
 	  "%s: \"%s\" is not the name of a disk group; correct the default group, or use -g") \
 	X(GROUP_RESERVED, 1722, ERROR, SYNTAX, "%s: the names bootdg, defaultdg and nodg are reserved; choose another one") \
-	X(GROUP_NO_SPLIT, 1723, ERROR, INVAL, \
-	  "%s: vxha cannot move objects between disk groups. Make a volume in the other group and copy the data; an empty " \
-	  "disk moves with rmdisk and adddisk") \
 	X(GROUP_NO_CLONE_TAG, 1724, ERROR, INVAL, \
 	  "-o %s: vxha cannot select clones by a tag, because only imported disks have tags. Take the other clones out of " \
 	  "use with vxdisk offline, and import without this option") \

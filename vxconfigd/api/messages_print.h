@@ -18,6 +18,7 @@
 	X(PRINT_CONFLICT, 1511, ERROR, USAGE, "%s cannot be combined with %s") \
 	X(PRINT_UNIT, 1512, ERROR, SYNTAX, "-u %s: unknown unit; use s, k, m, g, t, p, e, or h for the one that fits") \
 	X(PRINT_NO_VOLUMES, 1513, ERROR, NOTFOUND, "Disk group %s: has no volumes") \
+	X(PRINT_OPENS, 1516, ERROR, NODAEMON, "Field devopen: vxiod cannot be asked: %s; see vxstatus") \
 	X(STAT_FIELD, 1514, ERROR, USAGE, \
 	  "-f %s: vxha has the statistics s (operations), f (failed) and c (corrected); it has no RAID-5, and counts " \
 	  "the I/O of a resync with that of the plexes (vxstat -p, vxtask list)") \

@@ -15,7 +15,8 @@ static const char *const verbs[] = {
 	[INTERNAL_RELOCATE] = "relocate",   [INTERNAL_FINISH] = "finishsnapshot",
 	[INTERNAL_FAILING] = "failing",	    [INTERNAL_UNREADABLE] = "unreadable",
 	[INTERNAL_REWRITTEN] = "rewritten", [INTERNAL_MAPS] = "convertlogs",
-	[INTERNAL_REACHED] = "reached",
+	[INTERNAL_REACHED] = "reached",	    [INTERNAL_INSTANT] = "instant",
+	[INTERNAL_TRANSIT] = "finishmove",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

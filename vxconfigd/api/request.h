@@ -19,11 +19,13 @@ enum internal_verb {
 	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
 	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
 	INTERNAL_FINISH,    /* the last step of a refresh or restore (V95) */
+	INTERNAL_TRANSIT,   /* the next step of a move between groups (T25) */
 	INTERNAL_MAPS,	    /* logs get change maps (V117) */
 	INTERNAL_FAILING,   /* disk, ailment, 1 if that is over (V97) */
 	INTERNAL_UNREADABLE, /* volume, first sector, length: no plex can read them (V98) */
 	INTERNAL_REWRITTEN, /* the same: they have new data */
 	/* monitor/ plans these, from what it has found out (V77, V78). */
+	INTERNAL_INSTANT,   /* the fields of a Vx__IodInstant, from vol_rid on */
 	INTERNAL_MARK,
 	INTERNAL_PROOFS,
 	INTERNAL_REATTACH,

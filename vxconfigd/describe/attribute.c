@@ -97,8 +97,9 @@ bool attribute_is_link(const ProtobufCFieldDescriptor *field)
 bool attribute_is_ignored(const char *name)
 {
 	static const char *const ignored[] = {
-		"putil0",  "putil1",	 "putil2", "tutil0",   "tutil1",    "tutil2",	  "fstype",
-		"compact", "contig_len", "sd_num", "plex_num", "writeback", "update_tid", "comment",
+		"putil0",     "putil1",	 "putil2",	"tutil0",  "tutil1",   "tutil2",
+		"fstype",     "compact", "contig_len",	"sd_num",  "plex_num", "writeback",
+		"update_tid", "comment", "dcoregionsz", "restore",
 	};
 
 	return word_is_listed(name, ignored, VX_COUNT_OF(ignored));
@@ -171,6 +172,18 @@ static void tag_write(const char *name, const Vx__Tag *tag, FILE *out)
 	free(text);
 }
 
+/* V138: a description only says that the plexes lack data. What it makes of that is an invalid
+ * link. */
+static void link_write_kind(const char *name, const Vx__Link *link, FILE *out)
+{
+	if (link != NULL) {
+		attribute_write_text(name,
+				     enum_word(protobuf_c_enum_descriptor_get_value(
+					     &vx__link_kind__descriptor, (int)link->kind)),
+				     out);
+	}
+}
+
 static void value_write(const ProtobufCFieldDescriptor *field, const void *value, FILE *out)
 {
 	const char *name = attribute_name(field);
@@ -179,6 +192,8 @@ static void value_write(const ProtobufCFieldDescriptor *field, const void *value
 		attribute_write_text(name, *(char *const *)value, out);
 	} else if (field->descriptor == &vx__tag__descriptor) {
 		tag_write(name, *(Vx__Tag *const *)value, out);
+	} else if (field->descriptor == &vx__link__descriptor) {
+		link_write_kind(name, *(Vx__Link *const *)value, out);
 	} else if (field->type == PROTOBUF_C_TYPE_BOOL) {
 		attribute_write_text(name, *(const protobuf_c_boolean *)value ? "on" : "off", out);
 	} else if (field->type == PROTOBUF_C_TYPE_ENUM) {
@@ -344,6 +359,13 @@ const char *attribute_read(ProtobufCMessage *message, const ProtobufCFieldDescri
 	if (field->descriptor == &vx__tag__descriptor) {
 		*(Vx__Tag **)place = tag_read(value);
 		return NULL;
+	}
+	if (field->descriptor == &vx__link__descriptor) {
+		Vx__Link **link = (Vx__Link **)place;
+
+		*link = *link ?: PROTO_NEW(vx__link, Vx__Link);
+		(*link)->fault = VX__LINK_FAULT__LINK_LOST;
+		return enum_read(&vx__link_kind__descriptor, value, (int *)&(*link)->kind, why);
 	}
 	if (field->type == PROTOBUF_C_TYPE_BOOL) {
 		return switch_read(value, (protobuf_c_boolean *)place);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/bits.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -16,9 +17,9 @@
 #include "vxconfigd/describe/description.h"
 
 /* The bits of description_reader.given that stand for no field of the record. */
-#define GIVEN_OWNER 63
-#define GIVEN_DISK 62
-#define GIVEN_HEAD 48 /* and up: the fields of a backup's version */
+#define GIVEN_OWNER 127
+#define GIVEN_DISK 126
+#define GIVEN_HEAD 112 /* and up: the fields of a backup's version */
 
 int reader_fail(struct description_reader *reader, const char *format, ...)
 {
@@ -111,7 +112,7 @@ static bool reader_was_given(const struct description_reader *reader, const char
 {
 	const ProtobufCMessageDescriptor *type = item_message(reader->item)->descriptor;
 
-	return (reader->given >> (attribute_find(type, name) - type->fields) & 1) != 0;
+	return bits_get(reader->given, (uint32_t)(attribute_find(type, name) - type->fields));
 }
 
 /* A subdisk says where data lies, so no part of its place has a default. */
@@ -157,7 +158,7 @@ int reader_begin(struct description_reader *reader, const char *type, const char
 		reader->description = PROTO_NEW(vx__description, Vx__Description);
 	}
 	PROTO_ADD(reader->description->item, reader->description->n_item, reader->item);
-	reader->given = 0;
+	memset(reader->given, 0, sizeof(reader->given));
 	reader->listed = 0;
 	return 0;
 }
@@ -166,11 +167,11 @@ int reader_begin(struct description_reader *reader, const char *type, const char
 
 static int reader_mark(struct description_reader *reader, const char *key, ptrdiff_t bit)
 {
-	if ((reader->given >> bit & 1) != 0) {
+	if (bits_get(reader->given, (uint32_t)bit)) {
 		return reader_fail(reader, "%s %s: %s is given twice", item_type(reader->item),
 				   described_name(reader->item), key);
 	}
-	reader->given |= UINT64_C(1) << bit;
+	bits_put(reader->given, (uint32_t)bit, true);
 	return 0;
 }
 

@@ -17,7 +17,7 @@ struct description_reader {
 	uint32_t line; /* 0: the words are those of a command line */
 	Vx__Description *description;
 	Vx__Described *item; /* the record that is being read */
-	uint64_t given;	     /* its attributes so far: a bit for each field, and for each link */
+	uint64_t given[2];   /* its attributes so far: a bit for each field, and for each link */
 	uint32_t listed;     /* the members that it has listed so far */
 	/* Each name in the plex= of a volume or the sd= of a plex, with its owner and place. */
 	Vx__Described **member;

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/map_size.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
@@ -141,6 +142,19 @@ static void volume_write_links(const struct description_writer *writer, const Vx
 	fputc('\n', writer->out);
 }
 
+/* Scripts for VxVM look for these, and the reader ignores them. A backup is brief, and lacks them.
+ */
+static void volume_write_derived(const struct description_writer *writer, const Vx__Vol *vol)
+{
+	if (volume_has_maps(writer->config, vol)) {
+		fprintf(writer->out, "\tdcoregionsz=%" PRIu64 "\n", (uint64_t)vol->grain_len);
+	}
+	attribute_write_text(
+		"restore",
+		vol->link != NULL && vol->link->kind == VX__LINK_KIND__LINK_RESTORE ? "on" : "off",
+		writer->out);
+}
+
 static void plex_write_links(const struct description_writer *writer, const Vx__Plex *plex)
 {
 	size_t first = members_first(&writer->subdisks, plex->rid);
@@ -202,6 +216,9 @@ static void record_write_attributes(const struct description_writer *writer, con
 					writer->style->brief && !field_is_always_written(field),
 					writer->out);
 		}
+	}
+	if (type == &vx__vol__descriptor && !writer->style->brief) {
+		volume_write_derived(writer, record);
 	}
 }
 

@@ -142,6 +142,7 @@ enum disk_relabel_kind {
 /* Whose a disk is from now on. */
 struct disk_relabel {
 	enum disk_relabel_kind kind;
+	char from_dgid[DISK_ID_SIZE]; /* TAKE: a label of this group passes on, with the history of label (D50) */
 	struct disk_label label; /* diskid: which; RELEASE, CLEAR, STAMP: of this dgid, by this cluster and host */
 };
 

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/fault.h"
 #include "base/id.h"
 #include "base/log.h"
 #include "base/proto.h"
@@ -31,6 +32,7 @@ struct label_write {
 	uint64_t priv_len;
 	enum disk_relabel_kind kind;
 	struct disk_label label; /* wanted ownership; in the end what is there */
+	char from_dgid[DISK_ID_SIZE];
 	bool is_in_group; /* its label names the group already */
 	bool is_stored, is_refused;
 	int error;
@@ -285,6 +287,11 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	if (label.origin.udid[0] == '\0') { /* D26: any write gives a label of an older release its WWID */
 		memcpy(label.origin.udid, write->origin.udid, sizeof(label.origin.udid));
 	}
+	if (write->kind == DISK_TAKE && write->from_dgid[0] != '\0' && strcmp(label.dgid, write->from_dgid) == 0) {
+		label.dgid[0] = '\0'; /* D50 */
+		label.stamp = (struct disk_stamp){ 0 };
+		label.history = wanted->history;
+	}
 	if (write->promote) {
 		label.origin = write->origin;
 		rc = owner_store(write, io, &label, &turn, data);
@@ -314,6 +321,9 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 		owner_take(wanted, &label);
 		label_resize(&label, wanted->pub_len, io->len);
 		rc = owner_store(write, io, &label, &turn, data);
+		if (write->from_dgid[0] != '\0') {
+			FAULT(M1_LABEL);
+		}
 	}
 	write->label = label;
 	write->label.has_guard = write->is_stored ? label.dgid[0] != '\0' : label.has_guard;
@@ -468,6 +478,7 @@ static void write_owner(struct disk_set *set, struct label_batch *batch,
 	struct label_write *write = write_create(set, batch, disk, label->diskid);
 
 	write->kind = relabel->kind;
+	memcpy(write->from_dgid, relabel->from_dgid, sizeof(write->from_dgid));
 	write->label = *label;
 	write->is_in_group = disk != NULL && strcmp(disk->label.dgid, label->dgid) == 0;
 	if (disk == NULL) {

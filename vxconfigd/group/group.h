@@ -205,6 +205,7 @@ bool group_note_is_over(struct configd *configd, const char *dgid);
 struct group_labels {
 	struct configd *configd;
 	struct disk_relabel *relabel;
+	const char *from_dgid; /* group_labels_own() may take a disk from this group (D50); NULL: from none */
 	bool always; /* group_labels_own() leaves no label out */
 	size_t count;
 };

@@ -13,6 +13,8 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/group/group_transit.h"
+#include "vxconfigd/metadata/transit.h"
 
 static bool group_propose_has(const Vx__Propose *propose, const char *diskid)
 {
@@ -113,6 +115,7 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 	struct configd *configd = group->configd;
 	const struct group *other = group_with_disk(configd, diskid, GROUP_HAS, group);
 	const struct disk *disk = disk_by_id(configd->disks, diskid);
+	const char *from_dgid = group->pending.propose != NULL ? transit_step_takes_from(group->pending.propose->step) : NULL;
 
 	if (other != NULL) {
 		snprintf(out_reason, VX_REASON_MAX, "disk %s (%s) is in disk group %s", name, diskid,
@@ -120,7 +123,7 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 		return -VX_E_OWNER;
 	}
 	if (label_read && disk != NULL && disk->label.dgid[0] != '\0' &&
-	    strcmp(disk->label.dgid, group->dgid) != 0) {
+	    strcmp(disk->label.dgid, group->dgid) != 0 && (from_dgid == NULL || strcmp(disk->label.dgid, from_dgid) != 0)) {
 		snprintf(out_reason, VX_REASON_MAX,
 			 "disk %s (device %s) appears to be owned by disk group %s", name,
 			 disk->device, disk->label.group);
@@ -198,6 +201,9 @@ static void request_disk_doubt(struct configd *configd, const struct disk *disk,
 		if (info->reason[0] == '\0') {
 			proto_string_set(&info->reason, text);
 		}
+	} else if (group_with_parcel_disk(configd, disk->label.diskid) != NULL) {
+		snprintf(text, sizeof(text), "%s moving", info->status);
+		proto_string_set(&info->status, text);
 	} else if (group != NULL && group->state == GROUP_ENABLED && group->config != NULL &&
 		   group_with_disk(configd, disk->label.diskid, GROUP_PLANS, NULL) == NULL) {
 		snprintf(text, sizeof(text), "was disk %s of disk group %s, which has removed or replaced it",

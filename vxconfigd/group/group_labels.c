@@ -10,6 +10,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/tenure.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/format/history.h"
 
 struct group_labels_call {
 	struct configd *configd;
@@ -62,6 +63,10 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	label->shared = dg->shared;
 	label->temporary = dg->temporary;
 	label->pub_len = dm->pub_len;
+	if (labels->from_dgid != NULL) {
+		snprintf(labels->relabel[labels->count - 1].from_dgid, DISK_ID_SIZE, "%s", labels->from_dgid);
+		label->history = history_id(dg->history);
+	}
 	if (!labels->always && disk != NULL && group_label_same(&disk->label, label) &&
 	    disk->label.has_guard && !disk_lacks_udid(labels->configd->disks, disk)) {
 		labels->count--;

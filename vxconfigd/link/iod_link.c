@@ -99,6 +99,8 @@ static void iod_on_message(void *ctx, const Vx__Ipc *msg)
 		iod->ops->synced(iod->ctx, msg->iod_synced);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_REACHED) {
 		iod->ops->reached(iod->ctx, msg->iod_reached);
+	} else if (msg->body_case == VX__IPC__BODY_IOD_INSTANT) {
+		iod->ops->instant(iod->ctx, msg->iod_instant);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_PLEX_ERROR) {
 		iod->ops->plex_error(iod->ctx, msg->iod_plex_error);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {

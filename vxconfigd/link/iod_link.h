@@ -18,6 +18,7 @@ struct iod;
 struct iod_ops {
 	void (*synced)(void *ctx, const Vx__IodSynced *event);
 	void (*reached)(void *ctx, const Vx__IodReached *event);
+	void (*instant)(void *ctx, const Vx__IodInstant *event);
 	void (*plex_error)(void *ctx, const Vx__IodPlexError *event);
 	void (*stranded)(void *ctx);
 	void (*disk_health)(void *ctx, const Vx__IodDiskHealth *event);

@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/apart.h"
 
 #define MINOR_STEP 1000
 
@@ -87,6 +88,10 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	dg->minor_base = clone_minor_base(config, identity);
 	proto_free(dg->history);
 	dg->history = NULL;
+	proto_free(dg->transit); /* A pending move is the original's. */
+	dg->transit = NULL;
+	proto_free(config->parcel);
+	config->parcel = NULL;
 	proto_string_set(&dg->clone_of, dg->dgid);
 	proto_string_set(&dg->dgid, identity->dgid);
 	proto_string_set(&dg->name, identity->name);
@@ -99,6 +104,9 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	for (size_t i = 0; i < config->n_vol; i++) {
 		config->vol[i]->minor = dg->minor_base + (uint32_t)i;
 		clone_guid(config->vol[i], identity->random, i);
+		apart_forget(config->vol[i]);
+		proto_free(config->vol[i]->log_identity);
+		config->vol[i]->log_identity = NULL;
 	}
 	while (config->n_outcome > 0) {
 		proto_free(config->outcome[--config->n_outcome]);

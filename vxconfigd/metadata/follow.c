@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/reattach.h"
@@ -57,6 +58,7 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	unreadable_follow(after);
 	maps_follow(before, after);
 	snapshot_follow(before, after);
+	instant_follow(before, after);
 	since_follow(before, after);
 	reattach_follow(after);
 	resume_follow(before, after);

@@ -135,6 +135,7 @@ void maps_follow(const Vx__Config *before, Vx__Config *after)
 			maps_end(vol);
 		} else if (old != NULL && old->len != vol->len) {
 			lengths_follow(after, vol, MIN(old->len, vol->len));
+			vol->shrinks = old->shrinks + (vol->len < old->len); /* D53 */
 		}
 	}
 	free(state);

@@ -2,6 +2,7 @@
 /* What the states of its plexes mean for a volume. */
 #include "vxconfigd/metadata/plex_state.h"
 
+#include "base/cow_size.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
@@ -62,7 +63,7 @@ bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol)
 			return false;
 		}
 	}
-	return volume_others(config, vol, NULL) > 0;
+	return volume_is_cached(vol) || volume_others(config, vol, NULL) > 0;
 }
 
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)

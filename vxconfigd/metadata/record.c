@@ -169,6 +169,11 @@ bool config_name_used(const Vx__Config *config, const char *name)
 			return true;
 		}
 	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->store != NULL && strcmp(config->vol[i]->store->cache, name) == 0) {
+			return true;
+		}
+	}
 	return false;
 }
 

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/cow_size.h"
 #include "base/errors.h"
 #include "base/sector_ranges.h"
 #include "base/id.h"
@@ -76,6 +77,9 @@ static int check_group(const Vx__Config *config, char *out_reason)
 	}
 	if (config->n_outcome > VX_OUTCOMES_MAX) {
 		return bad(out_reason, "disk group %s: too many outcomes", dg->name);
+	}
+	if (dg->transit != NULL && check_enums(&dg->transit->base, dg->name, out_reason) != 0) {
+		return -VX_E_INVAL;
 	}
 	return check_enums(&dg->base, dg->name, out_reason);
 }
@@ -222,6 +226,25 @@ struct plex_count {
 	size_t data, good, log;
 };
 
+/* V130. A link whose source or store is gone is invalid, so no rule here relates two volumes. */
+static int check_link(const Vx__Config *config, const Vx__Vol *vol, struct plex_count count, char *out_reason)
+{
+	const Vx__Link *link = vol->link;
+
+	if (vol->linked >= config->next_rid || (vol->linked != 0 && (vol->store != NULL || vol->len > COW_VOLUME_MAX_SECTORS)) ||
+	    (vol->store != NULL && (vol->store->id == 0 || vol->upper_rid != 0))) {
+		return bad(out_reason, "volume %s: impossible part in an instant snapshot", vol->name);
+	}
+	if (link == NULL) {
+		return 0;
+	}
+	if (link->id == 0 || link->id > vol->linked || link->len == 0 || link->len > vol->len || link->source_rid == vol->rid ||
+	    vol->upper_rid != 0 || (volume_is_cached(vol) && (count.data + count.log != 0 || link->len != vol->len))) {
+		return bad(out_reason, "volume %s: impossible link", vol->name);
+	}
+	return check_enums(&link->base, vol->name, out_reason);
+}
+
 static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct plex_count count,
 			char *out_reason)
 {
@@ -237,14 +260,18 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	if (vol->len == 0 || vol->len > VX_SECTORS_MAX) {
 		return bad(out_reason, "volume %s: impossible size", vol->name);
 	}
-	if (count.data == 0 || count.data + count.log > VX_PLEXES_MAX) {
+	if ((count.data == 0 && !volume_is_cached(vol)) || count.data + count.log > VX_PLEXES_MAX) {
 		return bad(out_reason, "volume %s: %zu plexes: 1 to %d are possible", vol->name,
 			   count.data + count.log, VX_PLEXES_MAX);
 	}
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && count.good == 0) {
+	if (vol->kstate == VX__KSTATE__KS_ENABLED && count.good == 0 && !volume_is_cached(vol)) {
 		return bad(out_reason, "volume %s: is started and has no active plex", vol->name);
 	}
-	if (vol->snapshot_of >= vol->rid) {
+	/* D53: an origin that comes from another group gets a new record id. */
+	const Vx__Vol *origin = vol->snapshot_of > vol->rid ? config_vol_rid(config, vol->snapshot_of) : NULL;
+
+	if (vol->snapshot_of == vol->rid ||
+	    (vol->snapshot_of > vol->rid && !vol->is_instant && (origin == NULL || origin->log_identity == NULL))) {
 		return bad(out_reason, "volume %s: is a snapshot of a volume that is not older", vol->name);
 	}
 	if (text_is_set(vol->mirror_across) && !record_name_valid(vol->mirror_across)) {
@@ -271,7 +298,7 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 		return bad(out_reason, "volume %s: read policy and preferred plex do not agree",
 			   vol->name);
 	}
-	return 0;
+	return check_link(config, vol, count, out_reason);
 }
 
 static int compare_minor(const void *a, const void *b)

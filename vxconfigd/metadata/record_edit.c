@@ -157,6 +157,10 @@ int config_replay(Vx__Config *config, const Vx__Delta *delta, char *out_reason)
 			return error;
 		}
 	}
+	if (delta->parcel != NULL || delta->drops_parcel) {
+		proto_free(config->parcel);
+		config->parcel = delta->parcel != NULL ? proto_clone(delta->parcel) : NULL;
+	}
 	if (delta->next_rid != 0 && delta->next_rid < config->next_rid) {
 		snprintf(out_reason, VX_REASON_MAX, "the change would use record ids again");
 		return -VX_E_INVAL;
@@ -268,6 +272,10 @@ Vx__Delta *config_diff(const Vx__Config *before, const Vx__Config *after)
 	for (enum record_kind kind = 0; kind < RECORD_KINDS; kind++) {
 		config_diff_list(before, after, kind, delta);
 	}
+	if (after->parcel != NULL && (before->parcel == NULL || !proto_equal(before->parcel, after->parcel))) {
+		delta->parcel = proto_clone(after->parcel);
+	}
+	delta->drops_parcel = after->parcel == NULL && before->parcel != NULL;
 	delta->next_rid = after->next_rid;
 	return delta;
 }

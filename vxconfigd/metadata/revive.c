@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
@@ -89,6 +90,23 @@ static void volume_revive(Vx__Vol *vol)
 	vol->verify_fix = false;
 }
 
+void revive_links(Vx__Config *config, uint64_t first_rid)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+		const Vx__Vol *whole = volume_whole(config, vol);
+
+		if (vol->rid < first_rid) {
+			continue;
+		}
+		vol->linked = whole != NULL && whole->link != NULL ? whole->rid : 0;
+		if (vol->link != NULL) {
+			vol->link->id = vol->rid;
+			vol->link->len = vol->len;
+		}
+	}
+}
+
 void revive_records(Vx__Config *config, uint64_t first_rid)
 {
 	struct record_list volumes = record_list(config, RECORD_VOL);
@@ -125,6 +143,7 @@ void revive_records(Vx__Config *config, uint64_t first_rid)
 		}
 	}
 	free(has_source);
+	revive_links(config, first_rid);
 }
 
 void revive_as_undecided(Vx__Config *config)

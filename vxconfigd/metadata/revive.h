@@ -21,4 +21,7 @@ void revive_as_stale(Vx__Config *config, Vx__Plex *plex);
 /* V100: makes each revived volume with several data plexes wait for a comparison or a choice. */
 void revive_as_undecided(Vx__Config *config);
 
+/* V138: completes the invalid links that a description gives. revive_records() does that too. */
+void revive_links(Vx__Config *config, uint64_t first_rid);
+
 #endif

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
@@ -105,6 +106,7 @@ static void setback_apply(const struct setback *setback, Vx__Config *config, boo
 			plex->attach = config->next_rid++;
 			snapshot_end_tracking(config, config_vol_rid(config, plex->vol_rid)); /* V85 */
 			maps_end(config_vol_rid(config, plex->vol_rid));
+			instant_lose(config, config_vol_rid(config, plex->vol_rid));
 			resume_forget(config, config_vol_rid(config, plex->vol_rid));
 		} else {
 			losses_detach(config, plex);

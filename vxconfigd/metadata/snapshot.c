@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
@@ -38,7 +39,7 @@ bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64
 {
 	/* New volumes have the highest record ids, so they are at the end of the list. */
 	for (size_t i = after->n_vol; i > 0 && after->vol[i - 1]->rid >= before->next_rid; i--) {
-		if (after->vol[i - 1]->snapshot_of == origin_rid) {
+		if (after->vol[i - 1]->snapshot_of == origin_rid && after->vol[i - 1]->link == NULL) {
 			return true;
 		}
 	}
@@ -71,7 +72,7 @@ void plex_forget_return(Vx__Plex *plex)
 	plex->returned = NULL;
 }
 
-/* Returns the volume whose data the subdisk holds for good, or NULL. */
+/* Returns the whole volume whose data the subdisk holds for good, or NULL. */
 static const Vx__Vol *subdisk_volume(const Vx__Config *config, const Vx__Sd *sd)
 {
 	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
@@ -79,9 +80,11 @@ static const Vx__Vol *subdisk_volume(const Vx__Config *config, const Vx__Sd *sd)
 				       ? config_plex_rid(config, plex->moves_for)
 				       : plex;
 
-	return real != NULL && !real->is_log && !real->snapshot && !real->leaves
-		       ? config_vol_rid(config, real->vol_rid)
-		       : NULL;
+	const Vx__Vol *vol = real != NULL && !real->is_log && !real->snapshot && !real->leaves
+				     ? config_vol_rid(config, real->vol_rid)
+				     : NULL;
+
+	return vol != NULL ? volume_whole(config, vol) : NULL;
 }
 
 void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_used)
@@ -99,6 +102,8 @@ void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_u
 bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol **out_relative)
 {
 	struct record_list disks = record_list(config, RECORD_DM);
+
+	vol = vol != NULL ? volume_whole(config, vol) : NULL;
 	bool has_any =
 		vol != NULL && (vol->snapshot_of != 0 || snapshot_first(config, vol) != NULL);
 
@@ -119,6 +124,7 @@ bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__
 void snapshot_untie(Vx__Vol *vol)
 {
 	vol->snapshot_of = vol->snapshot_time_s = vol->origin_since = vol->snapshot_since = 0;
+	vol->is_instant = false;
 }
 
 void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)

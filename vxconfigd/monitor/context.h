@@ -19,6 +19,12 @@ struct monitor_context {
 	/* sight.c: the node that this master has proposed in its place; itself or 0 means none. */
 	uint32_t asked_master;
 
+	/* transits.c */
+	unsigned int transit_requests; /* that have no reply yet */
+	bool transit_has_moved;	       /* one of this round has succeeded */
+	uint64_t transit_again_ms;     /* a round that has failed is not repeated before then */
+	struct loop_timer transit_timer;
+
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */
 	uint64_t outage_told_ms; /* when the outage was logged last */

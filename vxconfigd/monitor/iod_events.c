@@ -59,6 +59,24 @@ static void on_reached(void *ctx, const Vx__IodReached *event)
 	internal_for_record(group, INTERNAL_REACHED, vol->rid, vol->name, operand, count);
 }
 
+static void on_instant(void *ctx, const Vx__IodInstant *event)
+{
+	static const char *const what[] = {
+		[VX__INSTANT_NEED__INSTANT_FORMATTED] = "formatted", [VX__INSTANT_NEED__INSTANT_GROW] = "nearly full",
+		[VX__INSTANT_NEED__INSTANT_FULL] = "full",	     [VX__INSTANT_NEED__INSTANT_OVERFLOW] = "still full",
+		[VX__INSTANT_NEED__INSTANT_FAILED] = "a copy failed", [VX__INSTANT_NEED__INSTANT_FILLED] = "filled",
+	};
+	char subject[2 * VX_NAME_MAX];
+	const struct group *group = group_find_on_node(ctx, event->dgid);
+	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol_rid(group->config, event->vol_rid) : NULL;
+	const uint64_t operand[] = { event->need, event->first, event->last, event->source_rid };
+
+	if (vol != NULL && (size_t)event->need < VX_COUNT_OF(what)) {
+		snprintf(subject, sizeof(subject), "%s (%s)", vol->name, what[event->need]);
+		internal_for_record(group, INTERNAL_INSTANT, vol->rid, subject, operand, VX_COUNT_OF(operand));
+	}
+}
+
 /* It may be one block, or all disks of a group that nobody changes: then the master finds that most copies are gone. */
 static void event_look(struct configd *configd, const char *dgid, uint64_t vol_rid, uint64_t plex_rid)
 {
@@ -185,6 +203,7 @@ static void on_connection(void *ctx)
 
 const struct iod_ops iod_events = { .synced = on_synced,
 				    .reached = on_reached,
+				    .instant = on_instant,
 				    .connection = on_connection,
 				    .plex_error = on_plex_error,
 				    .stranded = on_stranded,

@@ -23,6 +23,7 @@
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
+#include "vxconfigd/monitor/transits.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/group/group_history.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
@@ -131,6 +132,7 @@ static void lookout_decide(struct configd *configd, bool more)
 	if (cview_is_master(&configd->cluster)) {
 		group_history_keep(configd);
 		copies_keep(configd);
+		transits_continue(configd);
 		lookout_finish_snapshots(configd);
 		lookout_convert_logs(configd);
 	}

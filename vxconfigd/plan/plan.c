@@ -13,6 +13,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "base/text.h"
+#include "vxconfigd/metadata/parcel.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/snapshot.h"
@@ -20,6 +21,7 @@
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/work/plan_sector.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
@@ -182,6 +184,12 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 	if (config_check(work->after, reason) != 0) {
 		return plan_say(work, INTERNAL, reason);
 	}
+
+	const char *clash = work->after->parcel != NULL ? parcel_find_clash(work->after->parcel, work->after) : NULL;
+
+	if (clash != NULL && plan->kind == VX__TXN_KIND__TXN_CHANGE) { /* T26 */
+		return plan_say(work, NAME_EXISTS, clash, plan_group_name(work));
+	}
 	if (plan->kind == VX__TXN_KIND__TXN_IMPORT) {
 		plan->config = work->after;
 		work->after = NULL;
@@ -256,6 +264,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 		plan_sector_explain(&work);
 	}
 	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
+	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
 	if (error == 0 && config != NULL) {
 		plan_maps_finish(&work);
 	}
@@ -274,7 +283,8 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 /* V85: a generation may depend on a snapshot or an origin outside an excerpt. */
 static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && snapshot_first(config, vol) == NULL;
+	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && vol->linked == 0 && vol->store == NULL &&
+	       snapshot_first(config, vol) == NULL;
 }
 
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
@@ -301,7 +311,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 {
 	const struct verb *verb = request_verb(request);
 	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
-	struct touched named = { .all = config == NULL || env->setback.count > 0 ||
+	struct touched named = { .all = config == NULL || config->parcel != NULL || env->setback.count > 0 ||
 					verb == NULL || !verb->is_confined };
 	Vx__Config excerpt;
 	int error;

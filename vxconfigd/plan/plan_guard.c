@@ -13,6 +13,7 @@
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 
 struct guard {
 	struct plan_work *work;
@@ -340,6 +341,10 @@ static void mark_new_places(const struct guard *guard, bool *placed)
 {
 	struct record_list old = record_list(guard->before, RECORD_SD);
 
+	for (size_t i = 0; i < guard->after->n_vol; i++) {
+		placed[i] |= guard->after->vol[i]->is_instant &&
+			     guard->after->vol[i]->restored >= guard->before->next_rid;
+	}
 	for (size_t i = 0; i < guard->after->n_sd; i++) {
 		const Vx__Sd *sd = guard->after->sd[i];
 		size_t index = record_list_find(old, sd->rid);
@@ -367,11 +372,14 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 		error = old != NULL ? guard_volume(&guard, old, after->vol[i]) : 0;
 	}
 	error = error == 0 ? guard_disks(&guard) : error;
+	if (error == 0 && work->plan != NULL) {
+		error = plan_links_guard(work, before, purpose == PURPOSE_FORCED);
+	}
 	if (error == 0 && work->plan != NULL && !LIFE_MUTANT(V94_WARNING)) {
 		mark_new_places(&guard, placed);
 		for (size_t i = 0; i < after->n_vol; i++) {
 			if (placed[i]) {
-				warn_of_shared_disk(&guard, after->vol[i]);
+				warn_of_shared_disk(&guard, volume_whole(after, after->vol[i]));
 			}
 		}
 	}

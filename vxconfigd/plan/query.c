@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/cow_size.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/plan.h"
@@ -16,7 +17,7 @@
 
 enum query_condition query_volume_condition(const Vx__Config *config, const Vx__Vol *vol)
 {
-	bool usable = false;
+	bool usable = volume_is_cached(vol); /* It has no plexes. */
 
 	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
 		return volume_is_startable(config, vol) ? QUERY_STARTABLE : QUERY_UNSTARTABLE;
@@ -25,6 +26,7 @@ enum query_condition query_volume_condition(const Vx__Config *config, const Vx__
 		usable = usable ||
 			 (config->plex[i]->vol_rid == vol->rid && plex_is_good(config->plex[i]));
 	}
+	usable = usable && (vol->link == NULL || link_is_valid(config, vol->link));
 	return usable ? QUERY_STARTED : QUERY_STARTED_UNUSABLE;
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/map_size.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/metadata/unreadable.h"
@@ -46,13 +47,25 @@ static bool volume_bears_late_writes(const Vx__Config *before, const Vx__Config 
 	return bears;
 }
 
+/* V137: a fill copies what the maps of its source show. A space-optimized snapshot needs no maps. */
+static bool volume_begins_fill(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *source)
+{
+	for (const Vx__Vol *user = NULL; source->linked != 0 && (user = link_next_user(after, source, user)) != NULL;) {
+		if (user->link->id >= before->next_rid && !volume_is_cached(user)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* V117: the master is about to read or rewrite its maps. Whatever is unsaved would count by whole regions. */
 static bool volume_needs_saving(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was, const Vx__Vol *is)
 {
 	if (is == NULL) {
 		return was->snapshot_of != 0 && volume_has_maps(before, was);
 	}
-	return volume_has_maps(after, is) && (is->maps != was->maps || is->len != was->len || is->restored != was->restored);
+	return volume_has_maps(after, is) && (is->maps != was->maps || is->len != was->len || is->restored != was->restored ||
+					      is->snapshot_since != was->snapshot_since || volume_begins_fill(before, after, is));
 }
 
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
@@ -83,7 +96,13 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (snapshot_is_taken(before, after, is->rid)) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, is->rid);
 		}
-		if ((is->exclusive && !was->exclusive) || is->restored != was->restored ||
+		if (is->linked > was->linked) {
+			PROTO_ADD(suspend->point_rid, suspend->n_point_rid, is->rid);
+		}
+		if (was->link != NULL && is->link == NULL && is->snapshot_since > was->snapshot_since) {
+			PROTO_ADD(suspend->unwritten_rid, suspend->n_unwritten_rid, is->rid);
+		}
+		if ((is->store != NULL && was->store == NULL) || (is->exclusive && !was->exclusive) || is->restored != was->restored ||
 		    strcmp(is->name, was->name) != 0) { /* V88 */
 			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, is->rid);
 		}
@@ -102,7 +121,9 @@ void quiesce_needs_free(Vx__IodSuspend *suspend)
 	free(suspend->clean_rid);
 	free(suspend->closed_rid);
 	free(suspend->logged_rid);
+	free(suspend->point_rid);
 	free(suspend->saved_rid);
+	free(suspend->unwritten_rid);
 	free(suspend->settled_rid);
 	free(suspend->split_rid);
 	free(suspend->unreadable_rid);

@@ -14,12 +14,15 @@
 
 bool share_allows(const Vx__Request *request)
 {
-	if (request_flags(request).dry_run) {
+	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_TRANSIT) {
 		return false;
 	}
 	/* A snapshot freezes file systems and merges logs, which no other change is to wait for or disturb. */
 	if (strcmp(request->tool, "vxsnap") == 0 || strncmp(request->verb, "snap", strlen("snap")) == 0) {
 		return false;
+	}
+	if (request_is_internal(request) && internal_verb(request) == INTERNAL_INSTANT) {
+		return false; /* V136: a write waits for it, and it must not wait for the suspension of another volume. */
 	}
 	return strcmp(request->tool, "vxdg") != 0 && strcmp(request->tool, "vxdisk") != 0; /* they write labels */
 }

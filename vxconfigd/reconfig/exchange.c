@@ -100,6 +100,7 @@ static Vx__GroupState *exchange_group_state(const struct group *group)
 		state->txid.len = ID_BYTES;
 		memcpy(state->txid.data, propose->txid.data, ID_BYTES);
 		state->kind = propose->kind;
+		state->splits = propose->kind == VX__TXN_KIND__TXN_IMPORT && propose->step != NULL;
 		state->seen_commit = txn_has_seen(&group->txn);
 	}
 	state->loaded = group->loaded;

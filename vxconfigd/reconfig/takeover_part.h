@@ -14,6 +14,7 @@ struct takeover_group {
 	struct takeover decision;
 	bool runs;	    /* a vxiod of the view has it: its dirty maps are in use */
 	bool ours;	    /* a disk that a node sees says that it is this cluster's */
+	bool splits;	    /* a split was making it (D50) */
 	uint64_t rival_epoch; /* the highest that a member reports (D30) */
 	bool equal;	    /* nobody used it since all had left, and its plexes are equal (V49) */
 	bool forced;	    /* the copies and disks that are seen are all there is */

@@ -411,6 +411,7 @@ static void takeover_add_state(struct takeover_run *run, uint32_t nodeid,
 	}
 	item->runs = item->runs || state->loaded;
 	item->ours = item->ours || state->ours;
+	item->splits = item->splits || state->splits;
 	item->rival_epoch = state->rival_epoch > item->rival_epoch ? state->rival_epoch : item->rival_epoch;
 }
 

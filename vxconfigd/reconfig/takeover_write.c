@@ -24,6 +24,8 @@
 #include "vxconfigd/reconfig/takeover_part.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/group_history.h"
+#include "base/mutant.h"
+#include "vxconfigd/metadata/transit.h"
 
 static void takeover_on_loaded(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
@@ -86,7 +88,8 @@ static void takeover_labels(struct takeover_group *item)
 		dm = item->config != NULL ? config_dm_disk(item->config, disk->label.diskid) : NULL;
 		if (dm != NULL) {
 			group_labels_own(&labels, item->config, dm);
-		} else if (strcmp(disk->label.dgid, item->dgid) == 0) {
+		} else if (strcmp(disk->label.dgid, item->dgid) == 0 &&
+			   (!transit_holds_disk(item->config, disk->label.diskid) || LIFE_MUTANT(D50_KEEP))) {
 			group_labels_give_up(&labels, DISK_CLEAR, item->dgid, disk->label.diskid);
 		}
 	}
@@ -232,7 +235,9 @@ void takeover_undo(struct takeover_group *item)
 	struct group_labels labels;
 
 	group_labels_init(&labels, item->run->configd);
-	group_labels_give_up_all(&labels, made ? DISK_CLEAR : DISK_RELEASE, item->dgid);
+	if (!item->splits) { /* D50: the source of a split has the records, and makes the group again. */
+		group_labels_give_up_all(&labels, made ? DISK_CLEAR : DISK_RELEASE, item->dgid);
+	}
 	if (!group_labels_write(&labels, takeover_on_undone, item)) {
 		takeover_end(item, 0, "");
 	}

@@ -76,7 +76,7 @@ void request_tell_dry(struct request *req)
 	struct dry dry = { .reply = req->reply };
 	char more[64];
 
-	switch (propose->kind) {
+	switch (propose->step == NULL ? propose->kind : _VX__TXN_KIND_IS_INT_SIZE) { /* A move has its own lines. */
 	case VX__TXN_KIND__TXN_CHANGE:
 		dry_change(&dry, req->group, propose);
 		break;

@@ -112,11 +112,20 @@ static int import_check_feature(struct import *import, const Vx__Config *config,
  */
 static int import_check_features(struct import *import, const Vx__Config *config)
 {
-	int error = 0;
+	int error = config->dg->transit == NULL ? 0 :
+		    import_check_feature(import, config, FEATURE_GROUP_MOVES, "a move to %s is pending",
+					 config->dg->transit->target);
 
 	for (size_t i = 0; error == 0 && i < config->n_vol; i++) {
-		if (config->vol[i]->zeroing != 0) {
+		if (config->vol[i]->log_identity != NULL) { /* D51: an older node would misread its logs. */
+			error = import_check_feature(import, config, FEATURE_GROUP_MOVES,
+						     "volume %s comes from another disk group", config->vol[i]->name);
+		}
+		if (error == 0 && config->vol[i]->zeroing != 0) {
 			error = import_check_feature(import, config, FEATURE_ZEROING, "volume %s is being zeroed",
+						     config->vol[i]->name);
+		} else if (config->vol[i]->link != NULL) {
+			error = import_check_feature(import, config, FEATURE_INSTANT_SNAPSHOTS, "volume %s shows data of another one",
 						     config->vol[i]->name);
 		}
 	}

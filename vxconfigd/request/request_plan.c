@@ -12,6 +12,7 @@
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/plan/plan_event.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/disk/plan_health.h"
@@ -21,6 +22,8 @@
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/request/request_transit.h"
+#include "vxconfigd/txn/txn_transit.h"
 
 struct request_scan {
 	struct request *req;
@@ -191,6 +194,51 @@ static int request_plan_now(struct request *req)
 	return rc != 0 ? rc : request_propose_fits(req);
 }
 
+/* T25: the proposal has the step and the hash of its result in place of the records. Takes step. */
+static int request_propose_step(struct request *req, Vx__TransitStep *step)
+{
+	const struct group *group = req->group;
+	Vx__Propose *propose = request_propose_new(req, req->plan->kind, group->dgid, group->name);
+
+	req->propose = propose;
+	request_propose_plan(req, req->plan);
+	proto_free(propose->delta);
+	proto_free(propose->config);
+	propose->delta = NULL;
+	propose->config = NULL;
+	propose->step = step;
+	propose->hash = txn_transit_hash(group, req->plan);
+	propose->destroy = req->plan->kind == VX__TXN_KIND__TXN_DEPORT;
+	propose->forced = propose->destroy && group->state == GROUP_DISABLED;
+	if (group->config != NULL) {
+		request_propose_base(req, group);
+	}
+	return request_propose_fits(req);
+}
+
+static int request_plan_transit(struct request *req)
+{
+	Vx__TransitStep *step = NULL;
+	struct plan_env env;
+
+	request_plan_env(req, &env);
+	if (request_base(req) != NULL) {
+		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &env.setback);
+	}
+
+	int rc = request_transit_plan(req, &env, &step);
+
+	setback_free(&env.setback);
+	if (rc == 0 && req->plan != NULL && req->plan->config != NULL) {
+		rc = request_make_group(req, req->plan->config);
+	}
+	if (rc != 0 || req->plan == NULL) {
+		proto_free(step);
+		return rc;
+	}
+	return request_propose_step(req, step);
+}
+
 /* ---- requests of vxconfigd itself ---- */
 
 static int request_plan_healing(struct request *req, enum internal_verb verb, const struct setback *setback,
@@ -245,6 +293,27 @@ static int request_plan_verified(const struct request *req, const uint64_t *oper
 			     protocol_has(request_protocol(req->configd), FEATURE_SCRUB) ? &scrub : NULL, out_plan);
 }
 
+static int request_plan_instant(struct request *req, const uint64_t *operand, struct plan **out_plan)
+{
+	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
+	struct plan_env env;
+	Vx__DiskInfo **disk;
+	size_t count = request_disks(req->configd, &disk);
+	int rc;
+
+	request_plan_env(req, &env);
+	env.disk = (const Vx__DiskInfo *const *)disk;
+	env.disk_count = count;
+	event.vol_rid = operand[0];
+	event.need = (Vx__InstantNeed)operand[1];
+	event.first = operand[2];
+	event.last = operand[3];
+	event.source_rid = operand[4];
+	rc = plan_instant_event(request_base(req), &env, &event, out_plan);
+	request_disks_free(disk, count);
+	return rc;
+}
+
 static int request_plan_own(struct request *req, const struct setback *setback)
 {
 	const Vx__Request *request = req->request;
@@ -271,6 +340,9 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_REACHED:
 		rc = plan_reached(request_base(req), rid[0], rid[1], rid + 2, count > 2 ? count - 2 : 0, &plan);
+		break;
+	case INTERNAL_INSTANT:
+		rc = request_plan_instant(req, rid, &plan);
 		break;
 	case INTERNAL_COPIES:
 		req->configd->ops->disk_suspected(req->configd);
@@ -301,6 +373,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 	case INTERNAL_RELOCATE:
 		rc = request_plan_healing(req, verb, setback, &plan);
 		break;
+	case INTERNAL_TRANSIT:
 	case INTERNAL_NONE:
 		break;
 	}
@@ -422,6 +495,9 @@ static int request_plan_choose(struct request *req)
 	const char *mode =
 		request_is(request, VERB_vxdg_set) ? request_attr(request, "activation") : NULL;
 
+	if (request_is_transit(request)) {
+		return request_plan_transit(req);
+	}
 	if (req->group != NULL && req->group->state == GROUP_DISABLED) {
 		return request_plan_disabled(req);
 	}
@@ -431,7 +507,7 @@ static int request_plan_choose(struct request *req)
 	if (request_is_internal(request)) {
 		return request_plan_internal(req);
 	}
-	return request_plan_now(req);
+	return (req->group != NULL ? request_transit_check(req, req->group) : 0) ?: request_plan_now(req);
 }
 
 /*
@@ -468,7 +544,7 @@ static void request_on_scanned(void *ctx)
 		shelf_set(req->configd->shelf, req->group->config); /* disks of its copies may be back */
 	}
 	if (!req->lost) {
-		rc = request_disk_is_taken(req) ? -VX_E_AGAIN : request_plan_choose(req);
+		rc = !request_is_transit(req->request) && request_disk_is_taken(req) ? -VX_E_AGAIN : request_plan_choose(req);
 	}
 	scan->done(req, rc);
 	free(scan);
@@ -485,7 +561,8 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	const Vx__Request *request = req->request;
 	/* the disks may have been initialised on another node a moment ago */
 	bool takes = request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_adddisk);
-	bool looks = takes || request_needs_disk_verbs(request) || internal_verb(request) == INTERNAL_COPIES;
+	bool looks = takes || request_needs_disk_verbs(request) || internal_verb(request) == INTERNAL_COPIES ||
+		     request_is_transit(request);
 
 	if (request_is(request, VERB_vxdg_import)) {
 		request_plan_import(req, done);

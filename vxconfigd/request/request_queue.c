@@ -19,6 +19,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/request/request_transit.h"
 
 static const char *request_group_name(const struct request *req)
 {
@@ -122,8 +123,8 @@ void request_submit(struct configd *configd, const Vx__Request *request, uint32_
 		request_end(req, "aborted");
 		return;
 	} else {
-		req->group = group;
-		list = &group->queue;
+		req->group = request_is_transit(request) ? request_transit_queue(group, request) : group;
+		list = req->group != NULL ? &req->group->queue : &configd->request_context->creating;
 	}
 	if (!request_is_internal(request) && request_is_full(list, nodeid)) {
 		message_add(req->reply, request->tool, MSG_QUEUE_FULL, request_group_name(req),
@@ -248,7 +249,7 @@ static void request_on_planned(struct request *req, int error)
 	if (group != NULL) {
 		group->starting = NULL;
 	}
-	if (request_creates(req->request)) {
+	if (configd->request_context->creating_now == req) {
 		configd->request_context->creating_now = NULL;
 	}
 	if (req->lost || !configd->cluster.member) {
@@ -410,6 +411,7 @@ static void request_explain(struct request *req, int error, uint32_t node, const
 	} else if (error == -VX_E_MINORITY || error == -VX_E_LOST) {
 		message_add(req->reply, tool, MSG_COPIES_LOST, group, reason);
 	} else if (error == -VX_E_AGAIN && (request_is(req->request, VERB_vxassist_snapshot) ||
+					    request_is(req->request, VERB_vxsnap_refresh) ||
 					    request_is(req->request, VERB_vxsnap_make))) { /* V84 */
 		message_add(req->reply, tool, MSG_NODE_NOT_YET, group, name, reason);
 	} else if (error == -VX_E_LOCAL) {

@@ -24,6 +24,7 @@
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/server/route.h"
 #include "vxconfigd/request/request_queue.h"
+#include "vxconfigd/request/request_transit.h"
 
 #define ASK_LINE_MAX 4096
 
@@ -247,6 +248,9 @@ static int server_check_features(const struct configd *configd, const Vx__Reques
 
 	if (request_creates(request) && import_needs_identity(request)) {
 		return feature_check(FEATURE_NEW_IDENTITY, protocol, request->tool, plan_group(request) ?: "", reply);
+	}
+	if (request_is_transit(request)) {
+		return feature_check(FEATURE_GROUP_MOVES, protocol, request->tool, plan_group(request) ?: "", reply);
 	}
 	return request_needs_disk_verbs(request) ?
 		       feature_check(FEATURE_DISK_VERBS, protocol, request->tool, request->verb, reply) : 0;

@@ -17,6 +17,7 @@
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/server.h"
+#include "vxconfigd/group/group_transit.h"
 
 /* A disk of an imported group that no device of this node is: as the original shows it. */
 static void disk_add_failed(Vx__Reply *reply, const struct group *group, const Vx__Dm *dm)
@@ -218,6 +219,7 @@ static const struct group *disk_user(struct configd *configd, const struct disk 
 	const struct disk_label *label = disk_label_at_risk(configd, disk);
 	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
 
+	group = group ?: group_with_parcel_disk(configd, label->diskid);
 	if (group == NULL && label->dgid[0] != '\0') {
 		group = group_find_on_node(configd, label->dgid);
 		return group != NULL && (group->state != GROUP_ENABLED || group->pending.propose != NULL) ? group : NULL;

@@ -10,6 +10,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/metadata/fill_task.h"
 #include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/context.h"
@@ -183,6 +184,41 @@ static void io_describe_tasks(const struct configd *configd, Vx__IodReport *repo
 	}
 }
 
+static bool io_has_fills(const struct configd *configd)
+{
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		for (size_t i = 0; group->config != NULL && !group->gone && i < group->config->n_vol; i++) {
+			if (fill_is_running(group->config, group->config->vol[i])) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+/* vxiod reports the progress of a fill with its volume. The tasks replace the volumes in the report. */
+static void io_add_fills(const struct configd *configd, Vx__IodReport *report)
+{
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		for (size_t i = 0; group->config != NULL && !group->gone && i < report->n_vol; i++) {
+			Vx__Task *task = fill_task_make(group->config, report->vol[i]);
+
+			if (task != NULL) {
+				PROTO_ADD(report->task, report->n_task, task);
+			}
+		}
+	}
+	while (report->n_vol > 0) {
+		proto_free(report->vol[--report->n_vol]);
+	}
+}
+
 static void io_round_take(struct io_round *round, size_t index, const Vx__IodReport *report,
 			  const char *error)
 {
@@ -291,6 +327,7 @@ static Vx__IodReport *io_report(struct configd *configd, const Vx__Request *requ
 	}
 	report = proto_clone(answer->iod_report);
 	if (io_what(request) == IO_TASKS) {
+		io_add_fills(configd, report);
 		request_report(configd, report, room);
 		relay_report(configd, report, room);
 	}
@@ -309,7 +346,7 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	}
 	query.stats = what == IO_STATS;
 	query.tasks = what == IO_TASKS;
-	query.volumes = what == IO_VOLUMES;
+	query.volumes = what == IO_VOLUMES || (what == IO_TASKS && io_has_fills(configd));
 	query.stat_types = (char *)(uintptr_t)(request_flags(request).shown_types ?: "");
 	query.reset = request_flags(request).reset;
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;

@@ -15,6 +15,8 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/plan/group/plan_transit.h"
+#include "vxconfigd/plan/plan.h"
 
 Vx__GroupInfo *server_group_info(struct group *group, bool records)
 {
@@ -360,6 +362,15 @@ void server_max_size(struct ask *ask)
 void server_startable(struct ask *ask)
 {
 	query_answer(ask, query_startable);
+}
+
+void server_list_move(struct ask *ask)
+{
+	const struct group *group = group_by_name(ask->configd, plan_group(ask->request) ?: "");
+	Vx__Reply *reply = ask_reply_new();
+
+	query_transit_list(group != NULL ? group->config : NULL, ask->request, reply);
+	ask_answer(ask, reply);
 }
 
 /* ---- vxvol verify: VOLUME NUMBER ---- */

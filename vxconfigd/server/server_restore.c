@@ -17,6 +17,7 @@
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/store/restore_devices.h"
 #include "vxconfigd/store/restore_write.h"
+#include "vxconfigd/group/group_transit.h"
 
 struct restore {
 	struct worker_job job;
@@ -183,6 +184,7 @@ static bool device_is_in_use(struct restore *restore, const Vx__Dm *dm, const st
 	const Vx__Dm *lost;
 
 	user = user ?: group_with_disk(configd, device->label.diskid, GROUP_PLANS, NULL);
+	user = user ?: group_with_parcel_disk(configd, dm->diskid);
 	user = user ?: group_misses_device(configd, device, &lost);
 	if (user != NULL) {
 		snprintf(out_text, VX_REASON_MAX, "is in use by disk group %s", user->name);

@@ -14,11 +14,13 @@
 #include "vxconfigd/disk/disk_coverage.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/txn/txn_transit.h"
 
 struct txn_check {
 	struct txn_job job;
@@ -215,6 +217,7 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 	}
 	after = config_vol_rid(group->pending.after, before->rid);
 	return after == NULL || after->kstate < before->kstate || (after->exclusive && !before->exclusive) ||
+	       (after->store != NULL && before->store == NULL) ||
 	       after->restored != before->restored || strcmp(after->name, before->name) != 0;
 }
 
@@ -377,7 +380,8 @@ static void txn_check_freeze(struct txn_check *check)
 	for (size_t i = 0; group != NULL && i < group->pending.propose->n_quiesce; i++) {
 		uint64_t rid = group->pending.propose->quiesce[i];
 
-		if (snapshot_is_taken(group->config, group->pending.after, rid)) {
+		if (snapshot_is_taken(group->config, group->pending.after, rid) ||
+		    link_is_made_from(group->config, group->pending.after, rid)) {
 			PROTO_ADD(freeze.split_rid, freeze.n_split_rid, rid);
 		}
 	}
@@ -617,6 +621,19 @@ static void txn_check_activate(struct txn_check *check, struct group *group)
 	}
 }
 
+/* T25: vxiod replies in order, so the vote also waits until it has carried out the step before. */
+static void txn_check_step(struct txn_check *check, struct group *group)
+{
+	Vx__IodQuery query = VX__IOD_QUERY__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	check->error = txn_transit_expand(group, check->reason);
+	msg.body_case = VX__IPC__BODY_IOD_QUERY;
+	msg.iod_query = &query;
+	check->waiting++;
+	iod_call(group->configd->iod, &msg, txn_check_on_devices, check);
+}
+
 void txn_check(struct group *group, const struct txn_ref *ref)
 {
 	struct txn_check *check = proto_grow(NULL, 0, sizeof(*check));
@@ -627,6 +644,9 @@ void txn_check(struct group *group, const struct txn_ref *ref)
 	txn_check_claims(check, group);
 	if (!group->configd->enabled) {
 		txn_check_no(check, -VX_E_INVAL, "vxconfigd is disabled there (vxdctl enable)");
+	}
+	if (check->error == 0 && group->pending.propose->step != NULL) {
+		txn_check_step(check, group);
 	}
 	switch (check->error == 0 ? group->pending.propose->kind : VX__TXN_KIND__TXN_CHANGE) {
 	case VX__TXN_KIND__TXN_CHANGE:

@@ -14,6 +14,7 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/metadata/transit.h"
 
 struct lock {
 	struct txn_job *job;
@@ -44,6 +45,7 @@ static bool lock_write(struct lock *lock, const struct group *group, enum disk_r
 
 	group_labels_init(&labels, group->configd);
 	labels.always = kind == DISK_CONFIRM;
+	labels.from_dgid = transit_step_takes_from(propose->step);
 	for (size_t i = 0; i < propose->n_need_disk; i++) {
 		if (kind == DISK_RELEASE) {
 			group_labels_give_up(&labels, kind, group->dgid, propose->need_disk[i]);
@@ -65,7 +67,7 @@ static void lock_finish(void *ctx, int error, const char *reason)
 	struct lock *lock = ctx;
 	const struct group *group = txn_job_group(lock->job);
 
-	if (error != -VX_E_OWNER || group == NULL ||
+	if (error != -VX_E_OWNER || group == NULL || group->pending.propose->step != NULL ||
 	    !lock_write(lock, group, DISK_RELEASE, lock_on_released)) {
 		lock_end(lock, error, reason);
 	}

@@ -25,6 +25,8 @@
 #include "vxconfigd/txn/txn_lock.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/group/group_history.h"
+#include "vxconfigd/metadata/transit.h"
+#include "vxconfigd/txn/txn_transit.h"
 
 /* Logs to be written, one after the other: vxiod does no two things with one group. */
 struct txn_format_job {
@@ -196,6 +198,7 @@ static bool txn_write_labels(struct txn_job *job, struct group *group,
 
 	group_labels_init(&labels, group->configd);
 	labels.always = plan != NULL && plan->flush;
+	labels.from_dgid = transit_step_takes_from(propose->step);
 	for (size_t i = 0; plan != NULL && i < plan->label_disk_count; i++) {
 		const char *diskid = plan->label_disk[i];
 
@@ -291,7 +294,9 @@ static void txn_write_whole(struct txn_job *job, const struct group *group,
 		txn_write_end(job, -VX_E_FULL, "no disk, or too many, for the copies");
 		return;
 	}
-	copies_force(copies, group->pending.propose->forced);
+	/* T25: what an earlier attempt of a split has left on a minority of the copies does not count. */
+	copies_force(copies, group->pending.propose->forced ||
+				     (group->pending.propose->step != NULL && group->state == GROUP_NEW));
 	copies_checkpoint(copies, group->pending.after, view->member, view->n_member, done, job);
 }
 
@@ -318,6 +323,9 @@ static void txn_change_store(void *ctx, int error, const char *reason)
 
 	const Vx__Config *after = group->pending.after;
 
+	if (transit_step_takes_from(group->pending.propose->step) != NULL) {
+		FAULT(M3_TAKEN);
+	}
 	if (txn_change_disks(group->config, after) || txn_change_flushes(group)) {
 		txn_write_whole(job, group, txn_change_on_stored);
 		return;
@@ -490,9 +498,31 @@ static bool txn_deport_goes_on(void *ctx)
 	return txn_job_group(ctx) != NULL;
 }
 
+static void txn_step_on_labelled(void *ctx, int error, const char *reason)
+{
+	FAULT(M2_DISSOLVED);
+	txn_write_end(ctx, error, reason);
+}
+
+/* T25: the other group has the records, so the copies are left as they are. */
+static void txn_write_step(struct txn_job *job, const struct group *group)
+{
+	struct group_labels labels;
+
+	group_labels_init(&labels, group->configd);
+	if (!txn_transit_labels(group, &labels)) {
+		free(labels.relabel);
+		txn_write_end(job, -VX_E_ABORTED, "the target of the join is disabled");
+	} else if (!group_labels_write(&labels, txn_step_on_labelled, job)) {
+		txn_write_end(job, 0, "");
+	}
+}
+
 static void txn_write_deport(struct txn_job *job, struct group *group)
 {
-	if (group->pending.propose->forced) {
+	if (group->pending.propose->step != NULL) {
+		txn_write_step(job, group);
+	} else if (group->pending.propose->forced) {
 		txn_write_forced(job, group);
 	} else if (group->pending.propose->destroy) {
 		txn_deport_store(job);

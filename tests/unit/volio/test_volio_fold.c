@@ -43,6 +43,8 @@ static void world_open(struct world *world)
 	world->conf.region_bytes = REGION_LEN * VX_SECTOR;
 	world->conf.rid = 9;
 	strcpy(world->conf.dgid, "1.2.test");
+	strcpy(world->conf.log_dgid, world->conf.dgid);
+	world->conf.log_rid = world->conf.rid;
 	for (uint32_t i = 0; i < LOGS; i++) {
 		char path[TEMP_PATH_MAX];
 

@@ -542,6 +542,8 @@ static void world_open(unsigned int seed)
 				   .regions = REGIONS, .region_bytes = REGION_LEN * VX_SECTOR,
 				   .length = REGIONS * REGION_LEN * VX_SECTOR };
 	strcpy(w.conf.dgid, "1.2.test");
+	strcpy(w.conf.log_dgid, w.conf.dgid);
+	w.conf.log_rid = w.conf.rid;
 	for (uint32_t i = 0; i < LOGS; i++) {
 		w.disk[i].fd = FD + (int)i;
 		w.disks[i] = &w.disk[i];

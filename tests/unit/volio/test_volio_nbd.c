@@ -35,7 +35,16 @@ static int open_export(void *ctx, const char *name, const char **out_reason)
 	return open_error;
 }
 
-static const struct nbd_talk_ops ops = { one_export, open_export, list_exports };
+static void offer_bases(void *ctx, const char *name, struct nbd_talk *talk)
+{
+	(void)ctx;
+	if (strcmp(name, "data/snap") == 0 || strcmp(name, "data/vol1") == 0) {
+		nbd_talk_offer(talk, "mon", &(struct nbd_base){ .rid = 7 });
+		nbd_talk_offer(talk, "monday", &(struct nbd_base){ .rid = 8 });
+	}
+}
+
+static const struct nbd_talk_ops ops = { one_export, open_export, list_exports, offer_bases };
 
 static void say(struct nbd_talk *talk, unsigned int bytes, uint64_t value)
 {
@@ -223,6 +232,53 @@ START_TEST(random_bytes)
 }
 END_TEST
 
+static const struct {
+	uint32_t option;
+	const char *export, *query;
+	unsigned int replies, selected; /* after the client has chosen data/vol1 */
+} context_cases[] = {
+	{ NBD_OPT_LIST_META_CONTEXT, "data/vol1", NULL, 3, 0 },
+	{ NBD_OPT_LIST_META_CONTEXT, "data/vol1", "base:", 1, 0 },
+	{ NBD_OPT_LIST_META_CONTEXT, "data/vol1", "qemu:", 2, 0 },
+	{ NBD_OPT_LIST_META_CONTEXT, "data/vol1", "qemu:dirty-bitmap:", 2, 0 },
+	{ NBD_OPT_LIST_META_CONTEXT, "data/vol1", "qemu:dirty-bitmap:mo", 0, 0 },
+	{ NBD_OPT_SET_META_CONTEXT, "data/vol1", NULL, 0, 0 },
+	{ NBD_OPT_SET_META_CONTEXT, "data/vol1", "qemu:dirty-bitmap:", 0, 0 },
+	{ NBD_OPT_SET_META_CONTEXT, "data/vol1", "qemu:dirty-bitmap:mon", 1, 1 },
+	{ NBD_OPT_SET_META_CONTEXT, "data/snap", "qemu:dirty-bitmap:mon", 1, 0 },
+};
+
+START_TEST(contexts)
+{
+	static const uint8_t wanted[] = "\0\0\0\11data/vol1\0\0";
+	const char *query = context_cases[_i].query;
+	uint32_t option = context_cases[_i].option;
+	uint8_t data[64] = { 0, 0, 0, 9 };
+	struct nbd_talk talk;
+	size_t length;
+
+	memcpy(data + 4, context_cases[_i].export, 9);
+	if (query != NULL) {
+		nbd_put(data + 13, 4, 1);
+		nbd_put(data + 17, 4, strlen(query));
+		memcpy(data + 21, query, strlen(query) + 1);
+	}
+	begin(&talk, NBD_HAND_FIXED_NEWSTYLE);
+	say_option(&talk, NBD_OPT_STRUCTURED_REPLY, "", 0);
+	say_option(&talk, option, data, query != NULL ? 21 + strlen(query) : 17);
+	say_option(&talk, NBD_OPT_GO, wanted, sizeof(wanted) - 1);
+	nbd_talk_take(&talk);
+	ck_assert_uint_eq(heard(&talk, NBD_OPT_STRUCTURED_REPLY, &length), NBD_REP_ACK);
+	for (unsigned int i = 0; i < context_cases[_i].replies; i++) {
+		ck_assert_uint_eq(heard(&talk, option, &length), NBD_REP_META_CONTEXT);
+	}
+	ck_assert_uint_eq(heard(&talk, option, &length), NBD_REP_ACK);
+	ck_assert(talk.chosen);
+	ck_assert_uint_eq(talk.contexts, context_cases[_i].selected);
+	nbd_talk_free(&talk);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio nbd");
@@ -231,6 +287,7 @@ int main(void)
 	tcase_add_test(tcase, go);
 	tcase_add_test(tcase, go_waits);
 	tcase_add_test(tcase, export_name);
+	tcase_add_loop_test(tcase, contexts, 0, sizeof(context_cases) / sizeof(context_cases[0]));
 	tcase_add_loop_test(tcase, lies, 0, 6);
 	tcase_add_loop_test(tcase, random_bytes, 0, 300);
 	suite_add_tcase(suite, tcase);

@@ -296,6 +296,8 @@ struct volconf *hand_conf(uint32_t plexes, uint32_t attaching, uint32_t logs, ui
 	conf->rid = 1;
 	snprintf(conf->group, sizeof(conf->group), "data");
 	snprintf(conf->dgid, sizeof(conf->dgid), "1.a");
+	snprintf(conf->log_dgid, sizeof(conf->log_dgid), "1.a");
+	conf->log_rid = 1;
 	snprintf(conf->name, sizeof(conf->name), "vol1");
 	conf->enabled = plexes > 0;
 	conf->was_clean = true;

@@ -38,12 +38,24 @@ struct nbd_reply {
 	STAILQ_ENTRY(nbd_reply) link;
 	uint8_t head[NBD_HEAD_BYTES];
 	size_t head_length;
+	bool is_status;			   /* it consists of the chunks of conn->status */
 	struct io_request *request;	   /* its data follows; NULL: none */
 	struct nbd_command_state *command; /* ends with this reply; NULL: goes on */
 };
 
 SLIST_HEAD(nbd_command_list, nbd_command_state);
 STAILQ_HEAD(nbd_reply_list, nbd_reply);
+
+/* The block status that is under way. Its mail goes to the main thread and back. */
+struct nbd_status {
+	struct mail mail;
+	void (*ask)(void *owner, const struct nbd_status_request *request);
+	struct nbd_command_state *command; /* NULL: none; it stays until its reply has been sent */
+	struct nbd_status_request request;
+	int error;
+	uint8_t *chunks; /* the main thread allocates and frees them */
+	size_t length;
+};
 
 enum nbd_reading { NBD_HEADER, NBD_ISSUE, NBD_PAYLOAD, NBD_SKIP };
 
@@ -76,6 +88,7 @@ struct nbd_conn {
 	uint32_t sending;
 	struct msghdr message;
 	struct iovec vector[2 * NBD_SEND_MAX];
+	struct nbd_status status;
 	struct mail closed;
 	void *owner;
 	size_t position, length; /* of what is in data */
@@ -96,8 +109,8 @@ void nbd_reply_init(struct nbd_conn *conn);
 void nbd_command_free(struct nbd_command_state *command);
 /* The end of a command without data. */
 void nbd_reply_end(struct nbd_command_state *command);
-/* The end of a block status: all of a volume is data. */
-void nbd_reply_status(struct nbd_command_state *command, uint64_t length);
+/* The end of a block status, with the chunks of conn->status. */
+void nbd_reply_status(struct nbd_command_state *command);
 /* A piece of a read is there: its data goes out with the next message. */
 void nbd_reply_data(struct nbd_command_state *command, struct io_request *request);
 /* V34: is there room in the socket for the answer of a read? false: the connection is called again.

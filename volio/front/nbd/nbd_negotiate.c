@@ -3,10 +3,14 @@
 #include "volio/front/nbd/nbd_negotiate.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
+#include "base/limits.h"
+
+#define NBD_CONTEXT_NAME_SIZE (sizeof(NBD_DIRTY_BITMAP) + VX_NAME_MAX)
 #define NBD_OPTION_HEAD 16
 #define NBD_OPTION_BYTES_MAX 8192
 #define NBD_OUT_MAX (1024 * 1024) /* a client that asks and does not read */
@@ -87,6 +91,16 @@ static bool nbd_talk_open(struct nbd_talk *talk, const char **out_reason)
 	return error == 0;
 }
 
+/* Dirty bitmaps that were selected for one export mean nothing for another. */
+static void nbd_choose(struct nbd_talk *talk)
+{
+	if (talk->contexts > 0 && talk->context[talk->contexts - 1].base.rid != 0 &&
+	    strcmp(talk->name, talk->context_export) != 0) {
+		talk->contexts = 0;
+	}
+	talk->chosen = true;
+}
+
 static void nbd_option_export_name(struct nbd_talk *talk, const uint8_t *data, size_t length)
 {
 	static const uint8_t zeroes[124];
@@ -103,7 +117,7 @@ static void nbd_option_export_name(struct nbd_talk *talk, const uint8_t *data, s
 	if (!talk->no_zeroes) {
 		nbd_say(talk, zeroes, sizeof(zeroes));
 	}
-	talk->chosen = true;
+	nbd_choose(talk);
 }
 
 static void nbd_option_go(struct nbd_talk *talk, uint32_t option, const uint8_t *data,
@@ -149,17 +163,17 @@ static void nbd_option_go(struct nbd_talk *talk, uint32_t option, const uint8_t 
 	nbd_put(info + 10, 4, NBD_PAYLOAD_MAX);
 	nbd_say_reply(talk, option, NBD_REP_INFO, info, 14);
 	nbd_say_reply(talk, option, NBD_REP_ACK, NULL, 0);
-	talk->chosen = option == NBD_OPT_GO;
+	if (option == NBD_OPT_GO) {
+		nbd_choose(talk);
+	}
 }
 
-static bool nbd_is(const uint8_t *data, size_t length, const char *text)
+/* The name of an export, then queries. Do they mean that context? 1, 0, or -1: they are malformed. */
+static int nbd_queries_match(const struct nbd_talk *talk, const char *context)
 {
-	return length == strlen(text) && memcmp(data, text, length) == 0;
-}
-
-/* The name of an export, then queries. Do they mean NBD_ALLOCATION? 1, 0, or -1: they are malformed. */
-static int nbd_queries_match(const uint8_t *data, size_t length, bool listing)
-{
+	const uint8_t *data = talk->queries.data;
+	size_t length = talk->queries.length;
+	bool listing = talk->queries.option == NBD_OPT_LIST_META_CONTEXT;
 	uint64_t at = length >= 4 ? 4 + nbd_get(data, 4) : length, count;
 	bool match;
 
@@ -175,30 +189,61 @@ static int nbd_queries_match(const uint8_t *data, size_t length, bool listing)
 		if (size > length - at) {
 			return -1;
 		}
-		match = match || nbd_is(data + at, size, NBD_ALLOCATION) ||
-			(listing && nbd_is(data + at, size, "base:"));
+		match = match || nbd_context_matches(context, data + at, size, listing);
 		at += size;
 	}
 	return count == 0 && at == length ? match : -1;
 }
 
-/* Every export has the same one. */
+/* The server may select fewer contexts than the client asks for: the replies say which. */
+static void nbd_offer(struct nbd_talk *talk, const char *name, const struct nbd_base *base)
+{
+	bool listing = talk->queries.option == NBD_OPT_LIST_META_CONTEXT;
+	uint32_t id = base->rid == 0 ? NBD_ALLOCATION_ID : NBD_ALLOCATION_ID + 1 + talk->contexts;
+	uint8_t reply[4 + NBD_CONTEXT_NAME_SIZE];
+	size_t length = strlen(name);
+
+	if (nbd_queries_match(talk, name) <= 0 || (!listing && talk->contexts == NBD_CONTEXTS_MAX)) {
+		return;
+	}
+	if (!listing) {
+		talk->context[talk->contexts++] = (struct nbd_context){ id, *base };
+	}
+	nbd_put(reply, 4, listing ? 0 : id);
+	memcpy(reply + 4, name, length + 1);
+	nbd_say_reply(talk, talk->queries.option, NBD_REP_META_CONTEXT, reply, 4 + length);
+}
+
+void nbd_talk_offer(struct nbd_talk *talk, const char *snapshot, const struct nbd_base *base)
+{
+	char name[NBD_CONTEXT_NAME_SIZE];
+
+	snprintf(name, sizeof(name), NBD_DIRTY_BITMAP "%s", snapshot);
+	nbd_offer(talk, name, base);
+}
+
 static void nbd_option_context(struct nbd_talk *talk, uint32_t option, const uint8_t *data,
 			       size_t length)
 {
 	bool listing = option == NBD_OPT_LIST_META_CONTEXT;
-	int match = listing || talk->structured ? nbd_queries_match(data, length, listing) : -1;
-	uint8_t context[4 + sizeof(NBD_ALLOCATION)];
 
+	talk->queries.option = option;
+	talk->queries.data = data;
+	talk->queries.length = length;
 	if (!listing) {
-		talk->has_status = match > 0;
+		talk->contexts = 0;
 	}
-	if (match > 0) {
-		nbd_put(context, 4, listing ? 0 : NBD_ALLOCATION_ID);
-		memcpy(context + 4, NBD_ALLOCATION, sizeof(NBD_ALLOCATION));
-		nbd_say_reply(talk, option, NBD_REP_META_CONTEXT, context, sizeof(context) - 1);
+	if ((!listing && !talk->structured) || nbd_queries_match(talk, NBD_ALLOCATION) < 0 ||
+	    !nbd_take_name(talk, data + 4, nbd_get(data, 4))) {
+		nbd_say_reply(talk, option, NBD_REP_ERR_INVALID, NULL, 0);
+		return;
 	}
-	nbd_say_reply(talk, option, match < 0 ? NBD_REP_ERR_INVALID : NBD_REP_ACK, NULL, 0);
+	if (!listing) {
+		memcpy(talk->context_export, talk->name, sizeof(talk->name));
+	}
+	nbd_offer(talk, NBD_ALLOCATION, &(struct nbd_base){ 0 });
+	talk->ops->bases(talk->ctx, talk->name, talk);
+	nbd_say_reply(talk, option, NBD_REP_ACK, NULL, 0);
 }
 
 void nbd_talk_listed(struct nbd_talk *talk, const char *name)

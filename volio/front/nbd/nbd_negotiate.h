@@ -8,6 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "volio/front/nbd/nbd_context.h"
 #include "volio/front/nbd/nbd_proto.h"
 
 struct nbd_talk;
@@ -25,6 +26,8 @@ struct nbd_talk_ops {
 	int (*open)(void *ctx, const char *name, const char **out_reason);
 	/* Calls nbd_talk_listed() for each export. */
 	void (*list)(void *ctx, struct nbd_talk *talk);
+	/* Calls nbd_talk_offer() for each snapshot with which that export can be compared. */
+	void (*bases)(void *ctx, const char *name, struct nbd_talk *talk);
 };
 
 #define NBD_TALK_IN 16384
@@ -33,9 +36,17 @@ struct nbd_talk {
 	const struct nbd_talk_ops *ops;
 	void *ctx;
 	bool greeted, flagged; /* the client's flags are read */
-	bool no_zeroes, structured, has_status, chosen, over;
+	bool no_zeroes, structured, chosen, over;
 	bool waits; /* for open() */
 	char name[NBD_NAME_BYTES_MAX + 1];
+	struct nbd_context context[NBD_CONTEXTS_MAX]; /* that the client has selected */
+	uint32_t contexts;
+	char context_export[NBD_NAME_BYTES_MAX + 1]; /* for which it has selected them */
+	struct { /* of the option about contexts that is being answered */
+		uint32_t option;
+		const uint8_t *data;
+		size_t length;
+	} queries;
 	uint8_t *out;
 	size_t out_length, out_done, out_size;
 	size_t in_length;
@@ -58,5 +69,6 @@ enum nbd_talk_state nbd_talk_go_on(struct nbd_talk *talk, int fd);
 /* Takes the bytes in talk->in, appends answers to talk->out. For tests, and go_on(). */
 void nbd_talk_take(struct nbd_talk *talk);
 void nbd_talk_listed(struct nbd_talk *talk, const char *name);
+void nbd_talk_offer(struct nbd_talk *talk, const char *snapshot, const struct nbd_base *base);
 
 #endif

@@ -37,8 +37,13 @@ enum nbd_option {
 #define NBD_REP_ERR_UNKNOWN 0x80000006u
 #define NBD_REP_ERR_SHUTDOWN 0x80000007u
 
-#define NBD_ALLOCATION "base:allocation" /* the one context of block status, and our number for it */
+#define NBD_ALLOCATION "base:allocation" /* a context of block status, and our number for it */
 #define NBD_ALLOCATION_ID 1
+#define NBD_STATE_HOLE (1u << 0)
+#define NBD_STATE_ZERO (1u << 1)
+
+#define NBD_DIRTY_BITMAP "qemu:dirty-bitmap:" /* and a name (docs/interop/nbd of QEMU) */
+#define NBD_STATE_DIRTY (1u << 0)
 
 #define NBD_INFO_EXPORT 0
 #define NBD_INFO_BLOCK_SIZE 3

@@ -77,6 +77,8 @@ static void nbd_reply_free(struct nbd_conn *conn, struct nbd_reply *reply)
 		nbd_reply_none(conn, reply->request->length);
 		conn->taken += nbd_room_of(reply->request->length);
 		io_request_put(reply->request);
+	} else if (reply->is_status) {
+		conn->status.command = NULL;
 	}
 	if (reply->command != NULL) {
 		nbd_command_free(reply->command);
@@ -99,6 +101,8 @@ static void nbd_send(struct lane_end *end)
 		if (reply->request != NULL) {
 			conn->vector[count++] =
 				(struct iovec){ reply->request->data, reply->request->length };
+		} else if (reply->is_status) {
+			conn->vector[count++] = (struct iovec){ conn->status.chunks, conn->status.length };
 		}
 	}
 	if (conn->sending > 0) {
@@ -145,6 +149,7 @@ static struct nbd_reply *nbd_reply_make(struct nbd_conn *conn)
 	assert(reply != NULL); /* one for each request and each command */
 	STAILQ_REMOVE_HEAD(&conn->replies, link);
 	reply->head_length = 0;
+	reply->is_status = false;
 	reply->request = NULL;
 	reply->command = NULL;
 	return reply;
@@ -195,16 +200,13 @@ void nbd_reply_end(struct nbd_command_state *command)
 	nbd_reply_queue(command->conn, reply);
 }
 
-void nbd_reply_status(struct nbd_command_state *command, uint64_t length)
+void nbd_reply_status(struct nbd_command_state *command)
 {
 	struct nbd_reply *reply = nbd_reply_make(command->conn);
 
 	reply->command = command;
-	nbd_put_chunk(reply, command, true, NBD_CHUNK_BLOCK_STATUS, 12);
-	nbd_put(reply->head + 20, 4, NBD_ALLOCATION_ID);
-	nbd_put(reply->head + 24, 4, length);
-	nbd_put(reply->head + 28, 4, 0); /* no hole, not known to be zeroes */
-	reply->head_length = 32;
+	reply->is_status = true;
+	command->conn->taken += nbd_room_of(command->conn->status.length);
 	nbd_reply_queue(command->conn, reply);
 }
 

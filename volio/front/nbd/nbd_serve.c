@@ -211,6 +211,60 @@ static bool nbd_issue(struct nbd_conn *conn, bool *out_wait_socket)
 	return true;
 }
 
+/* ---- block status ---- */
+
+static struct nbd_conn *nbd_status_conn(struct mail *mail)
+{
+	return (struct nbd_conn *)((char *)mail - offsetof(struct nbd_conn, status.mail));
+}
+
+/* This runs in the main thread. */
+static void nbd_status_on_asked(struct mail *mail)
+{
+	struct nbd_conn *conn = nbd_status_conn(mail);
+
+	free(conn->status.chunks);
+	conn->status.chunks = NULL;
+	conn->status.ask(conn->owner, &conn->status.request);
+}
+
+/* The command is busy until the answer is back, so the connection cannot end meanwhile. */
+static void nbd_status_begin(struct nbd_command_state *command, uint64_t offset, uint64_t length,
+			     bool wants_one)
+{
+	struct nbd_conn *conn = command->conn;
+
+	conn->status.command = command;
+	conn->status.request = (struct nbd_status_request){ command->cookie, offset, length, wants_one };
+	conn->status.mail.fn = nbd_status_on_asked;
+	mailbox_post(conn->vio->lane->main, &conn->status.mail);
+}
+
+static void nbd_status_on_answered(struct mail *mail)
+{
+	struct nbd_conn *conn = nbd_status_conn(mail);
+	struct nbd_command_state *command = conn->status.command;
+
+	nbd_enter(conn);
+	if (conn->status.error == 0) {
+		nbd_reply_status(command);
+	} else {
+		conn->status.command = NULL;
+		command->error = nbd_error(conn->status.error);
+		nbd_reply_end(command);
+	}
+	nbd_leave(conn);
+}
+
+void nbd_conn_status_end(struct nbd_conn *conn, int error, uint8_t *chunks, size_t length)
+{
+	conn->status.error = error;
+	conn->status.chunks = chunks;
+	conn->status.length = length;
+	conn->status.mail.fn = nbd_status_on_answered;
+	mailbox_post(&conn->vio->lane->in, &conn->status.mail);
+}
+
 /* ---- reading the socket ---- */
 
 static void nbd_on_received(struct ring_op *op, int result)
@@ -321,7 +375,7 @@ static bool nbd_begin_command(struct nbd_conn *conn)
 		nbd_close(conn);
 		return false;
 	}
-	if (command == NULL) {
+	if (command == NULL || (type == NBD_CMD_BLOCK_STATUS && conn->status.command != NULL)) {
 		return false;
 	}
 	SLIST_REMOVE_HEAD(&conn->commands, link);
@@ -342,7 +396,7 @@ static bool nbd_begin_command(struct nbd_conn *conn)
 		return true;
 	}
 	if (type == NBD_CMD_BLOCK_STATUS) {
-		nbd_reply_status(command, length);
+		nbd_status_begin(command, offset, length, (flags & NBD_CMD_FLAG_REQ_ONE) != 0);
 		return true;
 	}
 	command->cursor = type == NBD_CMD_FLUSH ? 0 : offset;
@@ -466,6 +520,7 @@ int nbd_conn_create(const struct nbd_conn_setup *setup, struct nbd_conn **out_co
 	conn->read_only = setup->read_only;
 	conn->owner = setup->owner;
 	conn->closed.fn = setup->closed;
+	conn->status.ask = setup->status;
 	memcpy(conn->data, setup->early, setup->early_length);
 	conn->length = setup->early_length;
 	conn->receive_op.done = nbd_on_received;
@@ -482,6 +537,7 @@ int nbd_conn_create(const struct nbd_conn_setup *setup, struct nbd_conn **out_co
 
 void nbd_conn_free(struct nbd_conn *conn)
 {
+	free(conn->status.chunks);
 	free(conn);
 }
 

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "volio/engine/lane.h"
+#include "volio/front/nbd/nbd_context.h"
 
 struct vio;
 struct nbd_conn;
@@ -20,6 +21,8 @@ struct nbd_conn_setup {
 	size_t early_length;		   /* at most NBD_EARLY_MAX */
 	void (*closed)(struct mail *mail); /* main thread: the connection is over, nothing of it is
 					      left in the lane */
+	/* Main thread: a block status, which nbd_conn_status_end() ends. There is one at a time. */
+	void (*status)(void *owner, const struct nbd_status_request *request);
 	void *owner;
 };
 
@@ -30,6 +33,8 @@ int nbd_conn_create(const struct nbd_conn_setup *setup, struct nbd_conn **out_co
 /* Main thread, when closed() was called. */
 void nbd_conn_free(struct nbd_conn *conn);
 void *nbd_conn_owner_of(struct mail *mail);
+/* Main thread. Takes 0 and the chunks of the reply, from malloc(); or -errno and NULL. */
+void nbd_conn_status_end(struct nbd_conn *conn, int error, uint8_t *chunks, size_t length);
 
 /* Lane calls; call->ctx is the connection. */
 void nbd_run_start(struct lane_call *call);

@@ -35,6 +35,7 @@ static const struct tool_example vxmake_examples[] = {
 	{ "a subdisk: disk, offset and length", "vxmake -g data sd d3-01 d3,0,100m" },
 	{ "a plex of subdisks", "vxmake -g data plex vol2-01 sd=d3-01" },
 	{ "a volume of plexes", "vxmake -g data -U fsgen vol vol2 plex=vol2-01" },
+	{ "a cache for space-optimized snapshots", "vxmake -g data cache cache1 cachevolname=cachevol" },
 	EXAMPLE_ROW_END,
 };
 
@@ -272,6 +273,23 @@ static void make_warn_of_signatures(const struct tool_io *io, const Vx__Request 
 	}
 }
 
+/* A cache is no record of a description, so vxcache makes it. */
+static int make_cache(const struct tool_io *io, const struct command *command)
+{
+	const Vx__Request *request = command_request(command);
+	char *word[VX_OPERANDS_MAX + 8] = { "vxcache", "-g", request->group };
+	int count = 3;
+
+	if (!command_changes(command)) {
+		word[count++] = "--dry-run";
+	}
+	word[count++] = "make";
+	for (size_t i = 1; i < request->n_operand; i++) {
+		word[count++] = request->operand[i];
+	}
+	return vxcache_run(io, count, word);
+}
+
 int vxmake_run(const struct tool_io *io, int argc, char **argv)
 {
 	Vx__Description *description = NULL;
@@ -281,6 +299,11 @@ int vxmake_run(const struct tool_io *io, int argc, char **argv)
 
 	if (!tool_begin(io, &vxmake_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
+	}
+	if (command_request(command)->n_operand > 0 && !command_has(command, "from-backup") &&
+	    !command_has(command, "description") &&
+	    strcmp(command_request(command)->operand[0], "cache") == 0) {
+		return tool_end(io, command, make_cache(io, command));
 	}
 	exit_code = make_read(io, command, &description);
 	if (exit_code == 0 && description != NULL) {

@@ -27,8 +27,8 @@ static const struct lack {
 	{ "commit rollback", "moves that wait for a commit", "vxassist move completes by itself" },
 	{ "evacuate", "such operation", "use vxassist move or vxevac" },
 }, lacking_attributes[] = {
-	{ "cachesize cache autogrow", "space-optimized snapshots",
-	  "take a third-mirror snapshot, a full copy, with vxassist snapstart and vxassist snapshot" },
+	{ "cachesize cache autogrow", "space-optimized snapshots in this command",
+	  "use vxsnap make source=VOLUME/newvol=NAME/cachesize=SIZE" },
 	{ "nraid5column nraid5stripe raid5_stwidth raid5_stripeunit nraid5log raid5loglen",
 	  "RAID-5 volumes", "use layout=mirror or layout=stripe-mirror" },
 	{ "loglen drlloglen dcolen dcologlen", "such setting",

@@ -29,6 +29,7 @@
 	X(vxreattach) \
 	X(vxresize) \
 	X(vxsplitlines) \
+	X(vxcache) \
 	X(vxsnap) X(vxstatus) X(vxnotify) \
 	X(vxdg) X(vxdisk) X(vxinfo) X(vxmend) X(vxplex) X(vxprint) X(vxrecover) X(vxstat) X(vxtask) X(vxvol)
 

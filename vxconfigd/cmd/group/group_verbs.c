@@ -28,14 +28,11 @@ static int refuse_version(const struct command *command, FILE *err)
 static int refuse_unsupported(const struct command *command, FILE *err)
 {
 	const Vx__Request *request = command_request(command);
-	const char *new_name = command_is(command, VERB_vxdg_init)
-				       ? request->operand[0]
+	const char *new_name = command_is(command, VERB_vxdg_init) ? request->operand[0]
+			       : command_is(command, VERB_vxdg_split)
+				       ? request->operand[1]
 				       : command_argument(command, "new-name");
 
-	if (command_is(command, VERB_vxdg_split) || command_is(command, VERB_vxdg_join) ||
-	    command_is(command, VERB_vxdg_move) || command_is(command, VERB_vxdg_listmove)) {
-		return complain(err, TOOL, SAY_GROUP_NO_SPLIT, request->verb);
-	}
 	for (size_t i = 0; i < request->n_flag; i++) {
 		if (strncmp(request->flag[i], "o:tag=", strlen("o:tag=")) == 0) {
 			return complain(err, TOOL, SAY_GROUP_NO_CLONE_TAG, request->flag[i] + 2);

@@ -13,6 +13,7 @@
 #include "vxconfigd/cmd/group/last_known.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/group/transit_verbs.h"
 
 static const struct tool_option vxdg_options[] = {
 	OPTION_ROW_GROUP,
@@ -25,7 +26,7 @@ static const struct tool_option vxdg_options[] = {
 	{ 't', "temporary", NULL, OPTION_FLAG, "import: the next boot does not import the private group" },
 	{ 'h', "host", "HOSTID", OPTION_FLAG, "deport: lock the group for that host" },
 	{ 'T', "group-version", "VERSION", OPTION_LOCAL, "init, upgrade: the group's version, which must be 1" },
-	OPTION_ROW_WORDS("import: degraded, selectcp=DISK, useclonedev=on, and more in vxdg(8)"),
+	OPTION_ROW_WORDS("import: degraded; split, move: expand; and more in vxdg(8)"),
 	OPTION_ROW_DRY_RUN(0),
 	OPTION_ROW_QUIET,
 	OPTION_ROW_JSON,
@@ -41,6 +42,7 @@ static const struct tool_example vxdg_examples[] = {
 	{ "let this node read and write, as the other nodes do", "vxdg -g data set activation=sw" },
 	{ "would the change be accepted by every node?", "vxdg -g data --dry-run adddisk d4=sde" },
 	{ "replace the dead disk d2 by sdf", "vxdg -g data -k adddisk d2=sdf && vxrecover -g data" },
+	{ "give the snapshot snap1 a group of its own, for another host", "vxdg split data backup snap1" },
 	EXAMPLE_ROW_END,
 };
 
@@ -170,7 +172,7 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxdg_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	if (group_verb_answer(io, command, &exit_code)) {
+	if (group_verb_answer(io, command, &exit_code) || transit_verb_run(io, command, &exit_code)) {
 		return tool_end(io, command, exit_code);
 	}
 	if (command_is(command, VERB_vxdg_flush)) {

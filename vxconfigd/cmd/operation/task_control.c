@@ -8,6 +8,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/print_task.h"
+#include "vxconfigd/metadata/fill_task.h"
 
 static int task_control_find(const struct tool_io *io, const struct command *command,
 			     Vx__Reply **out_reply)
@@ -28,6 +29,10 @@ static int task_control_change(const struct tool_io *io, const struct command *c
 	Vx__Reply *reply;
 	int exit_code;
 
+	if (strcmp(task->type, FILL_TASK_TYPE) == 0) {
+		return complain(io->err, request.tool, MSG_USAGE,
+				"vxsnap syncpause and syncresume control the fill of a volume");
+	}
 	id_make_txn(txid);
 	request.txid.data = txid;
 	request.group = task->group;

@@ -4,6 +4,7 @@
 
 #include "base/map_size.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/cli/words.h"
@@ -72,6 +73,7 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	if (listing_origin_of(config, vol) != NULL) {
 		json_add_text(object, "snapshot_of", listing_origin_of(config, vol)->name);
 	}
+	print_link_json(object, config, vol);
 	if (upper != NULL) {
 		json_add_text(object, "subvolume_of", upper->name);
 		json_add_number(object, "column", vol->column);

@@ -316,7 +316,8 @@ void listing_make(struct listing *list, const Vx__Config *config,
 	maker.classes = choice->classes != 0 ? choice->classes : LISTING_ALL;
 	*list = (struct listing){ .config = config,
 				  .missing_disk = choice->missing_disk,
-				  .missing_disk_count = choice->missing_disk_count };
+				  .missing_disk_count = choice->missing_disk_count,
+				  .opens = choice->opens };
 	list->plex = listing_sort(LISTING_PLEX, plex, config->n_plex, listing_compare_plexes);
 	list->sd = listing_sort(LISTING_SD, sd, config->n_sd, listing_compare_subdisks);
 	/* each record occurs at most once: below another one or for itself */

@@ -53,6 +53,7 @@ struct listing_choice {
 	const void *filter_ctx;
 	char *const *missing_disk; /* as in struct listing */
 	size_t missing_disk_count;
+	const Vx__Ipc *opens;
 };
 
 struct listing {
@@ -65,6 +66,7 @@ struct listing {
 	/* ids of the disks that no member can access */
 	char *const *missing_disk;
 	size_t missing_disk_count;
+	const Vx__Ipc *opens; /* what vxiod has open; NULL: it was not asked */
 	/* The caller may set these. */
 	char unit; /* of lengths (unit.h) */
 	bool vxvm; /* the lines of compatibility level 2 */

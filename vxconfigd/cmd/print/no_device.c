@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/cow_size.h"
 #include "vxconfigd/metadata/plex_model.h"
 
 static bool disk_is_missing(const struct listing *list, const Vx__Dm *dm)
@@ -91,6 +92,10 @@ const char *no_device_state(const struct listing *list, const struct listing_ite
 
 	if (item->class == LISTING_DM && item->dm->removed) {
 		return "REMOVED";
+	}
+	if (item->class == LISTING_VOL && item->vol->link != NULL &&
+	    !link_is_valid(list->config, item->vol->link)) {
+		return "INVALID";
 	}
 	return !detached && no_device(list, item) ? "NODEVICE" : state;
 }

@@ -11,6 +11,7 @@
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
+#include "vxconfigd/metadata/transit.h"
 
 static int print_group_compare(const void *left, const void *right)
 {
@@ -148,6 +149,10 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 	}
 	if (group->reason[0] != '\0') {
 		fprintf(out, "disabled:  %s\n", group->reason);
+	}
+	if (dg->transit != NULL) {
+		fprintf(out, "moving:    %s from %s to %s (vxdg recover %s)\n", transit_word(dg->transit),
+			dg->transit->source, dg->transit->target, dg->name);
 	}
 	if (group->awaits_disks) {
 		fprintf(out, "outage:    waiting for its disks\n");

@@ -5,10 +5,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/cow_size.h"
 #include "base/drl_size.h"
 #include "base/limits.h"
 #include "base/map_size.h"
 #include "vxconfigd/cmd/print/no_device.h"
+#include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/print/unit.h"
@@ -25,6 +27,7 @@ static const char *const print_record_headers[LISTING_CLASS_COUNT] = {
 };
 
 #define PRINT_VOLUME_HEADER_VXVM "V NAME RVG/VSET/CO KSTATE STATE LENGTH READPOL PREFPLEX UTYPE"
+#define PRINT_CACHE_HEADER "CO NAME CACHEVOL KSTATE STATE"
 #define PRINT_SUBVOLUME_HEADER "SV NAME PLEX VOLNAME NVOLLAYR LENGTH [COL/]OFF AM/NM MODE"
 
 static void print_record_length(struct table *table, const struct listing *list, uint64_t sectors)
@@ -143,12 +146,42 @@ static const char *print_record_prefer(const struct listing *list, const Vx__Vol
 	return name;
 }
 
+/* The cache that a cache volume holds, or in which a space-optimized snapshot lies. */
+static const char *print_record_cache_name(const struct listing *list, const Vx__Vol *vol)
+{
+	return volume_is_cache(vol) ? vol->store->cache : print_link_cache(list->config, vol);
+}
+
+/* A cache is no record of its own, so it is shown with the hierarchy of its volume. */
+static bool print_record_has_cache(const struct listing *list, size_t index)
+{
+	const struct listing_item *item = &list->item[index];
+
+	return item->class == LISTING_VOL && volume_is_cache(item->vol) && index + 1 < list->count &&
+	       item[1].depth > 0;
+}
+
+static void print_record_cache(struct table *table, const Vx__Vol *vol, bool typed)
+{
+	bool enabled = !vol->store->is_stopped && vol->kstate == VX__KSTATE__KS_ENABLED;
+
+	table_cell(table, "co");
+	table_cell(table, "%s", vol->store->cache);
+	table_cell(table, "%s", vol->name);
+	table_cell(table, enabled ? "ENABLED" : "DISABLED");
+	if (typed) {
+		table_words(table, enabled ? "ACTIVE" : "CLEAN");
+	} else {
+		table_words(table, enabled ? "- - ACTIVE - -" : "- - CLEAN - -");
+	}
+}
+
 static void print_record_vol(struct table *table, const struct listing *list, const struct listing_item *item)
 {
 	const Vx__Vol *vol = item->vol;
 
 	table_cell(table, "%s", vol->name);
-	table_cell(table, "%s", list->vxvm ? "-" : vol->usetype);
+	table_cell(table, "%s", list->vxvm ? print_record_cache_name(list, vol) : vol->usetype);
 	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)vol->kstate));
 	table_cell(table, "%s", no_device_state(list, item, word_enum(&vx__vol_state__descriptor, (int)vol->state)));
 	print_record_length(table, list, vol->len);
@@ -321,12 +354,21 @@ void print_record_typed(const struct listing *list, bool header, bool all_header
 	if (header && list->vxvm && print_record_has_layers(list)) {
 		table_words(table, PRINT_SUBVOLUME_HEADER);
 	}
+	for (size_t i = 0; header && i < list->count; i++) {
+		if (print_record_has_cache(list, i)) {
+			table_words(table, PRINT_CACHE_HEADER);
+			break;
+		}
+	}
 	if (header && list->count > 0) {
 		table_end_row(table);
 	}
 	for (size_t i = 0; i < list->count; i++) {
 		if (print_record_breaks(list, i)) {
 			table_end_row(table);
+		}
+		if (print_record_has_cache(list, i)) {
+			print_record_cache(table, list->item[i].vol, true);
 		}
 		print_record_typed_row(table, list, &list->item[i]);
 		print_record_subvolumes(table, list, i, print_record_subvolume);
@@ -447,6 +489,9 @@ void print_record_plain(const struct listing *list, bool header, FILE *out)
 	for (size_t i = 0; i < list->count; i++) {
 		if (print_record_breaks(list, i)) {
 			table_end_row(table);
+		}
+		if (print_record_has_cache(list, i)) {
+			print_record_cache(table, list->item[i].vol, false);
 		}
 		print_record_plain_row(table, list, &list->item[i]);
 		if (list->vxvm || (i + 1 < list->count && list->item[i + 1].nested)) {

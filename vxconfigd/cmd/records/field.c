@@ -7,12 +7,16 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/map_size.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/print/no_device.h"
+#include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_record.h"
+#include "vxconfigd/cmd/records/open_volumes.h"
 #include "vxconfigd/describe/attribute.h"
+#include "vxconfigd/metadata/instant.h"
 
 #define FIELD_NAME_MAX 40
 
@@ -86,6 +90,11 @@ NUMBER_OF(get_plex_len, of->item->plex->len)
 NUMBER_OF(get_is_log, of->item->plex->is_log != 0)
 NUMBER_OF(get_mode, print_record_permissions(of->item->vol))
 NUMBER_OF(get_fastresync, print_record_keeps(of->item->vol))
+TEXT_OF(get_cache, volume_is_cache(of->item->vol) ? of->item->vol->store->cache : print_link_cache(of->list->config, of->item->vol))
+NUMBER_OF(get_map_grain, volume_has_maps(of->list->config, of->item->vol) ? of->item->vol->grain_len : 0)
+NUMBER_OF(get_restore, volume_is_restoring(of->item->vol))
+NUMBER_OF(get_instant, of->item->vol->layered || volume_is_cached(of->item->vol) || print_record_keeps(of->item->vol))
+NUMBER_OF(get_open, open_volumes_has(of->list->opens, of->list->config->dg->name, of->item->vol->name))
 NUMBER_OF(get_no_device, no_device(of->list, of->item))
 /* clang-format on */
 
@@ -151,6 +160,11 @@ static const struct field_row rows[] = {
 	NUMBER("log", PLEX, SWITCH, get_is_log),
 	NUMBER("mode", VOL, OCTAL, get_mode),
 	NUMBER("fastresync", VOL, SWITCH, get_fastresync),
+	TEXT("cache", VOL, TEXT, get_cache),
+	NUMBER("dcoregionsz regionsz", VOL, SECTORS, get_map_grain),
+	NUMBER("restore", VOL, SWITCH, get_restore),
+	NUMBER("instant", VOL, SWITCH, get_instant),
+	NUMBER("devopen", VOL, SWITCH, get_open),
 	NUMBER("nodevice nodarec", DM | VOL | PLEX | SD, SWITCH, get_no_device),
 };
 /* clang-format on */

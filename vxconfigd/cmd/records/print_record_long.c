@@ -6,7 +6,9 @@
 
 #include "base/map_size.h"
 #include "base/paths.h"
+#include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -113,6 +115,26 @@ static void print_long_scrub(const Vx__Scrub *scrub, FILE *out)
 	}
 }
 
+static void print_long_instant(const struct listing *list, const Vx__Vol *vol, FILE *out)
+{
+	const Vx__Config *config = list->config;
+	const Vx__Store *store = vol->store;
+
+	if (vol->link != NULL) {
+		fprintf(out, "link:     kind=%s state=%s source=%s store=%s\n", print_link_kind(vol),
+			print_link_state(config, vol), print_link_volume(config, vol->link->source_rid),
+			print_link_volume(config, vol->link->store_rid));
+		print_long_text("invalid:  ", link_is_valid(config, vol->link) ? "" : link_fault_text(vol->link), out);
+	}
+	if (volume_is_cache(vol)) {
+		fprintf(out, "cache:    name=%s autogrow=%s autogrowby=%s maxautogrow=%s highwatermark=%" PRIu32 "\n",
+			store->cache, store->autogrow ? "on" : "off", LENGTH(store->grow_len ?: vol->len / 5),
+			LENGTH(store->max_len), store->highwater);
+	} else if (store != NULL) {
+		fputs("map:      the volume records how far another one is filled\n", out);
+	}
+}
+
 static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE *out)
 {
 	const char *group = list->config->dg != NULL ? list->config->dg->name : "-";
@@ -154,6 +176,7 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 		fprintf(out, "snapshot: of=%s fastresync=%s\n", listing_origin_of(list->config, vol)->name,
 			vol->origin_since != 0 ? "on" : "off");
 	}
+	print_long_instant(list, vol, out);
 	print_policy_tags(vol->tag, vol->n_tag, out);
 	if (vol->zeroing != 0) {
 		fputs("zeroing:  the volume has no devices until it is filled with zeroes\n", out);

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxprint: show the records of disk groups. */
+#include <string.h>
+
+#include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/no_device.h"
+#include "vxconfigd/cmd/records/open_volumes.h"
 #include "vxconfigd/cmd/records/pattern.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/records/print_listing.h"
@@ -67,6 +71,7 @@ struct vxprint {
 	struct pattern *pattern;
 	struct format **format;
 	size_t format_count;
+	Vx__Ipc *opens;
 	char unit;
 	bool group_line;
 };
@@ -257,6 +262,7 @@ static int vxprint_show(struct vxprint *job, const Vx__Reply *reply, FILE *out, 
 
 		job->choice.missing_disk = group[i]->missing_disk;
 		job->choice.missing_disk_count = group[i]->n_missing_disk;
+		job->choice.opens = job->opens;
 		listing_make(&list, group[i]->config, &job->choice, found);
 		list.unit = job->unit;
 		list.vxvm = compat_is_vxvm();
@@ -279,6 +285,20 @@ static int vxprint_show(struct vxprint *job, const Vx__Reply *reply, FILE *out, 
 	free(found);
 	free(group);
 	return exit_code;
+}
+
+/* Only the field devopen needs vxiod, so nothing else waits for it. Without vxiod nothing is open. */
+static int vxprint_ask_opens(struct vxprint *job, FILE *err)
+{
+	const char *pattern = command_argument(job->command, "pattern");
+	bool wanted = pattern != NULL && strstr(pattern, "devopen") != NULL;
+	int error;
+
+	for (size_t i = 0; i < job->format_count; i++) {
+		wanted |= strstr(command_argument_at(job->command, "format", i), "devopen") != NULL;
+	}
+	error = wanted ? open_volumes_ask(&job->opens) : 0;
+	return error != 0 && error != -VX_E_NODAEMON ? complain(err, "vxprint", SAY_PRINT_OPENS, vx_strerror(error)) : 0;
 }
 
 static int vxprint_ask(struct vxprint *job, const struct tool_io *io)
@@ -305,7 +325,9 @@ int vxprint_run(const struct tool_io *io, int argc, char **argv)
 	}
 	job.command = command;
 	vxprint_choose(&job);
-	exit_code = vxprint_check_conflicts(command, io->err) ?: vxprint_parse(&job, io->err) ?: vxprint_ask(&job, io);
+	exit_code = vxprint_check_conflicts(command, io->err) ?: vxprint_parse(&job, io->err) ?:
+		    vxprint_ask_opens(&job, io->err) ?: vxprint_ask(&job, io);
+	proto_free(job.opens);
 	for (size_t i = 0; i < job.format_count; i++) {
 		format_free(job.format[i]);
 	}

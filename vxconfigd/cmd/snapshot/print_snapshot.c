@@ -11,6 +11,7 @@
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/metadata/instant.h"
 
 /* Where the rows go: exactly one of the two is set. */
 struct output {
@@ -61,7 +62,7 @@ static bool volume_takes_part(const struct listing *list, const Vx__Vol *vol)
 {
 	const struct listing_item *plex = NULL;
 	size_t count = listing_plexes_of(list, vol, &plex);
-	bool part = vol->snapshot_of != 0;
+	bool part = vol->snapshot_of != 0 || vol->link != NULL;
 
 	for (size_t i = 0; !part && i < count; i++) {
 		part = plex[i].plex->snapshot;
@@ -93,6 +94,15 @@ static void volume_print(const struct output *output, const struct listing *list
 		row.parent = origin->name;
 		row.resync = vol->origin_since != 0 ? "changes" : "all";
 		row.time_s = vol->snapshot_time_s;
+	}
+	if (snapshot_is_instant(vol)) {
+		row.type = volume_is_cached(vol) ? "spaceopt" : "fullinst";
+		row.resync = volume_is_cached(vol) ? "" : row.resync;
+	}
+	if (vol->link != NULL && !link_is_valid(list->config, vol->link)) {
+		row.state = "INVALID";
+	} else if (vol->link != NULL && !volume_is_cached(vol)) {
+		row.state = volume_is_restoring(vol) ? "RESTORE" : "SYNCING";
 	}
 	row_print(output, &row);
 	for (size_t i = 0; i < count; i++) {

@@ -25,8 +25,10 @@
 #include "vxconfigd/cmd/snapshot/print_snapshot.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/snapshot/snapshot_diff.h"
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 #include "vxconfigd/cmd/snapshot/source_probe.h"
+#include "vxconfigd/metadata/instant.h"
 
 struct run {
 	const struct tool_io *io;
@@ -151,6 +153,10 @@ static int snapshot_take(const struct run *run, Vx__Request *request)
 
 static int verb_take(const struct run *run)
 {
+	if (request_flags(run->typed).no_freeze) {
+		fprintf(run->io->err, "note: -o nofreeze has no effect: a mounted file system is frozen "
+				      "for the moment of the snapshot\n");
+	}
 	return snapshot_take(run, command_request(run->command));
 }
 
@@ -336,16 +342,10 @@ static int snapshot_retake(const struct run *run, const Vx__Reply *before, const
 	return exit_code;
 }
 
-static int verb_refresh(const struct run *run)
+static int refresh_by_reattach(const struct run *run, const Vx__Reply *before)
 {
 	const char *name = run->typed->operand[0];
-	Vx__Reply *before = NULL;
-	int exit_code = copy_wait_query(run->io, run->typed, &before);
-
-	if (exit_code != 0) {
-		return exit_code;
-	}
-
+	int exit_code = 0;
 	const Vx__Vol *origin = origin_of_interrupted(run, before, name);
 
 	if (origin == NULL) {
@@ -363,6 +363,56 @@ static int verb_refresh(const struct run *run)
 	if (exit_code == 0 && origin != NULL) {
 		exit_code = snapshot_retake(run, before, name, origin);
 	}
+	return exit_code;
+}
+
+/* Returns the request in the form that reattach takes, with source= as an attribute. */
+static Vx__Request *refresh_request(const struct run *run)
+{
+	Vx__Request *request = step_new(run, run->typed->verb);
+
+	for (size_t i = 0; i < run->typed->n_operand; i++) {
+		const char *word = run->typed->operand[i];
+
+		if (strncmp(word, "source=", strlen("source=")) == 0) {
+			step_add_attr(request, "source", word + strlen("source="));
+		} else {
+			step_add_operand(request, word);
+		}
+	}
+	for (size_t i = 0; i < run->typed->n_flag; i++) {
+		if (strcmp(run->typed->flag[i], "o:nofreeze") != 0) {
+			PROTO_ADD(request->flag, request->n_flag, proto_string(run->typed->flag[i]));
+		}
+	}
+	memcpy(request->txid.data, run->typed->txid.data, request->txid.len);
+	return request;
+}
+
+/* One break-off snapshot without syncing= is complete when the command ends, as in release 0.2.0. */
+static int verb_refresh(const struct run *run)
+{
+	Vx__Request *request = refresh_request(run);
+	Vx__Reply *before = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &before);
+	bool is_single = exit_code == 0 && request->n_operand == 1 && request->n_attr <= 1 &&
+			 run->typed->n_attr == 0 && strchr(request->operand[0], '=') == NULL;
+	const Vx__Vol *vol = is_single ? reply_volume(before, request->operand[0]) : NULL;
+	struct run single = *run;
+
+	single.typed = request;
+	if (is_single && (vol == NULL || !snapshot_is_instant(vol))) {
+		exit_code = refresh_by_reattach(&single, before);
+	} else {
+		for (size_t i = 0; exit_code == 0 && i < request->n_operand; i++) {
+			vol = reply_volume(before, request->operand[i]);
+			exit_code = vol != NULL && vol->link == NULL
+					    ? source_check(run, before, vol->name, false)
+					    : 0;
+		}
+		exit_code = exit_code ?: verb_take(run);
+	}
+	proto_free(request);
 	proto_free(before);
 	return exit_code;
 }
@@ -388,6 +438,20 @@ static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before
 	return exit_code;
 }
 
+/* The restore needs its snapshot until the origin is filled. */
+static int restore_remove_snapshot(const struct run *run, const char *name)
+{
+	Vx__Request *remove = step_new(run, "remove");
+	int exit_code = snapshot_wait_filled(run->io, run->typed, run->typed->operand[0]);
+
+	proto_string_set(&remove->tool, "vxassist");
+	step_add_operand(remove, "volume");
+	step_add_operand(remove, name);
+	exit_code = exit_code ?: step_send(run, remove, false);
+	proto_free(remove);
+	return exit_code;
+}
+
 static int verb_restore(const struct run *run)
 {
 	const char *name = request_attr(run->typed, "source");
@@ -405,14 +469,57 @@ static int verb_restore(const struct run *run)
 
 	int exit_code = copy_wait_query(run->io, run->typed, &before);
 
-	exit_code = exit_code == 0 ? source_check(run, before, name, true) : exit_code;
-	exit_code = exit_code ?: verb_take(run) ?: attaches_wait(run, run->typed, before);
-	if (exit_code == 0 && command_changes(run->command) && origin_of(before, name) != NULL) {
+	const Vx__Vol *origin = exit_code == 0 ? origin_of(before, name) : NULL;
+	const Vx__Vol *vol = origin != NULL ? reply_volume(before, name) : NULL;
+
+	if (exit_code == 0 && (vol == NULL || vol->link == NULL)) {
+		exit_code = source_check(run, before, name, true);
+	}
+	exit_code = exit_code ?: verb_take(run);
+	if (vol != NULL &&
+	    (restore_is_instant(origin, vol) || request_attr(run->typed, "syncing") != NULL)) {
+		bool removes = exit_code == 0 && !keep && command_changes(run->command);
+
+		proto_free(before);
+		return removes ? restore_remove_snapshot(run, name) : exit_code;
+	}
+	exit_code = exit_code ?: attaches_wait(run, run->typed, before);
+	if (exit_code == 0 && command_changes(run->command) && origin != NULL) {
 		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))
 				 : restore_remove_mirrors(run, before, name);
 	}
 	proto_free(before);
 	return exit_code;
+}
+
+/* ---- fills ---- */
+
+static int verb_sync_wait(const struct run *run)
+{
+	int exit_code = 0;
+
+	for (size_t i = 0; exit_code == 0 && i < run->typed->n_operand; i++) {
+		exit_code = snapshot_wait_filled(run->io, run->typed, run->typed->operand[i]);
+	}
+	return exit_code;
+}
+
+/* A snapshot that is being filled can stand alone in a moment, so the command waits for that. */
+static int verb_dissociate(const struct run *run)
+{
+	Vx__Reply *reply = NULL;
+	bool may_wait = command_changes(run->command) && !request_flags(run->typed).force;
+	int exit_code = may_wait ? copy_wait_query(run->io, run->typed, &reply) : 0;
+
+	for (size_t i = 0; reply != NULL && exit_code == 0 && i < run->typed->n_operand; i++) {
+		const Vx__Vol *vol = reply_volume(reply, run->typed->operand[i]);
+
+		if (vol != NULL && vol->link != NULL && vol->link->kind == VX__LINK_KIND__LINK_FULL) {
+			exit_code = snapshot_wait_filled(run->io, run->typed, vol->name);
+		}
+	}
+	proto_free(reply);
+	return exit_code ?: operation_command(run->io, run->command);
 }
 
 /* ---- listing ---- */
@@ -451,6 +558,12 @@ static int verb_run(const struct run *run)
 		return verb_refresh(run);
 	case VERB_vxsnap_restore:
 		return verb_restore(run);
+	case VERB_vxsnap_diff:
+		return snapshot_diff(run->io, run->command);
+	case VERB_vxsnap_syncwait:
+		return verb_sync_wait(run);
+	case VERB_vxsnap_dis:
+		return verb_dissociate(run);
 	case VERB_vxassist_snapprint:
 	case VERB_vxsnap_list:
 	case VERB_vxsnap_print:

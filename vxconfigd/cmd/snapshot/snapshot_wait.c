@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* V84: a snapshot waits for the recovery of its origin. */
+/* The waits of snapshots: for the recovery of an origin (V84), and for a fill (V137). */
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 
 #include <string.h>
@@ -7,6 +7,8 @@
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/record.h"
 
 struct wait {
 	FILE *err;
@@ -91,4 +93,63 @@ int snapshot_wait_recovery(const struct tool_io *io, const Vx__Request *request,
 
 	*out_waited = wait.waited;
 	return exit_code;
+}
+
+struct fill_wait {
+	FILE *err;
+	const Vx__Request *request;
+	const char *name;
+	uint64_t rid; /* The volume may be renamed meanwhile. */
+};
+
+/* Returns why the fill does not go on, or NULL. */
+static const char *fill_obstacle(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *source = config_vol_rid(config, vol->link->source_rid);
+
+	if (vol->link->is_paused) {
+		return "syncing is off (vxsnap syncstart turns it on)";
+	}
+	return vol->kstate != VX__KSTATE__KS_ENABLED || source == NULL ||
+			       source->kstate != VX__KSTATE__KS_ENABLED
+		       ? "it or its source is stopped (vxvol start)"
+		       : NULL;
+}
+
+static int fill_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply)
+{
+	struct fill_wait *wait = ctx;
+	const char *tool = wait->request->tool;
+	const Vx__Config *config = reply->n_group > 0 ? reply->group[0]->config : NULL;
+	const Vx__Vol *vol = config != NULL && wait->rid != 0 ? config_vol_rid(config, wait->rid)
+							      : reply_volume(reply, wait->name);
+
+	if (vol != NULL && config != NULL && vol->link != NULL && !volume_is_cached(vol) &&
+	    link_is_valid(config, vol->link) && fill_obstacle(config, vol) == NULL) {
+		wait->rid = vol->rid;
+		copy_waiter_follow(waiter, vol->name);
+		return COPY_WAIT_MORE;
+	}
+	copy_waiter_erase(waiter);
+	if (vol == NULL || config == NULL) {
+		return complain(wait->err, tool, MSG_VOLUME_UNKNOWN, wait->name, wait->request->group);
+	}
+	if (vol->link == NULL) {
+		return 0;
+	}
+	if (volume_is_cached(vol)) {
+		return complain(wait->err, tool, MSG_INSTANT_CACHED, vol->name, "is never filled");
+	}
+	return link_is_valid(config, vol->link)
+		       ? complain(wait->err, tool, MSG_INSTANT_PAUSED, vol->name,
+				  fill_obstacle(config, vol))
+		       : complain(wait->err, tool, MSG_INSTANT_INVALID, vol->name,
+				  link_fault_text(vol->link), link_remedy_text(vol->link));
+}
+
+int snapshot_wait_filled(const struct tool_io *io, const Vx__Request *request, const char *volume)
+{
+	struct fill_wait wait = { .err = io->err, .request = request, .name = volume };
+
+	return copy_wait(io, request, fill_check, &wait);
 }

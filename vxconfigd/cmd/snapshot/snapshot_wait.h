@@ -11,4 +11,7 @@
  */
 int snapshot_wait_recovery(const struct tool_io *io, const Vx__Request *request, bool *out_waited);
 
+/* V137: waits until the volume has no link. Returns the exit code. */
+int snapshot_wait_filled(const struct tool_io *io, const Vx__Request *request, const char *volume);
+
 #endif

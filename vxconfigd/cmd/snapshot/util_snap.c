@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxsnap: third-mirror snapshots of volumes. */
+/* vxsnap: snapshots of volumes. */
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
@@ -16,12 +16,17 @@ static const struct tool_option vxsnap_options[] = {
 };
 
 static const struct tool_example vxsnap_examples[] = {
+	{ "take a snapshot at once, which needs space only for what changes",
+	  "vxsnap -g data make source=vol1/newvol=snap0/cachesize=1g" },
+	{ "make the volume copy1 a full-sized snapshot at once",
+	  "vxsnap -g data make source=vol1/snapvol=copy1" },
 	{ "add a snapshot mirror", "vxsnap -g data addmir vol1" },
-	{ "take a snapshot", "vxsnap -g data make source=vol1/newvol=snap1" },
+	{ "break it off as a snapshot", "vxsnap -g data make source=vol1/newvol=snap1" },
 	{ "two volumes at one point in time",
 	  "vxsnap -g data make source=db/newvol=db-snap source=wal/newvol=wal-snap" },
 	{ "bring the snapshot up to date; only the changes are copied",
 	  "vxsnap -g data refresh snap1" },
+	{ "the bytes that an incremental backup must read", "vxsnap -g data diff snap0 snap1" },
 	{ "set the volume back; refused while it is open on any node",
 	  "vxsnap -g data restore vol1 source=snap1" },
 	EXAMPLE_ROW_END,

@@ -52,6 +52,17 @@ static const struct rule {
 	{ "volume", "failed", "volume.failed", "critical", true, "Volume %s cannot be read.%s" },
 	{ "volume", "started", "volume.started", "info", false, "Volume %s is started.%s" },
 	{ "volume", "stopped", "volume.stopped", "info", false, "Volume %s is stopped.%s" },
+	{ "snapshot", "invalid", "snapshot.invalid", "warning", true, "Snapshot %s is invalid: %s." },
+	{ "snapshot", "filling", "snapshot.filling", "info", true, "Snapshot %s is being filled.%s" },
+	{ "snapshot", "paused", "snapshot.paused", "info", true, "Snapshot %s is valid, but is not being filled.%s" },
+	{ "snapshot", "valid", "snapshot.ready", "info", true, "Snapshot %s is ready.%s" },
+	{ "restore", "invalid", "restore.invalid", "critical", true, "The restore of volume %s has failed: %s." },
+	{ "restore", "filling", "restore.running", "info", true, "Volume %s is being restored.%s" },
+	{ "restore", "paused", "restore.paused", "info", true, "The restore of volume %s is paused.%s" },
+	{ "restore", "none", "restore.ended", "info", false, "The restore of volume %s has ended.%s" },
+	{ "cache", "full", "cache.full", "warning", true, "Cache %s is %s%% full and does not grow." },
+	{ "cache", "low", "cache.low", "warning", true, "Cache %s is %s%% full and nears its limit." },
+	{ "cache", "ok", "cache.ok", "info", false, "Cache %s has room again: it is %s%% full." },
 	{ "task", "running", "task.started", "info", true, "Volume %s: task %s has started." },
 	{ "end", "done", "task.ended", "info", true, "Volume %s: task %s is done." },
 	{ "end", "aborted", "task.ended", "warning", true, "Volume %s: task %s was aborted." },
@@ -252,6 +263,43 @@ static void observe_volume(struct diff *diff, const struct json_object *volume)
 	}
 }
 
+static void observe_link(struct diff *diff, const char *kind, const struct json_object *item)
+{
+	observe(diff,
+		(struct observation){ kind, fact_text(item, "group"), fact_text(item, "name"),
+				      fact_text(item, "state"), fact_text(item, "reason"), NULL });
+}
+
+/* A restore that has ended is no longer listed. */
+static void observe_restores(struct diff *diff)
+{
+	FACT_FOR_EACH (restore, diff->model, "restores") {
+		observe_link(diff, "restore", restore);
+	}
+	FACT_FOR_EACH (volume, diff->model, "volumes") {
+		const char *group = fact_text(volume, "group"), *name = fact_text(volume, "name");
+		char key[KEY_MAX];
+
+		snprintf(key, sizeof(key), "restore %s/%s", group, name);
+		if (fact_get(diff->before, key) != NULL && fact_get(diff->now, key) == NULL) {
+			diff_report(
+				diff,
+				&(struct observation){ "restore", group, name, "none", NULL, NULL },
+				false);
+		}
+	}
+}
+
+static void observe_cache(struct diff *diff, const struct json_object *cache)
+{
+	const char *state = fact_is(cache, "state", "idle") ? "ok" : fact_text(cache, "state");
+
+	observe(diff,
+		(struct observation){ "cache", fact_text(cache, "group"), fact_text(cache, "name"),
+				      fact_is(cache, "state", "unknown") ? UNKNOWN_STATE : state,
+				      fact_text(cache, "percent"), NULL });
+}
+
 static bool outcome_is_after(const Vx__Outcome *outcome, uint64_t epoch, uint64_t seq)
 {
 	return outcome->epoch > epoch || (outcome->epoch == epoch && outcome->seq > seq);
@@ -344,6 +392,13 @@ static void observe_storage(struct diff *diff, const struct status_answers *answ
 	}
 	FACT_FOR_EACH (volume, diff->model, "volumes") {
 		observe_volume(diff, volume);
+	}
+	FACT_FOR_EACH (snapshot, diff->model, "snapshots") {
+		observe_link(diff, "snapshot", snapshot);
+	}
+	observe_restores(diff);
+	FACT_FOR_EACH (cache, diff->model, "caches") {
+		observe_cache(diff, cache);
 	}
 }
 

@@ -37,6 +37,16 @@ static const struct gauge {
 	{ "volume_unreadable_bytes", "volumes", "unreadable_bytes", NULL, 1, "The data that no mirror could read." },
 	{ "volume_verified_timestamp_seconds", "volumes", "verified_ms", NULL, 1000, "When its last verification ended; 0: never." },
 	{ "volume_mismatches", "volumes", "mismatches", NULL, 1, "The differences which that verification has left." },
+	{ "snapshot_invalid", "snapshots", "state", "invalid", 0, "1 if the snapshot has lost its data." },
+	{ "snapshot_filled_ratio", "snapshots", "percent", NULL, 100, "The part of the snapshot that its own plexes hold." },
+	{ "snapshot_timestamp_seconds", "snapshots", "time_ms", NULL, 1000, "When the snapshot was taken or refreshed." },
+	{ "restore_invalid", "restores", "state", "invalid", 0, "1 if the restore of the volume has failed." },
+	{ "restore_progress_ratio", "restores", "percent", NULL, 100, "The finished part of the restore." },
+	{ "cache_size_bytes", "caches", "size_bytes", NULL, 1, "The present size of the cache." },
+	{ "cache_used_bytes", "caches", "used_bytes", NULL, 1, "The part of it that is in use." },
+	{ "cache_limit_bytes", "caches", "limit_bytes", NULL, 1, "The size to which it can grow by itself." },
+	{ "cache_low", "caches", "state", "low", 0, "1 if the cache nears that limit." },
+	{ "cache_full", "caches", "state", "full", 0, "1 if it is above its high-water mark and does not grow." },
 	{ "disk_failed", "disks", "state", "failed", 0, "1 if no member can access the disk." },
 	{ "disk_failing", "disks", "failing", NULL, 1, "1 if the disk answers, but is marked as failing." },
 	{ "disk_removed", "disks", "state", "removed", 0, "1 if the disk waits for its replacement." },
@@ -101,6 +111,8 @@ static struct labels item_labels(const struct metrics *metrics, const char *list
 	if (strcmp(list, "tasks") == 0) {
 		labels_add(&labels, "volume", fact_text(item, "volume"));
 		labels_add(&labels, "type", fact_text(item, "type"));
+	} else if (strcmp(list, "restores") == 0) {
+		labels_add(&labels, "volume", fact_text(item, "name"));
 	} else {
 		snprintf(kind, sizeof(kind), "%.*s", (int)strlen(list) - 1,
 			 list); /* the singular */

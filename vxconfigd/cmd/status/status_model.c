@@ -130,24 +130,26 @@ static void add_nodes(struct json_object *model, const struct status_answers *an
 	}
 }
 
+void status_add_task(struct json_object *model, const Vx__Task *info)
+{
+	struct json_object *task = fact_add_item(model, "tasks");
+
+	json_add_number(task, "id", info->id);
+	json_add_text(task, "type", info->type);
+	json_add_text(task, "state", print_task_state(info));
+	json_add_text(task, "group", info->group);
+	json_add_text(task, "volume", info->volume);
+	json_add_text(task, "plex", info->plex);
+	json_add_number(task, "percent", info->total > 0 ? 100 * info->done / info->total : 0);
+	json_add_number(task, "bytes_per_s", info->rate);
+	json_add_number(task, "left_ms", info->left_ms);
+}
+
 static void add_tasks(struct json_object *model, const Vx__IodReport *io)
 {
-	struct json_object *list = json_list(model, "tasks");
-
+	json_list(model, "tasks");
 	for (size_t i = 0; io != NULL && i < io->n_task; i++) {
-		const Vx__Task *info = io->task[i];
-		struct json_object *task = json_entry(list);
-
-		json_add_number(task, "id", info->id);
-		json_add_text(task, "type", info->type);
-		json_add_text(task, "state", print_task_state(info));
-		json_add_text(task, "group", info->group);
-		json_add_text(task, "volume", info->volume);
-		json_add_text(task, "plex", info->plex);
-		json_add_number(task, "percent",
-				info->total > 0 ? 100 * info->done / info->total : 0);
-		json_add_number(task, "bytes_per_s", info->rate);
-		json_add_number(task, "left_ms", info->left_ms);
+		status_add_task(model, io->task[i]);
 	}
 }
 
@@ -197,6 +199,7 @@ struct json_object *status_model(const struct status_answers *answers)
 	add_nodes(model, answers);
 	status_add_storage(model, answers);
 	add_tasks(model, answers->io);
+	status_add_snapshots(model, answers);
 	add_reconfigurations(model, answers->cluster);
 	status_add_problems(model);
 	return model;

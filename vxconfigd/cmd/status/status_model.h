@@ -14,6 +14,9 @@ struct json_object *status_model(const struct status_answers *answers);
 
 /* For the parts of the model. */
 void status_add_storage(struct json_object *model, const struct status_answers *answers);
+void status_add_task(struct json_object *model, const Vx__Task *info);
+/* This one needs the groups and the tasks. */
+void status_add_snapshots(struct json_object *model, const struct status_answers *answers);
 void status_add_problems(struct json_object *model);
 
 /* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */

@@ -179,6 +179,13 @@ static void judge_group(struct judge *judge, const struct json_object *group)
 {
 	const char *name = fact_text(group, "name");
 
+	if (fact_text(group, "moving_to")[0] != '\0') {
+		problem(judge, WARNING, "group.moving", group,
+			"Disk group %s has a pending move from %s to %s, whose volumes are "
+			"stopped.",
+			name, fact_text(group, "moving_from"), fact_text(group, "moving_to"));
+		remedy(judge, "vxdg recover %s", name);
+	}
 	if (!fact_is(group, "state", "disabled")) {
 		return;
 	}
@@ -449,6 +456,56 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 	}
 }
 
+static void judge_snapshot(struct judge *judge, const struct json_object *snapshot)
+{
+	const char *name = fact_text(snapshot, "name"), *group = fact_text(snapshot, "group");
+
+	if (fact_is(snapshot, "state", "invalid")) {
+		problem(judge, WARNING, "snapshot.invalid", snapshot,
+			"Snapshot %s/%s is invalid: %s.", group, name,
+			fact_text(snapshot, "reason"));
+		remedy(judge, "vxsnap -g %s refresh %s; or: vxedit -g %s -rf rm %s", group, name,
+		       group, name);
+	}
+}
+
+static void judge_restore(struct judge *judge, const struct json_object *restore)
+{
+	const char *name = fact_text(restore, "name"), *group = fact_text(restore, "group");
+
+	if (fact_is(restore, "state", "invalid")) {
+		problem(judge, CRITICAL, "restore.invalid", restore,
+			"Volume %s/%s cannot be read, because its restore has failed: %s.", group,
+			name, fact_text(restore, "reason"));
+		remedy(judge,
+		       "vxsnap -g %s restore %s source=SNAPSHOT; or keep what its plexes hold: "
+		       "vxsnap -g %s -f dis %s",
+		       group, name, group, name);
+	}
+}
+
+static void judge_cache(struct judge *judge, const struct json_object *cache)
+{
+	const char *name = fact_text(cache, "name"), *group = fact_text(cache, "group");
+
+	if (fact_is(cache, "state", "full")) {
+		problem(judge, WARNING, "cache.full", cache,
+			"Cache %s/%s is %s%% full and does not grow, so its oldest snapshot will "
+			"become invalid.",
+			group, name, fact_text(cache, "percent"));
+		remedy(judge, "vxcache -g %s growcacheby %s SIZE; or remove a snapshot", group,
+		       name);
+	} else if (fact_is(cache, "state", "low")) {
+		problem(judge, WARNING, "cache.low", cache,
+			"Cache %s/%s has used %d%% of the space to which it can grow.", group, name,
+			(int)(100 * fact_number(cache, "used_bytes") /
+			      fact_number(cache, "limit_bytes")));
+		remedy(judge,
+		       "vxcache -g %s set maxautogrow=SIZE %s; or add a disk, or remove a snapshot",
+		       group, name);
+	}
+}
+
 static void judge_task(struct judge *judge, const struct json_object *task)
 {
 	if (fact_is(task, "state", "paused")) {
@@ -468,6 +525,8 @@ void status_add_problems(struct json_object *model)
 		{ "disks", judge_disk },	 { "volumes", judge_access },
 		{ "volumes", judge_writes },	 { "volumes", judge_volume },
 		{ "volumes", judge_unreadable }, { "tasks", judge_task },
+		{ "snapshots", judge_snapshot }, { "restores", judge_restore },
+		{ "caches", judge_cache },
 	};
 	struct judge judge = {
 		.model = model,

@@ -12,6 +12,7 @@
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/status/status_model.h"
+#include "vxconfigd/metadata/fill_task.h"
 
 #define PROBLEMS_OF_A_KIND 3
 #define ROWS_MAX 10
@@ -173,12 +174,57 @@ static void task_cells(struct table *table, const struct json_object *task)
 {
 	int64_t left_s = (fact_number(task, "left_ms") + 999) / 1000;
 
-	table_cell(table, "%s %s", fact_text(task, "id"), fact_text(task, "type"));
+	table_cell(table, "%s %s",
+		   fact_is(task, "type", FILL_TASK_TYPE) ? "-" : fact_text(task, "id"),
+		   fact_text(task, "type"));
 	text_cell(table, task, "state");
 	table_cell(table, "%s/%s", fact_text(task, "group"), fact_text(task, "volume"));
 	table_cell(table, "%s%%", fact_text(task, "percent"));
 	size_cell(table, task, "bytes_per_s");
 	table_cell(table, left_s > 0 ? "%" PRId64 ":%02" PRId64 : "-", left_s / 60, left_s % 60);
+}
+
+static void link_cells(struct table *table, const struct json_object *item, const char *source_key)
+{
+	table_cell(table, "%s/%s", fact_text(item, "group"), fact_text(item, "name"));
+	text_cell(table, item, "state");
+	text_cell(table, item, source_key);
+	table_cell(table,
+		   fact_is(item, "type", "spaceopt") || fact_is(item, "state", "invalid") ? "-"
+											  : "%s%%",
+		   fact_text(item, "percent"));
+}
+
+static void snapshot_cells(struct table *table, const struct json_object *snapshot)
+{
+	link_cells(table, snapshot, "origin");
+	text_cell(table, snapshot, "type");
+	text_cell(table, snapshot, "cache");
+}
+
+static void restore_cells(struct table *table, const struct json_object *restore)
+{
+	link_cells(table, restore, "source");
+}
+
+static void cache_cells(struct table *table, const struct json_object *cache)
+{
+	table_cell(table, "%s/%s", fact_text(cache, "group"), fact_text(cache, "name"));
+	text_cell(table, cache, "state");
+	table_cell(table, "%s%%", fact_text(cache, "percent"));
+	size_cell(table, cache, "size_bytes");
+	size_cell(table, cache, "limit_bytes");
+	text_cell(table, cache, "snapshots");
+}
+
+static bool link_is_well(const struct json_object *item)
+{
+	return !fact_is(item, "state", "invalid");
+}
+
+static bool cache_is_well(const struct json_object *cache)
+{
+	return !fact_is(cache, "state", "full") && !fact_is(cache, "state", "low");
 }
 
 static bool always(const struct json_object *item)
@@ -236,6 +282,11 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		  group_cells },
 		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
 		  volume_is_well, volume_cells },
+		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_well,
+		  snapshot_cells },
+		{ "restores", "RESTORE STATE SOURCE FILLED", always, link_is_well, restore_cells },
+		{ "caches", "CACHE STATE USED SIZE LIMIT SNAPSHOTS", always, cache_is_well,
+		  cache_cells },
 		{ "disks", "DISK STATE DEVICE SIZE FREE PATHS", always, state_is_good, disk_cells },
 		{ "tasks", "TASK STATE VOLUME DONE RATE LEFT", always, always, task_cells },
 	};

@@ -2,6 +2,7 @@
 /* The groups, disks and volumes of the model. */
 #include <sys/param.h>
 
+#include "base/cow_size.h"
 #include "base/sector_ranges.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -137,6 +138,10 @@ static void add_group(struct json_object *list, const struct storage *storage)
 	json_add_text(group, "state",
 		      strcmp(storage->info->state, "disabled") == 0 ? "disabled" : "enabled");
 	json_add_text(group, "reason", storage->info->reason);
+	if (config->dg->transit != NULL) {
+		json_add_text(group, "moving_from", config->dg->transit->source);
+		json_add_text(group, "moving_to", config->dg->transit->target);
+	}
 	json_add_text(group, "activation", word_activation(storage->info->activation));
 	json_add_number(group, "size_bytes", size * VX_SECTOR);
 	json_add_number(group, "free_bytes", unused * VX_SECTOR);
@@ -346,6 +351,7 @@ static void mark_failed_volumes(const struct storage *storage)
 		const struct volume_sum *sum = &storage->volume[i];
 
 		if (config->vol[i]->kstate != VX__KSTATE__KS_DISABLED &&
+		    !volume_is_cached(config->vol[i]) &&
 		    (config->vol[i]->layered ? sum->column_failed : !sum->readable)) {
 			json_add_text(sum->json, "state", "failed");
 		}

@@ -15,6 +15,7 @@
 static const struct tool_option vxrecover_options[] = {
 	OPTION_ROW_GROUP,
 	{ 's', "start", NULL, OPTION_FLAG, "start volumes that are not started" },
+	{ 'm', "moved", NULL, OPTION_FLAG, "after vxdg split, join or move: the same as -s" },
 	{ 'b', "background", NULL, OPTION_FLAG, "do not wait for the copies" },
 	{ 'n', "no-recovery", NULL, OPTION_FLAG, "recover nothing (with -s: only start)" },
 	{ 'p', "print", NULL, OPTION_FLAG, "only print the volumes that -s would start" },

@@ -245,6 +245,29 @@ static int layout_order(struct plan_work *work, size_t first_disk, struct layout
 	return 0;
 }
 
+int plan_layout_named_disks(struct plan_work *work, const Vx__Vol *vol, const char *names, struct layout *layout)
+{
+	const Vx__Request *typed = work->request;
+	Vx__Request request = *typed;
+	char *list = names != NULL ? proto_string(names) : NULL;
+	int error;
+
+	request.operand = NULL;
+	request.n_operand = layout->disk_count = 0;
+	PROTO_ADD(request.operand, request.n_operand, vol->name);
+	for (char *rest = list; rest != NULL;) {
+		char *name = strsep(&rest, ",");
+
+		PROTO_ADD(request.operand, request.n_operand, name);
+	}
+	work->request = &request;
+	error = plan_layout_disks(work, 1, layout);
+	work->request = typed;
+	free(request.operand);
+	free(list);
+	return error;
+}
+
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout)
 {
 	struct layout_words words = { 0 };

@@ -48,6 +48,8 @@ uint64_t plan_layout_region(const struct layout *layout, uint64_t len);
 /* Disks chosen by the operands from first on (plan_storage.h). 0 or a message. */
 int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout);
 
+/* The same for a list with commas in place of the operands; NULL: no disk is named. Their sectors suit vol. */
+int plan_layout_named_disks(struct plan_work *work, const Vx__Vol *vol, const char *names, struct layout *layout);
 /* The plex at that place, with its subdisks; every node must reach its disks. The states are the
  * caller's. */
 Vx__Plex *plan_layout_add_plex(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,

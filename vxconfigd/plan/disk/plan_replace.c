@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/since.h"
@@ -310,6 +311,7 @@ static void generations_end(struct plan_work *work, Vx__Plex *plex)
 	/* The volume's data may have changed behind its log, which its snapshots rely on too. */
 	if (vol != NULL && !plex->is_log && survivor_of(work, vol) == NULL) {
 		maps_end(vol);
+		instant_lose(work->after, vol);
 		vol->since = 0;
 		vol->since_epoch = vol->zeroing != 0 ? vol->since_epoch : 0; /* V91 */
 	}

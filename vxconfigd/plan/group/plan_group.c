@@ -11,21 +11,31 @@
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/work/plan_work.h"
+#include "vxconfigd/plan/group/plan_group.h"
 
 #define GROUP_MINOR_STEP 1000
 #define GROUP_MINOR_STEPS 60
+
+void plan_group_id(const struct plan_env *env, char *out_dgid)
+{
+	snprintf(out_dgid, DISK_ID_SIZE, "%" PRIu64 ".%" PRIu64 ".%s", env->now_s, env->serial, env->host);
+}
+
+unsigned int plan_group_minor_base(const struct plan_env *env)
+{
+	return GROUP_MINOR_STEP * (1 + (unsigned int)(env->serial % GROUP_MINOR_STEPS));
+}
 
 static void group_fill(struct plan_work *work, const char *name, unsigned int minor_base)
 {
 	const struct plan_env *env = work->env;
 	Vx__Dg *dg = record_alloc(1, sizeof(*dg));
-	char dgid[DISK_ID_SIZE]; /* as much of the host's name as a label holds */
+	char dgid[DISK_ID_SIZE];
 
 	vx__dg__init(dg);
 	work->after->dg = dg;
 	work->after->next_rid = 1;
-	snprintf(dgid, sizeof(dgid), "%" PRIu64 ".%" PRIu64 ".%s", env->now_s, env->serial,
-		 env->host);
+	plan_group_id(env, dgid);
 	proto_string_set(&dg->name, name);
 	proto_string_set(&dg->dgid, dgid);
 	dg->shared = work->flags.shared;
@@ -56,8 +66,7 @@ int plan_group_init(struct plan_work *work)
 {
 	const struct plan_env *env = work->env;
 	const char *name = work->request->operand[0];
-	unsigned int minor =
-		GROUP_MINOR_STEP * (1 + (unsigned int)(env->serial % GROUP_MINOR_STEPS));
+	unsigned int minor = plan_group_minor_base(env);
 	int error;
 
 	if (work->before != NULL) {

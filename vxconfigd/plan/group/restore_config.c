@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/revive.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 static uint64_t item_rid(const Vx__Described *item)
 {
@@ -44,7 +45,13 @@ static int item_add(Vx__Config *config, const struct description_index *index,
 	}
 	record = proto_clone(put_record(item->record, &kind));
 	if (kind == RECORD_VOL) {
-		((Vx__Vol *)record)->upper_rid = owner_rid;
+		Vx__Vol *vol = record;
+
+		vol->upper_rid = owner_rid;
+		if (vol->snapshot_of >
+		    vol->rid) { /* D53: a backup does not show that the origin has moved. */
+			snapshot_untie(vol);
+		}
 	} else if (kind == RECORD_PLEX) {
 		((Vx__Plex *)record)->vol_rid = owner_rid;
 	} else if (kind == RECORD_SD) {
@@ -98,6 +105,7 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
 	}
 	description_index_free(&by_rid);
 	description_index_free(&index);
+	revive_links(config, 0);
 	error = error ?: config_check(config, out_reason);
 	if (error != 0) {
 		proto_free(config);

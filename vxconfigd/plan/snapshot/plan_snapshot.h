@@ -27,6 +27,8 @@ int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_v
  */
 bool plan_snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, unsigned int count, char **disk,
 			    size_t disk_count);
+/* Gives a new snapshot the settings that the command names, and else those of its origin. */
+int plan_snapshot_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin);
 /* Removes the log plexes that were added for snapshots. */
 void plan_snapshot_remove_logs(struct plan_work *work, Vx__Vol *vol);
 /* Adds the warning that bringing a snapshot of the volume back will copy all of it. */

@@ -14,14 +14,17 @@
 #include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
+#include "vxconfigd/metadata/apart.h"
 
 /* origin_name, unless it is NULL, must be the name of the snapshot's origin. */
 static int snapshot_find(struct plan_work *work, const char *name, const char *origin_name,
 			 Vx__Vol **out_vol)
 {
-	int error = plan_snapshot_find(work, name, out_vol);
+	int error = plan_find_whole(work, name, out_vol)
+			    ?: plan_check_feature(work, FEATURE_SNAPSHOTS, name);
 
 	if (error != 0) {
 		return error;
@@ -55,6 +58,12 @@ static int back_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Vol 
 			volume_plexes(work->after, origin, false) +
 			volume_plexes(work->after, origin, true);
 
+	if (vol->link != NULL || origin->link != NULL) {
+		return plan_check_unlinked(work, vol->link != NULL ? vol : origin);
+	}
+	if (vol->layered || origin->layered) {
+		return plan_say(work, SNAP_LAYERED, (vol->layered ? vol : origin)->name);
+	}
 	if (child != NULL) {
 		return plan_say(work, SNAP_EXIST, vol->name, "snapshot", child->name,
 				"vxassist snapback or snapclear ends that snapshot");
@@ -260,17 +269,22 @@ int plan_snapshot_back(struct plan_work *work)
 int plan_snapshot_restore(struct plan_work *work)
 {
 	const char *source = work->attrs.source.text;
-	Vx__Vol *vol = NULL;
+	Vx__Vol *vol = NULL, *origin = NULL;
 
 	if (source == NULL) {
 		return plan_say(work, USAGE,
 				"usage: vxsnap -g GROUP restore VOLUME source=SNAPSHOT");
 	}
 
-	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
+	int error = plan_find_whole(work, work->request->operand[0], &origin)
+			    ?: snapshot_find(work, source, origin->name, &vol);
 
-	error = error == 0 ? snapshot_find(work, source, work->request->operand[0], &vol) : error;
-	return error == 0 ? back_one(work, vol, true) : error;
+	if (error != 0) {
+		return error;
+	}
+	return restore_is_instant(origin, vol) || work->attrs.syncing.text != NULL
+		       ? plan_instant_restore(work, origin, vol)
+		       : back_one(work, vol, true);
 }
 
 int plan_snapshot_clear(struct plan_work *work)
@@ -278,8 +292,16 @@ int plan_snapshot_clear(struct plan_work *work)
 	int error = plan_check_twice(work, 0);
 
 	for (size_t i = 0; error == 0 && i < work->request->n_operand; i++) {
-		Vx__Vol *vol = NULL;
+		Vx__Vol *vol = config_vol(work->after, work->request->operand[i]);
 
+		if (vol != NULL && vol->link != NULL) {
+			error = plan_instant_dissociate(work, vol);
+			continue;
+		}
+		if (vol != NULL && vol->apart != NULL) { /* D53 */
+			apart_forget(vol);
+			continue;
+		}
 		error = snapshot_find(work, work->request->operand[i], NULL, &vol);
 		if (error != 0) {
 			break;

@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol)
@@ -19,6 +20,13 @@ int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_v
 
 	if (error != 0) {
 		return error;
+	}
+	if (volume_is_cached(*out_vol)) {
+		return plan_check_unlinked(work, *out_vol);
+	}
+	if ((*out_vol)->store != NULL) {
+		return plan_say(work, INSTANT_UNFIT, name, "the origin of a snapshot",
+				"it is a cache or map volume");
 	}
 	return volume_is_flat(*out_vol) ? 0 : plan_say(work, SNAP_LAYERED, name);
 }
@@ -166,7 +174,11 @@ void plan_snapshot_remove_logs(struct plan_work *work, Vx__Vol *vol)
 int plan_snapshot_prepare(struct plan_work *work)
 {
 	unsigned int count = value_or(&work->attrs.ndcomirs, 0);
-	Vx__Vol *vol = NULL;
+	Vx__Vol *vol = config_vol(work->after, work->request->operand[0]);
+
+	if (vol != NULL && vol->layered && protocol_has(work->env->protocol, FEATURE_INSTANT_SNAPSHOTS)) {
+		return 0; /* Its instant snapshots need no log. */
+	}
 	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
 
 	if (error == 0 && !value_or(&work->attrs.drl, true)) {
@@ -304,6 +316,12 @@ int plan_snapshot_unprepare(struct plan_work *work)
 	Vx__Vol *snapshot = snapshot_first(work->after, vol);
 	Vx__Plex *plex = mirror_choose(work->after, vol);
 
+	const Vx__Vol *linked = vol->link != NULL ? vol : link_next_user(work->after, vol, NULL);
+
+	if (linked != NULL) {
+		return plan_say(work, SNAP_EXIST, vol->name, "instant snapshot", linked->name,
+				"remove that, or wait until it is filled");
+	}
 	if (!force && (snapshot != NULL || vol->snapshot_of != 0)) {
 		return plan_say(work, SNAP_EXIST, vol->name, "snapshot",
 				snapshot != NULL ? snapshot->name : vol->name,

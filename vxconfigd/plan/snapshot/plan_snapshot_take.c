@@ -17,6 +17,7 @@
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
@@ -164,6 +165,11 @@ static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx
 	vol->block = value_or(&work->attrs.block, model->block);
 	vol->sector_bytes = origin->sector_bytes;
 	return plan_permissions(work, vol);
+}
+
+int plan_snapshot_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin)
+{
+	return snapshot_take_settings(work, vol, origin, NULL);
 }
 
 /* The logs lie on the snapshot's own disks where they can, so that it depends on no others. */
@@ -382,23 +388,32 @@ int plan_snapshot_take(struct plan_work *work)
 
 /* ---- vxsnap make ---- */
 
-struct tuple {
-	char *source, *newvol, *plex, *nmirror;
-};
-
 /* Returns where the value of the key belongs, or NULL for an unknown key. */
 static char **tuple_field(struct tuple *tuple, const char *key)
 {
-	if (strcmp(key, "source") == 0) {
-		return &tuple->source;
+	const struct {
+		const char *keys;
+		char **field;
+	} fields[] = {
+		{ "source", &tuple->source },
+		{ "newvol new", &tuple->newvol },
+		{ "plex", &tuple->plex },
+		{ "nmirror", &tuple->nmirror },
+		{ "snapvol snap", &tuple->snapvol },
+		{ "cache", &tuple->cache },
+		{ "cachesize", &tuple->cachesize },
+		{ "autogrow", &tuple->autogrow },
+		{ "ncachemirror", &tuple->ncachemirror },
+		{ "syncing", &tuple->syncing },
+		{ "alloc", &tuple->alloc },
+	};
+
+	for (size_t i = 0; i < VX_COUNT_OF(fields); i++) {
+		if (text_list_has(fields[i].keys, key)) {
+			return fields[i].field;
+		}
 	}
-	if (strcmp(key, "newvol") == 0 || strcmp(key, "new") == 0) {
-		return &tuple->newvol;
-	}
-	if (strcmp(key, "plex") == 0) {
-		return &tuple->plex;
-	}
-	return strcmp(key, "nmirror") == 0 ? &tuple->nmirror : NULL;
+	return NULL;
 }
 
 /* Cuts text into the fields of the tuple. typed is the same text, for messages. */
@@ -421,66 +436,51 @@ static int tuple_split(struct plan_work *work, const char *typed, char *text, st
 	return 0;
 }
 
-static int tuple_read(struct plan_work *work, const char *typed, char *text, struct wanted *wanted)
+static int tuple_take_mirrors(struct plan_work *work, const struct tuple *tuple)
 {
-	struct tuple tuple = { 0 };
-	int error = tuple_split(work, typed, text, &tuple);
+	const char *typed = tuple->typed;
 
-	if (error != 0) {
-		return error;
-	}
-	if (tuple.source == NULL || tuple.newvol == NULL) {
+	if (tuple->source == NULL || tuple->newvol == NULL) {
 		return plan_say(work, SNAP_TUPLE, typed, "source= or newvol= is missing");
 	}
-	if (tuple.plex != NULL && tuple.nmirror != NULL) {
+	if (tuple->plex != NULL && tuple->nmirror != NULL) {
 		return plan_say(work, SNAP_TUPLE, typed, "plex= and nmirror= exclude each other");
 	}
-
-	const char *digits = tuple.nmirror != NULL ? tuple.nmirror : "1";
+	const char *digits = tuple->nmirror != NULL ? tuple->nmirror : "1";
 	unsigned long mirrors = strtoul(digits, NULL, 10);
 
 	if (digits[strspn(digits, "0123456789")] != '\0' || mirrors < 1 ||
 	    mirrors >= VX_PLEXES_MAX) {
 		return plan_say(work, SNAP_TUPLE, typed, "nmirror= is no possible number");
 	}
-	*wanted = (struct wanted){ .origin = tuple.source,
-				   .name = tuple.newvol,
-				   .plexes = tuple.plex,
-				   .mirrors = (unsigned int)mirrors };
-	return 0;
+	const struct wanted wanted = { .origin = tuple->source,
+				       .name = tuple->newvol,
+				       .plexes = tuple->plex,
+				       .mirrors = (unsigned int)mirrors };
+
+	return snapshot_take_one(work, &wanted);
 }
 
-static bool tuple_is_copy_on_write(const char *typed)
+static bool tuple_is_instant(const struct tuple *tuple)
 {
-	char *text = proto_string(typed);
-	bool found = false;
-
-	for (char *rest = text; !found && rest != NULL;) {
-		char *field = strsep(&rest, "/");
-
-		found = text_list_has("cache cachesize autogrow ncachemirror snapvol snap",
-				      strsep(&field, "="));
-	}
-	free(text);
-	return found;
+	return tuple->snapvol != NULL || tuple->cache != NULL || tuple->cachesize != NULL ||
+	       tuple->autogrow != NULL || tuple->ncachemirror != NULL || tuple->syncing != NULL ||
+	       tuple->alloc != NULL;
 }
 
 int plan_snapshot_make(struct plan_work *work)
 {
 	int error = 0;
 
-	/* This refusal comes first, because no other advice would help. */
-	for (size_t i = 0; i < work->request->n_operand; i++) {
-		if (tuple_is_copy_on_write(work->request->operand[i])) {
-			return plan_say(work, SNAP_COPY_ON_WRITE, work->request->operand[i]);
-		}
-	}
 	for (size_t i = 0; error == 0 && i < work->request->n_operand; i++) {
 		char *text = proto_string(work->request->operand[i]);
-		struct wanted wanted = { 0 };
+		struct tuple tuple = { .typed = work->request->operand[i] };
 
-		error = tuple_read(work, work->request->operand[i], text, &wanted);
-		error = error == 0 ? snapshot_take_one(work, &wanted) : error;
+		error = tuple_split(work, tuple.typed, text, &tuple);
+		if (error == 0) {
+			error = tuple_is_instant(&tuple) ? plan_instant_make(work, &tuple)
+							 : tuple_take_mirrors(work, &tuple);
+		}
 		free(text);
 	}
 	return error;

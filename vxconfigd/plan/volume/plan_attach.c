@@ -18,6 +18,7 @@
 #include <string.h>
 
 #include "base/drl_size.h"
+#include "base/cow_size.h"
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/moves.h"
@@ -56,6 +57,9 @@ static void attach_begin(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 {
+	if (volume_is_cached(vol)) {
+		return plan_say(work, INSTANT_CACHED, vol->name, "has no plexes; mirror the volume of its cache instead");
+	}
 	if (volume_reclaims(vol)) {
 		return plan_say(work, STATE_INVALID, vol->name, "free space that vxdisk reclaim is discarding");
 	}

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/revive.h"
@@ -160,10 +161,10 @@ static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 	Vx__Request request = *typed;
 	int error;
 
-	if (!work->flags.recursive) {
+	if (!work->flags.recursive && !volume_is_cached(vol)) {
 		return plan_say(work, RECORD_HAS_PARTS, name, "plexes", group, name);
 	}
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force) {
+	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force && (vol->store == NULL || !vol->store->is_stopped)) {
 		return plan_say(work, VOLUME_STOP_FIRST, name, group, name);
 	}
 	request.operand = operand;
@@ -193,12 +194,32 @@ static int remove_plex(struct plan_work *work, const Vx__Plex *plex)
 	return 0;
 }
 
+/* As in VxVM, -r removes the cache volume too. */
+static int remove_cache(struct plan_work *work, Vx__Vol *vol)
+{
+	const Vx__Vol *user = link_next_user(work->after, vol, NULL);
+
+	if (user != NULL) {
+		return plan_say(work, CACHE_IN_USE, vol->store->cache, user->name, plan_group_name(work), user->name);
+	}
+	if (work->flags.recursive) {
+		return remove_volume(work, vol, config_vol_rid(work->before, vol->rid)->name);
+	}
+	proto_free(vol->store);
+	vol->store = NULL;
+	plan_quiesce(work, vol->rid);
+	return 0;
+}
+
 static int remove_record(struct plan_work *work, char *name)
 {
 	const Vx__Sd *sd = config_sd(work->after, name);
 
 	if (config_vol(work->after, name) != NULL) {
 		return remove_volume(work, config_vol(work->after, name), name);
+	}
+	if (config_cache(work->after, name) != NULL) {
+		return remove_cache(work, config_cache(work->after, name));
 	}
 	if (config_plex(work->after, name) != NULL) {
 		return remove_plex(work, config_plex(work->after, name));

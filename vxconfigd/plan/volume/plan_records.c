@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/cow_size.h"
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "vxconfigd/describe/attribute.h"
@@ -142,6 +143,10 @@ static int volume_add(struct build *build, const Vx__Described *item)
 		proto_string_set(&vol->usetype, "fsgen");
 	}
 	/* A snapshot comes back as an ordinary volume. */
+	if (volume_is_cached(vol)) {
+		return build_fail(build, item, "a space-optimized snapshot cannot be made again");
+	}
+	vol->is_instant = false;
 	vol->snapshot_of = 0;
 	vol->snapshot_time_s = 0;
 	vol->restored = 0;

@@ -162,7 +162,7 @@ static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 /* Does what it can. What it cannot is told, so that the utility fails, but ends nothing. */
 int plan_volume_recover(struct plan_work *work)
 {
-	bool start = work->flags.start, recover = !work->flags.no_recovery;
+	bool start = work->flags.start || work->flags.moved, recover = !work->flags.no_recovery;
 	int error = plan_recover_check(work);
 
 	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {

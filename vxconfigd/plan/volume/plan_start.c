@@ -131,13 +131,13 @@ static int start_one(struct plan_work *work, Vx__Vol *vol)
 	return plan_start_one(work, vol);
 }
 
-static int stop_one(struct plan_work *work, Vx__Vol *vol)
+int plan_stop_one(struct plan_work *work, Vx__Vol *vol)
 {
 	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
 		plan_quiesce(work, vol->rid);
 		volume_stop(work->after, vol, !work->flags.force);
 	}
-	return vol->layered ? plan_each_part(work, vol, stop_one) : 0;
+	return vol->layered ? plan_each_part(work, vol, plan_stop_one) : 0;
 }
 
 int plan_volume_start(struct plan_work *work)
@@ -169,7 +169,7 @@ int plan_volume_stop(struct plan_work *work)
 		if (error == 0 && vol->kstate == VX__KSTATE__KS_DISABLED) {
 			error = plan_say(work, VOLUME_NOT_STARTED, vol->name);
 		}
-		error = error == 0 ? stop_one(work, vol) : error;
+		error = error == 0 ? plan_stop_one(work, vol) : error;
 	}
 	return error;
 }
@@ -191,7 +191,7 @@ int plan_volume_start_all(struct plan_work *work)
 int plan_volume_stop_all(struct plan_work *work)
 {
 	for (size_t i = 0; i < work->after->n_vol; i++) {
-		(void)stop_one(work, work->after->vol[i]);
+		(void)plan_stop_one(work, work->after->vol[i]);
 	}
 	return 0;
 }

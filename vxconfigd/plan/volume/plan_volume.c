@@ -185,6 +185,16 @@ static int volume_add_layered(struct plan_work *work, const char *name, uint64_t
 	return plan_access(work, vol, layout->exclusive, layout->block);
 }
 
+int plan_volume_add_placed(struct plan_work *work, const char *name, uint64_t len,
+			   const struct layout *layout, const struct allocation *allocation)
+{
+	if (work->after->n_vol >= VX_VOLUMES_MAX) {
+		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
+	}
+	return volume_add_flat(work, name, len, layout, allocation) ?:
+		       plan_mirror_across(work, config_vol(work->after, name), layout->across);
+}
+
 static int make_check_name(struct plan_work *work, const char *name)
 {
 	if (work->request->compat >= 2 && config_name_used(work->after, name)) {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What identifies a new volume. For the planners only. */
+/* New volumes, and what identifies them. For the planners only. */
 #ifndef VX_VXCONFIGD_PLAN_PLAN_VOLUME_H
 #define VX_VXCONFIGD_PLAN_PLAN_VOLUME_H
 
 #include <stddef.h>
 #include <stdint.h>
 
-#include "vxha.pb-c.h"
+#include "vxconfigd/plan/allocation/plan_layout.h"
 
 #define VOLUME_GUID_SIZE 64
 
@@ -14,5 +14,9 @@
 uint32_t volume_minor(const Vx__Config *config);
 /* Makes a random UUID in braces. The serial number tells those of one plan apart. */
 void volume_guid(const uint8_t *random, size_t serial, char *out);
+
+/* Adds a volume that is not layered at those places. Returns 0 or the error of a message. */
+int plan_volume_add_placed(struct plan_work *work, const char *name, uint64_t len,
+			   const struct layout *layout, const struct allocation *allocation);
 
 #endif

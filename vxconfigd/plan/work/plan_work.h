@@ -124,6 +124,8 @@ int plan_check_decided(struct plan_work *work, const Vx__Config *config, const V
 int plan_start_check(struct plan_work *work, const Vx__Vol *vol);
 /* Makes a startable volume ENABLED, with its complete plexes and logs; or the message. */
 int plan_start_one(struct plan_work *work, Vx__Vol *vol);
+/* Stops the volume and its subvolumes, unless they are stopped. Returns 0. */
+int plan_stop_one(struct plan_work *work, Vx__Vol *vol);
 /* vxrecover: do all operands exist? Is the volume meant by them and can it be started? */
 int plan_recover_check(struct plan_work *work);
 bool plan_recover_startable(const struct plan_work *work, const Vx__Vol *vol);

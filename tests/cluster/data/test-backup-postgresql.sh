@@ -1,0 +1,120 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=50
+#
+# While pgbench runs, another node makes a full backup and two increments from instant snapshots (V140), as docs/backups.md
+# does. PostgreSQL starts from the restored image with consistent balances. With half of the last increment it does not.
+#
+#	a: pgbench -> PostgreSQL -> XFS -> data/db		b: qemu-img, nbdinfo <- snapshots of data/db
+# shellcheck disable=SC2016 # the nodes expand these
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+
+PG_BIN=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
+[ -x "$PG_BIN/pgbench" ] || skip "needs PostgreSQL (make deps)"
+
+on() {
+	lab run "$@"
+}
+
+pg() {	# pg PROGRAM ARGUMENT...: on node a
+	on a env -C / PGHOST=/tmp setpriv --reuid postgres --regid postgres --clear-groups "$PG_BIN/$1" "${@:2}"
+}
+
+uri() {
+	echo "nbd+unix:///data/$1?socket=/run/vxha/nbd.sock"
+}
+
+# The lab's nodes share one kernel, and the copies have the UUID of the original.
+volume_mount() {
+	poll 30 - on a test -b "/dev/vx/dsk/data/$1" && on a mount -o nouuid "/dev/vx/dsk/data/$1" /mnt
+}
+
+server_start() {
+	on a rm -f /mnt/data/postmaster.pid && pg pg_ctl -D /mnt/data -l /tmp/postgresql.log -t 60 -o '-h "" -k /tmp' start </dev/null
+}
+
+server_stop() {
+	pg pg_ctl -D /mnt/data -m immediate stop && poll 30 - on a umount /mnt
+}
+
+transactions() {
+	pg psql -XAtc 'SELECT count(*) FROM pgbench_history'
+}
+
+transactions_exceed() {
+	[ "$(transactions)" -gt "$1" ]
+}
+
+snapshot_take() {	# snapshot_take NAME: sets committed to the transactions that it must have
+	wait_for 60 "pgbench commits" transactions_exceed $(($(transactions) + 300))
+	committed=$(transactions)
+	check "snapshot $1" on b vxsnap -g data make "source=db/newvol=$1/cache=pool"
+}
+
+increment_make() {	# increment_make IMAGE SNAPSHOT BASE [FILTER of the list of reads]
+	# shellcheck disable=SC2016 # the node expands it
+	on b sh -ec 'cd /var/tmp
+		nbdinfo --map="qemu:dirty-bitmap:$3" "$2" >changes
+		qemu-img create -q -f qcow2 -F raw -b "$2" "$1.qcow2"
+		awk "$5" changes | $4 >reads
+		qemu-io -C -f qcow2 "$1.qcow2" <reads >/dev/null
+		qemu-img rebase -u -f qcow2 -F qcow2 -b "$3.qcow2" "$1.qcow2"' - "$1" "$(uri "$2")" "$3" "${4:-cat}" \
+		'$3 == 1 { for (; $2 > 0; $2 -= n) { n = $2 < 2^22 ? $2 : 2^22; printf "read -q %.0f %d\n", $1, n; $1 += n } }'
+}
+
+image_restore() {	# image_restore IMAGE: into a new volume of that name
+	on b sh -ec "vxassist -g data make $1 320m d3; qemu-img convert -n -f qcow2 -O raw /var/tmp/$1.qcow2 '$(uri "$1")'"
+}
+
+database_is_sound() {	# database_is_sound VOLUME
+	volume_mount "$1" && server_start && transactions_exceed $((committed - 1)) &&
+		[ "$(pg psql -XAtc 'SELECT count(DISTINCT sum) FROM (
+		SELECT sum(abalance) FROM pgbench_accounts UNION SELECT sum(tbalance) FROM pgbench_tellers UNION
+		SELECT sum(bbalance) FROM pgbench_branches UNION SELECT sum(delta) FROM pgbench_history) AS sums')" = 1 ]
+}
+
+lab_start 2 --disks 3 --size 768
+for node in a b; do
+	check "$node joins" on $node sh -ec 'printf "disks = /dev/vxdisk/*\nfencing = unsafe-none\ncompat = 2\n" >/etc/vxha/vxha.conf
+		vxiod; vxconfigd; vxclustd; vxclustadm startnode'
+done
+check "a group with a volume and a cache" on a sh -ec 'vxdisk setup d1 d2 d3; vxdg -s init data d1=d1 d2=d2 d3=d3
+	vxassist -g data make db 320m layout=mirror logtype=drl d1 d2
+	vxassist -g data make cachevol 200m d1; vxmake -g data cache pool cachevolname=cachevol; vxcache -g data start pool'
+wait_for 30 "it is a block device" on a test -b /dev/vx/dsk/data/db
+check "mkfs.xfs" on a mkfs.xfs -q /dev/vx/dsk/data/db
+check "it is mounted" volume_mount db
+check "... with a directory for the database" on a install -d -o postgres /mnt/data
+check "initdb" pg initdb --no-sync --locale=C /mnt/data
+check "... and its files are on disk" on a sync -f /mnt
+check "PostgreSQL starts" server_start
+check "pgbench makes its tables" pg pgbench -q -i
+pg pgbench -n -c 2 -R 300 -T 600 >/dev/null 2>&1 </dev/null &
+clients=$!
+
+echo "# three nights"
+snapshot_take mon
+check "the full backup" on b qemu-img convert -f raw -O qcow2 "$(uri mon)" /var/tmp/mon.qcow2
+snapshot_take tue
+check "the first increment" increment_make tue tue mon
+check "mon is removed" on b vxedit -g data -rf rm mon
+check "a checkpoint writes the tables" pg psql -Xc CHECKPOINT
+snapshot_take wed
+check "the second increment" increment_make wed wed tue
+check "... and one that lacks every other range" increment_make torn wed tue 'sed -n n;p'
+check "pgbench still runs" kill -0 "$clients"
+check "the increment is less than half of the full backup" on b sh -c \
+	'cd /var/tmp; ls -l ./*.qcow2; test $((2 * $(stat -c %s wed.qcow2))) -lt $(stat -c %s mon.qcow2)'
+check "the chain equals the last snapshot" on b qemu-img compare -F raw /var/tmp/wed.qcow2 "$(uri wed)"
+check "PostgreSQL stops" server_stop
+wait "$clients" || true
+check "the snapshots are removed" on b vxedit -g data -rf rm tue wed
+
+echo "# the restore"
+check "the chain is restored" image_restore wed
+check "PostgreSQL starts from it with all $committed transactions, and the balances agree" database_is_sound wed
+check "PostgreSQL stops" server_stop
+check "the incomplete chain is restored" image_restore torn
+check "... and the same check fails" not database_is_sound torn
+sed "s/^/# /" "$TEST_OUTPUT"

@@ -1,0 +1,528 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The story of moves (T25 to T27, D50 to D53). It begins with one group:
+ *
+ *   d1 d2: the mirror v    d3: its snapshot s    d4: the plain volume w    d5 d6: the mirror x
+ */
+#include "tests/lifesim/moves.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/paths.h"
+#include "base/proto.h"
+#include "tests/lifesim/estate.h"
+#include "tests/lifesim/host.h"
+#include "vxconfigd/metadata/record.h"
+
+#define STEPS 10
+#define PATIENCE_US (60 * SECONDS)
+#define SETTLE_ROUNDS 40 /* of five seconds */
+#define MOVE_US (400 * MS)
+
+/* The groups of one host. */
+struct sight {
+	const Vx__Config *group[2 * DISKS_MAX]; /* the enabled ones */
+	size_t count;
+	bool is_complete; /* No group is disabled, and no move is pending. */
+};
+
+static const char *kind;  /* "-s", or "" for private groups */
+static struct host *home; /* where the administrator keeps the groups */
+static bool has_meddled;  /* A group has left in the middle of a move. */
+
+#define must(...) \
+	(shell_run(home, __VA_ARGS__) == 0 ? (void)0 : world_fail("SETUP a command has failed"))
+
+/* ---- finding the groups ---- */
+
+static struct sight sight_of(struct host *host)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Ipc question = VX__IPC__INIT;
+	struct sight sight = { 0 };
+
+	request.tool = "vxdg";
+	request.verb = "list";
+	question.body_case = VX__IPC__BODY_REQUEST;
+	question.request = &request;
+
+	const Vx__Ipc *answer = host->up ? shell_ask(host, IPC_CONFIGD, &question, 10000) : NULL;
+
+	sight.is_complete = answer != NULL && answer->body_case == VX__IPC__BODY_REPLY;
+	for (size_t i = 0, count = sight.is_complete ? answer->reply->n_group : 0; i < count; i++) {
+		const Vx__GroupInfo *info = answer->reply->group[i];
+		bool is_enabled = strncmp(info->state, "enabled", strlen("enabled")) == 0;
+
+		sight.is_complete &= is_enabled && info->config->dg->transit == NULL;
+		if (is_enabled) {
+			sight.group[sight.count++] = info->config;
+		}
+	}
+	return sight;
+}
+
+static const Vx__Config *group_with(const struct sight *sight, const char *name)
+{
+	for (size_t i = 0; i < sight->count; i++) {
+		if (config_name_used(sight->group[i], name)) {
+			return sight->group[i];
+		}
+	}
+	return NULL;
+}
+
+static bool sight_has(const struct sight *sight, const char *dgid)
+{
+	for (size_t i = 0; i < sight->count; i++) {
+		if (strcmp(sight->group[i]->dg->dgid, dgid) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static size_t disks_in(const struct sight *sight)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < sight->count; i++) {
+		count += sight->group[i]->n_dm;
+	}
+	return count;
+}
+
+static void groups_bring_home(const struct sight *sight)
+{
+	for (unsigned int i = 0; kind[0] == '\0' && i < world.host_count; i++) {
+		const struct sight other =
+			&world.host[i] != home ? sight_of(&world.host[i]) : (struct sight){ 0 };
+
+		for (size_t k = 0; k < other.count; k++) {
+			shell_run(&world.host[i], "vxdg -f deport %s", other.group[k]->dg->name);
+		}
+	}
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		const struct disk_label label = estate_label(&san.disk[i]);
+
+		if (!sight_has(sight, label.dgid)) {
+			shell_run(home, "vxdg %s import %s", kind[0] != '\0' ? kind : "-C",
+				  label.dgid);
+		}
+	}
+}
+
+/* The labels of a move may still have the lock of the host on which it began. */
+static void locks_clear(const struct sight *sight)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		shell_run(home, "vxdisk clearimport %s", san.disk[i].name);
+	}
+	for (size_t i = 0; i < sight->count; i++) {
+		shell_run(home, "vxdg -f recover %s", sight->group[i]->dg->name);
+	}
+}
+
+/* T25: once the faults have ended and the groups are together, a move ends without a command. */
+static struct sight settle(void)
+{
+	while (faults.pending > 0) {
+		thread_sleep(SECONDS);
+	}
+	for (unsigned int round = 0; round < SETTLE_ROUNDS; round++) {
+		const struct sight sight = sight_of(home);
+
+		if (sight.is_complete && disks_in(&sight) == san.disk_count) {
+			has_meddled = false;
+			return sight;
+		}
+		if (has_meddled || round >= SETTLE_ROUNDS / 4) {
+			groups_bring_home(&sight);
+		}
+		if (has_meddled && round == SETTLE_ROUNDS / 2) {
+			locks_clear(&sight);
+		}
+		thread_sleep(5 * SECONDS);
+	}
+	world_fail("LIVE the move does not end, or a group does not come back");
+}
+
+/* ---- the volumes ---- */
+
+static void write_and_wait(struct estate_volume *volume, uint32_t cells)
+{
+	struct process *process = estate_write(volume, cells);
+
+	if (process != NULL) {
+		process_wait(process, FOREVER);
+	}
+}
+
+static void volumes_write(void)
+{
+	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
+		if (world_chance(60)) {
+			write_and_wait(&estate.volume[i], 1u << world_below(CELLS));
+		}
+	}
+}
+
+static void volume_check(const struct sight *sight, struct estate_volume *volume)
+{
+	const Vx__Config *config = group_with(sight, volume->name);
+	uint32_t stamp[CELLS];
+
+	if (config == NULL) {
+		world_fail("LOST volume %s is in no group", volume->name);
+	}
+
+	const Vx__Vol *vol = config_vol(config, volume->name);
+
+	if (volume->comment[0] != '\0' && strcmp(vol->comment, volume->comment) != 0) {
+		world_fail("LOST a change of volume %s is undone", volume->name);
+	}
+	if (vol->kstate != VX__KSTATE__KS_ENABLED && faults.begun == 0) {
+		world_fail("LIVE volume %s is not started again", volume->name);
+	}
+	for (unsigned int tries = 0; estate_read(volume, stamp) != 0; tries++) {
+		if (tries == SETTLE_ROUNDS) {
+			world_fail("LIVE volume %s cannot be read", volume->name);
+		}
+		shell_run(home, "vxrecover -g %s -m %s", config->dg->name, volume->name);
+		thread_sleep(5 * SECONDS);
+	}
+}
+
+static void volumes_check(const struct sight *sight)
+{
+	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
+		if (!estate.volume[i].is_lost) {
+			volume_check(sight, &estate.volume[i]);
+		}
+	}
+}
+
+/* T26: a change that a group has accepted in the middle of a move must not be lost. */
+static void comments_change(struct host *host, const struct sight *sight)
+{
+	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
+		struct estate_volume *volume = &estate.volume[i];
+		const Vx__Config *config = group_with(sight, volume->name);
+
+		if (config == NULL) {
+			continue;
+		}
+		snprintf(volume->comment, sizeof(volume->comment), "c%u",
+			 (unsigned int)world_below(1000000));
+		if (shell_run(host, "vxvol -g %s set comment=%s %s", config->dg->name,
+			      volume->comment, volume->name) != 0) {
+			volume->comment[0] = '\0';
+		}
+	}
+}
+
+/* ---- moves ---- */
+
+/* Returns true if the command is a join, which nothing but a fault can keep from succeeding. */
+static bool move_draw(const struct sight *sight, char *line, size_t size)
+{
+	static unsigned int names;
+	const Vx__Config *source = sight->group[world_below(sight->count)];
+	const Vx__Config *target = sight->group[world_below(sight->count)];
+	const char *volume = estate.volume[world_below(ESTATE_VOLUMES)].name;
+	const char *object = config_vol(source, volume) != NULL
+				     ? volume
+				     : source->dm[world_below(source->n_dm)]->name;
+
+	if (source == target) {
+		snprintf(line, size, "vxdg -o expand split %s g%u %s", source->dg->name, ++names,
+			 object);
+	} else if (world_chance(35)) {
+		snprintf(line, size, "vxdg -o expand move %s %s %s", source->dg->name,
+			 target->dg->name, object);
+	} else {
+		snprintf(line, size, "vxdg join %s %s", source->dg->name, target->dg->name);
+		return true;
+	}
+	return false;
+}
+
+/* T27: one group of a pending move leaves, and the administrator decides for the other one. */
+static void meddle_alone(struct host *host, const struct sight *sight)
+{
+	for (size_t i = 0; i < sight->count; i++) {
+		const Vx__Transit *transit = sight->group[i]->dg->transit;
+		bool source_leaves = world_chance(50);
+
+		if (transit == NULL) {
+			continue;
+		}
+		has_meddled = true;
+		if (shell_run(host, "vxdg -f deport %s",
+			      source_leaves ? transit->source : transit->target) == 0) {
+			shell_run(host, "vxdg -o %s recover %s",
+				  world_chance(60) ? "clean" : "remove",
+				  source_leaves ? transit->target : transit->source);
+		}
+		return;
+	}
+}
+
+static void meddle(struct host *host)
+{
+	const struct sight sight = sight_of(host);
+	uint64_t what = world_below(4);
+
+	if (sight.is_complete || sight.count == 0) {
+		return;
+	}
+	if (what == 0) {
+		comments_change(host, &sight);
+	} else if (what == 1 && faults.pending == 0) {
+		meddle_alone(host, &sight);
+	} else if (what == 2) {
+		shell_run(host, "vxdg %s recover %s", world_chance(50) ? "-o clean" : "",
+			  sight.group[world_below(sight.count)]->dg->name);
+	}
+	volumes_write();
+}
+
+static void home_on_failure(void *ctx)
+{
+	(void)ctx;
+	world_trace("FAULT %s loses its power, and stays off", home->node);
+	faults.begun++;
+	host_crash(home, 100 * SECONDS);
+}
+
+/* Another host takes one group from the host that has failed in the middle of a move. */
+static void group_seize(void)
+{
+	struct host *host = host_any();
+	const struct disk_label label = estate_label(&san.disk[world_below(san.disk_count)]);
+
+	has_meddled = true;
+	if (host != NULL && shell_run(host, "vxdg -C import %s", label.dgid) == 0) {
+		shell_run(host, "vxdg -o clean recover %s", label.group);
+		volumes_write();
+		home = world_chance(50) ? host : home;
+	}
+	thread_sleep(120 * SECONDS);
+}
+
+static void step_move(const struct sight *sight)
+{
+	struct host *host = kind[0] != '\0' ? host_any() ?: home : home;
+	bool is_seized = kind[0] == '\0' && faults_have(FAULT_crash) && world_chance(25);
+	bool is_calm = !is_seized && (faults.kinds == 0 || world_chance(25));
+	struct process *writer =
+		!is_calm && world_chance(20)
+			? estate_write(&estate.volume[world_below(ESTATE_VOLUMES)], 0x0f0)
+			: NULL;
+	char line[128];
+	bool is_join = move_draw(sight, line, sizeof(line));
+	struct shell_job *job = shell_start(host, line);
+
+	faults.utility = job->process;
+	if (is_seized) {
+		world_later(world_below(MOVE_US), NULL, home_on_failure, NULL);
+	}
+	for (unsigned int i = world_chance(25) ? 2 : 1; !is_calm && !is_seized && i > 0; i--) {
+		faults_schedule(world_below(world_chance(50) ? MOVE_US : MOVE_US / 8));
+	}
+
+	int status = shell_wait(job, PATIENCE_US);
+
+	if (writer != NULL) {
+		process_wait(writer, FOREVER);
+	}
+	if (status != 0 && is_calm && faults.begun == 0 && strstr(job->output, "-1852 ") == NULL &&
+	    strstr(job->output, "-1853 ") == NULL && !(is_join && strstr(job->output, "-1854 "))) {
+		world_fail("LIVE \"%s\" fails without a fault", line);
+	}
+	if (is_seized) {
+		thread_sleep(MOVE_US);
+		group_seize();
+	} else if (status != 0) {
+		thread_sleep(MOVE_US); /* The request of a utility that was killed may still be
+					  under way. */
+		meddle(host);
+	}
+}
+
+/* ---- the snapshot ---- */
+
+/* The group of the snapshot or of its origin visits another host, which writes to it. */
+static void step_trip(const struct sight *sight)
+{
+	const Vx__Config *config = group_with(sight, world_chance(70) ? "s" : "v");
+	struct host *host = host_any();
+	bool is_forced = world_chance(30);
+
+	if (config == NULL || host == NULL ||
+	    shell_run(home, "vxdg deport %s", config->dg->name) != 0) {
+		return;
+	}
+	if (shell_run(host, "vxdg %s import %s", is_forced ? "-f" : "", config->dg->dgid) == 0) {
+		volumes_write();
+		if (is_forced) { /* V110, V117: the maps have ended, and new ones begin after these
+				    writes. */
+			estate.changed = (1u << CELLS) - 1;
+			thread_sleep(30 * SECONDS);
+		}
+		shell_run(host, "vxdg deport %s", config->dg->name);
+	}
+	shell_run(home, "vxdg %s import %s", kind, config->dg->dgid);
+}
+
+/* The maps do not show that the end of the origin has become zeroes. */
+static void step_shrink(const struct sight *sight)
+{
+	const char *group = group_with(sight, "v")->dg->name;
+
+	if (group_with(sight, "s") == group_with(sight, "v") ||
+	    shell_run(home, "vxassist -g %s -f shrinkto v 1536k", group) != 0) {
+		return;
+	}
+	memset(&estate.volume[ORIGIN].stamp[CELLS * 3 / 4], 0, CELLS / 4 * sizeof(uint32_t));
+	estate.changed = (1u << CELLS) - 1;
+	for (unsigned int tries = 0;
+	     shell_run(home, "vxassist -g %s growto v 2m d1 d2", group) != 0; tries++) {
+		if (tries == SETTLE_ROUNDS) {
+			world_fail("SETUP the origin cannot grow again");
+		}
+		thread_sleep(5 * SECONDS);
+	}
+}
+
+static void snapshot_refresh(const char *group)
+{
+	struct estate_volume *origin = &estate.volume[ORIGIN], *snapshot = &estate.volume[SNAPSHOT];
+	const unsigned int changed = (unsigned int)__builtin_popcount(estate.changed);
+	uint32_t stamp[CELLS], again[CELLS];
+
+	estate.cells_stored = 0;
+	snapshot->comment[0] = '\0';
+	if (shell_run(home, "vxsnap -g %s refresh s", group) != 0) {
+		if (faults.begun == 0) {
+			world_fail("FINISH the snapshot cannot be refreshed after its return");
+		}
+		snapshot->is_lost = true;
+		return;
+	}
+	if (estate.cells_stored > changed && faults.begun == 0) {
+		world_fail("FAST the refresh copies %u cells, although %u have changed",
+			   estate.cells_stored, changed);
+	}
+	estate.changed = 0;
+	memcpy(snapshot->stamp, origin->stamp, sizeof(snapshot->stamp));
+	if (estate_read(origin, stamp) == 0 && estate_read(snapshot, again) == 0 &&
+	    memcmp(stamp, again, sizeof(stamp)) != 0) {
+		world_fail("READ the snapshot differs from its origin after a refresh");
+	}
+}
+
+static void step_refresh(const struct sight *sight)
+{
+	const Vx__Config *of_origin = group_with(sight, "v"), *of_snapshot = group_with(sight, "s");
+
+	if (estate.volume[SNAPSHOT].is_lost) {
+		return;
+	}
+	if (world_chance(50)) { /* Either one may join the other. */
+		of_origin = of_snapshot;
+		of_snapshot = group_with(sight, "v");
+	}
+	if (of_origin == of_snapshot ||
+	    shell_run(home, "vxdg join %s %s", of_snapshot->dg->name, of_origin->dg->name) == 0) {
+		snapshot_refresh(of_origin->dg->name);
+	}
+}
+
+/* T27: d6 goes away in the middle of a move, is given up, and returns with its old label. */
+static void end_without_disk(void)
+{
+	struct sight sight = settle();
+	const Vx__Config *source = group_with(&sight, "x"), *target = group_with(&sight, "v");
+	char line[128];
+
+	for (size_t i = 0; i < source->n_plex; i++) { /* d6 must not have the last good plex. */
+		if (source->plex[i]->kstate == VX__KSTATE__KS_DETACHED ||
+		    plex_is_attaching(source->plex[i])) {
+			return;
+		}
+	}
+	if (source != target && world_chance(50)) {
+		snprintf(line, sizeof(line), "vxdg join %s %s", source->dg->name, target->dg->name);
+	} else {
+		snprintf(line, sizeof(line), "vxdg -o expand %s %s %s x",
+			 source != target ? "move" : "split", source->dg->name,
+			 source != target ? target->dg->name : "last");
+	}
+	volumes_check(&sight);
+
+	struct shell_job *job = shell_start(home, line);
+
+	thread_sleep(world_below(MOVE_US / 8));
+	faults.begun++;
+	estate.is_set_up = false; /* The source clears the label of a disk that it does not have. */
+	faults_cut_disk(&san.disk[DISKS_MAX - 1], 40 * SECONDS);
+	(void)shell_wait(job, PATIENCE_US);
+	sight = sight_of(home);
+	for (size_t i = 0; i < sight.count; i++) {
+		shell_run(home, "vxdg -f recover %s", sight.group[i]->dg->name);
+	}
+	volumes_write();
+	thread_sleep(100 * SECONDS);
+	sight = sight_of(home);
+	volumes_check(&sight);
+}
+
+/* ---- the run ---- */
+
+static void set_up(void)
+{
+	kind = world_chance(50) ? "-s" : "";
+	home = host_any();
+	must("vxdg %s init data d1=%s d2=%s d3=%s d4=%s d5=%s d6=%s", kind, san.disk[0].name,
+	     san.disk[1].name, san.disk[2].name, san.disk[3].name, san.disk[4].name,
+	     san.disk[5].name);
+	estate.is_set_up = true;
+	must("vxassist -g data make v 2m layout=mirror logtype=drl d1 d2");
+	must("vxassist -g data make w 2m d4");
+	must("vxassist -g data make x 2m layout=%s logtype=drl d5 d6",
+	     world_chance(50) ? "mirror" : "concat-mirror");
+	thread_sleep(5 * SECONDS);
+	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
+		write_and_wait(&estate.volume[i], UINT32_MAX);
+	}
+	must("vxsnap -g data addmir v d3");
+	must("vxsnap -g data make source=v/newvol=s");
+	memcpy(estate.volume[SNAPSHOT].stamp, estate.volume[ORIGIN].stamp,
+	       sizeof(estate.volume[ORIGIN].stamp));
+	estate.changed = 0;
+}
+
+void moves_play(void)
+{
+	set_up();
+	for (unsigned int step = 0; step <= STEPS; step++) {
+		const struct sight sight = settle();
+		uint64_t what = world_below(100);
+
+		volumes_check(&sight);
+		volumes_write();
+		if (step == STEPS || what < 10) {
+			step_refresh(&sight);
+		} else if (what < 25) {
+			step_trip(&sight);
+		} else if (what < 30) {
+			step_shrink(&sight);
+		} else {
+			step_move(&sight);
+		}
+	}
+	if (faults_have(FAULT_disk)) {
+		end_without_disk();
+	}
+}

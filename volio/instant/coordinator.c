@@ -1,0 +1,402 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The coordinator of a round makes the copies that the writes of all nodes need (V131).
+ *
+ *   want -> step -> read -> write -> commit (store.c) -> UPDATE
+ *
+ * trouble.c decides what follows from an error.
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/proto.h"
+#include "volio/instant/context.h"
+#include "volio/link/control.h"
+
+#define SWEEP_SLOTS 16384
+
+struct want {
+	TAILQ_ENTRY(want) link;
+	Vx__CowRange range;
+	uint32_t cursor; /* The regions before it may be written. */
+};
+
+/* ---- vxconfigd ---- */
+
+void coordinator_report(struct store *store, Vx__InstantNeed need, struct instant_need about)
+{
+	uint64_t *reported_ms = &store->reported_ms[need];
+	uint64_t pause_ms = need == VX__INSTANT_NEED__INSTANT_GROW ? VX_COW_REST_MS : 1000;
+	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	if (*reported_ms != 0 && clock_ms() - *reported_ms < pause_ms) {
+		return;
+	}
+	*reported_ms = clock_ms();
+	event.dgid = store->instant->dgid;
+	event.vol_rid = store->cow.rid;
+	event.need = need;
+	event.first = about.first;
+	event.last = about.last;
+	event.source_rid = about.source;
+	msg.body_case = VX__IPC__BODY_IOD_INSTANT;
+	msg.iod_instant = &event;
+	control_event(store->instant->iod->control, &msg);
+}
+
+/* What was reported of a shorter cache has been dealt with. */
+static void cache_follow_length(struct store *store, uint64_t length)
+{
+	if (store->length != length) {
+		store->length = length;
+		store->full_since_ms = 0;
+		memset(store->reported_ms, 0, sizeof(store->reported_ms));
+	}
+}
+
+/* V136: the source of a restore frees nothing, so it is given up last. */
+static uint64_t cache_oldest_link(const struct store *store)
+{
+	const struct cow_links *links = &store->instant->links;
+	uint64_t oldest = UINT64_MAX, source = 0;
+
+	for (size_t i = 0; i < links->count; i++) {
+		const struct cow_link *link = &links->link[i];
+		const struct cow_link *restore = cow_link_of(links, link->conf.source);
+
+		if (store_of(link) != store || !link->conf.is_valid) {
+			continue;
+		}
+		if (restore != NULL && restore->conf.source == link->volume) {
+			source = link->conf.id;
+		} else {
+			oldest = MIN(oldest, link->conf.id);
+		}
+	}
+	return oldest != UINT64_MAX ? oldest : source;
+}
+
+static uint32_t cache_reserve(struct store *store)
+{
+	const struct volume *volume = instant_volume(store->instant, store->cow.rid);
+	uint32_t slot = COW_NO_SLOT;
+
+	if (volume == NULL) {
+		return slot;
+	}
+	cache_follow_length(store, volume->conf->length);
+	do {
+		slot = cow_table_reserve(store->cow.table, cow_slots(store->length));
+	} while (slot == COW_NO_SLOT && cow_sweep(&store->instant->links, &store->cow, SWEEP_SLOTS));
+	if (slot == COW_NO_SLOT) {
+		store->full_since_ms = store->full_since_ms ?: clock_ms();
+		bool has_waited = clock_ms() - store->full_since_ms > VX_COW_GROW_MS;
+
+		coordinator_report(store, has_waited ? VX__INSTANT_NEED__INSTANT_OVERFLOW
+						     : VX__INSTANT_NEED__INSTANT_FULL,
+				   (struct instant_need){ .first = store->length / VX_SECTOR,
+							  .last = cache_oldest_link(store) });
+	}
+	return slot;
+}
+
+static void store_watch(struct store *store)
+{
+	const struct volume *volume = instant_volume(store->instant, store->cow.rid);
+	const struct cow_table *table = store->cow.table;
+
+	if (volume == NULL || table == NULL) {
+		return;
+	}
+	const struct volconf_store *conf = &volume->conf->store;
+
+	cache_follow_length(store, volume->conf->length);
+	if (!conf->is_formatted) {
+		coordinator_report(store, VX__INSTANT_NEED__INSTANT_FORMATTED,
+				   (struct instant_need){ .first = store->header.id });
+	}
+	if (conf->grows_at != 0 && table->swept == COW_NO_SLOT &&
+	    cow_slot_offset(table->used) * 100 >= store->length * conf->grows_at) {
+		coordinator_report(store, VX__INSTANT_NEED__INSTANT_GROW,
+				   (struct instant_need){ .first = store->length / VX_SECTOR });
+	}
+}
+
+/* ---- copies ---- */
+
+static void copy_end_io(struct copy *copy)
+{
+	copy->io = NULL;
+	copy->store->copying--;
+	copy->store->instant->filling -= copy->is_background;
+}
+
+/* After a write has begun, the caller makes sure that this round uses the slot no more. */
+void copy_free(struct copy *copy)
+{
+	struct store *store = copy->store;
+
+	if (copy->io != NULL) {
+		copy->io->done = NULL;
+		copy_end_io(copy);
+	}
+	if (copy->slot != COW_NO_SLOT) {
+		cow_table_put(store->cow.table, copy->slot, (struct cow_entry){ 0 });
+	}
+	TAILQ_REMOVE(&store->copies, copy, link);
+	store->copy_count--;
+	free(copy);
+}
+
+static struct copy *copy_new(const struct cow_step *step, uint32_t end)
+{
+	struct copy *copy = record_alloc(1, sizeof(*copy));
+
+	*copy = (struct copy){ .store = store_of(step->link), .step = *step, .end = end, .slot = COW_NO_SLOT };
+	TAILQ_INSERT_TAIL(&copy->store->copies, copy, link);
+	copy->store->copy_count++;
+	return copy;
+}
+
+static struct instant_io *copy_begin_io(struct copy *copy, size_t size, bool is_background)
+{
+	copy->io = instant_io_new(copy->store->instant, copy->store, size, copy);
+	copy->is_background = is_background;
+	copy->store->copying++;
+	copy->store->instant->filling += is_background;
+	return copy->io;
+}
+
+static void copy_on_written(struct instant_io *io, int error)
+{
+	struct copy *copy = io->ctx;
+	struct store *store = copy->store;
+	struct instant *instant = store->instant;
+
+	if (error != 0) {
+		trouble_on_write(store, io->volume, error);
+		instant_run(instant);
+		return;
+	}
+	copy_end_io(copy);
+	if (instant->is_starved || copy->is_background) {
+		coordinator_run(instant);
+	}
+	store_commit(store);
+}
+
+static bool data_is_zero(const uint8_t *data, size_t length)
+{
+	return data[0] == 0 && memcmp(data, data + 1, length - 1) == 0;
+}
+
+/* The old data of a shared slot is on the plexes of the origin, whatever the snapshots show. */
+static bool copy_locate(const struct copy *copy, struct cow_place *out_from)
+{
+	const struct cow_link *link = copy->step.link;
+
+	*out_from = (struct cow_place){ copy->step.action == COW_SHARE ? link->conf.source : link->volume,
+					copy->step.region * COW_REGION_BYTES };
+	return copy->step.action == COW_SHARE ||
+	       cow_locate(&copy->store->instant->links, *out_from, UINT64_MAX, out_from) == 0;
+}
+
+static void copy_on_read(struct instant_io *io, int error)
+{
+	struct copy *copy = io->ctx;
+	struct instant *instant = copy->store->instant;
+	const struct cow_link *link = copy->step.link;
+	const uint64_t length = io->transfer.length;
+	struct cow_place from = { 0 }, to = { link->volume, copy->step.region * COW_REGION_BYTES };
+	enum io_kind kind = IO_WRITE;
+
+	/* V134 holds for a copy as for any read. */
+	if (error != 0 || !copy_locate(copy, &from) || from.volume != io->volume ||
+	    from.offset != io->transfer.offset) {
+		if (error != 0) {
+			trouble_on_read(instant, &copy->step, io->volume, error);
+		}
+		copy_free(copy);
+		instant_run(instant);
+		return;
+	}
+	if (copy->step.action == COW_FILL) {
+		io->transfer.linked = link->conf.linked;
+		kind = length % IO_EDGE == 0 && data_is_zero(io->data, length) ? IO_HOLE : IO_WRITE;
+	} else {
+		to = (struct cow_place){ copy->store->cow.rid, cow_slot_offset(copy->slot) };
+	}
+	instant_io_send(io, kind, to, length, copy_on_written);
+}
+
+static void copy_start(struct copy *copy, bool is_background)
+{
+	const struct cow_link *link = copy->step.link;
+	const struct volume *source = instant_volume(copy->store->instant, link->conf.source);
+	uint64_t end = copy->step.action == COW_SHARE && source != NULL ? source->conf->length
+									: link->conf.length;
+	uint64_t length = MIN(COW_REGION_BYTES, end - copy->step.region * COW_REGION_BYTES);
+	struct cow_place from = { 0 };
+
+	(void)copy_locate(copy, &from); /* The step has found all tables. */
+	instant_io_send(copy_begin_io(copy, length, is_background), IO_READ, from, length,
+			copy_on_read);
+}
+
+void coordinator_fill_run(const struct cow_step *step, uint32_t end)
+{
+	struct copy *copy = copy_new(step, end);
+	const struct cow_place to = { step->link->volume, step->region * COW_REGION_BYTES };
+
+	if (step->action == COW_FILL) {
+		uint64_t length = MIN(end * COW_REGION_BYTES, step->link->conf.length) - to.offset;
+
+		copy_begin_io(copy, 0, true)->transfer.linked = step->link->conf.linked;
+		instant_io_send(copy->io, io_kind_of_hole(to.offset, length), to, length,
+				copy_on_written);
+	}
+}
+
+bool store_is_copying(const struct store *store, const struct cow_step *step)
+{
+	if (step->action == COW_FLAG && store->header.is_written) {
+		return true;
+	}
+	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
+	     copy = TAILQ_NEXT(copy, link)) {
+		bool is_same = step->action == COW_SHARE && copy->step.action == COW_SHARE
+				       ? copy->step.link->conf.source == step->link->conf.source
+				       : copy->step.link == step->link;
+
+		if (is_same && copy->step.region <= step->region && step->region < copy->end) {
+			return true;
+		}
+	}
+	return false;
+}
+
+int coordinator_step(struct instant *instant, const struct cow_step *step, uint64_t volume,
+		     bool is_background)
+{
+	struct store *store = store_of(step->link);
+	bool needs_slot = step->action == COW_SHARE || step->action == COW_OWN;
+
+	if (step->action == COW_UNKNOWN || step->link->has_failed) {
+		return trouble_on_step(instant, step->link, volume);
+	}
+	if (step->action == COW_WAIT || store_is_copying(store, step)) {
+		return 0;
+	}
+	if (store->copying >= VX_COW_COPIES_MAX || store->copy_count >= VX_COW_BATCH_MAX) {
+		instant->is_starved = true;
+		return -EAGAIN;
+	}
+	uint32_t slot = needs_slot ? cache_reserve(store) : COW_NO_SLOT;
+
+	if (needs_slot && slot == COW_NO_SLOT) {
+		return -EAGAIN;
+	}
+	struct copy *copy = copy_new(step, step->region + 1);
+
+	copy->slot = slot;
+	if (needs_slot) {
+		copy->entry = cow_step_entry(&instant->links, step);
+	}
+	if (needs_slot || step->action == COW_FILL) {
+		copy_start(copy, is_background);
+	}
+	return 0;
+}
+
+/* ---- wants ---- */
+
+static void want_end(struct instant *instant, struct want *want, int error)
+{
+	Vx__CowRange *range = &want->range;
+	Vx__Cow msg = VX__COW__INIT;
+
+	if (error != 0 || range->needs_answer) {
+		msg.range = &range;
+		msg.n_range = 1;
+		msg.error = error;
+		round_send(instant, &msg, VX__COW_KIND__COW_ANSWER);
+	}
+	TAILQ_REMOVE(&instant->wants, want, link);
+	free(want);
+}
+
+static void want_run(struct instant *instant, struct want *want)
+{
+	int error = 0;
+
+	for (uint32_t region = want->cursor; region < want->range.end && error == 0; region++) {
+		struct cow_step step = cow_step_for_write(&instant->links, want->range.vol_rid, region);
+
+		if (step.action == COW_NOTHING) {
+			want->cursor += region == want->cursor;
+		} else {
+			error = coordinator_step(instant, &step, want->range.vol_rid, false);
+			want->range.first = error == -EIO ? region : want->range.first;
+			want->range.end = error == -EIO ? region + 1 : want->range.end;
+		}
+	}
+	if (error == -EIO || want->cursor >= want->range.end) {
+		want_end(instant, want, error == -EIO ? error : 0);
+	}
+}
+
+static void stores_commit(struct instant *instant)
+{
+	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		store_commit(store);
+	}
+}
+
+void coordinator_want(struct instant *instant, const Vx__CowRange *range)
+{
+	struct want *want = record_alloc(1, sizeof(*want));
+
+	vx__cow_range__init(&want->range);
+	want->range.vol_rid = range->vol_rid;
+	want->range.first = want->cursor = range->first;
+	want->range.end = range->end;
+	want->range.needs_answer = range->needs_answer;
+	TAILQ_INSERT_TAIL(&instant->wants, want, link);
+	want_run(instant, want);
+	stores_commit(instant);
+}
+
+void coordinator_run(struct instant *instant)
+{
+	instant->is_starved = false;
+	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL; want = next) {
+		next = TAILQ_NEXT(want, link);
+		want_run(instant, want);
+	}
+	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		store_watch(store);
+		fill_run(store);
+	}
+	stores_commit(instant);
+}
+
+void coordinator_stop(struct instant *instant)
+{
+	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL; want = next) {
+		next = TAILQ_NEXT(want, link);
+		free(want);
+	}
+	TAILQ_INIT(&instant->wants);
+	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		store_drop_copies(store);
+		store->full_since_ms = 0;
+		memset(store->reported_ms, 0, sizeof(store->reported_ms));
+	}
+	trouble_end(instant);
+}

@@ -1,0 +1,365 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The links of each disk group on this node, and the calls from the rest of vxiod. */
+#include "volio/instant/instant.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/bits.h"
+#include "base/errors.h"
+#include "base/proto.h"
+#include "volio/engine/detour.h"
+#include "volio/instant/context.h"
+#include "volio/link/cluster.h"
+
+#define SWEEP_SLOTS 16384 /* in one turn of the event loop */
+#define READER_MS 30000	  /* So long after its last read a node still counts as reading. */
+
+/* ---- life ---- */
+
+struct instant *instant_find(const struct iod *iod, const char *dgid)
+{
+	struct instant *instant = LIST_FIRST(&iod->instants->all);
+
+	while (instant != NULL && strcmp(instant->dgid, dgid) != 0) {
+		instant = LIST_NEXT(instant, link);
+	}
+	return instant;
+}
+
+struct volume *instant_volume(const struct instant *instant, uint64_t rid)
+{
+	return iod_volume(instant->iod, instant->dgid, rid);
+}
+
+static void instant_free(struct instant *instant)
+{
+	round_pause(instant);
+	while (!LIST_EMPTY(&instant->stores)) {
+		store_free(LIST_FIRST(&instant->stores));
+	}
+	for (size_t i = 0; i < instant->own_count; i++) {
+		proto_free(instant->own[i]);
+	}
+	loop_timer_cancel(&instant->tick);
+	loop_timer_cancel(&instant->later);
+	cow_links_free(&instant->links);
+	free(instant->own);
+	free(instant->round.overdue);
+	LIST_REMOVE(instant, link);
+	free(instant);
+}
+
+static void instant_on_tick(void *ctx)
+{
+	struct instant *instant = ctx;
+
+	if (instant->shape == 0 && instant->round.phase != PHASE_DRAINING && instant->queries == 0 &&
+	    LIST_EMPTY(&instant->ios) && TAILQ_EMPTY(&instant->waiters)) {
+		instant_free(instant);
+		return;
+	}
+	loop_timer_set(instant->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick, instant);
+	instant_ios_tick(instant);
+	waiters_tick(instant);
+	if (instant->trouble == TROUBLE_NONE &&
+	    clock_ms() - MAX(instant->troubled_ms, instant->round.began_ms) > 2 * VX_COW_REST_MS) {
+		instant->round.tries = 0;
+	}
+	if (instant->read_ms != 0 && clock_ms() - instant->read_ms > READER_MS) {
+		instant->read_ms = 0;
+	}
+	instant_run(instant);
+}
+
+static struct instant *instant_get(const struct iod_group *group)
+{
+	struct instant *instant = instant_find(group->iod, group->dgid);
+
+	if (instant == NULL) {
+		instant = record_alloc(1, sizeof(*instant));
+		instant->iod = group->iod;
+		memcpy(instant->dgid, group->dgid, sizeof(instant->dgid));
+		instant->is_shared = group->shared;
+		TAILQ_INIT(&instant->waiters);
+		TAILQ_INIT(&instant->wants);
+		LIST_INSERT_HEAD(&group->iod->instants->all, instant, link);
+		loop_timer_set(group->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick,
+			       instant);
+	}
+	return instant;
+}
+
+void instants_create(struct iod *iod)
+{
+	iod->instants = record_alloc(1, sizeof(*iod->instants));
+}
+
+void instants_free(struct iod *iod)
+{
+	for (struct instant *instant = LIST_FIRST(&iod->instants->all), *next = NULL; instant != NULL;
+	     instant = next) {
+		next = LIST_NEXT(instant, link);
+		instant_free(instant);
+	}
+	free(iod->instants);
+}
+
+/* ---- the links ---- */
+
+static uint64_t shape_add(uint64_t shape, uint64_t value)
+{
+	shape = (shape ^ value) * UINT64_C(0x9e3779b97f4a7c15);
+	return shape ^ shape >> 29;
+}
+
+/* Returns the links of the loaded volumes, without their stores. */
+static struct cow_links links_collect(const struct iod_group *group)
+{
+	struct cow_links links = { 0 };
+
+	for (const struct volume *volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
+	     volume != NULL; volume = LIST_NEXT(volume, link)) {
+		const struct cow_link link = { .volume = volume->conf->rid, .conf = volume->conf->link };
+
+		if (volume->conf->has_link && !volume->leaving) {
+			PROTO_ADD(links.link, links.count, link);
+		}
+	}
+	cow_links_index(&links);
+	return links;
+}
+
+static uint64_t store_id_of(const struct instant *instant, const struct cow_link *link)
+{
+	const struct volume *store = instant_volume(instant, link->conf.store);
+
+	return store != NULL ? store->conf->store.id : 0;
+}
+
+static uint64_t links_shape(const struct instant *instant, const struct cow_links *links)
+{
+	uint64_t shape = 1;
+
+	for (size_t i = 0; i < links->count; i++) {
+		const struct cow_link *link = &links->link[i];
+		const struct volume *store = instant_volume(instant, link->conf.store);
+
+		shape = shape_add(shape, link->volume);
+		shape = shape_add(shape, link->conf.id);
+		shape = shape_add(shape, link->conf.source);
+		shape = shape_add(shape, link->conf.linked);
+		shape = shape_add(shape, link->conf.is_valid);
+		shape = shape_add(shape, store_id_of(instant, link));
+		shape = shape_add(shape, store != NULL && volconf_is_usable(store->conf));
+	}
+	return links->count > 0 ? shape ?: 1 : 0;
+}
+
+/* V136: a write to an invalid snapshot fails, also where earlier ones were let through. */
+static void link_revoke(const struct instant *instant, const struct cow_link *link)
+{
+	const struct volconf *conf = instant_volume(instant, link->volume)->conf;
+
+	for (size_t word = 0; word < bits_words(cow_regions(conf->length)); word++) {
+		if (conf->writable[word] != 0) {
+			conf->writable[word] = 0;
+		}
+	}
+}
+
+static void stores_follow(struct instant *instant)
+{
+	struct store *store = NULL, *next = NULL;
+
+	for (store = LIST_FIRST(&instant->stores); store != NULL; store = LIST_NEXT(store, link)) {
+		store->is_linked = store->is_needed = false;
+	}
+	for (size_t i = 0; i < instant->links.count; i++) {
+		struct cow_link *link = &instant->links.link[i];
+
+		store = store_get(instant, link->conf.store, store_id_of(instant, link));
+		store->is_linked = true;
+		store->is_needed |= link->is_retained;
+		store->filled = link->conf.kind != VX__LINK_KIND__LINK_CACHED ? link : NULL;
+		link->store = &store->cow;
+		if (!link->conf.is_valid && store->filled != NULL) {
+			link_revoke(instant, link);
+		}
+	}
+	for (store = LIST_FIRST(&instant->stores); store != NULL; store = next) {
+		next = LIST_NEXT(store, link);
+		if (!store->is_linked) {
+			store_free(store);
+		} else if (store->cow.table != NULL) {
+			store->cow.table->swept = 0;
+		}
+	}
+}
+
+static void instant_follow(struct instant *instant)
+{
+	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
+	struct cow_links links = links_collect(group);
+	uint64_t shape = links_shape(instant, &links);
+	bool is_same = shape == instant->shape && !instant->must_follow;
+
+	instant->must_follow = false;
+	instant->is_shared = group != NULL ? group->shared : instant->is_shared;
+	if (is_same) {
+		for (size_t i = 0; i < links.count; i++) {
+			instant->links.link[i].conf = links.link[i].conf;
+		}
+		cow_links_free(&links);
+		return;
+	}
+	round_pause(instant);
+	cow_links_free(&instant->links);
+	instant->links = links;
+	instant->shape = shape;
+	stores_follow(instant);
+	round_restart(instant);
+}
+
+/* ---- going on ---- */
+
+static void instant_on_later(void *ctx)
+{
+	struct instant *instant = ctx;
+
+	/* A load that is under way calls instant_on_load() at its end. */
+	if (instant->must_follow && !ops_load_group(instant->iod, instant->dgid)) {
+		instant_follow(instant);
+	}
+	round_deliver_own(instant);
+	instant_run(instant);
+}
+
+void instant_run_later(struct instant *instant)
+{
+	if (!instant->later.armed) {
+		loop_timer_set(instant->iod->loop, &instant->later, 0, instant_on_later, instant);
+	}
+}
+
+void instant_run(struct instant *instant)
+{
+	round_advance(instant);
+	for (struct store *store = LIST_FIRST(&instant->stores);
+	     store != NULL && instant_is_running(instant); store = LIST_NEXT(store, link)) {
+		if (cow_sweep(&instant->links, &store->cow, SWEEP_SLOTS)) {
+			instant_run_later(instant);
+		}
+	}
+	waiters_run(instant);
+	if (instant_coordinates(instant)) {
+		coordinator_run(instant);
+	}
+}
+
+bool instant_in_outage(const struct instant *instant)
+{
+	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
+
+	return group != NULL && group->outage_ms != 0 &&
+	       clock_ms() - group->outage_ms < VX_OUTAGE_AFTER_MS;
+}
+
+/* ---- the calls from outside ---- */
+
+void instant_on_load(struct iod_group *group, bool has_links)
+{
+	struct instant *instant = has_links ? instant_get(group) : instant_find(group->iod, group->dgid);
+
+	if (instant != NULL) {
+		instant_follow(instant);
+		instant_run_later(instant);
+	}
+}
+
+void instant_on_removing(struct volume *volume)
+{
+	struct instant *instant = instant_find(volume->group->iod, volume->group->dgid);
+
+	if (instant != NULL && (volume->conf->linked != 0 || volume->conf->store.id != 0)) {
+		instant->must_follow = true;
+		round_pause(instant);
+		instant_run_later(instant);
+	}
+	if (instant != NULL) {
+		waiters_fail(instant, volume);
+	}
+}
+
+void instant_on_resumed(struct volume *volume)
+{
+	struct instant *instant = instant_find(volume->group->iod, volume->group->dgid);
+
+	if (instant != NULL) {
+		instant_run_later(instant);
+	}
+}
+
+void instant_on_detour(struct lane_call *call)
+{
+	const struct volume *volume = call->vio->owner;
+
+	waiter_add(instant_get(volume->group), detour_request(call));
+}
+
+void instants_on_stop(struct iod *iod)
+{
+	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;
+	     instant = LIST_NEXT(instant, link)) {
+		if (instant->is_shared) {
+			round_pause(instant);
+			instant->round.passed = instant->round.tries = 0;
+		}
+	}
+}
+
+void instants_on_view(struct iod *iod)
+{
+	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;
+	     instant = LIST_NEXT(instant, link)) {
+		if (instant->is_shared) {
+			round_restart(instant);
+		}
+	}
+}
+
+static const struct store *store_of_volume(const struct volume *volume)
+{
+	const struct instant *instant = instant_find(volume->group->iod, volume->group->dgid);
+	const struct cow_link *link =
+		instant != NULL ? cow_link_of(&instant->links, volume->conf->rid) : NULL;
+
+	if (link != NULL) {
+		return store_of(link);
+	}
+	return instant != NULL ? store_find(instant, volume->conf->rid, volume->conf->store.id) : NULL;
+}
+
+void instant_check_unwritten(struct volume *volume, struct gather *gather)
+{
+	const struct store *store = store_of_volume(volume);
+
+	if (store == NULL || !instant_is_running(store->instant) || store->cow.table == NULL ||
+	    store->cow.is_written) {
+		gather_add(gather);
+		gather_end(gather, -VX_E_DIFFERS, "an application may have written the snapshot");
+	}
+}
+
+void instant_report(const struct volume *volume, Vx__VolInfo *info)
+{
+	const struct store *store = store_of_volume(volume);
+	const struct cow_table *table = store != NULL ? store->cow.table : NULL;
+
+	if (table != NULL && store->filled != NULL && volume->conf->has_link) {
+		info->filled = MIN(table->used * COW_REGION_BYTES, volume->conf->link.length) / VX_SECTOR;
+	} else if (table != NULL && store->filled == NULL && !volume->conf->has_link) {
+		info->cache_used = MIN(cow_slot_offset(table->used), volume->conf->length) / VX_SECTOR;
+	}
+}

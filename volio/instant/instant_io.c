@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The transfers of copy-on-write. Each has its own buffer, so its owner can abandon it at any time. */
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "volio/instant/context.h"
+
+struct instant_io *instant_io_new(struct instant *instant, const struct store *store, size_t size,
+				  void *ctx)
+{
+	struct instant_io *io = malloc(sizeof(*io) + size);
+
+	if (io == NULL) {
+		log_bug("out of memory");
+	}
+	*io = (struct instant_io){ .instant = instant,
+				   .store = store != NULL ? store->cow.rid : 0,
+				   .ctx = ctx };
+	io->transfer.data = io->data;
+	io->transfer.fail_fast = store != NULL; /* V136: a probe tells an outage from a dead cache. */
+	LIST_INSERT_HEAD(&instant->ios, io, link);
+	return io;
+}
+
+static void io_on_end(struct lane_call *call)
+{
+	struct instant_io *io = (struct instant_io *)call;
+	struct instant *instant = io->instant;
+	bool was_overdue = io->is_overdue;
+
+	io->is_sent = io->is_overdue = false;
+	if (io->done != NULL) {
+		io->done(io, call->result);
+	}
+	if (!io->is_sent) {
+		LIST_REMOVE(io, link);
+		free(io);
+	}
+	if (was_overdue) {
+		round_restart(instant); /* Its store can be used again. */
+	}
+	round_advance(instant);
+}
+
+void instant_io_send(struct instant_io *io, enum io_kind kind, struct cow_place place,
+		     uint64_t length, void (*done)(struct instant_io *io, int error))
+{
+	const struct volume *volume = instant_volume(io->instant, place.volume);
+
+	io->volume = place.volume;
+	io->done = done;
+	io->is_sent = true;
+	io->ticks = 0;
+	io->transfer.kind = kind;
+	io->transfer.offset = place.offset;
+	io->transfer.length = length;
+	io->transfer.call = (struct lane_call){
+		.lane = volume != NULL ? volume->vio->lane : io->instant->iod->lane[0],
+		.vio = volume != NULL ? volume->vio : NULL,
+		.run = transfer_run,
+		.done = io_on_end,
+	};
+	lane_call_send(&io->transfer.call);
+}
+
+/* V54 looks after a mirrored volume. The subvolumes of a layered one may be mirrored. */
+static bool io_has_timed_out(struct instant_io *io)
+{
+	const struct volume *volume = instant_volume(io->instant, io->volume);
+	uint32_t limit = io->instant->iod->io_timeout_s * 1000 / INSTANT_TICK_MS;
+
+	if (io->store == 0 || io->is_overdue || volume == NULL || volume->holds != 0) {
+		return false;
+	}
+	io->instant->troubled_ms = io->ticks > 0 ? clock_ms() : io->instant->troubled_ms;
+	io->ticks = volume->conf->written > 1 ? 1 : io->ticks + 1;
+	return limit != 0 && io->ticks > limit * (volume->conf->layered ? 3 : 1);
+}
+
+void instant_ios_tick(struct instant *instant)
+{
+	for (struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL; io = LIST_NEXT(io, link)) {
+		if (!io_has_timed_out(io)) {
+			continue;
+		}
+		void (*done)(struct instant_io *io, int error) = io->done;
+
+		io->is_overdue = true;
+		if (done != NULL && !io->must_end) {
+			io->done = NULL;
+			done(io, -ETIMEDOUT);
+		}
+	}
+}
+
+bool instant_is_writing(const struct instant *instant)
+{
+	for (const struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
+	     io = LIST_NEXT(io, link)) {
+		if (io->is_sent && !io->is_overdue && io->transfer.kind != IO_READ) {
+			return true;
+		}
+	}
+	return false;
+}

@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * V133: the agreement between the nodes. In one round all of them have the same links and the same
+ * tables, and one of them makes all copies. context.h draws the phases.
+ */
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/bits.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "volio/instant/context.h"
+#include "volio/link/cluster.h"
+
+/* ---- members and messages ---- */
+
+static const Vx__View *round_view(const struct instant *instant)
+{
+	return instant->is_shared ? cluster_view(instant->iod->cluster) : NULL;
+}
+
+static uint32_t members_all(const struct instant *instant)
+{
+	const Vx__View *view = round_view(instant);
+
+	return view != NULL ? bits_lowest((uint32_t)view->n_member) : 1;
+}
+
+static uint32_t member_of(const struct instant *instant, uint32_t nodeid)
+{
+	const Vx__View *view = round_view(instant);
+
+	for (size_t i = 0; view != NULL && i < view->n_member; i++) {
+		if (view->member[i]->nodeid == nodeid) {
+			return 1u << i;
+		}
+	}
+	return view != NULL ? 0 : 1;
+}
+
+static uint32_t own_nodeid(const struct instant *instant)
+{
+	return round_view(instant) != NULL ? round_view(instant)->self : 0;
+}
+
+static void cow_send(struct iod *iod, Vx__Cow *cow)
+{
+	Vx__IodMsg msg = VX__IOD_MSG__INIT;
+
+	msg.body_case = VX__IOD_MSG__BODY_COW;
+	msg.cow = cow;
+	cluster_send(iod->cluster, &msg);
+}
+
+void round_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind)
+{
+	msg->dgid = instant->dgid;
+	msg->kind = kind;
+	msg->round = msg->round ?: instant->round.id;
+	if (instant->is_shared) {
+		cow_send(instant->iod, msg);
+	} else {
+		PROTO_ADD(instant->own, instant->own_count, proto_clone(msg));
+		instant_run_later(instant);
+	}
+}
+
+static Vx__CowTable table_of(const struct store *store)
+{
+	Vx__CowTable table = VX__COW_TABLE__INIT;
+
+	table.rid = store->cow.rid;
+	table.id = store->header.id;
+	table.sequence = store->header.sequence;
+	table.chunks = store->header.chunks;
+	table.is_written = store->header.is_written;
+	return table;
+}
+
+/* ---- the beginning of a round ---- */
+
+void round_pause(struct instant *instant)
+{
+	instant->round.phase = PHASE_PAUSED;
+	coordinator_stop(instant);
+	waiters_on_pause(instant);
+}
+
+void round_restart(struct instant *instant)
+{
+	Vx__Cow msg = VX__COW__INIT;
+
+	round_pause(instant);
+	if (!instant->is_shared || cluster_all_hear(instant->iod->cluster)) {
+		msg.round = (uint64_t)own_nodeid(instant) << 32 | ++instant->iod->instants->rounds;
+		msg.passed = instant->round.passed;
+		msg.tries = instant->round.tries;
+		round_send(instant, &msg, VX__COW_KIND__COW_RESTART);
+	}
+}
+
+static void on_restart(struct instant *instant, const Vx__Cow *msg)
+{
+	round_pause(instant);
+	free(instant->round.overdue);
+	instant->round = (struct round){ .id = msg->round,
+					 .phase = PHASE_DRAINING,
+					 .passed = msg->passed,
+					 .tries = msg->tries,
+					 .self = member_of(instant, own_nodeid(instant)),
+					 .began_ms = clock_ms() };
+}
+
+static bool stores_are_idle(const struct instant *instant)
+{
+	const struct store *store = LIST_FIRST(&instant->stores);
+
+	while (store != NULL && !store->is_busy) {
+		store = LIST_NEXT(store, link);
+	}
+	return store == NULL;
+}
+
+static bool list_has(const uint64_t *list, size_t count, uint64_t rid)
+{
+	while (count > 0 && list[count - 1] != rid) {
+		count--;
+	}
+	return count > 0;
+}
+
+static void send_ready(struct instant *instant)
+{
+	Vx__Cow msg = VX__COW__INIT;
+
+	for (const struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
+	     io = LIST_NEXT(io, link)) {
+		if (io->is_overdue && !list_has(msg.overdue, msg.n_overdue, io->store)) {
+			PROTO_ADD(msg.overdue, msg.n_overdue, io->store);
+		}
+	}
+	msg.shape = instant->shape;
+	msg.reads = instant->read_ms != 0;
+	instant->round.phase = PHASE_READY;
+	round_send(instant, &msg, VX__COW_KIND__COW_READY);
+	free(msg.overdue);
+}
+
+/* The view lists its members by seniority, so the coordinator seldom changes. */
+static uint32_t coordinator_choose(const struct round *round)
+{
+	uint32_t left = round->present;
+
+	for (uint32_t skip = round->passed % (uint32_t)__builtin_popcount(left); skip > 0; skip--) {
+		left &= left - 1;
+	}
+	return left & -left;
+}
+
+/* A node with other links is about to load a change, and then begins the next round. */
+static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+{
+	struct round *round = &instant->round;
+
+	round->ready |= member;
+	round->present |= msg->shape != 0 ? member : 0;
+	round->readers |= msg->shape != 0 && msg->reads ? member : 0;
+	round->shapes_differ |= msg->shape != 0 && msg->shape != instant->shape;
+	for (size_t i = 0; i < msg->n_overdue; i++) {
+		PROTO_ADD(round->overdue, round->overdue_count, msg->overdue[i]);
+	}
+	if (round->ready != members_all(instant) || round->shapes_differ || instant->shape == 0) {
+		return;
+	}
+	round->coordinator = coordinator_choose(round);
+	if (round->coordinator != round->self) {
+		return;
+	}
+	round->phase = PHASE_OPENING;
+	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		store->is_open = false;
+		if (store->is_needed && !list_has(round->overdue, round->overdue_count, store->cow.rid)) {
+			store_open(store);
+		}
+	}
+}
+
+static void send_begin(struct instant *instant)
+{
+	Vx__Cow msg = VX__COW__INIT;
+
+	for (const struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		const Vx__CowTable table = table_of(store);
+
+		if (store->is_open) {
+			PROTO_ADD(msg.table, msg.n_table, proto_clone(&table));
+		}
+	}
+	instant->round.phase = PHASE_READY;
+	round_send(instant, &msg, VX__COW_KIND__COW_BEGIN);
+	for (size_t i = 0; i < msg.n_table; i++) {
+		proto_free(msg.table[i]);
+	}
+	free(msg.table);
+}
+
+static void store_begin(struct store *store, const Vx__Cow *msg)
+{
+	const Vx__CowTable *table = NULL;
+
+	for (size_t i = 0; i < msg->n_table; i++) {
+		table = msg->table[i]->rid == store->cow.rid ? msg->table[i] : table;
+	}
+	if (table == NULL) {
+		store_drop_table(store);
+		return;
+	}
+	store->cow.unstable_count = 0;
+	store->cow.is_written = table->is_written;
+	memset(store->acked, 0, sizeof(store->acked));
+	if (store->cow.table == NULL || store->sequence != table->sequence) {
+		store_load(store, table);
+	}
+}
+
+static void on_begin(struct instant *instant, const Vx__Cow *msg)
+{
+	instant->round.phase = PHASE_LOADING;
+	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		store_begin(store, msg);
+	}
+}
+
+void round_advance(struct instant *instant)
+{
+	Vx__Cow msg = VX__COW__INIT;
+	enum round_phase phase = instant->round.phase;
+
+	if (phase == PHASE_DRAINING && !instant->must_follow && stores_are_idle(instant) &&
+	    !instant_is_writing(instant)) {
+		send_ready(instant);
+	} else if (phase == PHASE_OPENING && stores_are_idle(instant)) {
+		send_begin(instant);
+	} else if (phase == PHASE_LOADING && stores_are_idle(instant)) {
+		instant->round.phase = PHASE_LOADED;
+		round_send(instant, &msg, VX__COW_KIND__COW_LOADED);
+	}
+}
+
+/* ---- changes of a table (V134) ---- */
+
+bool round_admits_read(struct instant *instant)
+{
+	instant->read_ms = clock_ms() ?: 1;
+	if (instant_is_running(instant) && (instant->round.readers & instant->round.self) == 0) {
+		round_restart(instant);
+	}
+	return instant_is_running(instant);
+}
+
+/* The coordinator and this node have a change before they learn of anything else. */
+static void store_stabilize(struct store *store)
+{
+	const struct round *round = &store->instant->round;
+	uint32_t awaited = round->readers & ~round->self & ~round->coordinator;
+	uint64_t stable = store->sequence;
+	size_t kept = 0;
+
+	for (; awaited != 0 && !LIFE_MUTANT(V134_ACK); awaited &= awaited - 1) {
+		stable = MIN(stable, store->acked[__builtin_ctz(awaited)]);
+	}
+	for (size_t i = 0; i < store->cow.unstable_count; i++) {
+		if (store->cow.unstable[i].sequence > stable) {
+			store->cow.unstable[kept++] = store->cow.unstable[i];
+		}
+	}
+	store->cow.unstable_count = kept;
+}
+
+void round_announce(struct store *store)
+{
+	struct instant *instant = store->instant;
+	Vx__CowTable table = table_of(store), *tables = &table;
+	Vx__CowEntry *entry[VX_COW_BATCH_MAX];
+	Vx__Cow msg = VX__COW__INIT;
+
+	for (size_t i = 0; i < store->batch_count; i++) {
+		entry[i] = &store->batch[i];
+	}
+	msg.table = &tables;
+	msg.n_table = 1;
+	msg.entry = entry;
+	msg.n_entry = store->batch_count;
+	if (members_all(instant) != 1) {
+		round_send(instant, &msg, VX__COW_KIND__COW_UPDATE);
+	}
+	store_stabilize(store);
+}
+
+/* An UPDATE also counts between two rounds. A node that misses one reads the table at the next BEGIN. */
+static void on_update(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+{
+	const struct round *round = &instant->round;
+	const Vx__CowTable *table = msg->table[0];
+	struct store *store = store_find(instant, table->rid, table->id);
+	Vx__Cow ack = VX__COW__INIT;
+
+	if (member == member_of(instant, own_nodeid(instant))) {
+		return;
+	}
+	if (store != NULL && store->cow.table != NULL && store->sequence + 1 == table->sequence) {
+		for (size_t i = 0; i < msg->n_entry; i++) {
+			store_apply(store, msg->entry[i], table->sequence);
+		}
+		store->sequence = table->sequence;
+		store->cow.is_written = table->is_written;
+		store_stabilize(store);
+	} else if (store != NULL && !store->is_busy) {
+		store_drop_table(store);
+	}
+	if (msg->round == round->id && (round->readers & round->self) != 0) {
+		ack.table = msg->table;
+		ack.n_table = 1;
+		round_send(instant, &ack, VX__COW_KIND__COW_ACK);
+	}
+}
+
+static void on_ack(struct instant *instant, uint32_t member, const Vx__CowTable *table)
+{
+	struct store *store = store_find(instant, table->rid, table->id);
+
+	if (store != NULL) {
+		store->acked[__builtin_ctz(member)] = table->sequence;
+		store_stabilize(store);
+	}
+}
+
+/* ---- receiving ---- */
+
+static void on_ranges(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+{
+	bool is_want = msg->kind == VX__COW_KIND__COW_WANT;
+
+	instant->is_asking &= !is_want || member != instant->round.self;
+	for (size_t i = 0; i < msg->n_range; i++) {
+		if (!is_want) {
+			waiters_on_answer(instant, msg->range[i], msg->error);
+		} else if (instant_coordinates(instant)) {
+			coordinator_want(instant, msg->range[i]);
+		}
+	}
+}
+
+static void on_message_of_round(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+{
+	struct round *round = &instant->round;
+	bool is_present = (round->present & round->self) != 0;
+
+	if (msg->kind == VX__COW_KIND__COW_READY) {
+		on_ready(instant, member, msg);
+	} else if (msg->kind == VX__COW_KIND__COW_BEGIN && is_present) {
+		on_begin(instant, msg);
+	} else if (msg->kind == VX__COW_KIND__COW_LOADED && is_present) {
+		round->loaded |= member;
+		round->phase = round->loaded == round->present ? PHASE_RUNNING : round->phase;
+	} else if (msg->kind == VX__COW_KIND__COW_ACK && msg->n_table == 1) {
+		on_ack(instant, member, msg->table[0]);
+	} else if (instant_is_running(instant)) {
+		on_ranges(instant, member, msg);
+	}
+}
+
+static void round_receive(struct instant *instant, uint32_t from, const Vx__Cow *msg)
+{
+	uint32_t member = member_of(instant, from);
+
+	if (member == 0) {
+		return;
+	}
+	if (msg->kind == VX__COW_KIND__COW_RESTART) {
+		on_restart(instant, msg);
+	} else if (msg->kind == VX__COW_KIND__COW_UPDATE && msg->n_table == 1) {
+		on_update(instant, member, msg);
+	} else if (msg->round == instant->round.id && instant->round.phase != PHASE_PAUSED) {
+		on_message_of_round(instant, member, msg);
+	}
+	instant_run(instant);
+}
+
+void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg)
+{
+	struct instant *instant = instant_find(iod, msg->dgid);
+	Vx__Cow absent = VX__COW__INIT;
+
+	if (instant != NULL && instant->is_shared) {
+		round_receive(instant, from, msg);
+	} else if (msg->kind == VX__COW_KIND__COW_RESTART) {
+		absent.dgid = msg->dgid;
+		absent.kind = VX__COW_KIND__COW_READY;
+		absent.round = msg->round;
+		cow_send(iod, &absent);
+	}
+}
+
+void round_deliver_own(struct instant *instant)
+{
+	for (size_t i = 0; i < instant->own_count; i++) {
+		Vx__Cow *msg = instant->own[i];
+
+		round_receive(instant, 0, msg);
+		proto_free(msg);
+	}
+	instant->own_count = 0;
+}

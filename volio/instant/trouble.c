@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * V136: what the coordinator does when a copy or a table fails.
+ *
+ *   NONE -> PROBING -+-> RETRYING -> the next node coordinates
+ *                    +-> GIVEN_UP: snapshots become invalid, or writes fail; later the next node tries
+ *
+ * The probe reads the origin, and waits as an application would if all disks are away (V55).
+ */
+#include <errno.h>
+#include <sys/param.h>
+
+#include "base/errors.h"
+#include "base/log.h"
+#include "volio/instant/context.h"
+
+static void trouble_log(const struct instant *instant, uint64_t rid, const char *what, int error)
+{
+	const struct volume *volume = instant_volume(instant, rid);
+
+	if (volume != NULL && instant->round.tries == 0) {
+		log_err("dg=%s vol=%s: old data for an instant snapshot cannot be %s: %s",
+			volume->conf->group, volume->conf->name, what, vx_strerror(error));
+	}
+}
+
+void trouble_on_write(struct store *store, uint64_t volume, int error)
+{
+	const struct cow_links *links = &store->instant->links;
+
+	trouble_log(store->instant, volume, "written", error);
+	store_drop_copies(store);
+	for (size_t i = 0; i < links->count; i++) {
+		links->link[i].has_failed |= store_of(&links->link[i]) == store;
+	}
+}
+
+/* The snapshots that lack a shared slot are the newest ones. */
+void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume, int error)
+{
+	size_t count = 0;
+	struct cow_link **snapshot = cow_links_from(&instant->links, step->link->conf.source, &count);
+
+	trouble_log(instant, volume, "read", error);
+	step->link->has_failed = true;
+	for (size_t i = 0; i < count && step->action == COW_SHARE; i++) {
+		struct cow_step other = cow_step_for_fill(&instant->links, snapshot[i], step->region);
+
+		snapshot[i]->has_failed |=
+			snapshot[i]->store == step->link->store && other.action == COW_SHARE;
+	}
+}
+
+static uint64_t link_origin(const struct cow_link *link)
+{
+	return link->conf.kind == VX__LINK_KIND__LINK_RESTORE ? link->volume : link->conf.source;
+}
+
+static void trouble_pass_on(void *ctx)
+{
+	struct instant *instant = ctx;
+
+	instant->round.passed++;
+	instant->round.tries = instant_in_outage(instant) ? 0 : instant->round.tries + 1;
+	round_restart(instant);
+}
+
+static void probe_send(struct instant *instant, uint64_t offset, uint64_t length);
+
+/* The first block may be the very one that cannot be read, so the last one is tried too. */
+static void probe_on_read(struct instant_io *io, int error)
+{
+	struct instant *instant = io->instant;
+	const struct volume *origin = instant_volume(instant, instant->probed);
+	uint32_t nodes = (uint32_t)__builtin_popcount(instant->round.present);
+	uint32_t tries = error != 0 ? nodes : MAX(nodes, VX_COW_TRIES);
+
+	if (error != 0 && io->transfer.offset == 0 && origin != NULL &&
+	    origin->conf->length > VX_BLOCK) {
+		probe_send(instant, origin->conf->length - VX_BLOCK, VX_BLOCK);
+		return;
+	}
+	bool gives_up = instant->round.tries + 1 >= tries && (error != 0 || !instant_in_outage(instant));
+
+	instant->probe = NULL;
+	instant->troubled_ms = clock_ms();
+	instant->origin_answers = error == 0;
+	instant->trouble = gives_up ? TROUBLE_GIVEN_UP : TROUBLE_RETRYING;
+	loop_timer_set(instant->iod->loop, &instant->retry, gives_up ? VX_COW_REST_MS : VX_COW_RETRY_MS,
+		       trouble_pass_on, instant);
+	instant_run(instant);
+}
+
+static void probe_send(struct instant *instant, uint64_t offset, uint64_t length)
+{
+	instant->probe = instant_io_new(instant, NULL, VX_BLOCK, instant);
+	instant_io_send(instant->probe, IO_READ, (struct cow_place){ instant->probed, offset }, length,
+			probe_on_read);
+}
+
+/* One report covers the failed links of the origin in that store. */
+static void report_failed(struct instant *instant, const struct cow_link *link)
+{
+	struct instant_need about = { link->conf.id, link->conf.id, link->conf.source };
+	size_t count = 0;
+	struct cow_link **snapshot = cow_links_from(&instant->links, about.source, &count);
+
+	for (size_t i = 0; i < count; i++) {
+		if (snapshot[i]->store == link->store &&
+		    (snapshot[i]->has_failed || link->store->table == NULL)) {
+			about.first = MIN(about.first, snapshot[i]->conf.id);
+			about.last = MAX(about.last, snapshot[i]->conf.id);
+		}
+	}
+	coordinator_report(store_of(link), VX__INSTANT_NEED__INSTANT_FAILED, about);
+}
+
+int trouble_on_step(struct instant *instant, const struct cow_link *link, uint64_t volume)
+{
+	if (instant->trouble == TROUBLE_NONE) {
+		instant->trouble = TROUBLE_PROBING;
+		instant->probed = link_origin(link);
+		probe_send(instant, 0, VX_SECTOR);
+	}
+	if (instant->trouble != TROUBLE_GIVEN_UP || instant->probed != link_origin(link)) {
+		return -EAGAIN;
+	}
+	/* Only a snapshot is given up, and only for a write to its origin that can succeed. */
+	if (!instant->origin_answers || link->volume == volume ||
+	    link->conf.kind == VX__LINK_KIND__LINK_RESTORE) {
+		return -EIO;
+	}
+	report_failed(instant, link);
+	return -EAGAIN;
+}
+
+void trouble_end(struct instant *instant)
+{
+	if (instant->probe != NULL) {
+		instant->probe->done = NULL;
+		instant->probe = NULL;
+	}
+	for (size_t i = 0; i < instant->links.count; i++) {
+		instant->links.link[i].has_failed = false;
+	}
+	instant->trouble = TROUBLE_NONE;
+	loop_timer_cancel(&instant->retry);
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxcache: the caches of space-optimized snapshots. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/metadata/instant.h"
+
+#define SECTORS_PER_MIB 2048
+
+static const struct tool_option vxcache_options[] = {
+	OPTION_ROW_GROUP, OPTION_ROW_DRY_RUN('n'),  OPTION_ROW_FORCE,
+	OPTION_ROW_JSON,  OPTION_ROW_PROGRESS('v'), OPTION_ROW_END,
+};
+
+static const struct tool_example vxcache_examples[] = {
+	{ "make a cache of a volume", "vxcache -g data make cache1 cachevolname=cachevol" },
+	{ "let it take snapshots", "vxcache -g data start cache1" },
+	{ "let it grow by itself up to 20 GiB", "vxcache -g data set maxautogrow=20g cache1" },
+	{ "how full the caches are", "vxcache -g data stat" },
+	EXAMPLE_ROW_END,
+};
+
+const struct tool vxcache_tool = {
+	.name = "vxcache",
+	.purpose = "manage the caches of space-optimized snapshots",
+	.option = vxcache_options,
+	.example = vxcache_examples,
+	.see_also = "vxsnap(8), vxmake(8), vxintro(8)",
+};
+
+static uint64_t cache_used(const Vx__GroupInfo *group, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < group->n_vol; i++) {
+		if (strcmp(group->vol[i]->name, vol->name) == 0) {
+			return group->vol[i]->cache_used;
+		}
+	}
+	return 0;
+}
+
+static size_t cache_count_snapshots(const Vx__Config *config, const Vx__Vol *vol)
+{
+	size_t count = 0;
+
+	for (const Vx__Vol *user = NULL; (user = link_next_user(config, vol, user)) != NULL;) {
+		count++;
+	}
+	return count;
+}
+
+static void cache_add_json(struct json_object *list, const Vx__GroupInfo *group, const Vx__Vol *vol)
+{
+	struct json_object *entry = json_entry(list);
+	const Vx__Store *store = vol->store;
+
+	json_add_text(entry, "name", store->cache);
+	json_add_text(entry, "volume", vol->name);
+	json_add_bool(entry, "started", !store->is_stopped && vol->kstate == VX__KSTATE__KS_ENABLED);
+	json_add_number(entry, "length_sectors", vol->len);
+	json_add_number(entry, "used_sectors", cache_used(group, vol));
+	json_add_number(entry, "snapshots", cache_count_snapshots(group->config, vol));
+	json_add_bool(entry, "autogrow", store->autogrow);
+	json_add_number(entry, "autogrowby_sectors", store->grow_len ?: vol->len / 5);
+	json_add_number(entry, "maxautogrow_sectors", store->max_len);
+	json_add_number(entry, "highwatermark", store->highwater);
+}
+
+/* The first five columns are those of VxVM. */
+static void cache_add_row(struct table *table, const Vx__GroupInfo *group, const Vx__Vol *vol)
+{
+	const uint64_t used = cache_used(group, vol);
+	const bool grows = vol->store->autogrow && vol->store->max_len > vol->len;
+
+	table_cell(table, "%s", vol->store->cache);
+	table_cell(table, "%.1f", (double)vol->len / SECTORS_PER_MIB);
+	table_cell(table, "%.1f (%u)", (double)used / SECTORS_PER_MIB,
+		   (unsigned int)(used * 100 / vol->len));
+	table_cell(table, "%.1f (%u)", (double)(vol->len - used) / SECTORS_PER_MIB,
+		   100 - (unsigned int)(used * 100 / vol->len));
+	table_cell(table, "%zu", cache_count_snapshots(group->config, vol));
+	table_cell(table, "%.1f", (double)(grows ? vol->store->max_len : vol->len) / SECTORS_PER_MIB);
+	table_end_row(table);
+}
+
+static bool cache_is_wanted(const Vx__Request *request, const Vx__Vol *vol)
+{
+	bool is_wanted = volume_is_cache(vol) && request->n_operand == 0;
+
+	for (size_t i = 0; volume_is_cache(vol) && i < request->n_operand; i++) {
+		is_wanted |= strcmp(request->operand[i], vol->store->cache) == 0;
+	}
+	return is_wanted;
+}
+
+static void caches_print(const Vx__GroupInfo *group, const Vx__Request *request,
+			 struct json_object *root, FILE *out)
+{
+	static const struct table_column column[] = {
+		{ 16, false }, { 10, true }, { 14, true }, { 14, true }, { 5, true }, { 10, true },
+	};
+	struct json_object *list = root != NULL ? json_list(root, "caches") : NULL;
+	struct table *table = root == NULL ? table_new(column, VX_COUNT_OF(column)) : NULL;
+
+	if (table != NULL) {
+		table_words(table, "CACHE TOTAL(MiB) USED(MiB)(%) AVAIL(MiB)(%) SDCNT LIMIT(MiB)");
+	}
+	for (size_t i = 0; i < group->config->n_vol; i++) {
+		const Vx__Vol *vol = group->config->vol[i];
+
+		if (cache_is_wanted(request, vol) && table != NULL) {
+			cache_add_row(table, group, vol);
+		} else if (cache_is_wanted(request, vol)) {
+			cache_add_json(list, group, vol);
+		}
+	}
+	if (table != NULL) {
+		table_print(table, out);
+	}
+}
+
+static void snapshots_print(const Vx__Config *config, const Vx__Vol *cache, struct json_object *root,
+			    FILE *out)
+{
+	struct json_object *list = root != NULL ? json_list(root, "snapshots") : NULL;
+
+	for (const Vx__Vol *user = NULL; (user = link_next_user(config, cache, user)) != NULL;) {
+		if (list != NULL) {
+			json_add_text(json_entry(list), "name", user->name);
+		} else {
+			fprintf(out, "%s\n", user->name);
+		}
+	}
+}
+
+static int caches_list(const struct tool_io *io, const struct command *command,
+		       const Vx__GroupInfo *group)
+{
+	const Vx__Request *request = command_request(command);
+	const char *name = group->config->dg->name;
+
+	for (size_t i = 0; i < request->n_operand; i++) {
+		if (config_cache(group->config, request->operand[i]) == NULL) {
+			return complain(io->err, request->tool, MSG_CACHE_UNKNOWN, request->operand[i],
+					name, name);
+		}
+	}
+	struct json_object *root = command_has(command, "json") ? json_object_new_object() : NULL;
+
+	if (command_verb(command)->id == VERB_vxcache_stat) {
+		caches_print(group, request, root, io->out);
+	} else {
+		snapshots_print(group->config, config_cache(group->config, request->operand[0]), root,
+				io->out);
+	}
+	if (root != NULL) {
+		json_print(root, io->out);
+	}
+	return 0;
+}
+
+static int cache_run(const struct tool_io *io, const struct command *command)
+{
+	const Vx__Request *request = command_request(command);
+	Vx__Reply *reply = NULL;
+
+	if (command_verb(command)->changes) {
+		return operation_command(io, command);
+	}
+	int exit_code = copy_wait_query(io, request, &reply);
+
+	if (exit_code == 0) {
+		exit_code = reply->n_group > 0
+				    ? caches_list(io, command, reply->group[0])
+				    : complain(io->err, request->tool, MSG_GROUP_UNKNOWN, request->group);
+		proto_free(reply);
+	}
+	return exit_code;
+}
+
+int vxcache_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxcache_tool, argc, argv, cache_run);
+}

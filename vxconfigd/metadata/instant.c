@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the records say about instant snapshots, their links and their stores. */
+#include "vxconfigd/metadata/instant.h"
+
+#include <string.h>
+
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot.h"
+
+Vx__Vol *volume_whole(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return config_vol_rid(config, vol->upper_rid ?: vol->rid);
+}
+
+Vx__Vol *config_cache(const Vx__Config *config, const char *name)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (volume_is_cache(config->vol[i]) && strcmp(config->vol[i]->store->cache, name) == 0) {
+			return config->vol[i];
+		}
+	}
+	return NULL;
+}
+
+bool volume_is_restoring(const Vx__Vol *vol)
+{
+	return vol != NULL && vol->link != NULL && vol->link->kind == VX__LINK_KIND__LINK_RESTORE;
+}
+
+bool snapshot_is_instant(const Vx__Vol *vol)
+{
+	return vol->is_instant || volume_is_cached(vol);
+}
+
+bool restore_is_instant(const Vx__Vol *origin, const Vx__Vol *snapshot)
+{
+	return snapshot_is_instant(snapshot) || origin->linked != 0 || snapshot->linked != 0;
+}
+
+bool link_is_retained(const Vx__Config *config, const Vx__Vol *vol)
+{
+	if (vol->link == NULL) {
+		return false;
+	}
+	const Vx__Vol *origin = config_vol_rid(config, vol->link->source_rid);
+
+	return link_is_valid(config, vol->link) ||
+	       (volume_is_restoring(origin) && origin->link->source_rid == vol->rid &&
+		link_is_valid(config, origin->link));
+}
+
+Vx__Vol *link_next_user(const Vx__Config *config, const Vx__Vol *used, const Vx__Vol *after)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Link *link = config->vol[i]->link;
+
+		if (link != NULL && (after == NULL || config->vol[i]->rid > after->rid) &&
+		    (link->source_rid == used->rid || link->store_rid == used->rid)) {
+			return config->vol[i];
+		}
+	}
+	return NULL;
+}
+
+bool link_is_made_from(const Vx__Config *before, const Vx__Config *after, uint64_t source_rid)
+{
+	for (size_t i = 0; i < after->n_vol; i++) {
+		const Vx__Link *link = after->vol[i]->link;
+
+		if (link != NULL && link->id >= before->next_rid && link->source_rid == source_rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+const char *link_fault_text(const Vx__Link *link)
+{
+	static const char *const text[] = {
+		[VX__LINK_FAULT__LINK_VALID] = "its disk group was imported by force, or by an older release",
+		[VX__LINK_FAULT__LINK_OVERFLOWED] = "its cache was full",
+		[VX__LINK_FAULT__LINK_FAILED] = "old data of its origin could not be copied",
+		[VX__LINK_FAULT__LINK_LOST] = "a volume whose data it showed is gone or has other data",
+	};
+
+	return text[link->fault];
+}
+
+const char *link_remedy_text(const Vx__Link *link)
+{
+	return link->kind == VX__LINK_KIND__LINK_RESTORE
+		       ? "restore it again, or keep what its plexes hold with vxsnap -f dis"
+		       : "refresh or remove it";
+}
+
+/* A restore reads through the link of its source, and is lost with it. */
+static void link_lose(Vx__Config *config, const Vx__Vol *vol)
+{
+	Vx__Vol *origin = config_vol_rid(config, vol->link->source_rid);
+
+	vol->link->fault = VX__LINK_FAULT__LINK_LOST;
+	if (volume_is_restoring(origin) && origin->link->source_rid == vol->rid) {
+		origin->link->fault = VX__LINK_FAULT__LINK_LOST;
+	}
+}
+
+static void users_lose(Vx__Config *config, const Vx__Vol *used)
+{
+	for (const Vx__Vol *user = NULL; (user = link_next_user(config, used, user)) != NULL;) {
+		link_lose(config, user);
+	}
+}
+
+void instant_lose(Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *whole = volume_whole(config, vol);
+
+	if (whole != NULL && (whole->linked != 0 || whole->store != NULL)) {
+		users_lose(config, whole);
+	}
+	if (whole != NULL && whole->link != NULL) {
+		link_lose(config, whole);
+	}
+}
+
+/* The snapshots of an origin outlast its restore through a link. */
+static void volume_follow(const Vx__Vol *old, Vx__Config *after)
+{
+	const Vx__Vol *vol = config_vol_rid(after, old->rid);
+	bool has_new_link = vol != NULL && vol->link != NULL && vol->link->id == vol->restored;
+
+	if (vol == NULL ||
+	    (vol->restored != old->restored && has_new_link && !volume_is_restoring(vol))) {
+		users_lose(after, old);
+	} else if ((vol->restored != old->restored && !has_new_link) ||
+		   (vol->zeroing != 0 && old->zeroing == 0)) {
+		instant_lose(after, vol);
+	}
+}
+
+void instant_follow(const Vx__Config *before, Vx__Config *after)
+{
+	bool has_any = false;
+
+	for (size_t i = 0; i < before->n_vol; i++) {
+		const Vx__Vol *old = before->vol[i];
+
+		if (old->upper_rid == 0 && (old->linked != 0 || old->store != NULL)) {
+			has_any = true;
+			volume_follow(old, after);
+		}
+	}
+	for (size_t i = 0; has_any && i < after->n_plex; i++) {
+		Vx__Plex *plex = after->plex[i];
+		const Vx__Plex *old = config_plex_rid(before, plex->rid);
+		const Vx__Vol *vol = config_vol_rid(after, plex->vol_rid);
+		const Vx__Vol *left = old != NULL && plex->vol_rid == 0 && !plex->is_log
+					      ? config_vol_rid(before, old->vol_rid)
+					      : NULL;
+
+		if (vol != NULL && plex_was_chosen(before, vol, plex)) {
+			instant_lose(after, vol);
+		}
+		plex->mixture |= left != NULL && volume_whole(before, left)->link != NULL; /* V92 */
+	}
+}

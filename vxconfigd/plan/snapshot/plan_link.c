@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Links as records: how they begin and end, and what no plan may do to them. */
+#include "vxconfigd/plan/snapshot/plan_link.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/errors.h"
+#include "base/mutant.h"
+#include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/plan/volume/plan_volume.h"
+
+#define MAP_MIRRORS_MAX 3
+
+/* ---- the beginning and the end ---- */
+
+/* V139: a subvolume changes with its layered volume, so that neither resumes before the other. */
+static void volume_mark(struct plan_work *work, const Vx__Vol *whole, uint64_t linked)
+{
+	for (size_t i = 0; i < work->after->n_vol; i++) {
+		Vx__Vol *vol = work->after->vol[i];
+
+		if (vol == whole || vol->upper_rid == whole->rid) {
+			vol->linked = linked;
+			plan_quiesce(work, vol->rid);
+		}
+	}
+}
+
+void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, const Vx__Vol *source)
+{
+	proto_free(vol->link);
+	vol->link = PROTO_NEW(vx__link, Vx__Link);
+	vol->link->id = maps_trusted_id(work->after);
+	vol->link->kind = kind;
+	vol->link->source_rid = source->rid;
+	vol->link->len = source->len;
+	for (size_t i = 0; i < work->after->n_vol; i++) {
+		Vx__Vol *part = work->after->vol[i];
+
+		if (part == vol || part->upper_rid == vol->rid) {
+			part->restored = vol->link->id; /* V86: it must be closed on all nodes. */
+		}
+	}
+	volume_mark(work, vol, vol->link->id);
+	volume_mark(work, source, vol->link->id);
+}
+
+/* A new mark refuses the copies to the volume that are still on their way. */
+void plan_link_remove(struct plan_work *work, Vx__Vol *vol)
+{
+	proto_free(vol->link);
+	vol->link = NULL;
+	volume_mark(work, vol, work->after->next_rid++);
+}
+
+void plan_store_format(struct plan_work *work, Vx__Vol *vol)
+{
+	uint64_t random = 0;
+
+	memcpy(&random, work->env->random, sizeof(random));
+	vol->store = vol->store ?: PROTO_NEW(vx__store, Vx__Store);
+	vol->store->id = (random + work->after->next_rid++) ?: 1;
+	vol->store->is_formatted = false;
+}
+
+static void layout_add_disk(struct layout *layout, uint64_t dm_rid)
+{
+	size_t at = 0;
+
+	while (at < layout->disk_count && layout->disk[at] != dm_rid) {
+		at++;
+	}
+	layout->disk[at] = dm_rid;
+	layout->disk_count = MAX(layout->disk_count, at + 1);
+}
+
+/* Lists the disks of the volume's accessible, up-to-date plexes. Returns how many these are. */
+static unsigned int volume_list_disks(const struct plan_work *work, const Vx__Vol *whole,
+				      struct layout *layout)
+{
+	const Vx__Config *config = work->after;
+	const Vx__Vol *counted = config_subvolume(config, whole, 0) ?: whole;
+	unsigned int mirrors = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+
+		if (vol == NULL || volume_whole(config, vol) != whole || !plex_is_complete(vol, plex) ||
+		    plex->snapshot || plan_disk_missed(work, plex) != NULL) {
+			continue;
+		}
+		mirrors += vol == counted;
+		for (size_t k = 0; k < config->n_sd; k++) {
+			if (config->sd[k]->plex_rid == plex->rid) {
+				layout_add_disk(layout, config->sd[k]->dm_rid);
+			}
+		}
+	}
+	return MAX(1, MIN(mirrors, MAP_MIRRORS_MAX));
+}
+
+/* The volume is of no use without its map, so that has as many mirrors, on its disks if possible. */
+int plan_link_add_map(struct plan_work *work, Vx__Vol *vol)
+{
+	struct layout layout = { .columns = 1, .usetype = "gen", .comment = "" };
+	const uint64_t len = cow_map_len(vol->link->len);
+	char name[VX_NAME_MAX + 1], base[VX_NAME_MAX + 1], reason[VX_REASON_MAX];
+	struct allocation *allocation = NULL;
+
+	layout.mirrors = volume_list_disks(work, vol, &layout);
+	layout.across = vol->mirror_across;
+	int error = plan_layout_place(work->after, &layout, len, &allocation, reason);
+
+	if (error != 0) {
+		error = plan_layout_named_disks(work, vol, NULL, &layout);
+		if (error != 0) {
+			return error;
+		}
+		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
+	}
+	while (error != 0 && layout.mirrors > 1) { /* A restore may be urgent. */
+		layout.mirrors--;
+		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
+		if (error == 0) {
+			plan_warn(work, "until volume %s is filled, it depends on a map with only %u mirror%s",
+				  vol->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
+		}
+	}
+	if (error != 0) {
+		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len, reason);
+	}
+	snprintf(base, sizeof(base), "%.23s_map", vol->name);
+	plan_next_name(work->after, base, name);
+	error = plan_volume_add_placed(work, name, len, &layout, allocation);
+	allocation_free(allocation);
+	if (error == 0) {
+		plan_store_format(work, config_vol(work->after, name));
+		vol->link->store_rid = config_vol(work->after, name)->rid;
+	}
+	return error;
+}
+
+/* ---- refusals ---- */
+
+int plan_check_valid(struct plan_work *work, const Vx__Vol *vol)
+{
+	if (vol->link == NULL || link_is_valid(work->after, vol->link)) {
+		return 0;
+	}
+	return plan_say(work, INSTANT_INVALID, vol->name, link_fault_text(vol->link),
+			link_remedy_text(vol->link));
+}
+
+int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol)
+{
+	if (volume_is_cached(vol)) {
+		return plan_say(work, INSTANT_CACHED, vol->name,
+				"has no plexes, no length and no snapshots of its own");
+	}
+	if (vol->link == NULL) {
+		return 0;
+	}
+	return plan_check_valid(work, vol)
+		       ?: plan_say(work, INSTANT_FILLING, vol->name, plan_group_name(work), vol->name);
+}
+
+static int refuse_needed(struct plan_work *work, const Vx__Vol *used, const Vx__Vol *user,
+			 const char *otherwise)
+{
+	char advice[VX_REASON_MAX];
+
+	snprintf(advice, sizeof(advice),
+		 volume_is_cached(user) ? "remove that snapshot first (vxassist -g %s remove volume %s)%s"
+					: "wait until that is filled (vxsnap -g %s syncwait %s)%s",
+		 plan_group_name(work), user->name, otherwise);
+	return plan_say(work, INSTANT_NEEDED, used->name, user->name, advice);
+}
+
+/* Scripts give -f to every removal and shrink, so it does not help here. */
+static int link_check_used(struct plan_work *work, const Vx__Vol *user, uint64_t rid)
+{
+	const Vx__Vol *old = config_vol_rid(work->before, rid), *vol = config_vol_rid(work->after, rid);
+	bool is_store = rid == user->link->store_rid;
+
+	if (old == NULL || LIFE_MUTANT(V138_GUARD)) {
+		return 0;
+	}
+	bool is_replaced = vol != NULL && vol->restored != old->restored &&
+			   !(volume_is_restoring(vol) && vol->link->id == vol->restored);
+
+	return vol == NULL || is_replaced || vol->len < (is_store ? old->len : user->link->len)
+		       ? refuse_needed(work, old, user, "")
+		       : 0;
+}
+
+/* Returns true if the plan copies the volume's plexes to something that is to stand alone. */
+static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+		const Vx__Vol *part = config_vol_rid(work->after, plex->vol_rid);
+
+		if (part != NULL && volume_whole(work->after, part) == vol &&
+		    (plex->leaves || volume_is_cached(vol))) {
+			return true;
+		}
+	}
+	return snapshot_is_taken(work->before, work->after, vol->rid);
+}
+
+static int link_check(struct plan_work *work, const Vx__Vol *vol)
+{
+	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
+	const Vx__Vol *store = config_vol_rid(work->after, vol->link->store_rid);
+	bool is_new = vol->link->id >= work->before->next_rid;
+
+	if ((!is_new && old != NULL && old->len != vol->len) || volume_is_copied(work, vol)) {
+		return plan_check_unlinked(work, vol);
+	}
+	if (is_new && volume_is_cached(vol) && store->sector_bytes > MAX(vol->sector_bytes, VX_SECTOR)) {
+		return plan_say(work, INSTANT_UNFIT, store->name, "the cache of this snapshot",
+				"its sectors are larger than those of the origin");
+	}
+	if (!link_is_retained(work->after, vol)) {
+		return 0;
+	}
+	return link_check_used(work, vol, vol->link->source_rid)
+		       ?: link_check_used(work, vol, vol->link->store_rid);
+}
+
+/* ---- after each planner ---- */
+
+/* The first write to an origin that starts without its cache would lose the snapshots. */
+static int link_start_needed(struct plan_work *work, const Vx__Vol *vol, uint64_t rid)
+{
+	Vx__Vol *needed = config_vol_rid(work->after, rid);
+	const uint64_t end[] = { vol->rid, vol->link->source_rid };
+	bool starts = false;
+
+	for (size_t i = 0; i < VX_COUNT_OF(end); i++) {
+		const Vx__Vol *old = config_vol_rid(work->before, end[i]);
+		const Vx__Vol *now = config_vol_rid(work->after, end[i]);
+
+		starts |= old != NULL && now != NULL && now->kstate > old->kstate;
+	}
+	return starts && needed != NULL && needed->kstate != VX__KSTATE__KS_ENABLED &&
+			       volume_is_startable(work->after, needed)
+		       ? plan_start_one(work, needed)
+		       : 0;
+}
+
+/* A write to the source fills a full-sized snapshot, and a restore reads its source. */
+static int link_start(struct plan_work *work, const Vx__Vol *vol)
+{
+	const Vx__Link *link = vol->link;
+	int error = link_start_needed(work, vol, link->store_rid);
+
+	if (error != 0 || volume_is_cached(vol)) {
+		return error;
+	}
+	return link_start_needed(work, vol, volume_is_restoring(vol) ? link->source_rid : vol->rid);
+}
+
+static void volumes_release(struct plan_work *work)
+{
+	Vx__Config *config = work->after;
+	struct record_list volumes = record_list(config, RECORD_VOL);
+	bool *is_used = record_alloc(config->n_vol + 1, sizeof(*is_used));
+	uint64_t *idle = NULL;
+	size_t idle_count = 0;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->link != NULL) {
+			is_used[i] = true;
+			is_used[record_list_find(volumes, config->vol[i]->link->source_rid)] = true;
+			is_used[record_list_find(volumes, config->vol[i]->link->store_rid)] = true;
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		if (is_used[vol->upper_rid != 0 ? record_list_find(volumes, vol->upper_rid) : i]) {
+			continue;
+		}
+		vol->linked = 0;
+		if (vol->store != NULL && (!volume_is_cache(vol) || vol->store->is_implicit)) {
+			PROTO_ADD(idle, idle_count, vol->rid);
+		}
+	}
+	for (size_t i = 0; i < idle_count; i++) {
+		plan_quiesce(work, idle[i]);
+		config_vol_remove(config, idle[i]);
+	}
+	free(idle);
+	free(is_used);
+}
+
+int plan_links_finish(struct plan_work *work)
+{
+	bool has_any = false;
+	int error = 0;
+
+	for (size_t i = 0; error == 0 && i < work->after->n_vol; i++) {
+		const Vx__Vol *vol = work->after->vol[i];
+
+		has_any |= vol->linked != 0 || vol->store != NULL;
+		if (vol->link != NULL) {
+			error = link_check(work, vol);
+		}
+		if (error == 0 && link_is_retained(work->after, vol)) {
+			error = link_start(work, vol);
+		}
+	}
+	if (error == 0 && has_any) {
+		volumes_release(work);
+	}
+	return error;
+}
+
+/* ---- the guard ---- */
+
+static bool volume_is_started(const Vx__Config *config, uint64_t rid)
+{
+	const Vx__Vol *vol = config_vol_rid(config, rid);
+
+	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
+}
+
+/* Returns what the link needs for I/O to its origin, if the plan stops that under the origin. */
+static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__Vol *vol)
+{
+	const Vx__Link *link = vol->link;
+	bool restores = volume_is_restoring(vol);
+	const uint64_t need[] = { link->store_rid, restores		    ? link->source_rid
+						   : volume_is_cached(vol) ? 0
+									   : vol->rid };
+
+	for (size_t i = 0; i < VX_COUNT_OF(need); i++) {
+		if (volume_is_started(work->before, need[i]) && !volume_is_started(work->after, need[i]) &&
+		    volume_is_started(work->after, restores ? vol->rid : link->source_rid)) {
+			return config_vol_rid(work->before, need[i]);
+		}
+	}
+	return NULL;
+}
+
+int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_forced)
+{
+	for (size_t i = 0; i < before->n_vol && !LIFE_MUTANT(V138_GUARD); i++) {
+		const Vx__Vol *old = before->vol[i];
+		const Vx__Vol *vol = link_is_retained(before, old) ? config_vol_rid(work->after, old->rid)
+								   : NULL;
+
+		if (vol == NULL || vol->link == NULL || vol->link->id != old->link->id) {
+			continue;
+		}
+		const Vx__Vol *stopped = link_stopped_need(work, vol);
+
+		if (stopped == vol) {
+			return plan_check_unlinked(work, vol);
+		}
+		if (stopped != NULL) {
+			return refuse_needed(work, stopped, vol, ", or stop its origin too");
+		}
+		if (vol->link->fault != VX__LINK_FAULT__LINK_LOST || vol->link->source_rid == 0) {
+			continue;
+		}
+		if (!is_forced) {
+			return plan_say(work, INSTANT_LOSES, vol->name);
+		}
+		plan_warn(work, "volume %s is invalid now: data that it showed is gone", vol->name);
+	}
+	return 0;
+}

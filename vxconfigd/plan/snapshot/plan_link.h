@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Planning for the links of instant snapshots (V130), and for their caches and map volumes. */
+#ifndef VX_VXCONFIGD_PLAN_SNAPSHOT_PLAN_LINK_H
+#define VX_VXCONFIGD_PLAN_SNAPSHOT_PLAN_LINK_H
+
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/plan/allocation/plan_layout.h"
+
+/* Unless they return nothing, these functions return 0 or the error of a message. */
+
+/* ---- plan_link.c ---- */
+
+/* Gives the volume a new link of that kind in place of its old one. It gets no store yet. */
+void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, const Vx__Vol *source);
+void plan_link_remove(struct plan_work *work, Vx__Vol *vol);
+/* Makes the map volume of the volume's link. */
+int plan_link_add_map(struct plan_work *work, Vx__Vol *vol);
+/* Makes the volume a store, or empties its table. */
+void plan_store_format(struct plan_work *work, Vx__Vol *vol);
+/* Refuses a volume that has a link, and says what to do about that. */
+int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol);
+int plan_check_valid(struct plan_work *work, const Vx__Vol *vol);
+/*
+ * Call this after a planner. It refuses what no option may do to a link (V138), removes the stores
+ * that no link uses, and keeps Vol.linked.
+ */
+int plan_links_finish(struct plan_work *work);
+/* V138: refuses a plan that loses a link or stops what it needs. Call it after config_follow(). */
+int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_forced);
+
+/* ---- plan_cache.c ---- */
+
+int plan_find_cache(struct plan_work *work, const char *name, Vx__Vol **out_vol);
+/* Makes a cache for one snapshot, with a new volume of that layout. */
+int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, uint64_t len,
+			    const struct layout *layout, Vx__Vol **out_vol);
+
+/* ---- plan_instant.c ---- */
+
+/* The fields of an operand of vxsnap make; NULL: not given. */
+struct tuple {
+	const char *typed;
+	char *source, *newvol, *plex, *nmirror;
+	char *snapvol, *cache, *cachesize, *autogrow, *ncachemirror, *syncing, *alloc;
+};
+
+int plan_instant_make(struct plan_work *work, const struct tuple *tuple);
+int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snapshot);
+/* vxsnap dis of a volume that has a link. */
+int plan_instant_dissociate(struct plan_work *work, Vx__Vol *vol);
+
+#endif
