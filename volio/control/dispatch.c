@@ -176,8 +176,8 @@ static void control_diff(struct iod *iod, uint64_t asker, const Vx__Ipc *request
 		control_on_diff(ask, group == NULL ? -ENOENT : -EINVAL, NULL);
 		return;
 	}
-	extents_query(group, &(struct extent_query){ diff->vol_rid, diff->base_rid, diff->first, diff->count,
-						     control_on_diff, ask });
+	extents_query(group, &(struct extent_query){ diff->vol_rid, diff->base_rid, diff->first,
+						     diff->count, control_on_diff, ask });
 }
 
 /* A volume that is gone has nothing to write. */

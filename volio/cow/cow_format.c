@@ -42,8 +42,8 @@ bool cow_header_decode(const uint8_t *block, uint64_t id, struct cow_header *out
 {
 	struct cursor cursor = cursor_read(block, VX_SECTOR);
 	struct cow_header header = { .id = id };
-	bool is_valid =
-		memcmp(cursor_get_bytes(&cursor, 8), MAGIC, 8) == 0 && cursor_get(&cursor, 2) == MAJOR;
+	bool is_valid = memcmp(cursor_get_bytes(&cursor, 8), MAGIC, 8) == 0 &&
+			cursor_get(&cursor, 2) == MAJOR;
 
 	(void)cursor_get(&cursor, 2);
 	if (!is_valid || cursor_get(&cursor, 4) != crc32c_around(block, VX_SECTOR, CRC_AT) ||

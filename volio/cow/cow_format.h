@@ -45,7 +45,8 @@ struct cow_sectors {
 	uint32_t first, count;
 };
 
-void cow_table_encode(const struct cow_table *table, struct cow_sectors sectors, uint8_t *out_bytes);
+void cow_table_encode(const struct cow_table *table, struct cow_sectors sectors,
+		      uint8_t *out_bytes);
 /* Adds what the sectors hold to the table. Returns false if one of them is damaged. */
 bool cow_table_decode(struct cow_table *table, struct cow_sectors sectors, const uint8_t *bytes);
 

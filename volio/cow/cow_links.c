@@ -99,9 +99,9 @@ static uint32_t any_slot(const struct cow_link *link, uint32_t region)
 {
 	uint32_t slot = private_slot(link, region);
 
-	return slot != COW_NO_SLOT
-		       ? slot
-		       : cow_table_find(link->store->table, link->conf.source, region, link->conf.id);
+	return slot != COW_NO_SLOT ? slot
+				   : cow_table_find(link->store->table, link->conf.source, region,
+						    link->conf.id);
 }
 
 int cow_locate(const struct cow_links *links, struct cow_place shown, uint64_t before_id,

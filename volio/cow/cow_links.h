@@ -31,7 +31,7 @@ struct cow_link {
 };
 
 struct cow_links {
-	struct cow_link *link; /* in the order of their volumes */
+	struct cow_link *link;	     /* in the order of their volumes */
 	struct cow_link **by_source; /* and then the newest first */
 	size_t count;
 };

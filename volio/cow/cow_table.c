@@ -47,7 +47,8 @@ void cow_table_fill(struct cow_table *table, uint32_t first, uint32_t end)
 uint32_t cow_table_next_unfilled(const struct cow_table *table, uint32_t region)
 {
 	while (region < table->regions && bits_get(table->bits, region)) {
-		region = table->bits[region / 64] == UINT64_MAX ? (region / 64 + 1) * 64 : region + 1;
+		region = table->bits[region / 64] == UINT64_MAX ? (region / 64 + 1) * 64
+								: region + 1;
 	}
 	return MIN(region, table->regions);
 }
@@ -186,7 +187,8 @@ bool cow_table_sweep(struct cow_table *table, uint32_t count, cow_needed_fn *is_
 	for (; count > 0 && table->swept < table->slots; count--, table->swept++) {
 		const struct cow_entry *entry = &table->entry[table->swept];
 
-		if (entry_is_hashed(entry) && !is_needed(ctx, entry, generation_before(table, entry))) {
+		if (entry_is_hashed(entry) &&
+		    !is_needed(ctx, entry, generation_before(table, entry))) {
 			cow_table_put(table, table->swept, (struct cow_entry){ 0 });
 		}
 	}

@@ -121,7 +121,8 @@ struct io_request *io_request_get(struct vio *vio)
 
 struct io_request *io_request_for_transfer(struct vio *vio)
 {
-	return SPARE(vio)->state == IO_FREE ? request_hand_out(vio, SPARE(vio)) : io_request_borrow(vio);
+	return SPARE(vio)->state == IO_FREE ? request_hand_out(vio, SPARE(vio))
+					    : io_request_borrow(vio);
 }
 
 struct io_request *io_request_prefetch(struct vio *vio)
@@ -204,7 +205,8 @@ void io_buffer_regain(struct io_request *request, struct io_buffer *buffer)
 static bool reserve_release(struct vio *vio)
 {
 	for (struct io_request *request = vio->request; request <= SPARE(vio); request++) {
-		if (request->state == IO_FREE && request->resident && !request_is_overdue(request)) {
+		if (request->state == IO_FREE && request->resident &&
+		    !request_is_overdue(request)) {
 			if (!pool_release_buffers(vio->lane->pool, request)) {
 				return false;
 			}

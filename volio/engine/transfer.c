@@ -93,7 +93,8 @@ static void transfer_next(struct vio_transfer *transfer)
 		vio = NULL;
 	} else if (vio->column != NULL) {
 		if (transfer->kind != IO_FLUSH) {
-			piece = layout_place(&vio->conf->plex[0].layout, piece.offset, piece.length);
+			piece = layout_place(&vio->conf->plex[0].layout, piece.offset,
+					     piece.length);
 		}
 		vio = vio->column[piece.column];
 	}

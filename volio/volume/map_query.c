@@ -39,9 +39,11 @@ static int query_run(struct map_job *job)
 	for (uint32_t grain = read->visit.first; grain < read->visit.end; grain++) {
 		const struct map_history *history = &read->history[grain - read->visit.first];
 		uint64_t start = grain * maps->grain_bytes;
-		uint32_t first = (uint32_t)((MAX(start, query->offset) - query->offset) / query->unit);
+		uint32_t first =
+			(uint32_t)((MAX(start, query->offset) - query->offset) / query->unit);
 		uint32_t end = (uint32_t)MIN(
-			howmany(start + maps->grain_bytes - query->offset, query->unit), query->count);
+			howmany(start + maps->grain_bytes - query->offset, query->unit),
+			query->count);
 
 		if (history->generation >= query->since) {
 			bits_put_range(read->changed, first, end, true);

@@ -20,7 +20,8 @@ static int cache_grow(const Vx__Config *config, const struct plan_env *env, cons
 		      struct plan **out_plan)
 {
 	const Vx__Store *store = vol->store;
-	uint64_t room = store->autogrow && store->max_len > vol->len ? store->max_len - vol->len : 0;
+	uint64_t room =
+		store->autogrow && store->max_len > vol->len ? store->max_len - vol->len : 0;
 	uint64_t step = MIN(room, MAX(store->grow_len ?: vol->len / 5, GROWTH_MIN_SECTORS));
 	Vx__Request request = request_of_verb(VERB_vxassist_growby);
 	char length[24], *operand[] = { vol->name, length };
@@ -48,7 +49,8 @@ static void links_invalidate(struct plan_work *work, const Vx__Vol *store,
 	for (Vx__Vol *vol = NULL; (vol = link_next_user(work->after, store, vol)) != NULL;) {
 		Vx__Link *link = vol->link;
 		bool is_meant = has_failed ? link->source_rid == event->source_rid &&
-						     event->first <= link->id && link->id <= event->last
+						     event->first <= link->id &&
+						     link->id <= event->last
 					   : link->id == event->last;
 
 		if (is_meant && link_is_valid(work->after, link) && !volume_is_restoring(vol)) {
@@ -63,11 +65,13 @@ static void fill_end(struct plan_work *work, const Vx__Vol *store, const Vx__Iod
 {
 	Vx__Vol *vol = link_next_user(work->after, store, NULL);
 
-	if (vol == NULL || vol->link->id != event->first || !link_is_valid(work->after, vol->link)) {
+	if (vol == NULL || vol->link->id != event->first ||
+	    !link_is_valid(work->after, vol->link)) {
 		return;
 	}
-	if (event->last == 0 && !volume_is_restoring(vol) && vol->kstate == VX__KSTATE__KS_ENABLED &&
-	    snapshot_is_tracked(work->after, vol) && volume_has_maps(work->after, vol)) {
+	if (event->last == 0 && !volume_is_restoring(vol) &&
+	    vol->kstate == VX__KSTATE__KS_ENABLED && snapshot_is_tracked(work->after, vol) &&
+	    volume_has_maps(work->after, vol)) {
 		vol->snapshot_since = maps_next_generation(work->after, vol);
 	}
 	plan_link_remove(work, vol);

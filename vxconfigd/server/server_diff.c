@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One part of vxsnap diff: vxconfigd checks the names, and this node's vxiod knows the answer (V140). */
+/* One part of vxsnap diff: vxconfigd checks the names, and this node's vxiod knows the answer
+ * (V140). */
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -20,8 +21,8 @@ static void diff_on_reply(void *ctx, int error, const char *reason, const Vx__Ip
 
 	if (error == 0 && answer->body_case == VX__IPC__BODY_IOD_DIFF) {
 		reply->diff.len = answer->iod_diff->bits.len;
-		reply->diff.data = memcpy(record_alloc(reply->diff.len, 1), answer->iod_diff->bits.data,
-					  reply->diff.len);
+		reply->diff.data = memcpy(record_alloc(reply->diff.len, 1),
+					  answer->iod_diff->bits.data, reply->diff.len);
 	} else {
 		message_add(reply, request->tool, MSG_INSTANT_DIFF, request->operand[0],
 			    request->operand[1],
@@ -38,7 +39,8 @@ static int snapshot_find(const Vx__Request *request, const Vx__Config *config, s
 	const Vx__Vol *vol = config_vol(config, name);
 
 	if (vol == NULL) {
-		return message_add(reply, request->tool, MSG_VOLUME_UNKNOWN, name, config->dg->name);
+		return message_add(reply, request->tool, MSG_VOLUME_UNKNOWN, name,
+				   config->dg->name);
 	}
 	if (vol->link != NULL && !link_is_valid(config, vol->link)) {
 		return message_add(reply, request->tool, MSG_INSTANT_INVALID, name,
@@ -72,7 +74,8 @@ static int diff_read(const struct ask *ask, Vx__IodDiff *diff, Vx__Reply *reply)
 	if (base == NULL || vol == NULL) {
 		return error;
 	}
-	if (base->snapshot_of != vol->snapshot_of || MAX(base->len, vol->len) > COW_VOLUME_MAX_SECTORS) {
+	if (base->snapshot_of != vol->snapshot_of ||
+	    MAX(base->len, vol->len) > COW_VOLUME_MAX_SECTORS) {
 		return message_add(reply, request->tool, MSG_INSTANT_DIFF, base->name, vol->name,
 				   base->snapshot_of != vol->snapshot_of
 					   ? "they are snapshots of different volumes"

@@ -35,7 +35,8 @@ static const struct tool_example vxmake_examples[] = {
 	{ "a subdisk: disk, offset and length", "vxmake -g data sd d3-01 d3,0,100m" },
 	{ "a plex of subdisks", "vxmake -g data plex vol2-01 sd=d3-01" },
 	{ "a volume of plexes", "vxmake -g data -U fsgen vol vol2 plex=vol2-01" },
-	{ "a cache for space-optimized snapshots", "vxmake -g data cache cache1 cachevolname=cachevol" },
+	{ "a cache for space-optimized snapshots",
+	  "vxmake -g data cache cache1 cachevolname=cachevol" },
 	EXAMPLE_ROW_END,
 };
 

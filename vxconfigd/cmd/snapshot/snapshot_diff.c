@@ -119,8 +119,9 @@ int snapshot_diff(const struct tool_io *io, const struct command *command)
 	} while (exit_code == 0 && first * COW_REGION_BYTES < ranges.end);
 	exit_code = exit_code ?: snapshots_read(io, request, &end_after, &identity_after);
 	if (exit_code == 0 && (end_after != ranges.end || identity_after != identity)) {
-		exit_code = complain(io->err, request->tool, MSG_INSTANT_DIFF, request->operand[0],
-				     request->operand[1], "one of them has just changed; try again");
+		exit_code =
+			complain(io->err, request->tool, MSG_INSTANT_DIFF, request->operand[0],
+				 request->operand[1], "one of them has just changed; try again");
 	}
 	if (exit_code == 0) {
 		ranges_print(&ranges, command, io->out);

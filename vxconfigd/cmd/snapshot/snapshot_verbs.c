@@ -154,8 +154,9 @@ static int snapshot_take(const struct run *run, Vx__Request *request)
 static int verb_take(const struct run *run)
 {
 	if (request_flags(run->typed).no_freeze) {
-		fprintf(run->io->err, "note: -o nofreeze has no effect: a mounted file system is frozen "
-				      "for the moment of the snapshot\n");
+		fprintf(run->io->err,
+			"note: -o nofreeze has no effect: a mounted file system is frozen "
+			"for the moment of the snapshot\n");
 	}
 	return snapshot_take(run, command_request(run->command));
 }
@@ -382,14 +383,16 @@ static Vx__Request *refresh_request(const struct run *run)
 	}
 	for (size_t i = 0; i < run->typed->n_flag; i++) {
 		if (strcmp(run->typed->flag[i], "o:nofreeze") != 0) {
-			PROTO_ADD(request->flag, request->n_flag, proto_string(run->typed->flag[i]));
+			PROTO_ADD(request->flag, request->n_flag,
+				  proto_string(run->typed->flag[i]));
 		}
 	}
 	memcpy(request->txid.data, run->typed->txid.data, request->txid.len);
 	return request;
 }
 
-/* One break-off snapshot without syncing= is complete when the command ends, as in release 0.2.0. */
+/* One break-off snapshot without syncing= is complete when the command ends, as in release 0.2.0.
+ */
 static int verb_refresh(const struct run *run)
 {
 	Vx__Request *request = refresh_request(run);
@@ -514,7 +517,8 @@ static int verb_dissociate(const struct run *run)
 	for (size_t i = 0; reply != NULL && exit_code == 0 && i < run->typed->n_operand; i++) {
 		const Vx__Vol *vol = reply_volume(reply, run->typed->operand[i]);
 
-		if (vol != NULL && vol->link != NULL && vol->link->kind == VX__LINK_KIND__LINK_FULL) {
+		if (vol != NULL && vol->link != NULL &&
+		    vol->link->kind == VX__LINK_KIND__LINK_FULL) {
 			exit_code = snapshot_wait_filled(run->io, run->typed, vol->name);
 		}
 	}

@@ -132,7 +132,8 @@ static int fill_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 	}
 	copy_waiter_erase(waiter);
 	if (vol == NULL || config == NULL) {
-		return complain(wait->err, tool, MSG_VOLUME_UNKNOWN, wait->name, wait->request->group);
+		return complain(wait->err, tool, MSG_VOLUME_UNKNOWN, wait->name,
+				wait->request->group);
 	}
 	if (vol->link == NULL) {
 		return 0;

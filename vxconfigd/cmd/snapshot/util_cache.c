@@ -62,7 +62,8 @@ static void cache_add_json(struct json_object *list, const Vx__GroupInfo *group,
 
 	json_add_text(entry, "name", store->cache);
 	json_add_text(entry, "volume", vol->name);
-	json_add_bool(entry, "started", !store->is_stopped && vol->kstate == VX__KSTATE__KS_ENABLED);
+	json_add_bool(entry, "started",
+		      !store->is_stopped && vol->kstate == VX__KSTATE__KS_ENABLED);
 	json_add_number(entry, "length_sectors", vol->len);
 	json_add_number(entry, "used_sectors", cache_used(group, vol));
 	json_add_number(entry, "snapshots", cache_count_snapshots(group->config, vol));
@@ -85,7 +86,8 @@ static void cache_add_row(struct table *table, const Vx__GroupInfo *group, const
 	table_cell(table, "%.1f (%u)", (double)(vol->len - used) / SECTORS_PER_MIB,
 		   100 - (unsigned int)(used * 100 / vol->len));
 	table_cell(table, "%zu", cache_count_snapshots(group->config, vol));
-	table_cell(table, "%.1f", (double)(grows ? vol->store->max_len : vol->len) / SECTORS_PER_MIB);
+	table_cell(table, "%.1f",
+		   (double)(grows ? vol->store->max_len : vol->len) / SECTORS_PER_MIB);
 	table_end_row(table);
 }
 
@@ -125,8 +127,8 @@ static void caches_print(const Vx__GroupInfo *group, const Vx__Request *request,
 	}
 }
 
-static void snapshots_print(const Vx__Config *config, const Vx__Vol *cache, struct json_object *root,
-			    FILE *out)
+static void snapshots_print(const Vx__Config *config, const Vx__Vol *cache,
+			    struct json_object *root, FILE *out)
 {
 	struct json_object *list = root != NULL ? json_list(root, "snapshots") : NULL;
 
@@ -147,8 +149,8 @@ static int caches_list(const struct tool_io *io, const struct command *command,
 
 	for (size_t i = 0; i < request->n_operand; i++) {
 		if (config_cache(group->config, request->operand[i]) == NULL) {
-			return complain(io->err, request->tool, MSG_CACHE_UNKNOWN, request->operand[i],
-					name, name);
+			return complain(io->err, request->tool, MSG_CACHE_UNKNOWN,
+					request->operand[i], name, name);
 		}
 	}
 	struct json_object *root = command_has(command, "json") ? json_object_new_object() : NULL;
@@ -156,8 +158,8 @@ static int caches_list(const struct tool_io *io, const struct command *command,
 	if (command_verb(command)->id == VERB_vxcache_stat) {
 		caches_print(group, request, root, io->out);
 	} else {
-		snapshots_print(group->config, config_cache(group->config, request->operand[0]), root,
-				io->out);
+		snapshots_print(group->config, config_cache(group->config, request->operand[0]),
+				root, io->out);
 	}
 	if (root != NULL) {
 		json_print(root, io->out);
@@ -176,9 +178,9 @@ static int cache_run(const struct tool_io *io, const struct command *command)
 	int exit_code = copy_wait_query(io, request, &reply);
 
 	if (exit_code == 0) {
-		exit_code = reply->n_group > 0
-				    ? caches_list(io, command, reply->group[0])
-				    : complain(io->err, request->tool, MSG_GROUP_UNKNOWN, request->group);
+		exit_code = reply->n_group > 0 ? caches_list(io, command, reply->group[0])
+					       : complain(io->err, request->tool, MSG_GROUP_UNKNOWN,
+							  request->group);
 		proto_free(reply);
 	}
 	return exit_code;

@@ -164,7 +164,8 @@ static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 	if (!work->flags.recursive && !volume_is_cached(vol)) {
 		return plan_say(work, RECORD_HAS_PARTS, name, "plexes", group, name);
 	}
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force && (vol->store == NULL || !vol->store->is_stopped)) {
+	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force &&
+	    (vol->store == NULL || !vol->store->is_stopped)) {
 		return plan_say(work, VOLUME_STOP_FIRST, name, group, name);
 	}
 	request.operand = operand;
@@ -200,7 +201,8 @@ static int remove_cache(struct plan_work *work, Vx__Vol *vol)
 	const Vx__Vol *user = link_next_user(work->after, vol, NULL);
 
 	if (user != NULL) {
-		return plan_say(work, CACHE_IN_USE, vol->store->cache, user->name, plan_group_name(work), user->name);
+		return plan_say(work, CACHE_IN_USE, vol->store->cache, user->name,
+				plan_group_name(work), user->name);
 	}
 	if (work->flags.recursive) {
 		return remove_volume(work, vol, config_vol_rid(work->before, vol->rid)->name);

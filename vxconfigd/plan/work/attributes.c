@@ -130,7 +130,8 @@ static const char *decode_yes_or_on(const struct type *type, const char *text, u
 #define COPY_COUNT .decode = decode_copy_count, .min = 1, .max = VX_COPIES_MAX
 #define CHOICE(list, hint) .decode = decode_choice, .words = (list), .needed = (hint)
 #define SWITCH CHOICE("off on", "on or off")
-#define YES_OR_ON .decode = decode_yes_or_on, .words = "off on no yes", .needed = "on or yes, off or no"
+#define YES_OR_ON \
+	.decode = decode_yes_or_on, .words = "off on no yes", .needed = "on or yes, off or no"
 #define ALIGNED_SIZE(high, hint) .decode = decode_size, .max = (high), .needed = (hint)
 #define POWER_OF_TWO(low, high, hint) \
 	.decode = decode_power_of_two, .min = (low), .max = (high), .needed = (hint)
