@@ -41,8 +41,8 @@ export function snapshotCondition(index, volume) {
 	if (restore && restore.state === "invalid") {
 		return ["invalid", "critical"];
 	}
-	if (snapshot && snapshot.state === "invalid") {
-		return ["invalid", "warning"];
+	if (snapshot && ["invalid", "unreachable"].includes(snapshot.state)) {
+		return [snapshot.state, "warning"];
 	}
 	return snapshot && snapshot.type === "spaceopt" && volume.state === "started" ? ["snapshot", "ok"] : undefined;
 }
@@ -69,7 +69,7 @@ export function snapshotRows(index, volume) {
  */
 function linkRow(title, source, link) {
 	return html("div", "line", title, source ? button("find", `${link.group}/${source}`, source) : "a removed volume",
-		link.state !== "valid" && note(link.state === "invalid" ? `is invalid: ${link.reason}` : `${link.state}, ${link.percent}%`));
+		link.state !== "valid" && note(link.reason ? `is ${link.state}: ${link.reason}` : `${link.state}, ${link.percent}%`));
 }
 
 /** @param {SnapshotCache} cache */

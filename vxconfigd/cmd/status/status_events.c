@@ -53,6 +53,7 @@ static const struct rule {
 	{ "volume", "started", "volume.started", "info", false, "Volume %s is started.%s" },
 	{ "volume", "stopped", "volume.stopped", "info", false, "Volume %s is stopped.%s" },
 	{ "snapshot", "invalid", "snapshot.invalid", "warning", true, "Snapshot %s is invalid: %s." },
+	{ "snapshot", "unreachable", "snapshot.unreachable", "warning", true, "Snapshot %s cannot be read: %s." },
 	{ "snapshot", "filling", "snapshot.filling", "info", true, "Snapshot %s is being filled.%s" },
 	{ "snapshot", "paused", "snapshot.paused", "info", true, "Snapshot %s is valid, but is not being filled.%s" },
 	{ "snapshot", "valid", "snapshot.ready", "info", true, "Snapshot %s is ready.%s" },

@@ -466,6 +466,11 @@ static void judge_snapshot(struct judge *judge, const struct json_object *snapsh
 			fact_text(snapshot, "reason"));
 		remedy(judge, "vxsnap -g %s refresh %s; or: vxedit -g %s -rf rm %s", group, name,
 		       group, name);
+	} else if (fact_is(snapshot, "state", "unreachable")) {
+		problem(judge, WARNING, "snapshot.unreachable", snapshot,
+			"Snapshot %s/%s cannot be read: %s.", group, name,
+			fact_text(snapshot, "reason"));
+		remedy(judge, "Bring the disks back before the origin is written");
 	}
 }
 

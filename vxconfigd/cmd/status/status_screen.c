@@ -219,7 +219,7 @@ static void cache_cells(struct table *table, const struct json_object *cache)
 
 static bool link_is_well(const struct json_object *item)
 {
-	return !fact_is(item, "state", "invalid");
+	return !fact_is(item, "state", "invalid") && !fact_is(item, "state", "unreachable");
 }
 
 static bool cache_is_well(const struct json_object *cache)

@@ -54,6 +54,35 @@ static void add_link(struct json_object *item, const Vx__Config *config, const V
 				     : 100);
 }
 
+static bool volume_has_failed(const struct json_object *model, const Vx__Config *config, uint64_t rid)
+{
+	const char *name = print_link_volume(config, rid);
+
+	FACT_FOR_EACH (volume, model, "volumes") {
+		if (fact_is(volume, "name", name) && fact_is(volume, "group", config->dg->name)) {
+			return fact_is(volume, "state", "failed");
+		}
+	}
+	return false;
+}
+
+/* A link stays valid until a write to the origin needs it (V136), but it cannot be read meanwhile. */
+static void mark_unreachable(struct json_object *snapshot, const struct json_object *model,
+			     const Vx__Config *config, const Vx__Vol *vol)
+{
+	const char *reason = NULL;
+
+	if (volume_has_failed(model, config, vol->link->store_rid)) {
+		reason = volume_is_cached(vol) ? "its cache has failed" : "its map volume has failed";
+	} else if (volume_has_failed(model, config, vol->link->source_rid)) {
+		reason = "its origin has failed";
+	}
+	if (reason != NULL) {
+		json_add_text(snapshot, "state", "unreachable");
+		json_add_text(snapshot, "reason", reason);
+	}
+}
+
 static void add_snapshot(struct json_object *model, const Vx__Config *config, const Vx__Vol *vol,
 			 const Vx__IodReport *io)
 {
@@ -68,6 +97,9 @@ static void add_snapshot(struct json_object *model, const Vx__Config *config, co
 	json_add_text(snapshot, "cache", print_link_cache(config, vol));
 	json_add_number(snapshot, "time_ms", vol->snapshot_time_s * 1000);
 	add_link(snapshot, config, vol, link, io);
+	if (link != NULL && link_is_valid(config, link)) {
+		mark_unreachable(snapshot, model, config, vol);
+	}
 }
 
 static void add_restore(struct json_object *model, const Vx__Config *config, const Vx__Vol *vol,
