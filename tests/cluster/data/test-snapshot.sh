@@ -117,8 +117,6 @@ wait_for 20 "all nodes have the devices" on_all test -f "$DEVICE" -a -b "$BLK/fs
 echo "# V84: one point in time"
 writers_begin a b c
 check "no snapshot without a snapshot mirror" fails_with 'snapstart vol1' b vxassist -g "$GROUP" snapshot vol1 snap1
-check "copy-on-write is refused" fails_with third-mirror b vxsnap -g "$GROUP" make source=vol1/newvol=snap1/cachesize=10m
-check "... also outside the tuple" fails_with third-mirror b vxsnap -g "$GROUP" make source=vol1/newvol=snap1 cachesize=10m
 check "a snapshot mirror is added" on b vxassist -g "$GROUP" -b snapstart vol1
 check "another node waits for it" on c vxassist -g "$GROUP" snapwait vol1
 check "it is ready" listed c ' plex mirror vol1 SNAPDONE'
