@@ -69,7 +69,7 @@ static const struct {
 	{ "remove volume v alloc=!d1,w", "alloc: unknown attribute" },
 	{ "relayout v layout=stripe", "vxha has no online relayout; add a mirror" },
 	{ "convert v layout=stripe-mirror", "vxha has no conversion" },
-	{ "snapshot v cachesize=1m", "vxha has no space-optimized snapshots" },
+	{ "snapshot v cachesize=1m", "vxha has no space-optimized snapshots in this command" },
 };
 
 START_TEST(spellings_are_translated)

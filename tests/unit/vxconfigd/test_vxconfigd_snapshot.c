@@ -257,8 +257,8 @@ static const struct {
 } tuples[] = {
 	{ "source=v/newvol=snap", 0 },
 	{ "new=snap/plex=v-02,v-04/source=v", 0 },
-	{ "source=v/newvol=snap/cachesize=10m", MSG_SNAP_COPY_ON_WRITE },
-	{ "source=v/snapvol=snap", MSG_SNAP_COPY_ON_WRITE },
+	{ "source=v/newvol=snap/cachesize=10m/plex=v-04", MSG_SNAP_TUPLE },
+	{ "source=v/snapvol=snap", MSG_VOLUME_UNKNOWN },
 	{ "source=v", MSG_SNAP_TUPLE },
 	{ "source=v//newvol=snap", MSG_SNAP_TUPLE },
 	{ "source=v/source=v/newvol=snap", MSG_SNAP_TUPLE },

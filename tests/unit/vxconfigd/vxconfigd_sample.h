@@ -112,6 +112,8 @@ static inline void sample_split(struct sample_words *w, const char *line)
 			     strncmp(word, "minor=", 6) != 0 && strcmp(w->request.verb, "set") != 0;
 		bool tag = strcmp(w->request.tool, "vxassist") == 0 && request_verb(&w->request) != NULL &&
 			   request_verb(&w->request)->has_pairs;
+		bool tuple = strncmp(word, "source=", 7) == 0 && request_verb(&w->request) != NULL &&
+			     request_verb(&w->request)->has_pairs;
 
 		if (strcmp(word, "-g") == 0) {
 			w->request.group = strtok_r(NULL, " ", &save);
@@ -126,7 +128,7 @@ static inline void sample_split(struct sample_words *w, const char *line)
 			w->flag[w->request.n_flag++] = word + 1;
 		} else if (w->request.verb[0] == '\0') {
 			w->request.verb = word;
-		} else if (equals != NULL && !media && !tag) {
+		} else if (equals != NULL && !media && !tag && !tuple) {
 			Vx__Attr *attr = &w->attr[w->request.n_attr];
 
 			vx__attr__init(attr);
@@ -168,6 +170,10 @@ static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Conf
 			       strcmp(now->name, vol->name) != 0;
 		bool quiet = false;
 
+		/* V139: it is at one end of a new link, its own link ends, or it gains or loses a store. */
+		changed = changed || (now->linked != 0 && now->linked != vol->linked) ||
+			  (vol->link != NULL && now->restored != vol->restored) ||
+			  (now->store != NULL) != (vol->store != NULL);
 		for (size_t j = 0; j < before->n_plex; j++) {
 			const Vx__Plex *plex = before->plex[j];
 			const Vx__Plex *same = config_plex_rid(after, plex->rid);
