@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=65 needs=faults
+# test: tier=ci lab=own seconds=115 needs=faults
 #
 # A snapshot, a refresh, a restore, a move or a hot relocation is interrupted at a point of base/fault.h (V81, V82, V84, V86,
 # V95). Afterwards the data is that from before or after it, as the utility has said. An operation that has begun ends without
-# a command, no acknowledged write is lost, and the mirrors are equal.
+# a command, no acknowledged write is lost, and the mirrors are equal. When a copy-on-write is interrupted (V132), the
+# instant snapshot keeps its data.
 #
-#	a, b, c with Pacemaker	d1 d2: the mirrors of vol1; d3: its snapshot; d4: free; d5: its log
+#	a, b, c with Pacemaker	d1 d2: the mirrors of vol1; d3: its snapshot; d4: free, or a mirror of the cache; d5: its log
 #
 #	test-crash-operations.sh		the rows of tests/crash/operations that are marked "check"
 #	test-crash-operations.sh "ROW" ...	these: "move C1_WINDOW power"
@@ -68,15 +69,36 @@ group_make() {
 		vxassist -g $GROUP make $VOLUME 12m layout=mirror,nolog init=zero d1 d2; vxassist -g $GROUP addlog $VOLUME d5"
 }
 
+# The writers' part is filled too, so that a snapshot with a lost copy cannot pass by showing zeroes.
+instant_make() {	# instant_make cached|full
+	on a "$STAMP" write "$DEVICE" --volume "$VOLUME" --node a --count 768 --sequential --writes 768 || return 1
+	TAKEN=$(checksum_of a "$DEVICE" 12)
+	case $1 in
+	cached) on a vxsnap -g "$GROUP" make "source=$VOLUME/newvol=snap/cachesize=16m/ncachemirror=2" alloc=d3,d4 ;;
+	full) on a sh -ec "vxassist -g $GROUP make snap 12m d3; vxsnap -g $GROUP make source=$VOLUME/snapvol=snap/syncing=no" ;;
+	esac
+}
+
+snapshot_is_unchanged() {
+	local node
+	for node in $NODES; do
+		[ "$(checksum_of "$node" "${DEVICE%/*}/snap" 12)" = "$TAKEN" ] || { echo "it differs on $node"; return 1; }
+	done
+}
+
 prepare() {	# prepare OPERATION
 	check "a group with a mirrored volume is made" group_make
 	wait_for 30 "all nodes have its device" device_there
 	OLD=$(fill)
 	case $1 in
 	snapshot | refresh | restore) check "it gets a snapshot mirror" on a vxsnap -g "$GROUP" addmir "$VOLUME" d3 ;;&
+	cached | full) check "it gets an instant snapshot" instant_make "$1" ;;
 	refresh | restore) check "... and a snapshot" on a vxsnap -g "$GROUP" make "source=$VOLUME/newvol=snap" ;;
 	esac
-	NEW=$(fill)
+	case $1 in
+	cached | full) NEW=none ;; # The writers make the first copies.
+	*) NEW=$(fill) ;;
+	esac
 	wait_for 30 "all is at rest" is_at_rest
 }
 
@@ -136,8 +158,37 @@ judge() {	# judge OPERATION
 	esac && { [ "$OUTCOME" = 'done' ] || ! command_has_succeeded; }
 }
 
+# The coordinator of the copies need not be the master, so all nodes are armed.
+row_instant() {	# row_instant cached|full POINT[:N] ACTION
+	local epoch
+	prepare "$1"
+	rm -f "$WORK"/journal.*
+	: >"$WORK/said"
+	wait_for 30 "all nodes have the snapshot" has_snapshot
+	epoch=$(epoch_of a)
+	check "$2 is armed" arm "$2" $NODES
+	load_start
+	wait_for 60 "vxiod comes there" has_stopped $NODES
+	check "$3 on $STOPPED" strike "$3" vxiod
+	wait_for 150 "all nodes are members, with the group and the device" is_back_since "$epoch"
+	wait_for 60 "... and the snapshot" has_snapshot
+	wait_for 60 "all comes to rest without a command" is_at_rest
+	writers_stop $NODES
+	check "the snapshot is unchanged on every node" snapshot_is_unchanged
+	check "every acknowledged write is in the origin" stamps_good a
+	check "its mirrors are equal on the disks" plexes_equal
+	check "b overwrites all of the origin" on b dd if=/dev/urandom of="$DEVICE" bs=1M count=12 iflag=fullblock oflag=direct conv=notrunc
+	check "the snapshot is still unchanged" snapshot_is_unchanged
+	check "the configuration is the same everywhere" same_config
+	check "no daemon has met an impossible state" no_black_box
+	OUTCOME=unchanged
+}
+
 row() {	# row OPERATION POINT[:N] ACTION
 	local daemon armed typist epoch=0
+	case $1 in
+	cached | full) row_instant "$@"; return ;;
+	esac
 	daemon=$(daemon_of "$2") armed=$(master_node) typist=$(slave_nodes | tail -n 1)
 	[ "$daemon" != vxiod ] || armed=$NODES
 
@@ -180,4 +231,4 @@ row() {	# row OPERATION POINT[:N] ACTION
 lab_start 3 --pacemaker --disks 5 --size 64
 setting relocation_delay_s 4 # the shipped delay is ten minutes
 story_need cluster
-rows_run 'snapshot|refresh|restore|move|relocate' "$@"
+rows_run 'snapshot|refresh|restore|move|relocate|cached|full' "$@"
