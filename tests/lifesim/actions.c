@@ -80,9 +80,12 @@ static const struct action written[] = {
 
 	/* instant snapshots */
 	{ "vxsnap make", 5,
-	  "vxsnap make source=%V/newvol=%N/cachesize={256k|512k|1m}{||/ncachemirror=2|/autogrow=no}", 0 },
+	  "vxsnap make "
+	  "source=%V/newvol=%N/cachesize={256k|512k|1m}{||/ncachemirror=2|/autogrow=no}",
+	  0 },
 	{ "vxcache make,vxcache start", 2,
-	  "vxassist make %Nv {512k|2m} " LAYOUT "; vxmake cache %Nc cachevolname=%Nv; vxcache start %Nc; "
+	  "vxassist make %Nv {512k|2m} " LAYOUT
+	  "; vxmake cache %Nc cachevolname=%Nv; vxcache start %Nc; "
 	  "vxsnap make source=%V/newvol=%N/cache=%Nc",
 	  0 },
 	{ "vxsnap make", 6, "vxsnap make source=%V/newvol=%N/cache=%C", 0 },

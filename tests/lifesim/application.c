@@ -102,7 +102,8 @@ static int range_transfer(const struct access *range)
 			    volume->vol->name, range->first, range->count, error);
 	}
 	if (error == -EIO && faults.kinds == 1u << FAULT_outage && faults.pending > 0 &&
-	    volume->present && generation == volume->generation) {
+	    volume->present && generation == volume->generation &&
+	    (volume->vol->link == NULL || link_is_valid(volume->records, volume->vol->link))) {
 		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
 			   volume->vol->name);
 	}
@@ -169,7 +170,8 @@ static struct model_volume *family_any(const struct model_volume *member)
 
 	for (size_t i = 0; i < model.count; i++) {
 		const Vx__Vol *vol = model.volume[i]->vol;
-		unsigned int weight = vol->rid == origin ? 2 : origin == 0 || vol->snapshot_of == origin;
+		unsigned int weight =
+			vol->rid == origin ? 2 : origin == 0 || vol->snapshot_of == origin;
 
 		if (model.volume[i]->present && vol->linked != 0 && weight > 0 &&
 		    world_below(seen += weight) < weight) {
@@ -190,7 +192,9 @@ static int collision_main(void *ctx)
 		access.first += (uint32_t)world_below(around.count);
 		if (access.volume != NULL && access.first < access.volume->blocks) {
 			access.write = world_chance(access.volume->vol->snapshot_of == 0 ? 80 : 15);
-			access.count = access.write ? 1 : MIN(around.count, access.volume->blocks - access.first);
+			access.count = access.write ? 1
+						    : MIN(around.count,
+							  access.volume->blocks - access.first);
 			(void)range_transfer(&access);
 		}
 	}
@@ -211,7 +215,8 @@ void applications_collide(void)
 	around->count = region;
 	for (unsigned int i = 0; i < world.host_count * 2; i++) {
 		if (world.host[i / 2].up) {
-			process[i] = process_start(&world.host[i / 2], "application", collision_main, around);
+			process[i] = process_start(&world.host[i / 2], "application",
+						   collision_main, around);
 		}
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(process); i++) {

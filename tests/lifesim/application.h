@@ -15,7 +15,8 @@ void applications_stop(void);
  */
 int application_pass(struct host *host, struct model_volume *volume, bool write);
 
-/* For a moment, all hosts read and write the same regions of an origin and its snapshots at once. */
+/* For a moment, all hosts read and write the same regions of an origin and its snapshots at once.
+ */
 void applications_collide(void);
 
 #endif

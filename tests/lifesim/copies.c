@@ -107,6 +107,11 @@ static bool disk_is_alive(const struct san_disk *disk)
 	return disk != NULL && !disk->dead;
 }
 
+static bool disk_takes_writes(const struct san_disk *disk)
+{
+	return disk->refuses_writes == 0;
+}
+
 /* Hot relocation takes any disk rather than none, and may run beside a command. */
 static bool plex_was_relocated(const Vx__Config *config, const Vx__Plex *plex)
 {
@@ -163,6 +168,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 				     plex->replaces == 0 && !plex->leaves;
 
 			count.sources += current;
+			count.writable += current && plex_is_on(config, plex, disk_takes_writes);
 			count.mirrors += current && lasts;
 			count.planned +=
 				(current || plex_is_attaching(plex) || plex_awaits_repair(plex)) &&
@@ -211,6 +217,8 @@ struct copy_count copies_tally(const struct model_volume *volume)
 			i == 0 || count.sources < worst.sources ? count.sources : worst.sources;
 		worst.survivors = i == 0 || count.survivors < worst.survivors ? count.survivors
 									      : worst.survivors;
+		worst.writable =
+			i == 0 || count.writable < worst.writable ? count.writable : worst.writable;
 		worst.mirrors =
 			i == 0 || count.mirrors < worst.mirrors ? count.mirrors : worst.mirrors;
 		worst.planned =

@@ -12,6 +12,7 @@
 struct copy_count {
 	unsigned int sources;	/* up-to-date plexes on disks that all hosts reach */
 	unsigned int survivors; /* up-to-date plexes on disks that are not dead */
+	unsigned int writable;	/* the sources on disks that take writes */
 	unsigned int mirrors;	/* the sources that are no snapshot mirrors */
 	unsigned int planned; /* the mirrors, and the plexes that are being attached or repaired to
 				 become such */

@@ -12,6 +12,7 @@
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/loads.h"
 #include "tests/lifesim/owners.h"
+#include "vxconfigd/metadata/record.h"
 #include "vxconfigd/format/history.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
@@ -178,7 +179,26 @@ static void link_check_fault(const Vx__Vol *vol)
 {
 	if (vol->link != NULL && vol->link->fault == VX__LINK_FAULT__LINK_FAILED &&
 	    (faults.kinds & ~FAULTS_HARMLESS) == 0) {
-		world_fail("INVALID snapshot %s is given up, although no disk has failed", vol->name);
+		world_fail("INVALID snapshot %s is given up, although no disk has failed",
+			   vol->name);
+	}
+}
+
+/* V138: no command takes from a valid link the source or the store that it needs. */
+static void link_check_needs(const struct model_volume *volume, const Vx__Config *config,
+			     const Vx__Link *link)
+{
+	const Vx__Link *old = volume->vol->link;
+
+	if (old == NULL || old == link || link == NULL || link->id != old->id ||
+	    link->source_rid == 0 || model.starts_over || !link_is_valid(volume->records, old)) {
+		return;
+	}
+	const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+
+	if (source == NULL || source->len < link->len ||
+	    config_vol_rid(config, link->store_rid) == NULL) {
+		world_fail("LOST volume %s loses data that it shows", volume->vol->name);
 	}
 }
 
@@ -195,6 +215,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 	}
 	volume = volume != NULL ? volume : volume_add(vol);
 	link_check_fault(vol);
+	link_check_needs(volume, config, vol->link);
 	if (volume->forfeits || model.starts_over || vol->store != NULL) {
 		model_forget(volume);
 	} else if (vol->restored == volume->vol->restored) {

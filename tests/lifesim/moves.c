@@ -29,6 +29,7 @@ struct sight {
 
 static const char *kind;  /* "-s", or "" for private groups */
 static struct host *home; /* where the administrator keeps the groups */
+static bool is_instant;	  /* The snapshot is a full-sized instant one. */
 static bool has_meddled;  /* A group has left in the middle of a move. */
 
 #define must(...) \
@@ -403,7 +404,8 @@ static void snapshot_refresh(const char *group)
 
 	estate.cells_stored = 0;
 	snapshot->comment[0] = '\0';
-	if (shell_run(home, "vxsnap -g %s refresh s", group) != 0) {
+	if (shell_run(home, "vxsnap -g %s refresh s", group) != 0 ||
+	    (is_instant && shell_run(home, "vxsnap -g %s syncwait s", group) != 0)) {
 		if (faults.begun == 0) {
 			world_fail("FINISH the snapshot cannot be refreshed after its return");
 		}
@@ -480,6 +482,20 @@ static void end_without_disk(void)
 
 /* ---- the run ---- */
 
+static void snapshot_make(void)
+{
+	is_instant = world_chance(50);
+	if (!is_instant) {
+		must("vxsnap -g data addmir v d3");
+		must("vxsnap -g data make source=v/newvol=s");
+		return;
+	}
+	must("vxassist -g data make s 2m d3");
+	must("vxsnap -g data prepare s alloc=d3");
+	must("vxsnap -g data make source=v/snapvol=s");
+	must("vxsnap -g data syncwait s");
+}
+
 static void set_up(void)
 {
 	kind = world_chance(50) ? "-s" : "";
@@ -496,8 +512,7 @@ static void set_up(void)
 	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
 		write_and_wait(&estate.volume[i], UINT32_MAX);
 	}
-	must("vxsnap -g data addmir v d3");
-	must("vxsnap -g data make source=v/newvol=s");
+	snapshot_make();
 	memcpy(estate.volume[SNAPSHOT].stamp, estate.volume[ORIGIN].stamp,
 	       sizeof(estate.volume[ORIGIN].stamp));
 	estate.changed = 0;

@@ -314,9 +314,10 @@ static bool output_covers(const char *output, uint64_t offset)
 	for (char *at = (char *)output; *at != '\0'; at += strspn(at, "\n")) {
 		uint64_t first = strtoull(at, &at, 10), length = strtoull(at, &at, 10);
 
-		if (length == 0 || (first <= offset && offset < first + length)) {
-			return length != 0;
+		if (first <= offset && offset < first + length) {
+			return true;
 		}
+		at += strcspn(at, "\n"); /* The line may be a notice. */
 	}
 	return false;
 }
@@ -484,7 +485,10 @@ static bool volume_is_on_damaged_disk(const struct model_volume *volume)
 	return false;
 }
 
-/* Returns true if the volume shows data of one that cannot be read, or is invalid (V136). */
+/*
+ * Returns true if the volume shows data of one that cannot be read, or is invalid (V136). A store
+ * must also take writes, because the coordinator repairs its table before any node uses it (V132).
+ */
 static bool link_is_broken(const Vx__Config *config, const Vx__Vol *vol, uint64_t before_id)
 {
 	const Vx__Link *link = vol->link;
@@ -501,6 +505,7 @@ static bool link_is_broken(const Vx__Config *config, const Vx__Vol *vol, uint64_
 
 		is_broken = other.vol == NULL || other.vol->kstate != VX__KSTATE__KS_ENABLED ||
 			    volume_is_on_damaged_disk(&other) ||
+			    (other.vol->store != NULL && copies_tally(&other).writable == 0) ||
 			    (!volume_is_cached(other.vol) && copies_tally(&other).sources == 0) ||
 			    link_is_broken(config, other.vol, link->id);
 	}

@@ -26,8 +26,8 @@
 /*
  *             RESTART       own writes     all READY,            BEGIN          tables       all
  *                           have ended     one shape                            are read     LOADED
- *   PAUSED -----> DRAINING -----> READY --+--------------------+----> LOADING -----> LOADED -----> RUNNING
- *      ^                                  +--> OPENING --------+
+ *   PAUSED -----> DRAINING -----> READY --+--------------------+----> LOADING -----> LOADED ----->
+ * RUNNING ^                                  +--> OPENING --------+
  *      +-- from any phase: another shape, an error, a stop      (the coordinator)
  */
 enum round_phase {
@@ -84,7 +84,7 @@ struct fill {
 	uint32_t first, end, cursor; /* the window, in regions */
 	uint32_t queries;	     /* of the change maps, which are under way */
 	bool must_repeat;	     /* The maps could not be read just now. */
-	bool is_blank;		     /* V116: what the target has never held need not be zeroes yet. */
+	bool is_blank; /* V116: what the target has never held need not be zeroes yet. */
 	uint64_t *may_differ, *has_data, *holds_data; /* the two volumes; the source; the target */
 };
 
@@ -146,7 +146,7 @@ struct instant {
 
 	TAILQ_HEAD(, want) wants;
 	uint32_t filling; /* copies in the background */
-	bool is_starved; /* A want waits for the end of another copy. */
+	bool is_starved;  /* A want waits for the end of another copy. */
 	enum trouble_phase trouble;
 	uint64_t probed; /* the origin that was read after the error */
 	bool origin_answers;
@@ -193,7 +193,8 @@ void round_restart(struct instant *instant);
 /* Enters the next phase if its time has come. */
 void round_advance(struct instant *instant);
 void round_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind);
-/* V134: returns true if this node may read through the links now. It sees to it that it may soon. */
+/* V134: returns true if this node may read through the links now. It sees to it that it may soon.
+ */
 bool round_admits_read(struct instant *instant);
 void round_deliver_own(struct instant *instant);
 /* The coordinator has committed store->batch. */
@@ -231,7 +232,8 @@ void coordinator_report(struct store *store, Vx__InstantNeed need, struct instan
 
 /* A copy has failed in this volume. The first one frees all copies of the store. */
 void trouble_on_write(struct store *store, uint64_t volume, int error);
-void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume, int error);
+void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
+		     int error);
 /* A write to the volume needs a link that has failed. Returns -EAGAIN, or -EIO if it must fail. */
 int trouble_on_step(struct instant *instant, const struct cow_link *link, uint64_t volume);
 void trouble_end(struct instant *instant);

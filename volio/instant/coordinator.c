@@ -90,13 +90,15 @@ static uint32_t cache_reserve(struct store *store)
 	cache_follow_length(store, volume->conf->length);
 	do {
 		slot = cow_table_reserve(store->cow.table, cow_slots(store->length));
-	} while (slot == COW_NO_SLOT && cow_sweep(&store->instant->links, &store->cow, SWEEP_SLOTS));
+	} while (slot == COW_NO_SLOT &&
+		 cow_sweep(&store->instant->links, &store->cow, SWEEP_SLOTS));
 	if (slot == COW_NO_SLOT) {
 		store->full_since_ms = store->full_since_ms ?: clock_ms();
 		bool has_waited = clock_ms() - store->full_since_ms > VX_COW_GROW_MS;
 
-		coordinator_report(store, has_waited ? VX__INSTANT_NEED__INSTANT_OVERFLOW
-						     : VX__INSTANT_NEED__INSTANT_FULL,
+		coordinator_report(store,
+				   has_waited ? VX__INSTANT_NEED__INSTANT_OVERFLOW
+					      : VX__INSTANT_NEED__INSTANT_FULL,
 				   (struct instant_need){ .first = store->length / VX_SECTOR,
 							  .last = cache_oldest_link(store) });
 	}
@@ -155,7 +157,9 @@ static struct copy *copy_new(const struct cow_step *step, uint32_t end)
 {
 	struct copy *copy = record_alloc(1, sizeof(*copy));
 
-	*copy = (struct copy){ .store = store_of(step->link), .step = *step, .end = end, .slot = COW_NO_SLOT };
+	*copy = (struct copy){
+		.store = store_of(step->link), .step = *step, .end = end, .slot = COW_NO_SLOT
+	};
 	TAILQ_INSERT_TAIL(&copy->store->copies, copy, link);
 	copy->store->copy_count++;
 	return copy;
@@ -198,7 +202,8 @@ static bool copy_locate(const struct copy *copy, struct cow_place *out_from)
 {
 	const struct cow_link *link = copy->step.link;
 
-	*out_from = (struct cow_place){ copy->step.action == COW_SHARE ? link->conf.source : link->volume,
+	*out_from = (struct cow_place){ copy->step.action == COW_SHARE ? link->conf.source
+								       : link->volume,
 					copy->step.region * COW_REGION_BYTES };
 	return copy->step.action == COW_SHARE ||
 	       cow_locate(&copy->store->instant->links, *out_from, UINT64_MAX, out_from) == 0;
@@ -333,7 +338,8 @@ static void want_run(struct instant *instant, struct want *want)
 	int error = 0;
 
 	for (uint32_t region = want->cursor; region < want->range.end && error == 0; region++) {
-		struct cow_step step = cow_step_for_write(&instant->links, want->range.vol_rid, region);
+		struct cow_step step =
+			cow_step_for_write(&instant->links, want->range.vol_rid, region);
 
 		if (step.action == COW_NOTHING) {
 			want->cursor += region == want->cursor;
@@ -373,7 +379,8 @@ void coordinator_want(struct instant *instant, const Vx__CowRange *range)
 void coordinator_run(struct instant *instant)
 {
 	instant->is_starved = false;
-	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL; want = next) {
+	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL;
+	     want = next) {
 		next = TAILQ_NEXT(want, link);
 		want_run(instant, want);
 	}
@@ -387,7 +394,8 @@ void coordinator_run(struct instant *instant)
 
 void coordinator_stop(struct instant *instant)
 {
-	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL; want = next) {
+	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL;
+	     want = next) {
 		next = TAILQ_NEXT(want, link);
 		free(want);
 	}

@@ -40,7 +40,7 @@ static void job_end(struct extent_job *job, int error)
 		return;
 	}
 	job->query.done(job->query.ctx, error == -EAGAIN ? -ETIMEDOUT : error,
-			   error == 0 ? job->bits : NULL);
+			error == 0 ? job->bits : NULL);
 	free(job->bits);
 	free(job);
 }
@@ -49,8 +49,7 @@ static void job_set_from(struct extent_job *job, uint64_t offset)
 {
 	uint64_t first = MAX(offset / COW_REGION_BYTES, job->query.first) - job->query.first;
 
-	bits_put_range(job->bits, (uint32_t)MIN(first, job->query.count), job->query.count,
-		       true);
+	bits_put_range(job->bits, (uint32_t)MIN(first, job->query.count), job->query.count, true);
 }
 
 /* ---- the change maps ---- */
@@ -70,8 +69,12 @@ static void maps_on_done(void *ctx, int error, const uint64_t *changed, const ui
 /* Adds what the volume's maps show, or everything if they cannot tell. */
 static void maps_ask(struct extent_job *job, struct volume *volume, uint64_t since)
 {
-	const struct map_query query = { job->query.first * COW_REGION_BYTES, COW_REGION_BYTES,
-					 job->query.count, since, maps_on_done, job };
+	const struct map_query query = { job->query.first * COW_REGION_BYTES,
+					 COW_REGION_BYTES,
+					 job->query.count,
+					 since,
+					 maps_on_done,
+					 job };
 	bool can_tell = volume != NULL && query.offset < volume->conf->length &&
 			(since != 0 || job->query.base == 0);
 	int error = can_tell ? map_query_submit(volume, &query) : -ENOENT;
@@ -102,9 +105,13 @@ static void maps_ask_changes(struct extent_job *job, struct volume *const snapsh
 {
 	struct volume *origin = job_volume(job, snapshot[0]->conf->snapshot.origin);
 
-	maps_ask(job, origin, MIN(origin_since(snapshot[0], origin), origin_since(snapshot[1], origin)));
+	maps_ask(job, origin,
+		 MIN(origin_since(snapshot[0], origin), origin_since(snapshot[1], origin)));
 	for (int i = 0; i < 2; i++) {
-		if (!snapshot[i]->conf->is_cached && !LIFE_MUTANT(V140_OWN)) {
+		/* The maps of a snapshot under restore show only what has been copied so far. */
+		if (snapshot[i]->conf->link.kind == VX__LINK_KIND__LINK_RESTORE) {
+			job_set_from(job, 0);
+		} else if (!snapshot[i]->conf->is_cached && !LIFE_MUTANT(V140_OWN)) {
 			maps_ask(job, snapshot[i], snapshot[i]->conf->snapshot.own_since);
 		}
 	}
@@ -116,13 +123,14 @@ static void maps_ask_data(struct extent_job *job, struct volume *volume)
 	maps_ask(job, volume, 0);
 	if (volume != NULL) {
 		job_set_from(job, volume->conf->maps.blank != 0 ? volume->conf->maps.blank_from
-								      : volume->conf->length);
+								: volume->conf->length);
 	}
 }
 
 /* ---- the links ---- */
 
-static struct cow_place region_place(const struct cow_links *links, uint64_t volume, uint32_t region)
+static struct cow_place region_place(const struct cow_links *links, uint64_t volume,
+				     uint32_t region)
 {
 	struct cow_place place = { volume, region * COW_REGION_BYTES };
 
@@ -133,8 +141,8 @@ static struct cow_place region_place(const struct cow_links *links, uint64_t vol
 static bool region_is_private(const struct cow_link *link, uint32_t region)
 {
 	return link != NULL && link->conf.kind == VX__LINK_KIND__LINK_CACHED &&
-	       (link->store->table == NULL ||
-		cow_table_find(link->store->table, link->conf.id, region, link->conf.id) != COW_NO_SLOT);
+	       (link->store->table == NULL || cow_table_find(link->store->table, link->conf.id,
+							     region, link->conf.id) != COW_NO_SLOT);
 }
 
 static bool links_are_exact(const struct volume *volume, const struct volume *base)
@@ -227,12 +235,13 @@ static void job_on_maps(struct gather *maps)
 		links_add(job, &instant_find(job->iod, job->dgid)->links, volume, base);
 	}
 	if (base != NULL) {
-		uint64_t common = MIN(MIN(volume->conf->length, volume->conf->snapshot.common_length),
-				      MIN(base->conf->length, base->conf->snapshot.common_length));
+		uint64_t common =
+			MIN(MIN(volume->conf->length, volume->conf->snapshot.common_length),
+			    MIN(base->conf->length, base->conf->snapshot.common_length));
 
 		job_set_from(job, common < MAX(volume->conf->length, base->conf->length)
-						? common
-						: roundup(common, COW_REGION_BYTES));
+					  ? common
+					  : roundup(common, COW_REGION_BYTES));
 	} else if (volume->conf->has_link && volume->conf->link.length < volume->conf->length) {
 		job_set_from(job, volume->conf->link.length);
 	}
@@ -255,8 +264,8 @@ static void job_try(void *ctx)
 	memset(job->bits, 0, bits_words(job->query.count) * sizeof(uint64_t));
 	gather_begin(&job->maps, job_on_maps, job);
 	if (snapshot[1] == NULL) {
-		maps_ask_data(job, conf->has_link ? job_volume(job, conf->link.source)
-						     : snapshot[0]);
+		maps_ask_data(job,
+			      conf->has_link ? job_volume(job, conf->link.source) : snapshot[0]);
 	} else if (!links_are_exact(snapshot[0], snapshot[1])) {
 		maps_ask_changes(job, snapshot);
 	}

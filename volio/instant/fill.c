@@ -76,7 +76,8 @@ static void query_submit(struct store *store, struct volume *volume, bool is_sou
 
 	*ctx = (struct fill_query){ store->instant, store->cow.rid, store->header.id, is_source };
 	/* The maps of a linked source do not describe what it shows. */
-	int error = is_source && volume->conf->has_link ? -ENOENT : map_query_submit(volume, &query);
+	int error =
+		is_source && volume->conf->has_link ? -ENOENT : map_query_submit(volume, &query);
 
 	if (error != 0 || maps != volume->conf->maps.id) {
 		bits_put_range(fill->may_differ, 0, count, true);
@@ -91,7 +92,8 @@ static void query_submit(struct store *store, struct volume *volume, bool is_sou
 	store->instant->queries++;
 }
 
-static void window_survey(struct store *store, struct volume *source, struct volume *target, uint32_t first)
+static void window_survey(struct store *store, struct volume *source, struct volume *target,
+			  uint32_t first)
 {
 	struct fill *fill = &store->fill;
 	const uint32_t count = MIN(WINDOW_REGIONS, store->cow.table->regions - first);
@@ -139,7 +141,8 @@ static uint32_t regions_fill(struct store *store, uint32_t first)
 
 	if (!is_run) {
 		return step.action == COW_NOTHING ||
-				       coordinator_step(store->instant, &step, store->filled->volume, true) == 0
+				       coordinator_step(store->instant, &step,
+							store->filled->volume, true) == 0
 			       ? end
 			       : first;
 	}
@@ -153,7 +156,8 @@ static uint32_t regions_fill(struct store *store, uint32_t first)
 	return end;
 }
 
-/* A restore first copies old data for the other snapshots, so it may pass a window several times. */
+/* A restore first copies old data for the other snapshots, so it may pass a window several times.
+ */
 static void window_fill(struct store *store)
 {
 	struct fill *fill = &store->fill;
@@ -172,14 +176,16 @@ static void window_fill(struct store *store)
 	}
 }
 
-/* A node that lacks the table refuses to call the volume unwritten, so that is not tried for long. */
+/* A node that lacks the table refuses to call the volume unwritten, so that is not tried for long.
+ */
 static void fill_report(struct store *store)
 {
 	if (store->is_busy) {
 		return;
 	}
 	store->full_since_ms = store->full_since_ms ?: clock_ms();
-	bool is_written = store->cow.is_written || clock_ms() - store->full_since_ms > VX_COW_REST_MS;
+	bool is_written =
+		store->cow.is_written || clock_ms() - store->full_since_ms > VX_COW_REST_MS;
 
 	coordinator_report(store, VX__INSTANT_NEED__INSTANT_FILLED,
 			   (struct instant_need){ store->filled->conf.id, is_written, 0 });

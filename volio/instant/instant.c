@@ -55,12 +55,13 @@ static void instant_on_tick(void *ctx)
 {
 	struct instant *instant = ctx;
 
-	if (instant->shape == 0 && instant->round.phase != PHASE_DRAINING && instant->queries == 0 &&
-	    LIST_EMPTY(&instant->ios) && TAILQ_EMPTY(&instant->waiters)) {
+	if (instant->shape == 0 && instant->round.phase != PHASE_DRAINING &&
+	    instant->queries == 0 && LIST_EMPTY(&instant->ios) && TAILQ_EMPTY(&instant->waiters)) {
 		instant_free(instant);
 		return;
 	}
-	loop_timer_set(instant->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick, instant);
+	loop_timer_set(instant->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick,
+		       instant);
 	instant_ios_tick(instant);
 	waiters_tick(instant);
 	if (instant->trouble == TROUBLE_NONE &&
@@ -98,8 +99,8 @@ void instants_create(struct iod *iod)
 
 void instants_free(struct iod *iod)
 {
-	for (struct instant *instant = LIST_FIRST(&iod->instants->all), *next = NULL; instant != NULL;
-	     instant = next) {
+	for (struct instant *instant = LIST_FIRST(&iod->instants->all), *next = NULL;
+	     instant != NULL; instant = next) {
 		next = LIST_NEXT(instant, link);
 		instant_free(instant);
 	}
@@ -121,7 +122,8 @@ static struct cow_links links_collect(const struct iod_group *group)
 
 	for (const struct volume *volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
 	     volume != NULL; volume = LIST_NEXT(volume, link)) {
-		const struct cow_link link = { .volume = volume->conf->rid, .conf = volume->conf->link };
+		const struct cow_link link = { .volume = volume->conf->rid,
+					       .conf = volume->conf->link };
 
 		if (volume->conf->has_link && !volume->leaving) {
 			PROTO_ADD(links.link, links.count, link);
@@ -270,7 +272,8 @@ bool instant_in_outage(const struct instant *instant)
 
 void instant_on_load(struct iod_group *group, bool has_links)
 {
-	struct instant *instant = has_links ? instant_get(group) : instant_find(group->iod, group->dgid);
+	struct instant *instant =
+		has_links ? instant_get(group) : instant_find(group->iod, group->dgid);
 
 	if (instant != NULL) {
 		instant_follow(instant);
@@ -338,7 +341,8 @@ static const struct store *store_of_volume(const struct volume *volume)
 	if (link != NULL) {
 		return store_of(link);
 	}
-	return instant != NULL ? store_find(instant, volume->conf->rid, volume->conf->store.id) : NULL;
+	return instant != NULL ? store_find(instant, volume->conf->rid, volume->conf->store.id)
+			       : NULL;
 }
 
 void instant_check_unwritten(struct volume *volume, struct gather *gather)
@@ -358,8 +362,10 @@ void instant_report(const struct volume *volume, Vx__VolInfo *info)
 	const struct cow_table *table = store != NULL ? store->cow.table : NULL;
 
 	if (table != NULL && store->filled != NULL && volume->conf->has_link) {
-		info->filled = MIN(table->used * COW_REGION_BYTES, volume->conf->link.length) / VX_SECTOR;
+		info->filled =
+			MIN(table->used * COW_REGION_BYTES, volume->conf->link.length) / VX_SECTOR;
 	} else if (table != NULL && store->filled == NULL && !volume->conf->has_link) {
-		info->cache_used = MIN(cow_slot_offset(table->used), volume->conf->length) / VX_SECTOR;
+		info->cache_used =
+			MIN(cow_slot_offset(table->used), volume->conf->length) / VX_SECTOR;
 	}
 }

@@ -22,7 +22,8 @@ void instants_on_stop(struct iod *iod);
 void instants_on_view(struct iod *iod);
 void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg);
 
-/* V137: the part of gather fails with -VX_E_DIFFERS if an application may have written the volume. */
+/* V137: the part of gather fails with -VX_E_DIFFERS if an application may have written the volume.
+ */
 void instant_check_unwritten(struct volume *volume, struct gather *gather);
 /* Sets the fields cache_used and filled. */
 void instant_report(const struct volume *volume, Vx__VolInfo *info);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The transfers of copy-on-write. Each has its own buffer, so its owner can abandon it at any time. */
+/* The transfers of copy-on-write. Each has its own buffer, so its owner can abandon it at any time.
+ */
 #include <errno.h>
 #include <stdlib.h>
 
@@ -18,7 +19,8 @@ struct instant_io *instant_io_new(struct instant *instant, const struct store *s
 				   .store = store != NULL ? store->cow.rid : 0,
 				   .ctx = ctx };
 	io->transfer.data = io->data;
-	io->transfer.fail_fast = store != NULL; /* V136: a probe tells an outage from a dead cache. */
+	io->transfer.fail_fast =
+		store != NULL; /* V136: a probe tells an outage from a dead cache. */
 	LIST_INSERT_HEAD(&instant->ios, io, link);
 	return io;
 }
@@ -80,7 +82,8 @@ static bool io_has_timed_out(struct instant_io *io)
 
 void instant_ios_tick(struct instant *instant)
 {
-	for (struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL; io = LIST_NEXT(io, link)) {
+	for (struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
+	     io = LIST_NEXT(io, link)) {
 		if (!io_has_timed_out(io)) {
 			continue;
 		}

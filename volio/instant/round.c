@@ -181,7 +181,8 @@ static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *ms
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, link)) {
 		store->is_open = false;
-		if (store->is_needed && !list_has(round->overdue, round->overdue_count, store->cow.rid)) {
+		if (store->is_needed &&
+		    !list_has(round->overdue, round->overdue_count, store->cow.rid)) {
 			store_open(store);
 		}
 	}
@@ -301,7 +302,8 @@ void round_announce(struct store *store)
 	store_stabilize(store);
 }
 
-/* An UPDATE also counts between two rounds. A node that misses one reads the table at the next BEGIN. */
+/* An UPDATE also counts between two rounds. A node that misses one reads the table at the next
+ * BEGIN. */
 static void on_update(struct instant *instant, uint32_t member, const Vx__Cow *msg)
 {
 	const struct round *round = &instant->round;

@@ -84,8 +84,9 @@ void store_apply(struct store *store, const Vx__CowEntry *entry, uint64_t sequen
 	if (store->cow.table->regions > 0) {
 		cow_table_fill(store->cow.table, entry->first, entry->end);
 	} else if (entry->slot < VX_CACHE_SLOTS_MAX) {
-		cow_table_put(store->cow.table, entry->slot,
-			      (struct cow_entry){ entry->owner, entry->generation, entry->first, 0 });
+		cow_table_put(
+			store->cow.table, entry->slot,
+			(struct cow_entry){ entry->owner, entry->generation, entry->first, 0 });
 	}
 	PROTO_ADD(store->cow.unstable, store->cow.unstable_count, unstable);
 }
@@ -247,8 +248,8 @@ void store_load(struct store *store, const Vx__CowTable *table)
 	store_drop_table(store);
 	store->header.sequence = table->sequence;
 	store->header.chunks = table->chunks;
-	store->loading =
-		cow_table_create(store_is_cache(store) ? 0 : cow_regions(store->filled->conf.length));
+	store->loading = cow_table_create(
+		store_is_cache(store) ? 0 : cow_regions(store->filled->conf.length));
 	if (table->chunks == 0 || LIFE_MUTANT(V133_LOAD)) {
 		load_take(store);
 		return;
@@ -387,7 +388,8 @@ void store_commit(struct store *store)
 	store->header.sequence++;
 	store->header.intents = 0;
 	stage_begin(store, commit_write_header);
-	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL; copy = next) {
+	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL;
+	     copy = next) {
 		next = TAILQ_NEXT(copy, link);
 		if (copy->io == NULL) {
 			commit_take(store, copy);

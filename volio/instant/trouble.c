@@ -3,7 +3,8 @@
  * V136: what the coordinator does when a copy or a table fails.
  *
  *   NONE -> PROBING -+-> RETRYING -> the next node coordinates
- *                    +-> GIVEN_UP: snapshots become invalid, or writes fail; later the next node tries
+ *                    +-> GIVEN_UP: snapshots become invalid, or writes fail; later the next node
+ * tries
  *
  * The probe reads the origin, and waits as an application would if all disks are away (V55).
  */
@@ -36,15 +37,18 @@ void trouble_on_write(struct store *store, uint64_t volume, int error)
 }
 
 /* The snapshots that lack a shared slot are the newest ones. */
-void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume, int error)
+void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
+		     int error)
 {
 	size_t count = 0;
-	struct cow_link **snapshot = cow_links_from(&instant->links, step->link->conf.source, &count);
+	struct cow_link **snapshot =
+		cow_links_from(&instant->links, step->link->conf.source, &count);
 
 	trouble_log(instant, volume, "read", error);
 	step->link->has_failed = true;
 	for (size_t i = 0; i < count && step->action == COW_SHARE; i++) {
-		struct cow_step other = cow_step_for_fill(&instant->links, snapshot[i], step->region);
+		struct cow_step other =
+			cow_step_for_fill(&instant->links, snapshot[i], step->region);
 
 		snapshot[i]->has_failed |=
 			snapshot[i]->store == step->link->store && other.action == COW_SHARE;
@@ -80,22 +84,23 @@ static void probe_on_read(struct instant_io *io, int error)
 		probe_send(instant, origin->conf->length - VX_BLOCK, VX_BLOCK);
 		return;
 	}
-	bool gives_up = instant->round.tries + 1 >= tries && (error != 0 || !instant_in_outage(instant));
+	bool gives_up =
+		instant->round.tries + 1 >= tries && (error != 0 || !instant_in_outage(instant));
 
 	instant->probe = NULL;
 	instant->troubled_ms = clock_ms();
 	instant->origin_answers = error == 0;
 	instant->trouble = gives_up ? TROUBLE_GIVEN_UP : TROUBLE_RETRYING;
-	loop_timer_set(instant->iod->loop, &instant->retry, gives_up ? VX_COW_REST_MS : VX_COW_RETRY_MS,
-		       trouble_pass_on, instant);
+	loop_timer_set(instant->iod->loop, &instant->retry,
+		       gives_up ? VX_COW_REST_MS : VX_COW_RETRY_MS, trouble_pass_on, instant);
 	instant_run(instant);
 }
 
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length)
 {
 	instant->probe = instant_io_new(instant, NULL, VX_BLOCK, instant);
-	instant_io_send(instant->probe, IO_READ, (struct cow_place){ instant->probed, offset }, length,
-			probe_on_read);
+	instant_io_send(instant->probe, IO_READ, (struct cow_place){ instant->probed, offset },
+			length, probe_on_read);
 }
 
 /* One report covers the failed links of the origin in that store. */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The requests of this node's applications that wait for a copy (V131), or go through a link (V134). */
+/* The requests of this node's applications that wait for a copy (V131), or go through a link
+ * (V134). */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -64,8 +65,10 @@ static uint32_t waiter_region(const struct waiter *waiter)
 	return (uint32_t)(waiter->cursor / COW_REGION_BYTES);
 }
 
-/* Returns how many bytes from the cursor on lie one behind the other, or 0 if a table is missing. */
-static uint64_t waiter_locate(const struct waiter *waiter, uint64_t most, struct cow_place *out_place)
+/* Returns how many bytes from the cursor on lie one behind the other, or 0 if a table is missing.
+ */
+static uint64_t waiter_locate(const struct waiter *waiter, uint64_t most,
+			      struct cow_place *out_place)
 {
 	const uint64_t link_end = waiter_link(waiter)->conf.length;
 	struct cow_place shown = { waiter->volume->conf->rid, waiter->cursor }, place = { 0 };
@@ -119,9 +122,10 @@ static void read_on_piece(struct instant_io *io, int error)
 {
 	struct waiter *waiter = io->ctx;
 	struct cow_place place = { 0 };
-	bool is_current = waiter_may_run(waiter) && waiter->round == waiter->instant->round.id &&
-			  waiter_locate(waiter, io->transfer.length, &place) == io->transfer.length &&
-			  place.volume == io->volume && place.offset == io->transfer.offset;
+	bool is_current =
+		waiter_may_run(waiter) && waiter->round == waiter->instant->round.id &&
+		waiter_locate(waiter, io->transfer.length, &place) == io->transfer.length &&
+		place.volume == io->volume && place.offset == io->transfer.offset;
 
 	if (!is_current && !LIFE_MUTANT(V134_VERIFY)) {
 		waiter->io = NULL;
@@ -146,7 +150,8 @@ static void read_run(struct waiter *waiter)
 
 	waiter->lacks_table = length == 0;
 	if (length > 0) {
-		instant_io_send(waiter_io(waiter, NULL, length), IO_READ, place, length, read_on_piece);
+		instant_io_send(waiter_io(waiter, NULL, length), IO_READ, place, length,
+				read_on_piece);
 	}
 }
 
@@ -173,8 +178,8 @@ static Vx__CowRange waiter_range(const struct waiter *waiter)
 static bool write_is_prepared(struct waiter *waiter)
 {
 	struct instant *instant = waiter->instant;
-	struct cow_step step =
-		cow_step_for_write(&instant->links, waiter->volume->conf->rid, waiter_region(waiter));
+	struct cow_step step = cow_step_for_write(&instant->links, waiter->volume->conf->rid,
+						  waiter_region(waiter));
 
 	if (step.action == COW_NOTHING) {
 		return true;
@@ -295,7 +300,9 @@ void waiter_add(struct instant *instant, struct io_request *request)
 	const struct io_request *whole = detour_whole(request);
 	struct waiter *waiter = record_alloc(1, sizeof(*waiter));
 
-	*waiter = (struct waiter){ .instant = instant, .request = request, .volume = whole->vio->owner };
+	*waiter = (struct waiter){ .instant = instant,
+				   .request = request,
+				   .volume = whole->vio->owner };
 	if (request->kind != IO_FLUSH) {
 		waiter->cursor = whole->offset;
 		waiter->end = whole->offset + whole->length;
@@ -362,7 +369,8 @@ void waiters_on_answer(struct instant *instant, const Vx__CowRange *range, int e
 {
 	const struct volume *volume = instant_volume(instant, range->vol_rid);
 	bool may_grant = error == 0 && volume != NULL && volume->holds == 0 &&
-			 volume->conf->writable != NULL && range->end <= cow_regions(volume->conf->length);
+			 volume->conf->writable != NULL &&
+			 range->end <= cow_regions(volume->conf->length);
 
 	for (uint32_t region = range->first; may_grant && region < range->end; region++) {
 		region_grant(volume, region);
@@ -371,7 +379,8 @@ void waiters_on_answer(struct instant *instant, const Vx__CowRange *range, int e
 	     waiter = next) {
 		next = TAILQ_NEXT(waiter, link);
 		if (waiter->volume != volume || waiter->want != WANT_SENT || waiter->io != NULL ||
-		    waiter_region(waiter) >= range->end || cow_regions(waiter->end) <= range->first) {
+		    waiter_region(waiter) >= range->end ||
+		    cow_regions(waiter->end) <= range->first) {
 			continue;
 		}
 		waiter->want = WANT_NONE; /* It asks again if it could not take the answer. */

@@ -28,6 +28,7 @@ void apart_begin(const Vx__Config *config, Vx__Vol *vol)
 	vol->apart = PROTO_NEW(vx__apart, Vx__Apart);
 	proto_string_set(&vol->apart->origin_guid, origin->guid);
 	vol->apart->time_s = vol->snapshot_time_s;
+	vol->apart->is_instant = vol->is_instant;
 	if (snapshot_is_tracked(config, vol) && volume_has_maps(config, origin) &&
 	    volume_has_maps(config, vol)) {
 		vol->apart->origin = side_create(origin, vol->origin_since);
@@ -88,6 +89,7 @@ void apart_meet(Vx__Config *config)
 		}
 		vol->snapshot_of = origin->rid;
 		vol->snapshot_time_s = apart->time_s;
+		vol->is_instant = apart->is_instant;
 		if (side_has_lasted(config, origin, apart->origin) &&
 		    side_has_lasted(config, vol, apart->own)) {
 			bool is_whole = apart->common_len >= MAX(origin->len, vol->len);

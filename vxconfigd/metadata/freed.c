@@ -60,3 +60,8 @@ bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)
 	one.n_freed = other.n_freed = 0;
 	return proto_equal(&one, &other);
 }
+
+bool records_are_alike(enum record_kind kind, const void *a, const void *b)
+{
+	return kind == RECORD_DM ? disks_are_alike(a, b) : proto_equal(a, b);
+}

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/record_list.h"
 #include "vxha.pb-c.h"
 
 #define FREED_KEEP_S (UINT64_C(24) * 60 * 60)
@@ -15,5 +16,7 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
 
 /* Returns true if the two records differ in nothing but their freed space. */
 bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b);
+/* The same for disks; records of the other kinds must be equal. */
+bool records_are_alike(enum record_kind kind, const void *a, const void *b);
 
 #endif

@@ -15,7 +15,8 @@ Vx__Vol *volume_whole(const Vx__Config *config, const Vx__Vol *vol)
 Vx__Vol *config_cache(const Vx__Config *config, const char *name)
 {
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (volume_is_cache(config->vol[i]) && strcmp(config->vol[i]->store->cache, name) == 0) {
+		if (volume_is_cache(config->vol[i]) &&
+		    strcmp(config->vol[i]->store->cache, name) == 0) {
 			return config->vol[i];
 		}
 	}
@@ -67,7 +68,8 @@ bool link_is_made_from(const Vx__Config *before, const Vx__Config *after, uint64
 	for (size_t i = 0; i < after->n_vol; i++) {
 		const Vx__Link *link = after->vol[i]->link;
 
-		if (link != NULL && link->id >= before->next_rid && link->source_rid == source_rid) {
+		if (link != NULL && link->id >= before->next_rid &&
+		    link->source_rid == source_rid) {
 			return true;
 		}
 	}
@@ -77,10 +79,12 @@ bool link_is_made_from(const Vx__Config *before, const Vx__Config *after, uint64
 const char *link_fault_text(const Vx__Link *link)
 {
 	static const char *const text[] = {
-		[VX__LINK_FAULT__LINK_VALID] = "its disk group was imported by force, or by an older release",
+		[VX__LINK_FAULT__LINK_VALID] =
+			"its disk group was imported by force, or by an older release",
 		[VX__LINK_FAULT__LINK_OVERFLOWED] = "its cache was full",
 		[VX__LINK_FAULT__LINK_FAILED] = "old data of its origin could not be copied",
-		[VX__LINK_FAULT__LINK_LOST] = "a volume whose data it showed is gone or has other data",
+		[VX__LINK_FAULT__LINK_LOST] =
+			"a volume whose data it showed is gone or has other data",
 	};
 
 	return text[link->fault];

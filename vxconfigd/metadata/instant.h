@@ -13,7 +13,8 @@ Vx__Vol *config_cache(const Vx__Config *config, const char *name);
 bool volume_is_restoring(const Vx__Vol *vol);
 /* Returns true if refresh and restore use links for this snapshot. */
 bool snapshot_is_instant(const Vx__Vol *vol);
-/* The same for a restore from any snapshot: only a link keeps the instant snapshots of the origin. */
+/* The same for a restore from any snapshot: only a link keeps the instant snapshots of the origin.
+ */
 bool restore_is_instant(const Vx__Vol *origin, const Vx__Vol *snapshot);
 /* Returns true if the volume's link is valid, or if a restore still reads through it. */
 bool link_is_retained(const Vx__Config *config, const Vx__Vol *vol);

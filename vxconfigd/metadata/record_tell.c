@@ -252,7 +252,7 @@ static void tell_list(struct tell *tell, enum record_kind kind)
 			tell_record(tell, tell_type[kind], b->name, NULL, &b->base);
 			j++;
 		} else {
-			if (kind == RECORD_DM ? !disks_are_alike((const Vx__Dm *)a, (const Vx__Dm *)b) : !proto_equal(&a->base, &b->base)) {
+			if (!records_are_alike(kind, a, b)) {
 				tell_record(tell, tell_type[kind], b->name, &a->base, &b->base);
 			}
 			i++;

@@ -39,7 +39,8 @@ bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64
 {
 	/* New volumes have the highest record ids, so they are at the end of the list. */
 	for (size_t i = after->n_vol; i > 0 && after->vol[i - 1]->rid >= before->next_rid; i--) {
-		if (after->vol[i - 1]->snapshot_of == origin_rid && after->vol[i - 1]->link == NULL) {
+		if (after->vol[i - 1]->snapshot_of == origin_rid &&
+		    after->vol[i - 1]->link == NULL) {
 			return true;
 		}
 	}

@@ -82,8 +82,7 @@ static void touched_list(struct touched *touched, const Vx__Config *before, cons
 		bool gone = b == NULL || (a != NULL && a->rid < b->rid);
 		bool added = a == NULL || (b != NULL && b->rid < a->rid);
 
-		if (gone || added ||
-		    !(kind == RECORD_DM ? disks_are_alike((const Vx__Dm *)a, (const Vx__Dm *)b) : proto_equal(a, b))) {
+		if (gone || added || !records_are_alike(kind, a, b)) {
 			if (!added) {
 				touched_record(touched, before, kind, a);
 			}

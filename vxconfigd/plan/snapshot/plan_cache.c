@@ -58,7 +58,8 @@ int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, uint64
 
 	len = MAX(len, COW_CACHE_MIN_SECTORS);
 	if (plan_layout_place(work->after, layout, len, &allocation, reason) != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len, reason);
+		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len,
+				reason);
 	}
 	snprintf(base, sizeof(base), "%.24s_cv", snapshot);
 	plan_next_name(work->after, base, name);
@@ -93,7 +94,8 @@ int plan_cache_make(struct plan_work *work)
 	Vx__Vol *vol = NULL;
 
 	if (volume == NULL) {
-		return plan_say(work, USAGE, "usage: vxmake -g GROUP cache NAME cachevolname=VOLUME");
+		return plan_say(work, USAGE,
+				"usage: vxmake -g GROUP cache NAME cachevolname=VOLUME");
 	}
 	int error = plan_new_name(work, name)
 			    ?: plan_find_whole(work, volume, &vol) ?: plan_zero_check_done(work, vol);
@@ -151,7 +153,8 @@ static int cache_stop(struct plan_work *work, Vx__Vol *vol)
 		user = link_next_user(work->after, vol, user);
 	} while (user != NULL && !link_is_retained(work->after, user));
 	if (user != NULL) {
-		return plan_say(work, CACHE_IN_USE, name, user->name, plan_group_name(work), user->name);
+		return plan_say(work, CACHE_IN_USE, name, user->name, plan_group_name(work),
+				user->name);
 	}
 	if (vol->store->is_stopped) {
 		return plan_say(work, CACHE_STOPPED, name, plan_group_name(work), name);

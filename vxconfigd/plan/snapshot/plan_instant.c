@@ -11,6 +11,8 @@
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/redundancy.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -38,7 +40,8 @@ static int volume_need(struct plan_work *work, Vx__Vol *vol)
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
 	return plan_zero_check_done(work, vol)
-		       ?: volume_is_cached(vol) ? 0 : plan_each_part(work, vol, part_need);
+		       ?: volume_is_cached(vol) ? 0
+						: plan_each_part(work, vol, part_need);
 }
 
 /* V98: a fill would overwrite good data, and then stop at the first such sector. */
@@ -49,7 +52,8 @@ static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 
 		if (plex_is_complete(vol, plex) && plex->unreadable[0] != '\0') {
 			return plan_say(work, INSTANT_UNFIT, vol->name, "the source of a full copy",
-					"it has unreadable sectors; write them first (vxprint -l lists them)");
+					"it has unreadable sectors; write them first (vxprint -l "
+					"lists them)");
 		}
 	}
 	return 0;
@@ -65,8 +69,8 @@ static int origin_check(struct plan_work *work, Vx__Vol *origin)
 		return plan_say(work, VOLUME_UNKNOWN, origin->name, plan_group_name(work));
 	}
 	if (misfit != NULL) {
-		return plan_say(work, INSTANT_UNFIT, origin->name, "the origin of an instant snapshot",
-				misfit);
+		return plan_say(work, INSTANT_UNFIT, origin->name,
+				"the origin of an instant snapshot", misfit);
 	}
 	return plan_check_unlinked(work, origin) ?: volume_need(work, origin);
 }
@@ -95,9 +99,12 @@ static int cache_enter(struct plan_work *work, Vx__Vol *cache)
 		return plan_say(work, INSTANT_UNFIT, cache->name, "a cache volume",
 				"it needs at least 192 KiB");
 	}
-	for (const Vx__Vol *user = NULL; (user = link_next_user(work->after, cache, user)) != NULL;) {
-		if (link_is_retained(work->after, user) && !link_is_valid(work->after, user->link)) {
-			return plan_check_unlinked(work, config_vol_rid(work->after, user->link->source_rid));
+	for (const Vx__Vol *user = NULL;
+	     (user = link_next_user(work->after, cache, user)) != NULL;) {
+		if (link_is_retained(work->after, user) &&
+		    !link_is_valid(work->after, user->link)) {
+			return plan_check_unlinked(
+				work, config_vol_rid(work->after, user->link->source_rid));
 		}
 		is_used |= link_is_valid(work->after, user->link);
 	}
@@ -110,7 +117,8 @@ static int cache_enter(struct plan_work *work, Vx__Vol *cache)
 static int cached_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, Vx__Vol *cache)
 {
 	if (vol->link != NULL) {
-		vol->link->fault = VX__LINK_FAULT__LINK_LOST; /* Its old data needs no slots any more. */
+		vol->link->fault =
+			VX__LINK_FAULT__LINK_LOST; /* Its old data needs no slots any more. */
 	}
 	int error = cache_enter(work, cache);
 
@@ -130,7 +138,8 @@ static int cached_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, Vx
 	return 0;
 }
 
-static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, const Vx__Vol *origin, Vx__Vol **out_cache)
+static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, const Vx__Vol *origin,
+			  Vx__Vol **out_cache)
 {
 	struct layout layout = { .columns = 1, .usetype = "gen", .comment = "" };
 	struct value mirrors = { "ncachemirror", tuple->ncachemirror ?: "1", 0 };
@@ -144,7 +153,9 @@ static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, con
 			    ?: value_decode(&mirrors, work->request->tool, work->reply);
 
 	error = error ?: switch_read(work, "autogrow", tuple->autogrow, &autogrow);
-	error = error ?: plan_layout_named_disks(work, origin, tuple->alloc ?: work->attrs.alloc.text, &layout);
+	error = error
+			?: plan_layout_named_disks(work, origin,
+						   tuple->alloc ?: work->attrs.alloc.text, &layout);
 	layout.mirrors = (unsigned int)mirrors.number;
 	layout.log_max = layout.mirrors > 1 ? LAYOUT_LOGS : 0;
 	error = error ?: plan_cache_add_implicit(work, tuple->newvol, len, &layout, out_cache);
@@ -157,7 +168,8 @@ static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, con
 static int cached_make(struct plan_work *work, const struct tuple *tuple, Vx__Vol *origin)
 {
 	Vx__Vol *cache = NULL;
-	int error = plan_new_name(work, tuple->newvol) ?: cache_of_tuple(work, tuple, origin, &cache);
+	int error =
+		plan_new_name(work, tuple->newvol) ?: cache_of_tuple(work, tuple, origin, &cache);
 
 	if (error == 0 && work->after->n_vol >= VX_VOLUMES_MAX) {
 		error = plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
@@ -186,8 +198,9 @@ static Vx__LinkBase *fill_base(const struct plan_work *work, const Vx__Vol *snap
 	}
 	/* An unfinished snapshot has only what it had in common before its last refresh. */
 	if (snapshot->link != NULL) {
-		return !restores && snapshot->link->common != NULL ? proto_clone(snapshot->link->common)
-								   : NULL;
+		return !restores && snapshot->link->common != NULL
+			       ? proto_clone(snapshot->link->common)
+			       : NULL;
 	}
 	if (!snapshot_is_tracked(config, snapshot)) {
 		return NULL;
@@ -205,7 +218,8 @@ static Vx__LinkBase *fill_base(const struct plan_work *work, const Vx__Vol *snap
 static int full_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, bool is_syncing)
 {
 	if (vol->len != origin->len) {
-		return plan_say(work, INSTANT_LENGTH, vol->name, origin->name, plan_group_name(work),
+		return plan_say(work, INSTANT_LENGTH, vol->name, origin->name,
+				plan_group_name(work),
 				vol->len < origin->len ? "growto" : "-f shrinkto", vol->name,
 				(unsigned long long)origin->len);
 	}
@@ -230,7 +244,8 @@ static int full_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, bool
 	return plan_link_add_map(work, vol);
 }
 
-static const char *snapvol_misfit(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol *origin)
+static const char *snapvol_misfit(const Vx__Config *config, const Vx__Vol *vol,
+				  const Vx__Vol *origin)
 {
 	if (vol == origin) {
 		return "it is the source";
@@ -297,7 +312,8 @@ int plan_instant_make(struct plan_work *work, const struct tuple *tuple)
 	if (error != 0) {
 		return error;
 	}
-	return tuple->snapvol != NULL ? full_make(work, tuple, origin) : cached_make(work, tuple, origin);
+	return tuple->snapvol != NULL ? full_make(work, tuple, origin)
+				      : cached_make(work, tuple, origin);
 }
 
 static int refresh_one(struct plan_work *work, const char *name, const char *source)
@@ -310,8 +326,8 @@ static int refresh_one(struct plan_work *work, const char *name, const char *sou
 		return error;
 	}
 	if (origin == NULL || (source != NULL && strcmp(origin->name, source) != 0)) {
-		return plan_say(work, SNAP_NOT_SNAPSHOT, name, source != NULL ? " of " : "", source ?: "",
-				plan_group_name(work));
+		return plan_say(work, SNAP_NOT_SNAPSHOT, name, source != NULL ? " of " : "",
+				source ?: "", plan_group_name(work));
 	}
 	if (vol->restored >= work->before->next_rid) {
 		return plan_say(work, TWICE, name);
@@ -350,11 +366,33 @@ int plan_snapshot_refresh(struct plan_work *work)
 		error = strchr(request->operand[i], '=') == NULL
 				? refresh_one(work, request->operand[i], source)
 				: plan_say(work, USAGE,
-					   "usage: vxsnap -g GROUP refresh SNAPSHOT [source=VOLUME] ... "
+					   "usage: vxsnap -g GROUP refresh SNAPSHOT "
+					   "[source=VOLUME] ... "
 					   "[syncing=yes|no]");
 		i += source != NULL;
 	}
 	return error;
+}
+
+/* V138: until the restore ends, the origin is no safer than the volume that holds the snapshot. */
+static void restore_warn_of_mirrors(struct plan_work *work, const Vx__Vol *origin,
+				    const Vx__Vol *snapshot)
+{
+	struct record_list volumes = record_list(work->after, RECORD_VOL);
+	struct redundancy *redundancy = redundancy_of_volumes(work->after);
+	size_t holder = record_list_find(
+		volumes, volume_is_cached(snapshot) ? snapshot->link->store_rid : snapshot->rid);
+	unsigned int mirrors = redundancy[holder].mirrors_up_to_date;
+
+	if (mirrors < redundancy[record_list_find(volumes, origin->rid)].mirrors_up_to_date) {
+		plan_warn(
+			work,
+			"until the restore ends, volume %s depends on volume %s, which has only %u "
+			"mirror%s",
+			origin->name, work->after->vol[holder]->name, mirrors,
+			mirrors == 1 ? "" : "s");
+	}
+	free(redundancy);
 }
 
 /* The origin's own data is given up, so the restore begins only if all that it needs is there. */
@@ -370,8 +408,9 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 		error = plan_check_unlinked(work, snapshot);
 	}
 	if (error == 0 && origin->len < snapshot->len) {
-		error = plan_say(work, GUARD_LENGTH, origin->name, snapshot->name, plan_group_name(work),
-				 origin->name, (unsigned long long)snapshot->len);
+		error = plan_say(work, GUARD_LENGTH, origin->name, snapshot->name,
+				 plan_group_name(work), origin->name,
+				 (unsigned long long)snapshot->len);
 	}
 	error = error ?: volume_need(work, origin) ?: volume_need(work, snapshot);
 	if (error == 0 && snapshot->link != NULL) {
@@ -386,18 +425,24 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 	plan_link_add(work, origin, VX__LINK_KIND__LINK_RESTORE, snapshot);
 	origin->link->common = base;
 	origin->link->is_paused = !value_or(&work->attrs.syncing, true);
-	return plan_link_add_map(work, origin);
+	error = plan_link_add_map(work, origin);
+	if (error == 0) {
+		restore_warn_of_mirrors(work, origin, snapshot);
+	}
+	return error;
 }
 
 int plan_instant_dissociate(struct plan_work *work, Vx__Vol *vol)
 {
 	if (volume_is_cached(vol)) { /* As in VxVM, where this is the step before its removal. */
-		plan_warn(work, "space-optimized snapshot %s has no data of its own, and is invalid now",
+		plan_warn(work,
+			  "space-optimized snapshot %s has no data of its own, and is invalid now",
 			  vol->name);
 		vol->link->fault = VX__LINK_FAULT__LINK_LOST;
 		vol->link->source_rid = 0;
 	} else if (work->flags.force) {
-		plan_warn(work, "volume %s was not filled, so it holds a mixture of old and new data",
+		plan_warn(work,
+			  "volume %s was not filled, so it holds a mixture of old and new data",
 			  vol->name);
 		snapshot_end_tracking(work->after, vol);
 		plan_link_remove(work, vol);

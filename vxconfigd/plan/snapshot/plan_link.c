@@ -92,8 +92,9 @@ static unsigned int volume_list_disks(const struct plan_work *work, const Vx__Vo
 		const Vx__Plex *plex = config->plex[i];
 		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
-		if (vol == NULL || volume_whole(config, vol) != whole || !plex_is_complete(vol, plex) ||
-		    plex->snapshot || plan_disk_missed(work, plex) != NULL) {
+		if (vol == NULL || volume_whole(config, vol) != whole ||
+		    !plex_is_complete(vol, plex) || plex->snapshot ||
+		    plan_disk_missed(work, plex) != NULL) {
 			continue;
 		}
 		mirrors += vol == counted;
@@ -106,7 +107,8 @@ static unsigned int volume_list_disks(const struct plan_work *work, const Vx__Vo
 	return MAX(1, MIN(mirrors, MAP_MIRRORS_MAX));
 }
 
-/* The volume is of no use without its map, so that has as many mirrors, on its disks if possible. */
+/* The volume is of no use without its map, so that has as many mirrors, on its disks if possible.
+ */
 int plan_link_add_map(struct plan_work *work, Vx__Vol *vol)
 {
 	struct layout layout = { .columns = 1, .usetype = "gen", .comment = "" };
@@ -129,12 +131,15 @@ int plan_link_add_map(struct plan_work *work, Vx__Vol *vol)
 		layout.mirrors--;
 		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
 		if (error == 0) {
-			plan_warn(work, "until volume %s is filled, it depends on a map with only %u mirror%s",
+			plan_warn(work,
+				  "until volume %s is filled, it depends on a map with only %u "
+				  "mirror%s",
 				  vol->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
 		}
 	}
 	if (error != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len, reason);
+		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len,
+				reason);
 	}
 	snprintf(base, sizeof(base), "%.23s_map", vol->name);
 	plan_next_name(work->after, base, name);
@@ -168,7 +173,8 @@ int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol)
 		return 0;
 	}
 	return plan_check_valid(work, vol)
-		       ?: plan_say(work, INSTANT_FILLING, vol->name, plan_group_name(work), vol->name);
+		       ?: plan_say(work, INSTANT_FILLING, vol->name, plan_group_name(work),
+				   vol->name);
 }
 
 static int refuse_needed(struct plan_work *work, const Vx__Vol *used, const Vx__Vol *user,
@@ -177,8 +183,9 @@ static int refuse_needed(struct plan_work *work, const Vx__Vol *used, const Vx__
 	char advice[VX_REASON_MAX];
 
 	snprintf(advice, sizeof(advice),
-		 volume_is_cached(user) ? "remove that snapshot first (vxassist -g %s remove volume %s)%s"
-					: "wait until that is filled (vxsnap -g %s syncwait %s)%s",
+		 volume_is_cached(user)
+			 ? "remove that snapshot first (vxassist -g %s remove volume %s)%s"
+			 : "wait until that is filled (vxsnap -g %s syncwait %s)%s",
 		 plan_group_name(work), user->name, otherwise);
 	return plan_say(work, INSTANT_NEEDED, used->name, user->name, advice);
 }
@@ -186,7 +193,8 @@ static int refuse_needed(struct plan_work *work, const Vx__Vol *used, const Vx__
 /* Scripts give -f to every removal and shrink, so it does not help here. */
 static int link_check_used(struct plan_work *work, const Vx__Vol *user, uint64_t rid)
 {
-	const Vx__Vol *old = config_vol_rid(work->before, rid), *vol = config_vol_rid(work->after, rid);
+	const Vx__Vol *old = config_vol_rid(work->before, rid),
+		      *vol = config_vol_rid(work->after, rid);
 	bool is_store = rid == user->link->store_rid;
 
 	if (old == NULL || LIFE_MUTANT(V138_GUARD)) {
@@ -224,7 +232,8 @@ static int link_check(struct plan_work *work, const Vx__Vol *vol)
 	if ((!is_new && old != NULL && old->len != vol->len) || volume_is_copied(work, vol)) {
 		return plan_check_unlinked(work, vol);
 	}
-	if (is_new && volume_is_cached(vol) && store->sector_bytes > MAX(vol->sector_bytes, VX_SECTOR)) {
+	if (is_new && volume_is_cached(vol) &&
+	    store->sector_bytes > MAX(vol->sector_bytes, VX_SECTOR)) {
 		return plan_say(work, INSTANT_UNFIT, store->name, "the cache of this snapshot",
 				"its sectors are larger than those of the origin");
 	}
@@ -338,12 +347,13 @@ static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__
 {
 	const Vx__Link *link = vol->link;
 	bool restores = volume_is_restoring(vol);
-	const uint64_t need[] = { link->store_rid, restores		    ? link->source_rid
+	const uint64_t need[] = { link->store_rid, restores		   ? link->source_rid
 						   : volume_is_cached(vol) ? 0
 									   : vol->rid };
 
 	for (size_t i = 0; i < VX_COUNT_OF(need); i++) {
-		if (volume_is_started(work->before, need[i]) && !volume_is_started(work->after, need[i]) &&
+		if (volume_is_started(work->before, need[i]) &&
+		    !volume_is_started(work->after, need[i]) &&
 		    volume_is_started(work->after, restores ? vol->rid : link->source_rid)) {
 			return config_vol_rid(work->before, need[i]);
 		}
@@ -351,25 +361,35 @@ static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__
 	return NULL;
 }
 
+/* Returns the volume as it will be, if its link has counted and the plan does not replace it. */
+static const Vx__Vol *volume_keeps_link(const struct plan_work *work, const Vx__Config *before,
+					const Vx__Vol *old)
+{
+	const Vx__Vol *vol =
+		link_is_retained(before, old) ? config_vol_rid(work->after, old->rid) : NULL;
+
+	return vol != NULL && vol->link != NULL && vol->link->id == old->link->id ? vol : NULL;
+}
+
 int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_forced)
 {
-	for (size_t i = 0; i < before->n_vol && !LIFE_MUTANT(V138_GUARD); i++) {
-		const Vx__Vol *old = before->vol[i];
-		const Vx__Vol *vol = link_is_retained(before, old) ? config_vol_rid(work->after, old->rid)
-								   : NULL;
+	const size_t count = LIFE_MUTANT(V138_GUARD) ? 0 : before->n_vol;
 
-		if (vol == NULL || vol->link == NULL || vol->link->id != old->link->id) {
-			continue;
-		}
-		const Vx__Vol *stopped = link_stopped_need(work, vol);
+	for (size_t i = 0; i < count; i++) {
+		const Vx__Vol *vol = volume_keeps_link(work, before, before->vol[i]);
+		const Vx__Vol *stopped = vol != NULL ? link_stopped_need(work, vol) : NULL;
 
-		if (stopped == vol) {
-			return plan_check_unlinked(work, vol);
-		}
 		if (stopped != NULL) {
-			return refuse_needed(work, stopped, vol, ", or stop its origin too");
+			return stopped == vol ? plan_check_unlinked(work, vol)
+					      : refuse_needed(work, stopped, vol,
+							      ", or stop its origin too");
 		}
-		if (vol->link->fault != VX__LINK_FAULT__LINK_LOST || vol->link->source_rid == 0) {
+	}
+	for (size_t i = 0; i < count; i++) {
+		const Vx__Vol *vol = volume_keeps_link(work, before, before->vol[i]);
+
+		if (vol == NULL || vol->link->fault != VX__LINK_FAULT__LINK_LOST ||
+		    vol->link->source_rid == 0) {
 			continue;
 		}
 		if (!is_forced) {

@@ -176,7 +176,8 @@ int plan_snapshot_prepare(struct plan_work *work)
 	unsigned int count = value_or(&work->attrs.ndcomirs, 0);
 	Vx__Vol *vol = config_vol(work->after, work->request->operand[0]);
 
-	if (vol != NULL && vol->layered && protocol_has(work->env->protocol, FEATURE_INSTANT_SNAPSHOTS)) {
+	if (vol != NULL && vol->layered &&
+	    protocol_has(work->env->protocol, FEATURE_INSTANT_SNAPSHOTS)) {
 		return 0; /* Its instant snapshots need no log. */
 	}
 	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
