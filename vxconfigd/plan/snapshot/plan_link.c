@@ -380,9 +380,9 @@ int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_f
 		const Vx__Vol *stopped = vol != NULL ? link_stopped_need(work, vol) : NULL;
 
 		if (stopped != NULL) {
-			return stopped == vol ? plan_check_unlinked(work, vol)
-					      : refuse_needed(work, stopped, vol,
-							      ", or stop its origin too");
+			return stopped->rid == vol->rid ? plan_check_unlinked(work, vol)
+							: refuse_needed(work, stopped, vol,
+									", or stop its origin too");
 		}
 	}
 	for (size_t i = 0; i < count; i++) {
