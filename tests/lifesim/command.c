@@ -158,7 +158,8 @@ static void check_apart(const struct drawn *drawn, const struct before *before, 
 	const struct model_volume *snapshot = model.volume[index];
 	const struct model_volume *origin = model_find(snapshot->vol->snapshot_of);
 
-	if (origin != NULL &&
+	/* A replacement takes the place of a disk, with all that has lain on that. */
+	if (origin != NULL && strstr(drawn->script, "-k adddisk") == NULL &&
 	    (copies_tally(origin).lasting_disks & copies_tally(snapshot).lasting_disks &
 	     ~(before->copies[index_of(origin)].disks & before->copies[index].disks)) != 0) {
 		world_fail(

@@ -77,7 +77,7 @@ struct san_disk *copies_find_only_log(uint64_t *out_offset)
 
 /* ---- counting ---- */
 
-static bool disk_has_history(const struct san_disk *disk)
+bool disk_has_history(const struct san_disk *disk)
 {
 	struct disk_label label;
 	struct disk_label_turn turn;

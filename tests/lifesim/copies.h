@@ -7,6 +7,7 @@
 #define VX_TESTS_LIFESIM_COPIES_H
 
 #include "tests/lifesim/model.h"
+#include "tests/lifesim/san.h"
 
 /* A layered volume has the figures of its worst subvolume. */
 struct copy_count {
@@ -23,6 +24,8 @@ struct copy_count {
 	bool is_on_removed_dead_disk; /* with an up-to-date plex */
 };
 
+/* Returns false for a disk of the other side of a diverged group. */
+bool disk_has_history(const struct san_disk *disk);
 /* Returns the disk and the byte offset of a log that is the only one of its volume, or NULL. */
 struct san_disk *copies_find_only_log(uint64_t *out_offset);
 struct copy_count copies_tally(const struct model_volume *volume);

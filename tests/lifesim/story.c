@@ -426,7 +426,7 @@ static bool group_has_live_copy(const Vx__Config *config)
 
 		if (disk != NULL && !disk->dead) {
 			can_read |= config->dm[i]->nconfig;
-			can_write |= disk->refuses_writes == 0;
+			can_write |= disk->refuses_writes == 0 && disk_has_history(disk);
 		}
 	}
 	return can_read && can_write;
@@ -580,12 +580,24 @@ static void end_wait_for_fill(const struct model_volume *volume)
 	}
 }
 
+/* A restore is never given up, so a write to its source fails if the target cannot take the data.
+ */
+static bool volume_is_source_of_restore(const struct model_volume *volume)
+{
+	const Vx__Vol *user = NULL;
+
+	do {
+		user = link_next_user(volume->records, volume->vol, user);
+	} while (user != NULL && !volume_is_restoring(user));
+	return user != NULL;
+}
+
 /* V136: whatever has become of its caches, an origin can be written. */
 static void end_write_origin(struct story *story, struct model_volume *volume)
 {
 	if (volume->present && volume->vol->linked != 0 && volume->vol->link == NULL &&
 	    !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
-	    !volume_is_restoring(config_vol_rid(volume->records, volume->vol->snapshot_of)) &&
+	    !volume_is_source_of_restore(volume) &&
 	    application_pass(story->group.host, volume, true) == -EIO &&
 	    !faults_have(FAULT_writes)) {
 		world_fail("ORIGIN a write to %s fails because of its snapshots",

@@ -167,7 +167,11 @@ static struct cow_step step_of_link(struct cow_link *link, uint32_t region, bool
 	return step;
 }
 
-/* A volume whose link is newer than one of its snapshots is being restored. */
+/*
+ * A volume whose link is newer than one of its snapshots is being restored. What depends on it may
+ * be another volume under restore, whose own snapshots then come first.
+ */
+/* NOLINTNEXTLINE(misc-no-recursion): each call takes an older link. */
 struct cow_step cow_step_for_fill(const struct cow_links *links, struct cow_link *link,
 				  uint32_t region)
 {
@@ -189,9 +193,12 @@ struct cow_step cow_step_for_fill(const struct cow_links *links, struct cow_link
 	struct cow_link **snapshot = cow_links_from(links, link->volume, &count);
 
 	for (size_t i = 0; i < count && !LIFE_MUTANT(V131_RESTORE); i++) {
-		struct cow_step first = step_of_link(snapshot[i], region, false);
+		if (snapshot[i]->conf.id >= link->conf.id) {
+			continue;
+		}
+		struct cow_step first = cow_step_for_fill(links, snapshot[i], region);
 
-		if (snapshot[i]->conf.id < link->conf.id && first.action != COW_NOTHING) {
+		if (first.action != COW_NOTHING) {
 			return first;
 		}
 	}

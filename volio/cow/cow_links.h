@@ -28,6 +28,8 @@ struct cow_link {
 	struct cow_store *store;
 	bool is_retained; /* It is valid, or a restore still reads through it. */
 	bool has_failed;  /* A copy for it has failed in this round. */
+	bool is_probed;	  /* V136: the tries of this round have ended, with a read of its origin. */
+	bool origin_answers;
 };
 
 struct cow_links {

@@ -25,7 +25,9 @@ static bool stranded_add(struct io_request *request)
 {
 	struct vio *vio = request->vio;
 
-	if (vio->outage_ms == 0 || vio->dead != 0 || request->fail_fast) {
+	/* A part waits in its layered volume. A transfer goes to the subvolume, and waits there. */
+	if (vio->outage_ms == 0 || vio->dead != 0 || request->fail_fast ||
+	    (vio->conf->upper_rid != 0 && request->transfer == NULL)) {
 		return false;
 	}
 	io_note_trouble(request);
@@ -57,7 +59,7 @@ void stranded_tick(struct vio *vio)
 	struct io_request *request;
 
 	vio->shown_stranded = !TAILQ_EMPTY(&vio->stranded);
-	if (vio->shown_stranded || (vio->outage_ms != 0 && !TAILQ_EMPTY(&vio->parked))) {
+	if (vio->shown_stranded || (vio->outage_ms != 0 && !TAILQ_EMPTY(&vio->parked) && vio->conf->upper_rid == 0)) {
 		io_trouble(vio, TROUBLE_STRANDED, NULL, 0, 0, 0);
 	}
 	TAILQ_CONCAT(&again, &vio->stranded, link);

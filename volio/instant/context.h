@@ -149,7 +149,6 @@ struct instant {
 	bool is_starved;  /* A want waits for the end of another copy. */
 	enum trouble_phase trouble;
 	uint64_t probed; /* the origin that was read after the error */
-	bool origin_answers;
 	struct instant_io *probe;
 	struct loop_timer retry;
 	uint64_t troubled_ms;
@@ -236,6 +235,8 @@ void trouble_on_read(struct instant *instant, const struct cow_step *step, uint6
 		     int error);
 /* A write to the volume needs a link that has failed. Returns -EAGAIN, or -EIO if it must fail. */
 int trouble_on_step(struct instant *instant, const struct cow_link *link, uint64_t volume);
+/* V55: a node learns of an outage only while it has a request that waits for the disks. */
+void trouble_ask_for_outage(struct instant *instant, const struct cow_link *link);
 void trouble_end(struct instant *instant);
 
 /* ---- fill.c ---- */

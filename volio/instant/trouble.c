@@ -89,7 +89,14 @@ static void probe_on_read(struct instant_io *io, int error)
 
 	instant->probe = NULL;
 	instant->troubled_ms = clock_ms();
-	instant->origin_answers = error == 0;
+	for (size_t i = 0; gives_up && i < instant->links.count; i++) {
+		struct cow_link *link = &instant->links.link[i];
+
+		if (link_origin(link) == instant->probed) {
+			link->is_probed = true;
+			link->origin_answers = error == 0;
+		}
+	}
 	instant->trouble = gives_up ? TROUBLE_GIVEN_UP : TROUBLE_RETRYING;
 	loop_timer_set(instant->iod->loop, &instant->retry,
 		       gives_up ? VX_COW_REST_MS : VX_COW_RETRY_MS, trouble_pass_on, instant);
@@ -122,21 +129,29 @@ static void report_failed(struct instant *instant, const struct cow_link *link)
 
 int trouble_on_step(struct instant *instant, const struct cow_link *link, uint64_t volume)
 {
-	if (instant->trouble == TROUBLE_NONE) {
+	/* Each origin gets its own probe, so one that stays in trouble keeps no other waiting. */
+	if (!link->is_probed &&
+	    (instant->trouble == TROUBLE_NONE || instant->trouble == TROUBLE_GIVEN_UP)) {
 		instant->trouble = TROUBLE_PROBING;
 		instant->probed = link_origin(link);
 		probe_send(instant, 0, VX_SECTOR);
 	}
-	if (instant->trouble != TROUBLE_GIVEN_UP || instant->probed != link_origin(link)) {
+	if (!link->is_probed) {
 		return -EAGAIN;
 	}
 	/* Only a snapshot is given up, and only for a write to its origin that can succeed. */
-	if (!instant->origin_answers || link->volume == volume ||
+	if (!link->origin_answers || link->volume == volume ||
 	    link->conf.kind == VX__LINK_KIND__LINK_RESTORE) {
 		return -EIO;
 	}
 	report_failed(instant, link);
 	return -EAGAIN;
+}
+
+void trouble_ask_for_outage(struct instant *instant, const struct cow_link *link)
+{
+	instant_io_send(instant_io_new(instant, NULL, VX_SECTOR, NULL), IO_READ,
+			(struct cow_place){ link_origin(link), 0 }, VX_SECTOR, NULL);
 }
 
 void trouble_end(struct instant *instant)
@@ -146,7 +161,7 @@ void trouble_end(struct instant *instant)
 		instant->probe = NULL;
 	}
 	for (size_t i = 0; i < instant->links.count; i++) {
-		instant->links.link[i].has_failed = false;
+		instant->links.link[i].has_failed = instant->links.link[i].is_probed = false;
 	}
 	instant->trouble = TROUBLE_NONE;
 	loop_timer_cancel(&instant->retry);

@@ -281,6 +281,7 @@ static void waiters_ask(struct instant *instant)
 	}
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters);
 	     waiter != NULL && msg.n_range < WANT_RANGES_MAX; waiter = TAILQ_NEXT(waiter, link)) {
+		/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): TAILQ_REMOVE() has unlinked it. */
 		if (waiter->want == WANT_DUE) {
 			waiter->want = WANT_SENT;
 			range[msg.n_range] = waiter_range(waiter);
@@ -343,6 +344,9 @@ void waiters_tick(struct instant *instant)
 			continue;
 		}
 		lacks_table = true;
+		if (waiter->ticks == 0 && !is_patient && waiter_link(waiter) != NULL) {
+			trouble_ask_for_outage(instant, waiter_link(waiter));
+		}
 		waiter->ticks += !is_patient;
 		if (waiter->ticks > VX_COW_READ_WAIT_MS / INSTANT_TICK_MS) {
 			waiter_end(waiter, -EIO);

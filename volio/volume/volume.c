@@ -265,7 +265,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	volume->vio->detour = group->iod->volume_ops->detour;
 	block_lease_init(volume);
 	volume->vio->timeout_ticks = group->iod->io_timeout_s * 1000 / VX_DRL_TICK_MS;
-	volume->vio->outage_ms = conf->upper_rid == 0 ? group->iod->outage_wait_s * 1000 : 0;
+	volume->vio->outage_ms = group->iod->outage_wait_s * 1000;
 	volume->group = group;
 	volume->conf = conf;
 	volume->holds = holds;

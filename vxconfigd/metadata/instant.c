@@ -23,6 +23,13 @@ Vx__Vol *config_cache(const Vx__Config *config, const char *name)
 	return NULL;
 }
 
+bool volume_is_started(const Vx__Config *config, uint64_t rid)
+{
+	const Vx__Vol *vol = config_vol_rid(config, rid);
+
+	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
+}
+
 bool volume_is_restoring(const Vx__Vol *vol)
 {
 	return vol != NULL && vol->link != NULL && vol->link->kind == VX__LINK_KIND__LINK_RESTORE;

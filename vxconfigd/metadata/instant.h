@@ -10,6 +10,7 @@ Vx__Vol *volume_whole(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns the cache volume of the cache with that name, or NULL. */
 Vx__Vol *config_cache(const Vx__Config *config, const char *name);
 
+bool volume_is_started(const Vx__Config *config, uint64_t rid);
 bool volume_is_restoring(const Vx__Vol *vol);
 /* Returns true if refresh and restore use links for this snapshot. */
 bool snapshot_is_instant(const Vx__Vol *vol);

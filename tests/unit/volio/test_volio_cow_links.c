@@ -178,6 +178,20 @@ START_TEST(a_write_waits_for_each_dependent_volume)
 }
 END_TEST
 
+/* V131: the origin is restored from a snapshot, which is then restored from a third volume. */
+START_TEST(a_chain_of_restores_keeps_the_snapshots_at_its_end)
+{
+	link_add(OLDER, ORIGIN);
+	link_add(ORIGIN, FULL);
+	link_add(FULL, MAP + 1);
+
+	struct cow_step step = cow_step_for_fill(&links, cow_link_of(&links, FULL), REGION);
+
+	ck_assert_int_eq(step.action, COW_SHARE);
+	ck_assert_uint_eq(step.link->volume, OLDER);
+}
+END_TEST
+
 /* V137 */
 START_TEST(a_write_to_a_full_snapshot_is_recorded)
 {
@@ -270,6 +284,7 @@ int main(void)
 	tcase_add_test(tcase, a_later_snapshot_gets_its_own_copy);
 	tcase_add_test(tcase, a_write_to_a_snapshot_is_private);
 	tcase_add_test(tcase, a_write_waits_for_each_dependent_volume);
+	tcase_add_test(tcase, a_chain_of_restores_keeps_the_snapshots_at_its_end);
 	tcase_add_test(tcase, a_write_to_a_full_snapshot_is_recorded);
 	tcase_add_test(tcase, a_write_waits_until_the_readers_know_the_entry);
 	tcase_add_test(tcase, nothing_is_guessed_without_the_table);

@@ -55,6 +55,7 @@ static const struct {
 	{ "vxcache -g data make c cachevolname=cv", MSG_INSTANT_UNFIT, "in use as one already" },
 	{ "vxcache -g data make c cachevolname=v", MSG_INSTANT_UNFIT, "has snapshots" },
 	{ "vxcache -g data make c cachevolname=full", MSG_INSTANT_UNFIT, "is a snapshot" },
+	{ "vxvol -g data -f stop full", MSG_INSTANT_FILLING, "syncwait" },
 	{ "vxcache -g data start none", MSG_CACHE_UNKNOWN, "none" },
 	{ "vxcache -g data start pool", MSG_CACHE_STARTED, "pool" },
 	{ "vxcache -g data stop pool", MSG_CACHE_IN_USE, "snapshot so" },

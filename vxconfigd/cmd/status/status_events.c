@@ -60,6 +60,7 @@ static const struct rule {
 	{ "restore", "invalid", "restore.invalid", "critical", true, "The restore of volume %s has failed: %s." },
 	{ "restore", "filling", "restore.running", "info", true, "Volume %s is being restored.%s" },
 	{ "restore", "paused", "restore.paused", "info", true, "The restore of volume %s is paused.%s" },
+	{ "restore", "stopped", "restore.stopped", "warning", true, "Volume %s is stopped before the end of its restore.%s" },
 	{ "restore", "none", "restore.ended", "info", false, "The restore of volume %s has ended.%s" },
 	{ "cache", "full", "cache.full", "warning", true, "Cache %s is %s%% full and does not grow." },
 	{ "cache", "low", "cache.low", "warning", true, "Cache %s is %s%% full and nears its limit." },

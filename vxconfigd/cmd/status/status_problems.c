@@ -470,7 +470,8 @@ static void judge_snapshot(struct judge *judge, const struct json_object *snapsh
 		problem(judge, WARNING, "snapshot.unreachable", snapshot,
 			"Snapshot %s/%s cannot be read: %s.", group, name,
 			fact_text(snapshot, "reason"));
-		remedy(judge, "Bring the disks back before the origin is written");
+		remedy(judge,
+		       "Bring the disks back, or start that volume, before the origin is written");
 	}
 }
 
@@ -486,6 +487,12 @@ static void judge_restore(struct judge *judge, const struct json_object *restore
 		       "vxsnap -g %s restore %s source=SNAPSHOT; or keep what its plexes hold: "
 		       "vxsnap -g %s -f dis %s",
 		       group, name, group, name);
+	} else if (fact_is(restore, "state", "stopped")) {
+		problem(judge, WARNING, "restore.stopped", restore,
+			"Volume %s/%s is stopped before the end of its restore, so writes to %s "
+			"fail.",
+			group, name, fact_text(restore, "source"));
+		remedy(judge, "vxvol -g %s start %s", group, name);
 	}
 }
 

@@ -54,7 +54,8 @@ static void add_link(struct json_object *item, const Vx__Config *config, const V
 				     : 100);
 }
 
-static bool volume_has_failed(const struct json_object *model, const Vx__Config *config, uint64_t rid)
+static bool volume_has_failed(const struct json_object *model, const Vx__Config *config,
+			      uint64_t rid)
 {
 	const char *name = print_link_volume(config, rid);
 
@@ -66,16 +67,22 @@ static bool volume_has_failed(const struct json_object *model, const Vx__Config 
 	return false;
 }
 
-/* A link stays valid until a write to the origin needs it (V136), but it cannot be read meanwhile. */
+/* A link stays valid until a write to the origin needs it (V136), but it cannot be read meanwhile.
+ */
 static void mark_unreachable(struct json_object *snapshot, const struct json_object *model,
 			     const Vx__Config *config, const Vx__Vol *vol)
 {
 	const char *reason = NULL;
 
 	if (volume_has_failed(model, config, vol->link->store_rid)) {
-		reason = volume_is_cached(vol) ? "its cache has failed" : "its map volume has failed";
+		reason = volume_is_cached(vol) ? "its cache has failed"
+					       : "its map volume has failed";
 	} else if (volume_has_failed(model, config, vol->link->source_rid)) {
 		reason = "its origin has failed";
+	} else if (vol->kstate == VX__KSTATE__KS_ENABLED &&
+		   !(volume_is_started(config, vol->link->source_rid) &&
+		     volume_is_started(config, vol->link->store_rid))) {
+		reason = "a volume whose data it shows is stopped";
 	}
 	if (reason != NULL) {
 		json_add_text(snapshot, "state", "unreachable");
@@ -109,6 +116,10 @@ static void add_restore(struct json_object *model, const Vx__Config *config, con
 
 	json_add_text(restore, "source", print_link_volume(config, vol->link->source_rid));
 	add_link(restore, config, vol, vol->link, io);
+	if (link_is_valid(config, vol->link) && !volume_is_started(config, vol->rid) &&
+	    volume_is_started(config, vol->link->source_rid)) {
+		json_add_text(restore, "state", "stopped");
+	}
 }
 
 /*

@@ -401,7 +401,9 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 	int error = plan_check_feature(work, FEATURE_INSTANT_SNAPSHOTS, NULL)
 			    ?: plan_check_valid(work, snapshot);
 
-	if (error == 0 && origin->link != NULL && !volume_is_restoring(origin)) {
+	/* A restore replaces an unfinished one only if it covers all that this has covered. */
+	if (error == 0 && origin->link != NULL &&
+	    (!volume_is_restoring(origin) || origin->link->len > snapshot->len)) {
 		error = plan_check_unlinked(work, origin);
 	}
 	if (error == 0 && volume_is_restoring(snapshot)) {

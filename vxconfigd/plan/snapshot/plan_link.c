@@ -246,23 +246,54 @@ static int link_check(struct plan_work *work, const Vx__Vol *vol)
 
 /* ---- after each planner ---- */
 
-/* The first write to an origin that starts without its cache would lose the snapshots. */
+static bool volume_starts(const struct plan_work *work, uint64_t rid)
+{
+	const Vx__Vol *old = config_vol_rid(work->before, rid);
+	const Vx__Vol *now = config_vol_rid(work->after, rid);
+
+	return old != NULL && now != NULL && now->kstate > old->kstate;
+}
+
+/* Returns a disk that a start of the volume needs and that this node does not see, or NULL. */
+static const Vx__Dm *volume_disk_missed(const struct plan_work *work, const Vx__Vol *whole)
+{
+	const Vx__Dm *missed = NULL;
+
+	for (size_t i = 0; missed == NULL && i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+		const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+
+		if (vol != NULL && volume_whole(work->after, vol) == whole &&
+		    (plex_is_complete(vol, plex) || plex->state == VX__PLEX_STATE__PLEX_LOG ||
+		     plex_is_unfinished(plex))) {
+			missed = plan_disk_missed(work, plex);
+		}
+	}
+	return missed;
+}
+
+/*
+ * The first write to an origin that starts without its cache loses the snapshots. But a dead cache
+ * must not keep the origin from starting (V136).
+ */
 static int link_start_needed(struct plan_work *work, const Vx__Vol *vol, uint64_t rid)
 {
 	Vx__Vol *needed = config_vol_rid(work->after, rid);
-	const uint64_t end[] = { vol->rid, vol->link->source_rid };
-	bool starts = false;
+	bool user_starts = volume_starts(work, vol->rid);
 
-	for (size_t i = 0; i < VX_COUNT_OF(end); i++) {
-		const Vx__Vol *old = config_vol_rid(work->before, end[i]);
-		const Vx__Vol *now = config_vol_rid(work->after, end[i]);
-
-		starts |= old != NULL && now != NULL && now->kstate > old->kstate;
+	if ((!user_starts && !volume_starts(work, vol->link->source_rid)) || needed == NULL ||
+	    needed->kstate == VX__KSTATE__KS_ENABLED || !volume_is_startable(work->after, needed)) {
+		return 0;
 	}
-	return starts && needed != NULL && needed->kstate != VX__KSTATE__KS_ENABLED &&
-			       volume_is_startable(work->after, needed)
-		       ? plan_start_one(work, needed)
-		       : 0;
+	const Vx__Dm *missed = user_starts ? NULL : volume_disk_missed(work, needed);
+
+	if (missed == NULL) {
+		return plan_start_one(work, needed);
+	}
+	plan_warn(work,
+		  "volume %s stays stopped, because disk %s is missing; volume %s depends on it",
+		  needed->name, missed->name, vol->name);
+	return 0;
 }
 
 /* A write to the source fills a full-sized snapshot, and a restore reads its source. */
@@ -320,9 +351,10 @@ int plan_links_finish(struct plan_work *work)
 		const Vx__Vol *vol = work->after->vol[i];
 
 		has_any |= vol->linked != 0 || vol->store != NULL;
-		if (vol->link != NULL) {
-			error = link_check(work, vol);
+		if (vol->link == NULL) {
+			continue;
 		}
+		error = link_check(work, vol);
 		if (error == 0 && link_is_retained(work->after, vol)) {
 			error = link_start(work, vol);
 		}
@@ -334,13 +366,6 @@ int plan_links_finish(struct plan_work *work)
 }
 
 /* ---- the guard ---- */
-
-static bool volume_is_started(const Vx__Config *config, uint64_t rid)
-{
-	const Vx__Vol *vol = config_vol_rid(config, rid);
-
-	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
-}
 
 /* Returns what the link needs for I/O to its origin, if the plan stops that under the origin. */
 static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__Vol *vol)
