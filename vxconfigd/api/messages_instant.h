@@ -21,6 +21,7 @@
 	X(INSTANT_LOSES, 1911, BUSY, "Volume %s: would become invalid, because it shows data that this changes; -f accepts that") \
 	X(INSTANT_LENGTH, 1912, INVAL, "Volume %s: must be as long as volume %s (vxassist -g %s %s %s %llu)") \
 	X(INSTANT_DIFF, 1913, INVAL, "Volumes %s and %s: cannot be compared: %s") \
+	X(INSTANT_UNKNOWN, 1914, SYNTAX, "Snapshot %s: not found in disk group %s") \
 	X(INSTANT_PAUSED, 1910, BUSY, "Volume %s: is not being filled: %s")
 /* clang-format on */
 

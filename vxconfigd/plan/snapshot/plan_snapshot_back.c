@@ -294,6 +294,11 @@ int plan_snapshot_clear(struct plan_work *work)
 	for (size_t i = 0; error == 0 && i < work->request->n_operand; i++) {
 		Vx__Vol *vol = config_vol(work->after, work->request->operand[i]);
 
+		if (vol == NULL && strcmp(work->request->verb, "dis") == 0) {
+			/* Scripts for VxVM take this status to mean that there is nothing to do. */
+			return plan_say(work, INSTANT_UNKNOWN, work->request->operand[i],
+					plan_group_name(work));
+		}
 		if (vol != NULL && vol->link != NULL) {
 			error = plan_instant_dissociate(work, vol);
 			continue;
