@@ -111,7 +111,8 @@ right 'vxevac -g dg1 disk01 disk04' 'disks_are vol1-01 "disk04 disk03"; file_say
 
 # ---- snapshots ----
 right 'vxsnap -g dg1 prepare vol1' 'record "^pl vol1-0. vol1 .* LOG"'
-refused 'vxsnap -g dg1 make source=vol1/newvol=snap1/cachesize=10m' 'no copy-on-write snapshots'
+right 'vxsnap -g dg1 make source=vol1/newvol=snap1/cachesize=10m' 'soon file_says snap1 first'
+given 'vxedit -g dg1 -rf rm snap1'
 right 'vxassist -g dg1 snapstart vol1' 'record "^pl vol1-0. vol1 ENABLED SNAPDONE"'
 right 'vxassist -g dg1 snapshot vol1 snap1' 'file_says snap1 first'
 right 'vxsnap -g dg1 list' 'has "^snap1 .*vol1"'
