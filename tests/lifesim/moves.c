@@ -30,6 +30,7 @@ struct sight {
 static const char *kind;  /* "-s", or "" for private groups */
 static struct host *home; /* where the administrator keeps the groups */
 static bool is_instant;	  /* The snapshot is a full-sized instant one. */
+static bool was_forced;	  /* A group has been imported by force. */
 static bool has_meddled;  /* A group has left in the middle of a move. */
 
 #define must(...) \
@@ -369,6 +370,7 @@ static void step_trip(const struct sight *sight)
 		if (is_forced) { /* V110, V117: the maps have ended, and new ones begin after these
 				    writes. */
 			estate.changed = (1u << CELLS) - 1;
+			was_forced = true;
 			thread_sleep(30 * SECONDS);
 		}
 		shell_run(host, "vxdg deport %s", config->dg->name);
@@ -416,7 +418,9 @@ static void snapshot_refresh(const char *group)
 		world_fail("FAST the refresh copies %u cells, although %u have changed",
 			   estate.cells_stored, changed);
 	}
-	estate.changed = 0;
+	/* An instant refresh does not wait for the new maps that a forced import makes necessary.
+	 */
+	estate.changed = is_instant && was_forced ? (1u << CELLS) - 1 : 0;
 	memcpy(snapshot->stamp, origin->stamp, sizeof(snapshot->stamp));
 	if (estate_read(origin, stamp) == 0 && estate_read(snapshot, again) == 0 &&
 	    memcmp(stamp, again, sizeof(stamp)) != 0) {

@@ -60,7 +60,7 @@ static const struct {
 	{ MUTANT_V98_WRITE, 1u << FAULT_sector, "*@(mirror %V|vxevac)*" },
 	{ MUTANT_V86_MIRRORS, 0, "*@(%N/nmirror=2|resyncfromreplica)*" },
 	{ MUTANT_V92_ROLE, 0, "*@(%V; vxassist mirror|remove mirror %V nmirror)*" },
-	{ MUTANT_V93_SOURCE, 1u << FAULT_death, "*@(vxsnap make|refresh)*" },
+	{ MUTANT_V93_SOURCE, 1u << FAULT_death, "*@(addmir %V; vxsnap make|} refresh %S)*" },
 	{ MUTANT_V93_LENGTH, 0, "*@(vxsnap make|shrinkby|restore)*" },
 	{ MUTANT_V100_UNDECIDED, 1u << FAULT_wipe, "*mirror %V" },
 	{ MUTANT_V118_MERGE, 0, "*@(vxsnap make|snapback|reattach|refresh)*" },

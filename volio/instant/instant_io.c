@@ -3,6 +3,7 @@
  */
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/log.h"
 #include "volio/instant/context.h"
@@ -94,6 +95,8 @@ void instant_ios_tick(struct instant *instant)
 			io->done = NULL;
 			done(io, -ETIMEDOUT);
 		}
+		/* V136: each further try would keep the origin waiting just as long. */
+		instant->round.tries = MAX(instant->round.tries, VX_NODES_MAX);
 	}
 }
 
