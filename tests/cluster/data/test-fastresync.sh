@@ -170,6 +170,10 @@ attach_ends_copying $((5 * BAND)) $((6 * BAND))
 
 echo "# one log goes, another one comes; the volume is stopped, started, and grows"
 bands_forget
+# What a node has not saved yet would count as written after the detach. A stop saves it (V111).
+wait_for 10 "the volume is stopped" on b vxvol -g "$GROUP" stop "$VOLUME"
+check "... and started" on c vxvol -g "$GROUP" start "$VOLUME"
+wait_for 30 "the device is there" device_there
 wait_for 30 "nothing is marked" no_marks "a b c" "$VOLUME"
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02
 band_start a b c
@@ -184,8 +188,7 @@ wait_for 30 "the device is there" device_there
 check "it grows by 40 regions" on a vxassist -g "$GROUP" -b growby "$VOLUME" 10m
 check "the plex knows what it lacks" plex_keeps
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
-# Two more bands may have been marked, or not yet saved, when it was detached (V111).
-attach_ends_copying $((2 * BAND + 40)) $((4 * BAND + 41))
+attach_ends_copying $((2 * BAND + 40)) $((3 * BAND + 41))
 
 echo "# without a log all of it is copied"
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02
