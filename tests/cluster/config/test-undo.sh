@@ -18,7 +18,7 @@ wipe() {
 }
 
 layout() {
-	on a vxprint -g data -hmqQ vol1 | grep -Ev '^.(rid|attach|maps|generation|unwritten_from)='
+	on a vxprint -g data -hmqQ vol1 | grep -Ev '^.(rid|attach|maps|dcoregionsz|generation|unwritten_from)='
 }
 
 lab_start 2 --disks 3 --size 48
