@@ -104,8 +104,8 @@ snapshot_take wed
 check "the second increment" increment_make wed wed tue
 check "... and one that lacks every other range" increment_make torn wed tue 'sed -n n;p'
 check "pgbench still runs" kill -0 "$clients"
-check "the increment is less than half of the full backup" on b sh -c \
-	'cd /var/tmp; ls -l ./*.qcow2; test $((2 * $(stat -c %s wed.qcow2))) -lt $(stat -c %s mon.qcow2)'
+check "the increment without a checkpoint is less than half of the full backup" on b sh -c \
+	'cd /var/tmp; ls -l ./*.qcow2; test $((2 * $(stat -c %s tue.qcow2))) -lt $(stat -c %s mon.qcow2)'
 check "the chain equals the last snapshot" on b qemu-img compare -F raw /var/tmp/wed.qcow2 "$(uri wed)"
 check "PostgreSQL stops" server_stop
 wait "$clients" || true

@@ -41,6 +41,10 @@ open_stopped() {
 	on a pcs resource enable vxclust
 }
 
+on_master() {	# on_master COMMAND...: it fails during a reconfiguration, which a returning disk can start
+	on "$(master_node)" "$@"
+}
+
 on_some() {	# on_some COMMAND...: it succeeds on a node
 	on a "$@" || on b "$@" || on c "$@"
 }
@@ -169,7 +173,7 @@ check "what was attached stays" not output_has DETACHED on b vxprint -g "$GROUP"
 echo "# both disks of the mirrors miss the stop"
 check "the volumes are stopped" on b vxvol -g "$GROUP" stopall
 check "all lose both" fail_at_once d1 d2
-check "the master looks" on "$(master_node)" vxdisk scandisks
+wait_for 30 "the master looks" on_master vxdisk scandisks
 check "the group is deported" group_deported
 check "they come" lab_everywhere disk-heal d1 d2
 check "the group is imported" open_deported
@@ -184,10 +188,10 @@ wait_for 30 "all disks hold a copy again" copies_online "$GROUP" 5
 
 echo "# all disks are away, and come back one after the other"
 check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5
-check "the master looks" on "$(master_node)" vxdctl enable
+wait_for 30 "the master looks" on_master vxdctl enable
 wait_for 40 "the group is disabled" group_is disabled
 check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
-check "the master looks" on "$(master_node)" vxdctl enable
+wait_for 30 "the master looks" on_master vxdctl enable
 check "the idle mirror waits for it" stays 3 mirror_state_is 01 "ENABLED (ACTIVE|NODEVICE)" idle
 check "d1 is back" lab_everywhere disk-heal d1
 wait_for 60 "the group is enabled" group_enabled

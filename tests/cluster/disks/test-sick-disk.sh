@@ -75,8 +75,9 @@ check "a second volume, whose copy gets the same buffers" on a sh -c \
 	"vxassist -g $GROUP make second 8m layout=mirror init=active d1 d2 && vxplex -g $GROUP dis second-02"
 check "its attach begins, and is paused" on a sh -c "vxplex -b -o slow=500,iosize=64k -g $GROUP att second second-02 && vxtask pause second"
 wait_for 10 "... on c" output_has "ATCOPY/P.* second " on c vxtask list
+# The attach begins first: a write to a log can stop the path at any time, and then node c refuses it.
+check "an attach of the first one begins" on a vxplex -g "$GROUP" -b -o slow=500,iosize=1m att "$VOLUME" "$VOLUME-02"
 check "the path hangs at the next write" lab kill c hangdisk USR1
-check "an attach begins" on a vxplex -g "$GROUP" -b att "$VOLUME" "$VOLUME-02"
 wait_for 90 "the plex is detached" output_has "^pl $VOLUME-02 .*DETACHED" on a vxprint -g "$GROUP" -ht
 check "that of the second one goes on" on a vxtask resume second
 wait_for 60 "... and ends so, too" output_has "^pl second-02 .*DETACHED" on a vxprint -g "$GROUP" -ht
