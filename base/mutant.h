@@ -277,6 +277,7 @@
 	X(T25_FINISH, "the master finishes a move between groups") \
 	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
 	X(T27_PROOF, "a move is undone only if all labels name the source") \
+	X(T28_DRAIN, "a deport waits until the nodes have written their logs") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \

@@ -47,6 +47,7 @@ static const struct {
 	{ MUTANT_T25_FINISH, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T26_FROZEN, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T27_PROOF, 1u << FAULT_interrupt, MOVES },
+	{ MUTANT_T28_DRAIN, 1u << FAULT_stall, "*vxdg deport*" },
 	{ MUTANT_T22_NEWEST, 1u << FAULT_handover, NULL },
 	{ MUTANT_T23_WATCH, 1u << FAULT_twin, NULL },
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },

@@ -158,6 +158,7 @@ static void volume_saved(struct lane_call *call)
 void volume_save(struct volume *volume, struct gather *gather)
 {
 	if (volume->conf->logs > 0 && volume->maps_ready && !volume->reading) {
+		volume->is_saved = true;
 		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
 	}
 }
@@ -479,6 +480,7 @@ void volume_release(struct volume *volume, enum vio_hold hold)
 {
 	if ((volume->holds & hold) != 0) {
 		volume->holds &= ~(uint32_t)hold;
+		volume->is_saved &= hold != VIO_HOLD_TXN;
 		volume_call(volume, gate_run_release, hold, 0, NULL);
 		if (volume->holds == 0) {
 			volume_ops(volume)->resumed(volume);

@@ -103,6 +103,7 @@ struct volume {
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool leaving;	  /* being removed: no new opens */
 	bool leaves_clean; /* ... and it is flushed first (V16) */
+	bool is_saved;	  /* volume_save() has run since the volume was suspended (T28) */
 	bool probing;	  /* the disk of a bad block is being looked at (V23) */
 	bool searching;	  /* ... or a block that no plex can read is being looked for (V98), */
 	bool unreadable_reported; /* ... and was found under the present conf */

@@ -116,6 +116,14 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 	}
 }
 
+void quiesce_needs_for_deport(Vx__IodSuspend *suspend)
+{
+	for (size_t i = 0; i < suspend->n_vol_rid; i++) {
+		PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, suspend->vol_rid[i]);
+		PROTO_ADD(suspend->settled_rid, suspend->n_settled_rid, suspend->vol_rid[i]);
+	}
+}
+
 void quiesce_needs_free(Vx__IodSuspend *suspend)
 {
 	free(suspend->clean_rid);

@@ -9,6 +9,7 @@
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
@@ -79,6 +80,8 @@ static void txn_suspend(struct group *group, const struct txn_ref *ref)
 	suspend.vol_rid = group->pending.propose->quiesce;
 	if (group->pending.after != NULL) {
 		quiesce_needs(group->config, group->pending.after, &suspend);
+	} else if (group->pending.propose->kind == VX__TXN_KIND__TXN_DEPORT && !LIFE_MUTANT(T28_DRAIN)) {
+		quiesce_needs_for_deport(&suspend);
 	}
 	suspend.timeout_ms = VX_SUSPEND_MS;
 	msg.body_case = VX__IPC__BODY_IOD_SUSPEND;
