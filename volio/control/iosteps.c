@@ -304,7 +304,7 @@ static void resume_volume(struct cluster *cluster, struct volume *volume, void *
 	}
 }
 
-/* Who joins in a later view than the one in which the log was lost reads nothing of that in it. */
+/* V15: a node that has loaded the volume since its log was lost does not know that, even if it is the master. */
 static void resume_tell_lost(struct cluster *cluster, struct volume *volume, void *ctx)
 {
 	(void)cluster;
@@ -380,9 +380,7 @@ static void resume_begin(struct cluster *cluster)
 		gather_end(&parts->gather, -VX_E_NOTMEMBER, "no view");
 		return;
 	}
-	if (cluster_is_master(cluster) && cluster_has_joiners(cluster)) {
-		each_shared(cluster, resume_tell_lost, NULL);
-	}
+	each_shared(cluster, resume_tell_lost, NULL);
 	each_shared(cluster, resume_volume, &parts->gather);
 	gather_end(&parts->gather, 0, NULL);
 }
