@@ -109,6 +109,10 @@ struct store {
 	/* The coordinator's. */
 	TAILQ_HEAD(, copy) copies;
 	uint32_t copy_count, copying;
+	Vx__CowEntry *unsent; /* V134: the other nodes do not know these entries yet. */
+	size_t unsent_count;
+	uint32_t unsent_commits;
+	bool is_awaited; /* Another node has asked for some of them. */
 	uint64_t length, full_since_ms;
 	uint64_t reported_ms[VX__INSTANT_NEED__INSTANT_FILLED + 1];
 	struct fill fill;
@@ -145,6 +149,7 @@ struct instant {
 	bool is_asking;	  /* A WANT of this node is on its way. */
 
 	TAILQ_HEAD(, want) wants;
+	uint32_t remote_wants;
 	uint32_t filling; /* copies in the background */
 	bool is_starved;  /* A want waits for the end of another copy. */
 	enum trouble_phase trouble;
@@ -198,6 +203,8 @@ bool round_admits_read(struct instant *instant);
 void round_deliver_own(struct instant *instant);
 /* The coordinator has committed store->batch. */
 void round_announce(struct store *store);
+/* Sends the updates that were held back. */
+void round_flush(struct instant *instant);
 
 /* ---- waiter.c ---- */
 
@@ -211,7 +218,7 @@ void waiters_fail(struct instant *instant, const struct volume *volume);
 
 /* ---- coordinator.c ---- */
 
-void coordinator_want(struct instant *instant, const Vx__CowRange *range);
+void coordinator_want(struct instant *instant, const Vx__CowRange *range, bool is_remote);
 void coordinator_run(struct instant *instant);
 void coordinator_stop(struct instant *instant);
 /*

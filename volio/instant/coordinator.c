@@ -21,6 +21,7 @@ struct want {
 	TAILQ_ENTRY(want) link;
 	Vx__CowRange range;
 	uint32_t cursor; /* The regions before it may be written. */
+	bool is_remote;
 };
 
 /* ---- vxconfigd ---- */
@@ -329,6 +330,7 @@ static void want_end(struct instant *instant, struct want *want, int error)
 		msg.error = error;
 		round_send(instant, &msg, VX__COW_KIND__COW_ANSWER);
 	}
+	instant->remote_wants -= want->is_remote;
 	TAILQ_REMOVE(&instant->wants, want, link);
 	free(want);
 }
@@ -362,7 +364,7 @@ static void stores_commit(struct instant *instant)
 	}
 }
 
-void coordinator_want(struct instant *instant, const Vx__CowRange *range)
+void coordinator_want(struct instant *instant, const Vx__CowRange *range, bool is_remote)
 {
 	struct want *want = record_alloc(1, sizeof(*want));
 
@@ -371,6 +373,8 @@ void coordinator_want(struct instant *instant, const Vx__CowRange *range)
 	want->range.first = want->cursor = range->first;
 	want->range.end = range->end;
 	want->range.needs_answer = range->needs_answer;
+	want->is_remote = is_remote;
+	instant->remote_wants += is_remote;
 	TAILQ_INSERT_TAIL(&instant->wants, want, link);
 	want_run(instant, want);
 	stores_commit(instant);
@@ -400,6 +404,7 @@ void coordinator_stop(struct instant *instant)
 		free(want);
 	}
 	TAILQ_INIT(&instant->wants);
+	instant->remote_wants = 0;
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, link)) {
 		store_drop_copies(store);

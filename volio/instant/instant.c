@@ -62,6 +62,7 @@ static void instant_on_tick(void *ctx)
 	}
 	loop_timer_set(instant->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick,
 		       instant);
+	round_flush(instant);
 	instant_ios_tick(instant);
 	waiters_tick(instant);
 	if (instant->trouble == TROUBLE_NONE &&

@@ -13,6 +13,8 @@
 #include "volio/instant/context.h"
 #include "volio/link/cluster.h"
 
+#define UPDATE_COMMITS 4
+
 /* ---- members and messages ---- */
 
 static const Vx__View *round_view(const struct instant *instant)
@@ -140,6 +142,7 @@ static void send_ready(struct instant *instant)
 			PROTO_ADD(msg.overdue, msg.n_overdue, io->store);
 		}
 	}
+	round_flush(instant);
 	msg.shape = instant->shape;
 	msg.reads = instant->read_ms != 0;
 	instant->round.phase = PHASE_READY;
@@ -282,22 +285,58 @@ static void store_stabilize(struct store *store)
 	store->cow.unstable_count = kept;
 }
 
-void round_announce(struct store *store)
+static void store_send_update(struct store *store)
 {
-	struct instant *instant = store->instant;
 	Vx__CowTable table = table_of(store), *tables = &table;
-	Vx__CowEntry *entry[VX_COW_BATCH_MAX];
+	Vx__CowEntry *entry[2 * VX_COW_BATCH_MAX];
 	Vx__Cow msg = VX__COW__INIT;
 
-	for (size_t i = 0; i < store->batch_count; i++) {
-		entry[i] = &store->batch[i];
+	for (size_t i = 0; i < store->unsent_count; i++) {
+		entry[i] = &store->unsent[i];
 	}
+	/* The header may be that of the next commit already. */
+	table.sequence = store->sequence;
+	table.is_written = store->cow.is_written;
 	msg.table = &tables;
 	msg.n_table = 1;
 	msg.entry = entry;
-	msg.n_entry = store->batch_count;
-	if (members_all(instant) != 1) {
-		round_send(instant, &msg, VX__COW_KIND__COW_UPDATE);
+	msg.n_entry = store->unsent_count;
+	msg.commits = store->unsent_commits;
+	if (msg.commits > 0 && members_all(store->instant) != 1) {
+		round_send(store->instant, &msg, VX__COW_KIND__COW_UPDATE);
+	}
+	store->unsent_count = store->unsent_commits = 0;
+	store->is_awaited = false;
+}
+
+void round_flush(struct instant *instant)
+{
+	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
+	     store = LIST_NEXT(store, link)) {
+		store_send_update(store);
+	}
+}
+
+/*
+ * A node that lacks an entry asks for it, so an update can wait unless a node reads or has asked. A
+ * message costs more than a commit, so that node also waits for a few commits that follow at once.
+ */
+void round_announce(struct store *store)
+{
+	const struct instant *instant = store->instant;
+
+	for (size_t i = 0; i < store->batch_count; i++) {
+		PROTO_ADD(store->unsent, store->unsent_count, store->batch[i]);
+	}
+	store->unsent_commits++;
+	store->is_awaited |= instant->remote_wants > 0;
+
+	bool is_followed =
+		store->copy_count > store->copying && store->unsent_commits < UPDATE_COMMITS;
+
+	if ((store->is_awaited && !is_followed) || store->unsent_count >= VX_COW_BATCH_MAX ||
+	    (instant->round.readers & ~instant->round.self) != 0) {
+		store_send_update(store);
 	}
 	store_stabilize(store);
 }
@@ -314,7 +353,8 @@ static void on_update(struct instant *instant, uint32_t member, const Vx__Cow *m
 	if (member == member_of(instant, own_nodeid(instant))) {
 		return;
 	}
-	if (store != NULL && store->cow.table != NULL && store->sequence + 1 == table->sequence) {
+	if (store != NULL && store->cow.table != NULL &&
+	    store->sequence + msg->commits == table->sequence) {
 		for (size_t i = 0; i < msg->n_entry; i++) {
 			store_apply(store, msg->entry[i], table->sequence);
 		}
@@ -352,7 +392,8 @@ static void on_ranges(struct instant *instant, uint32_t member, const Vx__Cow *m
 		if (!is_want) {
 			waiters_on_answer(instant, msg->range[i], msg->error);
 		} else if (instant_coordinates(instant)) {
-			coordinator_want(instant, msg->range[i]);
+			round_flush(instant);
+			coordinator_want(instant, msg->range[i], true);
 		}
 	}
 }

@@ -60,6 +60,7 @@ void store_drop_table(struct store *store)
 	store->cow.table = NULL;
 	store->cow.unstable_count = 0;
 	store->sequence = 0;
+	store->unsent_count = store->unsent_commits = 0;
 }
 
 void store_free(struct store *store)
@@ -73,6 +74,7 @@ void store_free(struct store *store)
 	fill_free(&store->fill);
 	free(store->cow.unstable);
 	free(store->batch);
+	free(store->unsent);
 	LIST_REMOVE(store, link);
 	free(store);
 }
@@ -273,6 +275,8 @@ static void commit_end(struct gather *part)
 		store->sequence = store->header.sequence;
 		store->cow.is_written = store->header.is_written;
 		round_announce(store);
+	} else {
+		round_flush(store->instant); /* Its earlier commits stand. */
 	}
 	store->batch_count = 0;
 	operation_end(store, part->error);

@@ -193,7 +193,7 @@ static bool write_is_prepared(struct waiter *waiter)
 
 		waiter->want = instant_coordinates(instant) ? WANT_SENT : WANT_DUE;
 		if (waiter->want == WANT_SENT) {
-			coordinator_want(instant, &range);
+			coordinator_want(instant, &range, false);
 		}
 	}
 	return false;
