@@ -139,6 +139,18 @@ START_TEST(a_sweep_goes_in_steps_and_spares_reserved_slots)
 }
 END_TEST
 
+START_TEST(the_memory_follows_the_entries_and_not_their_regions)
+{
+	for (uint32_t count = 1; count <= MANY_SLOTS; count++) {
+		put(cow_table_reserve(table, UINT32_MAX), count * 400000, 1);
+
+		size_t bytes = table->slots * (sizeof(*table->entry) + sizeof(*table->bucket));
+
+		ck_assert_uint_le(bytes, 56 * (size_t)(count < 32 ? 32 : count));
+	}
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio cow table");
@@ -154,6 +166,7 @@ int main(void)
 	tcase_add_test(cache, entries_outlast_growth_and_the_removal_of_others);
 	tcase_add_test(cache, the_lowest_free_slot_is_reserved_once);
 	tcase_add_test(cache, a_sweep_goes_in_steps_and_spares_reserved_slots);
+	tcase_add_test(cache, the_memory_follows_the_entries_and_not_their_regions);
 	suite_add_tcase(suite, cache);
 	return suite_run(suite);
 }
