@@ -15,7 +15,7 @@
 /* The volumes as they were before the action. */
 struct before {
 	size_t count;
-	bool present[MODEL_VOLUMES_MAX];
+	bool present[MODEL_VOLUMES_MAX], is_active[MODEL_VOLUMES_MAX];
 	uint64_t restored[MODEL_VOLUMES_MAX];
 	struct copy_count copies[MODEL_VOLUMES_MAX];
 };
@@ -92,6 +92,8 @@ static void before_take(struct before *before)
 	before->count = model.count;
 	for (size_t i = 0; i < model.count; i++) {
 		before->present[i] = model.volume[i]->present;
+		before->is_active[i] = model.volume[i]->vol->kstate == VX__KSTATE__KS_ENABLED &&
+				       model.volume[i]->vol->state == VX__VOL_STATE__VOL_ACTIVE;
 		before->restored[i] = model.volume[i]->vol->restored;
 		before->copies[i] = copies_tally(model.volume[i]);
 		if (before->present[i] && copies_may_be_stale(model.volume[i])) {
@@ -146,6 +148,7 @@ static void check_snapshot_end(const struct drawn *drawn, const struct before *b
 				   drawn->script);
 		}
 	} else if (strstr(drawn->script, " -b") != NULL &&
+		   before->is_active[index_of(drawn->snapshot)] && /* V86 */
 		   copies_tally(drawn->volume).sources < snapshot.sources) {
 		world_fail("REDUNDANCY \"%s\" restores from one of %u mirrors", drawn->script,
 			   snapshot.sources);

@@ -2,8 +2,10 @@
 /* The copies of a volume's data. */
 #include "tests/lifesim/copies.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "base/sector_ranges.h"
@@ -213,16 +215,15 @@ struct copy_count copies_tally(const struct model_volume *volume)
 	     i++) {
 		struct copy_count count = flat_count(volume->records, part);
 
-		worst.sources =
-			i == 0 || count.sources < worst.sources ? count.sources : worst.sources;
-		worst.survivors = i == 0 || count.survivors < worst.survivors ? count.survivors
-									      : worst.survivors;
-		worst.writable =
-			i == 0 || count.writable < worst.writable ? count.writable : worst.writable;
-		worst.mirrors =
-			i == 0 || count.mirrors < worst.mirrors ? count.mirrors : worst.mirrors;
-		worst.planned =
-			i == 0 || count.planned < worst.planned ? count.planned : worst.planned;
+		if (i == 0) {
+			worst.sources = worst.survivors = worst.writable = UINT_MAX;
+			worst.mirrors = worst.planned = UINT_MAX;
+		}
+		worst.sources = MIN(worst.sources, count.sources);
+		worst.survivors = MIN(worst.survivors, count.survivors);
+		worst.writable = MIN(worst.writable, count.writable);
+		worst.mirrors = MIN(worst.mirrors, count.mirrors);
+		worst.planned = MIN(worst.planned, count.planned);
 		worst.crowded += count.crowded;
 		worst.is_on_removed_dead_disk |= count.is_on_removed_dead_disk;
 		worst.disks |= count.disks;

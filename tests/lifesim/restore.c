@@ -117,9 +117,13 @@ static bool restore_with(struct host *host, const char *force)
 		 wiped->dg->dgid);
 
 	struct shell_job *job = shell_start(host, line);
+	int status = shell_wait(job, PATIENCE_US);
 
-	return shell_wait(job, PATIENCE_US) == 0 &&
-	       (strstr(job->output, " skip ") == NULL || disks_have_damage()) &&
+	/* A disk that missed the deport has made the cluster resume the group, as disabled. */
+	if (status > 0 && strstr(job->output, "first: vxdg -f deport data") != NULL) {
+		shell_run(host, "vxdg -f deport data");
+	}
+	return status == 0 && (strstr(job->output, " skip ") == NULL || disks_have_damage()) &&
 	       (shell_run(host, "vxconfigrestore %s -c %s", force, wiped->dg->dgid) == 0 ||
 		!restore_is_due());
 }

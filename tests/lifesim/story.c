@@ -17,6 +17,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
+#include "vxconfigd/format/history.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
 #include "tests/lifesim/estate.h"
@@ -71,16 +72,23 @@ static bool group_query(struct story *story, struct host *host)
 	return true;
 }
 
+/* After a forced import two hosts can run a side each. The model follows one of them. */
 static bool group_find(struct story *story)
 {
 	uint64_t first = world_below(world.host_count);
+	struct host *other_side = NULL;
 
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (group_query(story, &world.host[(first + i) % world.host_count])) {
+		if (!group_query(story, &world.host[(first + i) % world.host_count])) {
+			continue;
+		}
+		if (model.config == NULL || history_id(story->group.config->dg->history) ==
+						    history_id(model.config->dg->history)) {
 			return true;
 		}
+		other_side = story->group.host;
 	}
-	return false;
+	return other_side != NULL && group_query(story, other_side);
 }
 
 static bool group_exists(void)
@@ -535,6 +543,19 @@ static bool end_start_needs_choice(struct host *host, const struct model_volume 
 	return needs_choice;
 }
 
+/* D40: a disk of the side that was given up is not used again until the administrator adds it. */
+static bool volume_needs_diverged_disk(const struct model_volume *volume)
+{
+	const struct copy_count count = copies_tally(volume);
+
+	for (unsigned int i = 0; count.sources == 0 && i < san.disk_count; i++) {
+		if ((count.disks & 1u << i) != 0 && !disk_has_history(&san.disk[i])) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static void end_read_volume(struct story *story, struct model_volume *volume)
 {
 	bool needs_choice = !front_has_device(story->group.host, volume->vol->rid) &&
@@ -547,7 +568,8 @@ static void end_read_volume(struct story *story, struct model_volume *volume)
 	    copies_check(volume)) {
 		return;
 	}
-	if (error != 0 && !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
+	if (error != 0 && !volume_is_on_damaged_disk(volume) &&
+	    !volume_needs_diverged_disk(volume) && !restore_lacks_disk() &&
 	    !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
 		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
 			   strerror(-error));

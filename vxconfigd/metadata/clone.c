@@ -88,7 +88,7 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	dg->minor_base = clone_minor_base(config, identity);
 	proto_free(dg->history);
 	dg->history = NULL;
-	proto_free(dg->transit); /* A pending move is the original's. */
+	proto_free(dg->transit); /* The clone takes no part in a pending move. */
 	dg->transit = NULL;
 	proto_free(config->parcel);
 	config->parcel = NULL;
