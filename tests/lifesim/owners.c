@@ -93,7 +93,7 @@ static void keeper_check_bid(const struct keeper *keeper, const struct host *hos
 {
 	if (record->claim.generation > keeper->generation && !keeper->has_released &&
 	    keeper->steady_renewals > 10 && world.now_us < keeper->renewed_us + 1100 * MS &&
-	    keeper->host == private_owner &&
+	    keeper->host == private_owner && !owner_has_unloaded &&
 	    (cleared_us == 0 || world.now_us > cleared_us + COMMAND_US)) {
 		world_fail("OWNER host %s takes the lease of %s, which is alive, without -C",
 			   host->node, keeper->host->node);

@@ -105,7 +105,7 @@
 	  "Plex %s: another plex of volume %s is up to date and may hold newer data (-f chooses this plex anyway; " \
 	  "the other is overwritten when it is attached again)") \
 	X(PLEX_UNFINISHED, 1074, INVAL, \
-	  "Plex %s: its attach has not finished, so it holds only part of volume %s (-f chooses it anyway)") \
+	  "Plex %s: its attach has not finished or its disk is new, so it holds only part of volume %s (-f chooses it anyway)") \
 	X(PLEX_NOT_OF, 1053, ASSOC, "Plex %s: is not a data plex of volume %s") \
 	X(NOT_CLUSTER, 1040, NOTMEMBER, "Node %s is not in a cluster: %s") \
 	X(MASTER_LOST, 1041, LOST, "The master was lost; the outcome is not known yet: vxdctl outcome %s") \

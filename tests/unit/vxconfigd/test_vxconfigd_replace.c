@@ -104,6 +104,18 @@ START_TEST(the_last_plex_is_given_up_only_by_force)
 }
 END_TEST
 
+START_TEST(a_plex_on_a_new_disk_is_chosen_only_by_force)
+{
+	sample_do(s, "vxvol -g data stop vol");
+	sample_do(s, "vxmend -g data fix stale vol-01");
+	sample_do(s, "vxmend -g data fix stale vol-02");
+	disk_dies(1);
+	sample_do(s, "vxdg -g data -k adddisk d2=dev3");
+	sample_refuse(s, "vxmend -g data fix clean vol-02", 1074, "its disk is new");
+	sample_do(s, "vxmend -g data fix clean vol-01");
+}
+END_TEST
+
 START_TEST(a_dissociated_plex_counts_as_data)
 {
 	sample_do(s, "vxplex -g data dis vol-02");
@@ -232,6 +244,7 @@ int main(void)
 	tcase_add_test(all, a_removed_disk_keeps_its_records);
 	tcase_add_test(all, a_new_disk_never_gets_a_fast_resync);
 	tcase_add_test(all, the_last_plex_is_given_up_only_by_force);
+	tcase_add_test(all, a_plex_on_a_new_disk_is_chosen_only_by_force);
 	tcase_add_test(all, a_dissociated_plex_counts_as_data);
 	tcase_add_test(all, the_last_disk_stays);
 	tcase_add_test(all, the_new_disk_must_fit);

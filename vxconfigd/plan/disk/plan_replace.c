@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
@@ -224,6 +225,33 @@ static int add_one(struct plan_work *work, size_t index)
 	return add_check_fit(work, dm, device);
 }
 
+/* Returns true if the administrator must choose a plex, and one on other disks has data. */
+static bool volume_has_choice(struct plan_work *work, const Vx__Vol *vol)
+{
+	bool has_older = false;
+
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+
+		has_older |= plex->vol_rid == vol->rid && suspect_of(work, plex) == NULL &&
+			     plex_content(vol, plex) == PLEX_HOLDS_OLDER;
+	}
+	return has_older && volume_others(work->after, vol, NULL) == 0;
+}
+
+/* D32: the choice of a plex on a new disk would overwrite the one that has the data. */
+static void add_mark_empty(struct plan_work *work)
+{
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		Vx__Plex *plex = work->after->plex[i];
+		const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+
+		if (vol != NULL && !plex->is_log && suspect_of(work, plex) != NULL) {
+			plex->mixture |= volume_has_choice(work, vol);
+		}
+	}
+}
+
 int plan_replace_add(struct plan_work *work)
 {
 	int error = 0;
@@ -231,7 +259,9 @@ int plan_replace_add(struct plan_work *work)
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		error = add_one(work, i);
 	}
-	return error == 0 ? suspects_lose(work) : error;
+	error = error == 0 ? suspects_lose(work) : error;
+	add_mark_empty(work);
+	return error;
 }
 
 /* D34: nothing tells how far the overwrite went, so an intact mirror is preferred. */
