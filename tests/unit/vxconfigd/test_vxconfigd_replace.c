@@ -108,7 +108,7 @@ START_TEST(a_plex_on_a_new_disk_is_chosen_only_by_force)
 {
 	sample_do(s, "vxvol -g data stop vol");
 	sample_do(s, "vxmend -g data fix stale vol-01");
-	sample_do(s, "vxmend -g data fix stale vol-02");
+	sample_do(s, "vxmend -g data -f fix stale vol-02");
 	disk_dies(1);
 	sample_do(s, "vxdg -g data -k adddisk d2=dev3");
 	sample_refuse(s, "vxmend -g data fix clean vol-02", 1074, "its disk is new");
