@@ -384,12 +384,13 @@ static bool disk_is_readable(const struct san_disk *disk)
 	return disk_is_usable(disk) && disk->bad_offset == 0;
 }
 
-/* A volume that is being zeroed has no data to rescue, and must write to its source too (V91). */
+/* Zeroes go to the source too: those of a whole volume (V91), and those of new space (V116). */
 static bool attach_can_end(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	return plex_is_attaching(plex) && !vol->sync_paused && vol->zeroing == 0 &&
 	       plex_is_on(config, plex, disk_is_healthy) &&
-	       volume_has_source_on(config, vol, disk_is_readable);
+	       volume_has_source_on(config, vol,
+				    vol->blank != 0 ? disk_is_healthy : disk_is_readable);
 }
 
 const Vx__Plex *copies_find_repairable(const Vx__Config *config)

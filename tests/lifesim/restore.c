@@ -143,6 +143,18 @@ bool restore_run(struct host *host)
 	return faults.pending == 0 && restore_with(host, "-f");
 }
 
+/* D34: an import has ended an interrupted restore before each disk had its label again. */
+void restore_missing_labels(struct host *host)
+{
+	for (size_t i = 0; wiped != NULL && i < wiped->n_dm; i++) {
+		const Vx__Dm *dm = config_dm_disk(model.config, wiped->dm[i]->diskid);
+
+		if (dm != NULL && !dm->removed && san_disk_with_id(dm->diskid) == NULL) {
+			shell_run(host, "vxdisk -g data flush %s=%s", dm->name, dm->device);
+		}
+	}
+}
+
 void restore_choose_plexes(struct host *host, const Vx__Config *config)
 {
 	for (size_t i = 0; wiped != NULL && i < config->n_plex; i++) {

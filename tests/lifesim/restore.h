@@ -17,4 +17,7 @@ bool restore_run(struct host *host);
 /* For each volume that waits for a choice, chooses a plex that was up to date before the wipe. */
 void restore_choose_plexes(struct host *host, const Vx__Config *config);
 
+/* Writes the labels that a restore has left out. */
+void restore_missing_labels(struct host *host);
+
 #endif

@@ -537,6 +537,7 @@ static bool end_start_needs_choice(struct host *host, const struct model_volume 
 
 	if (strstr(job->output, "after vxassist remove log") != NULL ||
 	    strstr(job->output, "does not see disk") != NULL) {
+		restore_missing_labels(host);
 		shell_run(host, "vxassist -g data remove log %s nlog=0", volume->vol->name);
 		shell_run(host, "%s", line);
 	}
@@ -587,6 +588,25 @@ static bool disks_are_sound(void)
 	return true;
 }
 
+/* A restore is never given up, so a write to its source fails if the target cannot take the data.
+ */
+static const Vx__Vol *volume_restore_target(const struct model_volume *volume)
+{
+	const Vx__Vol *user = NULL;
+
+	do {
+		user = link_next_user(volume->records, volume->vol, user);
+	} while (user != NULL && !volume_is_restoring(user));
+	return user;
+}
+
+static bool volume_waits_for_stopped_target(const struct model_volume *volume)
+{
+	const Vx__Vol *target = volume_restore_target(volume);
+
+	return target != NULL && target->kstate != VX__KSTATE__KS_ENABLED;
+}
+
 /* V137: on sound disks a fill ends by itself. */
 static void end_wait_for_fill(const struct model_volume *volume)
 {
@@ -594,7 +614,8 @@ static void end_wait_for_fill(const struct model_volume *volume)
 
 	while (volume->present && volume->vol->link != NULL && !volume_is_cached(volume->vol) &&
 	       !volume->vol->link->is_paused && volume->vol->kstate == VX__KSTATE__KS_ENABLED &&
-	       disks_are_sound() && !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
+	       !volume_waits_for_stopped_target(volume) && disks_are_sound() &&
+	       !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
 		if (world.now_us > until_us) {
 			world_fail("FILL volume %s is never filled", volume->vol->name);
 		}
@@ -602,24 +623,12 @@ static void end_wait_for_fill(const struct model_volume *volume)
 	}
 }
 
-/* A restore is never given up, so a write to its source fails if the target cannot take the data.
- */
-static bool volume_is_source_of_restore(const struct model_volume *volume)
-{
-	const Vx__Vol *user = NULL;
-
-	do {
-		user = link_next_user(volume->records, volume->vol, user);
-	} while (user != NULL && !volume_is_restoring(user));
-	return user != NULL;
-}
-
 /* V136: whatever has become of its caches, an origin can be written. */
 static void end_write_origin(struct story *story, struct model_volume *volume)
 {
 	if (volume->present && volume->vol->linked != 0 && volume->vol->link == NULL &&
 	    !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
-	    !volume_is_source_of_restore(volume) &&
+	    volume_restore_target(volume) == NULL &&
 	    application_pass(story->group.host, volume, true) == -EIO &&
 	    !faults_have(FAULT_writes)) {
 		world_fail("ORIGIN a write to %s fails because of its snapshots",
