@@ -122,7 +122,9 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 	}
 	fprintf(out, "hostid:    %s\n", disk->host[0] != '\0' ? disk->host : print_disk_none());
 	print_disk_pair("disk:", disk->disk, disk->diskid, out);
-	print_disk_pair("group:", disk->group, disk->dgid, out);
+	if (disk->diskid[0] != '\0' || disk->group[0] != '\0') { /* OpenSVC takes this line to mean that the disk is set up. */
+		print_disk_pair("group:", disk->group, disk->dgid, out);
+	}
 	fprintf(out, "flags:     %s%s%s\n", disk->status[0] != '\0' ? disk->status : "-", disk->failing ? " failing" : "",
 		print_policy_words(disk->spare, disk->nohotuse, disk->reserve));
 	fprintf(out, "pubpaths:  block=%s\n", disk->path[0] != '\0' ? disk->path : "-");

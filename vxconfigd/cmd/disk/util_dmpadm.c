@@ -128,19 +128,77 @@ static const char *disk_find_enclosure(const Vx__DiskInfo *disk, const Vx__Reply
 	return NULL;
 }
 
+static bool disk_is_seen(const Vx__Reply *reply, const char *diskid)
+{
+	for (size_t i = 0; i < reply->n_disk; i++) {
+		if (reply->disk[i]->device[0] != '\0' &&
+		    strcmp(reply->disk[i]->diskid, diskid) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* A failed disk stays in its enclosure, without a path that works. Returns the new count. */
+static size_t nodes_add_failed(struct dmp_node *node, size_t count, const Vx__DiskInfo *const *disk,
+			       size_t devices, const Vx__Dm *dm)
+{
+	size_t at = 0;
+
+	while (at < devices && (strcmp(disk[at]->device, dm->device) != 0 ||
+				strcmp(disk[at]->status, "error") != 0)) {
+		at++;
+	}
+	if (at == devices) {
+		at = count++;
+		node[at].name = dm->name;
+	}
+	node[at].enclosure = dm_find_enclosure(dm);
+	node[at].hardware.enabled_count = 0;
+	for (size_t i = 0; i < node[at].hardware.path_count; i++) {
+		node[at].hardware.path[i].enabled = false;
+	}
+	return count;
+}
+
+static size_t records_count_disks(const Vx__Reply *records)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < records->n_group; i++) {
+		count += records->group[i]->config != NULL ? records->group[i]->config->n_dm : 0;
+	}
+	return count;
+}
+
 static int vxdmpadm_show(const struct tool_io *io, const struct command *command,
 			 const Vx__Reply *reply, const Vx__Reply *records)
 {
 	const Vx__Request *request = command_request(command);
 	const Vx__DiskInfo **disk;
 	size_t disks = print_disk_sort(reply, &(struct disk_choice){ .group = "" }, &disk);
-	struct dmp_node *node = heap_zero(disks + 1, sizeof(*node));
+	struct dmp_node *node = heap_zero(disks + records_count_disks(records) + 1, sizeof(*node));
 	size_t count = 0;
 
 	for (; count < disks && disk[count]->device[0] != '\0'; count++) {
 		node[count].name = disk[count]->device;
 		node[count].enclosure = disk_find_enclosure(disk[count], records);
 		disk_hardware_read(disk[count], &node[count].hardware);
+	}
+
+	const size_t devices = count;
+
+	for (size_t i = 0; i < records->n_group; i++) {
+		const Vx__Config *config = records->group[i]->config;
+
+		for (size_t k = 0; config != NULL && k < config->n_dm; k++) {
+			const Vx__Dm *dm = config->dm[k];
+
+			if (!dm->removed && dm_find_enclosure(dm) != NULL &&
+			    !disk_is_seen(reply, dm->diskid)) {
+				count = nodes_add_failed(node, count, disk, devices, dm);
+			}
+		}
 	}
 
 	int exit_code = nodes_select(request, node, &count, io->err);
