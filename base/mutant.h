@@ -278,6 +278,8 @@
 	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
 	X(T27_PROOF, "a move is undone only if all labels name the source") \
 	X(T28_DRAIN, "a deport waits until the nodes have written their logs") \
+	X(V151_WHOLE, "a site is detached as a whole") \
+	X(V151_START, "a volume that starts leaves its mirror at a detached site out") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \

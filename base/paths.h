@@ -19,6 +19,7 @@ int path_conf_file_use(const char *path);
 #define PATH_PRIVATE_NOTES "configd.private" /* the same for private groups; absent if there is none */
 #define PATH_LEASE_HOLDER "lease.holder" /* in the run folder: the holder id of this boot (D41) */
 #define PATH_HOST_ID "hostid" /* in the state folder (T24) */
+#define PATH_SITE "site" /* in the state folder (V155) */
 #define PATH_NBD_SOCKET "nbd.sock"	  /* in the run folder; export names are GROUP/VOLUME */
 /* In the device directory, with cID or bID appended: the private nodes of a volume's ublk device. */
 #define PATH_UBLK_NODE ".ublk"

@@ -33,6 +33,7 @@
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/cfg_steps.h"
 #include "vxconfigd/wiring.h"
+#include "vxconfigd/state/node_site.h"
 
 #define CONFIGD_MEMORY "groups" /* in the state folder */
 #define CONFIGD_DISKS "disks"	/* the same */
@@ -261,6 +262,7 @@ static int configd_open(struct configd_main *main_state, char *reason)
 	if (gethostname(configd->host, sizeof(configd->host) - 1) != 0) {
 		rc = -errno;
 	}
+	node_site_load();
 	snprintf(path, sizeof(path), "%s/" CONFIGD_MEMORY, path_state_dir());
 	rc = rc != 0 ? rc : configd_wire(configd);
 	rc = rc != 0 ? rc : worker_create(configd->loop, "vxconfigd-io", 0, &configd->worker);

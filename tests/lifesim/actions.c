@@ -146,6 +146,18 @@ static const struct action written[] = {
 	/* The administrator's next step imports the group, or makes it anew. */
 	{ "vxdg deport,vxdg import", 4, "vxdg deport data", 0 },
 	{ "vxdg destroy,vxdg init", 1, "vxdg {|--dry-run|--dry-run} destroy data", ENDS_GROUP },
+
+	/* sites */
+	{ "vxdg detachsite", 3, "vxdg detachsite {east|west}", OF_SITES | IS_RARE },
+	{ "vxdg detachsite", 2, "vxvol stop %V; -vxdg detachsite {east|west}; vxvol start %V",
+	  OF_SITES | IS_RARE },
+	{ "vxdg reattachsite", 6, "vxdg {||-f} reattachsite {east|west}", OF_SITES | IS_RARE },
+	{ "vxdg addsite,vxdg rmsite", 1, "vxdg addsite north; vxdg rmsite north",
+	  OF_SITES | IS_RARE },
+	/* sites.c gives -f, and then checks the data. */
+	{ "vxdg usesite", 1, "vxdg usesite {east|west}", OF_SITES | IS_REFUSED },
+	{ "vxvol set", 2, "vxvol set {siteconsistent=on|siteconsistent=on|allsites=off} %V",
+	  OF_SITES | IS_RARE },
 };
 
 struct action actions[ACTIONS_MAX];

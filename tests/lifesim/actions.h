@@ -20,6 +20,7 @@ enum action_purpose {
 	RETAKES = 1 << 7,    /* the snapshot again, afterwards */
 	IS_RARE = 1 << 8,    /* It seldom succeeds, for instance only after a fault. */
 	IS_REFUSED = 1 << 9, /* It never succeeds. */
+	OF_SITES = 1 << 10,  /* It is drawn only with --sites. */
 };
 
 /*

@@ -9,6 +9,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "vxconfigd/metadata/record.h"
+#include "tests/lifesim/sites.h"
 
 #define PATIENCE_US (30 * SECONDS) /* Then the administrator presses Ctrl-C. */
 
@@ -131,7 +132,7 @@ static void check_volume(const struct drawn *drawn, const struct model_volume *v
 	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {
 		mirrors = 2;
 	}
-	if (is.planned < mirrors) {
+	if (is.planned < mirrors && !sites_have_offline()) {
 		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", drawn->script,
 			   volume->vol->name, is.planned, was.mirrors);
 	}

@@ -16,6 +16,7 @@
 #include "vxconfigd/format/history.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/sites.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
@@ -266,6 +267,14 @@ static const uint8_t *column_bytes(const Vx__Config *config, const Vx__Plex *ple
 	return NULL;
 }
 
+const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex, uint32_t index)
+{
+	uint64_t sector = (uint64_t)index * BLOCK_SECTORS;
+	uint32_t column = plex_column(plex, &sector);
+
+	return column_bytes(config, plex, column, sector);
+}
+
 static bool plex_lists_block(const Vx__Plex *plex, uint64_t sector)
 {
 	struct sector_ranges ranges;
@@ -393,6 +402,18 @@ static bool attach_can_end(const Vx__Config *config, const Vx__Vol *vol, const V
 				    vol->blank != 0 ? disk_is_healthy : disk_is_readable);
 }
 
+/* V153: a site comes back as a whole, and only while the other one can be read. */
+static bool plex_waits_for_site(const Vx__Config *config, const Vx__Plex *plex)
+{
+	size_t site = plex_detached_site(config, plex);
+	bool waits = site != NO_SITE && site_state(config, site) == SITE_OFFLINE;
+
+	for (size_t i = 0; site != NO_SITE && i < config->n_dm; i++) {
+		waits |= !disk_is_healthy(san_disk_with_id(config->dm[i]->diskid));
+	}
+	return waits;
+}
+
 const Vx__Plex *copies_find_repairable(const Vx__Config *config)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
@@ -405,7 +426,7 @@ const Vx__Plex *copies_find_repairable(const Vx__Config *config)
 		if (attach_can_end(config, vol, plex)) {
 			return plex;
 		}
-		if (!plex_awaits_repair(plex) ||
+		if (!plex_awaits_repair(plex) || plex_waits_for_site(config, plex) ||
 		    !volume_has_source_on(config, vol, disk_is_healthy) ||
 		    !plex_is_on(config, plex, disk_is_in_group)) {
 			continue;
@@ -414,7 +435,7 @@ const Vx__Plex *copies_find_repairable(const Vx__Config *config)
 		if (plex_is_on(config, plex, disk_is_healthy) ||
 		    (!plex->snapshot && plex->replaces == 0 &&
 		     plex->layout == VX__LAYOUT__LAYOUT_CONCAT && vol->mirror_across[0] == '\0' &&
-		     group_has_empty_disk(config))) {
+		     config->dg->n_site == 0 && group_has_empty_disk(config))) {
 			return plex;
 		}
 	}

@@ -9,6 +9,7 @@
 #include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
+#include "tests/lifesim/sites.h"
 
 #define VOLUMES_ENOUGH 5
 #define WORD_SIZE 40
@@ -213,6 +214,9 @@ static unsigned int action_weight(size_t index)
 {
 	static unsigned int factor[ACTIONS_MAX];
 
+	if ((actions[index].purpose & OF_SITES) != 0 && !sites_are_played) {
+		return 0;
+	}
 	if (factor[index] == 0) {
 		factor[index] = world_chance(15) ? 12 : 1;
 		if (draw_favours != NULL &&

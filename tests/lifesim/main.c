@@ -18,6 +18,7 @@
 #include "tests/lifesim/story.h"
 #include "tests/sim/runner.h"
 #include "tests/lifesim/estate.h"
+#include "tests/lifesim/sites.h"
 
 #define RUN_CPU_S 60
 
@@ -176,7 +177,7 @@ static int usage(FILE *out)
 	fputs("usage: vxlifesim [--faults KIND,...] [--mutant NAME] --seed N [--trace]\n"
 	      "       vxlifesim [--faults KIND,...] [--mutant NAME] --seeds N | --seconds S "
 	      "[--first N]\n"
-	      "                 [--jobs N] [--keep-going] [--coverage] [--moves]\n"
+	      "                 [--jobs N] [--keep-going] [--coverage] [--moves | --sites]\n"
 	      "       vxlifesim --mutants [NAME]\n"
 	      "       vxlifesim --verbs\n\n"
 	      "Plays the life of a disk group with the real daemons and utilities.\n\n"
@@ -184,6 +185,7 @@ static int usage(FILE *out)
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
 	      "  --moves       play splits, joins and moves between several groups instead\n"
+	      "  --sites       put the disks at two sites, and make the group site-consistent\n"
 	      "  --coverage    fail if an action has never succeeded\n"
 	      "  --favour      draw the actions that match this extended shell pattern more often\n"
 	      "  --verbs       print the actions, also those that are derived from the verbs\n"
@@ -243,6 +245,7 @@ int main(int argc, char **argv)
 		{ "keep-going", no_argument, NULL, 'g' },
 		{ "coverage", no_argument, NULL, 'c' },
 		{ "moves", no_argument, NULL, 'o' },
+		{ "sites", no_argument, NULL, 'S' },
 		{ "verbs", no_argument, NULL, 'v' },
 		{ "help", no_argument, NULL, 'h' },
 		{ "mutants", no_argument, NULL, 'M' },
@@ -270,6 +273,7 @@ int main(int argc, char **argv)
 		world.trace |= letter == 't';
 		draw_favours = letter == 'a' ? optarg : draw_favours;
 		estate.is_played |= letter == 'o';
+		sites_are_played |= letter == 'S';
 		options.keeps_going |= letter == 'g';
 		options.needs_coverage |= letter == 'c';
 		options.searches_mutants |= letter == 'M';

@@ -14,6 +14,7 @@
 #include "tests/lifesim/owners.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/format/history.h"
+#include "tests/lifesim/sites.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
@@ -248,6 +249,7 @@ static void model_follow(const Vx__Config *config)
 			volume_vanish(model.volume[i]);
 		}
 	}
+	sites_on_change(model.config, config);
 	model.config = config;
 	model.starts_over = model.goes_back = false;
 }

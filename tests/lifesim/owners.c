@@ -83,6 +83,7 @@ void owners_on_load(const Vx__Config *config)
 	owner_since_us = world.now_us;
 }
 
+/* T28: a node that unloads late must write nothing under the next owner. */
 void owners_on_unload(void)
 {
 	owner_has_unloaded |= world.running->host == private_owner;

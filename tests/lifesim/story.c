@@ -22,6 +22,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/moves.h"
+#include "tests/lifesim/sites.h"
 
 #define STEPS 40
 #define RUN_LIMIT_US (4000 * SECONDS)
@@ -113,7 +114,11 @@ static bool group_init(struct host *host, const char *kind)
 		}
 	}
 	model.starts_over = true;
-	return shell_run(host, "vxdg %s init data%s", kind, disks) == 0;
+	if (shell_run(host, "vxdg %s init data%s", kind, disks) != 0) {
+		return false;
+	}
+	sites_set_up(host);
+	return true;
 }
 
 /* An outage during vxdg init leaves labels that name a group without a configuration. */
@@ -315,6 +320,7 @@ static void check_all_copies(void)
 	for (size_t i = 0; i < model.count; i++) {
 		copies_check(model.volume[i]);
 	}
+	sites_check();
 }
 
 static bool output_covers(const char *output, uint64_t offset)
@@ -415,6 +421,7 @@ static void story_step(struct story *story, unsigned int fault_percent)
 	} else {
 		thread_sleep(world_below(45 * SECONDS));
 	}
+	sites_step(story->group.host);
 	step_collide(fault_percent);
 	step_diff(story);
 	if (world_chance(25)) {
@@ -704,13 +711,15 @@ void story_run(uint32_t kinds, struct story_tally *tally)
 {
 	struct story story = { .tally = tally, .prefers_shared = world_chance(60) };
 
-	kinds &= estate.is_played ? MOVES_FAULTS : UINT32_MAX;
+	kinds &= estate.is_played ? MOVES_FAULTS : sites_are_played ? SITES_FAULTS : UINT32_MAX;
 	/* A run with a few kinds of faults goes deeper into each. */
 	while (faults.kinds == 0 && kinds != 0) {
 		faults.kinds = kinds & (uint32_t)world_below(UINT32_MAX);
 		faults.kinds &= world_chance(50) ? (uint32_t)world_below(UINT32_MAX) : UINT32_MAX;
 	}
-	san_create(estate.is_played ? DISKS_MAX : 3 + (unsigned int)world_below(DISKS_MAX - 2));
+	san_create(estate.is_played || sites_are_played
+			   ? DISKS_MAX
+			   : 3 + (unsigned int)world_below(DISKS_MAX - 2));
 	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1),
 		     estate.is_played ? "hot_relocation = no\n" : "relocation_delay_s = 20\n");
 

@@ -385,6 +385,41 @@ static void volconf_plex_free(struct volconf_plex *plex, uint32_t count)
 	free(plex);
 }
 
+static bool volconf_disk_is_near(const struct volconf_index *index, uint64_t dm_rid)
+{
+	for (size_t i = 0; i < index->config->n_dm; i++) {
+		const Vx__Dm *dm = index->config->dm[i];
+
+		for (size_t k = 0; dm->rid == dm_rid && k < dm->n_tag; k++) {
+			if (strcmp(dm->tag[k]->name, "site") == 0) {
+				return strcmp(dm->tag[k]->value, index->site) == 0;
+			}
+		}
+	}
+	return false;
+}
+
+/* V155: returns the readable plexes that lie wholly at the site of this node. */
+static uint32_t volconf_near(const struct volconf_index *index, const struct volconf *conf)
+{
+	uint32_t near = 0;
+
+	if (conf->read_policy != VX__READ_POLICY__READ_SITEREAD || index->site == NULL || index->site[0] == '\0') {
+		return 0;
+	}
+	for (uint32_t i = 0; i < conf->plexes; i++) {
+		bool is_near = true;
+
+		for (size_t k = 0; is_near && k < index->config->n_sd; k++) {
+			const Vx__Sd *sd = index->config->sd[k];
+
+			is_near = sd->plex_rid != conf->plex[i].rid || volconf_disk_is_near(index, sd->dm_rid);
+		}
+		near |= (uint32_t)is_near << i;
+	}
+	return near;
+}
+
 /* SELECT prefers the only striped plex, as the original. */
 static void volconf_prefer(struct volconf *conf, const Vx__Vol *vol)
 {
@@ -452,6 +487,7 @@ static int volconf_fill(struct volconf_build *build)
 		conf->regions = drl_region_count(vol->len, region);
 	}
 	volconf_prefer(conf, vol);
+	conf->near = volconf_near(build->index, conf);
 	if (conf->length % conf->block != 0) {
 		return volconf_refuse(build, -VX_E_INVAL,
 				      "length is not a multiple of the disks' blocks", "");
@@ -636,7 +672,7 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       memcmp(&a->maps, &b->maps, sizeof(a->maps)) == 0 &&
 	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
-	       a->prefer == b->prefer && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
+	       a->prefer == b->prefer && a->near == b->near && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
 	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
 	       a->block_is_fixed == b->block_is_fixed &&
 	       a->plexes == b->plexes && a->moves_log == b->moves_log &&

@@ -107,6 +107,7 @@ struct volconf {
 	bool block_is_fixed;
 	Vx__ReadPolicy read_policy;
 	uint32_t prefer;	   /* index of the preferred plex */
+	uint32_t near;		   /* V155: the plexes at the site of this node, a bit set */
 	struct volconf_plex *plex; /* ACTIVE ones, then those that are being attached */
 	uint32_t plexes;	   /* ACTIVE: are read; the first is the source (V21) */
 	uint32_t written;	   /* with those that are being attached (V31) */

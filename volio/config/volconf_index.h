@@ -19,6 +19,7 @@ struct volconf_key {
 
 struct volconf_index {
 	const Vx__Config *config;
+	const char *site;	  /* of this node, or NULL (V155) */
 	struct volconf_key *key;  /* all, and in it: */
 	struct volconf_key *vol;  /* by rid */
 	struct volconf_key *dm;	  /* by rid */

@@ -135,6 +135,9 @@ static void load_take_whole(struct load *load, const Vx__IodLoad *request)
 	load->equal = request->equal;
 	load->group = load_group(load, request->config->dg);
 	load->activation = request->activation;
+	if (load->group != NULL) {
+		snprintf(load->group->site, sizeof(load->group->site), "%s", request->site);
+	}
 }
 
 /* False: it does not follow what runs here. */

@@ -144,6 +144,7 @@ void load_open_disks(struct load *load)
 	const Vx__Config *config = load->config;
 
 	volconf_index_make(config, &load->index);
+	load->index.site = load->group != NULL ? load->group->site : NULL;
 	load->disk = calloc(config->n_dm + 1, sizeof(*load->disk));
 	if (load->disk == NULL) {
 		log_bug("out of memory");

@@ -125,7 +125,9 @@ int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_the
 	}
 	if (conf->read_policy == VX__READ_POLICY__READ_PREFER) {
 		best &= 1u << conf->prefer;
-	} else if (conf->read_policy == VX__READ_POLICY__READ_SELECT) {
+	} else if ((best & conf->near) != 0) { /* V155 */
+		best &= conf->near;
+	} else if (conf->read_policy != VX__READ_POLICY__READ_ROUND) {
 		best &= latency_choose(&vio->latency, conf->plexes);
 	}
 	best = best != 0 ? best : may;

@@ -41,6 +41,7 @@ struct iod_group {
 	char dgid[128];
 	bool shared;
 	Vx__Activation activation; /* of this node */
+	char site[VX_NAME_MAX + 1]; /* the same (V155) */
 	struct volume_list volumes;
 	struct volume_list by_rid[IOD_BUCKETS]; /* the same, by record id modulo that */
 	uint64_t asker;	     /* the connection that loaded what runs; 0: nobody, or not all of it (V45) */

@@ -40,6 +40,7 @@
 	X(RESUME_POINTS, 25, SPACE_PROTOCOL, "a record of progress") \
 	X(SCRUB, 25, SPACE_PROTOCOL, "the date of a verification") \
 	X(SECTOR_SIZE, 24, SPACE_PROTOCOL, "a recorded sector size") \
+	X(SITES, 25, SPACE_PROTOCOL, "a site") \
 	X(SNAPSHOTS, 24, PROTOCOL_LOW, NULL) \
 	X(TASK_TAGS, 24, TASK_TAG_PROTOCOL, NULL) \
 	X(UNREADABLE, 25, SPACE_PROTOCOL, "a list of unreadable sectors") \

@@ -18,6 +18,7 @@
 #include "vxconfigd/api/messages_print.h"
 #include "vxconfigd/api/messages_private.h"
 #include "vxconfigd/api/messages_restore.h"
+#include "vxconfigd/api/messages_site.h"
 #include "vxconfigd/api/messages_transit.h"
 #include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
@@ -28,6 +29,7 @@
 	DISK_MESSAGES(X) \
 	ASSIST_MESSAGES(X) \
 	INSTANT_MESSAGES(X) \
+	SITE_MESSAGES(X) \
 	VOLUME_MESSAGES(X) \
 	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \
@@ -140,7 +142,7 @@
 	X(WAITS, 1069, TIMEOUT, "waits for %s") \
 	X(REMOVE_WHAT, 1065, USAGE, \
 	  "remove: \"%s\" is not volume, mirror or log; usage: vxassist -g %s remove volume|mirror|log VOLUME") \
-	X(POLICY_UNKNOWN, 1066, SYNTAX, "%s: not a read policy: round VOLUME, select VOLUME, or prefer VOLUME PLEX") \
+	X(POLICY_UNKNOWN, 1066, SYNTAX, "%s: not a read policy: round VOLUME, select VOLUME, siteread VOLUME, or prefer VOLUME PLEX") \
 	X(PROTOCOL_LOW, 1080, INVAL, "Volume %s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
 				     "has the newer program)") \
 	X(DESCRIPTION_INVALID, 1340, INVAL, "%s; nothing was made") \

@@ -10,7 +10,7 @@
 	X(NO_RAID5, 1601, INVAL, \
 	  "vxha has no RAID-5 volumes; use layout=mirror or layout=stripe-mirror, or the RAID of the disk array") \
 	X(STORAGE_CLASS, 1602, SYNTAX, \
-	  "%s: vxha does not know this class of storage; name disks, or enclr:NAME for the disks with the tag enclosure=NAME") \
+	  "%s: vxha does not know this class of storage; name disks, site:NAME, or enclr:NAME for the disks with the tag enclosure=NAME") \
 	X(STORAGE_ENCLOSURE, 1603, NOTFOUND, \
 	  "%s: no disk of disk group %s is in that enclosure (vxdisk settag DISK enclosure=NAME puts it there)") \
 	X(STORAGE_NONE, 1604, NOSPACE, "Disk group %s: cannot allocate space: the command leaves no disk that may be used") \

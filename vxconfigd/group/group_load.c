@@ -17,6 +17,7 @@
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/tenure.h"
+#include "vxconfigd/state/node_site.h"
 
 struct group_load_call {
 	TAILQ_ENTRY(group_load_call) next;
@@ -66,6 +67,9 @@ static uint64_t group_paths_hash(Vx__DiskPath *const *path, size_t count)
 {
 	uint64_t hash = count;
 
+	for (const char *at = node_site(); *at != '\0'; at++) { /* V155: another site needs a whole load too. */
+		hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
+	}
 	for (size_t i = 0; i < count; i++) {
 		const char *const text[] = { path[i]->diskid, path[i]->path, path[i]->udid };
 
@@ -114,6 +118,7 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	config.n_outcome = 0; /* who asked for what is no business of vxiod's */
 	load.config = &config;
 	load.equal = group->equal;
+	load.site = (char *)node_site();
 	load.force = true; /* whether a volume may go was asked before (T2) */
 	load.activation = group_activation(group);
 	load.n_path = group_paths(configd, group->config, &load.path);

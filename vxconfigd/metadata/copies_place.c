@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/sites.h"
 
 #define COPIES_DEFAULT 5 /* as the original */
 
@@ -85,12 +86,72 @@ static bool copies_place_spread(Vx__Config *config, size_t all, bool (*is_seen)(
 	return all > had;
 }
 
+/* Returns the site of a disk that can have a copy now, NO_SITE for the third place, or -1. */
+static int copies_place_of(const Vx__Config *config, const Vx__Dm *dm, bool (*is_seen)(void *ctx, const char *diskid),
+			   void *ctx)
+{
+	size_t site = site_of_disk(config, dm);
+	bool counts = site != NO_SITE || disk_is_at_third_place(config, dm);
+
+	return counts && (dm->nconfig || copies_place_may_add(dm)) && is_seen(ctx, dm->diskid) ? (int)site : -1;
+}
+
+/* D54: sets how many copies each place gets. Returns false if fewer than two places have disks. */
+static bool copies_place_quotas(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
+				size_t *out_quota)
+{
+	size_t each = config->dg->n_site == 2 ? 2 : 1, places = 0;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		int place = copies_place_of(config, config->dm[i], is_seen, ctx);
+
+		if (place >= 0) {
+			places += out_quota[place]++ == 0;
+		}
+	}
+	for (size_t site = 0; site < NO_SITE; site++) {
+		each = out_quota[site] == 1 ? 1 : each;
+	}
+	for (size_t place = 0; place <= NO_SITE; place++) {
+		out_quota[place] = out_quota[place] == 0 ? 0 : place == NO_SITE ? 1 : each;
+	}
+	return places > 1;
+}
+
+/* The disks that have a copy keep it, as far as the quota of their place goes. */
+static bool copies_place_by_quota(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
+				  size_t *quota)
+{
+	bool holds[VX_DISKS_MAX] = { false }, changed = false;
+
+	for (int had = 1; had >= 0; had--) {
+		for (size_t i = 0; i < config->n_dm; i++) {
+			int place = config->dm[i]->nconfig == had ? copies_place_of(config, config->dm[i], is_seen, ctx) : -1;
+
+			if (place >= 0 && quota[place] > 0) {
+				quota[place]--;
+				holds[i] = true;
+			}
+		}
+	}
+	for (size_t i = 0; i < config->n_dm; i++) {
+		changed |= holds[i] != config->dm[i]->nconfig;
+		config->dm[i]->nconfig = holds[i];
+	}
+	return changed;
+}
+
 bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
 	size_t wanted = config->dg->copies != 0 ? config->dg->copies : COPIES_DEFAULT;
 	size_t seen, all = copies_place_count(config, is_seen, ctx, &seen);
+	size_t quota[NO_SITE + 1] = { 0 };
 	bool changed = false;
 
+	if (config->dg->n_site > 1 && config->dg->copies == 0 && 2 * seen > all &&
+	    copies_place_quotas(config, is_seen, ctx, quota)) {
+		return copies_place_by_quota(config, is_seen, ctx, quota);
+	}
 	if (seen < all && 2 * seen > all) {
 		copies_place_drop(config, is_seen, ctx);
 		all = seen;

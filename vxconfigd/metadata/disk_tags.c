@@ -118,3 +118,18 @@ bool volume_tags_are_valid(const Vx__Vol *vol)
 {
 	return tags_are_valid(vol->tag, vol->n_tag);
 }
+
+bool group_site_add(Vx__Dg *dg, const char *name, const char *state)
+{
+	return tags_set(&dg->site, &dg->n_site, name, state);
+}
+
+void group_site_remove(Vx__Dg *dg, const char *name)
+{
+	tags_remove(dg->site, &dg->n_site, name);
+}
+
+bool group_sites_are_valid(const Vx__Dg *dg)
+{
+	return tags_are_valid(dg->site, dg->n_site);
+}

@@ -8,6 +8,7 @@
 #include "vxha.pb-c.h"
 
 #define TAG_ENCLOSURE "enclosure" /* the configuration copies are spread over its values */
+#define TAG_SITE "site"
 
 /* Returns the value of the tag, which may be "", or NULL if the disk does not have the tag. */
 const char *disk_tag_value(const Vx__Dm *dm, const char *name);
@@ -26,5 +27,10 @@ const char *volume_tag_value(const Vx__Vol *vol, const char *name);
 bool volume_tag_set(Vx__Vol *vol, const char *name, const char *value);
 void volume_tag_remove(Vx__Vol *vol, const char *name);
 bool volume_tags_are_valid(const Vx__Vol *vol);
+
+/* The sites of a group are kept as tags too. Adding one returns false if there are too many. */
+bool group_site_add(Vx__Dg *dg, const char *name, const char *state);
+void group_site_remove(Vx__Dg *dg, const char *name);
+bool group_sites_are_valid(const Vx__Dg *dg);
 
 #endif

@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/metadata/unreadable.h"
+#include "vxconfigd/metadata/sites.h"
 
 static bool plex_is_log_of(const Vx__Plex *plex, const Vx__Vol *vol)
 {
@@ -53,6 +54,7 @@ static void clean_follow(const Vx__Config *before, Vx__Config *after)
 
 void config_follow(const Vx__Config *before, Vx__Config *after)
 {
+	sites_follow(before, after);
 	moves_follow(after);
 	clean_follow(before, after);
 	unreadable_follow(after);

@@ -78,6 +78,9 @@ static int check_group(const Vx__Config *config, char *out_reason)
 	if (config->n_outcome > VX_OUTCOMES_MAX) {
 		return bad(out_reason, "disk group %s: too many outcomes", dg->name);
 	}
+	if (!group_sites_are_valid(dg)) {
+		return bad(out_reason, "disk group %s: bad list of sites", dg->name);
+	}
 	if (dg->transit != NULL && check_enums(&dg->transit->base, dg->name, out_reason) != 0) {
 		return -VX_E_INVAL;
 	}

@@ -33,6 +33,7 @@ static void plex_forget(Vx__Plex *plex)
 	plex->since = plex->since_len = 0;
 	resume_point_clear(&plex->filled);
 	plex->leaves = false;
+	plex->holds_point = false;
 	plex->replaces = 0;
 	plex->remove_replaced = false;
 	proto_string_set(&plex->snapshot_name, "");

@@ -20,6 +20,7 @@
 #include "vxconfigd/plan/disk/plan_reattach.h"
 #include "vxconfigd/plan/disk/plan_relocate.h"
 #include "vxconfigd/server/server.h"
+#include "vxconfigd/metadata/sites.h"
 
 #define PROOFS_MAX 400		  /* subdisks in one transaction */
 #define CHECK_OFTEN_FOR_MS 120000 /* after that the nodes scan only every VX_LOOKOUT_MS */
@@ -228,6 +229,22 @@ static bool plex_may_reattach(const struct heal_round *round, const struct group
 	return true;
 }
 
+/* V153: returns the detached sites with a failed mirror that cannot be reattached yet. */
+static uint32_t round_waiting_sites(const struct heal_round *round, const struct group *group)
+{
+	uint32_t sites = 0;
+
+	for (size_t i = 0; i < round->failed_count && group->config->dg->n_site > 0; i++) {
+		const Vx__Plex *plex = config_plex_rid(group->config, round->failed[i]);
+		size_t site = plex != NULL ? plex_detached_site(group->config, plex) : NO_SITE;
+
+		if (site != NO_SITE && !plex_may_reattach(round, group, plex->rid)) {
+			sites |= 1u << site;
+		}
+	}
+	return sites;
+}
+
 static void round_observe(struct heal_round *round, const struct group *group)
 {
 	for (size_t i = 0; i < group->config->n_dm; i++) {
@@ -261,8 +278,16 @@ static void round_on_paths(void *ctx, const Vx__Reply *paths)
 	}
 	round->paths = proto_clone(paths);
 	round_observe(round, group);
+
+	const uint32_t waiting = round_waiting_sites(round, group);
+
 	for (size_t i = 0; i < round->failed_count; i++) {
-		if (plex_may_reattach(round, group, round->failed[i])) {
+		const Vx__Plex *plex =
+			waiting != 0 ? config_plex_rid(group->config, round->failed[i]) : NULL;
+
+		if (plex_may_reattach(round, group, round->failed[i]) &&
+		    (plex == NULL ||
+		     (waiting >> plex_detached_site(group->config, plex) & 1) == 0)) {
 			round->failed[ready++] = round->failed[i];
 		}
 	}

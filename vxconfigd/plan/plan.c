@@ -18,6 +18,7 @@
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/work/plan_sector.h"
@@ -194,11 +195,15 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 		plan->config = work->after;
 		work->after = NULL;
 	} else if (plan->kind == VX__TXN_KIND__TXN_CHANGE) {
+		int error = plan_sites_guard(work);
+
+		if (error != 0) {
+			return error;
+		}
 		config_follow(work->before, work->after);
+		plan_sites_suspend(plan, work->before, work->after);
 		plan_replace_finish(work);
-
-		int error = plan_guard(work, &work->env->setback, work->flags.force ? PURPOSE_FORCED : verb->purpose);
-
+		error = plan_guard(work, &work->env->setback, work->flags.force ? PURPOSE_FORCED : verb->purpose);
 		if (error != 0) {
 			return error;
 		}
@@ -280,11 +285,11 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	return 0;
 }
 
-/* V85: a generation may depend on a snapshot or an origin outside an excerpt. */
+/* V85: a generation may depend on a snapshot or an origin outside an excerpt. A site depends on all volumes. */
 static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
 {
 	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && vol->linked == 0 && vol->store == NULL &&
-	       snapshot_first(config, vol) == NULL;
+	       config->dg->n_site == 0 && snapshot_first(config, vol) == NULL;
 }
 
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
@@ -311,7 +316,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 {
 	const struct verb *verb = request_verb(request);
 	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
-	struct touched named = { .all = config == NULL || config->parcel != NULL || env->setback.count > 0 ||
+	struct touched named = { .all = config == NULL || config->parcel != NULL || config->dg->n_site > 0 || env->setback.count > 0 ||
 					verb == NULL || !verb->is_confined };
 	Vx__Config excerpt;
 	int error;

@@ -12,6 +12,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 
@@ -51,6 +52,9 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 			continue;
 		}
 		copies.attaching += plex_role(plex) == PLEX_IS_MIRROR && plex_is_attaching(plex);
+		/* V151: a start leaves that mirror out, and the return of the site attaches it. */
+		copies.attaching += plex->kstate == VX__KSTATE__KS_DETACHED &&
+				    plex_detached_site(config, plex) != NO_SITE;
 		if (plex_content(vol, plex) != PLEX_HOLDS_CURRENT) {
 			continue;
 		}

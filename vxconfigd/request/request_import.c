@@ -29,6 +29,7 @@
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/group_history.h"
+#include "vxconfigd/metadata/sites.h"
 
 struct import {
 	struct request *req;
@@ -169,7 +170,12 @@ static int import_propose(struct import *import, Vx__Config *config)
 	disk_history_pin(configd->disks, config->dg->dgid, config->dg->history);
 	propose->history = group_history_tell(configd, config->dg->dgid);
 	setback_open(config, disk_stamp_of, configd->disks);
+
+	Vx__Config *trusted = proto_clone(config);
+
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
+	sites_follow(trusted, config);
+	proto_free(trusted);
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster),

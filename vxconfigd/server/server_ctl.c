@@ -16,6 +16,9 @@
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/server.h"
+#include "vxconfigd/state/node_site.h"
+#include "base/paths.h"
+#include "vxconfigd/metadata/record.h"
 
 void server_mode(struct ask *ask)
 {
@@ -39,6 +42,7 @@ void server_mode(struct ask *ask)
 				 cluster->open ? "vxconfigd in join" : "master update");
 	}
 	proto_string_set(&mode->host, configd->host);
+	proto_string_set(&mode->site, node_site());
 	proto_string_set(&mode->cluster_name, cluster->cluster);
 	proto_string_set(&mode->volboot, "version: 3/1");
 	mode->protocol = cluster->member ? cluster->view->protocol : 0;
@@ -80,6 +84,35 @@ void server_enable(struct ask *ask)
 	}
 	ctl_set_enabled(ask->configd, true);
 	server_disk_scan(ask);
+}
+
+/* The scan makes each group tell vxiod of the new site. */
+void server_set_site(struct ask *ask)
+{
+	const Vx__Request *request = ask->request;
+	const bool sets = request_is(request, VERB_vxdctl_set);
+	const char *name = sets ? request_attr(request, "site") : "";
+	Vx__Reply *reply = ask_reply_new();
+	int error = 0;
+
+	if (sets ? name == NULL : request->n_operand != 1 || strcmp(request->operand[0], "site") != 0) {
+		message_add(reply, request->tool, MSG_USAGE, "usage: vxdctl set site=SITE, or vxdctl unset site");
+	} else if (sets && !record_name_valid(name)) {
+		message_add(reply, request->tool, MSG_NAME_INVALID, name);
+	} else if (request_flags(request).dry_run) {
+		char line[VX_REASON_MAX];
+
+		snprintf(line, sizeof(line), "change  site %s->%s", node_site(), name);
+		PROTO_ADD(reply->line, reply->n_line, proto_string(line));
+		PROTO_ADD(reply->line, reply->n_line, proto_string("dry run: nothing was changed"));
+	} else if ((error = node_site_set(name)) != 0) {
+		message_add(reply, request->tool, MSG_SITE_UNSAVED, path_state_dir(), strerror(-error));
+	} else {
+		proto_free(reply);
+		server_disk_scan(ask);
+		return;
+	}
+	ask_answer(ask, reply);
 }
 
 void server_disable(struct ask *ask)

@@ -4,7 +4,7 @@
 #
 # The examples three-nodes, shared-group, activation-modes, alerts and two-sites pass their drills on running nodes.
 #
-#	a, b, c		data: d1 d2 (east), d3 d4 (west)	ledger: d5	archive: d6
+#	a, b, c		data: d1 d2 (east), d3 d4 (west), d7 (town)	ledger: d5	archive: d6
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -46,17 +46,18 @@ application_runs_on() {
 	output_has 'held by vxvol hold' on "$1" vxclustadm volumes data
 }
 
-lab_start 3 --pacemaker --disks 6 --size 64
+lab_start 3 --pacemaker --disks 7 --size 64
 story_conf
 check "three-nodes is loaded" load_example pcs three-nodes
 check "the alert agent is installed" on_all \
 	install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh
 check "alerts is loaded" load_example pcs alerts AGENT=/var/lib/pacemaker/alert_file.sh RECIPIENT=$ALERTS
 wait_for 120 "all nodes are members" all_members
-check "three groups are made" on a sh -ec "vxdisk setup d1 d2 d3 d4 d5 d6 privlen=1m
-	vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4; vxdg -s init ledger d5; vxdg -s init archive d6
-	vxdisk -g data settag d1 d2 enclosure=east; vxdisk -g data settag d3 d4 enclosure=west
-	vxassist -g data make vol1 8m mirror=enclosure logtype=drl nlog=2 exclusive=on
+check "three groups are made" on a sh -ec "vxdisk setup d1 d2 d3 d4 d5 d6 d7 privlen=1m
+	vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4 d7=d7; vxdg -s init ledger d5; vxdg -s init archive d6
+	vxdisk -g data settag d1 d2 site=east; vxdisk -g data settag d3 d4 site=west; vxdisk -g data settag d7 site=town
+	vxdg -g data addsite east; vxdg -g data addsite west; vxdg -g data set siteconsistent=on
+	vxassist -g data make vol1 8m exclusive=on
 	vxassist -g ledger make vol1 4m; vxassist -g archive make vol1 4m"
 check "shared-group is loaded" load_example pcs shared-group DG=data
 check "two groups are deactivated" on_all sh -ec 'vxdg -g ledger set activation=off; vxdg -g archive set activation=off'
@@ -100,6 +101,7 @@ wait_for 60 "the application runs on a" application_runs_on a
 role_is a MASTER || check "a is made the master" on a vxclustadm setmaster a
 wait_for 30 "the master is at the eastern site" role_is a MASTER
 wait_for 60 "the mirrors are in sync" volume_synced
+check "the nodes know their sites" eval 'on a vxdctl set site=east && on b vxdctl set site=west'
 check "a writes" on a dd if=/dev/urandom of=$DEVICE bs=1M count=4 conv=notrunc,nocreat,fsync
 written=$(checksum_of a $DEVICE 4)
 lab autoboot off
@@ -107,3 +109,8 @@ check "a and the eastern disks are lost" eval 'lab crash a && lab disk-fail b d1
 wait_for 60 "the application runs on b" application_runs_on b
 check_is "b reads what a wrote" "$written" "$(checksum_of b $DEVICE 4)"
 check "b can write" can_write b data
+check "the east is detached" output_has '^site: +east DETACHED' on b vxdg list data
+check "vxha is told to stop" on b crm_resource -r vxclust-clone --meta -p target-role -v Stopped
+wait_for 90 "... and has stopped" not on b vxdg list data
+check "vxha is told to start" on b crm_resource -r vxclust-clone --meta -d target-role
+wait_for 120 "the application runs on b again, without a forced import (D54)" application_runs_on b

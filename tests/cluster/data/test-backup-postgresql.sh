@@ -9,41 +9,15 @@
 # shellcheck disable=SC2016 # the nodes expand these
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
-
-PG_BIN=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
-[ -x "$PG_BIN/pgbench" ] || skip "needs PostgreSQL (make deps)"
-
-on() {
-	lab run "$@"
-}
-
-pg() {	# pg PROGRAM ARGUMENT...: on node a
-	on a env -C / PGHOST=/tmp setpriv --reuid postgres --regid postgres --clear-groups "$PG_BIN/$1" "${@:2}"
-}
+# shellcheck source=tests/lab/postgresql.sh
+. "$TEST_DIR/postgresql.sh"
 
 uri() {
 	echo "nbd+unix:///data/$1?socket=/run/vxha/nbd.sock"
 }
 
-# The lab's nodes share one kernel, and the copies have the UUID of the original.
-volume_mount() {
-	poll 30 - on a test -b "/dev/vx/dsk/data/$1" && on a mount -o nouuid "/dev/vx/dsk/data/$1" /mnt
-}
-
-server_start() {
-	on a rm -f /mnt/data/postmaster.pid && pg pg_ctl -D /mnt/data -l /tmp/postgresql.log -t 60 -o '-h "" -k /tmp' start </dev/null
-}
-
 server_stop() {
 	pg pg_ctl -D /mnt/data -m immediate stop && poll 30 - on a umount /mnt
-}
-
-transactions() {
-	pg psql -XAtc 'SELECT count(*) FROM pgbench_history'
-}
-
-transactions_exceed() {
-	[ "$(transactions)" -gt "$1" ]
 }
 
 snapshot_take() {	# snapshot_take NAME: sets committed to the transactions that it must have
@@ -67,11 +41,8 @@ image_restore() {	# image_restore IMAGE: into a new volume of that name
 	on b sh -ec "vxassist -g data make $1 320m d3; qemu-img convert -n -f qcow2 -O raw /var/tmp/$1.qcow2 '$(uri "$1")'"
 }
 
-database_is_sound() {	# database_is_sound VOLUME
-	volume_mount "$1" && server_start && transactions_exceed $((committed - 1)) &&
-		[ "$(pg psql -XAtc 'SELECT count(DISTINCT sum) FROM (
-		SELECT sum(abalance) FROM pgbench_accounts UNION SELECT sum(tbalance) FROM pgbench_tellers UNION
-		SELECT sum(bbalance) FROM pgbench_branches UNION SELECT sum(delta) FROM pgbench_history) AS sums')" = 1 ]
+backup_is_sound() {	# backup_is_sound VOLUME
+	volume_mount "$1" && database_is_sound
 }
 
 lab_start 2 --disks 3 --size 768
@@ -113,8 +84,8 @@ check "the snapshots are removed" on b vxedit -g data -rf rm tue wed
 
 echo "# the restore"
 check "the chain is restored" image_restore wed
-check "PostgreSQL starts from it with all $committed transactions, and the balances agree" database_is_sound wed
+check "PostgreSQL starts from it with all $committed transactions, and the balances agree" backup_is_sound wed
 check "PostgreSQL stops" server_stop
 check "the incomplete chain is restored" image_restore torn
-check "... and the same check fails" not database_is_sound torn
+check "... and the same check fails" not backup_is_sound torn
 sed "s/^/# /" "$TEST_OUTPUT"

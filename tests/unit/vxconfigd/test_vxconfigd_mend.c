@@ -100,6 +100,21 @@ START_TEST(an_aborted_copy_loses_its_attach_number)
 }
 END_TEST
 
+/* T28 */
+START_TEST(a_deport_waits_for_the_logs_of_each_volume)
+{
+	Vx__IodSuspend suspend = VX__IOD_SUSPEND__INIT;
+	uint64_t rid[] = { 7, 9 };
+
+	suspend.vol_rid = rid;
+	suspend.n_vol_rid = VX_COUNT_OF(rid);
+	quiesce_needs_for_deport(&suspend);
+	ck_assert(suspend.n_saved_rid == 2 && suspend.saved_rid[1] == 9);
+	ck_assert(suspend.n_settled_rid == 2 && suspend.settled_rid[1] == 9);
+	quiesce_needs_free(&suspend);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd_mend");
@@ -112,6 +127,7 @@ int main(void)
 	tcase_add_test(all, a_volume_stays_closed_while_it_is_renamed);
 	tcase_add_test(all, vxvol_sets_the_length_and_restarts_a_resync);
 	tcase_add_test(all, an_aborted_copy_loses_its_attach_number);
+	tcase_add_test(all, a_deport_waits_for_the_logs_of_each_volume);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

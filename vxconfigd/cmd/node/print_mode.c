@@ -47,6 +47,9 @@ void print_mode_volboot(const Vx__ModeInfo *mode, FILE *out)
 	}
 	fprintf(out, "cluster protocol version: %" PRIu32 "\n", mode->protocol);
 	fprintf(out, "hostid: %s\n", mode->host);
+	if (mode->site[0] != '\0') {
+		fprintf(out, "siteid: %s\n", mode->site);
+	}
 	fprintf(out, "entries:\n");
 }
 

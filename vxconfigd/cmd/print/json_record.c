@@ -46,6 +46,10 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 		      word_enum(&vx__read_policy__descriptor, (int)vol->read_policy));
 	json_add_text(object, "preferred_plex", vol->prefer_plex);
 	json_add_text(object, "mirror_across", vol->mirror_across);
+	if (vol->allsites) {
+		json_add_bool(object, "allsites", true);
+		json_add_bool(object, "siteconsistent", vol->siteconsistent);
+	}
 	json_add_number(object, "minor", vol->minor);
 	json_add_text(object, "guid", vol->guid);
 	json_add_number(object, "region_length", vol->region_len);

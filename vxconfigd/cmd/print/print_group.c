@@ -154,6 +154,12 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 		fprintf(out, "moving:    %s from %s to %s (vxdg recover %s)\n", transit_word(dg->transit),
 			dg->transit->source, dg->transit->target, dg->name);
 	}
+	for (size_t i = 0; i < dg->n_site; i++) {
+		fprintf(out, "site:      %s %s\n", dg->site[i]->name, dg->site[i]->value);
+	}
+	if (dg->siteconsistent) {
+		fprintf(out, "siteconsistent: on\n");
+	}
 	if (group->awaits_disks) {
 		fprintf(out, "outage:    waiting for its disks\n");
 	}

@@ -16,6 +16,7 @@
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/records/open_volumes.h"
 #include "vxconfigd/describe/attribute.h"
+#include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/instant.h"
 
 #define FIELD_NAME_MAX 40
@@ -78,6 +79,7 @@ TEXT_OF(get_io_mode, print_record_mode(of->item->plex))
 TEXT_OF(get_columns, print_record_columns(of->list, of->item->plex, buffer, FIELD_BUFFER_SIZE))
 TEXT_OF(get_place, print_record_place(of->list, of->item->sd, buffer, FIELD_BUFFER_SIZE))
 TEXT_OF(get_device, disk_of(of) != NULL ? disk_of(of)->device : "")
+TEXT_OF(get_site, disk_of(of) != NULL ? disk_tag_value(disk_of(of), TAG_SITE) ?: "" : "")
 TEXT_OF(get_usetype, of->item->vol->usetype)
 TEXT_OF(get_user, print_record_account(of->item->vol->user))
 TEXT_OF(get_group, print_record_account(of->item->vol->group))
@@ -143,6 +145,7 @@ static const struct field_row rows[] = {
 	TEXT("ncolumn_st_width", PLEX, TEXT, get_columns),
 	TEXT("column_pl_offset", SD, TEXT, get_place),
 	TEXT("device da_name daname last_da_name device_tag", DM | SD, TEXT, get_device),
+	TEXT("site", DM | SD, TEXT, get_site),
 	TEXT("user", VOL, TEXT, get_user),
 	TEXT("group", VOL, TEXT, get_group),
 	TEXT("log_type logtype", VOL, WORD, get_log_type),

@@ -152,6 +152,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	fprintf(out, "flags:    exclusive=%s fastresync=%s block=%s\n",
 		vol->exclusive ? "on" : "off", print_record_keeps(vol) ? "on" : "off",
 		vol->block ? "on" : "off");
+	if (vol->allsites) {
+		fprintf(out, "sites:    allsites=on siteconsistent=%s\n", vol->siteconsistent ? "on" : "off");
+	}
 	if (vol->mirror_across[0] != '\0') {
 		fprintf(out, "alloc:    mirror=%s\n", vol->mirror_across);
 	}

@@ -17,6 +17,7 @@ void status_add_storage(struct json_object *model, const struct status_answers *
 void status_add_task(struct json_object *model, const Vx__Task *info);
 /* This one needs the groups and the tasks. */
 void status_add_snapshots(struct json_object *model, const struct status_answers *answers);
+void status_add_sites(struct json_object *model, const Vx__Config *config);
 void status_add_problems(struct json_object *model);
 
 /* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */

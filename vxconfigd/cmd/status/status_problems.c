@@ -496,6 +496,23 @@ static void judge_restore(struct judge *judge, const struct json_object *restore
 	}
 }
 
+static void judge_site(struct judge *judge, const struct json_object *site)
+{
+	const char *name = fact_text(site, "name"), *group = fact_text(site, "group");
+
+	if (!fact_is(site, "alone", "no")) {
+		return;
+	}
+	problem(judge, WARNING, "site.incomplete", site,
+		"Site %s could not carry disk group %s alone: %s.", name, group,
+		fact_text(site, "reason"));
+	if (fact_is(site, "state", "offline")) {
+		remedy(judge, "vxdg -g %s reattachsite %s", group, name);
+	} else {
+		remedy(judge, "Repair the disks of the site, then: vxrecover -g %s", group);
+	}
+}
+
 static void judge_cache(struct judge *judge, const struct json_object *cache)
 {
 	const char *name = fact_text(cache, "name"), *group = fact_text(cache, "group");
@@ -538,7 +555,7 @@ void status_add_problems(struct json_object *model)
 		{ "volumes", judge_writes },	 { "volumes", judge_volume },
 		{ "volumes", judge_unreadable }, { "tasks", judge_task },
 		{ "snapshots", judge_snapshot }, { "restores", judge_restore },
-		{ "caches", judge_cache },
+		{ "caches", judge_cache },	 { "sites", judge_site },
 	};
 	struct judge judge = {
 		.model = model,

@@ -217,6 +217,18 @@ static void cache_cells(struct table *table, const struct json_object *cache)
 	text_cell(table, cache, "snapshots");
 }
 
+static void site_cells(struct table *table, const struct json_object *site)
+{
+	table_cell(table, "%s/%s", fact_text(site, "group"), fact_text(site, "name"));
+	text_cell(table, site, "state");
+	text_cell(table, site, "alone");
+}
+
+static bool site_is_well(const struct json_object *site)
+{
+	return !fact_is(site, "alone", "no");
+}
+
 static bool link_is_well(const struct json_object *item)
 {
 	return !fact_is(item, "state", "invalid") && !fact_is(item, "state", "unreachable");
@@ -280,6 +292,7 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		{ "nodes", "NODE STATE ROLE", always, always, node_cells },
 		{ "groups", "GROUP STATE TYPE SIZE FREE ACTIVATION", always, state_is_good,
 		  group_cells },
+		{ "sites", "SITE STATE ALONE", always, site_is_well, site_cells },
 		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
 		  volume_is_well, volume_cells },
 		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_well,

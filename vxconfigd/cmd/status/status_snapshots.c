@@ -222,6 +222,7 @@ void status_add_snapshots(struct json_object *model, const struct status_answers
 	json_list(model, "caches");
 	for (size_t i = 0; i < count; i++) {
 		add_group(model, group[i], answers->io);
+		status_add_sites(model, group[i]->config);
 	}
 	free((void *)group);
 }

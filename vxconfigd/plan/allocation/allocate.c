@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/errors.h"
 #include "vxconfigd/metadata/disk_tags.h"
@@ -321,7 +322,7 @@ static bool place_plex_across(const Vx__Config *config, const struct allocate_wa
 	for (size_t i = 0; i < count && one == NULL; i++) {
 		one = place_in_domains(config, want, pool, &domain[i], 1);
 	}
-	for (size_t i = 2; i <= count && one == NULL; i++) {
+	for (size_t i = 2; i <= count && one == NULL && strcmp(want->across, TAG_SITE) != 0; i++) { /* V150 */
 		one = place_in_domains(config, want, pool, domain, i);
 	}
 	if (one == NULL) {

@@ -9,6 +9,7 @@
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/sites.h"
 
 /* A plex that is going to leave the volume adds no redundancy, so it needs no array of its own. */
 static bool plex_needs_tag(const Vx__Config *config, const Vx__Plex *plex)
@@ -27,11 +28,16 @@ void mirror_rule_bars(const Vx__Config *config, const struct mirror_rule *rule,
 		      (own == NULL || plex_needs_tag(config, own));
 	uint64_t own_rid = own != NULL ? move_owner_rid(own) : 0;
 	bool takes_tag[VX_DISKS_MAX] = { false };
+	size_t site = own != NULL ? site_of_plex(config, config_plex_rid(config, own_rid) ?: own)
+				  : NO_SITE;
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		bool lacks = by_tag && disk_tag_value(config->dm[i], rule->tag) == NULL;
 
 		out_bar[i] = lacks ? MIRROR_NO_TAG : MIRROR_FREE;
+		if (site != NO_SITE && site_of_disk(config, config->dm[i]) != site) {
+			out_bar[i] = MIRROR_OTHER_SITE;
+		}
 	}
 	for (size_t i = 0; rule->vol_rid != 0 && i < config->n_sd; i++) {
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
@@ -66,6 +72,8 @@ const char *mirror_bar_text(enum mirror_bar bar, bool is_log)
 			      : "has the tag value of another mirror";
 	case MIRROR_NO_TAG:
 		return "lacks the tag";
+	case MIRROR_OTHER_SITE:
+		return "is not at the site of the plex";
 	case MIRROR_FREE:
 		break;
 	}

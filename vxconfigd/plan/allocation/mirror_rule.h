@@ -16,6 +16,7 @@ enum mirror_bar {
 	MIRROR_SAME_DISK, /* another plex has a subdisk on the disk */
 	MIRROR_SAME_TAG,  /* ... or on a disk with the same value of the tag */
 	MIRROR_NO_TAG,
+	MIRROR_OTHER_SITE, /* V150: the plex lies at a site, and the disk does not */
 };
 
 struct mirror_rule {

@@ -11,6 +11,7 @@
 #include "base/errors.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_storage.h"
+#include "vxconfigd/metadata/disk_tags.h"
 
 #define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
 #define LAYOUT_COLUMNS_MAX 8
@@ -268,6 +269,37 @@ int plan_layout_named_disks(struct plan_work *work, const Vx__Vol *vol, const ch
 	return error;
 }
 
+/* V150: a new volume gets a mirror at each site, and a site-consistent one a log there too. */
+static int layout_sites(struct plan_work *work, struct layout_words *words, struct layout *layout)
+{
+	const struct attributes *attrs = &work->attrs;
+	const Vx__Dg *dg = work->after->dg;
+
+	if (!request_is(work->request, VERB_vxassist_make) && !request_is(work->request, VERB_vxassist_maxsize)) {
+		return 0;
+	}
+	layout->allsites = value_or(&attrs->allsites, dg->n_site > 1 || attrs->siteconsistent.number != 0);
+	layout->siteconsistent = value_or(&attrs->siteconsistent, layout->allsites && dg->siteconsistent);
+	if (!layout->allsites) {
+		return layout->siteconsistent ? plan_attr_bad(work, &attrs->siteconsistent, "that needs allsites=on") : 0;
+	}
+	if (dg->n_site < 2) {
+		return plan_attr_bad(work, attrs->allsites.text != NULL ? &attrs->allsites : &attrs->siteconsistent,
+				     "the disk group needs two sites (vxdg addsite)");
+	}
+	if (layout->across != NULL && strcmp(layout->across, TAG_SITE) != 0) {
+		return plan_attr_bad(work, &attrs->mirror, "with allsites=on the mirrors lie across the sites");
+	}
+	if (value_or(&attrs->nmirror, (unsigned int)dg->n_site) != dg->n_site || words->nomirror) {
+		return plan_attr_bad(work, words->nomirror ? &attrs->layout : &attrs->nmirror,
+				     "with allsites=on a volume has one mirror at each site; add allsites=off");
+	}
+	layout->across = TAG_SITE;
+	words->mirror = true;
+	words->log |= layout->siteconsistent && !words->nolog && attrs->logtype.text == NULL && attrs->nlog.text == NULL;
+	return 0;
+}
+
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout)
 {
 	struct layout_words words = { 0 };
@@ -277,9 +309,16 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 	layout.across = plan_attr_mirror(work);
 	/* For a new volume, mirror= implies layout=mirror. */
 	words.mirror |= layout.across != NULL && !request_is(work->request, VERB_vxassist_mirror);
+	error = error == 0 ? layout_sites(work, &words, &layout) : error;
 	error = error == 0 ? layout_mirrors(work, &words, &layout) : error;
+	if (layout.allsites && work->attrs.nmirror.text == NULL) {
+		layout.mirrors = (unsigned int)work->after->dg->n_site;
+	}
 	error = error == 0 ? layout_columns(work, &words, &layout) : error;
 	error = error == 0 ? layout_logs(work, &words, &layout) : error;
+	if (layout.allsites && layout.log_max > 0 && work->attrs.nlog.text == NULL) {
+		layout.log_max = layout.mirrors;
+	}
 	error = error == 0 ? layout_texts(work, &layout) : error;
 	error = error == 0 ? plan_layout_disks(work, first_disk, &layout) : error;
 	error = error == 0 ? layout_log_disks(work, &layout) : error;

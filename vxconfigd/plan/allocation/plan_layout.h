@@ -32,6 +32,7 @@ struct layout {
 	size_t disk_count;
 	uint64_t log_disk[VX_DISKS_MAX]; /* logdisk=; count 0: the logs may use the same disks */
 	size_t log_disk_count;
+	bool allsites, siteconsistent; /* V150 */
 	bool ordered; /* -o ordered */
 	enum allocate_span span;
 };

@@ -7,6 +7,7 @@
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_sector.h"
+#include "vxconfigd/metadata/sites.h"
 
 struct disk_set {
 	uint64_t rid[VX_DISKS_MAX];
@@ -39,6 +40,9 @@ static const char *word_after(const char *word, const char *prefix)
 /* A disk that the master cannot access would make the nodes refuse the whole change. */
 static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 {
+	if (disk_is_at_third_place(work->after, dm)) {
+		return false;
+	}
 	if (!allocate_disk_is_ordinary(dm) || work->env == NULL) { /* A query has no env. */
 		return allocate_disk_is_ordinary(dm);
 	}
@@ -46,33 +50,45 @@ static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 	       plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
 }
 
-static int enclosure_read(struct plan_work *work, const char *word, const char *name,
-			  struct disk_set *set)
+/* Adds the disks whose tag has that value. Returns false if no disk has it. */
+static bool tagged_read(struct plan_work *work, const char *word, const Vx__Tag tag,
+			struct disk_set *set)
 {
 	bool exists = false;
 
 	for (size_t i = 0; i < work->after->n_dm; i++) {
 		const Vx__Dm *dm = work->after->dm[i];
-		const char *value = disk_tag_value(dm, TAG_ENCLOSURE);
+		const char *value = disk_tag_value(dm, tag.name);
 
-		if (value != NULL && strcmp(value, name) == 0) {
+		if (value != NULL && strcmp(value, tag.value) == 0) {
 			exists = true;
 			if (word[0] == '!' || disk_is_candidate(work, dm)) {
 				set_add(set, dm->rid);
 			}
 		}
 	}
-	return exists ? 0 : plan_say(work, STORAGE_ENCLOSURE, word, plan_group_name(work));
+	return exists;
 }
 
 static int word_read(struct plan_work *work, const char *word, struct disk_set *set)
 {
 	const char *name = word[0] == '!' ? word + 1 : word;
 	const char *enclosure = word_after(name, "enclr:") ?: word_after(name, "enclosure:");
+	const char *site = word_after(name, "site:");
 	Vx__Dm *dm = NULL;
 
 	if (enclosure != NULL) {
-		return enclosure_read(work, word, enclosure, set);
+		return tagged_read(work, word,
+				   (Vx__Tag){ .name = TAG_ENCLOSURE, .value = (char *)enclosure },
+				   set)
+			       ? 0
+			       : plan_say(work, STORAGE_ENCLOSURE, word, plan_group_name(work));
+	}
+	if (site != NULL) {
+		return tagged_read(work, word, (Vx__Tag){ .name = TAG_SITE, .value = (char *)site },
+				   set)
+			       ? 0
+			       : plan_say(work, SITE_NO_DISK, site, plan_group_name(work), site);
 	}
 	name = word_after(name, "dm:") ?: word_after(name, "disk:") ?: name;
 	if (strchr(name, ':') != NULL) {

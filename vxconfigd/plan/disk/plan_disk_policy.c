@@ -151,7 +151,9 @@ int plan_disk_tags(struct plan_work *work)
 			error = (set ? tag_set : tag_remove)(work, dm, request->attr[k]);
 		}
 	}
-	if (error == 0 && request_attr(work->request, TAG_ENCLOSURE) != NULL) {
+	if (error == 0 &&
+	    (request_attr(work->request, TAG_ENCLOSURE) != NULL ||
+	     (work->after->dg->n_site > 0 && request_attr(work->request, TAG_SITE) != NULL))) {
 		plan_disk_place_copies(work);
 	}
 	return error == 0 && !work->flags.force ? tags_check_volumes(work) : error;

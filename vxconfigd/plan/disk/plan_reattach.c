@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 static bool volume_has_source(const struct plan_work *work, const Vx__Vol *vol)
 {
@@ -46,7 +47,7 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 			 "is back",
 			 work->env->node, vol->name);
 	} else {
-		return false;
+		return plan_site_holds(work, plex, out_why);
 	}
 	return true;
 }

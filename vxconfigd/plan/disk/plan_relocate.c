@@ -220,7 +220,8 @@ static void plex_relocate(struct relocation *relocation, Vx__Plex *plex)
 		}
 		return;
 	}
-	plex->since = 0; /* The new subdisks lack everything, not only the recent writes. */
+	plex->since = 0;      /* The new subdisks lack everything, not only the recent writes. */
+	plex->mixture = true; /* V153: its site may keep it detached for now. */
 	(void)plan_plex_attach_one(&relocation->work, vol, plex, false);
 	result->relocated++;
 }

@@ -12,6 +12,7 @@
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/plan/group/plan_group.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 #define GROUP_MINOR_STEP 1000
 #define GROUP_MINOR_STEPS 60
@@ -180,5 +181,5 @@ int plan_group_set(struct plan_work *work)
 				     "it is set separately on each node, and cannot be combined with other attributes");
 	}
 	work->after->dg->detach_policy = value_or(&work->attrs.diskdetpolicy, work->after->dg->detach_policy);
-	return error;
+	return error == 0 && work->attrs.siteconsistent.text != NULL ? plan_site_set_group(work) : error;
 }

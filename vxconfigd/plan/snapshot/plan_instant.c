@@ -17,6 +17,7 @@
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
+#include "vxconfigd/metadata/disk_tags.h"
 
 /* ---- the two ends of a link ---- */
 
@@ -157,6 +158,13 @@ static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, con
 			?: plan_layout_named_disks(work, origin,
 						   tuple->alloc ?: work->attrs.alloc.text, &layout);
 	layout.mirrors = (unsigned int)mirrors.number;
+	if (origin->allsites && work->after->dg->n_site > 1 &&
+	    (tuple->ncachemirror == NULL || layout.mirrors > 1)) { /* V150 */
+		layout.mirrors = tuple->ncachemirror != NULL
+					 ? layout.mirrors
+					 : (unsigned int)work->after->dg->n_site;
+		layout.across = TAG_SITE;
+	}
 	layout.log_max = layout.mirrors > 1 ? LAYOUT_LOGS : 0;
 	error = error ?: plan_cache_add_implicit(work, tuple->newvol, len, &layout, out_cache);
 	if (error == 0) {

@@ -29,6 +29,7 @@
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 /* The log must not be one that was left behind when the volume had one plex: it is written anew,
  * but where it is in use. */
@@ -247,7 +248,7 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 	if (plex->state == VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
 		return plan_say(work, PLEX_OFFLINE, plex->name, plan_group_name(work), plex->name);
 	}
-	error = detached ? 0 : attach_check_count(work, vol, 1);
+	error = detached ? plan_site_return(work, plex) : attach_check_count(work, vol, 1);
 	if (error != 0) {
 		return error;
 	}

@@ -14,12 +14,14 @@
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)
 {
 	struct plan *plan = record_alloc(1, sizeof(*plan));
 
 	config_follow(before, after);
+	plan_sites_suspend(plan, before, after);
 	plan->kind = VX__TXN_KIND__TXN_CHANGE;
 	plan->delta = config_diff(before, after);
 	return plan;
@@ -59,7 +61,7 @@ int plan_plex_detach(struct plan_work *work)
 }
 
 /* Nobody knows where the others differ from it, so each is copied whole (V40). A lost log must not bar the start. */
-static void fix_clean(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
+void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 {
 	Vx__Config *config = work->after;
 
@@ -116,7 +118,7 @@ int plan_plex_fix(struct plan_work *work)
 	if (volume_others(work->after, vol, plex) > 0 && !work->flags.force) {
 		return plan_say(work, PLEX_BETTER, plex->name, vol->name);
 	}
-	fix_clean(work, vol, plex);
+	plan_plex_choose(work, vol, plex);
 	plan_quiesce(work, vol->rid);
 	return 0;
 }

@@ -7,6 +7,7 @@
 
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_work.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 static bool volume_is_on(const Vx__Config *config, const Vx__Vol *vol, const Vx__Dm *dm)
 {
@@ -91,7 +92,7 @@ static bool plex_must_stay(const struct plan_work *work, const Vx__Vol *vol, con
 		snprintf(out_why, VX_REASON_MAX, "node %s does not see disk %s", work->env->node, missed->name);
 		return true;
 	}
-	return false;
+	return plan_site_holds(work, plex, out_why);
 }
 
 /* Do the operands name its volume, or all its disks? Who names disks vouches for no others (V40). */
@@ -141,7 +142,8 @@ static void volume_attach(struct plan_work *work, Vx__Vol *vol)
 		const Vx__Dm *missed;
 
 		if (plex->vol_rid != vol->rid || plex->kstate != VX__KSTATE__KS_DETACHED ||
-		    plex->state == VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
+		    plex->state == VX__PLEX_STATE__PLEX_OFFLINE || /* V89 */
+		    plan_site_is_offline(work, plex)) {
 			continue;
 		}
 		missed = volume_source_missed(work, vol);

@@ -201,6 +201,9 @@ static int read_policy_set(struct plan_work *work, Vx__Vol *vol)
 	bool round = strcmp(work->request->operand[0], "round") == 0;
 
 	vol->read_policy = round ? VX__READ_POLICY__READ_ROUND : VX__READ_POLICY__READ_SELECT;
+	if (strcmp(work->request->operand[0], "siteread") == 0) {
+		vol->read_policy = VX__READ_POLICY__READ_SITEREAD;
+	}
 	proto_string_set(&vol->prefer_plex, "");
 	return vol->layered ? plan_each_part(work, vol, read_policy_set) : 0;
 }
@@ -214,7 +217,12 @@ int plan_volume_read_policy(struct plan_work *work)
 	Vx__Vol *vol;
 	int error;
 
-	if (!prefer && !round && strcmp(policy, "select") != 0) {
+	if (strcmp(policy, "siteread") == 0) {
+		error = plan_check_feature(work, FEATURE_SITES, NULL);
+		if (error != 0) {
+			return error;
+		}
+	} else if (!prefer && !round && strcmp(policy, "select") != 0) {
 		return plan_say(work, POLICY_UNKNOWN, policy);
 	}
 	if (request->n_operand != (prefer ? 3 : 2)) {

@@ -14,6 +14,7 @@
 #include "vxconfigd/plan/volume/plan_volume_tags.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 #define VOLUME_REMOVE_USAGE "usage: vxassist -g GROUP remove volume VOLUME ..."
 
@@ -226,6 +227,9 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 {
 	int error = plan_mirror_across(work, vol, layout->across);
 
+	if (error == 0 && layout->allsites) {
+		error = plan_site_bind(work, vol, true, layout->siteconsistent);
+	}
 	error = error == 0 ? plan_permissions(work, vol) : error;
 	error = error == 0 ? plan_volume_tags_initial(work, vol) : error;
 	if (error != 0) {
@@ -317,6 +321,7 @@ int plan_volume_set(struct plan_work *work)
 		}
 		error = plan_access(work, vol, value_or(&work->attrs.exclusive, vol->exclusive),
 				    value_or(&work->attrs.block, vol->block));
+		error = error == 0 ? plan_site_set_volume(work, vol) : error;
 	}
 	return error;
 }

@@ -113,6 +113,8 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol);
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol);
 /* Begins to attach the plex, or the message. named: -o fmr, if it is given, is meant for all its disks. */
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named);
+/* Makes the plex the only up-to-date one of its stopped volume. */
+void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex);
 /* vxmend fix clean */
 int plan_plex_fix(struct plan_work *work);
 /* vxassist remove mirror, log: operands from 1 on. */

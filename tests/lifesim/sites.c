@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The story with two sites. A detached site holds one point in time if it has every write that was
+ * acknowledged before its detach, and none that was issued afterwards.
+ */
+#include "tests/lifesim/sites.h"
+
+#include <string.h>
+
+#include "tests/lifesim/application.h"
+#include "tests/lifesim/copies.h"
+#include "tests/lifesim/model.h"
+#include "tests/lifesim/san.h"
+#include "tests/lifesim/host.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/sites.h"
+
+bool sites_are_played;
+
+static const char *const names[] = { "east", "west" };
+/* The last write that had been issued when the site was detached. */
+static uint32_t last_stamp[VX_COUNT_OF(names)];
+/* What each volume held then. */
+static struct model_volume *point[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX];
+
+void sites_set_up(struct host *host)
+{
+	for (unsigned int i = 0; sites_are_played && i < san.disk_count; i++) {
+		shell_run(host, "vxdisk -g data settag d%u site=%s", i + 1, names[i % 2]);
+	}
+	if (sites_are_played) {
+		shell_run(host, "vxdg -g data addsite east");
+		shell_run(host, "vxdg -g data addsite west");
+		shell_run(host, "vxdg -g data set siteconsistent=on");
+	}
+}
+
+bool sites_have_offline(void)
+{
+	for (size_t site = 0; model.config != NULL && site < model.config->dg->n_site; site++) {
+		if (site_state(model.config, site) == SITE_OFFLINE) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Returns the mirror at that site of a site-consistent volume that is not layered, or NULL. */
+static const Vx__Plex *volume_mirror(const Vx__Config *config, const struct model_volume *volume,
+				     size_t name)
+{
+	const size_t site = site_find(config, names[name]);
+	const Vx__Plex *best = NULL;
+
+	for (size_t i = 0; site != NO_SITE && volume->present && volume->vol->siteconsistent &&
+			   i < config->n_plex;
+	     i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		if (plex->vol_rid == volume->vol->rid && plex_role(plex) == PLEX_IS_MIRROR &&
+		    site_of_plex(config, plex) == site &&
+		    (best == NULL || plex->holds_point || plex->kstate == VX__KSTATE__KS_ENABLED)) {
+			best = plex;
+		}
+	}
+	return best;
+}
+
+static void point_begin(const Vx__Config *config, size_t index, const Vx__Plex *plex, size_t name)
+{
+	const struct model_volume *volume = model.volume[index];
+
+	for (uint32_t i = 0; !volume->forfeits && i < volume->blocks; i++) {
+		const uint8_t *bytes = copies_plex_block(config, plex, i);
+
+		if (bytes != NULL && volume->block[i].known) {
+			model_check_block(volume, i, bytes,
+					  "SITE a mirror that is detached with its site");
+		}
+	}
+	point[name][index] = point[name][index] ?: world_alloc(sizeof(*volume));
+	*point[name][index] = *volume;
+}
+
+static void site_follow(const Vx__Config *before, const Vx__Config *after, size_t name)
+{
+	const size_t site = site_find(after, names[name]);
+
+	if (!site_is_detached(before, site_find(before, names[name]))) {
+		last_stamp[name] = model.last_stamp;
+	}
+	for (size_t i = 0; i < model.count; i++) {
+		const Vx__Plex *plex = volume_mirror(after, model.volume[i], name);
+		const Vx__Plex *old = plex != NULL ? config_plex_rid(before, plex->rid) : NULL;
+
+		if (plex == NULL || model.volume[i]->vol->kstate != VX__KSTATE__KS_ENABLED) {
+			continue;
+		}
+		if (site_state(after, site) == SITE_ACTIVE &&
+		    plex->kstate == VX__KSTATE__KS_DETACHED) {
+			world_fail("SITE %s is active, although plex %s is detached", names[name],
+				   plex->name);
+		}
+		if (site_is_detached(after, site) && plex->kstate == VX__KSTATE__KS_ENABLED) {
+			world_fail("SITE %s is detached, and plex %s is still written", names[name],
+				   plex->name);
+		}
+		if (plex->holds_point && old != NULL && !old->holds_point) {
+			point_begin(after, i, plex, name);
+		}
+	}
+}
+
+void sites_on_change(const Vx__Config *before, const Vx__Config *after)
+{
+	for (size_t name = 0; sites_are_played && before != NULL && name < VX_COUNT_OF(names);
+	     name++) {
+		site_follow(before, after, name);
+	}
+}
+
+static void point_check(size_t index, size_t name)
+{
+	const Vx__Plex *plex = volume_mirror(model.config, model.volume[index], name);
+	const struct model_volume *held = point[name][index];
+
+	for (uint32_t i = 0; plex != NULL && plex->holds_point && held != NULL && !held->forfeits &&
+			     i < held->blocks;
+	     i++) {
+		const uint8_t *bytes = copies_plex_block(model.config, plex, i);
+		uint32_t stamp = 0;
+
+		if (bytes == NULL || !held->block[i].known) {
+			continue;
+		}
+		memcpy(&stamp, bytes, sizeof(stamp));
+		if (stamp > last_stamp[name]) {
+			world_fail("SITE plex %s has write %u, which was issued after the detach "
+				   "of %s",
+				   plex->name, stamp, names[name]);
+		}
+		model_check_block(held, i, bytes, "SITE the point in time of a detached site");
+	}
+}
+
+void sites_check(void)
+{
+	for (size_t name = 0; sites_are_played && model.config != NULL && name < VX_COUNT_OF(names);
+	     name++) {
+		for (size_t i = 0; i < model.count; i++) {
+			point_check(i, name);
+		}
+	}
+}
+
+/* V154: the volume is read as it was at the detach, whatever the other site has. */
+static void volume_check_return(struct host *host, size_t index, size_t name)
+{
+	struct model_volume *volume = model.volume[index];
+	const struct model_volume *held = point[name][index];
+
+	for (uint32_t i = 0; i < volume->blocks; i++) {
+		volume->block[i] = held->block[i];
+		volume->block[i].known &= i < held->blocks && !held->forfeits;
+		volume->block[i].user = NULL;
+	}
+	volume->forfeits = false;
+	shell_run(host, "vxvol -g data start %s", volume->vol->name);
+	application_pass(host, volume, false);
+}
+
+void sites_step(struct host *host)
+{
+	const size_t name = sites_are_played ? world_below(VX_COUNT_OF(names)) : 0;
+	bool returns[MODEL_VOLUMES_MAX] = { false };
+
+	if (!sites_are_played ||
+	    !site_is_detached(model.config, site_find(model.config, names[name])) ||
+	    faults.pending > 0 || !world_chance(10) ||
+	    shell_run(host, "vxvol -g data stopall") != 0) {
+		return;
+	}
+	sites_check();
+	for (size_t i = 0; i < model.count; i++) {
+		const Vx__Plex *plex = volume_mirror(model.config, model.volume[i], name);
+
+		returns[i] = plex != NULL && plex->holds_point && point[name][i] != NULL;
+		model.volume[i]->forfeits = true;
+	}
+	bool is_done = shell_run(host, "vxdg -g data -f usesite %s", names[name]) == 0;
+
+	thread_sleep(SECONDS);
+	for (size_t i = 0; i < model.count; i++) {
+		model_forget(model.volume[i]);
+		model.volume[i]->forfeits = false;
+	}
+	for (size_t i = 0; is_done && i < model.count; i++) {
+		if (returns[i]) {
+			volume_check_return(host, i, name);
+		}
+	}
+	shell_run(host, "vxvol -g data startall");
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The story with two sites (--sites), and the check of their points in time (V151, V152, V154). */
+#ifndef VX_TESTS_LIFESIM_SITES_H
+#define VX_TESTS_LIFESIM_SITES_H
+
+#include "tests/lifesim/faults.h"
+#include "vxha.pb-c.h"
+
+#define SITES_FAULTS \
+	(1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_interrupt | \
+	 1u << FAULT_path | 1u << FAULT_disk | 1u << FAULT_death | 1u << FAULT_outage | \
+	 1u << FAULT_stall | 1u << FAULT_writes)
+
+extern bool sites_are_played;
+
+/* Without --sites, none of these does anything. */
+void sites_set_up(struct host *host);
+/* The model is about to adopt the configuration. No volume that it touches has I/O in flight. */
+void sites_on_change(const Vx__Config *before, const Vx__Config *after);
+/* Ends the run if a detached site has got a write that was issued after its detach. */
+void sites_check(void);
+/* Sometimes goes back to the data of a detached site, and reads it. */
+void sites_step(struct host *host);
+bool sites_have_offline(void);
+
+#endif

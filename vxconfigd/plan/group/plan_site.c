@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The commands for sites: vxdg addsite, rmsite, detachsite, reattachsite and usesite. */
+#include "vxconfigd/plan/volume/plan_site.h"
+
+#include <stdio.h>
+
+#include "base/proto.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/plan/disk/plan_disk.h"
+#include "vxconfigd/plan/disk/plan_reattach.h"
+
+/* ---- the list of sites ---- */
+
+static int site_of_operand(struct plan_work *work, size_t *out_site)
+{
+	const char *name = work->request->operand[0], *group = plan_group_name(work);
+
+	*out_site = site_find(work->after, name);
+	return *out_site == NO_SITE ? plan_say(work, SITE_UNKNOWN, name, group, group) : 0;
+}
+
+static bool site_has_disk(const Vx__Config *config, size_t site)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (site_of_disk(config, config->dm[i]) == site) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static int volumes_follow_new_site(struct plan_work *work)
+{
+	Vx__Config *config = work->after;
+	struct site_survey survey = site_survey(config);
+	int error = 0;
+
+	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
+		const Vx__Vol *vol = config->vol[i];
+		const char *missing = vol->allsites && vol->upper_rid == 0
+					      ? volume_missing_site(config, &survey, vol)
+					      : NULL;
+
+		if (missing != NULL && !work->flags.force) {
+			error = plan_say(work, SITE_NO_MIRROR, vol->name, missing,
+					 "add one first (vxassist mirror); -f sets allsites=off");
+		} else if (missing != NULL) {
+			volume_set_site_flags(config, vol, false, false);
+		}
+	}
+	site_survey_free(&survey);
+	return error;
+}
+
+int plan_site_add(struct plan_work *work)
+{
+	const char *name = work->request->operand[0], *group = plan_group_name(work);
+
+	if (!record_name_valid(name)) {
+		return plan_say(work, NAME_INVALID, name);
+	}
+	if (site_find(work->after, name) != NO_SITE) {
+		return plan_say(work, SITE_EXISTS, name, group);
+	}
+	if (!group_site_add(work->after->dg, name, site_state_word(SITE_ACTIVE))) {
+		return plan_say(work, LIMIT, group, SITES_MAX, "sites");
+	}
+	if (!site_has_disk(work->after, site_find(work->after, name))) {
+		plan_warn(work, "no disk has the tag site=%s yet (vxdisk settag)", name);
+	}
+	plan_disk_place_copies(work);
+	return volumes_follow_new_site(work);
+}
+
+int plan_site_remove(struct plan_work *work)
+{
+	Vx__Config *config = work->after;
+	size_t site = NO_SITE;
+	int error = site_of_operand(work, &site);
+
+	if (error != 0) {
+		return error;
+	}
+	if (site_is_detached(config, site) && !work->flags.force) {
+		return plan_say(work, SITE_STATE, work->request->operand[0], "detached",
+				"-f gives up its point in time");
+	}
+	group_site_remove(config->dg, work->request->operand[0]);
+	for (size_t i = 0; config->dg->n_site < 2 && i < config->n_vol; i++) {
+		config->vol[i]->allsites = config->vol[i]->siteconsistent = false;
+	}
+	plan_disk_place_copies(work);
+	return 0;
+}
+
+/* ---- detachsite, reattachsite ---- */
+
+static Vx__Vol *mirror_volume_at(const Vx__Config *config, const struct site_survey *survey,
+				 size_t index, size_t site)
+{
+	const Vx__Plex *plex = config->plex[index];
+
+	return survey->plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
+		       ? config_vol_rid(config, plex->vol_rid)
+		       : NULL;
+}
+
+/* sites_follow() detaches the mirrors of site-consistent volumes. */
+static void site_detach_others(struct plan_work *work, const struct site_survey *survey,
+			       size_t site)
+{
+	Vx__Config *config = work->after;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = mirror_volume_at(config, survey, i, site);
+
+		if (vol == NULL || vol->siteconsistent || plex->kstate != VX__KSTATE__KS_ENABLED) {
+			continue;
+		}
+		if ((site_survey_of(survey, config, vol->rid).current & ~(1u << site)) == 0) {
+			plan_warn(work,
+				  "plex %s stays attached, because volume %s has no up-to-date "
+				  "mirror at another site",
+				  plex->name, vol->name);
+			continue;
+		}
+		losses_detach(config, plex);
+		plex->state = VX__PLEX_STATE__PLEX_STALE;
+		plex->detached_by_command = true;
+	}
+}
+
+int plan_site_detach(struct plan_work *work)
+{
+	const char *name = work->request->operand[0];
+	size_t site = NO_SITE;
+	int error = site_of_operand(work, &site);
+
+	if (error != 0) {
+		return error;
+	}
+	struct site_survey survey = site_survey(work->after);
+	const Vx__Vol *user = site_sole_user(work->after, &survey, site);
+
+	if (site_state(work->after, site) == SITE_OFFLINE) {
+		error = plan_say(work, SITE_STATE, name, "detached already",
+				 "vxdg reattachsite brings it back");
+	} else if (user != NULL) {
+		error = plan_say(work, SITE_NEEDED, name, user->name);
+	} else {
+		site_set_state(work->after, site, SITE_OFFLINE);
+		site_detach_others(work, &survey, site);
+	}
+	site_survey_free(&survey);
+	return error;
+}
+
+static void site_attach_mirrors(struct plan_work *work, size_t site)
+{
+	Vx__Config *config = work->after;
+	struct site_survey survey = site_survey(config);
+	size_t attached = 0, left = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		Vx__Vol *vol = mirror_volume_at(config, &survey, i, site);
+
+		if (vol == NULL || plex->kstate != VX__KSTATE__KS_DETACHED ||
+		    plex->state == VX__PLEX_STATE__PLEX_OFFLINE) {
+			continue;
+		}
+		plex->detached_by_command &= plex->state != VX__PLEX_STATE__PLEX_IOFAIL;
+		if (attached < REATTACH_PLEXES_MAX && vol->kstate == VX__KSTATE__KS_ENABLED &&
+		    plan_disk_missed(work, plex) == NULL &&
+		    plan_plex_attach_one(work, vol, plex, false) == 0) {
+			attached++;
+		} else {
+			left++;
+		}
+	}
+	if (left > 0) {
+		plan_warn(
+			work,
+			"%zu of the site's plexes stay detached; vxrecover -g %s -s attaches them",
+			left, plan_group_name(work));
+	}
+	site_survey_free(&survey);
+}
+
+int plan_site_reattach(struct plan_work *work)
+{
+	Vx__Config *config = work->after;
+	size_t site = NO_SITE;
+	int error = site_of_operand(work, &site);
+
+	if (error != 0) {
+		return error;
+	}
+	if (site_is_detached(config, site) && !work->flags.force) {
+		site_set_state(config, site, SITE_DETACHED);
+		for (size_t i = 0;
+		     error == 0 && site_is_detached(config, site) && i < config->n_plex; i++) {
+			if (plex_detached_site(config, config->plex[i]) == site) {
+				error = plan_site_return(work, config->plex[i]);
+			}
+		}
+	}
+	if (error == 0) {
+		site_set_state(config, site, SITE_RECOVER);
+		site_attach_mirrors(work, site);
+	}
+	return error;
+}
+
+/* ---- usesite (V154) ---- */
+
+static int volume_go_back(struct plan_work *work, const struct site_survey *survey, size_t index,
+			  size_t site)
+{
+	Vx__Config *config = work->after;
+	const Vx__Vol *vol = config->vol[index];
+	const char *whole = volume_whole(config, vol)->name;
+
+	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
+		return plan_say(work, VOLUME_STOP_FIRST, whole, plan_group_name(work), whole);
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		if (mirror_volume_at(config, survey, i, site) != vol || plex->len < vol->len ||
+		    (!plex->holds_point && !plex_is_complete(vol, plex))) {
+			continue;
+		}
+		const Vx__Dm *missed = plan_disk_missed(work, plex);
+		char why[VX_REASON_MAX];
+
+		if (missed != NULL) {
+			snprintf(why, sizeof(why), "node %s cannot access its disk %s",
+				 work->env->node, missed->name);
+			return plan_say(work, SITE_STATE, work->request->operand[0], "incomplete",
+					why);
+		}
+		plan_plex_choose(work, vol, plex);
+		plan_need_plex(work, plex);
+		return 0;
+	}
+	plan_warn(
+		work,
+		"volume %s stays as it is, because the site does not have its data of that moment",
+		vol->name);
+	return 0;
+}
+
+int plan_site_use(struct plan_work *work)
+{
+	Vx__Config *config = work->after;
+	const char *name = work->request->operand[0];
+	size_t site = NO_SITE;
+	int error = site_of_operand(work, &site);
+
+	if (error != 0) {
+		return error;
+	}
+	if (!site_is_detached(config, site)) {
+		return plan_say(work, SITE_STATE, name, "not detached",
+				"it has no earlier point in time");
+	}
+	if (!work->flags.force) {
+		return plan_say(work, SITE_GOES_BACK, name);
+	}
+	struct site_survey survey = site_survey(config);
+
+	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
+		if (config->vol[i]->siteconsistent && !config->vol[i]->layered) {
+			error = volume_go_back(work, &survey, i, site);
+		}
+	}
+	for (size_t other = 0; other < config->dg->n_site; other++) {
+		site_set_state(config, other, other == site ? SITE_RECOVER : SITE_OFFLINE);
+	}
+	site_survey_free(&survey);
+	return error;
+}

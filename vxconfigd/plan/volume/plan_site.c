@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* V150: the flags allsites and siteconsistent of volumes. */
+#include "vxconfigd/plan/volume/plan_site.h"
+
+static bool volume_is_part_of(const Vx__Vol *part, const Vx__Vol *vol)
+{
+	return part == vol || part->upper_rid == vol->rid;
+}
+
+const char *volume_missing_site(const Vx__Config *config, const struct site_survey *survey,
+				const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		for (size_t site = 0; volume_is_part_of(config->vol[i], vol) &&
+				      !config->vol[i]->layered && site < config->dg->n_site;
+		     site++) {
+			if ((survey->volume[i].mirrors >> site & 1) == 0) {
+				return config->dg->site[site]->name;
+			}
+		}
+	}
+	return NULL;
+}
+
+void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,
+			   bool siteconsistent)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *part = config->vol[i];
+
+		if (!volume_is_part_of(part, vol)) {
+			continue;
+		}
+		if (siteconsistent && !part->siteconsistent &&
+		    part->read_policy == VX__READ_POLICY__READ_SELECT) {
+			part->read_policy = VX__READ_POLICY__READ_SITEREAD;
+		}
+		part->allsites = allsites;
+		part->siteconsistent = siteconsistent;
+	}
+}
+
+/* A volume that joins now would have another point in time at that site. */
+static int sites_check_attached(struct plan_work *work)
+{
+	for (size_t site = 0; site < work->after->dg->n_site; site++) {
+		if (site_is_detached(work->after, site)) {
+			return plan_say(work, SITE_STATE, work->after->dg->site[site]->name,
+					"detached", "set siteconsistent=on when it is back");
+		}
+	}
+	return 0;
+}
+
+int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent)
+{
+	struct site_survey survey = site_survey(work->after);
+	const char *missing = allsites ? volume_missing_site(work->after, &survey, vol) : NULL;
+
+	site_survey_free(&survey);
+	if (missing != NULL) {
+		return plan_say(work, SITE_NO_MIRROR, vol->name, missing,
+				"vxassist mirror with site:SITE adds one to a volume that exists");
+	}
+	volume_set_site_flags(work->after, vol, allsites, siteconsistent);
+	return 0;
+}
+
+int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol)
+{
+	const struct value *all = &work->attrs.allsites, *consistent = &work->attrs.siteconsistent;
+	const bool allsites = value_or(all, vol->allsites || consistent->number != 0);
+	const bool siteconsistent = value_or(consistent, vol->siteconsistent && allsites);
+
+	if (all->text == NULL && consistent->text == NULL) {
+		return 0;
+	}
+	if (siteconsistent && !allsites) {
+		return plan_attr_bad(work, consistent, "that needs allsites=on");
+	}
+	if (allsites && !vol->allsites && work->after->dg->n_site < 2) {
+		return plan_attr_bad(work, all->text != NULL ? all : consistent,
+				     "the disk group needs two sites (vxdg addsite)");
+	}
+	int error = siteconsistent && !vol->siteconsistent ? sites_check_attached(work) : 0;
+
+	return error ?: plan_site_bind(work, vol, allsites, siteconsistent);
+}
+
+int plan_site_set_group(struct plan_work *work)
+{
+	Vx__Config *config = work->after;
+	const bool is_on = work->attrs.siteconsistent.number != 0;
+	int error = plan_check_feature(work, FEATURE_SITES, NULL);
+
+	error = error == 0 && is_on ? sites_check_attached(work) : error;
+	if (error != 0) {
+		return error;
+	}
+	struct site_survey survey = site_survey(config);
+
+	config->dg->siteconsistent = is_on;
+	for (size_t i = 0; i < config->n_vol && (!is_on || config->dg->n_site > 1); i++) {
+		const Vx__Vol *vol = config->vol[i];
+
+		if (vol->upper_rid != 0 || vol->store != NULL || vol->snapshot_of != 0) {
+			continue;
+		}
+		const char *missing = is_on ? volume_missing_site(config, &survey, vol) : NULL;
+
+		if (missing != NULL) {
+			plan_warn(work,
+				  "volume %s is not site-consistent, because it has no mirror at "
+				  "site %s",
+				  vol->name, missing);
+		} else {
+			volume_set_site_flags(config, vol, vol->allsites || is_on, is_on);
+		}
+	}
+	site_survey_free(&survey);
+	return 0;
+}

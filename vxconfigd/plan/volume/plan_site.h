@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Planning for sites (V150 to V154). plan/group/plan_site.c has the verbs of vxdg. */
+#ifndef VX_VXCONFIGD_PLAN_VOLUME_PLAN_SITE_H
+#define VX_VXCONFIGD_PLAN_VOLUME_PLAN_SITE_H
+
+#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/plan/work/plan_work.h"
+
+/* ---- plan_site.c: the flags ---- */
+
+/* Returns the name of a site at which the volume has no mirror, or NULL. */
+const char *volume_missing_site(const Vx__Config *config, const struct site_survey *survey,
+				const Vx__Vol *vol);
+/* Sets the two flags of the volume and of its subvolumes. */
+void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,
+			   bool siteconsistent);
+/* The same if it has the mirrors. This and the next two return 0, or the error of their message. */
+int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent);
+/* These apply the attributes of vxvol set and of vxdg set. */
+int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol);
+int plan_site_set_group(struct plan_work *work);
+
+/* ---- plan_site_guard.c: what sites mean for all other plans ---- */
+
+/* V153: returns true, and a reason in out_why (VX_REASON_MAX), if its site keeps the plex detached.
+ */
+bool plan_site_holds(const struct plan_work *work, const Vx__Plex *plex, char *out_why);
+bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex);
+/* The detached plex is to be attached. Its site begins to recover, or a message refuses that. */
+int plan_site_return(struct plan_work *work, const Vx__Plex *plex);
+/* V150: refuses a command that takes a mirror from a site. Call it before config_follow(). */
+int plan_sites_guard(struct plan_work *work);
+/* V152: suspends the volumes whose mirrors go with a site. Call it after config_follow(). */
+void plan_sites_suspend(struct plan *plan, const Vx__Config *before, const Vx__Config *after);
+
+#endif

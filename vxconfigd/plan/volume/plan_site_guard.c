@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What sites mean for the plans of all other commands, and for the master's own. */
+#include <stdio.h>
+
+#include "vxconfigd/api/ailment.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/plan/volume/plan_site.h"
+
+/* ---- the return of a site (V153) ---- */
+
+static bool disk_takes_copy(const struct plan_work *work, const Vx__Dm *dm)
+{
+	return plan_disk_by_id(work, dm->diskid) != NULL &&
+	       ailment_of(dm) != VX__AILMENT__AILS_WRITES;
+}
+
+/* Returns a disk without which a started site-consistent volume gets no mirror at the site. */
+static const Vx__Dm *site_missing_disk(const struct plan_work *work, size_t site)
+{
+	const Vx__Config *config = work->after;
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
+		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+
+		if (vol != NULL && vol->siteconsistent && vol->kstate == VX__KSTATE__KS_ENABLED &&
+		    plex_role(plex) == PLEX_IS_MIRROR && site_of_disk(config, dm) == site &&
+		    !disk_takes_copy(work, dm)) {
+			return dm;
+		}
+	}
+	return NULL;
+}
+
+/* Returns a site-consistent volume that cannot be copied, so the site may have its only good data.
+ */
+static const Vx__Vol *volume_without_source(const struct plan_work *work)
+{
+	const Vx__Config *config = work->after;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *vol = config->vol[i];
+		bool has_point = false, has_source = false;
+
+		for (size_t k = 0; vol->siteconsistent && k < config->n_plex; k++) {
+			const Vx__Plex *plex = config->plex[k];
+
+			has_point |= plex->vol_rid == vol->rid && plex->holds_point;
+			has_source |=
+				plex_is_complete(vol, plex) && plan_disk_missed(work, plex) == NULL;
+		}
+		if (has_point && !has_source) {
+			return vol;
+		}
+	}
+	return NULL;
+}
+
+static bool site_stays(const struct plan_work *work, size_t site, char *out_why)
+{
+	const char *name = work->after->dg->site[site]->name, *group = plan_group_name(work);
+	const Vx__Dm *missing = site_missing_disk(work, site);
+	const Vx__Vol *sourceless = missing == NULL ? volume_without_source(work) : NULL;
+
+	if (site_state(work->after, site) == SITE_OFFLINE) {
+		snprintf(out_why, VX_REASON_MAX, "it waits for vxdg -g %s reattachsite %s", group,
+			 name);
+	} else if (missing != NULL) {
+		snprintf(out_why, VX_REASON_MAX,
+			 "site %s waits for disk %s (vxdg -g %s -f reattachsite %s goes on without "
+			 "it)",
+			 name, missing->name, group, name);
+	} else if (sourceless != NULL) {
+		snprintf(out_why, VX_REASON_MAX,
+			 "volume %s has no up-to-date mirror that can be read (vxdg -g %s -f "
+			 "usesite %s goes back to the data of the site)",
+			 sourceless->name, group, name);
+	} else {
+		return false;
+	}
+	return true;
+}
+
+bool plan_site_holds(const struct plan_work *work, const Vx__Plex *plex, char *out_why)
+{
+	size_t site = plex_detached_site(work->after, plex);
+
+	return site != NO_SITE && site_stays(work, site, out_why);
+}
+
+bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex)
+{
+	size_t site = plex_detached_site(work->after, plex);
+
+	return site != NO_SITE && site_state(work->after, site) == SITE_OFFLINE;
+}
+
+int plan_site_return(struct plan_work *work, const Vx__Plex *plex)
+{
+	size_t site = plex_detached_site(work->after, plex);
+	char why[VX_REASON_MAX];
+
+	if (site == NO_SITE) {
+		return 0;
+	}
+	if (site_stays(work, site, why)) {
+		return plan_say(work, SITE_DETACHED,
+				config_vol_rid(work->after, plex->vol_rid)->name,
+				work->after->dg->site[site]->name, why);
+	}
+	site_set_state(work->after, site, SITE_RECOVER);
+	return 0;
+}
+
+/* ---- commands that take a mirror from a site (V150) ---- */
+
+static int guard_volume(struct plan_work *work, const Vx__Vol *vol, struct volume_sites was,
+			struct volume_sites is)
+{
+	for (size_t site = 0; site < work->after->dg->n_site; site++) {
+		const char *name = work->after->dg->site[site]->name;
+		size_t old = site_find(work->before, name);
+
+		if (old != NO_SITE && (was.mirrors >> old & 1) != 0 &&
+		    (is.mirrors >> site & 1) == 0) {
+			return plan_say(work, SITE_NO_MIRROR, vol->name, name,
+					"vxvol set allsites=off lifts that rule");
+		}
+	}
+	return 0;
+}
+
+static int guard_plex(struct plan_work *work, const Vx__Plex *plex, size_t site)
+{
+	const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	const Vx__Vol *old_vol = config_vol_rid(work->before, plex->vol_rid);
+	const Vx__Plex *old = config_plex_rid(work->before, plex->rid);
+	const char *name = work->after->dg->site[site]->name;
+	char why[VX_REASON_MAX] = "run vxrecover first";
+
+	if (vol == NULL || old_vol == NULL || !vol->siteconsistent ||
+	    plex_role(plex) != PLEX_IS_MIRROR || old_vol->kstate != VX__KSTATE__KS_ENABLED) {
+		return 0;
+	}
+	if (site_is_detached(work->after, site) && plex->kstate == VX__KSTATE__KS_ENABLED &&
+	    (old == NULL || old->kstate != VX__KSTATE__KS_ENABLED)) {
+		(void)site_stays(work, site, why);
+		return plan_say(work, SITE_DETACHED, vol->name, name, why);
+	}
+	if (!work->flags.force && site_state(work->after, site) == SITE_ACTIVE && old != NULL &&
+	    plex_is_complete(old_vol, old) && plex->kstate == VX__KSTATE__KS_DETACHED &&
+	    plex->state != VX__PLEX_STATE__PLEX_IOFAIL) {
+		return plan_say(work, SITE_LAST_MIRROR, vol->name, name, plan_group_name(work),
+				name);
+	}
+	return 0;
+}
+
+/* vxplex mv takes the old plex away only when its copy ends. */
+static int guard_replacement(struct plan_work *work, const Vx__Plex *plex, size_t site)
+{
+	const Vx__Plex *replaced = config_plex_rid(work->after, plex->replaces);
+	const Vx__Vol *vol = replaced != NULL ? config_vol_rid(work->after, plex->vol_rid) : NULL;
+	size_t left = vol != NULL && vol->allsites && plex->attach >= work->before->next_rid
+			      ? site_of_plex(work->after, replaced)
+			      : NO_SITE;
+
+	return left == NO_SITE || left == site || work->flags.force
+		       ? 0
+		       : plan_say(work, SITE_NO_MIRROR, vol->name,
+				  work->after->dg->site[left]->name,
+				  "the new plex must lie there too");
+}
+
+int plan_sites_guard(struct plan_work *work)
+{
+	const Vx__Config *before = work->before, *after = work->after;
+	int error = 0;
+
+	if (after->dg->n_site == 0) {
+		return 0;
+	}
+	struct site_survey was = site_survey(before), is = site_survey(after);
+
+	for (size_t i = 0; error == 0 && !work->flags.force && i < after->n_vol; i++) {
+		if (after->vol[i]->allsites) {
+			error = guard_volume(work, after->vol[i],
+					     site_survey_of(&was, before, after->vol[i]->rid),
+					     is.volume[i]);
+		}
+	}
+	for (size_t i = 0; error == 0 && i < after->n_plex; i++) {
+		error = guard_replacement(work, after->plex[i], is.plex_site[i]);
+		if (error == 0 && is.plex_site[i] != NO_SITE) {
+			error = guard_plex(work, after->plex[i], is.plex_site[i]);
+		}
+	}
+	site_survey_free(&was);
+	site_survey_free(&is);
+	return error;
+}
+
+void plan_sites_suspend(struct plan *plan, const Vx__Config *before, const Vx__Config *after)
+{
+	for (size_t i = 0; after->dg->n_site > 0 && i < after->n_plex; i++) {
+		const Vx__Plex *plex = after->plex[i];
+		const Vx__Plex *old = plex->kstate == VX__KSTATE__KS_DETACHED
+					      ? config_plex_rid(before, plex->rid)
+					      : NULL;
+
+		if (old != NULL && old->kstate == VX__KSTATE__KS_ENABLED) {
+			plan_add_quiesce(plan, old->vol_rid);
+		}
+	}
+}
