@@ -99,8 +99,15 @@ check "... and says so" output_has "^siteid: east" on a vxdctl list
 wait_for 30 "it reads nothing from the west (V155)" reads_stay_off a d3
 check "... but from the east" not reads_stay_off a d1
 check "the west is detached by command" on b vxdg -g data detachsite west
-check "... and attached again" on b vxdg -g data reattachsite west
+check "... and attached again" on b vxdg -g data -o overridessb reattachsite west
 wait_for 60 "... and is complete" site_is west "active starts"
+check "a volume is made at one site" on a vxassist -g data make one 20m site:west allsites=off siteconsistent=off
+check_is "... and lies there" west "$(on a vxprint -g data -s -e 'vol=="one"' -F %site)"
+check "it cannot be site-consistent" output_has V-80-1-1953 on a sh -c '! vxvol -g data set siteconsistent=on one 2>&1'
+check "... until it has a mirror at the other site" on a sh -ec 'vxassist -g data mirror one site:east
+	vxvol -g data set siteconsistent=on one; vxvol -g data rdpol siteread one'
+check "a DCO's version has no effect" output_has "has no effect" on a sh -c 'vxsnap -g data prepare one dcoversion=20 2>&1'
+check "it is removed" on a vxassist -g data remove volume one
 
 echo "# a site comes back by itself (V153)"
 check "d2 fails" lab_everywhere disk-fail d2

@@ -9,8 +9,6 @@
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
 
-#define NO_DCO "the log plexes of a volume hold its maps, and there is no DCO"
-
 /* A word counts only after one of the verbs, so that a tag or a name of that form stays. */
 static const struct needless {
 	const char *tool, *verbs, *pattern, *why;
@@ -18,9 +16,8 @@ static const struct needless {
 } rows[] = {
 	{ "vxdg", "init set", "cds=off", "there is one format, and it is always portable",
 	  "cds=on" },
-	{ "vxassist", "make addlog", "dcoversion=[02]*", NO_DCO, NULL },
-	{ "vxassist", "make addlog", "dcolen=[0-9]*", NO_DCO, NULL },
-	{ "vxsnap", "prepare", "dcoversion=[02]*", NO_DCO, NULL },
+	{ "vxsnap", "prepare", "dcoversion=[02]*", "there is no DCO, and the logs hold the maps",
+	  NULL },
 };
 
 static const struct needless *row_find(const char *tool, char **argv, int index)

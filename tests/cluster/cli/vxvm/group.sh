@@ -52,7 +52,6 @@ given 'vxtask -g dg1 abort m2'
 fixture
 right 'vxdg -g dg1 set cds=on' 'shows "^flags: .*cds" vxdg list dg1'
 also 'vxdg -g dg1 set cds=off 2>&1' 'has "NOTICE .* cds=off has no effect"'
-also 'vxassist -g dg1 make dco 1m dcoversion=20 2>&1' 'has "dcoversion=20 has no effect"; vxassist -g dg1 remove volume dco'
 refused 'vxdg -g dg1 set coordinator=on' 'no coordinator disks.*fence_scsi'
 also_refused 'vxdg -s init dg2 d5 coordinator=on' 'no coordinator disks'
 right 'vxdg -o expand listmove dg1 dg2 vol1' 'has "^disk01 .*vol1 "'
