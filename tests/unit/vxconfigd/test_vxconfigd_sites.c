@@ -122,6 +122,19 @@ START_TEST(a_site_comes_back_only_as_a_whole)
 }
 END_TEST
 
+START_TEST(no_force_overwrites_a_site_while_the_other_is_lost)
+{
+	char *diskid = s->disk[2].diskid;
+
+	plex_fails("db-01");
+	s->disk[0].diskid = s->disk[2].diskid = (char *)"";
+	sample_refuse(s, "vxdg -g data -f reattachsite east", 1955, "usesite east");
+	s->disk[2].diskid = diskid;
+	sample_do(s, "vxdg -g data -f reattachsite east");
+	ck_assert(is_detached("db-01") && !is_detached("wal-01"));
+}
+END_TEST
+
 START_TEST(an_offline_site_waits_for_its_command)
 {
 	sample_do(s, "vxvol -g data stop wal");
@@ -178,6 +191,7 @@ int main(void)
 	tcase_add_test(all, one_failure_detaches_the_site_in_one_transaction);
 	tcase_add_test(all, a_site_with_the_only_copy_of_a_volume_stays);
 	tcase_add_test(all, a_site_comes_back_only_as_a_whole);
+	tcase_add_test(all, no_force_overwrites_a_site_while_the_other_is_lost);
 	tcase_add_test(all, an_offline_site_waits_for_its_command);
 	tcase_add_test(all, only_force_goes_back_to_a_detached_site);
 	tcase_add_test(all, a_shrunk_volume_has_lost_the_point_in_time);

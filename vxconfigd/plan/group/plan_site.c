@@ -202,7 +202,7 @@ int plan_site_reattach(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (site_is_detached(config, site) && !work->flags.force) {
+	if (site_is_detached(config, site)) {
 		site_set_state(config, site, SITE_DETACHED);
 		for (size_t i = 0;
 		     error == 0 && site_is_detached(config, site) && i < config->n_plex; i++) {

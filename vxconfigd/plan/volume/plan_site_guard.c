@@ -62,8 +62,11 @@ static const Vx__Vol *volume_without_source(const struct plan_work *work)
 static bool site_stays(const struct plan_work *work, size_t site, char *out_why)
 {
 	const char *name = work->after->dg->site[site]->name, *group = plan_group_name(work);
-	const Vx__Dm *missing = site_missing_disk(work, site);
-	const Vx__Vol *sourceless = missing == NULL ? volume_without_source(work) : NULL;
+	const Vx__Vol *sourceless = volume_without_source(work);
+	const bool is_forced =
+		work->flags.force && request_is(work->request, VERB_vxdg_reattachsite);
+	const Vx__Dm *missing =
+		sourceless == NULL && !is_forced ? site_missing_disk(work, site) : NULL;
 
 	if (site_state(work->after, site) == SITE_OFFLINE) {
 		snprintf(out_why, VX_REASON_MAX, "it waits for vxdg -g %s reattachsite %s", group,
