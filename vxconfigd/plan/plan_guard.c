@@ -153,6 +153,14 @@ static int guard_plex(const struct guard *guard, const Vx__Plex *old, const Vx__
 
 /* ---- what becomes of one volume ---- */
 
+/* V151: a volume must be able to start, although its mirror at a detached site stays out. */
+static bool start_leaves_out(const struct guard *guard, const Vx__Vol *old, const Vx__Plex *was)
+{
+	const Vx__Plex *plex = config_plex_rid(guard->after, was->rid);
+
+	return old->kstate != VX__KSTATE__KS_ENABLED && plex != NULL && plex->holds_point;
+}
+
 static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx__Vol *vol)
 {
 	struct plan_work *work = guard->work;
@@ -166,6 +174,7 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 						     vol->name, work->env->node, is.missed->name);
 	}
 	if (was.sound != NULL && is.sound == NULL && is.failing != NULL && was.failing != NULL &&
+	    !start_leaves_out(guard, old, was.sound) &&
 	    (guard->purpose & (PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) == 0) {
 		return plan_say(work, GUARD_SOUND, was.sound->name, vol->name, is.failing->name);
 	}

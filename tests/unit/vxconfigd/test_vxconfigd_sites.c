@@ -139,6 +139,8 @@ START_TEST(an_offline_site_waits_for_its_command)
 {
 	sample_do(s, "vxvol -g data stop wal");
 	sample_do(s, "vxdg -g data detachsite west");
+	sample_do(s,
+		  "vxedit -g data set failing=on d2"); /* The volume starts on it all the same. */
 	ck_assert(is_detached("db-02") && !is_detached("wal-02"));
 	sample_do(s, "vxrecover -g data -s recover");
 	ck_assert(is_detached("db-02") && is_detached("wal-02") &&
