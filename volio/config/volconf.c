@@ -387,13 +387,11 @@ static void volconf_plex_free(struct volconf_plex *plex, uint32_t count)
 
 static bool volconf_disk_is_near(const struct volconf_index *index, uint64_t dm_rid)
 {
-	for (size_t i = 0; i < index->config->n_dm; i++) {
-		const Vx__Dm *dm = index->config->dm[i];
+	const Vx__Dm *dm = volconf_index_dm(index, dm_rid);
 
-		for (size_t k = 0; dm->rid == dm_rid && k < dm->n_tag; k++) {
-			if (strcmp(dm->tag[k]->name, "site") == 0) {
-				return strcmp(dm->tag[k]->value, index->site) == 0;
-			}
+	for (size_t i = 0; dm != NULL && i < dm->n_tag; i++) {
+		if (strcmp(dm->tag[i]->name, "site") == 0) {
+			return strcmp(dm->tag[i]->value, index->site) == 0;
 		}
 	}
 	return false;
@@ -408,12 +406,12 @@ static uint32_t volconf_near(const struct volconf_index *index, const struct vol
 		return 0;
 	}
 	for (uint32_t i = 0; i < conf->plexes; i++) {
+		const struct volconf_key *cursor = NULL;
+		const Vx__Sd *sd;
 		bool is_near = true;
 
-		for (size_t k = 0; is_near && k < index->config->n_sd; k++) {
-			const Vx__Sd *sd = index->config->sd[k];
-
-			is_near = sd->plex_rid != conf->plex[i].rid || volconf_disk_is_near(index, sd->dm_rid);
+		while (is_near && (sd = volconf_index_sd(index, conf->plex[i].rid, &cursor)) != NULL) {
+			is_near = volconf_disk_is_near(index, sd->dm_rid);
 		}
 		near |= (uint32_t)is_near << i;
 	}

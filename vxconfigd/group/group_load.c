@@ -62,22 +62,21 @@ void group_paths_free(Vx__DiskPath **path, size_t count)
 	free(path);
 }
 
+static uint64_t hash_text(uint64_t hash, const char *text)
+{
+	for (; *text != '\0'; text++) {
+		hash = (hash ^ (uint8_t)*text) * UINT64_C(0x100000001b3);
+	}
+	return hash;
+}
+
 /* Equal as long as each disk is where it was. */
 static uint64_t group_paths_hash(Vx__DiskPath *const *path, size_t count)
 {
-	uint64_t hash = count;
+	uint64_t hash = hash_text(count, node_site()); /* V155: another site needs a whole load too. */
 
-	for (const char *at = node_site(); *at != '\0'; at++) { /* V155: another site needs a whole load too. */
-		hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
-	}
 	for (size_t i = 0; i < count; i++) {
-		const char *const text[] = { path[i]->diskid, path[i]->path, path[i]->udid };
-
-		for (size_t k = 0; k < VX_COUNT_OF(text); k++) {
-			for (const char *at = text[k]; *at != '\0'; at++) {
-				hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
-			}
-		}
+		hash = hash_text(hash_text(hash_text(hash, path[i]->diskid), path[i]->path), path[i]->udid);
 	}
 	return hash;
 }

@@ -138,6 +138,16 @@ struct volume_sites site_survey_of(const struct site_survey *survey, const Vx__C
 	return survey->volume[record_list_find(record_list(config, RECORD_VOL), vol_rid)];
 }
 
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_survey *survey,
+			    size_t index, size_t site)
+{
+	const Vx__Plex *plex = config->plex[index];
+
+	return survey->plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
+		       ? config_vol_rid(config, plex->vol_rid)
+		       : NULL;
+}
+
 void site_survey_free(struct site_survey *survey)
 {
 	free(survey->plex_site);
@@ -173,11 +183,7 @@ struct change {
 /* Returns the volume of the plex at that index if it is a mirror that goes with the site. */
 static const Vx__Vol *mirror_volume(const struct change *change, size_t index, size_t site)
 {
-	const Vx__Plex *plex = change->after->plex[index];
-	const Vx__Vol *vol =
-		change->survey.plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
-			? config_vol_rid(change->after, plex->vol_rid)
-			: NULL;
+	const Vx__Vol *vol = site_mirror_volume(change->after, &change->survey, index, site);
 
 	return volume_is_bound(vol) ? vol : NULL;
 }

@@ -48,6 +48,9 @@ struct site_survey {
 struct site_survey site_survey(const Vx__Config *config);
 struct volume_sites site_survey_of(const struct site_survey *survey, const Vx__Config *config,
 				   uint64_t vol_rid);
+/* Returns the volume of the plex at that index if it is a lasting mirror at the site, or NULL. */
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_survey *survey,
+			    size_t index, size_t site);
 void site_survey_free(struct site_survey *survey);
 
 /* Returns a started site-consistent volume that needs the site for its only copy, or NULL. */

@@ -100,16 +100,6 @@ int plan_site_remove(struct plan_work *work)
 
 /* ---- detachsite, reattachsite ---- */
 
-static Vx__Vol *mirror_volume_at(const Vx__Config *config, const struct site_survey *survey,
-				 size_t index, size_t site)
-{
-	const Vx__Plex *plex = config->plex[index];
-
-	return survey->plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
-		       ? config_vol_rid(config, plex->vol_rid)
-		       : NULL;
-}
-
 /* sites_follow() detaches the mirrors of site-consistent volumes. */
 static void site_detach_others(struct plan_work *work, const struct site_survey *survey,
 			       size_t site)
@@ -118,7 +108,7 @@ static void site_detach_others(struct plan_work *work, const struct site_survey 
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = mirror_volume_at(config, survey, i, site);
+		const Vx__Vol *vol = site_mirror_volume(config, survey, i, site);
 
 		if (vol == NULL || vol->siteconsistent || plex->kstate != VX__KSTATE__KS_ENABLED) {
 			continue;
@@ -169,7 +159,7 @@ static void site_attach_mirrors(struct plan_work *work, size_t site)
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
-		Vx__Vol *vol = mirror_volume_at(config, &survey, i, site);
+		Vx__Vol *vol = site_mirror_volume(config, &survey, i, site);
 
 		if (vol == NULL || plex->kstate != VX__KSTATE__KS_DETACHED ||
 		    plex->state == VX__PLEX_STATE__PLEX_OFFLINE) {
@@ -233,7 +223,7 @@ static int volume_go_back(struct plan_work *work, const struct site_survey *surv
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
-		if (mirror_volume_at(config, survey, i, site) != vol || plex->len < vol->len ||
+		if (site_mirror_volume(config, survey, i, site) != vol || plex->len < vol->len ||
 		    (!plex->holds_point && !plex_is_complete(vol, plex))) {
 			continue;
 		}
