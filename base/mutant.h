@@ -278,6 +278,9 @@
 	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
 	X(T27_PROOF, "a move is undone only if all labels name the source") \
 	X(T28_DRAIN, "a deport waits until the nodes have written their logs") \
+	X(V161_APART, "the new mirror of a relayout shares no disk with the other mirrors") \
+	X(V162_EQUAL, "a volume is converted only while its mirrors are equal") \
+	X(V163_REPEAT, "a request whose subvolume has gone begins again") \
 	X(V151_WHOLE, "a site is detached as a whole") \
 	X(V151_START, "a volume that starts leaves its mirror at a detached site out") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \

@@ -14,6 +14,10 @@
 	"{|logtype=drl|layout=mirror|layout=mirror logtype=drl|layout=mirror logtype=drl|" \
 	"layout=mirror nmirror=3 logtype=drl|layout=stripe ncol=2|layout=mirror-stripe ncol=2|" \
 	"layout=stripe-mirror ncol=2 logtype=drl|layout=concat-mirror logtype=drl}"
+#define SHAPE \
+	"{layout=concat|layout=stripe|layout=stripe ncol=2|ncol=+1|ncol=-1|stripeunit=24k|" \
+	"layout=stripe-mirror ncol=2|layout=mirror-stripe ncol=2 stripeunit=32k|" \
+	"layout=concat-mirror|layout=mirror-concat}"
 
 /* A verb needs a line here if it takes something away, or if its row does not tell how to type it.
  */
@@ -146,6 +150,16 @@ static const struct action written[] = {
 	/* The administrator's next step imports the group, or makes it anew. */
 	{ "vxdg deport,vxdg import", 4, "vxdg deport data", 0 },
 	{ "vxdg destroy,vxdg init", 1, "vxdg {|--dry-run|--dry-run} destroy data", ENDS_GROUP },
+
+	/* relayout */
+	{ "vxassist relayout,vxrelayout step", 14, "vxassist " BACKGROUND " relayout %V " SHAPE,
+	  OF_RELAYOUT | IS_RARE },
+	{ "vxassist relayout", 8, "vxassist " SLOWLY " relayout %V " SHAPE, OF_RELAYOUT | IS_RARE },
+	{ "vxassist convert", 14, "vxassist {|-b} convert %V", OF_RELAYOUT | IS_RARE },
+	{ "vxrelayout start", 3, "-vxtask {abort|pause} %V; vxrelayout {|-b} start %V",
+	  OF_RELAYOUT | IS_RARE },
+	{ "vxrelayout reverse", 4, "vxrelayout {|-b} reverse %V", OF_RELAYOUT | IS_RARE },
+	{ "vxrelayout cancel", 2, "vxrelayout cancel %V", OF_RELAYOUT | IS_RARE },
 
 	/* sites */
 	{ "vxdg detachsite", 3, "vxdg detachsite {east|west}", OF_SITES | IS_RARE },

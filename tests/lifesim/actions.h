@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define ACTIONS_MAX 160
+#define ACTIONS_MAX 192
 
 /* What an action asks for. All else that it does to the data or the redundancy is a failure. */
 enum action_purpose {
@@ -21,6 +21,7 @@ enum action_purpose {
 	IS_RARE = 1 << 8,    /* It seldom succeeds, for instance only after a fault. */
 	IS_REFUSED = 1 << 9, /* It never succeeds. */
 	OF_SITES = 1 << 10,  /* It is drawn only with --sites. */
+	OF_RELAYOUT = 1 << 14, /* It is drawn only with --relayout. */
 };
 
 /*

@@ -9,6 +9,7 @@
 #include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
+#include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 
 #define VOLUMES_ENOUGH 5
@@ -215,6 +216,9 @@ static unsigned int action_weight(size_t index)
 	static unsigned int factor[ACTIONS_MAX];
 
 	if ((actions[index].purpose & OF_SITES) != 0 && !sites_are_played) {
+		return 0;
+	}
+	if ((actions[index].purpose & OF_RELAYOUT) != 0 && !relayouts_are_played) {
 		return 0;
 	}
 	if (factor[index] == 0) {

@@ -18,6 +18,7 @@
 #include "tests/lifesim/story.h"
 #include "tests/sim/runner.h"
 #include "tests/lifesim/estate.h"
+#include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 
 #define RUN_CPU_S 60
@@ -185,6 +186,7 @@ static int usage(FILE *out)
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
 	      "  --moves       play splits, joins and moves between several groups instead\n"
+	      "  --relayout    also change the layouts of volumes\n"
 	      "  --sites       put the disks at two sites, and make the group site-consistent\n"
 	      "  --coverage    fail if an action has never succeeded\n"
 	      "  --favour      draw the actions that match this extended shell pattern more often\n"
@@ -245,6 +247,7 @@ int main(int argc, char **argv)
 		{ "keep-going", no_argument, NULL, 'g' },
 		{ "coverage", no_argument, NULL, 'c' },
 		{ "moves", no_argument, NULL, 'o' },
+		{ "relayout", no_argument, NULL, 'Y' },
 		{ "sites", no_argument, NULL, 'S' },
 		{ "verbs", no_argument, NULL, 'v' },
 		{ "help", no_argument, NULL, 'h' },
@@ -273,6 +276,7 @@ int main(int argc, char **argv)
 		world.trace |= letter == 't';
 		draw_favours = letter == 'a' ? optarg : draw_favours;
 		estate.is_played |= letter == 'o';
+		relayouts_are_played |= letter == 'Y';
 		sites_are_played |= letter == 'S';
 		options.keeps_going |= letter == 'g';
 		options.needs_coverage |= letter == 'c';

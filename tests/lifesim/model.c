@@ -14,6 +14,7 @@
 #include "tests/lifesim/owners.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/format/history.h"
+#include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
@@ -250,6 +251,7 @@ static void model_follow(const Vx__Config *config)
 		}
 	}
 	sites_on_change(model.config, config);
+	relayouts_on_change(model.config, config);
 	model.config = config;
 	model.starts_over = model.goes_back = false;
 }

@@ -10,6 +10,7 @@
 #include "tests/lifesim/draw.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/estate.h"
+#include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 
 #define SEARCH_SEEDS 1000
@@ -26,6 +27,7 @@ static const struct mutation {
 };
 
 static const char MOVES[] = "the story of moves, in place of a pattern of actions";
+static const char RELAYOUT[] = "*@(relayout|convert)*";
 static const char SITES[] = "the story with sites";
 
 /* The faults and the actions under which a mutation shows soonest. */
@@ -50,6 +52,9 @@ static const struct {
 	{ MUTANT_T26_FROZEN, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T27_PROOF, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T28_DRAIN, 1u << FAULT_stall, "*vxdg deport*" },
+	{ MUTANT_V161_APART, 0, RELAYOUT },
+	{ MUTANT_V162_EQUAL, 1u << FAULT_crash, RELAYOUT },
+	{ MUTANT_V163_REPEAT, 0, RELAYOUT },
 	{ MUTANT_V151_WHOLE, 1u << FAULT_disk, SITES },
 	{ MUTANT_V151_START, 1u << FAULT_disk, SITES },
 	{ MUTANT_T22_NEWEST, 1u << FAULT_handover, NULL },
@@ -99,6 +104,7 @@ bool mutant_choose(const char *name, uint32_t *out_kinds)
 			*out_kinds = focus[i].kinds;
 			draw_favours = focus[i].favours;
 			estate.is_played = draw_favours == MOVES;
+			relayouts_are_played = draw_favours == RELAYOUT;
 			sites_are_played = draw_favours == SITES;
 		}
 	}

@@ -22,6 +22,7 @@
 #include "vxconfigd/metadata/record.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/moves.h"
+#include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 
 #define STEPS 40
@@ -643,6 +644,24 @@ static void end_write_origin(struct story *story, struct model_volume *volume)
 	}
 }
 
+/* V160: on sound disks a relayout ends by itself, or says what it waits for. */
+static bool end_wait_for_relayouts(struct story *story)
+{
+	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
+	const Vx__Vol *vol = NULL;
+
+	while (disks_are_sound() && (vol = relayouts_find_unfinished(story->group.config)) != NULL) {
+		if (world.now_us > until_us) {
+			world_fail("RELAYOUT the relayout of %s never takes its next step", vol->name);
+		}
+		thread_sleep(5 * SECONDS);
+		if (!end_wait_for_group(story) || !end_wait_for_redundancy(story)) {
+			return false;
+		}
+	}
+	return true;
+}
+
 static void story_end(struct story *story)
 {
 	if (!end_wait_for_group(story)) {
@@ -650,7 +669,7 @@ static void story_end(struct story *story)
 	}
 	applications_stop();
 	restore_choose_plexes(story->group.host, story->group.config);
-	if (!end_wait_for_redundancy(story)) {
+	if (!end_wait_for_redundancy(story) || !end_wait_for_relayouts(story)) {
 		return;
 	}
 	for (size_t i = 0; i < model.count; i++) {
@@ -717,7 +736,7 @@ void story_run(uint32_t kinds, struct story_tally *tally)
 		faults.kinds = kinds & (uint32_t)world_below(UINT32_MAX);
 		faults.kinds &= world_chance(50) ? (uint32_t)world_below(UINT32_MAX) : UINT32_MAX;
 	}
-	san_create(estate.is_played || sites_are_played
+	san_create(estate.is_played || sites_are_played || relayouts_are_played
 			   ? DISKS_MAX
 			   : 3 + (unsigned int)world_below(DISKS_MAX - 2));
 	hosts_create(2 + (unsigned int)world_below(HOSTS_MAX - 1),

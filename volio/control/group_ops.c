@@ -258,7 +258,7 @@ static void format_part(struct format *format, const struct volume *volume)
 }
 
 /* What is to be recovered of a volume that has had no log is in memory only: it gets into the log. */
-static void format_recover(struct format *format, const struct volume *volume)
+static void format_recover(struct format *format, const struct volume *volume, uint64_t dirty_bytes)
 {
 	uint32_t regions = format->conf->regions;
 	bool known = volume != NULL && volume->maps_ready && volume->map != NULL &&
@@ -273,6 +273,11 @@ static void format_recover(struct format *format, const struct volume *volume)
 		bits_put_all(format->recover, regions, true);
 	} else if (known) {
 		bits_or(format->recover, volume->map, regions);
+	}
+	if (dirty_bytes > 0 && dirty_bytes <= format->conf->length) { /* V162 */
+		for (uint32_t i = volconf_region(format->conf, format->conf->length - dirty_bytes); i < regions; i++) {
+			bits_put(format->recover, i, true);
+		}
 	}
 }
 
@@ -332,7 +337,7 @@ static void format_opened(struct gather *gather)
 	}
 	format->dirty = request->dirty;
 	format->fold = request->fold;
-	format_recover(format, volume);
+	format_recover(format, volume, request->dirty_len * VX_SECTOR);
 	format->job.run = format_run;
 	format->job.done = format_done;
 	iod_job_begin(op->iod, op->shared);

@@ -63,6 +63,8 @@ int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_the
 void layered_start(struct io_request *request);
 /* The volume has come into its lane, or is about to go: layered ones find their columns. */
 void layered_link(struct vio *vio, bool there);
+/* V163: the held volume becomes layered with that table, or flat with NULL. Returns its old table. */
+struct vio **layered_convert(struct vio *vio, struct vio **column);
 
 /* legs.c: transfers to and from disks */
 int legs_start(struct lane *lane);

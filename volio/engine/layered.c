@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/mutant.h"
 #include "volio/engine/engine.h"
 
 static void layered_go_on(struct vio *vio);
@@ -47,7 +48,14 @@ void layered_link(struct vio *vio, bool there)
 static void layered_end(struct io_request *request, int error)
 {
 	request->error = request->error != 0 ? request->error : error;
-	if (--request->legs == 0) {
+	if (--request->legs > 0) {
+		return;
+	}
+	if (request->error != 0 && request->vio->column == NULL && !LIFE_MUTANT(V163_REPEAT)) {
+		request->state = IO_FRONT; /* V163: its subvolumes have become plexes of the volume. */
+		request->not_zeroed = request->has_next_plex = false;
+		gate_admit(request);
+	} else {
 		io_done(request, request->error);
 	}
 }
@@ -85,7 +93,7 @@ static int layered_part(struct io_request *request)
 	struct layout_place place = { .column = (uint32_t)request->cursor }; /* of a flush */
 	struct io_request *part;
 
-	if (vio->dead != 0 || vio->conf->plexes == 0) {
+	if (vio->dead != 0 || vio->conf->plexes == 0 || vio->column == NULL) {
 		return vio->dead != 0 ? vio->dead : -ENODEV;
 	}
 	if (request->kind == IO_DISCARD) { /* One part for each column. */
@@ -138,6 +146,16 @@ static void layered_go_on(struct vio *vio)
 		}
 	}
 	vio->splits = false;
+}
+
+struct vio **layered_convert(struct vio *vio, struct vio **column)
+{
+	struct vio **old = vio->column;
+
+	vio->column = column;
+	layered_link(vio, true);
+	layered_go_on(vio);
+	return old;
 }
 
 void layered_start(struct io_request *request)

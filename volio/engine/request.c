@@ -274,7 +274,7 @@ static void io_locked(struct io_request *request)
 		return;
 	}
 	if (request->block != vio->conf->block || request->end > vio->conf->length ||
-	    vio->conf->plexes == 0 || io_needs_unreadable(request)) {
+	    vio->conf->plexes == 0 || vio->column != NULL || io_needs_unreadable(request)) {
 		io_restart(request);
 		return;
 	}

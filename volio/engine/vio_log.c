@@ -641,6 +641,9 @@ void vio_run_apply(struct lane_call *call)
 		log_do(vio,
 		       DRL_RESTART); /* new log plexes get the whole map before the gate opens */
 	}
+	if (old->layered != vio->conf->layered) {
+		apply->column = layered_convert(vio, apply->column);
+	}
 	lane_call_end(call, 0);
 }
 

@@ -59,6 +59,7 @@ struct vio_apply {
 	bool logs_changed;
 	bool renews_log; /* the master has written all of the log, and the node reads its own map again */
 	struct stuck stuck; /* empty, of other regions; out: the ones before */
+	struct vio **column; /* an empty table, if the volume becomes layered; out: the table that it no longer needs */
 	/* out, the caller frees them: the volume has no log, or other regions */
 	struct vio_log *dropped_log;
 	uint64_t *dropped_recover;

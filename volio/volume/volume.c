@@ -236,12 +236,27 @@ static void volume_on_trouble(struct mail *mail)
 	atomic_store_explicit(&trouble->posted, false, memory_order_release);
 }
 
-static struct lane *volume_pick_lane(const struct iod *iod, const struct volconf *conf)
+/* V53: a layered volume and its subvolumes share a lane, which a converted volume has had before (V163). */
+static struct lane *volume_layered_lane(const struct iod_group *group, uint64_t whole_rid)
 {
+	const struct volume *other;
+
+	LIST_FOREACH(other, &group->volumes, link)
+	{
+		if (!other->leaving && (other->conf->rid == whole_rid || other->conf->upper_rid == whole_rid)) {
+			return other->vio->lane;
+		}
+	}
+	return group->iod->lane[whole_rid % group->iod->lanes];
+}
+
+static struct lane *volume_pick_lane(const struct iod_group *group, const struct volconf *conf)
+{
+	const struct iod *iod = group->iod;
 	struct lane *best = iod->lane[0];
 
-	if (conf->layered || conf->upper_rid != 0) { /* V53: together, whoever comes first */
-		return iod->lane[(conf->layered ? conf->rid : conf->upper_rid) % iod->lanes];
+	if (conf->layered || conf->upper_rid != 0) {
+		return volume_layered_lane(group, conf->layered ? conf->rid : conf->upper_rid);
 	}
 	for (unsigned int i = 1; i < iod->lanes; i++) {
 		best = iod->lane[i]->load < best->load ? iod->lane[i] : best;
@@ -253,7 +268,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 		  struct volume **out_volume)
 {
 	struct volume *volume = calloc(1, sizeof(*volume));
-	struct lane *lane = volume_pick_lane(group->iod, conf);
+	struct lane *lane = volume_pick_lane(group, conf);
 
 	if (volume == NULL ||
 	    vio_create(lane, conf, holds, volume, volume_on_trouble,
@@ -576,6 +591,7 @@ static void volume_applied(struct lane_call *call)
 	volume->log_lost = volume->log_lost && conf->logs > 0; /* else V26 */
 	plex_losses_follow(&volume->losses, old, conf, clock_ms());
 	free(change->apply.dropped_recover);
+	free(change->apply.column);
 	stuck_free(&change->apply.stuck);
 	vio_log_free(change->apply.dropped_log);
 	conf->before = volume_is_overdue(volume) ? volconf_get(old) : NULL;
@@ -597,6 +613,9 @@ void volume_apply(struct volume *volume, struct volconf *conf, uint64_t *map,
 	if (reshape_is_of_regions(volume->conf, conf) &&
 	    stuck_init(&change->apply.stuck, conf->regions) != 0) {
 		log_bug("out of memory");
+	}
+	if (conf->layered && !volume->conf->layered) {
+		change->apply.column = volume_alloc(VX_SUBDISKS_MAX * sizeof(struct vio *));
 	}
 	change->volume = volume;
 	change->map = map;

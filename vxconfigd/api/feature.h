@@ -35,6 +35,7 @@
 	X(PERMISSIONS, 24, PROTOCOL_LOW, NULL) \
 	X(PRIVATE_IMPORT, 24, PRIVATE_PROTOCOL, "the import of a private group") \
 	X(RECLAIM, 25, SPACE_PROTOCOL, "vxdisk reclaim") \
+	X(RELAYOUT, 25, SPACE_PROTOCOL, "a relayout") \
 	X(REMINOR, 24, BUILD_PROTOCOL, "reminor") \
 	X(RENAME, 24, BUILD_PROTOCOL, "vxedit rename") \
 	X(RESUME_POINTS, 25, SPACE_PROTOCOL, "a record of progress") \

@@ -18,6 +18,7 @@
 #include "vxconfigd/api/messages_print.h"
 #include "vxconfigd/api/messages_private.h"
 #include "vxconfigd/api/messages_restore.h"
+#include "vxconfigd/api/messages_relayout.h"
 #include "vxconfigd/api/messages_site.h"
 #include "vxconfigd/api/messages_transit.h"
 #include "vxconfigd/api/messages_volume.h"
@@ -30,6 +31,7 @@
 	ASSIST_MESSAGES(X) \
 	INSTANT_MESSAGES(X) \
 	SITE_MESSAGES(X) \
+	RELAYOUT_MESSAGES(X) \
 	VOLUME_MESSAGES(X) \
 	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \

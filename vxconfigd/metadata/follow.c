@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/since.h"
 #include "vxconfigd/metadata/snapshot.h"
@@ -56,6 +57,7 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 {
 	sites_follow(before, after);
 	moves_follow(after);
+	relayout_follow(before, after);
 	clean_follow(before, after);
 	unreadable_follow(after);
 	maps_follow(before, after);

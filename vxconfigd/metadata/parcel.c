@@ -206,6 +206,7 @@ static void record_renumber(const struct numbering *numbering, enum record_kind 
 		renumber(numbering, &plex->attach);
 		renumber(numbering, &plex->replaces);
 		renumber(numbering, &plex->moves_for);
+		renumber(numbering, &plex->relayout_of);
 	} else if (kind == RECORD_SD) {
 		renumber(numbering, &sd->plex_rid);
 		renumber(numbering, &sd->dm_rid);

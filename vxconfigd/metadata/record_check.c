@@ -20,6 +20,7 @@
 #include "vxconfigd/metadata/moves.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/relayout.h"
 
 __attribute__((format(printf, 2, 3))) static int bad(char *out_reason, const char *format, ...)
 {
@@ -282,6 +283,9 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	}
 	if (!volume_tags_are_valid(vol)) {
 		return bad(out_reason, "volume %s: invalid tags", vol->name);
+	}
+	if (!relayout_is_valid(vol)) {
+		return bad(out_reason, "volume %s: impossible relayout", vol->name);
 	}
 	if (vol->since >= config->next_rid || vol->generation >= config->next_rid || vol->maps > vol->generation) {
 		return bad(out_reason, "volume %s: number of its changes is out of order", vol->name);

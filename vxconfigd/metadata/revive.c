@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/resume.h"
 
 void revive_as_stale(Vx__Config *config, Vx__Plex *plex)
@@ -34,7 +35,7 @@ static void plex_forget(Vx__Plex *plex)
 	resume_point_clear(&plex->filled);
 	plex->leaves = false;
 	plex->holds_point = false;
-	plex->replaces = 0;
+	plex->replaces = plex->relayout_of = 0;
 	plex->remove_replaced = false;
 	proto_string_set(&plex->snapshot_name, "");
 }
@@ -89,6 +90,7 @@ static void volume_revive(Vx__Vol *vol)
 	vol->reclaims = 0;
 	vol->verify = 0;
 	vol->verify_fix = false;
+	relayout_end(vol);
 }
 
 void revive_links(Vx__Config *config, uint64_t first_rid)
@@ -124,7 +126,7 @@ void revive_records(Vx__Config *config, uint64_t first_rid)
 		if ((plex->vol_rid != 0 ? plex->vol_rid : plex->rid) < first_rid) {
 			continue;
 		}
-		if (plex->vol_rid == 0 || plex->leaves) {
+		if (plex->vol_rid == 0 || plex->leaves || plex->relayout_of != 0) {
 			plex_revive_dissociated(plex);
 		} else {
 			plex_revive(config, plex,

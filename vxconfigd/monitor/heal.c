@@ -22,6 +22,7 @@
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
+#include "vxconfigd/monitor/relayouts.h"
 
 struct heal {
 	struct heal_settings settings;
@@ -226,6 +227,7 @@ static void heal_on_time(void *ctx)
 		next = LIST_NEXT(heal, link);
 		group_tick(heal, keep_heartbeats);
 	}
+	relayouts_continue(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
 }
 

@@ -24,6 +24,7 @@
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
 #include "vxconfigd/monitor/transits.h"
+#include "vxconfigd/monitor/relayouts.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/group/group_history.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
@@ -134,6 +135,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		copies_keep(configd);
 		transits_continue(configd);
 		lookout_finish_snapshots(configd);
+		relayouts_continue(configd);
 		lookout_convert_logs(configd);
 	}
 }

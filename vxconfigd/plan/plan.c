@@ -16,11 +16,13 @@
 #include "vxconfigd/metadata/parcel.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -337,6 +339,46 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	error = plan_make_whole(&excerpt, request, env, out_plan, reply);
 	touched_free(&excerpt);
 	return error;
+}
+
+/* Returns the text of the first message, without the name of its subject. */
+static const char *plan_refusal(const Vx__Reply *reply)
+{
+	const char *text = reply->n_message > 0 ? reply->message[0]->text : "it cannot be planned";
+	const char *rest = strncmp(text, "Volume ", strlen("Volume ")) == 0 ? strstr(text, ": ") : NULL;
+
+	return rest != NULL ? rest + strlen(": ") : text;
+}
+
+int plan_relayout_next(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
+		       struct plan **out_plan)
+{
+	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
+
+	if (vol == NULL || !relayout_is_due(config, vol)) {
+		return -VX_E_STALE;
+	}
+
+	Vx__Request request = request_of_verb(VERB_vxrelayout_step);
+	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
+	char *name = vol->name;
+
+	request.group = config->dg->name;
+	request.operand = &name;
+	request.n_operand = 1;
+
+	int error = plan_make_whole(config, &request, env, out_plan, reply);
+
+	if (error != 0 && strcmp(plan_refusal(reply), vol->relayout->obstacle) != 0) {
+		Vx__Config *after = plan_copy(config);
+
+		proto_string_set(&config_vol_rid(after, vol_rid)->relayout->obstacle, plan_refusal(reply));
+		*out_plan = plan_of_change(config, after);
+		proto_free(after);
+		error = 0;
+	}
+	proto_free(reply);
+	return error == 0 ? 0 : -VX_E_STALE;
 }
 
 int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan,

@@ -44,5 +44,11 @@ int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64
  * due. */
 int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,
 			 struct plan **out_plan, Vx__Reply *reply);
+/*
+ * V160: plans the next step of the volume's relayout, or else a record of what prevents it.
+ * -VX_E_STALE: no step is due, or that obstacle is recorded already.
+ */
+int plan_relayout_next(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
+		       struct plan **out_plan);
 
 #endif

@@ -382,7 +382,10 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 	for (size_t i = 0; error == 0 && i < after->n_vol; i++) {
 		const Vx__Vol *old = changed[i] ? config_vol_rid(before, after->vol[i]->rid) : NULL;
 
-		error = old != NULL ? guard_volume(&guard, old, after->vol[i]) : 0;
+		/* V162: a conversion only regroups the subdisks of mirrors that are all up to date. */
+		error = old != NULL && old->layered == after->vol[i]->layered
+				? guard_volume(&guard, old, after->vol[i])
+				: 0;
 	}
 	error = error == 0 ? guard_disks(&guard) : error;
 	if (error == 0 && work->plan != NULL) {

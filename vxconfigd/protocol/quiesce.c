@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/map_size.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
@@ -68,6 +69,14 @@ static bool volume_needs_saving(const Vx__Config *before, const Vx__Config *afte
 					      is->snapshot_since != was->snapshot_since || volume_begins_fill(before, after, is));
 }
 
+/* V162: new logs take the place of its logs, and know nothing of differences between its mirrors. */
+static bool volume_is_converted(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
+{
+	const Vx__Vol *old = volume_whole(before, was), *whole = config_vol_rid(after, old->rid);
+
+	return !was->layered && whole != NULL && whole->layered != old->layered && !LIFE_MUTANT(V162_EQUAL);
+}
+
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
 {
 	for (size_t i = 0; i < suspend->n_vol_rid; i++) {
@@ -81,7 +90,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (was != NULL && is == NULL && was->snapshot_of != 0) { /* V86 */
 			PROTO_ADD(suspend->closed_rid, suspend->n_closed_rid, was->rid);
 		}
-		if (was != NULL && snapshot_mirrors_are_restored(before, after, was)) {
+		if (was != NULL && (snapshot_mirrors_are_restored(before, after, was) || volume_is_converted(before, after, was))) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
 		}
 		if (was != NULL && volume_needs_saving(before, after, was, is)) {

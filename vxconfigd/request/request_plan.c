@@ -242,7 +242,7 @@ static int request_plan_transit(struct request *req)
 /* ---- requests of vxconfigd itself ---- */
 
 static int request_plan_healing(struct request *req, enum internal_verb verb, const struct setback *setback,
-				struct plan **out_plan)
+				uint64_t vol_rid, struct plan **out_plan)
 {
 	struct plan_env env;
 	Vx__DiskInfo **disk;
@@ -254,6 +254,7 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
 	env.disk_count = count;
 	env.setback = *setback;
 	rc = verb == INTERNAL_FINISH ? plan_snapshot_finish(request_base(req), &env, out_plan, req->reply) :
+	     verb == INTERNAL_RELAYOUT ? plan_relayout_next(request_base(req), &env, vol_rid, out_plan) :
 	     verb == INTERNAL_MAPS   ? plan_maps_convert(request_base(req), &env, out_plan) :
 				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
 	request_disks_free(disk, count);
@@ -370,8 +371,9 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 	case INTERNAL_MARK:
 	case INTERNAL_PROOFS:
 	case INTERNAL_REATTACH:
+	case INTERNAL_RELAYOUT:
 	case INTERNAL_RELOCATE:
-		rc = request_plan_healing(req, verb, setback, &plan);
+		rc = request_plan_healing(req, verb, setback, rid[0], &plan);
 		break;
 	case INTERNAL_TRANSIT:
 	case INTERNAL_NONE:
@@ -408,7 +410,8 @@ static int request_plan_internal(struct request *req)
 	struct setback setback = { 0 };
 	int rc;
 
-	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE || verb == INTERNAL_FINISH) {
+	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE || verb == INTERNAL_FINISH ||
+	    verb == INTERNAL_RELAYOUT) {
 		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &setback);
 	}
 	rc = request_plan_own(req, &setback);

@@ -146,6 +146,7 @@ static void txn_format_next(struct txn_format_job *format)
 	log.vol_rid = next->log.vol_rid;
 	log.fold = next->log.fold;
 	log.dirty = next->dirty;
+	log.dirty_len = next->log.dirty_len;
 	msg.body_case = VX__IPC__BODY_IOD_FORMAT_LOG;
 	msg.iod_format_log = &log;
 	iod_call(group->configd->iod, &msg, txn_on_formatted, format);

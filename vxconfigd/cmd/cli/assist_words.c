@@ -13,15 +13,9 @@
 
 #define COMMAND_LINE_BYTES 4096
 
-#define BY_A_COPY "make a volume with the new layout, and copy the data to it"
-
 static const struct lack {
 	const char *words, *what, *instead;
 } lacking_verbs[] = {
-	{ "relayout", "online relayout",
-	  "add a mirror with the new layout (vxassist mirror VOLUME layout=...), and then remove "
-	  "the old one" },
-	{ "convert", "conversion between layered and other layouts", BY_A_COPY },
 	{ "setrule changerule clearrule listrule", "allocation rules",
 	  "mirror=TAG keeps mirrors apart (vxedit set mirror=TAG)" },
 	{ "commit rollback", "moves that wait for a commit", "vxassist move completes by itself" },

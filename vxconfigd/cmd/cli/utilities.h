@@ -27,6 +27,7 @@
 	X(vxevac) \
 	X(vxunreloc) \
 	X(vxreattach) \
+	X(vxrelayout) \
 	X(vxresize) \
 	X(vxsplitlines) \
 	X(vxcache) \

@@ -54,6 +54,11 @@ int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Re
 	return query_as(io, request, "vxinfo", "info", out_reply);
 }
 
+int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
+{
+	return query_as(io, request, "vxtask", "list", out_reply);
+}
+
 const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name)
 {
 	return reply->n_group > 0 ? config_vol(reply->group[0]->config, name) : NULL;
@@ -89,7 +94,7 @@ static void waiter_draw(struct copy_waiter *waiter)
 	struct task_row *row = NULL;
 	Vx__Reply *reply = NULL;
 
-	if (query_as(waiter->io, waiter->request, "vxtask", "list", &reply) != 0) {
+	if (copy_wait_tasks(waiter->io, waiter->request, &reply) != 0) {
 		return;
 	}
 

@@ -18,6 +18,9 @@ struct copy_waiter;
  */
 int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
 
+/* The same for the tasks of all nodes. */
+int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
+
 /* Returns NULL if the reply's first group has no such volume. */
 const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name);
 

@@ -11,6 +11,7 @@
 #include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/volume/old_signature.h"
+#include "vxconfigd/cmd/volume/relayout_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -44,6 +45,7 @@ static const struct tool_example vxassist_examples[] = {
 	{ "one more mirror, but not on d3; vxtask list shows how far it is",
 	  "vxassist -g data -b mirror vol1 '!d3'" },
 	{ "one mirror less: the one on that disk", "vxassist -g data remove mirror vol1 '!d2'" },
+	{ "stripe it over three disks, with I/O going on", "vxassist -g data relayout vol1 layout=stripe ncol=3" },
 	{ "add a snapshot mirror", "vxassist -g data snapstart vol1" },
 	{ "turn it into the volume snap1, with I/O going on", "vxassist -g data snapshot vol1 snap1" },
 	{ "remove the volume; refused while it is open on any node", "vxassist -g data remove volume vol1" },
@@ -121,6 +123,9 @@ int vxassist_run(const struct tool_io *io, int argc, char **argv)
 	switch ((int)command_verb(command)->id) {
 	case VERB_vxassist_make:
 		return tool_end(io, command, assist_make(io, command));
+	case VERB_vxassist_relayout:
+	case VERB_vxassist_convert:
+		return tool_end(io, command, relayout_command(io, command));
 	case VERB_vxassist_help:
 		return tool_end(io, command, assist_help(io, command));
 	case VERB_vxassist_listtag:

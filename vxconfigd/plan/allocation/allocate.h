@@ -37,6 +37,7 @@ struct allocate_want {
 	bool log_each_column; /* ... so many times that, aligned, as there are columns */
 	size_t log_min, log_max; /* at least and at most so many */
 	uint64_t vol_rid; /* they come beside the plexes of this volume; 0: none */
+	uint64_t replaced_rid; /* ... in place of this one, whose disks and site they may have (V161); 0: none */
 	const char *across; /* no two data plexes, and no two logs, share a value of this tag (V80); or NULL, "" */
 	const uint64_t *disk; /* only these disks (rids); count 0: all ordinary ones */
 	size_t disk_count;

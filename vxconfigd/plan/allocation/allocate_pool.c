@@ -92,7 +92,7 @@ bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
 }
 
 /* The disks that plexes of the volume are on already. */
-static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid)
+static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, uint64_t replaced_rid)
 {
 	for (size_t i = 0; i < config->n_sd; i++) {
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
@@ -100,7 +100,7 @@ static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64
 		for (size_t d = 0; plex != NULL && plex->vol_rid == vol_rid && d < pool->disk_count;
 		     d++) {
 			if (pool->disk[d].dm->rid == config->sd[i]->dm_rid) {
-				pool->disk[d].has_data |= !plex->is_log;
+				pool->disk[d].has_data |= !plex->is_log && plex->rid != replaced_rid;
 				pool->disk[d].has_log |= plex->is_log;
 			}
 		}
@@ -121,7 +121,7 @@ void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t v
 void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
 	       enum mirror_bar *out_bar)
 {
-	const struct mirror_rule rule = { want->vol_rid, 0, is_log, want->across };
+	const struct mirror_rule rule = { want->vol_rid, want->replaced_rid, is_log, want->across };
 
 	mirror_rule_bars(config, &rule, out_bar);
 }
@@ -150,7 +150,7 @@ struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_wa
 		}
 	}
 	if (want->vol_rid != 0) {
-		pool_note_volume(pool, config, want->vol_rid);
+		pool_note_volume(pool, config, want->vol_rid, want->replaced_rid);
 		pool_note_relatives(pool, config, want->vol_rid, want->apart);
 	}
 	return pool;

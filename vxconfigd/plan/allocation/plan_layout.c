@@ -13,15 +13,6 @@
 #include "vxconfigd/plan/allocation/plan_storage.h"
 #include "vxconfigd/metadata/disk_tags.h"
 
-#define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
-#define LAYOUT_COLUMNS_MAX 8
-#define LAYOUT_STRIPE_WIDTH 128 /* 64 KiB, as the original */
-
-/* What the words of layout= and the other attributes say, before they are put together. */
-struct layout_words {
-	bool mirror, nomirror, stripe, nostripe, log, nolog, layered, layered_concat, nospan, contig;
-};
-
 static bool word_is(const char *text, size_t length, const char *word)
 {
 	return strlen(word) == length && strncmp(text, word, length) == 0;
@@ -76,7 +67,7 @@ static bool layout_word(const char *at, size_t length, struct layout_words *word
 	return false;
 }
 
-static int layout_words(struct plan_work *work, struct layout_words *out_words)
+int plan_layout_words(struct plan_work *work, struct layout_words *out_words)
 {
 	const char *at = work->attrs.layout.text;
 	bool more = at != NULL;
@@ -304,7 +295,7 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 {
 	struct layout_words words = { 0 };
 	struct layout layout = { 0 };
-	int error = layout_words(work, &words);
+	int error = plan_layout_words(work, &words);
 
 	layout.across = plan_attr_mirror(work);
 	/* For a new volume, mirror= implies layout=mirror. */
@@ -367,6 +358,7 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.log_min = layout->log_min,
 		.log_max = layout->log_max,
 		.vol_rid = layout->vol_rid,
+		.replaced_rid = layout->replaced_rid,
 		.across = layout->across,
 		.disk = layout->disk,
 		.disk_count = layout->disk_count,

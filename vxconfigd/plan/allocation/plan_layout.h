@@ -14,6 +14,14 @@ enum layout_init { /* in the order of init= in api/attributes.def */
 };
 
 #define LAYOUT_LOGS 2 /* log plexes unless nlog= says otherwise: one disk may be lost */
+#define LAYOUT_COLUMNS_MIN 2 /* unless ncol= says otherwise: as the original */
+#define LAYOUT_COLUMNS_MAX 8
+#define LAYOUT_STRIPE_WIDTH 128 /* 64 KiB, as the original */
+
+/* What the words of layout= and the other attributes say, before they are put together. */
+struct layout_words {
+	bool mirror, nomirror, stripe, nostripe, log, nolog, layered, layered_concat, nospan, contig;
+};
 
 struct layout {
 	unsigned int mirrors; /* data plexes */
@@ -27,6 +35,7 @@ struct layout {
 	protobuf_c_boolean exclusive; /* V46 */
 	protobuf_c_boolean block; /* V47 */
 	uint64_t vol_rid; /* plexes for this volume, which has some; 0: for a new one */
+	uint64_t replaced_rid; /* the plex of that volume which the new one replaces; 0: none */
 	const char *across; /* the tag whose values its mirrors do not share (V80); "": none; NULL: not given */
 	uint64_t disk[VX_DISKS_MAX]; /* rids of the disks that may be used; count 0: all */
 	size_t disk_count;
@@ -36,6 +45,9 @@ struct layout {
 	bool ordered; /* -o ordered */
 	enum allocate_span span;
 };
+
+/* Adds what layout= says to out_words. 0 or a message. */
+int plan_layout_words(struct plan_work *work, struct layout_words *out_words);
 
 /* Reads the attributes; operands from first_disk on are storage specifications. 0 or a message. */
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout);

@@ -56,6 +56,11 @@ static void attach_begin(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 	plan_quiesce(work, vol->rid);
 }
 
+void plan_attach_new(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
+{
+	attach_begin(work, vol, plex, VX__PLEX_STATE__PLEX_TEMPRMSD);
+}
+
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 {
 	if (volume_is_cached(vol)) {
@@ -381,8 +386,7 @@ int plan_reached(const Vx__Config *config, uint64_t vol_rid, uint64_t sector, co
 
 /* ---- the end ---- */
 
-/* All of the plex was copied, and the volume is quiet. */
-static void attach_end(Vx__Config *config, Vx__Plex *plex)
+void plex_attach_end(Vx__Config *config, Vx__Plex *plex)
 {
 	Vx__Plex *replaced = config_plex_rid(config, plex->replaces);
 	bool leaves = plex->leaves, remove = plex->remove_replaced;
@@ -391,6 +395,9 @@ static void attach_end(Vx__Config *config, Vx__Plex *plex)
 	plex->mixture = false;
 	plex_stays(plex);
 	if (replaced != NULL && replaced->vol_rid == plex->vol_rid) {
+		if (plex->relayout_of != 0) { /* V161 */
+			proto_string_set(&plex->name, replaced->name);
+		}
 		plex_dissociate(config, replaced, plex);
 		if (remove) {
 			config_plex_remove(config, replaced->rid);
@@ -438,7 +445,7 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 
 		for (size_t k = 0; k < count && plex_is_attaching(plex); k++) {
 			if (plex->vol_rid == vol_rid && plex->attach == attach[k]) {
-				attach_end(after, plex);
+				plex_attach_end(after, plex);
 				changed = quiesce = true;
 			}
 		}

@@ -153,6 +153,9 @@ static void attach_abort(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 {
 	bool made = plex->state == VX__PLEX_STATE__PLEX_TEMPRMSD;
 
+	if (plex->relayout_of != 0 && vol->relayout != NULL) { /* V160 */
+		vol->relayout->is_stopped = true;
+	}
 	if (made || plex->leaves || plex->replaces != 0) {
 		plex_dissociate(work->after, plex, NULL);
 	} else {

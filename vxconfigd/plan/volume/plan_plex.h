@@ -17,6 +17,8 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 void plex_stays(Vx__Plex *plex);
 /* A new attach of the plex begins, in this state. */
 void plex_attach(Vx__Config *config, Vx__Plex *plex, Vx__PlexState state);
+/* All of the plex was copied, and the volume is quiet. */
+void plex_attach_end(Vx__Config *config, Vx__Plex *plex);
 
 /* Nothing is asked for of its next resync (V43). */
 void pace_clear(Vx__Vol *vol);

@@ -189,7 +189,7 @@ int plan_sites_guard(struct plan_work *work)
 	struct site_survey was = site_survey(before), is = site_survey(after);
 
 	for (size_t i = 0; error == 0 && !work->flags.force && i < after->n_vol; i++) {
-		if (after->vol[i]->allsites) {
+		if (after->vol[i]->allsites && !after->vol[i]->layered) {
 			error = guard_volume(work, after->vol[i],
 					     site_survey_of(&was, before, after->vol[i]->rid),
 					     is.volume[i]);

@@ -135,18 +135,24 @@ static int volume_add_flat(struct plan_work *work, const char *name, uint64_t le
 	return plan_access(work, vol, layout->exclusive, layout->block);
 }
 
+void subvolume_name(const Vx__Config *config, const char *upper, uint32_t column, char *out)
+{
+	uint16_t number = (uint16_t)column;
+
+	do {
+		snprintf(out, VX_NAME_MAX + 1, "%.20s-L%02u", upper, ++number);
+	} while (config_name_used(config, out));
+}
+
 /* It has that column of each place for data, and its share of each place for logs. */
 static void subvolume_add(struct plan_work *work, const Vx__Plex *stripe, uint32_t column,
 			  const struct layout *layout, const struct allocation *allocation)
 {
 	const char *upper = config_vol_rid(work->after, stripe->vol_rid)->name;
 	char name[VX_NAME_MAX + 1];
-	uint16_t number = (uint16_t)column;
 	Vx__Vol *vol;
 
-	do {
-		snprintf(name, sizeof(name), "%.20s-L%02u", upper, ++number);
-	} while (config_name_used(work->after, name));
+	subvolume_name(work->after, upper, column, name);
 	vol = volume_add(work, name, stripe->len / stripe->columns, layout);
 	vol->upper_rid = stripe->vol_rid;
 	vol->column = column;

@@ -111,6 +111,8 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol);
 
 /* May plexes of the volume be attached now? Else the message. */
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol);
+/* Begins to fill a plex that the plan has made. */
+void plan_attach_new(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex);
 /* Begins to attach the plex, or the message. named: -o fmr, if it is given, is meant for all its disks. */
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named);
 /* Makes the plex the only up-to-date one of its stopped volume. */

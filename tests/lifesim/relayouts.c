@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What must hold while layouts change. The checks of the data are those of every other story. */
+#include "tests/lifesim/relayouts.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "tests/lifesim/world.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/relayout.h"
+
+bool relayouts_are_played;
+
+static bool plex_lacks_disk(const Vx__Config *config, const Vx__Plex *plex, uint64_t dm_rid)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid && config->sd[i]->dm_rid == dm_rid) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Returns the most mirrors that the loss of that disk takes from a part of the volume. */
+static unsigned int mirrors_on_disk(const Vx__Config *config, const Vx__Vol *vol, uint64_t dm_rid)
+{
+	const Vx__Vol *part = NULL;
+	unsigned int count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		count += plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR &&
+			 !plex_lacks_disk(config, plex, dm_rid);
+	}
+	for (uint32_t i = 0; (part = config_subvolume(config, vol, i)) != NULL; i++) {
+		const unsigned int own = mirrors_on_disk(config, part, dm_rid);
+
+		count = MAX(count, own);
+	}
+	return count;
+}
+
+static unsigned int worst_loss(const Vx__Config *config, const Vx__Vol *vol)
+{
+	unsigned int worst = 0;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const unsigned int loss = mirrors_on_disk(config, vol, config->dm[i]->rid);
+
+		worst = MAX(worst, loss);
+	}
+	return worst;
+}
+
+static bool step_has_ended(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *old,
+			   const Vx__Vol *vol)
+{
+	const Vx__Plex *target = relayout_target(before, old);
+	const Vx__Plex *plex = target != NULL ? config_plex_rid(after, target->rid) : NULL;
+
+	return old->layered != vol->layered || (plex != NULL && plex_is_good(plex) &&
+						config_plex_rid(after, target->relayout_of) == NULL);
+}
+
+/* V161, V162: no step costs a mirror, or lets one disk take more mirrors with it than before. */
+void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
+{
+	if (before == NULL || before->epoch != after->epoch || before->seq + 1 != after->seq ||
+	    strcmp(before->dg->dgid, after->dg->dgid) != 0) {
+		return;
+	}
+	for (size_t i = 0; i < before->n_vol; i++) {
+		const Vx__Vol *old = before->vol[i], *vol = config_vol_rid(after, old->rid);
+
+		if (old->relayout == NULL || vol == NULL || !step_has_ended(before, after, old, vol)) {
+			continue;
+		}
+		if (volume_mirror_count(after, vol) != volume_mirror_count(before, old) ||
+		    worst_loss(after, vol) > worst_loss(before, old)) {
+			world_fail("RELAYOUT a step leaves %s with less redundancy", vol->name);
+		}
+	}
+}
+
+/* V160. A copy that cannot end is the concern of copies_find_repairable(). */
+const Vx__Vol *relayouts_find_unfinished(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *vol = config->vol[i];
+
+		if (relayout_is_due(config, vol) && vol->relayout->obstacle[0] == '\0') {
+			return vol;
+		}
+	}
+	return NULL;
+}

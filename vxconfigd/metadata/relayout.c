@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A relayout in the records. */
+#include "vxconfigd/metadata/relayout.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/limits.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/record.h"
+
+/* ---- shapes ---- */
+
+static bool plex_is_mirror_of(const Vx__Plex *plex, const Vx__Vol *vol)
+{
+	return plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR;
+}
+
+static Vx__Shape plex_shape(const Vx__Plex *plex)
+{
+	Vx__Shape shape = VX__SHAPE__INIT;
+	const bool is_stripe = plex != NULL && plex->layout == VX__LAYOUT__LAYOUT_STRIPE;
+
+	shape.columns = is_stripe ? plex->columns : 1;
+	shape.stripe_width = is_stripe ? plex->stripe_width : 0;
+	return shape;
+}
+
+Vx__Shape volume_shape(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Plex *first = NULL;
+
+	for (size_t i = 0; i < config->n_plex && first == NULL; i++) {
+		first = plex_is_mirror_of(config->plex[i], vol) ? config->plex[i] : NULL;
+	}
+	Vx__Shape shape = plex_shape(first);
+
+	shape.layered = vol->layered;
+	return shape;
+}
+
+unsigned int volume_mirror_count(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *part = config_subvolume(config, vol, 0) ?: vol;
+	unsigned int count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		count += plex_is_mirror_of(config->plex[i], part);
+	}
+	return count;
+}
+
+bool plex_has_shape(const Vx__Plex *plex, const Vx__Shape *shape)
+{
+	const Vx__Shape own = plex_shape(plex);
+
+	return own.columns == shape->columns && own.stripe_width == shape->stripe_width;
+}
+
+Vx__Plex *volume_misfit(const Vx__Config *config, const Vx__Vol *vol, const Vx__Shape *shape)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (plex_is_mirror_of(config->plex[i], vol) &&
+		    !plex_has_shape(config->plex[i], shape)) {
+			return config->plex[i];
+		}
+	}
+	return NULL;
+}
+
+bool volume_has_shape(const Vx__Config *config, const Vx__Vol *vol, const Vx__Shape *shape)
+{
+	return vol->layered == shape->layered && volume_misfit(config, vol, shape) == NULL;
+}
+
+const char *shape_word(const Vx__Shape *shape, unsigned int mirrors)
+{
+	if (shape->layered) {
+		return shape->columns > 1 ? "stripe-mirror" : "concat-mirror";
+	}
+	if (mirrors > 1) {
+		return shape->columns > 1 ? "mirror-stripe" : "mirror-concat";
+	}
+	return shape->columns > 1 ? "stripe" : "concat";
+}
+
+const char *shape_text(const Vx__Shape *shape, unsigned int mirrors, char *out)
+{
+	if (shape->columns > 1) {
+		snprintf(out, SHAPE_TEXT_SIZE, "%s, columns=%" PRIu32 ", stwidth=%" PRIu64,
+			 shape_word(shape, mirrors), shape->columns, shape->stripe_width);
+	} else {
+		snprintf(out, SHAPE_TEXT_SIZE, "%s", shape_word(shape, mirrors));
+	}
+	return out;
+}
+
+/* ---- the relayout ---- */
+
+Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->relayout_of != 0) {
+			return config->plex[i];
+		}
+	}
+	return NULL;
+}
+
+static bool part_is_busy(const Vx__Config *config, const Vx__Vol *part)
+{
+	bool is_busy = part->kstate != VX__KSTATE__KS_ENABLED ||
+		       part->state == VX__VOL_STATE__VOL_SYNC || part->zeroing != 0 ||
+		       part->verify != 0;
+
+	/* An aborted resync leaves blank space behind. The planner then names the remedy. */
+	is_busy |= part->blank != 0 && part->state != VX__VOL_STATE__VOL_NEEDSYNC;
+	for (size_t i = 0; i < config->n_plex && !is_busy; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		is_busy = plex->vol_rid == part->rid &&
+			  (plex_is_attaching(plex) || plex->moves_for != 0);
+	}
+	return is_busy;
+}
+
+bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol)
+{
+	if (vol->relayout == NULL || vol->relayout->is_stopped) {
+		return false;
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *part = config->vol[i];
+
+		if ((part->rid == vol->rid || part->upper_rid == vol->rid) &&
+		    part_is_busy(config, part)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static bool shape_is_valid(const Vx__Shape *shape)
+{
+	return shape != NULL && shape->columns >= 1 && shape->columns <= VX_SUBDISKS_MAX &&
+	       (shape->columns > 1) == (shape->stripe_width != 0) &&
+	       shape->stripe_width <= VX_SECTORS_MAX;
+}
+
+bool relayout_is_valid(const Vx__Vol *vol)
+{
+	const Vx__Relayout *relayout = vol->relayout;
+
+	return relayout == NULL || (vol->upper_rid == 0 && shape_is_valid(relayout->from) &&
+				    shape_is_valid(relayout->to));
+}
+
+void relayout_end(Vx__Vol *vol)
+{
+	proto_free(vol->relayout);
+	vol->relayout = NULL;
+}
+
+/* ---- after a change ---- */
+
+/* A plex that a command or its site has detached keeps the data of that moment. */
+static bool plex_may_be_replaced(const Vx__Plex *plex, const Vx__Plex *target)
+{
+	return plex != NULL && plex->vol_rid == target->vol_rid &&
+	       plex_role(plex) == PLEX_IS_MIRROR && !plex->holds_point && !plex->undecided &&
+	       (plex->kstate != VX__KSTATE__KS_DETACHED ||
+		(plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command));
+}
+
+/* V161. A detach frees no space, so it does not wait for a disk that hangs (V54). */
+static void target_follow(const Vx__Config *before, Vx__Config *after, Vx__Plex *target)
+{
+	const Vx__Plex *old = config_plex_rid(before, target->rid);
+
+	if (plex_is_up_to_date(target)) {
+		target->relayout_of = 0;
+		return;
+	}
+	if (target->vol_rid == 0 || (old != NULL && old->vol_rid != target->vol_rid)) {
+		config_plex_remove(after, target->rid);
+		return;
+	}
+	target->replaces = target->relayout_of;
+	target->remove_replaced = true;
+	if (target->kstate != VX__KSTATE__KS_DETACHED &&
+	    !plex_may_be_replaced(config_plex_rid(after, target->relayout_of), target)) {
+		target->kstate = VX__KSTATE__KS_DETACHED;
+		target->state = VX__PLEX_STATE__PLEX_STALE;
+		target->detached_by_command = true;
+	}
+}
+
+void relayout_follow(const Vx__Config *before, Vx__Config *after)
+{
+	for (size_t i = after->n_plex; i > 0; i--) {
+		if (after->plex[i - 1]->relayout_of != 0) {
+			target_follow(before, after, after->plex[i - 1]);
+		}
+	}
+	for (size_t i = 0; i < after->n_vol; i++) {
+		Vx__Vol *vol = after->vol[i];
+
+		if (vol->relayout != NULL && relayout_target(after, vol) == NULL &&
+		    volume_has_shape(after, vol, vol->relayout->to)) {
+			relayout_end(vol);
+		}
+	}
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A relayout in the records (docs/design/RELAYOUT.md). Pure. */
+#ifndef VX_VXCONFIGD_METADATA_RELAYOUT_H
+#define VX_VXCONFIGD_METADATA_RELAYOUT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "vxha.pb-c.h"
+
+#define SHAPE_TEXT_SIZE 80
+
+/* Returns the shape of the volume's first mirror, or that of its stripe of subvolumes. */
+Vx__Shape volume_shape(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns how many mirrors the volume has, or its first subvolume. */
+unsigned int volume_mirror_count(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns the first mirror with other columns or another stripe unit, or NULL. */
+Vx__Plex *volume_misfit(const Vx__Config *config, const Vx__Vol *vol, const Vx__Shape *shape);
+bool volume_has_shape(const Vx__Config *config, const Vx__Vol *vol, const Vx__Shape *shape);
+bool plex_has_shape(const Vx__Plex *plex, const Vx__Shape *shape);
+
+/* Returns the word of layout= for a volume with that shape and so many mirrors. */
+const char *shape_word(const Vx__Shape *shape, unsigned int mirrors);
+/* Writes that word, and the columns and the unit of a stripe. out has SHAPE_TEXT_SIZE bytes. */
+const char *shape_text(const Vx__Shape *shape, unsigned int mirrors, char *out);
+
+/* Returns the new mirror that the volume's relayout has made and not yet completed, or NULL. */
+Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns true if the relayout has a next step, and the volume has nothing to copy before it. */
+bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol);
+bool relayout_is_valid(const Vx__Vol *vol);
+void relayout_end(Vx__Vol *vol);
+
+/* Keeps the new mirrors tied to the plexes that they replace, and ends complete relayouts. */
+void relayout_follow(const Vx__Config *before, Vx__Config *after);
+
+#endif

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* V160: the steps of a relayout. Each one follows from the goal and from the volume's plexes. */
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/errors.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/api/ailment.h"
+#include "vxconfigd/metadata/plex_model.h"
+#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/plan/allocation/mirror_rule.h"
+#include "vxconfigd/plan/allocation/plan_layout.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_relayout.h"
+#include "vxconfigd/plan/work/plan_sector.h"
+
+#define FAILURES_MAX 3
+
+/* ---- a new mirror (V161) ---- */
+
+static bool relayout_allows(const Vx__Relayout *relayout, const Vx__Dm *dm)
+{
+	for (size_t i = 0; i < relayout->n_disk; i++) {
+		if (strcmp(relayout->disk[i], dm->diskid) == 0) {
+			return !dm->removed && ailment_of(dm) < VX__AILMENT__AILS_ERRORS;
+		}
+	}
+	return relayout->n_disk == 0 && allocate_disk_is_ordinary(dm);
+}
+
+static bool plex_uses_disk(const Vx__Config *config, const Vx__Plex *plex, const Vx__Dm *dm)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid && config->sd[i]->dm_rid == dm->rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void layout_choose_disks(struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *old,
+				bool takes_old_disks, struct layout *layout)
+{
+	const Vx__Config *config = work->after;
+	const struct mirror_rule rule = { layout->vol_rid, old->rid, false, vol->mirror_across };
+	enum mirror_bar bar[VX_DISKS_MAX];
+
+	mirror_rule_bars(config, &rule, bar);
+	layout->disk_count = 0;
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+
+		if (bar[i] == MIRROR_FREE && relayout_allows(vol->relayout, dm) &&
+		    plan_disk_by_id(work, dm->diskid) != NULL && plan_sector_fits(work, vol, dm) &&
+		    (takes_old_disks || !plex_uses_disk(config, old, dm))) {
+			layout->disk[layout->disk_count++] = dm->rid;
+		}
+	}
+}
+
+/* The disks of the old mirror come last, because a copy within a disk is slow. */
+static struct allocation *successor_place(struct plan_work *work, const Vx__Vol *vol,
+					  const Vx__Plex *old, char *out_reason)
+{
+	struct layout layout = { .mirrors = 1,
+				 .columns = vol->relayout->to->columns,
+				 .stripe_width = vol->relayout->to->stripe_width,
+				 .vol_rid = LIFE_MUTANT(V161_APART) ? 0 : vol->rid,
+				 .replaced_rid = old->rid,
+				 .across = vol->mirror_across };
+	struct allocation *allocation = NULL;
+
+	strcpy(out_reason, "there is no such disk");
+	for (int turn = 0; turn < 2; turn++) {
+		layout_choose_disks(work, vol, old, turn == 1, &layout);
+		if (layout.disk_count > 0 && plan_layout_place(work->after, &layout, vol->len,
+							       &allocation, out_reason) == 0) {
+			return allocation;
+		}
+	}
+	return NULL;
+}
+
+static int mirror_replace(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *old)
+{
+	const Vx__Relayout *relayout = vol->relayout;
+	char reason[VX_REASON_MAX];
+
+	if (volume_plexes(work->after, vol, false) + volume_plexes(work->after, vol, true) >=
+	    VX_PLEXES_MAX) {
+		return plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
+				"plexes of a volume");
+	}
+	struct allocation *allocation = successor_place(work, vol, old, reason);
+
+	if (allocation == NULL) {
+		return plan_say(work, RELAYOUT_ROOM, vol->name, old->name,
+				(unsigned long long)vol->len, relayout->to->columns, reason);
+	}
+	Vx__Plex *target =
+		plan_layout_add_plex(work, vol, relayout->to->stripe_width, &allocation->plex[0]);
+
+	allocation_free(allocation);
+	target->relayout_of = target->replaces = old->rid;
+	target->remove_replaced = true;
+	plan_attach_new(work, vol, target);
+	vol->sync_slow_ms = relayout->slow_ms;
+	vol->sync_io_len = relayout->io_len;
+	proto_string_set(&vol->sync_tag, relayout->tag);
+	return 0;
+}
+
+/* ---- the choice of the step ---- */
+
+/* A repair comes first, and needs the free space more. */
+static int check_mirrors(struct plan_work *work, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+		const Vx__Vol *part = config_vol_rid(work->after, plex->vol_rid);
+
+		if (part == NULL || (part != vol && part->upper_rid != vol->rid) || plex->is_log) {
+			continue;
+		}
+		if (plex_is_attaching(plex)) {
+			return plan_say(work, RELAYOUT_PLEX, vol->name, plex->name,
+					"is being copied; wait for that (vxtask list)");
+		}
+		if (plex_role(plex) != PLEX_IS_MIRROR) {
+			continue;
+		}
+		if (!plex_is_complete(part, plex)) {
+			return plan_say(work, RELAYOUT_PLEX, vol->name, plex->name,
+					"is not up to date; attach it (vxrecover), or remove it");
+		}
+		if (plan_disk_missed(work, plex) != NULL) {
+			return plan_say(work, RELAYOUT_PLEX, vol->name, plex->name,
+					"is on a disk that the master cannot access");
+		}
+	}
+	return 0;
+}
+
+int plan_relayout_advance(struct plan_work *work, Vx__Vol *vol)
+{
+	if (volume_has_shape(work->after, vol, vol->relayout->to)) {
+		return 0;
+	}
+	const Vx__Plex *misfit = volume_misfit(work->after, vol, vol->relayout->to);
+	int error = check_mirrors(work, vol);
+
+	if (error != 0) {
+		return error;
+	}
+	return vol->layered || misfit == NULL ? plan_layers_convert(work, vol)
+					      : mirror_replace(work, vol, misfit);
+}
+
+void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol)
+{
+	Vx__Plex *target = relayout_target(work->after, vol);
+
+	if (target != NULL) {
+		plex_dissociate(work->after, target, NULL);
+		config_plex_remove(work->after, target->rid);
+		plan_quiesce(work, vol->rid);
+		pace_clear(vol);
+	}
+}
+
+int plan_relayout_step(struct plan_work *work)
+{
+	Vx__Vol *vol = NULL;
+	int error = plan_find_whole(work, work->request->operand[0], &vol);
+
+	if (error != 0 || !relayout_is_due(work->before, config_vol_rid(work->before, vol->rid))) {
+		return error;
+	}
+	Vx__Relayout *relayout = vol->relayout;
+	const Vx__Plex *target = relayout_target(work->after, vol);
+
+	proto_string_set(&relayout->obstacle, "");
+	if (target == NULL) {
+		return plan_relayout_advance(work, vol);
+	}
+	/* The space of a failed mirror is free only after this transaction (V54). */
+	relayout->failures += target->state == VX__PLEX_STATE__PLEX_IOFAIL;
+	if (relayout->failures >= FAILURES_MAX) {
+		relayout->is_stopped = true;
+		proto_string_set(&relayout->obstacle, "the disks of three new mirrors have failed");
+	}
+	plan_relayout_drop_target(work, vol);
+	return 0;
+}
+
+/* ---- the rehearsal ---- */
+
+static uint64_t used_sectors(const Vx__Config *config)
+{
+	uint64_t sectors = 0;
+
+	for (size_t i = 0; i < config->n_sd; i++) {
+		sectors += config->sd[i]->len;
+	}
+	return sectors;
+}
+
+int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uint64_t *out_peak,
+			   unsigned int *out_copies)
+{
+	struct plan_work trial = *work;
+	const uint64_t present = used_sectors(work->after);
+	uint64_t most = present;
+	int error = 0;
+
+	trial.after = proto_clone(work->after);
+	*out_copies = 0;
+
+	Vx__Vol *copy = config_vol_rid(trial.after, vol->rid);
+
+	while (error == 0 && !volume_has_shape(trial.after, copy, copy->relayout->to)) {
+		trial.plan = record_alloc(1, sizeof(*trial.plan));
+		error = plan_relayout_advance(&trial, copy);
+		plan_free(trial.plan);
+
+		Vx__Plex *target = relayout_target(trial.after, copy);
+		const uint64_t used = used_sectors(trial.after);
+
+		most = MAX(most, used);
+		if (error == 0 && target != NULL) {
+			plex_attach_end(trial.after, target);
+			target->relayout_of = 0;
+			++*out_copies;
+		}
+	}
+	*out_peak = most - present;
+	proto_free(trial.after);
+	return error;
+}
