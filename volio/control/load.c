@@ -133,6 +133,7 @@ static void load_take_whole(struct load *load, const Vx__IodLoad *request)
 	load->first = request->first;
 	load->force = request->force;
 	load->equal = request->equal;
+	load->is_imported = request->is_imported;
 	load->group = load_group(load, request->config->dg);
 	load->activation = request->activation;
 	if (load->group != NULL) {
@@ -542,7 +543,7 @@ static void load_maps(struct gather *gather)
 		}
 		if (iod_gate_is_open(load->group)) {
 			bool full = volume->conf->is_new ||
-				    (load_is_first(load) && !volume->conf->was_clean) ||
+				    ((load_is_first(load) || load->is_imported) && !volume->conf->was_clean) ||
 				    (load->entry[i].action == LOAD_CHANGE &&
 				     volume->conf->plexes > 1);
 

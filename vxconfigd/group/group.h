@@ -79,6 +79,7 @@ struct group {
 	uint32_t deputy; /* of this view, as in GroupView */
 	struct group_told told;
 	struct touched touched; /* since then, and what it did not take, for it had let go of its volumes */
+	bool is_imported; /* what it will be told next: the group was imported just now (V26) */
 	bool equal; /* what it will be told next: plexes are equal, for nobody used the group (V49) */
 
 	struct txn txn;
