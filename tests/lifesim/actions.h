@@ -10,17 +10,17 @@
 
 /* What an action asks for. All else that it does to the data or the redundancy is a failure. */
 enum action_purpose {
-	REPLACES = 1 << 0,   /* other content, or none, for the volume */
-	REMOVES = 1 << 1,    /* the end of the volume */
-	RETURNS = 1 << 2,    /* the end of the snapshot, whose plexes get the origin's data */
-	RESTORES = 1 << 3,   /* the snapshot's data for the origin */
-	DROPS_ONE = 1 << 4,  /* one mirror less */
-	KEEPS_TWO = 1 << 5,  /* no more than two mirrors */
-	ENDS_GROUP = 1 << 6, /* the end of all volumes */
-	RETAKES = 1 << 7,    /* the snapshot again, afterwards */
-	IS_RARE = 1 << 8,    /* It seldom succeeds, for instance only after a fault. */
-	IS_REFUSED = 1 << 9, /* It never succeeds. */
-	OF_SITES = 1 << 10,  /* It is drawn only with --sites. */
+	REPLACES = 1 << 0,     /* other content, or none, for the volume */
+	REMOVES = 1 << 1,      /* the end of the volume */
+	RETURNS = 1 << 2,      /* the end of the snapshot, whose plexes get the origin's data */
+	RESTORES = 1 << 3,     /* the snapshot's data for the origin */
+	DROPS_ONE = 1 << 4,    /* one mirror less */
+	KEEPS_TWO = 1 << 5,    /* no more than two mirrors */
+	ENDS_GROUP = 1 << 6,   /* the end of all volumes */
+	RETAKES = 1 << 7,      /* the snapshot again, afterwards */
+	IS_RARE = 1 << 8,      /* It seldom succeeds, for instance only after a fault. */
+	IS_REFUSED = 1 << 9,   /* It never succeeds. */
+	OF_SITES = 1 << 10,    /* It is drawn only with --sites. */
 	OF_RELAYOUT = 1 << 14, /* It is drawn only with --relayout. */
 };
 

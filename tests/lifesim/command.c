@@ -17,6 +17,7 @@
 struct before {
 	size_t count;
 	bool present[MODEL_VOLUMES_MAX], is_active[MODEL_VOLUMES_MAX];
+	bool has_relayout[MODEL_VOLUMES_MAX];
 	uint64_t restored[MODEL_VOLUMES_MAX];
 	struct copy_count copies[MODEL_VOLUMES_MAX];
 };
@@ -95,6 +96,7 @@ static void before_take(struct before *before)
 		before->present[i] = model.volume[i]->present;
 		before->is_active[i] = model.volume[i]->vol->kstate == VX__KSTATE__KS_ENABLED &&
 				       model.volume[i]->vol->state == VX__VOL_STATE__VOL_ACTIVE;
+		before->has_relayout[i] = model.volume[i]->vol->relayout != NULL;
 		before->restored[i] = model.volume[i]->vol->restored;
 		before->copies[i] = copies_tally(model.volume[i]);
 		if (before->present[i] && copies_may_be_stale(model.volume[i])) {
@@ -162,6 +164,11 @@ static void check_apart(const struct drawn *drawn, const struct before *before, 
 	const struct model_volume *snapshot = model.volume[index];
 	const struct model_volume *origin = model_find(snapshot->vol->snapshot_of);
 
+	/* The steps of an earlier relayout run beside the command, and the relayout has warned. */
+	if (origin != NULL &&
+	    (before->has_relayout[index] || before->has_relayout[index_of(origin)])) {
+		return;
+	}
 	/* A replacement takes the place of a disk, with all that has lain on that. */
 	if (origin != NULL && strstr(drawn->script, "-k adddisk") == NULL &&
 	    (copies_tally(origin).lasting_disks & copies_tally(snapshot).lasting_disks &

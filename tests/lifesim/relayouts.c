@@ -60,8 +60,9 @@ static bool step_has_ended(const Vx__Config *before, const Vx__Config *after, co
 	const Vx__Plex *target = relayout_target(before, old);
 	const Vx__Plex *plex = target != NULL ? config_plex_rid(after, target->rid) : NULL;
 
-	return old->layered != vol->layered || (plex != NULL && plex_is_good(plex) &&
-						config_plex_rid(after, target->relayout_of) == NULL);
+	return old->layered != vol->layered ||
+	       (plex != NULL && plex_is_good(plex) &&
+		config_plex_rid(after, target->relayout_of) == NULL);
 }
 
 /* V161, V162: no step costs a mirror, or lets one disk take more mirrors with it than before. */
@@ -74,7 +75,8 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 	for (size_t i = 0; i < before->n_vol; i++) {
 		const Vx__Vol *old = before->vol[i], *vol = config_vol_rid(after, old->rid);
 
-		if (old->relayout == NULL || vol == NULL || !step_has_ended(before, after, old, vol)) {
+		if (old->relayout == NULL || vol == NULL ||
+		    !step_has_ended(before, after, old, vol)) {
 			continue;
 		}
 		if (volume_mirror_count(after, vol) != volume_mirror_count(before, old) ||

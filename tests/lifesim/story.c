@@ -650,9 +650,11 @@ static bool end_wait_for_relayouts(struct story *story)
 	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
 	const Vx__Vol *vol = NULL;
 
-	while (disks_are_sound() && (vol = relayouts_find_unfinished(story->group.config)) != NULL) {
+	while (disks_are_sound() &&
+	       (vol = relayouts_find_unfinished(story->group.config)) != NULL) {
 		if (world.now_us > until_us) {
-			world_fail("RELAYOUT the relayout of %s never takes its next step", vol->name);
+			world_fail("RELAYOUT the relayout of %s never takes its next step",
+				   vol->name);
 		}
 		thread_sleep(5 * SECONDS);
 		if (!end_wait_for_group(story) || !end_wait_for_redundancy(story)) {

@@ -7,4 +7,5 @@ simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
 
 "$simulator" --moves --seeds "20${LONG:+0}" --jobs 1 || exit
 "$simulator" --sites --seeds "20${LONG:+0}" --jobs 1 || exit
+"$simulator" --relayout --seeds "30${LONG:+0}" --jobs 1 || exit
 exec "$simulator" --seeds "60${LONG:+0}" --jobs 1 ${LONG:+--coverage}

@@ -199,7 +199,7 @@ void losses_tell(const Vx__Config *before, const Vx__Config *after)
 		const Vx__Vol *vol = after->vol[i];
 		size_t old = record_list_find(record_list(before, RECORD_VOL), vol->rid);
 
-		if (old == before->n_vol) {
+		if (old == before->n_vol || vol->layered) {
 			continue;
 		}
 		if (was[old].logs > 0 && is[i].logs == 0 && is[i].plexes > 1) {

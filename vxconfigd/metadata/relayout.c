@@ -112,7 +112,7 @@ static bool part_is_busy(const Vx__Config *config, const Vx__Vol *part)
 {
 	bool is_busy = part->kstate != VX__KSTATE__KS_ENABLED ||
 		       part->state == VX__VOL_STATE__VOL_SYNC || part->zeroing != 0 ||
-		       part->verify != 0;
+		       part->verify != 0 || part->sync_paused;
 
 	/* An aborted resync leaves blank space behind. The planner then names the remedy. */
 	is_busy |= part->blank != 0 && part->state != VX__VOL_STATE__VOL_NEEDSYNC;
@@ -139,6 +139,17 @@ bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol)
 		}
 	}
 	return true;
+}
+
+const char *relayout_state(const Vx__Vol *vol)
+{
+	if (vol->relayout->is_stopped) {
+		return "stopped";
+	}
+	if (vol->relayout->obstacle[0] != '\0' || vol->kstate != VX__KSTATE__KS_ENABLED) {
+		return "waiting";
+	}
+	return vol->sync_paused ? "paused" : "running";
 }
 
 static bool shape_is_valid(const Vx__Shape *shape)

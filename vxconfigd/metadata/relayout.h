@@ -28,6 +28,8 @@ const char *shape_text(const Vx__Shape *shape, unsigned int mirrors, char *out);
 Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns true if the relayout has a next step, and the volume has nothing to copy before it. */
 bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol);
+/* Returns "running", "paused", "waiting" or "stopped" for a volume that has a relayout. */
+const char *relayout_state(const Vx__Vol *vol);
 bool relayout_is_valid(const Vx__Vol *vol);
 void relayout_end(Vx__Vol *vol);
 

@@ -291,35 +291,6 @@ static int guard_undecided(const struct guard *guard)
 	return error;
 }
 
-/* ---- a volume and its snapshots ---- */
-
-static void warn_of_shared_disk(const struct guard *guard, const Vx__Vol *vol)
-{
-	const Vx__Config *after = guard->after;
-	const Vx__Vol *old = config_vol_rid(guard->before, vol->rid);
-	const Vx__Vol *relative[VX_DISKS_MAX], *relative_before[VX_DISKS_MAX];
-	bool is_used[VX_DISKS_MAX], was_used[VX_DISKS_MAX];
-
-	if (old == NULL || after->n_dm != guard->before->n_dm ||
-	    !snapshot_relatives(after, vol, relative)) {
-		return;
-	}
-	snapshot_relatives(guard->before, old, relative_before);
-	volume_data_disks(after, vol, is_used);
-	volume_data_disks(guard->before, old, was_used);
-	for (size_t i = 0; i < after->n_dm; i++) {
-		if (is_used[i] && relative[i] != NULL &&
-		    !(was_used[i] && relative_before[i] != NULL)) {
-			plan_warn(guard->work,
-				  "volume %s and its %s %s now share disk %s, and would be lost "
-				  "together",
-				  vol->name,
-				  relative[i]->snapshot_of == vol->rid ? "snapshot" : "origin",
-				  relative[i]->name, after->dm[i]->name);
-		}
-	}
-}
-
 /* ---- the plan ---- */
 
 static void volume_mark(const Vx__Config *config, uint64_t rid, bool *marks)
@@ -382,7 +353,8 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 	for (size_t i = 0; error == 0 && i < after->n_vol; i++) {
 		const Vx__Vol *old = changed[i] ? config_vol_rid(before, after->vol[i]->rid) : NULL;
 
-		/* V162: a conversion only regroups the subdisks of mirrors that are all up to date. */
+		/* V162: a conversion only regroups the subdisks of mirrors that are all up to date.
+		 */
 		error = old != NULL && old->layered == after->vol[i]->layered
 				? guard_volume(&guard, old, after->vol[i])
 				: 0;
@@ -395,7 +367,8 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 		mark_new_places(&guard, placed);
 		for (size_t i = 0; i < after->n_vol; i++) {
 			if (placed[i]) {
-				warn_of_shared_disk(&guard, volume_whole(after, after->vol[i]));
+				plan_warn_shared_disk(work, before,
+						      volume_whole(after, after->vol[i]));
 			}
 		}
 	}

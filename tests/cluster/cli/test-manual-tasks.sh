@@ -18,5 +18,6 @@ page_run docs/from-lvm.md
 page_run docs/from-vxvm.md
 page_run docs/snapshots.md
 page_run docs/moving.md
+page_run docs/relayout.md
 page_run docs/undoing.md
 page_run docs/private.md

@@ -67,8 +67,7 @@ static const struct {
 	{ "make v 1m alloc=", "an empty word" },
 	{ "remove volume v alloc=w", "alloc: unknown attribute" },
 	{ "remove volume v alloc=!d1,w", "alloc: unknown attribute" },
-	{ "relayout v layout=stripe", "vxha has no online relayout; add a mirror" },
-	{ "convert v layout=stripe-mirror", "vxha has no conversion" },
+	{ "setrule v fast", "vxha has no allocation rules; mirror=TAG" },
 	{ "snapshot v cachesize=1m", "vxha has no space-optimized snapshots in this command" },
 };
 

@@ -166,8 +166,8 @@ END_TEST
 
 START_TEST(test_unknown_verb)
 {
-	ck_assert_int_eq(type(&vxassist_tool, "vxassist -g data relayout vol1 ncol=3"), 1);
-	ck_assert_ptr_nonnull(strstr(err_text, "V-80-1-1024 relayout: unknown operation (make, "));
+	ck_assert_int_eq(type(&vxassist_tool, "vxassist -g data restripe vol1 ncol=3"), 1);
+	ck_assert_ptr_nonnull(strstr(err_text, "V-80-1-1024 restripe: unknown operation (make, "));
 	done();
 	ck_assert_int_eq(type(&vxdg_tool, "vxdg frobnicate"), 1);
 	ck_assert_ptr_nonnull(

@@ -454,6 +454,11 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 			group, name);
 		remedy(judge, "See where: vxvol -g %s verify %s", group, name);
 	}
+	if (fact_is(volume, "relayout", "stopped") || fact_is(volume, "relayout", "waiting")) {
+		problem(judge, WARNING, "volume.relayout", volume,
+			"The relayout of volume %s/%s does not go on.", group, name);
+		remedy(judge, "See why: vxrelayout -g %s status %s", group, name);
+	}
 }
 
 static void judge_snapshot(struct judge *judge, const struct json_object *snapshot)

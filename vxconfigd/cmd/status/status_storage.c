@@ -9,6 +9,7 @@
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
@@ -175,6 +176,10 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 		char names[UNDECIDED_NAMES_SIZE];
 
 		json_add_text(volume, "undecided", undecided_names(config, vol, names));
+	}
+	if (vol->relayout != NULL) {
+		json_add_text(volume, "relayout", relayout_state(vol));
+		json_add_text(volume, "relayout_obstacle", vol->relayout->obstacle);
 	}
 	json_list(volume, "plexes");
 }

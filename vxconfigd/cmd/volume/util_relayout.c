@@ -55,24 +55,13 @@ static double copy_fraction(const Vx__Reply *tasks, const char *group, const Vx_
 		for (size_t k = 0; report != NULL && k < report->n_task; k++) {
 			const Vx__Task *task = report->task[k];
 
-			if (strcmp(task->group, group) == 0 && strcmp(task->volume, vol->name) == 0 &&
-			    task->total > 0) {
+			if (strcmp(task->group, group) == 0 &&
+			    strcmp(task->volume, vol->name) == 0 && task->total > 0) {
 				return (double)task->done / (double)task->total;
 			}
 		}
 	}
 	return 0;
-}
-
-static const char *relayout_state(const Vx__Vol *vol)
-{
-	if (vol->relayout->is_stopped) {
-		return "stopped";
-	}
-	if (vol->relayout->obstacle[0] != '\0' || vol->kstate != VX__KSTATE__KS_ENABLED) {
-		return "waiting";
-	}
-	return vol->sync_paused ? "paused" : "running";
 }
 
 static struct progress progress_of(const Vx__Config *config, const Vx__Vol *vol,

@@ -92,7 +92,8 @@ bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
 }
 
 /* The disks that plexes of the volume are on already. */
-static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, uint64_t replaced_rid)
+static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid,
+			     uint64_t replaced_rid)
 {
 	for (size_t i = 0; i < config->n_sd; i++) {
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
@@ -100,7 +101,8 @@ static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64
 		for (size_t d = 0; plex != NULL && plex->vol_rid == vol_rid && d < pool->disk_count;
 		     d++) {
 			if (pool->disk[d].dm->rid == config->sd[i]->dm_rid) {
-				pool->disk[d].has_data |= !plex->is_log && plex->rid != replaced_rid;
+				pool->disk[d].has_data |=
+					!plex->is_log && plex->rid != replaced_rid;
 				pool->disk[d].has_log |= plex->is_log;
 			}
 		}

@@ -41,9 +41,10 @@ static bool members_collect(struct search *search, const Vx__Vol *vol)
 		}
 		for (size_t i = 0; i < config->n_plex; i++) {
 			if (config->plex[i]->vol_rid == part->rid && !config->plex[i]->is_log) {
-				search->member[search->count] = (struct member){
-					.plex = config->plex[i], .column = column, .family = search->count
-				};
+				search->member[search->count] =
+					(struct member){ .plex = config->plex[i],
+							 .column = column,
+							 .family = search->count };
 				search->count++;
 			}
 		}
@@ -178,7 +179,8 @@ static bool mirror_is_possible(const struct search *search, size_t mirror, uint6
 		}
 		if (fault != NULL) {
 			snprintf(search->reason, VX_REASON_MAX,
-				 "plex %s %s; replace it with a new mirror", column[i]->name, fault);
+				 "plex %s %s; replace it with a new mirror", column[i]->name,
+				 fault);
 			return false;
 		}
 	}
@@ -195,9 +197,9 @@ bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
 				 .member = record_alloc(total + 1, sizeof(struct member)),
 				 .reason = out_reason };
 
-	*out_pairing = (struct mirror_pairing){
-		mirrors, shape.columns, (Vx__Plex **)record_alloc(total + 1, sizeof(Vx__Plex *))
-	};
+	*out_pairing =
+		(struct mirror_pairing){ mirrors, shape.columns,
+					 (Vx__Plex **)record_alloc(total + 1, sizeof(Vx__Plex *)) };
 	out_reason[0] = '\0';
 
 	bool is_found = members_collect(&search, vol);

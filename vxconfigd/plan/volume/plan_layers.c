@@ -71,7 +71,8 @@ static int check_part(struct plan_work *work, Vx__Vol *part)
 	}
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
-		const char *obstacle = plex->vol_rid == part->rid ? plex_obstacle(work, plex) : NULL;
+		const char *obstacle =
+			plex->vol_rid == part->rid ? plex_obstacle(work, plex) : NULL;
 
 		if (obstacle != NULL) {
 			return plan_say(work, RELAYOUT_PLEX, name, plex->name, obstacle);
@@ -181,10 +182,11 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 		error = plan_layout_place(work->after, &layout, vol->len, &allocation, reason);
 	}
 	if (error != 0 || old->logs == 0) {
-		return error != 0 ? plan_say(work, RELAYOUT_LAYERS,
-					     volume_whole(work->after, vol)->name,
-					     "there is no room for its new logs beside the old ones")
-				  : 0;
+		return error != 0
+			       ? plan_say(work, RELAYOUT_LAYERS,
+					  volume_whole(work->after, vol)->name,
+					  "there is no room for its new logs beside the old ones")
+			       : 0;
 	}
 	for (size_t i = 0; i < allocation->plex_count; i++) {
 		Vx__Plex *log = plan_layout_add_plex(work, vol, 0, &allocation->plex[i]);
@@ -219,7 +221,8 @@ static int subvolume_add(struct plan_work *work, const Vx__Vol *vol, const struc
 	subvolume_name(work->after, vol->name, column, name);
 
 	Vx__Vol *part = plan_volume_record(work, name);
-	/* Nothing has made the mirrors equal between the end of the volume and that of its stripe. */
+	/* Nothing has made the mirrors equal between the end of the volume and that of its stripe.
+	 */
 	const uint64_t unequal_len = stripe->len > vol->len ? stripe->stripe_width : 0;
 
 	proto_string_set(&part->usetype, vol->usetype);
@@ -265,8 +268,9 @@ static int volume_layer(struct plan_work *work, Vx__Vol *vol)
 		error = subvolume_add(work, vol, &old, stripe, column);
 	}
 	for (size_t i = 0; i < old.mirrors + old.logs; i++) {
-		config_plex_remove(work->after,
-				   (i < old.mirrors ? old.mirror[i] : old.log[i - old.mirrors])->rid);
+		config_plex_remove(
+			work->after,
+			(i < old.mirrors ? old.mirror[i] : old.log[i - old.mirrors])->rid);
 	}
 	vol->layered = true;
 	vol->region_len = vol->since = 0;

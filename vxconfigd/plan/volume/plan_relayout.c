@@ -43,7 +43,8 @@ static int goal_check_words(struct plan_work *work, const Vx__Vol *vol,
 	}
 	if (words->nostripe &&
 	    (words->stripe || attrs->ncol.text != NULL || attrs->stripeunit.text != NULL)) {
-		return plan_attr_bad(work, &attrs->layout, "striping is both requested and excluded");
+		return plan_attr_bad(work, &attrs->layout,
+				     "striping is both requested and excluded");
 	}
 	return 0;
 }
@@ -55,7 +56,8 @@ static int goal_read_columns(struct plan_work *work, uint32_t present, Vx__Shape
 	const bool has_sign = text[0] == '+' || text[0] == '-';
 	const size_t digits = strspn(text + has_sign, "0123456789");
 	const bool is_number = digits > 0 && digits < 6 && text[has_sign + digits] == '\0';
-	const long columns = is_number ? strtol(text, NULL, 10) + (has_sign ? (long)present : 0) : 0;
+	const long columns =
+		is_number ? strtol(text, NULL, 10) + (has_sign ? (long)present : 0) : 0;
 
 	if (columns < 1 || columns > VX_SUBDISKS_MAX) {
 		return plan_attr_bad(work, &work->attrs.ncol,

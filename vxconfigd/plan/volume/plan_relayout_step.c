@@ -10,6 +10,7 @@
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -40,13 +41,18 @@ static bool plex_uses_disk(const Vx__Config *config, const Vx__Plex *plex, const
 	return false;
 }
 
+/* A copy within a disk is slow, and a snapshot is lost together with what shares its disk (V94). */
+enum reach { ONLY_OTHER_DISKS, ALSO_OLD_DISKS, ALSO_SNAPSHOT_DISKS, REACHES };
+
 static void layout_choose_disks(struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *old,
-				bool takes_old_disks, struct layout *layout)
+				enum reach reach, struct layout *layout)
 {
 	const Vx__Config *config = work->after;
 	const struct mirror_rule rule = { layout->vol_rid, old->rid, false, vol->mirror_across };
+	const Vx__Vol *relative[VX_DISKS_MAX];
 	enum mirror_bar bar[VX_DISKS_MAX];
 
+	snapshot_relatives(config, vol, relative);
 	mirror_rule_bars(config, &rule, bar);
 	layout->disk_count = 0;
 	for (size_t i = 0; i < config->n_dm; i++) {
@@ -54,13 +60,13 @@ static void layout_choose_disks(struct plan_work *work, const Vx__Vol *vol, cons
 
 		if (bar[i] == MIRROR_FREE && relayout_allows(vol->relayout, dm) &&
 		    plan_disk_by_id(work, dm->diskid) != NULL && plan_sector_fits(work, vol, dm) &&
-		    (takes_old_disks || !plex_uses_disk(config, old, dm))) {
+		    (reach >= ALSO_OLD_DISKS || !plex_uses_disk(config, old, dm)) &&
+		    (reach >= ALSO_SNAPSHOT_DISKS || relative[i] == NULL)) {
 			layout->disk[layout->disk_count++] = dm->rid;
 		}
 	}
 }
 
-/* The disks of the old mirror come last, because a copy within a disk is slow. */
 static struct allocation *successor_place(struct plan_work *work, const Vx__Vol *vol,
 					  const Vx__Plex *old, char *out_reason)
 {
@@ -73,8 +79,8 @@ static struct allocation *successor_place(struct plan_work *work, const Vx__Vol 
 	struct allocation *allocation = NULL;
 
 	strcpy(out_reason, "there is no such disk");
-	for (int turn = 0; turn < 2; turn++) {
-		layout_choose_disks(work, vol, old, turn == 1, &layout);
+	for (enum reach reach = ONLY_OTHER_DISKS; reach < REACHES; reach++) {
+		layout_choose_disks(work, vol, old, reach, &layout);
 		if (layout.disk_count > 0 && plan_layout_place(work->after, &layout, vol->len,
 							       &allocation, out_reason) == 0) {
 			return allocation;
@@ -234,6 +240,9 @@ int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uin
 			target->relayout_of = 0;
 			++*out_copies;
 		}
+	}
+	if (error == 0) {
+		plan_warn_shared_disk(&trial, work->after, copy);
 	}
 	*out_peak = most - present;
 	proto_free(trial.after);

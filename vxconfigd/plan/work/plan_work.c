@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/metadata/unlogged.h"
 
 #define NAME_BASE_MAX (VX_NAME_MAX - 6) /* leaves room for '-' and five digits */
@@ -290,6 +291,11 @@ void plan_warn(struct plan_work *work, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text + used, sizeof(text) - used, format, args);
 	va_end(args);
+	for (size_t i = 0; i < work->reply->n_line; i++) {
+		if (strcmp(work->reply->line[i], text) == 0) {
+			return;
+		}
+	}
 	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
 }
 
@@ -300,6 +306,33 @@ void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol)
 	if (volume_lacks_log(work->after, vol, cost)) {
 		plan_warn(work, "volume %s has no dirty region log: %s (vxassist -g %s addlog %s)", vol->name, cost,
 			  plan_group_name(work), vol->name);
+	}
+}
+
+void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, const Vx__Vol *vol)
+{
+	const Vx__Config *after = work->after;
+	const Vx__Vol *old = config_vol_rid(before, vol->rid);
+	const Vx__Vol *relative[VX_DISKS_MAX], *relative_before[VX_DISKS_MAX];
+	bool is_used[VX_DISKS_MAX], was_used[VX_DISKS_MAX];
+
+	if (old == NULL || after->n_dm != before->n_dm ||
+	    !snapshot_relatives(after, vol, relative)) {
+		return;
+	}
+	snapshot_relatives(before, old, relative_before);
+	volume_data_disks(after, vol, is_used);
+	volume_data_disks(before, old, was_used);
+	for (size_t i = 0; i < after->n_dm; i++) {
+		if (is_used[i] && relative[i] != NULL &&
+		    !(was_used[i] && relative_before[i] != NULL)) {
+			plan_warn(work,
+				  "volume %s and its %s %s now share disk %s, and would be lost "
+				  "together",
+				  vol->name,
+				  relative[i]->snapshot_of == vol->rid ? "snapshot" : "origin",
+				  relative[i]->name, after->dm[i]->name);
+		}
 	}
 }
 

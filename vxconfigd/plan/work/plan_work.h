@@ -95,6 +95,8 @@ void plan_need_plex(struct plan_work *work, const Vx__Plex *plex);
 __attribute__((format(printf, 2, 3))) void plan_warn(struct plan_work *work, const char *format, ...);
 /* Warns if the volume is a large mirror without a log. */
 void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol);
+/* V94: warns of each disk that the volume of `after` newly shares with its origin or a snapshot. */
+void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, const Vx__Vol *vol);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);

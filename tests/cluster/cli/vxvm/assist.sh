@@ -103,8 +103,10 @@ file_says() {	# file_says VOLUME TEXT: the file in its ext4, as node b reads it
 	shows "^$2$" on b debugfs -R "cat file" "/dev/vx/rdsk/dg1/$1"
 }
 
-refused 'vxassist -g dg1 relayout vol1 layout=stripe' 'no online relayout'
-refused 'vxassist -g dg1 convert m2 layout=stripe-mirror' 'no conversion'
+given 'vxassist -g dg1 make new 2m layout=mirror logtype=drl'
+right 'vxassist -g dg1 convert new layout=concat-mirror' 'record "^v new-L01 "'
+right 'vxassist -g dg1 convert new layout=mirror-concat; vxassist -g dg1 remove mirror new' 'no_record "^v new-L01 "'
+makes 'vxassist -g dg1 -t myconv relayout new layout=stripe ncolumn=2 stripeunit=32k' 'record "^pl new-0[12] new ENABLED ACTIVE .* STRIPE 2/64 "'
 right 'vxassist -g dg1 move vol1 \!disk01 disk02' 'disks_are vol1-01 "disk02 disk03"; file_says vol1 first'
 given 'vxassist -g dg1 remove volume big m2 mvol; vxassist -g dg1 move vol1 \!disk02 disk01'
 right 'vxevac -g dg1 disk01 disk04' 'disks_are vol1-01 "disk04 disk03"; file_says vol1 first'
