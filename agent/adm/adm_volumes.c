@@ -80,7 +80,7 @@ static void volumes_choose(Vx__IodReport *report, bool only_shared, int count, c
 
 int adm_volumes(const struct adm_options *options, int count, char **word)
 {
-	Vx__Ipc *answer;
+	Vx__Ipc *answer = NULL;
 	int rc = volumes_ask(&answer);
 
 	if (rc == -VX_E_NODAEMON) {
