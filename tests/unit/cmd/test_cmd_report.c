@@ -243,6 +243,34 @@ static void node_task(struct sample_node *node, size_t i, uint64_t id, const cha
 	node->task_list[i] = task;
 }
 
+/* vxtask -l asks for the records too. vol1 has 400 regions, of which the last is short. vol2 has grown. */
+static bool answer_task_records(struct ipc_peer *peer, const Vx__Ipc *msg)
+{
+	Vx__Vol vol1 = VX__VOL__INIT, vol2 = VX__VOL__INIT, *vols[] = { &vol1, &vol2 };
+	Vx__GroupInfo info = VX__GROUP_INFO__INIT, *groups[] = { &info };
+	Vx__Config config = VX__CONFIG__INIT;
+	Vx__Reply reply = VX__REPLY__INIT;
+	Vx__Dg dg = VX__DG__INIT;
+
+	if (strcmp(msg->request->tool, "vxdg") != 0) {
+		return false;
+	}
+	dg.name = TEXT("data");
+	vol1.name = TEXT("vol1");
+	vol2.name = TEXT("vol2");
+	vol1.region_len = vol2.region_len = 16384;
+	vol1.len = 400 * vol1.region_len - 16;
+	vol2.len = 2 * vol1.len;
+	config.dg = &dg;
+	config.n_vol = VX_COUNT_OF(vols);
+	config.vol = vols;
+	info.config = &config;
+	reply.n_group = 1;
+	reply.group = groups;
+	sample_send(peer, msg->cookie, &reply);
+	return true;
+}
+
 /* monitor: the task is there in two answers, then it is gone. */
 static void answer_tasks(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int count)
 {
@@ -250,6 +278,10 @@ static void answer_tasks(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int
 	struct sample_node a, b;
 	Vx__NodeReport *list[] = { &b.report, &a.report };
 
+	if (strcmp(msg->request->tool, "vxdg") == 0) { /* the volumes have been removed */
+		sample_send(peer, msg->cookie, &reply);
+		return;
+	}
 	/* names are checked by the first look only: later what was there may have ended */
 	ck_assert_str_eq(msg->request->verb, count == 0 ? "list" : "monitor");
 	node_stats(&a, "a", 0);
@@ -282,6 +314,10 @@ static void answer_same_task(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned
 	Vx__NodeReport *list[] = { &b.report, &a.report }; /* b answered first */
 
 	(void)count;
+	if (strcmp(msg->request->tool, "vxdg") == 0) {
+		sample_send(peer, msg->cookie, &reply);
+		return;
+	}
 	for (size_t i = 0; i < 2; i++) {
 		struct sample_node *node = i == 0 ? &a : &b;
 
@@ -343,10 +379,31 @@ static void answer_changes(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned i
 	sample_send(peer, msg->cookie, &reply);
 }
 
+/* A quarter of vol1 is done. The volume of the second task has other regions by now. */
+static void answer_regions(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int count)
+{
+	Vx__Reply reply = VX__REPLY__INIT;
+	struct sample_node a;
+
+	(void)count;
+	if (answer_task_records(peer, msg)) {
+		return;
+	}
+	node_stats(&a, "a", 0);
+	node_task(&a, 0, 1, "vol1", 100, "");
+	node_task(&a, 1, 2, "vol2", 100, "");
+	a.task[0].total = a.task[0].regions = a.task[1].total = a.task[1].regions = 400;
+	a.io.n_task = 2;
+	a.io.task = a.task_list;
+	reply.io = &a.io;
+	sample_send(peer, msg->cookie, &reply);
+}
+
 static const struct {
 	sample_answer *answer;
 	const char *line, *golden;
 } tasks[] = {
+	{ answer_regions, "vxtask -l list", "vxtask-blocks" },
 	{ answer_changes, "vxtask list", "vxtask-changes" },
 	{ answer_changes, "vxtask -l list", "vxtask-changes-l" },
 	{ answer_changes, "vxtask --json list", "vxtask-changes-json" },

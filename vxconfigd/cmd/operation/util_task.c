@@ -3,6 +3,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/proto.h"
+#include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/print_task.h"
 #include "vxconfigd/cmd/operation/progress_bars.h"
@@ -52,10 +54,27 @@ const struct tool vxtask_tool = {
 	.see_also = "vxrecover(8), vxstat(8), vxintro(8)",
 };
 
-/* Shows the tasks of the answer; returns how many were chosen. */
-static size_t vxtask_show(const struct command *command, const Vx__Reply *reply, bool header,
-			  struct progress_bars *bars, FILE *out)
+/* Only a copy needs the records. If they cannot be had, its progress is shown in regions. */
+static void vxtask_show_long(const struct tool_io *io, const struct task_row *row, size_t count)
 {
+	Vx__Reply *groups = NULL;
+	bool has_copies = false;
+
+	for (size_t i = 0; i < count; i++) {
+		has_copies |= row[i].task->author == NULL;
+	}
+	if (has_copies) {
+		(void)default_group_list(&io->client, vxtask_tool.name, &groups);
+	}
+	print_task_long(row, count, groups, io->out);
+	proto_free(groups);
+}
+
+/* Shows the tasks of the answer; returns how many were chosen. */
+static size_t vxtask_show(const struct tool_io *io, const struct command *command, const Vx__Reply *reply,
+			  bool header, struct progress_bars *bars)
+{
+	FILE *out = io->out;
 	const Vx__Request *request = command_request(command);
 	const struct task_choice choice = {
 		.group = request->group,
@@ -74,7 +93,7 @@ static size_t vxtask_show(const struct command *command, const Vx__Reply *reply,
 	} else if (command_has(command, "json")) {
 		print_task_json(row, count, out);
 	} else if (command_has(command, "long")) {
-		print_task_long(row, count, out);
+		vxtask_show_long(io, row, count);
 	} else {
 		print_task_list(row, count, header, out);
 	}
@@ -101,7 +120,7 @@ static int vxtask_loop(const struct tool_io *io, const struct command *command, 
 				progress_bars_erase(bars);
 			}
 			tool_warn_silent(command, reply, io->err);
-			count = vxtask_show(command, reply, header, bars, io->out);
+			count = vxtask_show(io, command, reply, header, bars);
 		}
 		if (reply != NULL) {
 			vx__reply__free_unpacked(reply, NULL);

@@ -4,12 +4,18 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <sys/param.h>
 
+#include "base/cow_size.h"
+#include "base/drl_size.h"
 #include "base/limits.h"
+#include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
+#include "vxconfigd/metadata/fill_task.h"
+#include "vxconfigd/metadata/record.h"
 
 struct task_collector {
 	const struct task_choice *choice;
@@ -346,7 +352,35 @@ static void print_task_change(const struct task_row *row, FILE *out)
 	print_task_line("Waits for: ", task->waits_for, out);
 }
 
-void print_task_long(const struct task_row *row, size_t count, FILE *out)
+/*
+ * A task counts regions, and VxVM's blocks are sectors. The length of a region is no longer known
+ * if the volume of a finished task has been removed, renamed or resized.
+ */
+static void print_task_progress(const Vx__Task *task, const Vx__Reply *groups, FILE *out)
+{
+	const Vx__Config *config = groups != NULL ? default_group_config(groups, task->group) : NULL;
+	const Vx__Vol *vol = config != NULL ? config_vol(config, task->volume) : NULL;
+	uint64_t done = task->done, total = task->total, len = 0, region_len = 0;
+
+	if (vol != NULL && strcmp(task->type, FILL_TASK_TYPE) == 0) {
+		len = vol->link != NULL ? vol->link->len : vol->len;
+		region_len = COW_REGION_SECTORS;
+	} else if (vol != NULL) {
+		len = vol->len;
+		region_len = vol->region_len ?: drl_region_len(len);
+	}
+
+	bool is_known = region_len != 0 && howmany(len, region_len) == task->all_regions;
+
+	if (is_known) { /* The last region may be short. */
+		done = MIN(done * region_len, len);
+		total = MIN(total * region_len, len);
+	}
+	fprintf(out, "Progress:  %.2f%% %" PRIu64 " of %" PRIu64 " %s\n", task_percent(task), done, total,
+		is_known ? "Blocks" : "regions");
+}
+
+void print_task_long(const struct task_row *row, size_t count, const Vx__Reply *groups, FILE *out)
 {
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Task *task = row[i].task;
@@ -366,8 +400,7 @@ void print_task_long(const struct task_row *row, size_t count, FILE *out)
 			task->volume, task->plex[0] != '\0' ? " " : "", task->plex, task->group);
 		fprintf(out, "Node:      %s\n", row[i].node);
 		fprintf(out, "Throttle:  %" PRIu32 "\n", task->slow_ms);
-		fprintf(out, "Progress:  %.2f%% %" PRIu64 " of %" PRIu64 " Blocks\n",
-			task_percent(task), task->done, task->total);
+		print_task_progress(task, groups, out);
 		fprintf(out, "Regions:   %" PRIu64 " of %" PRIu64 " regions of the volume\n",
 			task->regions, task->all_regions);
 		task_rate(task, rate, sizeof(rate));

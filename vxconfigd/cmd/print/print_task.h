@@ -36,7 +36,8 @@ size_t print_task_collect(const Vx__Reply *reply, const struct task_choice *choi
 			  struct task_row **out_row);
 /* TASKID PTID TYPE/STATE PCT PROGRESS NODE. */
 void print_task_list(const struct task_row *row, size_t count, bool header, FILE *out);
-void print_task_long(const struct task_row *row, size_t count, FILE *out);
+/* groups has the records, which give the length of a region. It may be NULL. */
+void print_task_long(const struct task_row *row, size_t count, const Vx__Reply *groups, FILE *out);
 void print_task_json(const struct task_row *row, size_t count, FILE *out);
 
 const char *print_task_state(const Vx__Task *task);
