@@ -96,13 +96,21 @@ bool attribute_is_link(const ProtobufCFieldDescriptor *field)
 
 bool attribute_is_ignored(const char *name)
 {
-	static const char *const ignored[] = {
-		"putil0",     "putil1",	 "putil2",	"tutil0",  "tutil1",   "tutil2",
-		"fstype",     "compact", "contig_len",	"sd_num",  "plex_num", "writeback",
-		"update_tid", "comment", "dcoregionsz", "restore",
+	static const char *const unused[] = {
+		"putil0", "putil1",  "putil2",	 "tutil0",    "tutil1",	    "tutil2",
+		"fstype", "compact", "plex_num", "writeback", "update_tid", "comment",
+	};
+	/* vxprint -m derives these from the other attributes (cmd/records/field.c). */
+	static const char *const derived[] = {
+		"alignment",	"base_minor",	 "diskdetpolicy", "da_name", "dev_offset",
+		"orig_dmname",	"orig_dmoffset", "contig_len",	  "sd_num",  "iofail",
+		"pl_num",	"log_type",	 "log_len",	  "badlog",  "fastresync",
+		"hasdcolog",	"dco_name",	 "dcoregionsz",	  "instant", "incomplete",
+		"inst_invalid", "restore",	 "iscachevol",
 	};
 
-	return word_is_listed(name, ignored, VX_COUNT_OF(ignored));
+	return word_is_listed(name, unused, VX_COUNT_OF(unused)) ||
+	       word_is_listed(name, derived, VX_COUNT_OF(derived));
 }
 
 /* An enum's values are written without the prefix that they share: PLEX_ACTIVE is ACTIVE. */

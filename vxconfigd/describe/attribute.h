@@ -20,7 +20,7 @@ const ProtobufCFieldDescriptor *attribute_find(const ProtobufCMessageDescriptor 
 bool attribute_is_link(const ProtobufCFieldDescriptor *field);
 /* Returns true for a length or an offset in sectors. */
 bool attribute_is_size(const ProtobufCFieldDescriptor *field);
-/* Returns true for an attribute of VxVM that has no meaning in vxha. */
+/* Returns true for an attribute of VxVM that vxha lacks, or derives from others. */
 bool attribute_is_ignored(const char *name);
 
 /* Writes a line for each value of the field. brief: a zero or empty value gets none. */

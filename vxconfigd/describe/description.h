@@ -34,8 +34,11 @@ struct description_writer *description_writer_create(const Vx__Config *config,
 						     const struct description_style *style,
 						     FILE *out);
 void description_writer_free(struct description_writer *writer);
-/* Writes one record of the configuration: a Vx__Dg, Vx__Dm, Vx__Vol, Vx__Plex or Vx__Sd. */
-void description_write_record(struct description_writer *writer, const void *record);
+/*
+ * Writes one record of the configuration: a Vx__Dg, Vx__Dm, Vx__Vol, Vx__Plex or Vx__Sd. The caller
+ * may add attributes, and ends the record with an empty line.
+ */
+void description_write_attributes(const struct description_writer *writer, const void *record);
 
 /* Writes a whole configuration with its version. Of head it uses time_ms, command, destroyed. */
 void description_write_backup(const Vx__Config *config, const Vx__Description *head,

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/map_size.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
@@ -142,19 +141,6 @@ static void volume_write_links(const struct description_writer *writer, const Vx
 	fputc('\n', writer->out);
 }
 
-/* Scripts for VxVM look for these, and the reader ignores them. A backup is brief, and lacks them.
- */
-static void volume_write_derived(const struct description_writer *writer, const Vx__Vol *vol)
-{
-	if (volume_has_maps(writer->config, vol)) {
-		fprintf(writer->out, "\tdcoregionsz=%" PRIu64 "\n", (uint64_t)vol->grain_len);
-	}
-	attribute_write_text(
-		"restore",
-		vol->link != NULL && vol->link->kind == VX__LINK_KIND__LINK_RESTORE ? "on" : "off",
-		writer->out);
-}
-
 static void plex_write_links(const struct description_writer *writer, const Vx__Plex *plex)
 {
 	size_t first = members_first(&writer->subdisks, plex->rid);
@@ -188,7 +174,7 @@ static bool field_is_always_written(const ProtobufCFieldDescriptor *field)
 	return strcmp(field->name, "minor") == 0 || strcmp(field->name, "disk_offset") == 0;
 }
 
-static void record_write_attributes(const struct description_writer *writer, const void *record)
+void description_write_attributes(const struct description_writer *writer, const void *record)
 {
 	const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)record)->descriptor;
 	const Vx__Config *config = writer->config;
@@ -217,14 +203,11 @@ static void record_write_attributes(const struct description_writer *writer, con
 					writer->out);
 		}
 	}
-	if (type == &vx__vol__descriptor && !writer->style->brief) {
-		volume_write_derived(writer, record);
-	}
 }
 
-void description_write_record(struct description_writer *writer, const void *record)
+static void description_write_record(struct description_writer *writer, const void *record)
 {
-	record_write_attributes(writer, record);
+	description_write_attributes(writer, record);
 	fputc('\n', writer->out);
 }
 
@@ -246,7 +229,7 @@ static void backup_write_head(struct description_writer *writer, const Vx__Descr
 	version.seq = config->seq;
 	version.next_rid = config->next_rid;
 	version.records = 1 + config->n_dm + config->n_vol + config->n_plex + config->n_sd;
-	record_write_attributes(writer, config->dg);
+	description_write_attributes(writer, config->dg);
 	for (unsigned int i = 0; i < type->n_fields; i++) {
 		if (type->fields[i].type != PROTOBUF_C_TYPE_MESSAGE) {
 			attribute_write(&version.base, &type->fields[i], true, writer->out);

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/map_size.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/print/no_device.h"
@@ -52,6 +53,57 @@ static const Vx__Dm *disk_of(const struct subject *of)
 					     : listing_dm_of(of->list->config, of->item->sd);
 }
 
+static bool log_is_attached(const Vx__Plex *plex)
+{
+	return plex->kstate != VX__KSTATE__KS_DETACHED;
+}
+
+/* Returns the volume's first attached log, or else its first log, or NULL. */
+static const Vx__Plex *log_choose(const struct listing *list, const Vx__Vol *vol)
+{
+	const Vx__Plex *found = NULL;
+	const struct listing_item *item;
+	size_t count = listing_plexes_of(list, vol, &item);
+
+	for (size_t i = 0; i < count; i++) {
+		const Vx__Plex *plex = item[i].plex;
+
+		if (plex->is_log &&
+		    (found == NULL || (!log_is_attached(found) && log_is_attached(plex)))) {
+			found = plex;
+		}
+	}
+	return found;
+}
+
+/*
+ * A log plex holds what VxVM keeps in a DCO, so it stands for one. Returns the log of a volume, or
+ * the plex itself if it is a log, or NULL. A layered volume has the worst log of its subvolumes.
+ */
+static const Vx__Plex *log_of(const struct subject *of)
+{
+	const Vx__Config *config = of->list->config;
+
+	if (of->item->class == LISTING_PLEX) {
+		return of->item->plex->is_log ? of->item->plex : NULL;
+	}
+
+	const Vx__Vol *vol = of->item->vol;
+	const Vx__Plex *worst = log_choose(of->list, vol);
+
+	for (size_t i = 0; vol->layered && i < config->n_vol; i++) {
+		const Vx__Plex *log = config->vol[i]->upper_rid == vol->rid
+					      ? log_choose(of->list, config->vol[i])
+					      : NULL;
+
+		if (log != NULL &&
+		    (worst == NULL || (log_is_attached(worst) && !log_is_attached(log)))) {
+			worst = log;
+		}
+	}
+	return worst;
+}
+
 /* Defines the function of a row. Its expression may use of and buffer. */
 #define TEXT_OF(name, expression) \
 	static const char *name(const struct subject *of, char *buffer) \
@@ -93,12 +145,50 @@ NUMBER_OF(get_is_log, of->item->plex->is_log != 0)
 NUMBER_OF(get_mode, print_record_permissions(of->item->vol))
 NUMBER_OF(get_fastresync, print_record_keeps(of->item->vol))
 TEXT_OF(get_cache, volume_is_cache(of->item->vol) ? of->item->vol->store->cache : print_link_cache(of->list->config, of->item->vol))
-NUMBER_OF(get_map_grain, volume_has_maps(of->list->config, of->item->vol) ? of->item->vol->grain_len : 0)
+TEXT_OF(get_log_name, log_of(of) != NULL ? log_of(of)->name : "")
+NUMBER_OF(get_has_log, log_of(of) != NULL)
+NUMBER_OF(get_bad_log, log_of(of) != NULL && !log_is_attached(log_of(of)))
+NUMBER_OF(get_incomplete, of->item->vol->link != NULL)
+NUMBER_OF(get_invalid, of->item->vol->link != NULL && !link_is_valid(of->list->config, of->item->vol->link))
+NUMBER_OF(get_is_cache, volume_is_cache(of->item->vol))
+NUMBER_OF(get_io_failed, of->item->plex->state == VX__PLEX_STATE__PLEX_IOFAIL)
+TEXT_OF(get_detach_policy, of->item->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL ? "local" : "global")
+TEXT_OF(get_original_disk, of->item->sd->orig_disk)
+NUMBER_OF(get_original_offset, of->item->sd->orig_offset)
 NUMBER_OF(get_restore, volume_is_restoring(of->item->vol))
 NUMBER_OF(get_instant, of->item->vol->layered || volume_is_cached(of->item->vol) || print_record_keeps(of->item->vol))
 NUMBER_OF(get_open, open_volumes_has(of->list->opens, of->list->config->dg->name, of->item->vol->name))
 NUMBER_OF(get_no_device, no_device(of->list, of->item))
 /* clang-format on */
+
+static uint64_t get_map_grain(const struct subject *of)
+{
+	const Vx__Plex *log = log_of(of);
+	const Vx__Vol *vol = log != NULL ? listing_vol_of(of->list->config, log) : NULL;
+
+	vol = vol == NULL && of->item->class == LISTING_VOL ? of->item->vol : vol;
+	return vol != NULL && volume_has_maps(of->list->config, vol) ? vol->grain_len : 0;
+}
+
+static uint64_t get_log_len(const struct subject *of)
+{
+	const Vx__Plex *log = log_of(of);
+	const struct listing_item *sd;
+	size_t count = log != NULL ? listing_subdisks_of(of->list, log, &sd) : 0;
+	uint64_t len = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		len += sd[i].sd->len;
+	}
+	return len;
+}
+
+static uint64_t get_is_in_log(const struct subject *of)
+{
+	const Vx__Plex *plex = listing_plex_of(of->list->config, of->item->sd);
+
+	return plex != NULL && plex->is_log;
+}
 
 static uint64_t get_device_offset(const struct subject *of)
 {
@@ -164,7 +254,20 @@ static const struct field_row rows[] = {
 	NUMBER("mode", VOL, OCTAL, get_mode),
 	NUMBER("fastresync", VOL, SWITCH, get_fastresync),
 	TEXT("cache", VOL, TEXT, get_cache),
-	NUMBER("dcoregionsz regionsz", VOL, SECTORS, get_map_grain),
+	NUMBER("dcoregionsz regionsz", VOL | PLEX, SECTORS, get_map_grain),
+	TEXT("dco_name", VOL, TEXT, get_log_name),
+	NUMBER("hasdcolog", VOL, SWITCH, get_has_log),
+	NUMBER("drl", VOL | PLEX, SWITCH, get_has_log),
+	NUMBER("badlog", VOL | PLEX, SWITCH, get_bad_log),
+	NUMBER("log_len loglen", VOL, SECTORS, get_log_len),
+	NUMBER("sd_is_log", SD, SWITCH, get_is_in_log),
+	NUMBER("incomplete", VOL, SWITCH, get_incomplete),
+	NUMBER("inst_invalid", VOL, SWITCH, get_invalid),
+	NUMBER("iscachevol", VOL, SWITCH, get_is_cache),
+	NUMBER("iofail", PLEX, SWITCH, get_io_failed),
+	TEXT("diskdetpolicy", DG, WORD, get_detach_policy),
+	TEXT("orig_dmname", SD, TEXT, get_original_disk),
+	NUMBER("orig_dmoffset", SD, SECTORS, get_original_offset),
 	NUMBER("restore", VOL, SWITCH, get_restore),
 	NUMBER("instant", VOL, SWITCH, get_instant),
 	NUMBER("devopen", VOL, SWITCH, get_open),
@@ -175,12 +278,16 @@ static const struct field_row rows[] = {
 static const struct {
 	const char *prefix;
 	const ProtobufCMessageDescriptor *type;
+	const char *described; /* the rows that vxprint -m adds; attribute_is_ignored() has each */
 } classes[LISTING_CLASS_COUNT] = {
-	[LISTING_DG] = { "dg_", &vx__dg__descriptor },
-	[LISTING_DM] = { "dm_", &vx__dm__descriptor },
-	[LISTING_VOL] = { "v_", &vx__vol__descriptor },
-	[LISTING_PLEX] = { "pl_", &vx__plex__descriptor },
-	[LISTING_SD] = { "sd_", &vx__sd__descriptor },
+	[LISTING_DG] = { "dg_", &vx__dg__descriptor, "alignment base_minor diskdetpolicy" },
+	[LISTING_DM] = { "dm_", &vx__dm__descriptor, "da_name" },
+	[LISTING_VOL] = { "v_", &vx__vol__descriptor,
+			  "pl_num log_type log_len badlog fastresync hasdcolog dco_name "
+			  "dcoregionsz instant incomplete inst_invalid restore iscachevol" },
+	[LISTING_PLEX] = { "pl_", &vx__plex__descriptor, "contig_len sd_num iofail" },
+	[LISTING_SD] = { "sd_", &vx__sd__descriptor,
+			 "da_name dev_offset orig_dmname orig_dmoffset" },
 };
 
 /* ---- names ---- */
@@ -502,4 +609,30 @@ bool field_get(const struct field *field, const struct listing *list,
 	struct walk walk = { .field = field, .values = values };
 
 	return walk_step(&walk, 0, &(struct subject){ list, item });
+}
+
+static void derived_write(const struct subject *of, const char *name, FILE *out)
+{
+	const struct field_row *row = source_find_exact(of->item->class, name).derived;
+	char buffer[FIELD_BUFFER_SIZE];
+
+	if (row->number == NULL) {
+		attribute_write_text(name, row->text(of, buffer), out);
+	} else if (row->kind == FIELD_SWITCH) {
+		attribute_write_text(name, row->number(of) != 0 ? "on" : "off", out);
+	} else if (row->number != get_map_grain || row->number(of) != 0) {
+		/* Scripts take any dcoregionsz of the group for the size of a region. */
+		fprintf(out, "\t%s=%" PRIu64 "\n", name, row->number(of));
+	}
+}
+
+void field_write_derived(const struct listing *list, const struct listing_item *item, FILE *out)
+{
+	for (const char *at = classes[item->class].described; *at != '\0';
+	     at = text_list_next(at)) {
+		char name[FIELD_NAME_MAX + 1];
+
+		snprintf(name, sizeof(name), "%.*s", (int)strcspn(at, " "), at);
+		derived_write(&(struct subject){ list, item }, name, out);
+	}
 }

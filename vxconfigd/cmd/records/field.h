@@ -9,6 +9,8 @@
 #ifndef VX_CMD_FIELD_H
 #define VX_CMD_FIELD_H
 
+#include <stdio.h>
+
 #include "vxconfigd/cmd/print/listing.h"
 
 #define FIELD_STEPS_MAX 4
@@ -68,6 +70,9 @@ void field_restrict(struct field *field, enum listing_class class);
 /* Appends the record's values. Returns false if the field does not apply to its class. */
 bool field_get(const struct field *field, const struct listing *list,
 	       const struct listing_item *item, struct field_values *values);
+
+/* Writes the derived fields that VxVM's descriptions have, as attributes that vxmake ignores. */
+void field_write_derived(const struct listing *list, const struct listing_item *item, FILE *out);
 
 /* Appends a value. The text is copied. */
 void field_values_add(struct field_values *values, enum field_kind kind, uint64_t number,

@@ -6,6 +6,7 @@
 
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/records/field.h"
 #include "vxconfigd/describe/description.h"
 
 #define SUMMARY_COUNTS 6
@@ -16,7 +17,9 @@ static void print_description(const struct listing *list, FILE *out)
 	struct description_writer *writer = description_writer_create(list->config, &style, out);
 
 	for (size_t i = 0; i < list->count; i++) {
-		description_write_record(writer, list->item[i].dg); /* a union of all classes */
+		description_write_attributes(writer, list->item[i].dg); /* a union of all classes */
+		field_write_derived(list, &list->item[i], out);
+		fputc('\n', out);
 	}
 	description_writer_free(writer);
 }
