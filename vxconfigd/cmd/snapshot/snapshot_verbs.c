@@ -526,6 +526,75 @@ static int verb_dissociate(const struct run *run)
 	return exit_code ?: operation_command(run->io, run->command);
 }
 
+/* ---- snapclear VOLUME SNAP-OBJECT ---- */
+
+/* VxVM names a snap object after the volume at its other end: NAME_snp, perhaps with a number. */
+static bool snap_object_parse(const char *word, char out_volume[VX_NAME_MAX + 1])
+{
+	const char *suffix = strrchr(word, '_');
+
+	if (suffix == NULL || suffix == word || suffix - word > VX_NAME_MAX ||
+	    strncmp(suffix, "_snp", strlen("_snp")) != 0) {
+		return false;
+	}
+	snprintf(out_volume, VX_NAME_MAX + 1, "%.*s", (int)(suffix - word), word);
+	suffix += strlen("_snp");
+	return suffix[strspn(suffix, "0123456789")] == '\0';
+}
+
+/* Returns the one of the two volumes whose record ties them, or NULL. other may be NULL. */
+static const Vx__Vol *snapshot_of_pair(const Vx__Vol *vol, const Vx__Vol *other)
+{
+	if (other == NULL) {
+		return vol->apart != NULL ? vol : NULL; /* D53: its origin is in another group */
+	}
+	if (other->snapshot_of == vol->rid) {
+		return other;
+	}
+	return vol->snapshot_of == other->rid ? vol : NULL;
+}
+
+static int snap_object_clear(const struct run *run, const Vx__Vol *vol, const Vx__Vol *other)
+{
+	const Vx__Vol *snapshot = snapshot_of_pair(vol, other);
+
+	if (snapshot == NULL) {
+		(void)complain(run->io->err, run->typed->tool, SAY_NEEDLESS, "snapclear",
+			       "no record of this disk group ties the two volumes (vxsnap list)");
+		return 0;
+	}
+
+	Vx__Request request = *run->typed;
+	char *name = snapshot->name;
+
+	request.operand = &name;
+	request.n_operand = 1;
+	return step_send(run, &request, false);
+}
+
+/* VxVM clears each end of the tie by itself. Here either line clears it, and the other has no
+ * effect. */
+static int verb_clear(const struct run *run)
+{
+	char other[VX_NAME_MAX + 1];
+	Vx__Reply *reply = NULL;
+
+	if (run->typed->n_operand != 2 || !snap_object_parse(run->typed->operand[1], other)) {
+		return operation_command(run->io, run->command);
+	}
+
+	int exit_code = copy_wait_query(run->io, run->typed, &reply);
+	const Vx__Vol *vol = exit_code == 0 ? reply_volume(reply, run->typed->operand[0]) : NULL;
+
+	if (vol != NULL && reply_volume(reply, run->typed->operand[1]) == NULL) {
+		exit_code = snap_object_clear(run, vol, reply_volume(reply, other));
+	} else if (exit_code == 0) {
+		exit_code = operation_command(run->io, run->command);
+	}
+	proto_free(reply);
+	return exit_code;
+}
+
 /* ---- listing ---- */
 
 static int verb_list(const struct run *run)
@@ -568,6 +637,8 @@ static int verb_run(const struct run *run)
 		return verb_sync_wait(run);
 	case VERB_vxsnap_dis:
 		return verb_dissociate(run);
+	case VERB_vxassist_snapclear:
+		return verb_clear(run);
 	case VERB_vxassist_snapprint:
 	case VERB_vxsnap_list:
 	case VERB_vxsnap_print:
