@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The heading, and the sections on problems, nodes and tasks.
+// The heading, and the sections on problems, nodes, sites and tasks.
 import { html } from "./dom.js";
-import { bytes, count, duration, percent } from "./format.js";
+import { bytes, count, duration, fullName, percent } from "./format.js";
 import { badge, button, icon, note, shorten, toneOf } from "./widgets.js";
 
 const PROBLEMS_SHOWN = 5;
@@ -65,6 +65,23 @@ export function nodes(status) {
 	return [status.nodes.length > 0 && html("ul", "nodes", ...status.nodes.map(nodeTile)),
 		html("div", "facts", ...facts, ...status.daemons.filter(daemon => daemon.state !== "running")
 			.map(daemon => badge(`${daemon.name} ${daemon.state}`, toneOf(daemon.state))))];
+}
+
+/**
+ * The vxstatus of an older release has no sites.
+ * @param {Status} status
+ */
+export function sites({ sites: list = [] }) {
+	return list.length === 0 ? [] : [html("ul", "sites", ...list.map(siteRow))];
+}
+
+/** @param {Site} site */
+function siteRow(site) {
+	const state = site.state === "active" ? badge(site.state) : badge(site.state, site.state === "recovering" ? "busy" : "warning");
+	const alone = site.alone === "no" ? `Could not carry the group alone: ${site.reason}.`
+		: `Could carry the group alone${site.alone === "runs" ? ", but a cluster's start would need a forced import" : ""}.`;
+
+	return html("li", "line", html("span", "name", fullName(site)), state, note(alone));
 }
 
 /** @param {ClusterNode} node */

@@ -108,6 +108,7 @@ function render() {
 	section("attention", known => cluster.attention(known, view));
 	section("nodes", cluster.nodes);
 	section("tasks", known => cluster.tasks(known, view));
+	section("sites", cluster.sites);
 	section("disks", known => disks(known, view));
 	section("volumes", known => volumes(known, view));
 	section("reconfigurations", known => history.reconfigurations(known, view));

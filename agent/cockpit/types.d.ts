@@ -14,6 +14,7 @@ interface Status {
 	volumes: Volume[];
 	disks: Disk[];
 	tasks: Task[];
+	sites?: Site[];
 	snapshots?: Snapshot[];
 	restores?: Restore[];
 	caches?: SnapshotCache[];
@@ -21,6 +22,7 @@ interface Status {
 }
 
 interface Problem { id: string; severity: string; object: string; text: string; remedy: string }
+interface Site { group: string; name: string; state: string; alone: string; reason: string }
 interface ClusterNode { name: string; id: number; state: string; role: string; local: boolean; silent: boolean }
 interface Group { name: string; shared: boolean; state: string; reason: string; activation: string; size_bytes: number; free_bytes: number }
 interface Subdisk { name: string; disk: string; offset_bytes: number; size_bytes: number }

@@ -67,6 +67,14 @@ groups:
           summary: "Volume {{ $labels.group }}/{{ $labels.volume }} lacks a mirror or a log."
           description: "vxstatus names the repair."
 
+      - alert: VxhaSiteIncomplete
+        expr: max by (cluster, group, site) (vxha_site_incomplete and on (instance) instance:vxha_current) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Site {{ $labels.site }} could not carry disk group {{ $labels.group }} alone."
+          description: "vxstatus says what it lacks."
+
       - alert: VxhaCacheFilling
         expr: >
           max by (cluster, group, cache) ((vxha_cache_full == 1 or vxha_cache_low) and on (instance) instance:vxha_current) == 1

@@ -15,6 +15,7 @@ tests:
       - {series: 'vxha_volume_degraded{instance="a",group="g",volume="v"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_volume_degraded{instance="b",group="g",volume="v"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_volume_failed{instance="a",group="g",volume="w"}', values: 0 0 1 1 1 1 0x14}
+      - {series: 'vxha_site_incomplete{instance="a",group="g",site="east"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_cache_full{instance="a",group="g",cache="c1"}', values: 0 0 1 1 1 1 0x14}
       - {series: 'vxha_cache_low{instance="a",group="g",cache="c1"}', values: 0x20}
       - {series: 'vxha_cache_full{instance="a",group="g",cache="c2"}', values: 0x20}
@@ -38,6 +39,7 @@ tests:
           - {labels: '{alertname="VxhaNodeOut"}', value: 1}
           - {labels: '{alertname="VxhaVolumeDegraded"}', value: 1}
           - {labels: '{alertname="VxhaVolumeFailed"}', value: 1}
+          - {labels: '{alertname="VxhaSiteIncomplete"}', value: 1}
           - {labels: '{alertname="VxhaCacheFilling"}', value: 2}
           - {labels: '{alertname="VxhaSnapshotInvalid"}', value: 1}
           - {labels: '{alertname="VxhaRestoreFailed"}', value: 1}
