@@ -11,6 +11,8 @@
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/postgresql.sh
 . "$TEST_DIR/postgresql.sh"
+# shellcheck source=tests/lab/cockpitlib.sh
+. "$TEST_DIR/cockpitlib.sh"
 NODES='a b'
 
 group_make() {	# group_make on|off
@@ -38,6 +40,10 @@ database_make() {
 
 site_is() {	# site_is SITE "STATE ALONE"
 	[ "$(on b vxstatus --json | jq -r ".sites[] | select(.name == \"$1\") | .state + \" \" + .alone")" = "$2" ]
+}
+
+site_metrics() {	# prints METRIC/SITE for each that is 1
+	on b vxstat --prometheus | sed -n 's|^vxha_site_\([a-z_]*\){.*group="data",site="\(.*\)"} 1$|\1/\2|p' | sort -t/ -k2 | xargs
 }
 
 plex_on() {	# plex_on VOLUME DISK
@@ -108,11 +114,21 @@ check "... until it has a mirror at the other site" on a sh -ec 'vxassist -g dat
 	vxvol -g data set siteconsistent=on one; vxvol -g data rdpol siteread one'
 check "a DCO's version has no effect" output_has "has no effect" on a sh -c 'vxsnap -g data prepare one dcoversion=20 2>&1'
 check "it is removed" on a vxassist -g data remove volume one
+check "a volume is made with mirror=site" on a vxassist -g data make two 4m mirror=site init=active
+check_is "... and has a mirror at each site" "east west" "$(on a vxprint -g data -s -e 'vol=="two" && !sd_is_log' -F %site | sort | xargs)"
+check "it is removed" on a vxassist -g data remove volume two
 
 echo "# a site comes back by itself (V153)"
 check "d2 fails" lab_everywhere disk-fail d2
 check "a write notices it" on b dd if=/dev/urandom of=/dev/vx/rdsk/data/wal bs=64k count=1 oflag=direct conv=notrunc
 check "the east is detached" site_is east "detached no"
+check_is "the metrics say so" "detached/east incomplete/east active/west starts_alone/west" "$(site_metrics)"
+if ! cockpit_missing >/dev/null; then
+	check "Cockpit starts" cockpit_start a
+	wait_for 30 "... and shows both sites" cockpit_shows '#sites' 'data/east detached Could not carry.* data/west active Could carry'
+	check "... without an error" cockpit_clean
+	check "Cockpit stops" cockpit_stop
+fi
 check "d2 is the only disk of an enclosure" on b vxdisk -g data settag d2 enclosure=B
 wait_for 30 "vxdmpadm shows that as disconnected" output_has "^B .* DISCONNECTED " on b vxdmpadm listenclosure all
 check "... with its disk" output_has "^d2 +DISABLED " on b vxdmpadm getdmpnode enclosure=B

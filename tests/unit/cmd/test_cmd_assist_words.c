@@ -59,6 +59,10 @@ static const struct {
 	{ "add log v logtype=drl nlogs=2", "addlog v [nlog=2]" },
 	{ "remove mirror v alloc=!d1", "remove mirror v !d1" },
 	{ "add -b mirror v", "mirror v" },
+	{ "addlog v ndcomirs=2 dcolen=264",
+	  "vxha vxassist NOTICE V-80-1-1990 dcolen=264 has no effect: the length of a log follows "
+	  "from that of the volume, and from regionsize=\naddlog v [nlog=2]" },
+	{ "settag v loglen=1", "settag v loglen=1" },
 	{ "-U gen make v 1m", "make v 1m [usetype=gen]" },
 	{ "settag v ncols=3 alloc=x cachesize=1 a=", "settag v ncols=3 alloc=x cachesize=1 a" },
 }, refused[] = {

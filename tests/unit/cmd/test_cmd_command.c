@@ -137,8 +137,11 @@ END_TEST
 
 START_TEST(test_extra_options)
 {
+	ck_assert_int_eq(type(&vxplex_tool, "vxplex -g data -o rm,other dis vol1-02"), 0);
+	ck_assert(has_flag("o:rm") && has_flag("o:other"));
+	done();
 	ck_assert_int_eq(type(&vxplex_tool, "vxplex -g data -o rm,force dis vol1-02"), 0);
-	ck_assert(has_flag("o:rm") && has_flag("o:force"));
+	ck_assert(has_flag("o:rm") && has_flag("f") && !has_flag("o:force"));
 	done();
 	ck_assert_int_eq(type(&vxplex_tool, "vxplex -g data -orm dis vol1-02"), 0);
 	ck_assert(has_flag("o:rm"));

@@ -20,15 +20,6 @@ static const struct lack {
 	  "mirror=TAG keeps mirrors apart (vxedit set mirror=TAG)" },
 	{ "commit rollback", "moves that wait for a commit", "vxassist move completes by itself" },
 	{ "evacuate", "such operation", "use vxassist move or vxevac" },
-}, lacking_attributes[] = {
-	{ "cachesize cache autogrow", "space-optimized snapshots in this command",
-	  "use vxsnap make source=VOLUME/newvol=NAME/cachesize=SIZE" },
-	{ "nraid5column nraid5stripe raid5_stwidth raid5_stripeunit nraid5log raid5loglen",
-	  "RAID-5 volumes", "use layout=mirror or layout=stripe-mirror" },
-	{ "loglen drlloglen dcolen dcologlen", "such setting",
-	  "omit it: the length of a log follows from that of the volume, and from regionsize=" },
-	{ "col_switch", "such setting",
-	  "omit it: with -o ordered a column goes on to the next disk when one is full" },
 };
 
 /* The first word of each row is the one that the tables of the utilities list. */
@@ -228,17 +219,9 @@ static int lack_refuse(const struct tool *tool, const struct lack *lack, size_t 
 static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *err)
 {
 	const char *verb = NULL;
-	size_t first = verb_read(tool, scan, &verb);
-	int exit_code = lack_refuse(tool, lacking_verbs, VX_COUNT_OF(lacking_verbs), verb, err);
 
-	for (size_t i = first; exit_code == 0 && i < scan->word_count; i++) {
-		if (strchr(scan->word[i], '=') != NULL && !row_find(tool, verb)->has_pairs) {
-			exit_code =
-				lack_refuse(tool, lacking_attributes,
-					    VX_COUNT_OF(lacking_attributes), scan->word[i], err);
-		}
-	}
-	return exit_code;
+	(void)verb_read(tool, scan, &verb);
+	return lack_refuse(tool, lacking_verbs, VX_COUNT_OF(lacking_verbs), verb, err);
 }
 
 static void command_line_restore(Vx__Request *request, int argc, char **argv)

@@ -15,6 +15,7 @@
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/needless.h"
 
 #define COMMAND_LINE_MAX 4096 /* of what is kept for the audit trail */
 
@@ -24,6 +25,7 @@ struct command {
 	enum command_want want;
 	Vx__Request *request;
 	bool has_bg; /* -o bg, which is not sent */
+	size_t extra_words, extra_dropped; /* the words of -o, and those that needless.c has taken */
 	struct scan scan; /* options and words, pointing into argv */
 };
 
@@ -84,15 +86,42 @@ static void command_add_flag(Vx__Request *request, const char *prefix, const cha
 	request->flag[request->n_flag++] = flag;
 }
 
-/* "-o rm,force" -> "o:rm", "o:force". The scan bounds the number of options, not of these words. */
-static void command_add_extra(struct command *command, const char *words)
+/* The option is added to those that the caller is still going through. */
+static void command_add_option(struct command *command, const char *name)
+{
+	struct scan *scan = &command->scan;
+
+	for (const struct tool_option *option = command->tool->option; option->name != NULL; option++) {
+		if (strcmp(option->name, name) == 0 && scan_find(scan, name) == NULL &&
+		    scan->option_count < SCAN_OPTIONS_MAX) {
+			scan->option[scan->option_count++] = (struct scan_option){ option, NULL };
+		}
+	}
+}
+
+/* "-o rm,fmr" -> "o:rm", "o:fmr". The scan bounds the number of options, not of these words. */
+static int command_add_extra(struct command *command, const char *words, FILE *err)
 {
 	Vx__Request *request = command->request;
 
 	while (*words != '\0' && request->n_flag < SCAN_OPTIONS_MAX) {
 		size_t length = strcspn(words, ",");
+		char meant[NEEDLESS_WORD_SIZE];
 
-		if (text_list_find("bg", words, length) == 0 && text_list_has(command->verb->words, "bg")) {
+		snprintf(meant, sizeof(meant), "-o %.*s", (int)length, words);
+
+		int exit_code = needless_translate(command->tool->name, command->verb, meant, err);
+
+		if (exit_code != 0) {
+			return exit_code;
+		}
+		command->extra_words++;
+		if (strncmp(meant, "--", 2) == 0) {
+			command_add_option(command, meant + 2);
+			command->extra_dropped++;
+		} else if (meant[0] == '\0') {
+			command->extra_dropped++;
+		} else if (text_list_find("bg", words, length) == 0 && text_list_has(command->verb->words, "bg")) {
 			command->has_bg = true;
 		} else if (length > 0) {
 			command_add_flag(request, "o:", words, length);
@@ -100,13 +129,15 @@ static void command_add_extra(struct command *command, const char *words)
 		words += length;
 		words += strspn(words, ",");
 	}
+	return 0;
 }
 
-static void command_take_options(struct command *command)
+static int command_take_options(struct command *command, FILE *err)
 {
 	Vx__Request *request = command->request;
+	int exit_code = 0;
 
-	for (size_t i = 0; i < command->scan.option_count; i++) {
+	for (size_t i = 0; exit_code == 0 && i < command->scan.option_count; i++) {
 		const struct scan_option *given = &command->scan.option[i];
 		const struct tool_option *option = given->option;
 
@@ -128,26 +159,36 @@ static void command_take_options(struct command *command)
 			request->task_tag = heap_text(given->argument);
 			break;
 		case OPTION_EXTRA:
-			command_add_extra(command, given->argument);
+			exit_code = command_add_extra(command, given->argument, err);
 			break;
 		}
 	}
+	return exit_code;
 }
 
-static void command_take_words(struct command *command, size_t first)
+static int command_take_words(struct command *command, size_t first, FILE *err)
 {
 	Vx__Request *request = command->request;
 
 	for (size_t i = first; i < command->scan.word_count; i++) {
-		const char *word = command->scan.word[i];
+		char word[NEEDLESS_WORD_SIZE];
+
+		snprintf(word, sizeof(word), "%s", command->scan.word[i]);
+
+		/* After "--" an operand may look like a word of -o. */
+		int exit_code = word[0] != '-' ? needless_translate(command->tool->name, command->verb, word, err) : 0;
 		size_t key_length = command_key_length(command->verb, word);
 
+		if (exit_code != 0) {
+			return exit_code;
+		}
 		if (key_length > 0) {
 			command_add_attr(request, word, key_length, word + key_length + 1);
-		} else {
+		} else if (word[0] != '\0' || command->scan.word[i][0] == '\0') {
 			request->operand[request->n_operand++] = heap_text(word);
 		}
 	}
+	return 0;
 }
 
 /* Each attribute is one of the verb's, and given once: which of two was meant nobody knows. */
@@ -182,9 +223,10 @@ static int command_check_options(const struct command *command, FILE *err)
 
 		if (!command->tool->verbless && !text_list_has("group verbose", option->name) &&
 		    !text_list_has(command->verb->options, option->name) &&
-		    (option->use != OPTION_EXTRA || command->verb->words == NULL)) {
+		    (option->use != OPTION_EXTRA ||
+		     (command->verb->words == NULL && command->extra_dropped < command->extra_words))) {
 			return complain(err, command->tool->name, SAY_OPTION_NOT_HERE,
-					command->verb->name, option->name);
+					command->verb->name, option->use == OPTION_EXTRA ? "option (-o)" : option->name);
 		}
 	}
 	return 0;
@@ -317,10 +359,8 @@ static int command_build(struct command *command, int argc, char **argv, FILE *e
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	command_take_options(command);
-	command_take_words(command, first);
 	command_take_caller(request, argc, argv);
-	return command_check(command, err);
+	return command_take_options(command, err) ?: command_take_words(command, first, err) ?: command_check(command, err);
 }
 
 static enum command_want command_find_want(const struct command *command)

@@ -9,8 +9,6 @@
 #include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
-#include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/cli/needless.h"
 #include "vxconfigd/cmd/cli/usage.h"
 
 void tool_print_lines(const Vx__Reply *reply, FILE *out)
@@ -61,11 +59,8 @@ bool tool_begin(const struct tool_io *io, const struct tool *tool, int argc, cha
 		struct command **out_command, int *out_exit)
 {
 	struct command *command;
-	char **words = heap_zero((size_t)argc + 1, sizeof(char *));
-	int error = command_parse(tool, needless_drop(tool->name, argc, argv, words, io->err), words, io->err, &command, out_exit);
 
-	free(words);
-	if (error != 0) {
+	if (command_parse(tool, argc, argv, io->err, &command, out_exit) != 0) {
 		return false;
 	}
 	switch (command_want(command)) {

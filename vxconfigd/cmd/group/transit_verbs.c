@@ -176,6 +176,21 @@ static int move_finish(const struct tool_io *io, const Vx__Request *typed)
 	return exit_code;
 }
 
+/* No planner checks the words of these verbs. */
+static int words_check(const struct command *command, FILE *err)
+{
+	const struct verb *verb = command_verb(command);
+	const char *flag = verb_unknown_flag(verb, command_request(command));
+	char typed[VX_WORD_MAX + 8], usage[VX_REASON_MAX];
+
+	if (flag == NULL || strncmp(flag, "o:", 2) != 0) {
+		return 0;
+	}
+	snprintf(typed, sizeof(typed), "-o %s", flag + 2);
+	return complain(err, TOOL, MSG_OPTION_UNKNOWN, verb->name, typed,
+			verb_usage(verb, true, usage, sizeof(usage)));
+}
+
 /* Sends the command as it was typed, and then the steps that are left. */
 static int change_run(const struct tool_io *io, const struct command *command)
 {
@@ -204,12 +219,12 @@ static int change_run(const struct tool_io *io, const struct command *command)
 bool transit_verb_run(const struct tool_io *io, const struct command *command, int *out_exit)
 {
 	if (command_is(command, VERB_vxdg_listmove)) {
-		*out_exit = list_run(io, command);
+		*out_exit = words_check(command, io->err) ?: list_run(io, command);
 		return true;
 	}
 	if (command_is(command, VERB_vxdg_split) || command_is(command, VERB_vxdg_join) ||
 	    command_is(command, VERB_vxdg_move) || command_is(command, VERB_vxdg_recover)) {
-		*out_exit = change_run(io, command);
+		*out_exit = words_check(command, io->err) ?: change_run(io, command);
 		return true;
 	}
 	return false;
