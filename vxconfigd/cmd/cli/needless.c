@@ -33,6 +33,8 @@ static const struct needless rows[] = {
 	NO_EFFECT("vxdg", "import", "-o noreonline", "", "an import always reads the labels"),
 	NO_EFFECT(ALLOCATORS, NULL, "loglen=?*,drlloglen=?*,logmap_len=?*,dcolen=?*,dcologlen=?*", "",
 		  "the length of a log follows from that of the volume, and from regionsize="),
+	NO_EFFECT("vxassist", "relayout", "tmpsize=?*,tmpalloc=?*,tmplayout=?*", "",
+		  "there is no scratch area; a relayout needs room for one more mirror"),
 	NO_EFFECT("vxassist vxresize", NULL, "dgalign_checking=round", "", "lengths are always rounded up"),
 	NO_EFFECT("vxsnap", "prepare", "dcoversion=0,dcoversion=[23]0", "", "there is no DCO, and the logs hold the maps"),
 	NO_EFFECT("vxsnap", "prepare", "drl=sequential", "drl=on", "there is one kind of dirty region log"),
