@@ -279,7 +279,6 @@
 	X(T27_PROOF, "a move is undone only if all labels name the source") \
 	X(T28_DRAIN, "a deport waits until the nodes have written their logs") \
 	X(V161_APART, "the new mirror of a relayout shares no disk with the other mirrors") \
-	X(V162_EQUAL, "a volume is converted only while its mirrors are equal") \
 	X(V163_REPEAT, "a request whose subvolume has gone begins again") \
 	X(V151_WHOLE, "a site is detached as a whole") \
 	X(V151_START, "a volume that starts leaves its mirror at a detached site out") \

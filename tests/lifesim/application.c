@@ -86,6 +86,7 @@ static int range_transfer(const struct access *range)
 	}
 
 	const uint64_t generation = volume->generation;
+	const bool was_layered = volume->vol->layered;
 	const uint32_t stamp = range->write ? ++model.last_stamp : 0;
 	const struct front_io io = { .vol_rid = volume->vol->rid,
 				     .write = range->write,
@@ -106,6 +107,10 @@ static int range_transfer(const struct access *range)
 	    (volume->vol->link == NULL || link_is_valid(volume->records, volume->vol->link))) {
 		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
 			   volume->vol->name);
+	}
+	if (error == -ENODEV && volume->present && (bool)volume->vol->layered != was_layered &&
+	    volume->vol->kstate == VX__KSTATE__KS_ENABLED && faults_are_calm()) { /* V163 */
+		world_fail("RELAYOUT the conversion of %s has failed a request", volume->vol->name);
 	}
 	if (error == 0 && generation == volume->generation) {
 		range_succeed(range, stamp, io.data);
@@ -223,6 +228,33 @@ void applications_collide(void)
 		if (process[i] != NULL) {
 			process_wait(process[i], SECONDS);
 		}
+	}
+}
+
+/* The master takes a step within a second, and its transaction takes a few milliseconds. */
+static int burst_main(void *ctx)
+{
+	struct model_volume *volume = ctx;
+	const uint64_t until_us = world.now_us + 1100 * MS;
+
+	while (!stopped && world.now_us < until_us && volume->present && volume->blocks >= 32 &&
+	       volume->vol->relayout != NULL) {
+		const struct access access = { volume, world_chance(70),
+					       (uint32_t)world_below(volume->blocks - 24),
+					       1 + (uint32_t)world_below(24) };
+
+		(void)range_transfer(&access);
+		thread_sleep(world_below(8 * MS));
+	}
+	return 0;
+}
+
+void applications_burst(void *volume)
+{
+	struct host *host = host_any();
+
+	if (host != NULL && !stopped) {
+		process_start(host, "application", burst_main, volume);
 	}
 }
 

@@ -18,5 +18,8 @@ int application_pass(struct host *host, struct model_volume *volume, bool write)
 /* For a moment, all hosts read and write the same regions of an origin and its snapshots at once.
  */
 void applications_collide(void);
+/* An application reads and writes the model_volume all the time, until its relayout takes a step.
+ */
+void applications_burst(void *volume);
 
 #endif

@@ -411,6 +411,15 @@ static bool plex_waits_for_site(const Vx__Config *config, const Vx__Plex *plex)
 	for (size_t i = 0; site != NO_SITE && i < config->n_dm; i++) {
 		waits |= !disk_is_healthy(san_disk_with_id(config->dm[i]->diskid));
 	}
+	/* D25: the site may have the best data of a volume whose other disk has missed a deport. */
+	for (size_t i = 0; site != NO_SITE && i < config->n_plex; i++) {
+		const struct model_volume part = {
+			.records = config, .vol = config_vol_rid(config, config->plex[i]->vol_rid)
+		};
+
+		waits |= config->plex[i]->holds_point && part.vol != NULL &&
+			 copies_may_be_stale(&part);
+	}
 	return waits;
 }
 

@@ -53,7 +53,6 @@ static const struct {
 	{ MUTANT_T27_PROOF, 1u << FAULT_interrupt, MOVES },
 	{ MUTANT_T28_DRAIN, 1u << FAULT_stall, "*vxdg deport*" },
 	{ MUTANT_V161_APART, 0, RELAYOUT },
-	{ MUTANT_V162_EQUAL, 1u << FAULT_crash, RELAYOUT },
 	{ MUTANT_V163_REPEAT, 0, RELAYOUT },
 	{ MUTANT_V151_WHOLE, 1u << FAULT_disk, SITES },
 	{ MUTANT_V151_START, 1u << FAULT_disk, SITES },

@@ -5,6 +5,9 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/limits.h"
+#include "tests/lifesim/application.h"
+#include "tests/lifesim/copies.h"
 #include "tests/lifesim/world.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
@@ -65,6 +68,44 @@ static bool step_has_ended(const Vx__Config *before, const Vx__Config *after, co
 		config_plex_rid(after, target->relayout_of) == NULL);
 }
 
+/* V162: the volume is suspended, and each block that was ever written is equal on its mirrors. */
+static void check_equal(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const struct model_volume *volume = model_find(vol->rid);
+
+	for (uint32_t index = 0; volume != NULL && index < volume->blocks; index++) {
+		const uint8_t *first = NULL;
+
+		for (size_t i = 0; volume->block[index].known && i < config->n_plex; i++) {
+			const Vx__Plex *plex = config->plex[i];
+			const uint8_t *bytes = plex->vol_rid == vol->rid && plex_is_good(plex)
+						       ? copies_plex_block(config, plex, index)
+						       : NULL;
+
+			if (first != NULL && bytes != NULL && memcmp(first, bytes, VX_BLOCK) != 0) {
+				world_fail("RELAYOUT %s is converted while its mirrors differ in "
+					   "block %u",
+					   vol->name, index);
+			}
+			first = first ?: bytes;
+		}
+	}
+}
+
+/* Requests are to be in flight when a conversion comes. */
+static void conversions_load(const Vx__Config *before, const Vx__Config *after)
+{
+	for (size_t i = 0; i < after->n_vol; i++) {
+		const Vx__Vol *vol = after->vol[i], *old = config_vol_rid(before, vol->rid);
+
+		if (old != NULL && model_find(vol->rid) != NULL && relayout_is_due(after, vol) &&
+		    !relayout_is_due(before, old) &&
+		    (vol->layered || volume_misfit(after, vol, vol->relayout->to) == NULL)) {
+			world_later(0, NULL, applications_burst, model_find(vol->rid));
+		}
+	}
+}
+
 /* V161, V162: no step costs a mirror, or lets one disk take more mirrors with it than before. */
 void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 {
@@ -72,12 +113,16 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 	    strcmp(before->dg->dgid, after->dg->dgid) != 0) {
 		return;
 	}
+	conversions_load(before, after);
 	for (size_t i = 0; i < before->n_vol; i++) {
 		const Vx__Vol *old = before->vol[i], *vol = config_vol_rid(after, old->rid);
 
 		if (old->relayout == NULL || vol == NULL ||
 		    !step_has_ended(before, after, old, vol)) {
 			continue;
+		}
+		if (vol->layered && !old->layered) {
+			check_equal(before, old);
 		}
 		if (volume_mirror_count(after, vol) != volume_mirror_count(before, old) ||
 		    worst_loss(after, vol) > worst_loss(before, old)) {

@@ -51,7 +51,9 @@ static void layered_end(struct io_request *request, int error)
 	if (--request->legs > 0) {
 		return;
 	}
-	if (request->error != 0 && request->vio->column == NULL && !LIFE_MUTANT(V163_REPEAT)) {
+	if (request->vio->column == NULL && LIFE_MUTANT(V163_REPEAT)) {
+		io_count_end(request, request->error);
+	} else if (request->error != 0 && request->vio->column == NULL) {
 		request->state = IO_FRONT; /* V163: its subvolumes have become plexes of the volume. */
 		request->not_zeroed = request->has_next_plex = false;
 		gate_admit(request);

@@ -203,7 +203,7 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 			return error;
 		}
 		config_follow(work->before, work->after);
-		plan_sites_suspend(plan, work->before, work->after);
+		plan_suspend_losses(plan, work->before, work->after);
 		plan_replace_finish(work);
 		error = plan_guard(work, &work->env->setback, work->flags.force ? PURPOSE_FORCED : verb->purpose);
 		if (error != 0) {

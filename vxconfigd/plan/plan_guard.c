@@ -53,8 +53,11 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 		}
 		copies.attaching += plex_role(plex) == PLEX_IS_MIRROR && plex_is_attaching(plex);
 		/* V151: a start leaves that mirror out, and the return of the site attaches it. */
-		copies.attaching += plex->kstate == VX__KSTATE__KS_DETACHED &&
-				    plex_detached_site(config, plex) != NO_SITE;
+		copies.attaching +=
+			plex->kstate == VX__KSTATE__KS_DETACHED &&
+			plex_detached_site(config, plex) != NO_SITE &&
+			content_in(guard->before, config_plex_rid(guard->before, plex->rid)) ==
+				PLEX_HOLDS_CURRENT;
 		if (plex_content(vol, plex) != PLEX_HOLDS_CURRENT) {
 			continue;
 		}

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/map_size.h"
-#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
@@ -74,7 +73,7 @@ static bool volume_is_converted(const Vx__Config *before, const Vx__Config *afte
 {
 	const Vx__Vol *old = volume_whole(before, was), *whole = config_vol_rid(after, old->rid);
 
-	return !was->layered && whole != NULL && whole->layered != old->layered && !LIFE_MUTANT(V162_EQUAL);
+	return !was->layered && whole != NULL && whole->layered != old->layered;
 }
 
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)

@@ -190,6 +190,8 @@ static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Conf
 			changed = changed || (after->plex[j]->vol_rid == vol->rid &&
 					      (old == NULL || old->vol_rid != vol->rid));
 		}
+		/* V163: the requests of a layered volume wait in its subvolumes, which go. */
+		changed = changed && !(vol->layered && now != NULL && !now->layered);
 		for (size_t j = 0; j < plan->quiesce_count; j++) {
 			quiet = quiet || plan->quiesce[j] == vol->rid;
 		}

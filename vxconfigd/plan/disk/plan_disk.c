@@ -241,14 +241,6 @@ int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *d
 	if (changed) {
 		*out_plan = plan_of_change(config, after);
 	}
-	for (size_t i = 0; changed && i < config->n_plex; i++) {
-		const Vx__Plex *now = config_plex_rid(after, config->plex[i]->rid); /* NULL: its move was dropped */
-
-		if (config->plex[i]->kstate == VX__KSTATE__KS_ENABLED &&
-		    (now == NULL || now->kstate == VX__KSTATE__KS_DETACHED)) {
-			plan_add_quiesce(*out_plan, config->plex[i]->vol_rid);
-		}
-	}
 	vx__config__free_unpacked(after, NULL);
 	return changed ? 0 : -VX_E_STALE;
 }

@@ -13,18 +13,6 @@
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
-static bool volume_has_source(const struct plan_work *work, const Vx__Vol *vol)
-{
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex_is_complete(vol, plex) && plan_disk_missed(work, plex) == NULL) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* Returns true, and a reason in out_why (VX_REASON_MAX), if the plex cannot be attached now. */
 static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, char *out_why)
 {
@@ -40,7 +28,7 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 		snprintf(out_why, VX_REASON_MAX,
 			 "volume %s is not started (vxrecover -g %s -s %s starts and recovers it)",
 			 vol->name, plan_group_name(work), vol->name);
-	} else if (!volume_has_source(work, vol)) {
+	} else if (!plan_volume_has_source(work, vol)) {
 		snprintf(out_why, VX_REASON_MAX,
 			 "node %s cannot access any up-to-date plex of volume %s; try again when "
 			 "one "

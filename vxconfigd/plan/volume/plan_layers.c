@@ -352,6 +352,10 @@ int plan_layers_convert(struct plan_work *work, Vx__Vol *vol)
 	if (error != 0) {
 		return error;
 	}
+	/* V53: a layered volume has no I/O of its own, so its subvolumes are suspended instead. */
+	if (vol->layered) {
+		return volume_flatten(work, vol);
+	}
 	plan_quiesce(work, vol->rid);
-	return vol->layered ? volume_flatten(work, vol) : volume_layer(work, vol);
+	return volume_layer(work, vol);
 }

@@ -14,14 +14,13 @@
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/snapshot.h"
-#include "vxconfigd/plan/volume/plan_site.h"
 
 struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)
 {
 	struct plan *plan = record_alloc(1, sizeof(*plan));
 
 	config_follow(before, after);
-	plan_sites_suspend(plan, before, after);
+	plan_suspend_losses(plan, before, after);
 	plan->kind = VX__TXN_KIND__TXN_CHANGE;
 	plan->delta = config_diff(before, after);
 	return plan;

@@ -30,7 +30,5 @@ bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex);
 int plan_site_return(struct plan_work *work, const Vx__Plex *plex);
 /* V150: refuses a command that takes a mirror from a site. Call it before config_follow(). */
 int plan_sites_guard(struct plan_work *work);
-/* V152: suspends the volumes whose mirrors go with a site. Call it after config_follow(). */
-void plan_sites_suspend(struct plan *plan, const Vx__Config *before, const Vx__Config *after);
 
 #endif

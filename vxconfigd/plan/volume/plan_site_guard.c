@@ -41,18 +41,12 @@ static const Vx__Vol *volume_without_source(const struct plan_work *work)
 {
 	const Vx__Config *config = work->after;
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *vol = config->vol[i];
-		bool has_point = false, has_source = false;
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Vol *vol = config->plex[i]->holds_point
+					     ? config_vol_rid(config, config->plex[i]->vol_rid)
+					     : NULL;
 
-		for (size_t k = 0; vol->siteconsistent && k < config->n_plex; k++) {
-			const Vx__Plex *plex = config->plex[k];
-
-			has_point |= plex->vol_rid == vol->rid && plex->holds_point;
-			has_source |=
-				plex_is_complete(vol, plex) && plan_disk_missed(work, plex) == NULL;
-		}
-		if (has_point && !has_source) {
+		if (vol != NULL && vol->siteconsistent && !plan_volume_has_source(work, vol)) {
 			return vol;
 		}
 	}
@@ -204,18 +198,4 @@ int plan_sites_guard(struct plan_work *work)
 	site_survey_free(&was);
 	site_survey_free(&is);
 	return error;
-}
-
-void plan_sites_suspend(struct plan *plan, const Vx__Config *before, const Vx__Config *after)
-{
-	for (size_t i = 0; after->dg->n_site > 0 && i < after->n_plex; i++) {
-		const Vx__Plex *plex = after->plex[i];
-		const Vx__Plex *old = plex->kstate == VX__KSTATE__KS_DETACHED
-					      ? config_plex_rid(before, plex->rid)
-					      : NULL;
-
-		if (old != NULL && old->kstate == VX__KSTATE__KS_ENABLED) {
-			plan_add_quiesce(plan, old->vol_rid);
-		}
-	}
 }

@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/metadata/unlogged.h"
 
@@ -332,6 +333,30 @@ void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, con
 				  vol->name,
 				  relative[i]->snapshot_of == vol->rid ? "snapshot" : "origin",
 				  relative[i]->name, after->dm[i]->name);
+		}
+	}
+}
+
+bool plan_volume_has_source(const struct plan_work *work, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+
+		if (plex_is_complete(vol, plex) && plan_disk_missed(work, plex) == NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void plan_suspend_losses(struct plan *plan, const Vx__Config *before, const Vx__Config *after)
+{
+	for (size_t i = 0; i < before->n_plex; i++) {
+		const Vx__Plex *old = before->plex[i], *plex = config_plex_rid(after, old->rid);
+
+		if (old->kstate == VX__KSTATE__KS_ENABLED &&
+		    (plex != NULL ? plex->kstate == VX__KSTATE__KS_DETACHED : old->moves_for != 0)) {
+			plan_add_quiesce(plan, old->vol_rid);
 		}
 	}
 }

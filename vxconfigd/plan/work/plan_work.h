@@ -83,6 +83,8 @@ void plan_next_name(const Vx__Config *config, const char *base, char *out);
 void plan_add_quiesce(struct plan *plan, uint64_t vol_rid);
 /* ... unless it is not started: then it has no I/O. */
 void plan_quiesce(struct plan_work *work, uint64_t vol_rid);
+/* Suspends each volume that has a plex detached or a move dropped, whatever has caused that (V152). */
+void plan_suspend_losses(struct plan *plan, const Vx__Config *before, const Vx__Config *after);
 /* The log of a volume is written before the change: anew, or its marks are folded (V28). What was
  * said of that volume first holds. */
 void plan_add_log(struct plan *plan, uint64_t vol_rid, bool fold);
@@ -102,6 +104,8 @@ void plan_add_label(struct plan *plan, const char *diskid);
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);
 /* A disk of the plex that this node does not see; NULL: it sees all. */
 const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *plex);
+/* Returns true if this node can access an up-to-date plex of the volume. */
+bool plan_volume_has_source(const struct plan_work *work, const Vx__Vol *vol);
 
 /* Who may open the volume: one node at a time (V46), the block device of each node (V47). Or the message. */
 int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block);
