@@ -43,7 +43,9 @@
 	X(SECTOR_SIZE, 24, SPACE_PROTOCOL, "a recorded sector size") \
 	X(SITES, 25, SPACE_PROTOCOL, "a site") \
 	X(SNAPSHOTS, 24, PROTOCOL_LOW, NULL) \
+	X(STOPPED_REPAIRS, 25, SPACE_PROTOCOL, "this change of a stopped volume") \
 	X(TASK_TAGS, 24, TASK_TAG_PROTOCOL, NULL) \
+	X(TEMPORARY_NAME, 25, SPACE_PROTOCOL, "a temporary name") \
 	X(UNREADABLE, 25, SPACE_PROTOCOL, "a list of unreadable sectors") \
 	X(VOLUME_TAGS, 24, SPACE_PROTOCOL, "a volume tag") \
 	X(ZEROING, 24, SPACE_PROTOCOL, "zeroing a volume")

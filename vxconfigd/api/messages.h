@@ -20,6 +20,7 @@
 #include "vxconfigd/api/messages_restore.h"
 #include "vxconfigd/api/messages_relayout.h"
 #include "vxconfigd/api/messages_site.h"
+#include "vxconfigd/api/messages_stopped.h"
 #include "vxconfigd/api/messages_transit.h"
 #include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
@@ -33,6 +34,7 @@
 	SITE_MESSAGES(X) \
 	RELAYOUT_MESSAGES(X) \
 	VOLUME_MESSAGES(X) \
+	STOPPED_MESSAGES(X) \
 	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \
 	TRANSIT_MESSAGES(X) \

@@ -14,6 +14,7 @@
 
 #include "base/limits.h"
 #include "base/paths.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 
 #define SUFFIX ".cfg"
@@ -29,7 +30,8 @@ void backup_directory(const char *root, const Vx__Dg *dg, char *out_path)
 {
 	int start = snprintf(out_path, PATH_MAX, "%.3500s/", root);
 
-	snprintf(out_path + start, PATH_MAX - (size_t)start, "%.64s.%.128s", dg->name, dg->dgid);
+	snprintf(out_path + start, PATH_MAX - (size_t)start, "%.64s.%.128s", dg_own_name(dg),
+		 dg->dgid);
 	for (char *slash = out_path + start; (slash = strchr(slash, '/')) != NULL;) {
 		*slash = '_';
 	}

@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/disk/disk_udev.h"
@@ -96,7 +97,7 @@ int disk_label_of_record(const Vx__Dg *dg, const Vx__Dm *dm, struct disk_label *
 	}
 	snprintf(label.diskid, sizeof(label.diskid), "%s", dm->diskid);
 	snprintf(label.dgid, sizeof(label.dgid), "%s", dg->dgid);
-	snprintf(label.group, sizeof(label.group), "%s", dg->name);
+	snprintf(label.group, sizeof(label.group), "%s", dg_own_name(dg));
 	snprintf(label.media, sizeof(label.media), "%s", dm->name);
 	snprintf(label.cluster, sizeof(label.cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label.host, sizeof(label.host), "%s", dg->shared ? "" : dg->host);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_restore.h"
@@ -254,6 +255,15 @@ static void disk_info_add_side(const struct disk_set *disks, const struct disk *
 	disk_family_free(&family);
 }
 
+/* D55: a label has the group's own name, also while this node uses a temporary one. */
+static const char *label_group_name(struct configd *configd, const struct disk_label *label)
+{
+	const struct group *group = group_find_on_node(configd, label->dgid);
+
+	return group != NULL && group->config != NULL && dg_name_is_temporary(group->config->dg) ? group->name :
+												     label->group;
+}
+
 size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 {
 	Vx__DiskInfo **list = NULL;
@@ -276,7 +286,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		proto_string_set(&info->diskid, disk->label.diskid);
 		proto_string_set(&info->disk, disk->label.media);
 		if (disk->label.dgid[0] != '\0' || group == NULL) {
-			proto_string_set(&info->group, disk->label.group);
+			proto_string_set(&info->group, label_group_name(configd, &disk->label));
 			proto_string_set(&info->dgid, disk->label.dgid);
 		} else {
 			proto_string_set(&info->group, group->name);

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
@@ -52,7 +53,7 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	const Vx__Dg *dg = config->dg;
 
 	snprintf(label->dgid, sizeof(label->dgid), "%s", dg->dgid);
-	snprintf(label->group, sizeof(label->group), "%s", dg->name);
+	snprintf(label->group, sizeof(label->group), "%s", dg_own_name(dg));
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	snprintf(label->cluster, sizeof(label->cluster), "%s", dg->shared ? dg->cluster : "");
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
@@ -111,7 +112,7 @@ void group_labels_pass(struct group_labels *labels, const Vx__Config *config, co
 	struct disk_label *label = group_labels_add(labels, DISK_TAKE, dm->diskid);
 
 	snprintf(label->dgid, sizeof(label->dgid), "%s", config->dg->dgid);
-	snprintf(label->group, sizeof(label->group), "%s", name[0] != '\0' ? name : config->dg->name);
+	snprintf(label->group, sizeof(label->group), "%s", name[0] != '\0' ? name : dg_own_name(config->dg));
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	snprintf(label->host, sizeof(label->host), "%s", host);
 	label->host_id = group_host_is_self(labels->configd, host) ? group_host_id(labels->configd) : 0;

@@ -9,6 +9,7 @@
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/copies_place.h"
 #include "vxconfigd/metadata/equal.h"
@@ -162,6 +163,19 @@ static void takeover_add_failed(struct takeover_group *item)
 	}
 }
 
+/* D55: a temporary name lasts only while this node knows the group by it. */
+static void takeover_own(struct takeover_group *item)
+{
+	Vx__Dg *dg = item->config->dg;
+	bool keeps_name = dg_name_is_temporary(dg) && strcmp(item->name, dg->name) == 0;
+
+	if (!keeps_name) {
+		dg_take_own_name(dg);
+	}
+	group_config_own(item->run->configd, item->config);
+	dg->temporary = keeps_name;
+}
+
 void takeover_store(struct takeover_group *item)
 {
 	struct configd *configd = item->run->configd;
@@ -180,7 +194,7 @@ void takeover_store(struct takeover_group *item)
 	}
 	FAULT(R7_CONTENT);
 	if (!item->runs && (configd->is_private || !item->config->dg->shared)) {
-		group_config_own(configd, item->config); /* an import may have written only the labels */
+		takeover_own(item); /* an import may have written only the labels */
 	} else if (configd->is_private) {
 		proto_string_set(&item->config->dg->host, configd->host); /* T24 */
 	}

@@ -38,18 +38,27 @@ bool ownership_is_passed(const Vx__Request *request)
 int ownership_check_options(struct request *req)
 {
 	const Vx__Request *request = req->request;
+	const bool is_renamed_temporarily =
+		request_flags(request).temporary && import_new_name(request) != NULL;
 	const char *why = NULL;
 
 	if (request_flags(request).temporary && request_flags(request).shared) {
 		why = "-t is for private disk groups; the cluster imports a shared one at each "
 		      "start";
-	} else if (request_flags(request).temporary && import_new_name(request) != NULL) {
-		why = "vxha has no temporary names; import it with -n alone, and give it its old "
-		      "name back with vxdg -n OLD-NAME deport";
+	} else if (is_renamed_temporarily && request_flags(request).update_id) {
+		why = "-o updateid makes a new disk group, whose name cannot be temporary; leave "
+		      "-t "
+		      "out";
 	} else if (request_flags(request).fenced != NULL && fenced_at_s(request) == 0) {
 		why = "-o fenced= takes HOSTID:SECONDS, with the time of the fencing since 1970";
 	}
-	return why != NULL ? ownership_say(req, IMPORT_OPTIONS, plan_group(request), why) : 0;
+	if (why != NULL) {
+		return ownership_say(req, IMPORT_OPTIONS, plan_group(request), why);
+	}
+	return is_renamed_temporarily
+		       ? feature_check(FEATURE_TEMPORARY_NAME, req->configd->cluster.view->protocol,
+				       request->tool, plan_group(request), req->reply)
+		       : 0;
 }
 
 static struct owner_wish wish_of(const Vx__Request *request)

@@ -7,6 +7,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/api/author.h"
@@ -157,6 +158,10 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->dry_run = request_flags(req->request).dry_run;
 	propose->forced = import_is_forced(req->request);
 	propose->by_name = import->target.by_name;
+	dg_take_own_name(config->dg);
+	if (request_flags(req->request).temporary && strcmp(config->dg->name, req->group->name) != 0) {
+		proto_string_set(&config->dg->own_name, config->dg->name); /* D55 */
+	}
 	proto_string_set(&config->dg->name, req->group->name);
 	proto_string_set(&propose->dgid, config->dg->dgid);
 	proto_string_set(&propose->group, config->dg->name);
@@ -271,7 +276,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	const char *name = import_new_name(req->request);
 	int rc = 0;
 
-	name = name == NULL && found->config != NULL ? found->config->dg->name : name;
+	name = name == NULL && found->config != NULL ? dg_own_name(found->config->dg) : name;
 	if (group_find_on_node(configd, import->target.dgid) == NULL &&
 	    ownership_check_import(req, import->target.dgid, found) != 0) {
 		rc = -VX_E_OWNER;

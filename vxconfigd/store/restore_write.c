@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/id.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/format/copy_image.h"
@@ -69,7 +70,7 @@ static int target_make_label(struct restore_write *write, struct restore_target 
 	}
 	snprintf(label->diskid, sizeof(label->diskid), "%s", dm->diskid);
 	snprintf(label->dgid, sizeof(label->dgid), "%s", dg->dgid);
-	snprintf(label->group, sizeof(label->group), "%s", dg->name);
+	snprintf(label->group, sizeof(label->group), "%s", dg_own_name(dg));
 	snprintf(label->media, sizeof(label->media), "%s", dm->name);
 	memset(label->cluster, 0, sizeof(label->cluster));
 	memset(label->host, 0, sizeof(label->host));

@@ -15,6 +15,7 @@
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/group/closing.h"
@@ -464,6 +465,7 @@ static Vx__Config *txn_deport_content(const struct group *group)
 {
 	Vx__Config *last = proto_clone(group->config);
 
+	dg_take_own_name(last->dg);
 	if (group->pending.propose->new_name[0] != '\0') {
 		proto_string_set(&last->dg->name, group->pending.propose->new_name);
 	}

@@ -104,13 +104,15 @@ check "a deports it" on a vxdg deport data
 for round in 1 2 3 4 5 6; do
 	check "of two simultaneous imports at most one succeeds ($round)" import_on_both
 done
-check "b imports it temporarily" on b vxdg -t import data
-check "... with its data" has_data b
+check "b imports it temporarily, under another name (D55)" on b vxdg -t -n guest import data
+check "... with its data" has_data b guest
+check "vxconfigd is killed" lab kill b vxconfigd
+wait_for 30 "the group keeps that name" on b vxvol -g guest set comment=visited vol1
 check "b loses power" reboot b
 check "... and does not import it at boot" has_groups b ''
 check "the lock holds against a fencing before the import" fails_with 'after its last fencing' a vxdg -o fenced=b:1 import data
 check "a clears the lock" on a vxdg -C import data
-check "... and has the data" has_data a
+check "... and has the data, under the group's own name" has_data a
 check "b takes the group while a has it" on b vxdg -C import data
 wait_for 40 "a gives it up" has_groups a ''
 check "a path of b fails" lab disk-fail b d2

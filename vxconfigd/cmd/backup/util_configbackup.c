@@ -55,7 +55,8 @@ static bool report_wants(struct report *report, const Vx__Dg *dg)
 	bool wanted = report->request->n_operand == 0;
 
 	for (size_t i = 0; i < report->request->n_operand; i++) {
-		if (catalog_is_group(dg, report->request->operand[i])) {
+		if (catalog_is_group(dg, report->request->operand[i]) ||
+		    catalog_is_backup_of(dg, report->request->operand[i])) {
 			report->found[i] = wanted = true;
 		}
 	}

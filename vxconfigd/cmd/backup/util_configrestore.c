@@ -7,6 +7,7 @@
 #include "base/id.h"
 #include "base/paths.h"
 #include "base/limits.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -105,7 +106,7 @@ static int restore_ask(struct restoration *restoration, bool dry_run)
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	if (dg == NULL || !catalog_is_group(dg, restoration->word)) {
+	if (dg == NULL || !catalog_is_backup_of(dg, restoration->word)) {
 		return complain(io->err, TOOL, SAY_DESCRIPTION_SYNTAX, restoration->path,
 				"is not a backup of that disk group");
 	}
@@ -241,7 +242,7 @@ static int restore_volume(const struct restoration *restoration, Vx__Vol *vol, b
 	Vx__Request request = request_of_verb(VERB_vxvol_start);
 	int exit_code = 0;
 
-	request.group = description_group(restoration->backup)->name;
+	request.group = (char *)dg_own_name(description_group(restoration->backup));
 	request.operand = &vol->name;
 	request.n_operand = 1;
 	if (undecided) {
@@ -261,8 +262,8 @@ static int restore_volumes(const struct restoration *restoration)
 {
 	const Vx__Description *backup = restoration->backup;
 	Vx__Reply *reply = NULL;
-	const Vx__GroupInfo *group = plex_reader_query(&restoration->io->client,
-						       description_group(backup)->name, &reply);
+	const Vx__GroupInfo *group = plex_reader_query(
+		&restoration->io->client, dg_own_name(description_group(backup)), &reply);
 	int exit_code = 0;
 
 	for (int pass = 0; pass < 2; pass++) {
@@ -312,17 +313,17 @@ static int restore_commit(struct restoration *restoration)
 			"(vxdg -s import %s).\nIf a node remembers a newer configuration, repeat "
 			"the "
 			"restore on that node.\n",
-			dg->name, dg->dgid);
+			dg_own_name(dg), dg->dgid);
 	} else if (restoration->doubtful) {
 		exit_code = restore_volumes(restoration);
 		fprintf(io->out,
 			"Disk group %s is restored, and its volumes are stopped. Check their "
 			"plexes "
 			"(vxvol init clean), then: vxvol -g %s startall\n",
-			dg->name, dg->name);
+			dg_own_name(dg), dg_own_name(dg));
 	} else {
 		exit_code = restore_volumes(restoration);
-		fprintf(io->out, "Disk group %s is restored and imported.\n", dg->name);
+		fprintf(io->out, "Disk group %s is restored and imported.\n", dg_own_name(dg));
 	}
 	return exit_code;
 }

@@ -11,6 +11,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/describe/description_index.h"
@@ -127,7 +128,7 @@ static bool directory_is_group(const char *directory, const char *word,
 		Vx__Description *head = catalog_read_head(files->file[i].path);
 
 		if (head != NULL) {
-			bool matches = catalog_is_group(description_group(head), word);
+			bool matches = catalog_is_backup_of(description_group(head), word);
 
 			snprintf(out_dgid, VX_WORD_MAX, "%s", description_group(head)->dgid);
 			proto_free(head);
@@ -140,6 +141,11 @@ static bool directory_is_group(const char *directory, const char *word,
 bool catalog_is_group(const Vx__Dg *dg, const char *word)
 {
 	return strcmp(dg->name, word) == 0 || strcmp(dg->dgid, word) == 0;
+}
+
+bool catalog_is_backup_of(const Vx__Dg *dg, const char *word)
+{
+	return strcmp(dg_own_name(dg), word) == 0 || strcmp(dg->dgid, word) == 0;
 }
 
 int catalog_find_newest(const char *tool, const char *root, const char *word, FILE *err,

@@ -28,6 +28,8 @@ int catalog_groups(const char *root, struct catalog_groups *out_groups);
 void catalog_groups_free(struct catalog_groups *groups);
 /* Returns true if word is the name or the id of that group. */
 bool catalog_is_group(const Vx__Dg *dg, const char *word);
+/* The same for a backup, which goes by the group's own name and never by a temporary one (D55). */
+bool catalog_is_backup_of(const Vx__Dg *dg, const char *word);
 /*
  * Finds the newest backup of the group with that name or id, and fills out_path (PATH_MAX); ""
  * means that there is none. It refuses a name that several groups had.

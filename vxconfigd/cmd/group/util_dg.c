@@ -22,7 +22,7 @@ static const struct tool_option vxdg_options[] = {
 	{ 'f', "force", NULL, OPTION_FLAG, "go on although disks are missing, or although -k loses data" },
 	{ 'k', "keep", NULL, OPTION_FLAG, "rmdisk, adddisk: the disk's name and subdisks stay" },
 	{ 'C', "clear", NULL, OPTION_FLAG, "import: take disks whose owner is another host or cluster" },
-	{ 'n', "new-name", "NAME", OPTION_FLAG, "import, deport: rename the group permanently" },
+	{ 'n', "new-name", "NAME", OPTION_FLAG, "import, deport: rename the group; with -t only until its deport" },
 	{ 't', "temporary", NULL, OPTION_FLAG, "import: the next boot does not import the private group" },
 	{ 'h', "host", "HOSTID", OPTION_FLAG, "deport: lock the group for that host" },
 	{ 'T', "group-version", "VERSION", OPTION_LOCAL, "init, upgrade: the group's version, which must be 1" },

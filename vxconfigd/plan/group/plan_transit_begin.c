@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/parcel.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/plan/group/plan_group.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
@@ -174,6 +176,13 @@ static int groups_check(struct plan_work *work, const Vx__Config *target)
 
 	if (error != 0) {
 		return error;
+	}
+	/* D55: the record of a move names both groups, and outlasts their import. */
+	if (dg_name_is_temporary(work->before->dg)) {
+		return plan_say(work, NAME_IS_TEMPORARY, source);
+	}
+	if (target != NULL && dg_name_is_temporary(target->dg)) {
+		return plan_say(work, NAME_IS_TEMPORARY, name);
 	}
 	if (strcmp(source, name) == 0) {
 		return plan_say(work, TRANSIT_SAME, source);
