@@ -282,6 +282,8 @@
 	X(V163_REPEAT, "a request whose subvolume has gone begins again") \
 	X(V151_WHOLE, "a site is detached as a whole") \
 	X(V151_START, "a volume that starts leaves its mirror at a detached site out") \
+	X(V157_FILL, "a plex that joins a stopped volume is filled before it is read") \
+	X(V157_SOURCE, "only a volume without a data plex takes a plex as its content") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \

@@ -266,6 +266,17 @@ static const Vx__Vol *top_volume(const Vx__Config *config, const Vx__VolInfo *in
 									   : NULL;
 }
 
+/* V156: the agent does not try to start a volume without a data plex. */
+static bool volume_awaits_plex(const Vx__Config *config, const Vx__Vol *vol)
+{
+	bool awaits = vol->state == VX__VOL_STATE__VOL_EMPTY && vol->link == NULL;
+
+	for (size_t i = 0; awaits && i < config->n_plex; i++) {
+		awaits = config->plex[i]->vol_rid != vol->rid || config->plex[i]->is_log;
+	}
+	return awaits;
+}
+
 static void print_stopped(FILE *out, const Vx__GroupInfo *group)
 {
 	bool startable = false, started = false;
@@ -275,7 +286,8 @@ static void print_stopped(FILE *out, const Vx__GroupInfo *group)
 	for (size_t i = 0; i < group->n_vol; i++) {
 		const Vx__Vol *vol = top_volume(group->config, group->vol[i]);
 
-		if (vol != NULL && vol->kstate == VX__KSTATE__KS_DISABLED) {
+		if (vol != NULL && vol->kstate == VX__KSTATE__KS_DISABLED &&
+		    !volume_awaits_plex(group->config, vol)) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
 		}

@@ -448,7 +448,8 @@ static int volconf_fill(struct volconf_build *build)
 		return volconf_refuse(build, -VX_E_INVAL, "invalid name in disk group",
 				      build->index->config->dg->name);
 	}
-	if (vol->len == 0 || vol->len > INT64_MAX / VX_SECTOR / 2) {
+	/* V156: a stopped volume has the length 0 until it gets its first plex. */
+	if ((vol->len == 0 && vol->kstate == VX__KSTATE__KS_ENABLED) || vol->len > INT64_MAX / VX_SECTOR / 2) {
 		return volconf_refuse(build, -VX_E_INVAL, "invalid length", "");
 	}
 	if (conf->block < VX_SECTOR || conf->block > VX_BLOCK || (conf->block & (conf->block - 1)) != 0) {
@@ -457,7 +458,7 @@ static int volconf_fill(struct volconf_build *build)
 	if (vol->column >= VX_SUBDISKS_MAX || (vol->layered && vol->upper_rid != 0)) {
 		return volconf_refuse(build, -VX_E_INVAL, "invalid subvolume", "");
 	}
-	if (drl_region_count(vol->len, region) == 0) {
+	if (vol->len != 0 && drl_region_count(vol->len, region) == 0) {
 		return volconf_refuse(build, -VX_E_INVAL, "invalid length of dirty regions", "");
 	}
 	conf->region_bytes = region * VX_SECTOR;

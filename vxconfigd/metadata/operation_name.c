@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "vxconfigd/api/verb.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
@@ -99,6 +100,9 @@ static void name_plexes(const struct naming *naming, const Vx__Vol *vol)
 {
 	bool leaves = request_is(naming->request, VERB_vxplex_cp);
 
+	if (vol->kstate == VX__KSTATE__KS_DISABLED && !volume_is_started(naming->after, vol->rid)) {
+		return; /* V157: nothing is copied before the start. */
+	}
 	for (size_t i = 1; i < naming->request->n_operand; i++) {
 		const Vx__Plex *plex = config_plex(naming->before, naming->request->operand[i]);
 

@@ -27,6 +27,12 @@ size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs)
 	return count;
 }
 
+bool volume_is_plexless(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return vol->state == VX__VOL_STATE__VOL_EMPTY && !volume_is_cached(vol) &&
+	       volume_plexes(config, vol, false) == 0;
+}
+
 size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	size_t count = 0;

@@ -82,6 +82,8 @@ bool config_remove(Vx__Config *config, uint64_t rid);
 void config_plex_remove(Vx__Config *config, uint64_t rid);
 void config_vol_remove(Vx__Config *config, uint64_t rid);
 
+/* V156: the longest volume without a data plex. The limit keeps it within what vxiod loads. */
+#define PLEXLESS_SECTORS_MAX (UINT64_C(1) << 52)
 /* Returns true for a volume that is neither layered nor a subvolume, and false for NULL. */
 bool volume_is_flat(const Vx__Vol *vol);
 /* A plex that serves reads and gets writes of its volume: data, ACTIVE and ENABLED. */

@@ -249,6 +249,13 @@ static int check_link(const Vx__Config *config, const Vx__Vol *vol, struct plex_
 	return check_enums(&link->base, vol->name, out_reason);
 }
 
+/* V156: only such a volume may lack a data plex. */
+static bool volume_awaits_plex(const Vx__Vol *vol)
+{
+	return vol->state == VX__VOL_STATE__VOL_EMPTY && vol->kstate == VX__KSTATE__KS_DISABLED && volume_is_flat(vol) &&
+	       vol->store == NULL && vol->linked == 0 && vol->len <= PLEXLESS_SECTORS_MAX;
+}
+
 static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct plex_count count,
 			char *out_reason)
 {
@@ -261,10 +268,11 @@ static int check_volume(const Vx__Config *config, const Vx__Vol *vol, struct ple
 	if (vol->layered && (vol->upper_rid != 0 || count.data + count.log != 1)) {
 		return bad(out_reason, "volume %s: impossible layers", vol->name);
 	}
-	if (vol->len == 0 || vol->len > VX_SECTORS_MAX) {
+	if ((vol->len == 0 && (count.data + count.log != 0 || !volume_awaits_plex(vol))) || vol->len > VX_SECTORS_MAX) {
 		return bad(out_reason, "volume %s: impossible size", vol->name);
 	}
-	if ((count.data == 0 && !volume_is_cached(vol)) || count.data + count.log > VX_PLEXES_MAX) {
+	if ((count.data == 0 && !volume_is_cached(vol) && !volume_awaits_plex(vol)) ||
+	    count.data + count.log > VX_PLEXES_MAX) {
 		return bad(out_reason, "volume %s: %zu plexes: 1 to %d are possible", vol->name,
 			   count.data + count.log, VX_PLEXES_MAX);
 	}

@@ -19,6 +19,7 @@
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/moves.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/ownership.h"
@@ -129,6 +130,9 @@ static int import_check_features(struct import *import, const Vx__Config *config
 		} else if (config->vol[i]->link != NULL) {
 			error = import_check_feature(import, config, FEATURE_INSTANT_SNAPSHOTS, "volume %s shows data of another one",
 						     config->vol[i]->name);
+		} else if (volume_is_plexless(config, config->vol[i])) { /* V156 */
+			error = error ?: import_check_feature(import, config, FEATURE_STOPPED_REPAIRS,
+							      "volume %s has no data plex", config->vol[i]->name);
 		}
 	}
 	for (size_t i = 0; error == 0 && i < config->n_plex; i++) {

@@ -155,6 +155,8 @@ START_TEST(states_of_volumes)
 	top_info.condition = TEXT("Startable");
 	top_info.block = TEXT("/dev/null");
 	top.kstate = sub.kstate = VX__KSTATE__KS_DISABLED;
+	expect("stopped_volumes="); /* V156: it is EMPTY, and has no plex. */
+	top.state = VX__VOL_STATE__VOL_CLEAN;
 	top.exclusive = true;
 	expect("degraded=yes|degraded_text=vol1 (rebuilding)|stopped_volumes=vol1|idle=yes|"
 	       "volume=no_device|exclusive=yes");

@@ -103,6 +103,29 @@ START_TEST(test_all_at_once)
 }
 END_TEST
 
+static void answer_one_plexless(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int count)
+{
+	(void)count;
+	if (answer_info(peer, msg)) {
+		return;
+	}
+	if (is(msg, "startall")) {
+		send_no(peer, msg, MSG_TOO_LARGE, 1, "too large");
+	} else if (names(msg, "apps")) {
+		send_no(peer, msg, MSG_VOLUME_PLEXLESS, 20, "has no data plex");
+	} else {
+		send_yes(peer, msg);
+	}
+}
+
+/* V156 */
+START_TEST(test_a_volume_without_a_plex_is_skipped)
+{
+	type(answer_one_plexless, "vxvol -g data startall");
+	check(0, "start vol1\n", "");
+}
+END_TEST
+
 static void answer_one_refused(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int count)
 {
 	(void)count;
@@ -205,6 +228,7 @@ int main(void)
 
 	tcase_set_timeout(tcase, 30);
 	tcase_add_test(tcase, test_all_at_once);
+	tcase_add_test(tcase, test_a_volume_without_a_plex_is_skipped);
 	tcase_add_test(tcase, test_one_is_refused);
 	tcase_add_test(tcase, test_one_has_no_plex);
 	tcase_add_test(tcase, test_too_large);

@@ -44,6 +44,7 @@ static uint32_t start_all_blame(const struct start_all *all, const Vx__Reply *re
 	case MSG_NODE_REFUSED: /* who gives no vote in time gives none for any of them */
 		return reply->exit_code != vx_exit_code(-VX_E_TIMEOUT) ? number : 0;
 	case MSG_VOLUME_NO_PLEX:
+	case MSG_VOLUME_PLEXLESS: /* V156: it is skipped. */
 	case MSG_VOLUME_STARTED: /* by another node, meanwhile */
 	case MSG_VOLUME_UNKNOWN: /* removed, meanwhile */
 	case MSG_TOO_LARGE:
@@ -58,7 +59,7 @@ static void start_all_refused(struct start_all *all, const char *name, const Vx_
 {
 	uint32_t number = start_all_blame(all, reply);
 
-	if (number == MSG_VOLUME_STARTED) {
+	if (number == MSG_VOLUME_STARTED || number == MSG_VOLUME_PLEXLESS) {
 		return;
 	}
 	all->exit_code = all->stop ? reply->exit_code : vx_exit_code(-VX_E_NOTSTARTED);

@@ -32,6 +32,10 @@ static int objects_select(struct plan_work *work, struct selection *selection)
 
 		if (dm != NULL) {
 			selection_add(selection, RECORD_DM, dm->rid);
+		} else if (vol != NULL && volume_is_plexless(config, vol) && vol->region_len == 0) {
+			return plan_say(work, TRANSIT_VOLUME, name, group, /* V156 */
+					"it has no plex, and so lies on no disk; make it in the "
+					"other group");
 		} else if (vol != NULL && vol->upper_rid == 0) {
 			selection_add(selection, RECORD_VOL, vol->rid);
 		} else {

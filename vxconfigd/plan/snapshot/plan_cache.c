@@ -9,6 +9,7 @@
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 
 #define HIGHWATER_PERCENT 90
 #define CACHE_MAX_SECTORS ((uint64_t)VX_CACHE_SLOTS_MAX * COW_REGION_SECTORS)
@@ -100,6 +101,7 @@ int plan_cache_make(struct plan_work *work)
 	int error = plan_new_name(work, name)
 			    ?: plan_find_whole(work, volume, &vol) ?: plan_zero_check_done(work, vol);
 
+	error = error ?: plan_check_has_plex(work, vol);
 	if (error != 0) {
 		return error;
 	}

@@ -12,6 +12,7 @@
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol)
 {
@@ -180,7 +181,8 @@ int plan_snapshot_prepare(struct plan_work *work)
 	    protocol_has(work->env->protocol, FEATURE_INSTANT_SNAPSHOTS)) {
 		return 0; /* Its instant snapshots need no log. */
 	}
-	int error = plan_snapshot_find(work, work->request->operand[0], &vol);
+	int error = plan_snapshot_find(work, work->request->operand[0], &vol)
+			    ?: plan_check_has_plex(work, vol);
 
 	if (error == 0 && !value_or(&work->attrs.drl, true)) {
 		error = plan_attr_bad(work, &work->attrs.drl,

@@ -28,6 +28,7 @@
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
@@ -182,7 +183,7 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 	size_t mirrors = volume_plexes(work->after, vol, false), logs = volume_plexes(work->after, vol, true);
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
-	int error = plan_layout_disks(work, 1, &layout);
+	int error = plan_check_has_plex(work, vol) ?: plan_layout_disks(work, 1, &layout);
 
 	if (error != 0) {
 		return error;
@@ -239,21 +240,49 @@ static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex, bo
 		plex_is_proven(work->after, plex, work->env->heartbeat_of, work->env->heartbeat_ctx));
 }
 
-int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named)
+/* The plex must be dissociated, or a detached plex of the volume. */
+static int attach_check_plex(struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	bool detached = plex->vol_rid == vol->rid && plex->kstate == VX__KSTATE__KS_DETACHED;
-	int error;
 
 	if (plex->vol_rid != 0 && !detached) {
 		const Vx__Vol *of = config_vol_rid(work->after, plex->vol_rid);
 
-		return of == vol ? plan_say(work, STATE_INVALID, plex->name, "ENABLED: it is attached already") :
+		return of == vol ? plan_say(work, STATE_INVALID, plex->name,
+					    plex->kstate == VX__KSTATE__KS_ENABLED ? "ENABLED: it is attached already" :
+										     "DISABLED: it is attached already") :
 				   plan_say(work, PLEX_NOT_OF, plex->name, vol->name);
 	}
 	if (plex->state == VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
 		return plan_say(work, PLEX_OFFLINE, plex->name, plan_group_name(work), plex->name);
 	}
-	error = detached ? plan_site_return(work, plex) : attach_check_count(work, vol, 1);
+	return detached ? 0 : attach_check_count(work, vol, 1);
+}
+
+/* V157: the start of the volume does the copying. */
+static int attach_to_stopped(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
+{
+	int error = attach_check_plex(work, vol, plex);
+
+	if (error != 0) {
+		return error;
+	}
+	if (!plex->is_log) {
+		plex->since = attach_trusts(work, plex, true) ? plex->since : 0;
+		return plan_stopped_associate(work, vol, plex);
+	}
+	if (volume_others(work->after, vol, NULL) == 0) {
+		return plan_say(work, ATTACH_NO_SOURCE, vol->name, plex->name, plan_group_name(work));
+	}
+	plex->vol_rid = vol->rid;
+	return attach_log(work, vol, plex);
+}
+
+int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named)
+{
+	int error = attach_check_plex(work, vol, plex);
+
+	error = error == 0 && plex->vol_rid != 0 ? plan_site_return(work, plex) : error;
 	if (error != 0) {
 		return error;
 	}
@@ -277,13 +306,21 @@ int plan_plex_attach(struct plan_work *work)
 	Vx__Vol *vol;
 	int error = plan_find_volume(work, work->request->operand[0], &vol);
 
-	error = error == 0 ? plan_attach_possible(work, vol) : error;
+	if (error != 0) {
+		return error;
+	}
+
+	const bool is_stopped = volume_only_associates(vol);
+
+	error = is_stopped ? plan_stopped_attach_possible(work, vol) : plan_attach_possible(work, vol);
 	error = error == 0 ? plan_check_twice(work, 1) : error;
 	for (size_t i = 1; i < work->request->n_operand && error == 0; i++) {
 		Vx__Plex *plex;
 
 		error = plan_find_plex(work, work->request->operand[i], &plex);
-		error = error == 0 ? plan_plex_attach_one(work, vol, plex, true) : error;
+		if (error == 0) {
+			error = is_stopped ? attach_to_stopped(work, vol, plex) : plan_plex_attach_one(work, vol, plex, true);
+		}
 	}
 	return error;
 }

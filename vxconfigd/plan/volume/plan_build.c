@@ -8,6 +8,7 @@
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/revive.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
 #define INIT_USAGE \
@@ -91,7 +92,7 @@ static int init_clean(struct plan_work *work, Vx__Vol *vol)
 			return init_choose_source(work, vol, plex->name);
 		}
 	}
-	return 0;
+	return plan_check_has_plex(work, vol);
 }
 
 static int init_check_empty(struct plan_work *work, Vx__Vol *vol)
@@ -161,7 +162,8 @@ static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 	Vx__Request request = *typed;
 	int error;
 
-	if (!work->flags.recursive && !volume_is_cached(vol)) {
+	if (!work->flags.recursive &&
+	    volume_plexes(work->after, vol, false) + volume_plexes(work->after, vol, true) > 0) {
 		return plan_say(work, RECORD_HAS_PARTS, name, "plexes", group, name);
 	}
 	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force &&

@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 
 struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)
 {
@@ -180,12 +181,11 @@ int plan_plex_dissociate(struct plan_work *work)
 			return plan_say(work, STATE_INVALID, plex->name, "dissociated");
 		}
 		if (vol != NULL && !plex->is_log && volume_others(work->after, vol, plex) == 0) {
-			return plan_say(work, PLEX_LAST, plex->name, vol->name);
-		}
-		if (vol != NULL) {
+			error = plan_stopped_dissociate_last(work, vol, plex);
+		} else if (vol != NULL) {
 			plex_leave(work, vol, plex);
 		}
-		if (remove) {
+		if (error == 0 && remove) {
 			config_plex_remove(work->after, plex->rid);
 		}
 	}

@@ -212,10 +212,14 @@ static int volume_finish(struct build *build, const Vx__Described *item)
 			shortest = !plex->is_log && plex->len < shortest ? plex->len : shortest;
 		}
 	}
-	if (shortest == UINT64_MAX) {
+	if (shortest != UINT64_MAX) {
+		vol->len = vol->len != 0 ? vol->len : shortest;
+	} else if (vol->len > PLEXLESS_SECTORS_MAX) {
+		return build_fail(build, item, "len is too large");
+	} else if (!volume_is_flat(vol) || vol->store != NULL || (has_log && vol->len == 0) ||
+		   plan_check_feature(build->work, FEATURE_STOPPED_REPAIRS, NULL) != 0) { /* V156 */
 		return build_fail(build, item, "has no data plex (plex=)");
 	}
-	vol->len = vol->len != 0 ? vol->len : shortest;
 	vol->region_len = has_log ? vol->region_len ?: drl_region_len(vol->len) : 0;
 	for (size_t i = 0; i < config->n_plex && error == 0; i++) {
 		if (config->plex[i]->vol_rid == vol->rid) {

@@ -170,6 +170,9 @@ int plan_volume_recover(struct plan_work *work)
 	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
 		Vx__Vol *vol = work->after->vol[i];
 
+		if (work->request->n_operand == 0 && volume_is_plexless(work->after, vol)) {
+			continue; /* V156 */
+		}
 		if (!volume_is_meant(work, vol) || plan_start_check(work, vol) != 0) {
 			continue;
 		}

@@ -164,7 +164,7 @@ static int plex_resize(struct plan_work *work, Vx__Plex *plex, const struct layo
 /* ---- the log ---- */
 
 /* Regions as long as before, if the logs have room for as many as there are then. */
-static void resize_log(struct plan_work *work, Vx__Vol *vol)
+void plan_resize_log(struct plan_work *work, Vx__Vol *vol)
 {
 	uint64_t room = UINT64_MAX;
 
@@ -204,7 +204,7 @@ static int volume_resize(struct plan_work *work, Vx__Vol *vol, uint64_t len)
 	bool copies = len > vol->len && volume_others(work->after, vol, NULL) > 1;
 
 	vol->len = len;
-	resize_log(work, vol);
+	plan_resize_log(work, vol);
 	plan_quiesce(work, vol->rid);
 	return copies ? plan_pace(work, vol) : 0;
 }

@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 /*
@@ -99,6 +100,9 @@ int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 	if (volume_is_startable(work->after, vol)) {
 		return 0;
 	}
+	if (volume_is_plexless(work->after, vol)) {
+		return plan_check_has_plex(work, vol);
+	}
 	(void)plan_check_decided(work, work->after, vol); /* startall goes by the last message */
 	return volume_is_startable(work->before, vol) ? plan_say(work, VOLUME_SET_BACK, vol->name, plan_group_name(work)) :
 							plan_say(work, VOLUME_NO_PLEX, vol->name);
@@ -181,7 +185,8 @@ int plan_volume_start_all(struct plan_work *work)
 
 	for (size_t i = 0; i < work->after->n_vol; i++) {
 		Vx__Vol *vol = work->after->vol[i];
-		int error = vol->kstate != VX__KSTATE__KS_ENABLED ? start_one(work, vol) : 0;
+		bool is_meant = vol->kstate != VX__KSTATE__KS_ENABLED && !volume_is_plexless(work->after, vol); /* V156 */
+		int error = is_meant ? start_one(work, vol) : 0;
 
 		result = error != 0 ? error : result;
 	}

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Planning for vxvol resync, maint and set len=. */
+#include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 static int resync_one(struct plan_work *work, Vx__Vol *vol)
@@ -42,6 +43,9 @@ static int length_set(struct plan_work *work, char *name, const char *text, uint
 
 	if (error != 0 || len == vol->len) {
 		return error;
+	}
+	if (vol->kstate == VX__KSTATE__KS_DISABLED) {
+		return plan_stopped_set_length(work, vol, text);
 	}
 	request.verb = len > vol->len ? "growto" : "shrinkto";
 	request.operand = operand;

@@ -2,6 +2,7 @@
 /* A volume keeps its logical sector size for life (D29). */
 #include "vxconfigd/plan/work/plan_sector.h"
 
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record_list.h"
 
 /* Returns 0 if this node cannot access the disk. */
@@ -24,11 +25,15 @@ static uint64_t sector_volume_rid(const Vx__Config *config, const Vx__Sd *sd)
 	return vol->upper_rid != 0 ? vol->upper_rid : vol->rid;
 }
 
-/* A new volume, and one of an older release, has the largest sector size of its disks. */
+/*
+ * A new volume, one that gets its first plex, and one of an older release have the largest sector
+ * size of their disks.
+ */
 static uint32_t sector_of_volume(const struct plan_work *work, uint64_t rid)
 {
+	const Vx__Vol *old = config_vol_rid(work->before, rid);
 	const Vx__Config *config =
-		config_vol_rid(work->before, rid) != NULL ? work->before : work->after;
+		old != NULL && !volume_is_plexless(work->before, old) ? work->before : work->after;
 	uint32_t bytes = config_vol_rid(work->after, rid)->sector_bytes;
 
 	if (bytes != 0) {

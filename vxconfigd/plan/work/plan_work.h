@@ -123,6 +123,8 @@ void plan_attach_new(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named);
 /* Makes the plex the only up-to-date one of its stopped volume. */
 void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex);
+/* Fits the regions to the volume's new length, and has its log written anew. */
+void plan_resize_log(struct plan_work *work, Vx__Vol *vol);
 /* vxmend fix clean */
 int plan_plex_fix(struct plan_work *work);
 /* vxassist remove mirror, log: operands from 1 on. */
