@@ -92,7 +92,8 @@ $(B)/tests/vxdatasim: $(DSIM_SRC:%.c=$(B)/datasim/%.o) $(B)/datasim/libvolio.a $
 LIFE_MAINS := cpg/vxclustd.c vxconfigd/vxconfigd.c volio/vxiod.c
 LIFE_SRC := $(wildcard tests/lifesim/*.c) tests/sim/runner.c $(LIFE_MAINS) $(call sources_with,LIFE_MUTANT)
 LIFE_WRAP := open close pread pwrite pwritev2 fdatasync fsync eventfd read write poll usleep sleep clock_gettime getrandom \
-	getpid fork kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_
+	getpid fork kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_ \
+	plan_stopped_attach_possible plan_stopped_set_length
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<

@@ -64,6 +64,23 @@ static const struct action written[] = {
 	  0 },
 	{ "vxtask abort", 1, "vxassist " SLOWLY " mirror %V; vxtask abort %V", 0 },
 
+	/* stopped volumes; repairs.c plays the dissociation that keeps the data */
+	{ "vxplex att", 6, "vxvol stop %V; -vxplex {||-o nofmr} att %V {%Q|%Q|%F}; vxvol start %V",
+	  OF_REPAIRS | IS_RARE },
+	{ "vxplex att", 2, "vxvol stop %V; vxplex att %V {%Q|%F}", OF_REPAIRS | IS_RARE },
+	{ "vxplex att", 2, "vxvol stop %V; vxplex dis %P; -vxplex att %V %P; vxvol start %V",
+	  OF_REPAIRS | IS_RARE | DROPS_ONE },
+	{ "vxplex dis", 2, "vxvol stop %V; vxplex -f {||-o rm} dis %P",
+	  OF_REPAIRS | IS_RARE | REPLACES },
+	{ "vxplex dis", 1, "vxvol stop %V; -vxplex -f dis %P; -vxplex att %V %F; vxvol start %V",
+	  OF_REPAIRS | IS_RARE | REPLACES },
+	{ "vxmake make", 1, "vxmake vol %N {|len=256k}", OF_REPAIRS | IS_RARE },
+	{ "vxmake make", 2,
+	  "vxmake vol %N; vxplex att %N %F; -vxvol -f set len=%L %N; vxvol start %N",
+	  OF_REPAIRS | IS_RARE },
+	{ "vxvol setlen", 2, "vxvol stop %V; -vxvol -f set len=%L %V; vxvol start %V",
+	  OF_REPAIRS | IS_RARE },
+
 	/* snapshots */
 	{ "vxsnap addmir", 3, "vxsnap " BACKGROUND " addmir %V", 0 },
 	{ "vxsnap addmir", 3, "vxsnap addmir %V; vxassist mirror %V", 0 },

@@ -21,6 +21,7 @@ enum action_purpose {
 	IS_RARE = 1 << 8,      /* It seldom succeeds, for instance only after a fault. */
 	IS_REFUSED = 1 << 9,   /* It never succeeds. */
 	OF_SITES = 1 << 10,    /* It is drawn only with --sites. */
+	OF_REPAIRS = 1 << 12,  /* It is drawn only with --repairs. */
 	OF_RELAYOUT = 1 << 14, /* It is drawn only with --relayout. */
 };
 

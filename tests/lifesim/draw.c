@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lifesim/repairs.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
@@ -215,6 +216,9 @@ static unsigned int action_weight(size_t index)
 {
 	static unsigned int factor[ACTIONS_MAX];
 
+	if ((actions[index].purpose & OF_REPAIRS) != 0 && !repairs_are_played) {
+		return 0;
+	}
 	if ((actions[index].purpose & OF_SITES) != 0 && !sites_are_played) {
 		return 0;
 	}

@@ -19,6 +19,7 @@
 #include "tests/sim/runner.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/relayouts.h"
+#include "tests/lifesim/repairs.h"
 #include "tests/lifesim/sites.h"
 
 #define RUN_CPU_S 60
@@ -179,12 +180,14 @@ static int usage(FILE *out)
 	      "       vxlifesim [--faults KIND,...] [--mutant NAME] --seeds N | --seconds S "
 	      "[--first N]\n"
 	      "                 [--jobs N] [--keep-going] [--coverage] [--moves | --sites]\n"
+	      "                 [--repairs]\n"
 	      "       vxlifesim --mutants [NAME]\n"
 	      "       vxlifesim --verbs\n\n"
 	      "Plays the life of a disk group with the real daemons and utilities.\n\n"
 	      "  --trace       print the commands, the faults and the logs; DEBUG=1 adds debug "
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
+	      "  --repairs     also change the plexes and the length of stopped volumes\n"
 	      "  --moves       play splits, joins and moves between several groups instead\n"
 	      "  --relayout    also change the layouts of volumes\n"
 	      "  --sites       put the disks at two sites, and make the group site-consistent\n"
@@ -246,6 +249,7 @@ int main(int argc, char **argv)
 		{ "trace", no_argument, NULL, 't' },
 		{ "keep-going", no_argument, NULL, 'g' },
 		{ "coverage", no_argument, NULL, 'c' },
+		{ "repairs", no_argument, NULL, 'P' },
 		{ "moves", no_argument, NULL, 'o' },
 		{ "relayout", no_argument, NULL, 'Y' },
 		{ "sites", no_argument, NULL, 'S' },
@@ -275,6 +279,7 @@ int main(int argc, char **argv)
 		seed = letter == '1' ? runner_number(optarg) : seed;
 		world.trace |= letter == 't';
 		draw_favours = letter == 'a' ? optarg : draw_favours;
+		repairs_are_played |= letter == 'P';
 		estate.is_played |= letter == 'o';
 		relayouts_are_played |= letter == 'Y';
 		sites_are_played |= letter == 'S';

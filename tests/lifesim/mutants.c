@@ -11,6 +11,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/relayouts.h"
+#include "tests/lifesim/repairs.h"
 #include "tests/lifesim/sites.h"
 
 #define SEARCH_SEEDS 1000
@@ -26,6 +27,7 @@ static const struct mutation {
 #undef MUTATION_ROW
 };
 
+static const char REPAIRS[] = "the story with repairs";
 static const char MOVES[] = "the story of moves, in place of a pattern of actions";
 static const char RELAYOUT[] = "*@(relayout|convert)*";
 static const char SITES[] = "the story with sites";
@@ -56,6 +58,8 @@ static const struct {
 	{ MUTANT_V163_REPEAT, 0, RELAYOUT },
 	{ MUTANT_V151_WHOLE, 1u << FAULT_disk, SITES },
 	{ MUTANT_V151_START, 1u << FAULT_disk, SITES },
+	{ MUTANT_V157_FILL, 0, REPAIRS },
+	{ MUTANT_V157_SOURCE, 0, REPAIRS },
 	{ MUTANT_T22_NEWEST, 1u << FAULT_handover, NULL },
 	{ MUTANT_T23_WATCH, 1u << FAULT_twin, NULL },
 	{ MUTANT_T24_IDENTITY, 1u << FAULT_rename, NULL },
@@ -102,6 +106,7 @@ bool mutant_choose(const char *name, uint32_t *out_kinds)
 		if (focus[i].mutant == vx_mutant) {
 			*out_kinds = focus[i].kinds;
 			draw_favours = focus[i].favours;
+			repairs_are_played = draw_favours == REPAIRS;
 			estate.is_played = draw_favours == MOVES;
 			relayouts_are_played = draw_favours == RELAYOUT;
 			sites_are_played = draw_favours == SITES;

@@ -15,6 +15,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/repairs.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/format/history.h"
@@ -422,6 +423,7 @@ static void story_step(struct story *story, unsigned int fault_percent)
 	} else {
 		thread_sleep(world_below(45 * SECONDS));
 	}
+	repairs_step(story->group.host, story->group.config);
 	sites_step(story->group.host);
 	step_collide(fault_percent);
 	step_diff(story);

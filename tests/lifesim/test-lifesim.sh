@@ -5,6 +5,7 @@
 # The simulator of a disk group's life. LONG=1 runs ten times the seeds, and expects that each action succeeds in them.
 simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
 
+"$simulator" --repairs --seeds "20${LONG:+0}" --jobs 1 || exit
 "$simulator" --moves --seeds "20${LONG:+0}" --jobs 1 || exit
 "$simulator" --sites --seeds "20${LONG:+0}" --jobs 1 || exit
 "$simulator" --relayout --seeds "30${LONG:+0}" --jobs 1 || exit

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The story with repairs of stopped volumes. actions.c has those that need no check of their own.
+ */
+#include "tests/lifesim/repairs.h"
+
+#include <stdio.h>
+
+#include "tests/lifesim/application.h"
+#include "tests/lifesim/copies.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/host.h"
+#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
+
+#define LOAD_US (20 * MS) /* A reply may overtake the load of its change by so much. */
+
+bool repairs_are_played;
+
+/* ---- the other stories ---- */
+
+/*
+ * Their actions also pick stopped volumes. The linker sends two planners here, which then refuse as
+ * below protocol 25. So each recorded seed of those stories keeps its course.
+ */
+// NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+typeof(plan_stopped_attach_possible) __real_plan_stopped_attach_possible;
+typeof(plan_stopped_attach_possible) __wrap_plan_stopped_attach_possible;
+typeof(plan_stopped_set_length) __real_plan_stopped_set_length;
+typeof(plan_stopped_set_length) __wrap_plan_stopped_set_length;
+
+int __wrap_plan_stopped_attach_possible(struct plan_work *work, const Vx__Vol *vol)
+{
+	return repairs_are_played ? __real_plan_stopped_attach_possible(work, vol)
+				  : plan_say(work, VOLUME_NOT_STARTED, vol->name);
+}
+
+int __wrap_plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *text)
+{
+	return repairs_are_played ? __real_plan_stopped_set_length(work, vol, text)
+				  : plan_say(work, VOLUME_NOT_STARTED, vol->name);
+}
+// NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+
+/* ---- the last up-to-date plex leaves and returns ---- */
+
+/* Takes the other up-to-date plexes out of use. Returns the one that is left, or NULL. */
+static const Vx__Plex *volume_reduce(struct host *host, const struct model_volume *volume)
+{
+	const Vx__Config *config = volume->records;
+	const Vx__Vol *vol = volume->vol;
+	const size_t first = world_below(config->n_plex + 1);
+	const Vx__Plex *kept = NULL;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[(first + i) % config->n_plex];
+
+		if (!plex_is_complete(vol, plex)) {
+			continue;
+		}
+		if (kept == NULL) {
+			kept = plex;
+		} else {
+			shell_run(host, "vxplex -g data %s %s", world_chance(50) ? "det" : "dis",
+				  plex->name);
+		}
+	}
+	return kept;
+}
+
+/* V157, V158: neither a plex that the volume still has nor a new one becomes its source. */
+static void volume_check_sourceless(struct host *host, const struct model_volume *volume,
+				    const Vx__Config *config)
+{
+	if (volume_others(volume->records, volume->vol, NULL) > 0) {
+		return;
+	}
+
+	const bool has_plexes = volume_plexes(volume->records, volume->vol, false) > 0;
+
+	for (size_t i = 0; has_plexes && i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == 0 && world_chance(50)) {
+			shell_run(host, "vxplex -g data att %s %s", volume->vol->name,
+				  config->plex[i]->name);
+		}
+	}
+	if (shell_run(host, "vxvol -g data start %s", volume->vol->name) == 0) {
+		world_fail("SOURCE volume %s starts, although nobody has chosen a plex",
+			   volume->vol->name);
+	}
+}
+
+/* Returns false if the volume may be left without its data. */
+static bool plex_leave_and_return(struct host *host, const struct model_volume *volume,
+				  const Vx__Plex *plex, const Vx__Config *config)
+{
+	const char *name = volume->vol->name;
+	const unsigned int begun = faults.begun;
+	const bool is_calm = faults_are_calm();
+
+	if (shell_run(host, "vxplex -g data -f dis %s", plex->name) != 0) {
+		return is_calm && faults.begun == begun;
+	}
+	thread_sleep(LOAD_US);
+	volume_check_sourceless(host, volume, config);
+	if (shell_run(host, "vxplex -g data att %s %s", name, plex->name) != 0) {
+		return false;
+	}
+	thread_sleep(LOAD_US);
+	return (volume_others(volume->records, volume->vol, NULL) > 0 && world_chance(50)) ||
+	       shell_run(host, "vxmend -g data fix clean %s", plex->name) == 0;
+}
+
+void repairs_step(struct host *host, const Vx__Config *config)
+{
+	struct model_volume *volume = repairs_are_played && world_chance(15) ? model_any() : NULL;
+
+	if (volume == NULL || shell_run(host, "vxvol -g data stop %s", volume->vol->name) != 0) {
+		return;
+	}
+	thread_sleep(LOAD_US);
+
+	const Vx__Plex *plex = volume_reduce(host, volume);
+
+	if (plex != NULL && !plex_leave_and_return(host, volume, plex, config)) {
+		model_forget(volume);
+	}
+	copies_check(volume);
+	shell_run(host, "vxvol -g data start %s", volume->vol->name);
+	application_pass(host, volume, false);
+}
