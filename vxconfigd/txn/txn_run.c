@@ -220,8 +220,8 @@ static void txn_apply(struct group *group)
 		group_config_set(group, pending->after);
 		pending->after = NULL;
 		if (kind == VX__TXN_KIND__TXN_IMPORT) {
-			txn_apply_import_modes(group);
 			group->is_imported = true;
+			txn_apply_import_modes(group);
 		}
 		txn_log_applied(group, pending->propose->author);
 		for (size_t i = 0; i < pending->propose->n_also; i++) {
