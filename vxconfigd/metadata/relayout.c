@@ -101,7 +101,9 @@ const char *shape_text(const Vx__Shape *shape, unsigned int mirrors, char *out)
 Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->relayout_of != 0) {
+		/* An older release completes such a plex, and leaves the field as it is. */
+		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->relayout_of != 0 &&
+		    !plex_is_up_to_date(config->plex[i])) {
 			return config->plex[i];
 		}
 	}

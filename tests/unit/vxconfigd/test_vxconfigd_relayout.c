@@ -137,6 +137,19 @@ START_TEST(a_detached_mirror_keeps_its_data)
 }
 END_TEST
 
+START_TEST(a_mirror_that_an_older_release_has_completed_stays)
+{
+	sample_do(s, "vxassist -g data relayout v ncol=2");
+
+	const uint64_t replaced_rid = target()->relayout_of;
+
+	copy_ends();
+	sample_plex(s, "v-01")->relayout_of = replaced_rid;
+	step();
+	ck_assert_uint_eq(target()->relayout_of, sample_plex(s, "v-02")->rid);
+}
+END_TEST
+
 START_TEST(three_failed_mirrors_stop_it)
 {
 	sample_do(s, "vxassist -g data relayout v ncol=2");
@@ -267,6 +280,7 @@ int main(void)
 	tcase_add_test(all, each_mirror_is_replaced_in_turn);
 	tcase_add_test(all, nothing_changes_unless_the_last_step_fits);
 	tcase_add_test(all, a_detached_mirror_keeps_its_data);
+	tcase_add_test(all, a_mirror_that_an_older_release_has_completed_stays);
 	tcase_add_test(all, three_failed_mirrors_stop_it);
 	tcase_add_test(all, an_aborted_relayout_can_be_reversed);
 	tcase_add_test(all, a_new_mirror_stays_at_its_site);

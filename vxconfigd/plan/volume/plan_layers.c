@@ -303,7 +303,7 @@ static int volume_flatten_paired(struct plan_work *work, Vx__Vol *vol,
 {
 	const Vx__Shape shape = volume_shape(work->after, vol);
 	const Vx__Vol *first = config_subvolume(work->after, vol, 0);
-	const uint64_t stripe_rid = plexes_of(work->after, vol).mirror[0]->rid;
+	const struct plexes stripe = plexes_of(work->after, vol);
 	struct plexes most_logs = { 0 };
 	const Vx__Plex *preferred = NULL;
 	const Vx__Vol *part = NULL;
@@ -327,7 +327,9 @@ static int volume_flatten_paired(struct plan_work *work, Vx__Vol *vol,
 		plan_quiesce(work, part->rid);
 		config_vol_remove(work->after, part->rid);
 	}
-	config_plex_remove(work->after, stripe_rid);
+	for (size_t i = 0; i < stripe.mirrors; i++) {
+		config_plex_remove(work->after, stripe.mirror[i]->rid);
+	}
 	vol->layered = false;
 	plexes_renumber(work, vol, preferred);
 	return error;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* V160: the steps of a relayout. Each one follows from the goal and from the volume's plexes. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -78,7 +79,7 @@ static struct allocation *successor_place(struct plan_work *work, const Vx__Vol 
 				 .across = vol->mirror_across };
 	struct allocation *allocation = NULL;
 
-	strcpy(out_reason, "there is no such disk");
+	snprintf(out_reason, VX_REASON_MAX, "there is no such disk");
 	for (enum reach reach = ONLY_OTHER_DISKS; reach < REACHES; reach++) {
 		layout_choose_disks(work, vol, old, reach, &layout);
 		if (layout.disk_count > 0 && plan_layout_place(work->after, &layout, vol->len,
@@ -237,7 +238,6 @@ int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uin
 		most = MAX(most, used);
 		if (error == 0 && target != NULL) {
 			plex_attach_end(trial.after, target);
-			target->relayout_of = 0;
 			++*out_copies;
 		}
 	}
