@@ -23,6 +23,7 @@
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_relayout.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -274,6 +275,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
 	if (error == 0 && config != NULL) {
 		plan_maps_finish(&work);
+		plan_layers_warn(&work);
 	}
 	error = error == 0 ? plan_finish(&work, verb) : error;
 	if (work.after != NULL) {

@@ -100,7 +100,7 @@ check "both old mirrors are up to date" mirrors_are 2 'STRIPE 3/128'
 check "the task is aborted" on b vxtask -g "$GROUP" abort "$VOLUME"
 check "the relayout has stopped" progress_is '.relayouts[0].state == "stopped"'
 check "vxstatus warns" output_has 'relayout of volume .* does not go on' on b vxstatus
-check "it is started again" on a vxrelayout -g "$GROUP" start "$VOLUME"
+check "it is started again" on a vxrelayout -g "$GROUP" -o slow=0 start "$VOLUME"
 check "the volume has two concatenated mirrors" mirrors_are 2 'CONCAT -'
 check "$disk is back" lab_everywhere disk-heal "$disk"
 

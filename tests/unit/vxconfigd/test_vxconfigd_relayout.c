@@ -271,6 +271,25 @@ START_TEST(a_volume_with_a_snapshot_is_not_converted)
 }
 END_TEST
 
+START_TEST(a_later_snapshot_holds_up_only_the_conversion)
+{
+	sample_do(s, "vxassist -g data -o slow=40 relayout v layout=stripe-mirror ncol=2");
+	sample_do(s, "vxsnap -g data make source=v/newvol=snap/cachesize=10m");
+	ck_assert_ptr_nonnull(strstr(s->text, "cannot end while"));
+	sample_do(s, "vxtask -g data abort v ATCOPY");
+	sample_do(s, "vxrelayout -g data start v");
+	for (int i = 0; i < 2; i++) {
+		step();
+		ck_assert_uint_eq(sample_vol(s, "v")->sync_slow_ms, 40);
+		copy_ends();
+	}
+	step();
+	ck_assert_str_eq(relayout_state(sample_vol(s, "v")), "waiting");
+	sample_do(s, "vxedit -g data -r -f rm snap");
+	finish();
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("relayout");
@@ -287,6 +306,7 @@ int main(void)
 	tcase_add_test(all, a_conversion_needs_equal_mirrors_and_recovers_the_last_stripe);
 	tcase_add_test(all, plexes_on_one_disk_become_columns_of_one_mirror);
 	tcase_add_test(all, a_volume_with_a_snapshot_is_not_converted);
+	tcase_add_test(all, a_later_snapshot_holds_up_only_the_conversion);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

@@ -46,6 +46,30 @@ static struct plexes plexes_of(const Vx__Config *config, const Vx__Vol *vol)
 
 /* ---- what a conversion needs ---- */
 
+static bool volume_has_relatives(const Vx__Config *config, const Vx__Vol *vol)
+{
+	return vol->snapshot_of != 0 || snapshot_first(config, vol) != NULL || vol->apart != NULL ||
+	       vol->linked != 0 || vol->link != NULL;
+}
+
+void plan_layers_warn(struct plan_work *work)
+{
+	for (size_t i = 0; i < work->after->n_vol; i++) {
+		const Vx__Vol *vol = work->after->vol[i];
+		const Vx__Vol *old =
+			vol->relayout != NULL && (vol->layered || vol->relayout->to->layered)
+				? config_vol_rid(work->before, vol->rid)
+				: NULL;
+
+		if (old != NULL && volume_has_relatives(work->after, vol) &&
+		    !volume_has_relatives(work->before, old)) {
+			plan_warn(work,
+				  "the relayout of volume %s cannot end while this snapshot exists",
+				  vol->name);
+		}
+	}
+}
+
 static const char *plex_obstacle(const struct plan_work *work, const Vx__Plex *plex)
 {
 	if (plex->is_log) {
@@ -78,8 +102,7 @@ static int check_part(struct plan_work *work, Vx__Vol *part)
 			return plan_say(work, RELAYOUT_PLEX, name, plex->name, obstacle);
 		}
 	}
-	if (part->snapshot_of != 0 || snapshot_first(work->after, part) != NULL ||
-	    part->apart != NULL || part->linked != 0 || part->link != NULL) {
+	if (volume_has_relatives(work->after, part)) {
 		return plan_say(work, RELAYOUT_LAYERS, name,
 				"it is a snapshot or has one; remove that, or use vxsnap dis");
 	}

@@ -118,9 +118,11 @@ static int relayout_read_settings(struct plan_work *work, Vx__Relayout *relayout
 		PROTO_ADD(relayout->disk, relayout->n_disk,
 			  proto_string(config_dm_rid(work->after, layout.disk[i])->diskid));
 	}
-	relayout->slow_ms = work->pace.slow ? work->pace.slow_ms : 0;
-	relayout->io_len = work->pace.io_len;
-	proto_string_set(&relayout->tag, request->task_tag ?: "");
+	relayout->slow_ms = work->pace.slow ? work->pace.slow_ms : relayout->slow_ms;
+	relayout->io_len = work->pace.io_len ?: relayout->io_len;
+	if (request->task_tag != NULL && request->task_tag[0] != '\0') {
+		proto_string_set(&relayout->tag, request->task_tag);
+	}
 	return error;
 }
 
@@ -236,6 +238,25 @@ static int relayout_find(struct plan_work *work, Vx__Vol **out_vol)
 		       : error;
 }
 
+/* A relayout that is half done may go on as far as it can. The master takes those steps. */
+static bool relayout_meets_later_obstacle(struct plan_work *work, const Vx__Vol *vol)
+{
+	struct plan_work quiet = *work;
+	unsigned int copies = 0;
+	uint64_t peak = 0;
+
+	quiet.reply = PROTO_NEW(vx__reply, Vx__Reply);
+
+	const bool meets = plan_relayout_rehearse(&quiet, vol, &peak, &copies) != 0 && copies > 0;
+
+	if (meets) {
+		plan_warn(work, "a later step will have to wait: %s",
+			  quiet.reply->message[0]->text);
+	}
+	proto_free(quiet.reply);
+	return meets;
+}
+
 int plan_relayout_resume(struct plan_work *work)
 {
 	const bool reverses = request_is(work->request, VERB_vxrelayout_reverse);
@@ -254,7 +275,6 @@ int plan_relayout_resume(struct plan_work *work)
 	proto_string_set(&relayout->obstacle, "");
 	if (!reverses && target != NULL && plex_is_attaching(target)) {
 		vol->sync_paused = false;
-		vol->sync_slow_ms = relayout->slow_ms;
 		return plan_pace(work, vol);
 	}
 	if (reverses) {
@@ -266,7 +286,8 @@ int plan_relayout_resume(struct plan_work *work)
 	const bool frees_space = target != NULL;
 
 	plan_relayout_drop_target(work, vol);
-	return relayout_launch(work, vol, frees_space);
+	return relayout_meets_later_obstacle(work, vol) ? 0
+							: relayout_launch(work, vol, frees_space);
 }
 
 int plan_relayout_cancel(struct plan_work *work)

@@ -18,5 +18,7 @@ int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uin
 
 /* V162: makes a layered volume of a mirrored one, or the reverse. */
 int plan_layers_convert(struct plan_work *work, Vx__Vol *vol);
+/* Warns if the plan takes a snapshot that a pending conversion will have to wait for. */
+void plan_layers_warn(struct plan_work *work);
 
 #endif

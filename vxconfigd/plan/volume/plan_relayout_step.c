@@ -11,6 +11,7 @@
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -139,8 +140,11 @@ static int check_mirrors(struct plan_work *work, const Vx__Vol *vol)
 			continue;
 		}
 		if (!plex_is_complete(part, plex)) {
-			return plan_say(work, RELAYOUT_PLEX, vol->name, plex->name,
-					"is not up to date; attach it (vxrecover), or remove it");
+			return plan_say(
+				work, RELAYOUT_PLEX, vol->name, plex->name,
+				plex_detached_site(work->after, plex) != NO_SITE
+					? "is at a detached site (vxstatus)"
+					: "is not up to date; attach it (vxrecover), or remove it");
 		}
 		if (plan_disk_missed(work, plex) != NULL) {
 			return plan_say(work, RELAYOUT_PLEX, vol->name, plex->name,
