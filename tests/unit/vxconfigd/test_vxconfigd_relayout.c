@@ -275,7 +275,7 @@ START_TEST(a_later_snapshot_holds_up_only_the_conversion)
 {
 	sample_do(s, "vxassist -g data -o slow=40 relayout v layout=stripe-mirror ncol=2");
 	sample_do(s, "vxsnap -g data make source=v/newvol=snap/cachesize=10m");
-	ck_assert_ptr_nonnull(strstr(s->text, "cannot end while"));
+	ck_assert_ptr_nonnull(strstr(s->last_line, "cannot end while"));
 	sample_do(s, "vxtask -g data abort v ATCOPY");
 	sample_do(s, "vxrelayout -g data start v");
 	for (int i = 0; i < 2; i++) {

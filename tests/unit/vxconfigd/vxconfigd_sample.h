@@ -32,6 +32,7 @@ struct sample {
 	struct plan *plan; /* of the last command that was planned */
 	/* of the last command */
 	char text[8 * VX_REASON_MAX];
+	char last_line[VX_REASON_MAX];
 	int exit_code;
 	uint32_t number;
 };
@@ -343,6 +344,7 @@ static inline int sample_plan(struct sample *s, const char *line)
 	s->plan = NULL;
 	error = plan_make(s->config, &words->request, &s->env, &s->plan, reply);
 	s->text[0] = '\0';
+	snprintf(s->last_line, sizeof(s->last_line), "%s", reply->n_line > 0 ? reply->line[reply->n_line - 1] : "");
 	s->exit_code = reply->exit_code;
 	s->number = reply->n_message > 0 ? reply->message[0]->number : 0;
 	for (size_t i = 0; i < reply->n_message; i++) {
