@@ -105,7 +105,7 @@ file_says() {	# file_says VOLUME TEXT: the file in its ext4, as node b reads it
 
 given 'vxassist -g dg1 make new 2m layout=mirror logtype=drl'
 right 'vxassist -g dg1 convert new layout=concat-mirror' 'record "^v new-L01 "'
-right 'vxassist -g dg1 convert new layout=mirror-concat; vxassist -g dg1 remove mirror new' 'no_record "^v new-L01 "'
+also 'vxassist -g dg1 convert new layout=mirror-concat; vxassist -g dg1 remove mirror new' 'no_record "^v new-L01 "'
 makes 'vxassist -g dg1 -t myconv relayout new layout=stripe ncolumn=2 stripeunit=32k tmpsize=1m' 'record "^pl new-0[12] new ENABLED ACTIVE .* STRIPE 2/64 "'
 right 'vxassist -g dg1 move vol1 \!disk01 disk02' 'disks_are vol1-01 "disk02 disk03"; file_says vol1 first'
 given 'vxassist -g dg1 remove volume big m2 mvol; vxassist -g dg1 move vol1 \!disk02 disk01'
