@@ -3,6 +3,7 @@
 #include "tests/unit/cmd/cmd_sample.h"
 
 #include "tests/unit/lib/suite.h"
+#include "vxconfigd/cmd/print/print_task.h"
 
 #define TASKS 5
 
@@ -126,12 +127,45 @@ START_TEST(test_command)
 }
 END_TEST
 
+/* Node a remembers two resyncs with equal figures. Node b joined after the first had ended. */
+START_TEST(equal_resyncs_are_told_apart_by_their_ids)
+{
+	const struct task_choice choice = { .group = "", .finished = true };
+	Vx__Reply reply = VX__REPLY__INIT;
+	Vx__NodeReport node[2], *node_list[] = { &node[0], &node[1] };
+	Vx__IodReport io[2] = { VX__IOD_REPORT__INIT, VX__IOD_REPORT__INIT };
+	Vx__Task task[2], *task_list[] = { &task[0], &task[1] };
+	struct task_row *row = NULL;
+
+	for (size_t i = 0; i < 2; i++) {
+		vx__task__init(&task[i]);
+		task[i].id = 33 + 32 * i;
+		task[i].started_ms = i;
+		task[i].type = TEXT("RECOV");
+		task[i].regions = 1;
+		task[i].elapsed_ms = 4;
+		io[i].n_finished = 2 - i;
+		io[i].finished = &task_list[i];
+		vx__node_report__init(&node[i]);
+		node[i].node = TEXT(i == 0 ? "a" : "b");
+		node[i].io = &io[i];
+	}
+	reply.n_node = 2;
+	reply.node = node_list;
+	ck_assert_uint_eq(print_task_collect(&reply, &choice, &row), 2);
+	ck_assert_str_eq(row[0].node, "a");
+	ck_assert_str_eq(row[1].node, "a,b");
+	free(row);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("cmd task");
 	TCase *tcase = tcase_create("task");
 
 	tcase_add_loop_test(tcase, test_command, 0, sizeof(commands) / sizeof(commands[0]));
+	tcase_add_test(tcase, equal_resyncs_are_told_apart_by_their_ids);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

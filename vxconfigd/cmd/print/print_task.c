@@ -95,14 +95,21 @@ static bool task_is_same(const struct task_row *row, const Vx__Task *task, bool 
 static struct task_row *task_find(struct task_collector *collector, const Vx__Task *task,
 				  bool finished)
 {
+	struct task_row *found = NULL;
+
 	for (size_t i = 0; i < collector->of_node; i++) {
 		struct task_row *row = &collector->row[i];
 
-		if (row->last != collector->node && task_is_same(row, task, finished)) {
+		if (row->last == collector->node || !task_is_same(row, task, finished)) {
+			continue;
+		}
+		/* Short resyncs can have equal figures. A node that saw no progress has its own id. */
+		if (row->task->id == task->id) {
 			return row;
 		}
+		found = found != NULL ? found : row;
 	}
-	return NULL;
+	return found;
 }
 
 static void task_take_one(struct task_collector *collector, const char *node, const Vx__Task *task,
