@@ -281,12 +281,30 @@ START_TEST(a_name_is_temporary_only_during_a_temporary_import)
 }
 END_TEST
 
+/* V157: otherwise the plex of a dead disk would keep the volume from starting. */
+START_TEST(an_attach_needs_the_disks_that_the_start_will_write)
+{
+	static const char *const attach[] = { "vxplex -g data att v v-02",
+					      "vxplex -g data att v v-04" };
+
+	sample_do(s, "vxplex -g data det v-02 v-04");
+	sample_do(s, "vxvol -g data stop v");
+	ck_assert(sample_plex(s, "v-04")->is_log);
+	for (size_t i = 0; i < VX_COUNT_OF(attach); i++) {
+		ck_assert_int_eq(sample_plan(s, attach[i]), 0);
+		ck_assert_uint_eq(s->plan->need_disk_count, 1);
+		ck_assert_str_eq(s->plan->need_disk[0], config_dm(s->config, "d2")->diskid);
+	}
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd_stopped");
 	TCase *all = tcase_create("all");
 
 	tcase_add_checked_fixture(all, setup, teardown);
+	tcase_add_test(all, an_attach_needs_the_disks_that_the_start_will_write);
 	tcase_add_test(all, a_volume_without_a_plex_never_starts);
 	tcase_add_test(all, only_a_stopped_empty_volume_lacks_a_plex);
 	tcase_add_test(all, the_first_plex_is_the_content_and_fills_the_others);

@@ -112,6 +112,7 @@ static int associate_as_target(struct plan_work *work, const Vx__Vol *vol, Vx__P
 	if (error != 0) {
 		return error;
 	}
+	plan_need_plex(work, plex);
 	associate_renew_log(work, vol);
 	plex->state =
 		LIFE_MUTANT(V157_FILL) ? VX__PLEX_STATE__PLEX_CLEAN : VX__PLEX_STATE__PLEX_STALE;
