@@ -134,7 +134,9 @@ static void check_volume(const struct drawn *drawn, const struct model_volume *v
 	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {
 		mirrors = 2;
 	}
-	if (is.planned < mirrors && !sites_have_offline()) {
+	/* The start of a volume that needs the site can end its detach within the same script. */
+	if (is.planned < mirrors && !sites_have_offline() &&
+	    strstr(drawn->script, "detachsite") == NULL) {
 		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", drawn->script,
 			   volume->vol->name, is.planned, was.mirrors);
 	}

@@ -187,7 +187,7 @@ static int usage(FILE *out)
 	      "  --trace       print the commands, the faults and the logs; DEBUG=1 adds debug "
 	      "lines\n"
 	      "  --keep-going  print each seed that fails, and do not stop\n"
-	      "  --repairs     also change the plexes and the length of stopped volumes\n"
+	      "  --repairs     also change stopped volumes, and import under a temporary name\n"
 	      "  --moves       play splits, joins and moves between several groups instead\n"
 	      "  --relayout    also change the layouts of volumes\n"
 	      "  --sites       put the disks at two sites, and make the group site-consistent\n"

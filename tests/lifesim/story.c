@@ -25,6 +25,7 @@
 #include "tests/lifesim/moves.h"
 #include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
+#include "tests/lifesim/temporary.h"
 
 #define STEPS 40
 #define RUN_LIMIT_US (4000 * SECONDS)
@@ -220,7 +221,7 @@ static void group_bring_up(struct story *story)
 	if (host == NULL) {
 		return;
 	}
-
+	temporary_end();
 	if (restore_is_due() && (!all_is_in_reach() || restore_run(host))) {
 		return;
 	}
@@ -430,6 +431,7 @@ static void story_step(struct story *story, unsigned int fault_percent)
 	if (world_chance(25)) {
 		check_all_copies();
 	}
+	temporary_step(story->group.host);
 }
 
 /* ---- the end ---- */
