@@ -46,9 +46,8 @@ int ownership_check_options(struct request *req)
 		why = "-t is for private disk groups; the cluster imports a shared one at each "
 		      "start";
 	} else if (is_renamed_temporarily && request_flags(request).update_id) {
-		why = "-o updateid makes a new disk group, whose name cannot be temporary; leave "
-		      "-t "
-		      "out";
+		why = "-o updateid makes a new disk group, whose name cannot be temporary; "
+		      "leave -t out";
 	} else if (request_flags(request).fenced != NULL && fenced_at_s(request) == 0) {
 		why = "-o fenced= takes HOSTID:SECONDS, with the time of the fencing since 1970";
 	}

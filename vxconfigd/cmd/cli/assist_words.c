@@ -204,24 +204,20 @@ static void line_translate(struct translation *line, const struct tool *tool,
 	free(line->disk);
 }
 
-static int lack_refuse(const struct tool *tool, const struct lack *lack, size_t count,
-		       const char *word, FILE *err)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (text_list_find(lack[i].words, word, strcspn(word, "=")) >= 0) {
-			return complain(err, tool->name, SAY_ASSIST_LACKS, word, lack[i].what,
-					lack[i].instead);
-		}
-	}
-	return 0;
-}
-
 static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *err)
 {
 	const char *verb = NULL;
 
 	(void)verb_read(tool, scan, &verb);
-	return lack_refuse(tool, lacking_verbs, VX_COUNT_OF(lacking_verbs), verb, err);
+	for (size_t i = 0; i < VX_COUNT_OF(lacking_verbs); i++) {
+		const struct lack *lack = &lacking_verbs[i];
+
+		if (text_list_find(lack->words, verb, strcspn(verb, "=")) >= 0) {
+			return complain(err, tool->name, SAY_ASSIST_LACKS, verb, lack->what,
+					lack->instead);
+		}
+	}
+	return 0;
 }
 
 static void command_line_restore(Vx__Request *request, int argc, char **argv)
