@@ -252,7 +252,8 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 {
 	const struct verb *verb = request_verb(request);
 	struct plan_work work = {
-		.before = config, .request = request, .flags = request_flags(request), .env = env, .reply = reply
+		.before = config, .request = request, .flags = request_flags(request), .env = env, .reply = reply,
+		.guard = plan_guard
 	};
 	int error;
 

@@ -79,6 +79,29 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 	return copies;
 }
 
+/* A layered volume has only the copies that each of its subvolumes has. */
+static struct copies_of copies_of_layers(const struct guard *guard, const Vx__Config *config,
+					 const Vx__Vol *vol)
+{
+	struct copies_of least = copies_in(guard, config, config_subvolume(config, vol, 0) ?: vol);
+	const Vx__Vol *part = NULL;
+
+	for (uint32_t i = 1; (part = config_subvolume(config, vol, i)) != NULL; i++) {
+		const struct copies_of copies = copies_in(guard, config, part);
+
+		least.current = copies.current != NULL ? least.current : NULL;
+		least.readable = copies.readable != NULL ? least.readable : NULL;
+		least.sound = copies.sound != NULL ? least.sound : NULL;
+		least.failing = least.failing ?: copies.failing;
+		least.missed = least.missed ?: copies.missed;
+		if (copies.mirrors < least.mirrors) {
+			least.mirrors = copies.mirrors;
+			least.attaching = copies.attaching;
+		}
+	}
+	return least;
+}
+
 /* ---- what becomes of one plex ---- */
 
 /* Returns true if the source lists unreadable sectors that the target does not. */
@@ -167,8 +190,10 @@ static bool start_leaves_out(const struct guard *guard, const Vx__Vol *old, cons
 static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx__Vol *vol)
 {
 	struct plan_work *work = guard->work;
-	struct copies_of was = copies_in(guard, guard->before, old);
-	struct copies_of is = copies_in(guard, guard->after, vol);
+	/* V162: subvolumes that outlast the change are checked as volumes of their own. */
+	const bool converts = old->layered != vol->layered;
+	struct copies_of was = (converts ? copies_of_layers : copies_in)(guard, guard->before, old);
+	struct copies_of is = (converts ? copies_of_layers : copies_in)(guard, guard->after, vol);
 
 	if (was.readable != NULL && is.readable == NULL &&
 	    (guard->purpose & PURPOSE_NO_COPY) == 0) {
@@ -356,11 +381,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 	for (size_t i = 0; error == 0 && i < after->n_vol; i++) {
 		const Vx__Vol *old = changed[i] ? config_vol_rid(before, after->vol[i]->rid) : NULL;
 
-		/* V162: a conversion only regroups the subdisks of mirrors that are all up to date.
-		 */
-		error = old != NULL && old->layered == after->vol[i]->layered
-				? guard_volume(&guard, old, after->vol[i])
-				: 0;
+		error = old != NULL ? guard_volume(&guard, old, after->vol[i]) : 0;
 	}
 	error = error == 0 ? guard_disks(&guard) : error;
 	if (error == 0 && work->plan != NULL) {

@@ -150,6 +150,28 @@ START_TEST(a_mirror_that_an_older_release_has_completed_stays)
 }
 END_TEST
 
+/* V161: the new mirror was placed while the plex on its disk belonged to no volume. */
+START_TEST(a_new_mirror_gives_way_to_a_returning_plex)
+{
+	char reason[VX_REASON_MAX];
+	struct plan *plan = NULL;
+
+	sample_do(s, "vxplex -g data dis v-02");
+	sample_do(s, "vxassist -g data relayout v ncol=2 d2 d3");
+	sample_do(s, "vxplex -g data att v v-02");
+	ck_assert_ptr_null(target());
+	ck_assert_ptr_nonnull(strstr(s->last_line, "begins its copy again"));
+	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "v")->rid,
+				     &sample_plex(s, "v-02")->attach, 1, &plan),
+			 0);
+	ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
+	plan_free(plan);
+	sample_do(s, "vxrelayout -g data start v d1 d2 d3 d4 d5 d6");
+	finish();
+	ck_assert_uint_eq(disks_of("v-01") & disks_of("v-02"), 0);
+}
+END_TEST
+
 START_TEST(three_failed_mirrors_stop_it)
 {
 	sample_do(s, "vxassist -g data relayout v ncol=2");
@@ -260,6 +282,22 @@ START_TEST(plexes_on_one_disk_become_columns_of_one_mirror)
 }
 END_TEST
 
+/* V93: each column has a sound mirror, but both mirrors of the stripe would be on a failing disk.
+ */
+START_TEST(a_conversion_keeps_a_mirror_off_the_failing_disks)
+{
+	sample_do(s, "vxassist -g data remove volume v");
+	sample_do(s,
+		  "vxassist -g data -o ordered make v 8m layout=stripe-mirror ncol=2 init=active "
+		  "d1 d2 d3 d4");
+	sample_do(s, "vxedit -g data set failing=on d1 d4");
+	sample_refuse(s, "vxassist -g data convert v", MSG_GUARD_SOUND, "volume v ");
+	sample_do(s, "vxedit -g data set failing=off d4");
+	sample_do(s, "vxassist -g data convert v");
+	finish();
+}
+END_TEST
+
 START_TEST(a_volume_with_a_snapshot_is_not_converted)
 {
 	sample_do(s, "vxsnap -g data make source=v/newvol=snap/cachesize=10m");
@@ -300,11 +338,13 @@ int main(void)
 	tcase_add_test(all, nothing_changes_unless_the_last_step_fits);
 	tcase_add_test(all, a_detached_mirror_keeps_its_data);
 	tcase_add_test(all, a_mirror_that_an_older_release_has_completed_stays);
+	tcase_add_test(all, a_new_mirror_gives_way_to_a_returning_plex);
 	tcase_add_test(all, three_failed_mirrors_stop_it);
 	tcase_add_test(all, an_aborted_relayout_can_be_reversed);
 	tcase_add_test(all, a_new_mirror_stays_at_its_site);
 	tcase_add_test(all, a_conversion_needs_equal_mirrors_and_recovers_the_last_stripe);
 	tcase_add_test(all, plexes_on_one_disk_become_columns_of_one_mirror);
+	tcase_add_test(all, a_conversion_keeps_a_mirror_off_the_failing_disks);
 	tcase_add_test(all, a_volume_with_a_snapshot_is_not_converted);
 	tcase_add_test(all, a_later_snapshot_holds_up_only_the_conversion);
 	suite_add_tcase(suite, all);

@@ -28,6 +28,7 @@
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_relayout.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 #include "vxconfigd/plan/volume/plan_site.h"
@@ -275,6 +276,7 @@ static int attach_to_stopped(struct plan_work *work, Vx__Vol *vol, Vx__Plex *ple
 		return plan_say(work, ATTACH_NO_SOURCE, vol->name, plex->name, plan_group_name(work));
 	}
 	plex->vol_rid = vol->rid;
+	plan_need_plex(work, plex);
 	return attach_log(work, vol, plex);
 }
 
@@ -321,6 +323,7 @@ int plan_plex_attach(struct plan_work *work)
 		if (error == 0) {
 			error = is_stopped ? attach_to_stopped(work, vol, plex) : plan_plex_attach_one(work, vol, plex, true);
 		}
+		error = error == 0 ? plan_relayout_give_way(work, vol, plex) : error;
 	}
 	return error;
 }
@@ -377,6 +380,7 @@ int plan_plex_move(struct plan_work *work)
 	if (error == 0) {
 		other->replaces = plex->rid;
 		other->remove_replaced = work->flags.remove;
+		error = plan_relayout_give_way(work, vol, other);
 	}
 	return error;
 }

@@ -87,7 +87,7 @@ static const char *plex_obstacle(const struct plan_work *work, const Vx__Plex *p
 
 static int check_part(struct plan_work *work, Vx__Vol *part)
 {
-	const char *name = config_vol_rid(work->after, part->upper_rid ?: part->rid)->name;
+	const char *name = volume_whole(work->after, part)->name;
 
 	if (part->state == VX__VOL_STATE__VOL_NEEDSYNC) {
 		return plan_say(work, RELAYOUT_LAYERS, name,
@@ -372,7 +372,8 @@ static int volume_flatten(struct plan_work *work, Vx__Vol *vol)
 
 int plan_layers_convert(struct plan_work *work, Vx__Vol *vol)
 {
-	int error = check_part(work, vol) ?: plan_each_part(work, vol, check_part);
+	int error =
+		(vol->layered ? check_part(work, vol) : 0) ?: plan_each_part(work, vol, check_part);
 
 	if (error != 0) {
 		return error;

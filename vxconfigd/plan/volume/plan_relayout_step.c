@@ -9,6 +9,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/api/ailment.h"
+#include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/sites.h"
@@ -181,6 +182,42 @@ void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol)
 	}
 }
 
+static bool plexes_fail_together(const Vx__Config *config, const Vx__Plex *one,
+				 const Vx__Plex *other, const char *tag)
+{
+	for (size_t i = 0; i < config->n_sd; i++) {
+		const Vx__Dm *dm = config->sd[i]->plex_rid == one->rid
+					   ? config_dm_rid(config, config->sd[i]->dm_rid)
+					   : NULL;
+
+		for (size_t k = 0; dm != NULL && k < config->n_dm; k++) {
+			if ((config->dm[k] == dm ||
+			     (tag[0] != '\0' && disk_tag_is_shared(config->dm[k], dm, tag))) &&
+			    plex_uses_disk(config, other, config->dm[k])) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+int plan_relayout_give_way(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *plex)
+{
+	const Vx__Plex *target = relayout_target(work->after, vol);
+
+	if (target == NULL || target == plex || target->relayout_of == plex->rid || plex->is_log ||
+	    config_plex_rid(work->before, plex->rid)->vol_rid != 0 ||
+	    !plexes_fail_together(work->after, plex, target, vol->mirror_across)) {
+		return 0;
+	}
+	plan_warn(work,
+		  "the new mirror of volume %s would fail together with plex %s, so the relayout "
+		  "begins its copy again",
+		  vol->name, plex->name);
+	plan_relayout_drop_target(work, vol);
+	return vol->kstate == VX__KSTATE__KS_ENABLED ? plan_pace(work, vol) : 0;
+}
+
 int plan_relayout_step(struct plan_work *work)
 {
 	Vx__Vol *vol = NULL;
@@ -218,6 +255,24 @@ static uint64_t used_sectors(const Vx__Config *config)
 	return sectors;
 }
 
+/* The trial's plan is dropped, so the guard (V93) gets none to add needs or warnings to. */
+static int rehearse_step(struct plan_work *trial, Vx__Vol *vol)
+{
+	const struct setback none = { 0 };
+	Vx__Config *before = proto_clone(trial->after);
+	struct plan_work check = *trial;
+
+	check.before = before;
+	check.plan = NULL;
+	trial->plan = record_alloc(1, sizeof(*trial->plan));
+
+	int error = plan_relayout_advance(trial, vol) ?: trial->guard(&check, &none, 0);
+
+	plan_free(trial->plan);
+	proto_free(before);
+	return error;
+}
+
 int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uint64_t *out_peak,
 			   unsigned int *out_copies)
 {
@@ -232,9 +287,7 @@ int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uin
 	Vx__Vol *copy = config_vol_rid(trial.after, vol->rid);
 
 	while (error == 0 && !volume_has_shape(trial.after, copy, copy->relayout->to)) {
-		trial.plan = record_alloc(1, sizeof(*trial.plan));
-		error = plan_relayout_advance(&trial, copy);
-		plan_free(trial.plan);
+		error = rehearse_step(&trial, copy);
 
 		Vx__Plex *target = relayout_target(trial.after, copy);
 		const uint64_t used = used_sectors(trial.after);

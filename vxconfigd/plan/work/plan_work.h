@@ -24,6 +24,8 @@ struct plan_work {
 	const struct plan_env *env;
 	struct plan *plan;
 	Vx__Reply *reply;
+	/* plan_guard(), for a planner that rehearses later steps. Only the planners of verbs have it. */
+	int (*guard)(struct plan_work *work, const struct setback *setback, unsigned int purpose);
 	struct { /* -o slow, -o iosize */
 		bool slow;
 		uint32_t slow_ms;
