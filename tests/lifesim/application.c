@@ -12,6 +12,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
+#include "vxconfigd/metadata/record.h"
 
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
 
@@ -74,6 +75,20 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 	}
 }
 
+/* Returns false if the volume is an invalid snapshot, or shows data of a stopped volume. */
+static bool volume_can_serve(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Link *link = vol->link;
+
+	if (link == NULL) {
+		return true;
+	}
+	const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+
+	return link_is_valid(config, link) &&
+	       (source == NULL || source->kstate == VX__KSTATE__KS_ENABLED);
+}
+
 static int range_transfer(const struct access *range)
 {
 	struct model_volume *volume = range->volume;
@@ -104,7 +119,7 @@ static int range_transfer(const struct access *range)
 	}
 	if (error == -EIO && faults.kinds == 1u << FAULT_outage && faults.pending > 0 &&
 	    volume->present && generation == volume->generation &&
-	    (volume->vol->link == NULL || link_is_valid(volume->records, volume->vol->link))) {
+	    volume_can_serve(volume->records, volume->vol)) {
 		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
 			   volume->vol->name);
 	}

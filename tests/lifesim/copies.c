@@ -418,7 +418,7 @@ static bool plex_waits_for_site(const Vx__Config *config, const Vx__Plex *plex)
 		};
 
 		waits |= config->plex[i]->holds_point && part.vol != NULL &&
-			 copies_may_be_stale(&part);
+			 (copies_may_be_stale(&part) || copies_tally(&part).sources == 0);
 	}
 	return waits;
 }
