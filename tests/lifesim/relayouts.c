@@ -124,9 +124,9 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 		if (vol->layered && !old->layered) {
 			check_equal(before, old);
 		}
-		/* The attach of another mirror can end in the same change. */
-		if (volume_mirror_count(after, vol) < volume_mirror_count(before, old)) {
-			world_fail("RELAYOUT a step leaves %s with fewer mirrors", vol->name);
+		if (volume_mirror_count(after, vol) != volume_mirror_count(before, old)) {
+			world_fail("RELAYOUT a step changes the number of mirrors of %s",
+				   vol->name);
 		}
 		if (worst_loss(after, vol) > worst_loss(before, old)) {
 			world_fail("RELAYOUT a step puts more mirrors of %s on one disk",
