@@ -22,6 +22,7 @@
 	X(P5_QUIESCE, vxconfigd, master, "all voted yes; QUIESCE is not sent") \
 	X(P6_SUSPEND, vxconfigd, member, "QUIESCE is delivered; nothing is suspended") \
 	X(P7_PREPARED, vxconfigd, member, "suspended; 'prepared' is not sent") \
+	X(P8_LOGS, vxconfigd, master, "a transaction's new logs are written; its configuration is not") \
 	X(P8_WRITE, vxconfigd, master, "all are prepared; nothing is written") \
 	X(P9_PART, vxconfigd, master, "a part of a write to one copy is done") \
 	X(P10_COPY, vxconfigd, master, "one copy is written") \

@@ -121,6 +121,9 @@ static void txn_format_next(struct txn_format_job *format)
 	Vx__Vol unwritten;
 	Vx__Ipc msg = VX__IPC__INIT;
 
+	if (format->next == format->count) {
+		FAULT(P8_LOGS);
+	}
 	if (group == NULL || format->next == format->count) {
 		txn_format_end(format, 0, "");
 		return;

@@ -34,6 +34,12 @@ has_maps() {	# has_maps NODE VOLUME
 	output_has '^maps:' on "$1" vxprint -g data -l "$2"
 }
 
+lacks_maps() {	# lacks_maps NODE VOLUME
+	local records
+
+	records=$(on "$1" vxprint -g data -l "$2") && ! grep '^maps:' <<<"$records"
+}
+
 copies_little() {	# copies_little PLEX
 	on b vxtask --all list --json | tee /dev/stderr |
 		json_is "[.tasks[] | select(.plex == \"$1\")] | last | .state == \"done\" and .total < $REGIONS / 4"
@@ -71,15 +77,16 @@ for node in c b a; do
 	stampers_start "$node"
 done
 stampers_write $NODES
-check "the log has no maps yet" not has_maps b vol1
+check "the log has no maps yet" lacks_maps b vol1
 
 echo "# the conversion"
 check "node a becomes the master" on a vxclustadm setmaster a
 wait_for 30 "it has taken over" role_is a MASTER
-check "it is to stop before it writes the next transaction" on a sh -c 'echo P8_WRITE >/run/vxha/fault'
+# Other transactions of the new protocol can come first, but only the conversion writes logs.
+check "it is to stop when it has written new logs" on a sh -c 'echo P8_LOGS >/run/vxha/fault'
 check "the protocol is raised" on b vxdctl upgrade
-wait_for 40 "the master has written the new logs" on a sh -c 'test -e /run/vxha/fault.hit &&
-	grep "begins:" /var/log/vxha/vxconfigd.log | tail -n 1 | grep convertlogs'
+wait_for 40 "the master has written the new logs" on a test -e /run/vxha/fault.hit
+check "... and has not committed the conversion" lacks_maps b vol1
 check "it loses power" lab crash a
 stampers_reap a || true
 wait_for 60 "the next master converts the log" has_maps b vol1
