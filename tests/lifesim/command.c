@@ -15,6 +15,7 @@
 
 /* The volumes as they were before the action. */
 struct before {
+	uint64_t taken_us;
 	size_t count;
 	bool present[MODEL_VOLUMES_MAX], is_active[MODEL_VOLUMES_MAX];
 	bool has_relayout[MODEL_VOLUMES_MAX];
@@ -91,6 +92,7 @@ static struct result script_run(struct host *host, const struct drawn *drawn)
 
 static void before_take(struct before *before)
 {
+	before->taken_us = world.now_us;
 	before->count = model.count;
 	for (size_t i = 0; i < model.count; i++) {
 		before->present[i] = model.volume[i]->present;
@@ -115,9 +117,10 @@ static size_t index_of(const struct model_volume *volume)
 	return index;
 }
 
-static void check_volume(const struct drawn *drawn, const struct model_volume *volume,
-			 struct copy_count was)
+static void check_volume(const struct drawn *drawn, const struct before *before, size_t index)
 {
+	const struct model_volume *volume = model.volume[index];
+	const struct copy_count was = before->copies[index];
 	unsigned int purpose =
 		drawn->volume == volume || drawn->volume == NULL ? drawn->action->purpose : 0;
 	struct copy_count is = copies_tally(volume);
@@ -135,8 +138,7 @@ static void check_volume(const struct drawn *drawn, const struct model_volume *v
 		mirrors = 2;
 	}
 	/* The start of a volume that needs the site can end its detach within the same script. */
-	if (is.planned < mirrors && !sites_have_offline() &&
-	    strstr(drawn->script, "detachsite") == NULL) {
+	if (is.planned < mirrors && !sites_were_offline(before->taken_us)) {
 		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", drawn->script,
 			   volume->vol->name, is.planned, was.mirrors);
 	}
@@ -230,7 +232,7 @@ static void check_action(const struct drawn *drawn, const struct before *before,
 		if (!before->present[i] || !model.volume[i]->present) {
 			continue;
 		}
-		check_volume(drawn, model.volume[i], before->copies[i]);
+		check_volume(drawn, before, i);
 		if (!warned) {
 			check_apart(drawn, before, i);
 		}

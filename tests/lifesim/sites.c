@@ -23,6 +23,8 @@ static const char *const names[] = { "east", "west" };
 static uint32_t last_stamp[VX_COUNT_OF(names)];
 /* What each volume held then. */
 static struct model_volume *point[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX];
+/* When the last configuration with an offline site was replaced. */
+static uint64_t offline_until_us;
 
 void sites_set_up(struct host *host)
 {
@@ -36,14 +38,19 @@ void sites_set_up(struct host *host)
 	}
 }
 
-bool sites_have_offline(void)
+static bool config_has_offline_site(const Vx__Config *config)
 {
-	for (size_t site = 0; model.config != NULL && site < model.config->dg->n_site; site++) {
-		if (site_state(model.config, site) == SITE_OFFLINE) {
+	for (size_t site = 0; config != NULL && site < config->dg->n_site; site++) {
+		if (site_state(config, site) == SITE_OFFLINE) {
 			return true;
 		}
 	}
 	return false;
+}
+
+bool sites_were_offline(uint64_t since_us)
+{
+	return config_has_offline_site(model.config) || offline_until_us > since_us;
 }
 
 /* Returns the mirror at that site of a site-consistent volume that is not layered, or NULL. */
@@ -114,6 +121,9 @@ static void site_follow(const Vx__Config *before, const Vx__Config *after, size_
 
 void sites_on_change(const Vx__Config *before, const Vx__Config *after)
 {
+	if (config_has_offline_site(before)) {
+		offline_until_us = world.now_us;
+	}
 	for (size_t name = 0; sites_are_played && before != NULL && name < VX_COUNT_OF(names);
 	     name++) {
 		site_follow(before, after, name);

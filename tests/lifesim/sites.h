@@ -3,6 +3,8 @@
 #ifndef VX_TESTS_LIFESIM_SITES_H
 #define VX_TESTS_LIFESIM_SITES_H
 
+#include <stdint.h>
+
 #include "tests/lifesim/faults.h"
 #include "vxha.pb-c.h"
 
@@ -21,6 +23,7 @@ void sites_on_change(const Vx__Config *before, const Vx__Config *after);
 void sites_check(void);
 /* Sometimes goes back to the data of a detached site, and reads it. */
 void sites_step(struct host *host);
-bool sites_have_offline(void);
+/* Returns true if a command has kept a site detached at any time since then. */
+bool sites_were_offline(uint64_t since_us);
 
 #endif
