@@ -9,4 +9,6 @@ simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
 "$simulator" --moves --seeds "20${LONG:+0}" --jobs 1 || exit
 "$simulator" --sites --seeds "20${LONG:+0}" --jobs 1 || exit
 "$simulator" --relayout --seeds "30${LONG:+0}" --jobs 1 || exit
+# In this seed, vxiod ends while an import reads the configuration copies.
+"$simulator" --repairs --relayout --sites --seed 1269 || exit
 exec "$simulator" --seeds "60${LONG:+0}" --jobs 1 ${LONG:+--coverage}

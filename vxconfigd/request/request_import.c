@@ -281,8 +281,10 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	int rc = 0;
 
 	name = name == NULL && found->config != NULL ? dg_own_name(found->config->dg) : name;
-	if (group_find_on_node(configd, import->target.dgid) == NULL &&
-	    ownership_check_import(req, import->target.dgid, found) != 0) {
+	if (!configd->cluster.member) { /* The node has aborted while it read the copies. */
+		rc = -VX_E_NOTMEMBER;
+	} else if (group_find_on_node(configd, import->target.dgid) == NULL &&
+		   ownership_check_import(req, import->target.dgid, found) != 0) {
 		rc = -VX_E_OWNER;
 	} else if (found->config == NULL || (found->error != 0 && !import_is_forced(req->request))) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,

@@ -546,7 +546,7 @@ static void request_on_scanned(void *ctx)
 	if (!req->lost && req->group != NULL && req->group->config != NULL) {
 		shelf_set(req->configd->shelf, req->group->config); /* disks of its copies may be back */
 	}
-	if (!req->lost) {
+	if (!req->lost && req->configd->cluster.member) {
 		rc = !request_is_transit(req->request) && request_disk_is_taken(req) ? -VX_E_AGAIN : request_plan_choose(req);
 	}
 	scan->done(req, rc);
