@@ -157,13 +157,18 @@ one_side_goes_on
 # Corosync waits for a qdevice that was alive when the membership changed, and lets no client send meanwhile.
 # With LAB_TOKEN=default that lasts 30 s, which is longer than the master waits for votes without a quorum device.
 echo "# qdevice hangs while a node comes back"
+# The ring can take longer to close than Corosync takes to declare a silent qdevice dead. A reload undoes this.
+check "Corosync of $winner tolerates a silent qdevice for a minute" \
+	on "$winner" corosync-cmapctl -s quorum.device.timeout u32 60000
 check "$loser boots" lab boot "$loser"
 wait_for 60 "... and its Corosync runs alone" sees_members "$loser" 1
 waits=$(qdevice_waits "$winner")
-check "qdevice of $winner hangs as the ring closes" eval "lab pause $winner corosync-qdevice && lab heal $master"
+# Otherwise qnetd could give its vote to the other node before the ring closes, and that node would fence this one.
+check "qdevice of $winner hangs, and qnetd is cut off" eval "lab pause $winner corosync-qdevice && lab cut qnetd"
+check "the ring closes" lab heal "$master"
 wait_for 30 "Corosync waits for it" eval "[ \$(qdevice_waits $winner) -gt $waits ]"
 check "a change that begins meanwhile succeeds" on "$winner" vxvol -g "$GROUP" set comment=held-up "$VOLUME"
-check "qdevice goes on" lab cont "$winner" corosync-qdevice
+check "qnetd is back, and qdevice goes on" eval "lab heal qnetd && lab cont $winner corosync-qdevice"
 both_are_back
 
 echo "# vxclustd follows the time that the quorum device may take"
