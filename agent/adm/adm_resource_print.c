@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/cow_size.h"
 #include "base/errors.h"
 
 #define TEXT_SIZE 1024
@@ -17,7 +18,7 @@
 #define REASON_RESTARTED "vxconfigd was started again"
 
 /* These bits tell whether another node can access a disk that this node cannot. */
-enum { ACCESS_NO_NODE = 1, ACCESS_OTHER_NODE = 2 };
+enum { ACCESS_NO_NODE = 1, ACCESS_OTHER_NODE = 2, ACCESS_UNKNOWN = 4 };
 
 /* A value stays on its line, whatever a process or a device is called. */
 __attribute__((format(printf, 2, 3))) static void append(FILE *out, const char *format, ...)
@@ -298,6 +299,23 @@ static void print_stopped(FILE *out, const Vx__GroupInfo *group)
 	PRINT_LINE(out, "idle=%s", yes_no(startable && !started));
 }
 
+/* V79: no node can read a volume whose link is invalid. */
+static void print_invalid(FILE *out, const Vx__Config *config)
+{
+	const char *separator = "";
+
+	append(out, "invalid_volumes=");
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *vol = config->vol[i];
+
+		if (vol->link != NULL && !link_is_valid(config, vol->link)) {
+			append(out, "%s%s", separator, vol->name);
+			separator = " ";
+		}
+	}
+	fputc('\n', out);
+}
+
 /* V79. A vxconfigd of release 0.1.0 does not judge the redundancy. */
 static void print_degraded(FILE *out, const Vx__GroupInfo *group)
 {
@@ -368,11 +386,11 @@ static void print_volume(FILE *out, const struct resource_facts *facts, const Vx
 
 /* ---- its disks ---- */
 
-/* Returns 0 if this node can access the disk, or if no node has reported its paths. */
+/* Returns 0 if this node can access the disk. */
 static uint8_t disk_access(const Vx__Reply *reply, const Vx__Dm *dm)
 {
 	bool missing = false;
-	uint8_t access = 0;
+	uint8_t access = ACCESS_UNKNOWN;
 
 	for (size_t i = 0; i < reply->n_disk && !dm->removed; i++) {
 		missing |= strcmp(reply->disk[i]->diskid, dm->diskid) == 0 &&
@@ -388,7 +406,7 @@ static uint8_t disk_access(const Vx__Reply *reply, const Vx__Dm *dm)
 		}
 		access = report != NULL ? ACCESS_NO_NODE : access;
 	}
-	return access;
+	return missing ? access : 0;
 }
 
 /* Returns the index of the top volume that has the subdisk, or n_vol. */
@@ -406,11 +424,43 @@ static size_t volume_of_subdisk(const Vx__Config *config, const Vx__Sd *sd)
 	return config->n_vol;
 }
 
+/* A volume with a link also needs the disks of its source and its store, and those of theirs. */
+static void access_follow_links(const Vx__Config *config, uint8_t *access)
+{
+	for (bool has_changed = true; has_changed;) {
+		has_changed = false;
+		for (size_t i = 0; i < config->n_vol; i++) {
+			const Vx__Link *link = config->vol[i]->link;
+			const uint8_t before = access[i];
+
+			if (link != NULL) {
+				access[i] |= access[volume_index(config, link->source_rid)] |
+					     access[volume_index(config, link->store_rid)];
+			}
+			has_changed |= access[i] != before;
+		}
+	}
+}
+
+static void print_with_access(FILE *out, const char *key, const Vx__Config *config,
+			      const uint8_t *access, uint8_t wanted)
+{
+	const char *separator = "";
+
+	append(out, "%s=", key);
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (access[i] == wanted && config->vol[i]->upper_rid == 0) {
+			append(out, "%s%s", separator, config->vol[i]->name);
+			separator = " ";
+		}
+	}
+	fputc('\n', out);
+}
+
 /* A volume is lost if no node can access one of its disks, and no node is better off than this. */
-static void print_lost(FILE *out, const Vx__Reply *reply, const Vx__Config *config)
+static void print_access(FILE *out, const Vx__Reply *reply, const Vx__Config *config)
 {
 	uint8_t *access = calloc(config->n_vol + 1, sizeof(*access));
-	const char *separator = "";
 
 	if (access == NULL) {
 		abort();
@@ -424,14 +474,10 @@ static void print_lost(FILE *out, const Vx__Reply *reply, const Vx__Config *conf
 			}
 		}
 	}
-	append(out, "lost_volumes=");
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (access[i] == ACCESS_NO_NODE) {
-			append(out, "%s%s", separator, config->vol[i]->name);
-			separator = " ";
-		}
-	}
-	fputc('\n', out);
+	access[config->n_vol] = 0; /* It stands for the subdisks of no volume. */
+	access_follow_links(config, access);
+	print_with_access(out, "lost_volumes", config, access, ACCESS_NO_NODE);
+	print_with_access(out, "accessible_volumes", config, access, 0);
 	free(access);
 }
 
@@ -485,13 +531,14 @@ void resource_print(FILE *out, const struct resource_facts *facts)
 	print_group(out, facts);
 	if (detailed != NULL) {
 		print_stopped(out, detailed);
+		print_invalid(out, detailed->config);
 		print_degraded(out, detailed);
 	}
 	if (facts->volume != NULL) {
 		print_volume(out, facts, detailed);
 	}
 	if (facts->disks != NULL && listed != NULL) {
-		print_lost(out, facts->disks, listed->config);
+		print_access(out, facts->disks, listed->config);
 	} else if (facts->disks != NULL) {
 		print_lock_hosts(out, facts);
 	}

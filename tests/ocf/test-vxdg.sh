@@ -499,6 +499,12 @@ lost_disk() {
 	run vxdg monitor 1 "volume nosuch of disk group data cannot be read"
 }
 
+removed_meanwhile() {
+	started || return
+	reads_fail 'echo "dd: failed to open: No such file or directory" >&2; exit 1'
+	OCF_CHECK_LEVEL=10 run vxdg monitor 0
+}
+
 # A path that comes back: while the monitor looks, and for a start.
 read_fails_once() {
 	started || return
@@ -664,6 +670,7 @@ check "stop replaces a vxconfigd that hangs" mute_stop
 check "a stop that can change nothing: vxiod says whether it is one" stop_by_vxiod
 check "a disk that no node sees fails no node" lost_disk
 check "nor does a read that fails for a moment" read_fails_once
+check "nor does a volume that is removed during the monitor" removed_meanwhile
 check "a start fails where volumes cannot be read" start_blind
 check "... and when all disks are away" start_finds_disabled
 check "the stop of a disabled group that nobody has open" stop_disabled

@@ -193,12 +193,34 @@ START_TEST(a_volume_is_lost_only_if_no_node_has_its_disk)
 	disk[0].diskid = path.diskid = dm.diskid;
 	reply.node = node_list;
 	reply.n_disk = reply.n_node = 1;
-	expect("lost_volumes=");
+	expect("lost_volumes=|accessible_volumes=");
 	other.io = &paths;
 	expect("lost_volumes=vol1");
 	paths.path = path_list;
 	paths.n_path = 1;
-	expect("lost_volumes=");
+	expect("lost_volumes=|accessible_volumes=");
+	disk[0].device = TEXT("sda");
+	expect("lost_volumes=|accessible_volumes=vol1");
+}
+END_TEST
+
+START_TEST(a_snapshot_depends_on_its_link)
+{
+	static Vx__NodeReport other = VX__NODE_REPORT__INIT, *node_list[] = { &other };
+	static Vx__Link link = VX__LINK__INIT;
+
+	sub.name = TEXT("needed");
+	sub.upper_rid = 0;
+	top.link = &link;
+	*(_i == 0 ? &link.source_rid : &link.store_rid) = sub.rid;
+	facts.disks = &reply;
+	disk[0].diskid = dm.diskid;
+	other.io = &paths;
+	reply.node = node_list;
+	reply.n_disk = reply.n_node = 1;
+	expect("invalid_volumes=|lost_volumes=vol1 needed|accessible_volumes=");
+	dg.maps_first = link.id + 1;
+	expect("invalid_volumes=vol1");
 }
 END_TEST
 
@@ -227,6 +249,7 @@ int main(void)
 	tcase_add_test(all, states_of_volumes);
 	tcase_add_test(all, a_hold_is_no_open_and_a_command_stays_on_its_line);
 	tcase_add_test(all, a_volume_is_lost_only_if_no_node_has_its_disk);
+	tcase_add_loop_test(all, a_snapshot_depends_on_its_link, 0, 2);
 	tcase_add_test(all, each_host_of_the_labels_is_named_once);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
