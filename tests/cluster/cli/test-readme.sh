@@ -26,6 +26,18 @@ passes() {
 	(TEST_OUTPUT=$sample.out && trap 'rm -f "$TEST_OUTPUT"' EXIT && page_run "$sample")
 }
 
+# The tour calls this when it has made the disk group. It types those lines of the first screen that the tour lacks.
+first_screen_works() {
+	local command
+
+	while read -r command; do
+		at a "$command" || return 1
+	done < <(sed '/^## /q' "$PAGE_TREE/README.md" | grep -vxFf <(sed '1,/^## /d' "$PAGE_TREE/README.md") | sed -n 's/^    a# //p')
+	# shellcheck disable=SC2016 # the node expands it
+	eventually a 'crm_resource --wait --timeout 10s; test "$(crm_resource -r vxdg-data-clone --locate | grep -c "running on")" = 3' &&
+		at a '! crm_mon -1 | grep -A 9 "Failed Resource Actions"'
+}
+
 for page in $(cd "$PAGE_TREE" && ls docs/*.md crm-examples/README.md); do
 	case ${page##*/} in
 	architecture.md | CONTRIBUTING.md | CHANGELOG.md | glossary.md | performance.md) ;; # not for administrators
