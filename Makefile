@@ -51,7 +51,7 @@ ifneq ($(SAN),)
 # With gcc's shared ones UBSan ignores log_path, and a daemon has no standard error.
 LDFLAGS += $(if $(findstring clang,$(CC)),,-static-libasan -static-libubsan)
 endif
-VERSION := 0.3.0
+VERSION := 0.4.0
 export PATH := $(PATH):/usr/sbin:/sbin
 
 comma := ,
