@@ -20,6 +20,8 @@
 #   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
 #   tests/vm/vm.mk         check-vm bench-vm
 
+MAKEFLAGS += --no-builtin-rules
+
 PREFIX ?= /usr
 DESTDIR ?=
 CC ?= gcc

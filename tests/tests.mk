@@ -27,11 +27,14 @@ $(foreach t,$(TOOL_MAIN),$(eval $(call tool,$(t))))
 
 # tests/unit/NAME/test_*.c links the fixtures of its directory, tests/unit/lib, and the libraries NEED_NAME.
 UNIT_MAIN := $(wildcard tests/unit/*/test_*.c)
+# mold links these many programs several times faster than the default linker.
+UNIT_LINKER := $(if $(shell command -v mold),-fuse-ld=mold)
+CHECK_LIBS := $(shell pkg-config --libs check 2>/dev/null)
 UNITS := $(foreach t,$(UNIT_MAIN),$(B)/tests/$(notdir $(t:.c=)))
 define unit
 $(B)/tests/$(notdir $(1:.c=)): $(call obj,$(1) $(filter-out $(UNIT_MAIN),$(wildcard tests/unit/lib/*.c $(dir $(1))*.c))) \
 		$(NEED_$(word 3,$(subst /, ,$(1))))
-	$$(call link,-Wl$$(comma)--wrap=_mark_point $$(shell pkg-config --libs check))
+	$$(call link,$(UNIT_LINKER) -Wl$$(comma)--wrap=_mark_point $$(CHECK_LIBS))
 endef
 $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 

@@ -2,7 +2,7 @@
 """Finds the tests, and reads their head lines. tests/README.md describes the fields."""
 import os
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 LONG = bool(os.environ.get("LONG"))
@@ -20,9 +20,11 @@ BUILDS = {
     "mutants": ["mutant-programs"],
 }
 
-HEAD_FORM = "# test: tier=check|ci lab=none|own|shared|story|alone seconds=N [needs=BUILD] [priority=idle]"
-HEAD = re.compile(r"^# test: tier=(check|ci) lab=(none|own|shared|story|alone) seconds=(\d+)"
+HEAD_FORM = "# test: tier=check|ci lab=none|own|shared|story|alone seconds=N [cpu=N] [parts=N] [needs=BUILD] [priority=idle]"
+HEAD = re.compile(r"^# test: tier=(check|ci) lab=(none|own|shared|story|alone) seconds=([1-9]\d*)"
+                  r"(?: cpu=(\d+))?(?: parts=([1-9]\d*))?"
                   rf"(?: needs=({'|'.join(BUILDS)}))?( priority=idle)?$", re.MULTILINE)
+DEFAULT_LOAD = 0.4  # A test without cpu= is taken to use this share of one CPU.
 
 
 class CatalogError(Exception):
@@ -36,9 +38,13 @@ class Test:
     tier: str = "check"
     lab: str = "none"
     seconds: int = 1
+    load: float = DEFAULT_LOAD
     needs: str = None
     idle: bool = False
     target: str = None  # The build that the test needs gets this as a further argument.
+    variables: dict = field(default_factory=dict)
+    script: Path = None  # The head line of this file describes the test as it runs now.
+    repetition: int = 0
 
 
 def unit_test(path, suffix):
@@ -52,9 +58,22 @@ def read_tests(path, arguments=()):
     heads = HEAD.findall(path.read_text())
     if len(heads) != 1:
         raise CatalogError(f"{path} needs one line of this form, with a BUILD of {', '.join(BUILDS)}:\n{HEAD_FORM}")
-    tier, lab, seconds, needs, idle = heads[0]
+    tier, lab, seconds, cpu, parts, needs, idle = heads[0]
     name = re.sub(r"[^\w.-]", "-", "-".join([path.stem, *arguments]))
-    return [Test(name, [f"./{path}", *arguments], tier, lab, int(seconds), needs or None, bool(idle))]
+    load = int(cpu) / int(seconds) if cpu else DEFAULT_LOAD
+    test = Test(name, [f"./{path}", *arguments], tier, lab, int(seconds), load, needs or None, bool(idle))
+    if arguments or not LONG:
+        return [test]
+    test.script = path
+    if not parts:
+        return [test]
+    return [replace(test, name=f"{name}-part{part}", variables={"PART": str(part), "PARTS": parts})
+            for part in range(1, int(parts) + 1)]
+
+
+def repeat(tests, count):
+    return [replace(test, name=f"{test.name}.{number}", repetition=number, script=None)
+            for number in range(1, count + 1) for test in tests]
 
 
 def find_tests(directory):

@@ -36,6 +36,19 @@ def create_cgroup():
         return None
 
 
+@contextlib.contextmanager
+def busy_processes(count):
+    """Each process has its own session, and so the same weight as a test. It ends when this process does."""
+    command = ["sh", "-c", "while kill -0 $PPID; do :; done"]
+    children = [subprocess.Popen(command, start_new_session=True, stderr=subprocess.DEVNULL) for _ in range(count)]
+    try:
+        yield
+    finally:
+        for child in children:
+            child.kill()
+            child.wait()
+
+
 class Executor:
     """The nodes of a lab are no children of their test, so their CPU time counts only where there is a cgroup."""
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Counts the checks in the logs, prints a line for each test, and closes the run with a summary."""
+import os
 import re
 import threading
 import time
@@ -8,7 +9,8 @@ from .process import LOGS, Outcome
 
 SKIPPED_STATUS = 77
 SLOWEST = 10
-FAILURE_LINES = 42  # With the slowest tests and the totals, the summary stays within 60 lines.
+WARNING_MINUTES = 45
+FAILURE_LINES = 41  # With the slowest tests and the totals, the summary stays within 60 lines.
 LOG_LINES = 400  # So much of a log is printed when its test fails.
 
 TOTALS = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$")
@@ -52,6 +54,7 @@ class Report:
     def __init__(self):
         self.lock = threading.Lock()
         self.began = time.monotonic()
+        self.run_began = float(os.environ.pop("RUN_BEGAN", time.time()))  # CI also counts its installation and build.
         self.totals = [0, 0, 0]
         self.tests = []
         self.failures = []
@@ -115,5 +118,8 @@ class Report:
         if left_out:
             print(f'"make check LONG=1" also runs the {left_out} tests of the tier "ci".')
         print(f"The tests took {time.monotonic() - self.began:.0f} s.")
+        minutes = (time.time() - self.run_began) / 60
+        if minutes > WARNING_MINUTES:
+            print(f"WARNING: this run took {minutes:.0f} minutes. Bring it below {WARNING_MINUTES} before you add a test.")
         print("{} passed, {} failed, {} skipped".format(*self.totals), flush=True)
         return self.totals[1] == 0

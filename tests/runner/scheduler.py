@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The queue. The longest job starts first, and what only computes gets the CPU time that the others leave."""
+"""The queue. The longest job starts first, and jobs start until their expected load reaches a share of the CPUs.
+
+Builds, and tests that only compute, run beside them at idle priority. They fill the CPUs without delaying a lab.
+"""
 import contextlib
 import math
 import os
 import signal
+import tempfile
 import threading
 from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from dataclasses import dataclass, field
@@ -12,6 +16,7 @@ from .catalog import BUILDS
 from .process import Executor
 
 CPUS = len(os.sched_getaffinity(0))
+LOAD_LIMIT = 0.65 * CPUS  # The load of a lab comes in bursts, which need the rest.
 LAB = "tests/lab/lab"
 SHARED_LAB = "3 --pacemaker --disks 4 --size 512".split()
 SHARED_LAB_SECONDS = 240  # About so much work goes to one shared lab.
@@ -30,7 +35,20 @@ class Job:
 
     @property
     def idle(self):
-        return any(test.idle for test in self.tests)
+        return all(test.idle for test in self.tests)
+
+    @property
+    def seconds(self):
+        return sum(test.seconds for test in self.tests)
+
+    @property
+    def load(self):
+        return sum(test.load * test.seconds for test in self.tests) / self.seconds
+
+    def repeats(self, other):
+        """A test without a lab may use fixed paths below build/, so it must not run beside itself."""
+        return self.lab == "none" and any(test.command == peer.command and test.repetition != peer.repetition
+                                          for test in self.tests for peer in other.tests)
 
     @property
     def needs(self):
@@ -42,10 +60,11 @@ def plan(tests):
     shared = sorted((test for test in tests if test.lab == "shared"), key=lambda test: test.seconds)
     labs = 1 + math.floor(sum(test.seconds for test in shared) / SHARED_LAB_SECONDS)
     groups = [shared[first::labs] for first in range(labs)]
-    groups += [[test for test in tests if test.lab == "story"]]
+    groups += [[test for test in tests if test.lab == "story" and test.repetition == repetition]
+               for repetition in sorted({test.repetition for test in tests})]
     groups += [[test] for test in tests if test.lab not in ("shared", "story")]
     jobs = [Job(group) for group in groups if group]
-    jobs.sort(key=lambda job: -sum(test.seconds for test in job.tests))
+    jobs.sort(key=lambda job: -job.seconds)
     builds = [Job(build=name, targets=[test.target for test in tests if test.needs == name and test.target])
               for name in BUILDS if any(test.needs == name for test in tests)]
     return sorted(builds + jobs, key=lambda job: job.lab != "alone")
@@ -58,13 +77,14 @@ class Scheduler:
         self.limit_seconds = limit_seconds
         self.built = {}  # For each build that has ended: did it succeed?
         self.interrupted = threading.Event()
+        self.directory = tempfile.TemporaryDirectory(prefix="vxha-parts.")
 
     def run(self, tests):
         """Returns False if the run was interrupted."""
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
             signal.signal(number, lambda *_: self.interrupted.set())
         waiting, running = plan(tests), {}
-        with ThreadPoolExecutor(self.jobs + CPUS) as pool:
+        with self.directory, ThreadPoolExecutor(self.jobs + CPUS) as pool:
             while True:
                 for job in list(waiting):
                     if self.may_start(job, running.values()):
@@ -80,24 +100,32 @@ class Scheduler:
         if self.interrupted.is_set() or not job.needs <= self.built.keys():
             return False
         peers = [other for other in running if other.idle == job.idle]
-        if job.idle:
-            return len(peers) < CPUS
-        if job.build and any(other.build for other in peers):
+        if any(job.repeats(other) for other in peers):
             return False
-        return len(peers) < (1 if any(other.lab == "alone" for other in [job, *peers]) else self.jobs)
+        if job.idle:  # A build uses all CPUs by itself, and tests wait for it.
+            return len(peers) < CPUS and not any(other.build for other in peers)
+        if any(other.lab == "alone" for other in [job, *peers]):
+            return not peers
+        return len(peers) < self.jobs and sum(other.load for other in peers) < LOAD_LIMIT
+
+    def run_test(self, test, executor, **variables):
+        shared = os.path.join(self.directory.name, f"{os.path.basename(test.command[0])}.{test.repetition}")
+        os.makedirs(shared, exist_ok=True)
+        return self.report.add_test(executor.run(test.name, test.command, idle=test.idle, TEST_SHARED=shared,
+                                                 **test.variables, **variables))
 
     def run_job(self, job):
         with contextlib.closing(Executor(self.limit_seconds, self.interrupted)) as executor:
             if job.build:
                 command = ["make", "--no-print-directory", f"-j{CPUS}", *BUILDS[job.build], *job.targets]
-                self.built[job.build] = self.report.add_step(executor.run(f"build-{job.build}", command))
+                self.built[job.build] = self.report.add_step(executor.run(f"build-{job.build}", command, idle=True))
             elif not all(self.built[name] for name in job.needs):
                 self.report.add_unbuilt(len(job.tests))
             elif job.lab in ("shared", "story"):
                 self.run_in_one_lab(job, executor)
             else:
                 test, = job.tests
-                self.report.add_test(executor.run(test.name, test.command, idle=test.idle))
+                self.run_test(test, executor)
 
     def run_in_one_lab(self, job, executor):
         """A shared lab is reset between two tests, and that of the story is not. A failure discards the lab."""
@@ -112,7 +140,7 @@ class Scheduler:
             is_up = is_up or step("lab-up", LAB, "up", *SHARED_LAB)
             if not is_up:
                 continue
-            reusable = self.report.add_test(executor.run(test.name, test.command, LAB_REUSE=lab))
+            reusable = self.run_test(test, executor, LAB_REUSE=lab)
             if reusable and job.lab == "shared" and test is not job.tests[-1]:
                 reusable = step("lab-reset", "tests/lab/reset", LAB_REUSE=lab)
             if not reusable:

@@ -10,7 +10,7 @@ mkdir -p "$tree/tests/runner" "$tree/tests/some"
 cp "$TEST_DIR/../run" "$tree/tests"
 cp "$TEST_DIR"/../runner/*.py "$tree/tests/runner"
 cd "$tree"
-unset LONG
+unset LONG JOBS
 
 test_cleanup() {
 	rm -rf "$tree"
@@ -54,5 +54,29 @@ check "the slowest tests are in the summary too" summary_has '^The slowest tests
 add_test hangs check 'trap "exit 0" TERM; sleep 600'
 check_is "a test that hangs has failed" '1: 0 passed, 1 failed, 0 skipped' "$(run --limit 1 tests/some/test-hangs.sh)"
 check "... with that reason" summary_has 'did not end within 1 s'
+
+# shellcheck disable=SC2016 # the small tests expand these
+{
+	add_test flaky check 'echo >>runs; [ $(wc -l <runs) != 2 ] && echo "ok - all but the second run"'
+	add_test parted ci 'echo "${PART:-1}/${PARTS:-1}" >>"$TEST_SHARED/parts"; sort "$TEST_SHARED/parts" >parts; echo "ok - it"' parts=3
+	add_test light ci 'touch "$TEST_SHARED/$PART"; until [ $(ls "$TEST_SHARED" | wc -l) = 4 ]; do sleep 0.1; done; echo "ok - it"' \
+		'cpu=0 parts=4'
+	add_test heavy ci 'mkdir running && sleep 0.3 && rmdir running && echo "ok - it"' 'cpu=9999 parts=3'
+}
+check_is "--repeat counts each run, and retries none" '1: 2 passed, 1 failed, 0 skipped' "$(run --repeat 3 tests/some/test-flaky.sh)"
+check "... and keeps the log of the failure" summary_has '^FAILED test-flaky.2 \(build/log/test-flaky.2.log'
+check_is "a short run has one part" '0: 1 passed, 0 failed, 0 skipped' "$(run tests/some/test-parted.sh)"
+export LONG=1
+check_is "a long run has all" '0: 3 passed, 0 failed, 0 skipped' "$(run --jobs 1 tests/some/test-parted.sh)"
+check_is "... which share a directory" '1/3 2/3 3/3' "$(xargs <parts)"
+check_is "tests that wait run side by side" '0: 4 passed, 0 failed, 0 skipped' "$(run --limit 60 tests/some/test-light.sh)"
+check_is "tests that fill the CPUs do not" '0: 3 passed, 0 failed, 0 skipped' "$(run tests/some/test-heavy.sh)"
+check "a wrong head line is reported" summary_has '^ +tests/some/test-heavy.sh: seconds=[0-9]+ cpu=1$'
+check "--record rewrites it" tests/run --record tests/some/test-heavy.sh
+check "... and keeps its other fields" grep -Ex '# test: tier=ci lab=none seconds=[0-9]+ cpu=1 parts=3' tests/some/test-heavy.sh
+check "a quick run has no warning" not summary_has WARNING
+check_is "a slow run passes" '0: 1 passed, 0 failed, 0 skipped' "$(RUN_BEGAN=$((EPOCHSECONDS - 46 * 60)) run tests/some/test-long.sh)"
+check "... with a warning" summary_has '^WARNING: this run took 4[67] minutes'
+
 add_test headless nosuch true
 check "a test without a valid head line stops the run" output_has '^2: # test: tier=' run tests/some
