@@ -31,6 +31,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tests/lab/image.h"
+
 #define NODES_MAX 16
 #define CONTROL NODES_MAX /* the handle of the control file; that of a node is its index */
 #define SECTOR_BYTES 512
@@ -291,8 +293,11 @@ static int array_fallocate(const char *path, int mode, off_t offset, off_t lengt
 		return -EINVAL;
 	}
 	node_delay(array, file->fh);
-	if (fallocate(array->image_fd, mode, offset, length) != 0) {
-		return -errno;
+
+	int error = image_fallocate(array->image_fd, mode, offset, length);
+
+	if (error != 0) {
+		return error;
 	}
 	bad_set(array, offset, offset + length, false);
 	return 0;

@@ -40,7 +40,7 @@ check_machine() {
 		command -v "$command" >/dev/null || missing="$missing $command"
 	done
 	[ -z "$missing" ] || fatal "missing on this machine:$missing ('make deps' installs it)"
-	for command in labrack labpower labctl labdisk labsyslog; do
+	for command in labrack labpower labctl labdisk labimage labsyslog; do
 		[ -x "$LAB_BIN/$command" ] ||
 			fatal "$LAB_BIN/$command is missing ('make build' makes it)"
 	done
