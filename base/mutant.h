@@ -274,6 +274,7 @@
 	X(D51_IDENTITY, "a moved volume still reads its logs") \
 	X(D52_TRUST, "change maps stay trusted in another group") \
 	X(D53_LASTED, "a snapshot that returns is copied in full unless both maps have lasted") \
+	X(R13_IMPORT, "an import ends if its node aborts while it reads the copies") \
 	X(T25_FINISH, "the master finishes a move between groups") \
 	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
 	X(T27_PROOF, "a move is undone only if all labels name the source") \

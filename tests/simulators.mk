@@ -35,8 +35,8 @@ datasim: $(B)/tests/vxdatasim ## simulate the data path with one SEED; TRACE=1 p
 check-datasim: $(B)/tests/vxdatasim ## simulate the data path with many seeds: SEEDS, FIRST
 	$(Q)$< --seeds $(SEEDS) --first $(FIRST) --kinds $(KINDS)
 
-lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with one SEED; TRACE=1 prints its events
-	$(Q)$< --seed $(SEED) $(if $(LIFE_FAULTS),--faults $(LIFE_FAULTS)) $(if $(TRACE),--trace)
+lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with one SEED or SCRIPT; TRACE=1 prints its events
+	$(Q)$< $(if $(SCRIPT),--script $(SCRIPT),--seed $(SEED)) $(if $(LIFE_FAULTS),--faults $(LIFE_FAULTS)) $(if $(TRACE),--trace)
 
 check-lifesim: SEEDS = 1000
 check-lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with many seeds: SEEDS, FIRST, LIFE_FAULTS
@@ -88,12 +88,12 @@ $(B)/tests/vxdatasim: $(DSIM_SRC:%.c=$(B)/datasim/%.o) $(B)/datasim/libvolio.a $
 
 # ---- vxlifesim: the real daemons and utilities on a simulated machine ----
 
-# It links the objects of the product, apart from the three main() and the files that have one of its mutations.
-LIFE_MAINS := cpg/vxclustd.c vxconfigd/vxconfigd.c volio/vxiod.c
+# It links the objects of the product, apart from the four main() and the files that have one of its mutations.
+LIFE_MAINS := cpg/vxclustd.c vxconfigd/vxconfigd.c volio/vxiod.c agent/vxclustadm.c
 LIFE_SRC := $(wildcard tests/lifesim/*.c) tests/sim/runner.c $(LIFE_MAINS) $(call sources_with,LIFE_MUTANT)
 LIFE_WRAP := open close pread pwrite pwritev2 fdatasync fsync eventfd read write poll usleep sleep clock_gettime getrandom \
 	getpid fork kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_ \
-	plan_stopped_attach_possible plan_stopped_set_length
+	close_range udid_of_fd udid_is_global realpath stat fstat statx blkid_do_probe conf_text_read
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<

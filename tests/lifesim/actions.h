@@ -9,6 +9,7 @@
 #define ACTIONS_MAX 192
 
 /* What an action asks for. All else that it does to the data or the redundancy is a failure. */
+#define PURPOSE_WORDS "replaces removes returns restores drops-one keeps-two ends-group retakes"
 enum action_purpose {
 	REPLACES = 1 << 0,     /* other content, or none, for the volume */
 	REMOVES = 1 << 1,      /* the end of the volume */
@@ -20,9 +21,9 @@ enum action_purpose {
 	RETAKES = 1 << 7,      /* the snapshot again, afterwards */
 	IS_RARE = 1 << 8,      /* It seldom succeeds, for instance only after a fault. */
 	IS_REFUSED = 1 << 9,   /* It never succeeds. */
-	OF_SITES = 1 << 10,    /* It is drawn only with --sites. */
-	OF_REPAIRS = 1 << 12,  /* It is drawn only with --repairs. */
-	OF_RELAYOUT = 1 << 14, /* It is drawn only with --relayout. */
+	OF_SITES = 1 << 10,    /* It is drawn only with the feature "sites". */
+	OF_REPAIRS = 1 << 12,  /* It is drawn only with the feature "repairs". */
+	OF_RELAYOUT = 1 << 14, /* It is drawn only with the feature "relayout". */
 };
 
 /*

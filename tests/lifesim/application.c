@@ -12,6 +12,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/player.h"
 #include "vxconfigd/metadata/record.h"
 
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
@@ -117,7 +118,7 @@ static int range_transfer(const struct access *range)
 		world_trace("%s %u of %s, blocks %u+%u: %d", range->write ? "write" : "read", stamp,
 			    volume->vol->name, range->first, range->count, error);
 	}
-	if (error == -EIO && faults.kinds == 1u << FAULT_outage && faults.pending > 0 &&
+	if (error == -EIO && faults.happened == 1u << FAULT_outage && faults.pending > 0 &&
 	    volume->present && generation == volume->generation &&
 	    volume_can_serve(volume->records, volume->vol)) {
 		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
@@ -169,17 +170,41 @@ static struct process *application_start(struct host *host, struct access access
 	return process_start(host, "application", application_main, copy);
 }
 
+struct process *application_begin(struct host *host, struct model_volume *volume, bool write,
+				  uint64_t first, uint64_t count)
+{
+	if (host == NULL || !front_has_device(host, volume->vol->rid) || first > volume->blocks ||
+	    count > volume->blocks - first) {
+		return NULL;
+	}
+	return application_start(host,
+				 (struct access){ volume, write, (uint32_t)first,
+						  (uint32_t)(count ?: volume->blocks - first) });
+}
+
 int application_pass(struct host *host, struct model_volume *volume, bool write)
 {
-	if (host == NULL || !front_has_device(host, volume->vol->rid)) {
+	struct process *process = application_begin(host, volume, write, 0, 0);
+
+	if (process == NULL) {
 		return -ENODEV;
 	}
-
-	struct process *process =
-		application_start(host, (struct access){ volume, write, 0, volume->blocks });
-
 	process_wait(process, FOREVER);
 	return process->status;
+}
+
+void application_play_open(const struct step *step)
+{
+	if (!front_hold(step_host(step), step->volume)) {
+		world_fail("EXPECT volume %s cannot be opened", step->volume);
+	}
+}
+
+void application_play_close(const struct step *step)
+{
+	if (!front_release(step_host(step))) {
+		world_fail("EXPECT no volume has stayed open on the host");
+	}
 }
 
 static struct model_volume *family_any(const struct model_volume *member)
@@ -194,7 +219,7 @@ static struct model_volume *family_any(const struct model_volume *member)
 			vol->rid == origin ? 2 : origin == 0 || vol->snapshot_of == origin;
 
 		if (model.volume[i]->present && vol->linked != 0 && weight > 0 &&
-		    world_below(seen += weight) < weight) {
+		    random_below(FOR_APPLICATIONS, seen += weight) < weight) {
 			chosen = model.volume[i];
 		}
 	}
@@ -205,13 +230,14 @@ static int collision_main(void *ctx)
 {
 	const struct access around = *(const struct access *)ctx;
 
-	thread_sleep(world_below(2 * MS));
+	thread_sleep(random_below(FOR_APPLICATIONS, 2 * MS));
 	for (int i = 0; i < COLLISION_REQUESTS; i++) {
 		struct access access = { family_any(around.volume), false, around.first, 1 };
 
-		access.first += (uint32_t)world_below(around.count);
+		access.first += (uint32_t)random_below(FOR_APPLICATIONS, around.count);
 		if (access.volume != NULL && access.first < access.volume->blocks) {
-			access.write = world_chance(access.volume->vol->snapshot_of == 0 ? 80 : 15);
+			access.write = random_chance(
+				FOR_APPLICATIONS, access.volume->vol->snapshot_of == 0 ? 80 : 15);
 			access.count = access.write ? 1
 						    : MIN(around.count,
 							  access.volume->blocks - access.first);
@@ -221,7 +247,8 @@ static int collision_main(void *ctx)
 	return 0;
 }
 
-void applications_collide(void)
+/* For a moment, all hosts use the same regions of an origin and its snapshots at once. */
+static void applications_collide(void)
 {
 	const uint32_t region = COW_REGION_BYTES / VX_BLOCK;
 	struct access *around = world_alloc(sizeof(*around));
@@ -231,7 +258,8 @@ void applications_collide(void)
 	if (around->volume == NULL) {
 		return;
 	}
-	around->first = (uint32_t)world_below(around->volume->blocks) / region * region;
+	around->first =
+		(uint32_t)random_below(FOR_APPLICATIONS, around->volume->blocks) / region * region;
 	around->count = region;
 	for (unsigned int i = 0; i < world.host_count * 2; i++) {
 		if (world.host[i / 2].up) {
@@ -246,6 +274,13 @@ void applications_collide(void)
 	}
 }
 
+void application_play_collide(const struct step *step)
+{
+	for (uint64_t i = 0; i < (step->times ?: 1); i++) {
+		applications_collide();
+	}
+}
+
 /* The master takes a step within a second, and its transaction takes a few milliseconds. */
 static int burst_main(void *ctx)
 {
@@ -254,19 +289,20 @@ static int burst_main(void *ctx)
 
 	while (!stopped && world.now_us < until_us && volume->present && volume->blocks >= 32 &&
 	       volume->vol->relayout != NULL) {
-		const struct access access = { volume, world_chance(70),
-					       (uint32_t)world_below(volume->blocks - 24),
-					       1 + (uint32_t)world_below(24) };
+		const struct access access = { volume, random_chance(FOR_APPLICATIONS, 70),
+					       (uint32_t)random_below(FOR_APPLICATIONS,
+								      volume->blocks - 24),
+					       1 + (uint32_t)random_below(FOR_APPLICATIONS, 24) };
 
 		(void)range_transfer(&access);
-		thread_sleep(world_below(8 * MS));
+		thread_sleep(random_below(FOR_APPLICATIONS, 8 * MS));
 	}
 	return 0;
 }
 
 void applications_burst(void *volume)
 {
-	struct host *host = host_any();
+	struct host *host = host_any(FOR_APPLICATIONS);
 
 	if (host != NULL && !stopped) {
 		process_start(host, "application", burst_main, volume);
@@ -275,25 +311,30 @@ void applications_burst(void *volume)
 
 static void applications_tick(void *ctx)
 {
-	struct host *host = host_any();
-	struct model_volume *volume = model_any();
+	struct host *host = host_any(FOR_APPLICATIONS);
+	struct model_volume *volume = model_any(FOR_APPLICATIONS);
 
 	if (stopped) {
 		return;
 	}
 	if (host != NULL && volume != NULL && volume->blocks > 0 &&
 	    front_has_device(host, volume->vol->rid) && process_find(host, "application") == NULL) {
-		uint32_t first = (uint32_t)world_below(volume->blocks);
+		uint32_t first = (uint32_t)random_below(FOR_APPLICATIONS, volume->blocks);
 		uint32_t room = volume->blocks - first;
-		uint32_t count = 1 + (uint32_t)world_below(room < 8 ? room : 8);
+		uint32_t count = 1 + (uint32_t)random_below(FOR_APPLICATIONS, room < 8 ? room : 8);
 
-		application_start(host, (struct access){ volume, world_chance(60), first, count });
+		application_start(host,
+				  (struct access){ volume, random_chance(FOR_APPLICATIONS, 60),
+						   first, count });
 	}
-	world_later(world_delay(5 * MS, 4 * SECONDS), NULL, applications_tick, ctx);
+	world_later(random_skewed(FOR_APPLICATIONS, 5 * MS, 4 * SECONDS), NULL, applications_tick,
+		    ctx);
 }
 
-void applications_start(void)
+void application_play_start(const struct step *step)
 {
+	(void)step;
+	stopped = false;
 	applications_tick(NULL);
 }
 

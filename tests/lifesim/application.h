@@ -5,9 +5,7 @@
 
 #include "tests/lifesim/model.h"
 
-/* From now on the hosts read and write a few blocks of any volume now and then. */
-void applications_start(void);
-/* They begin nothing new. */
+/* The applications in the background begin nothing new. Waits until all I/O has ended. */
 void applications_stop(void);
 /*
  * Writes or reads the whole volume on the host, and waits. Returns 0, -ENODEV if the host has no
@@ -15,9 +13,9 @@ void applications_stop(void);
  */
 int application_pass(struct host *host, struct model_volume *volume, bool write);
 
-/* For a moment, all hosts read and write the same regions of an origin and its snapshots at once.
- */
-void applications_collide(void);
+/* Starts I/O of count blocks, or of the rest if that is 0. Returns NULL without such blocks. */
+struct process *application_begin(struct host *host, struct model_volume *volume, bool write,
+				  uint64_t first, uint64_t count);
 /* An application reads and writes the model_volume all the time, until its relayout takes a step.
  */
 void applications_burst(void *volume);

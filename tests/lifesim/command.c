@@ -1,17 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Runs an action, and checks what it has done. */
+/* Runs the commands of a step, and checks that they do no more harm than they ask for. */
 #include "tests/lifesim/command.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lifesim/actions.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
-#include "vxconfigd/metadata/record.h"
+#include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
+#include "vxconfigd/metadata/record.h"
 
 #define PATIENCE_US (30 * SECONDS) /* Then the administrator presses Ctrl-C. */
+
+struct command {
+	const char *text;
+	unsigned int purpose;
+	struct model_volume *volume, *snapshot; /* what the purpose is about, or NULL */
+};
 
 /* The volumes as they were before the action. */
 struct before {
@@ -24,28 +32,31 @@ struct before {
 };
 
 struct result {
+	const char *output; /* of the last command */
 	bool succeeded, warned;
 	bool is_certain; /* No command was cut off, so nothing of the action can happen later. */
 };
 
+static struct result last_result;
+
 /* ---- running ---- */
 
-static void purpose_announce(const struct drawn *drawn)
+static void purpose_announce(const struct command *command)
 {
-	unsigned int purpose = drawn->action->purpose;
+	unsigned int purpose = command->purpose;
 
 	for (size_t i = 0; (purpose & ENDS_GROUP) != 0 && i < model.count; i++) {
 		model.volume[i]->may_vanish = true;
 	}
-	if (drawn->volume != NULL) {
-		drawn->volume->may_vanish |= (purpose & REMOVES) != 0;
-		drawn->volume->forfeits |= (purpose & REPLACES) != 0;
+	if (command->volume != NULL) {
+		command->volume->may_vanish |= (purpose & REMOVES) != 0;
+		command->volume->forfeits |= (purpose & REPLACES) != 0;
 	}
-	if (drawn->snapshot != NULL) {
-		drawn->snapshot->may_vanish |= (purpose & (RETURNS | RESTORES)) != 0;
+	if (command->snapshot != NULL) {
+		command->snapshot->may_vanish |= (purpose & (RETURNS | RESTORES)) != 0;
 	}
-	if (drawn->volume != NULL && (purpose & RESTORES) != 0) {
-		drawn->volume->restore_from = drawn->snapshot;
+	if (command->volume != NULL && (purpose & RESTORES) != 0) {
+		command->volume->restore_from = command->snapshot;
 	}
 }
 
@@ -56,30 +67,22 @@ static void purpose_withdraw(void)
 	}
 }
 
-static struct result script_run(struct host *host, const struct drawn *drawn)
+static struct result commands_run(struct host *host, const struct command *command)
 {
 	struct result result = { .succeeded = true, .is_certain = true };
-	char script[sizeof(drawn->script)], line[sizeof(script) + 16];
-	char *rest = memcpy(script, drawn->script, sizeof(script));
+	char text[SCRIPT_LINE_SIZE], *rest = text;
 
+	snprintf(text, sizeof(text), "%s", command->text);
 	while (rest != NULL && result.succeeded) {
 		char *words = strsep(&rest, ";");
 		bool may_fail = words[strspn(words, " ")] == '-';
-
-		words += strspn(words, " -");
-
-		const char *tool = strsep(&words, " ");
-		bool names_group = words != NULL && strstr(words, " data") != NULL;
-
-		snprintf(line, sizeof(line), "%s %s%s", tool, names_group ? "" : "-g data ",
-			 words != NULL ? words : "");
-
-		struct shell_job *job = shell_start(host, line);
+		struct shell_job *job = shell_start(host, words + strspn(words, " -"));
 
 		faults.utility = job->process;
 
 		int status = shell_wait(job, PATIENCE_US);
 
+		result.output = job->output;
 		result.succeeded = status == 0 || may_fail;
 		result.is_certain &= status >= 0;
 		result.warned |= strstr(job->output, "warning") != NULL ||
@@ -117,12 +120,12 @@ static size_t index_of(const struct model_volume *volume)
 	return index;
 }
 
-static void check_volume(const struct drawn *drawn, const struct before *before, size_t index)
+static void check_volume(const struct command *command, const struct before *before, size_t index)
 {
 	const struct model_volume *volume = model.volume[index];
 	const struct copy_count was = before->copies[index];
 	unsigned int purpose =
-		drawn->volume == volume || drawn->volume == NULL ? drawn->action->purpose : 0;
+		command->volume == volume || command->volume == NULL ? command->purpose : 0;
 	struct copy_count is = copies_tally(volume);
 	unsigned int mirrors = was.mirrors;
 
@@ -130,7 +133,7 @@ static void check_volume(const struct drawn *drawn, const struct before *before,
 		return;
 	}
 	if (is.survivors == 0) {
-		world_fail("LAST \"%s\" leaves no copy of %s", drawn->script, volume->vol->name);
+		world_fail("LAST \"%s\" leaves no copy of %s", command->text, volume->vol->name);
 	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
 		mirrors -= mirrors > was.crowded ? 1 + was.crowded : mirrors;
@@ -139,31 +142,31 @@ static void check_volume(const struct drawn *drawn, const struct before *before,
 	}
 	/* The start of a volume that needs the site can end its detach within the same script. */
 	if (is.planned < mirrors && !sites_were_offline(before->taken_us)) {
-		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", drawn->script,
+		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", command->text,
 			   volume->vol->name, is.planned, was.mirrors);
 	}
 }
 
-static void check_snapshot_end(const struct drawn *drawn, const struct before *before)
+static void check_snapshot_end(const struct command *command, const struct before *before)
 {
-	struct copy_count snapshot = before->copies[index_of(drawn->snapshot)];
-	size_t origin = index_of(drawn->volume);
+	struct copy_count snapshot = before->copies[index_of(command->snapshot)];
+	size_t origin = index_of(command->volume);
 
-	if (drawn->volume->vol->restored == before->restored[origin]) {
+	if (command->volume->vol->restored == before->restored[origin]) {
 		if (snapshot.sources > 0 && before->copies[origin].sources == 0) {
 			world_fail("LAST \"%s\" gives up the snapshot of a volume that has no copy",
-				   drawn->script);
+				   command->text);
 		}
-	} else if (strstr(drawn->script, " -b") != NULL &&
-		   before->is_active[index_of(drawn->snapshot)] && /* V86 */
-		   copies_tally(drawn->volume).sources < snapshot.sources) {
-		world_fail("REDUNDANCY \"%s\" restores from one of %u mirrors", drawn->script,
+	} else if (strstr(command->text, " -b") != NULL &&
+		   before->is_active[index_of(command->snapshot)] && /* V86 */
+		   copies_tally(command->volume).sources < snapshot.sources) {
+		world_fail("REDUNDANCY \"%s\" restores from one of %u mirrors", command->text,
 			   snapshot.sources);
 	}
 }
 
 /* A snapshot is no protection against the loss of a disk that its origin uses too. */
-static void check_apart(const struct drawn *drawn, const struct before *before, size_t index)
+static void check_apart(const struct command *command, const struct before *before, size_t index)
 {
 	const struct model_volume *snapshot = model.volume[index];
 	const struct model_volume *origin = model_find(snapshot->vol->snapshot_of);
@@ -174,12 +177,12 @@ static void check_apart(const struct drawn *drawn, const struct before *before, 
 		return;
 	}
 	/* A replacement takes the place of a disk, with all that has lain on that. */
-	if (origin != NULL && strstr(drawn->script, "-k adddisk") == NULL &&
+	if (origin != NULL && strstr(command->text, "-k adddisk") == NULL &&
 	    (copies_tally(origin).lasting_disks & copies_tally(snapshot).lasting_disks &
 	     ~(before->copies[index_of(origin)].disks & before->copies[index].disks)) != 0) {
 		world_fail(
 			"APART \"%s\" puts %s and its snapshot %s on one disk, and does not say so",
-			drawn->script, origin->vol->name, snapshot->vol->name);
+			command->text, origin->vol->name, snapshot->vol->name);
 	}
 }
 
@@ -192,57 +195,57 @@ static bool permissions_are_equal(const Vx__Vol *a, const Vx__Vol *b)
 }
 
 /* Returns true if the volume has the snapshot's name and settings again. */
-static bool snapshot_is_back(const struct drawn *drawn)
+static bool snapshot_is_back(const struct command *command)
 {
-	const Vx__Vol *old = drawn->snapshot->vol;
+	const Vx__Vol *old = command->snapshot->vol;
 	const Vx__Vol *vol = config_vol(model.config, old->name);
 
 	if (vol != NULL && (!permissions_are_equal(vol, old) || vol->n_tag != old->n_tag ||
-			    ((drawn->action->purpose & RESTORES) != 0 &&
+			    ((command->purpose & RESTORES) != 0 &&
 			     vol->snapshot_time_s != old->snapshot_time_s))) {
 		world_fail("FINISH \"%s\" has changed the owner, mode, tags or date of %s",
-			   drawn->script, old->name);
+			   command->text, old->name);
 	}
 	return vol != NULL;
 }
 
 /* A refresh or restore that has begun must end with the snapshot, also if its utility was killed.
  */
-static void check_finish(const struct drawn *drawn)
+static void check_finish(const struct command *command)
 {
 	const unsigned int begun = faults.begun;
 	const uint64_t until_us = world.now_us + PATIENCE_US;
 
-	if ((drawn->action->purpose & RETAKES) == 0 || drawn->snapshot == NULL ||
-	    drawn->snapshot->present) {
+	if ((command->purpose & RETAKES) == 0 || command->snapshot == NULL ||
+	    command->snapshot->present) {
 		return;
 	}
-	while (!snapshot_is_back(drawn) && faults.begun == begun) {
+	while (!snapshot_is_back(command) && faults.begun == begun) {
 		if (world.now_us > until_us) {
 			world_fail("FINISH \"%s\" has begun, and the snapshot does not come back",
-				   drawn->script);
+				   command->text);
 		}
 		thread_sleep(SECONDS);
 	}
 }
 
-static void check_action(const struct drawn *drawn, const struct before *before, bool warned)
+static void check_action(const struct command *command, const struct before *before, bool warned)
 {
 	for (size_t i = 0; i < before->count; i++) {
 		if (!before->present[i] || !model.volume[i]->present) {
 			continue;
 		}
-		check_volume(drawn, before, i);
+		check_volume(command, before, i);
 		if (!warned) {
-			check_apart(drawn, before, i);
+			check_apart(command, before, i);
 		}
 	}
-	if (drawn->snapshot != NULL && !drawn->snapshot->present && drawn->volume != NULL) {
-		check_snapshot_end(drawn, before);
+	if (command->snapshot != NULL && !command->snapshot->present && command->volume != NULL) {
+		check_snapshot_end(command, before);
 	}
 }
 
-bool command_run(struct host *host, const struct drawn *drawn)
+static struct result command_run(struct host *host, const struct command *command)
 {
 	const uint64_t changed_us = faults.changed_us;
 	const unsigned int begun = faults.begun;
@@ -250,25 +253,47 @@ bool command_run(struct host *host, const struct drawn *drawn)
 	struct before before = { 0 };
 
 	before_take(&before);
-	purpose_announce(drawn);
+	purpose_announce(command);
 
-	struct result result = script_run(host, drawn);
+	struct result result = commands_run(host, command);
 
 	thread_sleep(20 * MS); /* The reply may overtake the load of the change. */
-	if (is_healthy && faults.begun == begun && drawn->volume != NULL &&
-	    !drawn->volume->vol->sync_paused &&
-	    before.copies[index_of(drawn->volume)].mirrors > 0) {
-		check_finish(drawn);
+	if (is_healthy && faults.begun == begun && command->volume != NULL &&
+	    !command->volume->vol->sync_paused &&
+	    before.copies[index_of(command->volume)].mirrors > 0) {
+		check_finish(command);
 	}
 	calm &= faults.changed_us == changed_us && result.is_certain;
 	if (calm) {
-		check_action(drawn, &before, result.warned);
+		check_action(command, &before, result.warned);
 		purpose_withdraw();
 	}
-	for (size_t i = 0; (drawn->action->purpose & ENDS_GROUP) != 0 && result.succeeded &&
-			   strstr(drawn->script, "dry-run") == NULL && i < model.count;
+	for (size_t i = 0; (command->purpose & ENDS_GROUP) != 0 && result.succeeded &&
+			   strstr(command->text, "dry-run") == NULL && i < model.count;
 	     i++) {
 		model.volume[i]->present = false;
 	}
-	return result.succeeded;
+	return result;
+}
+
+void command_play_try(const struct step *step)
+{
+	const struct command command = { step->command, (unsigned int)step->purpose,
+					 model_named(step->volume), model_named(step->snapshot) };
+
+	last_result = command_run(step_host(step), &command);
+}
+
+void command_play_run(const struct step *step)
+{
+	command_play_try(step);
+	if (!last_result.succeeded) {
+		world_fail("EXPECT the command has failed with this output:\n%s",
+			   last_result.output);
+	}
+}
+
+bool command_has_succeeded(void)
+{
+	return last_result.succeeded;
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Runs an action, and checks that it has done no more harm than it asked for. */
+/* Runs the commands of the steps "run" and "try". */
 #ifndef VX_TESTS_LIFESIM_COMMAND_H
 #define VX_TESTS_LIFESIM_COMMAND_H
 
-#include "tests/lifesim/draw.h"
+#include <stdbool.h>
 
-/* Returns true if its script has succeeded. */
-bool command_run(struct host *host, const struct drawn *drawn);
+/* Returns true if the commands of the last such step have succeeded. */
+bool command_has_succeeded(void);
 
 #endif

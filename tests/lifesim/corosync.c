@@ -215,8 +215,8 @@ void corosync_on_power(const struct host *host)
 {
 	if (!ring.forming) {
 		ring.forming = true;
-		world_later(host->up ? MS : TOKEN_US + world_below(TOKEN_US), NULL, ring_form,
-			    NULL);
+		world_later(host->up ? MS : TOKEN_US + random_below(FOR_DELAYS, TOKEN_US), NULL,
+			    ring_form, NULL);
 	}
 }
 

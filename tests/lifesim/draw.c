@@ -6,12 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/lifesim/repairs.h"
+#include "base/text.h"
+#include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
-#include "tests/lifesim/relayouts.h"
-#include "tests/lifesim/sites.h"
 
 #define VOLUMES_ENOUGH 5
 #define WORD_SIZE 40
@@ -31,7 +30,7 @@ struct choice {
 
 static void choice_offer(struct choice *choice, const void *candidate, bool is_fit)
 {
-	if (is_fit && world_below(++choice->offers) == 0) {
+	if (is_fit && random_below(FOR_COMMANDS, ++choice->offers) == 0) {
 		choice->chosen = candidate;
 	}
 }
@@ -96,8 +95,8 @@ static void words_of_disks(struct words *words, const Vx__Config *config)
 	struct choice gone = { 0 }, unused = { 0 };
 	unsigned int used = 0;
 
-	word_set(words, 'D', config->dm[world_below(config->n_dm)]->name);
-	word_set(words, 'd', config->dm[world_below(config->n_dm)]->name);
+	word_set(words, 'D', config->dm[random_below(FOR_COMMANDS, config->n_dm)]->name);
+	word_set(words, 'd', config->dm[random_below(FOR_COMMANDS, config->n_dm)]->name);
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const struct san_disk *disk = san_disk_with_id(config->dm[i]->diskid);
 
@@ -121,8 +120,9 @@ static void words_of_values(struct words *words)
 	}
 	word_set(words, 'R', removed.chosen != NULL ? removed.chosen : "");
 	snprintf(words->of['N'], WORD_SIZE, "n%u", ++names);
-	snprintf(words->of['L'], WORD_SIZE, "%uk", 256 * (1 + (unsigned int)world_below(4)));
-	snprintf(words->of['o'], WORD_SIZE, "%um", 3 + (unsigned int)world_below(5));
+	snprintf(words->of['L'], WORD_SIZE, "%uk",
+		 256 * (1 + (unsigned int)random_below(FOR_COMMANDS, 4)));
+	snprintf(words->of['o'], WORD_SIZE, "%um", 3 + (unsigned int)random_below(FOR_COMMANDS, 5));
 }
 
 /* Returns the volume that the script is about, which may be a subvolume. */
@@ -216,17 +216,17 @@ static unsigned int action_weight(size_t index)
 {
 	static unsigned int factor[ACTIONS_MAX];
 
-	if ((actions[index].purpose & OF_REPAIRS) != 0 && !repairs_are_played) {
+	if ((actions[index].purpose & OF_REPAIRS) != 0 && !player_has(WITH_REPAIRS)) {
 		return 0;
 	}
-	if ((actions[index].purpose & OF_SITES) != 0 && !sites_are_played) {
+	if ((actions[index].purpose & OF_SITES) != 0 && !player_has(WITH_SITES)) {
 		return 0;
 	}
-	if ((actions[index].purpose & OF_RELAYOUT) != 0 && !relayouts_are_played) {
+	if ((actions[index].purpose & OF_RELAYOUT) != 0 && !player_has(WITH_RELAYOUT)) {
 		return 0;
 	}
 	if (factor[index] == 0) {
-		factor[index] = world_chance(15) ? 12 : 1;
+		factor[index] = random_chance(FOR_COMMANDS, 15) ? 12 : 1;
 		if (draw_favours != NULL &&
 		    fnmatch(draw_favours, actions[index].script, FNM_EXTMATCH) == 0) {
 			factor[index] = 60;
@@ -237,15 +237,36 @@ static unsigned int action_weight(size_t index)
 
 static const struct action *action_any(const char *verb)
 {
-	struct choice choice = { .chosen = actions };
+	const struct action *chosen = actions;
+	uint64_t sum = 0;
 
 	for (size_t i = 0; i < action_count; i++) {
-		for (unsigned int k = 0; k < action_weight(i); k++) {
-			choice_offer(&choice, &actions[i],
-				     verb == NULL || strcmp(actions[i].verbs, verb) == 0);
+		const unsigned int weight =
+			verb == NULL || strcmp(actions[i].verbs, verb) == 0 ? action_weight(i) : 0;
+
+		if (random_below(FOR_COMMANDS, sum += weight) < weight) {
+			chosen = &actions[i];
 		}
 	}
-	return choice.chosen;
+	return chosen;
+}
+
+/* Gives "-g data" to each command that does not name the group, and drops the spare blanks. */
+static void script_name_group(struct drawn *drawn)
+{
+	char named[sizeof(drawn->script)] = "";
+
+	for (char *rest = drawn->script; rest != NULL;) {
+		char *words = strsep(&rest, ";"), *state = NULL;
+		const char *group = strstr(words, " data") != NULL ? "" : " -g data";
+
+		text_append(named, sizeof(named), "%s%s", strtok_r(words, " ", &state), group);
+		for (const char *word = NULL; (word = strtok_r(NULL, " ", &state)) != NULL;) {
+			text_append(named, sizeof(named), " %s", word);
+		}
+		text_append(named, sizeof(named), "%s", rest != NULL ? "; " : "");
+	}
+	memcpy(drawn->script, named, sizeof(named));
 }
 
 static bool draw_once(const Vx__Config *config, const char *verb, struct drawn *drawn)
@@ -275,4 +296,5 @@ void draw_action(const Vx__Config *config, const char *verb, struct drawn *out_d
 {
 	while (!draw_once(config, verb, out_drawn)) {
 	}
+	script_name_group(out_drawn);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The model of the story of moves. */
+/* The model for moves between groups. */
 #include "tests/lifesim/estate.h"
 
 #include <errno.h>
@@ -117,7 +117,7 @@ struct pass {
 
 struct host *estate_host_of(const struct estate_volume *volume)
 {
-	uint64_t first = world_below(world.host_count);
+	uint64_t first = random_below(FOR_CHOICES, world.host_count);
 
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		struct host *host = &world.host[(first + i) % world.host_count];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The model of the story of moves (moves.c): a few volumes that are known by their names, in
+ * The model for moves between groups (moves.c): a few volumes that are known by their names, in
  * whichever disk group they are.
  */
 #ifndef VX_TESTS_LIFESIM_ESTATE_H
@@ -24,7 +24,7 @@ struct estate_volume {
 };
 
 struct estate {
-	bool is_played; /* This run is a story of moves. */
+	bool is_played; /* The run is between moves-begin and moves-end. */
 	bool is_set_up; /* From now on each disk is in a group. */
 	struct estate_volume volume[ESTATE_VOLUMES];
 	uint32_t changed;	   /* a bit for each cell in which origin and snapshot may differ */

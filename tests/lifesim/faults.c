@@ -1,34 +1,42 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What goes wrong in a run. */
+/* Plays the faults of a script, and ends them. */
 #include "tests/lifesim/faults.h"
 
-#include <stdio.h>
+#include <assert.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
-#include "tests/lifesim/copies.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/journal.h"
 #include "tests/lifesim/model.h"
+#include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 
-/* The paths that one fault cuts: a bit for each disk, by host. */
-struct cut {
-	unsigned int disks[HOSTS_MAX];
+#define BOOT_US (10 * SECONDS)
+#define ODD_DISKS 0x15
+#define EVEN_DISKS 0x2a
+
+/* What a fault does to one host, disk or path until it ends. */
+struct effect {
+	LIST_ENTRY(effect) link;
+	enum fault_kind kind;
+	struct host *host;     /* NULL: the disk refuses writes */
+	struct san_disk *disk; /* NULL: the host is off */
+	bool is_timed, has_ended;
+};
+
+const struct fault_form fault_forms[FAULT_KIND_COUNT] = {
+#define FAULT_KIND_FORM(name, ...) { #name, __VA_ARGS__ },
+	FAULT_KINDS(FAULT_KIND_FORM)
+#undef FAULT_KIND_FORM
 };
 
 struct faults faults;
 
-static bool has_permanent_damage;
-
-static uint64_t fault_duration(void)
-{
-	return world_chance(30) ? MS * (1 + world_below(2000)) : SECONDS * (2 + world_below(60));
-}
-
-static struct san_disk *disk_any(void)
-{
-	return &san.disk[world_below(san.disk_count)];
-}
+static LIST_HEAD(, effect) effects;
+static uint64_t last_us[FAULT_KIND_COUNT]; /* when a fault of the kind last began or ended */
+static uint8_t *saved_bytes[DISKS_MAX];
 
 static void fault_on_end(void *ctx)
 {
@@ -47,76 +55,100 @@ static void fault_end_after(uint64_t delay_us, event_fn *end, void *ctx)
 	world_later(delay_us, NULL, fault_on_end, NULL);
 }
 
-/* ---- hosts ---- */
+/* ---- effects that last ---- */
 
-static void power_off(struct host *host, uint64_t off_us)
+static void effect_switch(const struct effect *effect, bool on)
 {
-	if (host != NULL && host->up) {
-		world_trace("FAULT %s loses its power", host->node);
-		host_crash(host, off_us);
-		fault_end_after(off_us + 10 * SECONDS, NULL, NULL);
+	struct host *host = effect->host;
+	struct san_disk *disk = effect->disk;
+	const int change = on ? 1 : -1;
+
+	faults.changed_us = last_us[effect->kind] = world.now_us;
+	if (disk == NULL) {
+		assert(host != NULL);
+		world_trace("FAULT %s %s its power", host->node, on ? "loses" : "regains");
+		host->power_cuts += change;
+		if (on) {
+			host_crash(host, MS);
+		} else {
+			fault_end_after(BOOT_US, NULL, NULL);
+		}
+	} else if (host == NULL) {
+		world_trace("FAULT %s %s", disk->name,
+			    on ? "fails its writes" : "takes writes again");
+		disk->refuses_writes += change;
+	} else if (effect->kind == FAULT_hang) {
+		world_trace("FAULT %s %s on %s", disk->name, on ? "hangs" : "answers again",
+			    host->node);
+		disk->path[host->index].hangs += change;
+	} else {
+		world_trace("FAULT %s %s %s", host->node, on ? "loses" : "regains", disk->name);
+		disk->path[host->index].cuts += change;
 	}
 }
 
-static void fault_crash(void)
+static void effect_end(void *ctx)
 {
-	power_off(host_any(), fault_duration());
-}
+	struct effect *effect = ctx;
 
-static void fault_blackout(void)
-{
-	for (unsigned int i = 0; i < world.host_count; i++) {
-		power_off(&world.host[i], SECONDS + world_below(10 * SECONDS));
+	if (!effect->has_ended) {
+		effect->has_ended = true;
+		faults.pending -= effect->is_timed;
+		effect_switch(effect, false);
 	}
 }
 
-static void fault_daemon(void)
+static void effect_begin(enum fault_kind kind, struct host *host, struct san_disk *disk,
+			 uint64_t for_us)
 {
-	static const char *const names[] = { "vxconfigd", "vxconfigd", "vxiod", "vxclustd" };
-	const struct host *host = host_any();
-	const char *name = names[world_below(VX_COUNT_OF(names))];
+	struct effect *effect = world_alloc(sizeof(*effect));
 
-	if (host != NULL) {
-		world_trace("FAULT %s on %s is killed", name, host->node);
-		process_kill(process_find(host, name));
+	*effect = (struct effect){
+		.kind = kind, .host = host, .disk = disk, .is_timed = for_us != FOREVER
+	};
+	LIST_INSERT_HEAD(&effects, effect, link);
+	faults.happened |= 1u << kind;
+	effect_switch(effect, true);
+	if (effect->is_timed) {
+		faults.pending++;
+		world_later(for_us, NULL, effect_end, effect);
 	}
 }
 
-static void fault_interrupt(void)
+/* An empty mask selects everything. */
+static bool selects(uint64_t mask, ptrdiff_t index)
 {
-	world_trace("FAULT the utility is killed");
-	process_kill(faults.utility);
+	return mask == 0 || (mask >> index & 1) != 0;
 }
 
-static void fault_clock(void)
+static void paths_fail(enum fault_kind kind, uint64_t hosts, uint64_t disks, uint64_t for_us)
 {
-	struct host *host = &world.host[world_below(world.host_count)];
-
-	host->clock_offset_ms = (int64_t)world_below(1200000) - 600000;
-	world_trace("FAULT the clock of %s is off by %d ms", host->node,
-		    (int)host->clock_offset_ms);
-}
-
-static void fault_rename(void)
-{
-	struct host *host = &world.host[world_below(world.host_count)];
-
-	snprintf(host->name, sizeof(host->name), "%c%u.example.org", host->node[0], faults.begun);
-	world_trace("FAULT %s is called %s, and its vxconfigd is restarted", host->node,
-		    host->name);
-	process_kill(process_find(host, "vxconfigd"));
-}
-
-static void fault_twin(void)
-{
-	struct host *host = host_any(), *other = &world.host[world_below(world.host_count)];
-
-	if (host != NULL && host != other) {
-		memcpy(host->name, other->name, sizeof(host->name));
-		world_trace("FAULT %s is called %s", host->node, host->name);
-		power_off(host, SECONDS);
+	for (unsigned int host = 0; host < world.host_count; host++) {
+		for (unsigned int disk = 0; selects(hosts, host) && disk < san.disk_count; disk++) {
+			if (selects(disks, disk)) {
+				effect_begin(kind, &world.host[host], &san.disk[disk], for_us);
+			}
+		}
 	}
 }
+
+void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us)
+{
+	paths_fail(FAULT_disk, 0, 1u << (disk - san.disk), duration_us);
+}
+
+static void writes_stall(const struct host *host, uint64_t disks, uint64_t for_us)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		struct san_path *path = &san.disk[i].path[host->index];
+
+		if (selects(disks, i)) {
+			path->writes_stall_us = MAX(path->writes_stall_us, world.now_us + for_us);
+		}
+	}
+}
+
+/* ---- rivals ---- */
 
 static int import_with(struct host *host, const char *option)
 {
@@ -140,148 +172,21 @@ static int rival_seize(void *ctx)
 
 static int race_run(void *ctx)
 {
+	const struct step *step = ctx;
+
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		if (world.host[i].up) {
 			shell_run(&world.host[i], "vxdg deport data");
 		}
 	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		uint64_t lands_us = world.now_us + world_below(100 * MS);
-
-		for (unsigned int disk = 0; disk < san.disk_count; disk++) {
-			uint64_t *stall_us = &san.disk[disk].path[i].writes_stall_us;
-
-			*stall_us = lands_us > *stall_us ? lands_us : *stall_us;
-		}
+		writes_stall(&world.host[i], 0, random_below(FOR_DELAYS, step->lag_us));
 		if (world.host[i].up) {
 			process_start(NULL, "rival", rival_import, &world.host[i]);
 		}
 	}
-	fault_on_end(ctx);
+	fault_on_end(NULL);
 	return 0;
-}
-
-static void fault_race(void)
-{
-	world_trace("FAULT the group is deported, and all hosts import it");
-	faults.pending++;
-	process_start(NULL, "race", race_run, NULL);
-}
-
-static void fault_rival(void)
-{
-	struct host *host = host_any();
-
-	if (host != NULL) {
-		world_trace("FAULT %s tries to import the group", host->node);
-		process_start(NULL, "rival", rival_import, host);
-	}
-}
-
-/* ---- paths ---- */
-
-static void cut_apply(const struct cut *cut, int step)
-{
-	for (unsigned int host = 0; host < world.host_count; host++) {
-		for (unsigned int disk = 0; disk < san.disk_count; disk++) {
-			if ((cut->disks[host] & 1u << disk) != 0) {
-				san.disk[disk].path[host].cuts += step;
-				world_trace("FAULT %s %s %s", world.host[host].node,
-					    step > 0 ? "loses" : "regains", san.disk[disk].name);
-			}
-		}
-	}
-}
-
-static void cut_heal(void *ctx)
-{
-	cut_apply(ctx, -1);
-}
-
-static void cut_for(struct cut cut, uint64_t duration_us)
-{
-	struct cut *copy = world_alloc(sizeof(*copy));
-
-	*copy = cut;
-	cut_apply(copy, 1);
-	fault_end_after(duration_us, cut_heal, copy);
-}
-
-static void fault_path(void)
-{
-	struct cut cut = { { 0 } };
-	uint64_t host = world_below(world.host_count);
-
-	cut.disks[host] = 1u << world_below(san.disk_count);
-	cut_for(cut, fault_duration());
-}
-
-void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us)
-{
-	unsigned int bit = 1u << (disk - san.disk);
-
-	faults.changed_us = world.now_us;
-	cut_for((struct cut){ { bit, bit, bit } }, duration_us);
-}
-
-static void fault_disk(void)
-{
-	const struct san_disk *disk = disk_any();
-
-	faults_cut_disk(disk, fault_duration());
-}
-
-static void handover_end(void *ctx)
-{
-	(void)ctx;
-	fault_blackout();
-}
-
-/* The disk that was away still has the lock of the former owner when the hosts boot. */
-static void fault_handover(void)
-{
-	const struct san_disk *disk = disk_any();
-	uint64_t duration_us = world_below(6 * SECONDS);
-
-	faults_cut_disk(disk, duration_us);
-	fault_race();
-	fault_end_after(duration_us, handover_end, NULL);
-}
-
-static void fault_outage(void)
-{
-	cut_for((struct cut){ { ~0u, ~0u, ~0u } }, fault_duration());
-}
-
-static void fault_seizure(void)
-{
-	struct host *host = host_any();
-	struct cut cut = { { 0 } };
-
-	if (host == NULL) {
-		return;
-	}
-	world_trace("FAULT %s takes the group with -C", host->node);
-
-	/* The other hosts may keep one disk that the rival cannot reach. */
-	unsigned int kept = world_chance(50) ? 1u << world_below(san.disk_count) : 0;
-
-	for (unsigned int i = 0; i < world.host_count; i++) {
-		cut.disks[i] = i == host->index ? kept : world_chance(50) ? ~kept : 0;
-	}
-	cut_for(cut, fault_duration());
-	process_start(NULL, "rival", rival_seize, host);
-}
-
-static void fault_stall(void)
-{
-	struct san_disk *disk = disk_any();
-	uint64_t host = world_below(world.host_count);
-	uint64_t duration_us = world_below(4 * SECONDS);
-
-	world_trace("FAULT the writes of %s to %s stall", world.host[host].node, disk->name);
-	disk->path[host].writes_stall_us = world.now_us + duration_us;
-	fault_end_after(duration_us, NULL, NULL);
 }
 
 /* ---- sites: host a has the odd disks, and the other hosts have the even ones ---- */
@@ -295,114 +200,237 @@ static void site_return(void *ctx)
 static void site_fail(void *ctx)
 {
 	(void)ctx;
-	world.host[0].off_until_us = world.now_us + 100 * SECONDS;
-	power_off(&world.host[0], 100 * SECONDS);
-	faults.site_is_lost = !world.host[0].up;
+	effect_begin(FAULT_site, &world.host[0], NULL, 100 * SECONDS);
+	faults.site_is_lost = true;
 	fault_end_after(80 * SECONDS, site_return, NULL);
 }
 
-static void fault_site(void)
+static void sites_cut(uint64_t alone_us)
 {
-	uint64_t alone_us = world_below(20 * SECONDS);
-
-	if (faults.pending == 0) {
-		cut_for((struct cut){ { 0x2a, 0x15, 0x15 } }, alone_us + 90 * SECONDS);
-		fault_end_after(alone_us, site_fail, NULL);
-	}
+	paths_fail(FAULT_site, 1, EVEN_DISKS, alone_us + 90 * SECONDS);
+	paths_fail(FAULT_site, ~UINT64_C(1), ODD_DISKS, alone_us + 90 * SECONDS);
+	fault_end_after(alone_us, site_fail, NULL);
 }
 
-/* ---- disks: at most one is damaged for good ---- */
+/* ---- faults of one host ---- */
 
-static void fault_death(void)
+static void fault_crash(const struct step *step, struct host *host)
 {
-	struct san_disk *disk = disk_any();
-
-	if (!has_permanent_damage) {
-		world_trace("FAULT %s dies", disk->name);
-		has_permanent_damage = disk->dead = true;
-	}
+	effect_begin(step->kind, host, NULL, step->for_us);
 }
 
-static void writes_heal(void *ctx)
+static void fault_daemon(const struct step *step, struct host *host)
 {
-	struct san_disk *disk = ctx;
+	const char *name = script_words(DAEMON_WORDS, 1u << step->daemon);
 
-	world_trace("FAULT %s takes writes again", disk->name);
-	disk->refuses_writes--;
+	world_trace("FAULT %s on %s is killed", name, host->node);
+	process_kill(process_find(host, name));
 }
 
-/* Logs are so small that chance alone would hardly ever hit one. */
-static struct san_disk *disk_to_damage(uint64_t *out_offset)
+static void fault_clock(const struct step *step, struct host *host)
 {
-	*out_offset = DISK_PUBLIC_OFFSET + world_below(2048) * VX_SECTOR;
-
-	struct san_disk *disk = world_chance(40) ? copies_find_only_log(out_offset) : NULL;
-
-	return disk != NULL ? disk : disk_any();
+	host->clock_offset_ms = -(int64_t)(step->lag_us / MS);
+	world_trace("FAULT the clock of %s is off by %d ms", host->node,
+		    (int)host->clock_offset_ms);
 }
 
-static void fault_writes(void)
+static void fault_rename(const struct step *step, struct host *host)
 {
-	uint64_t offset = 0;
-	struct san_disk *disk = disk_to_damage(&offset);
-
-	world_trace("FAULT %s fails its writes", disk->name);
-	disk->refuses_writes++;
-	if (has_permanent_damage || world_chance(50)) {
-		fault_end_after(fault_duration(), writes_heal, disk);
+	snprintf(host->name, sizeof(host->name), "%s", step->name);
+	world_trace("FAULT %s is called %s", host->node, host->name);
+	if (step->kind == FAULT_twin) {
+		effect_begin(FAULT_twin, host, NULL, SECONDS);
 	} else {
-		has_permanent_damage = true;
-	}
-	if (faults_have(FAULT_blackout) && world_chance(50)) { /* Dirty logs must then be merged. */
-		fault_blackout();
+		process_kill(process_find(host, "vxconfigd"));
 	}
 }
 
-static void fault_sector(void)
+static void fault_rival(const struct step *step, struct host *host)
 {
-	uint64_t offset = 0;
-	struct san_disk *disk = disk_to_damage(&offset);
-
-	if (!has_permanent_damage) {
-		has_permanent_damage = true;
-		faults.has_lost_sector = true;
-		faults.stamp_at_lost_sector = model.last_stamp;
-		disk->bad_offset = offset;
-		world_trace("FAULT %s cannot read byte %llu", disk->name,
-			    (unsigned long long)disk->bad_offset);
-	}
+	world_trace("FAULT %s tries to import the group", host->node);
+	process_start(NULL, "rival", step->kind == FAULT_seizure ? rival_seize : rival_import,
+		      host);
 }
 
-static void fault_wipe(void)
+static void fault_path(const struct step *step, struct host *host)
 {
-	faults.wipe_is_due = true;
+	paths_fail(step->kind, 1u << host->index, step->disks, step->for_us);
 }
 
-/* ---- the choice ---- */
+static void fault_stall(const struct step *step, struct host *host)
+{
+	world_trace("FAULT the writes of %s to %s stall", host->node,
+		    script_words(DISK_WORDS, step->disks));
+	writes_stall(host, step->disks, step->for_us);
+	fault_end_after(step->for_us, NULL, NULL);
+}
+
+/* ---- faults of one disk ---- */
+
+static void fault_death(const struct step *step, struct san_disk *disk)
+{
+	(void)step;
+	world_trace("FAULT %s dies", disk->name);
+	disk->dead = true;
+	last_us[FAULT_death] = FOREVER;
+}
+
+static void fault_writes(const struct step *step, struct san_disk *disk)
+{
+	effect_begin(FAULT_writes, NULL, disk, step->for_us);
+}
+
+static void fault_sector(const struct step *step, struct san_disk *disk)
+{
+	world_trace("FAULT %s cannot read byte %llu", disk->name, (unsigned long long)step->offset);
+	faults.has_lost_sector = true;
+	faults.stamp_at_lost_sector = model.last_stamp;
+	disk->bad_offset = step->offset;
+	last_us[FAULT_sector] = FOREVER;
+}
+
+static void fault_rollback(const struct step *step, struct san_disk *disk)
+{
+	const uint8_t *bytes = saved_bytes[disk - san.disk];
+
+	if (bytes == NULL) {
+		world_fail("SETUP line %u needs an earlier save-disk %s", step->line, disk->name);
+	}
+	world_trace("FAULT %s is rolled back", disk->name);
+	memcpy(disk->bytes, bytes, DISK_BYTES);
+}
+
+/* ---- steps ---- */
+
+static const struct {
+	void (*of_host)(const struct step *step, struct host *host);
+	void (*of_disk)(const struct step *step, struct san_disk *disk);
+} handlers[FAULT_KIND_COUNT] = {
+	[FAULT_crash] = { .of_host = fault_crash },
+	[FAULT_blackout] = { .of_host = fault_crash },
+	[FAULT_daemon] = { .of_host = fault_daemon },
+	[FAULT_clock] = { .of_host = fault_clock },
+	[FAULT_rename] = { .of_host = fault_rename },
+	[FAULT_twin] = { .of_host = fault_rename },
+	[FAULT_rival] = { .of_host = fault_rival },
+	[FAULT_seizure] = { .of_host = fault_rival },
+	[FAULT_path] = { .of_host = fault_path },
+	[FAULT_disk] = { .of_host = fault_path },
+	[FAULT_outage] = { .of_host = fault_path },
+	[FAULT_hang] = { .of_host = fault_path },
+	[FAULT_stall] = { .of_host = fault_stall },
+	[FAULT_death] = { .of_disk = fault_death },
+	[FAULT_writes] = { .of_disk = fault_writes },
+	[FAULT_sector] = { .of_disk = fault_sector },
+	[FAULT_rollback] = { .of_disk = fault_rollback },
+};
 
 static void fault_begin(void *ctx)
 {
-	static void (*const begin[])(void) = {
-#define FAULT_KIND_BEGIN(name, what) fault_##name,
-		FAULT_KINDS(FAULT_KIND_BEGIN)
-#undef FAULT_KIND_BEGIN
-	};
-	enum fault_kind kind = FAULT_KIND_COUNT;
+	const struct step *step = ctx;
+	const enum fault_kind kind = step->kind;
 
-	while (kind == FAULT_KIND_COUNT || !faults_have(kind)) {
-		kind = (enum fault_kind)world_below(FAULT_KIND_COUNT);
-	}
-	fault_on_end(ctx);
+	fault_on_end(NULL);
 	faults.begun += kind != FAULT_interrupt && kind != FAULT_clock;
-	begin[kind]();
+	faults.happened |= 1u << kind;
+	last_us[kind] = world.now_us;
+	for (unsigned int i = 0; handlers[kind].of_host != NULL && i < world.host_count; i++) {
+		if (selects(step->hosts, i)) {
+			handlers[kind].of_host(step, &world.host[i]);
+		}
+	}
+	for (unsigned int i = 0; handlers[kind].of_disk != NULL && i < san.disk_count; i++) {
+		if (selects(step->disks, i)) {
+			handlers[kind].of_disk(step, &san.disk[i]);
+		}
+	}
+	if (kind == FAULT_interrupt) {
+		world_trace("FAULT the utility is killed");
+		process_kill(faults.utility);
+	} else if (kind == FAULT_race) {
+		world_trace("FAULT the group is deported, and all hosts import it");
+		faults.pending++;
+		process_start(NULL, "race", race_run, ctx);
+	} else if (kind == FAULT_site) {
+		sites_cut(step->lag_us);
+	}
 }
 
-void faults_schedule(uint64_t delay_us)
+static void fault_schedule(void *ctx)
 {
-	if (faults.kinds != 0) {
-		faults.pending++;
-		world_later(delay_us, NULL, fault_begin, NULL);
+	const struct step *step = ctx;
+
+	faults.pending++;
+	world_later(step->after_us, NULL, fault_begin, ctx);
+}
+
+static uint64_t hosts_resolve(const struct step *step)
+{
+	const uint64_t hosts = step_hosts(step);
+
+	if (hosts == 0 && step->hosts != 0) {
+		world_fail("EXPECT no host has the role that the step names");
 	}
+	return hosts;
+}
+
+void faults_play_fault(const struct step *step)
+{
+	struct step *fault = world_alloc(sizeof(*fault));
+
+	*fault = *step;
+	fault->hosts = hosts_resolve(step);
+	if (step->on != NULL) {
+		journal_arm(fault, fault_schedule);
+		return;
+	}
+	fault_schedule(fault);
+	if (step->after_us == 0) {
+		thread_sleep(0); /* The fault begins before the next step. */
+	}
+}
+
+void faults_play_heal(const struct step *step)
+{
+	const uint64_t hosts = hosts_resolve(step);
+	bool has_healed = false;
+
+	for (struct effect *at = LIST_FIRST(&effects); at != NULL; at = LIST_NEXT(at, link)) {
+		if (!at->has_ended && (step->kind == FAULT_KIND_COUNT || step->kind == at->kind) &&
+		    selects(hosts, at->host != NULL ? at->host->index : HOSTS_MAX) &&
+		    selects(step->disks, at->disk != NULL ? at->disk - san.disk : DISKS_MAX)) {
+			effect_end(at);
+			has_healed = true;
+		}
+	}
+	if (!has_healed) {
+		world_fail("EXPECT there is no such fault to heal");
+	}
+}
+
+void faults_play_save(const struct step *step)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (selects(step->disks, i)) {
+			saved_bytes[i] = memcpy(saved_bytes[i] ?: world_alloc(DISK_BYTES),
+						san.disk[i].bytes, DISK_BYTES);
+		}
+	}
+}
+
+/* ---- what has happened ---- */
+
+bool faults_since(uint32_t kinds, uint64_t since_us)
+{
+	uint32_t seen = 0;
+
+	for (struct effect *at = LIST_FIRST(&effects); at != NULL; at = LIST_NEXT(at, link)) {
+		seen |= at->has_ended ? 0 : 1u << at->kind;
+	}
+	for (unsigned int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+		seen |= last_us[kind] > since_us ? 1u << kind : 0;
+	}
+	return (seen & kinds) != 0;
 }
 
 bool faults_are_calm(void)

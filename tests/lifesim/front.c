@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/lifesim/model.h"
 #include "volio/engine/vio.h"
 #include "volio/front/fronts.h"
 #include "volio/volume/opening.h"
@@ -45,7 +46,8 @@ static struct device *device_find(const struct host *host, uint64_t vol_rid)
 	struct device *device = LIST_FIRST(&devices);
 
 	while (device != NULL && (!device->vxiod->alive || device->vxiod->host != host ||
-				  device->volume->conf->rid != vol_rid)) {
+				  device->volume->conf->rid != vol_rid ||
+				  !model_has_group(device->volume->group->dgid))) {
 		device = LIST_NEXT(device, link);
 	}
 	return device;
@@ -287,4 +289,53 @@ int front_transfer(const struct front_io *io)
 	world_later(1, transfer.device->vxiod, transfer_open, &transfer);
 	thread_wait(FOREVER);
 	return transfer.error;
+}
+
+/* ---- a volume that stays open ---- */
+
+static struct transfer held[HOSTS_MAX];
+
+static void hold_on_open(struct opening *opening, int error, const char *reason)
+{
+	struct transfer *transfer = (struct transfer *)opening;
+
+	(void)reason;
+	transfer->error = error;
+	thread_wake(transfer->thread);
+}
+
+bool front_hold(const struct host *host, const char *name)
+{
+	struct transfer *transfer = &held[host->index];
+	struct device *device = device_find_named(host, name);
+
+	if (device == NULL || (transfer->device != NULL && transfer->device->vxiod->alive)) {
+		return false;
+	}
+	*transfer =
+		(struct transfer){ .opening = { .how = "sim", .write = true, .done = hold_on_open },
+				   .device = device,
+				   .thread = thread_self() };
+	world_later(1, device->vxiod, transfer_open, transfer);
+	return thread_wait(60 * SECONDS) && transfer->error == 0;
+}
+
+static void hold_end(void *ctx)
+{
+	transfer_end(ctx, 0);
+}
+
+bool front_release(const struct host *host)
+{
+	struct transfer *transfer = &held[host->index];
+
+	if (transfer->device == NULL || transfer->device->volume == NULL) {
+		return false;
+	}
+	world_later(1, transfer->device->vxiod, hold_end, transfer);
+
+	const bool is_closed = thread_wait(SECONDS);
+
+	transfer->device = NULL;
+	return is_closed;
 }

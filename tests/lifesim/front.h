@@ -22,5 +22,9 @@ void front_renew_devices(const struct host *host);
  * if the volume cannot be opened there or is too short, or the error of the transfer.
  */
 int front_transfer(const struct front_io *io);
+/* Opens the volume and keeps it open, one for each host. Returns false if that fails. */
+bool front_hold(const struct host *host, const char *name);
+/* Closes it. Returns false if its device has gone meanwhile. */
+bool front_release(const struct host *host);
 
 #endif

@@ -54,7 +54,7 @@ void hosts_create(unsigned int count, const char *settings)
 	}
 }
 
-bool host_is_member(struct host *host)
+static bool host_has_role(struct host *host, bool as_master)
 {
 	Vx__AdmQuery query = VX__ADM_QUERY__INIT;
 	Vx__Ipc question = VX__IPC__INIT;
@@ -64,10 +64,21 @@ bool host_is_member(struct host *host)
 
 	Vx__Ipc *answer = shell_ask(host, IPC_CLUSTD, &question, 1000);
 	bool member = answer != NULL && answer->body_case == VX__IPC__BODY_ADM_STATE &&
-		      answer->adm_state->state == VX__NODE_STATE__NODE_MEMBER;
+		      answer->adm_state->state == VX__NODE_STATE__NODE_MEMBER &&
+		      (!as_master || answer->adm_state->view->master == host->index + 1);
 
 	proto_free(answer);
 	return member;
+}
+
+bool host_is_member(struct host *host)
+{
+	return host_has_role(host, false);
+}
+
+bool host_is_master(struct host *host)
+{
+	return host_has_role(host, true);
 }
 
 static void host_join(struct host *host)
@@ -93,7 +104,7 @@ static int host_supervise(void *ctx)
 				thread_sleep(300 * MS);
 			}
 		}
-		if (!host_is_member(host)) {
+		if (!host_is_member(host) && !host->stays_out) {
 			host_join(host);
 		}
 		thread_sleep(MONITOR_US);
@@ -117,8 +128,8 @@ static void host_boot_when_fenced(void *ctx)
 {
 	struct host *host = ctx;
 
-	if (fencer_is_pending(host) || world.now_us < host->off_until_us) {
-		world_later(SECONDS, NULL, host_boot_when_fenced, host);
+	if (fencer_is_pending(host) || host->power_cuts > 0) {
+		world_later(world_delay(100 * MS, SECONDS), NULL, host_boot_when_fenced, host);
 	} else {
 		host_boot(host);
 	}
@@ -148,9 +159,9 @@ void host_crash(struct host *host, uint64_t off_us)
 	world_later(off_us, NULL, host_boot_when_fenced, host);
 }
 
-struct host *host_any(void)
+struct host *host_any(enum generator generator)
 {
-	uint64_t first = world_below(world.host_count);
+	uint64_t first = random_below(generator, world.host_count);
 
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		struct host *host = &world.host[(first + i) % world.host_count];

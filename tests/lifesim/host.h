@@ -15,8 +15,9 @@ void host_boot(struct host *host);
 /* The host loses its power, and boots again when it is fenced and off_us have passed. */
 void host_crash(struct host *host, uint64_t off_us);
 bool host_is_member(struct host *host);
+bool host_is_master(struct host *host);
 /* Returns a host that is up, or NULL. */
-struct host *host_any(void);
+struct host *host_any(enum generator generator);
 
 /* ---- daemon.c ---- */
 
@@ -31,6 +32,8 @@ struct shell_job {
 	char *output; /* standard output and error */
 };
 
+/* Returns true if the line begins with a utility that the simulator can run. */
+bool shell_knows(const char *line);
 /* Starts a utility. line has its words, separated by blanks. */
 struct shell_job *shell_start(struct host *host, const char *line);
 /* Waits for its end, and interrupts it after limit_us. Returns its exit code, or minus the signal.

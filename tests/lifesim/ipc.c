@@ -365,7 +365,7 @@ int ipc_call_receive(struct ipc_call *call, int timeout_ms, Vx__Ipc **out_msg)
 
 int ipc_call_ask(struct ipc_call *call, Vx__Ipc *question, int timeout_ms, Vx__Ipc **out_answer)
 {
-	question->cookie = 1 + world_below(UINT32_MAX);
+	question->cookie = 1 + random_below(FOR_IDS, UINT32_MAX);
 
 	int error = ipc_call_send(call, question);
 

@@ -10,6 +10,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
@@ -17,18 +18,19 @@
 #include "base/log.h"
 #include "base/loop.h"
 #include "tests/lifesim/san.h"
-
-#define WRAP(type, name, ...) \
-	type __real_##name(__VA_ARGS__); \
-	type __wrap_##name(__VA_ARGS__); \
-	type __wrap_##name(__VA_ARGS__)
+#include "tests/lifesim/wrap.h"
 
 /* ---- disks and eventfds ---- */
 
 WRAP(int, open, const char *path, int flags, mode_t mode)
 {
+	if (strncmp(path, "/proc/0/", strlen("/proc/0/")) == 0) { /* Applications have pid 0. */
+		errno = ENOENT;
+		return -1;
+	}
+
 	struct san_disk *disk = san_disk_at_path(path);
-	int fd = __real_open(path, disk != NULL ? flags & ~O_DIRECT : flags, mode);
+	int fd = disk != NULL ? dup(disk->fd) : __real_open(path, flags, mode);
 
 	if (fd >= 0 && disk != NULL) {
 		san_attach(fd, disk);
@@ -42,6 +44,13 @@ WRAP(int, close, int fd)
 		san_attach(fd, NULL);
 	}
 	return fd >= EVENTFD_FIRST ? 0 : __real_close(fd);
+}
+
+/* All simulated processes share the descriptors of the real one. */
+WRAP(int, close_range, unsigned int first, unsigned int last, int flags)
+{
+	(void)first, (void)last, (void)flags;
+	return 0;
 }
 
 static int transfer(enum san_op op, int fd, const void *data, size_t length, off_t offset)
@@ -153,7 +162,7 @@ WRAP(ssize_t, getrandom, void *data, size_t length, unsigned int flags)
 {
 	(void)flags;
 	for (size_t i = 0; i < length; i++) {
-		((uint8_t *)data)[i] = (uint8_t)world_below(256);
+		((uint8_t *)data)[i] = (uint8_t)random_below(FOR_IDS, 256);
 	}
 	return (ssize_t)length;
 }
@@ -233,13 +242,9 @@ WRAP(struct qb_log_callsite *, qb_log_callsite_get2, const char *message_id, con
 
 WRAP(void, qb_log_real_, struct qb_log_callsite *site, ...)
 {
-	char text[2048];
 	va_list args;
 
-	if (world.trace && (site->priority < LOG_DEBUG || getenv("DEBUG") != NULL)) {
-		va_start(args, site);
-		vsnprintf(text, sizeof(text), site->format, args);
-		va_end(args);
-		world_trace("%s", text);
-	}
+	va_start(args, site);
+	world_log(site->priority >= LOG_DEBUG, site->format, args);
+	va_end(args);
 }

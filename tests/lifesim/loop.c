@@ -173,8 +173,8 @@ void loop_timer_set(struct loop *loop, struct loop_timer *timer, uint64_t delay_
 {
 	loop_timer_cancel(timer);
 	*timer = (struct loop_timer){ .loop = loop, .fn = fn, .ctx = ctx, .armed = true };
-	timer->handle = (uintptr_t)world_later(delay_ms * MS + world_below(MS), world.running,
-					       timer_fire, timer);
+	timer->handle = (uintptr_t)world_later(delay_ms * MS + random_below(FOR_DELAYS, MS),
+					       world.running, timer_fire, timer);
 }
 
 void loop_timer_cancel(struct loop_timer *timer)

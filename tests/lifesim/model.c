@@ -19,7 +19,7 @@
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
-struct model model;
+struct model model = { .starts_over = true };
 
 struct model_volume *model_find(uint64_t rid)
 {
@@ -31,13 +31,28 @@ struct model_volume *model_find(uint64_t rid)
 	return NULL;
 }
 
-struct model_volume *model_any(void)
+struct model_volume *model_named(const char *name)
+{
+	for (size_t i = 0; name != NULL && i < model.count; i++) {
+		if (model.volume[i]->present && strcmp(model.volume[i]->vol->name, name) == 0) {
+			return model.volume[i];
+		}
+	}
+	return NULL;
+}
+
+bool model_has_group(const char *dgid)
+{
+	return model.config != NULL && strcmp(model.config->dg->dgid, dgid) == 0;
+}
+
+struct model_volume *model_any(enum generator generator)
 {
 	struct model_volume *chosen = NULL;
 	uint64_t seen = 0;
 
 	for (size_t i = 0; i < model.count; i++) {
-		if (model.volume[i]->present && world_below(++seen) == 0) {
+		if (model.volume[i]->present && random_below(generator, ++seen) == 0) {
 			chosen = model.volume[i];
 		}
 	}
@@ -73,8 +88,9 @@ void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index)
 {
 	const uint32_t word[2] = { stamp, index };
 
-	for (size_t at = 0; at < VX_BLOCK; at += sizeof(word)) {
-		memcpy(data + at, word, sizeof(word));
+	memcpy(data, word, sizeof(word));
+	for (size_t filled = sizeof(word); filled < VX_BLOCK; filled *= 2) {
+		memcpy(data + filled, data, filled);
 	}
 }
 
@@ -180,7 +196,7 @@ static void volume_link(struct model_volume *volume, const Vx__Link *link)
 static void link_check_fault(const Vx__Vol *vol)
 {
 	if (vol->link != NULL && vol->link->fault == VX__LINK_FAULT__LINK_FAILED &&
-	    (faults.kinds & ~FAULTS_HARMLESS) == 0) {
+	    (faults.happened & ~FAULTS_HARMLESS) == 0) {
 		world_fail("INVALID snapshot %s is given up, although no disk has failed",
 			   vol->name);
 	}
@@ -269,8 +285,24 @@ static bool is_last_side(const Vx__Config *config)
 	       copies_of_history_are_dead();
 }
 
+static bool is_about_group(const Vx__Ipc *msg)
+{
+	if (msg->body_case == VX__IPC__BODY_IOD_LOAD) {
+		const Vx__Dg *dg = msg->iod_load->config->dg;
+
+		return model_has_group(dg->dgid) || strcmp(dg->name, "data") == 0;
+	}
+	if (msg->body_case == VX__IPC__BODY_IOD_CHANGE) {
+		return model_has_group(msg->iod_change->config->dg->dgid);
+	}
+	return msg->body_case == VX__IPC__BODY_IOD_UNLOAD && model_has_group(msg->iod_unload->dgid);
+}
+
 void model_observe(const Vx__Ipc *msg)
 {
+	if (!is_about_group(msg)) {
+		return;
+	}
 	if (msg->body_case == VX__IPC__BODY_IOD_LOAD && !model.starts_over && !model.goes_back) {
 		model.starts_over = is_last_side(msg->iod_load->config);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_LOAD && model.starts_over) {

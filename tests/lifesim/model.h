@@ -48,8 +48,11 @@ extern struct model model;
 void model_observe(const Vx__Ipc *msg);
 /* Returns the present volume with this record id, or NULL. */
 struct model_volume *model_find(uint64_t rid);
+struct model_volume *model_named(const char *name);
+/* The model follows the group "data", and ignores all others. */
+bool model_has_group(const char *dgid);
 /* Returns any present volume, or NULL. */
-struct model_volume *model_any(void);
+struct model_volume *model_any(enum generator generator);
 void model_forget(struct model_volume *volume);
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The story of moves (T25 to T27, D50 to D53). It begins with one group:
+ * The steps that move known volumes between groups (T25 to T27, D50 to D53). They begin with one
+ * group:
  *
  *   d1 d2: the mirror v    d3: its snapshot s    d4: the plain volume w    d5 d6: the mirror x
  */
@@ -13,19 +14,13 @@
 #include "base/proto.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/model.h"
+#include "tests/lifesim/player.h"
+#include "tests/lifesim/sites.h"
 #include "vxconfigd/metadata/record.h"
 
-#define STEPS 10
 #define PATIENCE_US (60 * SECONDS)
 #define SETTLE_ROUNDS 40 /* of five seconds */
-#define MOVE_US (400 * MS)
-
-/* The groups of one host. */
-struct sight {
-	const Vx__Config *group[2 * DISKS_MAX]; /* the enabled ones */
-	size_t count;
-	bool is_complete; /* No group is disabled, and no move is pending. */
-};
 
 static const char *kind;  /* "-s", or "" for private groups */
 static struct host *home; /* where the administrator keeps the groups */
@@ -33,8 +28,17 @@ static bool is_instant;	  /* The snapshot is a full-sized instant one. */
 static bool was_forced;	  /* A group has been imported by force. */
 static bool has_meddled;  /* A group has left in the middle of a move. */
 
+static struct sight checked_groups;
+
 #define must(...) \
 	(shell_run(home, __VA_ARGS__) == 0 ? (void)0 : world_fail("SETUP a command has failed"))
+
+static void require_begin(void)
+{
+	if (!estate.is_played) {
+		world_fail("SETUP the step must stand between moves-begin and moves-end");
+	}
+}
 
 /* ---- finding the groups ---- */
 
@@ -128,13 +132,14 @@ static void locks_clear(const struct sight *sight)
 /* T25: once the faults have ended and the groups are together, a move ends without a command. */
 static struct sight settle(void)
 {
+	require_begin();
 	while (faults.pending > 0) {
 		thread_sleep(SECONDS);
 	}
 	for (unsigned int round = 0; round < SETTLE_ROUNDS; round++) {
 		const struct sight sight = sight_of(home);
 
-		if (sight.is_complete && disks_in(&sight) == san.disk_count) {
+		if (sight.is_complete && sight.count > 0 && disks_in(&sight) == san.disk_count) {
 			has_meddled = false;
 			return sight;
 		}
@@ -163,8 +168,8 @@ static void write_and_wait(struct estate_volume *volume, uint32_t cells)
 static void volumes_write(void)
 {
 	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
-		if (world_chance(60)) {
-			write_and_wait(&estate.volume[i], 1u << world_below(CELLS));
+		if (random_chance(FOR_CHOICES, 60)) {
+			write_and_wait(&estate.volume[i], 1u << random_below(FOR_CHOICES, CELLS));
 		}
 	}
 }
@@ -215,7 +220,7 @@ static void comments_change(struct host *host, const struct sight *sight)
 			continue;
 		}
 		snprintf(volume->comment, sizeof(volume->comment), "c%u",
-			 (unsigned int)world_below(1000000));
+			 (unsigned int)random_below(FOR_CHOICES, 1000000));
 		if (shell_run(host, "vxvol -g %s set comment=%s %s", config->dg->name,
 			      volume->comment, volume->name) != 0) {
 			volume->comment[0] = '\0';
@@ -225,36 +230,12 @@ static void comments_change(struct host *host, const struct sight *sight)
 
 /* ---- moves ---- */
 
-/* Returns true if the command is a join, which nothing but a fault can keep from succeeding. */
-static bool move_draw(const struct sight *sight, char *line, size_t size)
-{
-	static unsigned int names;
-	const Vx__Config *source = sight->group[world_below(sight->count)];
-	const Vx__Config *target = sight->group[world_below(sight->count)];
-	const char *volume = estate.volume[world_below(ESTATE_VOLUMES)].name;
-	const char *object = config_vol(source, volume) != NULL
-				     ? volume
-				     : source->dm[world_below(source->n_dm)]->name;
-
-	if (source == target) {
-		snprintf(line, size, "vxdg -o expand split %s g%u %s", source->dg->name, ++names,
-			 object);
-	} else if (world_chance(35)) {
-		snprintf(line, size, "vxdg -o expand move %s %s %s", source->dg->name,
-			 target->dg->name, object);
-	} else {
-		snprintf(line, size, "vxdg join %s %s", source->dg->name, target->dg->name);
-		return true;
-	}
-	return false;
-}
-
 /* T27: one group of a pending move leaves, and the administrator decides for the other one. */
 static void meddle_alone(struct host *host, const struct sight *sight)
 {
 	for (size_t i = 0; i < sight->count; i++) {
 		const Vx__Transit *transit = sight->group[i]->dg->transit;
-		bool source_leaves = world_chance(50);
+		bool source_leaves = random_chance(FOR_CHOICES, 50);
 
 		if (transit == NULL) {
 			continue;
@@ -263,7 +244,7 @@ static void meddle_alone(struct host *host, const struct sight *sight)
 		if (shell_run(host, "vxdg -f deport %s",
 			      source_leaves ? transit->source : transit->target) == 0) {
 			shell_run(host, "vxdg -o %s recover %s",
-				  world_chance(60) ? "clean" : "remove",
+				  random_chance(FOR_CHOICES, 60) ? "clean" : "remove",
 				  source_leaves ? transit->target : transit->source);
 		}
 		return;
@@ -273,7 +254,7 @@ static void meddle_alone(struct host *host, const struct sight *sight)
 static void meddle(struct host *host)
 {
 	const struct sight sight = sight_of(host);
-	uint64_t what = world_below(4);
+	uint64_t what = random_below(FOR_CHOICES, 4);
 
 	if (sight.is_complete || sight.count == 0) {
 		return;
@@ -283,55 +264,48 @@ static void meddle(struct host *host)
 	} else if (what == 1 && faults.pending == 0) {
 		meddle_alone(host, &sight);
 	} else if (what == 2) {
-		shell_run(host, "vxdg %s recover %s", world_chance(50) ? "-o clean" : "",
-			  sight.group[world_below(sight.count)]->dg->name);
+		shell_run(host, "vxdg %s recover %s",
+			  random_chance(FOR_CHOICES, 50) ? "-o clean" : "",
+			  sight.group[random_below(FOR_CHOICES, sight.count)]->dg->name);
 	}
 	volumes_write();
 }
 
-static void home_on_failure(void *ctx)
-{
-	(void)ctx;
-	world_trace("FAULT %s loses its power, and stays off", home->node);
-	faults.begun++;
-	host_crash(home, 100 * SECONDS);
-}
-
 /* Another host takes one group from the host that has failed in the middle of a move. */
-static void group_seize(void)
+void moves_play_seize(const struct step *step)
 {
-	struct host *host = host_any();
-	const struct disk_label label = estate_label(&san.disk[world_below(san.disk_count)]);
+	(void)step;
+	require_begin();
+	thread_sleep(MOVE_US);
+
+	struct host *host = host_any(FOR_CHOICES);
+	const struct disk_label label =
+		estate_label(&san.disk[random_below(FOR_CHOICES, san.disk_count)]);
 
 	has_meddled = true;
 	if (host != NULL && shell_run(host, "vxdg -C import %s", label.dgid) == 0) {
 		shell_run(host, "vxdg -o clean recover %s", label.group);
 		volumes_write();
-		home = world_chance(50) ? host : home;
+		home = random_chance(FOR_CHOICES, 50) ? host : home;
 	}
 	thread_sleep(120 * SECONDS);
 }
 
-static void step_move(const struct sight *sight)
+void moves_play_try(const struct step *step)
 {
-	struct host *host = kind[0] != '\0' ? host_any() ?: home : home;
-	bool is_seized = kind[0] == '\0' && faults_have(FAULT_crash) && world_chance(25);
-	bool is_calm = !is_seized && (faults.kinds == 0 || world_chance(25));
+	require_begin();
+
+	struct host *host = step_host(step);
+	const char *line = step->command;
+	const bool is_calm = faults.pending == 0, is_join = strstr(line, " join ") != NULL;
 	struct process *writer =
-		!is_calm && world_chance(20)
-			? estate_write(&estate.volume[world_below(ESTATE_VOLUMES)], 0x0f0)
+		!is_calm && random_chance(FOR_CHOICES, 20)
+			? estate_write(&estate.volume[random_below(FOR_CHOICES, ESTATE_VOLUMES)],
+				       0x0f0)
 			: NULL;
-	char line[128];
-	bool is_join = move_draw(sight, line, sizeof(line));
 	struct shell_job *job = shell_start(host, line);
 
 	faults.utility = job->process;
-	if (is_seized) {
-		world_later(world_below(MOVE_US), NULL, home_on_failure, NULL);
-	}
-	for (unsigned int i = world_chance(25) ? 2 : 1; !is_calm && !is_seized && i > 0; i--) {
-		faults_schedule(world_below(world_chance(50) ? MOVE_US : MOVE_US / 8));
-	}
 
 	int status = shell_wait(job, PATIENCE_US);
 
@@ -342,10 +316,7 @@ static void step_move(const struct sight *sight)
 	    strstr(job->output, "-1853 ") == NULL && !(is_join && strstr(job->output, "-1854 "))) {
 		world_fail("LIVE \"%s\" fails without a fault", line);
 	}
-	if (is_seized) {
-		thread_sleep(MOVE_US);
-		group_seize();
-	} else if (status != 0) {
+	if (status != 0) {
 		thread_sleep(MOVE_US); /* The request of a utility that was killed may still be
 					  under way. */
 		meddle(host);
@@ -355,12 +326,14 @@ static void step_move(const struct sight *sight)
 /* ---- the snapshot ---- */
 
 /* The group of the snapshot or of its origin visits another host, which writes to it. */
-static void step_trip(const struct sight *sight)
+void moves_play_trip(const struct step *step)
 {
-	const Vx__Config *config = group_with(sight, world_chance(70) ? "s" : "v");
-	struct host *host = host_any();
-	bool is_forced = world_chance(30);
+	const struct sight sight = settle();
+	const Vx__Config *config = group_with(&sight, random_chance(FOR_CHOICES, 70) ? "s" : "v");
+	struct host *host = host_any(FOR_CHOICES);
+	bool is_forced = random_chance(FOR_CHOICES, 30);
 
+	(void)step;
 	if (config == NULL || host == NULL ||
 	    shell_run(home, "vxdg deport %s", config->dg->name) != 0) {
 		return;
@@ -379,11 +352,13 @@ static void step_trip(const struct sight *sight)
 }
 
 /* The maps do not show that the end of the origin has become zeroes. */
-static void step_shrink(const struct sight *sight)
+void moves_play_shrink(const struct step *step)
 {
-	const char *group = group_with(sight, "v")->dg->name;
+	const struct sight sight = settle();
+	const char *group = group_with(&sight, "v")->dg->name;
 
-	if (group_with(sight, "s") == group_with(sight, "v") ||
+	(void)step;
+	if (group_with(&sight, "s") == group_with(&sight, "v") ||
 	    shell_run(home, "vxassist -g %s -f shrinkto v 1536k", group) != 0) {
 		return;
 	}
@@ -428,16 +403,19 @@ static void snapshot_refresh(const char *group)
 	}
 }
 
-static void step_refresh(const struct sight *sight)
+void moves_play_refresh(const struct step *step)
 {
-	const Vx__Config *of_origin = group_with(sight, "v"), *of_snapshot = group_with(sight, "s");
+	const struct sight sight = settle();
+	const Vx__Config *of_origin = group_with(&sight, "v"),
+			 *of_snapshot = group_with(&sight, "s");
 
+	(void)step;
 	if (estate.volume[SNAPSHOT].is_lost) {
 		return;
 	}
-	if (world_chance(50)) { /* Either one may join the other. */
+	if (random_chance(FOR_CHOICES, 50)) { /* Either one may join the other. */
 		of_origin = of_snapshot;
-		of_snapshot = group_with(sight, "v");
+		of_snapshot = group_with(&sight, "v");
 	}
 	if (of_origin == of_snapshot ||
 	    shell_run(home, "vxdg join %s %s", of_snapshot->dg->name, of_origin->dg->name) == 0) {
@@ -446,19 +424,20 @@ static void step_refresh(const struct sight *sight)
 }
 
 /* T27: d6 goes away in the middle of a move, is given up, and returns with its old label. */
-static void end_without_disk(void)
+void moves_play_lose_disk(const struct step *step)
 {
 	struct sight sight = settle();
 	const Vx__Config *source = group_with(&sight, "x"), *target = group_with(&sight, "v");
 	char line[128];
 
+	(void)step;
 	for (size_t i = 0; i < source->n_plex; i++) { /* d6 must not have the last good plex. */
 		if (source->plex[i]->kstate == VX__KSTATE__KS_DETACHED ||
 		    plex_is_attaching(source->plex[i])) {
 			return;
 		}
 	}
-	if (source != target && world_chance(50)) {
+	if (source != target && random_chance(FOR_CHOICES, 50)) {
 		snprintf(line, sizeof(line), "vxdg join %s %s", source->dg->name, target->dg->name);
 	} else {
 		snprintf(line, sizeof(line), "vxdg -o expand %s %s %s x",
@@ -469,7 +448,7 @@ static void end_without_disk(void)
 
 	struct shell_job *job = shell_start(home, line);
 
-	thread_sleep(world_below(MOVE_US / 8));
+	thread_sleep(random_below(FOR_CHOICES, MOVE_US / 8));
 	faults.begun++;
 	estate.is_set_up = false; /* The source clears the label of a disk that it does not have. */
 	faults_cut_disk(&san.disk[DISKS_MAX - 1], 40 * SECONDS);
@@ -484,11 +463,11 @@ static void end_without_disk(void)
 	volumes_check(&sight);
 }
 
-/* ---- the run ---- */
+/* ---- the beginning and the end ---- */
 
 static void snapshot_make(void)
 {
-	is_instant = world_chance(50);
+	is_instant = random_chance(FOR_CHOICES, 50);
 	if (!is_instant) {
 		must("vxsnap -g data addmir v d3");
 		must("vxsnap -g data make source=v/newvol=s");
@@ -500,10 +479,11 @@ static void snapshot_make(void)
 	must("vxsnap -g data syncwait s");
 }
 
-static void set_up(void)
+void moves_play_begin(const struct step *step)
 {
-	kind = world_chance(50) ? "-s" : "";
-	home = host_any();
+	kind = player_has(WITH_SHARED) ? "-s" : "";
+	home = step_host(step);
+	estate.is_played = true;
 	must("vxdg %s init data d1=%s d2=%s d3=%s d4=%s d5=%s d6=%s", kind, san.disk[0].name,
 	     san.disk[1].name, san.disk[2].name, san.disk[3].name, san.disk[4].name,
 	     san.disk[5].name);
@@ -511,7 +491,7 @@ static void set_up(void)
 	must("vxassist -g data make v 2m layout=mirror logtype=drl d1 d2");
 	must("vxassist -g data make w 2m d4");
 	must("vxassist -g data make x 2m layout=%s logtype=drl d5 d6",
-	     world_chance(50) ? "mirror" : "concat-mirror");
+	     random_chance(FOR_CHOICES, 50) ? "mirror" : "concat-mirror");
 	thread_sleep(5 * SECONDS);
 	for (size_t i = 0; i < ESTATE_VOLUMES; i++) {
 		write_and_wait(&estate.volume[i], UINT32_MAX);
@@ -522,26 +502,44 @@ static void set_up(void)
 	estate.changed = 0;
 }
 
-void moves_play(void)
+void moves_play_check(const struct step *step)
 {
-	set_up();
-	for (unsigned int step = 0; step <= STEPS; step++) {
-		const struct sight sight = settle();
-		uint64_t what = world_below(100);
+	(void)step;
+	checked_groups = settle();
+	volumes_check(&checked_groups);
+	volumes_write();
+}
 
-		volumes_check(&sight);
-		volumes_write();
-		if (step == STEPS || what < 10) {
-			step_refresh(&sight);
-		} else if (what < 25) {
-			step_trip(&sight);
-		} else if (what < 30) {
-			step_shrink(&sight);
-		} else {
-			step_move(&sight);
+const struct sight *moves_groups(void)
+{
+	return &checked_groups;
+}
+
+struct host *moves_home(void)
+{
+	return home;
+}
+
+/* Joins all groups into "data", which model.c follows from its import on. */
+void moves_play_end(const struct step *step)
+{
+	struct sight sight = settle();
+
+	(void)step;
+	for (unsigned int round = 0;
+	     sight.count > 1 || shell_run(home, "vxdg deport %s", sight.group[0]->dg->name) != 0;
+	     round++) {
+		if (round == SETTLE_ROUNDS) {
+			world_fail("LIVE the groups cannot be joined and deported");
 		}
+		if (sight.count == 1 || shell_run(home, "vxdg join %s %s", sight.group[1]->dg->name,
+						  sight.group[0]->dg->name) != 0) {
+			thread_sleep(5 * SECONDS);
+		}
+		sight = settle();
 	}
-	if (faults_have(FAULT_disk)) {
-		end_without_disk();
-	}
+	thread_sleep(SECONDS);
+	estate.is_played = estate.is_set_up = false;
+	must("vxdg %s -n data import %s", kind, sight.group[0]->dg->dgid);
+	sites_set_up(home);
 }

@@ -3,12 +3,13 @@
 #ifndef VX_TESTS_LIFESIM_MUTANTS_H
 #define VX_TESTS_LIFESIM_MUTANTS_H
 
-#include "tests/sim/runner.h"
+#include "tests/lifesim/script.h"
 
-/* Switches the mutation on, with its faults and actions. Returns false if there is none of that
- * name. */
-bool mutant_choose(const char *name, uint32_t *out_kinds);
-/* Searches a seed for each mutation, or only for the named one. Returns true if each has one. */
-bool mutants_search(const struct runner *runner, const char *only, uint32_t *out_kinds);
+/* Switches the mutation on. Returns false if there is none of that name. */
+bool mutant_choose(const char *name);
+/* Returns false if a mutation is on, and the script fails without it too. */
+bool mutant_is_to_blame(const struct script *script);
+/* Plays the script of each mutation, or only of the named one. Returns true if each notices it. */
+bool mutants_check(const char *only);
 
 #endif

@@ -65,14 +65,14 @@ void owners_on_load(const Vx__Config *config)
 		return;
 	}
 	if (private_owner != NULL && given_up_us + COMMAND_US < owner_since_us &&
-	    !faults_have(FAULT_twin) && !faults_have(FAULT_site)) {
+	    !faults_had(FAULT_twin) && !faults_had(FAULT_site)) {
 		world_fail(
 			"OWNER host %s takes the group from %s, and no command has asked for that",
 			world.running->host->node, private_owner->node);
 	}
 	if (private_owner != NULL && host != NULL && !is_asked[host->index] &&
-	    asked_us[host->index] < host->booted_us && !faults_have(FAULT_twin) &&
-	    !faults_have(FAULT_site)) {
+	    asked_us[host->index] < host->booted_us && !faults_had(FAULT_twin) &&
+	    !faults_had(FAULT_site)) {
 		world_fail("OWNER host %s resumes the group, which %s has had since", host->node,
 			   private_owner->node);
 	}

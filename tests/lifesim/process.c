@@ -38,7 +38,12 @@ static pid_t last_pid = 100;
 
 static void thread_resume(void *ctx)
 {
+	FILE *const out = stdout, *const err = stderr;
+
 	current = ctx;
+	if (current->process->output != NULL) {
+		stdout = stderr = current->process->output;
+	}
 	if (_setjmp(scheduler) == 0) {
 		if (current->has_begun) {
 			_longjmp(current->place, 1);
@@ -47,6 +52,8 @@ static void thread_resume(void *ctx)
 		setcontext(&current->context);
 	}
 	current = NULL;
+	stdout = out;
+	stderr = err;
 }
 
 static void thread_yield(void)

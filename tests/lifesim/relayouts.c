@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What must hold while layouts change. The checks of the data are those of every other story. */
+/* What must hold while layouts change. */
 #include "tests/lifesim/relayouts.h"
 
 #include <string.h>
@@ -12,8 +12,6 @@
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/relayout.h"
-
-bool relayouts_are_played;
 
 static bool plex_lacks_disk(const Vx__Config *config, const Vx__Plex *plex, uint64_t dm_rid)
 {

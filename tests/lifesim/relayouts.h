@@ -7,8 +7,6 @@
 
 #include "vxha.pb-c.h"
 
-extern bool relayouts_are_played;
-
 /* Checks a committed change. before may be NULL. */
 void relayouts_on_change(const Vx__Config *before, const Vx__Config *after);
 /* Returns a volume whose relayout is neither complete nor has a reason to wait, or NULL. */

@@ -1,54 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The story with repairs of stopped volumes. actions.c has those that need no check of their own.
- */
-#include "tests/lifesim/repairs.h"
-
+/* The last up-to-date plex leaves a stopped volume, and returns (V156 to V159). */
 #include <stdio.h>
 
+#include "tests/lifesim/admin.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/player.h"
 #include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/plan/volume/plan_stopped.h"
+#include "vxconfigd/metadata/record.h"
 
 #define LOAD_US (20 * MS) /* A reply may overtake the load of its change by so much. */
-
-bool repairs_are_played;
-
-/* ---- the other stories ---- */
-
-/*
- * Their actions also pick stopped volumes. The linker sends two planners here, which then refuse as
- * below protocol 25. So each recorded seed of those stories keeps its course.
- */
-// NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
-typeof(plan_stopped_attach_possible) __real_plan_stopped_attach_possible;
-typeof(plan_stopped_attach_possible) __wrap_plan_stopped_attach_possible;
-typeof(plan_stopped_set_length) __real_plan_stopped_set_length;
-typeof(plan_stopped_set_length) __wrap_plan_stopped_set_length;
-
-int __wrap_plan_stopped_attach_possible(struct plan_work *work, const Vx__Vol *vol)
-{
-	return repairs_are_played ? __real_plan_stopped_attach_possible(work, vol)
-				  : plan_say(work, VOLUME_NOT_STARTED, vol->name);
-}
-
-int __wrap_plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *text)
-{
-	return repairs_are_played ? __real_plan_stopped_set_length(work, vol, text)
-				  : plan_say(work, VOLUME_NOT_STARTED, vol->name);
-}
-// NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
-
-/* ---- the last up-to-date plex leaves and returns ---- */
 
 /* Takes the other up-to-date plexes out of use. Returns the one that is left, or NULL. */
 static const Vx__Plex *volume_reduce(struct host *host, const struct model_volume *volume)
 {
 	const Vx__Config *config = volume->records;
 	const Vx__Vol *vol = volume->vol;
-	const size_t first = world_below(config->n_plex + 1);
+	const size_t first = random_below(FOR_CHOICES, config->n_plex + 1);
 	const Vx__Plex *kept = NULL;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
@@ -60,8 +30,8 @@ static const Vx__Plex *volume_reduce(struct host *host, const struct model_volum
 		if (kept == NULL) {
 			kept = plex;
 		} else {
-			shell_run(host, "vxplex -g data %s %s", world_chance(50) ? "det" : "dis",
-				  plex->name);
+			shell_run(host, "vxplex -g data %s %s",
+				  random_chance(FOR_CHOICES, 50) ? "det" : "dis", plex->name);
 		}
 	}
 	return kept;
@@ -78,7 +48,7 @@ static void volume_check_sourceless(struct host *host, const struct model_volume
 	const bool has_plexes = volume_plexes(volume->records, volume->vol, false) > 0;
 
 	for (size_t i = 0; has_plexes && i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == 0 && world_chance(50)) {
+		if (config->plex[i]->vol_rid == 0 && random_chance(FOR_CHOICES, 50)) {
 			shell_run(host, "vxplex -g data att %s %s", volume->vol->name,
 				  config->plex[i]->name);
 		}
@@ -106,22 +76,25 @@ static bool plex_leave_and_return(struct host *host, const struct model_volume *
 		return false;
 	}
 	thread_sleep(LOAD_US);
-	return (volume_others(volume->records, volume->vol, NULL) > 0 && world_chance(50)) ||
+	return (volume_others(volume->records, volume->vol, NULL) > 0 &&
+		random_chance(FOR_CHOICES, 50)) ||
 	       shell_run(host, "vxmend -g data fix clean %s", plex->name) == 0;
 }
 
-void repairs_step(struct host *host, const Vx__Config *config)
+void repairs_play_last_plex(const struct step *step)
 {
-	struct model_volume *volume = repairs_are_played && world_chance(15) ? model_any() : NULL;
+	struct host *host = step_host(step);
+	struct model_volume *volume = model_named(step->volume);
 
-	if (volume == NULL || shell_run(host, "vxvol -g data stop %s", volume->vol->name) != 0) {
+	if (volume == NULL || !admin_query(host) ||
+	    shell_run(host, "vxvol -g data stop %s", volume->vol->name) != 0) {
 		return;
 	}
 	thread_sleep(LOAD_US);
 
 	const Vx__Plex *plex = volume_reduce(host, volume);
 
-	if (plex != NULL && !plex_leave_and_return(host, volume, plex, config)) {
+	if (plex != NULL && !plex_leave_and_return(host, volume, plex, admin.config)) {
 		model_forget(volume);
 	}
 	copies_check(volume);

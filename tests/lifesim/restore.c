@@ -6,13 +6,15 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lifesim/admin.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/owners.h"
+#include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
-#include "vxconfigd/metadata/undecided.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/undecided.h"
 
 #define PATIENCE_US (60 * SECONDS)
 
@@ -35,7 +37,7 @@ static bool plexes_lie_alike(const Vx__Config *backup, const Vx__Config *last)
 
 static void mirrors_fall_behind(struct host *host)
 {
-	struct san_disk *disk = &san.disk[world_below(san.disk_count)];
+	struct san_disk *disk = &san.disk[random_below(FOR_CHOICES, san.disk_count)];
 
 	faults_cut_disk(disk, 10 * SECONDS);
 	for (size_t i = 0; i < model.count; i++) {
@@ -65,7 +67,8 @@ static bool disks_have_damage(void)
 	return false;
 }
 
-void restore_make_necessary(struct host *host)
+/* Saves a backup, lets mirrors fall behind it, deports the group and wipes its disks. */
+static void restore_make_necessary(struct host *host)
 {
 	const Vx__Config *backup = model.config;
 
@@ -73,7 +76,7 @@ void restore_make_necessary(struct host *host)
 	    shell_run(host, "vxconfigbackup -l %s/backups data", world.dir) != 0) {
 		return;
 	}
-	if (world_chance(70)) {
+	if (random_chance(FOR_CHOICES, 70)) {
 		mirrors_fall_behind(host);
 	}
 	/* No backup can find data that has moved since. */
@@ -81,7 +84,7 @@ void restore_make_necessary(struct host *host)
 		return;
 	}
 	for (unsigned int i = 0; i < san.disk_count; i++) {
-		if (i == 0 || world_chance(90)) {
+		if (i == 0 || random_chance(FOR_CHOICES, 90)) {
 			world_trace("FAULT the private region of %s is wiped", san.disk[i].name);
 			memset(san.disk[i].bytes, 0, DISK_PUBLIC_OFFSET);
 		}
@@ -90,6 +93,7 @@ void restore_make_necessary(struct host *host)
 	wiped = model.config;
 	model.goes_back = true;
 	faults.begun++;
+	faults.happened |= 1u << FAULT_wipe;
 }
 
 bool restore_is_due(void)
@@ -130,9 +134,6 @@ static bool restore_with(struct host *host, const char *force)
 
 bool restore_run(struct host *host)
 {
-	if (world_chance(30)) {
-		faults_schedule(world_below(200 * MS));
-	}
 	if (restore_with(host, "")) {
 		return true;
 	}
@@ -165,5 +166,21 @@ void restore_choose_plexes(struct host *host, const Vx__Config *config)
 		    plex_content(config_vol_rid(wiped, old->vol_rid), old) == PLEX_HOLDS_CURRENT) {
 			shell_run(host, "vxmend -g data fix clean %s", config->plex[i]->name);
 		}
+	}
+}
+
+void restore_play_wipe(const struct step *step)
+{
+	(void)step;
+	thread_sleep(CALM_US + SECONDS);
+	if (admin_find_group()) {
+		restore_make_necessary(admin.host);
+	}
+}
+
+void restore_play_choose(const struct step *step)
+{
+	if (admin_query(step_host(step))) {
+		restore_choose_plexes(admin.host, admin.config);
 	}
 }

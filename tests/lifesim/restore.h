@@ -5,8 +5,6 @@
 
 #include "tests/lifesim/model.h"
 
-/* Saves a backup, lets mirrors fall behind it, deports the group and wipes its disks. */
-void restore_make_necessary(struct host *host);
 /* Returns true if the disks were wiped, and no host has loaded the group since. */
 bool restore_is_due(void);
 /* Returns true if a wiped disk has not got its label back, while a disk is dead or refuses writes.

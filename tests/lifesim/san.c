@@ -8,13 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/limits.h"
 #include "base/udid.h"
-#include "tests/lifesim/owners.h"
 #include "tests/lifesim/estate.h"
+#include "tests/lifesim/owners.h"
+#include "tests/lifesim/wrap.h"
 
 #define FDS_MAX 1024
 #define LABEL_ID_OFFSET 32
@@ -52,14 +54,14 @@ void san_create(unsigned int disk_count)
 		snprintf(disk->name, sizeof(disk->name), "lun%hhu", (uint8_t)(i + 1));
 		snprintf(path, sizeof(path), "%s/disks/%s", world.dir, disk->name);
 
-		int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+		int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
 		disk->bytes = mmap(NULL, DISK_BYTES, PROT_READ | PROT_WRITE,
 				   MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 		if (fd < 0 || ftruncate(fd, DISK_BYTES) != 0 || disk->bytes == MAP_FAILED) {
 			world_fail("SETUP %s: %s", path, strerror(errno));
 		}
-		close(fd);
+		disk->fd = fd;
 	}
 	san.disk_count = disk_count;
 }
@@ -127,7 +129,7 @@ void san_drop(const struct process *process)
 }
 
 /* base/udid.h: each disk has a WWID. */
-int udid_of_fd(int fd, char *out_udid)
+WRAP(int, udid_of_fd, int fd, char *out_udid)
 {
 	const struct san_disk *disk = san_disk_of_fd(fd);
 
@@ -138,7 +140,7 @@ int udid_of_fd(int fd, char *out_udid)
 	return 0;
 }
 
-bool udid_is_global(const char *udid)
+WRAP(bool, udid_is_global, const char *udid)
 {
 	return udid[0] != '\0';
 }
@@ -150,15 +152,25 @@ static bool is_zero(const uint8_t *bytes, size_t length)
 	return bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0;
 }
 
-/* Zeroes that land on zeroes touch no page, which keeps a run small. */
-static void disk_store(struct san_disk *disk, const struct san_io *io)
+/* Blocks that have only ever held zeroes are not touched, which saves most page faults. */
+static void disk_copy(struct san_disk *disk, const struct san_io *io)
 {
-	uint8_t *place = disk->bytes + io->offset;
+	for (uint64_t done = 0, length = 0; done < io->length; done += length) {
+		const uint64_t offset = io->offset + done;
+		uint8_t *data = io->data != NULL ? (uint8_t *)io->data + done : NULL;
+		bool *is_used = &disk->is_used[offset / VX_BLOCK];
 
-	if (io->data != NULL) {
-		memcpy(place, io->data, io->length);
-	} else if (!is_zero(place, io->length)) {
-		memset(place, 0, io->length);
+		length = MIN(io->length - done, VX_BLOCK - offset % VX_BLOCK);
+		if (data == NULL) {
+			memset(disk->bytes + offset, 0, *is_used ? length : 0);
+		} else if (io->op == SAN_READ && *is_used) {
+			memcpy(data, disk->bytes + offset, length);
+		} else if (io->op == SAN_READ) {
+			memset(data, 0, length);
+		} else if (*is_used || !is_zero(data, length)) {
+			*is_used = true;
+			memcpy(disk->bytes + offset, data, length);
+		}
 	}
 }
 
@@ -186,9 +198,9 @@ static int transfer_perform(const struct transfer *transfer)
 		return -EIO;
 	}
 	if (io->op == SAN_READ) {
-		memcpy(io->data, disk->bytes + io->offset, io->length);
+		disk_copy(disk, io);
 	} else if (io->op == SAN_WRITE && io->length > 0) {
-		disk_store(disk, io);
+		disk_copy(disk, io);
 		owners_on_write(disk, transfer->process->host, io, transfer->issued_us);
 		estate_on_write(disk, io);
 		disk->bad_offset = hits_bad_sector ? 0 : disk->bad_offset;
@@ -209,13 +221,19 @@ static void transfer_arrive(void *ctx)
 	struct transfer *transfer = ctx;
 	struct process *process = transfer->process;
 
+	if (process->alive && transfer->disk != NULL &&
+	    transfer->disk->path[process->host->index].hangs > 0) {
+		world_later(100 * MS, NULL, transfer_arrive, transfer);
+		return;
+	}
 	if (process->alive) {
 		transfer->result = transfer_perform(transfer);
 		world_later(1, process, transfer_complete, transfer);
 		return;
 	}
 	if (transfer->io.op == SAN_WRITE && world.now_us < process->ended_us + LATE_LANDING_US) {
-		transfer->io.length = world_below(transfer->io.length / VX_BLOCK + 1) * VX_BLOCK;
+		transfer->io.length =
+			random_below(FOR_DELAYS, transfer->io.length / VX_BLOCK + 1) * VX_BLOCK;
 		transfer_perform(transfer);
 	}
 	free(transfer);

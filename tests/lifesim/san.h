@@ -3,6 +3,7 @@
 #ifndef VX_TESTS_LIFESIM_SAN_H
 #define VX_TESTS_LIFESIM_SAN_H
 
+#include "base/limits.h"
 #include "tests/lifesim/world.h"
 
 #define DISKS_MAX 6
@@ -12,12 +13,15 @@
 
 struct san_path {
 	unsigned int cuts;	  /* the faults that have cut it */
+	unsigned int hangs;	  /* the faults that hold up all its I/O */
 	uint64_t writes_stall_us; /* No write lands before this time. */
 };
 
 struct san_disk {
 	char name[8];
+	int fd; /* of the empty file that stands for it */
 	uint8_t *bytes;
+	bool is_used[DISK_BYTES / VX_BLOCK]; /* The other blocks hold zeroes. */
 	struct san_path path[HOSTS_MAX];
 	bool dead; /* It never returns. */
 	unsigned int refuses_writes;

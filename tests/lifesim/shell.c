@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Runs the real utilities as processes of a simulated host. */
+#include <getopt.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,6 +8,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/ipc.h"
 #include "tests/lifesim/owners.h"
@@ -38,11 +40,35 @@ static const struct {
 #undef UTILITY_ROW
 };
 
+/* simulators.mk gives its main() this name. */
+int vxclustadm_main(int argc, char **argv);
+
+/* The other verbs of vxclustadm would reach the real machine. */
+#define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode resourcestate"
+
+bool shell_knows(const char *line)
+{
+	const size_t length = strcspn(line, " ;");
+	const char *verb = line + length + strspn(line + length, " ");
+
+	for (size_t i = 0; i < VX_COUNT_OF(utilities); i++) {
+		if (text_list_find(utilities[i].name, line, length) == 0) {
+			return true;
+		}
+	}
+	return text_list_find("vxclustadm", line, length) == 0 &&
+	       text_list_find(CLUSTER_VERBS, verb, strcspn(verb, " ;")) >= 0;
+}
+
 static int job_main(void *ctx)
 {
 	struct job *job = ctx;
 	struct tool_io io = { .out = job->stream, .err = job->stream };
 
+	if (strcmp(job->argv[0], "vxclustadm") == 0) {
+		optind = 0;
+		return vxclustadm_main(job->argc, job->argv);
+	}
 	client_init(&io.client, job->stream);
 	for (size_t i = 0; i < VX_COUNT_OF(utilities); i++) {
 		if (strcmp(utilities[i].name, job->argv[0]) == 0) {
@@ -69,6 +95,7 @@ struct shell_job *shell_start(struct host *host, const char *line)
 	}
 	job->stream = open_memstream(&job->shown.output, &job->length);
 	job->shown.process = process_start(host, job->argv[0], job_main, job);
+	job->shown.process->output = job->stream;
 	if (!host->up) {
 		process_kill(job->shown.process);
 	}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The story with two sites. A detached site holds one point in time if it has every write that was
+ * A group with two sites. A detached site holds one point in time if it has every write that was
  * acknowledged before its detach, and none that was issued afterwards.
  */
 #include "tests/lifesim/sites.h"
@@ -9,14 +9,13 @@
 
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
-#include "tests/lifesim/model.h"
-#include "tests/lifesim/san.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/model.h"
+#include "tests/lifesim/player.h"
+#include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/sites.h"
-
-bool sites_are_played;
 
 static const char *const names[] = { "east", "west" };
 /* The last write that had been issued when the site was detached. */
@@ -28,10 +27,10 @@ static uint64_t offline_until_us;
 
 void sites_set_up(struct host *host)
 {
-	for (unsigned int i = 0; sites_are_played && i < san.disk_count; i++) {
+	for (unsigned int i = 0; player_has(WITH_SITES) && i < san.disk_count; i++) {
 		shell_run(host, "vxdisk -g data settag d%u site=%s", i + 1, names[i % 2]);
 	}
-	if (sites_are_played) {
+	if (player_has(WITH_SITES)) {
 		shell_run(host, "vxdg -g data addsite east");
 		shell_run(host, "vxdg -g data addsite west");
 		shell_run(host, "vxdg -g data set siteconsistent=on");
@@ -124,7 +123,7 @@ void sites_on_change(const Vx__Config *before, const Vx__Config *after)
 	if (config_has_offline_site(before)) {
 		offline_until_us = world.now_us;
 	}
-	for (size_t name = 0; sites_are_played && before != NULL && name < VX_COUNT_OF(names);
+	for (size_t name = 0; player_has(WITH_SITES) && before != NULL && name < VX_COUNT_OF(names);
 	     name++) {
 		site_follow(before, after, name);
 	}
@@ -156,8 +155,8 @@ static void point_check(size_t index, size_t name)
 
 void sites_check(void)
 {
-	for (size_t name = 0; sites_are_played && model.config != NULL && name < VX_COUNT_OF(names);
-	     name++) {
+	for (size_t name = 0;
+	     player_has(WITH_SITES) && model.config != NULL && name < VX_COUNT_OF(names); name++) {
 		for (size_t i = 0; i < model.count; i++) {
 			point_check(i, name);
 		}
@@ -180,15 +179,13 @@ static void volume_check_return(struct host *host, size_t index, size_t name)
 	application_pass(host, volume, false);
 }
 
-void sites_step(struct host *host)
+void sites_play_use(const struct step *step)
 {
-	const size_t name = sites_are_played ? world_below(VX_COUNT_OF(names)) : 0;
+	struct host *host = step_host(step);
+	const size_t name = step->site;
 	bool returns[MODEL_VOLUMES_MAX] = { false };
 
-	if (!sites_are_played ||
-	    !site_is_detached(model.config, site_find(model.config, names[name])) ||
-	    faults.pending > 0 || !world_chance(10) ||
-	    shell_run(host, "vxvol -g data stopall") != 0) {
+	if (shell_run(host, "vxvol -g data stopall") != 0) {
 		return;
 	}
 	sites_check();

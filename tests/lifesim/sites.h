@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The story with two sites (--sites), and the check of their points in time (V151, V152, V154). */
+/* A group with two sites, and the check of their points in time (V151, V152, V154). */
 #ifndef VX_TESTS_LIFESIM_SITES_H
 #define VX_TESTS_LIFESIM_SITES_H
 
@@ -13,16 +13,12 @@
 	 1u << FAULT_path | 1u << FAULT_disk | 1u << FAULT_death | 1u << FAULT_outage | \
 	 1u << FAULT_stall | 1u << FAULT_writes)
 
-extern bool sites_are_played;
-
-/* Without --sites, none of these does anything. */
+/* Without the feature "sites", none of these does anything. */
 void sites_set_up(struct host *host);
 /* The model is about to adopt the configuration. No volume that it touches has I/O in flight. */
 void sites_on_change(const Vx__Config *before, const Vx__Config *after);
 /* Ends the run if a detached site has got a write that was issued after its detach. */
 void sites_check(void);
-/* Sometimes goes back to the data of a detached site, and reads it. */
-void sites_step(struct host *host);
 /* Returns true if a command has kept a site detached at any time since then. */
 bool sites_were_offline(uint64_t since_us);
 

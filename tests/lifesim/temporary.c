@@ -7,9 +7,8 @@
 
 #include "base/limits.h"
 #include "tests/lifesim/application.h"
-#include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
-#include "tests/lifesim/repairs.h"
+#include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/format/disk_label.h"
 
@@ -33,28 +32,22 @@ static void labels_check(void)
 
 static void group_use(struct host *host)
 {
-	struct model_volume *volume = model_any();
+	struct model_volume *volume = model_any(FOR_CHOICES);
 
 	shell_run(host, "vxvol -g " NAME " startall");
 	if (volume != NULL) {
 		shell_run(host, "vxvol -g " NAME " set comment=visited %s", volume->vol->name);
 		application_pass(host, volume, true);
 	}
-	thread_sleep(world_below(3 * SECONDS));
+	thread_sleep(random_below(FOR_CHOICES, 3 * SECONDS));
 }
 
-void temporary_step(struct host *host)
+void temporary_play_visit(const struct step *step)
 {
-	if (!repairs_are_played || !world_chance(5) || shell_run(host, "vxdg deport data") != 0) {
-		return;
-	}
-	struct host *guest = host_any();
+	struct host *guest = step_host(step);
 
 	name_was_used = true;
-	if (world_chance(40)) {
-		faults_schedule(world_below(world_chance(50) ? 40 * MS : 5 * SECONDS));
-	}
-	if (guest != NULL && shell_run(guest, "vxdg -t -n " NAME " -o degraded import data") == 0) {
+	if (shell_run(guest, "vxdg -t -n " NAME " -o degraded import data") == 0) {
 		group_use(guest);
 	}
 	labels_check();

@@ -1,14 +1,18 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=20 needs=simulators priority=idle
+# test: tier=check lab=none seconds=50 parts=6 needs=simulators priority=idle
 #
-# The simulator of a disk group's life. LONG=1 runs ten times the seeds, and expects that each action succeeds in them.
+# Seeds of the life simulator. LONG=1 plays ten times as many, and the last part to end judges what all have covered.
+set -u
 simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
+part=${PART:-1} parts=${PARTS:-1} total=150${LONG:+0}
+seeds=$(((total + parts - 1) / parts))
 
-"$simulator" --repairs --seeds "20${LONG:+0}" --jobs 1 || exit
-"$simulator" --moves --seeds "20${LONG:+0}" --jobs 1 || exit
-"$simulator" --sites --seeds "20${LONG:+0}" --jobs 1 || exit
-"$simulator" --relayout --seeds "30${LONG:+0}" --jobs 1 || exit
-# In this seed, vxiod ends while an import reads the configuration copies.
-"$simulator" --repairs --relayout --sites --seed 1269 || exit
-exec "$simulator" --seeds "60${LONG:+0}" --jobs 1 ${LONG:+--coverage}
+[ "$parts" -gt 1 ] || exec "$simulator" --seeds "$seeds" --jobs 1 ${LONG:+--coverage}
+
+counts=${TEST_SHARED:?must name a directory that the parts share}/counts
+"$simulator" --first $(((part - 1) * seeds + 1)) --seeds "$seeds" --jobs 1 --counts "$counts" || exit
+echo "$part" >>"$TEST_SHARED/ended"
+if [ -n "${LONG:-}" ] && [ "$(sed -n "${parts}p" "$TEST_SHARED/ended")" = "$part" ]; then
+	exec "$simulator" --counts "$counts" --coverage
+fi

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The clock, the events and the chance of one run. */
+/* The clock, the events and the trace of one run. */
 #include "tests/lifesim/world.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
-#include "tests/sim/chance.h"
 #include "tests/sim/turns.h"
 
 struct event {
@@ -32,19 +32,19 @@ void *world_alloc(size_t size)
 	return memory;
 }
 
-uint64_t world_below(uint64_t limit)
+void *world_alloc_shared(size_t size)
 {
-	return chance_below(&world.rng, limit);
-}
+	void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
-bool world_chance(unsigned int percent)
-{
-	return world_below(100) < percent;
+	if (memory == MAP_FAILED) {
+		abort();
+	}
+	return memory;
 }
 
 uint64_t world_delay(uint64_t low, uint64_t high)
 {
-	return low + world_below((world_chance(10) ? high - low : (high - low) / 16) + 1);
+	return random_skewed(FOR_DELAYS, low, high);
 }
 
 struct event *world_later(uint64_t delay_us, struct process *process, event_fn *fn, void *ctx)
@@ -78,27 +78,48 @@ void world_step(void)
 	free(event);
 }
 
-void world_trace(const char *format, ...)
+void world_print(const char *text)
+{
+	if (world.trace) {
+		dprintf(STDOUT_FILENO, "%9.3f %s\n", (double)world.now_us / SECONDS, text);
+	}
+}
+
+void world_log(bool is_debug, const char *format, va_list args)
 {
 	const struct process *process = world.running;
-	va_list args;
+	static char line[16384];
+	int indent = 0, used = 0;
 
-	if (!world.trace) {
+	if (!world.trace && world.logged == NULL) {
 		return;
 	}
-	printf("%9.3f ", (double)world.now_us / SECONDS);
 	if (process != NULL && process->host != NULL) {
-		printf("    %s %s: ", process->host->node, process->name);
+		indent = 4;
+		used = snprintf(line, sizeof(line), "%*s%s %s: ", indent, "", process->host->node,
+				process->name);
 	}
+	vsnprintf(line + used, sizeof(line) - (size_t)used, format, args);
+	if (!is_debug || (world.trace && getenv("DEBUG") != NULL)) {
+		world_print(line);
+	}
+	if (world.logged != NULL) {
+		world.logged(line + indent);
+	}
+}
+
+void world_trace(const char *format, ...)
+{
+	va_list args;
+
 	va_start(args, format);
-	vprintf(format, args);
+	world_log(false, format, args);
 	va_end(args);
-	putchar('\n');
 }
 
 void world_fail(const char *format, ...)
 {
-	char text[600];
+	char text[FAILURE_SIZE];
 	va_list args;
 
 	va_start(args, format);
@@ -106,6 +127,5 @@ void world_fail(const char *format, ...)
 	va_end(args);
 	world_trace("=> %s", text);
 	world.failed(text);
-	fflush(stdout);
 	_exit(1);
 }

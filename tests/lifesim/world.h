@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The clock, the events and the chance of one run, and the processes and threads that live in it.
- */
+/* The clock and the events of one run, and the processes and threads that live in it. */
 #ifndef VX_TESTS_LIFESIM_WORLD_H
 #define VX_TESTS_LIFESIM_WORLD_H
 
 #include <limits.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <sys/queue.h>
 #include <sys/types.h>
 
+#include "tests/lifesim/random.h"
+
 #define HOSTS_MAX 3
+#define FAILURE_SIZE 2000
 #define MS UINT64_C(1000) /* The clock counts microseconds. */
 #define SECONDS (1000 * MS)
 
@@ -22,9 +26,10 @@ struct host {
 	char node[8];  /* its name in the cluster */
 	char name[32]; /* what gethostname() returns */
 	bool up;
+	bool stays_out; /* Its supervisor does not let it join the cluster. */
 	unsigned int boots;
 	uint64_t booted_us;
-	uint64_t off_until_us; /* Its site is down until then. */
+	unsigned int power_cuts; /* the faults that keep it off */
 	int64_t clock_offset_ms;
 	char run_dir[PATH_MAX], state_dir[PATH_MAX];
 };
@@ -38,12 +43,13 @@ struct process {
 	int status; /* once it has ended: its exit code, or minus the signal */
 	uint64_t ended_us;
 	struct thread *waiter;
+	FILE *output;				/* NULL, or its stdout and stderr */
 	void (*started)(void *ctx, int status); /* a daemon is ready, or has given up */
 	void *started_ctx;
 };
 
 struct world {
-	uint64_t now_us, rng;
+	uint64_t now_us;
 	bool trace;
 	char dir[PATH_MAX / 2]; /* the files of this run */
 	unsigned int host_count;
@@ -52,6 +58,7 @@ struct world {
 	struct process *running;	/* NULL: the simulator itself */
 	void (*process_ended)(struct process *process);
 	void (*failed)(const char *text);
+	void (*logged)(const char *line); /* NULL, or it gets each line of the log */
 };
 
 extern struct world world;
@@ -63,8 +70,8 @@ struct event;
 
 /* Returns zeroed memory. Most of it is never freed, because each run is a process of its own. */
 void *world_alloc(size_t size);
-uint64_t world_below(uint64_t limit);
-bool world_chance(unsigned int percent);
+/* The same, but later children of the real process share it. */
+void *world_alloc_shared(size_t size);
 /* Returns a delay that is mostly near low. */
 uint64_t world_delay(uint64_t low, uint64_t high);
 /* Calls fn as code of the process, unless that has ended by then. */
@@ -73,6 +80,10 @@ struct event *world_later(uint64_t delay_us, struct process *process, event_fn *
 void world_cancel(struct event *event);
 /* Runs the next event. */
 void world_step(void);
+/* Shows a line under --trace. The next two also make it a line of the log. */
+void world_print(const char *text);
+__attribute__((format(printf, 2, 0))) void world_log(bool is_debug, const char *format,
+						     va_list args);
 __attribute__((format(printf, 1, 2))) void world_trace(const char *format, ...);
 /* Ends the run. The text begins with the name of the invariant. */
 __attribute__((noreturn, format(printf, 1, 2))) void world_fail(const char *format, ...);

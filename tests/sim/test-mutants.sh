@@ -6,6 +6,7 @@
 #
 # The search for a seed begins where mutant-seeds.txt says. After a change of the simulated code it takes longer again,
 # until "test-mutants.sh --record" has rewritten that file. "--simulator NAME" prints the simulator of a mutation.
+# The life simulator searches nothing: each of its mutations has a script in lifesim/scripts/mutations/.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 seeds=tests/sim/mutant-seeds.txt
@@ -37,7 +38,7 @@ while read -r name simulator reason; do
 	if output=$("build${SAN:+-san}/tests/$simulator" --jobs 1 --first "${first:-1}" --mutants "$name" 2>&1); then
 		row=$(grep "^$name " <<<"$output")
 		echo "ok - $row"
-		found+=$(awk -v column=$seed_column '{ print $1, $column }' <<<"$row")$'\n'
+		[ "$simulator" = vxlifesim ] || found+=$(awk -v column=$seed_column '{ print $1, $column }' <<<"$row")$'\n'
 	else
 		printf 'not ok - a simulator notices the mutation %s\n%s\n' "$name" "$output"
 		status=1

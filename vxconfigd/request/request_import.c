@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/own_name.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/api/author.h"
@@ -281,7 +282,8 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	int rc = 0;
 
 	name = name == NULL && found->config != NULL ? dg_own_name(found->config->dg) : name;
-	if (!configd->cluster.member) { /* The node has aborted while it read the copies. */
+	/* The node may have aborted while it read the copies. */
+	if (!configd->cluster.member && !LIFE_MUTANT(R13_IMPORT)) {
 		rc = -VX_E_NOTMEMBER;
 	} else if (group_find_on_node(configd, import->target.dgid) == NULL &&
 		   ownership_check_import(req, import->target.dgid, found) != 0) {

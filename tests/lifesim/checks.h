@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The checks that the administrator makes between commands. */
+#ifndef VX_TESTS_LIFESIM_CHECKS_H
+#define VX_TESTS_LIFESIM_CHECKS_H
+
+#include "tests/lifesim/model.h"
+
+/* The volume may be NULL. */
+void checks_status(struct host *host, struct model_volume *volume);
+void checks_copies(void);
+
+#endif
