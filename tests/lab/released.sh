@@ -7,6 +7,11 @@
 #	more, shared, d5 and d6		striped; fixed, which keeps the random bytes that the released program wrote
 #
 # Release 0.2.0 runs at compat = 2, and also makes a snapshot, configuration backups and a private group on d7 and d8.
+# Release 0.3.0 does the same, and leaves work under way that the new program must finish:
+#
+#	data				relaid, whose relayout is paused; origin, with the instant snapshots thin and full
+#	rooms, shared, d10 and d11	sited, with a mirror at each site; the site west (d11) is detached
+#
 # The test sets RELEASE to the version, and sources this file after check.sh.
 #
 # Every node writes its third of the blocks of each volume. A journal lasts for the whole test.
@@ -17,11 +22,10 @@ NEW_BUILD=${LAB_BUILD:-build}
 CONFIGURE="mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf"
 case $RELEASE in
 0.1.0) OLD_BUILD=build/released OLD_PROTOCOL=23 OLD_FORMAT=1.1 UNCACHED=dsk ;;
-0.2.0)
-	OLD_BUILD=build/released-0.2.0 OLD_PROTOCOL=24 OLD_FORMAT=1.2 UNCACHED=rdsk
-	CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
-	;;
+0.2.0) OLD_BUILD=build/released-0.2.0 OLD_PROTOCOL=24 OLD_FORMAT=1.2 UNCACHED=rdsk ;;
+0.3.0) OLD_BUILD=build/released-0.3.0 OLD_PROTOCOL=25 OLD_FORMAT=1.3 UNCACHED=rdsk ;;
 esac
+[ "$RELEASE" = 0.1.0 ] || CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
 DEVICE=/dev/vx/$UNCACHED/data/vol1
 STAMPED="$UNCACHED/data/vol1 $UNCACHED/data/layered blk/data/block dsk/more/striped"
 FIXED=/dev/vx/$UNCACHED/more/fixed
@@ -29,6 +33,17 @@ SNAPSHOT=/dev/vx/rdsk/data/snap
 PRIVATE=/dev/vx/rdsk/local/home
 SPARE_BLOCK=6141 # the writers end before this block
 declare -A stampers=() # by node: the process ids
+SHARED_GROUPS='data more' DISK_COUNT=9
+RAW=/dev/vx/rdsk
+ongoing_writes=0
+
+has_ongoing_work() {
+	[ "$OLD_PROTOCOL" -ge 25 ]
+}
+
+if has_ongoing_work; then
+	SHARED_GROUPS+=' rooms' DISK_COUNT=11 STAMPED+=' rdsk/data/relaid'
+fi
 
 # The lab that starts next runs the released program.
 released_need() {
@@ -62,6 +77,7 @@ volumes_make() {
 		vxvol -g data set block=on block
 		vxassist -g more make striped 24m layout=stripe ncol=2
 		vxassist -g more make fixed 4m layout=mirror'
+	ongoing_volumes_make
 	wait_for 60 "their devices are on all nodes" devices_there
 	wait_for 60 "their mirrors are in sync" all_in_sync
 	head -c 4M /dev/urandom >"$WORK/fixed"
@@ -104,6 +120,91 @@ additions_check() {
 	wait_for 60 "... with its data" on c cmp "$WORK/fixed" /dev/vx/rdsk/more/removed
 }
 
+# The zeroes count as written, so the relayout has all of its volume to copy.
+ongoing_volumes_make() {
+	has_ongoing_work || return 0
+	check "volumes for a relayout, instant snapshots and two sites are made" on a sh -ec "
+		vxassist -g data make relaid 24m layout=mirror logtype=drl d3 d4
+		dd if=/dev/zero of=$RAW/data/relaid bs=1M count=24 oflag=direct conv=notrunc,nocreat
+		vxassist -g data make origin 4m layout=mirror logtype=drl d1 d2
+		vxassist -g data make full 4m d3
+		vxdisk setup d10 d11; vxdg -s init rooms d10=d10 d11=d11
+		vxdisk -g rooms settag d10 site=east; vxdisk -g rooms settag d11 site=west
+		vxdg -g rooms addsite east; vxdg -g rooms addsite west; vxdg -g rooms set siteconsistent=on
+		vxassist -g rooms make sited 4m logtype=drl"
+}
+
+# The snapshots and the site west keep the bytes of $WORK/fixed from now on, and $WORK/current follows their volumes.
+ongoing_start() {
+	has_ongoing_work || return 0
+	cp "$WORK/fixed" "$WORK/current"
+	check "two volumes get random bytes" current_copy a bs=1M
+	check "one gets a space-optimized snapshot, and a full-sized one that is not filled" on a sh -ec "
+		vxsnap -g data make source=origin/newvol=thin/cachesize=16m/autogrow=no/alloc=d4
+		vxsnap -g data make source=origin/snapvol=full/syncing=no"
+	check "the other loses its site west" on a vxdg -g rooms detachsite west
+	check "a relayout begins under writes" on a vxassist -g data -b -o slow=60000,iosize=1m relayout relaid layout=stripe ncol=2
+	wait_for 120 "... and copies a part" output_has 'ATCOPY/R .* 0/96/[1-9]' on a vxtask list relaid
+	check "... and is paused" on a vxtask pause relaid
+	ongoing_write
+}
+
+current_copy() {	# current_copy NODE OPERAND...: dd copies that part of $WORK/current to both volumes.
+	on "$1" sh -ec "for volume in data/origin rooms/sited; do
+		dd if=$WORK/current of=$RAW/\$volume oflag=direct conv=notrunc,nocreat,fsync ${*:2}; done"
+}
+
+# Each node writes into a region of 64 KiB that has not been copied for the snapshots yet, and then all nodes read.
+ongoing_write() {
+	local node block
+
+	has_ongoing_work || return 0
+	wait_for 120 "all nodes have the snapshots and the volume of the sites" on_all ls $RAW/{data/{origin,thin,full},rooms/sited}
+	for node in $NODES; do
+		block=$((ongoing_writes++ * 32 + 1))
+		dd if=/dev/urandom of="$WORK/current" bs=4k seek=$block count=1 conv=notrunc status=none
+		check "node $node writes beside the snapshots and the detached site" current_copy "$node" bs=4k skip=$block seek=$block count=1
+	done
+	check "all nodes read the old data in the snapshots, and the new data in the volumes" ongoing_data_is_right
+}
+
+ongoing_data_is_right() {
+	on_all sh -ec "cd $RAW; same() { dd if=\$1 bs=1M status=none | cmp - $WORK/\$2 || ! echo in \$1; }
+		same data/thin fixed; same data/full fixed; same data/origin current; same rooms/sited current"
+}
+
+west_has() {	# west_has FILE: reads the mirror from its disk, behind the private region of 65,536 sectors.
+	local sector
+
+	sector=$(on a vxprint -g rooms -ht sited | awk '$1 == "sd" && $4 == "d11" && $6 == 8192 { print $5 }')
+	on a dd if=/dev/vxdisk/d11 bs=1M count=4 skip=$(((65536 + sector) * 512)) iflag=direct,skip_bytes | cmp - "$1"
+}
+
+# The new program finishes what ongoing_start has begun. The writers have stopped.
+ongoing_finish() {
+	has_ongoing_work || return 0
+	ongoing_write
+	check "the detached site still has its point in time" west_has "$WORK/fixed"
+	check "it is reattached" on b vxdg -g rooms reattachsite west
+	wait_for 120 "... and gets the writes of both releases" west_has "$WORK/current"
+
+	check "the full-sized snapshot is still not filled" output_has '^full .* SYNCING ' on b vxsnap -g data list
+	check "it is filled" on b sh -ec 'vxsnap -g data syncstart full; vxsnap -g data syncwait full'
+	check "... and all data is as before" ongoing_data_is_right
+	check "the origin is restored from the space-optimized snapshot" on c sh -ec \
+		'vxsnap -g data restore origin source=thin; vxsnap -g data syncwait origin'
+	check "... and has the old data" on a cmp "$WORK/fixed" $RAW/data/origin
+
+	check "the relayout is still paused" output_has '/P ' on a vxtask list relaid
+	stampers_start c
+	stampers_write c
+	check "it is finished under writes" on b vxrelayout -g data -o slow=0 start relaid
+	check "... of which none has failed" stampers_stop c
+	check_is "both mirrors are striped" 2 "$(on a vxprint -g data -ht relaid | grep -c '^pl .* ACTIVE .* STRIPE ')"
+	check "... and have every acknowledged write" data_is_whole a
+	check "... and are equal on the disks" on a "$TREE/tests/tools/plexcmp" data relaid
+}
+
 # These two do what vxha.service does. An imported private group keeps vxiod and vxconfigd running when its node leaves.
 private_group_close() {
 	[ "$RELEASE" != 0.1.0 ] || return 0
@@ -123,16 +224,16 @@ devices_there() {
 	done
 }
 
-# Every volume and every plex is ACTIVE or a log, and nothing is being copied.
+# Every volume and every plex is ACTIVE or a log, and nothing is being copied. The paused relayout does not count.
 all_in_sync() {
 	local group
 
 	for group in data more; do
 		on a vxprint -g $group -ht | tee /dev/stderr |
-			awk '$1 ~ /^(v|pl)$/ { seen++; bad += $4 != "ENABLED" || $5 !~ /^(ACTIVE|LOG)$/ } END { exit bad || !seen }' ||
+			awk '$1 ~ /^(v|pl)$/ && !/relaid/ { seen++; bad += $4 != "ENABLED" || $5 !~ /^(ACTIVE|LOG)$/ } END { exit bad || !seen }' ||
 			return 1
 	done
-	[ -z "$(on a vxtask -q list)" ]
+	[ -z "$(on a vxtask -q list | grep -v relaid)" ]
 }
 
 stampers_start() {	# stampers_start NODE...

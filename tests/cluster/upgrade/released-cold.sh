@@ -30,12 +30,12 @@ groups_activate() {
 	local node
 
 	for node in $NODES; do
-		on "$node" sh -ec 'for group in data more; do vxdg -g $group set activation=sw; done' || return 1
+		on "$node" sh -ec 'for group; do vxdg -g $group set activation=sw; done' sh $SHARED_GROUPS || return 1
 	done
 }
 
 released_need
-lab_start 3 --disks 9 --size 192
+lab_start 3 --disks $DISK_COUNT --size 192
 cluster_start
 check "they are the released ones" runs_build "$OLD_BUILD" a
 volumes_make
@@ -44,6 +44,7 @@ check "a group gets data and is deported" on a sh -ec "vxdisk setup d9; vxdg -s 
 stampers_start $NODES
 stampers_write $NODES
 additions_make
+ongoing_start
 check "a plex is detached, and misses writes" on b vxplex -g data det block-02
 stampers_write $NODES
 layout=$(layout_print a) epoch=$(epoch_of a) place=$(second_plex)
@@ -91,4 +92,5 @@ for node in $NODES; do
 done
 check "the new writes are there, too" data_is_whole a
 additions_check
+ongoing_finish
 check "no daemon has crashed" no_daemon_crashed

@@ -67,6 +67,7 @@ upgrade() {
 	all_serve
 	check "it runs the new daemons" runs_build "$NEW_BUILD" "$node"
 	check "it reads all that was written" data_is_whole "$node" --live
+	ongoing_write
 	stampers_start "$node"
 	stampers_write $NODES
 }
@@ -84,6 +85,7 @@ lose() {	# lose NODE BUILD: it comes back with that program
 	all_serve
 	check "it runs the program that it had" runs_build "$2" "$node"
 	check "it reads all that was written" data_is_whole "$node" --live
+	ongoing_write
 	stampers_start "$node"
 	stampers_write $NODES
 }
@@ -114,16 +116,17 @@ case $(PATH=$PATH:/usr/sbin pacemakerd --version) in
 *) [ "$RELEASE" != 0.1.0 ] || skip "release 0.1.0 cannot confirm a fencing with Pacemaker 3" ;;
 esac
 released_need
-lab_start 3 --pacemaker --disks 8 --size 192
+lab_start 3 --pacemaker --disks $DISK_COUNT --size 192
 story_need cluster
 for node in $NODES; do
 	check "node $node runs the released program" runs_build "$OLD_BUILD" "$node"
 done
 volumes_make
-check "Pacemaker manages both groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" data more
+check "Pacemaker manages the shared groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" $SHARED_GROUPS
 stampers_start $NODES
 stampers_write $NODES
 additions_make
+ongoing_start
 layout=$(layout_print a)
 
 last=$(master_node)
@@ -141,7 +144,7 @@ echo "# a new master serves an old node"
 [ "$(master_node)" != "$last" ] || check "node $first becomes the master" on "$first" vxclustadm setmaster "$first"
 wait_for 30 "a change typed on the old node is made" change "$last" "typed on the old node"
 check "old and new nodes print the same configuration" same_config
-check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vxdisk scandisks; vxdisk list | grep -c "online shared$"'
+check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vxdisk scandisks; vxdisk list | grep -c "^d[1-6] .*online shared$"'
 upgrade "$last"
 
 check "vxdctl upgrade raises the protocol" on "$second" vxdctl upgrade
@@ -161,4 +164,5 @@ for node in $NODES; do
 done
 check "all mirrors are equal on the disks" mirrors_are_equal
 additions_check
+ongoing_finish
 check "no daemon has crashed" no_daemon_crashed
