@@ -10,11 +10,14 @@ import re
 from bench_ground import GroundError
 from bench_lab import GROUP, say
 from bench_part import Part, Result
+from bench_size import sized
 from bench_table import Goal
 
 LATENCY_MS = 1
-SIZE_MIB = 1024
+SIZE_MIB = sized(1024, 192)
 CLIENTS = 4
+SCALE = sized(10, 1)
+RAMP_S = sized(1, 0)
 DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3"}
 LOADS = {f"4 KiB random {way}, depth {depth}": f"--rw=rand{way} --bs=4k --iodepth={depth} --size={SIZE_MIB}m"
          for depth in (1, 8) for way in ("read", "write")}
@@ -32,7 +35,7 @@ def make_database(part: Part, name: str) -> None:
     part.sh(f"mkfs.ext4 -qF -E lazy_itable_init=0,lazy_journal_init=0 {DEVICES[name]} {SIZE_MIB}m; "
             f"mkdir -p /run/{name}; mount {DEVICES[name]} /run/{name}; chown postgres /run/{name}")
     as_postgres(part, name, f'initdb -N; pg_ctl -w -l log -o "-k /run/{name} -c listen_addresses=" start; '
-                "pgbench -q -i -s 10 postgres; psql -c checkpoint postgres")
+                f"pgbench -q -i -s {SCALE} postgres; psql -c checkpoint postgres")
 
 
 def pgbench(part: Part, name: str, seconds: float) -> float:
@@ -58,7 +61,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         for what, load in LOADS.items():
             say(what)
             for name in turns():
-                part.note(f"{name} {what}", part.fio(DEVICES[name], f"{load} --ramp_time=1", 2 * seconds)["iops"])
+                part.note(f"{name} {what}", part.fio(DEVICES[name], f"{load} --ramp_time={RAMP_S}", 2 * seconds)["iops"])
         say("pgbench")
         for name in DEVICES:
             make_database(part, name)

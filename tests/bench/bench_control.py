@@ -17,19 +17,20 @@ import subprocess
 import bench_lab
 from bench_ground import GroundError
 from bench_lab import GROUP, Lab, say
+from bench_size import sized
 from bench_table import Goal, Row
 
 SIZES = (3, 5)
 DISKS, DISK_MIB = 4, 512
 RAW_DISK = "/dev/vxdisk/d4"  # in no group
-CHANGES = 200
-DETACHES = 25
-COMMANDS = 20
-CLIENTS = (1, 8, 64)
-MANY = 100
-GROUP_SIZES = (100, 1000)  # volumes
-MAKERS = 20  # clients that make them
-SIM_RUNS = 30000
+CHANGES = sized(200, 4)
+DETACHES = sized(25, 2)
+COMMANDS = sized(20, 2)
+CLIENTS = sized((1, 8, 64), (1, 2, 3))
+MANY = sized(100, 3)
+GROUP_SIZES = sized((100, 1000), (4, 8))  # volumes
+MAKERS = sized(20, 2)  # clients that make them
+SIM_RUNS = sized(30000, 20)
 LIMITS = {"idle": (4, 1), "used": (6, 2)}  # rounds of CPG and disk writes that a transaction may cost
 STEPS = ("suspend", "fence", "role", "configuration", "recovery map", "resume")
 
@@ -112,9 +113,9 @@ def measure_round(lab, number):
 def measure_throughput(lab, clients):
     """Changes a second of so many at once: over open connections, and as processes."""
     say(f"{clients} utilities at once")
-    each = max(8, 200 // clients)
+    each = sized(max(8, 200 // clients), 2)
     rate = load(lab, each, "vxvol", "set", "comment=%", "s@", clients=clients)
-    each = max(2, 64 // clients)
+    each = sized(max(2, 64 // clients), 2)
     took_ms = int(lab.run("a", "bash", "-c", AT_ONCE, "at-once", str(clients), str(each), "vxvol", "-g", GROUP, "set",
                           "comment=%", "s@"))
     return {**rate, "command_rate": clients * each * 1000 / took_ms}
@@ -194,7 +195,7 @@ class Control:
         self.why = []
 
     def measure_lab(self, count):
-        lab = Lab(self.tree, count)
+        lab = Lab(self.tree, count, fencing=count == SIZES[0])
         try:
             lab.up(DISKS, DISK_MIB)
             bench_lab.set_up(lab)

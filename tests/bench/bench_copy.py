@@ -9,12 +9,14 @@ import random
 import re
 import time
 
-from bench_ground import GroundError
-from bench_lab import DEVICE, GROUP, VOLUME, Lab, say, start_product, stop_writers
+from bench_ground import GroundError, need_memory
+from bench_lab import DEVICE, GROUP, VOLUME, Lab, say, start_product, stop_writers, wait_writers
+from bench_size import sized
 from bench_table import Goal, Row
 
-VOLUME_MIB = 3200
-CHANGED_MIB = VOLUME_MIB // 100
+VOLUME_MIB = sized(3200, 32)
+CHANGED_MIB = max(2, VOLUME_MIB // 100)
+RATE = sized("1000", "50")  # writes a second of each node while a snapshot is taken
 SNAPSHOT = "snap1"
 MIRROR = f"{VOLUME}-02"
 
@@ -82,8 +84,9 @@ def snapshot_pause_ms(lab):
     pauses = []
     for command in (["true"], ["vxassist", "-g", GROUP, "snapshot", VOLUME, SNAPSHOT]):
         writers = {node: lab.start(node, lab.tool("stamp"), "write", DEVICE, "--volume", VOLUME, "--node", node,
-                                   "--count", "192", "--step", "3", "--phase", str(phase), "--rate", "1000")
+                                   "--count", "192", "--step", "3", "--phase", str(phase), "--rate", RATE)
                    for phase, node in enumerate(lab.nodes)}
+        wait_writers(lab, writers)
         time.sleep(1)
         lab.run("b", *command)
         time.sleep(0.5)
@@ -112,6 +115,7 @@ def part(tree, rounds):
     """(rows, details, what went wrong)."""
     lab, chance, values, why = Lab(tree), random.Random(1), {}, ""
     try:
+        need_memory(3 * VOLUME_MIB)
         lab.up(3, VOLUME_MIB + 100)
         set_up(lab)
         for number in range(rounds):

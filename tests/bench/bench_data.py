@@ -9,7 +9,6 @@ node of two (writes to both, reads the first), exported by NBD and by FUSE. Cand
 within a round. fio and the server share the CPUs: ratios count, not figures.
 """
 import json
-import math
 import os
 import subprocess
 import sys
@@ -17,12 +16,13 @@ import time
 
 import bench_ground as ground
 import bench_ours as ours
+from bench_size import sized
 from bench_table import Goal, Row
 
-DISK_MIB = 256
-VOLUME_MIB = 192
-HOT_MIB = 32  # of a volume, written again and again
-HUGE_MIB = 64 << 10  # a volume of which only half may be dirty (V51): one block of each region is written
+DISK_MIB = sized(256, 48)
+VOLUME_MIB = sized(192, 8)
+HOT_MIB = sized(32, 2)  # of a volume, written again and again
+HUGE_MIB = sized(64 << 10, 1 << 10)  # a volume of which only half may be dirty (V51): one block of each region is written
 HUGE_REGION_MIB = 4
 MEMORY_MIB = (2 + 2 * ours.DISKS) * DISK_MIB + 2 * ours.DISKS * HUGE_MIB // HUGE_REGION_MIB // 256 + 64
 FRONTS = ("nbd", "fuse")
@@ -38,7 +38,7 @@ RECOVERY_MB_S, RECOVERY_GOAL_MS = 500, 70000  # what V51 states
 BLOCK_GOAL = 0.7  # of the kernel's loop device without a mirror
 SLOW_MS = (250, 25)  # rest between two windows: that of vxrecover -o slow; one with which over 1 % of the writes meet a copy
 SLOW_GOAL = 1.5
-MANY, MANY_GOAL_MS = 1000, 10  # volumes that are suspended at once
+MANY, MANY_GOAL_MS = sized(1000, 10), 10  # volumes that are suspended at once
 
 
 class Server:
@@ -92,7 +92,7 @@ def measure_server(server, operation, shape, seconds, folder, size_mib=VOLUME_MI
     done = subprocess.run(
         ["fio", "--name=bench", "--output-format=json", f"--output={output}", f"--rw=rand{operation}",
          f"--bs={block}", f"--size={size_mib}m", "--time_based", f"--runtime={round(seconds * 1000)}ms", "--thread",
-         "--randrepeat=0", "--norandommap", *server.fio(depth),
+         "--randrepeat=0", "--norandommap", "--disk_util=0", *server.fio(depth),
          *([f"--blockalign={HUGE_REGION_MIB}m"] if size_mib == HUGE_MIB else [])],
         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False, text=True)
     cpu = server.cpu_seconds() - cpu
@@ -111,7 +111,7 @@ def measure_server(server, operation, shape, seconds, folder, size_mib=VOLUME_MI
 
 def measure_bare(program, disks, operation, shape, seconds):
     """rawtwo or engine: no client, no server."""
-    done = subprocess.run([program, operation, *disks[:2], str(VOLUME_MIB), *map(str, shape), str(math.ceil(seconds))],
+    done = subprocess.run([program, operation, *disks[:2], str(VOLUME_MIB), *map(str, shape), str(seconds)],
                           stdout=subprocess.PIPE, check=True, text=True)
     iops, p50, p99, cpu = (float(word) for word in done.stdout.split())
     return {"iops": iops, "p50_us": p50, "p99_us": p99, "server_cpu_us": 0, "client_cpu_us": cpu}

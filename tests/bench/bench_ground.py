@@ -36,6 +36,14 @@ def enter(command):
             child.wait()
 
 
+def need_memory(mib: int) -> None:
+    """Disks in memory that outgrow the machine would have the kernel kill other programs."""
+    with open("/proc/meminfo", encoding="ascii") as file:
+        available = next(int(line.split()[1]) >> 10 for line in file if line.startswith("MemAvailable:"))
+    if available < mib:
+        raise GroundError(f"its disks need {mib} MiB of memory, and only {available} MiB are available")
+
+
 def mount_tmpfs(path, size_mib):
     os.makedirs(path, exist_ok=True)
     subprocess.run(["mount", "-t", "tmpfs", "-o", f"mode=755,size={size_mib}m", "bench", path], check=True)
@@ -145,7 +153,7 @@ class Processes:
         self.running.append((name, process))
         return process
 
-    def wait_until(self, name, process, condition, seconds=20):
+    def wait_until(self, name, process, condition, seconds=120):
         end = time.monotonic() + seconds
         while not condition():
             if process.poll() is not None or time.monotonic() > end:

@@ -3,14 +3,15 @@
 import time
 
 from bench_control import daemons_cpu_us, load
-from bench_lab import GROUP, VOLUME, measure_leave_and_join, say
+from bench_lab import GROUP, VOLUME, VOLUME_MIB, measure_leave_and_join, say
 from bench_part import Part, Result
+from bench_size import sized
 from bench_table import Goal
 
-SIZES = ((100, 20), (1000, 200))  # volumes, disks
-MAKERS = 10
-MAKES = 10
-IDLE_S = 10
+SIZES = sized(((100, 20), (1000, 200)), ((2, 3), (4, 4)))  # volumes, disks
+MAKERS = sized(10, 2)
+MAKES = sized(10, 1)
+IDLE_S = sized(10, 0.5)
 LAYOUT = ("1m", "layout=mirror", "logtype=drl")
 
 
@@ -20,7 +21,7 @@ def grow(part: Part, before: tuple[int, int], after: tuple[int, int]) -> None:
     part.sh(f"vxdisk setup {' '.join(names)} privlen=4m")
     part.sh(f"vxdg -g {GROUP} adddisk {pairs}" if before[1] else f"vxdg -s init {GROUP} {pairs}")
     if not before[1]:  # A node that has joined waits for this one.
-        part.sh(f"vxassist -g {GROUP} make {VOLUME} 100m")
+        part.sh(f"vxassist -g {GROUP} make {VOLUME} {VOLUME_MIB}m")
     load(part.lab, (after[0] - before[0]) // MAKERS, "vxassist", "make", f"v{after[0]}.%", *LAYOUT, clients=MAKERS)
     part.lab.wait("the volumes are in sync", 600, lambda: not part.sh(f"vxprint -g {GROUP} -vt | grep SYNC || true"))
 
@@ -43,7 +44,7 @@ def measure_size(part: Part, volumes: int, rounds: int) -> None:
 
 def run(tree: str, rounds: int) -> Result:
     def steps(part: Part) -> None:
-        part.start(SIZES[-1][1], 32, "--memory", str(32 * SIZES[-1][1]), compat=1)
+        part.start(SIZES[-1][1], 32, compat=1)
         for before, after in zip(((0, 0), *SIZES), SIZES):
             say(f"{after[0]} volumes on {after[1]} disks")
             grow(part, before, after)

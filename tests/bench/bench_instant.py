@@ -8,17 +8,19 @@ import json
 import time
 
 from bench_ground import GroundError
-from bench_lab import GROUP, say, stop_writers
+from bench_lab import GROUP, say, stop_writers, wait_writers
 from bench_part import Part, Result
+from bench_size import gib_text, sized
 from bench_table import Goal
 
-LARGE_TIB = 4
-DISK_MIB = (LARGE_TIB << 20) + 8192
+LARGE_GIB = sized(4096, 1)
+DISK_MIB = (LARGE_GIB << 10) + 8192
 DISKS = 5
 REGION_KIB = 64
-ORIGIN_MIB = 768
-CACHE_MIB = ORIGIN_MIB + 64
+ORIGIN_MIB = sized(768, 6)
+CACHE_MIB = ORIGIN_MIB + sized(64, 10)
 DEPTH = 16
+RATE = sized("1000", "50")  # writes a second of each node while a snapshot is taken
 RAW = f"/dev/vx/rdsk/{GROUP}"
 PEER_ORIGIN, PEER_TARGET = "/dev/vxdisk/d4", "/dev/vxdisk/d5"
 PEER = "nbd+unix:///cbw?socket=/run/peer.sock"
@@ -42,7 +44,7 @@ def fio_rate(part: Part, uri: str, loads: list[tuple[str, str]]) -> float:
         writes += written["total_ios"]
         starts.append(report["timestamp_ms"] - written["runtime"])
         ends.append(report["timestamp_ms"])
-    return float(1000 * writes / (max(ends) - min(starts)))
+    return float(1000 * writes / max(1, max(ends) - min(starts)))
 
 
 def first_writes(part: Part, uri: str, nodes: str, depth: int = DEPTH) -> float:
@@ -118,12 +120,16 @@ def measure_command(part: Part) -> None:
     make = f"vxsnap -g {GROUP} make source=large/newvol=snap/cachesize=1g alloc=d3"
     for name, command in (("quiet", "true"), ("pause", make)):
         writers = {node: part.lab.start(node, part.lab.tool("stamp"), "write", f"{RAW}/large", "--volume", "large", "--node",
-                                        node, "--count", "192", "--step", "3", "--phase", str(phase), "--rate", "1000")
+                                        node, "--count", "192", "--step", "3", "--phase", str(phase), "--rate", RATE)
                    for phase, node in enumerate(part.lab.nodes)}
+        wait_writers(part.lab, writers)
         time.sleep(1)
         took = part.seconds(command, "b")
         time.sleep(0.5)
-        part.note(name, max(pause or 0 for pause in stop_writers(part.lab, writers).values()))
+        pauses = stop_writers(part.lab, writers).values()
+        if None in pauses:
+            raise GroundError("a writer did not report its longest pause")
+        part.note(name, max(pauses))
     part.note("command", took * 1000)
     snapshots_remove(part, "snap")
 
@@ -140,9 +146,9 @@ def set_up_origins(part: Part) -> None:
 
 def run(tree: str, rounds: int, seconds: float) -> Result:
     def steps(part: Part) -> None:
-        part.start(DISKS, DISK_MIB, "--memory", str(DISKS * DISK_MIB))
+        part.start(DISKS, DISK_MIB)
         part.make_group(3)
-        part.sh(f"vxassist -g {GROUP} make large {LARGE_TIB}t layout=mirror logtype=drl d1 d2")
+        part.sh(f"vxassist -g {GROUP} make large {LARGE_GIB}g layout=mirror logtype=drl d1 d2")
         for node in part.lab.nodes:
             part.wait_for_file(f"{RAW}/large", node)
         for _ in range(rounds):
@@ -153,7 +159,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
             measure_first_writes(part)
             measure_copied(part, seconds)
 
-    part, size = Part("instant", tree), f"{LARGE_TIB} TiB"
+    part, size = Part("instant", tree), gib_text(LARGE_GIB)
     part.measure(steps)
     return part.result([
         part.row(f"{size}: vxsnap make", "ms", "command", goal=Goal("<=", 1000, "ours")),

@@ -12,19 +12,22 @@ import re
 import subprocess
 import sys
 import time
+from collections.abc import Iterable
 
 from bench_ground import GroundError
+from bench_size import TINY, sized
 from bench_table import Goal, Row
 
 NODES = ("a", "b", "c", "d", "e")
 VICTIM = "c"
 GROUP, VOLUME = "data", "vol1"
-TRANSACTIONS = 20
-DETACHES = 5
+TRANSACTIONS = sized(20, 2)
+DETACHES = sized(5, 1)
 DEATHS = 3
-PINGS = 1000
+PINGS = sized(1000, 10)
 DEVICE = f"/dev/vx/dsk/{GROUP}/{VOLUME}"
-BLOCKS = 50 * 1024 * 1024 // 4096
+VOLUME_MIB = sized(100, 8)
+BLOCKS = (VOLUME_MIB << 20) // 2 // 4096
 
 # Prints the microseconds of each of $1 runs of the rest; "%" becomes a word that changes.
 TIMED = """
@@ -40,14 +43,18 @@ done
 class Lab:
     """A lab of its own, and commands in its nodes."""
 
-    def __init__(self, tree, count=3):
+    def __init__(self, tree, count=3, fencing=False):
+        """Pacemaker would cost more than a tiny benchmark itself, so that gets it only if it needs fencing."""
+        self.pacemaker = fencing or not TINY
         self.tree, self.nodes = tree, NODES[:count]
         self.env = {**os.environ, "LAB": f"bench-{os.getpid()}"}
         self.background = []
 
-    def up(self, disks, size_mib):
-        say(f"start of {len(self.nodes)} nodes")
-        self.verb("up", str(len(self.nodes)), "--pacemaker", "--disks", str(disks), "--size", str(size_mib))
+    def up(self, disks, size_mib, *options):
+        """The disks get no cap on their memory. The lab's default would fail writes, and serve the disks through FUSE."""
+        say(f"start of {len(self.nodes)} nodes with {disks} disks")
+        self.verb("up", str(len(self.nodes)), *(["--pacemaker"] if self.pacemaker else []), "--disks", str(disks),
+                  "--size", str(size_mib), "--memory", str(disks * size_mib), *options, timeout=600)
 
     def verb(self, *words, timeout=180, check=True):
         try:
@@ -72,14 +79,15 @@ class Lab:
         return process
 
     def wait(self, what, seconds, condition):
-        end = time.monotonic() + seconds
+        end, pause = time.monotonic() + seconds, 0.1
         while True:
             found = condition()
             if found:
                 return found
             if time.monotonic() > end:
                 raise GroundError(f"not within {seconds} s: {what}")
-            time.sleep(0.1)
+            time.sleep(pause)
+            pause = min(1.0, pause * 1.5)
 
     def down(self):
         self.verb("down", check=False)
@@ -106,8 +114,8 @@ class Lab:
 
     def wait_devices(self, nodes):
         self.wait(f"{DEVICE} is there on {' '.join(nodes)}", 60,
-                  lambda: all(self.run(node, "sh", "-c", f"stat -c %s {DEVICE}", check=False).strip() == "104857600"
-                              for node in nodes))
+                  lambda: all(self.run(node, "sh", "-c", f"stat -c %s {DEVICE}", check=False).strip()
+                              == str(VOLUME_MIB << 20) for node in nodes))
 
     def wait_synced(self):
         self.wait("the mirrors are in sync", 120, lambda: not self.run("a", "vxtask", "-q", "list", check=False).strip())
@@ -140,9 +148,17 @@ def start_product(lab, *settings):
     say("start of the product")
     for node in lab.nodes:
         lab.run(node, "sh", "-c", 'mkdir -p /etc/vxha && printf "%s\\n" "$@" >/etc/vxha/vxha.conf', "sh",
-                "disks = /dev/vxdisk/*", *settings)
-    lab.run("a", "env", f"NODES={' '.join(lab.nodes)}", "sh",
-            os.path.join(lab.tree, "crm-examples/10-vxclust-demo.pcs.sh"))
+                "disks = /dev/vxdisk/*", *settings, *([] if lab.pacemaker else ["fencing = unsafe-none"]))
+    if lab.pacemaker and TINY:  # The example starts pcs six times.
+        lab.run("a", "pcs", "resource", "create", "vxclust", "ocf:vxha:vxclust", "clone", "interleave=true")
+    elif lab.pacemaker:
+        lab.run("a", "env", f"NODES={' '.join(lab.nodes)}", "sh",
+                os.path.join(lab.tree, "crm-examples/10-vxclust-demo.pcs.sh"))
+    else:
+        for node in lab.nodes:
+            lab.run(node, "sh", "-ec", "vxiod; vxconfigd; vxclustd")
+        for node in lab.nodes:
+            lab.run(node, "vxclustadm", "startnode")
     lab.wait_members(lab.nodes)
 
 
@@ -151,7 +167,7 @@ def set_up(lab):
     for disk in ("d1", "d2", "d3"):
         lab.run("a", "vxdisk", "setup", disk)
     lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
-    lab.run("a", "vxassist", "-g", GROUP, "make", VOLUME, "100m", "layout=mirror", "nmirror=2", "logtype=drl")
+    lab.run("a", "vxassist", "-g", GROUP, "make", VOLUME, f"{VOLUME_MIB}m", "layout=mirror", "nmirror=2", "logtype=drl")
     lab.wait_devices(lab.nodes)
     lab.wait_synced()
 
@@ -164,7 +180,15 @@ def start_writers(lab, folder, seconds):
                                   "--journal", os.path.join(folder, f"journal.{node}"), "--count",
                                   str(BLOCKS // 2), "--step", str(len(lab.nodes)), "--phase", str(phase), "--rate",
                                   "200", "--seconds", str(seconds))
+    wait_writers(lab, writers)
     return writers
+
+
+def wait_writers(lab: Lab, nodes: Iterable[str]) -> None:
+    """A writer that has started its threads has opened the volume, and reports when it is stopped."""
+    script = 'for pid in $(pidof stamp); do ls "/proc/$pid/task"; done'
+    lab.wait("the writers have started", 120,
+             lambda: all(len(lab.run(node, "sh", "-c", script, check=False).split()) > 1 for node in nodes))
 
 
 def stop_writers(lab, writers):
@@ -191,10 +215,11 @@ def measure_used(lab, folder):
         volume = f"used{number}"
         device = f"/dev/vx/dsk/{GROUP}/{volume}"
         lab.run("a", "vxassist", "-g", GROUP, "make", volume, "8m", "layout=mirror", "nmirror=2")
-        lab.wait(f"{volume} is there", 30, lambda: lab.run("b", "sh", "-c", f"stat -c %s {device}", check=False).strip()
+        lab.wait(f"{volume} is there", 60, lambda: lab.run("b", "sh", "-c", f"stat -c %s {device}", check=False).strip()
                  == str(8 << 20))
         writer = lab.start("b", lab.tool("stamp"), "write", device, "--volume", volume, "--node", "b", "--count",
                            "2048", "--depth", "4", "--rate", "400", "--journal", os.path.join(folder, volume))
+        wait_writers(lab, ["b"])
         time.sleep(0.5)
         took += lab.timed_us("a", ["vxplex", "-g", GROUP, "-o", "rm", "dis", f"{volume}-02"], 1)
         stop_writers(lab, {"b": writer})
@@ -218,11 +243,18 @@ def reconfigured(lab, nodes, members, seqnums):
     return reconfs
 
 
+def set_maintenance(lab: Lab, value: str, check: bool = True) -> None:
+    """A start or a monitor that is still under way would take a node's leave for a failure."""
+    idle = "crm_resource --wait --timeout 150s"
+    if lab.pacemaker:
+        lab.run("a", "sh", "-ec", f"{idle}; crm_attribute -n maintenance-mode -v {value}; {idle}", timeout=360, check=check)
+
+
 def measure_leave_and_join(lab, rounds):
     """Milliseconds of stopnode and startnode, and what the members said of each reconfiguration."""
     figures = {"leave": [], "join": [], "leave reconfs": [], "join reconfs": []}
     stay = [node for node in lab.nodes if node != VICTIM]
-    lab.run("a", "pcs", "property", "set", "maintenance-mode=true")
+    set_maintenance(lab, "true")
     try:
         for number in range(rounds):
             say(f"leave and join {number + 1} of {rounds}")
@@ -236,7 +268,7 @@ def measure_leave_and_join(lab, rounds):
                     reconfigured(lab, stay, len(members), seqnums))
             lab.wait_devices([VICTIM])
     finally:
-        lab.run("a", "pcs", "property", "set", "maintenance-mode=false", check=False)
+        set_maintenance(lab, "false", check=False)
     return figures
 
 
@@ -256,7 +288,7 @@ def measure_deaths(lab, folder, rounds, prepare=None):
 
 def measure_death(lab, folder, prepare):
     """A node is powered off in mid-write. What the survivors say, and what their applications saw."""
-    writers = start_writers(lab, folder, 120)
+    writers = start_writers(lab, folder, 600)
     time.sleep(2)
     if prepare:
         prepare(lab)
@@ -264,7 +296,7 @@ def measure_death(lab, folder, prepare):
     before = {node: lab.state(node)["reconfig_seqnum"] for node in survivors}
     died_ms = time.time() * 1000
     lab.verb("crash", VICTIM)
-    reconfs = lab.wait("the survivors go on", 60, lambda: reconfigured(lab, survivors, len(survivors), before))
+    reconfs = lab.wait("the survivors go on", 120, lambda: reconfigured(lab, survivors, len(survivors), before))
     time.sleep(1)
     return {"detect": [reconf["wall_ms"] - died_ms for reconf in reconfs], "reconfs": reconfs,
             "pause": list(stop_writers(lab, {node: writers[node] for node in survivors}).values())}
@@ -312,7 +344,7 @@ class Figures:
 
 def part(tree, folder, rounds):
     """(rows, details, what went wrong): the other rows are not lost."""
-    lab, figures = Lab(tree), Figures()
+    lab, figures = Lab(tree, fencing=True), Figures()
     try:
         lab.up(3, 256)
         figures.add("", measure_cpg(lab))

@@ -10,15 +10,18 @@ import time
 
 from bench_lab import GROUP, say
 from bench_part import Part, Result
+from bench_size import gib_text, sized
 from bench_table import Goal
 
-VOLUME_TIB = 4
-DISK_MIB = (VOLUME_TIB << 20) + 8192
+VOLUME_GIB = sized(4096, 3)  # scatter leaves the first 2 GiB alone.
+DISK_MIB = (VOLUME_GIB << 10) + 8192
 DISKS = 4
 BARE_DISK = "/dev/vxdisk/d4"
-SCATTERED_WRITES = 2560
-THIN_DATA_MIB = 33
-RESYNC_MIB = 2048
+SCATTERED_WRITES = sized(2560, 16)
+THIN_DATA_MIB = sized(33, 2)
+RESYNC_MIB = sized(2048, 16)
+THIN_MIB = sized(1024, 16)
+WARM_UP_S, LATENCY_S = sized((0.5, 1), (0.1, 0.1))
 RAW = f"/dev/vx/rdsk/{GROUP}"
 RANDOM_WRITES = "--rw=randwrite --bs=4k --iodepth=32"
 
@@ -57,7 +60,7 @@ def measure_copies(part: Part) -> None:
         return transferred_kib(part, "read_blocks", "write_blocks") + sum(allocated_kib(part, d) for d in ("d1", "d2"))
 
     before = done_kib()
-    part.note("make s", part.seconds(f"vxassist -g {GROUP} make v {VOLUME_TIB}t layout=mirror logtype=drl d1 d2"))
+    part.note("make s", part.seconds(f"vxassist -g {GROUP} make v {VOLUME_GIB}g layout=mirror logtype=drl d1 d2"))
     part.note("make", done_kib() - before)
     part.sh(f"vxplex -g {GROUP} det v-02")
     scatter(part, "v", SCATTERED_WRITES)
@@ -69,7 +72,7 @@ def measure_copies(part: Part) -> None:
 
 
 def measure_thin(part: Part) -> None:
-    part.sh(f"vxassist -g {GROUP} make v 1g d1; "
+    part.sh(f"vxassist -g {GROUP} make v {THIN_MIB}m d1; "
             f"dd if=/dev/urandom of={RAW}/v bs=1M count={THIN_DATA_MIB} oflag=direct conv=notrunc status=none")
     before = allocated_kib(part, "d2")
     part.sh(f"vxassist -g {GROUP} mirror v d2")
@@ -84,15 +87,15 @@ def resident_kib(part: Part) -> float:
 
 def measure_writes(part: Part, seconds: float) -> None:
     for name, layout in (("logless", "logtype=none init=active"), ("logged", "logtype=drl")):
-        part.sh(f"vxassist -g {GROUP} make v {VOLUME_TIB}t layout=mirror {layout} block=on d1 d2")
+        part.sh(f"vxassist -g {GROUP} make v {VOLUME_GIB}g layout=mirror {layout} block=on d1 d2")
         part.wait_for_file(f"/dev/vx/blk/{GROUP}/v")
         if name == "logged":
             part.note("mkfs", part.seconds(f"mkfs.xfs -f /dev/vx/blk/{GROUP}/v"))
             part.note("bare mkfs", part.seconds(f"mkfs.xfs -f {BARE_DISK}"))
-        part.fio(f"{RAW}/v", f"{RANDOM_WRITES} --size=64m", 0.5)  # The buffers become resident.
+        part.fio(f"{RAW}/v", f"{RANDOM_WRITES} --size=64m", WARM_UP_S)  # The buffers become resident.
         before = resident_kib(part)
         part.note(name, part.fio(f"{RAW}/v", RANDOM_WRITES, seconds)["iops"])
-        part.note(f"{name} memory", max(0, resident_kib(part) - before) / VOLUME_TIB)
+        part.note(f"{name} memory", max(0, resident_kib(part) - before) * 1024 / VOLUME_GIB)
         remove(part, "v")
 
 
@@ -100,25 +103,25 @@ def measure_resync(part: Part) -> None:
     """The owner copies a volume that is full of data; node b writes to it meanwhile."""
     megabytes, attach = RESYNC_MIB * 1.048576, f"vxplex -g {GROUP} -o nofmr att v v-02"
     part.sh(f"vxassist -g {GROUP} make v {RESYNC_MIB}m layout=mirror logtype=drl d1 d2; "
-            f"fio --name=fill --filename={RAW}/v --direct=1 --rw=write --bs=1m >/dev/null")
+            f"fio --name=fill --disk_util=0 --filename={RAW}/v --direct=1 --rw=write --bs=1m >/dev/null")
     copy = f"dd if=/dev/vxdisk/d1 of={BARE_DISK} bs=1M count={RESYNC_MIB} iflag=direct oflag=direct conv=fdatasync"
     part.sh(f"{copy} status=none; vxplex -g {GROUP} det v-02")  # Both targets have their pages.
     part.note("resync", megabytes / part.seconds(attach))
     part.note("dd", megabytes / part.seconds(f"{copy} status=none"))
     load = "--rw=randwrite --bs=4k --iodepth=1"
-    part.fio(f"{RAW}/v", load, 1, "b")  # The regions become dirty.
-    part.note("quiet p99", part.fio(f"{RAW}/v", load, 1, "b")["p99_us"])
+    part.fio(f"{RAW}/v", load, LATENCY_S, "b")  # The regions become dirty.
+    part.note("quiet p99", part.fio(f"{RAW}/v", load, LATENCY_S, "b")["p99_us"])
     part.sh(f"vxplex -g {GROUP} det v-02")
-    part.fio(f"{RAW}/v", load, 0.5, "b")
+    part.fio(f"{RAW}/v", load, WARM_UP_S, "b")
     part.sh(attach.replace("vxplex", "vxplex -b"))
-    part.note("resync p99", part.fio(f"{RAW}/v", load, 1, "b")["p99_us"])
-    part.sh(f"blkdiscard -f {BARE_DISK} 2>/dev/null")
+    part.note("resync p99", part.fio(f"{RAW}/v", load, LATENCY_S, "b")["p99_us"])
+    part.sh(f"blkdiscard -f {BARE_DISK}")
     remove(part, "v")
 
 
 def run(tree: str, rounds: int, seconds: float) -> Result:
     def steps(part: Part) -> None:
-        part.start(DISKS, DISK_MIB, "--memory", str(DISKS * DISK_MIB))
+        part.start(DISKS, DISK_MIB)
         part.make_group(DISKS - 1)
         for number in range(rounds):
             say(f"large volumes, {number + 1} of {rounds}")
@@ -127,7 +130,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
             measure_writes(part, 3 * seconds)
             measure_resync(part)
 
-    part, size = Part("large", tree), f"{VOLUME_TIB} TiB"
+    part, size = Part("large", tree), gib_text(VOLUME_GIB)
     part.measure(steps)
     gib = Goal("<=", 1 << 20, "ours")
     return part.result([
@@ -135,7 +138,8 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         part.row(f"{size}: copied by a snapback after as many", "kib", "snapback", goal=gib),
         part.row(f"{size}: I/O until a new mirror is redundant", "kib", "make", goal=Goal("<=", 256 << 10, "ours")),
         part.row(f"{size}: time until then", "s", "make s"),
-        part.row("allocated by a new mirror of 1 GiB", "kib", "thin", ("thin data", "of data"), Goal("<=", 1.2)),
+        part.row(f"allocated by a new mirror of {THIN_MIB / 1024:.2g} GiB", "kib", "thin", ("thin data", "of data"),
+                 Goal("<=", 1.2)),
         part.row(f"{size}: mkfs.xfs with its discard", "s", "mkfs", ("bare mkfs", "bare disk"), Goal("<=", 10)),
         part.row(f"{size}: 4 KiB random write, depth 32", "iops", "logged", ("logless", "no log"), Goal(">=", 0.9)),
         part.row("vxiod's memory for a TiB under that load", "kib", "logged memory", goal=Goal("<=", 4 << 10, "ours")),

@@ -19,8 +19,7 @@ class Part:
 
     def start(self, disks: int, size_mib: int, *options: str, compat: int = 2) -> None:
         """At level 2 a command waits for its copies, and each volume has a block device."""
-        say(f"start of 3 nodes with {disks} disks")
-        self.lab.verb("up", "3", "--pacemaker", "--disks", str(disks), "--size", str(size_mib), *options)
+        self.lab.up(disks, size_mib, *options)
         start_product(self.lab, f"compat = {compat}")
 
     def measure(self, steps: Callable[["Part"], None]) -> None:
@@ -53,7 +52,7 @@ class Part:
 
     def fio(self, path: str, load: str, seconds: float, node: str = "a") -> dict[str, float]:
         """Requests a second, and the 99th percentile of the writes."""
-        text = self.sh(f"fio --name=bench --output-format=json --filename={path} --direct=1 --ioengine=libaio "
+        text = self.sh(f"fio --name=bench --output-format=json --disk_util=0 --filename={path} --direct=1 --ioengine=libaio "
                        f"--time_based --runtime={round(seconds * 1000)}ms --randrepeat=0 --norandommap {load}", node)
         job = json.loads(text[text.index("{"):])["jobs"][0]
         return {"iops": job["read"]["iops"] + job["write"]["iops"],

@@ -54,6 +54,10 @@ class Row:
             return "not measured"
         return "met" if self.goal.met(statistics.median(figures)) else "missed"
 
+    def is_measured(self) -> bool:
+        """A row that names a peer needs its figure too, and a goal needs a verdict."""
+        return bool(self.ours and (self.peer or not self.peer_name)) and self.verdict() != "not measured"
+
     def cells(self):
         show = UNITS[self.unit]
         ours = show(statistics.median(self.ours)) if self.ours else "-"
@@ -89,7 +93,7 @@ def print_lines(lines, out):
 def print_table(rows, out):
     head = ["what", "ours", "peer or limit", "ratio, median (spread)", "goal", ""]
     print_lines([head] + [row.cells() for row in rows], out)
-    notes = dict.fromkeys(row.note for row in rows if row.note)
+    notes = dict.fromkeys(row.note or row.what for row in rows if row.note or not row.is_measured())
     for note in notes:
         print(f"not measured: {note}", file=out)
 
@@ -103,7 +107,7 @@ def write_json(rows, options, details, path):
         "rows": [row.document() for row in rows],
         "details": details,
     }
-    temporary = path + ".new"
+    temporary = f"{path}.{os.getpid()}"
     with open(temporary, "w", encoding="utf-8") as file:
         json.dump(document, file, indent=1)
         file.write("\n")

@@ -40,6 +40,13 @@ check("a figure without a peer shows its spread", "90 ms (80 ms .. 400 ms)", alo
 check("what was not measured is neither met nor missed", "not measured", absent.verdict())
 check("no goal, no verdict", "-", Row("x", "us", [1.0]).cells()[5])
 check("a round that one side lacks has no ratio", [2.0], Row("x", "us", [None, 4.0], [1.0, 2.0]).ratios)
+lonely = Row("no peer", "us", [1.0], [], "peer")
+check("a row is measured whether it meets its goal or not", True, all(row.is_measured() for row in (met, missed, alone)))
+check("... but not without our figure, its peer's, or the ratio of its goal", [False] * 4,
+      [row.is_measured() for row in (absent, Row("x", "us", [None]), lonely, Row("x", "us", [1.0], [0], "peer", met.goal))])
+out = io.StringIO()
+print_table([met, lonely], out)
+check("such a row is named if it has no reason", "not measured: no peer", out.getvalue().splitlines()[-1])
 out = io.StringIO()
 print_table([met, missed, alone, absent], out)
 lines = out.getvalue().splitlines()

@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The parts of "make bench-san", and the part on sites, measure all their rows at a tiny size.
+# test: tier=ci lab=own seconds=90 cpu=35
+# shellcheck source=tests/bench/tiny.sh
+. "$(dirname "$0")/tiny.sh"
+
+measures large 10
+measures group 3
+measures instant 8
+measures application 5
+measures sites 2
