@@ -274,6 +274,8 @@
 	X(D51_IDENTITY, "a moved volume still reads its logs") \
 	X(D52_TRUST, "change maps stay trusted in another group") \
 	X(D53_LASTED, "a snapshot that returns is copied in full unless both maps have lasted") \
+	X(D56_IMPORT, "a node that has seen a fork does not import the old side") \
+	X(D56_RESUME, "a node that has seen a fork does not resume the old side") \
 	X(R13_IMPORT, "an import ends if its node aborts while it reads the copies") \
 	X(T25_FINISH, "the master finishes a move between groups") \
 	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
@@ -318,7 +320,8 @@
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
-	X(V95_FINISH, "the master finishes a refresh or a restore")
+	X(V95_FINISH, "the master finishes a refresh or a restore") \
+	X(D56_LEASES, "a host that has seen a fork takes no lease on the old side")
 
 enum mutant {
 	MUTANT_NONE,

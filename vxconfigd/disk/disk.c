@@ -543,6 +543,7 @@ static void scan_finish(struct disk_set *set)
 	set->disk = set->found;
 	set->count = set->found_count;
 	disk_set_choose(set);
+	disk_history_remember(set);
 
 	/* D39: the waiters get the next scan, which reads the copies that this one has found to matter. */
 	bool repeats = disk_history_note_doubts(set);

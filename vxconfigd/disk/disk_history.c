@@ -11,6 +11,7 @@
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/format/copy_image.h"
+#include "vxconfigd/state/memory.h"
 
 struct history_pin {
 	LIST_ENTRY(history_pin) next;
@@ -156,6 +157,33 @@ void disk_history_judge(struct disk_set *set)
 			}
 		}
 		disk_family_free(&family);
+	}
+}
+
+/* ---- the forks that this node has seen (D56) ---- */
+
+uint64_t disk_history_last_seen(const struct disk_set *set, const char *dgid, const char *diskid)
+{
+	return set->memory != NULL ? memory_fork(set->memory, dgid, diskid) : 0;
+}
+
+void disk_history_forget(struct disk_set *set, const char *dgid)
+{
+	if (set->memory != NULL) {
+		memory_forks_forget(set->memory, dgid);
+	}
+}
+
+void disk_history_remember(struct disk_set *set)
+{
+	for (size_t i = 0; set->memory != NULL && i < set->count; i++) {
+		const struct disk *disk = set->disk[i];
+		const struct disk_label *label = &disk->read_label;
+
+		if ((disk->error == 0 || disk_is_of_other_history(disk)) && !disk->duplicate) {
+			memory_fork_put(set->memory, label->dgid, label->diskid,
+					label->dgid[0] != '\0' ? label->history : 0);
+		}
 	}
 }
 

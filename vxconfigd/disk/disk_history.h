@@ -23,6 +23,10 @@ const Vx__History *disk_history_pinned(const struct disk_set *set, const char *d
 /* Returns true if the disk is out of use because of its history. */
 bool disk_is_of_other_history(const struct disk *disk);
 
+/* D56: returns the fork that the disk's label named when this node last read it, or 0. */
+uint64_t disk_history_last_seen(const struct disk_set *set, const char *dgid, const char *diskid);
+void disk_history_forget(struct disk_set *set, const char *dgid);
+
 /* The result holds until the next scan is done. */
 struct disk_family disk_family_find(const struct disk_set *set, const char *dgid);
 void disk_family_free(struct disk_family *family);
@@ -30,6 +34,8 @@ void disk_family_free(struct disk_family *family);
 /* ---- for vxconfigd/disk/ ---- */
 
 void disk_history_judge(struct disk_set *set);
+/* D56: stores the forks that the labels name in the local state. */
+void disk_history_remember(struct disk_set *set);
 /*
  * Notes the groups whose disks differ in their history, so that a scan reads their copies. Returns
  * true if the last scan has not read all of those.

@@ -44,6 +44,9 @@ enum history_verdict history_judge(const Vx__History *history, const struct hist
 bool history_choose(const struct history_disk *disks, size_t count,
 		    const Vx__CopySummary **out_copy);
 
+/* D56: returns true if the history neither has the fork of that disk, nor has left the disk out. */
+bool history_lacks_fork(const Vx__History *history, const char *diskid, uint64_t id);
+
 /* Returns the newest copy on the side of disks[index], or NULL if that side has none. */
 const Vx__CopySummary *history_side(const struct history_disk *disks, size_t count, size_t index);
 

@@ -95,6 +95,27 @@ int group_history_settle(struct configd *configd, const char *dgid, const Vx__Re
 	return is_split ? -VX_E_CORRUPT : 0;
 }
 
+bool group_history_is_old_side(const struct configd *configd, const Vx__Config *config,
+			       char *out_reason)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+		const uint64_t id =
+			disk_history_last_seen(configd->disks, config->dg->dgid, dm->diskid);
+
+		if (history_lacks_fork(config->dg->history, dm->diskid, id) &&
+		    !disk_is_seen(configd->disks, dm->diskid)) {
+			snprintf(out_reason, VX_REASON_MAX,
+				 "the missing disk %s was imported by force without the accessible "
+				 "disks, and may have newer data (bring it back, or choose this "
+				 "side with vxdg -o selectcp=DISK import)",
+				 dm->name);
+			return true;
+		}
+	}
+	return false;
+}
+
 /* ---- recording ---- */
 
 void group_history_fork(struct configd *configd, Vx__Config *config, uint64_t base_seq,

@@ -29,4 +29,9 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config);
 /* The master writes the labels of disks that have come back. */
 void group_history_keep(struct configd *configd);
 
+/* D56: returns true, with a reason, if a missing disk was last seen with a fork that config lacks.
+ */
+bool group_history_is_old_side(const struct configd *configd, const Vx__Config *config,
+			       char *out_reason);
+
 #endif

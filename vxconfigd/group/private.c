@@ -12,7 +12,9 @@
 #include "base/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/group/group_history.h"
 #include "vxconfigd/link/solo.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_watch.h"
@@ -137,6 +139,19 @@ void private_log_refusal(const struct configd *configd, const char *dgid, const 
 	}
 }
 
+/* Returns true if vxiod runs the group, also after a restart of vxconfigd. */
+static bool private_is_loaded(struct configd *configd, const char *dgid)
+{
+	Vx__CfgState *notes = group_notes_read(configd);
+	bool is_loaded = false;
+
+	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
+		is_loaded |= strcmp(notes->group[i]->dgid, dgid) == 0;
+	}
+	proto_free(notes);
+	return is_loaded;
+}
+
 bool private_must_wait(struct configd *configd, const char *dgid, const struct copies_found *found,
 		       bool is_forced)
 {
@@ -146,6 +161,17 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 
 	if (group == NULL || tenure_is_held(configd, dgid) || found->config == NULL ||
 	    (found->error != 0 && !is_forced)) {
+		return false;
+	}
+
+	char reason[VX_REASON_MAX];
+
+	/* D56: leases on the old side's disks would take the group from the host that has the new
+	 * side. */
+	if (!is_forced && group_history_is_old_side(configd, found->config, reason) &&
+	    !private_is_loaded(configd, dgid) && !LIFE_MUTANT(D56_LEASES)) {
+		log_warning("dg=%s is not imported: %s", group->name, reason);
+		group->is_refused = true;
 		return false;
 	}
 

@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/request/request_queue.h"
@@ -297,6 +298,22 @@ static bool takeover_yields(struct takeover_group *item, const struct copies_fou
 	return true;
 }
 
+/* D56. A group that a member runs keeps its history (D39). */
+static bool takeover_refuses_old_side(struct takeover_group *item, const Vx__Config *config)
+{
+	struct configd *configd = item->run->configd;
+	char reason[VX_REASON_MAX];
+
+	if (item->forced) {
+		disk_history_forget(configd->disks, item->dgid);
+	}
+	if (item->runs || !group_history_is_old_side(configd, config, reason) || LIFE_MUTANT(D56_RESUME)) {
+		return false;
+	}
+	takeover_end(item, -VX_E_STALE, reason);
+	return true;
+}
+
 static void takeover_on_read(void *ctx, struct copies_found *found)
 {
 	struct takeover_group *item = ctx;
@@ -344,7 +361,7 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 		takeover_running(item, found);
 		return;
 	case TAKEOVER_DISK:
-		if (takeover_yields(item, found)) {
+		if (takeover_yields(item, found) || takeover_refuses_old_side(item, found->config)) {
 			return;
 		}
 		if (item->run->configd->is_private && !tenure_is_held(item->run->configd, item->dgid)) {

@@ -79,6 +79,10 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	struct request *req = import->req;
 	char reason[VX_REASON_MAX];
 
+	if (!import_is_forced(req->request) && group_history_is_old_side(req->configd, config, reason) &&
+	    !LIFE_MUTANT(D56_IMPORT)) {
+		return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED, config->dg->name, reason);
+	}
 	if (request_flags(req->request).degraded) {
 		return 0;
 	}
@@ -173,6 +177,9 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->author = author_new(req->request, cview_name(&configd->cluster, req->nodeid));
 	propose->base_epoch = config->epoch;
 	propose->base_seq = config->seq;
+	if (propose->forced && !propose->dry_run) {
+		disk_history_forget(configd->disks, config->dg->dgid); /* D56 */
+	}
 	if (propose->forced) {
 		group_history_fork(configd, config, config->seq, group_history_is_chosen(req->request));
 		copies_place_drop(config, disk_is_writable, configd->disks);

@@ -394,6 +394,65 @@ void memory_disk_put(struct memory *memory, const char *diskid, const char *udid
 	memory_write(memory, 0, done, ctx);
 }
 
+static size_t memory_fork_index(const Vx__Memory *known, const char *diskid)
+{
+	size_t index = 0;
+
+	while (index < known->n_fork && strcmp(known->fork[index]->diskid, diskid) != 0) {
+		index++;
+	}
+	return index;
+}
+
+static void memory_fork_remove(Vx__Memory *known, size_t index)
+{
+	proto_free(known->fork[index]);
+	known->n_fork--;
+	memmove(&known->fork[index], &known->fork[index + 1], (known->n_fork - index) * sizeof(*known->fork));
+}
+
+uint64_t memory_fork(const struct memory *memory, const char *dgid, const char *diskid)
+{
+	const Vx__Memory *known = memory->known;
+	size_t index = memory_fork_index(known, diskid);
+
+	return index < known->n_fork && strcmp(known->fork[index]->dgid, dgid) == 0 ? known->fork[index]->id : 0;
+}
+
+/* A full list loses its oldest entry. */
+void memory_fork_put(struct memory *memory, const char *dgid, const char *diskid, uint64_t id)
+{
+	Vx__Memory *known = memory->known;
+	size_t index = memory_fork_index(known, diskid);
+
+	if (id != 0 ? memory_fork(memory, dgid, diskid) == id : index == known->n_fork) {
+		return;
+	}
+	index = index == VX_MEMORY_DISKS_MAX ? 0 : index;
+	if (index < known->n_fork) {
+		memory_fork_remove(known, index);
+	}
+	if (id != 0) {
+		Vx__ForkMemory *fork = PROTO_NEW(vx__fork_memory, Vx__ForkMemory);
+
+		proto_string_set(&fork->diskid, diskid);
+		proto_string_set(&fork->dgid, dgid);
+		fork->id = id;
+		PROTO_ADD(known->fork, known->n_fork, fork);
+	}
+	memory_write(memory, 0, NULL, NULL);
+}
+
+void memory_forks_forget(struct memory *memory, const char *dgid)
+{
+	for (size_t i = memory->known->n_fork; i > 0; i--) {
+		if (strcmp(memory->known->fork[i - 1]->dgid, dgid) == 0) {
+			memory_fork_remove(memory->known, i - 1);
+			memory_write(memory, 0, NULL, NULL);
+		}
+	}
+}
+
 const char *memory_offline_at(const struct memory *memory, size_t index)
 {
 	return index < memory->known->n_offline ? memory->known->offline[index] : NULL;

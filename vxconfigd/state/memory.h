@@ -53,6 +53,13 @@ const Vx__DiskMemory *memory_disk_at(const struct memory *memory, size_t index);
 void memory_disk_put(struct memory *memory, const char *diskid, const char *udid, uint64_t rank,
 		     void (*done)(void *ctx, int error), void *ctx);
 
+/* D56: returns the fork of the group that the disk's label last named, or 0. */
+uint64_t memory_fork(const struct memory *memory, const char *dgid, const char *diskid);
+/* Remembers what a label names; an id of 0 is no fork. The file is written only if that is new. */
+void memory_fork_put(struct memory *memory, const char *dgid, const char *diskid, uint64_t id);
+/* Forgets the forks of a group. */
+void memory_forks_forget(struct memory *memory, const char *dgid);
+
 /* The UDIDs of the devices that are offline, by index; NULL: there are no more. */
 const char *memory_offline_at(const struct memory *memory, size_t index);
 /* Changes that list at once; done as that of memory_put(). -VX_E_FULL: it has VX_DEVICES_MAX entries. */

@@ -143,6 +143,20 @@ START_TEST(a_choice_lasts)
 }
 END_TEST
 
+/* D56 */
+START_TEST(a_remembered_fork_counts_until_a_side_is_chosen)
+{
+	ck_assert(!history_lacks_fork(NULL, disk[1].diskid, 0));
+	ck_assert(history_lacks_fork(NULL, disk[1].diskid, FORK_ID));
+
+	const Vx__History *history = force(1u << 0, true);
+
+	ck_assert(!history_lacks_fork(history, disk[0].diskid, FORK_ID));
+	ck_assert(history_lacks_fork(history, disk[0].diskid, FORK_ID + 2));
+	ck_assert(!history_lacks_fork(history, disk[1].diskid, FORK_ID + 2));
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd history");
@@ -155,6 +169,7 @@ int main(void)
 	tcase_add_test(tcase, a_disk_without_a_copy_needs_witnesses);
 	tcase_add_test(tcase, an_unread_copy_proves_nothing);
 	tcase_add_test(tcase, a_choice_lasts);
+	tcase_add_test(tcase, a_remembered_fork_counts_until_a_side_is_chosen);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }
