@@ -54,7 +54,7 @@ static const struct action written[] = {
 	{ "vxplex dis", 2, "vxplex {|-o rm} dis {%P|%Q}", DROPS_ONE },
 	{ "vxplex mv", 2, "vxplex {|-o rm} mv %P %F", 0 },
 	{ "vxplex cp", 2, "vxplex cp %V %F", 0 },
-	{ "vxmend off,vxmend on", 1, "vxmend off %P; vxmend on %P", REPLACES },
+	{ "vxmend off,vxmend on", 1, "vxmend off %P; vxmend on %P", DROPS_ONE },
 	{ "vxmend fix", 1, "vxvol stop %V; -vxmend fix stale %P; vxvol start %V", REPLACES },
 	{ "vxmend fix", 1, "vxvol stop %V; -vxmend -f fix clean %Q; vxvol start %V", REPLACES },
 	{ "vxrecover recover", 3, "vxrecover {|-b|-s} {|%V}", 0 },

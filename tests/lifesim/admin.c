@@ -12,6 +12,7 @@
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/sites.h"
+#include "tests/lifesim/tally.h"
 #include "tests/lifesim/temporary.h"
 #include "vxconfigd/format/history.h"
 
@@ -178,18 +179,27 @@ static bool all_is_in_reach(void)
 	return true;
 }
 
-/* D40. The check runs only without other faults, which could take a side away in between. */
+/* D40. The check needs a moment in which no fault takes a side away. */
 static void split_check_refusal(struct host *host)
 {
-	struct shell_job *job = faults.happened == 1u << FAULT_site && !side_is_chosen
-					? shell_start(host, "vxsplitlines")
-					: NULL;
+	const uint64_t changed_us = faults.changed_us;
 
-	if (job != NULL && shell_wait(job, RETURN_LIMIT_US) == 0 &&
+	if (model.config == NULL || history_id(model.config->dg->history) == 0) {
+		return;
+	}
+
+	struct shell_job *job = shell_start(host, "vxsplitlines");
+
+	if (shell_wait(job, RETURN_LIMIT_US) == 0 &&
 	    strstr(job->output, "forced imports:  0") != NULL &&
 	    strstr(job->output, "forced imports:  1") != NULL &&
-	    shell_run(host, "vxdg -o degraded import data") == 0 && faults.pending == 0) {
-		world_fail("SPLIT an import that sees both sides succeeds without a choice");
+	    !exempts(SIDE_CHOSEN, side_is_chosen)) {
+		const int status = shell_run(host, "vxdg -o degraded import data");
+
+		if (evaluates(SPLIT, faults.changed_us == changed_us) && status == 0) {
+			world_fail(
+				"SPLIT an import that sees both sides succeeds without a choice");
+		}
 	}
 }
 
@@ -260,6 +270,11 @@ void admin_play_force(const struct step *step)
 	if (!force_run(step_host(step), step->command)) {
 		world_fail("EXPECT the forced import has failed");
 	}
+}
+
+void admin_play_check_split(const struct step *step)
+{
+	split_check_refusal(step_host(step));
 }
 
 void admin_play_sleep(const struct step *step)

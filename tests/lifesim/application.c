@@ -9,10 +9,12 @@
 
 #include "base/cow_size.h"
 #include "base/limits.h"
+#include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/record.h"
 
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
@@ -66,28 +68,44 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 
 	snprintf(what, sizeof(what), "READ host %s", world.running->host->node);
 	for (uint32_t i = 0; i < range->count; i++) {
+		struct model_block *block = &range->volume->block[range->first + i];
+
 		if (!range->write) {
+			evaluates(READ, block->known);
 			model_check_block(range->volume, range->first + i,
 					  data + (size_t)i * VX_BLOCK, what);
 		} else if (!range->volume->forfeits) {
-			range->volume->block[range->first + i] =
-				(struct model_block){ .known = true, .stamp = stamp };
+			const uint64_t since_us = block->known || block->may_be_older
+							  ? block->since_us
+							  : world.now_us;
+
+			*block = (struct model_block){
+				.known = true, .is_own = true, .since_us = since_us, .stamp = stamp
+			};
 		}
 	}
 }
 
-/* Returns false if the volume is an invalid snapshot, or shows data of a stopped volume. */
-static bool volume_can_serve(const Vx__Config *config, const Vx__Vol *vol)
+/* V55: a request that an outage has met waits for the disks. */
+static void range_check_wait(const struct model_volume *volume, int error)
 {
-	const Vx__Link *link = vol->link;
+	const bool is_mixed =
+		faults_lately(~(1u << FAULT_outage | 1u << FAULT_interrupt | 1u << FAULT_clock));
 
-	if (link == NULL) {
-		return true;
+	evaluates(WAIT, !is_mixed);
+	if (error == -EIO &&
+	    !exempts(MIXED_OUTAGE, is_mixed || !damage_spares_link(volume->records, volume->vol)) &&
+	    !exempts(BROKEN_LINK, damage_breaks_link(volume->records, volume->vol)) &&
+	    !exempts(STOPPED_TARGET, damage_blocks_restore(volume->records, volume->vol))) {
+		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
+			   volume->vol->name);
 	}
-	const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+}
 
-	return link_is_valid(config, link) &&
-	       (source == NULL || source->kstate == VX__KSTATE__KS_ENABLED);
+static bool volume_has_device(const struct model_volume *volume, const struct host *host)
+{
+	return volume->is_away ? front_has_device_named(host, volume->vol->name)
+			       : volume->present && front_has_device(host, volume->vol->rid);
 }
 
 static int range_transfer(const struct access *range)
@@ -97,14 +115,15 @@ static int range_transfer(const struct access *range)
 	while (!range_is_free(range)) {
 		thread_sleep(200 * MS);
 	}
-	if (!volume->present || !front_has_device(world.running->host, volume->vol->rid)) {
+	if (!volume_has_device(volume, world.running->host)) {
 		return -ENODEV;
 	}
 
-	const uint64_t generation = volume->generation;
+	const uint64_t generation = volume->generation, began_us = world.now_us;
 	const bool was_layered = volume->vol->layered;
-	const uint32_t stamp = range->write ? ++model.last_stamp : 0;
+	const uint32_t stamp = range->write ? model_stamp(volume) : 0;
 	const struct front_io io = { .vol_rid = volume->vol->rid,
+				     .name = volume->is_away ? volume->vol->name : NULL,
 				     .write = range->write,
 				     .offset = (uint64_t)range->first * VX_BLOCK,
 				     .length = (uint64_t)range->count * VX_BLOCK,
@@ -118,11 +137,9 @@ static int range_transfer(const struct access *range)
 		world_trace("%s %u of %s, blocks %u+%u: %d", range->write ? "write" : "read", stamp,
 			    volume->vol->name, range->first, range->count, error);
 	}
-	if (error == -EIO && faults.happened == 1u << FAULT_outage && faults.pending > 0 &&
-	    volume->present && generation == volume->generation &&
-	    volume_can_serve(volume->records, volume->vol)) {
-		world_fail("WAIT the I/O of %s fails, although it could wait for the disks",
-			   volume->vol->name);
+	if (faults_since(1u << FAULT_outage, began_us) && !faults_have_long_outage() &&
+	    volume->present && generation == volume->generation) {
+		range_check_wait(volume, error);
 	}
 	if (error == -ENODEV && volume->present && (bool)volume->vol->layered != was_layered &&
 	    volume->vol->kstate == VX__KSTATE__KS_ENABLED && faults_are_calm()) { /* V163 */
@@ -173,7 +190,7 @@ static struct process *application_start(struct host *host, struct access access
 struct process *application_begin(struct host *host, struct model_volume *volume, bool write,
 				  uint64_t first, uint64_t count)
 {
-	if (host == NULL || !front_has_device(host, volume->vol->rid) || first > volume->blocks ||
+	if (host == NULL || !volume_has_device(volume, host) || first > volume->blocks ||
 	    count > volume->blocks - first) {
 		return NULL;
 	}

@@ -14,6 +14,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
+#include "tests/lifesim/tally.h"
 
 static bool volume_fails_writes(struct host *host, struct model_volume *volume)
 {
@@ -47,6 +48,7 @@ void checks_status(struct host *host, struct model_volume *volume)
 		thread_sleep(15 * SECONDS);
 		is_ill = volume_fails_writes(host, volume);
 	}
+	evaluates(STATUS, is_ill);
 	if (shell_run(host, "vxstatus -q") == 0 && is_ill && faults.changed_us == changed_us) {
 		world_fail("STATUS vxstatus says OK, although a disk is dead or writes to %s fail",
 			   volume->vol->name);
@@ -100,7 +102,8 @@ void checks_play_diff(const struct step *step)
 			generations == a->generation + b->generation;
 
 	for (uint32_t i = 0; is_valid && i < MODEL_BLOCKS_MAX; i++) {
-		if (differs[i] && !output_covers(job->output, (uint64_t)i * VX_BLOCK)) {
+		if (evaluates(DIFF, differs[i]) &&
+		    !output_covers(job->output, (uint64_t)i * VX_BLOCK)) {
 			world_fail("DIFF \"%s\" leaves out block %u", line, i);
 		}
 	}

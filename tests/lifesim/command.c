@@ -6,11 +6,15 @@
 #include <string.h>
 
 #include "tests/lifesim/actions.h"
+#include "tests/lifesim/admin.h"
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
+#include "tests/lifesim/tally.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
 
 #define PATIENCE_US (30 * SECONDS) /* Then the administrator presses Ctrl-C. */
@@ -24,6 +28,8 @@ struct command {
 /* The volumes as they were before the action. */
 struct before {
 	uint64_t taken_us;
+	bool stays_calm; /* No fault has begun or ended from CALM_US before the action to its end.
+			  */
 	size_t count;
 	bool present[MODEL_VOLUMES_MAX], is_active[MODEL_VOLUMES_MAX];
 	bool has_relayout[MODEL_VOLUMES_MAX];
@@ -129,10 +135,15 @@ static void check_volume(const struct command *command, const struct before *bef
 	struct copy_count is = copies_tally(volume);
 	unsigned int mirrors = was.mirrors;
 
-	if ((purpose & REPLACES) != 0 || was.sources == 0) {
+	if (volume->forfeits || volume_is_cached(volume->vol) || was.survivors == 0 ||
+	    exempts(NO_SOURCE, was.sources == 0 && is.survivors == 0)) {
 		return;
 	}
-	if (is.survivors == 0) {
+	evaluates(LAST, true);
+	if (is.survivors == 0 &&
+	    !exempts(DIED_MEANWHILE,
+		     faults_since(1u << FAULT_death, before->taken_us) ||
+			     (faults_lately(1u << FAULT_death) && is.healable >= was.healable))) {
 		world_fail("LAST \"%s\" leaves no copy of %s", command->text, volume->vol->name);
 	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
@@ -140,8 +151,11 @@ static void check_volume(const struct command *command, const struct before *bef
 	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {
 		mirrors = 2;
 	}
+	/* Beside a fault, a mirror counts if healing will bring it back, which HEAL checks. */
+	is.planned = before->stays_calm ? is.planned : is.healable;
+	evaluates(REDUNDANCY, mirrors > 1);
 	/* The start of a volume that needs the site can end its detach within the same script. */
-	if (is.planned < mirrors && !sites_were_offline(before->taken_us)) {
+	if (is.planned < mirrors && !exempts(OFFLINE_SITE, sites_were_offline(before->taken_us))) {
 		world_fail("REDUNDANCY \"%s\" leaves %s %u of %u mirrors", command->text,
 			   volume->vol->name, is.planned, was.mirrors);
 	}
@@ -153,11 +167,13 @@ static void check_snapshot_end(const struct command *command, const struct befor
 	size_t origin = index_of(command->volume);
 
 	if (command->volume->vol->restored == before->restored[origin]) {
-		if (snapshot.sources > 0 && before->copies[origin].sources == 0) {
+		if (snapshot.sources > 0 &&
+		    (before->stays_calm ? before->copies[origin].sources
+					: before->copies[origin].survivors) == 0) {
 			world_fail("LAST \"%s\" gives up the snapshot of a volume that has no copy",
 				   command->text);
 		}
-	} else if (strstr(command->text, " -b") != NULL &&
+	} else if (before->stays_calm && strstr(command->text, " -b") != NULL &&
 		   before->is_active[index_of(command->snapshot)] && /* V86 */
 		   copies_tally(command->volume).sources < snapshot.sources) {
 		world_fail("REDUNDANCY \"%s\" restores from one of %u mirrors", command->text,
@@ -166,20 +182,26 @@ static void check_snapshot_end(const struct command *command, const struct befor
 }
 
 /* A snapshot is no protection against the loss of a disk that its origin uses too. */
-static void check_apart(const struct command *command, const struct before *before, size_t index)
+static void check_apart(const struct command *command, const struct before *before, size_t index,
+			const struct result *result)
 {
 	const struct model_volume *snapshot = model.volume[index];
 	const struct model_volume *origin = model_find(snapshot->vol->snapshot_of);
 
-	/* The steps of an earlier relayout run beside the command, and the relayout has warned. */
-	if (origin != NULL &&
-	    (before->has_relayout[index] || before->has_relayout[index_of(origin)])) {
+	if (!evaluates(APART, origin != NULL) || result->warned) {
 		return;
 	}
-	/* A replacement takes the place of a disk, with all that has lain on that. */
-	if (origin != NULL && strstr(command->text, "-k adddisk") == NULL &&
-	    (copies_tally(origin).lasting_disks & copies_tally(snapshot).lasting_disks &
-	     ~(before->copies[index_of(origin)].disks & before->copies[index].disks)) != 0) {
+
+	const unsigned int shared =
+		copies_tally(origin).lasting_disks & copies_tally(snapshot).lasting_disks;
+
+	if ((shared & ~(before->copies[index_of(origin)].disks & before->copies[index].disks)) !=
+		    0 &&
+	    !exempts(APART_RELAYOUT,
+		     before->has_relayout[index] || before->has_relayout[index_of(origin)]) &&
+	    !exempts(APART_REPLACED, strstr(command->text, "-k adddisk") != NULL) &&
+	    !exempts(REPLY_LOST,
+		     !result->is_certain || (!before->stays_calm && !result->succeeded))) {
 		world_fail(
 			"APART \"%s\" puts %s and its snapshot %s on one disk, and does not say so",
 			command->text, origin->vol->name, snapshot->vol->name);
@@ -209,36 +231,45 @@ static bool snapshot_is_back(const struct command *command)
 	return vol != NULL;
 }
 
-/* A refresh or restore that has begun must end with the snapshot, also if its utility was killed.
- */
+static bool finish_is_blocked(const struct model_volume *origin)
+{
+	return !admin_find_group() || !origin->present || origin->vol->sync_paused ||
+	       origin->vol->kstate != VX__KSTATE__KS_ENABLED ||
+	       !damage_spares_disks(origin->records, origin->vol);
+}
+
+/* A refresh or restore that has begun must end with the snapshot, at the latest after healing. */
 static void check_finish(const struct command *command)
 {
-	const unsigned int begun = faults.begun;
-	const uint64_t until_us = world.now_us + PATIENCE_US;
-
-	if ((command->purpose & RETAKES) == 0 || command->snapshot == NULL ||
-	    command->snapshot->present) {
+	if (!evaluates(FINISH, (command->purpose & RETAKES) != 0 && command->snapshot != NULL &&
+				       !command->snapshot->present) ||
+	    snapshot_is_back(command)) {
 		return;
 	}
-	while (!snapshot_is_back(command) && faults.begun == begun) {
+	faults_await_calm();
+
+	const uint64_t until_us =
+		world.now_us + (faults.begun == 0 ? PATIENCE_US : RETURN_LIMIT_US / 2);
+
+	while (!snapshot_is_back(command) &&
+	       !exempts(FINISH_BLOCKED, finish_is_blocked(command->volume))) {
 		if (world.now_us > until_us) {
 			world_fail("FINISH \"%s\" has begun, and the snapshot does not come back",
 				   command->text);
 		}
-		thread_sleep(SECONDS);
+		thread_sleep(5 * SECONDS);
 	}
 }
 
-static void check_action(const struct command *command, const struct before *before, bool warned)
+static void check_action(const struct command *command, const struct before *before,
+			 const struct result *result)
 {
 	for (size_t i = 0; i < before->count; i++) {
 		if (!before->present[i] || !model.volume[i]->present) {
 			continue;
 		}
 		check_volume(command, before, i);
-		if (!warned) {
-			check_apart(command, before, i);
-		}
+		check_apart(command, before, i, result);
 	}
 	if (command->snapshot != NULL && !command->snapshot->present && command->volume != NULL) {
 		check_snapshot_end(command, before);
@@ -248,8 +279,7 @@ static void check_action(const struct command *command, const struct before *bef
 static struct result command_run(struct host *host, const struct command *command)
 {
 	const uint64_t changed_us = faults.changed_us;
-	const unsigned int begun = faults.begun;
-	bool calm = faults_are_calm(), is_healthy = begun == 0;
+	const bool was_calm = faults_are_calm();
 	struct before before = { 0 };
 
 	before_take(&before);
@@ -258,14 +288,13 @@ static struct result command_run(struct host *host, const struct command *comman
 	struct result result = commands_run(host, command);
 
 	thread_sleep(20 * MS); /* The reply may overtake the load of the change. */
-	if (is_healthy && faults.begun == begun && command->volume != NULL &&
-	    !command->volume->vol->sync_paused &&
-	    before.copies[index_of(command->volume)].mirrors > 0) {
+	before.stays_calm = was_calm && faults.changed_us == changed_us && result.is_certain;
+	check_action(command, &before, &result);
+	if (command->volume != NULL && before.copies[index_of(command->volume)].mirrors > 0) {
 		check_finish(command);
 	}
-	calm &= faults.changed_us == changed_us && result.is_certain;
-	if (calm) {
-		check_action(command, &before, result.warned);
+	/* Unless a command was cut off, nothing of the action can happen later. */
+	if (before.stays_calm) {
 		purpose_withdraw();
 	}
 	for (size_t i = 0; (command->purpose & ENDS_GROUP) != 0 && result.succeeded &&

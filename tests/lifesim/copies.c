@@ -12,11 +12,12 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/san.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/history.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/sites.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
@@ -25,7 +26,7 @@ static struct san_disk *disk_of(const Vx__Config *config, const Vx__Sd *sd)
 	return san_disk_with_id(config_dm_rid(config, sd->dm_rid)->diskid);
 }
 
-static bool plex_is_up_to_date(const Vx__Vol *vol, const Vx__Plex *plex)
+bool plex_has_all_writes(const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	return plex->vol_rid == vol->rid && !plex->is_log &&
 	       (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
@@ -34,8 +35,8 @@ static bool plex_is_up_to_date(const Vx__Vol *vol, const Vx__Plex *plex)
 		 vol->state == VX__VOL_STATE__VOL_EMPTY));
 }
 
-static bool plex_is_on(const Vx__Config *config, const Vx__Plex *plex,
-		       bool (*is_fit)(const struct san_disk *disk))
+bool plex_is_on(const Vx__Config *config, const Vx__Plex *plex,
+		bool (*is_fit)(const struct san_disk *disk))
 {
 	for (size_t i = 0; i < config->n_sd; i++) {
 		if (config->sd[i]->plex_rid == plex->rid &&
@@ -100,7 +101,7 @@ bool copies_of_history_are_dead(void)
 	return dead > 0 && alive == 0;
 }
 
-static bool disk_is_usable(const struct san_disk *disk)
+bool disk_is_usable(const struct san_disk *disk)
 {
 	return owners_reach(disk) && disk_has_history(disk);
 }
@@ -126,24 +127,9 @@ static bool plex_was_relocated(const Vx__Config *config, const Vx__Plex *plex)
 	return false;
 }
 
-static bool plex_awaits_repair(const Vx__Plex *plex)
+bool plex_awaits_repair(const Vx__Plex *plex)
 {
 	return plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command;
-}
-
-/* The record of a removed disk keeps the former id after its last dot. */
-static bool plex_is_on_removed_dead_disk(const Vx__Config *config, const Vx__Plex *plex)
-{
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
-		const struct san_disk *disk =
-			dm->removed ? san_disk_with_id(strrchr(dm->diskid, '.') + 1) : NULL;
-
-		if (config->sd[i]->plex_rid == plex->rid && disk != NULL && disk->dead) {
-			return true;
-		}
-	}
-	return false;
 }
 
 static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol)
@@ -152,7 +138,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		bool current = plex_is_up_to_date(vol, plex);
+		bool current = plex_has_all_writes(vol, plex);
 
 		if (plex->vol_rid != vol->rid || plex->is_log) {
 			continue;
@@ -163,19 +149,19 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 						       plex_was_relocated(config, plex)
 					       ? 0
 					       : plex_disks(config, plex);
-		count.is_on_removed_dead_disk |=
-			current && plex_is_on_removed_dead_disk(config, plex);
 		count.survivors += current && plex_is_on(config, plex, disk_is_alive);
-		if (plex_is_on(config, plex, disk_is_usable)) {
-			bool lasts = !plex->snapshot && plex->moves_for == 0 &&
-				     plex->replaces == 0 && !plex->leaves;
 
+		const bool lasts = !plex->snapshot && plex->moves_for == 0 && plex->replaces == 0 &&
+				   !plex->leaves;
+		const bool is_planned =
+			lasts && (current || plex_is_attaching(plex) || plex_awaits_repair(plex));
+
+		count.healable += is_planned;
+		if (plex_is_on(config, plex, disk_is_usable)) {
 			count.sources += current;
 			count.writable += current && plex_is_on(config, plex, disk_takes_writes);
 			count.mirrors += current && lasts;
-			count.planned +=
-				(current || plex_is_attaching(plex) || plex_awaits_repair(plex)) &&
-				lasts;
+			count.planned += is_planned;
 		}
 	}
 	return count;
@@ -218,15 +204,15 @@ struct copy_count copies_tally(const struct model_volume *volume)
 
 		if (i == 0) {
 			worst.sources = worst.survivors = worst.writable = UINT_MAX;
-			worst.mirrors = worst.planned = UINT_MAX;
+			worst.mirrors = worst.planned = worst.healable = UINT_MAX;
 		}
 		worst.sources = MIN(worst.sources, count.sources);
 		worst.survivors = MIN(worst.survivors, count.survivors);
 		worst.writable = MIN(worst.writable, count.writable);
 		worst.mirrors = MIN(worst.mirrors, count.mirrors);
 		worst.planned = MIN(worst.planned, count.planned);
+		worst.healable = MIN(worst.healable, count.healable);
 		worst.crowded += count.crowded;
-		worst.is_on_removed_dead_disk |= count.is_on_removed_dead_disk;
 		worst.disks |= count.disks;
 		worst.lasting_disks |= count.lasting_disks;
 	}
@@ -287,7 +273,7 @@ static bool plex_lists_block(const Vx__Plex *plex, uint64_t sector)
 static void check_listed(const struct model_volume *volume, uint32_t index, const Vx__Plex *plex)
 {
 	if (!faults.has_lost_sector || (volume->block[index].stamp > faults.stamp_at_lost_sector &&
-					plex_is_up_to_date(volume->vol, plex))) {
+					plex_has_all_writes(volume->vol, plex))) {
 		world_fail("MIRROR plex %s lists block %u of %s as unreadable, which has write %u",
 			   plex->name, index, volume->vol->name, volume->block[index].stamp);
 	}
@@ -320,8 +306,12 @@ static bool block_check(const struct model_volume *volume, uint32_t index, const
 			is_held = true;
 			continue;
 		}
-		is_held |= bytes != NULL && model_allows_block(volume, index, bytes);
-		if (bytes != NULL && plex_is_up_to_date(vol, plex)) {
+
+		const bool is_right = bytes != NULL && model_allows_block(volume, index, bytes);
+
+		is_held |= is_right;
+		if (evaluates(MIRROR, bytes != NULL && plex_has_all_writes(vol, plex)) &&
+		    !is_right) {
 			char what[64];
 
 			snprintf(what, sizeof(what), "MIRROR plex %s", plex->name);
@@ -335,118 +325,46 @@ bool copies_check(const struct model_volume *volume)
 {
 	bool is_held = true;
 
-	if (volume->vol->link != NULL) {
-		return true; /* Only reads show what it holds. */
-	}
 	for (uint32_t i = 0; volume->present && !volume->forfeits && i < volume->blocks; i++) {
-		if (volume->block[i].known) {
+		/* The plexes of a linked volume need to hold only what was written to it. */
+		if (volume->block[i].known &&
+		    (volume->vol->link == NULL ||
+		     (volume->block[i].is_own && !volume_is_cached(volume->vol)))) {
 			is_held &= block_check(volume, i, volume->vol, (uint64_t)i * BLOCK_SECTORS);
 		}
 	}
 	return is_held;
 }
 
-/* ---- what healing could do ---- */
-
-static bool disk_is_healthy(const struct san_disk *disk)
+static bool bytes_are_readable(const uint8_t *bytes)
 {
-	return disk_is_usable(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0;
-}
+	for (const struct san_disk *disk = san.disk; disk < san.disk + san.disk_count; disk++) {
+		const uint64_t offset = (uintptr_t)bytes - (uintptr_t)disk->bytes;
 
-static bool group_has_empty_disk(const Vx__Config *config)
-{
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-		bool usable = !dm->reserve && !dm->nohotuse && !dm->failing &&
-			      dm->pub_len * VX_SECTOR >= DISK_BYTES / 2 &&
-			      disk_is_healthy(san_disk_with_id(dm->diskid));
-
-		for (size_t k = 0; k < config->n_sd; k++) {
-			usable &= config->sd[k]->dm_rid != dm->rid;
-		}
-		if (usable) {
-			return true;
+		if (offset < DISK_BYTES) {
+			return !disk->dead && disk->bad_offset - offset >= VX_BLOCK &&
+			       (model.config->dg->history == NULL || disk_has_history(disk));
 		}
 	}
 	return false;
 }
 
-static bool volume_has_source_on(const Vx__Config *config, const Vx__Vol *vol,
-				 bool (*is_fit)(const struct san_disk *disk))
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (plex_is_up_to_date(vol, config->plex[i]) &&
-		    plex_is_on(config, config->plex[i], is_fit)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-static bool disk_is_in_group(const struct san_disk *disk)
-{
-	return disk != NULL;
-}
-
-static bool disk_is_readable(const struct san_disk *disk)
-{
-	return disk_is_usable(disk) && disk->bad_offset == 0;
-}
-
-/* Zeroes go to the source too: those of a whole volume (V91), and those of new space (V116). */
-static bool attach_can_end(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
-{
-	return plex_is_attaching(plex) && !vol->sync_paused && vol->zeroing == 0 &&
-	       plex_is_on(config, plex, disk_is_healthy) &&
-	       volume_has_source_on(config, vol,
-				    vol->blank != 0 ? disk_is_healthy : disk_is_readable);
-}
-
-/* V153: a site comes back as a whole, and only while the other one can be read. */
-static bool plex_waits_for_site(const Vx__Config *config, const Vx__Plex *plex)
-{
-	size_t site = plex_detached_site(config, plex);
-	bool waits = site != NO_SITE && site_state(config, site) == SITE_OFFLINE;
-
-	for (size_t i = 0; site != NO_SITE && i < config->n_dm; i++) {
-		waits |= !disk_is_healthy(san_disk_with_id(config->dm[i]->diskid));
-	}
-	/* D25: the site may have the best data of a volume whose other disk has missed a deport. */
-	for (size_t i = 0; site != NO_SITE && i < config->n_plex; i++) {
-		const struct model_volume part = {
-			.records = config, .vol = config_vol_rid(config, config->plex[i]->vol_rid)
-		};
-
-		waits |= config->plex[i]->holds_point && part.vol != NULL &&
-			 (copies_may_be_stale(&part) || copies_tally(&part).sources == 0);
-	}
-	return waits;
-}
-
-const Vx__Plex *copies_find_repairable(const Vx__Config *config)
+bool copies_have_block(const Vx__Config *config, const Vx__Vol *vol, uint32_t index)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+		uint64_t sector = (uint64_t)index * BLOCK_SECTORS;
 
-		if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED || plex->is_log) {
-			continue;
+		if (vol->layered && plex->vol_rid == vol->rid && !plex->is_log) {
+			const uint32_t column = plex_column(plex, &sector);
+
+			return copies_have_block(config, config_subvolume(config, vol, column),
+						 (uint32_t)(sector / BLOCK_SECTORS));
 		}
-		if (attach_can_end(config, vol, plex)) {
-			return plex;
-		}
-		if (!plex_awaits_repair(plex) || plex_waits_for_site(config, plex) ||
-		    !volume_has_source_on(config, vol, disk_is_healthy) ||
-		    !plex_is_on(config, plex, disk_is_in_group)) {
-			continue;
-		}
-		/* The target of vxplex mv is not relocated, because its original still serves. */
-		if (plex_is_on(config, plex, disk_is_healthy) ||
-		    (!plex->snapshot && plex->replaces == 0 &&
-		     plex->layout == VX__LAYOUT__LAYOUT_CONCAT && vol->mirror_across[0] == '\0' &&
-		     config->dg->n_site == 0 && group_has_empty_disk(config))) {
-			return plex;
+		if (plex_has_all_writes(vol, plex) && !plex_lists_block(plex, sector) &&
+		    bytes_are_readable(copies_plex_block(config, plex, index))) {
+			return true;
 		}
 	}
-	return NULL;
+	return false;
 }

@@ -15,13 +15,13 @@ struct copy_count {
 	unsigned int survivors; /* up-to-date plexes on disks that are not dead */
 	unsigned int writable;	/* the sources on disks that take writes */
 	unsigned int mirrors;	/* the sources that are no snapshot mirrors */
-	unsigned int planned; /* the mirrors, and the plexes that are being attached or repaired to
-				 become such */
-	unsigned int crowded; /* mirrors that the administrator has put on the disk of another */
-	unsigned int disks;   /* a bit for each disk with data of the volume */
+	unsigned int planned;  /* the mirrors, and the plexes that are being attached or repaired to
+				  become such */
+	unsigned int healable; /* the same on any disk: the mirrors after all faults have healed */
+	unsigned int crowded;  /* mirrors that the administrator has put on the disk of another */
+	unsigned int disks;    /* a bit for each disk with data of the volume */
 	unsigned int
 		lasting_disks; /* the same without snapshot mirrors and the targets of copies */
-	bool is_on_removed_dead_disk; /* with an up-to-date plex */
 };
 
 /* Returns false for a disk of the other side of a diverged group. */
@@ -41,9 +41,17 @@ bool copies_may_be_stale(const struct model_volume *volume);
 bool copies_check(const struct model_volume *volume);
 /* Returns the bytes of a block of a flat volume's plex, or NULL if no disk has them. */
 const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex, uint32_t index);
-/* Returns a failed plex that vxconfigd could repair by itself, or NULL. */
-const Vx__Plex *copies_find_repairable(const Vx__Config *config);
 /* Returns true if the history of the model is only on dead disks. */
 bool copies_of_history_are_dead(void);
+/* Returns true if an up-to-date plex has the block, readable, on a disk that is not dead. */
+bool copies_have_block(const Vx__Config *config, const Vx__Vol *vol, uint32_t index);
+
+bool plex_has_all_writes(const Vx__Vol *vol, const Vx__Plex *plex);
+bool plex_awaits_repair(const Vx__Plex *plex);
+/* Returns true if each disk of the plex is fit. A disk without its label is NULL. */
+bool plex_is_on(const Vx__Config *config, const Vx__Plex *plex,
+		bool (*is_fit)(const struct san_disk *disk));
+/* Returns true if all hosts that use the group reach the disk, and it has not diverged. */
+bool disk_is_usable(const struct san_disk *disk);
 
 #endif

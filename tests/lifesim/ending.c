@@ -8,12 +8,15 @@
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/checks.h"
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
+#include "tests/lifesim/healing.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/restore.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
 
@@ -36,16 +39,15 @@ static bool group_has_live_copy(const Vx__Config *config)
 /* Returns false if all configuration copies have died, so that only a backup could help. */
 static bool end_wait_for_group(void)
 {
-	while (faults.pending > 0 || !faults_are_calm()) {
-		thread_sleep(5 * SECONDS);
-	}
+	faults_await_calm();
 
 	bool is_back = admin_await_group(RETURN_LIMIT_US);
 
-	if (!is_back && group_has_live_copy(model.config) && !restore_lacks_disk()) {
+	if (!is_back && group_has_live_copy(model.config) &&
+	    !exempts(LOST_LABEL, restore_lacks_disk())) {
 		world_fail("LIVE the disk group does not come back");
 	}
-	return is_back;
+	return !exempts(ENDS_EARLY, !is_back);
 }
 
 static bool end_wait_for_redundancy(void)
@@ -53,7 +55,8 @@ static bool end_wait_for_redundancy(void)
 	uint64_t until_us = world.now_us + RETURN_LIMIT_US;
 	const Vx__Plex *plex = NULL;
 
-	while ((plex = copies_find_repairable(admin.config)) != NULL) {
+	evaluates(HEAL, faults.first_us != 0);
+	while ((plex = healing_find_due(admin.config)) != NULL) {
 		if (world.now_us > until_us) {
 			world_fail("HEAL plex %s stays out of date, although it could be repaired",
 				   plex->name);
@@ -64,53 +67,6 @@ static bool end_wait_for_redundancy(void)
 		}
 	}
 	return true;
-}
-
-static bool volume_is_on_damaged_disk(const struct model_volume *volume)
-{
-	unsigned int disks = copies_tally(volume).disks;
-
-	for (unsigned int i = 0; i < san.disk_count; i++) {
-		if ((disks & 1u << i) != 0 && (san.disk[i].dead || san.disk[i].bad_offset != 0)) {
-			return true;
-		}
-	}
-	if (copies_tally(volume).is_on_removed_dead_disk) {
-		return true;
-	}
-	for (size_t i = 0; i < volume->records->n_plex; i++) {
-		if (volume->records->plex[i]->unreadable[0] != '\0') {
-			return true;
-		}
-	}
-	return false;
-}
-
-/*
- * Returns true if the volume shows data of one that cannot be read, or is invalid (V136). A store
- * must also take writes, because the coordinator repairs its table before any node uses it (V132).
- */
-static bool link_is_broken(const Vx__Config *config, const Vx__Vol *vol, uint64_t before_id)
-{
-	const Vx__Link *link = vol->link;
-
-	if (link == NULL || link->id >= before_id) {
-		return false;
-	}
-	const uint64_t needed[] = { link->source_rid, link->store_rid };
-	bool is_broken = before_id == UINT64_MAX && !link_is_valid(config, link);
-
-	for (size_t i = 0; i < VX_COUNT_OF(needed) && !is_broken; i++) {
-		const struct model_volume other = { .records = config,
-						    .vol = config_vol_rid(config, needed[i]) };
-
-		is_broken = other.vol == NULL || other.vol->kstate != VX__KSTATE__KS_ENABLED ||
-			    volume_is_on_damaged_disk(&other) ||
-			    (other.vol->store != NULL && copies_tally(&other).writable == 0) ||
-			    (!volume_is_cached(other.vol) && copies_tally(&other).sources == 0) ||
-			    link_is_broken(config, other.vol, link->id);
-	}
-	return is_broken;
 }
 
 /* Starts the volume. Returns true if that is refused because its plexes are on stale disks. */
@@ -137,67 +93,65 @@ static bool end_start_needs_choice(struct host *host, const struct model_volume 
 	return needs_choice;
 }
 
-/* D40: a disk of the side that was given up is not used again until the administrator adds it. */
-static bool volume_needs_diverged_disk(const struct model_volume *volume)
+/* Reads each run of blocks that have a sound copy. */
+static int end_read_sound_blocks(struct model_volume *volume)
+{
+	for (uint32_t first = 0, end = 0; first < volume->blocks; first = ++end) {
+		while (end < volume->blocks &&
+		       !exempts(NO_SOUND_COPY,
+				!damage_spares_block(volume->records, volume->vol, end))) {
+			end++;
+		}
+
+		struct process *reader = end > first ? application_begin(admin.host, volume, false,
+									 first, end - first)
+						     : NULL;
+
+		if (reader != NULL && process_wait(reader, FOREVER) && reader->status != 0) {
+			return reader->status;
+		}
+	}
+	return 0;
+}
+
+static bool volume_may_stay_stopped(const struct model_volume *volume, bool needs_choice)
 {
 	const struct copy_count count = copies_tally(volume);
 
-	for (unsigned int i = 0; count.sources == 0 && i < san.disk_count; i++) {
-		if ((count.disks & 1u << i) != 0 && !disk_has_history(&san.disk[i])) {
-			return true;
-		}
+	if (volume->vol->link != NULL &&
+	    exempts(BROKEN_LINK, !damage_spares_link(volume->records, volume->vol))) {
+		return true;
 	}
-	return false;
+	/* D25: if all plexes were away at a deport, the administrator has to choose one. */
+	return !volume_is_cached(volume->vol) &&
+	       (exempts(NO_WHOLE_PLEX,
+			count.sources == 0 && !damage_spares_disks(volume->records, volume->vol)) ||
+		exempts(NEEDS_CHOICE,
+			(needs_choice || count.sources == 0) && copies_check(volume)));
 }
 
 static void end_read_volume(struct model_volume *volume)
 {
-	bool needs_choice = !front_has_device(admin.host, volume->vol->rid) &&
-			    end_start_needs_choice(admin.host, volume);
-
+	const bool needs_choice = !front_has_device(admin.host, volume->vol->rid) &&
+				  end_start_needs_choice(admin.host, volume);
 	int error = application_pass(admin.host, volume, false);
 
-	/* D25: if all plexes were away at a deport, the administrator has to choose one. */
-	if (error == -ENODEV && (needs_choice || copies_tally(volume).sources == 0) &&
-	    copies_check(volume)) {
+	evaluates(LIVE, true);
+	if (error == 0 ||
+	    exempts(CACHE_FULL,
+		    volume->vol->link != NULL &&
+			    volume->vol->link->fault == VX__LINK_FAULT__LINK_OVERFLOWED) ||
+	    exempts(BROKEN_LINK, damage_breaks_link(volume->records, volume->vol)) ||
+	    (error == -ENODEV && volume_may_stay_stopped(volume, needs_choice))) {
 		return;
 	}
-	if (error != 0 && !volume_is_on_damaged_disk(volume) &&
-	    !volume_needs_diverged_disk(volume) && !restore_lacks_disk() &&
-	    !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
+	if (error != -ENODEV && !damage_spares_link(volume->records, volume->vol)) {
+		error = end_read_sound_blocks(volume);
+	}
+	if (error != 0 && !exempts(LOST_LABEL, restore_lacks_disk())) {
 		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
 			   strerror(-error));
 	}
-}
-
-static bool disks_are_sound(void)
-{
-	for (unsigned int i = 0; i < san.disk_count; i++) {
-		if (san.disk[i].dead || san.disk[i].bad_offset != 0 ||
-		    san.disk[i].refuses_writes > 0) {
-			return false;
-		}
-	}
-	return true;
-}
-
-/* A restore is never given up, so a write to its source fails if the target cannot take the data.
- */
-static const Vx__Vol *volume_restore_target(const struct model_volume *volume)
-{
-	const Vx__Vol *user = NULL;
-
-	do {
-		user = link_next_user(volume->records, volume->vol, user);
-	} while (user != NULL && !volume_is_restoring(user));
-	return user;
-}
-
-static bool volume_waits_for_stopped_target(const struct model_volume *volume)
-{
-	const Vx__Vol *target = volume_restore_target(volume);
-
-	return target != NULL && target->kstate != VX__KSTATE__KS_ENABLED;
 }
 
 /* V137: on sound disks a fill ends by itself. */
@@ -205,10 +159,12 @@ static void end_wait_for_fill(const struct model_volume *volume)
 {
 	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
 
+	evaluates(FILL, volume->present && volume->was_filling);
 	while (volume->present && volume->vol->link != NULL && !volume_is_cached(volume->vol) &&
 	       !volume->vol->link->is_paused && volume->vol->kstate == VX__KSTATE__KS_ENABLED &&
-	       !volume_waits_for_stopped_target(volume) && disks_are_sound() &&
-	       !link_is_broken(volume->records, volume->vol, UINT64_MAX)) {
+	       !exempts(STOPPED_TARGET, damage_blocks_restore(volume->records, volume->vol)) &&
+	       !exempts(BROKEN_LINK, damage_breaks_link(volume->records, volume->vol)) &&
+	       !exempts(FILL_DISK, !damage_spares_link(volume->records, volume->vol))) {
 		if (world.now_us > until_us) {
 			world_fail("FILL volume %s is never filled", volume->vol->name);
 		}
@@ -219,10 +175,15 @@ static void end_wait_for_fill(const struct model_volume *volume)
 /* V136: whatever has become of its caches, an origin can be written. */
 static void end_write_origin(struct model_volume *volume)
 {
-	if (volume->present && volume->vol->linked != 0 && volume->vol->link == NULL &&
-	    !volume_is_on_damaged_disk(volume) && !restore_lacks_disk() &&
-	    volume_restore_target(volume) == NULL &&
-	    application_pass(admin.host, volume, true) == -EIO && !faults_had(FAULT_writes)) {
+	if (!volume->present || volume->vol->linked == 0 || volume->vol->link != NULL) {
+		return;
+	}
+
+	const int error = application_pass(admin.host, volume, true);
+
+	if (evaluates(ORIGIN, error != -ENODEV) && error == -EIO &&
+	    !exempts(NO_WRITABLE_PLEX, !damage_spares_writes(volume->records, volume->vol)) &&
+	    !exempts(STOPPED_TARGET, damage_blocks_restore(volume->records, volume->vol))) {
 		world_fail("ORIGIN a write to %s fails because of its snapshots",
 			   volume->vol->name);
 	}
@@ -234,10 +195,10 @@ static bool end_wait_for_relayouts(void)
 	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
 	const Vx__Vol *vol = NULL;
 
-	while (disks_are_sound() && (vol = relayouts_find_unfinished(admin.config)) != NULL) {
+	while ((vol = relayouts_find_unfinished(admin.config)) != NULL) {
 		if (world.now_us > until_us) {
-			world_fail("RELAYOUT the relayout of %s never takes its next step",
-				   vol->name);
+			world_fail("RELAYOUT the relayout of %s never takes its next step (%s)",
+				   vol->name, vol->relayout->obstacle);
 		}
 		thread_sleep(5 * SECONDS);
 		if (!end_wait_for_group() || !end_wait_for_redundancy()) {

@@ -9,6 +9,7 @@
 #include "base/proto.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/model.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/record.h"
 
 /* The second word of a block has it, with the number of its cell. */
@@ -47,6 +48,7 @@ static void disk_check(const Vx__Config *config, const Vx__Dm *dm)
 {
 	const struct disk_label label = estate_label(san_disk_with_id(dm->diskid));
 
+	evaluates(ONE, true);
 	if (strcmp(label.dgid, config->dg->dgid) != 0) {
 		world_fail("ONE group %s uses disk %s, whose label names %s", config->dg->name,
 			   dm->name, label.group);

@@ -3,6 +3,7 @@
 #include "tests/lifesim/faults.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -14,6 +15,7 @@
 #include "tests/lifesim/san.h"
 
 #define BOOT_US (10 * SECONDS)
+#define OUTAGE_WAIT_S 600 /* the default of vxha.conf */
 #define ODD_DISKS 0x15
 #define EVEN_DISKS 0x2a
 
@@ -53,6 +55,15 @@ static void fault_end_after(uint64_t delay_us, event_fn *end, void *ctx)
 		world_later(delay_us, NULL, end, ctx);
 	}
 	world_later(delay_us, NULL, fault_on_end, NULL);
+}
+
+void faults_note(enum fault_kind kind)
+{
+	faults.happened |= 1u << kind;
+	last_us[kind] = world.now_us;
+	if (faults.first_us == 0 && (FAULTS_HARMLESS & 1u << kind) == 0) {
+		faults.first_us = world.now_us;
+	}
 }
 
 /* ---- effects that last ---- */
@@ -107,7 +118,7 @@ static void effect_begin(enum fault_kind kind, struct host *host, struct san_dis
 		.kind = kind, .host = host, .disk = disk, .is_timed = for_us != FOREVER
 	};
 	LIST_INSERT_HEAD(&effects, effect, link);
-	faults.happened |= 1u << kind;
+	faults_note(kind);
 	effect_switch(effect, true);
 	if (effect->is_timed) {
 		faults.pending++;
@@ -238,6 +249,11 @@ static void fault_rename(const struct step *step, struct host *host)
 {
 	snprintf(host->name, sizeof(host->name), "%s", step->name);
 	world_trace("FAULT %s is called %s", host->node, host->name);
+	for (struct host *other = world.host; other < world.host + world.host_count; other++) {
+		if (other != host && strcmp(other->name, host->name) == 0) {
+			other->had_twin = host->had_twin = true;
+		}
+	}
 	if (step->kind == FAULT_twin) {
 		effect_begin(FAULT_twin, host, NULL, SECONDS);
 	} else {
@@ -272,7 +288,6 @@ static void fault_death(const struct step *step, struct san_disk *disk)
 	(void)step;
 	world_trace("FAULT %s dies", disk->name);
 	disk->dead = true;
-	last_us[FAULT_death] = FOREVER;
 }
 
 static void fault_writes(const struct step *step, struct san_disk *disk)
@@ -286,7 +301,6 @@ static void fault_sector(const struct step *step, struct san_disk *disk)
 	faults.has_lost_sector = true;
 	faults.stamp_at_lost_sector = model.last_stamp;
 	disk->bad_offset = step->offset;
-	last_us[FAULT_sector] = FOREVER;
 }
 
 static void fault_rollback(const struct step *step, struct san_disk *disk)
@@ -332,8 +346,8 @@ static void fault_begin(void *ctx)
 
 	fault_on_end(NULL);
 	faults.begun += kind != FAULT_interrupt && kind != FAULT_clock;
-	faults.happened |= 1u << kind;
-	last_us[kind] = world.now_us;
+	faults_note(kind);
+
 	for (unsigned int i = 0; handlers[kind].of_host != NULL && i < world.host_count; i++) {
 		if (selects(step->hosts, i)) {
 			handlers[kind].of_host(step, &world.host[i]);
@@ -433,6 +447,19 @@ bool faults_since(uint32_t kinds, uint64_t since_us)
 	return (seen & kinds) != 0;
 }
 
+bool faults_lately(uint32_t kinds)
+{
+	return faults_since(kinds, world.now_us > 2 * CALM_US ? world.now_us - 2 * CALM_US : 0);
+}
+
+void faults_await_calm(void)
+{
+	while (faults.pending > 0 ||
+	       (faults.changed_us != 0 && world.now_us <= faults.changed_us + CALM_US)) {
+		thread_sleep(5 * SECONDS);
+	}
+}
+
 bool faults_are_calm(void)
 {
 	for (unsigned int i = 0; i < world.host_count; i++) {
@@ -441,4 +468,13 @@ bool faults_are_calm(void)
 		}
 	}
 	return faults.changed_us == 0 || world.now_us > faults.changed_us + CALM_US;
+}
+
+bool faults_have_long_outage(void)
+{
+	const char *setting = player_setting("outage_wait_s");
+	const uint64_t wait_us =
+		(setting != NULL ? strtoull(setting, NULL, 10) : OUTAGE_WAIT_S) * SECONDS;
+
+	return world.now_us >= last_us[FAULT_outage] + wait_us;
 }

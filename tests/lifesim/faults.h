@@ -66,6 +66,7 @@ struct faults {
 	uint32_t happened;    /* a bit for each kind that has begun */
 	unsigned int pending; /* faults that will begin or end by themselves */
 	uint64_t changed_us;  /* when the last one began or ended */
+	uint64_t first_us;    /* when the first one began that is not harmless; 0: none has */
 	unsigned int begun;   /* those that harm more than a utility */
 	bool has_lost_sector;
 	uint32_t stamp_at_lost_sector; /* of the last write that had begun by then */
@@ -86,8 +87,16 @@ struct san_disk;
 void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us);
 /* Returns true if a fault of these kinds, a bit for each, has been in effect since that time. */
 bool faults_since(uint32_t kinds, uint64_t since_us);
+/* The same for the last minute. Damage that stays counts only at its beginning. */
+bool faults_lately(uint32_t kinds);
+/* Records that a fault of the kind begins. */
+void faults_note(enum fault_kind kind);
+/* Waits until the timed faults have ended, and all hosts have noticed. */
+void faults_await_calm(void);
 /* Returns true if all hosts are up, and no fault has begun or ended for so long that all have
  * noticed. */
 bool faults_are_calm(void);
+/* Returns true if all disks have been away for so long that waiting I/O may fail. */
+bool faults_have_long_outage(void);
 
 #endif

@@ -10,6 +10,7 @@ struct trigger {
 	event_fn *fn; /* NULL: it has fired */
 };
 
+static bool keeps_lines;
 static char **lines;
 static size_t line_count, mark;
 static struct trigger **triggers;
@@ -17,7 +18,9 @@ static size_t trigger_count;
 
 static void journal_on_line(const char *line)
 {
-	PROTO_ADD(lines, line_count, proto_string(line));
+	if (keeps_lines) {
+		PROTO_ADD(lines, line_count, proto_string(line));
+	}
 	for (size_t i = 0; i < trigger_count; i++) {
 		event_fn *fn = triggers[i]->fn;
 
@@ -31,6 +34,7 @@ static void journal_on_line(const char *line)
 
 void journal_start(void)
 {
+	keeps_lines = true;
 	world.logged = journal_on_line;
 }
 
@@ -50,7 +54,7 @@ void journal_arm(struct step *step, event_fn *fn)
 
 	*trigger = (struct trigger){ .step = step, .fn = fn };
 	PROTO_ADD(triggers, trigger_count, trigger);
-	journal_start();
+	world.logged = journal_on_line;
 }
 
 void journal_check_triggers(void)
@@ -75,4 +79,5 @@ void journal_play_disarm(const struct step *step)
 	for (size_t i = 0; i < trigger_count; i++) {
 		triggers[i]->fn = NULL;
 	}
+	world.logged = keeps_lines ? journal_on_line : NULL;
 }

@@ -122,6 +122,9 @@ static int seeds_play(const struct runner *runner)
 
 	printf("%s - %" PRIu64 " seeds keep the invariants\n", passed ? "ok" : "not ok",
 	       result.done);
+	if (!result.failed && options.counts == NULL) {
+		tally_print();
+	}
 	if (result.failed) {
 		printf("seed %" PRIu64 ": %s\n", result.seed, result.failure);
 		(void)seed_play(result.seed);
@@ -249,8 +252,12 @@ int main(int argc, char **argv)
 	}
 	runner.jobs = runner.jobs < RUNNER_JOBS_MAX ? runner.jobs : RUNNER_JOBS_MAX;
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	if (only_judges || options.checks_mutants) {
-		return (only_judges ? tally_judge() : mutants_check(argv[optind])) ? 0 : 1;
+	if (only_judges) {
+		tally_print();
+		return tally_judge() ? 0 : 1;
+	}
+	if (options.checks_mutants) {
+		return mutants_check(argv[optind]) ? 0 : 1;
 	}
 	if (options.script != NULL) {
 		return script_play(options.script);

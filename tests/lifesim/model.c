@@ -8,18 +8,26 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/loads.h"
 #include "tests/lifesim/owners.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/format/history.h"
 #include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
+#include "tests/lifesim/tally.h"
+#include "vxconfigd/format/history.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/record.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
 struct model model = { .starts_over = true };
+
+#define STAMPS_MAX (1u << 20)
+
+static uint8_t writer_of[STAMPS_MAX];	 /* the index of the volume that each write went to */
+static uint64_t seen_history[HOSTS_MAX]; /* the last one of the model that each host has read */
 
 struct model_volume *model_find(uint64_t rid)
 {
@@ -62,7 +70,7 @@ struct model_volume *model_any(enum generator generator)
 static void model_forget_from(struct model_volume *volume, uint32_t first)
 {
 	for (uint32_t i = first; i < MODEL_BLOCKS_MAX; i++) {
-		volume->block[i].known = false;
+		volume->block[i].known = volume->block[i].may_be_older = false;
 	}
 	volume->generation++;
 }
@@ -70,6 +78,27 @@ static void model_forget_from(struct model_volume *volume, uint32_t first)
 void model_forget(struct model_volume *volume)
 {
 	model_forget_from(volume, 0);
+}
+
+void model_age(struct model_volume *volume, uint64_t earliest_us)
+{
+	for (struct model_block *at = volume->block; at < volume->block + MODEL_BLOCKS_MAX; at++) {
+		at->may_be_older = (at->known || at->may_be_older) &&
+				   !exempts(YOUNG_DATA, at->since_us >= earliest_us);
+		at->known = false;
+	}
+	volume->generation++;
+}
+
+uint32_t model_stamp(const struct model_volume *volume)
+{
+	if (++model.last_stamp >= STAMPS_MAX) {
+		world_fail("SETUP the model has room for %u writes", STAMPS_MAX);
+	}
+	while (model.volume[writer_of[model.last_stamp]] != volume) {
+		writer_of[model.last_stamp]++;
+	}
+	return model.last_stamp;
 }
 
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block)
@@ -115,8 +144,15 @@ void model_check_block(const struct model_volume *volume, uint32_t index, const 
 {
 	uint32_t word[2];
 
+	memcpy(word, data, sizeof(word));
+	if (evaluates(OLDER, volume->block[index].may_be_older) &&
+	    (word[0] == 0 || word[0] > model.last_stamp || word[1] != index ||
+	     (volume->writers >> writer_of[word[0]] & 1) == 0)) {
+		world_fail("OLDER block %u of %s has write %u of block %u, which it has never held "
+			   "(%s)",
+			   index, volume->vol->name, word[0], word[1], what);
+	}
 	if (!model_allows_block(volume, index, data)) {
-		memcpy(word, data, sizeof(word));
 		world_fail(
 			"%s has write %u of block %u in block %u of %s, which must hold write %u",
 			what, word[0], word[1], index, volume->vol->name,
@@ -133,14 +169,20 @@ static void volume_copy(struct model_volume *to, const struct model_volume *from
 
 		to->block[i] = from->block[i];
 		to->block[i].user = user;
+		to->block[i].is_own = false;
+		to->block[i].since_us = world.now_us;
 		to->block[i].known &= user == NULL; /* Its write may land after the restore. */
 	}
+	to->writers |= from->writers;
 	to->generation++;
 }
 
 static void volume_vanish(struct model_volume *volume)
 {
-	if (!volume->may_vanish && !model.starts_over && model_known_blocks(volume, 0) > 0) {
+	volume->is_away = model.is_splitting && !model.starts_over;
+	if (evaluates(LOST, !volume->is_away && !model.starts_over &&
+				    model_known_blocks(volume, 0) > 0) &&
+	    !volume->may_vanish) {
 		world_fail("LOST volume %s is gone, and no command has asked for that",
 			   volume->vol->name);
 	}
@@ -159,6 +201,7 @@ static struct model_volume *volume_add(const Vx__Vol *vol)
 	if (origin != NULL) {
 		volume_copy(volume, origin, MODEL_BLOCKS_MAX);
 	}
+	volume->writers |= (unsigned __int128)1 << model.count;
 	volume->present = true;
 	volume->vol = vol;
 	model.volume[model.count++] = volume;
@@ -192,14 +235,46 @@ static void volume_link(struct model_volume *volume, const Vx__Link *link)
 	}
 }
 
-/* V136: a crash or an outage of all disks is no reason to give a snapshot up. */
-static void link_check_fault(const Vx__Vol *vol)
+static bool outage_has_just_ended(void)
 {
-	if (vol->link != NULL && vol->link->fault == VX__LINK_FAULT__LINK_FAILED &&
-	    (faults.happened & ~FAULTS_HARMLESS) == 0) {
-		world_fail("INVALID snapshot %s is given up, although no disk has failed",
-			   vol->name);
+	return faults_since(1u << FAULT_outage, world.now_us - 3 * SECONDS) &&
+	       !faults_since(1u << FAULT_outage, world.now_us);
+}
+
+/* V136: a crash or an outage of all disks is no reason to give a snapshot up. */
+static void link_check_fault(const struct model_volume *volume, const Vx__Link *link)
+{
+	const Vx__Link *old = volume->vol->link;
+
+	if (link == NULL || old == NULL || old->fault == VX__LINK_FAULT__LINK_FAILED ||
+	    model.starts_over) {
+		return;
 	}
+	evaluates(INVALID, faults_lately(FAULTS_HARMLESS) && !faults_lately(~FAULTS_HARMLESS));
+	if (link->fault == VX__LINK_FAULT__LINK_FAILED &&
+	    !exempts(SNAPSHOT_DISK, faults_lately(~FAULTS_HARMLESS) ||
+					    !damage_spares_link(volume->records, volume->vol)) &&
+	    !exempts(AFTER_OUTAGE, outage_has_just_ended())) {
+		world_fail("INVALID snapshot %s is given up, although no disk has failed",
+			   volume->vol->name);
+	}
+}
+
+/* A volume that returns from another group has new record ids, and its old content. */
+static struct model_volume *volume_return(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		struct model_volume *volume = model.volume[i];
+
+		if (volume->is_away && strcmp(volume->vol->guid, vol->guid) == 0) {
+			volume->is_away = false;
+			volume->present = true;
+			volume->records = config;
+			volume->vol = vol;
+			return volume;
+		}
+	}
+	return NULL;
 }
 
 /* V138: no command takes from a valid link the source or the store that it needs. */
@@ -231,13 +306,15 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 		volume_vanish(volume);
 		volume = NULL;
 	}
-	volume = volume != NULL ? volume : volume_add(vol);
-	link_check_fault(vol);
+	volume = volume ?: volume_return(config, vol) ?: volume_add(vol);
+	link_check_fault(volume, vol->link);
 	link_check_needs(volume, config, vol->link);
-	if (volume->forfeits || model.starts_over || vol->store != NULL) {
+	if (exempts(REPLACED, volume->forfeits) || vol->store != NULL) {
 		model_forget(volume);
-	} else if (vol->restored == volume->vol->restored) {
-		/* It has the same content. */
+	} else if (model.starts_over) {
+		model_age(volume, faults.first_us ?: world.now_us);
+	} else if (vol->restored == volume->vol->restored || volume->goes_back) {
+		/* It has the same content, or the command calls model_age(). */
 	} else if (vol->link != NULL && vol->link->id == vol->restored) {
 		volume_link(volume, vol->link);
 	} else if (volume->vol->link != NULL) {
@@ -248,6 +325,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 	if (blocks != volume->blocks) {
 		model_forget_from(volume, blocks);
 	}
+	volume->was_filling |= vol->link != NULL && !volume_is_cached(vol);
 	volume->blocks = blocks;
 	volume->records = config;
 	volume->vol = vol;
@@ -278,11 +356,21 @@ static bool is_newer(const Vx__Config *config)
 	       (config->epoch == model.config->epoch && config->seq > model.config->seq);
 }
 
-/* If all disks of a forced import have died, nothing shows the other side that it has happened. */
-static bool is_last_side(const Vx__Config *config)
+void model_on_history(const struct host *host, uint64_t id)
 {
-	return history_id(config->dg->history) != history_id(model.config->dg->history) &&
-	       copies_of_history_are_dead();
+	if (model.config != NULL && id == history_id(model.config->dg->history)) {
+		seen_history[host->index] = id;
+	}
+}
+
+/* D56: nothing shows a forced import to a host that has never read one of its disks. */
+static bool is_unaware_of_fork(const Vx__Config *config)
+{
+	const uint64_t id = history_id(model.config->dg->history);
+
+	return history_id(config->dg->history) != id &&
+	       exempts(UNSEEN_FORK, seen_history[world.running->host->index] != id &&
+					    (is_newer(config) || copies_of_history_are_dead()));
 }
 
 static bool is_about_group(const Vx__Ipc *msg)
@@ -304,7 +392,7 @@ void model_observe(const Vx__Ipc *msg)
 		return;
 	}
 	if (msg->body_case == VX__IPC__BODY_IOD_LOAD && !model.starts_over && !model.goes_back) {
-		model.starts_over = is_last_side(msg->iod_load->config);
+		model.starts_over = is_unaware_of_fork(msg->iod_load->config);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_LOAD && model.starts_over) {
 		front_renew_devices(world.running->host);
 	}

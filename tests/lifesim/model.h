@@ -15,6 +15,9 @@
 
 struct model_block {
 	bool known;
+	bool is_own;	   /* It was written to this volume, and is not shown through a link. */
+	bool may_be_older; /* It is not known, but holds one of the writes that it has ever held. */
+	uint64_t since_us; /* It has held such a write since then. */
 	uint8_t maybe_count;
 	uint32_t stamp;			 /* of the last acknowledged write */
 	uint32_t maybe[MODEL_MAYBE_MAX]; /* of later writes, which have failed or are in progress */
@@ -26,9 +29,13 @@ struct model_volume {
 	const Vx__Config *records; /* the last load that had the volume */
 	const Vx__Vol *vol;	   /* in records */
 	uint32_t blocks;
-	uint64_t generation; /* It rises when the content changes other than by a write. */
-	bool may_vanish;     /* A command has asked for its removal. */
-	bool forfeits;	     /* A command has asked for other content. */
+	uint64_t generation;	   /* It rises when the content changes other than by a write. */
+	bool may_vanish;	   /* A command has asked for its removal. */
+	bool forfeits;		   /* A command has asked for other content. */
+	bool goes_back;		   /* A command has asked for older content. */
+	bool was_filling;	   /* It has had a link and plexes of its own. */
+	bool is_away;		   /* It has been split off, and must return. */
+	unsigned __int128 writers; /* a bit for itself and each volume whose data it has got */
 	const struct model_volume *restore_from;
 	struct model_block block[MODEL_BLOCKS_MAX];
 };
@@ -37,8 +44,9 @@ struct model {
 	struct model_volume *volume[MODEL_VOLUMES_MAX];
 	size_t count;
 	const Vx__Config *config; /* the newest that was loaded */
-	bool starts_over; /* The administrator accepts whichever configuration is loaded next. */
-	bool goes_back;	  /* The next one comes from a backup, and may have a lower version. */
+	bool starts_over;  /* The administrator accepts whichever configuration is loaded next. */
+	bool goes_back;	   /* The next one comes from a backup, and may have a lower version. */
+	bool is_splitting; /* Volumes may leave for another group. */
 	uint32_t last_stamp;
 };
 
@@ -54,6 +62,12 @@ bool model_has_group(const char *dgid);
 /* Returns any present volume, or NULL. */
 struct model_volume *model_any(enum generator generator);
 void model_forget(struct model_volume *volume);
+/* The volume may have gone back to its content of any moment from earliest_us on. */
+void model_age(struct model_volume *volume, uint64_t earliest_us);
+/* Returns the stamp for a new write to the volume. */
+uint32_t model_stamp(const struct model_volume *volume);
+/* The host has read the label of a disk with this history. */
+void model_on_history(const struct host *host, uint64_t id);
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block);
 
 void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index);

@@ -17,6 +17,7 @@
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/record.h"
 
 #define PATIENCE_US (60 * SECONDS)
@@ -389,7 +390,7 @@ static void snapshot_refresh(const char *group)
 		snapshot->is_lost = true;
 		return;
 	}
-	if (estate.cells_stored > changed && faults.begun == 0) {
+	if (evaluates(FAST, faults.begun == 0) && estate.cells_stored > changed) {
 		world_fail("FAST the refresh copies %u cells, although %u have changed",
 			   estate.cells_stored, changed);
 	}

@@ -6,10 +6,12 @@
 
 #include "base/disk_lease.h"
 #include "base/limits.h"
-#include "tests/lifesim/faults.h"
+#include "tests/lifesim/model.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/format/block_codec.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/heartbeat.h"
+#include "vxconfigd/format/history.h"
 
 #define COMMAND_US (150 * SECONDS) /* A command has its effect within this time. */
 #define NOTICE_US (200 * MS)	   /* between the read of a lease and the write that it allows */
@@ -56,6 +58,13 @@ void owners_on_command(const struct host *host, const char *line)
 	}
 }
 
+static bool handover_is_excused(const Vx__Config *config)
+{
+	return exempts(TWIN, private_owner->had_twin && world.running->host->had_twin) ||
+	       exempts(OTHER_SIDE,
+		       history_id(config->dg->history) != history_id(model.config->dg->history));
+}
+
 void owners_on_load(const Vx__Config *config)
 {
 	const struct host *host = config->dg->shared ? NULL : world.running->host;
@@ -64,15 +73,15 @@ void owners_on_load(const Vx__Config *config)
 	if (host == private_owner) {
 		return;
 	}
+	evaluates(OWNER, private_owner != NULL);
 	if (private_owner != NULL && given_up_us + COMMAND_US < owner_since_us &&
-	    !faults_had(FAULT_twin) && !faults_had(FAULT_site)) {
+	    !handover_is_excused(config)) {
 		world_fail(
 			"OWNER host %s takes the group from %s, and no command has asked for that",
 			world.running->host->node, private_owner->node);
 	}
 	if (private_owner != NULL && host != NULL && !is_asked[host->index] &&
-	    asked_us[host->index] < host->booted_us && !faults_had(FAULT_twin) &&
-	    !faults_had(FAULT_site)) {
+	    asked_us[host->index] < host->booted_us && !handover_is_excused(config)) {
 		world_fail("OWNER host %s resumes the group, which %s has had since", host->node,
 			   private_owner->node);
 	}

@@ -2,6 +2,8 @@
 /* The interpreter of scripts. */
 #include "tests/lifesim/player.h"
 
+#include <string.h>
+
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/journal.h"
 #include "tests/lifesim/san.h"
@@ -19,6 +21,13 @@ static struct {
 bool player_has(enum script_feature feature)
 {
 	return (player.script->head.features & feature) != 0;
+}
+
+const char *player_setting(const char *key)
+{
+	const char *at = strstr(player.script->head.conf, key);
+
+	return at != NULL ? at + strlen(key) + strspn(at + strlen(key), " =") : NULL;
 }
 
 unsigned int player_line(void)

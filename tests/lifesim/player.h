@@ -13,6 +13,8 @@ void player_run(struct script *script, void (*draw)(void), void (*record)(const 
 /* Records a line, adds it to the script, and plays it. */
 __attribute__((format(printf, 1, 2))) void play(const char *format, ...);
 bool player_has(enum script_feature feature);
+/* Returns the value of a conf line, which ends with a newline, or NULL. */
+const char *player_setting(const char *key);
 /* Returns the number of the line that is being played, or 0. */
 unsigned int player_line(void);
 

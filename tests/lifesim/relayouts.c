@@ -6,8 +6,11 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/damage.h"
+#include "tests/lifesim/tally.h"
 #include "tests/lifesim/world.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
@@ -119,6 +122,7 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 		    !step_has_ended(before, after, old, vol)) {
 			continue;
 		}
+		evaluates(RELAYOUT, true);
 		if (vol->layered && !old->layered) {
 			check_equal(before, old);
 		}
@@ -133,13 +137,41 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 	}
 }
 
-/* V160. A copy that cannot end is the concern of copies_find_repairable(). */
+/* Returns true if the records have the plex or snapshot that the relayout names as its obstacle. */
+static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const char *obstacle = vol->relayout->obstacle;
+
+	for (size_t i = 0; strstr(obstacle, "snapshot") != NULL && i < config->n_vol; i++) {
+		if (vol->snapshot_of != 0 || vol->linked != 0 ||
+		    config->vol[i]->snapshot_of == vol->rid) {
+			return true;
+		}
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const bool is_in_way = plex->kstate != VX__KSTATE__KS_ENABLED ||
+				       (!plex->is_log && plex_role(plex) != PLEX_IS_MIRROR) ||
+				       plex->unreadable[0] != '\0';
+
+		if (plex->vol_rid != 0 && is_in_way && text_list_has(obstacle, plex->name)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* V160. A copy that cannot end is the concern of healing_find_due(). */
 const Vx__Vol *relayouts_find_unfinished(const Vx__Config *config)
 {
 	for (size_t i = 0; i < config->n_vol; i++) {
 		const Vx__Vol *vol = config->vol[i];
 
-		if (relayout_is_due(config, vol) && vol->relayout->obstacle[0] == '\0') {
+		if (relayout_is_due(config, vol) &&
+		    !exempts(RELAYOUT_SPACE,
+			     strstr(vol->relayout->obstacle, "needs a successor") != NULL) &&
+		    !exempts(RELAYOUT_RECORD, obstacle_exists(config, vol)) &&
+		    !exempts(RELAYOUT_DISK, !damage_spares_disks(config, vol))) {
 			return vol;
 		}
 	}

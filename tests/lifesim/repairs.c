@@ -8,6 +8,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 
@@ -53,6 +54,7 @@ static void volume_check_sourceless(struct host *host, const struct model_volume
 				  config->plex[i]->name);
 		}
 	}
+	evaluates(SOURCE, true);
 	if (shell_run(host, "vxvol -g data start %s", volume->vol->name) == 0) {
 		world_fail("SOURCE volume %s starts, although nobody has chosen a plex",
 			   volume->vol->name);
@@ -94,7 +96,8 @@ void repairs_play_last_plex(const struct step *step)
 
 	const Vx__Plex *plex = volume_reduce(host, volume);
 
-	if (plex != NULL && !plex_leave_and_return(host, volume, plex, admin.config)) {
+	if (plex != NULL &&
+	    exempts(REPLACED, !plex_leave_and_return(host, volume, plex, admin.config))) {
 		model_forget(volume);
 	}
 	copies_check(volume);

@@ -93,7 +93,7 @@ static void restore_make_necessary(struct host *host)
 	wiped = model.config;
 	model.goes_back = true;
 	faults.begun++;
-	faults.happened |= 1u << FAULT_wipe;
+	faults_note(FAULT_wipe);
 }
 
 bool restore_is_due(void)

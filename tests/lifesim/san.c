@@ -15,6 +15,7 @@
 #include "base/limits.h"
 #include "base/udid.h"
 #include "tests/lifesim/estate.h"
+#include "tests/lifesim/model.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/wrap.h"
 
@@ -199,6 +200,9 @@ static int transfer_perform(const struct transfer *transfer)
 	}
 	if (io->op == SAN_READ) {
 		disk_copy(disk, io);
+		if (io->offset == 0 && model.config != NULL && model.config->dg->history != NULL) {
+			model_on_history(transfer->process->host, estate_label(disk).history);
+		}
 	} else if (io->op == SAN_WRITE && io->length > 0) {
 		disk_copy(disk, io);
 		owners_on_write(disk, transfer->process->host, io, transfer->issued_us);

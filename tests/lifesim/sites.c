@@ -6,6 +6,7 @@
 #include "tests/lifesim/sites.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
@@ -13,6 +14,7 @@
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/sites.h"
@@ -24,6 +26,7 @@ static uint32_t last_stamp[VX_COUNT_OF(names)];
 static struct model_volume *point[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX];
 /* When the last configuration with an offline site was replaced. */
 static uint64_t offline_until_us;
+static uint64_t first_detach_us = FOREVER;
 
 void sites_set_up(struct host *host)
 {
@@ -93,6 +96,9 @@ static void site_follow(const Vx__Config *before, const Vx__Config *after, size_
 {
 	const size_t site = site_find(after, names[name]);
 
+	if (site_is_detached(after, site)) {
+		first_detach_us = MIN(first_detach_us, world.now_us);
+	}
 	if (!site_is_detached(before, site_find(before, names[name]))) {
 		last_stamp[name] = model.last_stamp;
 	}
@@ -143,6 +149,7 @@ static void point_check(size_t index, size_t name)
 		if (bytes == NULL || !held->block[i].known) {
 			continue;
 		}
+		evaluates(SITE, true);
 		memcpy(&stamp, bytes, sizeof(stamp));
 		if (stamp > last_stamp[name]) {
 			world_fail("SITE plex %s has write %u, which was issued after the detach "
@@ -183,6 +190,7 @@ void sites_play_use(const struct step *step)
 {
 	struct host *host = step_host(step);
 	const size_t name = step->site;
+	const uint64_t changed_us = faults.changed_us;
 	bool returns[MODEL_VOLUMES_MAX] = { false };
 
 	if (shell_run(host, "vxvol -g data stopall") != 0) {
@@ -193,14 +201,17 @@ void sites_play_use(const struct step *step)
 		const Vx__Plex *plex = volume_mirror(model.config, model.volume[i], name);
 
 		returns[i] = plex != NULL && plex->holds_point && point[name][i] != NULL;
-		model.volume[i]->forfeits = true;
+		model.volume[i]->goes_back = true;
 	}
 	bool is_done = shell_run(host, "vxdg -g data -f usesite %s", names[name]) == 0;
 
 	thread_sleep(SECONDS);
 	for (size_t i = 0; i < model.count; i++) {
-		model_forget(model.volume[i]);
-		model.volume[i]->forfeits = false;
+		if (is_done || faults.changed_us != changed_us) {
+			model_age(model.volume[i],
+				  MIN(first_detach_us, faults.first_us ?: FOREVER));
+		}
+		model.volume[i]->goes_back = false;
 	}
 	for (size_t i = 0; is_done && i < model.count; i++) {
 		if (returns[i]) {

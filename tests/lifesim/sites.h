@@ -8,11 +8,6 @@
 #include "tests/lifesim/faults.h"
 #include "vxha.pb-c.h"
 
-#define SITES_FAULTS \
-	(1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_interrupt | \
-	 1u << FAULT_path | 1u << FAULT_disk | 1u << FAULT_death | 1u << FAULT_outage | \
-	 1u << FAULT_stall | 1u << FAULT_writes)
-
 /* Without the feature "sites", none of these does anything. */
 void sites_set_up(struct host *host);
 /* The model is about to adopt the configuration. No volume that it touches has I/O in flight. */

@@ -57,11 +57,11 @@ static void maybe_fault(unsigned int percent, uint64_t within_us)
 
 /* ---- the opening with several groups ---- */
 
-static void draw_move_faults(void)
+static void draw_move_faults(const char *trigger)
 {
 	for (unsigned int i = random_chance(FOR_FAULTS, 25) ? 2 : 1; i > 0; i--) {
 		draw_fault(story.kinds & MOVES_FAULTS,
-			   random_chance(FOR_FAULTS, 50) ? MOVE_US : MOVE_US / 8, NULL);
+			   random_chance(FOR_FAULTS, 50) ? MOVE_US : MOVE_US / 8, trigger);
 	}
 }
 
@@ -97,7 +97,7 @@ static void draw_move(void)
 		play("fault crash hosts=%s for=100s after=%uus", node,
 		     (unsigned int)random_below(FOR_FAULTS, MOVE_US));
 	} else if (random_chance(FOR_FAULTS, 75)) {
-		draw_move_faults();
+		draw_move_faults(NULL);
 	}
 	play("moves-try %s choices=%u: %s", node, choices(), line);
 	if (is_seized) {
@@ -143,6 +143,9 @@ static void draw_fills(const char *node)
 		if (volume->present && !volume->forfeits && volume->vol->store == NULL &&
 		    volume->vol->kstate == VX__KSTATE__KS_ENABLED &&
 		    model_known_blocks(volume, 0) < volume->blocks / 2) {
+			if (volume->block[0].may_be_older) {
+				play("read %s %s result=any", node, volume->vol->name);
+			}
 			play("write %s %s result=any", node, volume->vol->name);
 		}
 	}
@@ -212,6 +215,19 @@ static void draw_visit(const char *node)
 		maybe_fault(40, random_chance(FOR_FAULTS, 50) ? 40 * MS : 5 * SECONDS);
 		play("visit %s choices=%u", guest, choices());
 	}
+}
+
+static void draw_split(const char *node, const char *volume)
+{
+	if (random_chance(FOR_FAULTS, 25)) {
+		draw_move_faults(NULL);
+	}
+	play("split-off %s %s", node, volume);
+	if (random_chance(FOR_FAULTS, 30)) {
+		draw_move_faults("^.# vxdg join");
+	}
+	play("join-back choices=%u", choices());
+	play("disarm");
 }
 
 static void draw_features(const char *node)
@@ -288,11 +304,20 @@ void story_draw(void)
 	     step < STEPS && draw_await(); step++) {
 		if (faults.pending == 0 && draw_fault_take_wipe()) {
 			play("wipe choices=%u", choices());
+		} else if (player_has(WITH_MOVES) && faults.pending == 0 && faults_are_calm() &&
+			   model_any(FOR_COMMANDS) != NULL && chance(10)) {
+			draw_split(admin.host->node, model_any(FOR_COMMANDS)->vol->name);
 		} else {
 			draw_step(admin.host->node);
 		}
 	}
 	play("finish choices=%u", choices());
+	if (admin.config != NULL && admin.config->dg->history != NULL) {
+		play("try %s: vxdg deport data", admin.host->node);
+		if (command_has_succeeded()) {
+			play("check-split %s", admin.host->node);
+		}
+	}
 }
 
 /* ---- the head ---- */
@@ -324,8 +349,7 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->features |= chance(25) ? WITH_REPAIRS : 0;
 	head->features |= chance(28) ? WITH_MOVES : 0;
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
-	story.kinds = draw_kinds(options->kinds &
-				 ((head->features & WITH_SITES) != 0 ? SITES_FAULTS : UINT32_MAX));
+	story.kinds = draw_kinds(options->kinds);
 	story.fault_percent = 3 + (unsigned int)random_below(FOR_FAULTS, 15);
 	head->features |= (story.kinds & 1u << FAULT_rival) != 0 ? WITH_TAKEOVER : 0;
 	head->hosts = 2 + below(HOSTS_MAX - 1);

@@ -10,6 +10,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
+#include "tests/lifesim/tally.h"
 #include "vxconfigd/format/disk_label.h"
 
 #define NAME "guest"
@@ -48,6 +49,7 @@ void temporary_play_visit(const struct step *step)
 
 	name_was_used = true;
 	if (shell_run(guest, "vxdg -t -n " NAME " -o degraded import data") == 0) {
+		evaluates(NAME, true);
 		group_use(guest);
 	}
 	labels_check();

@@ -73,6 +73,6 @@ mutated --script "$work/script" --shrink >"$work/out"
 report $? "a shrunk script is shorter, and still fails"
 
 "$simulator" --seeds 1 --jobs 1 --faults none --coverage >"$work/out"
-[ $? = 1 ] && grep -q '^not ok - each action' "$work/out"
+[ $? = 1 ] && grep -q '^not ok - each action' "$work/out" && grep -q '^not ok - enough runs' "$work/out"
 report $? "one seed does not cover enough"
 exit $status

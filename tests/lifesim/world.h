@@ -25,6 +25,7 @@ struct host {
 	unsigned int index;
 	char node[8];  /* its name in the cluster */
 	char name[32]; /* what gethostname() returns */
+	bool had_twin; /* Another host has had the same name. */
 	bool up;
 	bool stays_out; /* Its supervisor does not let it join the cluster. */
 	unsigned int boots;

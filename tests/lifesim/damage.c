@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the lasting damage of disks means for a volume. */
+#include "tests/lifesim/damage.h"
+
+#include "tests/lifesim/copies.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/record.h"
+
+static bool disk_is_writable(const struct san_disk *disk)
+{
+	return disk != NULL && !disk->dead && disk->refuses_writes == 0 && disk_has_history(disk);
+}
+
+static bool disk_is_sound(const struct san_disk *disk)
+{
+	return disk_is_writable(disk) && disk->bad_offset == 0;
+}
+
+bool damage_spares_disks(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *part = config_vol_rid(config, plex->vol_rid);
+
+		if (part != NULL && (part->rid == vol->rid || part->upper_rid == vol->rid) &&
+		    !plex_is_on(config, plex, disk_is_sound)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+bool damage_spares_writes(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *part = NULL;
+	bool is_spared = vol->layered;
+
+	for (size_t i = 0; !is_spared && i < config->n_plex; i++) {
+		is_spared = plex_has_all_writes(vol, config->plex[i]) &&
+			    plex_is_on(config, config->plex[i], disk_is_writable);
+	}
+	for (uint32_t i = 0; (part = config_subvolume(config, vol, i)) != NULL; i++) {
+		is_spared &= damage_spares_writes(config, part);
+	}
+	return is_spared;
+}
+
+bool damage_spares_volume(const Vx__Config *config, const Vx__Vol *vol)
+{
+	if (volume_is_cached(vol)) {
+		return true;
+	}
+	for (uint32_t i = 0; i < vol->len * VX_SECTOR / VX_BLOCK; i++) {
+		if (!copies_have_block(config, vol, i)) {
+			return false;
+		}
+	}
+	return damage_spares_writes(config, vol);
+}
+
+/* V130: a link shows its source as that was, so a later link of the source does not count. */
+static const Vx__Link *link_behind(const Vx__Config *config, const Vx__Link *link)
+{
+	const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+
+	return source != NULL && source->link != NULL && source->link->id < link->id ? source->link
+										     : NULL;
+}
+
+bool damage_spares_link(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (const Vx__Link *link = vol->link; link != NULL; link = link_behind(config, link)) {
+		const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+		const Vx__Vol *store = config_vol_rid(config, link->store_rid);
+
+		if ((source != NULL && !damage_spares_volume(config, source)) ||
+		    (store != NULL && !damage_spares_volume(config, store))) {
+			return false;
+		}
+	}
+	return damage_spares_volume(config, vol);
+}
+
+bool damage_spares_block(const Vx__Config *config, const Vx__Vol *vol, uint32_t index)
+{
+	for (const Vx__Link *link = vol->link; link != NULL; link = link_behind(config, link)) {
+		const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+
+		if (source != NULL && !volume_is_cached(source) &&
+		    !copies_have_block(config, source, index)) {
+			return false;
+		}
+	}
+	return volume_is_cached(vol) || copies_have_block(config, vol, index);
+}
+
+static bool volume_runs(const Vx__Vol *vol)
+{
+	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
+}
+
+bool damage_breaks_link(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (const Vx__Link *link = vol->link; link != NULL; link = link_behind(config, link)) {
+		const Vx__Vol *store = config_vol_rid(config, link->store_rid);
+
+		if (!volume_runs(config_vol_rid(config, link->source_rid)) || !volume_runs(store) ||
+		    !damage_spares_volume(config, store)) {
+			return true;
+		}
+	}
+	return vol->link != NULL && !link_is_valid(config, vol->link);
+}
+
+bool damage_blocks_restore(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (const Vx__Vol *user = NULL; (user = link_next_user(config, vol, user)) != NULL;) {
+		if (volume_is_restoring(user) &&
+		    (!volume_runs(user) || damage_breaks_link(config, user) ||
+		     !damage_spares_link(config, user))) {
+			return true;
+		}
+	}
+	return false;
+}
