@@ -15,6 +15,7 @@
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 
 #define PATIENCE_US (30 * SECONDS) /* Then the administrator presses Ctrl-C. */
@@ -141,6 +142,9 @@ static void check_volume(const struct command *command, const struct before *bef
 	}
 	evaluates(LAST, true);
 	if (is.survivors == 0 &&
+	    !exempts(ONLY_PLEX, (purpose & DROPS_ONE) != 0 && !before->is_active[index] &&
+					volume_plexes(volume->records, volume->vol, false) == 1 &&
+					copies_check(volume)) &&
 	    !exempts(DIED_MEANWHILE,
 		     faults_since(1u << FAULT_death, before->taken_us) ||
 			     (faults_lately(1u << FAULT_death) && is.healable >= was.healable))) {

@@ -137,7 +137,7 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 	}
 }
 
-/* Returns true if the records have the plex or snapshot that the relayout names as its obstacle. */
+/* Returns true if the records confirm the obstacle that the relayout names. */
 static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const char *obstacle = vol->relayout->obstacle;
@@ -158,7 +158,8 @@ static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 			return true;
 		}
 	}
-	return false;
+	return strstr(obstacle, "needs two mirrors") != NULL &&
+	       volume_mirror_count(config, vol) < 2;
 }
 
 /* V160. A copy that cannot end is the concern of healing_find_due(). */
