@@ -321,7 +321,8 @@
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore") \
-	X(D56_LEASES, "a host that has seen a fork takes no lease on the old side")
+	X(D56_LEASES, "a host that has seen a fork takes no lease on the old side") \
+	X(V117_SECTOR, "a bad sector in the change maps does not block a new log")
 
 enum mutant {
 	MUTANT_NONE,

@@ -12,7 +12,8 @@
 #include "base/mutant.h"
 #include "volio/drl/drl_format.h"
 
-#define READ_TRIES 3 /* another node may be writing a block just then */
+#define READ_TRIES 3	  /* another node may be writing a block just then */
+#define LOST_BLOCKS_MAX 8 /* With more, the disk has failed, and not a few of its sectors. */
 
 /* The buffers for the work on one log plex. */
 struct map_io {
@@ -21,6 +22,7 @@ struct map_io {
 	struct map_block decoded;
 	struct drl_disk *log;
 	uint32_t plex;
+	uint32_t may_lose; /* the unreadable blocks that a copy from it still accepts */
 };
 
 static struct map_io *map_io_new(struct drl_disk *log)
@@ -32,6 +34,7 @@ static struct map_io *map_io_new(struct drl_disk *log)
 	}
 	io->log = log;
 	io->plex = 0;
+	io->may_lose = 0;
 	return io;
 }
 
@@ -353,6 +356,27 @@ static bool plexes_coincide(const struct map_io *a, const struct map_io *b)
 	       strcmp(x->disk[p.disk]->diskid, y->disk[q.disk]->diskid) == 0;
 }
 
+/* V117: an unreadable block becomes zeroes, which every reader takes for damage. */
+static bool blocks_salvage(struct map_io *io, uint64_t offset, void *bytes, uint32_t count)
+{
+	const bool is_read = blocks_read(io, offset, bytes, count);
+
+	if (is_read || io->may_lose == 0) {
+		return is_read;
+	}
+	for (size_t at = 0; at < (size_t)count * VX_BLOCK; at += VX_BLOCK) {
+		if (blocks_read(io, offset + at, (uint8_t *)bytes + at, 1)) {
+			continue;
+		}
+		if (io->may_lose == 0) {
+			return false;
+		}
+		io->may_lose--;
+		memset((uint8_t *)bytes + at, 0, VX_BLOCK);
+	}
+	return true;
+}
+
 /*
  * Copies the segments, and makes their directories in memory. It leaves out those that only a
  * longer volume has used, so that all log plexes agree on new space. Returns false after an I/O
@@ -363,7 +387,7 @@ static bool plex_copy(struct map_io *to, struct map_io *from)
 	uint32_t last = howmany(volconf_grains(from->log->conf), MAP_BLOCK_GRAINS);
 	bool moves = !plexes_coincide(to, from);
 
-	if (!blocks_read(from, map_directory_offset(0), from->directory, MAP_AREAS)) {
+	if (!blocks_salvage(from, map_directory_offset(0), from->directory, MAP_AREAS)) {
 		return false;
 	}
 	for (uint32_t area = 0; area < MAP_AREAS; area++) {
@@ -378,7 +402,7 @@ static bool plex_copy(struct map_io *to, struct map_io *from)
 			if (!map_directory_has(from->directory[area], segment.index)) {
 				continue;
 			}
-			if (moves && (!blocks_read(from, offset, from->block, segment.end - i) ||
+			if (moves && (!blocks_salvage(from, offset, from->block, segment.end - i) ||
 				      !blocks_write(to, offset, from->block, segment.end - i))) {
 				return false;
 			}
@@ -400,8 +424,13 @@ static bool plex_fill(struct map_io *io, struct drl_disk *from)
 	if (source->plex < from->conf->logs) {
 		is_ready = plex_copy(io, source);
 	} else {
-		for (source->plex = 0; source->plex < from->conf->logs && !is_ready;
-		     source->plex++) {
+		const uint32_t logs = from->conf->logs;
+
+		/* The second round accepts bad sectors, unless the target has failed. */
+		for (uint32_t i = 0; i < 2 * logs && !is_ready && io->log->failed == 0; i++) {
+			source->plex = i % logs;
+			source->may_lose =
+				i >= logs && !LIFE_MUTANT(V117_SECTOR) ? LOST_BLOCKS_MAX : 0;
 			is_ready = plex_copy(io, source);
 		}
 	}
