@@ -158,6 +158,14 @@ static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 			return true;
 		}
 	}
+	for (uint32_t i = 1; strstr(obstacle, "number of mirrors") != NULL &&
+			     config_subvolume(config, vol, i) != NULL;
+	     i++) {
+		if (volume_mirror_count(config, config_subvolume(config, vol, i)) !=
+		    volume_mirror_count(config, config_subvolume(config, vol, 0))) {
+			return true;
+		}
+	}
 	return strstr(obstacle, "needs two mirrors") != NULL &&
 	       volume_mirror_count(config, vol) < 2;
 }
