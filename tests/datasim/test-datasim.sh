@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=80 needs=simulators priority=idle
+# test: tier=check lab=none seconds=40 cpu=40 parts=2 needs=simulators priority=idle
 #
 # The simulator of the data path. LONG=1 runs ten times the seeds.
-exec "$(dirname "$0")/../../build${SAN:+-san}/tests/vxdatasim" --seeds "700${LONG:+0}" --jobs 1
+# shellcheck source=tests/sim/seeds.sh
+. "$(dirname "$0")/../sim/seeds.sh"
+run_seeds "700${LONG:+0}" "$(dirname "$0")/../../build${SAN:+-san}/tests/vxdatasim"

@@ -14,6 +14,7 @@ LOGS = Path("build/log")
 CLEANUP_SECONDS = 90  # A command has this long to take its lab down after SIGTERM.
 # With autogroups, a scheduling policy counts only within a session, so the session gets the lowest weight too.
 IDLE_EXEC = 'echo 19 2>/dev/null >/proc/self/autogroup; exec chrt --idle 0 "$@"'
+HUGE_PAGES = "export GLIBC_TUNABLES=glibc.malloc.hugetlb=1; "  # Compilers and linters then have far fewer page faults.
 
 
 @dataclass
@@ -73,7 +74,7 @@ class Executor:
         log = LOGS / f"{name}.log"
         began, cpu_before = time.monotonic(), self.cpu_seconds()
         script = f'echo $$ >"{self.cgroup}/cgroup.procs"; ' if self.cgroup else ""
-        script += IDLE_EXEC if idle else 'exec "$@"'
+        script += HUGE_PAGES + IDLE_EXEC if idle else 'exec "$@"'
         log.write_text("")
         with log.open("a") as output:
             child = subprocess.Popen(["sh", "-c", script, "sh", *command], stdin=subprocess.DEVNULL,

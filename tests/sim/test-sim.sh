@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=285 needs=simulators priority=idle
+# test: tier=check lab=none seconds=60 cpu=60 parts=5 needs=simulators priority=idle
 #
 # The simulators of the cluster protocols. LONG=1 runs ten times the seeds.
 set -eu
+# shellcheck source=tests/sim/seeds.sh
+. "$(dirname "$0")/seeds.sh"
 cd "$(dirname "$0")/../../build${SAN:+-san}/tests"
-./vxsim --seeds "10000${LONG:+0}" --jobs 1
-./vxsim --seeds "1000${LONG:+0}" --jobs 1 --hard --faults 7
-./vxrivals
+run_seeds "10000${LONG:+0}" ./vxsim
+run_seeds "1000${LONG:+0}" ./vxsim --hard --faults 7
+[ "${PART:-1}" != 1 ] || ./vxrivals
