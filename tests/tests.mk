@@ -16,7 +16,10 @@ TOOL_MAIN := $(wildcard tests/tools/*.c tests/lab/*.c tests/bench/*.c)
 TOOL_LIBS_labarray := $(shell pkg-config --libs fuse3 2>/dev/null)
 TOOL_MAIN := $(filter-out $(if $(TOOL_LIBS_labarray),,tests/lab/labarray.c),$(TOOL_MAIN))
 TOOLS := $(foreach t,$(TOOL_MAIN),$(B)/tests/$(notdir $(t:.c=)))
-build: $(TOOLS)
+build: $(TOOLS) $(B)/tests/round_up.so
+
+$(B)/tests/round_up.so: tests/lab/preload/round_up.c
+	$(call say,CC,$<)mkdir -p $(@D) && $(CC) $(CFLAGS) -shared -fPIC -o $@ $<
 
 # A tool links base only, but for the benchmark of the I/O engine.
 define tool

@@ -94,9 +94,8 @@ view_is() {	# view_is JQ COUNT NODE...: of each node, and its view has so many m
 	local filter=$1 count=$2 n
 	shift 2
 	for n in "$@"; do
-		on "$n" vxclustadm nodestate --json | tee /dev/stderr |
-			json_is "$filter and (.members | length) == $count" || return 1
-	done
+		on "$n" vxclustadm nodestate --json
+	done | tee /dev/stderr | jq -es "length == $# and all($filter and (.members | length) == $count)" >/dev/null
 }
 
 runs_with() {	# runs_with COUNT NODE...: they are members of a view of so many that runs
@@ -250,10 +249,13 @@ change() {
 # and the next tests begin with it. What is no cluster is not kept: all of them would wait for members in vain.
 story_pcs() {
 	local example=$TREE/crm-examples/10-vxclust-demo.pcs.sh made=$TREE/build/lab/example-${NODES// /}.xml
-	if [ "$made" -nt "$example" ]; then
-		on a cibadmin --replace --scope resources --xml-pipe <"$made"
-	else
-		on a sh "$example" && on a cibadmin --query --scope resources >"$made.$$" && mv "$made.$$" "$made"
-	fi
+	{
+		flock 9 # labs that start together wait for the first one
+		if [ "$made" -nt "$example" ]; then
+			on a cibadmin --replace --scope resources --xml-pipe <"$made"
+		else
+			on a sh "$example" && on a cibadmin --query --scope resources >"$made.$$" && mv "$made.$$" "$made"
+		fi
+	} 9>"$made.lock"
 	on a cibadmin --query --xpath "//clone[@id='vxclust-clone']" >/dev/null || { rm -f "$made"; return 1; }
 }

@@ -31,12 +31,12 @@ pacemaker_preset() {
 	local name dir names=$* made
 
 	made=$LAB_TREE/build/lab/first-${names// /-}.xml
-	if [ ! "$made" -nt "$LAB_DIR/lib/pacemaker.sh" ]; then
+	if flock 9 && [ ! "$made" -nt "$LAB_DIR/lib/pacemaker.sh" ]; then
 		enter "$1" bash -c "$PRESET_SCRIPT" preset "$@" >"$LAB_STATE/cib.xml" \
 			2>"$LAB_STATE/pcs.log" ||
 			fatal "pcs could not make the first configuration: $(cat "$LAB_STATE/pcs.log")"
 		mv "$LAB_STATE/cib.xml" "$made"
-	fi
+	fi 9>"$made.lock"
 	for name in "$@"; do
 		dir=$LAB_STATE/rack/nodes/$name/var/lib/pacemaker/cib
 		enter rack install -o hacluster -g haclient -m 600 "$made" "$dir/cib.xml"
