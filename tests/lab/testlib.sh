@@ -6,7 +6,9 @@
 #	. "$(dirname "$0")/testlib.sh"
 #	lab_start 3 --pacemaker --disks 2	# as 'lab up'; down at the end, whatever happens
 #	check "what is proved" command...	# one line; the first that fails ends the test
-#	wait_for 20 "what is proved" command...	# the command has 20 s to become true
+#	wait_for 90 "what is proved" command...	# the command has 90 s to become true, and never less than WAIT_LEAST_S
+#	within 5 "what is proved" command...	# the same where the time is the promise: it has just 5 s
+#	inject "the fault" command...		# a check that first waits until the cluster is idle (barrier.sh)
 #	check_is "what is proved" "wanted" "got"
 #	test_cleanup() { ... }			# optional: called at the end as well
 #
@@ -21,6 +23,10 @@ set -eu
 TEST_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=tests/lab/lib/common.sh
 . "$TEST_DIR/lib/common.sh"
+# shellcheck source=tests/lab/barrier.sh
+. "$TEST_DIR/barrier.sh"
+# This is enough on a busy machine, and too short for the product's I/O time-out to make a condition true.
+WAIT_LEAST_S=45
 TEST_NAME=$(basename "$0" .sh)
 TEST_OUTPUT=$(mktemp)
 # shellcheck disable=SC2034 # for the tests
@@ -28,8 +34,17 @@ IODCTL=${TEST_DIR%/tests/lab}/build/tests/iodctl
 TEST_OWN_LAB=''
 passed=0 failed=0 skipped=0
 
+# Most calls are "lab run", which is five times cheaper without the script.
 lab() {
-	LAB=$LAB "$TEST_DIR/lab" "$@"
+	if [[ $# -gt 2 && $1 == run && $2 == [a-p] ]]; then
+		"$TEST_DIR/../../build/tests/labctl" enter "${TEST_DIR%/tests/lab}/build/lab/$LAB/power.sock" "${@:2}"
+	else
+		LAB=$LAB "$TEST_DIR/lab" "$@"
+	fi
+}
+
+lab_power() {
+	"$TEST_DIR/../../build/tests/labctl" ask "${TEST_DIR%/tests/lab}/build/lab/$LAB/power.sock" "$@"
 }
 
 # For check and wait_for: "not COMMAND..." and "output_has REGEX COMMAND...".
@@ -136,6 +151,10 @@ lab_slack() {
 }
 
 wait_for() {
+	within $(($1 > WAIT_LEAST_S ? $1 : WAIT_LEAST_S)) "${@:2}"
+}
+
+within() {
 	local limit=$1 what=$2 from=$EPOCHREALTIME status=0 deadline try_began tries=0
 	shift 2
 

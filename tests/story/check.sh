@@ -26,10 +26,10 @@ fails_with() {	# fails_with REGEX NODE COMMAND...: the command fails with such a
 	! said=$(on "${@:2}" 2>&1) && tee /dev/stderr <<<"$said" | grep -Eq -e "$1"
 }
 
-no_marks() {	# no_marks "NODE..." VOLUME: none of them has a region of it marked as dirty
+no_marks() {	# no_marks "NODE..." VOLUME: none of them has a region of it marked as dirty, or a change that is not saved
 	local n
 	for n in $1; do
-		on "$n" "$IODCTL" query | tee /dev/stderr | grep -q "^vol $GROUP/$2 .* dirty=0 " || return 1
+		on "$n" "$IODCTL" query | tee /dev/stderr | grep -q "^vol $GROUP/$2 .* dirty=0 .* saving=0 " || return 1
 	done
 }
 

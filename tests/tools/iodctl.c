@@ -237,11 +237,12 @@ static void print_report(const Vx__IodReport *report)
 
 		printf("vol %s/%s kstate=%d suspended=%d in_flight=%u regions=%llu dirty=%llu "
 		       "recover=%llu "
-		       "log_writes=%llu syncing=%d device=%s nbd=%s\n",
+		       "log_writes=%llu syncing=%d saving=%d device=%s nbd=%s\n",
 		       vol->group, vol->name, (int)vol->kstate, vol->suspended, vol->in_flight,
 		       (unsigned long long)vol->regions, (unsigned long long)vol->dirty_regions,
 		       (unsigned long long)vol->recover_regions,
-		       (unsigned long long)vol->log_writes, vol->syncing, vol->device, vol->nbd);
+		       (unsigned long long)vol->log_writes, vol->syncing, vol->saving, vol->device,
+		       vol->nbd);
 	}
 	for (size_t i = 0; i < report->n_task; i++) {
 		print_task("task", report->task[i]);

@@ -113,6 +113,7 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->log_writes =
 		atomic_load_explicit(&volume->vio->shown_log_writes, memory_order_relaxed);
 	info->syncing = volume->task != NULL;
+	info->saving = volume->saver.is_running || volume->saver.timer.armed;
 	report_coverage(info, volume);
 	instant_report(volume, info);
 	report_device(volume, FRONT_fuse, &info->device, &trouble);

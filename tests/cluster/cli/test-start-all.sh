@@ -58,7 +58,7 @@ wait_for 10 "so every node says" states DISABLED ENABLED ENABLED
 check "the same again" start_all "$blind"
 check "they are stopped again" on a vxvol -g "$GROUP" stopall
 
-check "the resource is enabled" on a pcs resource enable "$RESOURCE"
+check "the resource is enabled" set_target_role a "$RESOURCE" Started
 wait_for 60 "it runs degraded on all nodes" degraded
 check "vol2 and vol3 are started" states DISABLED ENABLED ENABLED
 for n in $NODES; do
@@ -77,6 +77,6 @@ check "is no trouble" on "$other" sh -c "OCF_ROOT=/usr/lib/ocf OCF_RESKEY_diskgr
 
 check "the resource is disabled" on a pcs resource disable "$RESOURCE" --wait=60
 check "volumes that are to be started are named" on a pcs resource update "$RESOURCE" volumes="vol1 vol2"
-check "the resource is enabled: some are started already" on a pcs resource enable "$RESOURCE"
+check "the resource is enabled: some are started already" set_target_role a "$RESOURCE" Started
 wait_for 60 "it runs on all nodes" resources_started a
 check "both are started" states ENABLED ENABLED ENABLED

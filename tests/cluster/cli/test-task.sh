@@ -26,7 +26,7 @@ wait_for 20 "it is copied" runs a "PLXATT $VOLUME vol1-02"
 check "vxconfigd of node c hangs" lab pause c vxconfigd
 on a vxtask -q list >"$WORK/list" 2>&1 &
 asked=$!
-wait_for 4 "the list is asked for, and waits for c" has_mail c vxconfigd
+within 4 "the list is asked for, and waits for c" has_mail c vxconfigd
 check "the attach ends meanwhile" set_resync_delay 0 $NODES
 wait "$asked" || true
 check "... and is not shown as running" not grep ATCOPY "$WORK/list"

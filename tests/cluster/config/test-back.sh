@@ -22,7 +22,7 @@ leaver=$(slave_nodes | tail -n 1)
 check "two disks with copies fail everywhere" fail_at_once d2 d3
 check "a change fails" not on "$master" vxassist -g "$GROUP" make vol2 10m d1
 wait_for 30 "the group is disabled" group_is disabled "$master"
-check "node $leaver leaves in order" on "$master" pcs node standby "$leaver"
+check "node $leaver leaves in order" set_standby "$master" "$leaver" on
 wait_for 60 "it is out" output_has "^$leaver .*Out of Cluster" on "$master" vxclustadm nidmap
 before=$(fenced_count "$master" "$leaver")
 check "d4 fails" lab_everywhere disk-fail d4
@@ -40,5 +40,5 @@ wait_for 90 "they are a cluster" all_members $members
 check "node $leaver was not fenced for the old copy" on "$leaver" test -e /run/powered
 check "all disks are back" lab_everywhere disk-heal d1 d2 d4
 wait_for 40 "the group is enabled again" group_enabled "$(master_node)"
-check "node $leaver may come again" on "$(master_node)" pcs node unstandby "$leaver"
+check "node $leaver may come again" set_standby "$(master_node)" "$leaver" off
 wait_for 60 "it is a member, with the group" group_enabled "$leaver"

@@ -58,7 +58,7 @@ is_settled() {
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need group
 master=$(master_node) slave=$(slave_nodes | head -n 1) third=$(slave_nodes | tail -n 1)
-typed a "pcs property set maintenance-mode=true"
+check "Pacemaker is in maintenance mode" set_maintenance a true
 
 echo "# the master's vxconfigd hangs"
 check "vxconfigd of $master hangs" lab pause "$master" vxconfigd
@@ -66,7 +66,7 @@ type_on "$slave" "vxassist -g $GROUP make v1 10m"
 wait_for 20 "the utility says for whom it waits" \
 	said "^vxha vxassist NOTICE V-80-1-1069 waits for vxconfigd of node $master, the master, which does not answer$"
 check "Ctrl-C" lab kill "$slave" vxassist INT
-wait_for 5 "ends it, with the exit code of what is not known" ended_with 6
+within 5 "ends it, with the exit code of what is not known" ended_with 6
 check "... and the way to know" said "WARNING V-80-1-1109 interrupted; .*vxdctl outcome [0-9a-f]{32} shows"
 txid=$(txid_said)
 type_on "$slave" "vxassist -g $GROUP make v2 10m"
@@ -99,15 +99,15 @@ wait_for 20 "the utility waits for the master" said "V-80-1-1069 waits for vxcon
 check "then vxconfigd of $slave hangs too" lab pause "$slave" vxconfigd
 wait_for 20 "the utility sees it" said "NOTICE V-80-1-1136 waits for vxconfigd of this node, which does not respond"
 check "Ctrl-C" lab kill "$slave" vxassist INT
-wait_for 5 "ends it" ended_with 6
+within 5 "ends it" ended_with 6
 txid=$(txid_said)
 type_on "$slave" "vxassist -g $GROUP make v5 10m"
 wait_for 20 "one that was not connected says it too" said "NOTICE V-80-1-1136 waits for vxconfigd of this node"
 check "Ctrl-C" lab kill "$slave" vxassist INT
-wait_for 5 "ends it: nothing was asked" ended_with 20
+within 5 "ends it: nothing was asked" ended_with 20
 check "... as it says" said "WARNING V-80-1-1137 interrupted before vxconfigd was asked: nothing was changed"
 type_on "$slave" "vxdg list"
-wait_for 30 "a question ends by itself" ended_with 4
+within 30 "a question ends by itself" ended_with 4
 check "... and says why" said "ERROR V-80-1-1127 vxconfigd of this node does not accept the connection: it hangs or was paused"
 check "vxconfigd of $slave goes on" lab cont "$slave" vxconfigd
 check "vxconfigd of $master goes on" lab cont "$master" vxconfigd
@@ -124,4 +124,4 @@ check "nobody was fenced" test "$(fenced_count "$master" "$third")" = "$fences"
 check "changes work" on "$third" vxassist -g "$GROUP" make v6 10m
 check "node $slave joins" on "$slave" vxclustadm startnode
 wait_for 20 "the configuration is the same everywhere" same_config
-typed a "pcs property set maintenance-mode=false"
+check "the maintenance ends" set_maintenance a false

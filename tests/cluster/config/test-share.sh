@@ -95,7 +95,7 @@ begin_many "$first" "$first" $MANY
 begin_many "$second" "$second" $MANY
 wait_for 10 "all are typed on $first" typed_are "$first" $((MANY + 2))
 wait_for 10 "all are typed on $second" typed_are "$second" $MANY
-wait_for 14 "vxtask shows them" waiting_are $((2 * MANY + 2))
+within 14 "vxtask shows them" waiting_are $((2 * MANY + 2))
 check "vxconfigd of $third goes on" lab cont "$third" vxconfigd
 check_is "... each with the node, the process, the command" $((2 * MANY + 2)) \
 	"$(jq '[.tasks[] | select(.pid > 0 and .user == "root" and (.command | test("vxassist -g .* make .* 1m")))] | length' "$WORK/tasks")"

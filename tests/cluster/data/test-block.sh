@@ -74,14 +74,14 @@ check "V56: it shrinks while it is open" on a sh -c "vxassist -g $GROUP -f shrin
 	[ \$(blockdev --getsize64 $BLOCK) = $((100 << 20)) ]"
 check "V56: when it has grown, its devices have" on a sh -c "stat $DEVICE && vxassist -g $GROUP growto $VOLUME 400m &&
 	[ \$(stat -c %s $DEVICE) = $((400 << 20)) ] && [ \$(blockdev --getsize64 $BLOCK) = $((400 << 20)) ]"
-wait_for 5 "... and soon those of all nodes" size_is $((400 << 20))
+within 5 "... and soon those of all nodes" size_is $((400 << 20))
 
 echo "# who has it open"
 check "nobody: it can be stopped, and its devices are gone then" \
 	on a sh -c "vxvol -g $GROUP stop $VOLUME && ! [ -e $BLOCK ] && ! [ -e $DEVICE ]"
-wait_for 10 "... and soon those of all nodes" on_all sh -c "! test -e $BLOCK"
+within 10 "... and soon those of all nodes" on_all sh -c "! test -e $BLOCK"
 check "when it is started, they are there" on a sh -c "vxvol -g $GROUP start $VOLUME && [ -b $BLOCK ] && [ -s $DEVICE ]"
-wait_for 10 "... and soon those of all nodes" on_all test -b $BLOCK
+within 10 "... and soon those of all nodes" on_all test -b $BLOCK
 victim=$(slave_nodes | head -n 1)
 check "ext4 is made on $victim" on "$victim" mke2fs -q -t ext4 $BLOCK
 check "... and mounted" on "$victim" mount $BLOCK $MOUNT
@@ -124,7 +124,7 @@ else
 fi
 
 echo "# a node leaves"
-check "Pacemaker looks away" on a pcs property set maintenance-mode=true
+check "Pacemaker looks away" set_maintenance a true
 check "$other mounts it" on "$other" mount $BLOCK $MOUNT
 on "$other" vxclustadm stopnode >"$WORK/stop" 2>&1 </dev/null &
 stop=$!
@@ -143,7 +143,7 @@ check "it is unmounted" on "$other" umount $MOUNT
 check "... and the node goes" wait "$stop"
 check "it has no block device" not on "$other" test -e $BLOCK
 check "it joins again" on "$other" vxclustadm startnode
-check "Pacemaker looks" on a pcs property set maintenance-mode=false
+check "Pacemaker looks" set_maintenance a false
 wait_for 60 "no resync is running" volume_synced
 check "both plexes are equal on the disks" plexes_equal
 

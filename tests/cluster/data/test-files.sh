@@ -50,7 +50,7 @@ for type in ext4 xfs; do
 	xfs)
 		make="mkfs.xfs -q -f" fsck="xfs_repair -n -f"
 		check "the volume becomes as long as xfs needs" on a vxassist -g "$GROUP" growto "$VOLUME" 400m
-		wait_for 5 "... for everybody" longer
+		within 5 "... for everybody" longer
 		;;
 	esac
 	victim=$(slave_nodes | head -n 1)

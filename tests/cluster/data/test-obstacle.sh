@@ -100,7 +100,7 @@ check "v1 is started" on a vxvol -g "$GROUP" startall
 wait_for 20 "every node has the device" devices_on_all $DSK/v1
 
 echo "# a node joins"
-typed a "pcs property set maintenance-mode=true"
+check "Pacemaker is in maintenance mode" set_maintenance a true
 typed c "vxclustadm stopnode"
 check "c has a file in the way" on c sh -c "mkdir -p $DSK; echo precious >$DSK/v1"
 typed c "vxclustadm startnode"
@@ -128,4 +128,4 @@ check "the folder goes" on c rmdir $DSK/v1
 wait_for 20 "the device comes by itself" devices_on_all $DSK/v1
 check "vxinfo has nothing to say" info_is c v1 Started
 check "the volume can be used" on c dd if=/dev/zero of=$DSK/v1 bs=4k count=1 oflag=direct conv=notrunc
-typed a "pcs property set maintenance-mode=false"
+check "the maintenance ends" set_maintenance a false

@@ -33,7 +33,7 @@ check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 check "the volume grows, typed on a slave" on "$(slave_nodes | head -n 1)" vxassist -g "$GROUP" -b growby "$VOLUME" 100m
-wait_for 5 "it is longer for everybody" size_is "$VOLUME" $((300 * 1048576))
+within 5 "it is longer for everybody" size_is "$VOLUME" $((300 * 1048576))
 wait_for 15 "the writers make progress" writers_grow a b c
 wait_for 60 "the mirrors are equal again" volume_synced
 check "only the new space and what was being written was copied" only_new_space a
@@ -44,14 +44,14 @@ on b fio --disk_util=0 --name=f --filename="$DEVICE" --ioengine=libaio --direct=
 behind=$!
 wait_for 30 "b writes near the end" on a sh -c "! cmp -s -n 8M $DEVICE /dev/zero 290M"
 check "the volume shrinks" on a vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
-wait_for 5 "it is shorter for everybody" size_is "$VOLUME" $((250 * 1048576))
+within 5 "it is shorter for everybody" size_is "$VOLUME" $((250 * 1048576))
 check "who wrote behind that has got an error" not wait "$behind"
 wait_for 15 "the others make progress" writers_grow a b c
 
 # ---- again, onto other disks; a node is lost meanwhile ----
 check "resyncs are slow" set_resync_delay 300 $NODES
 check "it grows onto disks that are named" on c vxassist -g "$GROUP" -b growto "$VOLUME" 500m d4 d5
-wait_for 5 "it is longer for everybody" size_is "$VOLUME" $((500 * 1048576))
+within 5 "it is longer for everybody" size_is "$VOLUME" $((500 * 1048576))
 wait_for 30 "the new space is being copied" resync_is_partway a
 victim=$(slave_nodes | tail -n 1)
 lab autoboot off
@@ -76,7 +76,7 @@ check "the plexes are equal" plexes_equal
 check "not without -f" output_has 'V-80-1-1086 Volume vol1: the data beyond 512000 sectors would be lost' \
 	on b sh -c "vxassist -g $GROUP shrinkto $VOLUME 250m 2>&1; true"
 check "it becomes shorter" on b vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
-wait_for 5 "for everybody" size_is "$VOLUME" $((250 * 1048576))
+within 5 "for everybody" size_is "$VOLUME" $((250 * 1048576))
 check "what was written is there" stamps_good b
 wait_for 60 "the mirrors are equal" volume_synced
 check "... byte by byte" plexes_equal
@@ -88,7 +88,7 @@ wait_for 30 "its device is there" size_is s $((30 * 1048576))
 check "a pattern is written" on b sh -c "yes more | dd of=/dev/vx/rdsk/$GROUP/s bs=1M count=30 iflag=fullblock oflag=direct conv=notrunc"
 sum=$(on c sh -c "md5sum </dev/vx/rdsk/$GROUP/s")
 check "it grows" on c vxassist -g "$GROUP" -b growto s 70m
-wait_for 5 "for everybody" size_is s $((70 * 1048576))
+within 5 "for everybody" size_is s $((70 * 1048576))
 VOLUME=s
 wait_for 60 "the mirrors are equal" volume_synced
 check "... byte by byte" plexes_equal

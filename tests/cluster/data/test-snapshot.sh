@@ -165,7 +165,7 @@ check "... has frozen it" froze_more_than 0
 wait_for 10 "b mounts it" on b mount "$BLK/fs" /mnt
 check "b writes a file, without a sync" on b sh -c 'echo cached >/mnt/file'
 check "c takes the snapshot" on c vxassist -g "$GROUP" snapshot fs fs-snap
-wait_for 10 "the file system is thawed" is_thawed
+within 10 "the file system is thawed" is_thawed
 wait_for 10 "c has the snapshot's block device" on c test -b "$BLK/fs-snap"
 check "its journal needs no replay" on c sh -c "dumpe2fs -h $BLK/fs-snap | grep features | grep has_journal | grep -v needs_recovery"
 check "c mounts it, and finds the file" on c sh -ec "mount $BLK/fs-snap /mnt; grep cached /mnt/file; umount /mnt"
@@ -176,7 +176,7 @@ check "... and returns" on c vxassist -g "$GROUP" snapback fs-snap
 check "that freeze has lasted" on b fsfreeze -u /mnt
 snapshot_stalls a
 check "the process that froze it is killed" lab kill b vxiod-freeze
-wait_for 10 "the file system is thawed" is_thawed
+within 10 "the file system is thawed" is_thawed
 check "vxconfigd of c goes on" lab cont c vxconfigd
 check "the snapshot fails" not wait "$STALLED"
 check "... and says why" grep 'node b.*thawed' "$WORK/stalled"
@@ -203,7 +203,7 @@ check "b mounts the file system again" on b mount "$BLK/fs" /mnt
 check "b writes to the snapshot of vol1" scribble b snap1 150
 snapshot_stalls a
 check "vxiod of b is killed" lab kill b vxiod
-wait_for 10 "the file system is no longer frozen" not on b sh -c 'find /run/vxha -name "vxiod.frozen.*" -size +0 | grep .'
+within 10 "the file system is no longer frozen" not on b sh -c 'find /run/vxha -name "vxiod.frozen.*" -size +0 | grep .'
 check "... as the kernel confirms" fails_with 'Invalid argument' b fsfreeze -u /mnt
 check "vxconfigd of c goes on" lab cont c vxconfigd
 check "the others take the snapshot without b" succeeded "$STALLED" "$WORK/stalled"
@@ -232,7 +232,7 @@ check "vxconfigd of c goes on" lab cont c vxconfigd
 wait_writers a
 wait_for 60 "the others go on" view_without a
 check "the new master takes the snapshot" succeeded "$STALLED" "$WORK/stalled"
-wait_for 10 "the file system is thawed" is_thawed
+within 10 "the file system is thawed" is_thawed
 check "b unmounts it" on b umount /mnt
 wait_for 10 "the copy is no longer throttled" on b vxtask set slow=0 vol1
 check "the snapback ends well" succeeded $back "$WORK/back"

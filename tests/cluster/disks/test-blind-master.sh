@@ -60,7 +60,7 @@ echo "# the next in line waits until it can leave"
 master=$(master_node)
 leaver=$(slave_nodes | head -n 1)
 check "a volume is open on $leaver" on "$leaver" sh -c "exec 9<>$DEVICE; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/second"
-check "Pacemaker looks away" on a pcs property set maintenance-mode=true
+check "Pacemaker looks away" set_maintenance a true
 check "$leaver is to leave" on "$leaver" sh -c "vxclustadm stopnode >/tmp/stop 2>&1 & true"
 wait_for 20 "it waits" output_has "leav" on "$leaver" vxclustadm nodestate
 check "$master loses its paths to the disks" paths disk-fail "$master"
@@ -71,7 +71,7 @@ check "$master sees them again" paths disk-heal "$master"
 check "$leaver stays after all" on "$leaver" vxclustadm stopnode --cancel
 # shellcheck disable=SC2016 # in the node's shell
 check "its volume is closed" on "$leaver" sh -c 'kill "$(cat /tmp/second)"'
-check "Pacemaker looks again" on a pcs property set maintenance-mode=false
+check "Pacemaker looks again" set_maintenance a false
 wait_for 60 "all are members" settled 3 a b c
 wait_for 40 "all nodes write" writes "$master"
 
@@ -117,7 +117,7 @@ echo "# the cluster starts with a node that sees none"
 check "vxha is stopped on all nodes" on a pcs resource disable vxclust --wait=120
 check "a loses its paths" paths disk-fail a
 check "the others wait" on a sh -c 'pcs resource ban vxclust-clone b && pcs resource ban vxclust-clone c'
-check "a starts" on a pcs resource enable vxclust
+check "a starts" set_target_role a vxclust Started
 wait_for 60 "it runs alone" runs_with 1 a
 check "the others may" on a pcs resource clear vxclust-clone
 wait_for 120 "another node is master, and a, which never had the configuration, is out" runs_with 2 b c

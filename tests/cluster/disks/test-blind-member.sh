@@ -36,12 +36,12 @@ wait_for 60 "devices and mirrors are ready" eval 'device_there && GROUP=pair VOL
 check "the other volume is open on $blind" on "$blind" sh -c "exec 9<>/dev/vx/rdsk/data/vol1; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/opener"
 check "$blind loses its path to d1" lab disk-fail "$blind" d1
 check "d2 fails everywhere" lab_everywhere disk-fail d2
-check "node $leaver leaves: a new view" on "$master" pcs node standby "$leaver"
+check "node $leaver leaves: a new view" set_standby "$master" "$leaver" on
 wait_for 60 "it runs" runs_with 2 "$master" "$blind"
 check "its copies are half of those before" copies_online pair 1
 check "$blind runs the same configuration" pair_is "$master" "$blind"
 check "it writes to its other group" on "$blind" dd if=/dev/zero of=/dev/vx/rdsk/data/vol1 bs=64k count=4 oflag=direct conv=notrunc
-check "node $leaver comes again: plexes on d2 are detached for it" on "$master" pcs node unstandby "$leaver"
+check "node $leaver comes again: plexes on d2 are detached for it" set_standby "$master" "$leaver" off
 wait_for 60 "all nodes run the same configuration" pair_is a b c
 check "a plex is detached" output_has "^pl +v-0[12] +.*IOFAIL" on "$blind" vxprint -g pair -ht
 check "$blind was a member all the time" stayed "$blind"

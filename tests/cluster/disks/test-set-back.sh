@@ -38,7 +38,7 @@ group_stopped() {
 }
 
 open_stopped() {
-	on a pcs resource enable vxclust
+	set_target_role a vxclust Started
 }
 
 on_master() {	# on_master COMMAND...: it fails during a reconfiguration, which a returning disk can start

@@ -47,7 +47,7 @@ story_need cluster
 check "Pacemaker tries again soon" on a pcs resource meta vxclust failure-timeout=15s
 for _ in 1 2 3; do
 	aborts_again
-	wait_for 40 "it is back at once" is_member c
+	within 40 "it is back at once" is_member c
 done
 aborts_again
 wait_for 40 "it waits now" waits 4
@@ -66,4 +66,4 @@ aborts_again
 wait_for 40 "it waits again" waits 5
 wait_for 30 "... which Pacemaker shows" shown_waiting 5
 check "Pacemaker is told to forget it" on a crm_resource --cleanup
-wait_for 40 "it is back at once" is_member c
+within 40 "it is back at once" is_member c

@@ -49,4 +49,4 @@ wait_for 20 "c has left cleanly" daemon_logged a vxclustd "node=c left: clean"
 on b sh -c "exec 3<$DEVICE; touch /run/holding; exec sleep 60" &
 wait_for 10 "a volume is open on b" on b test -e /run/holding
 check "the shutdown is forced on b" on b corosync-cfgtool -H --force
-wait_for 20 "b has aborted in time, so it needs no fencing" daemon_logged a vxclustd "node 2 aborts: Corosync was shut down"
+within 20 "b has aborted in time, so it needs no fencing" daemon_logged a vxclustd "node 2 aborts: Corosync was shut down"

@@ -68,7 +68,7 @@ lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 m=$(master_node)
 b=$(slave_nodes | head -n 1) c=$(slave_nodes | tail -n 1)
-typed a "pcs property set maintenance-mode=true"
+check "Pacemaker is in maintenance mode" set_maintenance a true
 
 echo "# joiners that cannot take part"
 typed "$c" "vxclustadm stopnode"
@@ -153,7 +153,7 @@ writers_stop a b c
 check "every acknowledged write is there" stamps_good "$b"
 
 echo "# all leave at once, and come back"
-typed a "pcs property set maintenance-mode=false"
+check "the maintenance ends" set_maintenance a false
 check "there is a mirrored volume without a log" on a vxassist -g "$GROUP" make bare 32m layout=mirror,nolog nmirror=2
 wait_for 60 "its mirrors are equal" bare_resynced
 wait_for 20 "$b has its device" on "$b" test -s "/dev/vx/rdsk/$GROUP/bare"

@@ -55,9 +55,9 @@ configd_hangs() {
 	not_fenced
 
 	check "vxconfigd of $node hangs again" lab pause "$node" vxconfigd
-	check "node $node goes to standby" on a pcs node standby "$node"
+	check "node $node goes to standby" set_standby a "$node" on
 	wait_for 150 "its resources are stopped" stopped_on "$node"
-	check "... and comes back" on a pcs node unstandby "$node"
+	check "... and comes back" set_standby a "$node" off
 	wait_for 150 "all resources are started" resources_started a
 	not_fenced
 
@@ -65,12 +65,12 @@ configd_hangs() {
 	fences=$(fenced_count a "$other")
 	CLUSTD=$(daemon_pid "$node" vxclustd) CONFIGD=$(daemon_pid "$node" vxconfigd)
 	check "vxconfigd of $node hangs once more" lab pause "$node" vxconfigd
-	check "node $other goes to standby" on a pcs node standby "$other"
+	check "node $other goes to standby" set_standby a "$other" on
 	wait_for 150 "its resources are stopped" stopped_on_at_least "$other"
 	check_is "it was not fenced for what hangs on $node" "$fences" "$(fenced_count a "$other")"
 	wait_for 60 "no change of membership waits for $node: its vxconfigd is replaced" configd_is_new "$node"
 	check_is "... and it stays a member" "$CLUSTD" "$(daemon_pid "$node" vxclustd)"
-	check "node $other comes back" on a pcs node unstandby "$other"
+	check "node $other comes back" set_standby a "$other" off
 	wait_for 150 "all nodes are members, with group and device" all_nodes_serve
 	wait_for 60 "all resources are started" resources_started a
 }
@@ -82,15 +82,15 @@ configd_is_new() {
 
 # A hang that is the end of the node: named, fenced, back.
 fatal_hang() {
-	local daemon=$1 node=$2 other fences line
+	local daemon=$1 node=$2 other fences mark
 	other=$(others_of "$node" | head -n 1)
-	line=$(on "$other" sh -c 'wc -l </var/log/vxha/vxclustd.log')
+	mark=$(log_mark "$other" vxha/vxclustd.log)
 	fences=$(fenced_count "$other" "$node")
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	check "$daemon of $node hangs" lab pause "$node" "$daemon"
 	if [ "$daemon" = vxclustd ]; then
-		wait_for 50 "the others go on without its old self (R29)" log_has "$other" "$line" "node=$node left: lost"
+		wait_for 50 "the others go on without its old self (R29)" logged_after "$mark" "node=$node left: lost"
 		check "its vxiod has said why" output_has 'has not answered for [0-9]+ s: vxiod kills it' lab logs "$node"
 	else
 		wait_for 60 "the resource names it" says "$node" vxclust "$daemon \\(process [0-9]+\\) does not answer"
@@ -107,33 +107,25 @@ fatal_hang() {
 	check "every acknowledged write is there" stamps_good "$other"
 }
 
-log_since() {	# log_since NODE LINE: what its vxclustd said after that line
-	on "$1" tail -n "+$(($2 + 1))" /var/log/vxha/vxclustd.log
-}
-
-log_has() {	# log_has NODE LINE REGEX
-	log_since "$1" "$2" | tee /dev/stderr | grep -E "$3" >/dev/null
-}
-
 # The others wait for the stop of a node whose vxiod hangs.
 hang_and_loss() {
-	local node=$1 dead=$2 other fences line
+	local node=$1 dead=$2 other fences mark
 	other=$(others_of "$node" | grep -vx "$dead")
 	fences=$(fenced_count "$other" "$node")
-	line=$(on "$node" sh -c 'wc -l </var/log/vxha/vxclustd.log')
-	typed "$other" "pcs property set maintenance-mode=true"
+	mark=$(log_mark "$node" vxha/vxclustd.log)
+	check "Pacemaker is in maintenance mode" set_maintenance "$other" true
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	check "vxiod of $node hangs" lab pause "$node" vxiod
 	check "node $dead loses its power" lab crash "$dead"
-	wait_for 60 "node $node cannot go on" log_has "$node" "$line" "node=$node aborts: .*vxiod makes no progress \\(step 1[:)]"
+	wait_for 60 "node $node cannot go on" logged_after "$mark" "node=$node aborts: .*vxiod makes no progress \\(step 1[:)]"
 	wait_for 150 "it is fenced" fenced_more_than "$other" "$node" "$fences"
-	check "it asked for that itself" log_has "$node" "$line" "node=$node pacemaker: asked to fence it"
-	check "... and did not wait for its vxiod once more" not log_has "$node" "$line" "no progress \\(step 11[:)]"
+	check "it asked for that itself" logged_after "$mark" "node=$node pacemaker: asked to fence it"
+	check "... and did not wait for its vxiod once more" not logged_after "$mark" "no progress \\(step 11[:)]"
 	wait_writers "$node" "$dead"
 	wait_for 150 "the writers of $other make progress" writers_grow "$other"
 	writers_stop "$other"
-	typed "$other" "pcs property set maintenance-mode=false"
+	check "the maintenance ends" set_maintenance "$other" false
 	wait_for 150 "all nodes are members again" all_members
 	wait_for 150 "all resources are started" resources_started "$other"
 	wait_for 60 "the resync is finished" volume_synced

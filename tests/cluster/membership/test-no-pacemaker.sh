@@ -25,7 +25,7 @@ check "the resource is disabled: all nodes leave" on a pcs resource disable vxcl
 check "Pacemaker ends on node c" on c sh -c 'kill "$(pidof pacemakerd)"; while pidof pacemakerd; do sleep 0.2; done'
 check "its daemons are started by hand" daemons_by_hand c
 check "it does not join, and says why" refused_soon "Pacemaker does not run on node c"
-check "the resource is enabled: the others join" on a pcs resource enable vxclust-clone
+check "the resource is enabled: the others join" set_target_role a vxclust-clone Started
 wait_for 100 "they are members" all_members a b
 wait_for 30 "the disk group is enabled there" group_enabled a b
 check "Corosync ends on node c" on c sh -c 'kill "$(pidof corosync)"; while pidof corosync; do sleep 0.2; done'
