@@ -143,6 +143,15 @@ set_resync_delay() {	# set_resync_delay MS [NODE...]: between two windows, on th
 	[ -n "$nodes" ]
 }
 
+# A slow copy gives a test the time to see it begin. A test that needs it unfinished after further steps must pause it.
+copy_pause() {
+	on "$(first_member)" vxtask -g "$GROUP" pause "$VOLUME"
+}
+
+copy_resume() {
+	on "$(first_member)" vxtask -g "$GROUP" resume "$VOLUME"
+}
+
 # The member that began the volume's last resync or attach. This does not compute the owner by V25.
 resync_owner() {
 	last_member_to_log "vxiod.*vol=$VOLUME: .* regions begins\$"

@@ -53,11 +53,13 @@ check "the first comes back too" on c vxplex -g "$GROUP" -b att "$VOLUME" vol1-0
 wait_for 10 "as a stale one that is filled" plex_state_is vol1-02 ENABLED STALE WO
 victim=$(resync_owner)
 wait_for 30 "some of it is copied" attach_is_partway vol1-05
+check "the copy is paused" copy_pause
 lab autoboot off
 check "node $victim, which copies, loses power" lab crash "$victim"
 wait_writers "$victim"
 wait_for 60 "the others go on" view_without "$victim"
 wait_for 15 "their writers make progress" writers_grow $(others_of "$victim")
+check "the copy is resumed" copy_resume
 check "nothing is taken for complete" plex_state_is vol1-05 ENABLED TEMPRMSD WO
 check "resyncs are quick" set_resync_delay 0
 wait_for 60 "the new mirror is whole" plex_state_is vol1-05 ENABLED ACTIVE RW
@@ -113,9 +115,11 @@ check "a plex becomes free" on b vxplex -g "$GROUP" dis vol1-05
 check "resyncs are slow" set_resync_delay 200
 check "another one is moved to it" on c vxplex -g "$GROUP" -b mv vol1-01 vol1-05
 wait_for 30 "some of it is copied" attach_is_partway vol1-05
+check "the copy is paused" copy_pause
 check "... and is in use until then" plex_state_is vol1-01 ENABLED ACTIVE RW
 check "it cannot be moved twice" not on a vxplex -g "$GROUP" -b mv vol1-01 vol1-05
 node=$(resync_owner)
+check "the copy is resumed" copy_resume
 check "the node that copies loses power: $node" lab crash "$node"
 wait_for 90 "the new plex is whole" plex_state_is vol1-05 ENABLED ACTIVE RW
 check "... and the old one free" no_volume vol1-01

@@ -77,6 +77,7 @@ master=$(master_node)
 slave=$(others_of "$master" | xargs -n 1 | tail -n 1)
 move_begin "$slave" vxevac -g "$GROUP" -o slow=2000,iosize=4m d1 d3
 wait_for 30 "vxtask shows the move" attach_is_partway vol1-02
+check "the copy is paused" copy_pause
 check "the old subdisk is in use meanwhile" has_record "$slave" 'sd d1-01 vol1-01 d1 '
 lab autoboot off
 check "the master $master loses power" lab crash "$master"
@@ -85,6 +86,7 @@ wait_for 60 "the others go on" view_without "$master"
 check "vxevac is still waiting" test ! -e "$WORK/move.status"
 wait_for 15 "the move is still a task" task_is '.done < .total'
 check "it is throttled less" task_command set slow=20
+check "the copy is resumed" copy_resume
 wait_for 60 "vxevac succeeds" move_succeeded
 check "the disk is empty" disk_is_empty d1
 check "the column is on the new disk" has_record "$slave" 'sd d3-01 vol1-01 d3 0 163840 0/0 '

@@ -66,14 +66,17 @@ check "a layout without room is refused" fails_with 'needs a successor' b vxassi
 check "a dry run says how much room it needs" output_has 'up to 1[67] MiB more space' \
 	on b vxassist -g "$GROUP" -n relayout "$VOLUME" ncol=3
 check "neither has changed anything" progress_is '.relayouts == []'
-on b vxassist -g "$GROUP" -o slow=150,iosize=512k relayout "$VOLUME" layout=stripe-mirror ncol=3 >"$WORK/command" 2>&1 &
+on b vxassist -g "$GROUP" -o slow=1000,iosize=512k relayout "$VOLUME" layout=stripe-mirror ncol=3 >"$WORK/command" 2>&1 &
 command=$!
 wait_for 30 "the first copy is under way" progress_is '.relayouts[0] | .state == "running" and .percent > 0 and .mirrors_done == 0'
+check "the copy is paused" copy_pause
 check "a, the master, loses power" lab crash a
 wait_writers a
 wait_for 60 "the others go on" view_without a
 NODES="b c"
 check "... and so do their writers" writers_advance
+check "the copy is no longer throttled" on b vxtask -g "$GROUP" set slow=0 "$VOLUME"
+check "the copy is resumed" copy_resume
 check "the command on b ends well" wait $command
 check "the volume is a stripe of three subvolumes" mirrors_are 1 'STRIPE 3/128'
 check "... of two mirrors each" mirrors_are 6 'CONCAT -'

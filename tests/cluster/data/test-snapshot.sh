@@ -225,6 +225,7 @@ check "b mounts the file system again" on b mount "$BLK/fs" /mnt
 on c vxassist -g "$GROUP" -o slow=1000,iosize=256k snapback snap1 >"$WORK/back" 2>&1 &
 back=$!
 wait_for 20 "vxtask shows the copy" output_has 'ATCOPY' on b vxtask list
+check "the copy is paused" copy_pause
 check "a is the master" role_is a MASTER
 snapshot_stalls b
 check "the master loses power" lab crash a
@@ -235,6 +236,7 @@ check "the new master takes the snapshot" succeeded "$STALLED" "$WORK/stalled"
 within 10 "the file system is thawed" is_thawed
 check "b unmounts it" on b umount /mnt
 wait_for 10 "the copy is no longer throttled" on b vxtask set slow=0 vol1
+check "the copy is resumed" copy_resume
 check "the snapback ends well" succeeded $back "$WORK/back"
 check "only the changes were copied" copied 5 $((BAND + 8))
 check "the next snapshot is taken" timed on b vxassist -g "$GROUP" snapshot vol1 snap1
