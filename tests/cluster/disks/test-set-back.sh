@@ -5,6 +5,7 @@
 # A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
 # did meanwhile, and whatever else the master misses or waits for. While some node still sees it, idle mirrors stay.
 # The same of one that is set back while the group is deported, or while all nodes are stopped (D25).
+# tests/lifesim/scripts/cases/stale-disks.life has the cases in which several disks fail, or a mirror's disk hangs.
 #
 #	data	d1 d2: plexes of each volume; d1 has those that a resync copies from
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -41,10 +42,6 @@ open_stopped() {
 	set_target_role a vxclust Started
 }
 
-on_master() {	# on_master COMMAND...: it fails during a reconfiguration, which a returning disk can start
-	on "$(master_node)" "$@"
-}
-
 on_some() {	# on_some COMMAND...: it succeeds on a node
 	on a "$@" || on b "$@" || on c "$@"
 }
@@ -66,10 +63,6 @@ mirror_state_is() {	# mirror_state_is NUMBER "KSTATE STATE" VOLUME
 
 copy_has_moved() {	# the master has looked
 	! on "$master" vxdg list "$GROUP" | tee /dev/stderr | grep -q '^config disk d1 '
-}
-
-knows_of() {	# knows_of COUNT: disks that are gone
-	on "$(master_node)" grep "no node sees $1 of its disks" /var/log/vxha/vxconfigd.log
 }
 
 stays() {	# stays SECONDS COMMAND...: it is true all that time
@@ -112,24 +105,6 @@ check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
 wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
 check "no old data is left" each is_new
 
-echo "# most copies of the configuration go with it"
-check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
-check "a volume is written anew" fill X idle
-wait_for 30 "its log has forgotten that" no_marks a idle
-check "all lose four of five disks" lab_everywhere disk-fail d1 d3 d4 d5
-wait_for 40 "the group is disabled" group_is disabled
-wait_for 40 "the master knows which are gone" knows_of 4
-check "node $slave reaches d1" lab disk-heal "$slave" d1
-check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
-check "... and looks" on "$slave" vxdisk scandisks
-wait_for 40 "it sees most, and becomes master" eval 'settled 3 a b c && [ "$(master_node)" = "$slave" ]'
-check "all reach all" lab_everywhere disk-heal d1 d3 d4 d5
-wait_for 60 "the group is enabled" group_enabled
-wait_for 30 "all plexes on d1 have failed" each mirror_state_is 01 "DETACHED IOFAIL"
-check "vxrecover attaches them" on b vxrecover -g "$GROUP" -s d1
-wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
-check "no old data is left" is_new idle X
-
 for way in deported stopped; do
 	echo "# it is set back while the group is $way"
 	check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
@@ -152,59 +127,4 @@ for way in deported stopped; do
 	check "no plex has failed" each mirror_state_is 01 "ENABLED ACTIVE"
 done
 check "the log names the disk" on_some grep "disk d1 is stale" /var/log/vxha/vxconfigd.log
-
-echo "# ... and both disks of the mirrors come late"
-check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M iflag=direct conv=sparse
-check "a volume is written anew" fill L idle
-check "the group is deported" group_deported
-check "d1 is set back" on a dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct
-check "all lose both" lab_everywhere disk-fail d1 d2
-check "the group is imported without them" on a vxdg -f -s import "$GROUP"
-check "they come" lab_everywhere disk-heal d1 d2
-check "the volumes are started" on b vxvol -g "$GROUP" startall
-check "no old data is read" reads idle L
-check "all plexes on d1 have failed" each mirror_state_is 01 "DETACHED IOFAIL"
-check "vxrecover attaches them" on b vxrecover -g "$GROUP"
-wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
-check "no old data is left" is_new idle L
-check "the volumes are stopped and started" on b sh -c "vxvol -g $GROUP stopall && vxvol -g $GROUP startall"
-check "what was attached stays" not output_has DETACHED on b vxprint -g "$GROUP" -ht
-
-echo "# both disks of the mirrors miss the stop"
-check "the volumes are stopped" on b vxvol -g "$GROUP" stopall
-check "all lose both" fail_at_once d1 d2
-wait_for 30 "the master looks" on_master vxdisk scandisks
-check "the group is deported" group_deported
-check "they come" lab_everywhere disk-heal d1 d2
-check "the group is imported" open_deported
-check "no volume is started on either" not on b vxvol -g "$GROUP" start idle
-for volume in $VOLUMES; do
-	check "a mirror of $volume is chosen" on b vxmend -g "$GROUP" fix clean "$volume-02"
-done
-check "vxrecover starts them, and attaches the others" on b vxrecover -g "$GROUP" -s
-wait_for 60 "they are mirrors again" each mirror_state_is 01 "ENABLED ACTIVE"
-check "the data is there" is_new idle L
-wait_for 30 "all disks hold a copy again" copies_online "$GROUP" 5
-
-echo "# all disks are away, and come back one after the other"
-check "all lose all" lab_everywhere disk-fail d1 d2 d3 d4 d5
-wait_for 30 "the master looks" on_master vxdctl enable
-wait_for 40 "the group is disabled" group_is disabled
-check "all but d1 are back" lab_everywhere disk-heal d2 d3 d4 d5
-wait_for 30 "the master looks" on_master vxdctl enable
-check "the idle mirror waits for it" stays 3 mirror_state_is 01 "ENABLED (ACTIVE|NODEVICE)" idle
-check "d1 is back" lab_everywhere disk-heal d1
-wait_for 60 "the group is enabled" group_enabled
-wait_for 30 "no plex has failed" each mirror_state_is 01 "ENABLED ACTIVE"
 check "the configuration is the same everywhere" same_config
-
-echo "# a disk that hangs on the master is not gone"
-master=$(master_node)
-check "d2 hangs there" on "$master" "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
-check "... from now on" lab pause "$master" hangdisk
-for slave in $(slave_nodes); do
-	check "node $slave loses it" lab disk-fail "$slave" d2
-done
-check "the master looks" on "$master" vxdctl enable
-check "the idle mirror waits for it" stays 25 mirror_state_is 02 "ENABLED (ACTIVE|NODEVICE)" idle
-check "it answers again" lab cont "$master" hangdisk
