@@ -4,6 +4,7 @@
 #
 # All power is lost; two of three nodes start without the shared disks, which are attached while the cluster runs. They name
 # the third node as a member, and nothing says that it is off: the import waits for its fencing (T17), and nobody else's is needed.
+# Then most configuration copies appear late. tests/lifesim/scripts/cases/late-copies.life has the cases in which a command follows.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -78,8 +79,6 @@ late_copies() {	# late_copies COMMAND: which brings the group back
 	wait_for 60 "its volume is there" device_there
 }
 
-late_copies "vxdg -s import $GROUP"
-late_copies "vxdisk scandisks"
 check "the map of a slot that nobody has is spoiled: it stands for all marks (V14)" on a sh -c "vxprint -g $GROUP -ht |
 	awk '\$1 == \"sd\" && \$7 == \"LOG\" { print \$4, (65536 + \$5) / 8 + 33 }' | while read -r disk block; do
 		dd if=/dev/urandom of=/dev/vxdisk/\$disk bs=4k seek=\$block count=1 oflag=direct; done"
