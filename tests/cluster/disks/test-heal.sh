@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=check lab=own seconds=65
 #
-# Mirrors heal without a command (V77 to V79). A disk that was only away gets the changed regions, and one that was set back
-# gets a full copy. A disk that flaps has to wait, an administrator's detach holds, and a dead disk is replaced.
+# Mirrors heal without a command (V77 to V79). A disk that was only away gets the changed regions.
+# tests/lifesim/scripts/cases/self-healing.life has the disks that are rolled back, flap or stay dead, and an administrator's detach.
 #
-#	data	d1 d2: the mirrors and logs of vol1	d3: full	d4: joins late
+#	data	d1 d2: the mirrors and logs of vol1	d3: full	d4: in no group
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -27,10 +27,6 @@ has_proof() {	# has_proof PLEX
 	output_has 'flags:.* heartbeat' on b vxprint -g "$GROUP" -l "$1"
 }
 
-logged() {	# logged COUNT TEXT: so often in the master's log
-	[ "$(on "$master" grep -c -e "$2" /var/log/vxha/vxconfigd.log)" = "$1" ]
-}
-
 last_copy_is() {	# last_copy_is JQ: of the regions that the last resync copied
 	local regions
 	regions=$(on "$master" sed -n 's/.* synchronised: \([0-9]*\) of \([0-9]*\) regions.*/{"copied":\1,"all":\2}/p' \
@@ -49,7 +45,6 @@ beats_on() {	# beats_on DISK COUNT: the disk gets so many more heartbeats
 	wait_for 30 "$1 gets heartbeats" eval "[ \$(heartbeats_of $1) -ge $((from + $2)) ]"
 }
 
-setting relocation_delay_s 6 # the shipped delay is ten minutes
 lab_start 2 --disks 4 --size 128
 for node in $NODES; do
 	check "node $node starts" start_node "$node"
@@ -77,56 +72,4 @@ check "vxreattach names the missing disk" fails_with 'vol1-02: cannot be reattac
 check "d2 is back" lab_everywhere disk-heal d2
 wait_for 30 "the volume heals" redundancy_is full
 check "only the changes were copied" last_copy_is '.copied >= 4 and .copied <= 8'
-check "the mirrors are equal" plexes_equal
-
-echo "# a disk is set back while it is away"
-check "a snapshot of d1 is taken" on a dd if=/dev/vxdisk/d1 of="$WORK/snapshot" bs=1M count=66 iflag=direct conv=sparse
-check "node b writes" write_mib b 9
-wait_for 30 "the log forgets that write" no_marks b "$VOLUME"
-check "d1 fails" lab_everywhere disk-fail d1
-wait_for 30 "the records have a proof for its plex" has_proof vol1-01
-check "node $slave reaches d1" lab disk-heal "$slave" d1
-check "... and sets it back" on "$slave" dd if="$WORK/snapshot" of=/dev/vxdisk/d1 bs=1M oflag=direct conv=notrunc
-check "nothing is attached while the master lacks the disk" redundancy_is degraded
-check "the master reaches d1" lab disk-heal "$master" d1
-wait_for 30 "the volume heals" redundancy_is full
-check "the mirrors are equal" plexes_equal
-check "everything was copied" last_copy_is '.copied == .all'
-
-echo "# the path of one node flaps"
-beats_on d2 3
-check "node $slave loses d2" lab disk-fail "$slave" d2
-check "... and writes" write_mib "$slave" 13
-wait_for 30 "the records have a proof" has_proof vol1-02
-check "its path is back" lab disk-heal "$slave" d2
-wait_for 30 "the master backs off" logged 1 'the last reattach on disk d2 did not last'
-check "vxreattach refuses an unknown disk" fails_with 'd9: neither a disk' b vxreattach d2 d9
-check "-c names the disk" output_has "^$GROUP d2\$" on b vxreattach -c d2
-check "a dry run tells what would be copied" output_has 'vol1-02: only the changed regions' on b vxreattach --dry-run
-check "neither has attached anything" redundancy_is degraded
-
-echo "# an administrator's detach holds"
-check "the failed mirror is detached by command" on b vxplex -g "$GROUP" det vol1-02
-check "vxreattach attaches the log" output_has 'vol1-04: the log' on b vxreattach -br
-check "... and not the mirror" plex_is_detached vol1-02
-check "vxrecover attaches that" on b vxrecover -g "$GROUP"
-wait_for 30 "the volume is whole" redundancy_is full
-check "only the changes were copied" last_copy_is '.copied < .all'
-check "the mirrors are equal" plexes_equal
-
-echo "# a disk stays dead"
-wait_for 30 "three disks hold the configuration" copies_online "$GROUP" 3
-refusal='hot relocation is not possible.*vol1-02'
-before=$(on "$master" grep -c "$refusal" /var/log/vxha/vxconfigd.log || true)
-check "d2 fails for good" lab_everywhere disk-fail d2
-wait_for 40 "the master says why it cannot relocate" logged $((before + 1)) "$refusal"
-beats_on d1 4
-check "it says so once" logged $((before + 1)) "$refusal"
-check "node $slave becomes the master" on a vxclustadm setmaster "$slave"
-wait_for 30 "it has taken over" eval "settled 2 a b && role_is $slave MASTER"
-master=$slave
-wait_for 40 "it finds no space either" logged 1 'hot relocation is not possible'
-check "a disk joins the group" on a vxdg -g "$GROUP" adddisk d4=d4
-wait_for 40 "the volume is rebuilt" redundancy_is full
-check "the log says where" daemon_logged "$master" vxconfigd 'plex=vol1-02: subdisk d4-0. on disk d4 replaces one of disk d2'
 check "the mirrors are equal" plexes_equal
