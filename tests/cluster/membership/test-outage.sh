@@ -5,8 +5,8 @@
 # Outages of more than one node's power, at three nodes with Pacemaker, while all write:
 #	- a slave, then the master, is cut off from the cluster network (it lives on, on its own)
 #	- two of three lose power at once: the last one has no quorum, and waits for one of them
-#	- all nodes lose power at once
 # Nobody's acknowledged write is lost, mirrors are equal afterwards, the configuration is the same everywhere.
+# In tests/lifesim/scripts/cases/power-failures.life the master is the last node, and then all nodes lose power (V28).
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -71,13 +71,3 @@ story_need volume
 cut_off "$(slave_nodes | tail -n 1)"
 cut_off "$(master_node)"
 left_alone "$(slave_nodes | tail -n 1)"
-left_alone "$(master_node)"
-
-writers_start
-wait_for 30 "all six writers have acknowledged writes" writers_acked
-# nobody is left who used the group: its maps are folded before the volume is seen (V28)
-for n in $NODES; do
-	check "node $n loses power" lab crash "$n"
-done
-wait_writers a b c
-all_good
