@@ -3,8 +3,9 @@
 # test: tier=ci lab=own seconds=100
 #
 # Mirrors and logs come and go while three nodes write. In the middle of an attach the node that copies loses power, then
-# all of them; then the disk of the plex fails. A plex is moved, the volume copied. A plex counts as a mirror only when it is one: at the end all plexes are
+# the disk of the plex fails. A plex is moved, the volume copied. A plex counts as a mirror only when it is one: at the end all plexes are
 # equal, byte by byte, and no acknowledged write is missing.
+# In tests/lifesim/scripts/cases/attach-blackout.life all nodes lose power during an attach.
 #
 #	data	d1 d2: plexes of vol1	d3 d1: its logs		d4 d5: what is added
 # shellcheck disable=SC2046  # lists of nodes are split on purpose
@@ -68,22 +69,6 @@ check "another node went on from where it was" went_on $(others_of "$victim")
 check "no acknowledged write is missing, all three plexes are equal" data_is_intact_after_writers
 check "the configuration is the same everywhere" same_config $(others_of "$victim")
 story_all_back
-
-# ---- all lose power in the middle ----
-check "a plex is detached" on b vxplex -g "$GROUP" det vol1-05
-check "resyncs are slow" set_resync_delay 200
-writers_start
-wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "it is attached again" on a vxplex -g "$GROUP" -b att "$VOLUME" vol1-05
-wait_for 30 "some of it is copied" attach_is_partway vol1-05
-for node in $NODES; do
-	check "all power is lost: $node" lab crash "$node"
-done
-wait_writers a b c
-story_all_back
-wait_for 60 "the attach goes on, and ends" plex_state_is vol1-05 ENABLED ACTIVE RW
-wait_for 60 "all is in sync" volume_synced
-check "no acknowledged write is missing, all plexes are equal" data_is_intact
 
 # ---- the disk of the plex fails in the middle ----
 check "a plex is detached" on b vxplex -g "$GROUP" det vol1-05
