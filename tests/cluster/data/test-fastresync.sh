@@ -6,6 +6,7 @@
 # without, and their next lives go on with their slots; then all die; logs come and go; the volume grows. Attached again the
 # plex gets what was written meanwhile and nothing else, also when the node that copies dies: both plexes are equal, byte by
 # byte, and no acknowledged write is missing.
+# In tests/lifesim/scripts/cases/fastresync-blackout.life the plex's disk is missing when the cluster starts.
 #
 #	data	d1 d2: plexes of vol1	d3 d1: its logs		d4: another log, and what the volume grows onto
 #
@@ -146,27 +147,6 @@ writers_stop $(others_of "$victim")
 wait_for 60 "nothing is left to be copied" volume_synced
 check "no acknowledged write is missing, both plexes are equal" data_is_intact
 story_all_back
-
-echo "# all power is lost in the middle of writes; its disk is not there at the start"
-bands_forget
-band_start a b c
-wait_for 30 "all three writers have acknowledged writes" bands_acked
-for node in $NODES; do
-	check "all power is lost: $node" lab crash "$node"
-	check "... and its way to the disk" lab disk-fail "$node" d2
-done
-wait_writers a b c
-story_all_back
-check "the plex is detached" plex_state_is vol1-02 DETACHED IOFAIL
-check "it will get only what changes" plex_keeps
-band_start a b c
-wait_for 30 "all three writers have acknowledged writes" bands_acked
-for node in $NODES; do
-	check "node $node has its way to the disk again" lab disk-heal "$node" d2
-	check "... and looks" on "$node" vxdctl enable
-done
-check "vxrecover attaches it" on b vxrecover -g "$GROUP" -o fmr "$VOLUME"
-attach_ends_copying $((5 * BAND)) $((6 * BAND))
 
 echo "# one log goes, another one comes; the volume is stopped, started, and grows"
 bands_forget
