@@ -91,8 +91,8 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 
 		if (!dm->removed && !disk_is_seen(req->configd->disks, dm->diskid)) {
 			snprintf(reason, sizeof(reason),
-				 "node %s does not see disk %s (%s); -f imports the group without that disk and "
-				 "detaches the plexes on it",
+				 "node %s does not see disk %s (%s); use -o degraded; -f imports the group without that "
+				 "disk too, but invalidates its instant snapshots",
 				 req->configd->cluster.node, dm->name, dm->diskid);
 			return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 					   config->dg->name, reason);
