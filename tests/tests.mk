@@ -55,7 +55,7 @@ stage: build ## install below build/root, which is what the nodes of a lab run
 	$(if $(SAN),+$(Q)$(again) SAN= stage)
 
 # Without the git history, the tests that need this build are skipped.
-released: ## build both releases from the git history, for the tests of upgrades
+released: ## build the releases from the git history, for the tests of upgrades
 	$(Q)tests/build-released || [ $$? = 77 ]
 
 # ---- the main targets ----

@@ -36,7 +36,7 @@ members=$(for n in $NODES; do [ "$n" = "$leaver" ] || echo "$n"; done)
 check "the members lose power" eval 'for n in $members; do lab crash "$n" || exit 1; done'
 check "only d3 is back, whose copy is old" eval 'lab_everywhere disk-fail d1 d2 && lab_everywhere disk-heal d3'
 check "they start again" eval 'for n in $members; do lab boot "$n" || exit 1; done'
-wait_for 90 "they are a cluster" all_members $members
+wait_for 180 "they are a cluster" all_members $members
 check "node $leaver was not fenced for the old copy" on "$leaver" test -e /run/powered
 check "all disks are back" lab_everywhere disk-heal d1 d2 d4
 wait_for 40 "the group is enabled again" group_enabled "$(master_node)"

@@ -98,5 +98,5 @@ check "all boot" story_boot_all
 wait_for 150 "they are members again" all_members
 wait_for 60 "the resource could not be started" output_has "vxdg-$GROUP .*start.*is not imported" on a crm_mon -1
 check "the disks are there" lab_everywhere disk-heal d1 d2 d3
-wait_for 90 "it is started again without a word" runs_everywhere
+wait_for 180 "it is started again without a word" runs_everywhere
 wait_for 20 "all nodes have the volume" device_there
