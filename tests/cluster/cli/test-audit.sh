@@ -56,7 +56,7 @@ check "... and started" on "$second" vxconfigd
 wait_for 20 "it still knows" tells "$GROUP +aborted +$second .* vxdg destroy $GROUP  # " "$first"
 check "... also who stopped it" tells "- +done +$second +root +[0-9]+ vxdctl stop$" "$first"
 check "the oldest comes first" on "$first" sh -c "vxdctl audit --json | jq -e '[.changes[].time_ms] | . == sort'"
-check "vxconfigd of $second hangs" lab pause "$second" vxconfigd
+inject "vxconfigd of $second hangs" lab pause "$second" vxconfigd
 check "it is named, the others tell what they keep" output_has "WARNING V-80-1-1125 Node $second: no report" \
 	on "$first" sh -c 'vxdctl audit 2>&1'
 check "it goes on" lab cont "$second" vxconfigd

@@ -88,7 +88,7 @@ check "... unless that is allowed" agent_exits 0 b start volume=shared require_e
 check "... and it runs" agent_exits 0 b monitor volume=shared require_exclusive=0
 check "a clone is a configuration error" agent_exits 6 b validate-all CRM_meta_clone_max=2
 check "so is a volume without a name" agent_exits 6 b validate-all volume=
-check "vxconfigd of node a hangs" lab pause a vxconfigd
+inject "vxconfigd of node a hangs" lab pause a vxconfigd
 check "the resource still runs" agent_exits 0 a monitor
 check "stop replaces vxconfigd" agent_exits 0 a stop
 check "the resource is stopped" agent_exits 7 a monitor

@@ -48,7 +48,7 @@ check "the resource is made" on a sh -c "pcs resource create $RESOURCE ocf:vxha:
 	pcs constraint order start vxclust-clone then $RESOURCE-clone &&
 	pcs constraint colocation add $RESOURCE-clone with vxclust-clone"
 check "all volumes are stopped" on a vxvol -g "$GROUP" stopall
-check "one node does not see d2" lab disk-fail "$blind" d2
+inject "one node does not see d2" lab disk-fail "$blind" d2
 
 check "a dry run says so" output_has "V-80-1-1140 Volume vol1: not started: .*does not see disk d2 " \
 	on "$other" sh -c "! vxvol -n -g $GROUP startall 2>&1"

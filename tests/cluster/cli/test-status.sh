@@ -54,7 +54,7 @@ check "a comment has shell syntax" on b vxedit -g data set "comment=$TEXT" vol1
 wait_for 20 "a hook gets it as text" on a grep -F 'touch /run/obeyed' /run/texts
 check "a plex is detached" on b vxplex -g data det vol1-02
 wait_for 20 "the sample mails the problem and its remedy" on a grep -F -e '-> vxrecover -g data vol1' /run/mail
-check "a second problem arises" lab_everywhere disk-fail d3
+inject "a second problem arises" lab_everywhere disk-fail d3
 wait_for 30 "the sample mails that too" on a grep -E '^-s vxha: .* access disk data/d3' /run/mail
 check "it ends" lab_everywhere disk-heal d3
 check "a failed hook is named" on a grep '10-fails.*status 7' /run/complaints
@@ -64,7 +64,7 @@ check "vxnotify gives up at its time-out" says a 8 'only 0 of 1' vxnotify -e 'qu
 check "the remedy works" on a vxrecover -g data vol1
 wait_for 30 "... and all is well" says a 0 ^OK
 
-check "vxconfigd of b hangs" lab pause b vxconfigd
+inject "vxconfigd of b hangs" lab pause b vxconfigd
 check "that of a is killed" lab kill a vxconfigd
 wait_for 20 "its successor waits for b, and has no groups yet" says a 0 '^0$' sh -c \
 	'vxstatus --json | jq "select(all(.daemons[]; .state == \"running\")) | .groups | length"'

@@ -55,7 +55,7 @@ done
 all_clear
 wait_for 30 "Cockpit: the plots show writes" cockpit_shows '[data-plot=Operations]' 'write [1-9]'
 
-check "d2 is pulled" lab_everywhere disk-fail d2
+inject "d2 is pulled" lab_everywhere disk-fail d2
 wait_for 30 "vxstatus: the volume is degraded" problem volume.degraded data/vol1
 wait_for 30 "vxstatus: the disk has failed" problem disk.failed data/d2
 wait_for 30 "vxnotify: the plex is detached" event plex.detached vol1-02
@@ -67,7 +67,7 @@ wait_for 30 "SNMP: the volume is degraded" snmp_is a 'vxhaVolumeRedundancy."data
 wait_for 30 "Cockpit: the volume is degraded" cockpit_volume data/vol1 'degraded.*detached'
 wait_for 30 "Cockpit: the path is down" cockpit_path data/d2 c down
 
-check "c loses power" lab crash c
+inject "c loses power" lab crash c
 wait_for 30 "vxstatus: c is out" problem node.out c
 wait_for 30 "vxnotify: c has left" event node.left 'Node c'
 wait_for 30 "Prometheus: VxhaNodeOut fires" prometheus_fires a VxhaNodeOut 'node="c"'

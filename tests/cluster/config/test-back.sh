@@ -19,7 +19,7 @@ check "a group with three copies" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3
 check "a volume" on a vxassist -g "$GROUP" make vol1 20m d1
 master=$(master_node)
 leaver=$(slave_nodes | tail -n 1)
-check "two disks with copies fail everywhere" fail_at_once d2 d3
+inject "two disks with copies fail everywhere" fail_at_once d2 d3
 check "a change fails" not on "$master" vxassist -g "$GROUP" make vol2 10m d1
 wait_for 30 "the group is disabled" group_is disabled "$master"
 check "node $leaver leaves in order" set_standby "$master" "$leaver" on

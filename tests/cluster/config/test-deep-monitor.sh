@@ -54,19 +54,19 @@ check "the monitor succeeds again" agent_returns monitor $OCF_SUCCESS
 
 echo "# the first sector of a volume without a mirror is bad"
 check "the volume has data" overwrite plain 1
-check "the sector goes bad" lab disk-bad d3 65536
+inject "the sector goes bad" lab disk-bad d3 65536
 check "the volume is unreadable" is_unreadable plain
 check "the monitor reports it, and does not fail" agent_returns monitor $OCF_DEGRADED 'would not repair.*: plain'
 check "the sector is readable again" lab disk-heal all d3
 
 echo "# only this node loses a disk"
-check "b loses d3" lab disk-fail b d3
+inject "b loses d3" lab disk-fail b d3
 wait_for 90 "the monitor fails, because a can read the volume" agent_returns monitor $OCF_ERR_GENERIC 'volume plain .* cannot be read'
 check "b has d3 again" lab disk-heal b d3
 wait_for 90 "the monitor succeeds again" agent_returns monitor $OCF_SUCCESS
 
 echo "# all nodes lose the disk of the cache"
 check "the cache has the snapshot's first block" overwrite vol1 1
-check "d4 fails" lab disk-fail all d4
+inject "d4 fails" lab disk-fail all d4
 check "the snapshot is unreadable" is_unreadable mon
 wait_for 90 "the monitor reports it, and does not fail" agent_returns monitor $OCF_DEGRADED ': mon'

@@ -15,7 +15,7 @@ check "two more disks" on a sh -c "vxdisk setup d4 d5 && vxdg -g $GROUP adddisk 
 check "the volume is made" on a vxassist -g "$GROUP" make "$VOLUME" 8m layout=mirror logtype=drl init=active d4 d5
 wait_for 30 "the device is there on all nodes" device_there
 check "Pacemaker starts and stops nothing" on a crm_attribute --type rsc_defaults --name maintenance --update true
-check "most copies fail everywhere" fail_at_once d1 d2 d3
+inject "most copies fail everywhere" fail_at_once d1 d2 d3
 check "c leaves and joins" on c sh -c 'vxclustadm stopnode && vxclustadm startnode'
 wait_for 30 "the group is disabled" group_is disabled a
 check "c has no volume" on c test ! -e "$DEVICE"

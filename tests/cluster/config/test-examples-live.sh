@@ -76,7 +76,7 @@ check "no action has failed" nothing_has_failed
 echo "# the promoted node loses power"
 victim=$writer
 read -r first second <<<"$(others_of "$victim" | xargs)"
-check "$victim loses power" lab crash "$victim"
+inject "$victim loses power" lab crash "$victim"
 wait_for 90 "one of the others writes ledger" has_one_writer "$first" "$second"
 successor=$writer
 wait_for 30 "an alert reports the loss" on "$first" grep "Node '$victim' is now 'lost'" $ALERTS

@@ -37,7 +37,7 @@ wait_for 60 "all plexes are equal" eval 'GROUP=two VOLUME=v volume_synced && vol
 check "all nodes write" write_to two v
 
 echo "# one of two disks fails"
-check "d2 fails everywhere" lab_everywhere disk-fail d2
+inject "d2 fails everywhere" lab_everywhere disk-fail d2
 check "writes go on" write_to two v
 check "the group is enabled" output_has "two +enabled,shared" on c vxdg list
 check "its plex is detached" volume_runs_on two 1
@@ -48,7 +48,7 @@ check "it is seen again" on a vxdisk scandisks
 check "... and made equal" on a vxrecover -g two
 wait_for 30 "both plexes are there" volume_runs_on two 2
 wait_for 20 "it has its copy again" copies_online two 2
-check "the other disk fails everywhere" lab_everywhere disk-fail d1
+inject "the other disk fails everywhere" lab_everywhere disk-fail d1
 check "writes go on, on the disk that was lost before" write_to two v
 check "its plex is detached" volume_runs_on two 1
 check "d1 is back" lab_everywhere disk-heal d1
@@ -65,7 +65,7 @@ check "they are seen again" on a vxdisk scandisks
 check "... and made equal" on a vxrecover -g four
 wait_for 30 "both plexes are there" volume_runs_on four 2
 wait_for 20 "all copies are there" copies_online four 4
-check "three of four disks fail everywhere" fail_at_once d3 d4 d6
+inject "three of four disks fail everywhere" fail_at_once d3 d4 d6
 on c timeout 50 dd if=/dev/urandom of=/dev/vx/rdsk/four/w bs=64k count=1 oflag=direct conv=notrunc &
 writer=$!
 wait_for 30 "the group is disabled" output_has "four +disabled" on c vxdg list

@@ -61,7 +61,7 @@ master=$(master_node) slave=$(slave_nodes | head -n 1) third=$(slave_nodes | tai
 check "Pacemaker is in maintenance mode" set_maintenance a true
 
 echo "# the master's vxconfigd hangs"
-check "vxconfigd of $master hangs" lab pause "$master" vxconfigd
+inject "vxconfigd of $master hangs" lab pause "$master" vxconfigd
 type_on "$slave" "vxassist -g $GROUP make v1 10m"
 wait_for 20 "the utility says for whom it waits" \
 	said "^vxha vxassist NOTICE V-80-1-1069 waits for vxconfigd of node $master, the master, which does not answer$"
@@ -82,7 +82,7 @@ for n in $NODES; do
 done
 
 echo "# another slave's vxconfigd hangs"
-check "vxconfigd of $third hangs" lab pause "$third" vxconfigd
+inject "vxconfigd of $third hangs" lab pause "$third" vxconfigd
 type_on "$slave" "vxassist -g $GROUP make v3 10m"
 wait_for 20 "the utility says whose vote is missing" said "V-80-1-1069 waits for the vote of node $third$"
 wait_for 40 "it ends with an error" ended_with 8
@@ -93,7 +93,7 @@ check "vxconfigd of $third goes on" lab cont "$third" vxconfigd
 wait_for 20 "changes work again" on "$slave" vxassist -g "$GROUP" make v3 10m
 
 echo "# the node's own vxconfigd hangs"
-check "vxconfigd of $master hangs" lab pause "$master" vxconfigd
+inject "vxconfigd of $master hangs" lab pause "$master" vxconfigd
 type_on "$slave" "vxassist -g $GROUP make v4 10m"
 wait_for 20 "the utility waits for the master" said "V-80-1-1069 waits for vxconfigd of node $master"
 check "then vxconfigd of $slave hangs too" lab pause "$slave" vxconfigd
@@ -116,7 +116,7 @@ check "what was not asked did not" vol_missing "$slave" v5
 
 echo "# a slave's vxconfigd hangs when the cluster changes"
 fences=$(fenced_count "$master" "$third")
-check "vxconfigd of $third hangs" lab pause "$third" vxconfigd
+inject "vxconfigd of $third hangs" lab pause "$third" vxconfigd
 check "node $slave leaves" on "$slave" vxclustadm stopnode
 wait_for 20 "the others go on without it, with a new vxconfigd on $third" runs_without "$slave" "$master" "$third"
 check "... which says why" output_has "vxconfigd .pid [0-9]*. hangs" lab logs "$third"

@@ -65,7 +65,7 @@ wait_for 20 "b has the last acknowledged write" shows b third
 echo "# a host chooses the other side of a group that it has run (D40)"
 check "a makes a group of two disks" on a sh -ec "vxdisk setup d4 d5 privlen=1m; vxdg init halves d4=d4 d5=d5
 	vxassist -g halves make vol1 1m layout=mirror,nolog init=zero"
-check "each host loses one" eval 'lab disk-fail a d5 && lab disk-fail b d4'
+inject "each host loses one" eval 'lab disk-fail a d5 && lab disk-fail b d4'
 V=/dev/vx/rdsk/halves/vol1
 wait_for 20 "a goes on with d4" write_word a ours
 check "b takes d5" on b sh -ec "vxdisk scandisks; vxdg -Cf import halves"
@@ -83,6 +83,6 @@ check "b deports the group" on b vxdg deport data
 check "c imports it" on c sh -ec "vxdg import data; vxvol -g data startall"
 wait_for 20 "... and writes" write_word c old
 check "b cannot take it while c lives" fails_with 'V-80-1-1757 ' b vxdg -C import data
-check "c loses power" lab crash c
+inject "c loses power" lab crash c
 check "b takes it now" on b sh -ec "vxdg -C import data; vxvol -g data startall"
 wait_for 20 "... with the write of c" shows b old

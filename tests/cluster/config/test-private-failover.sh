@@ -84,7 +84,7 @@ check "the resource is moved" on "$first" pcs resource ban data-service "$first"
 wait_for 90 "it runs on a third node" runs_elsewhere "$first"
 check "... with no fencing" not fenced_more_than "$holder" "$first" 0
 check "every acknowledged write is there" stamps_good "$holder"
-check "vxiod is killed there" lab kill "$holder" vxiod
+inject "vxiod is killed there" lab kill "$holder" vxiod
 wait_for 60 "... which Pacemaker notices" output_has "vxdg-data.* on $holder .*error" on "$holder" crm_mon -1
 wait_for 120 "the resource runs again" runs_elsewhere "$first"
 check "... with every acknowledged write" stamps_good "$holder"
@@ -105,6 +105,6 @@ check "... and replaces the power switch" devices_replace
 wait_for 60 "... as the fencer knows" only_scsi_fences
 check "the owner's vxclustadm coverage names the disks" output_has '^d1 d2 d3$' on "$holder" sh -c \
 	"vxclustadm coverage --json | jq -r '.disks[] | select(.covered | not) | .disk' | xargs"
-check "the owner loses power" lab crash "$holder"
+inject "the owner loses power" lab crash "$holder"
 wait_for 120 "no other node takes the group" output_has "fencing of host $holder does not protect" on "$first" crm_mon -1
 check "... or has its volume" test -z "$(holders)"

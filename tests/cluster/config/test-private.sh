@@ -54,7 +54,7 @@ lab_start 2 --disks 4 --size 96
 head -c 1M /dev/urandom >"$WORK/proof"
 
 # ---- one machine ----
-check "Corosync ends on a" lab kill a corosync TERM
+inject "Corosync ends on a" lab kill a corosync TERM
 check "the service starts" service_start a
 check "a private group is made, with a mirror and a file system" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m
 	vxdg init data m1=d1 m2=d2 m3=d3; vxassist -g data make vol1 16m m1; vxassist -g data mirror vol1 m2
@@ -73,9 +73,9 @@ check "... and a write goes on" on a dd if=/dev/zero of=/dev/vx/rdsk/data/plain 
 check "... and comes back" lab disk-heal a d1
 check "vxrecover attaches what was detached" on a sh -ec "vxdisk scandisks; vxrecover -g data"
 wait_for 30 "... and the mirrors are in sync" on a vxvol -g data verify plain
-check "vxconfigd is killed" lab kill a vxconfigd
+inject "vxconfigd is killed" lab kill a vxconfigd
 wait_for 30 "the service restarts it, and changes go on" on a vxvol -g data set comment=back vol1
-check "vxiod is killed" lab kill a vxiod
+inject "vxiod is killed" lab kill a vxiod
 wait_for 60 "the service restarts it, with the volumes" has_data a
 check "the machine loses power" reboot a
 wait_for 60 "the group is imported at boot" has_data a
@@ -106,7 +106,7 @@ for round in 1 2 3 4 5 6; do
 done
 check "b imports it temporarily, under another name (D55)" on b vxdg -t -n guest import data
 check "... with its data" has_data b guest
-check "vxconfigd is killed" lab kill b vxconfigd
+inject "vxconfigd is killed" lab kill b vxconfigd
 wait_for 30 "the group keeps that name" on b vxvol -g guest set comment=visited vol1
 check "b loses power" reboot b
 check "... and does not import it at boot" has_groups b ''
@@ -115,7 +115,7 @@ check "a clears the lock" on a vxdg -C import data
 check "... and has the data, under the group's own name" has_data a
 check "b takes the group while a has it" on b vxdg -C import data
 wait_for 40 "a gives it up" has_groups a ''
-check "a path of b fails" lab disk-fail b d2
+inject "a path of b fails" lab disk-fail b d2
 check "b deports the group under another name" on b sh -ec "vxdisk scandisks; vxdg -n moved deport data"
 check "the path is back" lab disk-heal b d2
 check "a imports it, although one label has kept the lock" on a vxdg import moved
@@ -123,7 +123,7 @@ check "... and passes it to b with its old name" on a vxdg -n data -h b deport m
 check "... which locks it" fails_with 'owned by host b' a vxdg import data
 check "b imports it at boot" reboot b
 wait_for 60 "... with its data" has_data b
-check "b loses power, and a its path to d2" eval 'lab crash b && lab disk-fail a d2'
+inject "b loses power, and a its path to d2" eval 'lab crash b && lab disk-fail a d2'
 check "a takes the group without that disk" on a sh -ec "vxdisk scandisks; vxdg -C -o degraded import data"
 check "b boots" eval 'lab boot b && service_start b'
 wait_for 20 "... and does not go by the label of d2" on b grep -q 'dg=data is not imported: host a uses it' /var/log/vxha/vxconfigd.log

@@ -83,7 +83,7 @@ check "another disk group" on "$first" sh -c "vxdisk setup $D4 && vxdg -s init o
 
 echo "# changes wait for node $third"
 check "node $second has something in the way of ${second}3" on "$second" mkdir -p "/dev/vx/rdsk/$GROUP/${second}3"
-check "vxconfigd of $third stands still" lab pause "$third" vxconfigd
+inject "vxconfigd of $third stands still" lab pause "$third" vxconfigd
 on "$first" sh -c "vxassist -g $GROUP make first 1m" 2>"$WORK/first" &
 on "$first" sh -c "vxassist -g other make other 1m" 2>"$WORK/other" &
 # Not by vxtask: each waits 5 s for that node, and after 15 s its vote is given up.

@@ -126,7 +126,7 @@ check "the file is closed" on a sh -c 'kill "$(cat /run/holder)"'
 wait_for 10 "then b mounts it" on b mount "$DSK/one" /mnt
 check "... and finds the data" on b sh -c 'grep -x a /mnt/file && echo b >/mnt/file && sync /mnt/file'
 check "now a is kept out" mount_is_refused a "$DSK/one"
-check "the holder dies" lab crash b
+inject "the holder dies" lab crash b
 wait_for 60 "the others go on" runs_with 2 a c
 check "node a mounts it at once, with the holder's data" on a sh -c "mount $DSK/one /mnt && grep -x b /mnt/file && umount /mnt"
 check "a node that only reads for a moment, as udev does" on c dd if="$BLK/one" of=/dev/null bs=4k count=1

@@ -95,7 +95,7 @@ volume bare
 check "a volume without a log is made" on a vxassist -g "$GROUP" make bare 40m layout=mirror nmirror=2 d1 d2 d3 d4
 wait_for 60 "its mirrors are made equal" volume_synced
 check "resyncs are slow" set_resync_delay 3000 a b
-check "node c loses power" lab crash c
+inject "node c loses power" lab crash c
 wait_for 90 "all of it is to be recovered" recovering a
 check "it is stopped in the middle of that" on a vxvol -g "$GROUP" stop bare
 check "it is not CLEAN" volume_state_is a DISABLED NEEDSYNC

@@ -80,7 +80,7 @@ writer_start b b-own --from 0 --count 10000
 writes b
 lab autoboot off
 fences=$(fenced_count "$(master_node)" b)
-check "node b loses power" lab crash b
+inject "node b loses power" lab crash b
 check "c waits, and opens it" opens c
 check "... after b was fenced" fenced_more_than "$(master_node)" b "$fences"
 wait_writers b

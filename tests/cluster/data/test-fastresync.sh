@@ -115,7 +115,7 @@ echo "# its disk fails; all nodes die; who copies dies; it is detached in the mi
 bands_forget
 band_start a b c
 wait_for 30 "all three writers have acknowledged writes" bands_acked
-check "the path of node b to the disk fails" lab disk-fail b d2
+inject "the path of node b to the disk fails" lab disk-fail b d2
 wait_for 30 "the plex is detached" plex_state_is vol1-02 DETACHED IOFAIL
 check "it will get only what changes" plex_keeps
 wait_for 15 "all writers make progress" bands_acked

@@ -246,7 +246,7 @@ echo "# V136: a cache is away while the origin is not written"
 check "a snapshot with its cache on d5" take b first/newvol=away/cachesize=2m/alloc=d5
 before=$(sum_of first)
 check "the origin is overwritten" on b dd if=/dev/urandom of="$DSK/first" bs=64k count=4 oflag=direct conv=notrunc
-check "d5 fails" lab_everywhere disk-fail d5
+inject "d5 fails" lab_everywhere disk-fail d5
 check "the snapshot gives an error" not on b dd if="$DSK/away" of=/dev/null bs=4k count=1 iflag=direct
 wait_for 30 "vxstatus calls it unreachable" status_is 'any(.snapshots[]; .name == "away" and .state == "unreachable") and
 	any(.problems[]; .id == "snapshot.unreachable")'
@@ -268,7 +268,7 @@ check "... and gives errors" gives_errors tight
 
 echo "# V136: a cache dies"
 check "a snapshot with its cache on d5" take b vol1/newvol=doomed/cachesize=20m/alloc=d5
-check "d5 fails" lab_everywhere disk-fail d5
+inject "d5 fails" lab_everywhere disk-fail d5
 wait_for 30 "the snapshot is invalid" state_is doomed invalid
 check "the writers go on" writers_advance
 check "the snapshot gives errors" gives_errors doomed

@@ -37,7 +37,7 @@ wait_for 60 "the mirrors are in sync" volume_synced
 
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "the first mirror of one column fails, and the second of the other" lab_everywhere disk-fail d1 d4
+inject "the first mirror of one column fails, and the second of the other" lab_everywhere disk-fail d1 d4
 wait_for 60 "each column has one left" active_mirrors "1/2 1/2"
 wait_for 15 "the writers go on" writers_grow $NODES
 check "the disks come back" lab_everywhere disk-heal d1 d4

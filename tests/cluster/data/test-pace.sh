@@ -88,7 +88,7 @@ wait_for 60 "it is whole" plex_state_is vol1-02 ENABLED ACTIVE
 # ---- a recovery that is given up ----
 check "resyncs are slow" set_resync_delay 2000
 lab autoboot off
-check "node c loses power" lab crash c
+inject "node c loses power" lab crash c
 wait_writers c
 wait_for 90 "its writes are being recovered" task_is a '.type == "RECOV" and .done < .total'
 check "it is given up" on b vxtask abort "$VOLUME"

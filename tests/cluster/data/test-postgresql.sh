@@ -97,7 +97,7 @@ check "vxresize grows the volume meanwhile" on "$victim" vxresize -g data db +32
 check "... and its file system" test "$(on "$victim" stat -fc %b /mnt)" -gt "$before"
 wait_for 120 "more transactions are committed" commits_exceed $(($(wc -l <"$WORK/committed") + 100))
 lab autoboot off
-check "$victim loses power" lab crash "$victim"
+inject "$victim loses power" lab crash "$victim"
 wait "$clients" || true
 wait_for 180 "Pacemaker starts the database on another node" find_server "$other"
 check "... after it has fenced $victim" fenced_more_than "$other" "$victim" 0

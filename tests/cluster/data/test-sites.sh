@@ -119,7 +119,7 @@ check_is "... and has a mirror at each site" "east west" "$(on a vxprint -g data
 check "it is removed" on a vxassist -g data remove volume two
 
 echo "# a site comes back by itself (V153)"
-check "d2 fails" lab_everywhere disk-fail d2
+inject "d2 fails" lab_everywhere disk-fail d2
 check "a write notices it" on b dd if=/dev/urandom of=/dev/vx/rdsk/data/wal bs=64k count=1 oflag=direct conv=notrunc
 check "the east is detached" site_is east "detached no"
 check_is "the metrics say so" "detached/east incomplete/east active/west starts_alone/west" "$(site_metrics)"

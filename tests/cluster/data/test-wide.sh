@@ -86,7 +86,7 @@ check_is "an interval shows what happened in it" "15 0" "$(counted '.[0].writes'
 
 echo "# the last plex fails, and a writer dies"
 disk=$(on a vxprint -g "$GROUP" -ht | awk -v plex="$VOLUME-$PLEXES" '$1 == "sd" && $3 == plex { print $4 }')
-check "its disk fails" lab_everywhere disk-fail "$disk"
+inject "its disk fails" lab_everywhere disk-fail "$disk"
 check "a write succeeds" write_blocks a 300
 wait_for 10 "it is detached" output_has "^pl $VOLUME-$PLEXES .*DETACHED" on a vxprint -g "$GROUP" -ht
 check "the disk is back" lab_everywhere disk-heal "$disk"

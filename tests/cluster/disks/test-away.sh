@@ -44,10 +44,10 @@ wait_for 90 "it runs on all nodes" monitored 0
 fenced=$(fenced_sum)
 check "the volume is open on b" on b sh -c "exec 9<>$DEVICE; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/opener"
 
-check "two of three disks fail on all nodes" fail_at_once d3 d1
+inject "two of three disks fail on all nodes" fail_at_once d3 d1
 check "a change is not possible, and the reason is told" change_waits_for_disks c
 wait_for 30 "the group is disabled on all nodes" group_is disabled
-check "the last disk fails, too" lab_everywhere disk-fail d2
+inject "the last disk fails, too" lab_everywhere disk-fail d2
 wait_for 60 "its resource is degraded on all nodes" monitored 190
 check "... also when volumes are read" agent_says "returned 190 .*disk group $GROUP is disabled"
 check "it runs on all nodes" runs_everywhere
@@ -57,7 +57,7 @@ check "the disks are back" lab_everywhere disk-heal d1 d2 d3
 wait_for 40 "the group is enabled by itself" group_enabled
 wait_for 40 "its resource is well on all nodes" agent_says "returned 0 "
 
-check "all disks fail, and nobody changes anything" lab_everywhere disk-fail d1 d2 d3
+inject "all disks fail, and nobody changes anything" lab_everywhere disk-fail d1 d2 d3
 check "the monitor that reads notices it" agent_says "returned 190 .*disk group $GROUP is disabled"
 check "the group is disabled on all nodes" group_is disabled
 check "vxconfigd is killed on all nodes" lab_everywhere kill vxconfigd
@@ -80,7 +80,7 @@ done
 
 check "a volume of one plex, on d3" on a vxassist -g "$GROUP" make single 10m d3
 check "all nodes read it" agent_says "returned 0 "
-check "d3 fails on all nodes" lab_everywhere disk-fail d3
+inject "d3 fails on all nodes" lab_everywhere disk-fail d3
 check "its volume cannot be read, which is no failure of a node" agent_says "returned 190 .*has unreadable volumes .*: single"
 check "nothing was stopped or started" only_monitors_ran
 check_is "nobody was fenced" "$fenced" "$(fenced_sum)"
@@ -90,7 +90,7 @@ check "... and removed" on a vxplex -g "$GROUP" -o rm dis "$VOLUME-03"
 
 # ---- the disks come later than the nodes, as after a power cut ----
 
-check "the other disks fail, too" lab_everywhere disk-fail d1 d2
+inject "the other disks fail, too" lab_everywhere disk-fail d1 d2
 for n in $NODES; do
 	check "node $n loses power" lab crash "$n"
 done

@@ -34,7 +34,7 @@ master=$(master_node)
 blind=$(slave_nodes | head -n 1) leaver=$(slave_nodes | tail -n 1)
 wait_for 60 "devices and mirrors are ready" eval 'device_there && GROUP=pair VOLUME=v volume_synced'
 check "the other volume is open on $blind" on "$blind" sh -c "exec 9<>/dev/vx/rdsk/data/vol1; sleep 600 >/dev/null 2>&1 & echo \$! >/tmp/opener"
-check "$blind loses its path to d1" lab disk-fail "$blind" d1
+inject "$blind loses its path to d1" lab disk-fail "$blind" d1
 check "d2 fails everywhere" lab_everywhere disk-fail d2
 check "node $leaver leaves: a new view" set_standby "$master" "$leaver" on
 wait_for 60 "it runs" runs_with 2 "$master" "$blind"

@@ -71,7 +71,7 @@ check "... is not initialised without -f" fails_with 'is a copy of disk m1' b vx
 check "... and does not replace a disk that is there" fails_with 'has the disk itself, as device d3' b vxdisk -f updateudid d1
 
 echo "# the path to the disk fails on b, and b restarts"
-check "b loses d3" lab disk-fail b d3
+inject "b loses d3" lab disk-fail b d3
 check "b takes neither copy for a path" output_has ' m1 +data +failed was:' on b vxdisk list
 check "... nor promotes one while a has the disk" fails_with 'node a still has the disk itself' b vxdisk -f updateudid d1
 check "vxconfigd of b starts again" on b vxconfigd -k

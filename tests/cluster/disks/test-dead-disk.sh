@@ -32,7 +32,7 @@ check "something is written" write_to a single
 pattern=$(checksum_of a /dev/vx/rdsk/mixed/single 1)
 
 victim=$(slave_nodes | tail -n 1)
-check "d2 fails everywhere" lab_everywhere disk-fail d2
+inject "d2 fails everywhere" lab_everywhere disk-fail d2
 check "its volume fails" not write_to a single
 check "node $victim loses power" lab crash "$victim"
 wait_for 150 "it is a member again" settled 3 a b c

@@ -21,7 +21,7 @@ setting auto_reattach no # vxrecover must look at the disk again by itself
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 [ "$(master_node)" = a ] || check "node a becomes master" on a vxclustadm setmaster a # b refuses as a slave
-check "the path of node b to the disk of the second plex fails" lab disk-fail b d2
+inject "the path of node b to the disk of the second plex fails" lab disk-fail b d2
 check "a write on b succeeds all the same" write_some b 0
 wait_for 20 "the plex is detached on every node" plex_is_detached vol1-02 a
 check "... also in the words of b" plex_is_detached vol1-02 b
@@ -39,14 +39,14 @@ check "the path is whole again" lab disk-heal b d2
 check "... and for a" output_has '^b +d2 +d2 +data +ENABLED$' on a vxdisk --nodes path
 check "then b sees it too" not output_has 'failed was' on b vxdisk list
 master=$(master_node)
-check "the path of the master fails" lab disk-fail "$master" d2
+inject "the path of the master fails" lab disk-fail "$master" d2
 check "it has seen that" output_has '^d2 +auto:none +- +- +error$' on "$master" vxdisk list
 check "the path is whole again" lab disk-heal "$master" d2
 check "vxrecover looks at the disk again" on a vxrecover -g "$GROUP"
 wait_for 30 "the plex is attached" not plex_is_detached vol1-02 a
 check "it is detached" on a vxplex -g "$GROUP" det vol1-02
 for node in c b a; do
-	check "node $node loses power" lab crash "$node"
+	inject "node $node loses power" lab crash "$node"
 	wait_for 150 "all nodes are members again, with group and device" back_and_well
 	check "node $node writes" write_some "$node" 100
 done

@@ -70,7 +70,7 @@ check "the other node lists it as such" output_has '^d4 +auto:ext4 +- +- +foreig
 check "... and does not initialise it" fails_with 'carries an ext2, ext3 or ext4' b vxdisk setup d4
 check "... unless forced" on b vxdisk -f setup d4 privlen=1m
 check "a disk leaves the group while it is away" on a vxdg -g data adddisk w=d4
-check "... from both nodes" lab_everywhere disk-fail d4
+inject "... from both nodes" lab_everywhere disk-fail d4
 wait_for 30 "... by rmdisk" on "$master" sh -c 'vxdisk scandisks && vxdg -g data rmdisk w'
 check "it comes back with its label" lab_everywhere disk-heal d4
 check "setup refuses that" fails_with 'owned by disk group data' b vxdisk setup d4
@@ -113,7 +113,7 @@ check "the map's name works" output_has '^disk: +name=z ' on "$slave" vxdisk lis
 check "the slave writes" on "$slave" dd if=/dev/urandom of=$DEVICE bs=4k count=4 oflag=direct conv=notrunc,fsync
 
 echo "# a disk dies"
-check "d3 fails on the slave" lab disk-fail "$slave" d3
+inject "d3 fails on the slave" lab disk-fail "$slave" d3
 check "... which notices that" on "$slave" vxdisk scandisks
 check "... and does not call the disk lost" not output_has NODEVICE on "$slave" vxprint -g data
 check "d3 fails everywhere" lab_everywhere disk-fail d3

@@ -69,10 +69,10 @@ log1=$(plex_on d3) log2=$(plex_on d4) mirror2=$(plex_on d2)
 echo "# the logs"
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "d3 fails on all nodes" lab_everywhere disk-fail d3
+inject "d3 fails on all nodes" lab_everywhere disk-fail d3
 wait_for 30 "its log is detached everywhere" plex_is_detached "$log1"
 wait_for 15 "all writers make progress" writers_grow a b c
-check "d4, with the last log, fails on all nodes" lab_everywhere disk-fail d4
+inject "d4, with the last log, fails on all nodes" lab_everywhere disk-fail d4
 wait_for 30 "the last log is detached everywhere" plex_is_detached "$log2"
 wait_for 15 "all writers make progress" writers_grow a b c
 for n in $NODES; do
@@ -108,7 +108,7 @@ writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 # shellcheck disable=SC2046
 check "resyncs of the others are slow" set_resync_delay 300 $(others_of "$victim")
-check "node $victim loses power" lab crash "$victim"
+inject "node $victim loses power" lab crash "$victim"
 wait_writers "$victim"
 wait_for 60 "the mirrors are being made equal" resync_is_partway "$survivor"
 check "d2 fails on all nodes" lab_everywhere disk-fail d2

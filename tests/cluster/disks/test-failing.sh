@@ -44,7 +44,7 @@ check "a volume gets data on one disk" on a sh -ec "vxdisk setup d1 d2 d3 d4 pri
 check "blkid sees that the disk is in use (D49)" output_has 'TYPE="vxfs"' on b blkid -p /dev/vxdisk/d1
 
 echo "# an unreadable sector"
-check "it goes bad" lab disk-bad d1 $((PRIVATE_SECTORS + 8 * BAD_BLOCK + 1))
+inject "it goes bad" lab disk-bad d1 $((PRIVATE_SECTORS + 8 * BAD_BLOCK + 1))
 check "a mirror is made all the same" on a vxassist -g data mirror vol1 d2
 check "the source is marked, and not the target" output_has '^d1$' \
 	on a sh -c "vxdisk list | awk '/failing/ { print \$3 }' | xargs"
@@ -62,7 +62,7 @@ check "... which lists nothing any more" not has_problem volume.unreadable
 echo "# the last good copy of a sector"
 check "a volume gets a snapshot" on a sh -ec "vxassist -g data make vol2 4m d3; vxsnap -g data addmir vol2 d4
 	vxsnap -g data make source=vol2/newvol=snap"
-check "a sector of the origin goes bad" lab disk-bad d3 $((PRIVATE_SECTORS + 8 * BAD_BLOCK))
+inject "a sector of the origin goes bad" lab disk-bad d3 $((PRIVATE_SECTORS + 8 * BAD_BLOCK))
 check "the snapshot is not refreshed" fails_with 'V-80-1-1684 .* disk d3 ' b vxsnap -g data refresh snap
 check "... but the origin is restored from it" on b vxsnap -g data restore vol2 source=snap destroy=yes
 check "the volume is removed" eval 'on a vxassist -g data remove volume vol2 && lab disk-heal all d3'

@@ -62,7 +62,7 @@ check "vxinfo says so" redundancy_is full
 echo "# a disk is away from all nodes"
 beats_on d2 3
 check "node b writes" write_mib b 1
-check "d2 fails" lab_everywhere disk-fail d2
+inject "d2 fails" lab_everywhere disk-fail d2
 check "node a writes" write_mib a 5
 wait_for 30 "the records have a proof for its plex" has_proof vol1-02
 check "vxinfo warns, and keeps its columns" output_has '^vol1 +fsgen +Started$' on b sh -c \

@@ -36,7 +36,7 @@ check "the policy is local" on b vxdg -g "$GROUP" set diskdetpolicy=local
 wait_for 10 "vxdg list shows it" output_has '^detach-policy: local$' on c vxdg list "$GROUP"
 
 echo "# the path of one node to a mirror"
-check "the path of b to d2 fails" lab disk-fail b d2
+inject "the path of b to d2 fails" lab disk-fail b d2
 check "a write of b fails" not write_at b 10
 wait_for 10 "its vxconfigd says why" on b grep -E 'not detached \(diskdetpolicy=local\): node [ac] reaches all disks of the plex; writes of this node fail' \
 	/var/log/vxha/vxconfigd.log

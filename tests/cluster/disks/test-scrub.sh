@@ -34,7 +34,7 @@ check "a wrong age is refused" fails_with 'number of days' b vxvol verifyall age
 
 for disk in d2 d1; do
 	echo "# an unreadable sector on $disk"
-	check "it goes bad" lab disk-bad $disk $((PRIVATE_SECTORS + 800)) 8
+	inject "it goes bad" lab disk-bad $disk $((PRIVATE_SECTORS + 800)) 8
 	check "the scrub finds it" fails_with 'being rewritten' b vxvol -g data verifyall
 	wait_for 20 "status says that it was repaired" status_is '.verify_result == "repaired" and .mismatches == 0'
 	wait_for 20 "the disk has the data again" on a sh -c \

@@ -85,7 +85,7 @@ wait_for 30 "their logs have forgotten that" each no_marks a
 check "one is stopped" on a vxvol -g "$GROUP" stop stopped
 check "of one the plex on d1 is detached" on a vxplex -g "$GROUP" det detached-01
 
-check "the master alone loses one of the empty disks" lab disk-fail "$master" d4
+inject "the master alone loses one of the empty disks" lab disk-fail "$master" d4
 check "... and d1" lab disk-fail "$master" d1
 check "... and looks" on "$master" vxdctl enable
 wait_for 30 "it knows" copy_has_moved

@@ -22,7 +22,7 @@ fences=$(fenced_sum)
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 
-check "all disks fail on all nodes" lab_everywhere disk-fail d1 d2 d3
+inject "all disks fail on all nodes" lab_everywhere disk-fail d1 d2 d3
 wait_for 30 "vxconfigd says that I/O waits" on b grep "dg=$GROUP: no node sees any of its disks" /var/log/vxha/vxconfigd.log
 check_is "a read waits until it is killed" 137 "$(read_ends b 30 direct)"
 wait_for 10 "... and then no longer" no_reader

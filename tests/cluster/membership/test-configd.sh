@@ -32,7 +32,7 @@ starts_of() {	# starts_of NODE: how often vxclustd started it
 died() {	# died NODE SIGNAL
 	local node=$1 pid epoch
 	pid=$(daemon_pid "$node" vxconfigd) epoch=$(epoch_of "$node")
-	check "vxconfigd of $node dies ($2)" lab kill "$node" vxconfigd "$2"
+	inject "vxconfigd of $node dies ($2)" lab kill "$node" vxconfigd "$2"
 	wait_for 30 "it comes back by itself" is_back "$node" "$pid"
 	wait_for 30 "the group is enabled on all nodes" group_enabled
 	[ "$node" = "$M" ] || check_is "... and nobody stood still" "$epoch" "$(epoch_of "$node")"
@@ -45,7 +45,7 @@ stays_stopped() {	# stays_stopped NODE
 	local node=$1 other starts
 	other=$(others_of "$node" | head -n 1) starts=$(starts_of "$node")
 	shift
-	check "vxconfigd of $node is stopped: $*" "$@"
+	inject "vxconfigd of $node is stopped: $*" "$@"
 	wait_for 20 "vxclustadm says that it was" why_not "$node" "it was stopped"
 	wait_for 60 "so does Pacemaker" pacemaker_says "$node" "vxconfigd is not running"
 	refused "$node" "vxdg list"

@@ -21,7 +21,7 @@ killed() {
 	local daemon=$1 victim=$2 before
 	writers_run
 	before=$(epoch_of "$(others_of "$victim" | head -n 1)")
-	check "$daemon on $victim is killed" lab kill "$victim" "$daemon"
+	inject "$daemon on $victim is killed" lab kill "$victim" "$daemon"
 	wait_for 90 "the others run a view without $victim's old self" others_reconfigured "$victim" "$before"
 	# shellcheck disable=SC2046
 	wait_for 15 "their writers make progress" writers_grow $(others_of "$victim")
@@ -36,7 +36,7 @@ hung_vxclustd() {
 	local master hung dead
 	master=$(master_node) hung=$(slave_nodes | head -n 1) dead=$(slave_nodes | tail -n 1)
 	writers_run
-	check "vxclustd on $hung hangs" lab pause "$hung" vxclustd
+	inject "vxclustd on $hung hangs" lab pause "$hung" vxclustd
 	check "$dead loses its power" lab crash "$dead"
 	wait_for 60 "$master found out who hangs" daemon_logged "$master" vxclustd "hangs: no word of its vxclustd"
 	wait_for 60 "$hung is fenced and the others run on without its old self" settled_without "$master" "$hung"

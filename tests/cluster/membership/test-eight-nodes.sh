@@ -67,7 +67,7 @@ for node in $NODES; do
 done
 writers_progress $NODES
 
-check "node f loses its cable" lab cut f
+inject "node f loses its cable" lab cut f
 survive f 0
 
 master=$(master_node)

@@ -25,7 +25,7 @@ story_need volume
 
 echo "# a slower node"
 check "Pacemaker leaves vxha alone" on a sh -ec "crm_attribute --name maintenance-mode --update true; crm_resource --wait; sync"
-check "both nodes lose power" eval "lab crash a && lab crash b"
+inject "both nodes lose power" eval "lab crash a && lab crash b"
 check "... and boot" eval "lab boot a && lab boot b"
 wait_for 60 "Pacemaker has both" pacemaker_online a a b
 check "the daemons of a start" on a sh -c "$DAEMONS"

@@ -73,7 +73,7 @@ check "Pacemaker is in maintenance mode" set_maintenance a true
 echo "# joiners that cannot take part"
 typed "$c" "vxclustadm stopnode"
 wait_for 20 "the others run without it" runs_with 2 "$m" "$b"
-check "$c does not see d2" lab disk-fail "$c" d2
+inject "$c does not see d2" lab disk-fail "$c" d2
 not_joined "$c" "cannot find disk on slave node: disk group $GROUP, disk d2"
 check "... and the master's log has it" daemon_logged "$m" vxclustd "is refused: cannot find disk on slave node"
 before=$(tries "$c")
@@ -177,14 +177,14 @@ lab autoboot off
 m=$(master_node) c=$(slave_nodes | tail -n 1)
 writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
-check "node $c loses power" lab crash "$c"
+inject "node $c loses power" lab crash "$c"
 wait_writers "$c"
 # shellcheck disable=SC2046
 wait_for 60 "the others go on" writers_grow $(others_of "$c")
 # shellcheck disable=SC2046
 writers_stop $(others_of "$c")
 wait_for 60 "what $c had left is recovered" volume_synced
-check "the master, $m, loses power" lab crash "$m"
+inject "the master, $m, loses power" lab crash "$m"
 check "$c is switched on" lab boot "$c"
 wait_for 150 "$c is a member again" is_member "$c"
 wait_for 150 "all nodes are members again" all_back

@@ -41,7 +41,7 @@ configd_hangs() {
 	FENCED=$(fenced_sum)
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
-	check "vxconfigd of $node hangs" lab pause "$node" vxconfigd
+	inject "vxconfigd of $node hangs" lab pause "$node" vxconfigd
 	wait_for 60 "the group's resource is degraded" degraded "$node" vxdg-data
 	wait_for 60 "the node's resource is degraded" degraded "$node" vxclust
 	check "no resource is restarted" resources_started a
@@ -54,7 +54,7 @@ configd_hangs() {
 	writers_stop $NODES
 	not_fenced
 
-	check "vxconfigd of $node hangs again" lab pause "$node" vxconfigd
+	inject "vxconfigd of $node hangs again" lab pause "$node" vxconfigd
 	check "node $node goes to standby" set_standby a "$node" on
 	wait_for 150 "its resources are stopped" stopped_on "$node"
 	check "... and comes back" set_standby a "$node" off
@@ -64,7 +64,7 @@ configd_hangs() {
 	other=$(slave_nodes | grep -vx "$node" | head -n 1)
 	fences=$(fenced_count a "$other")
 	CLUSTD=$(daemon_pid "$node" vxclustd) CONFIGD=$(daemon_pid "$node" vxconfigd)
-	check "vxconfigd of $node hangs once more" lab pause "$node" vxconfigd
+	inject "vxconfigd of $node hangs once more" lab pause "$node" vxconfigd
 	check "node $other goes to standby" set_standby a "$other" on
 	wait_for 150 "its resources are stopped" stopped_on_at_least "$other"
 	check_is "it was not fenced for what hangs on $node" "$fences" "$(fenced_count a "$other")"
@@ -88,7 +88,7 @@ fatal_hang() {
 	fences=$(fenced_count "$other" "$node")
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
-	check "$daemon of $node hangs" lab pause "$node" "$daemon"
+	inject "$daemon of $node hangs" lab pause "$node" "$daemon"
 	if [ "$daemon" = vxclustd ]; then
 		wait_for 50 "the others go on without its old self (R29)" logged_after "$mark" "node=$node left: lost"
 		check "its vxiod has said why" output_has 'has not answered for [0-9]+ s: vxiod kills it' lab logs "$node"
@@ -116,7 +116,7 @@ hang_and_loss() {
 	check "Pacemaker is in maintenance mode" set_maintenance "$other" true
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
-	check "vxiod of $node hangs" lab pause "$node" vxiod
+	inject "vxiod of $node hangs" lab pause "$node" vxiod
 	check "node $dead loses its power" lab crash "$dead"
 	wait_for 60 "node $node cannot go on" logged_after "$mark" "node=$node aborts: .*vxiod makes no progress \\(step 1[:)]"
 	wait_for 150 "it is fenced" fenced_more_than "$other" "$node" "$fences"

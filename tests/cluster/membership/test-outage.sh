@@ -30,7 +30,7 @@ cut_off() {
 	before=$(on "$other" vxclustadm -v nodestate --json | jq .epoch)
 	fences=$(fenced_count "$other" "$victim")
 	lab autoboot off
-	check "node $victim is cut off" lab cut "$victim"
+	inject "node $victim is cut off" lab cut "$victim"
 	wait_for 60 "the others run a view without it" others_reconfigured "$victim" "$before"
 	check "only after it was fenced" fenced_more_than "$other" "$victim" "$fences"
 	# shellcheck disable=SC2046

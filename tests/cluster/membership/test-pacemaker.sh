@@ -60,7 +60,7 @@ story_need volume
 check_is "so does vxclustd" "a b c" "$(on b vxclustadm nidmap --json | jq -r '[.nodes[].name] | sort | join(" ")')"
 
 echo "# a node is lost"
-check "c loses power" lab crash c
+inject "c loses power" lab crash c
 wait_for 40 "its fencing counts" on a grep "node=c left: lost" /var/log/vxha/vxclustd.log
 wait_for 120 "c comes back" all_back
 
@@ -82,7 +82,7 @@ check "with its helper it joins" on c sh -c 'vxclustadm daemons --stop && vxiod 
 echo "# a stall in a reconfiguration"
 check "the token becomes long" set_token 30000
 late=$(slave_nodes | head -n 1) master=$(master_node)
-check "vxclustd of $late holds up the next reconfiguration for a moment" lab pause "$late" vxclustd
+inject "vxclustd of $late holds up the next reconfiguration for a moment" lab pause "$late" vxclustd
 on "$master" vxclustadm setmaster "$late" >/dev/null 2>&1 &
 wait_for 10 "$master waits for its HELLO" output_has 'coordinating: HELLO' on "$master" vxclustadm nodestate
 check "Corosync of $late stalls while that HELLO waits to be sent" stall_corosync "$late"

@@ -117,7 +117,7 @@ writers_begin
 
 echo "# qnetd alone is lost"
 epoch=$(epoch_of a)
-check "its cable is pulled" lab cut qnetd
+inject "its cable is pulled" lab cut qnetd
 wait_for 60 "both nodes lose its vote" votes_are 2 a b
 check "both write on" writers_grow a b
 check "the configuration can be changed" change b without-qnetd
@@ -125,7 +125,7 @@ check_is "there was no reconfiguration" "$epoch $epoch" "$(epoch_of a) $(epoch_o
 
 echo "# the ring is cut as well, and comes back"
 booted=$(boots)
-check "b is cut off" lab cut b
+inject "b is cut off" lab cut b
 wait_for 60 "both nodes wait for quorum" frozen
 wait_for 30 "neither acknowledges a write" writers_stand_still
 check "the ring is whole again" lab heal b
@@ -140,7 +140,7 @@ echo "# both are lost at once, and qnetd comes back first"
 check "qnetd is back" lab heal qnetd
 wait_for 60 "both nodes have its vote" votes_are 3 a b
 writers_begin
-check "qnetd and the ring are cut" eval 'lab cut qnetd && lab cut b'
+inject "qnetd and the ring are cut" eval 'lab cut qnetd && lab cut b'
 wait_for 60 "both nodes wait for quorum" frozen
 wait_for 30 "neither acknowledges a write" writers_stand_still
 check "qnetd is back" lab heal qnetd
@@ -151,7 +151,7 @@ both_are_back
 echo "# the ring alone is cut"
 writers_begin
 master=$(master_node)
-check "the master is cut off" lab cut "$master"
+inject "the master is cut off" lab cut "$master"
 one_side_goes_on
 
 # Corosync waits for a qdevice that was alive when the membership changed, and lets no client send meanwhile.

@@ -66,7 +66,7 @@ not_made "$c" "$b" "its vxconfigd is not enabled"
 not_made "$c" "$c" "its vxconfigd is not enabled"
 check "... and is started" on "$c" vxconfigd
 wait_for 20 "a change is made again" change "$b" "vxconfigd is back"
-check "vxconfigd of $b hangs" lab pause "$b" vxconfigd
+inject "vxconfigd of $b hangs" lab pause "$b" vxconfigd
 on "$first" vxvol -g "$GROUP" set comment="slow" "$VOLUME" &
 change_pid=$!
 wait_for 5 "a change waits for it" on "$first" grep -q "begins: .*comment=slow" /var/log/vxha/vxconfigd.log
@@ -76,7 +76,7 @@ check "the change is made" wait "$change_pid"
 check_is "nobody was fenced" "$fences" "$(fenced_count "$first" "$c")"
 
 lab autoboot off
-check "vxconfigd of $c is slow" lab pause "$c" vxconfigd
+inject "vxconfigd of $c is slow" lab pause "$c" vxconfigd
 on "$b" sh -c "vxclustadm setmaster $c 2>&1" >"$WORK/switch" &
 switch_pid=$!
 wait_for 5 "the switch is under way, seen from $first" switching "$first"

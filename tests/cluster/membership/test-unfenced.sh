@@ -15,7 +15,7 @@ writers_start
 wait_for 30 "all six writers have acknowledged writes" writers_acked
 check "the power switch is out of order" on "$master" pcs stonith disable fence --wait=30
 lab autoboot off
-check "node $victim loses power" lab crash "$victim"
+inject "node $victim loses power" lab crash "$victim"
 wait_writers "$victim"
 wait_for 60 "the coordinator says whom it waits for, and what helps" \
 	output_has "waits for node $victim to be fenced .*pcs stonith confirm $victim" on "$master" vxclustadm nodestate

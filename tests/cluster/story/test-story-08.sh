@@ -10,7 +10,7 @@
 one_is_dead() {	# as after step 7
 	story_need volume
 	lab autoboot off
-	check "node c loses power" lab crash c
+	inject "node c loses power" lab crash c
 	wait_for 60 "the others go on without it" view_without c
 	check "... and change something" on a vxassist -g "$GROUP" make meanwhile 1m
 }

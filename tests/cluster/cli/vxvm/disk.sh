@@ -107,7 +107,7 @@ right 'vxdisk -o alldgs list' 'has "^d1 auto:cdsdisk - \(dg1\) online" "^d5 auto
 right 'vxdisk -e -o alldgs list' 'has "^d1 auto:cdsdisk - \(dg1\) online $D1_PATH -$"'
 level1 'vxdisk list' 'has "^d1 cdsdisk disk01 dg1 online$"'
 given 'vxdg -s import dg1'
-check "d3 fails on all nodes" lab_everywhere disk-fail d3
+inject "d3 fails on all nodes" lab_everywhere disk-fail d3
 right 'vxdisk list # disk03 lost on all nodes' 'has "^- - disk03 dg1 failed was:d3$" "^d3 .* error$"'
 also 'vxdmpadm getdmpnode' 'has "^d3 DISABLED Disk 1 0 1 " "^d4 ENABLED "'
 check "d3 is back" lab_everywhere disk-heal d3
