@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=5
+# test: tier=check lab=none seconds=2 cpu=1
 #
 # test-table.sh - does the benchmark's table compute and say what it should? Needs no root.
 #

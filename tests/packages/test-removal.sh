@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # The removal scripts of both package formats leave no unit enabled, and tell a host how to stop its daemons.
-# test: tier=check lab=none seconds=1
+# test: tier=check lab=none seconds=2 cpu=1
 #
 # The scripts run against mock commands, with a private /run.
 set -uo pipefail

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=5
+# test: tier=ci lab=own seconds=2 cpu=1
 #
 # FUSE over io_uring. Where the kernel has it switched on, all lab tests go that way; this one makes sure of it, and tries
 # the ends that are its own. The switch is the machine's, so no test touches it.

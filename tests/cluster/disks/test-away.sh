@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=200
+# test: tier=ci lab=own seconds=200 cpu=38
 #
 # The disks of a group that is a resource, as crm-examples/ makes it, are away from all nodes for a while. The group is
 # disabled, and its resource degraded: Pacemaker stops nothing, fences nobody, and needs no cleanup when they are back.
