@@ -44,6 +44,11 @@ $(foreach t,$(UNIT_MAIN),$(eval $(call unit,$(t))))
 # The optimizer would take longer over the assertions than they take to run. Without it, gcc cannot bound a number's length.
 $(call obj,$(UNIT_MAIN)): private override CFLAGS += -O0 -Wno-format-truncation
 
+# tests/run builds with sanitizers and without the optimizer. The long unit tests spend most of their time in these files.
+ifneq ($(SAN),)
+$(call obj,base/crc32c.c base/proto.c vxconfigd/metadata/record_list.c vxconfigd/metadata/touched.c): private override CFLAGS += -O2
+endif
+
 unit-programs: $(UNITS) ## compile the unit tests
 test-programs: $(UNITS) simulators ## compile the unit tests and the simulators
 	@:

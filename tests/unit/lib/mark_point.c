@@ -5,8 +5,8 @@
  * them. Every unit test is linked with --wrap=_mark_point: after a test's first assertions only
  * some of the places are written. An assertion that fails is reported as always.
  */
-#define ALL_MARKS 10000
-#define THEN_ONE_IN 1000
+#define ALL_MARKS 100
+#define THEN_ONE_IN 10000
 
 void __real__mark_point(const char *file, int line);
 void __wrap__mark_point(const char *file, int line);
