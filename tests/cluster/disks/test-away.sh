@@ -23,7 +23,9 @@ change_waits_for_disks() {	# change_waits_for_disks NODE: who types one is told 
 	local status=0
 	OUT=$(change "$1" "nobody is there" 2>&1) || status=$?
 	echo "$OUT"
-	[ "$status" = 6 ] && grep -q "not stored on enough disks: .*1 of 3 configuration copies" <<<"$OUT"
+	# The master's own probe of the disks may come first. tests/lifesim/scripts/cases/change-without-copies.life has each order.
+	[[ $status:$OUT == 6:*"not stored on enough disks: "* || $status:$OUT == 20:*"not possible in state disabled: "* ]] &&
+		grep -q "1 of 3 configuration copies" <<<"$OUT"
 }
 
 lived_through_looks() {	# a look each 10 s
