@@ -78,7 +78,6 @@ L := $(B)/lib
 
 DAEMONS := $(addprefix $(B)/bin/,vxclustd vxiod vxconfigd vxclustadm)
 CMDS := $(patsubst vxconfigd/cmd/%.c,$(B)/bin/%,$(wildcard vxconfigd/cmd/*.c))
-ADM_COMPLETE := $(B)/lib/vxha/vxclustadm
 UDEV_PROBE := $(B)/udev/vxha_id
 SNMPD := $(B)/snmp/vxsnmpd
 
@@ -149,9 +148,7 @@ NEED_cmd := $(L)/libcmd.a $(NEED_vxconfigd)
 link = $(call say,LD,$@)mkdir -p $(@D) && $(CC) $(LDFLAGS) -o $@ $(filter %.o %.a,$^) $(PKG_LIBS) -ldl $(1)
 $(B)/bin/vxclustd: $(call obj,cpg/vxclustd.c) $(NEED_cpg)
 	$(call link)
-$(B)/bin/vxclustadm: $(call obj,agent/vxclustadm.c agent/vxclustadm_exec.c) $(NEED_agent) $(ADM_COMPLETE)
-	$(call link)
-$(ADM_COMPLETE): $(call obj,agent/vxclustadm.c) $(NEED_agent)
+$(B)/bin/vxclustadm: $(call obj,agent/vxclustadm.c) $(NEED_agent)
 	$(call link)
 $(SNMPD): $(call obj,agent/vxsnmpd.c agent/snmp/agentx.c) $(NEED_agent)
 	$(call link,$(SNMP_LIBS))

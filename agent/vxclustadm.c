@@ -314,7 +314,7 @@ static int adm_check(const struct adm_verb *verb, unsigned int given, int count,
 
 static int adm_run(int argc, char **argv)
 {
-	struct adm_options options = { .argv = argv };
+	struct adm_options options = { 0 };
 	unsigned int given = 0;
 	int rc = adm_parse(argc, argv, &options, &given);
 

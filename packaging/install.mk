@@ -19,7 +19,6 @@ TEMPLATES := \
 	$(call entries,644,$(PREFIX)/lib/udev/rules.d,$(wildcard packaging/udev/*.rules)) \
 	$(call entries,644,$(UNIT_DIR),$(wildcard packaging/systemd/vxha*))
 INSTALLED := $(TEMPLATES) \
-	$(call entries,755,$(PREFIX)/lib/vxha,$(ADM_COMPLETE)) \
 	$(call entries,755,$(PREFIX)/lib/udev,$(UDEV_PROBE)) \
 	$(call entry,644,packaging/systemd/resource-agents-deps.conf,$(DROP_IN_DIR)/vxha.conf) \
 	$(call entry,644,packaging/systemd/volume-devices.conf,$(UNIT_DIR)/dev-vx-.device.d/vxha.conf) \
@@ -40,7 +39,7 @@ CONFIGURATION := \
 	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha) \
 	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
 OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) $(SHARE_DIR)/prometheus $(SHARE_DIR) \
-	$(PREFIX)/lib/vxha /etc/vxha/hooks.d /etc/vxha
+	/etc/vxha/hooks.d /etc/vxha
 
 # Scripts for VxVM call the utilities in these directories.
 LINK_DIRS := /etc/vx/bin /opt/VRTS/bin

@@ -12,7 +12,6 @@ struct adm_options {
 	const char *dgid;	     /* NULL: not given */
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */
-	char **argv;		     /* the whole command line */
 };
 
 /*
@@ -59,7 +58,6 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \
 	X(COVERAGE_COROSYNC, 2043, "cannot read the cluster's name and nodes from Corosync") \
-	X(EXEC, 2060, "cannot run %s: %s; install vxha again") \
 	X(OUTPUT, 2023, "cannot write the output: %s")
 
 enum adm_message {

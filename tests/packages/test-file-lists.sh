@@ -21,9 +21,9 @@ tree=$work/tree status=0
 copy_tree() {
 	local program options="B=$work/build CC=false"
 
-	mkdir -p "$tree" "$work"/build/{bin,udev,snmp,lib/vxha}
+	mkdir -p "$tree" "$work"/build/{bin,udev,snmp}
 	tests/lint/files | tar -cf - -T - | tar -xf - -C "$tree" || return
-	for program in build/{bin,udev,snmp,lib/vxha}/*; do
+	for program in build/{bin,udev,snmp}/*; do
 		strip -o "$work/$program" "$program" || return
 		options+=" --old-file=$work/$program"
 	done

@@ -51,7 +51,7 @@ wrap() {
 		script=$SEEN/$2.$n
 		printf '#!/bin/bash\nreal=/run/fault/%s\n%s\n' "$2" "$3" >"$script"
 		chmod 755 "$script"
-		on "$n" sh -c "mkdir -p /run/fault && ln -sfn /usr/lib /run/lib && touch /run/fault/$2 && mount --bind $path /run/fault/$2"
+		on "$n" sh -c "mkdir -p /run/fault && touch /run/fault/$2 && mount --bind $path /run/fault/$2"
 		undo on "$n" umount "/run/fault/$2"
 		over "$n" "$path" "$script"
 	done
