@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # The parts of "make bench-san", and the part on sites, measure all their rows at a tiny size.
-# test: tier=ci lab=own seconds=90 cpu=35
+# test: tier=ci lab=own seconds=102 cpu=48
 # shellcheck source=tests/bench/tiny.sh
 . "$(dirname "$0")/tiny.sh"
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=5 cpu=1
+# test: tier=check lab=none seconds=11 cpu=1
 #
 # test-engine.sh - do the two programs that the benchmark times still do what it thinks, in each of its shapes?
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=10 needs=simulators priority=idle
+# test: tier=check lab=none seconds=3 cpu=3 needs=simulators priority=idle
 #
 # The life simulator refuses wrong scripts, fails on each unmet expectation, and replays and shrinks a failing seed.
 set -u

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=10 needs=simulators priority=idle
+# test: tier=check lab=none seconds=6 cpu=6 needs=simulators priority=idle
 #
 # Each script of the life simulator passes. sim/test-mutants.sh plays those of the mutations with their mutation.
 set -u

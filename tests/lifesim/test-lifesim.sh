@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=50 parts=6 needs=simulators priority=idle
+# test: tier=check lab=none seconds=42 cpu=42 parts=6 needs=simulators priority=idle
 #
 # Seeds of the life simulator. LONG=1 plays ten times as many, and the last part to end judges what all have covered.
 set -u

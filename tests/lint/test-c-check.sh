@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=25 cpu=8
+# test: tier=ci lab=none seconds=31 cpu=10
 #
 # c-check finds faults in new files and leaves exempt ones alone, in a copy of the tree that has no git history.
 set -u

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=95 cpu=29
+# test: tier=ci lab=none seconds=68 cpu=44
 #
 # test-examples-clusters.sh - the examples of clusters and disk groups, loaded by pcs and crmsh and played by crm_simulate
 # shellcheck disable=SC2317 # functions are called by check

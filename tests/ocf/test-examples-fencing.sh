@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=70 cpu=15
+# test: tier=ci lab=none seconds=63 cpu=20
 #
 # test-examples-fencing.sh - the examples of fencing, loaded by pcs and crmsh and played by crm_simulate
 # shellcheck disable=SC2317 # functions are called by check

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=100 cpu=38
+# test: tier=ci lab=none seconds=111 cpu=50
 #
 # test-examples-services.sh - the examples of applications, loaded by pcs and crmsh and played by crm_simulate
 # shellcheck disable=SC2317 # functions are called by check

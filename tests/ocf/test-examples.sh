@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=45 cpu=9
+# test: tier=ci lab=none seconds=29 cpu=13
 #
 # test-examples.sh - crm-examples/10-vxclust-demo, loaded into files and simulated
 #

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=5 cpu=1
+# test: tier=check lab=none seconds=13 cpu=2
 #
 # test-metadata.sh - metadata of the resource agents: valid, complete, and true to the code
 # shellcheck disable=SC2317 # functions are called by check

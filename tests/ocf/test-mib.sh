@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=2 cpu=1
+# test: tier=ci lab=none seconds=1 cpu=1
 #
 # test-mib.sh - smilint accepts VXHA-MIB; the MIB, vxsnmpd and their documentation agree
 # shellcheck disable=SC2317 # functions are called by check

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=5 cpu=1
+# test: tier=check lab=none seconds=11 cpu=2
 #
 # test-ocf-tester.sh - ClusterLabs' ocf-tester on the resource agents, against played commands
 #

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=24 cpu=4
+# test: tier=check lab=none seconds=20 cpu=6
 #
 # test-packaging.sh - the sample of vxha.conf names every key with its default, and nothing else; what is installed;
 # the links at the paths of VxVM; what the shell's completion offers

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=60 cpu=13
+# test: tier=ci lab=none seconds=55 cpu=18
 #
 # test-procedures.sh - crm-examples/procedures and crm-examples/tape, typed into files and played by crm_simulate
 #

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=5 cpu=1
+# test: tier=ci lab=none seconds=6 cpu=1
 #
 # test-prometheus.sh - the alert rules and the dashboard
 # shellcheck disable=SC2317 # functions are called by check

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=10 cpu=3
+# test: tier=check lab=none seconds=33 cpu=5
 #
 # What vxha.service does with a private group whose disks come many minutes after the boot. The utilities are stand-ins,
 # and so is sleep, which counts the service's passes. tests/cluster/config/test-private.sh has the real ones.

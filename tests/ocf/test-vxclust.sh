@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=40 cpu=2
+# test: tier=check lab=none seconds=59 cpu=4
 #
 # test-vxclust.sh - the resource agent vxclust against played commands
 # shellcheck disable=SC2317 # functions are called by check

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=215 cpu=9
+# test: tier=check lab=none seconds=221 cpu=11
 #
 # test-vxdg.sh - the resource agent vxdg against played commands
 # shellcheck disable=SC2317 # functions are called by check

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Each Debian package and each RPM has exactly the files, modes and links that its make target installs.
-# test: tier=ci lab=none seconds=40 cpu=17
+# test: tier=ci lab=none seconds=76 cpu=25
 #
 # make deb and make rpm run in a copy of the tree. They pack copies of the programs in build/, and compile nothing.
 set -uo pipefail

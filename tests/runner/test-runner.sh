@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=5 cpu=1
+# test: tier=check lab=none seconds=14 cpu=3
 #
 # tests/run counts every way in which a test can fail, and names it at the end. It runs here in a tree of small tests.
 # shellcheck source=tests/lab/testlib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=20 cpu=5
+# test: tier=check lab=none seconds=49 cpu=7
 #
 # test-plexcmp.sh - does plexcmp see a single byte that differs, and only then?
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=10 cpu=2
+# test: tier=check lab=none seconds=25 cpu=3
 #
 # test-stamp.sh - does stamp find what it is there to find?
 #

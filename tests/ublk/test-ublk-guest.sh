@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # A private mirrored volume on ublk, in one emulated guest without systemd, cluster or network. guest.sh has the checks.
-# test: tier=ci lab=none seconds=170 cpu=120
+# test: tier=ci lab=none seconds=136 cpu=47
 #
 #	guest == d1 d2 d3		SCSI disks, which are sparse files on the host
 #

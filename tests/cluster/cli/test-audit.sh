@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=15 cpu=4
+# test: tier=ci lab=shared seconds=20 cpu=6
 #
 # vxdctl audit, at three nodes: who tried to destroy the disk group?
 #	- what no group keeps is found from every node: refused changes, a destroyed group, setmaster, upgrade, setup

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=90 cpu=15
+# test: tier=ci lab=own seconds=94 cpu=24
 #
 # vxdctl check on two nodes with real Corosync, Pacemaker and a quorum device: before vxha runs, on a
 # fit cluster, with mistakes in each part, while daemons hang, and after the cluster was stopped.

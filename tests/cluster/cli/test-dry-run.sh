@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=60 cpu=22
+# test: tier=ci lab=shared seconds=73 cpu=24
 #
 # --dry-run of every changing verb, typed on a slave: every node is asked, what would change is printed, nothing does.
 #

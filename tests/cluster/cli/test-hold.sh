@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=4
+# test: tier=ci lab=own seconds=46 cpu=5
 #
 # vxvol hold keeps an exclusive volume (V46) for a node, and never keeps that node from leaving. The agent ocf:vxha:vxvol
 # runs against the real daemons. vxedit checks its accounts.

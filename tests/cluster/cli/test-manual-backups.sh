@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=20
+# test: tier=ci lab=own seconds=48 cpu=22
 #
 # The manual's page about backups is typed as it stands, and the restored volumes have the data.
 #

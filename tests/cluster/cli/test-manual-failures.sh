@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=230 cpu=62
+# test: tier=ci lab=own seconds=295 cpu=83
 #
 # Each failure of docs/failures.md and its two pages is brought about, shows their symptoms, and is repaired by their commands.
 # The data that was written first is still there at the end.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=395 cpu=105
+# test: tier=ci lab=own seconds=439 cpu=128
 #
 # "Coming from Serviceguard" and the pages of crm-examples/procedures are typed as they stand, while nodes write.
 # No writer on a surviving node sees an error, and no acknowledged write is lost.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=220 cpu=72
+# test: tier=ci lab=own seconds=245 cpu=83
 #
 # The manual's pages about everyday work are typed as they stand, and the commands print what the pages show.
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=95 cpu=29
+# test: tier=ci lab=shared seconds=120 cpu=36
 #
 # Every verb of every utility with every kind of mistake: each is an error of the right number and exit code, in the
 # form of the messages, shows no control byte, and changes nothing. Of the mistakes that test-usage.sh tries without a

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=10 cpu=1
+# test: tier=check lab=own seconds=15 cpu=3
 #
 # The utilities work in a container that shares only /run/vxha with its node. Nodes a and b run a shared group.
 . "$(dirname "$0")/../../lab/testlib.sh"

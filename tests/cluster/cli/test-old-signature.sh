@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=10 cpu=4
+# test: tier=check lab=own seconds=36 cpu=6
 #
 # A new volume that shows an old file system's signature says so (V102).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=35 cpu=11
+# test: tier=check lab=own seconds=39 cpu=15
 #
 # The README's commands are typed as they stand there, and print what it shows. Each code block of the other user pages
 # is typed by a test or marked. The runner of the pages (pagelib.sh) notices each kind of mistake in a page.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=38 cpu=3
+# test: tier=ci lab=own seconds=38 cpu=5
 #
 # vxsnmpd serves what the MIB describes, keeps comments as text, and outlives snmpd and its own children.
 #

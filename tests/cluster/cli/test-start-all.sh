@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=55 cpu=15
+# test: tier=ci lab=own seconds=57 cpu=20
 #
 # vxvol startall with a volume that cannot be started: one node does not see the only disk of vol1. The others are started, vol1 is
 # told with the node and the disk; Pacemaker's resource is there on all nodes, degraded, until vol1 is started.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=20 cpu=5
+# test: tier=ci lab=shared seconds=23 cpu=6
 #
 # vxtask while a node does not answer: an attach that ends while vxtask waits for that node is not shown as running, and who is
 # waited for has a name.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=15 cpu=5
+# test: tier=check lab=none seconds=55 cpu=8
 #
 # Each utility refuses the mistakes in its usage by itself, with the right message and exit code. No daemon can be reached
 # from their network namespace and run directory, so a utility that sent such a request would report another error.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=15 cpu=5
+# test: tier=ci lab=own seconds=40 cpu=8
 #
 # vxresize changes a volume and its file system together, and a refusal changes neither.
 #

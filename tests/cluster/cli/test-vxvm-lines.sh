@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=145 cpu=61
+# test: tier=ci lab=own seconds=192 cpu=61
 #
 # Command lines from public guides and tools for VxVM work with compat = 2, or are refused with their reason.
 #

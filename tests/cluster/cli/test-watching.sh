@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=95 cpu=36
+# test: tier=ci lab=own seconds=80 cpu=44
 #
 # A disk is pulled and a node loses power. vxstatus, vxnotify, Prometheus, SNMP and the Cockpit page each show it, and
 # all clear when the cluster has healed. VERBOSE=1 prints how long each was waited for.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=shared seconds=15 cpu=4
+# test: tier=check lab=shared seconds=14 cpu=5
 #
 # What each activation mode lets an application do, and what it leaves to the other node.
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=85 cpu=13
+# test: tier=ci lab=own seconds=113 cpu=21
 #
 # Most copies of a configuration are lost, and the group is disabled. A node leaves in order meanwhile. When one of the
 # disks is back, the group is enabled again with nobody typing anything, also if another disk went at the same time (T14).

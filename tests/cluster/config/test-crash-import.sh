@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=20 cpu=2 needs=faults
+# test: tier=ci lab=own seconds=15 cpu=3 needs=faults
 #
 # The import of a private group is interrupted at a point of base/fault.h (T21, T22). Afterwards one host can import the
 # group, the other does not have it, and its data is whole.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=7 needs=faults
+# test: tier=ci lab=own seconds=79 cpu=9 needs=faults
 #
 # A split or a join is interrupted at a point of base/fault.h (T25, D50). It ends without a command, or has not begun.
 # Afterwards each disk is in one group, and the volume that moves is started there with its data.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=8
+# test: tier=ci lab=own seconds=28 cpu=11
 #
 # Pacemaker settles while a mirror is detached, so that "pcs --wait" returns, and it still lists the resource as degraded.
 # The resource has two monitors: Pacemaker has room for only one result that it did not expect.

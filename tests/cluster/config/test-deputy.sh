@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=9
+# test: tier=ci lab=own seconds=32 cpu=10
 #
 # A node dies in mid-write while the group is disabled and its master has none of the volumes: a deputy folds its map (T20).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=185 cpu=55
+# test: tier=ci lab=own seconds=153 cpu=60
 #
 # The examples three-nodes, shared-group, activation-modes, alerts and two-sites pass their drills on running nodes.
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=15 cpu=5
+# test: tier=check lab=own seconds=28 cpu=8
 #
 # The node's own disk gets full, then read-only, below /var/lib/vxha and /var/log/vxha: nothing hangs, no change
 # fails, and the node logs the file and the reason.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=35 cpu=12
+# test: tier=ci lab=own seconds=29 cpu=13
 #
 # A group loses half of its configuration copies while it is written to, and goes on with the other half (D22): a mirror
 # on two disks is worth something. What comes back gets its copy again (D23), so that the other disk may fail then.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=85 cpu=8
+# test: tier=ci lab=shared seconds=94 cpu=11
 #
 # A vxconfigd hangs while a change is typed: the utility says which one it waits for, Ctrl-C ends it, and what it
 # says at its end is the truth.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=80 cpu=36
+# test: tier=ci lab=own seconds=119 cpu=50
 #
 # A group of more disks than may hold a copy of its configuration, and a configuration that no message holds. Its copies
 # are on the disks that come last when all are listed; a cluster that starts finds them. Then most of them are lost, and

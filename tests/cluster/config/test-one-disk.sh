@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=75 cpu=24
+# test: tier=ci lab=shared seconds=94 cpu=26
 #
 # One disk is wanted by two at the same time (T16), typed on two nodes: two vxdg init, init against adddisk, either against
 # vxdisk setup. One of them wins each time, the other is told who has the disk; no view comes of it, no vxconfigd ends,

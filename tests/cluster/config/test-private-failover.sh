@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=125 cpu=53
+# test: tier=ci lab=own seconds=115 cpu=39
 #
 # Pacemaker moves a private disk group under load, and no two nodes ever have it imported (T22).
 #

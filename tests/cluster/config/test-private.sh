@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=55 cpu=12
+# test: tier=check lab=own seconds=104 cpu=15
 #
 # The life of a private disk group (T21, T22): on a machine without Corosync, on another host, as a shared group and back.
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=20 cpu=4
+# test: tier=check lab=own seconds=33 cpu=5
 #
 # After a restore from an old backup, nothing is copied over a mirror that differs until the administrator has chosen (V100).
 #

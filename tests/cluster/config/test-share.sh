@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=40 cpu=12
+# test: tier=ci lab=own seconds=46 cpu=17
 #
 # Many changes of one group at a time, typed on two nodes, while the third one's vxconfigd stands still:
 #	- vxtask list says who waits for what, behind what; another group does not wait

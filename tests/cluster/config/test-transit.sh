@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=42 cpu=21
+# test: tier=check lab=own seconds=57 cpu=28
 #
 # vxdg split, join and move on real nodes (T25, T26, D51, D53): a snapshot visits another host and is refreshed by its
 # changes, and a group whose records exceed a packet is split and joined.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=20 cpu=5
+# test: tier=check lab=own seconds=28 cpu=6
 #
 # A removed volume and a wiped disk group come back with their data (V83, D36, D37).
 #

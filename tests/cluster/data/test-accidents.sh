@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=85 cpu=19
+# test: tier=check lab=own seconds=76 cpu=30
 #
 # Accidents and changes in random order, three nodes with Pacemaker, while all write. After each round, once everything
 # is repaired: the same configuration everywhere, no acknowledged write lost, the plexes equal on the disks, nobody

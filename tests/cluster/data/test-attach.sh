@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=100 cpu=31
+# test: tier=ci lab=own seconds=105 cpu=36
 #
 # Mirrors and logs come and go while three nodes write. In the middle of an attach the node that copies loses power, then
 # the disk of the plex fails. A plex is moved, the volume copied. A plex counts as a mirror only when it is one: at the end all plexes are

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=8
+# test: tier=ci lab=own seconds=32 cpu=10
 #
 # While pgbench runs, another node makes a full backup and two increments from instant snapshots (V140), as docs/backups.md
 # does. PostgreSQL starts from the restored image with consistent balances. With half of the last increment it does not.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=10 cpu=1
+# test: tier=check lab=own seconds=12 cpu=2
 #
 # vxiod and vxdctl check say which driver makes the block devices, and why. The one node has no ublk in its /dev.
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=65 cpu=12
+# test: tier=ci lab=own seconds=46 cpu=15
 #
 # Volumes as block devices (V47): a file system is made and mounted on one node, which writes files, each with fsync, and
 # loses power in the middle. Another node mounts it: every file that was on stable storage is there, and fsck finds nothing.

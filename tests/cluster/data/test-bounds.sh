@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=120 cpu=40
+# test: tier=ci lab=own seconds=92 cpu=43
 #
 # The bounds of vxiod (V2), within the memory that docs/performance.md states: 512 volumes with 64 small requests each at one
 # time (64 volumes without LONG=1), 200 volumes that are busy with large requests (V74), and the same when idle (V76).

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=25 cpu=7
+# test: tier=check lab=own seconds=30 cpu=8
 #
 # The devices of a volume at both compatibility levels, in one cluster: nodes a and b have compat = 2, and c has 1.
 #	- where the block device and the file are, and what the mount table shows (V69)

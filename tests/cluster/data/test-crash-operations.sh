@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=115 cpu=45 needs=faults
+# test: tier=ci lab=own seconds=107 cpu=44 needs=faults
 #
 # A snapshot, a refresh, a restore, a move or a hot relocation is interrupted at a point of base/fault.h (V81, V82, V84, V86,
 # V95). Afterwards the data is that from before or after it, as the utility has said. An operation that has begun ends without

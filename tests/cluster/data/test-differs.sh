@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=40 cpu=10
+# test: tier=ci lab=own seconds=42 cpu=14
 #
 # A write that ends in EIO and is on each mirror in parts (V12): the node lost its paths to one disk of each. All nodes read the
 # same from there, the mirrors become equal on the disks, and both stay; without a log and with one. Then a volume without a log that

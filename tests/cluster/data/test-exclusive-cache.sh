@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=12 cpu=2
+# test: tier=check lab=own seconds=26 cpu=5
 #
 # What a node writes into its page cache while another node has an exclusive volume never lands later (V101).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=shared seconds=30 cpu=9
+# test: tier=check lab=shared seconds=52 cpu=11
 #
 # An exclusive volume (V46), at three nodes with Pacemaker: one of them at a time has it open.
 #

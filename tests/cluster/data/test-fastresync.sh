@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=115 cpu=31
+# test: tier=ci lab=own seconds=100 cpu=34
 #
 # A plex is detached, by command and because its disk fails, while three nodes write. Nodes die, with marks in the log and
 # without, and their next lives go on with their slots; then all die; logs come and go; the volume grows. Attached again the

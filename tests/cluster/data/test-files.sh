@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=55 cpu=13
+# test: tier=ci lab=own seconds=51 cpu=16
 #
 # A file system on a volume, through a loop device as one needs it for a mount: a node writes files, each with fsync, and
 # loses power in the middle. Another node mounts it: every file that was on stable storage is there, and fsck finds nothing.

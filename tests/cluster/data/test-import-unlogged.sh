@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=10 cpu=3
+# test: tier=ci lab=own seconds=26 cpu=5
 #
 # V26: an import recovers each started mirror that has no log, whichever node owns its resync (V25). Of three volumes with
 # consecutive minor numbers each node owns one. Their second plexes get other data, as a host that crashes in a write leaves it.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=32 cpu=16
+# test: tier=check lab=own seconds=51 cpu=20
 #
 # What others see of instant snapshots: holes and changes over NBD (V140), and the output of vxstatus, vxnotify, the
 # metrics, vxinfo, vxprint and vxtask while snapshots are filled, caches run out of space, and a restore fails.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=80 cpu=40
+# test: tier=ci lab=own seconds=117 cpu=60
 #
 # Instant snapshots while three nodes write stamped blocks. Each holds one point in time (V131, V139), also after the loss of the
 # node that coordinates the copies (V132, V133). Snapshots share a cache (V135), which grows, fills up and dies (V136).

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=35 cpu=7
+# test: tier=ci lab=own seconds=33 cpu=10
 #
 # test-iod-file.sh - the file of a volume under everyday tools: copies, truncations, umount, df
 #

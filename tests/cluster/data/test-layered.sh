@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=70 cpu=20
+# test: tier=ci lab=own seconds=82 cpu=27
 #
 # A stripe of mirrors (V53) loses a disk in each column, which a mirror of stripes would not survive, and a node.
 #

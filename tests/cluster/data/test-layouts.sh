@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=155 cpu=61
+# test: tier=ci lab=own seconds=130 cpu=42
 #
 # Striped volumes: three nodes write to a mirror of stripes, one of them loses power; no acknowledged write is lost, and
 # the plexes are equal. What a node writes to a stripe without a mirror another one reads.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=70 cpu=25
+# test: tier=ci lab=own seconds=90 cpu=37
 #
 # Maintenance and random accidents at the same time, on three nodes with Pacemaker, while all of them write. Each round
 # takes a snapshot and runs one other operation, and the accidents hit both in the middle. Afterwards each operation must

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=132 cpu=66
+# test: tier=ci lab=own seconds=187 cpu=70
 #
 # A copy of a volume of 4 TiB costs what was written, and keeps thin disks thin (V110 to V119).
 #

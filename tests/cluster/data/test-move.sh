@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=16
+# test: tier=ci lab=own seconds=46 cpu=18
 #
 # Subdisks move while three nodes write (V82): a column of an unmirrored stripe, during which the master loses power;
 # then a part of a mirror and a log. A move that is aborted, or whose new disk fails, leaves the data where it was.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=20 cpu=6
+# test: tier=ci lab=shared seconds=28 cpu=6
 #
 # Something is in the way of a device on one node. A change that needs the device is refused, with the node and the
 # reason; a node that joins goes on without the device, says so, and has it when the way is free. What others put

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=60 cpu=21
+# test: tier=ci lab=shared seconds=71 cpu=26
 #
 # Resyncs under control (V43), typed on any node while all of them write: slow from the beginning, paused, the node that copies
 # loses power, resumed; attaches and a recovery that are given up. At the end all plexes are equal, byte by byte.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=40 cpu=8
+# test: tier=ci lab=own seconds=37 cpu=11
 #
 # The request pool (V74): a volume has 256 requests in flight, volumes that hang on a disk starve no other volume, and idle
 # volumes are small.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=75 cpu=22
+# test: tier=ci lab=own seconds=68 cpu=25
 #
 # At compatibility level 2 a volume serves ordinary applications. PostgreSQL in the group of
 # crm-examples/postgresql loses its node under pgbench, and then serves every committed row at the same address. A user who

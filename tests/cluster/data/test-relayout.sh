@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=45 cpu=14
+# test: tier=ci lab=own seconds=65 cpu=16
 #
 # A volume goes through all layouts while three nodes write stamped blocks to it. The master is lost in the middle of a copy
 # (V160), a disk of a new mirror fails (V161), and the volume is converted with requests in flight (V162, V163).

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=75 cpu=18
+# test: tier=ci lab=own seconds=65 cpu=22
 #
 # A mirrored volume with a log, and a stripe without, become longer and shorter while three nodes write; a node loses power
 # while the new space is made equal. No acknowledged write is lost, plexes are equal, and every client sees the new length.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=60 cpu=11
+# test: tier=ci lab=own seconds=65 cpu=15
 #
 # An attach, a move, a zeroing and a verification go on where they were (V120).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=18
+# test: tier=ci lab=own seconds=63 cpu=20
 #
 # PostgreSQL has its data and its WAL on two volumes. One eastern disk fails, and later the western site is lost. PostgreSQL
 # starts from the eastern disks with consistent balances (V151, V154). In a group without siteconsistent it does not.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=35 cpu=12
+# test: tier=check lab=own seconds=38 cpu=14
 #
 # Snapshots while three nodes write: one point in time (V84), only changes are copied back (V85), a restore (V86), and a
 # mounted file system is frozen and thawed whatever dies (V87). At the end the master loses power.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=10 cpu=1
+# test: tier=ci lab=own seconds=11 cpu=2
 #
 # udev's probe tells a snapshot from its origin, and names their nodes (V103). tests/vm/test-private.sh has udev itself.
 # shellcheck source=tests/lab/testlib.sh

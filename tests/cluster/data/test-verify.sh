@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=45 cpu=16
+# test: tier=ci lab=shared seconds=61 cpu=24
 #
 # vxvol verify (V44) while all nodes write: plexes that are equal are found equal; blocks that are spoiled on a disk, below the
 # program, are found, these and no others, and made equal; the node that compares loses power, another one goes on.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=85 cpu=11
+# test: tier=ci lab=own seconds=101 cpu=18
 #
 # test-vxiod.sh - the I/O daemon alone, driven as vxconfigd would: no cluster, a private group
 #

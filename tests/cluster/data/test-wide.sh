@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=40 cpu=10
+# test: tier=ci lab=own seconds=44 cpu=15
 #
 # The widest mirror, on disks with sectors of 4 KiB (V9), and what vxstat counts of it.
 # shellcheck disable=SC2046 # lists of disks are split on purpose

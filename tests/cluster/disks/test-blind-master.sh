@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=70 cpu=17
+# test: tier=ci lab=own seconds=57 cpu=22
 #
 # The master sees no disk of a group: a member that sees them becomes master, and the group is enabled (T14, R19).
 #	- the master loses its paths

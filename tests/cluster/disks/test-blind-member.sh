@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=25 cpu=8
+# test: tier=ci lab=own seconds=25 cpu=11
 #
 # A member sees no disk of a group any more, and the other members lose half of its copies. A new view leaves these copies
 # out (D22), and the next one, for a joiner, the plexes beside them (T14). The member knows what that makes of the

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=32 cpu=7
+# test: tier=ci lab=own seconds=34 cpu=12
 #
 # A node dies while another one does not see the mirrors: what that one should make equal the third one does (V25).
 # One volume has a damaged log then (V14).

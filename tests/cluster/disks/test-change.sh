@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=15 cpu=4
+# test: tier=ci lab=own seconds=29 cpu=7
 #
 # Disks are replaced (D32), resized (D33) and taken offline while both nodes write.
 #

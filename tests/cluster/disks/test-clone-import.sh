@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=20 cpu=4
+# test: tier=ci lab=own seconds=28 cpu=5
 #
 # Array snapshots are imported beside their original, also if the master dies meanwhile (D35). vxdisk clearimport
 # frees the disks of another cluster.

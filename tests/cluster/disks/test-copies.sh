@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=40 cpu=6
+# test: tier=check lab=own seconds=33 cpu=8
 #
 # A copy of a disk is never taken for the disk (D26), and a group never for another one of its name (D30).
 #

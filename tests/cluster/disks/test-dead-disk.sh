@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=35 cpu=7
+# test: tier=ci lab=shared seconds=41 cpu=8
 #
 # A disk is dead for all nodes, and a volume without a mirror is on it, started. A node that is booted meanwhile joins all
 # the same (V48): there, too, only that volume fails. When the disk is back everything goes on, and nobody types a word.

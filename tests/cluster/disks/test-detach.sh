@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=41 cpu=13
+# test: tier=ci lab=shared seconds=53 cpu=15
 #
 # A plex is detached after a write error on one node, while its logs stay; then nodes come and go. The volume goes on on
 # the other plex, and every node may join again.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=30 cpu=3
+# test: tier=ci lab=own seconds=34 cpu=6
 #
 # Devices as a real machine has them: names that differ by node, claims, multipath, foreign disks, volumes that look like
 # disks, larger sectors and a dead disk (D5, D27, D28, D29).

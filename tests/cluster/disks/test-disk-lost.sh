@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=90 cpu=28
+# test: tier=ci lab=own seconds=119 cpu=44
 #
 # Disks fail on all nodes while all write: first the logs, then a mirror. The volume goes on, no acknowledged write is
 # lost; the loss of the last log is told, and after the next crash of a node the whole volume is made equal (V26). A

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=19 cpu=3
+# test: tier=ci lab=own seconds=35 cpu=7
 #
 # Each half of a mirror is used alone. Neither overwrites the other, and the administrator chooses (D38 to D40).
 #

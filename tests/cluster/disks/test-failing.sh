@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=43 cpu=5
+# test: tier=ci lab=own seconds=39 cpu=8
 #
 # A disk is as healthy as its I/O: an unreadable sector on the only source (V98), and a disk that refuses writes (V97, D48).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=37 cpu=3
+# test: tier=ci lab=own seconds=36 cpu=5
 #
 # V136: a cache that hangs keeps the writes to its origin waiting for one time-out, and then its snapshot is invalid.
 # The disk answers each request just after the time-out, so every new try would begin and hang again.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=20 cpu=3
+# test: tier=check lab=own seconds=21 cpu=4
 #
 # Mirrors heal without a command (V77 to V79). A disk that was only away gets the changed regions.
 # tests/lifesim/scripts/cases/self-healing.life has the disks that are rolled back, flap or stay dead, and an administrator's detach.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=195 cpu=23
+# test: tier=ci lab=own seconds=209 cpu=27
 #
 # A node's path to a disk hangs: what was asked of it does not come back (R4, R11). Who waits for a read goes on
 # without it; a write that may still land ends the node that sent it, also that of a new log (T6). The others run on.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=65 cpu=12
+# test: tier=ci lab=own seconds=61 cpu=14
 #
 # test-iod-cluster.sh - what a node's disks make of its membership: a reservation conflict, a queued write
 #

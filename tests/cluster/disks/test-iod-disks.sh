@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=30 cpu=5
+# test: tier=ci lab=own seconds=37 cpu=8
 #
 # test-iod-disks.sh - how vxiod treats its disks: claims, identity, sector sizes, caches, discards, a full pool, its own death
 #

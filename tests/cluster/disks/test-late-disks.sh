@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=110 cpu=31
+# test: tier=ci lab=own seconds=61 cpu=19
 #
 # All power is lost; two of three nodes start without the shared disks, which are attached while the cluster runs. They name
 # the third node as a member, and nothing says that it is off: the import waits for its fencing (T17), and nobody else's is needed.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=55 cpu=14
+# test: tier=ci lab=shared seconds=52 cpu=12
 #
 # diskdetpolicy=local (T18, V37): the path of one node to a disk fails. No mirror is detached; writes of that node fail, the
 # others go on; what it had written in part is made equal; when its path is whole it writes again. A disk that fails on

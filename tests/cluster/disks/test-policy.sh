@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=35 cpu=7
+# test: tier=ci lab=own seconds=37 cpu=11
 #
 # diskdetpolicy, row by row as the original's table (T18, V7, V37). Node b loses disks, alone or with all others.
 # One row differs: where b alone has lost all plexes, "global" detaches none. It would cost all a mirror, and not help b.

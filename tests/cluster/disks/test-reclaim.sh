@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=20 cpu=6
+# test: tier=ci lab=own seconds=39 cpu=9
 #
 # vxdisk reclaim gives free space back, but keeps what a removed volume had lately (V121).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=15 cpu=3
+# test: tier=check lab=own seconds=20 cpu=4
 #
 # Replicas replace the disks of a group, and one node still sees a replaced disk but not its replica.
 # That node learns from the other one that its disk is out of date (D26).

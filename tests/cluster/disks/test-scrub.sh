@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=25 cpu=4
+# test: tier=ci lab=own seconds=19 cpu=5
 #
 # A scrub records its date and result, and rewrites unreadable sectors, but chooses between no two versions (V44).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=146 cpu=26
+# test: tier=ci lab=own seconds=133 cpu=29
 #
 # A disk fails on all nodes and comes back as a snapshot of itself. Nothing on it is trusted (V40, V58), whatever its volume
 # did meanwhile, and whatever else the master misses or waits for. While some node still sees it, idle mirrors stay.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=70 cpu=14
+# test: tier=ci lab=own seconds=77 cpu=21
 #
 # A disk that is not just gone: one block cannot be read (V23); then nothing is answered any more (V54).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=70 cpu=13
+# test: tier=ci lab=shared seconds=67 cpu=14
 #
 # All disks are away from all nodes while these write: I/O waits, and goes on when they are back (V55).
 # shellcheck disable=SC2086 # lists of nodes are split on purpose

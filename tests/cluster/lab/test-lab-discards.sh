@@ -5,7 +5,7 @@
 #
 #	a --- b     disk d1, first without the array and then with it
 #
-# test: tier=ci lab=own seconds=15 cpu=6
+# test: tier=ci lab=own seconds=37 cpu=6
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=65 cpu=12
+# test: tier=ci lab=own seconds=60 cpu=16
 #
 # test-lab-pacemaker.sh - the lab with Pacemaker: nodes are really fenced, and come back
 #

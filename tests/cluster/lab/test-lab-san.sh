@@ -5,7 +5,7 @@
 #
 #	a --- b     disks d1, d2 of 16 TiB each, in 8 MiB of memory
 #
-# test: tier=check lab=own seconds=15 cpu=2
+# test: tier=check lab=own seconds=28 cpu=4
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 

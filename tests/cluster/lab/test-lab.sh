@@ -6,7 +6,7 @@
 #	lab 1:  a --- b --- c     disks d1, d2, each reached by every node on its own path
 #	lab 2:  a --- ... --- f   at the same time, disk d1 of its own
 #
-# test: tier=ci lab=own seconds=52 cpu=8
+# test: tier=ci lab=own seconds=45 cpu=12
 
 # The test has its own links, mounts and host name, so that only its own labs can change them. Its mounts are
 # shared, as under systemd: a mount that escaped from a lab would show here.

@@ -7,7 +7,7 @@
 #
 # The test follows each device by its number, so other labs may run at the same time.
 #
-# test: tier=check lab=own seconds=10 cpu=1
+# test: tier=check lab=own seconds=19 cpu=2
 # shellcheck source=tests/lab/iodlib.sh
 . "$(dirname "$0")/../../lab/iodlib.sh"
 

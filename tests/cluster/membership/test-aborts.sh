@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=60 cpu=15
+# test: tier=ci lab=own seconds=66 cpu=17
 #
 # A node that aborts again and again by itself, at three nodes with Pacemaker: its vxiod is killed each time that it is back.
 #	- three times it joins again at once; then it waits, says until when, and the others do not stand still for it (R16)

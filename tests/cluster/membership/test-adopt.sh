@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=80 cpu=26
+# test: tier=ci lab=own seconds=58 cpu=25
 #
 # A disk group in use becomes a resource, as crm-examples/ does it with pcs and with crmsh: Pacemaker takes it over as it
 # runs. Nothing is stopped or started, all nodes write all the time, nobody is fenced.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=13
+# test: tier=ci lab=own seconds=78 cpu=15
 #
 # All nodes lose power while the memory of one of them (/var/lib/vxha/groups) is damaged. The nodes boot: the one whose
 # vxconfigd cannot start says what is wrong and what to do, and stays out; the others do not wait for it.

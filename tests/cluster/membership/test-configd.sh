@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=shared seconds=65 cpu=26
+# test: tier=ci lab=shared seconds=121 cpu=43
 #
 # vxconfigd ends while all write, at three nodes with Pacemaker (R16):
 #	- one that died, on a slave or on the master, comes back by itself, and changes work again

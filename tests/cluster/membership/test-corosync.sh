@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=20 cpu=4
+# test: tier=check lab=own seconds=27 cpu=5
 #
 # vxclustd and its Corosync, on three nodes without Pacemaker:
 #	- the token is followed across a reload (R11)

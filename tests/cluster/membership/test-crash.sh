@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=325 cpu=99 needs=faults
+# test: tier=ci lab=own seconds=353 cpu=130 needs=faults
 #
 # A daemon comes to a point of the protocols (base/fault.h) and stops there; then something is killed, cut off or paused.
 # Three nodes, Pacemaker, all write. After each: the same configuration everywhere, the utility was told what came about,

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=165 cpu=46
+# test: tier=ci lab=own seconds=140 cpu=47
 #
 # Daemons that die or hang, at three nodes with Pacemaker: the node concerned gets out, the others go on, nobody's
 # acknowledged write is lost and the mirrors are equal.

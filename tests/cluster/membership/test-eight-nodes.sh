@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=alone seconds=183 cpu=106
+# test: tier=ci lab=alone seconds=112 cpu=84
 #
 # Eight nodes write to one mirrored volume, and lose first node f by its cable, then the master by its power.
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=35 cpu=8
+# test: tier=ci lab=own seconds=35 cpu=12
 #
 # Nodes a and b both ask for the fencing of c, and a dies before it is done. The fencers then list the request of b, a
 # duplicate, as pending for ever. A later fencing of c must count nevertheless (R6).

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=60 cpu=7
+# test: tier=ci lab=own seconds=60 cpu=10
 #
 # Two nodes, each of which has quorum alone.
 #	- Both lose power, and one starts 20 s after the other. It is not fenced (R6).

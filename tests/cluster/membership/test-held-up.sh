@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=125 cpu=23
+# test: tier=ci lab=own seconds=153 cpu=22
 #
 # A node dies while Pacemaker waits for an action of some resource, and begins nothing else meanwhile, no fencing either. The
 # coordinator tells the fencer then (R6): I/O does not stand still until that action is over.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=170 cpu=85
+# test: tier=ci lab=own seconds=99 cpu=84
 #
 # A joiner dies in mid-join, again and again, in a cluster with many volumes: the members go on, none of them is ended for
 # what was asked of it for the joiner's sake, and changes of the configuration go on.

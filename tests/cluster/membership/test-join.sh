@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=125 cpu=32
+# test: tier=ci lab=own seconds=89 cpu=33
 #
 # Joining, leaving and a vxconfigd that comes back, at three nodes with Pacemaker:
 #	- a joiner that cannot take part is refused, says why, and freezes nobody (R22); one that may later tries again

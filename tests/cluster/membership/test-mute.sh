@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=410 cpu=57
+# test: tier=ci lab=own seconds=352 cpu=75
 #
 # A daemon of one node hangs (SIGSTOP), at three nodes with Pacemaker and the disk group as a resource:
 #	- vxconfigd: the resources are degraded, I/O goes on, nobody is fenced; nor when the node stops meanwhile, nor is

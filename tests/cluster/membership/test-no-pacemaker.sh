@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=9
+# test: tier=ci lab=own seconds=45 cpu=11
 #
 # A node is told to join by hand while its Pacemaker does not run, then while its Corosync does not: it stays out, says so by name
 # and soon. Before the others come, it would be the master, and could import no group.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=15 cpu=3
+# test: tier=ci lab=own seconds=25 cpu=5
 #
 # Corosync's node list changes while nodes are members (corosync-cfgtool -R), without Pacemaker: vxclustadm reinit reads
 # it again, on each node, and no reconfiguration comes of it.

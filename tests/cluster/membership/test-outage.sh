@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=165 cpu=43
+# test: tier=ci lab=own seconds=77 cpu=26
 #
 # Outages of more than one node's power, at three nodes with Pacemaker, while all write:
 #	- a slave, then the master, is cut off from the cluster network (it lives on, on its own)

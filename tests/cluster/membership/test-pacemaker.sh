@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=185 cpu=29
+# test: tier=ci lab=own seconds=157 cpu=32
 #
 # vxclustd and its Pacemaker, on three nodes whose corosync.conf has no names:
 #	- the names are Pacemaker's, and the fencing of a lost node counts (R24)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=100 cpu=24
+# test: tier=ci lab=own seconds=106 cpu=29
 #
 # Two nodes with a quorum device (corosync-qnetd, ffsplit), while both write to a mirrored volume:
 #	- the loss of qnetd alone stops nothing

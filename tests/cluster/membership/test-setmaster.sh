@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=16
+# test: tier=ci lab=own seconds=39 cpu=16
 #
 # Another member is made master (vxclustadm setmaster), at three nodes with Pacemaker, while all write:
 #	- there and back again, typed on a third node and on the master; changes of the configuration at once afterwards

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=42 cpu=11
+# test: tier=ci lab=own seconds=35 cpu=15
 #
 # Fencing that leaves the node running, on disks that no reservation covers (R26, R27).
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=37 cpu=9
+# test: tier=check lab=own seconds=40 cpu=14
 #
 # A node is lost and Pacemaker cannot fence it: I/O stands still, each node says why and what helps, and it goes on
 # when an administrator confirms that the node is off.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=4 cpu=1
+# test: tier=check lab=story seconds=2 cpu=1
 #
 # step 2 of the story (tests/story/step-2.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=5 cpu=2
+# test: tier=check lab=story seconds=7 cpu=2
 #
 # step 3 of the story (tests/story/step-3.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

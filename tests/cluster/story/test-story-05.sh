@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=10 cpu=2
+# test: tier=check lab=story seconds=8 cpu=2
 #
 # step 5 of the story (tests/story/step-5.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

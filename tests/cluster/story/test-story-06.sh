@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=25 cpu=7
+# test: tier=check lab=story seconds=35 cpu=8
 #
 # step 6 of the story (tests/story/step-6.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=20 cpu=5
+# test: tier=check lab=story seconds=23 cpu=6
 #
 # step 7 of the story (tests/story/step-7.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=20 cpu=10
+# test: tier=check lab=story seconds=11 cpu=7
 #
 # step 9 of the story (tests/story/step-9.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=story seconds=15 cpu=6
+# test: tier=check lab=story seconds=14 cpu=6
 #
 # step 11 of the story (tests/story/step-11.sh) as a test of its own
 . "$(dirname "$0")/../../lab/testlib.sh"

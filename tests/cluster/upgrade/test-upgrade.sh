@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=100 cpu=37 needs=protocol-23
+# test: tier=ci lab=own seconds=79 cpu=37 needs=protocol-23
 #
 # A rolling upgrade, at three nodes with Pacemaker: all begin with the program of protocol 23 (make PROTOCOL_MAX=23 stage), and
 # get the newer one, one node after the other, while the others write
