@@ -127,11 +127,12 @@ story_6() {
 }
 
 # No write that a survivor began with its gate shut was acknowledged before the fencing was proven.
+# vxclustd rounds both the start and the length of the first step down, so that step ends up to 2 ms after their sum.
 stood_still() {
 	local n w from to
 	for n in "$@"; do
 		read -r from to < <(on "$n" vxclustadm -v nodestate --json | jq -r '.reconfigurations | last |
-			(.wall_ms + .steps[0].ms + 1) as $from | "\($from) \($from + .fence_ms - 2)"')
+			(.wall_ms + .steps[0].ms + 2) as $from | "\($from) \($from + .fence_ms - 3)"')
 		for w in own shared; do
 			stood_still_writer "$WORK/journal.$n-$w" "$from" "$to" || return 1
 		done
