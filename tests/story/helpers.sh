@@ -66,7 +66,7 @@ load_example() {	# load_example pcs|crm NAME [PARAMETER=VALUE...]: applies crm-e
 	esac
 }
 
-pacemaker_is_idle() {	# pacemaker_is_idle NODE
+controller_is_idle() {	# controller_is_idle NODE
 	# shellcheck disable=SC2016 # the node expands it
 	output_has S_IDLE on "$1" sh -c 'crmadmin --status "$(crmadmin --dc_lookup --quiet)" 2>&1'
 }
@@ -74,7 +74,7 @@ pacemaker_is_idle() {	# pacemaker_is_idle NODE
 # These do what pcs does with Pacemaker's own tools, for a fiftieth of the CPU time. NODE is where they run.
 set_maintenance() {	# set_maintenance NODE true|false: with true, it returns when Pacemaker has cancelled the monitors
 	on "$1" crm_attribute --name maintenance-mode --update "$2" || return
-	[ "$2" = false ] || poll 120 - pacemaker_is_idle "$1"
+	[ "$2" = false ] || poll 120 - controller_is_idle "$1"
 }
 
 set_standby() {	# set_standby NODE TARGET on|off
