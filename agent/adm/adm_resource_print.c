@@ -409,19 +409,31 @@ static uint8_t disk_access(const Vx__Reply *reply, const Vx__Dm *dm)
 	return missing ? access : 0;
 }
 
-/* Returns the index of the top volume that has the subdisk, or n_vol. */
-static size_t volume_of_subdisk(const Vx__Config *config, const Vx__Sd *sd)
+static bool is_stale(const Vx__Plex *plex)
+{
+	return plex->state != VX__PLEX_STATE__PLEX_EMPTY &&
+	       plex->state != VX__PLEX_STATE__PLEX_CLEAN &&
+	       plex->state != VX__PLEX_STATE__PLEX_ACTIVE &&
+	       plex->state != VX__PLEX_STATE__PLEX_LOG;
+}
+
+/* Adds the access to a subdisk's disk to its top volume. No node can read a stale plex (V79). */
+static void access_add(const Vx__Config *config, const Vx__Sd *sd, uint8_t of_disk, uint8_t *access)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->rid == sd->plex_rid) {
-			size_t index = volume_index(config, config->plex[i]->vol_rid);
+		const Vx__Plex *plex = config->plex[i];
 
-			return index < config->n_vol && config->vol[index]->upper_rid != 0
-				       ? volume_index(config, config->vol[index]->upper_rid)
-				       : index;
+		if (plex->rid != sd->plex_rid || (of_disk == ACCESS_OTHER_NODE && is_stale(plex))) {
+			continue;
 		}
+
+		size_t index = volume_index(config, plex->vol_rid);
+
+		if (index < config->n_vol && config->vol[index]->upper_rid != 0) {
+			index = volume_index(config, config->vol[index]->upper_rid);
+		}
+		access[index] |= of_disk;
 	}
-	return config->n_vol;
 }
 
 /* A volume with a link also needs the disks of its source and its store, and those of theirs. */
@@ -470,7 +482,7 @@ static void print_access(FILE *out, const Vx__Reply *reply, const Vx__Config *co
 
 		for (size_t k = 0; of_disk != 0 && k < config->n_sd; k++) {
 			if (config->sd[k]->dm_rid == config->dm[i]->rid) {
-				access[volume_of_subdisk(config, config->sd[k])] |= of_disk;
+				access_add(config, config->sd[k], of_disk, access);
 			}
 		}
 	}

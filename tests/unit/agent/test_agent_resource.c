@@ -199,6 +199,10 @@ START_TEST(a_volume_is_lost_only_if_no_node_has_its_disk)
 	paths.path = path_list;
 	paths.n_path = 1;
 	expect("lost_volumes=|accessible_volumes=");
+	plex.state = VX__PLEX_STATE__PLEX_IOFAIL; /* The other node cannot read this plex either. */
+	expect("lost_volumes=|accessible_volumes=vol1");
+	plex.state = VX__PLEX_STATE__PLEX_ACTIVE;
+	expect("lost_volumes=|accessible_volumes=");
 	disk[0].device = TEXT("sda");
 	expect("lost_volumes=|accessible_volumes=vol1");
 }
