@@ -90,7 +90,7 @@ int group_history_settle(struct configd *configd, const char *dgid, const Vx__Re
 		snprintf(out_reason, VX_REASON_MAX,
 			 "its disks have diverged: two sides were used apart (vxsplitlines shows "
 			 "them, and "
-			 "vxdg -o selectcp=DISK import chooses one)");
+			 "vxdg -o selectcp=DISK import chooses one, with -s for a shared group)");
 	}
 	return is_split ? -VX_E_CORRUPT : 0;
 }
@@ -107,9 +107,10 @@ bool group_history_is_old_side(const struct configd *configd, const Vx__Config *
 		    !disk_is_seen(configd->disks, dm->diskid)) {
 			snprintf(out_reason, VX_REASON_MAX,
 				 "the missing disk %s was imported by force without the accessible "
-				 "disks, and may have newer data (bring it back, or choose this "
-				 "side with vxdg -o selectcp=DISK import)",
-				 dm->name);
+				 "disks, and may have newer data (bring it back, or name an "
+				 "accessible disk in vxdg %s-o selectcp=DISK import, which "
+				 "invalidates instant snapshots)",
+				 dm->name, config->dg->shared ? "-s " : "");
 			return true;
 		}
 	}
