@@ -90,10 +90,7 @@ def snapshot_pause_ms(lab):
         time.sleep(1)
         lab.run("b", *command)
         time.sleep(0.5)
-        found = list(stop_writers(lab, writers).values())
-        if None in found:
-            raise GroundError("a writer did not report its longest pause")
-        pauses.append(max(found))
+        pauses.append(max(stop_writers(lab, writers).values()))
     return pauses
 
 

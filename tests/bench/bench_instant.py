@@ -126,10 +126,7 @@ def measure_command(part: Part) -> None:
         time.sleep(1)
         took = part.seconds(command, "b")
         time.sleep(0.5)
-        pauses = stop_writers(part.lab, writers).values()
-        if None in pauses:
-            raise GroundError("a writer did not report its longest pause")
-        part.note(name, max(pauses))
+        part.note(name, max(stop_writers(part.lab, writers).values()))
     part.note("command", took * 1000)
     snapshots_remove(part, "snap")
 

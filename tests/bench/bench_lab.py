@@ -197,7 +197,9 @@ def stop_writers(lab, writers):
     for node, process in writers.items():
         lab.verb("kill", node, "stamp", "TERM", check=False)
         found = re.search(r"longest_pause_ms=([0-9.]+)", process.communicate()[0])
-        pauses[node] = float(found.group(1)) if found else None
+        if not found:
+            raise GroundError(f"the writer on node {node} did not report its longest pause")
+        pauses[node] = float(found.group(1))
     return pauses
 
 
