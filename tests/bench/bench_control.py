@@ -73,7 +73,8 @@ def measure_writes(lab):
 
 def load(lab, count, *words, clients=1):
     """Changes over connections that stay open, by the master's utility."""
-    return json.loads(lab.run("a", lab.tool("txnload"), "-c", str(clients), "-n", str(count), GROUP, *words))
+    return json.loads(lab.run("a", lab.tool("txnload"), "-c", str(clients), "-n", str(count), GROUP, *words,
+                              timeout=180 + clients * count))
 
 
 def make_volumes(lab, prefix, count, *words):
