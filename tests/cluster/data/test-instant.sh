@@ -16,6 +16,7 @@
 
 DSK=/dev/vx/rdsk/$GROUP
 MIB=16
+POOL_MIB=$((36 * MIB)) # On a slow machine the writers can overwrite the origin between any two of 31 snapshots.
 WRITERS='' WRITTEN=''
 declare -A TAKEN=() ORIGIN=()
 
@@ -134,7 +135,7 @@ remove() {
 	on b vxedit -g "$GROUP" -rf rm "$@"
 }
 
-lab_start 3 --disks 5 --size 160
+lab_start 3 --disks 5 --size 768
 for node in $NODES; do
 	check "the daemons of $node start" daemons_start "$node"
 	check "$node joins" on "$node" vxclustadm startnode
@@ -146,7 +147,7 @@ check "a group with its volumes and a mirrored cache" on a sh -ec "vxdisk setup 
 	vxassist -g $GROUP make lay ${MIB}m layout=stripe-mirror ncol=2 logtype=drl
 	for name in full lay-full late-full; do vxassist -g $GROUP make \$name ${MIB}m d3; vxsnap -g $GROUP prepare \$name d3; done
 	vxassist -g $GROUP make first 1m d1; vxassist -g $GROUP make second 1m d2
-	vxassist -g $GROUP make poolvol 64m layout=mirror logtype=drl d3 d4
+	vxassist -g $GROUP make poolvol ${POOL_MIB}m layout=mirror logtype=drl d3 d4
 	vxmake -g $GROUP cache pool cachevolname=poolvol; vxcache -g $GROUP start pool"
 wait_for 20 "all nodes have the devices" on_all test -f "$DSK/vol1" -a -f "$DSK/lay" -a -f "$DSK/second"
 
