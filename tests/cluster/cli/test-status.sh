@@ -42,14 +42,14 @@ check "hooks are installed, and a mail command that keeps its letters" on a bash
 mkdir -p /run/hooks && cd /run/hooks
 printf '#!/bin/sh\n{ echo "$@"; cat; } >>/run/mail\n' >/run/mail-command && chmod 755 /run/mail-command
 printf '#!/bin/sh\nexit 7\n' >10-fails
-printf '#!/bin/sh\nprintf "%%s\\n" "$VXHA_TEXT" >>/run/texts; jq -r .event >>/run/names\n' >20-keeps
+printf '#!/bin/sh\nprintf "%%s\\n" "$VXHA_TEXT" >>/run/texts; cat >>/run/hook-input\n' >20-keeps
 printf '#!/bin/sh\ntouch /run/obeyed\n' | tee 30-writable >40-backup.old
 chmod 755 ./* && chmod 777 30-writable
 END
 check "the sample is enabled" on a sh -c "sed 's,| mail ,| /run/mail-command ,' >/run/hooks/mail && chmod 755 /run/hooks/mail" \
 	<"$TREE/packaging/hooks/mail.sample"
 background a 'vxnotify --state --hook-dir /run/hooks 2>/run/complaints'
-wait_for 20 "a hook hears of the state" on a grep -x state /run/names
+wait_for 20 "a hook hears of the state" on a jq -se 'any(.event == "state")' /run/hook-input
 check "a comment has shell syntax" on b vxedit -g data set "comment=$TEXT" vol1
 wait_for 20 "a hook gets it as text" on a grep -F 'touch /run/obeyed' /run/texts
 check "a plex is detached" on b vxplex -g data det vol1-02
@@ -74,7 +74,7 @@ check "b goes on" lab cont b vxconfigd
 wait_for 30 "the group changes" on b vxedit -g data set comment=afterwards vol1
 check "d1 is quick again" lab disk-heal a d1
 wait_for 20 "a hook hears of that" on a grep afterwards /run/texts
-check "... and of no deport" not on a grep -x group.deported /run/names
+check "... and of no deport" on a jq -se 'all(.event != "group.deported")' /run/hook-input
 
 # ---- a slow reader ----
 check "a hook blocks" on b sh -ec 'mkdir /run/slow; cd /run/slow
