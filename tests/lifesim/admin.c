@@ -152,6 +152,10 @@ static bool disks_are_given_up(void)
 {
 	bool has_dead_disk = false;
 
+	/* With -f the administrator vouches that no other host is taking the missing disks. */
+	if (faults.seizures > 0) {
+		return false;
+	}
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		has_dead_disk |= san.disk[i].dead || san.disk[i].refuses_writes > 0;
 	}

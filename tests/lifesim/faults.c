@@ -176,7 +176,9 @@ static int rival_import(void *ctx)
 
 static int rival_seize(void *ctx)
 {
+	faults.seizures++;
 	import_with(ctx, "-C");
+	faults.seizures--;
 	faults.changed_us = world.now_us;
 	return 0;
 }

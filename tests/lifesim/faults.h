@@ -71,6 +71,7 @@ struct faults {
 	bool has_lost_sector;
 	uint32_t stamp_at_lost_sector; /* of the last write that had begun by then */
 	bool site_is_lost;
+	unsigned int seizures;	 /* imports with -C that are under way */
 	struct process *utility; /* the one that the administrator waits for */
 };
 
