@@ -322,7 +322,12 @@
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore") \
 	X(D56_LEASES, "a host that has seen a fork takes no lease on the old side") \
-	X(V117_SECTOR, "a bad sector in the change maps does not block a new log")
+	X(V117_SECTOR, "a bad sector in the change maps does not block a new log") \
+	X(V11_NO_LOG, "a volume without a log reports a failed flush until its plex is detached") \
+	X(V14_SECTOR, "a start rewrites an unreadable block of the only log plex") \
+	X(V93_SCAN, "the master scans the disks before a command takes a mirror away") \
+	X(V93_STARTED, "vxmend leaves a started volume its last accessible plex") \
+	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes")
 
 enum mutant {
 	MUTANT_NONE,

@@ -178,6 +178,7 @@
 #define VX_OUTAGE_DOUBT_MS 5000	 /* a request that failed waits for the first yes */
 #define VX_SOURCE_PROBE_MS 5000 /* V93: a utility reads the source of a snapshot's copy for at most so long */
 #define VX_REFUSAL_MS 600000 /* D48: a disk that refused a write gets no new configuration copy for so long */
+#define VX_REFUSAL_RETRY_MS 60000 /* D48: between two views that try to enable a group on such disks */
 #define VX_OUTAGE_AFTER_MS 20000 /* ... and after the last one: > VX_LOOKOUT_MS + VX_LOCAL_MS */
 #define VX_COW_RETRY_MS 250	 /* after an error, until the next node tries the copy (V136) */
 #define VX_COW_TRIES 4		 /* of them at least, before a snapshot is given up */

@@ -69,23 +69,6 @@ static bool end_wait_for_redundancy(void)
 	return true;
 }
 
-/* V138: a start also starts the stores of the volume's snapshots, and fails with their logs. */
-static void end_remove_store_logs(struct host *host, const struct model_volume *volume)
-{
-	const Vx__Config *config = volume->records;
-
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Link *link = config->vol[i]->link;
-		const Vx__Vol *store = link != NULL && link->source_rid == volume->vol->rid
-					       ? config_vol_rid(config, link->store_rid)
-					       : NULL;
-
-		if (store != NULL && exempts(STORE_LOG, !damage_spares_disks(config, store))) {
-			shell_run(host, "vxassist -g data remove log %s nlog=0", store->name);
-		}
-	}
-}
-
 /* Starts the volume. Returns true if that is refused because its plexes are on stale disks. */
 static bool end_start_needs_choice(struct host *host, const struct model_volume *volume)
 {
@@ -105,10 +88,7 @@ static bool end_start_needs_choice(struct host *host, const struct model_volume 
 	    strstr(job->output, "does not see disk") != NULL) {
 		restore_missing_labels(host);
 		shell_run(host, "vxassist -g data remove log %s nlog=0", volume->vol->name);
-		if (shell_run(host, "%s", line) != 0 && volume->vol->linked != 0) {
-			end_remove_store_logs(host, volume);
-			shell_run(host, "%s", line);
-		}
+		shell_run(host, "%s", line);
 	}
 	return needs_choice;
 }

@@ -100,7 +100,7 @@ bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, voi
 	if (rc != (ssize_t)size) {
 		conf->disk[extent.disk]->counters.errors++;
 		conf->disk[extent.disk]->counters.read_errors += !write;
-		log->failed |= 1u << plex;
+		log->failed |= write || !log->rewrites_unreadable ? 1u << plex : 0;
 	}
 	return rc == (ssize_t)size;
 }
@@ -167,7 +167,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 static bool drl_disk_has_header(struct drl_disk *log)
 {
 	struct drl_block_id id = drl_disk_id(log->conf, DRL_KIND_HEADER, 0, 0);
-	struct drl_disk look = { .conf = log->conf };
+	struct drl_disk look = { .conf = log->conf, .rewrites_unreadable = log->rewrites_unreadable };
 	uint64_t sequence = 0;
 
 	drl_disk_read_block(&look, &id, NULL, NULL, &sequence);

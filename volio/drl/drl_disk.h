@@ -24,6 +24,7 @@ struct drl_disk {
 	bool newer;		    /* out: ... for a newer program wrote it */
 	bool uneven;		    /* out: some block that was read is not the same on every log plex */
 	bool begins_maps;	    /* in: its change maps begin with this log, so nothing has changed yet */
+	bool rewrites_unreadable;   /* in: a read error makes the block damaged, and not the log plex failed (V14) */
 	_Atomic uint32_t at;	    /* bit of the log plex that has the worker's last transfer */
 };
 

@@ -158,6 +158,7 @@ struct vio {
 	int dead;     /* not 0: every request fails with it (V8) */
 	uint32_t fail_ticks; /* so long writes fail at once (V37) */
 	uint32_t unflushed; /* bit set of plexes on whose disks a flush has failed (V11) */
+	uint32_t unflushed_ticks;
 	atomic_bool read_only; /* by the activation of its group; set by the main thread */
 	uint64_t submitted; /* requests until now */
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */

@@ -384,25 +384,35 @@ static void log_try_again(struct vio *vio)
 
 /* ---- for requests ---- */
 
+/* V11: this also serves a volume without a log, whose flush a transaction has issued. */
+static void unflushed_tick(struct vio *vio)
+{
+	if (++vio->unflushed_ticks % IO_TELL_TICKS == 0 && (vio->log != NULL || !LIFE_MUTANT(V11_NO_LOG))) {
+		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+		if (vio->conf->written == 1) { /* The only plex is never detached, so the flush is tried again. */
+			unflushed_stay(vio);
+		}
+	}
+}
+
 void vio_log_tick(struct vio *vio)
 {
 	struct vio_log *log = vio->log;
 
-	if (log == NULL || vio->hold != 0 || vio->dead != 0) {
+	if (vio->hold != 0 || vio->dead != 0) {
 		return;
 	}
-	log_try_again(vio);
-	if (vio->unflushed == 0) {
+	if (log != NULL) {
+		log_try_again(vio);
+	}
+	if (vio->unflushed != 0) {
+		unflushed_tick(vio);
+	} else if (log != NULL) {
 		/* Nobody else would tell of it again, and no mark would ever be taken back. */
 		bool forgotten = log->drl.broken && !log->stays && TAILQ_EMPTY(&vio->parked) &&
 				 ++log->failed_ticks % IO_TELL_TICKS == 0;
 
 		log_do(vio, forgotten ? DRL_RESTART : DRL_TICK);
-	} else if (++log->failed_ticks % IO_TELL_TICKS == 0) {
-		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
-		if (vio->conf->written == 1) { /* The only plex is never detached, so the flush is tried again. */
-			unflushed_stay(vio);
-		}
 	}
 }
 

@@ -195,6 +195,7 @@ void group_disable(struct group *group, const char *reason)
 	}
 	group->outage_is_judged &= group->state == GROUP_DISABLED;
 	group->state = GROUP_DISABLED;
+	group->disabled_ms = clock_ms();
 	snprintf(group->reason, sizeof(group->reason), "%s", reason);
 }
 

@@ -69,6 +69,7 @@ struct group {
 	bool found_unlocked; /* no label named an owner when the import began (T22) */
 	bool is_refused; /* a private group that this host may not resume (T22) */
 	bool lacks_leases; /* ... or whose bid has failed, so that a later view tries again */
+	uint64_t disabled_ms; /* when it was last found to be disabled */
 	bool outage_is_judged; /* V55: the nodes have said which disks they access since it was disabled */
 	uint64_t outage_until_ms; /* ... and until then it counts that no other node accesses more of them */
 	bool lacks_copy; /* the last write left a copy out */

@@ -4,6 +4,7 @@
  *
  *   vxiod of this node runs without them, or had them somewhere else -> it is told where they are
  *   a group is disabled, and this node sees more than before          -> it asks for a new view
+ *   a group is disabled, and one of its disks has refused a write     -> the master asks for a new view (D48)
  *   a group is disabled, and another member sees more than the master -> the master asks for that one (sight.h)
  *   the master before is gone, and a member sees more than the new one -> the same
  *   a group has fewer copies of its configuration than it wants       -> the master places them anew (D23)
@@ -109,6 +110,24 @@ static void lookout_convert_logs(struct configd *configd)
 	}
 }
 
+/* D48: only a write shows that a disk accepts writes again, and a disabled group is written only for a new view. */
+static bool lookout_retries_writes(const struct group *group)
+{
+	struct disk_set *disks = group->configd->disks;
+	bool is_refused = false;
+
+	if (group->gone || group->state != GROUP_DISABLED || group->config == NULL || LIFE_MUTANT(D48_RETRY) ||
+	    !cview_is_master(&group->configd->cluster) || clock_ms() < group->disabled_ms + VX_REFUSAL_RETRY_MS) {
+		return false;
+	}
+	for (size_t i = 0; i < group->config->n_dm; i++) {
+		const char *diskid = group->config->dm[i]->diskid;
+
+		is_refused |= disk_is_seen(disks, diskid) && !disk_is_writable(disks, diskid);
+	}
+	return is_refused;
+}
+
 /* more: disks were found that were not seen before. */
 static void lookout_decide(struct configd *configd, bool more)
 {
@@ -124,6 +143,7 @@ static void lookout_decide(struct configd *configd, bool more)
 			tenure_regain(configd, group->config);
 		}
 		more = more || (group->lacks_leases && clock_ms() >= configd->monitor_context->bid_again_ms);
+		more = more || lookout_retries_writes(group);
 	}
 	gone_looked(configd);
 	if (more && disabled && configd->cluster.settled) {

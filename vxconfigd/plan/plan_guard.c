@@ -194,9 +194,12 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	const bool converts = old->layered != vol->layered;
 	struct copies_of was = (converts ? copies_of_layers : copies_in)(guard, guard->before, old);
 	struct copies_of is = (converts ? copies_of_layers : copies_in)(guard, guard->after, vol);
+	const bool may_lose_last =
+		guard->purpose == PURPOSE_FORCED ||
+		((guard->purpose & PURPOSE_NO_COPY) != 0 &&
+		 (old->kstate != VX__KSTATE__KS_ENABLED || LIFE_MUTANT(V93_STARTED)));
 
-	if (was.readable != NULL && is.readable == NULL &&
-	    (guard->purpose & PURPOSE_NO_COPY) == 0) {
+	if (was.readable != NULL && is.readable == NULL && !may_lose_last) {
 		return is.current == NULL ? plan_say(work, PLEX_LAST, was.readable->name, vol->name)
 					  : plan_say(work, GUARD_LAST, was.readable->name,
 						     vol->name, work->env->node, is.missed->name);

@@ -7,6 +7,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/detach_policy.h"
@@ -559,6 +560,13 @@ static bool request_needs_heartbeats(const struct request *req)
 	return req->group->config != NULL && config_has_proofs(req->group->config);
 }
 
+bool request_takes_mirror(const struct request *req)
+{
+	const struct verb *verb = request_verb(req->request);
+
+	return verb != NULL && (verb->purpose & PURPOSE_FEWER_MIRRORS) != 0 && !LIFE_MUTANT(V93_SCAN);
+}
+
 void request_plan(struct request *req, void (*done)(struct request *req, int error))
 {
 	const Vx__Request *request = req->request;
@@ -572,7 +580,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	} else if (takes && request_disk_is_taken(req)) {
 		done(req, -VX_E_AGAIN);
 	} else if (looks || (!request_is_internal(request) && req->group != NULL &&
-			     (group_misses_disk(req->group) || request_needs_heartbeats(req)))) {
+			     (group_misses_disk(req->group) || request_needs_heartbeats(req) || request_takes_mirror(req)))) {
 		/* it may have come back since they were looked at; who hangs costs that time once only */
 		struct request_scan *scan = proto_grow(NULL, 0, sizeof(*scan));
 

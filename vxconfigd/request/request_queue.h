@@ -79,6 +79,8 @@ bool request_report_one(Vx__IodReport *report, size_t room, const Vx__Request *r
 void request_plan(struct request *req, void (*done)(struct request *req, int error));
 /* The same at once, of a request that may share a transaction, on the result of those before. */
 int request_plan_after(struct request *req, const Vx__Config *base);
+/* V93: such a request is planned after a scan, because the mirror that stays may have just lost its disk. */
+bool request_takes_mirror(const struct request *req);
 void request_unplan(struct request *req);
 
 /* ---- request_dry.c: --dry-run ---- */
