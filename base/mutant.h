@@ -326,7 +326,7 @@
 	X(V11_NO_LOG, "a volume without a log reports a failed flush until its plex is detached") \
 	X(V14_SECTOR, "a start rewrites an unreadable block of the only log plex") \
 	X(V93_SCAN, "the master scans the disks before a command takes a mirror away") \
-	X(V93_STARTED, "vxmend leaves a started volume its last accessible plex") \
+	X(V93_MEND, "vxmend does not give up the last accessible plex for a missing one") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes")
 
 enum mutant {

@@ -19,8 +19,8 @@ enum group_need { GROUP_UNUSED, GROUP_OPTIONAL, GROUP_NEEDED };
 /* V93: what a verb exists for. A verb without a purpose may do none of this. */
 enum plan_purpose {
 	PURPOSE_FEWER_MIRRORS = 1 << 0,
-	PURPOSE_NO_COPY = 1 << 1,	/* It may set aside the last copy of a stopped volume. */
-	PURPOSE_ANY_DATA = 1 << 2,	/* It declares plexes good, whatever they hold. */
+	PURPOSE_NO_COPY = 1 << 1,  /* Its planner decides whether the last copy may be set aside. */
+	PURPOSE_ANY_DATA = 1 << 2, /* It declares plexes good, whatever they hold. */
 	PURPOSE_FAILING_DISKS = 1 << 3, /* It may leave a volume only on disks that are failing. */
 	PURPOSE_FORCED = PURPOSE_FEWER_MIRRORS | PURPOSE_NO_COPY | PURPOSE_ANY_DATA |
 			 PURPOSE_FAILING_DISKS | 1 << 4,

@@ -195,9 +195,8 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	struct copies_of was = (converts ? copies_of_layers : copies_in)(guard, guard->before, old);
 	struct copies_of is = (converts ? copies_of_layers : copies_in)(guard, guard->after, vol);
 	const bool may_lose_last =
-		guard->purpose == PURPOSE_FORCED ||
-		((guard->purpose & PURPOSE_NO_COPY) != 0 &&
-		 (old->kstate != VX__KSTATE__KS_ENABLED || LIFE_MUTANT(V93_STARTED)));
+		guard->purpose == PURPOSE_FORCED || ((guard->purpose & PURPOSE_NO_COPY) != 0 &&
+						     (is.current == NULL || LIFE_MUTANT(V93_MEND)));
 
 	if (was.readable != NULL && is.readable == NULL && !may_lose_last) {
 		return is.current == NULL ? plan_say(work, PLEX_LAST, was.readable->name, vol->name)
