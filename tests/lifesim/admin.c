@@ -197,6 +197,7 @@ static void split_check_refusal(struct host *host)
 	if (shell_wait(job, RETURN_LIMIT_US) == 0 &&
 	    strstr(job->output, "forced imports:  0") != NULL &&
 	    strstr(job->output, "forced imports:  1") != NULL &&
+	    strstr(job->output, "(imported)") == NULL && /* A host resumes the side that it runs. */
 	    !exempts(SIDE_CHOSEN, side_is_chosen)) {
 		const int status = shell_run(host, "vxdg -o degraded import data");
 

@@ -87,10 +87,12 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 }
 
 /* V55: a request that an outage has met waits for the disks. */
-static void range_check_wait(const struct model_volume *volume, int error)
+static void range_check_wait(const struct model_volume *volume, uint64_t began_us, int error)
 {
-	const bool is_mixed =
-		faults_lately(~(1u << FAULT_outage | 1u << FAULT_interrupt | 1u << FAULT_clock));
+	const uint32_t others = ~(1u << FAULT_outage | 1u << FAULT_interrupt | 1u << FAULT_clock);
+	/* A request can wait for so long that a fault at its beginning is no longer recent. */
+	const bool is_mixed = faults_lately(others) ||
+			      faults_since(others, began_us > CALM_US ? began_us - CALM_US : 0);
 
 	evaluates(WAIT, !is_mixed);
 	if (error == -EIO &&
@@ -139,7 +141,7 @@ static int range_transfer(const struct access *range)
 	}
 	if (faults_since(1u << FAULT_outage, began_us) && !faults_have_long_outage() &&
 	    volume->present && generation == volume->generation) {
-		range_check_wait(volume, error);
+		range_check_wait(volume, began_us, error);
 	}
 	if (error == -ENODEV && volume->present && (bool)volume->vol->layered != was_layered &&
 	    volume->vol->kstate == VX__KSTATE__KS_ENABLED && faults_are_calm()) { /* V163 */

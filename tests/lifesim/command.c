@@ -45,6 +45,8 @@ struct result {
 };
 
 static struct result last_result;
+/* The previous command, if it was cut off. Its change may still commit during the next one. */
+static struct command interrupted;
 
 /* ---- running ---- */
 
@@ -127,12 +129,16 @@ static size_t index_of(const struct model_volume *volume)
 	return index;
 }
 
+static unsigned int purpose_for(const struct command *command, const struct model_volume *volume)
+{
+	return command->volume == volume || command->volume == NULL ? command->purpose : 0;
+}
+
 static void check_volume(const struct command *command, const struct before *before, size_t index)
 {
 	const struct model_volume *volume = model.volume[index];
 	const struct copy_count was = before->copies[index];
-	unsigned int purpose =
-		command->volume == volume || command->volume == NULL ? command->purpose : 0;
+	unsigned int purpose = purpose_for(command, volume) | purpose_for(&interrupted, volume);
 	struct copy_count is = copies_tally(volume);
 	unsigned int mirrors = was.mirrors;
 
@@ -315,6 +321,7 @@ void command_play_try(const struct step *step)
 					 model_named(step->volume), model_named(step->snapshot) };
 
 	last_result = command_run(step_host(step), &command);
+	interrupted = last_result.is_certain ? (struct command){ 0 } : command;
 }
 
 void command_play_run(const struct step *step)

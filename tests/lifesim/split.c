@@ -51,6 +51,15 @@ static bool other_group_exists(void)
 	return false;
 }
 
+/* On a real host, ocf/.vx-service imports the private groups whose disks come after its boot. */
+static void private_groups_import(void)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		shell_run(&world.host[i], "vxdg import data");
+		shell_run(&world.host[i], "vxdg import other");
+	}
+}
+
 static void groups_join(void)
 {
 	const uint64_t until_us = world.now_us + RETURN_LIMIT_US;
@@ -61,6 +70,9 @@ static void groups_join(void)
 		}
 		if (admin.config != NULL) {
 			command_run(admin.host, "vxdg join other data");
+		} else if (!model.config->dg->shared && faults_had(FAULT_outage) &&
+			   faults.pending == 0 && faults_are_calm()) {
+			private_groups_import();
 		}
 		thread_sleep(admin.config == NULL || faults.pending > 0 || other_group_exists()
 				     ? 5 * SECONDS
