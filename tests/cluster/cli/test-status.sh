@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=136 cpu=74
+# test: tier=check lab=own seconds=110 cpu=45
 #
 # vxstatus answers when a daemon or a disk hangs, and says which. vxnotify runs hooks, and tells a slow reader what it missed.
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=54 cpu=7
+# test: tier=ci lab=own seconds=84 cpu=10
 #
 # V79: the deep monitor of ocf:vxha:vxdg fails only for what a restart or a move would repair. The test calls the agent as
 # Pacemaker does, beside the real daemons.
