@@ -361,7 +361,8 @@ void applications_stop(void)
 {
 	stopped = true;
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		while (process_find(&world.host[i], "application") != NULL) {
+		while (process_find(&world.host[i], "application") != NULL &&
+		       !exempts(HALF_DESTROYED, front_waits_on_former_group())) {
 			thread_sleep(SECONDS);
 		}
 	}

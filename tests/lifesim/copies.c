@@ -167,7 +167,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 	return count;
 }
 
-static uint64_t disk_close_epoch(const struct san_disk *disk)
+static struct disk_stamp disk_close_generation(const struct san_disk *disk)
 {
 	struct disk_label label;
 	struct disk_label_turn turn;
@@ -175,8 +175,8 @@ static uint64_t disk_close_epoch(const struct san_disk *disk)
 
 	return disk_label_pick(disk->bytes, &label, &turn, reason) == 0 &&
 			       strcmp(label.dgid, model.config->dg->dgid) == 0
-		       ? label.stamp.epoch
-		       : 0;
+		       ? label.stamp
+		       : (struct disk_stamp){ 0 };
 }
 
 bool copies_may_be_stale(const struct model_volume *volume)
@@ -185,9 +185,11 @@ bool copies_may_be_stale(const struct model_volume *volume)
 	uint64_t newest = 0, oldest = UINT64_MAX;
 
 	for (unsigned int i = 0; i < san.disk_count; i++) {
-		uint64_t epoch = disk_close_epoch(&san.disk[i]);
+		const struct disk_stamp stamp = disk_close_generation(&san.disk[i]);
+		/* A new close generation carries along the one that the disk has missed. */
+		const uint64_t epoch = stamp.doubt_rid > volume->vol->rid ? 0 : stamp.epoch;
 
-		newest = epoch > newest ? epoch : newest;
+		newest = MAX(newest, stamp.epoch);
 		oldest = (disks & 1u << i) != 0 && epoch < oldest ? epoch : oldest;
 	}
 	return oldest < newest && volume->vol->kstate != VX__KSTATE__KS_ENABLED;
@@ -253,20 +255,25 @@ static const uint8_t *column_bytes(const Vx__Config *config, const Vx__Plex *ple
 	return NULL;
 }
 
-const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex, uint32_t index)
-{
-	uint64_t sector = (uint64_t)index * BLOCK_SECTORS;
-	uint32_t column = plex_column(plex, &sector);
-
-	return column_bytes(config, plex, column, sector);
-}
-
 static bool plex_lists_block(const Vx__Plex *plex, uint64_t sector)
 {
 	struct sector_ranges ranges;
 
 	return sector_ranges_parse(plex->unreadable, &ranges) &&
 	       sector_ranges_find(&ranges, (struct sector_range){ sector, sector + BLOCK_SECTORS });
+}
+
+const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex, uint32_t index)
+{
+	uint64_t sector = (uint64_t)index * BLOCK_SECTORS;
+
+	if (plex_lists_block(plex, sector)) {
+		return NULL;
+	}
+
+	uint32_t column = plex_column(plex, &sector);
+
+	return column_bytes(config, plex, column, sector);
 }
 
 /* V98: only a block that was written before a disk lost a sector may be listed as unreadable. */

@@ -39,7 +39,8 @@ bool copies_may_be_stale(const struct model_volume *volume);
  * Returns true if each of those writes is on some plex, in whatever state.
  */
 bool copies_check(const struct model_volume *volume);
-/* Returns the bytes of a block of a flat volume's plex, or NULL if no disk has them. */
+/* Returns the bytes of a block of a flat volume's plex, or NULL if no disk has them or the plex
+ * lists them as lost. */
 const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex, uint32_t index);
 /* Returns true if the history of the model is only on dead disks. */
 bool copies_of_history_are_dead(void);
