@@ -22,6 +22,7 @@
 #include "base/paths.h"
 
 #define DAEMON_READY '\0' /* never part of a text */
+#define DAEMON_BUSY_STATUS 125 /* of a child that has lost the lock to another daemon */
 
 struct daemon {
 	int pid_fd;
@@ -63,7 +64,7 @@ bool daemon_died(const char *name)
 }
 
 /* The parent: passes on what the daemon says, and its fate. */
-__attribute__((noreturn)) static void daemon_parent_wait(int fd, pid_t child)
+static void daemon_parent_wait(int fd, pid_t child)
 {
 	char text[1024];
 	ssize_t length;
@@ -85,7 +86,9 @@ __attribute__((noreturn)) static void daemon_parent_wait(int fd, pid_t child)
 	if (waitpid(child, &status, 0) != child || !WIFEXITED(status) || WEXITSTATUS(status) == 0) {
 		_exit(1);
 	}
-	_exit(WEXITSTATUS(status));
+	if (WEXITSTATUS(status) != DAEMON_BUSY_STATUS) {
+		_exit(WEXITSTATUS(status));
+	}
 }
 
 static int daemon_background(int *out_parent_fd)
@@ -103,7 +106,9 @@ static int daemon_background(int *out_parent_fd)
 	}
 	if (child > 0) {
 		close(pipe_fd[1]);
-		daemon_parent_wait(pipe_fd[0], child);
+		daemon_parent_wait(pipe_fd[0], child); /* It returns only if another daemon was quicker. */
+		close(pipe_fd[0]);
+		return -VX_E_BUSY;
 	}
 	close(pipe_fd[0]);
 	setsid();
@@ -170,16 +175,13 @@ static int daemon_lock(struct daemon *daemon, pid_t *out_pid)
 }
 
 /* To whoever starts it; the background has no stderr of its own. */
-static void daemon_say(const struct daemon *daemon, const char *name, const char *where, int error,
-		       pid_t pid)
+static void daemon_say(const struct daemon *daemon, const char *name, const char *where, int error)
 {
 	int fd = daemon->parent_fd >= 0 ? daemon->parent_fd : STDERR_FILENO;
 
 	if (error != -VX_E_BUSY) {
 		dprintf(fd, "%s: cannot start: %s: %s%s\n", name, where, vx_strerror(error),
 			geteuid() != 0 ? ": it has to be started by root" : "");
-	} else if (daemon->parent_fd >= 0) { /* somebody was quicker */
-		dprintf(fd, "%s: runs already as pid %d\n", name, (int)pid);
 	}
 }
 
@@ -205,12 +207,16 @@ int daemon_start(const char *name, bool foreground, struct daemon **out_daemon, 
 	}
 	if (rc == 0 && !foreground) {
 		rc = daemon_background(&daemon->parent_fd);
+		*out_pid = rc == -VX_E_BUSY ? daemon_running(name) : 0;
 	}
 	if (rc == 0) {
 		rc = daemon_lock(daemon, out_pid);
 	}
+	if (rc == -VX_E_BUSY && daemon->parent_fd >= 0) {
+		_exit(DAEMON_BUSY_STATUS);
+	}
 	if (rc != 0) {
-		daemon_say(daemon, name, where, rc, *out_pid);
+		daemon_say(daemon, name, where, rc);
 		free(daemon);
 		return rc;
 	}

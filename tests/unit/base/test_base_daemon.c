@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <pthread.h>
 #include <sched.h>
 #include <signal.h>
 #include <string.h>
@@ -294,6 +295,31 @@ START_TEST(the_oom_killer_is_kept_away)
 }
 END_TEST
 
+static struct daemon *rival;
+
+static void rival_start(void)
+{
+	pid_t pid = 0;
+
+	if (rival == NULL) {
+		ck_assert_int_eq(daemon_start("contested", true, &rival, &pid), 0);
+	}
+}
+
+/* vxconfigd -k needs this answer when vxclustd starts a vxconfigd at the same moment. */
+START_TEST(the_caller_learns_that_a_rival_took_the_lock_during_the_fork)
+{
+	const pid_t caller = getpid();
+	struct daemon *daemon = NULL;
+	pid_t pid = 0;
+
+	ck_assert_int_eq(pthread_atfork(rival_start, NULL, NULL), 0);
+	ck_assert_int_eq(daemon_start("contested", false, &daemon, &pid), -VX_E_BUSY);
+	ck_assert_int_eq(getpid(), caller);
+	daemon_end(rival);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("base_daemon");
@@ -308,6 +334,7 @@ int main(void)
 	tcase_add_test(all, it_starts_and_runs_on_full_disks);
 	tcase_add_test(all, it_starts_again_on_read_only_disks);
 	tcase_add_test(all, the_oom_killer_is_kept_away);
+	tcase_add_test(all, the_caller_learns_that_a_rival_took_the_lock_during_the_fork);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
