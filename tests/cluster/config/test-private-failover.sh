@@ -30,8 +30,9 @@ watch_holders() {
 	done
 }
 
+# crm_resource also locates a resource that has failed or is starting, and a stop may import the group for a moment.
 runs_on() {	# runs_on NODE
-	[ "$(holders)" = "$1" ] && on "$1" crm_resource --locate -r vxdg-data | grep -q "on: $1"
+	controller_is_idle "$1" && [ "$(holders)" = "$1" ] && on "$1" crm_resource --locate -r vxdg-data | grep -q "on: $1"
 }
 
 runs_elsewhere() {	# runs_elsewhere NODE
