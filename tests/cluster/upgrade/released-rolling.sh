@@ -122,10 +122,12 @@ for node in $NODES; do
 	check "node $node runs the released program" runs_build "$OLD_BUILD" "$node"
 done
 volumes_make
-check "Pacemaker manages the shared groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" $SHARED_GROUPS
 stampers_start $NODES
 stampers_write $NODES
 additions_make
+# The deep monitor of the released agents fails if a volume is removed while it runs, so it starts after the removal.
+check "Pacemaker manages the shared groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" $SHARED_GROUPS
+wait_for 150 "... and has started their monitors" pacemaker_is_idle
 ongoing_start
 layout=$(layout_print a)
 
