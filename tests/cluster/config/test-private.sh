@@ -127,7 +127,7 @@ inject "b loses power, and a its path to d2" eval 'lab crash b && lab disk-fail 
 check "a takes the group without that disk" on a sh -ec "vxdisk scandisks; vxdg -C -o degraded import data"
 check "b boots" eval 'lab boot b && service_start b'
 wait_for 20 "... and does not go by the label of d2" on b grep -q 'dg=data is not imported: host a uses it' /var/log/vxha/vxconfigd.log
-check "... so it has no group" has_groups b ''
+wait_for 20 "... so it has no group" has_groups b ''
 check "a keeps the data" has_data a
 check "the path is back" lab disk-heal a d2
 check "a passes the group to b" eval 'on a sh -ec "vxdisk scandisks; vxdg deport data" && on b vxdg -C import data'

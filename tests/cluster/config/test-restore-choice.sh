@@ -97,10 +97,12 @@ check "a larger mirror is made, and the group is deported" on a sh -ec "vxedit -
 check "all private regions are wiped" wipe d1 d2 d3 d4
 check "its last MiB is changed on one disk" on a dd if=/dev/urandom of=/dev/vxdisk/d4 bs=1M seek=40 count=1 oflag=direct
 check "the restore finds that" fails_with 'at sector 79872' a sh -ec "vxconfigrestore -p data; vxconfigrestore -c data"
-check "a disk is slow" lab disk-slow a d4 300
+check "a disk is slow" lab disk-slow a d4 1000
 on a sh -c "vxvol -g data verify large 2>/tmp/progress" >/dev/null 2>&1 &
 comparison=$!
 wait_for 60 "another comparison shows its progress" on a grep -E '^large: [0-9]+ of 40 MiB compared' /tmp/progress
-check "a plex is chosen meanwhile" on a vxmend -g data fix clean large-01
-check "the comparison ends without an error" wait "$comparison"
+check "... and is suspended, so that it cannot reach the difference first" lab kill a vxvol STOP
 check "the disk recovers" lab disk-heal a d4
+check "a plex is chosen meanwhile" on a vxmend -g data fix clean large-01
+check "the comparison is resumed" lab kill a vxvol CONT
+check "... and ends without an error" wait "$comparison"
