@@ -222,10 +222,13 @@ rm "$WORK"/journal.*
 writers_begin a b c
 check "the master writes to the snapshot" scribble a snap1 100
 check "b mounts the file system again" on b mount "$BLK/fs" /mnt
+mark=$(log_mark a vxha/vxconfigd.log)
 on c vxassist -g "$GROUP" -o slow=1000,iosize=256k snapback snap1 >"$WORK/back" 2>&1 &
 back=$!
-wait_for 20 "vxtask shows the copy" output_has 'ATCOPY' on b vxtask list
+wait_for 20 "vxtask shows the copy" output_has 'ATCOPY.* 0/[0-9]+/[1-9]' on b vxtask list
 check "the copy is paused" copy_pause
+# Otherwise this transaction would wait for the vote of c, and the snapshot would wait behind it.
+wait_for 20 "... and its resume point is committed" logged_after "$mark" 'seq=[0-9]+ vxconfigd reached vol1 '
 check "a is the master" role_is a MASTER
 snapshot_stalls b
 check "the master loses power" lab crash a
