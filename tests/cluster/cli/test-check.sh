@@ -68,6 +68,7 @@ check "another user is told to be root" output_has "as root" \
 echo "# a fit cluster"
 story_need volume
 wait_for 60 "node a is fit" is_fit a
+wait_for 60 "node b has the vote of the quorum device too" is_fit b
 before=$(state)
 check "node b is fit, with the stall of this Corosync" finds b 0 "" "Corosync 11 s" "set up (3) is accessible"
 check "the text says so too" output_has '^Node a is fit: 0 errors' on a vxdctl check
@@ -92,6 +93,7 @@ wait_for 60 "a finds both" finds a 66 "error:disks.paths warning:quorum.device" 
 	"Disk d3 of group data is not accessible on b."
 check "both come back" eval 'lab disk-heal b d3 && lab heal qnetd'
 wait_for 60 "node a is fit again" is_fit a
+wait_for 60 "node b has the vote of the quorum device again too" is_fit b
 check "another vxiod is installed on b, and /dev/fuse is removed" on b sh -c \
 	'{ cat /usr/sbin/vxiod; echo; } >/tmp/vxiod && mount --bind /tmp/vxiod /usr/sbin/vxiod && rm /dev/fuse'
 check "b finds both" finds b 66 "error:kernel.fuse warning:versions.daemons" "is running: vxiod."
