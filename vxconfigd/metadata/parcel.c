@@ -118,6 +118,14 @@ static size_t names_add(const Vx__Config *config, const char **name, size_t coun
 			name[count++] = (*list.item)[i]->name;
 		}
 	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *vol = config->vol[i];
+
+		/* Release 0.3.0 could give two caches one name, which must not block a move. */
+		if (volume_is_cache(vol) && config_cache(config, vol->store->cache) == vol) {
+			name[count++] = vol->store->cache;
+		}
+	}
 	return count;
 }
 
@@ -130,7 +138,7 @@ static size_t record_count(const Vx__Config *config)
 const char *parcel_find_clash(const Vx__Config *parcel, const Vx__Config *config)
 {
 	const char **name = (const char **)record_alloc(
-		record_count(parcel) + record_count(config) + 1, sizeof(*name));
+		2 * (record_count(parcel) + record_count(config)) + 1, sizeof(*name));
 	size_t count = names_add(config, name, names_add(parcel, name, 0));
 	const char *clash = NULL;
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Planning for vxedit rename. Most references use record ids; those that use names follow here. */
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 #include <string.h>
@@ -58,8 +59,9 @@ int plan_rename(struct plan_work *work)
 	Vx__Plex *plex = config_plex(config, old_name);
 	Vx__Sd *sd = config_sd(config, old_name);
 	Vx__Dm *dm = config_dm(config, old_name);
+	Vx__Vol *cache = config_cache(config, old_name);
 
-	if (vol == NULL && plex == NULL && sd == NULL && dm == NULL) {
+	if (vol == NULL && plex == NULL && sd == NULL && dm == NULL && cache == NULL) {
 		return strcmp(old_name, group) == 0
 			       ? plan_say(work, RENAME_REFUSED, old_name,
 					  "it is the disk group (vxdg -n NEW-NAME import renames "
@@ -78,8 +80,10 @@ int plan_rename(struct plan_work *work)
 		rename_plex(work, plex, name);
 	} else if (sd != NULL) {
 		proto_string_set(&sd->name, name);
-	} else {
+	} else if (dm != NULL) {
 		error = rename_disk(work, dm, name);
+	} else {
+		proto_string_set(&cache->store->cache, name);
 	}
 	return error;
 }

@@ -174,6 +174,9 @@ void plan_next_name(const Vx__Config *config, const char *base, char *out)
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		name_mark(used, config->vol[i]->name, prefix);
+		if (config->vol[i]->store != NULL) {
+			name_mark(used, config->vol[i]->store->cache, prefix);
+		}
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		name_mark(used, config->dm[i]->name, prefix);
