@@ -6,13 +6,13 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "base/plex_model.h"
 #include "base/text.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/world.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/relayout.h"
 

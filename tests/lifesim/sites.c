@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/plex_model.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/host.h"
@@ -16,7 +17,6 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/sites.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whether a long operation runs, is complete or has failed. */
+#include "base/plex_model.h"
 #include "vxconfigd/metadata/operation.h"
 
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 

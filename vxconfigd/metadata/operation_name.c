@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which long operations belong to a request. */
+#include "base/plex_model.h"
 #include "vxconfigd/metadata/operation.h"
 
 #include <stdlib.h>
@@ -8,7 +9,6 @@
 #include "vxconfigd/api/verb.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/move_select.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"

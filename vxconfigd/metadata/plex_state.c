@@ -3,8 +3,8 @@
 #include "vxconfigd/metadata/plex_state.h"
 
 #include "base/cow_size.h"
+#include "base/plex_model.h"
 #include "vxconfigd/api/ailment.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 
 bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex)

@@ -5,8 +5,8 @@
 #include <stdio.h>
 
 #include "base/limits.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"

@@ -6,8 +6,8 @@
 #include <stdio.h>
 
 #include "base/limits.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 
 /* ---- shapes ---- */

@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "base/mutant.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"

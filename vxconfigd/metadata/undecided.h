@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/plex_model.h"
+#include "base/plex_model.h"
 
 #define UNDECIDED_NAMES_SIZE ((size_t)VX_PLEXES_MAX * (VX_NAME_MAX + 2))
 

@@ -11,11 +11,11 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/parcel.h"
 #include "vxconfigd/metadata/operation.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"

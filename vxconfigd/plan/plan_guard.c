@@ -5,9 +5,9 @@
 #include <stdlib.h>
 
 #include "base/mutant.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "base/sector_ranges.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/undecided.h"

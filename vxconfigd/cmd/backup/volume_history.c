@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
-#include "vxconfigd/metadata/plex_model.h"
 
 /* A volume that was written by hand has no GUID, and no past. */
 static bool item_has_past(const Vx__Described *item)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/cow_size.h"
-#include "vxconfigd/metadata/plex_model.h"
+#include "base/plex_model.h"
 
 static bool disk_is_missing(const struct listing *list, const Vx__Dm *dm)
 {

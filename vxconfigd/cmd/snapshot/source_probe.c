@@ -7,10 +7,10 @@
 #include <sys/param.h>
 
 #include "base/loop.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 

@@ -3,11 +3,11 @@
 #include <sys/param.h>
 
 #include "base/cow_size.h"
+#include "base/plex_model.h"
 #include "base/sector_ranges.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/undecided.h"

@@ -17,9 +17,9 @@
 
 #include "base/capture.h"
 #include "base/paths.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 #include "vxconfigd/metadata/record.h"

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "base/id.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/operation/operation.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"

@@ -2,6 +2,7 @@
 /* vxrelayout: watch and steer the relayouts that vxassist has begun. */
 #include <string.h>
 
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -9,7 +10,6 @@
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/volume/relayout_wait.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/relayout.h"
 

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The commands for sites: vxdg addsite, rmsite, detachsite, reattachsite and usesite. */
+#include "base/plex_model.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
 #include <stdio.h>
@@ -8,7 +9,6 @@
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/plan/disk/plan_disk.h"

@@ -7,9 +7,9 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/plex_model.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/redundancy.h"

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/plex_model.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"

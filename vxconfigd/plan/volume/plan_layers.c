@@ -9,10 +9,10 @@
 
 #include "base/drl_size.h"
 #include "base/errors.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/snapshot.h"

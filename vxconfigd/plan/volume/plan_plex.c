@@ -7,8 +7,8 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"

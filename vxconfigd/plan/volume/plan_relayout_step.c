@@ -7,10 +7,10 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
+#include "base/plex_model.h"
 #include "base/proto.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/metadata/snapshot.h"

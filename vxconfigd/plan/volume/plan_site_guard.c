@@ -2,8 +2,8 @@
 /* What sites mean for the plans of all other commands, and for the master's own. */
 #include <stdio.h>
 
+#include "base/plex_model.h"
 #include "vxconfigd/api/ailment.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/plan/volume/plan_site.h"

@@ -7,8 +7,8 @@
 
 #include "base/cow_size.h"
 #include "base/mutant.h"
+#include "base/plex_model.h"
 #include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_model.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/resume.h"
 #include "vxconfigd/metadata/sites.h"

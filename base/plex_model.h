@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* V92: what a plex is for, and what it holds. vxconfigd and the utilities share this reading. */
-#ifndef VX_VXCONFIGD_METADATA_PLEX_MODEL_H
-#define VX_VXCONFIGD_METADATA_PLEX_MODEL_H
+#ifndef VX_BASE_PLEX_MODEL_H
+#define VX_BASE_PLEX_MODEL_H
 
 #include <stdbool.h>
 
