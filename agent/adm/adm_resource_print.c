@@ -10,6 +10,7 @@
 
 #include "base/cow_size.h"
 #include "base/errors.h"
+#include "base/volume_model.h"
 
 #define TEXT_SIZE 1024
 #define DEGRADED_NAMED_MAX 3
@@ -436,22 +437,16 @@ static void access_add(const Vx__Config *config, const Vx__Sd *sd, uint8_t of_di
 	}
 }
 
-/* A volume with a link also needs the disks of its source and its store, and those of theirs. */
-static void access_follow_links(const Vx__Config *config, uint8_t *access)
+/* V141: a volume also needs the disks of the volumes that it depends on. */
+static uint8_t access_with_dependencies(const Vx__Config *config, const Vx__Vol *vol, const uint8_t *access)
 {
-	for (bool has_changed = true; has_changed;) {
-		has_changed = false;
-		for (size_t i = 0; i < config->n_vol; i++) {
-			const Vx__Link *link = config->vol[i]->link;
-			const uint8_t before = access[i];
+	const struct dependencies dependencies = volume_dependencies(config, vol);
+	uint8_t sum = 0;
 
-			if (link != NULL) {
-				access[i] |= access[volume_index(config, link->source_rid)] |
-					     access[volume_index(config, link->store_rid)];
-			}
-			has_changed |= access[i] != before;
-		}
+	for (size_t i = 0; i < dependencies.count; i++) {
+		sum |= access[dependencies.index[i]];
 	}
+	return sum;
 }
 
 static void print_with_access(FILE *out, const char *key, const Vx__Config *config,
@@ -461,7 +456,7 @@ static void print_with_access(FILE *out, const char *key, const Vx__Config *conf
 
 	append(out, "%s=", key);
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (access[i] == wanted && config->vol[i]->upper_rid == 0) {
+		if (access_with_dependencies(config, config->vol[i], access) == wanted && config->vol[i]->upper_rid == 0) {
 			append(out, "%s%s", separator, config->vol[i]->name);
 			separator = " ";
 		}
@@ -486,8 +481,6 @@ static void print_access(FILE *out, const Vx__Reply *reply, const Vx__Config *co
 			}
 		}
 	}
-	access[config->n_vol] = 0; /* It stands for the subdisks of no volume. */
-	access_follow_links(config, access);
 	print_with_access(out, "lost_volumes", config, access, ACCESS_NO_NODE);
 	print_with_access(out, "accessible_volumes", config, access, 0);
 	free(access);

@@ -154,6 +154,19 @@ void site_survey_free(struct site_survey *survey)
 	free(survey->volume);
 }
 
+struct availability *site_availability(const Vx__Config *config, size_t site)
+{
+	bool *is_elsewhere = record_alloc(config->n_dm + 1, sizeof(*is_elsewhere));
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		is_elsewhere[i] = site_of_disk(config, config->dm[i]) != site;
+	}
+	struct availability *list = availability_of_volumes(config, is_elsewhere);
+
+	free(is_elsewhere);
+	return list;
+}
+
 /* The subvolumes stand for a layered volume. */
 static bool volume_is_bound(const Vx__Vol *vol)
 {

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/volume_model.h"
 #include "vxha.pb-c.h"
 
 /* A site is its index in Dg.site. A set of sites has a bit for each. */
@@ -52,6 +53,8 @@ struct volume_sites site_survey_of(const struct site_survey *survey, const Vx__C
 Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_survey *survey,
 			    size_t index, size_t site);
 void site_survey_free(struct site_survey *survey);
+/* V141: returns availability_of_volumes() as it would be with the disks of that site alone. */
+struct availability *site_availability(const Vx__Config *config, size_t site);
 
 /* Returns a started site-consistent volume that needs the site for its only copy, or NULL. */
 const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_survey *survey,

@@ -7,6 +7,7 @@
 #define VX_CMD_STATUS_MODEL_H
 
 #include "base/facts.h"
+#include "base/volume_model.h"
 #include "vxconfigd/cmd/status/status_source.h"
 
 /* The caller frees it with json_object_put(). */
@@ -22,5 +23,7 @@ void status_add_problems(struct json_object *model);
 
 /* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */
 int status_code(const char *health);
+/* Returns availability_of_volumes() without the disks that no member can access. */
+struct availability *status_availability(const Vx__GroupInfo *info);
 
 #endif

@@ -421,7 +421,11 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 	if (!fact_is(volume, "parent", "")) {
 		return;
 	}
-	if (fact_is(volume, "state", "failed")) {
+	if (fact_is(volume, "state", "failed") && fact_text(volume, "waits_for")[0] != '\0') {
+		problem(judge, CRITICAL, "volume.failed", volume,
+			"Volume %s/%s cannot be read, because its restore needs volume %s.", group, name, fact_text(volume, "waits_for"));
+		remedy(judge, "Bring that volume back; or: vxsnap -g %s restore %s source=OTHER-SNAPSHOT", group, name);
+	} else if (fact_is(volume, "state", "failed")) {
 		problem(judge, CRITICAL, "volume.failed", volume,
 			"Volume %s/%s has no up-to-date mirror that can be read.", group, name);
 		remedy_recover(judge, volume);
@@ -455,8 +459,10 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 		remedy(judge, "See where: vxvol -g %s verify %s", group, name);
 	}
 	if (fact_is(volume, "relayout", "stopped") || fact_is(volume, "relayout", "waiting")) {
+		const char *obstacle = fact_text(volume, "relayout_obstacle");
+
 		problem(judge, WARNING, "volume.relayout", volume,
-			"The relayout of volume %s/%s does not go on.", group, name);
+			"The relayout of volume %s/%s does not go on%s%s.", group, name, obstacle[0] != '\0' ? ": " : "", obstacle);
 		remedy(judge, "See why: vxrelayout -g %s status %s", group, name);
 	}
 }

@@ -1,34 +1,38 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The sites of the model: could each carry its group alone? */
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
-#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/sites.h"
 
-/* A volume with allsites=off may lie where it likes. */
-static const Vx__Vol *site_lacking_volume(const Vx__Config *config,
-					  const struct site_survey *survey, size_t site)
+/* A volume with allsites=off may lie where it likes. An invalid one is no fault of the site. */
+static void site_find_lacking_volume(const Vx__Config *config, size_t site, char *out_reason)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
+	struct availability *there = site_availability(config, site);
+
+	for (size_t i = 0; i < config->n_vol && out_reason[0] == '\0'; i++) {
 		const Vx__Vol *vol = config->vol[i];
 
-		if (vol->allsites && !vol->layered &&
-		    (survey->volume[i].current >> site & 1) == 0) {
-			return volume_whole(config, vol);
+		if (!vol->allsites || vol->upper_rid != 0 || there[i].mirrors > 0 ||
+		    there[i].condition == VOLUME_INVALID) {
+			continue;
+		}
+		if (there[i].weakest == vol) {
+			snprintf(out_reason, VX_REASON_MAX, "volume %s has no up-to-date mirror there", vol->name);
+		} else {
+			snprintf(out_reason, VX_REASON_MAX, "volume %s depends on %s, which has no up-to-date mirror there", vol->name, there[i].weakest->name);
 		}
 	}
-	return NULL;
+	free(there);
 }
 
-static void add_site(struct json_object *model, const Vx__Config *config,
-		     const struct site_survey *survey, size_t site)
+static void add_site(struct json_object *model, const Vx__Config *config, size_t site)
 {
 	static const char *const states[] = { "active", "recovering", "detached", "offline" };
 	struct json_object *item = fact_add_item(model, "sites");
-	const Vx__Vol *lacking = site_lacking_volume(config, survey, site);
 	char reason[VX_REASON_MAX] = "";
 	size_t copies = 0, all_copies = 0;
 
@@ -39,10 +43,8 @@ static void add_site(struct json_object *model, const Vx__Config *config,
 		copies += dm->nconfig &&
 			  (site_of_disk(config, dm) == site || disk_is_at_third_place(config, dm));
 	}
-	if (lacking != NULL) {
-		snprintf(reason, sizeof(reason), "volume %s has no up-to-date mirror there",
-			 lacking->name);
-	} else if (2 * copies < all_copies) { /* D22 */
+	site_find_lacking_volume(config, site, reason);
+	if (reason[0] == '\0' && 2 * copies < all_copies) { /* D22 */
 		snprintf(reason, sizeof(reason), "it has only %zu of %zu configuration copies",
 			 copies, all_copies);
 	}
@@ -58,13 +60,7 @@ static void add_site(struct json_object *model, const Vx__Config *config,
 
 void status_add_sites(struct json_object *model, const Vx__Config *config)
 {
-	if (config->dg->n_site < 2) {
-		return;
+	for (size_t site = 0; config->dg->n_site > 1 && site < config->dg->n_site; site++) {
+		add_site(model, config, site);
 	}
-	struct site_survey survey = site_survey(config);
-
-	for (size_t site = 0; site < config->dg->n_site; site++) {
-		add_site(model, config, &survey, site);
-	}
-	site_survey_free(&survey);
 }

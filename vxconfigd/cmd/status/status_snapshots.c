@@ -54,44 +54,25 @@ static void add_link(struct json_object *item, const Vx__Config *config, const V
 				     : 100);
 }
 
-static bool volume_has_failed(const struct json_object *model, const Vx__Config *config,
-			      uint64_t rid)
-{
-	const char *name = print_link_volume(config, rid);
-
-	FACT_FOR_EACH (volume, model, "volumes") {
-		if (fact_is(volume, "name", name) && fact_is(volume, "group", config->dg->name)) {
-			return fact_is(volume, "state", "failed");
-		}
-	}
-	return false;
-}
-
 /* A link stays valid until a write to the origin needs it (V136), but it cannot be read meanwhile.
  */
-static void mark_unreachable(struct json_object *snapshot, const struct json_object *model,
-			     const Vx__Config *config, const Vx__Vol *vol)
+static void mark_unreachable(struct json_object *snapshot, const Vx__Vol *vol,
+			     const struct availability *availability)
 {
-	const char *reason = NULL;
+	const Vx__Vol *cause = availability->cause;
 
-	if (volume_has_failed(model, config, vol->link->store_rid)) {
-		reason = volume_is_cached(vol) ? "its cache has failed"
-					       : "its map volume has failed";
-	} else if (volume_has_failed(model, config, vol->link->source_rid)) {
-		reason = "its origin has failed";
-	} else if (vol->kstate == VX__KSTATE__KS_ENABLED &&
-		   !(volume_is_started(config, vol->link->source_rid) &&
-		     volume_is_started(config, vol->link->store_rid))) {
-		reason = "a volume whose data it shows is stopped";
+	if (cause == vol) {
+		return;
 	}
-	if (reason != NULL) {
-		json_add_text(snapshot, "state", "unreachable");
-		json_add_text(snapshot, "reason", reason);
-	}
+	json_add_text(snapshot, "state", "unreachable");
+	json_add_text(snapshot, "reason",
+		      availability->condition == VOLUME_STOPPED ? "a volume whose data it shows is stopped"
+		      : volume_is_cache(cause) ? "its cache has failed"
+		      : cause->store != NULL ? "its map volume has failed" : "its origin has failed");
 }
 
 static void add_snapshot(struct json_object *model, const Vx__Config *config, const Vx__Vol *vol,
-			 const Vx__IodReport *io)
+			 const struct availability *availability, const Vx__IodReport *io)
 {
 	struct json_object *snapshot = add_item(model, "snapshots", config, vol->name);
 	const Vx__Link *link = volume_is_restoring(vol) ? NULL : vol->link;
@@ -104,8 +85,8 @@ static void add_snapshot(struct json_object *model, const Vx__Config *config, co
 	json_add_text(snapshot, "cache", print_link_cache(config, vol));
 	json_add_number(snapshot, "time_ms", vol->snapshot_time_s * 1000);
 	add_link(snapshot, config, vol, link, io);
-	if (link != NULL && link_is_valid(config, link)) {
-		mark_unreachable(snapshot, model, config, vol);
+	if (link != NULL) {
+		mark_unreachable(snapshot, vol, availability);
 	}
 }
 
@@ -192,6 +173,7 @@ static void add_group(struct json_object *model, const Vx__GroupInfo *group,
 		      const Vx__IodReport *io)
 {
 	const Vx__Config *config = group->config;
+	struct availability *availability = status_availability(group);
 
 	for (size_t i = 0; i < config->n_vol; i++) {
 		const Vx__Vol *vol = config->vol[i];
@@ -200,7 +182,7 @@ static void add_group(struct json_object *model, const Vx__GroupInfo *group,
 			add_restore(model, config, vol, io);
 		}
 		if (vol->snapshot_of != 0 || (vol->link != NULL && !volume_is_restoring(vol))) {
-			add_snapshot(model, config, vol, io);
+			add_snapshot(model, config, vol, &availability[i], io);
 		}
 		if (volume_is_cache(vol)) {
 			add_cache(model, group, i, io);
@@ -209,6 +191,7 @@ static void add_group(struct json_object *model, const Vx__GroupInfo *group,
 			add_fill(model, config, local_info(io, config, vol));
 		}
 	}
+	free(availability);
 }
 
 void status_add_snapshots(struct json_object *model, const struct status_answers *answers)

@@ -8,6 +8,7 @@
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/metadata/undecided.h"
@@ -26,11 +27,10 @@ struct storage {
 	} *disk;
 	struct volume_sum {
 		struct json_object *json;
-		bool readable, column_failed;
 	} *volume;
 	struct plex_sum {
 		struct json_object *subdisks;
-		bool on_failed_disk, on_lost_disk;
+		bool on_lost_disk;
 	} *plex;
 };
 
@@ -322,7 +322,6 @@ static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 
 	struct json_object *subdisk = json_entry(storage->plex[plex].subdisks);
 
-	storage->plex[plex].on_failed_disk |= storage->disk[disk].failed;
 	storage->plex[plex].on_lost_disk |= storage->disk[disk].lost;
 	json_add_text(subdisk, "name", sd->name);
 	json_add_text(subdisk, "disk", config->dm[disk]->name);
@@ -330,37 +329,46 @@ static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 	json_add_number(subdisk, "size_bytes", sd->len * VX_SECTOR);
 }
 
-/* A started volume has failed if it, or one of its columns, has no up-to-date plex on good disks.
- */
-static void mark_failed_volumes(const struct storage *storage)
+static bool disk_has_failed(const Vx__GroupInfo *info, size_t index)
 {
-	const Vx__Config *config = storage->config;
+	const Vx__Dm *dm = info->config->dm[index];
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-		size_t owner = index_of(config, RECORD_VOL, plex->vol_rid);
+	return dm->removed || strcmp(disk_state(dm, info->health[index]), "failed") == 0;
+}
 
-		if (owner < config->n_vol && !plex->is_log && plex_is_up_to_date(plex) &&
-		    !storage->plex[i].on_failed_disk) {
-			storage->volume[owner].readable = true;
+struct availability *status_availability(const Vx__GroupInfo *info)
+{
+	bool *has_failed = heap_zero(info->config->n_dm, sizeof(*has_failed));
+
+	for (size_t i = 0; i < info->config->n_dm; i++) {
+		has_failed[i] = disk_has_failed(info, i);
+	}
+	struct availability *list = availability_of_volumes(info->config, has_failed);
+
+	free(has_failed);
+	return list;
+}
+
+/* The list of snapshots reports a snapshot whose origin or store has failed. */
+static void add_availability(const struct storage *storage)
+{
+	struct availability *list = status_availability(storage->info);
+
+	for (size_t i = 0; i < storage->config->n_vol; i++) {
+		const Vx__Vol *vol = storage->config->vol[i];
+		const enum volume_condition condition = list[i].condition;
+		const bool waits = list[i].cause != vol;
+		struct json_object *volume = storage->volume[i].json;
+
+		json_add_bool(volume, "readable", condition == VOLUME_READABLE);
+		json_add_number(volume, "failures_tolerated", availability_failures_tolerated(&list[i]));
+		json_add_text(volume, "waits_for", waits ? list[i].cause->name : "");
+		if (vol->kstate != VX__KSTATE__KS_DISABLED &&
+		    (waits ? volume_is_restoring(vol) : condition == VOLUME_NO_MIRROR)) {
+			json_add_text(volume, "state", "failed");
 		}
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		size_t parent = index_of(config, RECORD_VOL, config->vol[i]->upper_rid);
-
-		if (parent < config->n_vol && !storage->volume[i].readable) {
-			storage->volume[parent].column_failed = true;
-		}
-	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const struct volume_sum *sum = &storage->volume[i];
-
-		if (config->vol[i]->kstate != VX__KSTATE__KS_DISABLED &&
-		    !volume_is_cached(config->vol[i]) &&
-		    (config->vol[i]->layered ? sum->column_failed : !sum->readable)) {
-			json_add_text(sum->json, "state", "failed");
-		}
-	}
+	free(list);
 }
 
 static void count_down(struct json_object *volume, const char *key)
@@ -430,10 +438,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	};
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		const char *state = disk_state(config->dm[i], info->health[i]);
-
-		storage.disk[i].failed =
-			strcmp(state, "failed") == 0 || strcmp(state, "removed") == 0;
+		storage.disk[i].failed = disk_has_failed(info, i);
 		storage.disk[i].lost = storage.disk[i].failed || disk_is_lost(info->health[i]);
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
@@ -446,7 +451,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	for (size_t i = 0; i < config->n_sd; i++) {
 		add_subdisk(&storage, config->sd[i]);
 	}
-	mark_failed_volumes(&storage);
+	add_availability(&storage);
 	discount_undetached(&storage);
 	add_local_state(&storage, io);
 	for (size_t i = 0; i < config->n_dm; i++) {

@@ -12,7 +12,7 @@
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/redundancy.h"
+#include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -382,25 +382,26 @@ int plan_snapshot_refresh(struct plan_work *work)
 	return error;
 }
 
-/* V138: until the restore ends, the origin is no safer than the volume that holds the snapshot. */
-static void restore_warn_of_mirrors(struct plan_work *work, const Vx__Vol *origin,
-				    const Vx__Vol *snapshot)
+/* V141: until the restore ends, the origin is no safer than the volumes that it depends on. */
+static void restore_warn_of_mirrors(struct plan_work *work, const Vx__Vol *origin)
 {
-	struct record_list volumes = record_list(work->after, RECORD_VOL);
-	struct redundancy *redundancy = redundancy_of_volumes(work->after);
-	size_t holder = record_list_find(
-		volumes, volume_is_cached(snapshot) ? snapshot->link->store_rid : snapshot->rid);
-	unsigned int mirrors = redundancy[holder].mirrors_up_to_date;
+	const Vx__Config *config = work->after;
+	const size_t index = record_list_find(record_list(config, RECORD_VOL), origin->rid);
+	struct availability *list = availability_of_volumes(config, NULL);
 
-	if (mirrors < redundancy[record_list_find(volumes, origin->rid)].mirrors_up_to_date) {
-		plan_warn(
-			work,
-			"until the restore ends, volume %s depends on volume %s, which has only %u "
-			"mirror%s",
-			origin->name, work->after->vol[holder]->name, mirrors,
-			mirrors == 1 ? "" : "s");
+	if (list[index].weakest != origin) {
+		plan_warn(work, "until the restore ends, volume %s depends on volume %s, which has only %u mirror%s",
+			  origin->name, list[index].weakest->name, list[index].mirrors, list[index].mirrors == 1 ? "" : "s");
 	}
-	free(redundancy);
+	free(list);
+	for (size_t site = 0; origin->allsites && site < config->dg->n_site; site++) {
+		list = site_availability(config, site);
+		if (list[index].mirrors == 0 && list[index].weakest != origin) {
+			plan_warn(work, "until the restore ends, site %s cannot carry volume %s alone",
+				  config->dg->site[site]->name, origin->name);
+		}
+		free(list);
+	}
 }
 
 /* The origin's own data is given up, so the restore begins only if all that it needs is there. */
@@ -437,7 +438,7 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 	origin->link->is_paused = !value_or(&work->attrs.syncing, true);
 	error = plan_link_add_map(work, origin);
 	if (error == 0) {
-		restore_warn_of_mirrors(work, origin, snapshot);
+		restore_warn_of_mirrors(work, origin);
 	}
 	return error;
 }
