@@ -318,6 +318,7 @@
 	X(V137_WRITTEN, "the end of a fill keeps the record of an application's writes") \
 	X(V138_GUARD, "a command that takes away what a link depends on is refused") \
 	X(V141_LINKS, "a volume depends on the source and the store of its link") \
+	X(V146_MAJORITY, "a forced import keeps the links only if it has read a majority of the copies") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

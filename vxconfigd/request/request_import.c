@@ -14,6 +14,7 @@
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/copies_place.h"
 #include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_clone.h"
@@ -92,7 +93,7 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 		if (!dm->removed && !disk_is_seen(req->configd->disks, dm->diskid)) {
 			snprintf(reason, sizeof(reason),
 				 "node %s does not see disk %s (%s); use -o degraded; -f imports the group without that "
-				 "disk too, but invalidates its instant snapshots",
+				 "disk too",
 				 req->configd->cluster.node, dm->name, dm->diskid);
 			return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,
 					   config->dg->name, reason);
@@ -149,8 +150,43 @@ static int import_check_features(struct import *import, const Vx__Config *config
 	return error;
 }
 
+/* V146: returns true if no newer configuration can exist. Only such a one could have let a write pass the maps and links. */
+static bool import_is_newest(const struct import *import, const struct copies_found *found)
+{
+	const struct request *req = import->req;
+	const Vx__Config *config = found->config;
+	char reason[VX_REASON_MAX];
+	struct memory_group known;
+
+	if (request_flags(req->request).use_clones || group_history_is_chosen(req->request)) {
+		return false;
+	}
+	if (!import_is_forced(req->request) || LIFE_MUTANT(V146_MAJORITY)) {
+		return true;
+	}
+	if (memory_get(req->configd->memory, config->dg->dgid, &known) &&
+	    (known.epoch > config->epoch || (known.epoch == config->epoch && known.seq > config->seq))) {
+		return false;
+	}
+	return found->error == 0 && found->has_majority && !group_history_is_old_side(req->configd, config, reason);
+}
+
+static void import_warn_of_snapshots(Vx__Reply *reply, const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Link *link = config->vol[i]->link;
+		char text[VX_REASON_MAX];
+
+		if (link != NULL && link->fault == VX__LINK_FAULT__LINK_VALID && !link_is_valid(config, link)) {
+			snprintf(text, sizeof(text), "warning: snapshot %s is invalid, because %s; %s", config->vol[i]->name,
+				 link_fault_text(link), link_remedy_text(link));
+			PROTO_ADD(reply->line, reply->n_line, proto_string(text));
+		}
+	}
+}
+
 /* The contents as they will be once they are in force. */
-static int import_propose(struct import *import, Vx__Config *config)
+static int import_propose(struct import *import, Vx__Config *config, bool is_newest)
 {
 	struct request *req = import->req;
 	struct configd *configd = req->configd;
@@ -195,10 +231,8 @@ static int import_propose(struct import *import, Vx__Config *config)
 	proto_free(trusted);
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
-	snapshot_import(config, cview_epoch(&configd->cluster),
-			!propose->forced && !request_flags(req->request).use_clones);
-	maps_carry(config, cview_epoch(&configd->cluster), request_protocol(configd),
-		   !propose->forced && !request_flags(req->request).use_clones);
+	snapshot_import(config, cview_epoch(&configd->cluster), is_newest);
+	maps_carry(config, cview_epoch(&configd->cluster), request_protocol(configd), is_newest);
 	losses_tell(found, config);
 	propose->delta = config_diff(found, config);
 	proto_free(found);
@@ -208,6 +242,9 @@ static int import_propose(struct import *import, Vx__Config *config)
 	propose->locked_s = config->dg->locked_s;
 	config->epoch = cview_epoch(&configd->cluster);
 	config->seq++;
+	if (!is_newest) {
+		import_warn_of_snapshots(req->reply, config);
+	}
 	propose->hash = config_hash(config);
 	config_outcome_add(config, propose->txid.data, true, propose->author);
 	propose->config = proto_clone(config);
@@ -330,7 +367,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 			req->group = group;
 			group->found_unlocked = !import->target.is_locked;
 			steps_open_group(group);
-			rc = import_propose(import, found->config);
+			rc = import_propose(import, found->config, import_is_newest(import, found));
 		}
 	}
 	import_end(import, rc);
@@ -420,7 +457,7 @@ void request_import_refuse(struct request *req, const struct group *group)
 	}
 	snprintf(reason, sizeof(reason), "it is disabled: %s%s", group->reason,
 		 disk_of_group(req->configd->disks, group->dgid) != NULL ?
-			 " (-f imports it with the configuration copies and disks that are accessible)" : "");
+			 " (-f imports it with the configuration copies and disks that are accessible, and invalidates its instant snapshots)" : "");
 	message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name, reason);
 }
 
@@ -432,6 +469,9 @@ static int import_again(struct request *req, const struct group *group)
 	char reason[2 * VX_REASON_MAX];
 
 	if (group->state != GROUP_DISABLED) {
+		if (req->force_dgid[0] != '\0' && group->config != NULL) {
+			import_warn_of_snapshots(req->reply, group->config);
+		}
 		return 0;
 	}
 	if (!import_is_forced(req->request)) {
@@ -455,7 +495,10 @@ static int import_again(struct request *req, const struct group *group)
 		return message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name,
 				   group->reason);
 	}
-	snprintf(req->force_dgid, sizeof(req->force_dgid), "%s", group->dgid);
+	if (req->view_asked || group_history_is_chosen(req->request)) { /* V146: the first view tries it without force. */
+		snprintf(req->force_dgid, sizeof(req->force_dgid), "%s", group->dgid);
+	}
+	req->view_asked = true;
 	configd->cluster.wait_view = true;
 	clust_ask_view(configd->clust, "a disk group is imported by force");
 	return -VX_E_AGAIN;

@@ -64,6 +64,7 @@ struct copies_found {
 		    * import); -VX_E_CORRUPT: two contents of one (epoch, seq); -VX_E_VERSION */
 	char reason[VX_REASON_MAX];
 	bool blocking; /* -VX_E_MINORITY, but without one of these there is no majority either (D22) */
+	bool has_majority; /* A majority of the enabled copies was read, whether or not the read was forced. */
 	Vx__Config *config; /* newest valid content by (epoch, seq); NULL if none. The callback may take it (set NULL) */
 	uint64_t max_epoch; /* highest epoch or claim on any copy */
 	uint64_t claimed;   /* the same if it is an open claim on a majority (D7), else 0 */

@@ -457,6 +457,8 @@ static void decide_majority(struct decide *decide, bool force)
 	size_t have = decide_usable(decide, found->enabled, found->enabled_count, usable);
 	size_t have_before = decide_usable(decide, found->before, found->before_count, usable);
 
+	found->has_majority = found->enabled_count > 0 && have >= copies_majority(found->enabled_count) &&
+			      (found->before_count == 0 || have_before >= copies_majority(found->before_count));
 	if (force || MUTANT(D12_MAJORITY)) {
 		return;
 	}
