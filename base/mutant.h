@@ -319,6 +319,7 @@
 	X(V138_GUARD, "a command that takes away what a link depends on is refused") \
 	X(V141_LINKS, "a volume depends on the source and the store of its link") \
 	X(V146_MAJORITY, "a forced import keeps the links only if it has read a majority of the copies") \
+	X(V93_FORCE, "-f does not overwrite or remove the last accessible copy") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

@@ -206,7 +206,7 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 		config_follow(work->before, work->after);
 		plan_suspend_losses(plan, work->before, work->after);
 		plan_replace_finish(work);
-		error = plan_guard(work, &work->env->setback, work->flags.force ? PURPOSE_FORCED : verb->purpose);
+		error = plan_guard(work, &work->env->setback, verb->purpose | (work->flags.force ? PURPOSE_FORCED | verb->forced : 0));
 		if (error != 0) {
 			return error;
 		}

@@ -33,6 +33,11 @@ struct copies_of {
 	unsigned int attaching;	  /* lasting ones that will be */
 };
 
+static bool guard_allows(const struct guard *guard, unsigned int purposes)
+{
+	return (guard->purpose & purposes) != 0;
+}
+
 static enum plex_content content_in(const Vx__Config *config, const Vx__Plex *plex)
 {
 	return plex != NULL ? plex_content(config_vol_rid(config, plex->vol_rid), plex)
@@ -122,7 +127,7 @@ static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx_
 	struct copies_of copies = copies_in(guard, guard->after, vol);
 	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
 
-	if (copies.readable != NULL && plex_lacks_more(copies.readable, old) &&
+	if (copies.readable != NULL && !guard_allows(guard, PURPOSE_LOST_SECTORS) && plex_lacks_more(copies.readable, old) &&
 	    content_in(guard->before, old) == PLEX_HOLDS_CURRENT) {
 		const Vx__Plex *source = config_plex_rid(guard->before, copies.readable->rid);
 		const Vx__Vol *owner =
@@ -156,7 +161,7 @@ static int guard_plex(const struct guard *guard, const Vx__Plex *old, const Vx__
 	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
 	enum plex_content was = content_in(guard->before, old), is = content_in(guard->after, plex);
 
-	if (vol == NULL || guard->purpose == PURPOSE_FORCED) {
+	if (vol == NULL || (work->flags.force && LIFE_MUTANT(V93_FORCE))) {
 		return 0;
 	}
 	if (was >= PLEX_HOLDS_OLDER && plex_is_attaching(plex) && !LIFE_MUTANT(V93_SOURCE)) {
@@ -166,7 +171,7 @@ static int guard_plex(const struct guard *guard, const Vx__Plex *old, const Vx__
 		return 0;
 	}
 	if (was == PLEX_HOLDS_MIXTURE && !plex_is_attaching(old) &&
-	    (guard->purpose & PURPOSE_ANY_DATA) == 0) {
+	    !guard_allows(guard, PURPOSE_ANY_DATA)) {
 		return plan_say(work, PLEX_UNFINISHED, plex->name, vol->name);
 	}
 	if (from != NULL && from->len > vol->len && from->rid != vol->rid &&
@@ -194,9 +199,9 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	const bool converts = old->layered != vol->layered;
 	struct copies_of was = (converts ? copies_of_layers : copies_in)(guard, guard->before, old);
 	struct copies_of is = (converts ? copies_of_layers : copies_in)(guard, guard->after, vol);
-	const bool may_lose_last =
-		guard->purpose == PURPOSE_FORCED || ((guard->purpose & PURPOSE_NO_COPY) != 0 &&
-						     (is.current == NULL || LIFE_MUTANT(V93_MEND)));
+	/* A missing disk may never return, so even -f only sets the last accessible plex aside. */
+	const bool is_kept = was.readable != NULL && config_plex_rid(guard->after, was.readable->rid) != NULL;
+	const bool may_lose_last = is.current == NULL || LIFE_MUTANT(V93_MEND) ? guard_allows(guard, PURPOSE_NO_COPY) : is_kept && guard_allows(guard, PURPOSE_MISSING_DISKS);
 
 	if (was.readable != NULL && is.readable == NULL && !may_lose_last) {
 		return is.current == NULL ? plan_say(work, PLEX_LAST, was.readable->name, vol->name)
@@ -205,11 +210,11 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	}
 	if (was.sound != NULL && is.sound == NULL && is.failing != NULL && was.failing != NULL &&
 	    !start_leaves_out(guard, old, was.sound) &&
-	    (guard->purpose & (PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) == 0) {
+	    !guard_allows(guard, PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) {
 		return plan_say(work, GUARD_SOUND, was.sound->name, vol->name, is.failing->name);
 	}
 	if (is.mirrors + is.attaching < was.mirrors &&
-	    (guard->purpose & PURPOSE_FEWER_MIRRORS) == 0) {
+	    !guard_allows(guard, PURPOSE_FEWER_MIRRORS)) {
 		return plan_say(work, GUARD_MIRRORS, vol->name, is.mirrors + is.attaching,
 				was.mirrors, plan_group_name(work), vol->name);
 	}
@@ -242,7 +247,7 @@ static int guard_disks(const struct guard *guard)
 {
 	int error = 0;
 
-	for (size_t i = 0; error == 0 && guard->purpose != PURPOSE_FORCED && i < guard->after->n_dm;
+	for (size_t i = 0; error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < guard->after->n_dm;
 	     i++) {
 		const Vx__Dm *dm = guard->after->dm[i];
 		const Vx__Dm *old = dm->removed && guard->work->env != NULL
@@ -285,7 +290,7 @@ static bool subdisks_stay(const struct guard *guard, const Vx__Plex *plex)
 static int guard_undecided_volume(const struct guard *guard, const Vx__Vol *old)
 {
 	const Vx__Vol *vol = config_vol_rid(guard->after, old->rid);
-	bool is_choice = (guard->purpose & PURPOSE_NO_COPY) != 0;
+	bool is_choice = guard_allows(guard, PURPOSE_NO_COPY);
 
 	for (size_t i = 0; !is_choice && i < guard->before->n_plex; i++) {
 		const Vx__Plex *was = guard->before->plex[i];
@@ -308,7 +313,7 @@ static int guard_undecided(const struct guard *guard)
 	const Vx__Config *before = guard->before;
 	int error = 0;
 
-	for (size_t i = 0; error == 0 && guard->purpose != PURPOSE_FORCED && i < before->n_plex;
+	for (size_t i = 0; error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < before->n_plex;
 	     i++) {
 		const Vx__Vol *vol = before->plex[i]->undecided
 					     ? config_vol_rid(before, before->plex[i]->vol_rid)
@@ -387,7 +392,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 	}
 	error = error == 0 ? guard_disks(&guard) : error;
 	if (error == 0 && work->plan != NULL) {
-		error = plan_links_guard(work, before, purpose == PURPOSE_FORCED);
+		error = plan_links_guard(work, before, guard_allows(&guard, PURPOSE_LOST_LINKS));
 	}
 	if (error == 0 && work->plan != NULL && !LIFE_MUTANT(V94_WARNING)) {
 		mark_new_places(&guard, placed);
