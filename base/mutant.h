@@ -320,6 +320,10 @@
 	X(V141_LINKS, "a volume depends on the source and the store of its link") \
 	X(V146_MAJORITY, "a forced import keeps the links only if it has read a majority of the copies") \
 	X(V93_FORCE, "-f does not overwrite or remove the last accessible copy") \
+	X(V143_COPY, "a cache grows while one of its plexes is being attached or moved") \
+	X(V143_MISSING, "a detached plex grows on its missing disk") \
+	X(V143_SITE, "a new volume gets its mirror at a missing site later") \
+	X(V141_STORE, "an implicit cache or a map volume gets the mirrors of its owner") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

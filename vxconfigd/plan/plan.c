@@ -276,6 +276,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
 	if (error == 0 && config != NULL) {
 		plan_maps_finish(&work);
+		plan_sites_defer(&work);
 		plan_layers_warn(&work);
 	}
 	error = error == 0 ? plan_finish(&work, verb) : error;

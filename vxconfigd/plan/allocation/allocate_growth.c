@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Finds more space for a column of a plex that grows. */
+#include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 #include <stdlib.h>
@@ -16,7 +17,9 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 	for (size_t i = 0; i < config->n_sd; i++) {
 		const Vx__Sd *sd = config->sd[i];
 		const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
-		bool own = sd->plex_rid == want->plex->rid && sd->column == want->column;
+		/* V143: a column that is being moved grows at its destination. */
+		bool own = plex != NULL && (plex->moves_for ?: plex->rid) == want->plex->rid && sd->column == want->column &&
+			   move_of_subdisk(config, sd) == NULL;
 		bool other = !own && plex != NULL && !plex->is_log &&
 			     plex->vol_rid == want->plex->vol_rid;
 

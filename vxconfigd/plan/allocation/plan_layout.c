@@ -286,6 +286,7 @@ static int layout_sites(struct plan_work *work, struct layout_words *words, stru
 				     "with allsites=on a volume has one mirror at each site; add allsites=off");
 	}
 	layout->across = TAG_SITE;
+	work->spans_sites = true;
 	words->mirror = true;
 	words->log |= layout->siteconsistent && !words->nolog && attrs->logtype.text == NULL && attrs->nlog.text == NULL;
 	return 0;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/mutant.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_sector.h"
@@ -37,6 +38,20 @@ static const char *word_after(const char *word, const char *prefix)
 	return strncmp(word, prefix, strlen(prefix)) == 0 ? word + strlen(prefix) : NULL;
 }
 
+bool plan_disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm)
+{
+	const size_t site = site_of_disk(work->after, dm);
+
+	for (size_t i = 0; site != NO_SITE && i < work->after->n_dm; i++) {
+		const Vx__Dm *other = work->after->dm[i];
+
+		if (site_of_disk(work->after, other) == site && plan_disk_by_id(work, other->diskid) != NULL) {
+			return false;
+		}
+	}
+	return site != NO_SITE && !LIFE_MUTANT(V143_SITE);
+}
+
 /* A disk that the master cannot access would make the nodes refuse the whole change. */
 static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 {
@@ -46,8 +61,10 @@ static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 	if (!allocate_disk_is_ordinary(dm) || work->env == NULL) { /* A query has no env. */
 		return allocate_disk_is_ordinary(dm);
 	}
-	return plan_disk_by_id(work, dm->diskid) != NULL &&
-	       plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
+	if (plan_disk_by_id(work, dm->diskid) == NULL) {
+		return work->spans_sites && plan_disk_is_at_missing_site(work, dm);
+	}
+	return 	       plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
 }
 
 /* Adds the disks whose tag has that value. Returns false if no disk has it. */

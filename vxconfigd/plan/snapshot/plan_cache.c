@@ -51,26 +51,18 @@ static int cache_take_settings(struct plan_work *work, Vx__Store *store)
 	return error;
 }
 
-int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, uint64_t len,
-			    const struct layout *layout, Vx__Vol **out_vol)
+int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want, Vx__Vol **out_vol)
 {
-	char name[VX_NAME_MAX + 1], base[VX_NAME_MAX + 1], reason[VX_REASON_MAX];
-	struct allocation *allocation = NULL;
+	char name[VX_NAME_MAX + 1], base[VX_NAME_MAX + 1];
 
-	len = MAX(len, COW_CACHE_MIN_SECTORS);
-	if (plan_layout_place(work->after, layout, len, &allocation, reason) != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len,
-				reason);
-	}
 	snprintf(base, sizeof(base), "%.24s_cv", snapshot);
-	plan_next_name(work->after, base, name);
-	int error = plan_volume_add_placed(work, name, len, layout, allocation);
+	want.base_name = base;
+	want.len = MAX(want.len, COW_CACHE_MIN_SECTORS);
+	int error = plan_store_add(work, &want, out_vol);
 
-	allocation_free(allocation);
 	if (error != 0) {
 		return error;
 	}
-	*out_vol = config_vol(work->after, name);
 	snprintf(base, sizeof(base), "%.24s_co", snapshot);
 	plan_next_name(work->after, base, name);
 	cache_begin(work, *out_vol, name);

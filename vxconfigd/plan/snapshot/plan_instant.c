@@ -17,7 +17,6 @@
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
-#include "vxconfigd/metadata/disk_tags.h"
 
 /* ---- the two ends of a link ---- */
 
@@ -142,31 +141,19 @@ static int cached_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, Vx
 static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, const Vx__Vol *origin,
 			  Vx__Vol **out_cache)
 {
-	struct layout layout = { .columns = 1, .usetype = "gen", .comment = "" };
+	struct store_want want = { .owner = origin, .is_cache = true, .disks = tuple->alloc ?: work->attrs.alloc.text };
 	struct value mirrors = { "ncachemirror", tuple->ncachemirror ?: "1", 0 };
 	bool autogrow = true;
-	uint64_t len = 0;
 
 	if (tuple->cache != NULL) {
 		return plan_find_cache(work, tuple->cache, out_cache);
 	}
-	int error = plan_layout_size(work, tuple->cachesize, &len)
+	int error = plan_layout_size(work, tuple->cachesize, &want.len)
 			    ?: value_decode(&mirrors, work->request->tool, work->reply);
 
 	error = error ?: switch_read(work, "autogrow", tuple->autogrow, &autogrow);
-	error = error
-			?: plan_layout_named_disks(work, origin,
-						   tuple->alloc ?: work->attrs.alloc.text, &layout);
-	layout.mirrors = (unsigned int)mirrors.number;
-	if (origin->allsites && work->after->dg->n_site > 1 &&
-	    (tuple->ncachemirror == NULL || layout.mirrors > 1)) { /* V150 */
-		layout.mirrors = tuple->ncachemirror != NULL
-					 ? layout.mirrors
-					 : (unsigned int)work->after->dg->n_site;
-		layout.across = TAG_SITE;
-	}
-	layout.log_max = layout.mirrors > 1 ? LAYOUT_LOGS : 0;
-	error = error ?: plan_cache_add_implicit(work, tuple->newvol, len, &layout, out_cache);
+	want.mirrors = tuple->ncachemirror != NULL ? (unsigned int)mirrors.number : 0;
+	error = error ?: plan_cache_add_implicit(work, tuple->newvol, want, out_cache);
 	if (error == 0) {
 		(*out_cache)->store->autogrow = autogrow;
 	}

@@ -15,8 +15,6 @@
 #include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 
-#define MAP_MIRRORS_MAX 3
-
 /* ---- the beginning and the end ---- */
 
 /* V139: a subvolume changes with its layered volume, so that neither resumes before the other. */
@@ -57,99 +55,6 @@ void plan_link_remove(struct plan_work *work, Vx__Vol *vol)
 	proto_free(vol->link);
 	vol->link = NULL;
 	volume_mark(work, vol, work->after->next_rid++);
-}
-
-void plan_store_format(struct plan_work *work, Vx__Vol *vol)
-{
-	uint64_t random = 0;
-
-	memcpy(&random, work->env->random, sizeof(random));
-	vol->store = vol->store ?: PROTO_NEW(vx__store, Vx__Store);
-	vol->store->id = (random + work->after->next_rid++) ?: 1;
-	vol->store->is_formatted = false;
-}
-
-static void layout_add_disk(struct layout *layout, uint64_t dm_rid)
-{
-	size_t at = 0;
-
-	while (at < layout->disk_count && layout->disk[at] != dm_rid) {
-		at++;
-	}
-	layout->disk[at] = dm_rid;
-	layout->disk_count = MAX(layout->disk_count, at + 1);
-}
-
-/* Lists the disks of the volume's accessible, up-to-date plexes. Returns how many these are. */
-static unsigned int volume_list_disks(const struct plan_work *work, const Vx__Vol *whole,
-				      struct layout *layout)
-{
-	const Vx__Config *config = work->after;
-	const Vx__Vol *counted = config_subvolume(config, whole, 0) ?: whole;
-	unsigned int mirrors = 0;
-
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
-
-		if (vol == NULL || volume_whole(config, vol) != whole ||
-		    !plex_is_complete(vol, plex) || plex->snapshot ||
-		    plan_disk_missed(work, plex) != NULL) {
-			continue;
-		}
-		mirrors += vol == counted;
-		for (size_t k = 0; k < config->n_sd; k++) {
-			if (config->sd[k]->plex_rid == plex->rid) {
-				layout_add_disk(layout, config->sd[k]->dm_rid);
-			}
-		}
-	}
-	return MAX(1, MIN(mirrors, MAP_MIRRORS_MAX));
-}
-
-/* The volume is of no use without its map, so that has as many mirrors, on its disks if possible.
- */
-int plan_link_add_map(struct plan_work *work, Vx__Vol *vol)
-{
-	struct layout layout = { .columns = 1, .usetype = "gen", .comment = "" };
-	const uint64_t len = cow_map_len(vol->link->len);
-	char name[VX_NAME_MAX + 1], base[VX_NAME_MAX + 1], reason[VX_REASON_MAX];
-	struct allocation *allocation = NULL;
-
-	layout.mirrors = volume_list_disks(work, vol, &layout);
-	layout.across = vol->mirror_across;
-	int error = plan_layout_place(work->after, &layout, len, &allocation, reason);
-
-	if (error != 0) {
-		error = plan_layout_named_disks(work, vol, NULL, &layout);
-		if (error != 0) {
-			return error;
-		}
-		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
-	}
-	while (error != 0 && layout.mirrors > 1) { /* A restore may be urgent. */
-		layout.mirrors--;
-		error = plan_layout_place(work->after, &layout, len, &allocation, reason);
-		if (error == 0) {
-			plan_warn(work,
-				  "until volume %s is filled, it depends on a map with only %u "
-				  "mirror%s",
-				  vol->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
-		}
-	}
-	if (error != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len,
-				reason);
-	}
-	snprintf(base, sizeof(base), "%.23s_map", vol->name);
-	plan_next_name(work->after, base, name);
-	error = plan_volume_add_placed(work, name, len, &layout, allocation);
-	allocation_free(allocation);
-	if (error == 0) {
-		plan_store_format(work, config_vol(work->after, name));
-		vol->link->store_rid = config_vol(work->after, name)->rid;
-	}
-	return error;
 }
 
 /* ---- refusals ---- */

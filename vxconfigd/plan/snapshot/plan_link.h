@@ -13,10 +13,6 @@
 /* Gives the volume a new link of that kind in place of its old one. It gets no store yet. */
 void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, const Vx__Vol *source);
 void plan_link_remove(struct plan_work *work, Vx__Vol *vol);
-/* Makes the map volume of the volume's link. */
-int plan_link_add_map(struct plan_work *work, Vx__Vol *vol);
-/* Makes the volume a store, or empties its table. */
-void plan_store_format(struct plan_work *work, Vx__Vol *vol);
 /* Refuses a volume that has a link, and says what to do about that. */
 int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol);
 int plan_check_valid(struct plan_work *work, const Vx__Vol *vol);
@@ -28,12 +24,29 @@ int plan_links_finish(struct plan_work *work);
 /* V138: refuses a plan that loses a link or stops what it needs. Call it after config_follow(). */
 int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_forced);
 
+/* ---- plan_store.c ---- */
+
+struct store_want {
+	const Vx__Vol *owner;
+	const char *base_name; /* The volume gets this name with a number. */
+	uint64_t len;
+	bool is_cache;
+	unsigned int mirrors; /* 0: as many as the owner has, or as many as fit */
+	const char *disks; /* as alloc= names them, or NULL */
+};
+
+/* Makes the volume of a store, which is not formatted yet. */
+int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vol **out_vol);
+/* Makes the map volume of the volume's link. */
+int plan_link_add_map(struct plan_work *work, Vx__Vol *vol);
+/* Makes the volume a store, or empties its table. */
+void plan_store_format(struct plan_work *work, Vx__Vol *vol);
+
 /* ---- plan_cache.c ---- */
 
 int plan_find_cache(struct plan_work *work, const char *name, Vx__Vol **out_vol);
-/* Makes a cache for one snapshot, with a new volume of that layout. */
-int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, uint64_t len,
-			    const struct layout *layout, Vx__Vol **out_vol);
+/* Makes a cache for one snapshot, with a new volume. */
+int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want, Vx__Vol **out_vol);
 
 /* ---- plan_instant.c ---- */
 

@@ -11,8 +11,12 @@
 
 #include "base/drl_size.h"
 #include "base/errors.h"
+#include "base/mutant.h"
+#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 
 static int volume_resize(struct plan_work *work, Vx__Vol *vol, uint64_t len);
 
@@ -48,7 +52,10 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 	if (vol->zeroing != 0) {
 		return plan_say(work, VOLUME_ZEROING, vol->name);
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
+	/* V143: a cache cannot wait for the end of a copy, because its snapshots would be lost meanwhile. */
+	const bool is_urgent = len > vol->len && volume_is_cache(volume_whole(work->after, vol)) && !LIFE_MUTANT(V143_COPY);
+
+	for (size_t i = 0; i < work->after->n_plex && !is_urgent; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
 		if (plex->vol_rid == vol->rid && (plex_is_attaching(plex) || plex->moves_for != 0)) {
@@ -93,7 +100,8 @@ static void column_add(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 {
 	Vx__Sd *last = column_last(work->after, plex, column);
 
-	if (last->dm_rid == extent->dm_rid && last->disk_offset + last->len == extent->offset) {
+	if (last->dm_rid == extent->dm_rid && last->disk_offset + last->len == extent->offset &&
+	    move_of_subdisk(work->after, last) == NULL) {
 		last->len += extent->len;
 	} else {
 		plan_layout_add_subdisk(work, plex, column, last->plex_offset + last->len, extent);
@@ -101,6 +109,28 @@ static void column_add(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
 		plan_add_need_disk(work->plan, config_dm_rid(work->after, extent->dm_rid)->diskid);
 	}
+}
+
+/* V143: nothing is written to a detached plex, so it may also get space on disks that are missing. */
+static int column_place(const struct plan_work *work, struct allocate_more want, struct allocate_column *out_place,
+			char *out_reason)
+{
+	int error = allocate_more(work->after, &want, out_place, out_reason);
+	uint64_t disk[VX_DISKS_MAX];
+
+	if (error == 0 || want.plex->kstate != VX__KSTATE__KS_DETACHED || work->env == NULL || work->request->n_operand > 2 ||
+	    LIFE_MUTANT(V143_MISSING)) {
+		return error;
+	}
+	want.disk = memcpy(disk, want.disk, want.disk_count * sizeof(*disk));
+	for (size_t i = 0; i < work->after->n_dm; i++) {
+		const Vx__Dm *dm = work->after->dm[i];
+
+		if (!dm->spare && !dm->reserve && !dm->removed && (dm->failing || plan_disk_by_id(work, dm->diskid) == NULL)) {
+			disk[want.disk_count++] = dm->rid;
+		}
+	}
+	return allocate_more(work->after, &want, out_place, out_reason);
 }
 
 static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
@@ -116,7 +146,7 @@ static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 	struct allocate_column place = { 0 };
 	char reason[VX_REASON_MAX];
 
-	if (allocate_more(work->after, &want, &place, reason) != 0) {
+	if (column_place(work, want, &place, reason) != 0) {
 		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)more,
 				reason);
 	}
@@ -148,7 +178,8 @@ static int plex_resize(struct plan_work *work, Vx__Plex *plex, const struct layo
 	uint64_t column_len = resize_column_len(plex, len), have = plex->len / columns;
 	int error = 0;
 
-	for (uint32_t column = 0; column < columns && error == 0; column++) {
+	/* V82: the temporary plex of a move has a hole in the new space. */
+	for (uint32_t column = 0; column < columns && error == 0 && plex->moves_for == 0; column++) {
 		if (vol->layered && column_len != have) {
 			error = volume_resize(work, config_subvolume(work->after, vol, column), column_len);
 		} else if (column_len > have) {
@@ -158,6 +189,11 @@ static int plex_resize(struct plan_work *work, Vx__Plex *plex, const struct layo
 		}
 	}
 	plex->len = column_len * columns;
+	if (plex_is_attaching(plex)) { /* V31: the end of the shorter attach must not count for this one. */
+		plex->attach = work->after->next_rid++;
+	} else if (error == 0 && column_len > have && vol->allsites && plex->kstate == VX__KSTATE__KS_DETACHED) {
+		plan_site_warn_later(work, plex);
+	}
 	return error;
 }
 

@@ -24,6 +24,7 @@ struct plan_work {
 	const struct plan_env *env;
 	struct plan *plan;
 	Vx__Reply *reply;
+	bool spans_sites; /* V143: a new volume also gets space at a site whose disks are all missing. */
 	/* plan_guard(), for a planner that rehearses later steps. Only the planners of verbs have it. */
 	int (*guard)(struct plan_work *work, const struct setback *setback, unsigned int purpose);
 	struct { /* -o slow, -o iosize */
