@@ -324,6 +324,8 @@
 	X(V143_MISSING, "a detached plex grows on its missing disk") \
 	X(V143_SITE, "a new volume gets its mirror at a missing site later") \
 	X(V141_STORE, "an implicit cache or a map volume gets the mirrors of its owner") \
+	X(V142_POINT, "usesite keeps only the snapshots from before the detach") \
+	X(V142_STORE, "a snapshot is lost if its cache goes back in time without its origin") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

@@ -90,7 +90,7 @@ void model_age(struct model_volume *volume, uint64_t earliest_us)
 	volume->generation++;
 }
 
-uint32_t model_stamp(const struct model_volume *volume)
+uint32_t model_stamp(struct model_volume *volume)
 {
 	if (++model.last_stamp >= STAMPS_MAX) {
 		world_fail("SETUP the model has room for %u writes", STAMPS_MAX);
@@ -98,6 +98,7 @@ uint32_t model_stamp(const struct model_volume *volume)
 	while (model.volume[writer_of[model.last_stamp]] != volume) {
 		writer_of[model.last_stamp]++;
 	}
+	volume->was_written = true;
 	return model.last_stamp;
 }
 
@@ -174,6 +175,7 @@ static void volume_copy(struct model_volume *to, const struct model_volume *from
 		to->block[i].known &= user == NULL; /* Its write may land after the restore. */
 	}
 	to->writers |= from->writers;
+	to->was_written = false;
 	to->generation++;
 }
 

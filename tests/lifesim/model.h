@@ -34,6 +34,7 @@ struct model_volume {
 	bool forfeits;		   /* A command has asked for other content. */
 	bool goes_back;		   /* A command has asked for older content. */
 	bool was_filling;	   /* It has had a link and plexes of its own. */
+	bool was_written; /* since it last got the data of another volume */
 	bool is_away;		   /* It has been split off, and must return. */
 	unsigned __int128 writers; /* a bit for itself and each volume whose data it has got */
 	const struct model_volume *restore_from;
@@ -65,7 +66,7 @@ void model_forget(struct model_volume *volume);
 /* The volume may have gone back to its content of any moment from earliest_us on. */
 void model_age(struct model_volume *volume, uint64_t earliest_us);
 /* Returns the stamp for a new write to the volume. */
-uint32_t model_stamp(const struct model_volume *volume);
+uint32_t model_stamp(struct model_volume *volume);
 /* The host has read the label of a disk with this history. */
 void model_on_history(const struct host *host, uint64_t id);
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/cow_size.h"
 #include "base/plex_model.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
@@ -202,6 +203,12 @@ static void volume_check_return(struct host *host, size_t index, size_t name)
 	application_pass(host, volume, false);
 }
 
+/* V142: such a snapshot must keep its data for as long as it counts as one. */
+static bool snapshot_is_unwritten(const struct model_volume *volume)
+{
+	return volume->present && !volume->was_written && (volume->vol->is_instant || volume_is_cached(volume->vol));
+}
+
 void sites_play_use(const struct step *step)
 {
 	struct host *host = step_host(step);
@@ -223,14 +230,14 @@ void sites_play_use(const struct step *step)
 
 	thread_sleep(SECONDS);
 	for (size_t i = 0; i < model.count; i++) {
-		if (is_done || faults.changed_us != changed_us) {
+		if ((is_done || faults.changed_us != changed_us) && !snapshot_is_unwritten(model.volume[i])) {
 			model_age(model.volume[i],
 				  MIN(first_detach_us, faults.first_us ?: FOREVER));
 		}
 		model.volume[i]->goes_back = false;
 	}
 	for (size_t i = 0; is_done && i < model.count; i++) {
-		if (returns[i]) {
+		if (returns[i] && !snapshot_is_unwritten(model.volume[i])) {
 			volume_check_return(host, i, name);
 		}
 	}

@@ -263,6 +263,7 @@ static void site_detach_mirrors(const struct change *change, size_t site)
 		if (starts || plex_was_current(change, plex, VX__KSTATE__KS_ENABLED)) {
 			plex->holds_point =
 				volume_whole(config, vol)->link == NULL && vol->zeroing == 0;
+			plex->attach = config->next_rid++; /* V142: this dates the point. */
 		}
 		if (plex->kstate == VX__KSTATE__KS_ENABLED) {
 			losses_detach(config, plex);

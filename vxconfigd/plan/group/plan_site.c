@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The commands for sites: vxdg addsite, rmsite, detachsite, reattachsite and usesite. */
 #include "base/plex_model.h"
+#include "vxconfigd/metadata/snapshot.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
 #include <stdio.h>
@@ -247,6 +248,22 @@ static int volume_go_back(struct plan_work *work, const struct site_survey *surv
 	return 0;
 }
 
+/* V142: a restore or a full-sized snapshot that began after the detach never reached the site. */
+static void volume_forget_later_fill(struct plan_work *work, Vx__Vol *vol)
+{
+	const struct site_return back = volume_site_return(work->before, work->after, vol->rid, vol->restored);
+
+	if (volume_is_restoring(vol) && back.goes_back && back.is_whole) {
+		plan_warn(work, "the restore of volume %s is undone", vol->name);
+		proto_free(vol->link);
+		vol->link = NULL;
+	}
+	if (vol->is_instant && vol->link == NULL && back.predates) {
+		plan_warn(work, "volume %s is no snapshot any more, because the site has only its earlier data", vol->name);
+		snapshot_untie(vol);
+	}
+}
+
 int plan_site_use(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
@@ -273,6 +290,11 @@ int plan_site_use(struct plan_work *work)
 	}
 	for (size_t other = 0; other < config->dg->n_site; other++) {
 		site_set_state(config, other, other == site ? SITE_RECOVER : SITE_OFFLINE);
+	}
+	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
+		if (config->vol[i]->restored != 0) {
+			volume_forget_later_fill(work, config->vol[i]);
+		}
 	}
 	site_survey_free(&survey);
 	return error;
