@@ -326,6 +326,10 @@
 	X(V141_STORE, "an implicit cache or a map volume gets the mirrors of its owner") \
 	X(V142_POINT, "usesite keeps only the snapshots from before the detach") \
 	X(V142_STORE, "a snapshot is lost if its cache goes back in time without its origin") \
+	X(V144_SALVAGE, "a source that cannot be read costs no snapshot") \
+	X(V144_LIST, "the target of a copy lists the blocks that its source has lost") \
+	X(V144_REWRITE, "a fill copies what its target lists as lost") \
+	X(V144_PROBE, "a snapshot is given up only for a write whose own region answers") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

@@ -22,7 +22,7 @@
 #include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
-#include "volio/resync/unreadable.h"
+#include "volio/volume/unreadable.h"
 #include "volio/volume/volume.h"
 
 struct suspension {
@@ -219,7 +219,7 @@ static void suspension_drained(struct gather *gather)
 	for (size_t i = 0; i < asked->n_unreadable_rid && i < asked->n_unreadable_sector; i++) {
 		struct volume *volume = iod_volume(suspension->iod, asked->dgid, asked->unreadable_rid[i]);
 
-		if (volume != NULL) {
+		if (volume != NULL && !instant_accepts_loss(volume, asked->unreadable_sector[i] * VX_SECTOR)) {
 			unreadable_confirm(volume, asked->unreadable_sector[i] * VX_SECTOR, gather);
 		}
 	}

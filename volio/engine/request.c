@@ -348,8 +348,8 @@ static bool io_needs_unreadable(const struct io_request *request)
 	if (conf->unreadable == NULL || request->kind == IO_FLUSH || request->kind == IO_DISCARD) {
 		return false;
 	}
-	if (request->kind == IO_READ) {
-		return volconf_has_unreadable(conf, start, end) && !LIFE_MUTANT(V98_READ);
+	if (request->kind == IO_READ) { /* V144: a read through a link may not need the volume's own plexes. */
+		return (!conf->has_link || request->transfer != NULL) && volconf_has_unreadable(conf, start, end) && !LIFE_MUTANT(V98_READ);
 	}
 	return (start % conf->block != 0 && volconf_has_unreadable(conf, start, start + 1)) ||
 	       (end % conf->block != 0 && volconf_has_unreadable(conf, end - 1, end));

@@ -6,7 +6,8 @@
  *   round.c        the agreement between the nodes (V133)
  *   waiter.c       the requests of this node's applications (V131, V134)
  *   coordinator.c  the copies for all nodes (V131)
- *   trouble.c      what follows from their errors (V136)
+ *   salvage.c      a copy whose source cannot be read in one piece (V144)
+ *   trouble.c      what follows from the other errors (V136)
  *   fill.c         the copies in the background (V137)
  *   store.c        the tables on disk (V132)
  *   extents.c      changes and holes, for backups (V140)
@@ -68,6 +69,19 @@ struct instant_io {
 	uint8_t data[];
 };
 
+enum copy_state {
+	COPY_WRITTEN,
+	COPY_RUNNING,
+	COPY_WAITING, /* for vxconfigd, which is to list a lost block */
+	COPY_FAILED, /* Its source does not answer, so the writes that need it fail. */
+};
+
+/* A range of a volume, as far as it lies in one volume that is not layered. */
+struct part_range {
+	struct volume *part; /* NULL: it is not loaded, or cannot be used */
+	uint64_t offset, length;
+};
+
 /* The regions from step.region up to end, on their way into a table. */
 struct copy {
 	TAILQ_ENTRY(copy) link;
@@ -76,8 +90,17 @@ struct copy {
 	uint32_t end;
 	struct cow_entry entry; /* in a cache */
 	uint32_t slot;
-	struct instant_io *io; /* NULL: the data is written */
+	enum copy_state state;
+	struct instant_io *io; /* while it runs */
 	bool is_background;
+	uint64_t length;
+	struct {
+		uint64_t cursor; /* So many bytes are written, or listed as lost. */
+		uint64_t confs; /* of both ends, when it last waited */
+		uint64_t until_ms;
+		uint32_t waits; /* with those configurations */
+		uint64_t listing; /* So many bytes of the target, from the cursor on, are to be listed. */
+	} salvage;
 };
 
 struct fill {
@@ -85,6 +108,7 @@ struct fill {
 	uint32_t queries;	     /* of the change maps, which are under way */
 	bool must_repeat;	     /* The maps could not be read just now. */
 	bool is_blank; /* V116: what the target has never held need not be zeroes yet. */
+	bool has_lost_blocks; /* The target lists some (V98). */
 	uint64_t *may_differ, *has_data, *holds_data; /* the two volumes; the source; the target */
 };
 
@@ -153,10 +177,10 @@ struct instant {
 	uint32_t filling; /* copies in the background */
 	bool is_starved;  /* A want waits for the end of another copy. */
 	enum trouble_phase trouble;
-	uint64_t probed; /* the origin that was read after the error */
+	struct cow_place probed; /* the region of the origin that was read after the error */
 	struct instant_io *probe;
 	struct loop_timer retry;
-	uint64_t troubled_ms;
+	uint64_t troubled_ms, silence_logged_ms;
 };
 
 struct instants {
@@ -183,6 +207,9 @@ static inline bool instant_coordinates(const struct instant *instant)
 
 struct instant *instant_find(const struct iod *iod, const char *dgid);
 struct volume *instant_volume(const struct instant *instant, uint64_t rid);
+struct part_range instant_part(const struct instant *instant, struct cow_place place, uint64_t length);
+/* Returns the store of the volume's link, or the store that it is itself, or NULL. */
+const struct store *store_of_volume(const struct volume *volume);
 /* Goes on with whatever can go on now. */
 void instant_run(struct instant *instant);
 /* The same from the event loop. */
@@ -231,8 +258,20 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 void coordinator_fill_run(const struct cow_step *step, uint32_t end);
 bool store_is_copying(const struct store *store, const struct cow_step *step);
 void copy_free(struct copy *copy);
+/* Returns false if a table is missing. */
+bool copy_locate(const struct copy *copy, struct cow_place *out_from);
+struct cow_place copy_target(const struct copy *copy);
+/* Ends the transfers of the copy, whose last one has written to that volume. */
+void copy_finish(struct copy *copy, uint64_t volume, int error);
 /* Tells vxconfigd, unless that was done a moment ago. */
 void coordinator_report(struct store *store, Vx__InstantNeed need, struct instant_need about);
+
+/* ---- salvage.c ---- */
+
+/* Goes on with the copy from its cursor. It may free the copy. */
+void salvage_run(struct copy *copy);
+/* Resumes the copies of the store that have waited, and frees those that failed a while ago. */
+void salvage_resume(struct store *store);
 
 /* ---- trouble.c ---- */
 
@@ -241,7 +280,9 @@ void trouble_on_write(struct store *store, uint64_t volume, int error);
 void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
 		     int error);
 /* A write to the volume needs a link that has failed. Returns -EAGAIN, or -EIO if it must fail. */
-int trouble_on_step(struct instant *instant, const struct cow_link *link, uint64_t volume);
+int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume);
+/* The disks of a source do not answer. Returns true if the next node tries, in a new round. */
+bool trouble_on_silence(struct instant *instant, uint64_t volume, int error);
 /* V55: a node learns of an outage only while it has a request that waits for the disks. */
 void trouble_ask_for_outage(struct instant *instant, const struct cow_link *link);
 void trouble_end(struct instant *instant);
@@ -272,6 +313,8 @@ struct instant_io *instant_io_new(struct instant *instant, const struct store *s
 				  void *ctx);
 void instant_io_send(struct instant_io *io, enum io_kind kind, struct cow_place place,
 		     uint64_t length, void (*done)(struct instant_io *io, int error));
+/* Runs unreadable_find() in place of a transfer. done() gets 0 if that has found a block. */
+void instant_io_search(struct instant_io *io, struct part_range range, void (*done)(struct instant_io *io, int error));
 void instant_ios_tick(struct instant *instant);
 /* Returns true while a write of this node is under way that has not timed out. */
 bool instant_is_writing(const struct instant *instant);

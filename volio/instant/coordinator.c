@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/instant/context.h"
 #include "volio/link/control.h"
@@ -133,6 +134,7 @@ static void store_watch(struct store *store)
 static void copy_end_io(struct copy *copy)
 {
 	copy->io = NULL;
+	copy->state = COPY_WRITTEN;
 	copy->store->copying--;
 	copy->store->instant->filling -= copy->is_background;
 }
@@ -144,6 +146,8 @@ void copy_free(struct copy *copy)
 
 	if (copy->io != NULL) {
 		copy->io->done = NULL;
+	}
+	if (copy->state != COPY_WRITTEN) {
 		copy_end_io(copy);
 	}
 	if (copy->slot != COW_NO_SLOT) {
@@ -169,20 +173,20 @@ static struct copy *copy_new(const struct cow_step *step, uint32_t end)
 static struct instant_io *copy_begin_io(struct copy *copy, size_t size, bool is_background)
 {
 	copy->io = instant_io_new(copy->store->instant, copy->store, size, copy);
+	copy->state = COPY_RUNNING;
 	copy->is_background = is_background;
 	copy->store->copying++;
 	copy->store->instant->filling += is_background;
 	return copy->io;
 }
 
-static void copy_on_written(struct instant_io *io, int error)
+void copy_finish(struct copy *copy, uint64_t volume, int error)
 {
-	struct copy *copy = io->ctx;
 	struct store *store = copy->store;
 	struct instant *instant = store->instant;
 
 	if (error != 0) {
-		trouble_on_write(store, io->volume, error);
+		trouble_on_write(store, volume, error);
 		instant_run(instant);
 		return;
 	}
@@ -193,13 +197,18 @@ static void copy_on_written(struct instant_io *io, int error)
 	store_commit(store);
 }
 
+static void copy_on_written(struct instant_io *io, int error)
+{
+	copy_finish(io->ctx, io->volume, error);
+}
+
 static bool data_is_zero(const uint8_t *data, size_t length)
 {
 	return data[0] == 0 && memcmp(data, data + 1, length - 1) == 0;
 }
 
 /* The old data of a shared slot is on the plexes of the origin, whatever the snapshots show. */
-static bool copy_locate(const struct copy *copy, struct cow_place *out_from)
+bool copy_locate(const struct copy *copy, struct cow_place *out_from)
 {
 	const struct cow_link *link = copy->step.link;
 
@@ -210,15 +219,27 @@ static bool copy_locate(const struct copy *copy, struct cow_place *out_from)
 	       cow_locate(&copy->store->instant->links, *out_from, UINT64_MAX, out_from) == 0;
 }
 
+struct cow_place copy_target(const struct copy *copy)
+{
+	if (copy->step.action == COW_FILL) {
+		return (struct cow_place){ copy->step.link->volume, copy->step.region * COW_REGION_BYTES };
+	}
+	return (struct cow_place){ copy->store->cow.rid, cow_slot_offset(copy->slot) };
+}
+
 static void copy_on_read(struct instant_io *io, int error)
 {
 	struct copy *copy = io->ctx;
 	struct instant *instant = copy->store->instant;
 	const struct cow_link *link = copy->step.link;
 	const uint64_t length = io->transfer.length;
-	struct cow_place from = { 0 }, to = { link->volume, copy->step.region * COW_REGION_BYTES };
+	struct cow_place from = { 0 };
 	enum io_kind kind = IO_WRITE;
 
+	if (error != 0 && error != -ETIMEDOUT && error != -ENODEV && !LIFE_MUTANT(V144_SALVAGE)) {
+		salvage_run(copy);
+		return;
+	}
 	/* V134 holds for a copy as for any read. */
 	if (error != 0 || !copy_locate(copy, &from) || from.volume != io->volume ||
 	    from.offset != io->transfer.offset) {
@@ -232,10 +253,8 @@ static void copy_on_read(struct instant_io *io, int error)
 	if (copy->step.action == COW_FILL) {
 		io->transfer.linked = link->conf.linked;
 		kind = length % IO_EDGE == 0 && data_is_zero(io->data, length) ? IO_HOLE : IO_WRITE;
-	} else {
-		to = (struct cow_place){ copy->store->cow.rid, cow_slot_offset(copy->slot) };
 	}
-	instant_io_send(io, kind, to, length, copy_on_written);
+	instant_io_send(io, kind, copy_target(copy), length, copy_on_written);
 }
 
 static void copy_start(struct copy *copy, bool is_background)
@@ -247,6 +266,7 @@ static void copy_start(struct copy *copy, bool is_background)
 	uint64_t length = MIN(COW_REGION_BYTES, end - copy->step.region * COW_REGION_BYTES);
 	struct cow_place from = { 0 };
 
+	copy->length = length;
 	(void)copy_locate(copy, &from); /* The step has found all tables. */
 	instant_io_send(copy_begin_io(copy, length, is_background), IO_READ, from, length,
 			copy_on_read);
@@ -266,11 +286,8 @@ void coordinator_fill_run(const struct cow_step *step, uint32_t end)
 	}
 }
 
-bool store_is_copying(const struct store *store, const struct cow_step *step)
+static const struct copy *copy_of_step(const struct store *store, const struct cow_step *step)
 {
-	if (step->action == COW_FLAG && store->header.is_written) {
-		return true;
-	}
 	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
 	     copy = TAILQ_NEXT(copy, link)) {
 		bool is_same = step->action == COW_SHARE && copy->step.action == COW_SHARE
@@ -278,10 +295,15 @@ bool store_is_copying(const struct store *store, const struct cow_step *step)
 				       : copy->step.link == step->link;
 
 		if (is_same && copy->step.region <= step->region && step->region < copy->end) {
-			return true;
+			return copy;
 		}
 	}
-	return false;
+	return NULL;
+}
+
+bool store_is_copying(const struct store *store, const struct cow_step *step)
+{
+	return (step->action == COW_FLAG && store->header.is_written) || copy_of_step(store, step) != NULL;
 }
 
 int coordinator_step(struct instant *instant, const struct cow_step *step, uint64_t volume,
@@ -291,10 +313,12 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 	bool needs_slot = step->action == COW_SHARE || step->action == COW_OWN;
 
 	if (step->action == COW_UNKNOWN || step->link->has_failed) {
-		return trouble_on_step(instant, step->link, volume);
+		return trouble_on_step(instant, step, volume);
 	}
 	if (step->action == COW_WAIT || store_is_copying(store, step)) {
-		return 0;
+		const struct copy *under_way = copy_of_step(store, step);
+
+		return under_way != NULL && under_way->state == COPY_FAILED ? -EIO : 0;
 	}
 	if (store->copying >= VX_COW_COPIES_MAX || store->copy_count >= VX_COW_BATCH_MAX) {
 		instant->is_starved = true;
@@ -391,6 +415,7 @@ void coordinator_run(struct instant *instant)
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, link)) {
 		store_watch(store);
+		salvage_resume(store);
 		fill_run(store);
 	}
 	stores_commit(instant);

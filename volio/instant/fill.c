@@ -92,6 +92,16 @@ static void query_submit(struct store *store, struct volume *volume, bool is_sou
 	store->instant->queries++;
 }
 
+static bool volume_has_lost_blocks(const struct volume *whole)
+{
+	bool has_any = whole->conf->unreadable != NULL;
+
+	for (const struct volume *part = LIST_FIRST(&whole->group->volumes); whole->conf->layered && part != NULL; part = LIST_NEXT(part, link)) {
+		has_any |= part->conf->upper_rid == whole->conf->rid && part->conf->unreadable != NULL;
+	}
+	return has_any && !LIFE_MUTANT(V144_REWRITE);
+}
+
 static void window_survey(struct store *store, struct volume *source, struct volume *target,
 			  uint32_t first)
 {
@@ -106,11 +116,29 @@ static void window_survey(struct store *store, struct volume *source, struct vol
 	fill->holds_data = record_alloc(bits_words(count), sizeof(uint64_t));
 	bits_put_range(fill->may_differ, MAX(common, first) - first, count, true);
 	fill->is_blank = target->conf->maps.blank != 0;
+	fill->has_lost_blocks = volume_has_lost_blocks(target);
 	query_submit(store, source, true);
 	query_submit(store, target, false);
 }
 
 /* ---- the copies ---- */
+
+/* V144: what the target lists as lost is copied again, whatever the maps say. */
+static bool region_has_lost_block(const struct store *store, uint32_t region)
+{
+	struct cow_place place = { store->filled->volume, region * COW_REGION_BYTES };
+	const uint64_t end = MIN(place.offset + COW_REGION_BYTES, store->filled->conf.length);
+
+	while (store->fill.has_lost_blocks && place.offset < end) {
+		const struct part_range range = instant_part(store->instant, place, end - place.offset);
+
+		if (range.part != NULL && volconf_has_unreadable(range.part->conf, range.offset, range.offset + range.length)) {
+			return true;
+		}
+		place.offset += range.length;
+	}
+	return false;
+}
 
 /* A step COW_FILL of a region without data needs no read. */
 static struct cow_step region_step(struct store *store, uint32_t region, bool *out_is_run)
@@ -123,7 +151,7 @@ static struct cow_step region_step(struct store *store, uint32_t region, bool *o
 		       (is_empty && !bits_get(fill->holds_data, at) && !fill->is_blank);
 	bool is_due = step.action != COW_NOTHING && step.action != COW_WAIT;
 
-	if (is_due && is_same && !bits_get(store->cow.table->bits, region)) {
+	if (is_due && is_same && !bits_get(store->cow.table->bits, region) && !region_has_lost_block(store, region)) {
 		step = (struct cow_step){ COW_MARK, store->filled, region };
 	}
 	*out_is_run = step.link == store->filled && !step.link->has_failed &&
@@ -212,7 +240,7 @@ void fill_run(struct store *store)
 		return;
 	}
 	if (table == NULL) {
-		(void)trouble_on_step(store->instant, link, link->volume);
+		(void)trouble_on_step(store->instant, &(struct cow_step){ COW_UNKNOWN, store->filled, 0 }, link->volume);
 		return;
 	}
 	uint32_t first = cow_table_next_unfilled(table, fill->first);

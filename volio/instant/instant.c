@@ -33,6 +33,23 @@ struct volume *instant_volume(const struct instant *instant, uint64_t rid)
 	return iod_volume(instant->iod, instant->dgid, rid);
 }
 
+struct part_range instant_part(const struct instant *instant, struct cow_place place, uint64_t length)
+{
+	struct part_range range = { instant_volume(instant, place.volume), place.offset, length };
+	const struct volume *whole = range.part;
+
+	if (whole != NULL && whole->conf->layered && volconf_is_usable(whole->conf)) {
+		const struct layout_place piece = layout_place(&whole->conf->plex[0].layout, place.offset, length);
+
+		range = (struct part_range){ LIST_FIRST(&whole->group->volumes), piece.offset, piece.length };
+		while (range.part != NULL && (range.part->conf->upper_rid != place.volume || range.part->conf->column != piece.column)) {
+			range.part = LIST_NEXT(range.part, link);
+		}
+	}
+	range.part = range.part != NULL && volconf_is_usable(range.part->conf) ? range.part : NULL;
+	return range;
+}
+
 static void instant_free(struct instant *instant)
 {
 	round_pause(instant);
@@ -333,7 +350,7 @@ void instants_on_view(struct iod *iod)
 	}
 }
 
-static const struct store *store_of_volume(const struct volume *volume)
+const struct store *store_of_volume(const struct volume *volume)
 {
 	const struct instant *instant = instant_find(volume->group->iod, volume->group->dgid);
 	const struct cow_link *link =

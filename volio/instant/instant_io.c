@@ -6,7 +6,9 @@
 #include <sys/param.h>
 
 #include "base/log.h"
+#include "base/proto.h"
 #include "volio/instant/context.h"
+#include "volio/volume/unreadable.h"
 
 struct instant_io *instant_io_new(struct instant *instant, const struct store *store, size_t size,
 				  void *ctx)
@@ -65,6 +67,27 @@ void instant_io_send(struct instant_io *io, enum io_kind kind, struct cow_place 
 		.done = io_on_end,
 	};
 	lane_call_send(&io->transfer.call);
+}
+
+static void io_on_searched(struct gather *gather)
+{
+	struct instant_io *io = gather->ctx;
+
+	io->transfer.call.result = gather->error;
+	free(gather);
+	io_on_end(&io->transfer.call);
+}
+
+void instant_io_search(struct instant_io *io, struct part_range range, void (*done)(struct instant_io *io, int error))
+{
+	struct gather *gather = record_alloc(1, sizeof(*gather));
+
+	io->done = done;
+	io->is_sent = true;
+	io->transfer.kind = IO_READ;
+	gather_begin(gather, io_on_searched, io);
+	unreadable_find(range.part, range.offset, range.length, gather);
+	gather_end(gather, 0, NULL);
 }
 
 /* V54 looks after a mirrored volume. The subvolumes of a layered one may be mirrored. */

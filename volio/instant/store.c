@@ -395,7 +395,7 @@ void store_commit(struct store *store)
 	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL;
 	     copy = next) {
 		next = TAILQ_NEXT(copy, link);
-		if (copy->io == NULL) {
+		if (copy->state == COPY_WRITTEN) {
 			commit_take(store, copy);
 		}
 	}

@@ -6,13 +6,14 @@
  *                    +-> GIVEN_UP: snapshots become invalid, or writes fail; later the next node
  * tries
  *
- * The probe reads the origin, and waits as an application would if all disks are away (V55).
+ * The probe reads the region that is to be written, and waits as an application would if all disks are away (V55).
  */
 #include <errno.h>
 #include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "volio/instant/context.h"
 
 static void trouble_log(const struct instant *instant, uint64_t rid, const char *what, int error)
@@ -69,19 +70,33 @@ static void trouble_pass_on(void *ctx)
 	round_restart(instant);
 }
 
+/* V144: no snapshot is given up, because the write would need the same disks. */
+bool trouble_on_silence(struct instant *instant, uint64_t volume, int error)
+{
+	if (clock_ms() - instant->silence_logged_ms > VX_COW_REST_MS) {
+		instant->silence_logged_ms = clock_ms();
+		trouble_log(instant, volume, "read", error);
+	}
+	if (instant->round.tries + 1 >= (uint32_t)__builtin_popcount(instant->round.present)) {
+		return false;
+	}
+	trouble_pass_on(instant);
+	return true;
+}
+
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length);
 
 /* The first block may be the very one that cannot be read, so the last one is tried too. */
 static void probe_on_read(struct instant_io *io, int error)
 {
 	struct instant *instant = io->instant;
-	const struct volume *origin = instant_volume(instant, instant->probed);
+	const struct volume *origin = instant_volume(instant, instant->probed.volume);
+	const uint64_t first = instant->probed.offset;
 	uint32_t nodes = (uint32_t)__builtin_popcount(instant->round.present);
 	uint32_t tries = error != 0 ? nodes : MAX(nodes, VX_COW_TRIES);
 
-	if (error != 0 && io->transfer.offset == 0 && origin != NULL &&
-	    origin->conf->length > VX_BLOCK) {
-		probe_send(instant, origin->conf->length - VX_BLOCK, VX_BLOCK);
+	if (error != 0 && io->transfer.offset == first && origin != NULL && origin->conf->length > first + VX_BLOCK) {
+		probe_send(instant, MIN(origin->conf->length, first + COW_REGION_BYTES) - VX_BLOCK, VX_BLOCK);
 		return;
 	}
 	bool gives_up =
@@ -92,7 +107,7 @@ static void probe_on_read(struct instant_io *io, int error)
 	for (size_t i = 0; gives_up && i < instant->links.count; i++) {
 		struct cow_link *link = &instant->links.link[i];
 
-		if (link_origin(link) == instant->probed) {
+		if (link_origin(link) == instant->probed.volume) {
 			link->is_probed = true;
 			link->origin_answers = error == 0;
 		}
@@ -106,7 +121,7 @@ static void probe_on_read(struct instant_io *io, int error)
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length)
 {
 	instant->probe = instant_io_new(instant, NULL, VX_BLOCK, instant);
-	instant_io_send(instant->probe, IO_READ, (struct cow_place){ instant->probed, offset },
+	instant_io_send(instant->probe, IO_READ, (struct cow_place){ instant->probed.volume, offset },
 			length, probe_on_read);
 }
 
@@ -127,14 +142,16 @@ static void report_failed(struct instant *instant, const struct cow_link *link)
 	coordinator_report(store_of(link), VX__INSTANT_NEED__INSTANT_FAILED, about);
 }
 
-int trouble_on_step(struct instant *instant, const struct cow_link *link, uint64_t volume)
+int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume)
 {
+	const struct cow_link *link = step->link;
+
 	/* Each origin gets its own probe, so one that stays in trouble keeps no other waiting. */
 	if (!link->is_probed &&
 	    (instant->trouble == TROUBLE_NONE || instant->trouble == TROUBLE_GIVEN_UP)) {
 		instant->trouble = TROUBLE_PROBING;
-		instant->probed = link_origin(link);
-		probe_send(instant, 0, VX_SECTOR);
+		instant->probed = (struct cow_place){ link_origin(link), LIFE_MUTANT(V144_PROBE) ? 0 : step->region * COW_REGION_BYTES };
+		probe_send(instant, instant->probed.offset, VX_SECTOR);
 	}
 	if (!link->is_probed) {
 		return -EAGAIN;

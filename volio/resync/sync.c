@@ -21,7 +21,7 @@
 #include "volio/resync/stride.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
-#include "volio/resync/unreadable.h"
+#include "volio/volume/unreadable.h"
 #include "volio/resync/verify.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"

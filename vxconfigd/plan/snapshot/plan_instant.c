@@ -44,17 +44,20 @@ static int volume_need(struct plan_work *work, Vx__Vol *vol)
 						: plan_each_part(work, vol, part_need);
 }
 
-/* V98: a fill would overwrite good data, and then stop at the first such sector. */
+/* V144: the target loses these sectors too. Only a new snapshot has no data there that could count. */
 static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 {
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
-		if (plex_is_complete(vol, plex) && plex->unreadable[0] != '\0') {
-			return plan_say(work, INSTANT_UNFIT, vol->name, "the source of a full copy",
-					"it has unreadable sectors; write them first (vxprint -l "
-					"lists them)");
+		if (!plex_is_complete(vol, plex) || plex->unreadable[0] == '\0') {
+			continue;
 		}
+		if (!work->flags.force && !request_is(work->request, VERB_vxsnap_make)) {
+			return plan_say(work, INSTANT_UNFIT, vol->name, "the source of a full copy",
+					"it has unreadable sectors; write them first (vxprint -l lists them), or give -f to copy the rest");
+		}
+		plan_warn(work, "volume %s has lost the sectors %.200s, so its copy lacks them too", vol->name, plex->unreadable);
 	}
 	return 0;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Blocks that no active plex can read. */
-#include "volio/resync/unreadable.h"
+#include "volio/volume/unreadable.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -17,7 +17,8 @@ struct search {
 	struct worker_job job;
 	struct iod *iod;
 	struct volconf *conf;
-	struct gather *gather; /* NULL: the result goes to vxconfigd */
+	struct gather *gather; /* may be NULL */
+	bool reports; /* The result goes to vxconfigd. */
 	uint64_t offset, end;
 	bool is_found; /* at offset */
 	uint8_t *buffer;
@@ -127,9 +128,9 @@ static void search_done(struct worker_job *job)
 
 	if (gather == NULL && volume != NULL) {
 		volume->searching = false;
-		if (is_found && volume->conf == search->conf) {
-			search_report(search, volume);
-		}
+	}
+	if (search->reports && is_found && volume != NULL && volume->conf == search->conf) {
+		search_report(search, volume);
 	}
 	volconf_free(&search->iod->disks, search->conf);
 	free(search->buffer);
@@ -141,7 +142,7 @@ static void search_done(struct worker_job *job)
 }
 
 static void search_begin(struct volume *volume, uint64_t offset, uint64_t length,
-			 struct gather *gather)
+			 struct gather *gather, bool reports)
 {
 	struct search *search = record_alloc(1, sizeof(*search));
 	uint64_t end = offset + length;
@@ -149,7 +150,7 @@ static void search_begin(struct volume *volume, uint64_t offset, uint64_t length
 	*search = (struct search){ .job = { .run = search_run, .done = search_done },
 				   .iod = volume->group->iod,
 				   .conf = volconf_get(volume->conf),
-				   .gather = gather,
+				   .gather = gather, .reports = reports,
 				   .offset = offset,
 				   .end = end < volume->conf->length ? end : volume->conf->length,
 				   .buffer = aligned_alloc(VX_BLOCK, VX_IO_BYTES) };
@@ -163,13 +164,19 @@ void unreadable_search(struct volume *volume, uint64_t offset, uint64_t length)
 {
 	if (!volume->searching) {
 		volume->searching = true;
-		search_begin(volume, offset, length, NULL);
+		search_begin(volume, offset, length, NULL, true);
 	}
+}
+
+void unreadable_find(struct volume *volume, uint64_t offset, uint64_t length, struct gather *gather)
+{
+	gather_add(gather);
+	search_begin(volume, offset, volconf_is_usable(volume->conf) ? length : 0, gather, true);
 }
 
 void unreadable_confirm(struct volume *volume, uint64_t offset, struct gather *gather)
 {
 	gather_add(gather);
 	search_begin(volume, offset, volconf_is_usable(volume->conf) ? volume->conf->block : 0,
-		     gather);
+gather, false);
 }
