@@ -178,6 +178,18 @@ static void links_add(struct extent_job *job, const struct cow_links *links,
 	}
 }
 
+/* A restore writes only what its source holds apart from the origin. */
+static void links_keep_unsaved(struct extent_job *job, const struct cow_links *links, uint64_t origin, const struct volume *base)
+{
+	const struct extent_query *query = &job->query;
+
+	for (uint32_t i = 0, region = query->first; i < query->count; i++, region++) {
+		if (region >= cow_regions(base->conf->length) || region_place(links, query->volume, region).volume != origin || region_place(links, query->base, region).volume == origin) {
+			bits_put(job->bits, i, false);
+		}
+	}
+}
+
 /* ---- one try ---- */
 
 bool extents_are_comparable(const struct volume *volume, const struct volume *base)
@@ -244,6 +256,9 @@ static void job_on_maps(struct gather *maps)
 					  : roundup(common, COW_REGION_BYTES));
 	} else if (volume->conf->has_link && volume->conf->link.length < volume->conf->length) {
 		job_set_from(job, volume->conf->link.length);
+	}
+	if (job->query.for_restore && base != NULL && volume->conf->has_link) {
+		links_keep_unsaved(job, &instant_find(job->iod, job->dgid)->links, volume->conf->link.source, base);
 	}
 	job_end(job, 0);
 }

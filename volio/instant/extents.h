@@ -19,6 +19,8 @@ struct extent_query {
 	 */
 	void (*done)(void *ctx, int error, const uint64_t *bits);
 	void *ctx;
+	/* V145: only the regions that a restore from the base would first save for the volume. */
+	bool for_restore;
 };
 
 /* Calls done() exactly once, from the event loop. The volumes may be removed meanwhile. */

@@ -3,6 +3,7 @@
 #include "vxconfigd/metadata/instant.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/mutant.h"
 #include "base/plex_model.h"
@@ -24,6 +25,11 @@ Vx__Vol *config_cache(const Vx__Config *config, const char *name)
 		}
 	}
 	return NULL;
+}
+
+uint64_t cache_limit(const Vx__Vol *vol, uint64_t room)
+{
+	return vol->store->autogrow ? MAX(vol->len, MIN(vol->store->max_len, vol->len + room)) : vol->len;
 }
 
 bool volume_is_started(const Vx__Config *config, uint64_t rid)

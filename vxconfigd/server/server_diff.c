@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/record.h"
@@ -84,6 +85,7 @@ static int diff_read(const struct ask *ask, Vx__IodDiff *diff, Vx__Reply *reply)
 	uint32_t regions = cow_regions(MAX(base->len, vol->len) * VX_SECTOR);
 
 	diff->dgid = group->dgid;
+	diff->for_restore = request_is(request, VERB_vxsnap_restorepart);
 	diff->base_rid = base->rid;
 	diff->vol_rid = vol->rid;
 	diff->first = (uint32_t)MIN(strtoull(request->operand[2], NULL, 10), regions - 1);

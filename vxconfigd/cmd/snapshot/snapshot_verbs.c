@@ -25,6 +25,7 @@
 #include "vxconfigd/cmd/snapshot/print_snapshot.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/snapshot/restore_cost.h"
 #include "vxconfigd/cmd/snapshot/snapshot_diff.h"
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 #include "vxconfigd/cmd/snapshot/source_probe.h"
@@ -477,6 +478,9 @@ static int verb_restore(const struct run *run)
 
 	if (exit_code == 0 && (vol == NULL || vol->link == NULL)) {
 		exit_code = source_check(run, before, name, true);
+	}
+	if (exit_code == 0 && vol != NULL) {
+		exit_code = restore_cost_check(run->io, run->typed, before->group[0], vol);
 	}
 	exit_code = exit_code ?: verb_take(run);
 	if (vol != NULL &&

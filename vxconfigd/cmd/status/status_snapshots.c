@@ -139,7 +139,7 @@ static void add_cache(struct json_object *model, const Vx__GroupInfo *group, siz
 	const uint64_t room =
 		group_free_sectors(model, config) / MAX(group->vol[index]->mirrors, 1);
 	const uint64_t limit =
-		store->autogrow ? MAX(vol->len, MIN(store->max_len, vol->len + room)) : vol->len;
+		cache_limit(vol, room);
 	uint64_t snapshots = 0;
 
 	for (const Vx__Vol *user = NULL; (user = link_next_user(config, vol, user)) != NULL;) {
