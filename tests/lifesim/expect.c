@@ -22,6 +22,12 @@ static char seen[FAILURE_SIZE];
 static struct process **waiting;
 static size_t waiting_count, awaited_count;
 
+/* The command that runs beside the script. */
+static struct {
+	struct host *host;
+	struct shell_job *job;
+} begun;
+
 static bool holds(const struct step *step, probe_fn *probe)
 {
 	const uint64_t hosts = step->hosts != 0 ? step_hosts(step) : 1;
@@ -58,9 +64,8 @@ static void expect(const struct step *step, probe_fn *probe)
 
 /* ---- commands and the log ---- */
 
-static bool command_probe(const struct step *step, struct host *host)
+static bool job_fits(const struct step *step, const struct host *host, struct shell_job *job)
 {
-	struct shell_job *job = shell_start(host, step->command);
 	const int status = shell_wait(job, LIMIT_US);
 	const bool status_fits = step->status == STATUS_ANY || step->status == (uint64_t)status ||
 				 (step->status == STATUS_FAILS && status != 0);
@@ -70,6 +75,33 @@ static bool command_probe(const struct step *step, struct host *host)
 		(step->lacks == NULL || regexec(step->lacks, job->output, 0, NULL, 0) != 0)) ||
 	       unmet("on %s the command has status %d and this output:\n%s", host->node, status,
 		     job->output);
+}
+
+static bool command_probe(const struct step *step, struct host *host)
+{
+	return job_fits(step, host, shell_start(host, step->command));
+}
+
+void expect_play_begin(const struct step *step)
+{
+	struct model_volume *snapshot = model_named(step->snapshot);
+
+	if (snapshot != NULL) {
+		snapshot->may_vanish = true;
+	}
+	begun.host = step_host(step);
+	begun.job = shell_start(begun.host, step->command);
+}
+
+void expect_play_await_command(const struct step *step)
+{
+	if (begun.job == NULL) {
+		world_fail("EXPECT no step has begun a command");
+	}
+	if (!job_fits(step, begun.host, begun.job)) {
+		world_fail("EXPECT %s", seen);
+	}
+	begun.job = NULL;
 }
 
 void expect_play_command(const struct step *step)

@@ -167,6 +167,7 @@ static void report_running_task(Vx__IodReport *report, const struct volume *volu
 					     REPORT_STALE_MS + (uint64_t)volume->group->iod->stall_ms)) {
 		return;
 	}
+	proto_string_set(&volume->task->volume, conf->name); /* The volume may have been renamed. */
 	task = report_task(volume->task);
 	if (conf->pace.paused) {
 		task->state[0] = 'P';

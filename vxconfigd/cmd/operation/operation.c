@@ -14,10 +14,12 @@
 #include "vxconfigd/metadata/move_select.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/renames.h"
 
 struct wait {
 	const struct tool_io *io;
 	const Vx__Request *request;
+	Vx__Request *own_request; /* the same if it may follow renames, and else NULL */
 	enum verb_awaits awaits;
 	const Vx__Config *before;
 	struct snapshot_mirrors mirrors; /* With a volume, they are looked for at each poll. */
@@ -114,6 +116,9 @@ static int tell_moves(struct wait *wait, const Vx__Config *config)
 	const Vx__Sd *first = NULL;
 	size_t unmoved = 0;
 
+	if (wait->own_request != NULL) {
+		renames_follow(wait->before, config, wait->own_request);
+	}
 	for (size_t i = 0; i < config->n_sd; i++) {
 		if (move_selects(wait->request, config, config->sd[i])) {
 			first = unmoved++ == 0 ? config->sd[i] : first;
@@ -143,7 +148,9 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 	const Vx__GroupInfo *group = reply->group[0];
 
 	if (wait->mirrors.volume != NULL) {
-		operations_name_snapshot_mirrors(group->config, wait->mirrors.volume,
+		const Vx__Vol *vol = wait->named->n_operation > 0 ? config_vol_rid(group->config, wait->named->operation[0]->vol_rid) : NULL;
+
+		operations_name_snapshot_mirrors(group->config, vol != NULL ? vol->name : wait->mirrors.volume,
 						 wait->mirrors.plex, wait->named);
 		free(wait->was_running);
 		wait->was_running = NULL;
@@ -266,14 +273,19 @@ static int operation_run_once(struct wait *wait, bool waits)
 
 int operation_run(const struct tool_io *io, const Vx__Request *request, bool waits)
 {
+	Vx__Request *own = proto_clone(request);
+
 	for (;;) {
-		struct wait wait = wait_for(io, request);
+		struct wait wait = wait_for(io, own);
+
+		wait.own_request = own;
 		int exit_code = operation_run_once(&wait, waits);
 
 		if (exit_code != 0 || !wait.moves_more) {
+			proto_free(own);
 			return exit_code;
 		}
-		id_make_txn(request->txid.data);
+		id_make_txn(own->txid.data);
 	}
 }
 

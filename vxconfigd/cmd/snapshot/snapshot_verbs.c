@@ -30,6 +30,7 @@
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 #include "vxconfigd/cmd/snapshot/source_probe.h"
 #include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/renames.h"
 
 struct run {
 	const struct tool_io *io;
@@ -269,8 +270,14 @@ static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Rep
 	return NULL;
 }
 
+/* Records may have been renamed during the copy. */
+static const char *name_now(const Vx__Reply *before, const Vx__Reply *now, const char *name)
+{
+	return now->n_group > 0 ? renames_find(reply_config(before), reply_config(now), name) : name;
+}
+
 /* Adds the tuple that makes the snapshot again from the plexes that it had. Returns one of them. */
-static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, const char *name,
+static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, const Vx__Reply *now, const char *name,
 				  const Vx__Vol *origin)
 {
 	const Vx__Plex *named = NULL;
@@ -284,13 +291,13 @@ static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, co
 	if (text == NULL) {
 		abort();
 	}
-	fprintf(text, "source=%s/newvol=%s", origin->name, name);
+	fprintf(text, "source=%s/newvol=%s", name_now(before, now, origin->name), name);
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 
 		if (plex_is_of_snapshot(plex, vol, name) &&
 		    (vol != NULL || plex->vol_rid == origin->rid)) {
-			fprintf(text, "%s%s", separator, plex->name);
+			fprintf(text, "%s%s", separator, name_now(before, now, plex->name));
 			separator = ",";
 			named = plex;
 		}
@@ -327,19 +334,24 @@ static int snapshot_retake(const struct run *run, const Vx__Reply *before, const
 			   const Vx__Vol *origin)
 {
 	const Vx__Vol *vol = reply_volume(before, name);
+	Vx__Reply *now = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &now);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
 	Vx__Request *make = step_new(run, "make");
 	struct run last_step = *run;
 
-	last_step.leaving = retake_add(make, before, name, origin);
+	last_step.leaving = retake_add(make, before, now, name, origin);
 	if (vol != NULL) {
 		retake_keep_settings(make, vol, origin);
 	}
 	if (!command_changes(run->command)) {
 		PROTO_ADD(make->flag, make->n_flag, proto_string("dry-run"));
 	}
-
-	int exit_code = snapshot_take(&last_step, make);
-
+	exit_code = snapshot_take(&last_step, make);
+	proto_free(now);
 	proto_free(make);
 	return exit_code;
 }
@@ -425,34 +437,45 @@ static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before
 {
 	const Vx__Config *config = reply_config(before);
 	const Vx__Vol *vol = reply_volume(before, name), *origin = origin_of(before, name);
-	int exit_code = 0;
+	Vx__Reply *now = NULL;
+	int exit_code = copy_wait_query(run->io, run->typed, &now);
 
+	if (exit_code != 0) {
+		return exit_code;
+	}
 	for (size_t i = 0; exit_code == 0 && i < config->n_plex; i++) {
 		if (config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log) {
 			Vx__Request *remove = step_new(run, "rmmir");
 			struct run last_step = *run;
 
 			last_step.leaving = config->plex[i];
-			step_add_operand(remove, origin->name);
-			step_add_attr(remove, "plex", config->plex[i]->name);
+			step_add_operand(remove, name_now(before, now, origin->name));
+			step_add_attr(remove, "plex", name_now(before, now, config->plex[i]->name));
 			exit_code = step_send(&last_step, remove, false);
 			proto_free(remove);
 		}
 	}
+	proto_free(now);
 	return exit_code;
 }
 
 /* The restore needs its snapshot until the origin is filled. */
-static int restore_remove_snapshot(const struct run *run, const char *name)
+static int restore_remove_snapshot(const struct run *run, const Vx__Reply *before, const char *name)
 {
+	Vx__Reply *now = NULL;
+	int exit_code = snapshot_wait_filled(run->io, run->typed, run->typed->operand[0]) ?: copy_wait_query(run->io, run->typed, &now);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
 	Vx__Request *remove = step_new(run, "remove");
-	int exit_code = snapshot_wait_filled(run->io, run->typed, run->typed->operand[0]);
 
 	proto_string_set(&remove->tool, "vxassist");
 	step_add_operand(remove, "volume");
-	step_add_operand(remove, name);
-	exit_code = exit_code ?: step_send(run, remove, false);
+	step_add_operand(remove, name_now(before, now, name));
+	exit_code = step_send(run, remove, false);
 	proto_free(remove);
+	proto_free(now);
 	return exit_code;
 }
 
@@ -487,8 +510,9 @@ static int verb_restore(const struct run *run)
 	    (restore_is_instant(origin, vol) || request_attr(run->typed, "syncing") != NULL)) {
 		bool removes = exit_code == 0 && !keep && command_changes(run->command);
 
+		exit_code = removes ? restore_remove_snapshot(run, before, name) : exit_code;
 		proto_free(before);
-		return removes ? restore_remove_snapshot(run, name) : exit_code;
+		return exit_code;
 	}
 	exit_code = exit_code ?: attaches_wait(run, run->typed, before);
 	if (exit_code == 0 && command_changes(run->command) && origin != NULL) {
