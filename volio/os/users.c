@@ -47,8 +47,20 @@ void users_command(pid_t pid, char *out, size_t size)
 	}
 }
 
+/* The user of a partition uses its whole device. */
+static dev_t users_whole_device(dev_t device)
+{
+	char dir[PATH_MAX], parent[PATH_MAX], number[32];
+
+	return major(device) != 0 && sysfs_block_dir(device, dir) == 0 && sysfs_parent(dir, parent) &&
+			       sysfs_read(parent, "dev", number, sizeof(number))
+		       ? sysfs_parse_device(number)
+		       : device;
+}
+
 static struct user *users_of(const struct users *users, dev_t device)
 {
+	device = users_whole_device(device);
 	for (size_t i = 0; i < users->count; i++) {
 		if (users->user[i].device == device && users->user[i].who[0] == '\0') {
 			return &users->user[i];

@@ -6,9 +6,9 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "base/volume_model.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/losses.h"
 #include "vxconfigd/metadata/redundancy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/query.h"
@@ -266,14 +266,25 @@ void server_group_list(struct ask *ask)
 
 /* ---- vxinfo ---- */
 
-/* Started is what this node's vxiod runs. here: the volume as it would be started with the disks that this node sees. */
-static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol *here,
+/* V141: returns availability_of_volumes() with the disks that this node can access. */
+static struct availability *query_availability(const Vx__Config *config, struct disk_set *disks)
+{
+	bool is_missing[VX_DISKS_MAX] = { false };
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		is_missing[i] = !disk_is_seen(disks, config->dm[i]->diskid);
+	}
+	return availability_of_volumes(config, is_missing);
+}
+
+/* Started is what this node's vxiod runs. */
+static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol, const struct availability *here,
 				   const Vx__VolInfo *running)
 {
 	enum query_condition condition = query_volume_condition(config, vol);
 
 	if (condition == QUERY_STARTED &&
-	    (running == NULL || running->trouble[0] != '\0' || here->kstate != VX__KSTATE__KS_ENABLED)) {
+	    (running == NULL || running->trouble[0] != '\0' || here->condition != VOLUME_READABLE)) {
 		condition = QUERY_STARTED_UNUSABLE;
 	}
 	return query_condition_text(condition);
@@ -281,11 +292,10 @@ static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol,
 
 static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, struct disk_set *disks)
 {
-	Vx__Config *here = proto_clone(info->config);
+	struct availability *here = query_availability(info->config, disks);
 	struct redundancy *redundancy = redundancy_of_volumes(info->config);
 	char detail[VX_REASON_MAX];
 
-	losses_leave_out(here, disk_is_seen, disks, false);
 	for (size_t i = 0; i < info->config->n_vol; i++) {
 		const Vx__Vol *vol = info->config->vol[i];
 		const Vx__VolInfo *running = NULL;
@@ -305,14 +315,14 @@ static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, 
 			item->rid = vol->rid;
 			item->kstate = vol->kstate;
 		}
-		proto_string_set(&item->condition, query_condition(info->config, vol, here->vol[i], running));
+		proto_string_set(&item->condition, query_condition(info->config, vol, &here[i], running));
 		redundancy_describe(&redundancy[i], detail);
 		proto_string_set(&item->redundancy, redundancy_word(redundancy[i].state));
 		proto_string_set(&item->redundancy_detail, detail);
 		PROTO_ADD(info->vol, info->n_vol, item);
 	}
 	free(redundancy);
-	proto_free(here);
+	free(here);
 }
 
 static void query_on_volumes(void *ctx, int error, const char *reason, const Vx__Ipc *answer)

@@ -13,6 +13,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
+#include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/protocol/quiesce.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/revision.h"
@@ -222,6 +223,7 @@ static void txn_apply(struct group *group)
 		if (kind == VX__TXN_KIND__TXN_IMPORT) {
 			group->is_imported = true;
 			txn_apply_import_modes(group);
+			disk_access_report(group->configd);
 		}
 		txn_log_applied(group, pending->propose->author);
 		for (size_t i = 0; i < pending->propose->n_also; i++) {
