@@ -31,6 +31,7 @@ enum block_work {
 	BLOCK_ATTACH,
 	BLOCK_NODES_UPDATE,
 	BLOCK_RESIZE,
+	BLOCK_RESUME_DISCARDS,
 	BLOCK_FIND_USER, /* may it be replaced by a writable one, or by one of the new length? */
 	BLOCK_DETACH,
 	BLOCK_DESTROY,
@@ -49,6 +50,8 @@ struct block_device {
 	bool replace;		  /* it is to be detached, and attached anew */
 	bool lost;		  /* somebody else detached it */
 	bool is_snapshot;	  /* when udev last examined it (V103) */
+	bool was_linked; /* V131: it may have refused a discard since they were last resumed. */
+	bool awaits_unmount; /* Until then its discards stay off, as the log has said. */
 	bool nodes_failed;	  /* nodes says what was tried, not what is there */
 	struct block_shape shape; /* that it shows */
 	struct block_shape next_shape;

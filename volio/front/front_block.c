@@ -20,6 +20,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/paths.h"
+#include "base/sysfs.h"
 #include "base/timeouts.h"
 #include "volio/front/block_device.h"
 #include "volio/front/block_users.h"
@@ -101,11 +102,29 @@ static void block_tell(struct block_device *device)
 	}
 }
 
+/* The device works without discards, so a failure is no trouble. Returns true if it is worth another try. */
+static bool block_take_discards(struct block_device *device)
+{
+	const bool is_mounted = device->step.error == -EBUSY;
+
+	if (device->step.error != 0 && !device->awaits_unmount) {
+		log_warning("%s: the kernel has turned the discards of this loop device off under a snapshot, and they stay off until %s",
+			    device->nodes.path[device->nodes.path[0][0] == '\0'],
+			    is_mounted ? "it is unmounted" : "the volume is started again");
+	}
+	device->step.error = 0;
+	device->was_linked = device->awaits_unmount = is_mounted;
+	return is_mounted && device->volume != NULL;
+}
+
 /* Takes the result of the step over. Returns true if the next step has to wait a while. */
 static bool block_take(struct block_device *device, enum block_work work)
 {
 	struct block_step *step = &device->step;
 
+	if (work == BLOCK_RESUME_DISCARDS) {
+		return block_take_discards(device);
+	}
 	if (work == BLOCK_RESIZE && step->error == -EOPNOTSUPP) {
 		device->fixed_length = true;
 		step->error = 0;
@@ -156,7 +175,7 @@ static void block_ended(struct block_step *step)
 		block_tell(device);
 	}
 	if (later) {
-		loop_timer_set(iod->loop, &device->timer, step->error != 0 || work == BLOCK_DETACH ?
+		loop_timer_set(iod->loop, &device->timer, step->error != 0 || work != BLOCK_FIND_USER ?
 			       VX_DEVICE_RETRY_MS : VX_BLOCK_LOOK_MS, block_on_retry, device);
 	} else {
 		block_next(device);
@@ -305,6 +324,17 @@ static bool block_update_nodes(struct block_device *device, bool shown)
 	return true;
 }
 
+static bool block_lacks_discards(struct block_device *device)
+{
+	char dir[PATH_MAX];
+
+	if (device->volume->conf->linked != 0 || !device->was_linked || device->front->driver->resume_discards == NULL) {
+		return false;
+	}
+	device->was_linked = sysfs_block_dir(device->nodes.device, dir) == 0 && !sysfs_takes_discards(dir);
+	return device->was_linked;
+}
+
 static void block_next_attached(struct block_device *device)
 {
 	const struct block_driver *driver = device->front->driver;
@@ -325,6 +355,8 @@ static void block_next_attached(struct block_device *device)
 		driver->resize(device->state, &device->next_shape, block_begin(device, BLOCK_RESIZE));
 	} else if (device->shape.length != volume->conf->length || device->shape.read_only != volume->vio->read_only) {
 		block_job(device, BLOCK_FIND_USER, block_job_done);
+	} else if (block_lacks_discards(device)) {
+		driver->resume_discards(device->state, block_begin(device, BLOCK_RESUME_DISCARDS));
 	}
 }
 
@@ -332,6 +364,7 @@ static void block_next(struct block_device *device)
 {
 	const struct block_driver *driver = device->front->driver;
 
+	device->was_linked |= device->volume != NULL && device->volume->conf->linked != 0;
 	if (device->work != BLOCK_IDLE) {
 		return; /* block_ended() */
 	}

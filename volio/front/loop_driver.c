@@ -97,6 +97,11 @@ static void loop_resize(void *state, const struct block_shape *shape, struct blo
 	loop_submit(state, LOOP_RESIZE, step);
 }
 
+static void loop_resume_discards(void *state, struct block_step *step)
+{
+	loop_submit(state, LOOP_RESUME_DISCARDS, step);
+}
+
 static void loop_detach(void *state, struct block_step *step)
 {
 	loop_submit(state, LOOP_DETACH, step);
@@ -115,6 +120,7 @@ const struct block_driver block_driver_loop = {
 	.is_ready = loop_is_ready,
 	.attach = loop_attach,
 	.resize = loop_resize,
+	.resume_discards = loop_resume_discards,
 	.detach = loop_detach,
 	.destroy = loop_state_destroy,
 	.settle = loopdev_settle,

@@ -58,6 +58,11 @@ struct block_driver {
 	 */
 	void (*resize)(void *state, const struct block_shape *shape, struct block_step *step);
 	/*
+	 * Turns discards on again, which the kernel has turned off after a refusal. It fails with
+	 * -EBUSY while the device is mounted. NULL: the driver refuses no discard.
+	 */
+	void (*resume_discards)(void *state, struct block_step *step);
+	/*
 	 * Ends the device at once if it has no user, and otherwise when its last user has closed
 	 * it. The step does not wait for that.
 	 */

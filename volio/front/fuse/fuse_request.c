@@ -286,8 +286,9 @@ static void fuse_range_done(struct io_request *request, int error)
 {
 	struct fuse_slot *slot = request->front;
 
+	/* V131: under a link the zeroes would fill a cache. If the kernel needs them, it writes them itself. */
 	if (error == 0 && request->not_zeroed &&
-	    (slot->end - slot->start <= FUSE_OVERWRITE_BYTES ||
+	    ((slot->end - slot->start <= FUSE_OVERWRITE_BYTES && request->vio->conf->linked == 0) ||
 	     !fuse_files_is_block_device(&slot->server->files, slot->range_handle))) {
 		slot->cursor = slot->piece;
 		slot->overwrite_end = slot->end;

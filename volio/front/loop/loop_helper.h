@@ -14,7 +14,8 @@
 
 #include "volio/front/loop/loopdev.h"
 
-enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM, LOOP_CACHE_INSPECT, LOOP_CACHE_PURGE };
+enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM, LOOP_CACHE_INSPECT, LOOP_CACHE_PURGE,
+		 LOOP_RESUME_DISCARDS };
 
 /* Blocks, for a worker. As the function of loopdev.h; out_reason (VX_REASON_MAX) is set with every
  * error. */

@@ -293,6 +293,21 @@ int loopdev_resize(const struct loopdev *loop, char *out_reason)
 	return rc != 0 ? loopdev_say(out_reason, "its new length cannot be shown", rc) : 0;
 }
 
+/*
+ * The kernel computes the limits of a loop device anew only for another block size. It compares the whole argument
+ * with the present size, and then uses the lower 32 bits. So this call leaves the block size as it is.
+ */
+int loopdev_resume_discards(const struct loopdev *loop, char *out_reason)
+{
+	int fd = open(loop->path, O_RDONLY | O_CLOEXEC);
+	int rc = fd >= 0 && ioctl(fd, LOOP_SET_BLOCK_SIZE, (unsigned long)(UINT64_C(1) << 32 | loop->block)) == 0 ? 0 : -errno;
+
+	if (fd >= 0) {
+		close(fd);
+	}
+	return rc != 0 ? loopdev_say(out_reason, "its discards stay off", rc) : 0;
+}
+
 /* The lock keeps two probes from taking each other for a user. */
 int loopdev_probe_claim(const struct loopdev *loop, char *out_reason)
 {

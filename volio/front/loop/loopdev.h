@@ -38,6 +38,8 @@ int loopdev_attach(struct loopdev *loop, char *out_reason);
 int loopdev_detach(const struct loopdev *loop, char *out_reason);
 /* Takes the present length of the file over. 0 or -errno with a text. */
 int loopdev_resize(const struct loopdev *loop, char *out_reason);
+/* Makes the kernel accept discards again. Returns 0, or -errno with a text: -EBUSY while the device is mounted. */
+int loopdev_resume_discards(const struct loopdev *loop, char *out_reason);
 /* For the block device at loop->path, of any driver. Returns -EBUSY if the kernel has claimed it, as for a mount. */
 int loopdev_probe_claim(const struct loopdev *loop, char *out_reason);
 /* Detaches those that a killed vxiod left, and removes those that it had added (loop_registry.h). */
