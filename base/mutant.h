@@ -332,6 +332,9 @@
 	X(V144_PROBE, "a snapshot is given up only for a write whose own region answers") \
 	X(V145_COST, "a restore that would overflow a cache needs -f") \
 	X(V88_FOLLOW, "a command that waits finds its records again after a rename") \
+	X(V132_FLUSH, "the copies are flushed before the table names them") \
+	X(V132_DURABLE, "the table passes the caches of the disks") \
+	X(V131_DISCARD, "a discard copies no old data") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

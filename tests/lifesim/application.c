@@ -23,13 +23,28 @@
 
 struct access {
 	struct model_volume *volume;
-	bool write;
+	enum io_kind kind;
 	uint32_t first, count; /* blocks */
 };
 
 static bool stopped;
 
 /* ---- one request ---- */
+
+static bool range_changes(const struct access *range)
+{
+	return range->kind != IO_READ && range->kind != IO_FLUSH;
+}
+
+static enum io_kind kind_draw(unsigned int change_percent)
+{
+	static const enum io_kind others[] = { IO_ZERO, IO_HOLE, IO_DISCARD, IO_DISCARD, IO_FLUSH, IO_FLUSH };
+
+	if (!random_chance(FOR_APPLICATIONS, change_percent)) {
+		return IO_READ;
+	}
+	return random_chance(FOR_APPLICATIONS, 70) ? IO_WRITE : others[random_below(FOR_APPLICATIONS, VX_COUNT_OF(others))];
+}
 
 static bool range_is_free(const struct access *range)
 {
@@ -50,7 +65,7 @@ static void range_begin(const struct access *range, uint32_t stamp, uint8_t *dat
 		struct model_block *block = &range->volume->block[range->first + i];
 
 		block->user = world.running;
-		if (!range->write) {
+		if (!range_changes(range)) {
 			continue;
 		}
 		model_fill_block(data + (size_t)i * VX_BLOCK, stamp, range->first + i);
@@ -70,7 +85,7 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 	for (uint32_t i = 0; i < range->count; i++) {
 		struct model_block *block = &range->volume->block[range->first + i];
 
-		if (!range->write) {
+		if (!range_changes(range)) {
 			evaluates(READ, block->known);
 			model_check_block(range->volume, range->first + i,
 					  data + (size_t)i * VX_BLOCK, what);
@@ -80,7 +95,8 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 							  : world.now_us;
 
 			*block = (struct model_block){
-				.known = true, .is_own = true, .since_us = since_us, .stamp = stamp
+				.known = true, .is_own = true, .since_us = since_us, .stamp = stamp, .cached_us = world.now_us,
+.flushed_stamp = block->known && block->cached_us == 0 && block->maybe_count == 1 ? block->stamp : 0
 			};
 		}
 	}
@@ -112,6 +128,7 @@ static bool volume_has_device(const struct model_volume *volume, const struct ho
 
 static int range_transfer(const struct access *range)
 {
+	static const char *const words[] = { [IO_READ] = "read", [IO_WRITE] = "write", [IO_ZERO] = "zeroing", [IO_HOLE] = "hole", [IO_DISCARD] = "discard", [IO_FLUSH] = "flush" };
 	struct model_volume *volume = range->volume;
 
 	while (!range_is_free(range)) {
@@ -123,10 +140,10 @@ static int range_transfer(const struct access *range)
 
 	const uint64_t generation = volume->generation, began_us = world.now_us;
 	const bool was_layered = volume->vol->layered;
-	const uint32_t stamp = range->write ? model_stamp(volume) : 0;
+	const uint32_t stamp = range_changes(range) ? model_stamp(volume, range->kind != IO_WRITE) : 0;
 	const struct front_io io = { .vol_rid = volume->vol->rid,
 				     .name = volume->is_away ? volume->vol->name : NULL,
-				     .write = range->write,
+				     .kind = range->kind,
 				     .offset = (uint64_t)range->first * VX_BLOCK,
 				     .length = (uint64_t)range->count * VX_BLOCK,
 				     .data = malloc((size_t)range->count * VX_BLOCK) };
@@ -135,11 +152,12 @@ static int range_transfer(const struct access *range)
 
 	int error = front_transfer(&io);
 
-	if (range->write || error != 0) {
-		world_trace("%s %u of %s, blocks %u+%u: %d", range->write ? "write" : "read", stamp,
+	if (range->kind != IO_READ || error != 0) {
+		world_trace("%s %u of %s, blocks %u+%u: %d", words[range->kind], stamp,
 			    volume->vol->name, range->first, range->count, error);
 	}
-	if (faults_since(1u << FAULT_outage, began_us) && !faults_have_long_outage() &&
+	/* V11: a flush that has failed is not repeated. */
+	if (range->kind != IO_FLUSH && faults_since(1u << FAULT_outage, began_us) && !faults_have_long_outage() &&
 	    volume->present && generation == volume->generation) {
 		range_check_wait(volume, began_us, error);
 	}
@@ -147,16 +165,19 @@ static int range_transfer(const struct access *range)
 	    volume->vol->kstate == VX__KSTATE__KS_ENABLED && faults_are_calm()) { /* V163 */
 		world_fail("RELAYOUT the conversion of %s has failed a request", volume->vol->name);
 	}
-	if (error == 0 && generation == volume->generation) {
+	/* A discard takes no sector off the list of the lost ones, so it stays in doubt then. */
+	if (error == 0 && range->kind == IO_FLUSH) {
+		model_flush(volume, began_us);
+	} else if (error == 0 && generation == volume->generation && (range->kind != IO_DISCARD || !faults.has_lost_sector)) {
 		range_succeed(range, stamp, io.data);
 	}
 	for (uint32_t i = range->first; i < range->first + range->count; i++) {
 		volume->block[i].user = NULL;
 		/* The write may have come before or after the change of the content. */
-		volume->block[i].known &= !range->write || generation == volume->generation;
+		volume->block[i].known &= !range_changes(range) || generation == volume->generation;
 	}
 	free(io.data);
-	return error;
+	return error != -EOPNOTSUPP ? error : 0;
 }
 
 /* ---- processes ---- */
@@ -189,7 +210,7 @@ static struct process *application_start(struct host *host, struct access access
 	return process_start(host, "application", application_main, copy);
 }
 
-struct process *application_begin(struct host *host, struct model_volume *volume, bool write,
+struct process *application_begin(struct host *host, struct model_volume *volume, enum io_kind kind,
 				  uint64_t first, uint64_t count)
 {
 	if (host == NULL || !volume_has_device(volume, host) || first > volume->blocks ||
@@ -197,13 +218,13 @@ struct process *application_begin(struct host *host, struct model_volume *volume
 		return NULL;
 	}
 	return application_start(host,
-				 (struct access){ volume, write, (uint32_t)first,
+				 (struct access){ volume, kind, (uint32_t)first,
 						  (uint32_t)(count ?: volume->blocks - first) });
 }
 
 int application_pass(struct host *host, struct model_volume *volume, bool write)
 {
-	struct process *process = application_begin(host, volume, write, 0, 0);
+	struct process *process = application_begin(host, volume, write ? IO_WRITE : IO_READ, 0, 0);
 
 	if (process == NULL) {
 		return -ENODEV;
@@ -251,13 +272,12 @@ static int collision_main(void *ctx)
 
 	thread_sleep(random_below(FOR_APPLICATIONS, 2 * MS));
 	for (int i = 0; i < COLLISION_REQUESTS; i++) {
-		struct access access = { family_any(around.volume), false, around.first, 1 };
+		struct access access = { family_any(around.volume), IO_READ, around.first, 1 };
 
 		access.first += (uint32_t)random_below(FOR_APPLICATIONS, around.count);
 		if (access.volume != NULL && access.first < access.volume->blocks) {
-			access.write = random_chance(
-				FOR_APPLICATIONS, access.volume->vol->snapshot_of == 0 ? 80 : 15);
-			access.count = access.write ? 1
+			access.kind = kind_draw(access.volume->vol->snapshot_of == 0 ? 80 : 15);
+			access.count = access.kind != IO_READ ? 1
 						    : MIN(around.count,
 							  access.volume->blocks - access.first);
 			(void)range_transfer(&access);
@@ -308,7 +328,7 @@ static int burst_main(void *ctx)
 
 	while (!stopped && world.now_us < until_us && volume->present && volume->blocks >= 32 &&
 	       volume->vol->relayout != NULL) {
-		const struct access access = { volume, random_chance(FOR_APPLICATIONS, 70),
+		const struct access access = { volume, kind_draw(70),
 					       (uint32_t)random_below(FOR_APPLICATIONS,
 								      volume->blocks - 24),
 					       1 + (uint32_t)random_below(FOR_APPLICATIONS, 24) };
@@ -341,10 +361,14 @@ static void applications_tick(void *ctx)
 		uint32_t first = (uint32_t)random_below(FOR_APPLICATIONS, volume->blocks);
 		uint32_t room = volume->blocks - first;
 		uint32_t count = 1 + (uint32_t)random_below(FOR_APPLICATIONS, room < 8 ? room : 8);
+		const enum io_kind kind = kind_draw(60);
 
-		application_start(host,
-				  (struct access){ volume, random_chance(FOR_APPLICATIONS, 60),
-						   first, count });
+		/* The change maps record only the discard of a whole grain. */
+		if (kind == IO_DISCARD && count % 2 == 0) {
+			first -= first % REQUEST_BLOCKS;
+			count = MIN(REQUEST_BLOCKS, volume->blocks - first);
+		}
+		application_start(host, (struct access){ volume, kind, first, count });
 	}
 	world_later(random_skewed(FOR_APPLICATIONS, 5 * MS, 4 * SECONDS), NULL, applications_tick,
 		    ctx);

@@ -4,6 +4,7 @@
 #define VX_TESTS_LIFESIM_APPLICATION_H
 
 #include "tests/lifesim/model.h"
+#include "volio/engine/vio.h"
 
 /* The applications in the background begin nothing new. Waits until all I/O has ended. */
 void applications_stop(void);
@@ -14,7 +15,7 @@ void applications_stop(void);
 int application_pass(struct host *host, struct model_volume *volume, bool write);
 
 /* Starts I/O of count blocks, or of the rest if that is 0. Returns NULL without such blocks. */
-struct process *application_begin(struct host *host, struct model_volume *volume, bool write,
+struct process *application_begin(struct host *host, struct model_volume *volume, enum io_kind kind,
 				  uint64_t first, uint64_t count);
 /* An application reads and writes the model_volume all the time, until its relayout takes a step.
  */

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "tests/lifesim/admin.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
@@ -33,6 +35,52 @@ static bool group_lacks_disk(const Vx__Config *config)
 	return false;
 }
 
+static const char *output_of(struct host *host, const char *line)
+{
+	struct shell_job *job = shell_start(host, line);
+
+	return shell_wait(job, RETURN_LIMIT_US) == 0 ? job->output : "";
+}
+
+static bool output_lists(const char *output, const char *key, const char *name)
+{
+	const char *line = strstr(output, key);
+	char list[1024] = "";
+
+	if (line != NULL) {
+		line += strlen(key);
+		snprintf(list, sizeof(list), "%.*s", (int)strcspn(line, "\n"), line);
+	}
+	return text_list_has(list, name);
+}
+
+/* V141, V79. The lasting faults are the same for all hosts, so no move would help. */
+static void check_agreement(struct host *host, struct model_volume *volume)
+{
+	const uint64_t changed_us = faults.changed_us;
+	const Vx__Config *config = model.config;
+	const int error = application_pass(host, volume, false);
+	const Vx__Vol *vol = volume->vol;
+	const char *metrics = output_of(host, "vxstat --prometheus");
+	const char *state = error == -EIO ? output_of(host, "vxclustadm resourcestate --disks data") : "";
+	char metric[128];
+	const int length = snprintf(metric, sizeof(metric), "volume_readable{group=\"data\",volume=\"%s\"} ", vol->name);
+	const char *line = strstr(metrics, metric);
+
+	if (line == NULL || error == -ENODEV || faults.changed_us != changed_us || model.config != config) {
+		return;
+	}
+	/* The records cannot know that a link happens to need nothing of a failed volume. */
+	if (evaluates(AGREE, error != 0 || vol->link == NULL) && (line[length] == '1') != (error == 0) &&
+	    !exempts(UNSEEN_DAMAGE, (faults.has_lost_sector || faults_had(FAULT_writes)) && !damage_spares_link(config, vol))) {
+		world_fail("AGREE a read of %s ends with %d, and the status has readable=%c", vol->name, error, line[length]);
+	}
+	if (evaluates(AGENT, error == -EIO && config->dg->shared) && !output_lists(state, "\ninvalid_volumes=", vol->name) &&
+	    !output_lists(state, "\nlost_volumes=", vol->name) && !output_lists(state, "\naccessible_volumes=", vol->name)) {
+		world_fail("AGENT the monitor would fail for %s, which no node can read", vol->name);
+	}
+}
+
 /* The status may say OK only if no disk is dead, and no volume has failed writes for a while. */
 void checks_status(struct host *host, struct model_volume *volume)
 {
@@ -52,6 +100,9 @@ void checks_status(struct host *host, struct model_volume *volume)
 	if (shell_run(host, "vxstatus -q") == 0 && is_ill && faults.changed_us == changed_us) {
 		world_fail("STATUS vxstatus says OK, although a disk is dead or writes to %s fail",
 			   volume->vol->name);
+	}
+	if (volume->present && faults_are_calm()) {
+		check_agreement(host, volume);
 	}
 }
 
@@ -78,7 +129,7 @@ static bool output_covers(const char *output, uint64_t offset)
 
 static bool blocks_differ(const struct model_block *a, const struct model_block *b)
 {
-	return a->known && b->known && a->maybe_count + b->maybe_count == 0 && a->stamp != b->stamp;
+	return a->known && b->known && a->maybe_count + b->maybe_count == 0 && !model_stamps_are_equal(a->stamp, b->stamp);
 }
 
 /* V140: vxsnap diff names every block in which two snapshots differed all the time. */

@@ -18,6 +18,7 @@
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
@@ -374,4 +375,23 @@ bool copies_have_block(const Vx__Config *config, const Vx__Vol *vol, uint32_t in
 		}
 	}
 	return false;
+}
+
+bool copies_have_room(const Vx__Config *config, const Vx__Vol *vol)
+{
+	bool is_used[VX_DISKS_MAX];
+
+	volume_data_disks(config, vol, is_used);
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+		uint64_t room = dm->spare || dm->reserve || dm->removed ? 0 : dm->pub_len;
+
+		for (size_t k = 0; room > 0 && k < config->n_sd; k++) {
+			room -= config->sd[k]->dm_rid == dm->rid ? config->sd[k]->len : 0;
+		}
+		if (is_used[i] && room * VX_SECTOR < UINT64_C(1) << 20) {
+			return false;
+		}
+	}
+	return true;
 }

@@ -54,5 +54,7 @@ bool plex_is_on(const Vx__Config *config, const Vx__Plex *plex,
 		bool (*is_fit)(const struct san_disk *disk));
 /* Returns true if all hosts that use the group reach the disk, and it has not diverged. */
 bool disk_is_usable(const struct san_disk *disk);
+/* Returns true if each disk of the volume may give it another MiB. */
+bool copies_have_room(const Vx__Config *config, const Vx__Vol *vol);
 
 #endif

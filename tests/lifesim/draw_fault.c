@@ -46,6 +46,10 @@ static void draw_blackout(const struct draft *draft)
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		emit(draft, "crash hosts=%s for=%ums", world.host[i].node, 1000 + below(10000));
 	}
+	struct draft later = *draft;
+
+	later.after_us += 10 * MS;
+	emit(&later, "caches");
 }
 
 /* The disk that was away still has the lock of the former owner when the hosts boot. */
@@ -166,6 +170,7 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		break;
 	case FAULT_hang:
 	case FAULT_rollback:
+	case FAULT_caches:
 	case FAULT_KIND_COUNT:
 		break;
 	}

@@ -103,7 +103,7 @@ static int end_read_sound_blocks(struct model_volume *volume)
 			end++;
 		}
 
-		struct process *reader = end > first ? application_begin(admin.host, volume, false,
+		struct process *reader = end > first ? application_begin(admin.host, volume, IO_READ,
 									 first, end - first)
 						     : NULL;
 
@@ -164,7 +164,7 @@ static void end_wait_for_fill(const struct model_volume *volume)
 	       !volume->vol->link->is_paused && volume->vol->kstate == VX__KSTATE__KS_ENABLED &&
 	       !exempts(STOPPED_TARGET, damage_blocks_restore(volume->records, volume->vol)) &&
 	       !exempts(BROKEN_LINK, damage_breaks_link(volume->records, volume->vol)) &&
-	       !exempts(FILL_DISK, !damage_spares_link(volume->records, volume->vol))) {
+	       !exempts(FILL_DISK, !damage_spares_fill(volume->records, volume->vol))) {
 		if (world.now_us > until_us) {
 			world_fail("FILL volume %s is never filled", volume->vol->name);
 		}

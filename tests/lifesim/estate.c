@@ -136,12 +136,12 @@ static int cell_transfer(const struct pass *pass, uint32_t cell)
 	struct estate_volume *volume = pass->volume;
 	const uint32_t known = volume->stamp[cell], stamp = ++model.last_stamp;
 	const struct front_io io = { .name = volume->name,
-				     .write = pass->out_stamp == NULL,
+				     .kind = pass->out_stamp == NULL ? IO_WRITE : IO_READ, .is_durable = true,
 				     .offset = cell * CELL_BYTES,
 				     .length = VX_BLOCK,
 				     .data = world_alloc(VX_BLOCK) };
 
-	if (io.write) {
+	if (io.kind == IO_WRITE) {
 		model_fill_block(io.data, stamp, CELL_MARK + cell);
 		volume->stamp[cell] = 0;
 		estate.changed |= volume <= &estate.volume[SNAPSHOT] ? 1u << cell : 0;
@@ -149,7 +149,7 @@ static int cell_transfer(const struct pass *pass, uint32_t cell)
 
 	int error = front_transfer(&io);
 
-	if (io.write) {
+	if (io.kind == IO_WRITE) {
 		world_trace("write %u of %s, cell %u: %d", stamp, volume->name, cell, error);
 		volume->stamp[cell] = error == 0 ? stamp : error == -ENODEV ? known : 0;
 	} else if (error == 0) {

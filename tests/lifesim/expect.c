@@ -143,11 +143,16 @@ static bool result_fits(const struct step *step, const struct host *host,
 		     script_words(RESULT_WORDS, 1u << result));
 }
 
+static enum io_kind step_io_kind(const struct step *step)
+{
+	return step->play == expect_play_write ? IO_WRITE : step->play == expect_play_discard ? IO_DISCARD : step->play == expect_play_flush ? IO_FLUSH : IO_READ;
+}
+
 static bool io_probe(const struct step *step, struct host *host)
 {
 	struct model_volume *volume = model_named(step->volume);
 	struct process *process =
-		volume != NULL ? application_begin(host, volume, step->play == expect_play_write,
+		volume != NULL ? application_begin(host, volume, step_io_kind(step),
 						   step->first, step->blocks)
 			       : NULL;
 
@@ -180,6 +185,16 @@ static void io_expect(const struct step *step)
 }
 
 void expect_play_write(const struct step *step)
+{
+	io_expect(step);
+}
+
+void expect_play_discard(const struct step *step)
+{
+	io_expect(step);
+}
+
+void expect_play_flush(const struct step *step)
 {
 	io_expect(step);
 }

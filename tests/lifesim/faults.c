@@ -13,6 +13,8 @@
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
+#include "tests/lifesim/sites.h"
+#include "tests/lifesim/write_cache.h"
 
 #define BOOT_US (10 * SECONDS)
 #define OUTAGE_WAIT_S 600 /* the default of vxha.conf */
@@ -313,7 +315,26 @@ static void fault_rollback(const struct step *step, struct san_disk *disk)
 		world_fail("SETUP line %u needs an earlier save-disk %s", step->line, disk->name);
 	}
 	world_trace("FAULT %s is rolled back", disk->name);
+	write_cache_flush(disk);
 	memcpy(disk->bytes, bytes, DISK_BYTES);
+}
+
+/* No volume manager can notice the loss of a cache under a host that goes on. */
+static void fault_caches(void)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (world.host[i].up) {
+			return;
+		}
+	}
+	world_trace("FAULT the disks lose their caches");
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		write_cache_lose(&san.disk[i]);
+	}
+	for (size_t i = 0; i < model.count; i++) {
+		model_lose_unflushed(model.volume[i]);
+	}
+	sites_lose_unflushed();
 }
 
 /* ---- steps ---- */
@@ -369,6 +390,8 @@ static void fault_begin(void *ctx)
 		process_start(NULL, "race", race_run, ctx);
 	} else if (kind == FAULT_site) {
 		sites_cut(step->lag_us);
+	} else if (kind == FAULT_caches) {
+		fault_caches();
 	}
 }
 

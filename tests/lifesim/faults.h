@@ -37,7 +37,8 @@
 	X(sector, "disks offset", false, "a sector becomes unreadable") \
 	X(wipe, NULL, false, "the private regions are wiped, and a backup is restored") \
 	X(hang, "hosts disks", true, "all I/O of a host to a disk hangs") \
-	X(rollback, "disks", false, "a disk returns to the content that save-disk has kept")
+	X(rollback, "disks", false, "a disk returns to the content that save-disk has kept") \
+	X(caches, "", false, "the disks lose their write caches, if all hosts are off")
 
 #define FAULT_KIND_WORD(name, ...) #name " "
 #define FAULT_WORDS FAULT_KINDS(FAULT_KIND_WORD)
@@ -59,7 +60,7 @@ extern const struct fault_form {
 #define FAULTS_DRAWN ((1u << FAULT_hang) - 1)
 /* Those that leave no disk behind the others. */
 #define FAULTS_HARMLESS \
-	(1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_interrupt | \
+	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_interrupt | \
 	 1u << FAULT_outage | 1u << FAULT_clock)
 
 struct faults {

@@ -208,7 +208,7 @@ static void transfer_on_lane_done(struct lane_call *call)
 	struct transfer *transfer = call->ctx;
 	struct device *device = transfer->device;
 
-	if (call->result == 0 && transfer->io.write && transfer->io.name == NULL) {
+	if (call->result == 0 && transfer->io.kind == IO_WRITE && transfer->io.name == NULL) {
 		check_one_writer(transfer);
 	}
 	transfer_end(transfer, call->result);
@@ -221,9 +221,10 @@ static void transfer_on_io_done(struct io_request *request, int error)
 {
 	struct transfer *transfer = request->front;
 
-	if (error == 0 && !transfer->io.write) {
+	if (error == 0 && transfer->io.kind == IO_READ) {
 		memcpy(transfer->io.data, request->data, transfer->io.length);
 	}
+	error = error == 0 && transfer->io.kind == IO_DISCARD && request->not_zeroed ? -EOPNOTSUPP : error;
 	io_request_put(request);
 	lane_call_end(&transfer->call, error);
 }
@@ -239,14 +240,14 @@ static void transfer_submit(struct lane_call *call)
 		lane_call_end(call, -ENODEV);
 		return;
 	}
-	request->kind = io->write ? IO_WRITE : IO_READ;
-	request->durable = false;
-	request->offset = io->offset;
-	request->length = io->length;
+	request->kind = io->kind;
+	request->durable = io->is_durable;
+	request->offset = io->kind != IO_FLUSH ? io->offset : 0;
+	request->length = io->kind != IO_FLUSH ? io->length : 0;
 	request->data = request->buffer;
 	request->done = transfer_on_io_done;
 	request->front = transfer;
-	if (io->write) {
+	if (io->kind == IO_WRITE) {
 		memcpy(request->buffer, io->data, io->length);
 	}
 	io_submit(request);
@@ -286,7 +287,7 @@ int front_transfer(const struct front_io *io)
 {
 	/* No real process has pid 0, so vxiod finds nothing about it in /proc. */
 	struct transfer transfer = {
-		.opening = { .pid = 0, .how = "sim", .write = io->write, .done = transfer_on_open },
+		.opening = { .pid = 0, .how = "sim", .write = io->kind != IO_READ, .done = transfer_on_open },
 		.io = *io,
 		.device = io->name != NULL ? device_find_named(world.running->host, io->name)
 					   : device_find(world.running->host, io->vol_rid),

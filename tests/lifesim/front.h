@@ -4,11 +4,13 @@
 #define VX_TESTS_LIFESIM_FRONT_H
 
 #include "tests/lifesim/world.h"
+#include "volio/engine/vio.h"
 
 struct front_io {
 	uint64_t vol_rid;
 	const char *name; /* in place of vol_rid, which two groups may both have; or NULL */
-	bool write;
+	enum io_kind kind;
+	bool is_durable;
 	uint64_t offset, length; /* bytes; at most VX_IO_BYTES */
 	void *data;
 };
@@ -19,7 +21,8 @@ bool front_has_device_named(const struct host *host, const char *name);
 void front_renew_devices(const struct host *host);
 /*
  * Opens the volume on the host of the calling thread, transfers, and closes it. Returns 0, -ENODEV
- * if the volume cannot be opened there or is too short, or the error of the transfer.
+ * if the volume cannot be opened there or is too short, or the error of the transfer. A discard that
+ * has left data returns -EOPNOTSUPP.
  */
 int front_transfer(const struct front_io *io);
 /* Opens the volume and keeps it open, one for each host. Returns false if that fails. */

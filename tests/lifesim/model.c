@@ -27,6 +27,8 @@ struct model model = { .starts_over = true };
 #define STAMPS_MAX (1u << 20)
 
 static uint8_t writer_of[STAMPS_MAX];	 /* the index of the volume that each write went to */
+static bool writes_zeroes[STAMPS_MAX];
+static unsigned __int128 zeroed; /* a bit for each volume that has got such a write */
 static uint64_t seen_history[HOSTS_MAX]; /* the last one of the model that each host has read */
 
 struct model_volume *model_find(uint64_t rid)
@@ -90,7 +92,7 @@ void model_age(struct model_volume *volume, uint64_t earliest_us)
 	volume->generation++;
 }
 
-uint32_t model_stamp(struct model_volume *volume)
+uint32_t model_stamp(struct model_volume *volume, bool is_zero)
 {
 	if (++model.last_stamp >= STAMPS_MAX) {
 		world_fail("SETUP the model has room for %u writes", STAMPS_MAX);
@@ -99,7 +101,34 @@ uint32_t model_stamp(struct model_volume *volume)
 		writer_of[model.last_stamp]++;
 	}
 	volume->was_written = true;
+	writes_zeroes[model.last_stamp] = is_zero;
+	zeroed |= (unsigned __int128)is_zero << writer_of[model.last_stamp];
 	return model.last_stamp;
+}
+
+bool model_stamps_are_equal(uint32_t first, uint32_t second)
+{
+	return first == second || (writes_zeroes[first] && writes_zeroes[second]);
+}
+
+void model_flush(struct model_volume *volume, uint64_t began_us)
+{
+	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
+		at->cached_us = at->cached_us < began_us ? 0 : at->cached_us;
+	}
+}
+
+void model_lose_unflushed(struct model_volume *volume)
+{
+	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
+		evaluates(FLUSH, at->known && at->cached_us == 0);
+		if (at->cached_us != 0 && at->flushed_stamp != 0 && at->maybe_count < MODEL_MAYBE_MAX) {
+			at->maybe[at->maybe_count++] = at->flushed_stamp;
+		} else if (at->cached_us != 0) {
+			at->known = at->may_be_older = false;
+		}
+		at->cached_us = 0;
+	}
 }
 
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block)
@@ -124,6 +153,11 @@ void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index)
 	}
 }
 
+static bool word_is_of_write(const uint32_t word[2], uint32_t stamp, uint32_t index)
+{
+	return writes_zeroes[stamp] ? word[0] == 0 && word[1] == 0 : word[0] == stamp && word[1] == index;
+}
+
 bool model_allows_block(const struct model_volume *volume, uint32_t index, const uint8_t *data)
 {
 	const struct model_block *block = &volume->block[index];
@@ -131,12 +165,12 @@ bool model_allows_block(const struct model_volume *volume, uint32_t index, const
 
 	memcpy(word, data, sizeof(word));
 
-	bool allowed = word[0] == block->stamp;
+	bool allowed = word_is_of_write(word, block->stamp, index);
 
 	for (size_t i = 0; i < block->maybe_count; i++) {
-		allowed |= word[0] == block->maybe[i];
+		allowed |= word_is_of_write(word, block->maybe[i], index);
 	}
-	return !block->known || (allowed && word[1] == index &&
+	return !block->known || (allowed &&
 				 memcmp(data, data + sizeof(word), VX_BLOCK - sizeof(word)) == 0);
 }
 
@@ -146,7 +180,7 @@ void model_check_block(const struct model_volume *volume, uint32_t index, const 
 	uint32_t word[2];
 
 	memcpy(word, data, sizeof(word));
-	if (evaluates(OLDER, volume->block[index].may_be_older) &&
+	if (evaluates(OLDER, volume->block[index].may_be_older) && (word[0] != 0 || (volume->writers & zeroed) == 0) &&
 	    (word[0] == 0 || word[0] > model.last_stamp || word[1] != index ||
 	     (volume->writers >> writer_of[word[0]] & 1) == 0)) {
 		world_fail("OLDER block %u of %s has write %u of block %u, which it has never held "
@@ -171,6 +205,7 @@ static void volume_copy(struct model_volume *to, const struct model_volume *from
 		to->block[i] = from->block[i];
 		to->block[i].user = user;
 		to->block[i].is_own = false;
+		to->block[i].cached_us = 0; /* V139: a point in time is durable. */
 		to->block[i].since_us = world.now_us;
 		to->block[i].known &= user == NULL; /* Its write may land after the restore. */
 	}
@@ -254,11 +289,26 @@ static void link_check_fault(const struct model_volume *volume, const Vx__Link *
 	}
 	evaluates(INVALID, faults_lately(FAULTS_HARMLESS) && !faults_lately(~FAULTS_HARMLESS));
 	if (link->fault == VX__LINK_FAULT__LINK_FAILED &&
-	    !exempts(SNAPSHOT_DISK, faults_lately(~FAULTS_HARMLESS) ||
-					    !damage_spares_link(volume->records, volume->vol)) &&
+	    !exempts(SNAPSHOT_DISK, faults_lately(~(FAULTS_HARMLESS | 1u << FAULT_sector)) || !damage_spares_target(volume->records, volume->vol)) &&
 	    !exempts(AFTER_OUTAGE, outage_has_just_ended())) {
 		world_fail("INVALID snapshot %s is given up, although no disk has failed",
 			   volume->vol->name);
+	}
+}
+
+/* V143: a cache overflows only at its limit, or if its disks are full. */
+static void link_check_overflow(const struct model_volume *volume, const Vx__Link *link)
+{
+	const Vx__Link *old = volume->vol->link;
+
+	if (!evaluates(LIMIT, link != NULL && old != NULL && !model.starts_over && link->fault == VX__LINK_FAULT__LINK_OVERFLOWED && old->fault != link->fault)) {
+		return;
+	}
+	const Vx__Vol *cache = config_vol_rid(volume->records, volume->vol->link->store_rid);
+
+	if (cache->store->autogrow && cache->len + COW_REGION_SECTORS <= cache->store->max_len && copies_have_room(volume->records, cache) &&
+	    !exempts(GROWTH_REFUSED, faults_lately(~FAULTS_HARMLESS) || !damage_spares_volume(volume->records, cache))) {
+		world_fail("LIMIT snapshot %s is given up, although its cache could grow", volume->vol->name);
 	}
 }
 
@@ -310,6 +360,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 	}
 	volume = volume ?: volume_return(config, vol) ?: volume_add(vol);
 	link_check_fault(volume, vol->link);
+	link_check_overflow(volume, vol->link);
 	link_check_needs(volume, config, vol->link);
 	if (exempts(REPLACED, volume->forfeits) || vol->store != NULL) {
 		model_forget(volume);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The shared disks. They have no volatile cache: vxdatasim plays the loss of one. */
+/* The shared disks. */
 #include "tests/lifesim/san.h"
 
 #include <errno.h>
@@ -18,6 +18,7 @@
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/wrap.h"
+#include "tests/lifesim/write_cache.h"
 
 #define FDS_MAX 1024
 #define LABEL_ID_OFFSET 32
@@ -204,10 +205,13 @@ static int transfer_perform(const struct transfer *transfer)
 			model_on_history(transfer->process->host, estate_label(disk).history);
 		}
 	} else if (io->op == SAN_WRITE && io->length > 0) {
+		write_cache_on_write(disk, io);
 		disk_copy(disk, io);
 		owners_on_write(disk, transfer->process->host, io, transfer->issued_us);
 		estate_on_write(disk, io);
 		disk->bad_offset = hits_bad_sector ? 0 : disk->bad_offset;
+	} else if (io->op == SAN_FLUSH) {
+		write_cache_flush(disk);
 	}
 	return io->data != NULL ? (int)io->length : 0;
 }

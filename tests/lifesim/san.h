@@ -44,6 +44,7 @@ struct san_io {
 	uint64_t offset, length;
 	void (*done)(void *ctx, int result); /* the bytes transferred, or -errno */
 	void *ctx;
+	bool is_durable; /* The write passes the cache of the disk. */
 };
 
 /* Makes the disks, and an empty file for each, which the daemons find and open. */

@@ -6,12 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/adm/adm_daemons.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/ipc.h"
 #include "tests/lifesim/owners.h"
+#include "tests/lifesim/wrap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
 #define WORDS_MAX 32
@@ -45,6 +47,19 @@ int vxclustadm_main(int argc, char **argv);
 
 /* The other verbs of vxclustadm would reach the real machine. */
 #define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode resourcestate"
+
+/* The real function asks in child processes. A simulated daemon answers as long as it runs. */
+WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms, double stretch)
+{
+	static const char *const names[] = { [ADM_CLUSTD] = "vxclustd", [ADM_CONFIGD] = "vxconfigd", [ADM_IOD] = "vxiod" };
+
+	(void)limit_ms, (void)stretch;
+	for (size_t i = 0; i < ADM_DAEMONS; i++) {
+		const struct process *process = process_find(world.running->host, names[i]);
+
+		daemon[i] = (struct adm_daemon){ .name = names[i], .pid = process != NULL ? process->pid : 0, .answers = process != NULL };
+	}
+}
 
 bool shell_knows(const char *line)
 {

@@ -137,6 +137,17 @@ void sites_on_change(const Vx__Config *before, const Vx__Config *after)
 	}
 }
 
+void sites_lose_unflushed(void)
+{
+	for (size_t name = 0; name < VX_COUNT_OF(names); name++) {
+		for (size_t i = 0; i < model.count; i++) {
+			if (point[name][i] != NULL) {
+				model_lose_unflushed(point[name][i]);
+			}
+		}
+	}
+}
+
 static bool write_is_unacknowledged(const struct model_block *block, uint32_t stamp)
 {
 	for (size_t i = 0; i < block->maybe_count; i++) {

@@ -16,5 +16,7 @@ void sites_on_change(const Vx__Config *before, const Vx__Config *after);
 void sites_check(void);
 /* Returns true if a command has kept a site detached at any time since then. */
 bool sites_were_offline(uint64_t since_us);
+/* Calls model_lose_unflushed() for the points in time of the detached sites. */
+void sites_lose_unflushed(void);
 
 #endif

@@ -32,7 +32,7 @@ void split_play_off(const struct step *step)
 		struct model_volume *volume = model.volume[i];
 
 		if (volume->is_away && application_pass(host, volume, false) == 0) {
-			struct process *writer = application_begin(host, volume, true, 0, 1);
+			struct process *writer = application_begin(host, volume, IO_WRITE, 0, 1);
 
 			if (writer != NULL) {
 				process_wait(writer, FOREVER);

@@ -111,7 +111,7 @@ static struct instant_io *stage_io(struct store *store, size_t size, uint32_t nu
 	struct instant_io *io = instant_io_new(store->instant, store, size, store);
 
 	io->number = number;
-	io->transfer.durable = true;
+	io->transfer.durable = !LIFE_MUTANT(V132_DURABLE);
 	gather_add(&store->part);
 	return io;
 }
@@ -317,8 +317,10 @@ static void commit_write_header(struct gather *part)
 	FAULT(W1_COPIED);
 	stage_begin(store, commit_write_table);
 	stage_write_header(store);
+	if (!LIFE_MUTANT(V132_FLUSH)) {
 	instant_io_send(stage_io(store, 0, 0), IO_FLUSH, (struct cow_place){ target, 0 }, 0,
 			stage_on_io);
+	}
 	gather_end(&store->part, 0, NULL);
 }
 
