@@ -130,10 +130,10 @@ static struct availability availability_of(const Vx__Config *config, const Vx__V
 	for (size_t i = 0; i < dependencies.count; i++) {
 		const Vx__Vol *needed = config->vol[dependencies.index[i]];
 		const struct plex_tally *has = &tally[dependencies.index[i]];
-		const enum volume_condition condition =
-			has->plexes == 0			    ? VOLUME_NO_MIRROR
-			: needed->kstate == VX__KSTATE__KS_DISABLED ? VOLUME_STOPPED
-								    : VOLUME_READABLE;
+		const enum volume_condition condition = has->plexes == 0 ? VOLUME_NO_MIRROR
+							: needed->kstate == VX__KSTATE__KS_DISABLED
+								? VOLUME_STOPPED
+								: VOLUME_READABLE;
 
 		if (condition > result.condition) {
 			result.condition = condition;

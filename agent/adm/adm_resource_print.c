@@ -438,7 +438,8 @@ static void access_add(const Vx__Config *config, const Vx__Sd *sd, uint8_t of_di
 }
 
 /* V141: a volume also needs the disks of the volumes that it depends on. */
-static uint8_t access_with_dependencies(const Vx__Config *config, const Vx__Vol *vol, const uint8_t *access)
+static uint8_t access_with_dependencies(const Vx__Config *config, const Vx__Vol *vol,
+					const uint8_t *access)
 {
 	const struct dependencies dependencies = volume_dependencies(config, vol);
 	uint8_t sum = 0;
@@ -456,7 +457,8 @@ static void print_with_access(FILE *out, const char *key, const Vx__Config *conf
 
 	append(out, "%s=", key);
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (access_with_dependencies(config, config->vol[i], access) == wanted && config->vol[i]->upper_rid == 0) {
+		if (access_with_dependencies(config, config->vol[i], access) == wanted &&
+		    config->vol[i]->upper_rid == 0) {
 			append(out, "%s%s", separator, config->vol[i]->name);
 			separator = " ";
 		}

@@ -36,6 +36,7 @@ interface Volume {
 	redundancy: string;
 	mirrors: number;
 	mirrors_up_to_date: number;
+	waits_for?: string;
 	size_bytes: number;
 	comment: string;
 	plexes: Plex[];

@@ -129,12 +129,13 @@ function volumeItem(index, view, volume) {
 	const worstFirst = [...index.layers.get(name) || []].sort((a, b) => rank(index, a) - rank(index, b));
 	const [layers, more] = shorten(view, `layers ${name}`, worstFirst, LAYERS_SHOWN);
 	const mirrors = volume.mirrors > 1 ? ` · ${volume.mirrors_up_to_date} of ${volume.mirrors} mirrors up to date` : "";
+	const needs = volume.waits_for ? ` · waits for volume ${volume.waits_for}` : "";
 
 	return html("li", { "data-volume": name },
 		html("div", "about",
 			html("div", "line", button("plot", name, name, { class: "strong", title: "Plot the I/O of this volume" }),
 				badge(...condition(index, volume))),
-			note(bytes(volume.size_bytes) + mirrors), volume.comment && html("p", "comment", html("bdi", {}, volume.comment))),
+			note(bytes(volume.size_bytes) + mirrors + needs), volume.comment && html("p", "comment", html("bdi", {}, volume.comment))),
 		html("div", "plexes", ...snapshotRows(index.instant, volume),
 			...[volume, ...layers].flatMap(part => part.plexes.map(plex => plexRow(index, part, plex))), more));
 }

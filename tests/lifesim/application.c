@@ -38,12 +38,15 @@ static bool range_changes(const struct access *range)
 
 static enum io_kind kind_draw(unsigned int change_percent)
 {
-	static const enum io_kind others[] = { IO_ZERO, IO_HOLE, IO_DISCARD, IO_DISCARD, IO_FLUSH, IO_FLUSH };
+	static const enum io_kind others[] = { IO_ZERO,	   IO_HOLE,  IO_DISCARD,
+					       IO_DISCARD, IO_FLUSH, IO_FLUSH };
 
 	if (!random_chance(FOR_APPLICATIONS, change_percent)) {
 		return IO_READ;
 	}
-	return random_chance(FOR_APPLICATIONS, 70) ? IO_WRITE : others[random_below(FOR_APPLICATIONS, VX_COUNT_OF(others))];
+	return random_chance(FOR_APPLICATIONS, 70)
+		       ? IO_WRITE
+		       : others[random_below(FOR_APPLICATIONS, VX_COUNT_OF(others))];
 }
 
 static bool range_is_free(const struct access *range)
@@ -95,8 +98,15 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 							  : world.now_us;
 
 			*block = (struct model_block){
-				.known = true, .is_own = true, .since_us = since_us, .stamp = stamp, .cached_us = world.now_us,
-.flushed_stamp = block->known && block->cached_us == 0 && block->maybe_count == 1 ? block->stamp : 0
+				.known = true,
+				.is_own = true,
+				.since_us = since_us,
+				.stamp = stamp,
+				.cached_us = world.now_us,
+				.flushed_stamp = block->known && block->cached_us == 0 &&
+								 block->maybe_count == 1
+							 ? block->stamp
+							 : 0
 			};
 		}
 	}
@@ -128,7 +138,10 @@ static bool volume_has_device(const struct model_volume *volume, const struct ho
 
 static int range_transfer(const struct access *range)
 {
-	static const char *const words[] = { [IO_READ] = "read", [IO_WRITE] = "write", [IO_ZERO] = "zeroing", [IO_HOLE] = "hole", [IO_DISCARD] = "discard", [IO_FLUSH] = "flush" };
+	static const char *const words[] = {
+		[IO_READ] = "read", [IO_WRITE] = "write",     [IO_ZERO] = "zeroing",
+		[IO_HOLE] = "hole", [IO_DISCARD] = "discard", [IO_FLUSH] = "flush"
+	};
 	struct model_volume *volume = range->volume;
 
 	while (!range_is_free(range)) {
@@ -140,7 +153,8 @@ static int range_transfer(const struct access *range)
 
 	const uint64_t generation = volume->generation, began_us = world.now_us;
 	const bool was_layered = volume->vol->layered;
-	const uint32_t stamp = range_changes(range) ? model_stamp(volume, range->kind != IO_WRITE) : 0;
+	const uint32_t stamp =
+		range_changes(range) ? model_stamp(volume, range->kind != IO_WRITE) : 0;
 	const struct front_io io = { .vol_rid = volume->vol->rid,
 				     .name = volume->is_away ? volume->vol->name : NULL,
 				     .kind = range->kind,
@@ -157,8 +171,8 @@ static int range_transfer(const struct access *range)
 			    volume->vol->name, range->first, range->count, error);
 	}
 	/* V11: a flush that has failed is not repeated. */
-	if (range->kind != IO_FLUSH && faults_since(1u << FAULT_outage, began_us) && !faults_have_long_outage() &&
-	    volume->present && generation == volume->generation) {
+	if (range->kind != IO_FLUSH && faults_since(1u << FAULT_outage, began_us) &&
+	    !faults_have_long_outage() && volume->present && generation == volume->generation) {
 		range_check_wait(volume, began_us, error);
 	}
 	if (error == -ENODEV && volume->present && (bool)volume->vol->layered != was_layered &&
@@ -168,7 +182,8 @@ static int range_transfer(const struct access *range)
 	/* A discard takes no sector off the list of the lost ones, so it stays in doubt then. */
 	if (error == 0 && range->kind == IO_FLUSH) {
 		model_flush(volume, began_us);
-	} else if (error == 0 && generation == volume->generation && (range->kind != IO_DISCARD || !faults.has_lost_sector)) {
+	} else if (error == 0 && generation == volume->generation &&
+		   (range->kind != IO_DISCARD || !faults.has_lost_sector)) {
 		range_succeed(range, stamp, io.data);
 	}
 	for (uint32_t i = range->first; i < range->first + range->count; i++) {
@@ -277,9 +292,10 @@ static int collision_main(void *ctx)
 		access.first += (uint32_t)random_below(FOR_APPLICATIONS, around.count);
 		if (access.volume != NULL && access.first < access.volume->blocks) {
 			access.kind = kind_draw(access.volume->vol->snapshot_of == 0 ? 80 : 15);
-			access.count = access.kind != IO_READ ? 1
-						    : MIN(around.count,
-							  access.volume->blocks - access.first);
+			access.count =
+				access.kind != IO_READ
+					? 1
+					: MIN(around.count, access.volume->blocks - access.first);
 			(void)range_transfer(&access);
 		}
 	}

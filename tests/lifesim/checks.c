@@ -62,22 +62,31 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 	const int error = application_pass(host, volume, false);
 	const Vx__Vol *vol = volume->vol;
 	const char *metrics = output_of(host, "vxstat --prometheus");
-	const char *state = error == -EIO ? output_of(host, "vxclustadm resourcestate --disks data") : "";
+	const char *state =
+		error == -EIO ? output_of(host, "vxclustadm resourcestate --disks data") : "";
 	char metric[128];
-	const int length = snprintf(metric, sizeof(metric), "volume_readable{group=\"data\",volume=\"%s\"} ", vol->name);
-	const char *line = strstr(metrics, metric);
+	const int length =
+		snprintf(metric, sizeof(metric), "group=\"data\",volume=\"%s\"} ", vol->name);
+	const char *line = strstr(strstr(metrics, "volume_readable{") ?: "", metric);
 
-	if (line == NULL || error == -ENODEV || faults.changed_us != changed_us || model.config != config) {
+	if (line == NULL || error == -ENODEV || faults.changed_us != changed_us ||
+	    model.config != config) {
 		return;
 	}
 	/* The records cannot know that a link happens to need nothing of a failed volume. */
-	if (evaluates(AGREE, error != 0 || vol->link == NULL) && (line[length] == '1') != (error == 0) &&
-	    !exempts(UNSEEN_DAMAGE, (faults.has_lost_sector || faults_had(FAULT_writes)) && !damage_spares_link(config, vol))) {
-		world_fail("AGREE a read of %s ends with %d, and the status has readable=%c", vol->name, error, line[length]);
+	if (evaluates(AGREE, error != 0 || vol->link == NULL) &&
+	    (line[length] == '1') != (error == 0) &&
+	    !exempts(UNSEEN_DAMAGE, (faults.has_lost_sector || faults_had(FAULT_writes)) &&
+					    !damage_spares_link(config, vol))) {
+		world_fail("AGREE a read of %s ends with %d, and the status has readable=%c",
+			   vol->name, error, line[length]);
 	}
-	if (evaluates(AGENT, error == -EIO && config->dg->shared) && !output_lists(state, "\ninvalid_volumes=", vol->name) &&
-	    !output_lists(state, "\nlost_volumes=", vol->name) && !output_lists(state, "\naccessible_volumes=", vol->name)) {
-		world_fail("AGENT the monitor would fail for %s, which no node can read", vol->name);
+	if (evaluates(AGENT, error == -EIO && config->dg->shared) &&
+	    !output_lists(state, "\ninvalid_volumes=", vol->name) &&
+	    !output_lists(state, "\nlost_volumes=", vol->name) &&
+	    !output_lists(state, "\naccessible_volumes=", vol->name)) {
+		world_fail("AGENT the monitor would fail for %s, which no node can read",
+			   vol->name);
 	}
 }
 
@@ -129,7 +138,8 @@ static bool output_covers(const char *output, uint64_t offset)
 
 static bool blocks_differ(const struct model_block *a, const struct model_block *b)
 {
-	return a->known && b->known && a->maybe_count + b->maybe_count == 0 && !model_stamps_are_equal(a->stamp, b->stamp);
+	return a->known && b->known && a->maybe_count + b->maybe_count == 0 &&
+	       !model_stamps_are_equal(a->stamp, b->stamp);
 }
 
 /* V140: vxsnap diff names every block in which two snapshots differed all the time. */

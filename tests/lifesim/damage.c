@@ -85,7 +85,8 @@ bool damage_spares_target(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const Vx__Vol *store = config_vol_rid(config, vol->link->store_rid);
 
-	return (store == NULL || damage_spares_volume(config, store)) && (volume_is_cached(vol) || damage_spares_writes(config, vol));
+	return (store == NULL || damage_spares_volume(config, store)) &&
+	       (volume_is_cached(vol) || damage_spares_writes(config, vol));
 }
 
 bool damage_spares_fill(const Vx__Config *config, const Vx__Vol *vol)
@@ -93,7 +94,8 @@ bool damage_spares_fill(const Vx__Config *config, const Vx__Vol *vol)
 	for (const Vx__Link *link = vol->link; link != NULL; link = link_behind(config, link)) {
 		const Vx__Vol *source = config_vol_rid(config, link->source_rid);
 
-		if (source != NULL && !volume_is_cached(source) && !damage_spares_writes(config, source)) {
+		if (source != NULL && !volume_is_cached(source) &&
+		    !damage_spares_writes(config, source)) {
 			return false;
 		}
 	}

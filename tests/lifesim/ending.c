@@ -103,9 +103,10 @@ static int end_read_sound_blocks(struct model_volume *volume)
 			end++;
 		}
 
-		struct process *reader = end > first ? application_begin(admin.host, volume, IO_READ,
-									 first, end - first)
-						     : NULL;
+		struct process *reader =
+			end > first
+				? application_begin(admin.host, volume, IO_READ, first, end - first)
+				: NULL;
 
 		if (reader != NULL && process_wait(reader, FOREVER) && reader->status != 0) {
 			return reader->status;

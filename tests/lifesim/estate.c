@@ -136,7 +136,8 @@ static int cell_transfer(const struct pass *pass, uint32_t cell)
 	struct estate_volume *volume = pass->volume;
 	const uint32_t known = volume->stamp[cell], stamp = ++model.last_stamp;
 	const struct front_io io = { .name = volume->name,
-				     .kind = pass->out_stamp == NULL ? IO_WRITE : IO_READ, .is_durable = true,
+				     .kind = pass->out_stamp == NULL ? IO_WRITE : IO_READ,
+				     .is_durable = true,
 				     .offset = cell * CELL_BYTES,
 				     .length = VX_BLOCK,
 				     .data = world_alloc(VX_BLOCK) };

@@ -145,16 +145,19 @@ static bool result_fits(const struct step *step, const struct host *host,
 
 static enum io_kind step_io_kind(const struct step *step)
 {
-	return step->play == expect_play_write ? IO_WRITE : step->play == expect_play_discard ? IO_DISCARD : step->play == expect_play_flush ? IO_FLUSH : IO_READ;
+	return step->play == expect_play_write	   ? IO_WRITE
+	       : step->play == expect_play_discard ? IO_DISCARD
+	       : step->play == expect_play_flush   ? IO_FLUSH
+						   : IO_READ;
 }
 
 static bool io_probe(const struct step *step, struct host *host)
 {
 	struct model_volume *volume = model_named(step->volume);
-	struct process *process =
-		volume != NULL ? application_begin(host, volume, step_io_kind(step),
-						   step->first, step->blocks)
-			       : NULL;
+	struct process *process = volume != NULL
+					  ? application_begin(host, volume, step_io_kind(step),
+							      step->first, step->blocks)
+					  : NULL;
 
 	if (process != NULL && step->result == RESULT_WAITS) {
 		PROTO_ADD(waiting, waiting_count, process);

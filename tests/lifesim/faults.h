@@ -60,8 +60,8 @@ extern const struct fault_form {
 #define FAULTS_DRAWN ((1u << FAULT_hang) - 1)
 /* Those that leave no disk behind the others. */
 #define FAULTS_HARMLESS \
-	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_interrupt | \
-	 1u << FAULT_outage | 1u << FAULT_clock)
+	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | \
+	 1u << FAULT_interrupt | 1u << FAULT_outage | 1u << FAULT_clock)
 
 struct faults {
 	uint32_t happened;    /* a bit for each kind that has begun */

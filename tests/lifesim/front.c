@@ -224,7 +224,8 @@ static void transfer_on_io_done(struct io_request *request, int error)
 	if (error == 0 && transfer->io.kind == IO_READ) {
 		memcpy(transfer->io.data, request->data, transfer->io.length);
 	}
-	error = error == 0 && transfer->io.kind == IO_DISCARD && request->not_zeroed ? -EOPNOTSUPP : error;
+	error = error == 0 && transfer->io.kind == IO_DISCARD && request->not_zeroed ? -EOPNOTSUPP
+										     : error;
 	io_request_put(request);
 	lane_call_end(&transfer->call, error);
 }
@@ -287,7 +288,10 @@ int front_transfer(const struct front_io *io)
 {
 	/* No real process has pid 0, so vxiod finds nothing about it in /proc. */
 	struct transfer transfer = {
-		.opening = { .pid = 0, .how = "sim", .write = io->kind != IO_READ, .done = transfer_on_open },
+		.opening = { .pid = 0,
+			     .how = "sim",
+			     .write = io->kind != IO_READ,
+			     .done = transfer_on_open },
 		.io = *io,
 		.device = io->name != NULL ? device_find_named(world.running->host, io->name)
 					   : device_find(world.running->host, io->vol_rid),

@@ -21,8 +21,8 @@ bool front_has_device_named(const struct host *host, const char *name);
 void front_renew_devices(const struct host *host);
 /*
  * Opens the volume on the host of the calling thread, transfers, and closes it. Returns 0, -ENODEV
- * if the volume cannot be opened there or is too short, or the error of the transfer. A discard that
- * has left data returns -EOPNOTSUPP.
+ * if the volume cannot be opened there or is too short, or the error of the transfer. A discard
+ * that has left data returns -EOPNOTSUPP.
  */
 int front_transfer(const struct front_io *io);
 /* Opens the volume and keeps it open, one for each host. Returns false if that fails. */

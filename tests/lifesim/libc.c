@@ -55,8 +55,8 @@ WRAP(int, close_range, unsigned int first, unsigned int last, int flags)
 
 static int transfer(enum san_op op, int fd, const void *data, size_t length, off_t offset)
 {
-	int result =
-		san_transfer((struct san_io){ op, fd, (void *)data, offset, length, .is_durable = false });
+	int result = san_transfer(
+		(struct san_io){ op, fd, (void *)data, offset, length, .is_durable = false });
 
 	if (result < 0) {
 		errno = -result;

@@ -26,9 +26,9 @@ struct model model = { .starts_over = true };
 
 #define STAMPS_MAX (1u << 20)
 
-static uint8_t writer_of[STAMPS_MAX];	 /* the index of the volume that each write went to */
+static uint8_t writer_of[STAMPS_MAX]; /* the index of the volume that each write went to */
 static bool writes_zeroes[STAMPS_MAX];
-static unsigned __int128 zeroed; /* a bit for each volume that has got such a write */
+static unsigned __int128 zeroed;	 /* a bit for each volume that has got such a write */
 static uint64_t seen_history[HOSTS_MAX]; /* the last one of the model that each host has read */
 
 struct model_volume *model_find(uint64_t rid)
@@ -122,7 +122,8 @@ void model_lose_unflushed(struct model_volume *volume)
 {
 	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
 		evaluates(FLUSH, at->known && at->cached_us == 0);
-		if (at->cached_us != 0 && at->flushed_stamp != 0 && at->maybe_count < MODEL_MAYBE_MAX) {
+		if (at->cached_us != 0 && at->flushed_stamp != 0 &&
+		    at->maybe_count < MODEL_MAYBE_MAX) {
 			at->maybe[at->maybe_count++] = at->flushed_stamp;
 		} else if (at->cached_us != 0) {
 			at->known = at->may_be_older = false;
@@ -155,7 +156,8 @@ void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index)
 
 static bool word_is_of_write(const uint32_t word[2], uint32_t stamp, uint32_t index)
 {
-	return writes_zeroes[stamp] ? word[0] == 0 && word[1] == 0 : word[0] == stamp && word[1] == index;
+	return writes_zeroes[stamp] ? word[0] == 0 && word[1] == 0
+				    : word[0] == stamp && word[1] == index;
 }
 
 bool model_allows_block(const struct model_volume *volume, uint32_t index, const uint8_t *data)
@@ -170,8 +172,8 @@ bool model_allows_block(const struct model_volume *volume, uint32_t index, const
 	for (size_t i = 0; i < block->maybe_count; i++) {
 		allowed |= word_is_of_write(word, block->maybe[i], index);
 	}
-	return !block->known || (allowed &&
-				 memcmp(data, data + sizeof(word), VX_BLOCK - sizeof(word)) == 0);
+	return !block->known ||
+	       (allowed && memcmp(data, data + sizeof(word), VX_BLOCK - sizeof(word)) == 0);
 }
 
 void model_check_block(const struct model_volume *volume, uint32_t index, const uint8_t *data,
@@ -180,7 +182,8 @@ void model_check_block(const struct model_volume *volume, uint32_t index, const 
 	uint32_t word[2];
 
 	memcpy(word, data, sizeof(word));
-	if (evaluates(OLDER, volume->block[index].may_be_older) && (word[0] != 0 || (volume->writers & zeroed) == 0) &&
+	if (evaluates(OLDER, volume->block[index].may_be_older) &&
+	    (word[0] != 0 || (volume->writers & zeroed) == 0) &&
 	    (word[0] == 0 || word[0] > model.last_stamp || word[1] != index ||
 	     (volume->writers >> writer_of[word[0]] & 1) == 0)) {
 		world_fail("OLDER block %u of %s has write %u of block %u, which it has never held "
@@ -272,12 +275,6 @@ static void volume_link(struct model_volume *volume, const Vx__Link *link)
 	}
 }
 
-static bool outage_has_just_ended(void)
-{
-	return faults_since(1u << FAULT_outage, world.now_us - 3 * SECONDS) &&
-	       !faults_since(1u << FAULT_outage, world.now_us);
-}
-
 /* V136: a crash or an outage of all disks is no reason to give a snapshot up. */
 static void link_check_fault(const struct model_volume *volume, const Vx__Link *link)
 {
@@ -289,8 +286,8 @@ static void link_check_fault(const struct model_volume *volume, const Vx__Link *
 	}
 	evaluates(INVALID, faults_lately(FAULTS_HARMLESS) && !faults_lately(~FAULTS_HARMLESS));
 	if (link->fault == VX__LINK_FAULT__LINK_FAILED &&
-	    !exempts(SNAPSHOT_DISK, faults_lately(~(FAULTS_HARMLESS | 1u << FAULT_sector)) || !damage_spares_target(volume->records, volume->vol)) &&
-	    !exempts(AFTER_OUTAGE, outage_has_just_ended())) {
+	    !exempts(SNAPSHOT_DISK, faults_lately(~(FAULTS_HARMLESS | 1u << FAULT_sector)) ||
+					    !damage_spares_target(volume->records, volume->vol))) {
 		world_fail("INVALID snapshot %s is given up, although no disk has failed",
 			   volume->vol->name);
 	}
@@ -301,14 +298,19 @@ static void link_check_overflow(const struct model_volume *volume, const Vx__Lin
 {
 	const Vx__Link *old = volume->vol->link;
 
-	if (!evaluates(LIMIT, link != NULL && old != NULL && !model.starts_over && link->fault == VX__LINK_FAULT__LINK_OVERFLOWED && old->fault != link->fault)) {
+	if (!evaluates(LIMIT, link != NULL && old != NULL && !model.starts_over &&
+				      link->fault == VX__LINK_FAULT__LINK_OVERFLOWED &&
+				      old->fault != link->fault)) {
 		return;
 	}
 	const Vx__Vol *cache = config_vol_rid(volume->records, volume->vol->link->store_rid);
 
-	if (cache->store->autogrow && cache->len + COW_REGION_SECTORS <= cache->store->max_len && copies_have_room(volume->records, cache) &&
-	    !exempts(GROWTH_REFUSED, faults_lately(~FAULTS_HARMLESS) || !damage_spares_volume(volume->records, cache))) {
-		world_fail("LIMIT snapshot %s is given up, although its cache could grow", volume->vol->name);
+	if (cache->store->autogrow && cache->len + COW_REGION_SECTORS <= cache->store->max_len &&
+	    copies_have_room(volume->records, cache) &&
+	    !exempts(GROWTH_REFUSED, faults_lately(~FAULTS_HARMLESS) ||
+					     !damage_spares_volume(volume->records, cache))) {
+		world_fail("LIMIT snapshot %s is given up, although its cache could grow",
+			   volume->vol->name);
 	}
 }
 

@@ -21,9 +21,10 @@ struct model_block {
 	uint8_t maybe_count;
 	uint32_t stamp;			 /* of the last acknowledged write */
 	uint32_t maybe[MODEL_MAYBE_MAX]; /* of later writes, which have failed or are in progress */
-	uint64_t cached_us; /* The last write was acknowledged then, and is not flushed; 0: it is. */
+	uint64_t
+		cached_us; /* The last write was acknowledged then, and is not flushed; 0: it is. */
 	uint32_t flushed_stamp; /* the only other write that a lost cache may leave; 0: not known */
-	const struct process *user;	 /* It reads or writes the block now, if it is alive. */
+	const struct process *user; /* It reads or writes the block now, if it is alive. */
 };
 
 struct model_volume {
@@ -36,7 +37,7 @@ struct model_volume {
 	bool forfeits;		   /* A command has asked for other content. */
 	bool goes_back;		   /* A command has asked for older content. */
 	bool was_filling;	   /* It has had a link and plexes of its own. */
-	bool was_written; /* since it last got the data of another volume */
+	bool was_written;	   /* since it last got the data of another volume */
 	bool is_away;		   /* It has been split off, and must return. */
 	unsigned __int128 writers; /* a bit for itself and each volume whose data it has got */
 	const struct model_volume *restore_from;

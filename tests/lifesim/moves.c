@@ -339,7 +339,8 @@ void moves_play_trip(const struct step *step)
 	    shell_run(home, "vxdg deport %s", config->dg->name) != 0) {
 		return;
 	}
-	if (shell_run(host, "vxdg %s import %s", is_forced ? "-f" : "", config->dg->dgid) == 0) {
+	if (shell_run(host, "vxdg %s import %s", is_forced ? "-o overridessb" : "",
+		      config->dg->dgid) == 0) {
 		volumes_write();
 		if (is_forced) { /* V110, V117: the maps have ended, and new ones begin after these
 				    writes. */

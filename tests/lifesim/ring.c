@@ -90,8 +90,9 @@ void ring_read(struct ring *ring, struct ring_op *op, int fd, void *data, uint32
 	       uint64_t offset)
 {
 	if (fd < EVENTFD_FIRST) {
-		ring_transfer(ring, op,
-			      (struct san_io){ SAN_READ, fd, data, offset, length, .is_durable = false });
+		ring_transfer(
+			ring, op,
+			(struct san_io){ SAN_READ, fd, data, offset, length, .is_durable = false });
 		return;
 	}
 	eventfd_watch(fd, ring_on_mail, ring);
@@ -105,7 +106,8 @@ void ring_write(struct ring *ring, struct ring_op *op, int fd, const void *data,
 		uint64_t offset, int durable)
 {
 	ring_transfer(ring, op,
-		      (struct san_io){ SAN_WRITE, fd, (void *)data, offset, length, .is_durable = durable });
+		      (struct san_io){ SAN_WRITE, fd, (void *)data, offset, length,
+				       .is_durable = durable });
 }
 
 void ring_flush(struct ring *ring, struct ring_op *op, int fd)
@@ -117,7 +119,8 @@ void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int mode, uin
 		    uint64_t length)
 {
 	(void)mode;
-	ring_transfer(ring, op, (struct san_io){ SAN_WRITE, fd, NULL, offset, length, .is_durable = false });
+	ring_transfer(ring, op,
+		      (struct san_io){ SAN_WRITE, fd, NULL, offset, length, .is_durable = false });
 }
 
 static void ring_on_timeout(void *ctx)

@@ -49,15 +49,20 @@ int vxclustadm_main(int argc, char **argv);
 #define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode resourcestate"
 
 /* The real function asks in child processes. A simulated daemon answers as long as it runs. */
-WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms, double stretch)
+WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms,
+     double stretch)
 {
-	static const char *const names[] = { [ADM_CLUSTD] = "vxclustd", [ADM_CONFIGD] = "vxconfigd", [ADM_IOD] = "vxiod" };
+	static const char *const names[] = {
+		[ADM_CLUSTD] = "vxclustd", [ADM_CONFIGD] = "vxconfigd", [ADM_IOD] = "vxiod"
+	};
 
 	(void)limit_ms, (void)stretch;
 	for (size_t i = 0; i < ADM_DAEMONS; i++) {
 		const struct process *process = process_find(world.running->host, names[i]);
 
-		daemon[i] = (struct adm_daemon){ .name = names[i], .pid = process != NULL ? process->pid : 0, .answers = process != NULL };
+		daemon[i] = (struct adm_daemon){ .name = names[i],
+						 .pid = process != NULL ? process->pid : 0,
+						 .answers = process != NULL };
 	}
 }
 

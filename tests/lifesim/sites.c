@@ -217,7 +217,8 @@ static void volume_check_return(struct host *host, size_t index, size_t name)
 /* V142: such a snapshot must keep its data for as long as it counts as one. */
 static bool snapshot_is_unwritten(const struct model_volume *volume)
 {
-	return volume->present && !volume->was_written && (volume->vol->is_instant || volume_is_cached(volume->vol));
+	return volume->present && !volume->was_written &&
+	       (volume->vol->is_instant || volume_is_cached(volume->vol));
 }
 
 void sites_play_use(const struct step *step)
@@ -241,7 +242,8 @@ void sites_play_use(const struct step *step)
 
 	thread_sleep(SECONDS);
 	for (size_t i = 0; i < model.count; i++) {
-		if ((is_done || faults.changed_us != changed_us) && !snapshot_is_unwritten(model.volume[i])) {
+		if ((is_done || faults.changed_us != changed_us) &&
+		    !snapshot_is_unwritten(model.volume[i])) {
 			model_age(model.volume[i],
 				  MIN(first_detach_us, faults.first_us ?: FOREVER));
 		}

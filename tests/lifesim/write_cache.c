@@ -36,7 +36,9 @@ void write_cache_on_write(const struct san_disk *disk, const struct san_io *io)
 {
 	struct durable_block **at = caches[disk - san.disk].at;
 
-	for (size_t index = io->offset / VX_BLOCK; io->offset >= DISK_PUBLIC_OFFSET && index * VX_BLOCK < io->offset + io->length; index++) {
+	for (size_t index = io->offset / VX_BLOCK;
+	     io->offset >= DISK_PUBLIC_OFFSET && index * VX_BLOCK < io->offset + io->length;
+	     index++) {
 		if (io->is_durable && at[index] != NULL) {
 			LIST_REMOVE(at[index], link);
 			free(at[index]);
@@ -51,7 +53,8 @@ void write_cache_flush(const struct san_disk *disk)
 {
 	struct write_cache *cache = &caches[disk - san.disk];
 
-	for (struct durable_block *block = LIST_FIRST(&cache->blocks), *next = NULL; block != NULL; block = next) {
+	for (struct durable_block *block = LIST_FIRST(&cache->blocks), *next = NULL; block != NULL;
+	     block = next) {
 		next = LIST_NEXT(block, link);
 		cache->at[block->index] = NULL;
 		free(block);
@@ -61,11 +64,13 @@ void write_cache_flush(const struct san_disk *disk)
 
 void write_cache_lose(struct san_disk *disk)
 {
-	for (const struct durable_block *block = LIST_FIRST(&caches[disk - san.disk].blocks); block != NULL; block = LIST_NEXT(block, link)) {
+	for (const struct durable_block *block = LIST_FIRST(&caches[disk - san.disk].blocks);
+	     block != NULL; block = LIST_NEXT(block, link)) {
 		uint8_t *bytes = disk->bytes + block->index * VX_BLOCK;
 
 		if (random_chance(FOR_DELAYS, 50)) {
-			memcpy(memset(bytes, 0, VX_BLOCK), block->bytes, block->is_zero ? 0 : VX_BLOCK);
+			memcpy(memset(bytes, 0, VX_BLOCK), block->bytes,
+			       block->is_zero ? 0 : VX_BLOCK);
 		}
 	}
 	write_cache_flush(disk);

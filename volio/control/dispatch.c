@@ -177,7 +177,8 @@ static void control_diff(struct iod *iod, uint64_t asker, const Vx__Ipc *request
 		return;
 	}
 	extents_query(group, &(struct extent_query){ diff->vol_rid, diff->base_rid, diff->first,
-						     diff->count, control_on_diff, ask, diff->for_restore });
+						     diff->count, control_on_diff, ask,
+						     diff->for_restore });
 }
 
 /* A volume that is gone has nothing to write. */

@@ -51,7 +51,8 @@ void detour_begin(struct io_request *request)
 {
 	struct vio *vio = request->vio;
 
-	if (request->transfer != NULL || (request->kind == IO_DISCARD && !LIFE_MUTANT(V131_DISCARD))) {
+	if (request->transfer != NULL ||
+	    (request->kind == IO_DISCARD && !LIFE_MUTANT(V131_DISCARD))) {
 		request->not_zeroed = true;
 		request->state = IO_FRONT;
 		request->done(request, request->transfer != NULL ? -ESTALE : 0);

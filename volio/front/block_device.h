@@ -46,13 +46,13 @@ struct block_device {
 	struct block_step step;
 	struct worker_job job;
 	bool attached;
-	bool fixed_length;	  /* the driver cannot resize it */
-	bool replace;		  /* it is to be detached, and attached anew */
-	bool lost;		  /* somebody else detached it */
-	bool is_snapshot;	  /* when udev last examined it (V103) */
-	bool was_linked; /* V131: it may have refused a discard since they were last resumed. */
+	bool fixed_length;   /* the driver cannot resize it */
+	bool replace;	     /* it is to be detached, and attached anew */
+	bool lost;	     /* somebody else detached it */
+	bool is_snapshot;    /* when udev last examined it (V103) */
+	bool was_linked;     /* V131: it may have refused a discard since they were last resumed. */
 	bool awaits_unmount; /* Until then its discards stay off, as the log has said. */
-	bool nodes_failed;	  /* nodes says what was tried, not what is there */
+	bool nodes_failed;   /* nodes says what was tried, not what is there */
 	struct block_shape shape; /* that it shows */
 	struct block_shape next_shape;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */

@@ -73,7 +73,7 @@ enum copy_state {
 	COPY_WRITTEN,
 	COPY_RUNNING,
 	COPY_WAITING, /* for vxconfigd, which is to list a lost block */
-	COPY_FAILED, /* Its source does not answer, so the writes that need it fail. */
+	COPY_FAILED,  /* Its source does not answer, so the writes that need it fail. */
 };
 
 /* A range of a volume, as far as it lies in one volume that is not layered. */
@@ -96,10 +96,11 @@ struct copy {
 	uint64_t length;
 	struct {
 		uint64_t cursor; /* So many bytes are written, or listed as lost. */
-		uint64_t confs; /* of both ends, when it last waited */
+		uint64_t confs;	 /* of both ends, when it last waited */
 		uint64_t until_ms;
-		uint32_t waits; /* with those configurations */
-		uint64_t listing; /* So many bytes of the target, from the cursor on, are to be listed. */
+		uint32_t waits;	  /* with those configurations */
+		uint64_t listing; /* So many bytes of the target, from the cursor on, are to be
+				     listed. */
 	} salvage;
 };
 
@@ -107,7 +108,7 @@ struct fill {
 	uint32_t first, end, cursor; /* the window, in regions */
 	uint32_t queries;	     /* of the change maps, which are under way */
 	bool must_repeat;	     /* The maps could not be read just now. */
-	bool is_blank; /* V116: what the target has never held need not be zeroes yet. */
+	bool is_blank;	      /* V116: what the target has never held need not be zeroes yet. */
 	bool has_lost_blocks; /* The target lists some (V98). */
 	uint64_t *may_differ, *has_data, *holds_data; /* the two volumes; the source; the target */
 };
@@ -207,7 +208,8 @@ static inline bool instant_coordinates(const struct instant *instant)
 
 struct instant *instant_find(const struct iod *iod, const char *dgid);
 struct volume *instant_volume(const struct instant *instant, uint64_t rid);
-struct part_range instant_part(const struct instant *instant, struct cow_place place, uint64_t length);
+struct part_range instant_part(const struct instant *instant, struct cow_place place,
+			       uint64_t length);
 /* Returns the store of the volume's link, or the store that it is itself, or NULL. */
 const struct store *store_of_volume(const struct volume *volume);
 /* Goes on with whatever can go on now. */
@@ -314,7 +316,8 @@ struct instant_io *instant_io_new(struct instant *instant, const struct store *s
 void instant_io_send(struct instant_io *io, enum io_kind kind, struct cow_place place,
 		     uint64_t length, void (*done)(struct instant_io *io, int error));
 /* Runs unreadable_find() in place of a transfer. done() gets 0 if that has found a block. */
-void instant_io_search(struct instant_io *io, struct part_range range, void (*done)(struct instant_io *io, int error));
+void instant_io_search(struct instant_io *io, struct part_range range,
+		       void (*done)(struct instant_io *io, int error));
 void instant_ios_tick(struct instant *instant);
 /* Returns true while a write of this node is under way that has not timed out. */
 bool instant_is_writing(const struct instant *instant);

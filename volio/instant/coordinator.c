@@ -222,7 +222,8 @@ bool copy_locate(const struct copy *copy, struct cow_place *out_from)
 struct cow_place copy_target(const struct copy *copy)
 {
 	if (copy->step.action == COW_FILL) {
-		return (struct cow_place){ copy->step.link->volume, copy->step.region * COW_REGION_BYTES };
+		return (struct cow_place){ copy->step.link->volume,
+					   copy->step.region * COW_REGION_BYTES };
 	}
 	return (struct cow_place){ copy->store->cow.rid, cow_slot_offset(copy->slot) };
 }
@@ -303,7 +304,8 @@ static const struct copy *copy_of_step(const struct store *store, const struct c
 
 bool store_is_copying(const struct store *store, const struct cow_step *step)
 {
-	return (step->action == COW_FLAG && store->header.is_written) || copy_of_step(store, step) != NULL;
+	return (step->action == COW_FLAG && store->header.is_written) ||
+	       copy_of_step(store, step) != NULL;
 }
 
 int coordinator_step(struct instant *instant, const struct cow_step *step, uint64_t volume,

@@ -179,12 +179,15 @@ static void links_add(struct extent_job *job, const struct cow_links *links,
 }
 
 /* A restore writes only what its source holds apart from the origin. */
-static void links_keep_unsaved(struct extent_job *job, const struct cow_links *links, uint64_t origin, const struct volume *base)
+static void links_keep_unsaved(struct extent_job *job, const struct cow_links *links,
+			       uint64_t origin, const struct volume *base)
 {
 	const struct extent_query *query = &job->query;
 
 	for (uint32_t i = 0, region = query->first; i < query->count; i++, region++) {
-		if (region >= cow_regions(base->conf->length) || region_place(links, query->volume, region).volume != origin || region_place(links, query->base, region).volume == origin) {
+		if (region >= cow_regions(base->conf->length) ||
+		    region_place(links, query->volume, region).volume != origin ||
+		    region_place(links, query->base, region).volume == origin) {
 			bits_put(job->bits, i, false);
 		}
 	}
@@ -258,7 +261,8 @@ static void job_on_maps(struct gather *maps)
 		job_set_from(job, volume->conf->link.length);
 	}
 	if (job->query.for_restore && base != NULL && volume->conf->has_link) {
-		links_keep_unsaved(job, &instant_find(job->iod, job->dgid)->links, volume->conf->link.source, base);
+		links_keep_unsaved(job, &instant_find(job->iod, job->dgid)->links,
+				   volume->conf->link.source, base);
 	}
 	job_end(job, 0);
 }

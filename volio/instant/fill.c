@@ -96,8 +96,10 @@ static bool volume_has_lost_blocks(const struct volume *whole)
 {
 	bool has_any = whole->conf->unreadable != NULL;
 
-	for (const struct volume *part = LIST_FIRST(&whole->group->volumes); whole->conf->layered && part != NULL; part = LIST_NEXT(part, link)) {
-		has_any |= part->conf->upper_rid == whole->conf->rid && part->conf->unreadable != NULL;
+	for (const struct volume *part = LIST_FIRST(&whole->group->volumes);
+	     whole->conf->layered && part != NULL; part = LIST_NEXT(part, link)) {
+		has_any |=
+			part->conf->upper_rid == whole->conf->rid && part->conf->unreadable != NULL;
 	}
 	return has_any && !LIFE_MUTANT(V144_REWRITE);
 }
@@ -130,9 +132,11 @@ static bool region_has_lost_block(const struct store *store, uint32_t region)
 	const uint64_t end = MIN(place.offset + COW_REGION_BYTES, store->filled->conf.length);
 
 	while (store->fill.has_lost_blocks && place.offset < end) {
-		const struct part_range range = instant_part(store->instant, place, end - place.offset);
+		const struct part_range range =
+			instant_part(store->instant, place, end - place.offset);
 
-		if (range.part != NULL && volconf_has_unreadable(range.part->conf, range.offset, range.offset + range.length)) {
+		if (range.part != NULL && volconf_has_unreadable(range.part->conf, range.offset,
+								 range.offset + range.length)) {
 			return true;
 		}
 		place.offset += range.length;
@@ -151,7 +155,8 @@ static struct cow_step region_step(struct store *store, uint32_t region, bool *o
 		       (is_empty && !bits_get(fill->holds_data, at) && !fill->is_blank);
 	bool is_due = step.action != COW_NOTHING && step.action != COW_WAIT;
 
-	if (is_due && is_same && !bits_get(store->cow.table->bits, region) && !region_has_lost_block(store, region)) {
+	if (is_due && is_same && !bits_get(store->cow.table->bits, region) &&
+	    !region_has_lost_block(store, region)) {
 		step = (struct cow_step){ COW_MARK, store->filled, region };
 	}
 	*out_is_run = step.link == store->filled && !step.link->has_failed &&
@@ -240,7 +245,9 @@ void fill_run(struct store *store)
 		return;
 	}
 	if (table == NULL) {
-		(void)trouble_on_step(store->instant, &(struct cow_step){ COW_UNKNOWN, store->filled, 0 }, link->volume);
+		(void)trouble_on_step(store->instant,
+				      &(struct cow_step){ COW_UNKNOWN, store->filled, 0 },
+				      link->volume);
 		return;
 	}
 	uint32_t first = cow_table_next_unfilled(table, fill->first);

@@ -33,16 +33,20 @@ struct volume *instant_volume(const struct instant *instant, uint64_t rid)
 	return iod_volume(instant->iod, instant->dgid, rid);
 }
 
-struct part_range instant_part(const struct instant *instant, struct cow_place place, uint64_t length)
+struct part_range instant_part(const struct instant *instant, struct cow_place place,
+			       uint64_t length)
 {
 	struct part_range range = { instant_volume(instant, place.volume), place.offset, length };
 	const struct volume *whole = range.part;
 
 	if (whole != NULL && whole->conf->layered && volconf_is_usable(whole->conf)) {
-		const struct layout_place piece = layout_place(&whole->conf->plex[0].layout, place.offset, length);
+		const struct layout_place piece =
+			layout_place(&whole->conf->plex[0].layout, place.offset, length);
 
-		range = (struct part_range){ LIST_FIRST(&whole->group->volumes), piece.offset, piece.length };
-		while (range.part != NULL && (range.part->conf->upper_rid != place.volume || range.part->conf->column != piece.column)) {
+		range = (struct part_range){ LIST_FIRST(&whole->group->volumes), piece.offset,
+					     piece.length };
+		while (range.part != NULL && (range.part->conf->upper_rid != place.volume ||
+					      range.part->conf->column != piece.column)) {
 			range.part = LIST_NEXT(range.part, link);
 		}
 	}

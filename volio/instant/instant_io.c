@@ -78,7 +78,8 @@ static void io_on_searched(struct gather *gather)
 	io_on_end(&io->transfer.call);
 }
 
-void instant_io_search(struct instant_io *io, struct part_range range, void (*done)(struct instant_io *io, int error))
+void instant_io_search(struct instant_io *io, struct part_range range,
+		       void (*done)(struct instant_io *io, int error))
 {
 	struct gather *gather = record_alloc(1, sizeof(*gather));
 

@@ -26,7 +26,8 @@ struct run {
 
 static bool range_lists(struct part_range range, uint64_t skip, uint64_t length)
 {
-	return volconf_has_unreadable(range.part->conf, range.offset + skip, range.offset + skip + length);
+	return volconf_has_unreadable(range.part->conf, range.offset + skip,
+				      range.offset + skip + length);
 }
 
 static struct run run_at_cursor(const struct copy *copy)
@@ -47,7 +48,8 @@ static struct run run_at_cursor(const struct copy *copy)
 	const uint32_t block = MAX(run.source.part->conf->block, run.target.part->conf->block);
 
 	run.is_lost = range_lists(run.source, 0, block);
-	while (run.length < run.target.length && range_lists(run.source, run.length, block) == run.is_lost) {
+	while (run.length < run.target.length &&
+	       range_lists(run.source, run.length, block) == run.is_lost) {
 		run.length = MIN(run.length + block, run.target.length);
 	}
 	return run;
@@ -55,7 +57,8 @@ static struct run run_at_cursor(const struct copy *copy)
 
 static bool target_lists_run(const struct run *run)
 {
-	const struct volconf_run listed = volconf_next_run(run->target.part->conf, run->target.offset, run->target.offset + run->length);
+	const struct volconf_run listed = volconf_next_run(
+		run->target.part->conf, run->target.offset, run->target.offset + run->length);
 
 	return (listed.is_unreadable && listed.length >= run->length) || LIFE_MUTANT(V144_LIST);
 }
@@ -145,7 +148,8 @@ static void run_on_written(struct instant_io *io, int error)
 static struct instant_io *target_io(struct copy *copy, size_t size)
 {
 	copy->io = instant_io_new(copy->store->instant, copy->store, size, copy);
-	copy->io->transfer.linked = copy->step.action == COW_FILL ? copy->step.link->conf.linked : 0;
+	copy->io->transfer.linked =
+		copy->step.action == COW_FILL ? copy->step.link->conf.linked : 0;
 	return copy->io;
 }
 
@@ -154,7 +158,8 @@ static void run_on_read(struct instant_io *io, int error)
 	struct copy *copy = io->ctx;
 	struct run run = run_at_cursor(copy);
 
-	if (run.from.volume != io->volume || run.from.offset != io->transfer.offset || run.length != io->transfer.length || run.is_lost) { /* V134 */
+	if (run.from.volume != io->volume || run.from.offset != io->transfer.offset ||
+	    run.length != io->transfer.length || run.is_lost) { /* V134 */
 		salvage_run(copy);
 	} else if (error == 0) {
 		memcpy(target_io(copy, run.length)->data, io->data, run.length);
@@ -193,8 +198,10 @@ void salvage_run(struct copy *copy)
 		}
 		copy->salvage.cursor += run.length;
 	}
-	/* The flush passes the target's gate, and so waits for the end of the listing transaction. */
-	instant_io_send(target_io(copy, 0), IO_FLUSH, (struct cow_place){ copy_target(copy).volume, 0 }, 0, run_on_written);
+	/* The flush passes the target's gate, and so waits for the end of the listing transaction.
+	 */
+	instant_io_send(target_io(copy, 0), IO_FLUSH,
+			(struct cow_place){ copy_target(copy).volume, 0 }, 0, run_on_written);
 }
 
 static bool wait_is_over(const struct copy *copy)
@@ -208,11 +215,13 @@ static bool wait_is_over(const struct copy *copy)
 
 void salvage_resume(struct store *store)
 {
-	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL; copy = next) {
+	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL;
+	     copy = next) {
 		next = TAILQ_NEXT(copy, link);
 		if (copy->state == COPY_WAITING && wait_is_over(copy)) {
 			salvage_run(copy);
-		} else if (copy->state == COPY_FAILED && (!copy->is_background || clock_ms() >= copy->salvage.until_ms)) {
+		} else if (copy->state == COPY_FAILED &&
+			   (!copy->is_background || clock_ms() >= copy->salvage.until_ms)) {
 			copy_free(copy); /* The wants that needed it have just failed. */
 			instant_run_later(store->instant);
 		}
@@ -221,22 +230,26 @@ void salvage_resume(struct store *store)
 
 /* ---- the vote on a listing ---- */
 
-static uint64_t offset_in_whole(const struct volume *whole, const struct volume *part, uint64_t offset)
+static uint64_t offset_in_whole(const struct volume *whole, const struct volume *part,
+				uint64_t offset)
 {
 	const struct layout *layout = &whole->conf->plex[0].layout;
 
 	if (whole == part || layout->columns == 1) {
 		return offset;
 	}
-	return (offset / layout->stripe * layout->columns + part->conf->column) * layout->stripe + offset % layout->stripe;
+	return (offset / layout->stripe * layout->columns + part->conf->column) * layout->stripe +
+	       offset % layout->stripe;
 }
 
 static bool copy_awaits_listing(const struct store *store, struct cow_place place)
 {
-	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL; copy = TAILQ_NEXT(copy, link)) {
+	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
+	     copy = TAILQ_NEXT(copy, link)) {
 		const uint64_t first = copy_target(copy).offset + copy->salvage.cursor;
 
-		if (copy->state == COPY_WAITING && copy_target(copy).volume == place.volume && first <= place.offset && place.offset < first + copy->salvage.listing) {
+		if (copy->state == COPY_WAITING && copy_target(copy).volume == place.volume &&
+		    first <= place.offset && place.offset < first + copy->salvage.listing) {
 			return true;
 		}
 	}
@@ -250,21 +263,26 @@ static bool place_is_unused(const struct store *store, struct cow_place place)
 	const uint32_t slot = cow_slots(place.offset);
 
 	if (store->filled != NULL) {
-		return store->filled->volume == place.volume && region < table->regions && !bits_get(table->bits, region);
+		return store->filled->volume == place.volume && region < table->regions &&
+		       !bits_get(table->bits, region);
 	}
-	return cow_slot_offset(slot) / COW_REGION_BYTES == region && (slot >= table->slots || table->entry[slot].owner == 0);
+	return cow_slot_offset(slot) / COW_REGION_BYTES == region &&
+	       (slot >= table->slots || table->entry[slot].owner == 0);
 }
 
 /* A request may outlast its round, and must not list a block that has got good data since. */
 bool instant_accepts_loss(const struct volume *part, uint64_t offset)
 {
-	const struct volume *whole = iod_volume(part->group->iod, part->group->dgid, part->conf->upper_rid ?: part->conf->rid);
-	const struct store *store = whole != NULL && volconf_is_usable(whole->conf) ? store_of_volume(whole) : NULL;
+	const struct volume *whole = iod_volume(part->group->iod, part->group->dgid,
+						part->conf->upper_rid ?: part->conf->rid);
+	const struct store *store =
+		whole != NULL && volconf_is_usable(whole->conf) ? store_of_volume(whole) : NULL;
 
 	if (store == NULL || store->cow.table == NULL || !instant_is_running(store->instant)) {
 		return false;
 	}
 	const struct cow_place place = { whole->conf->rid, offset_in_whole(whole, part, offset) };
 
-	return instant_coordinates(store->instant) ? copy_awaits_listing(store, place) : place_is_unused(store, place);
+	return instant_coordinates(store->instant) ? copy_awaits_listing(store, place)
+						   : place_is_unused(store, place);
 }

@@ -318,8 +318,8 @@ static void commit_write_header(struct gather *part)
 	stage_begin(store, commit_write_table);
 	stage_write_header(store);
 	if (!LIFE_MUTANT(V132_FLUSH)) {
-	instant_io_send(stage_io(store, 0, 0), IO_FLUSH, (struct cow_place){ target, 0 }, 0,
-			stage_on_io);
+		instant_io_send(stage_io(store, 0, 0), IO_FLUSH, (struct cow_place){ target, 0 }, 0,
+				stage_on_io);
 	}
 	gather_end(&store->part, 0, NULL);
 }

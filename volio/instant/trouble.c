@@ -6,7 +6,8 @@
  *                    +-> GIVEN_UP: snapshots become invalid, or writes fail; later the next node
  * tries
  *
- * The probe reads the region that is to be written, and waits as an application would if all disks are away (V55).
+ * The probe reads the region that is to be written, and waits as an application would if all disks
+ * are away (V55).
  */
 #include <errno.h>
 #include <sys/param.h>
@@ -86,6 +87,17 @@ bool trouble_on_silence(struct instant *instant, uint64_t volume, int error)
 
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length);
 
+/* V37: after a short outage the node's writes fail for a while, which says nothing about the disks.
+ */
+static uint32_t tries_needed(const struct instant *instant)
+{
+	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
+	const bool fails_untried =
+		group != NULL && clock_ms() < group->fails_writes_ms && !LIFE_MUTANT(V136_LOCAL);
+
+	return VX_COW_TRIES + (fails_untried ? VX_LOCAL_MS / VX_COW_RETRY_MS : 0);
+}
+
 /* The first block may be the very one that cannot be read, so the last one is tried too. */
 static void probe_on_read(struct instant_io *io, int error)
 {
@@ -93,10 +105,12 @@ static void probe_on_read(struct instant_io *io, int error)
 	const struct volume *origin = instant_volume(instant, instant->probed.volume);
 	const uint64_t first = instant->probed.offset;
 	uint32_t nodes = (uint32_t)__builtin_popcount(instant->round.present);
-	uint32_t tries = error != 0 ? nodes : MAX(nodes, VX_COW_TRIES);
+	uint32_t tries = error != 0 ? nodes : MAX(nodes, tries_needed(instant));
 
-	if (error != 0 && io->transfer.offset == first && origin != NULL && origin->conf->length > first + VX_BLOCK) {
-		probe_send(instant, MIN(origin->conf->length, first + COW_REGION_BYTES) - VX_BLOCK, VX_BLOCK);
+	if (error != 0 && io->transfer.offset == first && origin != NULL &&
+	    origin->conf->length > first + VX_BLOCK) {
+		probe_send(instant, MIN(origin->conf->length, first + COW_REGION_BYTES) - VX_BLOCK,
+			   VX_BLOCK);
 		return;
 	}
 	bool gives_up =
@@ -121,8 +135,9 @@ static void probe_on_read(struct instant_io *io, int error)
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length)
 {
 	instant->probe = instant_io_new(instant, NULL, VX_BLOCK, instant);
-	instant_io_send(instant->probe, IO_READ, (struct cow_place){ instant->probed.volume, offset },
-			length, probe_on_read);
+	instant_io_send(instant->probe, IO_READ,
+			(struct cow_place){ instant->probed.volume, offset }, length,
+			probe_on_read);
 }
 
 /* One report covers the failed links of the origin in that store. */
@@ -150,7 +165,10 @@ int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64
 	if (!link->is_probed &&
 	    (instant->trouble == TROUBLE_NONE || instant->trouble == TROUBLE_GIVEN_UP)) {
 		instant->trouble = TROUBLE_PROBING;
-		instant->probed = (struct cow_place){ link_origin(link), LIFE_MUTANT(V144_PROBE) ? 0 : step->region * COW_REGION_BYTES };
+		instant->probed = (struct cow_place){ link_origin(link),
+						      LIFE_MUTANT(V144_PROBE)
+							      ? 0
+							      : step->region * COW_REGION_BYTES };
 		probe_send(instant, instant->probed.offset, VX_SECTOR);
 	}
 	if (!link->is_probed) {

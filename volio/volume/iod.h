@@ -49,6 +49,7 @@ struct iod_group {
 	bool has_closed;     /* a volume may still be closed to opens by a transaction */
 	bool resyncs_idle;   /* no volume had resync work when it was last examined (V45) */
 	uint64_t outage_ms;  /* V55: when no node was last known to reach its disks; 0: never */
+	uint64_t fails_writes_ms; /* V37: until then a volume may fail this node's writes without trying them. */
 	uint64_t deputy_epoch; /* in that view ... */
 	uint32_t deputy;       /* ... this member folds its maps (T20) */
 };

@@ -18,7 +18,7 @@ struct search {
 	struct iod *iod;
 	struct volconf *conf;
 	struct gather *gather; /* may be NULL */
-	bool reports; /* The result goes to vxconfigd. */
+	bool reports;	       /* The result goes to vxconfigd. */
 	uint64_t offset, end;
 	bool is_found; /* at offset */
 	uint8_t *buffer;
@@ -150,7 +150,8 @@ static void search_begin(struct volume *volume, uint64_t offset, uint64_t length
 	*search = (struct search){ .job = { .run = search_run, .done = search_done },
 				   .iod = volume->group->iod,
 				   .conf = volconf_get(volume->conf),
-				   .gather = gather, .reports = reports,
+				   .gather = gather,
+				   .reports = reports,
 				   .offset = offset,
 				   .end = end < volume->conf->length ? end : volume->conf->length,
 				   .buffer = aligned_alloc(VX_BLOCK, VX_IO_BYTES) };
@@ -178,5 +179,5 @@ void unreadable_confirm(struct volume *volume, uint64_t offset, struct gather *g
 {
 	gather_add(gather);
 	search_begin(volume, offset, volconf_is_usable(volume->conf) ? volume->conf->block : 0,
-gather, false);
+		     gather, false);
 }

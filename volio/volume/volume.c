@@ -511,6 +511,7 @@ bool volume_is_overdue(const struct volume *volume)
 
 void volume_fail_writes(struct volume *volume)
 {
+	volume->group->fails_writes_ms = clock_ms() + VX_LOCAL_MS + VX_DRL_TICK_MS;
 	volume_call(volume, gate_run_fail_writes, 0, 0, NULL);
 }
 

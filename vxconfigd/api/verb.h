@@ -23,11 +23,12 @@ enum plan_purpose {
 	PURPOSE_ANY_DATA = 1 << 2, /* It declares plexes good, whatever they hold. */
 	PURPOSE_FAILING_DISKS = 1 << 3, /* It may leave a volume only on disks that are failing. */
 	PURPOSE_LOST_SECTORS = 1 << 4, /* It may overwrite data from a source that lacks sectors. */
-	PURPOSE_LOST_LINKS = 1 << 5, /* It may invalidate instant snapshots. */
+	PURPOSE_LOST_LINKS = 1 << 5,   /* It may invalidate instant snapshots. */
 	PURPOSE_MISSING_DISKS = 1 << 6, /* It may set the last accessible plex aside. */
-	PURPOSE_UNDECIDED = 1 << 7, /* It may take a plex that could be the newest (V100). */
+	PURPOSE_UNDECIDED = 1 << 7,	/* It may take a plex that could be the newest (V100). */
 	/* This is what -f allows to every verb. None of it takes the last copy of a volume. */
-	PURPOSE_FORCED = PURPOSE_FEWER_MIRRORS | PURPOSE_ANY_DATA | PURPOSE_FAILING_DISKS | PURPOSE_LOST_SECTORS | PURPOSE_LOST_LINKS,
+	PURPOSE_FORCED = PURPOSE_FEWER_MIRRORS | PURPOSE_ANY_DATA | PURPOSE_FAILING_DISKS |
+			 PURPOSE_LOST_SECTORS | PURPOSE_LOST_LINKS,
 };
 
 /* Which long operations belong to a verb (metadata/operation.h). */

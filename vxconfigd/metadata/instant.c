@@ -29,7 +29,8 @@ Vx__Vol *config_cache(const Vx__Config *config, const char *name)
 
 uint64_t cache_limit(const Vx__Vol *vol, uint64_t room)
 {
-	return vol->store->autogrow ? MAX(vol->len, MIN(vol->store->max_len, vol->len + room)) : vol->len;
+	return vol->store->autogrow ? MAX(vol->len, MIN(vol->store->max_len, vol->len + room))
+				    : vol->len;
 }
 
 bool volume_is_started(const Vx__Config *config, uint64_t rid)
@@ -160,15 +161,19 @@ static void volume_follow(const Vx__Vol *old, Vx__Config *after)
 
 /* ---- usesite (V142) ---- */
 
-static bool plex_returns_with_site(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol, const Vx__Plex *plex)
+static bool plex_returns_with_site(const Vx__Config *before, const Vx__Config *after,
+				   const Vx__Vol *vol, const Vx__Plex *plex)
 {
-	const Vx__Plex *old = plex_was_chosen(before, vol, plex) ? config_plex_rid(before, plex->rid) : NULL;
+	const Vx__Plex *old =
+		plex_was_chosen(before, vol, plex) ? config_plex_rid(before, plex->rid) : NULL;
 
 	return old != NULL && (old->holds_point || plex_is_up_to_date(old)) &&
-	       plex_detached_site(before, old) != NO_SITE && plex_detached_site(after, plex) == NO_SITE;
+	       plex_detached_site(before, old) != NO_SITE &&
+	       plex_detached_site(after, plex) == NO_SITE;
 }
 
-struct site_return volume_site_return(const Vx__Config *before, const Vx__Config *after, uint64_t rid, uint64_t id)
+struct site_return volume_site_return(const Vx__Config *before, const Vx__Config *after,
+				      uint64_t rid, uint64_t id)
 {
 	struct site_return result = { .is_whole = true };
 
@@ -176,7 +181,8 @@ struct site_return volume_site_return(const Vx__Config *before, const Vx__Config
 		const Vx__Plex *plex = after->plex[i];
 		const Vx__Vol *part = config_vol_rid(after, plex->vol_rid);
 
-		if (part == NULL || part->layered || (part->upper_rid ?: part->rid) != rid || plex_content(part, plex) != PLEX_HOLDS_CURRENT) {
+		if (part == NULL || part->layered || (part->upper_rid ?: part->rid) != rid ||
+		    plex_content(part, plex) != PLEX_HOLDS_CURRENT) {
 			continue;
 		}
 		if (!plex_returns_with_site(before, after, part, plex)) {
@@ -186,22 +192,29 @@ struct site_return volume_site_return(const Vx__Config *before, const Vx__Config
 		const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
 		result.goes_back |= !plex_is_up_to_date(old);
-		result.predates |= !plex_was_current_at(config_vol_rid(before, part->rid), old, id) && !LIFE_MUTANT(V142_POINT);
+		result.predates |=
+			!plex_was_current_at(config_vol_rid(before, part->rid), old, id) &&
+			!LIFE_MUTANT(V142_POINT);
 	}
 	return result;
 }
 
 /* A store that is newer than its source has only saved more regions than the link needs. */
-static bool link_survives_return(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol)
+static bool link_survives_return(const Vx__Config *before, const Vx__Config *after,
+				 const Vx__Vol *vol)
 {
 	const Vx__Link *link = vol->link;
-	const struct site_return source = volume_site_return(before, after, link->source_rid, link->id);
-	const struct site_return store = volume_site_return(before, after, link->store_rid, link->id);
+	const struct site_return source =
+		volume_site_return(before, after, link->source_rid, link->id);
+	const struct site_return store =
+		volume_site_return(before, after, link->store_rid, link->id);
 
-	if (source.predates || store.predates || volume_site_return(before, after, vol->rid, link->id).goes_back) {
+	if (source.predates || store.predates ||
+	    volume_site_return(before, after, vol->rid, link->id).goes_back) {
 		return false;
 	}
-	return !store.goes_back || (store.is_whole && source.is_whole && volume_is_cached(vol)) || LIFE_MUTANT(V142_STORE);
+	return !store.goes_back || (store.is_whole && source.is_whole && volume_is_cached(vol)) ||
+	       LIFE_MUTANT(V142_STORE);
 }
 
 void instant_follow(const Vx__Config *before, Vx__Config *after)
@@ -232,7 +245,8 @@ void instant_follow(const Vx__Config *before, Vx__Config *after)
 		plex->mixture |= left != NULL && volume_whole(before, left)->link != NULL; /* V92 */
 	}
 	for (size_t i = 0; uses_site && i < after->n_vol; i++) {
-		if (after->vol[i]->link != NULL && !link_survives_return(before, after, after->vol[i])) {
+		if (after->vol[i]->link != NULL &&
+		    !link_survives_return(before, after, after->vol[i])) {
 			link_lose(after, after->vol[i]);
 		}
 	}

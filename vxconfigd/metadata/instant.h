@@ -34,11 +34,12 @@ const char *link_remedy_text(const Vx__Link *link);
 /* V142: what a change that uses a detached site does to a volume, or to its subvolumes. */
 struct site_return {
 	bool goes_back; /* A part gets older data. */
-	bool predates; /* That data may be older than the id in question. */
-	bool is_whole; /* Every part has the point in time of the site. */
+	bool predates;	/* That data may be older than the id in question. */
+	bool is_whole;	/* Every part has the point in time of the site. */
 };
 
-struct site_return volume_site_return(const Vx__Config *before, const Vx__Config *after, uint64_t rid, uint64_t id);
+struct site_return volume_site_return(const Vx__Config *before, const Vx__Config *after,
+				      uint64_t rid, uint64_t id);
 
 /* V138: the volume's data changes without a write, so the links that depend on it are lost. */
 void instant_lose(Vx__Config *config, const Vx__Vol *vol);

@@ -196,7 +196,9 @@ static void name_volume(const struct naming *naming)
 	} else {
 		operation_add(naming->reply,
 			      vol->zeroing != 0 ? OPERATION(ZEROING) : OPERATION(FIRST_SYNC), vol,
-			      0)->detached = vol->allsites ? volume_detached_plexes(naming->after, vol) : 0; /* V143 */
+			      0)
+			->detached =
+			vol->allsites ? volume_detached_plexes(naming->after, vol) : 0; /* V143 */
 	}
 }
 

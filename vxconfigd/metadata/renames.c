@@ -13,7 +13,8 @@
 const char *renames_find(const Vx__Config *before, const Vx__Config *now, const char *name)
 {
 	for (enum record_kind kind = 0; kind < RECORD_KINDS && !LIFE_MUTANT(V88_FOLLOW); kind++) {
-		const struct record_list old = record_list(before, kind), list = record_list(now, kind);
+		const struct record_list old = record_list(before, kind),
+					 list = record_list(now, kind);
 
 		for (size_t i = 0; i < *old.count; i++) {
 			if (strcmp((*old.item)[i]->name, name) == 0) {

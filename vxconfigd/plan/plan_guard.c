@@ -127,7 +127,8 @@ static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx_
 	struct copies_of copies = copies_in(guard, guard->after, vol);
 	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
 
-	if (copies.readable != NULL && !guard_allows(guard, PURPOSE_LOST_SECTORS) && plex_lacks_more(copies.readable, old) &&
+	if (copies.readable != NULL && !guard_allows(guard, PURPOSE_LOST_SECTORS) &&
+	    plex_lacks_more(copies.readable, old) &&
 	    content_in(guard->before, old) == PLEX_HOLDS_CURRENT) {
 		const Vx__Plex *source = config_plex_rid(guard->before, copies.readable->rid);
 		const Vx__Vol *owner =
@@ -200,8 +201,11 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	struct copies_of was = (converts ? copies_of_layers : copies_in)(guard, guard->before, old);
 	struct copies_of is = (converts ? copies_of_layers : copies_in)(guard, guard->after, vol);
 	/* A missing disk may never return, so even -f only sets the last accessible plex aside. */
-	const bool is_kept = was.readable != NULL && config_plex_rid(guard->after, was.readable->rid) != NULL;
-	const bool may_lose_last = is.current == NULL || LIFE_MUTANT(V93_MEND) ? guard_allows(guard, PURPOSE_NO_COPY) : is_kept && guard_allows(guard, PURPOSE_MISSING_DISKS);
+	const bool is_kept =
+		was.readable != NULL && config_plex_rid(guard->after, was.readable->rid) != NULL;
+	const bool may_lose_last = is.current == NULL || LIFE_MUTANT(V93_MEND)
+					   ? guard_allows(guard, PURPOSE_NO_COPY)
+					   : is_kept && guard_allows(guard, PURPOSE_MISSING_DISKS);
 
 	if (was.readable != NULL && is.readable == NULL && !may_lose_last) {
 		return is.current == NULL ? plan_say(work, PLEX_LAST, was.readable->name, vol->name)
@@ -247,8 +251,8 @@ static int guard_disks(const struct guard *guard)
 {
 	int error = 0;
 
-	for (size_t i = 0; error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < guard->after->n_dm;
-	     i++) {
+	for (size_t i = 0;
+	     error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < guard->after->n_dm; i++) {
 		const Vx__Dm *dm = guard->after->dm[i];
 		const Vx__Dm *old = dm->removed && guard->work->env != NULL
 					    ? config_dm_rid(guard->before, dm->rid)
@@ -313,8 +317,8 @@ static int guard_undecided(const struct guard *guard)
 	const Vx__Config *before = guard->before;
 	int error = 0;
 
-	for (size_t i = 0; error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < before->n_plex;
-	     i++) {
+	for (size_t i = 0;
+	     error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < before->n_plex; i++) {
 		const Vx__Vol *vol = before->plex[i]->undecided
 					     ? config_vol_rid(before, before->plex[i]->vol_rid)
 					     : NULL;

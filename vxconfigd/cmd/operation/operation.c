@@ -148,9 +148,13 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 	const Vx__GroupInfo *group = reply->group[0];
 
 	if (wait->mirrors.volume != NULL) {
-		const Vx__Vol *vol = wait->named->n_operation > 0 ? config_vol_rid(group->config, wait->named->operation[0]->vol_rid) : NULL;
+		const Vx__Vol *vol =
+			wait->named->n_operation > 0
+				? config_vol_rid(group->config, wait->named->operation[0]->vol_rid)
+				: NULL;
 
-		operations_name_snapshot_mirrors(group->config, vol != NULL ? vol->name : wait->mirrors.volume,
+		operations_name_snapshot_mirrors(group->config,
+						 vol != NULL ? vol->name : wait->mirrors.volume,
 						 wait->mirrors.plex, wait->named);
 		free(wait->was_running);
 		wait->was_running = NULL;

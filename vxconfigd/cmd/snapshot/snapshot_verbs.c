@@ -273,12 +273,13 @@ static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Rep
 /* Records may have been renamed during the copy. */
 static const char *name_now(const Vx__Reply *before, const Vx__Reply *now, const char *name)
 {
-	return now->n_group > 0 ? renames_find(reply_config(before), reply_config(now), name) : name;
+	return now->n_group > 0 ? renames_find(reply_config(before), reply_config(now), name)
+				: name;
 }
 
 /* Adds the tuple that makes the snapshot again from the plexes that it had. Returns one of them. */
-static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, const Vx__Reply *now, const char *name,
-				  const Vx__Vol *origin)
+static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, const Vx__Reply *now,
+				  const char *name, const Vx__Vol *origin)
 {
 	const Vx__Plex *named = NULL;
 	const Vx__Config *config = reply_config(before);
@@ -463,7 +464,8 @@ static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before
 static int restore_remove_snapshot(const struct run *run, const Vx__Reply *before, const char *name)
 {
 	Vx__Reply *now = NULL;
-	int exit_code = snapshot_wait_filled(run->io, run->typed, run->typed->operand[0]) ?: copy_wait_query(run->io, run->typed, &now);
+	int exit_code = snapshot_wait_filled(run->io, run->typed, run->typed->operand[0])
+				?: copy_wait_query(run->io, run->typed, &now);
 
 	if (exit_code != 0) {
 		return exit_code;

@@ -423,8 +423,11 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 	}
 	if (fact_is(volume, "state", "failed") && fact_text(volume, "waits_for")[0] != '\0') {
 		problem(judge, CRITICAL, "volume.failed", volume,
-			"Volume %s/%s cannot be read, because its restore needs volume %s.", group, name, fact_text(volume, "waits_for"));
-		remedy(judge, "Bring that volume back; or: vxsnap -g %s restore %s source=OTHER-SNAPSHOT", group, name);
+			"Volume %s/%s cannot be read, because its restore needs volume %s.", group,
+			name, fact_text(volume, "waits_for"));
+		remedy(judge,
+		       "Bring that volume back; or: vxsnap -g %s restore %s source=OTHER-SNAPSHOT",
+		       group, name);
 	} else if (fact_is(volume, "state", "failed")) {
 		problem(judge, CRITICAL, "volume.failed", volume,
 			"Volume %s/%s has no up-to-date mirror that can be read.", group, name);
@@ -462,7 +465,8 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 		const char *obstacle = fact_text(volume, "relayout_obstacle");
 
 		problem(judge, WARNING, "volume.relayout", volume,
-			"The relayout of volume %s/%s does not go on%s%s.", group, name, obstacle[0] != '\0' ? ": " : "", obstacle);
+			"The relayout of volume %s/%s does not go on%s%s.", group, name,
+			obstacle[0] != '\0' ? ": " : "", obstacle);
 		remedy(judge, "See why: vxrelayout -g %s status %s", group, name);
 	}
 }

@@ -21,9 +21,12 @@ static void site_find_lacking_volume(const Vx__Config *config, size_t site, char
 			continue;
 		}
 		if (there[i].weakest == vol) {
-			snprintf(out_reason, VX_REASON_MAX, "volume %s has no up-to-date mirror there", vol->name);
+			snprintf(out_reason, VX_REASON_MAX,
+				 "volume %s has no up-to-date mirror there", vol->name);
 		} else {
-			snprintf(out_reason, VX_REASON_MAX, "volume %s depends on %s, which has no up-to-date mirror there", vol->name, there[i].weakest->name);
+			snprintf(out_reason, VX_REASON_MAX,
+				 "volume %s depends on %s, which has no up-to-date mirror there",
+				 vol->name, there[i].weakest->name);
 		}
 	}
 	free(there);

@@ -66,9 +66,11 @@ static void mark_unreachable(struct json_object *snapshot, const Vx__Vol *vol,
 	}
 	json_add_text(snapshot, "state", "unreachable");
 	json_add_text(snapshot, "reason",
-		      availability->condition == VOLUME_STOPPED ? "a volume whose data it shows is stopped"
+		      availability->condition == VOLUME_STOPPED
+			      ? "a volume whose data it shows is stopped"
 		      : volume_is_cache(cause) ? "its cache has failed"
-		      : cause->store != NULL ? "its map volume has failed" : "its origin has failed");
+		      : cause->store != NULL   ? "its map volume has failed"
+					       : "its origin has failed");
 }
 
 static void add_snapshot(struct json_object *model, const Vx__Config *config, const Vx__Vol *vol,
@@ -138,8 +140,7 @@ static void add_cache(struct json_object *model, const Vx__GroupInfo *group, siz
 	const uint64_t used = local_info(io, config, vol)->cache_used;
 	const uint64_t room =
 		group_free_sectors(model, config) / MAX(group->vol[index]->mirrors, 1);
-	const uint64_t limit =
-		cache_limit(vol, room);
+	const uint64_t limit = cache_limit(vol, room);
 	uint64_t snapshots = 0;
 
 	for (const Vx__Vol *user = NULL; (user = link_next_user(config, vol, user)) != NULL;) {

@@ -361,7 +361,8 @@ static void add_availability(const struct storage *storage)
 		struct json_object *volume = storage->volume[i].json;
 
 		json_add_bool(volume, "readable", condition == VOLUME_READABLE);
-		json_add_number(volume, "failures_tolerated", availability_failures_tolerated(&list[i]));
+		json_add_number(volume, "failures_tolerated",
+				availability_failures_tolerated(&list[i]));
 		json_add_text(volume, "waits_for", waits ? list[i].cause->name : "");
 		if (vol->kstate != VX__KSTATE__KS_DISABLED &&
 		    (waits ? volume_is_restoring(vol) : condition == VOLUME_NO_MIRROR)) {

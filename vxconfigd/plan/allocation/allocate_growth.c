@@ -18,8 +18,8 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 		const Vx__Sd *sd = config->sd[i];
 		const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
 		/* V143: a column that is being moved grows at its destination. */
-		bool own = plex != NULL && (plex->moves_for ?: plex->rid) == want->plex->rid && sd->column == want->column &&
-			   move_of_subdisk(config, sd) == NULL;
+		bool own = plex != NULL && (plex->moves_for ?: plex->rid) == want->plex->rid &&
+			   sd->column == want->column && move_of_subdisk(config, sd) == NULL;
 		bool other = !own && plex != NULL && !plex->is_log &&
 			     plex->vol_rid == want->plex->vol_rid;
 

@@ -45,7 +45,8 @@ bool plan_disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm
 	for (size_t i = 0; site != NO_SITE && i < work->after->n_dm; i++) {
 		const Vx__Dm *other = work->after->dm[i];
 
-		if (site_of_disk(work->after, other) == site && plan_disk_by_id(work, other->diskid) != NULL) {
+		if (site_of_disk(work->after, other) == site &&
+		    plan_disk_by_id(work, other->diskid) != NULL) {
 			return false;
 		}
 	}
@@ -64,7 +65,7 @@ static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 	if (plan_disk_by_id(work, dm->diskid) == NULL) {
 		return work->spans_sites && plan_disk_is_at_missing_site(work, dm);
 	}
-	return 	       plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
+	return plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
 }
 
 /* Adds the disks whose tag has that value. Returns false if no disk has it. */

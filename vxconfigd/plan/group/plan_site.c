@@ -251,7 +251,8 @@ static int volume_go_back(struct plan_work *work, const struct site_survey *surv
 /* V142: a restore or a full-sized snapshot that began after the detach never reached the site. */
 static void volume_forget_later_fill(struct plan_work *work, Vx__Vol *vol)
 {
-	const struct site_return back = volume_site_return(work->before, work->after, vol->rid, vol->restored);
+	const struct site_return back =
+		volume_site_return(work->before, work->after, vol->rid, vol->restored);
 
 	if (volume_is_restoring(vol) && back.goes_back && back.is_whole) {
 		plan_warn(work, "the restore of volume %s is undone", vol->name);
@@ -259,7 +260,10 @@ static void volume_forget_later_fill(struct plan_work *work, Vx__Vol *vol)
 		vol->link = NULL;
 	}
 	if (vol->is_instant && vol->link == NULL && back.predates) {
-		plan_warn(work, "volume %s is no snapshot any more, because the site has only its earlier data", vol->name);
+		plan_warn(work,
+			  "volume %s is no snapshot any more, because the site has only its "
+			  "earlier data",
+			  vol->name);
 		snapshot_untie(vol);
 	}
 }

@@ -51,7 +51,8 @@ static int cache_take_settings(struct plan_work *work, Vx__Store *store)
 	return error;
 }
 
-int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want, Vx__Vol **out_vol)
+int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want,
+			    Vx__Vol **out_vol)
 {
 	char name[VX_NAME_MAX + 1], base[VX_NAME_MAX + 1];
 

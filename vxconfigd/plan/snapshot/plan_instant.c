@@ -44,7 +44,8 @@ static int volume_need(struct plan_work *work, Vx__Vol *vol)
 						: plan_each_part(work, vol, part_need);
 }
 
-/* V144: the target loses these sectors too. Only a new snapshot has no data there that could count. */
+/* V144: the target loses these sectors too. Only a new snapshot has no data there that could count.
+ */
 static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 {
 	for (size_t i = 0; i < work->after->n_plex; i++) {
@@ -55,9 +56,11 @@ static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 		}
 		if (!work->flags.force && !request_is(work->request, VERB_vxsnap_make)) {
 			return plan_say(work, INSTANT_UNFIT, vol->name, "the source of a full copy",
-					"it has unreadable sectors; write them first (vxprint -l lists them), or give -f to copy the rest");
+					"it has unreadable sectors; write them first (vxprint -l "
+					"lists them), or give -f to copy the rest");
 		}
-		plan_warn(work, "volume %s has lost the sectors %.200s, so its copy lacks them too", vol->name, plex->unreadable);
+		plan_warn(work, "volume %s has lost the sectors %.200s, so its copy lacks them too",
+			  vol->name, plex->unreadable);
 	}
 	return 0;
 }
@@ -144,7 +147,9 @@ static int cached_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, Vx
 static int cache_of_tuple(struct plan_work *work, const struct tuple *tuple, const Vx__Vol *origin,
 			  Vx__Vol **out_cache)
 {
-	struct store_want want = { .owner = origin, .is_cache = true, .disks = tuple->alloc ?: work->attrs.alloc.text };
+	struct store_want want = { .owner = origin,
+				   .is_cache = true,
+				   .disks = tuple->alloc ?: work->attrs.alloc.text };
 	struct value mirrors = { "ncachemirror", tuple->ncachemirror ?: "1", 0 };
 	bool autogrow = true;
 
@@ -380,14 +385,18 @@ static void restore_warn_of_mirrors(struct plan_work *work, const Vx__Vol *origi
 	struct availability *list = availability_of_volumes(config, NULL);
 
 	if (list[index].weakest != origin) {
-		plan_warn(work, "until the restore ends, volume %s depends on volume %s, which has only %u mirror%s",
-			  origin->name, list[index].weakest->name, list[index].mirrors, list[index].mirrors == 1 ? "" : "s");
+		plan_warn(work,
+			  "until the restore ends, volume %s depends on volume %s, which has only "
+			  "%u mirror%s",
+			  origin->name, list[index].weakest->name, list[index].mirrors,
+			  list[index].mirrors == 1 ? "" : "s");
 	}
 	free(list);
 	for (size_t site = 0; origin->allsites && site < config->dg->n_site; site++) {
 		list = site_availability(config, site);
 		if (list[index].mirrors == 0 && list[index].weakest != origin) {
-			plan_warn(work, "until the restore ends, site %s cannot carry volume %s alone",
+			plan_warn(work,
+				  "until the restore ends, site %s cannot carry volume %s alone",
 				  config->dg->site[site]->name, origin->name);
 		}
 		free(list);

@@ -32,7 +32,7 @@ struct store_want {
 	uint64_t len;
 	bool is_cache;
 	unsigned int mirrors; /* 0: as many as the owner has, or as many as fit */
-	const char *disks; /* as alloc= names them, or NULL */
+	const char *disks;    /* as alloc= names them, or NULL */
 };
 
 /* Makes the volume of a store, which is not formatted yet. */
@@ -46,7 +46,8 @@ void plan_store_format(struct plan_work *work, Vx__Vol *vol);
 
 int plan_find_cache(struct plan_work *work, const char *name, Vx__Vol **out_vol);
 /* Makes a cache for one snapshot, with a new volume. */
-int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want, Vx__Vol **out_vol);
+int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want,
+			    Vx__Vol **out_vol);
 
 /* ---- plan_instant.c ---- */
 

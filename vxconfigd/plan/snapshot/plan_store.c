@@ -35,12 +35,14 @@ static unsigned int owner_mirrors(const Vx__Config *config, const Vx__Vol *owner
 		return (unsigned int)config->dg->n_site;
 	}
 	for (size_t i = 0; i < config->n_plex && !LIFE_MUTANT(V141_STORE); i++) {
-		mirrors += config->plex[i]->vol_rid == counted->rid && plex_role(config->plex[i]) == PLEX_IS_MIRROR;
+		mirrors += config->plex[i]->vol_rid == counted->rid &&
+			   plex_role(config->plex[i]) == PLEX_IS_MIRROR;
 	}
 	return MAX(1, MIN(mirrors, STORE_MIRRORS_MAX));
 }
 
-static void layout_take_disks_of(const struct plan_work *work, const Vx__Vol *vol, struct layout *layout)
+static void layout_take_disks_of(const struct plan_work *work, const Vx__Vol *vol,
+				 struct layout *layout)
 {
 	bool is_used[VX_DISKS_MAX];
 
@@ -48,7 +50,8 @@ static void layout_take_disks_of(const struct plan_work *work, const Vx__Vol *vo
 	for (size_t i = 0; i < work->after->n_dm; i++) {
 		const Vx__Dm *dm = work->after->dm[i];
 
-		if (is_used[i] && !dm->failing && !dm->removed && plan_disk_by_id(work, dm->diskid) != NULL) {
+		if (is_used[i] && !dm->failing && !dm->removed &&
+		    plan_disk_by_id(work, dm->diskid) != NULL) {
 			layout->disk[layout->disk_count++] = dm->rid;
 		}
 	}
@@ -62,31 +65,39 @@ static int store_place(struct plan_work *work, const struct store_want *want, st
 	char reason[VX_REASON_MAX] = "";
 
 	for (; layout->mirrors >= MAX(want->mirrors, 1); layout->mirrors--) {
-		layout->across = layout->mirrors == 1 ? NULL : owner->allsites ? TAG_SITE : want->mirrors == 0 ? owner->mirror_across : NULL;
+		layout->across = layout->mirrors == 1 ? NULL
+				 : owner->allsites    ? TAG_SITE
+				 : want->mirrors == 0 ? owner->mirror_across
+						      : NULL;
 		layout->allsites = owner->allsites && layout->mirrors == work->after->dg->n_site;
 		layout->log_max = want->is_cache && layout->mirrors > 1 ? LAYOUT_LOGS : 0;
 		layout->disk_count = 0;
 		if (!want->is_cache) { /* A map on the disks of its owner adds no risk. */
 			layout_take_disks_of(work, owner, layout);
 		}
-		if (layout->disk_count > 0 && plan_layout_place(work->after, layout, want->len, out_allocation, reason) == 0) {
+		if (layout->disk_count > 0 && plan_layout_place(work->after, layout, want->len,
+								out_allocation, reason) == 0) {
 			return 0;
 		}
 		work->spans_sites = layout->allsites;
 		int error = plan_layout_named_disks(work, owner, want->disks, layout);
 
 		work->spans_sites |= spanned_sites;
-		if (error != 0 || plan_layout_place(work->after, layout, want->len, out_allocation, reason) == 0) {
+		if (error != 0 || plan_layout_place(work->after, layout, want->len, out_allocation,
+						    reason) == 0) {
 			return error;
 		}
 	}
-	return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)want->len, reason);
+	return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)want->len,
+			reason);
 }
 
 int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vol **out_vol)
 {
 	const unsigned int mirrors = want->mirrors ?: owner_mirrors(work->after, want->owner);
-	struct layout layout = { .mirrors = mirrors, .columns = 1, .usetype = "gen", .comment = "" };
+	struct layout layout = {
+		.mirrors = mirrors, .columns = 1, .usetype = "gen", .comment = ""
+	};
 	struct allocation *allocation = NULL;
 	char name[VX_NAME_MAX + 1];
 	int error = store_place(work, want, &layout, &allocation);
@@ -101,20 +112,29 @@ int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vo
 		return error;
 	}
 	if (layout.mirrors < mirrors && want->is_cache) {
-		plan_warn(work, "cache volume %s has only %u of the %u mirrors of volume %s, for lack of space on other disks", name, layout.mirrors, mirrors, want->owner->name);
+		plan_warn(work,
+			  "cache volume %s has only %u of the %u mirrors of volume %s, for lack of "
+			  "space on other disks",
+			  name, layout.mirrors, mirrors, want->owner->name);
 	} else if (layout.mirrors < mirrors) {
-		plan_warn(work, "until volume %s is filled, it depends on a map with only %u mirror%s", want->owner->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
+		plan_warn(work,
+			  "until volume %s is filled, it depends on a map with only %u mirror%s",
+			  want->owner->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
 	}
 	*out_vol = config_vol(work->after, name);
-	/* V142: a cache goes back with its origin. A volume that is being filled does not go back. */
-	volume_set_site_flags(work->after, *out_vol, layout.allsites, layout.allsites && want->is_cache && want->owner->siteconsistent);
+	/* V142: a cache goes back with its origin. A volume that is being filled does not go back.
+	 */
+	volume_set_site_flags(work->after, *out_vol, layout.allsites,
+			      layout.allsites && want->is_cache && want->owner->siteconsistent);
 	return 0;
 }
 
 int plan_link_add_map(struct plan_work *work, Vx__Vol *vol)
 {
 	char base[VX_NAME_MAX + 1];
-	const struct store_want want = { .owner = vol, .base_name = base, .len = cow_map_len(vol->link->len) };
+	const struct store_want want = { .owner = vol,
+					 .base_name = base,
+					 .len = cow_map_len(vol->link->len) };
 	Vx__Vol *map = NULL;
 
 	snprintf(base, sizeof(base), "%.23s_map", vol->name);

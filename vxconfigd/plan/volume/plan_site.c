@@ -103,7 +103,8 @@ int plan_site_set_group(struct plan_work *work)
 	for (size_t i = 0; i < config->n_vol && (!is_on || config->dg->n_site > 1); i++) {
 		const Vx__Vol *vol = config->vol[i];
 
-		if (vol->upper_rid != 0 || vol->snapshot_of != 0 || (vol->store != NULL && !(vol->store->is_implicit && vol->allsites))) {
+		if (vol->upper_rid != 0 || vol->snapshot_of != 0 ||
+		    (vol->store != NULL && !(vol->store->is_implicit && vol->allsites))) {
 			continue;
 		}
 		const char *missing = is_on ? volume_missing_site(config, &survey, vol) : NULL;

@@ -125,7 +125,8 @@ void plan_site_warn_later(struct plan_work *work, const Vx__Plex *plex)
 
 	if (site != NO_SITE) {
 		plan_warn(work, "volume %s gets its mirror at site %s only when that site is back",
-			  volume_whole(config, config_vol_rid(config, plex->vol_rid))->name, config->dg->site[site]->name);
+			  volume_whole(config, config_vol_rid(config, plex->vol_rid))->name,
+			  config->dg->site[site]->name);
 	}
 }
 
@@ -134,7 +135,8 @@ static void needs_drop_missing_sites(struct plan_work *work)
 	struct plan *plan = work->plan;
 
 	for (size_t i = plan->need_disk_count; i > 0; i--) {
-		if (plan_disk_is_at_missing_site(work, config_dm_disk(work->after, plan->need_disk[i - 1]))) {
+		if (plan_disk_is_at_missing_site(
+			    work, config_dm_disk(work->after, plan->need_disk[i - 1]))) {
 			free(plan->need_disk[i - 1]);
 			plan->need_disk[i - 1] = plan->need_disk[--plan->need_disk_count];
 			plan->need_disk[plan->need_disk_count] = NULL;
@@ -148,19 +150,24 @@ void plan_sites_defer(struct plan_work *work)
 
 	for (size_t i = 0; work->spans_sites && i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = plex->rid >= work->before->next_rid && plex->vol_rid >= work->before->next_rid ? config_vol_rid(config, plex->vol_rid) : NULL;
+		const Vx__Vol *vol = plex->rid >= work->before->next_rid &&
+						     plex->vol_rid >= work->before->next_rid
+					     ? config_vol_rid(config, plex->vol_rid)
+					     : NULL;
 
 		if (vol == NULL || !vol->allsites) {
 			continue;
 		}
 		const Vx__Dm *missed = plan_disk_missed(work, plex);
 
-		if (missed != NULL && plan_disk_is_at_missing_site(work, missed) && plan_volume_has_source(work, vol)) {
+		if (missed != NULL && plan_disk_is_at_missing_site(work, missed) &&
+		    plan_volume_has_source(work, vol)) {
 			losses_detach(config, plex);
 			plex->mixture = !plex->is_log;
 			needs_drop_missing_sites(work);
 		}
-		if (plex->kstate == VX__KSTATE__KS_DETACHED || plex_detached_site(config, plex) != NO_SITE) {
+		if (plex->kstate == VX__KSTATE__KS_DETACHED ||
+		    plex_detached_site(config, plex) != NO_SITE) {
 			plan_site_warn_later(work, plex);
 		}
 	}
