@@ -86,7 +86,7 @@ wait_for 20 "... and another reader gets them" on a grep 'comment=30 ' /run/text
 check "the hook goes on" on b touch /run/go
 wait_for 40 "the slow reader is told how many it missed, and then the state" on b jq -se '
 	(map(.event) | index("missed")) as $at | $at and .[$at + 1].event == "state" and
-	.[$at].count + (map(select(.event == "config.changed")) | length) >= 30' /run/events
+	(map(select(.event == "missed").count) | add) + (map(select(.event == "config.changed")) | length) >= 30' /run/events
 
 # ---- reports and changes that exceed a cluster message; with LONG=1 ----
 if [ -n "${LONG:-}" ]; then

@@ -191,17 +191,18 @@ static void watch_look(struct watch *watch, bool with_state)
 
 	const struct status_answers *answers = status_source_ask(watch->source, STATUS_RECORDS);
 	struct json_object *model = status_model(answers);
+	struct json_object *events = status_events(&watch->memory, model, answers);
 
 	watch->looked_ms = clock_ms();
 	if (missed != NULL) {
 		put_missed(watch, model, missed);
 	}
-	put_events(watch, status_events(&watch->memory, model, answers));
 	if (with_state || missed != NULL) {
 		put_state(watch, model);
 	} else {
 		json_object_put(model);
 	}
+	put_events(watch, events); /* No event may come between the news of a loss and the state. */
 }
 
 /* Rests until the next look. Returns false if the reader has closed its end. */
