@@ -64,6 +64,11 @@ START_TEST(force_lasts_as_long_as_its_request)
 	request_plan_import(&req, on_done);
 	ck_assert_int_eq(done_error, -VX_E_AGAIN);
 	ck_assert(configd.cluster.wait_view);
+	TAILQ_INSERT_HEAD(&configd.request_context->creating, &req, next);
+	ck_assert(!request_import_waiting(&configd, DGID)); /* V146: the first view is not forced. */
+	TAILQ_REMOVE(&configd.request_context->creating, &req, next);
+	request_plan_import(&req, on_done);
+	ck_assert_int_eq(done_error, -VX_E_AGAIN);
 	ck_assert(!request_import_waiting(&configd, DGID));
 	TAILQ_INSERT_HEAD(&configd.request_context->creating, &req, next);
 	ck_assert(request_import_waiting(&configd, DGID));
