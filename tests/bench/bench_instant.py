@@ -117,7 +117,7 @@ def measure_copied(part: Part, seconds: float) -> None:
 
 def measure_command(part: Part) -> None:
     """The pause is the longest that any node's writes see. It includes the first copies."""
-    make = f"vxsnap -g {GROUP} make source=large/newvol=snap/cachesize=1g alloc=d3"
+    make = f"vxsnap -g {GROUP} make source=large/newvol=snap/cachesize=1g/ncachemirror=1 alloc=d3"
     for name, command in (("quiet", "true"), ("pause", make)):
         writers = {node: part.lab.start(node, part.lab.tool("stamp"), "write", f"{RAW}/large", "--volume", "large", "--node",
                                         node, "--count", "192", "--step", "3", "--phase", str(phase), "--rate", RATE)

@@ -222,8 +222,8 @@ static void txn_apply(struct group *group)
 		pending->after = NULL;
 		if (kind == VX__TXN_KIND__TXN_IMPORT) {
 			group->is_imported = true;
-			txn_apply_import_modes(group);
 			disk_access_report(group->configd);
+			txn_apply_import_modes(group);
 		}
 		txn_log_applied(group, pending->propose->author);
 		for (size_t i = 0; i < pending->propose->n_also; i++) {
