@@ -336,6 +336,7 @@
 	X(V132_DURABLE, "the table passes the caches of the disks") \
 	X(V131_DISCARD, "a discard copies no old data") \
 	X(V136_LOCAL, "the tries of a copy outlast the time in which a node fails its writes untried") \
+	X(T26_COPIES, "the master adds no configuration copy during a move between groups") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \
 	X(V140_OWN, "the changes between two snapshots include what was written to them") \
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \

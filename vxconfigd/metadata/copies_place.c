@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include "base/limits.h"
+#include "base/mutant.h"
 #include "vxconfigd/api/ailment.h"
 #include "vxconfigd/metadata/disk_tags.h"
 #include "vxconfigd/metadata/sites.h"
@@ -165,4 +166,15 @@ bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *dis
 		}
 	}
 	return (config->dg->copies == 0 && copies_place_spread(config, all, is_seen, ctx)) || changed;
+}
+
+bool copies_place_by_itself(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	size_t seen, all = copies_place_count(config, is_seen, ctx, &seen);
+
+	if (config->dg->transit == NULL || LIFE_MUTANT(T26_COPIES)) {
+		return copies_place(config, is_seen, ctx);
+	}
+	copies_place_drop(config, is_seen, ctx);
+	return seen < all;
 }

@@ -16,5 +16,10 @@ bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *dis
 bool copies_place_sees_most(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 /* Whatever is left of them: what is not seen holds no copy any more. */
 void copies_place_drop(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+/*
+ * copies_place() for the master's own change, if it can access most copies. T26: it adds no copy during a move between
+ * groups, because the disk may belong to the other group already.
+ */
+bool copies_place_by_itself(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 
 #endif

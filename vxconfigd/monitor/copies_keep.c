@@ -19,7 +19,7 @@ static bool keep_is_needed(const struct group *group)
 		return true; /* who plans it asks for a new view (D23) */
 	}
 	config = proto_clone(group->config);
-	changed = copies_place(config, disk_is_writable, group->configd->disks);
+	changed = copies_place_by_itself(config, disk_is_writable, group->configd->disks);
 	proto_free(config);
 	return changed || copy_repair_is_due(group);
 }

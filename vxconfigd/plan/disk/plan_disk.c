@@ -225,7 +225,7 @@ int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char 
 		return -VX_E_MINORITY;
 	}
 	after = proto_clone(config);
-	changed = copies_place(after, is_seen, ctx);
+	changed = copies_place_by_itself(after, is_seen, ctx);
 	if (changed) {
 		*out_plan = plan_of_change(config, after);
 	}
