@@ -69,8 +69,9 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 		snprintf(metric, sizeof(metric), "group=\"data\",volume=\"%s\"} ", vol->name);
 	const char *line = strstr(strstr(metrics, "volume_readable{") ?: "", metric);
 
+	/* The status is that of the cluster, and a pending fault may cut the paths of one host. */
 	if (line == NULL || error == -ENODEV || faults.changed_us != changed_us ||
-	    model.config != config) {
+	    model.config != config || (error != 0 && faults.pending > 0)) {
 		return;
 	}
 	/* The records cannot know that a link happens to need nothing of a failed volume. */

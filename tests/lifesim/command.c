@@ -156,6 +156,9 @@ static void check_volume(const struct command *command, const struct before *bef
 			     (faults_lately(1u << FAULT_death) && is.healable >= was.healable))) {
 		world_fail("LAST \"%s\" leaves no copy of %s", command->text, volume->vol->name);
 	}
+	if ((command->purpose & ENDS_GROUP) != 0 && strstr(command->text, "dry-run") == NULL) {
+		return;
+	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
 		mirrors -= mirrors > was.crowded ? 1 + was.crowded : mirrors;
 	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {

@@ -20,8 +20,7 @@ bool damage_breaks_link(const Vx__Config *config, const Vx__Vol *vol);
 bool damage_blocks_restore(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns true if an up-to-date plex of each part of the volume takes writes. */
 bool damage_spares_writes(const Vx__Config *config, const Vx__Vol *vol);
-/* Returns true if a linked volume's own plexes and its store are unharmed, whatever its source is.
- */
+/* Returns true if a linked volume's plexes and store are unharmed, whatever its source is. */
 bool damage_spares_target(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns true if the volume and all that its links show have a plex that takes writes. */
 bool damage_spares_fill(const Vx__Config *config, const Vx__Vol *vol);

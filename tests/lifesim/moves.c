@@ -339,8 +339,15 @@ void moves_play_trip(const struct step *step)
 	    shell_run(home, "vxdg deport %s", config->dg->name) != 0) {
 		return;
 	}
-	if (shell_run(host, "vxdg %s import %s", is_forced ? "-o overridessb" : "",
-		      config->dg->dgid) == 0) {
+
+	const int status = shell_run(host, "vxdg %s import %s", is_forced ? "-o overridessb" : "",
+				     config->dg->dgid);
+
+	if (status < 0) { /* A host that went down as the owner imports the group when it boots. */
+		was_forced |= is_forced;
+		faults_await_calm();
+		shell_run(host, "vxdg deport %s", config->dg->name);
+	} else if (status == 0) {
 		volumes_write();
 		if (is_forced) { /* V110, V117: the maps have ended, and new ones begin after these
 				    writes. */

@@ -25,8 +25,7 @@ void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg);
 /* V137: the part of gather fails with -VX_E_DIFFERS if an application may have written the volume.
  */
 void instant_check_unwritten(struct volume *volume, struct gather *gather);
-/* V144: returns true if a copy may list that block of its target as lost, although it can be read.
- */
+/* V144: returns true if a copy may list that block of its target as lost, even if readable. */
 bool instant_accepts_loss(const struct volume *part, uint64_t offset);
 /* Sets the fields cache_used and filled. */
 void instant_report(const struct volume *volume, Vx__VolInfo *info);

@@ -198,8 +198,7 @@ void salvage_run(struct copy *copy)
 		}
 		copy->salvage.cursor += run.length;
 	}
-	/* The flush passes the target's gate, and so waits for the end of the listing transaction.
-	 */
+	/* The flush passes the target's gate, and so waits for the listing transaction. */
 	instant_io_send(target_io(copy, 0), IO_FLUSH,
 			(struct cow_place){ copy_target(copy).volume, 0 }, 0, run_on_written);
 }

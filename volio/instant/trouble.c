@@ -87,8 +87,7 @@ bool trouble_on_silence(struct instant *instant, uint64_t volume, int error)
 
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length);
 
-/* V37: after a short outage the node's writes fail for a while, which says nothing about the disks.
- */
+/* V37: after a short outage the node's writes fail for a while, although the disks are good. */
 static uint32_t tries_needed(const struct instant *instant)
 {
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);

@@ -44,8 +44,7 @@ static int volume_need(struct plan_work *work, Vx__Vol *vol)
 						: plan_each_part(work, vol, part_need);
 }
 
-/* V144: the target loses these sectors too. Only a new snapshot has no data there that could count.
- */
+/* V144: the target loses these sectors too. Only a new snapshot has no data there that counts. */
 static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 {
 	for (size_t i = 0; i < work->after->n_plex; i++) {

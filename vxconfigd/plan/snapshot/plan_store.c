@@ -122,8 +122,7 @@ int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vo
 			  want->owner->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
 	}
 	*out_vol = config_vol(work->after, name);
-	/* V142: a cache goes back with its origin. A volume that is being filled does not go back.
-	 */
+	/* V142: a cache goes back with its origin. A volume that is being filled does not. */
 	volume_set_site_flags(work->after, *out_vol, layout.allsites,
 			      layout.allsites && want->is_cache && want->owner->siteconsistent);
 	return 0;
