@@ -62,14 +62,14 @@ events() {	# events OPTION...: the trace, without the name of the run's director
 	mutated --trace "$@" | sed -n 's/vxlifesim\.[[:alnum:]]*//g; /^ *[0-9]*\.[0-9]* /p'
 }
 
-seed=$(mutated --seeds 100 --jobs 1 | sed -n 's/^seed \([0-9]*\): READ.*/\1/p')
+read -r seed invariant < <(mutated --seeds 100 --jobs 1 | sed -n 's/^seed \([0-9]*\): \([A-Z]*\) .*/\1 \2/p')
 mutated --seed "$seed" >"$work/script"
 events --seed "$seed" >"$work/events"
-events --script "$work/script" | diff "$work/events" - >"$work/out" && grep -q '=> READ' "$work/events"
+events --script "$work/script" | diff "$work/events" - >"$work/out" && grep -q "=> ${invariant:?}" "$work/events"
 report $? "the script of a failing seed replays each of its events"
 
 mutated --script "$work/script" --shrink >"$work/out"
-[ "$(wc -l <"$work/out")" -lt $(($(wc -l <"$work/script") - 2)) ] && mutated --script "$work/out" | grep -q '^# READ'
+[ "$(wc -l <"$work/out")" -lt $(($(wc -l <"$work/script") - 2)) ] && mutated --script "$work/out" | grep -q "^# $invariant"
 report $? "a shrunk script is shorter, and still fails"
 
 "$simulator" --seeds 1 --jobs 1 --faults none --coverage >"$work/out"
