@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control \
+.PHONY: demo soak check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control \
 	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -126,6 +126,10 @@ check-crash: ## kill, cut off and pause daemons at each row of tests/crash/matri
 
 check-faults: build stage ## break the product in many ways, to show that each check of the demo can fail
 	$(Q)tests/story/faults
+
+soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7 SEED=1
+	+$(Q)$(again) lab-ready TEST_PACKAGES=@integrations
+	$(Q)DAYS=$(or $(DAYS),7) SEED=$(or $(SEED),1) tests/soak/test-soak.sh
 
 # ---- benchmarks ----
 

@@ -11,10 +11,8 @@
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/postgresql.sh
 . "$TEST_DIR/postgresql.sh"
-
-uri() {
-	echo "nbd+unix:///data/$1?socket=/run/vxha/nbd.sock"
-}
+# shellcheck source=tests/lab/backup.sh
+. "$TEST_DIR/backup.sh"
 
 server_stop() {
 	pg pg_ctl -D /mnt/data -m immediate stop && poll 30 - on a umount /mnt
@@ -24,17 +22,6 @@ snapshot_take() {	# snapshot_take NAME: sets committed to the transactions that 
 	wait_for 60 "pgbench commits" transactions_exceed $(($(transactions) + 300))
 	committed=$(transactions)
 	check "snapshot $1" on b vxsnap -g data make "source=db/newvol=$1/cache=pool"
-}
-
-increment_make() {	# increment_make IMAGE SNAPSHOT BASE [FILTER of the list of reads]
-	# shellcheck disable=SC2016 # the node expands it
-	on b sh -ec 'cd /var/tmp
-		nbdinfo --map="qemu:dirty-bitmap:$3" "$2" >changes
-		qemu-img create -q -f qcow2 -F raw -b "$2" "$1.qcow2"
-		awk "$5" changes | $4 >reads
-		qemu-io -C -f qcow2 "$1.qcow2" <reads >/dev/null
-		qemu-img rebase -u -f qcow2 -F qcow2 -b "$3.qcow2" "$1.qcow2"' - "$1" "$(uri "$2")" "$3" "${4:-cat}" \
-		'$3 == 1 { for (; $2 > 0; $2 -= n) { n = $2 < 2^22 ? $2 : 2^22; printf "read -q %.0f %d\n", $1, n; $1 += n } }'
 }
 
 image_restore() {	# image_restore IMAGE: into a new volume of that name
@@ -77,7 +64,7 @@ check "... and one that lacks every other range" increment_make torn wed tue 'se
 check "pgbench still runs" kill -0 "$clients"
 check "the increment without a checkpoint is less than half of the full backup" on b sh -c \
 	'cd /var/tmp; ls -l ./*.qcow2; test $((2 * $(stat -c %s tue.qcow2))) -lt $(stat -c %s mon.qcow2)'
-check "the chain equals the last snapshot" on b qemu-img compare -F raw /var/tmp/wed.qcow2 "$(uri wed)"
+check "the chain equals the last snapshot" backup_equals wed
 check "PostgreSQL stops" server_stop
 wait "$clients" || true
 check "the snapshots are removed" on b vxedit -g data -rf rm tue wed

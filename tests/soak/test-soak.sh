@@ -1,0 +1,261 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=70 cpu=30
+#
+# Plays DAYS days of production with the shipped examples. SEED chooses the nodes, disks, changes and failures.
+# Nothing may be fenced, fail or get lost unless the day's failure explains it.
+#
+#	group db:	pgbench -> PostgreSQL -> XFS -> data/db
+#	group files:	soak-writer -> ext4 with -o discard -> data/files
+# shellcheck disable=SC2016 # the nodes expand these
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../lab/testlib.sh"
+# shellcheck source=tests/lab/postgresql.sh
+. "$TEST_DIR/postgresql.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+# shellcheck source=tests/lab/backup.sh
+. "$TEST_DIR/backup.sh"
+
+SEED=${SEED:-1} DAYS=${DAYS:-1}
+ALERTS=/var/log/pacemaker/alerts.log
+FAILURES=(power_loss network_loss disk_loss path_loss array_outage vxconfigd_crash)
+
+pick() {	# pick WORD...: sets picked to one of them
+	shift $((RANDOM % $#))
+	picked=$1
+}
+
+node_of() {	# node_of RESOURCE
+	on "$witness" crm_resource --resource "$1" --locate --quiet | grep .
+}
+
+# ---- the applications ----
+
+client() {	# client NODE PROGRAM ARGUMENT...
+	on "$1" env -C / PGHOST="$address" PGUSER=postgres PGCONNECT_TIMEOUT=3 "$PG_BIN/$2" "${@:3}"
+}
+
+# The clients run beside the server, so that no connection outlives its node. They print the id of each committed receipt.
+clients_run() {
+	while [ -d "$WORK" ]; do
+		for node in $NODES; do
+			! on "$node" test -e /mnt/data/postmaster.pid ||
+				client "$node" pgbench -n -R 40 -T 3600 -b tpcb-like@9 -f /var/tmp/receipt.sql || true
+		done
+		sleep 1
+	done
+}
+
+writers_run() {
+	while [ -d "$WORK" ]; do
+		for node in $NODES; do
+			on "$node" "$TREE/tests/soak/soak-writer" /srv /run/files-ready || true
+		done
+		sleep 1
+	done
+}
+
+receipts() {
+	grep -xE '[0-9]+' "$WORK/committed" | sort
+}
+
+receipts_exceed() {
+	[ "$(receipts | wc -l)" -gt "$1" ]
+}
+
+files_change() {
+	on "$(node_of files-fs)" sh -c 'before=$(ls /srv) && sleep 1 && [ "$(ls /srv)" != "$before" ]'
+}
+
+applications_work() {
+	wait_for 180 "the database commits" receipts_exceed $(($(receipts | wc -l) + 4))
+	wait_for 180 "files are written" files_change
+}
+
+no_row_is_lost() {
+	receipts >"$WORK/receipts"
+	client "$(node_of db-server)" psql -XAtc 'SELECT id FROM receipts' | sort | comm -23 "$WORK/receipts" - | not grep .
+}
+
+# ---- the cluster ----
+
+load_fast() {	# load_fast FILE [PARAMETER=VALUE...]: loads it with half of its monitor intervals
+	# The lab's nodes share one kernel, which may still know the UUID from the mount of a node that is off.
+	perl -pe 's/(monitor interval=)(\d+)/$1 . $2 \/ 2/e; s/fstype=xfs/$& options=nouuid/' "$1" >"$WORK/example.crm" &&
+		on a env "${@:2}" sh "$TREE/crm-examples/load-crm.sh" "$WORK/example.crm"
+}
+
+cluster_build() {
+	local examples=$TREE/crm-examples
+
+	lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120
+	story_conf
+	check "three-nodes is loaded" load_fast "$examples/three-nodes/three-nodes.crm"
+	check "the alert agent is installed" on_all \
+		install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh
+	check "alerts is loaded" load_example crm alerts AGENT=/var/lib/pacemaker/alert_file.sh RECIPIENT=$ALERTS
+	wait_for 120 "all nodes are members" all_members
+	check "the volumes are made" on a sh -ec 'vxdisk setup d1 d2 d3 d4 d5; vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4 d5=d5
+		vxassist -g data make db 320m layout=mirror exclusive=on
+		vxassist -g data make files 64m layout=mirror exclusive=on
+		vxassist -g data make cachevol 16m layout=mirror
+		vxmake -g data cache pool cachevolname=cachevol autogrow=on maxautogrow=400m; vxcache -g data start pool'
+	wait_for 30 "they are block devices" on a test -b /dev/vx/dsk/data/db -a -b /dev/vx/dsk/data/files
+	check "the file systems are made" on a sh -ec 'mkfs.ext4 -q -b 4096 /dev/vx/dsk/data/files; mkfs.xfs -q /dev/vx/dsk/data/db
+		mount -o nouuid /dev/vx/dsk/data/db /mnt; install -d -o postgres /mnt/data'
+	check "initdb" pg initdb --no-sync --data-checksums --locale=C /mnt/data
+	address=$(on a ip -j -4 address show eth0 | jq -r '.[0].addr_info[0].local | sub("[0-9]+$"; "200")')
+	check "the database is configured" on a sh -ec "cd /mnt/data
+		printf '%s\n' \"listen_addresses = '$address'\" min_wal_size=32MB max_wal_size=64MB >>postgresql.conf
+		echo log_destination=syslog >>postgresql.conf; echo 'host all all samenet trust' >>pg_hba.conf; cd /; umount /mnt"
+	check "shared-group is loaded" load_fast "$examples/shared-group/shared-group.crm" DG=data
+	check "postgresql is loaded" load_fast "$examples/postgresql/postgresql.crm" \
+		DG=data VOLUME=db DIRECTORY=/mnt PG_BIN="$PG_BIN" ADDRESS="$address" PREFIX_LENGTH=24
+	check "the group files is loaded" load_fast "$TREE/tests/soak/files.crm"
+	wait_for 120 "Pacemaker starts the database" client a psql -Xc 'CREATE TABLE receipts (id bigserial PRIMARY KEY)'
+	check "pgbench makes its tables" client a pgbench -q -i
+	check "... and gets its script" on_all sh -c \
+		'printf "%s\n" "INSERT INTO receipts DEFAULT VALUES RETURNING id \gset" "\shell echo :id" >/var/tmp/receipt.sql'
+	: >"$WORK/committed"
+	clients_run >>"$WORK/committed" 2>/dev/null </dev/null &
+	writers_run >/dev/null 2>&1 </dev/null &
+}
+
+cluster_recovers() {
+	wait_for 180 "all nodes are members" all_members
+	check "Pacemaker is idle" on a crm_resource --wait --timeout 180s
+	wait_for 240 "vxstatus finds nothing wrong" on a vxstatus
+	applications_work
+}
+
+# ---- the administrator's work ----
+
+backups_make() {
+	local volume new old
+
+	for volume in db files; do
+		new=$volume$day old=$volume$((day - 1))
+		pick a b c
+		check "$picked takes the snapshot $new" on "$picked" vxsnap -g data make "source=$volume/newvol=$new/cache=pool"
+		if [ "$day" = 0 ]; then
+			check "its full backup is made" on b qemu-img convert -f raw -O qcow2 "$(uri "$new")" "/var/tmp/$new.qcow2"
+		else
+			check "$old still equals its backup" backup_equals "$old"
+			check "the increment is made" increment_make "$new" "$new" "$old"
+			check "$old is removed" on "$picked" vxedit -g data -rf rm "$old"
+		fi
+		check "the backup equals $new" backup_equals "$new"
+	done
+}
+
+pick_disk() {	# picks a disk with data of a volume
+	pick db files cachevol
+	# shellcheck disable=SC2046 # a list of names
+	pick $(on a vxprint -g data -ht "$picked" | awk '$1 == "sd" { print $4 }' | sort -u)
+}
+
+maintenance() {
+	check "fstrim runs as its timer does" on "$(node_of files-fs)" fstrim --quiet-unsupported /srv
+	check "... also for the database" on "$(node_of db-fs)" fstrim --quiet-unsupported /mnt
+	pick a b c
+	check "a scrub on $picked finds no difference" on "$picked" vxvol -g data verifyall
+	if ((RANDOM % 2)); then
+		check "db grows with its file system" on "$(node_of db-fs)" vxresize -g data db +16m
+	else
+		pick_disk
+		check "$picked is evacuated" on a vxevac -g data "$picked"
+	fi
+	pick a b c
+	check "$picked goes into standby" on a sh -ec "crm_standby -N $picked -v on; crm_resource --wait --timeout 180s"
+	applications_work
+	check "... and returns" on a crm_standby -N "$picked" -D
+	cluster_recovers
+}
+
+# ---- the failures and their repairs ----
+
+power_loss() {
+	check "$victim loses power" lab crash "$victim"
+	victim_is_fenced
+}
+
+network_loss() {
+	lab autoboot off
+	check "$victim loses its network" lab cut "$victim"
+	victim_is_fenced
+	lab_settle
+}
+
+victim_is_fenced() {
+	wait_for 120 "$victim is fenced" on "$witness" grep "Fencing .* of $victim " $ALERTS
+	excused=$victim
+	fencings=$((fencings + 1))
+	applications_work
+}
+
+disk_loss() {
+	pick_disk
+	check "$picked fails" lab disk-fail all "$picked"
+	applications_work
+	check "$picked returns" lab disk-heal all "$picked"
+}
+
+path_loss() {
+	pick_disk
+	check "$victim loses its path to $picked" lab disk-fail "$victim" "$picked"
+	applications_work
+	check "the path returns" lab disk-heal "$victim" "$picked"
+}
+
+array_outage() {
+	NODES=all check "all disks fail" lab_everywhere disk-fail d1 d2 d3 d4 d5
+	sleep 3
+	NODES=all check "... and return" lab_everywhere disk-heal d1 d2 d3 d4 d5
+}
+
+vxconfigd_crash() {
+	check "the vxconfigd of $victim is killed" lab kill "$victim" vxconfigd
+}
+
+# A week has each kind of failure.
+failure() {
+	pick "$(node_of db-fs)" "$(node_of files-fs)" "$(master_node)"
+	victim=$picked
+	witness=$(others_of "$victim" | head -n 1)
+	"${FAILURES[(SEED + day) % ${#FAILURES[@]}]}"
+	cluster_recovers
+}
+
+# ---- the audit ----
+
+# The alerts also have the failures that have expired in crm_mon. A probe has no interval, and may find a resource stopped.
+no_action_has_failed() {
+	! on "$1" grep -E "operation '(start|stop|monitor \()" $ALERTS | grep -Evi ': (ok|cancelled|.*degraded)'
+}
+
+audit() {
+	local node
+
+	check_is "only the lost nodes were fenced, and once each" "$fencings" "$(fenced_sum)"
+	for node in $(others_of "$excused"); do
+		check "no resource action has failed on $node" no_action_has_failed "$node"
+		check "... and no application has had an error" not on "$node" grep -E 'soak-writer: |postgres.*(PANIC|Input/output|checksum)' /var/log/syslog
+	done
+	check "every committed row is there" no_row_is_lost
+	check "the logs are rotated" on_all sh -ec "for log in $ALERTS /var/log/syslog; do cat \$log >>\$log.1; : >\$log; done"
+}
+
+RANDOM=$SEED
+witness=a fencings=0 day=0
+cluster_build
+cluster_recovers
+backups_make
+for day in $(seq "$DAYS"); do
+	echo "# day $day of seed $SEED"
+	excused=''
+	maintenance
+	failure
+	backups_make
+	audit
+done
