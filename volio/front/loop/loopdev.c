@@ -267,11 +267,18 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 /* The kernel knows a length for a second before it asks again: it is made to. */
 static int loopdev_take_length(const struct loopdev *loop, int fd)
 {
-	struct statx status;
+	struct statx status, stored;
 	uint64_t shown = 0;
 
 	if (statx(AT_FDCWD, loop->file, AT_STATX_FORCE_SYNC, STATX_SIZE, &status) != 0 ||
-	    ioctl(fd, LOOP_SET_CAPACITY, 0) != 0 || ioctl(fd, BLKGETSIZE64, &shown) != 0) {
+	    statx(AT_FDCWD, loop->file, AT_STATX_DONT_SYNC, STATX_SIZE, &stored) != 0) {
+		return -errno;
+	}
+	/* Recent kernels give the device the reported length, but fail reads beyond the stored one. */
+	if (stored.stx_size != status.stx_size) {
+		return -EAGAIN;
+	}
+	if (ioctl(fd, LOOP_SET_CAPACITY, 0) != 0 || ioctl(fd, BLKGETSIZE64, &shown) != 0) {
 		return -errno;
 	}
 	return shown == status.stx_size ? 0 : -EAGAIN;
