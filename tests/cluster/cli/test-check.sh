@@ -113,6 +113,7 @@ echo "# the cluster is stopped"
 for daemon in corosync pacemaker-based vxclustd vxconfigd vxiod; do
 	check "$daemon of a ends" lab kill a "$daemon"
 done
-check "the files of Corosync and Pacemaker are checked instead" \
+# A killed daemon holds its lock until its last thread has ended.
+wait_for 45 "the files of Corosync and Pacemaker are checked instead" \
 	finds a 67 "skipped:cluster.corosync skipped:cluster.pacemaker skipped:cluster.daemons skipped:disks.paths" \
 	"Corosync 11 s" "Every node can be fenced, by fence."
