@@ -13,7 +13,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 
-/* A node that cannot tell, as one that has not activated the group, counts none. */
+/* A node that cannot tell, as one that has not activated the group, counts all. */
 static uint64_t regions_to_save(const struct tool_io *io, const Vx__Request *typed,
 				const Vx__Vol *source, const Vx__Vol *snapshot)
 {
@@ -41,7 +41,7 @@ static uint64_t regions_to_save(const struct tool_io *io, const Vx__Request *typ
 		}
 		proto_free(reply);
 	}
-	return count;
+	return exit_code == 0 ? count : regions;
 }
 
 static uint64_t cache_free_slots(const Vx__GroupInfo *group, const Vx__Vol *cache)
