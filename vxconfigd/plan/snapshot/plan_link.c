@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
+#include "base/volume_model.h"
 #include "vxconfigd/metadata/maps.h"
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record_list.h"
@@ -272,20 +273,22 @@ int plan_links_finish(struct plan_work *work)
 
 /* ---- the guard ---- */
 
-/* Returns what the link needs for I/O to its origin, if the plan stops that under the origin. */
+/*
+ * V141: I/O to the origin needs every volume that its restore or its snapshot depends on, except a
+ * cached snapshot itself. Returns one of them that the plan stops under the origin.
+ */
 static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__Vol *vol)
 {
-	const Vx__Link *link = vol->link;
-	bool restores = volume_is_restoring(vol);
-	const uint64_t need[] = { link->store_rid, restores		   ? link->source_rid
-						   : volume_is_cached(vol) ? 0
-									   : vol->rid };
+	const uint64_t origin = volume_is_restoring(vol) ? vol->rid : vol->link->source_rid;
+	const struct dependencies dependencies = volume_dependencies(work->before, vol);
 
-	for (size_t i = 0; i < VX_COUNT_OF(need); i++) {
-		if (volume_is_started(work->before, need[i]) &&
-		    !volume_is_started(work->after, need[i]) &&
-		    volume_is_started(work->after, restores ? vol->rid : link->source_rid)) {
-			return config_vol_rid(work->before, need[i]);
+	for (size_t i = volume_is_cached(vol) ? 1 : 0; i < dependencies.count; i++) {
+		const Vx__Vol *need = work->before->vol[dependencies.index[i]];
+
+		if (volume_is_started(work->before, need->rid) &&
+		    !volume_is_started(work->after, need->rid) &&
+		    volume_is_started(work->after, origin)) {
+			return need;
 		}
 	}
 	return NULL;
