@@ -281,6 +281,7 @@
 	X(T26_FROZEN, "a pending move keeps conflicting changes out") \
 	X(T27_PROOF, "a move is undone only if all labels name the source") \
 	X(T28_DRAIN, "a deport waits until the nodes have written their logs") \
+	X(V160_REFUSED, "the status says why the nodes refuse the step of a relayout") \
 	X(V161_APART, "the new mirror of a relayout shares no disk with the other mirrors") \
 	X(V163_REPEAT, "a request whose subvolume has gone begins again") \
 	X(V151_WHOLE, "a site is detached as a whole") \

@@ -74,6 +74,7 @@ struct group {
 	uint64_t outage_until_ms; /* ... and until then it counts that no other node accesses more of them */
 	bool lacks_copy; /* the last write left a copy out */
 	uint64_t relayout_seq, relayout_again_ms; /* when the master last asked for a step of a relayout, and may again */
+	uint64_t relayout_refused_seq, relayout_refused_ms; /* the configuration in which a step was first refused, and when */
 	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */
 	bool loaded; /* vxiod runs it */

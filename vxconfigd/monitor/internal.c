@@ -60,6 +60,17 @@ void internal_for_record(const struct group *group, enum internal_verb verb, uin
 	internal_send(group->configd, verb, group->dgid, operand, 1 + count, line, NULL, NULL);
 }
 
+void internal_for_relayout(const struct group *group, const Vx__Vol *vol, const char *obstacle,
+			   internal_answered *answered, void *ctx)
+{
+	char number[24], *operand[] = { number, (char *)(uintptr_t)obstacle }, line[VX_REASON_MAX];
+
+	snprintf(number, sizeof(number), "%" PRIu64, vol->rid);
+	snprintf(line, sizeof(line), "%s %s %s", CONFIGD_NAME, internal_verb_name(INTERNAL_RELAYOUT), vol->name);
+	internal_send(group->configd, INTERNAL_RELAYOUT, group->dgid, operand, obstacle != NULL ? 2 : 1, line, answered,
+		      ctx);
+}
+
 void internal_for_group(const struct group *group, enum internal_verb verb)
 {
 	internal_submit(group, verb, NULL, NULL);

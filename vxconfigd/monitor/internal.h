@@ -27,5 +27,9 @@ void internal_for_group(const struct group *group, enum internal_verb verb);
 typedef void internal_answered(void *ctx, const Vx__Reply *reply);
 void internal_submit(const struct group *group, enum internal_verb verb,
 		     internal_answered *answered, void *ctx);
+/* Asks for the next step of the volume's relayout, or with an obstacle only for a record of that.
+ */
+void internal_for_relayout(const struct group *group, const Vx__Vol *vol, const char *obstacle,
+			   internal_answered *answered, void *ctx);
 
 #endif

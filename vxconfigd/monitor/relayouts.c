@@ -2,10 +2,58 @@
 /* The master takes the steps of each relayout. */
 #include "vxconfigd/monitor/relayouts.h"
 
+#include <stdlib.h>
+
+#include "base/mutant.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/relayout.h"
 #include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/plan/plan.h"
+
+#define STEP_AGAIN_MS (VX_LOOKOUT_MS / 2)
+
+struct step {
+	struct configd *configd;
+	char *dgid;
+	uint64_t vol_rid;
+};
+
+/* V160: one refusal may come from a passing state, and must not fail the command that waits. */
+static void step_refused(struct group *group, const Vx__Vol *vol, const Vx__Reply *reply)
+{
+	if (group->relayout_refused_seq != group->config->seq) {
+		group->relayout_refused_seq = group->config->seq;
+		group->relayout_refused_ms = clock_ms();
+	} else if (clock_ms() - group->relayout_refused_ms >= STEP_AGAIN_MS) {
+		internal_for_relayout(group, vol, plan_refusal(reply), NULL, NULL);
+	}
+}
+
+static void step_on_reply(void *ctx, const Vx__Reply *reply)
+{
+	struct step *step = ctx;
+	struct group *group = group_find(step->configd, step->dgid);
+	const Vx__Vol *vol = group != NULL && group->config != NULL
+				     ? config_vol_rid(group->config, step->vol_rid)
+				     : NULL;
+
+	if (reply->exit_code != 0 && vol != NULL && !LIFE_MUTANT(V160_REFUSED)) {
+		step_refused(group, vol, reply);
+	}
+	free(step->dgid);
+	free(step);
+}
+
+static void step_request(const struct group *group, const Vx__Vol *vol)
+{
+	struct step *step = record_alloc(1, sizeof(*step));
+
+	*step = (struct step){ group->configd, proto_string(group->dgid), vol->rid };
+	internal_for_relayout(group, vol, NULL, step_on_reply, step);
+}
 
 /* An attempt can suspend the volume, so one that has changed nothing is not repeated at once. */
 static void group_continue(struct group *group)
@@ -18,8 +66,8 @@ static void group_continue(struct group *group)
 
 		if (relayout_is_due(group->config, vol)) {
 			group->relayout_seq = group->config->seq;
-			group->relayout_again_ms = clock_ms() + (VX_LOOKOUT_MS / 2);
-			internal_for_record(group, INTERNAL_RELAYOUT, vol->rid, vol->name, NULL, 0);
+			group->relayout_again_ms = clock_ms() + STEP_AGAIN_MS;
+			step_request(group, vol);
 		}
 	}
 }

@@ -345,13 +345,28 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	return error;
 }
 
-/* Returns the text of the first message, without the name of its subject. */
-static const char *plan_refusal(const Vx__Reply *reply)
+const char *plan_refusal(const Vx__Reply *reply)
 {
 	const char *text = reply->n_message > 0 ? reply->message[0]->text : "it cannot be planned";
 	const char *rest = strncmp(text, "Volume ", strlen("Volume ")) == 0 ? strstr(text, ": ") : NULL;
 
 	return rest != NULL ? rest + strlen(": ") : text;
+}
+
+int plan_relayout_obstacle(const Vx__Config *config, uint64_t vol_rid, const char *obstacle, struct plan **out_plan)
+{
+	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
+
+	if (vol == NULL || !relayout_is_due(config, vol) || strcmp(obstacle, vol->relayout->obstacle) == 0) {
+		return -VX_E_STALE;
+	}
+
+	Vx__Config *after = plan_copy(config);
+
+	proto_string_set(&config_vol_rid(after, vol_rid)->relayout->obstacle, obstacle);
+	*out_plan = plan_of_change(config, after);
+	proto_free(after);
+	return 0;
 }
 
 int plan_relayout_next(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
@@ -373,16 +388,11 @@ int plan_relayout_next(const Vx__Config *config, const struct plan_env *env, uin
 
 	int error = plan_make_whole(config, &request, env, out_plan, reply);
 
-	if (error != 0 && strcmp(plan_refusal(reply), vol->relayout->obstacle) != 0) {
-		Vx__Config *after = plan_copy(config);
-
-		proto_string_set(&config_vol_rid(after, vol_rid)->relayout->obstacle, plan_refusal(reply));
-		*out_plan = plan_of_change(config, after);
-		proto_free(after);
-		error = 0;
+	if (error != 0) {
+		error = plan_relayout_obstacle(config, vol_rid, plan_refusal(reply), out_plan);
 	}
 	proto_free(reply);
-	return error == 0 ? 0 : -VX_E_STALE;
+	return error;
 }
 
 int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan,

@@ -50,5 +50,10 @@ int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,
  */
 int plan_relayout_next(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
 		       struct plan **out_plan);
+/* Plans only that record. -VX_E_STALE: as above. */
+int plan_relayout_obstacle(const Vx__Config *config, uint64_t vol_rid, const char *obstacle,
+			   struct plan **out_plan);
+/* Returns the text of the reply's first message, without the name of its subject. */
+const char *plan_refusal(const Vx__Reply *reply);
 
 #endif

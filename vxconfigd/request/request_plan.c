@@ -372,9 +372,12 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 	case INTERNAL_MARK:
 	case INTERNAL_PROOFS:
 	case INTERNAL_REATTACH:
-	case INTERNAL_RELAYOUT:
 	case INTERNAL_RELOCATE:
 		rc = request_plan_healing(req, verb, setback, rid[0], &plan);
+		break;
+	case INTERNAL_RELAYOUT: /* A second operand says why the step was refused (V160). */
+		rc = count > 1 ? plan_relayout_obstacle(request_base(req), rid[0], request->operand[1], &plan)
+			       : request_plan_healing(req, verb, setback, rid[0], &plan);
 		break;
 	case INTERNAL_TRANSIT:
 	case INTERNAL_NONE:
