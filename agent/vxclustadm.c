@@ -35,7 +35,7 @@ struct adm_verb {
 };
 
 static const struct adm_verb adm_verb_table[] = {
-	{ "startnode", adm_startnode, "[-n] [-j SECONDS]",
+	{ "startnode", adm_startnode, "[-n] [-j SECONDS] [--yield]",
 	  "join the cluster and wait until this node is a member", 0, 0 },
 	{ "stopnode", adm_stopnode, "[-n] [--cancel] [--timeout SECONDS]",
 	  "leave the cluster when no shared volume is open any more", 0, 0 },
@@ -76,6 +76,7 @@ enum adm_option {
 	OPTION_OPENS,
 	OPTION_DISKS,
 	OPTION_DGID,
+	OPTION_YIELD,
 	OPTION_VERSION,
 	OPTION_WORDS,
 };
@@ -98,6 +99,7 @@ static const struct {
 	{ OPTION_OPENS, "--opens" },
 	{ OPTION_DISKS, "--disks" },
 	{ OPTION_DGID, "--dgid" },
+	{ OPTION_YIELD, "--yield" },
 };
 
 static const struct option adm_option_table[] = {
@@ -116,6 +118,7 @@ static const struct option adm_option_table[] = {
 	{ "opens", no_argument, NULL, OPTION_OPENS },
 	{ "disks", no_argument, NULL, OPTION_DISKS },
 	{ "dgid", required_argument, NULL, OPTION_DGID },
+	{ "yield", no_argument, NULL, OPTION_YIELD },
 	{ "serve", no_argument, NULL, OPTION_SERVE },	   /* for vxclustd only, not in the help */
 	{ "list-words", no_argument, NULL, OPTION_WORDS }, /* for the completion, as well */
 	{ NULL, 0, NULL, 0 },
@@ -136,6 +139,7 @@ static void adm_help(void)
 	       "  -n, --dry-run              say what would change, change nothing\n"
 	       "      --json                 print JSON, for programs\n"
 	       "  -j, --join-timeout SECONDS startnode: the node gives up after that (180)\n"
+	       "      --yield                startnode: return early while the join waits for other nodes to start\n"
 	       "      --timeout SECONDS      stopnode, abortnode, setmaster: stop waiting (the action continues);\n"
 	       "                             daemons: time for each daemon to answer (3 to 10);\n"
 	       "                             with --stop: time to exit before a daemon is killed (30);\n"
@@ -263,6 +267,9 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_DGID:
 			options->dgid = optarg;
+			break;
+		case OPTION_YIELD:
+			options->yields = true;
 			break;
 		case OPTION_STOP:
 			options->stop = true;

@@ -57,6 +57,7 @@
 	X(R6_ASKED, CORE, "a look from before somebody was watched does not count", \
 	  "an answer comes sooner than a node boots") \
 	X(R6_APART, CORE, "a fencer that was apart asks the others before it is looked at", NULL) \
+	X(R6_SELF, CORE, "a member says that it is watched only after its own query", NULL) \
 	X(R6_LIFE, CORE, "a fencing of another life is no proof", \
 	  "the view without a life, or the HELLO of the next one, ends its watch") \
 	X(R6_LEFT, CORE, "of a HELLO's leavers only those of an installed view are proven off", NULL) \

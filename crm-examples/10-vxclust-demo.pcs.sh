@@ -18,7 +18,7 @@ NODES=${NODES:-a b c}
 
 fencing() {
 	# Without quorum nothing is started or stopped, so volumes stay where they are until it is back.
-	# A busy Pacemaker would start one node at a time, and after a power loss the first start waits for the others.
+	# A busy Pacemaker would run one action at a time, which slows a failover and the start after a power loss.
 	$pcs property set stonith-enabled=true no-quorum-policy=freeze load-threshold=0%
 
 	$pcs stonith config fence >/dev/null 2>&1 && return

@@ -8,7 +8,7 @@
 struct adm_options {
 	const char *fenced;	     /* NULL: no node */
 	const char *private_group;   /* NULL: not given */
-	bool verbose, json, cancel, serve, stop, shared, dry_run, opens, disks;
+	bool verbose, json, cancel, serve, stop, shared, dry_run, opens, disks, yields;
 	const char *dgid;	     /* NULL: not given */
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */

@@ -26,6 +26,7 @@
 struct adm_wait {
 	struct adm_talk *talk;
 	uint64_t end_ms; /* give up waiting; 0: never */
+	uint64_t yield_ms; /* From then on, a wait for the starts of other nodes ends the request; 0: never. */
 	bool cancel;	 /* Ctrl-C sends a cancel and waits on */
 	bool cancelled;
 	bool answered;		   /* the cancel was answered without an error */
@@ -119,6 +120,10 @@ static bool adm_wait_take(struct adm_wait *wait, Vx__Ipc *msg)
 
 	if (!last) {
 		adm_wait_show(wait, msg->adm_state);
+		if (msg->adm_state->awaits_starts && wait->yield_ms != 0 && clock_ms() >= wait->yield_ms) {
+			printf("the join continues when the other nodes have started\n");
+			return true;
+		}
 	} else if (msg->cookie == ADM_COOKIE) {
 		return true;
 	} else if (msg->error == 0) {
@@ -221,6 +226,7 @@ int adm_startnode(const struct adm_options *options, int count, char **word)
 	if (options->dry_run) {
 		return adm_dry_state(VX__NODE_STATE__NODE_MEMBER);
 	}
+	wait.yield_ms = options->yields ? clock_ms() + VX_START_YIELD_MS : 0;
 	start.join_timeout_ms = join_s * 1000u;
 	request.body_case = VX__IPC__BODY_ADM_START;
 	request.adm_start = &start;

@@ -207,6 +207,7 @@ static void view_hello_send(struct view_core *core, struct view_effects *fx)
 	packet->member = core->have_view;
 	packet->let_go = core->let_go;
 	packet->ran = core->ran;
+	packet->watched = view_proof_watches_self(core);
 	packet->protocol = core->have_view ? core->view.protocol : 0;
 	packet->self = core->self;
 	packet->self.preference = core->preference;
@@ -583,6 +584,17 @@ uint32_t view_follows(const struct view_core *core)
 	bool waits = core->coord == VC_IDLE && core->following && !core->given_up && !core->settled;
 
 	return core->state != VS_OUT && waits ? core->follow_nodeid : 0;
+}
+
+bool view_awaits_starts(const struct view_core *core)
+{
+	size_t running = 0;
+
+	for (size_t i = 0; i < core->node_count; i++) {
+		running += view_in_totem(core, core->node[i].nodeid);
+	}
+	return core->state == VS_JOINING && core->following && core->follow_epoch == 0 &&
+	       running < core->totem_count;
 }
 
 void view_describe(const struct view_core *core, char out[VX_REASON_MAX])

@@ -85,7 +85,7 @@ struct view_packet {
 	uint32_t round;
 	/* HELLO */
 	uint32_t coordinator;
-	bool member, let_go, ran;
+	bool member, let_go, ran, watched;
 	uint32_t protocol;
 	struct view_member self;
 	uint64_t last_epoch;
@@ -300,6 +300,8 @@ uint32_t view_protocol_common(const struct view *view);
 void view_describe(const struct view_core *core, char out[VX_REASON_MAX]);
 /* Who coordinates the new view for which this node stopped; 0: nobody, or this node. */
 uint32_t view_follows(const struct view_core *core);
+/* R6: returns true during a round without members, while a node of totem's ring runs no vxclustd. */
+bool view_awaits_starts(const struct view_core *core);
 /* Nodes whose fencing this coordinator waits for; how many there are. */
 size_t view_unfenced(const struct view_core *core, uint32_t out_nodeid[VX_NODES_MAX]);
 

@@ -49,6 +49,7 @@ struct view_life {
 	uint64_t incarnation; /* 0: the other one of two (R20) */
 	enum { LIFE_BLIND, LIFE_SEES, LIFE_FENCED } state;
 	bool asked; /* the look under way was asked for after it became BLIND */
+	bool self_watched; /* Its HELLO said that no earlier fencing of it is pending. */
 	uint32_t pending; /* looks in a row at which a fencing of the node was under way */
 };
 
@@ -279,6 +280,8 @@ bool view_proof_fenced(const struct view_core *core, uint32_t nodeid, uint64_t i
 bool view_proof_told(const struct view_core *core, uint32_t nodeid, uint32_t pid);
 /* Was a fencing of the node under way at the last look? Stuck is said once in VX_FENCE_STUCK_MS. */
 enum view_pending view_proof_pending(struct view_core *core, uint32_t nodeid);
+/* Returns true if this member knows that no fencing from before its incarnation is pending. */
+bool view_proof_watches_self(const struct view_core *core);
 void view_proof_install(struct view_core *core);
 void view_proof_hello(struct view_core *core, const struct view_packet *packet);
 void view_proof_peer(struct view_core *core);

@@ -12,6 +12,9 @@
  *
  * A fencing that is told in SEES began after the look, so after this life did: it ended it. No time
  * is compared, and what the fencer remembers of the past does not count.
+ *
+ * A member also watches its own incarnation, and says so in its HELLO. A joining node then needs no
+ * answer from the other fencers to watch that member.
  */
 #include "cpg/membership/view_core.h"
 
@@ -115,6 +118,15 @@ static void view_life_blind(struct view_life *life)
 {
 	life->state = LIFE_BLIND;
 	life->asked = false;
+	life->self_watched = false;
+}
+
+bool view_proof_watches_self(const struct view_core *core)
+{
+	const struct view_life *life =
+		view_life_find((struct view_core *)core, core->nodeid, core->self.incarnation);
+
+	return core->have_view && life != NULL && (life->state == LIFE_SEES || MUTANT(R6_SELF));
 }
 
 /* A view is installed: its members are watched. Its leavers are proven, others of no interest. */
@@ -139,19 +151,28 @@ void view_proof_install(struct view_core *core)
 	for (size_t i = 0; i < core->view.member_count; i++) {
 		const struct view_member *member = &core->view.member[i];
 
-		if (member->nodeid != core->nodeid) {
-			view_proof_add(core, member->nodeid, member->incarnation);
-		}
+		view_proof_add(core, member->nodeid, member->incarnation);
 	}
 }
 
 /* It speaks: whatever was fenced, its life goes on. */
 void view_proof_hello(struct view_core *core, const struct view_packet *packet)
 {
+	const bool self_watched = packet->watched && packet->from != core->nodeid;
+
+	if (self_watched) {
+		view_proof_add(core, packet->from, packet->self.incarnation);
+	}
+
 	struct view_life *life = view_life_find(core, packet->from, packet->self.incarnation);
 
 	if (life != NULL && life->state == LIFE_FENCED && !MUTANT(R6_HELLO)) {
 		view_life_blind(life);
+	}
+	/* The report of an earlier fencing may still be on its way here. It precedes the reply to a new query. */
+	if (life != NULL && life->state == LIFE_BLIND && self_watched && !life->self_watched) {
+		life->self_watched = true;
+		life->asked = false;
 	}
 }
 
@@ -178,26 +199,36 @@ void view_proof_peer(struct view_core *core)
  * to fence. */
 void view_proof(struct view_core *core, struct view_effects *fx)
 {
-	bool wanted = core->ask_due;
+	/* A joining node keeps its fencer free for the members' HELLO, until it needs the other one of two. */
+	const bool needs_peer = core->have_view || core->coord == VC_FENCE;
+	bool wanted = core->ask_due, self_watched = false;
 
 	for (size_t i = 0; i < core->life_count; i++) {
-		wanted = wanted || core->life[i].state == LIFE_BLIND;
+		const struct view_life *life = &core->life[i];
+
+		if (life->state == LIFE_BLIND) {
+			wanted = wanted || life->incarnation != 0 || needs_peer;
+			self_watched = self_watched || life->self_watched;
+		}
 	}
 	if (!wanted || core->look_token != 0 || core->look_waits || core->state == VS_OUT ||
 	    core->state == VS_ABORTING) {
 		return;
 	}
+	/* Those members come first, because the wait for the other fencers would delay them. */
+	const bool waits_for_peers = core->apart && !self_watched;
+
 	for (size_t i = 0; i < core->life_count; i++) {
-		core->life[i].asked = true;
+		core->life[i].asked = !core->apart || waits_for_peers || core->life[i].self_watched;
 	}
 
 	struct view_effect *effect = view_fx(fx, FX_LOOK);
 
 	core->look_token = view_token(core);
 	effect->token = core->look_token;
-	effect->u.apart = core->apart && !MUTANT(R6_APART);
-	core->look_apart = core->apart;
-	core->apart = false;
+	effect->u.apart = waits_for_peers && !MUTANT(R6_APART);
+	core->look_apart = waits_for_peers;
+	core->apart = core->apart && !waits_for_peers;
 }
 
 static bool view_look_names(const struct view_event *event, uint32_t nodeid)
@@ -242,8 +273,8 @@ void view_on_looked(struct view_core *core, const struct view_event *event,
 				     life->nodeid, VX_FENCE_STUCK_MS / 1000);
 		}
 		if (life->state == LIFE_BLIND && event->error == 0 &&
-		    (life->asked || MUTANT(R6_ASKED)) && (!pending || MUTANT(R6_PENDING)) &&
-		    !core->apart) {
+		    (life->asked || MUTANT(R6_ASKED)) &&
+		    (life->self_watched || ((!pending || MUTANT(R6_PENDING)) && !core->apart))) {
 			life->state = LIFE_SEES;
 		}
 		blind = blind || (life->state == LIFE_BLIND && life->asked);
@@ -264,8 +295,12 @@ void view_on_fenced(struct view_core *core, uint32_t nodeid, struct view_effects
 	for (size_t i = 0; i < core->life_count; i++) {
 		struct view_life *life = &core->life[i];
 
-		if ((life->nodeid == nodeid || nodeid == 0) &&
-		    (life->state == LIFE_SEES || MUTANT(R6_OLD))) {
+		if (life->nodeid == core->nodeid && nodeid == core->nodeid) {
+			/* The other fencers get VX_FENCE_APART_MS to report it, before this node says so again. */
+			view_life_blind(life);
+			core->apart = true;
+		} else if (life->nodeid != core->nodeid && (life->nodeid == nodeid || nodeid == 0) &&
+			   (life->state == LIFE_SEES || MUTANT(R6_OLD))) {
 			life->state = LIFE_FENCED;
 		}
 	}

@@ -77,7 +77,7 @@ int packet_decode(const void *data, size_t length, Vx__Cpg **out_msg)
 	X(proto_min) X(proto_max) X(leaving) X(claims)
 #define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(fenced_at) X(equal)
 #define VIEW_FIELDS(X) X(epoch) X(master) X(protocol) X(cold) X(unfolded)
-#define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol)
+#define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol) X(watched)
 
 /* ---- from the schema to the view core ---- */
 

@@ -8,7 +8,7 @@ set -eu
 
 begin
 # Without quorum the volumes are frozen, so Pacemaker must not try to stop their applications.
-# A busy Pacemaker would start one node at a time, and after a power loss the first start waits for the others.
+# A busy Pacemaker would run one action at a time, which slows a failover and the start after a power loss.
 pcs property set stonith-enabled=true no-quorum-policy=freeze load-threshold=0%
 # The failure-timeout retries a node whose disks appear late.
 pcs resource create vxclust ocf:vxha:vxclust \

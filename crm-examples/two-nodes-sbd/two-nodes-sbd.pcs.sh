@@ -16,7 +16,7 @@ pcs stonith create sbd fence_sbd \
 	op monitor interval=120s timeout=60s \
 	meta failure-timeout=120s
 # Without quorum the volumes are frozen, so Pacemaker must not try to stop their applications.
-# A busy Pacemaker would start one node at a time, and after a power loss the first start waits for the others.
+# A busy Pacemaker would run one action at a time, which slows a failover and the start after a power loss.
 pcs property set stonith-enabled=true no-quorum-policy=freeze stonith-timeout=90s load-threshold=0%
 # The failure-timeout retries a node whose disks appear late.
 pcs resource create vxclust ocf:vxha:vxclust \

@@ -21,7 +21,7 @@ life() {
 		run vxclust monitor 0 &&
 		equal mark "$(head -n 1 "$VXHA_RUN_DIR/resource")" rsc &&
 		run vxclust start 0 &&
-		called "vxclustadm startnode --join-timeout 180" &&
+		called "vxclustadm startnode --join-timeout 180 --yield" &&
 		run vxclust stop 0 &&
 		run vxclust stop 0 &&
 		run vxclust monitor 7 || return
@@ -34,7 +34,7 @@ configuration() {
 	: >"$work/node/my.conf"
 	OCF_RESKEY_config=$work/node/my.conf OCF_RESKEY_join_timeout=33
 	export OCF_RESKEY_config OCF_RESKEY_join_timeout
-	run vxclust start 0 && called "vxclustadm startnode --join-timeout 33" || return
+	run vxclust start 0 && called "vxclustadm startnode --join-timeout 33 --yield" || return
 	equal conf "$(sort -u "$FAKE/conf" | tr '\n' ' ')" \
 		"vxclustd conf=$work/node/my.conf vxconfigd conf=$work/node/my.conf vxiod conf=$work/node/my.conf " || return
 	rm "$work/node/my.conf"

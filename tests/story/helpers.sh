@@ -5,6 +5,10 @@
 #
 # They apply to $GROUP and $VOLUME. A condition prints what it saw, for the report of a failed check.
 
+passed_since() {	# passed_since SECONDS_THEN SECONDS
+	[ $((SECONDS - $1)) -gt "$2" ]
+}
+
 # ---- nodes and daemons ----
 
 member_nodes() {

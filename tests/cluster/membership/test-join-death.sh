@@ -35,10 +35,6 @@ members_pids() {
 	echo "$(pid_of a) $(pid_of b)"
 }
 
-passed_since() {	# passed_since SECONDS_THEN SECONDS
-	[ $((SECONDS - $1)) -gt "$2" ]
-}
-
 die() {
 	check "c dies while $1" lab kill c vxclustd
 	wait "$join_pid" || true

@@ -46,6 +46,10 @@ static void effect(uint32_t id, struct view_effect *fx)
 	struct world_node *node = &w->node[id - 1];
 	struct view_event answer = { .token = fx->token };
 
+	if (fx->type == FX_LOOK) {
+		node->looks++;
+		node->apart += fx->u.apart;
+	}
 	if ((node->hold >> fx->type & 1u) != 0) {
 		node->held = fx->token;
 		return;
@@ -77,8 +81,6 @@ static void effect(uint32_t id, struct view_effect *fx)
 		answer.error = node->fencer_error;
 		answer.nodeid = w->fencing;
 		answer.nodeid_count = w->fencing_count;
-		node->looks++;
-		node->apart += fx->u.apart;
 		break;
 	case FX_CLAIM:
 		answer.type = VE_CLAIMED;

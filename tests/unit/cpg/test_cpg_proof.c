@@ -210,6 +210,90 @@ START_TEST(fencer_is_lost_in_a_look)
 }
 END_TEST
 
+/* Node 2 joins node 1. Its fencer answers the first query, and then waits for its peers for ever. */
+static void second_node_joins(void)
+{
+	struct view_event looked = { .type = VE_LOOKED };
+	struct world_node *joiner = &w->node[1];
+
+	boot(2);
+	joiner->hold = 1u << FX_LOOK;
+	run(4);
+	expect_view(1, 2);
+	if (joiner->apart == 0) {
+		looked.token = joiner->held;
+		deliver(2, &looked);
+	}
+	ck_assert_int_eq(joiner->apart, 1);
+}
+
+/* R6: a member dies before the fencer of the joining node has heard from its peers. */
+START_TEST(member_dies_after_a_join)
+{
+	w->always_quorate = true;
+	w->two_node = _i;
+	boot(1);
+	run(4);
+	second_node_joins();
+	crash(1);
+	fence(1);
+	run(6);
+	expect_view(2, 1);
+}
+END_TEST
+
+/* R6: a member does not call itself watched while an earlier fencing of it is pending. */
+START_TEST(member_with_a_pending_fencing)
+{
+	w->always_quorate = true;
+	fencing(1);
+	boot(1);
+	run(4);
+	second_node_joins();
+	fencing_ends(1);
+	crash(1);
+	run(6);
+	ck_assert(!settled(2));
+}
+END_TEST
+
+/* R6: a report that arrives between the HELLO and the reply to the query may be an old one. */
+START_TEST(report_behind_a_hello)
+{
+	struct view_event looked = { .type = VE_LOOKED };
+
+	w->always_quorate = true;
+	boot(1);
+	run(4);
+	boot(2);
+	w->node[1].hold = 1u << FX_LOOK;
+	run(4);
+	fence(1);
+	looked.token = w->node[1].held;
+	deliver(2, &looked);
+	crash(1);
+	run(6);
+	ck_assert(!settled(2));
+}
+END_TEST
+
+/* R6: a member that was told of its own fencing first waits for the other fencers again. */
+START_TEST(member_is_told_of_its_own_fencing)
+{
+	w->always_quorate = true;
+	boot(1);
+	run(4);
+	w->node[0].hold = 1u << FX_LOOK;
+	fence(1);
+	ck_assert_int_eq(w->node[0].apart, 2);
+	second_node_joins();
+	crash(1);
+	fence(1);
+	run(6);
+	ck_assert(!settled(2));
+}
+END_TEST
+
 /* R5b, R6: what a view was made without is proven, also for who never saw it */
 START_TEST(leaver_of_a_view_is_proven)
 {
@@ -353,6 +437,34 @@ START_TEST(asked_for_a_running_node)
 }
 END_TEST
 
+/* R6: after a power loss, the nodes that have started know that they wait for the start of node 3. */
+START_TEST(cold_round_awaits_starts)
+{
+	const uint32_t ids[] = { 1, 2, 3 };
+	struct view_event ring = { .type = VE_RING, .nodeid = ids, .nodeid_count = 3 };
+
+	three();
+	for (uint32_t id = 1; id <= 3; id++) {
+		crash(id);
+	}
+	boot(1);
+	boot(2);
+	run(4);
+	ck_assert(!view_awaits_starts(w->node[0].core)); /* Node 3 is off, and has to be fenced. */
+	ring.ring = (struct view_ring){ 1, w->ring_seq };
+	deliver(1, &ring);
+	deliver(2, &ring);
+	run(4);
+	ck_assert(view_awaits_starts(w->node[0].core));
+	ck_assert(view_awaits_starts(w->node[1].core));
+	boot(3);
+	run(4);
+	expect_view(1, 3);
+	ck_assert(!view_awaits_starts(w->node[0].core));
+	ck_assert_int_eq(w->asked[3], 0);
+}
+END_TEST
+
 /* R6: who is about to be fenced must get no order to fence */
 START_TEST(one_fencing_after_the_other)
 {
@@ -422,12 +534,17 @@ int main(void)
 	tcase_add_test(all, hello_after_a_fencing);
 	tcase_add_test(all, fencer_that_was_apart);
 	tcase_add_test(all, fencer_is_lost_in_a_look);
+	tcase_add_loop_test(all, member_dies_after_a_join, 0, 2);
+	tcase_add_test(all, member_with_a_pending_fencing);
+	tcase_add_test(all, report_behind_a_hello);
+	tcase_add_test(all, member_is_told_of_its_own_fencing);
 	tcase_add_test(all, leaver_of_a_view_is_proven);
 	tcase_add_test(all, second_survey_names_another);
 	tcase_add_test(all, who_has_left_is_not_fenced_again);
 	tcase_add_test(all, who_has_left_is_not_fenced_after_an_outage);
 	tcase_add_test(all, asked_after_a_look);
 	tcase_add_test(all, asked_for_a_running_node);
+	tcase_add_test(all, cold_round_awaits_starts);
 	tcase_add_test(all, one_fencing_after_the_other);
 	tcase_add_test(all, fencing_that_is_stuck);
 	tcase_add_test(all, mute_and_fenced);
