@@ -83,6 +83,19 @@ start_disabled() {
 	run vxdg start 0
 }
 
+# The master dies during the start, once before the activation and once before the start of the volumes.
+start_loses_master() {
+	member
+	echo '20 vxha vxdg ERROR V-80-1-1044 Disk group data: the change was aborted, nothing was changed: another node became master' \
+		>"$FAKE/fail.activation.sw"
+	echo '6 vxha vxvol ERROR V-80-1-1108 the outcome is not known' >"$FAKE/fail.vxvol"
+	OCF_RESKEY_CRM_meta_timeout=3600000
+	# shellcheck disable=SC2016 # it is for the other shell
+	timeout 60 sh -c 'until [ "$(grep -c "set activation=sw" "$FAKE/calls")" -gt 1 ]; do sleep 0.1; done; rm "$FAKE/fail.activation.sw"
+		until [ "$(grep -c startall "$FAKE/calls")" -gt 1 ]; do sleep 0.1; done; rm "$FAKE/fail.vxvol"' &
+	run vxdg start 0
+}
+
 parameters() {
 	member
 	OCF_RESKEY_activation=ro OCF_RESKEY_volumes="v1 v2"
@@ -641,6 +654,7 @@ check "imports a group that no node has imported" imports
 check "an import that fails says why before the time-out" import_fails
 check "a group without any disk is not waited for longer than ten looks" import_hopeless
 check "a disabled group is not waited for, and the reason is told" start_disabled
+check "a start outlasts the loss of the master" start_loses_master
 check "parameters" parameters
 check "volumes that are named: all, or the start fails" named_volumes
 check "volumes that cannot be started do not keep the others from being used" volumes_left
