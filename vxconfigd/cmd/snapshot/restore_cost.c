@@ -13,7 +13,7 @@
 #include "vxconfigd/metadata/plex_state.h"
 #include "vxconfigd/metadata/record.h"
 
-/* A node that cannot tell, as one that has not activated the group, counts all. */
+/* If they cannot be counted, as for a stopped snapshot, all regions count. */
 static uint64_t regions_to_save(const struct tool_io *io, const Vx__Request *typed,
 				const Vx__Vol *source, const Vx__Vol *snapshot)
 {
