@@ -327,9 +327,12 @@
 	X(V143_SITE, "a new volume gets its mirror at a missing site later") \
 	X(V141_STORE, "an implicit cache or a map volume gets the mirrors of its owner") \
 	X(V142_POINT, "usesite keeps only the snapshots from before the detach") \
+	X(V142_RESTORE, "the snapshots of a volume under restore outlast usesite") \
 	X(V142_STORE, "a snapshot is lost if its cache goes back in time without its origin") \
 	X(V144_SALVAGE, "a source that cannot be read costs no snapshot") \
 	X(V144_LIST, "the target of a copy lists the blocks that its source has lost") \
+	X(V144_RESTORE, "a write that needs the failed cache itself costs no snapshot") \
+	X(V144_TRIES, "a write to an origin without disks fails, however long each node waits for them") \
 	X(V144_REWRITE, "a fill copies what its target lists as lost") \
 	X(V144_PROBE, "a snapshot is given up only for a write whose own region answers") \
 	X(V145_COST, "a restore that would overflow a cache needs -f") \

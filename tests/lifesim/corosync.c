@@ -331,7 +331,7 @@ void corosync_timing_destroy(struct corosync_timing *timing)
 uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
 {
 	(void)timing;
-	return STALL_MS;
+	return world.ring_stall_ms ?: STALL_MS;
 }
 
 uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing)

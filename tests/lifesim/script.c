@@ -14,7 +14,8 @@
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/script_value.h"
 
-#define HEAD_WORDS "hosts disks conf features delays applications"
+#define RING_STALL_MAX_MS 120000
+#define HEAD_WORDS "hosts disks conf features delays applications ring-stall"
 #define BLANKS " \t"
 #define KEY_SIZE 32
 
@@ -99,6 +100,9 @@ static bool head_parse(struct parser *parser, struct script_head *head, const ch
 	}
 	if (strcmp(verb, "disks") == 0) {
 		return count_parse(parser, value, 1, DISKS_MAX, &head->disks);
+	}
+	if (strcmp(verb, "ring-stall") == 0) {
+		return count_parse(parser, value, 1, RING_STALL_MAX_MS, &head->ring_stall_ms);
 	}
 	if (strcmp(verb, "features") == 0) {
 		return value_mask(FEATURE_WORDS, value, &head->features) ||
@@ -310,6 +314,9 @@ void script_print(const struct script *script, FILE *out)
 	for (const char *at = head->conf, *end = NULL; (end = strchr(at, '\n')) != NULL;
 	     at = end + 1) {
 		fprintf(out, "conf %.*s\n", (int)(end - at), at);
+	}
+	if (head->ring_stall_ms != 0) {
+		fprintf(out, "ring-stall %" PRIu64 "\n", head->ring_stall_ms);
 	}
 	if (head->features != 0) {
 		fprintf(out, "features %s\n", script_words(FEATURE_WORDS, head->features));

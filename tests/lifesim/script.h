@@ -35,6 +35,7 @@ enum { STATUS_FAILS = 256, STATUS_ANY };
 
 struct script_head {
 	uint64_t hosts, disks, features;
+	uint64_t ring_stall_ms;				  /* 0 if not given */
 	uint64_t first_delays, last_delays, applications; /* seeds */
 	char conf[SCRIPT_LINE_SIZE];
 };

@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/instant/context.h"
 #include "volio/volume/unreadable.h"
@@ -109,6 +110,11 @@ void instant_ios_tick(struct instant *instant)
 {
 	for (struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
 	     io = LIST_NEXT(io, link)) {
+		/* V144: a read that waits for the disks may outlast the memory of the earlier
+		 * tries. */
+		if (io->store == 0 && io->ticks++ > 0 && !LIFE_MUTANT(V144_TRIES)) {
+			instant->troubled_ms = clock_ms();
+		}
 		if (!io_has_timed_out(io)) {
 			continue;
 		}

@@ -156,6 +156,18 @@ static void report_failed(struct instant *instant, const struct cow_link *link)
 	coordinator_report(store_of(link), VX__INSTANT_NEED__INSTANT_FAILED, about);
 }
 
+/* A write to a volume under restore first needs the data that its region shows. */
+static bool write_needs_store(const struct instant *instant, const struct cow_step *step,
+			      uint64_t volume)
+{
+	const struct cow_place shown = { volume, step->region * COW_REGION_BYTES };
+	struct cow_place place = { 0 };
+
+	return (cow_locate(&instant->links, shown, UINT64_MAX, &place) != 0 ||
+		place.volume == step->link->store->rid) &&
+	       !LIFE_MUTANT(V144_RESTORE);
+}
+
 int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume)
 {
 	const struct cow_link *link = step->link;
@@ -175,7 +187,8 @@ int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64
 	}
 	/* Only a snapshot is given up, and only for a write to its origin that can succeed. */
 	if (!link->origin_answers || link->volume == volume ||
-	    link->conf.kind == VX__LINK_KIND__LINK_RESTORE) {
+	    link->conf.kind == VX__LINK_KIND__LINK_RESTORE ||
+	    write_needs_store(instant, step, volume)) {
 		return -EIO;
 	}
 	report_failed(instant, link);

@@ -167,7 +167,13 @@ static bool plex_returns_with_site(const Vx__Config *before, const Vx__Config *a
 	const Vx__Plex *old =
 		plex_was_chosen(before, vol, plex) ? config_plex_rid(before, plex->rid) : NULL;
 
-	return old != NULL && (old->holds_point || plex_is_up_to_date(old)) &&
+	const Vx__Vol *whole = volume_whole(after, vol);
+	/* Such a mirror has no mark. Its volume is invalid, but still shows its snapshots' data. */
+	const bool was_under_restore =
+		volume_is_restoring(whole) && whole->link->source_rid == 0 && old != NULL &&
+		plex_content(config_vol_rid(before, vol->rid), old) == PLEX_HOLDS_OLDER;
+
+	return old != NULL && (old->holds_point || plex_is_up_to_date(old) || was_under_restore) &&
 	       plex_detached_site(before, old) != NO_SITE &&
 	       plex_detached_site(after, plex) == NO_SITE;
 }

@@ -6,6 +6,7 @@
 
 #include <stdio.h>
 
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/instant.h"
 #include "vxconfigd/metadata/disk_tags.h"
@@ -14,6 +15,7 @@
 #include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
+#include "vxconfigd/plan/snapshot/plan_link.h"
 
 /* ---- the list of sites ---- */
 
@@ -211,6 +213,21 @@ int plan_site_reattach(struct plan_work *work)
 
 /* ---- usesite (V154) ---- */
 
+/*
+ * V142: a mirror that was detached during a restore has no mark, but the snapshots of its volume
+ * can still be read through it. It is better than nothing, so it counts if the other sites are
+ * gone.
+ */
+static bool plex_was_under_restore(const struct plan_work *work, const Vx__Vol *vol,
+				   const Vx__Plex *plex)
+{
+	return !plex->holds_point && vol->restored != 0 && vol->zeroing == 0 &&
+	       volume_whole(work->after, vol)->snapshot_of == 0 &&
+	       plex_was_current_at(vol, plex, vol->restored) &&
+	       !plan_volume_has_source(work, vol) && !plex_is_complete(vol, plex) &&
+	       !LIFE_MUTANT(V142_RESTORE);
+}
+
 static int volume_go_back(struct plan_work *work, const struct site_survey *survey, size_t index,
 			  size_t site)
 {
@@ -224,8 +241,12 @@ static int volume_go_back(struct plan_work *work, const struct site_survey *surv
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
-		if (site_mirror_volume(config, survey, i, site) != vol || plex->len < vol->len ||
-		    (!plex->holds_point && !plex_is_complete(vol, plex))) {
+		if (site_mirror_volume(config, survey, i, site) != vol || plex->len < vol->len) {
+			continue;
+		}
+		const bool was_under_restore = plex_was_under_restore(work, vol, plex);
+
+		if (!plex->holds_point && !plex_is_complete(vol, plex) && !was_under_restore) {
 			continue;
 		}
 		const Vx__Dm *missed = plan_disk_missed(work, plex);
@@ -239,6 +260,9 @@ static int volume_go_back(struct plan_work *work, const struct site_survey *surv
 		}
 		plan_plex_choose(work, vol, plex);
 		plan_need_plex(work, plex);
+		if (was_under_restore) {
+			plan_link_lose_restore(work, volume_whole(config, vol));
+		}
 		return 0;
 	}
 	plan_warn(
@@ -254,7 +278,8 @@ static void volume_forget_later_fill(struct plan_work *work, Vx__Vol *vol)
 	const struct site_return back =
 		volume_site_return(work->before, work->after, vol->rid, vol->restored);
 
-	if (volume_is_restoring(vol) && back.goes_back && back.is_whole) {
+	if (volume_is_restoring(vol) && back.goes_back && back.is_whole &&
+	    (back.predates || vol->link->fault != VX__LINK_FAULT__LINK_LOST)) {
 		plan_warn(work, "the restore of volume %s is undone", vol->name);
 		proto_free(vol->link);
 		vol->link = NULL;
