@@ -15,7 +15,6 @@
 #include "vxconfigd/metadata/sites.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
-#include "vxconfigd/plan/snapshot/plan_link.h"
 
 /* ---- the list of sites ---- */
 
@@ -228,6 +227,33 @@ static bool plex_was_under_restore(const struct plan_work *work, const Vx__Vol *
 	       !LIFE_MUTANT(V142_RESTORE);
 }
 
+/* The link may have ended already. It gets the id of that restore again, and depends on nothing. */
+static void volume_lose_restore(struct plan_work *work, Vx__Vol *vol)
+{
+	Vx__Config *config = work->after;
+
+	if (vol->link != NULL && vol->link->source_rid == 0) {
+		return;
+	}
+	const uint64_t linked = config->next_rid++;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (volume_whole(config, config->vol[i]) == vol) {
+			config->vol[i]->linked = linked;
+		}
+	}
+	proto_free(vol->link);
+	vol->link = PROTO_NEW(vx__link, Vx__Link);
+	vol->link->id = vol->restored;
+	vol->link->kind = VX__LINK_KIND__LINK_RESTORE;
+	vol->link->len = vol->len;
+	vol->link->fault = VX__LINK_FAULT__LINK_LOST;
+	plan_warn(work,
+		  "volume %s was being restored at that moment, and is invalid until you restore "
+		  "it again (vxsnap -g %s restore %s source=SNAPSHOT)",
+		  vol->name, plan_group_name(work), vol->name);
+}
+
 static int volume_go_back(struct plan_work *work, const struct site_survey *survey, size_t index,
 			  size_t site)
 {
@@ -261,7 +287,7 @@ static int volume_go_back(struct plan_work *work, const struct site_survey *surv
 		plan_plex_choose(work, vol, plex);
 		plan_need_plex(work, plex);
 		if (was_under_restore) {
-			plan_link_lose_restore(work, volume_whole(config, vol));
+			volume_lose_restore(work, volume_whole(config, vol));
 		}
 		return 0;
 	}

@@ -58,25 +58,6 @@ void plan_link_remove(struct plan_work *work, Vx__Vol *vol)
 	volume_mark(work, vol, work->after->next_rid++);
 }
 
-/* The link may have ended already. It gets the id of that restore again, and depends on nothing. */
-void plan_link_lose_restore(struct plan_work *work, Vx__Vol *vol)
-{
-	if (vol->link != NULL && vol->link->source_rid == 0) {
-		return;
-	}
-	plan_link_remove(work, vol);
-	vol->link = PROTO_NEW(vx__link, Vx__Link);
-	vol->link->id = vol->restored;
-	vol->link->kind = VX__LINK_KIND__LINK_RESTORE;
-	vol->link->len = vol->len;
-	vol->link->fault = VX__LINK_FAULT__LINK_LOST;
-	plan_warn(
-		work,
-		"volume %s was being restored at that moment, and is invalid until you restore it "
-		"again (vxsnap -g %s restore %s source=SNAPSHOT)",
-		vol->name, plan_group_name(work), vol->name);
-}
-
 /* ---- refusals ---- */
 
 int plan_check_valid(struct plan_work *work, const Vx__Vol *vol)

@@ -13,8 +13,6 @@
 /* Gives the volume a new link of that kind in place of its old one. It gets no store yet. */
 void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, const Vx__Vol *source);
 void plan_link_remove(struct plan_work *work, Vx__Vol *vol);
-/* V142: the plexes go back into the middle of the last restore, so the volume becomes invalid. */
-void plan_link_lose_restore(struct plan_work *work, Vx__Vol *vol);
 /* Refuses a volume that has a link, and says what to do about that. */
 int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol);
 int plan_check_valid(struct plan_work *work, const Vx__Vol *vol);
