@@ -144,7 +144,10 @@ static bool group_import_forced_side(struct host *host, const char *kind)
 		return false;
 	}
 	side_is_chosen = true;
-	return shell_run(host, "vxdg %s -o overridessb import data", kind) == 0;
+	/* A disabled group may have the temporary name that the other side has stored. */
+	return shell_run(host, "vxdg %s -o overridessb import data", kind) == 0 ||
+	       (group_exists() && shell_run(host, "vxdg %s -o overridessb import %s", kind,
+					    model.config->dg->dgid) == 0);
 }
 
 /* A dead disk, or one that refuses writes (D48), may take the majority of the copies with it. */
