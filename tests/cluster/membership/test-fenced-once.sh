@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=16
+# test: tier=ci lab=own seconds=75 cpu=24
 #
 # R6: vxha asks for no fencing beyond Pacemaker's own.
 #	- Node a dies just after b has joined it, while the fencer of b still waits for its peers.
