@@ -7,7 +7,8 @@
  * It puts itself over DISK in the mount namespace it is started in, and goes on in the background.
  * While it is stopped (SIGSTOP) what is asked of DISK does not come back, as where a multipath
  * device queues without a path; the name of the disk and its size are still there. After SIGUSR1
- * it stops itself at the next write. When it ends, all that fails, with ENOTCONN.
+ * it stops itself at the next write, and after SIGHUP at the next one behind a private region of the
+ * default size. When it ends, all that fails, with ENOTCONN.
  * SIGUSR2 starts or ends a reservation conflict: writes fail with EBADE.
  * BYTE is in a bad block: it cannot be read until it was written.
  */
@@ -27,12 +28,13 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include "base/limits.h"
 #include "base/udid.h"
 
 #define IO_MAX (1024 * 1024)
 #define FOREVER 1000000 /* seconds: who asks for size and kind need not ask us */
 
-static volatile sig_atomic_t stop_at_write, conflict;
+static volatile sig_atomic_t stop_at_write, conflict; /* stop_at_write: the signal, or 0 */
 
 struct server {
 	int disk, fuse;
@@ -60,7 +62,7 @@ static void on_signal(int number)
 	if (number == SIGUSR2) {
 		conflict = !conflict;
 	} else {
-		stop_at_write = 1;
+		stop_at_write = number;
 	}
 }
 
@@ -123,7 +125,8 @@ static void serve_write(struct server *server, uint64_t unique, const struct fus
 		reply(server, unique, -EBADE, NULL, 0);
 		return;
 	}
-	if (stop_at_write) {
+	if (stop_at_write == SIGUSR1 ||
+	    (stop_at_write == SIGHUP && in->offset >= (uint64_t)VX_PRIV_LEN * VX_SECTOR)) {
 		stop_at_write = 0;
 		raise(SIGSTOP);
 	}
@@ -217,6 +220,7 @@ int main(int argc, char **argv)
 	}
 	signal(SIGUSR1, on_signal);
 	signal(SIGUSR2, on_signal);
+	signal(SIGHUP, on_signal);
 	if (daemon(0, 0) != 0) {
 		die("%s", strerror(errno));
 	}

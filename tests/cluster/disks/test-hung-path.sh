@@ -60,7 +60,8 @@ fences=$(fenced_count a c)
 check "node c has a path to d3 that can hang" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d3
 wait_for 20 "node c becomes master" on a vxclustadm setmaster c
 wait_for 60 "it is" role_is c MASTER
-check "the path will hang at the next write" lab kill c hangdisk USR1
+# The new master may still write to its configuration copy.
+check "the path will hang at the next write to the public region" lab kill c hangdisk HUP
 on a vxassist -g "$GROUP" addlog "$VOLUME" d3 >/dev/null 2>&1 &
 wait_for 60 "node c asks for a view" daemon_logged c vxconfigd "requesting a reconfiguration: a new log was not written in time"
 wait_for 150 "it is switched off" fenced_more_than a c "$fences"
