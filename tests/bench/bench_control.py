@@ -89,7 +89,9 @@ def daemons_cpu_us(lab):
     """CPU time that the daemons of all nodes have used: what a transaction costs, however busy the machine is."""
     used_ns = 0
     for node in lab.nodes:
-        script = "for daemon in vxclustd vxconfigd vxiod; do cat /proc/$(pidof $daemon)/task/*/schedstat; done"
+        # A worker thread may end between the listing and the read.
+        script = ("for daemon in vxclustd vxconfigd vxiod; do pid=$(pidof $daemon) || exit; "
+                  "cat /proc/$pid/task/*/schedstat 2>/dev/null || test -e /proc/$pid/schedstat || exit; done")
         used_ns += sum(int(line.split()[0]) for line in lab.run(node, "sh", "-c", script).splitlines())
     return used_ns / 1000
 
