@@ -8,7 +8,7 @@
 #	a (master and coordinator), b, c	d1 d2: vol1 (mirrored) and lay (layered)	d3 d4: lay, full-sized snapshots, pool
 #						d5: only the cache that dies
 #
-# Neighbouring blocks belong to different nodes, so all nodes write in each region.
+# Neighbouring blocks belong to different nodes, so all nodes write in each region. They leave out the last MiB.
 # shellcheck disable=SC2034,SC2086  # lists of nodes are split on purpose; WRITERS is of check.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -25,7 +25,7 @@ writers_begin() {	# writers_begin VOLUME...
 	WRITERS='' WRITTEN=$*
 	for volume; do
 		for n in $NODES; do
-			VOLUME=$volume DEVICE=$DSK/$volume writer_start "$n" "$n-$volume" --count $((MIB * 256)) --step 3 \
+			VOLUME=$volume DEVICE=$DSK/$volume writer_start "$n" "$n-$volume" --count $(((MIB - 1) * 256)) --step 3 \
 				--phase $(($(printf %d "'$n") - 97))
 		done
 	done
@@ -270,6 +270,9 @@ check "... and gives errors" gives_errors tight
 echo "# V136: a cache dies"
 check "a snapshot with its cache on d5" take b vol1/newvol=doomed/cachesize=20m/alloc=d5
 inject "d5 fails" lab_everywhere disk-fail d5
+# The writers may have had all their regions copied by now, and then the snapshot would only be unreachable.
+check "a region is written that the cache does not have" on b dd if=/dev/zero of="$DEVICE" bs=4k seek=$((MIB * 256 - 1)) count=1 \
+	oflag=direct conv=notrunc
 wait_for 30 "the snapshot is invalid" state_is doomed invalid
 check "the writers go on" writers_advance
 check "the snapshot gives errors" gives_errors doomed
