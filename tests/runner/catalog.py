@@ -45,6 +45,7 @@ class Test:
     variables: dict = field(default_factory=dict)
     script: Path = None  # The head line of this file describes the test as it runs now.
     repetition: int = 0
+    states_cpu: bool = False  # The load comes from the head line, and is not the default.
 
 
 def unit_test(path, suffix):
@@ -62,6 +63,7 @@ def read_tests(path, arguments=()):
     name = re.sub(r"[^\w.-]", "-", "-".join([path.stem, *arguments]))
     load = int(cpu) / int(seconds) if cpu else DEFAULT_LOAD
     test = Test(name, [f"./{path}", *arguments], tier, lab, int(seconds), load, needs or None, bool(idle))
+    test.states_cpu = bool(cpu)
     if arguments or not LONG:
         return [test]
     test.script = path

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The queue. The longest job starts first, and jobs start until their expected load reaches a share of the CPUs.
+The head lines give that load, and the tests that have ended show how much more it is on this machine.
 
 Builds, and tests that only compute, run beside them at idle priority. They fill the CPUs without delaying a lab.
 """
@@ -20,6 +21,7 @@ LOAD_LIMIT = 0.65 * CPUS  # The load of a lab comes in bursts, which need the re
 LAB = "tests/lab/lab"
 SHARED_LAB = "3 --pacemaker --disks 4 --size 512".split()
 SHARED_LAB_SECONDS = 240  # About so much work goes to one shared lab.
+MOST_SLOWDOWN = 2  # One test that spins must not make all others run alone.
 
 
 @dataclass(eq=False)
@@ -41,9 +43,10 @@ class Job:
     def seconds(self):
         return sum(test.seconds for test in self.tests)
 
-    @property
-    def load(self):
-        return sum(test.load * test.seconds for test in self.tests) / self.seconds
+    def load(self, slowdown):
+        """A slower CPU lengthens the time in which a test computes, but not the time in which it waits."""
+        load = sum(test.load * test.seconds for test in self.tests) / self.seconds
+        return load * slowdown / (1 + min(load, 1) * (slowdown - 1))
 
     def repeats(self, other):
         """A test without a lab may use fixed paths below build/, so it must not run beside itself."""
@@ -76,6 +79,7 @@ class Scheduler:
         self.jobs = jobs
         self.limit_seconds = limit_seconds
         self.built = {}  # For each build that has ended: did it succeed?
+        self.cpu_seconds = []  # Pairs of what a head line states and what its test took.
         self.interrupted = threading.Event()
         self.directory = tempfile.TemporaryDirectory(prefix="vxha-parts.")
 
@@ -106,13 +110,23 @@ class Scheduler:
             return len(peers) < CPUS and not any(other.build for other in peers)
         if any(other.lab == "alone" for other in [job, *peers]):
             return not peers
-        return len(peers) < self.jobs and sum(other.load for other in peers) < LOAD_LIMIT
+        slowdown = self.slowdown()
+        return len(peers) < self.jobs and sum(other.load(slowdown) for other in peers) < LOAD_LIMIT
+
+    def slowdown(self) -> float:
+        """A ratio below 1 does not count: a short run and a machine without cgroups have one on any CPU."""
+        stated = sum(seconds for seconds, _ in self.cpu_seconds)
+        taken = sum(seconds for _, seconds in self.cpu_seconds)
+        return min(max(taken / stated, 1), MOST_SLOWDOWN) if stated else 1
 
     def run_test(self, test, executor, **variables):
         shared = os.path.join(self.directory.name, f"{os.path.basename(test.command[0])}.{test.repetition}")
         os.makedirs(shared, exist_ok=True)
-        return self.report.add_test(executor.run(test.name, test.command, idle=test.idle, TEST_SHARED=shared,
-                                                 **test.variables, **variables))
+        outcome = executor.run(test.name, test.command, idle=test.idle, TEST_SHARED=shared, **test.variables, **variables)
+        passed = self.report.add_test(outcome)
+        if passed and test.states_cpu and not test.idle:
+            self.cpu_seconds.append((test.load * test.seconds, outcome.cpu_seconds))
+        return passed
 
     def run_job(self, job):
         with contextlib.closing(Executor(self.limit_seconds, self.interrupted)) as executor:

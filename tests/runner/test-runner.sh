@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=14 cpu=3
+# test: tier=check lab=none seconds=20 cpu=7
 #
 # tests/run counts every way in which a test can fail, and names it at the end. It runs here in a tree of small tests.
 # shellcheck source=tests/lab/testlib.sh
@@ -16,8 +16,8 @@ test_cleanup() {
 	rm -rf "$tree"
 }
 
-add_test() {	# add_test NAME TIER COMMANDS [FIELD]
-	printf '#!/bin/sh\n# test: tier=%s lab=none seconds=1%s\n%s\n' "$2" "${4:+ $4}" "$3" >"tests/some/test-$1.sh"
+add_test() {	# [STATED=SECONDS] add_test NAME TIER COMMANDS [FIELD]
+	printf '#!/bin/sh\n# test: tier=%s lab=none seconds=%s%s\n%s\n' "$2" "${STATED:-1}" "${4:+ $4}" "$3" >"tests/some/test-$1.sh"
 	chmod +x "tests/some/test-$1.sh"
 }
 
@@ -74,6 +74,12 @@ check_is "tests that fill the CPUs do not" '0: 3 passed, 0 failed, 0 skipped' "$
 check "a wrong head line is reported" summary_has '^ +tests/some/test-heavy.sh: seconds=[0-9]+ cpu=1$'
 check "--record rewrites it" tests/run --record tests/some/test-heavy.sh
 check "... and keeps its other fields" grep -Ex '# test: tier=ci lab=none seconds=[0-9]+ cpu=1 parts=3' tests/some/test-heavy.sh
+# The first test takes twice its stated CPU time. Then the load of each other one is 0.67 instead of 0.5, and fills one CPU.
+STATED=3 add_test slow ci 'python3 -c "import time
+while time.process_time() < 4: pass" && echo "ok - it"' cpu=2
+STATED=2 add_test half ci 'mkdir running && sleep 0.5 && rmdir running && echo "ok - it"' 'cpu=1 parts=2'
+check "a slow machine runs fewer tests side by side" taskset -c "$(taskset -cp $$ | grep -o '[0-9]*$')" \
+	tests/run tests/some/test-{slow,half}.sh
 check "a quick run has no warning" not summary_has WARNING
 check_is "a slow run passes" '0: 1 passed, 0 failed, 0 skipped' "$(RUN_BEGAN=$((EPOCHSECONDS - 46 * 60)) run tests/some/test-long.sh)"
 check "... with a warning" summary_has '^WARNING: this run took 4[67] minutes'
