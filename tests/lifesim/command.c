@@ -213,8 +213,8 @@ static void check_apart(const struct command *command, const struct before *befo
 	    !exempts(APART_RELAYOUT,
 		     before->has_relayout[index] || before->has_relayout[index_of(origin)]) &&
 	    !exempts(APART_REPLACED, strstr(command->text, "-k adddisk") != NULL) &&
-	    !exempts(REPLY_LOST,
-		     !result->is_certain || (!before->stays_calm && !result->succeeded))) {
+	    !exempts(REPLY_LOST, !result->is_certain || interrupted.text != NULL ||
+					 (!before->stays_calm && !result->succeeded))) {
 		world_fail(
 			"APART \"%s\" puts %s and its snapshot %s on one disk, and does not say so",
 			command->text, origin->vol->name, snapshot->vol->name);

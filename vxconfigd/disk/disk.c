@@ -173,6 +173,15 @@ bool disk_is_writable(void *ctx, const char *diskid)
 	return disk != NULL && (disk->refuses_until_ms <= clock_ms() || LIFE_MUTANT(D48_REFUSAL));
 }
 
+bool disk_is_worth_a_write(void *ctx, const char *diskid)
+{
+	const struct disk *disk = disk_by_id(ctx, diskid);
+
+	return disk_is_writable(ctx, diskid) ||
+	       (disk != NULL && disk->refuses_until_ms + VX_REFUSAL_RETRY_MS <= clock_ms() + VX_REFUSAL_MS &&
+		!LIFE_MUTANT(D48_MOVE));
+}
+
 bool disk_error_is_refusal(int error)
 {
 	return error == -EROFS || error == -EIO || error == -EREMOTEIO || error == -EPERM;

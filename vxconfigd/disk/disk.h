@@ -88,6 +88,8 @@ bool disk_is_seen(void *ctx, const char *diskid);
 const struct disk *disk_by_id(const struct disk_set *set, const char *diskid);
 /* D48: returns true if the disk is seen, and has not refused this node's last write of metadata. ctx is the set. */
 bool disk_is_writable(void *ctx, const char *diskid);
+/* D48: the same, but also true if that refusal is old enough for another attempt. */
+bool disk_is_worth_a_write(void *ctx, const char *diskid);
 /* D48: returns true for the error of a write that the device has refused. */
 bool disk_error_is_refusal(int error);
 /* D48: records the result of a write of metadata. */

@@ -11,6 +11,7 @@
 #include "base/fault.h"
 #include "base/id.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_io.h"
@@ -311,7 +312,8 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 		if (strcmp(label.host, wanted->host) != 0 || strcmp(label.cluster, wanted->cluster) != 0) {
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
 		}
-	} else if (write->kind == DISK_LOCK && !owner_is_self(&label, wanted)) {
+	} else if (write->kind == DISK_LOCK && !owner_is_self(&label, wanted) &&
+		   (label.dgid[0] != '\0' || LIFE_MUTANT(T22_FREE))) {
 		return write_fail(write, -VX_E_OWNER, "has another owner now");
 	} else if (write->kind != DISK_TAKE && write->kind != DISK_LOCK) {
 		rc = owner_leave(write, &label) ? owner_store(write, io, &label, &turn, data) : 0;

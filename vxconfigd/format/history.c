@@ -114,14 +114,20 @@ enum history_verdict history_judge(const Vx__History *history, const struct hist
 	return HISTORY_SHARED;
 }
 
-bool history_lacks_fork(const Vx__History *history, const char *diskid, uint64_t id)
+bool history_has_left_out(const Vx__History *history, const char *diskid)
 {
 	for (size_t i = 0; i < fork_count(history); i++) {
 		if (list_has(history->fork[i]->left_out, history->fork[i]->n_left_out, diskid)) {
-			return false;
+			return true;
 		}
 	}
-	return position_of_id(history, id) == POSITION_UNKNOWN;
+	return false;
+}
+
+bool history_lacks_fork(const Vx__History *history, const char *diskid, uint64_t id)
+{
+	return !history_has_left_out(history, diskid) &&
+	       position_of_id(history, id) == POSITION_UNKNOWN;
 }
 
 /* ---- choosing a side ---- */

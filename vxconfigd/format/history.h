@@ -44,6 +44,9 @@ enum history_verdict history_judge(const Vx__History *history, const struct hist
 bool history_choose(const struct history_disk *disks, size_t count,
 		    const Vx__CopySummary **out_copy);
 
+/* Returns true if the disk was missing at one of the forks. */
+bool history_has_left_out(const Vx__History *history, const char *diskid);
+
 /* D56: returns true if the history neither has the fork of that disk, nor has left the disk out. */
 bool history_lacks_fork(const Vx__History *history, const char *diskid, uint64_t id);
 

@@ -161,6 +161,17 @@ static void history_add_label(struct group_labels *labels, const Vx__Config *con
 	labels->relabel[labels->count - 1].label.history = history_id(config->dg->history);
 }
 
+/* D39: the other side of a fork has removed the disk, and this side is not about to. */
+static bool history_takes_back(struct configd *configd, const Vx__Config *config,
+			       const struct disk *disk)
+{
+	const struct group *group = group_find(configd, config->dg->dgid);
+
+	return disk->label.dgid[0] == '\0' && group != NULL && group->pending.propose == NULL &&
+	       history_has_left_out(config->dg->history, disk->label.diskid) &&
+	       !LIFE_MUTANT(D39_FREE);
+}
+
 void group_history_label(struct group_labels *labels, const Vx__Config *config)
 {
 	uint64_t id = history_id(config->dg->history);
@@ -171,7 +182,8 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 		const char *diskid = config->dm[i]->diskid;
 		const struct disk *disk = disk_by_id(labels->configd->disks, diskid);
 
-		if (disk == NULL || strcmp(disk->label.dgid, config->dg->dgid) != 0) {
+		if (disk == NULL || (strcmp(disk->label.dgid, config->dg->dgid) != 0 &&
+				     !history_takes_back(labels->configd, config, disk))) {
 			continue;
 		}
 		if (disk->label.history != id) {

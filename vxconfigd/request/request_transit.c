@@ -72,10 +72,14 @@ static void label_note(struct configd *configd, const char *diskid, struct trans
 	bool of_source = label != NULL && strcmp(label->dgid, facts->transit->source_dgid) == 0;
 	bool of_target = label != NULL && strcmp(label->dgid, facts->transit->target_dgid) == 0;
 
+	/* D48: a move that waits tries the disk again, and a forced one goes on without it. */
+	bool is_writable = facts->force ? disk_is_writable(configd->disks, diskid)
+					: disk_is_worth_a_write(configd->disks, diskid);
+
 	facts->unreadable += label == NULL;
 	facts->of_source += of_source;
 	facts->of_target += of_target;
-	if ((!of_source && !of_target) || !disk_is_writable(configd->disks, diskid)) {
+	if ((!of_source && !of_target) || !is_writable) {
 		facts->missing = disk_name(facts, diskid);
 		PROTO_ADD(step->missing, step->n_missing, proto_string(diskid));
 	}
