@@ -134,22 +134,6 @@ static bool group_import_by_force(struct host *host, const struct host *owner, c
 	return force_run(host, line);
 }
 
-/* If both sites have run alone, the administrator keeps the one that was imported by force. */
-static bool group_import_forced_side(struct host *host, const char *kind)
-{
-	struct shell_job *job = faults_had(FAULT_site) ? shell_start(host, "vxsplitlines") : NULL;
-
-	if (job == NULL || shell_wait(job, RETURN_LIMIT_US) != 0 ||
-	    strstr(job->output, "the side with") == NULL) {
-		return false;
-	}
-	side_is_chosen = true;
-	/* A disabled group may have the temporary name that the other side has stored. */
-	return shell_run(host, "vxdg %s -o overridessb import data", kind) == 0 ||
-	       (group_exists() && shell_run(host, "vxdg %s -o overridessb import %s", kind,
-					    model.config->dg->dgid) == 0);
-}
-
 /* A dead disk, or one that refuses writes (D48), may take the majority of the copies with it. */
 static bool disks_are_given_up(void)
 {
@@ -163,6 +147,33 @@ static bool disks_are_given_up(void)
 		has_dead_disk |= san.disk[i].dead || san.disk[i].refuses_writes > 0;
 	}
 	return faults.site_is_lost || (has_dead_disk && faults.pending == 0 && faults_are_calm());
+}
+
+/* If both sites have run alone, the administrator keeps the one that was imported by force. */
+static bool group_import_forced_side(struct host *host, const char *kind)
+{
+	struct shell_job *job = faults_had(FAULT_site) ? shell_start(host, "vxsplitlines") : NULL;
+
+	if (job == NULL || shell_wait(job, RETURN_LIMIT_US) != 0 ||
+	    strstr(job->output, "the side with") == NULL) {
+		return false;
+	}
+	side_is_chosen = true;
+
+	char line[128];
+
+	snprintf(line, sizeof(line), "vxdg %s -o overridessb import data", kind);
+	job = shell_start(host, line);
+	if (shell_wait(job, RETURN_LIMIT_US) == 0) {
+		return true;
+	}
+	if (strstr(job->output, "(-f imports it with those that can)") != NULL &&
+	    disks_are_given_up()) {
+		return shell_run(host, "vxdg %s -f -o overridessb import data", kind) == 0;
+	}
+	/* A disabled group may have the temporary name that the other side has stored. */
+	return group_exists() && shell_run(host, "vxdg %s -o overridessb import %s", kind,
+					   model.config->dg->dgid) == 0;
 }
 
 /* A disk that missed the end of an earlier group still carries the name. */

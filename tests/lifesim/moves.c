@@ -12,6 +12,7 @@
 
 #include "base/paths.h"
 #include "base/proto.h"
+#include "tests/lifesim/cluster.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/model.h"
@@ -140,7 +141,9 @@ static struct sight settle(void)
 	for (unsigned int round = 0; round < SETTLE_ROUNDS; round++) {
 		const struct sight sight = sight_of(home);
 
-		if (sight.is_complete && sight.count > 0 && disks_in(&sight) == san.disk_count) {
+		/* A host whose daemons have restarted can rejoin before its fencing ends. */
+		if (sight.is_complete && sight.count > 0 && disks_in(&sight) == san.disk_count &&
+		    !fencer_is_pending(home)) {
 			has_meddled = false;
 			return sight;
 		}
