@@ -212,6 +212,8 @@ static void check_apart(const struct command *command, const struct before *befo
 		    0 &&
 	    !exempts(APART_RELAYOUT,
 		     before->has_relayout[index] || before->has_relayout[index_of(origin)]) &&
+	    !exempts(APART_DETOUR,
+		     !before->stays_calm && strstr(command->text, "relayout") != NULL) &&
 	    !exempts(APART_REPLACED, strstr(command->text, "-k adddisk") != NULL) &&
 	    !exempts(REPLY_LOST, !result->is_certain || interrupted.text != NULL ||
 					 (!before->stays_calm && !result->succeeded))) {

@@ -125,8 +125,9 @@ static bool volume_may_stay_stopped(const struct model_volume *volume, bool need
 	}
 	/* D25: if all plexes were away at a deport, the administrator has to choose one. */
 	return !volume_is_cached(volume->vol) &&
-	       (exempts(NO_WHOLE_PLEX,
-			count.sources == 0 && !damage_spares_disks(volume->records, volume->vol)) ||
+	       (exempts(NO_WHOLE_PLEX, count.sources == 0 && (volume->had_disk_replaced ||
+							      !damage_spares_disks(volume->records,
+										   volume->vol))) ||
 		exempts(NEEDS_CHOICE,
 			(needs_choice || count.sources == 0) && copies_check(volume)));
 }

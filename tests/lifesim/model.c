@@ -349,6 +349,20 @@ static void link_check_needs(const struct model_volume *volume, const Vx__Config
 	}
 }
 
+static bool volume_gets_other_disk(const struct model_volume *volume, const Vx__Config *config)
+{
+	for (size_t i = 0; volume->records != NULL && i < config->n_sd; i++) {
+		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+		const Vx__Dm *old = config_dm_rid(volume->records, config->sd[i]->dm_rid);
+
+		if (plex != NULL && plex->vol_rid == volume->vol->rid && old != NULL &&
+		    strcmp(old->diskid, config_dm_rid(config, old->rid)->diskid) != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 {
 	struct model_volume *volume = model_find(vol->rid);
@@ -361,6 +375,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 		volume = NULL;
 	}
 	volume = volume ?: volume_return(config, vol) ?: volume_add(vol);
+	volume->had_disk_replaced |= volume_gets_other_disk(volume, config);
 	link_check_fault(volume, vol->link);
 	link_check_overflow(volume, vol->link);
 	link_check_needs(volume, config, vol->link);

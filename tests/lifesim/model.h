@@ -32,8 +32,9 @@ struct model_volume {
 	const Vx__Config *records; /* the last load that had the volume */
 	const Vx__Vol *vol;	   /* in records */
 	uint32_t blocks;
-	uint64_t generation;	   /* It rises when the content changes other than by a write. */
-	bool may_vanish;	   /* A command has asked for its removal. */
+	uint64_t generation; /* It rises when the content changes other than by a write. */
+	bool may_vanish;     /* A command has asked for its removal. */
+	bool had_disk_replaced;
 	bool forfeits;		   /* A command has asked for other content. */
 	bool goes_back;		   /* A command has asked for older content. */
 	bool was_filling;	   /* It has had a link and plexes of its own. */

@@ -35,6 +35,8 @@
 #include "vxconfigd/group/group_history.h"
 #include "vxconfigd/metadata/sites.h"
 
+#define EPOCH_VIEWS_MAX 5 /* Each of them pauses the I/O of all groups. */
+
 struct import {
 	struct request *req;
 	void (*done)(struct request *req, int error);
@@ -306,11 +308,15 @@ static uint64_t import_highest_epoch(const struct import *import, const struct c
 	return highest;
 }
 
-/* A view claims the copies of each group of this cluster, also of one that it leaves out for its name (D30). */
+/*
+ * A view claims the copies of each group of this cluster, also of one that it leaves out for its name (D30), and those of
+ * a group that it was to take over by force, and has found deported.
+ */
 static bool import_needs_epoch(const struct import *import, const struct copies_found *found)
 {
 	uint64_t epoch = cview_epoch(&import->req->configd->cluster);
-	bool claimed = import->target.ours && found->config->epoch < epoch &&
+	bool was_forced = strcmp(import->req->force_dgid, import->target.dgid) == 0 && !LIFE_MUTANT(D40_DEPORTED);
+	bool claimed = (import->target.ours || was_forced) && found->config->epoch < epoch &&
 		       (found->claimed == epoch || import_is_forced(import->req->request)); /* D48 */
 
 	return found->max_epoch > epoch || (found->max_epoch == epoch && !claimed) ||
@@ -349,7 +355,11 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if ((rc = ownership_enter(req, found)) != 0) {
 		log_debug("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
+	} else if (import_needs_epoch(import, found) && req->epoch_views == EPOCH_VIEWS_MAX) {
+		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED, name,
+				 "its epoch rises with each reconfiguration of this cluster: try again");
 	} else if (import_needs_epoch(import, found) && !request_flags(req->request).dry_run) {
+		req->epoch_views++;
 		/* it comes from a cluster that counted further: a view with a higher epoch is
 		 * needed (R5) */
 		configd->cluster.epoch_floor = MAX(found->max_epoch, import_highest_epoch(import, found));
