@@ -354,6 +354,7 @@
 	X(V93_MEND, "vxmend does not give up the last accessible plex for a missing one") \
 	X(D48_MOVE, "a pending move tries a disk again that has refused a write") \
 	X(D40_DEPORTED, "a side that was deported can be chosen while the other one disables the group") \
+	X(T27_TARGET, "the source of a split keeps its records unless the target has had them") \
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes")

@@ -120,6 +120,14 @@ static bool next_remove(struct decision *decision)
 				"the labels do not show that every disk has left the source "
 				"(-f removes the records anyway)");
 	}
+	if (!facts->force && IS_KIND(facts->transit, SPLIT) && facts->target_is_unproven &&
+	    !LIFE_MUTANT(T27_TARGET)) {
+		return wait_for(
+			decision,
+			"the target may never have got the records. Import it; if it has no "
+			"configuration, vxdg -f recover %s makes it again",
+			facts->transit->source);
+	}
 	return take(decision, DROP);
 }
 

@@ -22,7 +22,8 @@ struct transit_facts {
 	const char *missing;  /* a disk that cannot be written, or has left both groups; or NULL */
 	const char *locked;   /* one whose label names another owner, or NULL */
 	bool target_was_used; /* of a split: this node or a label shows that it has been imported */
-	bool fits;	      /* the records can be packed, and the target can take them */
+	bool target_is_unproven;   /* Nothing shows that the target has ever had a configuration. */
+	bool fits;		   /* the records can be packed, and the target can take them */
 	bool force, clean, remove; /* of vxdg recover */
 };
 

@@ -93,6 +93,7 @@ static void label_note(struct configd *configd, const char *diskid, struct trans
 	if (is_locked && of_source) {
 		facts->locked = disk_name(facts, diskid);
 	}
+	facts->target_is_unproven &= !of_target || (label->stamp.epoch == 0 && !is_locked);
 	facts->target_was_used |=
 		of_target && (label->stamp.epoch != 0 || is_locked || (!is_own && !facts->force));
 }
@@ -141,6 +142,7 @@ static bool step_choose(struct configd *configd, const Vx__Transit *transit,
 	};
 	const Vx__Transit *in_source = transit_of(facts.source.config, transit);
 
+	facts.target_is_unproven = !facts.target_was_used;
 	facts.transit = in_source ?: transit;
 	step->transit = proto_clone(facts.transit);
 	for (size_t i = 0; i < transit->n_disk; i++) {
