@@ -69,6 +69,10 @@ static int clustd_run(struct clustd *clustd, const struct conf *conf, struct dae
 	if (conf_is_missing(conf, text)) {
 		log_warning("%s", text);
 	}
+	/* Only the threads that start later inherit the flag of an I/O flusher. */
+	if (daemon_lock_memory() != 0) {
+		log_warning("memory cannot be locked: the node may stall when memory is short");
+	}
 	if (rc == 0) {
 		rc = node_create(clustd->loop, conf, clustd_on_ended, clustd, &clustd->node);
 	}
@@ -81,9 +85,6 @@ static int clustd_run(struct clustd *clustd, const struct conf *conf, struct dae
 	if (rc != 0) {
 		log_err("cannot start: %s", vx_strerror(rc));
 		return 1;
-	}
-	if (daemon_lock_memory() != 0) {
-		log_warning("memory cannot be locked: the node may stall when memory is short");
 	}
 	if (conf_get_bool(conf, CONF_realtime) && daemon_realtime() != 0) {
 		log_info("real-time priority is not allowed here");
