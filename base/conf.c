@@ -31,6 +31,7 @@ static const struct {
 
 struct conf {
 	char *value[CONF_COUNT];
+	bool is_set[CONF_COUNT]; /* by the file */
 	bool missing; /* there was no file */
 	char warning[CONF_WARNINGS_MAX][VX_REASON_MAX];
 	size_t warning_count;
@@ -176,6 +177,7 @@ static int conf_parse(struct conf *conf, FILE *file, const char *path, char *out
 	while (rc == 0 && (rc = conf_syntax_next(&syntax, &reader.setting, reader.cause)) > 0) {
 		rc = conf_key_is_list(reader.setting.key) ? conf_add(&reader) : conf_set(&reader);
 		reader.line_of[reader.setting.key] = reader.setting.line;
+		reader.conf->is_set[reader.setting.key] = true;
 	}
 	free(text);
 	if (rc == -VX_E_SYNTAX) {
@@ -271,4 +273,11 @@ bool conf_get_bool(const struct conf *conf, enum conf_key key)
 unsigned int conf_get_number(const struct conf *conf, enum conf_key key)
 {
 	return (unsigned int)strtoul(conf->value[key], NULL, 10);
+}
+
+unsigned int conf_mirror_timeout_s(const struct conf *conf)
+{
+	bool follows = conf->is_set[CONF_io_timeout_s] && !conf->is_set[CONF_mirror_timeout_s];
+
+	return conf_get_number(conf, follows ? CONF_io_timeout_s : CONF_mirror_timeout_s);
 }

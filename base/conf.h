@@ -22,6 +22,7 @@
 	X(debug, "no", CONF_YES_NO, "debug lines in the log file") \
 	X(io_threads, "0", "0-8", "I/O threads of vxiod; 0 = one for two CPUs, at most 8") \
 	X(io_timeout_s, "60", "0-86400", "then a mirror that does not answer has failed; 0 = never") \
+	X(mirror_timeout_s, "10", "0-86400", "the same, counted from the answer of another mirror") \
 	X(outage_wait_s, "600", "0-86400", "so long I/O waits when no node sees a disk of its group") \
 	X(auto_reattach, "yes", CONF_YES_NO, "attach a failed plex again when its disks are back") \
 	X(disk_heartbeat, "yes", CONF_YES_NO, "write the heartbeats that spare a reattach a full copy") \
@@ -62,5 +63,7 @@ const char *conf_warning(const struct conf *conf, size_t index);
 const char *conf_get(const struct conf *conf, enum conf_key key);
 bool conf_get_bool(const struct conf *conf, enum conf_key key);
 unsigned int conf_get_number(const struct conf *conf, enum conf_key key);
+/* Returns the value in force: in a file that sets only io_timeout_s, that is the one limit. */
+unsigned int conf_mirror_timeout_s(const struct conf *conf);
 
 #endif

@@ -98,6 +98,8 @@
 #define VX_POOL_CHUNKS 32	 /* of the request pool, for all I/O threads together */
 #define VX_CHUNK_REQUESTS 24	 /* in one chunk */
 #define VX_POOL_IDLE_TICKS 10	 /* after which an unused buffer goes back to the kernel (V76) */
+#define VX_HOLE_BYTES (16 * 1024 * 1024) /* V173: the least length of one hole of a long range, */
+#define VX_HOLE_DOUBLINGS 6		 /* and how often that may double */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
 #define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the most that one request discards */
 #define VX_DRL_MISSES_MANY 32	 /* writes that wait for a mark within a tick; then marks cover more (V122) */
@@ -142,6 +144,8 @@
 #undef VX_POOL_CHUNKS
 #undef VX_CHUNK_REQUESTS
 #undef VX_POOL_IDLE_TICKS
+#undef VX_HOLE_BYTES
+#undef VX_HOLE_DOUBLINGS
 #undef VX_LANE_LEGS
 #undef VX_COPY_SLOTS
 #undef VX_WINDOW_BYTES
@@ -155,6 +159,8 @@
 #define VX_POOL_CHUNKS 5
 #define VX_CHUNK_REQUESTS 2
 #define VX_POOL_IDLE_TICKS 1
+#define VX_HOLE_BYTES 4096
+#define VX_HOLE_DOUBLINGS 2
 #define VX_LANE_LEGS 40
 #define VX_COPY_SLOTS 2
 #define VX_WINDOW_BYTES (32 * 1024)

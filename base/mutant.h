@@ -329,6 +329,21 @@
 	X(V142_POINT, "usesite keeps only the snapshots from before the detach") \
 	X(V142_RESTORE, "the snapshots of a volume under restore outlast usesite") \
 	X(V142_STORE, "a snapshot is lost if its cache goes back in time without its origin") \
+	X(D57_SCAN, "a scan does not wait again for a disk that has been silent") \
+	X(D57_COPIES, "a change does not wait for a silent copy once a majority has it") \
+	X(D58_SLOW, "a disk that answers slowly stays accessible") \
+	X(D58_COPIES, "a change waits for copies that answer slowly") \
+	X(V9_REJECTED, "a disk that rejects a hole gets zeroes, and keeps its plex") \
+	X(V62_MAPS, "a full pool does not cost the change maps") \
+	X(V173_TURNS, "a node has one hole in flight on a disk") \
+	X(V170_GROUP, "the clocks of all hanging disks of a group run together") \
+	X(V171_AVOID, "a read goes to a plex whose disks are not late") \
+	X(V171_REPEAT, "a late read is repeated on another plex") \
+	X(V171_LAST, "a request does not risk its last buffer on a late disk") \
+	X(V171_ERROR, "the error of a read that was repeated is still reported") \
+	X(V172_LAG, "a disk is not given up for a mirror that is as slow") \
+	X(V172_MAPS, "a job on the change maps waits no longer than a write") \
+	X(V172_CACHE, "a hanging cache holds up its origin no longer than a mirror") \
 	X(V144_SALVAGE, "a source that cannot be read costs no snapshot") \
 	X(V144_LIST, "the target of a copy lists the blocks that its source has lost") \
 	X(V144_RESTORE, "a write that needs the failed cache itself costs no snapshot") \

@@ -171,7 +171,12 @@
 #define VX_RESOURCE_MS 15000 /* vxclustadm resourcestate: half the time-out of a monitor */
 #define VX_RESOURCE_LEAST_MS 1000 /* ... for one question, even when that time is up */
 #define VX_DISK_ANSWER_MS 10000	 /* a read of a label; then the disk counts as not answering */
+#define VX_DISK_SLOW_MS 5000	 /* ... and after so long as slow (D58), */
+#define VX_DISK_SLOW_SHOWN_MS 30000 /* ... for so long: > VX_LOOKOUT_MS + VX_DISK_ANSWER_MS */
 #define VX_COPY_ANSWER_MS 15000	 /* a copy's part of a read or write; less than VX_ACK_MS */
+#define VX_COPY_SILENT_MS 5000	 /* ... and of its disk's silence, once a majority has answered (D57) */
+#define VX_COPY_SLOW_MS 50000	 /* ... and of a change on disks that answer slowly (D58); below VX_PARK_MS */
+#define VX_SILENCE_POLL_MS 250	 /* a scan or a write of the copies looks at the clocks of its disks */
 #define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S */
 #define VX_LOCAL_MS 5000	 /* writes fail here since one plex did, and on no other node; then one tries again */
 #define VX_OUTAGE_LOOK_MS 1000	 /* between two questions to all nodes: are the disks away? */
@@ -187,6 +192,13 @@
 #define VX_COW_READ_WAIT_MS 3000 /* a read waits for a table that could not be read */
 #define VX_COW_LIST_MS 1000	 /* until a copy asks again for the listing of a lost block (V144) */
 #define VX_COW_GROW_MS 10000	 /* a write waits for the growth of a full cache */
+#define VX_DISK_SCAN_MS 100	 /* V170: an I/O thread looks for late transfers */
+#define VX_DISK_LATE_MS 300	 /* ... which have had no answer for so long; a late read is repeated */
+#define VX_DISK_LAG_MS 10000	 /* ... and whose wait is remembered for at least so long */
+#define VX_DISK_PROBE_MS 1000	 /* between two probes of a disk */
+#define VX_DISK_PROBE_VALID_MS 3000 /* the answer to a probe counts: > 2 * VX_DISK_PROBE_MS */
+#define VX_HOLE_MS 250		 /* V173: one hole should take so long; well below what VX_LEASE_WAIT_MS leaves */
+#define VX_HOLE_POLL_MS 5	 /* ... and one that waits for another thread's looks again; divides VX_DISK_SCAN_MS */
 #define VX_DRL_TICK_MS 500	 /* dirty regions are looked at for clearing */
 #define VX_DRL_AGE_TICKS 8	 /* a region without a write for that long is cleared */
 #define VX_IN_USE_MS 100	 /* after a request of an application resyncs hold back so long */

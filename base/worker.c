@@ -15,6 +15,7 @@
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -35,6 +36,7 @@ struct worker_queue {
 	TAILQ_ENTRY(worker_queue) ready; /* in the list: has jobs and none is running */
 	struct worker_jobs jobs;
 	bool running;
+	_Atomic uint64_t progress_ms; /* of the job that runs */
 	char name[]; /* "": of one job, nobody else finds it */
 };
 TAILQ_HEAD(worker_queues, worker_queue);
@@ -56,6 +58,8 @@ struct worker {
 	size_t ready_count, idle_threads;
 	bool stopping;
 };
+
+static _Thread_local struct worker_queue *worker_running;
 
 static int worker_start_thread(struct worker *worker);
 static void worker_collect(void *ctx, int revents);
@@ -117,6 +121,29 @@ void worker_free(struct worker *worker)
 size_t worker_pending(const struct worker *worker)
 {
 	return worker->pending;
+}
+
+void worker_note_progress(void)
+{
+	if (worker_running != NULL) {
+		worker_running->progress_ms = clock_ms();
+	}
+}
+
+uint64_t worker_silence_ms(struct worker *worker, const char *name)
+{
+	const struct worker_queue *queue;
+	uint64_t progress_ms = 0;
+
+	pthread_mutex_lock(&worker->mutex);
+	TAILQ_FOREACH(queue, &worker->queues, all)
+	{
+		if (queue->running && strcmp(queue->name, name) == 0) {
+			progress_ms = queue->progress_ms;
+		}
+	}
+	pthread_mutex_unlock(&worker->mutex);
+	return progress_ms != 0 ? clock_ms() - progress_ms : 0;
 }
 
 struct loop *worker_loop(const struct worker *worker)
@@ -209,6 +236,8 @@ static void *worker_main(void *arg)
 		worker->ready_count--;
 		STAILQ_REMOVE_HEAD(&queue->jobs, next);
 		queue->running = true;
+		worker_running = queue;
+		worker_note_progress();
 		pthread_mutex_unlock(&worker->mutex);
 		job->run(job);
 		pthread_mutex_lock(&worker->mutex);

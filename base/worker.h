@@ -12,6 +12,7 @@
 #define VX_BASE_WORKER_H
 
 #include <stddef.h>
+#include <stdint.h>
 #include <sys/queue.h>
 
 #include "base/loop.h"
@@ -34,6 +35,10 @@ int worker_create(struct loop *loop, const char *name, size_t threads, struct wo
 void worker_free(struct worker *worker);
 /* run and done must be set. The queue's name is copied; "": the job waits for no other one. */
 void worker_submit(struct worker *worker, const char *queue, struct worker_job *job);
+/* In a job: a call that may block has succeeded. Outside a job this does nothing. */
+void worker_note_progress(void);
+/* Returns for how long the job that runs in that queue has made no progress; 0 if none runs. */
+uint64_t worker_silence_ms(struct worker *worker, const char *queue);
 /* Jobs whose done() was not called yet. */
 size_t worker_pending(const struct worker *worker);
 struct loop *worker_loop(const struct worker *worker);

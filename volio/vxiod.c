@@ -258,7 +258,8 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 	if (rc == 0) {
 		iod.resync_slow_ms = conf_get_number(iod.conf, CONF_resync_slow_ms);
 		iod.dsk_is_block = conf_get_number(iod.conf, CONF_compat) >= 2;
-		iod.io_timeout_s = conf_get_number(iod.conf, CONF_io_timeout_s);
+		iod.limits.io_ms = conf_get_number(iod.conf, CONF_io_timeout_s) * 1000;
+		iod.limits.mirror_ms = conf_mirror_timeout_s(iod.conf) * 1000;
 		iod.outage_wait_s = conf_get_number(iod.conf, CONF_outage_wait_s);
 		iod.dirty_max_bytes = (uint64_t)conf_get_number(iod.conf, CONF_dirty_max_mib) << 20;
 		/* R4: who registers as clean has nothing in flight, nor the one before it */

@@ -219,6 +219,13 @@ static void on_first_scan(void *ctx)
 	}
 }
 
+static bool group_is_in_use(void *ctx, const char *dgid)
+{
+	const struct group *group = group_find_on_node(ctx, dgid);
+
+	return group != NULL && group->state == GROUP_ENABLED;
+}
+
 static int configd_open_disks(struct configd *configd, char *reason)
 {
 	struct memory *memory;
@@ -228,6 +235,7 @@ static int configd_open_disks(struct configd *configd, char *reason)
 	snprintf(path, sizeof(path), "%s/" CONFIGD_DISKS, path_state_dir());
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &memory, reason);
 	if (rc == 0) {
+		disk_set_use_by(configd->disks, group_is_in_use, configd);
 		disk_set_identify_by(configd->disks, memory,
 				     strcmp(conf_get(configd->conf, CONF_disk_identity), "wwid") == 0);
 	}

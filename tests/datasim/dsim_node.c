@@ -88,7 +88,7 @@ static void node_begins(void *ctx, uint64_t arg)
 		abort();
 	}
 	iod->lanes = 1;
-	iod->io_timeout_s = 1;
+	iod->limits = dsim.options.seed % 2 == 0 ? (struct disk_limits){ 1000, 0 } : (struct disk_limits){ 2000, 600 };
 	iod->outage_wait_s = dsim.options.seed % 3 == 0; /* V55: what fails begins anew for a while */
 	iod->dirty_max_bytes = dsim.options.seed % 4 == 0; /* V51: as few as can be */
 	dsim.node[dsim.self].up = true;

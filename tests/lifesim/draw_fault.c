@@ -169,6 +169,17 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		wipe_is_due = true;
 		break;
 	case FAULT_hang:
+		emit(draft, "hang hosts=%s disks=%s for=%ums", below(2) == 0 ? host : "all", disk,
+		     draft->for_ms);
+		break;
+	case FAULT_slow:
+		emit(draft, "slow hosts=%s disks=%s lag=%ums for=%ums", below(2) == 0 ? host : "all",
+		     below(2) == 0 ? disk : "all", 100 + below(1400), draft->for_ms);
+		break;
+	case FAULT_holes:
+		emit(draft, "holes disks=%s for=%ums", disk, draft->for_ms);
+		break;
+	case FAULT_pool:
 	case FAULT_rollback:
 	case FAULT_caches:
 	case FAULT_KIND_COUNT:

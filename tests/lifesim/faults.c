@@ -86,6 +86,12 @@ static void effect_switch(const struct effect *effect, bool on)
 		} else {
 			fault_end_after(BOOT_US, NULL, NULL);
 		}
+	} else if (effect->kind == FAULT_pool) {
+		world_trace("FAULT the pool of %s %s", disk->name, on ? "is full" : "has room");
+		disk->refuses_new_blocks += change;
+	} else if (effect->kind == FAULT_holes) {
+		world_trace("FAULT %s %s holes", disk->name, on ? "rejects" : "takes");
+		disk->refuses_holes += change;
 	} else if (host == NULL) {
 		world_trace("FAULT %s %s", disk->name,
 			    on ? "fails its writes" : "takes writes again");
@@ -94,6 +100,10 @@ static void effect_switch(const struct effect *effect, bool on)
 		world_trace("FAULT %s %s on %s", disk->name, on ? "hangs" : "answers again",
 			    host->node);
 		disk->path[host->index].hangs += change;
+	} else if (effect->kind == FAULT_slow) {
+		world_trace("FAULT %s is %s on %s", disk->name, on ? "slow" : "fast again",
+			    host->node);
+		disk->path[host->index].slowdowns += change;
 	} else {
 		world_trace("FAULT %s %s %s", host->node, on ? "loses" : "regains", disk->name);
 		disk->path[host->index].cuts += change;
@@ -277,6 +287,16 @@ static void fault_path(const struct step *step, struct host *host)
 	paths_fail(step->kind, 1u << host->index, step->disks, step->for_us);
 }
 
+static void fault_slow(const struct step *step, struct host *host)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (selects(step->disks, i)) {
+			san.disk[i].path[host->index].delay_us = step->lag_us;
+		}
+	}
+	fault_path(step, host);
+}
+
 static void fault_stall(const struct step *step, struct host *host)
 {
 	world_trace("FAULT the writes of %s to %s stall", host->node,
@@ -296,7 +316,7 @@ static void fault_death(const struct step *step, struct san_disk *disk)
 
 static void fault_writes(const struct step *step, struct san_disk *disk)
 {
-	effect_begin(FAULT_writes, NULL, disk, step->for_us);
+	effect_begin(step->kind, NULL, disk, step->for_us);
 }
 
 static void fault_sector(const struct step *step, struct san_disk *disk)
@@ -355,9 +375,12 @@ static const struct {
 	[FAULT_disk] = { .of_host = fault_path },
 	[FAULT_outage] = { .of_host = fault_path },
 	[FAULT_hang] = { .of_host = fault_path },
+	[FAULT_slow] = { .of_host = fault_slow },
 	[FAULT_stall] = { .of_host = fault_stall },
 	[FAULT_death] = { .of_disk = fault_death },
 	[FAULT_writes] = { .of_disk = fault_writes },
+	[FAULT_pool] = { .of_disk = fault_writes },
+	[FAULT_holes] = { .of_disk = fault_writes },
 	[FAULT_sector] = { .of_disk = fault_sector },
 	[FAULT_rollback] = { .of_disk = fault_rollback },
 };

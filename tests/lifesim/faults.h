@@ -37,6 +37,9 @@
 	X(sector, "disks offset", false, "a sector becomes unreadable") \
 	X(wipe, NULL, false, "the private regions are wiped, and a backup is restored") \
 	X(hang, "hosts disks", true, "all I/O of a host to a disk hangs") \
+	X(slow, "hosts disks lag", true, "each transfer of a host to a disk takes longer") \
+	X(pool, "disks", true, "a disk refuses writes to blocks that have never held data") \
+	X(holes, "disks", true, "a disk rejects holes") \
 	X(rollback, "disks", false, "a disk returns to the content that save-disk has kept") \
 	X(caches, "", false, "the disks lose their write caches, if all hosts are off")
 
@@ -57,7 +60,7 @@ extern const struct fault_form {
 } fault_forms[FAULT_KIND_COUNT];
 
 /* The story draws these kinds. Only scripts have the later ones. */
-#define FAULTS_DRAWN ((1u << FAULT_hang) - 1)
+#define FAULTS_DRAWN (((1u << FAULT_pool) - 1) | 1u << FAULT_holes)
 /* Those that leave no disk behind the others. */
 #define FAULTS_HARMLESS \
 	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | \

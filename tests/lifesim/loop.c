@@ -35,6 +35,9 @@ struct job {
 	struct worker *worker;
 	struct worker_job *work;
 	char *queue;
+	const struct thread *thread;
+	uint64_t progress_ms;
+	LIST_ENTRY(job) running;
 };
 
 struct worker {
@@ -205,6 +208,8 @@ void worker_free(struct worker *worker)
 	(void)worker;
 }
 
+static LIST_HEAD(, job) running_jobs;
+
 static struct job *worker_first_of(const struct worker *worker, const char *queue)
 {
 	struct job *job = queue[0] != '\0' ? TAILQ_FIRST(&worker->jobs) : NULL;
@@ -230,7 +235,11 @@ static void job_run(void *ctx)
 	struct job *job = ctx;
 
 	job->work->error = 0;
+	job->progress_ms = clock_ms();
+	job->thread = thread_self();
+	LIST_INSERT_HEAD(&running_jobs, job, running);
 	job->work->run(job->work);
+	LIST_REMOVE(job, running);
 	TAILQ_REMOVE(&job->worker->jobs, job, link);
 
 	struct job *next = worker_first_of(job->worker, job->queue);
@@ -251,6 +260,23 @@ void worker_submit(struct worker *worker, const char *queue, struct worker_job *
 	}
 	TAILQ_INSERT_TAIL(&worker->jobs, entry, link);
 	worker->pending++;
+}
+
+void worker_note_progress(void)
+{
+	for (struct job *job = LIST_FIRST(&running_jobs); job != NULL;
+	     job = LIST_NEXT(job, running)) {
+		if (job->thread == thread_self()) {
+			job->progress_ms = clock_ms();
+		}
+	}
+}
+
+uint64_t worker_silence_ms(struct worker *worker, const char *queue)
+{
+	const struct job *job = worker_first_of(worker, queue);
+
+	return job != NULL && job->progress_ms != 0 ? clock_ms() - job->progress_ms : 0;
 }
 
 size_t worker_pending(const struct worker *worker)

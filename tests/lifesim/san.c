@@ -183,6 +183,18 @@ static bool disk_refuses(const struct san_disk *disk, const struct san_io *io)
 	       (io->op == SAN_WRITE || (io->op == SAN_FLUSH && (disk - san.disk) % 2 == 0));
 }
 
+static bool needs_new_block(const struct san_disk *disk, const struct san_io *io)
+{
+	for (uint64_t at = io->offset; io->data != NULL && at < io->offset + io->length;
+	     at += VX_SECTOR) {
+		if (!disk->is_used[at / VX_BLOCK] &&
+		    !is_zero((const uint8_t *)io->data + (at - io->offset), VX_SECTOR)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static int transfer_perform(const struct transfer *transfer)
 {
 	const struct san_io *io = &transfer->io;
@@ -191,6 +203,12 @@ static int transfer_perform(const struct transfer *transfer)
 	if (!san_is_reachable(disk, transfer->process->host) ||
 	    io->offset + io->length > DISK_BYTES || disk_refuses(disk, io)) {
 		return -EIO;
+	}
+	if (io->op == SAN_WRITE && io->data == NULL && disk->refuses_holes > 0) {
+		return -EREMOTEIO;
+	}
+	if (io->op == SAN_WRITE && disk->refuses_new_blocks > 0 && needs_new_block(disk, io)) {
+		return -ENOSPC;
 	}
 
 	bool hits_bad_sector = disk->bad_offset != 0 && disk->bad_offset >= io->offset &&
@@ -254,11 +272,17 @@ void san_submit(const struct san_io *io)
 
 	*transfer =
 		(struct transfer){ *io, san_disk_of_fd(io->fd), world.running, world.now_us, 0 };
-	if (transfer->disk != NULL && io->op == SAN_WRITE) {
-		uint64_t until_us =
-			transfer->disk->path[world.running->host->index].writes_stall_us;
+	if (transfer->disk != NULL) {
+		struct san_path *path = &transfer->disk->path[world.running->host->index];
 
-		delay_us += until_us > world.now_us ? until_us - world.now_us : 0;
+		delay_us += path->slowdowns > 0 ? path->delay_us : 0;
+		if (io->op == SAN_WRITE && io->data == NULL && path->slowdowns > 0) {
+			path->holes_end_us = MAX(path->holes_end_us, world.now_us) + delay_us;
+			delay_us = path->holes_end_us - world.now_us;
+		}
+		if (io->op == SAN_WRITE && path->writes_stall_us > world.now_us) {
+			delay_us += path->writes_stall_us - world.now_us;
+		}
 	}
 	world_later(delay_us, NULL, transfer_arrive, transfer);
 }

@@ -14,6 +14,9 @@
 struct san_path {
 	unsigned int cuts;	  /* the faults that have cut it */
 	unsigned int hangs;	  /* the faults that hold up all its I/O */
+	unsigned int slowdowns;	  /* the faults that delay each transfer, */
+	uint64_t delay_us;	  /* by so much */
+	uint64_t holes_end_us;	  /* The holes of a slow disk run one after the other. */
 	uint64_t writes_stall_us; /* No write lands before this time. */
 };
 
@@ -24,7 +27,7 @@ struct san_disk {
 	bool is_used[DISK_BYTES / VX_BLOCK]; /* The other blocks hold zeroes. */
 	struct san_path path[HOSTS_MAX];
 	bool dead; /* It never returns. */
-	unsigned int refuses_writes;
+	unsigned int refuses_writes, refuses_new_blocks, refuses_holes;
 	uint64_t bad_offset; /* of a sector that is unreadable until it is written; 0: none */
 };
 

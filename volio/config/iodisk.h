@@ -19,6 +19,7 @@
 
 #include "base/udid.h"
 #include "volio/config/counters.h"
+#include "volio/config/disk_clock.h"
 #include "volio/config/health_policy.h"
 #include "volio/config/lease_gate.h"
 
@@ -32,6 +33,14 @@ struct iodisk_health {
 	struct health_load total, load; /* until the last round, and in it */
 	enum health_pace pace;
 	bool is_probed, is_slow, is_full;
+};
+
+/* What engine/holes.c keeps of a disk. */
+struct iodisk_holes {
+	const void *_Atomic holder; /* the I/O thread that has the turn; NULL: none */
+	atomic_bool is_wanted;	    /* by another one */
+	_Atomic uint32_t turns;	    /* that have ended */
+	_Atomic uint32_t doublings; /* of VX_HOLE_BYTES, to the length of one hole */
 };
 
 struct iodisk {
@@ -50,6 +59,9 @@ struct iodisk {
 	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */
 	struct lease_gate *_Atomic gate; /* V96; NULL: its I/O needs no lease */
 	uint32_t users;	      /* main thread */
+	uint64_t next_probe_ms; /* main thread; UINT64_MAX: a probe is under way */
+	struct disk_clock clock;
+	struct iodisk_holes holes;
 	struct io_counters counters;
 	struct iodisk_health health; /* main thread */
 };

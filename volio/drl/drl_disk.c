@@ -46,8 +46,6 @@ static int drl_disk_changes_init(struct changes *changes, const struct volconf *
 	return rc;
 }
 
-#define DRL_GIVEN_UP UINT32_MAX
-
 uint32_t drl_disk_give_up(struct drl_disk *log)
 {
 	return atomic_exchange(&log->at, DRL_GIVEN_UP);
@@ -65,6 +63,7 @@ static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk, bool 
 	    !atomic_compare_exchange_strong(&log->at, &at, 1u << plex)) {
 		return -1;
 	}
+	log->transfers++;
 	while (admission == LEASE_WAIT && log->at != DRL_GIVEN_UP) { /* V96 */
 		usleep(VX_LEASE_POLL_MS * 1000);
 		admission = lease_gate_ask(device->gate, writes, since_ms, clock_ms());
@@ -98,6 +97,7 @@ bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, voi
 			   : pread(fd, data, extent.length, (off_t)extent.offset);
 	} while (rc < 0 && disk_error_repeat(conf->disk[extent.disk], &retry, -errno));
 	if (rc != (ssize_t)size) {
+		log->full |= rc < 0 && errno == ENOSPC ? 1u << plex : 0;
 		conf->disk[extent.disk]->counters.errors++;
 		conf->disk[extent.disk]->counters.read_errors += !write;
 		log->failed |= write || !log->rewrites_unreadable ? 1u << plex : 0;

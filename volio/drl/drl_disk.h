@@ -16,6 +16,8 @@
 #include "volio/config/volconf.h"
 #include "volio/drl/drl_format.h"
 
+#define DRL_GIVEN_UP UINT32_MAX /* in drl_disk.at */
+
 struct drl_disk {
 	const struct volconf *conf; /* with at least one log plex */
 	uint32_t hung;		    /* bit set of log plexes whose transfers fail at once (V54) */
@@ -25,7 +27,9 @@ struct drl_disk {
 	bool uneven;		    /* out: some block that was read is not the same on every log plex */
 	bool begins_maps;	    /* in: its change maps begin with this log, so nothing has changed yet */
 	bool rewrites_unreadable;   /* in: a read error makes the block damaged, and not the log plex failed (V14) */
+	uint32_t full;		    /* out: those of the failed log plexes whose thin pool is full (V62) */
 	_Atomic uint32_t at;	    /* bit of the log plex that has the worker's last transfer */
+	_Atomic uint32_t transfers; /* that it has begun */
 };
 
 /* From another thread: no further transfer begins. Returns the bit of the log plex where one may be under way, or 0. */

@@ -19,6 +19,7 @@ void vio_unuse(struct vio *vio);
 void vio_set_conf(struct vio *vio, const struct volconf *conf);
 /* Whose buffer it works in: its own, or that of the request of which it is a part (V53). */
 struct io_request *io_buffer_owner(struct io_request *request);
+bool io_buffer_is_last(const struct io_request *request);
 /* One more overdue transfer has its buffer, which no later request gets. NULL: no, it is its last one. */
 struct io_buffer *io_buffer_give_up(struct io_request *request);
 
@@ -59,6 +60,9 @@ bool io_is_blank(const struct io_request *request);
 /* Plex to read [start, end) from, none of those in not_these; -1: there is none. */
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these);
 
+/* V171: returns the plexes that can serve [start, end) in place of a late one, as a bit set. */
+uint32_t io_prompt_plexes(struct vio *vio, uint64_t start, uint64_t end);
+
 /* layered.c: a stripe over subvolumes */
 void layered_start(struct io_request *request);
 /* The volume has come into its lane, or is about to go: layered ones find their columns. */
@@ -74,6 +78,9 @@ void legs_run(
 void legs_edges(
 	struct io_request *request); /* the blocks at both ends, into the edges of the buffer */
 void legs_flush(struct io_request *request);
+/* V171, for the child I/O of a late read. It stays in flight, but the request no longer waits for it. */
+bool legs_can_repeat(struct ring_op *op);
+void legs_repeat(struct ring_op *op);
 
 /* vio_log.c: the dirty region log */
 void vio_log_tick(struct vio *vio);

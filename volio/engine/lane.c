@@ -26,7 +26,6 @@ static void lane_on_tick(struct ring_op *op, int result)
 	ring_after(lane->ring, &lane->tick_op, VX_DRL_TICK_MS);
 	lane->was_deep = lane->most_legs > LANE_FEW_LEGS;
 	lane->most_legs = 0;
-	overdue_tick(lane);
 	pool_tick(lane->pool);
 	LIST_FOREACH(vio, &lane->volumes, link)
 	{

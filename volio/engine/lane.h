@@ -21,6 +21,7 @@
 struct vio;
 struct io_request;
 struct io_leg;
+struct hole;
 struct copy_engine;
 struct ring_team;
 struct watch;
@@ -56,7 +57,12 @@ struct lane {
 	bool was_deep;	    /* they were many before that */
 	struct io_request_list leg_waiters;
 	struct watch *watch_memory;
-	struct watch_list watches; /* free ones (overdue.h) */
+	struct watch_list watches, watched; /* free ones, and those in flight (overdue.h) */
+	struct ring_op scan_op;
+	bool scans; /* scan_op is under way */
+	TAILQ_HEAD(, hole) holes; /* that wait for their turn (holes.h) */
+	struct ring_op holes_op;
+	bool polls_holes;
 	struct copy_engine *copy;
 	struct pool_budget *budget;
 	struct pool *pool;

@@ -11,8 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/mutant.h"
 #include "volio/config/disk_error.h"
 #include "volio/engine/engine.h"
+#include "volio/engine/holes.h"
 #include "volio/engine/overdue.h"
 
 #define LEG_MOST_BYTES (1u << 30) /* one transfer; the kernel takes a little less than 2 GiB */
@@ -22,7 +24,9 @@ enum leg_kind { LEG_READ, LEG_WRITE, LEG_ZERO, LEG_ZERO_WRITE, LEG_FLUSH };
 struct io_leg {
 	struct ring_op op;
 	SLIST_ENTRY(io_leg) link;
-	struct io_request *request;
+	struct io_request *request; /* NULL: this read was repeated on another plex (V171) */
+	struct vio *vio;	    /* ... and belongs to that volume */
+	bool is_repetition;
 	enum leg_kind kind;
 	uint32_t plex;	/* of a flush: index of the disk */
 	uint32_t tried; /* bit set of plexes that could not be read */
@@ -32,9 +36,11 @@ struct io_leg {
 	uint64_t issued, issued_us;
 	uint8_t *data;
 	struct disk_retry retry;
+	struct hole hole;
 };
 
 static void leg_on_done(struct ring_op *op, int result);
+static void leg_on_turn(struct hole *hole, int error);
 
 int legs_start(struct lane *lane)
 {
@@ -44,9 +50,11 @@ int legs_start(struct lane *lane)
 	}
 	for (uint32_t i = 0; i < VX_LANE_LEGS; i++) {
 		lane->leg_memory[i].op.done = leg_on_done;
+		lane->leg_memory[i].hole.go = leg_on_turn;
 		SLIST_INSERT_HEAD(&lane->legs, &lane->leg_memory[i], link);
 	}
 	lane->legs_free = VX_LANE_LEGS;
+	TAILQ_INIT(&lane->holes);
 	return 0;
 }
 
@@ -67,19 +75,28 @@ static void leg_issue(struct io_leg *leg)
 		leg->kind == LEG_ZERO || leg->kind == LEG_ZERO_WRITE ?
 			layout_map_by_column(layout, leg->position, leg->length, leg->done) :
 			layout_map(layout, leg->position + leg->done, left < LEG_MOST_BYTES ? left : LEG_MOST_BYTES);
-	struct watched to = overdue_watch(request->vio, &leg->op, conf->disk[extent.disk], request,
-					  leg->kind != LEG_READ ? &conf->plex[leg->plex] : NULL);
 	bool durable = request->durable; /* V63 */
 
-	leg->disk = conf->disk[extent.disk];
+	leg->disk = leg->hole.disk = conf->disk[extent.disk];
+	leg->hole.vio = request->vio;
 	leg->subdisk = extent.subdisk;
-	leg->issued = extent.length;
-	leg->issued_us = request->vio->lane->now_us;
 	request->slow_disk = leg->disk;
-	if (leg->kind == LEG_ZERO &&
+	if (leg->kind == LEG_ZERO && !leg->hole.has_turn &&
 	    atomic_load_explicit(&leg->disk->no_punch, memory_order_relaxed)) {
 		leg->kind = LEG_ZERO_WRITE;
 	}
+	if (leg->kind == LEG_ZERO) {
+		if (!hole_take_turn(&leg->hole)) {
+			return;
+		}
+		extent.length = hole_cut(leg->disk, extent.offset, extent.length);
+	}
+
+	struct watched to = overdue_watch(request->vio, &leg->op, leg->disk, request,
+					  leg->kind != LEG_READ ? &conf->plex[leg->plex] : NULL);
+
+	leg->issued = extent.length;
+	leg->issued_us = request->vio->lane->now_us;
 	switch (leg->kind) {
 	case LEG_READ:
 		ring_read(ring, to.op, to.fd, leg->data + leg->done,
@@ -122,6 +139,7 @@ static struct io_leg *leg_make(struct io_request *request, enum leg_kind kind, u
 	leg->kind = kind;
 	leg->plex = plex;
 	leg->tried = 0;
+	leg->is_repetition = false;
 	leg->done = 0;
 	request->legs++;
 	return leg;
@@ -359,6 +377,20 @@ static void leg_read_failed(struct io_leg *leg, int error)
 	leg_issue(leg);
 }
 
+static void leg_count_error(const struct io_leg *leg, const struct vio *vio)
+{
+	struct io_counters *subdisk = &vio->conf->subdisk[leg->subdisk].counters;
+
+	atomic_fetch_add_explicit(&leg->disk->counters.errors, 1, memory_order_relaxed);
+	if (leg->kind != LEG_FLUSH) {
+		atomic_fetch_add_explicit(&subdisk->errors, 1, memory_order_relaxed);
+	}
+	if (leg->kind == LEG_READ) {
+		atomic_fetch_add_explicit(&leg->disk->counters.read_errors, 1, memory_order_relaxed);
+		atomic_fetch_add_explicit(&subdisk->read_errors, 1, memory_order_relaxed);
+	}
+}
+
 static void leg_failed(struct io_leg *leg, int error)
 {
 	struct io_request *request = leg->request;
@@ -366,8 +398,9 @@ static void leg_failed(struct io_leg *leg, int error)
 	uint32_t failed = leg->kind == LEG_FLUSH ? volconf_plexes_on(vio->conf, leg->plex) :
 						   1u << leg->plex;
 
-	if (leg->kind == LEG_ZERO &&
-	    (error == -EOPNOTSUPP || error == -EINVAL || error == -ENOSYS)) {
+	/* V9: a SCSI disk that rejects the command gives EREMOTEIO. */
+	if (leg->kind == LEG_ZERO && (error == -EOPNOTSUPP || error == -EINVAL || error == -ENOSYS ||
+				      (error == -EREMOTEIO && !LIFE_MUTANT(V9_REJECTED)))) {
 		if (request->kind != IO_ZERO) {
 			atomic_store_explicit(&leg->disk->no_punch, true, memory_order_relaxed);
 			leg->disk->discard = IODISK_DISCARD_NEVER;
@@ -382,17 +415,11 @@ static void leg_failed(struct io_leg *leg, int error)
 		return;
 	}
 	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), or overdue */
-	atomic_fetch_add_explicit(&leg->disk->counters.errors, 1, memory_order_relaxed);
+	leg_count_error(leg, vio);
 	if (leg->kind == LEG_FLUSH) {
 		vio->unflushed |= failed;
-	} else {
-		atomic_fetch_add_explicit(&vio->conf->subdisk[leg->subdisk].counters.errors, 1,
-					  memory_order_relaxed);
 	}
 	if (leg->kind == LEG_READ) {
-		atomic_fetch_add_explicit(&leg->disk->counters.read_errors, 1, memory_order_relaxed);
-		atomic_fetch_add_explicit(&vio->conf->subdisk[leg->subdisk].counters.read_errors, 1,
-					  memory_order_relaxed);
 		leg_read_failed(leg, error);
 		return;
 	}
@@ -401,9 +428,19 @@ static void leg_failed(struct io_leg *leg, int error)
 	leg_end(leg);
 }
 
-static void leg_count(struct io_leg *leg, uint64_t bytes)
+static void leg_on_turn(struct hole *hole, int error)
 {
-	const struct vio *vio = leg->request->vio;
+	struct io_leg *leg = (struct io_leg *)((char *)hole - offsetof(struct io_leg, hole));
+
+	if (error != 0) {
+		leg_failed(leg, error);
+	} else {
+		leg_issue(leg);
+	}
+}
+
+static void leg_count(struct io_leg *leg, const struct vio *vio, uint64_t bytes)
+{
 	struct io_counters *disk = &leg->disk->counters;
 	struct io_counters *subdisk = &vio->conf->subdisk[leg->subdisk].counters;
 	uint64_t us = vio->lane->now_us - leg->issued_us;
@@ -423,6 +460,69 @@ static void leg_served(const struct io_leg *leg)
 		io_trouble(vio, TROUBLE_BLOCK, &vio->conf->plex[__builtin_ctz(leg->tried)],
 			   leg->position, leg->length, 0);
 	}
+}
+
+/* ---- V171: a late read is repeated ---- */
+
+static uint32_t leg_other_plexes(const struct io_leg *leg)
+{
+	return io_prompt_plexes(leg->request->vio, leg->position, leg->position + leg->length) &
+	       ~(leg->tried | 1u << leg->plex);
+}
+
+bool legs_can_repeat(struct ring_op *op)
+{
+	const struct io_leg *leg = (struct io_leg *)op;
+	const struct io_request *request = leg->request;
+
+	return request != NULL && request->kind == IO_READ && request->state == IO_ACTIVE &&
+	       request->read_from == 0 && !leg->is_repetition &&
+	       request->vio->lane->legs_free > VX_LANE_LEGS / 4 && leg_other_plexes(leg) != 0 &&
+	       !LIFE_MUTANT(V171_REPEAT);
+}
+
+void legs_repeat(struct ring_op *op)
+{
+	struct io_leg *late = (struct io_leg *)op;
+	struct io_request *request = late->request;
+	struct vio *vio = request->vio;
+	int plex = io_read_plex(vio, late->position, late->position + late->length,
+				~leg_other_plexes(late));
+	struct io_leg *leg = leg_make(request, LEG_READ, (uint32_t)plex);
+
+	leg->is_repetition = true;
+	leg->tried = late->tried;
+	leg->position = late->position;
+	leg->length = late->length;
+	leg->data = late->data;
+	late->request = NULL;
+	late->vio = vio;
+	request->legs--;
+	gate_enter(vio);
+	leg_issue(leg);
+}
+
+/* A bad sector takes seconds to fail, so its error usually comes after the repetition. */
+static void leg_end_repeated(struct io_leg *leg, int result)
+{
+	struct vio *vio = leg->vio;
+	struct lane *lane = vio->lane;
+	const struct volconf_plex *plex = &vio->conf->plex[leg->plex];
+
+	if (result > 0) {
+		leg_count(leg, vio, (uint64_t)result);
+		latency_note(&vio->latency, leg->plex, lane->now_us - leg->issued_us);
+	} else if (result != -EAGAIN && result != -EINTR && !LIFE_MUTANT(V171_ERROR)) {
+		leg_count_error(leg, vio);
+		latency_note_error(&vio->latency, leg->plex);
+		io_trouble(vio, TROUBLE_READ, plex, leg->position, leg->length, result < 0 ? result : -EIO);
+		io_trouble(vio, TROUBLE_BLOCK, plex, leg->position, leg->length, 0);
+	}
+	leg->retry.count = 0;
+	SLIST_INSERT_HEAD(&lane->legs, leg, link);
+	lane->legs_free++;
+	gate_leave(vio);
+	legs_wake(lane);
 }
 
 /* V62. Returns true if the transfer is tried again. */
@@ -447,6 +547,16 @@ static void leg_on_done(struct ring_op *op, int result)
 {
 	struct io_leg *leg = (struct io_leg *)op;
 
+	if (leg->request == NULL) {
+		leg_end_repeated(leg, result);
+		return;
+	}
+	if (leg->hole.has_turn) {
+		if (result == 0) {
+			hole_measure(leg->disk, leg->issued, (leg->hole.vio->lane->now_us - leg->issued_us) / 1000);
+		}
+		hole_end_turn(&leg->hole);
+	}
 	if (result < 0 && leg_retry(leg, &result)) {
 		return;
 	}
@@ -466,7 +576,7 @@ static void leg_on_done(struct ring_op *op, int result)
 		leg_failed(leg, result < 0 ? result : -EIO);
 		return;
 	} else {
-		leg_count(leg, (uint64_t)result);
+		leg_count(leg, leg->request->vio, (uint64_t)result);
 		leg->done += (uint64_t)result;
 	}
 	if (leg->kind != LEG_FLUSH && leg->done < leg->length) {

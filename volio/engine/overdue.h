@@ -5,6 +5,8 @@
  *   watched --the disk answers--------------------------------------------> over
  *      +--time is up, and another plex can help--> OVERDUE --it answers--> over
  *
+ * A read that is late is repeated on another plex (V171). It stays in flight, and keeps its buffer as an overdue one does.
+ *
  * Who began an overdue one is told -ETIMEDOUT. But nothing takes it back from the kernel: it may still touch its buffer
  * and its disk at any time.
  */
@@ -24,9 +26,10 @@ int overdue_start(struct lane *lane);
 void overdue_stop(struct lane *lane);
 
 /* A transfer begins. request: whose buffer it uses, or NULL. written: the plex with data that it changes, or NULL. */
-struct watched overdue_watch(struct vio *vio, struct ring_op *op, const struct iodisk *disk,
+struct watched overdue_watch(struct vio *vio, struct ring_op *op, struct iodisk *disk,
 			     struct io_request *request, const struct volconf_plex *written);
-void overdue_tick(struct lane *lane);
+/* Returns true if a hole that has waited so long for the one before it counts as timed out. */
+bool overdue_gives_up(struct vio *vio, const struct iodisk *disk, uint64_t waited_ms);
 /* A plex that takes I/O, on which an overdue write may still land; NULL: none. */
 const struct volconf_plex *overdue_plex(const struct vio *vio);
 

@@ -112,6 +112,24 @@ bool io_is_blank(const struct io_request *request)
 	       vio->recover_count > 0 && !io_is_recovered(vio, request->start, request->end);
 }
 
+/* The clocks of the disks are read ten times a second, and not for each request. */
+static uint32_t io_late_plexes(struct vio *vio)
+{
+	if (vio->lane->now_us >= vio->late_until_us) {
+		vio->late_until_us = vio->lane->now_us + VX_DISK_SCAN_MS * 1000;
+		vio->late_plexes = plexes_late(vio->conf, vio->lane->now_us / 1000);
+	}
+	return vio->late_plexes;
+}
+
+uint32_t io_prompt_plexes(struct vio *vio, uint64_t start, uint64_t end)
+{
+	if (vio->recover_count > 0 && !io_is_recovered(vio, start, end)) {
+		return 0; /* V22 */
+	}
+	return bits_lowest(vio->conf->plexes) & ~io_late_plexes(vio);
+}
+
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these)
 {
 	const struct volconf *conf = vio->conf;
@@ -122,6 +140,9 @@ int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_the
 	}
 	if (vio->recover_count > 0 && !io_is_recovered(vio, start, end) && !MUTANT(V22_READ)) {
 		return __builtin_ctz(may); /* V22 */
+	}
+	if (conf->plexes > 1 && (may & ~io_late_plexes(vio)) != 0 && !LIFE_MUTANT(V171_AVOID)) {
+		best = may &= ~vio->late_plexes;
 	}
 	if (conf->read_policy == VX__READ_POLICY__READ_PREFER) {
 		best &= 1u << conf->prefer;

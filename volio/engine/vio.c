@@ -70,6 +70,7 @@ void vio_set_conf(struct vio *vio, const struct volconf *conf)
 	vio_each_disk(vio, conf, ring_file_get);
 	vio_each_disk(vio, vio->conf, ring_file_put);
 	vio->conf = conf;
+	vio->late_until_us = 0;
 }
 
 void vio_run_attach(struct lane_call *call)
@@ -112,11 +113,16 @@ struct io_request *io_buffer_owner(struct io_request *request)
 	return request->buffer == request->upper_data ? request->front : request;
 }
 
+bool io_buffer_is_last(const struct io_request *request)
+{
+	return request->own[request->buffer < request->own[1].memory].overdue > 0;
+}
+
 struct io_buffer *io_buffer_give_up(struct io_request *request)
 {
 	bool second = request->buffer >= request->own[1].memory;
 
-	if (request->own[!second].overdue > 0) {
+	if (io_buffer_is_last(request)) {
 		return NULL;
 	}
 	request->own[second].overdue++;

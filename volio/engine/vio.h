@@ -126,6 +126,7 @@ enum trouble_kind {
 	TROUBLE_BLOCK, /* what it could not read, another one could (V23) */
 	TROUBLE_STRANDED, /* of no plex: are all disks away (V55)? */
 	TROUBLE_REWRITTEN, /* a write has reached sectors that are listed as unreadable (V98) */
+	TROUBLE_LATE, /* of no plex: the disks are to be probed (V170) */
 	TROUBLE_KINDS,
 };
 
@@ -168,7 +169,9 @@ struct vio {
 	struct vio **column;		/* of a layered one: VX_SUBDISKS_MAX subvolumes, or NULL each */
 	struct io_request_list splitting; /* ... whose parts are not all handed down yet */
 	bool splits;			/* ... which is just being done */
-	uint32_t timeout_ticks; /* of a transfer (V54), set before it is in its lane; 0: none */
+	struct disk_limits limits; /* of a transfer (V54), set before it is in its lane */
+	uint32_t late_plexes;	   /* V171: a bit set, which is valid ... */
+	uint64_t late_until_us;	   /* ... until then */
 	struct watch_list overdue;
 	struct copy_job *parked_copy; /* ... which it waits for */
 	uint32_t outage_ms;		/* so long a request waits for the disks (V55); the same */

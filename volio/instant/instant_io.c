@@ -9,6 +9,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/instant/context.h"
+#include "volio/volume/disk_probe.h"
 #include "volio/volume/unreadable.h"
 
 struct instant_io *instant_io_new(struct instant *instant, const struct store *store, size_t size,
@@ -92,18 +93,42 @@ void instant_io_search(struct instant_io *io, struct part_range range,
 	gather_end(gather, 0, NULL);
 }
 
+/* V172: a cache is given up early only for an origin whose own disks answer. */
+static bool store_is_behind(const struct instant_io *io)
+{
+	const struct cow_links *links = &io->instant->links;
+	const struct volume *asked = NULL;
+	bool is_behind = false;
+
+	for (size_t i = 0; i < links->count && io->ticks > 1; i++) {
+		const struct cow_link *link = links->by_source[i];
+		const struct volume *origin = instant_volume(io->instant, link->conf.source);
+
+		if (link->store != NULL && link->store->rid == io->store && origin != NULL &&
+		    origin != asked && link->conf.kind != VX__LINK_KIND__LINK_RESTORE) {
+			asked = origin;
+			is_behind |= volume_is_ahead(origin,
+						     (uint64_t)(io->ticks - 1) * INSTANT_TICK_MS);
+		}
+	}
+	return is_behind && !LIFE_MUTANT(V172_CACHE);
+}
+
 /* V54 looks after a mirrored volume. The subvolumes of a layered one may be mirrored. */
 static bool io_has_timed_out(struct instant_io *io)
 {
 	const struct volume *volume = instant_volume(io->instant, io->volume);
-	uint32_t limit = io->instant->iod->io_timeout_s * 1000 / INSTANT_TICK_MS;
+	uint32_t limit = io->instant->iod->limits.io_ms / INSTANT_TICK_MS;
 
 	if (io->store == 0 || io->is_overdue || volume == NULL || volume->holds != 0) {
 		return false;
 	}
 	io->instant->troubled_ms = io->ticks > 0 ? clock_ms() : io->instant->troubled_ms;
 	io->ticks = volume->conf->written > 1 ? 1 : io->ticks + 1;
-	return limit != 0 && io->ticks > limit * (volume->conf->layered ? 3 : 1);
+	if (volume->conf->layered) {
+		return limit != 0 && io->ticks > 3 * limit;
+	}
+	return limit != 0 && (io->ticks > limit || store_is_behind(io));
 }
 
 void instant_ios_tick(struct instant *instant)

@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "base/bits.h"
 #include "volio/drl/drl_disk.h"
+#include "volio/volume/disk_probe.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
@@ -16,7 +17,7 @@ struct map_write {
 	struct volume *volume;
 	struct volconf *conf;
 	struct drl_disk log;
-	struct loop_timer timer;
+	struct log_watch watch;
 	void (*done)(void *ctx); /* NULL: it was given up */
 	void *ctx;
 	uint64_t sequence, map[];
@@ -35,7 +36,7 @@ static void map_write_on_done(struct worker_job *job)
 	struct volume *volume = write->volume;
 	struct iod *iod = volume->group->iod;
 
-	loop_timer_cancel(&write->timer);
+	log_watch_end(&write->watch);
 	iod_job_end(iod, volume->group->shared);
 	if (write->done != NULL) {
 		if (write->conf == volume->conf) {
@@ -80,9 +81,7 @@ static void map_write_submit(struct map_write *write, void (*done)(void *ctx), v
 	write->ctx = ctx;
 	iod_job_begin(iod, group->shared);
 	volume_busy_begin(write->volume);
-	if (iod->io_timeout_s > 0) {
-		loop_timer_set(iod->loop, &write->timer, iod->io_timeout_s * 1000, map_write_on_overdue, write);
-	}
+	log_watch_begin(&write->watch, write->volume, &write->log, map_write_on_overdue, write);
 	worker_submit(iod->worker, "", &write->job);
 }
 

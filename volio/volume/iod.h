@@ -50,6 +50,7 @@ struct iod_group {
 	bool resyncs_idle;   /* no volume had resync work when it was last examined (V45) */
 	uint64_t outage_ms;  /* V55: when no node was last known to reach its disks; 0: never */
 	uint64_t fails_writes_ms; /* V37: until then a volume may fail this node's writes without trying them. */
+	uint64_t next_probe_ms;	  /* V170: of all its disks */
 	uint64_t deputy_epoch; /* in that view ... */
 	uint32_t deputy;       /* ... this member folds its maps (T20) */
 };
@@ -88,7 +89,8 @@ struct iod {
 	uint32_t stall_ms;	  /* V61 */
 	bool dsk_is_block;	  /* compat = 2: dsk/ has the block devices, and rdsk/ the files (V69) */
 	uint32_t resync_slow_ms;
-	uint32_t io_timeout_s;	  /* V54 */
+	struct disk_limits limits; /* V54, V172 */
+	uint32_t disk_probes;	   /* that are under way (V170) */
 	uint32_t outage_wait_s;	  /* V55 */
 	uint64_t dirty_max_bytes; /* V51 */
 	uint64_t claims;   /* questions of this vxiod about exclusive volumes (V46) */

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 
+#include "base/mutant.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
@@ -32,10 +33,14 @@ static void map_job_on_done(struct worker_job *work)
 	struct volume *volume = job->volume;
 	struct iod *iod = volume->group->iod;
 
-	loop_timer_cancel(&job->timer);
+	log_watch_end(&job->watch);
 	if (!job->has_timed_out) {
 		drl_disk_tell_damage(&job->log);
-		map_job_report(job, job->log.failed, work->error != 0 ? work->error : job->result);
+		/* V62: a save is only repeated, because the coarse bits cover its regions. */
+		uint32_t waiting = job->ops->is_shared || LIFE_MUTANT(V62_MAPS) ? 0 : job->log.full;
+
+		map_job_report(job, job->log.failed & ~waiting,
+			       work->error != 0 ? work->error : job->result);
 	} else if (--volume->maps_overdue == 0) {
 		volume->hung_log_rid = 0;
 	}
@@ -81,9 +86,6 @@ void map_job_submit(struct volume *volume, struct map_job *job, const struct map
 	iod_job_begin(iod, volume->group->shared);
 	volume_busy_begin(volume);
 	volume_map_write_begin(volume);
-	if (iod->io_timeout_s > 0) {
-		loop_timer_set(iod->loop, &job->timer, iod->io_timeout_s * UINT64_C(1000),
-			       map_job_on_timeout, job);
-	}
+	log_watch_begin(&job->watch, volume, &job->log, map_job_on_timeout, job);
 	worker_submit(iod->worker, "", &job->work);
 }

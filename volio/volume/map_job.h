@@ -6,9 +6,9 @@
 #ifndef VX_VOLIO_VOLUME_MAP_JOB_H
 #define VX_VOLIO_VOLUME_MAP_JOB_H
 
-#include "base/loop.h"
 #include "base/worker.h"
 #include "volio/drl/drl_disk.h"
+#include "volio/volume/disk_probe.h"
 
 struct volume;
 struct map_job;
@@ -27,7 +27,7 @@ struct map_job {
 	struct volume *volume;
 	struct volconf *conf;
 	struct drl_disk log;
-	struct loop_timer timer;
+	struct log_watch watch;
 	int result;
 	bool has_timed_out;
 };

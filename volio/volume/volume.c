@@ -16,6 +16,7 @@
 #include "volio/drl/reshape.h"
 #include "volio/engine/stranded.h"
 #include "volio/engine/vio_log.h"
+#include "volio/volume/disk_probe.h"
 #include "volio/volume/events.h"
 
 static const struct volume_ops *volume_ops(const struct volume *volume)
@@ -227,6 +228,8 @@ static void volume_on_trouble(struct mail *mail)
 					      trouble->length);
 	} else if (trouble->kind == TROUBLE_REWRITTEN) {
 		control_unreadable(volume, trouble->offset, trouble->length, true);
+	} else if (trouble->kind == TROUBLE_LATE) {
+		disk_probe_around(volume);
 	} else if (trouble->kind == TROUBLE_STRANDED) {
 		control_stranded(volume);
 	} else {
@@ -280,7 +283,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	volume->vio->unsaved_mail.mail.fn = saver_on_unsaved;
 	volume->vio->detour = group->iod->volume_ops->detour;
 	block_lease_init(volume);
-	volume->vio->timeout_ticks = group->iod->io_timeout_s * 1000 / VX_DRL_TICK_MS;
+	volume->vio->limits = group->iod->limits;
 	volume->vio->outage_ms = group->iod->outage_wait_s * 1000;
 	volume->group = group;
 	volume->conf = conf;

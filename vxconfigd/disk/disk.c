@@ -75,6 +75,12 @@ void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_
 	set->use_wwid = use_wwid;
 }
 
+void disk_set_use_by(struct disk_set *set, bool (*is_in_use)(void *ctx, const char *dgid), void *ctx)
+{
+	set->is_in_use = is_in_use;
+	set->use_ctx = ctx;
+}
+
 void disk_set_cluster(struct disk_set *set, const char *cluster)
 {
 	snprintf(set->cluster, sizeof(set->cluster), "%s", cluster);
@@ -451,6 +457,25 @@ struct label_read *label_read_start(struct disk_set *set, const char *path, size
 	return read;
 }
 
+bool label_reads_are_silent(const struct disk_set *set, const void *ctx)
+{
+	const struct label_read *read;
+
+	LIST_FOREACH(read, &set->reads, next) {
+		if (read->ctx == ctx &&
+		    (worker_silence_ms(set->worker, read->disk->path) < VX_DISK_ANSWER_MS || LIFE_MUTANT(D57_SCAN))) {
+			return false;
+		}
+	}
+	return true;
+}
+
+bool disk_is_only_slow(const struct disk_set *set, const struct disk *disk, const char *path)
+{
+	return disk != NULL && disk->error == 0 && set->is_in_use != NULL && set->is_in_use(set->use_ctx, disk->label.dgid) &&
+	       worker_silence_ms(set->worker, path) < VX_DISK_ANSWER_MS && !LIFE_MUTANT(D58_SLOW);
+}
+
 void label_reads_give_up(struct disk_set *set, const void *ctx)
 {
 	struct label_read *read;
@@ -538,6 +563,48 @@ static void scan_log_copies(const struct disk_set *set, struct disk *const *befo
 	}
 }
 
+/* The entry keeps its names. */
+static void disk_take_over(struct disk *disk, const struct disk *from)
+{
+	char *device = disk->device, *path = disk->path;
+
+	free(disk->target);
+	*disk = *from;
+	disk->device = device;
+	disk->path = path;
+	disk->target = disk->target != NULL ? proto_string(disk->target) : NULL;
+	disk->copy = disk->copy != NULL ? proto_clone(disk->copy) : NULL;
+	disk->reservation = disk->reservation != NULL ? proto_clone(disk->reservation) : NULL;
+}
+
+/* udev gives a LUN up to seven links. The scan reads the device once, by the first of them. */
+static size_t scan_first_link(const struct disk_set *set, size_t index)
+{
+	for (size_t i = 0; i < index && set->found_device[index] != 0; i++) {
+		if (set->found_device[i] == set->found_device[index]) {
+			return i;
+		}
+	}
+	return index;
+}
+
+/* D58. An old heartbeat must prove nothing (V78). */
+static void scan_keep_slow(struct disk_set *set)
+{
+	for (size_t i = 0; i < set->found_count; i++) {
+		struct disk *disk = set->found[i];
+		const struct disk *before = disk != NULL && disk->is_unread ? disk_by_device(set, disk->path) : NULL;
+
+		if (before != NULL && disk_is_only_slow(set, before, set->found[scan_first_link(set, i)]->path)) {
+			disk_take_over(disk, before);
+			disk->slow_until_ms = clock_ms() + VX_DISK_SLOW_SHOWN_MS;
+			disk->duplicate = false;
+			disk->next_path = NULL;
+			disk->heartbeat = (struct heartbeat){ 0 };
+		}
+	}
+}
+
 static void scan_finish(struct disk_set *set)
 {
 	struct scan_waiters waiters = STAILQ_HEAD_INITIALIZER(waiters);
@@ -548,6 +615,7 @@ static void scan_finish(struct disk_set *set)
 
 	loop_timer_cancel(&set->timer);
 	label_reads_give_up(set, set);
+	scan_keep_slow(set);
 	scan_collect(set);
 	set->disk = set->found;
 	set->count = set->found_count;
@@ -582,34 +650,14 @@ static void scan_finish(struct disk_set *set)
 	}
 }
 
-/* udev gives a LUN up to seven links. The scan reads the device once, by the first of them. */
-static bool scan_is_first_link(const struct disk_set *set, size_t index)
-{
-	for (size_t i = 0; i < index && set->found_device[index] != 0; i++) {
-		if (set->found_device[i] == set->found_device[index]) {
-			return false;
-		}
-	}
-	return true;
-}
-
 static void scan_answer_link(struct disk_set *set, size_t index, const struct label_read *read)
 {
-	struct disk *link = set->found[index];
-	char *device = link->device, *path = link->path;
-
 	if (read->own) {
-		disk_free(link);
+		disk_free(set->found[index]);
 		set->found[index] = NULL;
-		return;
+	} else {
+		disk_take_over(set->found[index], read->disk);
 	}
-	free(link->target);
-	*link = *read->disk;
-	link->device = device;
-	link->path = path;
-	link->target = link->target != NULL ? proto_string(link->target) : NULL;
-	link->copy = link->copy != NULL ? proto_clone(link->copy) : NULL;
-	link->reservation = link->reservation != NULL ? proto_clone(link->reservation) : NULL;
 }
 
 static void scan_answer(void *ctx, size_t index, struct label_read *read)
@@ -617,6 +665,9 @@ static void scan_answer(void *ctx, size_t index, struct label_read *read)
 	struct disk_set *set = ctx;
 
 	assert(set->scanning && index < set->found_count);
+	if (clock_ms() >= set->began_ms + VX_DISK_SLOW_MS) {
+		read->disk->slow_until_ms = clock_ms() + VX_DISK_SLOW_SHOWN_MS;
+	}
 	for (size_t i = index + 1; i < set->found_count && set->found_device[index] != 0; i++) {
 		if (set->found_device[i] == set->found_device[index]) {
 			scan_answer_link(set, i, read);
@@ -635,7 +686,13 @@ static void scan_answer(void *ctx, size_t index, struct label_read *read)
 
 static void scan_timeout(void *ctx)
 {
-	scan_finish(ctx); /* the places of the missing say already that they do not answer */
+	struct disk_set *set = ctx;
+
+	if (clock_ms() < set->began_ms + VX_DISK_ANSWER_MS && !label_reads_are_silent(set, set)) {
+		loop_timer_set(worker_loop(set->worker), &set->timer, VX_SILENCE_POLL_MS, scan_timeout, set);
+		return;
+	}
+	scan_finish(set); /* the places of the missing say already that they do not answer */
 }
 
 /* What stands for a device until it answers. */
@@ -645,6 +702,7 @@ static struct disk *disk_alloc_hung(const struct disk_set *set, const char *path
 	struct disk *disk = disk_alloc(path);
 
 	disk_fail(disk, -ETIMEDOUT, "does not answer");
+	disk->is_unread = true;
 	if (before != NULL) {
 		memcpy(disk->hung_id, before->error == 0 ? before->label.diskid : before->hung_id, DISK_ID_SIZE);
 		memcpy(disk->udid, before->udid, sizeof(disk->udid));
@@ -694,7 +752,7 @@ static void glob_done(struct worker_job *base)
 	scan_list(set, job->paths.gl_pathv, job->device, base->error == 0 ? job->paths.gl_pathc : 0);
 	set->missing = 0;
 	for (size_t i = 0; i < set->found_count; i++) {
-		if (scan_is_first_link(set, i) &&
+		if (scan_first_link(set, i) == i &&
 		    label_read_start(set, set->found[i]->path, i, set->contents, scan_answer, set) != NULL) {
 			set->missing++;
 		}
@@ -704,7 +762,8 @@ static void glob_done(struct worker_job *base)
 	}
 	free(job->device);
 	free(job);
-	loop_timer_set(worker_loop(set->worker), &set->timer, set->missing > 0 ? VX_DISK_ANSWER_MS : 0,
+	set->began_ms = clock_ms();
+	loop_timer_set(worker_loop(set->worker), &set->timer, set->missing > 0 ? VX_SILENCE_POLL_MS : 0,
 		       scan_timeout, set);
 }
 

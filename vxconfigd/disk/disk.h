@@ -37,6 +37,8 @@ struct disk {
 		    * -VX_E_CORRUPT, -VX_E_VERSION, -ETIMEDOUT: does not answer, -VX_E_COPY: a copy (D26) */
 	char reason[VX_REASON_MAX]; /* ... in words */
 	char hung_id[DISK_ID_SIZE]; /* -ETIMEDOUT: the id in its label when it answered last; "": not known */
+	bool is_unread; /* the read of the scan has not ended */
+	uint64_t slow_until_ms; /* D58: the scan has waited long for it, and the status says so until then */
 	bool duplicate; /* a further path to a disk for which another one was chosen: disk_by_id() skips it */
 	uint64_t identity[2]; /* what the kernel calls the device or file: equal for two names of one */
 	char udid[UDID_SIZE]; /* "" if it could not be opened; while it hangs, what it was before */
@@ -64,6 +66,8 @@ int disk_set_create(struct worker *worker, const char *patterns, struct disk_set
 void disk_set_free(struct disk_set *set); /* only when worker_pending() is 0 */
 /* Gives the set the file in which it remembers the device of each disk, and the setting disk_identity (D26). */
 void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_wwid);
+/* D58: gives the set the test whether a disk group runs on this node. */
+void disk_set_use_by(struct disk_set *set, bool (*is_in_use)(void *ctx, const char *dgid), void *ctx);
 /* Gives the set the name of the node's cluster, whose promotions of copies count. */
 void disk_set_cluster(struct disk_set *set, const char *cluster);
 /* Returns the device that the node takes for a disk, whether it is accessible or not; NULL: it knows none. */

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/worker.h"
 
 #define IO_AGAIN_MAX 100
 #define IO_AGAIN_US 10000
@@ -165,6 +166,7 @@ int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out
 			return rc == 0 ? -EIO : -errno;
 		}
 		done += (size_t)rc;
+		worker_note_progress();
 	}
 	return 0;
 }
@@ -184,13 +186,18 @@ int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8
 			return rc == 0 ? -EIO : -errno;
 		}
 		done += (size_t)rc;
+		worker_note_progress();
 	}
 	return 0;
 }
 
 int disk_io_flush(struct disk_io *io)
 {
-	return fdatasync(io->fd) == 0 ? 0 : -errno;
+	if (fdatasync(io->fd) != 0) {
+		return -errno;
+	}
+	worker_note_progress();
+	return 0;
 }
 
 int disk_io_read_lease(struct disk_io *io, uint32_t block, const char *diskid, const char *dgid,

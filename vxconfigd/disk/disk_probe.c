@@ -22,6 +22,7 @@ struct probe {
 	void (*done)(void *ctx, int error, const char *diskid, const char *reason);
 	void *ctx;
 	struct loop_timer timer;
+	uint64_t deadline_ms;
 	size_t count, missing;
 	struct probe_disk disk[];
 };
@@ -46,8 +47,9 @@ static void probe_finish(void *ctx)
 	label_reads_give_up(probe->set, probe);
 	for (size_t i = 0; i < probe->count; i++) {
 		struct probe_disk *disk = &probe->disk[i];
+		const struct disk *known = disk_set_find(probe->set, disk->diskid);
 
-		if (disk->waited) {
+		if (disk->waited && !disk_is_only_slow(probe->set, known, known != NULL ? known->path : "")) {
 			probe_fail(disk, -ETIMEDOUT, "disk %s does not answer", disk->diskid);
 		}
 		if (bad == NULL && disk->error != 0) {
@@ -60,6 +62,17 @@ static void probe_finish(void *ctx)
 		probe->done(probe->ctx, 0, "", "");
 	}
 	free(probe);
+}
+
+static void probe_on_timer(void *ctx)
+{
+	struct probe *probe = ctx;
+
+	if (clock_ms() < probe->deadline_ms && !label_reads_are_silent(probe->set, probe)) {
+		loop_timer_set(worker_loop(probe->set->worker), &probe->timer, VX_SILENCE_POLL_MS, probe_on_timer, probe);
+	} else {
+		probe_finish(probe);
+	}
 }
 
 static void probe_answer(void *ctx, size_t index, struct label_read *read)
@@ -114,15 +127,16 @@ static void probe_start(void *ctx)
 			probe_fail(disk, -VX_E_NODISK, "device %s %.400s", copy->device, copy->reason);
 		} else if (known == NULL) {
 			probe_fail(disk, -VX_E_NODISK, "no disk with id %s is seen here", disk->diskid);
-		} else if (label_read_start(probe->set, known->path, i, false, probe_answer, probe) == NULL) {
-			probe_fail(disk, -ETIMEDOUT, "device %s does not answer", known->device);
-		} else {
+		} else if (label_read_start(probe->set, known->path, i, false, probe_answer, probe) != NULL) {
 			disk->waited = true;
 			probe->missing++;
+		} else if (!disk_is_only_slow(probe->set, known, known->path)) {
+			probe_fail(disk, -ETIMEDOUT, "device %s does not answer", known->device);
 		}
 	}
+	probe->deadline_ms = clock_ms() + VX_DISK_ANSWER_MS;
 	loop_timer_set(worker_loop(probe->set->worker), &probe->timer,
-		       probe->missing > 0 ? VX_DISK_ANSWER_MS : 0, probe_finish, probe);
+		       probe->missing > 0 ? VX_SILENCE_POLL_MS : 0, probe_on_timer, probe);
 }
 
 void disk_probe(struct disk_set *set, const char *const *diskid, size_t count,

@@ -44,6 +44,8 @@ struct disk_set {
 	struct memory *memory; /* NULL: the set remembers no devices */
 	int memory_error; /* of the last write of that file */
 	bool use_wwid;
+	bool (*is_in_use)(void *ctx, const char *dgid);
+	void *use_ctx;
 	char **hidden; /* disk_exclude.h */
 	size_t hidden_count;
 	char cluster[VX_CLUSTERNAME_MAX + 1];
@@ -59,6 +61,7 @@ struct disk_set {
 	struct disk **found;
 	dev_t *found_device; /* the block device to which each path leads; 0: none */
 	size_t found_count, missing;
+	uint64_t began_ms; /* its reads */
 	struct loop_timer timer;
 };
 
@@ -82,6 +85,10 @@ struct identity_policy disk_set_policy(const struct disk_set *set);
 struct label_read *label_read_start(struct disk_set *set, const char *path, size_t index, bool contents,
 				    void (*done)(void *ctx, size_t index, struct label_read *read),
 				    void *ctx);
+/* D57: returns true if all disks that ctx still waits for have been silent for VX_DISK_ANSWER_MS. */
+bool label_reads_are_silent(const struct disk_set *set, const void *ctx);
+/* D58: for a disk (or NULL) whose read by that path has not ended. Returns true if its last label still counts. */
+bool disk_is_only_slow(const struct disk_set *set, const struct disk *disk, const char *path);
 /* Nobody waits for the reads of ctx any longer. */
 void label_reads_give_up(struct disk_set *set, const void *ctx);
 

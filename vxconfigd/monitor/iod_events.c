@@ -104,10 +104,7 @@ static void log_failed_look(struct log_failed *failed)
 	if (--failed->waiting > 0) {
 		return;
 	}
-	if (failed->reaches) {
-		internal_for_volume(failed->configd, INTERNAL_PLEXERROR, failed->dgid, failed->vol_rid,
-				    &failed->plex_rid, 1);
-	} else {
+	if (!failed->reaches) {
 		log_warning("dgid=%s vol=%" PRIu64 ": this node reaches neither its log nor its data: "
 			    "writes of this node fail, the log stays", failed->dgid, failed->vol_rid);
 		iod_fail_writes(failed->configd, failed->dgid, failed->vol_rid);
@@ -122,7 +119,11 @@ static void log_failed_probed(void *ctx, int error, const char *diskid, const ch
 
 	(void)diskid;
 	(void)reason;
-	failed->reaches = failed->reaches || error == 0;
+	if (error == 0 && !failed->reaches) { /* Another plex may hang. */
+		failed->reaches = true;
+		internal_for_volume(failed->configd, INTERNAL_PLEXERROR, failed->dgid, failed->vol_rid,
+				    &failed->plex_rid, 1);
+	}
 	log_failed_look(failed);
 }
 

@@ -50,6 +50,7 @@ static Vx__DiskHealth *disk_health(struct configd *configd, const Vx__Dm *dm)
 
 	health->has_other_history = unused != NULL && disk_is_of_other_history(unused);
 	if (disk != NULL) {
+		health->is_slow = clock_ms() < disk->slow_until_ms;
 		proto_string_set(&health->device, disk->device);
 		proto_string_set(&health->target, disk->target != NULL ? disk->target : "");
 	}

@@ -10,11 +10,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/id.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/store/copies_core.h"
@@ -70,6 +72,7 @@ struct copies {
 	struct copies_disks *disks_next; /* for the next operation that is given; NULL: no others */
 	STAILQ_HEAD(, copies_waiter) waiters;
 	struct loop_timer kick, answer_timer;
+	uint64_t began_ms; /* of the round */
 	size_t decide_jobs; /* 0 or 1 */
 	bool force_next;
 	bool running;
@@ -479,11 +482,43 @@ static void copies_answer(struct copies *copies)
 	op_free(op);
 }
 
+/* Returns the shortest silence among the disks that the round waits for. */
+static uint64_t copies_silence_ms(struct copies *copies)
+{
+	uint64_t silence_ms = UINT64_MAX;
+
+	for (size_t i = 0; i < COPIES_ROOM; i++) {
+		if (copies->core.copy[i].waited) {
+			silence_ms = MIN(silence_ms, worker_silence_ms(copies->worker, copies->path[i].path));
+		}
+	}
+	return silence_ms;
+}
+
+/* D57, D58. The limits of a reconfiguration leave no more time for the other tasks. */
+static bool copies_round_is_over(struct copies *copies)
+{
+	uint64_t waited_ms = clock_ms() - copies->began_ms, silence_ms = copies_silence_ms(copies);
+
+	if (copies_core_has_enough(&copies->core)) {
+		return waited_ms >= VX_COPY_ANSWER_MS || (silence_ms >= VX_COPY_SILENT_MS && !LIFE_MUTANT(D57_COPIES));
+	}
+	bool is_slow = copies->core.task->kind == TASK_APPEND && silence_ms < VX_DISK_ANSWER_MS && !LIFE_MUTANT(D58_COPIES);
+
+	return waited_ms >= (is_slow ? VX_COPY_SLOW_MS : VX_COPY_ANSWER_MS);
+}
+
 static void copies_timeout(void *ctx)
 {
 	const struct copies_event event = { .kind = EVENT_TIMEOUT };
+	struct copies *copies = ctx;
 
-	copies_step(ctx, &event);
+	if (copies_round_is_over(copies)) {
+		copies_step(copies, &event);
+	} else {
+		loop_timer_set(worker_loop(copies->worker), &copies->answer_timer, VX_SILENCE_POLL_MS,
+			       copies_timeout, copies);
+	}
 }
 
 static void copies_step(struct copies *copies, const struct copies_event *event)
@@ -508,7 +543,8 @@ static void copies_step(struct copies *copies, const struct copies_event *event)
 		}
 	}
 	if (submitted) {
-		loop_timer_set(worker_loop(copies->worker), &copies->answer_timer, VX_COPY_ANSWER_MS,
+		copies->began_ms = clock_ms();
+		loop_timer_set(worker_loop(copies->worker), &copies->answer_timer, VX_SILENCE_POLL_MS,
 			       copies_timeout, copies);
 	} else if (!copies_core_waits(&copies->core)) {
 		loop_timer_cancel(&copies->answer_timer);

@@ -156,6 +156,28 @@ int copies_core_set_disks(struct copies_core *core, const struct copies_disk *di
 	return 0;
 }
 
+bool copies_core_has_enough(const struct copies_core *core)
+{
+	bool reads = core->stage == STAGE_READING;
+	size_t enabled = 0, succeeded = 0;
+
+	if (core->task == NULL || !core->known || core->task->kind == TASK_READ || core->task->kind == TASK_CLAIM ||
+	    (!reads && core->stage != STAGE_WRITING && core->stage != STAGE_APPENDING)) {
+		return false;
+	}
+	for (size_t i = 0; i < COPIES_ROOM; i++) {
+		const struct core_copy *copy = &core->copy[i];
+
+		if (copy->before) {
+			return false; /* D18: the other set needs a majority too. */
+		}
+		enabled += copy->enabled;
+		succeeded += copy->enabled && !copy->waited && copy->error == 0 &&
+			     (reads ? copy->image != NULL : copy->written);
+	}
+	return 2 * succeeded > enabled;
+}
+
 bool copies_core_lacks_one(const struct copies_core *core)
 {
 	for (size_t i = 0; i < COPIES_ROOM; i++) {

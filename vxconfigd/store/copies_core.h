@@ -152,6 +152,8 @@ void copies_core_end(struct copies_core *core);
 bool copies_core_busy(const struct copies_core *core); /* a task runs, or I/O is under way */
 size_t copies_core_writes(const struct copies_core *core); /* that are under way, waited for or not (D20) */
 bool copies_core_waits(const struct copies_core *core); /* the round waits for I/O: a time-out is due */
+/* D57: returns true if this round of a change or checkpoint has succeeded on a majority of the copies. */
+bool copies_core_has_enough(const struct copies_core *core);
 
 void copies_body_put(struct copies_body *body);
 

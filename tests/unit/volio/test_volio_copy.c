@@ -68,6 +68,19 @@ void legs_run(struct io_request *request)
 	world_keep(request);
 }
 
+/* No child I/O of this test is watched, so none is late. */
+bool legs_can_repeat(struct ring_op *op)
+{
+	legs_repeat(op);
+	return false;
+}
+
+void legs_repeat(struct ring_op *op)
+{
+	(void)op;
+	ck_abort_msg("a read of a copy is repeated");
+}
+
 void legs_edges(struct io_request *request)
 {
 	world_keep(request);

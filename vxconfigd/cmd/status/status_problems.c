@@ -221,6 +221,13 @@ static void judge_paths(struct judge *judge, const struct json_object *disk)
 			remedy(judge, "Repair the path, then on %s: vxdisk scandisks", node);
 		}
 	}
+	if (fact_flag(disk, "slow")) {
+		problem(judge, WARNING, "path.slow", disk,
+			"Disk %s/%s is slow on this node: each transfer takes seconds.", group,
+			name);
+		remedy(judge, "Check the load of the array and of its paths: vxstat -g %s -d -i 5",
+		       group);
+	}
 	if (fact_number(disk, "multipath_up") < fact_number(disk, "multipath")) {
 		problem(judge, WARNING, "path.multipath", disk,
 			"Disk %s/%s has only %s of %s paths on this node.", group, name,

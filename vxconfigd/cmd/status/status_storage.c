@@ -103,6 +103,7 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 		json_add_text(disk, "failing_text", ailment_text(ailment_of(dm)));
 	}
 	json_add_bool(disk, "failing", dm->failing);
+	json_add_bool(disk, "slow", health->is_slow);
 	json_add_bool(disk, "spare", dm->spare);
 	json_add_number(disk, "size_bytes", dm->pub_len * VX_SECTOR);
 	json_add_number(disk, "free_bytes", (dm->pub_len - storage->disk[index].used) * VX_SECTOR);

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Probes of the disks around a transfer that is late. */
+#include "volio/volume/disk_probe.h"
+
+#include <stdlib.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "volio/drl/drl_disk.h"
+#include "volio/volume/volume.h"
+
+/* A probe of a hanging disk keeps a worker. The others are needed to go on without that disk. */
+#define PROBES_OF_VOLUMES (VX_WORKERS_MAX * 3 / 4)
+#define PROBES_OF_GROUPS (VX_WORKERS_MAX / 2)
+
+struct probe {
+	struct worker_job job;
+	struct iod *iod;
+	struct iodisk *disk;
+};
+
+static void probe_run(struct worker_job *job)
+{
+	struct iodisk *disk = ((struct probe *)job)->disk;
+	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
+
+	disk_clock_begin_probe(&disk->clock, clock_ms());
+
+	bool has_succeeded = pread(disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
+
+	disk_clock_end_probe(&disk->clock, has_succeeded, clock_ms());
+}
+
+static void probe_on_done(struct worker_job *job)
+{
+	struct probe *probe = (struct probe *)job;
+
+	probe->iod->disk_probes--;
+	probe->disk->next_probe_ms = clock_ms() + VX_DISK_PROBE_MS;
+	iodisk_put(&probe->iod->disks, probe->disk);
+	free(probe);
+}
+
+static void probe_disks(const struct volume *volume, uint32_t most_probes)
+{
+	struct iod *iod = volume->group->iod;
+	uint64_t now_ms = clock_ms();
+
+	for (uint32_t i = 0; i < volume->conf->disks && iod->disk_probes < most_probes; i++) {
+		struct iodisk *disk = volume->conf->disk[i];
+
+		if (disk->fd >= 0 && now_ms >= disk->next_probe_ms) {
+			struct probe *probe = record_alloc(1, sizeof(*probe));
+
+			*probe = (struct probe){ .job = { .run = probe_run, .done = probe_on_done },
+						 .iod = iod,
+						 .disk = disk };
+			disk->next_probe_ms = UINT64_MAX;
+			iod->disk_probes++;
+			iodisk_get(disk);
+			worker_submit(iod->worker, "", &probe->job);
+		}
+	}
+}
+
+static bool has_silent_disk(const struct volconf *conf)
+{
+	uint64_t now_ms = clock_ms();
+
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		if (disk_clock_silence_ms(&conf->disk[i]->clock, now_ms) >= VX_DISK_PROBE_MS) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* A disk that answers nothing may be one of a whole array or site. */
+void disk_probe_around(const struct volume *volume)
+{
+	struct iod_group *group = volume->group;
+
+	probe_disks(volume, PROBES_OF_VOLUMES);
+	if (clock_ms() < group->next_probe_ms || !has_silent_disk(volume->conf) ||
+	    LIFE_MUTANT(V170_GROUP)) {
+		return;
+	}
+	group->next_probe_ms = clock_ms() + VX_DISK_PROBE_MS;
+	for (const struct volume *other = LIST_FIRST(&group->volumes); other != NULL;
+	     other = LIST_NEXT(other, link)) {
+		probe_disks(other, PROBES_OF_GROUPS);
+	}
+}
+
+static bool part_is_ahead(const struct volume *part, uint64_t waited_ms)
+{
+	probe_disks(part, PROBES_OF_VOLUMES);
+	return plexes_ahead(part->conf, part->group->iod->limits, waited_ms, clock_ms()) != 0;
+}
+
+bool volume_is_ahead(const struct volume *volume, uint64_t waited_ms)
+{
+	bool is_ahead = true;
+
+	if (!volume->conf->layered) {
+		return part_is_ahead(volume, waited_ms);
+	}
+	for (const struct volume *part = LIST_FIRST(&volume->group->volumes); part != NULL;
+	     part = LIST_NEXT(part, link)) {
+		if (part->conf->upper_rid == volume->conf->rid) {
+			is_ahead &= part_is_ahead(part, waited_ms);
+		}
+	}
+	return is_ahead;
+}
+
+/* Returns true if the job's current transfer is behind a mirror by the limit. */
+static bool log_is_behind(struct log_watch *watch)
+{
+	const struct volconf *conf = watch->log->conf;
+	uint32_t at = watch->log->at, transfers = watch->log->transfers;
+	uint64_t now_ms = clock_ms();
+
+	watch->transfer_ms =
+		transfers == watch->transfers ? watch->transfer_ms + VX_DISK_PROBE_MS : 0;
+	watch->transfers = transfers;
+	if (at == 0 || at == DRL_GIVEN_UP) {
+		return false;
+	}
+	struct iodisk *disk =
+		conf->disk[layout_map(&conf->log[__builtin_ctz(at)].layout, 0, 1).disk];
+
+	disk_clock_note_wait(&disk->clock, watch->transfer_ms, now_ms);
+	return plexes_ahead(conf, watch->volume->group->iod->limits,
+			    MAX(watch->transfer_ms, disk_clock_silence_ms(&disk->clock, now_ms)),
+			    now_ms) != 0;
+}
+
+static void log_watch_on_timer(void *ctx)
+{
+	struct log_watch *watch = ctx;
+	const struct iod *iod = watch->volume->group->iod;
+
+	watch->job_ms += VX_DISK_PROBE_MS;
+	disk_probe_around(watch->volume);
+	if (watch->job_ms >= iod->limits.io_ms ||
+	    (log_is_behind(watch) && !LIFE_MUTANT(V172_MAPS))) {
+		watch->timed_out(watch->ctx);
+	} else {
+		loop_timer_set(iod->loop, &watch->timer, VX_DISK_PROBE_MS, log_watch_on_timer,
+			       watch);
+	}
+}
+
+void log_watch_begin(struct log_watch *watch, const struct volume *volume,
+		     const struct drl_disk *log, void (*timed_out)(void *ctx), void *ctx)
+{
+	const struct iod *iod = volume->group->iod;
+
+	*watch = (struct log_watch){
+		.volume = volume, .log = log, .timed_out = timed_out, .ctx = ctx
+	};
+	if (iod->limits.io_ms > 0) {
+		loop_timer_set(iod->loop, &watch->timer, VX_DISK_PROBE_MS, log_watch_on_timer,
+			       watch);
+	}
+}
+
+void log_watch_end(struct log_watch *watch)
+{
+	loop_timer_cancel(&watch->timer);
+}
