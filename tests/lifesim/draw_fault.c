@@ -173,8 +173,9 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		     draft->for_ms);
 		break;
 	case FAULT_slow:
-		emit(draft, "slow hosts=%s disks=%s lag=%ums for=%ums", below(2) == 0 ? host : "all",
-		     below(2) == 0 ? disk : "all", 100 + below(1400), draft->for_ms);
+		emit(draft, "slow hosts=%s disks=%s lag=%ums for=%ums",
+		     below(2) == 0 ? host : "all", below(2) == 0 ? disk : "all", 100 + below(1400),
+		     draft->for_ms);
 		break;
 	case FAULT_holes:
 		emit(draft, "holes disks=%s for=%ums", disk, draft->for_ms);

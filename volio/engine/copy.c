@@ -13,6 +13,7 @@
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
+#include "volio/engine/vote.h"
 
 struct copy_piece {
 	struct io_request request; /* never at the gate: the job is */
@@ -22,11 +23,12 @@ struct copy_piece {
 	uint32_t targets;
 	uint32_t plex; /* a comparison has come to this one */
 	bool has_source; /* ... and has data to compare it with */
+	struct vote vote;
 };
 
 #define COPY_SLOTS_SHARED ((VX_COPY_SLOTS + 3) / 4) /* while applications use the lane (V52) */
 #define COPY_MEMORY_BYTES ((size_t)2 * VX_COPY_SLOTS * VX_IO_BYTES)
-#define COMPARE_BYTES (VX_IO_BYTES / 2) /* the source, and another one */
+#define COMPARE_BYTES VOTE_BYTES /* the source, and another one */
 
 TAILQ_HEAD(copy_job_list, copy_job);
 SLIST_HEAD(copy_piece_list, copy_piece);
@@ -86,7 +88,7 @@ static void copy_end(struct copy_job *job)
 {
 	struct vio *vio = job->call.vio;
 
-	if (job->differs == NULL && overdue_plex(vio) != NULL && !MUTANT(V54_WINDOW)) {
+	if ((job->differs == NULL || job->votes) && overdue_plex(vio) != NULL && !MUTANT(V54_WINDOW)) {
 		assert(vio->parked_copy == NULL);
 		vio->parked_copy = job;
 		job->parked_ticks = 0;
@@ -223,6 +225,23 @@ static void compare_mark(struct copy_piece *piece, bool all)
 	}
 }
 
+static void compare_voted(struct vote *vote, int error)
+{
+	copy_piece_end((struct copy_piece *)vote->request, error);
+}
+
+static void compare_end(struct copy_piece *piece)
+{
+	const struct copy_job *job = piece->job;
+
+	if (!job->votes) {
+		copy_piece_end(piece, 0);
+		return;
+	}
+	piece->vote = (struct vote){ .request = &piece->request, .memory = piece->memory, .done = compare_voted };
+	vote_run(&piece->vote, job->differs + (piece->request.start - job->offset) / VX_BLOCK);
+}
+
 static void compare_read(struct io_request *request)
 {
 	struct copy_piece *piece = (struct copy_piece *)request;
@@ -237,7 +256,7 @@ static void compare_read(struct io_request *request)
 		compare_mark(piece, failed);
 	}
 	if (++piece->plex >= request->vio->conf->plexes) {
-		copy_piece_end(piece, 0);
+		compare_end(piece);
 		return;
 	}
 	request->buffer = piece->memory + COMPARE_BYTES;

@@ -6,7 +6,7 @@
  * as in flight; a hold on the volume ends it early (-ECANCELED). At the end the plexes are flushed
  * (V24).
  *
- * The same for a comparison: nothing is written, and what cannot be read is a difference, no error.
+ * The same for a comparison: only a vote writes, and what cannot be read is a difference, no error.
  */
 #ifndef VX_VOLIO_COPY_H
 #define VX_VOLIO_COPY_H
@@ -34,6 +34,7 @@ struct copy_job {
 	bool unreadable;  /* nothing could be read somewhere */
 	/* NULL: it copies. Else for each VX_BLOCK of the window the plexes (a bit set) that differ from the source there. */
 	uint32_t *differs;
+	bool votes;	   /* V174: the source is repaired where it is outvoted. */
 	bool has_mismatch; /* Not all of those differences are sectors that could not be read. */
 	TAILQ_ENTRY(copy_job) link;
 };

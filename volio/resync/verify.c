@@ -225,6 +225,7 @@ static void verify_compare_planned(struct verify *verify, const struct survey *s
 	verify->compare.extent = plan->extent;
 	verify->compare.extents = plan->extents;
 	verify->compare.differs = verify->differs;
+	verify->compare.votes = volume->conf->pace.verify_fix;
 	verify->compare.call.lane = volume->vio->lane;
 	verify->compare.call.vio = volume->vio;
 	verify->compare.call.run = copy_run;

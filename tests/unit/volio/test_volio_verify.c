@@ -158,6 +158,62 @@ START_TEST(all_is_made_equal)
 }
 END_TEST
 
+/* V174. The blocks lie at both ends of a piece, beside one without a majority and one that the source wins. */
+START_TEST(the_majority_wins)
+{
+	static const uint32_t block[][1 + PLEXES + 1] = { /* its number, each plex, and the result */
+		{ 0, 9, 1, 1, 1 }, { 1, 9, 2, 2, 2 }, { 2, 3, 4, 5, 3 }, { 3, 6, 6, 9, 6 }, { 31, 9, 7, 7, 7 }, { 32, 9, 8, 8, 8 },
+		{ BLOCKS - 1, 9, 0, 0, 0 },
+	};
+	const bool fix = _i != 0;
+
+	open_volume(false);
+	for (size_t i = 0; i < VX_COUNT_OF(block); i++) {
+		for (int plex = 0; plex < PLEXES; plex++) {
+			content[plex][block[i][0]] = block[i][1 + plex];
+		}
+	}
+	want(NUMBER, fix, false);
+	run();
+	for (size_t i = 0; i < VX_COUNT_OF(block); i++) {
+		for (int plex = 0; plex < PLEXES; plex++) {
+			ck_assert_uint_eq(content[plex][block[i][0]], block[i][1 + (fix ? PLEXES : plex)]);
+		}
+	}
+	world_close();
+}
+END_TEST
+
+static void on_data_but_source(int disk, uint64_t offset, void *data, uint32_t length, bool write)
+{
+	if (!write || disk != 0) {
+		on_data(disk, offset, data, length, write);
+	}
+}
+
+/* The recovery would copy the damaged source over the others, so it must not begin. */
+START_TEST(a_source_that_cannot_be_repaired_is_not_copied)
+{
+	open_volume(false);
+	content[1][0] = content[2][0] = 1;
+	hand.data = on_data_but_source;
+	want(NUMBER, true, false);
+	for (int i = 0; i < 5000; i++) {
+		if (hand.ops > 0) {
+			hand_end(0, hand.op[0].kind == HAND_WRITE && hand.op[0].disk == 0 ? -EIO : 0);
+			hand_turn();
+		} else {
+			world_loop();
+		}
+	}
+	ck_assert_uint_eq(content[1][0], 1);
+	ck_assert_uint_eq(content[2][0], 1);
+	ck_assert_uint_eq(world.verified, 0);
+	hand_end_disk(-1, 0);
+	world_close();
+}
+END_TEST
+
 static void on_done(struct io_request *request, int error)
 {
 	(void)error;
@@ -377,6 +433,8 @@ int main(void)
 	tcase_add_checked_fixture(all, hand_open, hand_close);
 	tcase_add_test(all, all_is_found);
 	tcase_add_test(all, all_is_made_equal);
+	tcase_add_loop_test(all, the_majority_wins, 0, 2);
+	tcase_add_test(all, a_source_that_cannot_be_repaired_is_not_copied);
 	tcase_add_test(all, what_is_to_be_copied_comes_first);
 	tcase_add_test(all, an_attach_ends_with_its_transaction);
 	tcase_add_test(all, what_cannot_be_read_differs);
