@@ -33,9 +33,13 @@ void disk_clock_note_wait(struct disk_clock *clock, uint64_t waited_ms, uint64_t
 		return;
 	}
 	clock->late_ms = now_ms;
-	if (waited_ms >= recent_lag_ms(clock, now_ms)) {
+
+	/* A wait that is only a little shorter renews the lag, or it would lapse between two. */
+	uint64_t lag_ms = recent_lag_ms(clock, now_ms);
+
+	if (2 * waited_ms >= lag_ms) {
 		clock->lag_seen_ms = now_ms;
-		clock->lag_ms = waited_ms;
+		clock->lag_ms = MAX(lag_ms, waited_ms);
 	}
 }
 
