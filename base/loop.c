@@ -193,9 +193,10 @@ static uint64_t clock_read_us(clockid_t id)
 	return (uint64_t)now.tv_sec * 1000000u + (uint64_t)now.tv_nsec / 1000u;
 }
 
+/* V96: a lease also runs out while its host is suspended, and CLOCK_MONOTONIC leaves that time out. */
 uint64_t clock_us(void)
 {
-	return clock_read_us(CLOCK_MONOTONIC);
+	return clock_read_us(CLOCK_BOOTTIME);
 }
 
 uint64_t clock_ms(void)
