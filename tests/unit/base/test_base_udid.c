@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* UDIDs of SCSI, NVMe, virtio and multipath devices, from a tree that is laid out as sysfs is. */
+/* UDIDs and holes of SCSI, NVMe, virtio and multipath devices, from a tree like sysfs. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -101,12 +101,35 @@ START_TEST(devices_are_identified)
 }
 END_TEST
 
+/* Only NVMe says by this limit that it stores zeroes; loop and others leave it at 0 in any case. */
+START_TEST(nvme_without_deallocate_gets_no_holes)
+{
+	static const char *const limits[][2] = {
+		{ "nvme0n1/queue/write_zeroes_unmap_max_bytes", "0\n" },
+		{ "nvme1n1/queue/write_zeroes_unmap_max_bytes", "1048576\n" },
+		{ "nvme2n1/queue/write_zeroes_max_bytes", "1048576\n" },
+		{ "loop0/queue/write_zeroes_unmap_max_bytes", "0\n" },
+	};
+	char root[TEMP_PATH_MAX];
+	char dir[PATH_MAX];
+
+	temp_template(root);
+	ck_assert_ptr_nonnull(mkdtemp(root));
+	tree_add(root, limits[_i][0], limits[_i][1]);
+	snprintf(dir, sizeof(dir), "%s/%.*s", root, (int)strcspn(limits[_i][0], "/"),
+		 limits[_i][0]);
+	ck_assert_int_eq(sysfs_punches_holes(dir), _i != 0);
+	temp_folder_remove(root);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("udid");
 	TCase *all = tcase_create("all");
 
 	tcase_add_loop_test(all, devices_are_identified, 0, VX_COUNT_OF(devices));
+	tcase_add_loop_test(all, nvme_without_deallocate_gets_no_holes, 0, 4);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
