@@ -23,7 +23,7 @@
  */
 #define VX_PROTOCOL_MIN 23
 #ifndef VX_PROTOCOL_MAX
-#define VX_PROTOCOL_MAX 25
+#define VX_PROTOCOL_MAX 26
 #endif
 
 /* other versions that vxdctl support shows */

@@ -370,6 +370,16 @@
 	X(D48_MOVE, "a pending move tries a disk again that has refused a write") \
 	X(D40_DEPORTED, "a side that was deported can be chosen while the other one disables the group") \
 	X(T27_TARGET, "the source of a split keeps its records unless the target has had them") \
+	X(D59_RESERVE, "a checkpoint allocates the blocks that the next changes need") \
+	X(D59_RETRY, "the master tries again to enable a group whose pool was full") \
+	X(V116_OLD, "what the maps say of new space from before a shrink does not count") \
+	X(V116_TAIL, "the new part of the former last grain gets zeroes too") \
+	X(V174_CHOSEN, "a repair copies from the plex that the administrator has chosen") \
+	X(V174_MAJORITY, "a repair lets the majority of the plexes win") \
+	X(V175_DISCARD, "nofmr also distrusts the discards that the maps have recorded") \
+	X(V175_HELD, "nofmr copies the grains that the maps call unwritten") \
+	X(V176_GENERATION, "a verification begins a generation for its checksums") \
+	X(V176_WRITE, "a checksum counts only while the maps show no write since") \
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes")

@@ -183,6 +183,8 @@
 #define VX_OUTAGE_KNOWN_MS 3000	 /* after a yes nothing is tried: > VX_OUTAGE_LOOK_MS + VX_DRL_TICK_MS */
 #define VX_OUTAGE_DOUBT_MS 5000	 /* a request that failed waits for the first yes */
 #define VX_SOURCE_PROBE_MS 5000 /* V93: a utility reads the source of a snapshot's copy for at most so long */
+#define VX_SCRUB_ALL_S (UINT64_C(90) * 24 * 60 * 60) /* V177: between two scrubs that compare everything */
+#define VX_POOL_RETRY_MS 10000 /* D59: between two views that try to enable a group whose pool was full */
 #define VX_REFUSAL_MS 600000 /* D48: a disk that refused a write gets no new configuration copy for so long */
 #define VX_REFUSAL_RETRY_MS 60000 /* D48: between two views that try to enable a group on such disks */
 #define VX_OUTAGE_AFTER_MS 20000 /* ... and after the last one: > VX_LOOKOUT_MS + VX_LOCAL_MS */

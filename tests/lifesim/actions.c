@@ -27,6 +27,10 @@ static const struct action written[] = {
 	{ "vxassist remove", 2, "vxassist remove volume %V", REMOVES },
 	{ "vxedit rm", 1, "vxedit -rf rm %V", REMOVES },
 	{ "vxassist growto", 2, "vxassist growto %V %L", 0 },
+	{ "vxvol verify", 4,
+	  "-vxvol set checksums=on %V; vxvol {||-o all|-o fix|-o slow=20,iosize=64k} verify %V",
+	  0 },
+	{ "vxvol verifyall", 3, "vxvol {||-o all} verifyall", 0 },
 	{ "vxassist shrinkto", 2, "vxassist -f shrinkto %V %L", 0 },
 	{ "vxassist shrinkby", 2, "vxassist -f shrinkby %V 256k", 0 },
 	/* It needs a block device, and sends the request of growto or shrinkto. */

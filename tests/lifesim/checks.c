@@ -181,3 +181,26 @@ void checks_play_copies(const struct step *step)
 	(void)step;
 	checks_copies();
 }
+
+/* V116: the model accepts any data in a block that was never written, and this does not. */
+void checks_play_zeroes(const struct step *step)
+{
+	static const uint8_t zeroes[VX_BLOCK];
+	const struct model_volume *volume = model_named(step->volume);
+	const Vx__Config *config = volume->records;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		for (uint64_t k = 0;
+		     plex->vol_rid == volume->vol->rid && !plex->is_log && k < step->blocks; k++) {
+			const uint8_t *bytes =
+				copies_plex_block(config, plex, (uint32_t)(step->first + k));
+
+			if (bytes == NULL || memcmp(bytes, zeroes, VX_BLOCK) != 0) {
+				world_fail("EXPECT block %u of plex %s has no zeroes",
+					   (unsigned int)(step->first + k), plex->name);
+			}
+		}
+	}
+}

@@ -76,6 +76,20 @@ static void purpose_withdraw(void)
 	}
 }
 
+/* V176: only a disk that changes data by itself can contradict a checksum. */
+static void check_checksums(const char *output)
+{
+	if (evaluates(CHECKSUM, strstr(output, "plexes are equal") != NULL ||
+					strstr(output, "checksums") != NULL) &&
+	    ((strstr(output, "had decayed") != NULL && !faults_had(FAULT_sector)) ||
+	     strstr(output, "differs from its checksums") != NULL) &&
+	    !faults_had(FAULT_decay) && !faults_had(FAULT_rollback)) {
+		world_fail(
+			"CHECKSUM a verification contradicts data that no fault has changed:\n%s",
+			output);
+	}
+}
+
 static struct result commands_run(struct host *host, const struct command *command)
 {
 	struct result result = { .succeeded = true, .is_certain = true };
@@ -94,6 +108,7 @@ static struct result commands_run(struct host *host, const struct command *comma
 		result.output = job->output;
 		result.succeeded = status == 0 || may_fail;
 		result.is_certain &= status >= 0;
+		check_checksums(job->output);
 		result.warned |= strstr(job->output, "warning") != NULL ||
 				 strstr(job->output, "WARNING") != NULL;
 	}

@@ -181,6 +181,8 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		emit(draft, "holes disks=%s for=%ums", disk, draft->for_ms);
 		break;
 	case FAULT_pool:
+	case FAULT_nospace:
+	case FAULT_decay:
 	case FAULT_rollback:
 	case FAULT_caches:
 	case FAULT_KIND_COUNT:

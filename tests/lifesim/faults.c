@@ -86,9 +86,10 @@ static void effect_switch(const struct effect *effect, bool on)
 		} else {
 			fault_end_after(BOOT_US, NULL, NULL);
 		}
-	} else if (effect->kind == FAULT_pool) {
+	} else if (effect->kind == FAULT_pool || effect->kind == FAULT_nospace) {
 		world_trace("FAULT the pool of %s %s", disk->name, on ? "is full" : "has room");
 		disk->refuses_new_blocks += change;
+		disk->overwrites_need_space += effect->kind == FAULT_nospace ? change : 0;
 	} else if (effect->kind == FAULT_holes) {
 		world_trace("FAULT %s %s holes", disk->name, on ? "rejects" : "takes");
 		disk->refuses_holes += change;
@@ -327,6 +328,14 @@ static void fault_sector(const struct step *step, struct san_disk *disk)
 	disk->bad_offset = step->offset;
 }
 
+static void fault_decay(const struct step *step, struct san_disk *disk)
+{
+	world_trace("FAULT byte %llu of %s decays", (unsigned long long)step->offset, disk->name);
+	write_cache_flush(disk);
+	disk->bytes[step->offset] ^= UINT8_MAX;
+	disk->is_used[step->offset / VX_BLOCK] = true;
+}
+
 static void fault_rollback(const struct step *step, struct san_disk *disk)
 {
 	const uint8_t *bytes = saved_bytes[disk - san.disk];
@@ -382,6 +391,8 @@ static const struct {
 	[FAULT_pool] = { .of_disk = fault_writes },
 	[FAULT_holes] = { .of_disk = fault_writes },
 	[FAULT_sector] = { .of_disk = fault_sector },
+	[FAULT_nospace] = { .of_disk = fault_writes },
+	[FAULT_decay] = { .of_disk = fault_decay },
 	[FAULT_rollback] = { .of_disk = fault_rollback },
 };
 

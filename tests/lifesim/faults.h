@@ -38,8 +38,10 @@
 	X(wipe, NULL, false, "the private regions are wiped, and a backup is restored") \
 	X(hang, "hosts disks", true, "all I/O of a host to a disk hangs") \
 	X(slow, "hosts disks lag", true, "each transfer of a host to a disk takes longer") \
-	X(pool, "disks", true, "a disk refuses writes to blocks that have never held data") \
+	X(pool, "disks", true, "a disk refuses writes to pages that have never held data") \
 	X(holes, "disks", true, "a disk rejects holes") \
+	X(nospace, "disks", true, "a disk refuses all writes for lack of space") \
+	X(decay, "disks offset", false, "a byte changes without a write") \
 	X(rollback, "disks", false, "a disk returns to the content that save-disk has kept") \
 	X(caches, "", false, "the disks lose their write caches, if all hosts are off")
 

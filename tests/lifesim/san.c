@@ -20,6 +20,8 @@
 #include "tests/lifesim/wrap.h"
 #include "tests/lifesim/write_cache.h"
 
+#define PAGE_BLOCKS 8 /* the unit in which a thin pool allocates space */
+
 #define FDS_MAX 1024
 #define LABEL_ID_OFFSET 32
 #define LATE_LANDING_US (5 * MS) /* A write of a process that has ended may land for so long. */
@@ -183,11 +185,19 @@ static bool disk_refuses(const struct san_disk *disk, const struct san_io *io)
 	       (io->op == SAN_WRITE || (io->op == SAN_FLUSH && (disk - san.disk) % 2 == 0));
 }
 
+static bool page_is_allocated(const struct san_disk *disk, uint64_t offset)
+{
+	const uint64_t first = offset / VX_BLOCK / PAGE_BLOCKS * PAGE_BLOCKS;
+
+	return disk->overwrites_need_space == 0 &&
+	       memchr(&disk->is_used[first], true, PAGE_BLOCKS) != NULL;
+}
+
 static bool needs_new_block(const struct san_disk *disk, const struct san_io *io)
 {
 	for (uint64_t at = io->offset; io->data != NULL && at < io->offset + io->length;
 	     at += VX_SECTOR) {
-		if (!disk->is_used[at / VX_BLOCK] &&
+		if (!page_is_allocated(disk, at) &&
 		    !is_zero((const uint8_t *)io->data + (at - io->offset), VX_SECTOR)) {
 			return true;
 		}

@@ -161,7 +161,8 @@ static bool fault_check(struct parser *parser, const struct step *step)
 	if (key_find_other(form->required, parser->given, "", key)) {
 		return refuse(parser, "fault %s needs %s=", form->name, key);
 	}
-	if (step->kind == FAULT_sector && (step->offset == 0 || step->offset >= DISK_BYTES)) {
+	if ((step->kind == FAULT_sector || step->kind == FAULT_decay) &&
+	    (step->offset == 0 || step->offset >= DISK_BYTES)) {
 		return refuse(parser, "the offset must be from 1 to %" PRIu64, DISK_BYTES - 1);
 	}
 	snprintf(allowed, sizeof(allowed), "kind after on times%s", form->lasts ? " for" : "");

@@ -19,6 +19,10 @@ struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol)
 		.verified = resume_point_len(config, vol->verified) * VX_SECTOR,
 	};
 
+	if (vol->verify_options != NULL && vol->verify_options->number == vol->verify) {
+		pace.verify_takes_all = vol->verify_options->takes_all;
+		pace.verify_source = vol->verify_options->source_rid;
+	}
 	if (vol->sync_io_len > 0 && vol->sync_io_len < VX_WINDOW_BYTES / VX_SECTOR) {
 		pace.most = (vol->sync_io_len * VX_SECTOR + VX_BLOCK - 1) / VX_BLOCK * VX_BLOCK;
 	}

@@ -12,6 +12,7 @@
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "base/map_size.h"
+#include "volio/drl/drl_format.h"
 
 struct volconf_build {
 	const struct volconf_index *index;
@@ -303,6 +304,26 @@ static uint64_t volconf_since(const struct volconf_build *build, uint32_t region
 	return counts ? vol->since : 0;
 }
 
+/* A subvolume is filled through the link of its layered volume. */
+static void volconf_read_checksums(struct volconf_build *build)
+{
+	const Vx__Config *config = build->index->config;
+	const Vx__Vol *vol = build->vol;
+	const Vx__VerifyOptions *options = vol->verify_options;
+	const size_t upper = vol->upper_rid != 0 ? volconf_index_vol(build->index, vol->upper_rid) : config->n_vol;
+	const Vx__Vol *whole = upper < config->n_vol ? config->vol[upper] : vol;
+
+	if (options != NULL && options->number == vol->verify && options->generation >= vol->maps &&
+	    volume_can_have_checksums(config, vol) && whole->link == NULL) {
+		build->conf->checksums = (struct volconf_checksums){
+			.generation = options->generation,
+			.log_offset = checksum_log_offset(vol) * VX_SECTOR,
+			.identity = { drl_group_hash(build->conf->log_dgid), build->conf->log_rid, vol->maps, vol->len, vol->shrinks,
+				      vol->restored, whole->snapshot_time_s, vol->written_in },
+		};
+	}
+}
+
 static int volconf_read_maps(struct volconf_build *build)
 {
 	const Vx__Vol *vol = build->vol;
@@ -320,7 +341,10 @@ static int volconf_read_maps(struct volconf_build *build)
 		.unwritten_from = vol->unwritten_from * VX_SECTOR,
 		.blank = vol->blank,
 		.blank_from = vol->blank_from * VX_SECTOR,
+		.blank_since = vol->blank_since,
+		.written_in = vol->written_in,
 	};
+	volconf_read_checksums(build);
 	return 0;
 }
 
@@ -669,6 +693,7 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 {
 	return volconf_unreadable_is_same(a->unreadable, b->unreadable) &&
 	       memcmp(&a->maps, &b->maps, sizeof(a->maps)) == 0 &&
+	       memcmp(&a->checksums, &b->checksums, sizeof(a->checksums)) == 0 &&
 	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
 	       a->prefer == b->prefer && a->near == b->near && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&

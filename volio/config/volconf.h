@@ -18,6 +18,7 @@
 #include "volio/config/layout.h"
 #include "volio/config/pace.h"
 #include "volio/config/volconf_index.h"
+#include "volio/maps/checksum_format.h"
 #include "vxha.pb-c.h"
 
 #define VOLCONF_OWNER_SIZE 257 /* LOGIN_NAME_MAX, and the end of the string */
@@ -52,7 +53,15 @@ struct volconf_maps {
 	uint64_t id, generation;
 	uint64_t grain_bytes;
 	uint64_t unwritten_from; /* V114 */
-	uint64_t blank, blank_from; /* V116 */
+	uint64_t blank, blank_from, blank_since; /* V116 */
+	uint64_t written_in; /* V175 */
+};
+
+/* The checksums of the verification that is under way (V176). All zeroes: it has none. */
+struct volconf_checksums {
+	uint64_t generation;
+	uint64_t log_offset; /* bytes */
+	struct checksum_identity identity;
 };
 
 /* The link of a volume (V130). All zeroes: it has none. */
@@ -121,6 +130,7 @@ struct volconf {
 	uint32_t regions;      /* 0: one plex, nothing to keep equal, and none that was detached lately */
 	uint64_t since;	       /* generation of changes that the log keeps (V38), or the id of its change maps; 0: none */
 	struct volconf_maps maps;
+	struct volconf_checksums checksums; /* main thread and workers */
 	struct sector_ranges *unreadable; /* V98; NULL: none */
 	uint64_t linked;	    /* Vol.linked */
 	_Atomic uint64_t *writable; /* V131: the regions that a write need not wait for; NULL: all */

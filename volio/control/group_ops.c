@@ -294,6 +294,19 @@ static int format_make_conf(struct format *format, uint64_t vol_rid, struct volc
 						  &format->load, out_conf, out_reason);
 }
 
+/* V176: a log that gets room for checksums may also get another place. */
+static bool format_lengthens(const struct volconf *old, const struct volconf *conf)
+{
+	for (uint32_t i = 0; i < conf->logs && conf->maps.id != 0; i++) {
+		for (uint32_t k = 0; k < old->logs; k++) {
+			if (old->log[k].rid == conf->log[i].rid && old->log[k].layout.length < conf->log[i].layout.length) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
 static void format_opened(struct gather *gather)
 {
 	struct format *format = gather->ctx;
@@ -326,7 +339,8 @@ static void format_opened(struct gather *gather)
 	format->log.begins_maps = format->conf->maps.id != 0 &&
 				  (volume != NULL ? volume->conf->maps.id != format->conf->maps.id : request->is_new);
 	if (volume != NULL && volume->conf->logs > 0 &&
-	    (reshape_is_needed(volume->conf, format->conf) || format->log.begins_maps)) {
+	    (reshape_is_needed(volume->conf, format->conf) || format->log.begins_maps ||
+	     format_lengthens(volume->conf, format->conf))) {
 		format->old = volconf_get(volume->conf);
 		volume = NULL; /* every log is written */
 	} else if (volume != NULL && volume->conf->logs == 0 && volume->conf->written > 1) {

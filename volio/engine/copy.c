@@ -10,6 +10,8 @@
 #include <sys/param.h>
 
 #include "base/bits.h"
+#include "base/checksum_size.h"
+#include "base/crc32c.h"
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
@@ -29,6 +31,8 @@ struct copy_piece {
 #define COPY_SLOTS_SHARED ((VX_COPY_SLOTS + 3) / 4) /* while applications use the lane (V52) */
 #define COPY_MEMORY_BYTES ((size_t)2 * VX_COPY_SLOTS * VX_IO_BYTES)
 #define COMPARE_BYTES VOTE_BYTES /* the source, and another one */
+
+_Static_assert(COMPARE_BYTES == CHECKSUM_UNIT_BYTES, "one piece has the data of one checksum");
 
 TAILQ_HEAD(copy_job_list, copy_job);
 SLIST_HEAD(copy_piece_list, copy_piece);
@@ -88,7 +92,7 @@ static void copy_end(struct copy_job *job)
 {
 	struct vio *vio = job->call.vio;
 
-	if ((job->differs == NULL || job->votes) && overdue_plex(vio) != NULL && !MUTANT(V54_WINDOW)) {
+	if ((job->differs == NULL || job->votes || job->unit != NULL) && overdue_plex(vio) != NULL && !MUTANT(V54_WINDOW)) {
 		assert(vio->parked_copy == NULL);
 		vio->parked_copy = job;
 		job->parked_ticks = 0;
@@ -230,16 +234,69 @@ static void compare_voted(struct vote *vote, int error)
 	copy_piece_end((struct copy_piece *)vote->request, error);
 }
 
-static void compare_end(struct copy_piece *piece)
+static void compare_vote(struct copy_piece *piece)
 {
 	const struct copy_job *job = piece->job;
 
+	piece->vote.done = compare_voted;
 	if (!job->votes) {
+		copy_piece_end(piece, 0);
+	} else if (job->chosen != 0 && !LIFE_MUTANT(V174_CHOSEN)) {
+		vote_for_plex(&piece->vote, (uint32_t)__builtin_ctz(job->chosen));
+	} else {
+		vote_by_majority(&piece->vote);
+	}
+}
+
+/* Returns NULL unless the piece has all the data of a checksum. */
+static struct copy_unit *compare_unit(const struct copy_piece *piece)
+{
+	const struct io_request *request = &piece->request;
+	const struct copy_job *job = piece->job;
+	bool is_whole = request->start % COMPARE_BYTES == 0 &&
+			request->length == MIN(COMPARE_BYTES, request->vio->conf->length - request->start);
+
+	return job->unit != NULL && is_whole ? &job->unit[request->start / COMPARE_BYTES - job->offset / COMPARE_BYTES] : NULL;
+}
+
+static void compare_checked(struct vote *vote, int error)
+{
+	struct copy_piece *piece = (struct copy_piece *)vote->request;
+
+	if (error == 0 && !vote->has_winner) {
+		compare_vote(piece);
+		return;
+	}
+	compare_unit(piece)->verdict = COPY_REPAIRED;
+	copy_piece_end(piece, error);
+}
+
+static void compare_end(struct copy_piece *piece)
+{
+	struct io_request *request = &piece->request;
+	const struct copy_job *job = piece->job;
+	struct copy_unit *unit = compare_unit(piece);
+
+	vote_begin(&piece->vote, request, piece->memory, job->differs + (request->start - job->offset) / VX_BLOCK);
+	if (piece->vote.differing == 0) {
+		if (unit != NULL) {
+			uint32_t crc = crc32c(0, piece->memory, request->length);
+
+			unit->verdict = unit->has_checksum && crc != unit->crc ? COPY_DECAYED : COPY_EQUAL;
+			unit->crc = crc;
+		}
 		copy_piece_end(piece, 0);
 		return;
 	}
-	piece->vote = (struct vote){ .request = &piece->request, .memory = piece->memory, .done = compare_voted };
-	vote_run(&piece->vote, job->differs + (piece->request.start - job->offset) / VX_BLOCK);
+	if (unit != NULL) {
+		unit->verdict = COPY_DIFFERS;
+	}
+	if (unit != NULL && unit->has_checksum && job->chosen == 0) {
+		piece->vote.done = compare_checked;
+		vote_by_checksum(&piece->vote, unit->crc);
+	} else {
+		compare_vote(piece);
+	}
 }
 
 static void compare_read(struct io_request *request)
@@ -273,7 +330,7 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	const struct copy_extent *extent = &job->extent[job->at];
 	struct volconf_run run = volconf_next_run(job->call.vio->conf, job->cursor, extent->end);
 	uint64_t left = run.length;
-	uint64_t most = job->differs != NULL ? COMPARE_BYTES : VX_IO_BYTES;
+	uint64_t most = job->differs != NULL ? COMPARE_BYTES - job->cursor % COMPARE_BYTES : VX_IO_BYTES;
 
 	if (extent->is_hole) { /* All slots share it, because a disk may have to write the zeroes. */
 		most = roundup((extent->end - extent->offset + VX_COPY_SLOTS - 1) / VX_COPY_SLOTS, VX_IO_BYTES);

@@ -20,6 +20,21 @@ struct copy_extent {
 	bool is_hole;	  /* They get zeroes, and nothing is read. */
 };
 
+/* V176: what a comparison has found in the unit of a checksum. */
+enum copy_verdict {
+	COPY_UNSEEN,   /* It has not read the unit as a whole. */
+	COPY_EQUAL,    /* The plexes are equal, and match the checksum if there is one. */
+	COPY_DIFFERS,  /* They differ, and no checksum has decided. */
+	COPY_REPAIRED, /* One matched the checksum, and the others have got its data. */
+	COPY_DECAYED,  /* They are equal, but do not match it. */
+};
+
+struct copy_unit {
+	bool has_checksum;
+	uint32_t crc; /* afterwards that of the data, if the plexes are equal */
+	enum copy_verdict verdict;
+};
+
 struct copy_job {
 	struct lane_call call;	 /* ends with 0, -ECANCELED, or the error of a disk */
 	uint64_t offset, length; /* aligned to blocks; the window is held (V20) */
@@ -34,7 +49,9 @@ struct copy_job {
 	bool unreadable;  /* nothing could be read somewhere */
 	/* NULL: it copies. Else for each VX_BLOCK of the window the plexes (a bit set) that differ from the source there. */
 	uint32_t *differs;
-	bool votes;	   /* V174: the source is repaired where it is outvoted. */
+	struct copy_unit *unit; /* NULL, or one for each unit of a checksum from the offset on */
+	uint32_t chosen;   /* V174: a bit for the plex whose data a vote takes; 0: the majority's */
+	bool votes;	   /* V174: differences are repaired. */
 	bool has_mismatch; /* Not all of those differences are sectors that could not be read. */
 	TAILQ_ENTRY(copy_job) link;
 };

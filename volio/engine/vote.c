@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Each plex after the source is a candidate in turn, and is compared with those after it. */
+/* Reads one candidate after the other, and writes the blocks that it wins to the other plexes. */
 #include "volio/engine/vote.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/bits.h"
+#include "base/crc32c.h"
+#include "base/mutant.h"
 #include "volio/engine/engine.h"
 
 _Static_assert(VOTE_BYTES / VX_BLOCK <= 32, "a bit set has the blocks of a vote");
@@ -66,25 +69,35 @@ static void vote_write(struct io_request *request)
 	request->kind = IO_WRITE;
 	request->durable = true;
 	request->buffer = vote->memory;
-	request->plexes = 1;
+	request->plexes = bits_lowest(request->vio->conf->plexes) & ~(1U << vote->candidate);
 	request->next = vote_write;
 	legs_run(request);
 }
 
-static void vote_count(struct vote *vote)
+static void vote_award(struct vote *vote, uint32_t blocks)
 {
-	for (uint32_t left = vote->open; left != 0; left &= left - 1) {
-		uint32_t block = (uint32_t)__builtin_ctz(left);
-
-		vote->won |= (uint32_t)is_majority(vote, vote->agreeing[block]) << block;
-	}
-	vote->open &= ~vote->won;
+	vote->won = blocks;
+	vote->open &= ~blocks;
 	if (buffer_is_unsafe(vote)) {
 		vote->done(vote, -ECANCELED);
 		return;
 	}
 	vote->request->failed = 0;
 	vote_write(vote->request);
+}
+
+/* ---- the majority: each plex after the source is compared with those after it ---- */
+
+static void vote_count(struct vote *vote)
+{
+	uint32_t won = 0;
+
+	for (uint32_t left = vote->open; left != 0; left &= left - 1) {
+		uint32_t block = (uint32_t)__builtin_ctz(left);
+
+		won |= (uint32_t)is_majority(vote, vote->agreeing[block]) << block;
+	}
+	vote_award(vote, won);
 }
 
 static void vote_on_other(struct io_request *request);
@@ -137,14 +150,74 @@ static void vote_next_candidate(struct vote *vote)
 	}
 }
 
-void vote_run(struct vote *vote, const uint32_t *differs)
+void vote_by_majority(struct vote *vote)
 {
-	vote->request->front = vote;
-	vote->open = vote->won = vote->candidate = 0;
+	vote->open = vote->candidate = 0;
 	for (uint32_t block = 0; block < howmany(vote->request->length, VX_BLOCK); block++) {
-		uint32_t against = (uint32_t)__builtin_popcount(differs[block] & ~1U);
+		uint32_t against = (uint32_t)__builtin_popcount(vote->differs[block] & ~1U);
 
-		vote->open |= (uint32_t)is_majority(vote, against) << block;
+		vote->open |= (uint32_t)(is_majority(vote, against) && !LIFE_MUTANT(V174_MAJORITY))
+			      << block;
 	}
 	vote_next_candidate(vote);
+}
+
+/* ---- one plex wins all blocks ---- */
+
+static void vote_on_chosen(struct io_request *request)
+{
+	struct vote *vote = request->front;
+
+	vote_award(vote, request->failed == 0 ? vote->differing : 0);
+}
+
+void vote_for_plex(struct vote *vote, uint32_t plex)
+{
+	vote->candidate = plex;
+	vote_read(vote, plex, vote->memory, vote_on_chosen);
+}
+
+/* Where the winner differs from the source, the losers are those that equal the source. */
+static void vote_name_losers(struct vote *vote)
+{
+	for (uint32_t left = vote->differing; left != 0 && vote->candidate > 0; left &= left - 1) {
+		uint32_t *differs = &vote->differs[__builtin_ctz(left)];
+
+		if ((*differs >> vote->candidate & 1) != 0) {
+			*differs = (bits_lowest(vote->request->vio->conf->plexes) & ~*differs) | 1;
+		}
+	}
+}
+
+static void vote_on_checked(struct io_request *request)
+{
+	struct vote *vote = request->front;
+
+	if (request->failed == 0 && crc32c(0, vote->memory, request->length) == vote->crc) {
+		vote->has_winner = true;
+		vote_name_losers(vote);
+		vote_award(vote, vote->differing);
+	} else if (++vote->candidate < request->vio->conf->plexes) {
+		vote_read(vote, vote->candidate, vote->memory, vote_on_checked);
+	} else {
+		vote->done(vote, 0);
+	}
+}
+
+void vote_by_checksum(struct vote *vote, uint32_t crc)
+{
+	vote->crc = crc;
+	vote->candidate = 0;
+	vote_read(vote, 0, vote->memory, vote_on_checked);
+}
+
+void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs)
+{
+	*vote = (struct vote){ .request = request };
+	vote->memory = memory;
+	vote->differs = differs;
+	request->front = vote;
+	for (uint32_t block = 0; block < howmany(request->length, VX_BLOCK); block++) {
+		vote->differing |= (uint32_t)(differs[block] != 0) << block;
+	}
 }

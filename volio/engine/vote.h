@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * V174: where a majority of the plexes agrees against the source, the source gets their version.
- * The range lies in a window (V20). For the volume's I/O thread only.
+ * V174: where plexes differ, one version wins, and the other plexes get it. The range lies in a
+ * window (V20). For the volume's I/O thread only.
  */
 #ifndef VX_VOLIO_ENGINE_VOTE_H
 #define VX_VOLIO_ENGINE_VOTE_H
@@ -11,18 +11,30 @@
 #define VOTE_BYTES (VX_IO_BYTES / 2) /* One half of a buffer has a candidate, one another plex. */
 
 struct vote {
+	/* Gets 0, -ECANCELED if the vote is to be repeated, or the error of a write. */
+	void (*done)(struct vote *vote, int error);
+	uint32_t differing; /* a bit set of the blocks in which the plexes differ */
+	bool has_winner;    /* afterwards: a plex has matched the checksum */
+
 	struct io_request *request; /* It has the range, and the vote uses its "front". */
 	uint8_t *memory;	    /* the request's buffer */
-	/* Gets 0, -ECANCELED if the vote is to be repeated, or the error of the source. */
-	void (*done)(struct vote *vote, int error);
-
-	uint32_t open,
-		won; /* bit sets of the blocks that are undecided, and that are to be written */
-	uint32_t candidate, other;
+	uint32_t *differs;
+	uint32_t open; /* a bit set of the blocks that are undecided */
+	uint32_t won;  /* ... and of those that are to be written */
+	uint32_t candidate, other, crc;
 	uint8_t agreeing[VOTE_BYTES / VX_BLOCK];
 };
 
-/* differs has, for each block, the plexes that differ from the source. This may call done(). */
-void vote_run(struct vote *vote, const uint32_t *differs);
+/* differs has, for each block of the request, the plexes that differ from the source. */
+void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs);
+
+/* The caller sets done(), which these three may call at once. */
+
+/* This leaves the blocks alone in which no majority is against the source. */
+void vote_by_majority(struct vote *vote);
+/* This does nothing if the plex cannot be read. */
+void vote_for_plex(struct vote *vote, uint32_t plex);
+/* V176: the first plex that matches wins, and differs then has the plexes that differ from it. */
+void vote_by_checksum(struct vote *vote, uint32_t crc);
 
 #endif

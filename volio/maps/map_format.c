@@ -260,3 +260,9 @@ bool map_history_is_written(const struct map_history *history, bool held_data)
 	return history->write != 0 && history->discard - MAP_ENTRY_DISCARDED <= history->write &&
 	       !MUTANT(V114_ORDER);
 }
+
+bool map_history_holds_data(struct map_history history, bool held_data, uint64_t written_in)
+{
+	history.write = MAX(history.write, held_data ? written_in : 0);
+	return map_history_is_written(&history, held_data);
+}

@@ -91,5 +91,7 @@ struct map_history {
 void map_history_add(struct map_history *history, const struct map_entry *entry);
 /* V114. held_data: the grain counted as written when the maps began. */
 bool map_history_is_written(const struct map_history *history, bool held_data);
+/* V175: the same, if a grain that held data was also written in that generation, unless it is 0. */
+bool map_history_holds_data(struct map_history history, bool held_data, uint64_t written_in);
 
 #endif

@@ -35,6 +35,15 @@ static bool plan_add(struct copy_plan *plan, const struct copy_need *need, struc
 	return next.end == end;
 }
 
+/* V116: returns true if nobody has used the grain since the volume got its blank space. */
+static bool grain_predates_growth(const struct copy_need *need, uint32_t grain)
+{
+	const struct volconf_maps *maps = &need->conf->maps;
+
+	return maps->blank != 0 && survey_generation(need->survey, grain) < maps->blank_since &&
+	       !LIFE_MUTANT(V116_OLD);
+}
+
 /* V116: in blank space the source is zeroed too. V115: an attach gets only what it lacks. */
 static struct copy_extent grain_extent(const struct copy_need *need, struct copy_extent region,
 				       bool needs_recovery, uint64_t offset)
@@ -47,6 +56,16 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 
 	if (needs_recovery) {
 		extent.is_hole &= conf->maps.blank != 0 && end > conf->maps.blank_from;
+		if (!extent.is_hole && grain_predates_growth(need, grain)) {
+			/* Only the part that the volume had before holds its data. */
+			uint64_t from =
+				LIFE_MUTANT(V116_TAIL)
+					? roundup(conf->maps.blank_from, conf->maps.grain_bytes)
+					: roundup(conf->maps.blank_from, conf->block);
+
+			extent.is_hole = offset >= from;
+			extent.end = offset < from ? MIN(extent.end, from) : extent.end;
+		}
 		extent.targets |= extent.is_hole && !MUTANT(V116_SOURCE) ? 1u : 0;
 		return extent;
 	}
@@ -89,26 +108,44 @@ static bool plan_add_region(struct copy_plan *plan, const struct copy_need *need
 	return true;
 }
 
+static bool range_is_written(const struct copy_need *need, uint64_t offset, uint64_t end)
+{
+	const uint64_t grain_bytes = need->conf->maps.grain_bytes;
+
+	for (uint64_t grain = offset / grain_bytes; grain * grain_bytes < end; grain++) {
+		if (survey_is_written(need->survey, need->conf, (uint32_t)grain)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* V176: a comparison reads whole units of the checksums, and stays within one block of them. */
 void copy_plan_compare(const struct copy_need *need, struct copy_plan *out_plan)
 {
 	const struct volconf *conf = need->conf;
-	uint64_t unit = need->survey != NULL ? conf->maps.grain_bytes : conf->length,
-		 end = need->end;
+	const bool skips = need->survey != NULL && !conf->pace.verify_takes_all;
+	const bool has_checksums = conf->checksums.generation != 0;
+	const uint64_t step =
+		skips ? MAX(conf->maps.grain_bytes, has_checksums ? CHECKSUM_UNIT_BYTES : 0)
+		      : conf->length;
+	uint64_t end = need->end;
 	bool has_room = true;
 
 	*out_plan = (struct copy_plan){ .end = need->offset };
 	while (out_plan->end < end && has_room) {
-		uint32_t grain = (uint32_t)(out_plan->end / unit);
-		bool is_written =
-			need->survey == NULL || survey_is_written(need->survey, conf, grain);
+		const uint64_t offset = out_plan->end, next = roundup(offset + 1, step);
+		bool is_written = !skips || range_is_written(need, offset, MIN(next, end));
 
 		if (is_written && out_plan->extents == 0) {
-			end = MIN(end, out_plan->end + need->copy_bytes);
+			end = MIN(end, offset + need->copy_bytes);
+			end = has_checksums
+				      ? MIN(end, roundup(offset + 1, CHECKSUM_BLOCK_COVERS_BYTES))
+				      : end;
 		}
 		has_room =
 			plan_add(out_plan, need,
-				 (struct copy_extent){ out_plan->end, MIN((grain + 1) * unit, end),
-						       is_written, false });
+				 (struct copy_extent){ offset, MIN(next, end), is_written, false });
 	}
 }
 

@@ -155,5 +155,6 @@ bool survey_is_written(const struct survey *survey, const struct volconf *conf, 
 	bool held_data = grain * conf->maps.grain_bytes < conf->maps.unwritten_from;
 
 	return bits_get(survey->unsaved, i) ||
-	       map_history_is_written(&survey->history[i], held_data && !MUTANT(V114_HELD));
+	       map_history_holds_data(survey->history[i], held_data && !MUTANT(V114_HELD),
+				      conf->maps.written_in);
 }

@@ -4,12 +4,15 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/log.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
+#include "base/proto.h"
 #include "volio/engine/copy.h"
+#include "volio/resync/checksums.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/places.h"
 #include "volio/resync/reached.h"
@@ -19,6 +22,8 @@
 #include "volio/resync/task.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
+
+#define CHECKSUM_PLACES_MAX (VX_PLACES_MAX / 4) /* The result must fit into one message. */
 
 struct verify {
 	struct volume *volume;
@@ -31,6 +36,11 @@ struct verify {
 	bool comparing; /* the lane has its part */
 	uint64_t number;
 	struct places places;
+	struct checksums checksums;
+	struct places repaired, decayed; /* V176 */
+	uint64_t generation; /* of the checksums that the comparison takes */
+	uint64_t skipped_bytes, checked_bytes;
+	bool has_checksums;
 	uint64_t *regions; /* with any of them */
 	uint64_t *mismatched; /* those in which plexes that could be read have different data */
 	uint32_t differs[VX_WINDOW_BYTES / VX_BLOCK];
@@ -47,6 +57,23 @@ bool verify_is_wanted(const struct volume *volume)
 	uint64_t number = volume->conf->pace.verify;
 
 	return number != 0 && number != volume->verified;
+}
+
+/* V174: returns a bit for the plex that the administrator has chosen, or 0. */
+static uint32_t verify_chosen(const struct volconf *conf)
+{
+	for (uint32_t i = 0; i < conf->plexes; i++) {
+		if (conf->plex[i].rid == conf->pace.verify_source) {
+			return 1u << i;
+		}
+	}
+	return 0;
+}
+
+/* No other plex takes the place of a chosen one that was detached. */
+static bool verify_fixes(const struct volconf *conf)
+{
+	return conf->pace.verify_fix && (conf->pace.verify_source == 0 || verify_chosen(conf) != 0);
 }
 
 /* Something is to be copied, which comes first, or nobody wants it any more. */
@@ -103,42 +130,49 @@ static void verify_free_if_over(struct verify *verify)
 	}
 }
 
-static void verify_send_result(struct volume *volume, const struct places *places, uint64_t ms,
-			       bool rewrites, bool only_unreadable)
+/* The caller frees the result. */
+static Vx__Places *places_message(const struct places *places, uint64_t most)
+{
+	Vx__Places *message = PROTO_NEW(vx__places, Vx__Places);
+
+	for (size_t i = 0; i < MIN(places->count, most); i++) {
+		Vx__Place *place = PROTO_NEW(vx__place, Vx__Place);
+
+		place->offset = places->place[i].offset / VX_SECTOR;
+		place->len = places->place[i].length / VX_SECTOR;
+		place->plexes = places->place[i].plexes;
+		PROTO_ADD(message->place, message->n_place, place);
+	}
+	message->count = places->count;
+	message->len = places->bytes / VX_SECTOR;
+	return message;
+}
+
+/* verified has what the verification has found besides these places. */
+static void verify_send_result(struct volume *volume, const struct places *places, Vx__Verified verified)
 {
 	const struct volconf *conf = volume->conf;
-	size_t kept = places->count < VX_PLACES_MAX ? places->count : VX_PLACES_MAX;
-	Vx__Place place[VX_PLACES_MAX], *list[VX_PLACES_MAX];
-	Vx__Verified verified = VX__VERIFIED__INIT;
+	Vx__Places *differences = places_message(places, VX_PLACES_MAX);
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 	char *plex[VX_PLEXES_MAX];
 
-	for (size_t i = 0; i < kept; i++) {
-		vx__place__init(&place[i]);
-		place[i].offset = places->place[i].offset / VX_SECTOR;
-		place[i].len = places->place[i].length / VX_SECTOR;
-		place[i].plexes = places->place[i].plexes;
-		list[i] = &place[i];
-	}
 	for (uint32_t i = 0; i < conf->plexes; i++) {
 		plex[i] = conf->plex[i].name;
 	}
 	verified.dgid = volume->group->dgid;
 	verified.vol_rid = conf->rid;
 	verified.number = conf->pace.verify;
-	verified.ms = ms;
 	verified.plex = plex;
 	verified.n_plex = conf->plexes;
-	verified.place = list;
-	verified.n_place = kept;
-	verified.places = places->count;
-	verified.len = places->bytes / VX_SECTOR;
-	verified.fix = conf->pace.verify_fix && places->count > 0;
-	verified.rewrites = rewrites;
-	verified.only_unreadable = only_unreadable;
+	verified.place = differences->place;
+	verified.n_place = differences->n_place;
+	verified.places = differences->count;
+	verified.len = differences->len;
+	verified.fix = verify_fixes(conf) && places->count > 0 && conf->plexes > 1;
 	msg.body_case = VX__IOD_MSG__BODY_VERIFIED;
 	msg.verified = &verified;
 	sync_send(volume, &msg);
+	proto_free(differences);
 }
 
 /* What differs is told as what failed writes left (V12): from there on it is read from the source, and made equal
@@ -147,7 +181,8 @@ static void verify_finish(struct verify *verify)
 {
 	struct volume *volume = verify->volume;
 	uint32_t regions = verify->core.regions;
-	bool fixes = volume->conf->pace.verify_fix;
+	bool fixes = verify_fixes(volume->conf);
+	Vx__Verified verified = VX__VERIFIED__INIT;
 
 	volume->verify = NULL;
 	sync_send_range(volume, ++volume->sync_serial, 0, 0);
@@ -156,24 +191,68 @@ static void verify_finish(struct verify *verify)
 		verify->regions[i] &= ~verify->mismatched[i];
 	}
 
-	bool repairs = bits_count(verify->regions, regions) > 0;
+	bool repairs = bits_count(verify->regions, regions) > 0 && volume->conf->plexes > 1;
 
 	if (repairs) {
 		differs_found(volume, verify->regions);
 	}
-	verify_send_result(volume, &verify->places, clock_ms() - verify->started_ms, repairs && !fixes,
-			   repairs && bits_count(verify->mismatched, regions) == 0);
+	verified.ms = clock_ms() - verify->started_ms;
+	verified.rewrites = repairs && !fixes;
+	verified.only_unreadable = repairs && bits_count(verify->mismatched, regions) == 0;
+	verified.skipped_len = verify->skipped_bytes / VX_SECTOR;
+	if (verify->has_checksums) {
+		verified.checked_len = verify->checked_bytes / VX_SECTOR;
+		verified.repaired = places_message(&verify->repaired, CHECKSUM_PLACES_MAX);
+		verified.decayed = places_message(&verify->decayed, CHECKSUM_PLACES_MAX);
+		verified.accepts_decay = fixes;
+	}
+	verify_send_result(volume, &verify->places, verified);
+	proto_free(verified.repaired);
+	proto_free(verified.decayed);
 	verify_free_if_over(verify);
 }
 
 /* ---- the effects of the core ---- */
+
+/* V176: what a checksum has decided is no difference any more. */
+static void verify_take_units(struct verify *verify)
+{
+	const struct copy_job *job = &verify->compare;
+	const struct volconf *conf = verify->volume->conf;
+
+	for (uint64_t at = roundup(job->offset, CHECKSUM_UNIT_BYTES); at < job->offset + job->length; at += CHECKSUM_UNIT_BYTES) {
+		const struct copy_unit *unit = &job->unit[at / CHECKSUM_UNIT_BYTES - job->offset / CHECKSUM_UNIT_BYTES];
+		const uint64_t length = MIN(CHECKSUM_UNIT_BYTES, job->offset + job->length - at);
+		uint32_t *differs = verify->differs + (at - job->offset) / VX_BLOCK;
+
+		verify->checked_bytes += unit->has_checksum && unit->verdict != COPY_UNSEEN ? length : 0;
+		if (unit->verdict != COPY_REPAIRED && unit->verdict != COPY_DECAYED) {
+			continue;
+		}
+		struct places *places = unit->verdict == COPY_REPAIRED ? &verify->repaired : &verify->decayed;
+
+		if (places->count == 0) {
+			log_warning("dg=%s vol=%s: data near %llu has changed without a write, and %s", conf->group, conf->name,
+				    (unsigned long long)at, unit->verdict == COPY_REPAIRED ? "was repaired" : "no plex matches its checksum");
+		}
+		for (uint64_t i = 0; i < howmany(length, VX_BLOCK) && unit->verdict == COPY_DECAYED; i++) {
+			differs[i] = bits_lowest(conf->plexes);
+		}
+		places_add(places, at, length, differs);
+		memset(differs, 0, howmany(length, VX_BLOCK) * sizeof(*differs));
+	}
+}
 
 static void verify_take(struct verify *verify)
 {
 	const struct copy_job *job = &verify->compare;
 	uint64_t before = verify->places.count, bytes = verify->places.bytes;
 
+	if (job->unit != NULL) {
+		verify_take_units(verify);
+	}
 	places_add(&verify->places, job->offset, job->length, verify->differs);
+	verify->skipped_bytes += verify->plan.end - verify->core.offset - verify->plan.copy_bytes;
 	verify->compared += verify->plan.end - verify->core.offset;
 	stride_adapt(&verify->stride, &verify->plan, verify->core.offset, verify->core.offset + verify->core.window, 0);
 	for (uint64_t at = 0; at < job->length && verify->places.bytes > bytes; at += VX_BLOCK) {
@@ -204,28 +283,72 @@ static void verify_compare_end(struct verify *verify, int result)
 	verify_event(verify, RESYNC_COPIED, 0, 0, result);
 }
 
+static void verify_on_stored(void *ctx, int result)
+{
+	(void)result; /* The next verification records what this one could not. */
+	verify_compare_end(ctx, 0);
+}
+
 static void verify_compared(struct lane_call *call)
 {
-	verify_compare_end((struct verify *)((char *)call - offsetof(struct verify, compare)), call->result);
+	struct verify *verify = (struct verify *)((char *)call - offsetof(struct verify, compare));
+	struct volume *volume = verify->volume;
+
+	if (call->result == 0 && verify->compare.unit != NULL) {
+		checksums_take(&verify->checksums, verify->generation, &verify->compare, verify->compare.votes);
+	}
+	if (call->result == 0 && verify->core.state != RESYNC_STOPPED && verify->checksums.is_changed &&
+	    verify->plan.end == volume->conf->length && survey_can_read(volume)) {
+		checksums_turn(&verify->checksums, volume, CHECKSUMS_NO_BLOCK, verify_on_stored, verify);
+	} else {
+		verify_compare_end(verify, call->result);
+	}
 }
+
+/* A verification with checksums (V176) reads whole units of them. */
+static uint64_t verify_window_bytes(const struct volconf *conf)
+{
+	return conf->checksums.generation != 0 ? roundup(conf->pace.most, CHECKSUM_UNIT_BYTES) : conf->pace.most;
+}
+
+static void verify_surveyed(void *ctx, int result);
+static void verify_on_cancelled(void *ctx);
 
 static void verify_compare_planned(struct verify *verify, const struct survey *survey)
 {
-	const struct volume *volume = verify->volume;
-	const struct copy_need need = { .conf = volume->conf,
+	struct volume *volume = verify->volume;
+	const struct volconf *conf = volume->conf;
+	const struct copy_need need = { .conf = conf,
 					.survey = survey,
 					.offset = verify->core.offset,
 					.end = verify->core.offset + verify->core.window,
-					.copy_bytes = volume->conf->pace.most };
+					.copy_bytes = verify_window_bytes(conf) };
 	const struct copy_plan *plan = &verify->plan;
 
 	copy_plan_compare(&need, &verify->plan);
 	verify->compare.offset = plan->extents > 0 ? plan->extent[0].offset : plan->end;
 	verify->compare.length = plan->end - verify->compare.offset;
+	verify->compare.unit = NULL;
+	verify->has_checksums |= conf->checksums.generation != 0;
+	if (survey != NULL && conf->checksums.generation != 0 && plan->extents > 0) {
+		const uint64_t block = verify->compare.offset / CHECKSUM_BLOCK_COVERS_BYTES;
+
+		if (checksums_have(&verify->checksums, conf, block)) {
+			verify->generation = conf->checksums.generation;
+			checksums_give(&verify->checksums, conf, survey, &verify->compare);
+		} else if (survey_can_read(volume)) {
+			checksums_turn(&verify->checksums, volume, block, verify_surveyed, verify);
+			return;
+		} else {
+			loop_timer_set(volume->group->iod->loop, &verify->cancel_timer, 0, verify_on_cancelled, verify);
+			return;
+		}
+	}
 	verify->compare.extent = plan->extent;
 	verify->compare.extents = plan->extents;
 	verify->compare.differs = verify->differs;
-	verify->compare.votes = volume->conf->pace.verify_fix;
+	verify->compare.votes = verify_fixes(conf);
+	verify->compare.chosen = verify_chosen(conf);
 	verify->compare.call.lane = volume->vio->lane;
 	verify->compare.call.vio = volume->vio;
 	verify->compare.call.run = copy_run;
@@ -283,10 +406,10 @@ static uint32_t verify_pace(struct verify *verify, bool *out_ends)
 
 	*out_ends = verify_ends(verify);
 	verify->core.paused = pace->paused || *out_ends;
-	verify->core.most = pace->most;
+	verify->core.most = verify_window_bytes(conf);
 	verify->core.slow = slow_ms > 0;
 	verify->core.span = !volconf_has_maps(conf)			     ? 0 :
-			    slow_ms > 0 || pace->most < VX_WINDOW_BYTES ? pace->most :
+			    slow_ms > 0 || pace->most < VX_WINDOW_BYTES ? verify->core.most :
 									  MIN(verify->stride.span, survey_window_bytes(conf));
 	return slow_ms;
 }
@@ -303,7 +426,7 @@ static void verify_event(struct verify *verify, enum resync_event_kind kind, uin
 
 	resync_step(&verify->core, &event, &effects);
 	verify_send_progress(verify);
-	if (verify->places.count == 0) { /* V120: the next owner is to find the differences again. */
+	if (verify->places.count == 0 && verify->decayed.count == 0) { /* V120: the next owner is to find the differences again. */
 		reached_report(&verify->reached, volume, &verify->core, &verify->number, 1);
 	}
 	if (verify->core.state == RESYNC_HELD && kind == RESYNC_COPIED && volume->holds == 0) {
@@ -340,10 +463,10 @@ void verify_start(struct volume *volume)
 	struct verify *verify;
 	uint64_t *map;
 
-	if (conf->plexes < 2) { /* they were detached meanwhile */
+	if (conf->plexes < (conf->checksums.generation != 0 && conf->regions > 0 ? 1 : 2)) { /* they were detached meanwhile */
 		static const struct places none;
 
-		verify_send_result(volume, &none, 0, false, false);
+		verify_send_result(volume, &none, (Vx__Verified)VX__VERIFIED__INIT);
 		return;
 	}
 	verify = calloc(1, sizeof(*verify));
@@ -423,8 +546,9 @@ void verify_receive(struct iod *iod, const Vx__Verified *verified)
 		   volume->conf->group, volume->conf->name, (unsigned long long)verified->ms,
 		   (unsigned long long)verified->places, verified->fix ? " and will be resynchronized" : "");
 	volume->verified = verified->number;
-	volume->verified_places = verified->places;
-	volume->verified_fixed = verified->fix || verified->only_unreadable;
+	volume->verified_places = verified->places + (verified->repaired != NULL ? verified->repaired->count : 0);
+	volume->verified_fixed = verified->fix || verified->only_unreadable || (verified->places == 0 && volume->verified_places > 0);
+	volume->verified_decayed = verified->decayed != NULL && !verified->accepts_decay ? verified->decayed->count : 0;
 	task_verified(volume, verified);
 	control_verified(volume, verified->number);
 }

@@ -178,6 +178,7 @@ void control_verified(struct volume *volume, uint64_t number)
 	event.verified = number;
 	event.places = volume->verified_places;
 	event.fixed = volume->verified_fixed;
+	event.decayed = volume->verified_decayed;
 	msg.body_case = VX__IPC__BODY_IOD_SYNCED;
 	msg.iod_synced = &event;
 	control_event(volume->group->iod->control, &msg);

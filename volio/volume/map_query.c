@@ -48,7 +48,8 @@ static int query_run(struct map_job *job)
 		if (history->generation >= query->since) {
 			bits_put_range(read->changed, first, end, true);
 		}
-		if (map_history_is_written(history, start < maps->unwritten_from)) {
+		if (map_history_holds_data(*history, start < maps->unwritten_from,
+					   maps->written_in)) {
 			bits_put_range(read->written, first, end, true);
 		}
 	}

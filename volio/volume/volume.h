@@ -80,6 +80,7 @@ struct volume {
 	uint64_t confs;	       /* counts the changes of conf */
 	uint64_t verified;     /* number of the last comparison that ended */
 	uint64_t verified_places; /* the differences that it found */
+	uint64_t verified_decayed; /* V176: the places where no plex matched its checksum */
 	bool verified_fixed;      /* ... are all being repaired */
 	uint64_t zeroed;       /* V91: number of the zeroing that this node completed under the present conf */
 	uint64_t sync_serial;  /* of its last window, over all resyncs */

@@ -17,6 +17,7 @@
 #define FEATURES(X) \
 	X(BUILDING, 24, BUILD_PROTOCOL, NULL) \
 	X(CHANGE_MAPS, 25, SPACE_PROTOCOL, "regionsize=") \
+	X(CHECKSUMS, 26, SPACE_PROTOCOL, "checksums=on") \
 	X(CONCAT_MIRROR, 24, SPACE_PROTOCOL, "layout=concat-mirror") \
 	X(DISK_FLAGS, 24, SPACE_PROTOCOL, "a spare, nohotuse or reserve flag") \
 	X(DISK_REPORTS, 24, SPACE_PROTOCOL, "a report of missing disks") \
@@ -27,6 +28,7 @@
 	X(GROUP_MOVES, 25, SPACE_PROTOCOL, "a move between disk groups") \
 	X(HEALING, 24, REATTACH_PROTOCOL, NULL) \
 	X(INSTANT_SNAPSHOTS, 25, SPACE_PROTOCOL, "an instant snapshot") \
+	X(MAP_LIMITS, 26, SPACE_PROTOCOL, "a limit to what the change maps vouch for") \
 	X(MEND, 24, PROTOCOL_LOW, NULL) \
 	X(MIRROR_RULE, 24, SPACE_PROTOCOL, "mirror=") \
 	X(MOVES, 24, SPACE_PROTOCOL, "a move of subdisks") \
@@ -47,6 +49,7 @@
 	X(TASK_TAGS, 24, TASK_TAG_PROTOCOL, NULL) \
 	X(TEMPORARY_NAME, 25, SPACE_PROTOCOL, "a temporary name") \
 	X(UNREADABLE, 25, SPACE_PROTOCOL, "a list of unreadable sectors") \
+	X(VERIFY_OPTIONS, 26, SPACE_PROTOCOL, "a verification with -o all or source=") \
 	X(VOLUME_TAGS, 24, SPACE_PROTOCOL, "a volume tag") \
 	X(ZEROING, 24, SPACE_PROTOCOL, "zeroing a volume")
 

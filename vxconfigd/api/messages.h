@@ -188,6 +188,8 @@
 		"(vxtask list)") \
 	X(RECLAIM_USED, 1800, BUSY, "Disk %s: its free space has changed meanwhile: run the command again") \
 	X(VERIFY_ONE, 1096, LAST, "Volume %s: has only one up-to-date plex: there is nothing to compare it with") \
+	X(VERIFY_SOURCE, 2040, INVAL, "Plex %s: is no up-to-date mirror of volume %s, so a repair cannot copy it (vxprint -g %s -ht %s)") \
+	X(CHECKSUMS_NO_LOG, 2041, INVAL, "Volume %s: has no log, which would hold its checksums (vxsnap -g %s prepare %s adds one)") \
 	X(VERIFY_BUSY, 1097, BUSY, "Volume %s: its plexes are being compared already, or will be when its resync has ended (vxtask list)") \
 	X(VERIFY_NEEDSYNC, 1098, INVAL, \
 	  "Volume %s: its plexes are out of sync because its recovery was aborted (vxrecover -g %s %s)") \

@@ -197,6 +197,9 @@ void disk_note_write(struct disk_set *set, const char *diskid, int error)
 {
 	struct disk *disk = disk_set_find(set, diskid);
 
+	if (disk != NULL) {
+		disk->is_full = error == -ENOSPC;
+	}
 	if (disk != NULL && (error == 0 || error == -VX_E_OWNER || disk_error_is_refusal(error))) {
 		disk->refuses_until_ms = error == 0 ? 0 : clock_ms() + VX_REFUSAL_MS;
 	}
@@ -542,6 +545,7 @@ static void scan_collect(struct disk_set *set)
 		} else if (disk != NULL) {
 			disk->was_chosen = before != NULL && disk_is_same_device(before, disk);
 			disk->refuses_until_ms = before != NULL ? before->refuses_until_ms : 0;
+			disk->is_full = before != NULL && before->is_full;
 			set->found[kept++] = disk;
 		}
 	}

@@ -53,6 +53,7 @@ struct disk {
 	enum disk_multipath multipath;
 	bool was_chosen; /* the scan before chose this device among the paths to its disk */
 	uint64_t refuses_until_ms; /* D48: it refused this node's last write of metadata; 0: it did not */
+	bool is_full; /* D59: that write failed for lack of space in its pool */
 	struct disk *next_path; /* from the chosen entry, the list of its duplicates */
 	struct disk_content content; /* of a disk in no group, after disk_scan_contents() */
 	Vx__CopySummary *copy; /* read only while the labels of its group differ in their history (D39) */

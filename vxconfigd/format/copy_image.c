@@ -8,9 +8,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "base/disk_lease.h"
 #include "base/errors.h"
 #include "base/mutant.h"
+
+#define RESERVE_BLOCKS 32 /* D59: the least, of each body and of the journal */
 
 #define JOURNAL_FIRST_BLOCKS 4 /* after a checkpoint it is empty, or short */
 #define JOURNAL_READ_BLOCKS 64
@@ -387,6 +391,21 @@ int copy_plan_claim(const struct copy_image *image, const char *dgid, uint64_t e
 	return 0;
 }
 
+/* D59: the configuration may double, and the journal may take some changes. The lease stays out. */
+static void copy_plan_reserve(const struct private_layout *layout, uint32_t slot, uint32_t used, struct copy_steps *steps)
+{
+	uint32_t blocks = RESERVE_BLOCKS;
+
+	while (blocks < 2 * used) {
+		blocks *= 2;
+	}
+	const uint32_t body = MIN(blocks, layout->body_blocks - MIN(LEASE_BLOCKS, layout->body_blocks));
+
+	steps->reserve[0] = (struct copy_write){ layout->body_block[1 - slot], body, NULL };
+	steps->reserve[1] = (struct copy_write){ layout->body_block[slot] + used, body - MIN(used, body), NULL };
+	steps->reserve[2] = (struct copy_write){ layout->journal_block, MIN(blocks, layout->journal_blocks), NULL };
+}
+
 int copy_plan_checkpoint(const struct copy_place *place, const struct private_header *header,
 			 const uint8_t *body, struct copy_steps *out_steps,
 			 struct copy_place *out_place)
@@ -411,6 +430,7 @@ int copy_plan_checkpoint(const struct copy_place *place, const struct private_he
 		.count = 2,
 		.owned = block,
 	};
+	copy_plan_reserve(layout, next.slot, private_blocks(next.body_length), out_steps);
 	if (MUTANT(D8_ORDER)) {
 		const struct copy_write first = out_steps->write[0];
 

@@ -72,6 +72,7 @@ struct copy_write {
 struct copy_steps {
 	struct copy_write write[3];
 	size_t count;
+	struct copy_write reserve[3]; /* D59: blocks that are unused after these writes, and needed next; without data */
 	uint8_t *owned; /* memory behind the data, for copy_steps_free() */
 };
 void copy_steps_free(struct copy_steps *steps);

@@ -47,6 +47,7 @@ void maps_begin(Vx__Config *config, Vx__Vol *vol)
 void maps_end(Vx__Vol *vol)
 {
 	vol->maps = vol->generation = vol->unwritten_from = vol->blank = vol->blank_from = 0;
+	vol->blank_since = vol->written_in = 0;
 }
 
 void maps_add_blank(Vx__Config *config, Vx__Vol *vol, uint64_t from)
@@ -59,6 +60,18 @@ void maps_add_blank(Vx__Config *config, Vx__Vol *vol, uint64_t from)
 uint64_t maps_next_generation(Vx__Config *config, Vx__Vol *vol)
 {
 	return vol->generation = config->next_rid++;
+}
+
+void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol, uint32_t protocol)
+{
+	if (!volume_has_maps(config, vol) || LIFE_MUTANT(V175_HELD)) {
+		return;
+	}
+	vol->unwritten_from = vol->blank != 0 ? vol->blank_from : vol->len;
+	if (protocol_has(protocol, FEATURE_MAP_LIMITS) && !LIFE_MUTANT(V175_DISCARD)) {
+		vol->written_in = vol->generation;
+		(void)maps_next_generation(config, vol);
+	}
 }
 
 /* ---- after a change ---- */

@@ -18,6 +18,8 @@ void maps_end(Vx__Vol *vol);
 void maps_add_blank(Vx__Config *config, Vx__Vol *vol, uint64_t from);
 /* Begins another FastResync generation of a volume with maps, and returns it. */
 uint64_t maps_next_generation(Vx__Config *config, Vx__Vol *vol);
+/* V175: all grains of the volume count as written, but not as changed. */
+void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol, uint32_t protocol);
 
 /* Returns true if the volume's logs say what was written since that generation began. */
 bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since);

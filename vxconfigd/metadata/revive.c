@@ -90,6 +90,8 @@ static void volume_revive(Vx__Vol *vol)
 	vol->reclaims = 0;
 	vol->verify = 0;
 	vol->verify_fix = false;
+	proto_free(vol->verify_options);
+	vol->verify_options = NULL;
 	relayout_end(vol);
 }
 

@@ -32,7 +32,7 @@ static void on_synced(void *ctx, const Vx__IodSynced *event)
 {
 	ctx = event_configd(ctx, event->dgid);
 	if (event->verified != 0) {
-		const uint64_t result[] = { event->verified, event->places, event->fixed };
+		const uint64_t result[] = { event->verified, event->places, event->fixed, event->decayed };
 
 		internal_for_volume(ctx, INTERNAL_VERIFIED, event->dgid, event->vol_rid, result, VX_COUNT_OF(result));
 		return;

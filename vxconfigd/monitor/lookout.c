@@ -114,18 +114,23 @@ static void lookout_convert_logs(struct configd *configd)
 static bool lookout_retries_writes(const struct group *group)
 {
 	struct disk_set *disks = group->configd->disks;
-	bool is_refused = false;
+	uint64_t wait_ms = UINT64_MAX;
 
 	if (group->gone || group->state != GROUP_DISABLED || group->config == NULL || LIFE_MUTANT(D48_RETRY) ||
-	    !cview_is_master(&group->configd->cluster) || clock_ms() < group->disabled_ms + VX_REFUSAL_RETRY_MS) {
+	    !cview_is_master(&group->configd->cluster)) {
 		return false;
 	}
 	for (size_t i = 0; i < group->config->n_dm; i++) {
 		const char *diskid = group->config->dm[i]->diskid;
+		const struct disk *disk = disk_by_id(disks, diskid);
 
-		is_refused |= disk_is_seen(disks, diskid) && !disk_is_writable(disks, diskid);
+		if (disk != NULL && disk->is_full && !LIFE_MUTANT(D59_RETRY)) {
+			wait_ms = VX_POOL_RETRY_MS;
+		} else if (disk != NULL && !disk_is_writable(disks, diskid) && wait_ms == UINT64_MAX) {
+			wait_ms = VX_REFUSAL_RETRY_MS;
+		}
 	}
-	return is_refused;
+	return clock_ms() - group->disabled_ms >= wait_ms;
 }
 
 /* more: disks were found that were not seen before. */

@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/detach_policy.h"
 #include "vxconfigd/api/messages.h"
@@ -291,6 +292,10 @@ static int request_plan_verified(const struct request *req, const uint64_t *oper
 	scrub.time_s = clock_wall_ms() / 1000;
 	scrub.places = operand[2];
 	scrub.fixed = operand[3] != 0;
+	if (protocol_has(request_protocol(req->configd), FEATURE_VERIFY_OPTIONS)) {
+		scrub.decayed = operand[4];
+		scrub.all_due_s = scrub.time_s + VX_SCRUB_ALL_S;
+	}
 	return plan_verified(request_base(req), operand[0], operand[1],
 			     protocol_has(request_protocol(req->configd), FEATURE_SCRUB) ? &scrub : NULL, out_plan);
 }

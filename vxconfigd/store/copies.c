@@ -21,6 +21,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/store/copies_core.h"
 #include "vxconfigd/store/copies_write.h"
+#include "vxconfigd/store/copy_reserve.h"
 #include "vxconfigd/disk/disk.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/metadata/record.h"
@@ -273,6 +274,14 @@ static int job_check_lease(struct copies_job *job, const struct copy_write *writ
 	return error;
 }
 
+static bool job_may_write(void *ctx)
+{
+	static const struct copy_write none;
+	struct copies_job *job = ctx;
+
+	return job->lease_block == 0 || job_check_lease(job, &none) == 0;
+}
+
 static void job_write_steps(struct copies_job *job)
 {
 	for (size_t i = 0; i < job->steps.count && job->error == 0; i++) {
@@ -289,6 +298,8 @@ static void job_write_steps(struct copies_job *job)
 	}
 	if (job->error != 0) {
 		snprintf(job->reason, sizeof(job->reason), "write failed: %s", vx_strerror(job->error));
+	} else if (job->body != NULL && !LIFE_MUTANT(D59_RESERVE)) {
+		copy_reserve(job->io, &job->steps, job_may_write, job);
 	}
 }
 

@@ -72,6 +72,21 @@ check "they are made equal" verify b 0 -o fix
 check "... these" found '.fixed and .equal and .places == 2'
 check "there is nothing left" verify a 0
 
+# ---- checksums (V176) show which of two mirrors has decayed, while all nodes write ----
+dump_sum() {	# dump_sum PLEX: of the MiB behind the writers' part
+	on b sh -c "vxplex -g $GROUP dump $1 399360 1m | md5sum"
+}
+check "checksums are switched on" on a vxvol -g "$GROUP" set checksums=on "$VOLUME"
+wait_for 60 "a verification has checksums of the quiet part" eval 'verify b 0 && found ".checked_length >= 10240"'
+sound=$(dump_sum vol1-01)
+check "the first plex decays" spoil vol1-01 400000 1
+check "... and the second one elsewhere" spoil vol1-02 400800 1
+check "vxplex dump shows that" test "$(dump_sum vol1-01)" != "$sound"
+check "a verification repairs both without -o fix" verify c 0
+check "... and names them" found '[.repaired[] | [.offset, .plexes]] == [[400000, ["vol1-01"]], [400800, ["vol1-02"]]] and .decayed == []'
+check_is "both plexes have the data from before" "$sound $sound" "$(dump_sum vol1-01) $(dump_sum vol1-02)"
+check "checksums are switched off" on a vxvol -g "$GROUP" set checksums=off "$VOLUME"
+
 # ---- the node that compares loses power ----
 victim=$(comparer)	# it stays so through a view (V25)
 asker=$(for n in $NODES; do [ "$n" = "$victim" ] || echo "$n"; done | head -n 1)

@@ -140,6 +140,13 @@
 	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
 	X(VERIFY_REWRITES, 1805, WARNING, INVAL, \
 	  "Volume %s: sectors that a plex could not read are being rewritten from another one (verify it again)") \
+	X(VERIFY_SKIPPED, 2042, NOTICE, INVAL, \
+	  "Volume %s: %llu sectors were left out, because they are unwritten or discarded (-o all compares them too)") \
+	X(VERIFY_DECAYED, 2043, ERROR, UNEQUAL, \
+	  "Volume %s: data has changed without a write, and no plex matches its checksum (restore these ranges from a backup; %s)") \
+	X(DUMP_REFUSED, 2044, ERROR, INVAL, "Plex %s: is not dumped: %s") \
+	X(DUMP_READ, 2045, ERROR, DISKIO, "Plex %s: cannot be read in the MiB from sector %llu on, on disk %s: %s") \
+	X(DUMP_WRITE, 2046, ERROR, DISKIO, "Plex %s: the dump is incomplete, because the output cannot be written: %s") \
 	X(VERIFY_LOST, 1193, ERROR, LOST, \
 	  "Volume %s: verification was aborted or its result was lost: run it again") \
 	X(VERIFY_FIXING, 1194, ERROR, UNEQUAL, \

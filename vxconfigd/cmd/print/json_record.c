@@ -65,6 +65,9 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 	json_add_text(object, "group", print_record_account(vol->group));
 	snprintf(mode, sizeof(mode), "%04o", print_record_permissions(vol));
 	json_add_text(object, "mode", mode);
+	if (vol->checksums) {
+		json_add_bool(object, "checksums", true);
+	}
 	if (vol->n_tag > 0) {
 		json_policy_tag_list(object, vol->tag, vol->n_tag);
 	}

@@ -185,6 +185,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 		fputs("zeroing:  the volume has no devices until it is filled with zeroes\n", out);
 	}
 	print_long_text("task:     tag=", vol->sync_tag, out);
+	if (vol->checksums) {
+		fputs("scrub:    checksums=on\n", out);
+	}
 	print_long_scrub(vol->scrub, out);
 	print_long_text("comment:  ", vol->comment, out);
 }

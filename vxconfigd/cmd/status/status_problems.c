@@ -3,8 +3,10 @@
  * The rules that find in the model what needs attention. A problem is critical if I/O fails or
  * waits, and a warning if only redundancy is lost. The ids are stable, and vxstatus(8) lists them.
  */
+#include <errno.h>
 #include <stdarg.h>
 
+#include "base/errors.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
@@ -192,6 +194,11 @@ static void judge_group(struct judge *judge, const struct json_object *group)
 	problem(judge, CRITICAL, "group.disabled", group, "Disk group %s is disabled: %s.", name,
 		fact_is(group, "reason", "") ? "vxconfigd is disabled"
 					     : fact_text(group, "reason"));
+	if (strstr(fact_text(group, "reason"), vx_strerror(-ENOSPC)) != NULL) { /* D59 */
+		remedy(judge,
+		       "Add space to the thin pool of its disks; the group then returns by itself");
+		return;
+	}
 	remedy(judge,
 	       fact_is(group, "reason", "") ? "vxdctl enable"
 					    : "Bring its disks back, then: vxdg %simport %s",
@@ -267,7 +274,10 @@ static void judge_failing(struct judge *judge, const struct json_object *disk)
 	problem(judge, WARNING, "disk.failing", disk, "Disk %s/%s is failing: it %s.", group, name,
 		fact_text(disk, "failing_text"));
 	if (fact_is(disk, "failing_reason", "full")) {
-		remedy(judge, "Add space to the pool on the array");
+		remedy(judge,
+		       "Add space to the pool on the array; or remove volumes, and then: vxdisk -g "
+		       "%s -o all reclaim %s",
+		       group, name);
 	} else if (fact_is(disk, "failing_reason", "writes")) {
 		remedy(judge, "Make the disk writable again; or: vxevac -g %s %s", group, name);
 	} else {
@@ -462,11 +472,19 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 		problem(judge, WARNING, "volume.unsynced", volume,
 			"The mirrors of volume %s/%s may differ, and no resync runs.", group, name);
 		remedy_recover(judge, volume);
-	} else if (fact_number(volume, "mismatches") > 0 && fact_number(volume, "mirrors") > 1) {
+	} else if (fact_number(volume, "mismatches") > fact_number(volume, "decayed") &&
+		   fact_number(volume, "mirrors") > 1) {
 		problem(judge, WARNING, "volume.mismatch", volume,
 			"The last verification found that the mirrors of volume %s/%s differ.",
 			group, name);
 		remedy(judge, "See where: vxvol -g %s verify %s", group, name);
+	}
+	if (fact_number(volume, "decayed") > 0) {
+		problem(judge, WARNING, "volume.decayed", volume,
+			"Volume %s/%s has data that no longer matches its checksums on any mirror.",
+			group, name);
+		remedy(judge, "See where, and restore it from a backup: vxvol -g %s verify %s",
+		       group, name);
 	}
 	if (fact_is(volume, "relayout", "stopped") || fact_is(volume, "relayout", "waiting")) {
 		const char *obstacle = fact_text(volume, "relayout_obstacle");

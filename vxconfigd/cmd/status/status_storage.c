@@ -201,7 +201,7 @@ static void add_verification(const struct storage *storage, size_t index)
 {
 	const Vx__Config *config = storage->config;
 	const Vx__Vol *vol = config->vol[index];
-	uint64_t time_s = UINT64_MAX, places = 0, left = 0;
+	uint64_t time_s = UINT64_MAX, places = 0, left = 0, decayed = 0;
 
 	for (size_t i = vol->layered ? 0 : index; i < (vol->layered ? config->n_vol : index + 1);
 	     i++) {
@@ -213,8 +213,13 @@ static void add_verification(const struct storage *storage, size_t index)
 		time_s = scrub != NULL ? MIN(time_s, scrub->time_s) : 0;
 		places += scrub != NULL ? scrub->places : 0;
 		left += scrub != NULL && !scrub->fixed ? scrub->places : 0;
+		decayed += scrub != NULL ? scrub->decayed : 0;
 	}
-	add_scrub(storage->volume[index].json, time_s == UINT64_MAX ? 0 : time_s, places, left);
+	add_scrub(storage->volume[index].json, time_s == UINT64_MAX ? 0 : time_s, places,
+		  left + decayed);
+	if (decayed > 0) {
+		json_add_number(storage->volume[index].json, "decayed", decayed);
+	}
 }
 
 static const char *plex_state(const Vx__Plex *plex)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/checksum_size.h"
 #include "base/id.h"
 #include "base/loop.h"
 #include "base/proto.h"
@@ -31,7 +32,28 @@ static bool volume_is_due(const Vx__Config *config, const Vx__Vol *vol, uint64_t
 	for (size_t i = 0; i < config->n_plex; i++) {
 		complete += plex_is_complete(vol, config->plex[i]);
 	}
-	return complete > 1;
+	return complete > (volume_can_have_checksums(config, vol) ? 0 : 1);
+}
+
+/* V177: now and then the scrub also compares what the change maps call unwritten. */
+static int scrub_request(const struct tool_io *io, const struct command *command,
+			 Vx__Request request, const Vx__Scrub *last)
+{
+	char **flag = record_alloc(request.n_flag + 1, sizeof(*flag));
+
+	for (size_t i = 0; i < request.n_flag; i++) {
+		flag[i] = request.flag[i];
+	}
+	if (last != NULL && last->all_due_s != 0 && last->all_due_s <= clock_wall_ms() / 1000 &&
+	    !request_flags(&request).takes_all) {
+		flag[request.n_flag++] = "o:all";
+	}
+	request.flag = flag;
+
+	int exit_code = verify_request(io, command, &request);
+
+	free((void *)flag);
+	return exit_code;
 }
 
 static int scrub_volume(const struct tool_io *io, const struct command *command, const Vx__Dg *dg,
@@ -54,7 +76,7 @@ static int scrub_volume(const struct tool_io *io, const struct command *command,
 
 	if (exit_code == 0 && now->n_group > 0 &&
 	    volume_is_due(now->group[0]->config, reply_volume(now, name), before_s)) {
-		exit_code = verify_request(io, command, &request);
+		exit_code = scrub_request(io, command, request, reply_volume(now, name)->scrub);
 		fflush(io->out);
 	}
 	proto_free(now);

@@ -3,6 +3,7 @@
 
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/volume/plex_dump.h"
 
 static const struct tool_option vxplex_options[] = {
 	OPTION_ROW_GROUP,
@@ -36,7 +37,12 @@ const struct tool vxplex_tool = {
 	.vxvm_letters = "v=volume",
 };
 
+static int vxplex_command(const struct tool_io *io, const struct command *command)
+{
+	return command_is(command, VERB_vxplex_dump) ? plex_dump_run(io, command) : operation_command(io, command);
+}
+
 int vxplex_run(const struct tool_io *io, int argc, char **argv)
 {
-	return tool_main(io, &vxplex_tool, argc, argv, operation_command);
+	return tool_main(io, &vxplex_tool, argc, argv, vxplex_command);
 }

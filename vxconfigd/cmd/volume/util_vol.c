@@ -19,7 +19,7 @@ static const struct tool_option vxvol_options[] = {
 	OPTION_ROW_DRY_RUN('n'),
 	OPTION_ROW_FORCE,
 	{ 'b', "background", NULL, OPTION_LOCAL, "verify: do not wait for the result" },
-	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs mismatches"),
+	OPTION_ROW_WORDS("bg, slow[=MS], iosize=SIZE; verify: fix repairs, all skips nothing"),
 	OPTION_ROW_TASK_TAG,
 	OPTION_ROW_PROGRESS('v'),
 	OPTION_ROW_JSON,

@@ -28,7 +28,7 @@ static int verify_ask(const struct tool_io *io, const Vx__Request *request, cons
 	question.verb = (char *)(uintptr_t)verb;
 	question.operand = operand;
 	question.n_operand = count;
-	question.n_flag = 0;
+	question.n_flag = question.n_attr = 0;
 	return client_call(&io->client, &question, false, out_reply);
 }
 
@@ -111,40 +111,89 @@ static void verify_plexes(const Vx__Verified *verified, const Vx__Place *place, 
 	}
 }
 
-/* fixed: they are equal by now. */
-static void verify_print(const Vx__Verified *verified, const char *volume, bool fixed, FILE *out)
+static Vx__Places verify_differences(const Vx__Verified *verified)
+{
+	return (Vx__Places){ .place = verified->place, .n_place = verified->n_place, .count = verified->places, .len = verified->len };
+}
+
+static bool places_exist(const Vx__Places *places)
+{
+	return places != NULL && places->count > 0;
+}
+
+/* The caller has begun the line. */
+static void verify_print_places(const Vx__Verified *verified, const Vx__Places *places, const char *outcome, FILE *out)
 {
 	static const struct table_column column[] = { { 10, true }, { 8, true }, { 6, false } };
-	struct table *table;
+	struct table *table = table_new(column, VX_COUNT_OF(column));
 
-	if (verified->places == 0) {
-		fprintf(out, "%s: %zu plexes are equal\n", volume, verified->n_plex);
-		return;
-	}
-	fprintf(out, "%s: differs from plex %s at %" PRIu64 " place%s, %" PRIu64 " sectors%s\n", volume,
-		verified->plex[0], verified->places, verified->places > 1 ? "s" : "", verified->len,
-		fixed ? ": made equal" : "");
-	table = table_new(column, VX_COUNT_OF(column));
+	fprintf(out, " at %" PRIu64 " place%s, %" PRIu64 " sectors%s\n", places->count, places->count > 1 ? "s" : "", places->len,
+		outcome);
 	table_words(table, "OFFSET LENGTH PLEXES");
-	for (size_t i = 0; i < verified->n_place; i++) {
+	for (size_t i = 0; i < places->n_place; i++) {
 		char plexes[VX_PLEXES_MAX * (VX_NAME_MAX + 1)];
 
-		verify_plexes(verified, verified->place[i], plexes, sizeof(plexes));
-		table_cell(table, "%" PRIu64, verified->place[i]->offset);
-		table_cell(table, "%" PRIu64, verified->place[i]->len);
+		verify_plexes(verified, places->place[i], plexes, sizeof(plexes));
+		table_cell(table, "%" PRIu64, places->place[i]->offset);
+		table_cell(table, "%" PRIu64, places->place[i]->len);
 		table_cell(table, "%s", plexes);
 		table_end_row(table);
 	}
 	table_print(table, out);
-	if (verified->places > verified->n_place) {
-		fprintf(out, "and %" PRIu64 " more\n", verified->places - verified->n_place);
+	if (places->count > places->n_place) {
+		fprintf(out, "and %" PRIu64 " more\n", places->count - places->n_place);
+	}
+}
+
+/* fixed: they are equal by now. */
+static void verify_print(const Vx__Verified *verified, const char *volume, bool fixed, FILE *out)
+{
+	const Vx__Places differences = verify_differences(verified);
+
+	if (places_exist(verified->repaired)) {
+		fprintf(out, "%s: had decayed", volume);
+		verify_print_places(verified, verified->repaired, ": repaired by its checksums", out);
+	}
+	if (places_exist(verified->decayed)) {
+		fprintf(out, "%s: differs from its checksums", volume);
+		verify_print_places(verified, verified->decayed, "", out);
+	}
+	if (verified->places > 0) {
+		fprintf(out, "%s: differs from plex %s", volume, verified->plex[0]);
+		verify_print_places(verified, &differences, fixed ? ": made equal" : "", out);
+	} else if (verified->n_plex == 1 && verified->decayed != NULL) {
+		fprintf(out, "%s: %" PRIu64 " sectors of its only plex were checked against checksums\n", volume,
+			verified->checked_len);
+	} else {
+		fprintf(out, "%s: %zu plexes are equal\n", volume, verified->n_plex);
+	}
+}
+
+static void verify_json_places(struct json_object *root, const char *key, const Vx__Verified *verified,
+			       const Vx__Places *places)
+{
+	struct json_object *list = json_list(root, key);
+
+	for (size_t i = 0; i < places->n_place; i++) {
+		struct json_object *entry = json_entry(list), *plexes;
+
+		json_add_number(entry, "offset", places->place[i]->offset);
+		json_add_number(entry, "length", places->place[i]->len);
+		plexes = json_list(entry, "plexes");
+		for (size_t k = 0; k < verified->n_plex; k++) {
+			if ((places->place[i]->plexes >> k & 1) != 0) {
+				json_object_array_add(plexes,
+						      json_object_new_string(verified->plex[k]));
+			}
+		}
 	}
 }
 
 static void verify_json(const Vx__Request *request, const Vx__Verified *verified, bool fixed,
 			FILE *out)
 {
-	struct json_object *root = json_object_new_object(), *list;
+	const Vx__Places differences = verify_differences(verified);
+	struct json_object *root = json_object_new_object();
 
 	json_add_text(root, "group", request->group);
 	json_add_text(root, "volume", request->operand[0]);
@@ -154,19 +203,12 @@ static void verify_json(const Vx__Request *request, const Vx__Verified *verified
 	json_add_number(root, "places", verified->places);
 	json_add_number(root, "length", verified->len);
 	json_add_number(root, "elapsed_ms", verified->ms);
-	list = json_list(root, "differences");
-	for (size_t i = 0; i < verified->n_place; i++) {
-		struct json_object *entry = json_entry(list), *plexes;
-
-		json_add_number(entry, "offset", verified->place[i]->offset);
-		json_add_number(entry, "length", verified->place[i]->len);
-		plexes = json_list(entry, "plexes");
-		for (size_t k = 0; k < verified->n_plex; k++) {
-			if ((verified->place[i]->plexes >> k & 1) != 0) {
-				json_object_array_add(plexes,
-						      json_object_new_string(verified->plex[k]));
-			}
-		}
+	verify_json_places(root, "differences", verified, &differences);
+	json_add_number(root, "skipped_length", verified->skipped_len);
+	if (verified->repaired != NULL && verified->decayed != NULL) {
+		json_add_number(root, "checked_length", verified->checked_len);
+		verify_json_places(root, "repaired", verified, verified->repaired);
+		verify_json_places(root, "decayed", verified, verified->decayed);
 	}
 	json_print(root, out);
 }
@@ -260,6 +302,13 @@ int verify_request(const struct tool_io *io, const struct command *command, cons
 			verify_json(request, verified, fixed, io->out);
 		} else {
 			verify_print(verified, request->operand[0], fixed, io->out);
+		}
+		if (verified->skipped_len > 0 && !command_has(command, "json")) {
+			complain(io->err, request->tool, SAY_VERIFY_SKIPPED, request->operand[0], (unsigned long long)verified->skipped_len);
+		}
+		if (places_exist(verified->decayed)) {
+			exit_code = complain(io->err, request->tool, SAY_VERIFY_DECAYED, request->operand[0],
+					     verified->accepts_decay ? "they now have new checksums" : "-o fix accepts their data as it is");
 		}
 		if (verified->rewrites) {
 			complain(io->err, request->tool, SAY_VERIFY_REWRITES, request->operand[0]);

@@ -475,6 +475,7 @@ int plan_synced(const Vx__Config *config, uint64_t vol_rid, const uint64_t *atta
 	for (size_t i = 0; i < count; i++) {
 		if (vol->blank != 0 && attach[i] == vol->blank) { /* V116 */
 			config_vol_rid(after, vol_rid)->blank = config_vol_rid(after, vol_rid)->blank_from = 0;
+			config_vol_rid(after, vol_rid)->blank_since = 0;
 			changed = true;
 		}
 	}

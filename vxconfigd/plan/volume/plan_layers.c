@@ -232,6 +232,7 @@ static void settings_pass(const Vx__Vol *from, Vx__Vol *to)
 	to->siteconsistent = from->siteconsistent;
 	to->read_policy = from->read_policy;
 	to->grain_len = from->grain_len;
+	to->checksums = from->checksums;
 }
 
 /* ---- a mirror of stripes becomes a stripe of mirrors ---- */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/checksum_size.h"
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "base/proto.h"
@@ -173,8 +174,29 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 	if (old == NULL && vol->state == VX__VOL_STATE__VOL_SYNC) { /* init=default or init=zero */
 		maps_add_blank(work->after, vol, 0);
 	} else if (old != NULL && vol->len > old->len) {
+		if (vol->blank == 0 && protocol_has(work->env->protocol, FEATURE_MAP_LIMITS)) {
+			vol->blank_since = maps_next_generation(work->after, vol);
+		}
 		maps_add_blank(work->after, vol, old->len);
 	}
+}
+
+/* Returns true if the verb begins a copy to a plex of the volume, or a fill from or to it. */
+static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+		const Vx__Plex *old = config_plex_rid(work->before, plex->rid);
+
+		if (plex->vol_rid == vol->rid && !plex->is_log &&
+		    (old == NULL || old->vol_rid != vol->rid || old->attach != plex->attach ||
+		     old->since != plex->since)) {
+			return true;
+		}
+	}
+	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
+
+	return old != NULL && old->linked != vol->linked;
 }
 
 void plan_maps_finish(struct plan_work *work)
@@ -185,6 +207,12 @@ void plan_maps_finish(struct plan_work *work)
 
 		if (vol != NULL && !log->fold && log->merge_rid == 0) {
 			volume_finish(work, vol);
+		}
+	}
+	for (size_t i = 0; work->flags.no_fast_resync && i < work->after->n_vol; i++) {
+		if (volume_is_copied(work, work->after->vol[i])) {
+			maps_distrust_unwritten(work->after, work->after->vol[i],
+						work->env->protocol);
 		}
 	}
 }
@@ -243,6 +271,28 @@ static bool logs_are_accessible(const struct plan_work *work, const Vx__Vol *vol
 		}
 	}
 	return true;
+}
+
+bool plan_checksums_make_room(struct plan_work *work, const Vx__Vol *vol)
+{
+	const uint64_t len = allocate_align_up(checksum_log_len(vol));
+	bool has_room = true;
+
+	for (size_t i = 0; i < work->after->n_plex; i++) {
+		const Vx__Plex *plex = work->after->plex[i];
+
+		has_room &= !(plex->vol_rid == vol->rid &&
+			      plex->state == VX__PLEX_STATE__PLEX_LOG && plex->len < len);
+		/* V82: the two plexes of a log that is moving keep one length. */
+		if (plex->vol_rid == vol->rid && plex->is_log && plex->moves_for != 0) {
+			return false;
+		}
+	}
+	if (!has_room && logs_are_accessible(work, vol) && logs_lengthen(work, vol, len, true)) {
+		plan_add_log(work->plan, vol->rid, false);
+		has_room = true;
+	}
+	return has_room;
 }
 
 int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan)

@@ -16,4 +16,10 @@ bool maps_are_wanted(const Vx__Config *config);
 /* Converts the logs of some such volumes. Returns 0, or -VX_E_STALE if none can be converted. */
 int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan);
 
+/*
+ * V176: lengthens the logs of a started volume with change maps, which the caller suspends. Returns
+ * false, and changes nothing, unless they have room for its checksums afterwards.
+ */
+bool plan_checksums_make_room(struct plan_work *work, const Vx__Vol *vol);
+
 #endif

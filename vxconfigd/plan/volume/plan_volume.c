@@ -306,6 +306,30 @@ int plan_volume_remove(struct plan_work *work)
 	return error;
 }
 
+/* V176: applies the attribute checksums=, if the request has it. */
+static int volume_set_checksums(struct plan_work *work, Vx__Vol *vol)
+{
+	const bool is_on = work->attrs.checksums.number != 0;
+
+	if (work->attrs.checksums.text == NULL) {
+		return 0;
+	}
+	int error = is_on ? plan_check_feature(work, FEATURE_CHECKSUMS, NULL) : 0;
+
+	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
+		Vx__Vol *part = work->after->vol[i];
+
+		if (part != vol && part->upper_rid != vol->rid) {
+			continue;
+		}
+		if (is_on && !part->layered && part->region_len == 0) {
+			error = plan_say(work, CHECKSUMS_NO_LOG, part->name, plan_group_name(work), vol->name);
+		}
+		part->checksums = is_on;
+	}
+	return error;
+}
+
 int plan_volume_set(struct plan_work *work)
 {
 	const char *comment = work->attrs.comment.text;
@@ -313,7 +337,7 @@ int plan_volume_set(struct plan_work *work)
 
 	if (work->request->n_attr == 0) {
 		error = plan_say(work, USAGE,
-				 "vxvol set: name an attribute: comment=TEXT, exclusive=on|off, block=on|off");
+				 "vxvol set: name an attribute: comment=TEXT, exclusive=on|off, block=on|off, checksums=on|off");
 	}
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		Vx__Vol *vol;
@@ -328,6 +352,7 @@ int plan_volume_set(struct plan_work *work)
 		error = plan_access(work, vol, value_or(&work->attrs.exclusive, vol->exclusive),
 				    value_or(&work->attrs.block, vol->block));
 		error = error == 0 ? plan_site_set_volume(work, vol) : error;
+		error = error == 0 ? volume_set_checksums(work, vol) : error;
 	}
 	return error;
 }
