@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The parts of "make bench-san", and the part on sites, measure all their rows at a tiny size.
+# The parts of "make bench-san", and those on sites and disks, measure all their rows at a tiny size.
 # test: tier=ci lab=own seconds=102 cpu=48
 # shellcheck source=tests/bench/tiny.sh
 . "$(dirname "$0")/tiny.sh"
@@ -11,3 +11,4 @@ measures group 3
 measures instant 8
 measures application 5
 measures sites 2
+measures disks 3
