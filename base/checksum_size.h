@@ -19,6 +19,12 @@
 #endif
 #define CHECKSUM_BLOCK_COVERS_BYTES (CHECKSUM_BLOCK_UNITS * CHECKSUM_UNIT_BYTES)
 
+/* Whatever changes data without an entry in the change maps also changes one of these. */
+struct checksum_identity {
+	uint64_t group_hash, volume_rid;
+	uint64_t maps, len, shrinks, restored, snapshot_time_s, written_in; /* as in its record */
+};
+
 /* Returns true if the volume is to have checksums, and its change maps can vouch for them. */
 static inline bool volume_can_have_checksums(const Vx__Config *config, const Vx__Vol *vol)
 {

@@ -48,7 +48,7 @@ def run(tree: str, rounds: int) -> Result:
         part.start(5, SCRUB_MIB + 128, "--array")
         part.make_group(5)
         part.sh(f"vxassist -g {GROUP} make scrubbed {SCRUB_MIB}m layout=mirror logtype=drl d1 d3; "
-                f"dd if=/dev/urandom of={RAW}/scrubbed bs=1M count={SCRUB_MIB} iflag=fullblock oflag=direct conv=notrunc status=none; "
+                f"dd if=/dev/urandom of={RAW}/scrubbed bs=1M count={SCRUB_MIB} iflag=fullblock oflag=direct conv=notrunc; "
                 f"vxvol -g {GROUP} set checksums=on scrubbed; sleep 6; vxvol -g {GROUP} verify scrubbed")
         for _ in range(rounds):
             measure_scrub(part)
@@ -56,7 +56,9 @@ def run(tree: str, rounds: int) -> Result:
         for number in range(sized(rounds, 0)):
             say(f"a hanging disk, {number + 1} of {rounds}")
             measure_hang(part, "disk", "mirror", ["d2"])
-        part.sh(f"vxedit -g {GROUP} -rf rm mirror; vxdisk -g {GROUP} settag d1 d3 d5 site=east; vxdisk -g {GROUP} settag d2 d4 site=west; "
+        # The site that stays has most of the configuration copies.
+        part.sh(f"vxedit -g {GROUP} -rf rm mirror; vxdisk -g {GROUP} settag d1 d3 d5 site=east; "
+                f"vxdisk -g {GROUP} settag d2 d4 site=west; "
                 f"vxdg -g {GROUP} addsite east; vxdg -g {GROUP} addsite west; vxdg -g {GROUP} set siteconsistent=on; "
                 f"vxassist -g {GROUP} make sites 16m layout=mirror-stripe ncol=2 logtype=drl; vxvol -g {GROUP} rdpol round sites")
         for number in range(rounds):

@@ -12,7 +12,6 @@
 #include "base/drl_size.h"
 #include "base/errors.h"
 #include "base/map_size.h"
-#include "volio/drl/drl_format.h"
 
 struct volconf_build {
 	const struct volconf_index *index;
@@ -318,7 +317,7 @@ static void volconf_read_checksums(struct volconf_build *build)
 		build->conf->checksums = (struct volconf_checksums){
 			.generation = options->generation,
 			.log_offset = checksum_log_offset(vol) * VX_SECTOR,
-			.identity = { drl_group_hash(build->conf->log_dgid), build->conf->log_rid, vol->maps, vol->len, vol->shrinks,
+			.identity = { 0, build->conf->log_rid, vol->maps, vol->len, vol->shrinks,
 				      vol->restored, whole->snapshot_time_s, vol->written_in },
 		};
 	}

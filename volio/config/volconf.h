@@ -12,13 +12,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/checksum_size.h"
 #include "base/limits.h"
 #include "base/sector_ranges.h"
 #include "volio/config/iodisk.h"
 #include "volio/config/layout.h"
 #include "volio/config/pace.h"
 #include "volio/config/volconf_index.h"
-#include "volio/maps/checksum_format.h"
 #include "vxha.pb-c.h"
 
 #define VOLCONF_OWNER_SIZE 257 /* LOGIN_NAME_MAX, and the end of the string */
@@ -61,7 +61,7 @@ struct volconf_maps {
 struct volconf_checksums {
 	uint64_t generation;
 	uint64_t log_offset; /* bytes */
-	struct checksum_identity identity;
+	struct checksum_identity identity; /* without the hash of the group */
 };
 
 /* The link of a volume (V130). All zeroes: it has none. */

@@ -21,12 +21,6 @@
 
 #include "base/checksum_size.h"
 
-/* Whatever changes data without an entry in the change maps also changes one of these. */
-struct checksum_identity {
-	uint64_t group_hash, volume_rid;
-	uint64_t maps, len, shrinks, restored, snapshot_time_s, written_in; /* as in its record */
-};
-
 /* The unit had this checksum at a moment when all nodes were in this generation or a later one. */
 struct checksum {
 	uint64_t generation; /* 0: there is none */

@@ -48,21 +48,22 @@ static bool block_transfer(struct drl_disk *log, uint32_t plex, uint64_t index, 
 static int turn_run(struct map_job *job)
 {
 	struct turn_job *turn = (struct turn_job *)job;
-	const struct checksum_identity *identity = &job->conf->checksums.identity;
+	struct checksum_identity identity = job->conf->checksums.identity;
 	uint8_t *bytes = aligned_alloc(VX_BLOCK, VX_BLOCK);
 
 	if (bytes == NULL) {
 		log_bug("out of memory");
 	}
+	identity.group_hash = drl_group_hash(job->conf->log_dgid);
 	job->log.rewrites_unreadable = true;
 	for (uint32_t plex = 0; plex < job->conf->logs; plex++) {
 		if (turn->old.index != CHECKSUMS_NO_BLOCK) {
-			checksum_block_encode(bytes, identity, &turn->old);
+			checksum_block_encode(bytes, &identity, &turn->old);
 			(void)block_transfer(&job->log, plex, turn->old.index, bytes, true);
 		}
 		if (turn->next.index != CHECKSUMS_NO_BLOCK &&
 		    block_transfer(&job->log, plex, turn->next.index, bytes, false)) {
-			checksum_block_merge(&turn->next, identity, bytes);
+			checksum_block_merge(&turn->next, &identity, bytes);
 		}
 	}
 	free(bytes);

@@ -127,7 +127,7 @@ void copy_plan_compare(const struct copy_need *need, struct copy_plan *out_plan)
 	const bool skips = need->survey != NULL && !conf->pace.verify_takes_all;
 	const bool has_checksums = conf->checksums.generation != 0;
 	const uint64_t step =
-		skips ? MAX(conf->maps.grain_bytes, has_checksums ? CHECKSUM_UNIT_BYTES : 0)
+		skips ? MAX(conf->maps.grain_bytes, has_checksums ? CHECKSUM_UNIT_BYTES : VX_BLOCK)
 		      : conf->length;
 	uint64_t end = need->end;
 	bool has_room = true;
