@@ -130,6 +130,7 @@ accident_detach() {
 accident_attach() {
 	local trust
 	any trust fmr fmr nofmr # the disks come back as they went
+	[ "$VOLUME_TIB" = 0 ] || trust=fmr # nofmr would read every TiB (V175)
 	typed_somewhere vxrecover -g "$GROUP" -b -o "$trust"
 }
 

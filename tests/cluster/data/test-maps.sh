@@ -100,7 +100,7 @@ check "b writes 256 MiB, and discards them" on b sh -ec "dd if=/dev/urandom of=$
 	fallocate --punch-hole --offset 1G --length 256M $RAW/v"
 check "the cluster is restarted" restart_all
 wait_for 60 "all plexes are in use" all_attached data
-check "a full copy leaves those out" reads_between 300 330 sh -ec "vxplex -g data det v-02; vxplex -g data -o nofmr att v v-02"
+check "a full copy leaves those out" reads_between 300 330 sh -ec "vxplex -g data dis v-02; vxplex -g data att v v-02"
 check "the plex has everything" plex_has_sets v-02 1 2 3 4
 
 echo "# a discard of a stripe goes by column (V9)"
