@@ -24,6 +24,7 @@
 	X(io_timeout_s, "60", "0-86400", "then a mirror that does not answer has failed; 0 = never") \
 	X(mirror_timeout_s, "10", "0-86400", "the same, counted from the answer of another mirror") \
 	X(outage_wait_s, "600", "0-86400", "so long I/O waits when no node sees a disk of its group") \
+	X(punch_holes, "yes", CONF_YES_NO, "let the disks free space; no = write zeroes, and ignore discards") \
 	X(auto_reattach, "yes", CONF_YES_NO, "attach a failed plex again when its disks are back") \
 	X(disk_heartbeat, "yes", CONF_YES_NO, "write the heartbeats that spare a reattach a full copy") \
 	X(hot_relocation, "yes", CONF_YES_NO, "rebuild the plexes of a failed disk on other disks") \

@@ -2,6 +2,7 @@
 /* The paths from this node to a disk. */
 #include "base/disk_paths.h"
 
+#include <ctype.h>
 #include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
@@ -10,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -20,6 +22,9 @@
 #define MAPPER_CONTROL "/dev/mapper/control"
 #define MAPPER_STATUS_BYTES 8192
 #define NVME_SUBSYSTEM "/nvme-subsys"
+#define ISCSI_SESSION "device/../../iscsi_session/session*"
+#define ISCSI_CONNECTION "device/../../connection*/iscsi_connection/connection*"
+#define FC_PORT "device/../../fc_remote_ports/rport-*"
 #define WORD_BYTES 32
 
 struct visitor {
@@ -152,6 +157,47 @@ static bool nvme_visit_paths(const char *dir, const glob_t *paths, const struct 
 	return true;
 }
 
+/* ---- time-outs of transports ---- */
+
+/* Returns the number in an attribute of the directory that DIR/PATTERN names, or -1. */
+static long transport_number(const char *dir, const char *pattern, const char *name)
+{
+	char path[2 * PATH_MAX], value[WORD_BYTES];
+	long number = -1;
+	glob_t found;
+
+	snprintf(path, sizeof(path), "%s/%s", dir, pattern);
+	if (glob(path, 0, NULL, &found) == 0 &&
+	    sysfs_read(found.gl_pathv[0], name, value, sizeof(value)) && isdigit(value[0])) {
+		number = strtol(value, NULL, 10);
+	}
+	globfree(&found);
+	return number;
+}
+
+/*
+ * A SCSI device lies in its target, and that in an iSCSI session or in a remote port. iSCSI sends a
+ * ping after recv_tmo of silence, waits ping_tmo for the answer, and then holds I/O for recovery_tmo.
+ * Without pings, the time-out of a command notices the silence. A remote port whose fast_io_fail_tmo
+ * is "off" holds I/O for dev_loss_tmo. multipathd sets recovery_tmo and fast_io_fail_tmo.
+ */
+static unsigned int path_failover_s(const char *dir)
+{
+	long seconds = transport_number(dir, ISCSI_SESSION, "recovery_tmo");
+
+	if (seconds >= 0) {
+		long idle_s = transport_number(dir, ISCSI_CONNECTION, "recv_tmo");
+		long ping_s = transport_number(dir, ISCSI_CONNECTION, "ping_tmo");
+
+		seconds += idle_s > 0 && ping_s > 0
+				   ? idle_s + ping_s
+				   : MAX(transport_number(dir, "device", "timeout"), 0);
+	} else if ((seconds = transport_number(dir, FC_PORT, "fast_io_fail_tmo")) < 0) {
+		seconds = transport_number(dir, FC_PORT, "dev_loss_tmo");
+	}
+	return (unsigned int)MAX(seconds, 0);
+}
+
 /* ---- any disk ---- */
 
 bool disk_paths_visit(const char *dir, void (*visit)(void *ctx, const char *dir, bool up),
@@ -182,8 +228,9 @@ bool disk_paths_visit(const char *dir, void (*visit)(void *ctx, const char *dir,
 static void count_path(void *ctx, const char *dir, bool up)
 {
 	struct disk_paths *count = ctx;
+	unsigned int failover_s = path_failover_s(dir);
 
-	(void)dir;
+	count->failover_s = MAX(count->failover_s, failover_s);
 	count->all++;
 	count->up += up;
 }

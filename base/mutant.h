@@ -331,6 +331,10 @@
 	X(V142_STORE, "a snapshot is lost if its cache goes back in time without its origin") \
 	X(D57_SCAN, "a scan does not wait again for a disk that has been silent") \
 	X(D57_COPIES, "a change does not wait for a silent copy once a majority has it") \
+	X(D57_HALF, "a change and a view do not wait for silent copies once half of them have answered") \
+	X(D57_ALL_NODES, "a late heartbeat starts the clock of its disk on all nodes") \
+	X(D20_WITHDRAW, "a write to a copy that has not been sent holds up no view") \
+	X(D60_TEST, "a disk that keeps its data under a hole gets none") \
 	X(D58_SLOW, "a disk that answers slowly stays accessible") \
 	X(D58_COPIES, "a change waits for copies that answer slowly") \
 	X(V9_REJECTED, "a disk that rejects a hole gets zeroes, and keeps its plex") \

@@ -121,6 +121,7 @@
 #define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_HEARTBEAT_MS 1000	  /* between two heartbeats of a disk; well below the 4 s after which a region is cleared */
+#define VX_HEARTBEAT_LATE_MS 1500 /* D57: a heartbeat without an answer for so long makes all nodes scan */
 #define VX_HEARTBEAT_GAP_MS 3500  /* a longer pause between two heartbeats interrupts their run (V78) */
 #define VX_HEALTH_LOOK_MS 1000	  /* V97: the errors of a disk within this time count once */
 #define VX_HEALTH_RETURN_MS 6000  /* ... and not at all so soon after the disk was away */
@@ -146,6 +147,7 @@
 #define VX_IOD_WAIT_MS 5000	  /* vxconfigd waits for a vxiod that is not there */
 #define VX_SUSPEND_MS 12000   /* vxiod drains the volumes of one transaction; below VX_VOTE_MS */
 #define VX_FREEZE_MS 12000    /* a node freezes the file systems of a snapshot; below VX_VOTE_MS */
+#define VX_FREEZE_TURNS_MS 4000 /* ... of which the most junior one leaves so much to the others, for a GFS2 */
 #define VX_FROZEN_MS 30000    /* ... and thaws them this long after it began, at the latest */
 #define VX_SNAPSHOT_POLL_MS 100 /* a utility asks whether a snapshot mirror is ready */
 #define VX_IO_REPORT_MS 5000  /* vxtask, vxstat: reports of the other nodes */

@@ -236,6 +236,7 @@ static int configd_open_disks(struct configd *configd, char *reason)
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &memory, reason);
 	if (rc == 0) {
 		disk_set_use_by(configd->disks, group_is_in_use, configd);
+		disk_set_allow_holes(configd->disks, conf_get_bool(configd->conf, CONF_punch_holes));
 		disk_set_identify_by(configd->disks, memory,
 				     strcmp(conf_get(configd->conf, CONF_disk_identity), "wwid") == 0);
 	}

@@ -10,7 +10,9 @@
  *
  *	slow NODE MS		delays each request of NODE; 0 also ends the delays under way
  *	bad SECTOR COUNT	makes sectors of 512 bytes unreadable until they are written
- *	repair			makes all sectors readable
+ *	holes HOW MS		"work", "fail" or "lie" (success, but the data stays), each after MS
+ *	full			refuses writes to blocks without space, as an exhausted thin pool does
+ *	repair			makes all sectors readable, and ends "holes" and "full"
  *
  * Each request has a thread, so a delay holds up no other request. Nothing is cached, and a write
  * is answered only when it is in the image. So a drained loop device has no write in flight here.
@@ -45,11 +47,19 @@ struct bad_range {
 	off_t start, end;
 };
 
+enum holes { HOLES_WORK, HOLES_FAIL, HOLES_LIE, HOLES_COUNT };
+
+static const char *const holes_word[HOLES_COUNT] = { "work", "fail", "lie" };
+
 struct array {
 	int image_fd;
 	char **nodes;
 	int node_count;
 	atomic_long delay_ms[NODES_MAX];
+	_Atomic enum holes holes;
+	atomic_long hole_ms;
+	atomic_bool is_full;
+	pthread_mutex_t hole_lock; /* lets one hole run at a time */
 	pthread_mutex_t lock;  /* protects the list */
 	struct bad_range *bad; /* sorted and disjoint */
 };
@@ -69,11 +79,12 @@ static int node_find(const struct array *array, const char *name)
 	return -ENOENT;
 }
 
-static void node_delay(struct array *array, uint64_t node)
+/* It ends early when the value is lowered. */
+static void delay(const atomic_long *delay_ms)
 {
 	long waited_ms = 0, left_ms;
 
-	while ((left_ms = atomic_load(&array->delay_ms[node]) - waited_ms) > 0) {
+	while ((left_ms = atomic_load(delay_ms) - waited_ms) > 0) {
 		long step_ms = left_ms < DELAY_STEP_MS ? left_ms : DELAY_STEP_MS;
 
 		usleep((useconds_t)step_ms * 1000);
@@ -141,6 +152,13 @@ static void control_print(struct array *array, FILE *out)
 			fprintf(out, "answers node %s after %ld ms\n", array->nodes[i], delay_ms);
 		}
 	}
+	if (array->holes != HOLES_WORK || array->hole_ms > 0) {
+		fprintf(out, "has holes that %s after %ld ms\n", holes_word[array->holes],
+			atomic_load(&array->hole_ms));
+	}
+	if (array->is_full) {
+		fputs("has a full pool\n", out);
+	}
 	pthread_mutex_lock(&array->lock);
 	for (const struct bad_range *range = array->bad; range != NULL; range = range->next) {
 		fprintf(out, "has unreadable sectors %jd-%jd\n",
@@ -185,7 +203,17 @@ static int control_write(struct array *array, const char *data, size_t size)
 		off_t start = strtoll(first, NULL, 10) * SECTOR_BYTES;
 
 		bad_set(array, start, start + strtoll(second, NULL, 10) * SECTOR_BYTES, true);
+	} else if (words == 3 && strcmp(verb, "holes") == 0) {
+		for (enum holes holes = 0; holes < HOLES_COUNT; holes++) {
+			array->holes = strcmp(first, holes_word[holes]) == 0 ? holes : array->holes;
+		}
+		array->hole_ms = strtol(second, NULL, 10);
+	} else if (words == 1 && strcmp(verb, "full") == 0) {
+		array->is_full = true;
 	} else if (words == 1 && strcmp(verb, "repair") == 0) {
+		array->holes = HOLES_WORK;
+		array->hole_ms = 0;
+		array->is_full = false;
 		bad_set(array, 0, INT64_MAX, false);
 	} else {
 		return -EINVAL;
@@ -252,7 +280,7 @@ static int array_read(const char *path, char *data, size_t size, off_t offset,
 	if (file->fh == CONTROL) {
 		return control_read(array, data, size, (size_t)offset);
 	}
-	node_delay(array, file->fh);
+	delay(&array->delay_ms[file->fh]);
 	if (bad_overlaps(array, offset, offset + (off_t)size)) {
 		return -EIO;
 	}
@@ -271,7 +299,10 @@ static int array_write(const char *path, const char *data, size_t size, off_t of
 	if (file->fh == CONTROL) {
 		return control_write(array, data, size);
 	}
-	node_delay(array, file->fh);
+	delay(&array->delay_ms[file->fh]);
+	if (array->is_full && lseek(array->image_fd, offset, SEEK_HOLE) < offset + (off_t)size) {
+		return -ENOSPC;
+	}
 
 	ssize_t count = pwrite(array->image_fd, data, size, offset);
 
@@ -292,7 +323,15 @@ static int array_fallocate(const char *path, int mode, off_t offset, off_t lengt
 	if (file->fh == CONTROL) {
 		return -EINVAL;
 	}
-	node_delay(array, file->fh);
+	delay(&array->delay_ms[file->fh]);
+	if ((mode & FALLOC_FL_PUNCH_HOLE) != 0) {
+		pthread_mutex_lock(&array->hole_lock);
+		delay(&array->hole_ms);
+		pthread_mutex_unlock(&array->hole_lock);
+		if (array->holes != HOLES_WORK) {
+			return array->holes == HOLES_FAIL ? -EREMOTEIO : 0;
+		}
+	}
 
 	int error = image_fallocate(array->image_fd, mode, offset, length);
 
@@ -315,7 +354,7 @@ int main(int argc, char **argv)
 		.write = array_write,
 		.fallocate = array_fallocate,
 	};
-	struct array array = { .lock = PTHREAD_MUTEX_INITIALIZER, .node_count = argc - 3 };
+	struct array array = { .hole_lock = PTHREAD_MUTEX_INITIALIZER, .lock = PTHREAD_MUTEX_INITIALIZER, .node_count = argc - 3 };
 	char options[32];
 
 	if (array.node_count < 1 || array.node_count > NODES_MAX) {

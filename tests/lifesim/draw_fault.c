@@ -177,10 +177,10 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		     below(2) == 0 ? host : "all", below(2) == 0 ? disk : "all", 100 + below(1400),
 		     draft->for_ms);
 		break;
-	case FAULT_holes:
-		emit(draft, "holes disks=%s for=%ums", disk, draft->for_ms);
-		break;
 	case FAULT_pool:
+	case FAULT_holes:
+		emit(draft, "%s disks=%s for=%ums", fault_forms[kind].name, disk, draft->for_ms);
+		break;
 	case FAULT_nospace:
 	case FAULT_decay:
 	case FAULT_rollback:

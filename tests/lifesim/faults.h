@@ -62,7 +62,7 @@ extern const struct fault_form {
 } fault_forms[FAULT_KIND_COUNT];
 
 /* The story draws these kinds. Only scripts have the later ones. */
-#define FAULTS_DRAWN (((1u << FAULT_pool) - 1) | 1u << FAULT_holes)
+#define FAULTS_DRAWN ((1u << FAULT_nospace) - 1)
 /* Those that leave no disk behind the others. */
 #define FAULTS_HARMLESS \
 	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | \

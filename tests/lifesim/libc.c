@@ -86,6 +86,12 @@ WRAP(ssize_t, pwritev2, int fd, const struct iovec *vector, int count, off_t off
 	return transfer(SAN_WRITE, fd, vector->iov_base, vector->iov_len, offset);
 }
 
+WRAP(int, fallocate, int fd, int mode, off_t offset, off_t length)
+{
+	return san_disk_of_fd(fd) != NULL ? transfer(SAN_WRITE, fd, NULL, length, offset)
+					  : __real_fallocate(fd, mode, offset, length);
+}
+
 WRAP(int, fdatasync, int fd)
 {
 	if (fd < 0) {

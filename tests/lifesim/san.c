@@ -217,6 +217,9 @@ static int transfer_perform(const struct transfer *transfer)
 	if (io->op == SAN_WRITE && io->data == NULL && disk->refuses_holes > 0) {
 		return -EREMOTEIO;
 	}
+	if (io->op == SAN_WRITE && io->data == NULL && disk->ignores_holes) {
+		return 0;
+	}
 	if (io->op == SAN_WRITE && disk->refuses_new_blocks > 0 && needs_new_block(disk, io)) {
 		return -ENOSPC;
 	}

@@ -28,6 +28,7 @@ struct san_disk {
 	struct san_path path[HOSTS_MAX];
 	bool dead; /* It never returns. */
 	unsigned int refuses_writes, refuses_new_blocks, overwrites_need_space, refuses_holes;
+	bool ignores_holes;
 	uint64_t bad_offset; /* of a sector that is unreadable until it is written; 0: none */
 };
 

@@ -356,6 +356,7 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->disks = (head->features & (WITH_SITES | WITH_RELAYOUT | WITH_MOVES)) != 0
 			      ? DISKS_MAX
 			      : 3 + below(DISKS_MAX - 2);
+	head->features |= chance(10) ? WITH_HOLES_IGNORED : 0;
 	head->first_delays = head->last_delays = head->applications = seed;
 	snprintf(head->conf, sizeof(head->conf), "%s\n",
 		 story.opens_with_moves ? "hot_relocation = no" : "relocation_delay_s = 20");

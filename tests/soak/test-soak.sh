@@ -20,6 +20,7 @@
 SEED=${SEED:-1} DAYS=${DAYS:-1}
 ALERTS=/var/log/pacemaker/alerts.log
 FAILURES=(power_loss network_loss disk_loss path_loss array_outage vxconfigd_crash)
+TROUBLES=(hanging_disk slow_array late_writes slow_holes rejected_holes full_pool)
 
 pick() {	# pick WORD...: sets picked to one of them
 	shift $((RANDOM % $#))
@@ -89,7 +90,12 @@ load_fast() {	# load_fast FILE [PARAMETER=VALUE...]: loads it with half of its m
 cluster_build() {
 	local examples=$TREE/crm-examples
 
-	lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120
+	if [ "$DAYS" = 1 ]; then
+		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120
+	else
+		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120 --array
+		check "d5 keeps its data under a hole" lab disk-holes d5 lie
+	fi
 	story_conf
 	check "three-nodes is loaded" load_fast "$examples/three-nodes/three-nodes.crm"
 	check "the alert agent is installed" on_all \
@@ -159,7 +165,7 @@ maintenance() {
 	check "fstrim runs as its timer does" on "$(node_of files-fs)" fstrim --quiet-unsupported /srv
 	check "... also for the database" on "$(node_of db-fs)" fstrim --quiet-unsupported /mnt
 	pick a b c
-	check "a scrub on $picked finds no difference" on "$picked" vxvol -g data verifyall
+	check "a scrub on $picked finds no difference" on "$picked" vxvol -g data -o all verifyall
 	if ((RANDOM % 2)); then
 		check "db grows with its file system" on "$(node_of db-fs)" vxresize -g data db +16m
 	else
@@ -227,6 +233,80 @@ failure() {
 	cluster_recovers
 }
 
+# ---- the troubles of the array ----
+
+detach_count() {
+	on "$witness" grep -c ' is detached' /var/log/vxha/vxconfigd.log || true
+}
+
+# A file is written and removed, and its space is discarded.
+discards_run() {
+	on "$(node_of files-fs)" sh -ec 'head -c 4M /dev/urandom >/srv/.trim; sync -f /srv; rm /srv/.trim; sync -f /srv
+		fstrim --quiet-unsupported /srv'
+}
+
+hanging_disk() {
+	pick_disk
+	check "$picked hangs" lab disk-slow all "$picked" 600000
+	sleep 30
+	applications_work
+	may_detach=yes
+}
+
+slow_array() {
+	for disk in d1 d2 d3 d4 d5; do
+		check "$disk is slow" lab disk-slow all $disk 400
+	done
+	sleep 20
+}
+
+late_writes() {
+	pick_disk
+	check "the I/O of $victim to $picked is held, as in a switch of paths" lab disk-slow "$victim" "$picked" 600000
+	sleep 6
+}
+
+# holes_are HOW MS
+holes_are() {
+	for disk in d1 d2 d3 d4; do
+		check "the holes of $disk $1 after $2 ms" lab disk-holes $disk "$1" "$2"
+	done
+	check "a new volume gets its zeroes" on a vxassist -g data make scratch 64m layout=mirror
+	check "... and is discarded" on a blkdiscard /dev/vx/dsk/data/scratch
+	check "... and has equal mirrors" on a vxvol -g data -o all verify scratch
+	check "the file system discards" discards_run
+	wait_for 30 "the volume is removed" on a vxedit -g data -rf rm scratch
+}
+
+slow_holes() {
+	holes_are work 500
+}
+
+rejected_holes() {
+	holes_are fail 0
+}
+
+full_pool() {
+	pick_disk
+	check "the pool of $picked is full" lab disk-full "$picked"
+	sleep 10
+	check "the group still takes changes" on a vxedit -g data set "comment=day$day" db
+}
+
+# Only a hanging disk may cost a mirror.
+trouble() {
+	local detaches may_detach='' disk
+
+	pick "$(node_of db-fs)" "$(node_of files-fs)"
+	victim=$picked
+	detaches=$(detach_count)
+	"${TROUBLES[(SEED + day) % ${#TROUBLES[@]}]}"
+	NODES=all check "the array is sound again" lab_everywhere disk-heal d1 d2 d3 d4 d5
+	check "... but for the holes of d5" lab disk-holes d5 lie
+	cluster_recovers
+	[ -n "$may_detach" ] || check_is "nothing was detached" "$detaches" "$(detach_count)"
+}
+
 # ---- the audit ----
 
 # The alerts also have the failures that have expired in crm_mon. A probe has no interval, and may find a resource stopped.
@@ -255,6 +335,7 @@ for day in $(seq "$DAYS"); do
 	echo "# day $day of seed $SEED"
 	excused=''
 	maintenance
+	[ "$day" = 1 ] || trouble
 	failure
 	backups_make
 	audit

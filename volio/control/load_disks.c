@@ -22,6 +22,7 @@ struct load_disk {
 	uint64_t size_bytes; /* of a disk that was open already, as the device reports it now */
 	bool fresh; /* opened for this operation, not in the set yet */
 	bool taken;
+	bool no_holes; /* of the request */
 	int error;
 	char reason[VX_REASON_MAX];
 };
@@ -108,6 +109,10 @@ static void load_disk_take(struct load_disk *item)
 {
 	iodisk_get(item->disk);
 	item->taken = true;
+	if (item->no_holes) { /* D60 */
+		item->disk->no_punch = true;
+		item->disk->discard = IODISK_DISCARD_NEVER;
+	}
 	item->disk->gate = item->load->config->dg->shared ? NULL : disk_leases_gate(item->load->op.iod, item->diskid);
 }
 
@@ -157,6 +162,7 @@ void load_open_disks(struct load *load)
 			if (strcmp(load->path[j]->diskid, load->disk[i].diskid) == 0) {
 				load->disk[i].path = load->path[j]->path;
 				load->disk[i].udid = load->path[j]->udid;
+				load->disk[i].no_holes = load->path[j]->no_holes;
 			}
 		}
 		load_disk_open(load, &load->disk[i]);

@@ -414,6 +414,12 @@ static void leg_failed(struct io_leg *leg, int error)
 		leg_issue(leg);
 		return;
 	}
+	/* V9: a loop device, for one, reports a rejected hole as EIO. The write judges the disk. */
+	if (leg->kind == LEG_ZERO && error == -EIO && (request->kind != IO_DISCARD || vio->conf->written > 1)) {
+		leg->kind = LEG_ZERO_WRITE;
+		leg_issue(leg);
+		return;
+	}
 	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), or overdue */
 	leg_count_error(leg, vio);
 	if (leg->kind == LEG_FLUSH) {

@@ -143,15 +143,21 @@ static bool gfs2_is_frozen(dev_t device)
 
 /*
  * One node freezes a GFS2 for all, and a second freeze would wait for its thaw. So the nodes
- * compete for a lock on its root directory, which GFS2 shares among them. The others wait for the
- * freeze.
+ * compete for a lock on its root directory, and the others wait for the freeze. With the mount
+ * option localflocks each node gets that lock, so each also waits for its turn first.
  */
-static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, struct fs_freeze_reply *reply)
+static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, uint64_t turn_ms,
+			struct fs_freeze_reply *reply)
 {
 	struct pollfd release = { .fd = STDIN_FILENO, .events = POLLIN };
 
-	while (flock(mount_fd, LOCK_EX | LOCK_NB) != 0) {
-		if (errno != EWOULDBLOCK) {
+	for (;;) {
+		bool has_turn = clock_ms() >= turn_ms;
+
+		if (has_turn && flock(mount_fd, LOCK_EX | LOCK_NB) == 0) {
+			break;
+		}
+		if (has_turn && errno != EWOULDBLOCK) {
 			reply_fail(reply, -errno, "flock");
 			return;
 		}
@@ -180,7 +186,7 @@ static void await_release(uint64_t until_ms)
 	}
 }
 
-static void helper_freeze(dev_t device)
+static void helper_freeze(dev_t device, uint64_t turn_ms)
 {
 	uint64_t until_ms = clock_ms() + VX_FROZEN_MS;
 	struct fs_freeze_reply reply = { 0 };
@@ -190,7 +196,7 @@ static void helper_freeze(dev_t device)
 	if (mount_fd >= 0 && record_fd >= 0) {
 		thaw_if_marked(record_fd, device);
 		if (is_gfs2(mount_fd)) {
-			freeze_gfs2(record_fd, mount_fd, device, &reply);
+			freeze_gfs2(record_fd, mount_fd, device, turn_ms, &reply);
 		} else {
 			freeze(record_fd, mount_fd, &reply);
 		}
@@ -218,7 +224,7 @@ static void device_thaw(dev_t device, bool wait)
 
 bool fs_freeze_is_helper(int argc, char **argv)
 {
-	return argc == 3 && sysfs_parse_device(argv[2]) != 0 &&
+	return argc == 4 && sysfs_parse_device(argv[2]) != 0 &&
 	       (strcmp(argv[1], FS_FREEZE_ARGUMENT) == 0 || strcmp(argv[1], FS_THAW_ARGUMENT) == 0);
 }
 
@@ -232,7 +238,7 @@ int fs_freeze_main(char **argv)
 	(void)setsid();
 	(void)prctl(PR_SET_NAME, HELPER_NAME);
 	if (strcmp(argv[1], FS_FREEZE_ARGUMENT) == 0) {
-		helper_freeze(sysfs_parse_device(argv[2]));
+		helper_freeze(sysfs_parse_device(argv[2]), strtoull(argv[3], NULL, 10));
 	} else {
 		device_thaw(sysfs_parse_device(argv[2]), true);
 	}

@@ -473,6 +473,16 @@ bool label_reads_are_silent(const struct disk_set *set, const void *ctx)
 	return true;
 }
 
+void disk_set_allow_holes(struct disk_set *set, bool is_allowed)
+{
+	set->forbids_holes = !is_allowed;
+}
+
+bool disk_gets_holes(const struct disk_set *set, const struct disk *disk)
+{
+	return !set->forbids_holes && !disk->label.ignores_holes;
+}
+
 bool disk_is_only_slow(const struct disk_set *set, const struct disk *disk, const char *path)
 {
 	return disk != NULL && disk->error == 0 && set->is_in_use != NULL && set->is_in_use(set->use_ctx, disk->label.dgid) &&

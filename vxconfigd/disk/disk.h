@@ -67,6 +67,9 @@ int disk_set_create(struct worker *worker, const char *patterns, struct disk_set
 void disk_set_free(struct disk_set *set); /* only when worker_pending() is 0 */
 /* Gives the set the file in which it remembers the device of each disk, and the setting disk_identity (D26). */
 void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_wwid);
+void disk_set_allow_holes(struct disk_set *set, bool is_allowed);
+/* D60: returns false if vxiod is to write zeroes to this disk in place of holes. */
+bool disk_gets_holes(const struct disk_set *set, const struct disk *disk);
 /* D58: gives the set the test whether a disk group runs on this node. */
 void disk_set_use_by(struct disk_set *set, bool (*is_in_use)(void *ctx, const char *dgid), void *ctx);
 /* Gives the set the name of the node's cluster, whose promotions of copies count. */

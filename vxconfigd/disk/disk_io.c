@@ -191,6 +191,16 @@ int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8
 	return 0;
 }
 
+int disk_io_punch(struct disk_io *io, uint64_t block, size_t blocks)
+{
+	if (fallocate(io->fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, (off_t)(block * VX_BLOCK),
+		      (off_t)(blocks * VX_BLOCK)) != 0) {
+		return -errno;
+	}
+	worker_note_progress();
+	return 0;
+}
+
 int disk_io_flush(struct disk_io *io)
 {
 	if (fdatasync(io->fd) != 0) {

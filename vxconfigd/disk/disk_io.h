@@ -39,6 +39,7 @@ void disk_io_close(struct disk_io *io); /* NULL is allowed */
 /* 0 or -errno; the end of the disk is -EIO. */
 int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out);
 int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8_t *data);
+int disk_io_punch(struct disk_io *io, uint64_t block, size_t blocks);
 int disk_io_flush(struct disk_io *io);
 /* Reads the lease blocks (D41), the first of which is that block. */
 int disk_io_read_lease(struct disk_io *io, uint32_t block, const char *diskid, const char *dgid,

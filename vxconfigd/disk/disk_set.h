@@ -44,6 +44,7 @@ struct disk_set {
 	struct memory *memory; /* NULL: the set remembers no devices */
 	int memory_error; /* of the last write of that file */
 	bool use_wwid;
+	bool forbids_holes;
 	bool (*is_in_use)(void *ctx, const char *dgid);
 	void *use_ctx;
 	char **hidden; /* disk_exclude.h */

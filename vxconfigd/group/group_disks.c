@@ -301,6 +301,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		info->pub_len = disk->label.pub_len;
 		info->priv_len = disk->label.priv_len;
 		info->device_len = disk->len;
+		info->no_holes = !disk_gets_holes(configd->disks, disk);
 		disk_info_add_flags(group, info);
 		disk_info_add_side(configd->disks, disk, info);
 		request_disk_device(disk, info);

@@ -47,6 +47,7 @@ size_t group_paths(struct configd *configd, const Vx__Config *config, Vx__DiskPa
 			proto_string_set(&path->diskid, config->dm[i]->diskid);
 			proto_string_set(&path->path, disk->target);
 			proto_string_set(&path->udid, disk->udid);
+			path->no_holes = !disk_gets_holes(configd->disks, disk);
 			PROTO_ADD(list, count, path);
 		}
 	}
@@ -76,7 +77,7 @@ static uint64_t group_paths_hash(Vx__DiskPath *const *path, size_t count)
 	uint64_t hash = hash_text(count, node_site()); /* V155: another site needs a whole load too. */
 
 	for (size_t i = 0; i < count; i++) {
-		hash = hash_text(hash_text(hash_text(hash, path[i]->diskid), path[i]->path), path[i]->udid);
+		hash = hash_text(hash_text(hash_text(hash + path[i]->no_holes, path[i]->diskid), path[i]->path), path[i]->udid);
 	}
 	return hash;
 }

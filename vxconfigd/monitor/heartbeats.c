@@ -7,13 +7,16 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "vxconfigd/disk/disk_heartbeat.h"
 #include "vxconfigd/metadata/reattach.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/record_list.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
+#include "vxconfigd/server/server.h"
 
 #define REFUSALS_TO_FAIL 3
 #define WRITES_TO_RECOVER 5
@@ -26,6 +29,7 @@ struct heartbeat_disk {
 	struct heartbeat_history history;
 	uint64_t begin_ms;	     /* of the write that is under way */
 	unsigned int refused, taken; /* the writes in a row that the disk has refused, or taken */
+	bool is_late;		     /* that write has had no answer for VX_HEARTBEAT_LATE_MS */
 	bool wanted;
 };
 
@@ -95,12 +99,28 @@ static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const str
 	return disk;
 }
 
+static void ignore_paths(void *ctx, const Vx__Reply *paths)
+{
+	(void)ctx, (void)paths;
+}
+
+/* D57: the question makes each node scan, which starts its clock for the disk. */
+static void beat_notice_late(struct heartbeat_disk *disk)
+{
+	if (!disk->is_late && clock_ms() - disk->begin_ms >= VX_HEARTBEAT_LATE_MS &&
+	    !disk->configd->is_private && disk->configd->cluster.open && !LIFE_MUTANT(D57_ALL_NODES)) {
+		disk->is_late = true;
+		server_paths_internal(disk->configd, ignore_paths, NULL);
+	}
+}
+
 static void beat_write(struct heartbeat_disk *disk, const struct group *group, bool has_proofs)
 {
 	const struct disk *device = disk_by_id(group->configd->disks, disk->diskid);
 	struct heartbeat known = disk->history.run[0].last;
 
 	if (disk_heartbeat_is_busy(disk->writer)) {
+		beat_notice_late(disk);
 		return;
 	}
 	if (device == NULL || strcmp(device->label.dgid, group->dgid) != 0 ||
@@ -109,6 +129,7 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group, b
 		return;
 	}
 	disk->begin_ms = clock_ms();
+	disk->is_late = false;
 	/* A new master continues the series on the disk, unless the records know a higher count. */
 	known = known.series != 0 ? known : device->heartbeat;
 	disk_heartbeat_write(disk->writer, device,

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -69,6 +70,7 @@ struct copies {
 	void *written_ctx;
 	struct copies_core core;
 	struct copies_path path[COPIES_ROOM];
+	struct copies_job *job[COPIES_ROOM]; /* NULL: that copy has none */
 	STAILQ_HEAD(, copies_op) ops; /* the first one runs, once started */
 	struct copies_disks *disks_next; /* for the next operation that is given; NULL: no others */
 	STAILQ_HEAD(, copies_waiter) waiters;
@@ -93,6 +95,8 @@ struct copies_job {
 	struct copies_body *body;
 	struct lease_claim claim;
 	uint32_t lease_block; /* 0: the write needs no lease */
+	atomic_bool is_taken; /* by the worker, which runs it, or by the main thread, which withdraws it */
+	bool is_withdrawn;
 
 	int error;
 	char reason[VX_REASON_MAX];
@@ -308,6 +312,9 @@ static void job_run(struct worker_job *base)
 {
 	struct copies_job *job = (struct copies_job *)base;
 
+	if (atomic_exchange(&job->is_taken, true)) {
+		return;
+	}
 	if (job->io != NULL && job->write && !job->io->writable) {
 		disk_io_close(job->io);
 		job->io = NULL;
@@ -365,10 +372,11 @@ static void job_done(struct worker_job *base)
 		.image = job->image,
 	};
 
-	if (path->turn == job->turn) {
+	copies->job[job->copy] = NULL;
+	if (path->turn == job->turn && !job->is_withdrawn) {
 		job_tell(path, job, &event);
 	}
-	if (job->write && copies->written != NULL) {
+	if (job->write && !job->is_withdrawn && copies->written != NULL) {
 		copies->written(copies->written_ctx, job->diskid, event.error);
 	}
 	if (path->turn == job->turn && path->io == NULL) {
@@ -413,6 +421,7 @@ static void copies_submit(struct copies *copies, struct copies_effect *effect)
 		job->claim = *claim;
 		job->lease_block = path->lease_block;
 	}
+	copies->job[effect->copy] = job;
 	worker_submit(copies->worker, path->path, &job->job);
 }
 
@@ -514,9 +523,25 @@ static bool copies_round_is_over(struct copies *copies)
 	if (copies_core_has_enough(&copies->core)) {
 		return waited_ms >= VX_COPY_ANSWER_MS || (silence_ms >= VX_COPY_SILENT_MS && !LIFE_MUTANT(D57_COPIES));
 	}
+	if (silence_ms >= VX_DISK_ANSWER_MS && copies_core_has_half(&copies->core) && !LIFE_MUTANT(D57_HALF)) {
+		return true;
+	}
 	bool is_slow = copies->core.task->kind == TASK_APPEND && silence_ms < VX_DISK_ANSWER_MS && !LIFE_MUTANT(D58_COPIES);
 
 	return waited_ms >= (is_slow ? VX_COPY_SLOW_MS : VX_COPY_ANSWER_MS);
+}
+
+/* D20: a write that still waits behind another job of its disk has not been sent, and now never will be. */
+static void copies_withdraw_writes(struct copies *copies)
+{
+	for (size_t i = 0; i < COPIES_ROOM && !LIFE_MUTANT(D20_WITHDRAW); i++) {
+		struct copies_job *job = copies->job[i];
+
+		if (job != NULL && job->write && !atomic_exchange(&job->is_taken, true)) {
+			job->is_withdrawn = true;
+			copies_core_withdraw(&copies->core, i);
+		}
+	}
 }
 
 static void copies_timeout(void *ctx)
@@ -525,6 +550,7 @@ static void copies_timeout(void *ctx)
 	struct copies *copies = ctx;
 
 	if (copies_round_is_over(copies)) {
+		copies_withdraw_writes(copies);
 		copies_step(copies, &event);
 	} else {
 		loop_timer_set(worker_loop(copies->worker), &copies->answer_timer, VX_SILENCE_POLL_MS,

@@ -178,6 +178,24 @@ bool copies_core_has_enough(const struct copies_core *core)
 	return 2 * succeeded > enabled;
 }
 
+bool copies_core_has_half(const struct copies_core *core)
+{
+	size_t waited = 0, succeeded = 0;
+
+	for (size_t i = 0; i < COPIES_ROOM; i++) {
+		const struct core_copy *copy = &core->copy[i];
+
+		waited += copy->waited;
+		succeeded += copy->used && !copy->busy && copy->error == 0 && copy->reachable;
+	}
+	return succeeded >= waited;
+}
+
+void copies_core_withdraw(struct copies_core *core, size_t copy)
+{
+	core->copy[copy].writing = false;
+}
+
 bool copies_core_lacks_one(const struct copies_core *core)
 {
 	for (size_t i = 0; i < COPIES_ROOM; i++) {

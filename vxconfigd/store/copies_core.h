@@ -154,6 +154,10 @@ size_t copies_core_writes(const struct copies_core *core); /* that are under way
 bool copies_core_waits(const struct copies_core *core); /* the round waits for I/O: a time-out is due */
 /* D57: returns true if this round of a change or checkpoint has succeeded on a majority of the copies. */
 bool copies_core_has_enough(const struct copies_core *core);
+/* D57: returns true if this round waits for no more copies than have answered. */
+bool copies_core_has_half(const struct copies_core *core);
+/* D20: the write to that copy will not be sent. EVENT_TIMEOUT must follow, and its EVENT_WRITTEN later. */
+void copies_core_withdraw(struct copies_core *core, size_t copy);
 
 void copies_body_put(struct copies_body *body);
 

@@ -55,5 +55,7 @@ install_vxha() {
 		dpkg --force-confold --install "$package" || apt_get --fix-broken --no-remove install
 		echo "$checksum" >$CACHE/installed
 	fi
-	write_block /etc/vxha/vxha.conf <<<"disks = ${DISK_NAMES[*]/#//dev/mapper/}"
+	# iSCSI and multipath need 10 + 5 * SLOW seconds to leave a silent path.
+	write_block /etc/vxha/vxha.conf <<<"disks = ${DISK_NAMES[*]/#//dev/mapper/}
+mirror_timeout_s = $((15 + 5 * SLOW))"
 }

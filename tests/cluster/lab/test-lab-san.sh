@@ -93,6 +93,21 @@ lab disk-heal a d1
 wait
 check_is "disk-heal lets the writes through" delayed "$(get b d1 0)"
 
+echo "# disk-holes and disk-full"
+put a d2 8192 kept
+lab disk-holes d2 fail
+check "a hole fails" not lab run a fallocate -p -o 4M -l 4K $DISK/d2
+lab disk-holes d2 lie 100
+check "a hole succeeds" lab run a fallocate -p -o 4M -l 4K $DISK/d2
+check_is "... and has kept the data" kept "$(get b d2 8192)"
+lab disk-full d2
+check "a write to new space fails with ENOSPC" output_has 'No space left' not put a d2 9000 new
+check "an overwrite works" put a d2 8192 again
+check_is "status shows both" "holes that lie after 100 ms a full pool" "$(lab status | sed -n 's/^disk d2 has //p' | xargs)"
+lab disk-heal a d2
+check "after disk-heal a hole works" lab run a fallocate -p -o 4M -l 4K $DISK/d2
+check_is "... and gives zeroes" "" "$(get b d2 8192)"
+
 echo "# a power-off with a delayed write, and one in the page cache"
 lab run a sh -c "printf cached >$DISK/d2"
 lab disk-slow a d1 600000

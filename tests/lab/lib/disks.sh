@@ -74,6 +74,21 @@ lab_disk_bad() {
 	array_command "$1" "bad $2 $3"
 }
 
+# lab_disk_holes DISK HOW MS
+lab_disk_holes() {
+	need_disk "$1"
+	need_array disk-holes
+	[[ $2 =~ ^(work|fail|lie)$ ]] || fatal "disk-holes: '$2' is none of work, fail and lie"
+	check_number "disk-holes: MS" "$3" 0 600000
+	array_command "$1" "holes $2 $3"
+}
+
+lab_disk_full() {
+	need_disk "$1"
+	need_array disk-full
+	array_command "$1" full
+}
+
 lab_disk_used() {
 	need_disk "$1"
 	enter rack du -k "$DISKS_DIR/images/$1" | cut -f 1
@@ -85,7 +100,7 @@ end_delays() (
 	[ -n "${LAB_ARRAY:-}" ] || return 0
 	commands=("${LAB_NODES[@]/#/slow }")
 	for number in $(seq "$LAB_DISKS"); do
-		array_command "d$number" "${commands[@]/%/ 0}"
+		array_command "d$number" "${commands[@]/%/ 0}" "holes work 0"
 	done
 )
 

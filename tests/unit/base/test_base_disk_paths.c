@@ -90,6 +90,31 @@ START_TEST(a_map_that_queues_is_noticed)
 }
 END_TEST
 
+/* The second path of the map gets a transport. */
+#define TRANSPORT \
+	MAP "rm -r sd16/device; put port/target/lun/timeout 30; ln -s ../port/target/lun sd16/device\n"
+#define ISCSI(ping_s) \
+	TRANSPORT "put port/iscsi_session/session1/recovery_tmo 5\n" \
+		  "c=port/connection1:0/iscsi_connection/connection1:0\n" \
+		  "put $c/recv_tmo 3; put $c/ping_tmo " ping_s
+#define FC(fast_s) \
+	TRANSPORT "p=port/fc_remote_ports/rport-1:0-0; put $p/dev_loss_tmo 600\n" \
+		  "put $p/fast_io_fail_tmo " fast_s
+
+static const struct {
+	const char *tree;
+	unsigned int seconds;
+} failovers[] = {
+	{ MAP, 0 }, { ISCSI("4"), 12 }, { ISCSI("0"), 35 }, { FC("5"), 5 }, { FC("off"), 600 },
+};
+
+START_TEST(the_slowest_path_gives_the_time_of_a_failover)
+{
+	fake_sys_make(failovers[_i].tree);
+	ck_assert_uint_eq(disk_paths_count("/dev/dm-0").failover_s, failovers[_i].seconds);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("base disk paths");
@@ -98,6 +123,8 @@ int main(void)
 	tcase_add_checked_fixture(tcase, fake_sys_enter, NULL);
 	tcase_add_loop_test(tcase, paths_are_counted, 0, sizeof(cases) / sizeof(cases[0]));
 	tcase_add_test(tcase, a_map_that_queues_is_noticed);
+	tcase_add_loop_test(tcase, the_slowest_path_gives_the_time_of_a_failover, 0,
+			    sizeof(failovers) / sizeof(failovers[0]));
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

@@ -146,7 +146,7 @@ START_TEST(conf_missing_is_told)
 			 "/dev/disk/by-id/*, disk_identity = wwid, "
 			 "fencing = pacemaker, debug = no, io_threads = 0, "
 			 "io_timeout_s = 60, mirror_timeout_s = 10, "
-			 "outage_wait_s = 600, auto_reattach = yes, "
+			 "outage_wait_s = 600, punch_holes = yes, auto_reattach = yes, "
 			 "disk_heartbeat = yes, hot_relocation = yes, relocation_delay_s = 600, "
 			 "resync_slow_ms = 0, "
 			 "dirty_max_mib = 32768, realtime = yes");

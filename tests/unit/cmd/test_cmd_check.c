@@ -53,6 +53,9 @@ static const char fit_node[] =
 	SBD "'/sbd/disks':[" GOOD_DISK "]," \
 	    "'/pacemaker/fence_devices':[{'id':'sbd','agent':'fence_sbd'}],"
 #define WATCHDOG SBD "'/pacemaker/fence_devices':[],'/pacemaker/watchdog_timeout_s':10,"
+#define FAILOVER(path_s, io_s, mirror_s) \
+	"'/storage/disks/0':{'name':'d1','failover_s':" #path_s "}," \
+	"'/conf/io_timeout_s':" #io_s ",'/conf/mirror_timeout_s':" #mirror_s
 #define STOPPED \
 	"'/vxiod':{},'/vxconfigd':{},'/vxclustd':{},'/storage':{'failure':'not running'}," \
 	"'/corosync/state':'stopped','/pacemaker/state':'stopped',"
@@ -110,6 +113,10 @@ static const struct {
 	{ "'/storage/disks/-':{'name':'sdx','missing_on':['b']}", "warning:disks.paths", "sdx" },
 	{ "'/storage/silent_nodes':['c']", "skipped:disks.paths", "from c." },
 	{ "'/storage/disks/0':{'multipath':true,'paths':2,'paths_up':2}", "", "disks.multipath" },
+	{ FAILOVER(8, 60, 10), "", "disks.failover" },
+	{ FAILOVER(15, 0, 0), "", "disks.failover" },
+	{ FAILOVER(9, 60, 10), "warning:disks.failover", "mirror_timeout_s is 10" },
+	{ FAILOVER(15, 12, 12), "warning:disks.failover", "Set io_timeout_s = 20" },
 	{ "'/storage/disks/0':{'multipath':true,'paths':4,'paths_up':3}", "warning:disks.multipath",
 	  "3 of 4" },
 	{ "'/storage/disks/0':{'multipath':true,'paths':1,'paths_up':1}", "warning:disks.multipath",

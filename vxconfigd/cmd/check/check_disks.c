@@ -4,6 +4,9 @@
 
 #include <inttypes.h>
 
+/* The writes that multipath sends again need time too. */
+#define FAILOVER_MARGIN_S 2
+
 static void check_patterns(struct check *check)
 {
 	const char *patterns = fact_text(check->conf, "patterns");
@@ -107,6 +110,43 @@ static void check_multipath(struct check *check)
 	}
 }
 
+/* V54, V172: the limits must outlast a switch of paths. 0 means that a key sets no limit. */
+static void check_failover(struct check *check)
+{
+	static const char *const keys[] = { "io_timeout_s", "mirror_timeout_s" };
+	const char *slowest = NULL;
+	int64_t failover_s = 0;
+
+	FACT_FOR_EACH (disk, check->storage, "disks") {
+		if (fact_number(disk, "failover_s") > failover_s) {
+			failover_s = fact_number(disk, "failover_s");
+			slowest = fact_text(disk, "name");
+		}
+	}
+	if (slowest == NULL) {
+		return;
+	}
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		int64_t limit_s = fact_number(check->conf, keys[i]);
+
+		if (limit_s == 0 || limit_s >= failover_s + FAILOVER_MARGIN_S) {
+			continue;
+		}
+		check_add(check, CHECK_WARNING, "disks.failover",
+			  "Multipath needs up to %" PRId64 " s to leave a silent path of disk %s, "
+			  "but %s is %" PRId64 ". The loss of one path could detach a mirror.",
+			  failover_s, slowest, keys[i], limit_s);
+		check_remedy(check,
+			     "Set %s = %" PRId64 " in %s. Or shorten fast_io_fail_tmo in "
+			     "multipath.conf, and noop_out_interval and noop_out_timeout of iSCSI.",
+			     keys[i], failover_s + 5, fact_text(check->conf, "file"));
+		return;
+	}
+	check_else_ok(check, "disks.failover",
+		      "Multipath leaves a silent path within %" PRId64 " s, which costs no mirror.",
+		      failover_s);
+}
+
 static void check_logs(struct check *check)
 {
 	FACT_FOR_EACH (volume, check->storage, "unlogged") {
@@ -132,5 +172,6 @@ void check_disks(struct check *check)
 	check_groups(check);
 	check_reach(check);
 	check_multipath(check);
+	check_failover(check);
 	check_logs(check);
 }

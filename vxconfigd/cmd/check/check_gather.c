@@ -119,6 +119,8 @@ static void probe_conf(const struct probe *probe, struct json_object *facts)
 		fact_add_word(facts, "warnings", conf_warning(conf, i));
 	}
 	fact_set_text(facts, "fencing", "%s", conf_get(conf, CONF_fencing));
+	fact_set_number(facts, "io_timeout_s", conf_get_number(conf, CONF_io_timeout_s));
+	fact_set_number(facts, "mirror_timeout_s", conf_mirror_timeout_s(conf));
 	fact_set_text(facts, "patterns", "%s", conf_get(conf, CONF_disks));
 	fact_set_number(facts, "devices", (int64_t)count_devices(conf_get(conf, CONF_disks)));
 	conf_free(conf);
@@ -263,6 +265,7 @@ static void note_multipath(const char *device, struct json_object *disk)
 		fact_set_number(disk, "paths", count.all);
 		fact_set_number(disk, "paths_up", count.up);
 		fact_set_flag(disk, "queues", count.queues);
+		fact_set_number(disk, "failover_s", count.failover_s);
 	}
 }
 

@@ -6,13 +6,14 @@
  *
  *	root		whether the caller is root; if not, there is nothing else
  *	kernel		io_uring, fuse, loop: "" or why it cannot be used; io_uring_disabled
- *	conf		file, error, missing, warnings[], fencing, patterns, devices, changed_s
+ *	conf		file, error, missing, warnings[], fencing, patterns, devices, changed_s,
+ *			io_timeout_s, mirror_timeout_s
  *	vxclustd, vxconfigd, vxiod
  *			running, error (it does not answer), replaced, started_s
  *	vxclustd	also state, reason, detail, protocol, members[name, protocol_max]
  *	vxiod		also block_driver, block_driver_reason
  *	storage		groups[name, disabled], nodes[], silent_nodes[],
- *			disks[name, group, missing_on[], multipath, paths, paths_up]
+ *			disks[name, group, missing_on[], multipath, paths, paths_up, failover_s]
  *	corosync, pacemaker, sbd
  *			the output of `vxclustadm settings`
  *	coverage	the output of `vxclustadm coverage`

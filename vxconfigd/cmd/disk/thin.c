@@ -30,13 +30,13 @@ static struct thin_disk thin_probe(const Vx__DiskInfo *disk)
 		return (struct thin_disk){ .kind = THIN_NO };
 	}
 	if (S_ISREG(status.st_mode)) {
-		return (struct thin_disk){ THIN_RECLAIMABLE, true,
+		return (struct thin_disk){ disk->no_holes ? THIN_ONLY : THIN_RECLAIMABLE, true,
 					   (uint64_t)status.st_blocks * VX_SECTOR };
 	}
 	if (sysfs_block_dir(status.st_rdev, dir) != 0 || !sysfs_takes_discards(dir)) {
 		return (struct thin_disk){ .kind = THIN_NO };
 	}
-	return (struct thin_disk){ .kind = sysfs_punches_holes(dir) ? THIN_RECLAIMABLE
+	return (struct thin_disk){ .kind = sysfs_punches_holes(dir) && !disk->no_holes ? THIN_RECLAIMABLE
 								    : THIN_ONLY };
 }
 
