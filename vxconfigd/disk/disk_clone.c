@@ -13,6 +13,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/disk/disk_udev.h"
 #include "vxconfigd/format/copy_image.h"
@@ -83,7 +84,10 @@ static int clone_convert(struct clone_job *job, struct disk_io *io, uint8_t *blo
 	/* Two epoch reservations of another disk would count as damage (D6). */
 	memset(blocks, 0, (size_t)CLAIM_BLOCKS * VX_BLOCK);
 	rc = rc != 0 ? rc : clone_write(io, layout->claim_block, CLAIM_BLOCKS, blocks);
-	rc = rc != 0 ? rc : disk_label_store(io, &job->label, &turn, blocks);
+	if (rc == 0) {
+		disk_label_test_holes(io, &job->label, &turn, blocks);
+		rc = disk_label_store(io, &job->label, &turn, blocks);
+	}
 	memset(blocks, 0, VX_BLOCK);
 	return rc != 0 ? rc : clone_write(io, layout->header_block + 1 - slot, 1, blocks);
 }

@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/own_name.h"
 #include "base/proto.h"
+#include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/disk/disk_udev.h"
 
@@ -192,6 +193,7 @@ static int restore_write(struct restore_job *job, struct disk_io *io, uint8_t *b
 	if (rc != 0 || job->restore.dry_run) {
 		return rc;
 	}
+	disk_label_test_holes(io, &job->restore.label, &turn, blocks);
 	rc = disk_label_store(io, &job->restore.label, &turn, blocks);
 	if (rc == 0) {
 		disk_udev_refresh(io->fd, &job->restore.label);

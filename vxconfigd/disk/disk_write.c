@@ -14,13 +14,12 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/format/disk_signature.h"
 #include "vxconfigd/disk/disk_udev.h"
 
-#define HOLE_TEST_BYTE 0xa5
-#define LABEL_FIRST_BYTE 'v' /* Another host has written its label meanwhile. */
 #define WIPE_BLOCKS (DISK_SIGNATURE_BYTES / VX_BLOCK)
 _Static_assert(DISK_SIGNATURE_BYTES <= VX_PRIV_LEN_MIN * VX_SECTOR, "the wipe stays in the region");
 
@@ -84,25 +83,6 @@ int disk_label_store(struct disk_io *io, const struct disk_label *label,
 	return rc;
 }
 
-/* D60: uses the block that the next update writes first. A disk that fails here is tested again later. */
-static void label_test_holes(struct disk_io *io, struct disk_label *label, const struct disk_label_turn *turn,
-			     uint8_t *block)
-{
-	if (label->holes_tested || LIFE_MUTANT(D60_TEST)) {
-		return;
-	}
-	memset(block, HOLE_TEST_BYTE, VX_BLOCK);
-	if (disk_io_write(io, turn->first, 1, block) != 0 || disk_io_flush(io) != 0) {
-		return;
-	}
-	if (disk_io_punch(io, turn->first, 1) != 0) {
-		label->holes_tested = true; /* V9 deals with a disk that says no. */
-	} else if (disk_io_read(io, turn->first, 1, block) == 0 && block[0] != LABEL_FIRST_BYTE) {
-		label->holes_tested = true;
-		label->ignores_holes = block[0] != 0 || memcmp(block, block + 1, VX_BLOCK - 1) != 0;
-	}
-}
-
 /* May this disk be initialised? What it carries is in data. */
 static int setup_check(struct label_write *write, struct disk_io *io, const uint8_t *data,
 		       struct disk_label_turn *turn)
@@ -148,7 +128,7 @@ static int setup_store(struct label_write *write, struct disk_io *io, uint8_t *d
 		rc = disk_io_flush(io);
 	}
 	if (rc == 0) {
-		label_test_holes(io, &write->label, turn, data);
+		disk_label_test_holes(io, &write->label, turn, data);
 		rc = disk_label_store(io, &write->label, turn, data);
 	}
 	return rc == 0 ? 0 : write_fail(write, rc, "cannot be written: %s", vx_strerror(rc));
@@ -329,7 +309,7 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
 		}
 		label.stamp = wanted->stamp;
-		label_test_holes(io, &label, &turn, data);
+		disk_label_test_holes(io, &label, &turn, data);
 		rc = owner_store(write, io, &label, &turn, data);
 	} else if (write->kind == DISK_CONFIRM) {
 		if (strcmp(label.host, wanted->host) != 0 || strcmp(label.cluster, wanted->cluster) != 0) {
@@ -346,7 +326,7 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 		owner_take(wanted, &label);
 		label_resize(&label, wanted->pub_len, io->len);
 		if (write->kind == DISK_TAKE) {
-			label_test_holes(io, &label, &turn, data);
+			disk_label_test_holes(io, &label, &turn, data);
 		}
 		rc = owner_store(write, io, &label, &turn, data);
 		if (write->from_dgid[0] != '\0') {

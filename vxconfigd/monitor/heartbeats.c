@@ -99,18 +99,13 @@ static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const str
 	return disk;
 }
 
-static void ignore_paths(void *ctx, const Vx__Reply *paths)
-{
-	(void)ctx, (void)paths;
-}
-
-/* D57: the question makes each node scan, which starts its clock for the disk. */
+/* D57: a scan starts the clock of the disk on each other node. */
 static void beat_notice_late(struct heartbeat_disk *disk)
 {
 	if (!disk->is_late && clock_ms() - disk->begin_ms >= VX_HEARTBEAT_LATE_MS &&
 	    !disk->configd->is_private && disk->configd->cluster.open && !LIFE_MUTANT(D57_ALL_NODES)) {
 		disk->is_late = true;
-		server_paths_internal(disk->configd, ignore_paths, NULL);
+		server_scan_others(disk->configd);
 	}
 }
 

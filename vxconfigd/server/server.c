@@ -372,8 +372,8 @@ void server_volumes_internal(struct configd *configd,
 	server_io_all(ask);
 }
 
-void server_paths_internal(struct configd *configd,
-			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
+static struct ask *paths_ask_new(struct configd *configd,
+				 void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 	struct ask *ask;
@@ -383,7 +383,23 @@ void server_paths_internal(struct configd *configd,
 	ask = ask_new(configd, &request, 0);
 	ask->answered = answered;
 	ask->answered_ctx = ctx;
-	server_disk_path(ask);
+	return ask;
+}
+
+void server_paths_internal(struct configd *configd,
+			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
+{
+	server_disk_path(paths_ask_new(configd, answered, ctx));
+}
+
+static void ignore_paths(void *ctx, const Vx__Reply *paths)
+{
+	(void)ctx, (void)paths;
+}
+
+void server_scan_others(struct configd *configd)
+{
+	server_io_ask(paths_ask_new(configd, ignore_paths, NULL), ask_reply_new());
 }
 
 static bool server_request_is_sane(const Vx__Request *request)

@@ -57,6 +57,8 @@ void server_volumes_internal(struct configd *configd,
 /* vxconfigd itself asks what vxdisk path does. */
 void server_paths_internal(struct configd *configd,
 			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
+/* Makes the other members scan their disks, and does not wait for them. */
+void server_scan_others(struct configd *configd);
 /* vxiod has answered a load. */
 void server_on_loaded(struct configd *configd);
 /* Port u: a request or an answer. */

@@ -13,6 +13,7 @@
 #include "base/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_content.h"
+#include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/format/copy_image.h"
 #include "vxconfigd/metadata/record.h"
 #include "vxconfigd/metadata/resume.h"
@@ -267,10 +268,11 @@ static int target_write_copy(const struct restore_target *target,
 	return error;
 }
 
-static int target_write_label(const struct restore_target *target)
+static int target_write_label(struct restore_target *target)
 {
 	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 
+	disk_label_test_holes(target->io, &target->label, &target->turn, block);
 	disk_label_encode(&target->label, target->turn.sequence, block);
 	return target_store(target, target->turn.first, 1, block)
 		       ?: target_store(target, 1 - target->turn.first, 1, block);
