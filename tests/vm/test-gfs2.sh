@@ -93,6 +93,10 @@ expect "the volume loses unlocked appends only if the bare disk does" \
 	test "${unlocked_lost[volume]}" = 0 -o "${unlocked_lost[bare]}" -gt 0
 check "the bare disk is unmounted" on_all umount /mnt/bare
 
+# The nodes must then agree on one freeze without a common flock.
+check "the volume is mounted with localflocks" on n1 'crm_resource -r gfs2-fs -p options -v localflocks
+	crm_resource --wait --timeout 600s; grep "/mnt/volume .*localflocks" /proc/mounts'
+
 # Before Linux 6.16 only a loop device grows while it is in use.
 old_size=$(size_on n1)
 check "n1 gets loop devices" use_loop_devices n1
