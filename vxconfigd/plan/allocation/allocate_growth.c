@@ -21,7 +21,8 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 		bool own = plex != NULL && (plex->moves_for ?: plex->rid) == want->plex->rid &&
 			   sd->column == want->column && move_of_subdisk(config, sd) == NULL;
 		bool other = !own && plex != NULL && !plex->is_log &&
-			     plex->vol_rid == want->plex->vol_rid;
+			     plex->vol_rid == want->plex->vol_rid &&
+			     !mirror_rule_is_one_mirror(want->plex, plex);
 
 		*out_subdisks += sd->plex_rid == want->plex->rid ? 1 : 0;
 		if (own && (last == NULL || sd->plex_offset > last->plex_offset)) {

@@ -20,6 +20,11 @@ static bool plex_needs_tag(const Vx__Config *config, const Vx__Plex *plex)
 	return !plex->leaves && !plex->snapshot;
 }
 
+bool mirror_rule_is_one_mirror(const Vx__Plex *plex, const Vx__Plex *other)
+{
+	return plex != NULL && (plex->relayout_of == other->rid || other->relayout_of == plex->rid);
+}
+
 void mirror_rule_bars(const Vx__Config *config, const struct mirror_rule *rule,
 		      enum mirror_bar *out_bar)
 {
@@ -43,7 +48,8 @@ void mirror_rule_bars(const Vx__Config *config, const struct mirror_rule *rule,
 		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
 
 		if (plex != NULL && plex->vol_rid == rule->vol_rid &&
-		    (bool)plex->is_log == rule->is_log && move_owner_rid(plex) != own_rid) {
+		    (bool)plex->is_log == rule->is_log && move_owner_rid(plex) != own_rid &&
+		    !mirror_rule_is_one_mirror(own, plex)) {
 			size_t disk = record_list_find(record_list(config, RECORD_DM),
 						       config->sd[i]->dm_rid);
 

@@ -37,5 +37,7 @@ const char *mirror_bar_text(enum mirror_bar bar, bool is_log);
  */
 bool mirror_rule_holds(const Vx__Config *config, const Vx__Vol *vol, const char *tag,
 		       char *out_reason);
+/* Returns true if a relayout replaces one with the other, so that they may share disks. */
+bool mirror_rule_is_one_mirror(const Vx__Plex *plex, const Vx__Plex *other);
 
 #endif
