@@ -207,8 +207,9 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 	    (block >= HEARTBEAT_BLOCK && block < HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)) {
 		return;
 	}
-	if (keeper->host == host && host == private_owner && !keeper->has_released &&
-	    keeper->bid_us != 0 && issued_us > keeper->bid_us + NOTICE_US &&
+	if (keeper->host == host && host == private_owner && !owner_has_unloaded &&
+	    !keeper->has_released && keeper->bid_us != 0 &&
+	    issued_us > keeper->bid_us + NOTICE_US &&
 	    generations[host->index] < keeper->bid_generation && io->offset < DISK_PUBLIC_OFFSET) {
 		world_fail("OWNER host %s writes its copy on %s after another host's bid",
 			   host->node, disk->name);
