@@ -177,9 +177,10 @@ static long transport_number(const char *dir, const char *pattern, const char *n
 
 /*
  * A SCSI device lies in its target, and that in an iSCSI session or in a remote port. iSCSI sends a
- * ping after recv_tmo of silence, waits ping_tmo for the answer, and then holds I/O for recovery_tmo.
- * Without pings, the time-out of a command notices the silence. A remote port whose fast_io_fail_tmo
- * is "off" holds I/O for dev_loss_tmo. multipathd sets recovery_tmo and fast_io_fail_tmo.
+ * ping after recv_tmo of silence, waits ping_tmo for the answer, and then holds I/O for
+ * recovery_tmo. Without pings, the time-out of a command notices the silence. A remote port whose
+ * fast_io_fail_tmo is "off" holds I/O for dev_loss_tmo. multipathd sets recovery_tmo and
+ * fast_io_fail_tmo.
  */
 static unsigned int path_failover_s(const char *dir)
 {

@@ -11,7 +11,7 @@
  *	slow NODE MS		delays each request of NODE; 0 also ends the delays under way
  *	bad SECTOR COUNT	makes sectors of 512 bytes unreadable until they are written
  *	holes HOW MS		"work", "fail" or "lie" (success, but the data stays), each after MS
- *	full			refuses writes to blocks without space, as an exhausted thin pool does
+ *	full			refuses writes that need new space
  *	repair			makes all sectors readable, and ends "holes" and "full"
  *
  * Each request has a thread, so a delay holds up no other request. Nothing is cached, and a write
@@ -60,8 +60,8 @@ struct array {
 	atomic_long hole_ms;
 	atomic_bool is_full;
 	pthread_mutex_t hole_lock; /* lets one hole run at a time */
-	pthread_mutex_t lock;  /* protects the list */
-	struct bad_range *bad; /* sorted and disjoint */
+	pthread_mutex_t lock;	   /* protects the list */
+	struct bad_range *bad;	   /* sorted and disjoint */
 };
 
 static struct array *array_get(void)
@@ -354,7 +354,9 @@ int main(int argc, char **argv)
 		.write = array_write,
 		.fallocate = array_fallocate,
 	};
-	struct array array = { .hole_lock = PTHREAD_MUTEX_INITIALIZER, .lock = PTHREAD_MUTEX_INITIALIZER, .node_count = argc - 3 };
+	struct array array = { .hole_lock = PTHREAD_MUTEX_INITIALIZER,
+			       .lock = PTHREAD_MUTEX_INITIALIZER,
+			       .node_count = argc - 3 };
 	char options[32];
 
 	if (array.node_count < 1 || array.node_count > NODES_MAX) {

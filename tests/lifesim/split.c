@@ -51,12 +51,14 @@ static bool other_group_exists(void)
 	return false;
 }
 
-/* On a real host, ocf/.vx-service imports the private groups whose disks come after its boot. */
-static void private_groups_import(void)
+/* On a real host, ocf/.vx-service and ocf/vxdg import the groups whose disks come after its boot. */
+static void groups_import(void)
 {
+	const char *option = model.config->dg->shared ? "-s" : "";
+
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		shell_run(&world.host[i], "vxdg import data");
-		shell_run(&world.host[i], "vxdg import other");
+		shell_run(&world.host[i], "vxdg %s import data", option);
+		shell_run(&world.host[i], "vxdg %s import other", option);
 	}
 }
 
@@ -70,9 +72,8 @@ static void groups_join(void)
 		}
 		if (admin.config != NULL) {
 			command_run(admin.host, "vxdg join other data");
-		} else if (!model.config->dg->shared && faults_had(FAULT_outage) &&
-			   faults.pending == 0 && faults_are_calm()) {
-			private_groups_import();
+		} else if (faults_had(FAULT_outage) && faults.pending == 0 && faults_are_calm()) {
+			groups_import();
 		}
 		thread_sleep(admin.config == NULL || faults.pending > 0 || other_group_exists()
 				     ? 5 * SECONDS

@@ -167,7 +167,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 static bool drl_disk_has_header(struct drl_disk *log)
 {
 	struct drl_block_id id = drl_disk_id(log->conf, DRL_KIND_HEADER, 0, 0);
-	struct drl_disk look = { .conf = log->conf, .rewrites_unreadable = log->rewrites_unreadable };
+	struct drl_disk look = { .conf = log->conf, .hung = log->hung, .rewrites_unreadable = log->rewrites_unreadable };
 	uint64_t sequence = 0;
 
 	drl_disk_read_block(&look, &id, NULL, NULL, &sequence);

@@ -264,6 +264,7 @@ static void compare_checked(struct vote *vote, int error)
 	struct copy_piece *piece = (struct copy_piece *)vote->request;
 
 	if (error == 0 && !vote->has_winner) {
+		compare_unit(piece)->all_contradict = !vote->has_unread;
 		compare_vote(piece);
 		return;
 	}
@@ -291,7 +292,7 @@ static void compare_end(struct copy_piece *piece)
 	if (unit != NULL) {
 		unit->verdict = COPY_DIFFERS;
 	}
-	if (unit != NULL && unit->has_checksum && job->chosen == 0) {
+	if (unit != NULL && unit->has_checksum) {
 		piece->vote.done = compare_checked;
 		vote_by_checksum(&piece->vote, unit->crc);
 	} else {

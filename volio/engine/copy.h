@@ -33,6 +33,7 @@ struct copy_unit {
 	bool has_checksum;
 	uint32_t crc; /* afterwards that of the data, if the plexes are equal */
 	enum copy_verdict verdict;
+	bool all_contradict; /* with COPY_DIFFERS: each plex was read, and none matches the checksum */
 };
 
 struct copy_job {

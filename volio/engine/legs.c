@@ -398,10 +398,10 @@ static void leg_failed(struct io_leg *leg, int error)
 	uint32_t failed = leg->kind == LEG_FLUSH ? volconf_plexes_on(vio->conf, leg->plex) :
 						   1u << leg->plex;
 
-	/* V9: a SCSI disk that rejects the command gives EREMOTEIO. */
-	if (leg->kind == LEG_ZERO && (error == -EOPNOTSUPP || error == -EINVAL || error == -ENOSYS ||
+	/* V9: a SCSI disk that rejects the command gives EREMOTEIO, and a loop device EIO, which may pass. */
+	if (leg->kind == LEG_ZERO && (error == -EOPNOTSUPP || error == -EINVAL || error == -ENOSYS || error == -EIO ||
 				      (error == -EREMOTEIO && !LIFE_MUTANT(V9_REJECTED)))) {
-		if (request->kind != IO_ZERO) {
+		if (request->kind != IO_ZERO && error != -EIO) {
 			atomic_store_explicit(&leg->disk->no_punch, true, memory_order_relaxed);
 			leg->disk->discard = IODISK_DISCARD_NEVER;
 		}
@@ -410,12 +410,6 @@ static void leg_failed(struct io_leg *leg, int error)
 			leg_end(leg);
 			return;
 		}
-		leg->kind = LEG_ZERO_WRITE;
-		leg_issue(leg);
-		return;
-	}
-	/* V9: a loop device, for one, reports a rejected hole as EIO. The write judges the disk. */
-	if (leg->kind == LEG_ZERO && error == -EIO && (request->kind != IO_DISCARD || vio->conf->written > 1)) {
 		leg->kind = LEG_ZERO_WRITE;
 		leg_issue(leg);
 		return;

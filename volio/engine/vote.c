@@ -193,6 +193,7 @@ static void vote_on_checked(struct io_request *request)
 {
 	struct vote *vote = request->front;
 
+	vote->has_unread |= request->failed != 0;
 	if (request->failed == 0 && crc32c(0, vote->memory, request->length) == vote->crc) {
 		vote->has_winner = true;
 		vote_name_losers(vote);

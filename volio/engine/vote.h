@@ -15,6 +15,7 @@ struct vote {
 	void (*done)(struct vote *vote, int error);
 	uint32_t differing; /* a bit set of the blocks in which the plexes differ */
 	bool has_winner;    /* afterwards: a plex has matched the checksum */
+	bool has_unread;    /* ... and one could not be read for it */
 
 	struct io_request *request; /* It has the range, and the vote uses its "front". */
 	uint8_t *memory;	    /* the request's buffer */

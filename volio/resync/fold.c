@@ -8,12 +8,14 @@
 #include "base/log.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/resync/sync.h"
+#include "volio/volume/disk_probe.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
 struct fold {
 	struct worker_job job;
 	struct drl_disk log;
+	struct log_wait wait;
 	struct volume *volume;
 	struct volconf *conf;
 	struct gather *gather;
@@ -82,5 +84,5 @@ void fold_volume(struct volume *volume, uint32_t slots, bool in_view, struct gat
 	gather_add(gather);
 	volume_busy_begin(volume);
 	iod_job_begin(volume->group->iod, volume->group->shared);
-	worker_submit(volume->group->iod->worker, "", &fold->job);
+	log_job_submit(&fold->wait, volume, &fold->log, &fold->job);
 }

@@ -224,9 +224,11 @@ static void verify_take_units(struct verify *verify)
 		const struct copy_unit *unit = &job->unit[at / CHECKSUM_UNIT_BYTES - job->offset / CHECKSUM_UNIT_BYTES];
 		const uint64_t length = MIN(CHECKSUM_UNIT_BYTES, job->offset + job->length - at);
 		uint32_t *differs = verify->differs + (at - job->offset) / VX_BLOCK;
+		const bool is_decayed = unit->verdict == COPY_DECAYED || (unit->verdict == COPY_DIFFERS && unit->all_contradict);
+		uint32_t all_plexes[CHECKSUM_UNIT_BYTES / VX_BLOCK];
 
 		verify->checked_bytes += unit->has_checksum && unit->verdict != COPY_UNSEEN ? length : 0;
-		if (unit->verdict != COPY_REPAIRED && unit->verdict != COPY_DECAYED) {
+		if (unit->verdict != COPY_REPAIRED && !is_decayed) {
 			continue;
 		}
 		struct places *places = unit->verdict == COPY_REPAIRED ? &verify->repaired : &verify->decayed;
@@ -235,11 +237,13 @@ static void verify_take_units(struct verify *verify)
 			log_warning("dg=%s vol=%s: data near %llu has changed without a write, and %s", conf->group, conf->name,
 				    (unsigned long long)at, unit->verdict == COPY_REPAIRED ? "was repaired" : "no plex matches its checksum");
 		}
-		for (uint64_t i = 0; i < howmany(length, VX_BLOCK) && unit->verdict == COPY_DECAYED; i++) {
-			differs[i] = bits_lowest(conf->plexes);
+		for (uint64_t i = 0; i < howmany(length, VX_BLOCK); i++) {
+			all_plexes[i] = bits_lowest(conf->plexes);
 		}
-		places_add(places, at, length, differs);
-		memset(differs, 0, howmany(length, VX_BLOCK) * sizeof(*differs));
+		places_add(places, at, length, is_decayed ? all_plexes : differs);
+		if (!is_decayed) {
+			memset(differs, 0, howmany(length, VX_BLOCK) * sizeof(*differs));
+		}
 	}
 }
 

@@ -22,6 +22,8 @@ struct probe {
 	struct iodisk *disk;
 };
 
+static void log_waits_look(void *ctx);
+
 static void probe_run(struct worker_job *job)
 {
 	struct iodisk *disk = ((struct probe *)job)->disk;
@@ -41,28 +43,30 @@ static void probe_on_done(struct worker_job *job)
 	probe->iod->disk_probes--;
 	probe->disk->next_probe_ms = clock_ms() + VX_DISK_PROBE_MS;
 	iodisk_put(&probe->iod->disks, probe->disk);
+	log_waits_look(probe->iod);
 	free(probe);
+}
+
+static void probe_disk(struct iod *iod, struct iodisk *disk, uint32_t most_probes)
+{
+	if (iod->disk_probes >= most_probes || disk->fd < 0 || clock_ms() < disk->next_probe_ms) {
+		return;
+	}
+	struct probe *probe = record_alloc(1, sizeof(*probe));
+
+	*probe = (struct probe){ .job = { .run = probe_run, .done = probe_on_done },
+				 .iod = iod,
+				 .disk = disk };
+	disk->next_probe_ms = UINT64_MAX;
+	iod->disk_probes++;
+	iodisk_get(disk);
+	worker_submit(iod->worker, "", &probe->job);
 }
 
 static void probe_disks(const struct volume *volume, uint32_t most_probes)
 {
-	struct iod *iod = volume->group->iod;
-	uint64_t now_ms = clock_ms();
-
-	for (uint32_t i = 0; i < volume->conf->disks && iod->disk_probes < most_probes; i++) {
-		struct iodisk *disk = volume->conf->disk[i];
-
-		if (disk->fd >= 0 && now_ms >= disk->next_probe_ms) {
-			struct probe *probe = record_alloc(1, sizeof(*probe));
-
-			*probe = (struct probe){ .job = { .run = probe_run, .done = probe_on_done },
-						 .iod = iod,
-						 .disk = disk };
-			disk->next_probe_ms = UINT64_MAX;
-			iod->disk_probes++;
-			iodisk_get(disk);
-			worker_submit(iod->worker, "", &probe->job);
-		}
+	for (uint32_t i = 0; i < volume->conf->disks; i++) {
+		probe_disk(volume->group->iod, volume->conf->disk[i], most_probes);
 	}
 }
 
@@ -117,6 +121,78 @@ bool volume_is_ahead(const struct volume *volume, uint64_t waited_ms)
 	return is_ahead;
 }
 
+static struct iodisk *log_disk(const struct volconf *conf, uint32_t log)
+{
+	return conf->disk[layout_map(&conf->log[log].layout, 0, 1).disk];
+}
+
+/* ---- a job that cannot time out ---- */
+
+/* Returns true if the disk of each log has answered, or is left out. */
+static bool log_wait_is_over(struct log_wait *wait)
+{
+	const struct volconf *conf = wait->log->conf;
+	struct iod *iod = wait->volume->group->iod;
+	const uint64_t now_ms = clock_ms();
+	uint32_t hung = 0;
+	bool is_over = true;
+
+	for (uint32_t i = 0; i < conf->logs; i++) {
+		struct iodisk *disk = log_disk(conf, i);
+		const uint64_t silence_ms = disk_clock_silence_ms(&disk->clock, now_ms);
+
+		if (disk->fd < 0 || (disk->next_probe_ms != UINT64_MAX && disk->next_probe_ms > wait->began_ms)) {
+			continue;
+		}
+		probe_disk(iod, disk, PROBES_OF_VOLUMES);
+		if (silence_ms >= VX_DISK_LATE_MS) {
+			disk_probe_around(wait->volume);
+		}
+		if (plexes_ahead(conf, iod->limits, silence_ms, now_ms) != 0) {
+			hung |= 1u << i;
+		} else {
+			is_over = false;
+		}
+	}
+	wait->log->hung = hung;
+	return is_over;
+}
+
+static void log_waits_look(void *ctx)
+{
+	struct iod *iod = ctx;
+	struct log_wait *next = NULL;
+
+	for (struct log_wait *wait = LIST_FIRST(&iod->log_waits); wait != NULL; wait = next) {
+		next = LIST_NEXT(wait, link);
+		if (log_wait_is_over(wait)) {
+			LIST_REMOVE(wait, link);
+			worker_submit(iod->worker, "", wait->job);
+		}
+	}
+	if (LIST_EMPTY(&iod->log_waits)) {
+		loop_timer_cancel(&iod->log_waits_timer);
+	} else {
+		loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_look, iod);
+	}
+}
+
+void log_job_submit(struct log_wait *wait, const struct volume *volume, struct drl_disk *log,
+		    struct worker_job *job)
+{
+	struct iod *iod = volume->group->iod;
+
+	*wait = (struct log_wait){ .volume = volume, .log = log, .job = job, .began_ms = clock_ms() };
+	if (iod->limits.mirror_ms == 0 || LIFE_MUTANT(V178_WAIT) || log_wait_is_over(wait)) {
+		worker_submit(iod->worker, "", job);
+		return;
+	}
+	LIST_INSERT_HEAD(&iod->log_waits, wait, link);
+	loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_look, iod);
+}
+
+/* ---- a job that can ---- */
+
 /* Returns true if the job's current transfer is behind a mirror by the limit. */
 static bool log_is_behind(struct log_watch *watch)
 {
@@ -130,8 +206,7 @@ static bool log_is_behind(struct log_watch *watch)
 	if (at == 0 || at == DRL_GIVEN_UP) {
 		return false;
 	}
-	struct iodisk *disk =
-		conf->disk[layout_map(&conf->log[__builtin_ctz(at)].layout, 0, 1).disk];
+	struct iodisk *disk = log_disk(conf, (uint32_t)__builtin_ctz(at));
 
 	disk_clock_note_wait(&disk->clock, watch->transfer_ms, now_ms);
 	return plexes_ahead(conf, watch->volume->group->iod->limits,

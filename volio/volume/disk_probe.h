@@ -8,16 +8,33 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/queue.h>
 
 #include "base/loop.h"
 
 struct drl_disk;
 struct volume;
+struct worker_job;
 
 /* A transfer of the volume is late. The caller repeats this for as long as that lasts. */
 void disk_probe_around(const struct volume *volume);
 /* V172: returns true if the volume could work without a disk that has kept the caller waiting. */
 bool volume_is_ahead(const struct volume *volume, uint64_t waited_ms);
+
+struct log_wait {
+	LIST_ENTRY(log_wait) link;
+	const struct volume *volume;
+	struct drl_disk *log;
+	struct worker_job *job;
+	uint64_t began_ms;
+};
+
+/*
+ * V178: gives a worker the job when the disk of each log has answered a probe, or has been put
+ * into log->hung. The volume must stay busy until the job has ended.
+ */
+void log_job_submit(struct log_wait *wait, const struct volume *volume, struct drl_disk *log,
+		    struct worker_job *job);
 
 /* V54, V172: the time-out of a worker's job on the logs of a volume. */
 struct log_watch {

@@ -91,6 +91,8 @@ struct iod {
 	uint32_t resync_slow_ms;
 	struct disk_limits limits; /* V54, V172 */
 	uint32_t disk_probes;	   /* that are under way (V170) */
+	LIST_HEAD(, log_wait) log_waits; /* V178 */
+	struct loop_timer log_waits_timer;
 	uint32_t outage_wait_s;	  /* V55 */
 	uint64_t dirty_max_bytes; /* V51 */
 	uint64_t claims;   /* questions of this vxiod about exclusive volumes (V46) */

@@ -13,6 +13,7 @@
 #include "base/bits.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/engine/vio_log.h"
+#include "volio/volume/disk_probe.h"
 #include "volio/volume/events.h"
 
 /*
@@ -26,6 +27,7 @@ struct maps_read {
 	struct volume *volume;
 	struct gather *gather;
 	struct drl_disk disk;
+	struct log_wait wait;
 	struct volconf *conf; /* it is read by this one */
 	uint64_t *recover, *active, *lacking;
 	uint64_t *generation; /* in place of lacking, with change maps */
@@ -230,7 +232,7 @@ void volume_read_maps(struct volume *volume, bool full, struct gather *gather)
 	read->job.run = maps_run;
 	read->job.done = maps_done;
 	iod_job_begin(volume->group->iod, volume->group->shared);
-	worker_submit(volume->group->iod->worker, "", &read->job);
+	log_job_submit(&read->wait, volume, &read->disk, &read->job);
 }
 
 /* ---- while a resync goes on ---- */

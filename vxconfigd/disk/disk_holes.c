@@ -2,6 +2,7 @@
 /* Tests whether a hole in a disk reads as zeroes (D60). */
 #include "vxconfigd/disk/disk_holes.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include "base/mutant.h"
@@ -9,8 +10,8 @@
 #define HOLE_TEST_BYTE 0xa5
 #define LABEL_FIRST_BYTE 'v' /* Another host has written its label meanwhile. */
 
-void disk_label_test_holes(struct disk_io *io, struct disk_label *label, const struct disk_label_turn *turn,
-			   uint8_t *block)
+void disk_label_test_holes(struct disk_io *io, struct disk_label *label,
+			   const struct disk_label_turn *turn, uint8_t *block)
 {
 	if (label->holes_tested || LIFE_MUTANT(D60_TEST)) {
 		return;
@@ -19,8 +20,11 @@ void disk_label_test_holes(struct disk_io *io, struct disk_label *label, const s
 	if (disk_io_write(io, turn->first, 1, block) != 0 || disk_io_flush(io) != 0) {
 		return;
 	}
-	if (disk_io_punch(io, turn->first, 1) != 0) {
-		label->holes_tested = true; /* V9 deals with a disk that says no. */
+	int error = disk_io_punch(io, turn->first, 1);
+
+	if (error != 0) { /* A disk that does not offer holes may do so later. */
+		label->holes_tested = true;
+		label->ignores_holes = error == -EIO || error == -EREMOTEIO;
 	} else if (disk_io_read(io, turn->first, 1, block) == 0 && block[0] != LABEL_FIRST_BYTE) {
 		label->holes_tested = true;
 		label->ignores_holes = block[0] != 0 || memcmp(block, block + 1, VX_BLOCK - 1) != 0;

@@ -411,7 +411,7 @@ static void write_done(struct worker_job *job)
 		batch_add_failure(batch, write);
 	}
 	if (write->setup && write->error == 0 && write->label.ignores_holes) {
-		log_warning("device=%s keeps its data under a hole, so it gets no discards", write->device);
+		log_warning("device=%s has failed the test of holes, so it gets no discards", write->device);
 	}
 	if (write->is_stored || write->is_refused) {
 		disk_note_write(write->set, write->label.diskid, write->error);

@@ -103,7 +103,8 @@ static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const str
 static void beat_notice_late(struct heartbeat_disk *disk)
 {
 	if (!disk->is_late && clock_ms() - disk->begin_ms >= VX_HEARTBEAT_LATE_MS &&
-	    !disk->configd->is_private && disk->configd->cluster.open && !LIFE_MUTANT(D57_ALL_NODES)) {
+	    !disk->configd->is_private && disk->configd->cluster.open &&
+	    !LIFE_MUTANT(D57_ALL_NODES)) {
 		disk->is_late = true;
 		server_scan_others(disk->configd);
 	}

@@ -92,7 +92,8 @@ END_TEST
 
 /* The second path of the map gets a transport. */
 #define TRANSPORT \
-	MAP "rm -r sd16/device; put port/target/lun/timeout 30; ln -s ../port/target/lun sd16/device\n"
+	MAP "rm -r sd16/device; put port/target/lun/timeout 30; ln -s ../port/target/lun " \
+	    "sd16/device\n"
 #define ISCSI(ping_s) \
 	TRANSPORT "put port/iscsi_session/session1/recovery_tmo 5\n" \
 		  "c=port/connection1:0/iscsi_connection/connection1:0\n" \

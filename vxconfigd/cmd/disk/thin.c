@@ -36,8 +36,9 @@ static struct thin_disk thin_probe(const Vx__DiskInfo *disk)
 	if (sysfs_block_dir(status.st_rdev, dir) != 0 || !sysfs_takes_discards(dir)) {
 		return (struct thin_disk){ .kind = THIN_NO };
 	}
-	return (struct thin_disk){ .kind = sysfs_punches_holes(dir) && !disk->no_holes ? THIN_RECLAIMABLE
-								    : THIN_ONLY };
+	return (struct thin_disk){ .kind = sysfs_punches_holes(dir) && !disk->no_holes
+						   ? THIN_RECLAIMABLE
+						   : THIN_ONLY };
 }
 
 enum thin_kind thin_kind_of(const Vx__DiskInfo *disk)

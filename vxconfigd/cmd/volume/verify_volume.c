@@ -213,7 +213,7 @@ static void verify_json(const Vx__Request *request, const Vx__Verified *verified
 	json_print(root, out);
 }
 
-static int verify_subvolumes(const struct tool_io *io, const struct command *command);
+static int verify_subvolumes(const struct tool_io *io, const struct command *command, const Vx__Request *whole);
 
 /* V100: the utility itself compares the plexes of an undecided volume. */
 static bool verify_compares(const struct command *command, const Vx__Reply *reply)
@@ -279,7 +279,7 @@ int verify_request(const struct tool_io *io, const struct command *command, cons
 	bool fixed;
 
 	if (exit_code == 0 && reply == NULL) {
-		return verify_subvolumes(io, command);
+		return verify_subvolumes(io, command, request);
 	}
 	if (verify_compares(command, reply)) {
 		vx__reply__free_unpacked(reply, NULL);
@@ -325,9 +325,9 @@ int verify_request(const struct tool_io *io, const struct command *command, cons
 }
 
 /* One after the other, all of them whatever is found. */
-static int verify_subvolumes(const struct tool_io *io, const struct command *command)
+static int verify_subvolumes(const struct tool_io *io, const struct command *command, const Vx__Request *whole)
 {
-	Vx__Request request = *command_request(command);
+	Vx__Request request = *whole;
 	const char *name = request.operand[0];
 	uint8_t txid[ID_BYTES];
 	Vx__Reply *reply;
