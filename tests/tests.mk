@@ -136,8 +136,8 @@ soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7
 bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
 
-bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, and applications on slow disks
-	$(Q)for part in large group instant application; do tests/bench/bench --only $$part || exit; done
+bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, and applications on slow disks
+	$(Q)for part in large group instant disks application; do tests/bench/bench --only $$part || exit; done
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control

@@ -9,7 +9,7 @@ from bench_size import sized
 from bench_table import Goal
 
 RAW = f"/dev/vx/rdsk/{GROUP}"
-HANG_MS = 16000  # longer than any wait that meets the goal
+HANG_MS = 120000  # longer than any wait, with the default time-outs
 SCRUB_MIB = sized(512, 16)
 
 

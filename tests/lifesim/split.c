@@ -51,7 +51,8 @@ static bool other_group_exists(void)
 	return false;
 }
 
-/* On a real host, ocf/.vx-service and ocf/vxdg import the groups whose disks come after its boot. */
+/* On a real host, ocf/.vx-service and ocf/vxdg import the groups whose disks come after its boot.
+ */
 static void groups_import(void)
 {
 	const char *option = model.config->dg->shared ? "-s" : "";

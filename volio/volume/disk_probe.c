@@ -141,7 +141,8 @@ static bool log_wait_is_over(struct log_wait *wait)
 		struct iodisk *disk = log_disk(conf, i);
 		const uint64_t silence_ms = disk_clock_silence_ms(&disk->clock, now_ms);
 
-		if (disk->fd < 0 || (disk->next_probe_ms != UINT64_MAX && disk->next_probe_ms > wait->began_ms)) {
+		if (disk->fd < 0 ||
+		    (disk->next_probe_ms != UINT64_MAX && disk->next_probe_ms > wait->began_ms)) {
 			continue;
 		}
 		probe_disk(iod, disk, PROBES_OF_VOLUMES);
@@ -173,7 +174,8 @@ static void log_waits_look(void *ctx)
 	if (LIST_EMPTY(&iod->log_waits)) {
 		loop_timer_cancel(&iod->log_waits_timer);
 	} else {
-		loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_look, iod);
+		loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_look,
+			       iod);
 	}
 }
 
@@ -182,7 +184,9 @@ void log_job_submit(struct log_wait *wait, const struct volume *volume, struct d
 {
 	struct iod *iod = volume->group->iod;
 
-	*wait = (struct log_wait){ .volume = volume, .log = log, .job = job, .began_ms = clock_ms() };
+	*wait = (struct log_wait){
+		.volume = volume, .log = log, .job = job, .began_ms = clock_ms()
+	};
 	if (iod->limits.mirror_ms == 0 || LIFE_MUTANT(V178_WAIT) || log_wait_is_over(wait)) {
 		worker_submit(iod->worker, "", job);
 		return;
