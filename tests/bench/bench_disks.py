@@ -57,7 +57,8 @@ def run(tree: str, rounds: int) -> Result:
             say(f"a hanging disk, {number + 1} of {rounds}")
             measure_hang(part, "disk", "mirror", ["d2"])
         # The site that stays has most of the configuration copies.
-        part.sh(f"vxedit -g {GROUP} -rf rm mirror; vxdisk -g {GROUP} settag d1 d3 d5 site=east; "
+        part.sh(f"vxedit -g {GROUP} -rf rm mirror; vxedit -g {GROUP} set failing=off d2; "
+                f"vxdisk -g {GROUP} settag d1 d3 d5 site=east; "
                 f"vxdisk -g {GROUP} settag d2 d4 site=west; "
                 f"vxdg -g {GROUP} addsite east; vxdg -g {GROUP} addsite west; vxdg -g {GROUP} set siteconsistent=on; "
                 f"vxassist -g {GROUP} make sites 16m layout=mirror-stripe ncol=2 logtype=drl; vxvol -g {GROUP} rdpol round sites")

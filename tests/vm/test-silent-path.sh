@@ -104,7 +104,7 @@ expect "no plex was detached" test "$detached" = 0
 echo "# shorter time-outs"
 check "vxha stops" alone_stop
 check "iSCSI and multipath get the short time-outs" on n1 'sed -i /^mirror_timeout_s/d /etc/vxha/vxha.conf
-	systemctl stop multipathd.socket multipathd; multipath -F; iscsiadm -m node --logout; udevadm settle
+	systemctl stop multipathd.socket multipathd; until multipath -F; do sleep 2; done; iscsiadm -m node --logout; udevadm settle
 	iscsiadm -m node -o update -n "node.conn[0].timeo.noop_out_interval" -v 2 -n "node.conn[0].timeo.noop_out_timeout" -v 2
 	sed -i "s/^}/\tfast_io_fail_tmo 2\n}/" /etc/multipath.conf; iscsiadm -m node --login; udevadm settle'
 check "the maps are back" start_multipath

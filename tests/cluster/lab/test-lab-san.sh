@@ -101,7 +101,7 @@ lab disk-holes d2 lie 100
 check "a hole succeeds" lab run a fallocate -p -o 4M -l 4K $DISK/d2
 check_is "... and has kept the data" kept "$(get b d2 8192)"
 lab disk-full d2
-check "a write to new space fails with ENOSPC" output_has 'No space left' not put a d2 9000 new
+check "a write to new space fails with ENOSPC" grep 'No space left' <(put a d2 9000 new 2>&1)
 check "an overwrite works" put a d2 8192 again
 check_is "status shows both" "holes that lie after 100 ms a full pool" "$(lab status | sed -n 's/^disk d2 has //p' | xargs)"
 lab disk-heal a d2
