@@ -54,7 +54,9 @@ echo "# all nodes lose power, and boot with the new program"
 for node in $NODES; do
 	check "node $node stands still" lab pause "$node" vxclustd # so that none goes on without the others
 done
-check "node c writes a block" on c dd if=/dev/zero of=$DEVICE bs=4k seek=$SPARE_BLOCK count=1 oflag=direct conv=notrunc
+# With most regions marked, vxiod would clear this one's mark within a second.
+check "node c writes a block, and its vxiod stands still" on c sh -ec "vxiod=\$(pidof vxiod)
+	dd if=/dev/zero of=$DEVICE bs=4k seek=$SPARE_BLOCK count=1 oflag=direct conv=notrunc; kill -STOP \$vxiod"
 check "... and loses power with that block on one mirror only" power_off_torn c "$place" $SPARE_BLOCK
 lab crash a
 lab crash b
