@@ -296,6 +296,7 @@ void check_init(void);
 void check_config(void);				 /* it changed */
 void check_landed(uint32_t disk, uint64_t offset, uint64_t length); /* bytes changed there, or were flushed */
 void check_seen(void);	/* ... in a view with joiners */
+void check_plex_failed(uint64_t rid); /* A node has reported a write error. */
 void check_event(void);
 void check_end(void);
 /* Is there a map of a log? */

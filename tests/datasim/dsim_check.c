@@ -34,6 +34,7 @@ static struct {
 	uint64_t may;	  /* or after a loss of power */
 	/* While a log failed: what differed was known in memory only (V15); what was to be recovered may stay marked. */
 	uint64_t unlogged, uncleared;
+	uint64_t hung_rid[VX_PLEXES_MAX]; /* V178: the logs that were reported as failed during a hang; 0: none */
 	bool changed;
 } c;
 
@@ -376,6 +377,23 @@ static void check_known(void)
 	}
 }
 
+void check_plex_failed(uint64_t rid)
+{
+	for (uint32_t i = 0; c.conf != NULL && i < c.conf->logs && dsim.now < dsim.hangs_until; i++) {
+		c.hung_rid[i] = c.conf->log[i].rid == rid ? rid : c.hung_rid[i];
+	}
+}
+
+static bool log_has_hung(uint32_t log)
+{
+	for (uint32_t i = 0; i < VX_PLEXES_MAX; i++) {
+		if (c.hung_rid[i] == c.conf->log[log].rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static void check_failing_logs(void)
 {
 	c.unlogged &= c.differs | c.may;
@@ -405,7 +423,7 @@ void check_event(void)
 		uint64_t bare = (c.differs | c.may) & ~log_covers(i, UINT32_MAX);
 
 		/* one that fails is about to be detached: another one counts */
-		if (bare != 0 && (c.conf->logs == 1 || log_is_good(i))) {
+		if (bare != 0 && (c.conf->logs == 1 || (log_is_good(i) && !log_has_hung(i)))) {
 			dsim_fail("COVER region %d %s, and %s has no bit for it", __builtin_ctzll(bare),
 				  (bare & c.differs) != 0 ? "differs" : "was not flushed", c.conf->log[i].name);
 		}

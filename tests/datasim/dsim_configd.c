@@ -507,6 +507,7 @@ void configd_on_message(uint32_t node, const Vx__Ipc *msg)
 		want.plex_rid = msg->iod_plex_error->plex_rid;
 		want.node = node;
 		detach_note(node, want.plex_rid);
+		check_plex_failed(want.plex_rid);
 		want_add(&want);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SYNCED) {
 		const Vx__IodSynced *event = msg->iod_synced;
