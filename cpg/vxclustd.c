@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/conf.h"
-#include "base/daemon.h"
+#include "base/conf/conf.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/loop.h"

@@ -16,8 +16,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "base/conf.h"
-#include "base/daemon.h"
+#include "base/conf/conf.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

@@ -4,7 +4,7 @@
 #define VX_VXCONFIGD_RESET_H
 
 /* 0: not in a cluster, and its vxiod serves no volume. -VX_E_RECONF, -VX_E_OPEN or an error of
- * base/ipc.h, with a text in out_reason (VX_REASON_MAX). Waits for the daemons' answers. */
+ * base/ipc/ipc.h, with a text in out_reason (VX_REASON_MAX). Waits for the daemons' answers. */
 int reset_check(char *out_reason);
 
 #endif

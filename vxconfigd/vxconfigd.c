@@ -14,7 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/log.h"
@@ -24,7 +24,7 @@
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/private.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
@@ -250,7 +250,7 @@ static int configd_open_private(struct configd *shared, struct configd *private)
 
 	*private = (struct configd){ .is_private = true, .sibling = shared, .loop = shared->loop,
 				     .conf = shared->conf, .worker = shared->worker, .disks = shared->disks,
-				     .memory = shared->memory, .tenures = shared->tenures,
+				     .memory = shared->memory, .group_leases = shared->group_leases,
 				     .serial = shared->serial, .enabled = true };
 	memcpy(private->host, shared->host, sizeof(private->host));
 	private->clust = clust_create_solo(private->loop, private->host, &configd_clust_ops, private);
@@ -267,7 +267,7 @@ static int configd_open(struct configd_main *main_state, char *reason)
 
 	configd->enabled = true;
 	configd->serial = id_make_u64();
-	configd->tenures = tenures_create();
+	configd->group_leases = group_leases_create();
 	if (gethostname(configd->host, sizeof(configd->host) - 1) != 0) {
 		rc = -errno;
 	}

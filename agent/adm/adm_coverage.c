@@ -13,16 +13,16 @@
 
 #include "agent/adm/settings.h"
 #include "agent/pacemaker/coverage.h"
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/errors.h"
 #include "base/facts.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/limits.h"
 #include "base/paths.h"
 #include "base/proto.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "base/timeouts.h"
-#include "base/udid.h"
+#include "base/device/udid.h"
 
 struct report {
 	struct fence_methods methods; /* with identities in place of paths */

@@ -14,14 +14,14 @@
 
 #include "agent/adm/adm_json.h"
 #include "agent/adm/adm_query.h"
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
-#include "base/pidfd.h"
-#include "base/spawn.h"
+#include "base/process/pidfd.h"
+#include "base/process/spawn.h"
 #include "base/timeouts.h"
 
 #define ADM_STOP_S 30 /* for all daemons, when --timeout does not say */

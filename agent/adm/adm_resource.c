@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "base/errors.h"
-#include "base/ipc.h"
-#include "base/ipc_utility.h"
+#include "base/ipc/ipc.h"
+#include "base/ipc/ipc_utility.h"
 #include "base/loop.h"
 #include "base/paths.h"
 #include "base/proto.h"

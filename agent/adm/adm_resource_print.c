@@ -8,9 +8,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 #include "base/errors.h"
-#include "base/volume_model.h"
+#include "base/model/availability.h"
 
 #define TEXT_SIZE 1024
 #define DEGRADED_NAMED_MAX 3

@@ -16,10 +16,10 @@
 #include <json-c/json_object.h>
 
 #include "agent/adm/settings.h"
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/facts.h"
 #include "base/limits.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
 

@@ -7,7 +7,7 @@
 
 struct adm_talk;
 
-/* Connects and registers. 0, -VX_E_NODAEMON, -EACCES or another error of base/ipc.h. */
+/* Connects and registers. 0, -VX_E_NODAEMON, -EACCES or another error of base/ipc/ipc.h. */
 int adm_talk_open(const char *service, struct adm_talk **out_talk);
 void adm_talk_close(struct adm_talk *talk);
 

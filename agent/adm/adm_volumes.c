@@ -10,7 +10,7 @@
 #include "agent/adm/adm_json.h"
 #include "agent/adm/adm_show.h"
 #include "base/errors.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
 

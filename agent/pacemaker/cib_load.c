@@ -11,7 +11,7 @@
 
 #include <crm_config.h>
 
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/timeouts.h"
 
 #define CIB_SAVED_FILE CRM_CONFIG_DIR "/cib.xml"

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "agent/pacemaker/fence_text.h"
-#include "base/child.h"
+#include "base/process/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

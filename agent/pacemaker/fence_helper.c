@@ -15,7 +15,7 @@
 #include "agent/pacemaker/fence_methods.h"
 #include "agent/pacemaker/fence_text.h"
 #include "agent/pacemaker/fencer.h"
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/errors.h"
 #include "base/loop.h"
 #include "base/timeouts.h"

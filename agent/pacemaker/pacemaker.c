@@ -12,7 +12,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/child.h"
+#include "base/process/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

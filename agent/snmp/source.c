@@ -11,8 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/child.h"
-#include "base/spawn.h"
+#include "base/process/child.h"
+#include "base/process/spawn.h"
 
 #define DELAY_MIN_MS 1000
 #define DELAY_MAX_MS 16000

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "base/conf.h"
+#include "base/conf/conf.h"
 #include "base/loop.h"
 
 struct node;

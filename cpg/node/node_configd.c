@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
 

@@ -5,8 +5,8 @@
 
 #include "agent/pacemaker/fence.h"
 #include "agent/pacemaker/pacemaker.h"
-#include "base/child.h"
-#include "base/ipc.h"
+#include "base/process/child.h"
+#include "base/ipc/ipc.h"
 #include "base/timeouts.h"
 #include "base/worker.h"
 #include "cpg/corosync/corosync_cfg.h"

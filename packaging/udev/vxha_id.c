@@ -21,10 +21,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/errors.h"
 #include "base/paths.h"
-#include "base/volume_facts.h"
+#include "base/device/volume_facts.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/disk/disk_stack.h"

@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "tests/sim/turns.h"
 #include "volio/config/volconf.h"
 #include "volio/volume/iod.h"

@@ -11,13 +11,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "base/proto.h"
 #include "tests/datasim/dsim.h"
 #include "base/bits.h"
 #include "volio/drl/drl_format.h"
 #include "volio/config/volconf.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define MAPS (1 + VX_NODES_MAX) /* of a log: the recovery map, then one for each slot */
 

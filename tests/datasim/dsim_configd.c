@@ -15,11 +15,11 @@
 #include "tests/datasim/dsim.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/protocol/quiesce.h"
-#include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/snapshot/since.h"
 
 #define WANTS_MAX 24
 

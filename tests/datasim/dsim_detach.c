@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "tests/datasim/dsim.h"
-#include "vxconfigd/metadata/detach_policy.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/volume/detach_policy.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static struct detach_policy_lost lost[DSIM_NODES_MAX + 1]; /* what each node could not write */
 

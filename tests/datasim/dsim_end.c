@@ -2,7 +2,7 @@
 /* The simulator of the data path: what the copies say of plexes without a log when all nodes have left (V49, D24). */
 #include "base/mutant.h"
 #include "tests/datasim/dsim.h"
-#include "vxconfigd/metadata/equal.h"
+#include "vxconfigd/metadata/volume/equal.h"
 
 static bool equal;
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "tests/datasim/dsim.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define FAULT_EVENTS 4000 /* they come within that many events */
 #define FAULT_CLOSE 200	  /* every third so soon after another one */

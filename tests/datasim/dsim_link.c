@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The simulator of the data path: base/ipc.h, the connections of vxiod with vxconfigd and vxclustd of its node. */
+/* The simulator of the data path: base/ipc/ipc.h, the connections of vxiod with vxconfigd and vxclustd of its node. */
 #include <stdlib.h>
 
 #include "base/proto.h"

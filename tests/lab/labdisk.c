@@ -41,7 +41,7 @@
 #include <unistd.h>
 
 #define LOOP_MAJOR 7
-#define WWID_PREFIX "wwid:" /* of the upper device's reference: the disk's identity (base/udid.h) */
+#define WWID_PREFIX "wwid:" /* of the upper device's reference: the disk's identity (base/device/udid.h) */
 #define LOOP_TRIES 200
 #define NAME_SIZE 32
 #define LOOP_FIRST 500000 /* above the numbers of vxiod, and far from what "losetup --find" offers */

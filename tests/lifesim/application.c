@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 #include "base/limits.h"
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
@@ -15,7 +15,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
 

@@ -14,9 +14,9 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define PATIENCE_US (30 * SECONDS) /* Then the administrator presses Ctrl-C. */
 

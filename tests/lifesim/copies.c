@@ -8,17 +8,17 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
-#include "base/sector_ranges.h"
+#include "base/format/sector_ranges.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/tally.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/history.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the daemons expect of their host: base/daemon.h, child.h, log.h and paths.h. */
-#include "base/daemon.h"
+/* What the daemons expect of their host: base/process/daemon.h, child.h, log.h and paths.h. */
+#include "base/process/daemon.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/child.h"
+#include "base/process/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

@@ -3,8 +3,8 @@
 #include "tests/lifesim/damage.h"
 
 #include "tests/lifesim/copies.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static bool disk_is_writable(const struct san_disk *disk)
 {

@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define VOLUMES_ENOUGH 5
 #define WORD_SIZE 40

@@ -17,8 +17,8 @@
 #include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* An import must read one copy and write one, which need not be the same (D48). */
 static bool group_has_live_copy(const Vx__Config *config)

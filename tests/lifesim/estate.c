@@ -10,7 +10,7 @@
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* The second word of a block has it, with the number of its cell. */
 #define CELL_MARK 0x5eed0000u
@@ -38,10 +38,10 @@ struct disk_label estate_label(const struct san_disk *disk)
 /* The source of a join lists its disks to its end, and uses none. */
 static bool is_dissolving(const Vx__Config *config)
 {
-	const Vx__Transit *transit = config->dg->transit;
+	const Vx__GroupMove *move = config->dg->transit;
 
-	return transit != NULL && transit->kind == VX__TRANSIT_KIND__TRANSIT_JOIN &&
-	       transit->phase == VX__TRANSIT_PHASE__PHASE_STOPPED;
+	return move != NULL && move->kind == VX__GROUP_MOVE_KIND__KIND_JOIN &&
+	       move->phase == VX__GROUP_MOVE_PHASE__PHASE_STOPPED;
 }
 
 static void disk_check(const Vx__Config *config, const Vx__Dm *dm)

@@ -5,9 +5,9 @@
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 static bool disk_is_healthy(const struct san_disk *disk)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* base/ipc.h between the processes of a simulated host. */
+/* base/ipc/ipc.h between the processes of a simulated host. */
 #include "tests/lifesim/ipc.h"
 
 #include <errno.h>

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/proto.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* Every kind of record begins with its id. */
 static int compare_rids(const void *left, const void *right)

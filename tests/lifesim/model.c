@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "tests/lifesim/copies.h"
@@ -17,8 +17,8 @@
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
 #include "vxconfigd/format/history.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 

@@ -19,7 +19,7 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define PATIENCE_US (60 * SECONDS)
 #define SETTLE_ROUNDS 40 /* of five seconds */
@@ -238,18 +238,18 @@ static void comments_change(struct host *host, const struct sight *sight)
 static void meddle_alone(struct host *host, const struct sight *sight)
 {
 	for (size_t i = 0; i < sight->count; i++) {
-		const Vx__Transit *transit = sight->group[i]->dg->transit;
+		const Vx__GroupMove *move = sight->group[i]->dg->transit;
 		bool source_leaves = random_chance(FOR_CHOICES, 50);
 
-		if (transit == NULL) {
+		if (move == NULL) {
 			continue;
 		}
 		has_meddled = true;
 		if (shell_run(host, "vxdg -f deport %s",
-			      source_leaves ? transit->source : transit->target) == 0) {
+			      source_leaves ? move->source : move->target) == 0) {
 			shell_run(host, "vxdg -o %s recover %s",
 				  random_chance(FOR_CHOICES, 60) ? "clean" : "remove",
-				  source_leaves ? transit->target : transit->source);
+				  source_leaves ? move->target : move->source);
 		}
 		return;
 	}

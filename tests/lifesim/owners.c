@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 #include "base/limits.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/tally.h"

@@ -6,15 +6,15 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/text.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/world.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 
 static bool plex_lacks_disk(const Vx__Config *config, const Vx__Plex *plex, uint64_t dm_rid)
 {
@@ -101,7 +101,7 @@ static void conversions_load(const Vx__Config *before, const Vx__Config *after)
 
 		if (old != NULL && model_find(vol->rid) != NULL && relayout_is_due(after, vol) &&
 		    !relayout_is_due(before, old) &&
-		    (vol->layered || volume_misfit(after, vol, vol->relayout->to) == NULL)) {
+		    (vol->layered || volume_mismatch(after, vol, vol->relayout->to) == NULL)) {
 			world_later(0, NULL, applications_burst, model_find(vol->rid));
 		}
 	}

@@ -9,8 +9,8 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define LOAD_US (20 * MS) /* A reply may overtake the load of its change by so much. */
 

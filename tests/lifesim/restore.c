@@ -13,8 +13,8 @@
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 
 #define PATIENCE_US (60 * SECONDS)
 

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "base/udid.h"
+#include "base/device/udid.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/owners.h"
@@ -132,7 +132,7 @@ void san_drop(const struct process *process)
 	}
 }
 
-/* base/udid.h: each disk has a WWID. */
+/* base/device/udid.h: each disk has a WWID. */
 WRAP(int, udid_of_fd, int fd, char *out_udid)
 {
 	const struct san_disk *disk = san_disk_of_fd(fd);

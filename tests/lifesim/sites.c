@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/cow_size.h"
-#include "base/plex_model.h"
+#include "base/format/cow_size.h"
+#include "base/model/plex.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/host.h"
@@ -18,8 +18,8 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 static const char *const names[] = { "east", "west" };
 /* The last write that had been issued when the site was detached. */

@@ -16,8 +16,8 @@
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 #define STEPS 40
 #define MOVE_STEPS 10

@@ -19,7 +19,7 @@
 #include "base/proto.h"
 #include "tests/sim/chance.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define NODES 3 /* ids from 1 on; the first is master */
 #define GROUPS 3

@@ -29,7 +29,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "base/udid.h"
+#include "base/device/udid.h"
 
 #define IO_MAX (1024 * 1024)
 #define FOREVER 1000000 /* seconds: who asks for size and kind need not ask us */

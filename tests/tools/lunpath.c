@@ -19,7 +19,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include "base/udid.h"
+#include "base/device/udid.h"
 
 #define TRIES 100 /* another lab may take the free device first */
 

@@ -20,7 +20,7 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "volio/os/io_lock.h"
 
 static int iodisk_probe_device(struct iodisk *disk, dev_t device)

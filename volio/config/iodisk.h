@@ -17,7 +17,7 @@
 #include <sys/queue.h>
 #include <sys/types.h>
 
-#include "base/udid.h"
+#include "base/device/udid.h"
 #include "volio/config/counters.h"
 #include "volio/config/disk_clock.h"
 #include "volio/config/health_policy.h"

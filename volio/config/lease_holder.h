@@ -12,7 +12,7 @@
 
 #include <stddef.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 
 enum holder_stage {
 	HOLDER_UNREAD,

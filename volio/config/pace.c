@@ -3,7 +3,7 @@
 #include "volio/config/pace.h"
 
 #include "base/limits.h"
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 
 struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol)
 {

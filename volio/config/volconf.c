@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "base/bits.h"
-#include "base/cow_size.h"
-#include "base/drl_size.h"
+#include "base/format/cow_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 
 struct volconf_build {
 	const struct volconf_index *index;

@@ -12,9 +12,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/checksum_size.h"
+#include "base/format/checksum_size.h"
 #include "base/limits.h"
-#include "base/sector_ranges.h"
+#include "base/format/sector_ranges.h"
 #include "volio/config/iodisk.h"
 #include "volio/config/layout.h"
 #include "volio/config/pace.h"

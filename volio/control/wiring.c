@@ -69,7 +69,7 @@ static const struct volume_ops volume_ops = {
 	.freed = task_forget,
 	.bad_block = bad_block_mend,
 	.out_of_sync = differs_on_stuck,
-	.detour = instant_on_detour,
+	.deferral = instant_on_deferral,
 	.group_idle = suspensions_go_on,
 };
 

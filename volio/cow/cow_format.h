@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The bytes of a store (V132). Pure. base/cow_size.h says where they lie.
+ * The bytes of a store (V132). Pure. base/format/cow_size.h says where they lie.
  *
  * Each sector is valid by itself, so a torn write leaves each one old or new. All numbers are
  * little-endian.

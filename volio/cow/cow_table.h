@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 
 #define COW_NO_SLOT UINT32_MAX
 #define COW_RESERVED UINT64_MAX

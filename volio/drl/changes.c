@@ -6,7 +6,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/bits.h"
 
 static uint32_t changes_bits(const struct changes *changes)

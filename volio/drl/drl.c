@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/limits.h"
 #include "base/mutant.h"
 #include "base/bits.h"

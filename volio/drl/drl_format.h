@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The bytes of a dirty region log. Pure. Sizes: base/drl_size.h.
+ * The bytes of a dirty region log. Pure. Sizes: base/format/drl_size.h.
  *
  * The log is blocks of 4 KiB: header, recovery map, active maps of slots 0..VX_NODES_MAX-1. Each
  * block, little-endian:
@@ -31,7 +31,7 @@
 
 #include <stdint.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/limits.h"
 #include "volio/drl/changes.h"
 

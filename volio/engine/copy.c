@@ -10,7 +10,7 @@
 #include <sys/param.h>
 
 #include "base/bits.h"
-#include "base/checksum_size.h"
+#include "base/format/checksum_size.h"
 #include "base/crc32c.h"
 #include "base/mutant.h"
 #include "volio/engine/engine.h"

@@ -15,7 +15,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
-#include "volio/engine/detour.h"
+#include "volio/engine/deferral.h"
 #include "volio/engine/disk_full.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
@@ -304,9 +304,9 @@ static void io_locked(struct io_request *request)
 		io_done(request, -EIO);
 		return;
 	}
-	if ((vio->conf->linked != 0 || request->transfer != NULL) && !detour_admits(request)) {
+	if ((vio->conf->linked != 0 || request->transfer != NULL) && !deferral_admits(request)) {
 		io_range_leave(vio, &request->range);
-		detour_begin(request);
+		deferral_begin(request);
 		return;
 	}
 	gate_enter(vio);
@@ -404,7 +404,7 @@ void io_start(struct io_request *request)
 		return;
 	}
 	if (vio->conf->has_link && request->transfer == NULL && (vio->conf->is_cached || request->kind == IO_READ)) {
-		detour_begin(request);
+		deferral_begin(request);
 		return;
 	}
 	if (vio->column != NULL) {

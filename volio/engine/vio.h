@@ -45,7 +45,7 @@ enum io_state {
 	IO_BELOW,  /* of a layered volume: its parts are requests of the subvolumes (V53) */
 	IO_PARKED, /* failed on a plex or the log, waits for another configuration (V7) */
 	IO_STRANDED, /* waits for the disks to come back (V55) */
-	IO_DETOUR,   /* the main thread has it (V131) */
+	IO_DEFERRAL,   /* the main thread has it (V131) */
 };
 
 struct vio_transfer;
@@ -82,7 +82,7 @@ struct io_request {
 	uint64_t number; /* in the order of io_submit() */
 	TAILQ_ENTRY(io_request) link;
 	struct range_lock range;
-	struct lane_call detour;
+	struct lane_call deferral;
 	uint64_t start, end;			  /* offset and its end, aligned to blocks */
 	uint32_t block;				  /* of that length */
 	uint64_t cursor;			  /* legs were made up to here */
@@ -193,7 +193,7 @@ struct vio {
 	struct io_request_list free; /* of these */
 	TAILQ_HEAD(, vio_transfer) transfers; /* that wait for a request */
 	bool starts_transfers;
-	void (*detour)(struct lane_call *call); /* gets io_request.detour in the main thread */
+	void (*deferral)(struct lane_call *call); /* gets io_request.detour in the main thread */
 	struct io_request_list kept; /* free and borrowed, with a timed-out transfer (V75) */
 	uint32_t borrowed;	     /* from the pool, the kept ones included */
 	LIST_HEAD(, vio_prefetcher) prefetchers;

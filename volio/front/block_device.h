@@ -53,8 +53,8 @@ struct block_device {
 	bool was_linked;     /* V131: it may have refused a discard since they were last resumed. */
 	bool awaits_unmount; /* Until then its discards stay off, as the log has said. */
 	bool nodes_failed;   /* nodes says what was tried, not what is there */
-	struct block_shape shape; /* that it shows */
-	struct block_shape next_shape;
+	struct block_geometry geometry; /* that it shows */
+	struct block_geometry next_geometry;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
 	int watch[BLOCK_NODES];
 	int kernel_watch;	     /* of the node in /dev */

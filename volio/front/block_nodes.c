@@ -11,7 +11,7 @@
 
 #include "base/limits.h"
 #include "base/paths.h"
-#include "base/volume_facts.h"
+#include "base/device/volume_facts.h"
 #include "volio/front/device/place.h"
 
 static void node_remove(const char *path, dev_t device)

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "base/log.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 
 void block_watcher_read(const struct block_watcher *watcher)
 {

@@ -20,7 +20,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "base/timeouts.h"
 #include "volio/front/block_device.h"
 #include "volio/front/block_users.h"
@@ -61,23 +61,23 @@ dev_t front_block_device(const struct volume *volume, char *out_anchor)
 }
 
 /* The first striped plex gives the preferred sizes. */
-static struct block_shape block_shape_of(const struct volume *volume)
+static struct block_geometry block_geometry_of(const struct volume *volume)
 {
 	const struct volconf *conf = volume->conf;
-	struct block_shape shape = { .length = conf->length,
+	struct block_geometry geometry = { .length = conf->length,
 				     .logical_block = volume_block(volume),
 				     .physical_block = volume_physical_block(volume),
 				     .read_only = volume->vio->read_only };
 
-	for (uint32_t i = 0; i < conf->plexes && shape.optimal_io == 0; i++) {
+	for (uint32_t i = 0; i < conf->plexes && geometry.optimal_io == 0; i++) {
 		const struct layout *layout = &conf->plex[i].layout;
 
 		if (layout->columns > 1 && layout->stripe * layout->columns <= UINT32_MAX) {
-			shape.minimum_io = (uint32_t)layout->stripe;
-			shape.optimal_io = shape.minimum_io * layout->columns;
+			geometry.minimum_io = (uint32_t)layout->stripe;
+			geometry.optimal_io = geometry.minimum_io * layout->columns;
 		}
 	}
-	return shape;
+	return geometry;
 }
 
 /* ---- steps ---- */
@@ -150,7 +150,7 @@ static bool block_take(struct block_device *device, enum block_work work)
 	if (work == BLOCK_ATTACH || work == BLOCK_RESIZE) {
 		device->attached = true;
 		device->nodes.device = step->device;
-		device->shape = device->next_shape;
+		device->geometry = device->next_geometry;
 	} else if (work == BLOCK_DETACH) {
 		bool lost = device->lost;
 
@@ -233,14 +233,14 @@ static void block_job(struct block_device *device, enum block_work work, void (*
 /* One for reads only, or not any more, is another one; first nobody must use the old one. */
 static void block_attach(struct block_device *device)
 {
-	device->next_shape = block_shape_of(device->volume);
-	if (block_is_held(device) && device->shape.read_only != device->next_shape.read_only) {
+	device->next_geometry = block_geometry_of(device->volume);
+	if (block_is_held(device) && device->geometry.read_only != device->next_geometry.read_only) {
 		return; /* front_block_poke() when it ends */
 	}
 	if (block_is_held(device) && device->fixed_length) {
-		device->next_shape.length = device->shape.length;
+		device->next_geometry.length = device->geometry.length;
 	}
-	device->front->driver->attach(device->state, &device->next_shape, block_begin(device, BLOCK_ATTACH));
+	device->front->driver->attach(device->state, &device->next_geometry, block_begin(device, BLOCK_ATTACH));
 }
 
 /* Does this node wait until nobody uses it? */
@@ -343,17 +343,17 @@ static void block_next_attached(struct block_device *device)
 
 	device->lost = device->lost || (volume != NULL && !block_is_held(device)); /* losetup -D */
 	stays = volume != NULL && !device->lost && !device->replace && !block_leaves(device) &&
-		(device->shape.read_only || !volume->vio->read_only);
+		(device->geometry.read_only || !volume->vio->read_only);
 	if (block_update_nodes(device, stays)) {
 		return;
 	}
 	if (!stays) {
 		driver->detach(device->state, block_begin(device, BLOCK_DETACH));
-	} else if (device->shape.length != volume->conf->length && !device->fixed_length) {
-		device->next_shape = device->shape;
-		device->next_shape.length = volume->conf->length;
-		driver->resize(device->state, &device->next_shape, block_begin(device, BLOCK_RESIZE));
-	} else if (device->shape.length != volume->conf->length || device->shape.read_only != volume->vio->read_only) {
+	} else if (device->geometry.length != volume->conf->length && !device->fixed_length) {
+		device->next_geometry = device->geometry;
+		device->next_geometry.length = volume->conf->length;
+		driver->resize(device->state, &device->next_geometry, block_begin(device, BLOCK_RESIZE));
+	} else if (device->geometry.length != volume->conf->length || device->geometry.read_only != volume->vio->read_only) {
 		block_job(device, BLOCK_FIND_USER, block_job_done);
 	} else if (block_lacks_discards(device)) {
 		driver->resume_discards(device->state, block_begin(device, BLOCK_RESUME_DISCARDS));
@@ -450,7 +450,7 @@ static uint64_t block_length(const void *what)
 {
 	const struct block_device *device = what;
 
-	return device->shape.length;
+	return device->geometry.length;
 }
 
 static const char *block_trouble(const void *device)

@@ -26,7 +26,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
-#include "base/volume_facts.h"
+#include "base/device/volume_facts.h"
 #include "volio/front/device/device_paths.h"
 #include "volio/front/fronts.h"
 #include "volio/front/fuse_device.h"

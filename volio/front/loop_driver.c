@@ -79,21 +79,21 @@ static void loop_submit(struct loop_state *state, enum loop_verb verb, struct bl
 		      &state->job);
 }
 
-static void loop_attach(void *what, const struct block_shape *shape, struct block_step *step)
+static void loop_attach(void *what, const struct block_geometry *geometry, struct block_step *step)
 {
 	struct loop_state *state = what;
 
-	if (state->loop.read_only != shape->read_only) {
+	if (state->loop.read_only != geometry->read_only) {
 		state->loop.number = -1;
 	}
-	state->loop.block = shape->logical_block;
-	state->loop.read_only = shape->read_only;
+	state->loop.block = geometry->logical_block;
+	state->loop.read_only = geometry->read_only;
 	loop_submit(state, LOOP_ATTACH, step);
 }
 
-static void loop_resize(void *state, const struct block_shape *shape, struct block_step *step)
+static void loop_resize(void *state, const struct block_geometry *geometry, struct block_step *step)
 {
-	(void)shape; /* the kernel asks the file */
+	(void)geometry; /* the kernel asks the file */
 	loop_submit(state, LOOP_RESIZE, step);
 }
 

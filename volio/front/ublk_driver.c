@@ -64,7 +64,7 @@ struct ublk_device {
 
 	/* What the caller wants. */
 	bool attached;
-	struct block_shape shape;
+	struct block_geometry geometry;
 	struct block_step *step;
 	void (*destroyed)(void *ctx);
 	void *destroyed_ctx;
@@ -83,7 +83,7 @@ struct ublk_device {
 	/* The action under way. A worker uses only these, id and queue. */
 	struct worker_job job;
 	struct lane_call call;
-	struct block_shape job_shape;
+	struct block_geometry job_geometry;
 	enum ublk_verb job_verb;
 	dev_t job_disk;
 	int job_result;
@@ -103,7 +103,7 @@ static void device_work(struct ublk_device *device, enum ublk_state state,
 			void (*run)(struct worker_job *job), void (*done)(struct worker_job *job))
 {
 	device_move(device, state);
-	device->job_shape = device->shape;
+	device->job_geometry = device->geometry;
 	device->job.run = run;
 	device->job.done = done;
 	worker_submit(device->iod->worker, "", &device->job);
@@ -199,7 +199,7 @@ static int device_run_helper(struct ublk_device *device, enum ublk_verb verb)
 {
 	const struct ublk_order order = { .verb = verb,
 					  .id = device->id,
-					  .sectors = ublk_params_of(&device->job_shape).sectors };
+					  .sectors = ublk_params_of(&device->job_geometry).sectors };
 
 	return ublk_helper_call(&order, stop_is_certain, device);
 }
@@ -281,7 +281,7 @@ static void start_done(struct worker_job *job)
 		return;
 	}
 	device->disk = device->job_disk;
-	device->length = device->job_shape.length;
+	device->length = device->job_geometry.length;
 	device_move(device, UBLK_LIVE);
 	device_advance(device);
 }
@@ -302,7 +302,7 @@ static void add_run(struct worker_job *job)
 	struct ublk_device *device = DEVICE_OF(job, job);
 	int fd;
 
-	device->job_result = ublk_control_add(&device->job_shape, &device->id, &fd);
+	device->job_result = ublk_control_add(&device->job_geometry, &device->id, &fd);
 	if (device->job_result != 0) {
 		return;
 	}
@@ -332,7 +332,7 @@ static void add_done(struct worker_job *job)
 
 static int device_add(struct ublk_device *device)
 {
-	int rc = opens_add_block(&device->iod->opens, device->volume, !device->shape.read_only,
+	int rc = opens_add_block(&device->iod->opens, device->volume, !device->geometry.read_only,
 				 &device->entry);
 
 	if (rc == 0) {
@@ -358,7 +358,7 @@ static void resize_done(struct worker_job *job)
 	if (device_job_result(device) != 0) {
 		device_fail_step(device, device_job_result(device), "resize");
 	} else {
-		device->length = device->job_shape.length;
+		device->length = device->job_geometry.length;
 	}
 	device_move(device, UBLK_LIVE);
 	device_advance(device);
@@ -369,10 +369,10 @@ static void resize_done(struct worker_job *job)
 /* Returns true if it has begun an action. */
 static bool device_act(struct ublk_device *device)
 {
-	bool shape_is_due = device->attached && device->step != NULL && device->step->error == 0;
+	bool geometry_is_due = device->attached && device->step != NULL && device->step->error == 0;
 
 	if (device->state == UBLK_ABSENT) {
-		int rc = shape_is_due ? device_add(device) : 0;
+		int rc = geometry_is_due ? device_add(device) : 0;
 
 		if (rc != 0) {
 			device_fail_step(device, rc, "add");
@@ -381,7 +381,7 @@ static bool device_act(struct ublk_device *device)
 		if (device->stop_is_due) {
 			device_stop(device);
 		}
-	} else if (shape_is_due && device->length != device->shape.length) {
+	} else if (geometry_is_due && device->length != device->geometry.length) {
 		device_work(device, UBLK_RESIZING, resize_run, resize_done);
 	}
 	return device->state != UBLK_ABSENT && device->state != UBLK_LIVE;
@@ -439,11 +439,11 @@ static void device_begin_step(struct ublk_device *device, bool attached, struct 
 	device_advance_after(device, 0);
 }
 
-static void ublk_attach(void *state, const struct block_shape *shape, struct block_step *step)
+static void ublk_attach(void *state, const struct block_geometry *geometry, struct block_step *step)
 {
 	struct ublk_device *device = state;
 
-	device->shape = *shape;
+	device->geometry = *geometry;
 	device_begin_step(device, true, step);
 }
 

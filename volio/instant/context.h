@@ -47,7 +47,7 @@ struct round {
 	enum round_phase phase;
 	uint32_t passed, tries;
 	uint32_t ready, present, readers, loaded;
-	bool shapes_differ;
+	bool link_sets_differ;
 	uint32_t self, coordinator; /* sets of one member */
 	uint64_t *overdue;	    /* stores that must not be used */
 	size_t overdue_count;
@@ -159,7 +159,7 @@ struct instant {
 	char dgid[128];
 	bool is_shared;
 	struct cow_links links;
-	uint64_t shape; /* 0: there are no links */
+	uint64_t link_set; /* 0: there are no links */
 	LIST_HEAD(, store) stores;
 	struct round round;
 	LIST_HEAD(, instant_io) ios;

@@ -6,7 +6,7 @@
 #ifndef VX_VOLIO_INSTANT_EXTENTS_H
 #define VX_VOLIO_INSTANT_EXTENTS_H
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 #include "volio/volume/volume.h"
 
 struct extent_query {

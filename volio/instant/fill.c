@@ -104,7 +104,7 @@ static bool volume_has_lost_blocks(const struct volume *whole)
 	return has_any && !LIFE_MUTANT(V144_REWRITE);
 }
 
-static void window_survey(struct store *store, struct volume *source, struct volume *target,
+static void window_grain_scan(struct store *store, struct volume *source, struct volume *target,
 			  uint32_t first)
 {
 	struct fill *fill = &store->fill;
@@ -253,7 +253,7 @@ void fill_run(struct store *store)
 	uint32_t first = cow_table_next_unfilled(table, fill->first);
 
 	if (first >= fill->end || fill->must_repeat) {
-		window_survey(store, source, target,
+		window_grain_scan(store, source, target,
 			      first < table->regions ? first : cow_table_next_unfilled(table, 0));
 	}
 	if (fill->queries == 0 && !fill->must_repeat) {

@@ -9,7 +9,7 @@
 #include "base/bits.h"
 #include "base/errors.h"
 #include "base/proto.h"
-#include "volio/engine/detour.h"
+#include "volio/engine/deferral.h"
 #include "volio/instant/context.h"
 #include "volio/link/cluster.h"
 
@@ -76,7 +76,7 @@ static void instant_on_tick(void *ctx)
 {
 	struct instant *instant = ctx;
 
-	if (instant->shape == 0 && instant->round.phase != PHASE_DRAINING &&
+	if (instant->link_set == 0 && instant->round.phase != PHASE_DRAINING &&
 	    instant->queries == 0 && LIST_EMPTY(&instant->ios) && TAILQ_EMPTY(&instant->waiters)) {
 		instant_free(instant);
 		return;
@@ -131,10 +131,10 @@ void instants_free(struct iod *iod)
 
 /* ---- the links ---- */
 
-static uint64_t shape_add(uint64_t shape, uint64_t value)
+static uint64_t link_set_add(uint64_t link_set, uint64_t value)
 {
-	shape = (shape ^ value) * UINT64_C(0x9e3779b97f4a7c15);
-	return shape ^ shape >> 29;
+	link_set = (link_set ^ value) * UINT64_C(0x9e3779b97f4a7c15);
+	return link_set ^ link_set >> 29;
 }
 
 /* Returns the links of the loaded volumes, without their stores. */
@@ -162,23 +162,23 @@ static uint64_t store_id_of(const struct instant *instant, const struct cow_link
 	return store != NULL ? store->conf->store.id : 0;
 }
 
-static uint64_t links_shape(const struct instant *instant, const struct cow_links *links)
+static uint64_t link_set_of(const struct instant *instant, const struct cow_links *links)
 {
-	uint64_t shape = 1;
+	uint64_t link_set = 1;
 
 	for (size_t i = 0; i < links->count; i++) {
 		const struct cow_link *link = &links->link[i];
 		const struct volume *store = instant_volume(instant, link->conf.store);
 
-		shape = shape_add(shape, link->volume);
-		shape = shape_add(shape, link->conf.id);
-		shape = shape_add(shape, link->conf.source);
-		shape = shape_add(shape, link->conf.linked);
-		shape = shape_add(shape, link->conf.is_valid);
-		shape = shape_add(shape, store_id_of(instant, link));
-		shape = shape_add(shape, store != NULL && volconf_is_usable(store->conf));
+		link_set = link_set_add(link_set, link->volume);
+		link_set = link_set_add(link_set, link->conf.id);
+		link_set = link_set_add(link_set, link->conf.source);
+		link_set = link_set_add(link_set, link->conf.linked);
+		link_set = link_set_add(link_set, link->conf.is_valid);
+		link_set = link_set_add(link_set, store_id_of(instant, link));
+		link_set = link_set_add(link_set, store != NULL && volconf_is_usable(store->conf));
 	}
-	return links->count > 0 ? shape ?: 1 : 0;
+	return links->count > 0 ? link_set ?: 1 : 0;
 }
 
 /* V136: a write to an invalid snapshot fails, also where earlier ones were let through. */
@@ -226,8 +226,8 @@ static void instant_follow(struct instant *instant)
 {
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
 	struct cow_links links = links_collect(group);
-	uint64_t shape = links_shape(instant, &links);
-	bool is_same = shape == instant->shape && !instant->must_follow;
+	uint64_t link_set = link_set_of(instant, &links);
+	bool is_same = link_set == instant->link_set && !instant->must_follow;
 
 	instant->must_follow = false;
 	instant->is_shared = group != NULL ? group->shared : instant->is_shared;
@@ -241,7 +241,7 @@ static void instant_follow(struct instant *instant)
 	round_pause(instant);
 	cow_links_free(&instant->links);
 	instant->links = links;
-	instant->shape = shape;
+	instant->link_set = link_set;
 	stores_follow(instant);
 	round_restart(instant);
 }
@@ -326,11 +326,11 @@ void instant_on_resumed(struct volume *volume)
 	}
 }
 
-void instant_on_detour(struct lane_call *call)
+void instant_on_deferral(struct lane_call *call)
 {
 	const struct volume *volume = call->vio->owner;
 
-	waiter_add(instant_get(volume->group), detour_request(call));
+	waiter_add(instant_get(volume->group), deferral_request(call));
 }
 
 void instants_on_stop(struct iod *iod)

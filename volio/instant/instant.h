@@ -14,8 +14,8 @@ void instants_free(struct iod *iod);
 void instant_on_load(struct iod_group *group, bool has_links);
 void instant_on_removing(struct volume *volume);
 void instant_on_resumed(struct volume *volume);
-/* Takes a request of engine/detour.h. */
-void instant_on_detour(struct lane_call *call);
+/* Takes a request of engine/deferral.h. */
+void instant_on_deferral(struct lane_call *call);
 
 /* The view has closed, or all members of the next one are connected. */
 void instants_on_stop(struct iod *iod);

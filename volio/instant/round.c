@@ -143,7 +143,7 @@ static void send_ready(struct instant *instant)
 		}
 	}
 	round_flush(instant);
-	msg.shape = instant->shape;
+	msg.link_set = instant->link_set;
 	msg.reads = instant->read_ms != 0;
 	instant->round.phase = PHASE_READY;
 	round_send(instant, &msg, VX__COW_KIND__COW_READY);
@@ -167,13 +167,13 @@ static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *ms
 	struct round *round = &instant->round;
 
 	round->ready |= member;
-	round->present |= msg->shape != 0 ? member : 0;
-	round->readers |= msg->shape != 0 && msg->reads ? member : 0;
-	round->shapes_differ |= msg->shape != 0 && msg->shape != instant->shape;
+	round->present |= msg->link_set != 0 ? member : 0;
+	round->readers |= msg->link_set != 0 && msg->reads ? member : 0;
+	round->link_sets_differ |= msg->link_set != 0 && msg->link_set != instant->link_set;
 	for (size_t i = 0; i < msg->n_overdue; i++) {
 		PROTO_ADD(round->overdue, round->overdue_count, msg->overdue[i]);
 	}
-	if (round->ready != members_all(instant) || round->shapes_differ || instant->shape == 0) {
+	if (round->ready != members_all(instant) || round->link_sets_differ || instant->link_set == 0) {
 		return;
 	}
 	round->coordinator = coordinator_choose(round);

@@ -8,7 +8,7 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "volio/engine/detour.h"
+#include "volio/engine/deferral.h"
 #include "volio/instant/context.h"
 
 #define WANT_RANGES_MAX 256
@@ -39,13 +39,13 @@ static void waiter_free(struct waiter *waiter)
 
 static void waiter_end(struct waiter *waiter, int error)
 {
-	detour_end(waiter->request, error);
+	deferral_end(waiter->request, error);
 	waiter_free(waiter);
 }
 
 static void waiter_repeat(struct waiter *waiter)
 {
-	detour_repeat(waiter->request);
+	deferral_repeat(waiter->request);
 	waiter_free(waiter);
 }
 
@@ -298,7 +298,7 @@ static void waiters_ask(struct instant *instant)
 
 void waiter_add(struct instant *instant, struct io_request *request)
 {
-	const struct io_request *whole = detour_whole(request);
+	const struct io_request *whole = deferral_whole(request);
 	struct waiter *waiter = record_alloc(1, sizeof(*waiter));
 
 	*waiter = (struct waiter){ .instant = instant,

@@ -3,7 +3,7 @@
 #ifndef VX_VOLIO_CLUSTER_OWN_H
 #define VX_VOLIO_CLUSTER_OWN_H
 
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/limits.h"
 #include "base/loop.h"
 #include "volio/link/cluster.h"

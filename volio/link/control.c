@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <sys/queue.h>
 
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/paths.h"
 
 struct asker {

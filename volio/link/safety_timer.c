@@ -4,7 +4,7 @@
 
 #include <signal.h>
 
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/log.h"
 #include "base/timeouts.h"
 #include "volio/link/cluster_own.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The bytes of the checksums that verifications record (V176). Pure. base/checksum_size.h says
+ * The bytes of the checksums that verifications record (V176). Pure. base/format/checksum_size.h says
  * where the blocks lie. Each has 4 KiB and is little-endian:
  *
  *      0  8  magic: "VXCHKSUM"
@@ -19,7 +19,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/checksum_size.h"
+#include "base/format/checksum_size.h"
 
 /* The unit had this checksum at a moment when all nodes were in this generation or a later one. */
 struct checksum {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The bytes of the change maps. Pure. base/map_size.h says where the blocks lie.
+ * The bytes of the change maps. Pure. base/format/map_size.h says where the blocks lie.
  *
  * Each block has 4 KiB and is little-endian:
  *
@@ -25,7 +25,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 
 #ifndef VX_SMALL_DATA
 #define MAP_TABLE_ROWS 60

@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "base/bits.h"
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/mutant.h"
 #include "volio/os/pages.h"
 

@@ -25,7 +25,7 @@
 
 #include "base/loop.h"
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "base/timeouts.h"
 #include "volio/os/mount_open.h"
 

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "base/text.h"
 #include "volio/os/mounts.h"
 

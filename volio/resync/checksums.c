@@ -108,7 +108,7 @@ void checksums_turn(struct checksums *checksums, struct volume *volume, uint64_t
 
 /* ---- a comparison ---- */
 
-static bool unit_is_unchanged(const struct volconf *conf, const struct survey *survey,
+static bool unit_is_unchanged(const struct volconf *conf, const struct grain_scan *grain_scan,
 			      uint64_t unit, uint64_t generation)
 {
 	uint64_t start = unit * CHECKSUM_UNIT_BYTES;
@@ -116,8 +116,8 @@ static bool unit_is_unchanged(const struct volconf *conf, const struct survey *s
 
 	for (uint64_t grain = start / conf->maps.grain_bytes; grain * conf->maps.grain_bytes < end;
 	     grain++) {
-		if (grain < survey->first || grain >= survey->end ||
-		    (survey_generation(survey, (uint32_t)grain) >= generation &&
+		if (grain < grain_scan->first || grain >= grain_scan->end ||
+		    (grain_scan_generation(grain_scan, (uint32_t)grain) >= generation &&
 		     !LIFE_MUTANT(V176_WRITE))) {
 			return false;
 		}
@@ -132,14 +132,14 @@ static uint64_t job_units(const struct copy_job *job)
 }
 
 void checksums_give(struct checksums *checksums, const struct volconf *conf,
-		    const struct survey *survey, struct copy_job *job)
+		    const struct grain_scan *grain_scan, struct copy_job *job)
 {
 	for (uint64_t i = 0; i < job_units(job); i++) {
 		uint64_t unit = job->offset / CHECKSUM_UNIT_BYTES + i;
 		const struct checksum *known = &checksums->block.unit[unit % CHECKSUM_BLOCK_UNITS];
 
 		checksums->unit[i] = (struct copy_unit){
-			.has_checksum = unit_is_unchanged(conf, survey, unit, known->generation),
+			.has_checksum = unit_is_unchanged(conf, grain_scan, unit, known->generation),
 			.crc = known->crc,
 		};
 	}

@@ -8,7 +8,7 @@
 
 #include "volio/engine/copy.h"
 #include "volio/maps/checksum_format.h"
-#include "volio/resync/survey.h"
+#include "volio/resync/grain_scan.h"
 
 #define CHECKSUMS_NO_BLOCK UINT64_MAX
 #define CHECKSUMS_WINDOW_UNITS (VX_WINDOW_BYTES / CHECKSUM_UNIT_BYTES + 1)
@@ -25,7 +25,7 @@ bool checksums_have(const struct checksums *checksums, const struct volconf *con
 
 /*
  * Writes the block in memory if it has changed, and reads that one, unless it is
- * CHECKSUMS_NO_BLOCK. survey_can_read() must hold. done gets 0, or -ECANCELED if the volume has
+ * CHECKSUMS_NO_BLOCK. grain_scan_can_read() must hold. done gets 0, or -ECANCELED if the volume has
  * changed or a log has hung meanwhile. The checksums must last until then.
  */
 void checksums_turn(struct checksums *checksums, struct volume *volume, uint64_t index,
@@ -33,7 +33,7 @@ void checksums_turn(struct checksums *checksums, struct volume *volume, uint64_t
 
 /* Gives a comparison within the block in memory the checksums that no write has outdated. */
 void checksums_give(struct checksums *checksums, const struct volconf *conf,
-		    const struct survey *survey, struct copy_job *job);
+		    const struct grain_scan *grain_scan, struct copy_job *job);
 /* Records what the comparison has found. accepts: the administrator has asked for a repair. */
 void checksums_take(struct checksums *checksums, uint64_t generation, const struct copy_job *job,
 		    bool accepts);

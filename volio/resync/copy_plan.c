@@ -40,7 +40,7 @@ static bool grain_predates_growth(const struct copy_need *need, uint32_t grain)
 {
 	const struct volconf_maps *maps = &need->conf->maps;
 
-	return maps->blank != 0 && survey_generation(need->survey, grain) < maps->blank_since &&
+	return maps->blank != 0 && grain_scan_generation(need->grain_scan, grain) < maps->blank_since &&
 	       !LIFE_MUTANT(V116_OLD);
 }
 
@@ -52,7 +52,7 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 	uint32_t grain = (uint32_t)(offset / conf->maps.grain_bytes);
 	uint64_t end = (grain + 1) * conf->maps.grain_bytes;
 	struct copy_extent extent = { offset, MIN(end, region.end), region.targets,
-				      !survey_is_written(need->survey, conf, grain) };
+				      !grain_scan_is_written(need->grain_scan, conf, grain) };
 
 	if (needs_recovery) {
 		extent.is_hole &= conf->maps.blank != 0 && end > conf->maps.blank_from;
@@ -72,7 +72,7 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 	for (uint32_t left = region.targets; left != 0; left &= left - 1) {
 		uint32_t plex = (uint32_t)__builtin_ctz(left);
 
-		if (!plex_lacks(&conf->plex[plex], survey_generation(need->survey, grain), end) ||
+		if (!plex_lacks(&conf->plex[plex], grain_scan_generation(need->grain_scan, grain), end) ||
 		    (extent.is_hole && MUTANT(V115_HOLE))) {
 			extent.targets &= ~(1u << plex);
 		}
@@ -97,7 +97,7 @@ static bool plan_add_region(struct copy_plan *plan, const struct copy_need *need
 	region.targets = needs_recovery ? bits_lowest(conf->written) & ~1u /* V21 */
 					: stale_targets(need->stale, conf, index, index);
 	plan->is_recovery &= needs_recovery;
-	if (need->survey == NULL || (region.targets == 0 && !needs_recovery)) {
+	if (need->grain_scan == NULL || (region.targets == 0 && !needs_recovery)) {
 		return plan_add(plan, need, region);
 	}
 	while (plan->end < region.end) {
@@ -113,7 +113,7 @@ static bool range_is_written(const struct copy_need *need, uint64_t offset, uint
 	const uint64_t grain_bytes = need->conf->maps.grain_bytes;
 
 	for (uint64_t grain = offset / grain_bytes; grain * grain_bytes < end; grain++) {
-		if (survey_is_written(need->survey, need->conf, (uint32_t)grain)) {
+		if (grain_scan_is_written(need->grain_scan, need->conf, (uint32_t)grain)) {
 			return true;
 		}
 	}
@@ -124,7 +124,7 @@ static bool range_is_written(const struct copy_need *need, uint64_t offset, uint
 void copy_plan_compare(const struct copy_need *need, struct copy_plan *out_plan)
 {
 	const struct volconf *conf = need->conf;
-	const bool skips = need->survey != NULL && !conf->pace.verify_takes_all;
+	const bool skips = need->grain_scan != NULL && !conf->pace.verify_takes_all;
 	const bool has_checksums = conf->checksums.generation != 0;
 	const uint64_t step =
 		skips ? MAX(conf->maps.grain_bytes, has_checksums ? CHECKSUM_UNIT_BYTES : VX_BLOCK)

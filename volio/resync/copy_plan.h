@@ -5,7 +5,7 @@
 
 #include "volio/drl/stale.h"
 #include "volio/engine/copy.h"
-#include "volio/resync/survey.h"
+#include "volio/resync/grain_scan.h"
 
 #define COPY_PLAN_EXTENTS 256
 
@@ -13,7 +13,7 @@ struct copy_need {
 	const struct volconf *conf;
 	const uint64_t *recover; /* the recovery map */
 	const struct stale *stale;
-	const struct survey *survey; /* NULL: every grain counts as written and changed */
+	const struct grain_scan *grain_scan; /* NULL: every grain counts as written and changed */
 	uint64_t offset, end;	     /* the window */
 	uint64_t copy_bytes;	     /* the most that it may copy, */
 	uint64_t hole_bytes;	     /* and zero; 0: zeroes count as copied */

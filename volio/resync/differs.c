@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/log.h"
 #include "base/bits.h"
 #include "volio/link/cluster.h"

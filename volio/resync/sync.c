@@ -18,7 +18,7 @@
 #include "volio/resync/map_write.h"
 #include "volio/resync/reached.h"
 #include "volio/resync/resync.h"
-#include "volio/resync/stride.h"
+#include "volio/resync/window_size.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/volume/unreadable.h"
@@ -34,8 +34,8 @@ struct sync {
 	struct resync core;
 	struct copy_job copy;
 	struct copy_plan plan;
-	struct survey survey;
-	struct stride stride;
+	struct grain_scan grain_scan;
+	struct window_size window_size;
 	struct reached reached;
 	uint64_t planned_ms;
 	uint32_t slow_ms; /* V43 */
@@ -62,7 +62,7 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 		       uint64_t serial, int result);
 
 /* V115. A recovery alone copies whole regions, whatever the change maps say. */
-static bool sync_surveys(const struct volume *volume)
+static bool sync_grain_scans(const struct volume *volume)
 {
 	const struct volconf *conf = volume->conf;
 
@@ -84,12 +84,12 @@ static void sync_send_window(struct sync *sync, const struct resync_effects *eff
 	window.attach = sync->attach;
 	window.n_attach = sync->attaches;
 	window.differs = sync->volume->differs.heard;
-	survey_begin(&sync->survey, sync->volume->conf, effects->serial, effects->offset,
-		     effects->window && sync_surveys(sync->volume) ? effects->length : 0);
-	window.maps = sync->survey.maps;
+	grain_scan_begin(&sync->grain_scan, sync->volume->conf, effects->serial, effects->offset,
+		     effects->window && sync_grain_scans(sync->volume) ? effects->length : 0);
+	window.maps = sync->grain_scan.maps;
 	sync->volume->sync_serial = effects->serial;
 	sync->asked_ms = clock_ms();
-	stride_begin_window(&sync->stride);
+	window_size_begin_window(&sync->window_size);
 	msg.body_case = VX__IOD_MSG__BODY_WINDOW;
 	msg.window = &window;
 	sync_send(sync->volume, &msg);
@@ -133,7 +133,7 @@ static void sync_free_if_over(struct sync *sync)
 		loop_timer_cancel(&sync->timer);
 		loop_timer_cancel(&sync->retry_timer);
 		resync_free(&sync->core);
-		survey_begin(&sync->survey, NULL, 0, 0, 0);
+		grain_scan_begin(&sync->grain_scan, NULL, 0, 0, 0);
 		free(sync);
 		volume_busy_end(volume);
 	}
@@ -217,7 +217,7 @@ static void sync_copy_end(struct sync *sync, int result)
 	FAULT(C1_WINDOW);
 	if (result == 0) {
 		sync->copied += sync->copy.length;
-		stride_adapt(&sync->stride, &sync->plan, sync->core.offset, sync->core.offset + sync->core.window,
+		window_size_adapt(&sync->window_size, &sync->plan, sync->core.offset, sync->core.offset + sync->core.window,
 			     clock_ms() - sync->planned_ms);
 	}
 	sync_event(sync, RESYNC_COPIED, 0, 0, result);
@@ -243,21 +243,21 @@ static bool sync_is_throttled(const struct sync *sync)
 
 static uint64_t sync_copy_bytes(const struct sync *sync)
 {
-	return sync_is_throttled(sync) ? sync->volume->conf->pace.most : sync->stride.copy_bytes;
+	return sync_is_throttled(sync) ? sync->volume->conf->pace.most : sync->window_size.copy_bytes;
 }
 
-static void sync_copy_planned(struct sync *sync, const struct survey *survey)
+static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_scan)
 {
 	const struct volume *volume = sync->volume;
 	const struct copy_need need = {
 		.conf = volume->conf,
 		.recover = volume->map,
 		.stale = &volume->stale,
-		.survey = survey,
+		.grain_scan = grain_scan,
 		.offset = sync->core.offset,
 		.end = sync->core.offset + sync->core.window,
 		.copy_bytes = sync_copy_bytes(sync),
-		.hole_bytes = sync_is_throttled(sync) ? 0 : sync->stride.hole_bytes,
+		.hole_bytes = sync_is_throttled(sync) ? 0 : sync->window_size.hole_bytes,
 	};
 
 	copy_plan_make(&need, &sync->plan);
@@ -280,7 +280,7 @@ static void sync_surveyed(void *ctx, int result)
 	struct sync *sync = ctx;
 
 	if (result == 0 && sync->core.state != RESYNC_STOPPED) {
-		sync_copy_planned(sync, &sync->survey);
+		sync_copy_planned(sync, &sync->grain_scan);
 	} else {
 		sync_copy_end(sync, result);
 	}
@@ -298,12 +298,12 @@ static void sync_copy(struct sync *sync)
 	sync->copying = volume->copying = true;
 	sync->is_planned = sync->copy.unreadable = false;
 	iod_job_begin(volume->group->iod, volume->group->shared); /* also while it is parked */
-	if (!survey_counts(&sync->survey, volume->conf)) {
+	if (!grain_scan_counts(&sync->grain_scan, volume->conf)) {
 		sync_copy_planned(sync, NULL);
-	} else if (!survey_can_read(volume)) {
+	} else if (!grain_scan_can_read(volume)) {
 		loop_timer_set(volume->group->iod->loop, &sync->cancel_timer, 0, sync_on_cancelled, sync);
 	} else {
-		survey_read(volume, &sync->survey, sync_surveyed, sync);
+		grain_scan_read(volume, &sync->grain_scan, sync_surveyed, sync);
 	}
 }
 
@@ -359,15 +359,15 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 
 	sync->slow_ms = pace->slow_ms > 0 ? pace->slow_ms : volume->group->iod->resync_slow_ms;
 
-	uint32_t slow_ms = sync->slow_ms ?: sync->stride.rest_ms;
+	uint32_t slow_ms = sync->slow_ms ?: sync->window_size.rest_ms;
 
 	*out_ends = volconf_is_given_up(volume->conf);
 	sync->core.paused = pace->paused || *out_ends;
 	/* one plex: nothing is copied */
 	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : sync_copy_bytes(sync);
 	sync->core.slow = slow_ms > 0;
-	sync->core.span = sync_surveys(volume)	       ? MIN(sync->stride.span, survey_window_bytes(volume->conf)) :
-			  volume->conf->zeroing != 0 ? sync->stride.span :
+	sync->core.span = sync_grain_scans(volume)	       ? MIN(sync->window_size.span, grain_scan_window_bytes(volume->conf)) :
+			  volume->conf->zeroing != 0 ? sync->window_size.span :
 						       0;
 	sync->core.jumps = sync->core.span != 0 && !sync_is_throttled(sync);
 	return slow_ms;
@@ -514,7 +514,7 @@ void sync_start(struct volume *volume)
 	}
 	sync->volume = volume;
 	sync->started_ms = clock_ms();
-	sync->stride = stride_first();
+	sync->window_size = window_size_first();
 	sync_take_attaches(sync);
 	if (conf->zeroing != 0) {
 		sync->attach[sync->attaches++] = conf->zeroing;
@@ -596,8 +596,8 @@ void sync_retry(struct volume *volume)
 void sync_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack)
 {
 	if (volume->sync != NULL) {
-		survey_take_ack(&volume->sync->survey, ack);
-		stride_take_load(&volume->sync->stride, ack->load);
+		grain_scan_take_ack(&volume->sync->grain_scan, ack);
+		window_size_take_load(&volume->sync->window_size, ack->load);
 		sync_event(volume->sync, RESYNC_ACK, from, ack->serial, 0);
 	}
 	verify_ack(volume, from, ack);

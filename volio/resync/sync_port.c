@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "base/log.h"
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "base/mutant.h"
 #include "base/bits.h"
 #include "base/proto.h"

@@ -17,7 +17,7 @@
 #include "volio/resync/places.h"
 #include "volio/resync/reached.h"
 #include "volio/resync/resync.h"
-#include "volio/resync/stride.h"
+#include "volio/resync/window_size.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/volume/events.h"
@@ -30,8 +30,8 @@ struct verify {
 	struct resync core; /* of all regions; none of them becomes clean by it */
 	struct copy_job compare;
 	struct copy_plan plan;
-	struct survey survey;
-	struct stride stride;
+	struct grain_scan grain_scan;
+	struct window_size window_size;
 	struct reached reached;
 	bool comparing; /* the lane has its part */
 	uint64_t number;
@@ -122,7 +122,7 @@ static void verify_free_if_over(struct verify *verify)
 		loop_timer_cancel(&verify->timer);
 		loop_timer_cancel(&verify->retry_timer);
 		resync_free(&verify->core);
-		survey_begin(&verify->survey, NULL, 0, 0, 0);
+		grain_scan_begin(&verify->grain_scan, NULL, 0, 0, 0);
 		free(verify->regions);
 		free(verify->mismatched);
 		free(verify);
@@ -258,7 +258,7 @@ static void verify_take(struct verify *verify)
 	places_add(&verify->places, job->offset, job->length, verify->differs);
 	verify->skipped_bytes += verify->plan.end - verify->core.offset - verify->plan.copy_bytes;
 	verify->compared += verify->plan.end - verify->core.offset;
-	stride_adapt(&verify->stride, &verify->plan, verify->core.offset, verify->core.offset + verify->core.window, 0);
+	window_size_adapt(&verify->window_size, &verify->plan, verify->core.offset, verify->core.offset + verify->core.window, 0);
 	for (uint64_t at = 0; at < job->length && verify->places.bytes > bytes; at += VX_BLOCK) {
 		if (verify->differs[at / VX_BLOCK] != 0) {
 			uint32_t region = (uint32_t)((job->offset + at) / verify->core.region_bytes);
@@ -302,7 +302,7 @@ static void verify_compared(struct lane_call *call)
 		checksums_take(&verify->checksums, verify->generation, &verify->compare, verify->compare.votes);
 	}
 	if (call->result == 0 && verify->core.state != RESYNC_STOPPED && verify->checksums.is_changed &&
-	    verify->plan.end == volume->conf->length && survey_can_read(volume)) {
+	    verify->plan.end == volume->conf->length && grain_scan_can_read(volume)) {
 		checksums_turn(&verify->checksums, volume, CHECKSUMS_NO_BLOCK, verify_on_stored, verify);
 	} else {
 		verify_compare_end(verify, call->result);
@@ -318,12 +318,12 @@ static uint64_t verify_window_bytes(const struct volconf *conf)
 static void verify_surveyed(void *ctx, int result);
 static void verify_on_cancelled(void *ctx);
 
-static void verify_compare_planned(struct verify *verify, const struct survey *survey)
+static void verify_compare_planned(struct verify *verify, const struct grain_scan *grain_scan)
 {
 	struct volume *volume = verify->volume;
 	const struct volconf *conf = volume->conf;
 	const struct copy_need need = { .conf = conf,
-					.survey = survey,
+					.grain_scan = grain_scan,
 					.offset = verify->core.offset,
 					.end = verify->core.offset + verify->core.window,
 					.copy_bytes = verify_window_bytes(conf) };
@@ -334,13 +334,13 @@ static void verify_compare_planned(struct verify *verify, const struct survey *s
 	verify->compare.length = plan->end - verify->compare.offset;
 	verify->compare.unit = NULL;
 	verify->has_checksums |= conf->checksums.generation != 0;
-	if (survey != NULL && conf->checksums.generation != 0 && plan->extents > 0) {
+	if (grain_scan != NULL && conf->checksums.generation != 0 && plan->extents > 0) {
 		const uint64_t block = verify->compare.offset / CHECKSUM_BLOCK_COVERS_BYTES;
 
 		if (checksums_have(&verify->checksums, conf, block)) {
 			verify->generation = conf->checksums.generation;
-			checksums_give(&verify->checksums, conf, survey, &verify->compare);
-		} else if (survey_can_read(volume)) {
+			checksums_give(&verify->checksums, conf, grain_scan, &verify->compare);
+		} else if (grain_scan_can_read(volume)) {
 			checksums_turn(&verify->checksums, volume, block, verify_surveyed, verify);
 			return;
 		} else {
@@ -365,7 +365,7 @@ static void verify_surveyed(void *ctx, int result)
 	struct verify *verify = ctx;
 
 	if (result == 0 && verify->core.state != RESYNC_STOPPED) {
-		verify_compare_planned(verify, &verify->survey);
+		verify_compare_planned(verify, &verify->grain_scan);
 	} else {
 		verify_compare_end(verify, -ECANCELED);
 	}
@@ -381,12 +381,12 @@ static void verify_compare(struct verify *verify)
 	struct volume *volume = verify->volume;
 
 	verify->comparing = true;
-	if (!survey_counts(&verify->survey, volume->conf)) {
+	if (!grain_scan_counts(&verify->grain_scan, volume->conf)) {
 		verify_compare_planned(verify, NULL);
-	} else if (!survey_can_read(volume)) {
+	} else if (!grain_scan_can_read(volume)) {
 		loop_timer_set(volume->group->iod->loop, &verify->cancel_timer, 0, verify_on_cancelled, verify);
 	} else {
-		survey_read(volume, &verify->survey, verify_surveyed, verify);
+		grain_scan_read(volume, &verify->grain_scan, verify_surveyed, verify);
 	}
 }
 
@@ -414,7 +414,7 @@ static uint32_t verify_pace(struct verify *verify, bool *out_ends)
 	verify->core.slow = slow_ms > 0;
 	verify->core.span = !volconf_has_maps(conf)			     ? 0 :
 			    slow_ms > 0 || pace->most < VX_WINDOW_BYTES ? verify->core.most :
-									  MIN(verify->stride.span, survey_window_bytes(conf));
+									  MIN(verify->window_size.span, grain_scan_window_bytes(conf));
 	return slow_ms;
 }
 
@@ -438,8 +438,8 @@ static void verify_event(struct verify *verify, enum resync_event_kind kind, uin
 	}
 	if (effects.window || effects.release) {
 		volume->sync_serial = effects.serial;
-		survey_begin(&verify->survey, volume->conf, effects.serial, effects.offset, verify->core.span != 0 ? effects.length : 0);
-		sync_send_survey(volume, effects.serial, effects.offset, effects.length, verify->survey.maps);
+		grain_scan_begin(&verify->grain_scan, volume->conf, effects.serial, effects.offset, verify->core.span != 0 ? effects.length : 0);
+		sync_send_grain_scan(volume, effects.serial, effects.offset, effects.length, verify->grain_scan.maps);
 	}
 	if (effects.copy) {
 		verify_compare(verify);
@@ -490,7 +490,7 @@ void verify_start(struct volume *volume)
 	verify->volume = volume;
 	verify->number = conf->pace.verify;
 	verify->started_ms = clock_ms();
-	verify->stride = stride_first();
+	verify->window_size = window_size_first();
 	resync_init(&verify->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
 	verify->reached = reached_begin(&verify->core);
@@ -534,7 +534,7 @@ void verify_retry(struct volume *volume)
 void verify_ack(struct volume *volume, uint32_t from, const Vx__WindowAck *ack)
 {
 	if (volume->verify != NULL) {
-		survey_take_ack(&volume->verify->survey, ack);
+		grain_scan_take_ack(&volume->verify->grain_scan, ack);
 		verify_event(volume->verify, RESYNC_ACK, from, ack->serial, 0);
 	}
 }

@@ -92,20 +92,20 @@ void block_lease_opened(struct volume *volume)
 	}
 }
 
-static void survey_begin(void *ctx);
+static void grain_scan_begin(void *ctx);
 
-static void survey_on_done(struct gather *gather)
+static void grain_scan_on_done(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(survey.gather, gather);
+	struct volume *volume = VOLUME_OF(grain_scan.gather, gather);
 	struct block_lease *lease = &volume->lease;
 	bool used = opens_block_user(&volume->group->iod->opens, volume) != NULL;
 	bool dirty = gather->error != 0 && gather->error != -ENOSYS;
 
-	lease->survey.is_running = false;
-	if (lease->survey.is_outdated) {
-		survey_begin(volume);
-	} else if (lease->survey.may_ask) {
-		lease->survey.may_ask = false;
+	lease->grain_scan.is_running = false;
+	if (lease->grain_scan.is_outdated) {
+		grain_scan_begin(volume);
+	} else if (lease->grain_scan.may_ask) {
+		lease->grain_scan.may_ask = false;
 		if (used) {
 			block_lease_opened(volume);
 		}
@@ -113,36 +113,36 @@ static void survey_on_done(struct gather *gather)
 		lease->is_suspect = false;
 	}
 	/* A mount that was refused ends without a report. */
-	if (lease->is_suspect && !lease->survey.is_running && !volume->leaving &&
-	    ++lease->survey.tries < LEASE_TRIES) {
-		loop_timer_set(volume->group->iod->loop, &lease->survey.timer, LEASE_PAUSE_MS,
-			       survey_begin, volume);
+	if (lease->is_suspect && !lease->grain_scan.is_running && !volume->leaving &&
+	    ++lease->grain_scan.tries < LEASE_TRIES) {
+		loop_timer_set(volume->group->iod->loop, &lease->grain_scan.timer, LEASE_PAUSE_MS,
+			       grain_scan_begin, volume);
 	}
 	volume_busy_end(volume);
 }
 
-static void survey_begin(void *ctx)
+static void grain_scan_begin(void *ctx)
 {
 	struct volume *volume = ctx;
 	struct block_lease *lease = &volume->lease;
 
-	lease->survey.is_outdated = lease->survey.is_running;
-	if (lease->survey.is_running || volume->leaving || block_lease_is_held(volume)) {
+	lease->grain_scan.is_outdated = lease->grain_scan.is_running;
+	if (lease->grain_scan.is_running || volume->leaving || block_lease_is_held(volume)) {
 		return;
 	}
-	loop_timer_cancel(&lease->survey.timer);
-	lease->survey.is_running = true;
+	loop_timer_cancel(&lease->grain_scan.timer);
+	lease->grain_scan.is_running = true;
 	volume_busy_begin(volume);
 	lease_cache_step(volume, lease->is_suspect ? FRONT_CACHE_INSPECT : FRONT_CACHE_USERS,
-			 &lease->survey.gather, survey_on_done);
+			 &lease->grain_scan.gather, grain_scan_on_done);
 }
 
 /* The suspicion ends when the users are gone, so that the next program's writes are not purged. */
 void block_lease_closed(struct volume *volume)
 {
 	if (volume->lease.is_suspect) {
-		volume->lease.survey.tries = 0;
-		survey_begin(volume);
+		volume->lease.grain_scan.tries = 0;
+		grain_scan_begin(volume);
 	}
 }
 
@@ -155,8 +155,8 @@ static void lease_suspect(struct volume *volume)
 void block_lease_watched(struct volume *volume)
 {
 	if (volume->vio->lease.required && !block_lease_is_held(volume)) {
-		volume->lease.survey.may_ask = true;
-		survey_begin(volume);
+		volume->lease.grain_scan.may_ask = true;
+		grain_scan_begin(volume);
 	}
 }
 
@@ -210,7 +210,7 @@ static void lease_decide(struct volume *volume, int error)
 	bool granted = error == 0 && volume->conf->exclusive;
 
 	lease->state = granted ? LEASE_HELD : LEASE_NONE;
-	lease->is_opened = lease->is_suspect = lease->survey.may_ask = false;
+	lease->is_opened = lease->is_suspect = lease->grain_scan.may_ask = false;
 	if (lease->is_wanted) {
 		lease_answer(volume, error);
 	}
@@ -282,7 +282,7 @@ static void lease_on_granted(struct volume *volume)
 
 	lease_collect_opens(volume);
 
-	bool is_fresh = (lease->is_opened || lease->survey.may_ask) && !lease->is_suspect;
+	bool is_fresh = (lease->is_opened || lease->grain_scan.may_ask) && !lease->is_suspect;
 
 	if (is_fresh || !volume->conf->exclusive) {
 		lease_decide(volume, 0);
@@ -468,6 +468,6 @@ void block_lease_init(struct volume *volume)
 void block_lease_forget(struct volume *volume)
 {
 	loop_timer_cancel(&volume->lease.timer);
-	loop_timer_cancel(&volume->lease.survey.timer);
+	loop_timer_cancel(&volume->lease.grain_scan.timer);
 	free(volume->lease.asker);
 }

@@ -65,7 +65,7 @@ struct block_lease {
 		bool is_outdated; /* something has happened since it began */
 		bool may_ask;	  /* a user that it finds counts as a reported open */
 		uint32_t tries;
-	} survey; /* looks for users while this node has no lease */
+	} grain_scan; /* looks for users while this node has no lease */
 };
 
 void block_lease_init(struct volume *volume);

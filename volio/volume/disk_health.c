@@ -18,14 +18,14 @@ struct probe {
 	bool has_answered;
 };
 
-static void health_report(struct iod *iod, const struct iodisk *disk, Vx__Ailment ailment,
+static void health_report(struct iod *iod, const struct iodisk *disk, Vx__FailingReason failing_reason,
 			  bool is_over)
 {
 	Vx__IodDiskHealth event = VX__IOD_DISK_HEALTH__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	event.diskid = (char *)disk->diskid;
-	event.ailment = ailment;
+	event.failing_reason = failing_reason;
 	event.is_over = is_over;
 	msg.body_case = VX__IPC__BODY_IOD_DISK_HEALTH;
 	msg.iod_disk_health = &event;
@@ -34,7 +34,7 @@ static void health_report(struct iod *iod, const struct iodisk *disk, Vx__Ailmen
 
 void disk_health_condemn(struct iod *iod, const struct iodisk *disk)
 {
-	health_report(iod, disk, VX__AILMENT__AILS_ERRORS, false);
+	health_report(iod, disk, VX__FAILING_REASON__FAILING_ERRORS, false);
 }
 
 /* ---- errors ---- */
@@ -59,8 +59,8 @@ static void probe_done(struct worker_job *job)
 	    health_on_errors(&disk->health.history, probe->has_answered, now_ms)) {
 		disk->health.is_full = now_ms < disk->full_until_ms;
 		health_report(probe->iod, disk,
-			      disk->health.is_full ? VX__AILMENT__AILS_FULL
-						   : VX__AILMENT__AILS_ERRORS,
+			      disk->health.is_full ? VX__FAILING_REASON__FAILING_FULL
+						   : VX__FAILING_REASON__FAILING_ERRORS,
 			      false);
 	}
 	iodisk_put(&probe->iod->disks, disk);
@@ -166,12 +166,12 @@ static void disk_end_round(struct iod *iod, struct iodisk *disk)
 
 	if (pace == PACE_SLOW || (pace == PACE_QUICK && health->is_slow)) {
 		health->is_slow = pace == PACE_SLOW;
-		health_report(iod, disk, VX__AILMENT__AILS_SLOW, !health->is_slow);
+		health_report(iod, disk, VX__FAILING_REASON__FAILING_SLOW, !health->is_slow);
 	}
 	if (health->is_full && clock_ms() >= disk->full_until_ms) {
 		health->is_full = false;
 		health->history = (struct health_history){ 0 };
-		health_report(iod, disk, VX__AILMENT__AILS_FULL, true);
+		health_report(iod, disk, VX__FAILING_REASON__FAILING_FULL, true);
 	}
 }
 

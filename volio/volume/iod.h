@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "base/conf.h"
-#include "base/ipc.h"
+#include "base/conf/conf.h"
+#include "base/ipc/ipc.h"
 #include "base/loop.h"
 #include "base/worker.h"
 #include "volio/volume/devices.h"

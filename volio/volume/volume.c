@@ -281,7 +281,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	}
 	lane->load++;
 	volume->vio->unsaved_mail.mail.fn = saver_on_unsaved;
-	volume->vio->detour = group->iod->volume_ops->detour;
+	volume->vio->deferral = group->iod->volume_ops->deferral;
 	block_lease_init(volume);
 	volume->vio->limits = group->iod->limits;
 	volume->vio->outage_ms = group->iod->outage_wait_s * 1000;

@@ -42,8 +42,8 @@ struct volume_ops {
 	void (*bad_block)(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length);
 	/* V12: a failed write has left regions out of sync. The mail is that of a struct vio_stuck. */
 	void (*out_of_sync)(struct mail *mail);
-	/* V131: the I/O thread hands over a request of a linked volume (engine/detour.h). */
-	void (*detour)(struct lane_call *call);
+	/* V131: the I/O thread hands over a request of a linked volume (engine/deferral.h). */
+	void (*deferral)(struct lane_call *call);
 	/* The last queued operation of the disk group has ended. */
 	void (*group_idle)(struct iod *iod, const char *dgid);
 };

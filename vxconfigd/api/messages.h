@@ -21,7 +21,7 @@
 #include "vxconfigd/api/messages_relayout.h"
 #include "vxconfigd/api/messages_site.h"
 #include "vxconfigd/api/messages_stopped.h"
-#include "vxconfigd/api/messages_transit.h"
+#include "vxconfigd/api/messages_group_move.h"
 #include "vxconfigd/api/messages_volume.h"
 #include "vxha.pb-c.h"
 
@@ -37,7 +37,7 @@
 	STOPPED_MESSAGES(X) \
 	RESTORE_MESSAGES(X) \
 	GROUP_MESSAGES(X) \
-	TRANSIT_MESSAGES(X) \
+	GROUP_MOVE_MESSAGES(X) \
 	PRIVATE_MESSAGES(X) \
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \

@@ -16,7 +16,7 @@ static const char *const verbs[] = {
 	[INTERNAL_FAILING] = "failing",	    [INTERNAL_UNREADABLE] = "unreadable",
 	[INTERNAL_REWRITTEN] = "rewritten", [INTERNAL_MAPS] = "convertlogs",
 	[INTERNAL_REACHED] = "reached",	    [INTERNAL_INSTANT] = "instant",
-	[INTERNAL_TRANSIT] = "finishmove",  [INTERNAL_RELAYOUT] = "relayout",
+	[INTERNAL_GROUP_MOVE] = "finishmove",  [INTERNAL_RELAYOUT] = "relayout",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

@@ -19,7 +19,7 @@ enum internal_verb {
 	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
 	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
 	INTERNAL_FINISH,    /* the last step of a refresh or restore (V95) */
-	INTERNAL_TRANSIT,   /* the next step of a move between groups (T25) */
+	INTERNAL_GROUP_MOVE,   /* the next step of a move between groups (T25) */
 	INTERNAL_RELAYOUT,  /* volume: the next step of its relayout (V160) */
 	INTERNAL_MAPS,	    /* logs get change maps (V117) */
 	INTERNAL_FAILING,   /* disk, ailment, 1 if that is over (V97) */

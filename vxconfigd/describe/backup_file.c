@@ -14,7 +14,7 @@
 
 #include "base/limits.h"
 #include "base/paths.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 
 #define SUFFIX ".cfg"

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
-#include "base/conf_patterns.h"
+#include "base/conf/conf_patterns.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"

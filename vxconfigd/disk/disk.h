@@ -16,7 +16,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 #include "base/worker.h"
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/disk/disk_identity.h"

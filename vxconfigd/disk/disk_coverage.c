@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/child.h"
+#include "base/process/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"

@@ -12,9 +12,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 #include "base/limits.h"
-#include "base/udid.h"
+#include "base/device/udid.h"
 
 struct disk_io {
 	int fd;

@@ -10,7 +10,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/disk/disk_set.h"

@@ -12,8 +12,8 @@
 
 #include "base/limits.h"
 #include "base/paths.h"
-#include "base/sysfs.h"
-#include "base/volume_facts.h"
+#include "base/device/sysfs.h"
+#include "base/device/volume_facts.h"
 
 #define MULTIPATH_WWIDS "/etc/multipath/wwids"
 

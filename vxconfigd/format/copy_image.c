@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 #include "base/errors.h"
 #include "base/mutant.h"
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 #include "base/errors.h"
 #include "vxconfigd/format/block_codec.h"
 #include "vxconfigd/format/private_region.h"

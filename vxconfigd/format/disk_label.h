@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
-#include "base/udid.h"
+#include "base/device/udid.h"
 
 #define DISK_ID_SIZE 64 /* of disk ids and group ids, with the ending NUL */
 #define LABEL_BLOCKS 2 /* the label is kept twice, in blocks 0 and 1 */

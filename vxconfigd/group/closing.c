@@ -7,7 +7,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/setback.h"
 
 struct closing {

@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "base/conf.h"
+#include "base/conf/conf.h"
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/worker.h"
@@ -20,7 +20,7 @@
 #include "vxconfigd/link/clust.h"
 #include "vxconfigd/link/cview.h"
 #include "vxconfigd/link/iod_link.h"
-#include "vxconfigd/metadata/detach_policy.h"
+#include "vxconfigd/metadata/volume/detach_policy.h"
 #include "vxconfigd/state/memory.h"
 #include "vxha.pb-c.h"
 
@@ -80,7 +80,7 @@ struct configd {
 	struct clust *clust;
 	struct iod *iod;
 	struct shelf *shelf;
-	struct tenures *tenures; /* NULL in unit tests */
+	struct group_leases *group_leases; /* NULL in unit tests */
 	char host[VX_NODENAME_MAX + 1];
 	uint64_t serial; /* of this process */
 	bool leaving;	 /* vxiod let go of its volumes: the groups are kept in memory only */

@@ -7,7 +7,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/volume/losses.h"
 
 bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
 {

@@ -13,10 +13,10 @@
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/redundancy_log.h"
-#include "vxconfigd/group/tenure.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/revision.h"
 #include "vxconfigd/disk/disk_history.h"
 
 static const char *const group_state_names[] = {
@@ -87,7 +87,7 @@ struct configd *group_shared_configd(struct configd *configd)
 
 uint64_t group_host_id(const struct configd *configd)
 {
-	return configd->tenures != NULL ? configd->tenures->identity.id : 0;
+	return configd->group_leases != NULL ? configd->group_leases->identity.id : 0;
 }
 
 bool group_owns_label(const struct configd *configd, const struct disk_label *label)
@@ -152,7 +152,7 @@ void group_remove(struct group *group)
 		disk_history_unpin(group->configd->disks, group->dgid);
 	}
 	backups_note_removal(group);
-	tenure_review(group->configd, group->dgid);
+	group_lease_review(group->configd, group->dgid);
 	loop_timer_cancel(&group->timer);
 	revision_free(group->config, group->pending.after);
 	owner_index_free(&group->owners);

@@ -7,10 +7,10 @@
 #define VX_VXCONFIGD_GROUP_H
 
 #include "vxconfigd/group/failed_disks.h"
-#include "vxconfigd/metadata/activation.h"
+#include "vxconfigd/metadata/volume/activation.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/copy_repair.h"
-#include "vxconfigd/metadata/touched.h"
+#include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/protocol/txn.h"
 
 #define GROUP_STATES(X) \

@@ -11,7 +11,7 @@
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/group_transit.h"
+#include "vxconfigd/group/group_move_state.h"
 
 /*
  * multipathd cannot make a map of a path that is claimed. Without the map the loss of one path
@@ -47,7 +47,7 @@ static bool claims_is_in_use(struct configd *configd, const struct disk *disk)
 	if (disk_is_of_other_history(disk)) {
 		return false; /* It may become a disk of another group (D35). */
 	}
-	group = group ?: group_with_parcel_disk(configd, disk->label.diskid);
+	group = group ?: group_with_staged_disk(configd, disk->label.diskid);
 	if (disk->error != 0) {
 		group = group_misses_device(configd, disk, &dm);
 	} else if (group == NULL) {

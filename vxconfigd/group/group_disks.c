@@ -7,15 +7,15 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/disk/disk_history.h"
-#include "vxconfigd/group/group_transit.h"
-#include "vxconfigd/metadata/transit.h"
+#include "vxconfigd/group/group_move_state.h"
+#include "vxconfigd/metadata/group/group_move.h"
 
 static bool group_propose_has(const Vx__Propose *propose, const char *diskid)
 {
@@ -116,7 +116,7 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 	struct configd *configd = group->configd;
 	const struct group *other = group_with_disk(configd, diskid, GROUP_HAS, group);
 	const struct disk *disk = disk_by_id(configd->disks, diskid);
-	const char *from_dgid = group->pending.propose != NULL ? transit_step_takes_from(group->pending.propose->step) : NULL;
+	const char *from_dgid = group->pending.propose != NULL ? group_move_step_takes_from(group->pending.propose->step) : NULL;
 
 	if (other != NULL) {
 		snprintf(out_reason, VX_REASON_MAX, "disk %s (%s) is in disk group %s", name, diskid,
@@ -202,7 +202,7 @@ static void request_disk_doubt(struct configd *configd, const struct disk *disk,
 		if (info->reason[0] == '\0') {
 			proto_string_set(&info->reason, text);
 		}
-	} else if (group_with_parcel_disk(configd, disk->label.diskid) != NULL) {
+	} else if (group_with_staged_disk(configd, disk->label.diskid) != NULL) {
 		snprintf(text, sizeof(text), "%s moving", info->status);
 		proto_string_set(&info->status, text);
 	} else if (group != NULL && group->state == GROUP_ENABLED && group->config != NULL &&

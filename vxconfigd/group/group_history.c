@@ -13,7 +13,7 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/disk/disk_history.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* ---- choosing ---- */
 

@@ -5,12 +5,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/tenure.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/format/history.h"
 
 struct group_labels_call {
@@ -59,7 +59,7 @@ void group_labels_own(struct group_labels *labels, const Vx__Config *config, con
 	snprintf(label->host, sizeof(label->host), "%s", dg->shared ? "" : dg->host);
 	if (!dg->shared) {
 		label->host_id = group_host_id(labels->configd);
-		host_identity_store(&labels->configd->tenures->identity, labels->configd->worker);
+		host_identity_store(&labels->configd->group_leases->identity, labels->configd->worker);
 	}
 	label->shared = dg->shared;
 	label->temporary = dg->temporary;

@@ -16,7 +16,7 @@
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/state/node_site.h"
 
 struct group_load_call {
@@ -114,7 +114,7 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	Vx__Config config = *group->config;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	tenure_follow(configd, group->config);
+	group_lease_follow(configd, group->config);
 	config.n_outcome = 0; /* who asked for what is no business of vxiod's */
 	load.config = &config;
 	load.equal = group->equal;

@@ -16,7 +16,7 @@
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_history.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 
 #define NOTES_MAX (4 * 1024 * 1024) /* The histories of the groups name disks. */
 
@@ -43,8 +43,8 @@ static Vx__CfgState *group_notes_make(struct configd *configd)
 		proto_string_set(&state->name, group->name);
 		state->loaded = true;
 		state->history = group_history_tell(configd, group->dgid);
-		if (tenure_is_held(configd, group->dgid) && tenure_claim(configd, group->dgid) != NULL) {
-			state->lease_generation = tenure_claim(configd, group->dgid)->generation;
+		if (group_lease_is_held(configd, group->dgid) && group_lease_claim(configd, group->dgid) != NULL) {
+			state->lease_generation = group_lease_claim(configd, group->dgid)->generation;
 		}
 		state->activation = activation_get(&group->activation, configd->cluster.self);
 		PROTO_ADD(notes->group, notes->n_group, state);

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
@@ -38,7 +38,7 @@ static void private_expect_loaded(struct configd *configd)
 	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
 		private_expect(configd, notes->group[i]->dgid, notes->group[i]->name);
 	}
-	tenures_reset(configd, notes);
+	group_leases_reset(configd, notes);
 	proto_free(notes);
 }
 
@@ -96,7 +96,7 @@ static void private_on_scanned(void *ctx)
 	if (private_has_disk(configd) || group_notes_exist(configd)) {
 		private_start(configd);
 	} else {
-		tenures_reset(configd, NULL);
+		group_leases_reset(configd, NULL);
 	}
 	if (configd->cluster.member) {
 		private_expect_owned(configd);
@@ -121,7 +121,7 @@ void private_log_refusal(const struct configd *configd, const char *dgid, const 
 			 const struct owner_ruling *ruling)
 {
 	const struct lease_record *occupant =
-		disk_find_occupant(configd->disks, dgid, configd->tenures->identity.holder);
+		disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder);
 
 	if (ruling->verdict != OWNER_IS_OTHER) {
 		log_warning("dg=%s is not imported: host %s uses it, which has the name or the "
@@ -159,7 +159,7 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 	struct group *group = group_find(configd, dgid);
 	struct owner_ruling ruling;
 
-	if (group == NULL || tenure_is_held(configd, dgid) || found->config == NULL ||
+	if (group == NULL || group_lease_is_held(configd, dgid) || found->config == NULL ||
 	    (found->error != 0 && !is_forced)) {
 		return false;
 	}
@@ -175,7 +175,7 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 		return false;
 	}
 
-	int error = tenure_enter(configd, found, &wish, &ruling);
+	int error = group_lease_enter(configd, found, &wish, &ruling);
 
 	group->is_refused = error == -VX_E_OWNER && ruling.verdict != OWNER_MAY_TAKE;
 	group->lacks_leases = error != 0 && error != -VX_E_AGAIN;
@@ -194,7 +194,7 @@ static bool copies_are_taken(const struct configd *configd, const Vx__Config *co
 		const struct disk *disk = disk_by_id(configd->disks, config->dm[i]->diskid);
 
 		if (config->dm[i]->nconfig) {
-			lead += disk != NULL && tenure_has_lost(configd, disk) ? 1 : -1;
+			lead += disk != NULL && group_lease_has_lost(configd, disk) ? 1 : -1;
 		}
 	}
 	return lead > 0;
@@ -219,14 +219,14 @@ bool private_is_taken_over(struct configd *configd, const char *dgid)
 			continue;
 		}
 
-		bool is_lost = tenure_has_lost(configd, disk);
+		bool is_lost = group_lease_has_lost(configd, disk);
 
 		usable += disk->error == 0;
 		lost += disk->error == 0 && is_lost;
 		own += !is_lost && group_owns_label(configd, label);
 		foreign += is_lost || label->cluster[0] != '\0' ||
 			   (label->host[0] != '\0' &&
-			    (label->host_id == 0 || !tenure_is_held(configd, dgid)));
+			    (label->host_id == 0 || !group_lease_is_held(configd, dgid)));
 	}
 	return (group != NULL && group->is_refused) || (own == 0 && foreign > 0) ||
 	       2 * lost > usable || (group != NULL && copies_are_taken(configd, group->config));

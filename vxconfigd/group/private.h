@@ -4,7 +4,7 @@
 #define VX_VXCONFIGD_GROUP_PRIVATE_H
 
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 
 /* Each function takes the configd of the private groups. */
 

@@ -6,10 +6,10 @@
 
 #include "base/limits.h"
 #include "base/log.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/redundancy.h"
-#include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/volume/redundancy.h"
+#include "vxconfigd/metadata/record/revision.h"
 
 static void log_relocated(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
 {

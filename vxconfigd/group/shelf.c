@@ -11,7 +11,7 @@
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 
 struct shelf_item {
 	TAILQ_ENTRY(shelf_item) next;
@@ -153,7 +153,7 @@ static const struct disk *shelf_locate(void *ctx, const char *diskid)
 
 static const struct lease_claim *shelf_claim(void *ctx, const char *dgid)
 {
-	return tenure_claim(ctx, dgid);
+	return group_lease_claim(ctx, dgid);
 }
 
 static void shelf_on_written(void *ctx, const char *diskid, int error)

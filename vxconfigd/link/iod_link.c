@@ -7,7 +7,7 @@
 #include <sys/queue.h>
 
 #include "base/errors.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"

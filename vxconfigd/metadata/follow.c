@@ -4,18 +4,18 @@
 
 #include <stdbool.h>
 
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/moves.h"
-#include "vxconfigd/metadata/reattach.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/relayout.h"
-#include "vxconfigd/metadata/resume.h"
-#include "vxconfigd/metadata/since.h"
-#include "vxconfigd/metadata/snapshot.h"
-#include "vxconfigd/metadata/unreadable.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/volume/reattach.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/unreadable.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 static bool plex_is_log_of(const Vx__Plex *plex, const Vx__Vol *vol)
 {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whether a long operation runs, is complete or has failed. */
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "vxconfigd/metadata/operation.h"
 
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define FAILED(how, why) ((struct verdict){ .state = COPY_##how##_FAILED, .reason = (why) })
 #define RUNS_IF(condition) ((struct verdict){ .state = (condition) ? COPY_RUNNING : COPY_COMPLETE })

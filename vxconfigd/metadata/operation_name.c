@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which long operations belong to a request. */
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "vxconfigd/metadata/operation.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "vxconfigd/api/verb.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/move_select.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/move_select.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
 
 struct naming {
 	const Vx__Request *request;

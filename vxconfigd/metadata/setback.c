@@ -7,13 +7,13 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/resume.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 
 static bool stamp_is_older(const struct disk_stamp *a, const struct disk_stamp *b)
 {

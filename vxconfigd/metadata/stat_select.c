@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
 
 struct selection {
 	const char *name, *types;

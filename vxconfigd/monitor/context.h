@@ -20,10 +20,10 @@ struct monitor_context {
 	uint32_t asked_master;
 
 	/* transits.c */
-	unsigned int transit_requests; /* that have no reply yet */
-	bool transit_has_moved;	       /* one of this round has succeeded */
-	uint64_t transit_again_ms;     /* a round that has failed is not repeated before then */
-	struct loop_timer transit_timer;
+	unsigned int group_move_requests; /* that have no reply yet */
+	bool group_move_has_moved;	       /* one of this round has succeeded */
+	uint64_t group_move_again_ms;     /* a round that has failed is not repeated before then */
+	struct loop_timer group_move_timer;
 
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */

@@ -3,7 +3,7 @@
 #include "vxconfigd/monitor/copies_keep.h"
 
 #include "base/proto.h"
-#include "vxconfigd/metadata/copies_place.h"
+#include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/internal.h"
 

@@ -4,10 +4,10 @@
 
 #include "base/log.h"
 #include "base/mutant.h"
-#include "vxconfigd/api/ailment.h"
+#include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/plan/disk/plan_health.h"
@@ -20,9 +20,9 @@ static bool group_records_health(const struct group *group)
 	       protocol_has(cluster->view->protocol, FEATURE_FAILING_DISKS);
 }
 
-void failing_report(struct configd *configd, const char *diskid, Vx__Ailment ailment, bool is_over)
+void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason failing_reason, bool is_over)
 {
-	const uint64_t operands[] = { ailment, is_over };
+	const uint64_t operands[] = { failing_reason, is_over };
 	const struct group *group = NULL;
 
 	GROUP_FOREACH_ON_NODE(group, configd)
@@ -32,14 +32,14 @@ void failing_report(struct configd *configd, const char *diskid, Vx__Ailment ail
 
 		if (dm == NULL || LIFE_MUTANT(V97_FAILING) || group->state != GROUP_ENABLED ||
 		    group->configd->monitor_context->heal == NULL ||
-		    !disk_ailment_changes(dm, ailment, is_over)) {
+		    !disk_failing_reason_changes(dm, failing_reason, is_over)) {
 			continue;
 		}
 		if (is_over) {
 			log_notice("dg=%s disk %s is no longer failing", group->name, dm->name);
 		} else {
 			log_err("dg=%s disk %s is failing: it %s", group->name, dm->name,
-				ailment_text(ailment));
+				failing_reason_text(failing_reason));
 		}
 		internal_for_record(group, INTERNAL_FAILING, dm->rid, dm->name, operands,
 				    VX_COUNT_OF(operands));

@@ -14,12 +14,12 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/ailment.h"
+#include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/disk_access.h"
-#include "vxconfigd/metadata/reattach.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/volume/reattach.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/relayouts.h"
@@ -125,7 +125,7 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
-		heal_disk_follow_ailment(&disk->history, ailment_of(config->dm[i]), now_ms);
+		heal_disk_follow_failing_reason(&disk->history, failing_reason_of(config->dm[i]), now_ms);
 		if (!disk->has_failed_plex || config->dm[i]->removed) {
 			disk->has_failed_plex = false;
 			heal_disk_is_well(&disk->history, now_ms);

@@ -20,7 +20,7 @@
 #include "vxconfigd/plan/disk/plan_reattach.h"
 #include "vxconfigd/plan/disk/plan_relocate.h"
 #include "vxconfigd/server/server.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 #define PROOFS_MAX 400		  /* subdisks in one transaction */
 #define CHECK_OFTEN_FOR_MS 120000 /* after that the nodes scan only every VX_LOOKOUT_MS */

@@ -11,9 +11,9 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_heartbeat.h"
-#include "vxconfigd/metadata/reattach.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/volume/reattach.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
 #include "vxconfigd/server/server.h"
@@ -61,7 +61,7 @@ static void beat_judge(struct heartbeat_disk *disk, int error)
 	disk->refused = error == -EROFS ? disk->refused + 1 : 0;
 	disk->taken = error == 0 ? disk->taken + 1 : 0;
 	if (disk->refused >= REFUSALS_TO_FAIL || disk->taken >= WRITES_TO_RECOVER) {
-		failing_report(disk->configd, disk->diskid, VX__AILMENT__AILS_WRITES, error == 0);
+		failing_report(disk->configd, disk->diskid, VX__FAILING_REASON__FAILING_WRITES, error == 0);
 	}
 }
 

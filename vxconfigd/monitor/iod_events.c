@@ -18,7 +18,7 @@
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/monitor/outage.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
 static struct configd *event_configd(struct configd *configd, const char *dgid)
@@ -177,7 +177,7 @@ static void on_stranded(void *ctx)
 
 static void on_disk_health(void *ctx, const Vx__IodDiskHealth *event)
 {
-	failing_report(ctx, event->diskid, event->ailment, event->is_over);
+	failing_report(ctx, event->diskid, event->failing_reason, event->is_over);
 }
 
 static void on_unreadable(void *ctx, const Vx__IodUnreadable *event)
@@ -189,7 +189,7 @@ static void on_lease_lost(void *ctx, const char *dgid)
 {
 	struct configd *private = ((struct configd *)ctx)->sibling;
 
-	tenure_note_loss(private, dgid);
+	group_lease_note_loss(private, dgid);
 	lookout_soon(private);
 }
 

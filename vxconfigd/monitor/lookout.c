@@ -24,7 +24,7 @@
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
-#include "vxconfigd/monitor/transits.h"
+#include "vxconfigd/monitor/group_moves.h"
 #include "vxconfigd/monitor/relayouts.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/group/group_history.h"
@@ -145,7 +145,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		if (group->loaded && configd->cluster.settled && private_is_taken_over(configd, group->dgid)) {
 			clust_ask_view(configd->clust, "a private disk group has another owner");
 		} else if (configd->is_private && group->loaded && group->config != NULL) {
-			tenure_regain(configd, group->config);
+			group_lease_regain(configd, group->config);
 		}
 		more = more || (group->lacks_leases && clock_ms() >= configd->monitor_context->bid_again_ms);
 		more = more || lookout_retries_writes(group);
@@ -158,7 +158,7 @@ static void lookout_decide(struct configd *configd, bool more)
 	if (cview_is_master(&configd->cluster)) {
 		group_history_keep(configd);
 		copies_keep(configd);
-		transits_continue(configd);
+		group_moves_continue(configd);
 		lookout_finish_snapshots(configd);
 		relayouts_continue(configd);
 		lookout_convert_logs(configd);

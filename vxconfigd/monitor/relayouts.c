@@ -8,8 +8,8 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/plan/plan.h"
 

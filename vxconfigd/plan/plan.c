@@ -11,13 +11,13 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "base/text.h"
-#include "vxconfigd/metadata/parcel.h"
+#include "vxconfigd/metadata/group/staged_records.h"
 #include "vxconfigd/metadata/operation.h"
-#include "vxconfigd/metadata/relayout.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
@@ -29,8 +29,8 @@
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/freed.h"
-#include "vxconfigd/metadata/touched.h"
+#include "vxconfigd/metadata/record/freed.h"
+#include "vxconfigd/metadata/record/touched.h"
 
 #define PROPOSE_OTHER_BYTES 2048 /* of the message that carries a plan: ids, names, packing */
 
@@ -189,7 +189,7 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 		return plan_say(work, INTERNAL, reason);
 	}
 
-	const char *clash = work->after->parcel != NULL ? parcel_find_clash(work->after->parcel, work->after) : NULL;
+	const char *clash = work->after->staged != NULL ? staged_records_find_clash(work->after->staged, work->after) : NULL;
 
 	if (clash != NULL && plan->kind == VX__TXN_KIND__TXN_CHANGE) { /* T26 */
 		return plan_say(work, NAME_EXISTS, clash, plan_group_name(work));
@@ -322,7 +322,7 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 {
 	const struct verb *verb = request_verb(request);
 	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
-	struct touched named = { .all = config == NULL || config->parcel != NULL || config->dg->n_site > 0 || env->setback.count > 0 ||
+	struct touched named = { .all = config == NULL || config->staged != NULL || config->dg->n_site > 0 || env->setback.count > 0 ||
 					verb == NULL || !verb->is_confined };
 	Vx__Config excerpt;
 	int error;

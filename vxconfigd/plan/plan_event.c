@@ -8,8 +8,8 @@
 
 #include "base/errors.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 

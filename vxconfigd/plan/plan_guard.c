@@ -5,15 +5,15 @@
 #include <stdlib.h>
 
 #include "base/mutant.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
-#include "base/sector_ranges.h"
+#include "base/format/sector_ranges.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/undecided.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/sites.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/volume/undecided.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 
 struct guard {

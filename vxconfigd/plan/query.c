@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/plan.h"

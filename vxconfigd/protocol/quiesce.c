@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/snapshot.h"
-#include "vxconfigd/metadata/unreadable.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/unreadable.h"
 
 /* Does vxiod mark in a log what it writes? */
 static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)

@@ -8,13 +8,13 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define PACKET_OTHER_BYTES 64 /* of the packet around a proposal */
 
 bool share_allows(const Vx__Request *request)
 {
-	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_TRANSIT) {
+	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_GROUP_MOVE) {
 		return false;
 	}
 	/* A snapshot freezes file systems and merges logs, which no other change is to wait for or disturb. */

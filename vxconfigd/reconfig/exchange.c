@@ -17,7 +17,7 @@
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/reconfig/cfg_part.h"

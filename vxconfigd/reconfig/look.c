@@ -13,7 +13,7 @@
 #include "vxconfigd/reconfig/cfg_steps.h"
 #include "vxconfigd/disk/disk.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* ---- what is seen ---- */
 

@@ -14,7 +14,7 @@
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/closing.h"
-#include "vxconfigd/metadata/equal.h"
+#include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/reconfig/look.h"
 #include "vxconfigd/request/request_queue.h"
@@ -147,7 +147,7 @@ static void survey_on_read(void *ctx, struct copies_found *found)
 
 	if (configd->is_private && survey_is_asked_for(survey) &&
 	    private_must_wait(configd, item->dgid, found, request_import_waiting(configd, item->dgid) != NULL)) {
-		tenure_when_ready(configd, item->dgid, survey_read_again, item);
+		group_lease_when_ready(configd, item->dgid, survey_read_again, item);
 		return;
 	}
 	if (survey_is_asked_for(survey) && survey_is_left_behind(configd, item->dgid, found)) {

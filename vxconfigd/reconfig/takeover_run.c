@@ -11,7 +11,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/group/shelf.h"
@@ -288,7 +288,7 @@ static bool takeover_yields(struct takeover_group *item, const struct copies_fou
 	const struct owner_wish wish = { .way = OWNER_RESUMES };
 	struct owner_ruling ruling;
 
-	tenure_judge(item->run->configd, item->dgid, found, &wish, false, &ruling);
+	group_lease_judge(item->run->configd, item->dgid, found, &wish, false, &ruling);
 	if (ruling.verdict != OWNER_IS_OTHER) {
 		return false;
 	}
@@ -364,7 +364,7 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 		if (takeover_yields(item, found) || takeover_refuses_old_side(item, found->config)) {
 			return;
 		}
-		if (item->run->configd->is_private && !tenure_is_held(item->run->configd, item->dgid)) {
+		if (item->run->configd->is_private && !group_lease_is_held(item->run->configd, item->dgid)) {
 			takeover_end(item, -VX_E_MINORITY, "this host has not got the leases of enough of its disks");
 			return;
 		}

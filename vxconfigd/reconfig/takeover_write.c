@@ -9,24 +9,24 @@
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/copies_place.h"
-#include "vxconfigd/metadata/equal.h"
+#include "vxconfigd/metadata/placement/copies_place.h"
+#include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/group/tenure.h"
-#include "vxconfigd/metadata/since.h"
+#include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/reconfig/takeover_part.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/group_history.h"
 #include "base/mutant.h"
-#include "vxconfigd/metadata/transit.h"
+#include "vxconfigd/metadata/group/group_move.h"
 
 static void takeover_on_loaded(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
@@ -46,7 +46,7 @@ static void takeover_load_first(struct takeover_group *item)
 		takeover_end(item, 0, "");
 		return;
 	}
-	tenure_follow(configd, item->config);
+	group_lease_follow(configd, item->config);
 	load.config = item->config;
 	load.first = true;
 	load.equal = item->equal;
@@ -90,7 +90,7 @@ static void takeover_labels(struct takeover_group *item)
 		if (dm != NULL) {
 			group_labels_own(&labels, item->config, dm);
 		} else if (strcmp(disk->label.dgid, item->dgid) == 0 &&
-			   (!transit_holds_disk(item->config, disk->label.diskid) || LIFE_MUTANT(D50_KEEP))) {
+			   (!group_move_holds_disk(item->config, disk->label.diskid) || LIFE_MUTANT(D50_KEEP))) {
 			group_labels_give_up(&labels, DISK_CLEAR, item->dgid, disk->label.diskid);
 		}
 	}

@@ -7,7 +7,7 @@
 
 #include "base/errors.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/ownership.h"
 #include "vxconfigd/group/group_history.h"
 

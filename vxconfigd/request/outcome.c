@@ -9,7 +9,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/plan.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/request_queue.h"
 
 #define OUTCOME_DRIFT 512 /* clocks of two nodes run equally fast, but for one part in so many */

@@ -10,8 +10,8 @@
 #include "base/proto.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/disk/disk_watch.h"
-#include "vxconfigd/group/tenure.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define HOST_ID_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 
@@ -84,7 +84,7 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 	const Vx__Dg *dg = found != NULL && found->config != NULL ? found->config->dg : NULL;
 	const char *group = dg != NULL ? dg->name : plan_group(req->request);
 	const struct lease_record *occupant =
-		disk_find_occupant(configd->disks, dgid, configd->tenures->identity.holder);
+		disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder);
 	char owner[VX_REASON_MAX];
 
 	snprintf(owner, sizeof(owner), "%s %s", ruling->is_cluster ? "cluster" : "host",
@@ -117,7 +117,7 @@ int ownership_check_clones(struct request *req, const char *dgid)
 	const struct owner_wish wish = wish_of(req->request);
 	struct owner_ruling ruling;
 
-	tenure_judge(req->configd, dgid, NULL, &wish, true, &ruling);
+	group_lease_judge(req->configd, dgid, NULL, &wish, true, &ruling);
 	return ownership_refuse(req, dgid, NULL, &ruling);
 }
 
@@ -127,7 +127,7 @@ int ownership_check_import(struct request *req, const char *dgid, const struct c
 	uint32_t protocol = req->configd->cluster.view->protocol;
 	struct owner_ruling ruling;
 
-	tenure_judge(req->configd, dgid, found, &wish, false, &ruling);
+	group_lease_judge(req->configd, dgid, found, &wish, false, &ruling);
 
 	int error = ownership_refuse(req, dgid, found, &ruling);
 
@@ -144,18 +144,18 @@ int ownership_enter(struct request *req, const struct copies_found *found)
 	const struct owner_wish wish = wish_of(req->request);
 	struct owner_ruling ruling;
 
-	if (req->tenure_dgid[0] == '\0') {
-		snprintf(req->tenure_dgid, sizeof(req->tenure_dgid), "%s", dg->dgid);
-		tenure_use(req->configd, dg->dgid);
-	} else if (strcmp(req->tenure_dgid, dg->dgid) != 0) {
+	if (req->group_lease_dgid[0] == '\0') {
+		snprintf(req->group_lease_dgid, sizeof(req->group_lease_dgid), "%s", dg->dgid);
+		group_lease_use(req->configd, dg->dgid);
+	} else if (strcmp(req->group_lease_dgid, dg->dgid) != 0) {
 		return ownership_say(req, IMPORT_FAILED, dg->name,
 				     "another disk group has got that name meanwhile");
 	}
 	if (request_flags(req->request).dry_run) {
-		return tenure_watch(req->configd, found, &wish) ? -VX_E_AGAIN : 0;
+		return group_lease_watch(req->configd, found, &wish) ? -VX_E_AGAIN : 0;
 	}
 
-	int error = tenure_enter(req->configd, found, &wish, &ruling);
+	int error = group_lease_enter(req->configd, found, &wish, &ruling);
 
 	if (error == 0 || error == -VX_E_AGAIN) {
 		return error;

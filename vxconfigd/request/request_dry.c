@@ -5,8 +5,8 @@
 
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_tell.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_tell.h"
 #include "vxconfigd/request/request_queue.h"
 
 #define DRY_ROOM (VX_CPG_MSG_MAX / 2) /* of the answer, which may travel to another node */

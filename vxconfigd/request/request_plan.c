@@ -11,9 +11,9 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
-#include "vxconfigd/metadata/detach_policy.h"
+#include "vxconfigd/metadata/volume/detach_policy.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/plan_event.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
@@ -24,8 +24,8 @@
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
-#include "vxconfigd/request/request_transit.h"
-#include "vxconfigd/txn/txn_transit.h"
+#include "vxconfigd/request/request_group_move.h"
+#include "vxconfigd/txn/txn_group_move.h"
 
 struct request_scan {
 	struct request *req;
@@ -197,7 +197,7 @@ static int request_plan_now(struct request *req)
 }
 
 /* T25: the proposal has the step and the hash of its result in place of the records. Takes step. */
-static int request_propose_step(struct request *req, Vx__TransitStep *step)
+static int request_propose_step(struct request *req, Vx__GroupMoveStep *step)
 {
 	const struct group *group = req->group;
 	Vx__Propose *propose = request_propose_new(req, req->plan->kind, group->dgid, group->name);
@@ -209,7 +209,7 @@ static int request_propose_step(struct request *req, Vx__TransitStep *step)
 	propose->delta = NULL;
 	propose->config = NULL;
 	propose->step = step;
-	propose->hash = txn_transit_hash(group, req->plan);
+	propose->hash = txn_group_move_hash(group, req->plan);
 	propose->destroy = req->plan->kind == VX__TXN_KIND__TXN_DEPORT;
 	propose->forced = propose->destroy && group->state == GROUP_DISABLED;
 	if (group->config != NULL) {
@@ -218,9 +218,9 @@ static int request_propose_step(struct request *req, Vx__TransitStep *step)
 	return request_propose_fits(req);
 }
 
-static int request_plan_transit(struct request *req)
+static int request_plan_group_move(struct request *req)
 {
-	Vx__TransitStep *step = NULL;
+	Vx__GroupMoveStep *step = NULL;
 	struct plan_env env;
 
 	request_plan_env(req, &env);
@@ -228,7 +228,7 @@ static int request_plan_transit(struct request *req)
 		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &env.setback);
 	}
 
-	int rc = request_transit_plan(req, &env, &step);
+	int rc = request_group_move_plan(req, &env, &step);
 
 	setback_free(&env.setback);
 	if (rc == 0 && req->plan != NULL && req->plan->config != NULL) {
@@ -365,7 +365,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
 		break;
 	case INTERNAL_FAILING:
-		rc = plan_disk_ailment(request_base(req), rid[0], rid[1], rid[2] != 0, &plan);
+		rc = plan_disk_failing_reason(request_base(req), rid[0], rid[1], rid[2] != 0, &plan);
 		break;
 	case INTERNAL_UNREADABLE:
 	case INTERNAL_REWRITTEN:
@@ -384,7 +384,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		rc = count > 1 ? plan_relayout_obstacle(request_base(req), rid[0], request->operand[1], &plan)
 			       : request_plan_healing(req, verb, setback, rid[0], &plan);
 		break;
-	case INTERNAL_TRANSIT:
+	case INTERNAL_GROUP_MOVE:
 	case INTERNAL_NONE:
 		break;
 	}
@@ -507,8 +507,8 @@ static int request_plan_choose(struct request *req)
 	const char *mode =
 		request_is(request, VERB_vxdg_set) ? request_attr(request, "activation") : NULL;
 
-	if (request_is_transit(request)) {
-		return request_plan_transit(req);
+	if (request_is_group_move(request)) {
+		return request_plan_group_move(req);
 	}
 	if (req->group != NULL && req->group->state == GROUP_DISABLED) {
 		return request_plan_disabled(req);
@@ -519,7 +519,7 @@ static int request_plan_choose(struct request *req)
 	if (request_is_internal(request)) {
 		return request_plan_internal(req);
 	}
-	return (req->group != NULL ? request_transit_check(req, req->group) : 0) ?: request_plan_now(req);
+	return (req->group != NULL ? request_group_move_check(req, req->group) : 0) ?: request_plan_now(req);
 }
 
 /*
@@ -556,7 +556,7 @@ static void request_on_scanned(void *ctx)
 		shelf_set(req->configd->shelf, req->group->config); /* disks of its copies may be back */
 	}
 	if (!req->lost && req->configd->cluster.member) {
-		rc = !request_is_transit(req->request) && request_disk_is_taken(req) ? -VX_E_AGAIN : request_plan_choose(req);
+		rc = !request_is_group_move(req->request) && request_disk_is_taken(req) ? -VX_E_AGAIN : request_plan_choose(req);
 	}
 	scan->done(req, rc);
 	free(scan);
@@ -581,7 +581,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	/* the disks may have been initialised on another node a moment ago */
 	bool takes = request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_adddisk);
 	bool looks = takes || request_needs_disk_verbs(request) || internal_verb(request) == INTERNAL_COPIES ||
-		     request_is_transit(request);
+		     request_is_group_move(request);
 
 	if (request_is(request, VERB_vxdg_import)) {
 		request_plan_import(req, done);

@@ -12,14 +12,14 @@
 #include "base/timeouts.h"
 #include "vxconfigd/request/answers.h"
 #include "vxconfigd/api/author.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/txn/txn_run.h"
-#include "vxconfigd/request/request_transit.h"
+#include "vxconfigd/request/request_group_move.h"
 
 static const char *request_group_name(const struct request *req)
 {
@@ -36,8 +36,8 @@ static void request_end(struct request *req, const char *outcome)
 		answers_add(req->configd->request_context->answers, req->request->txid.data, req->reply);
 	}
 	req->answer(req->ctx, req->reply);
-	if (req->tenure_dgid[0] != '\0') {
-		tenure_unuse(req->configd, req->tenure_dgid);
+	if (req->group_lease_dgid[0] != '\0') {
+		group_lease_unuse(req->configd, req->group_lease_dgid);
 	}
 	request_unplan(req);
 	proto_free(req->request);
@@ -123,7 +123,7 @@ void request_submit(struct configd *configd, const Vx__Request *request, uint32_
 		request_end(req, "aborted");
 		return;
 	} else {
-		req->group = request_is_transit(request) ? request_transit_queue(group, request) : group;
+		req->group = request_is_group_move(request) ? request_group_move_queue(group, request) : group;
 		list = req->group != NULL ? &req->group->queue : &configd->request_context->creating;
 	}
 	if (!request_is_internal(request) && request_is_full(list, nodeid)) {
@@ -276,7 +276,7 @@ static void request_on_planned(struct request *req, int error)
 	if (error == -VX_E_AGAIN || (error == 0 && req->propose != NULL)) {
 		request_unplan(req);
 		TAILQ_INSERT_HEAD(group != NULL ? &group->queue : &configd->request_context->creating, req, next);
-		if (req->tenure_dgid[0] != '\0') {
+		if (req->group_lease_dgid[0] != '\0') {
 			request_kick(configd);
 		}
 		return;
@@ -318,7 +318,7 @@ static void request_kick_creating(struct configd *configd)
 	struct request *req = TAILQ_FIRST(&configd->request_context->creating);
 	uint32_t node = request_missing_peer(configd);
 
-	while (req != NULL && tenure_is_busy(configd, req->tenure_dgid)) {
+	while (req != NULL && group_lease_is_busy(configd, req->group_lease_dgid)) {
 		req = TAILQ_NEXT(req, next); /* several imports wait for their former owners at the same time */
 	}
 	if (req == NULL || configd->request_context->creating_now != NULL) {

@@ -5,8 +5,8 @@
 
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/revision.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/protocol/share.h"
 

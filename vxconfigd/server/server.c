@@ -9,7 +9,7 @@
 
 #include "base/errors.h"
 #include "base/id.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
@@ -24,7 +24,7 @@
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/server/route.h"
 #include "vxconfigd/request/request_queue.h"
-#include "vxconfigd/request/request_transit.h"
+#include "vxconfigd/request/request_group_move.h"
 
 #define ASK_LINE_MAX 4096
 
@@ -249,7 +249,7 @@ static int server_check_features(const struct configd *configd, const Vx__Reques
 	if (request_creates(request) && import_needs_identity(request)) {
 		return feature_check(FEATURE_NEW_IDENTITY, protocol, request->tool, plan_group(request) ?: "", reply);
 	}
-	if (request_is_transit(request)) {
+	if (request_is_group_move(request)) {
 		return feature_check(FEATURE_GROUP_MOVES, protocol, request->tool, plan_group(request) ?: "", reply);
 	}
 	return request_needs_disk_verbs(request) ?

@@ -18,7 +18,7 @@
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/state/node_site.h"
 #include "base/paths.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 void server_mode(struct ask *ask)
 {

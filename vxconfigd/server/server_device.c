@@ -11,9 +11,9 @@
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/disk/disk_watch.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/server/server.h"
 
 struct device_job {
@@ -176,7 +176,7 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
 	} else if (label->host[0] != '\0' && strcmp(job->watched_dgid, label->dgid) != 0) {
 		memcpy(job->watched_dgid, label->dgid, sizeof(job->watched_dgid));
-		disk_watch(job->configd->disks, label->dgid, job->configd->tenures->identity.holder,
+		disk_watch(job->configd->disks, label->dgid, job->configd->group_leases->identity.holder,
 			   clear_on_watched, job);
 	} else {
 		clear_on_watched(job, false);

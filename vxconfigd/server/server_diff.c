@@ -10,8 +10,8 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
 static void diff_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *answer)

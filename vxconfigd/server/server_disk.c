@@ -11,13 +11,13 @@
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/server.h"
-#include "vxconfigd/group/group_transit.h"
+#include "vxconfigd/group/group_move_state.h"
 
 /* A disk of an imported group that no device of this node is: as the original shows it. */
 static void disk_add_failed(Vx__Reply *reply, const struct group *group, const Vx__Dm *dm)
@@ -219,7 +219,7 @@ static const struct group *disk_user(struct configd *configd, const struct disk 
 	const struct disk_label *label = disk_label_at_risk(configd, disk);
 	const struct group *group = group_with_disk(configd, label->diskid, GROUP_PLANS, NULL);
 
-	group = group ?: group_with_parcel_disk(configd, label->diskid);
+	group = group ?: group_with_staged_disk(configd, label->diskid);
 	if (group == NULL && label->dgid[0] != '\0') {
 		group = group_find_on_node(configd, label->dgid);
 		return group != NULL && (group->state != GROUP_ENABLED || group->pending.propose != NULL) ? group : NULL;
@@ -250,7 +250,7 @@ static bool disk_setup_is_locked_out(const struct disk_setup_job *job, const str
 	struct configd *configd = job->ask->configd;
 	const struct disk_label *label = disk_label_at_risk(configd, disk);
 	bool is_own = owner_label_is_of_host(label, configd->host, group_host_id(configd)) &&
-		      !lease_is_occupied(&disk->lease, configd->tenures->identity.holder);
+		      !lease_is_occupied(&disk->lease, configd->group_leases->identity.holder);
 
 	return label->host[0] != '\0' && !is_own && !request_flags(job->ask->request).clear;
 }

@@ -6,7 +6,7 @@
 #include "base/errors.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
 static void hold_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *answer)

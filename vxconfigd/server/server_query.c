@@ -6,16 +6,16 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "base/volume_model.h"
+#include "base/model/availability.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/redundancy.h"
+#include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/query.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/plan/group/plan_transit.h"
+#include "vxconfigd/plan/group/plan_group_move.h"
 #include "vxconfigd/plan/plan.h"
 
 Vx__GroupInfo *server_group_info(struct group *group, bool records)
@@ -379,7 +379,7 @@ void server_list_move(struct ask *ask)
 	const struct group *group = group_by_name(ask->configd, plan_group(ask->request) ?: "");
 	Vx__Reply *reply = ask_reply_new();
 
-	query_transit_list(group != NULL ? group->config : NULL, ask->request, reply);
+	query_group_move_list(group != NULL ? group->config : NULL, ask->request, reply);
 	ask_answer(ask, reply);
 }
 

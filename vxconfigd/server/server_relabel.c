@@ -17,7 +17,7 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
 #define TEXT_MAX (2 * VX_REASON_MAX)

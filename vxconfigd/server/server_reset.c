@@ -11,7 +11,7 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 struct reset {
 	const Vx__Config *config;

@@ -11,13 +11,13 @@
 #include "vxconfigd/describe/description_index.h"
 #include "vxconfigd/disk/disk_watch.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/tenure.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/group/restore_config.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/store/restore_devices.h"
 #include "vxconfigd/store/restore_write.h"
-#include "vxconfigd/group/group_transit.h"
+#include "vxconfigd/group/group_move_state.h"
 
 struct restore {
 	struct worker_job job;
@@ -90,7 +90,7 @@ static void restore_run(struct worker_job *job)
 	restore->error = restore_examine(write);
 	if (restore->error == 0 && !restore->dry_run &&
 	    (write->newer_epoch == 0 || restore->force)) {
-		restore_config_revive(write->config, restore_is_newest(write));
+		restore_config_recreate(write->config, restore_is_newest(write));
 		restore_place_copies(write);
 		restore_set_version(restore);
 		restore->writing = true;
@@ -184,7 +184,7 @@ static bool device_is_in_use(struct restore *restore, const Vx__Dm *dm, const st
 	const Vx__Dm *lost;
 
 	user = user ?: group_with_disk(configd, device->label.diskid, GROUP_PLANS, NULL);
-	user = user ?: group_with_parcel_disk(configd, dm->diskid);
+	user = user ?: group_with_staged_disk(configd, dm->diskid);
 	user = user ?: group_misses_device(configd, device, &lost);
 	if (user != NULL) {
 		snprintf(out_text, VX_REASON_MAX, "is in use by disk group %s", user->name);
@@ -348,10 +348,10 @@ static void restore_on_scanned(void *ctx)
 	const struct owner_wish wish = { .way = OWNER_RESTORES, .clears_lock = true };
 	struct owner_ruling ruling;
 
-	tenure_judge(configd, dgid, NULL, &wish, false, &ruling);
+	group_lease_judge(configd, dgid, NULL, &wish, false, &ruling);
 	if (ruling.verdict == OWNER_MUST_WATCH && disk_of_group(configd->disks, dgid) != NULL &&
 	    group_find_on_node(configd, dgid) == NULL) {
-		disk_watch(configd->disks, dgid, configd->tenures->identity.holder, restore_begin,
+		disk_watch(configd->disks, dgid, configd->group_leases->identity.holder, restore_begin,
 			   restore);
 	} else {
 		restore_begin(restore, ruling.verdict == OWNER_IS_ALIVE);

@@ -13,7 +13,7 @@
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/redundancy.h"
+#include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/server/server.h"
 
 static void health_add_path(Vx__DiskHealth *health, const char *node, Vx__PathState state)

@@ -10,8 +10,8 @@
 
 #include "base/errors.h"
 #include "vxconfigd/describe/backup_file.h"
-#include "vxconfigd/metadata/freed.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/freed.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define KEPT_MAX 8 /* versions from before a removal that wait in memory for their write */
 

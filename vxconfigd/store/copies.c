@@ -25,7 +25,7 @@
 #include "vxconfigd/store/copy_reserve.h"
 #include "vxconfigd/disk/disk.h"
 #include "vxconfigd/disk/disk_io.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* Disks that were given, not yet taken over. */
 struct copies_disks {

@@ -20,7 +20,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/disk_lease.h"
+#include "base/format/disk_lease.h"
 #include "base/limits.h"
 #include "base/worker.h"
 #include "vxconfigd/format/private_region.h"

@@ -11,7 +11,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define TXID_BYTES 16
 

@@ -10,13 +10,13 @@
 
 #include "base/errors.h"
 #include "base/id.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_content.h"
 #include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/format/copy_image.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/resume.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
 
 __attribute__((format(printf, 4, 5))) static int restore_fail(struct restore_write *write,
 							      const struct restore_target *target,

@@ -10,17 +10,17 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/detach_policy.h"
+#include "vxconfigd/metadata/volume/detach_policy.h"
 #include "vxconfigd/disk/disk_coverage.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/revision.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/revision.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/disk/disk_history.h"
-#include "vxconfigd/txn/txn_transit.h"
+#include "vxconfigd/txn/txn_group_move.h"
 
 struct txn_check {
 	struct txn_job job;
@@ -627,7 +627,7 @@ static void txn_check_step(struct txn_check *check, struct group *group)
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	check->error = txn_transit_expand(group, check->reason);
+	check->error = txn_group_move_expand(group, check->reason);
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
 	msg.iod_query = &query;
 	check->waiting++;

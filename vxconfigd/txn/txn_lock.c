@@ -14,7 +14,7 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/metadata/transit.h"
+#include "vxconfigd/metadata/group/group_move.h"
 
 struct lock {
 	struct txn_job *job;
@@ -45,7 +45,7 @@ static bool lock_write(struct lock *lock, const struct group *group, enum disk_r
 
 	group_labels_init(&labels, group->configd);
 	labels.always = kind == DISK_CONFIRM;
-	labels.from_dgid = transit_step_takes_from(propose->step);
+	labels.from_dgid = group_move_step_takes_from(propose->step);
 	for (size_t i = 0; i < propose->n_need_disk; i++) {
 		if (kind == DISK_RELEASE) {
 			group_labels_give_up(&labels, kind, group->dgid, propose->need_disk[i]);

@@ -15,8 +15,8 @@
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/protocol/quiesce.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/revision.h"
 
 struct txn_input {
 	TAILQ_ENTRY(txn_input) next;

@@ -15,19 +15,19 @@
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/group/closing.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/txn/txn_lock.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/group/group_history.h"
-#include "vxconfigd/metadata/transit.h"
-#include "vxconfigd/txn/txn_transit.h"
+#include "vxconfigd/metadata/group/group_move.h"
+#include "vxconfigd/txn/txn_group_move.h"
 
 /* Logs to be written, one after the other: vxiod does no two things with one group. */
 struct txn_format_job {
@@ -203,7 +203,7 @@ static bool txn_write_labels(struct txn_job *job, struct group *group,
 
 	group_labels_init(&labels, group->configd);
 	labels.always = plan != NULL && plan->flush;
-	labels.from_dgid = transit_step_takes_from(propose->step);
+	labels.from_dgid = group_move_step_takes_from(propose->step);
 	for (size_t i = 0; plan != NULL && i < plan->label_disk_count; i++) {
 		const char *diskid = plan->label_disk[i];
 
@@ -328,7 +328,7 @@ static void txn_change_store(void *ctx, int error, const char *reason)
 
 	const Vx__Config *after = group->pending.after;
 
-	if (transit_step_takes_from(group->pending.propose->step) != NULL) {
+	if (group_move_step_takes_from(group->pending.propose->step) != NULL) {
 		FAULT(M3_TAKEN);
 	}
 	if (txn_change_disks(group->config, after) || txn_change_flushes(group)) {
@@ -376,7 +376,7 @@ static void txn_import_on_recorded(void *ctx, int error, const char *reason)
 		txn_write_end(job, error != 0 ? error : -VX_E_ABORTED, reason);
 		return;
 	}
-	tenure_follow(group->configd, group->pending.after);
+	group_lease_follow(group->configd, group->pending.after);
 	FAULT(I2_STORED);
 	load.config = group->pending.after;
 	load.first = true;
@@ -516,7 +516,7 @@ static void txn_write_step(struct txn_job *job, const struct group *group)
 	struct group_labels labels;
 
 	group_labels_init(&labels, group->configd);
-	if (!txn_transit_labels(group, &labels)) {
+	if (!txn_group_move_labels(group, &labels)) {
 		free(labels.relabel);
 		txn_write_end(job, -VX_E_ABORTED, "the target of the join is disabled");
 	} else if (!group_labels_write(&labels, txn_step_on_labelled, job)) {

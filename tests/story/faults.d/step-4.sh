@@ -18,11 +18,11 @@ fault agent-lies 4 'every node has it shared-write' \
 	use c agent-lies
 
 broken no-activation-matrix vxconfigd \
-	vxconfigd/metadata/activation.c 'return -VX_E_BUSY;' 'return 0;'
+	vxconfigd/metadata/volume/activation.c 'return -VX_E_BUSY;' 'return 0;'
 fault no-activation-matrix 4 'vxdg -g $GROUP set activation=ew' \
 	use a,b,c no-activation-matrix
 
 broken conflict-without-node vxconfigd \
-	vxconfigd/metadata/activation.c '*out_nodeid = map->node[i].nodeid;' '*out_nodeid = nodeid;'
+	vxconfigd/metadata/volume/activation.c '*out_nodeid = map->node[i].nodeid;' '*out_nodeid = nodeid;'
 fault conflict-without-node 4 'the node that is in the way is named' \
 	use master conflict-without-node

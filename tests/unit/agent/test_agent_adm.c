@@ -19,7 +19,7 @@
 #include "agent/adm/adm_member.h"
 #include "agent/adm/adm_query.h"
 #include "base/errors.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/paths.h"
 #include "tests/unit/agent/agent_sample.h"
 #include "tests/unit/agent/agent_verb.h"

@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "agent/adm/adm_volumes.h"
-#include "base/daemon.h"
-#include "base/ipc.h"
+#include "base/process/daemon.h"
+#include "base/ipc/ipc.h"
 #include "base/paths.h"
 #include "tests/unit/agent/agent_sample.h"
 #include "tests/unit/agent/agent_verb.h"

@@ -15,7 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/child.h"
+#include "base/process/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/timeouts.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
 

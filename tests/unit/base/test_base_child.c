@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* base/child: a program that was started finds the files that we have. */
-#include "base/child.h"
+#include "base/process/child.h"
 
 #include <check.h>
 #include <errno.h>

@@ -5,8 +5,8 @@
 #include <iconv.h>
 #include <string.h>
 
-#include "base/conf.h"
-#include "base/conf_text.h"
+#include "base/conf/conf.h"
+#include "base/conf/conf_text.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"

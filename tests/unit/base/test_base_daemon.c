@@ -14,11 +14,11 @@
 #include <sys/wait.h>
 
 #include "base/audit.h"
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/loop.h"
-#include "base/oom.h"
+#include "base/process/oom.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/lib/temp.h"
 

@@ -8,7 +8,7 @@
 
 #include <linux/dm-ioctl.h>
 
-#include "base/disk_paths.h"
+#include "base/device/disk_paths.h"
 #include "tests/unit/lib/fake_sys.h"
 #include "tests/unit/lib/suite.h"
 

@@ -8,10 +8,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/conf.h"
+#include "base/conf/conf.h"
 #include "base/crc32c.h"
 #include "base/cursor.h"
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/limits.h"

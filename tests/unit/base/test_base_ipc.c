@@ -18,7 +18,7 @@
 #include <qb/qbipcc.h>
 
 #include "base/errors.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
 

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "base/sysfs.h"
-#include "base/udid.h"
+#include "base/device/sysfs.h"
+#include "base/device/udid.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/lib/temp.h"
 

@@ -18,7 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/loop.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 

@@ -2,7 +2,7 @@
 /* What adapts to the load: the span of a mark (V122), and the windows of a resync (V52). */
 #include "tests/unit/lib/suite.h"
 #include "volio/drl/drl.h"
-#include "volio/resync/stride.h"
+#include "volio/resync/window_size.h"
 
 #define REGIONS 4096
 #define SPAN_MAX 64
@@ -88,30 +88,30 @@ START_TEST(wide_marks_keep_the_limit)
 }
 END_TEST
 
-static void window_copy(struct stride *stride, Vx__NodeLoad other, uint64_t ms)
+static void window_copy(struct window_size *window_size, Vx__NodeLoad other, uint64_t ms)
 {
-	stride_begin_window(stride);
-	stride_take_load(stride, VX__NODE_LOAD__LOAD_IDLE);
-	stride_take_load(stride, other);
+	window_size_begin_window(window_size);
+	window_size_take_load(window_size, VX__NODE_LOAD__LOAD_IDLE);
+	window_size_take_load(window_size, other);
 
-	const struct copy_plan plan = { .end = stride->copy_bytes,
-					.copy_bytes = stride->copy_bytes };
+	const struct copy_plan plan = { .end = window_size->copy_bytes,
+					.copy_bytes = window_size->copy_bytes };
 
-	stride_adapt(stride, &plan, 0, plan.end, ms);
+	window_size_adapt(window_size, &plan, 0, plan.end, ms);
 }
 
 START_TEST(a_resync_hurries_alone_and_yields_to_applications)
 {
-	struct stride stride = stride_first();
+	struct window_size window_size = window_size_first();
 
 	for (int i = 0; i < 10; i++) {
-		window_copy(&stride, VX__NODE_LOAD__LOAD_IDLE, 5);
+		window_copy(&window_size, VX__NODE_LOAD__LOAD_IDLE, 5);
 	}
-	ck_assert(stride.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES && stride.rest_ms == 0);
-	window_copy(&stride, VX__NODE_LOAD__LOAD_BUSY, 5);
-	ck_assert(stride.copy_bytes == (uint64_t)VX_WINDOW_BYTES && stride.rest_ms == 20);
-	window_copy(&stride, VX__NODE_LOAD__LOAD_UNKNOWN, 5); /* an older release */
-	ck_assert(stride.copy_bytes == (uint64_t)VX_WINDOW_BYTES && stride.rest_ms == 0);
+	ck_assert(window_size.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 0);
+	window_copy(&window_size, VX__NODE_LOAD__LOAD_BUSY, 5);
+	ck_assert(window_size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 20);
+	window_copy(&window_size, VX__NODE_LOAD__LOAD_UNKNOWN, 5); /* an older release */
+	ck_assert(window_size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 0);
 }
 END_TEST
 

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "base/bits.h"
 #include "volio/drl/drl_format.h"

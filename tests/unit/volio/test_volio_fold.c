@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "base/bits.h"
 #include "volio/drl/drl_format.h"

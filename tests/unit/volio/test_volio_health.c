@@ -2,7 +2,7 @@
 /* When a disk is failing (V97), and the list of unreadable sectors (V98). */
 #include <check.h>
 
-#include "base/sector_ranges.h"
+#include "base/format/sector_ranges.h"
 #include "base/timeouts.h"
 #include "tests/unit/lib/suite.h"
 #include "volio/config/health_policy.h"

@@ -15,7 +15,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/bits.h"
 #include "volio/drl/drl.h"
 #include "volio/drl/drl_format.h"

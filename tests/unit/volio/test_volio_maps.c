@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/bits.h"
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "tests/unit/lib/suite.h"
 #include "volio/maps/map_format.h"
 #include "volio/maps/unsaved.h"

@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "tests/unit/lib/fake_sys.h"
 #include "tests/unit/lib/suite.h"
 #include "volio/front/ublk/ublk_limit.h"
@@ -45,7 +45,7 @@ END_TEST
 
 START_TEST(sizes_become_powers_of_two_that_divide_them)
 {
-	struct block_shape shape = { .length = (8 * MIB) + 512,
+	struct block_geometry shape = { .length = (8 * MIB) + 512,
 				     .logical_block = 512,
 				     .physical_block = 4096,
 				     .minimum_io = 64 * KIB,
@@ -124,7 +124,7 @@ END_TEST
 
 START_TEST(huge_stripes_are_reported_as_256_mib)
 {
-	const struct block_shape shape = { .length = 4096 * MIB,
+	const struct block_geometry shape = { .length = 4096 * MIB,
 					   .logical_block = 512,
 					   .minimum_io = 512 * MIB,
 					   .optimal_io = 2048 * MIB };

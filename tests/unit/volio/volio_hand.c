@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "volio/control/wiring.h"
 #include "volio/engine/engine.h"
 #include "volio/front/fronts.h"

@@ -17,7 +17,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/format/copy_image.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define REGION_DGID "1700000000.1.a"
 #define REGION_DISKS 3

@@ -14,7 +14,7 @@
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/group/tenure.h"
+#include "vxconfigd/group/group_lease.h"
 
 #define DISK_BYTES (8 * 1024 * 1024)
 
@@ -55,11 +55,11 @@ static inline void scan(void)
 /* A process that starts: it has the disks, and nothing in hand. */
 static inline void start(void)
 {
-	static struct tenures tenures;
+	static struct group_leases group_leases;
 
 	memset(&configd, 0, sizeof(configd));
 	wire(&configd);
-	configd.tenures = &tenures;
+	configd.group_leases = &group_leases;
 	ck_assert_int_eq(loop_create(&configd.loop), 0);
 	ck_assert_int_eq(worker_create(configd.loop, "test", 0, &configd.worker), 0);
 	ck_assert_int_eq(shelf_create(&configd, &configd.shelf), 0);

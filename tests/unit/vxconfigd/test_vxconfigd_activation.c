@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Activation modes: the matrix of the original, names, who may have what. */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/activation.h"
+#include "vxconfigd/metadata/volume/activation.h"
 
 #include <check.h>
 

@@ -4,9 +4,9 @@
 
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/space_sample.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/revive.h"
-#include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/recreate.h"
+#include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/plan/query.h"
 
 static struct sample *s;
@@ -249,7 +249,7 @@ END_TEST
 START_TEST(a_restored_volume_is_not_zeroed_again)
 {
 	sample_do(s, "vxassist -g data make v 10m init=zero");
-	revive_records(s->config, 0);
+	recreate_records(s->config, 0);
 	ck_assert_uint_eq(sample_vol(s, "v")->zeroing, 0);
 }
 END_TEST

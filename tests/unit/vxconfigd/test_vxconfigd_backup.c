@@ -6,7 +6,7 @@
 #include "base/errors.h"
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/describe/backup_file.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/group/restore_config.h"
 #include "vxconfigd/store/backup_writer.h"
 #include "vxconfigd/store/restore_devices.h"

@@ -2,8 +2,8 @@
 /* V80: the allocator obeys the flags and tags of disks. */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/space_sample.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/record_tell.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/record/record_tell.h"
 
 static struct sample *s;
 

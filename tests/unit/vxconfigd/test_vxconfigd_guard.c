@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* No plan gives up the last good copy, and the master finishes a refresh or a restore (V92 to V95).
  */
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 

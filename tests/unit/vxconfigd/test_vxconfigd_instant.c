@@ -3,7 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/plan/plan_event.h"
 
 #define CACHE_SECTORS 10240

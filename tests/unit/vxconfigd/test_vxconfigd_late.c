@@ -120,7 +120,7 @@ static void leases_hold(void)
 	notes.n_group = 1;
 	configd.sibling = &configd;
 	ck_assert_int_eq(iod_create(configd.loop, &no_ops, NULL, &configd.iod), 0);
-	tenures_reset(&configd, &notes);
+	group_leases_reset(&configd, &notes);
 }
 
 /* The group of another cluster, with -C: its survey is not ours. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Disks that are gone when a group is taken over (T14): what is left out, what waits. */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/copies_place.h"
-#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/placement/copies_place.h"
+#include "vxconfigd/metadata/volume/losses.h"
 
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Change maps in the records: when they begin and end (V110), and the room for them (V117). */
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/since.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 
 #define MIB UINT64_C(2048) /* sectors */

@@ -2,7 +2,7 @@
 /* Renaming (V88), offline plexes (V89), and the length and resync of vxvol. */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/space_sample.h"
-#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/protocol/quiesce.h"
 
 static struct sample *s;

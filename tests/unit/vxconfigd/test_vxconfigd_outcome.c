@@ -12,7 +12,7 @@
 #include "base/proto.h"
 #include "vxconfigd/request/answers.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/txn/txn_run.h"
 
 #define LONG_AGO 60000u /* the machine runs longer than that */

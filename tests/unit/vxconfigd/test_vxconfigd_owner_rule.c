@@ -6,7 +6,7 @@
 
 #include "base/timeouts.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/owner_rule.h"
+#include "vxconfigd/metadata/group/owner_rule.h"
 
 #define OWN_ID 11
 #define LOCKED_S 1800000000

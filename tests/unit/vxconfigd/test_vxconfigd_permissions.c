@@ -6,7 +6,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/touched.h"
+#include "vxconfigd/metadata/record/touched.h"
 
 static struct sample *s;
 

@@ -3,7 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/plan/plan.h"
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/api/messages.h"

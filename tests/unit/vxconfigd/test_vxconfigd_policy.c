@@ -5,7 +5,7 @@
 
 #include "base/timeouts.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/detach_policy.h"
+#include "vxconfigd/metadata/volume/detach_policy.h"
 
 #define NOW (UINT64_C(1) << 40)
 

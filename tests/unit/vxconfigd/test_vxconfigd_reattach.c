@@ -2,7 +2,7 @@
 /* Which plexes are reattached (V77), what is copied (V78), and the redundancy of volumes (V79). */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
-#include "vxconfigd/metadata/redundancy.h"
+#include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
 
 static struct sample *s;

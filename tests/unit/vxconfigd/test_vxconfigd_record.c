@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Records: sizes and names as typed, changes all-or-nothing, what config_check() refuses. */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #include <check.h>
 #include <errno.h>

@@ -3,7 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/protocol/quiesce.h"
 
 static struct sample *s;
@@ -67,10 +67,10 @@ static void finish(void)
 
 static const char *shape(void)
 {
-	static char text[SHAPE_TEXT_SIZE];
-	const Vx__Shape first = volume_shape(s->config, sample_vol(s, "v"));
+	static char text[GEOMETRY_TEXT_SIZE];
+	const Vx__Geometry first = volume_geometry(s->config, sample_vol(s, "v"));
 
-	return volume_has_shape(s->config, sample_vol(s, "v"), &first) ? shape_text(&first, 2, text)
+	return volume_has_geometry(s->config, sample_vol(s, "v"), &first) ? geometry_text(&first, 2, text)
 								       : "mixed";
 }
 

@@ -3,7 +3,7 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/format/disk_label.h"
-#include "vxconfigd/metadata/clone.h"
+#include "vxconfigd/metadata/group/clone.h"
 
 #define PRIV_LEN 65536
 #define DISK_LEN (PRIV_LEN + SAMPLE_PUB_LEN)

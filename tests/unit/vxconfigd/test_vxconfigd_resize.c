@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Volumes that become longer and shorter: vxassist growto, growby, shrinkto, shrinkby. */
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"

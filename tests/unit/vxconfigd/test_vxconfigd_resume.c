@@ -3,9 +3,9 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/freed.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/record/freed.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/snapshot/since.h"
 
 #define POINT 4096 /* sectors */
 

@@ -6,7 +6,7 @@
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
-#include "vxconfigd/metadata/revision.h"
+#include "vxconfigd/metadata/record/revision.h"
 
 #define VOLUMES 8
 #define SEEDS 8

@@ -2,9 +2,9 @@
 /* FastResync in the records (T19): when the log of a volume begins and ends to keep what plexes lack. */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
-#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/since.h"
+#include "vxconfigd/metadata/snapshot/since.h"
 
 static struct sample *s;
 

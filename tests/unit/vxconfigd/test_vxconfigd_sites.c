@@ -3,7 +3,7 @@
  * D54. */
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 static struct sample *s;
 

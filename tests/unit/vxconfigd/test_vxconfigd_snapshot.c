@@ -3,11 +3,11 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/setback.h"
-#include "vxconfigd/metadata/since.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/protocol/quiesce.h"
 
 static struct sample *s;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Volumes without a plex (V156), and the plexes and the length of stopped ones (V157 to V159). */
-#include "base/map_size.h"
-#include "base/own_name.h"
-#include "base/plex_model.h"
+#include "base/format/map_size.h"
+#include "base/model/own_name.h"
+#include "base/model/plex.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/space_sample.h"
 #include "vxconfigd/describe/description.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 
 #define LEN 204800 /* 100m */
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What --dry-run prints: each record that a change removes, changes or adds, in words. */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/record_tell.h"
+#include "vxconfigd/metadata/record/record_tell.h"
 
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 

@@ -4,8 +4,8 @@
  * (vxconfigd_sample.h); here: that no more is told.
  */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/equal.h"
-#include "vxconfigd/metadata/touched.h"
+#include "vxconfigd/metadata/volume/equal.h"
+#include "vxconfigd/metadata/record/touched.h"
 
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 

@@ -3,8 +3,8 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/undecided.h"
-#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/volume/undecided.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/plan/group/restore_config.h"
 
 static struct sample *s;
@@ -33,7 +33,7 @@ static bool is_current(const char *plex)
 
 START_TEST(the_newest_backup_is_trusted)
 {
-	restore_config_revive(s->config, true);
+	restore_config_recreate(s->config, true);
 	sample_do(s, "vxvol -g data start v");
 }
 END_TEST
@@ -41,7 +41,7 @@ END_TEST
 START_TEST(a_volume_with_one_plex_needs_no_choice)
 {
 	sample_do(s, "vxassist -g data make one 1m d3");
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	sample_do(s, "vxvol -g data start one");
 }
 END_TEST
@@ -60,7 +60,7 @@ static const char *const refused[] = {
 
 START_TEST(no_command_starts_it_or_gives_up_a_plex)
 {
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 
 	uint64_t disk = s->config->sd[1]->dm_rid;
 
@@ -75,7 +75,7 @@ END_TEST
 
 START_TEST(a_snapshot_from_a_backup_keeps_its_plexes)
 {
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	sample_do(s, "vxassist -g data make origin 10m d3");
 	sample_vol(s, "v")->snapshot_of = sample_vol(s, "origin")->rid;
 	ck_assert_int_ne(sample_try(s, "vxassist -g data snapback v"), 0);
@@ -85,7 +85,7 @@ END_TEST
 
 START_TEST(the_refusal_names_the_plexes_and_the_way_out)
 {
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	ck_assert_int_ne(sample_try(s, "vxvol -g data start v"), 0);
 	ck_assert_ptr_nonnull(strstr(s->text, "v-01, v-02"));
 	ck_assert_ptr_nonnull(strstr(s->text, "vxmend -g data fix clean PLEX"));
@@ -95,7 +95,7 @@ END_TEST
 START_TEST(a_detached_plex_may_be_the_current_one)
 {
 	sample_do(s, "vxplex -g data det v-02");
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	ck_assert(is_undecided("v"));
 	sample_do(s, "vxmend -g data fix clean v-02");
 	sample_do(s, "vxrecover -g data -s recover");
@@ -109,7 +109,7 @@ START_TEST(equal_plexes_get_the_states_of_the_backup)
 	if (_i == 1) {
 		sample_do(s, "vxplex -g data det v-02");
 	}
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	sample_do(s, "vxvol -g data -o equal init clean v v-01");
 	sample_do(s, "vxvol -g data start v");
 	ck_assert(is_current("v-01"));
@@ -120,7 +120,7 @@ END_TEST
 
 START_TEST(a_late_comparison_does_not_undo_a_choice)
 {
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	sample_do(s, "vxmend -g data fix clean v-02");
 	sample_do(s, "vxvol -g data -o equal init clean v v-01");
 	ck_assert(is_current("v-02") && !is_current("v-01"));
@@ -129,7 +129,7 @@ END_TEST
 
 START_TEST(init_clean_chooses_too_and_the_start_copies)
 {
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	sample_do(s, "vxvol -g data init clean v v-02");
 	sample_do(s, "vxvol -g data start v");
 	ck_assert(is_current("v-02") && plex_is_attaching(sample_plex(s, "v-01")));
@@ -138,7 +138,7 @@ END_TEST
 
 START_TEST(it_can_be_zeroed_or_removed)
 {
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	sample_do(s, _i == 0 ? "vxvol -g data init zero v" : "vxassist -g data remove volume v");
 }
 END_TEST
@@ -146,7 +146,7 @@ END_TEST
 START_TEST(each_subvolume_needs_its_own_choice)
 {
 	sample_do(s, "vxassist -g data make l 10m layout=stripe-mirror ncol=2 init=active");
-	restore_config_revive(s->config, false);
+	restore_config_recreate(s->config, false);
 	ck_assert(!is_undecided("l"));
 	for (size_t i = 0; i < s->config->n_plex; i++) {
 		const Vx__Plex *plex = s->config->plex[i];

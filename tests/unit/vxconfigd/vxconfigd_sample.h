@@ -17,8 +17,8 @@
 #include "vxconfigd/api/verb.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/plan.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/touched.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/touched.h"
 
 #define SAMPLE_DISKS_MAX 300
 #define SAMPLE_PUB_LEN 2097152 /* 1 GiB */

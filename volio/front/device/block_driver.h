@@ -19,7 +19,7 @@
 struct volume;
 
 /* All sizes are in bytes. */
-struct block_shape {
+struct block_geometry {
 	uint64_t length;
 	uint32_t logical_block, physical_block;
 	uint32_t minimum_io, optimal_io; /* a stripe unit and a whole stripe; 0 without a stripe */
@@ -51,12 +51,12 @@ struct block_driver {
 	 * Makes the device, or takes back the one that was detached and still has a user. That one
 	 * has the same shape, but for its length.
 	 */
-	void (*attach)(void *state, const struct block_shape *shape, struct block_step *step);
+	void (*attach)(void *state, const struct block_geometry *geometry, struct block_step *step);
 	/*
 	 * Shows a new length. With -EOPNOTSUPP the caller detaches the device as soon as it has no
 	 * user, and attaches a new one.
 	 */
-	void (*resize)(void *state, const struct block_shape *shape, struct block_step *step);
+	void (*resize)(void *state, const struct block_geometry *geometry, struct block_step *step);
 	/*
 	 * Turns discards on again, which the kernel has turned off after a refusal. It fails with
 	 * -EBUSY while the device is mounted. NULL: the driver refuses no discard.

@@ -13,7 +13,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
-#include "base/spawn.h"
+#include "base/process/spawn.h"
 #include "volio/os/block_cache.h"
 #include "volio/os/users.h"
 

@@ -19,7 +19,7 @@
 #include <unistd.h>
 
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 
 #define DIRECTORY "%s/vxiod.loops"
 #define RELEASED ".released"
@@ -103,14 +103,14 @@ int loop_registry_add(int control_fd)
 		return -errno;
 	}
 
-	int stride = minors_per_device();
-	int index = (MINOR_FIRST + (int)(choice % MINOR_COUNT)) / stride;
+	int window_size = minors_per_device();
+	int index = (MINOR_FIRST + (int)(choice % MINOR_COUNT)) / window_size;
 
-	record_path(index * stride, RELEASED, path);
+	record_path(index * window_size, RELEASED, path);
 	if (access(path, F_OK) == 0) {
 		return -EEXIST;
 	}
-	record_path(index * stride, "", path);
+	record_path(index * window_size, "", path);
 	if (mknod(path, S_IFREG | 0600, 0) != 0) {
 		return -errno;
 	}
@@ -120,7 +120,7 @@ int loop_registry_add(int control_fd)
 		(void)unlink(path);
 		return -error;
 	}
-	return index * stride;
+	return index * window_size;
 }
 
 void loop_registry_release(int minor_number)

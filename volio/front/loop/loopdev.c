@@ -23,7 +23,7 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "volio/os/mounts.h"
 #include "volio/front/loop/loop_registry.h"
 #include "volio/front/device/place.h"

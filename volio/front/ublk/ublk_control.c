@@ -15,7 +15,7 @@
 
 #include "base/errors.h"
 #include "base/paths.h"
-#include "base/spawn.h"
+#include "base/process/spawn.h"
 #include "base/timeouts.h"
 #include "volio/front/ublk/ublk_limit.h"
 #include "volio/front/ublk/ublk_translate.h"
@@ -194,7 +194,7 @@ static int control_get_params(uint32_t id, struct ublk_params *out_params)
 }
 
 /* Returns a descriptor of the character device, or -errno. */
-static int control_configure(uint32_t id, const struct block_shape *shape)
+static int control_configure(uint32_t id, const struct block_geometry *geometry)
 {
 	struct ublk_params params;
 	int rc = control_get_params(id, &params);
@@ -203,7 +203,7 @@ static int control_configure(uint32_t id, const struct block_shape *shape)
 		rc = node_make('c', id, makedev(params.char_major, params.char_minor));
 	}
 	if (rc == 0) {
-		params = ublk_params_of(shape);
+		params = ublk_params_of(geometry);
 		rc = control_exchange(UBLK_SET_PARAMS, id, &params, sizeof(params));
 	}
 	return rc == 0 ? node_open('c', id, O_RDWR) : rc;
@@ -214,7 +214,7 @@ static int control_add(void *info)
 	return control_exchange(UBLK_ADD_DEV, UBLK_ANY_ID, info, sizeof(struct ublk_info));
 }
 
-int ublk_control_add(const struct block_shape *shape, uint32_t *out_id, int *out_fd)
+int ublk_control_add(const struct block_geometry *geometry, uint32_t *out_id, int *out_fd)
 {
 	struct ublk_info info = { .queues = 1,
 				  .depth = VX_VOLUME_REQUESTS,
@@ -231,7 +231,7 @@ int ublk_control_add(const struct block_shape *shape, uint32_t *out_id, int *out
 		return rc;
 	}
 
-	int fd = control_configure(info.id, shape);
+	int fd = control_configure(info.id, geometry);
 
 	if (fd < 0) {
 		(void)ublk_control_delete(info.id);

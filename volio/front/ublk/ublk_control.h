@@ -18,7 +18,7 @@
 int ublk_control_probe(char *out_reason);
 
 /* Makes a device without a disk, and opens its character device. */
-int ublk_control_add(const struct block_shape *shape, uint32_t *out_id, int *out_fd);
+int ublk_control_add(const struct block_geometry *geometry, uint32_t *out_id, int *out_fd);
 /* Helper. Makes the disk appear. The server must have fetched all tags. */
 int ublk_control_start(uint32_t id, pid_t server);
 /* Makes the private node of a started device's disk. */

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/spawn.h"
+#include "base/process/spawn.h"
 #include "volio/front/ublk/ublk_control.h"
 #include "volio/os/users.h"
 

@@ -28,14 +28,14 @@ static uint8_t shift_of(uint32_t bytes, uint8_t least_shift)
 	return shift > least_shift ? shift : least_shift;
 }
 
-struct ublk_params ublk_params_of(const struct block_shape *shape)
+struct ublk_params ublk_params_of(const struct block_geometry *geometry)
 {
 	struct ublk_params params = {
 		.bytes = sizeof(params),
 		.parts = UBLK_PARAMS_BASIC | UBLK_PARAMS_DISCARD,
 		.attributes = UBLK_ATTRIBUTE_WRITE_CACHE | UBLK_ATTRIBUTE_FUA |
-			      (shape->read_only ? UBLK_ATTRIBUTE_READ_ONLY : 0),
-		.logical_shift = shift_of(shape->logical_block, UBLK_SECTOR_SHIFT),
+			      (geometry->read_only ? UBLK_ATTRIBUTE_READ_ONLY : 0),
+		.logical_shift = shift_of(geometry->logical_block, UBLK_SECTOR_SHIFT),
 		.request_sectors_max = VX_IO_BYTES >> UBLK_SECTOR_SHIFT,
 		.discard_granularity = VX_BLOCK,
 		.discard_sectors_max = VX_DISCARD_BYTES >> UBLK_SECTOR_SHIFT,
@@ -43,11 +43,11 @@ struct ublk_params ublk_params_of(const struct block_shape *shape)
 		.discard_segments_max = 1,
 	};
 
-	params.physical_shift = shift_of(shape->physical_block, params.logical_shift);
-	params.minimum_shift = shift_of(shape->minimum_io, params.physical_shift);
-	params.optimal_shift = shift_of(shape->optimal_io, params.minimum_shift);
+	params.physical_shift = shift_of(geometry->physical_block, params.logical_shift);
+	params.minimum_shift = shift_of(geometry->minimum_io, params.physical_shift);
+	params.optimal_shift = shift_of(geometry->optimal_io, params.minimum_shift);
 	params.sectors =
-		shape->length >> params.logical_shift << params.logical_shift >> UBLK_SECTOR_SHIFT;
+		geometry->length >> params.logical_shift << params.logical_shift >> UBLK_SECTOR_SHIFT;
 	return params;
 }
 

@@ -23,7 +23,7 @@ struct ublk_work {
  */
 uint64_t ublk_choose_features(uint64_t offered);
 
-struct ublk_params ublk_params_of(const struct block_shape *shape);
+struct ublk_params ublk_params_of(const struct block_geometry *geometry);
 
 /* Returns 0, -EOPNOTSUPP for an unknown operation, or -EIO for an impossible length. */
 int ublk_work_of(const struct ublk_descriptor *descriptor, struct ublk_work *out_work);

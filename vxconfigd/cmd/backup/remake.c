@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/backup/volume_history.h"

@@ -7,7 +7,7 @@
 #include "base/id.h"
 #include "base/paths.h"
 #include "base/limits.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/print_table.h"

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
 

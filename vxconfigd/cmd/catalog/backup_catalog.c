@@ -11,7 +11,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
-#include "base/own_name.h"
+#include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/describe/description_index.h"

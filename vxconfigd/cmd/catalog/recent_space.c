@@ -7,7 +7,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static void space_add(struct recent_space *space, uint64_t dm_rid, const Vx__Sd *sd)
 {

@@ -3,7 +3,7 @@
 #ifndef VX_CMD_CATALOG_RECENT_SPACE_H
 #define VX_CMD_CATALOG_RECENT_SPACE_H
 
-#include "base/sector_ranges.h"
+#include "base/format/sector_ranges.h"
 #include "vxha.pb-c.h"
 
 struct recent_extent {

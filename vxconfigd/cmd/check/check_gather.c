@@ -16,22 +16,22 @@
 #include <json-c/json_tokener.h>
 #include <linux/io_uring.h>
 
-#include "base/capture.h"
-#include "base/child.h"
-#include "base/conf.h"
-#include "base/conf_patterns.h"
-#include "base/daemon.h"
-#include "base/disk_paths.h"
+#include "base/process/capture.h"
+#include "base/process/child.h"
+#include "base/conf/conf.h"
+#include "base/conf/conf_patterns.h"
+#include "base/process/daemon.h"
+#include "base/device/disk_paths.h"
 #include "base/errors.h"
 #include "base/facts.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/limits.h"
 #include "base/paths.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/print_path.h"
-#include "vxconfigd/metadata/unlogged.h"
+#include "vxconfigd/metadata/volume/unlogged.h"
 
 #define COMPARE_BYTES 65536
 

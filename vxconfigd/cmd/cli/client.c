@@ -10,7 +10,7 @@
 
 #include "base/errors.h"
 #include "base/id.h"
-#include "base/ipc.h"
+#include "base/ipc/ipc.h"
 #include "base/limits.h"
 #include "base/paths.h"
 #include "base/timeouts.h"

@@ -2,7 +2,7 @@
 /* The compatibility level of this node, as the utilities see it. */
 #include "vxconfigd/cmd/cli/compat.h"
 
-#include "base/conf.h"
+#include "base/conf/conf.h"
 #include "base/limits.h"
 
 static unsigned int known_level;

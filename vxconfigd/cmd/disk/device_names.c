@@ -9,7 +9,7 @@
 
 #include "base/limits.h"
 #include "base/proto.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "vxconfigd/cmd/cli/complain.h"
 
 static bool device_is_called(const Vx__DiskInfo *disk, const char *name)

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/disk_paths.h"
-#include "base/sysfs.h"
+#include "base/device/disk_paths.h"
+#include "base/device/sysfs.h"
 
 /* A SCSI device's directory has the name HOST:CHANNEL:TARGET:LUN. */
 static void path_find_controller(struct hardware_path *path, const char *dir)

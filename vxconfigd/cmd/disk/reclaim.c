@@ -20,8 +20,8 @@
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/unit.h"
-#include "vxconfigd/metadata/freed.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/freed.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 #define RANGE_TEXT_SIZE 42

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "base/limits.h"
-#include "base/sysfs.h"
+#include "base/device/sysfs.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
 

@@ -13,7 +13,7 @@
 #include "vxconfigd/cmd/group/last_known.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/cmd/group/transit_verbs.h"
+#include "vxconfigd/cmd/group/group_move_verbs.h"
 
 static const struct tool_option vxdg_options[] = {
 	OPTION_ROW_GROUP,
@@ -172,7 +172,7 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	if (!tool_begin(io, &vxdg_tool, argc, argv, &command, &exit_code)) {
 		return exit_code;
 	}
-	if (group_verb_answer(io, command, &exit_code) || transit_verb_run(io, command, &exit_code)) {
+	if (group_verb_answer(io, command, &exit_code) || group_move_verb_run(io, command, &exit_code)) {
 		return tool_end(io, command, exit_code);
 	}
 	if (command_is(command, VERB_vxdg_flush)) {

@@ -3,7 +3,7 @@
 #include <poll.h>
 #include <string.h>
 
-#include "base/daemon.h"
+#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/timeouts.h"

@@ -11,7 +11,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/progress_bars.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* A short copy is noticed soon: each pause is this fraction of the time that has passed. */
 #define PAUSE_FRACTION 16

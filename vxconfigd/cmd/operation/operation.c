@@ -11,10 +11,10 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/last_words.h"
-#include "vxconfigd/metadata/move_select.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/metadata/operation.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/renames.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/renames.h"
 
 struct wait {
 	const struct tool_io *io;

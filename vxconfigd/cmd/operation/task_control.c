@@ -8,7 +8,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/print_task.h"
-#include "vxconfigd/metadata/fill_task.h"
+#include "vxconfigd/metadata/snapshot/fill_task.h"
 
 static int task_control_find(const struct tool_io *io, const struct command *command,
 			     Vx__Reply **out_reply)

@@ -2,7 +2,7 @@
 /* Records of a group as JSON: vxprint --json. */
 #include <string.h>
 
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"

@@ -5,7 +5,7 @@
 #include <assert.h>
 
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 struct listing_maker {
 	struct listing *list;

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "base/cow_size.h"
-#include "base/plex_model.h"
+#include "base/format/cow_size.h"
+#include "base/model/plex.h"
 
 static bool disk_is_missing(const struct listing *list, const Vx__Dm *dm)
 {

@@ -11,7 +11,7 @@
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/metadata/transit.h"
+#include "vxconfigd/metadata/group/group_move.h"
 
 static int print_group_compare(const void *left, const void *right)
 {
@@ -151,7 +151,7 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 		fprintf(out, "disabled:  %s\n", group->reason);
 	}
 	if (dg->transit != NULL) {
-		fprintf(out, "moving:    %s from %s to %s (vxdg recover %s)\n", transit_word(dg->transit),
+		fprintf(out, "moving:    %s from %s to %s (vxdg recover %s)\n", group_move_word(dg->transit),
 			dg->transit->source, dg->transit->target, dg->name);
 	}
 	for (size_t i = 0; i < dg->n_site; i++) {

@@ -3,9 +3,9 @@
 #include "vxconfigd/cmd/print/print_link.h"
 
 #include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/metadata/fill_task.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/fill_task.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 
 const char *print_link_volume(const Vx__Config *config, uint64_t rid)
 {

@@ -3,7 +3,7 @@
 #include "vxconfigd/cmd/print/print_policy.h"
 
 #include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 const char *print_policy_words(bool spare, bool nohotuse, bool reserve)
 {

@@ -5,10 +5,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/cow_size.h"
-#include "base/drl_size.h"
+#include "base/format/cow_size.h"
+#include "base/format/drl_size.h"
 #include "base/limits.h"
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"

@@ -6,16 +6,16 @@
 #include <inttypes.h>
 #include <sys/param.h>
 
-#include "base/cow_size.h"
-#include "base/drl_size.h"
+#include "base/format/cow_size.h"
+#include "base/format/drl_size.h"
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/metadata/fill_task.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/fill_task.h"
+#include "vxconfigd/metadata/record/record.h"
 
 struct task_collector {
 	const struct task_choice *choice;

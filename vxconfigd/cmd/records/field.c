@@ -7,7 +7,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -17,8 +17,8 @@
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/records/open_volumes.h"
 #include "vxconfigd/describe/attribute.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 #define FIELD_NAME_MAX 40
 

@@ -4,11 +4,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "base/paths.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/print/print_table.h"

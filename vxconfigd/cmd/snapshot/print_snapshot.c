@@ -11,7 +11,7 @@
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 /* Where the rows go: exactly one of the two is set. */
 struct output {

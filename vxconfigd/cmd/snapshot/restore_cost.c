@@ -9,9 +9,9 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* If they cannot be counted, as for a stopped snapshot, all regions count. */
 static uint64_t regions_to_save(const struct tool_io *io, const Vx__Request *typed,

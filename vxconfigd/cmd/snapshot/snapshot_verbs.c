@@ -29,8 +29,8 @@
 #include "vxconfigd/cmd/snapshot/snapshot_diff.h"
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 #include "vxconfigd/cmd/snapshot/source_probe.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/renames.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/renames.h"
 
 struct run {
 	const struct tool_io *io;

@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "base/loop.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"

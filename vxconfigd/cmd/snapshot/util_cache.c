@@ -10,7 +10,7 @@
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 #define SECTORS_PER_MIB 2048
 

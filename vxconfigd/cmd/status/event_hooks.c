@@ -12,7 +12,7 @@
 
 #include "base/facts.h"
 #include "base/limits.h"
-#include "base/spawn.h"
+#include "base/process/spawn.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"

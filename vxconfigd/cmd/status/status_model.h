@@ -7,7 +7,7 @@
 #define VX_CMD_STATUS_MODEL_H
 
 #include "base/facts.h"
-#include "base/volume_model.h"
+#include "base/model/availability.h"
 #include "vxconfigd/cmd/status/status_source.h"
 
 /* The caller frees it with json_object_put(). */

@@ -12,7 +12,7 @@
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/status/status_model.h"
-#include "vxconfigd/metadata/fill_task.h"
+#include "vxconfigd/metadata/snapshot/fill_task.h"
 
 #define PROBLEMS_OF_A_KIND 3
 #define ROWS_MAX 10

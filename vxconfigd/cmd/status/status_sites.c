@@ -5,8 +5,8 @@
 
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 /* A volume with allsites=off may lie where it likes. An invalid one is no fault of the site. */
 static void site_find_lacking_volume(const Vx__Config *config, size_t site, char *out_reason)

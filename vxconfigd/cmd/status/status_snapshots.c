@@ -8,9 +8,9 @@
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/status/status_model.h"
-#include "vxconfigd/metadata/fill_task.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/snapshot/fill_task.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* A cache that grows by itself is low on space from this part of its limit on. */
 #define CACHE_LOW_PERCENT 80

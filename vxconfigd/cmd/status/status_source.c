@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "base/disk_paths.h"
+#include "base/device/disk_paths.h"
 #include "base/errors.h"
-#include "base/ipc.h"
-#include "base/ipc_utility.h"
+#include "base/ipc/ipc.h"
+#include "base/ipc/ipc_utility.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"

@@ -2,16 +2,16 @@
 /* The groups, disks and volumes of the model. */
 #include <sys/param.h>
 
-#include "base/cow_size.h"
-#include "base/plex_model.h"
-#include "base/sector_ranges.h"
-#include "vxconfigd/api/ailment.h"
+#include "base/format/cow_size.h"
+#include "base/model/plex.h"
+#include "base/format/sector_ranges.h"
+#include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/relayout.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
@@ -99,8 +99,8 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 		json_add_text(disk, "history", "diverged");
 	}
 	if (dm->failing) {
-		json_add_text(disk, "failing_reason", ailment_word(ailment_of(dm)));
-		json_add_text(disk, "failing_text", ailment_text(ailment_of(dm)));
+		json_add_text(disk, "failing_reason", failing_reason_word(failing_reason_of(dm)));
+		json_add_text(disk, "failing_text", failing_reason_text(failing_reason_of(dm)));
 	}
 	json_add_bool(disk, "failing", dm->failing);
 	json_add_bool(disk, "slow", health->is_slow);

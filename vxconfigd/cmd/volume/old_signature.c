@@ -15,14 +15,14 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "base/capture.h"
+#include "base/process/capture.h"
 #include "base/paths.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define EDGE_BYTES \
 	((size_t)1 << 20) /* The first superblock of each format lies this near an end. */

@@ -17,8 +17,8 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 

@@ -13,7 +13,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define CHUNK_SECTORS UINT64_C(2048)
 

@@ -3,7 +3,7 @@
 #include "vxconfigd/cmd/volume/print_info.h"
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/listing.h"
 #include "vxconfigd/cmd/print/print_table.h"

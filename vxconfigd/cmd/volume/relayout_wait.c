@@ -7,14 +7,14 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/last_words.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 
 struct wait {
 	const struct tool_io *io;
 	const Vx__Request *request;
 	uint64_t vol_rid; /* 0 before the first poll */
-	Vx__Shape goal;	  /* without columns if the relayout had ended by then */
+	Vx__Geometry goal;	  /* without columns if the relayout had ended by then */
 };
 
 static int tell_end(const struct wait *wait, const Vx__Config *config, const Vx__Vol *vol)
@@ -29,7 +29,7 @@ static int tell_end(const struct wait *wait, const Vx__Config *config, const Vx_
 	const Vx__Relayout *relayout = vol->relayout;
 
 	if (relayout == NULL) {
-		return wait->goal.columns == 0 || volume_has_shape(config, vol, &wait->goal)
+		return wait->goal.columns == 0 || volume_has_geometry(config, vol, &wait->goal)
 			       ? 0
 			       : complain(err, tool, MSG_RELAYOUT_ENDED, vol->name,
 					  "it was reversed or cancelled");
@@ -76,7 +76,7 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 int relayout_command(const struct tool_io *io, const struct command *command)
 {
 	struct tool_io verbose_io = *io;
-	struct wait wait = { &verbose_io, command_request(command), 0, VX__SHAPE__INIT };
+	struct wait wait = { &verbose_io, command_request(command), 0, VX__GEOMETRY__INIT };
 	Vx__Reply *reply = NULL;
 
 	verbose_io.client.progress |= command_has(command, "verbose");

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/checksum_size.h"
+#include "base/format/checksum_size.h"
 #include "base/id.h"
 #include "base/loop.h"
 #include "base/proto.h"
@@ -13,8 +13,8 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/volume/verify_volume.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define DAY_S (UINT64_C(24) * 60 * 60)
 #define AGE_DIGITS_MAX 4

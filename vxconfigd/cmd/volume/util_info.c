@@ -2,8 +2,8 @@
 /* vxinfo: which volumes are started or could be. */
 #include <string.h>
 
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"

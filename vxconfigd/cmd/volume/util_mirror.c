@@ -3,14 +3,14 @@
 #include <string.h>
 
 #include "base/id.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static const struct tool_option vxmirror_options[] = {
 	OPTION_ROW_GROUP,

@@ -10,7 +10,7 @@
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static const struct tool_option vxrecover_options[] = {
 	OPTION_ROW_GROUP,

@@ -2,7 +2,7 @@
 /* vxrelayout: watch and steer the relayouts that vxassist has begun. */
 #include <string.h>
 
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -10,8 +10,8 @@
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/volume/relayout_wait.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 
 static const struct tool_option vxrelayout_options[] = {
 	OPTION_ROW_GROUP,
@@ -74,7 +74,7 @@ static struct progress progress_of(const Vx__Config *config, const Vx__Vol *vol,
 		const Vx__Plex *plex = config->plex[i];
 
 		if (plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR &&
-		    plex_has_shape(plex, vol->relayout->to)) {
+		    plex_has_geometry(plex, vol->relayout->to)) {
 			progress.done += vol->layered ? progress.mirrors : 1;
 		}
 	}
@@ -86,14 +86,14 @@ static struct progress progress_of(const Vx__Config *config, const Vx__Vol *vol,
 	return progress;
 }
 
-static void shape_add_json(struct json_object *entry, const char *key, const Vx__Shape *shape,
+static void geometry_add_json(struct json_object *entry, const char *key, const Vx__Geometry *geometry,
 			   unsigned int mirrors)
 {
 	struct json_object *object = json_object_new_object();
 
-	json_add_text(object, "layout", shape_word(shape, mirrors));
-	json_add_number(object, "columns", shape->columns);
-	json_add_number(object, "stripe_width", shape->stripe_width);
+	json_add_text(object, "layout", geometry_word(geometry, mirrors));
+	json_add_number(object, "columns", geometry->columns);
+	json_add_number(object, "stripe_width", geometry->stripe_width);
 	json_object_object_add(entry, key, object);
 }
 
@@ -108,17 +108,17 @@ static void status_add_json(struct json_object *list, const Vx__Vol *vol,
 	json_add_number(entry, "percent", (uint64_t)progress->percent);
 	json_add_number(entry, "mirrors", progress->mirrors);
 	json_add_number(entry, "mirrors_done", progress->done);
-	shape_add_json(entry, "from", vol->relayout->from, progress->mirrors);
-	shape_add_json(entry, "to", vol->relayout->to, progress->mirrors);
+	geometry_add_json(entry, "from", vol->relayout->from, progress->mirrors);
+	geometry_add_json(entry, "to", vol->relayout->to, progress->mirrors);
 }
 
 static void status_print(const Vx__Vol *vol, const struct progress *progress, FILE *out)
 {
-	char from[SHAPE_TEXT_SIZE], to[SHAPE_TEXT_SIZE];
+	char from[GEOMETRY_TEXT_SIZE], to[GEOMETRY_TEXT_SIZE];
 
 	fprintf(out, "%s: %s --> %s\nRelayout %s, %.2f%% completed.\n", vol->name,
-		shape_text(vol->relayout->from, progress->mirrors, from),
-		shape_text(vol->relayout->to, progress->mirrors, to), progress->state,
+		geometry_text(vol->relayout->from, progress->mirrors, from),
+		geometry_text(vol->relayout->to, progress->mirrors, to), progress->state,
 		progress->percent);
 	if (vol->relayout->obstacle[0] != '\0') {
 		fprintf(out, "Reason: %s\n", vol->relayout->obstacle);

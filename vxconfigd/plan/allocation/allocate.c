@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 static struct allocate_plex *allocation_add(struct allocation *allocation, bool is_log,

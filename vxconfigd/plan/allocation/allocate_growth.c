@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Finds more space for a column of a plex that grows. */
-#include "vxconfigd/metadata/move_select.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 #include <stdlib.h>
 
 #include "base/errors.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 /* has_data: of the column itself; has_log: of others of the volume, so that it is not taken. */
 static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allocate_more *want,

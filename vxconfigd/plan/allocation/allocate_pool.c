@@ -5,8 +5,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 
 uint64_t allocate_align_up(uint64_t sectors)
 {

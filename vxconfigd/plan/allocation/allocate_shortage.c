@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 
 /* Appends a hint if the group has disks that were passed over because they were not named. */
 static void tell_set_aside(const Vx__Config *config, const struct allocate_want *want,

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 
 #include "base/errors.h"
-#include "vxconfigd/metadata/moves.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 
 struct target {

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 
 const char *plan_attr_mirror(const struct plan_work *work)

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 
 struct member {
 	Vx__Plex *plex;
@@ -190,7 +190,7 @@ static bool mirror_is_possible(const struct search *search, size_t mirror, uint6
 bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
 			 struct mirror_pairing *out_pairing, char *out_reason)
 {
-	const Vx__Shape shape = volume_shape(config, vol);
+	const Vx__Geometry shape = volume_geometry(config, vol);
 	const size_t mirrors = volume_mirror_count(config, vol), total = mirrors * shape.columns;
 	struct search search = { .config = config,
 				 .pairing = out_pairing,

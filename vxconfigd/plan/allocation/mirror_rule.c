@@ -5,11 +5,11 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/moves.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 /* A plex that is going to leave the volume adds no redundancy, so it needs no array of its own. */
 static bool plex_needs_tag(const Vx__Config *config, const Vx__Plex *plex)

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_storage.h"
-#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 
 static bool word_is(const char *text, size_t length, const char *word)
 {
@@ -409,7 +409,7 @@ static void layout_add_column(struct plan_work *work, const Vx__Plex *plex, uint
 	}
 }
 
-Vx__Plex *plan_layout_add_shape(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
+Vx__Plex *plan_layout_add_geometry(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
 				const struct allocate_plex *place)
 {
 	bool stripe = place->column_count > 1;
@@ -432,7 +432,7 @@ Vx__Plex *plan_layout_add_shape(struct plan_work *work, const Vx__Vol *vol, uint
 Vx__Plex *plan_layout_add_plex(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
 			       const struct allocate_plex *place)
 {
-	Vx__Plex *plex = plan_layout_add_shape(work, vol, stripe_width, place);
+	Vx__Plex *plex = plan_layout_add_geometry(work, vol, stripe_width, place);
 
 	for (uint32_t column = 0; column < plex->columns; column++) {
 		layout_add_column(work, plex, column, &place->column[column]);

@@ -68,7 +68,7 @@ int plan_layout_named_disks(struct plan_work *work, const Vx__Vol *vol, const ch
 Vx__Plex *plan_layout_add_plex(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
 			       const struct allocate_plex *place);
 /* The same without subdisks. */
-Vx__Plex *plan_layout_add_shape(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
+Vx__Plex *plan_layout_add_geometry(struct plan_work *work, const Vx__Vol *vol, uint64_t stripe_width,
 				const struct allocate_plex *place);
 
 /* A subdisk at that place; whether every node must reach its disk is the caller's. */

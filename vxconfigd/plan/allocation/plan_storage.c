@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/mutant.h"
-#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_sector.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/placement/sites.h"
 
 struct disk_set {
 	uint64_t rid[VX_DISKS_MAX];

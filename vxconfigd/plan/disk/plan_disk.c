@@ -8,8 +8,8 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/copies_place.h"
-#include "vxconfigd/metadata/losses.h"
+#include "vxconfigd/metadata/placement/copies_place.h"
+#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 
 /* By access name or path. */

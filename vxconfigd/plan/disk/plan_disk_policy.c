@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "vxconfigd/api/ailment.h"
-#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/api/failing_reason.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
@@ -25,7 +25,7 @@ static int disk_set_failing(struct plan_work *work, Vx__Dm *dm)
 
 	dm->failing = work->attrs.failing.number != 0;
 	proto_string_set(&dm->failing_reason,
-			 dm->failing ? ailment_word(VX__AILMENT__AILS_MARKED) : "");
+			 dm->failing ? failing_reason_word(VX__FAILING_REASON__FAILING_MARKED) : "");
 	return error;
 }
 

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "vxconfigd/metadata/move_select.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/record/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/volume/plan_move.h"
 #include "vxconfigd/plan/work/plan_sector.h"

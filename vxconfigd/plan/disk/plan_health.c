@@ -4,27 +4,27 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/api/ailment.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/unreadable.h"
+#include "vxconfigd/api/failing_reason.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/unreadable.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
-bool disk_ailment_changes(const Vx__Dm *dm, uint64_t ailment, bool is_over)
+bool disk_failing_reason_changes(const Vx__Dm *dm, uint64_t failing_reason, bool is_over)
 {
-	if (dm->removed || ailment == VX__AILMENT__AILS_NOT ||
-	    ailment >= VX__AILMENT__AILS_MARKED) {
+	if (dm->removed || failing_reason == VX__FAILING_REASON__FAILING_NONE ||
+	    failing_reason >= VX__FAILING_REASON__FAILING_MARKED) {
 		return false;
 	}
-	return is_over ? ailment == ailment_of(dm) : ailment > ailment_of(dm);
+	return is_over ? failing_reason == failing_reason_of(dm) : failing_reason > failing_reason_of(dm);
 }
 
-int plan_disk_ailment(const Vx__Config *config, uint64_t dm_rid, uint64_t ailment, bool is_over,
+int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid, uint64_t failing_reason, bool is_over,
 		      struct plan **out_plan)
 {
 	const Vx__Dm *old = config_dm_rid(config, dm_rid);
 
-	if (old == NULL || !disk_ailment_changes(old, ailment, is_over)) {
+	if (old == NULL || !disk_failing_reason_changes(old, failing_reason, is_over)) {
 		return -VX_E_STALE;
 	}
 
@@ -32,7 +32,7 @@ int plan_disk_ailment(const Vx__Config *config, uint64_t dm_rid, uint64_t ailmen
 	Vx__Dm *dm = config_dm_rid(after, dm_rid);
 
 	dm->failing = !is_over;
-	proto_string_set(&dm->failing_reason, is_over ? "" : ailment_word((Vx__Ailment)ailment));
+	proto_string_set(&dm->failing_reason, is_over ? "" : failing_reason_word((Vx__FailingReason)failing_reason));
 	*out_plan = plan_of_change(config, after);
 	proto_free(after);
 	return 0;

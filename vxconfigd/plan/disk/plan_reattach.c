@@ -9,7 +9,7 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/record/record_list.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 

@@ -6,7 +6,7 @@
  */
 #include "base/limits.h"
 #include "base/proto.h"
-#include "base/sector_ranges.h"
+#include "base/format/sector_ranges.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The commands for sites: vxdg addsite, rmsite, detachsite, reattachsite and usesite. */
-#include "base/plex_model.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "base/model/plex.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
 #include <stdio.h>
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
 
@@ -39,7 +39,7 @@ static bool site_has_disk(const Vx__Config *config, size_t site)
 static int volumes_follow_new_site(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
-	struct site_survey survey = site_survey(config);
+	struct site_map survey = site_map(config);
 	int error = 0;
 
 	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
@@ -55,7 +55,7 @@ static int volumes_follow_new_site(struct plan_work *work)
 			volume_set_site_flags(config, vol, false, false);
 		}
 	}
-	site_survey_free(&survey);
+	site_map_free(&survey);
 	return error;
 }
 
@@ -103,7 +103,7 @@ int plan_site_remove(struct plan_work *work)
 /* ---- detachsite, reattachsite ---- */
 
 /* sites_follow() detaches the mirrors of site-consistent volumes. */
-static void site_detach_others(struct plan_work *work, const struct site_survey *survey,
+static void site_detach_others(struct plan_work *work, const struct site_map *survey,
 			       size_t site)
 {
 	Vx__Config *config = work->after;
@@ -115,7 +115,7 @@ static void site_detach_others(struct plan_work *work, const struct site_survey 
 		if (vol == NULL || vol->siteconsistent || plex->kstate != VX__KSTATE__KS_ENABLED) {
 			continue;
 		}
-		if ((site_survey_of(survey, config, vol->rid).current & ~(1u << site)) == 0) {
+		if ((site_map_of(survey, config, vol->rid).current & ~(1u << site)) == 0) {
 			plan_warn(work,
 				  "plex %s stays attached, because volume %s has no up-to-date "
 				  "mirror at another site",
@@ -137,7 +137,7 @@ int plan_site_detach(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	struct site_survey survey = site_survey(work->after);
+	struct site_map survey = site_map(work->after);
 	const Vx__Vol *user = site_sole_user(work->after, &survey, site);
 
 	if (site_state(work->after, site) == SITE_OFFLINE) {
@@ -149,14 +149,14 @@ int plan_site_detach(struct plan_work *work)
 		site_set_state(work->after, site, SITE_OFFLINE);
 		site_detach_others(work, &survey, site);
 	}
-	site_survey_free(&survey);
+	site_map_free(&survey);
 	return error;
 }
 
 static void site_attach_mirrors(struct plan_work *work, size_t site)
 {
 	Vx__Config *config = work->after;
-	struct site_survey survey = site_survey(config);
+	struct site_map survey = site_map(config);
 	size_t attached = 0, left = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
@@ -182,7 +182,7 @@ static void site_attach_mirrors(struct plan_work *work, size_t site)
 			"%zu of the site's plexes stay detached; vxrecover -g %s -s attaches them",
 			left, plan_group_name(work));
 	}
-	site_survey_free(&survey);
+	site_map_free(&survey);
 }
 
 int plan_site_reattach(struct plan_work *work)
@@ -254,7 +254,7 @@ static void volume_lose_restore(struct plan_work *work, Vx__Vol *vol)
 		  vol->name, plan_group_name(work), vol->name);
 }
 
-static int volume_go_back(struct plan_work *work, const struct site_survey *survey, size_t index,
+static int volume_go_back(struct plan_work *work, const struct site_map *survey, size_t index,
 			  size_t site)
 {
 	Vx__Config *config = work->after;
@@ -336,7 +336,7 @@ int plan_site_use(struct plan_work *work)
 	if (!work->flags.force) {
 		return plan_say(work, SITE_GOES_BACK, name);
 	}
-	struct site_survey survey = site_survey(config);
+	struct site_map survey = site_map(config);
 
 	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
 		if (config->vol[i]->siteconsistent && !config->vol[i]->layered) {
@@ -351,6 +351,6 @@ int plan_site_use(struct plan_work *work)
 			volume_forget_later_fill(work, config->vol[i]);
 		}
 	}
-	site_survey_free(&survey);
+	site_map_free(&survey);
 	return error;
 }

@@ -11,10 +11,10 @@
 #include "base/mutant.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
-#include "vxconfigd/metadata/record.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/revive.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/recreate.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 
 static uint64_t item_rid(const Vx__Described *item)
 {
@@ -105,7 +105,7 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
 	}
 	description_index_free(&by_rid);
 	description_index_free(&index);
-	revive_links(config, 0);
+	recreate_links(config, 0);
 	error = error ?: config_check(config, out_reason);
 	if (error != 0) {
 		proto_free(config);
@@ -115,15 +115,15 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
 	return 0;
 }
 
-void restore_config_revive(Vx__Config *config, bool is_newest)
+void restore_config_recreate(Vx__Config *config, bool is_newest)
 {
 	for (size_t i = config->n_plex; i > 0; i--) {
 		if (config->plex[i - 1]->moves_for != 0) {
 			config_plex_remove(config, config->plex[i - 1]->rid);
 		}
 	}
-	revive_records(config, 0);
+	recreate_records(config, 0);
 	if (!is_newest && !LIFE_MUTANT(V100_UNDECIDED)) {
-		revive_as_undecided(config);
+		recreate_as_undecided(config);
 	}
 }

@@ -17,6 +17,6 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
  * Drops unfinished moves, and stops the volumes so that their start resynchronizes them (V83).
  * Unless the backup is proven to be the newest version, mirrored volumes become undecided (V100).
  */
-void restore_config_revive(Vx__Config *config, bool is_newest);
+void restore_config_recreate(Vx__Config *config, bool is_newest);
 
 #endif

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
@@ -71,7 +71,7 @@ int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct
 	return 0;
 }
 
-static const char *cache_volume_misfit(const Vx__Config *config, const Vx__Vol *vol)
+static const char *cache_volume_mismatch(const Vx__Config *config, const Vx__Vol *vol)
 {
 	if (vol->store != NULL) {
 		return "it is in use as one already";
@@ -98,9 +98,9 @@ int plan_cache_make(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (cache_volume_misfit(work->after, vol) != NULL) {
+	if (cache_volume_mismatch(work->after, vol) != NULL) {
 		return plan_say(work, INSTANT_UNFIT, vol->name, "a cache volume",
-				cache_volume_misfit(work->after, vol));
+				cache_volume_mismatch(work->after, vol));
 	}
 	if (value_or(&work->attrs.regionsize, COW_REGION_SECTORS) != COW_REGION_SECTORS) {
 		plan_warn(work, "regionsize= has no effect: a cache always has regions of 64 KiB");

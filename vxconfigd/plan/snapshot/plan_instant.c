@@ -7,13 +7,13 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/text.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/sites.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
@@ -66,16 +66,16 @@ static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 
 static int origin_check(struct plan_work *work, Vx__Vol *origin)
 {
-	const char *misfit = origin->store != NULL		    ? "it is a cache or map volume"
+	const char *mismatch = origin->store != NULL		    ? "it is a cache or map volume"
 			     : origin->len > COW_VOLUME_MAX_SECTORS ? "it is longer than 128 TiB"
 								    : NULL;
 
 	if (config_vol_rid(work->before, origin->rid) == NULL) {
 		return plan_say(work, VOLUME_UNKNOWN, origin->name, plan_group_name(work));
 	}
-	if (misfit != NULL) {
+	if (mismatch != NULL) {
 		return plan_say(work, INSTANT_UNFIT, origin->name,
-				"the origin of an instant snapshot", misfit);
+				"the origin of an instant snapshot", mismatch);
 	}
 	return plan_check_unlinked(work, origin) ?: volume_need(work, origin);
 }
@@ -246,7 +246,7 @@ static int full_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, bool
 	return plan_link_add_map(work, vol);
 }
 
-static const char *snapvol_misfit(const Vx__Config *config, const Vx__Vol *vol,
+static const char *snapvol_mismatch(const Vx__Config *config, const Vx__Vol *vol,
 				  const Vx__Vol *origin)
 {
 	if (vol == origin) {
@@ -274,16 +274,16 @@ static int full_make(struct plan_work *work, const struct tuple *tuple, Vx__Vol 
 	int error = plan_find_whole(work, tuple->snapvol, &vol)
 			    ?: switch_read(work, "syncing", tuple->syncing, &is_syncing);
 
-	if (error == 0 && snapvol_misfit(work->after, vol, origin) != NULL) {
+	if (error == 0 && snapvol_mismatch(work->after, vol, origin) != NULL) {
 		error = plan_say(work, INSTANT_UNFIT, vol->name, "a full-sized snapshot",
-				 snapvol_misfit(work->after, vol, origin));
+				 snapvol_mismatch(work->after, vol, origin));
 	}
 	return error ?: full_link(work, vol, origin, is_syncing);
 }
 
 /* ---- the verbs ---- */
 
-static const char *tuple_misfit(const struct tuple *tuple)
+static const char *tuple_mismatch(const struct tuple *tuple)
 {
 	int ways = (tuple->snapvol != NULL) + (tuple->cache != NULL) + (tuple->cachesize != NULL) +
 		   (tuple->plex != NULL || tuple->nmirror != NULL);
@@ -305,8 +305,8 @@ int plan_instant_make(struct plan_work *work, const struct tuple *tuple)
 {
 	Vx__Vol *origin = NULL;
 
-	if (tuple_misfit(tuple) != NULL) {
-		return plan_say(work, SNAP_TUPLE, tuple->typed, tuple_misfit(tuple));
+	if (tuple_mismatch(tuple) != NULL) {
+		return plan_say(work, SNAP_TUPLE, tuple->typed, tuple_mismatch(tuple));
 	}
 	int error = plan_check_feature(work, FEATURE_INSTANT_SNAPSHOTS, NULL)
 			    ?: plan_find_whole(work, tuple->source, &origin) ?: origin_check(work, origin);

@@ -9,11 +9,11 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
-#include "base/volume_model.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "base/model/availability.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 
 /* ---- the beginning and the end ---- */

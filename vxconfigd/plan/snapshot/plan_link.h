@@ -3,7 +3,7 @@
 #ifndef VX_VXCONFIGD_PLAN_SNAPSHOT_PLAN_LINK_H
 #define VX_VXCONFIGD_PLAN_SNAPSHOT_PLAN_LINK_H
 
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 
 /* Unless they return nothing, these functions return 0 or the error of a message. */

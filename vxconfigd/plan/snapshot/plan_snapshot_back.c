@@ -10,14 +10,14 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/resume.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
-#include "vxconfigd/metadata/apart.h"
+#include "vxconfigd/metadata/group/separation.h"
 
 /* origin_name, unless it is NULL, must be the name of the snapshot's origin. */
 static int snapshot_find(struct plan_work *work, const char *name, const char *origin_name,
@@ -304,7 +304,7 @@ int plan_snapshot_clear(struct plan_work *work)
 			continue;
 		}
 		if (vol != NULL && vol->apart != NULL) { /* D53 */
-			apart_forget(vol);
+			separation_forget(vol);
 			continue;
 		}
 		error = snapshot_find(work, work->request->operand[i], NULL, &vol);

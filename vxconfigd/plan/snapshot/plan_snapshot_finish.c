@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 
 /* A mirror must be up to date too, or the volume would be left with the snapshot's plexes alone. */

@@ -12,8 +12,8 @@
 
 #include "base/proto.h"
 #include "base/text.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
 #include "vxconfigd/plan/volume/plan_plex.h"

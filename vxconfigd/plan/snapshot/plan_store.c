@@ -5,10 +5,10 @@
 #include <sys/param.h>
 
 #include "base/mutant.h"
-#include "base/plex_model.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "base/model/plex.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/volume/plan_volume.h"

@@ -17,12 +17,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/drl_size.h"
-#include "base/cow_size.h"
+#include "base/format/drl_size.h"
+#include "base/format/cow_size.h"
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/moves.h"
-#include "vxconfigd/metadata/resume.h"
+#include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"

@@ -4,10 +4,10 @@
 
 #include <string.h>
 
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/undecided.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/revive.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/undecided.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
@@ -67,7 +67,7 @@ static int init_choose_source(struct plan_work *work, Vx__Vol *vol, const char *
 		Vx__Plex *plex = config->plex[i];
 
 		if (plex != source && plex_is_complete(vol, plex)) {
-			revive_as_stale(config, plex);
+			recreate_as_stale(config, plex);
 		}
 	}
 	source->state = VX__PLEX_STATE__PLEX_CLEAN;

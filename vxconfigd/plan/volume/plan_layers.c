@@ -7,15 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/relayout.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/mirror_pairing.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_relayout.h"
@@ -274,21 +274,21 @@ static int subvolume_add(struct plan_work *work, const Vx__Vol *vol, const struc
 static int volume_layer(struct plan_work *work, Vx__Vol *vol)
 {
 	const struct plexes old = plexes_of(work->after, vol);
-	const Vx__Shape shape = volume_shape(work->after, vol);
-	const uint64_t row = shape.columns > 1 ? shape.columns * shape.stripe_width : 1;
+	const Vx__Geometry geometry = volume_geometry(work->after, vol);
+	const uint64_t row = geometry.columns > 1 ? geometry.columns * geometry.stripe_width : 1;
 	int error = 0;
 
 	if (old.mirrors < 2) {
 		return plan_say(work, RELAYOUT_LAYERS, vol->name,
 				"it needs two mirrors (vxassist mirror)");
 	}
-	if (work->after->n_vol + shape.columns > VX_VOLUMES_MAX) {
+	if (work->after->n_vol + geometry.columns > VX_VOLUMES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
 	}
-	const Vx__Plex *stripe = plex_add(work, vol, shape.columns, shape.stripe_width,
+	const Vx__Plex *stripe = plex_add(work, vol, geometry.columns, geometry.stripe_width,
 					  (vol->len + row - 1) / row * row);
 
-	for (uint32_t column = 0; column < shape.columns && error == 0; column++) {
+	for (uint32_t column = 0; column < geometry.columns && error == 0; column++) {
 		error = subvolume_add(work, vol, &old, stripe, column);
 	}
 	for (size_t i = 0; i < old.mirrors + old.logs; i++) {
@@ -310,13 +310,13 @@ static int volume_layer(struct plan_work *work, Vx__Vol *vol)
 
 /* ---- a stripe of mirrors becomes a mirror of stripes ---- */
 
-static Vx__Plex *mirror_add(struct plan_work *work, const Vx__Vol *vol, const Vx__Shape *shape,
+static Vx__Plex *mirror_add(struct plan_work *work, const Vx__Vol *vol, const Vx__Geometry *geometry,
 			    Vx__Plex *const *column)
 {
-	Vx__Plex *plex = plex_add(work, vol, shape->columns, shape->stripe_width,
-				  column[0]->len * shape->columns);
+	Vx__Plex *plex = plex_add(work, vol, geometry->columns, geometry->stripe_width,
+				  column[0]->len * geometry->columns);
 
-	for (uint32_t i = 0; i < shape->columns; i++) {
+	for (uint32_t i = 0; i < geometry->columns; i++) {
 		subdisks_pass(work->after, column[i], 0, plex, i);
 	}
 	return plex;
@@ -325,7 +325,7 @@ static Vx__Plex *mirror_add(struct plan_work *work, const Vx__Vol *vol, const Vx
 static int volume_flatten_paired(struct plan_work *work, Vx__Vol *vol,
 				 const struct mirror_pairing *pairing)
 {
-	const Vx__Shape shape = volume_shape(work->after, vol);
+	const Vx__Geometry geometry = volume_geometry(work->after, vol);
 	const Vx__Vol *first = config_subvolume(work->after, vol, 0);
 	const struct plexes stripe = plexes_of(work->after, vol);
 	struct plexes most_logs = { 0 };
@@ -338,8 +338,8 @@ static int volume_flatten_paired(struct plan_work *work, Vx__Vol *vol,
 		most_logs = plexes.logs > most_logs.logs ? plexes : most_logs;
 	}
 	for (size_t i = 0; i < pairing->mirrors; i++) {
-		Vx__Plex *const *column = &pairing->plex[i * shape.columns];
-		const Vx__Plex *plex = mirror_add(work, vol, &shape, column);
+		Vx__Plex *const *column = &pairing->plex[i * geometry.columns];
+		const Vx__Plex *plex = mirror_add(work, vol, &geometry, column);
 
 		preferred = strcmp(first->prefer_plex, column[0]->name) == 0 ? plex : preferred;
 	}

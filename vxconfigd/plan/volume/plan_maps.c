@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "base/checksum_size.h"
-#include "base/drl_size.h"
+#include "base/format/checksum_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/record/record_list.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 
 #define CONVERT_VOLUMES_MAX 8 /* in one transaction, which suspends them all */

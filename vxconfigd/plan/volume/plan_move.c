@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "vxconfigd/metadata/move_select.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/volume/move_select.h"
+#include "vxconfigd/metadata/record/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"

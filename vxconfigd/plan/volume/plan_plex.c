@@ -7,13 +7,13 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 
 struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)

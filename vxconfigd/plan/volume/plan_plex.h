@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "vxconfigd/metadata/plex_state.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/plan/work/plan_change.h"
 
 /*

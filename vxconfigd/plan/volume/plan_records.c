@@ -6,14 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/cow_size.h"
-#include "base/drl_size.h"
+#include "base/format/cow_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
-#include "vxconfigd/metadata/record_list.h"
-#include "vxconfigd/metadata/revive.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/plan/volume/plan_build.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 
@@ -107,7 +107,7 @@ static int volume_check_permissions(struct build *build, const Vx__Vol *vol)
 	return error;
 }
 
-static const char *volume_misfit(const Vx__Vol *vol)
+static const char *volume_mismatch(const Vx__Vol *vol)
 {
 	uint32_t bytes = vol->sector_bytes;
 
@@ -151,8 +151,8 @@ static int volume_add(struct build *build, const Vx__Described *item)
 	vol->snapshot_time_s = 0;
 	vol->restored = 0;
 	vol->upper_rid = 0;
-	if (volume_misfit(vol) != NULL) {
-		return build_fail(build, item, "%s", volume_misfit(vol));
+	if (volume_mismatch(vol) != NULL) {
+		return build_fail(build, item, "%s", volume_mismatch(vol));
 	}
 	volume_identify(build, item, vol);
 	return volume_check_permissions(build, vol);
@@ -353,7 +353,7 @@ static int subdisk_link(struct build *build, const Vx__Described *item)
 					   item->record->sd->column,
 					   item->record->sd->plex_offset };
 	Vx__Sd *sd = config_sd(build->config, described_name(item));
-	const char *misfit = NULL;
+	const char *mismatch = NULL;
 
 	if (sd == NULL) {
 		return build_fail(build, item, "is neither described nor in the disk group");
@@ -363,12 +363,12 @@ static int subdisk_link(struct build *build, const Vx__Described *item)
 				  config_plex_rid(build->config, sd->plex_rid)->name);
 	}
 	if (owner != NULL && owner->existing) {
-		misfit = "its plex is not described";
+		mismatch = "its plex is not described";
 	} else if (owner != NULL) {
-		misfit = build_place_subdisk(build->config, config_plex(build->config, item->owner),
+		mismatch = build_place_subdisk(build->config, config_plex(build->config, item->owner),
 					     sd, place);
 	}
-	return misfit != NULL ? build_fail(build, item, "%s", misfit) : 0;
+	return mismatch != NULL ? build_fail(build, item, "%s", mismatch) : 0;
 }
 
 /* ---- the whole description ---- */
@@ -447,7 +447,7 @@ int plan_build_records(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	revive_records(work->after, first_rid);
+	recreate_records(work->after, first_rid);
 	return config_check(work->after, reason) != 0 ? plan_say(work, DESCRIPTION_INVALID, reason)
 						      : 0;
 }

@@ -9,8 +9,8 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/relayout.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 
 #define MIB_SECTORS 2048
@@ -50,7 +50,7 @@ static int goal_check_words(struct plan_work *work, const Vx__Vol *vol,
 }
 
 /* ncol= is a number, or with a sign the difference from the present number. */
-static int goal_read_columns(struct plan_work *work, uint32_t present, Vx__Shape *goal)
+static int goal_read_columns(struct plan_work *work, uint32_t present, Vx__Geometry *goal)
 {
 	const char *text = work->attrs.ncol.text;
 	const bool has_sign = text[0] == '+' || text[0] == '-';
@@ -68,10 +68,10 @@ static int goal_read_columns(struct plan_work *work, uint32_t present, Vx__Shape
 }
 
 /* The goal has no columns if it is a stripe over as many disks as there is room on. */
-static int goal_read(struct plan_work *work, const Vx__Vol *vol, Vx__Shape *out_goal)
+static int goal_read(struct plan_work *work, const Vx__Vol *vol, Vx__Geometry *out_goal)
 {
 	const struct attributes *attrs = &work->attrs;
-	const Vx__Shape present = volume_shape(work->after, vol);
+	const Vx__Geometry present = volume_geometry(work->after, vol);
 	struct layout_words words = { 0 };
 	int error = plan_layout_words(work, &words) ?: goal_check_words(work, vol, &words);
 
@@ -143,7 +143,7 @@ __attribute__((format(printf, 2, 3))) static void say_line(struct plan_work *wor
 /* If no number of columns fits, the refusal is that of the smallest. */
 static void goal_choose_columns(const struct plan_work *work, const Vx__Vol *vol)
 {
-	Vx__Shape *goal = vol->relayout->to;
+	Vx__Geometry *goal = vol->relayout->to;
 	struct plan_work quiet = *work;
 	unsigned int copies = 0;
 	uint64_t peak = 0;
@@ -161,7 +161,7 @@ static void goal_choose_columns(const struct plan_work *work, const Vx__Vol *vol
 static int relayout_launch(struct plan_work *work, Vx__Vol *vol, bool has_freed_space)
 {
 	const unsigned int mirrors = volume_mirror_count(work->after, vol);
-	char goal[SHAPE_TEXT_SIZE];
+	char goal[GEOMETRY_TEXT_SIZE];
 	unsigned int copies = 0;
 	uint64_t peak = 0;
 	int error = plan_relayout_rehearse(work, vol, &peak, &copies);
@@ -175,7 +175,7 @@ static int relayout_launch(struct plan_work *work, Vx__Vol *vol, bool has_freed_
 	if (copies > 0) {
 		say_line(work,
 			 "volume %s becomes %s: %u %s, and up to %llu MiB more space meanwhile",
-			 vol->name, shape_text(vol->relayout->to, mirrors, goal), copies,
+			 vol->name, geometry_text(vol->relayout->to, mirrors, goal), copies,
 			 copies == 1 ? "copy" : "copies, one after the other",
 			 (unsigned long long)((peak + MIB_SECTORS - 1) / MIB_SECTORS));
 	}
@@ -194,7 +194,7 @@ static int volume_check(struct plan_work *work, const Vx__Vol *vol)
 
 int plan_relayout_begin(struct plan_work *work)
 {
-	Vx__Shape goal = VX__SHAPE__INIT;
+	Vx__Geometry goal = VX__GEOMETRY__INIT;
 	Vx__Vol *vol = NULL;
 	int error = plan_find_whole(work, work->request->operand[0], &vol);
 
@@ -211,11 +211,11 @@ int plan_relayout_begin(struct plan_work *work)
 	if (goal.columns == 0 && request_is(work->request, VERB_vxassist_convert)) {
 		return plan_say(work, RELAYOUT_COPIES, vol->name);
 	}
-	if (volume_has_shape(work->after, vol, &goal)) {
+	if (volume_has_geometry(work->after, vol, &goal)) {
 		say_line(work, "volume %s has that layout already", vol->name);
 		return 0;
 	}
-	const Vx__Shape present = volume_shape(work->after, vol);
+	const Vx__Geometry present = volume_geometry(work->after, vol);
 
 	vol->relayout = PROTO_NEW(vx__relayout, Vx__Relayout);
 	vol->relayout->from = proto_clone(&present);
@@ -278,7 +278,7 @@ int plan_relayout_resume(struct plan_work *work)
 		return plan_pace(work, vol);
 	}
 	if (reverses) {
-		Vx__Shape *goal = relayout->from;
+		Vx__Geometry *goal = relayout->from;
 
 		relayout->from = relayout->to;
 		relayout->to = goal;

@@ -7,13 +7,13 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
-#include "base/plex_model.h"
+#include "base/model/plex.h"
 #include "base/proto.h"
-#include "vxconfigd/api/ailment.h"
-#include "vxconfigd/metadata/disk_tags.h"
-#include "vxconfigd/metadata/relayout.h"
-#include "vxconfigd/metadata/sites.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "vxconfigd/api/failing_reason.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -28,7 +28,7 @@ static bool relayout_allows(const Vx__Relayout *relayout, const Vx__Dm *dm)
 {
 	for (size_t i = 0; i < relayout->n_disk; i++) {
 		if (strcmp(relayout->disk[i], dm->diskid) == 0) {
-			return !dm->removed && ailment_of(dm) < VX__AILMENT__AILS_ERRORS;
+			return !dm->removed && failing_reason_of(dm) < VX__FAILING_REASON__FAILING_ERRORS;
 		}
 	}
 	return relayout->n_disk == 0 && allocate_disk_is_ordinary(dm);
@@ -157,17 +157,17 @@ static int check_mirrors(struct plan_work *work, const Vx__Vol *vol)
 
 int plan_relayout_advance(struct plan_work *work, Vx__Vol *vol)
 {
-	if (volume_has_shape(work->after, vol, vol->relayout->to)) {
+	if (volume_has_geometry(work->after, vol, vol->relayout->to)) {
 		return 0;
 	}
-	const Vx__Plex *misfit = volume_misfit(work->after, vol, vol->relayout->to);
+	const Vx__Plex *mismatch = volume_mismatch(work->after, vol, vol->relayout->to);
 	int error = check_mirrors(work, vol);
 
 	if (error != 0) {
 		return error;
 	}
-	return vol->layered || misfit == NULL ? plan_layers_convert(work, vol)
-					      : mirror_replace(work, vol, misfit);
+	return vol->layered || mismatch == NULL ? plan_layers_convert(work, vol)
+					      : mirror_replace(work, vol, mismatch);
 }
 
 void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol)
@@ -286,7 +286,7 @@ int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uin
 
 	Vx__Vol *copy = config_vol_rid(trial.after, vol->rid);
 
-	while (error == 0 && !volume_has_shape(trial.after, copy, copy->relayout->to)) {
+	while (error == 0 && !volume_has_geometry(trial.after, copy, copy->relayout->to)) {
 		error = rehearse_step(&trial, copy);
 
 		Vx__Plex *target = relayout_target(trial.after, copy);

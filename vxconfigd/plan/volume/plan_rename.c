@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Planning for vxedit rename. Most references use record ids; those that use names follow here. */
-#include "vxconfigd/metadata/instant.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 #include <string.h>

@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/drl_size.h"
+#include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "base/mutant.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/move_select.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_site.h"

@@ -7,7 +7,7 @@ static bool volume_is_part_of(const Vx__Vol *part, const Vx__Vol *vol)
 	return part == vol || part->upper_rid == vol->rid;
 }
 
-const char *volume_missing_site(const Vx__Config *config, const struct site_survey *survey,
+const char *volume_missing_site(const Vx__Config *config, const struct site_map *survey,
 				const Vx__Vol *vol)
 {
 	for (size_t i = 0; i < config->n_vol; i++) {
@@ -54,10 +54,10 @@ static int sites_check_attached(struct plan_work *work)
 
 int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent)
 {
-	struct site_survey survey = site_survey(work->after);
+	struct site_map survey = site_map(work->after);
 	const char *missing = allsites ? volume_missing_site(work->after, &survey, vol) : NULL;
 
-	site_survey_free(&survey);
+	site_map_free(&survey);
 	if (missing != NULL) {
 		return plan_say(work, SITE_NO_MIRROR, vol->name, missing,
 				"vxassist mirror with site:SITE adds one to a volume that exists");
@@ -97,7 +97,7 @@ int plan_site_set_group(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	struct site_survey survey = site_survey(config);
+	struct site_map survey = site_map(config);
 
 	config->dg->siteconsistent = is_on;
 	for (size_t i = 0; i < config->n_vol && (!is_on || config->dg->n_site > 1); i++) {
@@ -118,6 +118,6 @@ int plan_site_set_group(struct plan_work *work)
 			volume_set_site_flags(config, vol, vol->allsites || is_on, is_on);
 		}
 	}
-	site_survey_free(&survey);
+	site_map_free(&survey);
 	return 0;
 }

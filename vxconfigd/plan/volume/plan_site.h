@@ -3,13 +3,13 @@
 #ifndef VX_VXCONFIGD_PLAN_VOLUME_PLAN_SITE_H
 #define VX_VXCONFIGD_PLAN_VOLUME_PLAN_SITE_H
 
-#include "vxconfigd/metadata/sites.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* ---- plan_site.c: the flags ---- */
 
 /* Returns the name of a site at which the volume has no mirror, or NULL. */
-const char *volume_missing_site(const Vx__Config *config, const struct site_survey *survey,
+const char *volume_missing_site(const Vx__Config *config, const struct site_map *survey,
 				const Vx__Vol *vol);
 /* Sets the two flags of the volume and of its subvolumes. */
 void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,

@@ -3,12 +3,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/plex_model.h"
-#include "vxconfigd/api/ailment.h"
-#include "vxconfigd/metadata/instant.h"
-#include "vxconfigd/metadata/losses.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/sites.h"
+#include "base/model/plex.h"
+#include "vxconfigd/api/failing_reason.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/plan/allocation/plan_storage.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
@@ -17,7 +17,7 @@
 static bool disk_takes_copy(const struct plan_work *work, const Vx__Dm *dm)
 {
 	return plan_disk_by_id(work, dm->diskid) != NULL &&
-	       ailment_of(dm) != VX__AILMENT__AILS_WRITES;
+	       failing_reason_of(dm) != VX__FAILING_REASON__FAILING_WRITES;
 }
 
 /* Returns a disk without which a started site-consistent volume gets no mirror at the site. */
@@ -241,12 +241,12 @@ int plan_sites_guard(struct plan_work *work)
 	if (after->dg->n_site == 0) {
 		return 0;
 	}
-	struct site_survey was = site_survey(before), is = site_survey(after);
+	struct site_map was = site_map(before), is = site_map(after);
 
 	for (size_t i = 0; error == 0 && !work->flags.force && i < after->n_vol; i++) {
 		if (after->vol[i]->allsites && !after->vol[i]->layered) {
 			error = guard_volume(work, after->vol[i],
-					     site_survey_of(&was, before, after->vol[i]->rid),
+					     site_map_of(&was, before, after->vol[i]->rid),
 					     is.volume[i]);
 		}
 	}
@@ -256,7 +256,7 @@ int plan_sites_guard(struct plan_work *work)
 			error = guard_plex(work, after->plex[i], is.plex_site[i]);
 		}
 	}
-	site_survey_free(&was);
-	site_survey_free(&is);
+	site_map_free(&was);
+	site_map_free(&is);
 	return error;
 }

@@ -6,7 +6,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/undecided.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/work/plan_work.h"

@@ -5,14 +5,14 @@
  */
 #include "vxconfigd/plan/volume/plan_stopped.h"
 
-#include "base/cow_size.h"
+#include "base/format/cow_size.h"
 #include "base/mutant.h"
-#include "base/plex_model.h"
-#include "vxconfigd/metadata/maps.h"
-#include "vxconfigd/metadata/relayout.h"
-#include "vxconfigd/metadata/resume.h"
-#include "vxconfigd/metadata/sites.h"
-#include "vxconfigd/metadata/snapshot.h"
+#include "base/model/plex.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 

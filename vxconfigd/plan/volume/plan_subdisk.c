@@ -175,7 +175,7 @@ static int subdisk_associate(struct plan_work *work, const Vx__Plex *plex, const
 {
 	struct build_place place = { 0 };
 	char name[VX_WORD_MAX + 1];
-	const char *misfit;
+	const char *mismatch;
 	Vx__Sd *sd;
 	char *colon;
 	int error;
@@ -194,9 +194,9 @@ static int subdisk_associate(struct plan_work *work, const Vx__Plex *plex, const
 	if (error != 0) {
 		return error;
 	}
-	misfit = build_place_subdisk(work->after, plex, sd, place);
-	if (misfit != NULL) {
-		return plan_say(work, BUILD_REFUSED, name, misfit);
+	mismatch = build_place_subdisk(work->after, plex, sd, place);
+	if (mismatch != NULL) {
+		return plan_say(work, BUILD_REFUSED, name, mismatch);
 	}
 	if (plex->vol_rid != 0) {
 		plan_add_need_disk(work->plan, config_dm_rid(work->after, sd->dm_rid)->diskid);

@@ -3,12 +3,12 @@
  * Planning for vxvol verify (docs/design/DESIGN.md V44): that the plexes of a volume are to be compared stands in its record
  * until that has ended.
  */
-#include "base/checksum_size.h"
+#include "base/format/checksum_size.h"
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/maps.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_work.h"

@@ -184,7 +184,7 @@ static int volume_add_layered(struct plan_work *work, const char *name, uint64_t
 	top.log_max = 0;
 	vol = volume_add(work, name, len, &top);
 	vol->layered = true;
-	stripe = plan_layout_add_shape(work, vol, layout->stripe_width, &allocation->plex[0]);
+	stripe = plan_layout_add_geometry(work, vol, layout->stripe_width, &allocation->plex[0]);
 	plex_set_first_state(stripe, layout);
 	for (uint32_t column = 0; column < stripe->columns; column++) {
 		subvolume_add(work, stripe, column, layout, allocation);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "vxconfigd/metadata/disk_tags.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 
 struct typed_tag {
 	char name[VX_NAME_MAX + 2]; /* A name that is too long stays invalid when it is cut. */

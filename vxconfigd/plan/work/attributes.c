@@ -7,11 +7,11 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/map_size.h"
+#include "base/format/map_size.h"
 #include "base/size.h"
 #include "base/text.h"
 #include "vxconfigd/api/messages.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 #define COMMENT_BYTES_MAX 40 /* as in VxVM */
 #define ACCOUNT_BYTES_MAX 64

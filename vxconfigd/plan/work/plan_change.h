@@ -8,8 +8,8 @@
 #include <stdint.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/owner_index.h"
-#include "vxconfigd/metadata/reattach.h"
+#include "vxconfigd/metadata/record/owner_index.h"
+#include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxha.pb-c.h"
 

@@ -2,8 +2,8 @@
 /* A volume keeps its logical sector size for life (D29). */
 #include "vxconfigd/plan/work/plan_sector.h"
 
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/record_list.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record_list.h"
 
 /* Returns 0 if this node cannot access the disk. */
 static uint32_t sector_of_disk(const struct plan_work *work, const Vx__Dm *dm)
@@ -62,23 +62,23 @@ bool plan_sector_fits(struct plan_work *work, const Vx__Vol *vol, const Vx__Dm *
 	if (bytes == 0 || sector_of_disk(work, dm) <= bytes) {
 		return true;
 	}
-	work->misfit.vol_rid = rid;
-	work->misfit.dm_rid = dm->rid;
+	work->mismatch.vol_rid = rid;
+	work->mismatch.dm_rid = dm->rid;
 	return false;
 }
 
 static int sector_refuse(struct plan_work *work)
 {
-	const Vx__Dm *dm = config_dm_rid(work->after, work->misfit.dm_rid);
+	const Vx__Dm *dm = config_dm_rid(work->after, work->mismatch.dm_rid);
 
-	return plan_say(work, SECTOR_SIZE, config_vol_rid(work->after, work->misfit.vol_rid)->name,
-			sector_of_volume(work, work->misfit.vol_rid), dm->name,
+	return plan_say(work, SECTOR_SIZE, config_vol_rid(work->after, work->mismatch.vol_rid)->name,
+			sector_of_volume(work, work->mismatch.vol_rid), dm->name,
 			sector_of_disk(work, dm));
 }
 
 void plan_sector_explain(struct plan_work *work)
 {
-	if (work->misfit.dm_rid != 0) {
+	if (work->mismatch.dm_rid != 0) {
 		sector_refuse(work);
 	}
 }

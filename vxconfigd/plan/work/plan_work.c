@@ -10,9 +10,9 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/plex_state.h"
-#include "vxconfigd/metadata/snapshot.h"
-#include "vxconfigd/metadata/unlogged.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/unlogged.h"
 
 #define NAME_BASE_MAX (VX_NAME_MAX - 6) /* leaves room for '-' and five digits */
 #define NAME_NUMBERS 65536

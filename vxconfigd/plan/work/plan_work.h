@@ -13,7 +13,7 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/plan/work/attributes.h"
 #include "vxconfigd/plan/work/plan_change.h"
-#include "vxconfigd/metadata/record.h"
+#include "vxconfigd/metadata/record/record.h"
 
 struct plan_work {
 	const Vx__Config *before; /* NULL: vxdg init */
@@ -34,7 +34,7 @@ struct plan_work {
 	} pace;
 	struct { /* the last disk whose sectors were too large for a volume (plan_sector.h); zeroes: none */
 		uint64_t vol_rid, dm_rid;
-	} misfit;
+	} mismatch;
 	uint64_t suspect[VX_DISKS_MAX]; /* rids of the disks whose data is not trusted (plan_replace.h) */
 	size_t suspect_count;
 };

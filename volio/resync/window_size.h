@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * V52: how long the windows of a resync are, how much one of them copies and zeroes, and how long
+ * the resync rests between two. All follows from the last window. Pure.
+ */
+#ifndef VX_VOLIO_RESYNC_WINDOW_SIZE_H
+#define VX_VOLIO_RESYNC_WINDOW_SIZE_H
+
+#include <stdint.h>
+
+#include "volio/resync/copy_plan.h"
+
+struct window_size {
+	uint64_t span, hole_bytes, copy_bytes;
+	bool is_idle, is_busy; /* all nodes, or one, have said so of the present window */
+	uint32_t rest_ms;
+};
+
+struct window_size window_size_first(void);
+void window_size_begin_window(struct window_size *window_size);
+void window_size_take_load(struct window_size *window_size, Vx__NodeLoad load);
+/* The window [offset, end) has carried out that plan in so many milliseconds. */
+void window_size_adapt(struct window_size *window_size, const struct copy_plan *plan, uint64_t offset,
+		  uint64_t end, uint64_t ms);
+
+#endif

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The new identity of a set of clones. */
+#include "vxconfigd/metadata/group/clone.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/proto.h"
+#include "vxconfigd/format/disk_label.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/group/separation.h"
+
+#define MINOR_STEP 1000
+
+/* FNV-1a. Its inputs are random ids, so it only has to keep them apart. */
+static uint64_t clone_hash(const char *first, const char *second)
+{
+	const char *const texts[] = { first, "/", second };
+	uint64_t hash = UINT64_C(0xcbf29ce484222325);
+
+	for (size_t i = 0; i < VX_COUNT_OF(texts); i++) {
+		for (const char *at = texts[i]; *at != '\0'; at++) {
+			hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
+		}
+	}
+	return hash;
+}
+
+void clone_diskid(const char *dgid, const char *old_diskid, char *out_diskid)
+{
+	snprintf(out_diskid, DISK_ID_SIZE, "%016" PRIx64 "%016" PRIx64,
+		 clone_hash(dgid, old_diskid), clone_hash(old_diskid, dgid));
+}
+
+/* A group takes the minor numbers from its base on, in whole steps, and those of its volumes. */
+static bool clone_minors_collide(const Vx__Config *other, uint32_t base, size_t count)
+{
+	uint64_t end = base + (count / MINOR_STEP + 1) * MINOR_STEP;
+
+	for (size_t i = 0; i < other->n_vol; i++) {
+		if (other->vol[i]->minor >= base && other->vol[i]->minor < end) {
+			return true;
+		}
+	}
+	return other->dg->minor_base < end && (uint64_t)other->dg->minor_base + MINOR_STEP > base;
+}
+
+static uint32_t clone_minor_base(const Vx__Config *config, const struct clone_identity *identity)
+{
+	for (uint32_t base = MINOR_STEP;; base += MINOR_STEP) {
+		bool taken = clone_minors_collide(config, base, config->n_vol);
+
+		for (size_t i = 0; i < identity->other_count && !taken; i++) {
+			taken = clone_minors_collide(identity->others[i], base, config->n_vol);
+		}
+		if (!taken) {
+			return base;
+		}
+	}
+}
+
+/* A random UUID of version 4. The index tells the volumes of one group apart. */
+static void clone_guid(Vx__Vol *vol, const uint8_t *random, size_t index)
+{
+	uint8_t id[ID_BYTES];
+	char hex[ID_TEXT];
+	char guid[ID_TEXT + 8];
+
+	memcpy(id, random, sizeof(id));
+	id[0] ^= (uint8_t)index;
+	id[1] ^= (uint8_t)(index >> 8);
+	id[6] = (uint8_t)((id[6] & 0x0f) | 0x40);
+	id[8] = (uint8_t)((id[8] & 0x3f) | 0x80);
+	id_text(id, sizeof(id), hex);
+	snprintf(guid, sizeof(guid), "{%.8s-%.4s-%.4s-%.4s-%.12s}", hex, hex + 8, hex + 12,
+		 hex + 16, hex + 20);
+	proto_string_set(&vol->guid, guid);
+}
+
+void clone_rename(Vx__Config *config, const struct clone_identity *identity)
+{
+	Vx__Dg *dg = config->dg;
+	char diskid[DISK_ID_SIZE];
+
+	dg->minor_base = clone_minor_base(config, identity);
+	proto_free(dg->history);
+	dg->history = NULL;
+	proto_free(dg->transit); /* The clone takes no part in a pending move. */
+	dg->transit = NULL;
+	proto_free(config->staged);
+	config->staged = NULL;
+	proto_string_set(&dg->clone_of, dg->dgid);
+	proto_string_set(&dg->dgid, identity->dgid);
+	proto_string_set(&dg->name, identity->name);
+	proto_string_set(&dg->own_name, "");
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (!config->dm[i]->removed) {
+			clone_diskid(dg->dgid, config->dm[i]->diskid, diskid);
+			proto_string_set(&config->dm[i]->diskid, diskid);
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		config->vol[i]->minor = dg->minor_base + (uint32_t)i;
+		clone_guid(config->vol[i], identity->random, i);
+		separation_forget(config->vol[i]);
+		proto_free(config->vol[i]->log_identity);
+		config->vol[i]->log_identity = NULL;
+	}
+	while (config->n_outcome > 0) {
+		proto_free(config->outcome[--config->n_outcome]);
+	}
+	maps_carry(config, CLONE_EPOCH, VX_PROTOCOL_MAX, false);
+	since_carry(config, CLONE_EPOCH, true); /* the logs carry the old group id */
+	config->seq = 1;
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A snapshot whose origin is in another disk group. */
+#include "vxconfigd/metadata/group/separation.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/format/map_size.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
+
+static Vx__SeparationSide *side_create(const Vx__Vol *vol, uint64_t since)
+{
+	Vx__SeparationSide *side = PROTO_NEW(vx__separation_side, Vx__SeparationSide);
+
+	side->maps = vol->maps;
+	side->since = since;
+	side->shrinks = vol->shrinks;
+	return side;
+}
+
+void separation_begin(const Vx__Config *config, Vx__Vol *vol)
+{
+	const Vx__Vol *origin = snapshot_origin(config, vol);
+
+	separation_forget(vol);
+	vol->apart = PROTO_NEW(vx__separation, Vx__Separation);
+	proto_string_set(&vol->apart->origin_guid, origin->guid);
+	vol->apart->time_s = vol->snapshot_time_s;
+	vol->apart->is_instant = vol->is_instant;
+	if (snapshot_is_tracked(config, vol) && volume_has_maps(config, origin) &&
+	    volume_has_maps(config, vol)) {
+		vol->apart->origin = side_create(origin, vol->origin_since);
+		vol->apart->own = side_create(vol, vol->snapshot_since);
+		vol->apart->common_len =
+			MIN(MIN(origin->len, vol->len), vol->common_len ?: vol->len);
+	}
+	snapshot_untie(vol);
+	vol->common_len = 0;
+}
+
+void separation_forget(Vx__Vol *vol)
+{
+	proto_free(vol->apart);
+	vol->apart = NULL;
+}
+
+/* The maps say nothing of space that a volume has given up and got again. */
+static bool side_has_lasted(const Vx__Config *config, const Vx__Vol *vol, const Vx__SeparationSide *side)
+{
+	return side != NULL && volume_has_maps(config, vol) &&
+	       ((vol->maps == side->maps && vol->generation >= side->since &&
+		 vol->shrinks == side->shrinks) ||
+		LIFE_MUTANT(D53_LASTED));
+}
+
+static bool descends_from(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol *ancestor)
+{
+	for (size_t depth = 0; vol != NULL && vol != ancestor && depth < config->n_vol; depth++) {
+		vol = snapshot_origin(config, vol);
+	}
+	return vol != NULL;
+}
+
+static const Vx__Vol *origin_find(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *origin = config->vol[i];
+
+		if (origin->guid[0] != '\0' && strcmp(origin->guid, vol->apart->origin_guid) == 0 &&
+		    (origin->rid < vol->rid || origin->log_identity != NULL) &&
+		    !descends_from(config, origin, vol)) {
+			return origin;
+		}
+	}
+	return NULL;
+}
+
+void separation_end_all(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+		const Vx__Separation *apart = vol->apart;
+		const Vx__Vol *origin = apart != NULL ? origin_find(config, vol) : NULL;
+
+		if (origin == NULL) {
+			continue;
+		}
+		vol->snapshot_of = origin->rid;
+		vol->snapshot_time_s = apart->time_s;
+		vol->is_instant = apart->is_instant;
+		if (side_has_lasted(config, origin, apart->origin) &&
+		    side_has_lasted(config, vol, apart->own)) {
+			bool is_whole = apart->common_len >= MAX(origin->len, vol->len);
+
+			vol->origin_since = apart->origin->since;
+			vol->snapshot_since = apart->own->since;
+			vol->common_len = is_whole ? 0 : apart->common_len;
+		}
+		separation_forget(vol);
+	}
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The records of disks that are between two disk groups. */
+#include "vxconfigd/metadata/group/staged_records.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/format/map_size.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/group/separation.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
+
+/* ---- packing ---- */
+
+/* Only trusted change maps travel (D52). What counts in one epoch of the source ends here. */
+static void volume_pack(const struct selection *selection, Vx__Vol *vol)
+{
+	const Vx__Config *config = selection->config;
+
+	if (vol->snapshot_of != 0 && !selection_has(selection, RECORD_VOL, vol->snapshot_of)) {
+		separation_begin(config, vol);
+	} else if (vol->snapshot_of != 0 &&
+		   (!volume_has_maps(config, vol) ||
+		    !volume_has_maps(config, config_vol_rid(config, vol->snapshot_of)))) {
+		vol->origin_since = vol->snapshot_since = vol->common_len = 0;
+	}
+	if (!volume_has_maps(config, vol)) {
+		maps_end(vol);
+	}
+	vol->since = vol->since_epoch = 0;
+	resume_point_clear(&vol->zeroed);
+	resume_point_clear(&vol->verified);
+	if (vol->log_identity == NULL) {
+		vol->log_identity = PROTO_NEW(vx__log_identity, Vx__LogIdentity);
+		proto_string_set(&vol->log_identity->dgid, config->dg->dgid);
+		vol->log_identity->rid = LIFE_MUTANT(D51_IDENTITY) ? config->next_rid : vol->rid;
+	}
+}
+
+static void plex_pack(const Vx__Config *staged, Vx__Plex *plex)
+{
+	const Vx__Vol *vol = config_vol_rid(staged, plex->vol_rid);
+
+	if (vol == NULL || vol->maps == 0) {
+		plex->since = plex->since_len = 0;
+	}
+	resume_point_clear(&plex->filled);
+}
+
+Vx__Config *staged_records_create(const struct selection *selection)
+{
+	Vx__Config *staged = PROTO_NEW(vx__config, Vx__Config);
+
+	staged->next_rid = selection->config->next_rid;
+	for (enum record_kind kind = 0; kind < RECORD_KINDS; kind++) {
+		struct record_list list = record_list(selection->config, kind);
+
+		for (size_t i = 0; i < *list.count; i++) {
+			if (selection->has[kind][i]) {
+				record_list_add(record_list(staged, kind),
+						proto_clone((*list.item)[i]));
+			}
+		}
+	}
+	for (size_t i = 0; i < staged->n_dm; i++) {
+		staged->dm[i]->nconfig = false;
+	}
+	for (size_t i = 0; i < staged->n_vol; i++) {
+		volume_pack(selection, staged->vol[i]);
+	}
+	for (size_t i = 0; i < staged->n_plex; i++) {
+		plex_pack(staged, staged->plex[i]);
+	}
+	for (size_t i = 0; i < staged->n_sd;
+	     i++) { /* V78: no master watches the disks on their way. */
+		staged->sd[i]->heartbeat_series = staged->sd[i]->heartbeat_count = 0;
+	}
+	return staged;
+}
+
+void staged_records_take_out(const Vx__Config *staged, Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		if (config_vol_rid(staged, vol->rid) == NULL &&
+		    config_vol_rid(staged, vol->snapshot_of) != NULL) {
+			separation_begin(config, vol);
+		}
+	}
+	for (enum record_kind kind = 0; kind < RECORD_KINDS; kind++) {
+		struct record_list list = record_list(staged, kind);
+
+		for (size_t i = *list.count; i > 0; i--) {
+			config_remove(config, (*list.item)[i - 1]->rid);
+		}
+	}
+}
+
+/* ---- unpacking ---- */
+
+static int name_compare(const void *left, const void *right)
+{
+	return strcmp(*(const char *const *)left, *(const char *const *)right);
+}
+
+static size_t names_add(const Vx__Config *config, const char **name, size_t count)
+{
+	for (enum record_kind kind = 0; kind < RECORD_KINDS; kind++) {
+		struct record_list list = record_list(config, kind);
+
+		for (size_t i = 0; i < *list.count; i++) {
+			name[count++] = (*list.item)[i]->name;
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *vol = config->vol[i];
+
+		/* Release 0.3.0 could give two caches one name, which must not block a move. */
+		if (volume_is_cache(vol) && config_cache(config, vol->store->cache) == vol) {
+			name[count++] = vol->store->cache;
+		}
+	}
+	return count;
+}
+
+static size_t record_count(const Vx__Config *config)
+{
+	return config->n_dm + config->n_vol + config->n_plex + config->n_sd;
+}
+
+/* Neither has a name twice. */
+const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config)
+{
+	const char **name = (const char **)record_alloc(
+		2 * (record_count(staged) + record_count(config)) + 1, sizeof(*name));
+	size_t count = names_add(config, name, names_add(staged, name, 0));
+	const char *clash = NULL;
+
+	qsort((void *)name, count, sizeof(*name), name_compare);
+	for (size_t i = 1; i < count && clash == NULL; i++) {
+		clash = strcmp(name[i - 1], name[i]) == 0 ? name[i] : NULL;
+	}
+	free((void *)name);
+	return clash;
+}
+
+/* The old ids in their order. The numbers of attaches are among them, because V21 compares both. */
+struct numbering {
+	uint64_t *old;
+	size_t count;
+	uint64_t first; /* the new id of old[0] */
+};
+
+static int id_compare(const void *left, const void *right)
+{
+	uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
+
+	return (a > b) - (a < b);
+}
+
+static struct numbering numbering_create(const Vx__Config *staged, uint64_t first)
+{
+	size_t room = record_count(staged) + staged->n_plex;
+	struct numbering numbering = { record_alloc(room + 1, sizeof(uint64_t)), 0, first };
+
+	for (enum record_kind kind = 0; kind < RECORD_KINDS; kind++) {
+		struct record_list list = record_list(staged, kind);
+
+		for (size_t i = 0; i < *list.count; i++) {
+			numbering.old[numbering.count++] = (*list.item)[i]->rid;
+		}
+	}
+	for (size_t i = 0; i < staged->n_plex; i++) {
+		if (staged->plex[i]->attach != 0) {
+			numbering.old[numbering.count++] = staged->plex[i]->attach;
+		}
+	}
+	qsort(numbering.old, numbering.count, sizeof(uint64_t), id_compare);
+	return numbering;
+}
+
+/* An id that the parcel does not have becomes 0. */
+static void renumber(const struct numbering *numbering, uint64_t *id)
+{
+	const uint64_t *found =
+		bsearch(id, numbering->old, numbering->count, sizeof(uint64_t), id_compare);
+
+	*id = found != NULL ? numbering->first + (uint64_t)(found - numbering->old) : 0;
+}
+
+/* Every field that names another record. Generations stay, because the change maps hold them. */
+static void volume_renumber(const struct numbering *numbering, Vx__Vol *vol)
+{
+	renumber(numbering, &vol->upper_rid);
+	renumber(numbering, &vol->snapshot_of);
+}
+
+static void record_renumber(const struct numbering *numbering, enum record_kind kind, void *record)
+{
+	Vx__Plex *plex = record;
+	Vx__Sd *sd = record;
+
+	renumber(numbering, &((struct record_head *)record)->rid);
+	if (kind == RECORD_VOL) {
+		volume_renumber(numbering, record);
+	} else if (kind == RECORD_PLEX) {
+		renumber(numbering, &plex->vol_rid);
+		renumber(numbering, &plex->attach);
+		renumber(numbering, &plex->replaces);
+		renumber(numbering, &plex->moves_for);
+		renumber(numbering, &plex->relayout_of);
+	} else if (kind == RECORD_SD) {
+		renumber(numbering, &sd->plex_rid);
+		renumber(numbering, &sd->dm_rid);
+	}
+}
+
+static void point_end_untrusted(const Vx__Config *config, Vx__ResumePoint **point)
+{
+	if (resume_point_len(config, *point) == 0) {
+		resume_point_clear(point);
+	}
+}
+
+/* D52: the arriving maps keep their ids, so the group ends what it distrusts and trusts every id.
+ */
+static void maps_trust_all(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+
+		if (!volume_has_maps(config, vol)) {
+			maps_end(vol);
+		}
+		if (vol->link != NULL && vol->link->fault == VX__LINK_FAULT__LINK_VALID &&
+		    !link_is_valid(config, vol->link)) {
+			vol->link->fault = VX__LINK_FAULT__LINK_LOST;
+		}
+		point_end_untrusted(config, &vol->zeroed);
+		point_end_untrusted(config, &vol->verified);
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		point_end_untrusted(config, &config->plex[i]->filled);
+	}
+	config->dg->maps_epoch = config->epoch;
+	config->dg->maps_first = 1;
+}
+
+void staged_records_unpack(const Vx__Config *staged, Vx__Config *config)
+{
+	struct numbering numbering =
+		numbering_create(staged, MAX(config->next_rid, staged->next_rid));
+	Vx__GroupMove *move = config->dg->transit;
+
+	if (!LIFE_MUTANT(D52_TRUST)) {
+		maps_trust_all(config);
+	}
+	for (enum record_kind kind = 0; kind < RECORD_KINDS; kind++) {
+		struct record_list list = record_list(staged, kind);
+
+		for (size_t i = 0; i < *list.count; i++) {
+			struct record_head *record = proto_clone((*list.item)[i]);
+
+			record_renumber(&numbering, kind, record);
+			record_list_add(record_list(config, kind), record);
+		}
+	}
+	for (size_t i = 0; i < move->n_restart; i++) {
+		renumber(&numbering, &move->restart[i]);
+	}
+	config->next_rid = numbering.first + numbering.count;
+	free(numbering.old);
+}

@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The sites of a disk group, and what a change means for them. */
+#include "vxconfigd/metadata/placement/sites.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mutant.h"
+#include "base/model/plex.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+
+#define SITE_UNSEEN (NO_SITE + 1) /* No subdisk of the plex has been looked at yet. */
+
+static const char *const state_words[] = { "ACTIVE", "RECOVER", "DETACHED", "OFFLINE" };
+
+/* ---- the records ---- */
+
+size_t site_find(const Vx__Config *config, const char *name)
+{
+	for (size_t site = 0; name != NULL && site < config->dg->n_site; site++) {
+		if (strcmp(config->dg->site[site]->name, name) == 0) {
+			return site;
+		}
+	}
+	return NO_SITE;
+}
+
+size_t site_of_disk(const Vx__Config *config, const Vx__Dm *dm)
+{
+	return site_find(config, disk_tag_value(dm, TAG_SITE));
+}
+
+static size_t site_with_subdisk(const Vx__Config *config, size_t so_far, const Vx__Sd *sd)
+{
+	size_t site = site_of_disk(config, config_dm_rid(config, sd->dm_rid));
+
+	return so_far == SITE_UNSEEN || so_far == site ? site : NO_SITE;
+}
+
+size_t site_of_plex(const Vx__Config *config, const Vx__Plex *plex)
+{
+	size_t site = SITE_UNSEEN;
+
+	for (size_t i = 0; config->dg->n_site > 0 && i < config->n_sd; i++) {
+		if (config->sd[i]->plex_rid == plex->rid) {
+			site = site_with_subdisk(config, site, config->sd[i]);
+		}
+	}
+	return site != SITE_UNSEEN ? site : NO_SITE;
+}
+
+bool disk_is_at_third_place(const Vx__Config *config, const Vx__Dm *dm)
+{
+	return config->dg->n_site > 1 && disk_tag_value(dm, TAG_SITE) != NULL &&
+	       site_of_disk(config, dm) == NO_SITE;
+}
+
+enum site_state site_state(const Vx__Config *config, size_t site)
+{
+	for (enum site_state state = 0; state < VX_COUNT_OF(state_words); state++) {
+		if (strcmp(config->dg->site[site]->value, state_words[state]) == 0) {
+			return state;
+		}
+	}
+	return SITE_RECOVER;
+}
+
+void site_set_state(Vx__Config *config, size_t site, enum site_state state)
+{
+	proto_string_set(&config->dg->site[site]->value, state_words[state]);
+}
+
+const char *site_state_word(enum site_state state)
+{
+	return state_words[state];
+}
+
+bool site_is_detached(const Vx__Config *config, size_t site)
+{
+	return site != NO_SITE && site_state(config, site) >= SITE_DETACHED;
+}
+
+size_t plex_detached_site(const Vx__Config *config, const Vx__Plex *plex)
+{
+	const Vx__Vol *vol = config->dg->n_site > 0 ? config_vol_rid(config, plex->vol_rid) : NULL;
+
+	if (vol == NULL || !vol->siteconsistent || plex_role(plex) != PLEX_IS_MIRROR) {
+		return NO_SITE;
+	}
+	size_t site = site_of_plex(config, plex);
+
+	return site_is_detached(config, site) ? site : NO_SITE;
+}
+
+/* ---- the survey ---- */
+
+struct site_map site_map(const Vx__Config *config)
+{
+	const struct record_list plexes = record_list(config, RECORD_PLEX);
+	struct site_map survey = { record_alloc(config->n_plex + 1, sizeof(*survey.plex_site)),
+				      record_alloc(config->n_vol + 1, sizeof(*survey.volume)) };
+
+	memset(survey.plex_site, SITE_UNSEEN, config->n_plex + 1);
+	for (size_t i = 0; i < config->n_sd; i++) {
+		uint8_t *site =
+			&survey.plex_site[record_list_find(plexes, config->sd[i]->plex_rid)];
+
+		*site = (uint8_t)site_with_subdisk(config, *site, config->sd[i]);
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		size_t index = record_list_find(record_list(config, RECORD_VOL), plex->vol_rid);
+
+		if (survey.plex_site[i] == SITE_UNSEEN) {
+			survey.plex_site[i] = NO_SITE;
+		}
+		if (index == config->n_vol || survey.plex_site[i] == NO_SITE ||
+		    plex_role(plex) != PLEX_IS_MIRROR) {
+			continue;
+		}
+		survey.volume[index].mirrors |= 1u << survey.plex_site[i];
+		if (plex_is_complete(config->vol[index], plex)) {
+			survey.volume[index].current |= 1u << survey.plex_site[i];
+		}
+	}
+	return survey;
+}
+
+struct volume_sites site_map_of(const struct site_map *survey, const Vx__Config *config,
+				   uint64_t vol_rid)
+{
+	return survey->volume[record_list_find(record_list(config, RECORD_VOL), vol_rid)];
+}
+
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey,
+			    size_t index, size_t site)
+{
+	const Vx__Plex *plex = config->plex[index];
+
+	return survey->plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
+		       ? config_vol_rid(config, plex->vol_rid)
+		       : NULL;
+}
+
+void site_map_free(struct site_map *survey)
+{
+	free(survey->plex_site);
+	free(survey->volume);
+}
+
+struct availability *site_availability(const Vx__Config *config, size_t site)
+{
+	bool *is_elsewhere = record_alloc(config->n_dm + 1, sizeof(*is_elsewhere));
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		is_elsewhere[i] = site_of_disk(config, config->dm[i]) != site;
+	}
+	struct availability *list = availability_of_volumes(config, is_elsewhere);
+
+	free(is_elsewhere);
+	return list;
+}
+
+/* The subvolumes stand for a layered volume. */
+static bool volume_is_bound(const Vx__Vol *vol)
+{
+	return vol != NULL && vol->siteconsistent && !vol->layered &&
+	       vol->kstate == VX__KSTATE__KS_ENABLED;
+}
+
+const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey,
+			      size_t site)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (volume_is_bound(config->vol[i]) && survey->volume[i].current == 1u << site) {
+			return config->vol[i];
+		}
+	}
+	return NULL;
+}
+
+/* ---- following a change ---- */
+
+struct change {
+	const Vx__Config *before;
+	Vx__Config *after;
+	struct site_map survey; /* of after */
+};
+
+/* Returns the volume of the plex at that index if it is a mirror that goes with the site. */
+static const Vx__Vol *mirror_volume(const struct change *change, size_t index, size_t site)
+{
+	const Vx__Vol *vol = site_mirror_volume(change->after, &change->survey, index, site);
+
+	return volume_is_bound(vol) ? vol : NULL;
+}
+
+static bool plex_was_current(const struct change *change, const Vx__Plex *plex, Vx__KState kstate)
+{
+	const Vx__Plex *old = config_plex_rid(change->before, plex->rid);
+	const Vx__Vol *vol = config_vol_rid(change->before, plex->vol_rid);
+
+	return old != NULL && vol != NULL && plex_is_complete(vol, old) && old->kstate == kstate;
+}
+
+static bool plex_fails_now(const struct change *change, const Vx__Plex *plex)
+{
+	return plex->state == VX__PLEX_STATE__PLEX_IOFAIL &&
+	       plex_was_current(change, plex, VX__KSTATE__KS_ENABLED);
+}
+
+static bool site_fails_now(const struct change *change, size_t site)
+{
+	for (size_t i = 0; i < change->after->n_plex; i++) {
+		const Vx__Vol *vol = mirror_volume(change, i, site);
+
+		if (vol != NULL && plex_fails_now(change, change->after->plex[i]) &&
+		    (site_map_of(&change->survey, change->after, vol->rid).current &
+		     1u << site) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* An older release knows no sites, and attaches what it finds. */
+static bool site_has_run_on(const struct change *change, size_t site)
+{
+	for (size_t i = 0; i < change->after->n_plex; i++) {
+		if (mirror_volume(change, i, site) != NULL &&
+		    plex_was_current(change, change->after->plex[i], VX__KSTATE__KS_ENABLED)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* V152: a volume under restore has some of its data in other volumes, which go on changing. */
+static void site_detach_mirrors(const struct change *change, size_t site)
+{
+	Vx__Config *config = change->after;
+	const bool is_offline = site_state(config, site) == SITE_OFFLINE;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = mirror_volume(change, i, site);
+
+		if (vol == NULL) {
+			continue;
+		}
+		bool starts = plex_is_complete(vol, plex) &&
+			      plex_was_current(change, plex, VX__KSTATE__KS_DISABLED);
+
+		if ((starts && LIFE_MUTANT(V151_START)) || (!starts && LIFE_MUTANT(V151_WHOLE))) {
+			continue;
+		}
+		if (starts || plex_was_current(change, plex, VX__KSTATE__KS_ENABLED)) {
+			plex->holds_point =
+				volume_whole(config, vol)->link == NULL && vol->zeroing == 0;
+			plex->attach = config->next_rid++; /* V142: this dates the point. */
+		}
+		if (plex->kstate == VX__KSTATE__KS_ENABLED) {
+			losses_detach(config, plex);
+			plex->state = is_offline ? VX__PLEX_STATE__PLEX_STALE : plex->state;
+			plex->detached_by_command = is_offline;
+		}
+	}
+}
+
+static bool site_is_complete(const struct change *change, size_t site)
+{
+	for (size_t i = 0; i < change->after->n_vol; i++) {
+		if (volume_is_bound(change->after->vol[i]) &&
+		    (change->survey.volume[i].current & 1u << site) == 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static bool group_has_consistent_volume(const Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->siteconsistent) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static enum site_state site_next_state(const struct change *change, size_t site)
+{
+	const Vx__Config *after = change->after;
+	enum site_state state = site_state(after, site);
+	bool was_detached = site_is_detached(
+		change->before, site_find(change->before, after->dg->site[site]->name));
+
+	if (state == SITE_ACTIVE && site_fails_now(change, site)) {
+		state = SITE_DETACHED;
+	}
+	if (state == SITE_DETACHED && !group_has_consistent_volume(after)) {
+		state = SITE_RECOVER;
+	}
+	if (state >= SITE_DETACHED && site_sole_user(after, &change->survey, site) == NULL &&
+	    !(was_detached && site_has_run_on(change, site))) {
+		return state;
+	}
+	return site_is_complete(change, site) ? SITE_ACTIVE : SITE_RECOVER;
+}
+
+static bool subdisk_stays(const struct change *change, const Vx__Sd *old)
+{
+	const Vx__Config *after = change->after;
+	size_t index = record_list_find(record_list(after, RECORD_SD), old->rid);
+	const Vx__Sd *sd = index < after->n_sd ? after->sd[index] : NULL;
+
+	return sd != NULL && sd->plex_rid == old->plex_rid && sd->len >= old->len &&
+	       strcmp(config_dm_rid(after, sd->dm_rid)->diskid,
+		      config_dm_rid(change->before, old->dm_rid)->diskid) == 0;
+}
+
+/* V152: a plex keeps the point in time while nothing writes it, and nothing takes from it. */
+static void points_follow(const struct change *change)
+{
+	Vx__Config *after = change->after;
+
+	for (size_t i = 0; i < after->n_plex; i++) {
+		Vx__Plex *plex = after->plex[i];
+		const Vx__Vol *vol =
+			plex->holds_point ? config_vol_rid(after, plex->vol_rid) : NULL;
+		const Vx__Vol *old = vol != NULL ? config_vol_rid(change->before, vol->rid) : NULL;
+
+		plex->holds_point = old != NULL && vol->siteconsistent && vol->len >= old->len &&
+				    plex->kstate == VX__KSTATE__KS_DETACHED && !plex->mixture &&
+				    site_is_detached(after, change->survey.plex_site[i]);
+	}
+	for (size_t i = 0; i < change->before->n_sd; i++) {
+		Vx__Plex *plex = config_plex_rid(after, change->before->sd[i]->plex_rid);
+
+		if (plex != NULL && plex->holds_point) {
+			plex->holds_point = subdisk_stays(change, change->before->sd[i]);
+		}
+	}
+}
+
+void sites_follow(const Vx__Config *before, Vx__Config *after)
+{
+	if (before->dg->n_site + after->dg->n_site == 0) {
+		return;
+	}
+	struct change change = { before, after, site_map(after) };
+
+	for (size_t site = 0; site < after->dg->n_site; site++) {
+		site_set_state(after, site, site_next_state(&change, site));
+		if (site_is_detached(after, site)) {
+			site_detach_mirrors(&change, site);
+			site_map_free(&change.survey);
+			change.survey = site_map(after);
+		}
+	}
+	points_follow(&change);
+	site_map_free(&change.survey);
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The space that commands have freed lately. */
+#include "vxconfigd/metadata/record/freed.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/proto.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+
+static void oldest_drop(Vx__Dm *dm)
+{
+	proto_free(dm->freed[0]);
+	memmove((void *)dm->freed, (void *)(dm->freed + 1), --dm->n_freed * sizeof(Vx__Freed *));
+}
+
+static void freed_add(Vx__Dm *dm, uint64_t first, uint64_t end, uint64_t now_s)
+{
+	Vx__Freed *freed = PROTO_NEW(vx__freed, Vx__Freed);
+
+	while (dm->n_freed > 0 && dm->freed[0]->time_s + FREED_KEEP_S < now_s) {
+		oldest_drop(dm);
+	}
+	if (dm->n_freed >= FREED_MAX) {
+		dm->freed[1]->first = MIN(dm->freed[0]->first, dm->freed[1]->first);
+		dm->freed[1]->end = MAX(dm->freed[0]->end, dm->freed[1]->end);
+		dm->freed[1]->time_s = MAX(dm->freed[0]->time_s, dm->freed[1]->time_s);
+		oldest_drop(dm);
+	}
+	freed->first = first;
+	freed->end = end;
+	freed->time_s = now_s;
+	PROTO_ADD(dm->freed, dm->n_freed, freed);
+}
+
+void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
+{
+	struct record_list subdisks = record_list(after, RECORD_SD);
+
+	for (size_t i = 0; i < before->n_sd; i++) {
+		const Vx__Sd *old = before->sd[i];
+		size_t at = record_list_find(subdisks, old->rid);
+		const Vx__Sd *sd = at < after->n_sd ? after->sd[at] : NULL;
+		bool stays = sd != NULL && sd->dm_rid == old->dm_rid &&
+			     sd->disk_offset == old->disk_offset;
+		uint64_t kept = stays ? sd->len : 0;
+		Vx__Dm *dm = kept < old->len ? config_dm_rid(after, old->dm_rid) : NULL;
+
+		if (dm != NULL && !subdisk_is_reclaimed(before, old)) {
+			freed_add(dm, old->disk_offset + kept, old->disk_offset + old->len, now_s);
+		}
+	}
+}
+
+bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)
+{
+	Vx__Dm one = *a, other = *b;
+
+	one.n_freed = other.n_freed = 0;
+	return proto_equal(&one, &other);
+}
+
+bool records_are_alike(enum record_kind kind, const void *a, const void *b)
+{
+	return kind == RECORD_DM ? disks_are_alike(a, b) : proto_equal(a, b);
+}

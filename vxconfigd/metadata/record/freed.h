@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* V121: the space that commands have freed lately, in the records of its disks. Pure. */
+#ifndef VX_VXCONFIGD_METADATA_RECORD_FREED_H
+#define VX_VXCONFIGD_METADATA_RECORD_FREED_H
+
+#include <stdbool.h>
+
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxha.pb-c.h"
+
+#define FREED_KEEP_S (UINT64_C(24) * 60 * 60)
+#define FREED_MAX 8 /* for each disk. Beyond that the oldest two become one that covers both. */
+
+/* Records the space of each subdisk that the change removes, shortens or puts elsewhere. */
+void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
+
+/* Returns true if the two records differ in nothing but their freed space. */
+bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b);
+/* The same for disks; records of the other kinds must be equal. */
+bool records_are_alike(enum record_kind kind, const void *a, const void *b);
+
+#endif

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A command that takes several steps finds its records again after a rename. */
+#include "vxconfigd/metadata/record/renames.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/record/record_list.h"
+
+const char *renames_find(const Vx__Config *before, const Vx__Config *now, const char *name)
+{
+	for (enum record_kind kind = 0; kind < RECORD_KINDS && !LIFE_MUTANT(V88_FOLLOW); kind++) {
+		const struct record_list old = record_list(before, kind),
+					 list = record_list(now, kind);
+
+		for (size_t i = 0; i < *old.count; i++) {
+			if (strcmp((*old.item)[i]->name, name) == 0) {
+				const size_t index = record_list_find(list, (*old.item)[i]->rid);
+
+				return index < *list.count ? (*list.item)[index]->name : name;
+			}
+		}
+	}
+	return name;
+}
+
+void renames_follow(const Vx__Config *before, const Vx__Config *now, Vx__Request *request)
+{
+	for (size_t i = 0; i < request->n_operand; i++) {
+		const bool excludes = request->operand[i][0] == '!';
+		const char *old_name = request->operand[i] + excludes;
+		const char *name = renames_find(before, now, old_name);
+		char word[VX_NAME_MAX + 2];
+
+		if (strcmp(name, old_name) != 0) {
+			snprintf(word, sizeof(word), "%s%s", excludes ? "!" : "", name);
+			proto_string_set(&request->operand[i], word);
+		}
+	}
+}

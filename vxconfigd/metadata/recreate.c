@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The states of volumes that are made from a description or a backup (V83). */
+#include "vxconfigd/metadata/recreate.h"
+
+#include <stdlib.h>
+
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/undecided.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
+
+void recreate_as_stale(Vx__Config *config, Vx__Plex *plex)
+{
+	plex->state = VX__PLEX_STATE__PLEX_STALE;
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	plex->attach = config->next_rid++;
+	plex->since = 0;
+}
+
+static bool plex_was_up_to_date(const Vx__Plex *plex)
+{
+	return !plex->is_log && plex->kstate != VX__KSTATE__KS_DETACHED &&
+	       (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
+		plex->state == VX__PLEX_STATE__PLEX_CLEAN);
+}
+
+static void plex_forget(Vx__Plex *plex)
+{
+	plex->undecided = plex->undecided && plex->kstate == VX__KSTATE__KS_DETACHED;
+	plex->since = plex->since_len = 0;
+	resume_point_clear(&plex->filled);
+	plex->leaves = false;
+	plex->holds_point = false;
+	plex->replaces = plex->relayout_of = 0;
+	plex->remove_replaced = false;
+	proto_string_set(&plex->snapshot_name, "");
+}
+
+static void plex_recreate_dissociated(Vx__Plex *plex)
+{
+	plex->vol_rid = 0;
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	if (plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
+		plex->state = VX__PLEX_STATE__PLEX_STALE;
+	}
+}
+
+/* Of plexes that were never used, the first becomes the source of the others. */
+static void plex_recreate(Vx__Config *config, Vx__Plex *plex, bool *has_source)
+{
+	if (plex->kstate == VX__KSTATE__KS_DETACHED) {
+		if (plex->state != VX__PLEX_STATE__PLEX_IOFAIL) {
+			plex->state = VX__PLEX_STATE__PLEX_STALE;
+		}
+		return;
+	}
+	plex->kstate = VX__KSTATE__KS_DISABLED;
+	if (plex->is_log) {
+		plex->state = VX__PLEX_STATE__PLEX_LOG;
+	} else if (plex_was_up_to_date(plex)) {
+		plex->state = VX__PLEX_STATE__PLEX_CLEAN;
+	} else if (plex->state == VX__PLEX_STATE__PLEX_EMPTY && !*has_source) {
+		*has_source = true;
+	} else {
+		recreate_as_stale(config, plex);
+	}
+}
+
+static void volume_recreate(Vx__Vol *vol)
+{
+	vol->state = VX__VOL_STATE__VOL_EMPTY;
+	vol->kstate = VX__KSTATE__KS_DISABLED;
+	vol->since = 0;
+	vol->since_epoch = 0;
+	maps_end(vol);
+	resume_point_clear(&vol->zeroed);
+	resume_point_clear(&vol->verified);
+	vol->common_len = 0;
+	vol->origin_since = 0;
+	vol->snapshot_since = 0;
+	vol->sync_paused = false;
+	vol->sync_slow_ms = 0;
+	vol->sync_io_len = 0;
+	proto_string_set(&vol->sync_tag, "");
+	vol->zeroing = 0; /* V91: the volume may have got data since it was described. */
+	vol->reclaims = 0;
+	vol->verify = 0;
+	vol->verify_fix = false;
+	proto_free(vol->verify_options);
+	vol->verify_options = NULL;
+	relayout_end(vol);
+}
+
+void recreate_links(Vx__Config *config, uint64_t first_rid)
+{
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = config->vol[i];
+		const Vx__Vol *whole = volume_whole(config, vol);
+
+		if (vol->rid < first_rid) {
+			continue;
+		}
+		vol->linked = whole != NULL && whole->link != NULL ? whole->rid : 0;
+		if (vol->link != NULL) {
+			vol->link->id = vol->rid;
+			vol->link->len = vol->len;
+		}
+	}
+}
+
+void recreate_records(Vx__Config *config, uint64_t first_rid)
+{
+	struct record_list volumes = record_list(config, RECORD_VOL);
+	bool *has_source = record_alloc(config->n_vol + 1, sizeof(*has_source));
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		has_source[record_list_find(volumes, plex->vol_rid)] |= plex_was_up_to_date(plex);
+	}
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		if ((plex->vol_rid != 0 ? plex->vol_rid : plex->rid) < first_rid) {
+			continue;
+		}
+		if (plex->vol_rid == 0 || plex->leaves || plex->relayout_of != 0) {
+			plex_recreate_dissociated(plex);
+		} else {
+			plex_recreate(config, plex,
+				    &has_source[record_list_find(volumes, plex->vol_rid)]);
+		}
+		plex_forget(plex);
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->rid >= first_rid) {
+			volume_recreate(config->vol[i]);
+		}
+	}
+	for (size_t i = 0; i < config->n_sd; i++) {
+		if (config->sd[i]->rid >= first_rid) {
+			config->sd[i]->heartbeat_series = 0;
+			config->sd[i]->heartbeat_count = 0;
+		}
+	}
+	free(has_source);
+	recreate_links(config, first_rid);
+}
+
+void recreate_as_undecided(Vx__Config *config)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+
+		if (vol != NULL && plex_is_complete(vol, plex) &&
+		    volume_plexes(config, vol, false) > 1) {
+			plex_set_undecided(plex);
+		}
+	}
+}

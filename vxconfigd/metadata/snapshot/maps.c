@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Change maps in the records. */
+#include "vxconfigd/metadata/snapshot/maps.h"
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "base/mutant.h"
+#include "vxconfigd/api/feature.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/record_list.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
+
+bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
+{
+	return since != 0 && (volume_has_maps(config, vol) ||
+			      (vol->since == since && vol->since_epoch == config->epoch));
+}
+
+uint64_t maps_trusted_id(Vx__Config *config)
+{
+	if (config->dg->maps_first == 0 || config->dg->maps_epoch != config->epoch) {
+		config->dg->maps_epoch = config->epoch;
+		config->dg->maps_first = config->next_rid;
+	}
+	return config->next_rid++;
+}
+
+void maps_begin(Vx__Config *config, Vx__Vol *vol)
+{
+	/* With maps every generation counts, so those that have ended must go first. */
+	snapshot_forget_untracked(config);
+	for (size_t i = 0; i < config->n_plex; i++) {
+		Vx__Plex *plex = config->plex[i];
+
+		if (plex->vol_rid == vol->rid && !volume_tracks(config, vol, plex->since)) {
+			plex->since = 0;
+		}
+	}
+	maps_end(vol);
+	vol->maps = vol->generation = maps_trusted_id(config);
+	vol->unwritten_from = vol->len;
+	vol->since = 0;
+}
+
+void maps_end(Vx__Vol *vol)
+{
+	vol->maps = vol->generation = vol->unwritten_from = vol->blank = vol->blank_from = 0;
+	vol->blank_since = vol->written_in = 0;
+}
+
+void maps_add_blank(Vx__Config *config, Vx__Vol *vol, uint64_t from)
+{
+	vol->unwritten_from = MIN(vol->unwritten_from, from);
+	vol->blank_from = vol->blank != 0 ? MIN(vol->blank_from, from) : from;
+	vol->blank = config->next_rid++;
+}
+
+uint64_t maps_next_generation(Vx__Config *config, Vx__Vol *vol)
+{
+	return vol->generation = config->next_rid++;
+}
+
+void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol, uint32_t protocol)
+{
+	if (!volume_has_maps(config, vol) || LIFE_MUTANT(V175_HELD)) {
+		return;
+	}
+	vol->unwritten_from = vol->blank != 0 ? vol->blank_from : vol->len;
+	if (protocol_has(protocol, FEATURE_MAP_LIMITS) && !LIFE_MUTANT(V175_DISCARD)) {
+		vol->written_in = vol->generation;
+		(void)maps_next_generation(config, vol);
+	}
+}
+
+/* ---- after a change ---- */
+
+/* What the plexes of one volume say. */
+struct maps_state {
+	bool has_log;	/* one that has the maps, and goes on with them */
+	bool is_broken; /* a log in use is too short, or the data is not what the maps describe */
+};
+
+static bool log_is_in_use(const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	return plex != NULL && plex->vol_rid == vol->rid &&
+	       plex->state == VX__PLEX_STATE__PLEX_LOG && plex->kstate == vol->kstate;
+}
+
+static void plex_judge(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex,
+		       struct maps_state *state)
+{
+	const Vx__Vol *old = config_vol_rid(before, vol->rid);
+	bool are_new = old == NULL || old->maps != vol->maps;
+
+	if (!plex->is_log) {
+		state->is_broken |= !are_new && plex_was_chosen(before, vol, plex);
+	} else if (log_is_in_use(vol, plex)) {
+		uint64_t len = map_log_len(vol->len, vol->region_len, vol->grain_len);
+
+		state->is_broken |= len == 0 || plex->len < len;
+		state->has_log |= are_new || log_is_in_use(old, config_plex_rid(before, plex->rid));
+	}
+}
+
+static void length_limit(uint64_t *limit, uint64_t len)
+{
+	*limit = *limit != 0 ? MIN(*limit, len) : len;
+}
+
+/* V115: the maps say nothing of space that a plex or snapshot has not had all the time. */
+static void lengths_follow(Vx__Config *config, const Vx__Vol *vol, uint64_t len)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->since != 0) {
+			length_limit(&config->plex[i]->since_len, len);
+		}
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *other = config->vol[i];
+
+		if (other->origin_since != 0 && (other == vol || other->snapshot_of == vol->rid)) {
+			length_limit(&other->common_len, len);
+		}
+	}
+}
+
+void maps_follow(const Vx__Config *before, Vx__Config *after)
+{
+	struct record_list volumes = record_list(after, RECORD_VOL);
+	struct maps_state *state = record_alloc(after->n_vol + 1, sizeof(*state));
+
+	for (size_t i = 0; i < after->n_plex; i++) {
+		size_t index = record_list_find(volumes, after->plex[i]->vol_rid);
+
+		if (index < after->n_vol && volume_has_maps(after, after->vol[index])) {
+			plex_judge(before, after->vol[index], after->plex[i], &state[index]);
+		}
+	}
+	for (size_t i = 0; i < after->n_vol; i++) {
+		Vx__Vol *vol = after->vol[i];
+		const Vx__Vol *old =
+			volume_has_maps(after, vol) ? config_vol_rid(before, vol->rid) : NULL;
+
+		if (volume_has_maps(after, vol) &&
+		    ((!state[i].has_log && !MUTANT(V110_LOG)) || state[i].is_broken)) {
+			maps_end(vol);
+		} else if (old != NULL && old->len != vol->len) {
+			lengths_follow(after, vol, MIN(old->len, vol->len));
+			vol->shrinks = old->shrinks + (vol->len < old->len); /* D53 */
+		}
+	}
+	free(state);
+}
+
+/*
+ * A release that knows no maps leaves their epoch behind. This one does the same wherever such a
+ * node can be a member, so that all nodes compute the same configuration.
+ */
+void maps_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol, bool is_trusted)
+{
+	if (config->dg->maps_first != 0 && config->dg->maps_epoch == config->epoch &&
+	    protocol_has(protocol, FEATURE_CHANGE_MAPS)) {
+		config->dg->maps_epoch = epoch;
+		config->dg->maps_first = is_trusted ? config->dg->maps_first : config->next_rid;
+	}
+}

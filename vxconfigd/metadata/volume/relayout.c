@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A relayout in the records. */
+#include "vxconfigd/metadata/volume/relayout.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/limits.h"
+#include "base/model/plex.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/record/record.h"
+
+/* ---- shapes ---- */
+
+static bool plex_is_mirror_of(const Vx__Plex *plex, const Vx__Vol *vol)
+{
+	return plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR;
+}
+
+static Vx__Geometry plex_geometry(const Vx__Plex *plex)
+{
+	Vx__Geometry geometry = VX__GEOMETRY__INIT;
+	const bool is_stripe = plex != NULL && plex->layout == VX__LAYOUT__LAYOUT_STRIPE;
+
+	geometry.columns = is_stripe ? plex->columns : 1;
+	geometry.stripe_width = is_stripe ? plex->stripe_width : 0;
+	return geometry;
+}
+
+Vx__Geometry volume_geometry(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Plex *first = NULL;
+
+	for (size_t i = 0; i < config->n_plex && first == NULL; i++) {
+		first = plex_is_mirror_of(config->plex[i], vol) ? config->plex[i] : NULL;
+	}
+	Vx__Geometry geometry = plex_geometry(first);
+
+	geometry.layered = vol->layered;
+	return geometry;
+}
+
+unsigned int volume_mirror_count(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const Vx__Vol *part = config_subvolume(config, vol, 0) ?: vol;
+	unsigned int count = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		count += plex_is_mirror_of(config->plex[i], part);
+	}
+	return count;
+}
+
+bool plex_has_geometry(const Vx__Plex *plex, const Vx__Geometry *geometry)
+{
+	const Vx__Geometry own = plex_geometry(plex);
+
+	return own.columns == geometry->columns && own.stripe_width == geometry->stripe_width;
+}
+
+Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol, const Vx__Geometry *geometry)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		if (plex_is_mirror_of(config->plex[i], vol) &&
+		    !plex_has_geometry(config->plex[i], geometry)) {
+			return config->plex[i];
+		}
+	}
+	return NULL;
+}
+
+bool volume_has_geometry(const Vx__Config *config, const Vx__Vol *vol, const Vx__Geometry *geometry)
+{
+	return vol->layered == geometry->layered && volume_mismatch(config, vol, geometry) == NULL;
+}
+
+const char *geometry_word(const Vx__Geometry *geometry, unsigned int mirrors)
+{
+	if (geometry->layered) {
+		return geometry->columns > 1 ? "stripe-mirror" : "concat-mirror";
+	}
+	if (mirrors > 1) {
+		return geometry->columns > 1 ? "mirror-stripe" : "mirror-concat";
+	}
+	return geometry->columns > 1 ? "stripe" : "concat";
+}
+
+const char *geometry_text(const Vx__Geometry *geometry, unsigned int mirrors, char *out)
+{
+	if (geometry->columns > 1) {
+		snprintf(out, GEOMETRY_TEXT_SIZE, "%s, columns=%" PRIu32 ", stwidth=%" PRIu64,
+			 geometry_word(geometry, mirrors), geometry->columns, geometry->stripe_width);
+	} else {
+		snprintf(out, GEOMETRY_TEXT_SIZE, "%s", geometry_word(geometry, mirrors));
+	}
+	return out;
+}
+
+/* ---- the relayout ---- */
+
+Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		/* An older release completes such a plex, and leaves the field as it is. */
+		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->relayout_of != 0 &&
+		    !plex_is_up_to_date(config->plex[i])) {
+			return config->plex[i];
+		}
+	}
+	return NULL;
+}
+
+static bool part_is_busy(const Vx__Config *config, const Vx__Vol *part)
+{
+	bool is_busy = part->kstate != VX__KSTATE__KS_ENABLED ||
+		       part->state == VX__VOL_STATE__VOL_SYNC || part->zeroing != 0 ||
+		       part->verify != 0 || part->sync_paused;
+
+	/* An aborted resync leaves blank space behind. The planner then names the remedy. */
+	is_busy |= part->blank != 0 && part->state != VX__VOL_STATE__VOL_NEEDSYNC;
+	for (size_t i = 0; i < config->n_plex && !is_busy; i++) {
+		const Vx__Plex *plex = config->plex[i];
+
+		is_busy = plex->vol_rid == part->rid &&
+			  (plex_is_attaching(plex) || plex->moves_for != 0);
+	}
+	return is_busy;
+}
+
+bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol)
+{
+	if (vol->relayout == NULL || vol->relayout->is_stopped) {
+		return false;
+	}
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *part = config->vol[i];
+
+		if ((part->rid == vol->rid || part->upper_rid == vol->rid) &&
+		    part_is_busy(config, part)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+const char *relayout_state(const Vx__Vol *vol)
+{
+	if (vol->relayout->is_stopped) {
+		return "stopped";
+	}
+	if (vol->relayout->obstacle[0] != '\0' || vol->kstate != VX__KSTATE__KS_ENABLED) {
+		return "waiting";
+	}
+	return vol->sync_paused ? "paused" : "running";
+}
+
+static bool geometry_is_valid(const Vx__Geometry *geometry)
+{
+	return geometry != NULL && geometry->columns >= 1 && geometry->columns <= VX_SUBDISKS_MAX &&
+	       (geometry->columns > 1) == (geometry->stripe_width != 0) &&
+	       geometry->stripe_width <= VX_SECTORS_MAX;
+}
+
+bool relayout_is_valid(const Vx__Vol *vol)
+{
+	const Vx__Relayout *relayout = vol->relayout;
+
+	return relayout == NULL || (vol->upper_rid == 0 && geometry_is_valid(relayout->from) &&
+				    geometry_is_valid(relayout->to));
+}
+
+void relayout_end(Vx__Vol *vol)
+{
+	proto_free(vol->relayout);
+	vol->relayout = NULL;
+}
+
+/* ---- after a change ---- */
+
+/* A plex that a command or its site has detached keeps the data of that moment. */
+static bool plex_may_be_replaced(const Vx__Plex *plex, const Vx__Plex *target)
+{
+	return plex != NULL && plex->vol_rid == target->vol_rid &&
+	       plex_role(plex) == PLEX_IS_MIRROR && !plex->holds_point && !plex->undecided &&
+	       (plex->kstate != VX__KSTATE__KS_DETACHED ||
+		(plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command));
+}
+
+/* V161. A detach frees no space, so it does not wait for a disk that hangs (V54). */
+static void target_follow(const Vx__Config *before, Vx__Config *after, Vx__Plex *target)
+{
+	const Vx__Plex *old = config_plex_rid(before, target->rid);
+
+	if (plex_is_up_to_date(target)) {
+		target->relayout_of = 0;
+		return;
+	}
+	if (target->vol_rid == 0 || (old != NULL && old->vol_rid != target->vol_rid)) {
+		config_plex_remove(after, target->rid);
+		return;
+	}
+	target->replaces = target->relayout_of;
+	target->remove_replaced = true;
+	if (target->kstate != VX__KSTATE__KS_DETACHED &&
+	    !plex_may_be_replaced(config_plex_rid(after, target->relayout_of), target)) {
+		target->kstate = VX__KSTATE__KS_DETACHED;
+		target->state = VX__PLEX_STATE__PLEX_STALE;
+		target->detached_by_command = true;
+	}
+}
+
+void relayout_follow(const Vx__Config *before, Vx__Config *after)
+{
+	for (size_t i = after->n_plex; i > 0; i--) {
+		if (after->plex[i - 1]->relayout_of != 0) {
+			target_follow(before, after, after->plex[i - 1]);
+		}
+	}
+	for (size_t i = 0; i < after->n_vol; i++) {
+		Vx__Vol *vol = after->vol[i];
+
+		if (vol->relayout != NULL && relayout_target(after, vol) == NULL &&
+		    volume_has_geometry(after, vol, vol->relayout->to)) {
+			relayout_end(vol);
+		}
+	}
+}
