@@ -63,7 +63,7 @@ again = $(MAKE) --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell 
 say = $(if $(V),,@printf '  %-7s %s\n' '$(1)' '$(2)';)
 
 # Each program has one static library of its subdirectories. The files at its top become the program.
-LIB_base := $(wildcard base/*.c)
+LIB_base := $(wildcard base/*.c base/*/*.c)
 LIB_agent := $(filter-out agent/snmp/agentx.c,$(wildcard agent/*/*.c))
 LIB_cpg := $(wildcard cpg/*/*.c)
 LIB_volio := $(wildcard volio/*/*.c volio/*/*/*.c) volio/settle.c

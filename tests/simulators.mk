@@ -56,7 +56,8 @@ SIM_SRC := $(wildcard tests/sim/sim_*.c cpg/membership/*.c) tests/sim/runner.c c
 	$(addprefix vxconfigd/protocol/,txn.c txn_master.c takeover.c endings.c) \
 	$(addprefix vxconfigd/store/,copies_core.c copies_write.c copies_set.c copies_decide.c) \
 	$(addprefix vxconfigd/format/,copy_image.c private_region.c block_codec.c disk_label.c) \
-	$(addprefix vxconfigd/metadata/,record.c record_check.c record_edit.c record_list.c disk_tags.c moves.c relayout.c)
+	$(addprefix vxconfigd/metadata/record/,record.c record_check.c record_edit.c disk_tags.c layout_check.c) \
+	$(addprefix base/model/,record_list.c records.c plex.c)
 SIM_FAST := $(if $(SAN)$(findstring clang,$(CC)),,-O3 -flto=auto)
 $(B)/sim/%.o: %.c $(PB)
 	$(call say,CC,$< (sim))

@@ -46,7 +46,7 @@ $(call obj,$(UNIT_MAIN)): private override CFLAGS += -O0 -Wno-format-truncation
 
 # tests/run builds with sanitizers and without the optimizer. The long unit tests spend most of their time in these files.
 ifneq ($(SAN),)
-$(call obj,base/crc32c.c base/proto.c vxconfigd/metadata/record/record_list.c vxconfigd/metadata/record/touched.c): private override CFLAGS += -O2
+$(call obj,base/crc32c.c base/proto.c base/model/record_list.c vxconfigd/metadata/record/touched.c): private override CFLAGS += -O2
 endif
 
 unit-programs: $(UNITS) ## compile the unit tests

@@ -11,6 +11,7 @@
 #include "base/format/cow_size.h"
 #include "base/errors.h"
 #include "base/model/availability.h"
+#include "base/model/volume.h"
 
 #define TEXT_SIZE 1024
 #define DEGRADED_NAMED_MAX 3
@@ -271,7 +272,7 @@ static const Vx__Vol *top_volume(const Vx__Config *config, const Vx__VolInfo *in
 /* V156: the agent does not try to start a volume without a data plex. */
 static bool volume_awaits_plex(const Vx__Config *config, const Vx__Vol *vol)
 {
-	bool awaits = vol->state == VX__VOL_STATE__VOL_EMPTY && vol->link == NULL;
+	bool awaits = volume_is_empty(vol) && vol->link == NULL;
 
 	for (size_t i = 0; awaits && i < config->n_plex; i++) {
 		awaits = config->plex[i]->vol_rid != vol->rid || config->plex[i]->is_log;
@@ -288,7 +289,7 @@ static void print_stopped(FILE *out, const Vx__GroupInfo *group)
 	for (size_t i = 0; i < group->n_vol; i++) {
 		const Vx__Vol *vol = top_volume(group->config, group->vol[i]);
 
-		if (vol != NULL && vol->kstate == VX__KSTATE__KS_DISABLED &&
+		if (vol != NULL && volume_is_stopped(vol) &&
 		    !volume_awaits_plex(group->config, vol)) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
@@ -306,9 +307,7 @@ static void print_invalid(FILE *out, const Vx__Config *config)
 	const char *separator = "";
 
 	append(out, "invalid_volumes=");
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *vol = config->vol[i];
-
+	for_each_volume (vol, config) {
 		if (vol->link != NULL && !link_is_valid(config, vol->link)) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
@@ -412,18 +411,13 @@ static uint8_t disk_access(const Vx__Reply *reply, const Vx__Dm *dm)
 
 static bool is_stale(const Vx__Plex *plex)
 {
-	return plex->state != VX__PLEX_STATE__PLEX_EMPTY &&
-	       plex->state != VX__PLEX_STATE__PLEX_CLEAN &&
-	       plex->state != VX__PLEX_STATE__PLEX_ACTIVE &&
-	       plex->state != VX__PLEX_STATE__PLEX_LOG;
+	return !plex_is_empty(plex) && !plex_is_up_to_date(plex) && !plex_is_valid_log(plex);
 }
 
 /* Adds the access to a subdisk's disk to its top volume. No node can read a stale plex (V79). */
 static void access_add(const Vx__Config *config, const Vx__Sd *sd, uint8_t of_disk, uint8_t *access)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		if (plex->rid != sd->plex_rid || (of_disk == ACCESS_OTHER_NODE && is_stale(plex))) {
 			continue;
 		}
@@ -456,10 +450,10 @@ static void print_with_access(FILE *out, const char *key, const Vx__Config *conf
 	const char *separator = "";
 
 	append(out, "%s=", key);
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (access_with_dependencies(config, config->vol[i], access) == wanted &&
-		    config->vol[i]->upper_rid == 0) {
-			append(out, "%s%s", separator, config->vol[i]->name);
+	for_each_volume (vol, config) {
+		if (access_with_dependencies(config, vol, access) == wanted &&
+		    vol->upper_rid == 0) {
+			append(out, "%s%s", separator, vol->name);
 			separator = " ";
 		}
 	}
@@ -474,11 +468,11 @@ static void print_access(FILE *out, const Vx__Reply *reply, const Vx__Config *co
 	if (access == NULL) {
 		abort();
 	}
-	for (size_t i = 0; i < config->n_dm; i++) {
-		uint8_t of_disk = disk_access(reply, config->dm[i]);
+	for_each_disk (dm, config) {
+		uint8_t of_disk = disk_access(reply, dm);
 
 		for (size_t k = 0; of_disk != 0 && k < config->n_sd; k++) {
-			if (config->sd[k]->dm_rid == config->dm[i]->rid) {
+			if (config->sd[k]->dm_rid == dm->rid) {
 				access_add(config, config->sd[k], of_disk, access);
 			}
 		}

@@ -7,46 +7,15 @@
 #include <sys/param.h>
 
 #include "base/format/cow_size.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
-#include "base/model/plex.h"
 #include "base/proto.h"
-
-/* Each kind of record begins with its id, by which its list is sorted. */
-struct record_start {
-	ProtobufCMessage base;
-	uint64_t rid;
-};
-
-/* The available up-to-date plexes of one volume, and the lasting mirrors among them. */
-struct plex_tally {
-	unsigned int plexes, mirrors;
-};
-
-/* Returns count if the list has no such record. */
-static size_t index_of(const void *list, size_t count, uint64_t rid)
-{
-	const struct record_start *const *record = (const struct record_start *const *)list;
-	size_t first = 0;
-
-	for (size_t end = count; first < end;) {
-		const size_t middle = (first + end) / 2;
-
-		if (record[middle]->rid < rid) {
-			first = middle + 1;
-		} else {
-			end = middle;
-		}
-	}
-	return first < count && record[first]->rid == rid ? first : count;
-}
-
-#define INDEX_OF(config, kind, rid) index_of((const void *)(config)->kind, (config)->n_##kind, rid)
 
 /* Returns the volume, or NULL if it does not exist. */
 static const Vx__Vol *dependency_add(struct dependencies *dependencies, const Vx__Config *config,
 				     uint64_t rid)
 {
-	const size_t index = INDEX_OF(config, vol, rid);
+	const size_t index = record_index(config, RECORD_VOL, rid);
 
 	if (index == config->n_vol) {
 		return NULL;
@@ -79,47 +48,47 @@ static bool *plexes_on_missing_disks(const Vx__Config *config, const bool *is_mi
 	bool *lacks_disk = record_alloc(config->n_plex + 1, sizeof(*lacks_disk));
 
 	for (size_t i = 0; is_missing != NULL && i < config->n_sd; i++) {
-		const size_t disk = INDEX_OF(config, dm, config->sd[i]->dm_rid);
+		const size_t disk = record_index(config, RECORD_DM, config->sd[i]->dm_rid);
 
-		lacks_disk[INDEX_OF(config, plex, config->sd[i]->plex_rid)] |=
+		lacks_disk[record_index(config, RECORD_PLEX, config->sd[i]->plex_rid)] |=
 			disk < config->n_dm && is_missing[disk];
 	}
 	return lacks_disk;
 }
 
 /* A layered volume has the counts of its worst subvolume. A cached snapshot needs no plexes. */
-static struct plex_tally *plexes_tally(const Vx__Config *config, const bool *is_missing)
+static struct plex_counts *plexes_count(const Vx__Config *config, const bool *is_missing)
 {
-	struct plex_tally *tally = record_alloc(config->n_vol + 1, sizeof(*tally));
+	struct plex_counts *counts = record_alloc(config->n_vol + 1, sizeof(*counts));
 	bool *lacks_disk = plexes_on_missing_disks(config, is_missing);
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		const size_t owner = INDEX_OF(config, vol, plex->vol_rid);
+		const size_t owner = record_index(config, RECORD_VOL, plex->vol_rid);
 
-		if (owner < config->n_vol && !lacks_disk[i] &&
-		    plex_content(config->vol[owner], plex) == PLEX_HOLDS_CURRENT) {
-			tally[owner].plexes++;
-			tally[owner].mirrors += plex_role(plex) == PLEX_IS_MIRROR;
+		if (owner < config->n_vol && !lacks_disk[i]) {
+			plex_counts_add(&counts[owner], config->vol[owner], plex);
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		if (config->vol[i]->layered || volume_is_cached(config->vol[i])) {
-			tally[i] = (struct plex_tally){ UINT_MAX, UINT_MAX };
+			counts[i] = (struct plex_counts){ .current = UINT_MAX,
+							  .mirrors_current = UINT_MAX };
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
-		struct plex_tally *upper = &tally[INDEX_OF(config, vol, config->vol[i]->upper_rid)];
+		struct plex_counts *upper =
+			&counts[record_index(config, RECORD_VOL, config->vol[i]->upper_rid)];
 
-		upper->plexes = MIN(upper->plexes, tally[i].plexes);
-		upper->mirrors = MIN(upper->mirrors, tally[i].mirrors);
+		upper->current = MIN(upper->current, counts[i].current);
+		upper->mirrors_current = MIN(upper->mirrors_current, counts[i].mirrors_current);
 	}
 	free(lacks_disk);
-	return tally;
+	return counts;
 }
 
 static struct availability availability_of(const Vx__Config *config, const Vx__Vol *vol,
-					   const struct plex_tally *tally)
+					   const struct plex_counts *counts)
 {
 	if (vol->link != NULL && !link_is_valid(config, vol->link)) {
 		return (struct availability){ VOLUME_INVALID, vol, 0, vol };
@@ -129,9 +98,9 @@ static struct availability availability_of(const Vx__Config *config, const Vx__V
 
 	for (size_t i = 0; i < dependencies.count; i++) {
 		const Vx__Vol *needed = config->vol[dependencies.index[i]];
-		const struct plex_tally *has = &tally[dependencies.index[i]];
-		const enum volume_condition condition = has->plexes == 0 ? VOLUME_NO_MIRROR
-							: needed->kstate == VX__KSTATE__KS_DISABLED
+		const struct plex_counts *has = &counts[dependencies.index[i]];
+		const enum volume_condition condition = has->current == 0 ? VOLUME_NO_MIRROR
+							: volume_is_stopped(needed)
 								? VOLUME_STOPPED
 								: VOLUME_READABLE;
 
@@ -139,8 +108,8 @@ static struct availability availability_of(const Vx__Config *config, const Vx__V
 			result.condition = condition;
 			result.cause = needed;
 		}
-		if (has->mirrors < result.mirrors) {
-			result.mirrors = has->mirrors;
+		if (has->mirrors_current < result.mirrors) {
+			result.mirrors = has->mirrors_current;
 			result.weakest = needed;
 		}
 	}
@@ -150,12 +119,12 @@ static struct availability availability_of(const Vx__Config *config, const Vx__V
 struct availability *availability_of_volumes(const Vx__Config *config, const bool *is_missing)
 {
 	struct availability *list = record_alloc(config->n_vol + 1, sizeof(*list));
-	struct plex_tally *tally = plexes_tally(config, is_missing);
+	struct plex_counts *counts = plexes_count(config, is_missing);
 
 	for (size_t i = 0; i < config->n_vol; i++) {
-		list[i] = availability_of(config, config->vol[i], tally);
+		list[i] = availability_of(config, config->vol[i], counts);
 	}
-	free(tally);
+	free(counts);
 	return list;
 }
 

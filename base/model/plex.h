@@ -1,5 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* V92: what a plex is for, and what it holds. vxconfigd and the utilities share this reading. */
+/*
+ * V92: what a plex is for, what it holds, and how its states change. Pure.
+ *
+ * As in VxVM, a plex has two states. The kernel state says whether it gets I/O: it is ENABLED,
+ * DISABLED with its volume, or DETACHED from a volume that goes on without it. The plex state says
+ * what its data is worth. Only base/model/ compares or assigns them.
+ */
 #ifndef VX_BASE_MODEL_PLEX_H
 #define VX_BASE_MODEL_PLEX_H
 
@@ -22,57 +28,87 @@ enum plex_content {
 	PLEX_HOLDS_CURRENT,
 };
 
-static inline enum plex_role plex_role(const Vx__Plex *plex)
-{
-	if (plex->vol_rid == 0) {
-		return PLEX_IS_DISSOCIATED;
-	}
-	if (plex->moves_for != 0 || plex->leaves || plex->replaces != 0) {
-		return PLEX_IS_TEMPORARY;
-	}
-	if (plex->is_log) {
-		return PLEX_IS_LOG;
-	}
-	return plex->snapshot ? PLEX_IS_SNAPSHOT_MIRROR : PLEX_IS_MIRROR;
-}
-
-/* Returns true if the state says that the plex has the data of its volume. */
-static inline bool plex_is_up_to_date(const Vx__Plex *plex)
-{
-	return plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
-	       plex->state == VX__PLEX_STATE__PLEX_CLEAN;
-}
-
-/* Returns true if a copy to the data plex is under way. */
-static inline bool plex_is_filling(const Vx__Plex *plex)
-{
-	return plex->kstate == VX__KSTATE__KS_ENABLED && !plex_is_up_to_date(plex);
-}
-
+enum plex_role plex_role(const Vx__Plex *plex);
 /* vol is the plex's volume, or NULL if it has none. */
-static inline enum plex_content plex_content(const Vx__Vol *vol, const Vx__Plex *plex)
-{
-	Vx__PlexState state = plex->state;
-	bool is_target =
-		state == VX__PLEX_STATE__PLEX_TEMPRMSD || state == VX__PLEX_STATE__PLEX_STALE;
+enum plex_content plex_content(const Vx__Vol *vol, const Vx__Plex *plex);
 
-	if (plex->is_log) {
-		return PLEX_HOLDS_NOTHING;
-	}
-	if (state == VX__PLEX_STATE__PLEX_EMPTY) {
-		return vol != NULL && vol->state == VX__VOL_STATE__VOL_EMPTY ? PLEX_HOLDS_CURRENT
-									     : PLEX_HOLDS_NOTHING;
-	}
-	if (plex_is_up_to_date(plex)) {
-		return vol != NULL ? PLEX_HOLDS_CURRENT : PLEX_HOLDS_OLDER;
-	}
-	/* Older releases did not set Plex.mixture, but their states show an attach that is not
-	 * detached. */
-	if (plex->mixture || (vol != NULL && is_target && plex->attach != 0 &&
-			      plex->kstate != VX__KSTATE__KS_DETACHED)) {
-		return PLEX_HOLDS_MIXTURE;
-	}
-	return PLEX_HOLDS_OLDER;
-}
+/* ---- the kernel state ---- */
+
+bool plex_is_enabled(const Vx__Plex *plex);
+bool plex_is_disabled(const Vx__Plex *plex);
+bool plex_is_detached(const Vx__Plex *plex);
+
+/* ---- the plex state ---- */
+
+/* The plex has never held data. */
+bool plex_is_empty(const Vx__Plex *plex);
+/* The plex is ACTIVE or CLEAN. plex_is_current() also knows the EMPTY plexes of a new volume. */
+bool plex_is_up_to_date(const Vx__Plex *plex);
+bool plex_is_stale(const Vx__Plex *plex);
+/* The plex is a new mirror whose first attach has not ended (TEMPRMSD). */
+bool plex_is_new(const Vx__Plex *plex);
+bool plex_is_iofail(const Vx__Plex *plex);
+bool plex_is_offline(const Vx__Plex *plex);
+/* The plex is a log that is attached, although its volume may be stopped. */
+bool plex_is_valid_log(const Vx__Plex *plex);
+
+/* ---- both states ---- */
+
+/* The plex belongs to the volume, which may be stopped, and has all its data. */
+bool plex_is_current(const Vx__Vol *vol, const Vx__Plex *plex);
+/* The plex has the data of a started volume. */
+bool plex_serves_reads(const Vx__Plex *plex);
+/* The data plex gets the writes of its volume and a copy of the rest, but serves no reads. */
+bool plex_is_attaching(const Vx__Plex *plex);
+/* V157: the attach of the plex goes on at the next start of its volume. */
+bool plex_is_unfinished(const Vx__Plex *plex);
+/* An I/O error or a missing disk has detached the plex. */
+bool plex_is_detached_by_failure(const Vx__Plex *plex);
+
+/* ---- changes ---- */
+
+/*
+ *              ATTACH_NEW                    ACTIVATE
+ *   EMPTY ------------------> TEMPRMSD -------------------+
+ *     |                                                   v     MARK_CLEAN
+ *     +-------------------------------- ACTIVATE ----> ACTIVE <-----------> CLEAN
+ *                                                       ^  |     ACTIVATE
+ *                   ATTACH                    ACTIVATE  |  | DETACH, FAIL, SET_OFFLINE
+ *   STALE, IOFAIL ---------> STALE (enabled) -----------+  v
+ *     ^                                              STALE, IOFAIL, OFFLINE (detached)
+ *     +-- DETACH -- OFFLINE
+ *
+ * X(event, kernel state, plex state, the plex states in which it may happen). SAME keeps a state.
+ * So a failed plex becomes ACTIVE only by an attach or by the administrator's choice, and nothing
+ * attaches an offline plex (V89).
+ */
+#define PLEX_EVENTS(X) \
+	X(ACTIVATE, ENABLED, ACTIVE, \
+	  IN(EMPTY) | IN(CLEAN) | IN(ACTIVE) | IN(STALE) | IN(TEMPRMSD)) \
+	X(ATTACH, ENABLED, STALE, ~IN(OFFLINE)) \
+	X(ATTACH_NEW, ENABLED, TEMPRMSD, IN(EMPTY)) \
+	X(RESUME, ENABLED, SAME, IN(LOG) | IN(STALE) | IN(TEMPRMSD)) /* Its volume starts. */ \
+	X(DISABLE, DISABLED, SAME, ANY)				     /* Its volume stops. */ \
+	X(MARK_CLEAN, DISABLED, CLEAN, ANY) /* A stop, or the administrator vouches for it. */ \
+	X(MARK_STALE, DISABLED, STALE, ANY) \
+	X(MARK_EMPTY, DISABLED, EMPTY, ANY) \
+	X(MARK_LOST, DISABLED, IOFAIL, ANY) /* A dissociated plex loses a disk. */ \
+	X(OUTDATE, SAME, STALE, ANY)	    /* A backup shows that its space was used again. */ \
+	X(DETACH, DETACHED, STALE, ANY) \
+	X(DETACH_AS_IS, DETACHED, SAME, ANY) \
+	X(FAIL, DETACHED, IOFAIL, ~IN(OFFLINE)) \
+	X(SET_OFFLINE, DETACHED, OFFLINE, ANY) \
+	X(START_LOG, ENABLED, LOG, ~IN(OFFLINE)) \
+	X(PREPARE_LOG, DISABLED, LOG, ANY) /* It is the log of a stopped volume. */
+
+enum plex_event {
+#define PLEX_EVENT_ENUM(event, kstate, state, from) PLEX_##event,
+	PLEX_EVENTS(PLEX_EVENT_ENUM)
+#undef PLEX_EVENT_ENUM
+};
+
+bool plex_may_change(const Vx__Plex *plex, enum plex_event event);
+/* Asserts that the table allows the change. */
+void plex_change(Vx__Plex *plex, enum plex_event event);
 
 #endif

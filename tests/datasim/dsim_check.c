@@ -194,7 +194,7 @@ static void check_since(const Vx__Config *config)
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 
-		if (plex->since != 0 && (plex_is_good(plex) || (volume_has_maps(config, vol) ? plex->since > vol->generation :
+		if (plex->since != 0 && (plex_serves_reads(plex) || (volume_has_maps(config, vol) ? plex->since > vol->generation :
 												  plex->since != vol->since))) {
 			dsim_fail("SINCE %s cannot lack generation %d", plex->name, (int)plex->since);
 		}

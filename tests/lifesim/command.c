@@ -164,7 +164,7 @@ static void check_volume(const struct command *command, const struct before *bef
 	evaluates(LAST, true);
 	if (is.survivors == 0 &&
 	    !exempts(ONLY_PLEX, (purpose & DROPS_ONE) != 0 && !before->is_active[index] &&
-					volume_plexes(volume->records, volume->vol, false) == 1 &&
+					volume_plexes(volume->records, volume->vol).data == 1 &&
 					copies_check(volume)) &&
 	    !exempts(DIED_MEANWHILE,
 		     faults_since(1u << FAULT_death, before->taken_us) ||

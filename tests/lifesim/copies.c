@@ -72,7 +72,7 @@ struct san_disk *copies_find_only_log(uint64_t *out_offset)
 		const struct san_disk *disk = disk_of(config, config->sd[i]);
 
 		if (vol != NULL && plex->is_log && disk != NULL &&
-		    volume_plexes(config, vol, true) == 1) {
+		    volume_plexes(config, vol).logs == 1) {
 			*out_offset = DISK_PUBLIC_OFFSET + config->sd[i]->disk_offset * VX_SECTOR;
 			return &san.disk[disk - san.disk];
 		}

@@ -65,7 +65,7 @@ static bool step_has_ended(const Vx__Config *before, const Vx__Config *after, co
 	const Vx__Plex *plex = target != NULL ? config_plex_rid(after, target->rid) : NULL;
 
 	return old->layered != vol->layered ||
-	       (plex != NULL && plex_is_good(plex) &&
+	       (plex != NULL && plex_serves_reads(plex) &&
 		config_plex_rid(after, target->relayout_of) == NULL);
 }
 
@@ -79,7 +79,7 @@ static void check_equal(const Vx__Config *config, const Vx__Vol *vol)
 
 		for (size_t i = 0; volume->block[index].known && i < config->n_plex; i++) {
 			const Vx__Plex *plex = config->plex[i];
-			const uint8_t *bytes = plex->vol_rid == vol->rid && plex_is_good(plex)
+			const uint8_t *bytes = plex->vol_rid == vol->rid && plex_serves_reads(plex)
 						       ? copies_plex_block(config, plex, index)
 						       : NULL;
 

@@ -25,7 +25,7 @@ static const Vx__Plex *volume_reduce(struct host *host, const struct model_volum
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[(first + i) % config->n_plex];
 
-		if (!plex_is_complete(vol, plex)) {
+		if (!plex_is_current(vol, plex)) {
 			continue;
 		}
 		if (kept == NULL) {
@@ -46,7 +46,7 @@ static void volume_check_sourceless(struct host *host, const struct model_volume
 		return;
 	}
 
-	const bool has_plexes = volume_plexes(volume->records, volume->vol, false) > 0;
+	const bool has_plexes = volume_plexes(volume->records, volume->vol).data > 0;
 
 	for (size_t i = 0; has_plexes && i < config->n_plex; i++) {
 		if (config->plex[i]->vol_rid == 0 && random_chance(FOR_CHOICES, 50)) {

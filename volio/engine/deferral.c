@@ -62,7 +62,8 @@ void deferral_begin(struct io_request *request)
 		request->data = request->buffer + request->offset % IO_EDGE;
 	}
 	request->state = IO_DEFERRAL;
-	request->deferral = (struct lane_call){ .lane = vio->lane, .vio = vio, .done = vio->deferral };
+	request->deferral =
+		(struct lane_call){ .lane = vio->lane, .vio = vio, .done = vio->deferral };
 	lane_call_end(&request->deferral, 0);
 }
 

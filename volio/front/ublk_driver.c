@@ -199,7 +199,8 @@ static int device_run_helper(struct ublk_device *device, enum ublk_verb verb)
 {
 	const struct ublk_order order = { .verb = verb,
 					  .id = device->id,
-					  .sectors = ublk_params_of(&device->job_geometry).sectors };
+					  .sectors =
+						  ublk_params_of(&device->job_geometry).sectors };
 
 	return ublk_helper_call(&order, stop_is_certain, device);
 }

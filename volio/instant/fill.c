@@ -105,7 +105,7 @@ static bool volume_has_lost_blocks(const struct volume *whole)
 }
 
 static void window_grain_scan(struct store *store, struct volume *source, struct volume *target,
-			  uint32_t first)
+			      uint32_t first)
 {
 	struct fill *fill = &store->fill;
 	const uint32_t count = MIN(WINDOW_REGIONS, store->cow.table->regions - first);
@@ -254,7 +254,8 @@ void fill_run(struct store *store)
 
 	if (first >= fill->end || fill->must_repeat) {
 		window_grain_scan(store, source, target,
-			      first < table->regions ? first : cow_table_next_unfilled(table, 0));
+				  first < table->regions ? first
+							 : cow_table_next_unfilled(table, 0));
 	}
 	if (fill->queries == 0 && !fill->must_repeat) {
 		window_fill(store);

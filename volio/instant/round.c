@@ -173,7 +173,8 @@ static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *ms
 	for (size_t i = 0; i < msg->n_overdue; i++) {
 		PROTO_ADD(round->overdue, round->overdue_count, msg->overdue[i]);
 	}
-	if (round->ready != members_all(instant) || round->link_sets_differ || instant->link_set == 0) {
+	if (round->ready != members_all(instant) || round->link_sets_differ ||
+	    instant->link_set == 0) {
 		return;
 	}
 	round->coordinator = coordinator_choose(round);

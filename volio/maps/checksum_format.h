@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The bytes of the checksums that verifications record (V176). Pure. base/format/checksum_size.h says
- * where the blocks lie. Each has 4 KiB and is little-endian:
+ * The bytes of the checksums that verifications record (V176). Pure. base/format/checksum_size.h
+ * says where the blocks lie. Each has 4 KiB and is little-endian:
  *
  *      0  8  magic: "VXCHKSUM"
  *      8  2  major of the format (1); a block with another one is ignored

@@ -139,7 +139,8 @@ void checksums_give(struct checksums *checksums, const struct volconf *conf,
 		const struct checksum *known = &checksums->block.unit[unit % CHECKSUM_BLOCK_UNITS];
 
 		checksums->unit[i] = (struct copy_unit){
-			.has_checksum = unit_is_unchanged(conf, grain_scan, unit, known->generation),
+			.has_checksum =
+				unit_is_unchanged(conf, grain_scan, unit, known->generation),
 			.crc = known->crc,
 		};
 	}

@@ -40,7 +40,8 @@ static bool grain_predates_growth(const struct copy_need *need, uint32_t grain)
 {
 	const struct volconf_maps *maps = &need->conf->maps;
 
-	return maps->blank != 0 && grain_scan_generation(need->grain_scan, grain) < maps->blank_since &&
+	return maps->blank != 0 &&
+	       grain_scan_generation(need->grain_scan, grain) < maps->blank_since &&
 	       !LIFE_MUTANT(V116_OLD);
 }
 
@@ -72,7 +73,8 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 	for (uint32_t left = region.targets; left != 0; left &= left - 1) {
 		uint32_t plex = (uint32_t)__builtin_ctz(left);
 
-		if (!plex_lacks(&conf->plex[plex], grain_scan_generation(need->grain_scan, grain), end) ||
+		if (!plex_lacks(&conf->plex[plex], grain_scan_generation(need->grain_scan, grain),
+				end) ||
 		    (extent.is_hole && MUTANT(V115_HOLE))) {
 			extent.targets &= ~(1u << plex);
 		}

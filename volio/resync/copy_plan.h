@@ -14,9 +14,9 @@ struct copy_need {
 	const uint64_t *recover; /* the recovery map */
 	const struct stale *stale;
 	const struct grain_scan *grain_scan; /* NULL: every grain counts as written and changed */
-	uint64_t offset, end;	     /* the window */
-	uint64_t copy_bytes;	     /* the most that it may copy, */
-	uint64_t hole_bytes;	     /* and zero; 0: zeroes count as copied */
+	uint64_t offset, end;		     /* the window */
+	uint64_t copy_bytes;		     /* the most that it may copy, */
+	uint64_t hole_bytes;		     /* and zero; 0: zeroes count as copied */
 };
 
 struct copy_plan {

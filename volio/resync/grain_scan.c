@@ -19,7 +19,7 @@ uint64_t grain_scan_window_bytes(const struct volconf *conf)
 }
 
 void grain_scan_begin(struct grain_scan *grain_scan, const struct volconf *conf, uint64_t serial,
-		  uint64_t offset, uint64_t length)
+		      uint64_t offset, uint64_t length)
 {
 	free(grain_scan->unsaved);
 	free(grain_scan->history);
@@ -29,8 +29,8 @@ void grain_scan_begin(struct grain_scan *grain_scan, const struct volconf *conf,
 		grain_scan->serial = serial;
 		grain_scan->first = (uint32_t)(offset / conf->maps.grain_bytes);
 		grain_scan->end = (uint32_t)howmany(offset + length, conf->maps.grain_bytes);
-		grain_scan->unsaved =
-			record_alloc(bits_words(grain_scan->end - grain_scan->first), sizeof(uint64_t));
+		grain_scan->unsaved = record_alloc(bits_words(grain_scan->end - grain_scan->first),
+						   sizeof(uint64_t));
 	}
 }
 
@@ -45,7 +45,8 @@ void grain_scan_take_ack(struct grain_scan *grain_scan, const Vx__WindowAck *ack
 			uint64_t grain = ack->unsaved_from + 8 * i + (size_t)__builtin_ctz(byte);
 
 			if (grain >= grain_scan->first && grain < grain_scan->end) {
-				bits_put(grain_scan->unsaved, (uint32_t)(grain - grain_scan->first), true);
+				bits_put(grain_scan->unsaved, (uint32_t)(grain - grain_scan->first),
+					 true);
 			}
 		}
 	}
@@ -126,14 +127,15 @@ static void grain_scan_job_free(struct map_job *job)
 	free(read);
 }
 
-void grain_scan_read(struct volume *volume, struct grain_scan *grain_scan, void (*done)(void *ctx, int result),
-		 void *ctx)
+void grain_scan_read(struct volume *volume, struct grain_scan *grain_scan,
+		     void (*done)(void *ctx, int result), void *ctx)
 {
-	static const struct map_job_ops ops = { grain_scan_run, grain_scan_on_read, grain_scan_job_free, true };
+	static const struct map_job_ops ops = { grain_scan_run, grain_scan_on_read,
+						grain_scan_job_free, true };
 	struct grain_scan_job *read = record_alloc(1, sizeof(*read));
 
-	read->visit =
-		(struct map_visit){ grain_scan->first, grain_scan->end, grain_scan->slots, grain_scan_visit, read };
+	read->visit = (struct map_visit){ grain_scan->first, grain_scan->end, grain_scan->slots,
+					  grain_scan_visit, read };
 	read->history = record_alloc(grain_scan->end - grain_scan->first, sizeof(*read->history));
 	read->coarse = record_alloc(bits_words(volume->conf->regions), sizeof(uint64_t));
 	read->grain_scan = grain_scan;
@@ -149,7 +151,8 @@ uint64_t grain_scan_generation(const struct grain_scan *grain_scan, uint32_t gra
 	return bits_get(grain_scan->unsaved, i) ? MAP_NOW : grain_scan->history[i].generation;
 }
 
-bool grain_scan_is_written(const struct grain_scan *grain_scan, const struct volconf *conf, uint32_t grain)
+bool grain_scan_is_written(const struct grain_scan *grain_scan, const struct volconf *conf,
+			   uint32_t grain)
 {
 	uint32_t i = grain - grain_scan->first;
 	bool held_data = grain * conf->maps.grain_bytes < conf->maps.unwritten_from;

@@ -28,7 +28,7 @@ uint64_t grain_scan_window_bytes(const struct volconf *conf);
 
 /* The owner asks for a window. With a length of 0 this only frees the last survey. */
 void grain_scan_begin(struct grain_scan *grain_scan, const struct volconf *conf, uint64_t serial,
-		  uint64_t offset, uint64_t length);
+		      uint64_t offset, uint64_t length);
 void grain_scan_take_ack(struct grain_scan *grain_scan, const Vx__WindowAck *ack);
 /* Returns true if the window has a survey of the maps that the volume has now. */
 bool grain_scan_counts(const struct grain_scan *grain_scan, const struct volconf *conf);
@@ -38,11 +38,12 @@ bool grain_scan_can_read(const struct volume *volume);
  * All nodes have acknowledged the window. This reads the maps, and calls done with 0, -ECANCELED
  * if the volume has changed meanwhile, or the error of a disk. The survey must last until then.
  */
-void grain_scan_read(struct volume *volume, struct grain_scan *grain_scan, void (*done)(void *ctx, int result),
-		 void *ctx);
+void grain_scan_read(struct volume *volume, struct grain_scan *grain_scan,
+		     void (*done)(void *ctx, int result), void *ctx);
 
 /* These two are for a grain of a survey that was read. */
 uint64_t grain_scan_generation(const struct grain_scan *grain_scan, uint32_t grain);
-bool grain_scan_is_written(const struct grain_scan *grain_scan, const struct volconf *conf, uint32_t grain);
+bool grain_scan_is_written(const struct grain_scan *grain_scan, const struct volconf *conf,
+			   uint32_t grain);
 
 #endif

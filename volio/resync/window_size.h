@@ -20,7 +20,7 @@ struct window_size window_size_first(void);
 void window_size_begin_window(struct window_size *window_size);
 void window_size_take_load(struct window_size *window_size, Vx__NodeLoad load);
 /* The window [offset, end) has carried out that plan in so many milliseconds. */
-void window_size_adapt(struct window_size *window_size, const struct copy_plan *plan, uint64_t offset,
-		  uint64_t end, uint64_t ms);
+void window_size_adapt(struct window_size *window_size, const struct copy_plan *plan,
+		       uint64_t offset, uint64_t end, uint64_t ms);
 
 #endif

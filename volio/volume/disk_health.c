@@ -18,8 +18,8 @@ struct probe {
 	bool has_answered;
 };
 
-static void health_report(struct iod *iod, const struct iodisk *disk, Vx__FailingReason failing_reason,
-			  bool is_over)
+static void health_report(struct iod *iod, const struct iodisk *disk,
+			  Vx__FailingReason failing_reason, bool is_over)
 {
 	Vx__IodDiskHealth event = VX__IOD_DISK_HEALTH__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;

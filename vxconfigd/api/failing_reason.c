@@ -11,8 +11,10 @@ static const struct {
 } failing_reasons[] = {
 	[VX__FAILING_REASON__FAILING_NONE] = { "", "" },
 	[VX__FAILING_REASON__FAILING_SLOW] = { "slow", "is far slower than its mirror" },
-	[VX__FAILING_REASON__FAILING_FULL] = { "full", "fails writes, because its thin pool is full" },
-	[VX__FAILING_REASON__FAILING_ERRORS] = { "errors", "fails reads or writes, although it answers" },
+	[VX__FAILING_REASON__FAILING_FULL] = { "full",
+					       "fails writes, because its thin pool is full" },
+	[VX__FAILING_REASON__FAILING_ERRORS] = { "errors",
+						 "fails reads or writes, although it answers" },
 	[VX__FAILING_REASON__FAILING_WRITES] = { "writes", "can be read, but refuses writes" },
 	[VX__FAILING_REASON__FAILING_MARKED] = { "marked", "was marked by an administrator" },
 };

@@ -8,15 +8,24 @@
 
 /* Between the nodes, and in the audit trail. */
 static const char *const verbs[] = {
-	[INTERNAL_PLEXERROR] = "plexerror", [INTERNAL_SYNCED] = "synced",
-	[INTERNAL_VERIFIED] = "verified",   [INTERNAL_COPIES] = "copies",
-	[INTERNAL_GONE] = "gone",	    [INTERNAL_MARK] = "markdetaches",
-	[INTERNAL_PROOFS] = "recordproofs", [INTERNAL_REATTACH] = "reattach",
-	[INTERNAL_RELOCATE] = "relocate",   [INTERNAL_FINISH] = "finishsnapshot",
-	[INTERNAL_FAILING] = "failing",	    [INTERNAL_UNREADABLE] = "unreadable",
-	[INTERNAL_REWRITTEN] = "rewritten", [INTERNAL_MAPS] = "convertlogs",
-	[INTERNAL_REACHED] = "reached",	    [INTERNAL_INSTANT] = "instant",
-	[INTERNAL_GROUP_MOVE] = "finishmove",  [INTERNAL_RELAYOUT] = "relayout",
+	[INTERNAL_PLEXERROR] = "plexerror",
+	[INTERNAL_SYNCED] = "synced",
+	[INTERNAL_VERIFIED] = "verified",
+	[INTERNAL_COPIES] = "copies",
+	[INTERNAL_GONE] = "gone",
+	[INTERNAL_MARK] = "markdetaches",
+	[INTERNAL_PROOFS] = "recordproofs",
+	[INTERNAL_REATTACH] = "reattach",
+	[INTERNAL_RELOCATE] = "relocate",
+	[INTERNAL_FINISH] = "finishsnapshot",
+	[INTERNAL_FAILING] = "failing",
+	[INTERNAL_UNREADABLE] = "unreadable",
+	[INTERNAL_REWRITTEN] = "rewritten",
+	[INTERNAL_MAPS] = "convertlogs",
+	[INTERNAL_REACHED] = "reached",
+	[INTERNAL_INSTANT] = "instant",
+	[INTERNAL_GROUP_MOVE] = "finishmove",
+	[INTERNAL_RELAYOUT] = "relayout",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

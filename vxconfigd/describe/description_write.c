@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
@@ -265,12 +266,12 @@ void description_write_backup(const Vx__Config *config, const Vx__Description *h
 	struct description_writer *writer = description_writer_create(config, style, out);
 
 	backup_write_head(writer, head);
-	for (size_t i = 0; i < config->n_dm; i++) {
-		description_write_record(writer, config->dm[i]);
+	for_each_disk (dm, config) {
+		description_write_record(writer, dm);
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		description_write_record(writer, config->vol[i]);
-		backup_write_plexes(writer, config->vol[i]->rid);
+	for_each_volume (vol, config) {
+		description_write_record(writer, vol);
+		backup_write_plexes(writer, vol->rid);
 	}
 	backup_write_plexes(writer, 0);
 	backup_write_subdisks(writer, 0);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 
@@ -218,9 +219,7 @@ void history_fork(Vx__Config *config, const Vx__Fork *fork,
 {
 	Vx__Fork *added = proto_clone(fork);
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
+	for_each_disk (dm, config) {
 		added->copies += dm->nconfig;
 		if (dm->removed || is_seen(ctx, dm->diskid)) {
 			continue;

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/format/block_codec.h"
 
@@ -56,9 +57,9 @@ int remnant_find(const struct copy_reader *reader, struct remnant *out_remnant)
 
 const Vx__Dm *remnant_record(const Vx__Config *config, const char *diskid)
 {
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (strcmp(config->dm[i]->diskid, diskid) == 0) {
-			return config->dm[i];
+	for_each_disk (dm, config) {
+		if (strcmp(dm->diskid, diskid) == 0) {
+			return dm;
 		}
 	}
 	return NULL;

@@ -2,6 +2,7 @@
 /* The condition and the back-off for rewriting a config copy. */
 #include "vxconfigd/group/copy_repair.h"
 
+#include "base/model/volume.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
@@ -21,9 +22,7 @@ bool copy_repair_is_due(const struct group *group)
 	    !copies_lack_one(copies) || clock_ms() < group->copy_repair.not_before_ms) {
 		return false;
 	}
-	for (size_t i = 0; i < group->config->n_dm; i++) {
-		const Vx__Dm *dm = group->config->dm[i];
-
+	for_each_disk (dm, group->config) {
 		if (dm->nconfig && !disk_is_seen(configd->disks, dm->diskid)) {
 			return false;
 		}

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/feature.h"
@@ -19,8 +20,8 @@ static Vx__DiskAccess *access_make(struct configd *configd)
 			continue;
 		}
 		PROTO_ADD(report->dgid, report->n_dgid, proto_string(group->dgid));
-		for (size_t i = 0; i < group->config->n_dm; i++) {
-			const char *diskid = group->config->dm[i]->diskid;
+		for_each_disk (dm, group->config) {
+			const char *diskid = dm->diskid;
 
 			if (!disk_is_seen(configd->disks, diskid)) {
 				PROTO_ADD(report->missing, report->n_missing, proto_string(diskid));

@@ -98,8 +98,7 @@ int group_history_settle(struct configd *configd, const char *dgid, const Vx__Re
 bool group_history_is_old_side(const struct configd *configd, const Vx__Config *config,
 			       char *out_reason)
 {
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
+	for_each_disk (dm, config) {
 		const uint64_t id =
 			disk_history_last_seen(configd->disks, config->dg->dgid, dm->diskid);
 

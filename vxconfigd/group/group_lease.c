@@ -12,6 +12,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -21,7 +22,12 @@
 /* An import adds members and an outcome to the checkpoint, which must still fit. */
 #define CHECKPOINT_SLACK_BYTES (UINT64_C(4) * VX_BLOCK)
 
-enum group_lease_stage { GROUP_LEASE_IDLE, GROUP_LEASE_WATCHING, GROUP_LEASE_BIDDING, GROUP_LEASE_HELD };
+enum group_lease_stage {
+	GROUP_LEASE_IDLE,
+	GROUP_LEASE_WATCHING,
+	GROUP_LEASE_BIDDING,
+	GROUP_LEASE_HELD
+};
 
 struct group_lease {
 	LIST_ENTRY(group_lease) link;
@@ -151,7 +157,8 @@ static void group_lease_tell(struct group_lease *group_lease, const Vx__Config *
 {
 	Vx__IodLease *request = request_make(group_lease, config);
 
-	if (!group_lease->has_no_room && (group_lease->told == NULL || !proto_equal(request, group_lease->told))) {
+	if (!group_lease->has_no_room &&
+	    (group_lease->told == NULL || !proto_equal(request, group_lease->told))) {
 		lease_send(group_lease->configd, request, lease_on_told, NULL);
 	}
 	proto_free(group_lease->told);
@@ -176,8 +183,8 @@ bool group_lease_is_busy(const struct configd *configd, const char *dgid)
 {
 	const struct group_lease *group_lease = group_lease_find(configd, dgid);
 
-	return group_lease != NULL &&
-	       (group_lease->stage == GROUP_LEASE_WATCHING || group_lease->stage == GROUP_LEASE_BIDDING);
+	return group_lease != NULL && (group_lease->stage == GROUP_LEASE_WATCHING ||
+				       group_lease->stage == GROUP_LEASE_BIDDING);
 }
 
 bool group_lease_is_held(const struct configd *configd, const char *dgid)
@@ -219,8 +226,8 @@ void group_leases_reset(struct configd *configd, const Vx__CfgState *notes)
 		return;
 	}
 	configd->group_leases->connection = connection;
-	for (struct group_lease *group_lease = LIST_FIRST(&configd->group_leases->list); group_lease != NULL;
-	     group_lease = LIST_NEXT(group_lease, link)) {
+	for (struct group_lease *group_lease = LIST_FIRST(&configd->group_leases->list);
+	     group_lease != NULL; group_lease = LIST_NEXT(group_lease, link)) {
 		if (group_lease->stage == GROUP_LEASE_HELD) {
 			group_lease_give_up(group_lease);
 		}
@@ -231,7 +238,8 @@ void group_leases_reset(struct configd *configd, const Vx__CfgState *notes)
 	}
 	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
 		if (notes->group[i]->lease_generation != 0) {
-			struct group_lease *group_lease = group_lease_get(configd, notes->group[i]->dgid);
+			struct group_lease *group_lease =
+				group_lease_get(configd, notes->group[i]->dgid);
 
 			group_lease->claim.generation = notes->group[i]->lease_generation;
 			group_lease->stage = GROUP_LEASE_HELD;
@@ -264,14 +272,15 @@ static enum owner_leases leases_found(const struct configd *configd, const char 
 	if (group_lease != NULL && group_lease->claim.generation != 0) {
 		return group_lease->leases_before;
 	}
-	if (disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder) != NULL) {
+	if (disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder) !=
+	    NULL) {
 		return LEASES_OCCUPIED;
 	}
 	return generation_highest(configd->disks, dgid) != 0 ? LEASES_FREE : LEASES_NONE;
 }
 
 void group_lease_judge(struct configd *configd, const char *dgid, const struct copies_found *found,
-		  const struct owner_wish *wish, bool clones, struct owner_ruling *out_ruling)
+		       const struct owner_wish *wish, bool clones, struct owner_ruling *out_ruling)
 {
 	const struct group_lease *group_lease = group_lease_find(configd, dgid);
 	const struct disk_label **labels =
@@ -301,7 +310,7 @@ void group_lease_judge(struct configd *configd, const char *dgid, const struct c
 }
 
 void group_lease_when_ready(struct configd *configd, const char *dgid, void (*done)(void *ctx),
-		       void *ctx)
+			    void *ctx)
 {
 	struct group_lease *group_lease = group_lease_get(configd, dgid);
 
@@ -350,14 +359,14 @@ static bool config_leaves_room(const struct disk_set *disks, const Vx__Config *c
 {
 	uint64_t needed = vx__config__get_packed_size(config) + CHECKPOINT_SLACK_BYTES;
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const struct disk *disk = disk_by_id(disks, config->dm[i]->diskid);
+	for_each_disk (dm, config) {
+		const struct disk *disk = disk_by_id(disks, dm->diskid);
 
-		if (disk != NULL && config->dm[i]->nconfig &&
+		if (disk != NULL && dm->nconfig &&
 		    needed > (uint64_t)(disk->label.layout.body_blocks - LEASE_BLOCKS) * VX_BLOCK) {
 			log_warning("dg=%s its configuration leaves no room for leases on disk %s: "
 				    "only its lock and fencing keep other hosts out",
-				    config->dg->name, config->dm[i]->name);
+				    config->dg->name, dm->name);
 			return false;
 		}
 	}
@@ -375,7 +384,8 @@ static void group_lease_claim_next(struct group_lease *group_lease, const Vx__Co
 }
 
 /* Any two hosts that get a majority of the copies have competed for one disk. */
-static void group_lease_bid(struct group_lease *group_lease, const Vx__Config *config, bool is_forced)
+static void group_lease_bid(struct group_lease *group_lease, const Vx__Config *config,
+			    bool is_forced)
 {
 	Vx__IodLease *request = request_make(group_lease, config);
 	uint32_t copies = 0;
@@ -392,7 +402,7 @@ static void group_lease_bid(struct group_lease *group_lease, const Vx__Config *c
 }
 
 bool group_lease_watch(struct configd *configd, const struct copies_found *found,
-		  const struct owner_wish *wish)
+		       const struct owner_wish *wish)
 {
 	const Vx__Dg *dg = found->config->dg;
 	struct group_lease *group_lease = group_lease_get(configd, dg->dgid);
@@ -403,14 +413,14 @@ bool group_lease_watch(struct configd *configd, const struct copies_found *found
 		log_info("dg=%s this host watches whether the former owner is alive", dg->name);
 		group_lease_give_up(group_lease);
 		group_lease->stage = GROUP_LEASE_WATCHING;
-		disk_watch(configd->disks, dg->dgid, group_lease->claim.holder, group_lease_on_watched,
-			   group_lease);
+		disk_watch(configd->disks, dg->dgid, group_lease->claim.holder,
+			   group_lease_on_watched, group_lease);
 	}
 	return group_lease_is_busy(configd, dg->dgid);
 }
 
 int group_lease_enter(struct configd *configd, const struct copies_found *found,
-		 const struct owner_wish *wish, struct owner_ruling *out_ruling)
+		      const struct owner_wish *wish, struct owner_ruling *out_ruling)
 {
 	const Vx__Dg *dg = found->config->dg;
 	struct group_lease *group_lease = group_lease_get(configd, dg->dgid);
@@ -495,13 +505,13 @@ void group_lease_regain(struct configd *configd, const Vx__Config *config)
 	if (group_lease == NULL || group_lease->stage != GROUP_LEASE_HELD) {
 		return;
 	}
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const struct disk *disk = disk_by_id(configd->disks, config->dm[i]->diskid);
+	for_each_disk (dm, config) {
+		const struct disk *disk = disk_by_id(configd->disks, dm->diskid);
 		bool is_lost = disk != NULL && group_lease_has_lost(configd, disk);
 
 		group_lease->has_lost |= is_lost;
 		rival_counts += is_lost ? lease_newest(&disk->lease)->count : 0;
-		if (config->dm[i]->nconfig) {
+		if (dm->nconfig) {
 			lead += disk != NULL && !is_lost ? 1 : -1;
 		}
 	}
@@ -512,7 +522,8 @@ void group_lease_regain(struct configd *configd, const Vx__Config *config)
 		log_notice("dg=%s this host bids again for the leases that it has lost",
 			   config->dg->name);
 		group_lease->has_lost = false;
-		group_lease->claim.generation = generation_highest(configd->disks, group_lease->dgid) + 1;
+		group_lease->claim.generation =
+			generation_highest(configd->disks, group_lease->dgid) + 1;
 		group_notes_save(configd);
 	}
 	group_lease_tell(group_lease, config);

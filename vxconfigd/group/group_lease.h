@@ -27,7 +27,7 @@ void group_leases_reset(struct configd *configd, const Vx__CfgState *notes);
 
 /* Asks owner_decide() with the last scan. found may be NULL; with clones their labels count. */
 void group_lease_judge(struct configd *configd, const char *dgid, const struct copies_found *found,
-		  const struct owner_wish *wish, bool clones, struct owner_ruling *out_ruling);
+		       const struct owner_wish *wish, bool clones, struct owner_ruling *out_ruling);
 /*
  * Takes the next step towards the group of found->config, and returns:
  *   0            this host has the leases, and had them before found was read;
@@ -37,14 +37,15 @@ void group_lease_judge(struct configd *configd, const char *dgid, const struct c
  * The caller has imported the group as a private one, or has called group_lease_use().
  */
 int group_lease_enter(struct configd *configd, const struct copies_found *found,
-		 const struct owner_wish *wish, struct owner_ruling *out_ruling);
-/* Begins only the watch of group_lease_enter(). Returns false if none is needed, or it has ended. */
+		      const struct owner_wish *wish, struct owner_ruling *out_ruling);
+/* Begins only the watch of group_lease_enter(). Returns false if none is needed, or it has ended.
+ */
 bool group_lease_watch(struct configd *configd, const struct copies_found *found,
-		  const struct owner_wish *wish);
+		       const struct owner_wish *wish);
 bool group_lease_is_busy(const struct configd *configd, const char *dgid);
 /* Calls done() once when it is no longer busy. Waiting requests are resumed in any case. */
 void group_lease_when_ready(struct configd *configd, const char *dgid, void (*done)(void *ctx),
-		       void *ctx);
+			    void *ctx);
 /* An import keeps the tenure between these two. */
 void group_lease_use(struct configd *configd, const char *dgid);
 void group_lease_unuse(struct configd *configd, const char *dgid);

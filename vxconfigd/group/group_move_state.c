@@ -30,7 +30,7 @@ const Vx__GroupMove *group_pending_move(const struct group *group)
 			config_if_enabled(other) != NULL ? other->config->dg->transit : NULL;
 
 		if (move != NULL && (strcmp(move->source_dgid, group->dgid) == 0 ||
-					strcmp(move->target_dgid, group->dgid) == 0)) {
+				     strcmp(move->target_dgid, group->dgid) == 0)) {
 			return move;
 		}
 	}

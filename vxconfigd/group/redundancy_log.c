@@ -7,17 +7,14 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/metadata/record/revision.h"
 
 static void log_relocated(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < after->n_sd; i++) {
-		const Vx__Sd *sd = after->sd[i];
-
-		if (sd->plex_rid == plex->rid && sd->rid >= before->next_rid &&
-		    sd->orig_disk[0] != '\0') {
+	for_each_subdisk_of (sd, after, plex) {
+		if (sd->rid >= before->next_rid && sd->orig_disk[0] != '\0') {
 			log_notice("dg=%s plex=%s: subdisk %s on disk %s replaces one of disk %s",
 				   after->dg->name, plex->name, sd->name,
 				   config_dm_rid(after, sd->dm_rid)->name, sd->orig_disk);
@@ -27,13 +24,11 @@ static void log_relocated(const Vx__Config *before, const Vx__Config *after, con
 
 static void log_attaches(const Vx__Config *before, const Vx__Config *after)
 {
-	for (size_t i = 0; i < before->n_plex; i++) {
-		const Vx__Plex *old = before->plex[i];
-		const Vx__Plex *plex = old->kstate == VX__KSTATE__KS_DETACHED
-					       ? config_plex_rid(after, old->rid)
-					       : NULL;
+	for_each_plex (old, before) {
+		const Vx__Plex *plex =
+			plex_is_detached(old) ? config_plex_rid(after, old->rid) : NULL;
 
-		if (plex == NULL || plex->kstate != VX__KSTATE__KS_ENABLED) {
+		if (plex == NULL || !plex_is_enabled(plex)) {
 			continue;
 		}
 		log_relocated(before, after, plex);
@@ -84,8 +79,7 @@ void redundancy_log(const Vx__Config *before, const Vx__Config *after)
 		const struct redundancy *was = &unknown;
 
 		if (before != NULL) {
-			size_t index = record_list_find(record_list(before, RECORD_VOL),
-							after->vol[i]->rid);
+			size_t index = record_index(before, RECORD_VOL, after->vol[i]->rid);
 
 			was = index < before->n_vol ? &old[index] : was;
 		}

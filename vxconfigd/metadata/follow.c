@@ -9,7 +9,7 @@
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/since.h"
@@ -20,16 +20,6 @@
 static bool plex_is_log_of(const Vx__Plex *plex, const Vx__Vol *vol)
 {
 	return plex->is_log && plex->vol_rid == vol->rid && plex->state == VX__PLEX_STATE__PLEX_LOG;
-}
-
-static bool volume_has_log(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (plex_is_log_of(config->plex[i], vol)) {
-			return true;
-		}
-	}
-	return false;
 }
 
 /* V35: the plexes of a CLEAN volume may differ where its log says so. Without the log nobody knows where. */
@@ -47,7 +37,7 @@ static void clean_follow(const Vx__Config *before, Vx__Config *after)
 
 		if (vol != NULL && vol->state == VX__VOL_STATE__VOL_CLEAN && plex_is_log_of(log, vol) &&
 		    (at == after->n_plex || !plex_is_log_of(after->plex[at], vol)) &&
-		    !volume_has_log(after, vol)) {
+		    volume_plexes(after, vol).logs_valid == 0) {
 			vol->state = VX__VOL_STATE__VOL_NEEDSYNC;
 		}
 	}

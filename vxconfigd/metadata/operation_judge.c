@@ -13,7 +13,7 @@ static struct verdict judge_plex(const Vx__Operation *operation, const Vx__Plex 
 {
 	bool in_volume = plex != NULL && plex->vol_rid == operation->vol_rid;
 
-	if (in_volume && plex_is_filling(plex)) {
+	if (in_volume && plex_is_attaching(plex)) {
 		return RUNS_IF(true);
 	}
 	if (operation->kind == OPERATION(COPY)
@@ -21,11 +21,11 @@ static struct verdict judge_plex(const Vx__Operation *operation, const Vx__Plex 
 		    : in_volume && plex_is_up_to_date(plex)) {
 		return RUNS_IF(false);
 	}
-	if (plex != NULL && plex->state == VX__PLEX_STATE__PLEX_IOFAIL) {
+	if (plex != NULL && plex_is_iofail(plex)) {
 		return FAILED(PLEX, "a disk of the plex failed");
 	}
-	if (plex != NULL && plex->vol_rid != 0 && plex->kstate == VX__KSTATE__KS_DISABLED &&
-	    plex->state != VX__PLEX_STATE__PLEX_OFFLINE) {
+	if (plex != NULL && plex->vol_rid != 0 && plex_is_disabled(plex) &&
+	    !plex_is_offline(plex)) {
 		return FAILED(PLEX, "the volume was stopped");
 	}
 	return FAILED(PLEX, "the task was aborted, or the plex was taken out of use");
@@ -47,14 +47,13 @@ static bool volume_is_recovering(const Vx__GroupInfo *group, const Vx__Vol *vol,
 
 static struct verdict judge_resync(const Vx__Vol *vol, const Vx__GroupInfo *group, bool was_running)
 {
-	if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return was_running ? FAILED(RESYNC, "the volume was stopped") : RUNS_IF(false);
 	}
-	if (vol->state == VX__VOL_STATE__VOL_NEEDSYNC) {
+	if (volume_needs_sync(vol)) {
 		return FAILED(RESYNC, "the task was aborted");
 	}
-	return RUNS_IF(vol->state == VX__VOL_STATE__VOL_SYNC ||
-		       volume_is_recovering(group, vol, false));
+	return RUNS_IF(volume_is_syncing(vol) || volume_is_recovering(group, vol, false));
 }
 
 /* A layered volume counts together with its subvolumes. */
@@ -66,17 +65,15 @@ static struct verdict judge_volume(const Vx__Operation *operation, const Vx__Vol
 	if (whole == NULL) {
 		return FAILED(VOLUME, "the volume was removed");
 	}
-	for (size_t i = 0; i < group->config->n_vol; i++) {
-		const Vx__Vol *vol = group->config->vol[i];
-
+	for_each_volume (vol, group->config) {
 		if (vol != whole && vol->upper_rid != whole->rid) {
 			continue;
 		}
-		if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+		if (!volume_is_started(vol)) {
 			return FAILED(VOLUME, "the volume was stopped (vxvol start resumes it)");
 		}
-		aborted |= vol->state == VX__VOL_STATE__VOL_NEEDSYNC;
-		runs |= vol->state == VX__VOL_STATE__VOL_SYNC || vol->zeroing != 0 ||
+		aborted |= volume_needs_sync(vol);
+		runs |= volume_is_syncing(vol) || vol->zeroing != 0 ||
 			(operation->kind == OPERATION(GROWTH) &&
 			 volume_is_recovering(group, vol, true));
 	}
@@ -100,8 +97,7 @@ static struct verdict judge(const Vx__Operation *operation, const Vx__Plex *plex
 		return judge_plex(operation, plex);
 	}
 	if (operation->kind == OPERATION(MOVE)) { /* The place of the subdisk tells how it ended. */
-		return RUNS_IF(plex != NULL && plex->moves_for != 0 &&
-			       plex->kstate == VX__KSTATE__KS_ENABLED);
+		return RUNS_IF(plex != NULL && plex->moves_for != 0 && plex_is_enabled(plex));
 	}
 	return operation->kind == OPERATION(RESYNC) ? judge_resync(vol, group, was_running)
 						    : judge_volume(operation, vol, group);

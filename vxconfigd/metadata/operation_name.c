@@ -11,7 +11,7 @@
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 struct naming {
 	const Vx__Request *request;
@@ -50,7 +50,7 @@ void operations_clear(Vx__Reply *reply)
 
 static struct mark *mark_of(const struct naming *naming, uint64_t vol_rid)
 {
-	return &naming->mark[record_list_find(record_list(naming->before, RECORD_VOL), vol_rid)];
+	return &naming->mark[record_index(naming->before, RECORD_VOL, vol_rid)];
 }
 
 /* The name is that of a volume, of its layered volume, or of one of its plexes or disks. */
@@ -71,7 +71,7 @@ static void mark_named(const struct naming *naming, const char *name)
 	}
 	mark_of(naming, plex != NULL ? plex->vol_rid : 0)->is_meant = true;
 	for (size_t i = 0; dm != NULL && i < config->n_sd; i++) {
-		plex = config_plex_rid(config, config->sd[i]->plex_rid);
+		plex = subdisk_plex(config, config->sd[i]);
 		if (plex != NULL && config->sd[i]->dm_rid == dm->rid) {
 			mark_of(naming, plex->vol_rid)->is_meant = true;
 		}
@@ -100,7 +100,7 @@ static void name_plexes(const struct naming *naming, const Vx__Vol *vol)
 {
 	bool leaves = request_is(naming->request, VERB_vxplex_cp);
 
-	if (vol->kstate == VX__KSTATE__KS_DISABLED && !volume_is_started(naming->after, vol->rid)) {
+	if (volume_is_stopped(vol) && !volume_is_started(config_vol_rid(naming->after, vol->rid))) {
 		return; /* V157: nothing is copied before the start. */
 	}
 	for (size_t i = 1; i < naming->request->n_operand; i++) {
@@ -118,15 +118,14 @@ static void name_attaches(const struct naming *naming)
 {
 	uint64_t first_rid = naming->before->next_rid;
 
-	for (size_t i = 0; i < naming->after->n_plex; i++) {
-		const Vx__Plex *plex = naming->after->plex[i];
+	for_each_plex (plex, naming->after) {
 		struct mark *mark = mark_of(naming, plex->vol_rid);
 		bool begun = plex->attach >= first_rid &&
 			     (naming->awaits != AWAITS_MIRRORS || plex->rid >= first_rid);
 
 		/* Moves and vxplex cp belong to other commands, and their plexes do not stay. */
 		if (mark->is_meant && !plex->is_log && plex->moves_for == 0 && !plex->leaves &&
-		    (begun || (naming->awaits == AWAITS_RECOVERY && plex_is_filling(plex)))) {
+		    (begun || (naming->awaits == AWAITS_RECOVERY && plex_is_attaching(plex)))) {
 			operation_add(naming->reply, OPERATION(ATTACH),
 				      naming->before->vol[mark - naming->mark], plex->rid);
 			mark->has_plex = true;
@@ -163,8 +162,7 @@ static void name_copies(struct naming *naming)
 /* A plex that has failed gets its new subdisks at once, and is attached instead. */
 static void name_moves(const struct naming *naming)
 {
-	for (size_t i = 0; i < naming->before->n_sd; i++) {
-		const Vx__Sd *sd = naming->before->sd[i];
+	for_each_subdisk (sd, naming->before) {
 		const Vx__Plex *plex = config_plex_rid(naming->before, sd->plex_rid);
 		const Vx__Vol *vol =
 			plex != NULL ? config_vol_rid(naming->before, plex->vol_rid) : NULL;
@@ -177,7 +175,7 @@ static void name_moves(const struct naming *naming)
 
 		if (temporary != NULL) {
 			operation_add(naming->reply, OPERATION(MOVE), vol, temporary->rid);
-		} else if (plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->is_log) {
+		} else if (plex_is_iofail(plex) && !plex->is_log) {
 			operation_add(naming->reply, OPERATION(ATTACH), vol, plex->rid);
 		}
 	}

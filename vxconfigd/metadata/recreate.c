@@ -9,28 +9,25 @@
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 
 void recreate_as_stale(Vx__Config *config, Vx__Plex *plex)
 {
-	plex->state = VX__PLEX_STATE__PLEX_STALE;
-	plex->kstate = VX__KSTATE__KS_DISABLED;
+	plex_change(plex, PLEX_MARK_STALE);
 	plex->attach = config->next_rid++;
 	plex->since = 0;
 }
 
 static bool plex_was_up_to_date(const Vx__Plex *plex)
 {
-	return !plex->is_log && plex->kstate != VX__KSTATE__KS_DETACHED &&
-	       (plex->state == VX__PLEX_STATE__PLEX_ACTIVE ||
-		plex->state == VX__PLEX_STATE__PLEX_CLEAN);
+	return !plex->is_log && !plex_is_detached(plex) && plex_is_up_to_date(plex);
 }
 
 static void plex_forget(Vx__Plex *plex)
 {
-	plex->undecided = plex->undecided && plex->kstate == VX__KSTATE__KS_DETACHED;
+	plex->undecided = plex->undecided && plex_is_detached(plex);
 	plex->since = plex->since_len = 0;
 	resume_point_clear(&plex->filled);
 	plex->leaves = false;
@@ -43,27 +40,20 @@ static void plex_forget(Vx__Plex *plex)
 static void plex_recreate_dissociated(Vx__Plex *plex)
 {
 	plex->vol_rid = 0;
-	plex->kstate = VX__KSTATE__KS_DISABLED;
-	if (plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
-		plex->state = VX__PLEX_STATE__PLEX_STALE;
-	}
+	plex_change(plex, plex_is_empty(plex) ? PLEX_MARK_EMPTY : PLEX_MARK_STALE);
 }
 
 /* Of plexes that were never used, the first becomes the source of the others. */
 static void plex_recreate(Vx__Config *config, Vx__Plex *plex, bool *has_source)
 {
-	if (plex->kstate == VX__KSTATE__KS_DETACHED) {
-		if (plex->state != VX__PLEX_STATE__PLEX_IOFAIL) {
-			plex->state = VX__PLEX_STATE__PLEX_STALE;
-		}
-		return;
-	}
-	plex->kstate = VX__KSTATE__KS_DISABLED;
-	if (plex->is_log) {
-		plex->state = VX__PLEX_STATE__PLEX_LOG;
+	if (plex_is_detached(plex)) {
+		plex_change(plex, plex_is_iofail(plex) ? PLEX_FAIL : PLEX_DETACH);
+	} else if (plex->is_log) {
+		plex_change(plex, PLEX_PREPARE_LOG);
 	} else if (plex_was_up_to_date(plex)) {
-		plex->state = VX__PLEX_STATE__PLEX_CLEAN;
-	} else if (plex->state == VX__PLEX_STATE__PLEX_EMPTY && !*has_source) {
+		plex_change(plex, PLEX_MARK_CLEAN);
+	} else if (plex_is_empty(plex) && !*has_source) {
+		plex_change(plex, PLEX_MARK_EMPTY);
 		*has_source = true;
 	} else {
 		recreate_as_stale(config, plex);
@@ -97,8 +87,7 @@ static void volume_recreate(Vx__Vol *vol)
 
 void recreate_links(Vx__Config *config, uint64_t first_rid)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *vol = config->vol[i];
+	for_each_volume (vol, config) {
 		const Vx__Vol *whole = volume_whole(config, vol);
 
 		if (vol->rid < first_rid) {
@@ -117,14 +106,10 @@ void recreate_records(Vx__Config *config, uint64_t first_rid)
 	struct record_list volumes = record_list(config, RECORD_VOL);
 	bool *has_source = record_alloc(config->n_vol + 1, sizeof(*has_source));
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		has_source[record_list_find(volumes, plex->vol_rid)] |= plex_was_up_to_date(plex);
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		if ((plex->vol_rid != 0 ? plex->vol_rid : plex->rid) < first_rid) {
 			continue;
 		}
@@ -132,19 +117,19 @@ void recreate_records(Vx__Config *config, uint64_t first_rid)
 			plex_recreate_dissociated(plex);
 		} else {
 			plex_recreate(config, plex,
-				    &has_source[record_list_find(volumes, plex->vol_rid)]);
+				      &has_source[record_list_find(volumes, plex->vol_rid)]);
 		}
 		plex_forget(plex);
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->rid >= first_rid) {
-			volume_recreate(config->vol[i]);
+	for_each_volume (vol, config) {
+		if (vol->rid >= first_rid) {
+			volume_recreate(vol);
 		}
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (config->sd[i]->rid >= first_rid) {
-			config->sd[i]->heartbeat_series = 0;
-			config->sd[i]->heartbeat_count = 0;
+	for_each_subdisk (sd, config) {
+		if (sd->rid >= first_rid) {
+			sd->heartbeat_series = 0;
+			sd->heartbeat_count = 0;
 		}
 	}
 	free(has_source);
@@ -153,12 +138,11 @@ void recreate_records(Vx__Config *config, uint64_t first_rid)
 
 void recreate_as_undecided(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
+	for_each_plex (plex, config) {
 		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
-		if (vol != NULL && plex_is_complete(vol, plex) &&
-		    volume_plexes(config, vol, false) > 1) {
+		if (vol != NULL && plex_is_current(vol, plex) &&
+		    volume_plexes(config, vol).data > 1) {
 			plex_set_undecided(plex);
 		}
 	}

@@ -88,7 +88,7 @@ void setback_free(struct setback *setback)
 
 static bool plex_is_alone(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return !plex->is_log && volume_plexes(config, config_vol_rid(config, plex->vol_rid), false) == 1;
+	return !plex->is_log && volume_plexes(config, config_vol_rid(config, plex->vol_rid)).data == 1;
 }
 
 static void setback_apply(const struct setback *setback, Vx__Config *config, bool runs)
@@ -142,7 +142,7 @@ bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
 		}
 	}
 	for (size_t i = 0; i < setback.count; i++) { /* it was not in step until now, so no generation begins (V40) */
-		config_plex_rid(before, setback.plex_rid[i])->kstate = VX__KSTATE__KS_DISABLED;
+		plex_change(config_plex_rid(before, setback.plex_rid[i]), PLEX_DISABLE);
 	}
 	config_follow(before, config);
 	proto_free(before);

@@ -7,7 +7,7 @@
 
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 struct selection {
 	const char *name, *types;
@@ -89,7 +89,7 @@ void stat_select(const Vx__Config *config, const char *name, const char *types,
 	if (strchr(types, selection.named_type) != NULL) {
 		visit(ctx, selection.named_type, name);
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		select_through(config, &selection, config->sd[i]);
+	for_each_subdisk (sd, config) {
+		select_through(config, &selection, sd);
 	}
 }

@@ -21,8 +21,8 @@ struct monitor_context {
 
 	/* transits.c */
 	unsigned int group_move_requests; /* that have no reply yet */
-	bool group_move_has_moved;	       /* one of this round has succeeded */
-	uint64_t group_move_again_ms;     /* a round that has failed is not repeated before then */
+	bool group_move_has_moved;	  /* one of this round has succeeded */
+	uint64_t group_move_again_ms;	  /* a round that has failed is not repeated before then */
 	struct loop_timer group_move_timer;
 
 	/* outage.c */

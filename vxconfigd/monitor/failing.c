@@ -20,7 +20,8 @@ static bool group_records_health(const struct group *group)
 	       protocol_has(cluster->view->protocol, FEATURE_FAILING_DISKS);
 }
 
-void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason failing_reason, bool is_over)
+void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason failing_reason,
+		    bool is_over)
 {
 	const uint64_t operands[] = { failing_reason, is_over };
 	const struct group *group = NULL;

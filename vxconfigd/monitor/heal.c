@@ -19,7 +19,7 @@
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/relayouts.h"
@@ -64,7 +64,7 @@ struct heal_entry *heal_group_disk(const struct heal_group *heal, const char *di
 bool heal_wants_plex(const Vx__Config *config, const Vx__Plex *plex)
 {
 	return plex != NULL && plex_has_failed(plex) &&
-	       config_vol_rid(config, plex->vol_rid)->kstate == VX__KSTATE__KS_ENABLED;
+	       volume_is_started(config_vol_rid(config, plex->vol_rid));
 }
 
 static struct heal_group *heal_find(const struct heal *all, const char *dgid)
@@ -108,12 +108,9 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 	const Vx__Config *config = group->config;
 	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
+	for_each_subdisk (sd, config) {
 		if (heal_wants_plex(config, config_plex_rid(config, sd->plex_rid))) {
-			list[record_list_find(record_list(config, RECORD_DM), sd->dm_rid)]
-				.has_failed_plex = true;
+			list[record_index(config, RECORD_DM, sd->dm_rid)].has_failed_plex = true;
 		}
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
@@ -125,7 +122,8 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
-		heal_disk_follow_failing_reason(&disk->history, failing_reason_of(config->dm[i]), now_ms);
+		heal_disk_follow_failing_reason(&disk->history, failing_reason_of(config->dm[i]),
+						now_ms);
 		if (!disk->has_failed_plex || config->dm[i]->removed) {
 			disk->has_failed_plex = false;
 			heal_disk_is_well(&disk->history, now_ms);

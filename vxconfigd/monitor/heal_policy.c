@@ -20,12 +20,14 @@ void heal_disk_is_well(struct heal_disk *disk, uint64_t now_ms)
 	}
 }
 
-void heal_disk_follow_failing_reason(struct heal_disk *disk, Vx__FailingReason failing_reason, uint64_t now_ms)
+void heal_disk_follow_failing_reason(struct heal_disk *disk, Vx__FailingReason failing_reason,
+				     uint64_t now_ms)
 {
 	if (disk->failing_reason < VX__FAILING_REASON__FAILING_ERRORS) {
 		disk->failing_since_ms = now_ms;
 	}
-	if (disk->failing_reason == VX__FAILING_REASON__FAILING_WRITES && failing_reason == VX__FAILING_REASON__FAILING_NONE) {
+	if (disk->failing_reason == VX__FAILING_REASON__FAILING_WRITES &&
+	    failing_reason == VX__FAILING_REASON__FAILING_NONE) {
 		disk->reattaches = 0; /* What made them fail is over. */
 	}
 	disk->failing_reason = failing_reason;
@@ -50,14 +52,16 @@ uint64_t heal_backoff_ms(const struct heal_disk *disk)
 
 bool heal_may_reattach(const struct heal_disk *disk, uint64_t now_ms)
 {
-	return disk->reach == REACH_ALL && disk->failing_reason != VX__FAILING_REASON__FAILING_WRITES &&
+	return disk->reach == REACH_ALL &&
+	       disk->failing_reason != VX__FAILING_REASON__FAILING_WRITES &&
 	       now_ms - disk->reach_since_ms >= heal_backoff_ms(disk);
 }
 
 bool heal_may_relocate(const struct heal_disk *disk, uint64_t now_ms, uint64_t delay_ms)
 {
 	bool takes_no_plex = disk->failing_reason == VX__FAILING_REASON__FAILING_WRITES ||
-			     (disk->failing_reason >= VX__FAILING_REASON__FAILING_ERRORS && disk->reattaches > 0);
+			     (disk->failing_reason >= VX__FAILING_REASON__FAILING_ERRORS &&
+			      disk->reattaches > 0);
 
 	if (disk->reach == REACH_ALL && takes_no_plex) {
 		return now_ms - disk->failing_since_ms >= delay_ms;

@@ -27,7 +27,8 @@ void heal_disk_observe(struct heal_disk *disk, enum disk_reach reach, uint64_t n
 /* The disk holds no failed plex. */
 void heal_disk_is_well(struct heal_disk *disk, uint64_t now_ms);
 /* The records say this of the disk (V97). */
-void heal_disk_follow_failing_reason(struct heal_disk *disk, Vx__FailingReason failing_reason, uint64_t now_ms);
+void heal_disk_follow_failing_reason(struct heal_disk *disk, Vx__FailingReason failing_reason,
+				     uint64_t now_ms);
 /* The master has tried to reattach its plexes. */
 void heal_disk_reattached(struct heal_disk *disk, uint64_t now_ms);
 

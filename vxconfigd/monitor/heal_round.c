@@ -13,6 +13,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/monitor/heal_group.h"
@@ -159,9 +160,8 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 	const Vx__Config *config = group->config;
 
 	for (size_t i = round->batch_first; i < round->batch_first + round->batch_count; i++) {
-		for (size_t k = 0; k < config->n_sd; k++) {
-			struct heal_entry *disk =
-				entry_of(round, config, config->sd[k], round->failed[i]);
+		for_each_subdisk (sd, config) {
+			struct heal_entry *disk = entry_of(round, config, sd, round->failed[i]);
 
 			if (disk == NULL || disk->history.reach != REACH_ALL) {
 				continue; /* It has been counted for another subdisk. */
@@ -169,8 +169,7 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 			if (!refused) {
 				log_notice("dg=%s all nodes can access disk %s: its failed plexes "
 					   "are reattached",
-					   group->name,
-					   config_dm_rid(config, config->sd[k]->dm_rid)->name);
+					   group->name, subdisk_disk(config, sd)->name);
 			}
 			heal_disk_reattached(&disk->history, clock_ms());
 			disk->backoff_logged = false;
@@ -217,10 +216,10 @@ static bool plex_may_reattach(const struct heal_round *round, const struct group
 {
 	const Vx__Config *config = group->config;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const struct heal_entry *disk = entry_of(round, config, config->sd[i], plex_rid);
+	for_each_subdisk (sd, config) {
+		const struct heal_entry *disk = entry_of(round, config, sd, plex_rid);
 
-		if (config->sd[i]->plex_rid == plex_rid &&
+		if (sd->plex_rid == plex_rid &&
 		    (disk == NULL || reach_of(round->paths, disk->diskid) != REACH_ALL ||
 		     !heal_may_reattach(&disk->history, clock_ms()))) {
 			return false;
@@ -247,8 +246,7 @@ static uint32_t round_waiting_sites(const struct heal_round *round, const struct
 
 static void round_observe(struct heal_round *round, const struct group *group)
 {
-	for (size_t i = 0; i < group->config->n_dm; i++) {
-		const Vx__Dm *dm = group->config->dm[i];
+	for_each_disk (dm, group->config) {
 		struct heal_entry *disk = heal_group_disk(round->heal, dm->diskid);
 
 		if (disk == NULL || !disk->has_failed_plex) {
@@ -318,8 +316,7 @@ static void round_scan(struct heal_round *round)
 
 static bool plex_needs_proof(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return plex != NULL && plex->kstate == VX__KSTATE__KS_DETACHED &&
-	       plex->state == VX__PLEX_STATE__PLEX_IOFAIL && plex->since != 0 &&
+	return plex != NULL && plex_is_detached_by_failure(plex) && plex->since != 0 &&
 	       !plex_has_proof(config, plex);
 }
 
@@ -329,13 +326,7 @@ static bool round_prove(struct heal_round *round, const Vx__Config *config, cons
 {
 	size_t count = round->proof_count;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid != plex->rid) {
-			continue;
-		}
-
+	for_each_subdisk_of (sd, config, plex) {
 		const struct heartbeat_history *history = heartbeats_history(
 			&round->heal->heartbeats, config_dm_rid(config, sd->dm_rid)->diskid);
 		struct heartbeat beat = history != NULL ? proof_choose(history, plex, evidence)
@@ -380,8 +371,7 @@ static void round_on_reports(void *ctx, const Vx__Reply *reports)
 		round_end(round);
 		return;
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
+	for_each_plex (plex, config) {
 		struct plex_evidence evidence;
 
 		if (!plex_needs_proof(config, plex)) {

@@ -13,7 +13,7 @@
 #include "vxconfigd/disk/disk_heartbeat.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
 #include "vxconfigd/server/server.h"
@@ -61,7 +61,8 @@ static void beat_judge(struct heartbeat_disk *disk, int error)
 	disk->refused = error == -EROFS ? disk->refused + 1 : 0;
 	disk->taken = error == 0 ? disk->taken + 1 : 0;
 	if (disk->refused >= REFUSALS_TO_FAIL || disk->taken >= WRITES_TO_RECOVER) {
-		failing_report(disk->configd, disk->diskid, VX__FAILING_REASON__FAILING_WRITES, error == 0);
+		failing_report(disk->configd, disk->diskid, VX__FAILING_REASON__FAILING_WRITES,
+			       error == 0);
 	}
 }
 
@@ -138,13 +139,13 @@ static bool *disks_with_mirrors(const Vx__Config *config)
 	struct record_list disks = record_list(config, RECORD_DM);
 	bool *wanted = record_alloc(config->n_dm + 1, sizeof(*wanted));
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+	for_each_subdisk (sd, config) {
+		const Vx__Plex *plex = subdisk_plex(config, sd);
 		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 
 		if (vol != NULL && !plex->is_log && vol->region_len != 0 &&
-		    vol->kstate == VX__KSTATE__KS_ENABLED) {
-			wanted[record_list_find(disks, config->sd[i]->dm_rid)] = true;
+		    volume_is_started(vol)) {
+			wanted[record_list_find(disks, sd->dm_rid)] = true;
 		}
 	}
 	return wanted;
@@ -173,8 +174,8 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 	bool *wanted = disks_with_mirrors(config);
 	bool has_proofs = false;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		has_proofs |= config->sd[i]->heartbeat_series != 0;
+	for_each_subdisk (sd, config) {
+		has_proofs |= sd->heartbeat_series != 0;
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		/* Those on the copies also show other hosts that the owner is alive (T23). */

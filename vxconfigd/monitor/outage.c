@@ -8,6 +8,7 @@
 #include "vxconfigd/monitor/outage.h"
 
 #include "base/log.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
@@ -16,8 +17,8 @@
 
 static bool config_is_reached(const Vx__Config *config, const Vx__Reply *paths)
 {
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (gone_is_reached(paths, config->dm[i]->diskid)) {
+	for_each_disk (dm, config) {
+		if (gone_is_reached(paths, dm->diskid)) {
 			return true;
 		}
 	}
@@ -26,8 +27,8 @@ static bool config_is_reached(const Vx__Config *config, const Vx__Reply *paths)
 
 static bool others_reach_more(const struct group *group, const Vx__Reply *paths)
 {
-	for (size_t i = 0; i < group->config->n_dm; i++) {
-		const char *diskid = group->config->dm[i]->diskid;
+	for_each_disk (dm, group->config) {
+		const char *diskid = dm->diskid;
 
 		if (gone_is_reached(paths, diskid) &&
 		    !disk_is_seen(group->configd->disks, diskid)) {

@@ -24,11 +24,11 @@
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_relayout.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/work/plan_work.h"
-#include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/metadata/record/touched.h"
 
@@ -179,8 +179,24 @@ static void plan_end_mixtures(Vx__Config *config)
 	}
 }
 
+/* The steps of a typed command that need the final records. */
+static int plan_check_change(struct plan_work *work)
+{
+	const struct verb *verb = request_verb(work->request);
+
+	plan_replace_finish(work);
+
+	int error = plan_guard(work, &work->env->setback, verb->purpose | (work->flags.force ? PURPOSE_FORCED | verb->forced : 0));
+
+	plan_end_mixtures(work->after);
+	if (protocol_has(work->env->protocol, FEATURE_RECLAIM)) {
+		freed_follow(work->before, work->after, work->env->now_s);
+	}
+	return error;
+}
+
 /* The edited configuration becomes the plan's content. */
-static int plan_finish(struct plan_work *work, const struct verb *verb)
+static int plan_finish(struct plan_work *work)
 {
 	struct plan *plan = work->plan;
 	char reason[VX_REASON_MAX];
@@ -198,23 +214,11 @@ static int plan_finish(struct plan_work *work, const struct verb *verb)
 		plan->config = work->after;
 		work->after = NULL;
 	} else if (plan->kind == VX__TXN_KIND__TXN_CHANGE) {
-		int error = plan_sites_guard(work);
+		int error = plan_sites_guard(work) ?: plan_end(work, PLAN_FOLLOWED, plan_check_change);
 
 		if (error != 0) {
 			return error;
 		}
-		config_follow(work->before, work->after);
-		plan_suspend_losses(plan, work->before, work->after);
-		plan_replace_finish(work);
-		error = plan_guard(work, &work->env->setback, verb->purpose | (work->flags.force ? PURPOSE_FORCED | verb->forced : 0));
-		if (error != 0) {
-			return error;
-		}
-		plan_end_mixtures(work->after);
-		if (protocol_has(work->env->protocol, FEATURE_RECLAIM)) {
-			freed_follow(work->before, work->after, work->env->now_s);
-		}
-		plan->delta = config_diff(work->before, work->after);
 		plan_need_started(work);
 		operations_name(work->request, work->before, work->after, work->reply);
 		/* The reply must fit into a message, also with its lines. The utility can name them itself. */
@@ -279,7 +283,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 		plan_sites_defer(&work);
 		plan_layers_warn(&work);
 	}
-	error = error == 0 ? plan_finish(&work, verb) : error;
+	error = error == 0 ? plan_finish(&work) : error;
 	if (work.after != NULL) {
 		vx__config__free_unpacked(work.after, NULL);
 	}

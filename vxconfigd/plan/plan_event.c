@@ -7,11 +7,12 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
-#include "vxconfigd/metadata/follow.h"
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
+#include "vxconfigd/plan/work/plan_end.h"
 
 #define GROWTH_MIN_SECTORS (2 * COW_REGION_SECTORS)
 
@@ -69,9 +70,8 @@ static void fill_end(struct plan_work *work, const Vx__Vol *store, const Vx__Iod
 	    !link_is_valid(work->after, vol->link)) {
 		return;
 	}
-	if (event->last == 0 && !volume_is_restoring(vol) &&
-	    vol->kstate == VX__KSTATE__KS_ENABLED && snapshot_is_tracked(work->after, vol) &&
-	    volume_has_maps(work->after, vol)) {
+	if (event->last == 0 && !volume_is_restoring(vol) && volume_is_started(vol) &&
+	    snapshot_is_tracked(work->after, vol) && volume_has_maps(work->after, vol)) {
 		vol->snapshot_since = maps_next_generation(work->after, vol);
 	}
 	plan_link_remove(work, vol);
@@ -105,24 +105,14 @@ int plan_instant_event(const Vx__Config *config, const struct plan_env *env,
 	if (may_grow && cache_grow(config, env, vol, out_plan) == 0) {
 		return 0;
 	}
-	Vx__Request request = VX__REQUEST__INIT;
-	struct plan_work work = { .before = config,
-				  .after = proto_clone(config),
-				  .request = &request,
-				  .env = env,
-				  .plan = record_alloc(1, sizeof(struct plan)),
-				  .reply = PROTO_NEW(vx__reply, Vx__Reply) };
+	struct plan_work work = plan_automatic_begin(config, env);
+	struct plan *plan = NULL;
 
 	event_apply(&work, event);
-	config_follow(config, work.after);
-	work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
-	work.plan->delta = config_diff(config, work.after);
-	proto_free(work.after);
-	proto_free(work.reply);
-	if (delta_is_empty(work.plan->delta)) {
-		plan_free(work.plan);
+	if (plan_automatic_end(&work, true, &plan) != 0 || delta_is_empty(plan->delta)) {
+		plan_free(plan);
 		return -VX_E_STALE;
 	}
-	*out_plan = work.plan;
+	*out_plan = plan;
 	return 0;
 }

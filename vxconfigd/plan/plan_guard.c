@@ -4,14 +4,14 @@
 
 #include <stdlib.h>
 
+#include "base/model/volume.h"
 #include "base/mutant.h"
-#include "base/model/plex.h"
 #include "base/proto.h"
 #include "base/format/sector_ranges.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/undecided.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -48,19 +48,15 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 				  const Vx__Vol *vol)
 {
 	struct plan_work view = { .after = (Vx__Config *)config, .env = guard->work->env };
-	struct copies_of copies = { 0 };
+	const struct plex_counts counts = volume_plexes(config, vol);
+	struct copies_of copies = { .mirrors = counts.mirrors_current,
+				    .attaching = counts.mirrors_attaching };
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
+	for_each_plex_of (plex, config, vol) {
 
-		if (plex->vol_rid != vol->rid) {
-			continue;
-		}
-		copies.attaching += plex_role(plex) == PLEX_IS_MIRROR && plex_is_attaching(plex);
 		/* V151: a start leaves that mirror out, and the return of the site attaches it. */
 		copies.attaching +=
-			plex->kstate == VX__KSTATE__KS_DETACHED &&
-			plex_detached_site(config, plex) != NO_SITE &&
+			plex_is_detached(plex) && plex_detached_site(config, plex) != NO_SITE &&
 			content_in(guard->before, config_plex_rid(guard->before, plex->rid)) ==
 				PLEX_HOLDS_CURRENT;
 		if (plex_content(vol, plex) != PLEX_HOLDS_CURRENT) {
@@ -76,7 +72,7 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 		}
 		copies.failing = failing != NULL ? failing : copies.failing;
 		copies.current = plex;
-		copies.mirrors += plex_role(plex) == PLEX_IS_MIRROR;
+
 		copies.missed = missed != NULL ? missed : copies.missed;
 		copies.readable =
 			missed == NULL && copies.readable == NULL ? plex : copies.readable;
@@ -88,7 +84,7 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 static struct copies_of copies_of_layers(const struct guard *guard, const Vx__Config *config,
 					 const Vx__Vol *vol)
 {
-	struct copies_of least = copies_in(guard, config, config_subvolume(config, vol, 0) ?: vol);
+	struct copies_of least = copies_in(guard, config, volume_first_part(config, vol));
 	const Vx__Vol *part = NULL;
 
 	for (uint32_t i = 1; (part = config_subvolume(config, vol, i)) != NULL; i++) {
@@ -190,7 +186,7 @@ static bool start_leaves_out(const struct guard *guard, const Vx__Vol *old, cons
 {
 	const Vx__Plex *plex = config_plex_rid(guard->after, was->rid);
 
-	return old->kstate != VX__KSTATE__KS_ENABLED && plex != NULL && plex->holds_point;
+	return !volume_is_started(old) && plex != NULL && plex->holds_point;
 }
 
 static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx__Vol *vol)
@@ -232,10 +228,8 @@ static int guard_removed_disk(const struct guard *guard, const Vx__Dm *dm)
 {
 	const Vx__Config *before = guard->before;
 
-	for (size_t i = 0; i < before->n_sd; i++) {
-		const Vx__Plex *plex = before->sd[i]->dm_rid == dm->rid
-					       ? config_plex_rid(before, before->sd[i]->plex_rid)
-					       : NULL;
+	for_each_subdisk (sd, before) {
+		const Vx__Plex *plex = sd->dm_rid == dm->rid ? subdisk_plex(before, sd) : NULL;
 		const Vx__Vol *vol = plex != NULL ? config_vol_rid(before, plex->vol_rid) : NULL;
 
 		if (vol != NULL && plex_content(vol, plex) == PLEX_HOLDS_OLDER &&
@@ -272,13 +266,7 @@ static bool subdisks_stay(const struct guard *guard, const Vx__Plex *plex)
 {
 	struct record_list subdisks = record_list(guard->after, RECORD_SD);
 
-	for (size_t i = 0; i < guard->before->n_sd; i++) {
-		const Vx__Sd *old = guard->before->sd[i];
-
-		if (old->plex_rid != plex->rid) {
-			continue;
-		}
-
+	for_each_subdisk_of (old, guard->before, plex) {
 		size_t index = record_list_find(subdisks, old->rid);
 		const Vx__Sd *sd = index < guard->after->n_sd ? guard->after->sd[index] : NULL;
 
@@ -319,9 +307,8 @@ static int guard_undecided(const struct guard *guard)
 
 	for (size_t i = 0;
 	     error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < before->n_plex; i++) {
-		const Vx__Vol *vol = before->plex[i]->undecided
-					     ? config_vol_rid(before, before->plex[i]->vol_rid)
-					     : NULL;
+		const Vx__Vol *vol =
+			before->plex[i]->undecided ? plex_volume(before, before->plex[i]) : NULL;
 
 		if (vol != NULL && volume_is_undecided(before, vol)) {
 			error = guard_undecided_volume(guard, vol);
@@ -334,7 +321,7 @@ static int guard_undecided(const struct guard *guard)
 
 static void volume_mark(const Vx__Config *config, uint64_t rid, bool *marks)
 {
-	marks[record_list_find(record_list(config, RECORD_VOL), rid)] = true;
+	marks[record_index(config, RECORD_VOL, rid)] = true;
 }
 
 /* Checks the plexes that change, and marks their volumes in the order of after->vol. */
@@ -368,8 +355,7 @@ static void mark_new_places(const struct guard *guard, bool *placed)
 		placed[i] |= guard->after->vol[i]->is_instant &&
 			     guard->after->vol[i]->restored >= guard->before->next_rid;
 	}
-	for (size_t i = 0; i < guard->after->n_sd; i++) {
-		const Vx__Sd *sd = guard->after->sd[i];
+	for_each_subdisk (sd, guard->after) {
 		size_t index = record_list_find(old, sd->rid);
 
 		if (sd->plex_rid != 0 && (index == guard->before->n_sd ||

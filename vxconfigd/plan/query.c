@@ -24,7 +24,7 @@ enum query_condition query_volume_condition(const Vx__Config *config, const Vx__
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		usable = usable ||
-			 (config->plex[i]->vol_rid == vol->rid && plex_is_good(config->plex[i]));
+			 (config->plex[i]->vol_rid == vol->rid && plex_serves_reads(config->plex[i]));
 	}
 	usable = usable && (vol->link == NULL || link_is_valid(config, vol->link));
 	return usable ? QUERY_STARTED : QUERY_STARTED_UNUSABLE;

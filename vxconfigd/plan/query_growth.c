@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 
 /* Plans a growth by so many allocation units. A refusal goes to reply, unless that is NULL. */
@@ -59,8 +60,8 @@ int query_max_growth(struct plan_work *work)
 
 	uint64_t fits = 1, too_much = 2;
 
-	for (size_t i = 0; i < work->before->n_dm; i++) {
-		too_much += work->before->dm[i]->pub_len / ALLOCATE_ALIGN_SECTORS;
+	for_each_disk (dm, work->before) {
+		too_much += dm->pub_len / ALLOCATE_ALIGN_SECTORS;
 	}
 	while (too_much - fits > 1) {
 		uint64_t middle = fits + ((too_much - fits) / 2);

@@ -13,20 +13,6 @@
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/unreadable.h"
 
-/* Does vxiod mark in a log what it writes? */
-static bool volume_is_logged(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex->is_log && plex->state == VX__PLEX_STATE__PLEX_LOG &&
-		    plex->kstate == VX__KSTATE__KS_ENABLED) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* Would a write that lands late do no harm? It keeps all its space, and nothing of it that was detached comes back. */
 static bool volume_bears_late_writes(const Vx__Config *before, const Vx__Config *after, uint64_t rid)
 {
@@ -118,7 +104,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 			PROTO_ADD(suspend->unreadable_rid, suspend->n_unreadable_rid, is->rid);
 			PROTO_ADD(suspend->unreadable_sector, suspend->n_unreadable_sector, sector);
 		}
-		if (volume_is_logged(after, is) && !volume_is_logged(before, was)) {
+		if (volume_plexes(after, is).logs_enabled > 0 && volume_plexes(before, was).logs_enabled == 0) {
 			PROTO_ADD(suspend->logged_rid, suspend->n_logged_rid, is->rid);
 		}
 	}

@@ -234,8 +234,7 @@ static int clone_check_set(struct clone_import *import)
 	struct request *req = import->req;
 	char text[VX_REASON_MAX];
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
+	for_each_disk (dm, config) {
 		const struct disk *device = clone_of_record(import, dm);
 		bool converted = disk_is_seen(import->configd->disks, dm->diskid);
 
@@ -285,11 +284,11 @@ static void clone_identify(struct clone_import *import, Vx__Config *config)
 	id_make(identity.random);
 	/* D25: the new labels have no close generation, so stale clones are found now or never. */
 	setback_open(config, clone_stamp_of, configd->disks);
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const struct disk *device = disk_copy_of(configd->disks, config->dm[i]->diskid);
+	for_each_disk (dm, config) {
+		const struct disk *device = disk_copy_of(configd->disks, dm->diskid);
 
 		if (device != NULL) {
-			proto_string_set(&config->dm[i]->device, device->device);
+			proto_string_set(&dm->device, device->device);
 		}
 	}
 	clone_rename(config, &identity);
@@ -337,9 +336,7 @@ static void clone_on_read(void *ctx, struct copies_found *found)
 	if (import->new_dgid[0] == '\0') {
 		clone_identify(import, checkpoint->config);
 	}
-	for (size_t i = 0; i < checkpoint->config->n_dm; i++) {
-		const Vx__Dm *dm = checkpoint->config->dm[i];
-
+	for_each_disk (dm, checkpoint->config) {
 		if (dm->nconfig) {
 			PROTO_ADD(checkpoint->enabled, checkpoint->n_enabled,
 				  proto_string(dm->diskid));

@@ -37,7 +37,7 @@ int request_group_move_check(struct request *req, const struct group *group)
 
 	return move != NULL && group_move_forbids(move, group->dgid, req->request)
 		       ? group_move_say(req, GROUP_MOVE_PENDING, group->name, group_move_word(move),
-				     move->source, move->target, group->name)
+					move->source, move->target, group->name)
 		       : 0;
 }
 
@@ -103,7 +103,7 @@ static bool move_fits(struct configd *configd, const struct group_move_facts *fa
 {
 	const Vx__GroupMove *move = facts->move;
 	const struct group_move_groups groups = { facts->source.config, facts->target.config,
-					       cview_epoch(&configd->cluster) };
+						  cview_epoch(&configd->cluster) };
 	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
 	Vx__GroupMoveStep rehearsed = *step;
 
@@ -120,7 +120,7 @@ static bool move_fits(struct configd *configd, const struct group_move_facts *fa
 static struct group_move_side side_of(struct configd *configd, const char *dgid)
 {
 	return (struct group_move_side){ group_find(configd, dgid) != NULL,
-				      group_enabled_config(configd, dgid) };
+					 group_enabled_config(configd, dgid) };
 }
 
 /* Fills in the step. Returns false, and why, if the move must wait. */
@@ -200,8 +200,9 @@ static int group_check_enabled(struct request *req, const struct group *group)
 	char state[2 * VX_REASON_MAX];
 
 	snprintf(state, sizeof(state), "disabled: %s", group->reason);
-	return group->state == GROUP_ENABLED ? request_group_move_check(req, group)
-					     : group_move_say(req, STATE_INVALID, group->name, state);
+	return group->state == GROUP_ENABLED
+		       ? request_group_move_check(req, group)
+		       : group_move_say(req, STATE_INVALID, group->name, state);
 }
 
 static int first_step_plan(struct request *req, const struct plan_env *env, Vx__GroupMoveStep *step)
@@ -234,12 +235,13 @@ static int first_step_plan(struct request *req, const struct plan_env *env, Vx__
 	}
 
 	const struct group_move_groups groups = { req->group->config,
-					       target != NULL ? target->config : NULL,
-					       cview_epoch(&configd->cluster) };
+						  target != NULL ? target->config : NULL,
+						  cview_epoch(&configd->cluster) };
 
 	missing_add(configd, groups.source, step);
 	configd->request_context->dgids++; /* A split takes the serial number of env. */
-	return plan_group_move_begin(&groups, request, env, step, req->reply) ?: step_plan(req, step);
+	return plan_group_move_begin(&groups, request, env, step, req->reply)
+		       ?: step_plan(req, step);
 }
 
 static int next_step_plan(struct request *req, Vx__GroupMoveStep *step)
@@ -261,20 +263,21 @@ static int next_step_plan(struct request *req, Vx__GroupMoveStep *step)
 	}
 	if (!step_choose(configd, move, request, step, reason)) {
 		return group_move_say(req, GROUP_MOVE_WAITS, group_move_word(move), move->source,
-				   move->target, reason);
+				      move->target, reason);
 	}
 	if (group_find(configd, group_move_step_group(step)) != req->group) {
 		return 0; /* The move has gone on since the request was queued. */
 	}
 	if (request_flags(request).dry_run) {
-		snprintf(reason, sizeof(reason), "next    %s", group_move_action_text(step->action));
+		snprintf(reason, sizeof(reason), "next    %s",
+			 group_move_action_text(step->action));
 		PROTO_ADD(req->reply->line, req->reply->n_line, proto_string(reason));
 	}
 	return step_plan(req, step);
 }
 
 int request_group_move_plan(struct request *req, const struct plan_env *env,
-			 Vx__GroupMoveStep **out_step)
+			    Vx__GroupMoveStep **out_step)
 {
 	*out_step = PROTO_NEW(vx__group_move_step, Vx__GroupMoveStep);
 	return request_begins(req->request) ? first_step_plan(req, env, *out_step)

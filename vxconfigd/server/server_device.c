@@ -176,8 +176,8 @@ static void clear_on_read(void *ctx, struct copies_found *found)
 		device_refuse(job, OWNER_NOT_CLEARED, device_name(job), why);
 	} else if (label->host[0] != '\0' && strcmp(job->watched_dgid, label->dgid) != 0) {
 		memcpy(job->watched_dgid, label->dgid, sizeof(job->watched_dgid));
-		disk_watch(job->configd->disks, label->dgid, job->configd->group_leases->identity.holder,
-			   clear_on_watched, job);
+		disk_watch(job->configd->disks, label->dgid,
+			   job->configd->group_leases->identity.holder, clear_on_watched, job);
 	} else {
 		clear_on_watched(job, false);
 	}

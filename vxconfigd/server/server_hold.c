@@ -56,7 +56,7 @@ static int hold_check(const struct ask *ask, Vx__Reply *reply)
 		return message_add(reply, request->tool, MSG_SUBVOLUME, vol->name,
 				   config_vol_rid(group->config, vol->upper_rid)->name);
 	}
-	if (vol->kstate != VX__KSTATE__KS_ENABLED && strcmp(request->verb, "hold") == 0) {
+	if (!volume_is_started(vol) && strcmp(request->verb, "hold") == 0) {
 		return message_add(reply, request->tool, MSG_VOLUME_NOT_STARTED, vol->name);
 	}
 	return 0;

@@ -415,9 +415,7 @@ static void relabel_on_salvaged(void *ctx, const Vx__Checkpoint *checkpoint)
 
 static bool relabel_sees_all_copies(const struct group *group)
 {
-	for (size_t i = 0; i < group->config->n_dm; i++) {
-		const Vx__Dm *dm = group->config->dm[i];
-
+	for_each_disk (dm, group->config) {
 		if (dm->nconfig && !disk_is_seen(group->configd->disks, dm->diskid)) {
 			return false;
 		}

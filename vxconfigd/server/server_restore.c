@@ -58,8 +58,8 @@ static void restore_place_copies(const struct restore_write *write)
 		wanted[i] = write->target[i].dm->nconfig;
 		any |= wanted[i];
 	}
-	for (size_t i = 0; i < write->config->n_dm; i++) {
-		write->config->dm[i]->nconfig = false;
+	for_each_disk (dm, write->config) {
+		dm->nconfig = false;
 	}
 	for (size_t i = 0; i < write->count; i++) {
 		config_dm_rid(write->config, write->target[i].dm->rid)->nconfig =
@@ -295,9 +295,7 @@ static void restore_match_all(struct restore *restore)
 	restore->write.target = record_alloc(config->n_dm, sizeof(*restore->write.target));
 	restore->mark = record_alloc(config->n_dm, sizeof(*restore->mark));
 	description_index_create(restore->ask->request->description, &index);
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
+	for_each_disk (dm, config) {
 		if (!dm->removed) {
 			restore_match(
 				restore, dm,
@@ -351,8 +349,8 @@ static void restore_on_scanned(void *ctx)
 	group_lease_judge(configd, dgid, NULL, &wish, false, &ruling);
 	if (ruling.verdict == OWNER_MUST_WATCH && disk_of_group(configd->disks, dgid) != NULL &&
 	    group_find_on_node(configd, dgid) == NULL) {
-		disk_watch(configd->disks, dgid, configd->group_leases->identity.holder, restore_begin,
-			   restore);
+		disk_watch(configd->disks, dgid, configd->group_leases->identity.holder,
+			   restore_begin, restore);
 	} else {
 		restore_begin(restore, ruling.verdict == OWNER_IS_ALIVE);
 	}

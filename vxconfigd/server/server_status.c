@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/disk_access.h"
@@ -94,8 +95,8 @@ static Vx__GroupInfo *group_status(struct group *group, bool records)
 	}
 	info->config->epoch = config->epoch;
 	info->config->seq = config->seq;
-	for (size_t i = 0; i < config->n_dm; i++) {
-		PROTO_ADD(info->health, info->n_health, disk_health(group->configd, config->dm[i]));
+	for_each_disk (dm, config) {
+		PROTO_ADD(info->health, info->n_health, disk_health(group->configd, dm));
 	}
 	if (records) {
 		add_redundancy(info, config);

@@ -97,15 +97,15 @@ static int target_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_
 /* A backup lacks these, and a restore needs none of them. */
 static void config_drop_notes(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_dm; i++) {
-		while (config->dm[i]->n_freed > 0) {
-			proto_free(config->dm[i]->freed[--config->dm[i]->n_freed]);
+	for_each_disk (dm, config) {
+		while (dm->n_freed > 0) {
+			proto_free(dm->freed[--dm->n_freed]);
 		}
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		resume_forget(config, config->vol[i]);
-		proto_free(config->vol[i]->scrub);
-		config->vol[i]->scrub = NULL;
+	for_each_volume (vol, config) {
+		resume_forget(config, vol);
+		proto_free(vol->scrub);
+		vol->scrub = NULL;
 	}
 }
 
@@ -228,8 +228,8 @@ bool restore_is_newest(const struct restore_write *write)
 {
 	size_t copies = 0, agreeing = 0;
 
-	for (size_t i = 0; i < write->config->n_dm; i++) {
-		copies += write->config->dm[i]->nconfig != 0;
+	for_each_disk (dm, write->config) {
+		copies += dm->nconfig != 0;
 	}
 	for (size_t i = 0; i < write->count; i++) {
 		agreeing += write->target[i].dm->nconfig && write->target[i].has_same_records;
@@ -290,9 +290,9 @@ int restore_commit(struct restore_write *write)
 	size_t done = 0;
 	int error;
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (config->dm[i]->nconfig) {
-			enabled[checkpoint.n_enabled++] = config->dm[i]->diskid;
+	for_each_disk (dm, config) {
+		if (dm->nconfig) {
+			enabled[checkpoint.n_enabled++] = dm->diskid;
 		}
 	}
 	checkpoint.enabled = enabled;

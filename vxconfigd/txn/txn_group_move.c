@@ -51,8 +51,8 @@ int txn_group_move_expand(struct group *group, char *out_reason)
 	}
 
 	const struct group_move_groups groups = { group_enabled_config(configd, move->source_dgid),
-					       group_enabled_config(configd, move->target_dgid),
-					       cview_epoch(&configd->cluster) };
+						  group_enabled_config(configd, move->target_dgid),
+						  cview_epoch(&configd->cluster) };
 	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
 	bool agrees = plan_group_move_step(&groups, propose->step, &plan, reply) == 0 &&
 		      txn_group_move_hash(group, plan) == propose->hash;

@@ -107,7 +107,8 @@ START_TEST(a_resync_hurries_alone_and_yields_to_applications)
 	for (int i = 0; i < 10; i++) {
 		window_copy(&window_size, VX__NODE_LOAD__LOAD_IDLE, 5);
 	}
-	ck_assert(window_size.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 0);
+	ck_assert(window_size.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES &&
+		  window_size.rest_ms == 0);
 	window_copy(&window_size, VX__NODE_LOAD__LOAD_BUSY, 5);
 	ck_assert(window_size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 20);
 	window_copy(&window_size, VX__NODE_LOAD__LOAD_UNKNOWN, 5); /* an older release */

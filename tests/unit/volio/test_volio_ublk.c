@@ -46,10 +46,10 @@ END_TEST
 START_TEST(sizes_become_powers_of_two_that_divide_them)
 {
 	struct block_geometry shape = { .length = (8 * MIB) + 512,
-				     .logical_block = 512,
-				     .physical_block = 4096,
-				     .minimum_io = 64 * KIB,
-				     .optimal_io = 384 * KIB };
+					.logical_block = 512,
+					.physical_block = 4096,
+					.minimum_io = 64 * KIB,
+					.optimal_io = 384 * KIB };
 	struct ublk_params params = ublk_params_of(&shape);
 
 	ck_assert_uint_eq(params.sectors, 16385);
@@ -125,9 +125,9 @@ END_TEST
 START_TEST(huge_stripes_are_reported_as_256_mib)
 {
 	const struct block_geometry shape = { .length = 4096 * MIB,
-					   .logical_block = 512,
-					   .minimum_io = 512 * MIB,
-					   .optimal_io = 2048 * MIB };
+					      .logical_block = 512,
+					      .minimum_io = 512 * MIB,
+					      .optimal_io = 2048 * MIB };
 	const struct ublk_params params = ublk_params_of(&shape);
 
 	ck_assert_uint_eq(params.minimum_shift, 28);

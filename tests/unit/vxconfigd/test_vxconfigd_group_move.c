@@ -95,7 +95,7 @@ static void take(struct sample *source, struct sample *target, Vx__GroupMoveActi
 {
 	const struct group_move_groups groups = { source->config, target->config, 0 };
 	const Vx__GroupMove *recorded = group_move_of(source->config, step->move)
-					      ?: group_move_of(target->config, step->move);
+						?: group_move_of(target->config, step->move);
 	struct plan *plan = NULL;
 
 	if (recorded != NULL) {
@@ -119,14 +119,14 @@ static void take(struct sample *source, struct sample *target, Vx__GroupMoveActi
 
 /* The labels follow from the configurations, and of_target disks have got theirs in between. */
 static struct group_move_facts facts_of(const struct sample *source, const struct sample *target,
-				     size_t of_target)
+					size_t of_target)
 {
 	return (struct group_move_facts){ .move = step->move,
-				       .source = { source->config != NULL, source->config },
-				       .target = { target->config != NULL, target->config },
-				       .of_source = step->move->n_disk - of_target,
-				       .of_target = of_target,
-				       .fits = true };
+					  .source = { source->config != NULL, source->config },
+					  .target = { target->config != NULL, target->config },
+					  .of_source = step->move->n_disk - of_target,
+					  .of_target = of_target,
+					  .fits = true };
 }
 
 /* Returns the next step, or -1 if the move waits. */
@@ -137,7 +137,8 @@ static int next(struct group_move_facts facts)
 	return group_move_next(&facts, &action, reason) ? (int)action : -1;
 }
 
-/* T25: takes the steps that group_move_next() chooses, and checks that the records are somewhere. */
+/* T25: takes the steps that group_move_next() chooses, and checks that the records are somewhere.
+ */
 static void run(struct sample *source, struct sample *target, const char *line)
 {
 	size_t of_target = 0;

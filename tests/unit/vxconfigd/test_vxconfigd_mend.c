@@ -42,7 +42,7 @@ START_TEST(the_last_plex_becomes_stale_only_by_force)
 	sample_do(s, "vxmend -g data -f fix stale v-01");
 	sample_do(s, "vxmend -g data fix clean v-02");
 	sample_do(s, "vxvol -g data start v");
-	ck_assert(plex_is_good(sample_plex(s, "v-02")));
+	ck_assert(plex_serves_reads(sample_plex(s, "v-02")));
 }
 END_TEST
 

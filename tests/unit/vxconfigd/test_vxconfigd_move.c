@@ -92,7 +92,8 @@ START_TEST(the_old_subdisk_serves_until_the_copy_is_complete)
 	struct plan *plan = NULL;
 
 	sample_do(s, "vxevac evac -g data d1");
-	ck_assert(plex_is_good(sample_plex(s, "v-01")) && plex_is_good(sample_plex(s, "v-02")));
+	ck_assert(plex_serves_reads(sample_plex(s, "v-01")) &&
+		  plex_serves_reads(sample_plex(s, "v-02")));
 	ck_assert_str_eq(space_disks(s, "v-01"), "d1");
 	ck_assert_uint_eq(sample_plex(s, "v-03")->moves_for, rid);
 	sample_do(s, "vxevac evac -g data d1");
@@ -206,7 +207,7 @@ START_TEST(a_failed_target_drops_the_move)
 	sample_do(s, "vxevac evac -g data d1 d3");
 	disk_dies("d3");
 	ck_assert_uint_eq(subdisks_on("d3"), 0);
-	ck_assert(plex_is_good(sample_plex(s, "v-01")));
+	ck_assert(plex_serves_reads(sample_plex(s, "v-01")));
 }
 END_TEST
 

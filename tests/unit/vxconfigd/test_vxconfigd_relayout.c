@@ -70,8 +70,9 @@ static const char *shape(void)
 	static char text[GEOMETRY_TEXT_SIZE];
 	const Vx__Geometry first = volume_geometry(s->config, sample_vol(s, "v"));
 
-	return volume_has_geometry(s->config, sample_vol(s, "v"), &first) ? geometry_text(&first, 2, text)
-								       : "mixed";
+	return volume_has_geometry(s->config, sample_vol(s, "v"), &first)
+		       ? geometry_text(&first, 2, text)
+		       : "mixed";
 }
 
 /* Returns a bit for each disk of the plex. */

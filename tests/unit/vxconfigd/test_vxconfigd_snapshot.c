@@ -193,7 +193,7 @@ START_TEST(a_restore_copies_from_the_snapshot)
 				   : "vxsnap -g data -o nofmr restore v source=snap");
 
 	ck_assert_uint_eq(suspend.n_closed_rid, 2);
-	ck_assert(plex_is_good(sample_plex(s, "v-04")));
+	ck_assert(plex_serves_reads(sample_plex(s, "v-04")));
 	ck_assert(plex_is_attaching(sample_plex(s, "v-01")));
 	ck_assert(plex_is_attaching(sample_plex(s, "v-02")));
 	ck_assert(lacks_only_changes("v-01") == fast && is_tracked("other") == fast);
@@ -224,7 +224,7 @@ START_TEST(snapabort_leaves_the_volume_as_it_was)
 	size_t plexes = s->config->n_plex, subdisks = s->config->n_sd;
 
 	sample_do(s, "vxassist -g data snapstart w");
-	ck_assert_uint_gt(volume_plexes(s->config, sample_vol(s, "w"), true), 0);
+	ck_assert_uint_gt(volume_plexes(s->config, sample_vol(s, "w")).logs, 0);
 	sample_do(s, "vxassist -g data snapabort w");
 	ck_assert(s->config->n_plex == plexes && s->config->n_sd == subdisks);
 	sample_do(s, "vxplex -g data dis v-04");

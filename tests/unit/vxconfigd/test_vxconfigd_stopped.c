@@ -122,7 +122,7 @@ START_TEST(the_first_plex_is_the_content_and_fills_the_others)
 	ck_assert_int_eq(content("old1"), PLEX_HOLDS_CURRENT);
 	ck_assert(plex_is_unfinished(sample_plex(s, "old2")));
 	sample_do(s, "vxvol -g data start e");
-	ck_assert(plex_is_good(sample_plex(s, "old1")));
+	ck_assert(plex_serves_reads(sample_plex(s, "old1")));
 	ck_assert(plex_is_attaching(sample_plex(s, "old2")));
 }
 END_TEST

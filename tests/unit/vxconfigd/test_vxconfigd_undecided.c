@@ -28,7 +28,7 @@ static bool is_undecided(const char *volume)
 
 static bool is_current(const char *plex)
 {
-	return plex_is_complete(sample_vol(s, "v"), sample_plex(s, plex));
+	return plex_is_current(sample_vol(s, "v"), sample_plex(s, plex));
 }
 
 START_TEST(the_newest_backup_is_trusted)

@@ -46,8 +46,8 @@ struct ublk_params ublk_params_of(const struct block_geometry *geometry)
 	params.physical_shift = shift_of(geometry->physical_block, params.logical_shift);
 	params.minimum_shift = shift_of(geometry->minimum_io, params.physical_shift);
 	params.optimal_shift = shift_of(geometry->optimal_io, params.minimum_shift);
-	params.sectors =
-		geometry->length >> params.logical_shift << params.logical_shift >> UBLK_SECTOR_SHIFT;
+	params.sectors = geometry->length >> params.logical_shift << params.logical_shift >>
+			 UBLK_SECTOR_SHIFT;
 	return params;
 }
 

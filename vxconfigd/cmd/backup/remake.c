@@ -146,7 +146,7 @@ static int volume_check(const struct history *history, size_t at, const char *gr
 	for (size_t i = 0; past->found && mirrors.trusted > 0 && i < mirrors.count; i++) {
 		reason = history_of(history, mirrors.item[i])->reason;
 		if (reason[0] != '\0') {
-			mirrors.item[i]->record->plex->state = VX__PLEX_STATE__PLEX_STALE;
+			plex_change(mirrors.item[i]->record->plex, PLEX_OUTDATE);
 			complain(err, TOOL, SAY_PLEX_OUTDATED, described_name(mirrors.item[i]),
 				 reason);
 		}

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "base/id.h"
+#include "base/model/volume.h"
 #include "base/paths.h"
 #include "base/limits.h"
 #include "base/model/own_name.h"
@@ -238,7 +239,7 @@ static int restore_import(const struct restoration *restoration)
  */
 static int restore_volume(const struct restoration *restoration, Vx__Vol *vol, bool undecided)
 {
-	bool starts = !restoration->doubtful && vol->kstate == VX__KSTATE__KS_ENABLED;
+	bool starts = !restoration->doubtful && volume_is_started(vol);
 	Vx__Request request = request_of_verb(VERB_vxvol_start);
 	int exit_code = 0;
 

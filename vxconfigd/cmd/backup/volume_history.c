@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
 
@@ -53,7 +53,7 @@ bool history_plex_is_up_to_date(const Vx__Described *item)
 	const Vx__Plex *plex = item->record->plex;
 
 	return item->record->kind_case == VX__RECORD__KIND_PLEX && !plex->is_log &&
-	       plex->kstate != VX__KSTATE__KS_DETACHED && plex_is_up_to_date(plex);
+	       !plex_is_detached(plex) && plex_is_up_to_date(plex);
 }
 
 __attribute__((format(printf, 3, 4))) static void

@@ -91,8 +91,8 @@ static int extent_compare(const void *left, const void *right)
 bool recent_space_find(const Vx__Config *config, uint64_t since_ms, struct recent_space *out_space)
 {
 	*out_space = (struct recent_space){ 0 };
-	for (size_t i = 0; i < config->n_sd; i++) {
-		space_add(out_space, config->sd[i]->dm_rid, config->sd[i]);
+	for_each_subdisk (sd, config) {
+		space_add(out_space, sd->dm_rid, sd);
 	}
 
 	/* This node may have no backups of the time when it was down, or when another host had the

@@ -16,6 +16,7 @@
 #include <json-c/json_tokener.h>
 #include <linux/io_uring.h>
 
+#include "base/model/volume.h"
 #include "base/process/capture.h"
 #include "base/process/child.h"
 #include "base/conf/conf.h"
@@ -328,12 +329,12 @@ static void note_unlogged(const Vx__Reply *reply, struct json_object *facts)
 	for (size_t i = 0; i < reply->n_group; i++) {
 		const Vx__Config *config = reply->group[i]->config;
 
-		for (size_t k = 0; k < config->n_vol; k++) {
-			if (volume_lacks_log(config, config->vol[k], cost)) {
+		for_each_volume (vol, config) {
+			if (volume_lacks_log(config, vol, cost)) {
 				struct json_object *volume = fact_add_item(facts, "unlogged");
 
 				fact_set_text(volume, "group", "%s", config->dg->name);
-				fact_set_text(volume, "name", "%s", config->vol[k]->name);
+				fact_set_text(volume, "name", "%s", vol->name);
 				fact_set_text(volume, "cost", "%s", cost);
 			}
 		}

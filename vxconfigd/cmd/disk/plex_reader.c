@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/id.h"
+#include "base/model/volume.h"
 #include "vxconfigd/cmd/cli/client.h"
 
 void plex_reader_open(struct plex_reader *reader, const Vx__GroupInfo *group)
@@ -122,11 +123,8 @@ bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer)
 static const Vx__Sd *subdisk_at(const Vx__Config *config, const Vx__Plex *plex,
 				struct plex_position position)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid == plex->rid && sd->column == position.column &&
-		    sd->plex_offset <= position.offset_sectors &&
+	for_each_subdisk_of (sd, config, plex) {
+		if (sd->column == position.column && sd->plex_offset <= position.offset_sectors &&
 		    position.offset_sectors - sd->plex_offset < sd->len) {
 			return sd;
 		}

@@ -53,10 +53,8 @@ struct reclaim_wait {
 
 static const Vx__Vol *holder_on(const Vx__Config *config, uint64_t dm_rid)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Plex *plex = config->sd[i]->dm_rid == dm_rid
-					       ? config_plex_rid(config, config->sd[i]->plex_rid)
-					       : NULL;
+	for_each_subdisk (sd, config) {
+		const Vx__Plex *plex = sd->dm_rid == dm_rid ? subdisk_plex(config, sd) : NULL;
 		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 
 		if (vol != NULL && volume_reclaims(vol)) {
@@ -76,7 +74,7 @@ static int holder_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *
 		return 0;
 	}
 	copy_waiter_follow(waiter, vol->name);
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && vol->state == VX__VOL_STATE__VOL_SYNC) {
+	if (volume_is_started(vol) && volume_is_syncing(vol)) {
 		return COPY_WAIT_MORE;
 	}
 	copy_waiter_erase(waiter);
@@ -167,8 +165,8 @@ static int reclaim_disk(const struct reclaim *reclaim, const Vx__Config *config,
 			next = used.end;
 		}
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		kept -= config->sd[i]->dm_rid == dm->rid ? config->sd[i]->len : 0;
+	for_each_subdisk (sd, config) {
+		kept -= sd->dm_rid == dm->rid ? sd->len : 0;
 	}
 	exit_code = exit_code ?: batch_add(reclaim, &batch, next, dm->pub_len);
 	exit_code = exit_code ?: batch_send(reclaim, &batch);
@@ -302,9 +300,9 @@ static int reclaim_groups(const struct reclaim *reclaim, const Vx__Reply *groups
 	for (size_t g = 0; g < groups->n_group; g++) {
 		const Vx__Config *config = groups->group[g]->config;
 
-		for (size_t i = 0; i < config->n_dm; i++) {
-			int code = disk_is_named(reclaim, config, config->dm[i])
-					   ? reclaim_named(reclaim, config->dg, config->dm[i])
+		for_each_disk (dm, config) {
+			int code = disk_is_named(reclaim, config, dm)
+					   ? reclaim_named(reclaim, config->dg, dm)
 					   : 0;
 
 			exit_code = exit_code ?: code;

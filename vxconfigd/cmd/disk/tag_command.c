@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -174,9 +175,9 @@ static void list_add_groups(const struct tag_list *list, const Vx__Reply *record
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Config *config = group[i]->config;
 
-		for (size_t k = 0; k < config->n_dm; k++) {
-			if (list_wants_disk(list, config->dm[k])) {
-				list_add_disk(list, config->dg->name, config->dm[k]);
+		for_each_disk (dm, config) {
+			if (list_wants_disk(list, dm)) {
+				list_add_disk(list, config->dg->name, dm);
 			}
 		}
 	}

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/id.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -107,9 +108,9 @@ static int reattach_group(const struct reattach *job, const Vx__Config *config, 
 	size_t count = 0;
 	int exit_code = 0;
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (disk_is_named(job, config->dm[i], found)) {
-			disk[count++] = config->dm[i]->name;
+	for_each_disk (dm, config) {
+		if (disk_is_named(job, dm, found)) {
+			disk[count++] = dm->name;
 		}
 	}
 	if (count > 0 || command_request(job->command)->n_operand == 0) {

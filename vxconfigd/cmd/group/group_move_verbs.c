@@ -11,7 +11,7 @@
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 #define TOOL "vxdg"
 #define STEPS_MAX 32 /* The master may take steps too, so some requests find nothing to do. */
@@ -144,8 +144,8 @@ static int outcome_tell(const struct tool_io *io, const Vx__Request *typed, cons
 
 	if (source != NULL && source->n_dm > 0 &&
 	    (is_join || config_name_used(source, typed->operand[2]))) {
-		return complain(io->err, TOOL, MSG_GROUP_MOVE_UNDONE, typed->verb, typed->operand[0],
-				typed->operand[1]);
+		return complain(io->err, TOOL, MSG_GROUP_MOVE_UNDONE, typed->verb,
+				typed->operand[0], typed->operand[1]);
 	}
 	/* A group that is disabled, or that this node has lost, shows no record of the move. */
 	if (target == NULL || target->n_dm == 0 ||

@@ -119,9 +119,9 @@ static int tell_moves(struct wait *wait, const Vx__Config *config)
 	if (wait->own_request != NULL) {
 		renames_follow(wait->before, config, wait->own_request);
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (move_selects(wait->request, config, config->sd[i])) {
-			first = unmoved++ == 0 ? config->sd[i] : first;
+	for_each_subdisk (sd, config) {
+		if (move_selects(wait->request, config, sd)) {
+			first = unmoved++ == 0 ? sd : first;
 		}
 	}
 	wait->moves_more = unmoved > 0;

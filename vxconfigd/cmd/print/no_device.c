@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/format/cow_size.h"
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 
 static bool disk_is_missing(const struct listing *list, const Vx__Dm *dm)
 {
@@ -39,7 +39,7 @@ static bool plexes_are_missing(const struct listing *list, const Vx__Vol *vol)
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Plex *plex = plexes[i].plex;
 
-		if (!plex_is_up_to_date(plex) && plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
+		if (!plex_is_up_to_date(plex) && !plex_is_empty(plex)) {
 			continue;
 		}
 		if (!plex_is_missing(list, plex)) {
@@ -87,8 +87,7 @@ bool no_device(const struct listing *list, const struct listing_item *item)
 const char *no_device_state(const struct listing *list, const struct listing_item *item,
 			    const char *state)
 {
-	bool detached =
-		item->class == LISTING_PLEX && item->plex->state == VX__PLEX_STATE__PLEX_IOFAIL;
+	bool detached = item->class == LISTING_PLEX && plex_is_iofail(item->plex);
 
 	if (item->class == LISTING_DM && item->dm->removed) {
 		return "REMOVED";

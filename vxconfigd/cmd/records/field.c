@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/format/map_size.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -55,7 +56,7 @@ static const Vx__Dm *disk_of(const struct subject *of)
 
 static bool log_is_attached(const Vx__Plex *plex)
 {
-	return plex->kstate != VX__KSTATE__KS_DETACHED;
+	return !plex_is_detached(plex);
 }
 
 /* Returns the volume's first attached log, or else its first log, or NULL. */
@@ -151,7 +152,7 @@ NUMBER_OF(get_bad_log, log_of(of) != NULL && !log_is_attached(log_of(of)))
 NUMBER_OF(get_incomplete, of->item->vol->link != NULL)
 NUMBER_OF(get_invalid, of->item->vol->link != NULL && !link_is_valid(of->list->config, of->item->vol->link))
 NUMBER_OF(get_is_cache, volume_is_cache(of->item->vol))
-NUMBER_OF(get_io_failed, of->item->plex->state == VX__PLEX_STATE__PLEX_IOFAIL)
+NUMBER_OF(get_io_failed, plex_is_iofail(of->item->plex))
 TEXT_OF(get_detach_policy, of->item->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL ? "local" : "global")
 TEXT_OF(get_original_disk, of->item->sd->orig_disk)
 NUMBER_OF(get_original_offset, of->item->sd->orig_offset)

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/records/field.h"
@@ -124,11 +125,11 @@ static void summary_count(const Vx__Config *config, size_t count[SUMMARY_COUNTS]
 	count[2] = config->n_sd;
 	count[3] = count[4] = 0;
 	count[5] = config->n_dm;
-	for (size_t i = 0; i < config->n_plex; i++) {
-		count[3] += config->plex[i]->vol_rid == 0;
+	for_each_plex (plex, config) {
+		count[3] += plex->vol_rid == 0;
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		count[4] += config->sd[i]->plex_rid == 0;
+	for_each_subdisk (sd, config) {
+		count[4] += sd->plex_rid == 0;
 	}
 }
 

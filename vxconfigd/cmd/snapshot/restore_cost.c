@@ -47,15 +47,14 @@ static uint64_t regions_to_save(const struct tool_io *io, const Vx__Request *typ
 static uint64_t cache_free_slots(const Vx__GroupInfo *group, const Vx__Vol *cache)
 {
 	const Vx__Config *config = group->config;
-	const size_t mirrors =
-		volume_plexes(config, config_subvolume(config, cache, 0) ?: cache, false);
+	const size_t mirrors = volume_plexes(config, volume_first_part(config, cache)).data;
 	uint64_t room = 0, used = 0;
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		room += config->dm[i]->pub_len;
+	for_each_disk (dm, config) {
+		room += dm->pub_len;
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		room -= config->sd[i]->len;
+	for_each_subdisk (sd, config) {
+		room -= sd->len;
 	}
 	for (size_t i = 0; i < group->n_vol; i++) {
 		used = group->vol[i]->rid == cache->rid ? MIN(group->vol[i]->cache_used, cache->len)

@@ -15,6 +15,7 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/loop.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/request.h"
@@ -244,7 +245,7 @@ static int verb_wait(const struct run *run)
  */
 static bool plex_is_of_snapshot(const Vx__Plex *plex, const Vx__Vol *vol, const char *name)
 {
-	if (plex->is_log || plex->kstate == VX__KSTATE__KS_DETACHED) {
+	if (plex->is_log || plex_is_detached(plex)) {
 		return false;
 	}
 	return vol != NULL ? plex->vol_rid == vol->rid
@@ -293,9 +294,7 @@ static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, co
 		abort();
 	}
 	fprintf(text, "source=%s/newvol=%s", name_now(before, now, origin->name), name);
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		if (plex_is_of_snapshot(plex, vol, name) &&
 		    (vol != NULL || plex->vol_rid == origin->rid)) {
 			fprintf(text, "%s%s", separator, name_now(before, now, plex->name));

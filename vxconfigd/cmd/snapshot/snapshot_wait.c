@@ -71,7 +71,7 @@ static int recovery_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply
 	if (vol == NULL) {
 		return 0;
 	}
-	if (vol->sync_paused || vol->state == VX__VOL_STATE__VOL_NEEDSYNC) {
+	if (vol->sync_paused || volume_needs_sync(vol)) {
 		copy_waiter_erase(waiter);
 		return complain(wait->err, wait->request->tool, MSG_SNAP_RECOVERY_STOPPED,
 				vol->name,
@@ -110,8 +110,7 @@ static const char *fill_obstacle(const Vx__Config *config, const Vx__Vol *vol)
 	if (vol->link->is_paused) {
 		return "syncing is off (vxsnap syncstart turns it on)";
 	}
-	return vol->kstate != VX__KSTATE__KS_ENABLED || source == NULL ||
-			       source->kstate != VX__KSTATE__KS_ENABLED
+	return !volume_is_started(vol) || !volume_is_started(source)
 		       ? "it or its source is stopped (vxvol start)"
 		       : NULL;
 }

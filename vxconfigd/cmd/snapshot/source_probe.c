@@ -7,7 +7,7 @@
 #include <sys/param.h>
 
 #include "base/loop.h"
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
@@ -21,10 +21,8 @@ static const Vx__Plex *only_current_plex(const Vx__Config *config, const Vx__Vol
 	const Vx__Plex *found = NULL;
 	unsigned int count = 0;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_content(vol, plex) == PLEX_HOLDS_CURRENT) {
+	for_each_plex_of (plex, config, vol) {
+		if (plex_content(vol, plex) == PLEX_HOLDS_CURRENT) {
 			found = plex;
 			count++;
 		}

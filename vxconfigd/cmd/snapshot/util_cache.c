@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -62,8 +63,7 @@ static void cache_add_json(struct json_object *list, const Vx__GroupInfo *group,
 
 	json_add_text(entry, "name", store->cache);
 	json_add_text(entry, "volume", vol->name);
-	json_add_bool(entry, "started",
-		      !store->is_stopped && vol->kstate == VX__KSTATE__KS_ENABLED);
+	json_add_bool(entry, "started", !store->is_stopped && volume_is_started(vol));
 	json_add_number(entry, "length_sectors", vol->len);
 	json_add_number(entry, "used_sectors", cache_used(group, vol));
 	json_add_number(entry, "snapshots", cache_count_snapshots(group->config, vol));
@@ -113,9 +113,7 @@ static void caches_print(const Vx__GroupInfo *group, const Vx__Request *request,
 	if (table != NULL) {
 		table_words(table, "CACHE TOTAL(MiB) USED(MiB)(%) AVAIL(MiB)(%) SDCNT LIMIT(MiB)");
 	}
-	for (size_t i = 0; i < group->config->n_vol; i++) {
-		const Vx__Vol *vol = group->config->vol[i];
-
+	for_each_volume (vol, group->config) {
 		if (cache_is_wanted(request, vol) && table != NULL) {
 			cache_add_row(table, group, vol);
 		} else if (cache_is_wanted(request, vol)) {

@@ -39,9 +39,7 @@ static void add_site(struct json_object *model, const Vx__Config *config, size_t
 	char reason[VX_REASON_MAX] = "";
 	size_t copies = 0, all_copies = 0;
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
+	for_each_disk (dm, config) {
 		all_copies += dm->nconfig;
 		copies += dm->nconfig &&
 			  (site_of_disk(config, dm) == site || disk_is_at_third_place(config, dm));

@@ -99,8 +99,9 @@ static void add_restore(struct json_object *model, const Vx__Config *config, con
 
 	json_add_text(restore, "source", print_link_volume(config, vol->link->source_rid));
 	add_link(restore, config, vol, vol->link, io);
-	if (link_is_valid(config, vol->link) && !volume_is_started(config, vol->rid) &&
-	    volume_is_started(config, vol->link->source_rid)) {
+	if (link_is_valid(config, vol->link) &&
+	    !volume_is_started(config_vol_rid(config, vol->rid)) &&
+	    volume_is_started(config_vol_rid(config, vol->link->source_rid))) {
 		json_add_text(restore, "state", "stopped");
 	}
 }

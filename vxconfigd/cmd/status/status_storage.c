@@ -3,13 +3,13 @@
 #include <sys/param.h>
 
 #include "base/format/cow_size.h"
-#include "base/model/plex.h"
 #include "base/format/sector_ranges.h"
+#include "base/model/volume.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -37,7 +37,7 @@ struct storage {
 /* Returns the index of the record, or the number of records of that kind. */
 static size_t index_of(const Vx__Config *config, enum record_kind kind, uint64_t rid)
 {
-	return record_list_find(record_list(config, kind), rid);
+	return record_index(config, kind, rid);
 }
 
 static const char *path_word(Vx__PathState state)
@@ -160,14 +160,13 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_text(volume, "group", config->dg->name);
 	json_add_text(volume, "name", vol->name);
 	json_add_text(volume, "parent", parent < config->n_vol ? config->vol[parent]->name : "");
-	json_add_text(volume, "state",
-		      vol->kstate == VX__KSTATE__KS_DISABLED ? "stopped" : "started");
+	json_add_text(volume, "state", volume_is_stopped(vol) ? "stopped" : "started");
 	json_add_text(volume, "redundancy", info->redundancy);
 	json_add_number(volume, "mirrors", info->mirrors);
 	json_add_number(volume, "mirrors_up_to_date", info->mirrors_up_to_date);
 	json_add_number(volume, "logs", info->logs);
 	json_add_number(volume, "logs_attached", info->logs_attached);
-	json_add_bool(volume, "needs_sync", vol->state == VX__VOL_STATE__VOL_NEEDSYNC);
+	json_add_bool(volume, "needs_sync", volume_needs_sync(vol));
 	json_add_number(volume, "size_bytes", vol->len * VX_SECTOR);
 	json_add_text(volume, "comment", vol->comment);
 	json_add_number(volume, "dirty_regions", 0);
@@ -224,10 +223,10 @@ static void add_verification(const struct storage *storage, size_t index)
 
 static const char *plex_state(const Vx__Plex *plex)
 {
-	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
+	if (plex_is_enabled(plex)) {
 		return plex->is_log || plex_is_up_to_date(plex) ? "active" : "attaching";
 	}
-	return plex->kstate == VX__KSTATE__KS_DETACHED ? "detached" : "stopped";
+	return plex_is_detached(plex) ? "detached" : "stopped";
 }
 
 /* Returns the stripe of a layered volume, or NULL. */
@@ -370,7 +369,7 @@ static void add_availability(const struct storage *storage)
 		json_add_number(volume, "failures_tolerated",
 				availability_failures_tolerated(&list[i]));
 		json_add_text(volume, "waits_for", waits ? list[i].cause->name : "");
-		if (vol->kstate != VX__KSTATE__KS_DISABLED &&
+		if (!volume_is_stopped(vol) &&
 		    (waits ? volume_is_restoring(vol) : condition == VOLUME_NO_MIRROR)) {
 			json_add_text(volume, "state", "failed");
 		}
@@ -455,8 +454,8 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	for (size_t i = 0; i < config->n_plex; i++) {
 		add_plex(&storage, i);
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		add_subdisk(&storage, config->sd[i]);
+	for_each_subdisk (sd, config) {
+		add_subdisk(&storage, sd);
 	}
 	add_availability(&storage);
 	discount_undetached(&storage);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
@@ -146,8 +147,8 @@ static void tags_add_groups(const struct tag_listing *list, const Vx__Reply *rep
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Config *config = group[i]->config;
 
-		for (size_t k = 0; k < config->n_vol; k++) {
-			tags_add_volume(list, config->dg->name, config->vol[k]);
+		for_each_volume (vol, config) {
+			tags_add_volume(list, config->dg->name, vol);
 		}
 	}
 	free((void *)group);

@@ -41,7 +41,7 @@ struct search {
 /* Before and during a resync, all reads go to the first mirror, and the others get its data. */
 static const Vx__Plex *mirror_of(struct search *search, const Vx__Vol *vol)
 {
-	bool is_active = vol->state == VX__VOL_STATE__VOL_ACTIVE;
+	bool is_active = volume_is_active(vol);
 	const Vx__Plex *found = NULL;
 	size_t count = 0;
 
@@ -58,9 +58,7 @@ static const Vx__Plex *mirror_of(struct search *search, const Vx__Vol *vol)
 
 static const Vx__Plex *column_mirror(struct search *search, uint32_t column)
 {
-	for (size_t i = 0; i < search->config->n_vol; i++) {
-		const Vx__Vol *part = search->config->vol[i];
-
+	for_each_volume (part, search->config) {
 		if (part->upper_rid == search->vol->rid && part->column == column) {
 			return mirror_of(search, part);
 		}

@@ -106,9 +106,7 @@ static bool chunk_is_equal(struct comparison *comparison, uint64_t offset, uint6
 			     comparison->expected)) {
 		return false;
 	}
-	for (size_t i = 0; i < comparison->config->n_plex; i++) {
-		const Vx__Plex *plex = comparison->config->plex[i];
-
+	for_each_plex (plex, comparison->config) {
 		if (plex == comparison->source || !plex_is_candidate(comparison->vol, plex)) {
 			continue;
 		}

@@ -13,8 +13,8 @@
 struct wait {
 	const struct tool_io *io;
 	const Vx__Request *request;
-	uint64_t vol_rid; /* 0 before the first poll */
-	Vx__Geometry goal;	  /* without columns if the relayout had ended by then */
+	uint64_t vol_rid;  /* 0 before the first poll */
+	Vx__Geometry goal; /* without columns if the relayout had ended by then */
 };
 
 static int tell_end(const struct wait *wait, const Vx__Config *config, const Vx__Vol *vol)
@@ -34,7 +34,7 @@ static int tell_end(const struct wait *wait, const Vx__Config *config, const Vx_
 			       : complain(err, tool, MSG_RELAYOUT_ENDED, vol->name,
 					  "it was reversed or cancelled");
 	}
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return complain(err, tool, MSG_RELAYOUT_HALTED, vol->name, "waits",
 				"the volume was stopped", group, vol->name);
 	}
@@ -65,7 +65,7 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 		wait->goal.layered = relayout->to->layered;
 	}
 	if (relayout != NULL && !relayout->is_stopped && relayout->obstacle[0] == '\0' &&
-	    vol->kstate == VX__KSTATE__KS_ENABLED) {
+	    volume_is_started(vol)) {
 		copy_waiter_follow(waiter, vol->name);
 		return COPY_WAIT_MORE;
 	}

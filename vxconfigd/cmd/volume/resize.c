@@ -12,6 +12,7 @@
 
 #include "base/errors.h"
 #include "base/id.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/size.h"
 #include "vxconfigd/cmd/cli/compat.h"
@@ -516,7 +517,7 @@ static int resize_volume(struct resize *resize)
 		return complain(resize->io->err, TOOL, MSG_VOLUME_UNKNOWN, resize->name,
 				resize->group);
 	}
-	if (resize->vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(resize->vol)) {
 		return complain(resize->io->err, TOOL, MSG_VOLUME_NOT_STARTED, resize->name);
 	}
 

@@ -24,13 +24,12 @@ static bool volume_is_due(const Vx__Config *config, const Vx__Vol *vol, uint64_t
 {
 	size_t complete = 0;
 
-	if (vol == NULL || vol->layered || vol->kstate != VX__KSTATE__KS_ENABLED ||
-	    vol->state != VX__VOL_STATE__VOL_ACTIVE || vol->verify != 0 ||
-	    (vol->scrub != NULL && vol->scrub->time_s > before_s)) {
+	if (vol == NULL || vol->layered || !volume_is_started(vol) || !volume_is_active(vol) ||
+	    vol->verify != 0 || (vol->scrub != NULL && vol->scrub->time_s > before_s)) {
 		return false;
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		complete += plex_is_complete(vol, config->plex[i]);
+	for_each_plex (plex, config) {
+		complete += plex_is_current(vol, plex);
 	}
 	return complete > (volume_can_have_checksums(config, vol) ? 0 : 1);
 }
@@ -101,10 +100,9 @@ int scrub_run(const struct tool_io *io, const struct command *command)
 	for (size_t g = 0; groups != NULL && g < groups->n_group; g++) {
 		const Vx__Config *config = groups->group[g]->config;
 
-		for (size_t i = 0; i < config->n_vol; i++) {
-			int code = volume_is_due(config, config->vol[i], before_s)
-					   ? scrub_volume(io, command, config->dg, config->vol[i],
-							  before_s)
+		for_each_volume (vol, config) {
+			int code = volume_is_due(config, vol, before_s)
+					   ? scrub_volume(io, command, config->dg, vol, before_s)
 					   : 0;
 
 			exit_code = exit_code ?: code;

@@ -55,14 +55,14 @@ static bool volume_needs_mirror(const Vx__Config *config, const Vx__Vol *vol, ui
 {
 	uint64_t plex_rid = 0;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (!plex_is_mirror_of(config->plex[i], vol)) {
+	for_each_plex (plex, config) {
+		if (!plex_is_mirror_of(plex, vol)) {
 			continue;
 		}
 		if (plex_rid != 0) {
 			return false;
 		}
-		plex_rid = config->plex[i]->rid;
+		plex_rid = plex->rid;
 	}
 	for (size_t i = 0; plex_rid != 0 && i < config->n_sd; i++) {
 		const Vx__Sd *sd = config->sd[i];
@@ -112,10 +112,10 @@ static int volumes_mirror(const struct tool_io *io, const struct command *comman
 	if (disk != NULL && dm == NULL) {
 		return complain(io->err, typed->tool, MSG_DISK_MEDIA_UNKNOWN, disk, typed->group);
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (!volume_reclaims(config->vol[i]) &&
-		    volume_needs_mirror(config, config->vol[i], dm != NULL ? dm->rid : 0)) {
-			int result = volume_mirror(io, command, config->vol[i]->name);
+	for_each_volume (vol, config) {
+		if (!volume_reclaims(vol) &&
+		    volume_needs_mirror(config, vol, dm != NULL ? dm->rid : 0)) {
+			int result = volume_mirror(io, command, vol->name);
 
 			exit_code = exit_code != 0 ? exit_code : result;
 			count++;

@@ -70,10 +70,8 @@ static struct progress progress_of(const Vx__Config *config, const Vx__Vol *vol,
 	struct progress progress = { relayout_state(vol), volume_mirror_count(config, vol), 0, 0 };
 	const Vx__Plex *target = relayout_target(config, vol);
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR &&
+	for_each_plex_of (plex, config, vol) {
+		if (plex_role(plex) == PLEX_IS_MIRROR &&
 		    plex_has_geometry(plex, vol->relayout->to)) {
 			progress.done += vol->layered ? progress.mirrors : 1;
 		}
@@ -86,8 +84,8 @@ static struct progress progress_of(const Vx__Config *config, const Vx__Vol *vol,
 	return progress;
 }
 
-static void geometry_add_json(struct json_object *entry, const char *key, const Vx__Geometry *geometry,
-			   unsigned int mirrors)
+static void geometry_add_json(struct json_object *entry, const char *key,
+			      const Vx__Geometry *geometry, unsigned int mirrors)
 {
 	struct json_object *object = json_object_new_object();
 
@@ -122,7 +120,7 @@ static void status_print(const Vx__Vol *vol, const struct progress *progress, FI
 		progress->percent);
 	if (vol->relayout->obstacle[0] != '\0') {
 		fprintf(out, "Reason: %s\n", vol->relayout->obstacle);
-	} else if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	} else if (!volume_is_started(vol)) {
 		fputs("Reason: the volume is stopped\n", out);
 	}
 }
@@ -146,16 +144,16 @@ static int status_show(const struct tool_io *io, const struct command *command,
 	Vx__Reply *tasks = NULL;
 	int exit_code = copy_wait_tasks(io, request, &tasks);
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (!volume_is_wanted(request, config->vol[i])) {
+	for_each_volume (vol, config) {
+		if (!volume_is_wanted(request, vol)) {
 			continue;
 		}
-		const struct progress progress = progress_of(config, config->vol[i], tasks);
+		const struct progress progress = progress_of(config, vol, tasks);
 
 		if (list != NULL) {
-			status_add_json(list, config->vol[i], &progress);
+			status_add_json(list, vol, &progress);
 		} else {
-			status_print(config->vol[i], &progress, io->out);
+			status_print(vol, &progress, io->out);
 		}
 	}
 	if (root != NULL) {

@@ -96,10 +96,10 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	proto_string_set(&dg->dgid, identity->dgid);
 	proto_string_set(&dg->name, identity->name);
 	proto_string_set(&dg->own_name, "");
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (!config->dm[i]->removed) {
-			clone_diskid(dg->dgid, config->dm[i]->diskid, diskid);
-			proto_string_set(&config->dm[i]->diskid, diskid);
+	for_each_disk (dm, config) {
+		if (!dm->removed) {
+			clone_diskid(dg->dgid, dm->diskid, diskid);
+			proto_string_set(&dm->diskid, diskid);
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {

@@ -27,8 +27,7 @@ struct decision {
 #define take(decision, name) ((decision)->action = VX__GROUP_MOVE_ACTION__DO_##name, true)
 #define wait_for(decision, ...) (snprintf((decision)->reason, VX_REASON_MAX, __VA_ARGS__), false)
 #define IS_KIND(move, name) ((move)->kind == VX__GROUP_MOVE_KIND__KIND_##name)
-#define IS_PHASE(move, name) \
-	((move) != NULL && (move)->phase == VX__GROUP_MOVE_PHASE__PHASE_##name)
+#define IS_PHASE(move, name) ((move) != NULL && (move)->phase == VX__GROUP_MOVE_PHASE__PHASE_##name)
 
 const Vx__GroupMove *group_move_of(const Vx__Config *config, const Vx__GroupMove *move)
 {
@@ -249,7 +248,7 @@ static bool next_step(struct decision *decision)
 }
 
 bool group_move_next(const struct group_move_facts *facts, Vx__GroupMoveAction *out_action,
-		  char *out_reason)
+		     char *out_reason)
 {
 	struct decision decision = { .facts = facts,
 				     .in_source = group_move_of(facts->source.config, facts->move),
@@ -329,7 +328,8 @@ const char *group_move_action_text(Vx__GroupMoveAction action)
 		[VX__GROUP_MOVE_ACTION__DO_STOP] = "the source stops the volumes",
 		[VX__GROUP_MOVE_ACTION__DO_PACK] = "the source sets the records aside",
 		[VX__GROUP_MOVE_ACTION__DO_STORE] = "the target stores the records",
-		[VX__GROUP_MOVE_ACTION__DO_DISSOLVE] = "the source gives all its disks to the target",
+		[VX__GROUP_MOVE_ACTION__DO_DISSOLVE] =
+			"the source gives all its disks to the target",
 		[VX__GROUP_MOVE_ACTION__DO_CREATE] = "the target is made of the disks",
 		[VX__GROUP_MOVE_ACTION__DO_UNPACK] = "the target takes the disks",
 		[VX__GROUP_MOVE_ACTION__DO_DROP] = "the source removes the records",

@@ -29,7 +29,7 @@ struct group_move_facts {
 
 /* Returns true and the next step, or false and what the move waits for (VX_REASON_MAX bytes). */
 bool group_move_next(const struct group_move_facts *facts, Vx__GroupMoveAction *out_action,
-		  char *out_reason);
+		     char *out_reason);
 
 /* Returns the group's record of this move, or NULL. config may be NULL. */
 const Vx__GroupMove *group_move_of(const Vx__Config *config, const Vx__GroupMove *move);

@@ -34,13 +34,13 @@ void selection_free(struct selection *selection)
 
 bool selection_has(const struct selection *selection, enum record_kind kind, uint64_t rid)
 {
-	return selection->has[kind][record_list_find(record_list(selection->config, kind), rid)];
+	return selection->has[kind][record_index(selection->config, kind, rid)];
 }
 
 /* Returns true if the record exists and was not selected. */
 static bool selection_gain(struct selection *selection, enum record_kind kind, uint64_t rid)
 {
-	size_t index = record_list_find(record_list(selection->config, kind), rid);
+	size_t index = record_index(selection->config, kind, rid);
 
 	if (index == count_of(selection, kind) || selection->has[kind][index]) {
 		return false;
@@ -94,12 +94,10 @@ static void selection_spread(struct selection *selection, unsigned int direction
 
 	for (bool grows = true; grows;) {
 		grows = false;
-		for (size_t i = 0; i < config->n_vol; i++) {
-			grows |= tie_dependencies(selection, config->vol[i]);
+		for_each_volume (vol, config) {
+			grows |= tie_dependencies(selection, vol);
 		}
-		for (size_t i = 0; i < config->n_plex; i++) {
-			const Vx__Plex *plex = config->plex[i];
-
+		for_each_plex (plex, config) {
 			grows |= tie(selection, RECORD_PLEX, plex->rid, RECORD_VOL, plex->vol_rid);
 		}
 		for (size_t i = 0; i < config->n_sd; i++) {
@@ -163,12 +161,10 @@ const char *volume_group_move_obstacle(const Vx__Config *config, const Vx__Vol *
 	if (vol->zeroing != 0) {
 		return "it is being zeroed; wait until that has ended (vxtask list)";
 	}
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && vol->state == VX__VOL_STATE__VOL_SYNC) {
+	if (volume_is_started(vol) && volume_is_syncing(vol)) {
 		return "it is being synchronized; wait until that has ended (vxtask list)";
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		if (plex->vol_rid == vol->rid && plex_is_attaching(plex)) {
 			return "a plex is being attached; wait until that has ended (vxtask list)";
 		}

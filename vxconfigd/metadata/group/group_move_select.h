@@ -3,7 +3,7 @@
 #ifndef VX_VXCONFIGD_METADATA_GROUP_GROUP_MOVE_SELECT_H
 #define VX_VXCONFIGD_METADATA_GROUP_GROUP_MOVE_SELECT_H
 
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 /* Some records of a configuration, whose lists must not change meanwhile. */
 struct selection {

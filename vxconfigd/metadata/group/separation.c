@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/format/map_size.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
@@ -47,7 +48,8 @@ void separation_forget(Vx__Vol *vol)
 }
 
 /* The maps say nothing of space that a volume has given up and got again. */
-static bool side_has_lasted(const Vx__Config *config, const Vx__Vol *vol, const Vx__SeparationSide *side)
+static bool side_has_lasted(const Vx__Config *config, const Vx__Vol *vol,
+			    const Vx__SeparationSide *side)
 {
 	return side != NULL && volume_has_maps(config, vol) &&
 	       ((vol->maps == side->maps && vol->generation >= side->since &&
@@ -65,9 +67,7 @@ static bool descends_from(const Vx__Config *config, const Vx__Vol *vol, const Vx
 
 static const Vx__Vol *origin_find(const Vx__Config *config, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *origin = config->vol[i];
-
+	for_each_volume (origin, config) {
 		if (origin->guid[0] != '\0' && strcmp(origin->guid, vol->apart->origin_guid) == 0 &&
 		    (origin->rid < vol->rid || origin->log_identity != NULL) &&
 		    !descends_from(config, origin, vol)) {
@@ -79,8 +79,7 @@ static const Vx__Vol *origin_find(const Vx__Config *config, const Vx__Vol *vol)
 
 void separation_end_all(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *vol = config->vol[i];
+	for_each_volume (vol, config) {
 		const Vx__Separation *apart = vol->apart;
 		const Vx__Vol *origin = apart != NULL ? origin_find(config, vol) : NULL;
 

@@ -67,14 +67,14 @@ Vx__Config *staged_records_create(const struct selection *selection)
 			}
 		}
 	}
-	for (size_t i = 0; i < staged->n_dm; i++) {
-		staged->dm[i]->nconfig = false;
+	for_each_disk (dm, staged) {
+		dm->nconfig = false;
 	}
-	for (size_t i = 0; i < staged->n_vol; i++) {
-		volume_pack(selection, staged->vol[i]);
+	for_each_volume (vol, staged) {
+		volume_pack(selection, vol);
 	}
-	for (size_t i = 0; i < staged->n_plex; i++) {
-		plex_pack(staged, staged->plex[i]);
+	for_each_plex (plex, staged) {
+		plex_pack(staged, plex);
 	}
 	for (size_t i = 0; i < staged->n_sd;
 	     i++) { /* V78: no master watches the disks on their way. */
@@ -85,9 +85,7 @@ Vx__Config *staged_records_create(const struct selection *selection)
 
 void staged_records_take_out(const Vx__Config *staged, Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *vol = config->vol[i];
-
+	for_each_volume (vol, config) {
 		if (config_vol_rid(staged, vol->rid) == NULL &&
 		    config_vol_rid(staged, vol->snapshot_of) != NULL) {
 			separation_begin(config, vol);
@@ -118,9 +116,7 @@ static size_t names_add(const Vx__Config *config, const char **name, size_t coun
 			name[count++] = (*list.item)[i]->name;
 		}
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *vol = config->vol[i];
-
+	for_each_volume (vol, config) {
 		/* Release 0.3.0 could give two caches one name, which must not block a move. */
 		if (volume_is_cache(vol) && config_cache(config, vol->store->cache) == vol) {
 			name[count++] = vol->store->cache;
@@ -176,9 +172,9 @@ static struct numbering numbering_create(const Vx__Config *staged, uint64_t firs
 			numbering.old[numbering.count++] = (*list.item)[i]->rid;
 		}
 	}
-	for (size_t i = 0; i < staged->n_plex; i++) {
-		if (staged->plex[i]->attach != 0) {
-			numbering.old[numbering.count++] = staged->plex[i]->attach;
+	for_each_plex (plex, staged) {
+		if (plex->attach != 0) {
+			numbering.old[numbering.count++] = plex->attach;
 		}
 	}
 	qsort(numbering.old, numbering.count, sizeof(uint64_t), id_compare);
@@ -232,9 +228,7 @@ static void point_end_untrusted(const Vx__Config *config, Vx__ResumePoint **poin
  */
 static void maps_trust_all(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *vol = config->vol[i];
-
+	for_each_volume (vol, config) {
 		if (!volume_has_maps(config, vol)) {
 			maps_end(vol);
 		}
@@ -245,8 +239,8 @@ static void maps_trust_all(Vx__Config *config)
 		point_end_untrusted(config, &vol->zeroed);
 		point_end_untrusted(config, &vol->verified);
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		point_end_untrusted(config, &config->plex[i]->filled);
+	for_each_plex (plex, config) {
+		point_end_untrusted(config, &plex->filled);
 	}
 	config->dg->maps_epoch = config->epoch;
 	config->dg->maps_first = 1;

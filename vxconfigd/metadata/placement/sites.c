@@ -8,12 +8,11 @@
 #include "base/mutant.h"
 #include "base/model/plex.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 #define SITE_UNSEEN (NO_SITE + 1) /* No subdisk of the plex has been looked at yet. */
 
@@ -104,18 +103,17 @@ struct site_map site_map(const Vx__Config *config)
 {
 	const struct record_list plexes = record_list(config, RECORD_PLEX);
 	struct site_map survey = { record_alloc(config->n_plex + 1, sizeof(*survey.plex_site)),
-				      record_alloc(config->n_vol + 1, sizeof(*survey.volume)) };
+				   record_alloc(config->n_vol + 1, sizeof(*survey.volume)) };
 
 	memset(survey.plex_site, SITE_UNSEEN, config->n_plex + 1);
-	for (size_t i = 0; i < config->n_sd; i++) {
-		uint8_t *site =
-			&survey.plex_site[record_list_find(plexes, config->sd[i]->plex_rid)];
+	for_each_subdisk (sd, config) {
+		uint8_t *site = &survey.plex_site[record_list_find(plexes, sd->plex_rid)];
 
-		*site = (uint8_t)site_with_subdisk(config, *site, config->sd[i]);
+		*site = (uint8_t)site_with_subdisk(config, *site, sd);
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		size_t index = record_list_find(record_list(config, RECORD_VOL), plex->vol_rid);
+		size_t index = record_index(config, RECORD_VOL, plex->vol_rid);
 
 		if (survey.plex_site[i] == SITE_UNSEEN) {
 			survey.plex_site[i] = NO_SITE;
@@ -125,7 +123,7 @@ struct site_map site_map(const Vx__Config *config)
 			continue;
 		}
 		survey.volume[index].mirrors |= 1u << survey.plex_site[i];
-		if (plex_is_complete(config->vol[index], plex)) {
+		if (plex_is_current(config->vol[index], plex)) {
 			survey.volume[index].current |= 1u << survey.plex_site[i];
 		}
 	}
@@ -133,13 +131,13 @@ struct site_map site_map(const Vx__Config *config)
 }
 
 struct volume_sites site_map_of(const struct site_map *survey, const Vx__Config *config,
-				   uint64_t vol_rid)
+				uint64_t vol_rid)
 {
-	return survey->volume[record_list_find(record_list(config, RECORD_VOL), vol_rid)];
+	return survey->volume[record_index(config, RECORD_VOL, vol_rid)];
 }
 
-Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey,
-			    size_t index, size_t site)
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey, size_t index,
+			    size_t site)
 {
 	const Vx__Plex *plex = config->plex[index];
 
@@ -170,12 +168,10 @@ struct availability *site_availability(const Vx__Config *config, size_t site)
 /* The subvolumes stand for a layered volume. */
 static bool volume_is_bound(const Vx__Vol *vol)
 {
-	return vol != NULL && vol->siteconsistent && !vol->layered &&
-	       vol->kstate == VX__KSTATE__KS_ENABLED;
+	return vol != NULL && vol->siteconsistent && !vol->layered && volume_is_started(vol);
 }
 
-const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey,
-			      size_t site)
+const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey, size_t site)
 {
 	for (size_t i = 0; i < config->n_vol; i++) {
 		if (volume_is_bound(config->vol[i]) && survey->volume[i].current == 1u << site) {
@@ -201,18 +197,18 @@ static const Vx__Vol *mirror_volume(const struct change *change, size_t index, s
 	return volume_is_bound(vol) ? vol : NULL;
 }
 
-static bool plex_was_current(const struct change *change, const Vx__Plex *plex, Vx__KState kstate)
+static bool plex_was_current(const struct change *change, const Vx__Plex *plex, bool in_use)
 {
 	const Vx__Plex *old = config_plex_rid(change->before, plex->rid);
 	const Vx__Vol *vol = config_vol_rid(change->before, plex->vol_rid);
 
-	return old != NULL && vol != NULL && plex_is_complete(vol, old) && old->kstate == kstate;
+	return old != NULL && vol != NULL && plex_is_current(vol, old) &&
+	       (in_use ? plex_is_enabled(old) : plex_is_disabled(old));
 }
 
 static bool plex_fails_now(const struct change *change, const Vx__Plex *plex)
 {
-	return plex->state == VX__PLEX_STATE__PLEX_IOFAIL &&
-	       plex_was_current(change, plex, VX__KSTATE__KS_ENABLED);
+	return plex_is_iofail(plex) && plex_was_current(change, plex, true);
 }
 
 static bool site_fails_now(const struct change *change, size_t site)
@@ -221,8 +217,8 @@ static bool site_fails_now(const struct change *change, size_t site)
 		const Vx__Vol *vol = mirror_volume(change, i, site);
 
 		if (vol != NULL && plex_fails_now(change, change->after->plex[i]) &&
-		    (site_map_of(&change->survey, change->after, vol->rid).current &
-		     1u << site) == 0) {
+		    (site_map_of(&change->survey, change->after, vol->rid).current & 1u << site) ==
+			    0) {
 			return true;
 		}
 	}
@@ -234,7 +230,7 @@ static bool site_has_run_on(const struct change *change, size_t site)
 {
 	for (size_t i = 0; i < change->after->n_plex; i++) {
 		if (mirror_volume(change, i, site) != NULL &&
-		    plex_was_current(change, change->after->plex[i], VX__KSTATE__KS_ENABLED)) {
+		    plex_was_current(change, change->after->plex[i], true)) {
 			return true;
 		}
 	}
@@ -254,20 +250,21 @@ static void site_detach_mirrors(const struct change *change, size_t site)
 		if (vol == NULL) {
 			continue;
 		}
-		bool starts = plex_is_complete(vol, plex) &&
-			      plex_was_current(change, plex, VX__KSTATE__KS_DISABLED);
+		bool starts = plex_is_current(vol, plex) && plex_was_current(change, plex, false);
 
 		if ((starts && LIFE_MUTANT(V151_START)) || (!starts && LIFE_MUTANT(V151_WHOLE))) {
 			continue;
 		}
-		if (starts || plex_was_current(change, plex, VX__KSTATE__KS_ENABLED)) {
+		if (starts || plex_was_current(change, plex, true)) {
 			plex->holds_point =
 				volume_whole(config, vol)->link == NULL && vol->zeroing == 0;
 			plex->attach = config->next_rid++; /* V142: this dates the point. */
 		}
-		if (plex->kstate == VX__KSTATE__KS_ENABLED) {
+		if (plex_is_enabled(plex)) {
 			losses_detach(config, plex);
-			plex->state = is_offline ? VX__PLEX_STATE__PLEX_STALE : plex->state;
+			if (is_offline) {
+				plex_change(plex, PLEX_DETACH);
+			}
 			plex->detached_by_command = is_offline;
 		}
 	}
@@ -286,8 +283,8 @@ static bool site_is_complete(const struct change *change, size_t site)
 
 static bool group_has_consistent_volume(const Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->siteconsistent) {
+	for_each_volume (vol, config) {
+		if (vol->siteconsistent) {
 			return true;
 		}
 	}
@@ -317,7 +314,7 @@ static enum site_state site_next_state(const struct change *change, size_t site)
 static bool subdisk_stays(const struct change *change, const Vx__Sd *old)
 {
 	const Vx__Config *after = change->after;
-	size_t index = record_list_find(record_list(after, RECORD_SD), old->rid);
+	size_t index = record_index(after, RECORD_SD, old->rid);
 	const Vx__Sd *sd = index < after->n_sd ? after->sd[index] : NULL;
 
 	return sd != NULL && sd->plex_rid == old->plex_rid && sd->len >= old->len &&
@@ -337,14 +334,14 @@ static void points_follow(const struct change *change)
 		const Vx__Vol *old = vol != NULL ? config_vol_rid(change->before, vol->rid) : NULL;
 
 		plex->holds_point = old != NULL && vol->siteconsistent && vol->len >= old->len &&
-				    plex->kstate == VX__KSTATE__KS_DETACHED && !plex->mixture &&
+				    plex_is_detached(plex) && !plex->mixture &&
 				    site_is_detached(after, change->survey.plex_site[i]);
 	}
-	for (size_t i = 0; i < change->before->n_sd; i++) {
-		Vx__Plex *plex = config_plex_rid(after, change->before->sd[i]->plex_rid);
+	for_each_subdisk (sd, change->before) {
+		Vx__Plex *plex = subdisk_plex(after, sd);
 
 		if (plex != NULL && plex->holds_point) {
-			plex->holds_point = subdisk_stays(change, change->before->sd[i]);
+			plex->holds_point = subdisk_stays(change, sd);
 		}
 	}
 }

@@ -48,17 +48,16 @@ struct site_map {
 
 struct site_map site_map(const Vx__Config *config);
 struct volume_sites site_map_of(const struct site_map *survey, const Vx__Config *config,
-				   uint64_t vol_rid);
+				uint64_t vol_rid);
 /* Returns the volume of the plex at that index if it is a lasting mirror at the site, or NULL. */
-Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey,
-			    size_t index, size_t site);
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey, size_t index,
+			    size_t site);
 void site_map_free(struct site_map *survey);
 /* V141: returns availability_of_volumes() as it would be with the disks of that site alone. */
 struct availability *site_availability(const Vx__Config *config, size_t site);
 
 /* Returns a started site-consistent volume that needs the site for its only copy, or NULL. */
-const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey,
-			      size_t site);
+const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey, size_t site);
 
 /* Detaches sites as a whole, and sets their states. */
 void sites_follow(const Vx__Config *before, Vx__Config *after);

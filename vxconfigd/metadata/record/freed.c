@@ -7,7 +7,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 static void oldest_drop(Vx__Dm *dm)
 {
@@ -38,8 +38,7 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
 {
 	struct record_list subdisks = record_list(after, RECORD_SD);
 
-	for (size_t i = 0; i < before->n_sd; i++) {
-		const Vx__Sd *old = before->sd[i];
+	for_each_subdisk (old, before) {
 		size_t at = record_list_find(subdisks, old->rid);
 		const Vx__Sd *sd = at < after->n_sd ? after->sd[at] : NULL;
 		bool stays = sd != NULL && sd->dm_rid == old->dm_rid &&

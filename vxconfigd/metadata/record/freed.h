@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxha.pb-c.h"
 
 #define FREED_KEEP_S (UINT64_C(24) * 60 * 60)

@@ -12,7 +12,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/size.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 /* FNV-1a: equal contents are what is asked, nobody forges here. */
 uint64_t config_hash(const Vx__Config *config)
@@ -92,14 +92,6 @@ static void *config_by_name(const Vx__Config *config, enum record_kind kind, con
 	return record_list_named(record_list(config, kind), name);
 }
 
-static void *config_by_rid(const Vx__Config *config, enum record_kind kind, uint64_t rid)
-{
-	struct record_list list = record_list(config, kind);
-	size_t index = record_list_find(list, rid);
-
-	return index < *list.count ? (*list.item)[index] : NULL;
-}
-
 Vx__Vol *config_vol(const Vx__Config *config, const char *name)
 {
 	return config_by_name(config, RECORD_VOL, name);
@@ -107,17 +99,7 @@ Vx__Vol *config_vol(const Vx__Config *config, const char *name)
 
 Vx__Vol *config_vol_rid(const Vx__Config *config, uint64_t rid)
 {
-	return config_by_rid(config, RECORD_VOL, rid);
-}
-
-Vx__Vol *config_subvolume(const Vx__Config *config, const Vx__Vol *vol, uint32_t column)
-{
-	for (size_t i = 0; vol->layered && i < config->n_vol; i++) {
-		if (config->vol[i]->upper_rid == vol->rid && config->vol[i]->column == column) {
-			return config->vol[i];
-		}
-	}
-	return NULL;
+	return record_find(config, RECORD_VOL, rid);
 }
 
 Vx__Plex *config_plex(const Vx__Config *config, const char *name)
@@ -127,7 +109,7 @@ Vx__Plex *config_plex(const Vx__Config *config, const char *name)
 
 Vx__Plex *config_plex_rid(const Vx__Config *config, uint64_t rid)
 {
-	return config_by_rid(config, RECORD_PLEX, rid);
+	return record_find(config, RECORD_PLEX, rid);
 }
 
 Vx__Dm *config_dm(const Vx__Config *config, const char *name)
@@ -137,7 +119,7 @@ Vx__Dm *config_dm(const Vx__Config *config, const char *name)
 
 Vx__Dm *config_dm_rid(const Vx__Config *config, uint64_t rid)
 {
-	return config_by_rid(config, RECORD_DM, rid);
+	return record_find(config, RECORD_DM, rid);
 }
 
 Vx__Sd *config_sd(const Vx__Config *config, const char *name)
@@ -182,25 +164,12 @@ bool volume_is_flat(const Vx__Vol *vol)
 	return vol != NULL && !vol->layered && vol->upper_rid == 0;
 }
 
-bool plex_is_good(const Vx__Plex *plex)
-{
-	return !plex->is_log && plex->state == VX__PLEX_STATE__PLEX_ACTIVE &&
-	       plex->kstate == VX__KSTATE__KS_ENABLED;
-}
-
 bool subdisk_is_reclaimed(const Vx__Config *config, const Vx__Sd *sd)
 {
 	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
 	const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 
 	return vol != NULL && volume_reclaims(vol);
-}
-
-bool plex_is_attaching(const Vx__Plex *plex)
-{
-	return !plex->is_log && plex->kstate == VX__KSTATE__KS_ENABLED &&
-	       (plex->state == VX__PLEX_STATE__PLEX_TEMPRMSD ||
-		plex->state == VX__PLEX_STATE__PLEX_STALE);
 }
 
 bool record_name_valid(const char *name)

@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxha.pb-c.h"
 
@@ -59,8 +60,6 @@ const Vx__Outcome *config_outcome_find(const Vx__Config *config, const uint8_t *
 /* Records by name or rid; NULL if there is none. All names of a group are in one space. */
 Vx__Vol *config_vol(const Vx__Config *config, const char *name);
 Vx__Vol *config_vol_rid(const Vx__Config *config, uint64_t rid);
-/* The subvolume that is this column of a layered volume (V53); NULL: it has no such column. */
-Vx__Vol *config_subvolume(const Vx__Config *config, const Vx__Vol *vol, uint32_t column);
 Vx__Plex *config_plex(const Vx__Config *config, const char *name);
 Vx__Plex *config_plex_rid(const Vx__Config *config, uint64_t rid);
 Vx__Dm *config_dm(const Vx__Config *config, const char *name);
@@ -86,8 +85,6 @@ void config_vol_remove(Vx__Config *config, uint64_t rid);
 #define PLEXLESS_SECTORS_MAX (UINT64_C(1) << 52)
 /* Returns true for a volume that is neither layered nor a subvolume, and false for NULL. */
 bool volume_is_flat(const Vx__Vol *vol);
-/* A plex that serves reads and gets writes of its volume: data, ACTIVE and ENABLED. */
-bool plex_is_good(const Vx__Plex *plex);
 /* V121: such a volume holds free space while that is discarded. Its name is this one, with a number. */
 #define RECLAIM_VOLUME_NAME "vxreclaim"
 static inline bool volume_reclaims(const Vx__Vol *vol)
@@ -95,8 +92,6 @@ static inline bool volume_reclaims(const Vx__Vol *vol)
 	return vol->zeroing != 0 && vol->reclaims == vol->zeroing;
 }
 bool subdisk_is_reclaimed(const Vx__Config *config, const Vx__Sd *sd);
-/* A plex that gets writes of its volume and is being filled: it serves no reads. */
-bool plex_is_attaching(const Vx__Plex *plex);
 
 /* 1 to VX_NAME_MAX characters of [A-Za-z0-9_.-], the first neither '-' nor '.'. NULL is not valid.
  */

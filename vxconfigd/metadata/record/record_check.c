@@ -17,10 +17,9 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
-#include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/record/layout_check.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
-#include "vxconfigd/metadata/volume/relayout.h"
+#include "base/model/record_list.h"
 
 __attribute__((format(printf, 2, 3))) static int bad(char *out_reason, const char *format, ...)
 {
@@ -365,7 +364,7 @@ static int check_volumes(const Vx__Config *config, char *out_reason)
 		}
 		count[index].data += plex->is_log ? 0 : 1;
 		count[index].log += plex->is_log ? 1 : 0;
-		count[index].good += plex_is_good(plex) ? 1 : 0;
+		count[index].good += plex_serves_reads(plex) ? 1 : 0;
 	}
 	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
 		error = check_volume(config, config->vol[i], count[i], out_reason);

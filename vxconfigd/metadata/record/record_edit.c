@@ -10,7 +10,7 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 static void *config_add(Vx__Config *config, enum record_kind kind, const char *name)
 {

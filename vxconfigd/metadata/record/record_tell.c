@@ -11,7 +11,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 #define TELL_LINE_MAX 1024
 

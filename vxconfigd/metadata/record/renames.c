@@ -8,7 +8,7 @@
 #include "base/limits.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 const char *renames_find(const Vx__Config *before, const Vx__Config *now, const char *name)
 {

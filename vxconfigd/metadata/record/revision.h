@@ -14,7 +14,7 @@
 #include <stddef.h>
 
 #include "vxconfigd/metadata/record/owner_index.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxha.pb-c.h"
 
 /* Returns a revision that equals base. It has its own group record and outcomes. */

@@ -8,7 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/record/revision.h"
 
 static bool touched_has(const struct touched *touched, uint64_t vol_rid)

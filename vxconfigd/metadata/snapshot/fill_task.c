@@ -9,16 +9,11 @@
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
 
-static bool is_started(const Vx__Vol *vol)
-{
-	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
-}
-
 bool fill_is_running(const Vx__Config *config, const Vx__Vol *vol)
 {
 	return vol->link != NULL && !volume_is_cached(vol) && link_is_valid(config, vol->link) &&
-	       !vol->link->is_paused && is_started(vol) &&
-	       is_started(config_vol_rid(config, vol->link->source_rid));
+	       !vol->link->is_paused && volume_is_started(vol) &&
+	       volume_is_started(config_vol_rid(config, vol->link->source_rid));
 }
 
 Vx__Task *fill_task_make(const Vx__Config *config, const Vx__VolInfo *info)

@@ -11,17 +11,11 @@
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
-Vx__Vol *volume_whole(const Vx__Config *config, const Vx__Vol *vol)
-{
-	return config_vol_rid(config, vol->upper_rid ?: vol->rid);
-}
-
 Vx__Vol *config_cache(const Vx__Config *config, const char *name)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (volume_is_cache(config->vol[i]) &&
-		    strcmp(config->vol[i]->store->cache, name) == 0) {
-			return config->vol[i];
+	for_each_volume (vol, config) {
+		if (volume_is_cache(vol) && strcmp(vol->store->cache, name) == 0) {
+			return (Vx__Vol *)vol;
 		}
 	}
 	return NULL;
@@ -31,13 +25,6 @@ uint64_t cache_limit(const Vx__Vol *vol, uint64_t room)
 {
 	return vol->store->autogrow ? MAX(vol->len, MIN(vol->store->max_len, vol->len + room))
 				    : vol->len;
-}
-
-bool volume_is_started(const Vx__Config *config, uint64_t rid)
-{
-	const Vx__Vol *vol = config_vol_rid(config, rid);
-
-	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
 }
 
 bool volume_is_restoring(const Vx__Vol *vol)
@@ -69,12 +56,12 @@ bool link_is_retained(const Vx__Config *config, const Vx__Vol *vol)
 
 Vx__Vol *link_next_user(const Vx__Config *config, const Vx__Vol *used, const Vx__Vol *after)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Link *link = config->vol[i]->link;
+	for_each_volume (vol, config) {
+		const Vx__Link *link = vol->link;
 
-		if (link != NULL && (after == NULL || config->vol[i]->rid > after->rid) &&
+		if (link != NULL && (after == NULL || vol->rid > after->rid) &&
 		    (link->source_rid == used->rid || link->store_rid == used->rid)) {
-			return config->vol[i];
+			return (Vx__Vol *)vol;
 		}
 	}
 	return NULL;
@@ -82,8 +69,8 @@ Vx__Vol *link_next_user(const Vx__Config *config, const Vx__Vol *used, const Vx_
 
 bool link_is_made_from(const Vx__Config *before, const Vx__Config *after, uint64_t source_rid)
 {
-	for (size_t i = 0; i < after->n_vol; i++) {
-		const Vx__Link *link = after->vol[i]->link;
+	for_each_volume (vol, after) {
+		const Vx__Link *link = vol->link;
 
 		if (link != NULL && link->id >= before->next_rid &&
 		    link->source_rid == source_rid) {
@@ -183,8 +170,7 @@ struct site_return volume_site_return(const Vx__Config *before, const Vx__Config
 {
 	struct site_return result = { .is_whole = true };
 
-	for (size_t i = 0; i < after->n_plex; i++) {
-		const Vx__Plex *plex = after->plex[i];
+	for_each_plex (plex, after) {
 		const Vx__Vol *part = config_vol_rid(after, plex->vol_rid);
 
 		if (part == NULL || part->layered || (part->upper_rid ?: part->rid) != rid ||
@@ -227,9 +213,7 @@ void instant_follow(const Vx__Config *before, Vx__Config *after)
 {
 	bool has_any = false, uses_site = false;
 
-	for (size_t i = 0; i < before->n_vol; i++) {
-		const Vx__Vol *old = before->vol[i];
-
+	for_each_volume (old, before) {
 		if (old->upper_rid == 0 && (old->linked != 0 || old->store != NULL)) {
 			has_any = true;
 			volume_follow(old, after);

@@ -5,15 +5,12 @@
 
 #include "base/format/cow_size.h"
 
-/* Returns the layered volume of a subvolume, and else the volume itself. */
-Vx__Vol *volume_whole(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns the cache volume of the cache with that name, or NULL. */
 Vx__Vol *config_cache(const Vx__Config *config, const char *name);
 
 /* Returns the length to which a cache can grow by itself, if each mirror finds that much room. */
 uint64_t cache_limit(const Vx__Vol *vol, uint64_t room);
 
-bool volume_is_started(const Vx__Config *config, uint64_t rid);
 bool volume_is_restoring(const Vx__Vol *vol);
 /* Returns true if refresh and restore use links for this snapshot. */
 bool snapshot_is_instant(const Vx__Vol *vol);

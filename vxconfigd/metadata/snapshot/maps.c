@@ -9,7 +9,7 @@
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
 bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
@@ -31,10 +31,8 @@ void maps_begin(Vx__Config *config, Vx__Vol *vol)
 {
 	/* With maps every generation counts, so those that have ended must go first. */
 	snapshot_forget_untracked(config);
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && !volume_tracks(config, vol, plex->since)) {
+	for_each_plex_of (plex, config, vol) {
+		if (!volume_tracks(config, vol, plex->since)) {
 			plex->since = 0;
 		}
 	}
@@ -84,8 +82,8 @@ struct maps_state {
 
 static bool log_is_in_use(const Vx__Vol *vol, const Vx__Plex *plex)
 {
-	return plex != NULL && plex->vol_rid == vol->rid &&
-	       plex->state == VX__PLEX_STATE__PLEX_LOG && plex->kstate == vol->kstate;
+	return plex != NULL && plex->vol_rid == vol->rid && plex_is_valid_log(plex) &&
+	       plex_is_enabled(plex) == volume_is_started(vol) && !plex_is_detached(plex);
 }
 
 static void plex_judge(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex,
@@ -112,14 +110,12 @@ static void length_limit(uint64_t *limit, uint64_t len)
 /* V115: the maps say nothing of space that a plex or snapshot has not had all the time. */
 static void lengths_follow(Vx__Config *config, const Vx__Vol *vol, uint64_t len)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->since != 0) {
-			length_limit(&config->plex[i]->since_len, len);
+	for_each_plex_of (plex, config, vol) {
+		if (plex->since != 0) {
+			length_limit(&plex->since_len, len);
 		}
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *other = config->vol[i];
-
+	for_each_volume (other, config) {
 		if (other->origin_since != 0 && (other == vol || other->snapshot_of == vol->rid)) {
 			length_limit(&other->common_len, len);
 		}
@@ -131,11 +127,11 @@ void maps_follow(const Vx__Config *before, Vx__Config *after)
 	struct record_list volumes = record_list(after, RECORD_VOL);
 	struct maps_state *state = record_alloc(after->n_vol + 1, sizeof(*state));
 
-	for (size_t i = 0; i < after->n_plex; i++) {
-		size_t index = record_list_find(volumes, after->plex[i]->vol_rid);
+	for_each_plex (plex, after) {
+		size_t index = record_list_find(volumes, plex->vol_rid);
 
 		if (index < after->n_vol && volume_has_maps(after, after->vol[index])) {
-			plex_judge(before, after->vol[index], after->plex[i], &state[index]);
+			plex_judge(before, after->vol[index], plex, &state[index]);
 		}
 	}
 	for (size_t i = 0; i < after->n_vol; i++) {

@@ -7,7 +7,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
 void resume_point_clear(Vx__ResumePoint **point)
@@ -24,11 +24,8 @@ static Vx__ResumePoint **point_of(Vx__Config *config, Vx__Vol *vol, uint64_t num
 	if (number == vol->verify) {
 		return &vol->verified;
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_is_attaching(plex) &&
-		    plex->attach == number) {
+	for_each_plex_of (plex, config, vol) {
+		if (plex_is_attaching(plex) && plex->attach == number) {
 			return &plex->filled;
 		}
 	}
@@ -54,10 +51,8 @@ void resume_forget(Vx__Config *config, Vx__Vol *vol)
 {
 	resume_point_clear(&vol->zeroed);
 	resume_point_clear(&vol->verified);
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid) {
-			resume_point_clear(&config->plex[i]->filled);
-		}
+	for_each_plex_of (plex, config, vol) {
+		resume_point_clear(&plex->filled);
 	}
 }
 
@@ -69,11 +64,8 @@ static bool volume_goes_on(const Vx__Config *before, const Vx__Config *after, co
 	if (old == NULL || old->len != vol->len || old->restored != vol->restored) {
 		return false;
 	}
-	for (size_t i = 0; i < after->n_plex; i++) {
-		const Vx__Plex *plex = after->plex[i];
-
-		if (plex->vol_rid == vol->rid && !plex->is_log &&
-		    plex_was_chosen(before, vol, plex)) {
+	for_each_plex_of (plex, after, vol) {
+		if (!plex->is_log && plex_was_chosen(before, vol, plex)) {
 			return false;
 		}
 	}
@@ -85,8 +77,7 @@ static bool volume_goes_on(const Vx__Config *before, const Vx__Config *after, co
 static bool has_new_subdisk(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol,
 			    const Vx__Plex *only)
 {
-	for (size_t i = 0; i < after->n_sd; i++) {
-		const Vx__Sd *sd = after->sd[i];
+	for_each_subdisk (sd, after) {
 		const Vx__Plex *plex = only != NULL ? only : config_plex_rid(after, sd->plex_rid);
 
 		if (plex == NULL || plex->rid != sd->plex_rid || plex->vol_rid != vol->rid ||
@@ -94,7 +85,7 @@ static bool has_new_subdisk(const Vx__Config *before, const Vx__Config *after, c
 			continue;
 		}
 
-		size_t old = record_list_find(record_list(before, RECORD_SD), sd->rid);
+		size_t old = record_index(before, RECORD_SD, sd->rid);
 
 		if (old == before->n_sd || !proto_equal(before->sd[old], sd)) {
 			return true;
@@ -111,9 +102,9 @@ static bool attach_goes_on(const Vx__Config *before, const Vx__Vol *vol, const V
 	if (old == NULL || old->vol_rid != plex->vol_rid) {
 		return false;
 	}
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return plex_is_unfinished(plex) && plex->attach == old->attach &&
-		       vol->state == VX__VOL_STATE__VOL_CLEAN;
+		       volume_is_clean(vol);
 	}
 	/* The start of the volume gives the attach a new number. */
 	return plex_is_attaching(plex) && (plex->attach == old->attach || plex_is_unfinished(old));
@@ -129,16 +120,6 @@ static void plex_follow(const Vx__Config *before, const Vx__Config *after, Vx__P
 	}
 }
 
-static bool has_attaching_plex(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid && plex_is_attaching(config->plex[i])) {
-			return true;
-		}
-	}
-	return false;
-}
-
 static void volume_follow(const Vx__Config *before, const Vx__Config *after, Vx__Vol *vol)
 {
 	const Vx__Vol *old = config_vol_rid(before, vol->rid);
@@ -149,21 +130,21 @@ static void volume_follow(const Vx__Config *before, const Vx__Config *after, Vx_
 		resume_point_clear(&vol->zeroed);
 	}
 	if (!goes_on || vol->verify == 0 || vol->verify != old->verify ||
-	    has_attaching_plex(after, vol)) {
+	    volume_plexes(after, vol).attaching > 0) {
 		resume_point_clear(&vol->verified);
 	}
 }
 
 void resume_follow(const Vx__Config *before, Vx__Config *after)
 {
-	for (size_t i = 0; i < after->n_plex; i++) {
-		if (after->plex[i]->filled != NULL) {
-			plex_follow(before, after, after->plex[i]);
+	for_each_plex (plex, after) {
+		if (plex->filled != NULL) {
+			plex_follow(before, after, plex);
 		}
 	}
-	for (size_t i = 0; i < after->n_vol; i++) {
-		if (after->vol[i]->zeroed != NULL || after->vol[i]->verified != NULL) {
-			volume_follow(before, after, after->vol[i]);
+	for_each_volume (vol, after) {
+		if (vol->zeroed != NULL || vol->verified != NULL) {
+			volume_follow(before, after, vol);
 		}
 	}
 }

@@ -9,7 +9,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
 /*
@@ -35,7 +35,7 @@ static bool plex_was_complete(const Vx__Config *before, const Vx__Vol *vol, cons
 
 	return old_vol != NULL && old != NULL && old_vol->kstate == VX__KSTATE__KS_ENABLED &&
 	       old_vol->zeroing == 0 && old->kstate == VX__KSTATE__KS_ENABLED &&
-	       plex_is_complete(old_vol, old);
+	       plex_is_current(old_vol, old);
 }
 
 /* Does one go on to keep what it has? */
@@ -129,7 +129,7 @@ void since_follow(const Vx__Config *before, Vx__Config *after)
 		if (index == after->n_vol || !volume[index].keeps || plex->is_log) {
 			continue;
 		}
-		if (plex_is_complete(after->vol[index], plex)) {
+		if (plex_is_current(after->vol[index], plex)) {
 			plex->since = 0;
 		} else if (!plex_is_attaching(plex) && /* V86: a restore decides what that lacks */
 			   plex_was_complete(before, after->vol[index], plex)) {

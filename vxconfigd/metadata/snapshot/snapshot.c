@@ -10,7 +10,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 Vx__Vol *snapshot_origin(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -19,9 +19,9 @@ Vx__Vol *snapshot_origin(const Vx__Config *config, const Vx__Vol *vol)
 
 Vx__Vol *snapshot_first(const Vx__Config *config, const Vx__Vol *origin)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->snapshot_of == origin->rid) {
-			return config->vol[i];
+	for_each_volume (vol, config) {
+		if (vol->snapshot_of == origin->rid) {
+			return (Vx__Vol *)vol;
 		}
 	}
 	return NULL;
@@ -58,7 +58,7 @@ bool snapshot_mirrors_are_restored(const Vx__Config *before, const Vx__Config *a
 	const Vx__Vol *old = snapshot_origin(before, vol), *origin = snapshot_origin(after, vol);
 
 	return old != NULL && origin != NULL && origin->restored != old->restored &&
-	       config_vol_rid(after, vol->rid) == NULL && volume_others(after, origin, NULL) > 1;
+	       config_vol_rid(after, vol->rid) == NULL && volume_plexes(after, origin).current > 1;
 }
 
 bool plex_has_returned(const Vx__Plex *plex, uint64_t origin_rid, const char *snapshot_name)
@@ -74,7 +74,7 @@ void plex_forget_return(Vx__Plex *plex)
 }
 
 /* Returns the whole volume whose data the subdisk holds for good, or NULL. */
-static const Vx__Vol *subdisk_volume(const Vx__Config *config, const Vx__Sd *sd)
+static const Vx__Vol *subdisk_data_owner(const Vx__Config *config, const Vx__Sd *sd)
 {
 	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
 	const Vx__Plex *real = plex != NULL && plex->moves_for != 0
@@ -93,9 +93,9 @@ void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_u
 	struct record_list disks = record_list(config, RECORD_DM);
 
 	memset(out_used, 0, config->n_dm * sizeof(*out_used));
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (subdisk_volume(config, config->sd[i]) == vol) {
-			out_used[record_list_find(disks, config->sd[i]->dm_rid)] = true;
+	for_each_subdisk (sd, config) {
+		if (subdisk_data_owner(config, sd) == vol) {
+			out_used[record_list_find(disks, sd->dm_rid)] = true;
 		}
 	}
 }
@@ -112,7 +112,7 @@ bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__
 		out_relative[i] = NULL;
 	}
 	for (size_t i = 0; has_any && i < config->n_sd; i++) {
-		const Vx__Vol *other = subdisk_volume(config, config->sd[i]);
+		const Vx__Vol *other = subdisk_data_owner(config, config->sd[i]);
 
 		if (other != NULL &&
 		    (other->snapshot_of == vol->rid || other->rid == vol->snapshot_of)) {
@@ -130,9 +130,7 @@ void snapshot_untie(Vx__Vol *vol)
 
 void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *other = config->vol[i];
-
+	for_each_volume (other, config) {
 		if (other == vol || other->snapshot_of == vol->rid) {
 			other->origin_since = other->snapshot_since = 0;
 		}
@@ -143,30 +141,27 @@ bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Ple
 {
 	const Vx__Vol *old_vol = config_vol_rid(before, vol->rid);
 
-	if (old_vol == NULL || old_vol->kstate == VX__KSTATE__KS_ENABLED ||
-	    !plex_is_complete(vol, plex)) {
+	if (old_vol == NULL || volume_is_started(old_vol) || !plex_is_current(vol, plex)) {
 		return false;
 	}
 
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
-	return old == NULL || !plex_is_complete(old_vol, old) || old->attach != plex->attach;
+	return old == NULL || !plex_is_current(old_vol, old) || old->attach != plex->attach;
 }
 
 void snapshot_follow(const Vx__Config *before, Vx__Config *after)
 {
 	bool any = false;
 
-	for (size_t i = 0; i < after->n_vol; i++) {
-		Vx__Vol *vol = after->vol[i];
-
+	for_each_volume (vol, after) {
 		if (vol->snapshot_of != 0 && snapshot_origin(after, vol) == NULL) {
 			snapshot_untie(vol);
 		}
 		any = any || vol->origin_since != 0;
 	}
 	for (size_t i = 0; any && i < after->n_plex; i++) {
-		const Vx__Vol *vol = config_vol_rid(after, after->plex[i]->vol_rid);
+		const Vx__Vol *vol = plex_volume(after, after->plex[i]);
 
 		if (vol != NULL && plex_was_chosen(before, vol, after->plex[i])) {
 			snapshot_end_tracking(after, vol);
@@ -176,9 +171,7 @@ void snapshot_follow(const Vx__Config *before, Vx__Config *after)
 
 void snapshot_forget_untracked(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *vol = config->vol[i];
-
+	for_each_volume (vol, config) {
 		if (!snapshot_is_tracked(config, vol)) {
 			vol->origin_since = vol->snapshot_since = vol->common_len = 0;
 		}
@@ -205,9 +198,9 @@ void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted)
 			config->vol[i]->since_epoch = epoch;
 		}
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (kept[record_list_find(volumes, config->plex[i]->vol_rid)]) {
-			config->plex[i]->since = 0;
+	for_each_plex (plex, config) {
+		if (kept[record_list_find(volumes, plex->vol_rid)]) {
+			plex->since = 0;
 		}
 	}
 	free(kept);

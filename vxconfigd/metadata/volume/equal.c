@@ -4,25 +4,12 @@
 
 #include "vxconfigd/metadata/record/record.h"
 
-/* Its log says what is to be recovered. */
-static bool volume_has_log(const Vx__Config *config, uint64_t rid)
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->is_log && plex->vol_rid == rid && plex->state == VX__PLEX_STATE__PLEX_LOG &&
-		    plex->kstate == VX__KSTATE__KS_ENABLED) {
-			return true;
-		}
-	}
-	return false;
-}
-
 bool equal_holds(const Vx__Config *config, const struct touched *since)
 {
 	for (size_t i = 0; i < since->count; i++) {
-		if (config_vol_rid(config, since->vol_rid[i]) != NULL &&
-		    !volume_has_log(config, since->vol_rid[i])) {
+		const Vx__Vol *vol = config_vol_rid(config, since->vol_rid[i]);
+
+		if (vol != NULL && volume_plexes(config, vol).logs_enabled == 0) {
 			return false;
 		}
 	}

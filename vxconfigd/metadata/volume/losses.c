@@ -8,7 +8,7 @@
 #include "base/log.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/record/revision.h"
 
 /* What counts for one volume, in the order of the configuration's list. */
@@ -38,8 +38,8 @@ static void losses_count(const Vx__Config *config, const bool *gone, struct loss
 		if (index == config->n_vol) {
 			continue;
 		}
-		volume[index].complete += !gone[i] && plex_is_complete(config->vol[index], plex);
-		volume[index].plexes += plex_is_good(plex);
+		volume[index].complete += !gone[i] && plex_is_current(config->vol[index], plex);
+		volume[index].plexes += plex_serves_reads(plex);
 		volume[index].logs += plex->is_log && plex_takes_io(plex);
 		volume[index].hit |= gone[i] && !plex->is_log && plex_takes_io(plex);
 	}
@@ -69,10 +69,7 @@ static bool *losses_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, co
 
 void losses_detach(Vx__Config *config, Vx__Plex *plex)
 {
-	plex->kstate = VX__KSTATE__KS_DETACHED;
-	if (plex->state != VX__PLEX_STATE__PLEX_OFFLINE) { /* V89 */
-		plex->state = VX__PLEX_STATE__PLEX_IOFAIL;
-	}
+	plex_change(plex, plex_is_offline(plex) ? PLEX_DETACH_AS_IS : PLEX_FAIL); /* V89 */
 	volume_lost_plex(config, config_vol_rid(config, plex->vol_rid));
 }
 
@@ -80,7 +77,7 @@ void losses_stop(Vx__Config *config, Vx__Vol *vol)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {
 		if (config->plex[i]->vol_rid == vol->rid && plex_takes_io(config->plex[i])) {
-			config->plex[i]->kstate = VX__KSTATE__KS_DISABLED;
+			plex_change(config->plex[i], PLEX_DISABLE);
 		}
 	}
 	vol->kstate = VX__KSTATE__KS_DISABLED;

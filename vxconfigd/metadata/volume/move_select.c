@@ -66,11 +66,8 @@ bool move_selects(const Vx__Request *request, const Vx__Config *config, const Vx
 /* The first new subdisk begins where the old one does. */
 static bool plex_replaces(const Vx__Config *config, const Vx__Plex *temporary, const Vx__Sd *sd)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *other = config->sd[i];
-
-		if (other->plex_rid == temporary->rid && other->column == sd->column &&
-		    other->plex_offset == sd->plex_offset) {
+	for_each_subdisk_of (other, config, temporary) {
+		if (other->column == sd->column && other->plex_offset == sd->plex_offset) {
 			return true;
 		}
 	}

@@ -20,10 +20,8 @@ static uint64_t covered_len(const Vx__Config *config, const Vx__Plex *plex, cons
 {
 	uint64_t len = 0;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *other = config->sd[i];
-
-		if (other->plex_rid != plex->rid || other->column != sd->column) {
+	for_each_subdisk_of (other, config, plex) {
+		if (other->column != sd->column) {
 			continue;
 		}
 
@@ -52,9 +50,7 @@ static void replace_subdisks(Vx__Config *config, const Vx__Plex *temporary, cons
 	uint64_t old_rid[VX_SUBDISKS_MAX], old_len = 0, new_len = 0;
 	size_t old_count = 0, count = 0;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
+	for_each_subdisk (sd, config) {
 		if (sd->plex_rid == temporary->rid) {
 			new_len += sd->len;
 			count++;
@@ -73,10 +69,8 @@ static void replace_subdisks(Vx__Config *config, const Vx__Plex *temporary, cons
 	for (size_t i = 0; i < old_count; i++) {
 		config_remove(config, old_rid[i]);
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (config->sd[i]->plex_rid == temporary->rid) {
-			config->sd[i]->plex_rid = plex->rid;
-		}
+	for_each_subdisk_of (other, config, temporary) {
+		other->plex_rid = plex->rid;
 	}
 }
 
@@ -95,7 +89,7 @@ static bool move_is_copied(const Vx__Plex *temporary, const uint64_t *attach, si
 			return true;
 		}
 	}
-	return temporary->is_log && temporary->kstate == VX__KSTATE__KS_ENABLED;
+	return temporary->is_log && plex_is_enabled(temporary);
 }
 
 bool moves_finish(Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count)
@@ -125,7 +119,7 @@ bool moves_finish(Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, 
 /* A plex that an administrator has detached keeps the data of that moment. */
 static bool plex_is_frozen(const Vx__Plex *plex)
 {
-	return plex->kstate == VX__KSTATE__KS_DETACHED && plex->state == VX__PLEX_STATE__PLEX_STALE;
+	return plex_is_detached(plex) && plex_is_stale(plex);
 }
 
 void moves_follow(Vx__Config *config)
@@ -141,29 +135,8 @@ void moves_follow(Vx__Config *config)
 
 		if (plex == NULL && temporary->is_log) {
 			temporary->moves_for = 0; /* It is a whole log, and may be the only one. */
-		} else if (plex == NULL || plex_is_frozen(plex) ||
-			   temporary->kstate == VX__KSTATE__KS_DETACHED) {
+		} else if (plex == NULL || plex_is_frozen(plex) || plex_is_detached(temporary)) {
 			config_plex_remove(config, temporary->rid);
 		}
 	}
-}
-
-bool move_is_valid(const Vx__Plex *temporary, Vx__Sd *const *sd, size_t count)
-{
-	uint32_t columns = temporary->columns > 1 ? temporary->columns : 1;
-	uint64_t column_len = temporary->len / columns;
-
-	for (size_t i = 0; i < count; i++) {
-		bool overlaps = i > 0 && sd[i - 1]->column == sd[i]->column &&
-				sd[i - 1]->plex_offset + sd[i - 1]->len > sd[i]->plex_offset;
-
-		if (overlaps || sd[i]->column >= columns || sd[i]->len > column_len ||
-		    sd[i]->plex_offset > column_len - sd[i]->len) {
-			return false;
-		}
-	}
-	return count > 0 && temporary->moves_for < temporary->rid &&
-	       (temporary->state == VX__PLEX_STATE__PLEX_TEMPRMSD ||
-		temporary->state == VX__PLEX_STATE__PLEX_STALE ||
-		temporary->state == VX__PLEX_STATE__PLEX_IOFAIL);
 }

@@ -25,7 +25,5 @@ uint64_t move_owner_rid(const Vx__Plex *plex);
 bool moves_finish(Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, size_t count);
 /* Drops each move whose temporary plex has failed, or whose plexes a command has taken away. */
 void moves_follow(Vx__Config *config);
-/* Returns true if the subdisks, sorted by column and offset, and the state fit a temporary plex. */
-bool move_is_valid(const Vx__Plex *temporary, Vx__Sd *const *sd, size_t count);
 
 #endif

@@ -6,26 +6,18 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/model/volume.h"
 #include "vxha.pb-c.h"
 
-/* Does the plex hold the volume's data completely, started or not? */
-bool plex_is_complete(const Vx__Vol *vol, const Vx__Plex *plex);
 /* Does any plex hold it completely? */
 bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
 /* V156: returns true if the volume lacks the data plex without which it cannot start. */
 bool volume_is_plexless(const Vx__Config *config, const Vx__Vol *vol);
-/* How many logs, or data plexes, it has, in whatever state. */
-size_t volume_plexes(const Vx__Config *config, const Vx__Vol *vol, bool logs);
 /* A plex was detached: a volume that is left with one complete one has nothing to be made equal. */
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
-/* Counts the plexes of the volume that are up to date, apart from plex (which may be NULL). */
-size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex);
 /* Counts the detached data plexes of the volume and of its subvolumes. */
 uint32_t volume_detached_plexes(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns a disk of the plex that may lose data, which a slow or full one does not; or NULL. */
 const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex);
-
-/* The stop of its volume has broken its attach off, or the attach waits for the start (V157). */
-bool plex_is_unfinished(const Vx__Plex *plex);
 
 #endif

@@ -6,9 +6,8 @@
 
 bool plex_has_failed(const Vx__Plex *plex)
 {
-	return plex->vol_rid != 0 && plex->kstate == VX__KSTATE__KS_DETACHED &&
-	       plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command &&
-	       plex->moves_for == 0;
+	return plex->vol_rid != 0 && plex_is_detached_by_failure(plex) &&
+	       !plex->detached_by_command && plex->moves_for == 0;
 }
 
 /*
@@ -17,8 +16,8 @@ bool plex_has_failed(const Vx__Plex *plex)
  */
 static bool plex_needs_mark(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return plex->kstate == VX__KSTATE__KS_DETACHED && !plex->detached_by_command &&
-	       (!config->dg->marks_detaches || plex->state != VX__PLEX_STATE__PLEX_IOFAIL);
+	return plex_is_detached(plex) && !plex->detached_by_command &&
+	       (!config->dg->marks_detaches || !plex_is_iofail(plex));
 }
 
 bool detaches_need_marks(const Vx__Config *config)
@@ -33,9 +32,9 @@ bool detaches_need_marks(const Vx__Config *config)
 
 void detaches_mark(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (plex_needs_mark(config, config->plex[i])) {
-			config->plex[i]->detached_by_command = true;
+	for_each_plex (plex, config) {
+		if (plex_needs_mark(config, plex)) {
+			plex->detached_by_command = true;
 		}
 	}
 	config->dg->marks_detaches = true;
@@ -75,8 +74,8 @@ bool plex_is_proven(const Vx__Config *config, const Vx__Plex *plex, heartbeat_of
 
 bool config_has_proofs(const Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (config->sd[i]->heartbeat_series != 0) {
+	for_each_subdisk (sd, config) {
+		if (sd->heartbeat_series != 0) {
 			return true;
 		}
 	}
@@ -85,9 +84,7 @@ bool config_has_proofs(const Vx__Config *config)
 
 struct heartbeat proofs_raise(const Vx__Config *config, struct heartbeat known)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
+	for_each_subdisk (sd, config) {
 		if (sd->heartbeat_series == known.series && sd->heartbeat_count > known.count) {
 			known.count = sd->heartbeat_count;
 		}
@@ -97,16 +94,12 @@ struct heartbeat proofs_raise(const Vx__Config *config, struct heartbeat known)
 
 void reattach_follow(Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex->detached_by_command && plex->kstate != VX__KSTATE__KS_DETACHED) {
+	for_each_plex (plex, config) {
+		if (plex->detached_by_command && !plex_is_detached(plex)) {
 			plex->detached_by_command = false;
 		}
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		Vx__Sd *sd = config->sd[i];
-
+	for_each_subdisk (sd, config) {
 		if (sd->heartbeat_series != 0) {
 			const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
 

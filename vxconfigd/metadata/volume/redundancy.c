@@ -9,24 +9,24 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 /* Snapshot mirrors, the targets of moves and copies, and mirrors that are being added do not count.
  */
-static bool plex_counts(const Vx__Plex *plex)
+static bool plex_adds_redundancy(const Vx__Plex *plex)
 {
 	return (plex_role(plex) == PLEX_IS_MIRROR || plex_role(plex) == PLEX_IS_LOG) &&
-	       plex->state != VX__PLEX_STATE__PLEX_TEMPRMSD;
+	       !plex_is_new(plex);
 }
 
 static void plex_count(const Vx__Vol *vol, const Vx__Plex *plex, struct redundancy *sum)
 {
 	if (plex->is_log) {
 		sum->logs++;
-		sum->logs_attached += plex->kstate != VX__KSTATE__KS_DETACHED;
+		sum->logs_attached += !plex_is_detached(plex);
 	} else {
 		sum->mirrors++;
-		sum->mirrors_up_to_date += plex_is_complete(vol, plex);
+		sum->mirrors_up_to_date += plex_is_current(vol, plex);
 		sum->mirrors_attaching += plex_is_attaching(plex);
 	}
 }
@@ -50,12 +50,12 @@ struct redundancy *redundancy_of_volumes(const Vx__Config *config)
 	struct record_list volumes = record_list(config, RECORD_VOL);
 	struct redundancy *list = record_alloc(config->n_vol, sizeof(*list));
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		size_t index = record_list_find(volumes, config->plex[i]->vol_rid);
+	for_each_plex (plex, config) {
+		size_t index = record_list_find(volumes, plex->vol_rid);
 
 		if (index < config->n_vol && !config->vol[index]->layered &&
-		    plex_counts(config->plex[i])) {
-			plex_count(config->vol[index], config->plex[i], &list[index]);
+		    plex_adds_redundancy(plex)) {
+			plex_count(config->vol[index], plex, &list[index]);
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {

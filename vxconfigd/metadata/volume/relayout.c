@@ -40,17 +40,6 @@ Vx__Geometry volume_geometry(const Vx__Config *config, const Vx__Vol *vol)
 	return geometry;
 }
 
-unsigned int volume_mirror_count(const Vx__Config *config, const Vx__Vol *vol)
-{
-	const Vx__Vol *part = config_subvolume(config, vol, 0) ?: vol;
-	unsigned int count = 0;
-
-	for (size_t i = 0; i < config->n_plex; i++) {
-		count += plex_is_mirror_of(config->plex[i], part);
-	}
-	return count;
-}
-
 bool plex_has_geometry(const Vx__Plex *plex, const Vx__Geometry *geometry)
 {
 	const Vx__Geometry own = plex_geometry(plex);
@@ -58,12 +47,12 @@ bool plex_has_geometry(const Vx__Plex *plex, const Vx__Geometry *geometry)
 	return own.columns == geometry->columns && own.stripe_width == geometry->stripe_width;
 }
 
-Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol, const Vx__Geometry *geometry)
+Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol,
+			  const Vx__Geometry *geometry)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (plex_is_mirror_of(config->plex[i], vol) &&
-		    !plex_has_geometry(config->plex[i], geometry)) {
-			return config->plex[i];
+	for_each_plex (plex, config) {
+		if (plex_is_mirror_of(plex, vol) && !plex_has_geometry(plex, geometry)) {
+			return (Vx__Plex *)plex;
 		}
 	}
 	return NULL;
@@ -89,7 +78,8 @@ const char *geometry_text(const Vx__Geometry *geometry, unsigned int mirrors, ch
 {
 	if (geometry->columns > 1) {
 		snprintf(out, GEOMETRY_TEXT_SIZE, "%s, columns=%" PRIu32 ", stwidth=%" PRIu64,
-			 geometry_word(geometry, mirrors), geometry->columns, geometry->stripe_width);
+			 geometry_word(geometry, mirrors), geometry->columns,
+			 geometry->stripe_width);
 	} else {
 		snprintf(out, GEOMETRY_TEXT_SIZE, "%s", geometry_word(geometry, mirrors));
 	}
@@ -100,11 +90,11 @@ const char *geometry_text(const Vx__Geometry *geometry, unsigned int mirrors, ch
 
 Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
+	for_each_plex (plex, config) {
 		/* An older release completes such a plex, and leaves the field as it is. */
-		if (config->plex[i]->vol_rid == vol->rid && config->plex[i]->relayout_of != 0 &&
-		    !plex_is_up_to_date(config->plex[i])) {
-			return config->plex[i];
+		if (plex->vol_rid == vol->rid && plex->relayout_of != 0 &&
+		    !plex_is_up_to_date(plex)) {
+			return (Vx__Plex *)plex;
 		}
 	}
 	return NULL;
@@ -112,12 +102,11 @@ Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
 
 static bool part_is_busy(const Vx__Config *config, const Vx__Vol *part)
 {
-	bool is_busy = part->kstate != VX__KSTATE__KS_ENABLED ||
-		       part->state == VX__VOL_STATE__VOL_SYNC || part->zeroing != 0 ||
+	bool is_busy = !volume_is_started(part) || volume_is_syncing(part) || part->zeroing != 0 ||
 		       part->verify != 0 || part->sync_paused;
 
 	/* An aborted resync leaves blank space behind. The planner then names the remedy. */
-	is_busy |= part->blank != 0 && part->state != VX__VOL_STATE__VOL_NEEDSYNC;
+	is_busy |= part->blank != 0 && !volume_needs_sync(part);
 	for (size_t i = 0; i < config->n_plex && !is_busy; i++) {
 		const Vx__Plex *plex = config->plex[i];
 
@@ -132,9 +121,7 @@ bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol)
 	if (vol->relayout == NULL || vol->relayout->is_stopped) {
 		return false;
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *part = config->vol[i];
-
+	for_each_volume (part, config) {
 		if ((part->rid == vol->rid || part->upper_rid == vol->rid) &&
 		    part_is_busy(config, part)) {
 			return false;
@@ -148,25 +135,10 @@ const char *relayout_state(const Vx__Vol *vol)
 	if (vol->relayout->is_stopped) {
 		return "stopped";
 	}
-	if (vol->relayout->obstacle[0] != '\0' || vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (vol->relayout->obstacle[0] != '\0' || !volume_is_started(vol)) {
 		return "waiting";
 	}
 	return vol->sync_paused ? "paused" : "running";
-}
-
-static bool geometry_is_valid(const Vx__Geometry *geometry)
-{
-	return geometry != NULL && geometry->columns >= 1 && geometry->columns <= VX_SUBDISKS_MAX &&
-	       (geometry->columns > 1) == (geometry->stripe_width != 0) &&
-	       geometry->stripe_width <= VX_SECTORS_MAX;
-}
-
-bool relayout_is_valid(const Vx__Vol *vol)
-{
-	const Vx__Relayout *relayout = vol->relayout;
-
-	return relayout == NULL || (vol->upper_rid == 0 && geometry_is_valid(relayout->from) &&
-				    geometry_is_valid(relayout->to));
 }
 
 void relayout_end(Vx__Vol *vol)
@@ -182,8 +154,7 @@ static bool plex_may_be_replaced(const Vx__Plex *plex, const Vx__Plex *target)
 {
 	return plex != NULL && plex->vol_rid == target->vol_rid &&
 	       plex_role(plex) == PLEX_IS_MIRROR && !plex->holds_point && !plex->undecided &&
-	       (plex->kstate != VX__KSTATE__KS_DETACHED ||
-		(plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex->detached_by_command));
+	       (!plex_is_detached(plex) || (plex_is_iofail(plex) && !plex->detached_by_command));
 }
 
 /* V161. A detach frees no space, so it does not wait for a disk that hangs (V54). */
@@ -201,10 +172,9 @@ static void target_follow(const Vx__Config *before, Vx__Config *after, Vx__Plex 
 	}
 	target->replaces = target->relayout_of;
 	target->remove_replaced = true;
-	if (target->kstate != VX__KSTATE__KS_DETACHED &&
+	if (!plex_is_detached(target) &&
 	    !plex_may_be_replaced(config_plex_rid(after, target->relayout_of), target)) {
-		target->kstate = VX__KSTATE__KS_DETACHED;
-		target->state = VX__PLEX_STATE__PLEX_STALE;
+		plex_change(target, PLEX_DETACH);
 		target->detached_by_command = true;
 	}
 }
@@ -216,9 +186,7 @@ void relayout_follow(const Vx__Config *before, Vx__Config *after)
 			target_follow(before, after, after->plex[i - 1]);
 		}
 	}
-	for (size_t i = 0; i < after->n_vol; i++) {
-		Vx__Vol *vol = after->vol[i];
-
+	for_each_volume (vol, after) {
 		if (vol->relayout != NULL && relayout_target(after, vol) == NULL &&
 		    volume_has_geometry(after, vol, vol->relayout->to)) {
 			relayout_end(vol);

@@ -12,11 +12,11 @@
 
 /* Returns the shape of the volume's first mirror, or that of its stripe of subvolumes. */
 Vx__Geometry volume_geometry(const Vx__Config *config, const Vx__Vol *vol);
-/* Returns how many mirrors the volume has, or its first subvolume. */
-unsigned int volume_mirror_count(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns the first mirror with other columns or another stripe unit, or NULL. */
-Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol, const Vx__Geometry *geometry);
-bool volume_has_geometry(const Vx__Config *config, const Vx__Vol *vol, const Vx__Geometry *geometry);
+Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol,
+			  const Vx__Geometry *geometry);
+bool volume_has_geometry(const Vx__Config *config, const Vx__Vol *vol,
+			 const Vx__Geometry *geometry);
 bool plex_has_geometry(const Vx__Plex *plex, const Vx__Geometry *geometry);
 
 /* Returns the word of layout= for a volume with that shape and so many mirrors. */
@@ -30,7 +30,6 @@ Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol);
 bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns "running", "paused", "waiting" or "stopped" for a volume that has a relayout. */
 const char *relayout_state(const Vx__Vol *vol);
-bool relayout_is_valid(const Vx__Vol *vol);
 void relayout_end(Vx__Vol *vol);
 
 /* Keeps the new mirrors tied to the plexes that they replace, and ends complete relayouts. */

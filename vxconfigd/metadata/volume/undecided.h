@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 
 #define UNDECIDED_NAMES_SIZE ((size_t)VX_PLEXES_MAX * (VX_NAME_MAX + 2))
 
@@ -23,8 +23,7 @@ static inline bool plex_is_candidate(const Vx__Vol *vol, const Vx__Plex *plex)
 static inline void plex_set_undecided(Vx__Plex *plex)
 {
 	plex->undecided = true;
-	plex->state = VX__PLEX_STATE__PLEX_STALE;
-	plex->kstate = VX__KSTATE__KS_DETACHED;
+	plex_change(plex, PLEX_DETACH);
 	plex->detached_by_command = true;
 }
 
@@ -32,8 +31,7 @@ static inline void plex_set_undecided(Vx__Plex *plex)
  */
 static inline bool plex_awaits_comparison(const Vx__Plex *plex)
 {
-	return plex->undecided && plex->state == VX__PLEX_STATE__PLEX_STALE &&
-	       plex->kstate == VX__KSTATE__KS_DETACHED;
+	return plex->undecided && plex_is_stale(plex) && plex_is_detached(plex);
 }
 
 /* A master of an older release does not clear Plex.undecided, so the states decide too. */
@@ -41,7 +39,7 @@ static inline bool volume_is_undecided(const Vx__Config *config, const Vx__Vol *
 {
 	bool marked = false;
 
-	for (size_t i = 0; vol->state == VX__VOL_STATE__VOL_EMPTY && i < config->n_plex; i++) {
+	for (size_t i = 0; volume_is_empty(vol) && i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
 
 		if (plex_is_candidate(vol, plex)) {

@@ -13,7 +13,7 @@
 
 static bool part_lacks_log(const Vx__Config *config, const Vx__Vol *part)
 {
-	return part->region_len == 0 && volume_plexes(config, part, false) > 1;
+	return part->region_len == 0 && volume_plexes(config, part).data > 1;
 }
 
 bool volume_lacks_log(const Vx__Config *config, const Vx__Vol *vol, char *out_text)

@@ -33,19 +33,19 @@ static bool plex_set_ranges(Vx__Plex *plex, const struct sector_ranges *ranges)
 
 static bool plex_takes_io(const Vx__Plex *plex, uint64_t vol_rid)
 {
-	return plex->vol_rid == vol_rid && !plex->is_log && plex->kstate == VX__KSTATE__KS_ENABLED;
+	return plex->vol_rid == vol_rid && !plex->is_log && plex_is_enabled(plex);
 }
 
 int unreadable_change(Vx__Config *config, uint64_t vol_rid, struct sector_range range, bool lists)
 {
 	bool has_changed = false;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (!plex_takes_io(config->plex[i], vol_rid)) {
+	for_each_plex (plex, config) {
+		if (!plex_takes_io(plex, vol_rid)) {
 			continue;
 		}
 
-		struct sector_ranges ranges = plex_ranges(config->plex[i]);
+		struct sector_ranges ranges = plex_ranges(plex);
 
 		/* Some room is kept for writes, which may split a range. */
 		if (lists ? !sector_ranges_add(&ranges, range) ||
@@ -53,7 +53,7 @@ int unreadable_change(Vx__Config *config, uint64_t vol_rid, struct sector_range 
 			  : !sector_ranges_remove(&ranges, range)) {
 			return -VX_E_FULL;
 		}
-		has_changed |= plex_set_ranges(config->plex[i], &ranges);
+		has_changed |= plex_set_ranges(plex, &ranges);
 	}
 	return has_changed ? 0 : -VX_E_STALE;
 }
@@ -61,7 +61,7 @@ int unreadable_change(Vx__Config *config, uint64_t vol_rid, struct sector_range 
 static const Vx__Plex *volume_source(const Vx__Config *config, const Vx__Vol *vol)
 {
 	for (size_t i = 0; vol != NULL && i < config->n_plex; i++) {
-		if (plex_is_complete(vol, config->plex[i])) {
+		if (plex_is_current(vol, config->plex[i])) {
 			return config->plex[i];
 		}
 	}
@@ -83,8 +83,8 @@ void unreadable_follow(Vx__Config *config)
 {
 	bool has_any = false;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		has_any |= config->plex[i]->unreadable[0] != '\0';
+	for_each_plex (plex, config) {
+		has_any |= plex->unreadable[0] != '\0';
 	}
 	for (size_t i = 0; has_any && i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];

@@ -14,8 +14,7 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 {
 	const Vx__Sd *last = NULL;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
+	for_each_subdisk (sd, config) {
 		const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
 		/* V143: a column that is being moved grows at its destination. */
 		bool own = plex != NULL && (plex->moves_for ?: plex->rid) == want->plex->rid &&
@@ -84,7 +83,7 @@ static struct pool_disk *more_disk(struct pool *pool)
 int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		  struct allocate_column *out_column, char *out_reason)
 {
-	const Vx__Vol *vol = config_vol_rid(config, want->plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(config, want->plex);
 	const struct mirror_rule rule = { want->plex->vol_rid, want->plex->rid, false,
 					  vol != NULL ? vol->mirror_across : NULL };
 	enum mirror_bar bar[VX_DISKS_MAX];

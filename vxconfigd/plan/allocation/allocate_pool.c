@@ -50,8 +50,7 @@ struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *
 		sd[i] = config->sd[i];
 	}
 	qsort(sd, config->n_sd, sizeof(Vx__Sd *), compare_on_disk);
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
+	for_each_disk (dm, config) {
 		uint64_t from = 0;
 
 		for (; next < config->n_sd && sd[next]->dm_rid == dm->rid; next++) {
@@ -95,12 +94,12 @@ bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
 static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid,
 			     uint64_t replaced_rid)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+	for_each_subdisk (sd, config) {
+		const Vx__Plex *plex = subdisk_plex(config, sd);
 
 		for (size_t d = 0; plex != NULL && plex->vol_rid == vol_rid && d < pool->disk_count;
 		     d++) {
-			if (pool->disk[d].dm->rid == config->sd[i]->dm_rid) {
+			if (pool->disk[d].dm->rid == sd->dm_rid) {
 				pool->disk[d].has_data |=
 					!plex->is_log && plex->rid != replaced_rid;
 				pool->disk[d].has_log |= plex->is_log;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Explains why there is no room. */
+#include "base/model/volume.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 #include <inttypes.h>
@@ -14,9 +15,7 @@ static void tell_set_aside(const Vx__Config *config, const struct allocate_want 
 {
 	size_t used = strlen(out_reason);
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
+	for_each_disk (dm, config) {
 		if ((dm->spare || dm->reserve || dm->failing) && !dm->removed &&
 		    !want_allows(want, dm)) {
 			snprintf(out_reason + used, VX_REASON_MAX - used,

@@ -9,7 +9,7 @@
 #include "base/errors.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 
@@ -34,7 +34,7 @@ struct search {
 
 static struct target *target_of(struct search *search, uint64_t dm_rid)
 {
-	return &search->target[record_list_find(record_list(search->config, RECORD_DM), dm_rid)];
+	return &search->target[record_index(search->config, RECORD_DM, dm_rid)];
 }
 
 static void search_note_subdisk(struct search *search, const Vx__Sd *sd)
@@ -70,8 +70,8 @@ static void search_begin(struct search *search)
 
 	mirror_rule_bars(config, &rule, search->bar);
 	snapshot_relatives(config, search->plex->is_log ? NULL : search->vol, relative);
-	for (size_t i = 0; i < config->n_sd; i++) {
-		search_note_subdisk(search, config->sd[i]);
+	for_each_subdisk (sd, config) {
+		search_note_subdisk(search, sd);
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		search->target[i].has_relative = relative[i] != NULL;
@@ -154,10 +154,10 @@ size_t allocate_subdisk_pieces_max(const Vx__Config *config, const Vx__Sd *sd)
 {
 	size_t others = 0;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+	for_each_subdisk (other, config) {
+		const Vx__Plex *plex = subdisk_plex(config, other);
 
-		others += plex != NULL && config->sd[i] != sd &&
+		others += plex != NULL && other != sd &&
 			  (plex->rid == sd->plex_rid || plex->moves_for == sd->plex_rid);
 	}
 	/* One piece for one subdisk never lengthens the list. */
@@ -172,8 +172,8 @@ int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *wa
 	struct allocate_column place = { record_alloc(pieces_max, sizeof(*place.extent)), 0 };
 	uint64_t need = want->sd->len;
 
-	search.plex = config_plex_rid(config, want->sd->plex_rid);
-	search.vol = config_vol_rid(config, search.plex->vol_rid);
+	search.plex = subdisk_plex(config, want->sd);
+	search.vol = plex_volume(config, search.plex);
 	search_begin(&search);
 	while (need > 0 && place.extent_count < pieces_max) {
 		struct allocate_extent *best = search_best(&search, need);

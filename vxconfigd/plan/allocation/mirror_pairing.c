@@ -8,7 +8,7 @@
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 
 struct member {
@@ -39,10 +39,10 @@ static bool members_collect(struct search *search, const Vx__Vol *vol)
 				 part->name);
 			return false;
 		}
-		for (size_t i = 0; i < config->n_plex; i++) {
-			if (config->plex[i]->vol_rid == part->rid && !config->plex[i]->is_log) {
+		for_each_plex_of (other, config, part) {
+			if (!other->is_log) {
 				search->member[search->count] =
-					(struct member){ .plex = config->plex[i],
+					(struct member){ .plex = (Vx__Plex *)other,
 							 .column = column,
 							 .family = search->count };
 				search->count++;
@@ -66,7 +66,7 @@ static void families_join(struct search *search, size_t one, size_t other)
 /* Returns the index of the first disk that fails together with this one. */
 static size_t disk_domain(const Vx__Config *config, uint64_t dm_rid, const char *tag)
 {
-	const size_t own = record_list_find(record_list(config, RECORD_DM), dm_rid);
+	const size_t own = record_index(config, RECORD_DM, dm_rid);
 
 	for (size_t i = 0; tag[0] != '\0' && i < own; i++) {
 		if (disk_tag_is_shared(config->dm[i], config->dm[own], tag)) {
@@ -82,11 +82,11 @@ static void families_find(struct search *search, const char *tag)
 	size_t user[VX_DISKS_MAX] = { 0 }; /* 1 + the index of a member in that domain */
 
 	for (size_t i = 0; i < search->count; i++) {
-		for (size_t k = 0; k < config->n_sd; k++) {
-			if (config->sd[k]->plex_rid != search->member[i].plex->rid) {
+		for_each_subdisk (sd, config) {
+			if (sd->plex_rid != search->member[i].plex->rid) {
 				continue;
 			}
-			size_t *first = &user[disk_domain(config, config->sd[k]->dm_rid, tag)];
+			size_t *first = &user[disk_domain(config, sd->dm_rid, tag)];
 
 			*first = *first ?: i + 1;
 			families_join(search, *first - 1, i);

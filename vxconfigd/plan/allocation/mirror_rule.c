@@ -8,7 +8,7 @@
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/placement/sites.h"
 
 /* A plex that is going to leave the volume adds no redundancy, so it needs no array of its own. */
@@ -45,13 +45,12 @@ void mirror_rule_bars(const Vx__Config *config, const struct mirror_rule *rule,
 		}
 	}
 	for (size_t i = 0; rule->vol_rid != 0 && i < config->n_sd; i++) {
-		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+		const Vx__Plex *plex = subdisk_plex(config, config->sd[i]);
 
 		if (plex != NULL && plex->vol_rid == rule->vol_rid &&
 		    (bool)plex->is_log == rule->is_log && move_owner_rid(plex) != own_rid &&
 		    !mirror_rule_is_one_mirror(own, plex)) {
-			size_t disk = record_list_find(record_list(config, RECORD_DM),
-						       config->sd[i]->dm_rid);
+			size_t disk = record_index(config, RECORD_DM, config->sd[i]->dm_rid);
 
 			out_bar[disk] = MIRROR_SAME_DISK;
 			takes_tag[disk] |= by_tag && plex_needs_tag(config, plex);
@@ -93,13 +92,8 @@ static bool plex_obeys(const Vx__Config *config, const Vx__Plex *plex, const cha
 	enum mirror_bar bar[VX_DISKS_MAX];
 
 	mirror_rule_bars(config, &rule, bar);
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (config->sd[i]->plex_rid != plex->rid) {
-			continue;
-		}
-
-		size_t disk =
-			record_list_find(record_list(config, RECORD_DM), config->sd[i]->dm_rid);
+	for_each_subdisk_of (sd, config, plex) {
+		size_t disk = record_index(config, RECORD_DM, sd->dm_rid);
 
 		if (bar[disk] != MIRROR_FREE) {
 			snprintf(out_reason, VX_REASON_MAX, "disk %s of plex %s %s",
@@ -114,10 +108,8 @@ static bool plex_obeys(const Vx__Config *config, const Vx__Plex *plex, const cha
 bool mirror_rule_holds(const Vx__Config *config, const Vx__Vol *vol, const char *tag,
 		       char *out_reason)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && !plex->is_log && plex_needs_tag(config, plex) &&
+	for_each_plex_of (plex, config, vol) {
+		if (!plex->is_log && plex_needs_tag(config, plex) &&
 		    !plex_obeys(config, plex, tag, out_reason)) {
 			return false;
 		}

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/plan/allocation/allocate.h"
@@ -74,8 +75,7 @@ static bool tagged_read(struct plan_work *work, const char *word, const Vx__Tag 
 {
 	bool exists = false;
 
-	for (size_t i = 0; i < work->after->n_dm; i++) {
-		const Vx__Dm *dm = work->after->dm[i];
+	for_each_disk (dm, work->after) {
 		const char *value = disk_tag_value(dm, tag.name);
 
 		if (value != NULL && strcmp(value, tag.value) == 0) {

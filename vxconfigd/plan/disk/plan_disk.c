@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/work/plan_end.h"
 
 /* By access name or path. */
 static const Vx__DiskInfo *disk_find(const struct plan_env *env, const char *device)

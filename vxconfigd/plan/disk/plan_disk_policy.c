@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/text.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
@@ -25,7 +26,8 @@ static int disk_set_failing(struct plan_work *work, Vx__Dm *dm)
 
 	dm->failing = work->attrs.failing.number != 0;
 	proto_string_set(&dm->failing_reason,
-			 dm->failing ? failing_reason_word(VX__FAILING_REASON__FAILING_MARKED) : "");
+			 dm->failing ? failing_reason_word(VX__FAILING_REASON__FAILING_MARKED)
+				     : "");
 	return error;
 }
 
@@ -121,8 +123,7 @@ static int tag_remove(struct plan_work *work, Vx__Dm *dm, const Vx__Attr *tag)
 /* Refuses tags that break the rule of a volume which has obeyed it so far. */
 static int tags_check_volumes(struct plan_work *work)
 {
-	for (size_t i = 0; i < work->after->n_vol; i++) {
-		const Vx__Vol *vol = work->after->vol[i];
+	for_each_volume (vol, work->after) {
 		const char *tag = vol->mirror_across;
 		char reason[VX_REASON_MAX];
 

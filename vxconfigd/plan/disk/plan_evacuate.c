@@ -7,9 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/volume/plan_move.h"
 #include "vxconfigd/plan/work/plan_sector.h"
@@ -36,7 +37,7 @@ static int mover_mark_disk(struct mover *mover, const char *name, bool excluded)
 		return error;
 	}
 
-	size_t index = record_list_find(record_list(mover->work->after, RECORD_DM), dm->rid);
+	size_t index = record_index(mover->work->after, RECORD_DM, dm->rid);
 
 	if (mover->named[index] || mover->excluded[index]) {
 		return plan_say(mover->work, TWICE, name);
@@ -144,7 +145,7 @@ static Vx__Sd *subdisk_after(const struct mover *mover, const Vx__Sd *sd)
 {
 	const Vx__Config *config = mover->work->after;
 
-	return config->sd[record_list_find(record_list(config, RECORD_SD), sd->rid)];
+	return config->sd[record_index(config, RECORD_SD, sd->rid)];
 }
 
 /* Large subdisks go first, because the small ones fit into what remains. */
@@ -205,8 +206,8 @@ static int mover_attach_failed(struct mover *mover, size_t moved)
 	int error = 0;
 
 	for (size_t i = 0; i < moved && error == 0; i++) {
-		Vx__Plex *plex = config_plex_rid(work->after, mover->sd[i]->plex_rid);
-		bool ready = plex->kstate == VX__KSTATE__KS_DETACHED && plex->since == 0 &&
+		Vx__Plex *plex = subdisk_plex(work->after, mover->sd[i]);
+		bool ready = plex_is_detached(plex) && plex->since == 0 &&
 			     !plex->detached_by_command && plan_disk_missed(work, plex) == NULL;
 
 		for (size_t k = moved; ready && k < mover->count; k++) {

@@ -8,6 +8,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/unreadable.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 bool disk_failing_reason_changes(const Vx__Dm *dm, uint64_t failing_reason, bool is_over)
@@ -16,11 +17,12 @@ bool disk_failing_reason_changes(const Vx__Dm *dm, uint64_t failing_reason, bool
 	    failing_reason >= VX__FAILING_REASON__FAILING_MARKED) {
 		return false;
 	}
-	return is_over ? failing_reason == failing_reason_of(dm) : failing_reason > failing_reason_of(dm);
+	return is_over ? failing_reason == failing_reason_of(dm)
+		       : failing_reason > failing_reason_of(dm);
 }
 
-int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid, uint64_t failing_reason, bool is_over,
-		      struct plan **out_plan)
+int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid, uint64_t failing_reason,
+			     bool is_over, struct plan **out_plan)
 {
 	const Vx__Dm *old = config_dm_rid(config, dm_rid);
 
@@ -32,7 +34,8 @@ int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid, uint64_t
 	Vx__Dm *dm = config_dm_rid(after, dm_rid);
 
 	dm->failing = !is_over;
-	proto_string_set(&dm->failing_reason, is_over ? "" : failing_reason_word((Vx__FailingReason)failing_reason));
+	proto_string_set(&dm->failing_reason,
+			 is_over ? "" : failing_reason_word((Vx__FailingReason)failing_reason));
 	*out_plan = plan_of_change(config, after);
 	proto_free(after);
 	return 0;

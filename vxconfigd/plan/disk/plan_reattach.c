@@ -6,12 +6,13 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/follow.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_site.h"
+#include "vxconfigd/plan/work/plan_end.h"
 
 /* Returns true, and a reason in out_why (VX_REASON_MAX), if the plex cannot be attached now. */
 static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, char *out_why)
@@ -24,7 +25,7 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 			out_why, VX_REASON_MAX,
 			"node %s cannot access disk %s (vxdisk path --nodes shows which nodes can)",
 			work->env->node, missed->name);
-	} else if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	} else if (!volume_is_started(vol)) {
 		snprintf(out_why, VX_REASON_MAX,
 			 "volume %s is not started (vxrecover -g %s -s %s starts and recovers it)",
 			 vol->name, plan_group_name(work), vol->name);
@@ -67,9 +68,8 @@ static bool plex_is_on_operands(const struct plan_work *work, const Vx__Plex *pl
 	for (size_t i = 0; i < work->request->n_operand; i++) {
 		uint64_t dm_rid = operand_disk(work, work->request->operand[i])->rid;
 
-		for (size_t k = 0; k < work->after->n_sd; k++) {
-			if (work->after->sd[k]->plex_rid == plex->rid &&
-			    work->after->sd[k]->dm_rid == dm_rid) {
+		for_each_subdisk_of (sd, work->after, plex) {
+			if (sd->dm_rid == dm_rid) {
 				return true;
 			}
 		}
@@ -97,8 +97,7 @@ int plan_disk_reattach(struct plan_work *work)
 					plan_group_name(work), work->env->node);
 		}
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
+	for_each_plex (plex, work->after) {
 		char why[VX_REASON_MAX];
 
 		if (!plex_has_failed(plex) || !plex_is_on_operands(work, plex)) {
@@ -126,16 +125,9 @@ int plan_reattach(const Vx__Config *config, const struct plan_env *env, const ui
 		return -VX_E_STALE;
 	}
 
-	Vx__Request request = VX__REQUEST__INIT;
-	struct plan_work work = { .before = config,
-				  .after = proto_clone(config),
-				  .request = &request,
-				  .env = env,
-				  .plan = record_alloc(1, sizeof(struct plan)),
-				  .reply = PROTO_NEW(vx__reply, Vx__Reply) };
+	struct plan_work work = plan_automatic_begin(config, env);
 	size_t attached = 0;
 
-	request.tool = CONFIGD_NAME;
 	setback_distrust(&env->setback, work.after);
 	for (size_t i = 0; i < count && attached < REATTACH_PLEXES_MAX; i++) {
 		Vx__Plex *plex = config_plex_rid(work.after, plex_rid[i]);
@@ -147,17 +139,7 @@ int plan_reattach(const Vx__Config *config, const struct plan_env *env, const ui
 			attached++;
 		}
 	}
-	if (attached > 0) {
-		config_follow(config, work.after);
-		work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
-		work.plan->delta = config_diff(config, work.after);
-		*out_plan = work.plan;
-	} else {
-		plan_free(work.plan);
-	}
-	proto_free(work.after);
-	proto_free(work.reply);
-	return attached > 0 ? 0 : -VX_E_STALE;
+	return plan_automatic_end(&work, attached > 0, out_plan);
 }
 
 int plan_mark_detaches(const Vx__Config *config, struct plan **out_plan)
@@ -181,11 +163,11 @@ int plan_record_proofs(const Vx__Config *config, const struct subdisk_proof *pro
 	bool changed = false;
 
 	for (size_t i = 0; i < count; i++) {
-		size_t index = record_list_find(record_list(after, RECORD_SD), proof[i].sd_rid);
+		size_t index = record_index(after, RECORD_SD, proof[i].sd_rid);
 		Vx__Sd *sd = index < after->n_sd ? after->sd[index] : NULL;
 		const Vx__Plex *plex = sd != NULL ? config_plex_rid(after, sd->plex_rid) : NULL;
 
-		if (plex != NULL && plex->kstate == VX__KSTATE__KS_DETACHED && plex->since != 0 &&
+		if (plex != NULL && plex_is_detached(plex) && plex->since != 0 &&
 		    plex->since == proof[i].plex_since && plex->attach == proof[i].plex_attach) {
 			sd->heartbeat_series = proof[i].heartbeat.series;
 			sd->heartbeat_count = proof[i].heartbeat.count;

@@ -5,6 +5,7 @@
  * sectors.
  */
 #include "base/limits.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/format/sector_ranges.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -14,11 +15,8 @@
 
 static bool range_is_free(const Vx__Config *config, const Vx__Dm *dm, struct sector_range range)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->dm_rid == dm->rid && sd->disk_offset < range.end &&
-		    range.first < sd->disk_offset + sd->len) {
+	for_each_subdisk_on (sd, config, dm) {
+		if (sd->disk_offset < range.end && range.first < sd->disk_offset + sd->len) {
 			return false;
 		}
 	}
@@ -51,8 +49,8 @@ static int holder_add(struct plan_work *work, const Vx__Dm *dm, const struct sec
 	proto_string_set(&vol->comment, "free space that is being reclaimed");
 	vol->len = plex->len;
 	vol->read_policy = VX__READ_POLICY__READ_SELECT;
-	vol->kstate = plex->kstate = VX__KSTATE__KS_ENABLED;
-	plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
+	vol->kstate = VX__KSTATE__KS_ENABLED;
+	plex_change(plex, PLEX_ACTIVATE);
 
 	int error = plan_zero_begin(work, vol);
 

@@ -10,13 +10,14 @@
 #include <stdlib.h>
 
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/volume/moves.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 
 /* If space is short, it goes to the plexes in this order. */
@@ -54,11 +55,8 @@ static const Vx__Dm *plex_unusable_disk(const struct relocation *relocation, con
 {
 	const Vx__Config *config = relocation->work.after;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid == plex->rid &&
-		    !(skip_failed && disk_has_failed(relocation, sd->dm_rid)) &&
+	for_each_subdisk_of (sd, config, plex) {
+		if (!(skip_failed && disk_has_failed(relocation, sd->dm_rid)) &&
 		    !disk_is_usable(relocation, config_dm_rid(config, sd->dm_rid))) {
 			return config_dm_rid(config, sd->dm_rid);
 		}
@@ -70,10 +68,8 @@ static bool volume_has_source(const struct relocation *relocation, const Vx__Vol
 {
 	const Vx__Config *config = relocation->work.after;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_is_good(plex) &&
+	for_each_plex_of (plex, config, vol) {
+		if (plex_serves_reads(plex) &&
 		    plex_unusable_disk(relocation, plex, false) == NULL) {
 			return true;
 		}
@@ -83,11 +79,8 @@ static bool volume_has_source(const struct relocation *relocation, const Vx__Vol
 
 static bool plex_is_moving(const Vx__Config *config, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *other = config->plex[i];
-
-		if (other != plex && move_owner_rid(other) == plex->rid &&
-		    other->kstate == VX__KSTATE__KS_ENABLED) {
+	for_each_plex (other, config) {
+		if (other != plex && move_owner_rid(other) == plex->rid && plex_is_enabled(other)) {
 			return true;
 		}
 	}
@@ -101,13 +94,13 @@ static const char *plex_obstacle(const struct relocation *relocation, const Vx__
 	if (!protocol_has(relocation->work.env->protocol, FEATURE_MOVES)) {
 		return "hot relocation needs cluster protocol 24 (vxdctl upgrade)";
 	}
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return "the volume is not started";
 	}
 	if (!volume_has_source(relocation, vol)) {
 		return "the volume has no up-to-date plex on disks that all nodes can access";
 	}
-	if (plex->kstate != VX__KSTATE__KS_DETACHED) {
+	if (!plex_is_detached(plex)) {
 		return "it is not detached yet";
 	}
 	if (plex->detached_by_command) {
@@ -250,14 +243,14 @@ static void relocate_all(struct relocation *relocation)
 	struct record_list plexes = record_list(config, RECORD_PLEX);
 	bool *is_hit = record_alloc(config->n_plex + 1, sizeof(*is_hit));
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
-		size_t plex = record_list_find(plexes, config->sd[i]->plex_rid);
+	for_each_subdisk (sd, config) {
+		const Vx__Dm *dm = subdisk_disk(config, sd);
+		size_t plex = record_list_find(plexes, sd->plex_rid);
 
 		/* A plex that still works stays on a failing disk. */
-		is_hit[plex] |= disk_has_failed(relocation, dm->rid) && plex < config->n_plex &&
-				(!disk_is_usable(relocation, dm) ||
-				 config->plex[plex]->state == VX__PLEX_STATE__PLEX_IOFAIL);
+		is_hit[plex] |=
+			disk_has_failed(relocation, dm->rid) && plex < config->n_plex &&
+			(!disk_is_usable(relocation, dm) || plex_is_iofail(config->plex[plex]));
 	}
 	for (enum urgency urgency = 0; urgency < URGENCIES; urgency++) {
 		for (size_t i = 0; i < config->n_plex; i++) {
@@ -270,7 +263,7 @@ static void relocate_all(struct relocation *relocation)
 	free(is_hit);
 }
 
-static int relocate_finish(struct relocation *relocation)
+static bool relocation_is_valid(struct relocation *relocation)
 {
 	struct plan_work *work = &relocation->work;
 
@@ -279,43 +272,23 @@ static int relocate_finish(struct relocation *relocation)
 		relocation->result->left += relocation->result->relocated;
 		relocation->result->relocated = 0;
 		relocation->result->more = false;
-		return -VX_E_STALE;
+		return false;
 	}
-	config_follow(work->before, work->after);
-	work->plan->kind = VX__TXN_KIND__TXN_CHANGE;
-	work->plan->delta = config_diff(work->before, work->after);
-	return 0;
+	return true;
 }
 
 int plan_relocate(const Vx__Config *config, const struct plan_env *env,
 		  const struct relocate_disks *disks, struct plan **out_plan,
 		  struct relocate_result *out_result)
 {
-	Vx__Request request = VX__REQUEST__INIT;
 	struct relocation relocation = {
-		.work = { .before = config,
-			  .after = proto_clone(config),
-			  .request = &request,
-			  .env = env,
-			  .plan = record_alloc(1, sizeof(struct plan)),
-			  .reply = PROTO_NEW(vx__reply, Vx__Reply) },
+		.work = plan_automatic_begin(config, env),
 		.disks = disks,
 		.result = out_result,
 	};
 
-	request.tool = CONFIGD_NAME;
 	*out_result = (struct relocate_result){ 0 };
 	setback_distrust(&env->setback, relocation.work.after);
 	relocate_all(&relocation);
-
-	int error = relocate_finish(&relocation);
-
-	proto_free(relocation.work.after);
-	proto_free(relocation.work.reply);
-	if (error != 0) {
-		plan_free(relocation.work.plan);
-		return error;
-	}
-	*out_plan = relocation.work.plan;
-	return 0;
+	return plan_automatic_end(&relocation.work, relocation_is_valid(&relocation), out_plan);
 }

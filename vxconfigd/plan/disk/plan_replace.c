@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
@@ -32,9 +32,7 @@ static void suspect_add(struct plan_work *work, const Vx__Dm *dm)
 /* Returns a suspect disk that holds a part of the plex, or NULL. */
 static const Vx__Dm *suspect_of(const struct plan_work *work, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
-
+	for_each_subdisk (sd, work->after) {
 		for (size_t k = 0; sd->plex_rid == plex->rid && k < work->suspect_count; k++) {
 			if (work->suspect[k] == sd->dm_rid) {
 				return config_dm_rid(work->after, sd->dm_rid);
@@ -47,10 +45,8 @@ static const Vx__Dm *suspect_of(const struct plan_work *work, const Vx__Plex *pl
 /* Returns an up-to-date plex that the master can access and that is not suspect, or NULL. */
 static const Vx__Plex *survivor_of(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex_is_complete(vol, plex) && suspect_of(work, plex) == NULL &&
+	for_each_plex (plex, work->after) {
+		if (plex_is_current(vol, plex) && suspect_of(work, plex) == NULL &&
 		    plan_disk_missed(work, plex) == NULL) {
 			return plex;
 		}
@@ -60,7 +56,7 @@ static const Vx__Plex *survivor_of(const struct plan_work *work, const Vx__Vol *
 
 static void plex_fail(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 {
-	if (plex->kstate == VX__KSTATE__KS_ENABLED) {
+	if (plex_is_enabled(plex)) {
 		plan_quiesce(work, vol->rid);
 	}
 	losses_detach(work->after, plex);
@@ -82,21 +78,21 @@ static int plex_lose(struct plan_work *work, Vx__Plex *plex, const Vx__Dm *dm)
 	bool force = work->flags.force;
 
 	if (vol == NULL) {
-		if (!force && !plex->is_log && plex->state == VX__PLEX_STATE__PLEX_STALE) {
+		if (!force && !plex->is_log && plex_is_stale(plex)) {
 			return plan_say(work, DISK_LOOSE_PLEX, dm->name, plex->name,
 					plan_group_name(work), plex->name);
 		}
-		plex->state = VX__PLEX_STATE__PLEX_IOFAIL;
+		plex_change(plex, PLEX_MARK_LOST);
 		return 0;
 	}
-	if (plex_is_complete(vol, plex) && !force) {
+	if (plex_is_current(vol, plex) && !force) {
 		const Vx__Plex *survivor = survivor_of(work, vol);
 
 		if (survivor == NULL) {
 			return plan_say(work, DISK_LAST_COPY, dm->name, vol->name, plex->name);
 		}
 		plan_need_plex(work, survivor);
-	} else if (plex_is_complete(vol, plex) && volume_others(work->after, vol, plex) == 0) {
+	} else if (plex_is_current(vol, plex) && volume_others(work->after, vol, plex) == 0) {
 		volume_give_up(work, vol);
 	}
 	plex_fail(work, vol, plex);
@@ -108,17 +104,17 @@ static int suspects_lose(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Dm *dm = suspect_of(work, config->plex[i]);
-		int error = dm != NULL ? plex_lose(work, config->plex[i], dm) : 0;
+	for_each_plex (plex, config) {
+		const Vx__Dm *dm = suspect_of(work, plex);
+		int error = dm != NULL ? plex_lose(work, plex, dm) : 0;
 
 		if (error != 0) {
 			return error;
 		}
 	}
 	plan_disk_place_copies(work);
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (config->dm[i]->nconfig) {
+	for_each_disk (other, config) {
+		if (other->nconfig) {
 			return 0;
 		}
 	}
@@ -173,8 +169,7 @@ static int add_check_fit(struct plan_work *work, const Vx__Dm *dm, const char *d
 		return plan_say(work, DISK_TOO_SMALL, device, (unsigned long long)dm->pub_len,
 				dm->name, (unsigned long long)(last->disk_offset + last->len));
 	}
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
+	for_each_subdisk (sd, work->after) {
 		const Vx__Plex *plex = config_plex_rid(work->after, sd->plex_rid);
 
 		if (sd->dm_rid == dm->rid && plex != NULL &&
@@ -230,20 +225,17 @@ static bool volume_has_choice(struct plan_work *work, const Vx__Vol *vol)
 {
 	bool has_older = false;
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
+	for_each_plex (plex, work->after) {
 		has_older |= plex->vol_rid == vol->rid && suspect_of(work, plex) == NULL &&
 			     plex_content(vol, plex) == PLEX_HOLDS_OLDER;
 	}
-	return has_older && volume_others(work->after, vol, NULL) == 0;
+	return has_older && volume_plexes(work->after, vol).current == 0;
 }
 
 /* D32: the choice of a plex on a new disk would overwrite the one that has the data. */
 static void add_mark_empty(struct plan_work *work)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
+	for_each_plex (plex, work->after) {
 		const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
 
 		if (vol != NULL && !plex->is_log && suspect_of(work, plex) != NULL) {
@@ -272,7 +264,7 @@ static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 	if (vol == NULL) {
 		return;
 	}
-	if (!plex_is_complete(vol, plex) || survivor_of(work, vol) != NULL) {
+	if (!plex_is_current(vol, plex) || survivor_of(work, vol) != NULL) {
 		plex_fail(work, vol, plex);
 		return;
 	}
@@ -302,14 +294,14 @@ int plan_replace_flush(struct plan_work *work)
 		suspect_add(work, dm);
 		plan_add_need_disk(work->plan, dm->diskid);
 	}
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (suspect_of(work, config->plex[i]) != NULL) {
-			flush_plex(work, config->plex[i]);
+	for_each_plex (plex, work->after) {
+		if (suspect_of(work, plex) != NULL) {
+			flush_plex(work, plex);
 		}
 	}
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (plan_disk_by_id(work, config->dm[i]->diskid) != NULL) {
-			plan_add_label(work->plan, config->dm[i]->diskid);
+	for_each_disk (other, config) {
+		if (plan_disk_by_id(work, other->diskid) != NULL) {
+			plan_add_label(work->plan, other->diskid);
 		}
 	}
 	plan_disk_place_copies(work);
@@ -352,9 +344,9 @@ void plan_replace_finish(struct plan_work *work)
 	if (work->suspect_count == 0) {
 		return;
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		assert(work->after->plex[i] != NULL);
-		generations_end(work, work->after->plex[i]);
+	for_each_plex (plex, work->after) {
+		assert(plex != NULL);
+		generations_end(work, plex);
 	}
 	since_follow(work->after, work->after); /* ends the generations that no plex needs now */
 }

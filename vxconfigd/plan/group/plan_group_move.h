@@ -18,10 +18,10 @@ struct group_move_groups {
  * Returns 0, or the error of the message that it adds to reply.
  */
 int plan_group_move_step(const struct group_move_groups *groups, const Vx__GroupMoveStep *step,
-		      struct plan **out_plan, Vx__Reply *reply);
+			 struct plan **out_plan, Vx__Reply *reply);
 /* Plans the steps from the source's present phase until the target has the disks, on copies. */
 int plan_group_move_rehearse(const struct group_move_groups *groups, const Vx__GroupMoveStep *step,
-			  Vx__Reply *reply);
+			     Vx__Reply *reply);
 
 /* ---- plan_group_move_begin.c ---- */
 
@@ -30,7 +30,7 @@ int plan_group_move_rehearse(const struct group_move_groups *groups, const Vx__G
  * step->missing. Returns 0, or the error of the message that it adds to reply.
  */
 int plan_group_move_begin(const struct group_move_groups *groups, const Vx__Request *request,
-		       const struct plan_env *env, Vx__GroupMoveStep *step, Vx__Reply *reply);
+			  const struct plan_env *env, Vx__GroupMoveStep *step, Vx__Reply *reply);
 /* vxdg listmove: adds a group with the records that would move to reply. */
 int query_group_move_list(const Vx__Config *source, const Vx__Request *request, Vx__Reply *reply);
 

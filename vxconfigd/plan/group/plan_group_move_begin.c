@@ -84,8 +84,9 @@ static int volumes_check(struct plan_work *work, const struct selection *selecti
 
 	for (size_t i = 0; i < config->n_vol; i++) {
 		const Vx__Vol *vol = config->vol[i];
-		const char *why =
-			selection->has[RECORD_VOL][i] ? volume_group_move_obstacle(config, vol) : NULL;
+		const char *why = selection->has[RECORD_VOL][i]
+					  ? volume_group_move_obstacle(config, vol)
+					  : NULL;
 
 		for (size_t k = 0; selection->has[RECORD_VOL][i] && k < setback->count; k++) {
 			if (config_plex_rid(config, setback->plex_rid[k])->vol_rid == vol->rid) {
@@ -126,8 +127,8 @@ static int disks_note(struct plan_work *work, const struct selection *selection,
 	}
 	/* T27: only a label can show which group has the records. */
 	return move->n_disk > 0 ? 0
-				   : plan_say(work, GROUP_MOVE_MISMATCH, move->target,
-					      move->source, "all their disks have been removed");
+				: plan_say(work, GROUP_MOVE_MISMATCH, move->target, move->source,
+					   "all their disks have been removed");
 }
 
 static void dry_run_tell(const struct selection *selection, const char *target, Vx__Reply *reply)
@@ -159,10 +160,9 @@ static Vx__GroupMove *group_move_create(const struct plan_work *work, const Vx__
 	Vx__GroupMove *move = PROTO_NEW(vx__group_move, Vx__GroupMove);
 	char dgid[DISK_ID_SIZE];
 
-	move->kind = target == NULL ? VX__GROUP_MOVE_KIND__KIND_SPLIT
-			: request_is(work->request, VERB_vxdg_join)
-				? VX__GROUP_MOVE_KIND__KIND_JOIN
-				: VX__GROUP_MOVE_KIND__KIND_MOVE;
+	move->kind = target == NULL				 ? VX__GROUP_MOVE_KIND__KIND_SPLIT
+		     : request_is(work->request, VERB_vxdg_join) ? VX__GROUP_MOVE_KIND__KIND_JOIN
+								 : VX__GROUP_MOVE_KIND__KIND_MOVE;
 	memcpy(&move->id, work->env->random, sizeof(move->id));
 	plan_group_id(work->env, dgid);
 	move->minor_base = plan_group_minor_base(work->env);
@@ -205,7 +205,7 @@ static int groups_check(struct plan_work *work, const Vx__Config *target)
 }
 
 int plan_group_move_begin(const struct group_move_groups *groups, const Vx__Request *request,
-		       const struct plan_env *env, Vx__GroupMoveStep *step, Vx__Reply *reply)
+			  const struct plan_env *env, Vx__GroupMoveStep *step, Vx__Reply *reply)
 {
 	struct plan_work work = { .before = groups->source,
 				  .request = request,

@@ -15,6 +15,7 @@
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* A checkpoint also holds the members, the outcomes and the lease. */
@@ -105,9 +106,9 @@ static bool moving_select(const Vx__Config *source, const Vx__GroupMove *move,
 	if (move->kind == VX__GROUP_MOVE_KIND__KIND_JOIN) {
 		selection_add_all(out_selection);
 	}
-	for (size_t i = 0; i < source->n_dm; i++) {
-		if (disk_moves(move, source->dm[i]->diskid)) {
-			selection_add(out_selection, RECORD_DM, source->dm[i]->rid);
+	for_each_disk (dm, source) {
+		if (disk_moves(move, dm->diskid)) {
+			selection_add(out_selection, RECORD_DM, dm->rid);
 		}
 	}
 	return selection_expand(out_selection, &kind) == NULL ||
@@ -150,7 +151,7 @@ static int step_stop(struct step_work *job)
 		if (!selection.has[RECORD_VOL][i] || vol->upper_rid != 0) {
 			continue;
 		}
-		if (vol->kstate == VX__KSTATE__KS_ENABLED) {
+		if (volume_is_started(vol)) {
 			PROTO_ADD(own->restart, own->n_restart, vol->rid);
 		}
 		(void)plan_stop_one(work, vol);
@@ -176,8 +177,8 @@ static int step_pack(struct step_work *job)
 	phase_set(job, VX__GROUP_MOVE_PHASE__PHASE_PACKED);
 	config_follow(work->before, work->after);
 	plan_disk_place_copies(work);
-	for (size_t i = 0; i < work->after->n_dm; i++) {
-		if (work->after->dm[i]->nconfig) {
+	for_each_disk (dm, work->after) {
+		if (dm->nconfig) {
 			return 0;
 		}
 	}
@@ -218,13 +219,12 @@ static int missing_disks_remove(struct step_work *job, const Vx__Config *staged)
 	char *name[VX_DISKS_MAX];
 	int error = 0;
 
-	for (size_t i = 0; i < staged->n_dm; i++) {
-		if (!staged->dm[i]->removed && disk_is_missing(job->step, staged->dm[i]->diskid)) {
-			name[job->request.n_operand++] = staged->dm[i]->name;
+	for_each_disk (dm, staged) {
+		if (!dm->removed && disk_is_missing(job->step, dm->diskid)) {
+			name[job->request.n_operand++] = dm->name;
 			plan_warn(&job->work,
-				  "disk %s is given up (vxdg -g %s -k adddisk %s=DEVICE)",
-				  staged->dm[i]->name, plan_group_name(&job->work),
-				  staged->dm[i]->name);
+				  "disk %s is given up (vxdg -g %s -k adddisk %s=DEVICE)", dm->name,
+				  plan_group_name(&job->work), dm->name);
 		}
 	}
 	if (job->request.n_operand > 0) {
@@ -290,7 +290,7 @@ static Vx__Config *target_create(const struct group_move_groups *groups, const V
 	settings.minor_base = move->minor_base;
 	settings.clone_of = "";
 	settings.history = NULL;
-	settings.move = NULL;
+	settings.transit = NULL;
 	settings.maps_epoch = settings.maps_first = 0;
 	config->dg = proto_clone(&settings);
 	config->epoch = groups->epoch;
@@ -308,7 +308,7 @@ static int step_finish(struct step_work *job)
 	for (size_t i = 0; i < own->n_restart; i++) {
 		Vx__Vol *vol = config_vol_rid(work->after, own->restart[i]);
 
-		if (vol == NULL || vol->kstate == VX__KSTATE__KS_ENABLED) {
+		if (vol == NULL || volume_is_started(vol)) {
 			continue;
 		}
 		if (job->step->leaves_stopped || !volume_is_startable(work->after, vol)) {
@@ -434,7 +434,7 @@ static int records_plan(struct step_work *job)
 	if (error == 0 && own == NULL) {
 		work->plan->config = proto_clone(work->after);
 	} else if (error == 0) {
-		work->plan->delta = config_diff(own, work->after);
+		error = plan_end(work, PLAN_VERBATIM, NULL);
 	}
 	proto_free(work->after);
 	proto_free(empty);
@@ -442,7 +442,7 @@ static int records_plan(struct step_work *job)
 }
 
 int plan_group_move_step(const struct group_move_groups *groups, const Vx__GroupMoveStep *step,
-		      struct plan **out_plan, Vx__Reply *reply)
+			 struct plan **out_plan, Vx__Reply *reply)
 {
 	struct step_work *job = record_alloc(1, sizeof(*job));
 	struct plan *plan = record_alloc(1, sizeof(*plan));
@@ -492,7 +492,7 @@ static int rehearse_step(const struct group_move_groups *groups, Vx__GroupMoveSt
 }
 
 int plan_group_move_rehearse(const struct group_move_groups *groups, const Vx__GroupMoveStep *step,
-			  Vx__Reply *reply)
+			     Vx__Reply *reply)
 {
 	const Vx__GroupMoveKind kind = step->move->kind;
 	Vx__Config *source = proto_clone(groups->source);
@@ -501,15 +501,19 @@ int plan_group_move_rehearse(const struct group_move_groups *groups, const Vx__G
 	int error = 0;
 
 	if (source->dg->transit == NULL) {
-		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_STOP, source, reply);
+		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_STOP, source,
+				      reply);
 	}
 	if (error == 0 && kind != VX__GROUP_MOVE_KIND__KIND_JOIN && source->staged == NULL) {
-		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_PACK, source, reply);
+		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_PACK, source,
+				      reply);
 	}
 	if (error == 0 && kind == VX__GROUP_MOVE_KIND__KIND_SPLIT) {
-		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_CREATE, NULL, reply);
+		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_CREATE, NULL,
+				      reply);
 	} else if (error == 0) {
-		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_STORE, target, reply)
+		error = rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_STORE, target,
+				      reply)
 				?: rehearse_step(&copies, *step, VX__GROUP_MOVE_ACTION__DO_UNPACK,
 						 NULL, reply);
 	}

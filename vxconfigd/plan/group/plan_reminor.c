@@ -10,16 +10,8 @@
 /* The minor number chooses the node that resynchronizes a volume, so it stays while a task runs. */
 static bool reminor_is_busy(const Vx__Config *config, const Vx__Vol *vol)
 {
-	bool busy = vol->state != VX__VOL_STATE__VOL_ACTIVE || vol->verify != 0;
-
-	for (size_t i = 0; i < config->n_plex && !busy; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		busy = plex->vol_rid == vol->rid && plex->kstate == VX__KSTATE__KS_ENABLED &&
-		       plex->state != VX__PLEX_STATE__PLEX_ACTIVE &&
-		       plex->state != VX__PLEX_STATE__PLEX_LOG;
-	}
-	return busy && vol->kstate == VX__KSTATE__KS_ENABLED;
+	return volume_is_started(vol) && (!volume_is_active(vol) || vol->verify != 0 ||
+					  volume_plexes(config, vol).attaching > 0);
 }
 
 int plan_reminor(struct plan_work *work)

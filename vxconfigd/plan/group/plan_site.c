@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The commands for sites: vxdg addsite, rmsite, detachsite, reattachsite and usesite. */
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
@@ -28,8 +28,8 @@ static int site_of_operand(struct plan_work *work, size_t *out_site)
 
 static bool site_has_disk(const Vx__Config *config, size_t site)
 {
-	for (size_t i = 0; i < config->n_dm; i++) {
-		if (site_of_disk(config, config->dm[i]) == site) {
+	for_each_disk (dm, config) {
+		if (site_of_disk(config, dm) == site) {
 			return true;
 		}
 	}
@@ -103,8 +103,7 @@ int plan_site_remove(struct plan_work *work)
 /* ---- detachsite, reattachsite ---- */
 
 /* sites_follow() detaches the mirrors of site-consistent volumes. */
-static void site_detach_others(struct plan_work *work, const struct site_map *survey,
-			       size_t site)
+static void site_detach_others(struct plan_work *work, const struct site_map *survey, size_t site)
 {
 	Vx__Config *config = work->after;
 
@@ -112,7 +111,7 @@ static void site_detach_others(struct plan_work *work, const struct site_map *su
 		Vx__Plex *plex = config->plex[i];
 		const Vx__Vol *vol = site_mirror_volume(config, survey, i, site);
 
-		if (vol == NULL || vol->siteconsistent || plex->kstate != VX__KSTATE__KS_ENABLED) {
+		if (vol == NULL || vol->siteconsistent || !plex_is_enabled(plex)) {
 			continue;
 		}
 		if ((site_map_of(survey, config, vol->rid).current & ~(1u << site)) == 0) {
@@ -123,7 +122,7 @@ static void site_detach_others(struct plan_work *work, const struct site_map *su
 			continue;
 		}
 		losses_detach(config, plex);
-		plex->state = VX__PLEX_STATE__PLEX_STALE;
+		plex_change(plex, PLEX_DETACH);
 		plex->detached_by_command = true;
 	}
 }
@@ -163,12 +162,11 @@ static void site_attach_mirrors(struct plan_work *work, size_t site)
 		Vx__Plex *plex = config->plex[i];
 		Vx__Vol *vol = site_mirror_volume(config, &survey, i, site);
 
-		if (vol == NULL || plex->kstate != VX__KSTATE__KS_DETACHED ||
-		    plex->state == VX__PLEX_STATE__PLEX_OFFLINE) {
+		if (vol == NULL || !plex_is_detached(plex) || plex_is_offline(plex)) {
 			continue;
 		}
-		plex->detached_by_command &= plex->state != VX__PLEX_STATE__PLEX_IOFAIL;
-		if (attached < REATTACH_PLEXES_MAX && vol->kstate == VX__KSTATE__KS_ENABLED &&
+		plex->detached_by_command &= !plex_is_iofail(plex);
+		if (attached < REATTACH_PLEXES_MAX && volume_is_started(vol) &&
 		    plan_disk_missed(work, plex) == NULL &&
 		    plan_plex_attach_one(work, vol, plex, false) == 0) {
 			attached++;
@@ -223,7 +221,7 @@ static bool plex_was_under_restore(const struct plan_work *work, const Vx__Vol *
 	return !plex->holds_point && vol->restored != 0 && vol->zeroing == 0 &&
 	       volume_whole(work->after, vol)->snapshot_of == 0 &&
 	       plex_was_current_at(vol, plex, vol->restored) &&
-	       !plan_volume_has_source(work, vol) && !plex_is_complete(vol, plex) &&
+	       !plan_volume_has_source(work, vol) && !plex_is_current(vol, plex) &&
 	       !LIFE_MUTANT(V142_RESTORE);
 }
 
@@ -237,9 +235,9 @@ static void volume_lose_restore(struct plan_work *work, Vx__Vol *vol)
 	}
 	const uint64_t linked = config->next_rid++;
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (volume_whole(config, config->vol[i]) == vol) {
-			config->vol[i]->linked = linked;
+	for_each_volume (other, config) {
+		if (volume_whole(config, other) == vol) {
+			other->linked = linked;
 		}
 	}
 	proto_free(vol->link);
@@ -261,7 +259,7 @@ static int volume_go_back(struct plan_work *work, const struct site_map *survey,
 	const Vx__Vol *vol = config->vol[index];
 	const char *whole = volume_whole(config, vol)->name;
 
-	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
+	if (!volume_is_stopped(vol)) {
 		return plan_say(work, VOLUME_STOP_FIRST, whole, plan_group_name(work), whole);
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
@@ -272,7 +270,7 @@ static int volume_go_back(struct plan_work *work, const struct site_map *survey,
 		}
 		const bool was_under_restore = plex_was_under_restore(work, vol, plex);
 
-		if (!plex->holds_point && !plex_is_complete(vol, plex) && !was_under_restore) {
+		if (!plex->holds_point && !plex_is_current(vol, plex) && !was_under_restore) {
 			continue;
 		}
 		const Vx__Dm *missed = plan_disk_missed(work, plex);

@@ -12,7 +12,7 @@
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 

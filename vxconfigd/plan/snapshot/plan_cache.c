@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
@@ -125,11 +126,11 @@ static int caches_each(struct plan_work *work, int (*plan)(struct plan_work *wor
 
 static int cache_start(struct plan_work *work, Vx__Vol *vol)
 {
-	if (!vol->store->is_stopped && vol->kstate == VX__KSTATE__KS_ENABLED) {
+	if (!vol->store->is_stopped && volume_is_started(vol)) {
 		return plan_say(work, CACHE_STARTED, vol->store->cache);
 	}
 	vol->store->is_stopped = false;
-	return vol->kstate == VX__KSTATE__KS_ENABLED
+	return volume_is_started(vol)
 		       ? 0
 		       : plan_start_check(work, vol) ?: plan_start_one(work, vol);
 }

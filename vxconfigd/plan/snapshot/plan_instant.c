@@ -7,11 +7,11 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -23,10 +23,8 @@
 /* V93: every node must access one up-to-date plex. */
 static int part_need(struct plan_work *work, Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex_is_complete(vol, plex) && plan_disk_missed(work, plex) == NULL) {
+	for_each_plex (plex, work->after) {
+		if (plex_is_current(vol, plex) && plan_disk_missed(work, plex) == NULL) {
 			plan_need_plex(work, plex);
 			return 0;
 		}
@@ -36,7 +34,7 @@ static int part_need(struct plan_work *work, Vx__Vol *vol)
 
 static int volume_need(struct plan_work *work, Vx__Vol *vol)
 {
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
 	return plan_zero_check_done(work, vol)
@@ -47,10 +45,8 @@ static int volume_need(struct plan_work *work, Vx__Vol *vol)
 /* V144: the target loses these sectors too. Only a new snapshot has no data there that counts. */
 static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (!plex_is_complete(vol, plex) || plex->unreadable[0] == '\0') {
+	for_each_plex (plex, work->after) {
+		if (!plex_is_current(vol, plex) || plex->unreadable[0] == '\0') {
 			continue;
 		}
 		if (!work->flags.force && !request_is(work->request, VERB_vxsnap_make)) {
@@ -66,9 +62,9 @@ static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 
 static int origin_check(struct plan_work *work, Vx__Vol *origin)
 {
-	const char *mismatch = origin->store != NULL		    ? "it is a cache or map volume"
-			     : origin->len > COW_VOLUME_MAX_SECTORS ? "it is longer than 128 TiB"
-								    : NULL;
+	const char *mismatch = origin->store != NULL ? "it is a cache or map volume"
+			       : origin->len > COW_VOLUME_MAX_SECTORS ? "it is longer than 128 TiB"
+								      : NULL;
 
 	if (config_vol_rid(work->before, origin->rid) == NULL) {
 		return plan_say(work, VOLUME_UNKNOWN, origin->name, plan_group_name(work));
@@ -97,7 +93,7 @@ static int cache_enter(struct plan_work *work, Vx__Vol *cache)
 	const char *name = cache->store->cache;
 	bool is_used = false;
 
-	if (cache->store->is_stopped || cache->kstate != VX__KSTATE__KS_ENABLED) {
+	if (cache->store->is_stopped || !volume_is_started(cache)) {
 		return plan_say(work, CACHE_STOPPED, name, plan_group_name(work), name);
 	}
 	if (cache->len < COW_CACHE_MIN_SECTORS) {
@@ -247,7 +243,7 @@ static int full_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, bool
 }
 
 static const char *snapvol_mismatch(const Vx__Config *config, const Vx__Vol *vol,
-				  const Vx__Vol *origin)
+				    const Vx__Vol *origin)
 {
 	if (vol == origin) {
 		return "it is the source";
@@ -380,7 +376,7 @@ int plan_snapshot_refresh(struct plan_work *work)
 static void restore_warn_of_mirrors(struct plan_work *work, const Vx__Vol *origin)
 {
 	const Vx__Config *config = work->after;
-	const size_t index = record_list_find(record_list(config, RECORD_VOL), origin->rid);
+	const size_t index = record_index(config, RECORD_VOL, origin->rid);
 	struct availability *list = availability_of_volumes(config, NULL);
 
 	if (list[index].weakest != origin) {

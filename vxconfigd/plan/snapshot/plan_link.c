@@ -8,11 +8,12 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/model/availability.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 
@@ -21,9 +22,7 @@
 /* V139: a subvolume changes with its layered volume, so that neither resumes before the other. */
 static void volume_mark(struct plan_work *work, const Vx__Vol *whole, uint64_t linked)
 {
-	for (size_t i = 0; i < work->after->n_vol; i++) {
-		Vx__Vol *vol = work->after->vol[i];
-
+	for_each_volume (vol, work->after) {
 		if (vol == whole || vol->upper_rid == whole->rid) {
 			vol->linked = linked;
 			plan_quiesce(work, vol->rid);
@@ -39,9 +38,7 @@ void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, cons
 	vol->link->kind = kind;
 	vol->link->source_rid = source->rid;
 	vol->link->len = source->len;
-	for (size_t i = 0; i < work->after->n_vol; i++) {
-		Vx__Vol *part = work->after->vol[i];
-
+	for_each_volume (part, work->after) {
 		if (part == vol || part->upper_rid == vol->rid) {
 			part->restored = vol->link->id; /* V86: it must be closed on all nodes. */
 		}
@@ -117,8 +114,7 @@ static int link_check_used(struct plan_work *work, const Vx__Vol *user, uint64_t
 /* Returns true if the plan copies the volume's plexes to something that is to stand alone. */
 static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
+	for_each_plex (plex, work->after) {
 		const Vx__Vol *part = config_vol_rid(work->after, plex->vol_rid);
 
 		if (part != NULL && volume_whole(work->after, part) == vol &&
@@ -170,7 +166,7 @@ static const Vx__Dm *volume_disk_missed(const struct plan_work *work, const Vx__
 		const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
 
 		if (vol != NULL && volume_whole(work->after, vol) == whole &&
-		    (plex_is_complete(vol, plex) || plex->state == VX__PLEX_STATE__PLEX_LOG ||
+		    (plex_is_current(vol, plex) || plex_is_valid_log(plex) ||
 		     plex_is_unfinished(plex))) {
 			missed = plan_disk_missed(work, plex);
 		}
@@ -188,7 +184,7 @@ static int link_start_needed(struct plan_work *work, const Vx__Vol *vol, uint64_
 	bool user_starts = volume_starts(work, vol->rid);
 
 	if ((!user_starts && !volume_starts(work, vol->link->source_rid)) || needed == NULL ||
-	    needed->kstate == VX__KSTATE__KS_ENABLED || !volume_is_startable(work->after, needed)) {
+	    volume_is_started(needed) || !volume_is_startable(work->after, needed)) {
 		return 0;
 	}
 	const Vx__Dm *missed = user_starts ? NULL : volume_disk_missed(work, needed);
@@ -285,9 +281,9 @@ static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__
 	for (size_t i = volume_is_cached(vol) ? 1 : 0; i < dependencies.count; i++) {
 		const Vx__Vol *need = work->before->vol[dependencies.index[i]];
 
-		if (volume_is_started(work->before, need->rid) &&
-		    !volume_is_started(work->after, need->rid) &&
-		    volume_is_started(work->after, origin)) {
+		if (volume_is_started(config_vol_rid(work->before, need->rid)) &&
+		    !volume_is_started(config_vol_rid(work->after, need->rid)) &&
+		    volume_is_started(config_vol_rid(work->after, origin))) {
 			return need;
 		}
 	}

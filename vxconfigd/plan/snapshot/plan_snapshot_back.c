@@ -8,6 +8,7 @@
  */
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -41,10 +42,8 @@ static int snapshot_find(struct plan_work *work, const char *name, const char *o
 
 static int volume_check_no_attach(struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_is_attaching(plex)) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (plex_is_attaching(plex)) {
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
 	}
@@ -54,9 +53,9 @@ static int volume_check_no_attach(struct plan_work *work, const Vx__Vol *vol)
 static int back_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Vol *origin)
 {
 	const Vx__Vol *child = snapshot_first(work->after, vol);
-	size_t plexes = volume_plexes(work->after, vol, false) +
-			volume_plexes(work->after, origin, false) +
-			volume_plexes(work->after, origin, true);
+	size_t plexes = volume_plexes(work->after, vol).data +
+			volume_plexes(work->after, origin).data +
+			volume_plexes(work->after, origin).logs;
 
 	if (vol->link != NULL || origin->link != NULL) {
 		return plan_check_unlinked(work, vol->link != NULL ? vol : origin);
@@ -102,14 +101,12 @@ static uint64_t plex_age(const Vx__Plex *plex)
  */
 static int sources_find(struct plan_work *work, const Vx__Vol *vol, struct sources *sources)
 {
-	bool takes_all = vol->kstate == VX__KSTATE__KS_ENABLED &&
-			 vol->state == VX__VOL_STATE__VOL_ACTIVE && !LIFE_MUTANT(V86_MIRRORS);
+	bool takes_all =
+		volume_is_started(vol) && volume_is_active(vol) && !LIFE_MUTANT(V86_MIRRORS);
 	Vx__Plex *oldest = NULL;
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-
-		if (!plex_is_complete(vol, plex)) {
+	for_each_plex (plex, work->after) {
+		if (!plex_is_current(vol, plex)) {
 			continue;
 		}
 		oldest = oldest == NULL || plex_age(plex) < plex_age(oldest) ? plex : oldest;
@@ -150,20 +147,18 @@ static Vx__Returned *last_step_of(const struct plan_work *work, const Vx__Vol *v
 static void back_move_plexes(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin,
 			     uint64_t since)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid != vol->rid || plex->is_log) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (plex->is_log) {
 			continue;
 		}
 		plex_forget_return(plex);
-		if (plex_is_complete(vol, plex)) {
-			plex_attach(work->after, plex, VX__PLEX_STATE__PLEX_STALE);
+		if (plex_is_current(vol, plex)) {
+			plex_attach(work->after, plex, PLEX_ATTACH);
 			plex->since = since;
 			plex->since_len = vol->common_len;
 			plex->returned = last_step_of(work, vol);
 		} else {
-			plex->kstate = VX__KSTATE__KS_DETACHED;
+			plex_change(plex, PLEX_DETACH_AS_IS);
 			plex->since = 0;
 		}
 		plex_stays(plex);
@@ -181,11 +176,9 @@ static void back_move_plexes(struct plan_work *work, Vx__Vol *vol, const Vx__Vol
  */
 static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint64_t since)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-
-		if (plex_is_complete(origin, plex)) {
-			plex_attach(work->after, plex, VX__PLEX_STATE__PLEX_STALE);
+	for_each_plex (plex, work->after) {
+		if (plex_is_current(origin, plex)) {
+			plex_attach(work->after, plex, PLEX_ATTACH);
 			plex->since = since;
 		} else if (plex->vol_rid == origin->rid && since == 0) {
 			plex->since = 0;
@@ -203,7 +196,7 @@ static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint6
 static void restore_promote(struct plan_work *work, Vx__Vol *origin, const struct sources *sources)
 {
 	for (size_t i = 0; i < sources->count; i++) {
-		sources->plex[i]->state = VX__PLEX_STATE__PLEX_ACTIVE;
+		plex_change(sources->plex[i], PLEX_ACTIVATE);
 		plan_need_plex(work, sources->plex[i]);
 	}
 	volume_lost_plex(work->after, origin);
@@ -223,7 +216,8 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 
 	/* V95: a refresh begins only if a plex will be attached, of which the new snapshot can be
 	 * made. */
-	if (error == 0 && work->request->refreshes && volume_others(work->after, vol, NULL) == 0) {
+	if (error == 0 && work->request->refreshes &&
+	    volume_plexes(work->after, vol).current == 0) {
 		error = plan_say(work, VOLUME_NO_PLEX, vol->name);
 	}
 	if (error == 0 && restore) {
@@ -312,7 +306,7 @@ int plan_snapshot_clear(struct plan_work *work)
 			break;
 		}
 		snapshot_untie(vol);
-		if (volume_plexes(work->after, vol, false) == 1 &&
+		if (volume_plexes(work->after, vol).data == 1 &&
 		    snapshot_first(work->after, vol) == NULL) {
 			plan_snapshot_remove_logs(work, vol);
 		}

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
@@ -17,24 +17,20 @@ static bool volume_is_ready(const Vx__Config *config, const Vx__Vol *vol)
 {
 	bool has_mirror = false;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		if (plex->vol_rid == vol->rid && plex->returned != NULL &&
 		    plex_is_attaching(plex)) {
 			return false;
 		}
-		has_mirror |= plex_is_complete(vol, plex) && plex_role(plex) == PLEX_IS_MIRROR;
+		has_mirror |= plex_is_current(vol, plex) && plex_role(plex) == PLEX_IS_MIRROR;
 	}
-	return has_mirror && vol->kstate == VX__KSTATE__KS_ENABLED;
+	return has_mirror && volume_is_started(vol);
 }
 
 const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->returned != NULL && plex_is_good(plex) &&
+	for_each_plex (plex, config) {
+		if (plex->returned != NULL && plex_serves_reads(plex) &&
 		    (plex->returned->is_removed ||
 		     !config_name_used(config, plex->snapshot_name)) &&
 		    volume_is_ready(config, config_vol_rid(config, plex->vol_rid))) {
@@ -56,10 +52,8 @@ static char *tuple_of(const Vx__Config *config, const Vx__Plex *first)
 	}
 	fprintf(text, "source=%s/newvol=%s/plex=%s", config_vol_rid(config, first->vol_rid)->name,
 		first->snapshot_name, first->name);
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex != first && plex_is_good(plex) &&
+	for_each_plex (plex, config) {
+		if (plex != first && plex_serves_reads(plex) &&
 		    plex_has_returned(plex, first->vol_rid, first->snapshot_name)) {
 			fprintf(text, ",%s", plex->name);
 		}

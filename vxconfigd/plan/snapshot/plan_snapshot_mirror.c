@@ -7,6 +7,7 @@
 
 #include "base/format/drl_size.h"
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -98,7 +99,7 @@ static int placement_disks(struct plan_work *work, const struct placement *place
 
 static size_t volume_plex_room(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return VX_PLEXES_MAX - volume_plexes(config, vol, false) - volume_plexes(config, vol, true);
+	return VX_PLEXES_MAX - volume_plexes(config, vol).data - volume_plexes(config, vol).logs;
 }
 
 /* Returns 0, -VX_E_NOSPACE with a text in out_reason, or the error of a message. */
@@ -125,8 +126,7 @@ static int logs_place(struct plan_work *work, Vx__Vol *vol, const struct placeme
 	for (size_t i = 0; i < allocation->plex_count; i++) {
 		Vx__Plex *log = plan_layout_add_plex(work, vol, 0, &allocation->plex[i]);
 
-		log->state = VX__PLEX_STATE__PLEX_LOG;
-		log->kstate = vol->kstate;
+		plex_change(log, volume_is_started(vol) ? PLEX_START_LOG : PLEX_PREPARE_LOG);
 		log->snapshot = true;
 	}
 	allocation_free(allocation);
@@ -188,7 +188,7 @@ int plan_snapshot_prepare(struct plan_work *work)
 		error = plan_attr_bad(work, &work->attrs.drl,
 				      "the FastResync map is a part of the log");
 	}
-	if (error != 0 || volume_plexes(work->after, vol, true) > 0) {
+	if (error != 0 || volume_plexes(work->after, vol).logs > 0) {
 		return error;
 	}
 
@@ -224,8 +224,8 @@ static int mirrors_add(struct plan_work *work, Vx__Vol *vol, const struct placem
 	work->request = typed;
 	proto_string_set(&vol->mirror_across, across);
 	free(across);
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		work->after->plex[i]->snapshot |= work->after->plex[i]->rid >= first_rid;
+	for_each_plex (plex, work->after) {
+		plex->snapshot |= plex->rid >= first_rid;
 	}
 	return error;
 }
@@ -241,7 +241,7 @@ int plan_snapshot_add_mirror(struct plan_work *work)
 	}
 	placement_read(&placement, work, vol);
 	error = mirrors_add(work, vol, &placement);
-	if (error == 0 && volume_plexes(work->after, vol, true) == 0 &&
+	if (error == 0 && volume_plexes(work->after, vol).logs == 0 &&
 	    !plan_snapshot_add_logs(work, vol, LAYOUT_LOGS, NULL, 0)) {
 		plan_snapshot_warn_untracked(work, vol, "there is no room for a log");
 	}
@@ -250,16 +250,14 @@ int plan_snapshot_add_mirror(struct plan_work *work)
 }
 
 /* Prefers a mirror that is not up to date, and then the youngest. Returns NULL if there is none. */
-static Vx__Plex *mirror_choose(const Vx__Config *config, const Vx__Vol *vol)
+static Vx__Plex *mirror_choose(Vx__Config *config, const Vx__Vol *vol)
 {
 	Vx__Plex *best = NULL;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
+	for_each_plex (plex, config) {
 
-		assert(plex != NULL);
 		if (plex_is_snapshot_mirror(vol, plex) &&
-		    (best == NULL || plex_is_complete(vol, best) || !plex_is_complete(vol, plex))) {
+		    (best == NULL || plex_is_current(vol, best) || !plex_is_current(vol, plex))) {
 			best = plex;
 		}
 	}
@@ -299,7 +297,7 @@ int plan_snapshot_remove_mirror(struct plan_work *work)
 	error = mirror_remove(work, vol, plex);
 	/* vxsnap leaves the logs to its verb unprepare. */
 	if (error == 0 && request_is(work->request, VERB_vxassist_snapabort) &&
-	    volume_plexes(work->after, vol, false) == 1 && vol->snapshot_of == 0 &&
+	    volume_plexes(work->after, vol).data == 1 && vol->snapshot_of == 0 &&
 	    snapshot_first(work->after, vol) == NULL) {
 		plan_snapshot_remove_logs(work, vol);
 	}

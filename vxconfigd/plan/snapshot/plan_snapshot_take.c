@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -51,9 +52,9 @@ static int plex_check_ready(struct plan_work *work, const Vx__Vol *origin, const
 		return plan_say(work, SNAP_NOT_READY, origin->name, plex->name,
 				plan_group_name(work), origin->name);
 	}
-	return plex_is_good(plex) ? 0
-				  : plan_say(work, SNAP_DETACHED, origin->name, plex->name,
-					     plan_group_name(work), origin->name);
+	return plex_serves_reads(plex) ? 0
+				       : plan_say(work, SNAP_DETACHED, origin->name, plex->name,
+						  plan_group_name(work), origin->name);
 }
 
 static int choose_named(struct plan_work *work, const Vx__Vol *origin, char *names,
@@ -82,7 +83,7 @@ static int choose_named(struct plan_work *work, const Vx__Vol *origin, char *nam
 /* A snapshot gets the mirror that it had before, if that is ready. */
 static int mirror_rank(const Vx__Plex *plex, const char *name)
 {
-	if (!plex_is_good(plex)) {
+	if (!plex_serves_reads(plex)) {
 		return plex_is_attaching(plex) ? 1 : 0;
 	}
 	if (plex->snapshot_name[0] == '\0') {
@@ -97,9 +98,7 @@ static int choose_any(struct plan_work *work, const Vx__Vol *origin, const struc
 	while (chosen->count < wanted->mirrors) {
 		Vx__Plex *best = NULL;
 
-		for (size_t i = 0; i < work->after->n_plex; i++) {
-			Vx__Plex *plex = work->after->plex[i];
-
+		for_each_plex (plex, work->after) {
 			if (plex_is_snapshot_mirror(origin, plex) && !chosen_has(chosen, plex) &&
 			    (best == NULL ||
 			     mirror_rank(plex, wanted->name) > mirror_rank(best, wanted->name))) {
@@ -129,9 +128,7 @@ static Vx__Vol *snapshot_take_earlier(Vx__Config *config, const Vx__Vol *origin,
 {
 	Vx__Vol *earlier = NULL;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
+	for_each_plex (plex, config) {
 		if (plex_has_returned(plex, origin->rid, name)) {
 			if (earlier == NULL && plex->returned->snapshot != NULL) {
 				earlier = proto_clone(plex->returned->snapshot);
@@ -178,8 +175,7 @@ static bool snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, const struct
 	char *disk[VX_DISKS_MAX];
 	size_t count = 0;
 
-	for (size_t i = 0; i < work->after->n_dm; i++) {
-		const Vx__Dm *dm = work->after->dm[i];
+	for_each_disk (dm, work->after) {
 		bool used = false;
 
 		for (size_t k = 0; !used && k < work->after->n_sd; k++) {
@@ -193,19 +189,6 @@ static bool snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, const struct
 		}
 	}
 	return plan_snapshot_add_logs(work, vol, chosen->count > 1 ? LAYOUT_LOGS : 1, disk, count);
-}
-
-static bool volume_has_log_in_use(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex->state == VX__PLEX_STATE__PLEX_LOG &&
-		    plex->kstate == VX__KSTATE__KS_ENABLED) {
-			return true;
-		}
-	}
-	return false;
 }
 
 /* V85: without change maps the origin continues its generation, because other snapshots may need
@@ -227,7 +210,7 @@ static void snapshot_track(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin
 {
 	if (!snapshot_add_logs(work, vol, chosen)) {
 		plan_snapshot_warn_untracked(work, vol, "there is no room for a log");
-	} else if (!volume_has_log_in_use(work->after, origin)) {
+	} else if (volume_plexes(work->after, origin).logs_enabled == 0) {
 		plan_snapshot_warn_untracked(work, origin, "it has no log in use");
 	} else {
 		vol->origin_since = generation_ensure(work->after, origin);
@@ -239,7 +222,7 @@ static int snapshot_split(struct plan_work *work, Vx__Vol *origin, const char *n
 			  const struct chosen *chosen)
 {
 	assert(chosen->count > 0);
-	if (volume_others(work->after, origin, NULL) == chosen->count) {
+	if (volume_plexes(work->after, origin).current == chosen->count) {
 		return plan_say(work, PLEX_LAST, chosen->plex[chosen->count - 1]->name,
 				origin->name);
 	}
@@ -260,8 +243,7 @@ static int snapshot_split(struct plan_work *work, Vx__Vol *origin, const char *n
 
 		plex_dissociate(work->after, plex, NULL);
 		plex->vol_rid = vol->rid;
-		plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
-		plex->kstate = VX__KSTATE__KS_ENABLED;
+		plex_change(plex, PLEX_ACTIVATE);
 	}
 	plan_quiesce(work, origin->rid);
 

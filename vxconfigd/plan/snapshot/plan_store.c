@@ -28,15 +28,11 @@ void plan_store_format(struct plan_work *work, Vx__Vol *vol)
 /* A mirror that is out of date counts too, because the store may outlast its repair. */
 static unsigned int owner_mirrors(const Vx__Config *config, const Vx__Vol *owner)
 {
-	const Vx__Vol *counted = config_subvolume(config, owner, 0) ?: owner;
-	unsigned int mirrors = 0;
+	const unsigned int mirrors =
+		LIFE_MUTANT(V141_STORE) ? 0 : volume_mirror_count(config, owner);
 
 	if (owner->allsites) {
 		return (unsigned int)config->dg->n_site;
-	}
-	for (size_t i = 0; i < config->n_plex && !LIFE_MUTANT(V141_STORE); i++) {
-		mirrors += config->plex[i]->vol_rid == counted->rid &&
-			   plex_role(config->plex[i]) == PLEX_IS_MIRROR;
 	}
 	return MAX(1, MIN(mirrors, STORE_MIRRORS_MAX));
 }

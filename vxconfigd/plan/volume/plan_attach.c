@@ -32,6 +32,7 @@
 #include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 #include "vxconfigd/plan/volume/plan_site.h"
+#include "vxconfigd/plan/work/plan_end.h"
 
 /* The log must not be one that was left behind when the volume had one plex: it is written anew,
  * but where it is in use. */
@@ -42,25 +43,24 @@ static void attach_format_log(struct plan_work *work, const Vx__Vol *vol)
 	}
 }
 
-void plex_attach(Vx__Config *config, Vx__Plex *plex, Vx__PlexState state)
+void plex_attach(Vx__Config *config, Vx__Plex *plex, enum plex_event event)
 {
 	plex->attach = config->next_rid++;
 	plex->mixture = true;
-	plex->state = state;
-	plex->kstate = VX__KSTATE__KS_ENABLED;
+	plex_change(plex, event);
 }
 
 static void attach_begin(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex,
-			 Vx__PlexState state)
+			 enum plex_event event)
 {
-	plex_attach(work->after, plex, state);
+	plex_attach(work->after, plex, event);
 	attach_format_log(work, vol);
 	plan_quiesce(work, vol->rid);
 }
 
 void plan_attach_new(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 {
-	attach_begin(work, vol, plex, VX__PLEX_STATE__PLEX_TEMPRMSD);
+	attach_begin(work, vol, plex, PLEX_ATTACH_NEW);
 }
 
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
@@ -79,7 +79,7 @@ int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol)
 /* Plexes of the volume, of both kinds. */
 static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t more)
 {
-	size_t count = more + volume_plexes(work->after, vol, false) + volume_plexes(work->after, vol, true);
+	size_t count = more + volume_plexes(work->after, vol).data + volume_plexes(work->after, vol).logs;
 
 	return count > VX_PLEXES_MAX ? plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
 						"plexes of a volume") :
@@ -102,7 +102,7 @@ static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, stru
 	for (size_t i = 0; i < work->after->n_plex && work->attrs.layout.text == NULL; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
-		if (plex_is_complete(vol, plex)) {
+		if (plex_is_current(vol, plex)) {
 			layout->columns = plex->columns > 1 ? plex->columns : 1;
 			layout->stripe_width = plex->stripe_width;
 			return;
@@ -137,14 +137,14 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 		attach_begin(work, vol,
 			     plan_layout_add_plex(work, vol, layout.stripe_width,
 						  &allocation->plex[i]),
-			     VX__PLEX_STATE__PLEX_TEMPRMSD);
+			     PLEX_ATTACH_NEW);
 	}
 	allocation_free(allocation);
 	if (layout.ordered && vol->mirror_across[0] != '\0' &&
 	    !mirror_rule_holds(work->after, vol, vol->mirror_across, reason)) {
 		return plan_say(work, MIRROR_ACROSS, vol->name, vol->mirror_across, reason);
 	}
-	if (layout.names_log && volume_plexes(work->after, vol, true) == 0) {
+	if (layout.names_log && volume_plexes(work->after, vol).logs == 0) {
 		error = add_log_one(work, vol);
 	}
 	return error == 0 ? plan_pace(work, vol) : error;
@@ -172,8 +172,7 @@ static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	    (vol->state != VX__VOL_STATE__VOL_CLEAN || config_vol_rid(work->before, vol->rid)->region_len != 0)) {
 		work->plan->format_dirty = true;
 	}
-	plex->state = VX__PLEX_STATE__PLEX_LOG;
-	plex->kstate = vol->kstate;
+	plex_change(plex, volume_is_started(vol) ? PLEX_START_LOG : PLEX_PREPARE_LOG);
 	attach_format_log(work, vol);
 	plan_quiesce(work, vol->rid);
 }
@@ -181,7 +180,7 @@ static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 {
 	struct layout layout = { .columns = 1, .across = vol->mirror_across };
-	size_t mirrors = volume_plexes(work->after, vol, false), logs = volume_plexes(work->after, vol, true);
+	size_t mirrors = volume_plexes(work->after, vol).data, logs = volume_plexes(work->after, vol).logs;
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
 	int error = plan_check_has_plex(work, vol) ?: plan_layout_disks(work, 1, &layout);
@@ -299,7 +298,7 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 	if (!attach_trusts(work, plex, named)) {
 		plex->since = 0;
 	}
-	attach_begin(work, vol, plex, VX__PLEX_STATE__PLEX_STALE);
+	attach_begin(work, vol, plex, PLEX_ATTACH);
 	return plan_pace(work, vol);
 }
 
@@ -432,7 +431,7 @@ void plex_attach_end(Vx__Config *config, Vx__Plex *plex)
 	Vx__Plex *replaced = config_plex_rid(config, plex->replaces);
 	bool leaves = plex->leaves, remove = plex->remove_replaced;
 
-	plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
+	plex_change(plex, PLEX_ACTIVATE);
 	plex->mixture = false;
 	plex_stays(plex);
 	if (replaced != NULL && replaced->vol_rid == plex->vol_rid) {

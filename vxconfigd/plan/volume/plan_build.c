@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
@@ -26,8 +27,7 @@ static int init_trust_backup(struct plan_work *work, Vx__Vol *vol)
 			continue;
 		}
 		if (plex_awaits_comparison(plex)) {
-			plex->state = VX__PLEX_STATE__PLEX_CLEAN;
-			plex->kstate = VX__KSTATE__KS_DISABLED;
+			plex_change(plex, PLEX_MARK_CLEAN);
 		}
 		plex->undecided = false;
 	}
@@ -53,7 +53,7 @@ static int init_choose_source(struct plan_work *work, Vx__Vol *vol, const char *
 	if (error != 0) {
 		return error;
 	}
-	if (source->state == VX__PLEX_STATE__PLEX_OFFLINE) {
+	if (plex_is_offline(source)) {
 		return plan_say(work, PLEX_OFFLINE, name, plan_group_name(work), name);
 	}
 	if (source->vol_rid != vol->rid || source->is_log) {
@@ -63,15 +63,12 @@ static int init_choose_source(struct plan_work *work, Vx__Vol *vol, const char *
 		return init_equal(work, vol, source);
 	}
 	init_trust_backup(work, vol);
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex != source && plex_is_complete(vol, plex)) {
+	for_each_plex (plex, config) {
+		if (plex != source && plex_is_current(vol, plex)) {
 			recreate_as_stale(config, plex);
 		}
 	}
-	source->state = VX__PLEX_STATE__PLEX_CLEAN;
-	source->kstate = VX__KSTATE__KS_DISABLED;
+	plex_change(source, PLEX_MARK_CLEAN);
 	source->attach = config->next_rid++; /* D25: it counts as filled now */
 	return 0;
 }
@@ -81,14 +78,12 @@ static int init_clean(struct plan_work *work, Vx__Vol *vol)
 	if (work->request->n_operand == 3) {
 		return init_choose_source(work, vol, work->request->operand[2]);
 	}
-	if (volume_plexes(work->after, vol, false) > 1) {
+	if (volume_plexes(work->after, vol).data > 1) {
 		return plan_say(work, BUILD_REFUSED, vol->name,
 				"has several plexes: name the one that holds the data");
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid == vol->rid && !plex->is_log) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (!plex->is_log) {
 			return init_choose_source(work, vol, plex->name);
 		}
 	}
@@ -97,7 +92,7 @@ static int init_clean(struct plan_work *work, Vx__Vol *vol)
 
 static int init_check_empty(struct plan_work *work, Vx__Vol *vol)
 {
-	if (vol->state == VX__VOL_STATE__VOL_EMPTY) {
+	if (volume_is_empty(vol)) {
 		return 0;
 	}
 	return plan_say(work, BUILD_REFUSED, vol->name,
@@ -143,8 +138,7 @@ int plan_build_init(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (vol->state != VX__VOL_STATE__VOL_EMPTY &&
-	    (clean || vol->kstate == VX__KSTATE__KS_ENABLED)) {
+	if (!volume_is_empty(vol) && (clean || volume_is_started(vol))) {
 		return plan_say(work, BUILD_REFUSED, vol->name,
 				"only an EMPTY volume can be initialized (vxmend fix clean chooses "
 				"a plex of another one)");
@@ -163,10 +157,10 @@ static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 	int error;
 
 	if (!work->flags.recursive &&
-	    volume_plexes(work->after, vol, false) + volume_plexes(work->after, vol, true) > 0) {
+	    volume_plexes(work->after, vol).data + volume_plexes(work->after, vol).logs > 0) {
 		return plan_say(work, RECORD_HAS_PARTS, name, "plexes", group, name);
 	}
-	if (vol->kstate == VX__KSTATE__KS_ENABLED && !work->flags.force &&
+	if (volume_is_started(vol) && !work->flags.force &&
 	    (vol->store == NULL || !vol->store->is_stopped)) {
 		return plan_say(work, VOLUME_STOP_FIRST, name, group, name);
 	}

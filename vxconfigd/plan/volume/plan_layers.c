@@ -9,7 +9,7 @@
 
 #include "base/format/drl_size.h"
 #include "base/errors.h"
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -32,13 +32,11 @@ static struct plexes plexes_of(const Vx__Config *config, const Vx__Vol *vol)
 {
 	struct plexes plexes = { 0 };
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex->is_log) {
-			plexes.log[plexes.logs++] = plex;
-		} else if (plex->vol_rid == vol->rid) {
-			plexes.mirror[plexes.mirrors++] = plex;
+	for_each_plex_of (plex, config, vol) {
+		if (plex->is_log) {
+			plexes.log[plexes.logs++] = (Vx__Plex *)plex;
+		} else {
+			plexes.mirror[plexes.mirrors++] = (Vx__Plex *)plex;
 		}
 	}
 	return plexes;
@@ -54,8 +52,7 @@ static bool volume_has_relatives(const Vx__Config *config, const Vx__Vol *vol)
 
 void plan_layers_warn(struct plan_work *work)
 {
-	for (size_t i = 0; i < work->after->n_vol; i++) {
-		const Vx__Vol *vol = work->after->vol[i];
+	for_each_volume (vol, work->after) {
 		const Vx__Vol *old =
 			vol->relayout != NULL && (vol->layered || vol->relayout->to->layered)
 				? config_vol_rid(work->before, vol->rid)
@@ -73,9 +70,8 @@ void plan_layers_warn(struct plan_work *work)
 static const char *plex_obstacle(const struct plan_work *work, const Vx__Plex *plex)
 {
 	if (plex->is_log) {
-		return plex->state != VX__PLEX_STATE__PLEX_LOG ||
-				       plex->kstate != VX__KSTATE__KS_ENABLED ||
-				       plex->moves_for != 0 || plan_disk_missed(work, plex) != NULL
+		return !plex_is_valid_log(plex) || !plex_is_enabled(plex) || plex->moves_for != 0 ||
+				       plan_disk_missed(work, plex) != NULL
 			       ? "is a log that is not in use; attach it (vxrecover), or remove it"
 			       : NULL;
 	}
@@ -89,12 +85,11 @@ static int check_part(struct plan_work *work, Vx__Vol *part)
 {
 	const char *name = volume_whole(work->after, part)->name;
 
-	if (part->state == VX__VOL_STATE__VOL_NEEDSYNC) {
+	if (volume_needs_sync(part)) {
 		return plan_say(work, RELAYOUT_LAYERS, name,
 				"its mirrors may differ; run vxrecover");
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
+	for_each_plex (plex, work->after) {
 		const char *obstacle =
 			plex->vol_rid == part->rid ? plex_obstacle(work, plex) : NULL;
 
@@ -127,8 +122,7 @@ static Vx__Plex *plex_add(struct plan_work *work, const Vx__Vol *vol, uint32_t c
 	plex->columns = columns;
 	plex->stripe_width = stripe_width;
 	plex->len = len;
-	plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
-	plex->kstate = VX__KSTATE__KS_ENABLED;
+	plex_change(plex, PLEX_ACTIVATE);
 	return plex;
 }
 
@@ -137,14 +131,10 @@ static void plexes_renumber(struct plan_work *work, Vx__Vol *vol, const Vx__Plex
 {
 	char name[VX_NAME_MAX + 1];
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid == vol->rid) {
-			proto_string_set(&plex->name, "");
-			plan_next_name(work->after, vol->name, name);
-			proto_string_set(&plex->name, name);
-		}
+	for_each_plex_of (plex, work->after, vol) {
+		proto_string_set(&plex->name, "");
+		plan_next_name(work->after, vol->name, name);
+		proto_string_set(&plex->name, name);
 	}
 	proto_string_set(&vol->prefer_plex, preferred != NULL ? preferred->name : "");
 }
@@ -152,10 +142,8 @@ static void plexes_renumber(struct plan_work *work, Vx__Vol *vol, const Vx__Plex
 static void subdisks_pass(Vx__Config *config, const Vx__Plex *from, uint32_t from_column,
 			  const Vx__Plex *to, uint32_t to_column)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid == from->rid && sd->column == from_column) {
+	for_each_subdisk_of (sd, config, from) {
+		if (sd->column == from_column) {
 			sd->plex_rid = to->rid;
 			sd->column = to_column;
 		}
@@ -164,9 +152,9 @@ static void subdisks_pass(Vx__Config *config, const Vx__Plex *from, uint32_t fro
 
 static bool logs_have_disk(const Vx__Config *config, const struct plexes *old, const Vx__Dm *dm)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		for (size_t k = 0; config->sd[i]->dm_rid == dm->rid && k < old->logs; k++) {
-			if (config->sd[i]->plex_rid == old->log[k]->rid) {
+	for_each_subdisk (sd, config) {
+		for (size_t k = 0; sd->dm_rid == dm->rid && k < old->logs; k++) {
+			if (sd->plex_rid == old->log[k]->rid) {
 				return true;
 			}
 		}
@@ -192,9 +180,7 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 
 	for (int turn = 0; turn < 2 && error != 0; turn++) {
 		layout.log_disk_count = 0;
-		for (size_t i = 0; i < work->after->n_dm; i++) {
-			const Vx__Dm *dm = work->after->dm[i];
-
+		for_each_disk (dm, work->after) {
 			if (logs_have_disk(work->after, old, dm) ||
 			    (turn == 1 && allocate_disk_is_ordinary(dm) &&
 			     plan_disk_by_id(work, dm->diskid) != NULL &&
@@ -214,8 +200,7 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 	for (size_t i = 0; i < allocation->plex_count; i++) {
 		Vx__Plex *log = plan_layout_add_plex(work, vol, 0, &allocation->plex[i]);
 
-		log->state = VX__PLEX_STATE__PLEX_LOG;
-		log->kstate = VX__KSTATE__KS_ENABLED;
+		plex_change(log, PLEX_START_LOG);
 	}
 	allocation_free(allocation);
 	vol->region_len = drl_region_len(vol->len);
@@ -310,8 +295,8 @@ static int volume_layer(struct plan_work *work, Vx__Vol *vol)
 
 /* ---- a stripe of mirrors becomes a mirror of stripes ---- */
 
-static Vx__Plex *mirror_add(struct plan_work *work, const Vx__Vol *vol, const Vx__Geometry *geometry,
-			    Vx__Plex *const *column)
+static Vx__Plex *mirror_add(struct plan_work *work, const Vx__Vol *vol,
+			    const Vx__Geometry *geometry, Vx__Plex *const *column)
 {
 	Vx__Plex *plex = plex_add(work, vol, geometry->columns, geometry->stripe_width,
 				  column[0]->len * geometry->columns);

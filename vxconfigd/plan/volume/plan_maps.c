@@ -8,11 +8,12 @@
 #include "base/format/checksum_size.h"
 #include "base/format/drl_size.h"
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate.h"
+#include "vxconfigd/plan/work/plan_end.h"
 
 #define CONVERT_VOLUMES_MAX 8 /* in one transaction, which suspends them all */
 
@@ -27,10 +28,8 @@ struct log_place {
 
 static Vx__Sd *log_subdisk(const Vx__Config *config, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (config->sd[i]->plex_rid == plex->rid) {
-			return config->sd[i];
-		}
+	for_each_subdisk_of (other, config, plex) {
+		return (Vx__Sd *)other;
 	}
 	return NULL;
 }
@@ -82,10 +81,8 @@ static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t l
 	struct log_place place[VX_PLEXES_MAX];
 	size_t count = 0;
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid != vol->rid || !plex->is_log || plex->len >= len) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (!plex->is_log || plex->len >= len) {
 			continue;
 		}
 		place[count] = (struct log_place){ plex, log_subdisk(work->after, plex), 0 };
@@ -93,7 +90,7 @@ static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t l
 		/* V80: no two logs of a volume share a disk, so they do not compete for room. */
 		if (place[count].sd != NULL && place_find(work, &place[count], len, prefers_move)) {
 			count++;
-		} else if (plex->state == VX__PLEX_STATE__PLEX_LOG) {
+		} else if (plex_is_valid_log(plex)) {
 			return false;
 		}
 	}
@@ -123,17 +120,6 @@ static bool maps_make_room(struct plan_work *work, Vx__Vol *vol, uint64_t grain_
 
 /* ---- the logs that a verb initializes ---- */
 
-static bool volume_has_log(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for (size_t i = 0; vol != NULL && i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid &&
-		    config->plex[i]->state == VX__PLEX_STATE__PLEX_LOG) {
-			return true;
-		}
-	}
-	return false;
-}
-
 static void warn_no_room(struct plan_work *work, const Vx__Vol *vol, uint64_t grain_len)
 {
 	uint64_t region_len = MAX(drl_region_len(vol->len), grain_len);
@@ -154,7 +140,8 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
 	bool has_maps = volume_has_maps(work->after, vol);
 	bool begins = protocol_has(work->env->protocol, FEATURE_CHANGE_MAPS) &&
-		      !volume_has_log(work->before, old) && volume_has_log(work->after, vol);
+		      (old == NULL || volume_plexes(work->before, old).logs_valid == 0) &&
+		      volume_plexes(work->after, vol).logs_valid > 0;
 	uint64_t grain_len = vol->grain_len ?: map_grain_len(vol->len);
 
 	if (begins && work->attrs.regionsize.text != NULL) {
@@ -171,7 +158,7 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 	if (begins) {
 		maps_begin(work->after, vol);
 	}
-	if (old == NULL && vol->state == VX__VOL_STATE__VOL_SYNC) { /* init=default or init=zero */
+	if (old == NULL && volume_is_syncing(vol)) { /* init=default or init=zero */
 		maps_add_blank(work->after, vol, 0);
 	} else if (old != NULL && vol->len > old->len) {
 		if (vol->blank == 0 && protocol_has(work->env->protocol, FEATURE_MAP_LIMITS)) {
@@ -184,8 +171,7 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 /* Returns true if the verb begins a copy to a plex of the volume, or a fill from or to it. */
 static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
+	for_each_plex (plex, work->after) {
 		const Vx__Plex *old = config_plex_rid(work->before, plex->rid);
 
 		if (plex->vol_rid == vol->rid && !plex->is_log &&
@@ -228,11 +214,10 @@ static bool *volumes_without_maps(const Vx__Config *config)
 	} *count = record_alloc(config->n_vol + 1, sizeof(*count));
 	bool *wanted = record_alloc(config->n_vol + 1, sizeof(*wanted));
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
+	for_each_plex (plex, config) {
 		size_t index = record_list_find(volumes, plex->vol_rid);
 
-		if (index < config->n_vol && plex->kstate == VX__KSTATE__KS_ENABLED) {
+		if (index < config->n_vol && plex_is_enabled(plex)) {
 			count[index].data += !plex->is_log;
 			count[index].logs += plex->is_log;
 			count[index].moving += plex->is_log && plex->moves_for != 0;
@@ -262,11 +247,8 @@ bool maps_are_wanted(const Vx__Config *config)
 
 static bool logs_are_accessible(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex->state == VX__PLEX_STATE__PLEX_LOG &&
-		    plan_disk_missed(work, plex) != NULL) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (plex_is_valid_log(plex) && plan_disk_missed(work, plex) != NULL) {
 			return false;
 		}
 	}
@@ -278,11 +260,9 @@ bool plan_checksums_make_room(struct plan_work *work, const Vx__Vol *vol)
 	const uint64_t len = allocate_align_up(checksum_log_len(vol));
 	bool has_room = true;
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		has_room &= !(plex->vol_rid == vol->rid &&
-			      plex->state == VX__PLEX_STATE__PLEX_LOG && plex->len < len);
+	for_each_plex (plex, work->after) {
+		has_room &=
+			!(plex->vol_rid == vol->rid && plex_is_valid_log(plex) && plex->len < len);
 		/* V82: the two plexes of a log that is moving keep one length. */
 		if (plex->vol_rid == vol->rid && plex->is_log && plex->moves_for != 0) {
 			return false;
@@ -301,10 +281,7 @@ int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, stru
 		return -VX_E_STALE;
 	}
 
-	struct plan_work work = { .before = config,
-				  .after = proto_clone(config),
-				  .env = env,
-				  .plan = record_alloc(1, sizeof(struct plan)) };
+	struct plan_work work = plan_automatic_begin(config, env);
 	bool *wanted = volumes_without_maps(config);
 
 	for (size_t i = 0; i < config->n_vol && work.plan->quiesce_count < CONVERT_VOLUMES_MAX;
@@ -319,17 +296,5 @@ int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, stru
 		}
 	}
 	free(wanted);
-
-	int error = work.plan->quiesce_count > 0 ? 0 : -VX_E_STALE;
-
-	if (error == 0) {
-		config_follow(config, work.after);
-		work.plan->kind = VX__TXN_KIND__TXN_CHANGE;
-		work.plan->delta = config_diff(config, work.after);
-		*out_plan = work.plan;
-	} else {
-		plan_free(work.plan);
-	}
-	proto_free(work.after);
-	return error;
+	return plan_automatic_end(&work, work.plan->quiesce_count > 0, out_plan);
 }

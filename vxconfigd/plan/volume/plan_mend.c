@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 
 int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex)
@@ -34,11 +35,11 @@ static int mend_find(struct plan_work *work, const char *name, Vx__Plex **out_pl
 
 /* The last up-to-date plex goes only from a stopped volume, and not silently beside older plexes.
  */
-static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, Vx__PlexState state)
+static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, enum plex_event event)
 {
-	bool last = plex_is_complete(vol, plex) && volume_others(work->after, vol, plex) == 0;
-	bool allowed = vol->kstate == VX__KSTATE__KS_DISABLED &&
-		       (work->flags.force || volume_plexes(work->after, vol, false) == 1);
+	bool last = plex_is_current(vol, plex) && volume_others(work->after, vol, plex) == 0;
+	bool allowed = volume_is_stopped(vol) &&
+		       (work->flags.force || volume_plexes(work->after, vol).data == 1);
 
 	if (last && !allowed) {
 		return plan_say(work, PLEX_LAST, plex->name, vol->name);
@@ -47,8 +48,7 @@ static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, Vx_
 		return plan_say(work, STATE_INVALID, plex->name,
 				"being attached (vxplex det ends the attach)");
 	}
-	plex->kstate = VX__KSTATE__KS_DETACHED;
-	plex->state = state;
+	plex_change(plex, event);
 	plex->detached_by_command = true;
 	plex_stays(plex);
 	volume_lost_plex(work->after, vol);
@@ -58,17 +58,17 @@ static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, Vx_
 
 static int mend_off(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
-	return mend_detach(work, vol, plex, VX__PLEX_STATE__PLEX_OFFLINE);
+	return mend_detach(work, vol, plex, PLEX_SET_OFFLINE);
 }
 
 /* V89: failures of its disks were not recorded meanwhile, so its next attach copies everything. */
 static int mend_on(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
 	(void)vol;
-	if (plex->state != VX__PLEX_STATE__PLEX_OFFLINE) {
+	if (!plex_is_offline(plex)) {
 		return plan_say(work, BUILD_REFUSED, plex->name, "is not offline");
 	}
-	plex->state = VX__PLEX_STATE__PLEX_STALE;
+	plex_change(plex, PLEX_DETACH);
 	plex->since = 0;
 	return 0;
 }
@@ -77,14 +77,14 @@ static int mend_stale(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
 	const char *group = plan_group_name(work);
 
-	if (vol->kstate != VX__KSTATE__KS_DISABLED) {
+	if (!volume_is_stopped(vol)) {
 		return plan_say(work, VOLUME_STOP_FIRST, vol->name, group, vol->name);
 	}
-	if (plex->state == VX__PLEX_STATE__PLEX_OFFLINE) {
+	if (plex_is_offline(plex)) {
 		return plan_say(work, PLEX_OFFLINE, plex->name, group, plex->name);
 	}
 	plex->since = 0;
-	return mend_detach(work, vol, plex, VX__PLEX_STATE__PLEX_STALE);
+	return mend_detach(work, vol, plex, PLEX_DETACH);
 }
 
 static int mend_each(struct plan_work *work, size_t first,

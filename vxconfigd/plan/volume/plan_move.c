@@ -5,8 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/volume/move_select.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -26,12 +27,6 @@ static int refuse(struct plan_work *work, const Vx__Sd *sd, const char *kind, co
 
 /* ---- the subdisk ---- */
 
-static bool plex_is_iofail(const Vx__Plex *plex)
-{
-	return plex->kstate == VX__KSTATE__KS_DETACHED &&
-	       plex->state == VX__PLEX_STATE__PLEX_IOFAIL;
-}
-
 static const char *plex_obstacle(const Vx__Plex *plex)
 {
 	if (plex->moves_for != 0) {
@@ -40,7 +35,7 @@ static const char *plex_obstacle(const Vx__Plex *plex)
 	if (plex_is_attaching(plex)) {
 		return "is being attached: wait for the end of that (vxtask list)";
 	}
-	if (plex->kstate != VX__KSTATE__KS_ENABLED && !plex_is_iofail(plex)) {
+	if (!plex_is_enabled(plex) && !plex_is_detached_by_failure(plex)) {
 		return "is detached, and a move would replace its data with the volume's: attach "
 		       "it "
 		       "(vxplex att) or remove it (vxplex -o rm dis)";
@@ -50,17 +45,14 @@ static const char *plex_obstacle(const Vx__Plex *plex)
 
 static const char *volume_obstacle(const struct plan_work *work, const Vx__Vol *vol, bool is_log)
 {
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return "is not started (vxvol start)";
 	}
-	if (is_log && vol->state == VX__VOL_STATE__VOL_NEEDSYNC) {
+	if (is_log && volume_needs_sync(vol)) {
 		return "must be recovered before its log can move (vxrecover)";
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_is_good(plex) &&
-		    plan_disk_missed(work, plex) == NULL) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (plex_serves_reads(plex) && plan_disk_missed(work, plex) == NULL) {
 			return NULL;
 		}
 	}
@@ -159,7 +151,7 @@ static int targets_check(struct plan_work *work, const Vx__Plex *plex, const Vx_
 
 	mirror_rule_bars(config, &rule, bar);
 	for (size_t i = 0; i < count; i++) {
-		size_t disk = record_list_find(record_list(config, RECORD_DM), to[i].dm_rid);
+		size_t disk = record_index(config, RECORD_DM, to[i].dm_rid);
 		const char *why = bar[disk] != MIRROR_FREE
 					  ? mirror_bar_text(bar[disk], plex->is_log)
 					  : target_obstacle(work, sd, to, i);
@@ -184,9 +176,7 @@ static int targets_check(struct plan_work *work, const Vx__Plex *plex, const Vx_
 /* The subdisks of a plex that move in the same transaction share one temporary plex. */
 static Vx__Plex *temporary_find(const struct plan_work *work, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		Vx__Plex *other = work->after->plex[i];
-
+	for_each_plex (other, work->after) {
 		if (other->moves_for == plex->rid && other->rid >= work->before->next_rid) {
 			return other;
 		}
@@ -200,8 +190,8 @@ static int temporary_add(struct plan_work *work, const Vx__Plex *plex, Vx__Plex 
 	char name[VX_NAME_MAX + 1];
 	size_t count = 0;
 
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		count += work->after->plex[i]->vol_rid == vol->rid;
+	for_each_plex (other, work->after) {
+		count += other->vol_rid == vol->rid;
 	}
 	if (count >= VX_PLEXES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
@@ -220,10 +210,9 @@ static int temporary_add(struct plan_work *work, const Vx__Plex *plex, Vx__Plex 
 	temporary->len = plex->len;
 	if (plex->is_log) {
 		temporary->snapshot = plex->snapshot;
-		temporary->state = VX__PLEX_STATE__PLEX_LOG;
-		temporary->kstate = VX__KSTATE__KS_ENABLED;
+		plex_change(temporary, PLEX_START_LOG);
 	} else {
-		plex_attach(work->after, temporary, VX__PLEX_STATE__PLEX_TEMPRMSD);
+		plex_attach(work->after, temporary, PLEX_ATTACH_NEW);
 	}
 	if (vol->region_len != 0) {
 		/* V32. This also renews a log that was idle while the volume had one plex. */
@@ -267,7 +256,7 @@ int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd, const struct all
 	if (error != 0) {
 		return error;
 	}
-	if (plex_is_iofail(plex)) {
+	if (plex_is_detached_by_failure(plex)) {
 		subdisks_add(work, plex, sd, to, count, out_new);
 		config_remove(work->after, sd->rid);
 		plex->since = 0; /* The new subdisks lack everything, not only the recent writes. */

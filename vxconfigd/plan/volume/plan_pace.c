@@ -159,7 +159,7 @@ static void attach_abort(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 	if (made || plex->leaves || plex->replaces != 0) {
 		plex_dissociate(work->after, plex, NULL);
 	} else {
-		plex->kstate = VX__KSTATE__KS_DETACHED;
+		plex_change(plex, PLEX_DETACH_AS_IS);
 		plex->detached_by_command = protocol_has(work->env->protocol, FEATURE_HEALING);
 	}
 	plan_quiesce(work, vol->rid);

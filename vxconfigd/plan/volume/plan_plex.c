@@ -10,22 +10,11 @@
 #include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
-#include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
-
-struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after)
-{
-	struct plan *plan = record_alloc(1, sizeof(*plan));
-
-	config_follow(before, after);
-	plan_suspend_losses(plan, before, after);
-	plan->kind = VX__TXN_KIND__TXN_CHANGE;
-	plan->delta = config_diff(before, after);
-	return plan;
-}
 
 int plan_plex_detach(struct plan_work *work)
 {
@@ -50,8 +39,7 @@ int plan_plex_detach(struct plan_work *work)
 		if (!plex->is_log && volume_others(work->after, vol, plex) == 0) {
 			return plan_say(work, PLEX_LAST, plex->name, vol->name);
 		}
-		plex->kstate = VX__KSTATE__KS_DETACHED;
-		plex->state = VX__PLEX_STATE__PLEX_STALE;
+		plex_change(plex, PLEX_DETACH);
 		plex->detached_by_command = protocol_has(work->env->protocol, FEATURE_HEALING);
 		plex_stays(plex);
 		volume_lost_plex(work->after, vol);
@@ -79,8 +67,7 @@ void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 			other->detached_by_command = !other->is_log && protocol_has(work->env->protocol, FEATURE_HEALING);
 		}
 	}
-	plex->kstate = VX__KSTATE__KS_DISABLED;
-	plex->state = VX__PLEX_STATE__PLEX_CLEAN;
+	plex_change(plex, PLEX_MARK_CLEAN);
 	plex->attach = config->next_rid++; /* D25: it counts as filled now */
 }
 
@@ -134,7 +121,7 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 	Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
 
 	/* A utility that waits for vxplex cp tells a finished copy from an aborted one by this number. */
-	if (!plex->is_log && !plex_is_complete(vol, plex)) {
+	if (!plex->is_log && !plex_is_current(vol, plex)) {
 		plex->attach = 0;
 	}
 	plex->vol_rid = 0;
@@ -142,15 +129,14 @@ void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead
 	plex->undecided = false;
 	proto_string_set(&plex->snapshot_name, "");
 	plex_forget_return(plex);
-	plex->kstate = VX__KSTATE__KS_DISABLED;
-	plex->state = VX__PLEX_STATE__PLEX_STALE;
+	plex_change(plex, PLEX_MARK_STALE);
 	plex_stays(plex);
 	if (strcmp(vol->prefer_plex, plex->name) == 0) {
 		proto_string_set(&vol->prefer_plex, instead != NULL ? instead->name : "");
 		vol->read_policy = instead != NULL ? vol->read_policy :
 						     VX__READ_POLICY__READ_SELECT;
 	}
-	if (volume_plexes(config, vol, true) == 0) {
+	if (volume_plexes(config, vol).logs == 0) {
 		vol->region_len = 0;
 	}
 	volume_lost_plex(config, vol);
@@ -250,7 +236,7 @@ static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol,
 		}
 
 		int rank = (reduce_counts(vol, plex, is_log) == has_several ? 4 : 0) +
-			   (!plex_is_complete(vol, plex)	     ? 3
+			   (!plex_is_current(vol, plex)	     ? 3
 			    : plan_disk_missed(work, plex) != NULL ? 2
 								   : plex_failing_disk(work->after, plex) != NULL);
 
@@ -336,8 +322,7 @@ int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid,
 	}
 	after = proto_clone(config);
 	lost = config_plex_rid(after, plex_rid);
-	lost->kstate = VX__KSTATE__KS_DETACHED;
-	lost->state = VX__PLEX_STATE__PLEX_IOFAIL;
+	plex_change(lost, PLEX_FAIL);
 	if (!lost->is_log && volume_others(after, config_vol_rid(after, vol_rid), lost) == 0) {
 		vx__config__free_unpacked(after, NULL);
 		return -VX_E_LAST;

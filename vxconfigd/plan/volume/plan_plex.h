@@ -15,8 +15,8 @@
 void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead);
 /* What was to come with the end of its attach (vxplex mv, cp) is not wanted any more. */
 void plex_stays(Vx__Plex *plex);
-/* A new attach of the plex begins, in this state. */
-void plex_attach(Vx__Config *config, Vx__Plex *plex, Vx__PlexState state);
+/* A new attach of the plex begins, by this event. */
+void plex_attach(Vx__Config *config, Vx__Plex *plex, enum plex_event event);
 /* All of the plex was copied, and the volume is quiet. */
 void plex_attach_end(Vx__Config *config, Vx__Plex *plex);
 
@@ -27,7 +27,5 @@ void verify_clear(Vx__Vol *vol);
 /* All of it is in sync: the same, unless more is being attached or compared. Did that change anything? */
 bool pace_end(const Vx__Config *config, Vx__Vol *vol);
 
-/* A TXN_CHANGE from before to after, and what follows for FastResync (since.h), without anything else. */
-struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after);
 
 #endif

@@ -9,10 +9,11 @@
 #include "base/format/cow_size.h"
 #include "base/format/drl_size.h"
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/plan/volume/plan_build.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
@@ -58,9 +59,7 @@ static void *build_add(struct build *build, const Vx__Described *item)
 
 static bool volume_has_twin(const Vx__Config *config, const Vx__Vol *vol, bool by_guid)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *other = config->vol[i];
-
+	for_each_volume (other, config) {
 		if (other != vol &&
 		    (by_guid ? strcmp(other->guid, vol->guid) == 0 : other->minor == vol->minor)) {
 			return true;
@@ -204,13 +203,9 @@ static int volume_finish(struct build *build, const Vx__Described *item)
 	bool has_log = false;
 	int error = 0;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid) {
-			has_log |= plex->is_log != 0;
-			shortest = !plex->is_log && plex->len < shortest ? plex->len : shortest;
-		}
+	for_each_plex_of (plex, config, vol) {
+		has_log |= plex->is_log != 0;
+		shortest = !plex->is_log && plex->len < shortest ? plex->len : shortest;
 	}
 	if (shortest != UINT64_MAX) {
 		vol->len = vol->len != 0 ? vol->len : shortest;
@@ -279,8 +274,8 @@ static int plex_link(struct build *build, const Vx__Described *item)
 		plex->vol_rid = config_vol(build->config, item->owner)->rid;
 	}
 	if (item->existing) { /* the first plex of the list is the source of the others */
-		plex->state = item->position == 1 || plex->is_log ? VX__PLEX_STATE__PLEX_EMPTY
-								  : VX__PLEX_STATE__PLEX_STALE;
+		plex_change(plex, item->position == 1 || plex->is_log ? PLEX_MARK_EMPTY
+								      : PLEX_MARK_STALE);
 	}
 	return 0;
 }
@@ -306,9 +301,7 @@ static int plex_finish(struct build *build, const Vx__Described *item)
 
 static int subdisk_check_space(struct build *build, const Vx__Sd *sd, const Vx__Dm *dm)
 {
-	for (size_t i = 0; i < build->config->n_sd; i++) {
-		const Vx__Sd *other = build->config->sd[i];
-
+	for_each_subdisk (other, build->config) {
 		if (other != sd && other->dm_rid == dm->rid &&
 		    other->disk_offset < sd->disk_offset + sd->len &&
 		    sd->disk_offset < other->disk_offset + other->len) {
@@ -365,8 +358,8 @@ static int subdisk_link(struct build *build, const Vx__Described *item)
 	if (owner != NULL && owner->existing) {
 		mismatch = "its plex is not described";
 	} else if (owner != NULL) {
-		mismatch = build_place_subdisk(build->config, config_plex(build->config, item->owner),
-					     sd, place);
+		mismatch = build_place_subdisk(build->config,
+					       config_plex(build->config, item->owner), sd, place);
 	}
 	return mismatch != NULL ? build_fail(build, item, "%s", mismatch) : 0;
 }

@@ -123,7 +123,7 @@ static const Vx__Dm *volume_source_missed(const struct plan_work *work, const Vx
 	const Vx__Dm *missed = NULL;
 
 	for (size_t i = 0; i < work->after->n_plex; i++) {
-		if (plex_is_complete(vol, work->after->plex[i])) {
+		if (plex_is_current(vol, work->after->plex[i])) {
 			missed = plan_disk_missed(work, work->after->plex[i]);
 			if (missed == NULL) {
 				break;

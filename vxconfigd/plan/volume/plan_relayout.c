@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/relayout.h"
@@ -23,7 +24,7 @@ static int goal_check_words(struct plan_work *work, const Vx__Vol *vol,
 	const struct attributes *attrs = &work->attrs;
 	const unsigned int mirrors = volume_mirror_count(work->after, vol);
 	const bool has_log =
-		volume_plexes(work->after, config_subvolume(work->after, vol, 0) ?: vol, true) > 0;
+		volume_plexes(work->after, volume_first_part(work->after, vol)).logs > 0;
 
 	if (value_or(&attrs->nmirror, mirrors) != mirrors || (words->mirror && mirrors < 2) ||
 	    (words->nomirror && mirrors > 1)) {
@@ -186,7 +187,7 @@ static int relayout_launch(struct plan_work *work, Vx__Vol *vol, bool has_freed_
 
 static int volume_check(struct plan_work *work, const Vx__Vol *vol)
 {
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
 	return vol->layered ? 0 : plan_attach_possible(work, vol);

@@ -6,8 +6,8 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
-#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
@@ -28,20 +28,11 @@ static bool relayout_allows(const Vx__Relayout *relayout, const Vx__Dm *dm)
 {
 	for (size_t i = 0; i < relayout->n_disk; i++) {
 		if (strcmp(relayout->disk[i], dm->diskid) == 0) {
-			return !dm->removed && failing_reason_of(dm) < VX__FAILING_REASON__FAILING_ERRORS;
+			return !dm->removed &&
+			       failing_reason_of(dm) < VX__FAILING_REASON__FAILING_ERRORS;
 		}
 	}
 	return relayout->n_disk == 0 && allocate_disk_is_ordinary(dm);
-}
-
-static bool plex_uses_disk(const Vx__Config *config, const Vx__Plex *plex, const Vx__Dm *dm)
-{
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (config->sd[i]->plex_rid == plex->rid && config->sd[i]->dm_rid == dm->rid) {
-			return true;
-		}
-	}
-	return false;
 }
 
 /* A copy within a disk is slow, and a snapshot is lost together with what shares its disk (V94). */
@@ -97,7 +88,7 @@ static int mirror_replace(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *
 	const Vx__Relayout *relayout = vol->relayout;
 	char reason[VX_REASON_MAX];
 
-	if (volume_plexes(work->after, vol, false) + volume_plexes(work->after, vol, true) >=
+	if (volume_plexes(work->after, vol).data + volume_plexes(work->after, vol).logs >=
 	    VX_PLEXES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
 				"plexes of a volume");
@@ -126,8 +117,7 @@ static int mirror_replace(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *
 /* A repair comes first, and needs the free space more. */
 static int check_mirrors(struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
+	for_each_plex (plex, work->after) {
 		const Vx__Vol *part = config_vol_rid(work->after, plex->vol_rid);
 
 		if (part == NULL || (part != vol && part->upper_rid != vol->rid) || plex->is_log) {
@@ -140,7 +130,7 @@ static int check_mirrors(struct plan_work *work, const Vx__Vol *vol)
 		if (plex_role(plex) != PLEX_IS_MIRROR) {
 			continue;
 		}
-		if (!plex_is_complete(part, plex)) {
+		if (!plex_is_current(part, plex)) {
 			return plan_say(
 				work, RELAYOUT_PLEX, vol->name, plex->name,
 				plex_detached_site(work->after, plex) != NO_SITE
@@ -167,7 +157,7 @@ int plan_relayout_advance(struct plan_work *work, Vx__Vol *vol)
 		return error;
 	}
 	return vol->layered || mismatch == NULL ? plan_layers_convert(work, vol)
-					      : mirror_replace(work, vol, mismatch);
+						: mirror_replace(work, vol, mismatch);
 }
 
 void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol)
@@ -185,10 +175,8 @@ void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol)
 static bool plexes_fail_together(const Vx__Config *config, const Vx__Plex *one,
 				 const Vx__Plex *other, const char *tag)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Dm *dm = config->sd[i]->plex_rid == one->rid
-					   ? config_dm_rid(config, config->sd[i]->dm_rid)
-					   : NULL;
+	for_each_subdisk (sd, config) {
+		const Vx__Dm *dm = sd->plex_rid == one->rid ? subdisk_disk(config, sd) : NULL;
 
 		for (size_t k = 0; dm != NULL && k < config->n_dm; k++) {
 			if ((config->dm[k] == dm ||
@@ -215,7 +203,7 @@ int plan_relayout_give_way(struct plan_work *work, Vx__Vol *vol, const Vx__Plex 
 		  "begins its copy again",
 		  vol->name, plex->name);
 	plan_relayout_drop_target(work, vol);
-	return vol->kstate == VX__KSTATE__KS_ENABLED ? plan_pace(work, vol) : 0;
+	return volume_is_started(vol) ? plan_pace(work, vol) : 0;
 }
 
 int plan_relayout_step(struct plan_work *work)
@@ -234,7 +222,7 @@ int plan_relayout_step(struct plan_work *work)
 		return plan_relayout_advance(work, vol);
 	}
 	/* The space of a failed mirror is free only after this transaction (V54). */
-	relayout->failures += target->state == VX__PLEX_STATE__PLEX_IOFAIL;
+	relayout->failures += plex_is_iofail(target);
 	if (relayout->failures >= FAILURES_MAX) {
 		relayout->is_stopped = true;
 		proto_string_set(&relayout->obstacle, "the disks of three new mirrors have failed");
@@ -249,8 +237,8 @@ static uint64_t used_sectors(const Vx__Config *config)
 {
 	uint64_t sectors = 0;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		sectors += config->sd[i]->len;
+	for_each_subdisk (sd, config) {
+		sectors += sd->len;
 	}
 	return sectors;
 }

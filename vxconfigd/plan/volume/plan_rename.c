@@ -17,8 +17,8 @@ static void name_follow(char **field, const char *old_name, const char *new_name
 /* V88: every node suspends the volume and refuses the change while the volume is open. */
 static void rename_volume(struct plan_work *work, Vx__Vol *vol, const char *name)
 {
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		name_follow(&work->after->plex[i]->snapshot_name, vol->name, name);
+	for_each_plex (plex, work->after) {
+		name_follow(&plex->snapshot_name, vol->name, name);
 	}
 	proto_string_set(&vol->name, name);
 	plan_quiesce(work, vol->rid);
@@ -43,8 +43,8 @@ static int rename_disk(struct plan_work *work, Vx__Dm *dm, const char *name)
 		}
 		plan_add_label(work->plan, dm->diskid);
 	}
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		name_follow(&work->after->sd[i]->orig_disk, dm->name, name);
+	for_each_subdisk (sd, work->after) {
+		name_follow(&sd->orig_disk, dm->name, name);
 	}
 	proto_string_set(&dm->name, name);
 	return 0;

@@ -2,6 +2,8 @@
 /* V150: the flags allsites and siteconsistent of volumes. */
 #include "vxconfigd/plan/volume/plan_site.h"
 
+#include "base/model/volume.h"
+
 static bool volume_is_part_of(const Vx__Vol *part, const Vx__Vol *vol)
 {
 	return part == vol || part->upper_rid == vol->rid;
@@ -25,9 +27,7 @@ const char *volume_missing_site(const Vx__Config *config, const struct site_map 
 void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,
 			   bool siteconsistent)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *part = config->vol[i];
-
+	for_each_volume (part, config) {
 		if (!volume_is_part_of(part, vol)) {
 			continue;
 		}

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/model/plex.h"
+#include "base/model/volume.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/losses.h"
@@ -25,12 +25,12 @@ static const Vx__Dm *site_missing_disk(const struct plan_work *work, size_t site
 {
 	const Vx__Config *config = work->after;
 
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
-		const Vx__Plex *plex = config_plex_rid(config, config->sd[i]->plex_rid);
+	for_each_subdisk (sd, config) {
+		const Vx__Dm *dm = subdisk_disk(config, sd);
+		const Vx__Plex *plex = subdisk_plex(config, sd);
 		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
 
-		if (vol != NULL && vol->siteconsistent && vol->kstate == VX__KSTATE__KS_ENABLED &&
+		if (vol != NULL && vol->siteconsistent && volume_is_started(vol) &&
 		    plex_role(plex) == PLEX_IS_MIRROR && site_of_disk(config, dm) == site &&
 		    !disk_takes_copy(work, dm)) {
 			return dm;
@@ -45,10 +45,8 @@ static const Vx__Vol *volume_without_source(const struct plan_work *work)
 {
 	const Vx__Config *config = work->after;
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Vol *vol = config->plex[i]->holds_point
-					     ? config_vol_rid(config, config->plex[i]->vol_rid)
-					     : NULL;
+	for_each_plex (plex, config) {
+		const Vx__Vol *vol = plex->holds_point ? plex_volume(config, plex) : NULL;
 
 		if (vol != NULL && vol->siteconsistent && !plan_volume_has_source(work, vol)) {
 			return vol;
@@ -166,8 +164,7 @@ void plan_sites_defer(struct plan_work *work)
 			plex->mixture = !plex->is_log;
 			needs_drop_missing_sites(work);
 		}
-		if (plex->kstate == VX__KSTATE__KS_DETACHED ||
-		    plex_detached_site(config, plex) != NO_SITE) {
+		if (plex_is_detached(plex) || plex_detached_site(config, plex) != NO_SITE) {
 			plan_site_warn_later(work, plex);
 		}
 	}
@@ -200,17 +197,16 @@ static int guard_plex(struct plan_work *work, const Vx__Plex *plex, size_t site)
 	char why[VX_REASON_MAX] = "run vxrecover first";
 
 	if (vol == NULL || old_vol == NULL || !vol->siteconsistent ||
-	    plex_role(plex) != PLEX_IS_MIRROR || old_vol->kstate != VX__KSTATE__KS_ENABLED) {
+	    plex_role(plex) != PLEX_IS_MIRROR || !volume_is_started(old_vol)) {
 		return 0;
 	}
-	if (site_is_detached(work->after, site) && plex->kstate == VX__KSTATE__KS_ENABLED &&
-	    (old == NULL || old->kstate != VX__KSTATE__KS_ENABLED)) {
+	if (site_is_detached(work->after, site) && plex_is_enabled(plex) &&
+	    (old == NULL || !plex_is_enabled(old))) {
 		(void)site_stays(work, site, why);
 		return plan_say(work, SITE_DETACHED, vol->name, name, why);
 	}
 	if (!work->flags.force && site_state(work->after, site) == SITE_ACTIVE && old != NULL &&
-	    plex_is_complete(old_vol, old) && plex->kstate == VX__KSTATE__KS_DETACHED &&
-	    plex->state != VX__PLEX_STATE__PLEX_IOFAIL) {
+	    plex_is_current(old_vol, old) && plex_is_detached(plex) && !plex_is_iofail(plex)) {
 		return plan_say(work, SITE_LAST_MIRROR, vol->name, name, plan_group_name(work),
 				name);
 	}

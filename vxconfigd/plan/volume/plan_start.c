@@ -33,18 +33,17 @@ int plan_start_one(struct plan_work *work, Vx__Vol *vol)
 		if (plex->vol_rid != vol->rid) {
 			continue;
 		}
-		if (plex_is_complete(vol, plex)) {
-			plex->state = VX__PLEX_STATE__PLEX_ACTIVE;
-			plex->kstate = VX__KSTATE__KS_ENABLED;
+		if (plex_is_current(vol, plex)) {
+			plex_change(plex, PLEX_ACTIVATE);
 			complete++;
 		} else if (plex->state == VX__PLEX_STATE__PLEX_LOG) {
-			plex->kstate = VX__KSTATE__KS_ENABLED;
+			plex_change(plex, PLEX_RESUME);
 			/* Nobody looked at the marks in it since the volume was in use. The log of an
 			 * EMPTY volume may hold anything, so it is written anew, all dirty (V83). */
 			plan_add_log(work->plan, vol->rid, vol->state != VX__VOL_STATE__VOL_EMPTY);
 			work->plan->format_dirty |= vol->state == VX__VOL_STATE__VOL_EMPTY;
 		} else if (plex_is_unfinished(plex)) {
-			plex_attach(config, plex, plex->state);
+			plex_attach(config, plex, PLEX_RESUME);
 		}
 	}
 	vol->kstate = VX__KSTATE__KS_ENABLED;
@@ -66,10 +65,7 @@ static void volume_stop(Vx__Config *config, Vx__Vol *vol, bool clean)
 		if (plex->vol_rid != vol->rid || plex->kstate != VX__KSTATE__KS_ENABLED) {
 			continue;
 		}
-		plex->kstate = VX__KSTATE__KS_DISABLED;
-		if (plex->state == VX__PLEX_STATE__PLEX_ACTIVE) {
-			plex->state = VX__PLEX_STATE__PLEX_CLEAN;
-		}
+		plex_change(plex, plex_serves_reads(plex) ? PLEX_MARK_CLEAN : PLEX_DISABLE);
 	}
 	pace_clear(vol);
 	verify_clear(vol);

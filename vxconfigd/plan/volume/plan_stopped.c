@@ -6,8 +6,8 @@
 #include "vxconfigd/plan/volume/plan_stopped.h"
 
 #include "base/format/cow_size.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
-#include "base/model/plex.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -52,10 +52,8 @@ static void volume_forget_changes(Vx__Config *config, Vx__Vol *vol)
 	maps_end(vol);
 	snapshot_end_tracking(config, vol);
 	resume_forget(config, vol);
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid) {
-			config->plex[i]->since = 0;
-		}
+	for_each_plex_of (plex, config, vol) {
+		plex->since = 0;
 	}
 }
 
@@ -63,8 +61,7 @@ static void volume_forget_changes(Vx__Config *config, Vx__Vol *vol)
 
 bool volume_only_associates(const Vx__Vol *vol)
 {
-	return vol->kstate == VX__KSTATE__KS_DISABLED && !volume_is_cached(vol) &&
-	       !volume_reclaims(vol);
+	return volume_is_stopped(vol) && !volume_is_cached(vol) && !volume_reclaims(vol);
 }
 
 int plan_stopped_attach_possible(struct plan_work *work, const Vx__Vol *vol)
@@ -80,11 +77,11 @@ static int associate_check_source(struct plan_work *work, const Vx__Vol *vol, co
 	if (work->flags.force || plex_content(NULL, plex) != PLEX_HOLDS_OLDER) {
 		return 0;
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		if (!plex_is_complete(vol, work->after->plex[i])) {
+	for_each_plex (other, work->after) {
+		if (!plex_is_current(vol, other)) {
 			continue;
 		}
-		missed = plan_disk_missed(work, work->after->plex[i]);
+		missed = plan_disk_missed(work, other);
 		if (missed == NULL) {
 			break;
 		}
@@ -97,8 +94,8 @@ static int associate_check_source(struct plan_work *work, const Vx__Vol *vol, co
 /* vxiod has not kept the log of a volume with one plex, unless that has recorded changes. */
 static void associate_renew_log(struct plan_work *work, const Vx__Vol *vol)
 {
-	if (vol->region_len != 0 && vol->state != VX__VOL_STATE__VOL_EMPTY && vol->since == 0 &&
-	    !volume_has_maps(work->after, vol) && volume_others(work->after, vol, NULL) == 1) {
+	if (vol->region_len != 0 && !volume_is_empty(vol) && vol->since == 0 &&
+	    !volume_has_maps(work->after, vol) && volume_plexes(work->after, vol).current == 1) {
 		plan_add_log(work->plan, vol->rid, false);
 		work->plan->format_dirty = true;
 	}
@@ -114,9 +111,7 @@ static int associate_as_target(struct plan_work *work, const Vx__Vol *vol, Vx__P
 	}
 	plan_need_plex(work, plex);
 	associate_renew_log(work, vol);
-	plex->state =
-		LIFE_MUTANT(V157_FILL) ? VX__PLEX_STATE__PLEX_CLEAN : VX__PLEX_STATE__PLEX_STALE;
-	plex->kstate = VX__KSTATE__KS_DISABLED;
+	plex_change(plex, LIFE_MUTANT(V157_FILL) ? PLEX_MARK_CLEAN : PLEX_MARK_STALE);
 	plex->attach = work->after->next_rid++;
 	return 0;
 }
@@ -124,10 +119,7 @@ static int associate_as_target(struct plan_work *work, const Vx__Vol *vol, Vx__P
 /* The state EMPTY still says that the plex has never held data. V93 refuses a mixture. */
 static void associate_as_content(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
-	if (plex->state != VX__PLEX_STATE__PLEX_EMPTY) {
-		plex->state = VX__PLEX_STATE__PLEX_CLEAN;
-	}
-	plex->kstate = VX__KSTATE__KS_DISABLED;
+	plex_change(plex, plex_is_empty(plex) ? PLEX_MARK_EMPTY : PLEX_MARK_CLEAN);
 	plex->attach = work->after->next_rid++; /* D25: it counts as filled now. */
 	vol->len = vol->len ?: plex->len;
 }
@@ -135,8 +127,7 @@ static void associate_as_content(struct plan_work *work, Vx__Vol *vol, Vx__Plex 
 /* Another plex of the volume may be newer, so the administrator has to choose. */
 static void associate_as_stale(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
 {
-	plex->state = VX__PLEX_STATE__PLEX_STALE;
-	plex->kstate = VX__KSTATE__KS_DETACHED;
+	plex_change(plex, PLEX_DETACH);
 	plex->detached_by_command = true;
 	plan_warn(work,
 		  "volume %s has no up-to-date plex, so plex %s stays detached (vxmend -g %s fix "
@@ -158,7 +149,7 @@ static int associate_check_site(struct plan_work *work, const Vx__Vol *vol, cons
 int plan_stopped_associate(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 {
 	const bool is_new = plex->vol_rid == 0;
-	const bool has_source = volume_others(work->after, vol, NULL) > 0;
+	const bool has_source = volume_plexes(work->after, vol).current > 0;
 	const bool is_first = volume_is_plexless(work->after, vol);
 
 	if (plex->len == 0) {
@@ -194,7 +185,7 @@ int plan_stopped_associate(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 
 static int dissociate_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex)
 {
-	const bool is_stopped = vol->kstate == VX__KSTATE__KS_DISABLED;
+	const bool is_stopped = volume_is_stopped(vol);
 	const bool has_feature = protocol_has(work->env->protocol, FEATURE_STOPPED_REPAIRS);
 	const char *obstacle = vol->zeroing != 0 ? "it is being zeroed" : volume_dependency(vol);
 
@@ -216,12 +207,9 @@ static int dissociate_check(struct plan_work *work, const Vx__Vol *vol, const Vx
 /* The unfinished attaches have lost their source. Their plexes stay mixtures (V92). */
 static void volume_end_attaches(Vx__Config *config, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-
-		if (plex->vol_rid == vol->rid && !plex->is_log && plex_is_unfinished(plex)) {
-			plex->state = VX__PLEX_STATE__PLEX_STALE;
-			plex->kstate = VX__KSTATE__KS_DETACHED;
+	for_each_plex_of (plex, config, vol) {
+		if (!plex->is_log && plex_is_unfinished(plex)) {
+			plex_change(plex, PLEX_DETACH);
 			plex->detached_by_command = plex->mixture = true;
 			plex_stays(plex);
 		}
@@ -254,7 +242,7 @@ int plan_stopped_dissociate_last(struct plan_work *work, Vx__Vol *vol, Vx__Plex 
 	volume_forget_changes(work->after, vol);
 	plex_dissociate(work->after, plex, NULL);
 	volume_end_attaches(work->after, vol);
-	if (volume_plexes(work->after, vol, false) == 0) {
+	if (volume_plexes(work->after, vol).data == 0) {
 		volume_make_empty(work, vol);
 	}
 	return 0;
@@ -265,12 +253,12 @@ int plan_stopped_dissociate_last(struct plan_work *work, Vx__Vol *vol, Vx__Plex 
 /* Returns false if the volume has no data plex, or if its content has never been in use. */
 static bool volume_may_hold_data(const Vx__Config *config, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (plex_is_complete(vol, config->plex[i]) && plex_is_up_to_date(config->plex[i])) {
+	for_each_plex (plex, config) {
+		if (plex_is_current(vol, plex) && plex_is_up_to_date(plex)) {
 			return true;
 		}
 	}
-	return volume_others(config, vol, NULL) == 0 && !volume_is_plexless(config, vol);
+	return volume_plexes(config, vol).current == 0 && !volume_is_plexless(config, vol);
 }
 
 static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len)
@@ -278,9 +266,7 @@ static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 	if (volume_dependency(vol) != NULL || vol->zeroing != 0) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
-	for (size_t i = 0; i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-
+	for_each_plex (plex, work->after) {
 		if (plex->vol_rid == vol->rid && plex->moves_for != 0) {
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
@@ -309,8 +295,8 @@ int plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *te
 		return error;
 	}
 	/* V33: the mirrors differ in the new space. */
-	if (len > vol->len && vol->state != VX__VOL_STATE__VOL_EMPTY &&
-	    volume_others(work->after, vol, NULL) > 1) {
+	if (len > vol->len && !volume_is_empty(vol) &&
+	    volume_plexes(work->after, vol).current > 1) {
 		vol->state = VX__VOL_STATE__VOL_NEEDSYNC;
 	}
 	vol->len = len;

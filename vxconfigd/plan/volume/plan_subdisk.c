@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/model/volume.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/plan/volume/plan_build.h"
 #include "vxconfigd/plan/volume/plan_move.h"
@@ -22,10 +23,8 @@ static void shape_measure(const Vx__Config *config, const Vx__Plex *plex, struct
 	bool striped = plex->layout == VX__LAYOUT__LAYOUT_STRIPE;
 
 	*out_shape = (struct shape){ .columns = striped ? plex->columns : 1 };
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid != plex->rid || sd->column >= VX_SUBDISKS_MAX) {
+	for_each_subdisk_of (sd, config, plex) {
+		if (sd->column >= VX_SUBDISKS_MAX) {
 			continue;
 		}
 		if (sd->plex_offset + sd->len > out_shape->end[sd->column]) {
@@ -55,11 +54,8 @@ uint64_t build_plex_len(const Vx__Config *config, const Vx__Plex *plex)
 static bool place_is_taken(const Vx__Config *config, const Vx__Plex *plex,
 			   const struct build_place *place, uint64_t len)
 {
-	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid == plex->rid && sd->column == place->column &&
-		    sd->plex_offset < place->offset + len &&
+	for_each_subdisk_of (sd, config, plex) {
+		if (sd->column == place->column && sd->plex_offset < place->offset + len &&
 		    place->offset < sd->plex_offset + sd->len) {
 			return true;
 		}
@@ -127,8 +123,8 @@ static int subdisk_find_dissociated(struct plan_work *work, const char *name, Vx
 
 static bool plex_is_being_moved(const Vx__Config *config, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (config->plex[i]->moves_for == plex->rid) {
+	for_each_plex (other, config) {
+		if (other->moves_for == plex->rid) {
 			return true;
 		}
 	}

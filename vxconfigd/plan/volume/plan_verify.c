@@ -11,6 +11,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 void verify_clear(Vx__Vol *vol)
@@ -26,7 +27,7 @@ static size_t volume_complete(const Vx__Config *config, const Vx__Vol *vol)
 	size_t count = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
-		count += plex_is_complete(vol, config->plex[i]);
+		count += plex_is_current(vol, config->plex[i]);
 	}
 	return count;
 }
@@ -39,7 +40,7 @@ static int verify_find_source(struct plan_work *work, const Vx__Vol *vol, uint64
 	if (name != NULL && !work->flags.fix) {
 		return plan_say(work, USAGE, "vxvol verify: source= chooses the plex that a repair copies, and needs -o fix");
 	}
-	if (name != NULL && (plex == NULL || !plex_is_complete(vol, plex))) {
+	if (name != NULL && (plex == NULL || !plex_is_current(vol, plex))) {
 		return plan_say(work, VERIFY_SOURCE, name, vol->name, plan_group_name(work), vol->name);
 	}
 	*out_rid = plex != NULL ? plex->rid : 0;

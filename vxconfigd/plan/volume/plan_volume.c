@@ -54,10 +54,11 @@ static void plex_set_first_state(Vx__Plex *plex, const struct layout *layout)
 {
 	bool started = layout->init != LAYOUT_INIT_NONE;
 
-	plex->state = plex->is_log ? VX__PLEX_STATE__PLEX_LOG :
-		      started	   ? VX__PLEX_STATE__PLEX_ACTIVE :
-				     VX__PLEX_STATE__PLEX_EMPTY;
-	plex->kstate = started ? VX__KSTATE__KS_ENABLED : VX__KSTATE__KS_DISABLED;
+	if (plex->is_log) {
+		plex_change(plex, started ? PLEX_START_LOG : PLEX_PREPARE_LOG);
+	} else {
+		plex_change(plex, started ? PLEX_ACTIVATE : PLEX_MARK_EMPTY);
+	}
 }
 
 static Vx__VolState volume_first_state(const struct layout *layout)

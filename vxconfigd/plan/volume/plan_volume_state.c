@@ -5,13 +5,13 @@
 
 static int resync_one(struct plan_work *work, Vx__Vol *vol)
 {
-	if (vol->kstate != VX__KSTATE__KS_ENABLED) {
+	if (!volume_is_started(vol)) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
-	if (vol->state == VX__VOL_STATE__VOL_NEEDSYNC) {
+	if (volume_needs_sync(vol)) {
 		vol->state = VX__VOL_STATE__VOL_SYNC;
 	}
-	return vol->state == VX__VOL_STATE__VOL_SYNC ? plan_pace(work, vol) : 0;
+	return volume_is_syncing(vol) ? plan_pace(work, vol) : 0;
 }
 
 int plan_volume_resync(struct plan_work *work)
@@ -44,7 +44,7 @@ static int length_set(struct plan_work *work, char *name, const char *text, uint
 	if (error != 0 || len == vol->len) {
 		return error;
 	}
-	if (vol->kstate == VX__KSTATE__KS_DISABLED) {
+	if (volume_is_stopped(vol)) {
 		return plan_stopped_set_length(work, vol, text);
 	}
 	request.verb = len > vol->len ? "growto" : "shrinkto";

@@ -2,6 +2,8 @@
 /* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
 #include "vxconfigd/plan/volume/plan_zero.h"
 
+#include "base/model/volume.h"
+
 static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
 {
 	vol->zeroing = work->after->next_rid++;
@@ -26,8 +28,8 @@ int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
 
 static void zero_finish_upper(Vx__Config *config, uint64_t upper_rid)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->upper_rid == upper_rid && config->vol[i]->zeroing != 0) {
+	for_each_volume (vol, config) {
+		if (vol->upper_rid == upper_rid && vol->zeroing != 0) {
 			return;
 		}
 	}

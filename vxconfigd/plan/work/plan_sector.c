@@ -2,8 +2,9 @@
 /* A volume keeps its logical sector size for life (D29). */
 #include "vxconfigd/plan/work/plan_sector.h"
 
+#include "base/model/volume.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 /* Returns 0 if this node cannot access the disk. */
 static uint32_t sector_of_disk(const struct plan_work *work, const Vx__Dm *dm)
@@ -39,10 +40,9 @@ static uint32_t sector_of_volume(const struct plan_work *work, uint64_t rid)
 	if (bytes != 0) {
 		return bytes;
 	}
-	for (size_t i = 0; i < config->n_sd; i++) {
-		if (sector_volume_rid(config, config->sd[i]) == rid) {
-			uint32_t disk_bytes =
-				sector_of_disk(work, config_dm_rid(config, config->sd[i]->dm_rid));
+	for_each_subdisk (sd, config) {
+		if (sector_volume_rid(config, sd) == rid) {
+			uint32_t disk_bytes = sector_of_disk(work, subdisk_disk(config, sd));
 
 			bytes = disk_bytes > bytes ? disk_bytes : bytes;
 		}
@@ -71,9 +71,9 @@ static int sector_refuse(struct plan_work *work)
 {
 	const Vx__Dm *dm = config_dm_rid(work->after, work->mismatch.dm_rid);
 
-	return plan_say(work, SECTOR_SIZE, config_vol_rid(work->after, work->mismatch.vol_rid)->name,
-			sector_of_volume(work, work->mismatch.vol_rid), dm->name,
-			sector_of_disk(work, dm));
+	return plan_say(
+		work, SECTOR_SIZE, config_vol_rid(work->after, work->mismatch.vol_rid)->name,
+		sector_of_volume(work, work->mismatch.vol_rid), dm->name, sector_of_disk(work, dm));
 }
 
 void plan_sector_explain(struct plan_work *work)
@@ -94,9 +94,7 @@ static void sector_record(struct plan_work *work, uint64_t rid)
 
 	uint32_t bytes = sector_of_volume(work, rid);
 
-	for (size_t i = 0; i < work->after->n_vol; i++) {
-		Vx__Vol *vol = work->after->vol[i];
-
+	for_each_volume (vol, work->after) {
 		if (vol->rid == rid || vol->upper_rid == rid) {
 			vol->sector_bytes = bytes;
 		}
@@ -107,7 +105,7 @@ static void sector_record(struct plan_work *work, uint64_t rid)
 static uint64_t sector_changed_volume(const Vx__Config *config, const Vx__Config *other,
 				      const Vx__Sd *sd)
 {
-	size_t index = record_list_find(record_list(other, RECORD_SD), sd->rid);
+	size_t index = record_index(other, RECORD_SD, sd->rid);
 	uint64_t rid = sector_volume_rid(config, sd);
 
 	return index == other->n_sd || sector_volume_rid(other, other->sd[index]) != rid ? rid : 0;
@@ -115,8 +113,7 @@ static uint64_t sector_changed_volume(const Vx__Config *config, const Vx__Config
 
 int plan_sector_finish(struct plan_work *work)
 {
-	for (size_t i = 0; i < work->after->n_sd; i++) {
-		const Vx__Sd *sd = work->after->sd[i];
+	for_each_subdisk (sd, work->after) {
 		uint64_t rid = sector_changed_volume(work->after, work->before, sd);
 
 		if (rid != 0 && !plan_sector_fits(work, config_vol_rid(work->after, rid),
@@ -125,9 +122,8 @@ int plan_sector_finish(struct plan_work *work)
 		}
 		sector_record(work, rid);
 	}
-	for (size_t i = 0; i < work->before->n_sd; i++) {
-		sector_record(work, sector_changed_volume(work->before, work->after,
-							  work->before->sd[i]));
+	for_each_subdisk (other, work->before) {
+		sector_record(work, sector_changed_volume(work->before, work->after, other));
 	}
 	return 0;
 }

@@ -345,23 +345,11 @@ bool plan_volume_has_source(const struct plan_work *work, const Vx__Vol *vol)
 	for (size_t i = 0; i < work->after->n_plex; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 
-		if (plex_is_complete(vol, plex) && plan_disk_missed(work, plex) == NULL) {
+		if (plex_is_current(vol, plex) && plan_disk_missed(work, plex) == NULL) {
 			return true;
 		}
 	}
 	return false;
-}
-
-void plan_suspend_losses(struct plan *plan, const Vx__Config *before, const Vx__Config *after)
-{
-	for (size_t i = 0; i < before->n_plex; i++) {
-		const Vx__Plex *old = before->plex[i], *plex = config_plex_rid(after, old->rid);
-
-		if (old->kstate == VX__KSTATE__KS_ENABLED &&
-		    (plex != NULL ? plex->kstate == VX__KSTATE__KS_DETACHED : old->moves_for != 0)) {
-			plan_add_quiesce(plan, old->vol_rid);
-		}
-	}
 }
 
 void plan_free(struct plan *plan)

@@ -86,8 +86,6 @@ void plan_next_name(const Vx__Config *config, const char *base, char *out);
 void plan_add_quiesce(struct plan *plan, uint64_t vol_rid);
 /* ... unless it is not started: then it has no I/O. */
 void plan_quiesce(struct plan_work *work, uint64_t vol_rid);
-/* Suspends each volume that has a plex detached or a move dropped, whatever has caused that (V152). */
-void plan_suspend_losses(struct plan *plan, const Vx__Config *before, const Vx__Config *after);
 /* The log of a volume is written before the change: anew, or its marks are folded (V28). What was
  * said of that volume first holds. */
 void plan_add_log(struct plan *plan, uint64_t vol_rid, bool fold);

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Lists of records: finding by rid and name, adding, removing, copying. */
-#include "vxconfigd/metadata/record/record_list.h"
+#include "base/model/record_list.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include "vxconfigd/metadata/record/record.h"
 
 #define HEAD_FITS(type)                                                                  \
 	static_assert(offsetof(type, rid) == offsetof(struct record_head, rid) &&        \
