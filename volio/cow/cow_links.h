@@ -27,25 +27,25 @@ struct cow_link {
 	struct volconf_link conf;
 	struct cow_store *store;
 	bool is_retained; /* It is valid, or a restore still reads through it. */
-	bool has_failed;  /* A copy for it has failed in this round. */
-	bool is_probed;	  /* V136: the tries of this round have ended, with a read of its origin. */
+	bool has_failed;  /* A copy for it has failed in this session. */
+	bool is_probed;	  /* V136: the tries have ended, and its origin was probed. */
 	bool origin_answers;
 };
 
 struct cow_links {
 	struct cow_link *link;	     /* in the order of their volumes */
-	struct cow_link **by_source; /* and then the newest first */
+	struct cow_link **by_source; /* by source, and for each source the newest first */
 	size_t count;
 };
 
-/* A byte of the plexes of a volume. */
+/* The position of a byte on the plexes of a volume, regardless of its link. */
 struct cow_place {
 	uint64_t volume, offset;
 };
 
 enum cow_action {
 	COW_NOTHING,
-	COW_WAIT,    /* for V134 */
+	COW_WAIT,    /* The readers have yet to acknowledge the entry (V134). */
 	COW_UNKNOWN, /* The link's table is missing. */
 	COW_SHARE,   /* Copy to a shared slot. */
 	COW_OWN,     /* Copy to a private slot. */
@@ -60,7 +60,7 @@ struct cow_step {
 	uint32_t region;
 };
 
-/* Sorts links->link, and sets the rest. */
+/* Sorts links->link, and computes by_source and is_retained. */
 void cow_links_index(struct cow_links *links);
 void cow_links_free(struct cow_links *links);
 struct cow_link *cow_link_of(const struct cow_links *links, uint64_t volume);
@@ -68,14 +68,14 @@ struct cow_link *cow_link_of(const struct cow_links *links, uint64_t volume);
 struct cow_link **cow_links_from(const struct cow_links *links, uint64_t source, size_t *out_count);
 
 /*
- * Finds the byte that a volume shows, as far as its links below that id say. Returns 0, or -ENOENT
- * if a table is missing.
+ * Finds where the byte lies that a volume shows, following only links with ids below before_id.
+ * Returns 0, or -ENOENT if a table is missing.
  */
 int cow_locate(const struct cow_links *links, struct cow_place shown, uint64_t before_id,
 	       struct cow_place *out_place);
 /* Returns the next thing to do before an application may write this region of the volume. */
 struct cow_step cow_step_for_write(const struct cow_links *links, uint64_t volume, uint32_t region);
-/* The same until a link that is no cached one has filled the region. */
+/* Returns the next thing to do until a full-sized snapshot or a restore has filled the region. */
 struct cow_step cow_step_for_fill(const struct cow_links *links, struct cow_link *link,
 				  uint32_t region);
 /* Returns the entry that the copy of a step COW_SHARE or COW_OWN makes. */

@@ -2,7 +2,7 @@
 /*
  * The table of a store in memory (V135). Pure.
  *
- * That of a cache says what each slot holds. That of a map volume has a bit for each region that
+ * A cache's table says what each slot holds. A map volume's table has a bit for each region that
  * its link has filled. The memory of both grows with what is copied.
  */
 #ifndef VX_VOLIO_COW_COW_TABLE_H
@@ -49,7 +49,7 @@ void cow_table_fill(struct cow_table *table, uint32_t first, uint32_t end);
 /* Returns the first region from that one on that is not filled, or table->regions. */
 uint32_t cow_table_next_unfilled(const struct cow_table *table, uint32_t region);
 
-/* Returns the slot of the owner's region with the lowest generation from that one on. */
+/* Returns the slot of the owner's region with the lowest generation at or above the given one. */
 uint32_t cow_table_find(const struct cow_table *table, uint64_t owner, uint32_t region,
 			uint64_t generation);
 /* Replaces what the slot holds. An entry without an owner frees it. */

@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The copy-on-write of one disk group on this node.
+ * The state of copy-on-write for one disk group on this node. Main thread only.
  *
- *   instant.c      the links of the group, and the calls from outside
- *   round.c        the agreement between the nodes (V133)
- *   waiter.c       the requests of this node's applications (V131, V134)
- *   coordinator.c  the copies for all nodes (V131)
- *   salvage.c      a copy whose source cannot be read in one piece (V144)
- *   trouble.c      what follows from the other errors (V136)
- *   fill.c         the copies in the background (V137)
- *   store.c        the tables on disk (V132)
- *   extents.c      changes and holes, for backups (V140)
- *   instant_io.c   the transfers of all of them
+ * A link ties a volume to the source from which it reads the regions that it does not hold. The
+ * link's store, a cache or a map volume, has a table of the regions that were copied. One node,
+ * the coordinator, makes all copies and writes all tables. The other nodes send it requests.
+ *
+ *   instant.c      keeps the links of the group, and takes the calls from outside
+ *   session.c      makes the nodes agree on links, tables and the coordinator (V133)
+ *   waiter.c       holds this node's application I/O until it can go on (V131, V134)
+ *   coordinator.c  copies old data for the writes of all nodes (V131)
+ *   salvage.c      copies a region that has unreadable blocks (V144)
+ *   failure.c      handles the other errors (V136)
+ *   fill.c         copies in the background (V137)
+ *   store.c        reads and writes the tables (V132)
+ *   extents.c      lists changes and holes, for backups (V140)
+ *   instant_io.c   does the disk I/O of all of them
  */
 #ifndef VX_VOLIO_INSTANT_CONTEXT_H
 #define VX_VOLIO_INSTANT_CONTEXT_H
@@ -25,70 +29,75 @@
 #define INSTANT_TICK_MS VX_DRL_TICK_MS
 
 /*
- *             RESTART       own writes     all READY,            BEGIN          tables       all
- *                           have ended     one shape                            are read     LOADED
- *   PAUSED -----> DRAINING -----> READY --+--------------------+----> LOADING -----> LOADED ----->
- * RUNNING ^                                  +--> OPENING --------+
- *      +-- from any phase: another shape, an error, a stop      (the coordinator)
+ * The phases of a session on one node. The words above the arrows are messages. Changed links, an
+ * error or the end of the view lead from any phase back to PAUSED.
+ *
+ *          RESTART                       BEGIN                       all LOADED
+ *   PAUSED ------> DRAINING ---> READY --------> LOADING ---> LOADED ---------> RUNNING
+ *                     all READY,  | ^
+ *                     same links  v |
+ *                               OPENING (only the coordinator)
  */
-enum round_phase {
-	PHASE_PAUSED,
-	PHASE_DRAINING,
-	PHASE_READY,
-	PHASE_OPENING,
-	PHASE_LOADING,
-	PHASE_LOADED,
-	PHASE_RUNNING,
+enum session_phase {
+	SESSION_PAUSED,
+	SESSION_DRAINING,
+	SESSION_READY,
+	SESSION_OPENING,
+	SESSION_LOADING,
+	SESSION_LOADED,
+	SESSION_RUNNING,
 };
 
-/* A set of members has a bit for each place in the view. */
-struct round {
+/* In the sets of members, bit i stands for member i of the view. */
+struct session {
 	uint64_t id;
-	enum round_phase phase;
-	uint32_t passed, tries;
-	uint32_t ready, present, readers, loaded;
+	enum session_phase phase;
+	uint32_t passed;	   /* how often the role of coordinator has moved on */
+	uint32_t tries;		   /* the sessions in a row that an error has ended */
+	uint32_t ready, loaded;	   /* the members that have sent READY and LOADED */
+	uint32_t present, readers; /* those that have links, and that read through them */
 	bool link_sets_differ;
 	uint32_t self, coordinator; /* sets of one member */
-	uint64_t *overdue;	    /* stores that must not be used */
+	uint64_t *overdue;	    /* the stores on which a transfer has timed out */
 	size_t overdue_count;
 	uint64_t began_ms;
 };
 
 struct instant_io {
 	struct vio_transfer transfer;
-	LIST_ENTRY(instant_io) link;
+	LIST_ENTRY(instant_io) entry;
 	struct instant *instant;
 	uint64_t volume;
-	uint64_t store; /* for which it works; 0: it never times out */
-	bool must_end;	/* Its owner learns of no time-out. */
+	uint64_t store; /* the store that it serves; 0: it never times out */
+	bool must_end;	/* After a time-out, done() still waits for the real end. */
 	bool is_sent, is_overdue;
 	uint32_t ticks;
 	void (*done)(struct instant_io *io, int error); /* NULL: it was abandoned */
 	void *ctx;
-	uint32_t number; /* the owner's */
+	uint32_t number; /* for the caller's use */
 	uint8_t data[];
 };
 
 enum copy_state {
 	COPY_WRITTEN,
 	COPY_RUNNING,
-	COPY_WAITING, /* for vxconfigd, which is to list a lost block */
+	COPY_WAITING, /* vxconfigd has yet to list an unreadable block. */
 	COPY_FAILED,  /* Its source does not answer, so the writes that need it fail. */
 };
 
-/* A range of a volume, as far as it lies in one volume that is not layered. */
+/* The first piece of a range, in a plain volume or in one subvolume of a layered volume. */
 struct part_range {
 	struct volume *part; /* NULL: it is not loaded, or cannot be used */
 	uint64_t offset, length;
 };
 
-/* The regions from step.region up to end, on their way into a table. */
+/* A copy of the regions from step.region up to end. It lasts until a commit takes it. */
 struct copy {
-	TAILQ_ENTRY(copy) link;
+	TAILQ_ENTRY(copy) entry;
 	struct store *store;
 	struct cow_step step;
 	uint32_t end;
-	struct cow_entry entry; /* in a cache */
+	struct cow_entry table_entry; /* only in a cache */
 	uint32_t slot;
 	enum copy_state state;
 	struct instant_io *io; /* while it runs */
@@ -96,26 +105,25 @@ struct copy {
 	uint64_t length;
 	struct {
 		uint64_t cursor; /* So many bytes are written, or listed as lost. */
-		uint64_t confs;	 /* of both ends, when it last waited */
+		uint64_t confs;	 /* the configuration counts of both ends at the last wait */
 		uint64_t until_ms;
-		uint32_t waits;	  /* with those configurations */
-		uint64_t listing; /* So many bytes of the target, from the cursor on, are to be
-				     listed. */
+		uint32_t waits;	  /* how often it has waited with those counts */
+		uint64_t listing; /* the bytes from the cursor on that the target is to list */
 	} salvage;
 };
 
 struct fill {
 	uint32_t first, end, cursor; /* the window, in regions */
-	uint32_t queries;	     /* of the change maps, which are under way */
+	uint32_t queries;	     /* of the change maps, still under way */
 	bool must_repeat;	     /* The maps could not be read just now. */
-	bool is_blank;	      /* V116: what the target has never held need not be zeroes yet. */
-	bool has_lost_blocks; /* The target lists some (V98). */
-	uint64_t *may_differ, *has_data, *holds_data; /* the two volumes; the source; the target */
+	bool is_blank;	      /* V116: the unused space of the target may not be zeroed yet. */
+	bool has_lost_blocks; /* The target lists unreadable blocks (V98). */
+	uint64_t *may_differ, *source_data, *target_data; /* a bit for each region of the window */
 };
 
 struct store {
-	struct cow_store cow; /* first */
-	LIST_ENTRY(store) link;
+	struct cow_store cow; /* comes first, for store_of() */
+	LIST_ENTRY(store) entry;
 	struct instant *instant;
 	struct cow_link *filled; /* the link of a map volume; NULL: it is a cache */
 	bool is_needed, is_linked;
@@ -123,15 +131,15 @@ struct store {
 	uint64_t sequence;	  /* of the table in memory */
 	uint64_t acked[VX_NODES_MAX];
 
-	/* One operation at a time: open, load or commit. */
+	/* A store runs one operation at a time: open, load or commit. */
 	bool is_busy, is_open;
-	struct gather part;
+	struct gather stage;
 	uint32_t cursor;
 	struct cow_table *loading;
 	Vx__CowEntry *batch;
 	size_t batch_count;
 
-	/* The coordinator's. */
+	/* Only the coordinator uses the rest. */
 	TAILQ_HEAD(, copy) copies;
 	uint32_t copy_count, copying;
 	Vx__CowEntry *unsent; /* V134: the other nodes do not know these entries yet. */
@@ -143,7 +151,7 @@ struct store {
 	struct fill fill;
 };
 
-enum trouble_phase { TROUBLE_NONE, TROUBLE_PROBING, TROUBLE_RETRYING, TROUBLE_GIVEN_UP };
+enum failure_phase { FAILURE_NONE, FAILURE_PROBING, FAILURE_RETRYING, FAILURE_GIVEN_UP };
 
 /* The fields of a Vx__IodInstant. */
 struct instant_need {
@@ -151,42 +159,42 @@ struct instant_need {
 };
 
 struct waiter;
-struct want;
+struct copy_request;
 
 struct instant {
-	LIST_ENTRY(instant) link;
+	LIST_ENTRY(instant) entry;
 	struct iod *iod;
 	char dgid[128];
 	bool is_shared;
 	struct cow_links links;
-	uint64_t link_set; /* 0: there are no links */
+	uint64_t link_set; /* a hash of the links; 0: there are none */
 	LIST_HEAD(, store) stores;
-	struct round round;
+	struct session session;
 	LIST_HEAD(, instant_io) ios;
 	uint32_t queries;
 	struct loop_timer tick, later;
-	bool must_follow;
-	Vx__Cow **own; /* messages of a private group to itself */
-	size_t own_count;
+	bool links_changed;
+	Vx__Cow **loopback; /* the messages that a private group has sent to itself */
+	size_t loopback_count;
 
 	TAILQ_HEAD(, waiter) waiters;
 	uint64_t read_ms; /* the last read through a link; 0: none */
 	bool is_asking;	  /* A WANT of this node is on its way. */
 
-	TAILQ_HEAD(, want) wants;
-	uint32_t remote_wants;
+	TAILQ_HEAD(, copy_request) requests;
+	uint32_t remote_requests;
 	uint32_t filling; /* copies in the background */
-	bool is_starved;  /* A want waits for the end of another copy. */
-	enum trouble_phase trouble;
+	bool is_starved;  /* A request waits for the end of another copy. */
+	enum failure_phase failure;
 	struct cow_place probed; /* the region of the origin that was read after the error */
 	struct instant_io *probe;
 	struct loop_timer retry;
-	uint64_t troubled_ms, silence_logged_ms;
+	uint64_t last_error_ms, down_logged_ms;
 };
 
 struct instants {
 	LIST_HEAD(, instant) all;
-	uint32_t rounds;
+	uint32_t sessions;
 };
 
 static inline struct store *store_of(const struct cow_link *link)
@@ -196,12 +204,12 @@ static inline struct store *store_of(const struct cow_link *link)
 
 static inline bool instant_is_running(const struct instant *instant)
 {
-	return instant->round.phase == PHASE_RUNNING;
+	return instant->session.phase == SESSION_RUNNING;
 }
 
 static inline bool instant_coordinates(const struct instant *instant)
 {
-	return instant_is_running(instant) && instant->round.coordinator == instant->round.self;
+	return instant_is_running(instant) && instant->session.coordinator == instant->session.self;
 }
 
 /* ---- instant.c ---- */
@@ -212,82 +220,81 @@ struct part_range instant_part(const struct instant *instant, struct cow_place p
 			       uint64_t length);
 /* Returns the store of the volume's link, or the store that it is itself, or NULL. */
 const struct store *store_of_volume(const struct volume *volume);
-/* Goes on with whatever can go on now. */
+/* Advances the session, the waiting I/O and the copies as far as they can go now. */
 void instant_run(struct instant *instant);
-/* The same from the event loop. */
+/* Schedules instant_run() in the event loop. */
 void instant_run_later(struct instant *instant);
 /* V55: returns true while disks may still be coming back from an outage. */
 bool instant_in_outage(const struct instant *instant);
 
-/* ---- round.c ---- */
+/* ---- session.c ---- */
 
-void round_pause(struct instant *instant);
-void round_restart(struct instant *instant);
-/* Enters the next phase if its time has come. */
-void round_advance(struct instant *instant);
-void round_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind);
-/* V134: returns true if this node may read through the links now. It sees to it that it may soon.
- */
-bool round_admits_read(struct instant *instant);
-void round_deliver_own(struct instant *instant);
-/* The coordinator has committed store->batch. */
-void round_announce(struct store *store);
+void session_pause(struct instant *instant);
+void session_restart(struct instant *instant);
+/* Enters the next phase if the work of the current one has ended. */
+void session_advance(struct instant *instant);
+void session_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind);
+/* V134: returns true if this node may read through the links. If not, it arranges for that. */
+bool session_admits_read(struct instant *instant);
+void session_run_loopback(struct instant *instant);
+/* Tells the other nodes of store->batch, which the coordinator has committed. */
+void session_announce(struct store *store);
 /* Sends the updates that were held back. */
-void round_flush(struct instant *instant);
+void session_flush(struct instant *instant);
 
 /* ---- waiter.c ---- */
 
 void waiter_add(struct instant *instant, struct io_request *request);
 void waiters_run(struct instant *instant);
 void waiters_tick(struct instant *instant);
-/* The coordinator has forgotten what they have asked for. */
+/* The coordinator has dropped all requests, so each waiter will ask again. */
 void waiters_on_pause(struct instant *instant);
 void waiters_on_answer(struct instant *instant, const Vx__CowRange *range, int error);
 void waiters_fail(struct instant *instant, const struct volume *volume);
 
 /* ---- coordinator.c ---- */
 
-void coordinator_want(struct instant *instant, const Vx__CowRange *range, bool is_remote);
+void coordinator_request(struct instant *instant, const Vx__CowRange *range, bool is_remote);
 void coordinator_run(struct instant *instant);
 void coordinator_stop(struct instant *instant);
 /*
- * Works on a step of any kind. Returns 0, -EAGAIN if the store takes no more for now, or -EIO if
- * the step will not succeed.
+ * Starts the copy that a step needs, unless it is under way. Returns 0, -EAGAIN if the store takes
+ * no more copies for now, or -EIO if the step will not succeed.
  */
 int coordinator_step(struct instant *instant, const struct cow_step *step, uint64_t volume,
 		     bool is_background);
-/* Fills the regions from the step's up to end without reading: with zeroes, or as they are. */
-void coordinator_fill_run(const struct cow_step *step, uint32_t end);
+/* Fills the regions up to end without a read: it zeroes them, or only marks them as filled. */
+void coordinator_fill_range(const struct cow_step *step, uint32_t end);
 bool store_is_copying(const struct store *store, const struct cow_step *step);
 void copy_free(struct copy *copy);
-/* Returns false if a table is missing. */
+/* Finds the data that the copy reads. Returns false if a table is missing. */
 bool copy_locate(const struct copy *copy, struct cow_place *out_from);
 struct cow_place copy_target(const struct copy *copy);
-/* Ends the transfers of the copy, whose last one has written to that volume. */
+/* Takes the result of the last write of a copy, which went to that volume. */
 void copy_finish(struct copy *copy, uint64_t volume, int error);
-/* Tells vxconfigd, unless that was done a moment ago. */
+/* Sends vxconfigd an event, unless the store has just sent one of that kind. */
 void coordinator_report(struct store *store, Vx__InstantNeed need, struct instant_need about);
 
 /* ---- salvage.c ---- */
 
-/* Goes on with the copy from its cursor. It may free the copy. */
+/* Continues the copy at its cursor. The copy may be freed when this returns. */
 void salvage_run(struct copy *copy);
 /* Resumes the copies of the store that have waited, and frees those that failed a while ago. */
 void salvage_resume(struct store *store);
 
-/* ---- trouble.c ---- */
+/* ---- failure.c ---- */
 
-/* A copy has failed in this volume. The first one frees all copies of the store. */
-void trouble_on_write(struct store *store, uint64_t volume, int error);
-void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
+/* The write or read of a copy has failed. A failed write frees all copies of the store. */
+void failure_on_write(struct store *store, uint64_t volume, int error);
+void failure_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
 		     int error);
 /* A write to the volume needs a link that has failed. Returns -EAGAIN, or -EIO if it must fail. */
-int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume);
-/* The disks of a source do not answer. Returns true if the next node tries, in a new round. */
-bool trouble_on_silence(struct instant *instant, uint64_t volume, int error);
-/* V55: a node learns of an outage only while it has a request that waits for the disks. */
-void trouble_ask_for_outage(struct instant *instant, const struct cow_link *link);
-void trouble_end(struct instant *instant);
+int failure_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume);
+/* A source's disks do not answer. Returns true if the next node tries, in a new session. */
+bool failure_on_source_down(struct instant *instant, uint64_t volume, int error);
+/* V55: reads from the origin, because a node notices an outage only while a request waits. */
+void failure_probe_for_outage(struct instant *instant, const struct cow_link *link);
+void failure_end(struct instant *instant);
 
 /* ---- fill.c ---- */
 
@@ -305,12 +312,12 @@ void store_drop_table(struct store *store);
 void store_open(struct store *store);
 void store_load(struct store *store, const Vx__CowTable *table);
 void store_commit(struct store *store);
-/* Adds an entry to the table, for which the nodes that read must acknowledge that sequence. */
+/* Adds an entry to the table. Writes rely on it once all readers have acknowledged the sequence. */
 void store_apply(struct store *store, const Vx__CowEntry *entry, uint64_t sequence);
 
 /* ---- instant_io.c ---- */
 
-/* It is freed when done() returns without having sent it again. */
+/* The transfer is freed when its done() returns without having sent it again. */
 struct instant_io *instant_io_new(struct instant *instant, const struct store *store, size_t size,
 				  void *ctx);
 void instant_io_send(struct instant_io *io, enum io_kind kind, struct cow_place place,

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The coordinator of a round makes the copies that the writes of all nodes need (V131).
+ * The coordinator of a session makes the copies that the writes of all nodes need (V131).
  *
- *   want -> step -> read -> write -> commit (store.c) -> UPDATE
+ *   request -> step -> read -> write -> commit (store.c) -> UPDATE
  *
- * trouble.c decides what follows from an error.
+ * failure.c decides what follows from an error.
  */
 #include <errno.h>
 #include <stdlib.h>
@@ -18,8 +18,8 @@
 
 #define SWEEP_SLOTS 16384
 
-struct want {
-	TAILQ_ENTRY(want) link;
+struct copy_request {
+	TAILQ_ENTRY(copy_request) entry;
 	Vx__CowRange range;
 	uint32_t cursor; /* The regions before it may be written. */
 	bool is_remote;
@@ -49,8 +49,8 @@ void coordinator_report(struct store *store, Vx__InstantNeed need, struct instan
 	control_event(store->instant->iod->control, &msg);
 }
 
-/* What was reported of a shorter cache has been dealt with. */
-static void cache_follow_length(struct store *store, uint64_t length)
+/* Once the cache has another length, the earlier reports about its space are obsolete. */
+static void cache_set_length(struct store *store, uint64_t length)
 {
 	if (store->length != length) {
 		store->length = length;
@@ -89,7 +89,7 @@ static uint32_t cache_reserve(struct store *store)
 	if (volume == NULL) {
 		return slot;
 	}
-	cache_follow_length(store, volume->conf->length);
+	cache_set_length(store, volume->conf->length);
 	do {
 		slot = cow_table_reserve(store->cow.table, cow_slots(store->length));
 	} while (slot == COW_NO_SLOT &&
@@ -117,7 +117,7 @@ static void store_watch(struct store *store)
 	}
 	const struct volconf_store *conf = &volume->conf->store;
 
-	cache_follow_length(store, volume->conf->length);
+	cache_set_length(store, volume->conf->length);
 	if (!conf->is_formatted) {
 		coordinator_report(store, VX__INSTANT_NEED__INSTANT_FORMATTED,
 				   (struct instant_need){ .first = store->header.id });
@@ -139,7 +139,7 @@ static void copy_end_io(struct copy *copy)
 	copy->store->instant->filling -= copy->is_background;
 }
 
-/* After a write has begun, the caller makes sure that this round uses the slot no more. */
+/* If the write has begun, the caller makes sure that this session uses the slot no more. */
 void copy_free(struct copy *copy)
 {
 	struct store *store = copy->store;
@@ -153,7 +153,7 @@ void copy_free(struct copy *copy)
 	if (copy->slot != COW_NO_SLOT) {
 		cow_table_put(store->cow.table, copy->slot, (struct cow_entry){ 0 });
 	}
-	TAILQ_REMOVE(&store->copies, copy, link);
+	TAILQ_REMOVE(&store->copies, copy, entry);
 	store->copy_count--;
 	free(copy);
 }
@@ -165,7 +165,7 @@ static struct copy *copy_new(const struct cow_step *step, uint32_t end)
 	*copy = (struct copy){
 		.store = store_of(step->link), .step = *step, .end = end, .slot = COW_NO_SLOT
 	};
-	TAILQ_INSERT_TAIL(&copy->store->copies, copy, link);
+	TAILQ_INSERT_TAIL(&copy->store->copies, copy, entry);
 	copy->store->copy_count++;
 	return copy;
 }
@@ -186,7 +186,7 @@ void copy_finish(struct copy *copy, uint64_t volume, int error)
 	struct instant *instant = store->instant;
 
 	if (error != 0) {
-		trouble_on_write(store, volume, error);
+		failure_on_write(store, volume, error);
 		instant_run(instant);
 		return;
 	}
@@ -241,11 +241,11 @@ static void copy_on_read(struct instant_io *io, int error)
 		salvage_run(copy);
 		return;
 	}
-	/* V134 holds for a copy as for any read. */
+	/* V134: the data counts only if it still lies where it was read. */
 	if (error != 0 || !copy_locate(copy, &from) || from.volume != io->volume ||
 	    from.offset != io->transfer.offset) {
 		if (error != 0) {
-			trouble_on_read(instant, &copy->step, io->volume, error);
+			failure_on_read(instant, &copy->step, io->volume, error);
 		}
 		copy_free(copy);
 		instant_run(instant);
@@ -273,7 +273,7 @@ static void copy_start(struct copy *copy, bool is_background)
 			copy_on_read);
 }
 
-void coordinator_fill_run(const struct cow_step *step, uint32_t end)
+void coordinator_fill_range(const struct cow_step *step, uint32_t end)
 {
 	struct copy *copy = copy_new(step, end);
 	const struct cow_place to = { step->link->volume, step->region * COW_REGION_BYTES };
@@ -290,7 +290,7 @@ void coordinator_fill_run(const struct cow_step *step, uint32_t end)
 static const struct copy *copy_of_step(const struct store *store, const struct cow_step *step)
 {
 	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
-	     copy = TAILQ_NEXT(copy, link)) {
+	     copy = TAILQ_NEXT(copy, entry)) {
 		bool is_same = step->action == COW_SHARE && copy->step.action == COW_SHARE
 				       ? copy->step.link->conf.source == step->link->conf.source
 				       : copy->step.link == step->link;
@@ -315,7 +315,7 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 	bool needs_slot = step->action == COW_SHARE || step->action == COW_OWN;
 
 	if (step->action == COW_UNKNOWN || step->link->has_failed) {
-		return trouble_on_step(instant, step, volume);
+		return failure_on_step(instant, step, volume);
 	}
 	if (step->action == COW_WAIT || store_is_copying(store, step)) {
 		const struct copy *under_way = copy_of_step(store, step);
@@ -335,7 +335,7 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 
 	copy->slot = slot;
 	if (needs_slot) {
-		copy->entry = cow_step_entry(&instant->links, step);
+		copy->table_entry = cow_step_entry(&instant->links, step);
 	}
 	if (needs_slot || step->action == COW_FILL) {
 		copy_start(copy, is_background);
@@ -343,79 +343,80 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 	return 0;
 }
 
-/* ---- wants ---- */
+/* ---- the requests of the nodes ---- */
 
-static void want_end(struct instant *instant, struct want *want, int error)
+static void request_end(struct instant *instant, struct copy_request *request, int error)
 {
-	Vx__CowRange *range = &want->range;
+	Vx__CowRange *range = &request->range;
 	Vx__Cow msg = VX__COW__INIT;
 
 	if (error != 0 || range->needs_answer) {
 		msg.range = &range;
 		msg.n_range = 1;
 		msg.error = error;
-		round_send(instant, &msg, VX__COW_KIND__COW_ANSWER);
+		session_send(instant, &msg, VX__COW_KIND__COW_ANSWER);
 	}
-	instant->remote_wants -= want->is_remote;
-	TAILQ_REMOVE(&instant->wants, want, link);
-	free(want);
+	instant->remote_requests -= request->is_remote;
+	TAILQ_REMOVE(&instant->requests, request, entry);
+	free(request);
 }
 
-static void want_run(struct instant *instant, struct want *want)
+static void request_run(struct instant *instant, struct copy_request *request)
 {
 	int error = 0;
 
-	for (uint32_t region = want->cursor; region < want->range.end && error == 0; region++) {
+	for (uint32_t region = request->cursor; region < request->range.end && error == 0;
+	     region++) {
 		struct cow_step step =
-			cow_step_for_write(&instant->links, want->range.vol_rid, region);
+			cow_step_for_write(&instant->links, request->range.vol_rid, region);
 
 		if (step.action == COW_NOTHING) {
-			want->cursor += region == want->cursor;
+			request->cursor += region == request->cursor;
 		} else {
-			error = coordinator_step(instant, &step, want->range.vol_rid, false);
-			want->range.first = error == -EIO ? region : want->range.first;
-			want->range.end = error == -EIO ? region + 1 : want->range.end;
+			error = coordinator_step(instant, &step, request->range.vol_rid, false);
+			request->range.first = error == -EIO ? region : request->range.first;
+			request->range.end = error == -EIO ? region + 1 : request->range.end;
 		}
 	}
-	if (error == -EIO || want->cursor >= want->range.end) {
-		want_end(instant, want, error == -EIO ? error : 0);
+	if (error == -EIO || request->cursor >= request->range.end) {
+		request_end(instant, request, error == -EIO ? error : 0);
 	}
 }
 
 static void stores_commit(struct instant *instant)
 {
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		store_commit(store);
 	}
 }
 
-void coordinator_want(struct instant *instant, const Vx__CowRange *range, bool is_remote)
+void coordinator_request(struct instant *instant, const Vx__CowRange *range, bool is_remote)
 {
-	struct want *want = record_alloc(1, sizeof(*want));
+	struct copy_request *request = record_alloc(1, sizeof(*request));
 
-	vx__cow_range__init(&want->range);
-	want->range.vol_rid = range->vol_rid;
-	want->range.first = want->cursor = range->first;
-	want->range.end = range->end;
-	want->range.needs_answer = range->needs_answer;
-	want->is_remote = is_remote;
-	instant->remote_wants += is_remote;
-	TAILQ_INSERT_TAIL(&instant->wants, want, link);
-	want_run(instant, want);
+	vx__cow_range__init(&request->range);
+	request->range.vol_rid = range->vol_rid;
+	request->range.first = request->cursor = range->first;
+	request->range.end = range->end;
+	request->range.needs_answer = range->needs_answer;
+	request->is_remote = is_remote;
+	instant->remote_requests += is_remote;
+	TAILQ_INSERT_TAIL(&instant->requests, request, entry);
+	request_run(instant, request);
 	stores_commit(instant);
 }
 
 void coordinator_run(struct instant *instant)
 {
 	instant->is_starved = false;
-	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL;
-	     want = next) {
-		next = TAILQ_NEXT(want, link);
-		want_run(instant, want);
+	for (struct copy_request *request = TAILQ_FIRST(&instant->requests), *next = NULL;
+	     request != NULL; request = next) {
+		next = TAILQ_NEXT(request, entry);
+		request_run(instant, request);
 	}
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		store_watch(store);
 		salvage_resume(store);
 		fill_run(store);
@@ -425,18 +426,18 @@ void coordinator_run(struct instant *instant)
 
 void coordinator_stop(struct instant *instant)
 {
-	for (struct want *want = TAILQ_FIRST(&instant->wants), *next = NULL; want != NULL;
-	     want = next) {
-		next = TAILQ_NEXT(want, link);
-		free(want);
+	for (struct copy_request *request = TAILQ_FIRST(&instant->requests), *next = NULL;
+	     request != NULL; request = next) {
+		next = TAILQ_NEXT(request, entry);
+		free(request);
 	}
-	TAILQ_INIT(&instant->wants);
-	instant->remote_wants = 0;
+	TAILQ_INIT(&instant->requests);
+	instant->remote_requests = 0;
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		store_drop_copies(store);
 		store->full_since_ms = 0;
 		memset(store->reported_ms, 0, sizeof(store->reported_ms));
 	}
-	trouble_end(instant);
+	failure_end(instant);
 }

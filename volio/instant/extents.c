@@ -20,7 +20,7 @@ struct extent_job {
 	struct iod *iod;
 	char dgid[128];
 	uint64_t *bits;
-	uint64_t marks; /* of the two volumes, when this try began */
+	uint64_t confs; /* the configuration counts of both volumes when this try began */
 	struct gather maps;
 	struct loop_timer timer;
 	uint64_t until_ms;
@@ -75,9 +75,9 @@ static void maps_ask(struct extent_job *job, struct volume *volume, uint64_t sin
 					 since,
 					 maps_on_done,
 					 job };
-	bool can_tell = volume != NULL && query.offset < volume->conf->length &&
-			(since != 0 || job->query.base == 0);
-	int error = can_tell ? map_query_submit(volume, &query) : -ENOENT;
+	bool has_answer = volume != NULL && query.offset < volume->conf->length &&
+			  (since != 0 || job->query.base == 0);
+	int error = has_answer ? map_query_submit(volume, &query) : -ENOENT;
 
 	if (error == 0) {
 		gather_add(&job->maps);
@@ -100,7 +100,7 @@ static uint64_t origin_since(const struct volume *snapshot, const struct volume 
 		       : 0;
 }
 
-/* The maps know only the last change, so what the origin got after both snapshots counts too. */
+/* The maps record only the last change, so writes to the origin after both snapshots count too. */
 static void maps_ask_changes(struct extent_job *job, struct volume *const snapshot[2])
 {
 	struct volume *origin = job_volume(job, snapshot[0]->conf->snapshot.origin);
@@ -178,7 +178,7 @@ static void links_add(struct extent_job *job, const struct cow_links *links,
 	}
 }
 
-/* A restore writes only what its source holds apart from the origin. */
+/* A restore writes only the regions that its source does not share with the origin. */
 static void links_keep_unsaved(struct extent_job *job, const struct cow_links *links,
 			       uint64_t origin, const struct volume *base)
 {
@@ -213,7 +213,7 @@ static int volume_check(const struct volume *volume)
 }
 
 /* Returns 0 if the volumes are ready, and a number that changes with their configurations. */
-static int job_check(const struct extent_job *job, uint64_t *out_marks)
+static int job_check(const struct extent_job *job, uint64_t *out_confs)
 {
 	const struct volume *volume = job_volume(job, job->query.volume);
 	const struct volume *base = job_volume(job, job->query.base);
@@ -226,18 +226,18 @@ static int job_check(const struct extent_job *job, uint64_t *out_marks)
 	if (base != NULL && !extents_are_comparable(volume, base)) {
 		return -EINVAL;
 	}
-	*out_marks = volume->confs + (base != NULL ? base->confs : 0);
+	*out_confs = volume->confs + (base != NULL ? base->confs : 0);
 	if (!volume->conf->has_link && (base == NULL || !base->conf->has_link)) {
 		return 0;
 	}
-	return instant != NULL && round_admits_read(instant) ? 0 : -EAGAIN;
+	return instant != NULL && session_admits_read(instant) ? 0 : -EAGAIN;
 }
 
 static void job_on_maps(struct gather *maps)
 {
 	struct extent_job *job = maps->ctx;
-	uint64_t marks = 0;
-	int error = job_check(job, &marks) ?: marks != job->marks ? -EAGAIN : maps->error;
+	uint64_t confs = 0;
+	int error = job_check(job, &confs) ?: confs != job->confs ? -EAGAIN : maps->error;
 
 	if (error != 0) {
 		job_end(job, error);
@@ -270,7 +270,7 @@ static void job_on_maps(struct gather *maps)
 static void job_try(void *ctx)
 {
 	struct extent_job *job = ctx;
-	int error = job_check(job, &job->marks);
+	int error = job_check(job, &job->confs);
 
 	if (error != 0) {
 		job_end(job, error);

@@ -14,8 +14,8 @@ struct extent_query {
 	uint64_t base;	 /* the other snapshot; 0: the question is where the volume holds data */
 	uint32_t first, count; /* regions of COW_REGION_BYTES; 1 to VX_EXTENT_REGIONS_MAX */
 	/*
-	 * Gets 0 and a bit for each region, which last until it returns. Or -ENOENT: a volume is
-	 * gone; -EINVAL: they are no snapshots of one origin; -EIO: one is invalid; -ETIMEDOUT.
+	 * Gets 0 and a bit for each region, which last until it returns. Or -ENOENT: a volume was
+	 * removed; -EINVAL: they are not snapshots of one origin; -EIO: one is invalid; -ETIMEDOUT.
 	 */
 	void (*done)(void *ctx, int error, const uint64_t *bits);
 	void *ctx;

@@ -14,7 +14,7 @@
 #include "volio/volume/map_query.h"
 
 #define WINDOW_REGIONS 32768
-#define HOLE_REGIONS 512 /* A first write to one of them waits for all. */
+#define HOLE_REGIONS 512 /* the most in one zeroing, because a write to any of them waits */
 
 /* A query may outlive its store. */
 struct fill_query {
@@ -26,12 +26,12 @@ struct fill_query {
 void fill_free(struct fill *fill)
 {
 	free(fill->may_differ);
-	free(fill->has_data);
-	free(fill->holds_data);
+	free(fill->source_data);
+	free(fill->target_data);
 	*fill = (struct fill){ 0 };
 }
 
-/* ---- the survey of a window ---- */
+/* ---- what the change maps say about a window ---- */
 
 static void query_on_done(void *ctx, int error, const uint64_t *changed, const uint64_t *written)
 {
@@ -44,7 +44,7 @@ static void query_on_done(void *ctx, int error, const uint64_t *changed, const u
 		return;
 	}
 	struct fill *fill = &store->fill;
-	uint64_t *data = query.is_source ? fill->has_data : fill->holds_data;
+	uint64_t *data = query.is_source ? fill->source_data : fill->target_data;
 
 	for (size_t word = 0; word < bits_words(fill->end - fill->first); word++) {
 		if (query.is_source || !LIFE_MUTANT(V137_OWN)) {
@@ -57,7 +57,7 @@ static void query_on_done(void *ctx, int error, const uint64_t *changed, const u
 	instant_run(query.instant);
 }
 
-/* Without an answer, everything may differ and holds data. */
+/* If the maps cannot be read, every region counts as different and as holding data. */
 static void query_submit(struct store *store, struct volume *volume, bool is_source)
 {
 	const struct volconf_link *link = &store->filled->conf;
@@ -83,7 +83,7 @@ static void query_submit(struct store *store, struct volume *volume, bool is_sou
 		bits_put_range(fill->may_differ, 0, count, true);
 	}
 	if (error != 0) {
-		bits_put_range(is_source ? fill->has_data : fill->holds_data, 0, count, true);
+		bits_put_range(is_source ? fill->source_data : fill->target_data, 0, count, true);
 		fill->must_repeat |= error == -EAGAIN;
 		free(ctx);
 		return;
@@ -104,7 +104,7 @@ static bool volume_has_lost_blocks(const struct volume *whole)
 	return has_any && !LIFE_MUTANT(V144_REWRITE);
 }
 
-static void window_grain_scan(struct store *store, struct volume *source, struct volume *target,
+static void window_query_maps(struct store *store, struct volume *source, struct volume *target,
 			      uint32_t first)
 {
 	struct fill *fill = &store->fill;
@@ -114,8 +114,8 @@ static void window_grain_scan(struct store *store, struct volume *source, struct
 	fill_free(fill);
 	*fill = (struct fill){ .first = first, .end = first + count, .cursor = first };
 	fill->may_differ = record_alloc(bits_words(count), sizeof(uint64_t));
-	fill->has_data = record_alloc(bits_words(count), sizeof(uint64_t));
-	fill->holds_data = record_alloc(bits_words(count), sizeof(uint64_t));
+	fill->source_data = record_alloc(bits_words(count), sizeof(uint64_t));
+	fill->target_data = record_alloc(bits_words(count), sizeof(uint64_t));
 	bits_put_range(fill->may_differ, MAX(common, first) - first, count, true);
 	fill->is_blank = target->conf->maps.blank != 0;
 	fill->has_lost_blocks = volume_has_lost_blocks(target);
@@ -144,15 +144,15 @@ static bool region_has_lost_block(const struct store *store, uint32_t region)
 	return false;
 }
 
-/* A step COW_FILL of a region without data needs no read. */
+/* Sets *out_is_run if the step needs no read, so that its neighbours can join it. */
 static struct cow_step region_step(struct store *store, uint32_t region, bool *out_is_run)
 {
 	const struct fill *fill = &store->fill;
 	const uint32_t at = region - fill->first;
 	struct cow_step step = cow_step_for_fill(&store->instant->links, store->filled, region);
-	bool is_empty = !bits_get(fill->has_data, at);
+	bool is_empty = !bits_get(fill->source_data, at);
 	bool is_same = !bits_get(fill->may_differ, at) ||
-		       (is_empty && !bits_get(fill->holds_data, at) && !fill->is_blank);
+		       (is_empty && !bits_get(fill->target_data, at) && !fill->is_blank);
 	bool is_due = step.action != COW_NOTHING && step.action != COW_WAIT;
 
 	if (is_due && is_same && !bits_get(store->cow.table->bits, region) &&
@@ -165,7 +165,7 @@ static struct cow_step region_step(struct store *store, uint32_t region, bool *o
 	return step;
 }
 
-/* Returns the region after those that are dealt with now, or the same if it has to wait. */
+/* Returns the next region to work on, which is `first` if the copy has to wait. */
 static uint32_t regions_fill(struct store *store, uint32_t first)
 {
 	bool is_run = false;
@@ -185,12 +185,11 @@ static uint32_t regions_fill(struct store *store, uint32_t first)
 	while (end < limit && region_step(store, end, &is_run).action == step.action && is_run) {
 		end++;
 	}
-	coordinator_fill_run(&step, end);
+	coordinator_fill_range(&step, end);
 	return end;
 }
 
-/* A restore first copies old data for the other snapshots, so it may pass a window several times.
- */
+/* A restore first saves old data for other snapshots, so it may pass a window several times. */
 static void window_fill(struct store *store)
 {
 	struct fill *fill = &store->fill;
@@ -209,8 +208,7 @@ static void window_fill(struct store *store)
 	}
 }
 
-/* A node that lacks the table refuses to call the volume unwritten, so that is not tried for long.
- */
+/* A node without the table refuses to call the volume unwritten, so that is tried only briefly. */
 static void fill_report(struct store *store)
 {
 	if (store->is_busy) {
@@ -245,7 +243,7 @@ void fill_run(struct store *store)
 		return;
 	}
 	if (table == NULL) {
-		(void)trouble_on_step(store->instant,
+		(void)failure_on_step(store->instant,
 				      &(struct cow_step){ COW_UNKNOWN, store->filled, 0 },
 				      link->volume);
 		return;
@@ -253,7 +251,7 @@ void fill_run(struct store *store)
 	uint32_t first = cow_table_next_unfilled(table, fill->first);
 
 	if (first >= fill->end || fill->must_repeat) {
-		window_grain_scan(store, source, target,
+		window_query_maps(store, source, target,
 				  first < table->regions ? first
 							 : cow_table_next_unfilled(table, 0));
 	}

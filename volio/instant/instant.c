@@ -11,19 +11,18 @@
 #include "base/proto.h"
 #include "volio/engine/deferral.h"
 #include "volio/instant/context.h"
-#include "volio/link/cluster.h"
 
 #define SWEEP_SLOTS 16384 /* in one turn of the event loop */
-#define READER_MS 30000	  /* So long after its last read a node still counts as reading. */
+#define READER_MS 30000	  /* A node counts as a reader for so long after its last read. */
 
-/* ---- life ---- */
+/* ---- creation and removal ---- */
 
 struct instant *instant_find(const struct iod *iod, const char *dgid)
 {
 	struct instant *instant = LIST_FIRST(&iod->instants->all);
 
 	while (instant != NULL && strcmp(instant->dgid, dgid) != 0) {
-		instant = LIST_NEXT(instant, link);
+		instant = LIST_NEXT(instant, entry);
 	}
 	return instant;
 }
@@ -56,19 +55,19 @@ struct part_range instant_part(const struct instant *instant, struct cow_place p
 
 static void instant_free(struct instant *instant)
 {
-	round_pause(instant);
+	session_pause(instant);
 	while (!LIST_EMPTY(&instant->stores)) {
 		store_free(LIST_FIRST(&instant->stores));
 	}
-	for (size_t i = 0; i < instant->own_count; i++) {
-		proto_free(instant->own[i]);
+	for (size_t i = 0; i < instant->loopback_count; i++) {
+		proto_free(instant->loopback[i]);
 	}
 	loop_timer_cancel(&instant->tick);
 	loop_timer_cancel(&instant->later);
 	cow_links_free(&instant->links);
-	free(instant->own);
-	free(instant->round.overdue);
-	LIST_REMOVE(instant, link);
+	free(instant->loopback);
+	free(instant->session.overdue);
+	LIST_REMOVE(instant, entry);
 	free(instant);
 }
 
@@ -76,19 +75,20 @@ static void instant_on_tick(void *ctx)
 {
 	struct instant *instant = ctx;
 
-	if (instant->link_set == 0 && instant->round.phase != PHASE_DRAINING &&
+	if (instant->link_set == 0 && instant->session.phase != SESSION_DRAINING &&
 	    instant->queries == 0 && LIST_EMPTY(&instant->ios) && TAILQ_EMPTY(&instant->waiters)) {
 		instant_free(instant);
 		return;
 	}
 	loop_timer_set(instant->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick,
 		       instant);
-	round_flush(instant);
+	session_flush(instant);
 	instant_ios_tick(instant);
 	waiters_tick(instant);
-	if (instant->trouble == TROUBLE_NONE &&
-	    clock_ms() - MAX(instant->troubled_ms, instant->round.began_ms) > 2 * VX_COW_REST_MS) {
-		instant->round.tries = 0;
+	if (instant->failure == FAILURE_NONE &&
+	    clock_ms() - MAX(instant->last_error_ms, instant->session.began_ms) >
+		    2 * VX_COW_REST_MS) {
+		instant->session.tries = 0;
 	}
 	if (instant->read_ms != 0 && clock_ms() - instant->read_ms > READER_MS) {
 		instant->read_ms = 0;
@@ -106,8 +106,8 @@ static struct instant *instant_get(const struct iod_group *group)
 		memcpy(instant->dgid, group->dgid, sizeof(instant->dgid));
 		instant->is_shared = group->shared;
 		TAILQ_INIT(&instant->waiters);
-		TAILQ_INIT(&instant->wants);
-		LIST_INSERT_HEAD(&group->iod->instants->all, instant, link);
+		TAILQ_INIT(&instant->requests);
+		LIST_INSERT_HEAD(&group->iod->instants->all, instant, entry);
 		loop_timer_set(group->iod->loop, &instant->tick, INSTANT_TICK_MS, instant_on_tick,
 			       instant);
 	}
@@ -123,7 +123,7 @@ void instants_free(struct iod *iod)
 {
 	for (struct instant *instant = LIST_FIRST(&iod->instants->all), *next = NULL;
 	     instant != NULL; instant = next) {
-		next = LIST_NEXT(instant, link);
+		next = LIST_NEXT(instant, entry);
 		instant_free(instant);
 	}
 	free(iod->instants);
@@ -131,10 +131,10 @@ void instants_free(struct iod *iod)
 
 /* ---- the links ---- */
 
-static uint64_t link_set_add(uint64_t link_set, uint64_t value)
+static uint64_t hash_add(uint64_t hash, uint64_t value)
 {
-	link_set = (link_set ^ value) * UINT64_C(0x9e3779b97f4a7c15);
-	return link_set ^ link_set >> 29;
+	hash = (hash ^ value) * UINT64_C(0x9e3779b97f4a7c15);
+	return hash ^ hash >> 29;
 }
 
 /* Returns the links of the loaded volumes, without their stores. */
@@ -162,23 +162,23 @@ static uint64_t store_id_of(const struct instant *instant, const struct cow_link
 	return store != NULL ? store->conf->store.id : 0;
 }
 
-static uint64_t link_set_of(const struct instant *instant, const struct cow_links *links)
+static uint64_t links_hash(const struct instant *instant, const struct cow_links *links)
 {
-	uint64_t link_set = 1;
+	uint64_t hash = 1;
 
 	for (size_t i = 0; i < links->count; i++) {
 		const struct cow_link *link = &links->link[i];
 		const struct volume *store = instant_volume(instant, link->conf.store);
 
-		link_set = link_set_add(link_set, link->volume);
-		link_set = link_set_add(link_set, link->conf.id);
-		link_set = link_set_add(link_set, link->conf.source);
-		link_set = link_set_add(link_set, link->conf.linked);
-		link_set = link_set_add(link_set, link->conf.is_valid);
-		link_set = link_set_add(link_set, store_id_of(instant, link));
-		link_set = link_set_add(link_set, store != NULL && volconf_is_usable(store->conf));
+		hash = hash_add(hash, link->volume);
+		hash = hash_add(hash, link->conf.id);
+		hash = hash_add(hash, link->conf.source);
+		hash = hash_add(hash, link->conf.linked);
+		hash = hash_add(hash, link->conf.is_valid);
+		hash = hash_add(hash, store_id_of(instant, link));
+		hash = hash_add(hash, store != NULL && volconf_is_usable(store->conf));
 	}
-	return links->count > 0 ? link_set ?: 1 : 0;
+	return links->count > 0 ? hash ?: 1 : 0;
 }
 
 /* V136: a write to an invalid snapshot fails, also where earlier ones were let through. */
@@ -193,11 +193,11 @@ static void link_revoke(const struct instant *instant, const struct cow_link *li
 	}
 }
 
-static void stores_follow(struct instant *instant)
+static void stores_update(struct instant *instant)
 {
 	struct store *store = NULL, *next = NULL;
 
-	for (store = LIST_FIRST(&instant->stores); store != NULL; store = LIST_NEXT(store, link)) {
+	for (store = LIST_FIRST(&instant->stores); store != NULL; store = LIST_NEXT(store, entry)) {
 		store->is_linked = store->is_needed = false;
 	}
 	for (size_t i = 0; i < instant->links.count; i++) {
@@ -213,7 +213,7 @@ static void stores_follow(struct instant *instant)
 		}
 	}
 	for (store = LIST_FIRST(&instant->stores); store != NULL; store = next) {
-		next = LIST_NEXT(store, link);
+		next = LIST_NEXT(store, entry);
 		if (!store->is_linked) {
 			store_free(store);
 		} else if (store->cow.table != NULL) {
@@ -222,14 +222,14 @@ static void stores_follow(struct instant *instant)
 	}
 }
 
-static void instant_follow(struct instant *instant)
+static void instant_update(struct instant *instant)
 {
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
 	struct cow_links links = links_collect(group);
-	uint64_t link_set = link_set_of(instant, &links);
-	bool is_same = link_set == instant->link_set && !instant->must_follow;
+	uint64_t link_set = links_hash(instant, &links);
+	bool is_same = link_set == instant->link_set && !instant->links_changed;
 
-	instant->must_follow = false;
+	instant->links_changed = false;
 	instant->is_shared = group != NULL ? group->shared : instant->is_shared;
 	if (is_same) {
 		for (size_t i = 0; i < links.count; i++) {
@@ -238,25 +238,25 @@ static void instant_follow(struct instant *instant)
 		cow_links_free(&links);
 		return;
 	}
-	round_pause(instant);
+	session_pause(instant);
 	cow_links_free(&instant->links);
 	instant->links = links;
 	instant->link_set = link_set;
-	stores_follow(instant);
-	round_restart(instant);
+	stores_update(instant);
+	session_restart(instant);
 }
 
-/* ---- going on ---- */
+/* ---- progress ---- */
 
 static void instant_on_later(void *ctx)
 {
 	struct instant *instant = ctx;
 
 	/* A load that is under way calls instant_on_load() at its end. */
-	if (instant->must_follow && !ops_load_group(instant->iod, instant->dgid)) {
-		instant_follow(instant);
+	if (instant->links_changed && !ops_load_group(instant->iod, instant->dgid)) {
+		instant_update(instant);
 	}
-	round_deliver_own(instant);
+	session_run_loopback(instant);
 	instant_run(instant);
 }
 
@@ -269,9 +269,9 @@ void instant_run_later(struct instant *instant)
 
 void instant_run(struct instant *instant)
 {
-	round_advance(instant);
+	session_advance(instant);
 	for (struct store *store = LIST_FIRST(&instant->stores);
-	     store != NULL && instant_is_running(instant); store = LIST_NEXT(store, link)) {
+	     store != NULL && instant_is_running(instant); store = LIST_NEXT(store, entry)) {
 		if (cow_sweep(&instant->links, &store->cow, SWEEP_SLOTS)) {
 			instant_run_later(instant);
 		}
@@ -298,7 +298,7 @@ void instant_on_load(struct iod_group *group, bool has_links)
 		has_links ? instant_get(group) : instant_find(group->iod, group->dgid);
 
 	if (instant != NULL) {
-		instant_follow(instant);
+		instant_update(instant);
 		instant_run_later(instant);
 	}
 }
@@ -308,8 +308,8 @@ void instant_on_removing(struct volume *volume)
 	struct instant *instant = instant_find(volume->group->iod, volume->group->dgid);
 
 	if (instant != NULL && (volume->conf->linked != 0 || volume->conf->store.id != 0)) {
-		instant->must_follow = true;
-		round_pause(instant);
+		instant->links_changed = true;
+		session_pause(instant);
 		instant_run_later(instant);
 	}
 	if (instant != NULL) {
@@ -336,10 +336,10 @@ void instant_on_deferral(struct lane_call *call)
 void instants_on_stop(struct iod *iod)
 {
 	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;
-	     instant = LIST_NEXT(instant, link)) {
+	     instant = LIST_NEXT(instant, entry)) {
 		if (instant->is_shared) {
-			round_pause(instant);
-			instant->round.passed = instant->round.tries = 0;
+			session_pause(instant);
+			instant->session.passed = instant->session.tries = 0;
 		}
 	}
 }
@@ -347,9 +347,9 @@ void instants_on_stop(struct iod *iod)
 void instants_on_view(struct iod *iod)
 {
 	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;
-	     instant = LIST_NEXT(instant, link)) {
+	     instant = LIST_NEXT(instant, entry)) {
 		if (instant->is_shared) {
-			round_restart(instant);
+			session_restart(instant);
 		}
 	}
 }

@@ -14,7 +14,7 @@ void instants_free(struct iod *iod);
 void instant_on_load(struct iod_group *group, bool has_links);
 void instant_on_removing(struct volume *volume);
 void instant_on_resumed(struct volume *volume);
-/* Takes a request of engine/deferral.h. */
+/* Takes a request that an I/O thread has deferred (engine/deferral.h). */
 void instant_on_deferral(struct lane_call *call);
 
 /* The view has closed, or all members of the next one are connected. */
@@ -22,8 +22,7 @@ void instants_on_stop(struct iod *iod);
 void instants_on_view(struct iod *iod);
 void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg);
 
-/* V137: the part of gather fails with -VX_E_DIFFERS if an application may have written the volume.
- */
+/* V137: fails the gather with -VX_E_DIFFERS if an application may have written the volume. */
 void instant_check_unwritten(struct volume *volume, struct gather *gather);
 /* V144: returns true if a copy may list that block of its target as lost, even if readable. */
 bool instant_accepts_loss(const struct volume *part, uint64_t offset);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The transfers of copy-on-write. Each has its own buffer, so its owner can abandon it at any time.
- */
+/* The transfers of copy-on-write. Each has its own buffer, so that its caller can abandon it. */
 #include <errno.h>
 #include <stdlib.h>
 #include <sys/param.h>
@@ -24,9 +23,9 @@ struct instant_io *instant_io_new(struct instant *instant, const struct store *s
 				   .store = store != NULL ? store->cow.rid : 0,
 				   .ctx = ctx };
 	io->transfer.data = io->data;
-	io->transfer.fail_fast =
-		store != NULL; /* V136: a probe tells an outage from a dead cache. */
-	LIST_INSERT_HEAD(&instant->ios, io, link);
+	/* V136: the probe that follows an error tells an outage from a dead cache. */
+	io->transfer.fail_fast = store != NULL;
+	LIST_INSERT_HEAD(&instant->ios, io, entry);
 	return io;
 }
 
@@ -41,13 +40,13 @@ static void io_on_end(struct lane_call *call)
 		io->done(io, call->result);
 	}
 	if (!io->is_sent) {
-		LIST_REMOVE(io, link);
+		LIST_REMOVE(io, entry);
 		free(io);
 	}
 	if (was_overdue) {
-		round_restart(instant); /* Its store can be used again. */
+		session_restart(instant); /* Its store can be used again. */
 	}
-	round_advance(instant);
+	session_advance(instant);
 }
 
 void instant_io_send(struct instant_io *io, enum io_kind kind, struct cow_place place,
@@ -114,7 +113,7 @@ static bool store_is_behind(const struct instant_io *io)
 	return is_behind && !LIFE_MUTANT(V172_CACHE);
 }
 
-/* V54 looks after a mirrored volume. The subvolumes of a layered one may be mirrored. */
+/* The engine times a mirrored volume out (V54). The subvolumes of a layered one may be mirrored. */
 static bool io_has_timed_out(struct instant_io *io)
 {
 	const struct volume *volume = instant_volume(io->instant, io->volume);
@@ -123,7 +122,7 @@ static bool io_has_timed_out(struct instant_io *io)
 	if (io->store == 0 || io->is_overdue || volume == NULL || volume->holds != 0) {
 		return false;
 	}
-	io->instant->troubled_ms = io->ticks > 0 ? clock_ms() : io->instant->troubled_ms;
+	io->instant->last_error_ms = io->ticks > 0 ? clock_ms() : io->instant->last_error_ms;
 	io->ticks = volume->conf->written > 1 ? 1 : io->ticks + 1;
 	if (volume->conf->layered) {
 		return limit != 0 && io->ticks > 3 * limit;
@@ -134,11 +133,10 @@ static bool io_has_timed_out(struct instant_io *io)
 void instant_ios_tick(struct instant *instant)
 {
 	for (struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
-	     io = LIST_NEXT(io, link)) {
-		/* V144: a read that waits for the disks may outlast the memory of the earlier
-		 * tries. */
+	     io = LIST_NEXT(io, entry)) {
+		/* V144: the count of tries must not be reset while a read waits for the disks. */
 		if (io->store == 0 && io->ticks++ > 0 && !LIFE_MUTANT(V144_TRIES)) {
-			instant->troubled_ms = clock_ms();
+			instant->last_error_ms = clock_ms();
 		}
 		if (!io_has_timed_out(io)) {
 			continue;
@@ -151,14 +149,14 @@ void instant_ios_tick(struct instant *instant)
 			done(io, -ETIMEDOUT);
 		}
 		/* V136: each further try would keep the origin waiting just as long. */
-		instant->round.tries = MAX(instant->round.tries, VX_NODES_MAX);
+		instant->session.tries = MAX(instant->session.tries, VX_NODES_MAX);
 	}
 }
 
 bool instant_is_writing(const struct instant *instant)
 {
 	for (const struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
-	     io = LIST_NEXT(io, link)) {
+	     io = LIST_NEXT(io, entry)) {
 		if (io->is_sent && !io->is_overdue && io->transfer.kind != IO_READ) {
 			return true;
 		}

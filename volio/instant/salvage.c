@@ -16,7 +16,7 @@
 #include "volio/instant/context.h"
 #include "volio/volume/events.h"
 
-/* The blocks at the cursor of a copy, of which the source lists all or none. */
+/* Blocks at the cursor of a copy. The source lists either all of them as unreadable, or none. */
 struct run {
 	struct cow_place from, to;
 	struct part_range source, target;
@@ -75,12 +75,12 @@ static void salvage_give_up(struct copy *copy, const struct run *run, int error)
 {
 	struct instant *instant = copy->store->instant;
 
-	trouble_on_read(instant, &copy->step, run->from.volume, error);
+	failure_on_read(instant, &copy->step, run->from.volume, error);
 	copy_free(copy);
 	instant_run_later(instant);
 }
 
-static void salvage_rest(struct copy *copy, enum copy_state state)
+static void salvage_pause(struct copy *copy, enum copy_state state)
 {
 	copy->io = NULL;
 	copy->state = state;
@@ -92,7 +92,7 @@ static void salvage_await_listing(struct copy *copy, const struct run *run)
 {
 	copy->salvage.waits = copy->salvage.confs == run_confs(run) ? copy->salvage.waits + 1 : 0;
 	copy->salvage.confs = run_confs(run);
-	salvage_rest(copy, COPY_WAITING);
+	salvage_pause(copy, COPY_WAITING);
 	if (copy->salvage.waits >= VX_COW_TRIES) {
 		salvage_give_up(copy, run, -EIO);
 	}
@@ -102,8 +102,8 @@ static void salvage_fail(struct copy *copy, uint64_t volume, int error)
 {
 	struct instant *instant = copy->store->instant;
 
-	salvage_rest(copy, COPY_FAILED);
-	if (!trouble_on_silence(instant, volume, error)) {
+	salvage_pause(copy, COPY_FAILED);
+	if (!failure_on_source_down(instant, volume, error)) {
 		instant_run(instant);
 	}
 }
@@ -216,12 +216,12 @@ void salvage_resume(struct store *store)
 {
 	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL;
 	     copy = next) {
-		next = TAILQ_NEXT(copy, link);
+		next = TAILQ_NEXT(copy, entry);
 		if (copy->state == COPY_WAITING && wait_is_over(copy)) {
 			salvage_run(copy);
 		} else if (copy->state == COPY_FAILED &&
 			   (!copy->is_background || clock_ms() >= copy->salvage.until_ms)) {
-			copy_free(copy); /* The wants that needed it have just failed. */
+			copy_free(copy); /* The requests that needed it have just failed. */
 			instant_run_later(store->instant);
 		}
 	}
@@ -244,7 +244,7 @@ static uint64_t offset_in_whole(const struct volume *whole, const struct volume 
 static bool copy_awaits_listing(const struct store *store, struct cow_place place)
 {
 	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
-	     copy = TAILQ_NEXT(copy, link)) {
+	     copy = TAILQ_NEXT(copy, entry)) {
 		const uint64_t first = copy_target(copy).offset + copy->salvage.cursor;
 
 		if (copy->state == COPY_WAITING && copy_target(copy).volume == place.volume &&
@@ -269,7 +269,7 @@ static bool place_is_unused(const struct store *store, struct cow_place place)
 	       (slot >= table->slots || table->entry[slot].owner == 0);
 }
 
-/* A request may outlast its round, and must not list a block that has got good data since. */
+/* A listing may outlast its session, and must not cover a block that has got good data since. */
 bool instant_accepts_loss(const struct volume *part, uint64_t offset)
 {
 	const struct volume *whole = iod_volume(part->group->iod, part->group->dgid,

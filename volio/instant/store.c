@@ -5,9 +5,7 @@
  *   commit   new chunks -> the header with the intents, and a flush of the copies -> the intents
  *   open     the header -> its intents are written again as they are read -> the header again
  */
-#include <errno.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/errors.h"
@@ -19,14 +17,14 @@
 
 #define LOAD_DEPTH 8
 
-/* ---- life ---- */
+/* ---- creation and removal ---- */
 
 struct store *store_find(const struct instant *instant, uint64_t rid, uint64_t id)
 {
 	struct store *store = LIST_FIRST(&instant->stores);
 
 	while (store != NULL && (store->cow.rid != rid || store->header.id != id)) {
-		store = LIST_NEXT(store, link);
+		store = LIST_NEXT(store, entry);
 	}
 	return store;
 }
@@ -41,7 +39,7 @@ struct store *store_get(struct instant *instant, uint64_t rid, uint64_t id)
 		store->cow.rid = rid;
 		store->header.id = id;
 		TAILQ_INIT(&store->copies);
-		LIST_INSERT_HEAD(&instant->stores, store, link);
+		LIST_INSERT_HEAD(&instant->stores, store, entry);
 	}
 	return store;
 }
@@ -66,7 +64,7 @@ void store_drop_table(struct store *store)
 void store_free(struct store *store)
 {
 	for (struct instant_io *io = LIST_FIRST(&store->instant->ios); io != NULL;
-	     io = LIST_NEXT(io, link)) {
+	     io = LIST_NEXT(io, entry)) {
 		io->done = io->ctx == store ? NULL : io->done;
 	}
 	store_drop_table(store);
@@ -75,7 +73,7 @@ void store_free(struct store *store)
 	free(store->cow.unstable);
 	free(store->batch);
 	free(store->unsent);
-	LIST_REMOVE(store, link);
+	LIST_REMOVE(store, entry);
 	free(store);
 }
 
@@ -100,10 +98,10 @@ static bool store_is_cache(const struct store *store)
 	return store->filled == NULL;
 }
 
-static void stage_begin(struct store *store, void (*next)(struct gather *part))
+static void stage_begin(struct store *store, void (*next)(struct gather *stage))
 {
 	store->is_busy = true;
-	gather_begin(&store->part, next, store);
+	gather_begin(&store->stage, next, store);
 }
 
 static struct instant_io *stage_io(struct store *store, size_t size, uint32_t number)
@@ -112,13 +110,13 @@ static struct instant_io *stage_io(struct store *store, size_t size, uint32_t nu
 
 	io->number = number;
 	io->transfer.durable = !LIFE_MUTANT(V132_DURABLE);
-	gather_add(&store->part);
+	gather_add(&store->stage);
 	return io;
 }
 
 static void stage_on_io(struct instant_io *io, int error)
 {
-	gather_end(&((struct store *)io->ctx)->part, error, NULL);
+	gather_end(&((struct store *)io->ctx)->stage, error, NULL);
 }
 
 static void store_send(struct instant_io *io, enum io_kind kind, uint64_t offset, uint64_t length,
@@ -152,12 +150,12 @@ static void operation_end(struct store *store, int error)
 
 /* ---- open ---- */
 
-static void open_end(struct gather *part)
+static void open_end(struct gather *stage)
 {
-	struct store *store = part->ctx;
+	struct store *store = stage->ctx;
 
-	store->is_open = part->error == 0;
-	operation_end(store, part->error);
+	store->is_open = stage->error == 0;
+	operation_end(store, stage->error);
 }
 
 static void open_on_intent(struct instant_io *io, int error)
@@ -199,7 +197,7 @@ void store_open(struct store *store)
 {
 	stage_begin(store, open_end);
 	store_send(stage_io(store, VX_BLOCK, 0), IO_READ, 0, VX_BLOCK, open_on_header);
-	gather_end(&store->part, 0, NULL);
+	gather_end(&store->stage, 0, NULL);
 }
 
 /* ---- load ---- */
@@ -223,7 +221,7 @@ static void load_on_chunk(struct instant_io *io, int error)
 
 static void load_next(struct store *store)
 {
-	if (store->cursor < store->header.chunks && store->part.error == 0) {
+	if (store->cursor < store->header.chunks && store->stage.error == 0) {
 		uint32_t chunk = store->cursor++;
 
 		store_send(stage_io(store, COW_REGION_BYTES, chunk), IO_READ,
@@ -239,10 +237,10 @@ static void load_take(struct store *store)
 	store->sequence = store->header.sequence;
 }
 
-static void load_end(struct gather *part)
+static void load_end(struct gather *stage)
 {
-	load_take(part->ctx);
-	operation_end(part->ctx, part->error);
+	load_take(stage->ctx);
+	operation_end(stage->ctx, stage->error);
 }
 
 void store_load(struct store *store, const Vx__CowTable *table)
@@ -261,33 +259,33 @@ void store_load(struct store *store, const Vx__CowTable *table)
 	for (int i = 0; i < LOAD_DEPTH; i++) {
 		load_next(store);
 	}
-	gather_end(&store->part, 0, NULL);
+	gather_end(&store->stage, 0, NULL);
 }
 
 /* ---- commit ---- */
 
-static void commit_end(struct gather *part)
+static void commit_end(struct gather *stage)
 {
-	struct store *store = part->ctx;
+	struct store *store = stage->ctx;
 
-	if (part->error == 0) {
+	if (stage->error == 0) {
 		FAULT(W3_RECORDED);
 		store->sequence = store->header.sequence;
 		store->cow.is_written = store->header.is_written;
-		round_announce(store);
+		session_announce(store);
 	} else {
-		round_flush(store->instant); /* Its earlier commits stand. */
+		session_flush(store->instant); /* Its earlier commits stand. */
 	}
 	store->batch_count = 0;
-	operation_end(store, part->error);
+	operation_end(store, stage->error);
 }
 
-static void commit_write_table(struct gather *part)
+static void commit_write_table(struct gather *stage)
 {
-	struct store *store = part->ctx;
+	struct store *store = stage->ctx;
 
-	if (part->error != 0) {
-		commit_end(part);
+	if (stage->error != 0) {
+		commit_end(stage);
 		return;
 	}
 	FAULT(W2_INTENT);
@@ -302,16 +300,16 @@ static void commit_write_table(struct gather *part)
 		store_send(io, IO_WRITE, cow_block_offset(store_is_cache(store), block), VX_BLOCK,
 			   stage_on_io);
 	}
-	gather_end(&store->part, 0, NULL);
+	gather_end(&store->stage, 0, NULL);
 }
 
-static void commit_write_header(struct gather *part)
+static void commit_write_header(struct gather *stage)
 {
-	struct store *store = part->ctx;
+	struct store *store = stage->ctx;
 	uint64_t target = store_is_cache(store) ? store->cow.rid : store->filled->volume;
 
-	if (part->error != 0) {
-		commit_end(part);
+	if (stage->error != 0) {
+		commit_end(stage);
 		return;
 	}
 	FAULT(W1_COPIED);
@@ -321,10 +319,10 @@ static void commit_write_header(struct gather *part)
 		instant_io_send(stage_io(store, 0, 0), IO_FLUSH, (struct cow_place){ target, 0 }, 0,
 				stage_on_io);
 	}
-	gather_end(&store->part, 0, NULL);
+	gather_end(&store->stage, 0, NULL);
 }
 
-/* A new chunk is empty until the copies are flushed. */
+/* A new chunk is written empty, because no entry may reach the disk before its copy is flushed. */
 static void commit_add_chunks(struct store *store, uint32_t block)
 {
 	const struct cow_table empty = { .regions = store->cow.table->regions > 0,
@@ -377,8 +375,8 @@ static void commit_take(struct store *store, struct copy *copy)
 		entry.first = copy->step.region;
 		entry.end = copy->end;
 		entry.slot = store_is_cache(store) ? copy->slot : 0;
-		entry.owner = copy->entry.owner;
-		entry.generation = copy->entry.generation;
+		entry.owner = copy->table_entry.owner;
+		entry.generation = copy->table_entry.generation;
 		store_apply(store, &entry, store->header.sequence);
 		PROTO_ADD(store->batch, store->batch_count, entry);
 		copy->slot = COW_NO_SLOT;
@@ -396,10 +394,10 @@ void store_commit(struct store *store)
 	stage_begin(store, commit_write_header);
 	for (struct copy *copy = TAILQ_FIRST(&store->copies), *next = NULL; copy != NULL;
 	     copy = next) {
-		next = TAILQ_NEXT(copy, link);
+		next = TAILQ_NEXT(copy, entry);
 		if (copy->state == COPY_WRITTEN) {
 			commit_take(store, copy);
 		}
 	}
-	gather_end(&store->part, 0, NULL);
+	gather_end(&store->stage, 0, NULL);
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The requests of this node's applications that wait for a copy (V131), or go through a link
- * (V134). */
+/* The I/O of this node that waits for a copy (V131), or goes through a link (V134). */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,16 +13,16 @@
 #define WANT_RANGES_MAX 256
 
 struct waiter {
-	TAILQ_ENTRY(waiter) link;
+	TAILQ_ENTRY(waiter) entry;
 	struct instant *instant;
 	struct io_request *request;
-	struct volume *volume; /* the layered one, for a part */
+	struct volume *volume; /* for a request to a subvolume, the layered volume */
 	uint64_t cursor, end;  /* the bytes that are left */
 	enum { WANT_NONE, WANT_DUE, WANT_SENT } want;
 	bool lacks_table;
-	uint32_t ticks;	       /* that a read has waited for a table */
+	uint32_t ticks;	       /* how long it has waited for a table */
 	struct instant_io *io; /* NULL: it waits */
-	uint64_t round;	       /* in which that was sent */
+	uint64_t session;      /* the session in which io was sent */
 };
 
 static void waiter_run(struct waiter *waiter);
@@ -33,7 +32,7 @@ static void waiter_free(struct waiter *waiter)
 	if (waiter->io != NULL) {
 		waiter->io->done = NULL;
 	}
-	TAILQ_REMOVE(&waiter->instant->waiters, waiter, link);
+	TAILQ_REMOVE(&waiter->instant->waiters, waiter, entry);
 	free(waiter);
 }
 
@@ -49,7 +48,7 @@ static void waiter_repeat(struct waiter *waiter)
 	waiter_free(waiter);
 }
 
-/* While a volume is suspended, its configuration may be newer than the links of the round. */
+/* While a volume is suspended, its configuration may be newer than the links of the session. */
 static bool waiter_may_run(const struct waiter *waiter)
 {
 	return instant_is_running(waiter->instant) && waiter->volume->holds == 0;
@@ -65,8 +64,7 @@ static uint32_t waiter_region(const struct waiter *waiter)
 	return (uint32_t)(waiter->cursor / COW_REGION_BYTES);
 }
 
-/* Returns how many bytes from the cursor on lie one behind the other, or 0 if a table is missing.
- */
+/* Returns how many bytes from the cursor on are contiguous, or 0 if a table is missing. */
 static uint64_t waiter_locate(const struct waiter *waiter, uint64_t most,
 			      struct cow_place *out_place)
 {
@@ -111,19 +109,19 @@ static struct instant_io *waiter_io(struct waiter *waiter, const struct store *s
 	waiter->io->must_end = true; /* V54: a write that has failed must not land later. */
 	waiter->io->transfer.fail_fast = waiter->request->fail_fast;
 	waiter->io->transfer.durable = waiter->request->durable;
-	waiter->round = waiter->instant->round.id;
+	waiter->session = waiter->instant->session.id;
 	return waiter->io;
 }
 
 /* ---- reads ---- */
 
-/* V134: if the place is still the same, no node can have overwritten it. */
+/* V134: if the data still lies where it was read, no node can have overwritten it. */
 static void read_on_piece(struct instant_io *io, int error)
 {
 	struct waiter *waiter = io->ctx;
 	struct cow_place place = { 0 };
 	bool is_current =
-		waiter_may_run(waiter) && waiter->round == waiter->instant->round.id &&
+		waiter_may_run(waiter) && waiter->session == waiter->instant->session.id &&
 		waiter_locate(waiter, io->transfer.length, &place) == io->transfer.length &&
 		place.volume == io->volume && place.offset == io->transfer.offset;
 
@@ -143,7 +141,7 @@ static void read_run(struct waiter *waiter)
 	struct instant *instant = waiter->instant;
 	struct cow_place place = { 0 };
 
-	if (!round_admits_read(instant)) {
+	if (!session_admits_read(instant)) {
 		return;
 	}
 	uint64_t length = waiter_locate(waiter, VX_IO_BYTES, &place);
@@ -193,7 +191,7 @@ static bool write_is_prepared(struct waiter *waiter)
 
 		waiter->want = instant_coordinates(instant) ? WANT_SENT : WANT_DUE;
 		if (waiter->want == WANT_SENT) {
-			coordinator_want(instant, &range, false);
+			coordinator_request(instant, &range, false);
 		}
 	}
 	return false;
@@ -270,7 +268,7 @@ static void waiter_run(struct waiter *waiter)
 	}
 }
 
-/* One WANT is on its way at a time, so those of a busy node travel together. */
+/* A node has one WANT under way at a time, so the requests of a busy node travel together. */
 static void waiters_ask(struct instant *instant)
 {
 	Vx__CowRange range[WANT_RANGES_MAX], *list[WANT_RANGES_MAX];
@@ -280,7 +278,7 @@ static void waiters_ask(struct instant *instant)
 		return;
 	}
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters);
-	     waiter != NULL && msg.n_range < WANT_RANGES_MAX; waiter = TAILQ_NEXT(waiter, link)) {
+	     waiter != NULL && msg.n_range < WANT_RANGES_MAX; waiter = TAILQ_NEXT(waiter, entry)) {
 		/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): TAILQ_REMOVE() has unlinked it. */
 		if (waiter->want == WANT_DUE) {
 			waiter->want = WANT_SENT;
@@ -292,7 +290,7 @@ static void waiters_ask(struct instant *instant)
 	if (msg.n_range > 0) {
 		msg.range = list;
 		instant->is_asking = true;
-		round_send(instant, &msg, VX__COW_KIND__COW_WANT);
+		session_send(instant, &msg, VX__COW_KIND__COW_WANT);
 	}
 }
 
@@ -311,7 +309,7 @@ void waiter_add(struct instant *instant, struct io_request *request)
 	if (whole != request) {
 		waiter->end = MIN(waiter->end, waiter->volume->conf->length);
 	}
-	TAILQ_INSERT_TAIL(&instant->waiters, waiter, link);
+	TAILQ_INSERT_TAIL(&instant->waiters, waiter, entry);
 	if (waiter->volume->leaving || ((struct volume *)request->vio->owner)->leaving) {
 		waiter_end(waiter, -ENODEV);
 		return;
@@ -324,38 +322,38 @@ void waiters_run(struct instant *instant)
 {
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters), *next = NULL; waiter != NULL;
 	     waiter = next) {
-		next = TAILQ_NEXT(waiter, link);
+		next = TAILQ_NEXT(waiter, entry);
 		waiter_run(waiter);
 	}
 	waiters_ask(instant);
 }
 
-/* Each new round tries to read the missing tables again. */
+/* Each new session tries to read the missing tables again. */
 void waiters_tick(struct instant *instant)
 {
-	bool is_patient = instant->trouble == TROUBLE_PROBING || instant_in_outage(instant);
+	bool is_patient = instant->failure == FAILURE_PROBING || instant_in_outage(instant);
 	bool lacks_table = false;
 
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters), *next = NULL; waiter != NULL;
 	     waiter = next) {
-		next = TAILQ_NEXT(waiter, link);
+		next = TAILQ_NEXT(waiter, entry);
 		if (!waiter->lacks_table || waiter->io != NULL || !waiter_may_run(waiter) ||
 		    (waiter->request->kind != IO_READ && !waiter->volume->conf->is_cached)) {
 			continue;
 		}
 		lacks_table = true;
 		if (waiter->ticks == 0 && !is_patient && waiter_link(waiter) != NULL) {
-			trouble_ask_for_outage(instant, waiter_link(waiter));
+			failure_probe_for_outage(instant, waiter_link(waiter));
 		}
 		waiter->ticks += !is_patient;
 		if (waiter->ticks > VX_COW_READ_WAIT_MS / INSTANT_TICK_MS) {
 			waiter_end(waiter, -EIO);
 		}
 	}
-	if (lacks_table && instant->trouble != TROUBLE_PROBING &&
-	    clock_ms() - instant->round.began_ms > 2 * INSTANT_TICK_MS) {
-		instant->round.passed++;
-		round_restart(instant);
+	if (lacks_table && instant->failure != FAILURE_PROBING &&
+	    clock_ms() - instant->session.began_ms > 2 * INSTANT_TICK_MS) {
+		instant->session.passed++;
+		session_restart(instant);
 	}
 }
 
@@ -363,7 +361,7 @@ void waiters_on_pause(struct instant *instant)
 {
 	instant->is_asking = false;
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters); waiter != NULL;
-	     waiter = TAILQ_NEXT(waiter, link)) {
+	     waiter = TAILQ_NEXT(waiter, entry)) {
 		waiter->want = WANT_NONE;
 		waiter->lacks_table = false;
 	}
@@ -381,7 +379,7 @@ void waiters_on_answer(struct instant *instant, const Vx__CowRange *range, int e
 	}
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters), *next = NULL; waiter != NULL;
 	     waiter = next) {
-		next = TAILQ_NEXT(waiter, link);
+		next = TAILQ_NEXT(waiter, entry);
 		if (waiter->volume != volume || waiter->want != WANT_SENT || waiter->io != NULL ||
 		    waiter_region(waiter) >= range->end ||
 		    cow_regions(waiter->end) <= range->first) {
@@ -398,7 +396,7 @@ void waiters_fail(struct instant *instant, const struct volume *volume)
 {
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters), *next = NULL; waiter != NULL;
 	     waiter = next) {
-		next = TAILQ_NEXT(waiter, link);
+		next = TAILQ_NEXT(waiter, entry);
 		if (waiter->volume == volume || waiter->request->vio == volume->vio) {
 			waiter_end(waiter, volume->leaves_clean ? -ENODEV : -EIO);
 		}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * V133: the agreement between the nodes. In one round all of them have the same links and the same
- * tables, and one of them makes all copies. context.h draws the phases.
+ * V133: the agreement between the nodes. During a session all nodes have the same links and tables,
+ * and one of them makes all copies. context.h draws the phases. Cow.round is the session's id.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -17,21 +17,21 @@
 
 /* ---- members and messages ---- */
 
-static const Vx__View *round_view(const struct instant *instant)
+static const Vx__View *session_view(const struct instant *instant)
 {
 	return instant->is_shared ? cluster_view(instant->iod->cluster) : NULL;
 }
 
 static uint32_t members_all(const struct instant *instant)
 {
-	const Vx__View *view = round_view(instant);
+	const Vx__View *view = session_view(instant);
 
 	return view != NULL ? bits_lowest((uint32_t)view->n_member) : 1;
 }
 
 static uint32_t member_of(const struct instant *instant, uint32_t nodeid)
 {
-	const Vx__View *view = round_view(instant);
+	const Vx__View *view = session_view(instant);
 
 	for (size_t i = 0; view != NULL && i < view->n_member; i++) {
 		if (view->member[i]->nodeid == nodeid) {
@@ -43,7 +43,7 @@ static uint32_t member_of(const struct instant *instant, uint32_t nodeid)
 
 static uint32_t own_nodeid(const struct instant *instant)
 {
-	return round_view(instant) != NULL ? round_view(instant)->self : 0;
+	return session_view(instant) != NULL ? session_view(instant)->self : 0;
 }
 
 static void cow_send(struct iod *iod, Vx__Cow *cow)
@@ -55,15 +55,15 @@ static void cow_send(struct iod *iod, Vx__Cow *cow)
 	cluster_send(iod->cluster, &msg);
 }
 
-void round_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind)
+void session_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind)
 {
 	msg->dgid = instant->dgid;
 	msg->kind = kind;
-	msg->round = msg->round ?: instant->round.id;
+	msg->round = msg->round ?: instant->session.id;
 	if (instant->is_shared) {
 		cow_send(instant->iod, msg);
 	} else {
-		PROTO_ADD(instant->own, instant->own_count, proto_clone(msg));
+		PROTO_ADD(instant->loopback, instant->loopback_count, proto_clone(msg));
 		instant_run_later(instant);
 	}
 }
@@ -80,38 +80,39 @@ static Vx__CowTable table_of(const struct store *store)
 	return table;
 }
 
-/* ---- the beginning of a round ---- */
+/* ---- the beginning of a session ---- */
 
-void round_pause(struct instant *instant)
+void session_pause(struct instant *instant)
 {
-	instant->round.phase = PHASE_PAUSED;
+	instant->session.phase = SESSION_PAUSED;
 	coordinator_stop(instant);
 	waiters_on_pause(instant);
 }
 
-void round_restart(struct instant *instant)
+void session_restart(struct instant *instant)
 {
 	Vx__Cow msg = VX__COW__INIT;
 
-	round_pause(instant);
+	session_pause(instant);
 	if (!instant->is_shared || cluster_all_hear(instant->iod->cluster)) {
-		msg.round = (uint64_t)own_nodeid(instant) << 32 | ++instant->iod->instants->rounds;
-		msg.passed = instant->round.passed;
-		msg.tries = instant->round.tries;
-		round_send(instant, &msg, VX__COW_KIND__COW_RESTART);
+		msg.round =
+			(uint64_t)own_nodeid(instant) << 32 | ++instant->iod->instants->sessions;
+		msg.passed = instant->session.passed;
+		msg.tries = instant->session.tries;
+		session_send(instant, &msg, VX__COW_KIND__COW_RESTART);
 	}
 }
 
 static void on_restart(struct instant *instant, const Vx__Cow *msg)
 {
-	round_pause(instant);
-	free(instant->round.overdue);
-	instant->round = (struct round){ .id = msg->round,
-					 .phase = PHASE_DRAINING,
-					 .passed = msg->passed,
-					 .tries = msg->tries,
-					 .self = member_of(instant, own_nodeid(instant)),
-					 .began_ms = clock_ms() };
+	session_pause(instant);
+	free(instant->session.overdue);
+	instant->session = (struct session){ .id = msg->round,
+					     .phase = SESSION_DRAINING,
+					     .passed = msg->passed,
+					     .tries = msg->tries,
+					     .self = member_of(instant, own_nodeid(instant)),
+					     .began_ms = clock_ms() };
 }
 
 static bool stores_are_idle(const struct instant *instant)
@@ -119,7 +120,7 @@ static bool stores_are_idle(const struct instant *instant)
 	const struct store *store = LIST_FIRST(&instant->stores);
 
 	while (store != NULL && !store->is_busy) {
-		store = LIST_NEXT(store, link);
+		store = LIST_NEXT(store, entry);
 	}
 	return store == NULL;
 }
@@ -137,56 +138,57 @@ static void send_ready(struct instant *instant)
 	Vx__Cow msg = VX__COW__INIT;
 
 	for (const struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
-	     io = LIST_NEXT(io, link)) {
+	     io = LIST_NEXT(io, entry)) {
 		if (io->is_overdue && !list_has(msg.overdue, msg.n_overdue, io->store)) {
 			PROTO_ADD(msg.overdue, msg.n_overdue, io->store);
 		}
 	}
-	round_flush(instant);
+	session_flush(instant);
 	msg.link_set = instant->link_set;
 	msg.reads = instant->read_ms != 0;
-	instant->round.phase = PHASE_READY;
-	round_send(instant, &msg, VX__COW_KIND__COW_READY);
+	instant->session.phase = SESSION_READY;
+	session_send(instant, &msg, VX__COW_KIND__COW_READY);
 	free(msg.overdue);
 }
 
 /* The view lists its members by seniority, so the coordinator seldom changes. */
-static uint32_t coordinator_choose(const struct round *round)
+static uint32_t coordinator_choose(const struct session *session)
 {
-	uint32_t left = round->present;
+	uint32_t left = session->present;
 
-	for (uint32_t skip = round->passed % (uint32_t)__builtin_popcount(left); skip > 0; skip--) {
+	for (uint32_t skip = session->passed % (uint32_t)__builtin_popcount(left); skip > 0;
+	     skip--) {
 		left &= left - 1;
 	}
 	return left & -left;
 }
 
-/* A node with other links is about to load a change, and then begins the next round. */
+/* A node with other links is about to load a change, and will then begin the next session. */
 static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *msg)
 {
-	struct round *round = &instant->round;
+	struct session *session = &instant->session;
 
-	round->ready |= member;
-	round->present |= msg->link_set != 0 ? member : 0;
-	round->readers |= msg->link_set != 0 && msg->reads ? member : 0;
-	round->link_sets_differ |= msg->link_set != 0 && msg->link_set != instant->link_set;
+	session->ready |= member;
+	session->present |= msg->link_set != 0 ? member : 0;
+	session->readers |= msg->link_set != 0 && msg->reads ? member : 0;
+	session->link_sets_differ |= msg->link_set != 0 && msg->link_set != instant->link_set;
 	for (size_t i = 0; i < msg->n_overdue; i++) {
-		PROTO_ADD(round->overdue, round->overdue_count, msg->overdue[i]);
+		PROTO_ADD(session->overdue, session->overdue_count, msg->overdue[i]);
 	}
-	if (round->ready != members_all(instant) || round->link_sets_differ ||
+	if (session->ready != members_all(instant) || session->link_sets_differ ||
 	    instant->link_set == 0) {
 		return;
 	}
-	round->coordinator = coordinator_choose(round);
-	if (round->coordinator != round->self) {
+	session->coordinator = coordinator_choose(session);
+	if (session->coordinator != session->self) {
 		return;
 	}
-	round->phase = PHASE_OPENING;
+	session->phase = SESSION_OPENING;
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		store->is_open = false;
 		if (store->is_needed &&
-		    !list_has(round->overdue, round->overdue_count, store->cow.rid)) {
+		    !list_has(session->overdue, session->overdue_count, store->cow.rid)) {
 			store_open(store);
 		}
 	}
@@ -197,15 +199,15 @@ static void send_begin(struct instant *instant)
 	Vx__Cow msg = VX__COW__INIT;
 
 	for (const struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		const Vx__CowTable table = table_of(store);
 
 		if (store->is_open) {
 			PROTO_ADD(msg.table, msg.n_table, proto_clone(&table));
 		}
 	}
-	instant->round.phase = PHASE_READY;
-	round_send(instant, &msg, VX__COW_KIND__COW_BEGIN);
+	instant->session.phase = SESSION_READY;
+	session_send(instant, &msg, VX__COW_KIND__COW_BEGIN);
 	for (size_t i = 0; i < msg.n_table; i++) {
 		proto_free(msg.table[i]);
 	}
@@ -233,45 +235,46 @@ static void store_begin(struct store *store, const Vx__Cow *msg)
 
 static void on_begin(struct instant *instant, const Vx__Cow *msg)
 {
-	instant->round.phase = PHASE_LOADING;
+	instant->session.phase = SESSION_LOADING;
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		store_begin(store, msg);
 	}
 }
 
-void round_advance(struct instant *instant)
+void session_advance(struct instant *instant)
 {
 	Vx__Cow msg = VX__COW__INIT;
-	enum round_phase phase = instant->round.phase;
+	enum session_phase phase = instant->session.phase;
 
-	if (phase == PHASE_DRAINING && !instant->must_follow && stores_are_idle(instant) &&
+	if (phase == SESSION_DRAINING && !instant->links_changed && stores_are_idle(instant) &&
 	    !instant_is_writing(instant)) {
 		send_ready(instant);
-	} else if (phase == PHASE_OPENING && stores_are_idle(instant)) {
+	} else if (phase == SESSION_OPENING && stores_are_idle(instant)) {
 		send_begin(instant);
-	} else if (phase == PHASE_LOADING && stores_are_idle(instant)) {
-		instant->round.phase = PHASE_LOADED;
-		round_send(instant, &msg, VX__COW_KIND__COW_LOADED);
+	} else if (phase == SESSION_LOADING && stores_are_idle(instant)) {
+		instant->session.phase = SESSION_LOADED;
+		session_send(instant, &msg, VX__COW_KIND__COW_LOADED);
 	}
 }
 
 /* ---- changes of a table (V134) ---- */
 
-bool round_admits_read(struct instant *instant)
+bool session_admits_read(struct instant *instant)
 {
 	instant->read_ms = clock_ms() ?: 1;
-	if (instant_is_running(instant) && (instant->round.readers & instant->round.self) == 0) {
-		round_restart(instant);
+	if (instant_is_running(instant) &&
+	    (instant->session.readers & instant->session.self) == 0) {
+		session_restart(instant);
 	}
 	return instant_is_running(instant);
 }
 
-/* The coordinator and this node have a change before they learn of anything else. */
+/* An entry is stable once every reader but the coordinator and this node has acknowledged it. */
 static void store_stabilize(struct store *store)
 {
-	const struct round *round = &store->instant->round;
-	uint32_t awaited = round->readers & ~round->self & ~round->coordinator;
+	const struct session *session = &store->instant->session;
+	uint32_t awaited = session->readers & ~session->self & ~session->coordinator;
 	uint64_t stable = store->sequence;
 	size_t kept = 0;
 
@@ -304,16 +307,16 @@ static void store_send_update(struct store *store)
 	msg.n_entry = store->unsent_count;
 	msg.commits = store->unsent_commits;
 	if (msg.commits > 0 && members_all(store->instant) != 1) {
-		round_send(store->instant, &msg, VX__COW_KIND__COW_UPDATE);
+		session_send(store->instant, &msg, VX__COW_KIND__COW_UPDATE);
 	}
 	store->unsent_count = store->unsent_commits = 0;
 	store->is_awaited = false;
 }
 
-void round_flush(struct instant *instant)
+void session_flush(struct instant *instant)
 {
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
-	     store = LIST_NEXT(store, link)) {
+	     store = LIST_NEXT(store, entry)) {
 		store_send_update(store);
 	}
 }
@@ -322,7 +325,7 @@ void round_flush(struct instant *instant)
  * A node that lacks an entry asks for it, so an update can wait unless a node reads or has asked. A
  * message costs more than a commit, so that node also waits for a few commits that follow at once.
  */
-void round_announce(struct store *store)
+void session_announce(struct store *store)
 {
 	const struct instant *instant = store->instant;
 
@@ -330,23 +333,22 @@ void round_announce(struct store *store)
 		PROTO_ADD(store->unsent, store->unsent_count, store->batch[i]);
 	}
 	store->unsent_commits++;
-	store->is_awaited |= instant->remote_wants > 0;
+	store->is_awaited |= instant->remote_requests > 0;
 
 	bool is_followed =
 		store->copy_count > store->copying && store->unsent_commits < UPDATE_COMMITS;
 
 	if ((store->is_awaited && !is_followed) || store->unsent_count >= VX_COW_BATCH_MAX ||
-	    (instant->round.readers & ~instant->round.self) != 0) {
+	    (instant->session.readers & ~instant->session.self) != 0) {
 		store_send_update(store);
 	}
 	store_stabilize(store);
 }
 
-/* An UPDATE also counts between two rounds. A node that misses one reads the table at the next
- * BEGIN. */
+/* An UPDATE also counts between sessions. A node that misses one reloads the table at BEGIN. */
 static void on_update(struct instant *instant, uint32_t member, const Vx__Cow *msg)
 {
-	const struct round *round = &instant->round;
+	const struct session *session = &instant->session;
 	const Vx__CowTable *table = msg->table[0];
 	struct store *store = store_find(instant, table->rid, table->id);
 	Vx__Cow ack = VX__COW__INIT;
@@ -365,10 +367,10 @@ static void on_update(struct instant *instant, uint32_t member, const Vx__Cow *m
 	} else if (store != NULL && !store->is_busy) {
 		store_drop_table(store);
 	}
-	if (msg->round == round->id && (round->readers & round->self) != 0) {
+	if (msg->round == session->id && (session->readers & session->self) != 0) {
 		ack.table = msg->table;
 		ack.n_table = 1;
-		round_send(instant, &ack, VX__COW_KIND__COW_ACK);
+		session_send(instant, &ack, VX__COW_KIND__COW_ACK);
 	}
 }
 
@@ -388,29 +390,30 @@ static void on_ranges(struct instant *instant, uint32_t member, const Vx__Cow *m
 {
 	bool is_want = msg->kind == VX__COW_KIND__COW_WANT;
 
-	instant->is_asking &= !is_want || member != instant->round.self;
+	instant->is_asking &= !is_want || member != instant->session.self;
 	for (size_t i = 0; i < msg->n_range; i++) {
 		if (!is_want) {
 			waiters_on_answer(instant, msg->range[i], msg->error);
 		} else if (instant_coordinates(instant)) {
-			round_flush(instant);
-			coordinator_want(instant, msg->range[i], true);
+			session_flush(instant);
+			coordinator_request(instant, msg->range[i], true);
 		}
 	}
 }
 
-static void on_message_of_round(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+static void on_message_of_session(struct instant *instant, uint32_t member, const Vx__Cow *msg)
 {
-	struct round *round = &instant->round;
-	bool is_present = (round->present & round->self) != 0;
+	struct session *session = &instant->session;
+	bool is_present = (session->present & session->self) != 0;
 
 	if (msg->kind == VX__COW_KIND__COW_READY) {
 		on_ready(instant, member, msg);
 	} else if (msg->kind == VX__COW_KIND__COW_BEGIN && is_present) {
 		on_begin(instant, msg);
 	} else if (msg->kind == VX__COW_KIND__COW_LOADED && is_present) {
-		round->loaded |= member;
-		round->phase = round->loaded == round->present ? PHASE_RUNNING : round->phase;
+		session->loaded |= member;
+		session->phase =
+			session->loaded == session->present ? SESSION_RUNNING : session->phase;
 	} else if (msg->kind == VX__COW_KIND__COW_ACK && msg->n_table == 1) {
 		on_ack(instant, member, msg->table[0]);
 	} else if (instant_is_running(instant)) {
@@ -418,7 +421,7 @@ static void on_message_of_round(struct instant *instant, uint32_t member, const 
 	}
 }
 
-static void round_receive(struct instant *instant, uint32_t from, const Vx__Cow *msg)
+static void session_receive(struct instant *instant, uint32_t from, const Vx__Cow *msg)
 {
 	uint32_t member = member_of(instant, from);
 
@@ -429,8 +432,8 @@ static void round_receive(struct instant *instant, uint32_t from, const Vx__Cow 
 		on_restart(instant, msg);
 	} else if (msg->kind == VX__COW_KIND__COW_UPDATE && msg->n_table == 1) {
 		on_update(instant, member, msg);
-	} else if (msg->round == instant->round.id && instant->round.phase != PHASE_PAUSED) {
-		on_message_of_round(instant, member, msg);
+	} else if (msg->round == instant->session.id && instant->session.phase != SESSION_PAUSED) {
+		on_message_of_session(instant, member, msg);
 	}
 	instant_run(instant);
 }
@@ -441,7 +444,7 @@ void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg)
 	Vx__Cow absent = VX__COW__INIT;
 
 	if (instant != NULL && instant->is_shared) {
-		round_receive(instant, from, msg);
+		session_receive(instant, from, msg);
 	} else if (msg->kind == VX__COW_KIND__COW_RESTART) {
 		absent.dgid = msg->dgid;
 		absent.kind = VX__COW_KIND__COW_READY;
@@ -450,13 +453,13 @@ void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg)
 	}
 }
 
-void round_deliver_own(struct instant *instant)
+void session_run_loopback(struct instant *instant)
 {
-	for (size_t i = 0; i < instant->own_count; i++) {
-		Vx__Cow *msg = instant->own[i];
+	for (size_t i = 0; i < instant->loopback_count; i++) {
+		Vx__Cow *msg = instant->loopback[i];
 
-		round_receive(instant, 0, msg);
+		session_receive(instant, 0, msg);
 		proto_free(msg);
 	}
-	instant->own_count = 0;
+	instant->loopback_count = 0;
 }

@@ -2,12 +2,11 @@
 /*
  * V136: what the coordinator does when a copy or a table fails.
  *
- *   NONE -> PROBING -+-> RETRYING -> the next node coordinates
- *                    +-> GIVEN_UP: snapshots become invalid, or writes fail; later the next node
- * tries
+ *   NONE -> PROBING -+-> RETRYING: the next node becomes the coordinator
+ *                    +-> GIVEN_UP: snapshots become invalid or writes fail, until the next try
  *
- * The probe reads the region that is to be written, and waits as an application would if all disks
- * are away (V55).
+ * The probe reads the region of the origin that is to be written. If all disks are unreachable, it
+ * waits as an application would (V55).
  */
 #include <errno.h>
 #include <sys/param.h>
@@ -17,36 +16,36 @@
 #include "base/mutant.h"
 #include "volio/instant/context.h"
 
-static void trouble_log(const struct instant *instant, uint64_t rid, const char *what, int error)
+static void failure_log(const struct instant *instant, uint64_t rid, const char *what, int error)
 {
 	const struct volume *volume = instant_volume(instant, rid);
 
-	if (volume != NULL && instant->round.tries == 0) {
+	if (volume != NULL && instant->session.tries == 0) {
 		log_err("dg=%s vol=%s: old data for an instant snapshot cannot be %s: %s",
 			volume->conf->group, volume->conf->name, what, vx_strerror(error));
 	}
 }
 
-void trouble_on_write(struct store *store, uint64_t volume, int error)
+void failure_on_write(struct store *store, uint64_t volume, int error)
 {
 	const struct cow_links *links = &store->instant->links;
 
-	trouble_log(store->instant, volume, "written", error);
+	failure_log(store->instant, volume, "written", error);
 	store_drop_copies(store);
 	for (size_t i = 0; i < links->count; i++) {
 		links->link[i].has_failed |= store_of(&links->link[i]) == store;
 	}
 }
 
-/* The snapshots that lack a shared slot are the newest ones. */
-void trouble_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
+/* The copy to a shared slot fails for all snapshots in that cache that lack the region. */
+void failure_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
 		     int error)
 {
 	size_t count = 0;
 	struct cow_link **snapshot =
 		cow_links_from(&instant->links, step->link->conf.source, &count);
 
-	trouble_log(instant, volume, "read", error);
+	failure_log(instant, volume, "read", error);
 	step->link->has_failed = true;
 	for (size_t i = 0; i < count && step->action == COW_SHARE; i++) {
 		struct cow_step other =
@@ -62,26 +61,26 @@ static uint64_t link_origin(const struct cow_link *link)
 	return link->conf.kind == VX__LINK_KIND__LINK_RESTORE ? link->volume : link->conf.source;
 }
 
-static void trouble_pass_on(void *ctx)
+static void failure_hand_over(void *ctx)
 {
 	struct instant *instant = ctx;
 
-	instant->round.passed++;
-	instant->round.tries = instant_in_outage(instant) ? 0 : instant->round.tries + 1;
-	round_restart(instant);
+	instant->session.passed++;
+	instant->session.tries = instant_in_outage(instant) ? 0 : instant->session.tries + 1;
+	session_restart(instant);
 }
 
 /* V144: no snapshot is given up, because the write would need the same disks. */
-bool trouble_on_silence(struct instant *instant, uint64_t volume, int error)
+bool failure_on_source_down(struct instant *instant, uint64_t volume, int error)
 {
-	if (clock_ms() - instant->silence_logged_ms > VX_COW_REST_MS) {
-		instant->silence_logged_ms = clock_ms();
-		trouble_log(instant, volume, "read", error);
+	if (clock_ms() - instant->down_logged_ms > VX_COW_REST_MS) {
+		instant->down_logged_ms = clock_ms();
+		failure_log(instant, volume, "read", error);
 	}
-	if (instant->round.tries + 1 >= (uint32_t)__builtin_popcount(instant->round.present)) {
+	if (instant->session.tries + 1 >= (uint32_t)__builtin_popcount(instant->session.present)) {
 		return false;
 	}
-	trouble_pass_on(instant);
+	failure_hand_over(instant);
 	return true;
 }
 
@@ -103,7 +102,7 @@ static void probe_on_read(struct instant_io *io, int error)
 	struct instant *instant = io->instant;
 	const struct volume *origin = instant_volume(instant, instant->probed.volume);
 	const uint64_t first = instant->probed.offset;
-	uint32_t nodes = (uint32_t)__builtin_popcount(instant->round.present);
+	uint32_t nodes = (uint32_t)__builtin_popcount(instant->session.present);
 	uint32_t tries = error != 0 ? nodes : MAX(nodes, tries_needed(instant));
 
 	if (error != 0 && io->transfer.offset == first && origin != NULL &&
@@ -113,10 +112,10 @@ static void probe_on_read(struct instant_io *io, int error)
 		return;
 	}
 	bool gives_up =
-		instant->round.tries + 1 >= tries && (error != 0 || !instant_in_outage(instant));
+		instant->session.tries + 1 >= tries && (error != 0 || !instant_in_outage(instant));
 
 	instant->probe = NULL;
-	instant->troubled_ms = clock_ms();
+	instant->last_error_ms = clock_ms();
 	for (size_t i = 0; gives_up && i < instant->links.count; i++) {
 		struct cow_link *link = &instant->links.link[i];
 
@@ -125,9 +124,9 @@ static void probe_on_read(struct instant_io *io, int error)
 			link->origin_answers = error == 0;
 		}
 	}
-	instant->trouble = gives_up ? TROUBLE_GIVEN_UP : TROUBLE_RETRYING;
+	instant->failure = gives_up ? FAILURE_GIVEN_UP : FAILURE_RETRYING;
 	loop_timer_set(instant->iod->loop, &instant->retry,
-		       gives_up ? VX_COW_REST_MS : VX_COW_RETRY_MS, trouble_pass_on, instant);
+		       gives_up ? VX_COW_REST_MS : VX_COW_RETRY_MS, failure_hand_over, instant);
 	instant_run(instant);
 }
 
@@ -168,14 +167,14 @@ static bool write_needs_store(const struct instant *instant, const struct cow_st
 	       !LIFE_MUTANT(V144_RESTORE);
 }
 
-int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume)
+int failure_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume)
 {
 	const struct cow_link *link = step->link;
 
-	/* Each origin gets its own probe, so one that stays in trouble keeps no other waiting. */
+	/* Each origin gets its own probe, so one that keeps failing delays no other. */
 	if (!link->is_probed &&
-	    (instant->trouble == TROUBLE_NONE || instant->trouble == TROUBLE_GIVEN_UP)) {
-		instant->trouble = TROUBLE_PROBING;
+	    (instant->failure == FAILURE_NONE || instant->failure == FAILURE_GIVEN_UP)) {
+		instant->failure = FAILURE_PROBING;
 		instant->probed = (struct cow_place){ link_origin(link),
 						      LIFE_MUTANT(V144_PROBE)
 							      ? 0
@@ -195,13 +194,13 @@ int trouble_on_step(struct instant *instant, const struct cow_step *step, uint64
 	return -EAGAIN;
 }
 
-void trouble_ask_for_outage(struct instant *instant, const struct cow_link *link)
+void failure_probe_for_outage(struct instant *instant, const struct cow_link *link)
 {
 	instant_io_send(instant_io_new(instant, NULL, VX_SECTOR, NULL), IO_READ,
 			(struct cow_place){ link_origin(link), 0 }, VX_SECTOR, NULL);
 }
 
-void trouble_end(struct instant *instant)
+void failure_end(struct instant *instant)
 {
 	if (instant->probe != NULL) {
 		instant->probe->done = NULL;
@@ -210,6 +209,6 @@ void trouble_end(struct instant *instant)
 	for (size_t i = 0; i < instant->links.count; i++) {
 		instant->links.link[i].has_failed = instant->links.link[i].is_probed = false;
 	}
-	instant->trouble = TROUBLE_NONE;
+	instant->failure = FAILURE_NONE;
 	loop_timer_cancel(&instant->retry);
 }
