@@ -142,8 +142,7 @@ static void subagent_check_sources(struct subagent *agent, uint64_t now_ms)
 				"vxstatus delivers no status, so the SNMP tables are stale. Run "
 				"vxstatus on this node.");
 	}
-	/* A new child gets at least the time that vxstatus may need, however soon the data is
-	 * stale. */
+	/* A new child gets the time that vxstatus may need, however soon the data is stale. */
 	if (stale && agent->status.fd >= 0 &&
 	    now_ms - agent->status.started_ms > stale_ms + STALE_MARGIN_S * UINT64_C(1000)) {
 		source_kill(&agent->status);

@@ -210,7 +210,7 @@ int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
 	} else {
 		rc = settle_disks(end_ms, out_reason);
 		fs_freeze_cleanup();
-		block_drivers_settle(); /* before what they are on */
+		block_drivers_cleanup(); /* before what they are on */
 		settle_links();
 		settle_mounts("dsk");
 		settle_mounts("rdsk");

@@ -3,7 +3,6 @@
 #include "agent/adm/adm_resource.h"
 
 #include <errno.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "base/errors.h"

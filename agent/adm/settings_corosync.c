@@ -199,8 +199,7 @@ void settings_corosync_file(const char *text, struct json_object *facts)
 	corosync_add(reader.keys, facts);
 }
 
-/* The quorum device is the row "0 VOTES Qdevice" of the members. It has 0 votes while it is away.
- */
+/* The quorum device is the member "0 VOTES Qdevice". It has 0 votes while it is unreachable. */
 static void quorum_on_line(void *facts, char *line)
 {
 	if (strncmp(line, "Quorate:", strlen("Quorate:")) == 0) {

@@ -13,8 +13,7 @@
 #define SBD_WATCHDOG_DEFAULT "/dev/watchdog"
 #define SBD_WATCHDOG_TIMEOUT_DEFAULT_S 5
 
-/* Reads NAME=VALUE lines as systemd does: the last one counts, and quotes are no part of a value.
- */
+/* Reads NAME=VALUE lines as systemd does: the last one counts, and quotes are dropped. */
 static struct json_object *sbd_variables(const char *text)
 {
 	struct json_object *variables = facts_new();

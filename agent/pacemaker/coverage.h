@@ -17,8 +17,8 @@ bool coverage_holds(const struct fence_methods *methods, const char *identity,
 		    const Vx__Reservation *reservation, char *out_reason);
 
 /*
- * Returns true if the keys on a covered disk bear the fence agents out: none is that of the node
- * fenced (NULL: no node), and none shows that the keys have shifted. out_reason is as above.
+ * Returns true if the keys on a covered disk are as the fence agents assume: none belongs to the
+ * node `fenced` (may be NULL), and none shows that the keys have shifted. out_reason is as above.
  */
 bool coverage_keys_hold(const struct fence_methods *methods, const struct fence_cluster *cluster,
 			const char *fenced, const Vx__Reservation *reservation, char *out_reason);

@@ -74,8 +74,7 @@ static int agentx_get(const struct mib *mib, netsnmp_variable_list *variable)
 	return agentx_set_value(variable, &value) ? SNMP_ERR_NOERROR : SNMP_ERR_GENERR;
 }
 
-/* After the last instance the variable stays as it is, and the library goes on to the next subtree.
- */
+/* After the last instance the variable is unchanged, so the library tries the next subtree. */
 static int agentx_get_next(const struct mib *mib, netsnmp_variable_list *variable, bool inclusive)
 {
 	oid full[OBJECTS_LENGTH + MIB_OID_MAX] = { VXHA_OBJECTS };

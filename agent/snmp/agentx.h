@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The AgentX session with snmpd. net-snmp is met here only, and this file is linked into vxsnmpd
- * alone. The library has global state, so a process has one session.
+ * The AgentX session with snmpd. Only this module calls net-snmp, and only vxsnmpd links
+ * it. The library has global state, so a process has one session.
  */
 #ifndef VX_AGENT_SNMP_AGENTX_H
 #define VX_AGENT_SNMP_AGENTX_H

@@ -36,8 +36,7 @@ struct field {
 	const char *const *words;
 };
 
-/* These accept any JSON, also NULL. A member that is missing or has another type is NULL, "" or 0.
- */
+/* These accept any JSON, and NULL. A missing member, or one of another type, is NULL, "" or 0. */
 struct json_object *value_member(struct json_object *object, const char *key);
 struct json_object *value_item(struct json_object *array, uint32_t position);
 uint32_t value_item_count(struct json_object *array);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* libcfg, met here only: Corosync asks its clients before it shuts down. */
+/* Corosync asks its clients before it shuts down. Only this module calls libcfg. */
 #ifndef VX_CPG_COROSYNC_CFG_H
 #define VX_CPG_COROSYNC_CFG_H
 

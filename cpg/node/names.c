@@ -69,7 +69,7 @@ static struct cib_node *names_former(struct names *names, uint32_t nodeid)
 	return entry;
 }
 
-void names_remember(struct names *names, uint32_t nodeid, const char *name)
+void names_add_former(struct names *names, uint32_t nodeid, const char *name)
 {
 	size_t length = strlen(name);
 	struct cib_node remembered = { .nodeid = nodeid };

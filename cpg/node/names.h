@@ -22,7 +22,7 @@ struct names {
 };
 
 /* Records the name that a node had, for the time when neither source lists it any more. */
-void names_remember(struct names *names, uint32_t nodeid, const char *name);
+void names_add_former(struct names *names, uint32_t nodeid, const char *name);
 /*
  * The name in the CIB; else the one in corosync.conf, or the address there; else the remembered
  * one, unless another node has it now; else "nodeid-N". It is "" only for node id 0.
@@ -32,8 +32,7 @@ const char *names_of(struct names *names, uint32_t nodeid);
 uint32_t names_find(struct names *names, const char *name);
 /* True if Corosync or Pacemaker still lists the node. */
 bool names_is_listed(const struct names *names, uint32_t nodeid);
-/* True if the node has only an address here, so that Pacemaker may fence it under an unknown name.
- */
+/* True if the node has only an address here, so Pacemaker may fence it under an unknown name. */
 bool names_is_unresolved(const struct names *names, uint32_t nodeid);
 
 #endif

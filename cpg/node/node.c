@@ -126,7 +126,7 @@ static void fx_store(struct node *node, const struct view_effect *effect)
 	const struct view *view = effect->u.view;
 
 	for (size_t i = 0; i < view->member_count; i++) { /* R24: a member may be removed from the lists */
-		names_remember(&node->names, view->member[i].nodeid,
+		names_add_former(&node->names, view->member[i].nodeid,
 			       node_name(node, view->member[i].nodeid));
 	}
 	node_cause(node, view);
@@ -505,7 +505,7 @@ static void node_on_fenced(void *ctx, const char *name)
 	}
 	node_event(ctx, &event);
 	if (name != NULL && event.fenced == node->info.self) {
-		node_fenced_told(node);
+		node_fenced_confirm(node);
 	}
 }
 
@@ -516,7 +516,7 @@ static void node_on_uncovered(void *ctx, const char *name, bool certain, const c
 	uint32_t nodeid = names_find(&node->names, name);
 
 	if (nodeid != 0 && nodeid == node->info.self) {
-		node_fenced_told(node);
+		node_fenced_confirm(node);
 	} else if (!certain) {
 		log_err("node=%s was fenced, but the fencing does not count until it is known that the reservations "
 			"cover every shared disk: %s",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The shell: the node attributes vxclust-role and vxclust-state in Pacemaker. */
+/* Keeps the node attributes vxclust-role and vxclust-state in Pacemaker. */
 #include "cpg/node/node_inner.h"
 
 static void attributes_send(struct node *node)

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The shell: this node was fenced by SCSI-3 reservations and still runs (R27). Pacemaker unfences
- * a node that comes back, and a write that waited in the kernel until then would reach the disk.
- * Only a reset cancels such a write.
+ * R27: resets a node that was fenced by SCSI-3 reservations and still has writes under way.
+ * Pacemaker unfences a node that comes back, and a write that waited in the kernel until then would
+ * reach the disk. Only a reset cancels such a write.
  */
 #include "cpg/node/node_inner.h"
 
 #include <fcntl.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/reboot.h>
 #include <sys/stat.h>
@@ -67,7 +66,7 @@ void node_fenced_suspect(struct node *node)
 	}
 }
 
-void node_fenced_told(struct node *node)
+void node_fenced_confirm(struct node *node)
 {
 	if (fence_uses_reservations(node->fence)) {
 		node_fenced_suspect(node);

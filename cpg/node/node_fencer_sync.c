@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The shell: was Corosync delivering while the fencer asked its peers for their history (R6)?
+ * R6: checks that Corosync kept delivering while the fencer asked its peers for their history.
  *
  * Nothing reports when the peers have replied, so the fencer gets VX_FENCE_APART_MS for it. That
  * proves nothing if Corosync stalls meanwhile. This node therefore sends one probe at the start and

@@ -231,7 +231,7 @@ bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
 /* The node aborts, and may be fenced. It resets itself if its writes do not end soon. */
 void node_fenced_suspect(struct node *node);
 /* The fencer says that this node was fenced. */
-void node_fenced_told(struct node *node);
+void node_fenced_confirm(struct node *node);
 
 /* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
 void node_shutdown_requested(void *ctx, bool forced);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The shell: Corosync is told to shut down under a member (R25). A member that merely vanished
- * would freeze the others until it is fenced.
+ * R25: vetoes a shutdown of Corosync, or leaves the cluster first if it is forced. A member that
+ * merely vanished would freeze the others until it is fenced.
  */
 #include "cpg/node/node_inner.h"
 

@@ -275,7 +275,7 @@ static void work_take_durable(struct node_work *work, const Vx__StepAck *ack)
 	for (size_t i = 0; i < ack->n_durable && work->durable_count < VX_NODES_MAX; i++) {
 		if (packet_to_member(ack->durable[i], &work->durable[work->durable_count]) == 0) {
 			work->durable_count++;
-			names_remember(&work->node->names, ack->durable[i]->nodeid, ack->durable[i]->name);
+			names_add_former(&work->node->names, ack->durable[i]->nodeid, ack->durable[i]->name);
 		}
 	}
 	for (size_t i = 0; i < ack->n_open_claim && work->open_claim_count < VX_OPEN_CLAIMS_MAX;

@@ -27,7 +27,7 @@ enum claims_state { CLAIMS_IDLE, CLAIMS_RELEASING, CLAIMS_CLAIMING };
 
 struct claim_device {
 	struct worker_job close_job;
-	LIST_ENTRY(claim_device) link;
+	LIST_ENTRY(claim_device) entry;
 	struct disk_claims *claims;
 	dev_t number;
 	int fd;
@@ -37,7 +37,7 @@ struct claim_device {
 
 struct claim_path {
 	struct worker_job open_job;
-	TAILQ_ENTRY(claim_path) link;
+	TAILQ_ENTRY(claim_path) entry;
 	struct disk_claims *claims;
 	struct {
 		dev_t number;
@@ -52,7 +52,7 @@ struct claim_path {
 };
 
 struct claim_waiter {
-	STAILQ_ENTRY(claim_waiter) link;
+	STAILQ_ENTRY(claim_waiter) entry;
 	struct gather *gather;
 };
 
@@ -95,7 +95,7 @@ static void device_on_closed(struct worker_job *job)
 	if (job->error != 0) {
 		device_close(job);
 	}
-	LIST_REMOVE(device, link);
+	LIST_REMOVE(device, entry);
 	free(device);
 	claims_advance(claims);
 }
@@ -112,7 +112,7 @@ static struct claim_device *device_find(const struct disk_claims *claims, dev_t 
 {
 	struct claim_device *device;
 
-	LIST_FOREACH(device, &claims->devices, link)
+	LIST_FOREACH(device, &claims->devices, entry)
 	{
 		if (device->number == number && !device->closing) {
 			return device;
@@ -131,14 +131,14 @@ static void device_add(struct disk_claims *claims, dev_t number, int fd)
 		device_release(removed);
 	}
 	*device = (struct claim_device){ .claims = claims, .number = number, .fd = fd };
-	LIST_INSERT_HEAD(&claims->devices, device, link);
+	LIST_INSERT_HEAD(&claims->devices, device, entry);
 }
 
 static bool device_is_listed(const struct claim_device *device)
 {
 	const struct claim_path *path;
 
-	TAILQ_FOREACH(path, &device->claims->paths, link)
+	TAILQ_FOREACH(path, &device->claims->paths, entry)
 	{
 		if (path->listed && path->number == device->number) {
 			return true;
@@ -207,7 +207,7 @@ static void path_list(struct disk_claims *claims, const char *name)
 	size_t size = strlen(name) + 1;
 	struct claim_path *path;
 
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		if (strcmp(path->name, name) == 0) {
 			path->listed = true;
@@ -218,7 +218,7 @@ static void path_list(struct disk_claims *claims, const char *name)
 	path->claims = claims;
 	path->listed = true;
 	memcpy(path->name, name, size);
-	TAILQ_INSERT_TAIL(&claims->paths, path, link);
+	TAILQ_INSERT_TAIL(&claims->paths, path, entry);
 }
 
 static int path_error(const struct claim_path *path)
@@ -237,7 +237,7 @@ static void waiters_add(struct claim_waiters *waiters, struct gather *gather)
 
 	waiter->gather = gather;
 	gather_add(gather);
-	STAILQ_INSERT_TAIL(waiters, waiter, link);
+	STAILQ_INSERT_TAIL(waiters, waiter, entry);
 }
 
 /* A waiter may set the next list from here; that list's waiters are not ended. */
@@ -247,7 +247,7 @@ static void waiters_end(struct claim_waiters *waiters, int error, const char *re
 
 	STAILQ_INIT(waiters);
 	while (waiter != NULL) {
-		struct claim_waiter *next = STAILQ_NEXT(waiter, link);
+		struct claim_waiter *next = STAILQ_NEXT(waiter, entry);
 
 		gather_end(waiter->gather, error, reason);
 		free(waiter);
@@ -261,13 +261,13 @@ static void claims_release_unlisted(struct disk_claims *claims)
 	struct claim_path *next;
 
 	for (struct claim_path *path = TAILQ_FIRST(&claims->paths); path != NULL; path = next) {
-		next = TAILQ_NEXT(path, link);
+		next = TAILQ_NEXT(path, entry);
 		if (!path->listed && !path->opening) {
-			TAILQ_REMOVE(&claims->paths, path, link);
+			TAILQ_REMOVE(&claims->paths, path, entry);
 			free(path);
 		}
 	}
-	LIST_FOREACH(device, &claims->devices, link)
+	LIST_FOREACH(device, &claims->devices, entry)
 	{
 		if (!device->closing && !device_is_listed(device)) {
 			device_release(device);
@@ -281,13 +281,13 @@ static bool claims_must_wait(const struct disk_claims *claims)
 	const struct claim_device *device;
 	const struct claim_path *path;
 
-	LIST_FOREACH(device, &claims->devices, link)
+	LIST_FOREACH(device, &claims->devices, entry)
 	{
 		if (device->closing && !device->timed_out) {
 			return true;
 		}
 	}
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		if (path->opening && !path->timed_out &&
 		    (!path->listed || claims->state == CLAIMS_CLAIMING)) {
@@ -303,11 +303,11 @@ static void claims_on_timeout(void *ctx)
 	struct claim_device *device;
 	struct claim_path *path;
 
-	LIST_FOREACH(device, &claims->devices, link)
+	LIST_FOREACH(device, &claims->devices, entry)
 	{
 		device->timed_out = device->closing;
 	}
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		path->timed_out = path->opening;
 	}
@@ -320,7 +320,7 @@ static void claims_open_all(struct disk_claims *claims)
 
 	claims->state = CLAIMS_CLAIMING;
 	loop_timer_set(claims->loop, &claims->timer, CLAIM_WAIT_MS, claims_on_timeout, claims);
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		if (path->listed) {
 			path_claim(path);
@@ -336,7 +336,7 @@ static void claims_reply(struct disk_claims *claims)
 
 	claims->state = CLAIMS_IDLE;
 	loop_timer_cancel(&claims->timer);
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		error = path->listed ? path_error(path) : 0;
 		if (error != 0) {
@@ -385,14 +385,14 @@ void disk_claims_free(struct disk_claims *claims)
 
 	loop_timer_cancel(&claims->timer);
 	while (device != NULL) {
-		struct claim_device *next = LIST_NEXT(device, link);
+		struct claim_device *next = LIST_NEXT(device, entry);
 
 		close(device->fd);
 		free(device);
 		device = next;
 	}
 	while (path != NULL) {
-		struct claim_path *next = TAILQ_NEXT(path, link);
+		struct claim_path *next = TAILQ_NEXT(path, entry);
 
 		free(path);
 		path = next;
@@ -405,7 +405,7 @@ void disk_claims_set(struct disk_claims *claims, char *const *paths, size_t coun
 {
 	struct claim_path *path;
 
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		path->listed = false;
 	}
@@ -424,7 +424,7 @@ void disk_claims_retain(struct disk_claims *claims, bool (*keep)(void *ctx, cons
 {
 	struct claim_path *path;
 
-	TAILQ_FOREACH(path, &claims->paths, link)
+	TAILQ_FOREACH(path, &claims->paths, entry)
 	{
 		path->listed = path->listed && keep(ctx, path->name);
 	}

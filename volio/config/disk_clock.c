@@ -26,7 +26,7 @@ static uint64_t recent_lag_ms(const struct disk_clock *clock, uint64_t now_ms)
 	return elapsed_ms(clock->lag_seen_ms, now_ms) <= MAX(lag_ms, VX_DISK_LAG_MS) ? lag_ms : 0;
 }
 
-/* Two threads may overwrite each other's note. The next scan of each repeats it. */
+/* Two threads may overwrite each other here. The next scan of each records its wait again. */
 void disk_clock_note_wait(struct disk_clock *clock, uint64_t waited_ms, uint64_t now_ms)
 {
 	if (waited_ms < VX_DISK_LATE_MS) {

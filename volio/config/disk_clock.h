@@ -27,7 +27,7 @@ struct disk_limits {
 	uint32_t mirror_ms; /* ... and in addition to what they take; 0: only io_ms counts */
 };
 
-/* A transfer has had no answer for so long. */
+/* Records that a transfer has had no answer for so long. */
 void disk_clock_note_wait(struct disk_clock *clock, uint64_t waited_ms, uint64_t now_ms);
 void disk_clock_begin_probe(struct disk_clock *clock, uint64_t now_ms);
 void disk_clock_end_probe(struct disk_clock *clock, bool has_succeeded, uint64_t now_ms);
@@ -36,9 +36,11 @@ void disk_clock_end_probe(struct disk_clock *clock, bool has_succeeded, uint64_t
 uint64_t disk_clock_silence_ms(const struct disk_clock *clock, uint64_t now_ms);
 bool disk_clock_is_late(const struct disk_clock *clock, uint64_t now_ms);
 
-/* Both return a bit set of active plexes. These have a disk that is late. */
+/* Returns the bit set of the active plexes that have a late disk. */
 uint32_t plexes_late(const struct volconf *conf, uint64_t now_ms);
-/* V172: all disks of these answer, and faster by the limit than one that has kept a caller waiting.
+/*
+ * V172: the caller has waited so long for a disk. Returns the bit set of the active plexes whose
+ * disks all answer faster than that by limits.mirror_ms.
  */
 uint32_t plexes_ahead(const struct volconf *conf, struct disk_limits limits, uint64_t waited_ms,
 		      uint64_t now_ms);

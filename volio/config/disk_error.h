@@ -36,7 +36,7 @@ enum disk_verdict {
 enum disk_verdict disk_error_judge(struct ring *ring, struct ring_op *op, struct iodisk *disk,
 				   struct disk_retry *retry, int *result);
 
-/* Worker thread: after a call that failed with -error. Pauses and returns true to repeat it. */
+/* Worker thread: returns true, after a pause, if a call that failed so is to be repeated. */
 bool disk_error_repeat(struct iodisk *disk, struct disk_retry *retry, int error);
 
 /* Any thread: returns a disk of the volume that has lately failed with -EBADE or -ENOSPC. */

@@ -28,25 +28,25 @@ bool health_on_errors(struct health_history *history, bool has_answered, uint64_
 	return oldest_ms != 0 && now_ms - oldest_ms < VX_HEALTH_STRIKES_MS;
 }
 
-enum health_pace health_compare(struct health_load disk, struct health_load mirror)
+enum health_speed health_compare(struct health_load disk, struct health_load mirror)
 {
 	if (disk.count < SLOW_SAMPLES || mirror.count < SLOW_SAMPLES) {
-		return PACE_UNKNOWN;
+		return SPEED_UNKNOWN;
 	}
 
 	uint64_t mean_us = disk.us / disk.count;
 
 	return mean_us >= SLOW_FLOOR_US && mean_us / SLOW_FACTOR >= mirror.us / mirror.count
-		       ? PACE_SLOW
-		       : PACE_QUICK;
+		       ? SPEED_SLOW
+		       : SPEED_QUICK;
 }
 
-enum health_pace health_on_round(struct health_history *history, enum health_pace pace)
+enum health_speed health_on_round(struct health_history *history, enum health_speed speed)
 {
-	if (pace == PACE_UNKNOWN) {
-		return pace;
+	if (speed == SPEED_UNKNOWN) {
+		return speed;
 	}
-	history->slow_rounds = pace == PACE_SLOW ? history->slow_rounds + 1 : 0;
-	history->quick_rounds = pace == PACE_QUICK ? history->quick_rounds + 1 : 0;
-	return history->slow_rounds + history->quick_rounds >= SLOW_ROUNDS ? pace : PACE_UNKNOWN;
+	history->slow_rounds = speed == SPEED_SLOW ? history->slow_rounds + 1 : 0;
+	history->quick_rounds = speed == SPEED_QUICK ? history->quick_rounds + 1 : 0;
+	return history->slow_rounds + history->quick_rounds >= SLOW_ROUNDS ? speed : SPEED_UNKNOWN;
 }

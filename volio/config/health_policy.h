@@ -15,21 +15,21 @@ struct health_history {
 	uint32_t slow_rounds, quick_rounds;
 };
 
-/* The transfers that a disk has completed in one round. */
+/* The transfers that a disk has completed in one round of VX_HEALTH_ROUND_MS, and their time. */
 struct health_load {
 	uint64_t count, us;
 };
 
-enum health_pace { PACE_UNKNOWN, PACE_SLOW, PACE_QUICK };
+enum health_speed { SPEED_UNKNOWN, SPEED_SLOW, SPEED_QUICK };
 
 /*
  * Transfers to the disk have failed, and it has then answered a probe, or not. Returns true if the
- * disk is failing. The errors of a disk that is away, or just back, are those of its path.
+ * disk is failing. The errors of a disk that is unreachable, or just back, are its path's.
  */
 bool health_on_errors(struct health_history *history, bool has_answered, uint64_t now_ms);
 /* Compares a disk with a disk of its mirror. */
-enum health_pace health_compare(struct health_load disk, struct health_load mirror);
-/* Takes the result of a round. Returns PACE_UNKNOWN unless several rounds have agreed. */
-enum health_pace health_on_round(struct health_history *history, enum health_pace pace);
+enum health_speed health_compare(struct health_load disk, struct health_load mirror);
+/* Takes the result of a round. Returns SPEED_UNKNOWN unless several rounds have agreed. */
+enum health_speed health_on_round(struct health_history *history, enum health_speed speed);
 
 #endif

@@ -31,7 +31,7 @@ struct iodisk_health {
 	struct health_history history;
 	uint64_t errors; /* that it has dealt with */
 	struct health_load total, load; /* until the last round, and in it */
-	enum health_pace pace;
+	enum health_speed speed;
 	bool is_probed, is_slow, is_full;
 };
 

@@ -13,10 +13,9 @@
 
 struct lease_gate {
 	_Atomic uint64_t read_until_ms, write_until_ms;
-	_Atomic uint64_t
-		quorum_until_ms;    /* until then no other host can import the group unforced */
-	_Atomic uint64_t failed_ms; /* when the last failed renewal began; UINT64_MAX: it is lost */
-	atomic_bool is_awaited;	    /* a transfer waits, so the next renewal is due at once */
+	_Atomic uint64_t quorum_until_ms; /* Until then another host needs force to import. */
+	_Atomic uint64_t failed_ms;	  /* start of the last failed renewal; UINT64_MAX: lost */
+	atomic_bool is_awaited;		  /* a transfer waits, so the next renewal is due at once */
 };
 
 enum lease_admission { LEASE_GO, LEASE_WAIT, LEASE_FAIL };

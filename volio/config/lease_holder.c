@@ -107,8 +107,8 @@ int lease_holder_on_read(struct lease_holder *holder, const struct lease_pair *p
 			       ? holder_wait(holder, now_ms + VX_LEASE_WAIT_MS)
 			       : holder_keep(holder);
 	case HOLDER_WAITING:
-		if (!holder_is_shown(holder,
-				     pair)) { /* The former holder may have missed the bid. */
+		/* The former holder may have missed the bid. */
+		if (!holder_is_shown(holder, pair)) {
 			holder->stage = HOLDER_UNREAD;
 			return holder_mark(holder, pair);
 		}

@@ -43,7 +43,7 @@ int lease_holder_on_read(struct lease_holder *holder, const struct lease_pair *p
 /* The same for a host that has no I/O to the disk any more. It ends the lease. */
 int lease_holder_release(struct lease_holder *holder, const struct lease_pair *pair);
 void lease_holder_on_write_error(struct lease_holder *holder);
-/* Returns when the next read is due after a round without an error. */
+/* Returns when the next read is due, if the last read and write have succeeded. */
 uint64_t lease_holder_due_ms(const struct lease_holder *holder);
 
 /* What the leases of the disks with configuration copies say about the whole group. */

@@ -25,7 +25,7 @@ struct dispatch {
 /* dispatch.c: serves a request, or defers it behind a release of disk claims (V59). */
 void control_dispatch(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 
-/* The operations. IodLoad, IodChange: */
+/* load.c, group_ops.c: each queues an operation. load_submit() serves IodLoad and IodChange. */
 void load_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 void unload_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 void deputy_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
@@ -36,12 +36,14 @@ void ops_drop_empty_groups(struct iod *iod);
 /* suspend.c */
 void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 void resume_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
-/* No operation of the group is left: what waits for that goes on. */
+/* Continues the suspensions that have waited for the last operation of the group. */
 void suspensions_go_on(struct iod *iod, const char *dgid);
-/* Lifts those of a transaction. during: by a load, which holds its volumes; else after the loads
- * that were told before. */
+/*
+ * Lifts the suspensions of a transaction. during: the caller is a load that keeps its volumes
+ * suspended itself. Otherwise they are lifted after the loads that were requested earlier.
+ */
 void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool during);
-/* Lifts suspensions of a group whose asker is gone (V27), or all of them. */
+/* Lifts a group's suspensions whose client has disconnected (V27), or all of them. */
 void suspensions_lift(struct iod *iod, const char *dgid, bool all);
 
 /* iosteps.c */

@@ -9,6 +9,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/errors.h"
@@ -27,21 +28,21 @@ struct lease_io {
 	char *path;
 	char diskid[LEASE_ID_SIZE], udid[UDID_SIZE];
 	uint64_t offset, began_ms;
-	uint64_t serial; /* of the lease when the round began */
+	uint64_t serial; /* of the lease when the read began */
 	int block;	 /* to write; HOLDER_NO_WRITE: both are read */
 	int error;
 	uint8_t *blocks;
 };
 
 struct lease {
-	LIST_ENTRY(lease) link;
+	LIST_ENTRY(lease) entry;
 	struct disk_leases *all;
 	char diskid[LEASE_ID_SIZE], dgid[LEASE_ID_SIZE], udid[UDID_SIZE];
-	char *path; /* NULL: this node has never seen the disk */
+	char *path; /* NULL: this node has never found the disk */
 	uint64_t offset;
 	bool is_wanted, is_active, has_copy;
 	bool is_busy, has_failed;
-	uint64_t serial; /* counts the changes that make a round in progress meaningless */
+	uint64_t serial; /* counts the changes that make the I/O under way meaningless */
 	uint64_t due_ms;
 	struct lease_holder holder;
 	struct lease_quorum quorum; /* of its group */
@@ -51,9 +52,9 @@ struct lease {
 
 /* A request that waits until the bids for a disk group are decided. */
 struct lease_waiter {
-	LIST_ENTRY(lease_waiter) link;
+	LIST_ENTRY(lease_waiter) entry;
 	char dgid[LEASE_ID_SIZE];
-	uint64_t asker, cookie, deadline_ms;
+	uint64_t client_id, cookie, deadline_ms;
 	uint32_t needed;
 };
 
@@ -150,7 +151,7 @@ static void leases_publish_quorum(const struct disk_leases *all, const char *dgi
 	size_t count = 0;
 
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL && count < VX_DISKS_MAX;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		if (lease->has_copy && lease_is_of_group(lease, dgid) && !LIFE_MUTANT(D43_QUORUM)) {
 			copy[count++] = &lease->holder;
 		}
@@ -159,7 +160,7 @@ static void leases_publish_quorum(const struct disk_leases *all, const char *dgi
 	struct lease_quorum quorum = lease_quorum_of(copy, count);
 
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		if (lease_is_of_group(lease, dgid)) {
 			lease->quorum = quorum;
 			lease_publish(lease);
@@ -183,7 +184,7 @@ static void lease_on_closed(struct worker_job *job)
 	leases_run_soon(lease->all);
 }
 
-static void lease_end_round(struct lease *lease, int error)
+static void lease_end_cycle(struct lease *lease, int error)
 {
 	lease->is_busy = false;
 	if (lease->io.serial == lease->serial) {
@@ -208,7 +209,7 @@ static void lease_on_written(struct worker_job *job)
 		lease_holder_on_write_error(&io->lease->holder);
 		leases_publish_quorum(io->lease->all, io->lease->dgid);
 	}
-	lease_end_round(io->lease, io->lease->holder.stage == HOLDER_UNREAD ? error : 0);
+	lease_end_cycle(io->lease, io->lease->holder.stage == HOLDER_UNREAD ? error : 0);
 }
 
 static void lease_report_loss(struct lease *lease, const struct lease_pair *pair)
@@ -264,7 +265,7 @@ static void lease_on_read(struct worker_job *job)
 		}
 	}
 	if (io->block == HOLDER_NO_WRITE) {
-		lease_end_round(lease, error);
+		lease_end_cycle(lease, error);
 		return;
 	}
 	lease_publish(lease);
@@ -286,7 +287,7 @@ static void lease_read(struct lease *lease)
 	lease_submit(lease, io_run, lease_on_read);
 }
 
-/* Returns when the lease is to be looked at again. */
+/* Starts the I/O that is due. Returns when to call it again. */
 static uint64_t lease_run(struct lease *lease, uint64_t now_ms)
 {
 	if (!lease->is_active || lease->is_busy) {
@@ -321,7 +322,7 @@ static int waiter_judge(const struct disk_leases *all, struct lease_waiter *wait
 	uint32_t won = 0, open = 0;
 
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		if (!lease->is_wanted || strcmp(lease->dgid, waiter->dgid) != 0) {
 			continue;
 		}
@@ -332,9 +333,9 @@ static int waiter_judge(const struct disk_leases *all, struct lease_waiter *wait
 		open += lease->holder.stage != HOLDER_KEEPING && !lease->has_failed &&
 			lease->path != NULL;
 	}
-	if (won >= waiter->needed && waiter->deadline_ms > now_ms + VX_LEASE_RENEW_MS) {
-		waiter->deadline_ms =
-			now_ms + VX_LEASE_RENEW_MS; /* One slow disk delays no more. */
+	/* Once enough leases are won, a slow disk delays the reply only a little longer. */
+	if (won >= waiter->needed) {
+		waiter->deadline_ms = MIN(waiter->deadline_ms, now_ms + VX_LEASE_RENEW_MS);
 	}
 	if (open > 0 && now_ms < waiter->deadline_ms) {
 		return -VX_E_AGAIN;
@@ -351,13 +352,13 @@ static uint64_t waiters_run(struct disk_leases *all, uint64_t now_ms)
 	     waiter = next) {
 		int error = waiter_judge(all, waiter, now_ms);
 
-		next = LIST_NEXT(waiter, link);
+		next = LIST_NEXT(waiter, entry);
 		if (error == -VX_E_AGAIN) {
-			due_ms = waiter->deadline_ms < due_ms ? waiter->deadline_ms : due_ms;
+			due_ms = MIN(due_ms, waiter->deadline_ms);
 			continue;
 		}
-		control_answer(all->iod->control, waiter->asker, waiter->cookie, error, NULL);
-		LIST_REMOVE(waiter, link);
+		control_answer(all->iod->control, waiter->client_id, waiter->cookie, error, NULL);
+		LIST_REMOVE(waiter, entry);
 		free(waiter);
 	}
 	return due_ms;
@@ -371,10 +372,10 @@ static void leases_run(void *ctx)
 	bool is_idle = true;
 
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		uint64_t lease_ms = lease_run(lease, now_ms);
 
-		due_ms = lease_ms < due_ms ? lease_ms : due_ms;
+		due_ms = MIN(due_ms, lease_ms);
 		is_idle &= !lease->is_active && !lease->is_busy;
 	}
 	if (all->exit != NULL && (is_idle || now_ms >= all->exit_deadline_ms)) {
@@ -396,7 +397,7 @@ static void leases_run(void *ctx)
 static struct lease *lease_find(const struct disk_leases *all, const char *diskid)
 {
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		if (strcmp(lease->diskid, diskid) == 0) {
 			return lease;
 		}
@@ -416,7 +417,7 @@ static struct lease *lease_add(struct disk_leases *all, const char *diskid)
 	if (lease->io.blocks == NULL) {
 		log_bug("out of memory");
 	}
-	LIST_INSERT_HEAD(&all->leases, lease, link);
+	LIST_INSERT_HEAD(&all->leases, lease, entry);
 	return lease;
 }
 
@@ -486,20 +487,21 @@ static void leases_gate_open_disks(struct iod *iod, const char *dgid)
 	}
 }
 
-void disk_leases_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
+void disk_leases_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg)
 {
 	const Vx__IodLease *request = msg->iod_lease;
 	struct disk_leases *all = iod->disk_leases;
 
 	if (all == NULL || iod->stopping) {
-		control_answer(iod->control, asker, msg->cookie, -VX_E_NODAEMON, "vxiod is ending");
+		control_answer(iod->control, client_id, msg->cookie, -VX_E_NODAEMON,
+			       "vxiod is ending");
 		return;
 	}
 
 	bool names_copies = request_names_copies(request);
 
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		bool is_other_group = strcmp(lease->dgid, request->dgid) != 0;
 
 		lease->is_wanted &= request->dgid[0] != '\0' && is_other_group;
@@ -516,18 +518,18 @@ void disk_leases_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	leases_gate_open_disks(iod, request->dgid);
 	leases_run_soon(all);
 	if (request->needed == 0) {
-		control_answer(iod->control, asker, msg->cookie, 0, NULL);
+		control_answer(iod->control, client_id, msg->cookie, 0, NULL);
 		return;
 	}
 
 	struct lease_waiter *waiter = record_alloc(1, sizeof(*waiter));
 
-	*waiter = (struct lease_waiter){ .asker = asker,
+	*waiter = (struct lease_waiter){ .client_id = client_id,
 					 .cookie = msg->cookie,
 					 .deadline_ms = clock_ms() + VX_LEASE_BID_MS,
 					 .needed = request->needed };
 	snprintf(waiter->dgid, sizeof(waiter->dgid), "%s", request->dgid);
-	LIST_INSERT_HEAD(&all->waiters, waiter, link);
+	LIST_INSERT_HEAD(&all->waiters, waiter, entry);
 }
 
 void disk_leases_release_all(struct iod *iod, struct gather *gather)
@@ -535,7 +537,7 @@ void disk_leases_release_all(struct iod *iod, struct gather *gather)
 	struct disk_leases *all = iod->disk_leases;
 
 	for (struct lease *lease = LIST_FIRST(&all->leases); lease != NULL;
-	     lease = LIST_NEXT(lease, link)) {
+	     lease = LIST_NEXT(lease, entry)) {
 		lease->is_wanted = false;
 	}
 	gather_add(gather);
@@ -568,7 +570,7 @@ void disk_leases_free(struct iod *iod)
 	worker_free(all->worker);
 	loop_timer_cancel(&all->timer);
 	for (struct lease *lease = LIST_FIRST(&all->leases), *next; lease != NULL; lease = next) {
-		next = LIST_NEXT(lease, link);
+		next = LIST_NEXT(lease, entry);
 		if (lease->io.disk != NULL) {
 			iodisk_close(lease->io.disk);
 		}
@@ -579,7 +581,7 @@ void disk_leases_free(struct iod *iod)
 	}
 	for (struct lease_waiter *waiter = LIST_FIRST(&all->waiters), *next; waiter != NULL;
 	     waiter = next) {
-		next = LIST_NEXT(waiter, link);
+		next = LIST_NEXT(waiter, entry);
 		free(waiter);
 	}
 	free(all);

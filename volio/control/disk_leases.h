@@ -11,11 +11,11 @@
 
 /* Returns 0 or -errno. */
 int disk_leases_create(struct iod *iod);
-/* It leaves everything as it is if a disk hangs, because the process is about to end. */
+/* Frees nothing if a disk hangs, because the process is about to end anyway. */
 void disk_leases_free(struct iod *iod);
 
 /* Serves an IodLease. */
-void disk_leases_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
+void disk_leases_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg);
 /* Returns the gate for the I/O of a private volume to the disk, or NULL if it has no lease. */
 struct lease_gate *disk_leases_gate(const struct iod *iod, const char *diskid);
 /* Releases all leases. The gather's part ends after that, or when a disk takes too long. */

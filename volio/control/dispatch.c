@@ -20,12 +20,12 @@
 
 /* A request that waits until the claims that an earlier request dropped are released (V59). */
 struct deferred {
-	STAILQ_ENTRY(deferred) link;
+	STAILQ_ENTRY(deferred) entry;
 	uint64_t asker;
 	Vx__Ipc *msg;
 };
 
-/* ---- query: with who uses what (V47) ---- */
+/* ---- the report, with the users of the devices (V47) ---- */
 
 struct control_report {
 	struct gather gather;
@@ -94,7 +94,7 @@ static void control_set(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
 		       rc != 0 ? "unknown name or invalid value" : NULL);
 }
 
-/* ---- could devices appear? ---- */
+/* ---- the check whether devices can be made ---- */
 
 struct control_devices {
 	struct gather gather;
@@ -140,7 +140,7 @@ static void control_devices(struct iod *iod, uint64_t asker, const Vx__Ipc *requ
 	gather_end(&devices->gather, 0, NULL);
 }
 
-/* ---- where do two snapshots differ? ---- */
+/* ---- the differences between two snapshots ---- */
 
 struct control_diff {
 	struct iod *iod;
@@ -181,7 +181,7 @@ static void control_diff(struct iod *iod, uint64_t asker, const Vx__Ipc *request
 						     diff->for_restore });
 }
 
-/* A volume that is gone has nothing to write. */
+/* A volume that was removed has no writes to fail. */
 static void control_local(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
 {
 	struct volume *volume =
@@ -217,7 +217,7 @@ static void control_on_released(struct gather *gather)
 
 	while (dispatch->released.pending == 0 &&
 	       (request = STAILQ_FIRST(&dispatch->deferred)) != NULL) {
-		STAILQ_REMOVE_HEAD(&dispatch->deferred, link);
+		STAILQ_REMOVE_HEAD(&dispatch->deferred, entry);
 		control_serve(dispatch->iod, request->asker, request->msg);
 		proto_free(request->msg);
 		free(request);
@@ -290,5 +290,5 @@ void control_dispatch(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	}
 	request->asker = asker;
 	request->msg = proto_clone(msg);
-	STAILQ_INSERT_TAIL(&iod->dispatch->deferred, request, link);
+	STAILQ_INSERT_TAIL(&iod->dispatch->deferred, request, entry);
 }

@@ -41,14 +41,14 @@ struct freezer {
 
 struct freeze {
 	struct worker_job job; /* first, so that its callbacks find the rest */
-	LIST_ENTRY(freeze) link;
+	LIST_ENTRY(freeze) entry;
 	struct iod *iod;
 	Vx__IodSuspend *request;
 	uint64_t client_id, cookie, began_ms;
 	struct loop_timer timer;
 	bool replied, ended;
 	bool is_for_all_nodes;
-	const struct freezer *lapsed; /* its helper ended before it was told to */
+	const struct freezer *lapsed; /* one whose helper has thawed too early */
 	size_t awaited;		      /* helpers that have not replied */
 	size_t users;		      /* the worker job, the helpers, and the list */
 	size_t count;
@@ -99,7 +99,7 @@ static void freeze_finish(struct freeze *freeze, int error, const char *reason)
 	for (size_t i = 0; i < freeze->count; i++) {
 		freezer_close(&freeze->freezer[i]);
 	}
-	LIST_REMOVE(freeze, link);
+	LIST_REMOVE(freeze, entry);
 	freeze_put(freeze);
 }
 
@@ -291,7 +291,7 @@ void freeze_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg)
 				   .users = 1,
 				   .freezer = freezer,
 				   .user = user };
-	LIST_INSERT_HEAD(&iod->dispatch->freezes, freeze, link);
+	LIST_INSERT_HEAD(&iod->dispatch->freezes, freeze, entry);
 	for (size_t i = 0; i < request->n_split_rid; i++) {
 		freeze_add_volume(freeze, iod_volume(iod, request->dgid, request->split_rid[i]));
 	}
@@ -321,7 +321,7 @@ static struct freeze *freeze_find(const struct iod *iod, const ProtobufCBinaryDa
 
 	while (freeze != NULL && (freeze->request->txid.len != txid->len ||
 				  memcmp(freeze->request->txid.data, txid->data, txid->len) != 0)) {
-		freeze = LIST_NEXT(freeze, link);
+		freeze = LIST_NEXT(freeze, entry);
 	}
 	return freeze;
 }
@@ -358,7 +358,7 @@ void freeze_lift(struct iod *iod, const char *dgid, bool all)
 	while (next != NULL) {
 		struct freeze *freeze = next;
 
-		next = LIST_NEXT(freeze, link);
+		next = LIST_NEXT(freeze, entry);
 		if (strcmp(freeze->request->dgid, dgid) == 0 &&
 		    (all || !control_asker_is_there(iod->control, freeze->client_id))) {
 			freeze_finish(freeze, -ECANCELED, "the transaction has ended");

@@ -25,7 +25,7 @@ void freeze_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg);
 int freeze_on_drained(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reason);
 /* Thaws the file systems of a transaction. */
 void freeze_end(struct iod *iod, const ProtobufCBinaryData *txid);
-/* Thaws the file systems of a group if the client that asked has gone, or in any case. */
+/* Thaws a group's file systems whose client has disconnected, or all of them. */
 void freeze_lift(struct iod *iod, const char *dgid, bool all);
 
 #endif

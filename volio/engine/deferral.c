@@ -16,8 +16,8 @@ const struct io_request *deferral_whole(const struct io_request *request)
 }
 
 /*
- * V139: a part is judged when it is about to be issued, because it may have waited in its subvolume
- * while a snapshot was taken.
+ * V139: a request to a subvolume is checked when it is about to be issued, because it may have
+ * waited there while a snapshot was taken.
  */
 bool deferral_admits(const struct io_request *request)
 {

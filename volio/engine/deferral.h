@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The requests of a linked volume that its I/O thread cannot serve by itself (V131): a first write
- * to a region, and whatever reads through a link. The main thread gets them by vio->detour. They do
- * not count as in flight.
+ * to a region, and whatever reads through a link. The main thread gets them by vio->deferral. They
+ * do not count as in flight.
  */
 #ifndef VX_VOLIO_ENGINE_DEFERRAL_H
 #define VX_VOLIO_ENGINE_DEFERRAL_H

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The queue of holes. Each I/O thread keeps its own holes in order. The threads share the turn of a
- * disk, and poll for one that another thread has.
+ * The queue of hole punches and zeroings. Each I/O thread keeps its own in order. A disk gives its
+ * turn to one thread at a time, and the other threads poll for it.
  */
 #include "volio/engine/holes.h"
 
@@ -27,7 +27,7 @@ static bool turn_take(struct hole *hole)
 	return hole->has_turn;
 }
 
-/* Only the time in which the disk ends no hole counts, so a long queue detaches nothing. */
+/* Only the time in which the disk finishes no hole counts, so a long queue detaches nothing. */
 static bool hole_has_timed_out(struct hole *hole)
 {
 	uint32_t turns = hole->disk->holes.turns;
@@ -49,9 +49,9 @@ static void holes_poll(struct ring_op *op, int result)
 	(void)result;
 	lane->polls_holes = false;
 	for (struct hole *hole = TAILQ_FIRST(&lane->holes); hole != NULL; hole = next) {
-		next = TAILQ_NEXT(hole, link);
+		next = TAILQ_NEXT(hole, entry);
 		if (turn_take(hole) || hole_has_timed_out(hole)) {
-			TAILQ_REMOVE(&lane->holes, hole, link);
+			TAILQ_REMOVE(&lane->holes, hole, entry);
 			hole->go(hole, hole->has_turn ? 0 : -ETIMEDOUT);
 		}
 	}
@@ -76,7 +76,7 @@ bool hole_take_turn(struct hole *hole)
 	}
 	hole->turns = hole->disk->holes.turns;
 	hole->waited_ms = 0;
-	TAILQ_INSERT_TAIL(&lane->holes, hole, link);
+	TAILQ_INSERT_TAIL(&lane->holes, hole, entry);
 	holes_poll_later(lane);
 	return false;
 }
@@ -91,10 +91,10 @@ void hole_end_turn(struct hole *hole)
 	disk->holes.turns++;
 	disk->holes.holder = NULL;
 	while (next != NULL && next->disk != disk) {
-		next = TAILQ_NEXT(next, link);
+		next = TAILQ_NEXT(next, entry);
 	}
 	if (next != NULL && !disk->holes.is_wanted && turn_take(next)) {
-		TAILQ_REMOVE(&lane->holes, next, link);
+		TAILQ_REMOVE(&lane->holes, next, entry);
 		next->go(next, 0);
 	}
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * V173: the holes and zeroings of a disk take turns, and are cut to what it does in a quarter of a
- * second. For the I/O threads only.
+ * V173: a disk gets one hole punch or zeroing at a time, each cut to what the disk does in a
+ * quarter of a second. For the I/O threads only.
  */
 #ifndef VX_VOLIO_ENGINE_HOLES_H
 #define VX_VOLIO_ENGINE_HOLES_H
@@ -11,12 +11,12 @@
 struct hole {
 	struct vio *vio;
 	struct iodisk *disk;
-	/* Its wait has ended: with 0 it has the turn, with -ETIMEDOUT the disk is given up. */
+	/* Gets 0 when the hole has the turn, or -ETIMEDOUT if the disk is given up. */
 	void (*go)(struct hole *hole, int error);
 	bool has_turn;
 
-	TAILQ_ENTRY(hole) link;
-	uint32_t turns; /* that the disk had ended when this one last looked */
+	TAILQ_ENTRY(hole) entry;
+	uint32_t turns; /* the disk's count of finished turns at the last poll */
 	uint64_t waited_ms;
 };
 

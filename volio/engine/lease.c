@@ -72,8 +72,7 @@ void lease_run_answer(struct lane_call *call)
 	lease->asked = false;
 	atomic_store(&lease->write_waits, false);
 	TAILQ_CONCAT(&waiting, &lease->waiting, link);
-	/* The main thread learns of this end before the mail of a request that comes from done().
-	 */
+	/* This reaches the main thread before the mail of any request that done() submits. */
 	lane_call_end(call, 0);
 	while ((request = TAILQ_FIRST(&waiting)) != NULL) {
 		TAILQ_REMOVE(&waiting, request, link);

@@ -7,7 +7,6 @@
  */
 #include <assert.h>
 #include <errno.h>
-#include <stdlib.h>
 
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
@@ -15,7 +14,7 @@
 
 #define RESERVE_BYTES ((size_t)2 * (VX_VOLUME_RESERVE + 1) * IO_BUFFER_BYTES)
 #define SPARE(vio) (&(vio)->request[VX_VOLUME_RESERVE])
-/* In one tick. A busy volume wants registered buffers, and an active one may prefetch. */
+/* The thresholds, per tick, for registered buffers (busy) and for prefetches (active). */
 #define BUSY_BYTES ((uint64_t)64 * VX_IO_BYTES)
 #define ACTIVE_REQUESTS 32
 /* A volume that cannot issue its requests leaves this many of the pool to those that can. */
@@ -80,7 +79,7 @@ static struct io_request *request_take_from(struct vio *vio, struct io_request_l
 	return request_hand_out(vio, request);
 }
 
-/* V74: a volume leaves as much as it has borrowed, so busy volumes end up with equal shares. */
+/* V74: a volume leaves the pool as much as it has borrowed, so busy volumes get equal shares. */
 static bool vio_may_borrow(const struct vio *vio)
 {
 	uint32_t available = pool_available(vio->lane->pool);
@@ -179,11 +178,10 @@ void io_request_put(struct io_request *request)
 	} else if (request->pooled) {
 		request_repay(request);
 	} else if (vio->idle_ticks >= VX_POOL_IDLE_TICKS) {
-		TAILQ_INSERT_TAIL(&vio->free, request,
-				  link); /* it stays free until it is released */
+		/* At the tail it stays free until its pages are released. */
+		TAILQ_INSERT_TAIL(&vio->free, request, link);
 	} else {
-		TAILQ_INSERT_HEAD(&vio->free, request,
-				  link); /* the last one used is in the cache */
+		TAILQ_INSERT_HEAD(&vio->free, request, link); /* It is still in the CPU cache. */
 	}
 	vio_wake(vio);
 	vio_unuse(vio);

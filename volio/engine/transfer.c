@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Transfers. One on a layered volume goes to the subvolumes directly, piece by piece, because the
- * parts that wait for it may hold all other requests.
+ * The transfers of the main thread. One on a layered volume goes to the subvolumes directly, piece
+ * by piece, because the writes that wait for it may hold all other requests.
  */
 #include "volio/engine/transfer.h"
 
@@ -73,7 +73,7 @@ static void transfers_start(struct vio *vio)
 	while (!TAILQ_EMPTY(&vio->transfers) && (request = io_request_for_transfer(vio)) != NULL) {
 		struct vio_transfer *transfer = TAILQ_FIRST(&vio->transfers);
 
-		TAILQ_REMOVE(&vio->transfers, transfer, link);
+		TAILQ_REMOVE(&vio->transfers, transfer, entry);
 		transfer_submit(transfer, request);
 	}
 	vio->starts_transfers = false;
@@ -103,7 +103,7 @@ static void transfer_next(struct vio_transfer *transfer)
 		return;
 	}
 	transfer->piece = piece;
-	TAILQ_INSERT_TAIL(&vio->transfers, transfer, link);
+	TAILQ_INSERT_TAIL(&vio->transfers, transfer, entry);
 	transfers_start(vio);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A read, write or flush of the plexes of a volume, for the main thread. It takes the way of any
- * request, with gate, log and mirrors, but no link concerns it (V130).
+ * A read, write or flush of the plexes of a volume, for the main thread. It passes gate, log and
+ * mirrors as any request does, but bypasses the links (V130).
  */
 #ifndef VX_VOLIO_ENGINE_TRANSFER_H
 #define VX_VOLIO_ENGINE_TRANSFER_H
@@ -16,10 +16,10 @@ struct vio_transfer {
 	uint8_t *data;
 	uint64_t linked; /* A write fails with -ESTALE if the volume has other links by then. */
 
-	/* The I/O thread's. */
+	/* Only the I/O thread uses the rest. */
 	uint64_t cursor, end;	   /* bytes; of a flush: columns */
 	struct layout_place piece; /* that is under way */
-	TAILQ_ENTRY(vio_transfer) link;
+	TAILQ_ENTRY(vio_transfer) entry;
 };
 
 void transfer_run(struct lane_call *call);

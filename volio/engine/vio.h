@@ -193,7 +193,7 @@ struct vio {
 	struct io_request_list free; /* of these */
 	TAILQ_HEAD(, vio_transfer) transfers; /* that wait for a request */
 	bool starts_transfers;
-	void (*deferral)(struct lane_call *call); /* gets io_request.detour in the main thread */
+	void (*deferral)(struct lane_call *call); /* gets io_request.deferral in the main thread */
 	struct io_request_list kept; /* free and borrowed, with a timed-out transfer (V75) */
 	uint32_t borrowed;	     /* from the pool, the kept ones included */
 	LIST_HEAD(, vio_prefetcher) prefetchers;

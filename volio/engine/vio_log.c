@@ -527,7 +527,7 @@ void vio_log_stick_marked(struct vio *vio)
 		if (log_has_maps(vio)) { /* V114: a disk may have lost a discard there. */
 			uint32_t grains = (uint32_t)(vio->conf->region_bytes / vio->conf->maps.grain_bytes);
 
-			unsaved_doubt_discards(&vio->log->unsaved, region * grains, (region + 1) * grains);
+			unsaved_cancel_discards(&vio->log->unsaved, region * grains, (region + 1) * grains);
 		}
 	}
 }

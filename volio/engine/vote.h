@@ -29,11 +29,11 @@ struct vote {
 /* differs has, for each block of the request, the plexes that differ from the source. */
 void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs);
 
-/* The caller sets done(), which these three may call at once. */
+/* The caller sets done(), which the next three functions may call at once. */
 
-/* This leaves the blocks alone in which no majority is against the source. */
+/* The majority wins. Blocks in which no majority is against the source stay as they are. */
 void vote_by_majority(struct vote *vote);
-/* This does nothing if the plex cannot be read. */
+/* That plex wins. Nothing is written if it cannot be read. */
 void vote_for_plex(struct vote *vote, uint32_t plex);
 /* V176: the first plex that matches wins, and differs then has the plexes that differ from it. */
 void vote_by_checksum(struct vote *vote, uint32_t crc);

@@ -21,8 +21,8 @@ struct block_front {
 	struct block_list devices;
 	struct block_watcher watcher;
 	struct loop_sweeper *sweeper;
-	struct loop_timer timer; /* a leave waits: for whom? */
-	uint32_t going;		 /* devices that were removed, and are not gone yet */
+	struct loop_timer timer; /* finds the users that a leave waits for */
+	uint32_t going;		 /* devices whose removal has not ended */
 	bool idle;		 /* no work began since block_is_busy() last found none */
 };
 
@@ -32,7 +32,7 @@ enum block_work {
 	BLOCK_NODES_UPDATE,
 	BLOCK_RESIZE,
 	BLOCK_RESUME_DISCARDS,
-	BLOCK_FIND_USER, /* may it be replaced by a writable one, or by one of the new length? */
+	BLOCK_FIND_USER, /* Only an unused device is replaced by a writable or resized one. */
 	BLOCK_DETACH,
 	BLOCK_DESTROY,
 };
@@ -48,7 +48,7 @@ struct block_device {
 	bool attached;
 	bool fixed_length;   /* the driver cannot resize it */
 	bool replace;	     /* it is to be detached, and attached anew */
-	bool lost;	     /* somebody else detached it */
+	bool lost;	     /* another program has detached it */
 	bool is_snapshot;    /* when udev last examined it (V103) */
 	bool was_linked;     /* V131: it may have refused a discard since they were last resumed. */
 	bool awaits_unmount; /* Until then its discards stay off, as the log has said. */
@@ -59,12 +59,12 @@ struct block_device {
 	int watch[BLOCK_NODES];
 	int kernel_watch;	     /* of the node in /dev */
 	struct loop_timer timer;     /* another try */
-	char trouble[VX_REASON_MAX]; /* the last one that was told; "": none */
+	char trouble[VX_REASON_MAX]; /* the last error that was logged; "": none */
 	void (*done)(void *ctx);     /* of remove */
 	void *ctx;
 };
 
-/* Does the kernel's device still exist? */
+/* Returns true if the kernel's device still exists. */
 static inline bool block_is_held(const struct block_device *device)
 {
 	return device->volume->block_opens > 0;

@@ -30,11 +30,11 @@ const struct block_driver *block_driver_choose(const char *name, char *out_reaso
 	return NULL;
 }
 
-void block_drivers_settle(void)
+void block_drivers_cleanup(void)
 {
-	block_nodes_settle();
+	block_nodes_cleanup();
 	for (size_t i = 0; drivers[i] != NULL; i++) {
-		drivers[i]->settle();
+		drivers[i]->cleanup();
 	}
-	block_anchors_settle();
+	block_anchors_cleanup();
 }

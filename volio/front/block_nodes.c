@@ -99,7 +99,7 @@ static void anchors_each(void (*fn)(const char *anchor, const char *name))
 	}
 }
 
-static void nodes_settle(const char *anchor, const char *name)
+static void nodes_cleanup(const char *anchor, const char *name)
 {
 	static const char *const directories[BLOCK_NODES] = { "dsk", "blk" };
 	char path[PATH_MAX];
@@ -110,18 +110,18 @@ static void nodes_settle(const char *anchor, const char *name)
 	}
 }
 
-static void anchor_settle(const char *anchor, const char *name)
+static void anchor_cleanup(const char *anchor, const char *name)
 {
 	(void)name;
 	node_remove(anchor, volume_facts_node_device(anchor));
 }
 
-void block_nodes_settle(void)
+void block_nodes_cleanup(void)
 {
-	anchors_each(nodes_settle);
+	anchors_each(nodes_cleanup);
 }
 
-void block_anchors_settle(void)
+void block_anchors_cleanup(void)
 {
-	anchors_each(anchor_settle);
+	anchors_each(anchor_cleanup);
 }

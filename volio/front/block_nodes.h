@@ -26,14 +26,13 @@ struct block_nodes {
 	bool set_permissions; /* also on nodes that exist, where a chown by hand stays otherwise */
 };
 
-/* Makes the nodes that are wanted, and removes the others. Returns 0, or an error and its reason.
- */
+/* Makes the wanted nodes and removes the others. Returns 0, or an error and its reason. */
 int block_nodes_update(const struct block_nodes *nodes, char *out_reason);
 /* Removes all nodes, the anchor too. */
 void block_nodes_remove(const struct block_nodes *nodes);
 /* Removes the public nodes that a killed vxiod has left. */
-void block_nodes_settle(void);
-/* The same for the anchors, after the drivers have settled. */
-void block_anchors_settle(void);
+void block_nodes_cleanup(void);
+/* Removes the anchors, which the drivers need for their own cleanup first. */
+void block_anchors_cleanup(void);
 
 #endif

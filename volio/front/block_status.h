@@ -10,8 +10,7 @@ struct block_status;
 
 struct block_status_query {
 	struct nbd_status_request request;
-	const struct nbd_context
-		*context; /* at least one; they must last until the end or the cancel */
+	const struct nbd_context *context; /* at least one; kept until done() or the cancel */
 	uint32_t contexts;
 	/* Gets 0 and the chunks of the reply, which it frees; or -errno and NULL. */
 	void (*done)(void *ctx, int error, uint8_t *chunks, size_t length);

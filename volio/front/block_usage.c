@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Finds out who uses the block devices, and what their page caches hold. */
+/* Finds the users of the block devices, and what their page caches hold. */
 #include "volio/front/block_device.h"
 
 #include <stdio.h>
@@ -13,7 +13,7 @@
 #include "volio/link/cluster.h"
 #include "volio/os/users.h"
 
-/* ---- who uses them ---- */
+/* ---- the users of all devices ---- */
 
 struct block_look {
 	struct worker_job job;
@@ -32,7 +32,7 @@ static void block_look_run(struct worker_job *job)
 	block_users_probe(look->user, look->anchor, look->count);
 }
 
-/* The kernel still has the file of one that was detached: somebody uses it. */
+/* A detached device that the kernel still keeps has a user, even if /proc shows none. */
 static void block_looked(struct worker_job *job)
 {
 	struct block_look *look = (struct block_look *)job;
@@ -130,7 +130,7 @@ void block_on_leave(void *ctx)
 	gather_end(gather, 0, NULL);
 }
 
-/* ---- V68: does one of them have a user? ---- */
+/* ---- V68: the user of one device ---- */
 
 struct block_probe {
 	struct worker_job job;
@@ -148,12 +148,12 @@ static void block_probe_run(struct worker_job *job)
 
 	users_find(&probe->user, 1);
 	block_users_probe(&probe->user, &probe->anchor, 1);
-	if (probe->user.who[0] == '\0' &&
-	    access(probe->anchor, F_OK) != 0) { /* detached, but not gone */
+	/* Without its anchor the device is detached, and only a user keeps it. */
+	if (probe->user.who[0] == '\0' && access(probe->anchor, F_OK) != 0) {
 		snprintf(probe->user.who, sizeof(probe->user.who), BLOCK_USER_HIDDEN);
 	}
-	if (probe->user.who[0] ==
-	    '\0') { /* V101: a mapping or udev may still keep pages in the cache */
+	/* V101: a mapping or udev may still keep pages in the cache. */
+	if (probe->user.who[0] == '\0') {
 		probe->error = block_users_cache(probe->anchor, true);
 	}
 }
@@ -214,8 +214,8 @@ void block_cache(void *what, enum front_cache_step step, struct gather *gather)
 {
 	const struct block_device *device = what;
 
-	if (device->nodes.device !=
-	    0) { /* Before that only the kernel reads it, for a partition table. */
+	/* Until the device has a number, only the kernel reads it, for a partition table. */
+	if (device->nodes.device != 0) {
 		block_probe_submit(device, block_cache_run, step, gather);
 	}
 }

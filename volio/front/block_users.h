@@ -22,8 +22,7 @@
  */
 void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t count);
 
-/* V101: block_cache_inspect() or block_cache_purge() in a helper, as vxiod never opens its devices.
- */
+/* V101: runs block_cache_inspect() or _purge() in a helper, as vxiod never opens its devices. */
 int block_users_cache(const char *anchor, bool purge);
 
 #endif

@@ -15,9 +15,9 @@ FRONTS(FRONT_DECLARE)
 
 extern const struct front_ops *const front_table[FRONT_COUNT];
 
-/* front_fuse.c: does the file of the volume serve? */
+/* front_fuse.c: returns true if the FUSE file of the volume serves requests. */
 bool front_fuse_serves(const struct volume *volume);
-/* front_block.c: the number of the block device of a volume; 0: none. */
+/* front_block.c: returns the number of the volume's block device, or 0. */
 dev_t front_block_device(const struct volume *volume, char *out_anchor); /* BLOCK_PATH_MAX */
 
 #endif

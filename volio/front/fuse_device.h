@@ -17,7 +17,7 @@ LIST_HEAD(fuse_list, fuse_device);
 struct fuse_front {
 	struct iod *iod;
 	struct fuse_list devices;
-	struct loop_timer timer; /* looks at who waits */
+	struct loop_timer timer; /* checks the waiting processes and the mounts */
 	int mount_table;	 /* /proc/self/mountinfo, which reports changes; -1: none */
 	bool idle;		 /* no device became busy since fuse_is_busy() last found none */
 };
@@ -36,13 +36,13 @@ struct fuse_device {
 	struct loop_timer timer; /* BLOCKED */
 	int fd, error;
 	bool mounted;
-	bool is_snapshot;   /* as udev was told */
+	bool is_snapshot;   /* as last reported to udev */
 	dev_t file_system;  /* of the mount */
 	int spare;	    /* mount_spare.h; negative: none */
 	uint64_t verify_ms; /* SERVING: when to verify that the mount is there; 0: not due */
 	pid_t refused_pid;  /* the last one in the log (V65) */
 	uint64_t length;    /* that the kernel may remember */
-	/* SERVING: who waits at the gate */
+	/* SERVING: the search for killed processes whose requests wait at the gate */
 	bool looking; /* also while the spare mount is attached */
 	struct fuse_waiting waiting;
 	struct lane_call waiting_call;
@@ -53,7 +53,7 @@ struct fuse_device {
 	char link_reason[VX_REASON_MAX];       /* why that could not be made; "": it could */
 	struct device_permissions permissions; /* that the server was given last */
 	char reason[VX_REASON_MAX];	       /* of error */
-	char trouble[VX_REASON_MAX];	       /* the last one that was told; "": none */
+	char trouble[VX_REASON_MAX];	       /* the last error that was logged; "": none */
 	void (*done)(void *ctx);	       /* of remove */
 	void *ctx;
 };
@@ -64,7 +64,7 @@ void fuse_note_present(struct fuse_device *device);
 void fuse_note_missing(struct fuse_device *device);
 /* fuse_watch.c: the timer of struct fuse_front. */
 void fuse_on_timer(void *ctx);
-/* fuse_open.c: a question from the I/O thread. */
+/* fuse_open.c: serves a request of the I/O thread. */
 void fuse_on_ask(struct mail *mail);
 
 #endif

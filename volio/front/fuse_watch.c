@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Looks after the FUSE devices that serve: killed processes that wait, and mounts that are gone. */
+/* Watches the FUSE devices for killed processes that wait, and for mounts that were removed. */
 #include "volio/front/fuse_device.h"
 
 #include <poll.h>
@@ -15,8 +15,10 @@
 #include "volio/os/mounts.h"
 
 #define FUSE_KILLED_QUEUE "killed"
+#define DEVICE_OF(member, pointer) \
+	((struct fuse_device *)((char *)(pointer) - offsetof(struct fuse_device, member)))
 
-/* ---- V30: who waits at the gate and is being killed ---- */
+/* ---- V30: killed processes whose requests wait at the gate ---- */
 
 static void fuse_look_call(struct fuse_device *device, void (*run)(struct lane_call *call),
 			   void (*done)(struct lane_call *call))
@@ -29,8 +31,7 @@ static void fuse_look_call(struct fuse_device *device, void (*run)(struct lane_c
 
 static void fuse_look_end(struct lane_call *call)
 {
-	struct fuse_device *device =
-		(struct fuse_device *)((char *)call - offsetof(struct fuse_device, waiting_call));
+	struct fuse_device *device = DEVICE_OF(waiting_call, call);
 
 	device->looking = false;
 	if (device->done != NULL) {
@@ -40,8 +41,7 @@ static void fuse_look_end(struct lane_call *call)
 
 static void fuse_look_run(struct worker_job *job)
 {
-	struct fuse_device *device =
-		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, waiting_job));
+	struct fuse_device *device = DEVICE_OF(waiting_job, job);
 
 	for (uint32_t i = 0; i < VX_VOLUME_REQUESTS; i++) {
 		struct fuse_waiter *waiter = &device->waiting.of[i];
@@ -53,16 +53,14 @@ static void fuse_look_run(struct worker_job *job)
 
 static void fuse_looked(struct worker_job *job)
 {
-	struct fuse_device *device =
-		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, waiting_job));
+	struct fuse_device *device = DEVICE_OF(waiting_job, job);
 
 	fuse_look_call(device, fuse_run_withdraw, fuse_look_end);
 }
 
 static void fuse_listed(struct lane_call *call)
 {
-	struct fuse_device *device =
-		(struct fuse_device *)((char *)call - offsetof(struct fuse_device, waiting_call));
+	struct fuse_device *device = DEVICE_OF(waiting_call, call);
 
 	if (device->waiting.count == 0) {
 		fuse_look_end(call);
@@ -77,8 +75,7 @@ static void fuse_listed(struct lane_call *call)
 
 static void fuse_restore_run(struct worker_job *job)
 {
-	struct fuse_device *device =
-		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, job));
+	struct fuse_device *device = DEVICE_OF(job, job);
 
 	device->error = place_make(path_device_dir(), device->path, device->reason);
 	if (device->error == 0) {
@@ -90,8 +87,7 @@ static void fuse_restore_run(struct worker_job *job)
 
 static void fuse_restored(struct worker_job *job)
 {
-	struct fuse_device *device =
-		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, job));
+	struct fuse_device *device = DEVICE_OF(job, job);
 
 	if (job->error == 0 && device->error == 0) {
 		log_warning("%s was unmounted by another program, and is mounted again",

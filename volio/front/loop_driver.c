@@ -123,5 +123,5 @@ const struct block_driver block_driver_loop = {
 	.resume_discards = loop_resume_discards,
 	.detach = loop_detach,
 	.destroy = loop_state_destroy,
-	.settle = loopdev_settle,
+	.cleanup = loopdev_settle,
 };

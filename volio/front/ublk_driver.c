@@ -475,5 +475,5 @@ const struct block_driver block_driver_ublk = {
 	.resize = ublk_attach,
 	.detach = ublk_detach,
 	.destroy = ublk_destroy,
-	.settle = ublk_control_settle,
+	.cleanup = ublk_control_cleanup,
 };

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The server for vxconfigd, and for questions of vxclustadm: requests in, answers and events out.
- * Main thread only. */
+/* vxiod's server for vxconfigd and vxclustadm: requests, replies and events. Main thread only. */
 #ifndef VX_VOLIO_CONTROL_H
 #define VX_VOLIO_CONTROL_H
 
@@ -22,7 +21,7 @@ int control_create(struct loop *loop, const struct control_ops *control_ops, str
 		   struct control **out_control);
 void control_free(struct control *control);
 
-/* Askers are connections by number: an answer goes to one if it is still there. */
+/* An asker is the number of a connection. A reply is dropped if that connection has closed. */
 bool control_asker_is_there(const struct control *control, uint64_t asker);
 void control_answer(struct control *control, uint64_t asker, uint64_t cookie, int error,
 		    const char *reason);

@@ -426,7 +426,7 @@ static bool plex_fill(struct map_io *io, struct drl_disk *from)
 	} else {
 		const uint32_t logs = from->conf->logs;
 
-		/* The second round accepts bad sectors, unless the target has failed. */
+		/* The second pass accepts bad sectors, unless the target has failed. */
 		for (uint32_t i = 0; i < 2 * logs && !is_ready && io->log->failed == 0; i++) {
 			source->plex = i % logs;
 			source->may_lose =

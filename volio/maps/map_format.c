@@ -213,9 +213,8 @@ void map_block_apply(struct map_block *block, uint32_t first, const uint8_t *cha
 		     uint64_t generation)
 {
 	static const struct map_entry none = { 0, MAP_ENTRY_TOUCHED };
-	uint8_t after[MAP_DISCARDED_OLD + 1][MAP_TABLE_ROWS + 1] = {
-		0
-	}; /* by change and old row */
+	/* The new row for each change and old row; 0: not computed yet. */
+	uint8_t after[MAP_DISCARDED_OLD + 1][MAP_TABLE_ROWS + 1] = { 0 };
 
 	for (uint32_t i = 0; i < count; i++) {
 		uint8_t old = block->row[first + i];

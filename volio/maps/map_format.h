@@ -48,8 +48,7 @@ enum map_change {
 
 struct map_entry {
 	uint64_t generation; /* No later generation had begun when the change was durable. */
-	/* MAP_ENTRY_DISCARDED plus a generation that had begun before the discard, or one of the
-	 * others */
+	/* A MAP_ENTRY_*. A discard adds a generation that had begun before it. */
 	uint64_t kind;
 };
 
@@ -74,8 +73,7 @@ void map_directory_add(uint8_t *bytes, uint32_t segment);
 bool map_block_decode(const uint8_t *bytes, const struct map_block_id *id, struct map_block *out);
 /* V113: if the table has too many rows, this merges some, so that no grain looks less changed. */
 void map_block_encode(uint8_t *bytes, const struct map_block_id *id, struct map_block *block);
-/* Records change[i], an enum map_change, for grain first + i. Call it once between two encodings.
- */
+/* Records the enum map_change change[i] for grain first + i. Call it once for each encoding. */
 void map_block_apply(struct map_block *block, uint32_t first, const uint8_t *change, uint32_t count,
 		     uint64_t generation);
 /* Makes a block in which every grain is written in that generation. */

@@ -3,7 +3,6 @@
 #include "volio/maps/unsaved.h"
 
 #include <errno.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/bits.h"
@@ -66,7 +65,7 @@ void unsaved_note(struct unsaved *unsaved, uint32_t first, uint32_t end, enum ma
 	}
 }
 
-void unsaved_doubt_discards(struct unsaved *unsaved, uint32_t first, uint32_t end)
+void unsaved_cancel_discards(struct unsaved *unsaved, uint32_t first, uint32_t end)
 {
 	for (uint32_t i = first; (i = bits_next(unsaved->hole, i, end)) < end; i++) {
 		if (!bits_get(unsaved->data, i)) {

@@ -38,7 +38,7 @@ void unsaved_free(struct unsaved *unsaved);
 /* The grains are in marked regions. MAP_TOUCHED leaves an earlier change of a grain as it is. */
 void unsaved_note(struct unsaved *unsaved, uint32_t first, uint32_t end, enum map_change change);
 /* Those of the grains that were discarded count as written. */
-void unsaved_doubt_discards(struct unsaved *unsaved, uint32_t first, uint32_t end);
+void unsaved_cancel_discards(struct unsaved *unsaved, uint32_t first, uint32_t end);
 void unsaved_begin_generation(struct unsaved *unsaved, const struct drl *drl);
 
 /* Returns the most grains that a batch can have. Any thread. */
@@ -48,8 +48,7 @@ uint32_t unsaved_batch_grains(uint32_t regions, uint32_t region_grains);
  * Returns false if there are none.
  */
 bool unsaved_take(struct unsaved *unsaved, const struct drl *drl, struct map_batch *batch);
-/* The last batch is durable on all log plexes. This clears the coarse bits that it makes needless.
- */
+/* Clears the coarse bits of the last batch, which is now durable on all log plexes. */
 void unsaved_forget(struct unsaved *unsaved, struct drl *drl, const struct map_batch *batch);
 
 /* Sets bit i of out_map if grain first + i is unsaved. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Where another process stands in the file of a volume. */
+/* Another process's position in the file of a volume. */
 #include "volio/os/file_position.h"
 
 #include <dirent.h>

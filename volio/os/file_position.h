@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Where another process stands in the file of a volume. FUSE does not report an lseek(). */
+/* Another process's position in the file of a volume. FUSE does not report an lseek(). */
 #ifndef VX_VOLIO_FILE_POSITION_H
 #define VX_VOLIO_FILE_POSITION_H
 

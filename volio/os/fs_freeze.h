@@ -26,8 +26,7 @@
 
 struct fs_freeze_reply {
 	int error;
-	/* False without an error: nothing is mounted, it was frozen already, or it was only synced.
-	 */
+	/* False without an error: nothing is mounted, or it was already frozen or only synced. */
 	bool frozen;
 	bool is_for_all_nodes; /* It is a cluster file system, whose thaw releases them too. */
 	char reason[VX_REASON_MAX];
@@ -37,8 +36,7 @@ struct fs_freeze_reply {
 bool fs_freeze_is_helper(int argc, char **argv);
 int fs_freeze_main(char **argv);
 
-/* Thaws what killed helpers have left frozen. It blocks, and is only for use while no vxiod serves.
- */
+/* Thaws what killed helpers have left frozen. It blocks, and is for use while no vxiod serves. */
 void fs_freeze_cleanup(void);
 
 #endif

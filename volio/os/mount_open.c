@@ -8,7 +8,6 @@
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
@@ -22,8 +21,7 @@ struct search {
 	int result; /* of mount_open() */
 };
 
-/* A file system such as btrfs has a device number of its own, and names the device as its source.
- */
+/* A file system such as btrfs has its own device number, and names the device as its source. */
 static bool mount_is_of(const struct mounts_entry *mount, dev_t device)
 {
 	struct stat source;

@@ -25,7 +25,7 @@ bool checksums_have(const struct checksums *checksums, const struct volconf *con
 
 /* ---- the log ---- */
 
-struct turn_job {
+struct load_job {
 	struct map_job job;
 	struct checksum_block old, next;
 	struct checksums *checksums;
@@ -45,9 +45,9 @@ static bool block_transfer(struct drl_disk *log, uint32_t plex, uint64_t index, 
 }
 
 /* A checksum that gets lost does no harm, so nothing is flushed, and a bad sector fails no log. */
-static int turn_run(struct map_job *job)
+static int load_run(struct map_job *job)
 {
-	struct turn_job *turn = (struct turn_job *)job;
+	struct load_job *load = (struct load_job *)job;
 	struct checksum_identity identity = job->conf->checksums.identity;
 	uint8_t *bytes = aligned_alloc(VX_BLOCK, VX_BLOCK);
 
@@ -57,58 +57,58 @@ static int turn_run(struct map_job *job)
 	identity.group_hash = drl_group_hash(job->conf->log_dgid);
 	job->log.rewrites_unreadable = true;
 	for (uint32_t plex = 0; plex < job->conf->logs; plex++) {
-		if (turn->old.index != CHECKSUMS_NO_BLOCK) {
-			checksum_block_encode(bytes, &identity, &turn->old);
-			(void)block_transfer(&job->log, plex, turn->old.index, bytes, true);
+		if (load->old.index != CHECKSUMS_NO_BLOCK) {
+			checksum_block_encode(bytes, &identity, &load->old);
+			(void)block_transfer(&job->log, plex, load->old.index, bytes, true);
 		}
-		if (turn->next.index != CHECKSUMS_NO_BLOCK &&
-		    block_transfer(&job->log, plex, turn->next.index, bytes, false)) {
-			checksum_block_merge(&turn->next, &identity, bytes);
+		if (load->next.index != CHECKSUMS_NO_BLOCK &&
+		    block_transfer(&job->log, plex, load->next.index, bytes, false)) {
+			checksum_block_merge(&load->next, &identity, bytes);
 		}
 	}
 	free(bytes);
 	return 0;
 }
 
-static void turn_on_done(struct map_job *job, int result)
+static void load_on_done(struct map_job *job, int result)
 {
-	struct turn_job *turn = (struct turn_job *)job;
-	struct checksums *checksums = turn->checksums;
+	struct load_job *load = (struct load_job *)job;
+	struct checksums *checksums = load->checksums;
 	bool counts = result == 0 && job->conf == job->volume->conf;
 
 	if (counts) {
-		checksums->block = turn->next;
+		checksums->block = load->next;
 		checksums->identity = job->conf->checksums.identity;
 		checksums->is_changed = false;
 	}
-	turn->done(turn->ctx, counts ? 0 : -ECANCELED);
+	load->done(load->ctx, counts ? 0 : -ECANCELED);
 }
 
-static void turn_free(struct map_job *job)
+static void load_free(struct map_job *job)
 {
 	free(job);
 }
 
-void checksums_turn(struct checksums *checksums, struct volume *volume, uint64_t index,
+void checksums_load(struct checksums *checksums, struct volume *volume, uint64_t index,
 		    void (*done)(void *ctx, int result), void *ctx)
 {
-	static const struct map_job_ops ops = { turn_run, turn_on_done, turn_free, false };
-	struct turn_job *turn = record_alloc(1, sizeof(*turn));
+	static const struct map_job_ops ops = { load_run, load_on_done, load_free, false };
+	struct load_job *load = record_alloc(1, sizeof(*load));
 
-	turn->old = checksums->block;
+	load->old = checksums->block;
 	if (!checksums->is_changed || !identity_holds(checksums, volume->conf)) {
-		turn->old.index = CHECKSUMS_NO_BLOCK;
+		load->old.index = CHECKSUMS_NO_BLOCK;
 	}
-	turn->next.index = index;
-	turn->checksums = checksums;
-	turn->done = done;
-	turn->ctx = ctx;
-	map_job_submit(volume, &turn->job, &ops);
+	load->next.index = index;
+	load->checksums = checksums;
+	load->done = done;
+	load->ctx = ctx;
+	map_job_submit(volume, &load->job, &ops);
 }
 
 /* ---- a comparison ---- */
 
-static bool unit_is_unchanged(const struct volconf *conf, const struct grain_scan *grain_scan,
+static bool unit_is_unchanged(const struct volconf *conf, const struct grain_scan *scan,
 			      uint64_t unit, uint64_t generation)
 {
 	uint64_t start = unit * CHECKSUM_UNIT_BYTES;
@@ -116,8 +116,8 @@ static bool unit_is_unchanged(const struct volconf *conf, const struct grain_sca
 
 	for (uint64_t grain = start / conf->maps.grain_bytes; grain * conf->maps.grain_bytes < end;
 	     grain++) {
-		if (grain < grain_scan->first || grain >= grain_scan->end ||
-		    (grain_scan_generation(grain_scan, (uint32_t)grain) >= generation &&
+		if (grain < scan->first || grain >= scan->end ||
+		    (grain_scan_generation(scan, (uint32_t)grain) >= generation &&
 		     !LIFE_MUTANT(V176_WRITE))) {
 			return false;
 		}
@@ -131,24 +131,23 @@ static uint64_t job_units(const struct copy_job *job)
 	       job->offset / CHECKSUM_UNIT_BYTES;
 }
 
-void checksums_give(struct checksums *checksums, const struct volconf *conf,
-		    const struct grain_scan *grain_scan, struct copy_job *job)
+void checksums_supply(struct checksums *checksums, const struct volconf *conf,
+		      const struct grain_scan *scan, struct copy_job *job)
 {
 	for (uint64_t i = 0; i < job_units(job); i++) {
 		uint64_t unit = job->offset / CHECKSUM_UNIT_BYTES + i;
 		const struct checksum *known = &checksums->block.unit[unit % CHECKSUM_BLOCK_UNITS];
 
 		checksums->unit[i] = (struct copy_unit){
-			.has_checksum =
-				unit_is_unchanged(conf, grain_scan, unit, known->generation),
+			.has_checksum = unit_is_unchanged(conf, scan, unit, known->generation),
 			.crc = known->crc,
 		};
 	}
 	job->unit = checksums->unit;
 }
 
-void checksums_take(struct checksums *checksums, uint64_t generation, const struct copy_job *job,
-		    bool accepts)
+void checksums_record(struct checksums *checksums, uint64_t generation, const struct copy_job *job,
+		      bool accepts)
 {
 	for (uint64_t i = 0; i < job_units(job); i++) {
 		uint64_t unit = job->offset / CHECKSUM_UNIT_BYTES + i;

@@ -28,14 +28,14 @@ bool checksums_have(const struct checksums *checksums, const struct volconf *con
  * CHECKSUMS_NO_BLOCK. grain_scan_can_read() must hold. done gets 0, or -ECANCELED if the volume has
  * changed or a log has hung meanwhile. The checksums must last until then.
  */
-void checksums_turn(struct checksums *checksums, struct volume *volume, uint64_t index,
+void checksums_load(struct checksums *checksums, struct volume *volume, uint64_t index,
 		    void (*done)(void *ctx, int result), void *ctx);
 
 /* Gives a comparison within the block in memory the checksums that no write has outdated. */
-void checksums_give(struct checksums *checksums, const struct volconf *conf,
-		    const struct grain_scan *grain_scan, struct copy_job *job);
+void checksums_supply(struct checksums *checksums, const struct volconf *conf,
+		      const struct grain_scan *scan, struct copy_job *job);
 /* Records what the comparison has found. accepts: the administrator has asked for a repair. */
-void checksums_take(struct checksums *checksums, uint64_t generation, const struct copy_job *job,
-		    bool accepts);
+void checksums_record(struct checksums *checksums, uint64_t generation, const struct copy_job *job,
+		      bool accepts);
 
 #endif

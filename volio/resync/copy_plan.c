@@ -35,7 +35,7 @@ static bool plan_add(struct copy_plan *plan, const struct copy_need *need, struc
 	return next.end == end;
 }
 
-/* V116: returns true if nobody has used the grain since the volume got its blank space. */
+/* V116: returns true if no node has used the grain since the volume got its blank space. */
 static bool grain_predates_growth(const struct copy_need *need, uint32_t grain)
 {
 	const struct volconf_maps *maps = &need->conf->maps;

@@ -24,7 +24,7 @@ struct copy_plan {
 	uint32_t extents;
 	uint64_t end; /* The plan covers the window up to here. */
 	uint64_t copy_bytes, hole_bytes;
-	bool is_recovery; /* It makes all plexes equal in that range. */
+	bool is_recovery; /* It brings all plexes in sync in that range. */
 };
 
 void copy_plan_make(const struct copy_need *need, struct copy_plan *out_plan);

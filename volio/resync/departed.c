@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The owner saves the changes that departed nodes have left as coarse bits. */
+/* The owner of a resync saves the changes that departed nodes have left as coarse bits. */
 #include "volio/resync/departed.h"
 
 #include <stdlib.h>

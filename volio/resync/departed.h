@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* V112: the owner saves the changes that departed nodes have left as coarse bits. Main thread only.
- */
+/* V112: the owner saves the changes that departed nodes left as coarse bits. Main thread only. */
 #ifndef VX_VOLIO_RESYNC_DEPARTED_H
 #define VX_VOLIO_RESYNC_DEPARTED_H
 

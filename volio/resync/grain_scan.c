@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What the change maps and the nodes' memories say about the grains of a window. */
+/* Collects the state of the grains of a window from the change maps and from all nodes. */
 #include "volio/resync/grain_scan.h"
 
 #include <errno.h>
@@ -18,43 +18,41 @@ uint64_t grain_scan_window_bytes(const struct volconf *conf)
 	return MAP_SEGMENT_GRAINS * conf->maps.grain_bytes;
 }
 
-void grain_scan_begin(struct grain_scan *grain_scan, const struct volconf *conf, uint64_t serial,
+void grain_scan_begin(struct grain_scan *scan, const struct volconf *conf, uint64_t serial,
 		      uint64_t offset, uint64_t length)
 {
-	free(grain_scan->unsaved);
-	free(grain_scan->history);
-	*grain_scan = (struct grain_scan){ 0 };
+	free(scan->unsaved);
+	free(scan->history);
+	*scan = (struct grain_scan){ 0 };
 	if (length > 0) {
-		grain_scan->maps = conf->maps.id;
-		grain_scan->serial = serial;
-		grain_scan->first = (uint32_t)(offset / conf->maps.grain_bytes);
-		grain_scan->end = (uint32_t)howmany(offset + length, conf->maps.grain_bytes);
-		grain_scan->unsaved = record_alloc(bits_words(grain_scan->end - grain_scan->first),
-						   sizeof(uint64_t));
+		scan->maps = conf->maps.id;
+		scan->serial = serial;
+		scan->first = (uint32_t)(offset / conf->maps.grain_bytes);
+		scan->end = (uint32_t)howmany(offset + length, conf->maps.grain_bytes);
+		scan->unsaved = record_alloc(bits_words(scan->end - scan->first), sizeof(uint64_t));
 	}
 }
 
-void grain_scan_take_ack(struct grain_scan *grain_scan, const Vx__WindowAck *ack)
+void grain_scan_take_ack(struct grain_scan *scan, const Vx__WindowAck *ack)
 {
-	if (grain_scan->maps == 0 || ack->serial != grain_scan->serial) {
+	if (scan->maps == 0 || ack->serial != scan->serial) {
 		return;
 	}
-	grain_scan->slots |= ack->slots;
+	scan->slots |= ack->slots;
 	for (size_t i = 0; i < ack->unsaved.len && !MUTANT(V115_ACK); i++) {
 		for (unsigned int byte = ack->unsaved.data[i]; byte != 0; byte &= byte - 1) {
 			uint64_t grain = ack->unsaved_from + 8 * i + (size_t)__builtin_ctz(byte);
 
-			if (grain >= grain_scan->first && grain < grain_scan->end) {
-				bits_put(grain_scan->unsaved, (uint32_t)(grain - grain_scan->first),
-					 true);
+			if (grain >= scan->first && grain < scan->end) {
+				bits_put(scan->unsaved, (uint32_t)(grain - scan->first), true);
 			}
 		}
 	}
 }
 
-bool grain_scan_counts(const struct grain_scan *grain_scan, const struct volconf *conf)
+bool grain_scan_counts(const struct grain_scan *scan, const struct volconf *conf)
 {
-	return volconf_has_maps(conf) && grain_scan->maps == conf->maps.id;
+	return volconf_has_maps(conf) && scan->maps == conf->maps.id;
 }
 
 bool grain_scan_can_read(const struct volume *volume)
@@ -62,19 +60,19 @@ bool grain_scan_can_read(const struct volume *volume)
 	return volume->holds == 0 && volume->recovery_writes == 0;
 }
 
-struct grain_scan_job {
+struct scan_job {
 	struct map_job job;
 	struct map_visit visit;
 	struct map_history *history;
 	uint64_t *coarse; /* the regions that count as written for want of their entries */
-	struct grain_scan *grain_scan;
+	struct grain_scan *scan;
 	void (*done)(void *ctx, int result);
 	void *ctx;
 };
 
-static void grain_scan_visit(void *ctx, uint32_t first, uint32_t end, const struct map_entry *entry)
+static void scan_visit(void *ctx, uint32_t first, uint32_t end, const struct map_entry *entry)
 {
-	struct grain_scan_job *read = ctx;
+	struct scan_job *read = ctx;
 	const struct volconf *conf = read->job.conf;
 	uint32_t region_grains = (uint32_t)(conf->region_bytes / conf->maps.grain_bytes);
 
@@ -88,9 +86,9 @@ static void grain_scan_visit(void *ctx, uint32_t first, uint32_t end, const stru
 }
 
 /* V116: blank space that is copied instead of zeroed must count as written for good. */
-static int grain_scan_run(struct map_job *job)
+static int scan_run(struct map_job *job)
 {
-	struct grain_scan_job *read = (struct grain_scan_job *)job;
+	struct scan_job *read = (struct scan_job *)job;
 	const struct volconf *conf = job->conf;
 
 	map_disk_visit(&job->log, &read->visit);
@@ -104,60 +102,58 @@ static int grain_scan_run(struct map_job *job)
 		       : -EIO;
 }
 
-static void grain_scan_on_read(struct map_job *job, int result)
+static void scan_on_read(struct map_job *job, int result)
 {
-	struct grain_scan_job *read = (struct grain_scan_job *)job;
+	struct scan_job *read = (struct scan_job *)job;
 
 	result = job->conf != job->volume->conf ? -ECANCELED : result;
 	job->volume->has_departed_changes |= job->conf->maps.blank != 0;
 	if (result == 0) {
-		free(read->grain_scan->history);
-		read->grain_scan->history = read->history;
+		free(read->scan->history);
+		read->scan->history = read->history;
 		read->history = NULL;
 	}
 	read->done(read->ctx, result);
 }
 
-static void grain_scan_job_free(struct map_job *job)
+static void scan_job_free(struct map_job *job)
 {
-	struct grain_scan_job *read = (struct grain_scan_job *)job;
+	struct scan_job *read = (struct scan_job *)job;
 
 	free(read->history);
 	free(read->coarse);
 	free(read);
 }
 
-void grain_scan_read(struct volume *volume, struct grain_scan *grain_scan,
+void grain_scan_read(struct volume *volume, struct grain_scan *scan,
 		     void (*done)(void *ctx, int result), void *ctx)
 {
-	static const struct map_job_ops ops = { grain_scan_run, grain_scan_on_read,
-						grain_scan_job_free, true };
-	struct grain_scan_job *read = record_alloc(1, sizeof(*read));
+	static const struct map_job_ops ops = { scan_run, scan_on_read, scan_job_free, true };
+	struct scan_job *read = record_alloc(1, sizeof(*read));
 
-	read->visit = (struct map_visit){ grain_scan->first, grain_scan->end, grain_scan->slots,
-					  grain_scan_visit, read };
-	read->history = record_alloc(grain_scan->end - grain_scan->first, sizeof(*read->history));
+	read->visit = (struct map_visit){ scan->first, scan->end, scan->slots, scan_visit, read };
+	read->history = record_alloc(scan->end - scan->first, sizeof(*read->history));
 	read->coarse = record_alloc(bits_words(volume->conf->regions), sizeof(uint64_t));
-	read->grain_scan = grain_scan;
+	read->scan = scan;
 	read->done = done;
 	read->ctx = ctx;
 	map_job_submit(volume, &read->job, &ops);
 }
 
-uint64_t grain_scan_generation(const struct grain_scan *grain_scan, uint32_t grain)
+uint64_t grain_scan_generation(const struct grain_scan *scan, uint32_t grain)
 {
-	uint32_t i = grain - grain_scan->first;
+	uint32_t i = grain - scan->first;
 
-	return bits_get(grain_scan->unsaved, i) ? MAP_NOW : grain_scan->history[i].generation;
+	return bits_get(scan->unsaved, i) ? MAP_NOW : scan->history[i].generation;
 }
 
-bool grain_scan_is_written(const struct grain_scan *grain_scan, const struct volconf *conf,
+bool grain_scan_is_written(const struct grain_scan *scan, const struct volconf *conf,
 			   uint32_t grain)
 {
-	uint32_t i = grain - grain_scan->first;
+	uint32_t i = grain - scan->first;
 	bool held_data = grain * conf->maps.grain_bytes < conf->maps.unwritten_from;
 
-	return bits_get(grain_scan->unsaved, i) ||
-	       map_history_holds_data(grain_scan->history[i], held_data && !MUTANT(V114_HELD),
+	return bits_get(scan->unsaved, i) ||
+	       map_history_holds_data(scan->history[i], held_data && !MUTANT(V114_HELD),
 				      conf->maps.written_in);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The owner has the master record how far a long operation has come. */
+/* The owner of a resync reports the point from which a long operation can resume. */
 #include "volio/resync/reached.h"
 
 #include <sys/param.h>

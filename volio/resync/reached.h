@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The owner has the master record how far a long operation has come (V120). Main thread only. */
+/* V120: the owner reports a long operation's resume point to the master. Main thread only. */
 #ifndef VX_VOLIO_RESYNC_REACHED_H
 #define VX_VOLIO_RESYNC_REACHED_H
 

@@ -62,7 +62,7 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 		       uint64_t serial, int result);
 
 /* V115. A recovery alone copies whole regions, whatever the change maps say. */
-static bool sync_grain_scans(const struct volume *volume)
+static bool sync_needs_scan(const struct volume *volume)
 {
 	const struct volconf *conf = volume->conf;
 
@@ -85,7 +85,7 @@ static void sync_send_window(struct sync *sync, const struct resync_effects *eff
 	window.n_attach = sync->attaches;
 	window.differs = sync->volume->differs.heard;
 	grain_scan_begin(&sync->grain_scan, sync->volume->conf, effects->serial, effects->offset,
-		     effects->window && sync_grain_scans(sync->volume) ? effects->length : 0);
+		     effects->window && sync_needs_scan(sync->volume) ? effects->length : 0);
 	window.maps = sync->grain_scan.maps;
 	sync->volume->sync_serial = effects->serial;
 	sync->asked_ms = clock_ms();
@@ -275,7 +275,7 @@ static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_
 	lane_call_send(&sync->copy.call);
 }
 
-static void sync_surveyed(void *ctx, int result)
+static void sync_on_scanned(void *ctx, int result)
 {
 	struct sync *sync = ctx;
 
@@ -303,7 +303,7 @@ static void sync_copy(struct sync *sync)
 	} else if (!grain_scan_can_read(volume)) {
 		loop_timer_set(volume->group->iod->loop, &sync->cancel_timer, 0, sync_on_cancelled, sync);
 	} else {
-		grain_scan_read(volume, &sync->grain_scan, sync_surveyed, sync);
+		grain_scan_read(volume, &sync->grain_scan, sync_on_scanned, sync);
 	}
 }
 
@@ -366,7 +366,7 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 	/* one plex: nothing is copied */
 	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : sync_copy_bytes(sync);
 	sync->core.slow = slow_ms > 0;
-	sync->core.span = sync_grain_scans(volume)	       ? MIN(sync->window_size.span, grain_scan_window_bytes(volume->conf)) :
+	sync->core.span = sync_needs_scan(volume)	       ? MIN(sync->window_size.span, grain_scan_window_bytes(volume->conf)) :
 			  volume->conf->zeroing != 0 ? sync->window_size.span :
 						       0;
 	sync->core.jumps = sync->core.span != 0 && !sync_is_throttled(sync);

@@ -25,7 +25,7 @@ void sync_send_done(struct volume *volume, uint64_t regions, uint64_t ms, const 
 /* Asks for a window, or gives it back (length 0), without a word on what became clean. */
 void sync_send_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length);
 /* The same with the id of the change maps whose unsaved grains the nodes are to tell (V115), or 0. */
-void sync_send_grain_scan(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length, uint64_t maps);
+void sync_send_scan_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length, uint64_t maps);
 /* Maps that are in no log: the others learn them here. */
 void sync_send_start(struct volume *volume);
 /* Begins the resync of a volume that has none. */

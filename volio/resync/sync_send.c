@@ -28,10 +28,10 @@ void sync_send(struct volume *volume, const Vx__IodMsg *msg)
 
 void sync_send_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length)
 {
-	sync_send_grain_scan(volume, serial, offset, length, 0);
+	sync_send_scan_range(volume, serial, offset, length, 0);
 }
 
-void sync_send_grain_scan(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length, uint64_t maps)
+void sync_send_scan_range(struct volume *volume, uint64_t serial, uint64_t offset, uint64_t length, uint64_t maps)
 {
 	Vx__Window window = VX__WINDOW__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;

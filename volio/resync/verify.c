@@ -299,11 +299,11 @@ static void verify_compared(struct lane_call *call)
 	struct volume *volume = verify->volume;
 
 	if (call->result == 0 && verify->compare.unit != NULL) {
-		checksums_take(&verify->checksums, verify->generation, &verify->compare, verify->compare.votes);
+		checksums_record(&verify->checksums, verify->generation, &verify->compare, verify->compare.votes);
 	}
 	if (call->result == 0 && verify->core.state != RESYNC_STOPPED && verify->checksums.is_changed &&
 	    verify->plan.end == volume->conf->length && grain_scan_can_read(volume)) {
-		checksums_turn(&verify->checksums, volume, CHECKSUMS_NO_BLOCK, verify_on_stored, verify);
+		checksums_load(&verify->checksums, volume, CHECKSUMS_NO_BLOCK, verify_on_stored, verify);
 	} else {
 		verify_compare_end(verify, call->result);
 	}
@@ -315,7 +315,7 @@ static uint64_t verify_window_bytes(const struct volconf *conf)
 	return conf->checksums.generation != 0 ? roundup(conf->pace.most, CHECKSUM_UNIT_BYTES) : conf->pace.most;
 }
 
-static void verify_surveyed(void *ctx, int result);
+static void verify_on_scanned(void *ctx, int result);
 static void verify_on_cancelled(void *ctx);
 
 static void verify_compare_planned(struct verify *verify, const struct grain_scan *grain_scan)
@@ -339,9 +339,9 @@ static void verify_compare_planned(struct verify *verify, const struct grain_sca
 
 		if (checksums_have(&verify->checksums, conf, block)) {
 			verify->generation = conf->checksums.generation;
-			checksums_give(&verify->checksums, conf, grain_scan, &verify->compare);
+			checksums_supply(&verify->checksums, conf, grain_scan, &verify->compare);
 		} else if (grain_scan_can_read(volume)) {
-			checksums_turn(&verify->checksums, volume, block, verify_surveyed, verify);
+			checksums_load(&verify->checksums, volume, block, verify_on_scanned, verify);
 			return;
 		} else {
 			loop_timer_set(volume->group->iod->loop, &verify->cancel_timer, 0, verify_on_cancelled, verify);
@@ -360,7 +360,7 @@ static void verify_compare_planned(struct verify *verify, const struct grain_sca
 	lane_call_send(&verify->compare.call);
 }
 
-static void verify_surveyed(void *ctx, int result)
+static void verify_on_scanned(void *ctx, int result)
 {
 	struct verify *verify = ctx;
 
@@ -386,7 +386,7 @@ static void verify_compare(struct verify *verify)
 	} else if (!grain_scan_can_read(volume)) {
 		loop_timer_set(volume->group->iod->loop, &verify->cancel_timer, 0, verify_on_cancelled, verify);
 	} else {
-		grain_scan_read(volume, &verify->grain_scan, verify_surveyed, verify);
+		grain_scan_read(volume, &verify->grain_scan, verify_on_scanned, verify);
 	}
 }
 
@@ -439,7 +439,7 @@ static void verify_event(struct verify *verify, enum resync_event_kind kind, uin
 	if (effects.window || effects.release) {
 		volume->sync_serial = effects.serial;
 		grain_scan_begin(&verify->grain_scan, volume->conf, effects.serial, effects.offset, verify->core.span != 0 ? effects.length : 0);
-		sync_send_grain_scan(volume, effects.serial, effects.offset, effects.length, verify->grain_scan.maps);
+		sync_send_scan_range(volume, effects.serial, effects.offset, effects.length, verify->grain_scan.maps);
 	}
 	if (effects.copy) {
 		verify_compare(verify);

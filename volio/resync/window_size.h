@@ -12,15 +12,15 @@
 
 struct window_size {
 	uint64_t span, hole_bytes, copy_bytes;
-	bool is_idle, is_busy; /* all nodes, or one, have said so of the present window */
+	bool is_idle, is_busy; /* In the current window all nodes are idle, or one is busy. */
 	uint32_t rest_ms;
 };
 
 struct window_size window_size_first(void);
-void window_size_begin_window(struct window_size *window_size);
-void window_size_take_load(struct window_size *window_size, Vx__NodeLoad load);
-/* The window [offset, end) has carried out that plan in so many milliseconds. */
-void window_size_adapt(struct window_size *window_size, const struct copy_plan *plan,
-		       uint64_t offset, uint64_t end, uint64_t ms);
+void window_size_begin_window(struct window_size *size);
+void window_size_take_load(struct window_size *size, Vx__NodeLoad load);
+/* Adapts the sizes after the window [offset, end) has carried out the plan in that time. */
+void window_size_adapt(struct window_size *size, const struct copy_plan *plan, uint64_t offset,
+		       uint64_t end, uint64_t ms);
 
 #endif

@@ -59,7 +59,7 @@ static void lease_on_want_sent(struct lane_call *call)
 	volume_busy_end(volume);
 }
 
-/* The I/O thread asks, so that there is one question and one answer at a time. */
+/* The request goes through the I/O thread, so that only one is under way at a time. */
 static void lease_want(struct volume *volume)
 {
 	struct block_lease *lease = &volume->lease;
@@ -92,20 +92,20 @@ void block_lease_opened(struct volume *volume)
 	}
 }
 
-static void grain_scan_begin(void *ctx);
+static void search_begin(void *ctx);
 
-static void grain_scan_on_done(struct gather *gather)
+static void search_on_done(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(grain_scan.gather, gather);
+	struct volume *volume = VOLUME_OF(search.gather, gather);
 	struct block_lease *lease = &volume->lease;
 	bool used = opens_block_user(&volume->group->iod->opens, volume) != NULL;
 	bool dirty = gather->error != 0 && gather->error != -ENOSYS;
 
-	lease->grain_scan.is_running = false;
-	if (lease->grain_scan.is_outdated) {
-		grain_scan_begin(volume);
-	} else if (lease->grain_scan.may_ask) {
-		lease->grain_scan.may_ask = false;
+	lease->search.is_running = false;
+	if (lease->search.is_outdated) {
+		search_begin(volume);
+	} else if (lease->search.may_ask) {
+		lease->search.may_ask = false;
 		if (used) {
 			block_lease_opened(volume);
 		}
@@ -113,36 +113,36 @@ static void grain_scan_on_done(struct gather *gather)
 		lease->is_suspect = false;
 	}
 	/* A mount that was refused ends without a report. */
-	if (lease->is_suspect && !lease->grain_scan.is_running && !volume->leaving &&
-	    ++lease->grain_scan.tries < LEASE_TRIES) {
-		loop_timer_set(volume->group->iod->loop, &lease->grain_scan.timer, LEASE_PAUSE_MS,
-			       grain_scan_begin, volume);
+	if (lease->is_suspect && !lease->search.is_running && !volume->leaving &&
+	    ++lease->search.tries < LEASE_TRIES) {
+		loop_timer_set(volume->group->iod->loop, &lease->search.timer, LEASE_PAUSE_MS,
+			       search_begin, volume);
 	}
 	volume_busy_end(volume);
 }
 
-static void grain_scan_begin(void *ctx)
+static void search_begin(void *ctx)
 {
 	struct volume *volume = ctx;
 	struct block_lease *lease = &volume->lease;
 
-	lease->grain_scan.is_outdated = lease->grain_scan.is_running;
-	if (lease->grain_scan.is_running || volume->leaving || block_lease_is_held(volume)) {
+	lease->search.is_outdated = lease->search.is_running;
+	if (lease->search.is_running || volume->leaving || block_lease_is_held(volume)) {
 		return;
 	}
-	loop_timer_cancel(&lease->grain_scan.timer);
-	lease->grain_scan.is_running = true;
+	loop_timer_cancel(&lease->search.timer);
+	lease->search.is_running = true;
 	volume_busy_begin(volume);
 	lease_cache_step(volume, lease->is_suspect ? FRONT_CACHE_INSPECT : FRONT_CACHE_USERS,
-			 &lease->grain_scan.gather, grain_scan_on_done);
+			 &lease->search.gather, search_on_done);
 }
 
 /* The suspicion ends when the users are gone, so that the next program's writes are not purged. */
 void block_lease_closed(struct volume *volume)
 {
 	if (volume->lease.is_suspect) {
-		volume->lease.grain_scan.tries = 0;
-		grain_scan_begin(volume);
+		volume->lease.search.tries = 0;
+		search_begin(volume);
 	}
 }
 
@@ -155,8 +155,8 @@ static void lease_suspect(struct volume *volume)
 void block_lease_watched(struct volume *volume)
 {
 	if (volume->vio->lease.required && !block_lease_is_held(volume)) {
-		volume->lease.grain_scan.may_ask = true;
-		grain_scan_begin(volume);
+		volume->lease.search.may_ask = true;
+		search_begin(volume);
 	}
 }
 
@@ -210,7 +210,7 @@ static void lease_decide(struct volume *volume, int error)
 	bool granted = error == 0 && volume->conf->exclusive;
 
 	lease->state = granted ? LEASE_HELD : LEASE_NONE;
-	lease->is_opened = lease->is_suspect = lease->grain_scan.may_ask = false;
+	lease->is_opened = lease->is_suspect = lease->search.may_ask = false;
 	if (lease->is_wanted) {
 		lease_answer(volume, error);
 	}
@@ -222,7 +222,7 @@ static void lease_decide(struct volume *volume, int error)
 	if (error != 0) {
 		lease_suspect(volume);
 	}
-	if (granted && lease->asker_count > 0) {
+	if (granted && lease->remote_count > 0) {
 		lease_check_begin(volume);
 	} else {
 		lease_reply_all(volume);
@@ -282,7 +282,7 @@ static void lease_on_granted(struct volume *volume)
 
 	lease_collect_opens(volume);
 
-	bool is_fresh = (lease->is_opened || lease->grain_scan.may_ask) && !lease->is_suspect;
+	bool is_fresh = (lease->is_opened || lease->search.may_ask) && !lease->is_suspect;
 
 	if (is_fresh || !volume->conf->exclusive) {
 		lease_decide(volume, 0);
@@ -297,7 +297,7 @@ static void lease_on_granted(struct volume *volume)
 
 static void lease_ask(void *ctx);
 
-/* udev reads a new device on all nodes at once, so a node that is only asking too is waited for. */
+/* udev reads a new device on all nodes at once, so this retries if another node is only asking. */
 static void lease_on_opened(struct opening *opening, int error, const char *reason)
 {
 	struct volume *volume = VOLUME_OF(opening, opening);
@@ -354,11 +354,11 @@ static void lease_reply_all(struct volume *volume)
 {
 	struct block_lease *lease = &volume->lease;
 
-	for (size_t i = 0; i < lease->asker_count; i++) {
+	for (size_t i = 0; i < lease->remote_count; i++) {
 		opening_reply(volume->group->iod, volume->group->dgid, volume->conf->rid,
-			      lease->asker[i].nodeid, lease->asker[i].serial);
+			      lease->remote[i].nodeid, lease->remote[i].serial);
 	}
-	lease->asker_count = 0;
+	lease->remote_count = 0;
 }
 
 static void lease_check_end(struct volume *volume, enum block_lease_state state)
@@ -447,13 +447,13 @@ static void lease_check_begin(struct volume *volume)
 bool block_lease_defers(struct volume *volume, uint32_t nodeid, uint64_t serial)
 {
 	struct block_lease *lease = &volume->lease;
-	const struct block_lease_asker asker = { nodeid, serial };
+	const struct remote_open remote = { nodeid, serial };
 
 	if (!block_lease_is_held(volume) || volume->leaving ||
 	    opens_has_of(&volume->group->iod->opens, volume)) {
 		return false;
 	}
-	PROTO_ADD(lease->asker, lease->asker_count, asker);
+	PROTO_ADD(lease->remote, lease->remote_count, remote);
 	if (lease->state == LEASE_HELD) {
 		lease_check_begin(volume);
 	}
@@ -468,6 +468,6 @@ void block_lease_init(struct volume *volume)
 void block_lease_forget(struct volume *volume)
 {
 	loop_timer_cancel(&volume->lease.timer);
-	loop_timer_cancel(&volume->lease.grain_scan.timer);
-	free(volume->lease.asker);
+	loop_timer_cancel(&volume->lease.search.timer);
+	free(volume->lease.remote);
 }

@@ -36,7 +36,7 @@ enum block_lease_state {
 };
 
 /* An open of another node that waits for the check. */
-struct block_lease_asker {
+struct remote_open {
 	uint32_t nodeid;
 	uint64_t serial;
 };
@@ -49,8 +49,8 @@ struct block_lease {
 	struct loop_timer timer;
 	uint32_t tries;
 	uint32_t admitted; /* the count of the I/O thread when the check began */
-	struct block_lease_asker *asker;
-	size_t asker_count;
+	struct remote_open *remote;
+	size_t remote_count;
 
 	/* V101 */
 	struct lane_call want_call;
@@ -65,7 +65,7 @@ struct block_lease {
 		bool is_outdated; /* something has happened since it began */
 		bool may_ask;	  /* a user that it finds counts as a reported open */
 		uint32_t tries;
-	} grain_scan; /* looks for users while this node has no lease */
+	} search; /* looks for users while this node has no lease */
 };
 
 void block_lease_init(struct volume *volume);

@@ -10,7 +10,7 @@
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
 
-/* A read of the label, which tells a disk that fails transfers from one that is away. */
+/* A read of the label, which tells a disk that fails transfers from one that is unreachable. */
 struct probe {
 	struct worker_job job;
 	struct iod *iod;
@@ -32,7 +32,7 @@ static void health_report(struct iod *iod, const struct iodisk *disk,
 	control_event(iod->control, &msg);
 }
 
-void disk_health_condemn(struct iod *iod, const struct iodisk *disk)
+void disk_health_report_loss(struct iod *iod, const struct iodisk *disk)
 {
 	health_report(iod, disk, VX__FAILING_REASON__FAILING_ERRORS, false);
 }
@@ -76,18 +76,18 @@ static bool disk_is_to_blame(const struct iodisk *disk, uint64_t now_ms)
 	       (gate == NULL || (gate->failed_ms != UINT64_MAX && now_ms < gate->quorum_until_ms));
 }
 
-static void health_look(void *ctx)
+static void health_check(void *ctx)
 {
 	struct iod *iod = ctx;
 
-	iod->health_looked_ms = clock_ms();
+	iod->health_checked_ms = clock_ms();
 	for (struct iodisk *disk = LIST_FIRST(&iod->disks.list); disk != NULL;
 	     disk = LIST_NEXT(disk, link)) {
 		if (disk->health.is_probed || disk->counters.errors == disk->health.errors) {
 			continue;
 		}
 		disk->health.errors = disk->counters.errors;
-		if (disk_is_to_blame(disk, iod->health_looked_ms)) {
+		if (disk_is_to_blame(disk, iod->health_checked_ms)) {
 			struct probe *probe = record_alloc(1, sizeof(*probe));
 
 			*probe = (struct probe){ .job = { .run = probe_run, .done = probe_done },
@@ -102,12 +102,12 @@ static void health_look(void *ctx)
 
 void disk_health_on_error(struct iod *iod)
 {
-	uint64_t since_ms = clock_ms() - iod->health_looked_ms;
+	uint64_t since_ms = clock_ms() - iod->health_checked_ms;
 
-	if (!iod->health_look_timer.armed && iod->health_round_timer.armed) {
-		loop_timer_set(iod->loop, &iod->health_look_timer,
+	if (!iod->health_check_timer.armed && iod->health_round_timer.armed) {
+		loop_timer_set(iod->loop, &iod->health_check_timer,
 			       since_ms < VX_HEALTH_LOOK_MS ? VX_HEALTH_LOOK_MS - since_ms : 0,
-			       health_look, iod);
+			       health_check, iod);
 	}
 }
 
@@ -133,7 +133,7 @@ static void disk_begin_round(struct iodisk *disk)
 				      : (struct health_load){ total.count - before.count,
 							      total.us - before.us };
 	disk->health.total = total;
-	disk->health.pace = PACE_UNKNOWN;
+	disk->health.speed = SPEED_UNKNOWN;
 }
 
 static void volume_compare_disks(const struct volconf *conf)
@@ -147,13 +147,13 @@ static void volume_compare_disks(const struct volconf *conf)
 		struct iodisk_health *health = &conf->disk[i]->health;
 
 		for (uint32_t k = 0; k < conf->disks && plexes[i] != 0; k++) {
-			enum health_pace pace =
+			enum health_speed speed =
 				plexes[k] != 0 && (plexes[k] & plexes[i]) == 0
 					? health_compare(health->load, conf->disk[k]->health.load)
-					: PACE_UNKNOWN;
+					: SPEED_UNKNOWN;
 
-			if (health->pace != PACE_SLOW && pace != PACE_UNKNOWN) {
-				health->pace = pace;
+			if (health->speed != SPEED_SLOW && speed != SPEED_UNKNOWN) {
+				health->speed = speed;
 			}
 		}
 	}
@@ -162,10 +162,10 @@ static void volume_compare_disks(const struct volconf *conf)
 static void disk_end_round(struct iod *iod, struct iodisk *disk)
 {
 	struct iodisk_health *health = &disk->health;
-	enum health_pace pace = health_on_round(&health->history, health->pace);
+	enum health_speed speed = health_on_round(&health->history, health->speed);
 
-	if (pace == PACE_SLOW || (pace == PACE_QUICK && health->is_slow)) {
-		health->is_slow = pace == PACE_SLOW;
+	if (speed == SPEED_SLOW || (speed == SPEED_QUICK && health->is_slow)) {
+		health->is_slow = speed == SPEED_SLOW;
 		health_report(iod, disk, VX__FAILING_REASON__FAILING_SLOW, !health->is_slow);
 	}
 	if (health->is_full && clock_ms() >= disk->full_until_ms) {
@@ -207,5 +207,5 @@ void disk_health_start(struct iod *iod)
 void disk_health_stop(struct iod *iod)
 {
 	loop_timer_cancel(&iod->health_round_timer);
-	loop_timer_cancel(&iod->health_look_timer);
+	loop_timer_cancel(&iod->health_check_timer);
 }

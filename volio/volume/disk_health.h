@@ -7,9 +7,9 @@
 
 void disk_health_start(struct iod *iod);
 void disk_health_stop(struct iod *iod);
-/* A transfer has failed, so the counters are looked at soon. */
+/* A transfer has failed, so the error counters are checked soon. */
 void disk_health_on_error(struct iod *iod);
-/* The disk has lost data, which needs no further evidence. */
-void disk_health_condemn(struct iod *iod, const struct iodisk *disk);
+/* Reports as failing a disk that has lost data, which needs no further evidence. */
+void disk_health_report_loss(struct iod *iod, const struct iodisk *disk);
 
 #endif

@@ -22,7 +22,7 @@ struct probe {
 	struct iodisk *disk;
 };
 
-static void log_waits_look(void *ctx);
+static void log_waits_check(void *ctx);
 
 static void probe_run(struct worker_job *job)
 {
@@ -43,7 +43,7 @@ static void probe_on_done(struct worker_job *job)
 	probe->iod->disk_probes--;
 	probe->disk->next_probe_ms = clock_ms() + VX_DISK_PROBE_MS;
 	iodisk_put(&probe->iod->disks, probe->disk);
-	log_waits_look(probe->iod);
+	log_waits_check(probe->iod);
 	free(probe);
 }
 
@@ -82,7 +82,7 @@ static bool has_silent_disk(const struct volconf *conf)
 	return false;
 }
 
-/* A disk that answers nothing may be one of a whole array or site. */
+/* If one disk does not answer, its whole array or site may be down, so the group is probed. */
 void disk_probe_around(const struct volume *volume)
 {
 	struct iod_group *group = volume->group;
@@ -159,23 +159,23 @@ static bool log_wait_is_over(struct log_wait *wait)
 	return is_over;
 }
 
-static void log_waits_look(void *ctx)
+static void log_waits_check(void *ctx)
 {
 	struct iod *iod = ctx;
 	struct log_wait *next = NULL;
 
 	for (struct log_wait *wait = LIST_FIRST(&iod->log_waits); wait != NULL; wait = next) {
-		next = LIST_NEXT(wait, link);
+		next = LIST_NEXT(wait, entry);
 		if (log_wait_is_over(wait)) {
-			LIST_REMOVE(wait, link);
+			LIST_REMOVE(wait, entry);
 			worker_submit(iod->worker, "", wait->job);
 		}
 	}
 	if (LIST_EMPTY(&iod->log_waits)) {
 		loop_timer_cancel(&iod->log_waits_timer);
 	} else {
-		loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_look,
-			       iod);
+		loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS,
+			       log_waits_check, iod);
 	}
 }
 
@@ -191,11 +191,11 @@ void log_job_submit(struct log_wait *wait, const struct volume *volume, struct d
 		worker_submit(iod->worker, "", job);
 		return;
 	}
-	LIST_INSERT_HEAD(&iod->log_waits, wait, link);
-	loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_look, iod);
+	LIST_INSERT_HEAD(&iod->log_waits, wait, entry);
+	loop_timer_set(iod->loop, &iod->log_waits_timer, VX_SILENCE_POLL_MS, log_waits_check, iod);
 }
 
-/* ---- a job that can ---- */
+/* ---- a job that can time out ---- */
 
 /* Returns true if the job's current transfer is behind a mirror by the limit. */
 static bool log_is_behind(struct log_watch *watch)

@@ -22,7 +22,7 @@ void disk_probe_around(const struct volume *volume);
 bool volume_is_ahead(const struct volume *volume, uint64_t waited_ms);
 
 struct log_wait {
-	LIST_ENTRY(log_wait) link;
+	LIST_ENTRY(log_wait) entry;
 	const struct volume *volume;
 	struct drl_disk *log;
 	struct worker_job *job;

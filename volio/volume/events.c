@@ -26,8 +26,7 @@ static bool control_may_log(uint64_t *logged_ms)
 	return true;
 }
 
-/* V62: the disk is healthy and refuses only this node. Returns true if the volume has such a disk.
- */
+/* V62: returns true if a disk of the volume is healthy and refuses only this node. */
 static bool control_handle_conflict(struct volume *volume, int error)
 {
 	const struct iodisk *disk = disk_error_find(volume->conf, -EBADE);

@@ -84,8 +84,8 @@ struct iod {
 	struct resyncs *resyncs;   /* private to resync/ */
 	struct instants *instants; /* private to instant/ */
 	struct events_log events;
-	struct loop_timer health_look_timer, health_round_timer; /* V97 */
-	uint64_t health_looked_ms;
+	struct loop_timer health_check_timer, health_round_timer; /* V97 */
+	uint64_t health_checked_ms;
 	uint32_t stall_ms;	  /* V61 */
 	bool dsk_is_block;	  /* compat = 2: dsk/ has the block devices, and rdsk/ the files (V69) */
 	uint32_t resync_slow_ms;

@@ -16,7 +16,7 @@
 struct permissions_lookup {
 	struct worker_job job;
 	struct iod *iod;
-	struct volume *volume; /* NULL: nobody wants the result any more */
+	struct volume *volume; /* NULL: the result is no longer needed */
 	struct volconf_permissions wanted;
 	struct device_permissions found;
 	bool user_known, group_known;
@@ -157,8 +157,8 @@ void permissions_update(struct volume *volume)
 		permissions->current = (struct device_permissions){ .mode = wanted->mode };
 		return;
 	}
-	if (permissions->current.mode ==
-	    0) { /* only root may use a new device until the result is there */
+	/* Only root may use a new device until the lookup has ended. */
+	if (permissions->current.mode == 0) {
 		permissions->current.mode = 0600;
 	}
 	permissions_begin(volume);

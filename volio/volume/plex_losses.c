@@ -28,8 +28,7 @@ void plex_losses_add(struct plex_losses *losses, const struct volconf *conf, uin
 		if (loss->plex_rid == plex_rid) {
 			return;
 		}
-		/* The entry of a plex that is still attached must stay: it would come back later.
-		 */
+		/* An attached plex keeps its entry, or it would be added with a later time. */
 		if (!conf_writes(conf, loss->plex_rid) &&
 		    (oldest == NULL || loss->time_ms < oldest->time_ms)) {
 			oldest = loss;
@@ -40,7 +39,7 @@ void plex_losses_add(struct plex_losses *losses, const struct volconf *conf, uin
 	}
 }
 
-void plex_losses_follow(struct plex_losses *losses, const struct volconf *old,
+void plex_losses_update(struct plex_losses *losses, const struct volconf *old,
 			const struct volconf *conf, uint64_t now_ms)
 {
 	for (size_t i = 0; i < VX_COUNT_OF(losses->entry); i++) {

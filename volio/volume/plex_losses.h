@@ -22,7 +22,7 @@ struct plex_losses {
 void plex_losses_add(struct plex_losses *losses, const struct volconf *conf, uint64_t plex_rid,
 		     uint64_t now_ms);
 /* Adds the plexes that conf has detached, and removes those that it attaches. */
-void plex_losses_follow(struct plex_losses *losses, const struct volconf *old,
+void plex_losses_update(struct plex_losses *losses, const struct volconf *old,
 			const struct volconf *conf, uint64_t now_ms);
 
 #endif

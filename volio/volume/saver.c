@@ -17,7 +17,7 @@
 #define SAVE_BLOCK_MS 2	   /* the pause for each block, which limits the writes to 2 MB/s */
 
 struct saver_waiter {
-	SLIST_ENTRY(saver_waiter) link;
+	SLIST_ENTRY(saver_waiter) entry;
 	struct gather *gather;
 };
 
@@ -74,7 +74,7 @@ static void saver_end(struct volume *volume)
 	saver->is_running = false;
 	volume_map_write_end(volume);
 	while (!saver->is_running && (waiter = SLIST_FIRST(&saver->waiters)) != NULL) {
-		SLIST_REMOVE_HEAD(&saver->waiters, link);
+		SLIST_REMOVE_HEAD(&saver->waiters, entry);
 		gather_end(waiter->gather, 0, NULL);
 		free(waiter);
 	}
@@ -192,7 +192,7 @@ void saver_flush(struct volume *volume, struct gather *gather)
 
 	waiter->gather = gather;
 	gather_add(gather);
-	SLIST_INSERT_HEAD(&volume->saver.waiters, waiter, link);
+	SLIST_INSERT_HEAD(&volume->saver.waiters, waiter, entry);
 	if (!volume->saver.is_running) {
 		saver_start(volume);
 	}

@@ -2,7 +2,6 @@
 /* Blocks that no active plex can read. */
 #include "volio/volume/unreadable.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -113,7 +112,7 @@ static void search_report(const struct search *search, struct volume *volume)
 			conf->group, conf->name, conf->plex[i].name,
 			(unsigned long long)(search->offset / VX_SECTOR),
 			conf->disk[extent.disk]->path);
-		disk_health_condemn(search->iod, conf->disk[extent.disk]);
+		disk_health_report_loss(search->iod, conf->disk[extent.disk]);
 	}
 	control_unreadable(volume, search->offset, conf->block, false);
 	volume->unreadable_reported = true;

@@ -593,7 +593,7 @@ static void volume_applied(struct lane_call *call)
 	}
 	stale_follow(&volume->stale, conf);
 	volume->log_lost = volume->log_lost && conf->logs > 0; /* else V26 */
-	plex_losses_follow(&volume->losses, old, conf, clock_ms());
+	plex_losses_update(&volume->losses, old, conf, clock_ms());
 	free(change->apply.dropped_recover);
 	free(change->apply.column);
 	stuck_free(&change->apply.stuck);

@@ -60,8 +60,8 @@ fault gate-stays-open 6 'I/O stood still on every survivor until that was proven
 
 broken windows-unanswered vxiod \
 	volio/resync/sync.c 'if (volume->sync != NULL) {
-		survey_take_ack(' 'if (volume->sync != NULL && from == 0) {
-		survey_take_ack('
+		grain_scan_take_ack(' 'if (volume->sync != NULL && from == 0) {
+		grain_scan_take_ack('
 fault windows-unanswered 6 'the resync of what $victim had dirty is finished' \
 	use a,b,c windows-unanswered
 

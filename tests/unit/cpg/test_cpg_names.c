@@ -51,8 +51,8 @@ END_TEST
 START_TEST(a_removed_node_keeps_its_name)
 {
 	ck_assert_str_eq(names_of(&names, 9), "nodeid-9");
-	names_remember(&names, 9, "old");
-	names_remember(&names, 9, "bad\033name");
+	names_add_former(&names, 9, "old");
+	names_add_former(&names, 9, "bad\033name");
 	ck_assert(!names_is_listed(&names, 9));
 	ck_assert_str_eq(names_of(&names, 9), "old");
 	ck_assert_uint_eq(names_find(&names, "old"), 9);
@@ -65,10 +65,10 @@ END_TEST
 START_TEST(a_name_never_stands_for_two_nodes)
 {
 	pacemaker = (struct cib){ .node = { { 6, "d.example.org" } }, .node_count = 1 };
-	names_remember(&names, 7, "a");
-	names_remember(&names, 8, "twice");
-	names_remember(&names, 9, "twice");
-	names_remember(&names, 1, "renamed");
+	names_add_former(&names, 7, "a");
+	names_add_former(&names, 8, "twice");
+	names_add_former(&names, 9, "twice");
+	names_add_former(&names, 1, "renamed");
 	ck_assert_uint_eq(names_find(&names, "d.example.org"), 4);
 	ck_assert_str_eq(names_of(&names, 6), "nodeid-6");
 	ck_assert(!names_is_listed(&names, 6));

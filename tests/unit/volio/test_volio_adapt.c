@@ -88,31 +88,29 @@ START_TEST(wide_marks_keep_the_limit)
 }
 END_TEST
 
-static void window_copy(struct window_size *window_size, Vx__NodeLoad other, uint64_t ms)
+static void window_copy(struct window_size *size, Vx__NodeLoad other, uint64_t ms)
 {
-	window_size_begin_window(window_size);
-	window_size_take_load(window_size, VX__NODE_LOAD__LOAD_IDLE);
-	window_size_take_load(window_size, other);
+	window_size_begin_window(size);
+	window_size_take_load(size, VX__NODE_LOAD__LOAD_IDLE);
+	window_size_take_load(size, other);
 
-	const struct copy_plan plan = { .end = window_size->copy_bytes,
-					.copy_bytes = window_size->copy_bytes };
+	const struct copy_plan plan = { .end = size->copy_bytes, .copy_bytes = size->copy_bytes };
 
-	window_size_adapt(window_size, &plan, 0, plan.end, ms);
+	window_size_adapt(size, &plan, 0, plan.end, ms);
 }
 
 START_TEST(a_resync_hurries_alone_and_yields_to_applications)
 {
-	struct window_size window_size = window_size_first();
+	struct window_size size = window_size_first();
 
 	for (int i = 0; i < 10; i++) {
-		window_copy(&window_size, VX__NODE_LOAD__LOAD_IDLE, 5);
+		window_copy(&size, VX__NODE_LOAD__LOAD_IDLE, 5);
 	}
-	ck_assert(window_size.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES &&
-		  window_size.rest_ms == 0);
-	window_copy(&window_size, VX__NODE_LOAD__LOAD_BUSY, 5);
-	ck_assert(window_size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 20);
-	window_copy(&window_size, VX__NODE_LOAD__LOAD_UNKNOWN, 5); /* an older release */
-	ck_assert(window_size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && window_size.rest_ms == 0);
+	ck_assert(size.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES && size.rest_ms == 0);
+	window_copy(&size, VX__NODE_LOAD__LOAD_BUSY, 5);
+	ck_assert(size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && size.rest_ms == 20);
+	window_copy(&size, VX__NODE_LOAD__LOAD_UNKNOWN, 5); /* an older release */
+	ck_assert(size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && size.rest_ms == 0);
 }
 END_TEST
 

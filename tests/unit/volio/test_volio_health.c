@@ -33,16 +33,16 @@ START_TEST(only_a_disk_that_stays_far_slower_is_slow)
 	const struct health_load quick = { 10, 10000 }, slow = { 10, 2000000 };
 	struct health_history history = { 0 };
 
-	ck_assert_int_eq(health_compare(slow, quick), PACE_SLOW);
-	ck_assert_int_eq(health_compare(slow, slow), PACE_QUICK);
-	ck_assert_int_eq(health_compare(quick, (struct health_load){ 10, 10 }), PACE_QUICK);
-	ck_assert_int_eq(health_compare((struct health_load){ 1, 2000000 }, quick), PACE_UNKNOWN);
+	ck_assert_int_eq(health_compare(slow, quick), SPEED_SLOW);
+	ck_assert_int_eq(health_compare(slow, slow), SPEED_QUICK);
+	ck_assert_int_eq(health_compare(quick, (struct health_load){ 10, 10 }), SPEED_QUICK);
+	ck_assert_int_eq(health_compare((struct health_load){ 1, 2000000 }, quick), SPEED_UNKNOWN);
 
-	ck_assert_int_eq(health_on_round(&history, PACE_SLOW), PACE_UNKNOWN);
-	ck_assert_int_eq(health_on_round(&history, PACE_QUICK), PACE_UNKNOWN);
-	ck_assert_int_eq(health_on_round(&history, PACE_SLOW), PACE_UNKNOWN);
-	ck_assert_int_eq(health_on_round(&history, PACE_SLOW), PACE_UNKNOWN);
-	ck_assert_int_eq(health_on_round(&history, PACE_SLOW), PACE_SLOW);
+	ck_assert_int_eq(health_on_round(&history, SPEED_SLOW), SPEED_UNKNOWN);
+	ck_assert_int_eq(health_on_round(&history, SPEED_QUICK), SPEED_UNKNOWN);
+	ck_assert_int_eq(health_on_round(&history, SPEED_SLOW), SPEED_UNKNOWN);
+	ck_assert_int_eq(health_on_round(&history, SPEED_SLOW), SPEED_UNKNOWN);
+	ck_assert_int_eq(health_on_round(&history, SPEED_SLOW), SPEED_SLOW);
 }
 END_TEST
 

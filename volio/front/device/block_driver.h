@@ -49,7 +49,7 @@ struct block_driver {
 	bool (*is_ready)(const void *state);
 	/*
 	 * Makes the device, or takes back the one that was detached and still has a user. That one
-	 * has the same shape, but for its length.
+	 * has the same geometry, but for its length.
 	 */
 	void (*attach)(void *state, const struct block_geometry *geometry, struct block_step *step);
 	/*
@@ -73,7 +73,7 @@ struct block_driver {
 	 */
 	void (*destroy)(void *state, void (*done)(void *ctx), void *ctx);
 	/* Removes the devices that a killed vxiod has left. It blocks; before the daemon runs. */
-	void (*settle)(void);
+	void (*cleanup)(void);
 };
 
 extern const struct block_driver block_driver_loop, block_driver_ublk;
@@ -88,6 +88,6 @@ bool loop_driver_is_opening(const void *state, pid_t pid);
  */
 const struct block_driver *block_driver_choose(const char *name, char *out_reason);
 /* Removes the block devices that a killed vxiod has left, with their nodes. */
-void block_drivers_settle(void);
+void block_drivers_cleanup(void);
 
 #endif

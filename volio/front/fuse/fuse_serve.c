@@ -57,7 +57,7 @@ void fuse_server_free(struct fuse_server *server)
 	struct fuse_file *file;
 
 	while ((file = LIST_FIRST(&server->files.list)) != NULL) {
-		LIST_REMOVE(file, link);
+		LIST_REMOVE(file, entry);
 		free(file);
 	}
 	pages_unmap(server->slot, FUSE_SLOTS_BYTES);

@@ -10,7 +10,7 @@ static struct fuse_file *files_find(const struct fuse_files *files, uint64_t han
 {
 	struct fuse_file *file;
 
-	LIST_FOREACH(file, &files->list, link)
+	LIST_FOREACH(file, &files->list, entry)
 	{
 		if (handle != 0 ? file->handle == handle : file->thread == thread) {
 			return file;
@@ -47,7 +47,7 @@ int fuse_files_open(struct fuse_files *files, pid_t thread)
 void fuse_files_add(struct fuse_files *files, struct fuse_file *file)
 {
 	file->truncated = false;
-	LIST_INSERT_HEAD(&files->list, file, link);
+	LIST_INSERT_HEAD(&files->list, file, entry);
 }
 
 struct fuse_file *fuse_files_remove(struct fuse_files *files, uint64_t handle)
@@ -56,7 +56,7 @@ struct fuse_file *fuse_files_remove(struct fuse_files *files, uint64_t handle)
 
 	if (file != NULL) {
 		files->truncated -= file->truncated;
-		LIST_REMOVE(file, link);
+		LIST_REMOVE(file, entry);
 	}
 	return file;
 }

@@ -19,7 +19,7 @@
 
 /* A file that is open for writing. */
 struct fuse_file {
-	LIST_ENTRY(fuse_file) link;
+	LIST_ENTRY(fuse_file) entry;
 	uint64_t handle;
 	pid_t thread;	      /* that opened it; once it is truncated, that used it last */
 	bool of_block_device; /* a loop device has it open (V47) */
@@ -32,7 +32,7 @@ struct fuse_files {
 	LIST_HEAD(, fuse_file) list; /* the newest first */
 	uint32_t truncated;	     /* of them */
 	bool shrunk;		     /* no write has followed the last truncation */
-	pid_t emptied_by; /* if shrunk: who opened the file that ftruncate() emptied, or 0 */
+	pid_t emptied_by; /* if shrunk: the opener of the file that ftruncate() emptied, or 0 */
 };
 
 /*

@@ -103,14 +103,14 @@ int loop_registry_add(int control_fd)
 		return -errno;
 	}
 
-	int window_size = minors_per_device();
-	int index = (MINOR_FIRST + (int)(choice % MINOR_COUNT)) / window_size;
+	int minors = minors_per_device();
+	int index = (MINOR_FIRST + (int)(choice % MINOR_COUNT)) / minors;
 
-	record_path(index * window_size, RELEASED, path);
+	record_path(index * minors, RELEASED, path);
 	if (access(path, F_OK) == 0) {
 		return -EEXIST;
 	}
-	record_path(index * window_size, "", path);
+	record_path(index * minors, "", path);
 	if (mknod(path, S_IFREG | 0600, 0) != 0) {
 		return -errno;
 	}
@@ -120,7 +120,7 @@ int loop_registry_add(int control_fd)
 		(void)unlink(path);
 		return -error;
 	}
-	return index * window_size;
+	return index * minors;
 }
 
 void loop_registry_release(int minor_number)

@@ -306,7 +306,7 @@ int ublk_control_delete(uint32_t id)
 
 /* ---- after a killed vxiod ---- */
 
-static void control_settle_one(uint32_t id)
+static void control_cleanup_one(uint32_t id)
 {
 	struct ublk_info info = { 0 };
 	int rc = control_exchange(UBLK_GET_DEV_INFO, id, &info, sizeof(info));
@@ -325,7 +325,7 @@ static void control_settle_one(uint32_t id)
 	}
 }
 
-void ublk_control_settle(void)
+void ublk_control_cleanup(void)
 {
 	char pattern[PATH_MAX];
 	glob_t found;
@@ -335,7 +335,7 @@ void ublk_control_settle(void)
 		return;
 	}
 	for (size_t i = 0; i < found.gl_pathc; i++) {
-		control_settle_one(
+		control_cleanup_one(
 			(uint32_t)strtoul(strrchr(found.gl_pathv[i], 'c') + 1, NULL, 10));
 	}
 	globfree(&found);

@@ -35,6 +35,6 @@ int ublk_control_stop(uint32_t id);
 int ublk_control_delete(uint32_t id);
 
 /* Deletes the devices that a killed vxiod of this node has left. */
-void ublk_control_settle(void);
+void ublk_control_cleanup(void);
 
 #endif

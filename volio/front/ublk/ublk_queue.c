@@ -18,7 +18,7 @@
 struct ublk_tag {
 	struct ring_op fetch;
 	struct ublk_queue *queue;
-	STAILQ_ENTRY(ublk_tag) link;
+	STAILQ_ENTRY(ublk_tag) entry;
 	struct io_request *request; /* NULL while the tag is fetched or pending */
 	struct ublk_work work;
 	uint32_t data_bytes; /* of a read or write */
@@ -30,7 +30,7 @@ struct ublk_queue {
 	int fd;
 	struct ublk_descriptor *descriptors; /* mapped read-only */
 	size_t mapped_bytes;
-	STAILQ_HEAD(ublk_tag_list, ublk_tag) pending; /* they wait for a request of the volume */
+	STAILQ_HEAD(, ublk_tag) pending; /* they wait for a request of the volume */
 	struct vio_waiter waiter;
 	bool dispatching;
 	uint32_t live_tags;
@@ -71,7 +71,7 @@ static void tag_commit(struct ublk_tag *tag, int error)
 
 /*
  * The copies are system calls, which only copy memory and never wait (V2). On the ring they would
- * cost a round each, and the kernel refuses registered buffers for them.
+ * cost a turn each, and the kernel refuses registered buffers for them.
  */
 static int tag_copy_in(const struct ublk_tag *tag)
 {
@@ -160,7 +160,7 @@ static void tag_on_fetched(struct ring_op *op, int result)
 	bool has_data = tag->work.kind == IO_READ || tag->work.kind == IO_WRITE;
 
 	tag->data_bytes = has_data ? (uint32_t)tag->work.length : 0;
-	STAILQ_INSERT_TAIL(&queue->pending, tag, link);
+	STAILQ_INSERT_TAIL(&queue->pending, tag, entry);
 	queue_dispatch(queue);
 }
 
@@ -179,7 +179,7 @@ static void queue_dispatch(struct ublk_queue *queue)
 			vio_wait(queue->vio, &queue->waiter);
 			break;
 		}
-		STAILQ_REMOVE_HEAD(&queue->pending, link);
+		STAILQ_REMOVE_HEAD(&queue->pending, entry);
 		tag_submit(tag);
 	}
 	queue->dispatching = false;
@@ -252,7 +252,7 @@ static void queue_on_fail(struct mail *mail)
 	while (!STAILQ_EMPTY(&queue->pending)) {
 		struct ublk_tag *tag = STAILQ_FIRST(&queue->pending);
 
-		STAILQ_REMOVE_HEAD(&queue->pending, link);
+		STAILQ_REMOVE_HEAD(&queue->pending, entry);
 		tag_commit(tag, -EIO);
 	}
 	for (uint32_t i = 0; i < QUEUE_DEPTH; i++) {
