@@ -49,8 +49,8 @@ static bool begins(const char *text, const char *prefix)
 }
 
 /* Prints why the daemon has given no answer, or an empty value if it has given all. */
-static void print_trouble(FILE *out, const char *key, const struct resource_facts *facts,
-			  enum adm_daemon_index index)
+static void print_no_answer(FILE *out, const char *key, const struct resource_facts *facts,
+			    enum adm_daemon_index index)
 {
 	const struct adm_daemon *daemon = &facts->daemon[index];
 	const char *why = index == ADM_CONFIGD && facts->node != NULL ? facts->node->configd : "";
@@ -72,7 +72,7 @@ static void print_unknown(FILE *out, const char *key, const struct resource_fact
 			  enum adm_daemon_index index)
 {
 	PRINT_LINE(out, "%s=unknown", key);
-	print_trouble(out, key, facts, index);
+	print_no_answer(out, key, facts, index);
 }
 
 /* ---- the node ---- */
@@ -84,7 +84,7 @@ static void print_daemons(FILE *out, const struct resource_facts *facts)
 		const char *state = daemon->answers ? "running" : "hung";
 
 		PRINT_LINE(out, "%s=%s", daemon->name, daemon->pid == 0 ? "stopped" : state);
-		print_trouble(out, daemon->name, facts, i);
+		print_no_answer(out, daemon->name, facts, i);
 	}
 }
 
@@ -105,7 +105,7 @@ static void print_node(FILE *out, const struct resource_facts *facts)
 			   node->state != VX__NODE_STATE__NODE_MEMBER ? node->reason : "");
 	} else {
 		PRINT_LINE(out, "node=%s", facts->daemon[ADM_CLUSTD].pid == 0 ? "out" : "unknown");
-		print_trouble(out, "node", facts, ADM_CLUSTD);
+		print_no_answer(out, "node", facts, ADM_CLUSTD);
 	}
 	PRINT_LINE(out, "reconfiguring=%s", yes_no(node != NULL && node->reconfig[0] != '\0'));
 }
@@ -249,24 +249,12 @@ static void print_group(FILE *out, const struct resource_facts *facts)
 
 /* ---- its volumes ---- */
 
-/* Returns n_vol if there is no such volume. */
-static size_t volume_index(const Vx__Config *config, uint64_t rid)
-{
-	size_t index = 0;
-
-	while (index < config->n_vol && config->vol[index]->rid != rid) {
-		index++;
-	}
-	return index;
-}
-
 /* Returns NULL for a subvolume, which no command names. */
 static const Vx__Vol *top_volume(const Vx__Config *config, const Vx__VolInfo *info)
 {
-	size_t index = volume_index(config, info->rid);
+	const Vx__Vol *vol = record_find(config, RECORD_VOL, info->rid);
 
-	return index < config->n_vol && config->vol[index]->upper_rid == 0 ? config->vol[index]
-									   : NULL;
+	return vol != NULL && vol->upper_rid == 0 ? vol : NULL;
 }
 
 /* V156: the agent does not try to start a volume without a data plex. */
@@ -274,8 +262,8 @@ static bool volume_awaits_plex(const Vx__Config *config, const Vx__Vol *vol)
 {
 	bool awaits = volume_is_empty(vol) && vol->link == NULL;
 
-	for (size_t i = 0; awaits && i < config->n_plex; i++) {
-		awaits = config->plex[i]->vol_rid != vol->rid || config->plex[i]->is_log;
+	for_each_plex_of (plex, config, vol) {
+		awaits = awaits && plex->is_log;
 	}
 	return awaits;
 }
@@ -369,13 +357,11 @@ static void print_volume(FILE *out, const struct resource_facts *facts, const Vx
 		return;
 	}
 	for (size_t i = 0; group != NULL && i < group->n_vol; i++) {
-		size_t index = volume_index(group->config, group->vol[i]->rid);
+		const Vx__Vol *vol = record_find(group->config, RECORD_VOL, group->vol[i]->rid);
 
-		if (index < group->config->n_vol &&
-		    strcmp(group->vol[i]->name, facts->volume) == 0) {
+		if (vol != NULL && strcmp(group->vol[i]->name, facts->volume) == 0) {
 			print_device(out, group->vol[i]);
-			PRINT_LINE(out, "exclusive=%s",
-				   yes_no(group->config->vol[index]->exclusive));
+			PRINT_LINE(out, "exclusive=%s", yes_no(vol->exclusive));
 			return;
 		}
 	}
@@ -417,17 +403,13 @@ static bool is_stale(const Vx__Plex *plex)
 /* Adds the access to a subdisk's disk to its top volume. No node can read a stale plex (V79). */
 static void access_add(const Vx__Config *config, const Vx__Sd *sd, uint8_t of_disk, uint8_t *access)
 {
-	for_each_plex (plex, config) {
-		if (plex->rid != sd->plex_rid || (of_disk == ACCESS_OTHER_NODE && is_stale(plex))) {
-			continue;
-		}
+	const Vx__Plex *plex = subdisk_plex(config, sd);
 
-		size_t index = volume_index(config, plex->vol_rid);
+	if (plex != NULL && (of_disk != ACCESS_OTHER_NODE || !is_stale(plex))) {
+		const Vx__Vol *vol = plex_volume(config, plex);
+		uint64_t rid = vol != NULL && vol->upper_rid != 0 ? vol->upper_rid : plex->vol_rid;
 
-		if (index < config->n_vol && config->vol[index]->upper_rid != 0) {
-			index = volume_index(config, config->vol[index]->upper_rid);
-		}
-		access[index] |= of_disk;
+		access[record_index(config, RECORD_VOL, rid)] |= of_disk;
 	}
 }
 
@@ -471,10 +453,11 @@ static void print_access(FILE *out, const Vx__Reply *reply, const Vx__Config *co
 	for_each_disk (dm, config) {
 		uint8_t of_disk = disk_access(reply, dm);
 
-		for (size_t k = 0; of_disk != 0 && k < config->n_sd; k++) {
-			if (config->sd[k]->dm_rid == dm->rid) {
-				access_add(config, config->sd[k], of_disk, access);
-			}
+		if (of_disk == 0) {
+			continue;
+		}
+		for_each_subdisk_on (sd, config, dm) {
+			access_add(config, sd, of_disk, access);
 		}
 	}
 	print_with_access(out, "lost_volumes", config, access, ACCESS_NO_NODE);
