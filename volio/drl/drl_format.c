@@ -10,6 +10,7 @@
 #include "base/cursor.h"
 #include "base/errors.h"
 #include "base/bits.h"
+#include "base/fnv.h"
 
 #define DRL_MAGIC_HEADER "VXDRLHDR"
 #define DRL_MAGIC_MAP "VXDRLMAP"
@@ -29,12 +30,7 @@ static const char *drl_magic(enum drl_kind kind)
 
 uint64_t drl_group_hash(const char *dgid)
 {
-	uint64_t hash = UINT64_C(0xcbf29ce484222325); /* FNV-1a */
-
-	for (; *dgid != '\0'; dgid++) {
-		hash = (hash ^ (uint8_t)*dgid) * UINT64_C(0x100000001b3);
-	}
-	return hash;
+	return fnv_add_text(FNV_BASIS, dgid);
 }
 
 uint64_t drl_block_offset(const struct drl_block_id *id)
