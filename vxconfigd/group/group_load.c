@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/fnv.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
@@ -63,21 +64,13 @@ void group_paths_free(Vx__DiskPath **path, size_t count)
 	free(path);
 }
 
-static uint64_t hash_text(uint64_t hash, const char *text)
-{
-	for (; *text != '\0'; text++) {
-		hash = (hash ^ (uint8_t)*text) * UINT64_C(0x100000001b3);
-	}
-	return hash;
-}
-
 /* Equal as long as each disk is where it was. */
 static uint64_t group_paths_hash(Vx__DiskPath *const *path, size_t count)
 {
-	uint64_t hash = hash_text(count, node_site()); /* V155: another site needs a whole load too. */
+	uint64_t hash = fnv_add_text(count, node_site()); /* V155: another site needs a whole load too. */
 
 	for (size_t i = 0; i < count; i++) {
-		hash = hash_text(hash_text(hash_text(hash + path[i]->no_holes, path[i]->diskid), path[i]->path), path[i]->udid);
+		hash = fnv_add_text(fnv_add_text(fnv_add_text(hash + path[i]->no_holes, path[i]->diskid), path[i]->path), path[i]->udid);
 	}
 	return hash;
 }

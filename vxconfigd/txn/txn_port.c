@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/fnv.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/protocol/share.h"
@@ -26,12 +27,9 @@ static void txn_cast(struct group *group, const Vx__CfgMsg *msg)
 /* R23: the same on all nodes for the answers of one attempt. */
 static uint64_t txn_round(const struct txn_ref *ref, enum txn_event_type answer)
 {
-	uint64_t hash = UINT64_C(0xcbf29ce484222325) + ref->attempt * VX_COUNT_OF(ref->txid) + answer;
+	uint64_t hash = FNV_BASIS + ref->attempt * VX_COUNT_OF(ref->txid) + answer;
 
-	for (size_t i = 0; i < sizeof(ref->txid); i++) {
-		hash = (hash ^ ref->txid[i]) * UINT64_C(0x100000001b3);
-	}
-	return hash | 1;
+	return fnv_add(hash, ref->txid, sizeof(ref->txid)) | 1;
 }
 
 /* Only the master counts votes and "prepared" (T2, T3). It does not tell itself by way of the stream. */

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/fnv.h"
 #include "base/proto.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -15,18 +16,10 @@
 
 #define MINOR_STEP 1000
 
-/* FNV-1a. Its inputs are random ids, so it only has to keep them apart. */
+/* The inputs are random ids, so the hash need not be a cryptographic one. */
 static uint64_t clone_hash(const char *first, const char *second)
 {
-	const char *const texts[] = { first, "/", second };
-	uint64_t hash = UINT64_C(0xcbf29ce484222325);
-
-	for (size_t i = 0; i < VX_COUNT_OF(texts); i++) {
-		for (const char *at = texts[i]; *at != '\0'; at++) {
-			hash = (hash ^ (uint8_t)*at) * UINT64_C(0x100000001b3);
-		}
-	}
-	return hash;
+	return fnv_add_text(fnv_add_text(fnv_add_text(FNV_BASIS, first), "/"), second);
 }
 
 void clone_diskid(const char *dgid, const char *old_diskid, char *out_diskid)
@@ -40,8 +33,8 @@ static bool clone_minors_collide(const Vx__Config *other, uint32_t base, size_t 
 {
 	uint64_t end = base + (count / MINOR_STEP + 1) * MINOR_STEP;
 
-	for (size_t i = 0; i < other->n_vol; i++) {
-		if (other->vol[i]->minor >= base && other->vol[i]->minor < end) {
+	for_each_volume (vol, other) {
+		if (vol->minor >= base && vol->minor < end) {
 			return true;
 		}
 	}
@@ -62,7 +55,7 @@ static uint32_t clone_minor_base(const Vx__Config *config, const struct clone_id
 	}
 }
 
-/* A random UUID of version 4. The index tells the volumes of one group apart. */
+/* Makes a random UUID of version 4. The index tells the volumes of one group apart. */
 static void clone_guid(Vx__Vol *vol, const uint8_t *random, size_t index)
 {
 	uint8_t id[ID_BYTES];
@@ -113,6 +106,6 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 		proto_free(config->outcome[--config->n_outcome]);
 	}
 	maps_carry(config, CLONE_EPOCH, VX_PROTOCOL_MAX, false);
-	since_carry(config, CLONE_EPOCH, true); /* the logs carry the old group id */
+	since_carry(config, CLONE_EPOCH, true); /* The logs carry the old group id. */
 	config->seq = 1;
 }

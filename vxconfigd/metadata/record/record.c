@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/fnv.h"
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -18,7 +19,7 @@
 uint64_t config_hash(const Vx__Config *config)
 {
 	Vx__Config records = *config;
-	uint64_t hash = UINT64_C(0xcbf29ce484222325);
+	uint64_t hash;
 	uint8_t *data;
 	size_t length;
 
@@ -27,9 +28,7 @@ uint64_t config_hash(const Vx__Config *config)
 	records.n_outcome = 0;
 	records.outcome = NULL;
 	data = proto_pack(&records, &length);
-	for (size_t i = 0; i < length; i++) {
-		hash = (hash ^ data[i]) * UINT64_C(0x100000001b3);
-	}
+	hash = fnv_add(FNV_BASIS, data, length);
 	free(data);
 	return hash;
 }
