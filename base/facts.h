@@ -30,7 +30,7 @@ bool fact_is(const struct json_object *object, const char *key, const char *text
 int64_t fact_number(const struct json_object *object, const char *key);
 bool fact_flag(const struct json_object *object, const char *key);
 size_t fact_count(const struct json_object *object, const char *key);
-/* NULL after the last item of the list at key. */
+/* These return NULL after the last item of the list at key. */
 struct json_object *fact_item(const struct json_object *object, const char *key, size_t index);
 const char *fact_word(const struct json_object *object, const char *key, size_t index);
 

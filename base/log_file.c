@@ -17,7 +17,7 @@
 #include "base/errors.h"
 
 #define QUEUE_BYTES (512 * 1024)
-#define DRAIN_S 2 /* so long the end of the log waits for the last lines */
+#define DRAIN_S 2 /* how long closing the log waits for the last lines */
 
 /* Log settings live at file scope, as libqb's do. */
 static struct {
@@ -82,7 +82,7 @@ static void write_lines(const char *lines, size_t length)
 	}
 }
 
-/* The buffer holds all of the pipe, so each read ends with a whole line. */
+/* The buffer is as large as the pipe, so each read ends with a whole line. */
 static void *run_writer(void *arg)
 {
 	static char lines[QUEUE_BYTES];

@@ -13,7 +13,7 @@
  * if the file cannot be opened now. A process has one such target.
  */
 int log_file_open(const char *path, int *out_error);
-/* The next line opens the path anew. Any thread. */
+/* Makes the writer open the path again before the next line. Any thread may call this. */
 void log_file_reopen(void);
 
 #endif

@@ -12,7 +12,7 @@
  */
 const char *conf_patterns_parse(const char *typed, FILE *out, const char **out_at);
 
-/* The length of the first pattern of a list that conf_patterns_parse() wrote. */
+/* Returns the length of the first pattern of a list that conf_patterns_parse() wrote. */
 size_t conf_pattern_length(const char *list);
 
 /*

@@ -82,7 +82,7 @@ static char *split_setting(char *line, enum conf_key *out_key)
 		} else if (*value == '=' || *value == ':') {
 			value++;
 		} else if (value == line + length || strchr(value, '=') != NULL) {
-			continue; /* this is another key that begins alike */
+			continue; /* The line has another key that begins alike. */
 		}
 		*out_key = key;
 		return value + strspn(value, " ");

@@ -75,7 +75,7 @@ static size_t decode_character(const unsigned char *at, uint32_t *out_code)
 	return length;
 }
 
-/* Works in place: no character grows. */
+/* Replaces the lookalikes in place, which works because no character grows. */
 static void simplify(struct bytes *text)
 {
 	char *out = text->data;

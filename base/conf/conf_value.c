@@ -15,7 +15,7 @@
 #define DIGITS "0123456789"
 #define FRACTION_DIGITS_MAX 6
 
-/* The units that a number may have, by the end of its key. One is factor/per of the key's. */
+/* The suffix of a key decides which units it takes. One unit is factor/per of the key's own. */
 static const struct unit {
 	const char *key_end, *names;
 	uint64_t factor, per;
@@ -44,7 +44,7 @@ static bool is_one_of(const char *word, const char *words)
 	return false;
 }
 
-/* Copies the value in lower case, without its quotes and a comment. False: it is too long. */
+/* Copies the value in lower case, without quotes or comment. Returns false if it is too long. */
 static bool unwrap(const char *typed, char out[CONF_VALUE_MAX])
 {
 	const char *slashes = strstr(typed, "//");

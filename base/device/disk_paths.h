@@ -23,8 +23,7 @@ struct disk_paths {
 	bool multipath; /* false: the device node is no multipath disk, and the counts are 0 */
 	bool queues;	/* Its map holds writes while it has no path. Only root learns that. */
 	unsigned int all, up;
-	/* For so long its slowest path may hold I/O before it fails. 0: neither iSCSI nor Fibre
-	 * Channel. */
+	/* How long its slowest path may hold I/O, or 0 without iSCSI and Fibre Channel. */
 	unsigned int failover_s;
 };
 struct disk_paths disk_paths_count(const char *device);

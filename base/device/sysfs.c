@@ -157,19 +157,16 @@ static bool scsi_zeroing_allocates(void *ctx, const char *dir)
 	return sysfs_read(dir, "zeroing_mode", mode, sizeof(mode)) && strstr(mode, "unmap") == NULL;
 }
 
-/* Linux says that from 6.17 on. Other drivers leave the limit at 0 although they free the space. */
+/* Linux has this limit from 6.17 on. Other drivers leave it at 0 although they free the space. */
 static bool nvme_zeroing_allocates(const char *dir)
 {
 	const char *name = strrchr(dir, '/');
-	char limit[32];
 
 	return name != NULL && strncmp(name, "/nvme", strlen("/nvme")) == 0 &&
-	       sysfs_read(dir, "queue/write_zeroes_unmap_max_bytes", limit, sizeof(limit)) &&
-	       strcmp(limit, "0") == 0;
+	       limit_is_zero(dir, "queue/write_zeroes_unmap_max_bytes");
 }
 
-/* The kernel punches a hole into a block device by WRITE ZEROES, which frees space only with UNMAP.
- */
+/* The kernel punches a hole with WRITE ZEROES, which frees the space only with UNMAP. */
 static bool zeroing_allocates(void *ctx, const char *dir)
 {
 	char parent[PATH_MAX];

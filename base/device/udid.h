@@ -27,8 +27,7 @@
 /* Fills out_udid (UDID_SIZE) for an open block device or regular file. Returns 0 or -errno. */
 int udid_of_fd(int fd, char *out_udid);
 
-/* The same for the block device with this directory in sysfs. It misses a loop device's reference.
- */
+/* Does the same for the device with this sysfs directory, but ignores a loop reference. */
 void udid_of_sysfs(const char *dir, char *out_udid);
 
 /* Returns true if all nodes that reach the device find this UDID. */

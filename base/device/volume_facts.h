@@ -4,7 +4,7 @@
  * GROUP/VOLUME.
  *
  * A snapshot has the empty file vxiod.snapshots/GROUP/VOLUME in the run directory. The file
- * outlasts the snapshot, so that its device is not without it while it is being removed.
+ * outlasts the snapshot, so that udev still recognizes the device while vxiod removes it.
  */
 #ifndef VX_BASE_DEVICE_VOLUME_FACTS_H
 #define VX_BASE_DEVICE_VOLUME_FACTS_H

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Where the checksums of a volume lie in its log plexes (V176): directly behind the change maps.
- * vxconfigd and vxiod must agree on that. Pure.
- */
+/* V176: vxconfigd and vxiod place a volume's checksums in its logs, behind the maps. Pure. */
 #ifndef VX_BASE_FORMAT_CHECKSUM_SIZE_H
 #define VX_BASE_FORMAT_CHECKSUM_SIZE_H
 
@@ -19,7 +16,7 @@
 #endif
 #define CHECKSUM_BLOCK_COVERS_BYTES (CHECKSUM_BLOCK_UNITS * CHECKSUM_UNIT_BYTES)
 
-/* Whatever changes data without an entry in the change maps also changes one of these. */
+/* A command that changes data without an entry in the change maps also changes one of these. */
 struct checksum_identity {
 	uint64_t group_hash, volume_rid;
 	uint64_t maps, len, shrinks, restored, snapshot_time_s, written_in; /* as in its record */

@@ -57,7 +57,7 @@ static inline uint64_t cow_map_len(uint64_t len)
 	return (2 + (cow_regions(len * VX_SECTOR) - 1) / COW_CHUNK_BITS) * COW_REGION_SECTORS;
 }
 
-/* A restore goes on after a forced import, because the volume has no other data to show. */
+/* A restore continues after a forced import, because the volume has no other data to show. */
 static inline bool link_is_valid(const Vx__Config *config, const Vx__Link *link)
 {
 	return link->fault == VX__LINK_FAULT__LINK_VALID &&

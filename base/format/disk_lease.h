@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * The two lease blocks of a disk (D41), which vxiod writes and both daemons read. Pure.
- */
+/* The two lease blocks of a disk (D41), which vxiod writes and both daemons read. Pure. */
 #ifndef VX_BASE_FORMAT_DISK_LEASE_H
 #define VX_BASE_FORMAT_DISK_LEASE_H
 
@@ -15,13 +13,13 @@
 
 enum lease_phase { LEASE_BID = 1, LEASE_KEPT, LEASE_RELEASED };
 
-/* Who takes or has the leases of a disk group. */
+/* Identifies the host that holds the leases of a disk group, or bids for them. */
 struct lease_claim {
 	uint64_t holder;     /* a random number for one boot of one host */
 	uint64_t generation; /* each new owner takes a higher one */
 };
 
-/* What one block says. Zeroes: nothing. */
+/* The content of one block. It is all zeroes if the block has no valid record. */
 struct lease_record {
 	struct lease_claim claim;
 	enum lease_phase phase;
@@ -36,11 +34,11 @@ struct lease_pair {
 
 void lease_encode(const struct lease_record *record, const char *diskid, const char *dgid,
 		  uint8_t *out_block);
-/* A block that is damaged, or that is of another disk or disk group, says nothing. */
+/* A block that is damaged, or that belongs to another disk or disk group, decodes to zeroes. */
 void lease_decode(const uint8_t *blocks, const char *diskid, const char *dgid,
 		  struct lease_pair *out_pair);
 
-/* Returns the record of the highest generation, and of that one rather a lease than a bid. */
+/* Returns the record of the highest generation. Within a generation, a lease beats a bid. */
 const struct lease_record *lease_newest(const struct lease_pair *pair);
 /* Returns true if another holder than this one may still be using the disk. */
 bool lease_is_occupied(const struct lease_pair *pair, uint64_t holder);

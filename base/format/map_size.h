@@ -56,7 +56,7 @@ uint64_t map_log_len(uint64_t volume_sectors, uint64_t region_sectors, uint64_t 
 
 /* V110: returns true if every node that has used the volume has kept its change maps. */
 bool volume_has_maps(const Vx__Config *config, const Vx__Vol *vol);
-/* V120: returns the sectors that the point vouches for under the same condition, and else 0. */
+/* V120: returns the sectors that the resume point covers under that condition, and else 0. */
 uint64_t resume_point_len(const Vx__Config *config, const Vx__ResumePoint *point);
 
 #endif

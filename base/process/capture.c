@@ -55,7 +55,7 @@ static void capture_start(const struct capture *job, struct capture_child *child
 	child->error = child->out < 0 || child->err < 0 ? errno : -spawn_start(&spawn, &child->pid);
 }
 
-/* Closes the file. */
+/* Returns the content of the file, and closes it. The caller frees the text. */
 static char *capture_text(int fd)
 {
 	struct stat file;

@@ -15,8 +15,7 @@
 #define CAPTURE_NOT_RUN SPAWN_NOT_RUN /* the status of a program that could not be started */
 
 struct capture {
-	/* Either a program, which is looked up in PATH, /usr/sbin and /sbin and has the C locale,
-	 */
+	/* A job is a program, which runs in the C locale from PATH, /usr/sbin or /sbin, */
 	const char *const *argv;
 	/* or a function, which returns the exit status. */
 	int (*run)(const void *ctx);

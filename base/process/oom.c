@@ -23,7 +23,7 @@ static int write_score(const char *path, const char *score)
 	return rc;
 }
 
-static bool has_handicap(void)
+static bool score_is_raised(void)
 {
 	int fd = open(OWN_SCORE, O_RDONLY | O_CLOEXEC);
 	char first = '0';
@@ -41,7 +41,7 @@ int oom_protect(void)
 {
 	int rc = write_score(OWN_SCORE, "-1000");
 
-	if (rc != 0 && has_handicap()) {
+	if (rc != 0 && score_is_raised()) {
 		(void)write_score(OWN_SCORE, "0");
 	}
 	return rc;

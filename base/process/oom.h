@@ -7,10 +7,10 @@
 
 /*
  * Exempts this process from the OOM killer; its children inherit that. Returns 0 or -errno. Without
- * CAP_SYS_RESOURCE the result is -EACCES, and the process only sheds an inherited handicap.
+ * CAP_SYS_RESOURCE the result is -EACCES, and the process only resets a raised score to 0.
  */
 int oom_protect(void);
-/* Makes a child an ordinary process again, for a tool whose death does no harm. 0 or -errno. */
+/* Ends the exemption for a child whose death does no harm. Returns 0 or -errno. */
 int oom_unprotect(pid_t child);
 
 #endif

@@ -102,7 +102,7 @@ bool spawn_wait(pid_t pid, int timeout_ms, int *out_status)
 {
 	struct pollfd end = { .fd = timeout_ms > 0 ? pidfd_of(pid) : -1, .events = POLLIN };
 	uint64_t end_ms = clock_ms() + (uint64_t)timeout_ms;
-	int status = SIGKILL; /* if somebody else has reaped the child */
+	int status = SIGKILL; /* in case the child was reaped elsewhere */
 	pid_t ended = 0;
 
 	for (;;) {

@@ -35,9 +35,8 @@ struct spawn {
 int spawn_start(const struct spawn *spawn, pid_t *out_pid);
 
 /*
- * Returns false if the child still runs after timeout_ms; -1 is no limit. Otherwise the child is
- * gone, and *out_status, unless that is NULL, has its exit status or minus the signal that ended
- * it.
+ * Returns false if the child still runs after timeout_ms; -1 is no limit. Otherwise it reaps the
+ * child, and sets *out_status (unless NULL) to its exit status or minus the signal that ended it.
  */
 bool spawn_wait(pid_t pid, int timeout_ms, int *out_status);
 
