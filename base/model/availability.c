@@ -24,7 +24,7 @@ static const Vx__Vol *dependency_add(struct dependencies *dependencies, const Vx
 	return config->vol[index];
 }
 
-/* V130: a link shows its source as that was, so a later link of the source does not count. */
+/* V130: a link shows the source as it was then, so a later link of the source does not count. */
 struct dependencies volume_dependencies(const Vx__Config *config, const Vx__Vol *vol)
 {
 	struct dependencies dependencies = { 0 };
@@ -63,11 +63,10 @@ static struct plex_counts *plexes_count(const Vx__Config *config, const bool *is
 	bool *lacks_disk = plexes_on_missing_disks(config, is_missing);
 
 	for (size_t i = 0; i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-		const size_t owner = record_index(config, RECORD_VOL, plex->vol_rid);
+		const size_t owner = record_index(config, RECORD_VOL, config->plex[i]->vol_rid);
 
 		if (owner < config->n_vol && !lacks_disk[i]) {
-			plex_counts_add(&counts[owner], config->vol[owner], plex);
+			plex_counts_add(&counts[owner], config->vol[owner], config->plex[i]);
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {

@@ -41,7 +41,7 @@ struct dependencies volume_dependencies(const Vx__Config *config, const Vx__Vol 
  */
 struct availability *availability_of_volumes(const Vx__Config *config, const bool *is_missing);
 
-/* Mirrors share no disk (V80), so the volume survives the loss of any so many disks. */
+/* Returns how many disks may fail without loss of data. Mirrors share no disk (V80). */
 static inline unsigned int availability_failures_tolerated(const struct availability *availability)
 {
 	return availability->mirrors > 0 ? availability->mirrors - 1 : 0;

@@ -132,6 +132,11 @@ bool plex_is_detached_by_failure(const Vx__Plex *plex)
 	return plex_is_detached(plex) && plex_is_iofail(plex);
 }
 
+bool plex_is_detached_stale(const Vx__Plex *plex)
+{
+	return plex_is_detached(plex) && plex_is_stale(plex);
+}
+
 bool plex_may_change(const Vx__Plex *plex, enum plex_event event)
 {
 	/* A description may hold any number until config_check() has seen it. */

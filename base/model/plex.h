@@ -3,7 +3,7 @@
  * V92: what a plex is for, what it holds, and how its states change. Pure.
  *
  * As in VxVM, a plex has two states. The kernel state says whether it gets I/O: it is ENABLED,
- * DISABLED with its volume, or DETACHED from a volume that goes on without it. The plex state says
+ * DISABLED with its volume, or DETACHED from a volume that runs without it. The plex state says
  * what its data is worth. Only base/model/ compares or assigns them.
  */
 #ifndef VX_BASE_MODEL_PLEX_H
@@ -60,10 +60,12 @@ bool plex_is_current(const Vx__Vol *vol, const Vx__Plex *plex);
 bool plex_serves_reads(const Vx__Plex *plex);
 /* The data plex gets the writes of its volume and a copy of the rest, but serves no reads. */
 bool plex_is_attaching(const Vx__Plex *plex);
-/* V157: the attach of the plex goes on at the next start of its volume. */
+/* V157: the next start of the plex's volume resumes its attach. */
 bool plex_is_unfinished(const Vx__Plex *plex);
 /* An I/O error or a missing disk has detached the plex. */
 bool plex_is_detached_by_failure(const Vx__Plex *plex);
+/* The plex is detached and STALE, as a command leaves it. It keeps the data of that moment. */
+bool plex_is_detached_stale(const Vx__Plex *plex);
 
 /* ---- changes ---- */
 

@@ -41,11 +41,14 @@ void plex_counts_add(struct plex_counts *counts, const Vx__Vol *vol, const Vx__P
 {
 	if (plex->is_log) {
 		counts->logs++;
+		counts->logs_attached += !plex_is_detached(plex);
+		counts->logs_moving += plex->moves_for != 0;
 		counts->logs_valid += plex_is_valid_log(plex);
 		counts->logs_enabled += plex_is_valid_log(plex) && plex_is_enabled(plex);
 		return;
 	}
 	counts->data += plex->moves_for == 0;
+	counts->moving += plex->moves_for != 0;
 	counts->current += plex_is_current(vol, plex);
 	counts->attaching += plex_is_attaching(plex);
 	counts->detached += plex_is_detached(plex);

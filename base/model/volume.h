@@ -25,13 +25,16 @@ struct plex_counts {
 	unsigned int current;	/* those that have all the volume's data */
 	unsigned int attaching; /* the data plexes of any role that are being attached */
 	unsigned int detached;	/* ... and that are detached */
+	unsigned int moving;	/* the temporary data plexes of subdisk moves */
 
 	unsigned int mirrors; /* the plexes that stay mirrors of the volume (PLEX_IS_MIRROR) */
 	unsigned int mirrors_current, mirrors_attaching;
 
-	unsigned int logs;	   /* in any state */
-	unsigned int logs_valid;   /* those that are attached, and so have the volume's marks */
-	unsigned int logs_enabled; /* those of them in which vxiod marks writes now */
+	unsigned int logs;	    /* in any state */
+	unsigned int logs_attached; /* those that are not detached */
+	unsigned int logs_moving;   /* the temporary logs of subdisk moves */
+	unsigned int logs_valid;    /* those in state LOG, which have the volume's dirty regions */
+	unsigned int logs_enabled;  /* the valid logs in which vxiod marks writes now */
 };
 
 struct plex_counts volume_plexes(const Vx__Config *config, const Vx__Vol *vol);

@@ -47,8 +47,9 @@ static void log_volume(const Vx__Config *config, const Vx__Vol *vol, const struc
 	char text[VX_REASON_MAX];
 
 	if ((old->state < REDUNDANCY_REBUILDING && now->state < REDUNDANCY_REBUILDING) ||
-	    (old->state == now->state && old->mirrors_up_to_date == now->mirrors_up_to_date &&
-	     old->logs_attached == now->logs_attached)) {
+	    (old->state == now->state &&
+	     old->plexes.mirrors_current == now->plexes.mirrors_current &&
+	     old->plexes.logs_attached == now->plexes.logs_attached)) {
 		return;
 	}
 	redundancy_describe(now, text);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Long operations: the copies and zeroings that go on after the transaction of a request. Each is
- * followed by the ids of its records, so a rename or a new master does not matter. Pure.
+ * Long operations: the copies and zeroings that continue after a request's transaction. Each is
+ * identified by the ids of its records, so a rename or a new master does not matter. Pure.
  */
 #ifndef VX_VXCONFIGD_METADATA_OPERATION_H
 #define VX_VXCONFIGD_METADATA_OPERATION_H

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whether a long operation runs, is complete or has failed. */
-#include "base/model/plex.h"
 #include "vxconfigd/metadata/operation.h"
 
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 
 #define FAILED(how, why) ((struct verdict){ .state = COPY_##how##_FAILED, .reason = (why) })
 #define RUNS_IF(condition) ((struct verdict){ .state = (condition) ? COPY_RUNNING : COPY_COMPLETE })
@@ -31,7 +30,7 @@ static struct verdict judge_plex(const Vx__Operation *operation, const Vx__Plex 
 	return FAILED(PLEX, "the task was aborted, or the plex was taken out of use");
 }
 
-/* After a node's loss or a growth the record stays ACTIVE, and only vxiod knows of the copy. */
+/* After a node's loss or a growth the volume stays ACTIVE, and only vxiod knows of the resync. */
 static bool volume_is_recovering(const Vx__GroupInfo *group, const Vx__Vol *vol, bool has_grown)
 {
 	for (size_t i = 0; i < group->n_vol; i++) {
@@ -65,10 +64,7 @@ static struct verdict judge_volume(const Vx__Operation *operation, const Vx__Vol
 	if (whole == NULL) {
 		return FAILED(VOLUME, "the volume was removed");
 	}
-	for_each_volume (vol, group->config) {
-		if (vol != whole && vol->upper_rid != whole->rid) {
-			continue;
-		}
+	for_each_part (vol, group->config, whole) {
 		if (!volume_is_started(vol)) {
 			return FAILED(VOLUME, "the volume was stopped (vxvol start resumes it)");
 		}

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which long operations belong to a request. */
-#include "base/model/plex.h"
 #include "vxconfigd/metadata/operation.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "vxconfigd/api/verb.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 
 struct naming {
 	const Vx__Request *request;
@@ -19,9 +17,9 @@ struct naming {
 	const Vx__Config *before, *after;
 	Vx__Reply *reply;
 	/* For each volume of before; the last entry stands for no volume. */
-	struct mark {
-		bool is_meant, has_plex;
-	} *mark;
+	struct target {
+		bool is_named, has_plex;
+	} *target;
 };
 
 static Vx__Operation *operation_add(Vx__Reply *reply, Vx__OperationKind kind, const Vx__Vol *vol,
@@ -46,15 +44,15 @@ void operations_clear(Vx__Reply *reply)
 	reply->operation = NULL;
 }
 
-/* ---- the volumes that the operands mean ---- */
+/* ---- the volumes that the operands name ---- */
 
-static struct mark *mark_of(const struct naming *naming, uint64_t vol_rid)
+static struct target *target_of(const struct naming *naming, uint64_t vol_rid)
 {
-	return &naming->mark[record_index(naming->before, RECORD_VOL, vol_rid)];
+	return &naming->target[record_index(naming->before, RECORD_VOL, vol_rid)];
 }
 
 /* The name is that of a volume, of its layered volume, or of one of its plexes or disks. */
-static void mark_named(const struct naming *naming, const char *name)
+static void targets_add_named(const struct naming *naming, const char *name)
 {
 	const Vx__Config *config = naming->before;
 	const Vx__Vol *vol = config_vol(config, name);
@@ -62,35 +60,36 @@ static void mark_named(const struct naming *naming, const char *name)
 	const Vx__Dm *dm = config_dm(config, name);
 
 	if (vol != NULL && naming->awaits == AWAITS_RETURN) {
-		mark_of(naming, vol->snapshot_of)->is_meant = true;
+		target_of(naming, vol->snapshot_of)->is_named = true;
 		return;
 	}
 	for (size_t i = 0; vol != NULL && i < config->n_vol; i++) {
-		naming->mark[i].is_meant |=
+		naming->target[i].is_named |=
 			config->vol[i] == vol || config->vol[i]->upper_rid == vol->rid;
 	}
-	mark_of(naming, plex != NULL ? plex->vol_rid : 0)->is_meant = true;
+	target_of(naming, plex != NULL ? plex->vol_rid : 0)->is_named = true;
 	for (size_t i = 0; dm != NULL && i < config->n_sd; i++) {
 		plex = subdisk_plex(config, config->sd[i]);
 		if (plex != NULL && config->sd[i]->dm_rid == dm->rid) {
-			mark_of(naming, plex->vol_rid)->is_meant = true;
+			target_of(naming, plex->vol_rid)->is_named = true;
 		}
 	}
 }
 
-static void mark_operands(const struct naming *naming)
+static void targets_add_operands(const struct naming *naming)
 {
 	const Vx__Request *request = naming->request;
 	bool all_operands = naming->awaits == AWAITS_RECOVERY || naming->awaits == AWAITS_RETURN;
 
 	for (size_t i = 0; i < request->n_operand && (i == 0 || all_operands); i++) {
-		mark_named(naming, request->operand[i]);
+		targets_add_named(naming, request->operand[i]);
 	}
 	for (size_t i = 0; i < naming->before->n_vol; i++) {
-		naming->mark[i].is_meant = (naming->mark[i].is_meant || request->n_operand == 0) &&
-					   !naming->before->vol[i]->layered;
+		naming->target[i].is_named =
+			(naming->target[i].is_named || request->n_operand == 0) &&
+			!naming->before->vol[i]->layered;
 	}
-	naming->mark[naming->before->n_vol].is_meant = false;
+	naming->target[naming->before->n_vol].is_named = false;
 }
 
 /* ---- the operations ---- */
@@ -119,31 +118,31 @@ static void name_attaches(const struct naming *naming)
 	uint64_t first_rid = naming->before->next_rid;
 
 	for_each_plex (plex, naming->after) {
-		struct mark *mark = mark_of(naming, plex->vol_rid);
+		struct target *target = target_of(naming, plex->vol_rid);
 		bool begun = plex->attach >= first_rid &&
 			     (naming->awaits != AWAITS_MIRRORS || plex->rid >= first_rid);
 
 		/* Moves and vxplex cp belong to other commands, and their plexes do not stay. */
-		if (mark->is_meant && !plex->is_log && plex->moves_for == 0 && !plex->leaves &&
+		if (target->is_named && !plex->is_log && plex->moves_for == 0 && !plex->leaves &&
 		    (begun || (naming->awaits == AWAITS_RECOVERY && plex_is_attaching(plex)))) {
 			operation_add(naming->reply, OPERATION(ATTACH),
-				      naming->before->vol[mark - naming->mark], plex->rid);
-			mark->has_plex = true;
+				      naming->before->vol[target - naming->target], plex->rid);
+			target->has_plex = true;
 		}
 	}
 }
 
 static void name_copies(struct naming *naming)
 {
-	naming->mark = record_alloc(naming->before->n_vol + 1, sizeof(*naming->mark));
-	mark_operands(naming);
+	naming->target = record_alloc(naming->before->n_vol + 1, sizeof(*naming->target));
+	targets_add_operands(naming);
 	if (naming->awaits != AWAITS_NAMED_PLEXES) {
 		name_attaches(naming);
 	}
 	for (size_t i = 0; i < naming->before->n_vol; i++) {
 		const Vx__Vol *vol = naming->before->vol[i];
 
-		if (!naming->mark[i].is_meant) {
+		if (!naming->target[i].is_named) {
 			continue;
 		}
 		if (naming->awaits == AWAITS_NAMED_PLEXES) {
@@ -152,20 +151,19 @@ static void name_copies(struct naming *naming)
 		}
 		if (naming->awaits == AWAITS_RECOVERY) {
 			operation_add(naming->reply, OPERATION(RESYNC), vol, 0);
-		} else if (!naming->mark[i].has_plex) { /* The new plex is gone already. */
+		} else if (!naming->target[i].has_plex) { /* The new plex no longer exists. */
 			operation_add(naming->reply, OPERATION(ATTACH), vol, 0);
 		}
 	}
-	free(naming->mark);
+	free(naming->target);
 }
 
 /* A plex that has failed gets its new subdisks at once, and is attached instead. */
 static void name_moves(const struct naming *naming)
 {
 	for_each_subdisk (sd, naming->before) {
-		const Vx__Plex *plex = config_plex_rid(naming->before, sd->plex_rid);
-		const Vx__Vol *vol =
-			plex != NULL ? config_vol_rid(naming->before, plex->vol_rid) : NULL;
+		const Vx__Plex *plex = subdisk_plex(naming->before, sd);
+		const Vx__Vol *vol = subdisk_volume(naming->before, sd);
 
 		if (vol == NULL || !move_selects(naming->request, naming->before, sd)) {
 			continue;
@@ -185,8 +183,8 @@ static void name_volume(const struct naming *naming)
 {
 	bool grows = naming->awaits == AWAITS_GROWTH;
 	char *name = naming->request->operand[request_is(naming->request, VERB_vxvol_init)];
-	const Vx__Vol gone = { .name = name };
-	const Vx__Vol *vol = config_vol(grows ? naming->before : naming->after, name) ?: &gone;
+	const Vx__Vol removed = { .name = name };
+	const Vx__Vol *vol = config_vol(grows ? naming->before : naming->after, name) ?: &removed;
 
 	if (grows) {
 		operation_add(naming->reply, OPERATION(GROWTH), vol, 0)->detached =
@@ -220,14 +218,12 @@ void operations_name(const Vx__Request *request, const Vx__Config *before, const
 void operations_name_snapshot_mirrors(const Vx__Config *config, const char *volume,
 				      const char *plex, Vx__Reply *reply)
 {
-	const Vx__Vol gone = { .name = (char *)volume };
-	const Vx__Vol *vol = config_vol(config, volume) ?: &gone;
+	const Vx__Vol removed = { .name = (char *)volume };
+	const Vx__Vol *vol = config_vol(config, volume) ?: &removed;
 
 	operations_clear(reply);
-	for (size_t i = 0; vol != &gone && i < config->n_plex; i++) {
-		const Vx__Plex *mirror = config->plex[i];
-
-		if (mirror->vol_rid == vol->rid && mirror->snapshot && !mirror->is_log &&
+	for_each_plex (mirror, config) {
+		if (vol != &removed && plex_is_snapshot_mirror(vol, mirror) &&
 		    (plex == NULL || strcmp(plex, mirror->name) == 0)) {
 			operation_add(reply, OPERATION(ATTACH), vol, mirror->rid);
 		}

@@ -4,14 +4,11 @@
 
 #include <stdlib.h>
 
-#include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/undecided.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
-#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 
 void recreate_as_stale(Vx__Config *config, Vx__Plex *plex)
 {
@@ -103,11 +100,11 @@ void recreate_links(Vx__Config *config, uint64_t first_rid)
 
 void recreate_records(Vx__Config *config, uint64_t first_rid)
 {
-	struct record_list volumes = record_list(config, RECORD_VOL);
 	bool *has_source = record_alloc(config->n_vol + 1, sizeof(*has_source));
 
 	for_each_plex (plex, config) {
-		has_source[record_list_find(volumes, plex->vol_rid)] |= plex_was_up_to_date(plex);
+		has_source[record_index(config, RECORD_VOL, plex->vol_rid)] |=
+			plex_was_up_to_date(plex);
 	}
 	for_each_plex (plex, config) {
 		if ((plex->vol_rid != 0 ? plex->vol_rid : plex->rid) < first_rid) {
@@ -117,7 +114,7 @@ void recreate_records(Vx__Config *config, uint64_t first_rid)
 			plex_recreate_dissociated(plex);
 		} else {
 			plex_recreate(config, plex,
-				      &has_source[record_list_find(volumes, plex->vol_rid)]);
+				      &has_source[record_index(config, RECORD_VOL, plex->vol_rid)]);
 		}
 		plex_forget(plex);
 	}
@@ -139,7 +136,7 @@ void recreate_records(Vx__Config *config, uint64_t first_rid)
 void recreate_as_undecided(Vx__Config *config)
 {
 	for_each_plex (plex, config) {
-		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+		const Vx__Vol *vol = plex_volume(config, plex);
 
 		if (vol != NULL && plex_is_current(vol, plex) &&
 		    volume_plexes(config, vol).data > 1) {

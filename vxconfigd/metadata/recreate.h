@@ -18,7 +18,7 @@ void recreate_records(Vx__Config *config, uint64_t first_rid);
 /* Makes a data plex of a stopped volume stale. The start of the volume copies all of it. */
 void recreate_as_stale(Vx__Config *config, Vx__Plex *plex);
 
-/* V100: makes each revived volume with several data plexes wait for a comparison or a choice. */
+/* V100: makes each volume with several data plexes wait for a comparison or a choice. */
 void recreate_as_undecided(Vx__Config *config);
 
 /* V138: completes the invalid links that a description gives. recreate_records() does that too. */

@@ -7,7 +7,6 @@
 
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 
 struct selection {
 	const char *name, *types;
@@ -44,9 +43,8 @@ static void select_through(const Vx__Config *config, const struct selection *sel
 			   const Vx__Sd *sd)
 {
 	static const char type[] = "sdpvv";
-	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
-	const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
-	const void *user[] = { sd, config_dm_rid(config, sd->dm_rid), plex, vol,
+	const Vx__Vol *vol = subdisk_volume(config, sd);
+	const void *user[] = { sd, subdisk_disk(config, sd), subdisk_plex(config, sd), vol,
 			       vol != NULL ? config_vol_rid(config, vol->upper_rid) : NULL };
 	bool named = false;
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a command wants, worked out: from a configuration and a request to a change of records.
- *
- * Pure: no clock, I/O, thread, randomness, log; what comes from outside is in plan_env.
- * A plan is made on the master, proposed to all nodes, committed or dropped as a whole.
+ * The planner turns a request and a configuration into a change of records. The master makes the
+ * plan and proposes it to all nodes, which commit or drop it as a whole. The planner is pure: it
+ * gets the time, random numbers and the state of the disks through plan_env.
  */
 #ifndef VX_VXCONFIGD_PLAN_H
 #define VX_VXCONFIGD_PLAN_H
@@ -11,12 +10,10 @@
 #include "vxconfigd/plan/work/plan_change.h"
 
 /*
- * Plans request on config (NULL if the group, see plan_group(), is not imported). On success
- * *out_plan belongs to the caller (plan_free()): config_apply() of its delta to config succeeds,
- * and the change fits into one message; messages in reply then say what it leaves undone
- * (vxrecover), and exit_code that it does. On failure one or more messages are added to reply,
- * reply->exit_code is set, nothing else happens. reply must be freed with
- * vx__reply__free_unpacked(). 0 or a negative error.
+ * Plans the request. config is NULL if the group (see plan_group()) is not imported. Returns 0 and
+ * a plan for plan_free(), whose delta config_apply() accepts and which fits into one message. The
+ * messages and the exit code in reply then say what the plan leaves undone, as for vxrecover.
+ * Otherwise it returns a negative error, and only adds messages and an exit code to reply.
  */
 int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
 	      struct plan **out_plan, Vx__Reply *reply);
@@ -27,21 +24,20 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 int plan_make_whole(const Vx__Config *config, const Vx__Request *request,
 		    const struct plan_env *env, struct plan **out_plan, Vx__Reply *reply);
 
-/* Does this tool and verb change the configuration (and so goes to the master)? True for vxdg
- * import too, which plan_make() refuses: what is imported is on the disks. False for a node's own
- * activation and for vxrecover -p (query.h). */
+/*
+ * Returns true if the request changes the configuration, and so goes to the master. That includes
+ * vxdg import, which plan_make() refuses, but not a node's own activation or vxrecover -p.
+ */
 bool plan_is_change(const Vx__Request *request);
 
-/* Name of the group that the request is about: -g, or the operand of vxdg init, destroy, deport,
- * import. NULL if there is none. Belongs to request. */
+/* Returns the group of -g or of vxdg's operand, or NULL. The name belongs to the request. */
 const char *plan_group(const Vx__Request *request);
 
 /* As plan_synced(), but on an excerpt where that will do. Of env it uses only the owners. */
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
 		    const uint64_t *number, size_t count, struct plan **out_plan);
 
-/* Plans the last step of a refresh or a restore (V95), as plan_make() does. -VX_E_STALE: none is
- * due. */
+/* V95: plans the last step of a refresh or a restore. Returns -VX_E_STALE if none is due. */
 int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,
 			 struct plan **out_plan, Vx__Reply *reply);
 /*

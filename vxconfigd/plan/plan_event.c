@@ -7,7 +7,6 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan.h"
@@ -41,7 +40,7 @@ static int cache_grow(const Vx__Config *config, const struct plan_env *env, cons
 	return error;
 }
 
-/* No volume is suspended, because the one that has failed may hang. V133 orders the change. */
+/* This suspends no volume, because the one that has failed may hang. V133 orders the change. */
 static void links_invalidate(struct plan_work *work, const Vx__Vol *store,
 			     const Vx__IodInstant *event)
 {

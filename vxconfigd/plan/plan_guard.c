@@ -4,16 +4,13 @@
 
 #include <stdlib.h>
 
-#include "base/model/volume.h"
+#include "base/format/sector_ranges.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "base/format/sector_ranges.h"
 #include "vxconfigd/api/request.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/undecided.h"
-#include "base/model/record_list.h"
-#include "vxconfigd/metadata/placement/sites.h"
-#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 
 struct guard {
@@ -26,7 +23,7 @@ struct guard {
 struct copies_of {
 	const Vx__Plex *current;  /* one that is up to date, or NULL */
 	const Vx__Plex *readable; /* one of those on disks that the master can access, or NULL */
-	const Vx__Plex *sound;	  /* a readable mirror that is on no failing disk, or NULL */
+	const Vx__Plex *healthy;  /* a readable mirror that is on no failing disk, or NULL */
 	const Vx__Dm *failing;	  /* a failing disk of another readable plex */
 	const Vx__Dm *missed;	  /* a disk that the master misses for another of them */
 	unsigned int mirrors;	  /* lasting ones that are up to date */
@@ -40,8 +37,7 @@ static bool guard_allows(const struct guard *guard, unsigned int purposes)
 
 static enum plex_content content_in(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return plex != NULL ? plex_content(config_vol_rid(config, plex->vol_rid), plex)
-			    : PLEX_HOLDS_NOTHING;
+	return plex != NULL ? plex_content(plex_volume(config, plex), plex) : PLEX_HOLDS_NOTHING;
 }
 
 static struct copies_of copies_in(const struct guard *guard, const Vx__Config *config,
@@ -53,7 +49,6 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 				    .attaching = counts.mirrors_attaching };
 
 	for_each_plex_of (plex, config, vol) {
-
 		/* V151: a start leaves that mirror out, and the return of the site attaches it. */
 		copies.attaching +=
 			plex_is_detached(plex) && plex_detached_site(config, plex) != NO_SITE &&
@@ -64,18 +59,16 @@ static struct copies_of copies_in(const struct guard *guard, const Vx__Config *c
 		}
 
 		const Vx__Dm *missed = view.env != NULL ? plan_disk_missed(&view, plex) : NULL;
-
 		const Vx__Dm *failing = plex_failing_disk(config, plex);
 
 		if (missed == NULL && failing == NULL && plex_role(plex) == PLEX_IS_MIRROR) {
-			copies.sound = plex;
+			copies.healthy = plex;
 		}
-		copies.failing = failing != NULL ? failing : copies.failing;
 		copies.current = plex;
-
-		copies.missed = missed != NULL ? missed : copies.missed;
 		copies.readable =
 			missed == NULL && copies.readable == NULL ? plex : copies.readable;
+		copies.failing = failing ?: copies.failing;
+		copies.missed = missed ?: copies.missed;
 	}
 	return copies;
 }
@@ -92,7 +85,7 @@ static struct copies_of copies_of_layers(const struct guard *guard, const Vx__Co
 
 		least.current = copies.current != NULL ? least.current : NULL;
 		least.readable = copies.readable != NULL ? least.readable : NULL;
-		least.sound = copies.sound != NULL ? least.sound : NULL;
+		least.healthy = copies.healthy != NULL ? least.healthy : NULL;
 		least.failing = least.failing ?: copies.failing;
 		least.missed = least.missed ?: copies.missed;
 		if (copies.mirrors < least.mirrors) {
@@ -115,22 +108,20 @@ static bool plex_lacks_more(const Vx__Plex *source, const Vx__Plex *target)
 	       !sector_ranges_include(&had, &lacked);
 }
 
-/* The master's last scan may be ten seconds old, so every node reads the source's disks for its
- * vote. */
+/* The master's scan may be ten seconds old, so each node reads the source's disks to vote. */
 static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx__Plex *old)
 {
 	struct plan_work *work = guard->work;
 	struct copies_of copies = copies_in(guard, guard->after, vol);
-	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
+	const Vx__Vol *from = plex_volume(guard->before, old);
 
 	if (copies.readable != NULL && !guard_allows(guard, PURPOSE_LOST_SECTORS) &&
 	    plex_lacks_more(copies.readable, old) &&
 	    content_in(guard->before, old) == PLEX_HOLDS_CURRENT) {
 		const Vx__Plex *source = config_plex_rid(guard->before, copies.readable->rid);
-		const Vx__Vol *owner =
-			source != NULL ? config_vol_rid(guard->before, source->vol_rid) : NULL;
+		const Vx__Vol *owner = source != NULL ? plex_volume(guard->before, source) : NULL;
 
-		return plan_say(work, GUARD_HOLES, old->name, (owner != NULL ? owner : vol)->name,
+		return plan_say(work, GUARD_HOLES, old->name, (owner ?: vol)->name,
 				copies.readable->unreadable);
 	}
 	if (copies.readable != NULL) {
@@ -154,8 +145,8 @@ static int guard_source(const struct guard *guard, const Vx__Vol *vol, const Vx_
 static int guard_plex(const struct guard *guard, const Vx__Plex *old, const Vx__Plex *plex)
 {
 	struct plan_work *work = guard->work;
-	const Vx__Vol *vol = config_vol_rid(guard->after, plex->vol_rid);
-	const Vx__Vol *from = config_vol_rid(guard->before, old->vol_rid);
+	const Vx__Vol *vol = plex_volume(guard->after, plex);
+	const Vx__Vol *from = plex_volume(guard->before, old);
 	enum plex_content was = content_in(guard->before, old), is = content_in(guard->after, plex);
 
 	if (vol == NULL || (work->flags.force && LIFE_MUTANT(V93_FORCE))) {
@@ -208,10 +199,10 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 					  : plan_say(work, GUARD_LAST, was.readable->name,
 						     vol->name, work->env->node, is.missed->name);
 	}
-	if (was.sound != NULL && is.sound == NULL && is.failing != NULL && was.failing != NULL &&
-	    !start_leaves_out(guard, old, was.sound) &&
+	if (was.healthy != NULL && is.healthy == NULL && is.failing != NULL &&
+	    was.failing != NULL && !start_leaves_out(guard, old, was.healthy) &&
 	    !guard_allows(guard, PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) {
-		return plan_say(work, GUARD_SOUND, was.sound->name, vol->name, is.failing->name);
+		return plan_say(work, GUARD_SOUND, was.healthy->name, vol->name, is.failing->name);
 	}
 	if (is.mirrors + is.attaching < was.mirrors &&
 	    !guard_allows(guard, PURPOSE_FEWER_MIRRORS)) {
@@ -223,14 +214,14 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 
 /* ---- what becomes of one disk ---- */
 
-/* Nobody knows which plex of a volume without a current one has the newest data. */
+/* If a volume has no current plex, any of its older plexes may have the newest data. */
 static int guard_removed_disk(const struct guard *guard, const Vx__Dm *dm)
 {
 	const Vx__Config *before = guard->before;
 
-	for_each_subdisk (sd, before) {
-		const Vx__Plex *plex = sd->dm_rid == dm->rid ? subdisk_plex(before, sd) : NULL;
-		const Vx__Vol *vol = plex != NULL ? config_vol_rid(before, plex->vol_rid) : NULL;
+	for_each_subdisk_on (sd, before, dm) {
+		const Vx__Plex *plex = subdisk_plex(before, sd);
+		const Vx__Vol *vol = subdisk_volume(before, sd);
 
 		if (vol != NULL && plex_content(vol, plex) == PLEX_HOLDS_OLDER &&
 		    copies_in(guard, before, vol).current == NULL) {
@@ -243,32 +234,28 @@ static int guard_removed_disk(const struct guard *guard, const Vx__Dm *dm)
 
 static int guard_disks(const struct guard *guard)
 {
-	int error = 0;
+	if (guard_allows(guard, PURPOSE_UNDECIDED) || guard->work->env == NULL) {
+		return 0;
+	}
+	for_each_disk (dm, guard->after) {
+		const Vx__Dm *old = dm->removed ? config_dm_rid(guard->before, dm->rid) : NULL;
+		const bool is_taken_away = old != NULL && !old->removed &&
+					   plan_disk_by_id(guard->work, old->diskid) != NULL;
+		const int error = is_taken_away ? guard_removed_disk(guard, old) : 0;
 
-	for (size_t i = 0;
-	     error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < guard->after->n_dm; i++) {
-		const Vx__Dm *dm = guard->after->dm[i];
-		const Vx__Dm *old = dm->removed && guard->work->env != NULL
-					    ? config_dm_rid(guard->before, dm->rid)
-					    : NULL;
-
-		if (old != NULL && !old->removed &&
-		    plan_disk_by_id(guard->work, old->diskid) != NULL) {
-			error = guard_removed_disk(guard, old);
+		if (error != 0) {
+			return error;
 		}
 	}
-	return error;
+	return 0;
 }
 
 /* ---- V100: a volume that waits for a choice ---- */
 
 static bool subdisks_stay(const struct guard *guard, const Vx__Plex *plex)
 {
-	struct record_list subdisks = record_list(guard->after, RECORD_SD);
-
 	for_each_subdisk_of (old, guard->before, plex) {
-		size_t index = record_list_find(subdisks, old->rid);
-		const Vx__Sd *sd = index < guard->after->n_sd ? guard->after->sd[index] : NULL;
+		const Vx__Sd *sd = record_find(guard->after, RECORD_SD, old->rid);
 
 		if (sd == NULL || sd->plex_rid != old->plex_rid || sd->dm_rid != old->dm_rid ||
 		    sd->disk_offset != old->disk_offset || sd->len < old->len) {
@@ -282,15 +269,12 @@ static bool subdisks_stay(const struct guard *guard, const Vx__Plex *plex)
 static int guard_undecided_volume(const struct guard *guard, const Vx__Vol *old)
 {
 	const Vx__Vol *vol = config_vol_rid(guard->after, old->rid);
-	bool is_choice = guard_allows(guard, PURPOSE_NO_COPY);
 
-	for (size_t i = 0; !is_choice && i < guard->before->n_plex; i++) {
-		const Vx__Plex *was = guard->before->plex[i];
-		const Vx__Plex *plex =
-			plex_is_candidate(old, was) ? config_plex_rid(guard->after, was->rid) : was;
+	for_each_plex_of (was, guard->before, old) {
+		const Vx__Plex *plex = config_plex_rid(guard->after, was->rid);
 
-		if (plex == was || (plex == NULL && vol == NULL)) {
-			continue; /* It is another volume's, or the command removes this volume. */
+		if (!plex_is_candidate(old, was) || (plex == NULL && vol == NULL)) {
+			continue; /* It holds no data, or the command removes the whole volume. */
 		}
 		if (plex == NULL || vol == NULL || plex->vol_rid != vol->rid ||
 		    !volume_is_undecided(guard->after, vol) || !subdisks_stay(guard, was)) {
@@ -302,29 +286,24 @@ static int guard_undecided_volume(const struct guard *guard, const Vx__Vol *old)
 
 static int guard_undecided(const struct guard *guard)
 {
-	const Vx__Config *before = guard->before;
-	int error = 0;
+	if (guard_allows(guard, PURPOSE_UNDECIDED | PURPOSE_NO_COPY)) {
+		return 0;
+	}
+	for_each_plex (plex, guard->before) {
+		const Vx__Vol *vol = plex->undecided ? plex_volume(guard->before, plex) : NULL;
+		const bool is_undecided = vol != NULL && volume_is_undecided(guard->before, vol);
+		const int error = is_undecided ? guard_undecided_volume(guard, vol) : 0;
 
-	for (size_t i = 0;
-	     error == 0 && !guard_allows(guard, PURPOSE_UNDECIDED) && i < before->n_plex; i++) {
-		const Vx__Vol *vol =
-			before->plex[i]->undecided ? plex_volume(before, before->plex[i]) : NULL;
-
-		if (vol != NULL && volume_is_undecided(before, vol)) {
-			error = guard_undecided_volume(guard, vol);
+		if (error != 0) {
+			return error;
 		}
 	}
-	return error;
+	return 0;
 }
 
 /* ---- the plan ---- */
 
-static void volume_mark(const Vx__Config *config, uint64_t rid, bool *marks)
-{
-	marks[record_index(config, RECORD_VOL, rid)] = true;
-}
-
-/* Checks the plexes that change, and marks their volumes in the order of after->vol. */
+/* Checks the plexes that change, and flags their volumes in the order of after->vol. */
 static int guard_plexes(const struct guard *guard, bool *changed, bool *placed)
 {
 	const Vx__Config *before = guard->before, *after = guard->after;
@@ -338,30 +317,30 @@ static int guard_plexes(const struct guard *guard, bool *changed, bool *placed)
 		    content_in(after, plex) == content_in(before, old)) {
 			continue;
 		}
-		volume_mark(after, old->vol_rid, changed);
+		changed[record_index(after, RECORD_VOL, old->vol_rid)] = true;
 		if (plex != NULL) {
-			volume_mark(after, plex->vol_rid, placed);
+			placed[record_index(after, RECORD_VOL, plex->vol_rid)] = true;
 			error = guard_plex(guard, old, plex);
 		}
 	}
 	return error;
 }
 
-static void mark_new_places(const struct guard *guard, bool *placed)
+/* V94: flags the volumes that get new subdisks, or that become full-sized snapshots. */
+static void flag_placed_volumes(const struct guard *guard, bool *placed)
 {
-	struct record_list old = record_list(guard->before, RECORD_SD);
+	const Vx__Config *after = guard->after;
 
-	for (size_t i = 0; i < guard->after->n_vol; i++) {
-		placed[i] |= guard->after->vol[i]->is_instant &&
-			     guard->after->vol[i]->restored >= guard->before->next_rid;
+	for (size_t i = 0; i < after->n_vol; i++) {
+		placed[i] |= after->vol[i]->is_instant &&
+			     after->vol[i]->restored >= guard->before->next_rid;
 	}
-	for_each_subdisk (sd, guard->after) {
-		size_t index = record_list_find(old, sd->rid);
+	for_each_subdisk (sd, after) {
+		const Vx__Sd *old = record_find(guard->before, RECORD_SD, sd->rid);
 
-		if (sd->plex_rid != 0 && (index == guard->before->n_sd ||
-					  guard->before->sd[index]->plex_rid != sd->plex_rid)) {
-			volume_mark(guard->after,
-				    config_plex_rid(guard->after, sd->plex_rid)->vol_rid, placed);
+		if (sd->plex_rid != 0 && (old == NULL || old->plex_rid != sd->plex_rid)) {
+			placed[record_index(after, RECORD_VOL, subdisk_plex(after, sd)->vol_rid)] =
+				true;
 		}
 	}
 }
@@ -370,7 +349,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 {
 	const struct guard guard = { work, before, work->after, purpose };
 	const Vx__Config *after = work->after;
-	/* The last entry of each takes the marks of volumes that do not exist. */
+	/* The last entry of each list stands for the volumes that do not exist. */
 	bool *changed = record_alloc(after->n_vol + 1, sizeof(*changed));
 	bool *placed = record_alloc(after->n_vol + 1, sizeof(*placed));
 	int error = guard_undecided(&guard) ?: guard_plexes(&guard, changed, placed);
@@ -385,7 +364,7 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 		error = plan_links_guard(work, before, guard_allows(&guard, PURPOSE_LOST_LINKS));
 	}
 	if (error == 0 && work->plan != NULL && !LIFE_MUTANT(V94_WARNING)) {
-		mark_new_places(&guard, placed);
+		flag_placed_volumes(&guard, placed);
 		for (size_t i = 0; i < after->n_vol; i++) {
 			if (placed[i]) {
 				plan_warn_shared_disk(work, before,
@@ -406,7 +385,7 @@ int plan_guard(struct plan_work *work, const struct setback *setback, unsigned i
 		setback_distrust(setback, trusted);
 	}
 
-	int error = guard_change(work, trusted != NULL ? trusted : work->before, purpose);
+	int error = guard_change(work, trusted ?: work->before, purpose);
 
 	proto_free(trusted);
 	return error;

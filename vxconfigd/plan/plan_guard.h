@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * V93: the check of every plan, typed or automatic. It compares the plexes before and after the
- * change, and knows nothing of the verb but its purpose. Pure.
+ * V93: the check of every plan, a user's or the master's own. It compares the plexes before and
+ * after the change, and knows nothing of the verb but its purpose. Pure.
  */
 #ifndef VX_VXCONFIGD_PLAN_PLAN_GUARD_H
 #define VX_VXCONFIGD_PLAN_PLAN_GUARD_H

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/model/volume.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 
 /* Plans a growth by so many allocation units. A refusal goes to reply, unless that is NULL. */

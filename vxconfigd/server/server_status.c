@@ -76,10 +76,10 @@ static void add_redundancy(Vx__GroupInfo *info, const Vx__Config *config)
 		Vx__VolInfo *volume = PROTO_NEW(vx__vol_info, Vx__VolInfo);
 
 		proto_string_set(&volume->redundancy, redundancy_word(redundancy[i].state));
-		volume->mirrors = redundancy[i].mirrors;
-		volume->mirrors_up_to_date = redundancy[i].mirrors_up_to_date;
-		volume->logs = redundancy[i].logs;
-		volume->logs_attached = redundancy[i].logs_attached;
+		volume->mirrors = redundancy[i].plexes.mirrors;
+		volume->mirrors_up_to_date = redundancy[i].plexes.mirrors_current;
+		volume->logs = redundancy[i].plexes.logs;
+		volume->logs_attached = redundancy[i].plexes.logs_attached;
 		PROTO_ADD(info->vol, info->n_vol, volume);
 	}
 	free(redundancy);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Makes the configuration of a set of clones that of a group of its own (D35). Pure. */
+/* Turns the configuration of a set of cloned disks into that of a new disk group (D35). Pure. */
 #ifndef VX_VXCONFIGD_METADATA_GROUP_CLONE_H
 #define VX_VXCONFIGD_METADATA_GROUP_CLONE_H
 

@@ -38,7 +38,7 @@ const Vx__GroupMove *group_move_of(const Vx__Config *config, const Vx__GroupMove
 
 /* ---- the next step ---- */
 
-/* T27: no label of the target exists, so the target has not got the disks. */
+/* T27: if every label still names the source, the target has not taken the disks. */
 static bool labels_name_source(const struct group_move_facts *facts)
 {
 	return facts->of_source == facts->move->n_disk || LIFE_MUTANT(T27_PROOF);
@@ -61,8 +61,7 @@ static bool disks_are_there(struct decision *decision)
 	return facts->missing == NULL || facts->force ||
 	       wait_for(decision,
 			"the master cannot write disk %s. The move goes on when the disk is back; "
-			"vxdg "
-			"-f recover goes on without it, and gives its data up",
+			"vxdg -f recover goes on without it, and gives its data up",
 			facts->missing);
 }
 
@@ -71,8 +70,7 @@ static bool locks_are_free(struct decision *decision)
 	return decision->facts->locked == NULL ||
 	       wait_for(decision,
 			"disk %s is locked by another host or cluster. If that one has stopped, "
-			"clear "
-			"the lock (vxdisk clearimport)",
+			"clear the lock (vxdisk clearimport)",
 			decision->facts->locked);
 }
 
@@ -104,7 +102,7 @@ static bool next_undo(struct decision *decision)
 				: "a disk has left the source already. Import both groups here");
 }
 
-/* The source gives its records up. That leaves no disk in two groups, whatever the target has. */
+/* The source may drop its records whatever the target has, since no disk is then in two groups. */
 static bool next_remove(struct decision *decision)
 {
 	const struct group_move_facts *facts = decision->facts;
@@ -136,7 +134,7 @@ static bool wait_for_target(struct decision *decision)
 			      labels_name_source(decision->facts) ? "clean" : "remove");
 }
 
-/* A target that has never been imported can be made again, because nobody has changed it. */
+/* A target that has never been imported is unchanged, so the master can create it again. */
 static bool next_of_split(struct decision *decision)
 {
 	const struct group_move_facts *facts = decision->facts;
@@ -180,7 +178,7 @@ static bool next_of_source(struct decision *decision)
 	return facts->fits ? take(decision, STORE) : next_undo(decision);
 }
 
-/* The first label is written only while the source is here and waits for that (T27). */
+/* T27: the target writes its first label only while the source is imported and waits for that. */
 static bool next_of_stored(struct decision *decision)
 {
 	const struct group_move_facts *facts = decision->facts;

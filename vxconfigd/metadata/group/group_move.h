@@ -13,17 +13,18 @@ struct group_move_side {
 	const Vx__Config *config; /* NULL: it is disabled, or not imported */
 };
 
-/* What the master knows of a move. The counts are of the moving disks, by a fresh scan. */
+/* What the master knows of a move. The counts are of the moving disks, after a new scan. */
 struct group_move_facts {
 	const Vx__GroupMove *move; /* as either group has it */
 	struct group_move_side source, target;
 	size_t of_source, of_target; /* the groups that their labels name */
 	size_t unreadable;
-	const char *missing;  /* a disk that cannot be written, or has left both groups; or NULL */
-	const char *locked;   /* one whose label names another owner, or NULL */
-	bool target_was_used; /* of a split: this node or a label shows that it has been imported */
-	bool target_is_unproven;   /* Nothing shows that the target has ever had a configuration. */
-	bool fits;		   /* the records can be packed, and the target can take them */
+	const char *missing; /* a disk that cannot be written, or has left both groups; or NULL */
+	const char *locked;  /* one whose label names another owner, or NULL */
+	/* Both are true if the only sign of an import is a target's label that is not locked. */
+	bool target_was_used;	 /* A split's target may have been imported, so it is not remade. */
+	bool target_is_unproven; /* Nothing proves that the target ever had a configuration. */
+	bool fits;		 /* the records can be packed, and the target can take them */
 	bool force, clean, remove; /* of vxdg recover */
 };
 
@@ -38,9 +39,9 @@ const char *group_move_step_group(const Vx__GroupMoveStep *step);
 const char *group_move_step_peer(const Vx__GroupMoveStep *step);
 /* Returns the id of the group from which the step takes labels, or NULL. */
 const char *group_move_step_takes_from(const Vx__GroupMoveStep *step);
-/* Returns true if the disk's record is in the group's parcel. config may be NULL. */
+/* Returns true if the disk is among the group's staged records. config may be NULL. */
 bool group_move_holds_disk(const Vx__Config *config, const char *diskid);
-/* T26: returns true if the move keeps a user from this change of the group with that id. */
+/* T26: returns true if the pending move forbids this request in the group with that id. */
 bool group_move_forbids(const Vx__GroupMove *move, const char *dgid, const Vx__Request *request);
 /* Returns "split", "join" or "move". */
 const char *group_move_word(const Vx__GroupMove *move);

@@ -63,9 +63,9 @@ void selection_add_all(struct selection *selection)
 	}
 }
 
-/* The two records stay in one group. Returns true if that selects one of them. */
-static bool tie(struct selection *selection, enum record_kind kind, uint64_t rid,
-		enum record_kind other_kind, uint64_t other_rid)
+/* Selects either record if the other is selected. Returns true if the selection has grown. */
+static bool select_pair(struct selection *selection, enum record_kind kind, uint64_t rid,
+			enum record_kind other_kind, uint64_t other_rid)
 {
 	return (selection_has(selection, kind, rid) &&
 		selection_gain(selection, other_kind, other_rid)) ||
@@ -74,20 +74,9 @@ static bool tie(struct selection *selection, enum record_kind kind, uint64_t rid
 }
 
 /*
- * The volumes without which this one cannot be used. A break-off snapshot does not need its origin.
- * A record id that is listed here must also be in volume_renumber() of parcel.c.
+ * A subvolume moves with its layered volume, but a break-off snapshot does not need its origin.
+ * record_renumber() in staged_records.c must know each field that this function follows.
  */
-static bool tie_dependencies(struct selection *selection, const Vx__Vol *vol)
-{
-	const uint64_t depends_on[] = { vol->upper_rid };
-	bool grows = false;
-
-	for (size_t i = 0; i < sizeof(depends_on) / sizeof(depends_on[0]); i++) {
-		grows |= tie(selection, RECORD_VOL, vol->rid, RECORD_VOL, depends_on[i]);
-	}
-	return grows;
-}
-
 static void selection_spread(struct selection *selection, unsigned int directions)
 {
 	const Vx__Config *config = selection->config;
@@ -95,15 +84,18 @@ static void selection_spread(struct selection *selection, unsigned int direction
 	for (bool grows = true; grows;) {
 		grows = false;
 		for_each_volume (vol, config) {
-			grows |= tie_dependencies(selection, vol);
+			grows |= select_pair(selection, RECORD_VOL, vol->rid, RECORD_VOL,
+					     vol->upper_rid);
 		}
 		for_each_plex (plex, config) {
-			grows |= tie(selection, RECORD_PLEX, plex->rid, RECORD_VOL, plex->vol_rid);
+			grows |= select_pair(selection, RECORD_PLEX, plex->rid, RECORD_VOL,
+					     plex->vol_rid);
 		}
 		for (size_t i = 0; i < config->n_sd; i++) {
 			const Vx__Sd *sd = config->sd[i];
 
-			grows |= tie(selection, RECORD_SD, sd->rid, RECORD_PLEX, sd->plex_rid);
+			grows |= select_pair(selection, RECORD_SD, sd->rid, RECORD_PLEX,
+					     sd->plex_rid);
 			if ((directions & TO_DISKS) != 0 && selection->has[RECORD_SD][i]) {
 				grows |= selection_gain(selection, RECORD_DM, sd->dm_rid);
 			}
@@ -164,11 +156,11 @@ const char *volume_group_move_obstacle(const Vx__Config *config, const Vx__Vol *
 	if (volume_is_started(vol) && volume_is_syncing(vol)) {
 		return "it is being synchronized; wait until that has ended (vxtask list)";
 	}
-	for_each_plex (plex, config) {
-		if (plex->vol_rid == vol->rid && plex_is_attaching(plex)) {
+	for_each_plex_of (plex, config, vol) {
+		if (plex_is_attaching(plex)) {
 			return "a plex is being attached; wait until that has ended (vxtask list)";
 		}
-		if (plex->vol_rid == vol->rid && plex->returned != NULL) {
+		if (plex->returned != NULL) {
 			return "a refresh or restore of its snapshot has not ended (vxsnap print)";
 		}
 	}

@@ -18,9 +18,9 @@ void selection_add_all(struct selection *selection);
 bool selection_has(const struct selection *selection, enum record_kind kind, uint64_t rid);
 
 /*
- * Adds all that must move with the selected disks and volumes. Returns a record that moves although
- * it is neither a part or a disk of a selected volume nor belongs to a volume on a selected disk,
- * and its kind; or NULL.
+ * Adds all that must move with the selected disks and volumes. Returns NULL if that is only the
+ * parts and disks of those volumes and the volumes on those disks. Otherwise it returns one of the
+ * further records, and its kind.
  */
 const struct record_head *selection_expand(struct selection *selection, enum record_kind *out_kind);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Who may take a disk group. */
+/* Decides whether this host or its cluster may take a disk group. */
 #include "vxconfigd/metadata/group/owner_rule.h"
 
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include "base/mutant.h"
 #include "base/timeouts.h"
 
-/* Both are "" if nobody has the lock. */
+/* Both names are "" if the group is not locked. */
 struct lock {
 	const char *host, *cluster;
 };
@@ -30,7 +30,7 @@ static bool lock_is_same(struct lock one, struct lock other)
 	return strcmp(one.host, other.host) == 0 && strcmp(one.cluster, other.cluster) == 0;
 }
 
-/* The configuration has only a name. The labels tell whether this host had that name. */
+/* The configuration records only a host name. The labels show whether this host had that name. */
 static bool lock_is_own(const struct owner_facts *facts, struct lock lock)
 {
 	if (lock.cluster[0] != '\0') {
@@ -53,8 +53,8 @@ static bool label_is_closed_earlier(const struct disk_label *label, const struct
 }
 
 /*
- * Nobody uses the group, so the disks that were there at its last close tell whose it is. If those
- * disagree, an import or a deport was interrupted, and a host has no lock.
+ * Finds the lock of a group that is not in use, from the disks that were present at its last close.
+ * If those disagree, an import or a deport was interrupted, and the lock of a host does not count.
  */
 static struct lock lock_of_last_close(const struct owner_facts *facts)
 {
@@ -85,7 +85,7 @@ static struct lock lock_of_last_close(const struct owner_facts *facts)
 	return found;
 }
 
-/* Labels that agree are the lock, because -h and vxdisk clearimport change only them. */
+/* If the labels agree, they decide, because -h and vxdisk clearimport change only the labels. */
 static struct lock lock_find(const struct owner_facts *facts)
 {
 	bool labels_agree = true;
@@ -107,7 +107,7 @@ static struct lock lock_find(const struct owner_facts *facts)
 				 : (struct lock){ facts->dg->host, "" };
 }
 
-/* Only for an owner without leases do two clocks decide, because nothing else can. */
+/* This compares the clocks of two hosts, so it allows for skew unless the owner has no leases. */
 static bool fencing_is_too_old(const struct owner_facts *facts)
 {
 	uint64_t skew_s = facts->leases == LEASES_NONE ? 0 : VX_FENCED_SKEW_S;
@@ -138,8 +138,8 @@ static enum owner_verdict lock_judge(const struct owner_facts *facts, struct loc
 		       : OWNER_MAY_TAKE;
 }
 
-/* A name or an identity proves nothing, because machines are cloned. */
-static bool life_matters(const struct owner_facts *facts, bool is_own)
+/* Returns true if the owner may be alive. Its name proves nothing, because hosts get cloned. */
+static bool watch_is_needed(const struct owner_facts *facts, bool is_own)
 {
 	bool cluster_uses_it = facts->is_in_use && facts->dg != NULL && facts->dg->shared;
 
@@ -147,10 +147,9 @@ static bool life_matters(const struct owner_facts *facts, bool is_own)
 		return true;
 	}
 	if (facts->cluster != NULL && facts->wish.way == OWNER_RESUMES) {
-		return false; /* The fencing of its members protects the cluster's own group (R6).
-			       */
+		return false; /* Fencing protects the cluster's own group (R6). */
 	}
-	/* The bid stops a host (D43). A cluster does not do that, because it may be a member. */
+	/* With -C, a host's bid stops the owner (D43). A cluster's might stop its own member. */
 	if (facts->leases == LEASES_OCCUPIED) {
 		return cluster_uses_it || !facts->wish.clears_lock || facts->cluster != NULL;
 	}
@@ -167,7 +166,7 @@ void owner_decide(const struct owner_facts *facts, struct owner_ruling *out_ruli
 		 out_ruling->is_cluster ? lock.cluster : lock.host);
 	out_ruling->verdict = lock_judge(facts, lock, is_own);
 	if (out_ruling->verdict == OWNER_MAY_TAKE && facts->watch != WATCH_SILENT &&
-	    life_matters(facts, is_own) && !LIFE_MUTANT(T23_WATCH)) {
+	    watch_is_needed(facts, is_own) && !LIFE_MUTANT(T23_WATCH)) {
 		out_ruling->verdict =
 			facts->watch == WATCH_ALIVE ? OWNER_IS_ALIVE : OWNER_MUST_WATCH;
 	}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* T22 to T24: who may take a disk group. Every way into a group asks this function. Pure. */
+/* T22 to T24: the one rule for taking a disk group, at import, resume and restore. Pure. */
 #ifndef VX_VXCONFIGD_METADATA_GROUP_OWNER_RULE_H
 #define VX_VXCONFIGD_METADATA_GROUP_OWNER_RULE_H
 
@@ -20,7 +20,7 @@ struct owner_wish {
 	uint64_t fenced_s;
 };
 
-/* What the leases of the group's disks say about other holders than this host. */
+/* Whether other hosts hold leases on the group's disks. */
 enum owner_leases { LEASES_NONE, LEASES_FREE, LEASES_OCCUPIED };
 enum owner_watch { WATCH_NOT_DONE, WATCH_SILENT, WATCH_ALIVE };
 
@@ -41,7 +41,7 @@ struct owner_facts {
 enum owner_verdict {
 	OWNER_MAY_TAKE,
 	OWNER_MUST_WATCH,     /* ask again with the result of a watch */
-	OWNER_IS_OTHER,	      /* another owner has the lock; at a resume, or nobody has it */
+	OWNER_IS_OTHER,	      /* Another owner has the lock, or at a resume no owner has. */
 	OWNER_IS_NOT_FENCED,  /* the fencing was not that of this owner */
 	OWNER_HAS_NOT_CLOSED, /* the nodes of a cluster may still use the group */
 	OWNER_IS_ALIVE,
@@ -50,7 +50,7 @@ enum owner_verdict {
 struct owner_ruling {
 	enum owner_verdict verdict;
 	bool is_cluster;
-	char name[VX_NODENAME_MAX + 1]; /* of the lock's owner; "": nobody has the lock */
+	char name[VX_NODENAME_MAX + 1]; /* of the lock's owner; "": the group is not locked */
 };
 
 void owner_decide(const struct owner_facts *facts, struct owner_ruling *out_ruling);

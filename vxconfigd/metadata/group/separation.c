@@ -37,7 +37,7 @@ void separation_begin(const Vx__Config *config, Vx__Vol *vol)
 		vol->apart->common_len =
 			MIN(MIN(origin->len, vol->len), vol->common_len ?: vol->len);
 	}
-	snapshot_untie(vol);
+	snapshot_dissociate(vol);
 	vol->common_len = 0;
 }
 
@@ -47,7 +47,7 @@ void separation_forget(Vx__Vol *vol)
 	vol->apart = NULL;
 }
 
-/* The maps say nothing of space that a volume has given up and got again. */
+/* The change maps do not cover space that a volume has lost by a shrink and gained again. */
 static bool side_has_lasted(const Vx__Config *config, const Vx__Vol *vol,
 			    const Vx__SeparationSide *side)
 {
@@ -80,22 +80,22 @@ static const Vx__Vol *origin_find(const Vx__Config *config, const Vx__Vol *vol)
 void separation_end_all(Vx__Config *config)
 {
 	for_each_volume (vol, config) {
-		const Vx__Separation *apart = vol->apart;
-		const Vx__Vol *origin = apart != NULL ? origin_find(config, vol) : NULL;
+		const Vx__Separation *saved = vol->apart;
+		const Vx__Vol *origin = saved != NULL ? origin_find(config, vol) : NULL;
 
 		if (origin == NULL) {
 			continue;
 		}
 		vol->snapshot_of = origin->rid;
-		vol->snapshot_time_s = apart->time_s;
-		vol->is_instant = apart->is_instant;
-		if (side_has_lasted(config, origin, apart->origin) &&
-		    side_has_lasted(config, vol, apart->own)) {
-			bool is_whole = apart->common_len >= MAX(origin->len, vol->len);
+		vol->snapshot_time_s = saved->time_s;
+		vol->is_instant = saved->is_instant;
+		if (side_has_lasted(config, origin, saved->origin) &&
+		    side_has_lasted(config, vol, saved->own)) {
+			bool is_whole = saved->common_len >= MAX(origin->len, vol->len);
 
-			vol->origin_since = apart->origin->since;
-			vol->snapshot_since = apart->own->since;
-			vol->common_len = is_whole ? 0 : apart->common_len;
+			vol->origin_since = saved->origin->since;
+			vol->snapshot_since = saved->own->since;
+			vol->common_len = is_whole ? 0 : saved->common_len;
 		}
 		separation_forget(vol);
 	}

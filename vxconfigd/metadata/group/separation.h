@@ -5,9 +5,9 @@
 
 #include "vxha.pb-c.h"
 
-/* Unties vol, a copy of a snapshot of config, and lets it remember its origin. */
+/* Dissociates vol, a snapshot of config or a copy of one, and records in it what its origin is. */
 void separation_begin(const Vx__Config *config, Vx__Vol *vol);
-/* Ties each snapshot that finds its origin in the configuration again. */
+/* Associates each separated snapshot with its origin again, if that is in the configuration. */
 void separation_end_all(Vx__Config *config);
 void separation_forget(Vx__Vol *vol);
 

@@ -10,14 +10,14 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/group/separation.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 
 /* ---- packing ---- */
 
-/* Only trusted change maps travel (D52). What counts in one epoch of the source ends here. */
+/* D52: only trusted change maps move. State that depends on the source's epoch is dropped. */
 static void volume_pack(const struct selection *selection, Vx__Vol *vol)
 {
 	const Vx__Config *config = selection->config;
@@ -44,7 +44,7 @@ static void volume_pack(const struct selection *selection, Vx__Vol *vol)
 
 static void plex_pack(const Vx__Config *staged, Vx__Plex *plex)
 {
-	const Vx__Vol *vol = config_vol_rid(staged, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(staged, plex);
 
 	if (vol == NULL || vol->maps == 0) {
 		plex->since = plex->since_len = 0;
@@ -76,9 +76,8 @@ Vx__Config *staged_records_create(const struct selection *selection)
 	for_each_plex (plex, staged) {
 		plex_pack(staged, plex);
 	}
-	for (size_t i = 0; i < staged->n_sd;
-	     i++) { /* V78: no master watches the disks on their way. */
-		staged->sd[i]->heartbeat_series = staged->sd[i]->heartbeat_count = 0;
+	for_each_subdisk (sd, staged) { /* V78: no master writes heartbeats during the move. */
+		sd->heartbeat_series = sd->heartbeat_count = 0;
 	}
 	return staged;
 }
@@ -130,7 +129,7 @@ static size_t record_count(const Vx__Config *config)
 	return config->n_dm + config->n_vol + config->n_plex + config->n_sd;
 }
 
-/* Neither has a name twice. */
+/* Names are unique within each of the two, so a duplicate is one that they share. */
 const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config)
 {
 	const char **name = (const char **)record_alloc(
@@ -146,7 +145,7 @@ const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config
 	return clash;
 }
 
-/* The old ids in their order. The numbers of attaches are among them, because V21 compares both. */
+/* The old ids, sorted. They include the attach numbers, which V21 compares with record ids. */
 struct numbering {
 	uint64_t *old;
 	size_t count;
@@ -181,7 +180,7 @@ static struct numbering numbering_create(const Vx__Config *staged, uint64_t firs
 	return numbering;
 }
 
-/* An id that the parcel does not have becomes 0. */
+/* An id that no staged record has becomes 0. */
 static void renumber(const struct numbering *numbering, uint64_t *id)
 {
 	const uint64_t *found =
@@ -190,21 +189,17 @@ static void renumber(const struct numbering *numbering, uint64_t *id)
 	*id = found != NULL ? numbering->first + (uint64_t)(found - numbering->old) : 0;
 }
 
-/* Every field that names another record. Generations stay, because the change maps hold them. */
-static void volume_renumber(const struct numbering *numbering, Vx__Vol *vol)
-{
-	renumber(numbering, &vol->upper_rid);
-	renumber(numbering, &vol->snapshot_of);
-}
-
+/* Renumbers each field that names a record. Generations stay, since the change maps hold them. */
 static void record_renumber(const struct numbering *numbering, enum record_kind kind, void *record)
 {
+	Vx__Vol *vol = record;
 	Vx__Plex *plex = record;
 	Vx__Sd *sd = record;
 
 	renumber(numbering, &((struct record_head *)record)->rid);
 	if (kind == RECORD_VOL) {
-		volume_renumber(numbering, record);
+		renumber(numbering, &vol->upper_rid);
+		renumber(numbering, &vol->snapshot_of);
 	} else if (kind == RECORD_PLEX) {
 		renumber(numbering, &plex->vol_rid);
 		renumber(numbering, &plex->attach);
@@ -217,15 +212,14 @@ static void record_renumber(const struct numbering *numbering, enum record_kind 
 	}
 }
 
-static void point_end_untrusted(const Vx__Config *config, Vx__ResumePoint **point)
+static void resume_point_clear_untrusted(const Vx__Config *config, Vx__ResumePoint **point)
 {
 	if (resume_point_len(config, *point) == 0) {
 		resume_point_clear(point);
 	}
 }
 
-/* D52: the arriving maps keep their ids, so the group ends what it distrusts and trusts every id.
- */
+/* D52: arriving maps keep their ids, so the group ends its untrusted maps and trusts all ids. */
 static void maps_trust_all(Vx__Config *config)
 {
 	for_each_volume (vol, config) {
@@ -236,11 +230,11 @@ static void maps_trust_all(Vx__Config *config)
 		    !link_is_valid(config, vol->link)) {
 			vol->link->fault = VX__LINK_FAULT__LINK_LOST;
 		}
-		point_end_untrusted(config, &vol->zeroed);
-		point_end_untrusted(config, &vol->verified);
+		resume_point_clear_untrusted(config, &vol->zeroed);
+		resume_point_clear_untrusted(config, &vol->verified);
 	}
 	for_each_plex (plex, config) {
-		point_end_untrusted(config, &plex->filled);
+		resume_point_clear_untrusted(config, &plex->filled);
 	}
 	config->dg->maps_epoch = config->epoch;
 	config->dg->maps_first = 1;

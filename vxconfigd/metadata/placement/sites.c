@@ -6,13 +6,10 @@
 #include <string.h>
 
 #include "base/mutant.h"
-#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
-#include "vxconfigd/metadata/volume/losses.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
+#include "vxconfigd/metadata/volume/losses.h"
 
 #define SITE_UNSEEN (NO_SITE + 1) /* No subdisk of the plex has been looked at yet. */
 
@@ -37,7 +34,7 @@ size_t site_of_disk(const Vx__Config *config, const Vx__Dm *dm)
 
 static size_t site_with_subdisk(const Vx__Config *config, size_t so_far, const Vx__Sd *sd)
 {
-	size_t site = site_of_disk(config, config_dm_rid(config, sd->dm_rid));
+	size_t site = site_of_disk(config, subdisk_disk(config, sd));
 
 	return so_far == SITE_UNSEEN || so_far == site ? site : NO_SITE;
 }
@@ -87,7 +84,7 @@ bool site_is_detached(const Vx__Config *config, size_t site)
 
 size_t plex_detached_site(const Vx__Config *config, const Vx__Plex *plex)
 {
-	const Vx__Vol *vol = config->dg->n_site > 0 ? config_vol_rid(config, plex->vol_rid) : NULL;
+	const Vx__Vol *vol = config->dg->n_site > 0 ? plex_volume(config, plex) : NULL;
 
 	if (vol == NULL || !vol->siteconsistent || plex_role(plex) != PLEX_IS_MIRROR) {
 		return NO_SITE;
@@ -97,17 +94,16 @@ size_t plex_detached_site(const Vx__Config *config, const Vx__Plex *plex)
 	return site_is_detached(config, site) ? site : NO_SITE;
 }
 
-/* ---- the survey ---- */
+/* ---- the site map ---- */
 
 struct site_map site_map(const Vx__Config *config)
 {
-	const struct record_list plexes = record_list(config, RECORD_PLEX);
-	struct site_map survey = { record_alloc(config->n_plex + 1, sizeof(*survey.plex_site)),
-				   record_alloc(config->n_vol + 1, sizeof(*survey.volume)) };
+	struct site_map map = { record_alloc(config->n_plex + 1, sizeof(*map.plex_site)),
+				record_alloc(config->n_vol + 1, sizeof(*map.volume)) };
 
-	memset(survey.plex_site, SITE_UNSEEN, config->n_plex + 1);
+	memset(map.plex_site, SITE_UNSEEN, config->n_plex + 1);
 	for_each_subdisk (sd, config) {
-		uint8_t *site = &survey.plex_site[record_list_find(plexes, sd->plex_rid)];
+		uint8_t *site = &map.plex_site[record_index(config, RECORD_PLEX, sd->plex_rid)];
 
 		*site = (uint8_t)site_with_subdisk(config, *site, sd);
 	}
@@ -115,41 +111,41 @@ struct site_map site_map(const Vx__Config *config)
 		const Vx__Plex *plex = config->plex[i];
 		size_t index = record_index(config, RECORD_VOL, plex->vol_rid);
 
-		if (survey.plex_site[i] == SITE_UNSEEN) {
-			survey.plex_site[i] = NO_SITE;
+		if (map.plex_site[i] == SITE_UNSEEN) {
+			map.plex_site[i] = NO_SITE;
 		}
-		if (index == config->n_vol || survey.plex_site[i] == NO_SITE ||
+		if (index == config->n_vol || map.plex_site[i] == NO_SITE ||
 		    plex_role(plex) != PLEX_IS_MIRROR) {
 			continue;
 		}
-		survey.volume[index].mirrors |= 1u << survey.plex_site[i];
+		map.volume[index].mirrors |= 1u << map.plex_site[i];
 		if (plex_is_current(config->vol[index], plex)) {
-			survey.volume[index].current |= 1u << survey.plex_site[i];
+			map.volume[index].current |= 1u << map.plex_site[i];
 		}
 	}
-	return survey;
+	return map;
 }
 
-struct volume_sites site_map_of(const struct site_map *survey, const Vx__Config *config,
+struct volume_sites site_map_of(const struct site_map *map, const Vx__Config *config,
 				uint64_t vol_rid)
 {
-	return survey->volume[record_index(config, RECORD_VOL, vol_rid)];
+	return map->volume[record_index(config, RECORD_VOL, vol_rid)];
 }
 
-Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey, size_t index,
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *map, size_t index,
 			    size_t site)
 {
 	const Vx__Plex *plex = config->plex[index];
 
-	return survey->plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
-		       ? config_vol_rid(config, plex->vol_rid)
+	return map->plex_site[index] == site && plex_role(plex) == PLEX_IS_MIRROR
+		       ? plex_volume(config, plex)
 		       : NULL;
 }
 
-void site_map_free(struct site_map *survey)
+void site_map_free(struct site_map *map)
 {
-	free(survey->plex_site);
-	free(survey->volume);
+	free(map->plex_site);
+	free(map->volume);
 }
 
 struct availability *site_availability(const Vx__Config *config, size_t site)
@@ -165,16 +161,16 @@ struct availability *site_availability(const Vx__Config *config, size_t site)
 	return list;
 }
 
-/* The subvolumes stand for a layered volume. */
-static bool volume_is_bound(const Vx__Vol *vol)
+/* Only a started volume is detached with a site. Subvolumes stand for their layered volume. */
+static bool volume_follows_sites(const Vx__Vol *vol)
 {
 	return vol != NULL && vol->siteconsistent && !vol->layered && volume_is_started(vol);
 }
 
-const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey, size_t site)
+const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *map, size_t site)
 {
 	for (size_t i = 0; i < config->n_vol; i++) {
-		if (volume_is_bound(config->vol[i]) && survey->volume[i].current == 1u << site) {
+		if (volume_follows_sites(config->vol[i]) && map->volume[i].current == 1u << site) {
 			return config->vol[i];
 		}
 	}
@@ -186,21 +182,21 @@ const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *s
 struct change {
 	const Vx__Config *before;
 	Vx__Config *after;
-	struct site_map survey; /* of after */
+	struct site_map map; /* of after */
 };
 
-/* Returns the volume of the plex at that index if it is a mirror that goes with the site. */
+/* Returns the volume of the plex at that index if that mirror is detached with the site. */
 static const Vx__Vol *mirror_volume(const struct change *change, size_t index, size_t site)
 {
-	const Vx__Vol *vol = site_mirror_volume(change->after, &change->survey, index, site);
+	const Vx__Vol *vol = site_mirror_volume(change->after, &change->map, index, site);
 
-	return volume_is_bound(vol) ? vol : NULL;
+	return volume_follows_sites(vol) ? vol : NULL;
 }
 
 static bool plex_was_current(const struct change *change, const Vx__Plex *plex, bool in_use)
 {
 	const Vx__Plex *old = config_plex_rid(change->before, plex->rid);
-	const Vx__Vol *vol = config_vol_rid(change->before, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(change->before, plex);
 
 	return old != NULL && vol != NULL && plex_is_current(vol, old) &&
 	       (in_use ? plex_is_enabled(old) : plex_is_disabled(old));
@@ -217,7 +213,7 @@ static bool site_fails_now(const struct change *change, size_t site)
 		const Vx__Vol *vol = mirror_volume(change, i, site);
 
 		if (vol != NULL && plex_fails_now(change, change->after->plex[i]) &&
-		    (site_map_of(&change->survey, change->after, vol->rid).current & 1u << site) ==
+		    (site_map_of(&change->map, change->after, vol->rid).current & 1u << site) ==
 			    0) {
 			return true;
 		}
@@ -225,8 +221,8 @@ static bool site_fails_now(const struct change *change, size_t site)
 	return false;
 }
 
-/* An older release knows no sites, and attaches what it finds. */
-static bool site_has_run_on(const struct change *change, size_t site)
+/* An older release knows no sites, and so may have attached mirrors at a detached one. */
+static bool site_was_in_use(const struct change *change, size_t site)
 {
 	for (size_t i = 0; i < change->after->n_plex; i++) {
 		if (mirror_volume(change, i, site) != NULL &&
@@ -237,7 +233,7 @@ static bool site_has_run_on(const struct change *change, size_t site)
 	return false;
 }
 
-/* V152: a volume under restore has some of its data in other volumes, which go on changing. */
+/* V152: a volume under restore holds no point in time, because it depends on other volumes. */
 static void site_detach_mirrors(const struct change *change, size_t site)
 {
 	Vx__Config *config = change->after;
@@ -258,7 +254,7 @@ static void site_detach_mirrors(const struct change *change, size_t site)
 		if (starts || plex_was_current(change, plex, true)) {
 			plex->holds_point =
 				volume_whole(config, vol)->link == NULL && vol->zeroing == 0;
-			plex->attach = config->next_rid++; /* V142: this dates the point. */
+			plex->attach = config->next_rid++; /* V142: this dates the detach. */
 		}
 		if (plex_is_enabled(plex)) {
 			losses_detach(config, plex);
@@ -273,8 +269,8 @@ static void site_detach_mirrors(const struct change *change, size_t site)
 static bool site_is_complete(const struct change *change, size_t site)
 {
 	for (size_t i = 0; i < change->after->n_vol; i++) {
-		if (volume_is_bound(change->after->vol[i]) &&
-		    (change->survey.volume[i].current & 1u << site) == 0) {
+		if (volume_follows_sites(change->after->vol[i]) &&
+		    (change->map.volume[i].current & 1u << site) == 0) {
 			return false;
 		}
 	}
@@ -304,44 +300,41 @@ static enum site_state site_next_state(const struct change *change, size_t site)
 	if (state == SITE_DETACHED && !group_has_consistent_volume(after)) {
 		state = SITE_RECOVER;
 	}
-	if (state >= SITE_DETACHED && site_sole_user(after, &change->survey, site) == NULL &&
-	    !(was_detached && site_has_run_on(change, site))) {
+	if (state >= SITE_DETACHED && site_sole_user(after, &change->map, site) == NULL &&
+	    !(was_detached && site_was_in_use(change, site))) {
 		return state;
 	}
 	return site_is_complete(change, site) ? SITE_ACTIVE : SITE_RECOVER;
 }
 
-static bool subdisk_stays(const struct change *change, const Vx__Sd *old)
+static bool subdisk_keeps_data(const struct change *change, const Vx__Sd *old)
 {
-	const Vx__Config *after = change->after;
-	size_t index = record_index(after, RECORD_SD, old->rid);
-	const Vx__Sd *sd = index < after->n_sd ? after->sd[index] : NULL;
+	const Vx__Sd *sd = record_find(change->after, RECORD_SD, old->rid);
 
 	return sd != NULL && sd->plex_rid == old->plex_rid && sd->len >= old->len &&
-	       strcmp(config_dm_rid(after, sd->dm_rid)->diskid,
+	       strcmp(subdisk_disk(change->after, sd)->diskid,
 		      config_dm_rid(change->before, old->dm_rid)->diskid) == 0;
 }
 
-/* V152: a plex keeps the point in time while nothing writes it, and nothing takes from it. */
-static void points_follow(const struct change *change)
+/* V152: a plex keeps its point in time until it is written, attached, or loses space. */
+static void points_in_time_follow(const struct change *change)
 {
 	Vx__Config *after = change->after;
 
 	for (size_t i = 0; i < after->n_plex; i++) {
 		Vx__Plex *plex = after->plex[i];
-		const Vx__Vol *vol =
-			plex->holds_point ? config_vol_rid(after, plex->vol_rid) : NULL;
+		const Vx__Vol *vol = plex->holds_point ? plex_volume(after, plex) : NULL;
 		const Vx__Vol *old = vol != NULL ? config_vol_rid(change->before, vol->rid) : NULL;
 
 		plex->holds_point = old != NULL && vol->siteconsistent && vol->len >= old->len &&
 				    plex_is_detached(plex) && !plex->mixture &&
-				    site_is_detached(after, change->survey.plex_site[i]);
+				    site_is_detached(after, change->map.plex_site[i]);
 	}
 	for_each_subdisk (sd, change->before) {
 		Vx__Plex *plex = subdisk_plex(after, sd);
 
 		if (plex != NULL && plex->holds_point) {
-			plex->holds_point = subdisk_stays(change, sd);
+			plex->holds_point = subdisk_keeps_data(change, sd);
 		}
 	}
 }
@@ -357,10 +350,10 @@ void sites_follow(const Vx__Config *before, Vx__Config *after)
 		site_set_state(after, site, site_next_state(&change, site));
 		if (site_is_detached(after, site)) {
 			site_detach_mirrors(&change, site);
-			site_map_free(&change.survey);
-			change.survey = site_map(after);
+			site_map_free(&change.map);
+			change.map = site_map(after);
 		}
 	}
-	points_follow(&change);
-	site_map_free(&change.survey);
+	points_in_time_follow(&change);
+	site_map_free(&change.map);
 }

@@ -37,29 +37,29 @@ bool site_is_detached(const Vx__Config *config, size_t site);
 /* Returns the detached site whose point in time includes the plex, or NO_SITE. */
 size_t plex_detached_site(const Vx__Config *config, const Vx__Plex *plex);
 
-/* Where everything lies, in the order of the configuration's lists. */
+/* The sites of all plexes and volumes, in the order of the configuration's lists. */
 struct site_map {
 	uint8_t *plex_site;
 	struct volume_sites {
-		uint32_t mirrors,
-			current; /* the sites with a lasting mirror; with one that is up to date */
-	} *volume;		 /* It has an empty entry at n_vol. */
+		uint32_t mirrors; /* the sites at which the volume has a lasting mirror */
+		uint32_t current; /* those at which such a mirror is up to date */
+	} *volume;		  /* It has an empty entry at n_vol. */
 };
 
 struct site_map site_map(const Vx__Config *config);
-struct volume_sites site_map_of(const struct site_map *survey, const Vx__Config *config,
+struct volume_sites site_map_of(const struct site_map *map, const Vx__Config *config,
 				uint64_t vol_rid);
 /* Returns the volume of the plex at that index if it is a lasting mirror at the site, or NULL. */
-Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *survey, size_t index,
+Vx__Vol *site_mirror_volume(const Vx__Config *config, const struct site_map *map, size_t index,
 			    size_t site);
-void site_map_free(struct site_map *survey);
+void site_map_free(struct site_map *map);
 /* V141: returns availability_of_volumes() as it would be with the disks of that site alone. */
 struct availability *site_availability(const Vx__Config *config, size_t site);
 
 /* Returns a started site-consistent volume that needs the site for its only copy, or NULL. */
-const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *survey, size_t site);
+const Vx__Vol *site_sole_user(const Vx__Config *config, const struct site_map *map, size_t site);
 
-/* Detaches sites as a whole, and sets their states. */
+/* Sets the states of the sites after a change, and detaches all mirrors of a detached site. */
 void sites_follow(const Vx__Config *before, Vx__Config *after);
 
 #endif

@@ -7,7 +7,6 @@
 
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 
 static void oldest_drop(Vx__Dm *dm)
 {
@@ -36,11 +35,8 @@ static void freed_add(Vx__Dm *dm, uint64_t first, uint64_t end, uint64_t now_s)
 
 void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
 {
-	struct record_list subdisks = record_list(after, RECORD_SD);
-
 	for_each_subdisk (old, before) {
-		size_t at = record_list_find(subdisks, old->rid);
-		const Vx__Sd *sd = at < after->n_sd ? after->sd[at] : NULL;
+		const Vx__Sd *sd = record_find(after, RECORD_SD, old->rid);
 		bool stays = sd != NULL && sd->dm_rid == old->dm_rid &&
 			     sd->disk_offset == old->disk_offset;
 		uint64_t kept = stays ? sd->len : 0;

@@ -16,7 +16,7 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
 
 /* Returns true if the two records differ in nothing but their freed space. */
 bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b);
-/* The same for disks; records of the other kinds must be equal. */
+/* Compares disks in that way, and records of the other kinds exactly. */
 bool records_are_alike(enum record_kind kind, const void *a, const void *b);
 
 #endif

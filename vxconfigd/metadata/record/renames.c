@@ -8,20 +8,17 @@
 #include "base/limits.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "base/model/record_list.h"
+#include "base/model/records.h"
 
 const char *renames_find(const Vx__Config *before, const Vx__Config *now, const char *name)
 {
 	for (enum record_kind kind = 0; kind < RECORD_KINDS && !LIFE_MUTANT(V88_FOLLOW); kind++) {
-		const struct record_list old = record_list(before, kind),
-					 list = record_list(now, kind);
+		const struct record_head *old = record_list_named(record_list(before, kind), name);
 
-		for (size_t i = 0; i < *old.count; i++) {
-			if (strcmp((*old.item)[i]->name, name) == 0) {
-				const size_t index = record_list_find(list, (*old.item)[i]->rid);
+		if (old != NULL) {
+			const struct record_head *record = record_find(now, kind, old->rid);
 
-				return index < *list.count ? (*list.item)[index]->name : name;
-			}
+			return record != NULL ? record->name : name;
 		}
 	}
 	return name;

@@ -4,8 +4,8 @@
  * volume, plex and subdisk record that has not changed, so that a small change copies, checks and
  * frees few records. Pure.
  *
- * While both exist, nobody may edit the records of either in place, and the first to go must be
- * freed with revision_free(). The survivor is an ordinary configuration.
+ * While both exist, the caller must not edit the records of either in place, and must free the
+ * first one with revision_free(). The survivor is an ordinary configuration.
  */
 #ifndef VX_VXCONFIGD_METADATA_RECORD_REVISION_H
 #define VX_VXCONFIGD_METADATA_RECORD_REVISION_H

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/format/cow_size.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
 
 bool fill_is_running(const Vx__Config *config, const Vx__Vol *vol)

@@ -6,9 +6,8 @@
 #include <sys/param.h>
 
 #include "base/mutant.h"
-#include "base/model/plex.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
 Vx__Vol *config_cache(const Vx__Config *config, const char *name)
@@ -131,7 +130,7 @@ void instant_lose(Vx__Config *config, const Vx__Vol *vol)
 	}
 }
 
-/* The snapshots of an origin outlast its restore through a link. */
+/* Snapshots stay valid while a link restores their origin, but not if its data is replaced. */
 static void volume_follow(const Vx__Vol *old, Vx__Config *after)
 {
 	const Vx__Vol *vol = config_vol_rid(after, old->rid);
@@ -153,14 +152,13 @@ static bool plex_returns_with_site(const Vx__Config *before, const Vx__Config *a
 {
 	const Vx__Plex *old =
 		plex_was_chosen(before, vol, plex) ? config_plex_rid(before, plex->rid) : NULL;
-
 	const Vx__Vol *whole = volume_whole(after, vol);
-	/* Such a mirror has no mark. Its volume is invalid, but still shows its snapshots' data. */
-	const bool was_under_restore =
+	/* usesite has marked the restore as lost. The plex still has the data of the snapshots. */
+	const bool has_lost_restore =
 		volume_is_restoring(whole) && whole->link->source_rid == 0 && old != NULL &&
 		plex_content(config_vol_rid(before, vol->rid), old) == PLEX_HOLDS_OLDER;
 
-	return old != NULL && (old->holds_point || plex_is_up_to_date(old) || was_under_restore) &&
+	return old != NULL && (old->holds_point || plex_is_up_to_date(old) || has_lost_restore) &&
 	       plex_detached_site(before, old) != NO_SITE &&
 	       plex_detached_site(after, plex) == NO_SITE;
 }
@@ -171,7 +169,7 @@ struct site_return volume_site_return(const Vx__Config *before, const Vx__Config
 	struct site_return result = { .is_whole = true };
 
 	for_each_plex (plex, after) {
-		const Vx__Vol *part = config_vol_rid(after, plex->vol_rid);
+		const Vx__Vol *part = plex_volume(after, plex);
 
 		if (part == NULL || part->layered || (part->upper_rid ?: part->rid) != rid ||
 		    plex_content(part, plex) != PLEX_HOLDS_CURRENT) {
@@ -222,9 +220,9 @@ void instant_follow(const Vx__Config *before, Vx__Config *after)
 	for (size_t i = 0; has_any && i < after->n_plex; i++) {
 		Vx__Plex *plex = after->plex[i];
 		const Vx__Plex *old = config_plex_rid(before, plex->rid);
-		const Vx__Vol *vol = config_vol_rid(after, plex->vol_rid);
+		const Vx__Vol *vol = plex_volume(after, plex);
 		const Vx__Vol *left = old != NULL && plex->vol_rid == 0 && !plex->is_log
-					      ? config_vol_rid(before, old->vol_rid)
+					      ? plex_volume(before, old)
 					      : NULL;
 
 		if (vol != NULL && plex_returns_with_site(before, after, vol, plex)) {
@@ -234,10 +232,9 @@ void instant_follow(const Vx__Config *before, Vx__Config *after)
 		}
 		plex->mixture |= left != NULL && volume_whole(before, left)->link != NULL; /* V92 */
 	}
-	for (size_t i = 0; uses_site && i < after->n_vol; i++) {
-		if (after->vol[i]->link != NULL &&
-		    !link_survives_return(before, after, after->vol[i])) {
-			link_lose(after, after->vol[i]);
+	for_each_volume (vol, after) {
+		if (uses_site && vol->link != NULL && !link_survives_return(before, after, vol)) {
+			link_lose(after, vol);
 		}
 	}
 }

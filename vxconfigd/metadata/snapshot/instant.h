@@ -14,8 +14,7 @@ uint64_t cache_limit(const Vx__Vol *vol, uint64_t room);
 bool volume_is_restoring(const Vx__Vol *vol);
 /* Returns true if refresh and restore use links for this snapshot. */
 bool snapshot_is_instant(const Vx__Vol *vol);
-/* The same for a restore from any snapshot: only a link keeps the instant snapshots of the origin.
- */
+/* Returns true if a restore must use a link, as it must to keep the origin's instant snapshots. */
 bool restore_is_instant(const Vx__Vol *origin, const Vx__Vol *snapshot);
 /* Returns true if the volume's link is valid, or if a restore still reads through it. */
 bool link_is_retained(const Vx__Config *config, const Vx__Vol *vol);
@@ -24,7 +23,7 @@ Vx__Vol *link_next_user(const Vx__Config *config, const Vx__Vol *used, const Vx_
 /* Returns true if the change makes a link that has this source. */
 bool link_is_made_from(const Vx__Config *before, const Vx__Config *after, uint64_t source_rid);
 
-/* Of an invalid link: why it is so, and what the administrator can do. */
+/* These return why a link is invalid, and what the administrator can do about it. */
 const char *link_fault_text(const Vx__Link *link);
 const char *link_remedy_text(const Vx__Link *link);
 

@@ -7,9 +7,7 @@
 
 #include "base/mutant.h"
 #include "vxconfigd/api/feature.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
 bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
@@ -29,7 +27,7 @@ uint64_t maps_trusted_id(Vx__Config *config)
 
 void maps_begin(Vx__Config *config, Vx__Vol *vol)
 {
-	/* With maps every generation counts, so those that have ended must go first. */
+	/* Change maps make every recorded generation valid, so the ended ones are cleared first. */
 	snapshot_forget_untracked(config);
 	for_each_plex_of (plex, config, vol) {
 		if (!volume_tracks(config, vol, plex->since)) {
@@ -74,10 +72,10 @@ void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol, uint32_t protocol
 
 /* ---- after a change ---- */
 
-/* What the plexes of one volume say. */
+/* What the plexes of one volume mean for its change maps. */
 struct maps_state {
-	bool has_log;	/* one that has the maps, and goes on with them */
-	bool is_broken; /* a log in use is too short, or the data is not what the maps describe */
+	bool has_log;	/* A log has the maps, and stays in use. */
+	bool is_broken; /* A log in use is too short, or the maps describe other data. */
 };
 
 static bool log_is_in_use(const Vx__Vol *vol, const Vx__Plex *plex)
@@ -107,7 +105,7 @@ static void length_limit(uint64_t *limit, uint64_t len)
 	*limit = *limit != 0 ? MIN(*limit, len) : len;
 }
 
-/* V115: the maps say nothing of space that a plex or snapshot has not had all the time. */
+/* V115: the maps do not cover space that a plex or snapshot has not had all the time. */
 static void lengths_follow(Vx__Config *config, const Vx__Vol *vol, uint64_t len)
 {
 	for_each_plex_of (plex, config, vol) {
@@ -115,20 +113,20 @@ static void lengths_follow(Vx__Config *config, const Vx__Vol *vol, uint64_t len)
 			length_limit(&plex->since_len, len);
 		}
 	}
-	for_each_volume (other, config) {
-		if (other->origin_since != 0 && (other == vol || other->snapshot_of == vol->rid)) {
-			length_limit(&other->common_len, len);
+	for_each_volume (snapshot, config) {
+		if (snapshot->origin_since != 0 &&
+		    (snapshot == vol || snapshot->snapshot_of == vol->rid)) {
+			length_limit(&snapshot->common_len, len);
 		}
 	}
 }
 
 void maps_follow(const Vx__Config *before, Vx__Config *after)
 {
-	struct record_list volumes = record_list(after, RECORD_VOL);
 	struct maps_state *state = record_alloc(after->n_vol + 1, sizeof(*state));
 
 	for_each_plex (plex, after) {
-		size_t index = record_list_find(volumes, plex->vol_rid);
+		size_t index = record_index(after, RECORD_VOL, plex->vol_rid);
 
 		if (index < after->n_vol && volume_has_maps(after, after->vol[index])) {
 			plex_judge(before, after->vol[index], plex, &state[index]);
@@ -151,8 +149,8 @@ void maps_follow(const Vx__Config *before, Vx__Config *after)
 }
 
 /*
- * A release that knows no maps leaves their epoch behind. This one does the same wherever such a
- * node can be a member, so that all nodes compute the same configuration.
+ * A release without change maps does not advance their epoch. This release does the same while such
+ * a node can be a member, so that all nodes compute the same configuration.
  */
 void maps_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol, bool is_trusted)
 {

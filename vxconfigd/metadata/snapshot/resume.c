@@ -4,10 +4,8 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
 void resume_point_clear(Vx__ResumePoint **point)
@@ -16,7 +14,7 @@ void resume_point_clear(Vx__ResumePoint **point)
 	*point = NULL;
 }
 
-static Vx__ResumePoint **point_of(Vx__Config *config, Vx__Vol *vol, uint64_t number)
+static Vx__ResumePoint **resume_point_of(Vx__Config *config, Vx__Vol *vol, uint64_t number)
 {
 	if (number == vol->zeroing) {
 		return &vol->zeroed;
@@ -34,7 +32,7 @@ static Vx__ResumePoint **point_of(Vx__Config *config, Vx__Vol *vol, uint64_t num
 
 bool resume_advance(Vx__Config *config, Vx__Vol *vol, uint64_t number, uint64_t sector)
 {
-	Vx__ResumePoint **point = number != 0 ? point_of(config, vol, number) : NULL;
+	Vx__ResumePoint **point = number != 0 ? resume_point_of(config, vol, number) : NULL;
 
 	if (point == NULL || sector > vol->len || sector <= resume_point_len(config, *point)) {
 		return false;
@@ -57,7 +55,7 @@ void resume_forget(Vx__Config *config, Vx__Vol *vol)
 }
 
 /* Returns false if the change has given the volume other data, or another length. */
-static bool volume_goes_on(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol)
+static bool volume_keeps_data(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol)
 {
 	const Vx__Vol *old = config_vol_rid(before, vol->rid);
 
@@ -72,30 +70,29 @@ static bool volume_goes_on(const Vx__Config *before, const Vx__Config *after, co
 	return true;
 }
 
-/* Returns true if a plex of the volume, or that plex, has got a subdisk, and with it other bytes.
- */
+/* Returns true if that plex, or with NULL any data plex of vol, has a new or changed subdisk. */
 static bool has_new_subdisk(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol,
 			    const Vx__Plex *only)
 {
 	for_each_subdisk (sd, after) {
-		const Vx__Plex *plex = only != NULL ? only : config_plex_rid(after, sd->plex_rid);
+		const Vx__Plex *plex = only != NULL ? only : subdisk_plex(after, sd);
 
 		if (plex == NULL || plex->rid != sd->plex_rid || plex->vol_rid != vol->rid ||
 		    plex->is_log) {
 			continue;
 		}
 
-		size_t old = record_index(before, RECORD_SD, sd->rid);
+		const Vx__Sd *old = record_find(before, RECORD_SD, sd->rid);
 
-		if (old == before->n_sd || !proto_equal(before->sd[old], sd)) {
+		if (old == NULL || !proto_equal(old, sd)) {
 			return true;
 		}
 	}
 	return false;
 }
 
-/* The plex has got every write, and a stop or start of its volume has lost no difference. */
-static bool attach_goes_on(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
+/* Returns true if the plex has missed no write, also across a clean stop and the next start. */
+static bool attach_continues(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
@@ -112,10 +109,10 @@ static bool attach_goes_on(const Vx__Config *before, const Vx__Vol *vol, const V
 
 static void plex_follow(const Vx__Config *before, const Vx__Config *after, Vx__Plex *plex)
 {
-	const Vx__Vol *vol = config_vol_rid(after, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(after, plex);
 
-	if (vol == NULL || !(attach_goes_on(before, vol, plex) || MUTANT(V120_DETACH)) ||
-	    !volume_goes_on(before, after, vol) || has_new_subdisk(before, after, vol, plex)) {
+	if (vol == NULL || !(attach_continues(before, vol, plex) || MUTANT(V120_DETACH)) ||
+	    !volume_keeps_data(before, after, vol) || has_new_subdisk(before, after, vol, plex)) {
 		resume_point_clear(&plex->filled);
 	}
 }
@@ -123,13 +120,13 @@ static void plex_follow(const Vx__Config *before, const Vx__Config *after, Vx__P
 static void volume_follow(const Vx__Config *before, const Vx__Config *after, Vx__Vol *vol)
 {
 	const Vx__Vol *old = config_vol_rid(before, vol->rid);
-	bool goes_on =
-		volume_goes_on(before, after, vol) && !has_new_subdisk(before, after, vol, NULL);
+	bool keeps_data =
+		volume_keeps_data(before, after, vol) && !has_new_subdisk(before, after, vol, NULL);
 
-	if (!goes_on || vol->zeroing == 0 || vol->zeroing != old->zeroing) {
+	if (!keeps_data || vol->zeroing == 0 || vol->zeroing != old->zeroing) {
 		resume_point_clear(&vol->zeroed);
 	}
-	if (!goes_on || vol->verify == 0 || vol->verify != old->verify ||
+	if (!keeps_data || vol->verify == 0 || vol->verify != old->verify ||
 	    volume_plexes(after, vol).attaching > 0) {
 		resume_point_clear(&vol->verified);
 	}

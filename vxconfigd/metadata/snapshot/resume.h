@@ -12,10 +12,10 @@
  * if there is no such operation, or if it is known to have come that far.
  */
 bool resume_advance(Vx__Config *config, Vx__Vol *vol, uint64_t number, uint64_t sector);
-/* The volume's data has changed without a write: all its operations begin again. */
+/* Makes all operations of the volume start over, because its data has changed without a write. */
 void resume_forget(Vx__Config *config, Vx__Vol *vol);
 void resume_point_clear(Vx__ResumePoint **point);
-/* Removes the points that the change makes invalid. */
+/* Removes the resume points that the change makes invalid. */
 void resume_follow(const Vx__Config *before, Vx__Config *after);
 
 #endif

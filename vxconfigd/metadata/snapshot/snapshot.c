@@ -6,11 +6,8 @@
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 
 Vx__Vol *snapshot_origin(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -73,14 +70,13 @@ void plex_forget_return(Vx__Plex *plex)
 	plex->returned = NULL;
 }
 
-/* Returns the whole volume whose data the subdisk holds for good, or NULL. */
+/* Returns the volume, or its layered volume, of which the subdisk holds lasting data, or NULL. */
 static const Vx__Vol *subdisk_data_owner(const Vx__Config *config, const Vx__Sd *sd)
 {
-	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+	const Vx__Plex *plex = subdisk_plex(config, sd);
 	const Vx__Plex *real = plex != NULL && plex->moves_for != 0
 				       ? config_plex_rid(config, plex->moves_for)
 				       : plex;
-
 	const Vx__Vol *vol = real != NULL && !real->is_log && !real->snapshot && !real->leaves
 				     ? config_vol_rid(config, real->vol_rid)
 				     : NULL;
@@ -90,20 +86,16 @@ static const Vx__Vol *subdisk_data_owner(const Vx__Config *config, const Vx__Sd 
 
 void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_used)
 {
-	struct record_list disks = record_list(config, RECORD_DM);
-
 	memset(out_used, 0, config->n_dm * sizeof(*out_used));
 	for_each_subdisk (sd, config) {
 		if (subdisk_data_owner(config, sd) == vol) {
-			out_used[record_list_find(disks, sd->dm_rid)] = true;
+			out_used[record_index(config, RECORD_DM, sd->dm_rid)] = true;
 		}
 	}
 }
 
 bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol **out_relative)
 {
-	struct record_list disks = record_list(config, RECORD_DM);
-
 	vol = vol != NULL ? volume_whole(config, vol) : NULL;
 	bool has_any =
 		vol != NULL && (vol->snapshot_of != 0 || snapshot_first(config, vol) != NULL);
@@ -112,17 +104,18 @@ bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__
 		out_relative[i] = NULL;
 	}
 	for (size_t i = 0; has_any && i < config->n_sd; i++) {
-		const Vx__Vol *other = subdisk_data_owner(config, config->sd[i]);
+		const Vx__Vol *owner = subdisk_data_owner(config, config->sd[i]);
 
-		if (other != NULL &&
-		    (other->snapshot_of == vol->rid || other->rid == vol->snapshot_of)) {
-			out_relative[record_list_find(disks, config->sd[i]->dm_rid)] = other;
+		if (owner != NULL &&
+		    (owner->snapshot_of == vol->rid || owner->rid == vol->snapshot_of)) {
+			out_relative[record_index(config, RECORD_DM, config->sd[i]->dm_rid)] =
+				owner;
 		}
 	}
 	return has_any;
 }
 
-void snapshot_untie(Vx__Vol *vol)
+void snapshot_dissociate(Vx__Vol *vol)
 {
 	vol->snapshot_of = vol->snapshot_time_s = vol->origin_since = vol->snapshot_since = 0;
 	vol->is_instant = false;
@@ -130,9 +123,9 @@ void snapshot_untie(Vx__Vol *vol)
 
 void snapshot_end_tracking(Vx__Config *config, const Vx__Vol *vol)
 {
-	for_each_volume (other, config) {
-		if (other == vol || other->snapshot_of == vol->rid) {
-			other->origin_since = other->snapshot_since = 0;
+	for_each_volume (snapshot, config) {
+		if (snapshot == vol || snapshot->snapshot_of == vol->rid) {
+			snapshot->origin_since = snapshot->snapshot_since = 0;
 		}
 	}
 }
@@ -156,7 +149,7 @@ void snapshot_follow(const Vx__Config *before, Vx__Config *after)
 
 	for_each_volume (vol, after) {
 		if (vol->snapshot_of != 0 && snapshot_origin(after, vol) == NULL) {
-			snapshot_untie(vol);
+			snapshot_dissociate(vol);
 		}
 		any = any || vol->origin_since != 0;
 	}
@@ -180,14 +173,13 @@ void snapshot_forget_untracked(Vx__Config *config)
 
 void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted)
 {
-	struct record_list volumes = record_list(config, RECORD_VOL);
 	bool *kept = record_alloc(config->n_vol + 1, sizeof(*kept));
 
 	for (size_t i = 0; i < config->n_vol; i++) {
 		Vx__Vol *vol = config->vol[i];
 
 		if (trusted && snapshot_is_tracked(config, vol)) {
-			kept[i] = kept[record_list_find(volumes, vol->snapshot_of)] = true;
+			kept[i] = kept[record_index(config, RECORD_VOL, vol->snapshot_of)] = true;
 		} else {
 			vol->origin_since = vol->snapshot_since = 0;
 		}
@@ -199,7 +191,7 @@ void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted)
 		}
 	}
 	for_each_plex (plex, config) {
-		if (kept[record_list_find(volumes, plex->vol_rid)]) {
+		if (kept[record_index(config, RECORD_VOL, plex->vol_rid)]) {
 			plex->since = 0;
 		}
 	}

@@ -17,18 +17,15 @@ bool snapshot_is_tracked(const Vx__Config *config, const Vx__Vol *vol);
 bool snapshot_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t origin_rid);
 /* Returns true for a data plex of the volume that is meant to become a snapshot. */
 bool plex_is_snapshot_mirror(const Vx__Vol *vol, const Vx__Plex *plex);
-/* V86: returns true if the change makes several plexes of the snapshot the sources of its origin.
- */
+/* V86: returns true if the change restores the origin from several plexes of this snapshot. */
 bool snapshot_mirrors_are_restored(const Vx__Config *before, const Vx__Config *after,
 				   const Vx__Vol *vol);
-/* V95: returns true if a refresh or restore has moved the plex from that snapshot to that origin.
- */
+/* V95: returns true if a refresh or restore moved the plex from that snapshot to that origin. */
 bool plex_has_returned(const Vx__Plex *plex, uint64_t origin_rid, const char *snapshot_name);
-/* V95: takes the record of its last step from the plex. */
+/* V95: clears the plex's record of the last step of a refresh or restore. */
 void plex_forget_return(Vx__Plex *plex);
 
-/* Sets out_used[i] if disk config->dm[i] has data of the volume, other than in a snapshot mirror.
- */
+/* Sets out_used[i] if config->dm[i] has data of the volume outside its snapshot mirrors. */
 void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_used);
 /*
  * V94: sets out_relative[i] to the origin or a snapshot of the volume that has such data on disk
@@ -37,9 +34,9 @@ void volume_data_disks(const Vx__Config *config, const Vx__Vol *vol, bool *out_u
 bool snapshot_relatives(const Vx__Config *config, const Vx__Vol *vol, const Vx__Vol **out_relative);
 
 /* Makes the snapshot an ordinary volume. */
-void snapshot_untie(Vx__Vol *vol);
+void snapshot_dissociate(Vx__Vol *vol);
 /*
- * Unties the snapshots whose origin the change removes, and ends the tracking where the change
+ * Dissociates the snapshots whose origin the change removes, and ends the tracking where the change
  * gives a stopped volume other data, as vxmend does.
  */
 void snapshot_follow(const Vx__Config *before, Vx__Config *after);

@@ -9,8 +9,7 @@
 /* A layered volume has the subdisks of its subvolumes. */
 static bool volume_has(const Vx__Config *config, const Vx__Vol *vol, const Vx__Sd *sd)
 {
-	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
-	const Vx__Vol *owner = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+	const Vx__Vol *owner = subdisk_volume(config, sd);
 
 	return owner != NULL && (vol->layered ? owner->upper_rid : owner->rid) == vol->rid;
 }
@@ -20,7 +19,7 @@ static bool evac_selects(const Vx__Request *request, const Vx__Config *config, c
 {
 	bool names_volumes = false;
 
-	if (strcmp(config_dm_rid(config, sd->dm_rid)->name, request->operand[0]) != 0) {
+	if (strcmp(subdisk_disk(config, sd)->name, request->operand[0]) != 0) {
 		return false;
 	}
 	for (size_t i = 1; i < request->n_operand; i++) {
@@ -37,7 +36,7 @@ static bool evac_selects(const Vx__Request *request, const Vx__Config *config, c
 /* vxassist move VOLUME !DISK ... [DISK ...] */
 static bool assist_selects(const Vx__Request *request, const Vx__Config *config, const Vx__Sd *sd)
 {
-	const char *disk = config_dm_rid(config, sd->dm_rid)->name;
+	const char *disk = subdisk_disk(config, sd)->name;
 
 	for (size_t i = 1; i < request->n_operand; i++) {
 		if (request->operand[i][0] == '!' && strcmp(request->operand[i] + 1, disk) == 0) {
@@ -66,8 +65,8 @@ bool move_selects(const Vx__Request *request, const Vx__Config *config, const Vx
 /* The first new subdisk begins where the old one does. */
 static bool plex_replaces(const Vx__Config *config, const Vx__Plex *temporary, const Vx__Sd *sd)
 {
-	for_each_subdisk_of (other, config, temporary) {
-		if (other->column == sd->column && other->plex_offset == sd->plex_offset) {
+	for_each_subdisk_of (piece, config, temporary) {
+		if (piece->column == sd->column && piece->plex_offset == sd->plex_offset) {
 			return true;
 		}
 	}

@@ -3,16 +3,14 @@
 #include "vxconfigd/metadata/volume/moves.h"
 
 #include <stdio.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/record.h"
 
 uint64_t move_owner_rid(const Vx__Plex *plex)
 {
-	if (plex->moves_for != 0) {
-		return plex->moves_for;
-	}
-	return plex->replaces != 0 ? plex->replaces : plex->rid;
+	return plex->moves_for != 0 ? plex->moves_for : plex->replaces ?: plex->rid;
 }
 
 /* Returns how many sectors of sd the plex has subdisks for. */
@@ -20,16 +18,12 @@ static uint64_t covered_len(const Vx__Config *config, const Vx__Plex *plex, cons
 {
 	uint64_t len = 0;
 
-	for_each_subdisk_of (other, config, plex) {
-		if (other->column != sd->column) {
-			continue;
-		}
+	for_each_subdisk_of (piece, config, plex) {
+		const uint64_t start = MAX(piece->plex_offset, sd->plex_offset);
+		const uint64_t end =
+			MIN(piece->plex_offset + piece->len, sd->plex_offset + sd->len);
 
-		uint64_t start = other->plex_offset, end = start + other->len;
-
-		start = start > sd->plex_offset ? start : sd->plex_offset;
-		end = end < sd->plex_offset + sd->len ? end : sd->plex_offset + sd->len;
-		len += end > start ? end - start : 0;
+		len += piece->column == sd->column && end > start ? end - start : 0;
 	}
 	return len;
 }
@@ -69,8 +63,8 @@ static void replace_subdisks(Vx__Config *config, const Vx__Plex *temporary, cons
 	for (size_t i = 0; i < old_count; i++) {
 		config_remove(config, old_rid[i]);
 	}
-	for_each_subdisk_of (other, config, temporary) {
-		other->plex_rid = plex->rid;
+	for_each_subdisk_of (piece, config, temporary) {
+		piece->plex_rid = plex->rid;
 	}
 }
 
@@ -116,12 +110,6 @@ bool moves_finish(Vx__Config *config, uint64_t vol_rid, const uint64_t *attach, 
 	return finished;
 }
 
-/* A plex that an administrator has detached keeps the data of that moment. */
-static bool plex_is_frozen(const Vx__Plex *plex)
-{
-	return plex_is_detached(plex) && plex_is_stale(plex);
-}
-
 void moves_follow(Vx__Config *config)
 {
 	for (size_t i = config->n_plex; i > 0; i--) {
@@ -135,7 +123,8 @@ void moves_follow(Vx__Config *config)
 
 		if (plex == NULL && temporary->is_log) {
 			temporary->moves_for = 0; /* It is a whole log, and may be the only one. */
-		} else if (plex == NULL || plex_is_frozen(plex) || plex_is_detached(temporary)) {
+		} else if (plex == NULL || plex_is_detached_stale(plex) ||
+			   plex_is_detached(temporary)) {
 			config_plex_remove(config, temporary->rid);
 		}
 	}

@@ -3,7 +3,6 @@
 #include "vxconfigd/metadata/volume/plex_state.h"
 
 #include "base/format/cow_size.h"
-#include "base/model/plex.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/record/record.h"
 
@@ -46,13 +45,9 @@ void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)
 const Vx__Dm *plex_failing_disk(const Vx__Config *config, const Vx__Plex *plex)
 {
 	for_each_disk (dm, config) {
-		for (size_t k = 0; failing_reason_of(dm) >= VX__FAILING_REASON__FAILING_ERRORS &&
-				   k < config->n_sd;
-		     k++) {
-			if (config->sd[k]->plex_rid == plex->rid &&
-			    config->sd[k]->dm_rid == dm->rid) {
-				return dm;
-			}
+		if (failing_reason_of(dm) >= VX__FAILING_REASON__FAILING_ERRORS &&
+		    plex_uses_disk(config, plex, dm)) {
+			return dm;
 		}
 	}
 	return NULL;

@@ -9,11 +9,11 @@
 #include "base/model/volume.h"
 #include "vxha.pb-c.h"
 
-/* Does any plex hold it completely? */
+/* Returns true if the volume, and each of its subvolumes, has a plex with all its data. */
 bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
 /* V156: returns true if the volume lacks the data plex without which it cannot start. */
 bool volume_is_plexless(const Vx__Config *config, const Vx__Vol *vol);
-/* A plex was detached: a volume that is left with one complete one has nothing to be made equal. */
+/* Ends the resync of a volume that a detach has left with one up-to-date plex. */
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol);
 /* Counts the detached data plexes of the volume and of its subvolumes. */
 uint32_t volume_detached_plexes(const Vx__Config *config, const Vx__Vol *vol);

@@ -11,8 +11,8 @@ bool plex_has_failed(const Vx__Plex *plex)
 }
 
 /*
- * V77: before protocol 24 a command left no mark, and a later failure of the disk turned its STALE
- * into IOFAIL. So in a group from that time every detached plex may be an administrator's.
+ * V77: before protocol 24 no command set detached_by_command, and a later disk failure turned STALE
+ * into IOFAIL. So in a group from that time, a command may have detached any detached plex.
  */
 static bool plex_needs_mark(const Vx__Config *config, const Vx__Plex *plex)
 {
@@ -22,12 +22,12 @@ static bool plex_needs_mark(const Vx__Config *config, const Vx__Plex *plex)
 
 bool detaches_need_marks(const Vx__Config *config)
 {
-	bool needed = !config->dg->marks_detaches;
-
-	for (size_t i = 0; i < config->n_plex && !needed; i++) {
-		needed = plex_needs_mark(config, config->plex[i]);
+	for_each_plex (plex, config) {
+		if (plex_needs_mark(config, plex)) {
+			return true;
+		}
 	}
-	return needed;
+	return !config->dg->marks_detaches;
 }
 
 void detaches_mark(Vx__Config *config)
@@ -44,13 +44,14 @@ bool plex_has_proof(const Vx__Config *config, const Vx__Plex *plex)
 {
 	bool found = false;
 
-	for (size_t i = 0; i < config->n_sd && plex->since != 0; i++) {
-		if (config->sd[i]->plex_rid == plex->rid) {
-			if (config->sd[i]->heartbeat_series == 0) {
-				return false;
-			}
-			found = true;
+	if (plex->since == 0) {
+		return false;
+	}
+	for_each_subdisk_of (sd, config, plex) {
+		if (sd->heartbeat_series == 0) {
+			return false;
 		}
+		found = true;
 	}
 	return found;
 }
@@ -58,18 +59,18 @@ bool plex_has_proof(const Vx__Config *config, const Vx__Plex *plex)
 bool plex_is_proven(const Vx__Config *config, const Vx__Plex *plex, heartbeat_of_disk *heartbeat_of,
 		    void *ctx)
 {
-	bool proven = heartbeat_of != NULL && plex_has_proof(config, plex);
-
-	for (size_t i = 0; i < config->n_sd && proven; i++) {
-		const Vx__Sd *sd = config->sd[i];
+	if (heartbeat_of == NULL || !plex_has_proof(config, plex)) {
+		return false;
+	}
+	for_each_subdisk_of (sd, config, plex) {
 		const struct heartbeat wanted = { sd->heartbeat_series, sd->heartbeat_count };
 
-		proven = sd->plex_rid != plex->rid ||
-			 heartbeat_reaches(
-				 heartbeat_of(ctx, config_dm_rid(config, sd->dm_rid)->diskid),
-				 wanted);
+		if (!heartbeat_reaches(heartbeat_of(ctx, subdisk_disk(config, sd)->diskid),
+				       wanted)) {
+			return false;
+		}
 	}
-	return proven;
+	return true;
 }
 
 bool config_has_proofs(const Vx__Config *config)
@@ -101,7 +102,7 @@ void reattach_follow(Vx__Config *config)
 	}
 	for_each_subdisk (sd, config) {
 		if (sd->heartbeat_series != 0) {
-			const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+			const Vx__Plex *plex = subdisk_plex(config, sd);
 
 			if (plex == NULL || plex->since == 0) {
 				sd->heartbeat_series = sd->heartbeat_count = 0;

@@ -32,7 +32,7 @@ bool config_has_proofs(const Vx__Config *config);
 /* Returns known, raised to the highest count of its series that the records name. */
 struct heartbeat proofs_raise(const Vx__Config *config, struct heartbeat known);
 
-/* Drops the marks of plexes that are not detached, and the proofs of those without a generation. */
+/* Clears detached_by_command on attached plexes, and the proofs of those without a generation. */
 void reattach_follow(Vx__Config *config);
 
 #endif

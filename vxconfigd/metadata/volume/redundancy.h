@@ -3,9 +3,7 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_REDUNDANCY_H
 #define VX_VXCONFIGD_METADATA_VOLUME_REDUNDANCY_H
 
-#include <stddef.h>
-
-#include "vxha.pb-c.h"
+#include "base/model/volume.h"
 
 /* X(name, word), from the best to the worst. */
 #define REDUNDANCY_STATES(X) \
@@ -23,8 +21,7 @@ enum redundancy_state {
 /* A layered volume has the figures of its worst subvolume. */
 struct redundancy {
 	enum redundancy_state state;
-	unsigned int mirrors, mirrors_up_to_date, mirrors_attaching;
-	unsigned int logs, logs_attached;
+	struct plex_counts plexes; /* only the lasting mirrors and logs */
 };
 
 /* Returns one entry for each volume, in the order of config->vol. The caller frees the list. */

@@ -6,16 +6,10 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 
-/* ---- shapes ---- */
-
-static bool plex_is_mirror_of(const Vx__Plex *plex, const Vx__Vol *vol)
-{
-	return plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR;
-}
+/* ---- geometries ---- */
 
 static Vx__Geometry plex_geometry(const Vx__Plex *plex)
 {
@@ -31,8 +25,11 @@ Vx__Geometry volume_geometry(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const Vx__Plex *first = NULL;
 
-	for (size_t i = 0; i < config->n_plex && first == NULL; i++) {
-		first = plex_is_mirror_of(config->plex[i], vol) ? config->plex[i] : NULL;
+	for_each_plex_of (plex, config, vol) {
+		if (plex_role(plex) == PLEX_IS_MIRROR) {
+			first = plex;
+			break;
+		}
 	}
 	Vx__Geometry geometry = plex_geometry(first);
 
@@ -50,8 +47,8 @@ bool plex_has_geometry(const Vx__Plex *plex, const Vx__Geometry *geometry)
 Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol,
 			  const Vx__Geometry *geometry)
 {
-	for_each_plex (plex, config) {
-		if (plex_is_mirror_of(plex, vol) && !plex_has_geometry(plex, geometry)) {
+	for_each_plex_of (plex, config, vol) {
+		if (plex_role(plex) == PLEX_IS_MIRROR && !plex_has_geometry(plex, geometry)) {
 			return (Vx__Plex *)plex;
 		}
 	}
@@ -90,10 +87,9 @@ const char *geometry_text(const Vx__Geometry *geometry, unsigned int mirrors, ch
 
 Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
 {
-	for_each_plex (plex, config) {
-		/* An older release completes such a plex, and leaves the field as it is. */
-		if (plex->vol_rid == vol->rid && plex->relayout_of != 0 &&
-		    !plex_is_up_to_date(plex)) {
+	for_each_plex_of (plex, config, vol) {
+		/* An older release completes the attach without clearing relayout_of. */
+		if (plex->relayout_of != 0 && !plex_is_up_to_date(plex)) {
 			return (Vx__Plex *)plex;
 		}
 	}
@@ -102,18 +98,13 @@ Vx__Plex *relayout_target(const Vx__Config *config, const Vx__Vol *vol)
 
 static bool part_is_busy(const Vx__Config *config, const Vx__Vol *part)
 {
-	bool is_busy = !volume_is_started(part) || volume_is_syncing(part) || part->zeroing != 0 ||
-		       part->verify != 0 || part->sync_paused;
+	const struct plex_counts plexes = volume_plexes(config, part);
 
 	/* An aborted resync leaves blank space behind. The planner then names the remedy. */
-	is_busy |= part->blank != 0 && !volume_needs_sync(part);
-	for (size_t i = 0; i < config->n_plex && !is_busy; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		is_busy = plex->vol_rid == part->rid &&
-			  (plex_is_attaching(plex) || plex->moves_for != 0);
-	}
-	return is_busy;
+	return !volume_is_started(part) || volume_is_syncing(part) || part->zeroing != 0 ||
+	       part->verify != 0 || part->sync_paused ||
+	       (part->blank != 0 && !volume_needs_sync(part)) ||
+	       plexes.attaching + plexes.moving + plexes.logs_moving > 0;
 }
 
 bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol)
@@ -121,9 +112,8 @@ bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol)
 	if (vol->relayout == NULL || vol->relayout->is_stopped) {
 		return false;
 	}
-	for_each_volume (part, config) {
-		if ((part->rid == vol->rid || part->upper_rid == vol->rid) &&
-		    part_is_busy(config, part)) {
+	for_each_part (part, config, vol) {
+		if (part_is_busy(config, part)) {
 			return false;
 		}
 	}
@@ -157,7 +147,7 @@ static bool plex_may_be_replaced(const Vx__Plex *plex, const Vx__Plex *target)
 	       (!plex_is_detached(plex) || (plex_is_iofail(plex) && !plex->detached_by_command));
 }
 
-/* V161. A detach frees no space, so it does not wait for a disk that hangs (V54). */
+/* V161: this only detaches the target, since freeing its space would wait for a hung disk (V54). */
 static void target_follow(const Vx__Config *before, Vx__Config *after, Vx__Plex *target)
 {
 	const Vx__Plex *old = config_plex_rid(before, target->rid);

@@ -10,7 +10,7 @@
 
 #define GEOMETRY_TEXT_SIZE 80
 
-/* Returns the shape of the volume's first mirror, or that of its stripe of subvolumes. */
+/* Returns the geometry of the volume's first mirror, or of its stripe of subvolumes. */
 Vx__Geometry volume_geometry(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns the first mirror with other columns or another stripe unit, or NULL. */
 Vx__Plex *volume_mismatch(const Vx__Config *config, const Vx__Vol *vol,
@@ -19,7 +19,7 @@ bool volume_has_geometry(const Vx__Config *config, const Vx__Vol *vol,
 			 const Vx__Geometry *geometry);
 bool plex_has_geometry(const Vx__Plex *plex, const Vx__Geometry *geometry);
 
-/* Returns the word of layout= for a volume with that shape and so many mirrors. */
+/* Returns the word of layout= for a volume with that geometry and so many mirrors. */
 const char *geometry_word(const Vx__Geometry *geometry, unsigned int mirrors);
 /* Writes that word, and the columns and the unit of a stripe. out has GEOMETRY_TEXT_SIZE bytes. */
 const char *geometry_text(const Vx__Geometry *geometry, unsigned int mirrors, char *out);
@@ -32,7 +32,7 @@ bool relayout_is_due(const Vx__Config *config, const Vx__Vol *vol);
 const char *relayout_state(const Vx__Vol *vol);
 void relayout_end(Vx__Vol *vol);
 
-/* Keeps the new mirrors tied to the plexes that they replace, and ends complete relayouts. */
+/* Detaches new mirrors whose old plex can no longer be replaced, and ends complete relayouts. */
 void relayout_follow(const Vx__Config *before, Vx__Config *after);
 
 #endif

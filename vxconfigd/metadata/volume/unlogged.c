@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
+#include "base/model/volume.h"
 
 #define LARGE_GIB 64
 #define ASSUMED_MB_PER_S 200

@@ -7,14 +7,13 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
 
 static struct sector_ranges plex_ranges(const Vx__Plex *plex)
 {
 	struct sector_ranges ranges;
 
-	(void)sector_ranges_parse(plex->unreadable, &ranges); /* config_check() has checked it */
+	(void)sector_ranges_parse(plex->unreadable, &ranges); /* config_check() has parsed it. */
 	return ranges;
 }
 
@@ -31,17 +30,12 @@ static bool plex_set_ranges(Vx__Plex *plex, const struct sector_ranges *ranges)
 	return true;
 }
 
-static bool plex_takes_io(const Vx__Plex *plex, uint64_t vol_rid)
-{
-	return plex->vol_rid == vol_rid && !plex->is_log && plex_is_enabled(plex);
-}
-
 int unreadable_change(Vx__Config *config, uint64_t vol_rid, struct sector_range range, bool lists)
 {
 	bool has_changed = false;
 
 	for_each_plex (plex, config) {
-		if (!plex_takes_io(plex, vol_rid)) {
+		if (plex->vol_rid != vol_rid || plex->is_log || !plex_is_enabled(plex)) {
 			continue;
 		}
 
@@ -68,7 +62,7 @@ static const Vx__Plex *volume_source(const Vx__Config *config, const Vx__Vol *vo
 	return NULL;
 }
 
-/* FastResync would not copy what only the plex itself lacks. */
+/* FastResync would skip sectors that only this plex has lost, so it then gets a full copy. */
 static void plex_inherit(Vx__Plex *plex, const Vx__Plex *source)
 {
 	struct sector_ranges own = plex_ranges(plex), inherited = plex_ranges(source);
@@ -88,10 +82,9 @@ void unreadable_follow(Vx__Config *config)
 	}
 	for (size_t i = 0; has_any && i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
-		const Vx__Plex *source = !plex->is_log && plex_is_attaching(plex)
-						 ? volume_source(config, vol)
-						 : NULL;
+		const Vx__Vol *vol = plex_volume(config, plex);
+		const Vx__Plex *source =
+			plex_is_attaching(plex) ? volume_source(config, vol) : NULL;
 
 		if (source != NULL && !LIFE_MUTANT(V98_INHERIT)) {
 			plex_inherit(plex, source);

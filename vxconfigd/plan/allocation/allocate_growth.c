@@ -1,21 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Finds more space for a column of a plex that grows. */
-#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 #include <stdlib.h>
 
 #include "base/errors.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 
-/* has_data: of the column itself; has_log: of others of the volume, so that it is not taken. */
+/*
+ * Sets has_data on the disks of the column, and bars those of the volume's other columns and
+ * mirrors by has_log. Counts the subdisks of the plex, and returns the last one of the column.
+ */
 static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allocate_more *want,
 				     struct pool *pool, size_t *out_subdisks)
 {
 	const Vx__Sd *last = NULL;
 
 	for_each_subdisk (sd, config) {
-		const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+		const Vx__Plex *plex = subdisk_plex(config, sd);
 		/* V143: a column that is being moved grows at its destination. */
 		bool own = plex != NULL && (plex->moves_for ?: plex->rid) == want->plex->rid &&
 			   sd->column == want->column && move_of_subdisk(config, sd) == NULL;
@@ -37,7 +40,7 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 	return last;
 }
 
-/* Right behind the last subdisk; how many sectors. */
+/* Takes up to len sectors directly behind the last subdisk. Returns how many it got. */
 static uint64_t more_behind(struct pool *pool, const Vx__Sd *last, uint64_t len,
 			    struct allocate_column *column)
 {

@@ -41,7 +41,7 @@ static void extent_add(struct allocate_extent *list, size_t *count, const Vx__Dm
 
 struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *out_count)
 {
-	/* Between, before and after subdisks: at most one more than there are, on each disk. */
+	/* A disk has at most one more free extent than it has subdisks. */
 	struct allocate_extent *list = record_alloc(config->n_sd + config->n_dm, sizeof(*list));
 	Vx__Sd **sd = record_alloc(config->n_sd, sizeof(Vx__Sd *));
 	size_t count = 0, next = 0;
@@ -90,7 +90,7 @@ bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
 				     : rids_have(want->disk, want->disk_count, dm);
 }
 
-/* The disks that plexes of the volume are on already. */
+/* Notes which disks have data or logs of the volume already. */
 static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64_t vol_rid,
 			     uint64_t replaced_rid)
 {
@@ -108,14 +108,15 @@ static void pool_note_volume(struct pool *pool, const Vx__Config *config, uint64
 	}
 }
 
-void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, bool apart)
+void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid,
+			 bool avoids_them)
 {
 	const Vx__Vol *relative[VX_DISKS_MAX];
 
 	snapshot_relatives(config, config_vol_rid(config, vol_rid), relative);
 	for (size_t d = 0; d < pool->disk_count; d++) {
 		pool->disk[d].has_relative = relative[pool->disk[d].index] != NULL;
-		pool->disk[d].only_log |= apart && pool->disk[d].has_relative;
+		pool->disk[d].only_log |= avoids_them && pool->disk[d].has_relative;
 	}
 }
 

@@ -31,15 +31,16 @@ void want_bars(const Vx__Config *config, const struct allocate_want *want, bool 
 	       enum mirror_bar *out_bar);
 struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_want *want);
 void disk_pool_free(struct pool *pool);
-void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid, bool apart);
-/* The extent of disk that is best for len: the smallest that holds it, else the largest. */
+void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid,
+			 bool avoids_them);
+/* Returns the smallest free extent of the disk that holds len, or else the largest. */
 struct allocate_extent *disk_best_extent(struct pool_disk *disk, uint64_t len);
 void column_add(struct allocate_column *column, struct allocate_extent part);
 /* Takes up to len sectors of disk for a column of plex; returns how many it got. */
 uint64_t plex_take(struct allocate_plex *plex, size_t index, struct pool_disk *disk, uint64_t len);
 
 /* allocate_shortage.c */
-/* What is free, as far as the text holds it. */
+/* Describes the request and the free space of each disk, as far as VX_REASON_MAX allows. */
 void tell_shortage(const Vx__Config *config, const struct allocate_want *want, char *out_reason);
 /* Lists the values of the tag with their free space, and names a disk that lacks the tag. */
 void tell_shortage_across(const Vx__Config *config, const struct allocate_want *want,

@@ -7,10 +7,9 @@
 #include <stdlib.h>
 
 #include "base/errors.h"
-#include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 
 struct target {
@@ -39,8 +38,8 @@ static struct target *target_of(struct search *search, uint64_t dm_rid)
 
 static void search_note_subdisk(struct search *search, const Vx__Sd *sd)
 {
-	const Vx__Plex *plex = config_plex_rid(search->config, sd->plex_rid);
-	const Vx__Vol *vol = plex != NULL ? config_vol_rid(search->config, plex->vol_rid) : NULL;
+	const Vx__Plex *plex = subdisk_plex(search->config, sd);
+	const Vx__Vol *vol = subdisk_volume(search->config, sd);
 
 	if (vol == NULL || plex->is_log) {
 		return;

@@ -27,16 +27,14 @@ int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
 
 	int error = plan_check_feature(work, FEATURE_MIRROR_RULE, NULL);
 
-	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
-		Vx__Vol *part = work->after->vol[i];
-
-		if (part != vol && part->upper_rid != vol->rid) {
-			continue;
-		}
+	if (error != 0) {
+		return error;
+	}
+	for_each_part (part, work->after, vol) {
 		if (!work->flags.force && !mirror_rule_holds(work->after, part, tag, reason)) {
 			return plan_say(work, MIRROR_ACROSS, part->name, tag, reason);
 		}
 		proto_string_set(&part->mirror_across, tag);
 	}
-	return error;
+	return 0;
 }

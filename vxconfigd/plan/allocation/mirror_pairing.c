@@ -8,7 +8,6 @@
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 
 struct member {
@@ -39,10 +38,10 @@ static bool members_collect(struct search *search, const Vx__Vol *vol)
 				 part->name);
 			return false;
 		}
-		for_each_plex_of (other, config, part) {
-			if (!other->is_log) {
+		for_each_plex_of (plex, config, part) {
+			if (!plex->is_log) {
 				search->member[search->count] =
-					(struct member){ .plex = (Vx__Plex *)other,
+					(struct member){ .plex = (Vx__Plex *)plex,
 							 .column = column,
 							 .family = search->count };
 				search->count++;
@@ -82,10 +81,7 @@ static void families_find(struct search *search, const char *tag)
 	size_t user[VX_DISKS_MAX] = { 0 }; /* 1 + the index of a member in that domain */
 
 	for (size_t i = 0; i < search->count; i++) {
-		for_each_subdisk (sd, config) {
-			if (sd->plex_rid != search->member[i].plex->rid) {
-				continue;
-			}
+		for_each_subdisk_of (sd, config, search->member[i].plex) {
 			size_t *first = &user[disk_domain(config, sd->dm_rid, tag)];
 
 			*first = *first ?: i + 1;
@@ -190,15 +186,15 @@ static bool mirror_is_possible(const struct search *search, size_t mirror, uint6
 bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
 			 struct mirror_pairing *out_pairing, char *out_reason)
 {
-	const Vx__Geometry shape = volume_geometry(config, vol);
-	const size_t mirrors = volume_mirror_count(config, vol), total = mirrors * shape.columns;
+	const Vx__Geometry geometry = volume_geometry(config, vol);
+	const size_t mirrors = volume_mirror_count(config, vol), total = mirrors * geometry.columns;
 	struct search search = { .config = config,
 				 .pairing = out_pairing,
 				 .member = record_alloc(total + 1, sizeof(struct member)),
 				 .reason = out_reason };
 
 	*out_pairing =
-		(struct mirror_pairing){ mirrors, shape.columns,
+		(struct mirror_pairing){ mirrors, geometry.columns,
 					 (Vx__Plex **)record_alloc(total + 1, sizeof(Vx__Plex *)) };
 	out_reason[0] = '\0';
 
@@ -209,7 +205,7 @@ bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
 		is_found = families_put(&search, false) && families_put(&search, true);
 	}
 	for (size_t i = 0; is_found && i < mirrors; i++) {
-		is_found = mirror_is_possible(&search, i, shape.stripe_width);
+		is_found = mirror_is_possible(&search, i, geometry.stripe_width);
 	}
 	free(search.member);
 	return is_found;

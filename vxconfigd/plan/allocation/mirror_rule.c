@@ -5,18 +5,17 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "vxconfigd/metadata/record/disk_tags.h"
-#include "vxconfigd/metadata/volume/moves.h"
-#include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/moves.h"
 
-/* A plex that is going to leave the volume adds no redundancy, so it needs no array of its own. */
+/* A plex that will leave the volume adds no redundancy, so it needs no tag value of its own. */
 static bool plex_needs_tag(const Vx__Config *config, const Vx__Plex *plex)
 {
 	const Vx__Plex *real = config_plex_rid(config, plex->moves_for);
 
-	plex = real != NULL ? real : plex;
+	plex = real ?: plex;
 	return !plex->leaves && !plex->snapshot;
 }
 

@@ -4,12 +4,11 @@
 
 #include <string.h>
 
-#include "base/model/volume.h"
 #include "base/mutant.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_sector.h"
-#include "vxconfigd/metadata/placement/sites.h"
 
 struct disk_set {
 	uint64_t rid[VX_DISKS_MAX];
@@ -43,15 +42,16 @@ bool plan_disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm
 {
 	const size_t site = site_of_disk(work->after, dm);
 
-	for (size_t i = 0; site != NO_SITE && i < work->after->n_dm; i++) {
-		const Vx__Dm *other = work->after->dm[i];
-
-		if (site_of_disk(work->after, other) == site &&
-		    plan_disk_by_id(work, other->diskid) != NULL) {
+	if (site == NO_SITE) {
+		return false;
+	}
+	for_each_disk (neighbour, work->after) {
+		if (site_of_disk(work->after, neighbour) == site &&
+		    plan_disk_by_id(work, neighbour->diskid) != NULL) {
 			return false;
 		}
 	}
-	return site != NO_SITE && !LIFE_MUTANT(V143_SITE);
+	return !LIFE_MUTANT(V143_SITE);
 }
 
 /* A disk that the master cannot access would make the nodes refuse the whole change. */

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/model/volume.h"
 #include "base/text.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
@@ -11,6 +10,7 @@
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
+#include "vxconfigd/plan/volume/plan_volume_tags.h"
 
 #define DISK_ATTRS "spare nohotuse reserve failing"
 
@@ -91,18 +91,12 @@ int plan_edit_set(struct plan_work *work)
 
 static int tag_set(struct plan_work *work, Vx__Dm *dm, const Vx__Attr *tag)
 {
-	if (!record_name_valid(tag->key)) {
-		return plan_say(work, TAG_INVALID,
-				"its name needs 1 to 31 letters, digits, '_', '.' or '-'");
-	}
-	if (!disk_tag_value_is_valid(tag->value)) {
-		return plan_say(work, TAG_INVALID,
-				"its value must be one line of at most 63 bytes of UTF-8");
-	}
-	if (!disk_tag_set(dm, tag->key, tag->value)) {
+	int error = plan_check_tag(work, tag->key, tag->value);
+
+	if (error == 0 && !disk_tag_set(dm, tag->key, tag->value)) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_TAGS_MAX, "tags of a disk");
 	}
-	return 0;
+	return error;
 }
 
 static int tag_remove(struct plan_work *work, Vx__Dm *dm, const Vx__Attr *tag)

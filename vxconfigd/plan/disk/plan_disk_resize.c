@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <sys/param.h>
 
 #include "base/proto.h"
 #include "vxconfigd/format/disk_label.h"
@@ -19,9 +20,8 @@ static int resize_length(struct plan_work *work, const Vx__DiskInfo *disk, uint6
 	const char *text = work->attrs.length.text;
 
 	if (text == NULL) {
-		uint64_t typed = request->n_disk > 0 ? request->disk[0]->device_len : 0;
-
-		*out_len = typed > disk->device_len ? typed : disk->device_len;
+		*out_len = MAX(disk->device_len,
+			       request->n_disk > 0 ? request->disk[0]->device_len : 0);
 		return 0;
 	}
 

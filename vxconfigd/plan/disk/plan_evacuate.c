@@ -3,14 +3,10 @@
  * vxevac, vxassist move and vxunreloc: they choose new places for subdisks. One transaction begins
  * a bounded number of moves, and Reply.moves_left makes the utility send its request again.
  */
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "base/model/volume.h"
-#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/api/request.h"
-#include "base/model/record_list.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/volume/plan_move.h"
 #include "vxconfigd/plan/work/plan_sector.h"
@@ -28,7 +24,7 @@ struct mover {
 
 /* ---- operands ---- */
 
-static int mover_mark_disk(struct mover *mover, const char *name, bool excluded)
+static int mover_read_disk(struct mover *mover, const char *name, bool excluded)
 {
 	Vx__Dm *dm = NULL;
 	int error = plan_find_disk(mover->work, name, &dm);
@@ -58,7 +54,7 @@ static int mover_read_disks(struct mover *mover, bool skip_volumes)
 		bool excluded = word[0] == '!';
 
 		if (!skip_volumes || config_vol(mover->work->after, word) == NULL) {
-			error = mover_mark_disk(mover, excluded ? word + 1 : word, excluded);
+			error = mover_read_disk(mover, excluded ? word + 1 : word, excluded);
 		}
 	}
 	return error;
@@ -75,7 +71,7 @@ static int mover_place(struct mover *mover, const Vx__Sd *sd, struct allocate_co
 {
 	struct plan_work *work = mover->work;
 	const Vx__Config *config = work->after;
-	const Vx__Vol *vol = config_vol_rid(config, config_plex_rid(config, sd->plex_rid)->vol_rid);
+	const Vx__Vol *vol = subdisk_volume(config, sd);
 	struct allocate_subdisk want = { .sd = sd, .columns_may_share = work->flags.force };
 	char reason[VX_REASON_MAX];
 
@@ -143,9 +139,7 @@ static int mover_move(struct mover *mover, Vx__Sd *sd)
 
 static Vx__Sd *subdisk_after(const struct mover *mover, const Vx__Sd *sd)
 {
-	const Vx__Config *config = mover->work->after;
-
-	return config->sd[record_index(config, RECORD_SD, sd->rid)];
+	return record_find(mover->work->after, RECORD_SD, sd->rid);
 }
 
 /* Large subdisks go first, because the small ones fit into what remains. */
@@ -178,25 +172,27 @@ static void mover_sort(struct mover *mover)
 	      subdisk_compare);
 }
 
-/* Passes over subdisks that are moving, so that a repeated command waits for them. */
+/* Skips the subdisks that are moving already, so that a repeated command waits for them. */
 static int mover_select(struct mover *mover)
 {
 	const Vx__Config *config = mover->work->before;
-	int error = 0;
 
-	for (size_t i = 0; i < config->n_sd && error == 0; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
+	for_each_subdisk (sd, config) {
 		if (!move_selects(mover->work->request, config, sd)) {
 			continue;
 		}
 		mover->selected++;
-		if (move_of_subdisk(config, sd) == NULL) {
-			error = plan_move_check(mover->work, subdisk_after(mover, sd));
-			mover->sd[mover->count++] = sd;
+		if (move_of_subdisk(config, sd) != NULL) {
+			continue;
 		}
+		int error = plan_move_check(mover->work, subdisk_after(mover, sd));
+
+		if (error != 0) {
+			return error;
+		}
+		mover->sd[mover->count++] = sd;
 	}
-	return error;
+	return 0;
 }
 
 /* Attaches each failed plex that has got all of its new subdisks, and has no other failed disk. */
@@ -214,8 +210,8 @@ static int mover_attach_failed(struct mover *mover, size_t moved)
 			ready = mover->sd[k]->plex_rid != plex->rid;
 		}
 		if (ready) {
-			error = plan_plex_attach_one(
-				work, config_vol_rid(work->after, plex->vol_rid), plex, false);
+			error = plan_plex_attach_one(work, plex_volume(work->after, plex), plex,
+						     false);
 		}
 	}
 	return error;
@@ -261,7 +257,7 @@ static int mover_run(struct mover *mover, const char *if_none)
 int plan_evacuate(struct plan_work *work)
 {
 	struct mover mover = { .work = work };
-	int error = mover_mark_disk(&mover, work->request->operand[0], true);
+	int error = mover_read_disk(&mover, work->request->operand[0], true);
 
 	error = error == 0 ? mover_read_disks(&mover, true) : error;
 	return error == 0 ? mover_run(&mover, NULL) : error;
@@ -284,7 +280,7 @@ int plan_unrelocate(struct plan_work *work)
 	const Vx__Request *request = work->request;
 	struct mover mover = { .work = work };
 	const char *home = work->flags.new_disk ?: request->operand[0];
-	int error = mover_mark_disk(&mover, home, false);
+	int error = mover_read_disk(&mover, home, false);
 
 	mover.home = config_dm(work->after, home);
 	return error == 0 ? mover_run(&mover, "no subdisk was relocated from that disk") : error;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Plans that record what the I/O has found out about disks. */
+/* Plans that record the failing disks and the unreadable sectors that vxiod reports. */
 #include "vxconfigd/plan/disk/plan_health.h"
 
 #include "base/errors.h"

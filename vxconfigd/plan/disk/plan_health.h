@@ -9,7 +9,7 @@
 #include "base/format/sector_ranges.h"
 #include "vxconfigd/plan/work/plan_change.h"
 
-/* Returns true if the report changes the disk's record: a graver ailment replaces a lesser one. */
+/* Returns true if the report changes the disk's record: a graver reason replaces a lesser one. */
 bool disk_failing_reason_changes(const Vx__Dm *dm, uint64_t failing_reason, bool is_over);
 int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid, uint64_t failing_reason,
 			     bool is_over, struct plan **out_plan);

@@ -6,10 +6,8 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/work/plan_end.h"
@@ -17,7 +15,7 @@
 /* Returns true, and a reason in out_why (VX_REASON_MAX), if the plex cannot be attached now. */
 static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, char *out_why)
 {
-	const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(work->after, plex);
 	const Vx__Dm *missed = plan_disk_missed(work, plex);
 
 	if (missed != NULL) {
@@ -32,8 +30,7 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 	} else if (!plan_volume_has_source(work, vol)) {
 		snprintf(out_why, VX_REASON_MAX,
 			 "node %s cannot access any up-to-date plex of volume %s; try again when "
-			 "one "
-			 "is back",
+			 "one is back",
 			 work->env->node, vol->name);
 	} else {
 		return plan_site_holds(work, plex, out_why);
@@ -43,7 +40,7 @@ static bool plex_is_blocked(const struct plan_work *work, const Vx__Plex *plex, 
 
 static int plex_reattach(struct plan_work *work, Vx__Plex *plex)
 {
-	return plan_plex_attach_one(work, config_vol_rid(work->after, plex->vol_rid), plex, false);
+	return plan_plex_attach_one(work, plex_volume(work->after, plex), plex, false);
 }
 
 /* ---- vxreattach ---- */
@@ -51,27 +48,25 @@ static int plex_reattach(struct plan_work *work, Vx__Plex *plex)
 /* An operand is a disk media name, or the name of a device on the master. */
 static const Vx__Dm *operand_disk(const struct plan_work *work, const char *name)
 {
-	const Vx__Dm *named = config_dm(work->after, name);
-
-	for (size_t i = 0; i < work->after->n_dm && named == NULL; i++) {
-		const Vx__DiskInfo *disk = plan_disk_by_id(work, work->after->dm[i]->diskid);
+	if (config_dm(work->after, name) != NULL) {
+		return config_dm(work->after, name);
+	}
+	for_each_disk (dm, work->after) {
+		const Vx__DiskInfo *disk = plan_disk_by_id(work, dm->diskid);
 
 		if (disk != NULL && strcmp(disk->device, name) == 0) {
-			named = work->after->dm[i];
+			return dm;
 		}
 	}
-	return named;
+	return NULL;
 }
 
 static bool plex_is_on_operands(const struct plan_work *work, const Vx__Plex *plex)
 {
 	for (size_t i = 0; i < work->request->n_operand; i++) {
-		uint64_t dm_rid = operand_disk(work, work->request->operand[i])->rid;
-
-		for_each_subdisk_of (sd, work->after, plex) {
-			if (sd->dm_rid == dm_rid) {
-				return true;
-			}
+		if (plex_uses_disk(work->after, plex,
+				   operand_disk(work, work->request->operand[i]))) {
+			return true;
 		}
 	}
 	return work->request->n_operand == 0;
@@ -88,7 +83,7 @@ static void reply_describe(struct plan_work *work, const Vx__Plex *plex)
 	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(line));
 }
 
-/* As vxrecover, this attaches what it can, and reports the rest as errors. */
+/* Like vxrecover, vxreattach attaches what it can, and reports the rest as errors. */
 int plan_disk_reattach(struct plan_work *work)
 {
 	for (size_t i = 0; i < work->request->n_operand; i++) {
@@ -163,9 +158,8 @@ int plan_record_proofs(const Vx__Config *config, const struct subdisk_proof *pro
 	bool changed = false;
 
 	for (size_t i = 0; i < count; i++) {
-		size_t index = record_index(after, RECORD_SD, proof[i].sd_rid);
-		Vx__Sd *sd = index < after->n_sd ? after->sd[index] : NULL;
-		const Vx__Plex *plex = sd != NULL ? config_plex_rid(after, sd->plex_rid) : NULL;
+		Vx__Sd *sd = record_find(after, RECORD_SD, proof[i].sd_rid);
+		const Vx__Plex *plex = sd != NULL ? subdisk_plex(after, sd) : NULL;
 
 		if (plex != NULL && plex_is_detached(plex) && plex->since != 0 &&
 		    plex->since == proof[i].plex_since && plex->attach == proof[i].plex_attach) {

@@ -15,10 +15,10 @@
 int plan_reattach(const Vx__Config *config, const struct plan_env *env, const uint64_t *plex_rid,
 		  size_t count, struct plan **out_plan);
 
-/* Plans detaches_mark(). Returns 0, or -VX_E_STALE if nothing needs a mark. */
+/* Plans detaches_mark(). Returns 0, or -VX_E_STALE if that would change nothing. */
 int plan_mark_detaches(const Vx__Config *config, struct plan **out_plan);
 
-/* A heartbeat for a subdisk. It holds while the plex is as it was when the nodes were asked. */
+/* A heartbeat for a subdisk. It is valid while the plex is as it was when the master asked. */
 struct subdisk_proof {
 	uint64_t sd_rid, plex_since, plex_attach;
 	struct heartbeat heartbeat;

@@ -1,30 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * V121: vxdisk reclaim. A temporary volume holds the free space while it is discarded, so that no
- * other volume can get it meanwhile. The operands are a disk and ranges FIRST+LENGTH of its
- * sectors.
+ * V121: vxdisk reclaim. A temporary volume holds the free space during the discard, so that no
+ * other volume gets it. The operands are a disk and ranges FIRST+LENGTH of its sectors.
  */
-#include "base/limits.h"
-#include "base/model/volume.h"
-#include "base/proto.h"
 #include "base/format/sector_ranges.h"
+#include "base/limits.h"
+#include "base/proto.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
+#include "vxconfigd/plan/volume/plan_move.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
 #define BLOCK_SECTORS (VX_BLOCK / VX_SECTOR)
 
-static bool range_is_free(const Vx__Config *config, const Vx__Dm *dm, struct sector_range range)
-{
-	for_each_subdisk_on (sd, config, dm) {
-		if (sd->disk_offset < range.end && range.first < sd->disk_offset + sd->len) {
-			return false;
-		}
-	}
-	return !dm->removed && range.end <= dm->pub_len &&
-	       (range.first | range.end) % BLOCK_SECTORS == 0;
-}
-
-static int holder_add(struct plan_work *work, const Vx__Dm *dm, const struct sector_ranges *ranges)
+static int reclaim_volume_add(struct plan_work *work, const Vx__Dm *dm,
+			      const struct sector_ranges *ranges)
 {
 	struct allocate_extent extent[VX_COUNT_OF(ranges->range)];
 	struct allocate_column column = { extent, ranges->count };
@@ -34,11 +23,12 @@ static int holder_add(struct plan_work *work, const Vx__Dm *dm, const struct sec
 	for (size_t i = 0; i < ranges->count; i++) {
 		struct sector_range range = ranges->range[i];
 
-		if (!range_is_free(work->after, dm, range)) {
-			return plan_say(work, RECLAIM_USED, dm->name);
-		}
 		extent[i] =
 			(struct allocate_extent){ dm->rid, range.first, range.end - range.first };
+		if (dm->removed || (range.first | range.end) % BLOCK_SECTORS != 0 ||
+		    !plan_move_is_free(work->after, &extent[i])) {
+			return plan_say(work, RECLAIM_USED, dm->name);
+		}
 	}
 	plan_next_name(work->after, RECLAIM_VOLUME_NAME, name);
 
@@ -76,5 +66,5 @@ int plan_disk_reclaim(struct plan_work *work)
 	if (work->after->n_vol >= VX_VOLUMES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_VOLUMES_MAX, "volumes");
 	}
-	return holder_add(work, dm, &ranges);
+	return reclaim_volume_add(work, dm, &ranges);
 }

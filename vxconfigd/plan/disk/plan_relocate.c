@@ -10,10 +10,8 @@
 #include <stdlib.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/volume/moves.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -36,7 +34,7 @@ static bool disk_has_failed(const struct relocation *relocation, uint64_t dm_rid
 		if (relocation->disks->failed_rid[i] == dm_rid) {
 			const Vx__Dm *dm = config_dm_rid(relocation->work.after, dm_rid);
 
-			return dm != NULL && !dm->removed; /* That one waits for its replacement. */
+			return dm != NULL && !dm->removed; /* A removed disk awaits another. */
 		}
 	}
 	return false;
@@ -56,9 +54,11 @@ static const Vx__Dm *plex_unusable_disk(const struct relocation *relocation, con
 	const Vx__Config *config = relocation->work.after;
 
 	for_each_subdisk_of (sd, config, plex) {
-		if (!(skip_failed && disk_has_failed(relocation, sd->dm_rid)) &&
-		    !disk_is_usable(relocation, config_dm_rid(config, sd->dm_rid))) {
-			return config_dm_rid(config, sd->dm_rid);
+		const Vx__Dm *dm = subdisk_disk(config, sd);
+
+		if (!(skip_failed && disk_has_failed(relocation, dm->rid)) &&
+		    !disk_is_usable(relocation, dm)) {
+			return dm;
 		}
 	}
 	return NULL;
@@ -79,8 +79,9 @@ static bool volume_has_source(const struct relocation *relocation, const Vx__Vol
 
 static bool plex_is_moving(const Vx__Config *config, const Vx__Plex *plex)
 {
-	for_each_plex (other, config) {
-		if (other != plex && move_owner_rid(other) == plex->rid && plex_is_enabled(other)) {
+	for_each_plex (target, config) {
+		if (target != plex && move_owner_rid(target) == plex->rid &&
+		    plex_is_enabled(target)) {
 			return true;
 		}
 	}
@@ -136,7 +137,7 @@ static int subdisk_rebuild(struct relocation *relocation, const Vx__Plex *plex, 
 			   char *out_reason)
 {
 	Vx__Config *config = relocation->work.after;
-	const Vx__Vol *vol = config_vol_rid(config, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(config, plex);
 	bool again = sd->orig_disk[0] != '\0';
 	struct allocate_column place;
 	uint64_t done = 0;
@@ -150,7 +151,7 @@ static int subdisk_rebuild(struct relocation *relocation, const Vx__Plex *plex, 
 							sd->plex_offset + done, &place.extent[i]);
 
 		proto_string_set(&piece->orig_disk,
-				 again ? sd->orig_disk : config_dm_rid(config, sd->dm_rid)->name);
+				 again ? sd->orig_disk : subdisk_disk(config, sd)->name);
 		piece->orig_offset = (again ? sd->orig_offset : sd->disk_offset) + done;
 		done += piece->len;
 	}
@@ -182,8 +183,7 @@ static int plex_rebuild(struct relocation *relocation, const Vx__Plex *plex, cha
 		if (sd->plex_rid == plex->rid && disk_has_failed(relocation, sd->dm_rid)) {
 			config_remove(config, sd->rid);
 		} else if (sd->plex_rid == plex->rid) {
-			plan_add_need_disk(relocation->work.plan,
-					   config_dm_rid(config, sd->dm_rid)->diskid);
+			plan_add_need_disk(relocation->work.plan, subdisk_disk(config, sd)->diskid);
 		}
 	}
 	return error;
@@ -192,7 +192,7 @@ static int plex_rebuild(struct relocation *relocation, const Vx__Plex *plex, cha
 static void plex_relocate(struct relocation *relocation, Vx__Plex *plex)
 {
 	struct relocate_result *result = relocation->result;
-	Vx__Vol *vol = config_vol_rid(relocation->work.after, plex->vol_rid);
+	Vx__Vol *vol = plex_volume(relocation->work.after, plex);
 	char shortage[VX_REASON_MAX];
 
 	if (relocation->new_subdisks >= VX_MOVE_SUBDISKS_MAX) {
@@ -224,13 +224,11 @@ static enum urgency plex_urgency(const Vx__Config *config, const Vx__Plex *plex)
 	if (plex->is_log) {
 		return URGENCY_LOG;
 	}
-	return volume_others(config, config_vol_rid(config, plex->vol_rid), plex) > 1
-		       ? URGENCY_MIRROR
-		       : URGENCY_ONE_COPY_LEFT;
+	return volume_others(config, plex_volume(config, plex), plex) > 1 ? URGENCY_MIRROR
+									  : URGENCY_ONE_COPY_LEFT;
 }
 
-/* Snapshot mirrors and the targets of moves and of vxplex cp add no redundancy, so they are not
- * rebuilt. */
+/* Snapshot mirrors and temporary plexes add no redundancy, so they are not rebuilt. */
 static bool plex_is_mirror_or_log(const Vx__Plex *plex)
 {
 	return plex->vol_rid != 0 && move_owner_rid(plex) == plex->rid && !plex->leaves &&
@@ -240,12 +238,11 @@ static bool plex_is_mirror_or_log(const Vx__Plex *plex)
 static void relocate_all(struct relocation *relocation)
 {
 	const Vx__Config *config = relocation->work.after;
-	struct record_list plexes = record_list(config, RECORD_PLEX);
 	bool *is_hit = record_alloc(config->n_plex + 1, sizeof(*is_hit));
 
 	for_each_subdisk (sd, config) {
 		const Vx__Dm *dm = subdisk_disk(config, sd);
-		size_t plex = record_list_find(plexes, sd->plex_rid);
+		size_t plex = record_index(config, RECORD_PLEX, sd->plex_rid);
 
 		/* A plex that still works stays on a failing disk. */
 		is_hit[plex] |=

@@ -8,13 +8,12 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_sector.h"
@@ -32,10 +31,10 @@ static void suspect_add(struct plan_work *work, const Vx__Dm *dm)
 /* Returns a suspect disk that holds a part of the plex, or NULL. */
 static const Vx__Dm *suspect_of(const struct plan_work *work, const Vx__Plex *plex)
 {
-	for_each_subdisk (sd, work->after) {
-		for (size_t k = 0; sd->plex_rid == plex->rid && k < work->suspect_count; k++) {
+	for_each_subdisk_of (sd, work->after, plex) {
+		for (size_t k = 0; k < work->suspect_count; k++) {
 			if (work->suspect[k] == sd->dm_rid) {
-				return config_dm_rid(work->after, sd->dm_rid);
+				return subdisk_disk(work->after, sd);
 			}
 		}
 	}
@@ -45,7 +44,7 @@ static const Vx__Dm *suspect_of(const struct plan_work *work, const Vx__Plex *pl
 /* Returns an up-to-date plex that the master can access and that is not suspect, or NULL. */
 static const Vx__Plex *survivor_of(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for_each_plex (plex, work->after) {
+	for_each_plex_of (plex, work->after, vol) {
 		if (plex_is_current(vol, plex) && suspect_of(work, plex) == NULL &&
 		    plan_disk_missed(work, plex) == NULL) {
 			return plex;
@@ -63,7 +62,7 @@ static void plex_fail(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 	plex_stays(plex);
 }
 
-static void volume_give_up(struct plan_work *work, Vx__Vol *vol)
+static void volume_stop_by_force(struct plan_work *work, Vx__Vol *vol)
 {
 	plan_quiesce(work, vol->rid);
 	plan_quiesce(work, vol->upper_rid);
@@ -74,7 +73,7 @@ static void volume_give_up(struct plan_work *work, Vx__Vol *vol)
 
 static int plex_lose(struct plan_work *work, Vx__Plex *plex, const Vx__Dm *dm)
 {
-	Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	Vx__Vol *vol = plex_volume(work->after, plex);
 	bool force = work->flags.force;
 
 	if (vol == NULL) {
@@ -93,7 +92,7 @@ static int plex_lose(struct plan_work *work, Vx__Plex *plex, const Vx__Dm *dm)
 		}
 		plan_need_plex(work, survivor);
 	} else if (plex_is_current(vol, plex) && volume_others(work->after, vol, plex) == 0) {
-		volume_give_up(work, vol);
+		volume_stop_by_force(work, vol);
 	}
 	plex_fail(work, vol, plex);
 	return 0;
@@ -113,8 +112,8 @@ static int suspects_lose(struct plan_work *work)
 		}
 	}
 	plan_disk_place_copies(work);
-	for_each_disk (other, config) {
-		if (other->nconfig) {
+	for_each_disk (dm, config) {
+		if (dm->nconfig) {
 			return 0;
 		}
 	}
@@ -160,7 +159,7 @@ int plan_replace_remove(struct plan_work *work)
 	return error == 0 ? suspects_lose(work) : error;
 }
 
-/* The record names the new disk already. */
+/* Checks that the subdisks fit on the new disk, which the record describes already. */
 static int add_check_fit(struct plan_work *work, const Vx__Dm *dm, const char *device)
 {
 	const Vx__Sd *last = plan_disk_last_subdisk(work->after, dm);
@@ -169,11 +168,8 @@ static int add_check_fit(struct plan_work *work, const Vx__Dm *dm, const char *d
 		return plan_say(work, DISK_TOO_SMALL, device, (unsigned long long)dm->pub_len,
 				dm->name, (unsigned long long)(last->disk_offset + last->len));
 	}
-	for_each_subdisk (sd, work->after) {
-		const Vx__Plex *plex = config_plex_rid(work->after, sd->plex_rid);
-
-		if (sd->dm_rid == dm->rid && plex != NULL &&
-		    !plan_sector_fits(work, config_vol_rid(work->after, plex->vol_rid), dm)) {
+	for_each_subdisk_on (sd, work->after, dm) {
+		if (!plan_sector_fits(work, subdisk_volume(work->after, sd), dm)) {
 			plan_sector_explain(work);
 			return -VX_E_INVAL;
 		}
@@ -225,18 +221,18 @@ static bool volume_has_choice(struct plan_work *work, const Vx__Vol *vol)
 {
 	bool has_older = false;
 
-	for_each_plex (plex, work->after) {
-		has_older |= plex->vol_rid == vol->rid && suspect_of(work, plex) == NULL &&
+	for_each_plex_of (plex, work->after, vol) {
+		has_older |= suspect_of(work, plex) == NULL &&
 			     plex_content(vol, plex) == PLEX_HOLDS_OLDER;
 	}
 	return has_older && volume_plexes(work->after, vol).current == 0;
 }
 
-/* D32: the choice of a plex on a new disk would overwrite the one that has the data. */
-static void add_mark_empty(struct plan_work *work)
+/* D32: a plex on a new disk must not be chosen, or it would overwrite the one with the data. */
+static void add_mark_mixtures(struct plan_work *work)
 {
 	for_each_plex (plex, work->after) {
-		const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+		const Vx__Vol *vol = plex_volume(work->after, plex);
 
 		if (vol != NULL && !plex->is_log && suspect_of(work, plex) != NULL) {
 			plex->mixture |= volume_has_choice(work, vol);
@@ -252,14 +248,14 @@ int plan_replace_add(struct plan_work *work)
 		error = add_one(work, i);
 	}
 	error = error == 0 ? suspects_lose(work) : error;
-	add_mark_empty(work);
+	add_mark_mixtures(work);
 	return error;
 }
 
 /* D34: nothing tells how far the overwrite went, so an intact mirror is preferred. */
 static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 {
-	const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(work->after, plex);
 
 	if (vol == NULL) {
 		return;
@@ -282,8 +278,6 @@ static void flush_plex(struct plan_work *work, Vx__Plex *plex)
 /* The operands are the disks whose lost labels were just restored. */
 int plan_replace_flush(struct plan_work *work)
 {
-	const Vx__Config *config = work->after;
-
 	for (size_t i = 0; i < work->request->n_operand; i++) {
 		Vx__Dm *dm = NULL;
 		int error = plan_find_disk(work, work->request->operand[i], &dm);
@@ -299,9 +293,9 @@ int plan_replace_flush(struct plan_work *work)
 			flush_plex(work, plex);
 		}
 	}
-	for_each_disk (other, config) {
-		if (plan_disk_by_id(work, other->diskid) != NULL) {
-			plan_add_label(work->plan, other->diskid);
+	for_each_disk (dm, work->after) {
+		if (plan_disk_by_id(work, dm->diskid) != NULL) {
+			plan_add_label(work->plan, dm->diskid);
 		}
 	}
 	plan_disk_place_copies(work);
@@ -321,7 +315,7 @@ struct plan *plan_replace_checkpoint(const Vx__Config *config)
 
 static void generations_end(struct plan_work *work, Vx__Plex *plex)
 {
-	Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	Vx__Vol *vol = plex_volume(work->after, plex);
 
 	if (suspect_of(work, plex) == NULL) {
 		return;

@@ -9,7 +9,7 @@
 int plan_replace_remove(struct plan_work *work);
 /* vxdg -k adddisk */
 int plan_replace_add(struct plan_work *work);
-/* A transaction that changes no record, and writes a checkpoint to every config copy (D23). */
+/* Returns a plan that changes no record, and writes a checkpoint to every config copy (D23). */
 struct plan *plan_replace_checkpoint(const Vx__Config *config);
 
 /*

@@ -76,19 +76,19 @@ int query_group_move_list(const Vx__Config *source, const Vx__Request *request, 
 	return error;
 }
 
-/* D25: the labels lose their close generation on the way, so no doubt may be open. */
+/* D25: a move clears the close generation in the labels, so no moving disk may be stale. */
 static int volumes_check(struct plan_work *work, const struct selection *selection)
 {
 	const Vx__Config *config = work->before;
 	const struct setback *setback = &work->env->setback;
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		const Vx__Vol *vol = config->vol[i];
-		const char *why = selection->has[RECORD_VOL][i]
-					  ? volume_group_move_obstacle(config, vol)
-					  : NULL;
+	for_each_volume (vol, config) {
+		if (!selection_has(selection, RECORD_VOL, vol->rid)) {
+			continue;
+		}
+		const char *why = volume_group_move_obstacle(config, vol);
 
-		for (size_t k = 0; selection->has[RECORD_VOL][i] && k < setback->count; k++) {
+		for (size_t k = 0; k < setback->count; k++) {
 			if (config_plex_rid(config, setback->plex_rid[k])->vol_rid == vol->rid) {
 				why = "a plex lies on a stale disk; stop the volume and run "
 				      "vxrecover -s";
@@ -101,16 +101,14 @@ static int volumes_check(struct plan_work *work, const struct selection *selecti
 	return 0;
 }
 
-static int disks_note(struct plan_work *work, const struct selection *selection,
-		      Vx__GroupMoveStep *step)
+static int disks_record(struct plan_work *work, const struct selection *selection,
+			Vx__GroupMoveStep *step)
 {
 	const Vx__Config *config = work->before;
 	Vx__GroupMove *move = step->move;
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
-		if (!selection->has[RECORD_DM][i]) {
+	for_each_disk (dm, config) {
+		if (!selection_has(selection, RECORD_DM, dm->rid)) {
 			continue;
 		}
 		if (dm->removed) {
@@ -131,7 +129,8 @@ static int disks_note(struct plan_work *work, const struct selection *selection,
 					   "all their disks have been removed");
 }
 
-static void dry_run_tell(const struct selection *selection, const char *target, Vx__Reply *reply)
+static void dry_run_describe(const struct selection *selection, const char *target,
+			     Vx__Reply *reply)
 {
 	static const char *const word[] = { [RECORD_DM] = "dm", [RECORD_VOL] = "v" };
 	char line[VX_REASON_MAX];
@@ -224,10 +223,10 @@ int plan_group_move_begin(const struct group_move_groups *groups, const Vx__Requ
 	step->move = group_move_create(&work, groups->target);
 	step->is_unclean = work.flags.force;
 	error = objects_select(&work, &selection) ?: volumes_check(&work, &selection);
-	error = error ?: disks_note(&work, &selection, step);
+	error = error ?: disks_record(&work, &selection, step);
 	error = error ?: plan_group_move_rehearse(groups, step, reply);
 	if (error == 0 && work.flags.dry_run) {
-		dry_run_tell(&selection, step->move->target, reply);
+		dry_run_describe(&selection, step->move->target, reply);
 	}
 	selection_free(&selection);
 	return error;

@@ -21,7 +21,7 @@
 /* A checkpoint also holds the members, the outcomes and the lease. */
 #define CHECKPOINT_OTHER_BYTES (UINT64_C(64) * 1024)
 
-/* The work of the ordinary planners, with a request and a view of the disks made from the step. */
+/* Lets the ordinary planners run with a request and a list of disks that the step implies. */
 struct step_work {
 	struct plan_work work;
 	const struct group_move_groups *groups;
@@ -53,7 +53,7 @@ static bool disk_moves(const Vx__GroupMove *move, const char *diskid)
 	       is_listed(move->removed, move->n_removed, diskid);
 }
 
-/* The view of the disks borrows their ids from config. */
+/* Lists the accessible disks of config for the planners. The list borrows their ids. */
 static void disks_add(struct step_work *job, const Vx__Config *config)
 {
 	for (size_t i = 0; i < config->n_dm && job->env.disk_count < VX_COUNT_OF(job->disk); i++) {
@@ -67,7 +67,7 @@ static void disks_add(struct step_work *job, const Vx__Config *config)
 	}
 }
 
-static int mismatch(struct step_work *job, const char *why)
+static int refuse(struct step_work *job, const char *why)
 {
 	return plan_say(&job->work, GROUP_MOVE_MISMATCH, job->step->move->target,
 			job->step->move->source, why);
@@ -81,7 +81,7 @@ static void phase_set(struct step_work *job, Vx__GroupMovePhase phase)
 	dg->transit->phase = phase;
 }
 
-/* A parcel may be too large for the journal, so a checkpoint is written. */
+/* The staged records may be too large for the journal, so the step writes a checkpoint. */
 static void staged_set(struct step_work *job, Vx__Config *staged)
 {
 	proto_free(job->work.after->staged);
@@ -95,8 +95,7 @@ static void group_move_end(struct step_work *job)
 	job->work.after->dg->transit = NULL;
 }
 
-/* Selects the moving disks with all that lies on them. Returns false if that needs further disks.
- */
+/* Selects the moving disks and all that lies on them. Returns false if that needs more disks. */
 static bool moving_select(const Vx__Config *source, const Vx__GroupMove *move,
 			  struct selection *out_selection)
 {
@@ -170,7 +169,7 @@ static int step_pack(struct step_work *job)
 	Vx__Config *staged = staged_of_source(job);
 
 	if (staged == NULL) {
-		return mismatch(job, "they have got parts on other disks");
+		return refuse(job, "they have got parts on other disks");
 	}
 	staged_records_take_out(staged, work->after);
 	staged_set(job, staged);
@@ -185,7 +184,7 @@ static int step_pack(struct step_work *job)
 	return plan_say(work, GROUP_MOVE_LAST, plan_group_name(work));
 }
 
-/* Ends the group on this side. Only DISSOLVE writes labels, and neither writes a copy. */
+/* DISSOLVE and ABANDON end a group. Only DISSOLVE writes labels, and neither a config copy. */
 static int step_leave(struct step_work *job)
 {
 	const Vx__GroupMove *move = job->step->move;
@@ -206,7 +205,7 @@ static int step_store(struct step_work *job)
 	Vx__Config *staged = staged_of_source(job);
 
 	if (staged == NULL) {
-		return mismatch(job, "they have got parts on other disks");
+		return refuse(job, "they have got parts on other disks");
 	}
 	staged_set(job, staged);
 	phase_set(job, VX__GROUP_MOVE_PHASE__PHASE_STORED);
@@ -399,16 +398,15 @@ static int result_check(struct step_work *job)
 	for (size_t i = 0; grows && i < after->n_dm; i++) {
 		const Vx__Dm *dm = after->dm[i];
 
-		/* A checkpoint body has three eighths of the private region, less its first blocks.
-		 */
+		/* A checkpoint may fill almost three eighths of the private region. */
 		if (dm->nconfig && needed > dm->priv_len * VX_SECTOR / 3) {
 			snprintf(reason, sizeof(reason),
 				 "the private region of disk %s is too small for the configuration",
 				 dm->name);
-			return mismatch(job, reason);
+			return refuse(job, reason);
 		}
 	}
-	return config_check(after, reason) == 0 ? 0 : mismatch(job, reason);
+	return config_check(after, reason) == 0 ? 0 : refuse(job, reason);
 }
 
 static int records_plan(struct step_work *job)
@@ -420,7 +418,7 @@ static int records_plan(struct step_work *job)
 
 	if (!step_applies(job->groups, job->step, own) ||
 	    (own == NULL && job->groups->source == NULL)) {
-		return mismatch(job, "one of the two groups is disabled, or has changed");
+		return refuse(job, "one of the two groups is disabled, or has changed");
 	}
 
 	Vx__Config *empty = own == NULL ? target_create(job->groups, move) : NULL;

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The commands for sites: vxdg addsite, rmsite, detachsite, reattachsite and usesite. */
-#include "base/model/volume.h"
-#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
 #include <stdio.h>
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/record/disk_tags.h"
-#include "vxconfigd/metadata/volume/losses.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
 
@@ -39,23 +37,24 @@ static bool site_has_disk(const Vx__Config *config, size_t site)
 static int volumes_follow_new_site(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
-	struct site_map survey = site_map(config);
+	struct site_map map = site_map(config);
 	int error = 0;
 
-	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
-		const Vx__Vol *vol = config->vol[i];
+	for_each_volume (vol, config) {
 		const char *missing = vol->allsites && vol->upper_rid == 0
-					      ? volume_missing_site(config, &survey, vol)
+					      ? volume_missing_site(config, &map, vol)
 					      : NULL;
 
 		if (missing != NULL && !work->flags.force) {
 			error = plan_say(work, SITE_NO_MIRROR, vol->name, missing,
 					 "add one first (vxassist mirror); -f sets allsites=off");
-		} else if (missing != NULL) {
+			break;
+		}
+		if (missing != NULL) {
 			volume_set_site_flags(config, vol, false, false);
 		}
 	}
-	site_map_free(&survey);
+	site_map_free(&map);
 	return error;
 }
 
@@ -103,18 +102,18 @@ int plan_site_remove(struct plan_work *work)
 /* ---- detachsite, reattachsite ---- */
 
 /* sites_follow() detaches the mirrors of site-consistent volumes. */
-static void site_detach_others(struct plan_work *work, const struct site_map *survey, size_t site)
+static void site_detach_others(struct plan_work *work, const struct site_map *map, size_t site)
 {
 	Vx__Config *config = work->after;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = site_mirror_volume(config, survey, i, site);
+		const Vx__Vol *vol = site_mirror_volume(config, map, i, site);
 
 		if (vol == NULL || vol->siteconsistent || !plex_is_enabled(plex)) {
 			continue;
 		}
-		if ((site_map_of(survey, config, vol->rid).current & ~(1u << site)) == 0) {
+		if ((site_map_of(map, config, vol->rid).current & ~(1u << site)) == 0) {
 			plan_warn(work,
 				  "plex %s stays attached, because volume %s has no up-to-date "
 				  "mirror at another site",
@@ -136,8 +135,8 @@ int plan_site_detach(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	struct site_map survey = site_map(work->after);
-	const Vx__Vol *user = site_sole_user(work->after, &survey, site);
+	struct site_map map = site_map(work->after);
+	const Vx__Vol *user = site_sole_user(work->after, &map, site);
 
 	if (site_state(work->after, site) == SITE_OFFLINE) {
 		error = plan_say(work, SITE_STATE, name, "detached already",
@@ -146,21 +145,21 @@ int plan_site_detach(struct plan_work *work)
 		error = plan_say(work, SITE_NEEDED, name, user->name);
 	} else {
 		site_set_state(work->after, site, SITE_OFFLINE);
-		site_detach_others(work, &survey, site);
+		site_detach_others(work, &map, site);
 	}
-	site_map_free(&survey);
+	site_map_free(&map);
 	return error;
 }
 
 static void site_attach_mirrors(struct plan_work *work, size_t site)
 {
 	Vx__Config *config = work->after;
-	struct site_map survey = site_map(config);
+	struct site_map map = site_map(config);
 	size_t attached = 0, left = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
-		Vx__Vol *vol = site_mirror_volume(config, &survey, i, site);
+		Vx__Vol *vol = site_mirror_volume(config, &map, i, site);
 
 		if (vol == NULL || !plex_is_detached(plex) || plex_is_offline(plex)) {
 			continue;
@@ -180,7 +179,7 @@ static void site_attach_mirrors(struct plan_work *work, size_t site)
 			"%zu of the site's plexes stay detached; vxrecover -g %s -s attaches them",
 			left, plan_group_name(work));
 	}
-	site_map_free(&survey);
+	site_map_free(&map);
 }
 
 int plan_site_reattach(struct plan_work *work)
@@ -211,9 +210,8 @@ int plan_site_reattach(struct plan_work *work)
 /* ---- usesite (V154) ---- */
 
 /*
- * V142: a mirror that was detached during a restore has no mark, but the snapshots of its volume
- * can still be read through it. It is better than nothing, so it counts if the other sites are
- * gone.
+ * V142: a mirror that was detached during a restore holds no point in time, but the snapshots of
+ * its volume can still be read through it. So usesite takes it if no other mirror is accessible.
  */
 static bool plex_was_under_restore(const struct plan_work *work, const Vx__Vol *vol,
 				   const Vx__Plex *plex)
@@ -225,7 +223,7 @@ static bool plex_was_under_restore(const struct plan_work *work, const Vx__Vol *
 	       !LIFE_MUTANT(V142_RESTORE);
 }
 
-/* The link may have ended already. It gets the id of that restore again, and depends on nothing. */
+/* Gives the volume a lost restore link without a source, even if the real link has ended. */
 static void volume_lose_restore(struct plan_work *work, Vx__Vol *vol)
 {
 	Vx__Config *config = work->after;
@@ -235,10 +233,8 @@ static void volume_lose_restore(struct plan_work *work, Vx__Vol *vol)
 	}
 	const uint64_t linked = config->next_rid++;
 
-	for_each_volume (other, config) {
-		if (volume_whole(config, other) == vol) {
-			other->linked = linked;
-		}
+	for_each_part (part, config, vol) {
+		part->linked = linked;
 	}
 	proto_free(vol->link);
 	vol->link = PROTO_NEW(vx__link, Vx__Link);
@@ -252,11 +248,10 @@ static void volume_lose_restore(struct plan_work *work, Vx__Vol *vol)
 		  vol->name, plan_group_name(work), vol->name);
 }
 
-static int volume_go_back(struct plan_work *work, const struct site_map *survey, size_t index,
+static int volume_go_back(struct plan_work *work, const struct site_map *map, const Vx__Vol *vol,
 			  size_t site)
 {
 	Vx__Config *config = work->after;
-	const Vx__Vol *vol = config->vol[index];
 	const char *whole = volume_whole(config, vol)->name;
 
 	if (!volume_is_stopped(vol)) {
@@ -265,7 +260,7 @@ static int volume_go_back(struct plan_work *work, const struct site_map *survey,
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *plex = config->plex[i];
 
-		if (site_mirror_volume(config, survey, i, site) != vol || plex->len < vol->len) {
+		if (site_mirror_volume(config, map, i, site) != vol || plex->len < vol->len) {
 			continue;
 		}
 		const bool was_under_restore = plex_was_under_restore(work, vol, plex);
@@ -313,7 +308,7 @@ static void volume_forget_later_fill(struct plan_work *work, Vx__Vol *vol)
 			  "volume %s is no snapshot any more, because the site has only its "
 			  "earlier data",
 			  vol->name);
-		snapshot_untie(vol);
+		snapshot_dissociate(vol);
 	}
 }
 
@@ -334,21 +329,21 @@ int plan_site_use(struct plan_work *work)
 	if (!work->flags.force) {
 		return plan_say(work, SITE_GOES_BACK, name);
 	}
-	struct site_map survey = site_map(config);
+	struct site_map map = site_map(config);
 
-	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
-		if (config->vol[i]->siteconsistent && !config->vol[i]->layered) {
-			error = volume_go_back(work, &survey, i, site);
+	for_each_volume (vol, config) {
+		if (error == 0 && vol->siteconsistent && !vol->layered) {
+			error = volume_go_back(work, &map, vol, site);
 		}
 	}
 	for (size_t other = 0; other < config->dg->n_site; other++) {
 		site_set_state(config, other, other == site ? SITE_RECOVER : SITE_OFFLINE);
 	}
-	for (size_t i = 0; i < config->n_vol && error == 0; i++) {
-		if (config->vol[i]->restored != 0) {
-			volume_forget_later_fill(work, config->vol[i]);
+	for_each_volume (vol, config) {
+		if (error == 0 && vol->restored != 0) {
+			volume_forget_later_fill(work, vol);
 		}
 	}
-	site_map_free(&survey);
+	site_map_free(&map);
 	return error;
 }

@@ -12,7 +12,6 @@
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
@@ -48,9 +47,9 @@ static int item_add(Vx__Config *config, const struct description_index *index,
 		Vx__Vol *vol = record;
 
 		vol->upper_rid = owner_rid;
-		if (vol->snapshot_of >
-		    vol->rid) { /* D53: a backup does not show that the origin has moved. */
-			snapshot_untie(vol);
+		/* D53: a backup does not show that the origin has moved. */
+		if (vol->snapshot_of > vol->rid) {
+			snapshot_dissociate(vol);
 		}
 	} else if (kind == RECORD_PLEX) {
 		((Vx__Plex *)record)->vol_rid = owner_rid;

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Planning for caches: vxmake cache, and vxcache. A cache is a name and settings on its volume. */
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/model/volume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
+#include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
-#include "vxconfigd/plan/volume/plan_stopped.h"
 
 #define HIGHWATER_PERCENT 90
 #define CACHE_MAX_SECTORS ((uint64_t)VX_CACHE_SLOTS_MAX * COW_REGION_SECTORS)
@@ -182,27 +180,27 @@ int plan_cache_set(struct plan_work *work)
 /* growcacheto is vxassist growto of the cache volume, and so on. An unused cache loses nothing. */
 int plan_cache_resize(struct plan_work *work)
 {
-	const Vx__Request *typed = work->request;
-	const char *middle = strstr(typed->verb, "cache");
-	Vx__Request request = *typed;
+	const Vx__Request *original = work->request;
+	const char *middle = strstr(original->verb, "cache");
+	Vx__Request request = *original;
 	Vx__Vol *vol = NULL;
 	char verb[16];
-	int error = plan_find_cache(work, typed->operand[0], &vol);
+	int error = plan_find_cache(work, original->operand[0], &vol);
 
 	if (error != 0) {
 		return error;
 	}
 	char *operand[VX_OPERANDS_MAX] = { vol->name };
 
-	memcpy(operand + 1, typed->operand + 1, (typed->n_operand - 1) * sizeof(*operand));
-	snprintf(verb, sizeof(verb), "%.*s%s", (int)(middle - typed->verb), typed->verb,
+	memcpy(operand + 1, original->operand + 1, (original->n_operand - 1) * sizeof(*operand));
+	snprintf(verb, sizeof(verb), "%.*s%s", (int)(middle - original->verb), original->verb,
 		 middle + strlen("cache"));
 	request.verb = verb;
 	request.operand = operand;
 	work->request = &request;
 	work->flags.force = true;
 	error = plan_volume_resize(work);
-	work->flags = request_flags(typed);
-	work->request = typed;
+	work->flags = request_flags(original);
+	work->request = original;
 	return error;
 }

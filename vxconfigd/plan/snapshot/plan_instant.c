@@ -7,12 +7,9 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/model/volume.h"
 #include "base/text.h"
-#include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -20,10 +17,10 @@
 
 /* ---- the two ends of a link ---- */
 
-/* V93: every node must access one up-to-date plex. */
+/* V93: requires that every node can access one up-to-date plex of the volume. */
 static int part_need(struct plan_work *work, Vx__Vol *vol)
 {
-	for_each_plex (plex, work->after) {
+	for_each_plex_of (plex, work->after, vol) {
 		if (plex_is_current(vol, plex) && plan_disk_missed(work, plex) == NULL) {
 			plan_need_plex(work, plex);
 			return 0;
@@ -42,10 +39,10 @@ static int volume_need(struct plan_work *work, Vx__Vol *vol)
 						: plan_each_part(work, vol, part_need);
 }
 
-/* V144: the target loses these sectors too. Only a new snapshot has no data there that counts. */
+/* V144: a copy lacks its source's unreadable sectors, so overwriting real data needs -f. */
 static int part_check_readable(struct plan_work *work, Vx__Vol *vol)
 {
-	for_each_plex (plex, work->after) {
+	for_each_plex_of (plex, work->after, vol) {
 		if (!plex_is_current(vol, plex) || plex->unreadable[0] == '\0') {
 			continue;
 		}
@@ -87,7 +84,7 @@ static int switch_read(struct plan_work *work, const char *key, const char *text
 
 /* ---- space-optimized snapshots ---- */
 
-/* A table that no link needs begins anew, which also forgets ids from before a forced import. */
+/* Formats a cache that no link uses, which also drops the ids from before a forced import. */
 static int cache_enter(struct plan_work *work, Vx__Vol *cache)
 {
 	const char *name = cache->store->cache;
@@ -118,8 +115,7 @@ static int cache_enter(struct plan_work *work, Vx__Vol *cache)
 static int cached_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, Vx__Vol *cache)
 {
 	if (vol->link != NULL) {
-		vol->link->fault =
-			VX__LINK_FAULT__LINK_LOST; /* Its old data needs no slots any more. */
+		vol->link->fault = VX__LINK_FAULT__LINK_LOST; /* This frees its old slots. */
 	}
 	int error = cache_enter(work, cache);
 
@@ -365,8 +361,7 @@ int plan_snapshot_refresh(struct plan_work *work)
 				? refresh_one(work, request->operand[i], source)
 				: plan_say(work, USAGE,
 					   "usage: vxsnap -g GROUP refresh SNAPSHOT "
-					   "[source=VOLUME] ... "
-					   "[syncing=yes|no]");
+					   "[source=VOLUME] ... [syncing=yes|no]");
 		i += source != NULL;
 	}
 	return error;
@@ -404,7 +399,7 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 	int error = plan_check_feature(work, FEATURE_INSTANT_SNAPSHOTS, NULL)
 			    ?: plan_check_valid(work, snapshot);
 
-	/* A restore replaces an unfinished one only if it covers all that this has covered. */
+	/* A restore replaces an unfinished one only if it covers at least the same range. */
 	if (error == 0 && origin->link != NULL &&
 	    (!volume_is_restoring(origin) || origin->link->len > snapshot->len)) {
 		error = plan_check_unlinked(work, origin);
@@ -457,7 +452,7 @@ int plan_instant_dissociate(struct plan_work *work, Vx__Vol *vol)
 	vol->restored = work->after->next_rid++;
 	plan_quiesce(work, vol->rid);
 	if (!volume_is_restoring(config_vol_rid(work->before, vol->rid))) {
-		snapshot_untie(vol);
+		snapshot_dissociate(vol);
 	}
 	return 0;
 }

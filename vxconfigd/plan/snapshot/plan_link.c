@@ -4,29 +4,24 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
-#include "base/mutant.h"
 #include "base/model/availability.h"
+#include "base/mutant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 
 /* ---- the beginning and the end ---- */
 
 /* V139: a subvolume changes with its layered volume, so that neither resumes before the other. */
-static void volume_mark(struct plan_work *work, const Vx__Vol *whole, uint64_t linked)
+static void volume_set_linked(struct plan_work *work, const Vx__Vol *whole, uint64_t linked)
 {
-	for_each_volume (vol, work->after) {
-		if (vol == whole || vol->upper_rid == whole->rid) {
-			vol->linked = linked;
-			plan_quiesce(work, vol->rid);
-		}
+	for_each_part (part, work->after, whole) {
+		part->linked = linked;
+		plan_quiesce(work, part->rid);
 	}
 }
 
@@ -38,21 +33,19 @@ void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, cons
 	vol->link->kind = kind;
 	vol->link->source_rid = source->rid;
 	vol->link->len = source->len;
-	for_each_volume (part, work->after) {
-		if (part == vol || part->upper_rid == vol->rid) {
-			part->restored = vol->link->id; /* V86: it must be closed on all nodes. */
-		}
+	for_each_part (part, work->after, vol) {
+		part->restored = vol->link->id; /* V86: it must be closed on all nodes. */
 	}
-	volume_mark(work, vol, vol->link->id);
-	volume_mark(work, source, vol->link->id);
+	volume_set_linked(work, vol, vol->link->id);
+	volume_set_linked(work, source, vol->link->id);
 }
 
-/* A new mark refuses the copies to the volume that are still on their way. */
+/* The new value of Vol.linked makes vxiod refuse the copies that are still in flight. */
 void plan_link_remove(struct plan_work *work, Vx__Vol *vol)
 {
 	proto_free(vol->link);
 	vol->link = NULL;
-	volume_mark(work, vol, work->after->next_rid++);
+	volume_set_linked(work, vol, work->after->next_rid++);
 }
 
 /* ---- refusals ---- */
@@ -115,7 +108,7 @@ static int link_check_used(struct plan_work *work, const Vx__Vol *user, uint64_t
 static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 {
 	for_each_plex (plex, work->after) {
-		const Vx__Vol *part = config_vol_rid(work->after, plex->vol_rid);
+		const Vx__Vol *part = plex_volume(work->after, plex);
 
 		if (part != NULL && volume_whole(work->after, part) == vol &&
 		    (plex->leaves || volume_is_cached(vol))) {
@@ -156,22 +149,20 @@ static bool volume_starts(const struct plan_work *work, uint64_t rid)
 	return old != NULL && now != NULL && now->kstate > old->kstate;
 }
 
-/* Returns a disk that a start of the volume needs and that this node does not see, or NULL. */
+/* Returns a disk that a start of the volume needs and that this node cannot access, or NULL. */
 static const Vx__Dm *volume_disk_missed(const struct plan_work *work, const Vx__Vol *whole)
 {
-	const Vx__Dm *missed = NULL;
-
-	for (size_t i = 0; missed == NULL && i < work->after->n_plex; i++) {
-		const Vx__Plex *plex = work->after->plex[i];
-		const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	for_each_plex (plex, work->after) {
+		const Vx__Vol *vol = plex_volume(work->after, plex);
 
 		if (vol != NULL && volume_whole(work->after, vol) == whole &&
 		    (plex_is_current(vol, plex) || plex_is_valid_log(plex) ||
-		     plex_is_unfinished(plex))) {
-			missed = plan_disk_missed(work, plex);
+		     plex_is_unfinished(plex)) &&
+		    plan_disk_missed(work, plex) != NULL) {
+			return plan_disk_missed(work, plex);
 		}
 	}
-	return missed;
+	return NULL;
 }
 
 /*
@@ -210,25 +201,23 @@ static int link_start(struct plan_work *work, const Vx__Vol *vol)
 	return link_start_needed(work, vol, volume_is_restoring(vol) ? link->source_rid : vol->rid);
 }
 
+/* Clears Vol.linked on the volumes that no link uses, and removes the stores among them. */
 static void volumes_release(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
-	struct record_list volumes = record_list(config, RECORD_VOL);
 	bool *is_used = record_alloc(config->n_vol + 1, sizeof(*is_used));
 	uint64_t *idle = NULL;
 	size_t idle_count = 0;
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->link != NULL) {
-			is_used[i] = true;
-			is_used[record_list_find(volumes, config->vol[i]->link->source_rid)] = true;
-			is_used[record_list_find(volumes, config->vol[i]->link->store_rid)] = true;
+	for_each_volume (vol, config) {
+		if (vol->link != NULL) {
+			is_used[record_index(config, RECORD_VOL, vol->rid)] = true;
+			is_used[record_index(config, RECORD_VOL, vol->link->source_rid)] = true;
+			is_used[record_index(config, RECORD_VOL, vol->link->store_rid)] = true;
 		}
 	}
-	for (size_t i = 0; i < config->n_vol; i++) {
-		Vx__Vol *vol = config->vol[i];
-
-		if (is_used[vol->upper_rid != 0 ? record_list_find(volumes, vol->upper_rid) : i]) {
+	for_each_volume (vol, config) {
+		if (is_used[record_index(config, RECORD_VOL, vol->upper_rid ?: vol->rid)]) {
 			continue;
 		}
 		vol->linked = 0;
@@ -247,24 +236,22 @@ static void volumes_release(struct plan_work *work)
 int plan_links_finish(struct plan_work *work)
 {
 	bool has_any = false;
-	int error = 0;
 
-	for (size_t i = 0; error == 0 && i < work->after->n_vol; i++) {
-		const Vx__Vol *vol = work->after->vol[i];
-
+	for_each_volume (vol, work->after) {
 		has_any |= vol->linked != 0 || vol->store != NULL;
-		if (vol->link == NULL) {
-			continue;
-		}
-		error = link_check(work, vol);
+		int error = vol->link != NULL ? link_check(work, vol) : 0;
+
 		if (error == 0 && link_is_retained(work->after, vol)) {
 			error = link_start(work, vol);
 		}
+		if (error != 0) {
+			return error;
+		}
 	}
-	if (error == 0 && has_any) {
+	if (has_any) {
 		volumes_release(work);
 	}
-	return error;
+	return 0;
 }
 
 /* ---- the guard ---- */
@@ -290,7 +277,7 @@ static const Vx__Vol *link_stopped_need(const struct plan_work *work, const Vx__
 	return NULL;
 }
 
-/* Returns the volume as it will be, if its link has counted and the plan does not replace it. */
+/* Returns the volume after the plan, if its link was retained and the plan does not replace it. */
 static const Vx__Vol *volume_keeps_link(const struct plan_work *work, const Vx__Config *before,
 					const Vx__Vol *old)
 {

@@ -8,17 +8,16 @@
  */
 #include <string.h>
 
-#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/group/separation.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
-#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
-#include "vxconfigd/metadata/group/separation.h"
 
 /* origin_name, unless it is NULL, must be the name of the snapshot's origin. */
 static int snapshot_find(struct plan_work *work, const char *name, const char *origin_name,
@@ -35,7 +34,7 @@ static int snapshot_find(struct plan_work *work, const char *name, const char *o
 
 	if (origin == NULL || (origin_name != NULL && strcmp(origin->name, origin_name) != 0)) {
 		return plan_say(work, SNAP_NOT_SNAPSHOT, name, origin_name != NULL ? " of " : "",
-				origin_name != NULL ? origin_name : "", plan_group_name(work));
+				origin_name ?: "", plan_group_name(work));
 	}
 	return 0;
 }
@@ -53,9 +52,8 @@ static int volume_check_no_attach(struct plan_work *work, const Vx__Vol *vol)
 static int back_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Vol *origin)
 {
 	const Vx__Vol *child = snapshot_first(work->after, vol);
-	size_t plexes = volume_plexes(work->after, vol).data +
-			volume_plexes(work->after, origin).data +
-			volume_plexes(work->after, origin).logs;
+	const struct plex_counts own = volume_plexes(work->after, origin);
+	size_t plexes = volume_plexes(work->after, vol).data + own.data + own.logs;
 
 	if (vol->link != NULL || origin->link != NULL) {
 		return plan_check_unlinked(work, vol->link != NULL ? vol : origin);
@@ -92,12 +90,12 @@ struct sources {
 /* V21: a recovery copies from the plex with the lowest such number. */
 static uint64_t plex_age(const Vx__Plex *plex)
 {
-	return plex->attach != 0 ? plex->attach : plex->rid;
+	return plex->attach ?: plex->rid;
 }
 
 /*
  * V86: all mirrors of a started snapshot are sources, and the nodes refuse while they may differ.
- * Of a stopped one nobody knows that, so only the source of its recovery counts.
+ * Those of a stopped one may differ unnoticed, so only the source of its recovery counts.
  */
 static int sources_find(struct plan_work *work, const Vx__Vol *vol, struct sources *sources)
 {
@@ -105,7 +103,7 @@ static int sources_find(struct plan_work *work, const Vx__Vol *vol, struct sourc
 		volume_is_started(vol) && volume_is_active(vol) && !LIFE_MUTANT(V86_MIRRORS);
 	Vx__Plex *oldest = NULL;
 
-	for_each_plex (plex, work->after) {
+	for_each_plex_of (plex, work->after, vol) {
 		if (!plex_is_current(vol, plex)) {
 			continue;
 		}
@@ -176,11 +174,11 @@ static void back_move_plexes(struct plan_work *work, Vx__Vol *vol, const Vx__Vol
  */
 static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint64_t since)
 {
-	for_each_plex (plex, work->after) {
+	for_each_plex_of (plex, work->after, origin) {
 		if (plex_is_current(origin, plex)) {
 			plex_attach(work->after, plex, PLEX_ATTACH);
 			plex->since = since;
-		} else if (plex->vol_rid == origin->rid && since == 0) {
+		} else if (since == 0) {
 			plex->since = 0;
 		}
 	}
@@ -206,7 +204,7 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 {
 	Vx__Vol *origin = snapshot_origin(work->after, vol);
 	struct sources sources = { .count = 0 };
-	/* V118: only a plex that returns to change maps can be told which space it lacks. */
+	/* V118: only an origin with change maps can record which space a returning plex lacks. */
 	bool is_covered = vol->common_len == 0 || vol->common_len >= origin->len ||
 			  (!restore && volume_has_maps(work->after, origin));
 	bool fast =
@@ -214,8 +212,7 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 	uint64_t since = fast ? vol->origin_since : 0;
 	int error = back_check(work, vol, origin);
 
-	/* V95: a refresh begins only if a plex will be attached, of which the new snapshot can be
-	 * made. */
+	/* V95: a refresh needs an up-to-date plex, from which it makes the new snapshot. */
 	if (error == 0 && work->request->refreshes &&
 	    volume_plexes(work->after, vol).current == 0) {
 		error = plan_say(work, VOLUME_NO_PLEX, vol->name);
@@ -231,7 +228,7 @@ static int back_one(struct plan_work *work, Vx__Vol *vol, bool restore)
 		return error;
 	}
 	if (!fast && origin->region_len != 0) {
-		plan_add_log(work->plan, origin->rid, false); /* a log that lay unused is renewed */
+		plan_add_log(work->plan, origin->rid, false); /* This renews an idle log. */
 	}
 	if (restore) {
 		restore_demote_plexes(work, origin, since);
@@ -305,7 +302,7 @@ int plan_snapshot_clear(struct plan_work *work)
 		if (error != 0) {
 			break;
 		}
-		snapshot_untie(vol);
+		snapshot_dissociate(vol);
 		if (volume_plexes(work->after, vol).data == 1 &&
 		    snapshot_first(work->after, vol) == NULL) {
 			plan_snapshot_remove_logs(work, vol);

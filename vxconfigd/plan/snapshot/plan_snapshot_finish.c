@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * V95: the last step of a refresh or a restore. The plexes record it (Plex.returned), so the master
- * takes it if the utility is gone.
+ * takes that step if the utility has ended.
  */
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/model/volume.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 
@@ -17,9 +15,8 @@ static bool volume_is_ready(const Vx__Config *config, const Vx__Vol *vol)
 {
 	bool has_mirror = false;
 
-	for_each_plex (plex, config) {
-		if (plex->vol_rid == vol->rid && plex->returned != NULL &&
-		    plex_is_attaching(plex)) {
+	for_each_plex_of (plex, config, vol) {
+		if (plex->returned != NULL && plex_is_attaching(plex)) {
 			return false;
 		}
 		has_mirror |= plex_is_current(vol, plex) && plex_role(plex) == PLEX_IS_MIRROR;
@@ -33,7 +30,7 @@ const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config)
 		if (plex->returned != NULL && plex_serves_reads(plex) &&
 		    (plex->returned->is_removed ||
 		     !config_name_used(config, plex->snapshot_name)) &&
-		    volume_is_ready(config, config_vol_rid(config, plex->vol_rid))) {
+		    volume_is_ready(config, plex_volume(config, plex))) {
 			return plex;
 		}
 	}
@@ -50,7 +47,7 @@ static char *tuple_of(const Vx__Config *config, const Vx__Plex *first)
 	if (text == NULL) {
 		abort();
 	}
-	fprintf(text, "source=%s/newvol=%s/plex=%s", config_vol_rid(config, first->vol_rid)->name,
+	fprintf(text, "source=%s/newvol=%s/plex=%s", plex_volume(config, first)->name,
 		first->snapshot_name, first->name);
 	for_each_plex (plex, config) {
 		if (plex != first && plex_serves_reads(plex) &&
@@ -77,8 +74,7 @@ Vx__Request *snapshot_last_step(const Vx__Config *config)
 	proto_string_set(&request->verb, removes ? "rmmir" : "make");
 	proto_string_set(&request->group, config->dg->name);
 	PROTO_ADD(request->operand, request->n_operand,
-		  removes ? proto_string(config_vol_rid(config, plex->vol_rid)->name)
-			  : tuple_of(config, plex));
+		  removes ? proto_string(plex_volume(config, plex)->name) : tuple_of(config, plex));
 	if (removes) {
 		Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
 

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Planning for what an origin needs before a snapshot: a log, and snapshot mirrors. */
-#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/format/drl_size.h"
 #include "base/errors.h"
-#include "base/model/volume.h"
+#include "base/format/drl_size.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
-#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol)
@@ -40,7 +38,7 @@ void plan_snapshot_warn_untracked(struct plan_work *work, const Vx__Vol *vol, co
 
 /* ---- disks ---- */
 
-/* The request with the operands VOLUME [DISK ...], in which the allocating planners read them. */
+/* A copy of the request with the operands VOLUME [DISK ...], as the allocator expects them. */
 struct placement {
 	Vx__Request request;
 	char *alloc; /* the value of alloc=, cut into names */
@@ -85,13 +83,13 @@ static void placement_free(struct placement *placement)
 static int placement_disks(struct plan_work *work, const struct placement *placement,
 			   struct layout *layout)
 {
-	const Vx__Request *typed = work->request;
+	const Vx__Request *original = work->request;
 
 	work->request = &placement->request;
 
 	int error = plan_layout_disks(work, 1, layout);
 
-	work->request = typed;
+	work->request = original;
 	return error;
 }
 
@@ -212,7 +210,7 @@ int plan_snapshot_prepare(struct plan_work *work)
 /* A snapshot mirror adds no lasting redundancy, so it need not lie in an enclosure of its own. */
 static int mirrors_add(struct plan_work *work, Vx__Vol *vol, const struct placement *placement)
 {
-	const Vx__Request *typed = work->request;
+	const Vx__Request *original = work->request;
 	uint64_t first_rid = work->after->next_rid;
 	char *across = proto_string(vol->mirror_across);
 
@@ -221,7 +219,7 @@ static int mirrors_add(struct plan_work *work, Vx__Vol *vol, const struct placem
 
 	int error = plan_volume_mirror(work);
 
-	work->request = typed;
+	work->request = original;
 	proto_string_set(&vol->mirror_across, across);
 	free(across);
 	for_each_plex (plex, work->after) {
@@ -254,8 +252,7 @@ static Vx__Plex *mirror_choose(Vx__Config *config, const Vx__Vol *vol)
 {
 	Vx__Plex *best = NULL;
 
-	for_each_plex (plex, config) {
-
+	for_each_plex_of (plex, config, vol) {
 		if (plex_is_snapshot_mirror(vol, plex) &&
 		    (best == NULL || plex_is_current(vol, best) || !plex_is_current(vol, plex))) {
 			best = plex;
@@ -290,7 +287,7 @@ int plan_snapshot_remove_mirror(struct plan_work *work)
 		return plan_attr_bad(work, &work->attrs.plex,
 				     "is no snapshot mirror of this volume");
 	}
-	plex = plex != NULL ? plex : mirror_choose(work->after, vol);
+	plex = plex ?: mirror_choose(work->after, vol);
 	if (plex == NULL) {
 		return plan_say(work, PLEX_FEW, vol->name, "snapshot mirrors", "");
 	}
@@ -316,7 +313,6 @@ int plan_snapshot_unprepare(struct plan_work *work)
 	bool force = work->flags.force;
 	Vx__Vol *snapshot = snapshot_first(work->after, vol);
 	Vx__Plex *plex = mirror_choose(work->after, vol);
-
 	const Vx__Vol *linked = vol->link != NULL ? vol : link_next_user(work->after, vol, NULL);
 
 	if (linked != NULL) {
@@ -324,17 +320,16 @@ int plan_snapshot_unprepare(struct plan_work *work)
 				"remove that, or wait until it is filled");
 	}
 	if (!force && (snapshot != NULL || vol->snapshot_of != 0)) {
-		return plan_say(work, SNAP_EXIST, vol->name, "snapshot",
-				snapshot != NULL ? snapshot->name : vol->name,
+		return plan_say(work, SNAP_EXIST, vol->name, "snapshot", (snapshot ?: vol)->name,
 				"-f makes the snapshot an ordinary volume");
 	}
 	if (!force && plex != NULL) {
 		return plan_say(work, SNAP_EXIST, vol->name, "snapshot mirror", plex->name,
 				"-f removes the snapshot mirror");
 	}
-	snapshot_untie(vol);
+	snapshot_dissociate(vol);
 	while ((snapshot = snapshot_first(work->after, vol)) != NULL) {
-		snapshot_untie(snapshot);
+		snapshot_dissociate(snapshot);
 	}
 	while (error == 0 && (plex = mirror_choose(work->after, vol)) != NULL) {
 		error = mirror_remove(work, vol, plex);

@@ -10,16 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
-#include "vxconfigd/plan/volume/plan_permissions.h"
-#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
+#include "vxconfigd/plan/volume/plan_permissions.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
 /* One snapshot, as the command asks for it. */
@@ -98,7 +97,7 @@ static int choose_any(struct plan_work *work, const Vx__Vol *origin, const struc
 	while (chosen->count < wanted->mirrors) {
 		Vx__Plex *best = NULL;
 
-		for_each_plex (plex, work->after) {
+		for_each_plex_of (plex, work->after, origin) {
 			if (plex_is_snapshot_mirror(origin, plex) && !chosen_has(chosen, plex) &&
 			    (best == NULL ||
 			     mirror_rank(plex, wanted->name) > mirror_rank(best, wanted->name))) {
@@ -128,7 +127,7 @@ static Vx__Vol *snapshot_take_earlier(Vx__Config *config, const Vx__Vol *origin,
 {
 	Vx__Vol *earlier = NULL;
 
-	for_each_plex (plex, config) {
+	for_each_plex_of (plex, config, origin) {
 		if (plex_has_returned(plex, origin->rid, name)) {
 			if (earlier == NULL && plex->returned->snapshot != NULL) {
 				earlier = proto_clone(plex->returned->snapshot);
@@ -139,12 +138,11 @@ static Vx__Vol *snapshot_take_earlier(Vx__Config *config, const Vx__Vol *origin,
 	return earlier;
 }
 
-/* The snapshot gets the settings of its earlier record, if it had one, and else those of its
- * origin. */
+/* The snapshot gets the settings of its earlier record, if any, and else those of its origin. */
 static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin,
 				  const Vx__Vol *earlier)
 {
-	const Vx__Vol *model = earlier != NULL ? earlier : origin;
+	const Vx__Vol *model = earlier ?: origin;
 	const char *comment = work->attrs.comment.text ?: earlier != NULL ? earlier->comment : "";
 
 	for (size_t i = 0; earlier != NULL && i < earlier->n_tag; i++) {
@@ -178,11 +176,8 @@ static bool snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, const struct
 	for_each_disk (dm, work->after) {
 		bool used = false;
 
-		for (size_t k = 0; !used && k < work->after->n_sd; k++) {
-			const Vx__Sd *sd = work->after->sd[k];
-
-			used = sd->dm_rid == dm->rid &&
-			       chosen_has(chosen, config_plex_rid(work->after, sd->plex_rid));
+		for (size_t i = 0; !used && i < chosen->count; i++) {
+			used = plex_uses_disk(work->after, chosen->plex[i], dm);
 		}
 		if (used && plan_disk_by_id(work, dm->diskid) != NULL) {
 			disk[count++] = dm->name;
@@ -191,8 +186,7 @@ static bool snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, const struct
 	return plan_snapshot_add_logs(work, vol, chosen->count > 1 ? LAYOUT_LOGS : 1, disk, count);
 }
 
-/* V85: without change maps the origin continues its generation, because other snapshots may need
- * it. */
+/* V85: an origin without change maps keeps its generation, which other snapshots may need. */
 static uint64_t generation_ensure(Vx__Config *config, Vx__Vol *vol)
 {
 	if (volume_has_maps(config, vol)) {
@@ -301,8 +295,8 @@ static int snapshot_take_unnamed(struct plan_work *work, char *origin, unsigned 
 
 static bool volume_has_snapshot_mirror(const Vx__Config *config, const Vx__Vol *vol)
 {
-	for (size_t i = 0; vol != NULL && i < config->n_plex; i++) {
-		if (plex_is_snapshot_mirror(vol, config->plex[i])) {
+	for_each_plex_of (plex, config, vol) {
+		if (plex_is_snapshot_mirror(vol, plex)) {
 			return true;
 		}
 	}
@@ -315,10 +309,8 @@ static int snapshot_take_all(struct plan_work *work, unsigned int mirrors)
 	bool any = false;
 	int error = 0;
 
-	for (size_t i = 0; error == 0 && i < work->before->n_vol; i++) {
-		const Vx__Vol *vol = work->before->vol[i];
-
-		if (volume_has_snapshot_mirror(work->before, vol)) {
+	for_each_volume (vol, work->before) {
+		if (error == 0 && volume_has_snapshot_mirror(work->before, vol)) {
 			any = true;
 			error = snapshot_take_unnamed(work, vol->name, mirrors);
 		}
@@ -428,7 +420,7 @@ static int tuple_take_mirrors(struct plan_work *work, const struct tuple *tuple)
 	if (tuple->plex != NULL && tuple->nmirror != NULL) {
 		return plan_say(work, SNAP_TUPLE, typed, "plex= and nmirror= exclude each other");
 	}
-	const char *digits = tuple->nmirror != NULL ? tuple->nmirror : "1";
+	const char *digits = tuple->nmirror ?: "1";
 	unsigned long mirrors = strtoul(digits, NULL, 10);
 
 	if (digits[strspn(digits, "0123456789")] != '\0' || mirrors < 1 ||

@@ -5,9 +5,7 @@
 #include <sys/param.h>
 
 #include "base/mutant.h"
-#include "base/model/plex.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/volume/plan_site.h"
@@ -118,7 +116,7 @@ int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vo
 			  want->owner->name, layout.mirrors, layout.mirrors > 1 ? "s" : "");
 	}
 	*out_vol = config_vol(work->after, name);
-	/* V142: a cache goes back with its origin. A volume that is being filled does not. */
+	/* V142: usesite rolls a cache back with its origin, but not a volume under a fill. */
 	volume_set_site_flags(work->after, *out_vol, layout.allsites,
 			      layout.allsites && want->is_cache && want->owner->siteconsistent);
 	return 0;

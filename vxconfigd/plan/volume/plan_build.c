@@ -4,11 +4,9 @@
 
 #include <string.h>
 
-#include "base/model/volume.h"
+#include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/undecided.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
@@ -18,11 +16,10 @@
 /* V100: gives the plexes of an undecided volume the states that the backup shows. */
 static int init_trust_backup(struct plan_work *work, Vx__Vol *vol)
 {
-	bool undecided = volume_is_undecided(work->after, vol);
-
-	for (size_t i = 0; undecided && i < work->after->n_plex; i++) {
-		Vx__Plex *plex = work->after->plex[i];
-
+	if (!volume_is_undecided(work->after, vol)) {
+		return 0;
+	}
+	for_each_plex_of (plex, work->after, vol) {
 		if (!plex_is_candidate(vol, plex)) {
 			continue;
 		}
@@ -34,7 +31,7 @@ static int init_trust_backup(struct plan_work *work, Vx__Vol *vol)
 	return 0;
 }
 
-/* The utility has found all plexes equal to this one. A choice that came first stands. */
+/* The utility has found all plexes in sync with this one. An earlier choice takes precedence. */
 static int init_equal(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *source)
 {
 	if (!volume_is_undecided(work->after, vol)) {
@@ -63,7 +60,7 @@ static int init_choose_source(struct plan_work *work, Vx__Vol *vol, const char *
 		return init_equal(work, vol, source);
 	}
 	init_trust_backup(work, vol);
-	for_each_plex (plex, config) {
+	for_each_plex_of (plex, config, vol) {
 		if (plex != source && plex_is_current(vol, plex)) {
 			recreate_as_stale(config, plex);
 		}
@@ -150,14 +147,14 @@ int plan_build_init(struct plan_work *work)
 
 static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 {
-	const Vx__Request *typed = work->request;
+	const Vx__Request *original = work->request;
+	const struct plex_counts plexes = volume_plexes(work->after, vol);
 	const char *group = plan_group_name(work);
 	char *operand[] = { "volume", name };
-	Vx__Request request = *typed;
+	Vx__Request request = *original;
 	int error;
 
-	if (!work->flags.recursive &&
-	    volume_plexes(work->after, vol).data + volume_plexes(work->after, vol).logs > 0) {
+	if (!work->flags.recursive && plexes.data + plexes.logs > 0) {
 		return plan_say(work, RECORD_HAS_PARTS, name, "plexes", group, name);
 	}
 	if (volume_is_started(vol) && !work->flags.force &&
@@ -168,7 +165,7 @@ static int remove_volume(struct plan_work *work, const Vx__Vol *vol, char *name)
 	request.n_operand = VX_COUNT_OF(operand);
 	work->request = &request;
 	error = plan_volume_remove(work);
-	work->request = typed;
+	work->request = original;
 	return error;
 }
 
@@ -178,11 +175,10 @@ static int remove_plex(struct plan_work *work, const Vx__Plex *plex)
 
 	if (plex->vol_rid != 0) {
 		return plan_say(work, RECORD_ASSOCIATED, plex->name, "volume",
-				config_vol_rid(config, plex->vol_rid)->name,
-				"vxplex -o rm dis removes it");
+				plex_volume(config, plex)->name, "vxplex -o rm dis removes it");
 	}
-	for (size_t i = 0; i < config->n_sd && !work->flags.recursive; i++) {
-		if (config->sd[i]->plex_rid == plex->rid) {
+	for_each_subdisk_of (sd, config, plex) {
+		if (!work->flags.recursive) {
 			return plan_say(work, RECORD_HAS_PARTS, plex->name, "subdisks",
 					plan_group_name(work), plex->name);
 		}
@@ -230,8 +226,7 @@ static int remove_record(struct plan_work *work, char *name)
 	}
 	if (sd->plex_rid != 0) {
 		return plan_say(work, RECORD_ASSOCIATED, name, "plex",
-				config_plex_rid(work->after, sd->plex_rid)->name,
-				"vxsd -o rm dis removes it");
+				subdisk_plex(work->after, sd)->name, "vxsd -o rm dis removes it");
 	}
 	config_remove(work->after, sd->rid);
 	return 0;

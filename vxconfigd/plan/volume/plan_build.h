@@ -7,8 +7,7 @@
 
 #define BUILD_ALIGN_SECTORS (VX_BLOCK / VX_SECTOR) /* of each offset and length */
 
-/* Where a subdisk is to lie in its plex. What is not given is chosen: behind the shortest column.
- */
+/* Where a subdisk is to lie in its plex. The default is the end of the shortest column. */
 struct build_place {
 	bool has_column, has_offset;
 	uint32_t column;

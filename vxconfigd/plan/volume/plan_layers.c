@@ -3,19 +3,15 @@
  * V162: the conversion between a mirror of stripes and a stripe of mirrors. The subdisks stay where
  * they are, and get other plexes. Each column of a mirror is a mirror of that column's subvolume.
  */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/format/drl_size.h"
 #include "base/errors.h"
-#include "base/model/volume.h"
+#include "base/format/drl_size.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/mirror_pairing.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_relayout.h"
@@ -89,9 +85,8 @@ static int check_part(struct plan_work *work, Vx__Vol *part)
 		return plan_say(work, RELAYOUT_LAYERS, name,
 				"its mirrors may differ; run vxrecover");
 	}
-	for_each_plex (plex, work->after) {
-		const char *obstacle =
-			plex->vol_rid == part->rid ? plex_obstacle(work, plex) : NULL;
+	for_each_plex_of (plex, work->after, part) {
+		const char *obstacle = plex_obstacle(work, plex);
 
 		if (obstacle != NULL) {
 			return plan_say(work, RELAYOUT_PLEX, name, plex->name, obstacle);
@@ -126,7 +121,7 @@ static Vx__Plex *plex_add(struct plan_work *work, const Vx__Vol *vol, uint32_t c
 	return plex;
 }
 
-/* The volume's plexes get the first numbers, which are free once the old plexes have gone. */
+/* Renames the plexes to the first numbers, which are free once the old plexes are removed. */
 static void plexes_renumber(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *preferred)
 {
 	char name[VX_NAME_MAX + 1];
@@ -152,11 +147,9 @@ static void subdisks_pass(Vx__Config *config, const Vx__Plex *from, uint32_t fro
 
 static bool logs_have_disk(const Vx__Config *config, const struct plexes *old, const Vx__Dm *dm)
 {
-	for_each_subdisk (sd, config) {
-		for (size_t k = 0; sd->dm_rid == dm->rid && k < old->logs; k++) {
-			if (sd->plex_rid == old->log[k]->rid) {
-				return true;
-			}
+	for (size_t i = 0; i < old->logs; i++) {
+		if (plex_uses_disk(config, old->log[i], dm)) {
+			return true;
 		}
 	}
 	return false;
@@ -176,8 +169,11 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 				 .across = vol->mirror_across };
 	struct allocation *allocation = NULL;
 	char reason[VX_REASON_MAX];
-	int error = old->logs > 0 ? -VX_E_NOSPACE : 0;
+	int error = -VX_E_NOSPACE;
 
+	if (old->logs == 0) {
+		return 0;
+	}
 	for (int turn = 0; turn < 2 && error != 0; turn++) {
 		layout.log_disk_count = 0;
 		for_each_disk (dm, work->after) {
@@ -190,12 +186,9 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 		}
 		error = plan_layout_place(work->after, &layout, vol->len, &allocation, reason);
 	}
-	if (error != 0 || old->logs == 0) {
-		return error != 0
-			       ? plan_say(work, RELAYOUT_LAYERS,
-					  volume_whole(work->after, vol)->name,
-					  "there is no room for its new logs beside the old ones")
-			       : 0;
+	if (error != 0) {
+		return plan_say(work, RELAYOUT_LAYERS, volume_whole(work->after, vol)->name,
+				"there is no room for its new logs beside the old ones");
 	}
 	for (size_t i = 0; i < allocation->plex_count; i++) {
 		Vx__Plex *log = plan_layout_add_plex(work, vol, 0, &allocation->plex[i]);
@@ -209,7 +202,7 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 	return 0;
 }
 
-/* These belong to the volume that has the mirrors. */
+/* Copies the settings that belong to whichever volume has the mirrors. */
 static void settings_pass(const Vx__Vol *from, Vx__Vol *to)
 {
 	proto_string_set(&to->mirror_across, from->mirror_across);
@@ -230,9 +223,8 @@ static int subvolume_add(struct plan_work *work, const Vx__Vol *vol, const struc
 	subvolume_name(work->after, vol->name, column, name);
 
 	Vx__Vol *part = plan_volume_record(work, name);
-	/* Nothing has made the mirrors equal between the end of the volume and that of its stripe.
-	 */
-	const uint64_t unequal_len = stripe->len > vol->len ? stripe->stripe_width : 0;
+	/* The mirrors were never synchronized between the end of the volume and of its stripe. */
+	const uint64_t unsynced_len = stripe->len > vol->len ? stripe->stripe_width : 0;
 
 	proto_string_set(&part->usetype, vol->usetype);
 	settings_pass(vol, part);
@@ -242,8 +234,8 @@ static int subvolume_add(struct plan_work *work, const Vx__Vol *vol, const struc
 	part->sector_bytes = vol->sector_bytes;
 	part->scrub = vol->scrub != NULL ? proto_clone(vol->scrub) : NULL;
 	part->kstate = VX__KSTATE__KS_ENABLED;
-	part->state = unequal_len > 0 && old->logs == 0 ? VX__VOL_STATE__VOL_SYNC
-							: VX__VOL_STATE__VOL_ACTIVE;
+	part->state = unsynced_len > 0 && old->logs == 0 ? VX__VOL_STATE__VOL_SYNC
+							 : VX__VOL_STATE__VOL_ACTIVE;
 	for (size_t i = 0; i < old->mirrors; i++) {
 		const Vx__Plex *plex =
 			plex_add(work, part, 1, 0, old->mirror[i]->len / stripe->columns);
@@ -253,7 +245,7 @@ static int subvolume_add(struct plan_work *work, const Vx__Vol *vol, const struc
 			proto_string_set(&part->prefer_plex, plex->name);
 		}
 	}
-	return logs_add(work, part, old, unequal_len);
+	return logs_add(work, part, old, unsynced_len);
 }
 
 static int volume_layer(struct plan_work *work, Vx__Vol *vol)

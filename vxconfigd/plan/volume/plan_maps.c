@@ -5,13 +5,11 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/errors.h"
 #include "base/format/checksum_size.h"
 #include "base/format/drl_size.h"
-#include "base/errors.h"
-#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_end.h"
 
@@ -28,8 +26,8 @@ struct log_place {
 
 static Vx__Sd *log_subdisk(const Vx__Config *config, const Vx__Plex *plex)
 {
-	for_each_subdisk_of (other, config, plex) {
-		return (Vx__Sd *)other;
+	for_each_subdisk_of (sd, config, plex) {
+		return (Vx__Sd *)sd;
 	}
 	return NULL;
 }
@@ -50,14 +48,15 @@ static bool place_find(const struct plan_work *work, struct log_place *place, ui
 	for (size_t i = 0; i < count; i++) {
 		bool is_freed = false;
 
-		for (size_t k = 0; extent[i].dm_rid == sd->dm_rid && k < work->before->n_sd; k++) {
-			const Vx__Sd *old = work->before->sd[k];
-
+		if (extent[i].dm_rid != sd->dm_rid) {
+			continue;
+		}
+		for_each_subdisk (old, work->before) {
 			is_freed |= old->dm_rid == sd->dm_rid &&
 				    old->disk_offset < extent[i].offset + MIN(extent[i].len, len) &&
 				    old->disk_offset + old->len > extent[i].offset;
 		}
-		if (extent[i].dm_rid != sd->dm_rid || is_freed) {
+		if (is_freed) {
 			continue;
 		}
 		can_stay |= extent[i].offset == sd->disk_offset + sd->len &&
@@ -108,8 +107,7 @@ static bool maps_make_room(struct plan_work *work, Vx__Vol *vol, uint64_t grain_
 	uint64_t region_len = MAX(MAX(vol->region_len, drl_region_len(vol->len)), grain_len);
 	uint64_t len = allocate_align_up(map_log_len(vol->len, region_len, grain_len));
 
-	/* A conversion that is aborted leaves the old log as it was, if the new one lies elsewhere.
-	 */
+	/* A conversion prefers to move the log, so that an abort leaves the old one intact. */
 	if (len == 0 || !logs_lengthen(work, vol, len, is_converted)) {
 		return false;
 	}
@@ -128,8 +126,8 @@ static void warn_no_room(struct plan_work *work, const Vx__Vol *vol, uint64_t gr
 	if (region_len > grain_len || work->attrs.regionsize.text != NULL) {
 		plan_warn(work,
 			  "volume %s has no change maps, so it is copied in regions of %llu KiB, "
-			  "also "
-			  "where it is unwritten: each log needs %llu KiB in one piece on its disk",
+			  "also where it is unwritten: each log needs %llu KiB in one piece on its "
+			  "disk",
 			  vol->name, (unsigned long long)region_len / 2,
 			  (unsigned long long)map_log_len(vol->len, region_len, grain_len) / 2);
 	}
@@ -171,12 +169,11 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 /* Returns true if the verb begins a copy to a plex of the volume, or a fill from or to it. */
 static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for_each_plex (plex, work->after) {
+	for_each_plex_of (plex, work->after, vol) {
 		const Vx__Plex *old = config_plex_rid(work->before, plex->rid);
 
-		if (plex->vol_rid == vol->rid && !plex->is_log &&
-		    (old == NULL || old->vol_rid != vol->rid || old->attach != plex->attach ||
-		     old->since != plex->since)) {
+		if (!plex->is_log && (old == NULL || old->vol_rid != vol->rid ||
+				      old->attach != plex->attach || old->since != plex->since)) {
 			return true;
 		}
 	}
@@ -195,10 +192,9 @@ void plan_maps_finish(struct plan_work *work)
 			volume_finish(work, vol);
 		}
 	}
-	for (size_t i = 0; work->flags.no_fast_resync && i < work->after->n_vol; i++) {
-		if (volume_is_copied(work, work->after->vol[i])) {
-			maps_distrust_unwritten(work->after, work->after->vol[i],
-						work->env->protocol);
+	for_each_volume (vol, work->after) {
+		if (work->flags.no_fast_resync && volume_is_copied(work, vol)) {
+			maps_distrust_unwritten(work->after, vol, work->env->protocol);
 		}
 	}
 }
@@ -208,29 +204,25 @@ void plan_maps_finish(struct plan_work *work)
 /* Returns a flag for each volume whose log vxiod uses without change maps. The caller frees it. */
 static bool *volumes_without_maps(const Vx__Config *config)
 {
-	struct record_list volumes = record_list(config, RECORD_VOL);
-	struct {
-		int data, logs, moving;
-	} *count = record_alloc(config->n_vol + 1, sizeof(*count));
+	struct plex_counts *enabled = record_alloc(config->n_vol + 1, sizeof(*enabled));
 	bool *wanted = record_alloc(config->n_vol + 1, sizeof(*wanted));
 
 	for_each_plex (plex, config) {
-		size_t index = record_list_find(volumes, plex->vol_rid);
+		size_t index = record_index(config, RECORD_VOL, plex->vol_rid);
 
 		if (index < config->n_vol && plex_is_enabled(plex)) {
-			count[index].data += !plex->is_log;
-			count[index].logs += plex->is_log;
-			count[index].moving += plex->is_log && plex->moves_for != 0;
+			plex_counts_add(&enabled[index], config->vol[index], plex);
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		const Vx__Vol *vol = config->vol[i];
 
 		wanted[i] = !volume_has_maps(config, vol) && vol->zeroing == 0 &&
-			    count[i].logs > 0 && count[i].moving == 0 &&
-			    (count[i].data > 1 || volume_tracks(config, vol, vol->since));
+			    enabled[i].logs > 0 && enabled[i].logs_moving == 0 &&
+			    (enabled[i].data + enabled[i].moving > 1 ||
+			     volume_tracks(config, vol, vol->since));
 	}
-	free(count);
+	free(enabled);
 	return wanted;
 }
 
@@ -260,13 +252,12 @@ bool plan_checksums_make_room(struct plan_work *work, const Vx__Vol *vol)
 	const uint64_t len = allocate_align_up(checksum_log_len(vol));
 	bool has_room = true;
 
-	for_each_plex (plex, work->after) {
-		has_room &=
-			!(plex->vol_rid == vol->rid && plex_is_valid_log(plex) && plex->len < len);
-		/* V82: the two plexes of a log that is moving keep one length. */
-		if (plex->vol_rid == vol->rid && plex->is_log && plex->moves_for != 0) {
-			return false;
-		}
+	/* V82: the two plexes of a log that is moving keep one length. */
+	if (volume_plexes(work->after, vol).logs_moving > 0) {
+		return false;
+	}
+	for_each_plex_of (plex, work->after, vol) {
+		has_room &= !plex_is_valid_log(plex) || plex->len >= len;
 	}
 	if (!has_room && logs_are_accessible(work, vol) && logs_lengthen(work, vol, len, true)) {
 		plan_add_log(work->plan, vol->rid, false);

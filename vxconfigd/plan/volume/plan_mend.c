@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "base/model/volume.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 
 int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex)
@@ -33,8 +32,7 @@ static int mend_find(struct plan_work *work, const char *name, Vx__Plex **out_pl
 	return plan_check_flat(work, *out_vol);
 }
 
-/* The last up-to-date plex goes only from a stopped volume, and not silently beside older plexes.
- */
+/* Only a stopped volume may lose its last up-to-date plex, and with other plexes only by -f. */
 static int mend_detach(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, enum plex_event event)
 {
 	bool last = plex_is_current(vol, plex) && volume_others(work->after, vol, plex) == 0;

@@ -5,9 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/model/volume.h"
 #include "vxconfigd/metadata/volume/move_select.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -37,8 +35,7 @@ static const char *plex_obstacle(const Vx__Plex *plex)
 	}
 	if (!plex_is_enabled(plex) && !plex_is_detached_by_failure(plex)) {
 		return "is detached, and a move would replace its data with the volume's: attach "
-		       "it "
-		       "(vxplex att) or remove it (vxplex -o rm dis)";
+		       "it (vxplex att) or remove it (vxplex -o rm dis)";
 	}
 	return NULL;
 }
@@ -61,8 +58,8 @@ static const char *volume_obstacle(const struct plan_work *work, const Vx__Vol *
 
 int plan_move_check(struct plan_work *work, const Vx__Sd *sd)
 {
-	const Vx__Plex *plex = config_plex_rid(work->after, sd->plex_rid);
-	const Vx__Vol *vol = plex != NULL ? config_vol_rid(work->after, plex->vol_rid) : NULL;
+	const Vx__Plex *plex = subdisk_plex(work->after, sd);
+	const Vx__Vol *vol = subdisk_volume(work->after, sd);
 	int error = plan_check_feature(work, FEATURE_MOVES, NULL);
 
 	if (error != 0) {
@@ -106,15 +103,17 @@ static bool extent_overlaps(const struct allocate_extent *extent, uint64_t dm_ri
 bool plan_move_is_free(const Vx__Config *config, const struct allocate_extent *extent)
 {
 	const Vx__Dm *dm = config_dm_rid(config, extent->dm_rid);
-	bool is_free = dm != NULL && extent->len > 0 && extent->len <= dm->pub_len &&
-		       extent->offset <= dm->pub_len - extent->len;
 
-	for (size_t i = 0; is_free && i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		is_free = !extent_overlaps(extent, sd->dm_rid, sd->disk_offset, sd->len);
+	if (dm == NULL || extent->len == 0 || extent->len > dm->pub_len ||
+	    extent->offset > dm->pub_len - extent->len) {
+		return false;
 	}
-	return is_free;
+	for_each_subdisk_on (sd, config, dm) {
+		if (extent_overlaps(extent, sd->dm_rid, sd->disk_offset, sd->len)) {
+			return false;
+		}
+	}
+	return true;
 }
 
 static const char *target_obstacle(const struct plan_work *work, const Vx__Sd *sd,
@@ -145,7 +144,7 @@ static int targets_check(struct plan_work *work, const Vx__Plex *plex, const Vx_
 {
 	const Vx__Config *config = work->after;
 	const struct mirror_rule rule = { plex->vol_rid, plex->rid, plex->is_log,
-					  config_vol_rid(config, plex->vol_rid)->mirror_across };
+					  plex_volume(config, plex)->mirror_across };
 	enum mirror_bar bar[VX_DISKS_MAX];
 	uint64_t len = 0;
 
@@ -176,9 +175,9 @@ static int targets_check(struct plan_work *work, const Vx__Plex *plex, const Vx_
 /* The subdisks of a plex that move in the same transaction share one temporary plex. */
 static Vx__Plex *temporary_find(const struct plan_work *work, const Vx__Plex *plex)
 {
-	for_each_plex (other, work->after) {
-		if (other->moves_for == plex->rid && other->rid >= work->before->next_rid) {
-			return other;
+	for_each_plex (target, work->after) {
+		if (target->moves_for == plex->rid && target->rid >= work->before->next_rid) {
+			return target;
 		}
 	}
 	return NULL;
@@ -186,14 +185,11 @@ static Vx__Plex *temporary_find(const struct plan_work *work, const Vx__Plex *pl
 
 static int temporary_add(struct plan_work *work, const Vx__Plex *plex, Vx__Plex **out_temporary)
 {
-	Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	Vx__Vol *vol = plex_volume(work->after, plex);
+	const struct plex_counts plexes = volume_plexes(work->after, vol);
 	char name[VX_NAME_MAX + 1];
-	size_t count = 0;
 
-	for_each_plex (other, work->after) {
-		count += other->vol_rid == vol->rid;
-	}
-	if (count >= VX_PLEXES_MAX) {
+	if (plexes.data + plexes.moving + plexes.logs >= VX_PLEXES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
 				"plexes of a volume, and a move needs one more");
 	}
@@ -224,14 +220,14 @@ static int temporary_add(struct plan_work *work, const Vx__Plex *plex, Vx__Plex 
 }
 
 /* A relocated subdisk remembers its first place until it is on that disk again. */
-static void subdisks_add(struct plan_work *work, const Vx__Plex *holder, const Vx__Sd *sd,
+static void subdisks_add(struct plan_work *work, const Vx__Plex *plex, const Vx__Sd *sd,
 			 const struct allocate_extent *to, size_t count, Vx__Sd **out_new)
 {
 	uint64_t done = 0;
 
 	for (size_t i = 0; i < count; i++) {
 		const Vx__Dm *dm = config_dm_rid(work->after, to[i].dm_rid);
-		Vx__Sd *piece = plan_layout_add_subdisk(work, holder, sd->column,
+		Vx__Sd *piece = plan_layout_add_subdisk(work, plex, sd->column,
 							sd->plex_offset + done, &to[i]);
 
 		if (sd->orig_disk[0] != '\0' && strcmp(sd->orig_disk, dm->name) != 0) {
@@ -249,7 +245,7 @@ static void subdisks_add(struct plan_work *work, const Vx__Plex *holder, const V
 int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd, const struct allocate_extent *to,
 		      size_t count, Vx__Sd **out_new)
 {
-	Vx__Plex *plex = config_plex_rid(work->after, sd->plex_rid);
+	Vx__Plex *plex = subdisk_plex(work->after, sd);
 	int error = plan_move_check(work, sd);
 
 	error = error == 0 ? targets_check(work, plex, sd, to, count) : error;

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Begins the move of one subdisk (V82). metadata/volume/moves.h has the records and the end of a
- * move. */
+/* Begins the move of one subdisk (V82). metadata/volume/moves.h ends it. */
 #ifndef VX_VXCONFIGD_PLAN_MOVE_H
 #define VX_VXCONFIGD_PLAN_MOVE_H
 

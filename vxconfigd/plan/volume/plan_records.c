@@ -6,14 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/errors.h"
 #include "base/format/cow_size.h"
 #include "base/format/drl_size.h"
-#include "base/errors.h"
-#include "base/model/volume.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/plan/volume/plan_build.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
@@ -106,7 +104,7 @@ static int volume_check_permissions(struct build *build, const Vx__Vol *vol)
 	return error;
 }
 
-static const char *volume_mismatch(const Vx__Vol *vol)
+static const char *volume_fault(const Vx__Vol *vol)
 {
 	uint32_t bytes = vol->sector_bytes;
 
@@ -150,8 +148,8 @@ static int volume_add(struct build *build, const Vx__Described *item)
 	vol->snapshot_time_s = 0;
 	vol->restored = 0;
 	vol->upper_rid = 0;
-	if (volume_mismatch(vol) != NULL) {
-		return build_fail(build, item, "%s", volume_mismatch(vol));
+	if (volume_fault(vol) != NULL) {
+		return build_fail(build, item, "%s", volume_fault(vol));
 	}
 	volume_identify(build, item, vol);
 	return volume_check_permissions(build, vol);
@@ -208,7 +206,7 @@ static int volume_finish(struct build *build, const Vx__Described *item)
 		shortest = !plex->is_log && plex->len < shortest ? plex->len : shortest;
 	}
 	if (shortest != UINT64_MAX) {
-		vol->len = vol->len != 0 ? vol->len : shortest;
+		vol->len = vol->len ?: shortest;
 	} else if (vol->len > PLEXLESS_SECTORS_MAX) {
 		return build_fail(build, item, "len is too large");
 	} else if (!volume_is_flat(vol) || vol->store != NULL || (has_log && vol->len == 0) ||
@@ -216,10 +214,8 @@ static int volume_finish(struct build *build, const Vx__Described *item)
 		return build_fail(build, item, "has no data plex (plex=)");
 	}
 	vol->region_len = has_log ? vol->region_len ?: drl_region_len(vol->len) : 0;
-	for (size_t i = 0; i < config->n_plex && error == 0; i++) {
-		if (config->plex[i]->vol_rid == vol->rid) {
-			error = volume_check_plex(build, item, vol, config->plex[i]);
-		}
+	for_each_plex_of (plex, config, vol) {
+		error = error ?: volume_check_plex(build, item, vol, plex);
 	}
 	return error;
 }
@@ -268,7 +264,7 @@ static int plex_link(struct build *build, const Vx__Described *item)
 	}
 	if (plex->vol_rid != 0) {
 		return build_fail(build, item, "belongs to volume %s",
-				  config_vol_rid(build->config, plex->vol_rid)->name);
+				  plex_volume(build->config, plex)->name);
 	}
 	if (description_owner(&build->index, item) != NULL) {
 		plex->vol_rid = config_vol(build->config, item->owner)->rid;
@@ -283,7 +279,7 @@ static int plex_link(struct build *build, const Vx__Described *item)
 static int plex_finish(struct build *build, const Vx__Described *item)
 {
 	Vx__Plex *plex = config_plex(build->config, described_name(item));
-	const Vx__Vol *vol = config_vol_rid(build->config, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(build->config, plex);
 	uint64_t len = build_plex_len(build->config, plex);
 
 	if (item->existing || (vol != NULL && vol->layered)) {
@@ -301,11 +297,10 @@ static int plex_finish(struct build *build, const Vx__Described *item)
 
 static int subdisk_check_space(struct build *build, const Vx__Sd *sd, const Vx__Dm *dm)
 {
-	for_each_subdisk (other, build->config) {
-		if (other != sd && other->dm_rid == dm->rid &&
-		    other->disk_offset < sd->disk_offset + sd->len &&
+	for_each_subdisk_on (other, build->config, dm) {
+		if (other != sd && other->disk_offset < sd->disk_offset + sd->len &&
 		    sd->disk_offset < other->disk_offset + other->len) {
-			const Vx__Plex *plex = config_plex_rid(build->config, other->plex_rid);
+			const Vx__Plex *plex = subdisk_plex(build->config, other);
 
 			return plan_say(build->work, SPACE_TAKEN, sd->name, dm->name, other->name,
 					plex != NULL ? plex->name : "dissociated");
@@ -353,7 +348,7 @@ static int subdisk_link(struct build *build, const Vx__Described *item)
 	}
 	if (sd->plex_rid != 0) {
 		return build_fail(build, item, "belongs to plex %s",
-				  config_plex_rid(build->config, sd->plex_rid)->name);
+				  subdisk_plex(build->config, sd)->name);
 	}
 	if (owner != NULL && owner->existing) {
 		mismatch = "its plex is not described";
@@ -397,7 +392,7 @@ static int build_run(struct build *build, const struct build_step *step)
 	return error;
 }
 
-/* A member that its owner does not list comes after those that it does. */
+/* Sorts by the position in the owner's list. Records that no list names come last. */
 static int item_compare(const void *left, const void *right)
 {
 	const Vx__Described *a = *(Vx__Described *const *)left;

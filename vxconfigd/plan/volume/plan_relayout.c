@@ -8,9 +8,7 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 
@@ -68,7 +66,7 @@ static int goal_read_columns(struct plan_work *work, uint32_t present, Vx__Geome
 	return 0;
 }
 
-/* The goal has no columns if it is a stripe over as many disks as there is room on. */
+/* A goal with 0 columns stands for a stripe over as many disks as have room. */
 static int goal_read(struct plan_work *work, const Vx__Vol *vol, Vx__Geometry *out_goal)
 {
 	const struct attributes *attrs = &work->attrs;
@@ -99,7 +97,7 @@ static int goal_read(struct plan_work *work, const Vx__Vol *vol, Vx__Geometry *o
 	return error;
 }
 
-/* Takes the disks and the pace from the command, where it gives them. */
+/* Takes the disks and the throttle from the command, where it gives them. */
 static int relayout_read_settings(struct plan_work *work, Vx__Relayout *relayout)
 {
 	const Vx__Request *request = work->request;
@@ -129,7 +127,7 @@ static int relayout_read_settings(struct plan_work *work, Vx__Relayout *relayout
 
 /* ---- the beginning ---- */
 
-__attribute__((format(printf, 2, 3))) static void say_line(struct plan_work *work,
+__attribute__((format(printf, 2, 3))) static void line_add(struct plan_work *work,
 							   const char *format, ...)
 {
 	char text[VX_REASON_MAX];
@@ -174,7 +172,7 @@ static int relayout_launch(struct plan_work *work, Vx__Vol *vol, bool has_freed_
 		return plan_say(work, RELAYOUT_COPIES, vol->name);
 	}
 	if (copies > 0) {
-		say_line(work,
+		line_add(work,
 			 "volume %s becomes %s: %u %s, and up to %llu MiB more space meanwhile",
 			 vol->name, geometry_text(vol->relayout->to, mirrors, goal), copies,
 			 copies == 1 ? "copy" : "copies, one after the other",
@@ -213,7 +211,7 @@ int plan_relayout_begin(struct plan_work *work)
 		return plan_say(work, RELAYOUT_COPIES, vol->name);
 	}
 	if (volume_has_geometry(work->after, vol, &goal)) {
-		say_line(work, "volume %s has that layout already", vol->name);
+		line_add(work, "volume %s has that layout already", vol->name);
 		return 0;
 	}
 	const Vx__Geometry present = volume_geometry(work->after, vol);
@@ -239,7 +237,7 @@ static int relayout_find(struct plan_work *work, Vx__Vol **out_vol)
 		       : error;
 }
 
-/* A relayout that is half done may go on as far as it can. The master takes those steps. */
+/* Returns true, with a warning, if only a later step is blocked. The master takes the others. */
 static bool relayout_meets_later_obstacle(struct plan_work *work, const Vx__Vol *vol)
 {
 	struct plan_work quiet = *work;

@@ -9,7 +9,7 @@
 int plan_relayout_advance(struct plan_work *work, Vx__Vol *vol);
 /* Removes the new mirror of the volume's relayout, if there is one. */
 void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol);
-/* V161: drops that mirror if it shares a disk or a tag value with a plex that has just joined. */
+/* V161: removes that mirror if it shares a disk or tag value with a newly associated plex. */
 int plan_relayout_give_way(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *plex);
 /*
  * Plans all the steps that are left on a copy of the records, and changes nothing. *out_peak is

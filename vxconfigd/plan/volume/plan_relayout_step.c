@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* V160: the steps of a relayout. Each one follows from the goal and from the volume's plexes. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/api/failing_reason.h"
-#include "vxconfigd/metadata/record/disk_tags.h"
-#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -86,10 +84,10 @@ static struct allocation *successor_place(struct plan_work *work, const Vx__Vol 
 static int mirror_replace(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *old)
 {
 	const Vx__Relayout *relayout = vol->relayout;
+	const struct plex_counts plexes = volume_plexes(work->after, vol);
 	char reason[VX_REASON_MAX];
 
-	if (volume_plexes(work->after, vol).data + volume_plexes(work->after, vol).logs >=
-	    VX_PLEXES_MAX) {
+	if (plexes.data + plexes.logs >= VX_PLEXES_MAX) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_PLEXES_MAX,
 				"plexes of a volume");
 	}
@@ -114,11 +112,11 @@ static int mirror_replace(struct plan_work *work, Vx__Vol *vol, const Vx__Plex *
 
 /* ---- the choice of the step ---- */
 
-/* A repair comes first, and needs the free space more. */
+/* A relayout waits for the repair of a mirror, which needs the free space more. */
 static int check_mirrors(struct plan_work *work, const Vx__Vol *vol)
 {
 	for_each_plex (plex, work->after) {
-		const Vx__Vol *part = config_vol_rid(work->after, plex->vol_rid);
+		const Vx__Vol *part = plex_volume(work->after, plex);
 
 		if (part == NULL || (part != vol && part->upper_rid != vol->rid) || plex->is_log) {
 			continue;
@@ -175,13 +173,12 @@ void plan_relayout_drop_target(struct plan_work *work, Vx__Vol *vol)
 static bool plexes_fail_together(const Vx__Config *config, const Vx__Plex *one,
 				 const Vx__Plex *other, const char *tag)
 {
-	for_each_subdisk (sd, config) {
-		const Vx__Dm *dm = sd->plex_rid == one->rid ? subdisk_disk(config, sd) : NULL;
+	for_each_subdisk_of (sd, config, one) {
+		const Vx__Dm *own = subdisk_disk(config, sd);
 
-		for (size_t k = 0; dm != NULL && k < config->n_dm; k++) {
-			if ((config->dm[k] == dm ||
-			     (tag[0] != '\0' && disk_tag_is_shared(config->dm[k], dm, tag))) &&
-			    plex_uses_disk(config, other, config->dm[k])) {
+		for_each_disk (dm, config) {
+			if ((dm == own || (tag[0] != '\0' && disk_tag_is_shared(dm, own, tag))) &&
+			    plex_uses_disk(config, other, dm)) {
 				return true;
 			}
 		}
@@ -243,7 +240,7 @@ static uint64_t used_sectors(const Vx__Config *config)
 	return sectors;
 }
 
-/* The trial's plan is dropped, so the guard (V93) gets none to add needs or warnings to. */
+/* The rehearsal drops its plan, so the guard (V93) gets none to add disks or warnings to. */
 static int rehearse_step(struct plan_work *trial, Vx__Vol *vol)
 {
 	const struct setback none = { 0 };

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Planning for vxedit rename. Most references use record ids; those that use names follow here. */
-#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 #include <string.h>
 
 #include "base/proto.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 static void name_follow(char **field, const char *old_name, const char *new_name)
 {
@@ -26,7 +26,7 @@ static void rename_volume(struct plan_work *work, Vx__Vol *vol, const char *name
 
 static void rename_plex(struct plan_work *work, Vx__Plex *plex, const char *name)
 {
-	Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	Vx__Vol *vol = plex_volume(work->after, plex);
 
 	if (vol != NULL) {
 		name_follow(&vol->prefer_plex, plex->name, name);

@@ -2,21 +2,14 @@
 /* V150: the flags allsites and siteconsistent of volumes. */
 #include "vxconfigd/plan/volume/plan_site.h"
 
-#include "base/model/volume.h"
-
-static bool volume_is_part_of(const Vx__Vol *part, const Vx__Vol *vol)
-{
-	return part == vol || part->upper_rid == vol->rid;
-}
-
-const char *volume_missing_site(const Vx__Config *config, const struct site_map *survey,
+const char *volume_missing_site(const Vx__Config *config, const struct site_map *map,
 				const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < config->n_vol; i++) {
-		for (size_t site = 0; volume_is_part_of(config->vol[i], vol) &&
-				      !config->vol[i]->layered && site < config->dg->n_site;
-		     site++) {
-			if ((survey->volume[i].mirrors >> site & 1) == 0) {
+	for_each_part (part, config, vol) {
+		const uint32_t mirrors = site_map_of(map, config, part->rid).mirrors;
+
+		for (size_t site = 0; !part->layered && site < config->dg->n_site; site++) {
+			if ((mirrors >> site & 1) == 0) {
 				return config->dg->site[site]->name;
 			}
 		}
@@ -27,10 +20,7 @@ const char *volume_missing_site(const Vx__Config *config, const struct site_map 
 void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,
 			   bool siteconsistent)
 {
-	for_each_volume (part, config) {
-		if (!volume_is_part_of(part, vol)) {
-			continue;
-		}
+	for_each_part (part, config, vol) {
 		if (siteconsistent && !part->siteconsistent &&
 		    part->read_policy == VX__READ_POLICY__READ_SELECT) {
 			part->read_policy = VX__READ_POLICY__READ_SITEREAD;
@@ -40,7 +30,7 @@ void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites
 	}
 }
 
-/* A volume that joins now would have another point in time at that site. */
+/* A volume that became site-consistent now would lack a detached site's point in time. */
 static int sites_check_attached(struct plan_work *work)
 {
 	for (size_t site = 0; site < work->after->dg->n_site; site++) {
@@ -54,10 +44,10 @@ static int sites_check_attached(struct plan_work *work)
 
 int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent)
 {
-	struct site_map survey = site_map(work->after);
-	const char *missing = allsites ? volume_missing_site(work->after, &survey, vol) : NULL;
+	struct site_map map = site_map(work->after);
+	const char *missing = allsites ? volume_missing_site(work->after, &map, vol) : NULL;
 
-	site_map_free(&survey);
+	site_map_free(&map);
 	if (missing != NULL) {
 		return plan_say(work, SITE_NO_MIRROR, vol->name, missing,
 				"vxassist mirror with site:SITE adds one to a volume that exists");
@@ -97,7 +87,7 @@ int plan_site_set_group(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	struct site_map survey = site_map(config);
+	struct site_map map = site_map(config);
 
 	config->dg->siteconsistent = is_on;
 	for (size_t i = 0; i < config->n_vol && (!is_on || config->dg->n_site > 1); i++) {
@@ -107,7 +97,7 @@ int plan_site_set_group(struct plan_work *work)
 		    (vol->store != NULL && !(vol->store->is_implicit && vol->allsites))) {
 			continue;
 		}
-		const char *missing = is_on ? volume_missing_site(config, &survey, vol) : NULL;
+		const char *missing = is_on ? volume_missing_site(config, &map, vol) : NULL;
 
 		if (missing != NULL) {
 			plan_warn(work,
@@ -118,6 +108,6 @@ int plan_site_set_group(struct plan_work *work)
 			volume_set_site_flags(config, vol, vol->allsites || is_on, is_on);
 		}
 	}
-	site_map_free(&survey);
+	site_map_free(&map);
 	return 0;
 }

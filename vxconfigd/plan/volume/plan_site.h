@@ -9,12 +9,12 @@
 /* ---- plan_site.c: the flags ---- */
 
 /* Returns the name of a site at which the volume has no mirror, or NULL. */
-const char *volume_missing_site(const Vx__Config *config, const struct site_map *survey,
+const char *volume_missing_site(const Vx__Config *config, const struct site_map *map,
 				const Vx__Vol *vol);
 /* Sets the two flags of the volume and of its subvolumes. */
 void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,
 			   bool siteconsistent);
-/* The same if it has the mirrors. This and the next two return 0, or the error of their message. */
+/* Does that if it has the mirrors. This and the next two return 0 or the error of a message. */
 int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent);
 /* These apply the attributes of vxvol set and of vxdg set. */
 int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol);
@@ -22,11 +22,10 @@ int plan_site_set_group(struct plan_work *work);
 
 /* ---- plan_site_guard.c: what sites mean for all other plans ---- */
 
-/* V153: returns true, and a reason in out_why (VX_REASON_MAX), if its site keeps the plex detached.
- */
+/* V153: returns true and a reason (VX_REASON_MAX) if the plex's site keeps it detached. */
 bool plan_site_holds(const struct plan_work *work, const Vx__Plex *plex, char *out_why);
 bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex);
-/* The detached plex is to be attached. Its site begins to recover, or a message refuses that. */
+/* Call this before an attach. It begins the recovery of the plex's detached site, or refuses. */
 int plan_site_return(struct plan_work *work, const Vx__Plex *plex);
 /* V150: refuses a command that takes a mirror from a site. Call it before config_follow(). */
 int plan_sites_guard(struct plan_work *work);

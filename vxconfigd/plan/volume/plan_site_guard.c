@@ -2,13 +2,11 @@
 /* What sites mean for the plans of all other commands, and for the master's own. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
-#include "base/model/volume.h"
 #include "vxconfigd/api/failing_reason.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/volume/losses.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/allocation/plan_storage.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
@@ -28,7 +26,7 @@ static const Vx__Dm *site_missing_disk(const struct plan_work *work, size_t site
 	for_each_subdisk (sd, config) {
 		const Vx__Dm *dm = subdisk_disk(config, sd);
 		const Vx__Plex *plex = subdisk_plex(config, sd);
-		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+		const Vx__Vol *vol = subdisk_volume(config, sd);
 
 		if (vol != NULL && vol->siteconsistent && volume_is_started(vol) &&
 		    plex_role(plex) == PLEX_IS_MIRROR && site_of_disk(config, dm) == site &&
@@ -39,8 +37,7 @@ static const Vx__Dm *site_missing_disk(const struct plan_work *work, size_t site
 	return NULL;
 }
 
-/* Returns a site-consistent volume that cannot be copied, so the site may have its only good data.
- */
+/* Returns a site-consistent volume without a source, whose only good data the site may have. */
 static const Vx__Vol *volume_without_source(const struct plan_work *work)
 {
 	const Vx__Config *config = work->after;
@@ -55,7 +52,7 @@ static const Vx__Vol *volume_without_source(const struct plan_work *work)
 	return NULL;
 }
 
-static bool site_stays(const struct plan_work *work, size_t site, char *out_why)
+static bool site_stays_detached(const struct plan_work *work, size_t site, char *out_why)
 {
 	const char *name = work->after->dg->site[site]->name, *group = plan_group_name(work);
 	const Vx__Vol *sourceless = volume_without_source(work);
@@ -87,7 +84,7 @@ bool plan_site_holds(const struct plan_work *work, const Vx__Plex *plex, char *o
 {
 	size_t site = plex_detached_site(work->after, plex);
 
-	return site != NO_SITE && site_stays(work, site, out_why);
+	return site != NO_SITE && site_stays_detached(work, site, out_why);
 }
 
 bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex)
@@ -105,9 +102,8 @@ int plan_site_return(struct plan_work *work, const Vx__Plex *plex)
 	if (site == NO_SITE) {
 		return 0;
 	}
-	if (site_stays(work, site, why)) {
-		return plan_say(work, SITE_DETACHED,
-				config_vol_rid(work->after, plex->vol_rid)->name,
+	if (site_stays_detached(work, site, why)) {
+		return plan_say(work, SITE_DETACHED, plex_volume(work->after, plex)->name,
 				work->after->dg->site[site]->name, why);
 	}
 	site_set_state(work->after, site, SITE_RECOVER);
@@ -123,7 +119,7 @@ void plan_site_warn_later(struct plan_work *work, const Vx__Plex *plex)
 
 	if (site != NO_SITE) {
 		plan_warn(work, "volume %s gets its mirror at site %s only when that site is back",
-			  volume_whole(config, config_vol_rid(config, plex->vol_rid))->name,
+			  volume_whole(config, plex_volume(config, plex))->name,
 			  config->dg->site[site]->name);
 	}
 }
@@ -146,12 +142,12 @@ void plan_sites_defer(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
 
-	for (size_t i = 0; work->spans_sites && i < config->n_plex; i++) {
-		Vx__Plex *plex = config->plex[i];
-		const Vx__Vol *vol = plex->rid >= work->before->next_rid &&
-						     plex->vol_rid >= work->before->next_rid
-					     ? config_vol_rid(config, plex->vol_rid)
-					     : NULL;
+	if (!work->spans_sites) {
+		return;
+	}
+	for_each_plex (plex, config) {
+		const bool is_new = MIN(plex->rid, plex->vol_rid) >= work->before->next_rid;
+		const Vx__Vol *vol = is_new ? plex_volume(config, plex) : NULL;
 
 		if (vol == NULL || !vol->allsites) {
 			continue;
@@ -190,8 +186,8 @@ static int guard_volume(struct plan_work *work, const Vx__Vol *vol, struct volum
 
 static int guard_plex(struct plan_work *work, const Vx__Plex *plex, size_t site)
 {
-	const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
-	const Vx__Vol *old_vol = config_vol_rid(work->before, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(work->after, plex);
+	const Vx__Vol *old_vol = plex_volume(work->before, plex);
 	const Vx__Plex *old = config_plex_rid(work->before, plex->rid);
 	const char *name = work->after->dg->site[site]->name;
 	char why[VX_REASON_MAX] = "run vxrecover first";
@@ -202,7 +198,7 @@ static int guard_plex(struct plan_work *work, const Vx__Plex *plex, size_t site)
 	}
 	if (site_is_detached(work->after, site) && plex_is_enabled(plex) &&
 	    (old == NULL || !plex_is_enabled(old))) {
-		(void)site_stays(work, site, why);
+		(void)site_stays_detached(work, site, why);
 		return plan_say(work, SITE_DETACHED, vol->name, name, why);
 	}
 	if (!work->flags.force && site_state(work->after, site) == SITE_ACTIVE && old != NULL &&
@@ -217,7 +213,7 @@ static int guard_plex(struct plan_work *work, const Vx__Plex *plex, size_t site)
 static int guard_replacement(struct plan_work *work, const Vx__Plex *plex, size_t site)
 {
 	const Vx__Plex *replaced = config_plex_rid(work->after, plex->replaces);
-	const Vx__Vol *vol = replaced != NULL ? config_vol_rid(work->after, plex->vol_rid) : NULL;
+	const Vx__Vol *vol = replaced != NULL ? plex_volume(work->after, plex) : NULL;
 	size_t left = vol != NULL && vol->allsites && plex->attach >= work->before->next_rid
 			      ? site_of_plex(work->after, replaced)
 			      : NO_SITE;

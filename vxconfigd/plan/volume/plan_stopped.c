@@ -6,13 +6,13 @@
 #include "vxconfigd/plan/volume/plan_stopped.h"
 
 #include "base/format/cow_size.h"
-#include "base/model/volume.h"
 #include "base/mutant.h"
-#include "vxconfigd/metadata/snapshot/maps.h"
-#include "vxconfigd/metadata/volume/relayout.h"
-#include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/group/separation.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 
@@ -23,7 +23,7 @@ int plan_check_has_plex(struct plan_work *work, const Vx__Vol *vol)
 						    : 0;
 }
 
-/* The refusal of the earlier releases comes last, so the command keeps its exit code. */
+/* Adds the refusal of earlier releases last, so that the command keeps its exit code. */
 static int check_protocol(struct plan_work *work, const Vx__Vol *vol)
 {
 	return plan_check_feature(work, FEATURE_STOPPED_REPAIRS, NULL) != 0
@@ -77,11 +77,11 @@ static int associate_check_source(struct plan_work *work, const Vx__Vol *vol, co
 	if (work->flags.force || plex_content(NULL, plex) != PLEX_HOLDS_OLDER) {
 		return 0;
 	}
-	for_each_plex (other, work->after) {
-		if (!plex_is_current(vol, other)) {
+	for_each_plex_of (source, work->after, vol) {
+		if (!plex_is_current(vol, source)) {
 			continue;
 		}
-		missed = plan_disk_missed(work, other);
+		missed = plan_disk_missed(work, source);
 		if (missed == NULL) {
 			break;
 		}
@@ -91,7 +91,7 @@ static int associate_check_source(struct plan_work *work, const Vx__Vol *vol, co
 					 missed->name, vol->name);
 }
 
-/* vxiod has not kept the log of a volume with one plex, unless that has recorded changes. */
+/* vxiod does not write the log of a volume with one plex, unless the log tracks changes. */
 static void associate_renew_log(struct plan_work *work, const Vx__Vol *vol)
 {
 	if (vol->region_len != 0 && !volume_is_empty(vol) && vol->since == 0 &&
@@ -223,11 +223,10 @@ static void volume_make_empty(struct plan_work *work, Vx__Vol *vol)
 		plan_warn(work, "volume %s has no plex left, and is no snapshot any more",
 			  vol->name);
 	}
-	snapshot_untie(vol);
+	snapshot_dissociate(vol);
 	relayout_end(vol);
-	proto_free(vol->apart);
+	separation_forget(vol);
 	proto_free(vol->scrub);
-	vol->apart = NULL;
 	vol->scrub = NULL;
 	vol->state = VX__VOL_STATE__VOL_EMPTY;
 }
@@ -253,7 +252,7 @@ int plan_stopped_dissociate_last(struct plan_work *work, Vx__Vol *vol, Vx__Plex 
 /* Returns false if the volume has no data plex, or if its content has never been in use. */
 static bool volume_may_hold_data(const Vx__Config *config, const Vx__Vol *vol)
 {
-	for_each_plex (plex, config) {
+	for_each_plex_of (plex, config, vol) {
 		if (plex_is_current(vol, plex) && plex_is_up_to_date(plex)) {
 			return true;
 		}
@@ -266,11 +265,11 @@ static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 	if (volume_dependency(vol) != NULL || vol->zeroing != 0) {
 		return plan_say(work, VOLUME_NOT_STARTED, vol->name);
 	}
-	for_each_plex (plex, work->after) {
-		if (plex->vol_rid == vol->rid && plex->moves_for != 0) {
+	for_each_plex_of (plex, work->after, vol) {
+		if (plex->moves_for != 0) {
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
-		if (plex->vol_rid == vol->rid && !plex->is_log && plex->len < len) {
+		if (!plex->is_log && plex->len < len) {
 			return plan_say(work, LENGTH_BEYOND_PLEX, vol->name,
 					(unsigned long long)plex->len, plex->name);
 		}

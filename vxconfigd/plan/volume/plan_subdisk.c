@@ -1,54 +1,53 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Planning for subdisks in plexes: vxsd assoc, dis and mv. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/plan/volume/plan_build.h"
 #include "vxconfigd/plan/volume/plan_move.h"
 
-/* ---- the shape of a plex ---- */
+/* ---- the columns of a plex ---- */
 
-struct shape {
-	uint32_t columns;
+struct columns {
+	uint32_t count;
 	size_t subdisks;
 	uint64_t end[VX_SUBDISKS_MAX], filled[VX_SUBDISKS_MAX]; /* of each column */
 };
 
-static void shape_measure(const Vx__Config *config, const Vx__Plex *plex, struct shape *out_shape)
+static void columns_measure(const Vx__Config *config, const Vx__Plex *plex,
+			    struct columns *out_columns)
 {
 	bool striped = plex->layout == VX__LAYOUT__LAYOUT_STRIPE;
 
-	*out_shape = (struct shape){ .columns = striped ? plex->columns : 1 };
+	*out_columns = (struct columns){ .count = striped ? plex->columns : 1 };
 	for_each_subdisk_of (sd, config, plex) {
 		if (sd->column >= VX_SUBDISKS_MAX) {
 			continue;
 		}
-		if (sd->plex_offset + sd->len > out_shape->end[sd->column]) {
-			out_shape->end[sd->column] = sd->plex_offset + sd->len;
+		if (sd->plex_offset + sd->len > out_columns->end[sd->column]) {
+			out_columns->end[sd->column] = sd->plex_offset + sd->len;
 		}
-		out_shape->filled[sd->column] += sd->len;
-		out_shape->subdisks++;
+		out_columns->filled[sd->column] += sd->len;
+		out_columns->subdisks++;
 	}
 }
 
 uint64_t build_plex_len(const Vx__Config *config, const Vx__Plex *plex)
 {
-	struct shape shape;
+	struct columns columns;
 
-	shape_measure(config, plex, &shape);
-	for (uint32_t i = 0; i < shape.columns; i++) {
-		if (shape.end[i] != shape.end[0] || shape.filled[i] != shape.end[0]) {
+	columns_measure(config, plex, &columns);
+	for (uint32_t i = 0; i < columns.count; i++) {
+		if (columns.end[i] != columns.end[0] || columns.filled[i] != columns.end[0]) {
 			return 0;
 		}
 	}
-	if (shape.columns > 1 && shape.end[0] % plex->stripe_width != 0) {
+	if (columns.count > 1 && columns.end[0] % plex->stripe_width != 0) {
 		return 0;
 	}
-	return shape.end[0] * shape.columns;
+	return columns.end[0] * columns.count;
 }
 
 static bool place_is_taken(const Vx__Config *config, const Vx__Plex *plex,
@@ -66,26 +65,27 @@ static bool place_is_taken(const Vx__Config *config, const Vx__Plex *plex,
 const char *build_place_subdisk(const Vx__Config *config, const Vx__Plex *plex, Vx__Sd *sd,
 				struct build_place place)
 {
-	struct shape shape;
+	struct columns columns;
 
-	shape_measure(config, plex, &shape);
-	if (shape.subdisks >= (plex->is_log ? 1 : VX_SUBDISKS_MAX)) {
+	columns_measure(config, plex, &columns);
+	if (columns.subdisks >= (plex->is_log ? 1 : VX_SUBDISKS_MAX)) {
 		return "the plex cannot have more subdisks";
 	}
 	if (!place.has_column) {
 		place.column = 0;
-		for (uint32_t i = 1; i < shape.columns; i++) {
-			place.column = shape.end[i] < shape.end[place.column] ? i : place.column;
+		for (uint32_t i = 1; i < columns.count; i++) {
+			place.column =
+				columns.end[i] < columns.end[place.column] ? i : place.column;
 		}
 	}
-	if (place.column >= shape.columns) {
+	if (place.column >= columns.count) {
 		return "the plex has no such column";
 	}
-	place.offset = place.has_offset ? place.offset : shape.end[place.column];
+	place.offset = place.has_offset ? place.offset : columns.end[place.column];
 	if (place.offset % BUILD_ALIGN_SECTORS != 0) {
 		return "its offset in the plex is not a multiple of 8 sectors";
 	}
-	if (place.offset + sd->len > VX_SECTORS_MAX / shape.columns) {
+	if (place.offset + sd->len > VX_SECTORS_MAX / columns.count) {
 		return "the plex would be too long";
 	}
 	if (place_is_taken(config, plex, &place, sd->len)) {
@@ -115,7 +115,7 @@ static int subdisk_find_dissociated(struct plan_work *work, const char *name, Vx
 
 	if (error == 0 && (*out_sd)->plex_rid != 0) {
 		return plan_say(work, RECORD_ASSOCIATED, name, "plex",
-				config_plex_rid(work->after, (*out_sd)->plex_rid)->name,
+				subdisk_plex(work->after, *out_sd)->name,
 				"vxsd dis dissociates it");
 	}
 	return error;
@@ -123,8 +123,8 @@ static int subdisk_find_dissociated(struct plan_work *work, const char *name, Vx
 
 static bool plex_is_being_moved(const Vx__Config *config, const Vx__Plex *plex)
 {
-	for_each_plex (other, config) {
-		if (other->moves_for == plex->rid) {
+	for_each_plex (target, config) {
+		if (target->moves_for == plex->rid) {
 			return true;
 		}
 	}
@@ -134,7 +134,7 @@ static bool plex_is_being_moved(const Vx__Config *config, const Vx__Plex *plex)
 /* The plex of a volume may change only beyond the end of the volume. */
 static int plex_resize(struct plan_work *work, Vx__Plex *plex)
 {
-	const Vx__Vol *vol = config_vol_rid(work->after, plex->vol_rid);
+	const Vx__Vol *vol = plex_volume(work->after, plex);
 
 	plex->len = build_plex_len(work->after, plex);
 	if (vol == NULL) {
@@ -195,7 +195,7 @@ static int subdisk_associate(struct plan_work *work, const Vx__Plex *plex, const
 		return plan_say(work, BUILD_REFUSED, name, mismatch);
 	}
 	if (plex->vol_rid != 0) {
-		plan_add_need_disk(work->plan, config_dm_rid(work->after, sd->dm_rid)->diskid);
+		plan_add_need_disk(work->plan, subdisk_disk(work->after, sd)->diskid);
 	}
 	return 0;
 }

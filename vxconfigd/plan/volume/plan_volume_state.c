@@ -35,9 +35,9 @@ int plan_volume_maint(struct plan_work *work)
 /* The planner of vxassist growto and shrinkto does the work, with the same checks. */
 static int length_set(struct plan_work *work, char *name, const char *text, uint64_t len)
 {
-	const Vx__Request *typed = work->request;
+	const Vx__Request *original = work->request;
 	char *operand[] = { name, (char *)text };
-	Vx__Request request = *typed;
+	Vx__Request request = *original;
 	Vx__Vol *vol = NULL;
 	int error = plan_find_whole(work, name, &vol);
 
@@ -53,7 +53,7 @@ static int length_set(struct plan_work *work, char *name, const char *text, uint
 	request.n_attr = 0;
 	work->request = &request;
 	error = plan_volume_resize(work);
-	work->request = typed;
+	work->request = original;
 	return error;
 }
 
@@ -63,7 +63,7 @@ int plan_volume_set_length(struct plan_work *work)
 	uint64_t len = 0;
 
 	if (text == NULL || record_size_parse(text, &len) != 0) {
-		return plan_say(work, SIZE_INVALID, text != NULL ? text : "len");
+		return plan_say(work, SIZE_INVALID, text ?: "len");
 	}
 
 	int error = plan_check_twice(work, 0);

@@ -13,21 +13,26 @@ struct typed_tag {
 	const char *value;	    /* NULL: the word has no '='. */
 };
 
+int plan_check_tag(struct plan_work *work, const char *name, const char *value)
+{
+	if (!record_name_valid(name)) {
+		return plan_say(work, TAG_INVALID,
+				"its name needs 1 to 31 letters, digits, '_', '.' or '-'");
+	}
+	if (value != NULL && !disk_tag_value_is_valid(value)) {
+		return plan_say(work, TAG_INVALID,
+				"its value must be one line of at most 63 bytes of UTF-8");
+	}
+	return 0;
+}
+
 static int tag_read(struct plan_work *work, const char *word, struct typed_tag *out_tag)
 {
 	size_t length = strcspn(word, "=");
 
 	snprintf(out_tag->name, sizeof(out_tag->name), "%.*s", (int)length, word);
 	out_tag->value = word[length] == '=' ? word + length + 1 : NULL;
-	if (!record_name_valid(out_tag->name)) {
-		return plan_say(work, TAG_INVALID,
-				"its name needs 1 to 31 letters, digits, '_', '.' or '-'");
-	}
-	if (out_tag->value != NULL && !disk_tag_value_is_valid(out_tag->value)) {
-		return plan_say(work, TAG_INVALID,
-				"its value must be one line of at most 63 bytes of UTF-8");
-	}
-	return 0;
+	return plan_check_tag(work, out_tag->name, out_tag->value);
 }
 
 static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word, const char *fallback)
@@ -35,8 +40,7 @@ static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word, con
 	struct typed_tag tag;
 	int error = tag_read(work, word, &tag);
 
-	if (error == 0 &&
-	    !volume_tag_set(vol, tag.name, tag.value != NULL ? tag.value : fallback)) {
+	if (error == 0 && !volume_tag_set(vol, tag.name, tag.value ?: fallback)) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_TAGS_MAX,
 				"tags of a volume");
 	}

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
+/* Planning for a volume that is filled with zeroes before applications can use it (V91). */
 #include "vxconfigd/plan/volume/plan_zero.h"
-
-#include "base/model/volume.h"
 
 static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
 {

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Planning for a volume that is filled with zeroes before anybody can use it (V91). */
+/* Planning for a volume that is filled with zeroes before applications can use it (V91). */
 #ifndef VX_VXCONFIGD_PLAN_ZERO_H
 #define VX_VXCONFIGD_PLAN_ZERO_H
 
 #include "vxconfigd/plan/work/plan_work.h"
 
-/* Has vxiod zero a whole volume that this plan starts, with its subvolumes. Returns 0 or a message.
- */
+/* Makes vxiod zero a volume that this plan starts. Returns 0 or the error of a message. */
 int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
 
 /* Refuses a change that would take a plex or data from or to a volume that is being zeroed. */

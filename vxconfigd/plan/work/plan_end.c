@@ -3,11 +3,10 @@
 #include "vxconfigd/plan/work/plan_end.h"
 
 #include "base/errors.h"
-#include "base/model/volume.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/follow.h"
 
-/* V152: the cause of a detach, or of a dropped move, does not matter here. */
+/* V152: suspends each volume that loses an enabled plex to a detach or a dropped move. */
 static void suspend_losses(const struct plan_work *work)
 {
 	for_each_plex (old, work->before) {

@@ -2,9 +2,9 @@
 /* A volume keeps its logical sector size for life (D29). */
 #include "vxconfigd/plan/work/plan_sector.h"
 
-#include "base/model/volume.h"
+#include <sys/param.h>
+
 #include "vxconfigd/metadata/volume/plex_state.h"
-#include "base/model/record_list.h"
 
 /* Returns 0 if this node cannot access the disk. */
 static uint32_t sector_of_disk(const struct plan_work *work, const Vx__Dm *dm)
@@ -14,16 +14,12 @@ static uint32_t sector_of_disk(const struct plan_work *work, const Vx__Dm *dm)
 	return disk != NULL ? disk->sector_bytes : 0;
 }
 
-/* The columns of a layered volume have the sector size of the whole. 0: the plex has no volume. */
+/* Returns the volume whose sector size counts: the layered one of a subvolume, or 0 for none. */
 static uint64_t sector_volume_rid(const Vx__Config *config, const Vx__Sd *sd)
 {
-	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
-	const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+	const Vx__Vol *vol = subdisk_volume(config, sd);
 
-	if (vol == NULL) {
-		return 0;
-	}
-	return vol->upper_rid != 0 ? vol->upper_rid : vol->rid;
+	return vol != NULL ? vol->upper_rid ?: vol->rid : 0;
 }
 
 /*
@@ -42,9 +38,7 @@ static uint32_t sector_of_volume(const struct plan_work *work, uint64_t rid)
 	}
 	for_each_subdisk (sd, config) {
 		if (sector_volume_rid(config, sd) == rid) {
-			uint32_t disk_bytes = sector_of_disk(work, subdisk_disk(config, sd));
-
-			bytes = disk_bytes > bytes ? disk_bytes : bytes;
+			bytes = MAX(bytes, sector_of_disk(work, subdisk_disk(config, sd)));
 		}
 	}
 	return bytes;
@@ -56,7 +50,7 @@ bool plan_sector_fits(struct plan_work *work, const Vx__Vol *vol, const Vx__Dm *
 		return true;
 	}
 
-	uint64_t rid = vol->upper_rid != 0 ? vol->upper_rid : vol->rid;
+	uint64_t rid = vol->upper_rid ?: vol->rid;
 	uint32_t bytes = sector_of_volume(work, rid);
 
 	if (bytes == 0 || sector_of_disk(work, dm) <= bytes) {
@@ -94,10 +88,8 @@ static void sector_record(struct plan_work *work, uint64_t rid)
 
 	uint32_t bytes = sector_of_volume(work, rid);
 
-	for_each_volume (vol, work->after) {
-		if (vol->rid == rid || vol->upper_rid == rid) {
-			vol->sector_bytes = bytes;
-		}
+	for_each_part (part, work->after, whole) {
+		part->sector_bytes = bytes;
 	}
 }
 
@@ -105,10 +97,10 @@ static void sector_record(struct plan_work *work, uint64_t rid)
 static uint64_t sector_changed_volume(const Vx__Config *config, const Vx__Config *other,
 				      const Vx__Sd *sd)
 {
-	size_t index = record_index(other, RECORD_SD, sd->rid);
+	const Vx__Sd *twin = record_find(other, RECORD_SD, sd->rid);
 	uint64_t rid = sector_volume_rid(config, sd);
 
-	return index == other->n_sd || sector_volume_rid(other, other->sd[index]) != rid ? rid : 0;
+	return twin == NULL || sector_volume_rid(other, twin) != rid ? rid : 0;
 }
 
 int plan_sector_finish(struct plan_work *work)
@@ -117,13 +109,13 @@ int plan_sector_finish(struct plan_work *work)
 		uint64_t rid = sector_changed_volume(work->after, work->before, sd);
 
 		if (rid != 0 && !plan_sector_fits(work, config_vol_rid(work->after, rid),
-						  config_dm_rid(work->after, sd->dm_rid))) {
+						  subdisk_disk(work->after, sd))) {
 			return sector_refuse(work);
 		}
 		sector_record(work, rid);
 	}
-	for_each_subdisk (other, work->before) {
-		sector_record(work, sector_changed_volume(work->before, work->after, other));
+	for_each_subdisk (sd, work->before) {
+		sector_record(work, sector_changed_volume(work->before, work->after, sd));
 	}
 	return 0;
 }

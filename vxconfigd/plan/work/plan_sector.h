@@ -11,7 +11,7 @@
  */
 bool plan_sector_fits(struct plan_work *work, const Vx__Vol *vol, const Vx__Dm *dm);
 
-/* After the planner found no space: adds a message if it passed a disk over for its sectors. */
+/* Call this when a planner finds no space. It names a disk that was skipped for its sectors. */
 void plan_sector_explain(struct plan_work *work);
 
 /*
