@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Lengths in the unit that -u selects. */
+/* Lengths in the unit that -u selects, and dates. */
 #include "vxconfigd/cmd/print/unit.h"
 
 #include <ctype.h>
@@ -47,5 +47,16 @@ struct unit_text unit_format(uint64_t sectors, char unit)
 	}
 	snprintf(out.text, sizeof(out.text), "%.2Lf%c",
 		 (long double)sectors / (long double)unit_sectors(index), units[index]);
+	return out;
+}
+
+struct unit_text unit_format_time(time_t seconds, const char *format)
+{
+	struct unit_text out = { "" };
+	struct tm local;
+
+	if (localtime_r(&seconds, &local) != NULL) {
+		strftime(out.text, sizeof(out.text), format, &local);
+	}
 	return out;
 }
