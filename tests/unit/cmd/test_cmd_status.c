@@ -17,12 +17,12 @@
 #include "vxconfigd/cmd/status/status_metrics.h"
 
 /* The nodes a and b share the group data, whose volume vol1 is mirrored on d1 and d2. */
-static struct status_answers answers;
+static struct status_replies replies;
 static Vx__AdmState *cluster;
 static Vx__Reply *storage;
 static Vx__GroupInfo *group;
 static Vx__IodReport *io;
-static struct event_memory memory;
+static struct event_state memory;
 static char words[1024];
 
 static void add_node(const char *name, uint32_t id)
@@ -103,7 +103,7 @@ static const char *joined(const struct json_object *object, const char *list, co
 
 static const char *problems(const char *health)
 {
-	struct json_object *model = status_model(&answers);
+	struct json_object *model = status_model(&replies);
 
 	ck_assert_str_eq(fact_text(model, "health"), health);
 	joined(model, "problems", "id");
@@ -113,8 +113,8 @@ static const char *problems(const char *health)
 
 static const char *events(void)
 {
-	struct json_object *model = status_model(&answers);
-	struct json_object *found = status_events(&memory, model, &answers);
+	struct json_object *model = status_model(&replies);
+	struct json_object *found = status_events(&memory, model, &replies);
 
 	joined(found, "events", "event");
 	json_object_put(found);
@@ -134,7 +134,7 @@ static void setup(void)
 	add_node("a", 1);
 	add_node("b", 2);
 	add_group();
-	answers = (struct status_answers){
+	replies = (struct status_replies){
 		.has_corosync_conf = true, .cluster = cluster, .storage = storage, .io = io
 	};
 	ck_assert_str_eq(events(), "");
@@ -142,7 +142,7 @@ static void setup(void)
 
 static void teardown(void)
 {
-	event_memory_free(&memory);
+	event_state_free(&memory);
 	proto_free(cluster);
 	proto_free(storage);
 	proto_free(io);
@@ -218,14 +218,14 @@ END_TEST
 
 START_TEST(what_happens_while_vxconfigd_hangs_is_reported_afterwards)
 {
-	answers.storage = NULL;
-	answers.error[STATUS_CONFIGD] = -VX_E_TIMEOUT;
+	replies.storage = NULL;
+	replies.error[STATUS_CONFIGD] = -VX_E_TIMEOUT;
 	ck_assert_str_eq(problems("unknown"), "daemon.hung");
 	ck_assert_str_eq(events(), "daemon.down health.changed");
 	group->config->plex[1]->kstate = VX__KSTATE__KS_DETACHED;
 	proto_string_set(&group->vol[0]->redundancy, "degraded");
-	answers.storage = storage;
-	answers.error[STATUS_CONFIGD] = 0;
+	replies.storage = storage;
+	replies.error[STATUS_CONFIGD] = 0;
 	ck_assert_str_eq(events(), "daemon.up plex.detached volume.degraded health.changed");
 	storage->n_group = 0;
 	ck_assert_str_eq(events(), "group.deported health.changed");
@@ -274,12 +274,12 @@ END_TEST
 
 START_TEST(only_a_cluster_node_needs_vxclustd)
 {
-	answers.cluster = NULL;
-	answers.error[STATUS_CLUSTD] = -VX_E_NODAEMON;
+	replies.cluster = NULL;
+	replies.error[STATUS_CLUSTD] = -VX_E_NODAEMON;
 	ck_assert_str_eq(problems("critical"), "cluster.out");
-	answers.has_corosync_conf = false;
+	replies.has_corosync_conf = false;
 	ck_assert_str_eq(problems("ok"), "");
-	answers.error[STATUS_IOD] = -EACCES;
+	replies.error[STATUS_IOD] = -EACCES;
 	ck_assert_str_eq(problems("unknown"), "daemon.denied");
 }
 END_TEST
@@ -313,7 +313,7 @@ START_TEST(labels_are_escaped_and_buckets_are_cumulative)
 	PROTO_ADD(io->stat, io->n_stat, stat);
 	proto_string_set(&cluster->view->cluster, "x\"} 1\n");
 
-	struct json_object *model = status_model(&answers);
+	struct json_object *model = status_model(&replies);
 
 	status_metrics_print(model, io, out);
 	fclose(out);

@@ -4,7 +4,9 @@
 
 #include <inttypes.h>
 
-/* The writes that multipath sends again need time too. */
+#include "base/limits.h"
+
+/* Multipath also needs time to send the failed writes again. */
 #define FAILOVER_MARGIN_S 2
 
 static void check_patterns(struct check *check)
@@ -126,7 +128,7 @@ static void check_failover(struct check *check)
 	if (slowest == NULL) {
 		return;
 	}
-	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+	for (size_t i = 0; i < VX_COUNT_OF(keys); i++) {
 		int64_t limit_s = fact_number(check->conf, keys[i]);
 
 		if (limit_s == 0 || limit_s >= failover_s + FAILOVER_MARGIN_S) {

@@ -86,8 +86,7 @@ static void check_devices(struct check *check)
 	if (uncovered.count > 0) {
 		check_add(check, CHECK_ERROR, "fencing.devices",
 			  "No fence device covers %s. After the loss of such a node, the volumes "
-			  "stay "
-			  "frozen on all others.",
+			  "stay frozen on all others.",
 			  uncovered.text);
 		check_remedy(check, "Create or enable a fence device, or add the node to its "
 				    "pcmk_host_list or pcmk_host_map.");
@@ -142,7 +141,7 @@ static void check_race(struct check *check)
 			  fact_is(device, "agent", "fence_mpath");
 		registers_again = registers_again || fact_is(device, "agent", "fence_scsi");
 	}
-	/* No delay helps, because the loser runs on. */
+	/* No delay helps here, because the fenced node keeps running. */
 	if (registers_again &&
 	    fact_flag(fact_get(check->facts, "coverage"), "reservation_fencing")) {
 		check_add(check, CHECK_ERROR, "fencing.race",

@@ -16,20 +16,21 @@
 #include <json-c/json_tokener.h>
 #include <linux/io_uring.h>
 
-#include "base/model/volume.h"
-#include "base/process/capture.h"
-#include "base/process/child.h"
 #include "base/conf/conf.h"
 #include "base/conf/conf_patterns.h"
-#include "base/process/daemon.h"
 #include "base/device/disk_paths.h"
+#include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/facts.h"
-#include "base/ipc/ipc.h"
+#include "base/ipc/ipc_utility.h"
 #include "base/limits.h"
+#include "base/model/volume.h"
 #include "base/paths.h"
-#include "base/device/sysfs.h"
+#include "base/process/capture.h"
+#include "base/process/child.h"
+#include "base/process/daemon.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/verb.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/print_path.h"
 #include "vxconfigd/metadata/volume/unlogged.h"
@@ -44,8 +45,8 @@ struct probe {
 
 /* ---- the kernel ---- */
 
-/* Closes fd. */
-static void note_open(struct json_object *facts, const char *key, int fd)
+/* Records why the open failed, or closes fd. */
+static void add_open(struct json_object *facts, const char *key, int fd)
 {
 	fact_set_text(facts, key, "%s", fd < 0 ? strerror(errno) : "");
 	if (fd >= 0) {
@@ -59,9 +60,9 @@ static void probe_kernel(const struct probe *probe, struct json_object *facts)
 	char disabled[8];
 
 	(void)probe;
-	note_open(facts, "io_uring", (int)syscall(SYS_io_uring_setup, 1, &params));
-	note_open(facts, "fuse", open("/dev/fuse", O_RDWR | O_CLOEXEC));
-	note_open(facts, "loop", open("/dev/loop-control", O_RDWR | O_CLOEXEC));
+	add_open(facts, "io_uring", (int)syscall(SYS_io_uring_setup, 1, &params));
+	add_open(facts, "fuse", open("/dev/fuse", O_RDWR | O_CLOEXEC));
+	add_open(facts, "loop", open("/dev/loop-control", O_RDWR | O_CLOEXEC));
 	if (sysfs_read("/proc/sys/kernel", "io_uring_disabled", disabled, sizeof(disabled))) {
 		fact_set_text(facts, "io_uring_disabled", "%s", disabled);
 	}
@@ -69,8 +70,7 @@ static void probe_kernel(const struct probe *probe, struct json_object *facts)
 
 /* ---- vxha.conf ---- */
 
-/* Counts the devices that the patterns match, each once however many names it has. None is opened.
- */
+/* Counts the devices that match the patterns, each only once. It does not open them. */
 static size_t count_devices(const char *patterns)
 {
 	glob_t paths = { 0 };
@@ -153,7 +153,7 @@ static bool files_differ(const char *left_path, const char *right_path)
 	return differ;
 }
 
-static void note_membership(const Vx__AdmState *state, struct json_object *facts)
+static void add_membership(const Vx__AdmState *state, struct json_object *facts)
 {
 	fact_set_text(facts, "state", "%s",
 		      state->state == VX__NODE_STATE__NODE_MEMBER    ? "member"
@@ -176,24 +176,20 @@ static void note_membership(const Vx__AdmState *state, struct json_object *facts
 
 static int ask_membership(struct ipc_call *call, struct json_object *facts)
 {
-	Vx__Register hello = VX__REGISTER__INIT;
 	Vx__AdmQuery query = VX__ADM_QUERY__INIT;
 	Vx__Ipc question = VX__IPC__INIT, *answer;
-	int rc;
 
-	hello.client = VX__CLIENT__CLIENT_ADM;
-	hello.pid = (uint32_t)getpid();
-	question.body_case = VX__IPC__BODY_REG;
-	question.reg = &hello;
-	rc = ipc_call_send(call, &question);
 	question.body_case = VX__IPC__BODY_ADM_QUERY;
 	question.adm_query = &query;
-	rc = rc != 0 ? rc : ipc_call_ask(call, &question, VX_ADM_ANSWER_MS, &answer);
+
+	int rc = ipc_register_utility(call);
+
+	rc = rc ?: ipc_call_ask(call, &question, VX_ADM_ANSWER_MS, &answer);
 	if (rc != 0) {
 		return rc;
 	}
 	if (answer->body_case == VX__IPC__BODY_ADM_STATE) {
-		note_membership(answer->adm_state, facts);
+		add_membership(answer->adm_state, facts);
 	} else {
 		rc = -VX_E_PROTO;
 	}
@@ -257,7 +253,7 @@ static void probe_daemon(const struct probe *probe, struct json_object *facts)
 
 /* ---- disk groups and disks ---- */
 
-static void note_multipath(const char *device, struct json_object *disk)
+static void add_multipath(const char *device, struct json_object *disk)
 {
 	struct disk_paths count = disk_paths_count(device);
 
@@ -270,7 +266,7 @@ static void note_multipath(const char *device, struct json_object *disk)
 	}
 }
 
-static struct json_object *note_disk(const struct path_row *row, struct json_object *facts)
+static struct json_object *add_disk(const struct path_row *row, struct json_object *facts)
 {
 	struct json_object *disk = fact_add_item(facts, "disks");
 	const Vx__DiskInfo *info = row->disk;
@@ -281,11 +277,11 @@ static struct json_object *note_disk(const struct path_row *row, struct json_obj
 	}
 	fact_set_text(disk, "name", "%s", info->disk[0] != '\0' ? info->disk : info->device);
 	fact_set_text(disk, "group", "%s", info->disk[0] != '\0' ? info->group : "");
-	note_multipath(info->target[0] != '\0' ? info->target : info->path, disk);
+	add_multipath(info->target[0] != '\0' ? info->target : info->path, disk);
 	return disk;
 }
 
-static void note_paths(const Vx__Reply *reply, struct json_object *facts)
+static void add_paths(const Vx__Reply *reply, struct json_object *facts)
 {
 	const struct disk_choice all = { .group = "" };
 	struct json_object *disk = NULL;
@@ -294,7 +290,7 @@ static void note_paths(const Vx__Reply *reply, struct json_object *facts)
 
 	for (size_t i = 0; i < count; i++) {
 		if (i == 0 || strcmp(row[i].diskid, row[i - 1].diskid) != 0) {
-			disk = note_disk(&row[i], facts);
+			disk = add_disk(&row[i], facts);
 		}
 		if (strcmp(row[i].state, "DISABLED") == 0) {
 			fact_add_word(disk, "missing_on", row[i].node);
@@ -307,7 +303,7 @@ static void note_paths(const Vx__Reply *reply, struct json_object *facts)
 	}
 }
 
-static void note_groups(const Vx__Reply *reply, struct json_object *facts)
+static void add_groups(const Vx__Reply *reply, struct json_object *facts)
 {
 	for (size_t i = 0; i < reply->n_group; i++) {
 		const Vx__GroupInfo *info = reply->group[i];
@@ -322,7 +318,7 @@ static void note_groups(const Vx__Reply *reply, struct json_object *facts)
 	}
 }
 
-static void note_unlogged(const Vx__Reply *reply, struct json_object *facts)
+static void add_unlogged(const Vx__Reply *reply, struct json_object *facts)
 {
 	char cost[UNLOGGED_TEXT_SIZE];
 
@@ -341,18 +337,16 @@ static void note_unlogged(const Vx__Reply *reply, struct json_object *facts)
 	}
 }
 
-/* Sends what the utility would send, and has note() turn the reply into facts. */
-static void ask_configd(const char *tool, const char *verb,
-			void (*note)(const Vx__Reply *reply, struct json_object *facts),
+/* Sends the request of that verb, and has add() turn the reply into facts. */
+static void ask_configd(enum verb_id verb,
+			void (*add)(const Vx__Reply *reply, struct json_object *facts),
 			struct json_object *facts)
 {
-	Vx__Request request = VX__REQUEST__INIT;
+	Vx__Request request = request_of_verb(verb);
 	Vx__Ipc question = VX__IPC__INIT, *answer;
 	struct ipc_call *call;
 	int rc = ipc_call_open(IPC_CONFIGD, &call);
 
-	request.tool = (char *)tool;
-	request.verb = (char *)verb;
 	request.pid = (uint32_t)getpid();
 	question.body_case = VX__IPC__BODY_REQUEST;
 	question.request = &request;
@@ -369,7 +363,7 @@ static void ask_configd(const char *tool, const char *verb,
 	} else if (answer->reply->exit_code != 0 && answer->reply->n_message > 0) {
 		fact_set_text(facts, "failure", "%s", answer->reply->message[0]->text);
 	} else {
-		note(answer->reply, facts);
+		add(answer->reply, facts);
 	}
 	vx__ipc__free_unpacked(answer, NULL);
 }
@@ -377,16 +371,16 @@ static void ask_configd(const char *tool, const char *verb,
 static void probe_storage(const struct probe *probe, struct json_object *facts)
 {
 	(void)probe;
-	ask_configd("vxdg", "list", note_groups, facts);
+	ask_configd(VERB_vxdg_list, add_groups, facts);
 	if (fact_is(facts, "failure", "")) {
-		ask_configd("vxinfo", "info", note_unlogged, facts);
-		ask_configd("vxdisk", "path", note_paths, facts);
+		ask_configd(VERB_vxinfo_info, add_unlogged, facts);
+		ask_configd(VERB_vxdisk_path, add_paths, facts);
 	}
 }
 
 /* ---- running the probes ---- */
 
-/* Runs in the child. A probe without a function is a question to vxclustadm. */
+/* Runs in the child. A probe without a function runs vxclustadm. */
 static int probe_main(const void *ctx)
 {
 	const struct probe *probe = ctx;

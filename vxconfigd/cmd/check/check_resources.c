@@ -3,6 +3,7 @@
 #include "vxconfigd/cmd/check/check_rules.h"
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "base/timeouts.h"
 
@@ -19,23 +20,18 @@ static int64_t check_stall_s(const struct check *check)
 	       1000;
 }
 
-static int64_t longer(int64_t left, int64_t right)
-{
-	return left > right ? left : right;
-}
-
 /* The longest time from Corosync's report of a loss to the end of one attempt to fence. */
 static int64_t fencing_s(const struct check *check)
 {
 	int64_t standard_s = fact_number(check->pacemaker, "fencing_timeout_s");
-	int64_t longest_s = longer(standard_s, check_watchdog_wait_s(check));
+	int64_t longest_s = MAX(standard_s, check_watchdog_wait_s(check));
 
 	FACT_FOR_EACH (device, check->pacemaker, "fence_devices") {
 		int64_t own_s = fact_number(device, "timeout_s");
+		int64_t total_s = (own_s > 0 ? own_s : standard_s) + fact_number(device, "delay_s");
 
 		if (check_device_fences(device)) {
-			longest_s = longer(longest_s, (own_s > 0 ? own_s : standard_s) +
-							      fact_number(device, "delay_s"));
+			longest_s = MAX(longest_s, total_s);
 		}
 	}
 	return longest_s + fact_number(check->pacemaker, "priority_delay_s");

@@ -50,7 +50,7 @@ struct check_names check_names_of(const struct json_object *object, const char *
 bool check_device_fences(const struct json_object *device);
 /* Returns true if Pacemaker takes a lost node for fenced once the watchdog time-out has passed. */
 bool check_trusts_watchdog(const struct check *check);
-/* How long Pacemaker waits for that. */
+/* Returns how long Pacemaker waits for the watchdog. */
 int64_t check_watchdog_wait_s(const struct check *check);
 
 /* Returns true if vxiod runs on a machine that belongs to no cluster. */

@@ -6,6 +6,8 @@
 #include <errno.h>
 #include <limits.h>
 #include <signal.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -14,7 +16,6 @@
 #include "base/limits.h"
 #include "base/process/spawn.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
@@ -49,7 +50,7 @@ static const char *hook_obstacle(const char *path)
 	return NULL;
 }
 
-/* The event is in a file in memory, so a hook that does not read it blocks nobody. */
+/* The event is in a file in memory, so a hook that does not read it cannot block vxnotify. */
 static int hook_spawn(const char *path, struct json_object *event, char *const *environment,
 		      pid_t *out_pid)
 {

@@ -10,7 +10,7 @@ struct json_object;
 struct event_hooks {
 	const char *directory;
 	int timeout_ms; /* for each program, which is then killed with its process group */
-	FILE *err;	/* hears of each program that failed or was passed over */
+	FILE *err;	/* gets a message for each program that failed or was skipped */
 };
 
 /* Runs one program after the other, in the order of their names. */

@@ -22,7 +22,7 @@ struct event_queue {
 	bool closing, broken;
 };
 
-/* An event counts until it has been consumed. */
+/* An event keeps its place in the ring until consume() has returned. */
 static void *queue_run(void *ctx)
 {
 	struct event_queue *queue = ctx;
@@ -92,7 +92,7 @@ void event_queue_put(struct event_queue *queue, struct json_object *event)
 	if (!fits) {
 		const char *name = fact_text(event, "event");
 
-		queue->missed = queue->missed != NULL ? queue->missed : facts_new();
+		queue->missed = queue->missed ?: facts_new();
 		fact_set_number(queue->missed, name, fact_number(queue->missed, name) + 1);
 		json_object_put(event);
 	}

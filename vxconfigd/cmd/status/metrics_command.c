@@ -18,10 +18,10 @@
 static void metrics_write(FILE *out)
 {
 	struct status_source *source = status_source_new(VX_STATUS_ANSWER_MS);
-	const struct status_answers *answers = status_source_ask(source, STATUS_COUNTERS);
-	struct json_object *model = status_model(answers);
+	const struct status_replies *replies = status_source_ask(source, STATUS_COUNTERS);
+	struct json_object *model = status_model(replies);
 
-	status_metrics_print(model, answers->io, out);
+	status_metrics_print(model, replies->io, out);
 	json_object_put(model);
 	status_source_free(source);
 }

@@ -11,7 +11,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_task.h"
 
 #define UNKNOWN_STATE NULL
@@ -32,7 +32,7 @@ static const struct rule {
 	{ "node", "member", "node.joined", "info", true, "Node %s is a member.%s" },
 	{ "master", NULL, "master.changed", "info", true, "Node %s is the master.%s" },
 	{ "import", "here", "group.imported", "info", true, "Disk group %s is imported.%s" },
-	{ "import", "gone", "group.deported", "info", false, "Disk group %s is no longer imported here.%s" },
+	{ "import", "deported", "group.deported", "info", false, "Disk group %s is no longer imported here.%s" },
 	{ "group", "disabled", "group.disabled", "critical", true, "Disk group %s is disabled: %s." },
 	{ "group", "enabled", "group.enabled", "info", false, "Disk group %s is enabled.%s" },
 	{ "path", "down", "path.down", "warning", true, "Disk %s is not accessible on node %s." },
@@ -78,9 +78,10 @@ static const struct rule {
 /* The observations are kept in one part for each daemon, and in one that is always known. */
 struct diff {
 	const struct json_object *model;
+	const struct status_replies *replies;
 	struct json_object *before, *now; /* of the present part: from key to state */
 	struct json_object *result;
-	bool learning;
+	bool is_first; /* The first call only learns the state, and reports nothing. */
 };
 
 struct observation {
@@ -123,7 +124,7 @@ static struct json_object *diff_add(struct diff *diff, const char *name, const c
 
 static void diff_report(struct diff *diff, const struct observation *seen, bool is_new)
 {
-	for (size_t i = 0; i < VX_COUNT_OF(rules) && !diff->learning; i++) {
+	for (size_t i = 0; i < VX_COUNT_OF(rules) && !diff->is_first; i++) {
 		const struct rule *rule = &rules[i];
 		char name[KEY_MAX], text[2 * VX_REASON_MAX];
 
@@ -166,39 +167,36 @@ static void observe(struct diff *diff, struct observation seen)
 	}
 }
 
+/* The members after state may be left out. */
+#define OBSERVATION(...) (&(struct observation){ .kind = __VA_ARGS__ })
+#define OBSERVE(diff, ...) observe(diff, *OBSERVATION(__VA_ARGS__))
+
 /* ---- the parts ---- */
 
-static void observe_daemons(struct diff *diff, const struct status_answers *answers)
+static void observe_daemons(struct diff *diff)
 {
-	(void)answers;
 	FACT_FOR_EACH (daemon, diff->model, "daemons") {
-		observe(diff,
-			(struct observation){ "daemon", "", fact_text(daemon, "name"),
-					      fact_is(daemon, "state", "running") ? "up" : "down",
-					      fact_text(daemon, "state"), NULL });
+		OBSERVE(diff, "daemon", "", fact_text(daemon, "name"),
+			fact_is(daemon, "state", "running") ? "up" : "down",
+			fact_text(daemon, "state"));
 	}
 }
 
-static void observe_cluster(struct diff *diff, const struct status_answers *answers)
+static void observe_cluster(struct diff *diff)
 {
 	const struct json_object *cluster = fact_get(diff->model, "cluster");
 	const char *master = fact_text(cluster, "master");
 	const char *quorum = fact_flag(cluster, "quorate") ? "held" : "lost";
 
-	(void)answers;
 	if (fact_count(diff->model, "nodes") == 0) {
-		observe(diff, (struct observation){ "node", "", fact_text(diff->model, "node"),
-						    "out", NULL, NULL });
+		OBSERVE(diff, "node", "", fact_text(diff->model, "node"), "out");
 		return;
 	}
 	FACT_FOR_EACH (node, diff->model, "nodes") {
-		observe(diff, (struct observation){ "node", "", fact_text(node, "name"),
-						    fact_text(node, "state"), NULL, NULL });
+		OBSERVE(diff, "node", "", fact_text(node, "name"), fact_text(node, "state"));
 	}
-	observe(diff, (struct observation){ "quorum", "", fact_text(cluster, "name"), quorum, NULL,
-					    NULL });
-	observe(diff, (struct observation){ "master", "", master,
-					    master[0] != '\0' ? master : UNKNOWN_STATE, NULL, "" });
+	OBSERVE(diff, "quorum", "", fact_text(cluster, "name"), quorum);
+	OBSERVE(diff, "master", "", master, master[0] != '\0' ? master : UNKNOWN_STATE, NULL, "");
 }
 
 static const char *path_state(const struct json_object *path)
@@ -216,7 +214,7 @@ static void observe_path(struct diff *diff, const struct json_object *disk, cons
 	char key[KEY_MAX];
 
 	snprintf(key, sizeof(key), "%s/%s %s", group, name, node);
-	observe(diff, (struct observation){ "path", group, name, state, node, key });
+	OBSERVE(diff, "path", group, name, state, node, key);
 }
 
 static void observe_disk(struct diff *diff, const struct json_object *disk)
@@ -232,10 +230,9 @@ static void observe_disk(struct diff *diff, const struct json_object *disk)
 		observe_path(diff, disk, fact_text(path, "node"), path_state(path));
 		state = fact_is(path, "state", "up") ? "online" : state;
 	}
-	observe(diff, (struct observation){ "disk", group, name, state, NULL, NULL });
-	observe(diff, (struct observation){ "failing", group, name,
-					    fact_flag(disk, "failing") ? "yes" : "no",
-					    fact_text(disk, "failing_text"), NULL });
+	OBSERVE(diff, "disk", group, name, state);
+	OBSERVE(diff, "failing", group, name, fact_flag(disk, "failing") ? "yes" : "no",
+		fact_text(disk, "failing_text"));
 }
 
 static void observe_volume(struct diff *diff, const struct json_object *volume)
@@ -248,28 +245,22 @@ static void observe_volume(struct diff *diff, const struct json_object *volume)
 		const char *state = fact_is(plex, "state", "stopped") ? UNKNOWN_STATE
 								      : fact_text(plex, "state");
 
-		observe(diff, (struct observation){ "plex", group, fact_text(plex, "name"), state,
-						    name, NULL });
+		OBSERVE(diff, "plex", group, fact_text(plex, "name"), state, name);
 	}
-	observe(diff,
-		(struct observation){ "unreadable", group, name,
-				      fact_number(volume, "unreadable_bytes") > 0 ? "some" : "none",
-				      fact_text(volume, "unreadable_sectors"), NULL });
+	OBSERVE(diff, "unreadable", group, name,
+		fact_number(volume, "unreadable_bytes") > 0 ? "some" : "none",
+		fact_text(volume, "unreadable_sectors"));
 	if (fact_is(volume, "parent", "")) {
-		observe(diff,
-			(struct observation){ "redundancy", group, name,
-					      whole ? "whole" : fact_text(volume, "redundancy"),
-					      NULL, NULL });
-		observe(diff, (struct observation){ "volume", group, name,
-						    fact_text(volume, "state"), NULL, NULL });
+		OBSERVE(diff, "redundancy", group, name,
+			whole ? "whole" : fact_text(volume, "redundancy"));
+		OBSERVE(diff, "volume", group, name, fact_text(volume, "state"));
 	}
 }
 
 static void observe_link(struct diff *diff, const char *kind, const struct json_object *item)
 {
-	observe(diff,
-		(struct observation){ kind, fact_text(item, "group"), fact_text(item, "name"),
-				      fact_text(item, "state"), fact_text(item, "reason"), NULL });
+	OBSERVE(diff, kind, fact_text(item, "group"), fact_text(item, "name"),
+		fact_text(item, "state"), fact_text(item, "reason"));
 }
 
 /* A restore that has ended is no longer listed. */
@@ -284,10 +275,7 @@ static void observe_restores(struct diff *diff)
 
 		snprintf(key, sizeof(key), "restore %s/%s", group, name);
 		if (fact_get(diff->before, key) != NULL && fact_get(diff->now, key) == NULL) {
-			diff_report(
-				diff,
-				&(struct observation){ "restore", group, name, "none", NULL, NULL },
-				false);
+			diff_report(diff, OBSERVATION("restore", group, name, "none"), false);
 		}
 	}
 }
@@ -296,10 +284,9 @@ static void observe_cache(struct diff *diff, const struct json_object *cache)
 {
 	const char *state = fact_is(cache, "state", "idle") ? "ok" : fact_text(cache, "state");
 
-	observe(diff,
-		(struct observation){ "cache", fact_text(cache, "group"), fact_text(cache, "name"),
-				      fact_is(cache, "state", "unknown") ? UNKNOWN_STATE : state,
-				      fact_text(cache, "percent"), NULL });
+	OBSERVE(diff, "cache", fact_text(cache, "group"), fact_text(cache, "name"),
+		fact_is(cache, "state", "unknown") ? UNKNOWN_STATE : state,
+		fact_text(cache, "percent"));
 }
 
 static bool outcome_is_after(const Vx__Outcome *outcome, uint64_t epoch, uint64_t seq)
@@ -316,8 +303,7 @@ static void report_change(struct diff *diff, const char *group, const Vx__Author
 	json_add_text(diff_add(diff, "config.changed", "info", group, ""), "text", text);
 }
 
-/* The group remembers its last transactions, so none is lost between two looks unless all are new.
- */
+/* The records list the last transactions, so a poll misses some only if all of them are new. */
 static void observe_changes(struct diff *diff, const Vx__Config *config)
 {
 	const char *group = config->dg->name;
@@ -345,19 +331,20 @@ static void observe_changes(struct diff *diff, const Vx__Config *config)
 			report_change(diff, group, config->outcome[i]->author);
 		}
 	}
-	json_object_object_add(diff->now, key, facts_new());
-	json_add_number(fact_get(diff->now, key), "epoch", config->epoch);
-	json_add_number(fact_get(diff->now, key), "seq", config->seq);
+	struct json_object *now = json_add_object(diff->now, key);
+
+	json_add_number(now, "epoch", config->epoch);
+	json_add_number(now, "seq", config->seq);
 }
 
 /* A restarted vxconfigd lists the groups of a member only after it has rejoined the view. */
-static bool storage_is_known(const struct event_memory *memory, const struct json_object *model,
+static bool storage_is_known(const struct event_state *state, const struct json_object *model,
 			     const Vx__Reply *storage)
 {
 	return storage != NULL &&
 	       !(storage->groups_pending &&
 		 fact_is(fact_get(model, "cluster"), "state", "member") &&
-		 storage->n_group < fact_count(fact_get(memory->known, "storage"), "groups"));
+		 storage->n_group < fact_count(fact_get(state->known, "storage"), "groups"));
 }
 
 static void report_deported(struct diff *diff)
@@ -368,29 +355,27 @@ static void report_deported(struct diff *diff)
 
 		snprintf(key, sizeof(key), "import %s/", name);
 		if (fact_get(diff->now, key) == NULL) {
-			diff_report(diff,
-				    &(struct observation){ "import", name, "", "gone", NULL, NULL },
-				    false);
+			diff_report(diff, OBSERVATION("import", name, "", "deported"), false);
 		}
 	}
 }
 
-static void observe_storage(struct diff *diff, const struct status_answers *answers)
+static void observe_storage(struct diff *diff)
 {
 	FACT_FOR_EACH (group, diff->model, "groups") {
 		const char *name = fact_text(group, "name");
 
 		fact_add_word(diff->now, "groups", name);
-		observe(diff, (struct observation){ "import", name, "", "here", NULL, NULL });
-		observe(diff, (struct observation){ "group", name, "", fact_text(group, "state"),
-						    fact_text(group, "reason"), NULL });
+		OBSERVE(diff, "import", name, "", "here");
+		OBSERVE(diff, "group", name, "", fact_text(group, "state"),
+			fact_text(group, "reason"));
 	}
 	report_deported(diff);
 	FACT_FOR_EACH (disk, diff->model, "disks") {
 		observe_disk(diff, disk);
 	}
-	for (size_t i = 0; i < answers->storage->n_group; i++) {
-		observe_changes(diff, answers->storage->group[i]->config);
+	for (size_t i = 0; i < diff->replies->storage->n_group; i++) {
+		observe_changes(diff, diff->replies->storage->group[i]->config);
 	}
 	FACT_FOR_EACH (volume, diff->model, "volumes") {
 		observe_volume(diff, volume);
@@ -412,31 +397,31 @@ static void observe_task(struct diff *diff, const char *kind, const Vx__Task *ta
 	snprintf(key, sizeof(key), "%s/%s %" PRIu64 " %" PRIu64, task->group, task->volume,
 		 task->id, task->started_ms);
 	snprintf(detail, sizeof(detail), "%" PRIu64 " (%.16s)", task->id, task->type);
-	observe(diff, (struct observation){ kind, task->group, task->volume, state, detail, key });
+	OBSERVE(diff, kind, task->group, task->volume, state, detail, key);
 }
 
 /* vxiod keeps the tasks that have ended, so even a short one has an event. */
-static void observe_tasks(struct diff *diff, const struct status_answers *answers)
+static void observe_tasks(struct diff *diff)
 {
-	for (size_t i = 0; i < answers->io->n_finished; i++) {
-		observe_task(diff, "end", answers->io->finished[i],
-			     print_task_state(answers->io->finished[i]));
+	const Vx__IodReport *io = diff->replies->io;
+
+	for (size_t i = 0; i < io->n_finished; i++) {
+		observe_task(diff, "end", io->finished[i], print_task_state(io->finished[i]));
 	}
-	for (size_t i = 0; i < answers->io->n_task; i++) {
-		observe_task(diff, "task", answers->io->task[i], "running");
+	for (size_t i = 0; i < io->n_task; i++) {
+		observe_task(diff, "task", io->task[i], "running");
 	}
 }
 
-/* These end by themselves, and have events of their own. */
-static bool problem_is_passing(const struct json_object *problem)
+/* These problems end by themselves, and have events of their own. */
+static bool problem_is_transient(const struct json_object *problem)
 {
 	return fact_is(problem, "id", "volume.rebuilding") ||
 	       fact_is(problem, "id", "cluster.frozen") ||
 	       fact_is(problem, "id", "cluster.changing");
 }
 
-/* Returns the worst new problem, or NULL. Another one of the same object and severity is not new.
- */
+/* Returns the worst new problem, or NULL. Problems of one object and severity count as one. */
 static const struct json_object *observe_problems(struct diff *diff)
 {
 	const struct json_object *added = NULL;
@@ -447,7 +432,7 @@ static const struct json_object *observe_problems(struct diff *diff)
 			 fact_text(problem, fact_is(problem, "object", "") ? "id" : "object"));
 		fact_set_flag(diff->now, key, true);
 		if (added == NULL && !fact_flag(diff->before, key) &&
-		    !problem_is_passing(problem)) {
+		    !problem_is_transient(problem)) {
 			added = problem;
 		}
 	}
@@ -455,11 +440,10 @@ static const struct json_object *observe_problems(struct diff *diff)
 }
 
 /* A problem that leaves the health as bad as it was has an event in place of health.changed. */
-static void observe_health(struct diff *diff, const struct status_answers *answers)
+static void observe_health(struct diff *diff)
 {
 	const struct json_object *added = observe_problems(diff);
 
-	(void)answers;
 	if (added != NULL && fact_is(diff->before, "health ", fact_text(diff->model, "health"))) {
 		const char *severity =
 			fact_is(added, "severity", "critical") ? "critical" : "warning";
@@ -467,49 +451,49 @@ static void observe_health(struct diff *diff, const struct status_answers *answe
 		json_add_text(diff_add(diff, "problem.added", severity, "", ""), "text",
 			      fact_text(added, "text"));
 	}
-	observe(diff, (struct observation){
-			      "health", "", fact_text(diff->model, "node"),
-			      fact_text(diff->model, "health"),
-			      fact_text(fact_item(diff->model, "problems", 0), "text"), "" });
+	OBSERVE(diff, "health", "", fact_text(diff->model, "node"),
+		fact_text(diff->model, "health"),
+		fact_text(fact_item(diff->model, "problems", 0), "text"), "");
 }
 
-struct json_object *status_events(struct event_memory *memory, const struct json_object *model,
-				  const struct status_answers *answers)
+struct json_object *status_events(struct event_state *state, const struct json_object *model,
+				  const struct status_replies *replies)
 {
 	const struct {
 		const char *name;
 		bool is_known;
-		void (*observe)(struct diff *diff, const struct status_answers *answers);
+		void (*observe)(struct diff *diff);
 	} parts[] = {
 		{ "daemons", true, observe_daemons },
 		{ "cluster",
-		  answers->cluster != NULL || fact_is(fact_get(model, "cluster"), "state", "out"),
+		  replies->cluster != NULL || fact_is(fact_get(model, "cluster"), "state", "out"),
 		  observe_cluster },
-		{ "storage", storage_is_known(memory, model, answers->storage), observe_storage },
-		{ "tasks", answers->io != NULL, observe_tasks },
+		{ "storage", storage_is_known(state, model, replies->storage), observe_storage },
+		{ "tasks", replies->io != NULL, observe_tasks },
 		{ "health", true, observe_health },
 	};
 	struct diff diff = { .model = model,
+			     .replies = replies,
 			     .result = facts_new(),
-			     .learning = memory->known == NULL };
+			     .is_first = state->known == NULL };
 
 	json_list(diff.result, "events");
-	if (memory->known == NULL) {
-		memory->known = facts_new();
+	if (state->known == NULL) {
+		state->known = facts_new();
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(parts); i++) {
 		if (parts[i].is_known) {
-			diff.before = fact_get(memory->known, parts[i].name);
+			diff.before = fact_get(state->known, parts[i].name);
 			diff.now = facts_new();
-			parts[i].observe(&diff, answers);
-			json_object_object_add(memory->known, parts[i].name, diff.now);
+			parts[i].observe(&diff);
+			json_object_object_add(state->known, parts[i].name, diff.now);
 		}
 	}
 	return diff.result;
 }
 
-void event_memory_free(struct event_memory *memory)
+void event_state_free(struct event_state *state)
 {
-	json_object_put(memory->known);
-	memory->known = NULL;
+	json_object_put(state->known);
+	state->known = NULL;
 }

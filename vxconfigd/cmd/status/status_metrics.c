@@ -5,8 +5,9 @@
 #include <inttypes.h>
 #include <stddef.h>
 
+#include <json-c/json_object.h>
+
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/print/json.h"
 
 #define LABELS_MAX 2048
 /* The histograms have every second class of the counters: 16 us, 64 us, and so on up to 4.2 s. */
@@ -122,8 +123,8 @@ static struct labels item_labels(const struct metrics *metrics, const char *list
 	} else if (strcmp(list, "restores") == 0) {
 		labels_add(&labels, "volume", fact_text(item, "name"));
 	} else {
-		snprintf(kind, sizeof(kind), "%.*s", (int)strlen(list) - 1,
-			 list); /* the singular */
+		/* The label is the singular of the list's name. */
+		snprintf(kind, sizeof(kind), "%.*s", (int)strlen(list) - 1, list);
 		labels_add(&labels, kind, fact_text(item, "name"));
 	}
 	return labels;

@@ -5,7 +5,7 @@
 #include <errno.h>
 
 #include "base/errors.h"
-#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_task.h"
 
 #define STATUS_SCHEMA 1
@@ -26,13 +26,13 @@ static const char *daemon_state(int error)
 	}
 }
 
-static void add_daemons(struct json_object *model, const struct status_answers *answers)
+static void add_daemons(struct json_object *model, const struct status_replies *replies)
 {
 	struct json_object *list = json_list(model, "daemons");
 
 	for (enum status_daemon i = 0; i < STATUS_DAEMON_COUNT; i++) {
 		struct json_object *daemon = json_entry(list);
-		int error = answers->error[i];
+		int error = replies->error[i];
 
 		json_add_text(daemon, "name", status_daemon_name(i));
 		json_add_text(daemon, "state", daemon_state(error));
@@ -40,16 +40,16 @@ static void add_daemons(struct json_object *model, const struct status_answers *
 	}
 }
 
-static const char *membership(const struct status_answers *answers)
+static const char *membership(const struct status_replies *replies)
 {
-	if (answers->error[STATUS_CLUSTD] == -VX_E_NODAEMON) {
-		return answers->has_corosync_conf ? "out" : "none";
+	if (replies->error[STATUS_CLUSTD] == -VX_E_NODAEMON) {
+		return replies->has_corosync_conf ? "out" : "none";
 	}
-	if (answers->cluster == NULL) {
+	if (replies->cluster == NULL) {
 		return "unknown";
 	}
 
-	Vx__NodeState state = answers->cluster->state;
+	Vx__NodeState state = replies->cluster->state;
 
 	if (state == VX__NODE_STATE__NODE_MEMBER) {
 		return "member";
@@ -71,17 +71,16 @@ static const char *master_name(const Vx__AdmState *state)
 	return "";
 }
 
-static void add_cluster(struct json_object *model, const struct status_answers *answers)
+static void add_cluster(struct json_object *model, const struct status_replies *replies)
 {
 	static const Vx__AdmState absent = VX__ADM_STATE__INIT;
-	const Vx__AdmState *state = answers->cluster != NULL ? answers->cluster : &absent;
-	struct json_object *cluster = facts_new();
+	const Vx__AdmState *state = replies->cluster ?: &absent;
+	struct json_object *cluster = json_add_object(model, "cluster");
 	bool is_out = state->state == VX__NODE_STATE__NODE_OUT;
 	bool frozen = state->state == VX__NODE_STATE__NODE_MEMBER && !state->view_open;
 
-	json_object_object_add(model, "cluster", cluster);
 	json_add_text(cluster, "name", state->view != NULL ? state->view->cluster : "");
-	json_add_text(cluster, "state", membership(answers));
+	json_add_text(cluster, "state", membership(replies));
 	json_add_text(cluster, "reason", is_out ? state->reason : "");
 	json_add_bool(cluster, "quorate", state->quorate);
 	json_add_text(cluster, "master", master_name(state));
@@ -109,10 +108,10 @@ static const char *node_role(const Vx__NodeInfo *info)
 	return info->master ? "master" : "slave";
 }
 
-static void add_nodes(struct json_object *model, const struct status_answers *answers)
+static void add_nodes(struct json_object *model, const struct status_replies *replies)
 {
 	struct json_object *list = json_list(model, "nodes");
-	const Vx__AdmState *state = answers->cluster;
+	const Vx__AdmState *state = replies->cluster;
 
 	/* A node without a view knows nothing about the others. */
 	for (size_t i = 0; state != NULL && state->view != NULL && i < state->n_node; i++) {
@@ -126,7 +125,7 @@ static void add_nodes(struct json_object *model, const struct status_answers *an
 		json_add_text(node, "role", node_role(info));
 		json_add_bool(node, "local", info->nodeid == state->self);
 		json_add_bool(node, "silent",
-			      member && node_is_silent(answers->storage, info->nodeid));
+			      member && node_is_silent(replies->storage, info->nodeid));
 	}
 }
 
@@ -172,35 +171,35 @@ static void add_reconfigurations(struct json_object *model, const Vx__AdmState *
 	}
 }
 
-static const char *local_name(const struct status_answers *answers)
+static const char *local_name(const struct status_replies *replies)
 {
-	const Vx__AdmState *state = answers->cluster;
+	const Vx__AdmState *state = replies->cluster;
 
 	for (size_t i = 0; state != NULL && i < state->n_node; i++) {
 		if (state->node[i]->nodeid == state->self) {
 			return state->node[i]->name;
 		}
 	}
-	return answers->host;
+	return replies->host;
 }
 
-struct json_object *status_model(const struct status_answers *answers)
+struct json_object *status_model(const struct status_replies *replies)
 {
 	struct json_object *model = facts_new();
 
 	json_add_number(model, "schema", STATUS_SCHEMA);
-	json_add_number(model, "time_ms", answers->time_ms);
-	json_add_text(model, "node", local_name(answers));
+	json_add_number(model, "time_ms", replies->time_ms);
+	json_add_text(model, "node", local_name(replies));
 	/* These two are filled in last, but a reader should meet them first. */
 	json_add_text(model, "health", "ok");
 	json_list(model, "problems");
-	add_daemons(model, answers);
-	add_cluster(model, answers);
-	add_nodes(model, answers);
-	status_add_storage(model, answers);
-	add_tasks(model, answers->io);
-	status_add_snapshots(model, answers);
-	add_reconfigurations(model, answers->cluster);
+	add_daemons(model, replies);
+	add_cluster(model, replies);
+	add_nodes(model, replies);
+	status_add_storage(model, replies);
+	add_tasks(model, replies->io);
+	status_add_snapshots(model, replies);
+	add_reconfigurations(model, replies->cluster);
 	status_add_problems(model);
 	return model;
 }

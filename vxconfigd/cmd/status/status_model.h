@@ -11,13 +11,13 @@
 #include "vxconfigd/cmd/status/status_source.h"
 
 /* The caller frees it with json_object_put(). */
-struct json_object *status_model(const struct status_answers *answers);
+struct json_object *status_model(const struct status_replies *replies);
 
 /* For the parts of the model. */
-void status_add_storage(struct json_object *model, const struct status_answers *answers);
+void status_add_storage(struct json_object *model, const struct status_replies *replies);
 void status_add_task(struct json_object *model, const Vx__Task *info);
-/* This one needs the groups and the tasks. */
-void status_add_snapshots(struct json_object *model, const struct status_answers *answers);
+/* The model must have its groups and tasks already. */
+void status_add_snapshots(struct json_object *model, const struct status_replies *replies);
 void status_add_sites(struct json_object *model, const Vx__Config *config);
 void status_add_problems(struct json_object *model);
 

@@ -5,9 +5,9 @@
  */
 #include <errno.h>
 #include <stdarg.h>
+#include <string.h>
 
 #include "base/errors.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
 
@@ -322,8 +322,7 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 			name);
 		remedy(judge,
 		       "Bring it back, or replace it: vxdisk setup DEVICE; vxdg -g %s -k rmdisk "
-		       "%s; "
-		       "vxdg -g %s -k adddisk %s=DEVICE",
+		       "%s; vxdg -g %s -k adddisk %s=DEVICE",
 		       group, name, group, name);
 	}
 	judge_failing(judge, disk);
@@ -418,7 +417,7 @@ static void remedy_recover(struct judge *judge, const struct json_object *volume
 	}
 }
 
-/* A layered volume stands for its columns. */
+/* The problems of subvolumes are reported for their layered volume. */
 static void judge_volume(struct judge *judge, const struct json_object *volume)
 {
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
@@ -426,8 +425,7 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 	if (fact_text(volume, "undecided")[0] != '\0') {
 		problem(judge, CRITICAL, "volume.undecided", volume,
 			"Volume %s/%s cannot start: its backup cannot know which of the plexes %s "
-			"is "
-			"current.",
+			"is current.",
 			group, name, fact_text(volume, "undecided"));
 		remedy(judge,
 		       "vxvol -g %s verify %s; if they differ, look at each (see vxmend(8)), then: "

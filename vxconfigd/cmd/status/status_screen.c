@@ -5,10 +5,10 @@
 #include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
 #include <json-c/json_object.h>
 
+#include "base/text.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/status/status_model.h"
@@ -22,7 +22,7 @@ struct section {
 	/* Returns false for an item that has no row. */
 	bool (*is_listed)(const struct json_object *item);
 	/* The rows of items that need attention come first. */
-	bool (*is_well)(const struct json_object *item);
+	bool (*is_healthy)(const struct json_object *item);
 	void (*add_cells)(struct table *table, const struct json_object *item);
 };
 
@@ -100,14 +100,12 @@ static void print_cluster(const struct json_object *model, FILE *out)
 	fprintf(out, "\nCluster %s %s quorum, and runs protocol %s.\n", fact_text(cluster, "name"),
 		fact_flag(cluster, "quorate") ? "has" : "has no", fact_text(cluster, "protocol"));
 	if (last != NULL) {
-		time_t seconds = (time_t)(fact_number(last, "time_ms") / 1000);
-		struct tm local;
-		char when[32];
+		const struct unit_text when =
+			unit_format_time(fact_number(last, "time_ms") / 1000, "%F %T");
 
-		strftime(when, sizeof(when), "%F %T", localtime_r(&seconds, &local));
 		fprintf(out, "%s freeze: %s ms at %s (%s), of which %s ms for fencing.\n",
 			fact_flag(last, "done") ? "Last" : "Present", fact_text(last, "freeze_ms"),
-			when, fact_text(last, "cause"), fact_text(last, "fencing_ms"));
+			when.text, fact_text(last, "cause"), fact_text(last, "fencing_ms"));
 	}
 }
 
@@ -156,10 +154,8 @@ static void disk_cells(struct table *table, const struct json_object *disk)
 	char paths[VX_REASON_MAX] = "";
 
 	FACT_FOR_EACH (path, disk, "paths") {
-		size_t used = strlen(paths);
-
-		snprintf(paths + used, sizeof(paths) - used, "%s%s:%s", used > 0 ? " " : "",
-			 fact_text(path, "node"), fact_text(path, "state"));
+		text_append(paths, sizeof(paths), "%s%s:%s", paths[0] != '\0' ? " " : "",
+			    fact_text(path, "node"), fact_text(path, "state"));
 	}
 	table_cell(table, "%s/%s", fact_text(disk, "group"), fact_text(disk, "name"));
 	table_cell(table, "%s%s", fact_text(disk, "state"),
@@ -224,17 +220,17 @@ static void site_cells(struct table *table, const struct json_object *site)
 	text_cell(table, site, "alone");
 }
 
-static bool site_is_well(const struct json_object *site)
+static bool site_is_healthy(const struct json_object *site)
 {
 	return !fact_is(site, "alone", "no");
 }
 
-static bool link_is_well(const struct json_object *item)
+static bool link_is_healthy(const struct json_object *item)
 {
 	return !fact_is(item, "state", "invalid") && !fact_is(item, "state", "unreachable");
 }
 
-static bool cache_is_well(const struct json_object *cache)
+static bool cache_is_healthy(const struct json_object *cache)
 {
 	return !fact_is(cache, "state", "full") && !fact_is(cache, "state", "low");
 }
@@ -250,7 +246,7 @@ static bool state_is_good(const struct json_object *item)
 	return fact_is(item, "state", "enabled") || fact_is(item, "state", "online");
 }
 
-static bool volume_is_well(const struct json_object *volume)
+static bool volume_is_healthy(const struct json_object *volume)
 {
 	return !fact_is(volume, "state", "failed") && (fact_is(volume, "redundancy", "full") ||
 						       fact_is(volume, "redundancy", "unmirrored"));
@@ -270,9 +266,9 @@ static void print_section(const struct json_object *model, const struct section 
 	struct table *table = table_new(column, VX_COUNT_OF(column));
 
 	table_words(table, section->header);
-	for (int well = 0; well <= 1; well++) {
+	for (int healthy = 0; healthy <= 1; healthy++) {
 		FACT_FOR_EACH (item, model, section->list) {
-			if (section->is_listed(item) && section->is_well(item) == well &&
+			if (section->is_listed(item) && section->is_healthy(item) == healthy &&
 			    (++rows <= ROWS_MAX || all)) {
 				section->add_cells(table, item);
 				table_end_row(table);
@@ -292,13 +288,14 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		{ "nodes", "NODE STATE ROLE", always, always, node_cells },
 		{ "groups", "GROUP STATE TYPE SIZE FREE ACTIVATION", always, state_is_good,
 		  group_cells },
-		{ "sites", "SITE STATE ALONE", always, site_is_well, site_cells },
+		{ "sites", "SITE STATE ALONE", always, site_is_healthy, site_cells },
 		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
-		  volume_is_well, volume_cells },
-		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_well,
+		  volume_is_healthy, volume_cells },
+		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_healthy,
 		  snapshot_cells },
-		{ "restores", "RESTORE STATE SOURCE FILLED", always, link_is_well, restore_cells },
-		{ "caches", "CACHE STATE USED SIZE LIMIT SNAPSHOTS", always, cache_is_well,
+		{ "restores", "RESTORE STATE SOURCE FILLED", always, link_is_healthy,
+		  restore_cells },
+		{ "caches", "CACHE STATE USED SIZE LIMIT SNAPSHOTS", always, cache_is_healthy,
 		  cache_cells },
 		{ "disks", "DISK STATE DEVICE SIZE FREE PATHS", always, state_is_good, disk_cells },
 		{ "tasks", "TASK STATE VOLUME DONE RATE LEFT", always, always, task_cells },

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The sites of the model: could each carry its group alone? */
+/* The sites of the model, and whether each could carry its group alone. */
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "base/model/volume.h"
 
-/* A volume with allsites=off may lie where it likes. An invalid one is no fault of the site. */
+/* A site need not have a volume with allsites=off, and is not to blame for an invalid one. */
 static void site_find_lacking_volume(const Vx__Config *config, size_t site, char *out_reason)
 {
 	struct availability *there = site_availability(config, site);

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The snapshots, restores and caches of the model. */
+#include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/status/status_model.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/fill_task.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/record/record.h"
 
 /* A cache that grows by itself is low on space from this part of its limit on. */
 #define CACHE_LOW_PERCENT 80
@@ -54,8 +55,7 @@ static void add_link(struct json_object *item, const Vx__Config *config, const V
 				     : 100);
 }
 
-/* A link stays valid until a write to the origin needs it (V136), but it cannot be read meanwhile.
- */
+/* V136: without its origin or store, a link cannot be read, but is valid until a write needs it. */
 static void mark_unreachable(struct json_object *snapshot, const Vx__Vol *vol,
 			     const struct availability *availability)
 {
@@ -99,8 +99,7 @@ static void add_restore(struct json_object *model, const Vx__Config *config, con
 
 	json_add_text(restore, "source", print_link_volume(config, vol->link->source_rid));
 	add_link(restore, config, vol, vol->link, io);
-	if (link_is_valid(config, vol->link) &&
-	    !volume_is_started(config_vol_rid(config, vol->rid)) &&
+	if (link_is_valid(config, vol->link) && !volume_is_started(vol) &&
 	    volume_is_started(config_vol_rid(config, vol->link->source_rid))) {
 		json_add_text(restore, "state", "stopped");
 	}
@@ -108,7 +107,7 @@ static void add_restore(struct json_object *model, const Vx__Config *config, con
 
 /*
  * A cache grows as soon as it passes its high-water mark. One that is halfway from there to its end
- * has found no space, or the master has not got to it.
+ * has found no space, or still waits for the master.
  */
 static const char *cache_state(const Vx__Vol *vol, uint64_t used, uint64_t limit)
 {
@@ -196,17 +195,17 @@ static void add_group(struct json_object *model, const Vx__GroupInfo *group,
 	free(availability);
 }
 
-void status_add_snapshots(struct json_object *model, const struct status_answers *answers)
+void status_add_snapshots(struct json_object *model, const struct status_replies *replies)
 {
 	const Vx__GroupInfo **group = NULL;
 	size_t count =
-		answers->storage != NULL ? print_group_sort(answers->storage, "", &group) : 0;
+		replies->storage != NULL ? print_group_sort(replies->storage, "", &group) : 0;
 
 	json_list(model, "snapshots");
 	json_list(model, "restores");
 	json_list(model, "caches");
 	for (size_t i = 0; i < count; i++) {
-		add_group(model, group[i], answers->io);
+		add_group(model, group[i], replies->io);
 		status_add_sites(model, group[i]->config);
 	}
 	free((void *)group);

@@ -13,6 +13,7 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/print/output.h"
 
 static const struct {
 	const char *name, *service;
@@ -27,8 +28,8 @@ struct status_source {
 	uint32_t answer_ms;
 	struct ipc_call *call[STATUS_DAEMON_COUNT];
 	Vx__Ipc *answer[STATUS_DAEMON_COUNT];
-	struct status_answers answers;
-	char *digest; /* of the last brief answers */
+	struct status_replies replies;
+	char *digest; /* of the last brief replies */
 	size_t digest_size;
 };
 
@@ -42,7 +43,7 @@ struct status_source *status_source_new(uint32_t answer_ms)
 	struct status_source *source = heap_zero(1, sizeof(*source));
 
 	source->answer_ms = answer_ms;
-	(void)gethostname(source->answers.host, sizeof(source->answers.host) - 1);
+	(void)gethostname(source->replies.host, sizeof(source->replies.host) - 1);
 	return source;
 }
 
@@ -85,8 +86,8 @@ static int source_try(struct status_source *source, enum status_daemon daemon, V
 		rc = ipc_call_ask(source->call[daemon], question, (int)source->answer_ms, &answer);
 	}
 	if (rc != 0) {
-		source_disconnect(source,
-				  daemon); /* a late answer must not be taken for the next */
+		/* A late reply must not pass for the reply to the next request. */
+		source_disconnect(source, daemon);
 		return rc;
 	}
 	if (answer->body_case != daemons[daemon].answer ||
@@ -108,10 +109,10 @@ static const Vx__Ipc *source_ask(struct status_source *source, enum status_daemo
 
 	int rc = source_try(source, daemon, question);
 
-	if (was_connected && rc != 0 && rc != -VX_E_TIMEOUT) { /* it has ended, or was restarted */
+	if (was_connected && rc != 0 && rc != -VX_E_TIMEOUT) { /* The daemon may be a new one. */
 		rc = source_try(source, daemon, question);
 	}
-	source->answers.error[daemon] = rc;
+	source->replies.error[daemon] = rc;
 	return source->answer[daemon];
 }
 
@@ -126,7 +127,7 @@ static void ask_clustd(struct status_source *source)
 
 	const Vx__Ipc *answer = source_ask(source, STATUS_CLUSTD, &question);
 
-	source->answers.cluster = answer != NULL ? answer->adm_state : NULL;
+	source->replies.cluster = answer != NULL ? answer->adm_state : NULL;
 }
 
 static void count_multipath(const Vx__Reply *reply)
@@ -157,7 +158,7 @@ static void ask_configd(struct status_source *source, enum status_depth depth)
 
 	const Vx__Ipc *answer = source_ask(source, STATUS_CONFIGD, &question);
 
-	source->answers.storage = answer != NULL ? answer->reply : NULL;
+	source->replies.storage = answer != NULL ? answer->reply : NULL;
 	if (answer != NULL && depth != STATUS_BRIEF) {
 		count_multipath(answer->reply);
 	}
@@ -177,18 +178,18 @@ static void ask_iod(struct status_source *source, enum status_depth depth)
 
 	const Vx__Ipc *answer = source_ask(source, STATUS_IOD, &question);
 
-	source->answers.io = answer != NULL ? answer->iod_report : NULL;
+	source->replies.io = answer != NULL ? answer->iod_report : NULL;
 }
 
-const struct status_answers *status_source_ask(struct status_source *source,
+const struct status_replies *status_source_ask(struct status_source *source,
 					       enum status_depth depth)
 {
 	ask_configd(source, depth);
 	ask_iod(source, depth);
 	ask_clustd(source);
-	source->answers.has_corosync_conf = access(PATH_COROSYNC_CONF, F_OK) == 0;
-	source->answers.time_ms = clock_wall_ms();
-	return &source->answers;
+	source->replies.has_corosync_conf = access(PATH_COROSYNC_CONF, F_OK) == 0;
+	source->replies.time_ms = clock_wall_ms();
+	return &source->replies;
 }
 
 static void digest_tasks(FILE *out, Vx__Task *const *task, size_t count)
@@ -200,11 +201,11 @@ static void digest_tasks(FILE *out, Vx__Task *const *task, size_t count)
 }
 
 /* Writes all that can cause an event, and nothing that changes merely with time. */
-static void digest_write(FILE *out, const struct status_answers *answers)
+static void digest_write(FILE *out, const struct status_replies *replies)
 {
-	const Vx__AdmState *cluster = answers->cluster;
+	const Vx__AdmState *cluster = replies->cluster;
 
-	fwrite(answers->error, sizeof(answers->error), 1, out);
+	fwrite(replies->error, sizeof(replies->error), 1, out);
 	if (cluster != NULL) {
 		fprintf(out, "%d %d %d %" PRIu64 " ", cluster->state, cluster->quorate,
 			cluster->view_open, cluster->seqnum);
@@ -212,16 +213,16 @@ static void digest_write(FILE *out, const struct status_answers *answers)
 			fprintf(out, "%d%d", cluster->node[i]->state, cluster->node[i]->master);
 		}
 	}
-	if (answers->storage != NULL) {
+	if (replies->storage != NULL) {
 		size_t size;
-		uint8_t *packed = proto_pack(answers->storage, &size);
+		uint8_t *packed = proto_pack(replies->storage, &size);
 
 		fwrite(packed, 1, size, out);
 		free(packed);
 	}
-	if (answers->io != NULL) {
-		digest_tasks(out, answers->io->task, answers->io->n_task);
-		digest_tasks(out, answers->io->finished, answers->io->n_finished);
+	if (replies->io != NULL) {
+		digest_tasks(out, replies->io->task, replies->io->n_task);
+		digest_tasks(out, replies->io->finished, replies->io->n_finished);
 	}
 }
 
@@ -229,11 +230,8 @@ bool status_source_changed(struct status_source *source)
 {
 	char *digest;
 	size_t size;
-	FILE *out = open_memstream(&digest, &size);
+	FILE *out = memory_stream(&digest, &size);
 
-	if (out == NULL) {
-		abort();
-	}
 	digest_write(out, status_source_ask(source, STATUS_BRIEF));
 	if (fclose(out) != 0) {
 		abort();

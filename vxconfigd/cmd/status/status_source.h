@@ -19,7 +19,7 @@ enum status_depth {
 };
 
 /* What the daemons have answered. The pointer of one that has not is NULL. */
-struct status_answers {
+struct status_replies {
 	uint64_t time_ms;
 	char host[VX_NODENAME_MAX + 1];
 	bool has_corosync_conf;
@@ -34,10 +34,10 @@ struct status_source;
 /* The source keeps its connections, and makes a lost one again. */
 struct status_source *status_source_new(uint32_t answer_ms);
 void status_source_free(struct status_source *source);
-/* The answers are valid until the next call. */
-const struct status_answers *status_source_ask(struct status_source *source,
+/* The replies are valid until the next call. */
+const struct status_replies *status_source_ask(struct status_source *source,
 					       enum status_depth depth);
-/* Asks briefly. Returns true if the answers differ from those of the previous call. */
+/* Asks briefly. Returns true if the replies differ from those of the previous call. */
 bool status_source_changed(struct status_source *source);
 
 const char *status_daemon_name(enum status_daemon daemon);

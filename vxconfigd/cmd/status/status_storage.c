@@ -8,13 +8,12 @@
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
-#include "base/model/record_list.h"
-#include "vxconfigd/metadata/volume/relayout.h"
-#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 
 /* The records of a group are sorted by rid, and each of these arrays is parallel to one list. */
 struct storage {
@@ -23,22 +22,14 @@ struct storage {
 	struct disk_sum {
 		uint64_t used;
 		bool failed;
-		bool lost; /* also while some members have not reported on it */
+		bool lost; /* No member that has reported can access it. */
 	} *disk;
-	struct volume_sum {
-		struct json_object *json;
-	} *volume;
+	struct json_object **volume;
 	struct plex_sum {
 		struct json_object *subdisks;
 		bool on_lost_disk;
 	} *plex;
 };
-
-/* Returns the index of the record, or the number of records of that kind. */
-static size_t index_of(const Vx__Config *config, enum record_kind kind, uint64_t rid)
-{
-	return record_index(config, kind, rid);
-}
 
 static const char *path_word(Vx__PathState state)
 {
@@ -154,12 +145,12 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	const Vx__Config *config = storage->config;
 	const Vx__Vol *vol = config->vol[index];
 	const Vx__VolInfo *info = storage->info->vol[index];
-	size_t parent = index_of(config, RECORD_VOL, vol->upper_rid);
-	struct json_object *volume = storage->volume[index].json = json_entry(list);
+	const Vx__Vol *parent = record_find(config, RECORD_VOL, vol->upper_rid);
+	struct json_object *volume = storage->volume[index] = json_entry(list);
 
 	json_add_text(volume, "group", config->dg->name);
 	json_add_text(volume, "name", vol->name);
-	json_add_text(volume, "parent", parent < config->n_vol ? config->vol[parent]->name : "");
+	json_add_text(volume, "parent", parent != NULL ? parent->name : "");
 	json_add_text(volume, "state", volume_is_stopped(vol) ? "stopped" : "started");
 	json_add_text(volume, "redundancy", info->redundancy);
 	json_add_number(volume, "mirrors", info->mirrors);
@@ -184,40 +175,50 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_list(volume, "plexes");
 }
 
-static void add_scrub(struct json_object *volume, uint64_t time_s, uint64_t places, uint64_t left)
+struct verification {
+	uint64_t time_s; /* UINT64_MAX before the first volume is added */
+	uint64_t found, unrepaired, decayed;
+};
+
+static void verification_add(struct verification *sum, const Vx__Scrub *scrub)
 {
-	json_add_number(volume, "verified_ms", time_s * 1000);
-	json_add_number(volume, "mismatches", left);
-	json_add_text(volume, "verify_result",
-		      left > 0	    ? "differs"
-		      : time_s == 0 ? "none"
-		      : places > 0  ? "repaired"
-				    : "equal");
+	if (scrub == NULL) {
+		sum->time_s = 0;
+		return;
+	}
+	sum->time_s = MIN(sum->time_s, scrub->time_s);
+	sum->found += scrub->places;
+	sum->unrepaired += scrub->fixed ? 0 : scrub->places;
+	sum->decayed += scrub->decayed;
 }
 
-/* A layered volume has the oldest date of its columns, and the sum of what they found. */
-static void add_verification(const struct storage *storage, size_t index)
+/* A layered volume has the oldest date of its subvolumes, and the sum of their mismatches. */
+static void add_verification(struct json_object *volume, const Vx__Config *config,
+			     const Vx__Vol *vol)
 {
-	const Vx__Config *config = storage->config;
-	const Vx__Vol *vol = config->vol[index];
-	uint64_t time_s = UINT64_MAX, places = 0, left = 0, decayed = 0;
+	struct verification sum = { .time_s = UINT64_MAX };
 
-	for (size_t i = vol->layered ? 0 : index; i < (vol->layered ? config->n_vol : index + 1);
-	     i++) {
-		const Vx__Scrub *scrub = config->vol[i]->scrub;
-
-		if (vol->layered && config->vol[i]->upper_rid != vol->rid) {
-			continue;
+	if (vol->layered) {
+		for_each_part (part, config, vol) {
+			if (part != vol) {
+				verification_add(&sum, part->scrub);
+			}
 		}
-		time_s = scrub != NULL ? MIN(time_s, scrub->time_s) : 0;
-		places += scrub != NULL ? scrub->places : 0;
-		left += scrub != NULL && !scrub->fixed ? scrub->places : 0;
-		decayed += scrub != NULL ? scrub->decayed : 0;
+	} else {
+		verification_add(&sum, vol->scrub);
 	}
-	add_scrub(storage->volume[index].json, time_s == UINT64_MAX ? 0 : time_s, places,
-		  left + decayed);
-	if (decayed > 0) {
-		json_add_number(storage->volume[index].json, "decayed", decayed);
+	const uint64_t time_s = sum.time_s == UINT64_MAX ? 0 : sum.time_s;
+	const uint64_t mismatches = sum.unrepaired + sum.decayed;
+
+	json_add_number(volume, "verified_ms", time_s * 1000);
+	json_add_number(volume, "mismatches", mismatches);
+	json_add_text(volume, "verify_result",
+		      mismatches > 0  ? "differs"
+		      : time_s == 0   ? "none"
+		      : sum.found > 0 ? "repaired"
+				      : "equal");
+	if (sum.decayed > 0) {
+		json_add_number(volume, "decayed", sum.decayed);
 	}
 }
 
@@ -242,8 +243,7 @@ static const Vx__Plex *stripe_of(const Vx__Config *config, uint64_t vol_rid)
 	return NULL;
 }
 
-/* Adds sectors of a column to a list, at their offsets in the stripe, as far as the list has room.
- */
+/* Adds a range of a column to the list, at its offsets in the stripe, until the list is full. */
 static void ranges_add_column(struct sector_ranges *ranges, const Vx__Plex *stripe, uint32_t column,
 			      struct sector_range range)
 {
@@ -269,8 +269,8 @@ static void add_unreadable(const struct storage *storage, size_t owner, const Vx
 {
 	const Vx__Config *config = storage->config;
 	const Vx__Vol *vol = config->vol[owner];
-	size_t parent = index_of(config, RECORD_VOL, vol->upper_rid);
-	struct json_object *volume = storage->volume[parent < config->n_vol ? parent : owner].json;
+	size_t parent = record_index(config, RECORD_VOL, vol->upper_rid);
+	struct json_object *volume = storage->volume[parent < config->n_vol ? parent : owner];
 	struct sector_ranges own, all;
 	char text[SECTOR_RANGES_TEXT_SIZE];
 	uint64_t sectors = 0;
@@ -294,13 +294,13 @@ static void add_unreadable(const struct storage *storage, size_t owner, const Vx
 static void add_plex(struct storage *storage, size_t index)
 {
 	const Vx__Plex *record = storage->config->plex[index];
-	size_t owner = index_of(storage->config, RECORD_VOL, record->vol_rid);
+	size_t owner = record_index(storage->config, RECORD_VOL, record->vol_rid);
 
 	if (owner == storage->config->n_vol) {
 		return;
 	}
 
-	struct json_object *plex = fact_add_item(storage->volume[owner].json, "plexes");
+	struct json_object *plex = fact_add_item(storage->volume[owner], "plexes");
 
 	json_add_text(plex, "name", record->name);
 	json_add_bool(plex, "log", record->is_log);
@@ -314,8 +314,8 @@ static void add_plex(struct storage *storage, size_t index)
 static void add_subdisk(struct storage *storage, const Vx__Sd *sd)
 {
 	const Vx__Config *config = storage->config;
-	size_t plex = index_of(config, RECORD_PLEX, sd->plex_rid),
-	       disk = index_of(config, RECORD_DM, sd->dm_rid);
+	size_t plex = record_index(config, RECORD_PLEX, sd->plex_rid),
+	       disk = record_index(config, RECORD_DM, sd->dm_rid);
 
 	if (disk == config->n_dm) {
 		return;
@@ -363,7 +363,7 @@ static void add_availability(const struct storage *storage)
 		const Vx__Vol *vol = storage->config->vol[i];
 		const enum volume_condition condition = list[i].condition;
 		const bool waits = list[i].cause != vol;
-		struct json_object *volume = storage->volume[i].json;
+		struct json_object *volume = storage->volume[i];
 
 		json_add_bool(volume, "readable", condition == VOLUME_READABLE);
 		json_add_number(volume, "failures_tolerated",
@@ -392,7 +392,7 @@ static void discount_undetached(const struct storage *storage)
 
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		size_t owner = index_of(config, RECORD_VOL, plex->vol_rid);
+		size_t owner = record_index(config, RECORD_VOL, plex->vol_rid);
 
 		if (owner == config->n_vol || !storage->plex[i].on_lost_disk ||
 		    plex_role(plex) == PLEX_IS_SNAPSHOT_MIRROR ||
@@ -402,13 +402,13 @@ static void discount_undetached(const struct storage *storage)
 		}
 
 		const char *key = plex->is_log ? "logs_attached" : "mirrors_up_to_date";
-		struct json_object *volume = storage->volume[owner].json;
-		size_t parent = index_of(config, RECORD_VOL, config->vol[owner]->upper_rid);
+		struct json_object *volume = storage->volume[owner];
+		size_t parent = record_index(config, RECORD_VOL, config->vol[owner]->upper_rid);
 
 		count_down(volume, key);
 		if (parent < config->n_vol &&
-		    fact_number(storage->volume[parent].json, key) > fact_number(volume, key)) {
-			count_down(storage->volume[parent].json, key);
+		    fact_number(storage->volume[parent], key) > fact_number(volume, key)) {
+			count_down(storage->volume[parent], key);
 		}
 	}
 }
@@ -420,13 +420,13 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 	for (size_t i = 0; io != NULL && i < io->n_vol; i++) {
 		const Vx__VolInfo *info = io->vol[i];
 		size_t index = strcmp(info->dgid, config->dg->dgid) == 0
-				       ? index_of(config, RECORD_VOL, info->rid)
+				       ? record_index(config, RECORD_VOL, info->rid)
 				       : config->n_vol;
 
 		if (index < config->n_vol) {
-			json_add_number(storage->volume[index].json, "dirty_regions",
+			json_add_number(storage->volume[index], "dirty_regions",
 					info->dirty_regions);
-			json_add_text(storage->volume[index].json, "device_error", info->trouble);
+			json_add_text(storage->volume[index], "device_error", info->trouble);
 		}
 	}
 }
@@ -439,7 +439,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 		.info = info,
 		.config = config,
 		.disk = heap_zero(config->n_dm, sizeof(*storage.disk)),
-		.volume = heap_zero(config->n_vol, sizeof(*storage.volume)),
+		.volume = heap_zero(config->n_vol, sizeof(struct json_object *)),
 		.plex = heap_zero(config->n_plex, sizeof(*storage.plex)),
 	};
 
@@ -449,7 +449,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		add_volume(fact_get(model, "volumes"), &storage, i);
-		add_verification(&storage, i);
+		add_verification(storage.volume[i], config, config->vol[i]);
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		add_plex(&storage, i);
@@ -469,17 +469,17 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	free(storage.plex);
 }
 
-void status_add_storage(struct json_object *model, const struct status_answers *answers)
+void status_add_storage(struct json_object *model, const struct status_replies *replies)
 {
 	const Vx__GroupInfo **group = NULL;
 	size_t count =
-		answers->storage != NULL ? print_group_sort(answers->storage, "", &group) : 0;
+		replies->storage != NULL ? print_group_sort(replies->storage, "", &group) : 0;
 
 	json_list(model, "groups");
 	json_list(model, "volumes");
 	json_list(model, "disks");
 	for (size_t i = 0; i < count; i++) {
-		add_group_objects(model, group[i], answers->io);
+		add_group_objects(model, group[i], replies->io);
 	}
 	free((void *)group);
 }

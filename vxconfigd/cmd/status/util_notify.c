@@ -8,21 +8,22 @@
 #include <fnmatch.h>
 #include <poll.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <json-c/linkhash.h>
 
 #include "base/loop.h"
 #include "base/paths.h"
+#include "base/text.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/cmd/status/event_hooks.h"
 #include "vxconfigd/cmd/status/event_queue.h"
 #include "vxconfigd/cmd/status/status_events.h"
 #include "vxconfigd/cmd/status/status_screen.h"
-#include "vxconfigd/cmd/cli/utilities.h"
 
 #define QUEUE_DEFAULT 8192
 #define NUMBER_MAX 1000000000
@@ -72,19 +73,17 @@ struct watch {
 	const struct command *command;
 	struct status_source *source;
 	struct event_queue *queue;
-	struct event_memory memory;
+	struct event_state state;
 	uint32_t count, count_max; /* of the events that were wanted; count_max 0: no limit */
-	uint64_t looked_ms;
+	uint64_t polled_ms;
 };
 
 static void print_event(struct json_object *event, FILE *out)
 {
-	time_t seconds = (time_t)(fact_number(event, "time_ms") / 1000);
-	struct tm local;
-	char when[32];
+	const struct unit_text when =
+		unit_format_time(fact_number(event, "time_ms") / 1000, "%FT%T%z");
 
-	strftime(when, sizeof(when), "%FT%T%z", localtime_r(&seconds, &local));
-	fprintf(out, "%s %-8s %-17s %s\n", when, fact_text(event, "severity"),
+	fprintf(out, "%s %-8s %-17s %s\n", when.text, fact_text(event, "severity"),
 		fact_text(event, "event"), fact_text(event, "text"));
 	if (fact_get(event, "status") != NULL) {
 		status_screen_print(fact_get(event, "status"), (struct screen_style){ 0 }, out);
@@ -110,7 +109,7 @@ static bool deliver(void *ctx, struct json_object *event)
 	return written;
 }
 
-/* -g keeps the events of the whole cluster, and no filter drops the news of a loss. */
+/* -g keeps the events of the whole cluster, and -e never drops the event "missed". */
 static bool is_wanted(const struct command *command, const struct json_object *event)
 {
 	const char *group = command_request(command)->group, *pattern;
@@ -128,7 +127,7 @@ static bool watch_is_complete(const struct watch *watch)
 	return watch->count_max != 0 && watch->count >= watch->count_max;
 }
 
-/* Takes the model. */
+/* The event becomes the owner of the model. */
 static void put_state(struct watch *watch, struct json_object *model)
 {
 	struct json_object *event = event_new(model, "state", "info");
@@ -138,7 +137,7 @@ static void put_state(struct watch *watch, struct json_object *model)
 	event_queue_put(watch->queue, event);
 }
 
-/* Takes missed, the number of events for each name. */
+/* The event becomes the owner of missed, which has the number of dropped events for each name. */
 static void put_missed(struct watch *watch, const struct json_object *model,
 		       struct json_object *missed)
 {
@@ -149,11 +148,9 @@ static void put_missed(struct watch *watch, const struct json_object *model,
 
 	json_object_object_foreachC(missed, entry)
 	{
-		size_t used = strlen(names);
-
 		total += json_object_get_int64(entry.val);
-		snprintf(names + used, sizeof(names) - used, "%s%s %s", used > 0 ? ", " : "",
-			 json_object_get_string(entry.val), entry.key);
+		text_append(names, sizeof(names), "%s%s %s", names[0] != '\0' ? ", " : "",
+			    json_object_get_string(entry.val), entry.key);
 	}
 	fact_set_text(event, "text", "The reader was too slow, and has missed %s.", names);
 	fact_set_number(event, "count", total);
@@ -161,8 +158,7 @@ static void put_missed(struct watch *watch, const struct json_object *model,
 	event_queue_put(watch->queue, event);
 }
 
-/* Each event leaves the list before it is queued, because json-c counts references without a lock.
- */
+/* json-c counts references without a lock, so each event leaves the list before it is queued. */
 static void put_events(struct watch *watch, struct json_object *found)
 {
 	struct json_object *list = fact_get(found, "events");
@@ -180,20 +176,20 @@ static void put_events(struct watch *watch, struct json_object *found)
 	json_object_put(found);
 }
 
-static void watch_look(struct watch *watch, bool with_state)
+static void watch_poll(struct watch *watch, bool with_state)
 {
 	struct json_object *missed = event_queue_take_missed(watch->queue);
 	bool changed = status_source_changed(watch->source);
 
-	if (!changed && missed == NULL && clock_ms() - watch->looked_ms < VX_NOTIFY_REFRESH_MS) {
+	if (!changed && missed == NULL && clock_ms() - watch->polled_ms < VX_NOTIFY_REFRESH_MS) {
 		return;
 	}
 
-	const struct status_answers *answers = status_source_ask(watch->source, STATUS_RECORDS);
-	struct json_object *model = status_model(answers);
-	struct json_object *events = status_events(&watch->memory, model, answers);
+	const struct status_replies *replies = status_source_ask(watch->source, STATUS_RECORDS);
+	struct json_object *model = status_model(replies);
+	struct json_object *events = status_events(&watch->state, model, replies);
 
-	watch->looked_ms = clock_ms();
+	watch->polled_ms = clock_ms();
 	if (missed != NULL) {
 		put_missed(watch, model, missed);
 	}
@@ -202,11 +198,11 @@ static void watch_look(struct watch *watch, bool with_state)
 	} else {
 		json_object_put(model);
 	}
-	put_events(watch, events); /* No event may come between the news of a loss and the state. */
+	put_events(watch, events); /* No event may come between "missed" and "state". */
 }
 
-/* Rests until the next look. Returns false if the reader has closed its end. */
-static bool watch_rest(FILE *out)
+/* Sleeps until the next poll. Returns false if the reader has closed its end. */
+static bool watch_sleep(FILE *out)
 {
 	struct pollfd reader = { .fd = fileno(out) };
 
@@ -246,10 +242,10 @@ static int watch_run(const struct tool_io *io, struct watch *watch, uint32_t tim
 		return exit_code;
 	}
 	watch->queue = event_queue_new(capacity, deliver, &delivery);
-	watch_look(watch, command_has(command, "state"));
-	while (!watch_is_complete(watch) && clock_ms() < end_ms && watch_rest(io->out) &&
+	watch_poll(watch, command_has(command, "state"));
+	while (!watch_is_complete(watch) && clock_ms() < end_ms && watch_sleep(io->out) &&
 	       !event_queue_is_broken(watch->queue)) {
-		watch_look(watch, false);
+		watch_poll(watch, false);
 	}
 	event_queue_free(watch->queue);
 	if (watch->count < watch->count_max && clock_ms() >= end_ms) {
@@ -259,26 +255,27 @@ static int watch_run(const struct tool_io *io, struct watch *watch, uint32_t tim
 	return 0;
 }
 
-int vxnotify_run(const struct tool_io *io, int argc, char **argv)
+static int notify_run(const struct tool_io *io, const struct command *command)
 {
-	struct command *command;
-	struct watch watch = { 0 };
+	struct watch watch = { .command = command };
 	uint32_t timeout_s, capacity;
-	int exit_code;
 
-	if (!tool_begin(io, &vxnotify_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
 	if (command_number(command, "count", 1, NUMBER_MAX, 0, io->err, &watch.count_max) != 0 ||
 	    command_number(command, "timeout", 1, NUMBER_MAX, 0, io->err, &timeout_s) != 0 ||
 	    command_number(command, "queue", 8, QUEUE_MAX, QUEUE_DEFAULT, io->err, &capacity) !=
 		    0) {
-		return tool_end(io, command, 2);
+		return 2;
 	}
-	watch.command = command;
 	watch.source = status_source_new(VX_STATUS_ANSWER_MS);
-	exit_code = watch_run(io, &watch, timeout_s, capacity);
-	event_memory_free(&watch.memory);
+
+	int exit_code = watch_run(io, &watch, timeout_s, capacity);
+
+	event_state_free(&watch.state);
 	status_source_free(watch.source);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxnotify_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxnotify_tool, argc, argv, notify_run);
 }

@@ -4,10 +4,10 @@
 
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
 #include "vxconfigd/cmd/status/status_screen.h"
-#include "vxconfigd/cmd/cli/utilities.h"
 
 #define EXIT_UNKNOWN 3
 #define INTERVAL_DEFAULT_S 2
