@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxconfigbackup: save and list backups of the configuration of disk groups. */
-#include <inttypes.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "base/timeouts.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/describe/description_index.h"
 
 #define TOOL "vxconfigbackup"
@@ -46,8 +44,7 @@ const struct tool vxconfigbackup_tool = {
 struct report {
 	const Vx__Request *request;
 	bool *found; /* of each operand */
-	struct table *table;
-	struct json_object *root, *list; /* NULL without --json */
+	struct output output;
 };
 
 static bool report_wants(struct report *report, const Vx__Dg *dg)
@@ -65,7 +62,7 @@ static bool report_wants(struct report *report, const Vx__Dg *dg)
 
 static void report_add_json(struct report *report, const Vx__Description *head, const char *path)
 {
-	struct json_object *entry = json_entry(report->list);
+	struct json_object *entry = json_entry(report->output.list);
 	struct json_object *removed;
 
 	json_add_text(entry, "group", description_group(head)->name);
@@ -84,28 +81,23 @@ static void report_add_json(struct report *report, const Vx__Description *head, 
 
 static void report_add_row(struct report *report, const Vx__Description *head, const char *path)
 {
-	time_t seconds = (time_t)(head->time_ms / 1000);
+	struct table *table = report->output.table;
 	char command[VX_REASON_MAX];
-	char date[64] = "";
-	struct tm parts;
 
-	if (localtime_r(&seconds, &parts) != NULL) {
-		strftime(date, sizeof(date), "%Y-%m-%dT%H:%M:%S", &parts);
-	}
 	text_escape(head->command, command, sizeof(command));
-	table_cell(report->table, "%s", description_group(head)->name);
-	table_cell(report->table, "%s", date);
-	table_cell(report->table, "%s", path);
+	table_cell(table, "%s", description_group(head)->name);
+	table_cell(table, "%s",
+		   unit_format_time((time_t)(head->time_ms / 1000), "%Y-%m-%dT%H:%M:%S").text);
+	table_cell(table, "%s", path);
 	if (head->n_removed > 1) {
-		table_cell(report->table, "%s+%zu", head->removed[0], head->n_removed - 1);
+		table_cell(table, "%s+%zu", head->removed[0], head->n_removed - 1);
+	} else if (head->n_removed == 1) {
+		table_cell(table, "%s", head->removed[0]);
 	} else {
-		table_cell(report->table, "%s",
-			   head->n_removed == 1 ? head->removed[0]
-			   : head->destroyed	? "(group)"
-						: "");
+		table_cell(table, "%s", head->destroyed ? "(group)" : "");
 	}
-	table_cell(report->table, "%s", command);
-	table_end_row(report->table);
+	table_cell(table, "%s", command);
+	table_end_row(table);
 }
 
 static void report_add(struct report *report, const char *path, FILE *err)
@@ -115,7 +107,8 @@ static void report_add(struct report *report, const char *path, FILE *err)
 	if (head == NULL) {
 		complain(err, TOOL, SAY_FILE_UNREADABLE, path, "it does not begin like a backup");
 	} else if (report_wants(report, description_group(head))) {
-		(report->root != NULL ? report_add_json : report_add_row)(report, head, path);
+		(report->output.list != NULL ? report_add_json : report_add_row)(report, head,
+										 path);
 	}
 	proto_free(head);
 }
@@ -195,8 +188,8 @@ static int backup_save(const struct tool_io *io, const struct command *command,
 	return exit_code;
 }
 
-static int backup_run(const struct tool_io *io, const struct command *command,
-		      struct report *report)
+static int backup_report(const struct tool_io *io, const struct command *command,
+			 struct report *report)
 {
 	const Vx__Request *request = report->request;
 	bool list = command_has(command, "list");
@@ -220,32 +213,27 @@ static int backup_run(const struct tool_io *io, const struct command *command,
 	return exit_code;
 }
 
-int vxconfigbackup_run(const struct tool_io *io, int argc, char **argv)
+static int backup_run(const struct tool_io *io, const struct command *command)
 {
 	static const struct table_column column[] = {
 		{ 12, false }, { 19, false }, { 4, false }, { 12, false }, { 7, false }
 	};
-	struct report report = { 0 };
-	struct command *command;
-	int exit_code;
+	const char *header =
+		command_has(command, "quiet") ? NULL : "GROUP TIME FILE REMOVED-NEXT COMMAND";
+	struct report report = { .request = command_request(command) };
 
-	if (!tool_begin(io, &vxconfigbackup_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	report.request = command_request(command);
 	report.found = heap_zero(report.request->n_operand, sizeof(*report.found));
-	report.table = table_new(column, VX_COUNT_OF(column));
-	if (command_has(command, "json")) {
-		report.root = json_object_new_object();
-		report.list = json_list(report.root, "backups");
-	} else if (!command_has(command, "quiet")) {
-		table_words(report.table, "GROUP TIME FILE REMOVED-NEXT COMMAND");
-	}
-	exit_code = backup_run(io, command, &report);
-	table_print(report.table, io->out);
-	if (report.root != NULL) {
-		json_print(report.root, io->out);
-	}
+	report.output = output_begin(command_has(command, "json"), "backups", column,
+				     VX_COUNT_OF(column), header);
+
+	int exit_code = backup_report(io, command, &report);
+
+	output_end(&report.output, io->out);
 	free(report.found);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxconfigbackup_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxconfigbackup_tool, argc, argv, backup_run);
 }

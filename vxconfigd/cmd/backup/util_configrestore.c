@@ -5,17 +5,17 @@
 #include <unistd.h>
 
 #include "base/id.h"
-#include "base/model/volume.h"
-#include "base/paths.h"
 #include "base/limits.h"
 #include "base/model/own_name.h"
+#include "base/model/volume.h"
+#include "base/paths.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
-#include "vxconfigd/cmd/volume/plex_compare.h"
-#include "vxconfigd/cmd/disk/plex_reader.h"
+#include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/disk/plex_reader.h"
+#include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/volume/plex_compare.h"
 #include "vxconfigd/describe/description_index.h"
 
 #define TOOL "vxconfigrestore"
@@ -72,11 +72,9 @@ static void restore_print(const struct restoration *restoration, const Vx__Reply
 		backup->seq, restoration->path);
 	table_words(table, "DISK DEVICE ACTION STATE");
 	for (size_t i = 0; i < reply->n_disk; i++) {
-		table_cell(table, "%s", reply->disk[i]->disk);
-		table_cell(table, "%s", reply->disk[i]->device);
-		table_cell(table, "%s", reply->disk[i]->status);
-		table_cell(table, "%s", reply->disk[i]->reason);
-		table_end_row(table);
+		const Vx__DiskInfo *disk = reply->disk[i];
+
+		TABLE_ROW(table, disk->disk, disk->device, disk->status, disk->reason);
 	}
 	table_end_row(table);
 	table_words(table, "VOLUME LENGTH");
@@ -102,11 +100,12 @@ static int restore_ask(struct restoration *restoration, bool dry_run)
 	bool force = command_has(restoration->command, "force");
 	Vx__Reply *reply = NULL;
 	int exit_code = catalog_read(TOOL, restoration->path, io->err, &restoration->backup);
-	const Vx__Dg *dg = exit_code == 0 ? description_group(restoration->backup) : NULL;
 
 	if (exit_code != 0) {
 		return exit_code;
 	}
+	const Vx__Dg *dg = description_group(restoration->backup);
+
 	if (dg == NULL || !catalog_is_backup_of(dg, restoration->word)) {
 		return complain(io->err, TOOL, SAY_DESCRIPTION_SYNTAX, restoration->path,
 				"is not a backup of that disk group");
@@ -182,7 +181,7 @@ static int restore_prepare(struct restoration *restoration)
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	/* One fixed name, so that the next choice replaces this one. */
+	/* The copy has a fixed name, so that the next choice replaces it. */
 	backup_directory(restoration->prepared_root, description_group(restoration->backup),
 			 directory);
 	backup_path(directory, &(Vx__Config){ .epoch = 0 }, false, copy);
@@ -207,8 +206,7 @@ static int restore_send(const struct restoration *restoration, Vx__Request *requ
 	id_make_txn(request->txid.data);
 	client.caller_tells = true;
 	exit_code = client_call(&client, request, true, &reply);
-	/* The administrator may have chosen a plex, and started the volume, during its comparison.
-	 */
+	/* The administrator may have chosen a plex and started the volume meanwhile. */
 	if (reply != NULL && reply->n_message == 1 &&
 	    reply->message[0]->number == MSG_VOLUME_STARTED) {
 		exit_code = 0;
@@ -257,8 +255,7 @@ static int restore_volume(const struct restoration *restoration, Vx__Vol *vol, b
 	return restore_send(restoration, &request);
 }
 
-/* The volumes go one by one, and those that need a comparison last, so that none holds up another.
- */
+/* The volumes that need a comparison come last, so that they do not delay the others. */
 static int restore_volumes(const struct restoration *restoration)
 {
 	const Vx__Description *backup = restoration->backup;
@@ -312,15 +309,13 @@ static int restore_commit(struct restoration *restoration)
 		fprintf(io->out,
 			"The disks of group %s are restored, but it is not imported "
 			"(vxdg -s import %s).\nIf a node remembers a newer configuration, repeat "
-			"the "
-			"restore on that node.\n",
+			"the restore on that node.\n",
 			dg_own_name(dg), dg->dgid);
 	} else if (restoration->doubtful) {
 		exit_code = restore_volumes(restoration);
 		fprintf(io->out,
 			"Disk group %s is restored, and its volumes are stopped. Check their "
-			"plexes "
-			"(vxvol init clean), then: vxvol -g %s startall\n",
+			"plexes (vxvol init clean), then: vxvol -g %s startall\n",
 			dg_own_name(dg), dg_own_name(dg));
 	} else {
 		exit_code = restore_volumes(restoration);
@@ -329,20 +324,14 @@ static int restore_commit(struct restoration *restoration)
 	return exit_code;
 }
 
-int vxconfigrestore_run(const struct tool_io *io, int argc, char **argv)
+static int restore_run(const struct tool_io *io, const struct command *command)
 {
-	struct restoration restoration = { .io = io };
-	struct command *command;
-	bool prepare;
+	struct restoration restoration = { .io = io, .command = command };
+	bool prepare = command_has(command, "precommit") || command_has(command, "dry-run");
 	int exit_code;
 
-	if (!tool_begin(io, &vxconfigrestore_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	restoration.command = command;
 	restoration.word = command_request(command)->operand[0];
 	snprintf(restoration.prepared_root, PATH_MAX, "%s/restore", path_state_dir());
-	prepare = command_has(command, "precommit") || command_has(command, "dry-run");
 	if (prepare + command_has(command, "commit") + command_has(command, "discard") != 1 ||
 	    (!prepare && command_has(command, "file"))) {
 		exit_code = complain(io->err, TOOL, MSG_USAGE,
@@ -356,5 +345,10 @@ int vxconfigrestore_run(const struct tool_io *io, int argc, char **argv)
 		exit_code = restore_discard(&restoration);
 	}
 	proto_free(restoration.backup);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxconfigrestore_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxconfigrestore_tool, argc, argv, restore_run);
 }

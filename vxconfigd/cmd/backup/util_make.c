@@ -5,13 +5,14 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/proto.h"
+#include "vxconfigd/cmd/backup/make_prepare.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
-#include "vxconfigd/cmd/catalog/backup_catalog.h"
+#include "vxconfigd/cmd/cli/requests.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/volume/old_signature.h"
 #include "vxconfigd/cmd/volume/plex_compare.h"
-#include "vxconfigd/cmd/backup/remake.h"
-#include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/describe/description_index.h"
 
 #define BATCH_BYTES (VX_CPG_MSG_MAX / 2) /* of the records of one request */
@@ -49,7 +50,7 @@ const struct tool vxmake_tool = {
 	.see_also = "vxprint(8), vxsd(8), vxvol(8), vxconfigbackup(8), vxintro(8)",
 };
 
-/* Lists the group's backups once they have caught up. If they cannot, none is to be trusted. */
+/* Has vxconfigd write the backups that are due. If that fails, the list stays empty. */
 static int make_list_backups(const struct tool_io *io, const Vx__Request *typed,
 			     struct backup_files *out_backups)
 {
@@ -58,9 +59,8 @@ static int make_list_backups(const struct tool_io *io, const Vx__Request *typed,
 	char root[PATH_MAX];
 	char directory[PATH_MAX];
 	Vx__Reply *reply;
-	int exit_code;
+	int exit_code = client_query(&io->client, &request, &reply);
 
-	exit_code = client_query(&io->client, &request, &reply);
 	if (exit_code != 0) {
 		return exit_code;
 	}
@@ -84,9 +84,10 @@ static int make_read_backups(const Vx__Request *request, const struct backup_fil
 
 	*out_description = all;
 	for (size_t i = 0; i < request->n_operand; i++) {
-		Vx__Description *backup = remake_find(backups, request->operand[i]);
+		Vx__Description *backup = make_find_backup(backups, request->operand[i]);
 
-		if (backup == NULL || remake_select(backup, &request->operand[i], 1) != NULL) {
+		if (backup == NULL ||
+		    make_select_volumes(backup, &request->operand[i], 1) != NULL) {
 			proto_free(backup);
 			backup_root(root);
 			return complain(err, request->tool, SAY_BACKUP_NONE, request->operand[i],
@@ -111,7 +112,7 @@ static int make_read_file(const Vx__Request *request, const char *path, FILE *er
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	missing = remake_select(*out_description, request->operand, request->n_operand);
+	missing = make_select_volumes(*out_description, request->operand, request->n_operand);
 	if (missing != NULL) {
 		return complain(err, request->tool, SAY_DESCRIPTION_LACKS, path, missing);
 	}
@@ -129,7 +130,7 @@ static int make_read_words(const Vx__Request *request, FILE *err, Vx__Descriptio
 				    reason) != 0) {
 		return complain(err, request->tool, SAY_DESCRIPTION_SYNTAX, "command line", reason);
 	}
-	remake_select(*out_description, NULL, 0);
+	make_select_volumes(*out_description, NULL, 0);
 	return (*out_description)->n_item == 0 ? complain(err, request->tool, MSG_USAGE,
 							  "only sd, plex and vol can be made")
 					       : 0;
@@ -159,8 +160,8 @@ static int make_read(const struct tool_io *io, const struct command *command,
 		exit_code = make_read_backups(request, &backups, io->err, out_description);
 	}
 	exit_code = exit_code
-			    ?: remake_check(*out_description, &backups, request->group,
-					    command_has(command, "force"), io->err);
+			    ?: make_check_history(*out_description, &backups, request->group,
+						  command_has(command, "force"), io->err);
 	backup_files_free(&backups);
 	return exit_code;
 }
@@ -191,8 +192,6 @@ static int make_send(const struct tool_io *io, const struct command *command,
 {
 	Vx__Request request = *command_request(command);
 	char *dry_run = "dry-run";
-	Vx__Reply *reply;
-	int exit_code;
 
 	request.n_operand = 0;
 	request.description = batch;
@@ -204,17 +203,11 @@ static int make_send(const struct tool_io *io, const struct command *command,
 	if (vx__request__get_packed_size(&request) > VX_CPG_MSG_MAX - VX_BLOCK) {
 		return complain(io->err, request.tool, MSG_TOO_LARGE, request.group);
 	}
-	exit_code =
-		client_call(&io->client, &request, !rehearsal && command_changes(command), &reply);
-	if (reply != NULL && !rehearsal) {
-		tool_print_lines(reply, io->out);
-	}
-	proto_free(reply);
-	return exit_code;
+	return request_send_and_print(&io->client, &request, !rehearsal && command_changes(command),
+				      rehearsal ? NULL : io->out);
 }
 
-/* A description that needs several transactions is rehearsed first, so that none is left half made.
- */
+/* If several transactions are needed, a rehearsal finds errors before any record is made. */
 static int make_send_all(const struct tool_io *io, const struct command *command,
 			 const Vx__Description *description)
 {
@@ -242,7 +235,7 @@ static int make_send_all(const struct tool_io *io, const struct command *command
 	return exit_code;
 }
 
-/* V100: the records are made also if the plexes differ, so that is only a warning. */
+/* V100: the records exist even if the plexes differ, so a difference is only a warning. */
 static void make_compare(const struct tool_io *io, const Vx__Request *typed,
 			 const Vx__Description *description)
 {
@@ -291,38 +284,41 @@ static int make_cache(const struct tool_io *io, const struct command *command)
 	return vxcache_run(io, count, word);
 }
 
-int vxmake_run(const struct tool_io *io, int argc, char **argv)
+static void make_apply_usetype(const Vx__Description *description, const char *usetype)
 {
-	Vx__Description *description = NULL;
-	struct command *command;
-	const char *usetype;
-	int exit_code;
+	for (size_t i = 0; usetype != NULL && i < description->n_item; i++) {
+		Vx__Record *record = description->item[i]->record;
 
-	if (!tool_begin(io, &vxmake_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	if (command_request(command)->n_operand > 0 && !command_has(command, "from-backup") &&
-	    !command_has(command, "description") &&
-	    strcmp(command_request(command)->operand[0], "cache") == 0) {
-		return tool_end(io, command, make_cache(io, command));
-	}
-	exit_code = make_read(io, command, &description);
-	if (exit_code == 0 && description != NULL) {
-		usetype = command_argument(command, "usetype");
-		for (size_t i = 0; usetype != NULL && i < description->n_item; i++) {
-			Vx__Record *record = description->item[i]->record;
-
-			if (record->kind_case == VX__RECORD__KIND_VOL &&
-			    record->vol->usetype[0] == '\0') {
-				proto_string_set(&record->vol->usetype, usetype);
-			}
+		if (record->kind_case == VX__RECORD__KIND_VOL && record->vol->usetype[0] == '\0') {
+			proto_string_set(&record->vol->usetype, usetype);
 		}
+	}
+}
+
+static int make_run(const struct tool_io *io, const struct command *command)
+{
+	const Vx__Request *typed = command_request(command);
+	Vx__Description *description = NULL;
+
+	if (typed->n_operand > 0 && !command_has(command, "from-backup") &&
+	    !command_has(command, "description") && strcmp(typed->operand[0], "cache") == 0) {
+		return make_cache(io, command);
+	}
+	int exit_code = make_read(io, command, &description);
+
+	if (exit_code == 0 && description != NULL) {
+		make_apply_usetype(description, command_argument(command, "usetype"));
 		exit_code = make_send_all(io, command, description);
 		if (exit_code == 0 && command_changes(command)) {
-			make_compare(io, command_request(command), description);
-			make_warn_of_signatures(io, command_request(command), description);
+			make_compare(io, typed, description);
+			make_warn_of_signatures(io, typed, description);
 		}
 	}
 	proto_free(description);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxmake_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxmake_tool, argc, argv, make_run);
 }

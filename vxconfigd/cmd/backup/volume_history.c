@@ -11,8 +11,8 @@
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
 
-/* A volume that was written by hand has no GUID, and no past. */
-static bool item_has_past(const Vx__Described *item)
+/* A volume that was described by hand has no GUID, so no backup can have it. */
+static bool item_has_guid(const Vx__Described *item)
 {
 	return item->record->kind_case == VX__RECORD__KIND_VOL &&
 	       item->record->vol->guid[0] != '\0';
@@ -28,7 +28,7 @@ void history_begin(struct history *history, const Vx__Description *description)
 		const Vx__Described *item = history->index.item[i];
 
 		history->top[i] = description_top(&history->index, item);
-		history->open += history->top[i] == item && item_has_past(item);
+		history->pending += history->top[i] == item && item_has_guid(item);
 	}
 }
 
@@ -57,7 +57,7 @@ bool history_plex_is_up_to_date(const Vx__Described *item)
 }
 
 __attribute__((format(printf, 3, 4))) static void
-history_doubt(struct history *history, const Vx__Described *item, const char *format, ...)
+history_mark_outdated(struct history *history, const Vx__Described *item, const char *format, ...)
 {
 	char *reason = history_of(history, item)->reason;
 	va_list args;
@@ -69,7 +69,7 @@ history_doubt(struct history *history, const Vx__Described *item, const char *fo
 	}
 }
 
-/* The backup is from after the removal. */
+/* The backup was written after the removal of the subdisk's volume. */
 static void subdisk_check_reuse(struct history *history, const Vx__Described *item,
 				const Vx__Description *backup)
 {
@@ -83,9 +83,9 @@ static void subdisk_check_reuse(struct history *history, const Vx__Described *it
 		    other->record->sd->disk_offset < sd->disk_offset + sd->len &&
 		    sd->disk_offset < other->record->sd->disk_offset + other->record->sd->len &&
 		    strcmp(other->disk, item->disk) == 0) {
-			history_doubt(history, description_owner(&history->index, item),
-				      "plex %s has used its space on disk %s since", other->owner,
-				      item->disk);
+			history_mark_outdated(history, description_owner(&history->index, item),
+					      "plex %s has used its space on disk %s since",
+					      other->owner, item->disk);
 		}
 	}
 }
@@ -111,11 +111,11 @@ static void subdisk_compare(struct history *history, const Vx__Described *item,
 	    strcmp(old->disk, item->disk) != 0 || old->record->sd->disk_offset != sd->disk_offset ||
 	    old->record->sd->plex_offset != sd->plex_offset ||
 	    old->record->sd->column != sd->column || old->record->sd->len < sd->len) {
-		history_doubt(history, plex, "subdisk %s did not have that place at the end",
-			      sd->name);
+		history_mark_outdated(history, plex,
+				      "subdisk %s did not have that place at the end", sd->name);
 	} else if (disk_was_replaced(history,
 				     description_find(last, item->disk, VX__RECORD__KIND_DM))) {
-		history_doubt(history, plex, "disk %s has been replaced since", item->disk);
+		history_mark_outdated(history, plex, "disk %s has been replaced since", item->disk);
 	}
 }
 
@@ -130,13 +130,14 @@ static void item_compare(struct history *history, const Vx__Described *item,
 		subdisk_compare(history, item, last);
 	} else if (kind == VX__RECORD__KIND_VOL) {
 		if (old != NULL && old->record->vol->len != item->record->vol->len) {
-			history_doubt(history, item, "it had %" PRIu64 " sectors at the end",
-				      old->record->vol->len);
+			history_mark_outdated(history, item,
+					      "it had %" PRIu64 " sectors at the end",
+					      old->record->vol->len);
 		}
 	} else if (old == NULL || strcmp(old->owner, item->owner) != 0) {
-		history_doubt(history, item, "it had left the volume before the end");
+		history_mark_outdated(history, item, "it had left the volume before the end");
 	} else if (!history_plex_is_up_to_date(old)) {
-		history_doubt(history, item, "it was not up to date at the end");
+		history_mark_outdated(history, item, "it was not up to date at the end");
 	}
 }
 
@@ -157,7 +158,7 @@ static bool backup_precedes_removal(const Vx__Description *backup, const char *n
 	return false;
 }
 
-static void history_note_disks(struct history *history, const Vx__Description *backup)
+static void history_copy_disks(struct history *history, const Vx__Description *backup)
 {
 	for (size_t i = 0; i < backup->n_item; i++) {
 		if (backup->item[i]->record->kind_case == VX__RECORD__KIND_DM) {
@@ -167,12 +168,12 @@ static void history_note_disks(struct history *history, const Vx__Description *b
 	}
 }
 
-void history_take(struct history *history, const Vx__Description *backup)
+void history_add_backup(struct history *history, const Vx__Description *backup)
 {
 	struct description_index index;
 
 	if (history->disk_count == 0) {
-		history_note_disks(history, backup);
+		history_copy_disks(history, backup);
 		history->epoch = backup->epoch;
 	}
 	description_index_create(backup, &index);
@@ -180,7 +181,7 @@ void history_take(struct history *history, const Vx__Description *backup)
 		const Vx__Described *item = history->index.item[i];
 		const Vx__Described *top = history->top[i];
 
-		if (item->existing || !item_has_past(top) || history_of(history, top)->found) {
+		if (item->existing || !item_has_guid(top) || history_of(history, top)->found) {
 			continue;
 		}
 		if (backup_has_volume(&index, top->record->vol)) {
@@ -192,13 +193,13 @@ void history_take(struct history *history, const Vx__Description *backup)
 	for (size_t i = 0; i < history->index.count; i++) {
 		const Vx__Described *item = history->index.item[i];
 
-		if (history->top[i] == item && item_has_past(item) && !history->finding[i].found &&
+		if (history->top[i] == item && item_has_guid(item) && !history->finding[i].found &&
 		    backup_has_volume(&index, item->record->vol)) {
 			history->finding[i].found = true;
 			history->finding[i].certain =
 				backup_precedes_removal(backup, described_name(item)) &&
 				backup->epoch == history->epoch;
-			history->open--;
+			history->pending--;
 		}
 	}
 	description_index_free(&index);

@@ -3,8 +3,8 @@
  * Compares a description with what the backups say happened after it was saved (V83): a plex may
  * have been detached or moved since, or its space may have served another volume. Pure.
  */
-#ifndef VX_VXCONFIGD_CMD_TOOLS_VOLUME_HISTORY_H
-#define VX_VXCONFIGD_CMD_TOOLS_VOLUME_HISTORY_H
+#ifndef VX_CMD_VOLUME_HISTORY_H
+#define VX_CMD_VOLUME_HISTORY_H
 
 #include <stdbool.h>
 
@@ -22,16 +22,16 @@ struct history {
 	struct description_index index;	 /* of the description */
 	struct history_finding *finding; /* of each item of the index */
 	const Vx__Described **top;	 /* the same: the item at the top of its hierarchy */
-	size_t open;			 /* volumes that no backup has shown yet */
+	size_t pending;			 /* the volumes that no backup has shown yet */
 	Vx__Dm **disk;			 /* as the newest backup has them */
 	size_t disk_count;
-	/* Of the newest backup. In an earlier epoch, another node may have made a volume again. */
+	/* The newest backup's. In an earlier epoch, another node may have recreated a volume. */
 	uint64_t epoch;
 };
 
 void history_begin(struct history *history, const Vx__Description *description);
-/* Takes the next backup; the newest comes first. None is needed once open is 0. */
-void history_take(struct history *history, const Vx__Description *backup);
+/* The caller adds the backups from the newest on, and may stop once pending is 0. */
+void history_add_backup(struct history *history, const Vx__Description *backup);
 struct history_finding *history_of(const struct history *history, const Vx__Described *item);
 void history_end(struct history *history);
 

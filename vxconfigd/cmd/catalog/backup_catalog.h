@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How the utilities find and read description files and backups. */
-#ifndef VX_VXCONFIGD_CMD_TOOLS_BACKUP_CATALOG_H
-#define VX_VXCONFIGD_CMD_TOOLS_BACKUP_CATALOG_H
+#ifndef VX_CMD_BACKUP_CATALOG_H
+#define VX_CMD_BACKUP_CATALOG_H
 
 #include <stdio.h>
 

@@ -29,23 +29,20 @@ static void space_add_freed(struct recent_space *space, const Vx__Dm *dm, uint64
 	}
 }
 
-/* The disk may have had another name then. */
+/* The disk is found by its id, because the backup may know it by another name. */
 static void space_add_disk(struct recent_space *space, const Vx__Config *config,
-			   const Vx__Description *backup, const Vx__Dm *then)
+			   const Vx__Description *backup, const Vx__Dm *saved)
 {
-	size_t now = 0;
+	const Vx__Dm *dm = config_dm_disk(config, saved->diskid);
 
-	while (now < config->n_dm && strcmp(config->dm[now]->diskid, then->diskid) != 0) {
-		now++;
-	}
-	for (size_t i = 0; now < config->n_dm && i < backup->n_item; i++) {
+	for (size_t i = 0; dm != NULL && i < backup->n_item; i++) {
 		const Vx__Described *item = backup->item[i];
 
 		if (item->record->kind_case == VX__RECORD__KIND_SD &&
-		    strcmp(item->disk, then->name) == 0 &&
+		    strcmp(item->disk, saved->name) == 0 &&
 		    strncmp(item->owner, RECLAIM_VOLUME_NAME "-", sizeof(RECLAIM_VOLUME_NAME)) !=
 			    0) {
-			space_add(space, config->dm[now]->rid, item->record->sd);
+			space_add(space, dm->rid, item->record->sd);
 		}
 	}
 }
@@ -94,9 +91,7 @@ bool recent_space_find(const Vx__Config *config, uint64_t since_ms, struct recen
 	for_each_subdisk (sd, config) {
 		space_add(out_space, sd->dm_rid, sd);
 	}
-
-	/* This node may have no backups of the time when it was down, or when another host had the
-	 * group. */
+	/* This node has no backups of a time when it was down, or another host had the group. */
 	for (size_t i = 0; since_ms != 0 && i < config->n_dm; i++) {
 		space_add_freed(out_space, config->dm[i], since_ms);
 	}

@@ -13,9 +13,9 @@
 
 #define COMMAND_LINE_BYTES 4096
 
-static const struct lack {
+static const struct unsupported {
 	const char *words, *what, *instead;
-} lacking_verbs[] = {
+} unsupported_verbs[] = {
 	{ "setrule changerule clearrule listrule", "allocation rules",
 	  "mirror=TAG keeps mirrors apart (vxedit set mirror=TAG)" },
 	{ "commit rollback", "moves that wait for a commit", "vxassist move completes by itself" },
@@ -63,7 +63,7 @@ static void word_add(struct translation *line, const char *word)
 	PROTO_ADD(line->word, line->count, heap_text(word));
 }
 
-/* A repeated word says nothing new, and the values of a list add up. */
+/* Drops a word that is repeated, and joins the values of an attribute that takes a list. */
 static void attribute_add(struct translation *line, const char *key, size_t length,
 			  const char *value)
 {
@@ -137,7 +137,7 @@ static void word_translate(struct translation *line, const char *word)
 
 	if (equals == NULL) {
 		word_add(line, word);
-	} else if (line->has_tags) { /* NAME= is NAME. */
+	} else if (line->has_tags) { /* NAME= means the same as NAME. */
 		size_t length = equals[1] == '\0' ? (size_t)(equals - word) : strlen(word);
 
 		PROTO_ADD(line->word, line->count, text_join(word, length, "", ""));
@@ -204,17 +204,17 @@ static void line_translate(struct translation *line, const struct tool *tool,
 	free(line->disk);
 }
 
-static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *err)
+static int unsupported_check(const struct tool *tool, const struct scan *scan, FILE *err)
 {
 	const char *verb = NULL;
 
 	(void)verb_read(tool, scan, &verb);
-	for (size_t i = 0; i < VX_COUNT_OF(lacking_verbs); i++) {
-		const struct lack *lack = &lacking_verbs[i];
+	for (size_t i = 0; i < VX_COUNT_OF(unsupported_verbs); i++) {
+		const struct unsupported *row = &unsupported_verbs[i];
 
-		if (text_list_find(lack->words, verb, strcspn(verb, "=")) >= 0) {
-			return complain(err, tool->name, SAY_ASSIST_LACKS, verb, lack->what,
-					lack->instead);
+		if (text_list_find(row->words, verb, strcspn(verb, "=")) >= 0) {
+			return complain(err, tool->name, SAY_ASSIST_LACKS, verb, row->what,
+					row->instead);
 		}
 	}
 	return 0;
@@ -223,11 +223,9 @@ static int lacks_check(const struct tool *tool, const struct scan *scan, FILE *e
 static void command_line_restore(Vx__Request *request, int argc, char **argv)
 {
 	char text[COMMAND_LINE_BYTES] = "";
-	size_t used = 0;
 
-	for (int i = 0; i < argc && used < sizeof(text); i++) {
-		used += (size_t)snprintf(text + used, sizeof(text) - used, "%s%s", i > 0 ? " " : "",
-					 argv[i]);
+	for (int i = 0; i < argc; i++) {
+		text_append(text, sizeof(text), "%s%s", i > 0 ? " " : "", argv[i]);
 	}
 	proto_string_set(&request->command_line, text);
 }
@@ -254,7 +252,7 @@ bool assist_words_begin(const struct tool_io *io, const struct tool *tool, int a
 
 	*out_exit = scan_words(tool, argc, argv, io->err, &scan);
 	if (*out_exit == 0 && scan_find(&scan, "help") == NULL) {
-		*out_exit = lacks_check(tool, &scan, io->err);
+		*out_exit = unsupported_check(tool, &scan, io->err);
 	}
 	if (*out_exit != 0) {
 		scan_free(&scan);

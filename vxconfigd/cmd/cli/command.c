@@ -15,7 +15,7 @@
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/cli/needless.h"
+#include "vxconfigd/cmd/cli/vxvm_options.h"
 
 #define COMMAND_LINE_MAX 4096 /* of what is kept for the audit trail */
 
@@ -25,7 +25,7 @@ struct command {
 	enum command_want want;
 	Vx__Request *request;
 	bool has_bg; /* -o bg, which is not sent */
-	size_t extra_words, extra_dropped; /* the words of -o, and those that needless.c has taken */
+	size_t extra_words, extra_dropped; /* the words of -o, and those that vxvm_options.c has taken */
 	struct scan scan; /* options and words, pointing into argv */
 };
 
@@ -106,11 +106,11 @@ static int command_add_extra(struct command *command, const char *words, FILE *e
 
 	while (*words != '\0' && request->n_flag < SCAN_OPTIONS_MAX) {
 		size_t length = strcspn(words, ",");
-		char meant[NEEDLESS_WORD_SIZE];
+		char meant[VXVM_OPTION_SIZE];
 
 		snprintf(meant, sizeof(meant), "-o %.*s", (int)length, words);
 
-		int exit_code = needless_translate(command->tool->name, command->verb, meant, err);
+		int exit_code = vxvm_option_translate(command->tool->name, command->verb, meant, err);
 
 		if (exit_code != 0) {
 			return exit_code;
@@ -171,12 +171,12 @@ static int command_take_words(struct command *command, size_t first, FILE *err)
 	Vx__Request *request = command->request;
 
 	for (size_t i = first; i < command->scan.word_count; i++) {
-		char word[NEEDLESS_WORD_SIZE];
+		char word[VXVM_OPTION_SIZE];
 
 		snprintf(word, sizeof(word), "%s", command->scan.word[i]);
 
 		/* After "--" an operand may look like a word of -o. */
-		int exit_code = word[0] != '-' ? needless_translate(command->tool->name, command->verb, word, err) : 0;
+		int exit_code = word[0] != '-' ? vxvm_option_translate(command->tool->name, command->verb, word, err) : 0;
 		size_t key_length = command_key_length(command->verb, word);
 
 		if (exit_code != 0) {

@@ -34,7 +34,7 @@
 	  "the connection to vxconfigd broke before its answer: try again") \
 	X(ASKING, 1105, WARNING, LOST, \
 	  "no final answer from vxconfigd: asking it for the outcome of %s") \
-	X(NEEDLESS, 1990, NOTICE, SYNTAX, "%s has no effect: %s") \
+	X(NO_EFFECT, 1990, NOTICE, SYNTAX, "%s has no effect: %s") \
 	X(COMMITTED, 1106, NOTICE, LOST, "the change was committed") \
 	X(NOT_COMMITTED, 1107, ERROR, ABORTED, "the transaction was aborted: nothing was changed") \
 	X(UNKNOWN, 1108, ERROR, LOST, \

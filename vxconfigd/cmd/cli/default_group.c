@@ -12,8 +12,9 @@
 
 #include "base/paths.h"
 #include "base/proto.h"
-#include "vxconfigd/metadata/stat_select.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/metadata/stat_select.h"
 
 #define ALIAS "defaultdg"
 #define VARIABLE "VXVM_DEFAULTDG"
@@ -85,7 +86,7 @@ int default_group_get(const char *tool, bool node_only, FILE *err,
 	return name_take(tool, path, line, err, out_name);
 }
 
-/* Returns 0 or an errno. A reader sees the old name or the new one. */
+/* Returns 0 or an errno. A reader gets either the old name or the new one. */
 static int file_replace(const char *path, const char *name)
 {
 	char temporary[PATH_MAX + 8];
@@ -167,13 +168,7 @@ int default_group_expand(const struct client *client, const char *tool, char **n
 	return exit_code;
 }
 
-static bool config_has(const Vx__Config *config, const char *name)
-{
-	return stat_select_type(config, name) != 0;
-}
-
-/* Returns the index of the first operand that is not a keyword, a new name, a length or a device.
- */
+/* Returns the index of the first operand that is no keyword, new name, length or device. */
 static size_t operand_first_object(const struct command *command)
 {
 	const char *usage = command_verb(command)->operands ?: "";
@@ -219,13 +214,11 @@ static size_t groups_with(const Vx__Reply *groups, const char *name, bool own_na
 		const Vx__Config *config = groups->group[i]->config;
 		/* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): a name is never NULL */
 		bool has = (own_name && strcmp(config->dg->name, name) == 0) ||
-			   config_has(config, name);
-		size_t used = strlen(out_list);
+			   stat_select_type(config, name) != 0;
 
 		if (has || config->n_dm == 0) {
-			snprintf(out_list + used, VX_REASON_MAX - used, "%s%s%s",
-				 count++ > 0 ? ", " : "", config->dg->name,
-				 has ? "" : " (disabled)");
+			text_append(out_list, VX_REASON_MAX, "%s%s%s", count++ > 0 ? ", " : "",
+				    config->dg->name, has ? "" : " (disabled)");
 		}
 		if (has) {
 			*out_group = config->dg->name;
@@ -250,7 +243,7 @@ int default_group_check_names(const struct command *command, const Vx__Reply *gr
 	return 0;
 }
 
-/* Only one name decides. Later operands must never settle which of two volumes is meant. */
+/* The first known name decides. A later operand must not choose between two volumes of a name. */
 int default_group_find(const struct command *command, const Vx__Reply *groups, FILE *err)
 {
 	Vx__Request *request = command_request(command);
@@ -291,7 +284,7 @@ static int apply_needed(const struct client *client, const struct command *comma
 		return command_complain_no_group(command, client->err);
 	}
 	exit_code = default_group_list(client, request->tool, &groups);
-	exit_code = exit_code != 0 ? exit_code : default_group_find(command, groups, client->err);
+	exit_code = exit_code ?: default_group_find(command, groups, client->err);
 	proto_free(groups);
 	return exit_code;
 }
@@ -307,7 +300,7 @@ static int apply_optional(const struct client *client, const struct command *com
 	const Vx__Config *config = exit_code == 0 ? default_group_config(groups, group) : NULL;
 
 	operand_object(request->operand[0], name);
-	if (config != NULL && config_has(config, name)) {
+	if (config != NULL && stat_select_type(config, name) != 0) {
 		proto_string_set(&request->group, group);
 	}
 	proto_free(groups);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Utilities of VxVM that vxha does not have. Each says so, and names the nearest way. */
+/* Utilities of VxVM that vxha does not have. Each says so, and names what to use instead. */
 #include <string.h>
 
 #include "vxconfigd/cmd/cli/complain.h"

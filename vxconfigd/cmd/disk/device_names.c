@@ -7,9 +7,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/device/sysfs.h"
 #include "base/limits.h"
 #include "base/proto.h"
-#include "base/device/sysfs.h"
 #include "vxconfigd/cmd/cli/complain.h"
 
 static bool device_is_called(const Vx__DiskInfo *disk, const char *name)
@@ -61,7 +61,7 @@ const Vx__DiskInfo *device_find(const Vx__Reply *list, const char *name)
 	char path[PATH_MAX];
 	char node[PATH_MAX];
 
-	disk = disk != NULL ? disk : device_search(list, name, device_has_alias);
+	disk = disk ?: device_search(list, name, device_has_alias);
 	if (disk == NULL && strchr(name, '/') != NULL && device_node(name, node)) {
 		disk = device_search(list, node, device_has_alias);
 	}

@@ -30,7 +30,7 @@ int device_rename_pairs(const struct tool_io *io, const struct command *command)
 
 /*
  * Turns the only operand, a disk's name or a device, into the group and the name of that disk, and
- * adds the size that this node sees. Under -g a disk's name comes first, and otherwise a device's.
+ * adds the device's size on this node. With -g a disk's name takes precedence, else a device's.
  */
 int device_to_disk(const struct tool_io *io, const struct command *command);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What sysfs says about the array and the paths of a disk. */
-#ifndef VX_CMD_PRINT_DISK_HARDWARE_H
-#define VX_CMD_PRINT_DISK_HARDWARE_H
+#ifndef VX_CMD_DISK_HARDWARE_H
+#define VX_CMD_DISK_HARDWARE_H
 
 #include <stdbool.h>
 #include <stddef.h>

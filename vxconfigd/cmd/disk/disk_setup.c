@@ -5,22 +5,18 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/device_names.h"
 
 /* vxha has one format, which serves wherever one of VxVM's formats for data disks would. */
 static int setup_check_format(const Vx__Request *request, FILE *err)
 {
-	static const char *const formats[] = { "auto", "cdsdisk", "sliced", "simple" };
-
 	for (size_t i = 0; i < request->n_attr; i++) {
 		const Vx__Attr *attr = request->attr[i];
-		bool known = strcmp(attr->key, "privlen") == 0;
 
-		for (size_t k = 0; k < sizeof(formats) / sizeof(formats[0]); k++) {
-			known |= strcmp(attr->value, formats[k]) == 0;
-		}
-		if (!known) {
+		if (strcmp(attr->key, "privlen") != 0 &&
+		    !text_list_has("auto cdsdisk sliced simple", attr->value)) {
 			return complain(
 				err, request->tool, MSG_ATTR_INVALID, attr->key, attr->value,
 				"auto, cdsdisk, sliced or simple, which all give one format");
@@ -36,6 +32,6 @@ int disk_setup_run(const struct tool_io *io, struct command *command, const char
 
 	proto_string_set(&request->tool, "vxdisk");
 	command_verb_set(command, verb);
-	exit_code = exit_code != 0 ? exit_code : device_rename(io, command);
+	exit_code = exit_code ?: device_rename(io, command);
 	return exit_code != 0 ? tool_end(io, command, exit_code) : tool_do(io, command, NULL);
 }

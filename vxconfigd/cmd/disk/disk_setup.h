@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What vxdisk init, vxdisksetup and vxdiskunsetup have in common. */
-#ifndef VX_CMD_TOOLS_DISK_SETUP_H
-#define VX_CMD_TOOLS_DISK_SETUP_H
+#ifndef VX_CMD_DISK_SETUP_H
+#define VX_CMD_DISK_SETUP_H
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/id.h"
 #include "base/proto.h"
+#include "vxconfigd/cmd/cli/requests.h"
 
 static bool flush_is_first_of_group(const Vx__Reply *list, size_t index)
 {
@@ -25,30 +25,23 @@ static void flush_enable(const struct tool_io *io, const struct command *command
 	Vx__Request request = request_of_verb(VERB_vxdg_import);
 	struct client quiet = io->client;
 	char *flag[] = { "f", "s" };
-	Vx__Reply *reply = NULL;
-	uint8_t txid[ID_BYTES];
 
-	id_make_txn(txid);
-	request.txid = (ProtobufCBinaryData){ .len = ID_BYTES, .data = txid };
+	request.txid = TXID_NEW();
 	request.command_line = command_request(command)->command_line;
 	request.operand = &listed->group;
 	request.n_operand = 1;
 	request.flag = flag;
 	request.n_flag = listed->host[0] != '\0' ? 1 : 2;
 	quiet.caller_tells = true;
-	(void)client_call(&quiet, &request, true, &reply);
-	proto_free(reply);
+	(void)request_send_and_print(&quiet, &request, true, NULL);
 }
 
 static int flush_group(const struct tool_io *io, const struct command *command,
 		       const Vx__Reply *list, char *group)
 {
 	Vx__Request request = *command_request(command);
-	Vx__Reply *reply = NULL;
-	uint8_t txid[ID_BYTES];
 
-	id_make_txn(txid);
-	request.txid = (ProtobufCBinaryData){ .len = ID_BYTES, .data = txid };
+	request.txid = TXID_NEW();
 	request.group = group;
 	request.operand = NULL;
 	request.n_operand = 0;
@@ -58,12 +51,8 @@ static int flush_group(const struct tool_io *io, const struct command *command,
 		}
 	}
 
-	int exit_code = client_call(&io->client, &request, true, &reply);
+	int exit_code = request_send_and_print(&io->client, &request, true, io->out);
 
-	if (reply != NULL) {
-		tool_print_lines(reply, io->out);
-	}
-	proto_free(reply);
 	free(request.operand);
 	return exit_code;
 }
@@ -91,7 +80,7 @@ int flush_run(const struct tool_io *io, const struct command *command)
 
 		int flushed = flush_group(io, command, list, list->disk[i]->group);
 
-		exit_code = exit_code != 0 ? exit_code : flushed;
+		exit_code = exit_code ?: flushed;
 	}
 	proto_free(list);
 	return exit_code;

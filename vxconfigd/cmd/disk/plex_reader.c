@@ -8,9 +8,9 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "base/id.h"
 #include "base/model/volume.h"
 #include "vxconfigd/cmd/cli/client.h"
+#include "vxconfigd/cmd/cli/requests.h"
 
 void plex_reader_open(struct plex_reader *reader, const Vx__GroupInfo *group)
 {
@@ -35,10 +35,8 @@ const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *
 				       Vx__Reply **out_reply)
 {
 	Vx__Request request = request_of_verb(VERB_vxprint_print);
-	uint8_t txid[ID_BYTES];
 
-	id_make_txn(txid);
-	request.txid = (ProtobufCBinaryData){ sizeof(txid), txid };
+	request.txid = TXID_NEW();
 	request.group = (char *)group;
 	*out_reply = NULL;
 	if (client_query(client, &request, out_reply) != 0 || (*out_reply)->n_group != 1) {
@@ -82,32 +80,27 @@ static int subdisk_read(struct plex_reader *reader, const Vx__Sd *sd, uint64_t o
 			uint64_t length_sectors, uint8_t *out)
 {
 	const Vx__Config *config = reader->group->config;
+	const size_t index = record_index(config, RECORD_DM, sd->dm_rid);
 
-	for (size_t i = 0; i < config->n_dm && i < VX_DISKS_MAX; i++) {
-		if (config->dm[i]->rid != sd->dm_rid) {
-			continue;
-		}
-
-		uint64_t first = config->dm[i]->pub_offset + sd->disk_offset + offset_sectors;
-		int fd = disk_open(reader, i);
-
-		reader->failed_disk = config->dm[i]->name;
-		if (fd < 0) {
-			return fd;
-		}
-
-		ssize_t got =
-			pread(fd, out, length_sectors * VX_SECTOR, (off_t)(first * VX_SECTOR));
-
-		if (got < 0) {
-			return -errno;
-		}
-		return (uint64_t)got == length_sectors * VX_SECTOR ? 0 : -EIO;
+	if (index >= MIN(config->n_dm, VX_DISKS_MAX)) {
+		return -ENODEV;
 	}
-	return -ENODEV;
+	uint64_t first = config->dm[index]->pub_offset + sd->disk_offset + offset_sectors;
+	int fd = disk_open(reader, index);
+
+	reader->failed_disk = config->dm[index]->name;
+	if (fd < 0) {
+		return fd;
+	}
+	ssize_t got = pread(fd, out, length_sectors * VX_SECTOR, (off_t)(first * VX_SECTOR));
+
+	if (got < 0) {
+		return -errno;
+	}
+	return (uint64_t)got == length_sectors * VX_SECTOR ? 0 : -EIO;
 }
 
-bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer)
+bool plex_reader_disk_is_accessible(const struct plex_reader *reader, uint8_t *buffer)
 {
 	const Vx__Config *config = reader->group->config;
 

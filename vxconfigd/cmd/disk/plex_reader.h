@@ -3,8 +3,8 @@
  * Reads a plex directly from this node's disks, whether or not its volume is started or activated.
  * The disks are opened read-only, and the page cache is bypassed. The calls block.
  */
-#ifndef VX_CMD_TOOLS_PLEX_READER_H
-#define VX_CMD_TOOLS_PLEX_READER_H
+#ifndef VX_CMD_PLEX_READER_H
+#define VX_CMD_PLEX_READER_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -38,8 +38,8 @@ const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *
 int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_sectors,
 	      uint64_t length_sectors, uint8_t *out);
 
-/* Returns true if the label of failed_disk can be read into the buffer, so the disk is not away. */
-bool plex_reader_disk_answers(const struct plex_reader *reader, uint8_t *buffer);
+/* Returns true if failed_disk is still accessible. It reads the disk's label into the buffer. */
+bool plex_reader_disk_is_accessible(const struct plex_reader *reader, uint8_t *buffer);
 
 /* Where a sector of a plex lies in its column, and how many sectors follow it there. */
 struct plex_position {

@@ -8,8 +8,8 @@
 
 #include "base/limits.h"
 #include "vxconfigd/cmd/disk/disk_hardware.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_policy.h"
-#include "vxconfigd/cmd/print/print_table.h"
 
 /* A failed disk of an imported group has no device. */
 static bool disk_is_imported(const Vx__DiskInfo *disk)
@@ -145,12 +145,10 @@ void print_disk_vxvm_paths(const Vx__Reply *reply, const struct disk_choice *cho
 	for (size_t i = 0; i < count && disk[i]->device[0] != '\0'; i++) {
 		disk_hardware_read(disk[i], &hardware);
 		for (size_t k = 0; k < hardware.path_count; k++) {
-			table_cell(table, "%s", hardware.path[k].name);
-			table_cell(table, "%s", disk[i]->device);
-			table_cell(table, "%s", disk[i]->imported ? disk[i]->disk : "");
-			table_cell(table, "%s", disk[i]->imported ? disk[i]->group : "");
-			table_cell(table, "%s", hardware.path[k].enabled ? "ENABLED" : "DISABLED");
-			table_end_row(table);
+			TABLE_ROW(table, hardware.path[k].name, disk[i]->device,
+				  disk[i]->imported ? disk[i]->disk : "",
+				  disk[i]->imported ? disk[i]->group : "",
+				  hardware.path[k].enabled ? "ENABLED" : "DISABLED");
 		}
 	}
 	table_print(table, out);

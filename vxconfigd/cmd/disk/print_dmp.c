@@ -6,8 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/output.h"
 
 #define RULE "======================================================================"
 
@@ -32,11 +31,8 @@ static void dmp_table_print(struct table *table, FILE *out)
 {
 	char *text = NULL;
 	size_t size = 0;
-	FILE *buffer = open_memstream(&text, &size);
+	FILE *buffer = memory_stream(&text, &size);
 
-	if (buffer == NULL) {
-		abort();
-	}
 	table_print(table, buffer);
 	fclose(buffer);
 
@@ -106,7 +102,7 @@ static const struct hardware_path *dmp_scan_controller(const struct dmp_node *no
 
 			if (dmp_same_enclosure(&node[i], owner) &&
 			    strcmp(other->controller, path->controller) == 0) {
-				first = first != NULL ? first : other;
+				first = first ?: other;
 				*out_enabled |= other->enabled;
 				++*out_paths;
 			}
@@ -149,14 +145,8 @@ void print_dmp_paths(const struct dmp_node *node, size_t count, FILE *out)
 		for (size_t k = 0; k < node[i].hardware.path_count; k++) {
 			const struct hardware_path *path = &node[i].hardware.path[k];
 
-			table_cell(table, "%s", path->name);
-			table_cell(table, "%s", dmp_state(path->enabled));
-			table_cell(table, "-");
-			table_cell(table, "%s", node[i].name);
-			table_cell(table, "%s", dmp_node_enclosure(&node[i]));
-			table_cell(table, "%s", path->controller);
-			table_cell(table, "-");
-			table_end_row(table);
+			TABLE_ROW(table, path->name, dmp_state(path->enabled), "-", node[i].name,
+				  dmp_node_enclosure(&node[i]), path->controller, "-");
 		}
 	}
 	dmp_table_print(table, out);

@@ -5,7 +5,7 @@
 #include <inttypes.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
 
 #define KEY_TEXT_SIZE sizeof("0x0123456789abcdef")
 
@@ -78,9 +78,8 @@ void print_reservation_json(const Vx__Reservation *reservation, struct json_obje
 		return;
 	}
 
-	struct json_object *object = json_object_new_object();
+	struct json_object *object = json_add_object(disk, "reservation");
 
-	json_object_object_add(disk, "reservation", object);
 	json_add_text(object, "type", type_name(reservation->type));
 	json_add_key(object, "holder", reservation->holder);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxdisk reclaim: one disk after the other, so that the others have room for new volumes. */
+/* vxdisk reclaim takes one disk at a time, so that the others keep room for new volumes. */
 #include "vxconfigd/cmd/disk/reclaim.h"
 
 #include <inttypes.h>
@@ -7,13 +7,13 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/id.h"
 #include "base/loop.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/catalog/recent_space.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/disk/device_names.h"
 #include "vxconfigd/cmd/disk/disk_hardware.h"
 #include "vxconfigd/cmd/disk/thin.h"
@@ -51,11 +51,11 @@ struct reclaim_wait {
 	const Vx__Dm *dm;
 };
 
-static const Vx__Vol *holder_on(const Vx__Config *config, uint64_t dm_rid)
+/* Returns the temporary volume that holds the disk's free space during the discard, or NULL. */
+static const Vx__Vol *holder_on(const Vx__Config *config, const Vx__Dm *dm)
 {
-	for_each_subdisk (sd, config) {
-		const Vx__Plex *plex = sd->dm_rid == dm_rid ? subdisk_plex(config, sd) : NULL;
-		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+	for_each_subdisk_on (sd, config, dm) {
+		const Vx__Vol *vol = subdisk_volume(config, sd);
 
 		if (vol != NULL && volume_reclaims(vol)) {
 			return vol;
@@ -68,7 +68,7 @@ static int holder_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *
 {
 	const struct reclaim_wait *wait = ctx;
 	const Vx__GroupInfo *group = reply->n_group > 0 ? reply->group[0] : NULL;
-	const Vx__Vol *vol = group != NULL ? holder_on(group->config, wait->dm->rid) : NULL;
+	const Vx__Vol *vol = group != NULL ? holder_on(group->config, wait->dm) : NULL;
 
 	if (vol == NULL) {
 		return 0;
@@ -88,8 +88,6 @@ static int batch_send(const struct reclaim *reclaim, struct batch *batch)
 	char *operand[1 + VX_UNREADABLE_MAX] = { batch->dm->name };
 	Vx__Request request = *reclaim->typed;
 	bool changes = command_changes(reclaim->command);
-	uint8_t txid[ID_BYTES];
-	Vx__Reply *reply = NULL;
 
 	if (batch->count == 0) {
 		return 0;
@@ -97,16 +95,14 @@ static int batch_send(const struct reclaim *reclaim, struct batch *batch)
 	for (size_t i = 0; i < batch->count; i++) {
 		operand[1 + i] = batch->text[i];
 	}
-	id_make_txn(txid);
-	request.txid.data = txid;
+	request.txid = TXID_NEW();
 	request.group = batch->config->dg->name;
 	request.operand = operand;
 	request.n_operand = 1 + batch->count;
 	batch->count = 0;
 
-	int exit_code = client_call(&reclaim->io->client, &request, changes, &reply);
+	int exit_code = request_send_and_print(&reclaim->io->client, &request, changes, NULL);
 
-	proto_free(reply);
 	return exit_code == 0 && changes ? copy_wait(reclaim->io, &request, holder_check, &wait)
 					 : exit_code;
 }
@@ -165,8 +161,8 @@ static int reclaim_disk(const struct reclaim *reclaim, const Vx__Config *config,
 			next = used.end;
 		}
 	}
-	for_each_subdisk (sd, config) {
-		kept -= sd->dm_rid == dm->rid ? sd->len : 0;
+	for_each_subdisk_on (sd, config, dm) {
+		kept -= sd->len;
 	}
 	exit_code = exit_code ?: batch_add(reclaim, &batch, next, dm->pub_len);
 	exit_code = exit_code ?: batch_send(reclaim, &batch);
@@ -221,6 +217,18 @@ static bool disk_is_named(const struct reclaim *reclaim, const Vx__Config *confi
 	return false;
 }
 
+static bool word_is_known(const struct reclaim *reclaim, const char *word, const Vx__Reply *groups)
+{
+	for (size_t g = 0; g < groups->n_group; g++) {
+		for_each_disk (dm, groups->group[g]->config) {
+			if (word_names(reclaim, word, groups->group[g]->config, dm)) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
 static int operands_check(const struct reclaim *reclaim, const Vx__Reply *groups)
 {
 	const char *group = reclaim->typed->group;
@@ -234,16 +242,8 @@ static int operands_check(const struct reclaim *reclaim, const Vx__Reply *groups
 	}
 	for (size_t i = 0; i < reclaim->typed->n_operand; i++) {
 		const char *word = reclaim->typed->operand[i];
-		bool is_known = false;
 
-		for (size_t g = 0; g < groups->n_group && !is_known; g++) {
-			const Vx__Config *config = groups->group[g]->config;
-
-			for (size_t k = 0; k < config->n_dm && !is_known; k++) {
-				is_known = word_names(reclaim, word, config, config->dm[k]);
-			}
-		}
-		if (!is_known) {
+		if (!word_is_known(reclaim, word, groups)) {
 			return complain(reclaim->io->err, "vxdisk", SAY_RECLAIM_WHAT, word);
 		}
 	}

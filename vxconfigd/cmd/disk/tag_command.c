@@ -12,11 +12,11 @@
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/operation/operation.h"
-#include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_group.h"
-#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/disk/device_names.h"
+#include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/print/print_group.h"
 
 static bool disk_is_in(const Vx__DiskInfo *disk, const char *group)
 {
@@ -39,7 +39,7 @@ static const Vx__DiskInfo *disk_named(const Vx__Reply *devices, const char *grou
 		}
 		found = disk;
 	}
-	found = found != NULL ? found : device_find(devices, word);
+	found = found ?: device_find(devices, word);
 	return found != NULL && disk_is_in(found, group) ? found : NULL;
 }
 
@@ -72,13 +72,11 @@ static size_t bare_tag_index(const Vx__Reply *devices, const Vx__Request *typed)
 
 static void request_add_tag(Vx__Request *request, const char *word)
 {
-	Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
-	size_t length = strcspn(word, "=");
+	char *name = heap_text(word), *value = name;
 
-	attr->key = heap_zero(length + 1, 1);
-	memcpy(attr->key, word, length);
-	proto_string_set(&attr->value, word[length] == '=' ? word + length + 1 : "");
-	PROTO_ADD(request->attr, request->n_attr, attr);
+	strsep(&value, "=");
+	request_add_attr(request, name, value ?: "");
+	free(name);
 }
 
 /* Sorts the typed words into the operands (media names) and attributes (tags) of request. */
@@ -101,7 +99,7 @@ static int request_fill(const struct tool_io *io, const Vx__Reply *devices,
 			return disk_unknown(io, typed, word);
 		}
 		proto_string_set(&request->group, disk->group);
-		PROTO_ADD(request->operand, request->n_operand, proto_string(disk->disk));
+		request_add_operand(request, disk->disk);
 	}
 	return 0;
 }
@@ -126,8 +124,7 @@ static int tags_change(const struct tool_io *io, const struct command *command,
 struct tag_list {
 	const Vx__Request *typed;
 	const Vx__Reply *devices;
-	struct table *table;	  /* NULL with --json */
-	struct json_object *json; /* NULL without */
+	struct output output;
 };
 
 static bool list_wants_disk(const struct tag_list *list, const Vx__Dm *dm)
@@ -149,39 +146,21 @@ static void list_add_disk(const struct tag_list *list, const char *group, const 
 	const char *device = disk != NULL ? disk->device : "";
 
 	for (size_t i = 0; i < dm->n_tag; i++) {
-		static const char *const key[] = { "device", "name", "value", "disk", "group" };
-		const char *cell[] = { device, dm->tag[i]->name, dm->tag[i]->value, dm->name,
-				       group };
-		struct json_object *entry = list->json != NULL ? json_entry(list->json) : NULL;
+		const Vx__Tag *tag = dm->tag[i];
 
-		for (size_t k = 0; k < VX_COUNT_OF(key); k++) {
-			if (entry != NULL) {
-				json_add_text(entry, key[k], cell[k]);
-			} else {
-				table_cell(list->table, "%s", cell[k]);
-			}
+		if (list->output.table != NULL) {
+			TABLE_ROW(list->output.table, device, tag->name, tag->value, dm->name,
+				  group);
+			continue;
 		}
-		if (entry == NULL) {
-			table_end_row(list->table);
-		}
+		struct json_object *entry = json_entry(list->output.list);
+
+		json_add_text(entry, "device", device);
+		json_add_text(entry, "name", tag->name);
+		json_add_text(entry, "value", tag->value);
+		json_add_text(entry, "disk", dm->name);
+		json_add_text(entry, "group", group);
 	}
-}
-
-static void list_add_groups(const struct tag_list *list, const Vx__Reply *records)
-{
-	const Vx__GroupInfo **group = NULL;
-	size_t count = print_group_sort(records, list->typed->group, &group);
-
-	for (size_t i = 0; i < count; i++) {
-		const Vx__Config *config = group[i]->config;
-
-		for_each_disk (dm, config) {
-			if (list_wants_disk(list, dm)) {
-				list_add_disk(list, config->dg->name, dm);
-			}
-		}
-	}
-	free((void *)group);
 }
 
 static void list_print(const struct command *command, struct tag_list *list,
@@ -190,21 +169,21 @@ static void list_print(const struct command *command, struct tag_list *list,
 	static const struct table_column column[] = {
 		{ 12, false }, { 16, false }, { 16, false }, { 12, false }, { 5, false }
 	};
+	const char *header = command_has(command, "quiet") ? NULL : "DEVICE NAME VALUE DISK GROUP";
+	const Vx__GroupInfo **group = NULL;
+	size_t count = print_group_sort(records, list->typed->group, &group);
 
-	if (command_has(command, "json")) {
-		struct json_object *root = json_object_new_object();
-
-		list->json = json_list(root, "tags");
-		list_add_groups(list, records);
-		json_print(root, out);
-		return;
+	list->output = output_begin(command_has(command, "json"), "tags", column,
+				    VX_COUNT_OF(column), header);
+	for (size_t i = 0; i < count; i++) {
+		for_each_disk (dm, group[i]->config) {
+			if (list_wants_disk(list, dm)) {
+				list_add_disk(list, group[i]->config->dg->name, dm);
+			}
+		}
 	}
-	list->table = table_new(column, VX_COUNT_OF(column));
-	if (!command_has(command, "quiet")) {
-		table_words(list->table, "DEVICE NAME VALUE DISK GROUP");
-	}
-	list_add_groups(list, records);
-	table_print(list->table, out);
+	output_end(&list->output, out);
+	free((void *)group);
 }
 
 static int tags_list(const struct tool_io *io, const struct command *command,

@@ -7,16 +7,15 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "base/limits.h"
 #include "base/device/sysfs.h"
-#include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_table.h"
+#include "base/limits.h"
+#include "vxconfigd/cmd/print/output.h"
 
 #define MIB_SHIFT 20
 
 struct thin_disk {
 	enum thin_kind kind;
-	bool knows_allocated; /* No standard command tells that of a LUN cheaply. */
+	bool knows_allocated; /* No standard command reports that cheaply for a LUN. */
 	uint64_t allocated_bytes;
 };
 
@@ -51,63 +50,54 @@ static const char *thin_word(enum thin_kind kind)
 	return kind == THIN_RECLAIMABLE ? "thinrclm" : "thin";
 }
 
-void print_thin_list(const Vx__Reply *reply, const struct disk_choice *choice, bool header,
-		     FILE *out)
+static void thin_add_row(struct table *table, const Vx__DiskInfo *disk, struct thin_disk thin)
+{
+	table_cell(table, "%s", disk->device);
+	table_cell(table, "%" PRIu64, disk->device_len * VX_SECTOR >> MIB_SHIFT);
+	if (thin.knows_allocated) {
+		table_cell(table, "%" PRIu64, thin.allocated_bytes >> MIB_SHIFT);
+	} else {
+		table_cell(table, "N/A");
+	}
+	table_cell(table, "%s", disk->group);
+	table_cell(table, "%s", thin_word(thin.kind));
+	table_end_row(table);
+}
+
+static void thin_add_json(struct json_object *list, const Vx__DiskInfo *disk, struct thin_disk thin)
+{
+	struct json_object *entry = json_entry(list);
+
+	json_add_text(entry, "device", disk->device);
+	json_add_text(entry, "group", disk->group);
+	json_add_text(entry, "type", thin_word(thin.kind));
+	json_add_number(entry, "size_bytes", disk->device_len * VX_SECTOR);
+	if (thin.knows_allocated) {
+		json_add_number(entry, "allocated_bytes", thin.allocated_bytes);
+	}
+}
+
+void print_thin_list(const Vx__Reply *reply, const struct disk_choice *choice, bool is_json,
+		     bool header, FILE *out)
 {
 	static const struct table_column column[] = {
 		{ 12, false }, { 10, false }, { 15, false }, { 12, false }, { 4, false }
 	};
-	struct table *table = table_new(column, VX_COUNT_OF(column));
-	const Vx__DiskInfo **disk;
-	size_t count = print_disk_sort(reply, choice, &disk);
-
-	if (header) {
-		table_words(table, "DEVICE SIZE(mb) PHYS_ALLOC(mb) GROUP TYPE");
-	}
-	for (size_t i = 0; i < count; i++) {
-		struct thin_disk thin = thin_probe(disk[i]);
-
-		if (thin.kind == THIN_NO) {
-			continue;
-		}
-		table_cell(table, "%s", disk[i]->device);
-		table_cell(table, "%" PRIu64, disk[i]->device_len * VX_SECTOR >> MIB_SHIFT);
-		if (thin.knows_allocated) {
-			table_cell(table, "%" PRIu64, thin.allocated_bytes >> MIB_SHIFT);
-		} else {
-			table_cell(table, "N/A");
-		}
-		table_cell(table, "%s", disk[i]->group);
-		table_cell(table, "%s", thin_word(thin.kind));
-		table_end_row(table);
-	}
-	table_print(table, out);
-	free((void *)disk);
-}
-
-void print_thin_json(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out)
-{
-	struct json_object *root = json_object_new_object(), *list = json_list(root, "disks");
+	const struct output output =
+		output_begin(is_json, "disks", column, VX_COUNT_OF(column),
+			     header ? "DEVICE SIZE(mb) PHYS_ALLOC(mb) GROUP TYPE" : NULL);
 	const Vx__DiskInfo **disk;
 	size_t count = print_disk_sort(reply, choice, &disk);
 
 	for (size_t i = 0; i < count; i++) {
 		struct thin_disk thin = thin_probe(disk[i]);
 
-		if (thin.kind == THIN_NO) {
-			continue;
-		}
-
-		struct json_object *entry = json_entry(list);
-
-		json_add_text(entry, "device", disk[i]->device);
-		json_add_text(entry, "group", disk[i]->group);
-		json_add_text(entry, "type", thin_word(thin.kind));
-		json_add_number(entry, "size_bytes", disk[i]->device_len * VX_SECTOR);
-		if (thin.knows_allocated) {
-			json_add_number(entry, "allocated_bytes", thin.allocated_bytes);
+		if (thin.kind != THIN_NO && is_json) {
+			thin_add_json(output.list, disk[i], thin);
+		} else if (thin.kind != THIN_NO) {
+			thin_add_row(output.table, disk[i], thin);
 		}
 	}
-	json_print(root, out);
+	output_end(&output, out);
 	free((void *)disk);
 }

@@ -12,8 +12,7 @@ enum thin_kind {
 };
 
 enum thin_kind thin_kind_of(const Vx__DiskInfo *disk);
-void print_thin_list(const Vx__Reply *reply, const struct disk_choice *choice, bool header,
-		     FILE *out);
-void print_thin_json(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out);
+void print_thin_list(const Vx__Reply *reply, const struct disk_choice *choice, bool is_json,
+		     bool header, FILE *out);
 
 #endif

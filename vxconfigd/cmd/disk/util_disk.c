@@ -89,10 +89,8 @@ static int vxdisk_show_list(const struct command *command, const Vx__Reply *repl
 	if (reply->n_disk == 0 && request->n_operand == 0) {
 		complain(err, request->tool, SAY_NO_DISKS);
 	}
-	if (vxdisk_wants_thin(command) && command_has(command, "json")) {
-		print_thin_json(reply, &choice, out);
-	} else if (vxdisk_wants_thin(command)) {
-		print_thin_list(reply, &choice, !command_has(command, "quiet"), out);
+	if (vxdisk_wants_thin(command)) {
+		print_thin_list(reply, &choice, command_has(command, "json"), !command_has(command, "quiet"), out);
 	} else if (command_has(command, "json")) {
 		print_disk_list_json(reply, &choice, out);
 	} else if (command_has(command, "summary")) {

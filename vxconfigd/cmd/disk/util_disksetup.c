@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxdisksetup and vxdiskunsetup: write and erase the label of a disk. */
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/disk/disk_setup.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/disk/disk_setup.h"
 
 static const struct tool_option vxdisksetup_options[] = {
 	{ 'i', "initialize", NULL, OPTION_LOCAL, "write the label (required)" },

@@ -3,20 +3,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/disk/print_disk.h"
 #include "vxconfigd/cmd/disk/print_dmp.h"
-#include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static const struct tool_option vxdmpadm_options[] = {
 	OPTION_ROW_JSON,
 	OPTION_ROW_END,
 };
 
-/* In the order of the verbs. */
 static dmp_printer *const vxdmpadm_printers[] = {
 	[VERB_vxdmpadm_listenclosure] = print_dmp_enclosures,
 	[VERB_vxdmpadm_listctlr] = print_dmp_controllers,
@@ -104,31 +105,26 @@ static int nodes_select(const Vx__Request *request, struct dmp_node *node, size_
 
 static const char *dm_find_enclosure(const Vx__Dm *dm)
 {
-	for (size_t i = 0; i < dm->n_tag; i++) {
-		if (strcmp(dm->tag[i]->name, "enclosure") == 0 && dm->tag[i]->value[0] != '\0') {
-			return dm->tag[i]->value;
-		}
-	}
-	return NULL;
+	const char *value = disk_tag_value(dm, TAG_ENCLOSURE);
+
+	return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
 /* Returns the tag by which vxassist keeps mirrors apart, or NULL. It points into records. */
 static const char *disk_find_enclosure(const Vx__DiskInfo *disk, const Vx__Reply *records)
 {
-	for (size_t i = 0; i < records->n_group; i++) {
+	for (size_t i = 0; disk->diskid[0] != '\0' && i < records->n_group; i++) {
 		const Vx__Config *config = records->group[i]->config;
+		const Vx__Dm *dm = config != NULL ? config_dm_disk(config, disk->diskid) : NULL;
 
-		for (size_t k = 0; config != NULL && k < config->n_dm; k++) {
-			if (disk->diskid[0] != '\0' &&
-			    strcmp(config->dm[k]->diskid, disk->diskid) == 0) {
-				return dm_find_enclosure(config->dm[k]);
-			}
+		if (dm != NULL) {
+			return dm_find_enclosure(dm);
 		}
 	}
 	return NULL;
 }
 
-static bool disk_is_seen(const Vx__Reply *reply, const char *diskid)
+static bool disk_is_accessible(const Vx__Reply *reply, const char *diskid)
 {
 	for (size_t i = 0; i < reply->n_disk; i++) {
 		if (reply->disk[i]->device[0] != '\0' &&
@@ -195,7 +191,7 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 			const Vx__Dm *dm = config->dm[k];
 
 			if (!dm->removed && dm_find_enclosure(dm) != NULL &&
-			    !disk_is_seen(reply, dm->diskid)) {
+			    !disk_is_accessible(reply, dm->diskid)) {
 				count = nodes_add_failed(node, count, disk, devices, dm);
 			}
 		}
@@ -213,45 +209,32 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 	return exit_code;
 }
 
-static bool vxdmpadm_is_change(int argc, char **argv)
+static int dmpadm_list(const struct tool_io *io, const struct command *command)
 {
-	static const char *const changes[] = { "enable",  "disable", "setattr", "settune",
-					       "exclude", "include", "start",	"stop",
-					       "iostat",  "native" };
+	Vx__Reply *reply = NULL, *records = NULL;
+	int exit_code = client_list(&io->client, VERB_vxdisk_list, "", &reply);
 
-	for (int i = 1; i < argc; i++) {
-		for (size_t k = 0; k < VX_COUNT_OF(changes); k++) {
-			if (strcmp(argv[i], changes[k]) == 0) {
-				return true;
-			}
-		}
-	}
-	return false;
-}
-
-int vxdmpadm_run(const struct tool_io *io, int argc, char **argv)
-{
-	Vx__Reply *reply = NULL;
-	Vx__Reply *records = NULL;
-	struct command *command;
-	int exit_code;
-
-	if (vxdmpadm_is_change(argc, argv)) {
-		return complain(
-			io->err, vxdmpadm_tool.name, MSG_NOT_BUILT, "multipathing of its own",
-			"multipath-tools manages the paths (multipathd(8), multipath.conf(5))");
-	}
-	if (!tool_begin(io, &vxdmpadm_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	exit_code = client_list(&io->client, VERB_vxdisk_list, "", &reply);
-	if (exit_code == 0) {
-		exit_code = client_list(&io->client, VERB_vxprint_print, "", &records);
-	}
+	exit_code = exit_code ?: client_list(&io->client, VERB_vxprint_print, "", &records);
 	if (exit_code == 0 && reply != NULL && records != NULL) {
 		exit_code = vxdmpadm_show(io, command, reply, records);
 	}
 	proto_free(records);
 	proto_free(reply);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxdmpadm_run(const struct tool_io *io, int argc, char **argv)
+{
+	static const char changes[] =
+		"enable disable setattr settune exclude include start stop iostat native";
+
+	for (int i = 1; i < argc; i++) {
+		if (text_list_has(changes, argv[i])) {
+			return complain(io->err, vxdmpadm_tool.name, MSG_NOT_BUILT,
+					"multipathing of its own",
+					"multipath-tools manages the paths (multipathd(8), "
+					"multipath.conf(5))");
+		}
+	}
+	return tool_main(io, &vxdmpadm_tool, argc, argv, dmpadm_list);
 }

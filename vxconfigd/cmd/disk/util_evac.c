@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxevac: move all subdisks off a disk. */
-#include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/operation/operation.h"
 
 static const struct tool_option vxevac_options[] = {
 	OPTION_ROW_GROUP,

@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/id.h"
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
 static const struct tool_option vxreattach_options[] = {
@@ -40,7 +40,7 @@ const struct tool vxreattach_tool = {
 struct reattach {
 	const struct tool_io *io;
 	const struct command *command;
-	Vx__Reply *devices, *groups; /* as this node sees them */
+	Vx__Reply *devices, *groups; /* as this node reports them */
 };
 
 static bool disk_has_name(const struct reattach *job, const Vx__Dm *dm, const char *name)
@@ -70,7 +70,7 @@ static bool disk_is_named(const struct reattach *job, const Vx__Dm *dm, bool *fo
 	return named;
 }
 
-/* Sends one transaction for these disks of the group; none stands for all. */
+/* Sends one transaction for these disks of the group, or for all its disks if count is 0. */
 static int reattach_send(const struct reattach *job, const Vx__Config *config, char **disk,
 			 size_t count)
 {
@@ -78,11 +78,8 @@ static int reattach_send(const struct reattach *job, const Vx__Config *config, c
 	Vx__Request request = *command_request(job->command);
 	struct client client = job->io->client;
 	char *dry_run[] = { "dry-run" };
-	uint8_t txid[ID_BYTES];
-	Vx__Reply *reply = NULL;
 
-	id_make_txn(txid);
-	request.txid = (ProtobufCBinaryData){ .len = sizeof(txid), .data = txid };
+	request.txid = TXID_NEW();
 	request.group = config->dg->name;
 	request.operand = disk;
 	request.n_operand = count;
@@ -91,15 +88,8 @@ static int reattach_send(const struct reattach *job, const Vx__Config *config, c
 		request.n_flag = 1;
 	}
 	client.progress |= command_has(job->command, "verbose");
-
-	int exit_code =
-		client_call(&client, &request, !check && command_changes(job->command), &reply);
-
-	if (reply != NULL && !check) {
-		tool_print_lines(reply, job->io->out);
-	}
-	proto_free(reply);
-	return exit_code;
+	return request_send_and_print(&client, &request, !check && command_changes(job->command),
+				      check ? NULL : job->io->out);
 }
 
 static int reattach_group(const struct reattach *job, const Vx__Config *config, bool *found)
@@ -131,8 +121,8 @@ static int reattach_all(const struct reattach *job)
 
 	/* A mistyped operand stops the command before it changes anything. */
 	for (size_t i = 0; i < job->groups->n_group; i++) {
-		for (size_t k = 0; k < job->groups->group[i]->config->n_dm; k++) {
-			(void)disk_is_named(job, job->groups->group[i]->config->dm[k], found);
+		for_each_disk (dm, job->groups->group[i]->config) {
+			(void)disk_is_named(job, dm, found);
 		}
 	}
 	for (size_t i = 0; i < typed->n_operand; i++) {
@@ -147,33 +137,31 @@ static int reattach_all(const struct reattach *job)
 	for (size_t i = 0; i < groups; i++) {
 		int result = reattach_group(job, job->groups->group[i]->config, found);
 
-		exit_code = exit_code != 0 ? exit_code : result;
+		exit_code = exit_code ?: result;
 	}
 	free(found);
 	return exit_code;
 }
 
-int vxreattach_run(const struct tool_io *io, int argc, char **argv)
+static int reattach_run(const struct tool_io *io, const struct command *command)
 {
-	struct command *command;
-	int exit_code;
-
-	if (!tool_begin(io, &vxreattach_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	if (command_has(command, "check") && command_request(command)->n_operand == 0) {
-		return tool_end(io, command, complain(io->err, "vxreattach", SAY_REATTACH_CHECK));
-	}
-
+	const Vx__Request *typed = command_request(command);
 	struct reattach job = { .io = io, .command = command };
 
-	exit_code = client_list(&io->client, VERB_vxprint_print, command_request(command)->group,
-				&job.groups);
-	exit_code = exit_code == 0 ? client_list(&io->client, VERB_vxdisk_list,
-						 command_request(command)->group, &job.devices)
-				   : exit_code;
-	exit_code = exit_code == 0 ? reattach_all(&job) : exit_code;
+	if (command_has(command, "check") && typed->n_operand == 0) {
+		return complain(io->err, "vxreattach", SAY_REATTACH_CHECK);
+	}
+	int exit_code = client_list(&io->client, VERB_vxprint_print, typed->group, &job.groups);
+
+	exit_code =
+		exit_code ?: client_list(&io->client, VERB_vxdisk_list, typed->group, &job.devices);
+	exit_code = exit_code ?: reattach_all(&job);
 	proto_free(job.groups);
 	proto_free(job.devices);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxreattach_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxreattach_tool, argc, argv, reattach_run);
 }

@@ -4,14 +4,14 @@
 
 #include <string.h>
 
-#include "base/id.h"
+#include "base/model/record_list.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 
 #define TOOL "vxdg"
 #define STEPS_MAX 32 /* The master may take steps too, so some requests find nothing to do. */
@@ -85,15 +85,16 @@ static const Vx__Dg *pending_find(const Vx__Reply *groups, const char *name)
 	return NULL;
 }
 
-/* A step may fail because the master has just taken it, so only the last failure is printed. */
+/*
+ * A step may fail because the master has just taken it, so only the last failure is printed.
+ * Returns the exit code, negated if no reply came.
+ */
 static int step_take(const struct tool_io *io, Vx__Request request, char *group, bool is_last_try)
 {
 	struct client client = io->client;
-	uint8_t txid[ID_BYTES];
 	Vx__Reply *reply = NULL;
 
-	id_make_txn(txid);
-	request.txid = (ProtobufCBinaryData){ .len = sizeof(txid), .data = txid };
+	request.txid = TXID_NEW();
 	request.operand = &group;
 	request.n_operand = 1;
 	client.caller_tells = true;
@@ -136,7 +137,8 @@ static int steps_take(const struct tool_io *io, const Vx__Request *recover, cons
 	return complain(io->err, TOOL, MSG_GROUP_MOVE_UNFINISHED, name, name);
 }
 
-static int outcome_tell(const struct tool_io *io, const Vx__Request *typed, const Vx__Reply *groups)
+static int outcome_report(const struct tool_io *io, const Vx__Request *typed,
+			  const Vx__Reply *groups)
 {
 	const Vx__Config *source = default_group_config(groups, typed->operand[0]);
 	const Vx__Config *target = default_group_config(groups, typed->operand[1]);
@@ -167,7 +169,7 @@ static int move_finish(const struct tool_io *io, const Vx__Request *typed)
 	int exit_code = steps_take(io, &recover, typed->operand[0], &groups);
 
 	if (exit_code == 0) {
-		exit_code = outcome_tell(io, typed, groups);
+		exit_code = outcome_report(io, typed, groups);
 	} else {
 		complain(io->err, TOOL, MSG_GROUP_MOVE_UNFINISHED, typed->operand[0],
 			 typed->operand[0]);
@@ -176,7 +178,7 @@ static int move_finish(const struct tool_io *io, const Vx__Request *typed)
 	return exit_code;
 }
 
-/* No planner checks the words of these verbs. */
+/* The utility checks the words of -o, because no planner does that for these verbs. */
 static int words_check(const struct command *command, FILE *err)
 {
 	const struct verb *verb = command_verb(command);

@@ -10,6 +10,7 @@
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
+#include "vxconfigd/cmd/cli/requests.h"
 
 #define TOOL "vxdg"
 #define MINOR_STEP 1000
@@ -58,8 +59,7 @@ static int print_default(const struct tool_io *io, const struct command *command
 	return exit_code;
 }
 
-/* Moves the first operand, if it is a group, to request->group. Without one the default group
- * counts. */
+/* Sets request->group from the first operand, which it removes, or else from the default group. */
 static int take_group(const struct tool_io *io, const struct command *command, bool is_operand)
 {
 	Vx__Request *request = command_request(command);
@@ -94,7 +94,7 @@ static int upgrade(const struct tool_io *io, const struct command *command)
 	int exit_code = take_group(io, command, request->n_operand > 0);
 
 	_Static_assert(VX_DG_VERSION_MIN == VX_DG_VERSION_MAX, "vxdg upgrade needs a planner");
-	exit_code = exit_code != 0 ? exit_code : default_group_list(&io->client, TOOL, &groups);
+	exit_code = exit_code ?: default_group_list(&io->client, TOOL, &groups);
 	if (exit_code != 0) {
 		return exit_code;
 	}
@@ -149,7 +149,7 @@ static int reminor_complete(const struct tool_io *io, const struct command *comm
 	own = default_group_config(groups, request->group);
 	snprintf(base, sizeof(base), "%" PRIu32,
 		 minor_unused_base(groups, own != NULL ? own->n_vol : 0));
-	PROTO_ADD(request->operand, request->n_operand, proto_string(base));
+	request_add_operand(request, base);
 	proto_free(groups);
 	return 0;
 }
@@ -171,8 +171,7 @@ static int expand_operands(const struct tool_io *io, const struct command *comma
 
 bool group_verb_answer(const struct tool_io *io, const struct command *command, int *out_exit)
 {
-	*out_exit = refuse_unsupported(command, io->err);
-	*out_exit = *out_exit != 0 ? *out_exit : expand_operands(io, command);
+	*out_exit = refuse_unsupported(command, io->err) ?: expand_operands(io, command);
 	if (*out_exit != 0) {
 		return true;
 	}

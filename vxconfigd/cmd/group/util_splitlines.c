@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxsplitlines: show the sides of disk groups whose disks have diverged. */
 #include <string.h>
-#include <time.h>
 
 #include "base/proto.h"
-#include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/unit.h"
 
 static const struct tool_option vxsplitlines_options[] = {
 	OPTION_ROW_GROUP,
@@ -33,7 +33,7 @@ static bool disks_share_side(const Vx__DiskInfo *a, const Vx__DiskInfo *b)
 	       proto_equal(a->side, b->side);
 }
 
-/* Returns true if the disk is the first of its side, and that is of the wanted group. */
+/* Returns true if the disk is the first of its side, and the side belongs to the wanted group. */
 static bool disk_leads_side(const Vx__Reply *reply, size_t index, const char *group)
 {
 	const Vx__DiskInfo *disk = reply->disk[index];
@@ -81,16 +81,14 @@ static void side_add(struct json_object *sides, const Vx__Reply *reply, const Vx
 static void side_print(FILE *out, const Vx__Reply *reply, const Vx__DiskInfo *first)
 {
 	const Vx__Author *author = first->side->author;
-	time_t seconds = author != NULL ? (time_t)(author->time_ms / 1000) : 0;
-	char date[32] = "";
-	struct tm parts;
 
 	fprintf(out, "Disk group %s, the side with disk %s%s\n", first->side_group,
 		first->side_disk, first->imported ? " (imported)" : "");
-	if (author != NULL && localtime_r(&seconds, &parts) != NULL) {
-		strftime(date, sizeof(date), "%Y-%m-%d %H:%M:%S", &parts);
-		fprintf(out, "  last change:     %s on %s: %s\n", date, author->node,
-			author->command_line);
+	if (author != NULL) {
+		fprintf(out, "  last change:     %s on %s: %s\n",
+			unit_format_time((time_t)(author->time_ms / 1000), "%Y-%m-%d %H:%M:%S")
+				.text,
+			author->node, author->command_line);
 	}
 	fprintf(out, "  forced imports:  %zu\n", side_forced_imports(first->side));
 	for (size_t i = 0; i < reply->n_disk; i++) {
@@ -109,8 +107,8 @@ static void side_print(FILE *out, const Vx__Reply *reply, const Vx__DiskInfo *fi
 
 static void sides_print(FILE *out, const Vx__Reply *reply, const char *group, bool as_json)
 {
-	struct json_object *answer = as_json ? json_object_new_object() : NULL;
-	struct json_object *sides = as_json ? json_list(answer, "sides") : NULL;
+	struct json_object *root = as_json ? json_object_new_object() : NULL;
+	struct json_object *sides = as_json ? json_list(root, "sides") : NULL;
 	bool has_any = false;
 
 	for (size_t i = 0; i < reply->n_disk; i++) {
@@ -125,28 +123,26 @@ static void sides_print(FILE *out, const Vx__Reply *reply, const char *group, bo
 		}
 	}
 	if (as_json) {
-		json_print(answer, out);
+		json_print(root, out);
 	} else if (!has_any) {
 		fputs("No accessible disk has diverged.\n", out);
 	}
 }
 
-int vxsplitlines_run(const struct tool_io *io, int argc, char **argv)
+static int splitlines_run(const struct tool_io *io, const struct command *command)
 {
-	struct command *command = NULL;
 	Vx__Reply *reply = NULL;
-	int exit_code = 0;
+	int exit_code = client_list(&io->client, VERB_vxdisk_list, "", &reply);
 
-	if (!tool_begin(io, &vxsplitlines_tool, argc, argv, &command, &exit_code)) {
-		return exit_code;
-	}
-	exit_code = client_list(&io->client, VERB_vxdisk_list, "", &reply);
 	if (exit_code == 0) {
-		const char *group = command_request(command)->group;
-
-		sides_print(io->out, reply, group != NULL ? group : "",
+		sides_print(io->out, reply, command_request(command)->group ?: "",
 			    command_has(command, "json"));
 	}
 	proto_free(reply);
-	return tool_end(io, command, exit_code);
+	return exit_code;
+}
+
+int vxsplitlines_run(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxsplitlines_tool, argc, argv, splitlines_run);
 }

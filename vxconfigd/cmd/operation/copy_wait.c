@@ -13,7 +13,7 @@
 #include "vxconfigd/cmd/operation/progress_bars.h"
 #include "vxconfigd/metadata/record/record.h"
 
-/* A short copy is noticed soon: each pause is this fraction of the time that has passed. */
+/* Each pause is this fraction of the time waited so far, so that a short copy is noticed soon. */
 #define PAUSE_FRACTION 16
 
 struct copy_waiter {
@@ -57,6 +57,23 @@ int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Re
 int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
 {
 	return query_as(io, request, "vxtask", "list", out_reply);
+}
+
+int command_with_group(const struct tool_io *io, const struct command *command,
+		       int (*run)(const struct tool_io *io, const struct command *command,
+				  const Vx__GroupInfo *group))
+{
+	const Vx__Request *request = command_request(command);
+	Vx__Reply *reply = NULL;
+	int exit_code = copy_wait_query(io, request, &reply);
+
+	if (exit_code == 0) {
+		exit_code = reply->n_group > 0 ? run(io, command, reply->group[0])
+					       : complain(io->err, request->tool, MSG_GROUP_UNKNOWN,
+							  request->group);
+	}
+	proto_free(reply);
+	return exit_code;
 }
 
 const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name)

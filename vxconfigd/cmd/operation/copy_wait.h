@@ -21,6 +21,11 @@ int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Re
 /* The same for the tasks of all nodes. */
 int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
 
+/* Fetches the command's one group as copy_wait_query() does, and returns the exit code of run(). */
+int command_with_group(const struct tool_io *io, const struct command *command,
+		       int (*run)(const struct tool_io *io, const struct command *command,
+				  const Vx__GroupInfo *group));
+
 /* Returns NULL if the reply's first group has no such volume. */
 const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The one wait for long operations, and the messages in which it ends. */
+/* Sends a request, waits for its long operations, and reports how they ended. */
 #include "vxconfigd/cmd/operation/operation.h"
 
 #include <stdlib.h>
@@ -10,22 +10,22 @@
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
-#include "vxconfigd/cmd/operation/last_words.h"
-#include "vxconfigd/metadata/volume/move_select.h"
+#include "vxconfigd/cmd/operation/interrupt_message.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/renames.h"
+#include "vxconfigd/metadata/volume/move_select.h"
 
 struct wait {
 	const struct tool_io *io;
 	const Vx__Request *request;
-	Vx__Request *own_request; /* the same if it may follow renames, and else NULL */
+	Vx__Request *own_request; /* the same request if renames may edit it, or NULL */
 	enum verb_awaits awaits;
 	const Vx__Config *before;
-	struct snapshot_mirrors mirrors; /* With a volume, they are looked for at each poll. */
-	Vx__Reply *named;
+	struct snapshot_mirrors mirrors; /* If it names a volume, each poll finds them anew. */
+	Vx__Reply *named;		 /* has the operations that are awaited */
 	bool *was_running;
-	bool has_ended;	 /* with a verdict, and not with a query that failed */
+	bool has_ended;	 /* The records showed the end. A failed query leaves this false. */
 	bool moves_more; /* Selected subdisks remain for the next transaction. */
 };
 
@@ -43,7 +43,7 @@ static const char *wait_noun(const struct wait *wait)
 		       : "synchronization";
 }
 
-static void tell_goes_on(const struct wait *wait, FILE *out, bool at_signal)
+static void report_goes_on(const struct wait *wait, FILE *out, bool at_signal)
 {
 	const Vx__Request *request = wait->request;
 
@@ -60,7 +60,7 @@ static void tell_goes_on(const struct wait *wait, FILE *out, bool at_signal)
 	}
 }
 
-static int tell_verdict(const struct wait *wait, const struct verdict *verdict)
+static int report_verdict(const struct wait *wait, const struct verdict *verdict)
 {
 	const char *tool = wait->request->tool, *group = wait->request->group;
 	FILE *err = wait->io->err;
@@ -84,8 +84,8 @@ static int tell_verdict(const struct wait *wait, const struct verdict *verdict)
 }
 
 /* A snapshot mirror that was removed meanwhile does not matter while the volume has another. */
-static int tell_snapshot(const struct wait *wait, const Vx__Operation *operation,
-			 const Vx__GroupInfo *info)
+static int report_snapshot(const struct wait *wait, const Vx__Operation *operation,
+			   const Vx__GroupInfo *info)
 {
 	struct verdict verdict =
 		operations_judge(wait->named, operation->vol_rid, wait->was_running, info);
@@ -111,7 +111,7 @@ static int tell_snapshot(const struct wait *wait, const Vx__Operation *operation
 }
 
 /* A selected subdisk that is still there was not moved. */
-static int tell_moves(struct wait *wait, const Vx__Config *config)
+static int report_moves(struct wait *wait, const Vx__Config *config)
 {
 	const Vx__Sd *first = NULL;
 	size_t unmoved = 0;
@@ -138,7 +138,7 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 	struct wait *wait = ctx;
 	int exit_code = 0;
 
-	/* A group of which the node knows only the name has no disks, and proves nothing. */
+	/* A group without disks is one of which this node knows only the name. */
 	if (reply->n_group == 0 || reply->group[0]->config->n_dm == 0) {
 		copy_waiter_erase(waiter);
 		return complain(wait->io->err, wait->request->tool, MSG_GROUP_UNKNOWN,
@@ -176,31 +176,31 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 	wait->has_ended = true;
 	copy_waiter_erase(waiter);
 	if (wait->awaits == AWAITS_MOVES) {
-		return tell_moves(wait, group->config);
+		return report_moves(wait, group->config);
 	}
 	if (!awaits_snapshots(wait->awaits)) {
-		return tell_verdict(wait, &verdict);
+		return report_verdict(wait, &verdict);
 	}
 	for (size_t i = 0; exit_code == 0 && i < wait->named->n_operation; i++) {
-		exit_code = tell_snapshot(wait, wait->named->operation[i], group);
+		exit_code = report_snapshot(wait, wait->named->operation[i], group);
 	}
 	return exit_code;
 }
 
 static int wait_run(struct wait *wait, const Vx__Reply *reply)
 {
-	FILE *text = last_words_open();
+	FILE *text = interrupt_message_open();
 
 	wait->named = reply != NULL ? proto_clone(reply) : PROTO_NEW(vx__reply, Vx__Reply);
 	fflush(wait->io->out);
-	tell_goes_on(wait, text, true);
-	last_words_arm(text);
+	report_goes_on(wait, text, true);
+	interrupt_message_arm(text);
 
 	int exit_code = copy_wait(wait->io, wait->request, wait_check, wait);
 
-	last_words_disarm();
+	interrupt_message_disarm();
 	if (!wait->has_ended) {
-		tell_goes_on(wait, wait->io->err, false);
+		report_goes_on(wait, wait->io->err, false);
 	}
 	proto_free(wait->named);
 	free(wait->was_running);
@@ -293,7 +293,7 @@ int operation_run(const struct tool_io *io, const Vx__Request *request, bool wai
 	}
 }
 
-/* At level 1 only moves and the verbs of snapshots wait. */
+/* With compat = 1, only moves and the snapshot verbs wait. */
 bool command_waits(const struct command *command)
 {
 	enum verb_awaits awaits = command_verb(command)->awaits;

@@ -16,8 +16,7 @@ bool command_waits(const struct command *command);
 /* The same for any request. It may give the request another transaction id. */
 int operation_run(const struct tool_io *io, const Vx__Request *request, bool waits);
 
-/* For a caller that sends the request itself. before is the group before that; reply may be NULL.
- */
+/* Waits after a request that the caller has sent. before has the old records. reply may be NULL. */
 int operation_wait(const struct tool_io *io, const Vx__Request *request, const Vx__Config *before,
 		   const Vx__Reply *reply);
 

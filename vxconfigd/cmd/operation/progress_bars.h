@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Progress bars on a terminal: one line for each task, redrawn in place. */
-#ifndef VX_CMD_PRINT_PROGRESS_BARS_H
-#define VX_CMD_PRINT_PROGRESS_BARS_H
+#ifndef VX_CMD_PROGRESS_BARS_H
+#define VX_CMD_PROGRESS_BARS_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -11,7 +11,7 @@
 
 struct progress_bars {
 	FILE *out;
-	size_t lines; /* that the last drawing left on the screen */
+	size_t lines; /* the lines that the last drawing left on the screen */
 };
 
 /* Returns false if out is not a terminal that can move its cursor. */

@@ -23,7 +23,7 @@ static bool plex_is_missing(const struct listing *list, const Vx__Plex *plex)
 	size_t count = listing_subdisks_of(list, plex, &subdisks);
 
 	for (size_t i = 0; i < count; i++) {
-		if (disk_is_missing(list, listing_dm_of(list->config, subdisks[i].sd))) {
+		if (disk_is_missing(list, subdisk_disk(list->config, subdisks[i].sd))) {
 			return true;
 		}
 	}
@@ -52,15 +52,15 @@ static bool plexes_are_missing(const struct listing *list, const Vx__Vol *vol)
 
 static bool volume_is_missing(const struct listing *list, const Vx__Vol *vol)
 {
-	const Vx__Config *config = list->config;
-
-	for (size_t i = 0; vol->layered && i < config->n_vol; i++) {
-		if (config->vol[i]->upper_rid == vol->rid &&
-		    plexes_are_missing(list, config->vol[i])) {
+	if (!vol->layered) {
+		return plexes_are_missing(list, vol);
+	}
+	for_each_part (part, list->config, vol) {
+		if (plexes_are_missing(list, part)) {
 			return true;
 		}
 	}
-	return plexes_are_missing(list, vol);
+	return false;
 }
 
 bool no_device(const struct listing *list, const struct listing_item *item)
@@ -72,7 +72,7 @@ bool no_device(const struct listing *list, const struct listing_item *item)
 	case LISTING_DM:
 		return disk_is_missing(list, item->dm);
 	case LISTING_SD:
-		return disk_is_missing(list, listing_dm_of(list->config, item->sd));
+		return disk_is_missing(list, subdisk_disk(list->config, item->sd));
 	case LISTING_PLEX:
 		return plex_is_missing(list, item->plex);
 	case LISTING_VOL:

@@ -2,10 +2,10 @@
 /* The links and caches of instant snapshots, as the utilities show them. */
 #include "vxconfigd/cmd/print/print_link.h"
 
-#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/fill_task.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/record/record.h"
 
 const char *print_link_volume(const Vx__Config *config, uint64_t rid)
 {
@@ -41,18 +41,10 @@ const char *print_link_state(const Vx__Config *config, const Vx__Vol *vol)
 	return fill_is_running(config, vol) ? "filling" : "paused";
 }
 
-static struct json_object *member_add(struct json_object *object, const char *key)
-{
-	struct json_object *member = json_object_new_object();
-
-	json_object_object_add(object, key, member);
-	return member;
-}
-
 void print_link_json(struct json_object *object, const Vx__Config *config, const Vx__Vol *vol)
 {
 	if (vol->link != NULL) {
-		struct json_object *link = member_add(object, "link");
+		struct json_object *link = json_add_object(object, "link");
 
 		json_add_text(link, "kind", print_link_kind(vol));
 		json_add_text(link, "state", print_link_state(config, vol));
@@ -63,7 +55,7 @@ void print_link_json(struct json_object *object, const Vx__Config *config, const
 		json_add_text(link, "cache", print_link_cache(config, vol));
 	}
 	if (volume_is_cache(vol)) {
-		struct json_object *cache = member_add(object, "cache");
+		struct json_object *cache = json_add_object(object, "cache");
 
 		json_add_text(cache, "name", vol->store->cache);
 		json_add_bool(cache, "stopped", vol->store->is_stopped);

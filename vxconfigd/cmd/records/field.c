@@ -6,8 +6,8 @@
 #include <stdarg.h>
 
 #include "base/errors.h"
-#include "base/limits.h"
 #include "base/format/map_size.h"
+#include "base/limits.h"
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/text.h"
@@ -34,7 +34,7 @@ struct subject {
 	const struct listing_item *item;
 };
 
-/* A link leads to the records of one class, and stands for their names. */
+/* A row with a link leads to the records of that class, and its values are their names. */
 struct field_row {
 	const char *names; /* separated by blanks */
 	unsigned int classes;
@@ -51,12 +51,7 @@ struct field_row {
 static const Vx__Dm *disk_of(const struct subject *of)
 {
 	return of->item->class == LISTING_DM ? of->item->dm
-					     : listing_dm_of(of->list->config, of->item->sd);
-}
-
-static bool log_is_attached(const Vx__Plex *plex)
-{
-	return !plex_is_detached(plex);
+					     : subdisk_disk(of->list->config, of->item->sd);
 }
 
 /* Returns the volume's first attached log, or else its first log, or NULL. */
@@ -70,7 +65,7 @@ static const Vx__Plex *log_choose(const struct listing *list, const Vx__Vol *vol
 		const Vx__Plex *plex = item[i].plex;
 
 		if (plex->is_log &&
-		    (found == NULL || (!log_is_attached(found) && log_is_attached(plex)))) {
+		    (found == NULL || (plex_is_detached(found) && !plex_is_detached(plex)))) {
 			found = plex;
 		}
 	}
@@ -83,8 +78,6 @@ static const Vx__Plex *log_choose(const struct listing *list, const Vx__Vol *vol
  */
 static const Vx__Plex *log_of(const struct subject *of)
 {
-	const Vx__Config *config = of->list->config;
-
 	if (of->item->class == LISTING_PLEX) {
 		return of->item->plex->is_log ? of->item->plex : NULL;
 	}
@@ -92,13 +85,14 @@ static const Vx__Plex *log_of(const struct subject *of)
 	const Vx__Vol *vol = of->item->vol;
 	const Vx__Plex *worst = log_choose(of->list, vol);
 
-	for (size_t i = 0; vol->layered && i < config->n_vol; i++) {
-		const Vx__Plex *log = config->vol[i]->upper_rid == vol->rid
-					      ? log_choose(of->list, config->vol[i])
-					      : NULL;
+	if (!vol->layered) {
+		return worst;
+	}
+	for_each_part (part, of->list->config, vol) {
+		const Vx__Plex *log = log_choose(of->list, part);
 
 		if (log != NULL &&
-		    (worst == NULL || (log_is_attached(worst) && !log_is_attached(log)))) {
+		    (worst == NULL || (!plex_is_detached(worst) && plex_is_detached(log)))) {
 			worst = log;
 		}
 	}
@@ -148,7 +142,7 @@ NUMBER_OF(get_fastresync, print_record_keeps(of->item->vol))
 TEXT_OF(get_cache, volume_is_cache(of->item->vol) ? of->item->vol->store->cache : print_link_cache(of->list->config, of->item->vol))
 TEXT_OF(get_log_name, log_of(of) != NULL ? log_of(of)->name : "")
 NUMBER_OF(get_has_log, log_of(of) != NULL)
-NUMBER_OF(get_bad_log, log_of(of) != NULL && !log_is_attached(log_of(of)))
+NUMBER_OF(get_bad_log, log_of(of) != NULL && plex_is_detached(log_of(of)))
 NUMBER_OF(get_incomplete, of->item->vol->link != NULL)
 NUMBER_OF(get_invalid, of->item->vol->link != NULL && !link_is_valid(of->list->config, of->item->vol->link))
 NUMBER_OF(get_is_cache, volume_is_cache(of->item->vol))
@@ -165,7 +159,7 @@ NUMBER_OF(get_no_device, no_device(of->list, of->item))
 static uint64_t get_map_grain(const struct subject *of)
 {
 	const Vx__Plex *log = log_of(of);
-	const Vx__Vol *vol = log != NULL ? listing_vol_of(of->list->config, log) : NULL;
+	const Vx__Vol *vol = log != NULL ? plex_volume(of->list->config, log) : NULL;
 
 	vol = vol == NULL && of->item->class == LISTING_VOL ? of->item->vol : vol;
 	return vol != NULL && volume_has_maps(of->list->config, vol) ? vol->grain_len : 0;
@@ -186,7 +180,7 @@ static uint64_t get_log_len(const struct subject *of)
 
 static uint64_t get_is_in_log(const struct subject *of)
 {
-	const Vx__Plex *plex = listing_plex_of(of->list->config, of->item->sd);
+	const Vx__Plex *plex = subdisk_plex(of->list->config, of->item->sd);
 
 	return plex != NULL && plex->is_log;
 }
@@ -315,19 +309,6 @@ int syntax_fail(struct syntax_error *error, const char *text, const char *at, co
 	return -VX_E_SYNTAX;
 }
 
-static bool row_has_name(const struct field_row *row, const char *name)
-{
-	for (const char *at = row->names; *at != '\0'; at += strspn(at, " ")) {
-		size_t length = strcspn(at, " ");
-
-		if (length == strlen(name) && strncmp(at, name, length) == 0) {
-			return true;
-		}
-		at += length;
-	}
-	return false;
-}
-
 static bool source_exists(const struct field_source *source)
 {
 	return source->derived != NULL || source->stored != NULL;
@@ -344,7 +325,8 @@ static struct field_source source_find_exact(enum listing_class class, const cha
 
 	for (size_t i = 0; i < VX_COUNT_OF(rows); i++) {
 		/* A row that stands in for a field of VxVM yields to one that the records have. */
-		if ((rows[i].classes & LISTING_BIT(class)) != 0 && row_has_name(&rows[i], name) &&
+		if ((rows[i].classes & LISTING_BIT(class)) != 0 &&
+		    text_list_has(rows[i].names, name) &&
 		    (rows[i].text != get_nothing || source.stored == NULL)) {
 			return (struct field_source){ &rows[i], NULL };
 		}
@@ -471,9 +453,9 @@ void field_restrict(struct field *field, enum listing_class class)
 void field_values_add(struct field_values *values, enum field_kind kind, uint64_t number,
 		      const char *text)
 {
-	values->value = proto_grow(values->value, values->count, sizeof(*values->value));
-	values->value[values->count++] =
-		(struct field_value){ kind, number, text != NULL ? heap_text(text) : NULL };
+	const struct field_value value = { kind, number, text != NULL ? heap_text(text) : NULL };
+
+	PROTO_ADD(values->value, values->count, value);
 }
 
 void field_values_free(struct field_values *values)
@@ -532,7 +514,7 @@ static void values_add(const struct field_source *source, const struct subject *
 	} else {
 		const char *text = row->text(of, buffer);
 
-		/* The functions that serve the columns give a dash for nothing. */
+		/* The functions that also fill vxprint's columns return a dash for no value. */
 		field_values_add(values, row->kind, 0, strcmp(text, "-") != 0 ? text : "");
 	}
 }
@@ -556,9 +538,9 @@ static size_t link_follow(const struct subject *of, enum listing_class to,
 		room->dm = disk_of(of);
 	} else if (to != item->class) {
 		room->plex =
-			item->class == LISTING_SD ? listing_plex_of(config, item->sd) : item->plex;
+			item->class == LISTING_SD ? subdisk_plex(config, item->sd) : item->plex;
 		if (to == LISTING_VOL && room->plex != NULL) {
-			room->vol = listing_vol_of(config, room->plex);
+			room->vol = plex_volume(config, room->plex);
 		}
 	}
 	room->class = to;

@@ -8,7 +8,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/unit.h"
 
 /* Literal text, or the first of some fields that has a value. */
@@ -87,8 +87,7 @@ static int parse_field(struct parser *parser, struct piece *piece, const char *c
 	if (error != 0) {
 		return piece->blank && length > 0 ? 0 : error;
 	}
-	piece->field = proto_grow(piece->field, piece->field_count, sizeof(field));
-	piece->field[piece->field_count++] = field;
+	PROTO_ADD(piece->field, piece->field_count, field);
 	return 0;
 }
 
@@ -224,11 +223,8 @@ static char *piece_text(const struct piece *piece, const struct listing *list,
 {
 	char *text;
 	size_t length;
-	FILE *out = open_memstream(&text, &length);
+	FILE *out = memory_stream(&text, &length);
 
-	if (out == NULL) {
-		abort();
-	}
 	for (size_t i = 0; i < piece->field_count && ftell(out) == 0; i++) {
 		struct field_values values = { NULL, 0 };
 

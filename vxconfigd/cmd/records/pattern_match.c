@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Evaluates a search pattern for a record. */
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 

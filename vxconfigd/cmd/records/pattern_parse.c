@@ -14,6 +14,7 @@
 
 #include "base/errors.h"
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/records/pattern_tree.h"
@@ -212,13 +213,11 @@ static struct pattern_node *parse_regex(struct parser *parser, struct pattern_no
 /* Reads on, off and their synonyms, an octal number that begins with 0, or a size. */
 static bool number_read(const char *word, uint64_t *out_number)
 {
-	static const char *const switches[] = { "off", "on", "no", "yes", "false", "true" };
+	const int place = text_list_find("off on no yes false true", word, strlen(word));
 
-	for (size_t i = 0; i < VX_COUNT_OF(switches); i++) {
-		if (strcmp(word, switches[i]) == 0) {
-			*out_number = i % 2;
-			return true;
-		}
+	if (place >= 0) {
+		*out_number = (uint64_t)place % 2;
+		return true;
 	}
 	return attribute_read_number(word, word[0] == '0' ? 8 : 10, UINT64_MAX, out_number) ||
 	       size_parse(word, out_number) == 0;
@@ -231,9 +230,8 @@ static bool word_is_constant(const char *word)
 		&vx__plex_state__descriptor,  &vx__layout__descriptor,
 		&vx__read_policy__descriptor,
 	};
-	static const char *const others[] = { "NODEVICE", "REMOVED",  "SNAPATT",  "SNAPDONE",
-					      "SPARE",	  "RESERVED", "NOHOTUSE", "REGION",
-					      "NONE",	  "RW",	      "WO",	  "RAID" };
+	static const char others[] =
+		"NODEVICE REMOVED SNAPATT SNAPDONE SPARE RESERVED NOHOTUSE REGION NONE RW WO RAID";
 
 	for (size_t i = 0; i < VX_COUNT_OF(types); i++) {
 		for (unsigned int k = 0; k < types[i]->n_values; k++) {
@@ -242,12 +240,7 @@ static bool word_is_constant(const char *word)
 			}
 		}
 	}
-	for (size_t i = 0; i < VX_COUNT_OF(others); i++) {
-		if (strcmp(word, others[i]) == 0) {
-			return true;
-		}
-	}
-	return false;
+	return text_list_has(others, word);
 }
 
 /* v_name and pl_name also name a record's owner, but mean the record itself if it is searched. */
@@ -286,10 +279,8 @@ static struct pattern_node *parse_word(struct parser *parser)
 	}
 	node = node_new(parser, OP_FIELD, NULL, NULL);
 	if (field_parse(parser->text, start, length, &node->field, parser->error) != 0) {
-		size_t used = strlen(parser->error->reason);
-
-		snprintf(parser->error->reason + used, sizeof(parser->error->reason) - used,
-			 "; text needs double quotes");
+		text_append(parser->error->reason, sizeof(parser->error->reason),
+			    "; text needs double quotes");
 		return NULL;
 	}
 	node_prefer_own_name(parser, node, word);
@@ -344,7 +335,7 @@ static bool node_is_number(const struct pattern_node *node)
 	return node_has_values(node) && node->numeric && !node->list;
 }
 
-/* Parses operands that the two operators join; the second one has the op after the first's. */
+/* Parses operands that two operators join. In enum pattern_op, the second follows the first. */
 static struct pattern_node *parse_arithmetic(struct parser *parser, const char *operators,
 					     enum pattern_op first,
 					     struct pattern_node *(*parse)(struct parser *))

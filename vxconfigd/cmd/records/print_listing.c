@@ -5,8 +5,8 @@
 #include <stdlib.h>
 
 #include "base/model/volume.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_record.h"
-#include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/records/field.h"
 #include "vxconfigd/describe/description.h"
 
@@ -25,17 +25,13 @@ static void print_description(const struct listing *list, FILE *out)
 	description_writer_free(writer);
 }
 
-/* In a description a tab begins each attribute, an empty line ends a record, and values have
- * neither. */
+/* Joins the lines of each record: a tab begins an attribute, and an empty line ends a record. */
 static void print_attributes(const struct listing *list, FILE *out)
 {
 	char *text;
 	size_t length;
-	FILE *lines = open_memstream(&text, &length);
+	FILE *lines = memory_stream(&text, &length);
 
-	if (lines == NULL) {
-		abort();
-	}
 	print_description(list, lines);
 	fclose(lines);
 	for (size_t i = 0; i < length; i++) {

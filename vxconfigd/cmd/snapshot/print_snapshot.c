@@ -4,20 +4,15 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/limits.h"
+#include "base/model/records.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/words.h"
-#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_group.h"
-#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
-
-/* Where the rows go: exactly one of the two is set. */
-struct output {
-	struct table *table;
-	struct json_object *list;
-};
 
 struct row {
 	const char *name, *group, *object, *type, *parent, *state;
@@ -41,36 +36,31 @@ static void row_print(const struct output *output, const struct row *row)
 		return;
 	}
 
-	time_t time_s = (time_t)row->time_s;
-	char date[32] = "";
-	struct tm local;
+	const struct unit_text date = unit_format_time((time_t)row->time_s, "%Y-%m-%d %H:%M:%S");
 
-	if (row->time_s != 0 && localtime_r(&time_s, &local) != NULL) {
-		strftime(date, sizeof(date), "%Y-%m-%d %H:%M:%S", &local);
-	}
-
-	const char *const cell[] = { row->name,	  row->group, row->object, row->type,
-				     row->parent, row->state, row->resync, date };
-
-	for (size_t i = 0; i < VX_COUNT_OF(cell); i++) {
-		table_cell(output->table, "%s", cell[i]);
-	}
-	table_end_row(output->table);
+	TABLE_ROW(output->table, row->name, row->group, row->object, row->type, row->parent,
+		  row->state, row->resync, row->time_s != 0 ? date.text : "");
 }
 
-static bool volume_takes_part(const struct listing *list, const Vx__Vol *vol)
+static bool volume_is_snapshot_or_origin(const struct listing *list, const Vx__Vol *vol)
 {
 	const struct listing_item *plex = NULL;
 	size_t count = listing_plexes_of(list, vol, &plex);
-	bool part = vol->snapshot_of != 0 || vol->link != NULL;
 
-	for (size_t i = 0; !part && i < count; i++) {
-		part = plex[i].plex->snapshot;
+	if (vol->snapshot_of != 0 || vol->link != NULL) {
+		return true;
 	}
-	for (size_t i = 0; !part && i < list->config->n_vol; i++) {
-		part = list->config->vol[i]->snapshot_of == vol->rid;
+	for (size_t i = 0; i < count; i++) {
+		if (plex[i].plex->snapshot) {
+			return true;
+		}
 	}
-	return part;
+	for_each_volume (snapshot, list->config) {
+		if (snapshot->snapshot_of == vol->rid) {
+			return true;
+		}
+	}
+	return false;
 }
 
 static void volume_print(const struct output *output, const struct listing *list,
@@ -119,18 +109,6 @@ static void volume_print(const struct output *output, const struct listing *list
 	}
 }
 
-static bool volume_is_named(const Vx__Request *request, const Vx__Vol *vol, bool *found)
-{
-	bool named = false;
-
-	for (size_t i = 0; vol != NULL && i < request->n_operand; i++) {
-		if (strcmp(request->operand[i], vol->name) == 0) {
-			named = found[i] = true;
-		}
-	}
-	return named;
-}
-
 static void group_print(const struct output *output, const Vx__Config *config,
 			const Vx__Request *request, bool *found)
 {
@@ -139,11 +117,11 @@ static void group_print(const struct output *output, const Vx__Config *config,
 
 	listing_make(&list, config, &choice, NULL);
 	for (size_t i = 0; i < list.count; i++) {
-		const Vx__Vol *vol = list.item[i].vol;
+		const Vx__Vol *vol = list.item[i].vol, *origin = listing_origin_of(config, vol);
 
-		if (volume_is_named(request, vol, found) ||
-		    volume_is_named(request, listing_origin_of(config, vol), found) ||
-		    (request->n_operand == 0 && volume_takes_part(&list, vol))) {
+		if (request_names(request, vol->name, found) ||
+		    (origin != NULL && request_names(request, origin->name, found)) ||
+		    (request->n_operand == 0 && volume_is_snapshot_or_origin(&list, vol))) {
 			volume_print(output, &list, vol);
 		}
 	}
@@ -157,24 +135,15 @@ void print_snapshots(const Vx__Reply *reply, const Vx__Request *request, bool *f
 		{ 12, false }, { 8, false }, { 7, false }, { 8, false },
 		{ 12, false }, { 8, false }, { 7, false }, { 8, false },
 	};
-	struct json_object *root = json ? json_object_new_object() : NULL;
-	struct output output = { 0 };
+	const struct output output =
+		output_begin(json, "objects", column, VX_COUNT_OF(column),
+			     "NAME DG OBJTYPE SNAPTYPE PARENT STATE RESYNC SNAPDATE");
 	const Vx__GroupInfo **group = NULL;
 	size_t count = print_group_sort(reply, request->group, &group);
 
-	if (json) {
-		output.list = json_list(root, "objects");
-	} else {
-		output.table = table_new(column, VX_COUNT_OF(column));
-		table_words(output.table, "NAME DG OBJTYPE SNAPTYPE PARENT STATE RESYNC SNAPDATE");
-	}
 	for (size_t i = 0; i < count; i++) {
 		group_print(&output, group[i]->config, request, found);
 	}
-	if (json) {
-		json_print(root, out);
-	} else {
-		table_print(output.table, out);
-	}
+	output_end(&output, out);
 	free(group);
 }

@@ -9,11 +9,10 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
-/* If they cannot be counted, as for a stopped snapshot, all regions count. */
+/* Counts the regions that the restore makes the snapshot save, or all if that is not known. */
 static uint64_t regions_to_save(const struct tool_io *io, const Vx__Request *typed,
 				const Vx__Vol *source, const Vx__Vol *snapshot)
 {

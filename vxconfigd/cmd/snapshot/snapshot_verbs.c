@@ -15,36 +15,38 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/loop.h"
-#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/print/listing.h"
-#include "vxconfigd/cmd/print/print_record.h"
-#include "vxconfigd/cmd/snapshot/print_snapshot.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/print/listing.h"
+#include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/print/print_record.h"
+#include "vxconfigd/cmd/snapshot/print_snapshot.h"
 #include "vxconfigd/cmd/snapshot/restore_cost.h"
 #include "vxconfigd/cmd/snapshot/snapshot_diff.h"
 #include "vxconfigd/cmd/snapshot/snapshot_wait.h"
 #include "vxconfigd/cmd/snapshot/source_probe.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/renames.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 struct run {
 	const struct tool_io *io;
 	const struct command *command;
 	const Vx__Request *typed;
-	const Vx__Plex *leaving; /* The step takes this plex from its volume, as the master may do
-				    too (V95). */
-	Vx__Reply **reply;	 /* to the last step, or NULL */
+	/* The plex that the step takes from its volume, unless the master does it first (V95). */
+	const Vx__Plex *leaving;
+	Vx__Reply **reply; /* the reply to the last step, or NULL */
 };
 
 /* ---- requests ---- */
 
-/* A further request of the command, without operands, attributes or flags; proto_free() it. */
+/* Returns a further request, without operands, attributes or flags. The caller frees it. */
 static Vx__Request *step_new(const struct run *run, const char *verb)
 {
 	Vx__Request head = *run->typed;
@@ -58,22 +60,7 @@ static Vx__Request *step_new(const struct run *run, const char *verb)
 	return request;
 }
 
-static void step_add_operand(Vx__Request *request, const char *operand)
-{
-	PROTO_ADD(request->operand, request->n_operand, proto_string(operand));
-}
-
-static void step_add_attr(Vx__Request *request, const char *key, const char *value)
-{
-	Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
-
-	proto_string_set(&attr->key, key);
-	proto_string_set(&attr->value, value);
-	PROTO_ADD(request->attr, request->n_attr, attr);
-}
-
-/* Returns true for the refusal of V84, and for an abort by a new master. Neither changed anything.
- */
+/* Returns true for the refusal of V84, and for an abort by a new master. Both change nothing. */
 static bool reply_is_transient(const Vx__Reply *reply)
 {
 	return reply->n_message == 1 && (reply->message[0]->number == MSG_NODE_NOT_YET ||
@@ -86,12 +73,10 @@ static bool step_is_done(const struct run *run)
 	Vx__Reply *reply = NULL;
 	bool is_done = run->leaving != NULL && copy_wait_query(run->io, run->typed, &reply) == 0 &&
 		       reply->n_group > 0;
+	const Vx__Plex *plex =
+		is_done ? config_plex_rid(reply->group[0]->config, run->leaving->rid) : NULL;
 
-	for (size_t i = 0; is_done && i < reply->group[0]->config->n_plex; i++) {
-		const Vx__Plex *plex = reply->group[0]->config->plex[i];
-
-		is_done = plex->rid != run->leaving->rid || !plex->snapshot;
-	}
+	is_done = is_done && (plex == NULL || !plex->snapshot);
 	proto_free(reply);
 	return is_done;
 }
@@ -258,12 +243,13 @@ static const Vx__Vol *origin_of_interrupted(const struct run *run, const Vx__Rep
 {
 	const char *source = request_attr(run->typed, "source");
 
-	for (size_t i = 0; reply->n_group > 0 && i < reply_config(reply)->n_plex; i++) {
-		const Vx__Plex *plex = reply_config(reply)->plex[i];
-		const Vx__Vol *vol = listing_vol_of(reply_config(reply), plex);
+	if (reply->n_group == 0 || reply_volume(reply, name) != NULL) {
+		return NULL;
+	}
+	for_each_plex (plex, reply_config(reply)) {
+		const Vx__Vol *vol = plex_volume(reply_config(reply), plex);
 
-		if (vol != NULL && reply_volume(reply, name) == NULL &&
-		    plex_is_of_snapshot(plex, NULL, name) &&
+		if (vol != NULL && plex_is_of_snapshot(plex, NULL, name) &&
 		    (source == NULL || strcmp(source, vol->name) == 0)) {
 			return vol;
 		}
@@ -288,11 +274,8 @@ static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, co
 	const char *separator = "/plex=";
 	char *tuple = NULL;
 	size_t length = 0;
-	FILE *text = open_memstream(&tuple, &length);
+	FILE *text = memory_stream(&tuple, &length);
 
-	if (text == NULL) {
-		abort();
-	}
 	fprintf(text, "source=%s/newvol=%s", name_now(before, now, origin->name), name);
 	for_each_plex (plex, config) {
 		if (plex_is_of_snapshot(plex, vol, name) &&
@@ -303,29 +286,28 @@ static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, co
 		}
 	}
 	fclose(text);
-	step_add_operand(make, tuple);
+	request_add_operand(make, tuple);
 	free(tuple);
 	return named;
 }
 
-/* A master of release 0.2.0 gives the new snapshot the settings of its origin, so what differs is
- * passed. */
+/* Passes the snapshot's settings, because a master of release 0.2.0 would use the origin's. */
 static void retake_keep_settings(Vx__Request *make, const Vx__Vol *vol, const Vx__Vol *origin)
 {
 	char mode[16];
 
 	snprintf(mode, sizeof(mode), "%04" PRIo32, print_record_permissions(vol));
-	step_add_attr(make, "comment", vol->comment);
-	step_add_attr(make, "exclusive", vol->exclusive ? "on" : "off");
-	step_add_attr(make, "block", vol->block ? "on" : "off");
+	request_add_attr(make, "comment", vol->comment);
+	request_add_attr(make, "exclusive", vol->exclusive ? "on" : "off");
+	request_add_attr(make, "block", vol->block ? "on" : "off");
 	if (vol->mode != origin->mode) {
-		step_add_attr(make, "mode", mode);
+		request_add_attr(make, "mode", mode);
 	}
 	if (strcmp(vol->user, origin->user) != 0) {
-		step_add_attr(make, "user", print_record_account(vol->user));
+		request_add_attr(make, "user", print_record_account(vol->user));
 	}
 	if (strcmp(vol->group, origin->group) != 0) {
-		step_add_attr(make, "group", print_record_account(vol->group));
+		request_add_attr(make, "group", print_record_account(vol->group));
 	}
 }
 
@@ -367,7 +349,9 @@ static int refresh_by_reattach(const struct run *run, const Vx__Reply *before)
 
 		reattach.verb = "reattach";
 		reattach.refreshes = true;
-		exit_code = source_check(run, before, name, false) ?: step_send(run, &reattach, false) ?: attaches_wait(run, &reattach, before);
+		exit_code =
+			source_check(run, before, name, false) ?: step_send(run, &reattach, false);
+		exit_code = exit_code ?: attaches_wait(run, &reattach, before);
 		origin = command_changes(run->command) ? origin_of(before, name) : NULL;
 	} else {
 		const struct snapshot_mirrors mirrors = { .volume = origin->name };
@@ -389,9 +373,9 @@ static Vx__Request *refresh_request(const struct run *run)
 		const char *word = run->typed->operand[i];
 
 		if (strncmp(word, "source=", strlen("source=")) == 0) {
-			step_add_attr(request, "source", word + strlen("source="));
+			request_add_attr(request, "source", word + strlen("source="));
 		} else {
-			step_add_operand(request, word);
+			request_add_operand(request, word);
 		}
 	}
 	for (size_t i = 0; i < run->typed->n_flag; i++) {
@@ -404,8 +388,7 @@ static Vx__Request *refresh_request(const struct run *run)
 	return request;
 }
 
-/* One break-off snapshot without syncing= is complete when the command ends, as in release 0.2.0.
- */
+/* As in release 0.2.0, the refresh of one break-off snapshot without syncing= waits for its end. */
 static int verb_refresh(const struct run *run)
 {
 	Vx__Request *request = refresh_request(run);
@@ -435,22 +418,18 @@ static int verb_refresh(const struct run *run)
 
 static int restore_remove_mirrors(const struct run *run, const Vx__Reply *before, const char *name)
 {
-	const Vx__Config *config = reply_config(before);
 	const Vx__Vol *vol = reply_volume(before, name), *origin = origin_of(before, name);
 	Vx__Reply *now = NULL;
 	int exit_code = copy_wait_query(run->io, run->typed, &now);
 
-	if (exit_code != 0) {
-		return exit_code;
-	}
-	for (size_t i = 0; exit_code == 0 && i < config->n_plex; i++) {
-		if (config->plex[i]->vol_rid == vol->rid && !config->plex[i]->is_log) {
+	for_each_plex_of (plex, reply_config(before), vol) {
+		if (exit_code == 0 && !plex->is_log) {
 			Vx__Request *remove = step_new(run, "rmmir");
 			struct run last_step = *run;
 
-			last_step.leaving = config->plex[i];
-			step_add_operand(remove, name_now(before, now, origin->name));
-			step_add_attr(remove, "plex", name_now(before, now, config->plex[i]->name));
+			last_step.leaving = plex;
+			request_add_operand(remove, name_now(before, now, origin->name));
+			request_add_attr(remove, "plex", name_now(before, now, plex->name));
 			exit_code = step_send(&last_step, remove, false);
 			proto_free(remove);
 		}
@@ -472,8 +451,8 @@ static int restore_remove_snapshot(const struct run *run, const Vx__Reply *befor
 	Vx__Request *remove = step_new(run, "remove");
 
 	proto_string_set(&remove->tool, "vxassist");
-	step_add_operand(remove, "volume");
-	step_add_operand(remove, name_now(before, now, name));
+	request_add_operand(remove, "volume");
+	request_add_operand(remove, name_now(before, now, name));
 	exit_code = step_send(run, remove, false);
 	proto_free(remove);
 	proto_free(now);
@@ -496,7 +475,6 @@ static int verb_restore(const struct run *run)
 	}
 
 	int exit_code = copy_wait_query(run->io, run->typed, &before);
-
 	const Vx__Vol *origin = exit_code == 0 ? origin_of(before, name) : NULL;
 	const Vx__Vol *vol = origin != NULL ? reply_volume(before, name) : NULL;
 
@@ -536,7 +514,7 @@ static int verb_sync_wait(const struct run *run)
 	return exit_code;
 }
 
-/* A snapshot that is being filled can stand alone in a moment, so the command waits for that. */
+/* A full-sized snapshot needs its origin until it is filled, so the command waits for the fill. */
 static int verb_dissociate(const struct run *run)
 {
 	Vx__Reply *reply = NULL;
@@ -588,7 +566,7 @@ static int snap_object_clear(const struct run *run, const Vx__Vol *vol, const Vx
 	const Vx__Vol *snapshot = snapshot_of_pair(vol, other);
 
 	if (snapshot == NULL) {
-		(void)complain(run->io->err, run->typed->tool, SAY_NEEDLESS, "snapclear",
+		(void)complain(run->io->err, run->typed->tool, SAY_NO_EFFECT, "snapclear",
 			       "no record of this disk group ties the two volumes (vxsnap list)");
 		return 0;
 	}
@@ -601,8 +579,7 @@ static int snap_object_clear(const struct run *run, const Vx__Vol *vol, const Vx
 	return step_send(run, &request, false);
 }
 
-/* VxVM clears each end of the tie by itself. Here either line clears it, and the other has no
- * effect. */
+/* VxVM needs one command for each of the two volumes. Here the first one clears both. */
 static int verb_clear(const struct run *run)
 {
 	char other[VX_NAME_MAX + 1];

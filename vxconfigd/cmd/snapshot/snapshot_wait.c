@@ -7,8 +7,8 @@
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 struct wait {
 	FILE *err;
@@ -36,17 +36,17 @@ static bool operand_names(const char *operand, const char *name)
 static bool volume_is_origin(const Vx__Config *config, const Vx__Vol *vol,
 			     const Vx__Request *request)
 {
-	bool origin = false;
-
-	for (size_t i = 0; !origin && i < request->n_operand; i++) {
-		origin = operand_names(request->operand[i], vol->name);
+	for (size_t i = 0; i < request->n_operand; i++) {
+		if (operand_names(request->operand[i], vol->name)) {
+			return true;
+		}
 	}
-	for (size_t i = 0; !origin && request->n_operand == 0 && i < config->n_plex; i++) {
-		const Vx__Plex *plex = config->plex[i];
-
-		origin = plex->vol_rid == vol->rid && plex->snapshot && !plex->is_log;
+	for_each_plex_of (plex, config, vol) {
+		if (request->n_operand == 0 && plex->snapshot && !plex->is_log) {
+			return true;
+		}
 	}
-	return origin;
+	return false;
 }
 
 static const Vx__Vol *origin_in_recovery(const Vx__Reply *reply, const Vx__Request *request)

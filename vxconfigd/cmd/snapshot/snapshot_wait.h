@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A snapshot waits for the recovery of its origin. */
+/* The snapshot verbs wait for the recovery of an origin, and for a fill. */
 #ifndef VX_CMD_SNAPSHOT_WAIT_H
 #define VX_CMD_SNAPSHOT_WAIT_H
 

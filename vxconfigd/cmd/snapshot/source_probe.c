@@ -10,27 +10,23 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
 
 #define PIECE_SECTORS 2048
 
 static const Vx__Plex *only_current_plex(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const Vx__Plex *found = NULL;
-	unsigned int count = 0;
 
 	for_each_plex_of (plex, config, vol) {
-		if (plex_content(vol, plex) == PLEX_HOLDS_CURRENT) {
-			found = plex;
-			count++;
-		}
+		found = plex_is_current(vol, plex) ? plex : found;
 	}
-	return count == 1 ? found : NULL;
+	return volume_plexes(config, vol).current == 1 ? found : NULL;
 }
 
-/* Returns true, and its first sector, if a piece cannot be read from a disk that answers. */
+/* Returns true, and its first sector, if a piece cannot be read from a disk that is accessible. */
 static bool plex_has_bad_piece(struct plex_reader *reader, const Vx__Plex *plex, uint64_t length,
 			       uint64_t *out_offset)
 {
@@ -45,8 +41,8 @@ static bool plex_has_bad_piece(struct plex_reader *reader, const Vx__Plex *plex,
 		*out_offset = offset;
 	}
 
-	bool is_bad =
-		(error == -EIO || error == -ENODATA) && plex_reader_disk_answers(reader, buffer);
+	bool is_bad = (error == -EIO || error == -ENODATA) &&
+		      plex_reader_disk_is_accessible(reader, buffer);
 
 	free(buffer);
 	return is_bad;

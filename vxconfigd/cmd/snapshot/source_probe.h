@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* V93: reads the source of a snapshot's copy before the command gives up the target. */
-#ifndef VX_CMD_TOOLS_SOURCE_PROBE_H
-#define VX_CMD_TOOLS_SOURCE_PROBE_H
+#ifndef VX_CMD_SOURCE_PROBE_H
+#define VX_CMD_SOURCE_PROBE_H
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 

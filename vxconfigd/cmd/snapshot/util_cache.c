@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxcache: the caches of space-optimized snapshots. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
-#include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_table.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 
 #define SECTORS_PER_MIB 2048
@@ -91,51 +90,44 @@ static void cache_add_row(struct table *table, const Vx__GroupInfo *group, const
 	table_end_row(table);
 }
 
-static bool cache_is_wanted(const Vx__Request *request, const Vx__Vol *vol)
-{
-	bool is_wanted = volume_is_cache(vol) && request->n_operand == 0;
-
-	for (size_t i = 0; volume_is_cache(vol) && i < request->n_operand; i++) {
-		is_wanted |= strcmp(request->operand[i], vol->store->cache) == 0;
-	}
-	return is_wanted;
-}
-
-static void caches_print(const Vx__GroupInfo *group, const Vx__Request *request,
-			 struct json_object *root, FILE *out)
+static void caches_print(const Vx__GroupInfo *group, const Vx__Request *request, bool is_json,
+			 FILE *out)
 {
 	static const struct table_column column[] = {
 		{ 16, false }, { 10, true }, { 14, true }, { 14, true }, { 5, true }, { 10, true },
 	};
-	struct json_object *list = root != NULL ? json_list(root, "caches") : NULL;
-	struct table *table = root == NULL ? table_new(column, VX_COUNT_OF(column)) : NULL;
+	const struct output output =
+		output_begin(is_json, "caches", column, VX_COUNT_OF(column),
+			     "CACHE TOTAL(MiB) USED(MiB)(%) AVAIL(MiB)(%) SDCNT LIMIT(MiB)");
 
-	if (table != NULL) {
-		table_words(table, "CACHE TOTAL(MiB) USED(MiB)(%) AVAIL(MiB)(%) SDCNT LIMIT(MiB)");
-	}
 	for_each_volume (vol, group->config) {
-		if (cache_is_wanted(request, vol) && table != NULL) {
-			cache_add_row(table, group, vol);
-		} else if (cache_is_wanted(request, vol)) {
-			cache_add_json(list, group, vol);
+		if (!volume_is_cache(vol) ||
+		    (request->n_operand > 0 && !request_names(request, vol->store->cache, NULL))) {
+			continue;
+		}
+		if (is_json) {
+			cache_add_json(output.list, group, vol);
+		} else {
+			cache_add_row(output.table, group, vol);
 		}
 	}
-	if (table != NULL) {
-		table_print(table, out);
-	}
+	output_end(&output, out);
 }
 
-static void snapshots_print(const Vx__Config *config, const Vx__Vol *cache,
-			    struct json_object *root, FILE *out)
+static void snapshots_print(const Vx__Config *config, const Vx__Vol *cache, bool is_json, FILE *out)
 {
-	struct json_object *list = root != NULL ? json_list(root, "snapshots") : NULL;
+	struct json_object *root = is_json ? json_object_new_object() : NULL;
+	struct json_object *list = is_json ? json_list(root, "snapshots") : NULL;
 
 	for (const Vx__Vol *user = NULL; (user = link_next_user(config, cache, user)) != NULL;) {
-		if (list != NULL) {
+		if (is_json) {
 			json_add_text(json_entry(list), "name", user->name);
 		} else {
 			fprintf(out, "%s\n", user->name);
 		}
+	}
+	if (is_json) {
+		json_print(root, out);
 	}
 }
 
@@ -151,37 +143,19 @@ static int caches_list(const struct tool_io *io, const struct command *command,
 					request->operand[i], name, name);
 		}
 	}
-	struct json_object *root = command_has(command, "json") ? json_object_new_object() : NULL;
-
-	if (command_verb(command)->id == VERB_vxcache_stat) {
-		caches_print(group, request, root, io->out);
+	if (command_is(command, VERB_vxcache_stat)) {
+		caches_print(group, request, command_has(command, "json"), io->out);
 	} else {
 		snapshots_print(group->config, config_cache(group->config, request->operand[0]),
-				root, io->out);
-	}
-	if (root != NULL) {
-		json_print(root, io->out);
+				command_has(command, "json"), io->out);
 	}
 	return 0;
 }
 
 static int cache_run(const struct tool_io *io, const struct command *command)
 {
-	const Vx__Request *request = command_request(command);
-	Vx__Reply *reply = NULL;
-
-	if (command_verb(command)->changes) {
-		return operation_command(io, command);
-	}
-	int exit_code = copy_wait_query(io, request, &reply);
-
-	if (exit_code == 0) {
-		exit_code = reply->n_group > 0 ? caches_list(io, command, reply->group[0])
-					       : complain(io->err, request->tool, MSG_GROUP_UNKNOWN,
-							  request->group);
-		proto_free(reply);
-	}
-	return exit_code;
+	return command_verb(command)->changes ? operation_command(io, command)
+					      : command_with_group(io, command, caches_list);
 }
 
 int vxcache_run(const struct tool_io *io, int argc, char **argv)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxsnap: snapshots of volumes. */
-#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 
 static const struct tool_option vxsnap_options[] = {
 	OPTION_ROW_GROUP,

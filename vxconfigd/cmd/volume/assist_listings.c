@@ -11,12 +11,11 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/usage.h"
-#include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_group.h"
-#include "vxconfigd/cmd/print/print_table.h"
-#include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/print/print_group.h"
 
 #define SECTORS_PER_MB 2048
 
@@ -84,10 +83,9 @@ int assist_help(const struct tool_io *io, const struct command *command)
 
 struct tag_listing {
 	const Vx__Request *request;
-	const char *wanted;	  /* list: NAME or NAME=VALUE; listtag: NULL */
-	bool *found;		  /* for each operand */
-	struct table *table;	  /* NULL with --json */
-	struct json_object *json; /* NULL without */
+	const char *wanted; /* list: NAME or NAME=VALUE; listtag: NULL */
+	bool *found;	    /* for each operand */
+	struct output output;
 };
 
 static bool tag_is_wanted(const char *wanted, const Vx__Tag *tag)
@@ -102,8 +100,10 @@ static bool tag_is_wanted(const char *wanted, const Vx__Tag *tag)
 static void tag_add(const struct tag_listing *list, const char *group, const Vx__Vol *vol,
 		    const Vx__Tag *tag)
 {
-	if (list->json != NULL) {
-		struct json_object *entry = json_entry(list->json);
+	struct table *table = list->output.table;
+
+	if (table == NULL) {
+		struct json_object *entry = json_entry(list->output.list);
 
 		json_add_text(entry, "volume", vol->name);
 		json_add_text(entry, "group", group);
@@ -112,46 +112,27 @@ static void tag_add(const struct tag_listing *list, const char *group, const Vx_
 		return;
 	}
 	if (list->wanted != NULL) {
-		table_cell(list->table, "%s", vol->name);
+		table_cell(table, "%s", vol->name);
 	} else {
-		table_cell(list->table, "v");
-		table_cell(list->table, "%s", vol->name);
-		table_cell(list->table, "%s", group);
-		table_cell(list->table, "%s%s%s", tag->name, tag->value[0] != '\0' ? "=" : "",
+		table_cell(table, "v");
+		table_cell(table, "%s", vol->name);
+		table_cell(table, "%s", group);
+		table_cell(table, "%s%s%s", tag->name, tag->value[0] != '\0' ? "=" : "",
 			   tag->value);
 	}
-	table_end_row(list->table);
+	table_end_row(table);
 }
 
 static void tags_add_volume(const struct tag_listing *list, const char *group, const Vx__Vol *vol)
 {
-	bool selected = list->request->n_operand == 0;
+	bool selected = list->request->n_operand == 0 ||
+			request_names(list->request, vol->name, list->found);
 
-	for (size_t i = 0; i < list->request->n_operand; i++) {
-		if (strcmp(list->request->operand[i], vol->name) == 0) {
-			selected = list->found[i] = true;
-		}
-	}
 	for (size_t i = 0; selected && i < vol->n_tag; i++) {
 		if (list->wanted == NULL || tag_is_wanted(list->wanted, vol->tag[i])) {
 			tag_add(list, group, vol, vol->tag[i]);
 		}
 	}
-}
-
-static void tags_add_groups(const struct tag_listing *list, const Vx__Reply *reply)
-{
-	const Vx__GroupInfo **group = NULL;
-	size_t count = print_group_sort(reply, list->request->group, &group);
-
-	for (size_t i = 0; i < count; i++) {
-		const Vx__Config *config = group[i]->config;
-
-		for_each_volume (vol, config) {
-			tags_add_volume(list, config->dg->name, vol);
-		}
-	}
-	free((void *)group);
 }
 
 static void tags_print(const struct command *command, struct tag_listing *list,
@@ -160,21 +141,19 @@ static void tags_print(const struct command *command, struct tag_listing *list,
 	static const struct table_column column[] = {
 		{ 2, false }, { 15, false }, { 15, false }, { 3, false }
 	};
+	const Vx__GroupInfo **group = NULL;
+	size_t count = print_group_sort(reply, list->request->group, &group);
 
-	if (command_has(command, "json")) {
-		struct json_object *root = json_object_new_object();
-
-		list->json = json_list(root, "tags");
-		tags_add_groups(list, reply);
-		json_print(root, out);
-		return;
+	list->output =
+		output_begin(command_has(command, "json"), "tags", column, VX_COUNT_OF(column),
+			     list->wanted == NULL ? "TY NAME DISKGROUP TAG" : NULL);
+	for (size_t i = 0; i < count; i++) {
+		for_each_volume (vol, group[i]->config) {
+			tags_add_volume(list, group[i]->config->dg->name, vol);
+		}
 	}
-	list->table = table_new(column, VX_COUNT_OF(column));
-	if (list->wanted == NULL) {
-		table_words(list->table, "TY NAME DISKGROUP TAG");
-	}
-	tags_add_groups(list, reply);
-	table_print(list->table, out);
+	output_end(&list->output, out);
+	free((void *)group);
 }
 
 int assist_list_tags(const struct tool_io *io, const struct command *command)

@@ -17,8 +17,8 @@
 
 #include <blkid.h>
 
-#include "base/process/spawn.h"
 #include "base/device/sysfs.h"
+#include "base/process/spawn.h"
 
 static const struct file_system_kind kinds[] = {
 	{ .type = "ext4", .title = "ext4", .tool = "resize2fs", .package = "e2fsprogs" },

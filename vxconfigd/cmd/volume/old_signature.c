@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Looks for an old signature in a new volume (V102). It reads the disks and not the volume, which
- * may have no device on this node, or be another node's. A child process does that, because a read
+ * may have no device on this node, or be open on another. A child process does that, because a read
  * of a disk that hangs cannot be interrupted.
  */
 #include "vxconfigd/cmd/volume/old_signature.h"
@@ -15,17 +15,17 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "base/process/capture.h"
-#include "base/paths.h"
 #include "base/model/plex.h"
+#include "base/paths.h"
+#include "base/process/capture.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 #include "vxconfigd/metadata/record/record.h"
 
-#define EDGE_BYTES \
-	((size_t)1 << 20) /* The first superblock of each format lies this near an end. */
+/* The first superblock of each format lies this near an end of the volume. */
+#define EDGE_BYTES ((size_t)1 << 20)
 #define EDGE_SECTORS (EDGE_BYTES / VX_SECTOR)
 #define TYPE_SIZE 64
 
@@ -45,25 +45,13 @@ static const Vx__Plex *mirror_of(struct search *search, const Vx__Vol *vol)
 	const Vx__Plex *found = NULL;
 	size_t count = 0;
 
-	for (size_t i = 0; i < search->config->n_plex && (is_active || count == 0); i++) {
-		const Vx__Plex *plex = search->config->plex[i];
-
-		if (plex->vol_rid == vol->rid && plex_content(vol, plex) == PLEX_HOLDS_CURRENT) {
+	for_each_plex_of (plex, search->config, vol) {
+		if ((is_active || count == 0) && plex_is_current(vol, plex)) {
 			found = count++ <= search->mirror ? plex : found;
 		}
 	}
 	search->has_more = search->has_more || count > search->mirror + 1;
 	return found;
-}
-
-static const Vx__Plex *column_mirror(struct search *search, uint32_t column)
-{
-	for_each_volume (part, search->config) {
-		if (part->upper_rid == search->vol->rid && part->column == column) {
-			return mirror_of(search, part);
-		}
-	}
-	return NULL;
 }
 
 /* Copies a range of the volume to the same place in the image. */
@@ -77,7 +65,10 @@ static bool range_copy(struct search *search, int image, uint64_t offset, uint64
 
 		if (search->vol->layered) {
 			at = plex_position_of(top, offset + done);
-			plex = column_mirror(search, at.column);
+			const Vx__Vol *subvolume =
+				config_subvolume(search->config, search->vol, at.column);
+
+			plex = subvolume != NULL ? mirror_of(search, subvolume) : NULL;
 		}
 
 		uint64_t part = MIN(length - done, at.length_sectors);

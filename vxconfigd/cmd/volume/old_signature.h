@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* V102: a new volume that shows the signature of an earlier use of its space says so. */
-#ifndef VX_CMD_TOOLS_OLD_SIGNATURE_H
-#define VX_CMD_TOOLS_OLD_SIGNATURE_H
+/* V102: the utility warns if a new volume has a signature from an earlier use of its space. */
+#ifndef VX_CMD_OLD_SIGNATURE_H
+#define VX_CMD_OLD_SIGNATURE_H
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 

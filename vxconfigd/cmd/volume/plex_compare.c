@@ -17,10 +17,10 @@
 #include "base/loop.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 
 #define CHUNK_BYTES ((size_t)4 << 20)
 #define CHUNK_SECTORS (CHUNK_BYTES / VX_SECTOR)
@@ -44,8 +44,11 @@ bool volume_needs_comparison(const Vx__Config *config, const char *volume)
 {
 	const Vx__Vol *vol = config_vol(config, volume);
 
-	for (size_t i = 0; vol != NULL && i < config->n_vol; i++) {
-		if (part_is_undecided(config, vol, config->vol[i])) {
+	if (vol == NULL) {
+		return false;
+	}
+	for_each_part (part, config, vol) {
+		if (volume_is_undecided(config, part)) {
 			return true;
 		}
 	}
@@ -53,16 +56,16 @@ bool volume_needs_comparison(const Vx__Config *config, const char *volume)
 }
 
 /* The administrator may choose a plex, or remove the volume, while the comparison runs. */
-static bool comparison_is_needless(const struct comparison *comparison)
+static bool volume_is_decided(const struct comparison *comparison)
 {
 	Vx__Reply *reply = NULL;
 	const Vx__GroupInfo *group =
 		plex_reader_query(&comparison->io->client, comparison->config->dg->name, &reply);
-	bool needless =
+	bool is_decided =
 		group != NULL && !volume_needs_comparison(group->config, comparison->vol->name);
 
 	proto_free(reply);
-	return needless;
+	return is_decided;
 }
 
 static void comparison_report(struct comparison *comparison, uint64_t done_sectors)
@@ -106,7 +109,7 @@ static bool chunk_is_equal(struct comparison *comparison, uint64_t offset, uint6
 			     comparison->expected)) {
 		return false;
 	}
-	for_each_plex (plex, comparison->config) {
+	for_each_plex_of (plex, comparison->config, comparison->vol) {
 		if (plex == comparison->source || !plex_is_candidate(comparison->vol, plex)) {
 			continue;
 		}
@@ -130,11 +133,10 @@ static enum outcome comparison_run(struct comparison *comparison)
 {
 	const Vx__Vol *vol = comparison->vol;
 
-	for (size_t i = 0; i < comparison->config->n_plex && comparison->source == NULL; i++) {
-		const Vx__Plex *plex = comparison->config->plex[i];
-
+	for_each_plex_of (plex, comparison->config, vol) {
 		if (plex_is_candidate(vol, plex) && plex_awaits_comparison(plex)) {
 			comparison->source = plex;
+			break;
 		}
 	}
 	if (comparison->source == NULL) {
@@ -145,7 +147,7 @@ static enum outcome comparison_run(struct comparison *comparison)
 	comparison->checked_ms = clock_ms();
 	for (uint64_t offset = 0; offset < vol->len; offset += CHUNK_SECTORS) {
 		if (clock_ms() - comparison->checked_ms >= VX_COMPARE_CHECK_MS) {
-			if (comparison_is_needless(comparison)) {
+			if (volume_is_decided(comparison)) {
 				return OUTCOME_CHOSEN;
 			}
 			comparison->checked_ms = clock_ms();
@@ -218,7 +220,7 @@ static int part_compare(const struct tool_io *io, const Vx__Request *typed,
 	if (comparison.line_is_open) {
 		fputc('\n', io->err);
 	}
-	if (outcome == OUTCOME_CHOSEN || comparison_is_needless(&comparison)) {
+	if (outcome == OUTCOME_CHOSEN || volume_is_decided(&comparison)) {
 		return 0;
 	}
 	if (outcome == OUTCOME_EQUAL) {
@@ -238,12 +240,12 @@ int plex_compare_undecided(const struct tool_io *io, const Vx__Request *typed, c
 	int exit_code = 0;
 
 	if (vol == NULL) {
-		exit_code = complain(io->err, typed->tool, MSG_VOLUME_UNKNOWN, volume, group);
+		proto_free(reply);
+		return complain(io->err, typed->tool, MSG_VOLUME_UNKNOWN, volume, group);
 	}
-	for (size_t i = 0; vol != NULL && i < info->config->n_vol; i++) {
-		if (part_is_undecided(info->config, vol, info->config->vol[i])) {
-			exit_code =
-				part_compare(io, typed, info, info->config->vol[i]) ?: exit_code;
+	for_each_part (part, info->config, vol) {
+		if (volume_is_undecided(info->config, part)) {
+			exit_code = part_compare(io, typed, info, part) ?: exit_code;
 		}
 	}
 	proto_free(reply);

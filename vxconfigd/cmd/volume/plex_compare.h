@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* V100: compares the plexes of a volume that was made from a backup. Nothing is written to them. */
-#ifndef VX_CMD_TOOLS_PLEX_COMPARE_H
-#define VX_CMD_TOOLS_PLEX_COMPARE_H
+#ifndef VX_CMD_PLEX_COMPARE_H
+#define VX_CMD_PLEX_COMPARE_H
 
 #include "vxconfigd/cmd/cli/tool_run.h"
 

@@ -53,7 +53,7 @@ static int dump_plex(const struct tool_io *io, const Vx__Request *request,
 {
 	const char *name = request->operand[0];
 	const Vx__Plex *plex = config_plex(group->config, name);
-	const Vx__Vol *vol = plex != NULL ? config_vol_rid(group->config, plex->vol_rid) : NULL;
+	const Vx__Vol *vol = plex != NULL ? plex_volume(group->config, plex) : NULL;
 	uint64_t offset = 0, length = 0;
 
 	if (plex == NULL) {

@@ -5,8 +5,9 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
-#include "vxconfigd/cmd/operation/last_words.h"
+#include "vxconfigd/cmd/operation/interrupt_message.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 
@@ -17,7 +18,7 @@ struct wait {
 	Vx__Geometry goal; /* without columns if the relayout had ended by then */
 };
 
-static int tell_end(const struct wait *wait, const Vx__Config *config, const Vx__Vol *vol)
+static int report_end(const struct wait *wait, const Vx__Config *config, const Vx__Vol *vol)
 {
 	const char *tool = wait->request->tool, *group = wait->request->group;
 	FILE *err = wait->io->err;
@@ -70,32 +71,28 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 		return COPY_WAIT_MORE;
 	}
 	copy_waiter_erase(waiter);
-	return tell_end(wait, config, vol);
+	return report_end(wait, config, vol);
 }
 
 int relayout_command(const struct tool_io *io, const struct command *command)
 {
 	struct tool_io verbose_io = *io;
 	struct wait wait = { &verbose_io, command_request(command), 0, VX__GEOMETRY__INIT };
-	Vx__Reply *reply = NULL;
 
 	verbose_io.client.progress |= command_has(command, "verbose");
 
-	int exit_code = tool_ask(&verbose_io, command, &reply);
+	int exit_code = request_send_and_print(&verbose_io.client, wait.request,
+					       command_changes(command), io->out);
 
-	if (reply != NULL) {
-		tool_print_lines(reply, io->out);
-		proto_free(reply);
-	}
 	if (exit_code != 0 || !command_changes(command) || command_is_background(command)) {
 		return exit_code;
 	}
-	FILE *text = last_words_open();
+	FILE *text = interrupt_message_open();
 
 	fflush(io->out);
 	complain(text, wait.request->tool, SAY_COPY_GOES_ON);
-	last_words_arm(text);
+	interrupt_message_arm(text);
 	exit_code = copy_wait(&verbose_io, wait.request, wait_check, &wait);
-	last_words_disarm();
+	interrupt_message_disarm();
 	return exit_code;
 }

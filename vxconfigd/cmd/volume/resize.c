@@ -11,16 +11,16 @@
 #include <linux/capability.h>
 
 #include "base/errors.h"
-#include "base/id.h"
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/size.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/requests.h"
+#include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/volume/file_system.h"
-#include "vxconfigd/cmd/operation/operation.h"
 
 #define TOOL "vxresize"
 #define DEVICE_WAIT_MS 30000 /* for the device to show the new length */
@@ -65,12 +65,11 @@ static bool has_file_system(const struct resize *resize)
 /* ---- requests to vxconfigd ---- */
 
 /* Returns a request of another utility for the volume. The audit trail shows what was typed. */
-static Vx__Request request_for(const struct resize *resize, char *tool, char *verb)
+static Vx__Request request_for(const struct resize *resize, enum verb_id verb)
 {
 	Vx__Request request = *resize->typed;
 
-	request.tool = tool;
-	request.verb = verb;
+	request_set_verb(&request, verb);
 	request.group = resize->group;
 	request.n_operand = 1;
 	request.n_flag = 0;
@@ -85,11 +84,10 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 		return 0;
 	}
 
-	Vx__Request request =
-		request_for(resize, "vxassist", is_shrink(resize) ? "shrinkto" : "growto");
+	Vx__Request request = request_for(resize, is_shrink(resize) ? VERB_vxassist_shrinkto
+								    : VERB_vxassist_growto);
 	struct client client = resize->io->client;
 	char *flag[] = { "f", "dry-run" };
-	uint8_t txid[ID_BYTES];
 	char length[24];
 
 	snprintf(length, sizeof(length), "%" PRIu64, resize->sectors);
@@ -99,8 +97,7 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 	request.operand[1] = length;
 	request.flag = flag;
 	request.n_flag = dry_run ? 2 : 1;
-	id_make_txn(txid);
-	request.txid.data = txid;
+	request.txid = TXID_NEW();
 	client.progress |= command_has(resize->command, "verbose");
 
 	int exit_code = client_call(&client, &request, !dry_run, out_reply);
@@ -163,11 +160,11 @@ static int length_read(struct resize *resize)
 /*
  * Reads the type of a file system that is not mounted here, unless the volume is in use. A dry run
  * of vxvol stop finds the users on all nodes. The user of an exclusive volume may be this node's
- * own hold: the probe decides then, because it fails if another node has the volume (V46).
+ * vxiod. The probe decides then, because it fails if another node has the volume (V46).
  */
 static int unmounted_probe(struct resize *resize)
 {
-	Vx__Request request = request_for(resize, "vxvol", "stop");
+	Vx__Request request = request_for(resize, VERB_vxvol_stop);
 	struct client client = resize->io->client;
 	char *flag[] = { "dry-run" };
 	Vx__Reply *reply = NULL;
@@ -235,8 +232,7 @@ static int file_system_identify(struct resize *resize)
 	return 0;
 }
 
-/* Returns why the file system cannot follow its volume, or NULL. It may use text (VX_REASON_MAX).
- */
+/* Returns why the file system cannot be resized, or NULL. It may fill text (VX_REASON_MAX). */
 static const char *file_system_obstacle(const struct resize *resize, char *text)
 {
 	const struct file_system_kind *kind = resize->kind;
@@ -315,7 +311,7 @@ static int file_system_check(const struct resize *resize)
 
 /* ---- changes ---- */
 
-/* state says what holds if the program fails. */
+/* state describes the volume for the message that follows a failure of the program. */
 static int tool_step(const struct resize *resize, const char *const *argv, int status_max,
 		     const char *state)
 {
@@ -426,7 +422,7 @@ static const char *node_find_short(const struct resize *resize, const Vx__Reply 
 /* A node withdraws from a cluster file system that reaches beyond the end of its device. */
 static int nodes_wait(const struct resize *resize)
 {
-	Vx__Request request = request_for(resize, "vxstat", "stat");
+	Vx__Request request = request_for(resize, VERB_vxstat_stat);
 	Vx__Attr what = VX__ATTR__INIT, *attr[] = { &what };
 	char where[VX_REASON_MAX] = "";
 
@@ -468,14 +464,14 @@ static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 		exit_code = tool_step(resize, fsck, E2FSCK_CORRECTED, "nothing was resized");
 	}
 	if (is_shrink(resize)) {
-		exit_code = exit_code == 0 ? file_system_step(resize) : exit_code;
-		exit_code = exit_code == 0 ? volume_step(resize, plan) : exit_code;
+		exit_code = exit_code ?: file_system_step(resize);
+		exit_code = exit_code ?: volume_step(resize, plan);
 		if (exit_code == 0) {
 			(void)device_wait(resize); /* only for the mount that may follow */
 		}
 		return exit_code;
 	}
-	exit_code = exit_code == 0 ? volume_step(resize, plan) : exit_code;
+	exit_code = exit_code ?: volume_step(resize, plan);
 	if (exit_code == 0 && !device_wait(resize)) {
 		return complain(resize->io->err, TOOL, SAY_RESIZE_NOT_SHOWN, resize->name,
 				resize->fs.device, (unsigned long long)resize->sectors);
@@ -483,7 +479,7 @@ static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 	if (exit_code == 0 && resize->kind->is_shared && !command_has(resize->command, "dry-run")) {
 		exit_code = nodes_wait(resize);
 	}
-	return exit_code == 0 ? file_system_step(resize) : exit_code;
+	return exit_code ?: file_system_step(resize);
 }
 
 static void result_print(const struct resize *resize)
@@ -526,10 +522,10 @@ static int resize_volume(struct resize *resize)
 	if (exit_code == 0 && geteuid() != 0) {
 		exit_code = refuse(resize, "only root can resize a file system");
 	}
-	exit_code = exit_code == 0 ? volume_resize(resize, true, &plan) : exit_code;
-	exit_code = exit_code == 0 ? file_system_identify(resize) : exit_code;
-	exit_code = exit_code == 0 ? file_system_check(resize) : exit_code;
-	exit_code = exit_code == 0 ? steps_run(resize, plan) : exit_code;
+	exit_code = exit_code ?: volume_resize(resize, true, &plan);
+	exit_code = exit_code ?: file_system_identify(resize);
+	exit_code = exit_code ?: file_system_check(resize);
+	exit_code = exit_code ?: steps_run(resize, plan);
 	if (exit_code == 0) {
 		result_print(resize);
 	}
@@ -547,15 +543,15 @@ int resize_run(const struct tool_io *io, const struct command *command)
 		.name = typed->operand[0],
 		.group = typed->group,
 	};
-	Vx__Request query = request_for(&resize, "vxinfo", "info");
+	Vx__Request query = request_for(&resize, VERB_vxinfo_info);
 	Vx__Reply *info = NULL;
 
 	query.n_operand = 0;
 
 	int exit_code = client_call(&io->client, &query, false, &info);
 
-	exit_code = exit_code == 0 ? volume_find(&resize, info) : exit_code;
-	exit_code = exit_code == 0 ? resize_volume(&resize) : exit_code;
+	exit_code = exit_code ?: volume_find(&resize, info);
+	exit_code = exit_code ?: resize_volume(&resize);
 	if (exit_code == 0 && resize.vol != NULL && resize.sectors > resize.vol->len &&
 	    command_waits(command)) {
 		query = *resize.typed;

@@ -1,37 +1,32 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxvol verifyall. Several nodes may run it at once: each leaves out what another one has begun. */
+/* vxvol verifyall. Several nodes may run it at once: each skips what another one has begun. */
 #include "vxconfigd/cmd/volume/scrub.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/format/checksum_size.h"
-#include "base/id.h"
 #include "base/loop.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/volume/verify_volume.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/metadata/record/record.h"
+#include "base/model/volume.h"
 
 #define DAY_S (UINT64_C(24) * 60 * 60)
 #define AGE_DIGITS_MAX 4
 
-/* before_s: a verification that has ended since then is recent enough. */
+/* A volume is not due if its last verification ended after before_s. */
 static bool volume_is_due(const Vx__Config *config, const Vx__Vol *vol, uint64_t before_s)
 {
-	size_t complete = 0;
-
 	if (vol == NULL || vol->layered || !volume_is_started(vol) || !volume_is_active(vol) ||
 	    vol->verify != 0 || (vol->scrub != NULL && vol->scrub->time_s > before_s)) {
 		return false;
 	}
-	for_each_plex (plex, config) {
-		complete += plex_is_current(vol, plex);
-	}
-	return complete > (volume_can_have_checksums(config, vol) ? 0 : 1);
+	return volume_plexes(config, vol).current >
+	       (volume_can_have_checksums(config, vol) ? 0 : 1);
 }
 
 /* V177: now and then the scrub also compares what the change maps call unwritten. */
@@ -60,11 +55,9 @@ static int scrub_volume(const struct tool_io *io, const struct command *command,
 {
 	Vx__Request request = *command_request(command);
 	char *name = vol->name;
-	uint8_t txid[ID_BYTES];
 	Vx__Reply *now = NULL;
 
-	id_make_txn(txid);
-	request.txid.data = txid;
+	request.txid = TXID_NEW();
 	request_set_verb(&request, VERB_vxvol_verify);
 	request.group = dg->name;
 	request.operand = &name;

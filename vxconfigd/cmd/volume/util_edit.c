@@ -5,12 +5,12 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/cmd/operation/operation.h"
-#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/volume/accounts.h"
-#include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/operation/operation.h"
+#include "vxconfigd/cmd/volume/accounts.h"
+#include "vxconfigd/metadata/stat_select.h"
 
 static const struct tool_option vxedit_options[] = {
 	OPTION_ROW_GROUP,

@@ -88,7 +88,7 @@ static int mend_clear(const struct tool_io *io, const struct command *command)
 	}
 	if (exit_code == 0) {
 		snprintf(typed, sizeof(typed), "clear %s", request->operand[0]);
-		(void)complain(io->err, request->tool, SAY_NEEDLESS, typed,
+		(void)complain(io->err, request->tool, SAY_NO_EFFECT, typed,
 			       "records have no utility fields; vxtask list shows what is busy");
 	}
 	proto_free(reply);

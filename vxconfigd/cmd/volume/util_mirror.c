@@ -2,14 +2,14 @@
 /* vxmirror: add a mirror to each unmirrored volume of a disk, or of a disk group. */
 #include <string.h>
 
-#include "base/id.h"
 #include "base/model/plex.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/metadata/record/record.h"
 
 static const struct tool_option vxmirror_options[] = {
@@ -42,33 +42,21 @@ const struct tool vxmirror_tool = {
 	.see_also = "vxassist(8), vxevac(8), vxtask(8), vxintro(8)",
 };
 
-static bool plex_is_mirror_of(const Vx__Plex *plex, const Vx__Vol *vol)
-{
-	return plex->vol_rid == vol->rid && plex_role(plex) == PLEX_IS_MIRROR;
-}
-
 /*
- * Returns true if the volume has one mirror, with a subdisk on that disk (0: on any). A layered
+ * Returns true if the volume has one mirror, with a subdisk on that disk (NULL: on any). A layered
  * volume has no subdisks, so its subvolumes are judged one by one.
  */
-static bool volume_needs_mirror(const Vx__Config *config, const Vx__Vol *vol, uint64_t dm_rid)
+static bool volume_needs_mirror(const Vx__Config *config, const Vx__Vol *vol, const Vx__Dm *dm)
 {
-	uint64_t plex_rid = 0;
-
-	for_each_plex (plex, config) {
-		if (!plex_is_mirror_of(plex, vol)) {
-			continue;
-		}
-		if (plex_rid != 0) {
-			return false;
-		}
-		plex_rid = plex->rid;
+	if (volume_plexes(config, vol).mirrors != 1) {
+		return false;
 	}
-	for (size_t i = 0; plex_rid != 0 && i < config->n_sd; i++) {
-		const Vx__Sd *sd = config->sd[i];
-
-		if (sd->plex_rid == plex_rid && (dm_rid == 0 || sd->dm_rid == dm_rid)) {
-			return true;
+	for_each_plex_of (plex, config, vol) {
+		for_each_subdisk_of (sd, config, plex) {
+			if (plex_role(plex) == PLEX_IS_MIRROR &&
+			    (dm == NULL || sd->dm_rid == dm->rid)) {
+				return true;
+			}
 		}
 	}
 	return false;
@@ -80,7 +68,6 @@ static int volume_mirror(const struct tool_io *io, const struct command *command
 	const Vx__Request *typed = command_request(command);
 	size_t first_new = command_has(command, "all") ? 0 : 1;
 	Vx__Request request = *typed;
-	uint8_t txid[ID_BYTES];
 
 	request.tool = "vxassist";
 	request.n_operand = 1 + typed->n_operand - first_new;
@@ -89,8 +76,7 @@ static int volume_mirror(const struct tool_io *io, const struct command *command
 	for (size_t i = 1; i < request.n_operand; i++) {
 		request.operand[i] = typed->operand[first_new + i - 1];
 	}
-	id_make_txn(txid);
-	request.txid.data = txid;
+	request.txid = TXID_NEW();
 
 	int exit_code = operation_run(
 		io, &request, command_changes(command) && !command_has(command, "background"));
@@ -101,8 +87,9 @@ static int volume_mirror(const struct tool_io *io, const struct command *command
 
 /* A volume that is refused does not keep the others from their mirrors. */
 static int volumes_mirror(const struct tool_io *io, const struct command *command,
-			  const Vx__Config *config)
+			  const Vx__GroupInfo *group)
 {
+	const Vx__Config *config = group->config;
 	const Vx__Request *typed = command_request(command);
 	const char *disk = command_has(command, "all") ? NULL : typed->operand[0];
 	const Vx__Dm *dm = disk != NULL ? config_dm(config, disk) : NULL;
@@ -113,11 +100,10 @@ static int volumes_mirror(const struct tool_io *io, const struct command *comman
 		return complain(io->err, typed->tool, MSG_DISK_MEDIA_UNKNOWN, disk, typed->group);
 	}
 	for_each_volume (vol, config) {
-		if (!volume_reclaims(vol) &&
-		    volume_needs_mirror(config, vol, dm != NULL ? dm->rid : 0)) {
+		if (!volume_reclaims(vol) && volume_needs_mirror(config, vol, dm)) {
 			int result = volume_mirror(io, command, vol->name);
 
-			exit_code = exit_code != 0 ? exit_code : result;
+			exit_code = exit_code ?: result;
 			count++;
 		}
 	}
@@ -133,7 +119,6 @@ static int mirror_run(const struct tool_io *io, const struct command *command)
 	const Vx__Request *typed = command_request(command);
 	const char *by_default = command_argument(command, "default");
 	bool shows_default = command_has(command, "show-default");
-	Vx__Reply *reply = NULL;
 
 	if (by_default != NULL && strcmp(by_default, "no") != 0) {
 		return complain(io->err, typed->tool, SAY_ASSIST_LACKS, "-d", "defaults file",
@@ -149,17 +134,7 @@ static int mirror_run(const struct tool_io *io, const struct command *command)
 					  "name the disk whose volumes are to be mirrored, or give "
 					  "-a");
 	}
-
-	int exit_code = copy_wait_query(io, typed, &reply);
-
-	if (exit_code == 0) {
-		exit_code =
-			reply->n_group > 0
-				? volumes_mirror(io, command, reply->group[0]->config)
-				: complain(io->err, typed->tool, MSG_GROUP_UNKNOWN, typed->group);
-	}
-	proto_free(reply);
-	return exit_code;
+	return command_with_group(io, command, volumes_mirror);
 }
 
 int vxmirror_run(const struct tool_io *io, int argc, char **argv)

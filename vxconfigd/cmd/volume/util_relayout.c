@@ -5,10 +5,11 @@
 #include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
-#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/volume/relayout_wait.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/relayout.h"
@@ -87,12 +88,11 @@ static struct progress progress_of(const Vx__Config *config, const Vx__Vol *vol,
 static void geometry_add_json(struct json_object *entry, const char *key,
 			      const Vx__Geometry *geometry, unsigned int mirrors)
 {
-	struct json_object *object = json_object_new_object();
+	struct json_object *object = json_add_object(entry, key);
 
 	json_add_text(object, "layout", geometry_word(geometry, mirrors));
 	json_add_number(object, "columns", geometry->columns);
 	json_add_number(object, "stripe_width", geometry->stripe_width);
-	json_object_object_add(entry, key, object);
 }
 
 static void status_add_json(struct json_object *list, const Vx__Vol *vol,
@@ -125,19 +125,10 @@ static void status_print(const Vx__Vol *vol, const struct progress *progress, FI
 	}
 }
 
-static bool volume_is_wanted(const Vx__Request *request, const Vx__Vol *vol)
-{
-	bool is_wanted = request->n_operand == 0;
-
-	for (size_t i = 0; i < request->n_operand; i++) {
-		is_wanted |= strcmp(request->operand[i], vol->name) == 0;
-	}
-	return is_wanted && vol->relayout != NULL;
-}
-
 static int status_show(const struct tool_io *io, const struct command *command,
-		       const Vx__Config *config)
+		       const Vx__GroupInfo *group)
 {
+	const Vx__Config *config = group->config;
 	const Vx__Request *request = command_request(command);
 	struct json_object *root = command_has(command, "json") ? json_object_new_object() : NULL;
 	struct json_object *list = root != NULL ? json_list(root, "relayouts") : NULL;
@@ -145,7 +136,8 @@ static int status_show(const struct tool_io *io, const struct command *command,
 	int exit_code = copy_wait_tasks(io, request, &tasks);
 
 	for_each_volume (vol, config) {
-		if (!volume_is_wanted(request, vol)) {
+		if (vol->relayout == NULL ||
+		    (request->n_operand > 0 && !request_names(request, vol->name, NULL))) {
 			continue;
 		}
 		const struct progress progress = progress_of(config, vol, tasks);
@@ -175,24 +167,11 @@ static int status_show(const struct tool_io *io, const struct command *command,
 
 static int relayout_run(const struct tool_io *io, const struct command *command)
 {
-	const Vx__Request *request = command_request(command);
-	Vx__Reply *reply = NULL;
-
-	if (command_verb(command)->id == VERB_vxrelayout_cancel) {
+	if (command_is(command, VERB_vxrelayout_cancel)) {
 		return operation_command(io, command);
 	}
-	if (command_verb(command)->changes) {
-		return relayout_command(io, command);
-	}
-	int exit_code = copy_wait_query(io, request, &reply);
-
-	if (exit_code == 0) {
-		exit_code = reply->n_group > 0 ? status_show(io, command, reply->group[0]->config)
-					       : complain(io->err, request->tool, MSG_GROUP_UNKNOWN,
-							  request->group);
-		proto_free(reply);
-	}
-	return exit_code;
+	return command_verb(command)->changes ? relayout_command(io, command)
+					      : command_with_group(io, command, status_show);
 }
 
 int vxrelayout_run(const struct tool_io *io, int argc, char **argv)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxresize: resize a volume together with its file system. */
-#include "vxconfigd/cmd/volume/resize.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/volume/resize.h"
 
 static const struct tool_option vxresize_options[] = {
 	OPTION_ROW_GROUP,

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxsd: associate, dissociate and move subdisks. */
 
-#include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/operation/operation.h"
 
 static const struct tool_option vxsd_options[] = {
 	OPTION_ROW_GROUP,

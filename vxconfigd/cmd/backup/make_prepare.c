@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Prepares a description for vxmake: which records, and which of their plexes can be trusted. */
-#include "vxconfigd/cmd/backup/remake.h"
+#include "vxconfigd/cmd/backup/make_prepare.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/metadata/volume/undecided.h"
-#include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/backup/volume_history.h"
+#include "vxconfigd/cmd/catalog/backup_catalog.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/metadata/volume/undecided.h"
 
 #define TOOL "vxmake"
 
@@ -52,7 +52,7 @@ static bool choice_is_wanted(const struct description_index *index, const struct
 	       !item_is_of_move(index, choice->item);
 }
 
-const char *remake_select(Vx__Description *description, char *const *name, size_t count)
+const char *make_select_volumes(Vx__Description *description, char *const *name, size_t count)
 {
 	size_t total = description->n_item;
 	struct choice *choice = record_alloc(total, sizeof(*choice));
@@ -84,7 +84,7 @@ const char *remake_select(Vx__Description *description, char *const *name, size_
 	return missing;
 }
 
-Vx__Description *remake_find(const struct backup_files *backups, const char *name)
+Vx__Description *make_find_backup(const struct backup_files *backups, const char *name)
 {
 	for (size_t i = 0; i < backups->count; i++) {
 		Vx__Description *backup = NULL;
@@ -117,10 +117,12 @@ static void mirrors_find(const struct history *history, const char *volume,
 	for (size_t i = 0; i < history->index.count && out_mirrors->count < VX_PLEXES_MAX; i++) {
 		Vx__Described *item = history->index.item[i];
 
-		out_mirrors->candidates += item->record->kind_case == VX__RECORD__KIND_PLEX &&
-					   !item->record->plex->is_log &&
-					   strcmp(item->owner, volume) == 0;
-		if (history_plex_is_up_to_date(item) && strcmp(item->owner, volume) == 0) {
+		if (item->record->kind_case != VX__RECORD__KIND_PLEX ||
+		    strcmp(item->owner, volume) != 0) {
+			continue;
+		}
+		out_mirrors->candidates += !item->record->plex->is_log;
+		if (history_plex_is_up_to_date(item)) {
 			out_mirrors->item[out_mirrors->count++] = item;
 			out_mirrors->trusted += history->finding[i].reason[0] == '\0';
 		}
@@ -131,7 +133,7 @@ static int volume_check(const struct history *history, size_t at, const char *gr
 			FILE *err)
 {
 	const char *name = described_name(history->index.item[at]);
-	const struct history_finding *past = history_of(history, history->top[at]);
+	const struct history_finding *finding = history_of(history, history->top[at]);
 	const char *reason = history->finding[at].reason;
 	struct mirrors mirrors;
 
@@ -139,11 +141,11 @@ static int volume_check(const struct history *history, size_t at, const char *gr
 	if (reason[0] == '\0' && mirrors.count > 0 && mirrors.trusted == 0) {
 		reason = history_of(history, mirrors.item[0])->reason;
 	}
-	/* Without the volume's own backup, another user of its space may have come before it. */
-	if (past->found && reason[0] != '\0' && !force) {
+	/* If no backup has the volume, a plex that used its space may be older than the volume. */
+	if (finding->found && reason[0] != '\0' && !force) {
 		return complain(err, TOOL, SAY_VOLUME_OUTDATED, name, reason);
 	}
-	for (size_t i = 0; past->found && mirrors.trusted > 0 && i < mirrors.count; i++) {
+	for (size_t i = 0; finding->found && mirrors.trusted > 0 && i < mirrors.count; i++) {
 		reason = history_of(history, mirrors.item[i])->reason;
 		if (reason[0] != '\0') {
 			plex_change(mirrors.item[i]->record->plex, PLEX_OUTDATE);
@@ -151,7 +153,7 @@ static int volume_check(const struct history *history, size_t at, const char *gr
 				 reason);
 		}
 	}
-	if (past->certain || mirrors.candidates < 2) {
+	if (finding->certain || mirrors.candidates < 2) {
 		return 0;
 	}
 	/* A volume without a GUID was described by hand, so its states are the author's choice. */
@@ -169,15 +171,15 @@ static int volume_check(const struct history *history, size_t at, const char *gr
 	return 0;
 }
 
-int remake_check(Vx__Description *description, const struct backup_files *backups,
-		 const char *group, bool force, FILE *err)
+int make_check_history(Vx__Description *description, const struct backup_files *backups,
+		       const char *group, bool force, FILE *err)
 {
 	struct history history;
 	int exit_code = 0;
 
 	history_begin(&history, description);
 	/* Of two files with one version, the later in the list names the removed volumes. */
-	for (size_t i = 0; i < backups->count && history.open > 0; i++) {
+	for (size_t i = 0; i < backups->count && history.pending > 0; i++) {
 		const struct backup_file *file = &backups->file[i];
 		Vx__Description *backup = NULL;
 
@@ -186,7 +188,7 @@ int remake_check(Vx__Description *description, const struct backup_files *backup
 			continue;
 		}
 		if (catalog_read(TOOL, file->path, NULL, &backup) == 0) {
-			history_take(&history, backup);
+			history_add_backup(&history, backup);
 			proto_free(backup);
 		}
 	}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The attributes and the words of -o that VxVM has and vxha lacks, or spells differently. */
-#include "vxconfigd/cmd/cli/needless.h"
+#include "vxconfigd/cmd/cli/vxvm_options.h"
 
 #include <fnmatch.h>
 #include <string.h>
@@ -10,13 +10,13 @@
 
 #define ALLOCATORS "vxassist vxresize vxevac vxsnap"
 
-struct needless {
+struct vxvm_option {
 	const char *tools;
 	const char *verbs;    /* NULL: all but those that take any NAME=VALUE, such as a tag */
 	const char *patterns; /* of fnmatch(), separated by commas */
 	const char *instead;  /* "" leaves the word out, and "NAME=" keeps its value */
 	const char *why;      /* for the notice; NULL: the word is only another spelling */
-	const char *lacks;    /* not NULL: the word is refused, and instead is the nearest way */
+	const char *lacks;    /* not NULL: the word is refused, and instead is the advice */
 };
 
 /* clang-format off */
@@ -24,7 +24,7 @@ struct needless {
 #define SPELLING(tools, verbs, patterns, instead) { tools, verbs, patterns, instead, NULL, NULL }
 #define REFUSED(tools, verbs, patterns, lacks, instead) { tools, verbs, patterns, instead, NULL, lacks }
 
-static const struct needless rows[] = {
+static const struct vxvm_option rows[] = {
 	NO_EFFECT("vxdg", "init set", "cds=off", "cds=on", "there is one format, and it is always portable"),
 	NO_EFFECT("vxdg", "init", "nlog=[0-9],nlog=[0-9][0-9],nlog=all,nlog=default", "",
 		  "each configuration copy has its own journal; nconfig= sets their number"),
@@ -47,7 +47,7 @@ static const struct needless rows[] = {
 	SPELLING("vxplex vxmend vxvol", NULL, "-o force", "--force"),
 	SPELLING("vxdg", "split join move", "-o verify", "--dry-run"),
 	SPELLING("vxassist", "make maxsize addlog", "ndcomirs=*", "nlog="),
-	SPELLING("vxsnap", "prepare", "nlog=*", "ndcomirs="), /* assist_words.c makes it of ndcomirror= */
+	SPELLING("vxsnap", "prepare", "nlog=*", "ndcomirs="), /* assist_words.c turns ndcomirror= into nlog= */
 	SPELLING("vxsnap", "prepare", "drl=yes", "drl=on"),
 	SPELLING("vxsnap", "make refresh restore", "sync=*", "syncing="),
 
@@ -75,9 +75,10 @@ static bool patterns_match(const char *patterns, const char *word)
 	return false;
 }
 
-static const struct needless *row_find(const char *tool, const struct verb *verb, const char *word)
+static const struct vxvm_option *row_find(const char *tool, const struct verb *verb,
+					  const char *word)
 {
-	for (const struct needless *row = rows; row < rows + VX_COUNT_OF(rows); row++) {
+	for (const struct vxvm_option *row = rows; row < rows + VX_COUNT_OF(rows); row++) {
 		if (text_list_has(row->tools, tool) &&
 		    (row->verbs != NULL ? text_list_has(row->verbs, verb->name)
 					: !verb->has_pairs) &&
@@ -88,11 +89,11 @@ static const struct needless *row_find(const char *tool, const struct verb *verb
 	return NULL;
 }
 
-int needless_translate(const char *tool, const struct verb *verb, char word[NEEDLESS_WORD_SIZE],
-		       FILE *err)
+int vxvm_option_translate(const char *tool, const struct verb *verb, char word[VXVM_OPTION_SIZE],
+			  FILE *err)
 {
-	const struct needless *row = row_find(tool, verb, word);
-	char meant[NEEDLESS_WORD_SIZE];
+	const struct vxvm_option *row = row_find(tool, verb, word);
+	char meant[VXVM_OPTION_SIZE];
 
 	if (row == NULL) {
 		return 0;
@@ -101,7 +102,7 @@ int needless_translate(const char *tool, const struct verb *verb, char word[NEED
 		return complain(err, tool, SAY_ASSIST_LACKS, word, row->lacks, row->instead);
 	}
 	if (row->why != NULL) {
-		(void)complain(err, tool, SAY_NEEDLESS, word, row->why);
+		(void)complain(err, tool, SAY_NO_EFFECT, word, row->why);
 	}
 
 	const char *equals = strchr(row->instead, '=');

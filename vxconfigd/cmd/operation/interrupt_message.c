@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A message that the utility prints if a signal ends it. */
-#include "vxconfigd/cmd/operation/last_words.h"
+#include "vxconfigd/cmd/operation/interrupt_message.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -12,11 +12,11 @@
 static const int signals[] = { SIGINT, SIGTERM, SIGHUP };
 
 /* A signal handler has no argument through which it could receive the text. */
-static char words[2 * VX_REASON_MAX];
+static char message[2 * VX_REASON_MAX];
 
 static void on_signal(int number)
 {
-	ssize_t written = write(STDERR_FILENO, words, strlen(words));
+	ssize_t written = write(STDERR_FILENO, message, strlen(message));
 
 	(void)written;
 	raise(number);
@@ -36,9 +36,9 @@ static void handlers_replace(void (*from)(int), void (*to)(int))
 	}
 }
 
-FILE *last_words_open(void)
+FILE *interrupt_message_open(void)
 {
-	FILE *text = fmemopen(words, sizeof(words) - 1, "w");
+	FILE *text = fmemopen(message, sizeof(message) - 1, "w");
 
 	if (text == NULL) {
 		abort();
@@ -46,13 +46,13 @@ FILE *last_words_open(void)
 	return text;
 }
 
-void last_words_arm(FILE *text)
+void interrupt_message_arm(FILE *text)
 {
 	fclose(text);
 	handlers_replace(SIG_DFL, on_signal);
 }
 
-void last_words_disarm(void)
+void interrupt_message_disarm(void)
 {
 	handlers_replace(on_signal, SIG_DFL);
 }
