@@ -56,7 +56,8 @@ const char *attribute_type_word(const ProtobufCMessageDescriptor *type)
 	abort();
 }
 
-const char *attribute_name(const ProtobufCFieldDescriptor *field)
+/* Returns the name under which a field is written. */
+static const char *attribute_name(const ProtobufCFieldDescriptor *field)
 {
 	for (size_t i = 0; i < VX_COUNT_OF(aliases); i++) {
 		if (field->name[0] == aliases[i].field[0] &&
@@ -287,17 +288,13 @@ bool attribute_read_size(const char *value, uint64_t *out_sectors)
 static const char *enum_read(const ProtobufCEnumDescriptor *type, const char *value, int *out,
 			     char *why)
 {
-	size_t used = (size_t)snprintf(why, VX_REASON_MAX, "one of");
-
+	snprintf(why, VX_REASON_MAX, "one of");
 	for (unsigned int i = 0; i < type->n_values; i++) {
 		if (strcasecmp(value, enum_word(&type->values[i])) == 0) {
 			*out = type->values[i].value;
 			return NULL;
 		}
-	}
-	for (unsigned int i = 0; i < type->n_values && used < VX_REASON_MAX; i++) {
-		used += (size_t)snprintf(why + used, VX_REASON_MAX - used, " %s",
-					 enum_word(&type->values[i]));
+		text_append(why, VX_REASON_MAX, " %s", enum_word(&type->values[i]));
 	}
 	return why;
 }

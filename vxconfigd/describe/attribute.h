@@ -11,8 +11,6 @@
 /* Returns "dg", "dm", "vol", "plex" or "sd" for a type of record. */
 const char *attribute_type_word(const ProtobufCMessageDescriptor *type);
 
-/* Returns the name under which a field is written. */
-const char *attribute_name(const ProtobufCFieldDescriptor *field);
 /* Finds a field by any of its names, in either case. Returns NULL if the type has none. */
 const ProtobufCFieldDescriptor *attribute_find(const ProtobufCMessageDescriptor *type,
 					       const char *name);

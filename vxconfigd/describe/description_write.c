@@ -10,13 +10,6 @@
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
 
-/* Every record but the group's begins like this. */
-struct record_start {
-	ProtobufCMessage base;
-	uint64_t rid;
-	char *name;
-};
-
 /* A plex of a volume, or a subdisk of a plex. */
 struct member {
 	uint64_t owner_rid, column, place;
@@ -108,23 +101,13 @@ void description_writer_free(struct description_writer *writer)
 	free(writer);
 }
 
-static int rid_compare(const void *key, const void *element)
+static void link_write(const struct description_writer *writer, const char *key,
+		       enum record_kind kind, uint64_t rid)
 {
-	uint64_t wanted = *(const uint64_t *)key;
-	uint64_t rid = (*(const struct record_start *const *)element)->rid;
-
-	return (wanted > rid) - (wanted < rid);
-}
-
-/* The records of a kind are in order of rid. */
-static void link_write(const struct description_writer *writer, const char *key, void *records,
-		       size_t count, uint64_t rid)
-{
-	struct record_start **found =
-		count > 0 ? bsearch(&rid, records, count, sizeof(void *), rid_compare) : NULL;
+	const struct record_head *found = record_find(writer->config, kind, rid);
 
 	if (found != NULL || !writer->style->brief) {
-		attribute_write_text(key, found != NULL ? (*found)->name : "", writer->out);
+		attribute_write_text(key, found != NULL ? found->name : "", writer->out);
 	}
 }
 
@@ -133,8 +116,7 @@ static void volume_write_links(const struct description_writer *writer, const Vx
 	size_t first = members_first(&writer->plexes, vol->rid);
 	const Vx__Plex *plex;
 
-	link_write(writer, "upper_name", writer->config->vol, writer->config->n_vol,
-		   vol->upper_rid);
+	link_write(writer, "upper_name", RECORD_VOL, vol->upper_rid);
 	fputs("\tplex=", writer->out);
 	for (size_t i = first; (plex = members_at(&writer->plexes, i, vol->rid)) != NULL; i++) {
 		fprintf(writer->out, "%s%s", i > first ? "," : "", plex->name);
@@ -147,7 +129,7 @@ static void plex_write_links(const struct description_writer *writer, const Vx__
 	size_t first = members_first(&writer->subdisks, plex->rid);
 	const Vx__Sd *sd;
 
-	link_write(writer, "v_name", writer->config->vol, writer->config->n_vol, plex->vol_rid);
+	link_write(writer, "v_name", RECORD_VOL, plex->vol_rid);
 	fputs("\tsd=", writer->out);
 	for (size_t i = first; (sd = members_at(&writer->subdisks, i, plex->rid)) != NULL; i++) {
 		fprintf(writer->out, "%s%s:", i > first ? "," : "", sd->name);
@@ -178,11 +160,10 @@ static bool field_is_always_written(const ProtobufCFieldDescriptor *field)
 void description_write_attributes(const struct description_writer *writer, const void *record)
 {
 	const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)record)->descriptor;
-	const Vx__Config *config = writer->config;
 
 	fprintf(writer->out, "%s %s\n", attribute_type_word(type),
 		type == &vx__dg__descriptor ? ((const Vx__Dg *)record)->name
-					    : ((const struct record_start *)record)->name);
+					    : ((const struct record_head *)record)->name);
 	if (type == &vx__vol__descriptor) {
 		volume_write_links(writer, record);
 	} else if (type == &vx__plex__descriptor) {
@@ -190,8 +171,8 @@ void description_write_attributes(const struct description_writer *writer, const
 	} else if (type == &vx__sd__descriptor) {
 		const Vx__Sd *sd = record;
 
-		link_write(writer, "pl_name", config->plex, config->n_plex, sd->plex_rid);
-		link_write(writer, "dm_name", config->dm, config->n_dm, sd->dm_rid);
+		link_write(writer, "pl_name", RECORD_PLEX, sd->plex_rid);
+		link_write(writer, "dm_name", RECORD_DM, sd->dm_rid);
 	} else if (type == &vx__dm__descriptor) {
 		disk_write_udid(writer, record);
 	}

@@ -480,7 +480,7 @@ void disk_set_allow_holes(struct disk_set *set, bool is_allowed)
 
 bool disk_gets_holes(const struct disk_set *set, const struct disk *disk)
 {
-	return !set->forbids_holes && !disk->label.ignores_holes;
+	return !set->forbids_holes && !disk->label.has_bad_holes;
 }
 
 bool disk_is_only_slow(const struct disk_set *set, const struct disk *disk, const char *path)

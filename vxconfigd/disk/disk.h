@@ -149,6 +149,10 @@ enum disk_relabel_kind {
 	DISK_STAMP,   /* stays whose it is, and gets the stamp of label */
 };
 
+/* In a worker thread: writes both blocks of a label (D3), if asked after the test of holes (D60). block is aligned. */
+int disk_label_store(struct disk_io *io, struct disk_label *label, const struct disk_label_turn *turn,
+		     bool test_holes, uint8_t *block);
+
 /* Whose a disk is from now on. */
 struct disk_relabel {
 	enum disk_relabel_kind kind;

@@ -32,22 +32,10 @@ struct clone_job {
 	void *ctx;
 };
 
-static int clone_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_t *out)
-{
-	return disk_io_read(ctx, block, blocks, out);
-}
-
-static int clone_write(struct disk_io *io, uint32_t block, uint32_t blocks, const uint8_t *data)
-{
-	int rc = disk_io_write(io, block, blocks, data);
-
-	return rc != 0 ? rc : disk_io_flush(io);
-}
-
 /* Reading the copy also proves that the device still has the old label. */
 static int clone_write_checkpoint(struct clone_job *job, struct disk_io *io, uint32_t *out_slot)
 {
-	const struct copy_reader reader = { clone_read_blocks, io };
+	const struct copy_reader reader = { disk_io_read_blocks, io };
 	struct copy_image *image = NULL;
 	struct copy_steps steps = { 0 };
 	int rc = copy_image_read(&reader, job->old.dgid, job->old.diskid, &image, job->reason);
@@ -63,8 +51,8 @@ static int clone_write_checkpoint(struct clone_job *job, struct disk_io *io, uin
 	memcpy(place.diskid, job->label.diskid, sizeof(place.diskid));
 	rc = copy_plan_checkpoint(&place, &job->header, job->body, &steps, &written);
 	for (size_t i = 0; rc == 0 && i < steps.count; i++) {
-		rc = clone_write(io, steps.write[i].block, steps.write[i].blocks,
-				 steps.write[i].data);
+		rc = disk_io_write_flushed(io, steps.write[i].block, steps.write[i].blocks,
+					   steps.write[i].data);
 	}
 	copy_steps_free(&steps);
 	*out_slot = written.slot;
@@ -79,17 +67,14 @@ static int clone_convert(struct clone_job *job, struct disk_io *io, uint8_t *blo
 	uint32_t slot = 0;
 	int rc = disk_io_read(io, 0, LABEL_BLOCKS, blocks);
 
-	rc = rc != 0 ? rc : disk_label_pick(blocks, &found, &turn, job->reason);
-	rc = rc != 0 ? rc : clone_write_checkpoint(job, io, &slot);
+	rc = rc ?: disk_label_pick(blocks, &found, &turn, job->reason);
+	rc = rc ?: clone_write_checkpoint(job, io, &slot);
 	/* Two epoch reservations of another disk would count as damage (D6). */
 	memset(blocks, 0, (size_t)CLAIM_BLOCKS * VX_BLOCK);
-	rc = rc != 0 ? rc : clone_write(io, layout->claim_block, CLAIM_BLOCKS, blocks);
-	if (rc == 0) {
-		disk_label_test_holes(io, &job->label, &turn, blocks);
-		rc = disk_label_store(io, &job->label, &turn, blocks);
-	}
+	rc = rc ?: disk_io_write_flushed(io, layout->claim_block, CLAIM_BLOCKS, blocks);
+	rc = rc ?: disk_label_store(io, &job->label, &turn, true, blocks);
 	memset(blocks, 0, VX_BLOCK);
-	return rc != 0 ? rc : clone_write(io, layout->header_block + 1 - slot, 1, blocks);
+	return rc ?: disk_io_write_flushed(io, layout->header_block + 1 - slot, 1, blocks);
 }
 
 /* vxiod holds each disk in use with O_EXCL (D28), so an exclusive open cannot reach an original. */
@@ -103,9 +88,7 @@ static void clone_run(struct worker_job *base)
 		blocks == NULL || job->body == NULL
 			? -ENOMEM
 			: disk_io_open(job->target, job->udid, DISK_IO_EXCLUSIVE, &io, job->reason);
-	if (job->error == 0) {
-		job->error = clone_convert(job, io, blocks);
-	}
+	job->error = job->error ?: clone_convert(job, io, blocks);
 	if (job->error == 0) {
 		disk_udev_refresh(io->fd, &job->label);
 	}
@@ -153,8 +136,7 @@ void disk_clone_convert(struct disk_set *set, const struct disk *clone,
 		.ctx = ctx,
 	};
 	snprintf(job->device, sizeof(job->device), "%s", clone->device);
-	snprintf(job->target, sizeof(job->target), "%s",
-		 clone->target != NULL ? clone->target : clone->path);
+	snprintf(job->target, sizeof(job->target), "%s", clone->target ?: clone->path);
 	memcpy(job->udid, clone->udid, sizeof(job->udid));
 	snprintf(label->diskid, sizeof(label->diskid), "%s", dm->diskid);
 	snprintf(label->dgid, sizeof(label->dgid), "%s", config->dg->dgid);

@@ -95,8 +95,8 @@ static int content_ask_table(struct disk_io *io, struct disk_content *content)
 	const char *words = rc == 0 ? disk_signature_find(data, DISK_SIGNATURE_BYTES) : NULL;
 
 	if (rc == 0 && disk_label_has_guard(data) && strcmp(content->type, "vxfs") == 0) {
-		*content =
-			(struct disk_content){ "", "" }; /* It is left of a damaged label (D49). */
+		/* That signature is the guard of a damaged label (D49). */
+		*content = (struct disk_content){ "", "" };
 	}
 	if (words != NULL) {
 		snprintf(content->words, sizeof(content->words), "%s", words);
@@ -111,9 +111,8 @@ static int content_ask_table(struct disk_io *io, struct disk_content *content)
 int disk_content_find(struct disk_io *io, struct disk_content *out_content)
 {
 	struct disk_content content = { "", "" };
-	int rc = content_ask_library(io, &content);
+	int rc = content_ask_library(io, &content) ?: content_ask_table(io, &content);
 
-	rc = rc != 0 ? rc : content_ask_table(io, &content);
 	if (rc == 0) {
 		*out_content = content;
 	}

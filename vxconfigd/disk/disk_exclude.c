@@ -24,13 +24,9 @@ void disk_set_offline(struct disk_set *set, const struct disk *device, bool offl
 static size_t exclude_append(char **list, size_t used, const char *udid)
 {
 	size_t size = strlen(udid) + 1;
-	char *grown = realloc(*list, used + size);
 
-	if (grown == NULL) {
-		abort();
-	}
-	memcpy(grown + used, udid, size);
-	*list = grown;
+	*list = proto_grow(*list, used + size, 1);
+	memcpy(*list + used, udid, size);
 	return used + size;
 }
 

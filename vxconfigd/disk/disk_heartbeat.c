@@ -97,8 +97,8 @@ static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
 		error = disk_io_open(writer->path, writer->udid, DISK_IO_WRITE, &writer->io,
 				     reason);
 	}
-	error = error == 0 ? disk_io_read(writer->io, 0, HEAD_BLOCKS, blocks) : error;
-	error = error == 0 ? disk_label_pick(blocks, &label, &turn, reason) : error;
+	error = error ?: disk_io_read(writer->io, 0, HEAD_BLOCKS, blocks);
+	error = error ?: disk_label_pick(blocks, &label, &turn, reason);
 	if (error != 0) {
 		return error;
 	}
@@ -145,8 +145,7 @@ static void beat_done(struct worker_job *job)
 	if (writer->done == NULL) {
 		disk_heartbeat_free(writer);
 	} else {
-		writer->done(writer->ctx, job->error != 0 ? job->error : writer->error,
-			     writer->written);
+		writer->done(writer->ctx, job->error ?: writer->error, writer->written);
 	}
 }
 
@@ -157,8 +156,7 @@ void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk
 	writer->busy = true;
 	writer->reopen |= memcmp(writer->identity, disk->identity, sizeof(writer->identity)) != 0;
 	memcpy(writer->identity, disk->identity, sizeof(writer->identity));
-	snprintf(writer->path, sizeof(writer->path), "%s",
-		 disk->target != NULL ? disk->target : disk->path);
+	snprintf(writer->path, sizeof(writer->path), "%s", disk->target ?: disk->path);
 	memcpy(writer->udid, disk->udid, sizeof(writer->udid));
 	memcpy(writer->diskid, disk->label.diskid, sizeof(writer->diskid));
 	memcpy(writer->dgid, disk->label.dgid, sizeof(writer->dgid));

@@ -133,11 +133,9 @@ static void disk_set_aside(struct disk *disk, enum history_verdict verdict)
 	snprintf(disk->reason, sizeof(disk->reason),
 		 verdict == HISTORY_DIVERGED
 			 ? "has diverged: it is disk %s of disk group %s, and was used apart from "
-			   "the "
-			   "other disks (see vxsplitlines)"
+			   "the other disks (see vxsplitlines)"
 			 : "may have diverged: it is disk %s of disk group %s, and a forced import "
-			   "left "
-			   "it out (bring the other disks back, or use vxdisk -f updateudid)",
+			   "left it out (bring the other disks back, or use vxdisk -f updateudid)",
 		 label->media, label->group);
 }
 
@@ -232,11 +230,6 @@ bool disk_history_note_doubts(struct disk_set *set)
 	return lacks_copy;
 }
 
-static int read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_t *out)
-{
-	return disk_io_read(ctx, block, blocks, out);
-}
-
 static void summary_note_author(Vx__CopySummary *summary, const Vx__Outcome *outcome)
 {
 	if (outcome != NULL && outcome->author != NULL) {
@@ -267,7 +260,7 @@ static void summary_fill(Vx__CopySummary *summary, const struct copy_image *imag
 
 void disk_history_read(struct disk_io *io, const char *doubts, struct disk *disk)
 {
-	const struct copy_reader reader = { read_blocks, io };
+	const struct copy_reader reader = { disk_io_read_blocks, io };
 	struct copy_image *image = NULL;
 	char reason[VX_REASON_MAX];
 

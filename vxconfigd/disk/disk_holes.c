@@ -17,16 +17,16 @@ void disk_label_test_holes(struct disk_io *io, struct disk_label *label,
 		return;
 	}
 	memset(block, HOLE_TEST_BYTE, VX_BLOCK);
-	if (disk_io_write(io, turn->first, 1, block) != 0 || disk_io_flush(io) != 0) {
+	if (disk_io_write_flushed(io, turn->first, 1, block) != 0) {
 		return;
 	}
 	int error = disk_io_punch(io, turn->first, 1);
 
 	if (error != 0) { /* A disk that does not offer holes may do so later. */
 		label->holes_tested = true;
-		label->ignores_holes = error == -EIO || error == -EREMOTEIO;
+		label->has_bad_holes = error == -EIO || error == -EREMOTEIO;
 	} else if (disk_io_read(io, turn->first, 1, block) == 0 && block[0] != LABEL_FIRST_BYTE) {
 		label->holes_tested = true;
-		label->ignores_holes = block[0] != 0 || memcmp(block, block + 1, VX_BLOCK - 1) != 0;
+		label->has_bad_holes = block[0] != 0 || memcmp(block, block + 1, VX_BLOCK - 1) != 0;
 	}
 }

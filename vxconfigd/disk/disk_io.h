@@ -45,4 +45,15 @@ int disk_io_flush(struct disk_io *io);
 int disk_io_read_lease(struct disk_io *io, uint32_t block, const char *diskid, const char *dgid,
 		       struct lease_pair *out_pair);
 
+/* The function of a struct copy_reader whose ctx is a struct disk_io. */
+static inline int disk_io_read_blocks(void *io, uint32_t block, uint32_t blocks, uint8_t *out)
+{
+	return disk_io_read(io, block, blocks, out);
+}
+
+static inline int disk_io_write_flushed(struct disk_io *io, uint64_t block, size_t blocks, const uint8_t *data)
+{
+	return disk_io_write(io, block, blocks, data) ?: disk_io_flush(io);
+}
+
 #endif

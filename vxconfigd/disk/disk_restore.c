@@ -54,7 +54,7 @@ bool disk_udid_is_position(const char *udid)
 }
 
 /* The local state lists the disks in the order in which the node found them. */
-static const char *restore_last_id(const struct disk_set *set, const char *udid)
+const char *disk_last_id_on(const struct disk_set *set, const char *udid)
 {
 	const char *diskid = "";
 
@@ -80,7 +80,7 @@ enum restore_proof disk_restore_proof(const struct disk_set *set, const char *di
 		.diskid = diskid,
 		.udid = device->udid,
 		.known_udid = known != NULL ? known->udid : "",
-		.last_id = restore_last_id(set, device->udid),
+		.last_id = disk_last_id_on(set, device->udid),
 		.remnant_id = device->remnant.diskid,
 	};
 
@@ -106,14 +106,9 @@ int disk_label_of_record(const Vx__Dg *dg, const Vx__Dm *dm, struct disk_label *
 	return 0;
 }
 
-static int restore_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_t *out)
-{
-	return disk_io_read(ctx, block, blocks, out);
-}
-
 void disk_remnant_read(struct disk_io *io, struct disk *device)
 {
-	const struct copy_reader reader = { restore_read_blocks, io };
+	const struct copy_reader reader = { disk_io_read_blocks, io };
 
 	(void)remnant_find(&reader, &device->remnant); /* a restore reads the blocks again */
 }
@@ -133,7 +128,7 @@ void disk_log_lost_labels(const struct disk_set *set, struct disk *const *before
 
 		const char *diskid = device->remnant.diskid[0] != '\0'
 					     ? device->remnant.diskid
-					     : restore_last_id(set, device->udid);
+					     : disk_last_id_on(set, device->udid);
 		bool known = old != NULL && (disk_lacks_label(old) ||
 					     (old->error == 0 && old->label.dgid[0] == '\0'));
 
@@ -148,7 +143,7 @@ void disk_log_lost_labels(const struct disk_set *set, struct disk *const *before
 static int restore_check(struct restore_job *job, struct disk_io *io)
 {
 	const struct disk_label *label = &job->restore.label;
-	const struct copy_reader reader = { restore_read_blocks, io };
+	const struct copy_reader reader = { disk_io_read_blocks, io };
 	struct disk_content foreign = { "", "" };
 	struct remnant remnant;
 	int rc = remnant_find(&reader, &remnant);
@@ -193,8 +188,7 @@ static int restore_write(struct restore_job *job, struct disk_io *io, uint8_t *b
 	if (rc != 0 || job->restore.dry_run) {
 		return rc;
 	}
-	disk_label_test_holes(io, &job->restore.label, &turn, blocks);
-	rc = disk_label_store(io, &job->restore.label, &turn, blocks);
+	rc = disk_label_store(io, &job->restore.label, &turn, true, blocks);
 	if (rc == 0) {
 		disk_udev_refresh(io->fd, &job->restore.label);
 	}
@@ -238,8 +232,7 @@ static struct restore_job *restore_job_create(struct disk_set *set, const struct
 
 	*job = (struct restore_job){ .set = set, .ctx = ctx };
 	snprintf(job->path, sizeof(job->path), "%s", device->path);
-	snprintf(job->target, sizeof(job->target), "%s",
-		 device->target != NULL ? device->target : device->path);
+	snprintf(job->target, sizeof(job->target), "%s", device->target ?: device->path);
 	memcpy(job->udid, device->udid, sizeof(job->udid));
 	return job;
 }
@@ -270,7 +263,7 @@ static void salvage_run(struct worker_job *base)
 	struct disk_io *io = NULL;
 
 	if (disk_io_open(job->target, job->udid, DISK_IO_READ, &io, job->reason) == 0) {
-		const struct copy_reader reader = { restore_read_blocks, io };
+		const struct copy_reader reader = { disk_io_read_blocks, io };
 
 		job->checkpoint = remnant_checkpoint(&reader, job->restore.label.diskid);
 	}

@@ -27,6 +27,8 @@ enum restore_proof restore_judge(const struct restore_evidence *evidence);
 enum restore_proof disk_restore_proof(const struct disk_set *set, const char *diskid,
 				      const struct disk *device);
 
+/* Returns the id of the disk that the node last found on the device with this UDID, or "". */
+const char *disk_last_id_on(const struct disk_set *set, const char *udid);
 /* Returns true if the device can be read, and has no valid label. */
 bool disk_lacks_label(const struct disk *device);
 

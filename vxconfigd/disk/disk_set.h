@@ -72,9 +72,6 @@ struct disk *disk_set_find(const struct disk_set *set, const char *diskid);
 void disk_set_show(struct disk_set *set, const char *path, const struct disk_label *label);
 /* The same for the size of the device that a read has just found. */
 void disk_set_measured(struct disk_set *set, const struct disk *now);
-/* In a worker thread: writes both blocks of a label (D3). block is an aligned buffer. */
-int disk_label_store(struct disk_io *io, const struct disk_label *label, const struct disk_label_turn *turn,
-		     uint8_t *block);
 /* Sets copies aside, and marks further paths to one disk. */
 void disk_set_choose(struct disk_set *set);
 struct identity_policy disk_set_policy(const struct disk_set *set);

@@ -68,11 +68,14 @@ __attribute__((format(printf, 3, 4))) static int write_fail(struct label_write *
 }
 
 /* Both blocks of the label, one after the other: at any time one of them is whole (D3). */
-int disk_label_store(struct disk_io *io, const struct disk_label *label,
-		       const struct disk_label_turn *turn, uint8_t *block)
+int disk_label_store(struct disk_io *io, struct disk_label *label, const struct disk_label_turn *turn,
+		     bool test_holes, uint8_t *block)
 {
 	int rc = 0;
 
+	if (test_holes) {
+		disk_label_test_holes(io, label, turn, block);
+	}
 	disk_label_encode(label, turn->sequence, block);
 	for (unsigned int i = 0; i < LABEL_BLOCKS && rc == 0; i++) {
 		rc = disk_io_write(io, i == 0 ? turn->first : 1 - turn->first, 1, block);
@@ -128,8 +131,7 @@ static int setup_store(struct label_write *write, struct disk_io *io, uint8_t *d
 		rc = disk_io_flush(io);
 	}
 	if (rc == 0) {
-		disk_label_test_holes(io, &write->label, turn, data);
-		rc = disk_label_store(io, &write->label, turn, data);
+		rc = disk_label_store(io, &write->label, turn, true, data);
 	}
 	return rc == 0 ? 0 : write_fail(write, rc, "cannot be written: %s", vx_strerror(rc));
 }
@@ -252,10 +254,10 @@ static bool owner_is_contested(const uint8_t *blocks, const struct disk_label *s
 	return false;
 }
 
-static int owner_store(struct label_write *write, struct disk_io *io, const struct disk_label *label,
+static int owner_store(struct label_write *write, struct disk_io *io, struct disk_label *label,
 		       const struct disk_label_turn *turn, uint8_t *block)
 {
-	int rc = disk_label_store(io, label, turn, block);
+	int rc = disk_label_store(io, label, turn, write->kind == DISK_TAKE || write->kind == DISK_STAMP, block);
 
 	write->is_stored = rc == 0;
 	write->is_refused = disk_error_is_refusal(rc);
@@ -309,7 +311,6 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 			return write_fail(write, -VX_E_OWNER, "has another owner now");
 		}
 		label.stamp = wanted->stamp;
-		disk_label_test_holes(io, &label, &turn, data);
 		rc = owner_store(write, io, &label, &turn, data);
 	} else if (write->kind == DISK_CONFIRM) {
 		if (strcmp(label.host, wanted->host) != 0 || strcmp(label.cluster, wanted->cluster) != 0) {
@@ -325,9 +326,6 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	} else {
 		owner_take(wanted, &label);
 		label_resize(&label, wanted->pub_len, io->len);
-		if (write->kind == DISK_TAKE) {
-			disk_label_test_holes(io, &label, &turn, data);
-		}
 		rc = owner_store(write, io, &label, &turn, data);
 		if (write->from_dgid[0] != '\0') {
 			FAULT(M1_LABEL);
@@ -410,7 +408,7 @@ static void write_done(struct worker_job *job)
 	} else if (write->error != 0) {
 		batch_add_failure(batch, write);
 	}
-	if (write->setup && write->error == 0 && write->label.ignores_holes) {
+	if (write->setup && write->error == 0 && write->label.has_bad_holes) {
 		log_warning("device=%s has failed the test of holes, so it gets no discards", write->device);
 	}
 	if (write->is_stored || write->is_refused) {

@@ -19,9 +19,9 @@
 #define LABEL_FLAG_ON_ALL 2u
 #define LABEL_FLAG_TEMPORARY 4u
 #define LABEL_FLAG_HOLES_TESTED 8u
-#define LABEL_FLAG_IGNORES_HOLES 16u
+#define LABEL_FLAG_BAD_HOLES 16u
 #define LABEL_FLAGS \
-	(LABEL_FLAG_SHARED | LABEL_FLAG_ON_ALL | LABEL_FLAG_TEMPORARY | LABEL_FLAG_HOLES_TESTED | LABEL_FLAG_IGNORES_HOLES)
+	(LABEL_FLAG_SHARED | LABEL_FLAG_ON_ALL | LABEL_FLAG_TEMPORARY | LABEL_FLAG_HOLES_TESTED | LABEL_FLAG_BAD_HOLES)
 
 /* D49: libblkid knows no label of vxha, but it knows this magic of VxFS, and nothing acts on that type by itself. */
 #define GUARD_OFFSET 1024
@@ -93,7 +93,7 @@ void disk_label_encode(const struct disk_label *label, uint64_t sequence, uint8_
 	cursor_put(&cursor, (label->shared ? LABEL_FLAG_SHARED : 0) | (label->stamp.on_all ? LABEL_FLAG_ON_ALL : 0) |
 				    (label->temporary ? LABEL_FLAG_TEMPORARY : 0) |
 				    (label->holes_tested ? LABEL_FLAG_HOLES_TESTED : 0) |
-				    (label->ignores_holes ? LABEL_FLAG_IGNORES_HOLES : 0), 4);
+				    (label->has_bad_holes ? LABEL_FLAG_BAD_HOLES : 0), 4);
 	cursor_put(&cursor, 0, 4);
 	cursor_put(&cursor, label->len, 8);
 	cursor_put(&cursor, label->pub_offset, 8);
@@ -163,7 +163,7 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 
 	label.temporary = (flags & LABEL_FLAG_TEMPORARY) != 0;
 	label.holes_tested = (flags & LABEL_FLAG_HOLES_TESTED) != 0;
-	label.ignores_holes = (flags & LABEL_FLAG_IGNORES_HOLES) != 0;
+	label.has_bad_holes = (flags & LABEL_FLAG_BAD_HOLES) != 0;
 	label.shared = (flags & LABEL_FLAG_SHARED) != 0;
 	cursor_get_zero(&cursor, cursor.offset + 4);
 	label.len = cursor_get(&cursor, 8);

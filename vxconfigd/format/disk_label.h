@@ -50,7 +50,7 @@ struct disk_label {
 	uint64_t host_id; /* the identity of that host (T24); 0: not recorded */
 	bool shared;
 	bool temporary; /* the host does not import the group at boot */
-	bool holes_tested, ignores_holes; /* D60 */
+	bool holes_tested, has_bad_holes; /* D60: bad holes fail, or do not read as zeroes */
 	bool has_guard; /* as it was read (D49); the label of a disk in a group is always written with one */
 	uint64_t len, pub_offset, pub_len, priv_len; /* sectors */
 	struct private_layout layout;

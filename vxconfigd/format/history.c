@@ -201,8 +201,7 @@ const Vx__CopySummary *history_side(const struct history_disk *disks, size_t cou
 
 static void history_append(Vx__Dg *dg, Vx__Fork *fork)
 {
-	Vx__History *history =
-		dg->history != NULL ? dg->history : PROTO_NEW(vx__history, Vx__History);
+	Vx__History *history = dg->history ?: PROTO_NEW(vx__history, Vx__History);
 
 	if (history->n_fork >= HISTORY_FORKS_MAX) {
 		proto_free(history->fork[0]);

@@ -55,7 +55,7 @@ int remnant_find(const struct copy_reader *reader, struct remnant *out_remnant)
 	return rc;
 }
 
-const Vx__Dm *remnant_record(const Vx__Config *config, const char *diskid)
+static const Vx__Dm *remnant_record(const Vx__Config *config, const char *diskid)
 {
 	for_each_disk (dm, config) {
 		if (strcmp(dm->diskid, diskid) == 0) {

@@ -16,7 +16,4 @@ int remnant_find(const struct copy_reader *reader, struct remnant *out_remnant);
 /* Returns the newest whole checkpoint that has a record of the disk, or NULL. */
 Vx__Checkpoint *remnant_checkpoint(const struct copy_reader *reader, const char *diskid);
 
-/* Returns the record of the disk in a configuration that has not been checked, or NULL. */
-const Vx__Dm *remnant_record(const Vx__Config *config, const char *diskid);
-
 #endif

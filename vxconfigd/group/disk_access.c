@@ -21,10 +21,9 @@ static Vx__DiskAccess *access_make(struct configd *configd)
 		}
 		PROTO_ADD(report->dgid, report->n_dgid, proto_string(group->dgid));
 		for_each_disk (dm, group->config) {
-			const char *diskid = dm->diskid;
-
-			if (!disk_is_seen(configd->disks, diskid)) {
-				PROTO_ADD(report->missing, report->n_missing, proto_string(diskid));
+			if (!disk_is_seen(configd->disks, dm->diskid)) {
+				PROTO_ADD(report->missing, report->n_missing,
+					  proto_string(dm->diskid));
 			}
 		}
 	}

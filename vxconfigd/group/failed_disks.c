@@ -9,15 +9,21 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
+bool report_has_path(const Vx__IodReport *report, const char *diskid)
+{
+	for (size_t i = 0; report != NULL && i < report->n_path; i++) {
+		if (strcmp(report->path[i]->diskid, diskid) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 bool gone_is_reached(const Vx__Reply *paths, const char *diskid)
 {
 	for (size_t i = 0; i < paths->n_node; i++) {
-		const Vx__IodReport *report = paths->node[i]->io;
-
-		for (size_t k = 0; report != NULL && k < report->n_path; k++) {
-			if (strcmp(report->path[k]->diskid, diskid) == 0) {
-				return true;
-			}
+		if (report_has_path(paths->node[i]->io, diskid)) {
+			return true;
 		}
 	}
 	return false;
@@ -82,13 +88,13 @@ void gone_hear(struct configd *configd, const Vx__CfgState *state)
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		const Vx__GroupState *told = exchange_find(state, group->dgid);
+		const Vx__GroupState *reported = exchange_find(state, group->dgid);
 
-		if (told == NULL || told->n_lost == 0) {
+		if (reported == NULL || reported->n_lost == 0) {
 			continue;
 		}
-		for (size_t i = 0; i < told->n_lost; i++) {
-			gone_add(&group->lost, told->lost[i]);
+		for (size_t i = 0; i < reported->n_lost; i++) {
+			gone_add(&group->lost, reported->lost[i]);
 		}
 		gone_review(group);
 	}

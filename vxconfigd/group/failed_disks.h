@@ -36,5 +36,7 @@ bool gone_matters(const struct group *group, bool (*is_seen)(void *ctx, const ch
 
 /* paths: the answer to "vxdisk path". Has some node said that it sees the disk? */
 bool gone_is_reached(const Vx__Reply *paths, const char *diskid);
+/* The same for the report of one node, which may be NULL. */
+bool report_has_path(const Vx__IodReport *report, const char *diskid);
 
 #endif

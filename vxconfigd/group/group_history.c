@@ -89,8 +89,8 @@ int group_history_settle(struct configd *configd, const char *dgid, const Vx__Re
 	} else if (is_split) {
 		snprintf(out_reason, VX_REASON_MAX,
 			 "its disks have diverged: two sides were used apart (vxsplitlines shows "
-			 "them, and "
-			 "vxdg -o selectcp=DISK import chooses one, with -s for a shared group)");
+			 "them, and vxdg -o selectcp=DISK import chooses one, with -s for a "
+			 "shared group)");
 	}
 	return is_split ? -VX_E_CORRUPT : 0;
 }
@@ -177,8 +177,11 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 	const char *witness = NULL;
 	bool lacks_id = false;
 
-	for (size_t i = 0; id != 0 && i < config->n_dm; i++) {
-		const char *diskid = config->dm[i]->diskid;
+	if (id == 0) {
+		return;
+	}
+	for_each_disk (dm, config) {
+		const char *diskid = dm->diskid;
 		const struct disk *disk = disk_by_id(labels->configd->disks, diskid);
 
 		if (disk == NULL || (strcmp(disk->label.dgid, config->dg->dgid) != 0 &&
@@ -188,7 +191,7 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 		if (disk->label.history != id) {
 			/* The disk has missed a forced import, so it may still name the former
 			 * owner. */
-			group_labels_own(labels, config, config->dm[i]);
+			group_labels_own(labels, config, dm);
 			history_add_label(labels, config, diskid);
 			lacks_id = true;
 		} else if (disk_is_writable(labels->configd->disks, diskid)) {

@@ -138,12 +138,14 @@ static Vx__IodLease *request_make(const struct group_lease *group_lease, const V
 	proto_string_set(&request->host, group_lease->configd->host);
 	request->holder = group_lease->claim.holder;
 	request->generation = group_lease->claim.generation;
-	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
-		request_add_disk(request, dm->diskid, disk_by_id(disks, dm->diskid), dm->nconfig);
+	if (config != NULL) {
+		for_each_disk (dm, config) {
+			request_add_disk(request, dm->diskid, disk_by_id(disks, dm->diskid),
+					 dm->nconfig);
+		}
+		return request;
 	}
-	for (size_t i = 0; config == NULL && i < disk_count(disks); i++) {
+	for (size_t i = 0; i < disk_count(disks); i++) {
 		const struct disk *device = disk_at(disks, i);
 
 		if (disk_is_of_group(device, group_lease->dgid)) {

@@ -90,7 +90,7 @@ static void store_done(struct worker_job *job)
 	if (job->error != 0 || store->error != 0) {
 		log_warning("cannot write %s: %s; under a new name this host would not know its "
 			    "private disk groups",
-			    store->path, vx_strerror(job->error != 0 ? job->error : store->error));
+			    store->path, vx_strerror(job->error ?: store->error));
 	}
 	free(store);
 }

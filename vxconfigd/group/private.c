@@ -12,6 +12,7 @@
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/model/records.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group_history.h"
@@ -143,11 +144,8 @@ void private_log_refusal(const struct configd *configd, const char *dgid, const 
 static bool private_is_loaded(struct configd *configd, const char *dgid)
 {
 	Vx__CfgState *notes = group_notes_read(configd);
-	bool is_loaded = false;
+	bool is_loaded = notes != NULL && exchange_find(notes, dgid) != NULL;
 
-	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
-		is_loaded |= strcmp(notes->group[i]->dgid, dgid) == 0;
-	}
 	proto_free(notes);
 	return is_loaded;
 }
@@ -190,10 +188,10 @@ static bool copies_are_taken(const struct configd *configd, const Vx__Config *co
 {
 	int lead = 0;
 
-	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
-		const struct disk *disk = disk_by_id(configd->disks, config->dm[i]->diskid);
+	for_each_disk (dm, config) {
+		const struct disk *disk = disk_by_id(configd->disks, dm->diskid);
 
-		if (config->dm[i]->nconfig) {
+		if (dm->nconfig) {
 			lead += disk != NULL && group_lease_has_lost(configd, disk) ? 1 : -1;
 		}
 	}
@@ -229,5 +227,6 @@ bool private_is_taken_over(struct configd *configd, const char *dgid)
 			    (label->host_id == 0 || !group_lease_is_held(configd, dgid)));
 	}
 	return (group != NULL && group->is_refused) || (own == 0 && foreign > 0) ||
-	       2 * lost > usable || (group != NULL && copies_are_taken(configd, group->config));
+	       2 * lost > usable ||
+	       (group != NULL && group->config != NULL && copies_are_taken(configd, group->config));
 }

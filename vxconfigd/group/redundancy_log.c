@@ -17,7 +17,7 @@ static void log_relocated(const Vx__Config *before, const Vx__Config *after, con
 		if (sd->rid >= before->next_rid && sd->orig_disk[0] != '\0') {
 			log_notice("dg=%s plex=%s: subdisk %s on disk %s replaces one of disk %s",
 				   after->dg->name, plex->name, sd->name,
-				   config_dm_rid(after, sd->dm_rid)->name, sd->orig_disk);
+				   subdisk_disk(after, sd)->name, sd->orig_disk);
 		}
 	}
 }

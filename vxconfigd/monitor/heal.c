@@ -64,7 +64,7 @@ struct heal_entry *heal_group_disk(const struct heal_group *heal, const char *di
 bool heal_wants_plex(const Vx__Config *config, const Vx__Plex *plex)
 {
 	return plex != NULL && plex_has_failed(plex) &&
-	       volume_is_started(config_vol_rid(config, plex->vol_rid));
+	       volume_is_started(plex_volume(config, plex));
 }
 
 static struct heal_group *heal_find(const struct heal *all, const char *dgid)
@@ -109,22 +109,22 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
 
 	for_each_subdisk (sd, config) {
-		if (heal_wants_plex(config, config_plex_rid(config, sd->plex_rid))) {
+		if (heal_wants_plex(config, subdisk_plex(config, sd))) {
 			list[record_index(config, RECORD_DM, sd->dm_rid)].has_failed_plex = true;
 		}
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
-		const struct heal_entry *old = heal_group_disk(heal, config->dm[i]->diskid);
+		const Vx__Dm *dm = config->dm[i];
+		const struct heal_entry *old = heal_group_disk(heal, dm->diskid);
 		struct heal_entry *disk = &list[i];
 
-		snprintf(disk->diskid, sizeof(disk->diskid), "%s", config->dm[i]->diskid);
+		snprintf(disk->diskid, sizeof(disk->diskid), "%s", dm->diskid);
 		if (old != NULL) {
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
-		heal_disk_follow_failing_reason(&disk->history, failing_reason_of(config->dm[i]),
-						now_ms);
-		if (!disk->has_failed_plex || config->dm[i]->removed) {
+		heal_disk_follow_failing_reason(&disk->history, failing_reason_of(dm), now_ms);
+		if (!disk->has_failed_plex || dm->removed) {
 			disk->has_failed_plex = false;
 			heal_disk_is_well(&disk->history, now_ms);
 		} else if (old == NULL || !old->has_failed_plex) {

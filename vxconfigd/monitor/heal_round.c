@@ -66,30 +66,15 @@ static enum disk_reach reach_of(const Vx__Reply *paths, const char *diskid)
 	size_t reaching = 0;
 
 	for (size_t i = 0; i < paths->n_node; i++) {
-		const Vx__IodReport *report = paths->node[i]->io;
-		bool found = false;
-
-		if (report == NULL) {
+		if (paths->node[i]->io == NULL) {
 			return REACH_UNKNOWN;
 		}
-		for (size_t k = 0; k < report->n_path && !found; k++) {
-			found = strcmp(report->path[k]->diskid, diskid) == 0;
-		}
-		reaching += found;
+		reaching += report_has_path(paths->node[i]->io, diskid);
 	}
 	if (paths->n_node == 0) {
 		return REACH_UNKNOWN;
 	}
 	return reaching == 0 ? REACH_NONE : reaching == paths->n_node ? REACH_ALL : REACH_SOME;
-}
-
-/* Returns the entry of the subdisk's disk if the subdisk belongs to the plex, or else NULL. */
-static struct heal_entry *entry_of(const struct heal_round *round, const Vx__Config *config,
-				   const Vx__Sd *sd, uint64_t plex_rid)
-{
-	return sd->plex_rid == plex_rid
-		       ? heal_group_disk(round->heal, config_dm_rid(config, sd->dm_rid)->diskid)
-		       : NULL;
 }
 
 /* ---- relocate ---- */
@@ -134,11 +119,10 @@ static void round_relocate(struct heal_round *round, const struct group *group)
 	const struct heal_group *heal = round->heal;
 	uint64_t now_ms = clock_ms();
 
-	for (size_t i = 0; i < group->config->n_dm && round->dead_count < VX_DISKS_MAX; i++) {
-		const Vx__Dm *dm = group->config->dm[i];
+	for_each_disk (dm, group->config) {
 		const struct heal_entry *disk = heal_group_disk(heal, dm->diskid);
 
-		if (disk != NULL && disk->has_failed_plex &&
+		if (disk != NULL && disk->has_failed_plex && round->dead_count < VX_DISKS_MAX &&
 		    reach_of(round->paths, dm->diskid) == disk->history.reach &&
 		    heal_may_relocate(&disk->history, now_ms,
 				      heal->settings->relocation_delay_ms)) {
@@ -160,8 +144,14 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 	const Vx__Config *config = group->config;
 
 	for (size_t i = round->batch_first; i < round->batch_first + round->batch_count; i++) {
-		for_each_subdisk (sd, config) {
-			struct heal_entry *disk = entry_of(round, config, sd, round->failed[i]);
+		const Vx__Plex *plex = config_plex_rid(config, round->failed[i]);
+
+		if (plex == NULL) {
+			continue;
+		}
+		for_each_subdisk_of (sd, config, plex) {
+			const Vx__Dm *dm = subdisk_disk(config, sd);
+			struct heal_entry *disk = heal_group_disk(round->heal, dm->diskid);
 
 			if (disk == NULL || disk->history.reach != REACH_ALL) {
 				continue; /* It has been counted for another subdisk. */
@@ -169,7 +159,7 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 			if (!refused) {
 				log_notice("dg=%s all nodes can access disk %s: its failed plexes "
 					   "are reattached",
-					   group->name, subdisk_disk(config, sd)->name);
+					   group->name, dm->name);
 			}
 			heal_disk_reattached(&disk->history, clock_ms());
 			disk->backoff_logged = false;
@@ -211,17 +201,15 @@ static void round_reattach(struct heal_round *round, const struct group *group, 
 	}
 }
 
-static bool plex_may_reattach(const struct heal_round *round, const struct group *group,
-			      uint64_t plex_rid)
+static bool plex_may_reattach(const struct heal_round *round, const Vx__Config *config,
+			      const Vx__Plex *plex)
 {
-	const Vx__Config *config = group->config;
+	for_each_subdisk_of (sd, config, plex) {
+		const char *diskid = subdisk_disk(config, sd)->diskid;
+		const struct heal_entry *disk = heal_group_disk(round->heal, diskid);
 
-	for_each_subdisk (sd, config) {
-		const struct heal_entry *disk = entry_of(round, config, sd, plex_rid);
-
-		if (sd->plex_rid == plex_rid &&
-		    (disk == NULL || reach_of(round->paths, disk->diskid) != REACH_ALL ||
-		     !heal_may_reattach(&disk->history, clock_ms()))) {
+		if (disk == NULL || reach_of(round->paths, diskid) != REACH_ALL ||
+		    !heal_may_reattach(&disk->history, clock_ms())) {
 			return false;
 		}
 	}
@@ -237,7 +225,7 @@ static uint32_t round_waiting_sites(const struct heal_round *round, const struct
 		const Vx__Plex *plex = config_plex_rid(group->config, round->failed[i]);
 		size_t site = plex != NULL ? plex_detached_site(group->config, plex) : NO_SITE;
 
-		if (site != NO_SITE && !plex_may_reattach(round, group, plex->rid)) {
+		if (site != NO_SITE && !plex_may_reattach(round, group->config, plex)) {
 			sites |= 1u << site;
 		}
 	}
@@ -277,15 +265,15 @@ static void round_on_paths(void *ctx, const Vx__Reply *paths)
 	round->paths = proto_clone(paths);
 	round_observe(round, group);
 
+	const Vx__Config *config = group->config;
 	const uint32_t waiting = round_waiting_sites(round, group);
 
 	for (size_t i = 0; i < round->failed_count; i++) {
-		const Vx__Plex *plex =
-			waiting != 0 ? config_plex_rid(group->config, round->failed[i]) : NULL;
+		const Vx__Plex *plex = config_plex_rid(config, round->failed[i]);
 
-		if (plex_may_reattach(round, group, round->failed[i]) &&
-		    (plex == NULL ||
-		     (waiting >> plex_detached_site(group->config, plex) & 1) == 0)) {
+		if (plex == NULL ||
+		    (plex_may_reattach(round, config, plex) &&
+		     (waiting == 0 || (waiting >> plex_detached_site(config, plex) & 1) == 0))) {
 			round->failed[ready++] = round->failed[i];
 		}
 	}
@@ -316,7 +304,7 @@ static void round_scan(struct heal_round *round)
 
 static bool plex_needs_proof(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return plex != NULL && plex_is_detached_by_failure(plex) && plex->since != 0 &&
+	return plex_is_detached_by_failure(plex) && plex->since != 0 &&
 	       !plex_has_proof(config, plex);
 }
 
@@ -328,7 +316,7 @@ static bool round_prove(struct heal_round *round, const Vx__Config *config, cons
 
 	for_each_subdisk_of (sd, config, plex) {
 		const struct heartbeat_history *history = heartbeats_history(
-			&round->heal->heartbeats, config_dm_rid(config, sd->dm_rid)->diskid);
+			&round->heal->heartbeats, subdisk_disk(config, sd)->diskid);
 		struct heartbeat beat = history != NULL ? proof_choose(history, plex, evidence)
 							: (struct heartbeat){ 0 };
 
@@ -409,15 +397,15 @@ void heal_round_begin(struct heal_group *heal, const struct group *group)
 	const Vx__Config *config = group->config;
 	bool changed = config->epoch != heal->asked_epoch || config->seq != heal->asked_seq;
 	bool mark = detaches_need_marks(config), prove = false;
+	bool may_prove = !mark && changed && heal->settings->heartbeat;
 	uint64_t *failed = NULL;
 	size_t count = 0;
 
-	for (size_t i = 0; i < config->n_plex && !mark; i++) {
-		if (heal_wants_plex(config, config->plex[i])) {
-			PROTO_ADD(failed, count, config->plex[i]->rid);
+	for_each_plex (plex, config) {
+		if (!mark && heal_wants_plex(config, plex)) {
+			PROTO_ADD(failed, count, plex->rid);
 		}
-		prove = prove || (changed && heal->settings->heartbeat &&
-				  plex_needs_proof(config, config->plex[i]));
+		prove = prove || (may_prove && plex_needs_proof(config, plex));
 	}
 	if (!prove && (clock_ms() < heal->check_ms || (!mark && count == 0))) {
 		free(failed);

@@ -136,16 +136,14 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group, b
 /* Returns a flag for each entry of config->dm. The caller frees them. */
 static bool *disks_with_mirrors(const Vx__Config *config)
 {
-	struct record_list disks = record_list(config, RECORD_DM);
 	bool *wanted = record_alloc(config->n_dm + 1, sizeof(*wanted));
 
 	for_each_subdisk (sd, config) {
-		const Vx__Plex *plex = subdisk_plex(config, sd);
-		const Vx__Vol *vol = plex != NULL ? config_vol_rid(config, plex->vol_rid) : NULL;
+		const Vx__Vol *vol = subdisk_volume(config, sd);
 
-		if (vol != NULL && !plex->is_log && vol->region_len != 0 &&
-		    volume_is_started(vol)) {
-			wanted[record_list_find(disks, sd->dm_rid)] = true;
+		if (vol != NULL && volume_is_started(vol) && vol->region_len != 0 &&
+		    !subdisk_plex(config, sd)->is_log) {
+			wanted[record_index(config, RECORD_DM, sd->dm_rid)] = true;
 		}
 	}
 	return wanted;
@@ -178,12 +176,13 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 		has_proofs |= sd->heartbeat_series != 0;
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
-		/* Those on the copies also show other hosts that the owner is alive (T23). */
-		wanted[i] |= config->dm[i]->nconfig || config->dm[i]->failing || to_all_disks;
-		if (wanted[i] && !config->dm[i]->removed) {
-			struct heartbeat_disk *disk = beat_find(list, config->dm[i]->diskid);
+		const Vx__Dm *dm = config->dm[i];
 
-			disk = disk != NULL ? disk : beat_create(list, group, config->dm[i]);
+		/* Those on the copies also show other hosts that the owner is alive (T23). */
+		if ((wanted[i] || dm->nconfig || dm->failing || to_all_disks) && !dm->removed) {
+			struct heartbeat_disk *disk =
+				beat_find(list, dm->diskid) ?: beat_create(list, group, dm);
+
 			disk->wanted = true;
 			beat_write(disk, group, has_proofs);
 		}

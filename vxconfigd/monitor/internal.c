@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/text.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/server/server.h"
 
@@ -47,28 +48,24 @@ void internal_for_volume(struct configd *configd, enum internal_verb verb, const
 void internal_for_record(const struct group *group, enum internal_verb verb, uint64_t rid, const char *name,
 			 const uint64_t *of, size_t count)
 {
-	char number[1 + VX_PLEXES_MAX][24], *operand[1 + VX_PLEXES_MAX], line[VX_REASON_MAX];
-	size_t used = (size_t)snprintf(line, sizeof(line), "%s %s %s", CONFIGD_NAME, internal_verb_name(verb), name);
+	internal_submit_record(group, verb, rid, name, of, count, NULL, NULL, NULL);
+}
 
+void internal_submit_record(const struct group *group, enum internal_verb verb, uint64_t rid, const char *name,
+			    const uint64_t *of, size_t count, const char *text, internal_answered *answered, void *ctx)
+{
+	char number[1 + VX_PLEXES_MAX][24], *operand[2 + VX_PLEXES_MAX], line[VX_REASON_MAX];
+
+	snprintf(line, sizeof(line), "%s %s %s", CONFIGD_NAME, internal_verb_name(verb), name);
 	for (size_t i = 0; i <= count; i++) {
 		snprintf(number[i], sizeof(number[i]), "%" PRIu64, i == 0 ? rid : of[i - 1]);
 		operand[i] = number[i];
-		if (i > 0 && used < sizeof(line)) {
-			used += (size_t)snprintf(line + used, sizeof(line) - used, " %s", number[i]);
+		if (i > 0) {
+			text_append(line, sizeof(line), " %s", number[i]);
 		}
 	}
-	internal_send(group->configd, verb, group->dgid, operand, 1 + count, line, NULL, NULL);
-}
-
-void internal_for_relayout(const struct group *group, const Vx__Vol *vol, const char *obstacle,
-			   internal_answered *answered, void *ctx)
-{
-	char number[24], *operand[] = { number, (char *)(uintptr_t)obstacle }, line[VX_REASON_MAX];
-
-	snprintf(number, sizeof(number), "%" PRIu64, vol->rid);
-	snprintf(line, sizeof(line), "%s %s %s", CONFIGD_NAME, internal_verb_name(INTERNAL_RELAYOUT), vol->name);
-	internal_send(group->configd, INTERNAL_RELAYOUT, group->dgid, operand, obstacle != NULL ? 2 : 1, line, answered,
-		      ctx);
+	operand[1 + count] = (char *)(uintptr_t)text;
+	internal_send(group->configd, verb, group->dgid, operand, 1 + count + (text != NULL), line, answered, ctx);
 }
 
 void internal_for_group(const struct group *group, enum internal_verb verb)

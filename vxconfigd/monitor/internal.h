@@ -15,21 +15,22 @@
 struct configd;
 struct group;
 
-/* of: the operands that follow the volume, at most VX_PLEXES_MAX. */
+/* The reply comes exactly once, possibly before the function that submits has returned. */
+typedef void internal_answered(void *ctx, const Vx__Reply *reply);
+
+/* The operands are the volume's record id, and at most VX_PLEXES_MAX further numbers. */
 void internal_for_volume(struct configd *configd, enum internal_verb verb, const char *dgid,
 			 uint64_t vol_rid, const uint64_t *of, size_t count);
 /* The same for the disk or volume with that record id and name. */
 void internal_for_record(const struct group *group, enum internal_verb verb, uint64_t rid,
 			 const char *name, const uint64_t *of, size_t count);
 void internal_for_group(const struct group *group, enum internal_verb verb);
-/* The same for a caller that needs the reply. answered is called once, possibly before this
- * returns. */
-typedef void internal_answered(void *ctx, const Vx__Reply *reply);
+
+/* These are for a caller that needs the reply. text is a last operand, or NULL. */
 void internal_submit(const struct group *group, enum internal_verb verb,
 		     internal_answered *answered, void *ctx);
-/* Asks for the next step of the volume's relayout, or with an obstacle only for a record of that.
- */
-void internal_for_relayout(const struct group *group, const Vx__Vol *vol, const char *obstacle,
-			   internal_answered *answered, void *ctx);
+void internal_submit_record(const struct group *group, enum internal_verb verb, uint64_t rid,
+			    const char *name, const uint64_t *of, size_t count, const char *text,
+			    internal_answered *answered, void *ctx);
 
 #endif

@@ -28,10 +28,8 @@ static bool config_is_reached(const Vx__Config *config, const Vx__Reply *paths)
 static bool others_reach_more(const struct group *group, const Vx__Reply *paths)
 {
 	for_each_disk (dm, group->config) {
-		const char *diskid = dm->diskid;
-
-		if (gone_is_reached(paths, diskid) &&
-		    !disk_is_seen(group->configd->disks, diskid)) {
+		if (gone_is_reached(paths, dm->diskid) &&
+		    !disk_is_seen(group->configd->disks, dm->diskid)) {
 			return true;
 		}
 	}

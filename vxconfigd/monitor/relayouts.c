@@ -28,7 +28,8 @@ static void step_refused(struct group *group, const Vx__Vol *vol, const Vx__Repl
 		group->relayout_refused_seq = group->config->seq;
 		group->relayout_refused_ms = clock_ms();
 	} else if (clock_ms() - group->relayout_refused_ms >= STEP_AGAIN_MS) {
-		internal_for_relayout(group, vol, plan_refusal(reply), NULL, NULL);
+		internal_submit_record(group, INTERNAL_RELAYOUT, vol->rid, vol->name, NULL, 0,
+				       plan_refusal(reply), NULL, NULL);
 	}
 }
 
@@ -52,7 +53,8 @@ static void step_request(const struct group *group, const Vx__Vol *vol)
 	struct step *step = record_alloc(1, sizeof(*step));
 
 	*step = (struct step){ group->configd, proto_string(group->dgid), vol->rid };
-	internal_for_relayout(group, vol, NULL, step_on_reply, step);
+	internal_submit_record(group, INTERNAL_RELAYOUT, vol->rid, vol->name, NULL, 0, NULL,
+			       step_on_reply, step);
 }
 
 /* An attempt can suspend the volume, so one that has changed nothing is not repeated at once. */

@@ -73,8 +73,7 @@ __attribute__((format(printf, 2, 3))) static int clone_fail(const struct clone_i
 	va_start(args, format);
 	vsnprintf(why, sizeof(why), format, args);
 	va_end(args);
-	return message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED,
-			   plan_group(req->request), why);
+	return request_say(req, IMPORT_FAILED, plan_group(req->request), why);
 }
 
 static bool clone_is_member(const struct clone_import *import, const struct disk *device)
@@ -150,7 +149,7 @@ static int clone_find(struct clone_import *import)
 		} else if (device->error == -VX_E_COPY &&
 			   (strcmp(label->group, word) == 0 || strcmp(label->dgid, word) == 0)) {
 			rc = clone_note_group(import, label, import->old_dgid);
-			rc = rc != 0 ? rc : clone_check_device(import, device);
+			rc = rc ?: clone_check_device(import, device);
 		}
 	}
 	if (rc == 0 && import->old_dgid[0] == '\0' && import->new_dgid[0] == '\0') {
@@ -371,7 +370,7 @@ static int clone_read(struct clone_import *import)
 		}
 		source[count++] = (struct copies_disk){
 			.diskid = device->read_label.diskid,
-			.path = device->target != NULL ? device->target : device->path,
+			.path = device->target ?: device->path,
 		};
 	}
 
@@ -400,8 +399,7 @@ static int clone_check_options(const struct clone_import *import)
 					  "for the new group (-n NEW-NAME)");
 	}
 	if (group_by_name_on_node(import->configd, name) != NULL) {
-		return message_add(req->reply, req->request->tool, MSG_IMPORT_NAME_TAKEN,
-				   plan_group(req->request), name);
+		return request_say(req, IMPORT_NAME_TAKEN, plan_group(req->request), name);
 	}
 	return 0;
 }
@@ -409,10 +407,8 @@ static int clone_check_options(const struct clone_import *import)
 static void clone_on_scanned(void *ctx)
 {
 	struct clone_import *import = ctx;
-	int rc = clone_check_options(import);
+	int rc = clone_check_options(import) ?: clone_find(import) ?: clone_read(import);
 
-	rc = rc != 0 ? rc : clone_find(import);
-	rc = rc != 0 ? rc : clone_read(import);
 	if (rc != 0) {
 		clone_end(import, rc);
 	}

@@ -11,9 +11,6 @@
 #include "vxconfigd/request/ownership.h"
 #include "vxconfigd/group/group_history.h"
 
-#define import_say(req, name, ...) \
-	message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
-
 const char *import_new_name(const Vx__Request *request)
 {
 	return request_flags(request).new_name;
@@ -31,10 +28,7 @@ struct group *import_group(struct configd *configd, const Vx__Request *request)
 	if (word == NULL || import_new_name(request) != NULL || request_flags(request).update_id) {
 		return NULL;
 	}
-
-	struct group *group = group_by_name(configd, word);
-
-	return group != NULL ? group : group_find(configd, word);
+	return group_by_name(configd, word) ?: group_find(configd, word);
 }
 
 /* Returns the label of a device that is a disk, or a copy if that is wanted, in some group. */
@@ -53,10 +47,10 @@ int import_check_options(struct request *req)
 	const char *flag = verb_unknown_flag(verb, request);
 
 	if (flag != NULL && strncmp(flag, "o:", 2) == 0) {
-		return import_say(req, ATTR_UNKNOWN, flag + 2, verb->words);
+		return request_say(req, ATTR_UNKNOWN, flag + 2, verb->words);
 	}
 	if (name != NULL && !record_name_valid(name)) {
-		return import_say(req, NAME_INVALID, name);
+		return request_say(req, NAME_INVALID, name);
 	}
 	return ownership_check_options(req);
 }
@@ -76,17 +70,18 @@ static int import_not_found(struct request *req, bool copies)
 			continue;
 		}
 		if (group_find_on_node(req->configd, label->dgid) != NULL) {
-			return import_say(req, GROUP_IMPORTED,
-					  group_find_on_node(req->configd, label->dgid)->name);
+			return request_say(req, GROUP_IMPORTED,
+					   group_find_on_node(req->configd, label->dgid)->name);
 		}
 		if (copies) {
-			return import_say(req, IMPORT_FAILED, word,
-					  "no device is a copy of one of its disks: import it "
-					  "without -o useclonedev=on");
+			return request_say(req, IMPORT_FAILED, word,
+					   "no device is a copy of one of its disks: import it "
+					   "without -o useclonedev=on");
 		}
-		return import_say(req, IMPORT_COPIES, word, node, disk->device, disk->reason, word);
+		return request_say(req, IMPORT_COPIES, word, node, disk->device, disk->reason,
+				   word);
 	}
-	return import_say(req, GROUP_NOT_FOUND, word, node);
+	return request_say(req, GROUP_NOT_FOUND, word, node);
 }
 
 /* A disk that was away while its group got a new name has the old one, and does not count. */
@@ -103,7 +98,7 @@ static int import_find_id(struct request *req, bool copies, struct import_target
 			continue;
 		}
 		if (target->dgid[0] != '\0' && strcmp(target->dgid, label->dgid) != 0) {
-			return import_say(req, GROUP_TWICE, word, target->dgid, label->dgid);
+			return request_say(req, GROUP_TWICE, word, target->dgid, label->dgid);
 		}
 		snprintf(target->dgid, sizeof(target->dgid), "%s", label->dgid);
 	}
@@ -118,16 +113,16 @@ static int import_add_copy(struct request *req, const struct disk *copy,
 	const char *word = plan_group(req->request);
 
 	if (disk != NULL) {
-		return import_say(req, IMPORT_MIXED, word, disk->device, copy->device);
+		return request_say(req, IMPORT_MIXED, word, disk->device, copy->device);
 	}
 	for (size_t i = 0; i < target->copy_count; i++) {
 		if (strcmp(target->copy[i]->read_label.diskid, copy->read_label.diskid) == 0) {
-			return import_say(req, IMPORT_TWO_COPIES, word, target->copy[i]->device,
-					  copy->device, copy->read_label.media);
+			return request_say(req, IMPORT_TWO_COPIES, word, target->copy[i]->device,
+					   copy->device, copy->read_label.media);
 		}
 	}
 	if (target->copy_count == VX_DISKS_MAX) {
-		return import_say(req, LIMIT, word, VX_DISKS_MAX, "disks");
+		return request_say(req, LIMIT, word, VX_DISKS_MAX, "disks");
 	}
 	target->copy[target->copy_count++] = copy;
 	return 0;
@@ -138,7 +133,7 @@ static int import_settle_history(struct request *req, const char *dgid)
 	char reason[VX_REASON_MAX];
 
 	return group_history_settle(req->configd, dgid, req->request, reason) != 0
-		       ? import_say(req, IMPORT_FAILED, plan_group(req->request), reason)
+		       ? request_say(req, IMPORT_FAILED, plan_group(req->request), reason)
 		       : 0;
 }
 
@@ -148,7 +143,7 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 	int rc = import_check_options(req);
 
 	memset(out_target, 0, sizeof(*out_target));
-	rc = rc != 0 ? rc : import_find_id(req, copies, out_target);
+	rc = rc ?: import_find_id(req, copies, out_target);
 	rc = rc != 0 || copies ? rc : import_settle_history(req, out_target->dgid);
 	rc = rc != 0 || !copies ? rc : ownership_check_clones(req, out_target->dgid);
 	out_target->by_name = strcmp(out_target->dgid, plan_group(req->request)) != 0 &&

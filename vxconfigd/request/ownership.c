@@ -15,9 +15,6 @@
 
 #define HOST_ID_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 
-#define ownership_say(req, name, ...) \
-	message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
-
 /* Returns the time of the fencing, or 0 if the option is missing or malformed. */
 static uint64_t fenced_at_s(const Vx__Request *request)
 {
@@ -38,21 +35,21 @@ bool ownership_is_passed(const Vx__Request *request)
 int ownership_check_options(struct request *req)
 {
 	const Vx__Request *request = req->request;
-	const bool is_renamed_temporarily =
-		request_flags(request).temporary && import_new_name(request) != NULL;
+	const struct flags flags = request_flags(request);
+	const bool is_renamed_temporarily = flags.temporary && flags.new_name != NULL;
 	const char *why = NULL;
 
-	if (request_flags(request).temporary && request_flags(request).shared) {
+	if (flags.temporary && flags.shared) {
 		why = "-t is for private disk groups; the cluster imports a shared one at each "
 		      "start";
-	} else if (is_renamed_temporarily && request_flags(request).update_id) {
+	} else if (is_renamed_temporarily && flags.update_id) {
 		why = "-o updateid makes a new disk group, whose name cannot be temporary; "
 		      "leave -t out";
-	} else if (request_flags(request).fenced != NULL && fenced_at_s(request) == 0) {
+	} else if (flags.fenced != NULL && fenced_at_s(request) == 0) {
 		why = "-o fenced= takes HOSTID:SECONDS, with the time of the fencing since 1970";
 	}
 	if (why != NULL) {
-		return ownership_say(req, IMPORT_OPTIONS, plan_group(request), why);
+		return request_say(req, IMPORT_OPTIONS, plan_group(request), why);
 	}
 	return is_renamed_temporarily
 		       ? feature_check(FEATURE_TEMPORARY_NAME, req->configd->cluster.view->protocol,
@@ -62,17 +59,15 @@ int ownership_check_options(struct request *req)
 
 static struct owner_wish wish_of(const Vx__Request *request)
 {
-	const char *fenced = request_flags(request).fenced;
-	bool is_automatic = request_flags(request).auto_import;
-	struct owner_wish wish = { .way = is_automatic ? OWNER_RESUMES : OWNER_IMPORTS,
-				   .clears_lock = request_flags(request).clear,
-				   .is_forced = request_flags(request).force ||
-						request_flags(request).use_clones,
+	const struct flags flags = request_flags(request);
+	struct owner_wish wish = { .way = flags.auto_import ? OWNER_RESUMES : OWNER_IMPORTS,
+				   .clears_lock = flags.clear,
+				   .is_forced = flags.force || flags.use_clones,
 				   .fenced_s = fenced_at_s(request) };
 
 	if (wish.fenced_s != 0) {
 		snprintf(wish.fenced_host, sizeof(wish.fenced_host), "%.*s",
-			 (int)strcspn(fenced, ":"), fenced);
+			 (int)strcspn(flags.fenced, ":"), flags.fenced);
 	}
 	return wish;
 }
@@ -90,26 +85,26 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 	snprintf(owner, sizeof(owner), "%s %s", ruling->is_cluster ? "cluster" : "host",
 		 ruling->name);
 	if (ruling->verdict == OWNER_IS_OTHER && request_flags(req->request).auto_import) {
-		return ownership_say(req, IMPORT_NOT_OWN, group);
+		return request_say(req, IMPORT_NOT_OWN, group);
 	}
 	if (ruling->verdict == OWNER_IS_OTHER) {
-		return ownership_say(req, GROUP_OWNED, group, owner);
+		return request_say(req, GROUP_OWNED, group, owner);
 	}
 	if (ruling->verdict == OWNER_IS_NOT_FENCED) {
-		return ownership_say(req, IMPORT_NOT_FENCED, group, ruling->name);
+		return request_say(req, IMPORT_NOT_FENCED, group, ruling->name);
 	}
 	if (ruling->verdict == OWNER_HAS_NOT_CLOSED && found != NULL) {
-		return ownership_say(req, IMPORT_CLUSTER_ALIVE, group, ruling->name,
-				     found->durable[0]->name);
+		return request_say(req, IMPORT_CLUSTER_ALIVE, group, ruling->name,
+				   found->durable[0]->name);
 	}
 	if (ruling->verdict != OWNER_IS_ALIVE || dg == NULL) {
 		return 0;
 	}
 	if (occupant != NULL && configd->is_private && !(dg->shared && found->durable_count > 0)) {
-		return ownership_say(req, IMPORT_HOST_ALIVE, group, occupant->host);
+		return request_say(req, IMPORT_HOST_ALIVE, group, occupant->host);
 	}
-	return ownership_say(req, IMPORT_OWNER_ALIVE, group, dg->shared ? "cluster" : "host",
-			     dg->shared ? dg->cluster : dg->host);
+	return request_say(req, IMPORT_OWNER_ALIVE, group, dg->shared ? "cluster" : "host",
+			   dg->shared ? dg->cluster : dg->host);
 }
 
 int ownership_check_clones(struct request *req, const char *dgid)
@@ -148,8 +143,8 @@ int ownership_enter(struct request *req, const struct copies_found *found)
 		snprintf(req->group_lease_dgid, sizeof(req->group_lease_dgid), "%s", dg->dgid);
 		group_lease_use(req->configd, dg->dgid);
 	} else if (strcmp(req->group_lease_dgid, dg->dgid) != 0) {
-		return ownership_say(req, IMPORT_FAILED, dg->name,
-				     "another disk group has got that name meanwhile");
+		return request_say(req, IMPORT_FAILED, dg->name,
+				   "another disk group has got that name meanwhile");
 	}
 	if (request_flags(req->request).dry_run) {
 		return group_lease_watch(req->configd, found, &wish) ? -VX_E_AGAIN : 0;
@@ -164,13 +159,13 @@ int ownership_enter(struct request *req, const struct copies_found *found)
 		return ownership_refuse(req, dg->dgid, found, &ruling);
 	}
 	if (error == -VX_E_OWNER) {
-		return ownership_say(req, IMPORT_RIVAL, dg->name);
+		return request_say(req, IMPORT_RIVAL, dg->name);
 	}
-	return ownership_say(req, IMPORT_FAILED, dg->name,
-			     error == -VX_E_MINORITY
-				     ? "too few of the disks with its configuration copies can be "
-				       "written (-f imports it with those that can)"
-				     : "vxiod is not running");
+	return request_say(req, IMPORT_FAILED, dg->name,
+			   error == -VX_E_MINORITY
+				   ? "too few of the disks with its configuration copies can be "
+				     "written (-f imports it with those that can)"
+				   : "vxiod is not running");
 }
 
 int ownership_plan_deport(struct request *req)
@@ -186,13 +181,13 @@ int ownership_plan_deport(struct request *req)
 		return error;
 	}
 	if (name != NULL && !record_name_valid(name)) {
-		return ownership_say(req, NAME_INVALID, name);
+		return request_say(req, NAME_INVALID, name);
 	}
 	if (host != NULL &&
 	    (host[strspn(host, HOST_ID_CHARACTERS)] != '\0' || strlen(host) > VX_NODENAME_MAX)) {
-		return ownership_say(req, HOST_ID_INVALID, host);
+		return request_say(req, HOST_ID_INVALID, host);
 	}
-	proto_string_set(&req->propose->new_name, name != NULL ? name : "");
-	proto_string_set(&req->propose->new_host, host != NULL ? host : "");
+	proto_string_set(&req->propose->new_name, name ?: "");
+	proto_string_set(&req->propose->new_host, host ?: "");
 	return 0;
 }

@@ -16,9 +16,6 @@
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/request/context.h"
 
-#define group_move_say(req, name, ...) \
-	message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
-
 static bool request_begins(const Vx__Request *request)
 {
 	return request_is(request, VERB_vxdg_split) || request_is(request, VERB_vxdg_join) ||
@@ -36,8 +33,8 @@ int request_group_move_check(struct request *req, const struct group *group)
 	const Vx__GroupMove *move = group_pending_move(group);
 
 	return move != NULL && group_move_forbids(move, group->dgid, req->request)
-		       ? group_move_say(req, GROUP_MOVE_PENDING, group->name, group_move_word(move),
-					move->source, move->target, group->name)
+		       ? request_say(req, GROUP_MOVE_PENDING, group->name, group_move_word(move),
+				     move->source, move->target, group->name)
 		       : 0;
 }
 
@@ -45,9 +42,10 @@ int request_group_move_check(struct request *req, const struct group *group)
 
 static void missing_add(struct configd *configd, const Vx__Config *config, Vx__GroupMoveStep *step)
 {
-	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
-		const Vx__Dm *dm = config->dm[i];
-
+	if (config == NULL) {
+		return;
+	}
+	for_each_disk (dm, config) {
 		if (!dm->removed && !disk_is_writable(configd->disks, dm->diskid)) {
 			PROTO_ADD(step->missing, step->n_missing, proto_string(dm->diskid));
 		}
@@ -200,9 +198,8 @@ static int group_check_enabled(struct request *req, const struct group *group)
 	char state[2 * VX_REASON_MAX];
 
 	snprintf(state, sizeof(state), "disabled: %s", group->reason);
-	return group->state == GROUP_ENABLED
-		       ? request_group_move_check(req, group)
-		       : group_move_say(req, STATE_INVALID, group->name, state);
+	return group->state == GROUP_ENABLED ? request_group_move_check(req, group)
+					     : request_say(req, STATE_INVALID, group->name, state);
 }
 
 static int first_step_plan(struct request *req, const struct plan_env *env, Vx__GroupMoveStep *step)
@@ -213,7 +210,7 @@ static int first_step_plan(struct request *req, const struct plan_env *env, Vx__
 	char usage[VX_REASON_MAX];
 
 	if (request->n_operand < verb->min || request->n_operand > verb->max) {
-		return group_move_say(req, USAGE, verb_usage(verb, true, usage, sizeof(usage)));
+		return request_say(req, USAGE, verb_usage(verb, true, usage, sizeof(usage)));
 	}
 
 	const struct group *target = group_by_name_on_node(configd, request->operand[1]);
@@ -228,7 +225,7 @@ static int first_step_plan(struct request *req, const struct plan_env *env, Vx__
 		error = group_check_enabled(req, target);
 	} else if (error == 0 && configd->is_private && request_is(request, VERB_vxdg_split) &&
 		   group_name_is_shared(configd, request->operand[1], "")) {
-		error = group_move_say(req, GROUP_EXISTS, request->operand[1]);
+		error = request_say(req, GROUP_EXISTS, request->operand[1]);
 	}
 	if (error != 0) {
 		return error;
@@ -262,8 +259,8 @@ static int next_step_plan(struct request *req, Vx__GroupMoveStep *step)
 		return -VX_E_AGAIN;
 	}
 	if (!step_choose(configd, move, request, step, reason)) {
-		return group_move_say(req, GROUP_MOVE_WAITS, group_move_word(move), move->source,
-				      move->target, reason);
+		return request_say(req, GROUP_MOVE_WAITS, group_move_word(move), move->source,
+				   move->target, reason);
 	}
 	if (group_find(configd, group_move_step_group(step)) != req->group) {
 		return 0; /* The move has gone on since the request was queued. */

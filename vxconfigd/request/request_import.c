@@ -323,6 +323,22 @@ static bool import_needs_epoch(const struct import *import, const struct copies_
 	       import_highest_epoch(import, found) >= epoch;
 }
 
+/* The group comes from a cluster that counted further, so it needs a view with a higher epoch (R5). */
+static int import_raise_epoch(struct import *import, const struct copies_found *found, const char *name)
+{
+	struct request *req = import->req;
+
+	if (req->epoch_views == EPOCH_VIEWS_MAX) {
+		return request_say(req, IMPORT_FAILED, name,
+				   "its epoch rises with each reconfiguration of this cluster: try again");
+	}
+	req->epoch_views++;
+	req->configd->cluster.epoch_floor = MAX(found->max_epoch, import_highest_epoch(import, found));
+	req->configd->cluster.wait_view = true;
+	clust_ask_view(req->configd->clust, "a disk group with a higher epoch is imported");
+	return -VX_E_AGAIN;
+}
+
 static void import_on_read(void *ctx, struct copies_found *found)
 {
 	struct import *import = ctx;
@@ -355,17 +371,8 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if ((rc = ownership_enter(req, found)) != 0) {
 		log_debug("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
-	} else if (import_needs_epoch(import, found) && req->epoch_views == EPOCH_VIEWS_MAX) {
-		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED, name,
-				 "its epoch rises with each reconfiguration of this cluster: try again");
-	} else if (import_needs_epoch(import, found) && !request_flags(req->request).dry_run) {
-		req->epoch_views++;
-		/* it comes from a cluster that counted further: a view with a higher epoch is
-		 * needed (R5) */
-		configd->cluster.epoch_floor = MAX(found->max_epoch, import_highest_epoch(import, found));
-		configd->cluster.wait_view = true;
-		clust_ask_view(configd->clust, "a disk group with a higher epoch is imported");
-		rc = -VX_E_AGAIN;
+	} else if (!request_flags(req->request).dry_run && import_needs_epoch(import, found)) {
+		rc = import_raise_epoch(import, found, name);
 	} else {
 		struct group *group;
 

@@ -36,6 +36,9 @@ struct request {
 	void *ctx;
 };
 
+/* Adds a message of the catalogue to the reply, and returns its error. */
+#define request_say(req, name, ...) message_add((req)->reply, (req)->request->tool, MSG_##name, ##__VA_ARGS__)
+
 int request_context_create(struct configd *configd);
 
 /* On the master only. request is copied. answer is called exactly once, perhaps before this

@@ -22,4 +22,10 @@ struct server {
 	struct loop_timer stop_timer; /* ends the daemon after vxdctl stop */
 };
 
+/* Returns the name by which messages call this node. */
+static inline const char *server_node_name(const struct configd *configd)
+{
+	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
+}
+
 #endif

@@ -14,7 +14,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/disk/disk_watch.h"
 #include "vxconfigd/group/group_lease.h"
-#include "vxconfigd/server/server.h"
+#include "vxconfigd/server/context.h"
 
 struct device_job {
 	struct ask *ask;
@@ -30,13 +30,6 @@ static void device_next(struct device_job *job);
 static const char *device_name(const struct device_job *job)
 {
 	return job->ask->request->operand[job->index];
-}
-
-static const char *device_node(const struct device_job *job)
-{
-	const struct configd *configd = job->configd;
-
-	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
 }
 
 static bool device_verb_is(const struct device_job *job, const char *verb)
@@ -71,7 +64,7 @@ static void device_on_done(void *ctx, int error, const char *reason)
 	struct device_job *job = ctx;
 
 	if (error != 0) {
-		device_refuse(job, IO_FAILED, reason, device_node(job));
+		device_refuse(job, IO_FAILED, reason, server_node_name(job->configd));
 		return;
 	}
 	log_notice("device=%s vxdisk %s", device_name(job), job->ask->request->verb);
@@ -218,7 +211,8 @@ static void device_exclude(struct device_job *job, const struct disk *device)
 	bool offline = device_verb_is(job, "offline");
 
 	if (offline && device->udid[0] == '\0') {
-		device_refuse(job, DISK_FAILING, device_name(job), device_node(job), "error");
+		device_refuse(job, DISK_FAILING, device_name(job), server_node_name(job->configd),
+			      "error");
 		return;
 	}
 	if (device_dry_run(job)) {
@@ -240,7 +234,7 @@ static void device_next(struct device_job *job)
 	const struct disk *device = disk_by_device(job->configd->disks, device_name(job));
 
 	if (device == NULL) {
-		device_refuse(job, DISK_UNKNOWN, device_name(job), device_node(job));
+		device_refuse(job, DISK_UNKNOWN, device_name(job), server_node_name(job->configd));
 		return;
 	}
 

@@ -54,7 +54,7 @@ static int hold_check(const struct ask *ask, Vx__Reply *reply)
 	}
 	if (vol->upper_rid != 0) {
 		return message_add(reply, request->tool, MSG_SUBVOLUME, vol->name,
-				   config_vol_rid(group->config, vol->upper_rid)->name);
+				   volume_whole(group->config, vol)->name);
 	}
 	if (!volume_is_started(vol) && strcmp(request->verb, "hold") == 0) {
 		return message_add(reply, request->tool, MSG_VOLUME_NOT_STARTED, vol->name);

@@ -18,7 +18,7 @@
 #include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/server/server.h"
+#include "vxconfigd/server/context.h"
 
 #define TEXT_MAX (2 * VX_REASON_MAX)
 
@@ -40,13 +40,6 @@ struct relabel {
 };
 
 static void relabel_next(struct relabel *job);
-
-static const char *relabel_node(const struct relabel *job)
-{
-	const struct configd *configd = job->configd;
-
-	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
-}
 
 __attribute__((format(printf, 3, 4))) static void
 relabel_refuse(struct relabel *job, const char *name, const char *format, ...)
@@ -99,7 +92,7 @@ static const struct disk *relabel_find_device(const struct relabel *job, const c
 		if (found != NULL && strcmp(found->udid, device->udid) != 0) {
 			return NULL;
 		}
-		found = found != NULL ? found : device;
+		found = found ?: device;
 	}
 	return found;
 }
@@ -124,14 +117,15 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 			"nothing on node %s proves which device it is; try another node, or "
 			"name the device (vxdisk -g %s -f flush %s=DEVICE), or replace a dead "
 			"disk (vxdg -g %s -k adddisk %s=DEVICE)",
-			relabel_node(job), group->name, dm->name, group->name, dm->name);
+			server_node_name(job->configd), group->name, dm->name, group->name,
+			dm->name);
 	} else if (proven != NULL && device != NULL && strcmp(proven->udid, device->udid) != 0) {
 		relabel_refuse(job, dm->name, "it is device %s, not %s", proven->device,
 			       device->device);
 	} else if (disk_label_of_record(group->config->dg, dm, &label) != 0) {
 		relabel_refuse(job, dm->name, "this release cannot write a label of its geometry");
 	} else {
-		device = device != NULL ? device : proven;
+		device = device ?: proven;
 		/* More than the label was overwritten: the disk is stale even if no flush follows.
 		 */
 		if (device->remnant.diskid[0] == '\0') {
@@ -193,9 +187,10 @@ static void relabel_device(struct relabel *job, const struct disk *device)
 
 	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
-		for (size_t i = 0; relabel_is_meant(job, group) && i < group->config->n_dm; i++) {
-			const Vx__Dm *dm = group->config->dm[i];
-
+		if (!relabel_is_meant(job, group)) {
+			continue;
+		}
+		for_each_disk (dm, group->config) {
 			if (strcmp(dm->diskid, device->label.diskid) == 0 ||
 			    disk_restore_proof(disks, dm->diskid, device) == RESTORE_PROVEN) {
 				relabel_record(job, group, dm, device);
@@ -216,7 +211,7 @@ static void relabel_device(struct relabel *job, const struct disk *device)
 			"nothing on node %s proves which disk the device was; import its group "
 			"(vxdg -s -f import GROUP), and name the disk (vxdisk -g GROUP -f flush "
 			"DISK=%s), or see vxconfigrestore(8)",
-			relabel_node(job), device->device);
+			server_node_name(job->configd), device->device);
 	}
 }
 
@@ -253,7 +248,7 @@ static void relabel_operand(struct relabel *job, const char *operand)
 
 	if (device == NULL && (equals != NULL || group == NULL)) {
 		message_add(job->reply, request->tool, MSG_DISK_UNKNOWN, device_name,
-			    relabel_node(job));
+			    server_node_name(job->configd));
 	} else if (equals == NULL && device != NULL &&
 		   (group == NULL || request->group[0] == '\0')) {
 		relabel_device(job, device);
@@ -276,9 +271,10 @@ static void relabel_groups(struct relabel *job)
 
 	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
-		for (size_t i = 0; relabel_is_meant(job, group) && i < group->config->n_dm; i++) {
-			const Vx__Dm *dm = group->config->dm[i];
-
+		if (!relabel_is_meant(job, group)) {
+			continue;
+		}
+		for_each_disk (dm, group->config) {
 			if (dm->removed || disk_by_id(disks, dm->diskid) != NULL) {
 				continue;
 			}
@@ -289,10 +285,10 @@ static void relabel_groups(struct relabel *job)
 			snprintf(text, sizeof(text),
 				 "warning: disk %s was left out: node %s finds no device of it "
 				 "(vxdisk -g %s flush %s says what to do)",
-				 dm->name, relabel_node(job), group->name, dm->name);
+				 dm->name, server_node_name(job->configd), group->name, dm->name);
 			PROTO_ADD(job->reply->line, job->reply->n_line, proto_string(text));
 		}
-		if (relabel_is_meant(job, group) && group->state == GROUP_ENABLED) {
+		if (group->state == GROUP_ENABLED) {
 			relabel_list(job, group, "");
 			job->group_found = true;
 		}
@@ -392,7 +388,7 @@ static void relabel_on_salvaged(void *ctx, const Vx__Checkpoint *checkpoint)
 	const char *wanted = job->ask->request->group;
 	bool whole = checkpoint != NULL &&
 		     disk_label_of_record(checkpoint->config->dg,
-					  remnant_record(checkpoint->config, item->label.diskid),
+					  config_dm_disk(checkpoint->config, item->label.diskid),
 					  &item->label) == 0;
 
 	if (whole) {

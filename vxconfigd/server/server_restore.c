@@ -7,8 +7,10 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/describe/description_index.h"
+#include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/disk/disk_watch.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
@@ -132,8 +134,8 @@ static void restore_done(struct worker_job *job)
 		snprintf(text, sizeof(text), "device %.200s %s", write->failed->path,
 			 write->reason);
 		if (restore->writing) {
-			snprintf(text + strlen(text), sizeof(text) - strlen(text),
-				 "; if it stays so, take it away from this node and use -f");
+			text_append(text, sizeof(text),
+				    "; if it stays so, take it away from this node and use -f");
 			restore_say(restore, RESTORE_FAILED, text);
 		} else {
 			restore_say(restore, RESTORE_DISK, write->failed->dm->name, text);
@@ -147,19 +149,6 @@ static void restore_done(struct worker_job *job)
 			    write->count);
 	}
 	disk_scan(restore->ask->configd->disks, restore_end, restore);
-}
-
-/* The local state lists the disks in the order in which the node found them. */
-static const char *device_last_id(const struct disk_set *disks, const struct disk *device)
-{
-	const char *diskid = "";
-
-	for (size_t i = 0; disk_set_known_at(disks, i) != NULL; i++) {
-		if (strcmp(disk_set_known_at(disks, i)->udid, device->udid) == 0) {
-			diskid = disk_set_known_at(disks, i)->diskid;
-		}
-	}
-	return diskid;
 }
 
 static const struct disk *device_find(const struct disk_set *disks,
@@ -230,10 +219,10 @@ static void restore_match(struct restore *restore, const Vx__Dm *dm, const char 
 	Vx__DiskInfo *info = PROTO_NEW(vx__disk_info, Vx__DiskInfo);
 	char state[VX_REASON_MAX] = "no device can be shown to be this disk";
 	char text[2 * VX_REASON_MAX];
-	bool usable =
-		device != NULL &&
-		restore_may_write(&wanted, device, device_last_id(configd->disks, device), state) &&
-		!device_is_in_use(restore, dm, device, state);
+	bool usable = device != NULL &&
+		      restore_may_write(&wanted, device,
+					disk_last_id_on(configd->disks, device->udid), state) &&
+		      !device_is_in_use(restore, dm, device, state);
 	/* A cluster that has one disk of the group may have the group imported. */
 	bool owned = device != NULL && !usable && strcmp(device->label.dgid, wanted.dgid) == 0;
 
@@ -260,6 +249,7 @@ static int restore_check_node(struct restore *restore)
 {
 	struct configd *configd = restore->ask->configd;
 	const Vx__Dg *dg = restore->write.config->dg;
+	const struct group *group = group_find_on_node(configd, dg->dgid);
 	char text[VX_REASON_MAX];
 
 	if (!configd->enabled || !configd->cluster.member || !cview_is_settled(&configd->cluster)) {
@@ -271,19 +261,14 @@ static int restore_check_node(struct restore *restore)
 	int error = feature_check(FEATURE_BUILDING, configd->cluster.view->protocol,
 				  restore->ask->request->tool, dg->name, restore->reply);
 
-	if (error != 0) {
+	if (error != 0 || group == NULL) {
 		return error;
-	}
-	if (group_find_on_node(configd, dg->dgid) == NULL) {
-		return 0;
 	}
 	snprintf(text, sizeof(text),
 		 "it is imported; vxdg flush %s rewrites its labels and copies, and vxmake "
-		 "--from-backup makes "
-		 "a removed volume again; to restore all of it, first: vxdg %sdeport %s",
-		 dg->name,
-		 group_find_on_node(configd, dg->dgid)->state == GROUP_DISABLED ? "-f " : "",
-		 dg->name);
+		 "--from-backup makes a removed volume again; to restore all of it, first: "
+		 "vxdg %sdeport %s",
+		 dg->name, group->state == GROUP_DISABLED ? "-f " : "", dg->name);
 	return restore_say(restore, RESTORE_REFUSED, text);
 }
 

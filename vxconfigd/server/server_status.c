@@ -53,7 +53,7 @@ static Vx__DiskHealth *disk_health(struct configd *configd, const Vx__Dm *dm)
 	if (disk != NULL) {
 		health->is_slow = clock_ms() < disk->slow_until_ms;
 		proto_string_set(&health->device, disk->device);
-		proto_string_set(&health->target, disk->target != NULL ? disk->target : "");
+		proto_string_set(&health->target, disk->target ?: "");
 	}
 	health_add_path(health, self[0] != '\0' ? self : configd->host,
 			local_path_state(configd->disks, dm->diskid));

@@ -9,12 +9,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/request/request_queue.h"
-#include "vxconfigd/server/server.h"
-
-static const char *udid_node(const struct configd *configd)
-{
-	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
-}
+#include "vxconfigd/server/context.h"
 
 static void udid_refuse(struct ask *ask, const char *why)
 {
@@ -39,9 +34,9 @@ static const struct disk *udid_find_copy(struct ask *ask)
 	}
 	reply = ask_reply_new();
 	if (copy == NULL) {
-		message_add(reply, tool, MSG_DISK_UNKNOWN, name, udid_node(ask->configd));
+		message_add(reply, tool, MSG_DISK_UNKNOWN, name, server_node_name(ask->configd));
 	} else if (copy->error == -VX_E_COPY) {
-		message_add(reply, tool, MSG_UDID_ORIGINAL, name, udid_node(ask->configd),
+		message_add(reply, tool, MSG_UDID_ORIGINAL, name, server_node_name(ask->configd),
 			    used->device);
 	} else if (copy->error != 0) {
 		message_add(reply, tool, MSG_UDID_REFUSED, name, copy->reason);
@@ -93,13 +88,12 @@ static void udid_on_paths(void *ctx, const Vx__Reply *paths)
 		return;
 	}
 	for (size_t i = 0; i < paths->n_node; i++) {
-		Vx__Reply one = { .n_node = 1, .node = &paths->node[i] };
+		const Vx__IodReport *report = paths->node[i]->io;
 
-		if (paths->node[i]->io == NULL || gone_is_reached(&one, copy->read_label.diskid)) {
+		if (report == NULL || report_has_path(report, copy->read_label.diskid)) {
 			snprintf(why, sizeof(why), "node %s %s", paths->node[i]->node,
-				 paths->node[i]->io == NULL
-					 ? "did not say whether it still has the disk itself"
-					 : "still has the disk itself");
+				 report == NULL ? "did not say whether it still has the disk itself"
+						: "still has the disk itself");
 			udid_refuse(ask, why);
 			return;
 		}
@@ -123,8 +117,7 @@ static void udid_on_scanned(void *ctx)
 	} else if (group_find_on_node(configd, copy->read_label.dgid) != NULL &&
 		   !request_flags(ask->request).force) {
 		udid_refuse(ask, "its disk group is imported, and its volumes would use the data "
-				 "on this device (use -f "
-				 "if that is the current data)");
+				 "on this device (use -f if that is the current data)");
 	} else if (copy->verdict == IDENTITY_UNPROVEN) {
 		if (!udid_dry_run(ask, copy, "for all nodes")) {
 			disk_promote(configd->disks, &copy, 1, udid_on_promoted, ask);

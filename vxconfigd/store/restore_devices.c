@@ -10,7 +10,7 @@
 const char *restore_identifying_udid(const struct restore_wanted *wanted)
 {
 	/* Another disk can take the same place on a bus. */
-	if (wanted->known_udid[0] != '\0' && strncmp(wanted->known_udid, "bus:", 4) != 0) {
+	if (wanted->known_udid[0] != '\0' && !disk_udid_is_position(wanted->known_udid)) {
 		return wanted->known_udid;
 	}
 	return udid_is_global(wanted->backup_udid) ? wanted->backup_udid : "";
@@ -37,11 +37,8 @@ static bool label_is_free(const struct restore_wanted *wanted, const struct disk
 			 label->host[0] != '\0' ? label->host : label->cluster);
 		return false;
 	}
-	if (is_other(label->diskid, wanted->diskid)) {
-		snprintf(out_text, VX_REASON_MAX, "was set up anew");
-	} else {
-		snprintf(out_text, VX_REASON_MAX, "has its label");
-	}
+	snprintf(out_text, VX_REASON_MAX, "%s",
+		 is_other(label->diskid, wanted->diskid) ? "was set up anew" : "has its label");
 	return true;
 }
 

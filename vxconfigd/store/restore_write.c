@@ -12,8 +12,7 @@
 #include "base/id.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
-#include "vxconfigd/disk/disk_content.h"
-#include "vxconfigd/disk/disk_holes.h"
+#include "vxconfigd/disk/disk.h"
 #include "vxconfigd/format/copy_image.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -239,12 +238,6 @@ bool restore_is_newest(const struct restore_write *write)
 
 /* ---- writing ---- */
 
-static int target_store(const struct restore_target *target, uint32_t block, uint32_t blocks,
-			const uint8_t *data)
-{
-	return disk_io_write(target->io, block, blocks, data) ?: disk_io_flush(target->io);
-}
-
 /* Every disk loses its old copy, so that none can outvote the restored ones. */
 static int target_write_copy(const struct restore_target *target,
 			     const struct private_header *header, const uint8_t *body)
@@ -258,24 +251,14 @@ static int target_write_copy(const struct restore_target *target,
 	memcpy(place.diskid, target->label.diskid, sizeof(place.diskid));
 	error = target->dm->nconfig ? copy_plan_checkpoint(&place, header, body, &steps, &after)
 				    : 0;
-	error = error ?: target_store(target, place.layout.header_block, 2, zeroes);
-	error = error ?: target_store(target, place.layout.claim_block, 2, zeroes);
+	error = error ?: disk_io_write_flushed(target->io, place.layout.header_block, 2, zeroes);
+	error = error ?: disk_io_write_flushed(target->io, place.layout.claim_block, 2, zeroes);
 	for (size_t i = 0; i < steps.count && error == 0; i++) {
-		error = target_store(target, steps.write[i].block, steps.write[i].blocks,
-				     steps.write[i].data);
+		error = disk_io_write_flushed(target->io, steps.write[i].block,
+					      steps.write[i].blocks, steps.write[i].data);
 	}
 	copy_steps_free(&steps);
 	return error;
-}
-
-static int target_write_label(struct restore_target *target)
-{
-	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
-
-	disk_label_test_holes(target->io, &target->label, &target->turn, block);
-	disk_label_encode(&target->label, target->turn.sequence, block);
-	return target_store(target, target->turn.first, 1, block)
-		       ?: target_store(target, 1 - target->turn.first, 1, block);
 }
 
 int restore_commit(struct restore_write *write)
@@ -285,6 +268,7 @@ int restore_commit(struct restore_write *write)
 		.epoch = config->epoch, .seq = config->seq, .generation = 1, .writer = id_make_u64()
 	};
 	Vx__Checkpoint checkpoint = VX__CHECKPOINT__INIT;
+	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	char *enabled[VX_COPIES_MAX];
 	uint8_t *body;
 	size_t done = 0;
@@ -304,7 +288,9 @@ int restore_commit(struct restore_write *write)
 		error = target_write_copy(&write->target[done = i], &header, body);
 	}
 	for (size_t i = 0; i < write->count && error == 0; i++) {
-		error = target_write_label(&write->target[done = i]);
+		struct restore_target *target = &write->target[done = i];
+
+		error = disk_label_store(target->io, &target->label, &target->turn, true, block);
 	}
 	free(body);
 	return error != 0 ? restore_fail(write, &write->target[done], error,
