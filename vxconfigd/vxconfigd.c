@@ -253,7 +253,7 @@ static int configd_open_private(struct configd *shared, struct configd *private)
 				     .memory = shared->memory, .group_leases = shared->group_leases,
 				     .serial = shared->serial, .enabled = true };
 	memcpy(private->host, shared->host, sizeof(private->host));
-	private->clust = clust_create_solo(private->loop, private->host, &configd_clust_ops, private);
+	private->clust = clust_create_standalone(private->loop, private->host, &configd_clust_ops, private);
 	rc = configd_wire(private);
 	shared->sibling = private;
 	return rc != 0 ? rc : shelf_create(private, &private->shelf);

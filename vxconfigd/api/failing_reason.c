@@ -8,7 +8,7 @@
 
 static const struct {
 	const char *word, *text;
-} failing_reasons[] = {
+} reasons[] = {
 	[VX__FAILING_REASON__FAILING_NONE] = { "", "" },
 	[VX__FAILING_REASON__FAILING_SLOW] = { "slow", "is far slower than its mirror" },
 	[VX__FAILING_REASON__FAILING_FULL] = { "full",
@@ -19,20 +19,20 @@ static const struct {
 	[VX__FAILING_REASON__FAILING_MARKED] = { "marked", "was marked by an administrator" },
 };
 
-const char *failing_reason_word(Vx__FailingReason failing_reason)
+const char *failing_reason_word(Vx__FailingReason reason)
 {
-	return failing_reasons[failing_reason].word;
+	return reasons[reason].word;
 }
 
-const char *failing_reason_text(Vx__FailingReason failing_reason)
+const char *failing_reason_text(Vx__FailingReason reason)
 {
-	return failing_reasons[failing_reason].text;
+	return reasons[reason].text;
 }
 
 Vx__FailingReason failing_reason_of(const Vx__Dm *dm)
 {
-	for (size_t i = 1; dm->failing && i < VX_COUNT_OF(failing_reasons); i++) {
-		if (strcmp(dm->failing_reason, failing_reasons[i].word) == 0) {
+	for (size_t i = 1; dm->failing && i < VX_COUNT_OF(reasons); i++) {
+		if (strcmp(dm->failing_reason, reasons[i].word) == 0) {
 			return (Vx__FailingReason)i;
 		}
 	}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The one comparison with the cluster's protocol, and the one refusal. */
+/* Compares a feature with the cluster's protocol, and refuses one that the protocol lacks. */
 #include "vxconfigd/api/feature.h"
 
 #include "base/limits.h"

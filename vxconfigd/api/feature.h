@@ -9,7 +9,7 @@
 #include "vxha.pb-c.h"
 
 /*
- * X(name, protocol, message of the refusal, how that calls the feature; NULL: by the utility)
+ * X(name, protocol, message of the refusal, the feature's name in it or NULL for the utility's)
  *
  * A new feature is refused with SPACE_PROTOCOL. The other messages stay for the released features.
  * docs/upgrading.md lists the same features for the administrator.

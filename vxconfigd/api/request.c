@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 
-/* Between the nodes, and in the audit trail. */
+/* The nodes send these words to each other, and the audit trail records them. */
 static const char *const verbs[] = {
 	[INTERNAL_PLEXERROR] = "plexerror",
 	[INTERNAL_SYNCED] = "synced",

@@ -38,7 +38,7 @@ enum verb_awaits {
 	AWAITS_SNAPSHOT_MIRRORS, /* the same, with the messages of snapshots */
 	AWAITS_RETURN,		 /* the same in the origin of each operand */
 	AWAITS_NAMED_PLEXES,	 /* the copies to the plexes that follow the first operand */
-	AWAITS_RECOVERY,	 /* each attach and resync of the operands, whoever began it */
+	AWAITS_RECOVERY,	 /* each attach and resync of the operands, even if not its own */
 	AWAITS_NEW_VOLUME,	 /* the first synchronization of a volume, or its zeroing */
 	AWAITS_GROWTH,		 /* the synchronization of the new space */
 	AWAITS_MOVES,		 /* the moves of the subdisks that it selects */

@@ -181,8 +181,7 @@ static void tag_write(const char *name, const Vx__Tag *tag, FILE *out)
 	free(text);
 }
 
-/* V138: a description only says that the plexes lack data. What it makes of that is an invalid
- * link. */
+/* V138: a description only says that the plexes lack data, so it is read as an invalid link. */
 static void link_write_kind(const char *name, const Vx__Link *link, FILE *out)
 {
 	if (link != NULL) {

@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "base/paths.h"
 #include "base/model/own_name.h"
+#include "base/paths.h"
 #include "base/proto.h"
 
 #define SUFFIX ".cfg"
@@ -291,7 +291,7 @@ void backup_prune_groups(const char *root, bool (*in_use)(void *ctx, const char 
 	       oldest[0] != '\0') {
 		directory_prune(oldest, 0);
 		if (rmdir(oldest) != 0) {
-			return; /* it holds a file that is not a backup */
+			return; /* The directory holds a file that is not a backup. */
 		}
 	}
 }

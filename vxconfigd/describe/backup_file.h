@@ -32,8 +32,7 @@ void backup_directory(const char *root, const Vx__Dg *dg, char *out_path);
 void backup_path(const char *directory, const Vx__Config *config, bool before_removal,
 		 char *out_path);
 
-/* Lists the backups in a group's directory. One that cannot be read has none. Returns 0 or -errno.
- */
+/* Lists the backups in a group's directory. Returns 0, or -errno and an empty list. */
 int backup_files_list(const char *directory, struct backup_files *out_files);
 void backup_files_free(struct backup_files *files);
 

@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/errors.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
@@ -33,8 +32,7 @@ static bool scanner_sees(const struct scanner *scanner, const char *text)
 	       memcmp(scanner->at, text, length) == 0;
 }
 
-/* Besides blanks and tabs there are the no-break space and, in joined files, the byte order mark.
- */
+/* The no-break space counts as a blank, and so does the byte order mark of a joined file. */
 static size_t scanner_blank_length(const struct scanner *scanner)
 {
 	if (scanner->at == scanner->end) {

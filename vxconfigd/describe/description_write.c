@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"

@@ -389,7 +389,7 @@ static void label_read_run(struct worker_job *job)
 		disk->truncated = true;
 	}
 	if (disk_lacks_label(disk)) {
-		disk_remnant_read(io, disk);
+		disk_salvage_ids(io, disk);
 	}
 	disk->read_label = disk->label;
 	_Static_assert(HEARTBEAT_BLOCKS <= LABEL_BLOCKS, "the heartbeat is read into the label's buffer");
@@ -400,7 +400,7 @@ static void label_read_run(struct worker_job *job)
 	if (disk->error == 0 && disk->label.dgid[0] != '\0') {
 		(void)disk_io_read_lease(io, disk_label_lease_block(&disk->label.layout), disk->label.diskid,
 					 disk->label.dgid, &disk->lease);
-		disk_history_read(io, read->doubts, disk);
+		disk_history_read(io, read->splits, disk);
 	}
 	if (read->contents && io != NULL && disk->label.dgid[0] == '\0' &&
 	    (disk->error == 0 || disk->error == -VX_E_NOTFOUND || disk->error == -VX_E_CORRUPT)) {
@@ -426,7 +426,7 @@ static void label_read_done(struct worker_job *job)
 	}
 	disk_free(read->disk);
 	free(read->excluded);
-	free(read->doubts);
+	free(read->splits);
 	free(read);
 }
 
@@ -454,7 +454,7 @@ struct label_read *label_read_start(struct disk_set *set, const char *path, size
 	read->index = index;
 	read->contents = contents;
 	read->excluded = disk_excluded_list(set);
-	read->doubts = ctx == set && set->doubts != NULL ? proto_string(set->doubts) : NULL;
+	read->splits = ctx == set && set->splits != NULL ? proto_string(set->splits) : NULL;
 	LIST_INSERT_HEAD(&set->reads, read, next);
 	worker_submit(set->worker, path, &read->job);
 	return read;
@@ -637,7 +637,7 @@ static void scan_finish(struct disk_set *set)
 	disk_history_remember(set);
 
 	/* D39: the waiters get the next scan, which reads the copies that this one has found to matter. */
-	bool repeats = disk_history_note_doubts(set);
+	bool repeats = disk_history_find_splits(set);
 
 	scan_log_copies(set, before, before_count, repeats);
 	disk_log_lost_labels(set, before, before_count);

@@ -22,7 +22,7 @@
 #include "vxconfigd/disk/disk_identity.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/format/heartbeat.h"
-#include "vxconfigd/format/remnant.h"
+#include "vxconfigd/format/salvage.h"
 #include "vxconfigd/disk/disk_stack.h"
 #include "vxconfigd/state/memory.h"
 
@@ -47,7 +47,7 @@ struct disk {
 	struct heartbeat heartbeat; /* of a disk in a group (D31) */
 	struct lease_pair lease; /* the same (D41) */
 	bool truncated; /* -VX_E_CORRUPT: the label is valid, and the device is too small for it */
-	struct remnant remnant; /* of a device without a label */
+	struct salvaged_ids salvaged; /* of a device without a label */
 	enum identity_verdict verdict; /* of a device with a label, with its rank */
 	uint64_t rank;
 	enum disk_multipath multipath;
@@ -139,6 +139,10 @@ void disk_setup_mark_add(struct disk_set *set, struct disk_setup_mark *mark, con
 void disk_setup_mark_remove(struct disk_setup_mark *mark);
 bool disk_is_being_set_up(const struct disk_set *set, const struct disk *disk);
 
+/* In a worker thread: writes both blocks of a label (D3), after the test of holes (D60) if wanted. block is aligned. */
+int disk_label_store(struct disk_io *io, struct disk_label *label, const struct disk_label_turn *turn,
+		     bool test_holes, uint8_t *block);
+
 enum disk_relabel_kind {
 	DISK_TAKE,    /* belongs to what label says (dgid, group, media, cluster, host, shared), and has its pub_len unless 0 */
 	DISK_LOCK,    /* as DISK_TAKE, but -VX_E_OWNER if its label names another owner (T22) */
@@ -148,10 +152,6 @@ enum disk_relabel_kind {
 	DISK_HISTORY, /* stays whose it is, and gets the history of label */
 	DISK_STAMP,   /* stays whose it is, and gets the stamp of label */
 };
-
-/* In a worker thread: writes both blocks of a label (D3), if asked after the test of holes (D60). block is aligned. */
-int disk_label_store(struct disk_io *io, struct disk_label *label, const struct disk_label_turn *turn,
-		     bool test_holes, uint8_t *block);
 
 /* Whose a disk is from now on. */
 struct disk_relabel {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Chooses the devices that the node uses among those that a scan found: it sets copies aside (D26),
- * and picks one of the paths to each disk (D27).
+ * Chooses which of the scanned devices the node uses. It sets clones aside (D26), and picks one of
+ * the paths to each disk (D27).
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -82,7 +82,7 @@ static void choose_apply(struct disk *disk, const struct identity_candidate *can
 	}
 }
 
-/* Judges the devices that carry one label. */
+/* Decides which of the devices with one label is the disk, and which are clones. */
 static void choose_original(struct disk_set *set, struct disk **disks, size_t count)
 {
 	const char *diskid = disks[0]->read_label.diskid;
@@ -195,7 +195,7 @@ static void choose_paths(struct disk **disks, size_t count)
 	}
 }
 
-/* An access name belongs to one path: a later one is called by its whole path. */
+/* An access name must be unique, so a later device with the same one is called by its path. */
 static void choose_names(struct disk **disks, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
@@ -231,9 +231,9 @@ void disk_set_learn(struct disk_set *set, const Vx__DiskRanks *ranks, const char
 	bool changed = false;
 
 	for (size_t i = 0; i < ranks->n_disk; i++) {
-		const Vx__DiskMemory *told = ranks->disk[i];
-		const Vx__DiskMemory *memory = disk_set_known(set, told->diskid);
-		const struct identity_known peer = { told->udid, told->rank };
+		const Vx__DiskMemory *reported = ranks->disk[i];
+		const Vx__DiskMemory *memory = disk_set_known(set, reported->diskid);
+		const struct identity_known peer = { reported->udid, reported->rank };
 		struct identity_known known = { "", 0 };
 		struct identity_known learned;
 
@@ -241,9 +241,9 @@ void disk_set_learn(struct disk_set *set, const Vx__DiskRanks *ranks, const char
 			known = (struct identity_known){ memory->udid, memory->rank };
 		}
 		if (identity_learn(&policy, memory != NULL ? &known : NULL, &peer, &learned)) {
-			log_info("disk=%s is %s, as node %s reports", told->diskid, learned.udid,
-				 node);
-			choose_remember(set, told->diskid, learned.udid, learned.rank);
+			log_info("disk=%s is %s, as node %s reports", reported->diskid,
+				 learned.udid, node);
+			choose_remember(set, reported->diskid, learned.udid, learned.rank);
 			changed = true;
 		}
 	}

@@ -13,7 +13,6 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/disk/disk_udev.h"
 #include "vxconfigd/format/copy_image.h"
@@ -69,7 +68,7 @@ static int clone_convert(struct clone_job *job, struct disk_io *io, uint8_t *blo
 
 	rc = rc ?: disk_label_pick(blocks, &found, &turn, job->reason);
 	rc = rc ?: clone_write_checkpoint(job, io, &slot);
-	/* Two epoch reservations of another disk would count as damage (D6). */
+	/* The old disk id's two epoch reservations would count as damage (D6). */
 	memset(blocks, 0, (size_t)CLAIM_BLOCKS * VX_BLOCK);
 	rc = rc ?: disk_io_write_flushed(io, layout->claim_block, CLAIM_BLOCKS, blocks);
 	rc = rc ?: disk_label_store(io, &job->label, &turn, true, blocks);

@@ -86,7 +86,7 @@ static int content_ask_library(const struct disk_io *io, struct disk_content *co
 	return rc < 0 ? -EIO : 0;
 }
 
-/* The table knows what libblkid does not, and what it rejects as damaged. */
+/* vxha's own table also finds signatures that libblkid does not know, or rejects as damaged. */
 static int content_ask_table(struct disk_io *io, struct disk_content *content)
 {
 	uint8_t *data = aligned_alloc(VX_BLOCK, DISK_SIGNATURE_BYTES);

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/process/child.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/process/child.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 

@@ -22,12 +22,9 @@ void disk_set_offline(struct disk_set *set, const struct disk *device, bool offl
 /* vxdisk rm: the scans leave the device out until disk_set_unhide(). */
 void disk_set_hide(struct disk_set *set, const struct disk *device);
 void disk_set_unhide(struct disk_set *set);
-
-/* For the scan. */
 bool disk_is_hidden(const struct disk_set *set, const struct disk *device);
 
-/* Returns the UDIDs of the devices that a worker thread must not read. The caller frees the text.
- */
+/* Lists the UDIDs of the devices that a worker thread must not read. The caller frees the list. */
 char *disk_excluded_list(const struct disk_set *set);
 bool disk_excluded_has(const char *list, const char *udid);
 

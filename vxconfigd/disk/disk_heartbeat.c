@@ -71,7 +71,7 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 	return writer->busy;
 }
 
-/* A heartbeat that a cache could lose would make a healthy disk look as if it was set back. */
+/* If a write cache lost the heartbeat, a healthy disk would look as if it had been rolled back. */
 static int write_durably(const struct disk_io *io, uint8_t *pair, size_t first, size_t count)
 {
 	const struct iovec data = { .iov_base = pair + first * VX_BLOCK,
@@ -79,7 +79,7 @@ static int write_durably(const struct disk_io *io, uint8_t *pair, size_t first, 
 	ssize_t written = pwritev2(io->fd, &data, 1, (off_t)((HEARTBEAT_BLOCK + first) * VX_BLOCK),
 				   RWF_DSYNC);
 
-	if (written < 0) { /* V62: these two are not the disk's fault */
+	if (written < 0) { /* V62: a reservation or a full pool is not the disk's fault. */
 		return errno == EBADE || errno == ENOSPC ? -errno : -EROFS;
 	}
 	return (size_t)written == data.iov_len ? 0 : -EIO;
@@ -114,7 +114,7 @@ static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
 		return write_durably(writer->io, pair, 0, HEARTBEAT_BLOCKS);
 	}
 
-	/* The other block is left alone: it gives away a disk that was set back since the read. */
+	/* The other block stays as it is, and so reveals a rollback since the read. */
 	return write_durably(writer->io, pair, writer->written.count % HEARTBEAT_BLOCKS, 1);
 }
 

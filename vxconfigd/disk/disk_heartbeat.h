@@ -22,7 +22,7 @@ typedef void disk_heartbeat_done(void *ctx, int error, struct heartbeat written)
 
 struct disk_heartbeat *disk_heartbeat_create(struct worker *worker, disk_heartbeat_done *done,
 					     void *ctx);
-/* done is not called any more. A write that is under way still ends. */
+/* The writer no longer calls done. A write that is under way still completes. */
 void disk_heartbeat_free(struct disk_heartbeat *writer);
 bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer);
 /*

@@ -80,7 +80,7 @@ void disk_history_free(struct disk_set *set)
 		after = LIST_NEXT(pin, next);
 		pin_free(pin);
 	}
-	free(set->doubts);
+	free(set->splits);
 }
 
 /* ---- judging ---- */
@@ -187,16 +187,16 @@ void disk_history_remember(struct disk_set *set)
 
 /* ---- reading the copies ---- */
 
-static bool doubts_name(const char *doubts, const char *dgid)
+static bool splits_include(const char *splits, const char *dgid)
 {
 	char line[DISK_ID_SIZE + 2];
 
 	snprintf(line, sizeof(line), "\n%s\n", dgid);
-	return doubts != NULL && strstr(doubts, line) != NULL;
+	return splits != NULL && strstr(splits, line) != NULL;
 }
 
 /* A disk is compared with the pin of its group, or else with the first disk of that group. */
-static bool disk_is_in_doubt(const struct disk_set *set, const struct disk *disk)
+static bool disk_differs_in_history(const struct disk_set *set, const struct disk *disk)
 {
 	const struct disk_label *label = &disk->read_label;
 	const Vx__History *pinned = disk_history_pinned(set, label->dgid);
@@ -205,28 +205,28 @@ static bool disk_is_in_doubt(const struct disk_set *set, const struct disk *disk
 	return label->history != (first != NULL ? first->read_label.history : history_id(pinned));
 }
 
-bool disk_history_note_doubts(struct disk_set *set)
+bool disk_history_find_splits(struct disk_set *set)
 {
-	char *doubts = proto_string("\n");
+	char *splits = proto_string("\n");
 	bool lacks_copy = false;
 
 	for (size_t i = 0; i < set->count; i++) {
 		const struct disk *disk = set->disk[i];
 		char *longer = NULL;
 
-		if (!disk_is_in_a_group(disk) || !disk_is_in_doubt(set, disk) ||
-		    doubts_name(doubts, disk->read_label.dgid)) {
+		if (!disk_is_in_a_group(disk) || !disk_differs_in_history(set, disk) ||
+		    splits_include(splits, disk->read_label.dgid)) {
 			continue;
 		}
-		if (asprintf(&longer, "%s%s\n", doubts, disk->read_label.dgid) < 0) {
+		if (asprintf(&longer, "%s%s\n", splits, disk->read_label.dgid) < 0) {
 			abort();
 		}
-		free(doubts);
-		doubts = longer;
-		lacks_copy |= !doubts_name(set->doubts, disk->read_label.dgid);
+		free(splits);
+		splits = longer;
+		lacks_copy |= !splits_include(set->splits, disk->read_label.dgid);
 	}
-	free(set->doubts);
-	set->doubts = doubts;
+	free(set->splits);
+	set->splits = splits;
 	return lacks_copy;
 }
 
@@ -258,13 +258,13 @@ static void summary_fill(Vx__CopySummary *summary, const struct copy_image *imag
 	}
 }
 
-void disk_history_read(struct disk_io *io, const char *doubts, struct disk *disk)
+void disk_history_read(struct disk_io *io, const char *splits, struct disk *disk)
 {
 	const struct copy_reader reader = { disk_io_read_blocks, io };
 	struct copy_image *image = NULL;
 	char reason[VX_REASON_MAX];
 
-	if (!doubts_name(doubts, disk->label.dgid) ||
+	if (!splits_include(splits, disk->label.dgid) ||
 	    copy_image_read(&reader, disk->label.dgid, disk->label.diskid, &image, reason) != 0) {
 		return;
 	}

@@ -8,14 +8,14 @@
 
 struct disk_io;
 
-/* The devices of one group that are its disks, or would be but for their history. */
+/* The devices with a group's label, including those that are out of use for their history. */
 struct disk_family {
 	struct disk **disk;
 	struct history_disk *member;
 	size_t count;
 };
 
-/* From now on the set judges the disks of the group by this history. */
+/* Pins a history: from now on each disk of the group is compared with it. */
 void disk_history_pin(struct disk_set *set, const char *dgid, const Vx__History *history);
 void disk_history_unpin(struct disk_set *set, const char *dgid);
 /* Returns NULL if the group has no pin. */
@@ -37,12 +37,12 @@ void disk_history_judge(struct disk_set *set);
 /* D56: stores the forks that the labels name in the local state. */
 void disk_history_remember(struct disk_set *set);
 /*
- * Notes the groups whose disks differ in their history, so that a scan reads their copies. Returns
- * true if the last scan has not read all of those.
+ * Lists in set->splits the groups whose labels name different histories, so that each scan reads
+ * their config copies. Returns true if the last scan has not read all of those.
  */
-bool disk_history_note_doubts(struct disk_set *set);
-/* In a worker thread: reads the disk's copy if doubts, a copy of that note, names its group. */
-void disk_history_read(struct disk_io *io, const char *doubts, struct disk *disk);
+bool disk_history_find_splits(struct disk_set *set);
+/* In a worker thread: reads the disk's config copy if splits names its group. */
+void disk_history_read(struct disk_io *io, const char *splits, struct disk *disk);
 void disk_history_free(struct disk_set *set);
 
 #endif

@@ -7,9 +7,8 @@
 #include "vxconfigd/format/disk_label.h"
 
 /*
- * Puts the result into a label that has none, unless the disk fails. The test blocks, and destroys
- * the label block that is written first, so the caller stores the label next. block is an aligned
- * buffer.
+ * Records the result in a label that has none, unless the disk fails. The test destroys the label
+ * block that is written first, so only disk_label_store() calls it. block is an aligned buffer.
  */
 void disk_label_test_holes(struct disk_io *io, struct disk_label *label,
 			   const struct disk_label_turn *turn, uint8_t *block);

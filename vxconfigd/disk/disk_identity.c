@@ -2,11 +2,11 @@
 /*
  * The rank of a device says how well its label proves that it is the disk:
  *
- *	0		nothing proves it, or another cluster promoted the device from a copy
+ *	0		nothing proves it, or another cluster promoted the device from a clone
  *	1		the label records the device's WWID
- *	generation	this cluster promoted the device from a copy; a later promotion ranks higher
+ *	generation	this cluster promoted the device from a clone; a later one ranks higher
  *
- * A device that the node remembers stays the disk until one of a higher rank appears.
+ * The device in the node's local state stays the disk until one of a higher rank appears.
  */
 #include "vxconfigd/disk/disk_identity.h"
 
@@ -35,7 +35,7 @@ static void identity_rank(const struct identity_policy *policy,
 	}
 }
 
-/* Returns true if the node's memory decides. A disk in no group has no data to mix up. */
+/* Returns true if the local state decides. A disk in no group has no data to mix up. */
 static bool identity_by_memory(const struct identity_known *known,
 			       struct identity_candidate *candidates, size_t count)
 {
@@ -100,7 +100,7 @@ bool identity_learn(const struct identity_policy *policy, const struct identity_
 	    (comparable ? strcmp(theirs, ours) == 0 : peer->rank == IDENTITY_RANK_WWID)) {
 		return false;
 	}
-	/* With one rank less, the disk itself wins by its label under any UDID. */
+	/* One rank less lets the real disk win by its label, whatever its UDID is on this node. */
 	out_known->udid = theirs[0] != '\0' ? theirs : "a replica that replaced it";
 	out_known->rank = peer->rank - 1;
 	return true;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Decides which of the devices that carry one label is the disk, and which are copies (D26).
+ * Decides which of the devices that carry one label is the disk, and which are clones (D26).
  *
  * Pure: no clock, I/O, thread, randomness or log.
  */
@@ -39,7 +39,7 @@ struct identity_candidate {
 	const char *udid;
 	const struct disk_label *label;
 	enum identity_verdict verdict; /* set by identity_judge() */
-	uint64_t rank;		       /* the same: what the node remembers with an original */
+	uint64_t rank;		       /* likewise; the node stores that of an original */
 };
 
 /* Judges devices whose labels have one disk id. known is NULL if the node remembers none. */
@@ -47,8 +47,8 @@ void identity_judge(const struct identity_policy *policy, const struct identity_
 		    struct identity_candidate *candidates, size_t count);
 
 /*
- * Another node takes the device peer for a disk. Returns true if that proves this node's choice
- * (NULL: it has none) outdated, and sets what the node is to remember instead.
+ * Another node uses the device peer as the disk. Returns true if that proves this node's own choice
+ * (known, or NULL) outdated, and then sets what the node stores instead.
  */
 bool identity_learn(const struct identity_policy *policy, const struct identity_known *known,
 		    const struct identity_known *peer, struct identity_known *out_known);

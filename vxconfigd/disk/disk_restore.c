@@ -12,7 +12,6 @@
 #include "base/log.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
-#include "vxconfigd/disk/disk_holes.h"
 #include "vxconfigd/disk/disk_set.h"
 #include "vxconfigd/disk/disk_udev.h"
 
@@ -36,12 +35,12 @@ static bool is_other(const char *known, const char *text)
 
 enum restore_proof restore_judge(const struct restore_evidence *evidence)
 {
-	if (is_other(evidence->remnant_id, evidence->diskid) ||
+	if (is_other(evidence->salvaged_id, evidence->diskid) ||
 	    is_other(evidence->last_id, evidence->diskid) ||
 	    is_other(evidence->known_udid, evidence->udid)) {
 		return RESTORE_OTHER;
 	}
-	if (evidence->remnant_id[0] != '\0' ||
+	if (evidence->salvaged_id[0] != '\0' ||
 	    (evidence->known_udid[0] != '\0' && !disk_udid_is_position(evidence->udid))) {
 		return RESTORE_PROVEN;
 	}
@@ -81,7 +80,7 @@ enum restore_proof disk_restore_proof(const struct disk_set *set, const char *di
 		.udid = device->udid,
 		.known_udid = known != NULL ? known->udid : "",
 		.last_id = disk_last_id_on(set, device->udid),
-		.remnant_id = device->remnant.diskid,
+		.salvaged_id = device->salvaged.diskid,
 	};
 
 	return disk_lacks_label(device) ? restore_judge(&evidence) : RESTORE_OTHER;
@@ -106,11 +105,11 @@ int disk_label_of_record(const Vx__Dg *dg, const Vx__Dm *dm, struct disk_label *
 	return 0;
 }
 
-void disk_remnant_read(struct disk_io *io, struct disk *device)
+void disk_salvage_ids(struct disk_io *io, struct disk *device)
 {
 	const struct copy_reader reader = { disk_io_read_blocks, io };
 
-	(void)remnant_find(&reader, &device->remnant); /* a restore reads the blocks again */
+	(void)salvage_ids(&reader, &device->salvaged); /* A restore reads the blocks again. */
 }
 
 void disk_log_lost_labels(const struct disk_set *set, struct disk *const *before, size_t count)
@@ -126,8 +125,8 @@ void disk_log_lost_labels(const struct disk_set *set, struct disk *const *before
 			old = strcmp(before[k]->udid, device->udid) == 0 ? before[k] : NULL;
 		}
 
-		const char *diskid = device->remnant.diskid[0] != '\0'
-					     ? device->remnant.diskid
+		const char *diskid = device->salvaged.diskid[0] != '\0'
+					     ? device->salvaged.diskid
 					     : disk_last_id_on(set, device->udid);
 		bool known = old != NULL && (disk_lacks_label(old) ||
 					     (old->error == 0 && old->label.dgid[0] == '\0'));
@@ -145,16 +144,16 @@ static int restore_check(struct restore_job *job, struct disk_io *io)
 	const struct disk_label *label = &job->restore.label;
 	const struct copy_reader reader = { disk_io_read_blocks, io };
 	struct disk_content foreign = { "", "" };
-	struct remnant remnant;
-	int rc = remnant_find(&reader, &remnant);
+	struct salvaged_ids salvaged;
+	int rc = salvage_ids(&reader, &salvaged);
 
 	rc = rc != 0 || job->restore.force ? rc : disk_content_find(io, &foreign);
 	if (rc != 0) {
 		return rc;
 	}
-	if (is_other(remnant.diskid, label->diskid)) {
+	if (is_other(salvaged.diskid, label->diskid)) {
 		snprintf(job->reason, sizeof(job->reason), "holds blocks of disk %s",
-			 remnant.diskid);
+			 salvaged.diskid);
 		return -VX_E_NODISK;
 	}
 	if (io->len < label->len) {
@@ -265,7 +264,7 @@ static void salvage_run(struct worker_job *base)
 	if (disk_io_open(job->target, job->udid, DISK_IO_READ, &io, job->reason) == 0) {
 		const struct copy_reader reader = { disk_io_read_blocks, io };
 
-		job->checkpoint = remnant_checkpoint(&reader, job->restore.label.diskid);
+		job->checkpoint = salvage_checkpoint(&reader, job->restore.label.diskid);
 	}
 	disk_io_close(io);
 }
@@ -284,7 +283,7 @@ void disk_checkpoint_salvage(struct disk_set *set, const struct disk *device,
 {
 	struct restore_job *job = restore_job_create(set, device, ctx);
 
-	memcpy(job->restore.label.diskid, device->remnant.diskid, DISK_ID_SIZE);
+	memcpy(job->restore.label.diskid, device->salvaged.diskid, DISK_ID_SIZE);
 	job->salvaged = done;
 	job->job.run = salvage_run;
 	job->job.done = salvage_done;

@@ -13,14 +13,14 @@ enum restore_proof {
 
 /* What a node knows about one disk and one device. No member is NULL; "" means not known. */
 struct restore_evidence {
-	const char *diskid;	/* of the disk that lacks its device */
-	const char *udid;	/* of the device */
-	const char *known_udid; /* the device on which the node last found the disk */
-	const char *last_id;	/* the disk that the node last found on the device */
-	const char *remnant_id; /* the disk id in the surviving blocks of the device */
+	const char *diskid;	 /* of the disk that lacks its device */
+	const char *udid;	 /* of the device */
+	const char *known_udid;	 /* the device on which the node last found the disk */
+	const char *last_id;	 /* the disk that the node last found on the device */
+	const char *salvaged_id; /* the disk id in the surviving blocks of the device */
 };
 
-/* Pure. */
+/* Decides from the evidence alone whether the device is the disk. Pure. */
 enum restore_proof restore_judge(const struct restore_evidence *evidence);
 
 /* The same, with the evidence of the last scan and of the node's local state. */
@@ -57,8 +57,8 @@ void disk_label_restore(struct disk_set *set, const struct disk_restore *restore
 void disk_checkpoint_salvage(struct disk_set *set, const struct disk *device,
 			     void (*done)(void *ctx, const Vx__Checkpoint *checkpoint), void *ctx);
 
-/* For the scan, in a worker thread: fills in the remnant of a device without a label. */
-void disk_remnant_read(struct disk_io *io, struct disk *device);
+/* For the scan, in a worker thread: fills in device->salvaged of a device without a label. */
+void disk_salvage_ids(struct disk_io *io, struct disk *device);
 
 /* For the scan: logs each device that has lost its label since the scan before. */
 void disk_log_lost_labels(const struct disk_set *set, struct disk *const *before, size_t count);

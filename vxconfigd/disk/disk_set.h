@@ -23,7 +23,7 @@ struct label_read {
 	size_t index;
 	bool contents; /* as for disk_scan_contents() */
 	char *excluded; /* disk_excluded_list() */
-	char *doubts; /* those of the set */
+	char *splits; /* those of the set */
 	bool own; /* the result: the path is a volume of this node, or lies on one */
 	LIST_ENTRY(label_read) next;
 };
@@ -53,7 +53,7 @@ struct disk_set {
 	LIST_HEAD(, label_read) reads; /* all that are under way, given up or not */
 	LIST_HEAD(, disk_setup_mark) setups;
 	LIST_HEAD(, history_pin) pins; /* disk_history.h */
-	char *doubts; /* the groups whose copies a scan reads, one id in a line; NULL: none */
+	char *splits; /* the groups whose copies a scan reads, one id in a line; NULL: none */
 
 	/* the scan that runs */
 	bool scanning, again;

@@ -10,16 +10,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/limits.h"
-#include "base/paths.h"
 #include "base/device/sysfs.h"
 #include "base/device/volume_facts.h"
+#include "base/limits.h"
+#include "base/paths.h"
 
 #define MULTIPATH_WWIDS "/etc/multipath/wwids"
 
 struct stack_search {
 	int depth_left;
-	char *name; /* gets GROUP/VOLUME if that is known; NULL: nobody asks */
+	char *name; /* gets GROUP/VOLUME if that is known; may be NULL */
 };
 
 /* The searches call each other down the stack; depth_left ends them. */
@@ -46,8 +46,7 @@ static bool stack_path_is_own(const char *path, struct stack_search *search)
 	       stack_dir_is_own(search, dir);
 }
 
-/* sysfs does not name the server of a ublk device. vxiod keeps a private node for each of its own.
- */
+/* sysfs does not name the server of a ublk device, but vxiod has a device node for its own. */
 static bool stack_is_own_ublk(const char *dir, char *out_name)
 {
 	char path[PATH_MAX];

@@ -46,7 +46,7 @@ static bool udev_mark_is_outdated(sd_device *device, dev_t number, const struct 
 		disk_udev_digest(label, digest);
 		return strcmp(probed, digest) != 0;
 	}
-	/* The rules were installed after the device appeared, or not at all: one event tells. */
+	/* The udev rules came after the device, or are missing. One change event shows which. */
 	return label->diskid[0] != '\0' && udev_is_first_request(number);
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Watches the disks of a group for signs of another owner's life. */
+/* Watches the disks of a group to find out whether another owner is alive. */
 #include "vxconfigd/disk/disk_watch.h"
 
 #include <stdio.h>

@@ -24,11 +24,9 @@ struct heartbeat {
 /* Returns false if the label gives the heartbeat's blocks to something else. */
 bool heartbeat_fits(const struct private_layout *layout);
 
-/* Returns the heartbeat of both blocks, or none unless they are two consecutive ones of this disk.
- */
+/* Returns the newer heartbeat, or none unless the blocks have two consecutive ones of the disk. */
 struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid);
-/* Fills both blocks: that of index count % 2 with this heartbeat, the other with its predecessor.
- */
+/* Puts this heartbeat into the block count % 2, and its predecessor into the other one. */
 void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_blocks);
 
 /* Returns true if found is wanted, or a later heartbeat of the same series. */

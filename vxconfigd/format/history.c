@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 
@@ -30,7 +30,7 @@ static bool list_has(char *const *list, size_t count, const char *diskid)
 	return false;
 }
 
-static bool has_content(const struct history_disk *disk)
+static bool has_config(const struct history_disk *disk)
 {
 	return disk->copy != NULL && disk->copy->epoch != 0;
 }
@@ -48,12 +48,12 @@ static size_t position_of_id(const Vx__History *history, uint64_t id)
 	return id == 0 ? 0 : POSITION_UNKNOWN;
 }
 
-/* The label follows the copy, and a disk that holds no copy any more keeps its last one. */
+/* A label is written after the copy, and a disk that no longer holds a copy keeps its old one. */
 static size_t position_of(const Vx__History *history, const struct history_disk *disk)
 {
 	size_t of_label = position_of_id(history, disk->history_id);
 	size_t of_copy =
-		has_content(disk) ? position_of_id(history, history_id(disk->copy->history)) : 0;
+		has_config(disk) ? position_of_id(history, history_id(disk->copy->history)) : 0;
 
 	return of_label > of_copy || (of_label != 0 && of_label == fork_count(history)) ? of_label
 											: of_copy;
@@ -64,7 +64,7 @@ static bool copy_is_newer(const Vx__CopySummary *copy, uint64_t epoch, uint64_t 
 	return copy->epoch > epoch || (copy->epoch == epoch && copy->seq > seq);
 }
 
-/* Returns true if the disk's copy shows that the missing disks did not go on with its help. */
+/* Returns true if the disk was missing at the fork, and its copy was not written elsewhere. */
 static bool is_witness(const Vx__History *history, size_t index, const struct history_disk *disk)
 {
 	const Vx__Fork *fork = history->fork[index];
@@ -72,8 +72,8 @@ static bool is_witness(const Vx__History *history, size_t index, const struct hi
 
 	return position != POSITION_UNKNOWN &&
 	       list_has(fork->holder, fork->n_holder, disk->diskid) &&
-	       (position > index || (has_content(disk) &&
-				     !copy_is_newer(disk->copy, fork->base_epoch, fork->base_seq)));
+	       (position > index ||
+		(has_config(disk) && !copy_is_newer(disk->copy, fork->base_epoch, fork->base_seq)));
 }
 
 static bool is_proven_behind(const Vx__History *history, size_t fork_index,
@@ -103,7 +103,7 @@ enum history_verdict history_judge(const Vx__History *history, const struct hist
 		const Vx__Fork *fork = history->fork[i];
 
 		/* This holds also for a disk that the other side has added since. */
-		if (has_content(disk) &&
+		if (has_config(disk) &&
 		    copy_is_newer(disk->copy, fork->base_epoch, fork->base_seq)) {
 			return HISTORY_DIVERGED;
 		}
@@ -165,8 +165,8 @@ bool history_choose(const struct history_disk *disks, size_t count,
 	for (size_t i = 0; i < count; i++) {
 		const Vx__CopySummary *copy = disks[i].copy;
 
-		has_any |= has_content(&disks[i]);
-		if (!has_content(&disks[i]) ||
+		has_any |= has_config(&disks[i]);
+		if (!has_config(&disks[i]) ||
 		    (*out_copy != NULL &&
 		     history_id((*out_copy)->history) == history_id(copy->history)) ||
 		    !history_fits(copy->history, disks, count)) {
@@ -183,13 +183,13 @@ bool history_choose(const struct history_disk *disks, size_t count,
 const Vx__CopySummary *history_side(const struct history_disk *disks, size_t count, size_t index)
 {
 	const struct history_disk *disk = &disks[index];
-	bool copy_leads = has_content(disk) &&
+	bool copy_leads = has_config(disk) &&
 			  position_of_id(disk->copy->history, disk->history_id) != POSITION_UNKNOWN;
 	uint64_t id = copy_leads ? history_id(disk->copy->history) : disk->history_id;
 	const Vx__CopySummary *newest = NULL;
 
 	for (size_t i = 0; i < count; i++) {
-		if (has_content(&disks[i]) && history_id(disks[i].copy->history) == id &&
+		if (has_config(&disks[i]) && history_id(disks[i].copy->history) == id &&
 		    (newest == NULL || copy_is_newer(disks[i].copy, newest->epoch, newest->seq))) {
 			newest = disks[i].copy;
 		}

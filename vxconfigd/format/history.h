@@ -25,8 +25,7 @@ struct history_disk {
 
 enum history_verdict {
 	HISTORY_SHARED,	  /* It is up to date, or merely behind. */
-	HISTORY_UNPROVEN, /* It may have been used elsewhere; only disks that are away could tell.
-			   */
+	HISTORY_UNPROVEN, /* Only missing disks could tell whether it was used elsewhere. */
 	HISTORY_DIVERGED, /* It has been used elsewhere. */
 };
 

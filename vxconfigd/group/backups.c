@@ -28,7 +28,7 @@ struct waiter {
 struct batch {
 	struct worker_job job;
 	struct backups *backups;
-	struct backup_round round;
+	struct backup_pass pass;
 	size_t weight;
 	struct waiter *waiter;
 	size_t waiter_count;
@@ -39,7 +39,7 @@ struct batch {
 
 struct backups {
 	struct configd *configd;
-	struct worker *worker;	      /* its own, for a file system may hang */
+	struct worker *worker;	      /* not shared, because a file system may hang */
 	struct backup_writer *writer; /* only that thread uses it */
 	struct batch *next;	      /* collects the changes */
 	bool writing, resting;
@@ -83,9 +83,9 @@ static struct backup_change *batch_add(struct batch *batch, const struct group *
 	struct backup_change change = { .time_ms = clock_wall_ms() };
 
 	memcpy(change.dgid, group->dgid, sizeof(change.dgid));
-	PROTO_ADD(batch->round.change, batch->round.count, change);
+	PROTO_ADD(batch->pass.change, batch->pass.count, change);
 	batch->weight += 1 + records / RECORDS_A_CHANGE;
-	return &batch->round.change[batch->round.count - 1];
+	return &batch->pass.change[batch->pass.count - 1];
 }
 
 static bool author_is_daemon(const Vx__Author *author)
@@ -94,7 +94,7 @@ static bool author_is_daemon(const Vx__Author *author)
 	       strncmp(author->command_line, CONFIGD_NAME " ", strlen(CONFIGD_NAME " ")) == 0;
 }
 
-/* Of several requests that share a transaction, one that a person typed is named. */
+/* If a transaction has several requests, the backup names one that a user has issued. */
 static void change_set_author(struct backup_change *change, const Vx__Propose *propose)
 {
 	const Vx__Author *author = propose != NULL ? propose->author : NULL;
@@ -175,7 +175,7 @@ static void batch_run(struct worker_job *job)
 	struct batch *batch = (struct batch *)job;
 	uint64_t start_ms = clock_ms();
 
-	batch->error = backup_writer_run(batch->backups->writer, &batch->round, batch->reason);
+	batch->error = backup_writer_run(batch->backups->writer, &batch->pass, batch->reason);
 	batch->took_ms = clock_ms() - start_ms;
 }
 
@@ -235,7 +235,7 @@ static void backups_submit(struct backups *backups, void (*run)(struct worker_jo
 	struct batch *batch = backups_next(backups);
 
 	for (size_t i = 0; disk_set_known_at(disks, i) != NULL; i++) {
-		PROTO_ADD(batch->round.disk, batch->round.disk_count,
+		PROTO_ADD(batch->pass.disk, batch->pass.disk_count,
 			  proto_clone(disk_set_known_at(disks, i)));
 	}
 	batch->job.run = run;
@@ -269,7 +269,7 @@ bool backups_flush(struct configd *configd, bool rewrite,
 		return false;
 	}
 	PROTO_ADD(batch->waiter, batch->waiter_count, waiter);
-	batch->round.rewrite |= rewrite;
+	batch->pass.rewrite |= rewrite;
 	backups_kick(backups);
 	return true;
 }

@@ -6,12 +6,11 @@
 #include "vxconfigd/group/configd.h"
 
 struct group_context {
-	TAILQ_HEAD(load_list, group_load_call)
-	loads;			  /* that vxiod has not answered, oldest first */
-	uint64_t load_serial;	  /* of the last load that was sent to vxiod */
-	Vx__CfgState *noted;	  /* what the run directory says of the groups; NULL: unknown */
-	unsigned int disk_writes; /* label writes in flight */
-	int memory_error;	  /* of the last write of the state file, as it was logged */
+	TAILQ_HEAD(, group_load_call) loads; /* unanswered, oldest first */
+	uint64_t load_serial;		     /* of the last load sent to vxiod */
+	Vx__CfgState *noted;		     /* the saved runtime state; NULL: unknown */
+	unsigned int disk_writes;	     /* label writes in flight */
+	int memory_error;		     /* last logged error of the state file */
 	struct group_claims claims;
 	struct backups *backups;
 };

@@ -2,7 +2,7 @@
 /* The condition and the back-off for rewriting a config copy. */
 #include "vxconfigd/group/copy_repair.h"
 
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
@@ -28,8 +28,8 @@ bool copy_repair_is_due(const struct group *group)
 		}
 		count += dm->nconfig;
 	}
-	return 2 * copies_count_current(copies) >=
-	       count; /* with fewer, the write could not succeed */
+	/* With fewer current copies the write could not succeed. */
+	return 2 * copies_count_current(copies) >= count;
 }
 
 void copy_repair_note_attempt(struct copy_repair *repair, uint64_t now_ms)

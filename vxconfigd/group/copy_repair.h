@@ -13,8 +13,7 @@ struct copy_repair {
 	uint32_t pause_ms; /* after the last attempt; 0: there was none lately */
 };
 
-/* Returns true if a copy is out of date, all disks with copies are accessible, and no pause runs.
- */
+/* Returns true if a copy is outdated, all disks with copies are accessible, and no pause runs. */
 bool copy_repair_is_due(const struct group *group);
 
 /* Begins the pause after an attempt. It doubles for as long as the attempts follow each other. */

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/feature.h"
@@ -37,8 +37,7 @@ static bool access_is_new(struct cview *cluster, const Vx__DiskAccess *report)
 	return self == NULL || self->access == NULL || !proto_equal(self->access, report);
 }
 
-/* A vxconfigd that was restarted has no reports, so they are repeated for as long as they matter.
- */
+/* A restarted vxconfigd has no reports, so the members repeat theirs while one misses a disk. */
 static bool access_is_due(struct cview *cluster, const Vx__DiskAccess *report)
 {
 	bool due = access_is_new(cluster, report);

@@ -152,7 +152,7 @@ void group_remove(struct group *group)
 		disk_history_unpin(group->configd->disks, group->dgid);
 	}
 	backups_note_removal(group);
-	group_lease_review(group->configd, group->dgid);
+	group_lease_drop_unused(group->configd, group->dgid);
 	loop_timer_cancel(&group->timer);
 	revision_free(group->config, group->pending.after);
 	owner_index_free(&group->owners);

@@ -19,8 +19,7 @@ struct group_claims {
 	char failure[VX_REASON_MAX]; /* logged last */
 };
 
-/* Call after a scan, and after a group was loaded or removed. It sends only a list that changed.
- */
+/* Sends vxiod the list if it has changed, as it may by a scan, or a group's load or removal. */
 void group_claims_update(struct configd *configd);
 
 #endif

@@ -102,12 +102,12 @@ const char *group_of_lost_label(struct configd *configd, const struct disk *disk
 	if (group != NULL) {
 		return group->name;
 	}
-	group = group_find_on_node(configd, disk->remnant.dgid);
-	if ((group != NULL && group->config != NULL) || disk->remnant.dgid[0] == '\0' ||
-	    disk_is_seen(configd->disks, disk->remnant.diskid)) {
+	group = group_find_on_node(configd, disk->salvaged.dgid);
+	if ((group != NULL && group->config != NULL) || disk->salvaged.dgid[0] == '\0' ||
+	    disk_is_seen(configd->disks, disk->salvaged.diskid)) {
 		return NULL;
 	}
-	return memory_get(configd->memory, disk->remnant.dgid, &known) ? known.name : NULL;
+	return memory_get(configd->memory, disk->salvaged.dgid, &known) ? known.name : NULL;
 }
 
 int group_may_take(const struct group *group, const char *diskid, const char *name, bool label_read,

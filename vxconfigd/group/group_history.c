@@ -57,8 +57,8 @@ static const Vx__CopySummary *side_forced_last(const struct disk_family *family)
 	return best;
 }
 
-int group_history_settle(struct configd *configd, const char *dgid, const Vx__Request *request,
-			 char *out_reason)
+int group_history_pin(struct configd *configd, const char *dgid, const Vx__Request *request,
+		      char *out_reason)
 {
 	const char *name = request != NULL ? request_flags(request).select_copy : NULL;
 	struct disk_family family = disk_family_find(configd->disks, dgid);
@@ -146,7 +146,7 @@ void group_history_fork(struct configd *configd, Vx__Config *config, uint64_t ba
 	disk_family_free(&family);
 }
 
-Vx__History *group_history_tell(const struct configd *configd, const char *dgid)
+Vx__History *group_history_copy(const struct configd *configd, const char *dgid)
 {
 	const Vx__History *pinned = disk_history_pinned(configd->disks, dgid);
 
@@ -160,7 +160,7 @@ static void history_add_label(struct group_labels *labels, const Vx__Config *con
 	labels->relabel[labels->count - 1].label.history = history_id(config->dg->history);
 }
 
-/* D39: the other side of a fork has removed the disk, and this side is not about to. */
+/* D39: returns true if only the other side of a fork has removed the disk from the group. */
 static bool history_takes_back(struct configd *configd, const Vx__Config *config,
 			       const struct disk *disk)
 {
@@ -189,8 +189,7 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 			continue;
 		}
 		if (disk->label.history != id) {
-			/* The disk has missed a forced import, so it may still name the former
-			 * owner. */
+			/* Having missed a forced import, the label may name the former owner. */
 			group_labels_own(labels, config, dm);
 			history_add_label(labels, config, diskid);
 			lacks_id = true;
@@ -198,7 +197,7 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 			witness = diskid;
 		}
 	}
-	/* D48: a disk that refuses its label is excused only if another one takes it. */
+	/* D48: a disk may refuse its label only if the label of another one is written too. */
 	if (lacks_id && witness != NULL) {
 		history_add_label(labels, config, witness);
 	}
@@ -212,7 +211,7 @@ static void history_on_kept(void *ctx, int error, const char *reason)
 	}
 }
 
-void group_history_keep(struct configd *configd)
+void group_history_update_labels(struct configd *configd)
 {
 	struct group_labels labels;
 

@@ -9,28 +9,26 @@
 bool group_history_is_chosen(const Vx__Request *request);
 
 /*
- * D40: pins the history of a group that no node runs: the one that its disks allow, or the one that
- * the request chooses. Returns 0, or an error with a text in out_reason (VX_REASON_MAX).
+ * D40: pins the history of a group that no node has loaded: the one that its disks allow, or the
+ * one that the request chooses. Returns 0, or an error with a text in out_reason (VX_REASON_MAX).
  */
-int group_history_settle(struct configd *configd, const char *dgid, const Vx__Request *request,
-			 char *out_reason);
+int group_history_pin(struct configd *configd, const char *dgid, const Vx__Request *request,
+		      char *out_reason);
 
-/* D38: records a forced import in the configuration, of which base_seq is the last known version.
- */
+/* D38: records a forced import in the configuration, whose last known version is base_seq. */
 void group_history_fork(struct configd *configd, Vx__Config *config, uint64_t base_seq,
 			bool is_chosen);
 
 /* Returns a copy of the group's history for a message, or NULL if this node does not know it. */
-Vx__History *group_history_tell(const struct configd *configd, const char *dgid);
+Vx__History *group_history_copy(const struct configd *configd, const char *dgid);
 
 /* Adds the labels of accessible disks that do not name the configuration's history yet. */
 void group_history_label(struct group_labels *labels, const Vx__Config *config);
 
 /* The master writes the labels of disks that have come back. */
-void group_history_keep(struct configd *configd);
+void group_history_update_labels(struct configd *configd);
 
-/* D56: returns true, with a reason, if a missing disk was last seen with a fork that config lacks.
- */
+/* D56: returns true, and why, if a missing disk last had a fork that config lacks. */
 bool group_history_is_old_side(const struct configd *configd, const Vx__Config *config,
 			       char *out_reason);
 

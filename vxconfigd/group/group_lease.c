@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * This host's tenure of a disk group.
+ * The leases of this host on the disks of a group.
  *
  *     IDLE -> (WATCHING -> IDLE ->) BIDDING -> HELD
  */
@@ -12,7 +12,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -22,18 +22,13 @@
 /* An import adds members and an outcome to the checkpoint, which must still fit. */
 #define CHECKPOINT_SLACK_BYTES (UINT64_C(4) * VX_BLOCK)
 
-enum group_lease_stage {
-	GROUP_LEASE_IDLE,
-	GROUP_LEASE_WATCHING,
-	GROUP_LEASE_BIDDING,
-	GROUP_LEASE_HELD
-};
+enum lease_stage { STAGE_IDLE, STAGE_WATCHING, STAGE_BIDDING, STAGE_HELD };
 
 struct group_lease {
 	LIST_ENTRY(group_lease) link;
 	struct configd *configd; /* the private one, if the daemon has both */
 	char dgid[DISK_ID_SIZE];
-	enum group_lease_stage stage;
+	enum lease_stage stage;
 	unsigned int users;
 	void (*ready)(void *ctx);
 	void *ready_ctx;
@@ -44,7 +39,7 @@ struct group_lease {
 
 	struct lease_claim claim;
 	bool has_no_room; /* the configuration of an older release fills the lease blocks */
-	Vx__IodLease *told;
+	Vx__IodLease *sent;
 	bool has_lost;
 	uint64_t rival_counts, rival_seen_ms;
 };
@@ -58,35 +53,35 @@ struct group_leases *group_leases_create(void)
 	return all;
 }
 
-static struct group_lease *group_lease_find(const struct configd *configd, const char *dgid)
+static struct group_lease *lease_find(const struct configd *configd, const char *dgid)
 {
-	struct group_lease *group_lease =
+	struct group_lease *lease =
 		configd->group_leases != NULL ? LIST_FIRST(&configd->group_leases->list) : NULL;
 
-	while (group_lease != NULL && strcmp(group_lease->dgid, dgid) != 0) {
-		group_lease = LIST_NEXT(group_lease, link);
+	while (lease != NULL && strcmp(lease->dgid, dgid) != 0) {
+		lease = LIST_NEXT(lease, link);
 	}
-	return group_lease;
+	return lease;
 }
 
-static struct group_lease *group_lease_get(struct configd *configd, const char *dgid)
+static struct group_lease *lease_get(struct configd *configd, const char *dgid)
 {
-	struct group_lease *group_lease = group_lease_find(configd, dgid);
+	struct group_lease *lease = lease_find(configd, dgid);
 
-	if (group_lease == NULL) {
-		group_lease = record_alloc(1, sizeof(*group_lease));
-		group_lease->configd = configd->is_private ? configd : configd->sibling;
-		group_lease->claim = configd->group_leases->no_claim;
-		snprintf(group_lease->dgid, sizeof(group_lease->dgid), "%s", dgid);
-		LIST_INSERT_HEAD(&configd->group_leases->list, group_lease, link);
+	if (lease == NULL) {
+		lease = record_alloc(1, sizeof(*lease));
+		lease->configd = configd->is_private ? configd : configd->sibling;
+		lease->claim = configd->group_leases->no_claim;
+		snprintf(lease->dgid, sizeof(lease->dgid), "%s", dgid);
+		LIST_INSERT_HEAD(&configd->group_leases->list, lease, link);
 	}
-	return group_lease;
+	return lease;
 }
 
-/* ---- telling vxiod ---- */
+/* ---- messages to vxiod ---- */
 
 /* A vxiod of an older release knows no leases, and protects the group as that release did. */
-static void lease_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
+static void lease_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
 	(void)ctx, (void)answer;
 	if (error != 0 && error != -VX_E_PROTO && error != -VX_E_NODAEMON) {
@@ -109,7 +104,7 @@ static void lease_release(const struct configd *configd, const char *dgid)
 	Vx__IodLease request = VX__IOD_LEASE__INIT;
 
 	request.dgid = (char *)dgid;
-	lease_send(configd, &request, lease_on_told, NULL);
+	lease_send(configd, &request, lease_on_reply, NULL);
 }
 
 static void request_add_disk(Vx__IodLease *request, const char *diskid, const struct disk *device,
@@ -129,15 +124,15 @@ static void request_add_disk(Vx__IodLease *request, const char *diskid, const st
 }
 
 /* Without a configuration the labels name the disks. */
-static Vx__IodLease *request_make(const struct group_lease *group_lease, const Vx__Config *config)
+static Vx__IodLease *request_make(const struct group_lease *lease, const Vx__Config *config)
 {
-	const struct disk_set *disks = group_lease->configd->disks;
+	const struct disk_set *disks = lease->configd->disks;
 	Vx__IodLease *request = PROTO_NEW(vx__iod_lease, Vx__IodLease);
 
-	proto_string_set(&request->dgid, group_lease->dgid);
-	proto_string_set(&request->host, group_lease->configd->host);
-	request->holder = group_lease->claim.holder;
-	request->generation = group_lease->claim.generation;
+	proto_string_set(&request->dgid, lease->dgid);
+	proto_string_set(&request->host, lease->configd->host);
+	request->holder = lease->claim.holder;
+	request->generation = lease->claim.generation;
 	if (config != NULL) {
 		for_each_disk (dm, config) {
 			request_add_disk(request, dm->diskid, disk_by_id(disks, dm->diskid),
@@ -148,76 +143,74 @@ static Vx__IodLease *request_make(const struct group_lease *group_lease, const V
 	for (size_t i = 0; i < disk_count(disks); i++) {
 		const struct disk *device = disk_at(disks, i);
 
-		if (disk_is_of_group(device, group_lease->dgid)) {
+		if (disk_is_of_group(device, lease->dgid)) {
 			request_add_disk(request, device->label.diskid, device, false);
 		}
 	}
 	return request;
 }
 
-static void group_lease_tell(struct group_lease *group_lease, const Vx__Config *config)
+static void lease_send_disks(struct group_lease *lease, const Vx__Config *config)
 {
-	Vx__IodLease *request = request_make(group_lease, config);
+	Vx__IodLease *request = request_make(lease, config);
 
-	if (!group_lease->has_no_room &&
-	    (group_lease->told == NULL || !proto_equal(request, group_lease->told))) {
-		lease_send(group_lease->configd, request, lease_on_told, NULL);
+	if (!lease->has_no_room && (lease->sent == NULL || !proto_equal(request, lease->sent))) {
+		lease_send(lease->configd, request, lease_on_reply, NULL);
 	}
-	proto_free(group_lease->told);
-	group_lease->told = request;
+	proto_free(lease->sent);
+	lease->sent = request;
 }
 
-static void group_lease_give_up(struct group_lease *group_lease)
+static void lease_give_up(struct group_lease *lease)
 {
-	if (group_lease->claim.generation != 0 && iod_connection(group_lease->configd->iod) != 0) {
-		lease_release(group_lease->configd, group_lease->dgid);
+	if (lease->claim.generation != 0 && iod_connection(lease->configd->iod) != 0) {
+		lease_release(lease->configd, lease->dgid);
 	}
-	proto_free(group_lease->told);
-	group_lease->told = NULL;
-	group_lease->claim.generation = 0;
-	group_lease->stage = GROUP_LEASE_IDLE;
-	group_lease->watch = WATCH_NOT_DONE;
+	proto_free(lease->sent);
+	lease->sent = NULL;
+	lease->claim.generation = 0;
+	lease->stage = STAGE_IDLE;
+	lease->watch = WATCH_NOT_DONE;
 }
 
-/* ---- its life ---- */
+/* ---- lifetime ---- */
 
 bool group_lease_is_busy(const struct configd *configd, const char *dgid)
 {
-	const struct group_lease *group_lease = group_lease_find(configd, dgid);
+	const struct group_lease *lease = lease_find(configd, dgid);
 
-	return group_lease != NULL && (group_lease->stage == GROUP_LEASE_WATCHING ||
-				       group_lease->stage == GROUP_LEASE_BIDDING);
+	return lease != NULL && (lease->stage == STAGE_WATCHING || lease->stage == STAGE_BIDDING);
 }
 
 bool group_lease_is_held(const struct configd *configd, const char *dgid)
 {
-	const struct group_lease *group_lease = group_lease_find(configd, dgid);
+	const struct group_lease *lease = lease_find(configd, dgid);
 
-	return group_lease != NULL && group_lease->stage == GROUP_LEASE_HELD;
+	return lease != NULL && lease->stage == STAGE_HELD;
 }
 
-void group_lease_review(struct configd *configd, const char *dgid)
+void group_lease_drop_unused(struct configd *configd, const char *dgid)
 {
-	struct group_lease *group_lease = group_lease_find(configd, dgid);
+	struct group_lease *lease = lease_find(configd, dgid);
 
-	if (group_lease == NULL || group_lease->users > 0 || group_lease_is_busy(configd, dgid) ||
-	    group_find(group_lease->configd, dgid) != NULL) {
+	if (lease == NULL || lease->users > 0 || group_lease_is_busy(configd, dgid) ||
+	    group_find(lease->configd, dgid) != NULL) {
 		return;
 	}
-	group_lease_give_up(group_lease);
-	LIST_REMOVE(group_lease, link);
-	free(group_lease);
+	lease_give_up(lease);
+	LIST_REMOVE(lease, link);
+	free(lease);
 }
 
 void group_lease_use(struct configd *configd, const char *dgid)
 {
-	group_lease_get(configd, dgid)->users++;
+	lease_get(configd, dgid)->users++;
 }
 
 void group_lease_unuse(struct configd *configd, const char *dgid)
 {
-	group_lease_get(configd, dgid)->users--;
-	group_lease_review(configd, dgid);
+	lease_get(configd, dgid)->users--;
+	group_lease_drop_unused(configd, dgid);
 }
 
 void group_leases_reset(struct configd *configd, const Vx__CfgState *notes)
@@ -228,30 +221,29 @@ void group_leases_reset(struct configd *configd, const Vx__CfgState *notes)
 		return;
 	}
 	configd->group_leases->connection = connection;
-	for (struct group_lease *group_lease = LIST_FIRST(&configd->group_leases->list);
-	     group_lease != NULL; group_lease = LIST_NEXT(group_lease, link)) {
-		if (group_lease->stage == GROUP_LEASE_HELD) {
-			group_lease_give_up(group_lease);
+	for (struct group_lease *lease = LIST_FIRST(&configd->group_leases->list); lease != NULL;
+	     lease = LIST_NEXT(lease, link)) {
+		if (lease->stage == STAGE_HELD) {
+			lease_give_up(lease);
 		}
 	}
 	if (connection != 0) {
-		lease_release(configd,
-			      ""); /* A killed vxconfigd may have been importing a group. */
+		/* A killed vxconfigd may have been importing a group. */
+		lease_release(configd, "");
 	}
 	for (size_t i = 0; notes != NULL && i < notes->n_group; i++) {
 		if (notes->group[i]->lease_generation != 0) {
-			struct group_lease *group_lease =
-				group_lease_get(configd, notes->group[i]->dgid);
+			struct group_lease *lease = lease_get(configd, notes->group[i]->dgid);
 
-			group_lease->claim.generation = notes->group[i]->lease_generation;
-			group_lease->stage = GROUP_LEASE_HELD;
-			group_lease->watch = WATCH_SILENT;
-			group_lease_tell(group_lease, NULL);
+			lease->claim.generation = notes->group[i]->lease_generation;
+			lease->stage = STAGE_HELD;
+			lease->watch = WATCH_SILENT;
+			lease_send_disks(lease, NULL);
 		}
 	}
 }
 
-/* ---- the way in ---- */
+/* ---- acquiring the leases ---- */
 
 static uint64_t generation_highest(const struct disk_set *disks, const char *dgid)
 {
@@ -269,10 +261,10 @@ static uint64_t generation_highest(const struct disk_set *disks, const char *dgi
 
 static enum owner_leases leases_found(const struct configd *configd, const char *dgid)
 {
-	const struct group_lease *group_lease = group_lease_find(configd, dgid);
+	const struct group_lease *lease = lease_find(configd, dgid);
 
-	if (group_lease != NULL && group_lease->claim.generation != 0) {
-		return group_lease->leases_before;
+	if (lease != NULL && lease->claim.generation != 0) {
+		return lease->leases_before;
 	}
 	if (disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder) !=
 	    NULL) {
@@ -281,14 +273,15 @@ static enum owner_leases leases_found(const struct configd *configd, const char 
 	return generation_highest(configd->disks, dgid) != 0 ? LEASES_FREE : LEASES_NONE;
 }
 
-void group_lease_judge(struct configd *configd, const char *dgid, const struct copies_found *found,
-		       const struct owner_wish *wish, bool clones, struct owner_ruling *out_ruling)
+void group_lease_check_owner(struct configd *configd, const char *dgid,
+			     const struct copies_found *found, const struct owner_intent *intent,
+			     bool clones, struct owner_decision *out_decision)
 {
-	const struct group_lease *group_lease = group_lease_find(configd, dgid);
+	const struct group_lease *lease = lease_find(configd, dgid);
 	const struct disk_label **labels =
 		record_alloc(disk_count(configd->disks) + 1, sizeof(const struct disk_label *));
 	struct owner_facts facts = {
-		.wish = *wish,
+		.intent = *intent,
 		.host = configd->host,
 		.host_id = configd->group_leases->identity.id,
 		.cluster = configd->is_private ? NULL : configd->cluster.cluster,
@@ -296,7 +289,7 @@ void group_lease_judge(struct configd *configd, const char *dgid, const struct c
 		.is_in_use = found != NULL && found->durable_count > 0,
 		.label = labels,
 		.leases = leases_found(configd, dgid),
-		.watch = group_lease != NULL ? group_lease->watch : WATCH_NOT_DONE,
+		.watch = lease != NULL ? lease->watch : WATCH_NOT_DONE,
 	};
 
 	for (size_t i = 0; i < disk_count(configd->disks); i++) {
@@ -307,27 +300,27 @@ void group_lease_judge(struct configd *configd, const char *dgid, const struct c
 			labels[facts.label_count++] = &disk->read_label;
 		}
 	}
-	owner_decide(&facts, out_ruling);
+	owner_decide(&facts, out_decision);
 	free((void *)labels);
 }
 
 void group_lease_when_ready(struct configd *configd, const char *dgid, void (*done)(void *ctx),
 			    void *ctx)
 {
-	struct group_lease *group_lease = group_lease_get(configd, dgid);
+	struct group_lease *lease = lease_get(configd, dgid);
 
-	group_lease->ready = done;
-	group_lease->ready_ctx = ctx;
+	lease->ready = done;
+	lease->ready_ctx = ctx;
 }
 
-static void group_lease_resume(struct group_lease *group_lease)
+static void lease_resume(struct group_lease *lease)
 {
-	struct configd *configd = group_lease->configd;
-	void (*ready)(void *ctx) = group_lease->ready;
-	void *ctx = group_lease->ready_ctx;
+	struct configd *configd = lease->configd;
+	void (*ready)(void *ctx) = lease->ready;
+	void *ctx = lease->ready_ctx;
 
-	group_lease->ready = NULL;
-	group_lease_review(configd, group_lease->dgid);
+	lease->ready = NULL;
+	group_lease_drop_unused(configd, lease->dgid);
 	configd->ops->txn_idle(configd);
 	configd->ops->txn_idle(configd->sibling);
 	if (ready != NULL) {
@@ -335,26 +328,26 @@ static void group_lease_resume(struct group_lease *group_lease)
 	}
 }
 
-static void group_lease_on_watched(void *ctx, bool is_alive)
+static void lease_on_watched(void *ctx, bool is_alive)
 {
-	struct group_lease *group_lease = ctx;
+	struct group_lease *lease = ctx;
 
-	group_lease->stage = GROUP_LEASE_IDLE;
-	group_lease->watch = is_alive ? WATCH_ALIVE : WATCH_SILENT;
-	group_lease_resume(group_lease);
+	lease->stage = STAGE_IDLE;
+	lease->watch = is_alive ? WATCH_ALIVE : WATCH_SILENT;
+	lease_resume(lease);
 }
 
-static void group_lease_on_bid(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
+static void lease_on_bid(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
-	struct group_lease *group_lease = ctx;
+	struct group_lease *lease = ctx;
 
 	(void)reason, (void)answer;
-	group_lease->bid_error = error != -VX_E_PROTO ? error : 0;
-	group_lease->stage = GROUP_LEASE_HELD;
-	if (group_lease->bid_error != 0) {
-		group_lease_give_up(group_lease);
+	lease->bid_error = error != -VX_E_PROTO ? error : 0;
+	lease->stage = STAGE_HELD;
+	if (lease->bid_error != 0) {
+		lease_give_up(lease);
 	}
-	group_lease_resume(group_lease);
+	lease_resume(lease);
 }
 
 static bool config_leaves_room(const struct disk_set *disks, const Vx__Config *config)
@@ -375,81 +368,79 @@ static bool config_leaves_room(const struct disk_set *disks, const Vx__Config *c
 	return true;
 }
 
-static void group_lease_claim_next(struct group_lease *group_lease, const Vx__Config *config)
+static void lease_claim_next(struct group_lease *lease, const Vx__Config *config)
 {
-	struct configd *configd = group_lease->configd;
+	struct configd *configd = lease->configd;
 
-	group_lease->leases_before = leases_found(configd, group_lease->dgid);
-	group_lease->claim.generation = generation_highest(configd->disks, group_lease->dgid) + 1;
-	group_lease->has_no_room = !config_leaves_room(configd->disks, config);
-	group_lease->stage = GROUP_LEASE_HELD;
+	lease->leases_before = leases_found(configd, lease->dgid);
+	lease->claim.generation = generation_highest(configd->disks, lease->dgid) + 1;
+	lease->has_no_room = !config_leaves_room(configd->disks, config);
+	lease->stage = STAGE_HELD;
 }
 
-/* Any two hosts that get a majority of the copies have competed for one disk. */
-static void group_lease_bid(struct group_lease *group_lease, const Vx__Config *config,
-			    bool is_forced)
+/* A bid needs a majority of the disks with copies, so two hosts compete for at least one disk. */
+static void lease_bid(struct group_lease *lease, const Vx__Config *config, bool is_forced)
 {
-	Vx__IodLease *request = request_make(group_lease, config);
+	Vx__IodLease *request = request_make(lease, config);
 	uint32_t copies = 0;
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		copies += config->dm[i]->nconfig;
-		request->disk[i]->has_copy |=
-			is_forced; /* The import may have to move the copies (D48). */
+		/* A forced import may have to move the copies (D48). */
+		request->disk[i]->has_copy |= is_forced;
 	}
 	request->needed = is_forced ? 1 : copies / 2 + 1;
-	group_lease->stage = GROUP_LEASE_BIDDING;
-	lease_send(group_lease->configd, request, group_lease_on_bid, group_lease);
+	lease->stage = STAGE_BIDDING;
+	lease_send(lease->configd, request, lease_on_bid, lease);
 	proto_free(request);
 }
 
 bool group_lease_watch(struct configd *configd, const struct copies_found *found,
-		       const struct owner_wish *wish)
+		       const struct owner_intent *intent)
 {
 	const Vx__Dg *dg = found->config->dg;
-	struct group_lease *group_lease = group_lease_get(configd, dg->dgid);
-	struct owner_ruling ruling;
+	struct group_lease *lease = lease_get(configd, dg->dgid);
+	struct owner_decision decision;
 
-	group_lease_judge(configd, dg->dgid, found, wish, false, &ruling);
-	if (ruling.verdict == OWNER_MUST_WATCH && !group_lease_is_busy(configd, dg->dgid)) {
+	group_lease_check_owner(configd, dg->dgid, found, intent, false, &decision);
+	if (decision.verdict == OWNER_MUST_WATCH && !group_lease_is_busy(configd, dg->dgid)) {
 		log_info("dg=%s this host watches whether the former owner is alive", dg->name);
-		group_lease_give_up(group_lease);
-		group_lease->stage = GROUP_LEASE_WATCHING;
-		disk_watch(configd->disks, dg->dgid, group_lease->claim.holder,
-			   group_lease_on_watched, group_lease);
+		lease_give_up(lease);
+		lease->stage = STAGE_WATCHING;
+		disk_watch(configd->disks, dg->dgid, lease->claim.holder, lease_on_watched, lease);
 	}
 	return group_lease_is_busy(configd, dg->dgid);
 }
 
-int group_lease_enter(struct configd *configd, const struct copies_found *found,
-		      const struct owner_wish *wish, struct owner_ruling *out_ruling)
+int group_lease_acquire(struct configd *configd, const struct copies_found *found,
+			const struct owner_intent *intent, struct owner_decision *out_decision)
 {
 	const Vx__Dg *dg = found->config->dg;
-	struct group_lease *group_lease = group_lease_get(configd, dg->dgid);
-	int bid_error = group_lease->bid_error;
+	struct group_lease *lease = lease_get(configd, dg->dgid);
+	int bid_error = lease->bid_error;
 
-	*out_ruling = (struct owner_ruling){ .verdict = OWNER_MAY_TAKE };
-	group_lease->bid_error = 0;
-	if (bid_error != 0 || group_lease_watch(configd, found, wish)) {
+	*out_decision = (struct owner_decision){ .verdict = OWNER_MAY_TAKE };
+	lease->bid_error = 0;
+	if (bid_error != 0 || group_lease_watch(configd, found, intent)) {
 		return bid_error != 0 ? bid_error : -VX_E_AGAIN;
 	}
-	group_lease_judge(configd, dg->dgid, found, wish, false, out_ruling);
-	if (out_ruling->verdict != OWNER_MAY_TAKE) {
+	group_lease_check_owner(configd, dg->dgid, found, intent, false, out_decision);
+	if (out_decision->verdict != OWNER_MAY_TAKE) {
 		return -VX_E_OWNER;
 	}
-	if (group_lease->stage == GROUP_LEASE_HELD) {
+	if (lease->stage == STAGE_HELD) {
 		return 0;
 	}
-	group_lease_claim_next(group_lease, found->config);
-	if (group_lease->has_no_room) {
+	lease_claim_next(lease, found->config);
+	if (lease->has_no_room) {
 		return 0;
 	}
-	if (group_lease->leases_before == LEASES_OCCUPIED) {
+	if (lease->leases_before == LEASES_OCCUPIED) {
 		log_notice("dg=%s this host takes the leases, and waits until their former holder "
 			   "must have stopped",
 			   dg->name);
 	}
-	group_lease_bid(group_lease, found->config, found->error != 0 || wish->is_forced);
+	lease_bid(lease, found->config, found->error != 0 || intent->is_forced);
 	return -VX_E_AGAIN;
 }
 
@@ -457,76 +448,75 @@ int group_lease_enter(struct configd *configd, const struct copies_found *found,
 
 const struct lease_claim *group_lease_claim(const struct configd *configd, const char *dgid)
 {
-	const struct group_lease *group_lease = group_lease_find(configd, dgid);
+	const struct group_lease *lease = lease_find(configd, dgid);
 
-	if (!configd->is_private || (group_lease != NULL && group_lease->has_no_room) ||
+	if (!configd->is_private || (lease != NULL && lease->has_no_room) ||
 	    LIFE_MUTANT(D44_GUARD)) {
 		return NULL;
 	}
-	return group_lease != NULL ? &group_lease->claim : &configd->group_leases->no_claim;
+	return lease != NULL ? &lease->claim : &configd->group_leases->no_claim;
 }
 
-void group_lease_follow(struct configd *configd, const Vx__Config *config)
+void group_lease_set_disks(struct configd *configd, const Vx__Config *config)
 {
 	if (!configd->is_private) {
 		return;
 	}
 
-	struct group_lease *group_lease = group_lease_get(configd, config->dg->dgid);
+	struct group_lease *lease = lease_get(configd, config->dg->dgid);
 
-	if (group_lease->stage == GROUP_LEASE_IDLE) { /* A new group has had no former owner. */
-		group_lease_claim_next(group_lease, config);
+	if (lease->stage == STAGE_IDLE) { /* A new group has had no former owner. */
+		lease_claim_next(lease, config);
 	}
-	group_lease_tell(group_lease, config);
+	lease_send_disks(lease, config);
 }
 
 bool group_lease_has_lost(const struct configd *configd, const struct disk *disk)
 {
-	const struct group_lease *group_lease = group_lease_find(configd, disk->read_label.dgid);
+	const struct group_lease *lease = lease_find(configd, disk->read_label.dgid);
 
-	return group_lease != NULL && group_lease->stage == GROUP_LEASE_HELD &&
-	       lease_is_superseded(&disk->lease, group_lease->claim);
+	return lease != NULL && lease->stage == STAGE_HELD &&
+	       lease_is_superseded(&disk->lease, lease->claim);
 }
 
 void group_lease_note_loss(struct configd *configd, const char *dgid)
 {
-	struct group_lease *group_lease = group_lease_find(configd, dgid);
+	struct group_lease *lease = lease_find(configd, dgid);
 
-	if (group_lease != NULL && group_lease->stage == GROUP_LEASE_HELD) {
-		group_lease->has_lost = true;
+	if (lease != NULL && lease->stage == STAGE_HELD) {
+		lease->has_lost = true;
 	}
 }
 
-/* The rival must have fallen silent, and this host must still have most of the copies. */
+/* The other host must have stopped renewing, and this host must still have most of the copies. */
 void group_lease_regain(struct configd *configd, const Vx__Config *config)
 {
-	struct group_lease *group_lease = group_lease_find(configd, config->dg->dgid);
+	struct group_lease *lease = lease_find(configd, config->dg->dgid);
 	uint64_t rival_counts = 1;
 	int lead = 0;
 
-	if (group_lease == NULL || group_lease->stage != GROUP_LEASE_HELD) {
+	if (lease == NULL || lease->stage != STAGE_HELD) {
 		return;
 	}
 	for_each_disk (dm, config) {
 		const struct disk *disk = disk_by_id(configd->disks, dm->diskid);
 		bool is_lost = disk != NULL && group_lease_has_lost(configd, disk);
 
-		group_lease->has_lost |= is_lost;
+		lease->has_lost |= is_lost;
 		rival_counts += is_lost ? lease_newest(&disk->lease)->count : 0;
 		if (dm->nconfig) {
 			lead += disk != NULL && !is_lost ? 1 : -1;
 		}
 	}
-	if (!group_lease->has_lost || lead <= 0 || rival_counts != group_lease->rival_counts) {
-		group_lease->rival_counts = group_lease->has_lost ? rival_counts : 0;
-		group_lease->rival_seen_ms = clock_ms();
-	} else if (clock_ms() - group_lease->rival_seen_ms >= VX_LEASE_WAIT_MS) {
+	if (!lease->has_lost || lead <= 0 || rival_counts != lease->rival_counts) {
+		lease->rival_counts = lease->has_lost ? rival_counts : 0;
+		lease->rival_seen_ms = clock_ms();
+	} else if (clock_ms() - lease->rival_seen_ms >= VX_LEASE_WAIT_MS) {
 		log_notice("dg=%s this host bids again for the leases that it has lost",
 			   config->dg->name);
-		group_lease->has_lost = false;
-		group_lease->claim.generation =
-			generation_highest(configd->disks, group_lease->dgid) + 1;
+		lease->has_lost = false;
+		lease->claim.generation = generation_highest(configd->disks, lease->dgid) + 1;
 		group_notes_save(configd);
 	}
-	group_lease_tell(group_lease, config);
+	lease_send_disks(lease, config);
 }

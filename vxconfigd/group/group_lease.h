@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * This host's tenure of a disk group: it watches the former owner (T23), has vxiod bid for the
- * leases (D42), and keeps them while the group is private or an import is under way.
+ * The leases of this host on the disks of a group. The host watches the former owner (T23), has
+ * vxiod bid for the leases (D42), and keeps them while the group is private or an import runs.
  */
 #ifndef VX_VXCONFIGD_GROUP_GROUP_LEASE_H
 #define VX_VXCONFIGD_GROUP_GROUP_LEASE_H
@@ -20,37 +20,37 @@ struct group_leases {
 };
 
 struct group_leases *group_leases_create(void);
-/* Follows a new connection to vxiod, whose leases of the noted groups go on. */
+/* After a new connection to vxiod, keeps only the leases of the groups in the runtime state. */
 void group_leases_reset(struct configd *configd, const Vx__CfgState *notes);
 
-/* ---- the way in ---- */
+/* ---- acquiring the leases ---- */
 
-/* Asks owner_decide() with the last scan. found may be NULL; with clones their labels count. */
-void group_lease_judge(struct configd *configd, const char *dgid, const struct copies_found *found,
-		       const struct owner_wish *wish, bool clones, struct owner_ruling *out_ruling);
+/* Asks owner_decide() with the labels of the disks, or of their clones. found may be NULL. */
+void group_lease_check_owner(struct configd *configd, const char *dgid,
+			     const struct copies_found *found, const struct owner_intent *intent,
+			     bool clones, struct owner_decision *out_decision);
 /*
- * Takes the next step towards the group of found->config, and returns:
+ * Takes the next step to acquire the leases of found->config, and returns:
  *   0            this host has the leases, and had them before found was read;
  *   -VX_E_AGAIN  the caller reads the copies again when group_lease_is_busy() is false;
- *   -VX_E_OWNER  out_ruling says why not; if that is OWNER_MAY_TAKE, another bid has won;
+ *   -VX_E_OWNER  out_decision says why not; if that is OWNER_MAY_TAKE, another bid has won;
  *   or the error of the bid.
  * The caller has imported the group as a private one, or has called group_lease_use().
  */
-int group_lease_enter(struct configd *configd, const struct copies_found *found,
-		      const struct owner_wish *wish, struct owner_ruling *out_ruling);
-/* Begins only the watch of group_lease_enter(). Returns false if none is needed, or it has ended.
- */
+int group_lease_acquire(struct configd *configd, const struct copies_found *found,
+			const struct owner_intent *intent, struct owner_decision *out_decision);
+/* Begins only the watch of group_lease_acquire(). Returns true while that watch lasts. */
 bool group_lease_watch(struct configd *configd, const struct copies_found *found,
-		       const struct owner_wish *wish);
+		       const struct owner_intent *intent);
 bool group_lease_is_busy(const struct configd *configd, const char *dgid);
-/* Calls done() once when it is no longer busy. Waiting requests are resumed in any case. */
+/* Calls done() once the watch or the bid has ended. Waiting requests are resumed in any case. */
 void group_lease_when_ready(struct configd *configd, const char *dgid, void (*done)(void *ctx),
 			    void *ctx);
-/* An import keeps the tenure between these two. */
+/* An import keeps the leases between these two calls. */
 void group_lease_use(struct configd *configd, const char *dgid);
 void group_lease_unuse(struct configd *configd, const char *dgid);
 /* Releases the leases unless an import or a private group needs them. */
-void group_lease_review(struct configd *configd, const char *dgid);
+void group_lease_drop_unused(struct configd *configd, const char *dgid);
 
 /* ---- while a private group is imported ---- */
 
@@ -58,12 +58,12 @@ bool group_lease_is_held(const struct configd *configd, const char *dgid);
 /* Returns the claim under which the copies are written, or NULL if they need none (D44). */
 const struct lease_claim *group_lease_claim(const struct configd *configd, const char *dgid);
 /* Tells vxiod the disks of a configuration that it is about to load. */
-void group_lease_follow(struct configd *configd, const Vx__Config *config);
+void group_lease_set_disks(struct configd *configd, const Vx__Config *config);
 /* Returns true if the last scan shows that another host has taken this disk's lease. */
 bool group_lease_has_lost(const struct configd *configd, const struct disk *disk);
 /* vxiod has lost a lease of the group. */
 void group_lease_note_loss(struct configd *configd, const char *dgid);
-/* After a scan: bids again for disks that a host has taken which did not get the group. */
+/* After a scan, bids again for leases that another host took without getting the group. */
 void group_lease_regain(struct configd *configd, const Vx__Config *config);
 
 #endif

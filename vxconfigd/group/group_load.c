@@ -107,7 +107,7 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	Vx__Config config = *group->config;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	group_lease_follow(configd, group->config);
+	group_lease_set_disks(configd, group->config);
 	config.n_outcome = 0; /* who asked for what is no business of vxiod's */
 	load.config = &config;
 	load.equal = group->equal;

@@ -9,7 +9,7 @@
 const Vx__Config *group_enabled_config(struct configd *configd, const char *dgid);
 /* Returns the group's pending move, also if only the other group has a record of it; or NULL. */
 const Vx__GroupMove *group_pending_move(const struct group *group);
-/* Returns a group of this node in whose parcel the disk is, or NULL. */
+/* Returns a group of this node whose staged records have the disk, or NULL. */
 const struct group *group_with_staged_disk(struct configd *configd, const char *diskid);
 
 #endif

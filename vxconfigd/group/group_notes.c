@@ -42,7 +42,7 @@ static Vx__CfgState *group_notes_make(struct configd *configd)
 		proto_string_set(&state->dgid, group->dgid);
 		proto_string_set(&state->name, group->name);
 		state->loaded = true;
-		state->history = group_history_tell(configd, group->dgid);
+		state->history = group_history_copy(configd, group->dgid);
 		if (group_lease_is_held(configd, group->dgid) && group_lease_claim(configd, group->dgid) != NULL) {
 			state->lease_generation = group_lease_claim(configd, group->dgid)->generation;
 		}

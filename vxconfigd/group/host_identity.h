@@ -14,7 +14,7 @@ struct host_identity {
 	bool is_stored;
 };
 
-/* Reads both, or makes them. It blocks, so the daemon calls it when it starts. */
+/* Reads or creates both numbers. The call blocks, so the daemon makes it only at its start. */
 void host_identity_load(struct host_identity *out_identity);
 /* Stores the id when the host first needs it, so that the image of a new machine has none. */
 void host_identity_store(struct host_identity *identity, struct worker *worker);

@@ -2,23 +2,23 @@
 /*
  * When this host takes its private disk groups into use, and when it gives them up (T21, T22).
  *
- * A membership lasts as long as one vxiod, whose pid is its incarnation. So a restarted vxconfigd
- * finds its notes valid exactly if the volumes are still loaded.
+ * A membership lasts as long as one vxiod, whose pid is its incarnation. So the runtime state
+ * of a restarted vxconfigd is valid exactly if the volumes are still loaded.
  */
 #include "vxconfigd/group/private.h"
 
 #include <string.h>
 
-#include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/model/records.h"
 #include "base/mutant.h"
+#include "base/process/daemon.h"
 #include "base/proto.h"
-#include "vxconfigd/group/group_history.h"
-#include "vxconfigd/link/solo.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_watch.h"
+#include "vxconfigd/group/group_history.h"
+#include "vxconfigd/link/standalone.h"
 
 /* A private view takes over only the groups that are in the list. */
 static void private_expect(struct configd *configd, const char *dgid, const char *name)
@@ -64,15 +64,15 @@ static void private_expect_owned(struct configd *configd)
 
 void private_start(struct configd *configd)
 {
-	struct solo *solo = clust_solo(configd->clust);
+	struct standalone *service = clust_standalone(configd->clust);
 	uint64_t pid = (uint64_t)daemon_running("vxiod");
 
-	if (pid == solo_incarnation(solo)) {
+	if (pid == standalone_incarnation(service)) {
 		return;
 	}
-	solo_leave(solo);
+	standalone_leave(service);
 	if (pid != 0) {
-		solo_join(solo, pid);
+		standalone_join(service, pid);
 		private_expect_loaded(configd);
 	}
 }
@@ -107,7 +107,7 @@ static void private_on_scanned(void *ctx)
 void private_follow_vxiod(struct configd *configd)
 {
 	if (iod_connection(configd->iod) == 0) {
-		solo_leave(clust_solo(configd->clust));
+		standalone_leave(clust_standalone(configd->clust));
 	} else if (configd->scanned) {
 		private_on_scanned(configd);
 	}
@@ -119,20 +119,20 @@ bool private_is_expected(struct configd *configd, const char *dgid)
 }
 
 void private_log_refusal(const struct configd *configd, const char *dgid, const char *name,
-			 const struct owner_ruling *ruling)
+			 const struct owner_decision *decision)
 {
 	const struct lease_record *occupant =
 		disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder);
 
-	if (ruling->verdict != OWNER_IS_OTHER) {
+	if (decision->verdict != OWNER_IS_OTHER) {
 		log_warning("dg=%s is not imported: host %s uses it, which has the name or the "
 			    "identity of this host",
-			    name, occupant != NULL ? occupant->host : ruling->name);
-	} else if (ruling->name[0] != '\0') {
+			    name, occupant != NULL ? occupant->host : decision->name);
+	} else if (decision->name[0] != '\0') {
 		log_warning(
 			"dg=%s is not imported: %s %s uses it, although a disk that it could not "
 			"access names this owner",
-			name, ruling->is_cluster ? "cluster" : "host", ruling->name);
+			name, decision->is_cluster ? "cluster" : "host", decision->name);
 	} else {
 		log_warning("dg=%s is not imported: it was deported while a disk that names this "
 			    "owner was away",
@@ -153,9 +153,9 @@ static bool private_is_loaded(struct configd *configd, const char *dgid)
 bool private_must_wait(struct configd *configd, const char *dgid, const struct copies_found *found,
 		       bool is_forced)
 {
-	const struct owner_wish wish = { .way = OWNER_RESUMES, .is_forced = is_forced };
+	const struct owner_intent intent = { .action = OWNER_RESUMES, .is_forced = is_forced };
 	struct group *group = group_find(configd, dgid);
-	struct owner_ruling ruling;
+	struct owner_decision decision;
 
 	if (group == NULL || group_lease_is_held(configd, dgid) || found->config == NULL ||
 	    (found->error != 0 && !is_forced)) {
@@ -164,8 +164,7 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 
 	char reason[VX_REASON_MAX];
 
-	/* D56: leases on the old side's disks would take the group from the host that has the new
-	 * side. */
+	/* D56: a bid on the old side would take the group from the host that has the new side. */
 	if (!is_forced && group_history_is_old_side(configd, found->config, reason) &&
 	    !private_is_loaded(configd, dgid) && !LIFE_MUTANT(D56_LEASES)) {
 		log_warning("dg=%s is not imported: %s", group->name, reason);
@@ -173,17 +172,17 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 		return false;
 	}
 
-	int error = group_lease_enter(configd, found, &wish, &ruling);
+	int error = group_lease_acquire(configd, found, &intent, &decision);
 
-	group->is_refused = error == -VX_E_OWNER && ruling.verdict != OWNER_MAY_TAKE;
+	group->is_refused = error == -VX_E_OWNER && decision.verdict != OWNER_MAY_TAKE;
 	group->lacks_leases = error != 0 && error != -VX_E_AGAIN;
 	if (group->is_refused) {
-		private_log_refusal(configd, dgid, group->name, &ruling);
+		private_log_refusal(configd, dgid, group->name, &decision);
 	}
 	return error == -VX_E_AGAIN;
 }
 
-/* An import needs no more than that. The other disks may have refused its bid. */
+/* Returns true if another host has the leases of most copies, which suffices for an import. */
 static bool copies_are_taken(const struct configd *configd, const Vx__Config *config)
 {
 	int lead = 0;

@@ -8,9 +8,9 @@
 
 /* Each function takes the configd of the private groups. */
 
-/* Follows a start or an end of vxiod. A vxiod that is new gets the groups that the host owns. */
+/* Reacts to a start or an end of vxiod. A new vxiod gets the groups that this host owns. */
 void private_follow_vxiod(struct configd *configd);
-/* A request needs the view now. It does nothing if vxiod does not run. */
+/* Starts the view of the private groups for a request that needs it, unless vxiod is down. */
 void private_start(struct configd *configd);
 /* Returns true if the group is in the list of those that the view takes over. */
 bool private_is_expected(struct configd *configd, const char *dgid);
@@ -21,6 +21,6 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 bool private_is_taken_over(struct configd *configd, const char *dgid);
 /* Logs why a group is not resumed. This one takes the configd of the shared groups too. */
 void private_log_refusal(const struct configd *configd, const char *dgid, const char *name,
-			 const struct owner_ruling *ruling);
+			 const struct owner_decision *decision);
 
 #endif

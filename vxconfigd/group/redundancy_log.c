@@ -7,9 +7,8 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
-#include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/metadata/record/revision.h"
+#include "vxconfigd/metadata/volume/redundancy.h"
 
 static void log_relocated(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
 {

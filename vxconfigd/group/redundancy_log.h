@@ -5,7 +5,7 @@
 
 #include "vxha.pb-c.h"
 
-/* Without a configuration before (NULL), every volume that lacks something is logged. */
+/* If before is NULL, every volume that lacks a mirror or a log is logged. */
 void redundancy_log(const Vx__Config *before, const Vx__Config *after);
 
 #endif

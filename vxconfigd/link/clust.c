@@ -12,14 +12,14 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
-#include "vxconfigd/link/solo.h"
+#include "vxconfigd/link/standalone.h"
 
 #define PORT_CONFIG 'w'
 #define PORT_COMMAND 'u'
 
 struct clust {
 	struct ipc_client *ipc;
-	struct solo *solo; /* in place of ipc */
+	struct standalone *standalone; /* in place of ipc */
 	const struct clust_ops *ops;
 	void *ctx;
 	uint32_t stall_ms;
@@ -27,8 +27,8 @@ struct clust {
 
 static int clust_send(struct clust *clust, const Vx__Ipc *msg)
 {
-	if (clust->solo != NULL) {
-		solo_receive(clust->solo, msg);
+	if (clust->standalone != NULL) {
+		standalone_receive(clust->standalone, msg);
 		return 0;
 	}
 
@@ -139,17 +139,18 @@ int clust_create(struct loop *loop, const struct clust_ops *ops, void *ctx,
 	return 0;
 }
 
-struct clust *clust_create_solo(struct loop *loop, const char *host, const struct clust_ops *ops, void *ctx)
+struct clust *clust_create_standalone(struct loop *loop, const char *host, const struct clust_ops *ops, void *ctx)
 {
 	struct clust *clust = proto_grow(NULL, 0, sizeof(*clust));
 
-	*clust = (struct clust){ .ops = ops, .ctx = ctx, .solo = solo_create(loop, host, clust_on_message, clust) };
+	*clust = (struct clust){ .ops = ops, .ctx = ctx,
+				 .standalone = standalone_create(loop, host, clust_on_message, clust) };
 	return clust;
 }
 
-struct solo *clust_solo(const struct clust *clust)
+struct standalone *clust_standalone(const struct clust *clust)
 {
-	return clust->solo;
+	return clust->standalone;
 }
 
 void clust_destroy(struct clust *clust)

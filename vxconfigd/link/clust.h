@@ -13,7 +13,7 @@
 #include "vxha.pb-c.h"
 
 struct clust;
-struct solo;
+struct standalone;
 
 struct clust_ops {
 	/* vxclustd is there: names and state are known. In the cluster: view is not NULL. */
@@ -28,9 +28,9 @@ struct clust_ops {
 
 int clust_create(struct loop *loop, const struct clust_ops *ops, void *ctx,
 		 struct clust **out_clust);
-/* The same for the private groups, without vxclustd (solo.h). */
-struct clust *clust_create_solo(struct loop *loop, const char *host, const struct clust_ops *ops, void *ctx);
-struct solo *clust_solo(const struct clust *clust);
+/* The same for the private groups, without vxclustd (standalone.h). */
+struct clust *clust_create_standalone(struct loop *loop, const char *host, const struct clust_ops *ops, void *ctx);
+struct standalone *clust_standalone(const struct clust *clust);
 void clust_destroy(struct clust *clust);
 
 /* Corosync may deliver nothing for this long without losing a member: a wait for other nodes lasts so much longer. */

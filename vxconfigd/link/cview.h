@@ -13,24 +13,24 @@
 /* vxconfigd of one member of the view. */
 struct peer {
 	uint32_t nodeid;
-	bool up;		     /* it runs */
-	uint64_t up_ms;		     /* since when */
+	bool up;		     /* its vxconfigd is running */
+	uint64_t up_ms;		     /* when it came up */
 	char refused[VX_REASON_MAX]; /* why it could not take the groups over; "": it could */
-	bool ready; /* has the groups of this view; false from its end to its return (T1, T13) */
+	bool ready; /* has the groups of this view; false during a restart (T1, T13) */
 	bool join;  /* it came back and asked for the groups (T13) */
 	uint64_t join_serial;
-	Vx__CfgState *state;	/* what it told in this view; NULL: nothing yet */
+	Vx__CfgState *state;	/* what it has reported in this view; NULL: nothing yet */
 	Vx__DiskAccess *access; /* its last report in this view; NULL: none */
 };
 
 struct cview {
-	bool registered;  /* vxclustd is there */
+	bool registered;  /* vxclustd has accepted this daemon */
 	bool member;	  /* this node is in a view */
-	bool open;	  /* ... which was not stopped */
-	bool was_settled; /* ... an earlier view did since the node joined */
-	bool settled;	  /* ... and reached its last step: transactions may begin */
+	bool open;	  /* that view has not been stopped */
+	bool was_settled; /* an earlier view has settled since the node joined */
+	bool settled;	  /* the view has reached its last step: transactions may begin */
 	bool fencing;
-	Vx__NodeState state; /* as vxclustd said when it registered us */
+	Vx__NodeState state; /* as vxclustd reported it at the registration */
 	uint32_t self;
 	char node[VX_NODENAME_MAX + 1], cluster[VX_CLUSTERNAME_MAX + 1];
 	Vx__View *view; /* the last one; NULL: none yet */
@@ -43,30 +43,29 @@ struct cview {
 	uint64_t mastership; /* counts views in which another node was master */
 	uint64_t epoch_floor;	/* the next view must have a higher epoch than this */
 	char number[24];	/* for cview_name() */
-	uint64_t heir_until_ms; /* clock_ms(): the master before is gone, so a better one is looked
-				   for so long (sight.h) */
-	uint64_t master_serial; /* of the master's vxconfigd: another one has lost its queue */
+	uint64_t heir_until_ms; /* until then a new master seeks a better one (sight.h) */
+	uint64_t master_serial; /* of the master's vxconfigd, whose restart loses its queue */
 };
 
 void cview_registered(struct cview *cluster, const Vx__Registered *registered);
-/* A new view; nobody is ready in it yet. */
+/* Installs a new view, in which no member is ready yet. */
 void cview_set(struct cview *cluster, const Vx__View *view);
-/* Out of the cluster. */
+/* Forgets the view when the node is out of the cluster. */
 void cview_clear(struct cview *cluster);
 const Vx__Member *cview_member(const Vx__View *view, uint32_t nodeid); /* NULL: not in it */
 bool cview_is_joiner(const Vx__View *view, uint32_t nodeid);
 bool cview_is_master(const struct cview *cluster);
-/* The view runs, and this vxconfigd need not wait for the next one. */
+/* Returns true if the view has settled, and this vxconfigd need not wait for the next one. */
 bool cview_is_settled(const struct cview *cluster);
 struct peer *cview_peer(struct cview *cluster, uint32_t nodeid); /* NULL: no member */
-/* Name of a node for people; its number if it is not known. Valid until the next view or call. */
+/* Returns a node's name, or else its number. The text is valid until the next view or call. */
 const char *cview_name(struct cview *cluster, uint32_t nodeid);
 uint64_t cview_epoch(const struct cview *cluster);
 uint64_t cview_incarnation(const struct cview *cluster); /* of this node's membership */
 /* Returns true before a join and after a leave: no transaction may begin (R9). */
 bool cview_is_held(const struct cview *cluster);
 
-/* What a member told of a group; NULL: nothing. */
+/* Returns what a member has reported of a group, or NULL. */
 Vx__GroupState *exchange_find(const Vx__CfgState *state, const char *dgid);
 
 #endif

@@ -19,11 +19,11 @@ struct monitor_context {
 	/* sight.c: the node that this master has proposed in its place; itself or 0 means none. */
 	uint32_t asked_master;
 
-	/* transits.c */
-	unsigned int group_move_requests; /* that have no reply yet */
-	bool group_move_has_moved;	  /* one of this round has succeeded */
-	uint64_t group_move_again_ms;	  /* a round that has failed is not repeated before then */
-	struct loop_timer group_move_timer;
+	/* group_moves.c */
+	unsigned int move_requests; /* those that await their reply */
+	bool moves_progressed;	    /* one of the last requests has succeeded */
+	uint64_t move_again_ms;	    /* requests that all failed are not repeated before then */
+	struct loop_timer move_timer;
 
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */

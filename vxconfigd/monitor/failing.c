@@ -20,10 +20,10 @@ static bool group_records_health(const struct group *group)
 	       protocol_has(cluster->view->protocol, FEATURE_FAILING_DISKS);
 }
 
-void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason failing_reason,
+void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason reason,
 		    bool is_over)
 {
-	const uint64_t operands[] = { failing_reason, is_over };
+	const uint64_t operands[] = { reason, is_over };
 	const struct group *group = NULL;
 
 	GROUP_FOREACH_ON_NODE(group, configd)
@@ -33,14 +33,14 @@ void failing_report(struct configd *configd, const char *diskid, Vx__FailingReas
 
 		if (dm == NULL || LIFE_MUTANT(V97_FAILING) || group->state != GROUP_ENABLED ||
 		    group->configd->monitor_context->heal == NULL ||
-		    !disk_failing_reason_changes(dm, failing_reason, is_over)) {
+		    !disk_failing_reason_changes(dm, reason, is_over)) {
 			continue;
 		}
 		if (is_over) {
 			log_notice("dg=%s disk %s is no longer failing", group->name, dm->name);
 		} else {
 			log_err("dg=%s disk %s is failing: it %s", group->name, dm->name,
-				failing_reason_text(failing_reason));
+				failing_reason_text(reason));
 		}
 		internal_for_record(group, INTERNAL_FAILING, dm->rid, dm->name, operands,
 				    VX_COUNT_OF(operands));

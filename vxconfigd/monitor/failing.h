@@ -6,7 +6,7 @@
 #include "vxconfigd/group/configd.h"
 
 /* The disk may be in a shared or a private group. */
-void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason failing_reason,
+void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason reason,
 		    bool is_over);
 void failing_report_sectors(struct configd *configd, const Vx__IodUnreadable *event);
 

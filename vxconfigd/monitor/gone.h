@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Disks that no node sees any more: the master detaches all that is on them (V58). Main thread
- * only. */
+/* V58: the master detaches all plexes on disks that no node can access. Main thread only. */
 #ifndef VX_VXCONFIGD_GONE_H
 #define VX_VXCONFIGD_GONE_H
 
@@ -13,16 +12,16 @@
 
 struct configd;
 
-/* Zeroes: nothing is suspected. */
+/* The search for failed disks. It is all zeroes while no disk is suspected. */
 struct gone {
 	struct loop_timer timer;
-	bool looking; /* the timer runs, or the look that it begins */
-	size_t seen;  /* disks, at the look before; 0: there was none */
+	bool looking; /* the timer, or the scan that it starts, is running */
+	size_t seen;  /* the accessible disks at the previous scan; 0: there was none */
 };
 
-/* One may be gone: I/O has failed. Does nothing on a slave. */
+/* I/O has failed, so the master checks whether a disk has. Does nothing on a slave. */
 void gone_suspect(struct configd *configd);
-/* The disks have just been looked at. */
+/* Evaluates a scan that has just ended. */
 void gone_looked(struct configd *configd);
 
 #endif

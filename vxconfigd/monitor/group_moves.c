@@ -19,19 +19,19 @@ static void group_moves_on_reply(void *ctx, const Vx__Reply *reply)
 	struct configd *configd = ctx;
 	struct monitor_context *monitor = configd->monitor_context;
 
-	monitor->group_move_has_moved |= reply->exit_code == 0;
-	if (--monitor->group_move_requests > 0) {
+	monitor->moves_progressed |= reply->exit_code == 0;
+	if (--monitor->move_requests > 0) {
 		return;
 	}
-	if (monitor->group_move_has_moved) {
-		loop_timer_set(configd->loop, &monitor->group_move_timer, 0, group_moves_on_time,
+	if (monitor->moves_progressed) {
+		loop_timer_set(configd->loop, &monitor->move_timer, 0, group_moves_on_time,
 			       configd);
 	} else { /* A write that fails causes a new view, which a scan follows at once. */
-		monitor->group_move_again_ms = clock_ms() + VX_LOOKOUT_MS / 2;
+		monitor->move_again_ms = clock_ms() + VX_LOOKOUT_MS / 2;
 	}
 }
 
-/* Returns true for one of the groups that record a move. */
+/* Two groups may record a move. Returns true for exactly one of them, preferably the source. */
 static bool group_leads_move(const struct group *group)
 {
 	const Vx__Config *config =
@@ -51,15 +51,15 @@ void group_moves_continue(struct configd *configd)
 {
 	struct monitor_context *monitor = configd->monitor_context;
 
-	if (monitor->group_move_requests > 0 || !cview_is_master(&configd->cluster) ||
-	    clock_ms() < monitor->group_move_again_ms || LIFE_MUTANT(T25_FINISH)) {
+	if (monitor->move_requests > 0 || !cview_is_master(&configd->cluster) ||
+	    clock_ms() < monitor->move_again_ms || LIFE_MUTANT(T25_FINISH)) {
 		return;
 	}
-	monitor->group_move_has_moved = false;
+	monitor->moves_progressed = false;
 	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
 	     group = TAILQ_NEXT(group, next)) {
 		if (group_leads_move(group)) {
-			monitor->group_move_requests++;
+			monitor->move_requests++;
 			internal_submit(group, INTERNAL_GROUP_MOVE, group_moves_on_reply, configd);
 		}
 	}

@@ -2,7 +2,7 @@
 /*
  * The clock of healing. Once a second every member notes which disks hold failed plexes, so that a
  * new master knows for how long a disk has been dead. The master also writes the heartbeats, and
- * begins a round of repairs (heal_round.c).
+ * begins a pass of repairs (heal_pass.c).
  */
 #include "vxconfigd/monitor/heal.h"
 
@@ -12,14 +12,13 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/metadata/volume/reattach.h"
-#include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/relayouts.h"
@@ -84,13 +83,13 @@ int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *co
 	const struct heal *all = group->configd->monitor_context->heal;
 	struct heal_group *heal = all != NULL ? heal_find(all, group->dgid) : NULL;
 
-	if (heal == NULL || heal->round == NULL || !protocol_has(env->protocol, FEATURE_HEALING)) {
+	if (heal == NULL || heal->pass == NULL || !protocol_has(env->protocol, FEATURE_HEALING)) {
 		return -VX_E_STALE;
 	}
-	return heal_round_plan(heal->round, verb, config, env, out_plan);
+	return heal_pass_plan(heal->pass, verb, config, env, out_plan);
 }
 
-/* Judges by the reports of the members' periodic scans. The master asks the nodes instead. */
+/* A slave judges by the reports of the periodic scans. The master asks the nodes instead. */
 static enum disk_reach reach_reported(const struct group *group, const char *diskid)
 {
 	const struct cview *cluster = &group->configd->cluster;
@@ -103,7 +102,7 @@ static enum disk_reach reach_reported(const struct group *group, const char *dis
 	return disk_access_is_lost(group, diskid) ? REACH_NONE : REACH_SOME;
 }
 
-static void disks_follow(struct heal_group *heal, const struct group *group, uint64_t now_ms)
+static void disks_refresh(struct heal_group *heal, const struct group *group, uint64_t now_ms)
 {
 	const Vx__Config *config = group->config;
 	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
@@ -123,10 +122,10 @@ static void disks_follow(struct heal_group *heal, const struct group *group, uin
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
-		heal_disk_follow_failing_reason(&disk->history, failing_reason_of(dm), now_ms);
+		heal_disk_set_failing(&disk->history, failing_reason_of(dm), now_ms);
 		if (!disk->has_failed_plex || dm->removed) {
 			disk->has_failed_plex = false;
-			heal_disk_is_well(&disk->history, now_ms);
+			heal_disk_set_healthy(&disk->history, now_ms);
 		} else if (old == NULL || !old->has_failed_plex) {
 			heal->failed_ms = heal->check_ms = now_ms;
 			heal->obstacle[0] = '\0';
@@ -174,7 +173,7 @@ static void groups_add(struct heal *all, struct configd *configd)
 	}
 }
 
-/* Any disk may then be the target of a relocation, so each is probed (V97). */
+/* While a plex has failed, any disk may become its new place, so each is probed (V97). */
 static bool repair_is_due(const struct heal_group *heal)
 {
 	for (size_t i = 0; i < heal->disk_count; i++) {
@@ -194,22 +193,22 @@ static void group_tick(struct heal_group *heal, bool keep_heartbeats)
 		heartbeats_stop(&heal->heartbeats);
 	}
 	if (!imported) {
-		if (heal->round == NULL) {
+		if (heal->pass == NULL) {
 			LIST_REMOVE(heal, link);
 			free(heal->disk);
 			free(heal);
 		}
 		return;
 	}
-	disks_follow(heal, group, clock_ms());
+	disks_refresh(heal, group, clock_ms());
 	if (heal_group_mastered(heal) == NULL) {
 		return;
 	}
 	if (heal->settings->heartbeat) {
 		heartbeats_write(&heal->heartbeats, group, repair_is_due(heal));
 	}
-	if (heal->round == NULL) {
-		heal_round_begin(heal, group);
+	if (heal->pass == NULL) {
+		heal_pass_begin(heal, group);
 	}
 }
 

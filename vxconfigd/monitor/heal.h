@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Healing without a command: heartbeats, reattach and hot relocation (V77, V78). Main thread only.
- */
+/* Automatic repair: heartbeats, reattach and hot relocation (V77, V78). Main thread only. */
 #ifndef VX_VXCONFIGD_MONITOR_HEAL_H
 #define VX_VXCONFIGD_MONITOR_HEAL_H
 

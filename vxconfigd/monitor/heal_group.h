@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The state of healing for one disk group, shared by heal.c and heal_round.c. */
+/* The state of healing for one disk group, shared by heal.c and heal_pass.c. */
 #ifndef VX_VXCONFIGD_MONITOR_HEAL_GROUP_H
 #define VX_VXCONFIGD_MONITOR_HEAL_GROUP_H
 
@@ -27,12 +27,12 @@ struct heal_group {
 	struct heal_entry *disk; /* in the order of config->dm at the last tick */
 	size_t disk_count;
 
-	struct heal_round *round;	 /* NULL: none is under way */
+	struct heal_pass *pass;		 /* NULL: none is under way */
 	uint64_t asked_epoch, asked_seq; /* the configuration for which proofs were last sought */
 	uint64_t failed_ms;		 /* when a disk last got its first failed plex */
 	uint64_t check_ms;		 /* the nodes are not asked for their disks before then */
 	uint64_t relocate_ms; /* a relocation that was refused is not repeated before then */
-	char obstacle[VX_REASON_MAX]; /* to relocation, as last logged */
+	char obstacle[VX_REASON_MAX]; /* why relocation is impossible, as last logged */
 };
 
 /* Returns the group if this node may change it now as its master, or else NULL. */
@@ -42,9 +42,9 @@ struct heal_entry *heal_group_disk(const struct heal_group *heal, const char *di
 /* Returns true for a failed plex of a started volume. */
 bool heal_wants_plex(const Vx__Config *config, const Vx__Plex *plex);
 
-/* Begins a round if there is something to do. heal must live until heal->round is NULL again. */
-void heal_round_begin(struct heal_group *heal, const struct group *group);
-int heal_round_plan(struct heal_round *round, enum internal_verb verb, const Vx__Config *config,
-		    const struct plan_env *env, struct plan **out_plan);
+/* Begins a pass if there is something to do. heal must live until heal->pass is NULL again. */
+void heal_pass_begin(struct heal_group *heal, const struct group *group);
+int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb, const Vx__Config *config,
+		   const struct plan_env *env, struct plan **out_plan);
 
 #endif

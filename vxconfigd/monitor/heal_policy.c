@@ -12,7 +12,7 @@ void heal_disk_observe(struct heal_disk *disk, enum disk_reach reach, uint64_t n
 	}
 }
 
-void heal_disk_is_well(struct heal_disk *disk, uint64_t now_ms)
+void heal_disk_set_healthy(struct heal_disk *disk, uint64_t now_ms)
 {
 	disk->reach = REACH_UNKNOWN;
 	if (now_ms - disk->reattached_ms >= VX_REATTACH_FORGET_MS) {
@@ -20,17 +20,16 @@ void heal_disk_is_well(struct heal_disk *disk, uint64_t now_ms)
 	}
 }
 
-void heal_disk_follow_failing_reason(struct heal_disk *disk, Vx__FailingReason failing_reason,
-				     uint64_t now_ms)
+void heal_disk_set_failing(struct heal_disk *disk, Vx__FailingReason reason, uint64_t now_ms)
 {
 	if (disk->failing_reason < VX__FAILING_REASON__FAILING_ERRORS) {
 		disk->failing_since_ms = now_ms;
 	}
 	if (disk->failing_reason == VX__FAILING_REASON__FAILING_WRITES &&
-	    failing_reason == VX__FAILING_REASON__FAILING_NONE) {
-		disk->reattaches = 0; /* What made them fail is over. */
+	    reason == VX__FAILING_REASON__FAILING_NONE) {
+		disk->reattaches = 0; /* They failed because the disk refused writes. */
 	}
-	disk->failing_reason = failing_reason;
+	disk->failing_reason = reason;
 }
 
 void heal_disk_reattached(struct heal_disk *disk, uint64_t now_ms)

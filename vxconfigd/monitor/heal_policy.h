@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When the plexes of a failed disk are reattached or relocated (V77). Pure; times are clock_ms().
- */
+/* V77: when the plexes of a failed disk are reattached or relocated. Pure, by clock_ms(). */
 #ifndef VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
 #define VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
 
@@ -16,7 +15,7 @@ enum disk_reach { REACH_UNKNOWN, REACH_NONE, REACH_SOME, REACH_ALL };
 struct heal_disk {
 	enum disk_reach reach;
 	uint64_t reach_since_ms;
-	uint32_t reattaches; /* that have not lasted, or not yet */
+	uint32_t reattaches; /* recent ones, which the back-off counts */
 	uint64_t reattached_ms;
 	Vx__FailingReason failing_reason;
 	uint64_t failing_since_ms;
@@ -25,10 +24,9 @@ struct heal_disk {
 /* The disk holds a failed plex, and these nodes can access it. */
 void heal_disk_observe(struct heal_disk *disk, enum disk_reach reach, uint64_t now_ms);
 /* The disk holds no failed plex. */
-void heal_disk_is_well(struct heal_disk *disk, uint64_t now_ms);
-/* The records say this of the disk (V97). */
-void heal_disk_follow_failing_reason(struct heal_disk *disk, Vx__FailingReason failing_reason,
-				     uint64_t now_ms);
+void heal_disk_set_healthy(struct heal_disk *disk, uint64_t now_ms);
+/* Takes over from the disk's record whether and why it is failing (V97). */
+void heal_disk_set_failing(struct heal_disk *disk, Vx__FailingReason reason, uint64_t now_ms);
 /* The master has tried to reattach its plexes. */
 void heal_disk_reattached(struct heal_disk *disk, uint64_t now_ms);
 

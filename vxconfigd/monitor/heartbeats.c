@@ -7,13 +7,12 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_heartbeat.h"
 #include "vxconfigd/metadata/volume/reattach.h"
-#include "vxconfigd/metadata/record/record.h"
-#include "base/model/record_list.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
 #include "vxconfigd/server/server.h"
@@ -100,7 +99,7 @@ static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const str
 	return disk;
 }
 
-/* D57: a scan starts the clock of the disk on each other node. */
+/* D57: the other nodes scan, so that their time-outs for the disk begin to run too. */
 static void beat_notice_late(struct heartbeat_disk *disk)
 {
 	if (!disk->is_late && clock_ms() - disk->begin_ms >= VX_HEARTBEAT_LATE_MS &&
@@ -178,7 +177,7 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
 
-		/* Those on the copies also show other hosts that the owner is alive (T23). */
+		/* Heartbeats on disks with copies also show that the owner is alive (T23). */
 		if ((wanted[i] || dm->nconfig || dm->failing || to_all_disks) && !dm->removed) {
 			struct heartbeat_disk *disk =
 				beat_find(list, dm->diskid) ?: beat_create(list, group, dm);

@@ -10,8 +10,7 @@
 
 LIST_HEAD(heartbeat_list, heartbeat_disk);
 
-/* Writes one heartbeat to each accessible disk that holds a mirror of a started volume with a log.
- */
+/* Writes a heartbeat to each accessible disk with a mirror of a started volume that has a log. */
 void heartbeats_write(struct heartbeat_list *list, const struct group *group, bool to_all_disks);
 /* Closes the disks and forgets their histories. */
 void heartbeats_stop(struct heartbeat_list *list);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Changes that vxconfigd itself wants. They go to the master as those that are typed do, as
- * requests of the tool "vxconfigd" for the id of a group; nobody waits for the answer. Main thread
- * only.
+ * Changes that vxconfigd requests by itself. They go to the master like those of a user, as
+ * requests of the tool "vxconfigd" that name a group by its id. Main thread only.
  */
 #ifndef VX_VXCONFIGD_INTERNAL_H
 #define VX_VXCONFIGD_INTERNAL_H

@@ -172,7 +172,7 @@ static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
 
 static void on_stranded(void *ctx)
 {
-	outage_look(ctx);
+	outage_check(ctx);
 }
 
 static void on_disk_health(void *ctx, const Vx__IodDiskHealth *event)

@@ -156,7 +156,7 @@ static void lookout_decide(struct configd *configd, bool more)
 		clust_ask_view(configd->clust, "a disabled disk group is looked at again");
 	}
 	if (cview_is_master(&configd->cluster)) {
-		group_history_keep(configd);
+		group_history_update_labels(configd);
 		copies_keep(configd);
 		group_moves_continue(configd);
 		lookout_finish_snapshots(configd);

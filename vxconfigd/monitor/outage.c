@@ -8,7 +8,7 @@
 #include "vxconfigd/monitor/outage.h"
 
 #include "base/log.h"
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
@@ -36,7 +36,7 @@ static bool others_reach_more(const struct group *group, const Vx__Reply *paths)
 	return false;
 }
 
-static void outage_tell(struct group *group)
+static void outage_notify(struct group *group)
 {
 	struct configd *configd = group->configd;
 	Vx__IodOutage outage = VX__IOD_OUTAGE__INIT;
@@ -56,14 +56,14 @@ static void outage_tell(struct group *group)
 
 static void outage_on_paths(void *ctx, const Vx__Reply *paths)
 {
-	struct configd *asker = ctx;
+	struct configd *sender = ctx;
 	struct group *group = NULL;
 
-	GROUP_FOREACH_ON_NODE(group, asker)
+	GROUP_FOREACH_ON_NODE(group, sender)
 	{
 		bool is_private = !group_is_shared(group);
 
-		if (group->gone || group->config == NULL || (asker->is_private && !is_private) ||
+		if (group->gone || group->config == NULL || (sender->is_private && !is_private) ||
 		    (is_private && LIFE_MUTANT(V55_PRIVATE))) {
 			continue;
 		}
@@ -75,36 +75,35 @@ static void outage_on_paths(void *ctx, const Vx__Reply *paths)
 			group->outage_until_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
 		}
 		if (is_away) {
-			outage_tell(group);
+			outage_notify(group);
 		}
 	}
 }
 
-/* The next question does not wait for the answers to the last, which a new view may have cut off.
- */
-void outage_look(struct configd *configd)
+/* A query does not wait for the replies to the last one, which a new view may have cut off. */
+void outage_check(struct configd *configd)
 {
 	struct configd *shared = group_shared_configd(configd);
-	struct configd *asker = shared->cluster.open ? shared : shared->sibling;
+	struct configd *sender = shared->cluster.open ? shared : shared->sibling;
 
-	if (asker != NULL && asker->cluster.member &&
+	if (sender != NULL && sender->cluster.member &&
 	    clock_ms() >= shared->monitor_context->outage_next_ms) {
 		shared->monitor_context->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
-		server_paths_internal(asker, outage_on_paths, asker);
+		server_paths_internal(sender, outage_on_paths, sender);
 	}
 }
 
 static void outage_on_time(void *ctx)
 {
-	outage_follow(ctx);
+	outage_poll(ctx);
 }
 
-void outage_follow(struct configd *configd)
+void outage_poll(struct configd *configd)
 {
 	for (const struct group *group = TAILQ_FIRST(&configd->groups);
 	     configd->is_private && group != NULL; group = TAILQ_NEXT(group, next)) {
 		if (group->state == GROUP_DISABLED && group->config != NULL) {
-			outage_look(configd);
+			outage_check(configd);
 			loop_timer_set(configd->loop, &configd->monitor_context->outage_timer,
 				       VX_OUTAGE_LOOK_MS, outage_on_time, configd);
 			return;

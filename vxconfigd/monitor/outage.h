@@ -6,8 +6,8 @@
 #include "vxconfigd/group/configd.h"
 
 /* Asks the nodes which disks they access, for all groups of this node. */
-void outage_look(struct configd *configd);
-/* Does so again and again while a private group is disabled. */
-void outage_follow(struct configd *configd);
+void outage_check(struct configd *configd);
+/* Repeats that check for as long as a private group is disabled. */
+void outage_poll(struct configd *configd);
 
 #endif

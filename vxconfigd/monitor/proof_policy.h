@@ -29,7 +29,7 @@ struct heartbeat_run {
 struct heartbeat_history {
 	struct heartbeat_run run[2]; /* the newer one first */
 	bool interrupted;	     /* the next heartbeat begins another run */
-	uint64_t suspect_rid; /* the disk was set back under the plexes attached before this id */
+	uint64_t suspect_rid;	     /* plexes attached before this id have suffered a rollback */
 };
 
 /*
@@ -52,8 +52,7 @@ struct plex_evidence {
 bool evidence_collect(const Vx__Reply *reports, const char *dgid, const Vx__Plex *plex,
 		      uint64_t asked_ms, uint64_t answered_ms, struct plex_evidence *out_evidence);
 
-/* Returns the heartbeat that the disk must show when it is back, or none if no heartbeat will do.
- */
+/* Returns the heartbeat that the disk must show on its return, or none if no heartbeat will do. */
 struct heartbeat proof_choose(const struct heartbeat_history *history, const Vx__Plex *plex,
 			      const struct plex_evidence *evidence);
 

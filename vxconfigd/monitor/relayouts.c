@@ -21,7 +21,7 @@ struct step {
 	uint64_t vol_rid;
 };
 
-/* V160: one refusal may come from a passing state, and must not fail the command that waits. */
+/* V160: a first refusal may be transient, so only a repeated one fails the waiting command. */
 static void step_refused(struct group *group, const Vx__Vol *vol, const Vx__Reply *reply)
 {
 	if (group->relayout_refused_seq != group->config->seq) {

@@ -298,7 +298,7 @@ static void steps_resume(struct configd *configd, const Vx__StepRun *run)
 		copies_keep(configd);
 	}
 	lookout_soon(configd);
-	outage_follow(configd);
+	outage_poll(configd);
 }
 
 void steps_run(struct configd *configd, const Vx__StepRun *run)

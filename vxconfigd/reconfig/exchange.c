@@ -12,7 +12,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/disk_access.h"
-#include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/group/identity_report.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
@@ -93,7 +93,7 @@ static Vx__GroupState *exchange_group_state(const struct group *group)
 		state->epoch = group->config->epoch;
 		state->seq = group->config->seq;
 		state->hash = group_hash(group);
-		state->history = group_history_tell(group->configd, group->dgid);
+		state->history = group_history_copy(group->configd, group->dgid);
 	}
 	if (propose != NULL && propose->kind != VX__TXN_KIND__TXN_ACTIVATE) {
 		state->txid.data = proto_grow(NULL, 0, ID_BYTES);
@@ -231,7 +231,7 @@ static void exchange_on_scanned(void *ctx)
 		configd->steps->scanned = true;
 		lookout_note(configd);
 		steps_moved(configd);
-		disk_ranks_report(configd, configd->cluster.view->n_joiner > 0);
+		identity_report_send(configd, configd->cluster.view->n_joiner > 0);
 		disk_access_report(configd);
 		exchange_send_state(configd);
 	}

@@ -98,7 +98,7 @@ static Vx__GroupView *rejoin_group_view(const struct group *group)
 		view->deputy = group->deputy;
 	}
 	exchange_add_modes(&view->node, &view->n_node, &group->activation);
-	view->history = group_history_tell(group->configd, group->dgid);
+	view->history = group_history_copy(group->configd, group->dgid);
 	exchange_add_disks(group->configd, group->config, view);
 	return view;
 }

@@ -15,8 +15,8 @@
 struct name_claim {
 	const char *name;
 	bool in_use;	      /* a member has it imported, or is importing it */
-	uint64_t epoch;	      /* the last in which any member used it; 0: none did */
-	uint64_t rival_epoch; /* the last in which a member used another one of its name instead */
+	uint64_t epoch;	      /* the last in which any member used the group; 0: none */
+	uint64_t rival_epoch; /* the last in which a member used its namesake instead */
 };
 
 enum name_verdict {

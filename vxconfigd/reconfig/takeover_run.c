@@ -70,7 +70,7 @@ static Vx__GroupView *takeover_group_view(const struct takeover_group *item)
 	view->base_seq = decision->base_seq;
 	view->by_sight = takeover_by_sight(item);
 	view->equal = item->equal;
-	view->history = group_history_tell(item->run->configd, item->dgid);
+	view->history = group_history_copy(item->run->configd, item->dgid);
 	if (item->error != 0) {
 		proto_string_set(&view->disabled, item->reason);
 		view->hash = decision->base_hash;
@@ -285,14 +285,14 @@ static void takeover_refuse(struct takeover_group *item, const char *found)
 /* T22: returns true if the group is not this owner's. It then ends here, and its disks are left as they are. */
 static bool takeover_yields(struct takeover_group *item, const struct copies_found *found)
 {
-	const struct owner_wish wish = { .way = OWNER_RESUMES };
-	struct owner_ruling ruling;
+	const struct owner_intent intent = { .action = OWNER_RESUMES };
+	struct owner_decision decision;
 
-	group_lease_judge(item->run->configd, item->dgid, found, &wish, false, &ruling);
-	if (ruling.verdict != OWNER_IS_OTHER) {
+	group_lease_check_owner(item->run->configd, item->dgid, found, &intent, false, &decision);
+	if (decision.verdict != OWNER_IS_OTHER) {
 		return false;
 	}
-	private_log_refusal(item->run->configd, item->dgid, item->name, &ruling);
+	private_log_refusal(item->run->configd, item->dgid, item->name, &decision);
 	item->decision = (struct takeover){ .base = TAKEOVER_NONE };
 	takeover_end(item, 0, "");
 	return true;
@@ -548,7 +548,7 @@ static int takeover_settle_history(struct takeover_group *item, const Vx__Reques
 	}
 	if (newest == NULL) {
 		item->is_chosen = group_history_is_chosen(import);
-		return group_history_settle(configd, item->dgid, import, out_reason);
+		return group_history_pin(configd, item->dgid, import, out_reason);
 	}
 	disk_history_pin(configd->disks, item->dgid, newest->history);
 	return 0;

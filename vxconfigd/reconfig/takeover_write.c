@@ -46,7 +46,7 @@ static void takeover_load_first(struct takeover_group *item)
 		takeover_end(item, 0, "");
 		return;
 	}
-	group_lease_follow(configd, item->config);
+	group_lease_set_disks(configd, item->config);
 	load.config = item->config;
 	load.first = true;
 	load.equal = item->equal;

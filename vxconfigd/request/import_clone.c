@@ -13,14 +13,14 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/model/records.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/disk/disk_clone.h"
-#include "vxconfigd/metadata/group/clone.h"
-#include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/metadata/group/clone.h"
+#include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_find.h"
 #include "vxconfigd/store/copies.h"
@@ -177,7 +177,7 @@ static const struct disk *clone_of_record(const struct clone_import *import, con
 	return NULL;
 }
 
-static void clone_import_plainly(struct clone_import *import)
+static void clone_hand_to_import(struct clone_import *import)
 {
 	struct request *req = import->req;
 	Vx__Request *request = req->request;
@@ -223,7 +223,7 @@ static void clone_convert_next(void *ctx, int error, const char *reason)
 				   clone_convert_next, import);
 		return;
 	}
-	clone_import_plainly(import);
+	clone_hand_to_import(import);
 }
 
 /* Nothing is written unless the set is complete. A dry run lists the set. */

@@ -7,9 +7,9 @@
 
 #include "base/errors.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/group/group_history.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/ownership.h"
-#include "vxconfigd/group/group_history.h"
 
 const char *import_new_name(const Vx__Request *request)
 {
@@ -31,10 +31,10 @@ struct group *import_group(struct configd *configd, const Vx__Request *request)
 	return group_by_name(configd, word) ?: group_find(configd, word);
 }
 
-/* Returns the label of a device that is a disk, or a copy if that is wanted, in some group. */
-static const struct disk_label *import_label(const struct disk *disk, bool copies)
+/* Returns the label of a group's disk, or of a clone if clones are wanted; otherwise NULL. */
+static const struct disk_label *import_label(const struct disk *disk, bool clones)
 {
-	bool wanted = !disk->duplicate && disk->error == (copies ? -VX_E_COPY : 0);
+	bool wanted = !disk->duplicate && disk->error == (clones ? -VX_E_COPY : 0);
 
 	return wanted && disk->read_label.dgid[0] != '\0' ? &disk->read_label : NULL;
 }
@@ -55,7 +55,7 @@ int import_check_options(struct request *req)
 	return ownership_check_options(req);
 }
 
-static int import_not_found(struct request *req, bool copies)
+static int import_not_found(struct request *req, bool clones)
 {
 	const struct disk_set *disks = req->configd->disks;
 	const char *word = plan_group(req->request);
@@ -73,7 +73,7 @@ static int import_not_found(struct request *req, bool copies)
 			return request_say(req, GROUP_IMPORTED,
 					   group_find_on_node(req->configd, label->dgid)->name);
 		}
-		if (copies) {
+		if (clones) {
 			return request_say(req, IMPORT_FAILED, word,
 					   "no device is a copy of one of its disks: import it "
 					   "without -o useclonedev=on");
@@ -85,13 +85,13 @@ static int import_not_found(struct request *req, bool copies)
 }
 
 /* A disk that was away while its group got a new name has the old one, and does not count. */
-static int import_find_id(struct request *req, bool copies, struct import_target *target)
+static int import_find_id(struct request *req, bool clones, struct import_target *target)
 {
 	const struct disk_set *disks = req->configd->disks;
 	const char *word = plan_group(req->request);
 
 	for (size_t i = 0; i < disk_count(disks); i++) {
-		const struct disk_label *label = import_label(disk_at(disks, i), copies);
+		const struct disk_label *label = import_label(disk_at(disks, i), clones);
 
 		if (label == NULL || group_find_on_node(req->configd, label->dgid) != NULL ||
 		    (strcmp(label->group, word) != 0 && strcmp(label->dgid, word) != 0)) {
@@ -102,55 +102,55 @@ static int import_find_id(struct request *req, bool copies, struct import_target
 		}
 		snprintf(target->dgid, sizeof(target->dgid), "%s", label->dgid);
 	}
-	return target->dgid[0] != '\0' ? 0 : import_not_found(req, copies);
+	return target->dgid[0] != '\0' ? 0 : import_not_found(req, clones);
 }
 
-/* The copies of a group must be one set, and none of the disks themselves may be there. */
-static int import_add_copy(struct request *req, const struct disk *copy,
-			   struct import_target *target)
+/* The clones must form one set, and none of the original disks may be accessible. */
+static int import_add_clone(struct request *req, const struct disk *clone,
+			    struct import_target *target)
 {
 	const struct disk *disk = disk_of_group(req->configd->disks, target->dgid);
 	const char *word = plan_group(req->request);
 
 	if (disk != NULL) {
-		return request_say(req, IMPORT_MIXED, word, disk->device, copy->device);
+		return request_say(req, IMPORT_MIXED, word, disk->device, clone->device);
 	}
 	for (size_t i = 0; i < target->copy_count; i++) {
-		if (strcmp(target->copy[i]->read_label.diskid, copy->read_label.diskid) == 0) {
+		if (strcmp(target->copy[i]->read_label.diskid, clone->read_label.diskid) == 0) {
 			return request_say(req, IMPORT_TWO_COPIES, word, target->copy[i]->device,
-					   copy->device, copy->read_label.media);
+					   clone->device, clone->read_label.media);
 		}
 	}
 	if (target->copy_count == VX_DISKS_MAX) {
 		return request_say(req, LIMIT, word, VX_DISKS_MAX, "disks");
 	}
-	target->copy[target->copy_count++] = copy;
+	target->copy[target->copy_count++] = clone;
 	return 0;
 }
 
-static int import_settle_history(struct request *req, const char *dgid)
+static int import_pin_history(struct request *req, const char *dgid)
 {
 	char reason[VX_REASON_MAX];
 
-	return group_history_settle(req->configd, dgid, req->request, reason) != 0
+	return group_history_pin(req->configd, dgid, req->request, reason) != 0
 		       ? request_say(req, IMPORT_FAILED, plan_group(req->request), reason)
 		       : 0;
 }
 
-int import_find(struct request *req, bool copies, struct import_target *out_target)
+int import_find(struct request *req, bool clones, struct import_target *out_target)
 {
 	const struct configd *configd = req->configd;
 	int rc = import_check_options(req);
 
 	memset(out_target, 0, sizeof(*out_target));
-	rc = rc ?: import_find_id(req, copies, out_target);
-	rc = rc != 0 || copies ? rc : import_settle_history(req, out_target->dgid);
-	rc = rc != 0 || !copies ? rc : ownership_check_clones(req, out_target->dgid);
+	rc = rc ?: import_find_id(req, clones, out_target);
+	rc = rc != 0 || clones ? rc : import_pin_history(req, out_target->dgid);
+	rc = rc != 0 || !clones ? rc : ownership_check_clones(req, out_target->dgid);
 	out_target->by_name = strcmp(out_target->dgid, plan_group(req->request)) != 0 &&
 			      import_new_name(req->request) == NULL;
 	for (size_t i = 0; rc == 0 && i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
-		const struct disk_label *label = import_label(disk, copies);
+		const struct disk_label *label = import_label(disk, clones);
 
 		if (label == NULL || strcmp(label->dgid, out_target->dgid) != 0) {
 			continue;
@@ -158,7 +158,7 @@ int import_find(struct request *req, bool copies, struct import_target *out_targ
 		out_target->ours |= !configd->is_private &&
 				    strcmp(label->cluster, configd->cluster.cluster) == 0;
 		out_target->is_locked |= label->cluster[0] != '\0' || label->host[0] != '\0';
-		rc = copies ? import_add_copy(req, disk, out_target) : 0;
+		rc = clones ? import_add_clone(req, disk, out_target) : 0;
 	}
 	return rc;
 }

@@ -10,7 +10,7 @@ struct import_target {
 	bool by_name;	/* the request gives no id, and no new name */
 	bool ours;	/* a label says that this cluster owns the group */
 	bool is_locked; /* a label names some owner */
-	/* -o useclonedev=on: the copies to promote first. The next scan voids the pointers. */
+	/* -o useclonedev=on: the clones to promote first. The next scan voids the pointers. */
 	const struct disk *copy[VX_DISKS_MAX];
 	size_t copy_count;
 };
@@ -21,16 +21,12 @@ const char *import_new_name(const Vx__Request *request);
 /* Returns true if the request has an option that a master of an older release would ignore. */
 bool import_needs_identity(const Vx__Request *request);
 
-/* Checks the words of -o, and the new name. Returns 0, or the error of the message that it added.
- */
+/* Checks the words of -o and the new name. Returns 0, or the error of the message that it adds. */
 int import_check_options(struct request *req);
 /* Returns the imported group that is in the way of the request, or that it retries; or NULL. */
 struct group *import_group(struct configd *configd, const Vx__Request *request);
 
-/*
- * Returns 0, or the error of the message that it added to req->reply. With copies it looks for
- * copies of a group's disks, and otherwise for the disks themselves.
- */
-int import_find(struct request *req, bool copies, struct import_target *out_target);
+/* Finds the group by its disks or their clones. Returns 0, or the error of the message it adds. */
+int import_find(struct request *req, bool clones, struct import_target *out_target);
 
 #endif

@@ -57,23 +57,23 @@ int ownership_check_options(struct request *req)
 		       : 0;
 }
 
-static struct owner_wish wish_of(const Vx__Request *request)
+static struct owner_intent intent_of(const Vx__Request *request)
 {
 	const struct flags flags = request_flags(request);
-	struct owner_wish wish = { .way = flags.auto_import ? OWNER_RESUMES : OWNER_IMPORTS,
-				   .clears_lock = flags.clear,
-				   .is_forced = flags.force || flags.use_clones,
-				   .fenced_s = fenced_at_s(request) };
+	struct owner_intent intent = { .action = flags.auto_import ? OWNER_RESUMES : OWNER_IMPORTS,
+				       .clears_lock = flags.clear,
+				       .is_forced = flags.force || flags.use_clones,
+				       .fenced_s = fenced_at_s(request) };
 
-	if (wish.fenced_s != 0) {
-		snprintf(wish.fenced_host, sizeof(wish.fenced_host), "%.*s",
+	if (intent.fenced_s != 0) {
+		snprintf(intent.fenced_host, sizeof(intent.fenced_host), "%.*s",
 			 (int)strcspn(flags.fenced, ":"), flags.fenced);
 	}
-	return wish;
+	return intent;
 }
 
 static int ownership_refuse(struct request *req, const char *dgid, const struct copies_found *found,
-			    const struct owner_ruling *ruling)
+			    const struct owner_decision *decision)
 {
 	const struct configd *configd = req->configd;
 	const Vx__Dg *dg = found != NULL && found->config != NULL ? found->config->dg : NULL;
@@ -82,22 +82,22 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 		disk_find_occupant(configd->disks, dgid, configd->group_leases->identity.holder);
 	char owner[VX_REASON_MAX];
 
-	snprintf(owner, sizeof(owner), "%s %s", ruling->is_cluster ? "cluster" : "host",
-		 ruling->name);
-	if (ruling->verdict == OWNER_IS_OTHER && request_flags(req->request).auto_import) {
+	snprintf(owner, sizeof(owner), "%s %s", decision->is_cluster ? "cluster" : "host",
+		 decision->name);
+	if (decision->verdict == OWNER_IS_OTHER && request_flags(req->request).auto_import) {
 		return request_say(req, IMPORT_NOT_OWN, group);
 	}
-	if (ruling->verdict == OWNER_IS_OTHER) {
+	if (decision->verdict == OWNER_IS_OTHER) {
 		return request_say(req, GROUP_OWNED, group, owner);
 	}
-	if (ruling->verdict == OWNER_IS_NOT_FENCED) {
-		return request_say(req, IMPORT_NOT_FENCED, group, ruling->name);
+	if (decision->verdict == OWNER_IS_NOT_FENCED) {
+		return request_say(req, IMPORT_NOT_FENCED, group, decision->name);
 	}
-	if (ruling->verdict == OWNER_HAS_NOT_CLOSED && found != NULL) {
-		return request_say(req, IMPORT_CLUSTER_ALIVE, group, ruling->name,
+	if (decision->verdict == OWNER_HAS_NOT_CLOSED && found != NULL) {
+		return request_say(req, IMPORT_CLUSTER_ALIVE, group, decision->name,
 				   found->durable[0]->name);
 	}
-	if (ruling->verdict != OWNER_IS_ALIVE || dg == NULL) {
+	if (decision->verdict != OWNER_IS_ALIVE || dg == NULL) {
 		return 0;
 	}
 	if (occupant != NULL && configd->is_private && !(dg->shared && found->durable_count > 0)) {
@@ -109,22 +109,22 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 
 int ownership_check_clones(struct request *req, const char *dgid)
 {
-	const struct owner_wish wish = wish_of(req->request);
-	struct owner_ruling ruling;
+	const struct owner_intent intent = intent_of(req->request);
+	struct owner_decision decision;
 
-	group_lease_judge(req->configd, dgid, NULL, &wish, true, &ruling);
-	return ownership_refuse(req, dgid, NULL, &ruling);
+	group_lease_check_owner(req->configd, dgid, NULL, &intent, true, &decision);
+	return ownership_refuse(req, dgid, NULL, &decision);
 }
 
 int ownership_check_import(struct request *req, const char *dgid, const struct copies_found *found)
 {
-	const struct owner_wish wish = wish_of(req->request);
+	const struct owner_intent intent = intent_of(req->request);
 	uint32_t protocol = req->configd->cluster.view->protocol;
-	struct owner_ruling ruling;
+	struct owner_decision decision;
 
-	group_lease_judge(req->configd, dgid, found, &wish, false, &ruling);
+	group_lease_check_owner(req->configd, dgid, found, &intent, false, &decision);
 
-	int error = ownership_refuse(req, dgid, found, &ruling);
+	int error = ownership_refuse(req, dgid, found, &decision);
 
 	if (error == 0 && found->config != NULL && !found->config->dg->shared) {
 		return feature_check(FEATURE_PRIVATE_IMPORT, protocol, req->request->tool,
@@ -133,30 +133,30 @@ int ownership_check_import(struct request *req, const char *dgid, const struct c
 	return error;
 }
 
-int ownership_enter(struct request *req, const struct copies_found *found)
+int ownership_acquire(struct request *req, const struct copies_found *found)
 {
 	const Vx__Dg *dg = found->config->dg;
-	const struct owner_wish wish = wish_of(req->request);
-	struct owner_ruling ruling;
+	const struct owner_intent intent = intent_of(req->request);
+	struct owner_decision decision;
 
-	if (req->group_lease_dgid[0] == '\0') {
-		snprintf(req->group_lease_dgid, sizeof(req->group_lease_dgid), "%s", dg->dgid);
+	if (req->lease_dgid[0] == '\0') {
+		snprintf(req->lease_dgid, sizeof(req->lease_dgid), "%s", dg->dgid);
 		group_lease_use(req->configd, dg->dgid);
-	} else if (strcmp(req->group_lease_dgid, dg->dgid) != 0) {
+	} else if (strcmp(req->lease_dgid, dg->dgid) != 0) {
 		return request_say(req, IMPORT_FAILED, dg->name,
 				   "another disk group has got that name meanwhile");
 	}
 	if (request_flags(req->request).dry_run) {
-		return group_lease_watch(req->configd, found, &wish) ? -VX_E_AGAIN : 0;
+		return group_lease_watch(req->configd, found, &intent) ? -VX_E_AGAIN : 0;
 	}
 
-	int error = group_lease_enter(req->configd, found, &wish, &ruling);
+	int error = group_lease_acquire(req->configd, found, &intent, &decision);
 
 	if (error == 0 || error == -VX_E_AGAIN) {
 		return error;
 	}
-	if (ruling.verdict != OWNER_MAY_TAKE) {
-		return ownership_refuse(req, dg->dgid, found, &ruling);
+	if (decision.verdict != OWNER_MAY_TAKE) {
+		return ownership_refuse(req, dg->dgid, found, &decision);
 	}
 	if (error == -VX_E_OWNER) {
 		return request_say(req, IMPORT_RIVAL, dg->name);

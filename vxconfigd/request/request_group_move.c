@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The master's part of a move between disk groups: it gathers what the pure code decides by. */
+/* The master's part of a move between disk groups: it gathers the facts for the pure planner. */
 #include "vxconfigd/request/request_group_move.h"
 
 #include <string.h>
@@ -10,8 +10,8 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/api/verb.h"
 #include "vxconfigd/group/group_move_state.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/group/group_move.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/group/plan_group_move.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/request/context.h"
@@ -105,7 +105,7 @@ static bool move_fits(struct configd *configd, const struct group_move_facts *fa
 	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
 	Vx__GroupMoveStep rehearsed = *step;
 
-	rehearsed.n_missing = 0; /* A disk that is away is waited for. */
+	rehearsed.n_missing = 0; /* A missing disk only delays the move. */
 
 	bool fits = (move->kind != VX__GROUP_MOVE_KIND__KIND_SPLIT ||
 		     group_by_name_on_node(configd, move->target) == NULL) &&

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
-#include "vxconfigd/group/disk_ranks.h"
+#include "vxconfigd/group/identity_report.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/request/context.h"
@@ -223,7 +223,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 		copies_place_drop(config, disk_is_writable, configd->disks);
 	}
 	disk_history_pin(configd->disks, config->dg->dgid, config->dg->history);
-	propose->history = group_history_tell(configd, config->dg->dgid);
+	propose->history = group_history_copy(configd, config->dg->dgid);
 	setback_open(config, disk_stamp_of, configd->disks);
 
 	Vx__Config *trusted = proto_clone(config);
@@ -369,7 +369,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = -VX_E_INVAL;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
-	} else if ((rc = ownership_enter(req, found)) != 0) {
+	} else if ((rc = ownership_acquire(req, found)) != 0) {
 		log_debug("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if (!request_flags(req->request).dry_run && import_needs_epoch(import, found)) {
 		rc = import_raise_epoch(import, found, name);
@@ -443,7 +443,7 @@ static void import_on_scanned(void *ctx)
 		import_promote(import);
 		return;
 	}
-	disk_ranks_report(req->configd, true); /* a member may still take a replaced disk for the disk */
+	identity_report_send(req->configd, true); /* a member may still take a replaced disk for the disk */
 	copies = shelf_open(req->configd->shelf, import->target.dgid, NULL);
 	if (copies == NULL) {
 		import_end(import, message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED,

@@ -36,8 +36,8 @@ static void request_end(struct request *req, const char *outcome)
 		answers_add(req->configd->request_context->answers, req->request->txid.data, req->reply);
 	}
 	req->answer(req->ctx, req->reply);
-	if (req->group_lease_dgid[0] != '\0') {
-		group_lease_unuse(req->configd, req->group_lease_dgid);
+	if (req->lease_dgid[0] != '\0') {
+		group_lease_unuse(req->configd, req->lease_dgid);
 	}
 	request_unplan(req);
 	proto_free(req->request);
@@ -276,7 +276,7 @@ static void request_on_planned(struct request *req, int error)
 	if (error == -VX_E_AGAIN || (error == 0 && req->propose != NULL)) {
 		request_unplan(req);
 		TAILQ_INSERT_HEAD(group != NULL ? &group->queue : &configd->request_context->creating, req, next);
-		if (req->group_lease_dgid[0] != '\0') {
+		if (req->lease_dgid[0] != '\0') {
 			request_kick(configd);
 		}
 		return;
@@ -318,7 +318,7 @@ static void request_kick_creating(struct configd *configd)
 	struct request *req = TAILQ_FIRST(&configd->request_context->creating);
 	uint32_t node = request_missing_peer(configd);
 
-	while (req != NULL && group_lease_is_busy(configd, req->group_lease_dgid)) {
+	while (req != NULL && group_lease_is_busy(configd, req->lease_dgid)) {
 		req = TAILQ_NEXT(req, next); /* several imports wait for their former owners at the same time */
 	}
 	if (req == NULL || configd->request_context->creating_now != NULL) {

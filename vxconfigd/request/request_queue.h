@@ -27,7 +27,7 @@ struct request {
 	uint32_t attempt;
 	uint64_t since_ms; /* wall clock: when it came */
 	char force_dgid[DISK_ID_SIZE]; /* a view was asked for that takes it over by force; "": none */
-	char group_lease_dgid[DISK_ID_SIZE]; /* an import uses the tenure of that group; "": none */
+	char lease_dgid[DISK_ID_SIZE]; /* an import uses the leases of that group; "": none */
 	bool promoted; /* import -o useclonedev=on: the copies are the group's disks by now */
 	unsigned int epoch_views; /* that an import has asked for, to get above the epoch of its group (R5) */
 	bool view_asked; /* ... whose survey sees what it imports (T17): once for each request */

@@ -10,16 +10,15 @@ struct server {
 	struct ipc_server *ipc;
 	uint64_t ids;
 	TAILQ_HEAD(, caller) callers;
-	struct ask_list loading;	      /* answers that wait for vxiod */
-	TAILQ_HEAD(relay_list, relay) relays; /* what this node has forwarded to the master */
-	TAILQ_HEAD(io_round_list, io_round) io_rounds; /* queries to the vxiods of all nodes */
-	TAILQ_HEAD(, held_report) held_reports;	       /* that other nodes fetch in parts */
+	struct ask_list loading;		/* replies that wait for vxiod */
+	TAILQ_HEAD(, relay) relays;		/* requests forwarded to the master */
+	TAILQ_HEAD(, io_round) io_rounds;	/* queries to the vxiods of all nodes */
+	TAILQ_HEAD(, held_report) held_reports; /* that other nodes fetch in parts */
 	size_t held_bytes;
-	uint64_t cookies; /* of what was sent over port u */
-	TAILQ_HEAD(disk_setup_list, disk_setup_job)
-	disk_waits;		      /* for a change that holds their disk */
-	struct loop_timer disk_timer; /* makes them check again */
-	struct loop_timer stop_timer; /* ends the daemon after vxdctl stop */
+	uint64_t cookies;			 /* numbers the requests to other nodes */
+	TAILQ_HEAD(, disk_setup_job) disk_waits; /* until their disk is free */
+	struct loop_timer disk_timer;		 /* makes them check again */
+	struct loop_timer stop_timer;		 /* ends the daemon after vxdctl stop */
 };
 
 /* Returns the name by which messages call this node. */

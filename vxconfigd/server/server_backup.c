@@ -2,7 +2,6 @@
 /* vxconfigbackup: waits for the backups of this node. */
 #include "vxconfigd/server/server.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/proto.h"

@@ -9,11 +9,10 @@
 #include "base/proto.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/disk/disk_exclude.h"
-#include "vxconfigd/group/group.h"
-#include "vxconfigd/group/shelf.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/disk/disk_watch.h"
+#include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/group/shelf.h"
 #include "vxconfigd/server/context.h"
 
 struct device_job {
@@ -81,7 +80,7 @@ static void device_on_stored(void *ctx, int error)
 	device_on_done(ctx, error, reason);
 }
 
-/* Returns true if it has only reported what the command would do, and has gone on. */
+/* In a dry run, reports what the command would do, starts the next device, and returns true. */
 static bool device_dry_run(struct device_job *job)
 {
 	char text[VX_REASON_MAX];

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* One part of vxsnap diff: vxconfigd checks the names, and this node's vxiod knows the answer
- * (V140). */
+/* V140: one part of vxsnap diff. vxconfigd checks the names, and this node's vxiod compares. */
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -10,8 +9,8 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/server/server.h"
 
 static void diff_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *answer)

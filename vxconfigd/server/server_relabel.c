@@ -126,9 +126,8 @@ static void relabel_choose(struct relabel *job, const struct group *group, const
 		relabel_refuse(job, dm->name, "this release cannot write a label of its geometry");
 	} else {
 		device = device ?: proven;
-		/* More than the label was overwritten: the disk is stale even if no flush follows.
-		 */
-		if (device->remnant.diskid[0] == '\0') {
+		/* If more than the label was lost, the disk is stale even without a flush. */
+		if (device->salvaged.diskid[0] == '\0') {
 			label.stamp.doubt_rid = group->config->next_rid;
 		}
 		relabel_add(job, device)->label = label;
@@ -156,7 +155,7 @@ static void relabel_record(struct relabel *job, const struct group *group, const
 	}
 }
 
-static bool relabel_is_meant(const struct relabel *job, const struct group *group)
+static bool relabel_selects(const struct relabel *job, const struct group *group)
 {
 	const char *name = job->ask->request->group;
 
@@ -167,15 +166,15 @@ static bool relabel_is_meant(const struct relabel *job, const struct group *grou
 /* A surviving checkpoint is used only where no configuration in memory knows better. */
 static bool relabel_can_salvage(const struct relabel *job, const struct disk *device)
 {
-	const struct group *group = group_find_on_node(job->configd, device->remnant.dgid);
+	const struct group *group = group_find_on_node(job->configd, device->salvaged.dgid);
 
-	if (!disk_lacks_label(device) || device->remnant.diskid[0] == '\0' ||
+	if (!disk_lacks_label(device) || device->salvaged.diskid[0] == '\0' ||
 	    (group != NULL && group->config != NULL) ||
-	    disk_by_id(job->configd->disks, device->remnant.diskid) != NULL) {
+	    disk_by_id(job->configd->disks, device->salvaged.diskid) != NULL) {
 		return false;
 	}
 
-	const struct disk *proven = relabel_find_device(job, device->remnant.diskid);
+	const struct disk *proven = relabel_find_device(job, device->salvaged.diskid);
 
 	return proven != NULL && strcmp(proven->udid, device->udid) == 0;
 }
@@ -187,7 +186,7 @@ static void relabel_device(struct relabel *job, const struct disk *device)
 
 	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
-		if (!relabel_is_meant(job, group)) {
+		if (!relabel_selects(job, group)) {
 			continue;
 		}
 		for_each_disk (dm, group->config) {
@@ -224,7 +223,7 @@ static const struct group *relabel_find_group(struct relabel *job, const char *n
 
 	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
-		if (relabel_is_meant(job, group) && config_dm(group->config, name) != NULL) {
+		if (relabel_selects(job, group) && config_dm(group->config, name) != NULL) {
 			*out_twice |= found != NULL;
 			found = group;
 		}
@@ -262,7 +261,7 @@ static void relabel_operand(struct relabel *job, const char *operand)
 	}
 }
 
-/* vxdg flush leaves a disk alone that no device can be, since the disk may simply be dead. */
+/* vxdg flush skips a disk for which it finds no device, because the disk may simply be dead. */
 static void relabel_groups(struct relabel *job)
 {
 	const struct disk_set *disks = job->configd->disks;
@@ -271,7 +270,7 @@ static void relabel_groups(struct relabel *job)
 
 	GROUP_FOREACH_ON_NODE(group, job->configd)
 	{
-		if (!relabel_is_meant(job, group)) {
+		if (!relabel_selects(job, group)) {
 			continue;
 		}
 		for_each_disk (dm, group->config) {
@@ -409,7 +408,7 @@ static void relabel_on_salvaged(void *ctx, const Vx__Checkpoint *checkpoint)
 	relabel_next(job);
 }
 
-static bool relabel_sees_all_copies(const struct group *group)
+static bool group_has_all_copies(const struct group *group)
 {
 	for_each_disk (dm, group->config) {
 		if (dm->nconfig && !disk_is_seen(group->configd->disks, dm->diskid)) {
@@ -430,7 +429,7 @@ static void relabel_judge_disabled(struct relabel *job)
 		const struct group *group = group_by_name_on_node(job->configd, info->group);
 
 		if (group != NULL && group->config != NULL &&
-		    (group->state == GROUP_ENABLED || relabel_sees_all_copies(group))) {
+		    (group->state == GROUP_ENABLED || group_has_all_copies(group))) {
 			proto_string_set(&info->status, group_state_name(group->state));
 			proto_string_set(&info->host, group->config->dg->host);
 			reply->disk[kept++] = info;
@@ -477,7 +476,7 @@ static void relabel_next(struct relabel *job)
 	const struct disk *device = disk_by_device(job->configd->disks, item->path);
 
 	if (item->label.dgid[0] == '\0' && device != NULL) {
-		memcpy(item->label.diskid, device->remnant.diskid, DISK_ID_SIZE);
+		memcpy(item->label.diskid, device->salvaged.diskid, DISK_ID_SIZE);
 		disk_checkpoint_salvage(job->configd->disks, device, relabel_on_salvaged, job);
 	} else {
 		relabel_write(job);

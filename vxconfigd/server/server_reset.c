@@ -9,9 +9,9 @@
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/stat_select.h"
 
 struct reset {
 	const Vx__Config *config;

@@ -14,12 +14,12 @@
 #include "vxconfigd/disk/disk_watch.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/group/group_move_state.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/group/restore_config.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/store/restore_devices.h"
 #include "vxconfigd/store/restore_write.h"
-#include "vxconfigd/group/group_move_state.h"
 
 struct restore {
 	struct worker_job job;
@@ -50,7 +50,7 @@ static void restore_end(void *ctx)
 
 /* ---- in the worker thread ---- */
 
-/* Only disks that are there hold copies. */
+/* Keeps the config copies only on the disks that are restored, and at least on one. */
 static void restore_place_copies(const struct restore_write *write)
 {
 	bool wanted[VX_DISKS_MAX] = { false };
@@ -328,16 +328,16 @@ static void restore_on_scanned(void *ctx)
 	struct restore *restore = ctx;
 	struct configd *configd = restore->ask->configd;
 	const char *dgid = restore->write.config->dg->dgid;
-	const struct owner_wish wish = { .way = OWNER_RESTORES, .clears_lock = true };
-	struct owner_ruling ruling;
+	const struct owner_intent intent = { .action = OWNER_RESTORES, .clears_lock = true };
+	struct owner_decision decision;
 
-	group_lease_judge(configd, dgid, NULL, &wish, false, &ruling);
-	if (ruling.verdict == OWNER_MUST_WATCH && disk_of_group(configd->disks, dgid) != NULL &&
+	group_lease_check_owner(configd, dgid, NULL, &intent, false, &decision);
+	if (decision.verdict == OWNER_MUST_WATCH && disk_of_group(configd->disks, dgid) != NULL &&
 	    group_find_on_node(configd, dgid) == NULL) {
 		disk_watch(configd->disks, dgid, configd->group_leases->identity.holder,
 			   restore_begin, restore);
 	} else {
-		restore_begin(restore, ruling.verdict == OWNER_IS_ALIVE);
+		restore_begin(restore, decision.verdict == OWNER_IS_ALIVE);
 	}
 }
 

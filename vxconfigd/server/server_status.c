@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/disk_access.h"

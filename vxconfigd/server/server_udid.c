@@ -5,9 +5,9 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/group/disk_ranks.h"
-#include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/group/identity_report.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/context.h"
 
@@ -19,46 +19,47 @@ static void udid_refuse(struct ask *ask, const char *why)
 	ask_answer(ask, reply);
 }
 
-/* Returns the copy that the request names. Otherwise it answers the request and returns NULL. */
-static const struct disk *udid_find_copy(struct ask *ask)
+/* Returns the clone that the request names. Otherwise it answers the request and returns NULL. */
+static const struct disk *udid_find_clone(struct ask *ask)
 {
 	const struct disk_set *disks = ask->configd->disks;
 	const char *tool = ask->request->tool;
 	const char *name = ask->request->operand[0];
-	const struct disk *copy = disk_by_device(disks, name);
-	const struct disk *used = copy != NULL ? disk_by_id(disks, copy->read_label.diskid) : NULL;
+	const struct disk *clone = disk_by_device(disks, name);
+	const struct disk *used =
+		clone != NULL ? disk_by_id(disks, clone->read_label.diskid) : NULL;
 	Vx__Reply *reply;
 
-	if (copy != NULL && copy->error == -VX_E_COPY && used == NULL) {
-		return copy;
+	if (clone != NULL && clone->error == -VX_E_COPY && used == NULL) {
+		return clone;
 	}
 	reply = ask_reply_new();
-	if (copy == NULL) {
+	if (clone == NULL) {
 		message_add(reply, tool, MSG_DISK_UNKNOWN, name, server_node_name(ask->configd));
-	} else if (copy->error == -VX_E_COPY) {
+	} else if (clone->error == -VX_E_COPY) {
 		message_add(reply, tool, MSG_UDID_ORIGINAL, name, server_node_name(ask->configd),
 			    used->device);
-	} else if (copy->error != 0) {
-		message_add(reply, tool, MSG_UDID_REFUSED, name, copy->reason);
+	} else if (clone->error != 0) {
+		message_add(reply, tool, MSG_UDID_REFUSED, name, clone->reason);
 	}
 	ask_answer(ask, reply);
 	return NULL;
 }
 
 /* Returns true if it answered a dry run. */
-static bool udid_dry_run(struct ask *ask, const struct disk *copy, const char *scope)
+static bool udid_dry_run(struct ask *ask, const struct disk *clone, const char *scope)
 {
 	char text[2 * VX_REASON_MAX];
 	Vx__Reply *reply;
 
 	if (!request_flags(ask->request).dry_run) {
-		log_notice("device=%s udid=%s is disk %s from now on, %s", copy->device, copy->udid,
-			   copy->read_label.diskid, scope);
+		log_notice("device=%s udid=%s is disk %s from now on, %s", clone->device,
+			   clone->udid, clone->read_label.diskid, scope);
 		return false;
 	}
 	reply = ask_reply_new();
-	snprintf(text, sizeof(text), "update  device %s (%s) becomes disk %s, %s", copy->device,
-		 copy->udid, copy->read_label.diskid, scope);
+	snprintf(text, sizeof(text), "update  device %s (%s) becomes disk %s, %s", clone->device,
+		 clone->udid, clone->read_label.diskid, scope);
 	PROTO_ADD(reply->line, reply->n_line, proto_string(text));
 	PROTO_ADD(reply->line, reply->n_line, proto_string("dry run: nothing was changed"));
 	ask_answer(ask, reply);
@@ -72,7 +73,7 @@ static void udid_on_promoted(void *ctx, int error, const char *reason)
 	if (error != 0) {
 		udid_refuse(ask, reason);
 	} else {
-		disk_ranks_report(ask->configd, false);
+		identity_report_send(ask->configd, false);
 		server_disk_scan(ask);
 	}
 }
@@ -81,16 +82,16 @@ static void udid_on_promoted(void *ctx, int error, const char *reason)
 static void udid_on_paths(void *ctx, const Vx__Reply *paths)
 {
 	struct ask *ask = ctx;
-	const struct disk *copy = udid_find_copy(ask);
+	const struct disk *clone = udid_find_clone(ask);
 	char why[VX_REASON_MAX];
 
-	if (copy == NULL) {
+	if (clone == NULL) {
 		return;
 	}
 	for (size_t i = 0; i < paths->n_node; i++) {
 		const Vx__IodReport *report = paths->node[i]->io;
 
-		if (report == NULL || report_has_path(report, copy->read_label.diskid)) {
+		if (report == NULL || report_has_path(report, clone->read_label.diskid)) {
 			snprintf(why, sizeof(why), "node %s %s", paths->node[i]->node,
 				 report == NULL ? "did not say whether it still has the disk itself"
 						: "still has the disk itself");
@@ -98,8 +99,8 @@ static void udid_on_paths(void *ctx, const Vx__Reply *paths)
 			return;
 		}
 	}
-	if (!udid_dry_run(ask, copy, "for all nodes")) {
-		disk_promote(ask->configd->disks, &copy, 1, udid_on_promoted, ask);
+	if (!udid_dry_run(ask, clone, "for all nodes")) {
+		disk_promote(ask->configd->disks, &clone, 1, udid_on_promoted, ask);
 	}
 }
 
@@ -107,24 +108,24 @@ static void udid_on_scanned(void *ctx)
 {
 	struct ask *ask = ctx;
 	struct configd *configd = ask->configd;
-	const struct disk *copy = udid_find_copy(ask);
+	const struct disk *clone = udid_find_clone(ask);
 
-	if (copy == NULL) {
+	if (clone == NULL) {
 		return;
 	}
-	if (copy->verdict == IDENTITY_DIVERGED) {
-		udid_refuse(ask, copy->reason);
-	} else if (group_find_on_node(configd, copy->read_label.dgid) != NULL &&
+	if (clone->verdict == IDENTITY_DIVERGED) {
+		udid_refuse(ask, clone->reason);
+	} else if (group_find_on_node(configd, clone->read_label.dgid) != NULL &&
 		   !request_flags(ask->request).force) {
 		udid_refuse(ask, "its disk group is imported, and its volumes would use the data "
 				 "on this device (use -f if that is the current data)");
-	} else if (copy->verdict == IDENTITY_UNPROVEN) {
-		if (!udid_dry_run(ask, copy, "for all nodes")) {
-			disk_promote(configd->disks, &copy, 1, udid_on_promoted, ask);
+	} else if (clone->verdict == IDENTITY_UNPROVEN) {
+		if (!udid_dry_run(ask, clone, "for all nodes")) {
+			disk_promote(configd->disks, &clone, 1, udid_on_promoted, ask);
 		}
-	} else if (copy->verdict != IDENTITY_MISMATCH) {
-		if (!udid_dry_run(ask, copy, "for this node")) {
-			disk_set_accept(configd->disks, copy);
+	} else if (clone->verdict != IDENTITY_MISMATCH) {
+		if (!udid_dry_run(ask, clone, "for this node")) {
+			disk_set_accept(configd->disks, clone);
 			server_disk_scan(ask);
 		}
 	} else if (!cview_is_settled(&configd->cluster)) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* V155: the site of this node, which is kept in the state folder. */
+/* V155: the site of this node, which is kept in the state directory. */
 #ifndef VX_VXCONFIGD_STATE_NODE_SITE_H
 #define VX_VXCONFIGD_STATE_NODE_SITE_H
 

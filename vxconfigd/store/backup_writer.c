@@ -21,13 +21,14 @@ struct version {
 	bool unwritten;
 };
 
+/* The writer's own copy of one group's configuration. */
 struct shadow {
 	LIST_ENTRY(shadow) next;
 	char dgid[DISK_ID_SIZE];
 	struct version current;
 	bool imported;
-	bool typed;	  /* a command has made a change since the last write */
-	char *disposable; /* the last file, if only automatic changes led to it */
+	bool has_user_change; /* since the last write */
+	char *disposable;     /* the last file, if only automatic changes led to it */
 	struct version kept[KEPT_MAX];
 	size_t kept_count;
 	bool removing; /* only removals have followed the last kept version */
@@ -36,7 +37,7 @@ struct shadow {
 struct backup_writer {
 	char *root;
 	LIST_HEAD(, shadow) shadows;
-	const struct backup_round *round;
+	const struct backup_pass *pass;
 	int error;
 	char reason[VX_REASON_MAX];
 };
@@ -82,13 +83,13 @@ void backup_writer_free(struct backup_writer *writer)
 
 /* ---- files ---- */
 
-static const char *round_udid_of(const void *ctx, const char *diskid)
+static const char *pass_udid_of(const void *ctx, const char *diskid)
 {
-	const struct backup_round *round = ctx;
+	const struct backup_pass *pass = ctx;
 
-	for (size_t i = 0; i < round->disk_count; i++) {
-		if (strcmp(round->disk[i]->diskid, diskid) == 0) {
-			return round->disk[i]->udid;
+	for (size_t i = 0; i < pass->disk_count; i++) {
+		if (strcmp(pass->disk[i]->diskid, diskid) == 0) {
+			return pass->disk[i]->udid;
 		}
 	}
 	return NULL;
@@ -97,7 +98,7 @@ static const char *round_udid_of(const void *ctx, const char *diskid)
 static bool version_write(struct backup_writer *writer, struct version *version,
 			  bool before_removal, char *out_path)
 {
-	const struct description_style style = { true, round_udid_of, writer->round };
+	const struct description_style style = { true, pass_udid_of, writer->pass };
 	char directory[PATH_MAX];
 	int error;
 
@@ -142,12 +143,13 @@ static void shadow_write_current(struct backup_writer *writer, struct shadow *sh
 	if (!shadow->current.unwritten || !version_write(writer, &shadow->current, false, path)) {
 		return;
 	}
-	if (shadow->disposable != NULL && !shadow->typed && strcmp(shadow->disposable, path) != 0) {
+	if (shadow->disposable != NULL && !shadow->has_user_change &&
+	    strcmp(shadow->disposable, path) != 0) {
 		unlink(shadow->disposable);
 	}
 	free(shadow->disposable);
-	shadow->disposable = shadow->typed ? NULL : proto_string(path);
-	shadow->typed = false;
+	shadow->disposable = shadow->has_user_change ? NULL : proto_string(path);
+	shadow->has_user_change = false;
 }
 
 static void shadow_write(struct backup_writer *writer, struct shadow *shadow)
@@ -273,7 +275,7 @@ static bool shadow_apply_delta(struct backup_writer *writer, struct shadow *shad
 	return config_replay(config, change->delta, reason) == 0;
 }
 
-/* The node may have missed changes. If volumes went in them, the version before is kept. */
+/* The node may have missed changes. If they removed volumes, the version before them is kept. */
 static void shadow_replace(struct backup_writer *writer, struct shadow *shadow,
 			   struct backup_change *change)
 {
@@ -339,39 +341,39 @@ static void writer_apply(struct backup_writer *writer, struct backup_change *cha
 	shadow->current.head->time_ms = change->time_ms;
 	proto_string_set(&shadow->current.head->command, change->command);
 	shadow->current.unwritten = true;
-	shadow->typed |= !change->automatic;
+	shadow->has_user_change |= !change->automatic;
 }
 
-static void round_free(struct backup_round *round)
+static void pass_free(struct backup_pass *pass)
 {
-	for (size_t i = 0; i < round->count; i++) {
-		proto_free(round->change[i].config);
-		proto_free(round->change[i].delta);
-		free(round->change[i].command);
+	for (size_t i = 0; i < pass->count; i++) {
+		proto_free(pass->change[i].config);
+		proto_free(pass->change[i].delta);
+		free(pass->change[i].command);
 	}
-	for (size_t i = 0; i < round->disk_count; i++) {
-		proto_free(round->disk[i]);
+	for (size_t i = 0; i < pass->disk_count; i++) {
+		proto_free(pass->disk[i]);
 	}
-	free(round->change);
-	free(round->disk);
-	*round = (struct backup_round){ 0 };
+	free(pass->change);
+	free(pass->disk);
+	*pass = (struct backup_pass){ 0 };
 }
 
-int backup_writer_run(struct backup_writer *writer, struct backup_round *round, char *out_reason)
+int backup_writer_run(struct backup_writer *writer, struct backup_pass *pass, char *out_reason)
 {
 	struct shadow *following;
 	size_t departed = 0;
 
-	writer->round = round;
+	writer->pass = pass;
 	writer->error = 0;
-	for (size_t i = 0; i < round->count; i++) {
-		writer_apply(writer, &round->change[i]);
+	for (size_t i = 0; i < pass->count; i++) {
+		writer_apply(writer, &pass->change[i]);
 	}
 	for (struct shadow *shadow = LIST_FIRST(&writer->shadows); shadow != NULL;
 	     shadow = following) {
 		following = LIST_NEXT(shadow, next);
-		shadow->current.unwritten |= round->rewrite;
-		shadow->typed |= round->rewrite;
+		shadow->current.unwritten |= pass->rewrite;
+		shadow->has_user_change |= pass->rewrite;
 		shadow_write(writer, shadow);
 		if (!shadow->imported && ((!shadow->current.unwritten && shadow->kept_count == 0) ||
 					  ++departed > VX_GROUPS_MAX)) {
@@ -379,7 +381,7 @@ int backup_writer_run(struct backup_writer *writer, struct backup_round *round, 
 		}
 	}
 	backup_prune_groups(writer->root, writer_uses, writer);
-	round_free(round);
+	pass_free(pass);
 	memcpy(out_reason, writer->reason, sizeof(writer->reason));
 	return writer->error;
 }

@@ -19,14 +19,14 @@
 struct backup_change {
 	char dgid[DISK_ID_SIZE];
 	Vx__Config *config; /* the whole new version, or NULL */
-	Vx__Delta *delta;   /* or what makes it of the previous one */
+	Vx__Delta *delta;   /* or the change from the previous version */
 	uint64_t epoch, seq, time_ms;
 	char *command;
 	bool automatic; /* vxconfigd made the change by itself */
 	bool destroyed;
 };
 
-struct backup_round {
+struct backup_pass {
 	struct backup_change *change;
 	size_t count;
 	Vx__DiskMemory **disk; /* the device of each disk */
@@ -41,9 +41,9 @@ void backup_writer_free(struct backup_writer *writer);
 
 /*
  * Applies the changes, writes the newest version of each group and each version that preceded a
- * removal, and empties the round. The next round repeats a write that failed. Returns 0, or -errno
+ * removal, and empties the pass. The next pass repeats a write that failed. Returns 0, or -errno
  * with a text in out_reason (VX_REASON_MAX).
  */
-int backup_writer_run(struct backup_writer *writer, struct backup_round *round, char *out_reason);
+int backup_writer_run(struct backup_writer *writer, struct backup_pass *pass, char *out_reason);
 
 #endif

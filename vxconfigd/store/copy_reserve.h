@@ -7,7 +7,7 @@
 #include "vxconfigd/format/copy_image.h"
 
 /*
- * The checkpoint of these steps is durable on the disk. This blocks, and gives up at the first
+ * Call this once the checkpoint of these steps is durable. It blocks, and gives up at the first
  * error, or when may_write() returns false.
  */
 void copy_reserve(struct disk_io *io, const struct copy_steps *steps, bool (*may_write)(void *ctx),

@@ -93,8 +93,8 @@ static int target_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_
 	return 0;
 }
 
-/* A backup lacks these, and a restore needs none of them. */
-static void config_drop_notes(Vx__Config *config)
+/* Drops the fields that a backup lacks. A restore needs none of them. */
+static void config_drop_hints(Vx__Config *config)
 {
 	for_each_disk (dm, config) {
 		while (dm->n_freed > 0) {
@@ -115,7 +115,7 @@ static bool image_has_same_records(const struct copy_image *image, const Vx__Con
 
 	proto_free(found->dg);
 	found->dg = proto_clone(config->dg);
-	config_drop_notes(found);
+	config_drop_hints(found);
 
 	bool is_same = image->change_count == 0 && config_hash(found) == config_hash(config);
 

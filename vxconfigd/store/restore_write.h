@@ -40,8 +40,7 @@ struct restore_write {
  * with failed and reason set. restore_close() must follow in either case.
  */
 int restore_examine(struct restore_write *write);
-/* After restore_examine(): returns true if the disks prove that nothing changed after the backup.
- */
+/* After restore_examine(): returns true if the disks prove that the backup is current. */
 bool restore_is_newest(const struct restore_write *write);
 /* Writes config on the disks with nconfig, and then all labels. Errors are as above. */
 int restore_commit(struct restore_write *write);

@@ -7,8 +7,8 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group_move_state.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/group/group_move.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/group/plan_group_move.h"
 
 uint64_t txn_group_move_hash(const struct group *group, const struct plan *plan)

@@ -7,7 +7,6 @@
  */
 #include "vxconfigd/txn/txn_lock.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/errors.h"
@@ -83,7 +82,7 @@ static void lock_on_settled(void *ctx)
 	}
 }
 
-/* The other host's write is taken to be at most twice as slow as this one. */
+/* The wait assumes that the other host's write is at most twice as slow as this host's. */
 static void lock_on_written(void *ctx, int error, const char *reason)
 {
 	struct lock *lock = ctx;

@@ -376,7 +376,7 @@ static void txn_import_on_recorded(void *ctx, int error, const char *reason)
 		txn_write_end(job, error != 0 ? error : -VX_E_ABORTED, reason);
 		return;
 	}
-	group_lease_follow(group->configd, group->pending.after);
+	group_lease_set_disks(group->configd, group->pending.after);
 	FAULT(I2_STORED);
 	load.config = group->pending.after;
 	load.first = true;

@@ -88,24 +88,23 @@ END_TEST
 
 static void change(struct backup_writer *writer, uint64_t seq, bool automatic, bool removes)
 {
-	struct backup_round round = { .change = record_alloc(1, sizeof(*round.change)),
-				      .count = 1 };
+	struct backup_pass pass = { .change = record_alloc(1, sizeof(*pass.change)), .count = 1 };
 	char reason[VX_REASON_MAX];
 
-	*round.change = (struct backup_change){ .dgid = "1.2.a",
-						.epoch = 256,
-						.seq = seq,
-						.command = proto_string(""),
-						.automatic = automatic };
+	*pass.change = (struct backup_change){ .dgid = "1.2.a",
+					       .epoch = 256,
+					       .seq = seq,
+					       .command = proto_string(""),
+					       .automatic = automatic };
 	if (seq == 1) {
-		round.change->config = config_of(sample, strlen(sample));
+		pass.change->config = config_of(sample, strlen(sample));
 	} else {
-		round.change->delta = PROTO_NEW(vx__delta, Vx__Delta);
+		pass.change->delta = PROTO_NEW(vx__delta, Vx__Delta);
 	}
 	for (uint64_t rid = 2; seq > 1 && removes && rid <= 4; rid++) {
-		PROTO_ADD(round.change->delta->del_rid, round.change->delta->n_del_rid, rid);
+		PROTO_ADD(pass.change->delta->del_rid, pass.change->delta->n_del_rid, rid);
 	}
-	ck_assert_int_eq(backup_writer_run(writer, &round, reason), 0);
+	ck_assert_int_eq(backup_writer_run(writer, &pass, reason), 0);
 }
 
 START_TEST(the_backup_from_before_a_removal_outlasts_other_changes)

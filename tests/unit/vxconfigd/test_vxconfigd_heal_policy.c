@@ -25,9 +25,9 @@ START_TEST(a_flapping_disk_waits_longer_each_time)
 		ck_assert(i == 0 || !heal_may_reattach(&disk, now_ms - 1));
 		ck_assert(heal_may_reattach(&disk, now_ms));
 		heal_disk_reattached(&disk, now_ms);
-		heal_disk_is_well(&disk, now_ms + VX_REATTACH_FORGET_MS - 1);
+		heal_disk_set_healthy(&disk, now_ms + VX_REATTACH_FORGET_MS - 1);
 	}
-	heal_disk_is_well(&disk, now_ms + VX_REATTACH_FORGET_MS);
+	heal_disk_set_healthy(&disk, now_ms + VX_REATTACH_FORGET_MS);
 	ck_assert_uint_eq(heal_backoff_ms(&disk), 0);
 }
 END_TEST

@@ -32,7 +32,7 @@ static void setup(void)
 	vx__dg__init(&dg);
 	dg.host = "b";
 	dg.locked_s = LOCKED_S;
-	facts = (struct owner_facts){ .wish.way = OWNER_IMPORTS,
+	facts = (struct owner_facts){ .intent.action = OWNER_IMPORTS,
 				      .host = "a",
 				      .host_id = OWN_ID,
 				      .dg = &dg,
@@ -44,11 +44,11 @@ static void setup(void)
 
 static enum owner_verdict verdict(enum owner_watch watch)
 {
-	struct owner_ruling ruling;
+	struct owner_decision decision;
 
 	facts.watch = watch;
-	owner_decide(&facts, &ruling);
-	return ruling.verdict;
+	owner_decide(&facts, &decision);
+	return decision.verdict;
 }
 
 START_TEST(a_clean_deport_needs_no_watch)
@@ -58,9 +58,9 @@ START_TEST(a_clean_deport_needs_no_watch)
 	facts.is_in_use = false;
 	facts.leases = LEASES_FREE;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_MAY_TAKE);
-	facts.wish.way = OWNER_RESUMES;
+	facts.intent.action = OWNER_RESUMES;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_IS_OTHER);
-	facts.wish.way = OWNER_RESTORES;
+	facts.intent.action = OWNER_RESTORES;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_MUST_WATCH);
 	ck_assert_int_eq(verdict(WATCH_ALIVE), OWNER_IS_ALIVE);
 }
@@ -69,7 +69,7 @@ END_TEST
 START_TEST(only_an_owner_with_leases_can_be_stopped)
 {
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_IS_OTHER);
-	facts.wish.clears_lock = true;
+	facts.intent.clears_lock = true;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_MAY_TAKE);
 	facts.cluster = "demo";
 	ck_assert_int_eq(verdict(WATCH_ALIVE), OWNER_IS_ALIVE);
@@ -84,7 +84,7 @@ END_TEST
 START_TEST(a_stale_label_gives_no_claim)
 {
 	label_lock(0, "a", OWN_ID);
-	facts.wish.way = OWNER_RESUMES;
+	facts.intent.action = OWNER_RESUMES;
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_IS_OTHER);
 
 	facts.is_in_use = false;
@@ -99,7 +99,7 @@ START_TEST(a_renamed_host_resumes_and_its_clone_does_not)
 {
 	label_lock(0, "b", OWN_ID);
 	label_lock(1, "b", OWN_ID);
-	facts.wish.way = OWNER_RESUMES;
+	facts.intent.action = OWNER_RESUMES;
 	ck_assert_int_eq(verdict(WATCH_NOT_DONE), OWNER_MUST_WATCH);
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_MAY_TAKE);
 	ck_assert_int_eq(verdict(WATCH_ALIVE), OWNER_IS_ALIVE);
@@ -108,15 +108,15 @@ END_TEST
 
 START_TEST(life_and_not_a_clock_decides_after_a_fencing)
 {
-	snprintf(facts.wish.fenced_host, sizeof(facts.wish.fenced_host), "b");
-	facts.wish.fenced_s = LOCKED_S + 120;
+	snprintf(facts.intent.fenced_host, sizeof(facts.intent.fenced_host), "b");
+	facts.intent.fenced_s = LOCKED_S + 120;
 	ck_assert_int_eq(verdict(WATCH_ALIVE), OWNER_IS_ALIVE);
-	facts.wish.fenced_s = LOCKED_S - 120;
+	facts.intent.fenced_s = LOCKED_S - 120;
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_MAY_TAKE);
 	facts.leases = LEASES_NONE;
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_IS_NOT_FENCED);
 	facts.leases = LEASES_OCCUPIED;
-	facts.wish.fenced_s = LOCKED_S - VX_FENCED_SKEW_S - 1;
+	facts.intent.fenced_s = LOCKED_S - VX_FENCED_SKEW_S - 1;
 	ck_assert_int_eq(verdict(WATCH_SILENT), OWNER_IS_NOT_FENCED);
 }
 END_TEST

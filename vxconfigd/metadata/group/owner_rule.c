@@ -113,27 +113,27 @@ static bool fencing_is_too_old(const struct owner_facts *facts)
 	uint64_t skew_s = facts->leases == LEASES_NONE ? 0 : VX_FENCED_SKEW_S;
 
 	return facts->dg != NULL && facts->dg->locked_s > skew_s &&
-	       facts->dg->locked_s - skew_s > facts->wish.fenced_s;
+	       facts->dg->locked_s - skew_s > facts->intent.fenced_s;
 }
 
 static enum owner_verdict lock_judge(const struct owner_facts *facts, struct lock lock, bool is_own)
 {
-	const struct owner_wish *wish = &facts->wish;
+	const struct owner_intent *intent = &facts->intent;
 	bool is_of_cluster = lock.cluster[0] != '\0';
 
-	if (wish->way == OWNER_RESUMES) {
+	if (intent->action == OWNER_RESUMES) {
 		return is_own && is_of_cluster == (facts->cluster != NULL) ? OWNER_MAY_TAKE
 									   : OWNER_IS_OTHER;
 	}
-	if (!is_own && !wish->clears_lock && (is_of_cluster || lock.host[0] != '\0')) {
-		if (is_of_cluster || strcmp(lock.host, wish->fenced_host) != 0) {
+	if (!is_own && !intent->clears_lock && (is_of_cluster || lock.host[0] != '\0')) {
+		if (is_of_cluster || strcmp(lock.host, intent->fenced_host) != 0) {
 			return OWNER_IS_OTHER;
 		}
 		if (fencing_is_too_old(facts)) {
 			return OWNER_IS_NOT_FENCED;
 		}
 	}
-	return facts->cluster == NULL && is_of_cluster && facts->is_in_use && !wish->is_forced
+	return facts->cluster == NULL && is_of_cluster && facts->is_in_use && !intent->is_forced
 		       ? OWNER_HAS_NOT_CLOSED
 		       : OWNER_MAY_TAKE;
 }
@@ -143,31 +143,31 @@ static bool watch_is_needed(const struct owner_facts *facts, bool is_own)
 {
 	bool cluster_uses_it = facts->is_in_use && facts->dg != NULL && facts->dg->shared;
 
-	if (facts->wish.way == OWNER_RESTORES) {
+	if (facts->intent.action == OWNER_RESTORES) {
 		return true;
 	}
-	if (facts->cluster != NULL && facts->wish.way == OWNER_RESUMES) {
+	if (facts->cluster != NULL && facts->intent.action == OWNER_RESUMES) {
 		return false; /* Fencing protects the cluster's own group (R6). */
 	}
 	/* With -C, a host's bid stops the owner (D43). A cluster's might stop its own member. */
 	if (facts->leases == LEASES_OCCUPIED) {
-		return cluster_uses_it || !facts->wish.clears_lock || facts->cluster != NULL;
+		return cluster_uses_it || !facts->intent.clears_lock || facts->cluster != NULL;
 	}
 	return facts->is_in_use && !(is_own && (cluster_uses_it || facts->leases == LEASES_FREE));
 }
 
-void owner_decide(const struct owner_facts *facts, struct owner_ruling *out_ruling)
+void owner_decide(const struct owner_facts *facts, struct owner_decision *out_decision)
 {
 	struct lock lock = lock_find(facts);
 	bool is_own = lock_is_own(facts, lock);
 
-	out_ruling->is_cluster = lock.cluster[0] != '\0';
-	snprintf(out_ruling->name, sizeof(out_ruling->name), "%s",
-		 out_ruling->is_cluster ? lock.cluster : lock.host);
-	out_ruling->verdict = lock_judge(facts, lock, is_own);
-	if (out_ruling->verdict == OWNER_MAY_TAKE && facts->watch != WATCH_SILENT &&
+	out_decision->is_cluster = lock.cluster[0] != '\0';
+	snprintf(out_decision->name, sizeof(out_decision->name), "%s",
+		 out_decision->is_cluster ? lock.cluster : lock.host);
+	out_decision->verdict = lock_judge(facts, lock, is_own);
+	if (out_decision->verdict == OWNER_MAY_TAKE && facts->watch != WATCH_SILENT &&
 	    watch_is_needed(facts, is_own) && !LIFE_MUTANT(T23_WATCH)) {
-		out_ruling->verdict =
+		out_decision->verdict =
 			facts->watch == WATCH_ALIVE ? OWNER_IS_ALIVE : OWNER_MUST_WATCH;
 	}
 }

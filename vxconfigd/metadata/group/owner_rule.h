@@ -6,14 +6,14 @@
 #include "vxconfigd/format/disk_label.h"
 #include "vxha.pb-c.h"
 
-enum owner_way {
+enum owner_action {
 	OWNER_RESUMES, /* a boot, the restart of a daemon, or the takeover in a new view */
 	OWNER_IMPORTS,
 	OWNER_RESTORES,
 };
 
-struct owner_wish {
-	enum owner_way way;
+struct owner_intent {
+	enum owner_action action;
 	bool clears_lock; /* -C */
 	bool is_forced;	  /* -f: the nodes of a cluster that has not closed the group are off */
 	char fenced_host[VX_NODENAME_MAX + 1];
@@ -25,7 +25,7 @@ enum owner_leases { LEASES_NONE, LEASES_FREE, LEASES_OCCUPIED };
 enum owner_watch { WATCH_NOT_DONE, WATCH_SILENT, WATCH_ALIVE };
 
 struct owner_facts {
-	struct owner_wish wish;
+	struct owner_intent intent;
 	const char *host;
 	uint64_t host_id;
 	const char *cluster; /* that wants to share the group; NULL: it is to be private */
@@ -47,13 +47,13 @@ enum owner_verdict {
 	OWNER_IS_ALIVE,
 };
 
-struct owner_ruling {
+struct owner_decision {
 	enum owner_verdict verdict;
 	bool is_cluster;
 	char name[VX_NODENAME_MAX + 1]; /* of the lock's owner; "": the group is not locked */
 };
 
-void owner_decide(const struct owner_facts *facts, struct owner_ruling *out_ruling);
+void owner_decide(const struct owner_facts *facts, struct owner_decision *out_decision);
 /* T24: returns true if the label locks its disk for this host. */
 bool owner_label_is_of_host(const struct disk_label *label, const char *host, uint64_t host_id);
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * One round of the master's repairs in a disk group. A step that has nothing to do is skipped.
+ * One pass of the master's repairs in a disk group. A step that has nothing to do is skipped.
  *
  *   ask all vxiods -> record proofs -> all nodes scan -> reattach -> relocate
  *
- * A round deals only with the plexes that had failed when it began, so no plex is reattached before
- * its proof was sought. All that outlasts a round is in the records, or is observed anew.
+ * A pass deals only with the plexes that had failed when it began, so no plex is reattached before
+ * its proof was sought. All that outlasts a pass is in the records, or is observed anew.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,17 +16,17 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
 #include "vxconfigd/plan/disk/plan_relocate.h"
 #include "vxconfigd/server/server.h"
-#include "vxconfigd/metadata/placement/sites.h"
 
 #define PROOFS_MAX 400		  /* subdisks in one transaction */
 #define CHECK_OFTEN_FOR_MS 120000 /* after that the nodes scan only every VX_LOOKOUT_MS */
 
-struct heal_round {
+struct heal_pass {
 	struct heal_group *heal;
 	uint64_t epoch, asked_ms;
 	uint64_t *failed; /* the plexes; after the scan, only those that may be reattached */
@@ -41,21 +41,21 @@ struct heal_round {
 	struct relocate_result relocation;
 };
 
-static void round_end(struct heal_round *round)
+static void pass_end(struct heal_pass *pass)
 {
-	round->heal->round = NULL;
-	proto_free(round->paths);
-	free(round->failed);
-	free(round);
+	pass->heal->pass = NULL;
+	proto_free(pass->paths);
+	free(pass->failed);
+	free(pass);
 }
 
-/* Returns the group, or ends the round and returns NULL if the view has changed under it. */
-static struct group *round_group(struct heal_round *round)
+/* Returns the group, or ends the pass and returns NULL if the view has changed under it. */
+static struct group *pass_group(struct heal_pass *pass)
 {
-	struct group *group = heal_group_mastered(round->heal);
+	struct group *group = heal_group_mastered(pass->heal);
 
-	if (group == NULL || cview_epoch(&group->configd->cluster) != round->epoch) {
-		round_end(round);
+	if (group == NULL || cview_epoch(&group->configd->cluster) != pass->epoch) {
+		pass_end(pass);
 		return NULL;
 	}
 	return group;
@@ -84,25 +84,25 @@ static bool disk_is_usable(void *ctx, const char *diskid)
 	return reach_of(ctx, diskid) == REACH_ALL;
 }
 
-static void round_on_relocated(void *ctx, const Vx__Reply *reply)
+static void pass_on_relocated(void *ctx, const Vx__Reply *reply)
 {
-	struct heal_round *round = ctx;
-	struct heal_group *heal = round->heal;
-	const struct group *group = round_group(round);
+	struct heal_pass *pass = ctx;
+	struct heal_group *heal = pass->heal;
+	const struct group *group = pass_group(pass);
 
 	if (group == NULL) {
 		return;
 	}
 
-	const char *obstacle = round->relocation.reason;
+	const char *obstacle = pass->relocation.reason;
 
 	if (reply->exit_code != 0) {
 		obstacle = reply->n_message > 0 ? reply->message[0]->text : "it was aborted";
 		heal->relocate_ms = clock_ms() + VX_LOOKOUT_MS;
-	} else if (round->relocation.relocated > 0) {
+	} else if (pass->relocation.relocated > 0) {
 		log_notice("dg=%s hot relocation rebuilds %zu plexes on other disks (vxtask list "
 			   "shows the copies)",
-			   group->name, round->relocation.relocated);
+			   group->name, pass->relocation.relocated);
 		heal->check_ms = 0;
 	}
 	if (obstacle[0] != '\0' &&
@@ -111,47 +111,47 @@ static void round_on_relocated(void *ctx, const Vx__Reply *reply)
 			group->name, obstacle);
 	}
 	snprintf(heal->obstacle, sizeof(heal->obstacle), "%s", obstacle);
-	round_end(round);
+	pass_end(pass);
 }
 
-static void round_relocate(struct heal_round *round, const struct group *group)
+static void pass_relocate(struct heal_pass *pass, const struct group *group)
 {
-	const struct heal_group *heal = round->heal;
+	const struct heal_group *heal = pass->heal;
 	uint64_t now_ms = clock_ms();
 
 	for_each_disk (dm, group->config) {
 		const struct heal_entry *disk = heal_group_disk(heal, dm->diskid);
 
-		if (disk != NULL && disk->has_failed_plex && round->dead_count < VX_DISKS_MAX &&
-		    reach_of(round->paths, dm->diskid) == disk->history.reach &&
+		if (disk != NULL && disk->has_failed_plex && pass->dead_count < VX_DISKS_MAX &&
+		    reach_of(pass->paths, dm->diskid) == disk->history.reach &&
 		    heal_may_relocate(&disk->history, now_ms,
 				      heal->settings->relocation_delay_ms)) {
-			round->dead[round->dead_count++] = dm->rid;
+			pass->dead[pass->dead_count++] = dm->rid;
 		}
 	}
-	if (heal->settings->relocate && round->dead_count > 0 && now_ms >= heal->relocate_ms) {
-		internal_submit(group, INTERNAL_RELOCATE, round_on_relocated, round);
+	if (heal->settings->relocate && pass->dead_count > 0 && now_ms >= heal->relocate_ms) {
+		internal_submit(group, INTERNAL_RELOCATE, pass_on_relocated, pass);
 	} else {
-		round_end(round);
+		pass_end(pass);
 	}
 }
 
 /* ---- reattach ---- */
 
 /* A refusal counts as a reattach that did not last, so that it is not repeated at once either. */
-static void round_count_reattach(struct heal_round *round, const struct group *group, bool refused)
+static void pass_count_reattach(struct heal_pass *pass, const struct group *group, bool refused)
 {
 	const Vx__Config *config = group->config;
 
-	for (size_t i = round->batch_first; i < round->batch_first + round->batch_count; i++) {
-		const Vx__Plex *plex = config_plex_rid(config, round->failed[i]);
+	for (size_t i = pass->batch_first; i < pass->batch_first + pass->batch_count; i++) {
+		const Vx__Plex *plex = config_plex_rid(config, pass->failed[i]);
 
 		if (plex == NULL) {
 			continue;
 		}
 		for_each_subdisk_of (sd, config, plex) {
 			const Vx__Dm *dm = subdisk_disk(config, sd);
-			struct heal_entry *disk = heal_group_disk(round->heal, dm->diskid);
+			struct heal_entry *disk = heal_group_disk(pass->heal, dm->diskid);
 
 			if (disk == NULL || disk->history.reach != REACH_ALL) {
 				continue; /* It has been counted for another subdisk. */
@@ -167,48 +167,48 @@ static void round_count_reattach(struct heal_round *round, const struct group *g
 	}
 }
 
-static void round_reattach(struct heal_round *round, const struct group *group, size_t most);
+static void pass_reattach(struct heal_pass *pass, const struct group *group, size_t most);
 
-static void round_on_reattached(void *ctx, const Vx__Reply *reply)
+static void pass_on_reattached(void *ctx, const Vx__Reply *reply)
 {
-	struct heal_round *round = ctx;
-	const struct group *group = round_group(round);
+	struct heal_pass *pass = ctx;
+	const struct group *group = pass_group(pass);
 
 	if (group == NULL) {
 		return;
 	}
-	if (reply->exit_code != 0 && round->batch_count > 1) {
-		round_reattach(round, group, round->batch_count / 2); /* One may be to blame. */
+	if (reply->exit_code != 0 && pass->batch_count > 1) {
+		pass_reattach(pass, group, pass->batch_count / 2); /* One plex may be to blame. */
 		return;
 	}
-	if (round->reattach_planned) {
-		round_count_reattach(round, group, reply->exit_code != 0);
+	if (pass->reattach_planned) {
+		pass_count_reattach(pass, group, reply->exit_code != 0);
 	}
-	round->batch_first += round->batch_count;
-	round_reattach(round, group, REATTACH_PLEXES_MAX);
+	pass->batch_first += pass->batch_count;
+	pass_reattach(pass, group, REATTACH_PLEXES_MAX);
 }
 
-static void round_reattach(struct heal_round *round, const struct group *group, size_t most)
+static void pass_reattach(struct heal_pass *pass, const struct group *group, size_t most)
 {
-	size_t left = round->failed_count - round->batch_first;
+	size_t left = pass->failed_count - pass->batch_first;
 
-	round->batch_count = left < most ? left : most;
-	round->reattach_planned = false;
+	pass->batch_count = left < most ? left : most;
+	pass->reattach_planned = false;
 	if (left > 0) {
-		internal_submit(group, INTERNAL_REATTACH, round_on_reattached, round);
+		internal_submit(group, INTERNAL_REATTACH, pass_on_reattached, pass);
 	} else {
-		round_relocate(round, group);
+		pass_relocate(pass, group);
 	}
 }
 
-static bool plex_may_reattach(const struct heal_round *round, const Vx__Config *config,
+static bool plex_may_reattach(const struct heal_pass *pass, const Vx__Config *config,
 			      const Vx__Plex *plex)
 {
 	for_each_subdisk_of (sd, config, plex) {
 		const char *diskid = subdisk_disk(config, sd)->diskid;
-		const struct heal_entry *disk = heal_group_disk(round->heal, diskid);
+		const struct heal_entry *disk = heal_group_disk(pass->heal, diskid);
 
-		if (disk == NULL || reach_of(round->paths, diskid) != REACH_ALL ||
+		if (disk == NULL || reach_of(pass->paths, diskid) != REACH_ALL ||
 		    !heal_may_reattach(&disk->history, clock_ms())) {
 			return false;
 		}
@@ -217,30 +217,30 @@ static bool plex_may_reattach(const struct heal_round *round, const Vx__Config *
 }
 
 /* V153: returns the detached sites with a failed mirror that cannot be reattached yet. */
-static uint32_t round_waiting_sites(const struct heal_round *round, const struct group *group)
+static uint32_t pass_waiting_sites(const struct heal_pass *pass, const struct group *group)
 {
 	uint32_t sites = 0;
 
-	for (size_t i = 0; i < round->failed_count && group->config->dg->n_site > 0; i++) {
-		const Vx__Plex *plex = config_plex_rid(group->config, round->failed[i]);
+	for (size_t i = 0; i < pass->failed_count && group->config->dg->n_site > 0; i++) {
+		const Vx__Plex *plex = config_plex_rid(group->config, pass->failed[i]);
 		size_t site = plex != NULL ? plex_detached_site(group->config, plex) : NO_SITE;
 
-		if (site != NO_SITE && !plex_may_reattach(round, group->config, plex)) {
+		if (site != NO_SITE && !plex_may_reattach(pass, group->config, plex)) {
 			sites |= 1u << site;
 		}
 	}
 	return sites;
 }
 
-static void round_observe(struct heal_round *round, const struct group *group)
+static void pass_observe(struct heal_pass *pass, const struct group *group)
 {
 	for_each_disk (dm, group->config) {
-		struct heal_entry *disk = heal_group_disk(round->heal, dm->diskid);
+		struct heal_entry *disk = heal_group_disk(pass->heal, dm->diskid);
 
 		if (disk == NULL || !disk->has_failed_plex) {
 			continue;
 		}
-		heal_disk_observe(&disk->history, reach_of(round->paths, dm->diskid), clock_ms());
+		heal_disk_observe(&disk->history, reach_of(pass->paths, dm->diskid), clock_ms());
 		if (disk->history.reach == REACH_ALL && heal_backoff_ms(&disk->history) > 0 &&
 		    !disk->backoff_logged) {
 			log_warning("dg=%s the last reattach on disk %s did not last: the next one "
@@ -253,51 +253,51 @@ static void round_observe(struct heal_round *round, const struct group *group)
 	}
 }
 
-static void round_on_paths(void *ctx, const Vx__Reply *paths)
+static void pass_on_paths(void *ctx, const Vx__Reply *paths)
 {
-	struct heal_round *round = ctx;
-	const struct group *group = round_group(round);
+	struct heal_pass *pass = ctx;
+	const struct group *group = pass_group(pass);
 	size_t ready = 0;
 
 	if (group == NULL) {
 		return;
 	}
-	round->paths = proto_clone(paths);
-	round_observe(round, group);
+	pass->paths = proto_clone(paths);
+	pass_observe(pass, group);
 
 	const Vx__Config *config = group->config;
-	const uint32_t waiting = round_waiting_sites(round, group);
+	const uint32_t waiting = pass_waiting_sites(pass, group);
 
-	for (size_t i = 0; i < round->failed_count; i++) {
-		const Vx__Plex *plex = config_plex_rid(config, round->failed[i]);
+	for (size_t i = 0; i < pass->failed_count; i++) {
+		const Vx__Plex *plex = config_plex_rid(config, pass->failed[i]);
 
 		if (plex == NULL ||
-		    (plex_may_reattach(round, config, plex) &&
+		    (plex_may_reattach(pass, config, plex) &&
 		     (waiting == 0 || (waiting >> plex_detached_site(config, plex) & 1) == 0))) {
-			round->failed[ready++] = round->failed[i];
+			pass->failed[ready++] = pass->failed[i];
 		}
 	}
-	round->failed_count = ready;
+	pass->failed_count = ready;
 	/* V58: first the records must know of every disk that has failed. */
-	if (round->heal->settings->reattach && ready > 0 && group->lost.count == 0) {
-		round_reattach(round, group, REATTACH_PLEXES_MAX);
+	if (pass->heal->settings->reattach && ready > 0 && group->lost.count == 0) {
+		pass_reattach(pass, group, REATTACH_PLEXES_MAX);
 	} else {
-		round_relocate(round, group);
+		pass_relocate(pass, group);
 	}
 }
 
-static void round_scan(struct heal_round *round)
+static void pass_scan(struct heal_pass *pass)
 {
-	struct heal_group *heal = round->heal;
+	struct heal_group *heal = pass->heal;
 	uint64_t now_ms = clock_ms();
 
 	if (now_ms < heal->check_ms || (!heal->settings->reattach && !heal->settings->relocate)) {
-		round_end(round);
+		pass_end(pass);
 		return;
 	}
 	heal->check_ms = now_ms + (now_ms - heal->failed_ms < CHECK_OFTEN_FOR_MS ? VX_HEAL_CHECK_MS
 										 : VX_LOOKOUT_MS);
-	server_paths_internal(heal->configd, round_on_paths, round);
+	server_paths_internal(heal->configd, pass_on_paths, pass);
 }
 
 /* ---- proofs ---- */
@@ -309,54 +309,54 @@ static bool plex_needs_proof(const Vx__Config *config, const Vx__Plex *plex)
 }
 
 /* Adds a proof for every subdisk of the plex, or for none. Returns false if there is no room. */
-static bool round_prove(struct heal_round *round, const Vx__Config *config, const Vx__Plex *plex,
-			const struct plex_evidence *evidence)
+static bool pass_prove(struct heal_pass *pass, const Vx__Config *config, const Vx__Plex *plex,
+		       const struct plex_evidence *evidence)
 {
-	size_t count = round->proof_count;
+	size_t count = pass->proof_count;
 
 	for_each_subdisk_of (sd, config, plex) {
 		const struct heartbeat_history *history = heartbeats_history(
-			&round->heal->heartbeats, subdisk_disk(config, sd)->diskid);
+			&pass->heal->heartbeats, subdisk_disk(config, sd)->diskid);
 		struct heartbeat beat = history != NULL ? proof_choose(history, plex, evidence)
 							: (struct heartbeat){ 0 };
 
 		if (beat.series == 0 || count == PROOFS_MAX) {
-			return beat.series == 0 || round->proof_count == 0;
+			return beat.series == 0 || pass->proof_count == 0;
 		}
-		round->proof[count++] =
+		pass->proof[count++] =
 			(struct subdisk_proof){ sd->rid, plex->since, plex->attach, beat };
 	}
-	round->proof_count = count;
+	pass->proof_count = count;
 	return true;
 }
 
-static void round_on_proofs_recorded(void *ctx, const Vx__Reply *reply)
+static void pass_on_proofs_recorded(void *ctx, const Vx__Reply *reply)
 {
-	struct heal_round *round = ctx;
+	struct heal_pass *pass = ctx;
 
 	if (reply->exit_code != 0) {
-		round->heal->asked_seq = 0;
+		pass->heal->asked_seq = 0;
 	}
-	if (round_group(round) != NULL) {
-		round_scan(round);
+	if (pass_group(pass) != NULL) {
+		pass_scan(pass);
 	}
 }
 
-static void round_on_reports(void *ctx, const Vx__Reply *reports)
+static void pass_on_reports(void *ctx, const Vx__Reply *reports)
 {
-	struct heal_round *round = ctx;
-	const struct group *group = round_group(round);
+	struct heal_pass *pass = ctx;
+	const struct group *group = pass_group(pass);
 
 	if (group == NULL) {
 		return;
 	}
 
 	const Vx__Config *config = group->config;
-	struct heal_group *heal = round->heal;
+	struct heal_group *heal = pass->heal;
 	uint64_t now_ms = clock_ms();
 
 	if (config->seq != heal->asked_seq) { /* The reports may be about an earlier failure. */
-		round_end(round);
+		pass_end(pass);
 		return;
 	}
 	for_each_plex (plex, config) {
@@ -365,34 +365,34 @@ static void round_on_reports(void *ctx, const Vx__Reply *reports)
 		if (!plex_needs_proof(config, plex)) {
 			continue;
 		}
-		if (!evidence_collect(reports, heal->dgid, plex, round->asked_ms, now_ms,
+		if (!evidence_collect(reports, heal->dgid, plex, pass->asked_ms, now_ms,
 				      &evidence)) {
 			if (now_ms - heal->failed_ms < VX_HEAL_CHECK_MS) {
 				heal->asked_seq = 0; /* A vxiod may still be loading the detach. */
-				round->failed_count = 0;
+				pass->failed_count = 0;
 			}
-		} else if (!round_prove(round, config, plex, &evidence)) {
-			round->failed_count = 0; /* The next round records the rest. */
+		} else if (!pass_prove(pass, config, plex, &evidence)) {
+			pass->failed_count = 0; /* The next pass records the rest. */
 		}
 	}
-	if (round->proof_count > 0) {
-		internal_submit(group, INTERNAL_PROOFS, round_on_proofs_recorded, round);
+	if (pass->proof_count > 0) {
+		internal_submit(group, INTERNAL_PROOFS, pass_on_proofs_recorded, pass);
 	} else {
-		round_scan(round);
+		pass_scan(pass);
 	}
 }
 
-/* ---- the round ---- */
+/* ---- the pass ---- */
 
-static void round_on_marked(void *ctx, const Vx__Reply *reply)
+static void pass_on_marked(void *ctx, const Vx__Reply *reply)
 {
-	struct heal_round *round = ctx;
+	struct heal_pass *pass = ctx;
 
-	round->heal->check_ms = reply->exit_code != 0 ? clock_ms() + VX_LOOKOUT_MS : 0;
-	round_end(round);
+	pass->heal->check_ms = reply->exit_code != 0 ? clock_ms() + VX_LOOKOUT_MS : 0;
+	pass_end(pass);
 }
 
-void heal_round_begin(struct heal_group *heal, const struct group *group)
+void heal_pass_begin(struct heal_group *heal, const struct group *group)
 {
 	const Vx__Config *config = group->config;
 	bool changed = config->epoch != heal->asked_epoch || config->seq != heal->asked_seq;
@@ -412,53 +412,53 @@ void heal_round_begin(struct heal_group *heal, const struct group *group)
 		return;
 	}
 
-	struct heal_round *round = record_alloc(1, sizeof(*round));
+	struct heal_pass *pass = record_alloc(1, sizeof(*pass));
 
-	round->heal = heal;
-	round->epoch = cview_epoch(&heal->configd->cluster);
-	round->asked_ms = clock_ms();
-	round->failed = failed;
-	round->failed_count = count;
-	heal->round = round;
+	pass->heal = heal;
+	pass->epoch = cview_epoch(&heal->configd->cluster);
+	pass->asked_ms = clock_ms();
+	pass->failed = failed;
+	pass->failed_count = count;
+	heal->pass = pass;
 	if (mark) {
-		internal_submit(group, INTERNAL_MARK, round_on_marked, round);
+		internal_submit(group, INTERNAL_MARK, pass_on_marked, pass);
 	} else if (prove) {
 		heal->asked_epoch = config->epoch;
 		heal->asked_seq = config->seq;
-		server_volumes_internal(heal->configd, round_on_reports, round);
+		server_volumes_internal(heal->configd, pass_on_reports, pass);
 	} else {
-		round_scan(round);
+		pass_scan(pass);
 	}
 }
 
-int heal_round_plan(struct heal_round *round, enum internal_verb verb, const Vx__Config *config,
-		    const struct plan_env *env, struct plan **out_plan)
+int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb, const Vx__Config *config,
+		   const struct plan_env *env, struct plan **out_plan)
 {
-	const struct relocate_disks disks = { .failed_rid = round->dead,
-					      .failed_count = round->dead_count,
+	const struct relocate_disks disks = { .failed_rid = pass->dead,
+					      .failed_count = pass->dead_count,
 					      .is_usable = disk_is_usable,
-					      .ctx = round->paths };
+					      .ctx = pass->paths };
 
 	/* What the nodes reported is void in another view. */
-	if (cview_epoch(&round->heal->configd->cluster) != round->epoch) {
+	if (cview_epoch(&pass->heal->configd->cluster) != pass->epoch) {
 		return -VX_E_STALE;
 	}
 	if (verb == INTERNAL_MARK) {
 		return plan_mark_detaches(config, out_plan);
 	}
 	if (verb == INTERNAL_PROOFS) {
-		return plan_record_proofs(config, round->proof, round->proof_count, out_plan);
+		return plan_record_proofs(config, pass->proof, pass->proof_count, out_plan);
 	}
-	if (round->paths == NULL) {
+	if (pass->paths == NULL) {
 		return -VX_E_STALE;
 	}
 	if (verb == INTERNAL_RELOCATE) {
-		return plan_relocate(config, env, &disks, out_plan, &round->relocation);
+		return plan_relocate(config, env, &disks, out_plan, &pass->relocation);
 	}
 
-	int error = plan_reattach(config, env, round->failed + round->batch_first,
-				  round->batch_count, out_plan);
+	int error = plan_reattach(config, env, pass->failed + pass->batch_first, pass->batch_count,
+				  out_plan);
 
-	round->reattach_planned = error == 0;
+	pass->reattach_planned = error == 0;
 	return error;
 }

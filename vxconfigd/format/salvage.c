@@ -3,19 +3,19 @@
  * Without the label, the size of the private region is not known. The epoch reservations, the
  * headers and the first body are in the same blocks for every size, and that body records the size.
  */
-#include "vxconfigd/format/remnant.h"
+#include "vxconfigd/format/salvage.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/model/volume.h"
+#include "base/model/records.h"
 #include "base/proto.h"
 #include "vxconfigd/format/block_codec.h"
 
-#define REMNANT_BLOCKS 4 /* two epoch reservations, then two headers */
+#define ID_BLOCKS 4 /* two epoch reservations, then two headers */
 
-static bool remnant_of_block(const uint8_t *block, enum block_kind kind, struct remnant *out)
+static bool block_read_ids(const uint8_t *block, enum block_kind kind, struct salvaged_ids *out)
 {
 	struct block_head head;
 	struct cursor cursor;
@@ -28,34 +28,34 @@ static bool remnant_of_block(const uint8_t *block, enum block_kind kind, struct 
 	return !cursor.bad;
 }
 
-int remnant_find(const struct copy_reader *reader, struct remnant *out_remnant)
+int salvage_ids(const struct copy_reader *reader, struct salvaged_ids *out_ids)
 {
-	uint8_t *blocks = aligned_alloc(VX_BLOCK, (size_t)REMNANT_BLOCKS * VX_BLOCK);
-	struct remnant found = { "", "" };
-	int rc = blocks != NULL ? reader->read(reader->ctx, LABEL_BLOCKS, REMNANT_BLOCKS, blocks)
+	uint8_t *blocks = aligned_alloc(VX_BLOCK, (size_t)ID_BLOCKS * VX_BLOCK);
+	struct salvaged_ids found = { "", "" };
+	int rc = blocks != NULL ? reader->read(reader->ctx, LABEL_BLOCKS, ID_BLOCKS, blocks)
 				: -ENOMEM;
 
-	for (size_t i = 0; rc == 0 && i < REMNANT_BLOCKS; i++) {
-		struct remnant one;
+	for (size_t i = 0; rc == 0 && i < ID_BLOCKS; i++) {
+		struct salvaged_ids one;
 
-		if (!remnant_of_block(blocks + i * VX_BLOCK, i < 2 ? BLOCK_CLAIM : BLOCK_CHECKPOINT,
-				      &one)) {
+		if (!block_read_ids(blocks + i * VX_BLOCK, i < 2 ? BLOCK_CLAIM : BLOCK_CHECKPOINT,
+				    &one)) {
 			continue;
 		}
 		if (found.diskid[0] != '\0' && strcmp(found.diskid, one.diskid) != 0) {
-			found = (struct remnant){ "", "" };
+			found = (struct salvaged_ids){ "", "" };
 			break;
 		}
 		found = one;
 	}
 	free(blocks);
 	if (rc == 0) {
-		*out_remnant = found;
+		*out_ids = found;
 	}
 	return rc;
 }
 
-static const Vx__Dm *remnant_record(const Vx__Config *config, const char *diskid)
+static const Vx__Dm *config_find_disk(const Vx__Config *config, const char *diskid)
 {
 	for_each_disk (dm, config) {
 		if (strcmp(dm->diskid, diskid) == 0) {
@@ -65,9 +65,9 @@ static const Vx__Dm *remnant_record(const Vx__Config *config, const char *diskid
 	return NULL;
 }
 
-static Vx__Checkpoint *remnant_slot(const struct copy_reader *reader, const char *diskid,
-				    uint64_t priv_len, uint32_t slot,
-				    struct private_header *out_header)
+static Vx__Checkpoint *slot_read(const struct copy_reader *reader, const char *diskid,
+				 uint64_t priv_len, uint32_t slot,
+				 struct private_header *out_header)
 {
 	struct private_layout layout;
 	Vx__Checkpoint *body = NULL;
@@ -88,20 +88,20 @@ static Vx__Checkpoint *remnant_slot(const struct copy_reader *reader, const char
 		(void)private_body_decode(data, out_header, &body);
 	}
 	free(data);
-	if (body != NULL && remnant_record(body->config, diskid) == NULL) {
+	if (body != NULL && config_find_disk(body->config, diskid) == NULL) {
 		proto_free(body);
 		body = NULL;
 	}
 	return body;
 }
 
-Vx__Checkpoint *remnant_checkpoint(const struct copy_reader *reader, const char *diskid)
+Vx__Checkpoint *salvage_checkpoint(const struct copy_reader *reader, const char *diskid)
 {
 	struct private_header header[2];
-	Vx__Checkpoint *first = remnant_slot(reader, diskid, VX_PRIV_LEN_MAX, 0, &header[0]);
+	Vx__Checkpoint *first = slot_read(reader, diskid, VX_PRIV_LEN_MAX, 0, &header[0]);
 	uint64_t priv_len =
-		first != NULL ? remnant_record(first->config, diskid)->priv_len : VX_PRIV_LEN;
-	Vx__Checkpoint *second = remnant_slot(reader, diskid, priv_len, 1, &header[1]);
+		first != NULL ? config_find_disk(first->config, diskid)->priv_len : VX_PRIV_LEN;
+	Vx__Checkpoint *second = slot_read(reader, diskid, priv_len, 1, &header[1]);
 
 	if (second == NULL ||
 	    (first != NULL && private_header_compare(&header[0], &header[1]) > 0)) {
