@@ -12,6 +12,8 @@
 
 #define PATIENCE_US (60 * SECONDS)
 
+static const struct host *splitter; /* where the split was typed */
+
 static void command_run(struct host *host, const char *line)
 {
 	struct shell_job *job = shell_start(host, line);
@@ -27,6 +29,7 @@ void split_play_off(const struct step *step)
 
 	snprintf(line, sizeof(line), "vxdg -o expand split data other %s", step->volume);
 	model.is_splitting = true;
+	splitter = host;
 	command_run(host, line);
 	for (size_t i = 0; i < model.count; i++) {
 		struct model_volume *volume = model.volume[i];
@@ -86,6 +89,10 @@ void split_play_back(const struct step *step)
 {
 	(void)step;
 	thread_sleep(SECONDS); /* The request of a utility that was killed may be under way. */
+	/* The next master may yet commit what a lost one has written. A change waits for that. */
+	if (splitter != NULL && !splitter->up && admin_find_group()) {
+		command_run(admin.host, "vxdg recover data");
+	}
 	evaluates(RETURN, other_group_exists());
 	groups_join();
 	model.is_splitting = false;
