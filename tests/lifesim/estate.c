@@ -105,7 +105,10 @@ void estate_on_write(const struct san_disk *disk, const struct san_io *io)
 		uint32_t word[2];
 
 		memcpy(word, (const uint8_t *)io->data + at, sizeof(word));
-		estate.cells_stored += word[1] >= CELL_MARK && word[1] < CELL_MARK + CELLS;
+		if (word[1] >= CELL_MARK && word[1] < CELL_MARK + CELLS) {
+			estate.cells_stored++;
+			estate.stored |= 1u << (word[1] - CELL_MARK);
+		}
 	}
 }
 

@@ -29,6 +29,7 @@ struct estate {
 	struct estate_volume volume[ESTATE_VOLUMES];
 	uint32_t changed;	   /* a bit for each cell in which origin and snapshot may differ */
 	unsigned int cells_stored; /* counts the cells that are written to a disk */
+	uint32_t stored;	   /* has a bit for each of them */
 };
 
 extern struct estate estate;

@@ -391,7 +391,7 @@ static void snapshot_refresh(const char *group)
 	const unsigned int changed = (unsigned int)__builtin_popcount(estate.changed);
 	uint32_t stamp[CELLS], again[CELLS];
 
-	estate.cells_stored = 0;
+	estate.cells_stored = estate.stored = 0;
 	snapshot->comment[0] = '\0';
 	if (shell_run(home, "vxsnap -g %s refresh s", group) != 0 ||
 	    (is_instant && shell_run(home, "vxsnap -g %s syncwait s", group) != 0)) {
@@ -400,6 +400,10 @@ static void snapshot_refresh(const char *group)
 		}
 		snapshot->is_lost = true;
 		return;
+	}
+	/* A fill repeats the copies that it had not recorded when its store was loaded again. */
+	if (is_instant) {
+		estate.cells_stored = (unsigned int)__builtin_popcount(estate.stored);
 	}
 	if (evaluates(FAST, faults.begun == 0) && estate.cells_stored > changed) {
 		world_fail("FAST the refresh copies %u cells, although %u have changed",
