@@ -108,7 +108,10 @@ static void survey_on_read(struct map_job *job, int result)
 	struct survey_job *read = (struct survey_job *)job;
 
 	result = job->conf != job->volume->conf ? -ECANCELED : result;
-	job->volume->has_departed_changes |= job->conf->maps.blank != 0;
+	/* V112: a log that was lengthened also has coarse bits that no member will save. */
+	job->volume->has_departed_changes |=
+		job->conf->maps.blank != 0 ||
+		(result == 0 && bits_count(read->coarse, job->conf->regions) > 0);
 	if (result == 0) {
 		free(read->survey->history);
 		read->survey->history = read->history;
