@@ -107,7 +107,10 @@ static void scan_on_read(struct map_job *job, int result)
 	struct scan_job *read = (struct scan_job *)job;
 
 	result = job->conf != job->volume->conf ? -ECANCELED : result;
-	job->volume->has_departed_changes |= job->conf->maps.blank != 0;
+	/* V112: a log that was lengthened also has coarse bits that no member will save. */
+	job->volume->has_departed_changes |=
+		job->conf->maps.blank != 0 ||
+		(result == 0 && bits_count(read->coarse, job->conf->regions) > 0);
 	if (result == 0) {
 		free(read->scan->history);
 		read->scan->history = read->history;
