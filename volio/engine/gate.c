@@ -66,7 +66,9 @@ void io_submit(struct io_request *request)
 	assert(request->state == IO_FRONT);
 	request->number = vio->submitted++;
 	request->began_us = vio->lane->now_us;
-	atomic_store_explicit(&vio->lane->used_until_us, vio->lane->now_us + VX_IN_USE_MS * 1000, memory_order_relaxed);
+	if (request->transfer == NULL) { /* A fill must not take its own copies for an application. */
+		atomic_store_explicit(&vio->lane->used_until_us, vio->lane->now_us + VX_IN_USE_MS * 1000, memory_order_relaxed);
+	}
 	request->troubled_us = 0;
 	request->not_zeroed = request->has_next_plex = false;
 	vio->moved += request->kind == IO_READ || request->kind == IO_WRITE ? request->length : 0;

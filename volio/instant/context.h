@@ -149,6 +149,8 @@ struct store {
 	uint64_t length, full_since_ms;
 	uint64_t reported_ms[VX__INSTANT_NEED__INSTANT_FILLED + 1];
 	struct fill fill;
+	uint64_t batch_bytes, batch_began_ms; /* what the fill has copied since its last rest */
+	struct loop_timer rest;
 };
 
 enum failure_phase { FAILURE_NONE, FAILURE_PROBING, FAILURE_RETRYING, FAILURE_GIVEN_UP };
@@ -183,8 +185,9 @@ struct instant {
 
 	TAILQ_HEAD(, copy_request) requests;
 	uint32_t remote_requests;
-	uint32_t filling; /* copies in the background */
-	bool is_starved;  /* A request waits for the end of another copy. */
+	uint64_t requested_ms; /* when a write of any node last asked for a copy */
+	uint32_t filling;      /* copies in the background */
+	bool is_starved;       /* A request waits for the end of another copy. */
 	enum failure_phase failure;
 	struct cow_place probed; /* the region of the origin that was read after the error */
 	struct instant_io *probe;

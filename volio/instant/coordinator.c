@@ -402,6 +402,7 @@ void coordinator_request(struct instant *instant, const Vx__CowRange *range, boo
 	request->range.needs_answer = range->needs_answer;
 	request->is_remote = is_remote;
 	instant->remote_requests += is_remote;
+	instant->requested_ms = clock_ms();
 	TAILQ_INSERT_TAIL(&instant->requests, request, entry);
 	request_run(instant, request);
 	stores_commit(instant);

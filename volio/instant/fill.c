@@ -12,6 +12,7 @@
 #include "base/proto.h"
 #include "volio/instant/context.h"
 #include "volio/volume/map_query.h"
+#include "volio/volume/throttle.h"
 
 #define WINDOW_REGIONS 32768
 #define HOLE_REGIONS 512 /* the most in one zeroing, because a write to any of them waits */
@@ -172,12 +173,17 @@ static uint32_t regions_fill(struct store *store, uint32_t first)
 	const struct cow_step step = region_step(store, first, &is_run);
 	uint32_t end = first + 1;
 
+	if (step.action == COW_NOTHING) {
+		return end;
+	}
 	if (!is_run) {
-		return step.action == COW_NOTHING ||
-				       coordinator_step(store->instant, &step,
-							store->filled->volume, true) == 0
-			       ? end
-			       : first;
+		if (coordinator_step(store->instant, &step, store->filled->volume, true) != 0) {
+			return first;
+		}
+		store->batch_began_ms =
+			store->batch_bytes == 0 ? clock_ms() : store->batch_began_ms;
+		store->batch_bytes += COW_REGION_BYTES;
+		return end;
 	}
 	uint32_t limit = step.action == COW_FILL ? MIN(store->fill.end, first + HOLE_REGIONS)
 						 : store->fill.end;
@@ -189,8 +195,38 @@ static uint32_t regions_fill(struct store *store, uint32_t first)
 	return end;
 }
 
+static void rest_on_end(void *ctx)
+{
+	instant_run(((struct store *)ctx)->instant);
+}
+
+/* The coordinator sees the I/O of other nodes only when their writes ask for copies. */
+static bool fill_rests(struct store *store, const struct volume *source,
+		       const struct volume *target)
+{
+	const struct throttle throttle = throttle_of(target);
+
+	if (!store->rest.armed && store->batch_bytes >= throttle.window_bytes) {
+		const uint64_t now_ms = clock_ms();
+		const bool is_busy = throttle_sees_load(source) || throttle_sees_load(target) ||
+				     now_ms - store->instant->requested_ms < VX_IN_USE_MS;
+		const uint32_t rest_ms =
+			throttle.slow_ms
+				?: is_busy ? throttle_rest_ms(now_ms - store->batch_began_ms)
+					   : 0;
+
+		store->batch_bytes = 0;
+		if (rest_ms > 0) {
+			loop_timer_set(store->instant->iod->loop, &store->rest, rest_ms,
+				       rest_on_end, store);
+		}
+	}
+	return store->rest.armed;
+}
+
 /* A restore first saves old data for other snapshots, so it may pass a window several times. */
-static void window_fill(struct store *store)
+static void window_fill(struct store *store, const struct volume *source,
+			const struct volume *target)
 {
 	struct fill *fill = &store->fill;
 
@@ -198,7 +234,7 @@ static void window_fill(struct store *store)
 		fill->cursor = fill->first;
 	}
 	while (store->copy_count < VX_COW_BATCH_MAX - VX_COW_COPIES_MAX &&
-	       store->instant->filling < VX_COW_FILLS_MAX) {
+	       store->instant->filling < VX_COW_FILLS_MAX && !fill_rests(store, source, target)) {
 		uint32_t first = cow_table_next_unfilled(store->cow.table, fill->cursor);
 
 		fill->cursor = first < fill->end ? regions_fill(store, first) : fill->end;
@@ -256,6 +292,6 @@ void fill_run(struct store *store)
 							 : cow_table_next_unfilled(table, 0));
 	}
 	if (fill->queries == 0 && !fill->must_repeat) {
-		window_fill(store);
+		window_fill(store, source, target);
 	}
 }

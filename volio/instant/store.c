@@ -70,6 +70,7 @@ void store_free(struct store *store)
 	store_drop_table(store);
 	cow_table_free(store->loading);
 	fill_free(&store->fill);
+	loop_timer_cancel(&store->rest);
 	free(store->cow.unstable);
 	free(store->batch);
 	free(store->unsent);

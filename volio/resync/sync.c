@@ -25,6 +25,7 @@
 #include "volio/resync/verify.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
+#include "volio/volume/throttle.h"
 
 #define SYNC_TRIES 3 /* to copy a window */
 #define SYNC_TRIES_REPORTED 10 /* ... while vxconfigd is to record an unreadable block in it */
@@ -38,7 +39,7 @@ struct sync {
 	struct window_size window_size;
 	struct reached reached;
 	uint64_t planned_ms;
-	uint32_t slow_ms; /* V43 */
+	struct throttle throttle; /* V43 */
 	bool is_planned; /* the plan is that of the present window */
 	bool copying, clearing; /* the lane, a worker has its part */
 	bool failed;		/* the last copy met an error of a disk */
@@ -235,15 +236,9 @@ static void sync_on_retry(void *ctx)
 	sync_event(sync, RESYNC_RETRY, 0, 0, 0);
 }
 
-/* V43: a resync that is to be slow takes as many windows for zeroes as for data. */
-static bool sync_is_throttled(const struct sync *sync)
-{
-	return sync->slow_ms > 0 || sync->volume->conf->pace.most < VX_WINDOW_BYTES;
-}
-
 static uint64_t sync_copy_bytes(const struct sync *sync)
 {
-	return sync_is_throttled(sync) ? sync->volume->conf->pace.most : sync->window_size.copy_bytes;
+	return sync->throttle.is_set ? sync->throttle.window_bytes : sync->window_size.copy_bytes;
 }
 
 static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_scan)
@@ -257,7 +252,7 @@ static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_
 		.offset = sync->core.offset,
 		.end = sync->core.offset + sync->core.window,
 		.copy_bytes = sync_copy_bytes(sync),
-		.hole_bytes = sync_is_throttled(sync) ? 0 : sync->window_size.hole_bytes,
+		.hole_bytes = sync->throttle.is_set ? 0 : sync->window_size.hole_bytes,
 	};
 
 	copy_plan_make(&need, &sync->plan);
@@ -357,9 +352,9 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 	const struct volume *volume = sync->volume;
 	const struct pace *pace = &volume->conf->pace;
 
-	sync->slow_ms = pace->slow_ms > 0 ? pace->slow_ms : volume->group->iod->resync_slow_ms;
+	sync->throttle = throttle_of(volume);
 
-	uint32_t slow_ms = sync->slow_ms ?: sync->window_size.rest_ms;
+	uint32_t slow_ms = sync->throttle.slow_ms ?: sync->window_size.rest_ms;
 
 	*out_ends = volconf_is_given_up(volume->conf);
 	sync->core.paused = pace->paused || *out_ends;
@@ -369,7 +364,7 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 	sync->core.span = sync_needs_scan(volume)	       ? MIN(sync->window_size.span, grain_scan_window_bytes(volume->conf)) :
 			  volume->conf->zeroing != 0 ? sync->window_size.span :
 						       0;
-	sync->core.jumps = sync->core.span != 0 && !sync_is_throttled(sync);
+	sync->core.jumps = sync->core.span != 0 && !sync->throttle.is_set;
 	return slow_ms;
 }
 

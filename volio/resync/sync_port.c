@@ -28,6 +28,7 @@
 #include "volio/resync/verify.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
+#include "volio/volume/throttle.h"
 
 /* At most one for each volume of the cluster. */
 struct note {
@@ -180,8 +181,7 @@ static void window_acknowledge(struct iod *iod, char *dgid, uint64_t rid, uint64
 	ack.dgid = dgid;
 	ack.vol_rid = rid;
 	ack.serial = serial;
-	ack.load = volume != NULL && volume->vio->lane->used_until_us > clock_us() ? VX__NODE_LOAD__LOAD_BUSY :
-										      VX__NODE_LOAD__LOAD_IDLE;
+	ack.load = volume != NULL && throttle_sees_load(volume) ? VX__NODE_LOAD__LOAD_BUSY : VX__NODE_LOAD__LOAD_IDLE;
 	if (unsaved != NULL) {
 		ack.slots = unsaved->slots;
 		ack.unsaved_from = unsaved->first;

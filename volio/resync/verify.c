@@ -22,6 +22,7 @@
 #include "volio/resync/task.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
+#include "volio/volume/throttle.h"
 
 #define CHECKSUM_PLACES_MAX (VX_PLACES_MAX / 4) /* The result must fit into one message. */
 
@@ -405,17 +406,16 @@ static uint32_t verify_pace(struct verify *verify, bool *out_ends)
 {
 	const struct volconf *conf = verify->volume->conf;
 	const struct pace *pace = &conf->pace;
-	uint32_t slow_ms =
-		pace->slow_ms > 0 ? pace->slow_ms : verify->volume->group->iod->resync_slow_ms;
+	const struct throttle throttle = throttle_of(verify->volume);
 
 	*out_ends = verify_ends(verify);
 	verify->core.paused = pace->paused || *out_ends;
 	verify->core.most = verify_window_bytes(conf);
-	verify->core.slow = slow_ms > 0;
+	verify->core.slow = throttle.slow_ms > 0;
 	verify->core.span = !volconf_has_maps(conf)			     ? 0 :
-			    slow_ms > 0 || pace->most < VX_WINDOW_BYTES ? verify->core.most :
+			    throttle.is_set ? verify->core.most :
 									  MIN(verify->window_size.span, grain_scan_window_bytes(conf));
-	return slow_ms;
+	return throttle.slow_ms;
 }
 
 static void verify_event(struct verify *verify, enum resync_event_kind kind, uint32_t nodeid,

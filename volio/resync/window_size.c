@@ -4,6 +4,8 @@
 
 #include <sys/param.h>
 
+#include "volio/volume/throttle.h"
+
 #define SPAN_MAX (UINT64_C(1) << 40)
 /* An array may unmap used space far more slowly than the unused space before it. */
 #define HOLE_MAX (UINT64_C(8) << 30)
@@ -12,9 +14,6 @@
 #define GROWTH 4
 #define COPY_MAX (UINT64_C(16) * VX_WINDOW_BYTES)
 #define COPY_QUICK_MS 50
-/* While applications do I/O, the rest after a window is so many times as long as its copy was. */
-#define REST_FACTOR 4
-#define REST_MAX_MS 100
 
 struct window_size window_size_first(void)
 {
@@ -40,9 +39,7 @@ void window_size_take_load(struct window_size *size, Vx__NodeLoad load)
 
 static void size_adapt_copy(struct window_size *size, const struct copy_plan *plan, uint64_t ms)
 {
-	size->rest_ms = size->is_busy && plan->copy_bytes > 0
-				? (uint32_t)MIN(ms * REST_FACTOR, REST_MAX_MS)
-				: 0;
+	size->rest_ms = size->is_busy && plan->copy_bytes > 0 ? throttle_rest_ms(ms) : 0;
 	if (size->is_idle && plan->copy_bytes == size->copy_bytes && ms <= COPY_QUICK_MS) {
 		size->copy_bytes = MIN(2 * size->copy_bytes, COPY_MAX);
 	} else if (ms >= SLOW_MS) {
