@@ -193,7 +193,7 @@
 #define VX_COW_RETRY_MS 250	 /* after an error, until the next node tries the copy (V136) */
 #define VX_COW_TRIES 4		 /* of them at least, before a snapshot is given up */
 #define VX_COW_REST_MS 5000	 /* until it is tried again after that */
-#define VX_COW_READ_WAIT_MS 3000 /* a read waits for a table that could not be read */
+#define VX_COW_READ_WAIT_MS 8000 /* a read waits for a table: > VX_LOCAL_MS, because a new one is written first */
 #define VX_COW_LIST_MS 1000	 /* until a copy asks again for the listing of a lost block (V144) */
 #define VX_COW_GROW_MS 10000	 /* a write waits for the growth of a full cache */
 #define VX_DISK_SCAN_MS 100	 /* V170: an I/O thread looks for late transfers */

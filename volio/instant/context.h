@@ -138,7 +138,7 @@ struct store {
 	size_t unsent_count;
 	uint32_t unsent_commits;
 	bool is_awaited; /* Another node has asked for some of them. */
-	uint64_t length, full_since_ms;
+	uint64_t length, epoch, full_since_ms;
 	uint64_t reported_ms[VX__INSTANT_NEED__INSTANT_FILLED + 1];
 	struct fill fill;
 };

@@ -49,11 +49,15 @@ void coordinator_report(struct store *store, Vx__InstantNeed need, struct instan
 	control_event(store->instant->iod->control, &msg);
 }
 
-/* What was reported of a shorter cache has been dealt with. */
-static void cache_follow_length(struct store *store, uint64_t length)
+/*
+ * What was reported of a shorter cache has been dealt with. A new epoch ends an outage or a
+ * takeover, in which no cache could grow, so the wait for the growth begins again.
+ */
+static void cache_follow_length(struct store *store, const struct volume *cache)
 {
-	if (store->length != length) {
-		store->length = length;
+	if (store->length != cache->conf->length || store->epoch != cache->group->epoch) {
+		store->length = cache->conf->length;
+		store->epoch = cache->group->epoch;
 		store->full_since_ms = 0;
 		memset(store->reported_ms, 0, sizeof(store->reported_ms));
 	}
@@ -89,7 +93,7 @@ static uint32_t cache_reserve(struct store *store)
 	if (volume == NULL) {
 		return slot;
 	}
-	cache_follow_length(store, volume->conf->length);
+	cache_follow_length(store, volume);
 	do {
 		slot = cow_table_reserve(store->cow.table, cow_slots(store->length));
 	} while (slot == COW_NO_SLOT &&
@@ -117,7 +121,7 @@ static void store_watch(struct store *store)
 	}
 	const struct volconf_store *conf = &volume->conf->store;
 
-	cache_follow_length(store, volume->conf->length);
+	cache_follow_length(store, volume);
 	if (!conf->is_formatted) {
 		coordinator_report(store, VX__INSTANT_NEED__INSTANT_FORMATTED,
 				   (struct instant_need){ .first = store->header.id });
