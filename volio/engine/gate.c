@@ -171,6 +171,9 @@ void gate_run_release(struct lane_call *call)
 			lane_call_end(drain, -ECANCELED);
 		}
 	}
+	if ((call->bits & VIO_HOLD_CLUSTER) != 0) {
+		vio->parked_before_view = !TAILQ_EMPTY(&vio->parked);
+	}
 	vio->hold &= ~call->bits;
 	if (vio->hold == 0 && vio->held_us != 0) {
 		vio->shown_freezes++;

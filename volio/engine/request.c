@@ -587,6 +587,12 @@ void io_expire_parked(struct vio *vio)
 
 void io_fail_writes(struct vio *vio)
 {
+	/* V37: an error from before the last view may be that of an outage which has ended, so those writes get one more try. */
+	if (vio->parked_before_view && !TAILQ_EMPTY(&vio->parked)) {
+		vio->parked_before_view = false;
+		gate_retry(vio);
+		return;
+	}
 	vio->fail_ticks = VX_LOCAL_MS / VX_DRL_TICK_MS;
 	io_fail_parked(vio, -EIO);
 	unflushed_stay(vio);

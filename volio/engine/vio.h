@@ -162,6 +162,7 @@ struct vio {
 	uint32_t unflushed_ticks;
 	atomic_bool read_only; /* by the activation of its group; set by the main thread */
 	uint64_t submitted; /* requests until now */
+	bool parked_before_view; /* Some requests were parked already when the last view opened the gate. */
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */
 	bool opening; /* the queue at the gate is being let go */
 	uint32_t in_flight; /* issued requests, log writes, copies */
