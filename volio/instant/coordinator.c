@@ -49,11 +49,16 @@ void coordinator_report(struct store *store, Vx__InstantNeed need, struct instan
 	control_event(store->instant->iod->control, &msg);
 }
 
-/* Once the cache has another length, the earlier reports about its space are obsolete. */
-static void cache_set_length(struct store *store, uint64_t length)
+/*
+ * Once the cache has another length, the earlier reports about its space are obsolete. A new epoch
+ * ends an outage or a takeover, in which no cache could grow, so the wait for the growth begins
+ * again.
+ */
+static void cache_update(struct store *store, const struct volume *cache)
 {
-	if (store->length != length) {
-		store->length = length;
+	if (store->length != cache->conf->length || store->epoch != cache->group->epoch) {
+		store->length = cache->conf->length;
+		store->epoch = cache->group->epoch;
 		store->full_since_ms = 0;
 		memset(store->reported_ms, 0, sizeof(store->reported_ms));
 	}
@@ -89,7 +94,7 @@ static uint32_t cache_reserve(struct store *store)
 	if (volume == NULL) {
 		return slot;
 	}
-	cache_set_length(store, volume->conf->length);
+	cache_update(store, volume);
 	do {
 		slot = cow_table_reserve(store->cow.table, cow_slots(store->length));
 	} while (slot == COW_NO_SLOT &&
@@ -117,7 +122,7 @@ static void store_watch(struct store *store)
 	}
 	const struct volconf_store *conf = &volume->conf->store;
 
-	cache_set_length(store, volume->conf->length);
+	cache_update(store, volume);
 	if (!conf->is_formatted) {
 		coordinator_report(store, VX__INSTANT_NEED__INSTANT_FORMATTED,
 				   (struct instant_need){ .first = store->header.id });
