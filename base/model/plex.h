@@ -4,7 +4,7 @@
  *
  * As in VxVM, a plex has two states. The kernel state says whether it gets I/O: it is ENABLED,
  * DISABLED with its volume, or DETACHED from a volume that runs without it. The plex state says
- * what its data is worth. Only base/model/ compares or assigns them.
+ * what its data is worth. New code compares and assigns them only through this header.
  */
 #ifndef VX_BASE_MODEL_PLEX_H
 #define VX_BASE_MODEL_PLEX_H

@@ -26,7 +26,7 @@ struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol)
 	if (vol->sync_io_len > 0 && vol->sync_io_len < VX_WINDOW_BYTES / VX_SECTOR) {
 		pace.most = (vol->sync_io_len * VX_SECTOR + VX_BLOCK - 1) / VX_BLOCK * VX_BLOCK;
 	}
-	pace.is_set = pace.paused || pace.given_up || (vol->link == NULL && (pace.slow_ms > 0 || vol->sync_io_len > 0));
+	pace.is_set = pace.paused || pace.given_up || pace.slow_ms > 0 || vol->sync_io_len > 0;
 	return pace;
 }
 

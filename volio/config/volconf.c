@@ -377,7 +377,9 @@ static int volconf_read_link(struct volconf_build *build)
 						    .length = link->len * VX_SECTOR,
 						    .kind = link->kind,
 						    .is_valid = link_is_valid(build->index->config, link),
-						    .is_paused = link->is_paused };
+						    .is_paused = link->is_paused,
+						    .slow_ms = link->slow_ms,
+						    .io_bytes = link->io_len * VX_SECTOR };
 	}
 	if (link != NULL && link->common != NULL) {
 		conf->link.base.source_maps = link->common->source_maps;

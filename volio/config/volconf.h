@@ -70,6 +70,8 @@ struct volconf_link {
 	uint64_t linked; /* of its volume */
 	Vx__LinkKind kind;
 	bool is_valid, is_paused;
+	uint32_t slow_ms; /* the throttle of its fill (V137) */
+	uint64_t io_bytes;
 	struct { /* V137; a length of 0: there is none */
 		uint64_t source_maps, source_since, own_maps, own_since, length;
 	} base;

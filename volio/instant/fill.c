@@ -204,7 +204,7 @@ static void rest_on_end(void *ctx)
 static bool fill_rests(struct store *store, const struct volume *source,
 		       const struct volume *target)
 {
-	const struct throttle throttle = throttle_of(target);
+	const struct throttle throttle = throttle_of_fill(target);
 
 	if (!store->rest.armed && store->batch_bytes >= throttle.window_bytes) {
 		const uint64_t now_ms = clock_ms();

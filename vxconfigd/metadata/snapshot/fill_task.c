@@ -32,6 +32,7 @@ Vx__Task *fill_task_make(const Vx__Config *config, const Vx__VolInfo *info)
 	proto_string_set(&task->state, "R");
 	proto_string_set(&task->group, config->dg->name);
 	proto_string_set(&task->volume, vol->name);
+	task->slow_ms = vol->link->slow_ms;
 	task->total = task->all_regions = cow_regions(vol->link->len * VX_SECTOR);
 	task->done = task->regions = MIN(task->total, cow_regions(info->filled * VX_SECTOR));
 	return task;

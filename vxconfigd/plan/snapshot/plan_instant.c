@@ -180,6 +180,14 @@ static int cached_make(struct plan_work *work, const struct tuple *tuple, Vx__Vo
 
 /* ---- fills (V137) ---- */
 
+/* A command without -o slow or -o iosize leaves that setting as it is. */
+static void fill_control(const struct plan_work *work, Vx__Link *link, bool pauses)
+{
+	link->is_paused = pauses;
+	link->slow_ms = work->pace.slow ? work->pace.slow_ms : link->slow_ms;
+	link->io_len = work->pace.io_len ?: link->io_len;
+}
+
 /* Returns where the plexes of a snapshot and its origin are known to agree, or NULL. */
 static Vx__LinkBase *fill_base(const struct plan_work *work, const Vx__Vol *snapshot,
 			       const Vx__Vol *origin, bool restores)
@@ -226,7 +234,7 @@ static int full_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, bool
 
 	plan_link_add(work, vol, VX__LINK_KIND__LINK_FULL, origin);
 	vol->link->common = base;
-	vol->link->is_paused = !is_syncing;
+	fill_control(work, vol->link, !is_syncing);
 	vol->is_instant = true;
 	vol->snapshot_of = origin->rid;
 	vol->snapshot_time_s = work->env->now_s;
@@ -424,7 +432,7 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 
 	plan_link_add(work, origin, VX__LINK_KIND__LINK_RESTORE, snapshot);
 	origin->link->common = base;
-	origin->link->is_paused = !value_or(&work->attrs.syncing, true);
+	fill_control(work, origin->link, !value_or(&work->attrs.syncing, true));
 	error = plan_link_add_map(work, origin);
 	if (error == 0) {
 		restore_warn_of_mirrors(work, origin);
@@ -471,7 +479,7 @@ int plan_snapshot_sync(struct plan_work *work)
 		}
 		error = error ?: plan_check_valid(work, vol);
 		if (error == 0 && vol->link != NULL) {
-			vol->link->is_paused = pauses;
+			fill_control(work, vol->link, pauses);
 		}
 	}
 	return error;

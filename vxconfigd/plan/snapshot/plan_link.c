@@ -33,10 +33,6 @@ void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, cons
 	vol->link->kind = kind;
 	vol->link->source_rid = source->rid;
 	vol->link->len = source->len;
-	if (kind != VX__LINK_KIND__LINK_CACHED) { /* V137: the fill obeys -o slow and -o iosize. */
-		vol->sync_slow_ms = work->pace.slow ? work->pace.slow_ms : vol->sync_slow_ms;
-		vol->sync_io_len = work->pace.io_len ?: vol->sync_io_len;
-	}
 	for_each_part (part, work->after, vol) {
 		part->restored = vol->link->id; /* V86: it must be closed on all nodes. */
 	}
@@ -49,10 +45,6 @@ void plan_link_remove(struct plan_work *work, Vx__Vol *vol)
 {
 	proto_free(vol->link);
 	vol->link = NULL;
-	if (!volume_is_syncing(vol) && volume_plexes(work->after, vol).attaching == 0) {
-		vol->sync_slow_ms = 0;
-		vol->sync_io_len = 0;
-	}
 	volume_set_linked(work, vol, work->after->next_rid++);
 }
 

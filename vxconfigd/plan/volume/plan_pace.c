@@ -17,10 +17,8 @@
 void pace_clear(Vx__Vol *vol)
 {
 	vol->sync_paused = false;
-	if (vol->link == NULL) { /* V137: a fill keeps its throttle until it ends. */
-		vol->sync_slow_ms = 0;
-		vol->sync_io_len = 0;
-	}
+	vol->sync_slow_ms = 0;
+	vol->sync_io_len = 0;
 	proto_string_set(&vol->sync_tag, "");
 }
 
@@ -203,8 +201,7 @@ int plan_task_abort(struct plan_work *work)
 bool pace_end(const Vx__Config *config, Vx__Vol *vol)
 {
 	bool needed = vol->state == VX__VOL_STATE__VOL_NEEDSYNC;
-	bool paced = vol->sync_paused || (vol->link == NULL && (vol->sync_slow_ms > 0 || vol->sync_io_len > 0)) ||
-		     vol->sync_tag[0] != '\0';
+	bool paced = vol->sync_paused || vol->sync_slow_ms > 0 || vol->sync_io_len > 0 || vol->sync_tag[0] != '\0';
 
 	if (pace_is_attaching(config, vol)) {
 		return false; /* another resync has begun meanwhile */
