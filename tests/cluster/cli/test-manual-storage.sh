@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=70 cpu=25
+# test: tier=ci lab=own seconds=55 cpu=20
 #
 # The manual's pages about sites and large volumes are typed as they stand, and the commands print what the pages show.
 #
