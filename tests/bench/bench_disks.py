@@ -31,8 +31,10 @@ def measure_hang(part: Part, what: str, volume: str, disks: list[str]) -> None:
         part.lab.verb("disk-heal", "all", disk)
     part.note(f"{what} read", longest_ms(text, "reader", "read"))
     part.note(f"{what} write", longest_ms(text, "writer", "write"))
+    # The automatic reattach waits twice as long after each round, and soon for minutes.
     part.lab.wait(f"{volume} has its mirrors again", 180,
-                  lambda: not part.sh(f"vxprint -g {GROUP} -ht | grep -E 'DETACHED|STALE|IOFAIL' || true").strip())
+                  lambda: not part.sh(f"vxrecover -g {GROUP} >/dev/null 2>&1 || true; "
+                                      f"vxprint -g {GROUP} -ht | grep -E 'DETACHED|STALE|IOFAIL' || true").strip())
 
 
 def measure_scrub(part: Part) -> None:
