@@ -147,7 +147,6 @@
 #define VX_IOD_WAIT_MS 5000	  /* vxconfigd waits for a vxiod that is not there */
 #define VX_SUSPEND_MS 12000   /* vxiod drains the volumes of one transaction; below VX_VOTE_MS */
 #define VX_FREEZE_MS 12000    /* a node freezes the file systems of a snapshot; below VX_VOTE_MS */
-#define VX_FREEZE_TURNS_MS 4000 /* ... of which the most junior one leaves so much to the others, for a GFS2 */
 #define VX_FROZEN_MS 30000    /* ... and thaws them this long after it began, at the latest */
 #define VX_SNAPSHOT_POLL_MS 100 /* a utility asks whether a snapshot mirror is ready */
 #define VX_IO_REPORT_MS 5000  /* vxtask, vxstat: reports of the other nodes */

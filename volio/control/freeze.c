@@ -6,7 +6,6 @@
 #include "volio/control/freeze.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,7 +19,6 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/control/context.h"
-#include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/os/fs_freeze.h"
 #include "volio/os/users.h"
@@ -141,31 +139,17 @@ static void freezer_on_reply(void *ctx, int revents)
 
 static void freezer_on_exit(void *ctx, const struct child_end *end);
 
-/* The members take turns in the order of their seniority. */
-static uint64_t freeze_turn_ms(const struct freeze *freeze)
-{
-	const Vx__View *view = cluster_view(freeze->iod->cluster);
-
-	for (size_t i = 1; view != NULL && i < view->n_member; i++) {
-		if (view->member[i]->nodeid == view->self) {
-			return freeze->began_ms + i * VX_FREEZE_TURNS_MS / (view->n_member - 1);
-		}
-	}
-	return 0;
-}
-
 /* The time limit is for a helper that was stopped. Its death starts another one, which thaws. */
 static int freezer_spawn(struct freezer *freezer, const char *argument, int socket)
 {
-	char device[32], turn[32];
-	const char *const argv[] = { "/proc/self/exe", argument, device, turn, NULL };
+	char device[32];
+	const char *const argv[] = { "/proc/self/exe", argument, device, NULL };
 	const struct child_spec spec = { .argv = argv,
 					 .socket = socket,
 					 .timeout_ms = socket >= 0 ? VX_FROZEN_MS : 0 };
 	struct child *child = NULL;
 
 	snprintf(device, sizeof(device), "%u:%u", major(freezer->device), minor(freezer->device));
-	snprintf(turn, sizeof(turn), "%" PRIu64, freeze_turn_ms(freezer->freeze));
 
 	int error =
 		child_spawn(freezer->freeze->iod->loop, &spec, freezer_on_exit, freezer, &child);

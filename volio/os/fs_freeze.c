@@ -31,6 +31,7 @@
 
 #define HELPER_NAME "vxiod-freeze"
 #define RECORD_PREFIX "vxiod.frozen."
+#define DLM_DIRECTORY "/sys/kernel/config/dlm/cluster"
 #define TURN_POLL_MS 20
 
 /* Returns the locked record of the device, or -errno. A record is never unlinked. */
@@ -122,46 +123,81 @@ static bool is_gfs2(int mount_fd)
 	return fstatfs(mount_fd, &status) == 0 && status.f_type == GFS2_MAGIC;
 }
 
-static bool gfs2_is_frozen(dev_t device)
+/* Finds the directory /sys/fs/gfs2/CLUSTER:NAME of the device. Leaves "" if there is none. */
+static void gfs2_find_directory(dev_t device, char out_directory[PATH_MAX])
 {
-	bool is_frozen = false;
 	char text[32];
 	glob_t found;
 
+	out_directory[0] = '\0';
 	if (glob("/sys/fs/gfs2/*", GLOB_NOSORT, NULL, &found) != 0) {
-		return false;
+		return;
 	}
-	for (size_t i = 0; i < found.gl_pathc && !is_frozen; i++) {
-		is_frozen = sysfs_read(found.gl_pathv[i], "id", text, sizeof(text)) &&
-			    sysfs_parse_device(text) == device &&
-			    sysfs_read(found.gl_pathv[i], "freeze", text, sizeof(text)) &&
-			    strcmp(text, "1") == 0;
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		if (sysfs_read(found.gl_pathv[i], "id", text, sizeof(text)) &&
+		    sysfs_parse_device(text) == device) {
+			snprintf(out_directory, PATH_MAX, "%s", found.gl_pathv[i]);
+		}
 	}
 	globfree(&found);
-	return is_frozen;
+}
+
+static bool gfs2_is_frozen(const char *directory)
+{
+	char text[32];
+
+	return sysfs_read(directory, "freeze", text, sizeof(text)) && strcmp(text, "1") == 0;
 }
 
 /*
- * One node freezes a GFS2 for all, and a second freeze would wait for its thaw. So the nodes
- * compete for a lock on its root directory, and the others wait for the freeze. With the mount
- * option localflocks each node gets that lock, so each also waits for its turn first.
+ * The members of the DLM lockspace NAME are the nodes that have the file system mounted. Returns
+ * true if the one with the lowest node id is another node, and false if that cannot be told.
  */
-static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, uint64_t turn_ms,
-			struct fs_freeze_reply *reply)
+static bool gfs2_has_lower_node(const char *directory)
+{
+	const char *name = strrchr(directory, ':');
+	unsigned long lowest = ULONG_MAX;
+	char path[PATH_MAX], text[32];
+	glob_t found;
+
+	snprintf(path, sizeof(path), DLM_DIRECTORY "/spaces/%.200s/nodes/*",
+		 name != NULL ? name + 1 : "");
+	if (name == NULL || glob(path, GLOB_NOSORT, NULL, &found) != 0) {
+		return false;
+	}
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const unsigned long node = strtoul(strrchr(found.gl_pathv[i], '/') + 1, NULL, 10);
+
+		lowest = node < lowest ? node : lowest;
+	}
+	globfree(&found);
+	snprintf(path, sizeof(path), DLM_DIRECTORY "/comms/%lu", lowest);
+	return sysfs_read(path, "local", text, sizeof(text)) && strcmp(text, "0") == 0;
+}
+
+/*
+ * One node freezes a GFS2 for all, and a second freeze would wait for its thaw. That is the node
+ * with the lowest id, and the others wait for the freeze. It also takes a lock on the root
+ * directory, for which the nodes of older releases compete. That lock alone is not enough, because
+ * each node gets it under the mount option localflocks.
+ */
+static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, struct fs_freeze_reply *reply)
 {
 	struct pollfd release = { .fd = STDIN_FILENO, .events = POLLIN };
+	char directory[PATH_MAX];
 
+	gfs2_find_directory(device, directory);
 	for (;;) {
-		bool has_turn = clock_ms() >= turn_ms;
-
-		if (has_turn && flock(mount_fd, LOCK_EX | LOCK_NB) == 0) {
-			break;
+		if (!gfs2_has_lower_node(directory)) {
+			if (flock(mount_fd, LOCK_EX | LOCK_NB) == 0) {
+				break;
+			}
+			if (errno != EWOULDBLOCK) {
+				reply_fail(reply, -errno, "flock");
+				return;
+			}
 		}
-		if (has_turn && errno != EWOULDBLOCK) {
-			reply_fail(reply, -errno, "flock");
-			return;
-		}
-		if (gfs2_is_frozen(device) || poll(&release, 1, TURN_POLL_MS) != 0) {
+		if (gfs2_is_frozen(directory) || poll(&release, 1, TURN_POLL_MS) != 0) {
 			return;
 		}
 	}
@@ -186,7 +222,7 @@ static void await_release(uint64_t until_ms)
 	}
 }
 
-static void helper_freeze(dev_t device, uint64_t turn_ms)
+static void helper_freeze(dev_t device)
 {
 	uint64_t until_ms = clock_ms() + VX_FROZEN_MS;
 	struct fs_freeze_reply reply = { 0 };
@@ -196,7 +232,7 @@ static void helper_freeze(dev_t device, uint64_t turn_ms)
 	if (mount_fd >= 0 && record_fd >= 0) {
 		thaw_if_marked(record_fd, device);
 		if (is_gfs2(mount_fd)) {
-			freeze_gfs2(record_fd, mount_fd, device, turn_ms, &reply);
+			freeze_gfs2(record_fd, mount_fd, device, &reply);
 		} else {
 			freeze(record_fd, mount_fd, &reply);
 		}
@@ -224,7 +260,7 @@ static void device_thaw(dev_t device, bool wait)
 
 bool fs_freeze_is_helper(int argc, char **argv)
 {
-	return argc == 4 && sysfs_parse_device(argv[2]) != 0 &&
+	return argc == 3 && sysfs_parse_device(argv[2]) != 0 &&
 	       (strcmp(argv[1], FS_FREEZE_ARGUMENT) == 0 || strcmp(argv[1], FS_THAW_ARGUMENT) == 0);
 }
 
@@ -238,7 +274,7 @@ int fs_freeze_main(char **argv)
 	(void)setsid();
 	(void)prctl(PR_SET_NAME, HELPER_NAME);
 	if (strcmp(argv[1], FS_FREEZE_ARGUMENT) == 0) {
-		helper_freeze(sysfs_parse_device(argv[2]), strtoull(argv[3], NULL, 10));
+		helper_freeze(sysfs_parse_device(argv[2]));
 	} else {
 		device_thaw(sysfs_parse_device(argv[2]), true);
 	}

@@ -17,10 +17,7 @@
 
 #include "base/limits.h"
 
-/*
- * The helper is vxiod with one of these arguments, followed by MAJOR:MINOR and the time, as of
- * clock_ms(), from which this node may freeze a cluster file system.
- */
+/* The helper is vxiod with one of these arguments, followed by MAJOR:MINOR. */
 #define FS_FREEZE_ARGUMENT "--internal-freeze"
 #define FS_THAW_ARGUMENT "--internal-thaw"
 
