@@ -136,6 +136,18 @@ static bool users_passes_by(const char *command)
 	       strcmp(command, LOOP_HELPER_NAME) == 0 || strcmp(command, UBLK_HELPER_NAME) == 0;
 }
 
+/*
+ * GFS2 ignores AT_STATX_DONT_SYNC, and takes a cluster lock for each statx(). That can need I/O to a volume which stays
+ * suspended until this search has ended. So where GFS2 is loaded, the search looks only at the open files below /dev.
+ */
+static bool users_may_stat(int folder, const char *name, bool has_gfs2)
+{
+	char target[sizeof("/dev/") - 1];
+
+	return !has_gfs2 ||
+	       (readlinkat(folder, name, target, sizeof(target)) == sizeof(target) && memcmp(target, "/dev/", sizeof(target)) == 0);
+}
+
 static void users_files(struct users *users, const char *process)
 {
 	char path[64], command[USERS_WHO_MAX];
@@ -144,9 +156,12 @@ static void users_files(struct users *users, const char *process)
 	snprintf(path, sizeof(path), "/proc/%.32s/fd", process);
 
 	DIR *folder = opendir(path);
+	const bool has_gfs2 = access("/sys/fs/gfs2", F_OK) == 0;
 
 	while (folder != NULL && (entry = readdir(folder)) != NULL) {
-		dev_t device = users_block_device(dirfd(folder), entry->d_name);
+		dev_t device = users_may_stat(dirfd(folder), entry->d_name, has_gfs2) ?
+				       users_block_device(dirfd(folder), entry->d_name) :
+				       0;
 		struct user *user = device != 0 ? users_of(users, device) : NULL;
 
 		if (user != NULL) {
