@@ -241,7 +241,7 @@ int plan_links_finish(struct plan_work *work)
 		has_any |= vol->linked != 0 || vol->store != NULL;
 		int error = vol->link != NULL ? link_check(work, vol) : 0;
 
-		if (error == 0 && link_is_retained(work->after, vol)) {
+		if (error == 0 && vol->link != NULL && link_is_retained(work->after, vol)) {
 			error = link_start(work, vol);
 		}
 		if (error != 0) {
