@@ -11,7 +11,7 @@ set -u
 
 sample_is_complete() {
 	sed -n 's/^#\([a-z_]* = .*\)/\1/p' "$tree/packaging/vxha.conf" | sort >"$work/sample"
-	sed -n 's/^	X(\([a-z_]*\), "\([^"]*\)".*/\1 = \2/p' "$tree/base/conf.h" | sort >"$work/code"
+	sed -n 's/^	X(\([a-z_]*\), "\([^"]*\)".*/\1 = \2/p' "$tree/base/conf/conf.h" | sort >"$work/code"
 	[ -s "$work/code" ] && diff "$work/code" "$work/sample"
 }
 
