@@ -83,7 +83,10 @@ layout >layout.json
 expect "a concat and a striped plex with the same content" 0 '^equal, 3072000 bytes \(vol1-01 vol1-02\)$' compare
 expect "a detached plex is named and left out" 0 'vol1-03 is DETACHED STALE: not compared' compare
 cp d4 d4.good
-printf x | dd of=d4 bs=1 seek=$(((80 + 128) * 512 + 4096 + 300)) conv=notrunc status=none
+offset=$(((80 + 128) * 512 + 4096 + 300))
+# The blocks are filled with random bytes, so the new byte is chosen by the old one.
+if cmp -s -n 1 -i "$offset:0" d4 <(printf x); then other=y; else other=x; fi
+printf %s "$other" | dd of=d4 bs=1 seek="$offset" conv=notrunc status=none
 expect "one byte differs" 1 '^different: 1 of 750 blocks' compare
 # unit 4 of the volume is row 1 of column 1: block 64, of it the second
 expect "... in the block that it is in" 1 '^block 65 ' compare
