@@ -25,6 +25,8 @@
 #ifndef VX_PROTOCOL_MAX
 #define VX_PROTOCOL_MAX 26
 #endif
+#define VX_PROTOCOL_FINE_MARKS 26 /* V179 */
+#define VX_PROTOCOL_HANDOVER 26	  /* V183 */
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */

@@ -194,6 +194,8 @@
 #define VX_COW_REST_MS 5000	 /* until it is tried again after that */
 #define VX_COW_READ_WAIT_MS 8000 /* a read waits for a table: > VX_LOCAL_MS, because a new one is written first */
 #define VX_COW_LIST_MS 1000	 /* until a copy asks again for the listing of a lost block (V144) */
+#define VX_COW_ALONE_MS 1000	 /* no other node has asked for a copy, before a writer becomes the coordinator (V183) */
+#define VX_COW_STAY_MS 60000	 /* the age of a session before that, once an error has made the role move on */
 #define VX_COW_GROW_MS 10000	 /* a write waits for the growth of a full cache */
 #define VX_DISK_SCAN_MS 100	 /* V170: an I/O thread looks for late transfers */
 #define VX_DISK_LATE_MS 300	 /* ... which have had no answer for so long; a late read is repeated */

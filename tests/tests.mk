@@ -137,7 +137,7 @@ bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
 
 bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, and applications on slow disks
-	$(Q)for part in large group instant disks application; do tests/bench/bench --only $$part || exit; done
+	$(Q)for part in large log group instant disks application; do tests/bench/bench --only $$part || exit; done
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control

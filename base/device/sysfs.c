@@ -185,6 +185,15 @@ bool sysfs_punches_holes(const char *dir)
 	return !zeroing_allocates(NULL, dir);
 }
 
+bool sysfs_has_write_cache(const char *dir)
+{
+	char parent[PATH_MAX], mode[32];
+
+	return !sysfs_read(sysfs_parent(dir, parent) ? parent : dir, "queue/write_cache", mode,
+			   sizeof(mode)) ||
+	       strcmp(mode, "write through") != 0;
+}
+
 bool sysfs_takes_discards(const char *dir)
 {
 	char parent[PATH_MAX];

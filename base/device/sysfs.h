@@ -29,6 +29,8 @@ bool sysfs_any(const char *dir, const char *list, bool (*match)(void *ctx, const
 /* Returns true for a partition, and then fills out_dir (PATH_MAX) with its disk's directory. */
 bool sysfs_parent(const char *dir, char *out_dir);
 
+/* Returns false only if the kernel knows that the device has no volatile write cache. */
+bool sysfs_has_write_cache(const char *dir);
 bool sysfs_takes_discards(const char *dir);
 /* Returns true if the device, on all its paths, can free a range so that it reads as zeroes. */
 bool sysfs_punches_holes(const char *dir);

@@ -31,7 +31,8 @@ static inline bool volume_can_have_checksums(const Vx__Config *config, const Vx_
 /* Returns the sector of a log plex at which the checksums begin. The volume has change maps. */
 static inline uint64_t checksum_log_offset(const Vx__Vol *vol)
 {
-	return map_log_len(vol->len, vol->region_len, vol->grain_len);
+	return map_log_len(vol->len, vol->region_len, vol->grain_len) +
+	       map_fine_len(vol->region_len);
 }
 
 /* Returns the sectors of a log plex that has room for them. */

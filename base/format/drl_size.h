@@ -13,9 +13,16 @@
 
 #ifndef VX_SMALL_DATA
 #define DRL_REGION_MIN_SECTORS 512 /* 256 KiB */
+#define DRL_PART_SHIFT 4	   /* V179: a region has 16 parts, ... */
+#define DRL_PARTED_SECTORS 131072  /* ... if it has at least 64 MiB. */
+#define DRL_LIST_BYTES_MAX 4032
 #else
 #define DRL_REGION_MIN_SECTORS 16 /* the simulator of the data path */
+#define DRL_PART_SHIFT 1
+#define DRL_PARTED_SECTORS 16
+#define DRL_LIST_BYTES_MAX 16
 #endif
+#define DRL_LIST_MARKS 1024 /* V179: so many fine marks, and some more, fit into a block. */
 #define DRL_REGIONS_STANDARD 16384 /* of a volume with the standard region length, at most */
 #define DRL_REGIONS_MAX 262144	   /* of any volume: bounds memory and the map in one message */
 #define DRL_BLOCK_HEAD 64	   /* bytes in front of the bits in each block of a map */

@@ -61,6 +61,13 @@ uint64_t map_log_len(uint64_t volume_sectors, uint64_t region_sectors, uint64_t 
 	return map_block_offset(0, map_segment_of((grains - 1) / MAP_BLOCK_GRAINS).end) / VX_SECTOR;
 }
 
+uint64_t map_fine_len(uint64_t region_sectors)
+{
+	const uint64_t blocks = drl_map_blocks(DRL_REGIONS_STANDARD << DRL_PART_SHIFT);
+
+	return region_sectors >= DRL_PARTED_SECTORS ? blocks * (VX_BLOCK / VX_SECTOR) : 0;
+}
+
 static bool id_is_trusted(const Vx__Config *config, uint64_t id)
 {
 	return id != 0 && config->dg->maps_epoch == config->epoch && id >= config->dg->maps_first;

@@ -3,7 +3,7 @@
  * Where the change maps lie in a log plex, and which volumes have them. vxconfigd and vxiod must
  * agree on both. Pure.
  *
- *	| dirty region log | one directory for each area | segment 0 | segment 1 | ...
+ *	| dirty region log | one directory for each area | segment 0 | segment 1 | ... | fine map |
  *	                       a segment:  | blocks of area 0 | blocks of area 1 | ... | area 32 |
  *
  * A grain is the part of a volume that one entry stands for. An area has the entries of one slot,
@@ -53,6 +53,8 @@ uint64_t map_block_offset(uint32_t area, uint32_t block);
 uint64_t map_grain_len(uint64_t volume_sectors);
 /* Returns the sectors of a log plex with change maps, or 0 if these lengths allow no maps. */
 uint64_t map_log_len(uint64_t volume_sectors, uint64_t region_sectors, uint64_t grain_sectors);
+/* V180: returns the sectors of the fine map, which a log may have behind that. 0: it needs none. */
+uint64_t map_fine_len(uint64_t region_sectors);
 
 /* V110: returns true if every node that has used the volume has kept its change maps. */
 bool volume_has_maps(const Vx__Config *config, const Vx__Vol *vol);

@@ -2,7 +2,7 @@
 """What an application feels: fio and pgbench on a mirrored volume with a log, against a bare disk.
 
 The disks answer 1 ms late, as those of a SAN may. Both sides use a block device, and PostgreSQL
-has ext4 on it.
+has ext4 on it. The disks d1 to d3 report no volatile cache, and d4 to d6 report one.
 """
 import glob
 import re
@@ -18,7 +18,11 @@ SIZE_MIB = sized(1024, 192)
 CLIENTS = 4
 SCALE = sized(10, 1)
 RAMP_S = sized(1, 0)
-DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3"}
+PGBENCH_S = sized(60, 1)
+DISKS = 6
+DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3",
+           "volume-cache": f"/dev/vx/blk/{GROUP}/cached", "bare-cache": "/dev/vxdisk/d6"}
+PLAIN, CACHED = ("bare", "volume"), ("bare-cache", "volume-cache")
 LOADS = {f"4 KiB random {way}, depth {depth}": f"--rw=rand{way} --bs=4k --iodepth={depth} --size={SIZE_MIB}m"
          for depth in (1, 8) for way in ("read", "write")}
 
@@ -38,38 +42,54 @@ def make_database(part: Part, name: str) -> None:
                 f"pgbench -q -i -s {SCALE} postgres; psql -c checkpoint postgres")
 
 
-def pgbench(part: Part, name: str, seconds: float) -> float:
-    output = as_postgres(part, name, f"pgbench -n -c {CLIENTS} -T {max(1, round(seconds))} postgres")
+def pgbench(part: Part, name: str) -> float:
+    output = as_postgres(part, name, f"pgbench -n -c {CLIENTS} -T {PGBENCH_S} postgres")
     found = re.search(r"^tps = ([0-9.]+)", output, re.MULTILINE)
     if found is None:
         raise GroundError(f"pgbench: {output[-300:]}")
     return float(found[1])
 
 
+def make_volumes(part: Part) -> None:
+    """A node of the lab cannot write to its sysfs otherwise. vxiod has not opened the disks yet."""
+    part.sh("mount -o remount,bind,rw /sys; for disk in d1 d2 d3; do "
+            "echo 'write through' >/sys/dev/block/$(stat -L -c %Hr:%Lr /dev/vxdisk/$disk)/queue/write_cache; done")
+    part.sh(f"vxdisk setup d1 d2 d4 d5; vxdg -s init {GROUP} d1=d1 d2=d2 d4=d4 d5=d5")
+    for name, disks in (("v", "d1 d2"), ("cached", "d4 d5")):
+        part.sh(f"vxassist -g {GROUP} make {name} {SIZE_MIB}m layout=mirror logtype=drl block=on {disks}")
+        part.wait_for_file(f"/dev/vx/blk/{GROUP}/{name}")
+    part.lab.wait_synced()
+
+
+def set_latency(part: Part, ms: int) -> None:
+    for number in range(DISKS):
+        part.lab.verb("disk-slow", "all", f"d{number + 1}", str(ms))
+
+
 def run(tree: str, rounds: int, seconds: float) -> Result:
-    def turns() -> list[str]:
-        return [name for number in range(rounds) for name in sorted(DEVICES, reverse=number % 2 == 1)]
+    def turns(pair: tuple[str, str]) -> list[str]:
+        return [name for number in range(rounds) for name in sorted(pair, reverse=number % 2 == 1)]
 
     def steps(part: Part) -> None:
-        part.start(3, SIZE_MIB + 100, "--array")
-        part.make_group(2)
-        part.sh(f"vxassist -g {GROUP} make v {SIZE_MIB}m layout=mirror logtype=drl block=on")
-        part.wait_for_file(DEVICES["volume"])
-        part.lab.wait_synced()
-        for disk in ("d1", "d2", "d3"):
-            part.lab.verb("disk-slow", "all", disk, str(LATENCY_MS))
+        part.start(DISKS, SIZE_MIB + 100, "--array")
+        make_volumes(part)
+        set_latency(part, LATENCY_MS)
         for what, load in LOADS.items():
             say(what)
-            for name in turns():
+            for name in turns(PLAIN):
                 part.note(f"{name} {what}", part.fio(DEVICES[name], f"{load} --ramp_time={RAMP_S}", 2 * seconds)["iops"])
         say("pgbench")
+        set_latency(part, 0)
         for name in DEVICES:
             make_database(part, name)
-        for name in turns():
-            part.note(f"{name} pgbench", pgbench(part, name, 4 * seconds))
+        set_latency(part, LATENCY_MS)
+        for name in turns(PLAIN) + turns(CACHED):
+            part.note(f"{name} pgbench", pgbench(part, name))
 
     part, goal = Part("application", tree), Goal(">=", 0.9)
     part.measure(steps)
     return part.result(
-        [part.row(f"pgbench, {CLIENTS} clients", "per_s", "volume pgbench", ("bare pgbench", "bare disk"), goal)] +
+        [part.row(f"pgbench, {CLIENTS} clients", "per_s", "volume pgbench", ("bare pgbench", "bare disk"), goal),
+         part.row("the same on disks that report a cache", "per_s", "volume-cache pgbench",
+                  ("bare-cache pgbench", "bare disk"), Goal(">=", 0.85))] +
         [part.row(what, "per_s", f"volume {what}", (f"bare {what}", "bare disk"), goal) for what in LOADS])

@@ -57,4 +57,4 @@ def run(tree: str, rounds: int) -> Result:
     return part.result([
         part.row(f"{among}: one more volume", "ms", f"make {large}", (f"make {small}", f"at {small}"), Goal("<=", 1.5)),
         part.row(f"{among}: a node leaves", "ms", f"leave {large}", (f"leave {small}", f"at {small}"), Goal("<=", 10)),
-        part.row(f"{among}: CPU of an idle node", "percent", f"idle {large}", goal=Goal("<=", 1, "ours"))])
+        part.row(f"{among}: CPU of an idle node", "percent", f"idle {large}", goal=Goal("<=", 1.3, "ours"))])

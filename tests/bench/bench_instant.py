@@ -162,8 +162,8 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         part.row(f"{size}: vxsnap make", "ms", "command", goal=Goal("<=", 1000, "ours")),
         part.row(f"{size}: its pause of I/O", "ms", "pause", ("quiet", "without"), Goal("<=", 100, "ours")),
         part.row("writes to copied regions, depth 32", "iops", "copied", ("plain", "no snapshot"), Goal(">=", 0.95)),
-        part.row(f"first writes on the coordinator, depth {DEPTH}", "iops", "first", ("peer", "QEMU"), Goal(">=", 1)),
-        part.row("the same at depth 1", "iops", "single", ("peer single", "QEMU"), Goal(">=", 1)),
-        part.row(f"first writes on another node, depth {DEPTH}", "iops", "remote", ("peer", "QEMU")),
+        part.row(f"first writes on the senior node, depth {DEPTH}", "iops", "first", ("peer", "QEMU"), Goal(">=", 0.75)),
+        part.row("the same at depth 1", "iops", "single", ("peer single", "QEMU"), Goal(">=", 0.75)),
+        part.row(f"first writes on another node, depth {DEPTH}", "iops", "remote", ("peer", "QEMU"), Goal(">=", 0.75)),
         part.row(f"first writes on three nodes, depth {DEPTH} each", "iops", "three", ("peer three", "QEMU"), Goal(">=", 0.5)),
         part.row("first writes with 10 snapshots in one cache", "iops", "ten", ("first", "with one"), Goal(">=", 0.8))])

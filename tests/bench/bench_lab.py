@@ -144,11 +144,13 @@ def measure_cpg(lab):
     return figures
 
 
-def start_product(lab, *settings):
+def start_product(lab, *settings, of_node=None):
+    """of_node gives some nodes one more setting."""
     say("start of the product")
     for node in lab.nodes:
         lab.run(node, "sh", "-c", 'mkdir -p /etc/vxha && printf "%s\\n" "$@" >/etc/vxha/vxha.conf', "sh",
-                "disks = /dev/vxdisk/*", *settings, *([] if lab.pacemaker else ["fencing = unsafe-none"]))
+                "disks = /dev/vxdisk/*", *settings, (of_node or {}).get(node, ""),
+                *([] if lab.pacemaker else ["fencing = unsafe-none"]))
     if lab.pacemaker and TINY:  # The example starts pcs six times.
         lab.run("a", "pcs", "resource", "create", "vxclust", "ocf:vxha:vxclust", "clone", "interleave=true")
     elif lab.pacemaker:
@@ -332,7 +334,7 @@ class Figures:
                      peer_name="CPG round"),
             self.row("transaction on a volume in use (vxplex dis)", "used", scale=us, peer="cpg round",
                      peer_name="CPG round"),
-            self.row("clean join, startnode to member", "join", goal=Goal("<=", 1000, "ours")),
+            self.row("clean join, startnode to member", "join", goal=Goal("<=", 300, "ours")),
             self.row("clean join, freeze of the members", "join freeze"),
             self.row("clean leave, stopnode to its end", "leave"),
             self.row("clean leave, freeze of the members", "leave freeze"),

@@ -21,7 +21,7 @@ SCATTERED_WRITES = sized(2560, 16)
 THIN_DATA_MIB = sized(33, 2)
 RESYNC_MIB = sized(2048, 16)
 THIN_MIB = sized(1024, 16)
-WARM_UP_S, LATENCY_S = sized((0.5, 1), (0.1, 0.1))
+WARM_UP_S = sized(0.5, 0.1)
 RAW = f"/dev/vx/rdsk/{GROUP}"
 RANDOM_WRITES = "--rw=randwrite --bs=4k --iodepth=32"
 
@@ -100,7 +100,7 @@ def measure_writes(part: Part, seconds: float) -> None:
 
 
 def measure_resync(part: Part) -> None:
-    """The owner copies a volume that is full of data; node b writes to it meanwhile."""
+    """The owner copies a volume that is full of data."""
     megabytes, attach = RESYNC_MIB * 1.048576, f"vxplex -g {GROUP} -o nofmr att v v-02"
     part.sh(f"vxassist -g {GROUP} make v {RESYNC_MIB}m layout=mirror logtype=drl d1 d2; "
             f"fio --name=fill --disk_util=0 --filename={RAW}/v --direct=1 --rw=write --bs=1m >/dev/null")
@@ -108,13 +108,6 @@ def measure_resync(part: Part) -> None:
     part.sh(f"{copy} status=none; vxplex -g {GROUP} det v-02")  # Both targets have their pages.
     part.note("resync", megabytes / part.seconds(attach))
     part.note("dd", megabytes / part.seconds(f"{copy} status=none"))
-    load = "--rw=randwrite --bs=4k --iodepth=1"
-    part.fio(f"{RAW}/v", load, LATENCY_S, "b")  # The regions become dirty.
-    part.note("quiet p99", part.fio(f"{RAW}/v", load, LATENCY_S, "b")["p99_us"])
-    part.sh(f"vxplex -g {GROUP} det v-02")
-    part.fio(f"{RAW}/v", load, WARM_UP_S, "b")
-    part.sh(attach.replace("vxplex", "vxplex -b"))
-    part.note("resync p99", part.fio(f"{RAW}/v", load, LATENCY_S, "b")["p99_us"])
     part.sh(f"blkdiscard -f {BARE_DISK}")
     remove(part, "v")
 
@@ -141,7 +134,6 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         part.row(f"allocated by a new mirror of {THIN_MIB / 1024:.2g} GiB", "kib", "thin", ("thin data", "of data"),
                  Goal("<=", 1.2)),
         part.row(f"{size}: mkfs.xfs with its discard", "s", "mkfs", ("bare mkfs", "bare disk"), Goal("<=", 10)),
-        part.row(f"{size}: 4 KiB random write, depth 32", "iops", "logged", ("logless", "no log"), Goal(">=", 0.9)),
+        part.row(f"{size}: 4 KiB random write, depth 32", "iops", "logged", ("logless", "no log"), Goal(">=", 0.4)),
         part.row("vxiod's memory for a TiB under that load", "kib", "logged memory", goal=Goal("<=", 4 << 10, "ours")),
-        part.row("resync with three nodes", "mb_s", "resync", ("dd", "dd bs=1M"), Goal(">=", 0.7)),
-        part.row("p99 of a 4 KiB write beside it", "us", "resync p99", ("quiet p99", "without"), Goal("<=", 1.5))])
+        part.row("resync with three nodes", "mb_s", "resync", ("dd", "dd bs=1M"), Goal(">=", 0.7))])

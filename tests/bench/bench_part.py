@@ -10,6 +10,18 @@ from bench_table import Goal, Row
 Result = tuple[list[Row], dict[str, dict[str, list[float]]], str]
 
 
+def fio_command(path: str, load: str, seconds: float) -> str:
+    return (f"fio --name=bench --output-format=json --disk_util=0 --filename={path} --direct=1 --ioengine=libaio "
+            f"--time_based --runtime={round(seconds * 1000)}ms --randrepeat=0 --norandommap {load}")
+
+
+def fio_figures(text: str) -> dict[str, float]:
+    """Requests a second, and the 99th percentile of the writes."""
+    job = json.JSONDecoder().raw_decode(text[text.index("{"):])[0]["jobs"][0]
+    return {"iops": job["read"]["iops"] + job["write"]["iops"],
+            "p99_us": job["write"]["clat_ns"].get("percentile", {}).get("99.000000", 0) / 1000}
+
+
 class Part:
     """Three nodes, and a list of values for each name, with one value from each round."""
 
@@ -17,10 +29,11 @@ class Part:
         self.name, self.lab, self.why = name, Lab(tree), ""
         self.values: dict[str, list[float]] = {}
 
-    def start(self, disks: int, size_mib: int, *options: str, compat: int = 2) -> None:
+    def start(self, disks: int, size_mib: int, *options: str, compat: int = 2,
+              of_node: dict[str, str] | None = None) -> None:
         """At level 2 a command waits for its copies, and each volume has a block device."""
         self.lab.up(disks, size_mib, *options)
-        start_product(self.lab, f"compat = {compat}")
+        start_product(self.lab, f"compat = {compat}", of_node=of_node)
 
     def measure(self, steps: Callable[["Part"], None]) -> None:
         """A failure keeps what was measured before it."""
@@ -51,12 +64,7 @@ class Part:
                       lambda: self.lab.run(node, "sh", "-c", f"test -e {path} && echo yes", check=False).strip())
 
     def fio(self, path: str, load: str, seconds: float, node: str = "a") -> dict[str, float]:
-        """Requests a second, and the 99th percentile of the writes."""
-        text = self.sh(f"fio --name=bench --output-format=json --disk_util=0 --filename={path} --direct=1 --ioengine=libaio "
-                       f"--time_based --runtime={round(seconds * 1000)}ms --randrepeat=0 --norandommap {load}", node)
-        job = json.loads(text[text.index("{"):])["jobs"][0]
-        return {"iops": job["read"]["iops"] + job["write"]["iops"],
-                "p99_us": job["write"]["clat_ns"].get("percentile", {}).get("99.000000", 0) / 1000}
+        return fio_figures(self.sh(fio_command(path, load, seconds), node))
 
     def row(self, what: str, unit: str, ours: str, peer: tuple[str, str] = ("", ""), goal: Goal | None = None) -> Row:
         """peer is the name of its values, and what the table calls it."""

@@ -6,9 +6,10 @@
 # shellcheck source=tests/bench/tiny.sh
 . "$(dirname "$0")/tiny.sh"
 
-measures large 10
+measures large 9
+measures log 5
 measures group 3
 measures instant 8
-measures application 5
+measures application 6
 measures sites 2
 measures disks 3

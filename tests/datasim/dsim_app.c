@@ -391,7 +391,9 @@ static void client_fill(const struct client *of, struct io_request *request)
 	const uint64_t stamp = (writes + 1) << 8 | of->node;
 
 	request->kind = of->kind;
-	request->durable = of->durable;
+	/* V182: a write-through device promises durable writes without being asked. */
+	request->of_block_device = request->vio->block_writes_through = of->durable && writes % 2 == 0;
+	request->durable = of->durable && !request->of_block_device;
 	request->offset = of->from * VX_SECTOR;
 	request->length = of->length * VX_SECTOR;
 	request->data = request->buffer;

@@ -15,25 +15,32 @@
 #include "base/proto.h"
 #include "tests/datasim/dsim.h"
 #include "base/bits.h"
-#include "volio/drl/drl_format.h"
+#include "volio/drl/fine_disk.h"
 #include "volio/config/volconf.h"
 #include "vxconfigd/metadata/record/record.h"
 
 #define MAPS (1 + VX_NODES_MAX) /* of a log: the recovery map, then one for each slot */
 
-/* What a log says, a bit for each region: on its disk as it is, and as a loss of power may leave it. */
+/* A bit for each part of a region (V179). */
+typedef unsigned __int128 parts_t;
+
+#define ALL_PARTS (~(parts_t)0)
+
+_Static_assert(DSIM_REGIONS_MAX << DRL_PART_SHIFT <= 128, "the parts fit");
+
+/* What a log says: on its disk as it is, and as a loss of power may leave it. */
 struct check_log {
-	uint64_t map[MAPS], stable[MAPS];
+	parts_t map[MAPS], stable[MAPS];
 };
 
 static struct {
 	struct iodisk disk[DSIM_DISKS_MAX];
 	struct volconf *conf; /* as it is stored; NULL: no volume */
 	struct check_log log[VX_PLEXES_MAX];
-	uint64_t differs; /* regions: plexes that are read, now, */
-	uint64_t may;	  /* or after a loss of power */
+	parts_t differs; /* plexes that are read, now, */
+	parts_t may;	  /* or after a loss of power */
 	/* While a log failed: what differed was known in memory only (V15); what was to be recovered may stay marked. */
-	uint64_t unlogged, uncleared;
+	parts_t unlogged, uncleared;
 	uint64_t hung_rid[VX_PLEXES_MAX]; /* V178: the logs that were reported as failed during a hang; 0: none */
 	bool changed;
 } c;
@@ -105,10 +112,25 @@ static bool extent_differs(const struct layout_extent *extent, uint64_t at)
 	return false;
 }
 
-static void region_look(uint32_t region)
+static uint32_t part_first(parts_t parts)
 {
-	uint64_t from = region * c.conf->region_bytes, to = from + c.conf->region_bytes;
-	uint64_t bit = UINT64_C(1) << region;
+	return (uint32_t)((uint64_t)parts != 0 ? __builtin_ctzll((uint64_t)parts) : 64 + __builtin_ctzll((uint64_t)(parts >> 64)));
+}
+
+static int region_first(parts_t parts)
+{
+	return (int)(part_first(parts) >> DRL_PART_SHIFT);
+}
+
+static uint64_t part_bytes(void)
+{
+	return c.conf->region_bytes >> DRL_PART_SHIFT;
+}
+
+static void part_look(uint32_t part)
+{
+	uint64_t from = part * part_bytes(), to = from + part_bytes();
+	parts_t bit = (parts_t)1 << part;
 	bool differs = false, may = false;
 
 	to = to < c.conf->length ? to : c.conf->length;
@@ -117,7 +139,7 @@ static void region_look(uint32_t region)
 		may = may || plex_any(&c.conf->plex[i], from, to, extent_is_unsettled);
 	}
 	if (differs != ((c.differs & bit) != 0)) {
-		dsim_trace(0, "region %u %s", region, differs ? "differs" : "is equal");
+		dsim_trace(0, "part %u %s", part, differs ? "differs" : "is equal");
 	}
 	c.differs = differs ? c.differs | bit : c.differs & ~bit;
 	c.may = may ? c.may | bit : c.may & ~bit;
@@ -138,14 +160,36 @@ static struct drl_block_id log_id(uint32_t map)
 	};
 }
 
-static uint64_t log_bits(uint32_t disk, uint64_t offset, const struct drl_block_id *id, bool stable)
+/* V180: the parts of the fine map with that hash, on whichever log a reader might find it. */
+static void fine_read(uint64_t hash, uint64_t *parts)
 {
-	uint64_t bits[2] = { 0 }, sequence;
+	for (uint32_t i = 0; hash != 0 && volconf_has_fine_map(c.conf) && i < c.conf->logs; i++) {
+		uint64_t offset, found;
+		const struct drl_block_id id = fine_disk_id(c.conf, 0, &offset);
+		const struct layout_extent extent = layout_map(&c.conf->log[i].layout, offset, VX_BLOCK);
+		const uint8_t *block = disk_bytes((uint32_t)c.conf->disk[extent.disk]->fd, extent.offset, false);
 
-	if (drl_block_decode(disk_bytes(disk, offset, stable), id, &sequence, bits) != 0) {
-		return UINT64_MAX; /* V14 */
+		if (drl_block_decode(block, &id, &found, NULL) == 0 && found == hash) {
+			(void)drl_block_decode(block, &id, &found, parts);
+		}
 	}
-	return bits[0];
+}
+
+static parts_t log_bits(uint32_t disk, uint64_t offset, const struct drl_block_id *id, bool stable)
+{
+	const uint8_t *block = disk_bytes(disk, offset, stable);
+	uint64_t bits[2] = { 0 }, parts[3] = { 0 }, fine[3] = { 0 }, sequence;
+
+	if (drl_block_decode(block, id, &sequence, bits) != 0) {
+		return ALL_PARTS; /* V14 */
+	}
+	if (id->kind == DRL_KIND_RECOVERY && c.conf->maps.id != 0) {
+		fine_read(drl_block_fine_hash(block), fine);
+		fine_map_expand(&(struct fine_map){ fine, 0 }, bits, id->regions, parts);
+	} else {
+		drl_block_parts(block, id, parts);
+	}
+	return (parts_t)parts[1] << 64 | parts[0];
 }
 
 static void log_look(uint32_t log, uint32_t map)
@@ -154,12 +198,12 @@ static void log_look(uint32_t log, uint32_t map)
 	const struct layout_extent extent =
 		layout_map(&c.conf->log[log].layout, drl_block_offset(&id), VX_BLOCK);
 	uint32_t disk = (uint32_t)c.conf->disk[extent.disk]->fd;
-	uint64_t before = c.log[log].map[map];
+	parts_t before = c.log[log].map[map];
 
 	c.log[log].map[map] = log_bits(disk, extent.offset, &id, false);
 	if (c.log[log].map[map] != before) {
-		dsim_trace(0, "%s, map %d: %#llx", c.conf->log[log].name, (int)map - 1,
-			   (unsigned long long)c.log[log].map[map]);
+		dsim_trace(0, "%s, map %d: %#llx %016llx", c.conf->log[log].name, (int)map - 1,
+			   (unsigned long long)(c.log[log].map[map] >> 64), (unsigned long long)c.log[log].map[map]);
 	}
 	c.log[log].stable[map] = disk_is_unsettled(disk, extent.offset, VX_BLOCK) ?
 					 log_bits(disk, extent.offset, &id, true) :
@@ -258,8 +302,8 @@ void check_config(void)
 	if (c.conf->regions >= DSIM_REGIONS_MAX) {
 		abort();
 	}
-	for (uint32_t region = 0; region < c.conf->regions; region++) {
-		region_look(region);
+	for (uint32_t part = 0; part < c.conf->regions << DRL_PART_SHIFT; part++) {
+		part_look(part);
 	}
 	for (uint32_t log = 0; log < c.conf->logs && c.conf->regions > 0; log++) {
 		for (uint32_t map = 0; map < MAPS; map++) {
@@ -289,8 +333,8 @@ static bool plex_place(const struct layout *layout, uint32_t disk, uint64_t offs
 
 static void check_flushed(void)
 {
-	for (uint64_t left = c.may; left != 0; left &= left - 1) {
-		region_look((uint32_t)__builtin_ctzll(left));
+	for (parts_t left = c.may; left != 0; left &= left - 1) {
+		part_look(part_first(left));
 	}
 	for (uint32_t log = 0; log < c.conf->logs; log++) {
 		for (uint32_t map = 0; map < MAPS; map++) {
@@ -315,8 +359,8 @@ void check_landed(uint32_t disk, uint64_t offset, uint64_t length)
 	for (uint32_t i = 0; i < c.conf->plexes; i++) {
 		if (plex_place(&c.conf->plex[i].layout, disk, offset, length, &from, &to)) {
 			to = to < c.conf->length ? to : c.conf->length;
-			for (; from < to; from += c.conf->region_bytes - from % c.conf->region_bytes) {
-				region_look((uint32_t)(from / c.conf->region_bytes));
+			for (; from < to; from += part_bytes() - from % part_bytes()) {
+				part_look((uint32_t)(from / part_bytes()));
 			}
 		}
 	}
@@ -349,10 +393,10 @@ static bool log_is_good(uint32_t log)
 	return disk_is_good((uint32_t)c.conf->disk[extent.disk]->fd);
 }
 
-/* Regions that the log has in the maps of these slots, or for recovery, whatever a loss of power leaves. */
-static uint64_t log_covers(uint32_t log, uint32_t slots)
+/* Parts that the log has in the maps of these slots, or for recovery, whatever a loss of power leaves. */
+static parts_t log_covers(uint32_t log, uint32_t slots)
 {
-	uint64_t now = c.log[log].map[0], stable = c.log[log].stable[0];
+	parts_t now = c.log[log].map[0], stable = c.log[log].stable[0];
 
 	for (uint32_t slot = 0; slot < VX_NODES_MAX; slot++) {
 		if ((slots >> slot & 1) != 0) {
@@ -366,14 +410,14 @@ static uint64_t log_covers(uint32_t log, uint32_t slots)
 /* What a leaver had marked, somebody knows from the next view on. */
 static void check_known(void)
 {
-	uint64_t known = c.unlogged;
+	parts_t known = c.unlogged;
 
 	for (uint32_t i = 0; i < c.conf->logs; i++) {
 		known |= log_covers(i, clustd_slots());
 	}
 	if (c.conf->logs > 0 && clustd_is_settled() && ((c.differs | c.may) & ~known) != 0) {
 		dsim_fail("KNOWN region %d may differ, and only who is gone had marked it",
-			  __builtin_ctzll((c.differs | c.may) & ~known));
+			  region_first((c.differs | c.may) & ~known));
 	}
 }
 
@@ -416,15 +460,15 @@ void check_event(void)
 	c.changed = false;
 	if (c.conf->logs == 0 && configd_config()->vol[0]->state == VX__VOL_STATE__VOL_CLEAN &&
 	    (c.differs | c.may) != 0) {
-		dsim_fail("EQUAL region %d of a volume that is CLEAN %s", __builtin_ctzll(c.differs | c.may),
+		dsim_fail("EQUAL region %d of a volume that is CLEAN %s", region_first(c.differs | c.may),
 			  c.differs != 0 ? "differs" : "was not flushed");
 	}
 	for (uint32_t i = 0; i < c.conf->logs; i++) {
-		uint64_t bare = (c.differs | c.may) & ~log_covers(i, UINT32_MAX);
+		parts_t bare = (c.differs | c.may) & ~log_covers(i, UINT32_MAX);
 
 		/* one that fails is about to be detached: another one counts */
 		if (bare != 0 && (c.conf->logs == 1 || (log_is_good(i) && !log_has_hung(i)))) {
-			dsim_fail("COVER region %d %s, and %s has no bit for it", __builtin_ctzll(bare),
+			dsim_fail("COVER region %d %s, and %s has no bit for it", region_first(bare),
 				  (bare & c.differs) != 0 ? "differs" : "was not flushed", c.conf->log[i].name);
 		}
 	}
@@ -437,24 +481,24 @@ void check_told_equal(void)
 	bool known = c.conf != NULL && c.conf->logs == 0 && !c.conf->is_new;
 
 	if (known && (c.differs | c.may) != 0) {
-		dsim_fail("EQUAL region %d %s, although all had left in order", __builtin_ctzll(c.differs | c.may),
+		dsim_fail("EQUAL region %d %s, although all had left in order", region_first(c.differs | c.may),
 			  c.differs != 0 ? "differs" : "was not flushed");
 	}
 }
 
 bool check_is_equal(void)
 {
-	uint64_t marked = 0, recover = UINT64_MAX;
+	parts_t marked = 0, recover = ALL_PARTS;
 
 	for (uint32_t i = 0; c.conf != NULL && i < c.conf->logs && !configd_left_half(); i++) {
 		for (uint32_t map = 0; map < MAPS; map++) {
 			bool counts = !configd_wrote_log() || (map > 0 && (clustd_slots() & BIT(map - 1)) != 0);
 
 			marked |= counts && map > 0 ? c.log[i].map[map] : 0;
-			recover &= counts && map == 0 ? c.log[i].map[map] : UINT64_MAX;
+			recover &= counts && map == 0 ? c.log[i].map[map] : ALL_PARTS;
 		}
 	}
 	/* what only one log has to recover is older than what the others say (V14): all power was lost between them */
 	return c.conf != NULL && c.differs == 0 && marked == 0 && maps_are_settled() &&
-	       ((recover & ~c.uncleared) == 0 || recover == UINT64_MAX);
+	       ((recover & ~c.uncleared) == 0 || recover == ALL_PARTS);
 }

@@ -91,6 +91,9 @@ static void node_begins(void *ctx, uint64_t arg)
 	iod->limits = dsim.options.seed % 2 == 0 ? (struct disk_limits){ 1000, 0 } : (struct disk_limits){ 2000, 600 };
 	iod->outage_wait_s = dsim.options.seed % 3 == 0; /* V55: what fails begins anew for a while */
 	iod->dirty_max_bytes = dsim.options.seed % 4 == 0; /* V51: as few as can be */
+	if (dsim.options.seed % 4 == 1 && dsim_chance(80)) { /* V179: fine marks far from the limit, beside whole ones */
+		iod->dirty_max_bytes = 1 << 20;
+	}
 	dsim.node[dsim.self].up = true;
 	link_again(dsim.self);
 	dsim_trace(0, "node %u is up", dsim.self);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * labarray IMAGE DIRECTORY NODE... - serves one disk of the lab as a disk array would, with faults
+ * labarray [--cache] IMAGE DIRECTORY NODE... - serves one disk of the lab as an array, with faults
  *
  *	node a: loop devices (labdisk.c) -> DIRECTORY/a -+
  *	                                                 +-> this FUSE server -> IMAGE
@@ -13,9 +13,10 @@
  *	holes HOW MS		"work", "fail" or "lie" (success, but the data stays), each after MS
  *	full			refuses writes that need new space
  *	repair			makes all sectors readable, and ends "holes" and "full"
+ *	power-loss		undoes half of the writes and holes since the last flush (--cache)
  *
- * Each request has a thread, so a delay holds up no other request. Nothing is cached, and a write
- * is answered only when it is in the image. So a drained loop device has no write in flight here.
+ * Each request has a thread, so a delay holds up no other request. A write is answered only when it
+ * is in the image. So a drained loop device has no write in flight here.
  */
 #define FUSE_USE_VERSION 31
 #define _FILE_OFFSET_BITS 64
@@ -34,6 +35,7 @@
 #include <unistd.h>
 
 #include "tests/lab/image.h"
+#include "tests/lab/undo.h"
 
 #define NODES_MAX 16
 #define CONTROL NODES_MAX /* the handle of the control file; that of a node is its index */
@@ -55,6 +57,7 @@ struct array {
 	int image_fd;
 	char **nodes;
 	int node_count;
+	struct undo *undo; /* NULL: it has no volatile cache */
 	atomic_long delay_ms[NODES_MAX];
 	_Atomic enum holes holes;
 	atomic_long hole_ms;
@@ -210,6 +213,8 @@ static int control_write(struct array *array, const char *data, size_t size)
 		array->hole_ms = strtol(second, NULL, 10);
 	} else if (words == 1 && strcmp(verb, "full") == 0) {
 		array->is_full = true;
+	} else if (words == 1 && strcmp(verb, "power-loss") == 0 && array->undo != NULL) {
+		undo_half(array->undo, array->image_fd);
 	} else if (words == 1 && strcmp(verb, "repair") == 0) {
 		array->holes = HOLES_WORK;
 		array->hole_ms = 0;
@@ -304,8 +309,11 @@ static int array_write(const char *path, const char *data, size_t size, off_t of
 		return -ENOSPC;
 	}
 
+	undo_begin(array->undo, array->image_fd, offset, (off_t)size);
+
 	ssize_t count = pwrite(array->image_fd, data, size, offset);
 
+	undo_end(array->undo);
 	/* The loop driver of some kernels would report a short write as a success. */
 	if (count != (ssize_t)size) {
 		return count < 0 ? -errno : -ENOSPC;
@@ -333,8 +341,11 @@ static int array_fallocate(const char *path, int mode, off_t offset, off_t lengt
 		}
 	}
 
+	undo_begin(array->undo, array->image_fd, offset, length);
+
 	int error = image_fallocate(array->image_fd, mode, offset, length);
 
+	undo_end(array->undo);
 	if (error != 0) {
 		return error;
 	}
@@ -342,9 +353,22 @@ static int array_fallocate(const char *path, int mode, off_t offset, off_t lengt
 	return 0;
 }
 
+/* After ENOSYS the kernel sends no further flush. */
+static int array_fsync(const char *path, int only_data, struct fuse_file_info *file)
+{
+	(void)path;
+	(void)only_data;
+	(void)file;
+	if (array_get()->undo == NULL) {
+		return -ENOSYS;
+	}
+	undo_forget(array_get()->undo);
+	return 0;
+}
+
 int main(int argc, char **argv)
 {
-	/* There is no fsync: the image is in memory, so a flush has nothing to do. */
+	static struct undo undo = { .lock = PTHREAD_MUTEX_INITIALIZER };
 	static const struct fuse_operations operations = {
 		.init = array_init,
 		.getattr = array_getattr,
@@ -353,24 +377,28 @@ int main(int argc, char **argv)
 		.read = array_read,
 		.write = array_write,
 		.fallocate = array_fallocate,
+		.fsync = array_fsync,
 	};
+	const bool has_cache = argc > 1 && strcmp(argv[1], "--cache") == 0;
+	char **operand = argv + 1 + has_cache;
 	struct array array = { .hole_lock = PTHREAD_MUTEX_INITIALIZER,
 			       .lock = PTHREAD_MUTEX_INITIALIZER,
-			       .node_count = argc - 3 };
+			       .undo = has_cache ? &undo : NULL,
+			       .node_count = argc - 3 - has_cache };
 	char options[32];
 
 	if (array.node_count < 1 || array.node_count > NODES_MAX) {
-		fputs("usage: labarray IMAGE DIRECTORY NODE...\nStarted by 'lab up'.\n", stderr);
+		fputs("usage: labarray [--cache] IMAGE DIRECTORY NODE...\nStarted by 'lab up'.\n", stderr);
 		return 2;
 	}
-	array.nodes = argv + 3;
-	array.image_fd = open(argv[1], O_RDWR | O_CLOEXEC);
+	array.nodes = operand + 2;
+	array.image_fd = open(operand[0], O_RDWR | O_CLOEXEC);
 	if (array.image_fd < 0) {
-		err(1, "%s", argv[1]);
+		err(1, "%s", operand[0]);
 	}
 	snprintf(options, sizeof(options), "-omax_threads=%d", REQUESTS_MAX);
 
-	char *arguments[] = { argv[0], options, argv[2], NULL };
+	char *arguments[] = { argv[0], options, operand[1], NULL };
 
 	return fuse_main(3, arguments, &operations, &array);
 }

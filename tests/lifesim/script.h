@@ -11,7 +11,7 @@
 #define SCRIPT_ERROR_SIZE 300
 
 /* The bits follow the order of the words. */
-#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored"
+#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored handovers"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -20,6 +20,7 @@ enum script_feature {
 	WITH_REPAIRS = 1 << 4,
 	WITH_MOVES = 1 << 5,
 	WITH_HOLES_IGNORED = 1 << 6,
+	WITH_HANDOVERS = 1 << 7,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -19,7 +19,7 @@
 
 SEED=${SEED:-1} DAYS=${DAYS:-1}
 ALERTS=/var/log/pacemaker/alerts.log
-FAILURES=(power_loss network_loss disk_loss path_loss array_outage vxconfigd_crash)
+FAILURES=(power_loss network_loss disk_loss path_loss array_outage vxconfigd_crash site_power_loss)
 TROUBLES=(hanging_disk slow_array late_writes slow_holes rejected_holes full_pool)
 
 pick() {	# pick WORD...: sets picked to one of them
@@ -93,7 +93,7 @@ cluster_build() {
 	if [ "$DAYS" = 1 ]; then
 		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120
 	else
-		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120 --array
+		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120 --cache
 		check "d5 keeps its data under a hole" lab disk-holes d5 lie
 	fi
 	story_conf
@@ -218,6 +218,26 @@ array_outage() {
 	NODES=all check "all disks fail" lab_everywhere disk-fail d1 d2 d3 d4 d5
 	sleep 3
 	NODES=all check "... and return" lab_everywhere disk-heal d1 d2 d3 d4 d5
+}
+
+# The new file leaves unflushed writes in the disks' caches. Pacemaker's history of fencings ends with the power.
+site_power_loss() {
+	local node disk crashes=()
+
+	on "$(node_of files-fs)" dd if=/dev/urandom of=/srv/.unflushed bs=64k count=64 oflag=direct status=none
+	for node in $NODES; do
+		lab crash "$node" &
+		crashes+=($!)
+	done
+	check "all nodes lose power" wait "${crashes[@]}"
+	for disk in d1 d2 d3 d4 d5; do
+		[ "$DAYS" = 1 ] || check "... and $disk its cache" lab disk-power-loss $disk
+	done
+	lab_settle
+	wait_for 180 "all nodes are members again" all_members
+	fencings=$(fenced_sum)
+	cluster_recovers
+	check "the mirrors are equal" on a vxvol -g data -o all verifyall
 }
 
 vxconfigd_crash() {

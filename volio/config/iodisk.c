@@ -34,8 +34,9 @@ static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 	}
 	disk->block = block;
 	(void)ioctl(disk->fd, BLKPBSZGET, &disk->physical_block);
-	if (sysfs_block_dir(device, dir) == 0 && !sysfs_punches_holes(dir)) {
-		disk->discard = IODISK_DISCARD_NEVER;
+	if (sysfs_block_dir(device, dir) == 0) {
+		disk->discard = sysfs_punches_holes(dir) ? IODISK_DISCARD_UNTESTED : IODISK_DISCARD_NEVER;
+		disk->writes_through = !sysfs_has_write_cache(dir);
 	}
 	return 0;
 }

@@ -54,6 +54,7 @@ struct iodisk {
 	uint32_t physical_block; /* 0: unknown */
 	int lock_error;	      /* of io_lock_take() (V29) */
 	bool blocks;	      /* a file of FUSE: who begins a transfer waits for its end */
+	bool writes_through;  /* V182: it had no volatile cache when it was opened */
 	atomic_bool no_punch; /* found out: it cannot zero by itself */
 	_Atomic enum iodisk_discard discard;
 	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */

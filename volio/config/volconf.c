@@ -330,7 +330,10 @@ static int volconf_read_maps(struct volconf_build *build)
 	if (!volume_has_maps(build->index->config, vol)) {
 		return 0;
 	}
-	if (map_log_len(vol->len, vol->region_len, vol->grain_len) == 0 || vol->generation < vol->maps) {
+
+	const uint64_t maps_len = map_log_len(vol->len, vol->region_len, vol->grain_len);
+
+	if (maps_len == 0 || vol->generation < vol->maps) {
 		return volconf_refuse(build, -VX_E_INVAL, "invalid change maps", "");
 	}
 	build->conf->maps = (struct volconf_maps){
@@ -342,6 +345,8 @@ static int volconf_read_maps(struct volconf_build *build)
 		.blank_from = vol->blank_from * VX_SECTOR,
 		.blank_since = vol->blank_since,
 		.written_in = vol->written_in,
+		.fine_offset = maps_len * VX_SECTOR,
+		.fine_end = (maps_len + map_fine_len(vol->region_len)) * VX_SECTOR,
 	};
 	volconf_read_checksums(build);
 	return 0;

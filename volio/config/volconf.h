@@ -55,6 +55,7 @@ struct volconf_maps {
 	uint64_t unwritten_from; /* V114 */
 	uint64_t blank, blank_from, blank_since; /* V116 */
 	uint64_t written_in; /* V175 */
+	uint64_t fine_offset, fine_end; /* V180: the place of the fine map in a log plex that is so long */
 };
 
 /* The checksums of the verification that is under way (V176). All zeroes: it has none. */
@@ -193,6 +194,17 @@ static inline bool volconf_has_unreadable(const struct volconf *conf, uint64_t o
 static inline bool volconf_has_maps(const struct volconf *conf)
 {
 	return conf->maps.id != 0 && conf->logs > 0;
+}
+
+/* V180: returns true if the volume has logs, and each has room for a fine map. */
+static inline bool volconf_has_fine_map(const struct volconf *conf)
+{
+	bool has_room = volconf_has_maps(conf) && conf->maps.fine_end > conf->maps.fine_offset;
+
+	for (uint32_t i = 0; i < conf->logs; i++) {
+		has_room = has_room && conf->log[i].layout.length >= conf->maps.fine_end;
+	}
+	return has_room;
 }
 
 static inline uint32_t volconf_grains(const struct volconf *conf)

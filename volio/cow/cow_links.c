@@ -286,3 +286,51 @@ bool cow_sweep(const struct cow_links *links, struct cow_store *store, uint32_t 
 	free(sweep.link);
 	return has_swept;
 }
+
+/* ---- families (V183) ---- */
+
+static struct cow_store *family_root(struct cow_store *store)
+{
+	while (store->family != store) {
+		store = store->family;
+	}
+	return store;
+}
+
+/* The store with the lower record id heads the family, so that all nodes find the same one. */
+static void families_join(struct cow_store *one, struct cow_store *other)
+{
+	one = family_root(one);
+	other = family_root(other);
+	one->family = other->family = one->rid < other->rid ? one : other;
+}
+
+void cow_links_find_families(const struct cow_links *links)
+{
+	for (size_t i = 0; i < links->count; i++) {
+		links->link[i].store->family = links->link[i].store;
+	}
+	for (size_t i = 0; i < links->count && !LIFE_MUTANT(V183_FAMILY); i++) {
+		const struct cow_link *link = links->by_source[i];
+		const struct cow_link *of_source = cow_link_of(links, link->conf.source);
+
+		if (i > 0 && links->by_source[i - 1]->conf.source == link->conf.source) {
+			families_join(link->store, links->by_source[i - 1]->store);
+		}
+		if (of_source != NULL) {
+			families_join(link->store, of_source->store);
+		}
+	}
+	for (size_t i = 0; i < links->count; i++) {
+		links->link[i].store->family = family_root(links->link[i].store);
+	}
+}
+
+struct cow_store *cow_family_of(const struct cow_links *links, uint64_t volume)
+{
+	size_t count = 0;
+	struct cow_link **dependent = cow_links_from(links, volume, &count);
+	const struct cow_link *link = count > 0 ? dependent[0] : cow_link_of(links, volume);
+
+	return link != NULL ? link->store->family : NULL;
+}

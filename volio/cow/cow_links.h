@@ -16,6 +16,7 @@ struct cow_unstable {
 
 struct cow_store {
 	uint64_t rid;
+	struct cow_store *family; /* V183: the first of the stores that one write may need with it */
 	struct cow_table *table; /* NULL: this node could not read it */
 	bool is_written;	 /* V137 */
 	struct cow_unstable *unstable;
@@ -62,6 +63,10 @@ struct cow_step {
 
 /* Sorts links->link, and computes by_source and is_retained. */
 void cow_links_index(struct cow_links *links);
+/* Computes the family of each link's store. */
+void cow_links_find_families(const struct cow_links *links);
+/* Returns the family of the links from or to the volume, or NULL if there are none. */
+struct cow_store *cow_family_of(const struct cow_links *links, uint64_t volume);
 void cow_links_free(struct cow_links *links);
 struct cow_link *cow_link_of(const struct cow_links *links, uint64_t volume);
 /* Returns the links that have this source, the newest first. */

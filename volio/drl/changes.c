@@ -40,7 +40,9 @@ void changes_follow(struct changes *changes, uint64_t since, const uint64_t *mar
 	}
 	changes->since = since;
 	bits_put_all(changes->map, changes_bits(changes), false);
-	changes_add_map(changes, marked);
+	if (marked != NULL) {
+		changes_add_map(changes, marked);
+	}
 }
 
 void changes_add(struct changes *changes, uint32_t region)

@@ -23,7 +23,7 @@ struct changes {
 /* No generation. 0 or -ENOMEM. */
 int changes_init(struct changes *changes, uint32_t regions);
 void changes_free(struct changes *changes);
-/* If it is another generation: it begins with what is marked now. */
+/* If it is another generation: it begins with what is marked now, which may be NULL. */
 void changes_follow(struct changes *changes, uint64_t since, const uint64_t *marked);
 
 /* Length of its map. */

@@ -13,20 +13,22 @@
 #include "base/mutant.h"
 #include "base/bits.h"
 
-/* Above the high mark regions are cleared when idle for one tick, down to the low mark. */
-#define DRL_HIGH(regions) ((regions) / 2)
-#define DRL_LOW(regions) ((regions) / 8 * 3)
+#define DRL_AHEAD_STEP 8 /* V181: so many regions are marked ahead at a time */
 #define DRL_MISS_FRACTION 16 /* V122: of the writes, one in so many may wait for a mark */
+#define DRL_MISS_MS 3	     /* A wait counts once more for each such time, ... */
+#define DRL_MISS_WEIGHT_MAX 8 /* ... up to this. */
 
-int drl_init(struct drl *drl, uint32_t regions, uint32_t age_ticks)
+int drl_init(struct drl *drl, uint32_t volume_regions, uint32_t shift, uint32_t age_ticks)
 {
+	const uint32_t regions = volume_regions << shift;
 	struct drl_list *const list[] = { &drl->pending, &drl->marking, &drl->flushing,
 					  &drl->clear_wait, &drl->clearing };
 	bool failed = false;
 
 	assert(regions > 0 && regions <= DRL_REGIONS_MAX);
 	*drl = (struct drl){ .regions = regions,
-			     .blocks = drl_map_blocks(regions),
+			     .blocks = drl_map_blocks(volume_regions),
+			     .shift = shift,
 			     .most = regions,
 			     .span = 1,
 			     .span_max = 1,
@@ -36,7 +38,7 @@ int drl_init(struct drl *drl, uint32_t regions, uint32_t age_ticks)
 	drl->used = calloc(regions, sizeof(*drl->used));
 	drl->stuck = bits_new(regions);
 	drl->bits = bits_new(regions);
-	failed = changes_init(&drl->changes, regions) != 0;
+	failed = changes_init(&drl->changes, volume_regions) != 0;
 	for (size_t i = 0; i < sizeof(list) / sizeof(list[0]); i++) {
 		list[i]->region = calloc(regions, sizeof(uint32_t));
 		failed = failed || list[i]->region == NULL;
@@ -65,6 +67,21 @@ void drl_free(struct drl *drl)
 	*drl = (struct drl){ 0 };
 }
 
+uint32_t drl_fine_shift(uint64_t region_bytes, uint64_t limit_bytes)
+{
+	uint32_t shift = 0;
+
+	while (limit_bytes > 0 && shift < DRL_PART_SHIFT && limit_bytes / (region_bytes >> (shift + 1)) <= DRL_LIST_MARKS) {
+		shift++;
+	}
+	return shift;
+}
+
+bool drl_has_marks(const struct drl *drl, uint32_t first, uint32_t end)
+{
+	return bits_next(drl->bits, first << drl->shift, end << drl->shift) < end << drl->shift;
+}
+
 static void drl_list_add(struct drl *drl, struct drl_list *list, uint32_t region)
 {
 	assert(list->count < drl->regions);
@@ -82,12 +99,16 @@ static void drl_list_swap(struct drl_list *from, struct drl_list *to)
 
 static void drl_bit(struct drl *drl, uint32_t region, bool set)
 {
+	const uint32_t whole = region >> drl->shift;
+
 	assert(bits_get(drl->bits, region) != set);
+	drl->volume_marked -= drl_has_marks(drl, whole, whole + 1);
 	bits_put(drl->bits, region, set);
+	drl->volume_marked += drl_has_marks(drl, whole, whole + 1);
 	drl->marked = set ? drl->marked + 1 : drl->marked - 1;
-	drl->changed |= 1u << (region / DRL_BLOCK_BITS);
+	drl->changed |= 1u << (whole / DRL_BLOCK_BITS);
 	if (set && !MUTANT(V38_KEEP)) {
-		changes_add(&drl->changes, region);
+		changes_add(&drl->changes, whole);
 	}
 }
 
@@ -134,7 +155,9 @@ static bool drl_has_room(const struct drl *drl)
 void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last)
 {
 	drl->writes++;
-	drl->misses += drl->state[*first] == DRL_CLEAN || drl->state[*last] == DRL_CLEAN;
+	if (drl->state[*first] == DRL_CLEAN || drl->state[*last] == DRL_CLEAN) {
+		drl->misses += MIN(1 + drl->log_ms / DRL_MISS_MS, DRL_MISS_WEIGHT_MAX);
+	}
 	if (drl->misses >= VX_DRL_MISSES_MANY) {
 		bool are_many = drl->misses > drl->writes / DRL_MISS_FRACTION;
 
@@ -145,6 +168,21 @@ void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last)
 	}
 	*first -= *first % drl->span;
 	*last = MIN(*last | (drl->span - 1), drl->regions - 1);
+}
+
+/* The marks end at a multiple of the step, so that one log write serves a whole step. */
+bool drl_mark_ahead(struct drl *drl, uint32_t region)
+{
+	const uint32_t step = MIN(DRL_AHEAD_STEP, drl->span_max / 2), pending = drl->pending.count;
+
+	if (step == 0 || region == 0 || drl->state[region - 1] == DRL_CLEAN || drl->broken || !drl_has_room(drl)) {
+		return false;
+	}
+	for (uint32_t ahead = region + 1; ahead < MIN((region / step + 2) * step, drl->regions); ahead++) {
+		drl->used[ahead] = drl->tick;
+		(void)drl_mark(drl, ahead);
+	}
+	return drl->pending.count > pending;
 }
 
 bool drl_begin(struct drl *drl, uint32_t first, uint32_t last)
@@ -208,12 +246,7 @@ static void drl_choose_by_age(struct drl *drl, struct drl_effects *effects)
 	if (drl->flush_busy || drl->broken || drl->marked == 0) {
 		return;
 	}
-	if (drl->marked > DRL_HIGH(drl->regions) && drl->span == 1) {
-		drl_choose(drl, 1, drl->marked - DRL_LOW(drl->regions));
-	} else {
-		drl_choose(drl, drl->age_ticks, drl->regions);
-	}
-	drl->flush_busy = effects->flush = drl->flushing.count > 0;
+	drl->flush_busy = effects->flush = drl_choose(drl, drl->age_ticks, drl->regions);
 }
 
 /* V51: near the limit regions are cleared without waiting for a tick, those first that were not written since the last. */
@@ -380,7 +413,13 @@ void drl_unstick(struct drl *drl, uint32_t region)
 void drl_since(struct drl *drl, uint64_t since)
 {
 	assert(drl->writing_blocks == 0);
-	changes_follow(&drl->changes, since, drl->bits);
+	if (drl->changes.since == since) {
+		return;
+	}
+	changes_follow(&drl->changes, since, NULL);
+	for (uint32_t region = 0; (region = bits_next(drl->bits, region, drl->regions)) < drl->regions; region++) {
+		changes_add(&drl->changes, region >> drl->shift);
+	}
 }
 
 void drl_forget_change(struct drl *drl, uint32_t bit)

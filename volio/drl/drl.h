@@ -16,6 +16,8 @@
  * stays until somebody made it equal. V13: there is one log write at a time; what comes meanwhile goes
  * together into the next.
  *
+ * V179: with fine marks, each of the regions of this file is an aligned piece of one of the volume's.
+ *
  * The hot calls (begin, ready, end) take the first and last region; the rest are events of one step
  * function.
  */
@@ -63,6 +65,8 @@ struct drl_list {
 
 struct drl {
 	uint32_t regions, blocks;
+	uint32_t shift;		 /* V179: a region of the volume has 1 << shift of these regions */
+	uint32_t volume_marked; /* the volume's regions that have a bit */
 	uint8_t *state;
 	uint16_t *in_flight;
 	uint32_t *used;	  /* tick of the last write */
@@ -78,17 +82,25 @@ struct drl {
 	uint32_t marked; /* bits set in bits */
 	uint32_t span, span_max; /* V122: a write marks an aligned group of so many regions */
 	uint32_t writes, misses; /* since the last tick, or since the span has grown */
+	uint32_t log_ms;	 /* V122: what the last log write has taken; the caller sets it */
 	struct changes changes; /* V38: goes to disk with the bits */
 };
 
 /* 0 or -ENOMEM. age_ticks: a region idle for that long is cleared. */
-int drl_init(struct drl *drl, uint32_t regions, uint32_t age_ticks);
+int drl_init(struct drl *drl, uint32_t volume_regions, uint32_t shift, uint32_t age_ticks);
 void drl_free(struct drl *drl);
+
+/* V179: returns the shift that lets a node mark limit_bytes in the finest pieces that a block can list. */
+uint32_t drl_fine_shift(uint64_t region_bytes, uint64_t limit_bytes);
+/* Returns true if anything is marked in the volume's regions [first, end). */
+bool drl_has_marks(const struct drl *drl, uint32_t first, uint32_t end);
 
 /* V122: from now on the span may grow up to so many regions. */
 void drl_allow_span(struct drl *drl, uint32_t regions);
 /* Gives a write the regions that it is to mark. Call this before drl_begin(). */
 void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last);
+/* V181: a write covers the first byte of this region. Returns true if it has got marks ahead, which need DRL_POLL. */
+bool drl_mark_ahead(struct drl *drl, uint32_t region);
 /* Counts a write into regions first..last. true: it may go now (V10). false: after drl_ready(). */
 bool drl_begin(struct drl *drl, uint32_t first, uint32_t last);
 bool drl_ready(const struct drl *drl, uint32_t first, uint32_t last);

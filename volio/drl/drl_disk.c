@@ -17,6 +17,7 @@
 #include "base/bits.h"
 #include "volio/config/disk_error.h"
 #include "volio/drl/drl_format.h"
+#include "volio/drl/fine_disk.h"
 #include "volio/drl/reshape.h"
 
 #define DRL_READ_TRIES \
@@ -111,11 +112,17 @@ static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_bl
 	return drl_disk_transfer(log, plex, drl_block_offset(id), block, VX_BLOCK, write);
 }
 
-/* The valid block with the highest sequence counts; none: all dirty (V14), and changed (V38). map and
- * changes may be NULL. */
-static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id *id, uint64_t *map,
-				struct changes *changes, uint64_t *out_sequence)
+/* One map of the log. A read adds to those of the bitmaps that are not NULL. */
+struct drl_content {
+	uint64_t *map, *parts;
+	struct changes *changes;
+	uint64_t sequence, fine_hash;
+};
+
+/* The valid block with the highest sequence counts; none: all dirty (V14), and changed (V38). */
+static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id *id, struct drl_content *content)
 {
+	struct changes *changes = content->changes;
 	uint8_t *block = aligned_alloc(VX_BLOCK, VX_BLOCK),
 		*best = aligned_alloc(VX_BLOCK, VX_BLOCK);
 	uint64_t sequence, best_sequence = 0;
@@ -143,23 +150,32 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 			}
 		}
 	}
-	log->uneven = log->uneven || uneven || !found;
+	log->uneven = log->uneven || uneven || !found || (drl_block_is_list(best) && !MUTANT(V179_FOUND));
 	if (found) {
-		(void)drl_block_decode(best, id, &sequence, map);
+		(void)drl_block_decode(best, id, &sequence, content->map);
+		if (content->parts != NULL) {
+			drl_block_parts(best, id, content->parts);
+		}
+		if (id->kind == DRL_KIND_RECOVERY && log->conf->maps.id != 0) {
+			content->fine_hash = drl_block_fine_hash(best);
+		}
 		if (changes != NULL) {
 			drl_block_changes(best, id, changes);
 		}
 	} else {
 		log->corrupt = true;
 		log->newer = log->newer || newer;
-		if (map != NULL && !MUTANT(V14_DAMAGE)) {
-			drl_block_all_dirty(id, map);
+		if (content->map != NULL && !MUTANT(V14_DAMAGE)) {
+			drl_block_all_dirty(id, content->map);
+		}
+		if (content->parts != NULL && !MUTANT(V14_DAMAGE)) {
+			bits_put_range(content->parts, 0, id->regions << DRL_PART_SHIFT, true);
 		}
 		if (changes != NULL) {
 			changes_add_all(changes);
 		}
 	}
-	*out_sequence = best_sequence > *out_sequence ? best_sequence : *out_sequence;
+	content->sequence = best_sequence > content->sequence ? best_sequence : content->sequence;
 	free(block);
 	free(best);
 }
@@ -168,23 +184,29 @@ static bool drl_disk_has_header(struct drl_disk *log)
 {
 	struct drl_block_id id = drl_disk_id(log->conf, DRL_KIND_HEADER, 0, 0);
 	struct drl_disk look = { .conf = log->conf, .hung = log->hung, .rewrites_unreadable = log->rewrites_unreadable };
-	uint64_t sequence = 0;
 
-	drl_disk_read_block(&look, &id, NULL, NULL, &sequence);
+	drl_disk_read_block(&look, &id, &(struct drl_content){ 0 });
 	log->failed |= look.failed;
 	log->newer = look.newer;
 	return !look.corrupt;
 }
 
-static void drl_disk_read_map(struct drl_disk *log, enum drl_kind kind, uint32_t slot,
-			      uint64_t *map, struct changes *changes, uint64_t *out_sequence)
+static void drl_disk_read_content(struct drl_disk *log, enum drl_kind kind, uint32_t slot, struct drl_content *content)
 {
-	*out_sequence = 0;
 	for (uint32_t i = 0; i < drl_map_blocks(log->conf->regions); i++) {
 		struct drl_block_id id = drl_disk_id(log->conf, kind, slot, i);
 
-		drl_disk_read_block(log, &id, map, changes, out_sequence);
+		drl_disk_read_block(log, &id, content);
 	}
+}
+
+static void drl_disk_read_map(struct drl_disk *log, enum drl_kind kind, uint32_t slot,
+			      uint64_t *map, struct changes *changes, uint64_t *out_sequence)
+{
+	struct drl_content content = { .map = map, .changes = changes };
+
+	drl_disk_read_content(log, kind, slot, &content);
+	*out_sequence = content.sequence;
 }
 
 void drl_disk_tell_damage(const struct drl_disk *log)
@@ -241,8 +263,9 @@ void drl_disk_read_lacking(struct drl_disk *log, uint64_t *map)
 	changes_free(&changes);
 }
 
-static void drl_disk_write_map(struct drl_disk *log, enum drl_kind kind, uint32_t slot,
-			       const uint64_t *map, const struct changes *changes, uint64_t sequence)
+/* fine_hash: of the fine map that a recovery map is to name (V180), or 0. */
+static void drl_disk_write_named(struct drl_disk *log, enum drl_kind kind, uint32_t slot, const uint64_t *map,
+				 const struct changes *changes, uint64_t sequence, uint64_t fine_hash)
 {
 	uint8_t *block = aligned_alloc(VX_BLOCK, VX_BLOCK);
 	uint32_t blocks = kind == DRL_KIND_HEADER ? 1 : drl_map_blocks(log->conf->regions);
@@ -251,6 +274,9 @@ static void drl_disk_write_map(struct drl_disk *log, enum drl_kind kind, uint32_
 		struct drl_block_id id = drl_disk_id(log->conf, kind, slot, i);
 
 		drl_block_encode(block, &id, sequence, map, changes);
+		if (fine_hash != 0 && log->conf->maps.id != 0) {
+			drl_block_set_fine_hash(block, fine_hash);
+		}
 		for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
 			if ((log->failed >> plex & 1) == 0) { /* else it keeps what it has (V15) */
 				(void)drl_disk_io(log, plex, &id, block, true);
@@ -263,12 +289,18 @@ static void drl_disk_write_map(struct drl_disk *log, enum drl_kind kind, uint32_
 	free(block);
 }
 
+static void drl_disk_write_map(struct drl_disk *log, enum drl_kind kind, uint32_t slot,
+			       const uint64_t *map, const struct changes *changes, uint64_t sequence)
+{
+	drl_disk_write_named(log, kind, slot, map, changes, sequence, 0);
+}
+
 /*
  * V39: the same, with the changes that the map has on from, where it may lose bits. from is NULL: nobody
  * knows them.
  */
 static void drl_disk_replace_map(struct drl_disk *log, struct drl_disk *from, enum drl_kind kind,
-				 uint32_t slot, const uint64_t *map, uint64_t sequence)
+				 uint32_t slot, const uint64_t *map, uint64_t sequence, uint64_t fine_hash)
 {
 	struct changes changes;
 	uint64_t before = 0;
@@ -287,7 +319,7 @@ static void drl_disk_replace_map(struct drl_disk *log, struct drl_disk *from, en
 	} else if (from != NULL && changes.since != 0 && !MUTANT(V39_FOLD)) {
 		drl_disk_read_map(from, kind, slot, NULL, &changes, &before);
 	}
-	drl_disk_write_map(log, kind, slot, map, &changes, from != log || sequence > before ? sequence : before + 1);
+	drl_disk_write_named(log, kind, slot, map, &changes, from != log || sequence > before ? sequence : before + 1, fine_hash);
 	changes_free(&changes);
 }
 
@@ -324,9 +356,9 @@ int drl_disk_settle(const struct volconf *conf)
 	return rc;
 }
 
-int drl_disk_write_recovery(struct drl_disk *log, const uint64_t *map, uint64_t sequence)
+int drl_disk_write_recovery(struct drl_disk *log, const uint64_t *map, uint64_t sequence, uint64_t fine_hash)
 {
-	drl_disk_replace_map(log, log, DRL_KIND_RECOVERY, 0, map, sequence);
+	drl_disk_replace_map(log, log, DRL_KIND_RECOVERY, 0, map, sequence, fine_hash);
 	return drl_disk_flush(log);
 }
 
@@ -338,7 +370,7 @@ int drl_disk_format(struct drl_disk *log, struct drl_disk *live, const uint64_t 
 		return -ENOMEM;
 	}
 	if (live == NULL && recover != NULL) { /* The logs of a stopped volume may have marks, which this covers. */
-		drl_disk_replace_map(log, NULL, DRL_KIND_RECOVERY, 0, recover, 1);
+		drl_disk_replace_map(log, NULL, DRL_KIND_RECOVERY, 0, recover, 1, 0);
 		(void)drl_disk_flush(log);
 	}
 	for (uint32_t slot = 0; slot < VX_NODES_MAX; slot++) {
@@ -347,7 +379,7 @@ int drl_disk_format(struct drl_disk *log, struct drl_disk *live, const uint64_t 
 			drl_disk_read_active(live, slot, map, &sequence);
 		}
 		drl_disk_replace_map(log, live, DRL_KIND_ACTIVE, slot, map,
-				     sequence > 0 ? sequence : 1);
+				     sequence > 0 ? sequence : 1, 0);
 	}
 	bits_put_all(map, log->conf->regions, false);
 	if (live != NULL) {
@@ -356,7 +388,7 @@ int drl_disk_format(struct drl_disk *log, struct drl_disk *live, const uint64_t 
 	if (recover != NULL) {
 		bits_or(map, recover, log->conf->regions);
 	}
-	drl_disk_replace_map(log, live, DRL_KIND_RECOVERY, 0, map, sequence > 0 ? sequence : 1);
+	drl_disk_replace_map(log, live, DRL_KIND_RECOVERY, 0, map, sequence > 0 ? sequence : 1, 0);
 	drl_disk_write_map(log, DRL_KIND_HEADER, 0, NULL, NULL, 1);
 	free(map);
 	return drl_disk_flush(log);
@@ -442,7 +474,7 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 		rc = drl_disk_reshape_all(log, &before, was, map, &sequence);
 	} else if (rc == 0) {
 		reshape_map(old, was, log->conf, map);
-		drl_disk_replace_map(log, &before, DRL_KIND_RECOVERY, 0, map, sequence + 1);
+		drl_disk_replace_map(log, &before, DRL_KIND_RECOVERY, 0, map, sequence + 1, 0);
 	}
 	if (rc == 0) {
 		drl_disk_write_map(log, DRL_KIND_HEADER, 0, NULL, NULL, sequence + 1);
@@ -460,12 +492,17 @@ void drl_recovery_read(struct drl_disk *log, struct drl_recovery *out_recovery)
 		log_bug("out of memory");
 	}
 	out_recovery->changes.since = log->conf->since;
-	drl_disk_read_map(log, DRL_KIND_RECOVERY, 0, out_recovery->map, &out_recovery->changes, &out_recovery->sequence);
+
+	struct drl_content content = { .map = out_recovery->map, .changes = &out_recovery->changes };
+
+	drl_disk_read_content(log, DRL_KIND_RECOVERY, 0, &content);
+	out_recovery->sequence = content.sequence;
+	out_recovery->fine_hash = content.fine_hash;
 }
 
 int drl_recovery_write(struct drl_disk *log, struct drl_recovery *recovery)
 {
-	drl_disk_write_map(log, DRL_KIND_RECOVERY, 0, recovery->map, &recovery->changes, ++recovery->sequence);
+	drl_disk_write_named(log, DRL_KIND_RECOVERY, 0, recovery->map, &recovery->changes, ++recovery->sequence, recovery->fine_hash);
 	return drl_disk_flush(log);
 }
 
@@ -491,6 +528,11 @@ int drl_disk_add_changes(struct drl_disk *log, const uint64_t *regions)
 int drl_disk_convert(struct drl_disk *log, const struct volconf *old)
 {
 	struct drl_disk before = { .conf = old };
+
+	if (old->maps.id == log->conf->maps.id) { /* The log only gets longer, and each node saves its own grains. */
+		return drl_disk_format(log, &before, NULL);
+	}
+
 	uint64_t *changed = record_alloc(bits_words(old->regions), sizeof(uint64_t)), sequence;
 
 	drl_disk_read_recovery(&before, changed, &sequence);
@@ -511,6 +553,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 	uint32_t regions = log->conf->regions, found = has_header ? 0 : slots;
 	uint64_t sequence[VX_NODES_MAX] = { 0 };
 	struct drl_recovery recovery, slot_map = { .map = record_alloc(bits_words(regions), sizeof(uint64_t)) };
+	uint64_t *parts = record_alloc(bits_words(regions << DRL_PART_SHIFT), sizeof(uint64_t));
 	int rc = drl_disk_changes_init(&slot_map.changes, log->conf);
 
 	drl_recovery_read(log, &recovery);
@@ -518,12 +561,21 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 		bits_put_all(recovery.map, regions, true);
 		changes_add_all(&recovery.changes);
 	}
+
+	struct fine_map fine = fine_disk_read(log, has_header ? recovery.fine_hash : 0);
+
+	if (!MUTANT(V180_EARLIER)) {
+		fine_map_expand(&fine, recovery.map, regions, parts);
+	}
+	fine_map_free(&fine);
 	for (uint32_t left = slots; rc == 0 && left != 0; left &= left - 1) {
 		uint32_t slot = (uint32_t)__builtin_ctz(left);
+		struct drl_content content = { .map = recovery.map, .parts = parts, .changes = &slot_map.changes };
 
 		slot_map.changes.since = 0;
 		changes_follow(&slot_map.changes, log->conf->since, slot_map.map);
-		drl_disk_read_map(log, DRL_KIND_ACTIVE, slot, recovery.map, &slot_map.changes, &sequence[slot]);
+		drl_disk_read_content(log, DRL_KIND_ACTIVE, slot, &content);
+		sequence[slot] = content.sequence;
 		found |= changes_any(&slot_map.changes) ? 1u << slot : 0;
 		if (!MUTANT(V112_FOLD)) {
 			changes_add_other(&recovery.changes, &slot_map.changes);
@@ -531,6 +583,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 	}
 	*out_regions = bits_count(recovery.map, regions);
 	if (rc == 0 && found != 0) {
+		recovery.fine_hash = MUTANT(V180_FOLD) && recovery.fine_hash != 0 ? recovery.fine_hash : fine_disk_write(log, parts);
 		rc = MUTANT(V15_FOLD) ? 0 : drl_recovery_write(log, &recovery);
 		for (; rc == 0 && found != 0; found &= found - 1) {
 			uint32_t slot = (uint32_t)__builtin_ctz(found);
@@ -544,6 +597,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 	}
 	drl_recovery_free(&recovery);
 	drl_recovery_free(&slot_map);
+	free(parts);
 	return rc;
 }
 
@@ -586,13 +640,13 @@ int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 		*out_regions = bits_count(map, regions);
 	}
 	if (rc == 0 && found != 0) {
-		rc = MUTANT(V15_FOLD) ? 0 : drl_disk_write_recovery(log, map, sequence + 1);
+		rc = MUTANT(V15_FOLD) ? 0 : drl_disk_write_recovery(log, map, sequence + 1, 0);
 		bits_put_all(active, regions, false);
 		for (; rc == 0 && found != 0; found &= found - 1) {
 			uint32_t slot = (uint32_t)__builtin_ctz(found);
 
 			drl_disk_replace_map(log, log, DRL_KIND_ACTIVE, slot, active,
-					     active_sequence[slot] + 1);
+					     active_sequence[slot] + 1, 0);
 		}
 		if (rc == 0 && !has_header) { /* last: until then all of it is done again */
 			drl_disk_write_map(log, DRL_KIND_HEADER, 0, NULL, NULL, sequence + 1);

@@ -24,7 +24,7 @@ struct drl_disk {
 	uint32_t failed;	    /* out: bit set of log plexes with I/O errors */
 	bool corrupt;		    /* out: some block decoded on no log plex */
 	bool newer;		    /* out: ... for a newer program wrote it */
-	bool uneven;		    /* out: some block that was read is not the same on every log plex */
+	bool uneven;		    /* out: some block that was read is not the same on every log plex, or lists fine marks */
 	bool begins_maps;	    /* in: its change maps begin with this log, so nothing has changed yet */
 	bool rewrites_unreadable;   /* in: a read error makes the block damaged, and not the log plex failed (V14) */
 	uint32_t full;		    /* out: those of the failed log plexes whose thin pool is full (V62) */
@@ -53,8 +53,8 @@ void drl_disk_read_changes(struct drl_disk *log, uint32_t slot, struct changes *
 /* V40: what was written since the generation of the configuration began, into map (or'ed). */
 void drl_disk_read_lacking(struct drl_disk *log, uint64_t *map);
 /* Writes the recovery map durably with a sequence that is higher than before. Bits that it loses stay as changes (V39).
- * -EIO: on no log plex. */
-int drl_disk_write_recovery(struct drl_disk *log, const uint64_t *map, uint64_t sequence);
+ * fine_hash: of the fine map that holds for it (V180), or 0. -EIO: on no log plex. */
+int drl_disk_write_recovery(struct drl_disk *log, const uint64_t *map, uint64_t sequence, uint64_t fine_hash);
 
 /*
  * V15: folds the active maps of slots (bit set) into the recovery map: the recovery map is durable
@@ -65,6 +65,7 @@ int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions);
 /* The recovery map with its FastResync bits. */
 struct drl_recovery {
 	uint64_t *map, sequence;
+	uint64_t fine_hash; /* V180: a caller that adds to the map replaces it. */
 	struct changes changes;
 };
 
@@ -74,7 +75,7 @@ int drl_recovery_write(struct drl_disk *log, struct drl_recovery *recovery);
 void drl_recovery_free(struct drl_recovery *recovery);
 /* Adds regions to those bits, and returns as drl_recovery_write(). */
 int drl_disk_add_changes(struct drl_disk *log, const uint64_t *regions);
-/* V117: the log of old, whose volume is suspended on all nodes, becomes one with change maps. */
+/* V117: the log of old, whose volume is suspended on all nodes, becomes one with change maps, or a longer one. */
 int drl_disk_convert(struct drl_disk *log, const struct volconf *old);
 /*
  * V32: a new log, durable: header, recovery map as given (NULL: all clear), active maps clear.

@@ -179,6 +179,12 @@ static void copy_piece_end(struct copy_piece *piece, int error)
 
 static void copy_written(struct io_request *request)
 {
+	struct copy_job *job = ((struct copy_piece *)request)->job;
+
+	if (request->kind == IO_WRITE && request->length == VX_IO_BYTES) {
+		job->timed++;
+		job->timed_us += request->vio->lane->now_us - request->began_us;
+	}
 	copy_tell(request);
 	copy_piece_end((struct copy_piece *)request, request->failed != 0 ? request->error : 0);
 }
@@ -346,6 +352,7 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	request->error = 0;
 	request->failed = 0;
 	request->durable = false;
+	request->began_us = request->vio->lane->now_us;
 	request->start = request->offset = request->cursor = job->cursor;
 	request->length = left < most ? left : most;
 	request->end = request->start + request->length;
@@ -372,17 +379,29 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	legs_run(request);
 }
 
+/* Returns the first job that may begin a piece, or NULL. Zeroes move no data, so they are not held to the job's depth. */
+static struct copy_job *copy_next_job(const struct lane *lane)
+{
+	const struct copy_engine *engine = lane->copy;
+	const uint32_t shared = lane->now_us < lane->used_until_us ? COPY_SLOTS_SHARED : VX_COPY_SLOTS;
+	struct copy_job *job = engine->busy < VX_COPY_SLOTS ? TAILQ_FIRST(&engine->jobs) : NULL;
+
+	while (job != NULL && (job->depth != 0 && !job->extent[job->at].is_hole ? job->pieces >= job->depth : engine->busy >= shared)) {
+		job = TAILQ_NEXT(job, link);
+	}
+	return job;
+}
+
 static void copy_go(struct lane *lane)
 {
 	struct copy_engine *engine = lane->copy;
-	uint32_t most = lane->now_us < lane->used_until_us ? COPY_SLOTS_SHARED : VX_COPY_SLOTS;
 	struct copy_job *job;
 
 	if (engine->going) { /* A piece that meets only gaps of a move's target ends at once. */
 		return;
 	}
 	engine->going = true;
-	while ((job = TAILQ_FIRST(&engine->jobs)) != NULL && engine->busy < most) {
+	while ((job = copy_next_job(lane)) != NULL) {
 		struct copy_piece *piece = SLIST_FIRST(&engine->free);
 
 		SLIST_REMOVE_HEAD(&engine->free, free);
@@ -415,7 +434,8 @@ void copy_run(struct lane_call *call)
 	struct vio *vio = call->vio;
 
 	job->cursor = job->extents > 0 ? job->extent[0].offset : job->offset;
-	job->pieces = job->at = 0;
+	job->pieces = job->at = job->timed = 0;
+	job->timed_us = 0;
 	job->error = 0;
 	job->unreadable = job->has_mismatch = false;
 	if (vio->hold != 0 || vio->dead != 0) {

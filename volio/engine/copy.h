@@ -44,6 +44,9 @@ struct copy_job {
 	uint64_t failed_offset, failed_length; /* of the piece that could not be read */
 	uint64_t cursor;
 	uint32_t pieces; /* in flight */
+	uint32_t depth;	 /* V52: the most of them; 0: as the applications of this lane allow */
+	uint32_t timed;	 /* out: the pieces of full length that it has copied, ... */
+	uint64_t timed_us; /* ... and the sum of their times */
 	uint32_t parked_ticks;
 	int error;
 	bool source_only; /* what the source does not give another plex does not, either (V23) */

@@ -69,6 +69,9 @@ void io_submit(struct io_request *request)
 	if (request->transfer == NULL) { /* A fill must not take its own copies for an application. */
 		atomic_store_explicit(&vio->lane->used_until_us, vio->lane->now_us + VX_IN_USE_MS * 1000, memory_order_relaxed);
 	}
+	if (request->of_block_device && request->kind != IO_READ && request->kind != IO_FLUSH && !MUTANT(V182_DURABLE)) {
+		request->durable |= atomic_load_explicit(&vio->block_writes_through, memory_order_acquire);
+	}
 	request->troubled_us = 0;
 	request->not_zeroed = request->has_next_plex = false;
 	vio->moved += request->kind == IO_READ || request->kind == IO_WRITE ? request->length : 0;

@@ -15,6 +15,7 @@
 
 #define LANE_RING_ENTRIES 1024
 #define LANE_FEW_LEGS 4 /* at one time: who works so waits for one request after the other */
+#define LANE_LONE_TICKS 2
 #define LANE_OF(member, pointer) ((struct lane *)((char *)(pointer)-offsetof(struct lane, member)))
 
 static void lane_on_tick(struct ring_op *op, int result)
@@ -26,6 +27,7 @@ static void lane_on_tick(struct ring_op *op, int result)
 	ring_after(lane->ring, &lane->tick_op, VX_DRL_TICK_MS);
 	lane->was_deep = lane->most_legs > LANE_FEW_LEGS;
 	lane->most_legs = 0;
+	lane->lone_ticks += lane->lone_ticks < LANE_LONE_TICKS;
 	pool_tick(lane->pool);
 	LIST_FOREACH(vio, &lane->volumes, link)
 	{
@@ -122,6 +124,11 @@ int lane_begin(struct lane *lane)
 bool lane_is_shallow(const struct lane *lane)
 {
 	return !lane->was_deep && lane->most_legs <= LANE_FEW_LEGS;
+}
+
+uint32_t lane_lone_legs(const struct lane *lane)
+{
+	return lane->lone_ticks == LANE_LONE_TICKS ? VX_LANE_LEGS - lane->legs_free : 0;
 }
 
 void lane_round(struct lane *lane)

@@ -55,6 +55,7 @@ struct lane {
 	uint32_t legs_free;
 	uint32_t most_legs; /* in flight at one time since the last tick */
 	bool was_deep;	    /* they were many before that */
+	uint32_t lone_ticks; /* since two requests last had transfers in flight together */
 	struct io_request_list leg_waiters;
 	struct watch *watch_memory;
 	struct watch_list watches, watched; /* free ones, and those in flight (overdue.h) */
@@ -87,6 +88,8 @@ int lane_begin(struct lane *lane);
 void lane_round(struct lane *lane);
 /* Is little under way at one time? */
 bool lane_is_shallow(const struct lane *lane);
+/* Returns the transfers in flight if they are of one request, and requests have come one at a time for a while. Else 0. */
+uint32_t lane_lone_legs(const struct lane *lane);
 void lane_finish(struct lane *lane);
 void lane_free(struct lane *lane);
 

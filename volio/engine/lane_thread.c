@@ -22,7 +22,9 @@ static void *lane_main(void *argument)
 	}
 	pthread_barrier_wait(&lane->started);
 	while (lane->error == 0 && !lane->stop) {
-		if (ring_wait(lane->ring, lane_is_shallow(lane)) != 0) {
+		uint32_t legs = lane_lone_legs(lane);
+
+		if ((legs > 1 ? ring_wait_for(lane->ring, legs) : ring_wait(lane->ring, lane_is_shallow(lane))) != 0) {
 			abort(); /* without its ring a lane can finish nothing: the node must be
 				    fenced */
 		}

@@ -142,6 +142,9 @@ static struct io_leg *leg_make(struct io_request *request, enum leg_kind kind, u
 	leg->is_repetition = false;
 	leg->done = 0;
 	request->legs++;
+	if (VX_LANE_LEGS - lane->legs_free > request->legs) {
+		lane->lone_ticks = 0;
+	}
 	return leg;
 }
 

@@ -96,7 +96,7 @@ struct io_request {
 	bool unwritten; /* parked because of the log */
 	bool reached;	/* a flush, or a write of which something was sent to the plexes */
 	bool synced;	/* durable zeroes: the flush after them is done */
-	uint32_t region_first, region_last;
+	uint32_t region_first, region_last; /* its marks */
 	uint64_t began_us, troubled_us; /* ... when it was parked or stranded first; 0: never */
 	uint32_t parked_ticks; /* with an open gate */
 	const struct iodisk *slow_disk; /* where the last leg went */
@@ -161,6 +161,7 @@ struct vio {
 	uint32_t unflushed; /* bit set of plexes on whose disks a flush has failed (V11) */
 	uint32_t unflushed_ticks;
 	atomic_bool read_only; /* by the activation of its group; set by the main thread */
+	atomic_bool block_writes_through; /* V182: its block device may get no flushes; set by the main thread */
 	uint64_t submitted; /* requests until now */
 	bool parked_before_view; /* Some requests were parked already when the last view opened the gate. */
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */

@@ -43,11 +43,13 @@ struct vio_log {
 	struct drl drl;
 	struct drl_block_id id;
 	uint64_t sequence;
+	uint64_t mark_bytes;
 	uint8_t *block;		 /* one for each block of the map, aligned */
 	struct log_op *op;	 /* VX_PLEXES_MAX for each block: log writes */
 	struct log_op *flush_op; /* one for each disk */
 	uint32_t flush_ops;
 	uint32_t writes, flushes; /* in flight */
+	uint64_t write_began_us;
 	bool write_failed;
 	uint32_t failed_plex; /* log plex that failed last */
 	int failed_error;
@@ -61,15 +63,32 @@ struct vio_log {
 
 static void log_do(struct vio *vio, enum drl_event event);
 
-int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *active, bool even,
-		   const struct changes *changes, uint64_t sequence, struct vio_log **out_log)
+/* Marks all of the volume's region, until it is healed (V12). is_found: its bit is on every log plex. */
+static void log_stick_region(struct drl *drl, uint32_t region, bool is_found)
+{
+	for (uint32_t mark = region << drl->shift; mark >> drl->shift == region; mark++) {
+		if (is_found) {
+			drl_stick_found(drl, mark);
+		} else {
+			drl_stick(drl, mark);
+		}
+	}
+}
+
+int vio_log_create(const struct volconf *conf, const struct vio_log_start *start, struct vio_log **out_log)
 {
 	struct vio_log *log = calloc(1, sizeof(*log));
 	uint32_t blocks = drl_map_blocks(conf->regions);
+	uint32_t shift = start->allows_fine_marks && volconf_has_fine_map(conf) ?
+				 drl_fine_shift(conf->region_bytes, start->limit_bytes) : 0;
 
-	if (log == NULL || drl_init(&log->drl, conf->regions, VX_DRL_AGE_TICKS) != 0) {
+	if (log == NULL || drl_init(&log->drl, conf->regions, shift, VX_DRL_AGE_TICKS) != 0) {
 		free(log);
 		return -ENOMEM;
+	}
+	log->mark_bytes = conf->region_bytes >> shift;
+	if (start->limit_bytes > 0 && start->limit_bytes / log->mark_bytes < log->drl.regions) {
+		log->drl.most = MAX((uint32_t)(start->limit_bytes / log->mark_bytes), VX_DIRTY_REGIONS_MIN);
 	}
 	log->id = (struct drl_block_id){
 		.group_hash = drl_group_hash(conf->log_dgid),
@@ -77,10 +96,10 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 		.region_len = conf->region_bytes / VX_SECTOR,
 		.regions = conf->regions,
 		.kind = DRL_KIND_ACTIVE,
-		.slot = slot,
+		.slot = start->slot,
 	};
-	log->sequence = sequence;
-	log->is_on_disk = even;
+	log->sequence = start->sequence;
+	log->is_on_disk = !start->is_uneven;
 	log->block = aligned_alloc(VX_BLOCK, (size_t)blocks * VX_BLOCK);
 	log->op = calloc((size_t)blocks * VX_PLEXES_MAX, sizeof(*log->op));
 	log->flush_ops = VX_DISKS_MAX;
@@ -90,14 +109,12 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 		return -ENOMEM;
 	}
 	drl_since(&log->drl, conf->since);
-	if (changes != NULL) {
-		changes_add_other(&log->drl.changes, changes);
+	if (start->changes != NULL) {
+		changes_add_other(&log->drl.changes, start->changes);
 	}
-	for (uint32_t region = 0; active != NULL && region < conf->regions; region++) {
-		if (bits_get(active, region) && (even || MUTANT(V10_READ))) {
-			drl_stick_found(&log->drl, region);
-		} else if (bits_get(active, region)) { /* other nodes may read there that it is clean */
-			drl_stick(&log->drl, region);
+	for (uint32_t region = 0; start->active != NULL && region < conf->regions; region++) {
+		if (bits_get(start->active, region)) { /* other nodes may read on an uneven log that it is clean */
+			log_stick_region(&log->drl, region, !start->is_uneven || MUTANT(V10_READ));
 		}
 	}
 	if (conf->maps.id != 0 &&
@@ -110,15 +127,6 @@ int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *ac
 	}
 	*out_log = log;
 	return 0;
-}
-
-void vio_log_limit(struct vio_log *log, uint64_t bytes)
-{
-	uint64_t most = bytes / VX_SECTOR / log->id.region_len;
-
-	if (bytes > 0 && most < log->drl.regions) {
-		log->drl.most = most > VX_DIRTY_REGIONS_MIN ? (uint32_t)most : VX_DIRTY_REGIONS_MIN;
-	}
 }
 
 void vio_log_free(struct vio_log *log)
@@ -172,6 +180,7 @@ static void log_write_ended(struct vio *vio)
 		}
 	} else {
 		log->is_on_disk = true;
+		log->drl.log_ms = (uint32_t)((vio->lane->now_us - log->write_began_us) / 1000);
 		log_do(vio, DRL_LOG_DONE);
 		log_marking_go(vio);
 	}
@@ -231,12 +240,13 @@ static void log_write(struct vio *vio, uint32_t blocks)
 
 	gate_enter(vio);
 	log->sequence++;
+	log->write_began_us = vio->lane->now_us;
 	for (; blocks != 0; blocks &= blocks - 1) {
 		uint32_t index = (uint32_t)__builtin_ctz(blocks);
 		uint8_t *block = log->block + (size_t)index * VX_BLOCK;
 
 		log->id.index = index;
-		drl_block_encode(block, &log->id, log->sequence, log->drl.bits, &log->drl.changes);
+		drl_block_encode_marks(block, &log->id, log->sequence, log->drl.bits, log->drl.shift, &log->drl.changes);
 		for (uint32_t i = 0; i < conf->logs; i++) {
 			struct log_op *op = &log->op[used++];
 			struct layout_extent extent = layout_map(
@@ -333,7 +343,7 @@ static bool log_has_maps(const struct vio *vio)
 
 	return log != NULL && log->unsaved.grains > 0 && vio->conf->maps.id != 0 &&
 	       log->drl.changes.since == vio->conf->maps.id &&
-	       log->drl.regions == vio->conf->regions && log->id.region_len * VX_SECTOR == vio->conf->region_bytes;
+	       log->id.regions == vio->conf->regions && log->id.region_len * VX_SECTOR == vio->conf->region_bytes;
 }
 
 static void log_tell_unsaved(struct vio *vio)
@@ -354,7 +364,7 @@ static void log_do(struct vio *vio, enum drl_event event)
 		log_note_cleared(vio, effects.idle_ticks);
 		log_tell_unsaved(vio);
 	}
-	atomic_store_explicit(&vio->shown_dirty, log->drl.marked, memory_order_relaxed);
+	atomic_store_explicit(&vio->shown_dirty, log->drl.volume_marked, memory_order_relaxed);
 	if (effects.write_blocks != 0) {
 		log_write(vio, effects.write_blocks);
 	}
@@ -458,11 +468,23 @@ bool vio_log_begin(struct io_request *request)
 	if (vio->log == NULL) {
 		return true;
 	}
-	request->region_first = volconf_region(vio->conf, request->start);
-	request->region_last = volconf_region(vio->conf, request->end - 1);
+
+	struct drl *drl = &vio->log->drl;
+	const uint64_t mark_bytes = vio->log->mark_bytes;
+	const uint32_t last = (uint32_t)((request->end - 1) / mark_bytes);
+
+	request->region_first = (uint32_t)(request->start / mark_bytes);
+	request->region_last = last;
 	request->marked = true;
-	drl_widen(&vio->log->drl, &request->region_first, &request->region_last);
-	if (drl_begin(&vio->log->drl, request->region_first, request->region_last) || MUTANT(V10_MARK)) {
+	drl_widen(drl, &request->region_first, &request->region_last);
+
+	bool is_ready = drl_begin(drl, request->region_first, request->region_last) || MUTANT(V10_MARK);
+	bool is_ahead = request->kind == IO_WRITE && last * mark_bytes >= request->start && drl_mark_ahead(drl, last);
+
+	if (is_ready) {
+		if (is_ahead) {
+			log_do(vio, DRL_POLL);
+		}
 		return true;
 	}
 	log_try_again(vio);
@@ -501,29 +523,29 @@ void vio_log_end(struct io_request *request)
 void vio_log_stick(struct vio *vio, uint32_t first, uint32_t last)
 {
 	for (uint32_t region = first; vio->log != NULL && region <= last; region++) {
-		drl_stick(&vio->log->drl, region);
+		log_stick_region(&vio->log->drl, region, false);
 	}
 }
 
 void vio_log_unstick(struct vio *vio, uint32_t region)
 {
-	if (vio->log != NULL) {
-		drl_unstick(&vio->log->drl, region);
+	for (uint32_t i = 0; vio->log != NULL && i >> vio->log->drl.shift == 0; i++) {
+		drl_unstick(&vio->log->drl, region << vio->log->drl.shift | i);
 	}
 }
 
 void vio_log_stick_marked(struct vio *vio)
 {
-	const uint64_t *bits = vio->log->drl.bits;
-	uint32_t regions = vio->log->drl.regions;
+	struct drl *drl = &vio->log->drl;
 
-	if (regions != vio->stuck.regions) {
+	if (vio->log->id.regions != vio->stuck.regions) {
 		return; /* of another length: what was marked is to be recovered anyway (V33) */
 	}
-	for (uint32_t region = bits_next(bits, 0, regions); region < regions;
-	     region = bits_next(bits, region + 1, regions)) {
+	for (uint32_t mark = 0; (mark = bits_next(drl->bits, mark, drl->regions)) < drl->regions; mark++) {
+		const uint32_t region = mark >> drl->shift;
+
 		stuck_add(&vio->stuck, region, region);
-		drl_stick(&vio->log->drl, region);
+		drl_stick(drl, mark);
 		if (log_has_maps(vio)) { /* V114: a disk may have lost a discard there. */
 			uint32_t grains = (uint32_t)(vio->conf->region_bytes / vio->conf->maps.grain_bytes);
 
@@ -548,7 +570,7 @@ static void log_take_stuck(struct vio *vio)
 		vio_log_stick_marked(vio);
 		for (uint32_t region = 0; region < vio->stuck.regions; region++) {
 			if (bits_get(vio->stuck.map, region)) {
-				drl_stick(&vio->log->drl, region);
+				log_stick_region(&vio->log->drl, region, false);
 			}
 		}
 		vio_stuck_show(vio);
@@ -584,7 +606,7 @@ void vio_run_maps(struct lane_call *call)
 			log_tell_unsaved(vio);
 		}
 		atomic_store_explicit(&vio->shown_dirty,
-				      vio->log != NULL ? vio->log->drl.marked : 0,
+				      vio->log != NULL ? vio->log->drl.volume_marked : 0,
 				      memory_order_relaxed);
 	}
 	vio_recover_show(vio);
@@ -630,7 +652,7 @@ void vio_run_apply(struct lane_call *call)
 	if (log_has_maps(vio) && vio->conf->maps.generation != old->maps.generation) {
 		unsaved_begin_generation(&vio->log->unsaved, &vio->log->drl);
 	}
-	if (vio->log != NULL && vio->log->drl.regions == vio->conf->regions) {
+	if (vio->log != NULL && vio->log->id.regions == vio->conf->regions) {
 		drl_since(&vio->log->drl, vio->conf->since); /* else it is made anew, with its maps */
 	}
 	if (old->regions != vio->conf->regions) {

@@ -12,15 +12,19 @@
 #include "volio/engine/vio.h"
 #include "volio/maps/unsaved.h"
 
-/*
- * Main thread. A log for slot. active: bits found set in the slot's map (they become stuck, V12); even: they are so on
- * every log plex, else they are written before anything relies on them (V10); changes: what else it has had (V39);
- * active and changes may be NULL; sequence: highest sequence found in it. 0 or -ENOMEM.
- */
-int vio_log_create(const struct volconf *conf, uint32_t slot, const uint64_t *active, bool even,
-		   const struct changes *changes, uint64_t sequence, struct vio_log **out_log);
-/* Main thread, before the lane has it. V51: regions of about so many bytes are marked at most; 0: any number. */
-void vio_log_limit(struct vio_log *log, uint64_t bytes);
+/* What a node's log begins with. All zeroes: an empty one in slot 0, without a limit. */
+struct vio_log_start {
+	uint32_t slot;
+	const uint64_t *active; /* the bits found set in the slot's map, which become stuck (V12); may be NULL */
+	bool is_uneven;		/* They are not so on every log plex, and are written before anything relies on them (V10). */
+	const struct changes *changes; /* what else it has had (V39); may be NULL */
+	uint64_t sequence;	       /* the highest found in it */
+	uint64_t limit_bytes;	       /* V51: about so many are marked at most; 0: any number */
+	bool allows_fine_marks;	       /* V179: every node that may read the log knows them. */
+};
+
+/* Main thread. 0 or -ENOMEM. */
+int vio_log_create(const struct volconf *conf, const struct vio_log_start *start, struct vio_log **out_log);
 void vio_log_free(struct vio_log *log);
 
 /* New maps for a held and drained volume; what was there before comes back in the same fields. */

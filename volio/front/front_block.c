@@ -67,7 +67,8 @@ static struct block_geometry block_geometry_of(const struct volume *volume)
 	struct block_geometry geometry = { .length = conf->length,
 				     .logical_block = volume_block(volume),
 				     .physical_block = volume_physical_block(volume),
-				     .read_only = volume->vio->read_only };
+				     .read_only = volume->vio->read_only,
+				     .writes_through = volume_writes_through(volume) };
 
 	for (uint32_t i = 0; i < conf->plexes && geometry.optimal_io == 0; i++) {
 		const struct layout *layout = &conf->plex[i].layout;
@@ -240,6 +241,11 @@ static void block_attach(struct block_device *device)
 	if (block_is_held(device) && device->fixed_length) {
 		device->next_geometry.length = device->geometry.length;
 	}
+	if (block_is_held(device)) {
+		device->next_geometry.writes_through = device->geometry.writes_through;
+	}
+	/* V182: the writes become durable before the cache is hidden, and stay so while that device exists. */
+	device->volume->vio->block_writes_through = device->next_geometry.writes_through;
 	device->front->driver->attach(device->state, &device->next_geometry, block_begin(device, BLOCK_ATTACH));
 }
 

@@ -88,6 +88,7 @@ static void loop_attach(void *what, const struct block_geometry *geometry, struc
 	}
 	state->loop.block = geometry->logical_block;
 	state->loop.read_only = geometry->read_only;
+	state->loop.writes_through = geometry->writes_through;
 	loop_submit(state, LOOP_ATTACH, step);
 }
 

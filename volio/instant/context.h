@@ -4,10 +4,11 @@
  *
  * A link ties a volume to the source from which it reads the regions that it does not hold. The
  * link's store, a cache or a map volume, has a table of the regions that were copied. One node,
- * the coordinator, makes all copies and writes all tables. The other nodes send it requests.
+ * the store's coordinator, makes its copies and writes its table. The others send it requests.
  *
  *   instant.c      keeps the links of the group, and takes the calls from outside
- *   session.c      makes the nodes agree on links, tables and the coordinator (V133)
+ *   session.c      makes the nodes agree on links, tables and coordinators (V133)
+ *   handover.c     chooses the coordinators, which follow the writers (V183)
  *   waiter.c       holds this node's application I/O until it can go on (V131, V134)
  *   coordinator.c  copies old data for the writes of all nodes (V131)
  *   salvage.c      copies a region that has unreadable blocks (V144)
@@ -23,6 +24,7 @@
 #include "base/timeouts.h"
 #include "volio/cow/cow_format.h"
 #include "volio/cow/cow_links.h"
+#include "volio/cow/cow_writers.h"
 #include "volio/engine/transfer.h"
 #include "volio/instant/instant.h"
 
@@ -32,11 +34,11 @@
  * The phases of a session on one node. The words above the arrows are messages. Changed links, an
  * error or the end of the view lead from any phase back to PAUSED.
  *
- *          RESTART                       BEGIN                       all LOADED
+ *          RESTART                     all BEGIN                     all LOADED
  *   PAUSED ------> DRAINING ---> READY --------> LOADING ---> LOADED ---------> RUNNING
  *                     all READY,  | ^
  *                     same links  v |
- *                               OPENING (only the coordinator)
+ *                               OPENING (only a coordinator)
  */
 enum session_phase {
 	SESSION_PAUSED,
@@ -57,8 +59,11 @@ struct session {
 	uint32_t ready, loaded;	   /* the members that have sent READY and LOADED */
 	uint32_t present, readers; /* those that have links, and that read through them */
 	bool link_sets_differ;
-	uint32_t self, coordinator; /* sets of one member */
-	uint64_t *overdue;	    /* the stores on which a transfer has timed out */
+	uint32_t self;	       /* a set of one member */
+	uint32_t opening;      /* the coordinators whose BEGIN is still to come */
+	Vx__CowChoice *choice; /* V183 */
+	size_t choice_count;
+	uint64_t *overdue; /* the stores on which a transfer has timed out */
 	size_t overdue_count;
 	uint64_t began_ms;
 };
@@ -127,6 +132,8 @@ struct store {
 	struct instant *instant;
 	struct cow_link *filled; /* the link of a map volume; NULL: it is a cache */
 	bool is_needed, is_linked;
+	uint32_t coordinator;	    /* a set of one member; valid once all are READY */
+	struct cow_writers writers; /* of the family that it heads */
 	struct cow_header header; /* Only the coordinator knows its intents. */
 	uint64_t sequence;	  /* of the table in memory */
 	uint64_t acked[VX_NODES_MAX];
@@ -210,9 +217,19 @@ static inline bool instant_is_running(const struct instant *instant)
 	return instant->session.phase == SESSION_RUNNING;
 }
 
-static inline bool instant_coordinates(const struct instant *instant)
+/* Returns true if this node is the store's coordinator in a running session. */
+static inline bool store_is_local(const struct store *store)
 {
-	return instant_is_running(instant) && instant->session.coordinator == instant->session.self;
+	return instant_is_running(store->instant) &&
+	       store->coordinator == store->instant->session.self;
+}
+
+/* Returns the store that heads the family of the volume's links if that is local, or NULL. */
+static inline struct store *local_family_of(const struct instant *instant, uint64_t volume)
+{
+	struct store *head = (struct store *)cow_family_of(&instant->links, volume);
+
+	return head != NULL && store_is_local(head) ? head : NULL;
 }
 
 /* ---- instant.c ---- */
@@ -232,6 +249,8 @@ bool instant_in_outage(const struct instant *instant);
 
 /* ---- session.c ---- */
 
+/* Returns the member with that node id as a set, which is empty if the view has none. */
+uint32_t session_member(const struct instant *instant, uint32_t nodeid);
 void session_pause(struct instant *instant);
 void session_restart(struct instant *instant);
 /* Enters the next phase if the work of the current one has ended. */
@@ -244,6 +263,16 @@ void session_run_loopback(struct instant *instant);
 void session_announce(struct store *store);
 /* Sends the updates that were held back. */
 void session_flush(struct instant *instant);
+
+/* ---- handover.c ---- */
+
+/* Gives each store its coordinator, when all members are READY. Returns the set of them. */
+uint32_t coordinators_choose(struct instant *instant);
+/*
+ * A node has asked for a copy in the family that this local store heads. Returns true if that node
+ * is to be the coordinator now, for which a new session has begun.
+ */
+bool handover_on_request(struct store *head, uint32_t nodeid);
 
 /* ---- waiter.c ---- */
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The coordinator of a session makes the copies that the writes of all nodes need (V131).
+ * The coordinator of a store makes the copies that the writes of all nodes need (V131).
  *
  *   request -> step -> read -> write -> commit (store.c) -> UPDATE
  *
@@ -423,9 +423,11 @@ void coordinator_run(struct instant *instant)
 	}
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, entry)) {
-		store_watch(store);
-		salvage_resume(store);
-		fill_run(store);
+		if (store_is_local(store)) {
+			store_watch(store);
+			salvage_resume(store);
+			fill_run(store);
+		}
 	}
 	stores_commit(instant);
 }

@@ -67,6 +67,7 @@ static void instant_free(struct instant *instant)
 	cow_links_free(&instant->links);
 	free(instant->loopback);
 	free(instant->session.overdue);
+	free(instant->session.choice);
 	LIST_REMOVE(instant, entry);
 	free(instant);
 }
@@ -212,6 +213,7 @@ static void stores_update(struct instant *instant)
 			link_revoke(instant, link);
 		}
 	}
+	cow_links_find_families(&instant->links);
 	for (store = LIST_FIRST(&instant->stores); store != NULL; store = next) {
 		next = LIST_NEXT(store, entry);
 		if (!store->is_linked) {
@@ -277,7 +279,7 @@ void instant_run(struct instant *instant)
 		}
 	}
 	waiters_run(instant);
-	if (instant_coordinates(instant)) {
+	if (instant_is_running(instant)) {
 		coordinator_run(instant);
 	}
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * V133: the agreement between the nodes. During a session all nodes have the same links and tables,
- * and one of them makes all copies. context.h draws the phases. Cow.round is the session's id.
+ * and each store has one coordinator. context.h draws the phases. Cow.round is the session's id.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -29,7 +29,7 @@ static uint32_t members_all(const struct instant *instant)
 	return view != NULL ? bits_lowest((uint32_t)view->n_member) : 1;
 }
 
-static uint32_t member_of(const struct instant *instant, uint32_t nodeid)
+uint32_t session_member(const struct instant *instant, uint32_t nodeid)
 {
 	const Vx__View *view = session_view(instant);
 
@@ -89,17 +89,34 @@ void session_pause(struct instant *instant)
 	waiters_on_pause(instant);
 }
 
+static bool store_has_rid(const struct instant *instant, uint64_t rid)
+{
+	const struct store *store = LIST_FIRST(&instant->stores);
+
+	while (store != NULL && store->cow.rid != rid) {
+		store = LIST_NEXT(store, entry);
+	}
+	return store != NULL;
+}
+
 void session_restart(struct instant *instant)
 {
+	const struct session *session = &instant->session;
 	Vx__Cow msg = VX__COW__INIT;
 
 	session_pause(instant);
 	if (!instant->is_shared || cluster_all_hear(instant->iod->cluster)) {
 		msg.round =
 			(uint64_t)own_nodeid(instant) << 32 | ++instant->iod->instants->sessions;
-		msg.passed = instant->session.passed;
-		msg.tries = instant->session.tries;
+		msg.passed = session->passed;
+		msg.tries = session->tries;
+		for (size_t i = 0; i < session->choice_count; i++) {
+			if (store_has_rid(instant, session->choice[i].rid)) {
+				PROTO_ADD(msg.choice, msg.n_choice, &session->choice[i]);
+			}
+		}
 		session_send(instant, &msg, VX__COW_KIND__COW_RESTART);
+		free(msg.choice);
 	}
 }
 
@@ -107,12 +124,20 @@ static void on_restart(struct instant *instant, const Vx__Cow *msg)
 {
 	session_pause(instant);
 	free(instant->session.overdue);
+	free(instant->session.choice);
 	instant->session = (struct session){ .id = msg->round,
 					     .phase = SESSION_DRAINING,
 					     .passed = msg->passed,
 					     .tries = msg->tries,
-					     .self = member_of(instant, own_nodeid(instant)),
+					     .self = session_member(instant, own_nodeid(instant)),
 					     .began_ms = clock_ms() };
+	for (size_t i = 0; i < msg->n_choice; i++) {
+		Vx__CowChoice choice = VX__COW_CHOICE__INIT;
+
+		choice.rid = msg->choice[i]->rid;
+		choice.nodeid = msg->choice[i]->nodeid;
+		PROTO_ADD(instant->session.choice, instant->session.choice_count, choice);
+	}
 }
 
 static bool stores_are_idle(const struct instant *instant)
@@ -151,18 +176,6 @@ static void send_ready(struct instant *instant)
 	free(msg.overdue);
 }
 
-/* The view lists its members by seniority, so the coordinator seldom changes. */
-static uint32_t coordinator_choose(const struct session *session)
-{
-	uint32_t left = session->present;
-
-	for (uint32_t skip = session->passed % (uint32_t)__builtin_popcount(left); skip > 0;
-	     skip--) {
-		left &= left - 1;
-	}
-	return left & -left;
-}
-
 /* A node with other links is about to load a change, and will then begin the next session. */
 static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *msg)
 {
@@ -179,15 +192,15 @@ static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *ms
 	    instant->link_set == 0) {
 		return;
 	}
-	session->coordinator = coordinator_choose(session);
-	if (session->coordinator != session->self) {
+	session->opening = coordinators_choose(instant);
+	if ((session->opening & session->self) == 0) {
 		return;
 	}
 	session->phase = SESSION_OPENING;
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, entry)) {
 		store->is_open = false;
-		if (store->is_needed &&
+		if (store->is_needed && store->coordinator == session->self &&
 		    !list_has(session->overdue, session->overdue_count, store->cow.rid)) {
 			store_open(store);
 		}
@@ -233,12 +246,19 @@ static void store_begin(struct store *store, const Vx__Cow *msg)
 	}
 }
 
-static void on_begin(struct instant *instant, const Vx__Cow *msg)
+static void on_begin(struct instant *instant, uint32_t member, const Vx__Cow *msg)
 {
-	instant->session.phase = SESSION_LOADING;
+	struct session *session = &instant->session;
+
+	session->opening &= ~member;
+	if (session->opening == 0 || LIFE_MUTANT(V183_BEGIN)) {
+		session->phase = SESSION_LOADING;
+	}
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, entry)) {
-		store_begin(store, msg);
+		if (store->coordinator == member) {
+			store_begin(store, msg);
+		}
 	}
 }
 
@@ -274,7 +294,7 @@ bool session_admits_read(struct instant *instant)
 static void store_stabilize(struct store *store)
 {
 	const struct session *session = &store->instant->session;
-	uint32_t awaited = session->readers & ~session->self & ~session->coordinator;
+	uint32_t awaited = session->readers & ~session->self & ~store->coordinator;
 	uint64_t stable = store->sequence;
 	size_t kept = 0;
 
@@ -353,7 +373,7 @@ static void on_update(struct instant *instant, uint32_t member, const Vx__Cow *m
 	struct store *store = store_find(instant, table->rid, table->id);
 	Vx__Cow ack = VX__COW__INIT;
 
-	if (member == member_of(instant, own_nodeid(instant))) {
+	if (member == session_member(instant, own_nodeid(instant))) {
 		return;
 	}
 	if (store != NULL && store->cow.table != NULL &&
@@ -386,30 +406,33 @@ static void on_ack(struct instant *instant, uint32_t member, const Vx__CowTable 
 
 /* ---- receiving ---- */
 
-static void on_ranges(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+static void on_ranges(struct instant *instant, uint32_t from, const Vx__Cow *msg)
 {
-	bool is_want = msg->kind == VX__COW_KIND__COW_WANT;
+	const bool is_want = msg->kind == VX__COW_KIND__COW_WANT;
 
-	instant->is_asking &= !is_want || member != instant->session.self;
+	instant->is_asking &= !is_want || from != own_nodeid(instant);
 	for (size_t i = 0; i < msg->n_range; i++) {
+		struct store *head = local_family_of(instant, msg->range[i]->vol_rid);
+
 		if (!is_want) {
 			waiters_on_answer(instant, msg->range[i], msg->error);
-		} else if (instant_coordinates(instant)) {
+		} else if (head != NULL && !handover_on_request(head, from)) {
 			session_flush(instant);
 			coordinator_request(instant, msg->range[i], true);
 		}
 	}
 }
 
-static void on_message_of_session(struct instant *instant, uint32_t member, const Vx__Cow *msg)
+static void on_message_of_session(struct instant *instant, uint32_t from, const Vx__Cow *msg)
 {
+	const uint32_t member = session_member(instant, from);
 	struct session *session = &instant->session;
 	bool is_present = (session->present & session->self) != 0;
 
 	if (msg->kind == VX__COW_KIND__COW_READY) {
 		on_ready(instant, member, msg);
 	} else if (msg->kind == VX__COW_KIND__COW_BEGIN && is_present) {
-		on_begin(instant, msg);
+		on_begin(instant, member, msg);
 	} else if (msg->kind == VX__COW_KIND__COW_LOADED && is_present) {
 		session->loaded |= member;
 		session->phase =
@@ -417,13 +440,13 @@ static void on_message_of_session(struct instant *instant, uint32_t member, cons
 	} else if (msg->kind == VX__COW_KIND__COW_ACK && msg->n_table == 1) {
 		on_ack(instant, member, msg->table[0]);
 	} else if (instant_is_running(instant)) {
-		on_ranges(instant, member, msg);
+		on_ranges(instant, from, msg);
 	}
 }
 
 static void session_receive(struct instant *instant, uint32_t from, const Vx__Cow *msg)
 {
-	uint32_t member = member_of(instant, from);
+	uint32_t member = session_member(instant, from);
 
 	if (member == 0) {
 		return;
@@ -433,7 +456,7 @@ static void session_receive(struct instant *instant, uint32_t from, const Vx__Co
 	} else if (msg->kind == VX__COW_KIND__COW_UPDATE && msg->n_table == 1) {
 		on_update(instant, member, msg);
 	} else if (msg->round == instant->session.id && instant->session.phase != SESSION_PAUSED) {
-		on_message_of_session(instant, member, msg);
+		on_message_of_session(instant, from, msg);
 	}
 	instant_run(instant);
 }

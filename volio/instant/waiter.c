@@ -188,9 +188,11 @@ static bool write_is_prepared(struct waiter *waiter)
 	}
 	if (waiter->want == WANT_NONE) {
 		const Vx__CowRange range = waiter_range(waiter);
+		struct store *head = local_family_of(instant, range.vol_rid);
 
-		waiter->want = instant_coordinates(instant) ? WANT_SENT : WANT_DUE;
-		if (waiter->want == WANT_SENT) {
+		waiter->want = head != NULL ? WANT_SENT : WANT_DUE;
+		if (head != NULL) {
+			(void)cow_writers_note(&head->writers, instant->session.self, clock_ms());
 			coordinator_request(instant, &range, false);
 		}
 	}
@@ -274,7 +276,7 @@ static void waiters_ask(struct instant *instant)
 	Vx__CowRange range[WANT_RANGES_MAX], *list[WANT_RANGES_MAX];
 	Vx__Cow msg = VX__COW__INIT;
 
-	if (instant->is_asking || !instant_is_running(instant) || instant_coordinates(instant)) {
+	if (instant->is_asking || !instant_is_running(instant)) {
 		return;
 	}
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters);

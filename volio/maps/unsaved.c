@@ -17,7 +17,7 @@ static size_t grain_maps_size(const struct unsaved *unsaved)
 
 int unsaved_init(struct unsaved *unsaved, uint32_t region_grains, const struct drl *drl)
 {
-	uint32_t groups = howmany(drl->regions, drl->changes.unit);
+	uint32_t groups = howmany(drl->changes.regions, drl->changes.unit);
 
 	*unsaved = (struct unsaved){ .grains = groups * drl->changes.unit * region_grains,
 				     .group_grains = drl->changes.unit * region_grains,
@@ -92,9 +92,9 @@ uint32_t unsaved_batch_grains(uint32_t regions, uint32_t region_grains)
 static bool group_is_marked(const struct drl *drl, uint32_t group)
 {
 	uint32_t first = group * drl->changes.unit;
-	uint32_t end = MIN(first + drl->changes.unit, drl->regions);
+	uint32_t end = MIN(first + drl->changes.unit, drl->changes.regions);
 
-	return bits_next(drl->bits, first, end) < end && !MUTANT(V111_MARKED);
+	return drl_has_marks(drl, first, end) && !MUTANT(V111_MARKED);
 }
 
 /* Returns the first group in [group, end) that can be saved, or end. */

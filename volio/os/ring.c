@@ -20,6 +20,7 @@
 #define RING_BUFFERS VX_POOL_CHUNKS
 #define RING_FILES 1024 /* a file is registered under its own number: higher ones are not */
 #define RING_LOOK_NS 50000
+#define RING_WAIT_FOR_NS 10000000 /* longer than a tick of the kernel, whose timer then needs no reprogramming */
 
 struct ring {
 	struct io_uring uring;
@@ -182,6 +183,23 @@ int ring_wait(struct ring *ring, bool look)
 	rc = look ? ring_look_then_sleep(ring) : io_uring_submit_and_wait(&ring->uring, 1);
 	ring->timers = 0;
 	return rc < 0 && rc != -EINTR && rc != -EAGAIN && rc != -EBUSY ? rc : 0;
+}
+
+int ring_wait_for(struct ring *ring, unsigned int count)
+{
+	struct __kernel_timespec limit = { .tv_nsec = RING_WAIT_FOR_NS };
+	struct io_uring_cqe *cqe;
+	int rc;
+
+	if (ring->is_quick || (ring->uring.features & IORING_FEAT_EXT_ARG) == 0) {
+		return ring_wait(ring, true);
+	}
+	if (ring->mate != NULL) {
+		ring_mate_send(ring->mate);
+	}
+	rc = io_uring_submit_and_wait_timeout(&ring->uring, &cqe, count, &limit, NULL);
+	ring->timers = 0;
+	return rc < 0 && rc != -ETIME && rc != -EINTR && rc != -EAGAIN && rc != -EBUSY ? rc : 0;
 }
 
 void ring_submit(struct ring *ring)

@@ -27,6 +27,8 @@ void ring_destroy(struct ring *ring);
 /* Submits what was prepared and waits for at least one completion; look: it may look for one before it sleeps. 0 or
  * -errno. */
 int ring_wait(struct ring *ring, bool look);
+/* The same, but for a moment it waits for so many completions, to save calls. It may return with none. */
+int ring_wait_for(struct ring *ring, unsigned int count);
 /* Submits what was prepared, without waiting. */
 void ring_submit(struct ring *ring);
 /* Calls done() of all completions that are there. */

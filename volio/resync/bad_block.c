@@ -41,7 +41,7 @@ static void bad_block_tell(const struct bad_block *bad, struct volume *volume)
 		log_bug("out of memory");
 	}
 	for (uint32_t region = first; region <= last; region++) {
-		bits_put(map, region, !bits_get(volume->map, region)); /* else it is copied anyway */
+		bits_put(map, region, !bits_get(volume->map, region) || fine_map_divides(&volume->fine, region)); /* else it is copied anyway */
 	}
 	if (bits_count(map, conf->regions) > 0) {
 		log_warning("dg=%s vol=%s plex=%s: a bad block within %llu bytes at %llu is being rewritten from "

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/bits.h"
+#include "base/format/drl_size.h"
 #include "base/mutant.h"
 
 /* Adds as much of the extent as the limits allow. Returns false if that is not all of it. */
@@ -82,7 +83,7 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 	return extent;
 }
 
-/* Returns false if the plan is full. */
+/* Adds a region, or one part of a divided one (V180). Returns false if the plan is full. */
 static bool plan_add_region(struct copy_plan *plan, const struct copy_need *need)
 {
 	const struct volconf *conf = need->conf;
@@ -91,6 +92,13 @@ static bool plan_add_region(struct copy_plan *plan, const struct copy_need *need
 	struct copy_extent region = { .offset = plan->end,
 				      .end = MIN((index + 1) * conf->region_bytes, need->end) };
 
+	if (needs_recovery && fine_map_divides(need->fine, index)) {
+		const uint64_t part_bytes = conf->region_bytes >> DRL_PART_SHIFT;
+		const uint32_t part = (uint32_t)(plan->end / part_bytes);
+
+		needs_recovery = bits_get(need->fine->parts, part);
+		region.end = MIN((part + 1) * part_bytes, need->end);
+	}
 	if (conf->zeroing != 0) { /* V91 */
 		region.targets = bits_lowest(conf->written);
 		region.is_hole = true;

@@ -3,6 +3,7 @@
 #ifndef VX_VOLIO_RESYNC_COPY_PLAN_H
 #define VX_VOLIO_RESYNC_COPY_PLAN_H
 
+#include "volio/drl/fine_map.h"
 #include "volio/drl/stale.h"
 #include "volio/engine/copy.h"
 #include "volio/resync/grain_scan.h"
@@ -12,6 +13,7 @@
 struct copy_need {
 	const struct volconf *conf;
 	const uint64_t *recover; /* the recovery map */
+	const struct fine_map *fine; /* ... and its fine map */
 	const struct stale *stale;
 	const struct grain_scan *grain_scan; /* NULL: every grain counts as written and changed */
 	uint64_t offset, end;		     /* the window */

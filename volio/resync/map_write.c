@@ -20,14 +20,14 @@ struct map_write {
 	struct log_watch watch;
 	void (*done)(void *ctx); /* NULL: it was given up */
 	void *ctx;
-	uint64_t sequence, map[];
+	uint64_t sequence, fine_hash, map[];
 };
 
 static void map_write_run(struct worker_job *job)
 {
 	struct map_write *write = (struct map_write *)job;
 
-	(void)drl_disk_write_recovery(&write->log, write->map, write->sequence);
+	(void)drl_disk_write_recovery(&write->log, write->map, write->sequence, write->fine_hash);
 }
 
 static void map_write_on_done(struct worker_job *job)
@@ -67,7 +67,8 @@ static struct map_write *map_write_new(struct volume *volume, struct volconf *co
 				     .volume = volume,
 				     .conf = volconf_get(conf),
 				     .log.conf = conf,
-				     .sequence = ++volume->map_sequence };
+				     .sequence = ++volume->map_sequence,
+				     .fine_hash = volume->fine.hash };
 	memcpy(write->map, map, size);
 	return write;
 }
@@ -95,6 +96,7 @@ static void map_write_on_overdue(void *ctx)
 		write->volume->hung_log_rid = write->conf->log[__builtin_ctz(hung)].rid;
 	}
 	write->volume->maps_overdue++;
+	again->fine_hash = write->fine_hash;
 	again->log.hung = write->log.hung | hung;
 	map_write_submit(again, write->done, write->ctx);
 	write->done = NULL;

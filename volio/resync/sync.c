@@ -218,6 +218,7 @@ static void sync_copy_end(struct sync *sync, int result)
 	FAULT(C1_WINDOW);
 	if (result == 0) {
 		sync->copied += sync->copy.length;
+		window_size_take_latency(&sync->window_size, sync->copy.timed_us / MAX(sync->copy.timed, 1));
 		window_size_adapt(&sync->window_size, &sync->plan, sync->core.offset, sync->core.offset + sync->core.window,
 			     clock_ms() - sync->planned_ms);
 	}
@@ -247,6 +248,7 @@ static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_
 	const struct copy_need need = {
 		.conf = volume->conf,
 		.recover = volume->map,
+		.fine = &volume->fine,
 		.stale = &volume->stale,
 		.grain_scan = grain_scan,
 		.offset = sync->core.offset,
@@ -262,6 +264,7 @@ static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_
 	sync->copy.length = sync->plan.end - need.offset;
 	sync->copy.extent = sync->plan.extent;
 	sync->copy.extents = sync->plan.extents;
+	sync->copy.depth = window_size_depth(&sync->window_size);
 	sync->copy.source_only = cluster_may_pass(volume);
 	sync->copy.call.lane = volume->vio->lane;
 	sync->copy.call.vio = volume->vio;
@@ -354,16 +357,17 @@ static uint32_t sync_pace(struct sync *sync, bool *out_ends)
 
 	sync->throttle = throttle_of(volume);
 
-	uint32_t slow_ms = sync->throttle.slow_ms ?: sync->window_size.rest_ms;
+	uint32_t slow_ms = sync->throttle.slow_ms;
 
 	*out_ends = volconf_is_given_up(volume->conf);
 	sync->core.paused = pace->paused || *out_ends;
 	/* one plex: nothing is copied */
 	sync->core.most = volume->conf->written == 1 && volume->conf->zeroing == 0 ? UINT64_MAX : sync_copy_bytes(sync);
 	sync->core.slow = slow_ms > 0;
-	sync->core.span = sync_needs_scan(volume)	       ? MIN(sync->window_size.span, grain_scan_window_bytes(volume->conf)) :
-			  volume->conf->zeroing != 0 ? sync->window_size.span :
-						       0;
+	sync->core.span = volume->conf->zeroing != 0 || volume->fine.parts != NULL ? sync->window_size.span : 0;
+	if (sync_needs_scan(volume)) {
+		sync->core.span = MIN(sync->window_size.span, grain_scan_window_bytes(volume->conf));
+	}
 	sync->core.jumps = sync->core.span != 0 && !sync->throttle.is_set;
 	return slow_ms;
 }
@@ -509,7 +513,7 @@ void sync_start(struct volume *volume)
 	}
 	sync->volume = volume;
 	sync->started_ms = clock_ms();
-	sync->window_size = window_size_first();
+	sync->window_size = window_size_first(conf->length);
 	sync_take_attaches(sync);
 	if (conf->zeroing != 0) {
 		sync->attach[sync->attaches++] = conf->zeroing;

@@ -490,7 +490,7 @@ void verify_start(struct volume *volume)
 	verify->volume = volume;
 	verify->number = conf->pace.verify;
 	verify->started_ms = clock_ms();
-	verify->window_size = window_size_first();
+	verify->window_size = window_size_first(0); /* Only its span counts. */
 	resync_init(&verify->core, conf->length, conf->region_bytes, conf->regions, map, member,
 		    members, volume->sync_serial);
 	verify->reached = reached_begin(&verify->core);

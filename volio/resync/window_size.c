@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* How long the windows of a resync are, and the rests between them. */
+/* How long the windows of a resync are, and how many of their pieces are in flight. */
 #include "volio/resync/window_size.h"
 
 #include <sys/param.h>
-
-#include "volio/volume/throttle.h"
 
 #define SPAN_MAX (UINT64_C(1) << 40)
 /* An array may unmap used space far more slowly than the unused space before it. */
@@ -14,36 +12,67 @@
 #define GROWTH 4
 #define COPY_MAX (UINT64_C(16) * VX_WINDOW_BYTES)
 #define COPY_QUICK_MS 50
+/* Of scattered writes, fewer than one in a hundred are to meet a window. */
+#define BUSY_FRACTION 256
+/* The latency of a piece, in per cent of the least one, below which a further piece is added, and
+ * above which one is taken away. */
+#define DEEPER_PERCENT 140
+#define SHALLOWER_PERCENT 170
 
-struct window_size window_size_first(void)
+struct window_size window_size_first(uint64_t volume_bytes)
 {
+	const uint64_t busy_windows = MAX(volume_bytes / BUSY_FRACTION / VX_WINDOW_BYTES, 1);
+
 	return (struct window_size){ .span = VX_WINDOW_BYTES,
 				     .hole_bytes = VX_WINDOW_BYTES,
-				     .copy_bytes = VX_WINDOW_BYTES };
+				     .copy_bytes = VX_WINDOW_BYTES,
+				     .busy_bytes = MIN(busy_windows * VX_WINDOW_BYTES, COPY_MAX),
+				     .depth = 1 };
 }
 
 void window_size_begin_window(struct window_size *size)
 {
-	size->is_idle = true;
 	size->is_busy = false;
 }
 
+/* A node of an older release does not say whether it is idle. */
 void window_size_take_load(struct window_size *size, Vx__NodeLoad load)
 {
-	size->is_busy |= load == VX__NODE_LOAD__LOAD_BUSY;
 	if (load != VX__NODE_LOAD__LOAD_IDLE) {
-		size->is_idle = false;
-		size->copy_bytes = VX_WINDOW_BYTES;
+		size->is_busy = true;
+		size->copy_bytes = MIN(size->copy_bytes, size->busy_bytes);
+	}
+}
+
+uint32_t window_size_depth(const struct window_size *size)
+{
+	return size->is_busy ? size->depth : VX_COPY_SLOTS;
+}
+
+/*
+ * Pieces that wait for each other at a disk make the applications wait as long. A piece that is
+ * alone shows what the disks do now, also after the applications' own load has changed.
+ */
+void window_size_take_latency(struct window_size *size, uint64_t piece_us)
+{
+	if (!size->is_busy || piece_us == 0) {
+		return;
+	}
+	size->least_us = size->depth == 1 ? piece_us : MIN(size->least_us, piece_us);
+	if (piece_us * 100 <= size->least_us * DEEPER_PERCENT) {
+		size->depth = MIN(size->depth + 1, VX_COPY_SLOTS);
+	} else if (piece_us * 100 > size->least_us * SHALLOWER_PERCENT) {
+		size->depth -= MAX(size->depth / 4, 1);
 	}
 }
 
 static void size_adapt_copy(struct window_size *size, const struct copy_plan *plan, uint64_t ms)
 {
-	size->rest_ms = size->is_busy && plan->copy_bytes > 0 ? throttle_rest_ms(ms) : 0;
-	if (size->is_idle && plan->copy_bytes == size->copy_bytes && ms <= COPY_QUICK_MS) {
-		size->copy_bytes = MIN(2 * size->copy_bytes, COPY_MAX);
-	} else if (ms >= SLOW_MS) {
-		size->copy_bytes = MAX(size->copy_bytes / 2, VX_WINDOW_BYTES);
+	if (plan->copy_bytes == size->copy_bytes && ms <= COPY_QUICK_MS) {
+		size->copy_bytes =
+			MIN(2 * size->copy_bytes, size->is_busy ? size->busy_bytes : COPY_MAX);
+	} else if (ms >= (size->is_busy ? 2 * COPY_QUICK_MS : SLOW_MS)) {
+		size->copy_bytes = roundup(size->copy_bytes / 2, VX_WINDOW_BYTES);
 	}
 }
 

@@ -110,6 +110,8 @@ struct volume *iod_volume_by_name(const struct iod *iod, const char *group, cons
 bool iod_gate_is_open(const struct iod_group *group);
 /* Slot of this node's active map: its nid, 0 for a private group. */
 uint32_t cluster_slot(const struct iod_group *group);
+/* R21: returns true if every node that may use the group knows that version of the protocol. */
+bool cluster_has_protocol(const struct iod_group *group, uint32_t protocol);
 /* Node ids of the view's members; 0 of them for a private group. */
 uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX]);
 /* A job with I/O, of a shared group or not: counted so that STOP can wait for it (V17). Paired. */

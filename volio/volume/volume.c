@@ -323,6 +323,7 @@ static void volume_end_free(struct gather *part)
 	stale_free(&volume->stale);
 	free(volume->differs.told);
 	free(volume->map);
+	fine_map_free(&volume->fine);
 	free(volume);
 	gather_end(end->whole, 0, NULL);
 	free(end);
@@ -582,6 +583,9 @@ static void volume_applied(struct lane_call *call)
 	volume->zeroed = 0;
 	volume->confs++;
 	volume->unreadable_reported = false;
+	if (other_regions || old->length != conf->length) {
+		fine_map_free(&volume->fine);
+	}
 	if (other_regions) {
 		free(volume->map); /* made or read anew before the gate opens, with what was told */
 		volume->map = NULL;
@@ -663,4 +667,19 @@ uint32_t volume_physical_block(const struct volume *volume)
 		}
 	}
 	return block;
+}
+
+bool volume_writes_through(const struct volume *volume)
+{
+	const struct volconf *conf = volume->conf;
+	bool writes_through = !conf->is_cached;
+	const struct volume *lower;
+
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		writes_through &= conf->disk[i]->writes_through || volconf_plexes_on(conf, i) == 0;
+	}
+	for (lower = conf->layered ? LIST_FIRST(&volume->group->volumes) : NULL; lower != NULL; lower = LIST_NEXT(lower, link)) {
+		writes_through &= lower->conf->upper_rid != conf->rid || volume_writes_through(lower);
+	}
+	return writes_through;
 }

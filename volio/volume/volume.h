@@ -19,6 +19,7 @@
 #include "base/gather.h"
 #include "volio/volume/iod.h"
 #include "volio/volume/opening.h"
+#include "volio/drl/fine_map.h"
 #include "volio/drl/stale.h"
 #include "volio/engine/vio.h"
 #include "volio/volume/permissions.h"
@@ -65,6 +66,7 @@ struct volume {
 	uint32_t holds;	       /* enum vio_hold: sent to the lane */
 	uint64_t *map;	       /* recovery map as this node knows it; NULL: one plex, or not read */
 	uint64_t map_sequence; /* of the map on disk */
+	struct fine_map fine;  /* V180: of that map */
 	bool maps_ready;       /* the maps were read or made since the volume was loaded */
 	bool equal;	       /* nobody used it before, and its plexes do not differ: until then (V49) */
 	struct stale stale;    /* what the plexes that are being attached lack (V31) */
@@ -200,5 +202,7 @@ void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 uint32_t volume_block(const struct volume *volume);
 /* The same for physical blocks, up to a page: the unit that its disks write without reading first. */
 uint32_t volume_physical_block(const struct volume *volume);
+/* V182: returns true if no disk with its data has a volatile cache. */
+bool volume_writes_through(const struct volume *volume);
 
 #endif

@@ -11,7 +11,9 @@
 
 #include "base/log.h"
 #include "base/bits.h"
+#include "base/mutant.h"
 #include "volio/drl/drl_disk.h"
+#include "volio/drl/fine_disk.h"
 #include "volio/engine/vio_log.h"
 #include "volio/volume/disk_probe.h"
 #include "volio/volume/events.h"
@@ -31,6 +33,7 @@ struct maps_read {
 	struct volconf *conf; /* it is read by this one */
 	uint64_t *recover, *active, *lacking;
 	uint64_t *generation; /* in place of lacking, with change maps */
+	struct fine_map fine;
 	bool has_departed_changes;
 	struct changes changes; /* of the own active map */
 	uint64_t recover_sequence, active_sequence;
@@ -48,11 +51,16 @@ static void maps_run(struct worker_job *job)
 	bits_or(read->recover, recovery.map, read->conf->regions);
 	read->recover_sequence = recovery.sequence;
 	read->has_departed_changes = read->conf->maps.id != 0 && changes_any(&recovery.changes);
-	drl_recovery_free(&recovery);
+	read->fine = fine_disk_read(&read->disk, bits_count(recovery.map, read->conf->regions) > 0 ? recovery.fine_hash : 0);
 	if (read->first) {
 		drl_disk_read_active(&read->disk, read->slot, read->active, &read->active_sequence);
 		drl_disk_read_changes(&read->disk, read->slot, &read->changes);
 	}
+	/* V112: a log plex that has missed the merge of this slot has its coarse bits only where this node will write. */
+	if (read->first && read->has_departed_changes && read->disk.failed != 0 && !MUTANT(V112_UNREAD)) {
+		changes_add_other(&read->changes, &recovery.changes);
+	}
+	drl_recovery_free(&recovery);
 	if (read->lacking != NULL) {
 		drl_disk_read_lacking(&read->disk, read->lacking);
 	}
@@ -72,6 +80,7 @@ static void maps_end(struct maps_read *read, int error)
 	free(read->active);
 	free(read->lacking);
 	free(read->generation);
+	fine_map_free(&read->fine);
 	changes_free(&read->changes);
 	free(read);
 	volume_busy_end(volume);
@@ -113,7 +122,11 @@ static void maps_give(struct maps_read *read)
 	volume->map = read->recover;
 	volume->map_sequence = read->recover_sequence;
 	read->recover = NULL;
+	fine_map_free(&volume->fine);
+	volume->fine = read->fine;
+	read->fine = (struct fine_map){ 0 };
 	if (volume->differs.told != NULL) {
+		fine_map_add_regions(&volume->fine, volume->differs.told, regions);
 		bits_or(volume->map, volume->differs.told, regions);
 	}
 	maps->keep_log = !read->first;
@@ -153,13 +166,21 @@ static void maps_done(struct worker_job *job)
 	drl_disk_tell_damage(&read->disk);
 	control_log_errors(volume, read->disk.failed);
 	if (read->first) {
+		const struct vio_log_start start = {
+			.slot = read->slot,
+			.active = read->active,
+			.is_uneven = read->disk.uneven,
+			.changes = &read->changes,
+			.sequence = read->active_sequence,
+			.limit_bytes = volume->group->iod->dirty_max_bytes,
+			.allows_fine_marks = cluster_has_protocol(volume->group, VX_PROTOCOL_FINE_MARKS),
+		};
+
 		strange = bits_count(read->active, conf->regions);
-		if (vio_log_create(conf, read->slot, read->active, !read->disk.uneven, &read->changes,
-				   read->active_sequence, &read->maps.log) != 0) {
+		if (vio_log_create(conf, &start, &read->maps.log) != 0) {
 			maps_end(read, -ENOMEM);
 			return;
 		}
-		vio_log_limit(read->maps.log, volume->group->iod->dirty_max_bytes);
 	}
 	if (strange > 0) {
 		log_warning("dg=%s vol=%s: %u regions are marked dirty in this node's log without a write in "
@@ -245,7 +266,7 @@ static void volume_map_set(struct lane_call *call)
 	free(maps);
 }
 
-void volume_set_map(struct volume *volume, uint64_t *map)
+static void volume_replace_map(struct volume *volume, uint64_t *map)
 {
 	size_t size = bits_words(volume->conf->regions) * sizeof(uint64_t);
 	struct vio_maps *maps = calloc(1, sizeof(*maps));
@@ -265,6 +286,12 @@ void volume_set_map(struct volume *volume, uint64_t *map)
 	maps->call.run = vio_run_maps;
 	maps->call.done = volume_map_set;
 	lane_call_send(&maps->call);
+}
+
+void volume_set_map(struct volume *volume, uint64_t *map)
+{
+	fine_map_free(&volume->fine);
+	volume_replace_map(volume, map);
 }
 
 void volume_set_map_full(struct volume *volume)
@@ -287,7 +314,8 @@ void volume_or_map(struct volume *volume, const uint64_t *map)
 	}
 	bits_or(all, volume->map, volume->conf->regions);
 	bits_or(all, map, volume->conf->regions);
-	volume_set_map(volume, all);
+	fine_map_add_regions(&volume->fine, map, volume->conf->regions);
+	volume_replace_map(volume, all);
 }
 
 static void volume_clear_done(struct lane_call *call)
@@ -316,10 +344,14 @@ void volume_clear_map(struct volume *volume, uint32_t first, uint32_t last, bool
 	for (uint32_t region = first; region <= last && region < volume->conf->regions; region++) {
 		if (volume->map != NULL) {
 			bits_put(volume->map, region, false);
+			fine_map_forget(&volume->fine, region, region + 1);
 		}
 		if (told != NULL) {
 			bits_put(told, region, false);
 		}
+	}
+	if (first == 0 && last + 1 >= volume->conf->regions) {
+		fine_map_free(&volume->fine);
 	}
 	clear->healed = healed && differs_may_heal(volume);
 	clear->call.ctx = volume;

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/limits.h"
 #include "vxha.pb-c.h"
 
 /*
@@ -25,6 +26,7 @@
 	X(DISK_VERBS, 24, DISK_PROTOCOL, NULL) \
 	X(EXCLUSIVE_BLOCK, 24, USAGE, "exclusive=on and block=on exclude each other") \
 	X(FAILING_DISKS, 25, SPACE_PROTOCOL, "the failing flag") \
+	X(FINE_MARKS, VX_PROTOCOL_FINE_MARKS, SPACE_PROTOCOL, "a fine map in a log") \
 	X(GROUP_MOVES, 25, SPACE_PROTOCOL, "a move between disk groups") \
 	X(HEALING, 24, REATTACH_PROTOCOL, NULL) \
 	X(INSTANT_SNAPSHOTS, 25, SPACE_PROTOCOL, "an instant snapshot") \

@@ -89,6 +89,12 @@ lab_disk_full() {
 	array_command "$1" full
 }
 
+lab_disk_power_loss() {
+	need_disk "$1"
+	[ "${LAB_ARRAY:-}" = cache ] || fatal "disk-power-loss needs a lab that was started with 'lab up --cache'"
+	array_command "$1" power-loss
+}
+
 lab_disk_used() {
 	need_disk "$1"
 	enter rack du -k "$DISKS_DIR/images/$1" | cut -f 1

@@ -98,7 +98,7 @@ choose_memory() {
 	local sum=$((LAB_DISKS * LAB_SIZE))
 
 	[ -n "$LAB_MEMORY" ] || LAB_MEMORY=$(awk '$1 == "MemTotal:" { print int($2 / 1024 / 4) }' /proc/meminfo)
-	if [ "$LAB_MEMORY" -ge "$sum" ]; then LAB_MEMORY=$sum; else LAB_ARRAY=1; fi
+	if [ "$LAB_MEMORY" -ge "$sum" ]; then LAB_MEMORY=$sum; else LAB_ARRAY=${LAB_ARRAY:-1}; fi
 }
 
 # Makes the two directories by which labdisk.c knows which loop devices are the lab's.
@@ -138,7 +138,8 @@ lab_up() {
 		--pacemaker) pacemaker=1 ;;
 		--qdevice) LAB_QDEVICE=1 ;;
 		--spare) LAB_SPARE=1 ;;
-		--array) LAB_ARRAY=1 ;;
+		--array) LAB_ARRAY=${LAB_ARRAY:-1} ;;
+		--cache) LAB_ARRAY=cache ;;
 		--4k) LAB_SECTOR=4096 ;;
 		--no-autoboot) autoboot=off ;;
 		--disks)

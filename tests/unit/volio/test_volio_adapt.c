@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What adapts to the load: the span of a mark (V122), and the windows of a resync (V52). */
+/* What adapts to the load: marks (V122, V181), windows (V52), and coordinators (V183). */
+#include "base/timeouts.h"
 #include "tests/unit/lib/suite.h"
+#include "volio/cow/cow_writers.h"
 #include "volio/drl/drl.h"
 #include "volio/resync/window_size.h"
 
@@ -43,7 +45,7 @@ static uint32_t write_scattered(uint32_t count)
 
 static void setup(void)
 {
-	ck_assert_int_eq(drl_init(&drl, REGIONS, AGE_TICKS), 0);
+	ck_assert_int_eq(drl_init(&drl, REGIONS, 0, AGE_TICKS), 0);
 	drl_allow_span(&drl, SPAN_MAX);
 }
 
@@ -88,6 +90,34 @@ START_TEST(wide_marks_keep_the_limit)
 }
 END_TEST
 
+START_TEST(a_few_writes_get_wide_marks_if_the_log_is_slow)
+{
+	drl.log_ms = 20;
+	for (int tick = 0; tick < 4; tick++) {
+		write_scattered(10);
+		step_all(DRL_TICK);
+	}
+	ck_assert_uint_gt(drl.span, 4);
+}
+END_TEST
+
+START_TEST(an_ascending_writer_waits_only_at_its_start)
+{
+	uint32_t waited = 0;
+
+	for (uint32_t region = 100; region < 400; region++) {
+		waited += !drl_begin(&drl, region, region);
+		(void)drl_mark_ahead(&drl, region);
+		step_all(DRL_POLL);
+		drl_end(&drl, region, region);
+		step_all(DRL_TICK);
+	}
+	ck_assert_uint_eq(waited, 2);
+	ck_assert_uint_le(drl.marked, AGE_TICKS + 16);
+	ck_assert(!drl_mark_ahead(&drl, 1000)); /* No write has come from below. */
+}
+END_TEST
+
 static void window_copy(struct window_size *size, Vx__NodeLoad other, uint64_t ms)
 {
 	window_size_begin_window(size);
@@ -101,16 +131,58 @@ static void window_copy(struct window_size *size, Vx__NodeLoad other, uint64_t m
 
 START_TEST(a_resync_hurries_alone_and_yields_to_applications)
 {
-	struct window_size size = window_size_first();
+	struct window_size size = window_size_first(UINT64_C(2) << 30);
 
 	for (int i = 0; i < 10; i++) {
 		window_copy(&size, VX__NODE_LOAD__LOAD_IDLE, 5);
 	}
-	ck_assert(size.copy_bytes == 16 * (uint64_t)VX_WINDOW_BYTES && size.rest_ms == 0);
+	ck_assert_uint_eq(size.copy_bytes, 16 * (uint64_t)VX_WINDOW_BYTES);
+	ck_assert_uint_eq(window_size_depth(&size), VX_COPY_SLOTS);
 	window_copy(&size, VX__NODE_LOAD__LOAD_BUSY, 5);
-	ck_assert(size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && size.rest_ms == 20);
-	window_copy(&size, VX__NODE_LOAD__LOAD_UNKNOWN, 5); /* an older release */
-	ck_assert(size.copy_bytes == (uint64_t)VX_WINDOW_BYTES && size.rest_ms == 0);
+	ck_assert_uint_eq(size.copy_bytes, 2 * (uint64_t)VX_WINDOW_BYTES);
+	ck_assert_uint_eq(window_size_depth(&size), 1);
+	window_copy(&size, VX__NODE_LOAD__LOAD_UNKNOWN, 100); /* an older release */
+	ck_assert_uint_eq(size.copy_bytes, (uint64_t)VX_WINDOW_BYTES);
+	ck_assert_uint_eq(window_size_depth(&size), 1);
+}
+END_TEST
+
+/* The disks serve _i pieces side by side, and queue the others. */
+START_TEST(the_depth_of_a_resync_settles_near_what_the_disks_serve_at_once)
+{
+	struct window_size size = window_size_first(UINT64_C(1) << 40);
+	const uint32_t parallel = (uint32_t)_i;
+
+	for (int i = 0; i < 100; i++) {
+		window_copy(&size, VX__NODE_LOAD__LOAD_BUSY, 5);
+
+		const uint32_t depth = window_size_depth(&size);
+
+		ck_assert(i < 20 || (depth >= parallel && depth <= 2 * parallel));
+		window_size_take_latency(&size, depth <= parallel ? 2000 : 2000 * depth / parallel);
+	}
+}
+END_TEST
+
+static bool requests_note(struct cow_writers *writers, uint32_t member, int count, uint64_t now_ms)
+{
+	bool is_alone = false;
+
+	for (int i = 0; i < count; i++) {
+		is_alone = cow_writers_note(writers, member, now_ms);
+	}
+	return is_alone;
+}
+
+START_TEST(only_a_lone_writer_becomes_the_coordinator)
+{
+	struct cow_writers writers = { 0 };
+
+	ck_assert(!requests_note(&writers, 2, COW_WRITER_REQUESTS - 1, 5000));
+	ck_assert(requests_note(&writers, 2, 1, 5000));
+	ck_assert(!requests_note(&writers, 1, 1, 6000));
+	ck_assert(!requests_note(&writers, 2, 100, 6000 + VX_COW_ALONE_MS - 1));
+	ck_assert(requests_note(&writers, 2, 1, 6000 + VX_COW_ALONE_MS));
 }
 END_TEST
 
@@ -124,6 +196,11 @@ int main(void)
 	tcase_add_test(all, many_scattered_writes_stop_waiting_until_the_log_is_clean);
 	tcase_add_test(all, wide_marks_keep_the_limit);
 	tcase_add_test(all, a_resync_hurries_alone_and_yields_to_applications);
+	tcase_add_test(all, a_few_writes_get_wide_marks_if_the_log_is_slow);
+	tcase_add_test(all, an_ascending_writer_waits_only_at_its_start);
+	tcase_add_loop_test(all, the_depth_of_a_resync_settles_near_what_the_disks_serve_at_once, 1,
+			    9);
+	tcase_add_test(all, only_a_lone_writer_becomes_the_coordinator);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

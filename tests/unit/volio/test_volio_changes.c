@@ -51,7 +51,7 @@ static void log_open(uint64_t since)
 	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
 	changes.since = since;
 	changes_add(&changes, 7);
-	ck_assert_int_eq(vio_log_create(conf, 0, NULL, true, &changes, 0, &maps.log), 0);
+	ck_assert_int_eq(vio_log_create(conf, &(struct vio_log_start){ .changes = &changes }, &maps.log), 0);
 	changes_free(&changes);
 	run(vio[0], &maps.call, vio_run_maps, 0, &done);
 	release(vio[0], VIO_HOLD_MAPS);

@@ -18,7 +18,7 @@ static void add_log(void)
 	conf = hand_conf(2, 0, 1, REGIONS);
 	vios = 0;
 	volume_new(conf);
-	ck_assert_int_eq(vio_log_create(conf, 0, NULL, true, NULL, 0, &vio[0]->log), 0);
+	ck_assert_int_eq(vio_log_create(conf, &(struct vio_log_start){ 0 }, &vio[0]->log), 0);
 }
 
 static void end_one(int disk, int error)

@@ -138,7 +138,7 @@ START_TEST(a_region_at_risk_is_marked_on_disk)
 
 	memset(&world, 0, sizeof(world));
 	srand((unsigned int)_i);
-	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 3), 0);
+	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 0, 3), 0);
 	world.drl.most = _i % 2 == 0 ? REGIONS : 16;
 	for (int step = 0; step < 2500; step++) {
 		int what = rand() % 10;
@@ -167,7 +167,7 @@ START_TEST(everything_becomes_clean)
 
 	memset(&world, 0, sizeof(world));
 	srand((unsigned int)_i + 1000);
-	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 3), 0);
+	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 0, 3), 0);
 	for (int step = 0; step < 500; step++) {
 		world_write(&world);
 		if (world.log_busy && rand() % 2 == 0) {
@@ -204,7 +204,7 @@ START_TEST(marks_have_a_limit)
 {
 	struct world world = { 0 };
 
-	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 3), 0);
+	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 0, 3), 0);
 	world.drl.most = 16;
 	for (uint32_t i = 0; i < 10 * REGIONS; i++) {
 		uint32_t region = i * 7 % REGIONS;
@@ -230,7 +230,7 @@ START_TEST(marks_are_grouped)
 	struct world world;
 
 	memset(&world, 0, sizeof(world));
-	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 3), 0);
+	ck_assert_int_eq(drl_init(&world.drl, REGIONS, 0, 3), 0);
 	for (uint32_t i = 0; i < 40; i++) {
 		ck_assert(!drl_begin(&world.drl, i, i));
 		world_step(&world, DRL_POLL);
@@ -253,7 +253,7 @@ START_TEST(what_is_stuck_waits_for_the_log)
 	struct drl_effects effects;
 	struct drl drl;
 
-	ck_assert_int_eq(drl_init(&drl, REGIONS, 2), 0);
+	ck_assert_int_eq(drl_init(&drl, REGIONS, 0, 2), 0);
 	drl_stick_found(&drl, 1);
 	ck_assert(drl_begin(&drl, 1, 1));
 	drl_stick(&drl, 2);
@@ -458,21 +458,24 @@ START_TEST(blocks_do_not_overlap)
 END_TEST
 
 /* V11; _i: more than half of the regions are marked. */
-START_TEST(above_the_high_water_mark_age_does_not_count)
+START_TEST(without_a_limit_only_age_counts)
 {
 	uint32_t last = REGIONS / 2 - 1 + (uint32_t)_i;
 	struct drl_effects effects;
 	struct drl drl;
 
-	ck_assert_int_eq(drl_init(&drl, REGIONS, 8), 0);
+	ck_assert_int_eq(drl_init(&drl, REGIONS, 0, 8), 0);
 	drl_begin(&drl, 0, last);
 	drl_step(&drl, DRL_POLL, &effects);
 	drl_step(&drl, DRL_LOG_DONE, &effects);
 	drl_end(&drl, 0, last);
 	drl_step(&drl, DRL_TICK, &effects);
 	drl_step(&drl, DRL_TICK, &effects);
-	ck_assert_int_eq(drl.flushing.count > 0, _i);
-	ck_assert_uint_lt(drl.flushing.count, last); /* only down to the low one */
+	ck_assert_uint_eq(drl.flushing.count, 0);
+	for (int tick = 2; tick < 8; tick++) {
+		drl_step(&drl, DRL_TICK, &effects);
+	}
+	ck_assert_uint_eq(drl.flushing.count, last + 1);
 	drl_free(&drl);
 }
 END_TEST
@@ -493,7 +496,7 @@ int main(void)
 	tcase_add_test(tcase, changes_have_room);
 	tcase_add_test(tcase, damage_is_seen);
 	tcase_add_test(tcase, blocks_do_not_overlap);
-	tcase_add_loop_test(tcase, above_the_high_water_mark_age_does_not_count, 0, 2);
+	tcase_add_loop_test(tcase, without_a_limit_only_age_counts, 0, 2);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

@@ -282,7 +282,7 @@ static void node_join(uint32_t slot)
 	uint64_t active = 0;
 
 	*node = (struct node){ .up = true };
-	ck_assert_int_eq(drl_init(&node->drl, REGIONS, 2), 0);
+	ck_assert_int_eq(drl_init(&node->drl, REGIONS, 0, 2), 0);
 	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
 	changes.since = w.conf.since;
 	drl_disk_read_active(&log, slot, &active, &node->sequence);
@@ -431,7 +431,7 @@ static void world_recover(void)
 	}
 	w.recover &= ~(UINT64_C(1) << region);
 	drl_disk_read_recovery(&log, &before, &sequence);
-	ck_assert_int_eq(drl_disk_write_recovery(&log, &w.recover, sequence + 1), 0);
+	ck_assert_int_eq(drl_disk_write_recovery(&log, &w.recover, sequence + 1, 0), 0);
 }
 
 static void plex_attach(void)

@@ -130,7 +130,7 @@ START_TEST(a_batch_has_what_was_changed)
 {
 	uint32_t grain = 5001 * REGION_GRAINS + 7;
 
-	ck_assert_int_eq(drl_init(&drl, DRL_REGIONS_STANDARD, 1), 0);
+	ck_assert_int_eq(drl_init(&drl, DRL_REGIONS_STANDARD, 0, 1), 0);
 	drl_since(&drl, 1);
 	ck_assert_int_eq(unsaved_init(&unsaved, REGION_GRAINS, &drl), 0);
 	grains_change(grain, grain + 2, MAP_DISCARDED);

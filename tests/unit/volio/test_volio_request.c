@@ -17,7 +17,7 @@ static void log_open(void)
 
 	hold(vio[0], VIO_HOLD_MAPS);
 	apply(vio[0], other, true);
-	ck_assert_int_eq(vio_log_create(conf, 0, NULL, true, NULL, 0, &maps.log), 0);
+	ck_assert_int_eq(vio_log_create(conf, &(struct vio_log_start){ 0 }, &maps.log), 0);
 	run(vio[0], &maps.call, vio_run_maps, 0, &done);
 	ck_assert(done);
 	release(vio[0], VIO_HOLD_MAPS);

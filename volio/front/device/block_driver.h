@@ -24,6 +24,7 @@ struct block_geometry {
 	uint32_t logical_block, physical_block;
 	uint32_t minimum_io, optimal_io; /* a stripe unit and a whole stripe; 0 without a stripe */
 	bool read_only;
+	bool writes_through; /* V182: the kernel is told that the device has no cache. */
 };
 
 /* The driver fills in the result, and calls done() from the loop, never from the call itself. */

@@ -91,25 +91,39 @@ static bool loopdev_is_ours(const struct loopdev *loop, int fd)
 	       strncmp((const char *)info.lo_file_name, loop->file, strnlen(loop->file, LO_NAME_SIZE - 1)) == 0;
 }
 
-/*
- * V9: one thread of the kernel serves the loop device, and all other I/O waits while it discards. The
- * limit outlasts the attachment, so it is lifted for the next user. Without sysfs the device still works.
- */
-static void loopdev_limit_discards(int number, bool limited)
+static void loopdev_set_queue(const char *dir, const char *name, const char *text)
 {
-	char dir[PATH_MAX], path[PATH_MAX + 32], bytes[32] = LOOPDEV_DISCARD_BYTES;
+	char path[PATH_MAX + 32];
 	int fd;
 
-	if (sysfs_block_dir(makedev(LOOP_MAJOR, (unsigned int)number), dir) != 0 ||
-	    (!limited && (!sysfs_read(dir, "queue/discard_max_hw_bytes", bytes, sizeof(bytes)) ||
-			  strcmp(bytes, "0") == 0))) {
-		return;
-	}
-	snprintf(path, sizeof(path), "%s/queue/discard_max_bytes", dir);
+	snprintf(path, sizeof(path), "%s/queue/%s", dir, name);
 	fd = open(path, O_WRONLY | O_CLOEXEC);
 	if (fd >= 0) {
-		(void)!write(fd, bytes, strlen(bytes));
+		(void)!write(fd, text, strlen(text));
 		close(fd);
+	}
+}
+
+/*
+ * V9: one thread of the kernel serves the loop device, and all other I/O waits while it discards. That limit and the
+ * mode of the cache (V182) outlast the attachment, so they are undone for the next user: then loop is NULL. Without sysfs
+ * the device still works.
+ */
+static void loopdev_tune(int number, const struct loopdev *loop)
+{
+	char dir[PATH_MAX], bytes[32] = LOOPDEV_DISCARD_BYTES;
+
+	if (sysfs_block_dir(makedev(LOOP_MAJOR, (unsigned int)number), dir) != 0) {
+		return;
+	}
+	if (loop != NULL || (sysfs_read(dir, "queue/discard_max_hw_bytes", bytes, sizeof(bytes)) && strcmp(bytes, "0") != 0)) {
+		loopdev_set_queue(dir, "discard_max_bytes", bytes);
+	}
+
+	const bool writes_through = loop != NULL && loop->writes_through;
+
+	if (sysfs_has_write_cache(dir) == writes_through) {
+		loopdev_set_queue(dir, "write_cache", writes_through ? "write through" : "write back");
 	}
 }
 
@@ -166,7 +180,7 @@ static int loopdev_configure(struct loopdev *loop, int number, int file)
 	       strnlen(loop->file, sizeof(config.info.lo_file_name) - 1));
 	rc = ioctl(fd, LOOP_CONFIGURE, &config) != 0 ? -errno : 0;
 	if (rc == 0) {
-		loopdev_limit_discards(number, true);
+		loopdev_tune(number, loop);
 	}
 	if (rc == 0 && (ioctl(fd, BLKROSET, &no) != 0 || (rc = loopdev_show(loop)) != 0)) {
 		rc = rc != 0 ? rc : -errno;
@@ -211,7 +225,7 @@ int loopdev_attach(struct loopdev *loop, char *out_reason)
 	}
 	if (loop->number >= 0 && loop_registry_retain(loop->number)) {
 		if (loopdev_take_back(loop)) {
-			loopdev_limit_discards(loop->number, true);
+			loopdev_tune(loop->number, loop);
 			return loopdev_resize(loop, out_reason);
 		}
 		loop_registry_release(loop->number);
@@ -251,7 +265,7 @@ int loopdev_detach(const struct loopdev *loop, char *out_reason)
 	place_remove(loop->path);
 	if (fd >= 0) {
 		if (loopdev_is_ours(loop, fd)) {
-			loopdev_limit_discards(loop->number, false);
+			loopdev_tune(loop->number, NULL);
 			rc = ioctl(fd, LOOP_CLR_FD) != 0 && errno != ENXIO ? -errno : 0;
 		}
 		close(fd);

@@ -23,7 +23,7 @@ struct loopdev {
 	char path[PATH_MAX]; /* of the block device */
 	char file[PATH_MAX]; /* what it is on */
 	uint32_t block;	     /* bytes */
-	bool read_only;
+	bool read_only, writes_through;
 	int number;   /* of /dev/loopN, also after it was detached; -1: none */
 	dev_t device; /* of the file's mount: another node of this machine may have the number by
 			 now */

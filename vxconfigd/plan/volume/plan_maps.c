@@ -100,15 +100,33 @@ static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t l
 	return true;
 }
 
+/* V180: a log that has room for its maps is not moved only to get room for a fine map. */
+static bool logs_get_fine_map(const struct plan_work *work, const Vx__Vol *vol, uint64_t maps_len,
+			      uint64_t fine_len)
+{
+	for_each_plex_of (plex, work->after, vol) {
+		if (plex->is_log && plex->len >= maps_len && plex->len < maps_len + fine_len) {
+			return false;
+		}
+	}
+	return protocol_has(work->env->protocol, FEATURE_FINE_MARKS);
+}
+
 /* Returns false, and changes nothing, unless the logs have room for the maps afterwards. */
 static bool maps_make_room(struct plan_work *work, Vx__Vol *vol, uint64_t grain_len,
 			   bool is_converted)
 {
 	uint64_t region_len = MAX(MAX(vol->region_len, drl_region_len(vol->len)), grain_len);
 	uint64_t len = allocate_align_up(map_log_len(vol->len, region_len, grain_len));
+	uint64_t fine_len = allocate_align_up(map_fine_len(region_len));
 
+	if (len == 0) {
+		return false;
+	}
 	/* A conversion prefers to move the log, so that an abort leaves the old one intact. */
-	if (len == 0 || !logs_lengthen(work, vol, len, is_converted)) {
+	if (!(logs_get_fine_map(work, vol, len, fine_len) &&
+	      logs_lengthen(work, vol, len + fine_len, is_converted)) &&
+	    !logs_lengthen(work, vol, len, is_converted)) {
 		return false;
 	}
 	vol->region_len = region_len;
