@@ -18,7 +18,7 @@
 #   packaging/packages.mk  deb rpm dist check-packages
 #   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults} bench bench-{san,control} stage released
 #   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
-#   tests/vm/vm.mk         check-vm bench-vm
+#   tests/vm/vm.mk         check-vm bench-vm bench-peers
 
 MAKEFLAGS += --no-builtin-rules
 

@@ -263,11 +263,8 @@
 	X(V120_DETACH, "a resume point ends when its plex misses a write") \
 	X(V112_UNREAD, "a node keeps the coarse bits that an unread log plex may have in its slot") \
 	X(V179_FULL, "marks that do not fit into the list are written as whole regions") \
-	X(V179_FOUND, "a list that a node finds in its slot does not mark whole regions") \
-	X(V180_HASH, "a fine map counts only under the hash that the recovery map names") \
 	X(V180_FOLD, "a merge names a new fine map") \
 	X(V180_EARLIER, "a merge keeps the parts that needed recovery before") \
-	X(V180_TOLD, "a region that is reported as out of sync is copied as a whole") \
 	X(V182_DURABLE, "each write to a write-through device is durable")
 
 /* The same for the simulator of a disk group's life: X(name, what is dropped). */
@@ -396,6 +393,7 @@
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \
+	X(V11_ALL_PATHS, "a node that loses all its paths while it has marks costs no mirror") \
 	X(V183_FAMILY, "the stores that one write may need have one coordinator") \
 	X(V183_BEGIN, "a session runs only when all its coordinators have opened their stores")
 

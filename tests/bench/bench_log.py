@@ -8,7 +8,7 @@ import random
 import time
 
 from bench_lab import GROUP, say
-from bench_large import DISK_MIB, RANDOM_WRITES, RAW, VOLUME_GIB, remove, transferred_kib
+from bench_large import DISK_MIB, RANDOM_WRITES, RAW, VOLUME_GIB, transferred_kib
 from bench_part import Part, Result, fio_command, fio_figures
 from bench_size import gib_text, sized
 from bench_table import Goal
@@ -48,7 +48,7 @@ def measure_writes(part: Part, hot_load: str, seconds: float) -> None:
         make_large(part, f"{layout} init=active")
         for what, node, load in (("hot", "a", hot_load), ("unlimited", "b", RANDOM_WRITES)):
             part.note(f"{name} {what}", part.fio(f"{RAW}/v", f"{load} --ramp_time={RAMP_S}", seconds, node)["iops"])
-        remove(part, "v")
+        part.sh(f"vxassist -g {GROUP} remove volume v")
 
 
 def measure_rebuild(part: Part, seconds: float) -> None:
@@ -75,6 +75,7 @@ def measure_recovery(part: Part, hot_load: str) -> None:
     time.sleep(RAMP_S + 3)
     before = transferred_kib(part, "read_blocks")
     part.lab.verb("crash", "c")
+    set_latency(part, 0)
     part.lab.wait("the recovery has ended", 900, lambda: any(
         "vol=v: resync of" in line and " done in " in line for line in
         part.sh("tac /var/log/vxha/vxiod.log | sed '/vol=v: new dirty region log/q'").splitlines()))
@@ -94,7 +95,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         for number in range(rounds):
             say(f"rebuild, {number + 1} of {rounds}")
             measure_rebuild(part, 3 * seconds)
-        remove(part, "v")
+        part.sh(f"vxassist -g {GROUP} remove volume v")
         for number in range(rounds):
             say(f"the log of a large volume, {number + 1} of {rounds}")
             measure_writes(part, hot_load, 3 * seconds)

@@ -325,7 +325,7 @@ bool dsim_try(const struct dsim_options *options);
 
 struct runner;
 /* Is each mutation noticed, or the one with this name? *kinds: of faults, of the runs. */
-bool mutants_run(const struct runner *runner, const char *only, uint32_t *kinds);
+bool mutants_run(const struct runner *runner, const char *only, struct dsim_options *options);
 
 /* ---- dsim_fault.c ---- */
 

@@ -199,7 +199,7 @@ int main(int argc, char **argv)
 	mallopt(M_TRIM_THRESHOLD, 1 << 28); /* the next run needs it again */
 	mallopt(M_MMAP_THRESHOLD, 1 << 28);
 	if (mutants) {
-		return mutants_run(&runner, argv[optind], &options.kinds) ? 0 : 1;
+		return mutants_run(&runner, argv[optind], &options) ? 0 : 1;
 	}
 	if (!one) {
 		return many(&runner);

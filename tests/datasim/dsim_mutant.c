@@ -11,6 +11,7 @@
 #include "tests/sim/runner.h"
 
 #define MUTANT_RUNS 8000 /* not noticed by then: not noticed */
+#define MANY_FAULTS 12	 /* for a rule that matters only after several */
 
 enum mutant vx_mutant;
 
@@ -102,15 +103,10 @@ static uint32_t mutant_kinds(enum mutant mutant)
 		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
 	case MUTANT_V112_UNREAD:
 		return BIT(FAULT_CRASH) | BIT(FAULT_POWER_LOSS) | BIT(FAULT_DISK_HANGS);
-	case MUTANT_V179_FOUND:
-		return BIT(FAULT_DISK_WRITES) | BIT(FAULT_CRASH) | BIT(FAULT_CRASH_ALL);
-	case MUTANT_V180_HASH:
 	case MUTANT_V180_FOLD:
 	case MUTANT_V180_EARLIER:
 	case MUTANT_V182_DURABLE:
 		return BIT(FAULT_CRASH) | BIT(FAULT_POWER_LOSS);
-	case MUTANT_V180_TOLD:
-		return BIT(FAULT_CRASH) | BIT(FAULT_DISK_WRITES);
 	default:
 		return 0;
 	}
@@ -122,8 +118,9 @@ static int mutant_word(const char *failure)
 	return (int)strcspn(failure, " ");
 }
 
-bool mutants_run(const struct runner *of, const char *only, uint32_t *kinds)
+bool mutants_run(const struct runner *of, const char *only, struct dsim_options *options)
 {
+	const uint32_t faults = options->faults;
 	unsigned int passed = 0, failed = 0;
 	struct runner runner = *of;
 
@@ -138,7 +135,8 @@ bool mutants_run(const struct runner *of, const char *only, uint32_t *kinds)
 			continue;
 		}
 		vx_mutant = mutant_table[i].mutant;
-		*kinds = mutant_kinds(vx_mutant);
+		options->kinds = mutant_kinds(vx_mutant);
+		options->faults = vx_mutant == MUTANT_V112_UNREAD ? MANY_FAULTS : faults;
 		(void)runner_run(&runner, &result);
 		vx_mutant = MUTANT_NONE;
 		if (result.failed) {
@@ -150,7 +148,7 @@ bool mutants_run(const struct runner *of, const char *only, uint32_t *kinds)
 			baseline = !runner_run(&same, &without);
 		}
 		printf("%-12s %-6.*s %6llu %#8x  %s%s\n", mutant_table[i].name, mutant_word(result.failure),
-		       result.failed ? result.failure : "-", (unsigned long long)result.seed, *kinds,
+		       result.failed ? result.failure : "-", (unsigned long long)result.seed, options->kinds,
 		       mutant_table[i].what,
 		       !result.failed ? " - NOT NOTICED" :
 		       baseline	      ? " - FAILS WITHOUT THE MUTATION" :

@@ -17,3 +17,10 @@ bench-vm: ## compare ublk and loop devices with md RAID1 in a qemu guest
 	+$(Q)$(MAKE) --no-print-directory build/tests/stamp build/tests/stamp_check $(if $(VM_DEBS),,deb SUITE=$(or $(VM_SUITE),bookworm))
 	$(Q)tests/vm/vm image
 	$(Q)tests/vm/bench
+
+.PHONY: bench-peers
+bench-peers: ## compare vxha with md-cluster and lvmlockd in two qemu guests
+	$(Q)tests/deps
+	+$(Q)$(MAKE) --no-print-directory build $(if $(VM_DEBS),,deb SUITE=$(or $(VM_SUITE),bookworm))
+	$(Q)tests/vm/vm image
+	$(Q)tests/vm/bench-peers

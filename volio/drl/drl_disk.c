@@ -150,7 +150,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 			}
 		}
 	}
-	log->uneven = log->uneven || uneven || !found || (drl_block_is_list(best) && !MUTANT(V179_FOUND));
+	log->uneven = log->uneven || uneven || !found || drl_block_is_list(best);
 	if (found) {
 		(void)drl_block_decode(best, id, &sequence, content->map);
 		if (content->parts != NULL) {

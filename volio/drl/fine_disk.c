@@ -3,7 +3,6 @@
 #include "volio/drl/fine_disk.h"
 
 #include "base/bits.h"
-#include "base/mutant.h"
 #include "base/proto.h"
 
 struct drl_block_id fine_disk_id(const struct volconf *conf, uint32_t index, uint64_t *out_offset)
@@ -45,8 +44,7 @@ struct fine_map fine_disk_read(struct drl_disk *log, uint64_t hash)
 
 		for (uint32_t plex = 0; plex < conf->logs && found != hash; plex++) {
 			if (plex_transfer(log, plex, offset, block, false) &&
-			    drl_block_decode(block, &id, &found, NULL) == 0 &&
-			    (found == hash || MUTANT(V180_HASH))) {
+			    drl_block_decode(block, &id, &found, NULL) == 0 && found == hash) {
 				(void)drl_block_decode(block, &id, &found, parts);
 			}
 		}

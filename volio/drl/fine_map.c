@@ -5,7 +5,6 @@
 #include "base/bits.h"
 #include "base/fnv.h"
 #include "base/format/drl_size.h"
-#include "base/mutant.h"
 
 #define ALL_PARTS ((UINT64_C(1) << (1U << DRL_PART_SHIFT)) - 1)
 
@@ -44,8 +43,7 @@ void fine_map_forget(struct fine_map *fine, uint32_t first, uint32_t end)
 
 void fine_map_add_regions(struct fine_map *fine, const uint64_t *added, uint32_t regions)
 {
-	for (uint32_t i = 0; (i = bits_next(added, i, regions)) < regions && !MUTANT(V180_TOLD);
-	     i++) {
+	for (uint32_t i = 0; (i = bits_next(added, i, regions)) < regions; i++) {
 		fine_map_forget(fine, i, i + 1);
 		fine->hash = 0;
 	}

@@ -279,9 +279,16 @@ void vio_log_fail_local(struct vio *vio)
 	}
 }
 
+/* V11: a flush that fails on all plexes says nothing against any one of them. */
 static void log_flush_ended(struct vio *vio)
 {
 	log_do(vio, vio->unflushed != 0 ? DRL_FLUSH_FAILED : DRL_FLUSH_DONE);
+	if (unflushed_can_go(vio)) {
+		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+	} else if (vio->unflushed != 0) {
+		io_trouble(vio, TROUBLE_READ, &vio->conf->plex[0], 0, 0, -EIO);
+		unflushed_stay(vio);
+	}
 	gate_leave(vio);
 }
 
@@ -296,7 +303,7 @@ static void log_on_flushed(struct ring_op *op, int result)
 	}
 	if (result < 0) {
 		vio->unflushed |= volconf_plexes_on(vio->conf, flush->plex);
-		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+		io_tell_failed(vio, LIFE_MUTANT(V11_ALL_PATHS) ? vio->unflushed : 0, 0, 0, -EIO);
 	}
 	if (--log->flushes == 0) {
 		log_flush_ended(vio);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * V43, V52: how a background copy shares the disks with the applications. A resync, a verification
- * and the fill of a snapshot all copy one window at a time, and rest between two. Main thread only.
+ * and the fill of a snapshot all copy one window at a time, and may rest. Main thread only.
  */
 #ifndef VX_VOLIO_VOLUME_THROTTLE_H
 #define VX_VOLIO_VOLUME_THROTTLE_H
@@ -10,7 +10,7 @@
 
 /* What the administrator has asked of one background copy. */
 struct throttle {
-	uint32_t slow_ms;      /* the rest after each window; 0: throttle_rest_ms() decides */
+	uint32_t slow_ms;      /* the rest after each window; 0: none was asked for */
 	uint64_t window_bytes; /* -o iosize, or the default */
 	bool is_set;	       /* The windows keep that size. */
 };
@@ -19,7 +19,7 @@ struct throttle {
  * slow fill delays no recovery. */
 struct throttle throttle_of(const struct volume *volume);
 struct throttle throttle_of_fill(const struct volume *volume);
-/* Returns the rest beside applications, after a window that has taken so long. */
+/* Returns the rest of a fill beside applications, after a window that has taken so long. */
 uint32_t throttle_rest_ms(uint64_t window_ms);
 /* Returns true if applications have just used the I/O thread of the volume on this node. */
 bool throttle_sees_load(const struct volume *volume);
