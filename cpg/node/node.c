@@ -465,6 +465,7 @@ static void node_on_looked(void *ctx, uint64_t cookie, int error, const char *co
 	if (cookie == NODE_FENCER_PROBE) {
 		node->fencer_probing = false;
 		node->fencer_error = error;
+		node_start_wake(node);
 		return;
 	}
 	if (error == 0 && node_fencer_sync_stalled(node, cookie)) {
@@ -549,6 +550,7 @@ static void node_on_fencing(void *ctx, enum pacemaker_answer answer)
 	if (answer == PACEMAKER_NO) {
 		log_err("fencing is not enabled in Pacemaker: shared disk groups will not be imported");
 	}
+	node_start_wake(node);
 }
 
 /* Pacemaker may have come up, or have been configured, since it was asked last. */

@@ -238,6 +238,8 @@ void node_shutdown_requested(void *ctx, bool forced);
 
 /* node_join.c: Corosync, joining */
 void node_start_try(void *ctx);
+/* Pacemaker has replied. A join that waits for the reply continues without waiting for its next retry. */
+void node_start_wake(struct node *node);
 /* Closes all connections to Corosync. */
 void node_corosync_close(struct node *node);
 /* vxconfigd said what it sees, or that it does not take part; the look is the node's then. */

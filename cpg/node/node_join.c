@@ -372,6 +372,13 @@ void node_start_try(void *ctx)
 	}
 }
 
+void node_start_wake(struct node *node)
+{
+	if (node->start_wanted && node->start_timer.armed && node->again_ms == 0) {
+		loop_timer_set(node->loop, &node->start_timer, 0, node_start_try, node);
+	}
+}
+
 void node_start_looked(struct node *node, int error, const char *reason, Vx__Look *look)
 {
 	char text[VX_REASON_MAX] = "";

@@ -17,6 +17,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/control/context.h"
@@ -483,8 +484,8 @@ static void load_apply(struct gather *gather)
 		case LOAD_REMOVE:
 			entry->held = false;
 			volume_busy_end(entry->volume);
-			if (!entry->volume->leaving) {
-				volume_remove(entry->volume, true, -ENODEV, &load->part);
+			if (!entry->volume->leaving) { /* V184: the space of its log may have a new owner already. */
+				volume_remove(entry->volume, LIFE_MUTANT(V184_FREED), -ENODEV, &load->part);
 			}
 			entry->volume = NULL;
 			break;
