@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <sys/prctl.h>
 #include <time.h>
 
 #include <qb/qbloop.h>
@@ -74,6 +75,8 @@ void loop_destroy(struct loop *loop)
 
 void loop_run(struct loop *loop)
 {
+	/* libqb rounds the time until the next timer down to milliseconds, and would spin for the rest. */
+	(void)prctl(PR_SET_TIMERSLACK, (unsigned long)QB_TIME_NS_IN_MSEC, 0, 0, 0);
 	qb_loop_run(loop->qb);
 }
 

@@ -40,6 +40,7 @@ struct fence {
 	struct fence_question asked; /* under way */
 	struct fence_question waiting;
 	uint64_t serial;      /* of the question under way */
+	uint64_t canceled;    /* the serial of a question whose answer may still come; 0: none */
 	uint64_t deadline_ms; /* of the question under way */
 	unsigned int backoff; /* time-outs since the last answer, up to FENCE_BACKOFF_MAX */
 	struct child *helper; /* NULL: none; fd is -1 then */
@@ -140,8 +141,12 @@ static void fence_on_packet(void *ctx, int revents)
 		return;
 	}
 	text[length] = '\0';
-	if (fence_text_read_word(text, &word) != 0 ||
-	    (word.what == FENCE_LOOKED && (!fence->asked.open || word.serial != fence->serial))) {
+	int rc = fence_text_read_word(text, &word);
+
+	if (rc == 0 && word.what == FENCE_LOOKED && fence->canceled != 0 && word.serial == fence->canceled) {
+		return;
+	}
+	if (rc != 0 || (word.what == FENCE_LOOKED && (!fence->asked.open || word.serial != fence->serial))) {
 		log_err("fence: the helper answered what was not asked");
 		fence_helper_lost(fence, -VX_E_PROTO);
 		return;
@@ -311,6 +316,15 @@ void fence_look(struct fence *fence, uint64_t cookie, bool apart)
 {
 	fence->waiting = (struct fence_question){ .cookie = cookie, .apart = apart, .open = true };
 	fence_next(fence);
+}
+
+/* The helper drops a question when it gets the next one. */
+void fence_cancel(struct fence *fence)
+{
+	if (fence->asked.open && fence->asked.apart) {
+		fence->canceled = fence->serial;
+		fence_fail_later(fence, -ECANCELED);
+	}
 }
 
 bool fence_uses_reservations(const struct fence *fence)

@@ -59,6 +59,8 @@ void fence_destroy(struct fence *fence);
  * waits: a newer one takes the place of the one that waits, which then gets no answer.
  */
 void fence_look(struct fence *fence, uint64_t cookie, bool apart);
+/* A query that waits for the other fencers ends with -ECANCELED, so that the next one need not wait for it. */
+void fence_cancel(struct fence *fence);
 
 /* Returns true if a fencing can succeed by SCSI-3 reservations alone, so that the fenced node runs on. */
 bool fence_uses_reservations(const struct fence *fence);

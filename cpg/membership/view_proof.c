@@ -252,7 +252,7 @@ void view_on_looked(struct view_core *core, const struct view_event *event,
 	core->look_token = 0;
 	if (event->error != 0) {
 		core->apart = core->apart || core->look_apart;
-		if (!core->look_failed) {
+		if (!core->look_failed && core->state != VS_OUT) {
 			view_fx_mark(fx, "Pacemaker's fencer does not answer: %s",
 				     vx_strerror(event->error));
 		}

@@ -290,6 +290,7 @@ static int node_start_fencer(struct node *node, char *reason)
 	if (!node->fencer_probing && clock_ms() - node->fencer_probe_ms >= NODE_PACEMAKER_RETRY_MS) {
 		node->fencer_probing = true;
 		node->fencer_probe_ms = clock_ms();
+		fence_cancel(node->fence); /* The last membership may have left a query. */
 		fence_look(node->fence, NODE_FENCER_PROBE, false);
 	}
 	snprintf(reason, VX_REASON_MAX,

@@ -388,7 +388,8 @@ int main(int argc, char **argv)
 	char options[32];
 
 	if (array.node_count < 1 || array.node_count > NODES_MAX) {
-		fputs("usage: labarray [--cache] IMAGE DIRECTORY NODE...\nStarted by 'lab up'.\n", stderr);
+		fputs("usage: labarray [--cache] IMAGE DIRECTORY NODE...\nStarted by 'lab up'.\n",
+		      stderr);
 		return 2;
 	}
 	array.nodes = operand + 2;

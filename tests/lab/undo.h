@@ -49,7 +49,8 @@ static inline void undo_begin(struct undo *undo, int fd, off_t offset, off_t len
 	}
 	for (off_t at = 0; at < length; at += UNDO_BLOCK_BYTES) {
 		struct undo_block *block = malloc(sizeof(*block));
-		size_t size = length - at < UNDO_BLOCK_BYTES ? (size_t)(length - at) : UNDO_BLOCK_BYTES;
+		size_t size =
+			length - at < UNDO_BLOCK_BYTES ? (size_t)(length - at) : UNDO_BLOCK_BYTES;
 
 		if (block == NULL || pread(fd, block->data, size, offset + at) != (ssize_t)size) {
 			err(1, "cannot keep the old data");

@@ -110,6 +110,12 @@ void fence_look(struct fence *fence, uint64_t cookie, bool apart)
 	}
 }
 
+/* Here the next query takes the place of the one under way in any case. */
+void fence_cancel(struct fence *fence)
+{
+	(void)fence;
+}
+
 bool fence_uses_reservations(const struct fence *fence)
 {
 	(void)fence;

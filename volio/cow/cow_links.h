@@ -16,7 +16,8 @@ struct cow_unstable {
 
 struct cow_store {
 	uint64_t rid;
-	struct cow_store *family; /* V183: the first of the stores that one write may need with it */
+	struct cow_store
+		*family;	 /* V183: the first of the stores that one write may need with it */
 	struct cow_table *table; /* NULL: this node could not read it */
 	bool is_written;	 /* V137 */
 	struct cow_unstable *unstable;

@@ -58,7 +58,8 @@ uint64_t fine_disk_write(struct drl_disk *log, uint64_t *parts)
 	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	uint32_t region = 0;
 
-	while (region < conf->regions && !fine_map_divides(&(struct fine_map){ parts, 0 }, region)) {
+	while (region < conf->regions &&
+	       !fine_map_divides(&(struct fine_map){ parts, 0 }, region)) {
 		region++;
 	}
 	if (region == conf->regions || !volconf_has_fine_map(conf)) {

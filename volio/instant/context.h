@@ -134,8 +134,8 @@ struct store {
 	bool is_needed, is_linked;
 	uint32_t coordinator;	    /* a set of one member; valid once all are READY */
 	struct cow_writers writers; /* of the family that it heads */
-	struct cow_header header; /* Only the coordinator knows its intents. */
-	uint64_t sequence;	  /* of the table in memory */
+	struct cow_header header;   /* Only the coordinator knows its intents. */
+	uint64_t sequence;	    /* of the table in memory */
 	uint64_t acked[VX_NODES_MAX];
 
 	/* A store runs one operation at a time: open, load or commit. */

@@ -283,5 +283,5 @@ bool instant_accepts_loss(const struct volume *part, uint64_t offset)
 	const struct cow_place place = { whole->conf->rid, offset_in_whole(whole, part, offset) };
 
 	return store_is_local(store) ? copy_awaits_listing(store, place)
-						   : place_is_unused(store, place);
+				     : place_is_unused(store, place);
 }

@@ -12,7 +12,7 @@
 
 struct copy_need {
 	const struct volconf *conf;
-	const uint64_t *recover; /* the recovery map */
+	const uint64_t *recover;     /* the recovery map */
 	const struct fine_map *fine; /* ... and its fine map */
 	const struct stale *stale;
 	const struct grain_scan *grain_scan; /* NULL: every grain counts as written and changed */

@@ -12,10 +12,10 @@
 
 struct window_size {
 	uint64_t span, hole_bytes, copy_bytes;
-	bool is_busy;	       /* In the current window applications use the disks on some node. */
-	uint64_t busy_bytes;   /* the most that a window copies beside applications */
-	uint32_t depth;	       /* the pieces in flight beside applications */
-	uint64_t least_us;     /* what a piece takes at a lower depth; 0: unknown */
+	bool is_busy;	     /* In the current window applications use the disks on some node. */
+	uint64_t busy_bytes; /* the most that a window copies beside applications */
+	uint32_t depth;	     /* the pieces in flight beside applications */
+	uint64_t least_us;   /* what a piece takes at a lower depth; 0: unknown */
 };
 
 struct window_size window_size_first(uint64_t volume_bytes);

@@ -66,7 +66,7 @@ fault windows-unanswered 6 'the resync of what $victim had dirty is finished' \
 	use a,b,c windows-unanswered
 
 broken nothing-marked vxiod \
-	volio/engine/vio_log.c 'drl_block_encode(block, &log->id, log->sequence, log->drl.bits, &log->drl.changes);' \
+	volio/engine/vio_log.c 'drl_block_encode_marks(block, &log->id, log->sequence, log->drl.bits, log->drl.shift, &log->drl.changes);' \
 	'static const uint64_t none[VX_BLOCK / 8];
 
 		drl_block_encode(block, &log->id, log->sequence, none, NULL);'

@@ -203,6 +203,23 @@ START_TEST(the_newest_look_waits)
 }
 END_TEST
 
+START_TEST(the_late_answer_to_a_canceled_query_is_ignored)
+{
+	struct scene scene;
+	char want[32];
+
+	snprintf(want, sizeof(want), "looked 1 %d 0 -", -ECANCELED);
+	scene_begin(&scene, false, "good");
+	fence_look(scene.fence, 1, true);
+	fence_cancel(scene.fence);
+	fence_look(scene.fence, 2, true);
+	ck_assert(scene_wait(&scene, 6, 3000));
+	ck_assert_str_eq(scene.said[0], want);
+	ck_assert_str_eq(scene.said[4], "looked 2 0 2 apart");
+	scene_end(&scene);
+}
+END_TEST
+
 START_TEST(a_helper_that_breaks_is_an_error_and_is_replaced)
 {
 	static const struct {
@@ -375,6 +392,7 @@ int main(int argc, char **argv)
 	tcase_set_timeout(test, 20);
 	tcase_add_test(test, words_of_the_helper_in_their_order);
 	tcase_add_test(test, the_newest_look_waits);
+	tcase_add_test(test, the_late_answer_to_a_canceled_query_is_ignored);
 	tcase_add_loop_test(test, a_helper_that_breaks_is_an_error_and_is_replaced, 0, 3);
 	tcase_add_test(test, a_helper_that_hangs_is_killed);
 	tcase_add_test(test, a_helper_that_died_is_replaced_unasked);

@@ -53,9 +53,9 @@ static void setup(void)
 		ck_assert_int_eq(ftruncate(disk[i].fd, LOG_BYTES), 0);
 	}
 	memset(marks, 0, sizeof(marks));
-	ck_assert_int_eq(
-		drl_disk_format(&(struct drl_disk){ .conf = &conf, .begins_maps = true }, NULL, NULL),
-		0);
+	ck_assert_int_eq(drl_disk_format(&(struct drl_disk){ .conf = &conf, .begins_maps = true },
+					 NULL, NULL),
+			 0);
 }
 
 static void teardown(void)
@@ -230,7 +230,8 @@ START_TEST(a_recovery_map_without_the_hash_counts_whole_regions)
 	marks_write(0, 3);
 	fold(1);
 	bits_put(marks, 1, true);
-	ck_assert_int_eq(drl_disk_write_recovery(&(struct drl_disk){ .conf = &conf }, marks, 9, 0), 0);
+	ck_assert_int_eq(drl_disk_write_recovery(&(struct drl_disk){ .conf = &conf }, marks, 9, 0),
+			 0);
 	memset(marks, 0, sizeof(marks));
 	bits_put(marks, 16, true);
 	marks_write(1, 3);

@@ -34,7 +34,9 @@ struct ublk_params ublk_params_of(const struct block_geometry *geometry)
 		.bytes = sizeof(params),
 		.parts = UBLK_PARAMS_BASIC | UBLK_PARAMS_DISCARD,
 		.attributes = (geometry->read_only ? UBLK_ATTRIBUTE_READ_ONLY : 0) |
-			      (geometry->writes_through ? 0 : UBLK_ATTRIBUTE_WRITE_CACHE | UBLK_ATTRIBUTE_FUA),
+			      (geometry->writes_through
+				       ? 0
+				       : UBLK_ATTRIBUTE_WRITE_CACHE | UBLK_ATTRIBUTE_FUA),
 		.logical_shift = shift_of(geometry->logical_block, UBLK_SECTOR_SHIFT),
 		.request_sectors_max = VX_IO_BYTES >> UBLK_SECTOR_SHIFT,
 		.discard_granularity = VX_BLOCK,
