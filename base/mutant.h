@@ -394,6 +394,9 @@
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \
 	X(V184_FREED, "no node writes to the log of a volume that has been removed") \
+	X(V184_LEAVER, "the space of a log is not freed while a node is closing its volume") \
+	X(V184_VOTED, "a node that has voted for freeing a log does not begin to close its volume") \
+	X(V183_PATH, "a hanging path of the next coordinator costs no snapshot") \
 	X(V11_ALL_PATHS, "a node that loses all its paths while it has marks costs no mirror") \
 	X(V183_FAMILY, "the stores that one write may need have one coordinator") \
 	X(V183_BEGIN, "a session runs only when all its coordinators have opened their stores")

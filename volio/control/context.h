@@ -38,6 +38,8 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 void resume_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 /* Continues the suspensions that have waited for the last operation of the group. */
 void suspensions_go_on(struct iod *iod, const char *dgid);
+/* V184: returns true while a transaction is under way that may free the space of a log. */
+bool suspensions_free_space(const struct iod *iod);
 /*
  * Lifts the suspensions of a transaction. during: the caller is a load that keeps its volumes
  * suspended itself. Otherwise they are lifted after the loads that were requested earlier.
@@ -50,5 +52,6 @@ void suspensions_lift(struct iod *iod, const char *dgid, bool all);
 void steps_run(struct cluster *cluster, const Vx__StepRun *run);
 void steps_lost(struct cluster *cluster); /* the connection to vxclustd is gone */
 void steps_poke(struct cluster *cluster);
+void steps_poke_later(struct cluster *cluster); /* from the loop */
 
 #endif

@@ -393,6 +393,11 @@ static void leave_removed(struct gather *gather)
 	struct cluster *cluster = parts->cluster;
 
 	cluster->leave = LEAVE_LEFT;
+	for (struct iod_group *group = LIST_FIRST(&cluster->iod->groups); group != NULL; group = LIST_NEXT(group, link)) {
+		if (group->shared) {
+			suspensions_go_on(cluster->iod, group->dgid); /* V184 */
+		}
+	}
 	ops_drop_empty_groups(cluster->iod);
 	iod_release_claims(cluster->iod);
 	cluster_set_view(cluster, NULL);
@@ -425,6 +430,7 @@ static void leave_try(struct cluster *cluster)
 		return;
 	}
 	if ((!cluster->gate_open && !iod_is_clean(cluster->iod)) || ops_busy_shared(cluster->iod) ||
+	    suspensions_free_space(cluster->iod) ||
 	    opens_has_block(&cluster->iod->opens, opens_shared, NULL)) { /* V47: it lets go, or is used */
 		return;
 	}
@@ -599,5 +605,17 @@ void steps_run(struct cluster *cluster, const Vx__StepRun *run)
 		abort_begin(cluster);
 	} else {
 		step_done(cluster, 0, NULL); /* not a step of vxiod: nothing to do */
+	}
+}
+
+static void steps_on_poke(void *ctx)
+{
+	steps_poke(ctx);
+}
+
+void steps_poke_later(struct cluster *cluster)
+{
+	if (cluster != NULL && cluster->leave == LEAVE_WAITING) {
+		loop_timer_set(cluster->iod->loop, &cluster->poke, 0, steps_on_poke, cluster);
 	}
 }

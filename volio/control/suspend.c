@@ -85,6 +85,9 @@ static void suspension_end(struct suspension *suspension)
 		}
 	}
 	suspension->dropped = true;
+	if (suspension->asked->n_settled_rid > 0) {
+		steps_poke_later(iod->cluster);
+	}
 	if (suspension->waits) {
 		suspension_answer(suspension, -ECANCELED, "resumed before the volumes were quiet");
 	}
@@ -113,6 +116,34 @@ static int suspension_check_settled(const struct suspension *suspension, char *o
 		}
 	}
 	return 0;
+}
+
+/* V184: returns true while this node closes a volume whose space may be freed, and so still writes its log. */
+static bool suspension_meets_closing(const struct suspension *suspension)
+{
+	const Vx__IodSuspend *asked = suspension->asked;
+
+	for (size_t i = 0; i < asked->n_settled_rid && !LIFE_MUTANT(V184_LEAVER); i++) {
+		const struct volume *volume = iod_volume_leaving(suspension->iod, asked->dgid, asked->settled_rid[i]);
+
+		if (volume != NULL && volume->leaves_clean && !volume_is_overdue(volume)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool suspensions_free_space(const struct iod *iod)
+{
+	const struct suspension *suspension;
+
+	LIST_FOREACH(suspension, &iod->dispatch->suspensions, link)
+	{
+		if (suspension->asked->n_settled_rid > 0 && !LIFE_MUTANT(V184_VOTED)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 static void suspension_ready(struct gather *gather)
@@ -202,7 +233,8 @@ static void suspension_drained(struct gather *gather)
 		suspension_ready(gather);
 		return;
 	}
-	if (ops_busy_group(suspension->iod, suspension->asked->dgid) && !MUTANT(V36_LOAD)) {
+	if ((ops_busy_group(suspension->iod, suspension->asked->dgid) && !MUTANT(V36_LOAD)) ||
+	    suspension_meets_closing(suspension)) {
 		suspension->waits = true;
 		return;
 	}
@@ -278,7 +310,9 @@ static void suspension_on_timer(void *ctx)
 	struct suspension *suspension = ctx;
 
 	if (suspension->waits) {
-		suspension_answer(suspension, -VX_E_TIMEOUT, "an earlier change is still being loaded");
+		suspension_answer(suspension, -VX_E_TIMEOUT,
+				  suspension_meets_closing(suspension) ? "this node is still closing the volume" :
+									 "an earlier change is still being loaded");
 		suspension_end(suspension);
 		return;
 	}

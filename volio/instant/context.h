@@ -76,6 +76,8 @@ struct instant_io {
 	uint64_t store; /* the store that it serves; 0: it never times out */
 	bool must_end;	/* After a time-out, done() still waits for the real end. */
 	bool is_sent, is_overdue;
+	bool is_trial; /* V183: a read timed out as the store was handed over, perhaps only on this
+			  node */
 	uint32_t ticks;
 	void (*done)(struct instant_io *io, int error); /* NULL: it was abandoned */
 	void *ctx;
@@ -268,6 +270,8 @@ void session_flush(struct instant *instant);
 
 /* Gives each store its coordinator, when all members are READY. Returns the set of them. */
 uint32_t coordinators_choose(struct instant *instant);
+/* Returns true while the coordinators that handovers have named are opening their stores. */
+bool session_follows_handover(const struct session *session);
 /*
  * A node has asked for a copy in the family that this local store heads. Returns true if that node
  * is to be the coordinator now, for which a new session has begun.

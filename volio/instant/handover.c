@@ -4,6 +4,7 @@
  * the READY messages of the session, so all agree.
  */
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/instant/context.h"
 
@@ -65,6 +66,12 @@ static bool handover_is_allowed(const struct instant *instant)
 	return group != NULL && cluster_has_protocol(group, VX_PROTOCOL_HANDOVER) &&
 	       instant->failure == FAILURE_NONE && session->tries == 0 &&
 	       (session->passed == 0 || clock_ms() - session->began_ms >= VX_COW_STAY_MS);
+}
+
+bool session_follows_handover(const struct session *session)
+{
+	return session->phase == SESSION_OPENING && session->choice_count > 0 &&
+	       session->passed == 0 && !LIFE_MUTANT(V183_PATH);
 }
 
 bool handover_on_request(struct store *head, uint32_t nodeid)

@@ -144,12 +144,16 @@ void instant_ios_tick(struct instant *instant)
 		void (*done)(struct instant_io *io, int error) = io->done;
 
 		io->is_overdue = true;
+		io->is_trial = io->transfer.kind == IO_READ &&
+			       session_follows_handover(&io->instant->session);
 		if (done != NULL && !io->must_end) {
 			io->done = NULL;
 			done(io, -ETIMEDOUT);
 		}
 		/* V136: each further try would keep the origin waiting just as long. */
-		instant->session.tries = MAX(instant->session.tries, VX_NODES_MAX);
+		if (!io->is_trial) {
+			instant->session.tries = MAX(instant->session.tries, VX_NODES_MAX);
+		}
 	}
 }
 

@@ -158,13 +158,25 @@ static bool list_has(const uint64_t *list, size_t count, uint64_t rid)
 	return count > 0;
 }
 
+/* Another transfer of this node to that store would hang as well. */
+static bool store_hangs_here(const struct store *store)
+{
+	const struct instant_io *io = LIST_FIRST(&store->instant->ios);
+
+	while (io != NULL && !(io->is_overdue && io->is_trial && io->store == store->cow.rid)) {
+		io = LIST_NEXT(io, entry);
+	}
+	return io != NULL;
+}
+
 static void send_ready(struct instant *instant)
 {
 	Vx__Cow msg = VX__COW__INIT;
 
 	for (const struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
 	     io = LIST_NEXT(io, entry)) {
-		if (io->is_overdue && !list_has(msg.overdue, msg.n_overdue, io->store)) {
+		if (io->is_overdue && !io->is_trial &&
+		    !list_has(msg.overdue, msg.n_overdue, io->store)) {
 			PROTO_ADD(msg.overdue, msg.n_overdue, io->store);
 		}
 	}
@@ -201,6 +213,7 @@ static void on_ready(struct instant *instant, uint32_t member, const Vx__Cow *ms
 	     store = LIST_NEXT(store, entry)) {
 		store->is_open = false;
 		if (store->is_needed && store->coordinator == session->self &&
+		    !store_hangs_here(store) &&
 		    !list_has(session->overdue, session->overdue_count, store->cow.rid)) {
 			store_open(store);
 		}
@@ -234,7 +247,7 @@ static void store_begin(struct store *store, const Vx__Cow *msg)
 	for (size_t i = 0; i < msg->n_table; i++) {
 		table = msg->table[i]->rid == store->cow.rid ? msg->table[i] : table;
 	}
-	if (table == NULL) {
+	if (table == NULL || store_hangs_here(store)) {
 		store_drop_table(store);
 		return;
 	}

@@ -336,6 +336,7 @@ void cluster_free(struct cluster *cluster)
 	if (cluster != NULL) {
 		loop_timer_cancel(&cluster->progress);
 		loop_timer_cancel(&cluster->grace);
+		loop_timer_cancel(&cluster->poke);
 		ipc_client_destroy(cluster->client);
 		cluster_set_view(cluster, NULL);
 		free(cluster);

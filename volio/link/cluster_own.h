@@ -33,7 +33,7 @@ struct cluster {
 	uint64_t leave_serial;
 	char told[VX_REASON_MAX]; /* who has what open, as told last while leaving */
 	uint64_t left;		  /* what the step still waited for when progress was told last */
-	struct loop_timer progress, grace;
+	struct loop_timer progress, grace, poke;
 };
 
 /* LEAVE is done. unclean: what was removed needs recovery (V16); differs: a volume without a log

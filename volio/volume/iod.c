@@ -79,9 +79,9 @@ uint32_t cluster_slot(const struct iod_group *group)
 
 bool cluster_has_protocol(const struct iod_group *group, uint32_t protocol)
 {
-	const Vx__View *view = group->shared ? cluster_view(group->iod->cluster) : NULL;
+	const Vx__View *view = cluster_view(group->iod->cluster);
 
-	return !group->shared || (view != NULL && view->protocol >= protocol);
+	return view != NULL ? view->protocol >= protocol : !group->shared;
 }
 
 uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX])
