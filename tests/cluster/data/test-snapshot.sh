@@ -14,6 +14,7 @@
 . "$TEST_DIR/../story/check.sh"
 
 BAND=16 BLOCKS=64	# regions that the writers share, blocks of a region
+AHEAD=3	# V181: regions that are marked ahead of a writer, and count as changed until the marks are cleared
 DSK=/dev/vx/rdsk/$GROUP BLK=/dev/vx/blk/$GROUP
 WRITERS=''
 
@@ -131,7 +132,7 @@ check "the snapshot is written" scribble a snap1 100
 check "it cannot return while it is open" fails_with 'snap1 is open' b \
 	sh -c "exec 3<$DSK/snap1; vxassist -g $GROUP snapback snap1"
 check "it returns" on b vxassist -g "$GROUP" snapback snap1
-check "the regions of both sides were copied" copied 5 $((BAND + 4))
+check "the regions of both sides were copied" copied 5 $((BAND + 4 + AHEAD))
 check "a second volume is prepared" on c sh -ec "vxsnap -g $GROUP prepare wal; vxsnap -g $GROUP addmir wal"
 # Each number goes to the end of vol1, and then to wal. At one point in time vol1 is at most one ahead.
 on b sh -c "i=1; while [ ! -e /run/enough ]; do
@@ -145,7 +146,7 @@ check "... and has met no error" wait $counter
 check "the two snapshots are of one moment" on c sh -xec "first=\$(tail -c 4096 $DSK/snap1 | head -n 1)
 	second=\$(head -n 1 $DSK/wal-snap); [ \$second -gt 0 ]; [ \$first = \$second ] || [ \$first = \$((second + 1)) ]"
 check "the snapshot is refreshed" timed on b vxsnap -g "$GROUP" refresh snap1
-check "... by copying the changes" copied 1 $((BAND + 1))
+check "... by copying the changes" copied 1 $((BAND + 1 + AHEAD))
 check "it holds the new moment" holds_the_moment a snap1
 check "... and not what was written to it" is_blank a snap1 100
 first_taken=$TAKEN
@@ -241,7 +242,7 @@ check "b unmounts it" on b umount /mnt
 wait_for 10 "the copy is no longer throttled" on b vxtask set slow=0 vol1
 check "the copy is resumed" copy_resume
 check "the snapback ends well" succeeded $back "$WORK/back"
-check "only the changes were copied" copied 5 $((BAND + 8))
+check "only the changes were copied" copied 5 $((BAND + 8 + 2 * AHEAD))
 check "the next snapshot is taken" timed on b vxassist -g "$GROUP" snapshot vol1 snap1
 check "what a wrote to the snapshot before its crash is gone" is_blank c snap1 100
 check "... and what b wrote before its crash" is_blank c snap1 150
