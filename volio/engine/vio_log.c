@@ -303,7 +303,9 @@ static void log_on_flushed(struct ring_op *op, int result)
 	}
 	if (result < 0) {
 		vio->unflushed |= volconf_plexes_on(vio->conf, flush->plex);
-		io_tell_failed(vio, LIFE_MUTANT(V11_ALL_PATHS) ? vio->unflushed : 0, 0, 0, -EIO);
+		if (LIFE_MUTANT(V11_ALL_PATHS)) {
+			io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
+		}
 	}
 	if (--log->flushes == 0) {
 		log_flush_ended(vio);

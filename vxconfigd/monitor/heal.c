@@ -102,32 +102,19 @@ static enum disk_reach reach_reported(const struct group *group, const char *dis
 	return disk_access_is_lost(group, diskid) ? REACH_NONE : REACH_SOME;
 }
 
-static void disks_mark_failed(struct heal_entry *list, const Vx__Config *config)
-{
-	for_each_subdisk (sd, config) {
-		if (heal_wants_plex(config, subdisk_plex(config, sd))) {
-			list[record_index(config, RECORD_DM, sd->dm_rid)].has_failed_plex = true;
-		}
-	}
-}
-
 static void disks_refresh(struct heal_group *heal, const struct group *group, uint64_t now_ms)
 {
 	const Vx__Config *config = group->config;
 	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
 
-	for (size_t i = 0; i < config->n_plex; i++) {
-		if (heal_wants_plex(config, config->plex[i])) {
-			disks_mark_failed(list, config);
-			break;
+	for_each_subdisk (sd, config) {
+		if (heal_wants_plex(config, subdisk_plex(config, sd))) {
+			list[record_index(config, RECORD_DM, sd->dm_rid)].has_failed_plex = true;
 		}
 	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
-		bool in_place =
-			i < heal->disk_count && strcmp(heal->disk[i].diskid, dm->diskid) == 0;
-		const struct heal_entry *old =
-			in_place ? &heal->disk[i] : heal_group_disk(heal, dm->diskid);
+		const struct heal_entry *old = heal_group_disk(heal, dm->diskid);
 		struct heal_entry *disk = &list[i];
 
 		snprintf(disk->diskid, sizeof(disk->diskid), "%s", dm->diskid);
