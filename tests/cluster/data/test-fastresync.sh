@@ -17,6 +17,7 @@
 . "$TEST_DIR/../story/check.sh"
 
 BAND=20 BLOCKS=64	# regions of a band, blocks of a region
+AHEAD=4	# V181: regions behind the last band that may be marked ahead of its writer
 bands=0 WRITERS=''
 
 band_start() {	# band_start NODE...: each begins to write one that nobody wrote before
@@ -109,7 +110,7 @@ band_start b
 wait_for 30 "all write" bands_acked
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
 # five bands since, and what was marked when it was detached: three more at most
-attach_ends_copying 80 $((8 * BAND))
+attach_ends_copying 80 $((8 * BAND + AHEAD))
 
 echo "# its disk fails; all nodes die; who copies dies; it is detached in the middle"
 bands_forget
@@ -142,7 +143,7 @@ wait_writers "$victim"
 wait_for 60 "the others go on" view_without "$victim"
 check "resyncs are quick" set_resync_delay 0
 wait_for 60 "it is a mirror again" plex_state_is vol1-02 ENABLED ACTIVE
-check "no copy was of more than what was written" copies_were_of $((8 * BAND))
+check "no copy was of more than what was written" copies_were_of $((8 * BAND + AHEAD))
 writers_stop $(others_of "$victim")
 wait_for 60 "nothing is left to be copied" volume_synced
 check "no acknowledged write is missing, both plexes are equal" data_is_intact
@@ -168,7 +169,7 @@ wait_for 30 "the device is there" device_there
 check "it grows by 40 regions" on a vxassist -g "$GROUP" -b growby "$VOLUME" 10m
 check "the plex knows what it lacks" plex_keeps
 check "it is attached" on a vxplex -g "$GROUP" att "$VOLUME" vol1-02
-attach_ends_copying $((2 * BAND + 40)) $((3 * BAND + 41))
+attach_ends_copying $((2 * BAND + 40)) $((3 * BAND + 41 + AHEAD))
 
 echo "# without a log all of it is copied"
 check "the plex is detached" on b vxplex -g "$GROUP" det vol1-02

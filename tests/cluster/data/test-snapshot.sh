@@ -193,7 +193,7 @@ wait_for 10 "the group is deported" on a vxdg deport "$GROUP"
 check "... and imported" on a vxdg -s import "$GROUP"
 wait_for 20 "all nodes have the devices" on_all test -f "$DEVICE" -a -b "$BLK/fs"
 check "it is restored" on c vxsnap -g "$GROUP" restore vol1 source=snap1
-check "... by copying the changes" copied 5 $((BAND + 4))
+check "... by copying the changes" copied 5 $((BAND + 4 + AHEAD))
 check "it holds the moment of the snapshot" holds_the_moment b vol1
 check "the damage is gone" is_blank a vol1 200
 check "... from all plexes" plexes_equal

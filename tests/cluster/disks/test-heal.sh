@@ -71,5 +71,6 @@ check "the log warns" daemon_logged "$slave" vxconfigd 'vol=vol1 redundancy=degr
 check "vxreattach names the missing disk" fails_with 'vol1-02: cannot be reattached: .* cannot access disk d2' b vxreattach -c d2
 check "d2 is back" lab_everywhere disk-heal d2
 wait_for 30 "the volume heals" redundancy_is full
-check "only the changes were copied" last_copy_is '.copied >= 4 and .copied <= 8'
+# Each of the two writes covers four regions, and may mark one ahead (V181).
+check "only the changes were copied" last_copy_is '.copied >= 4 and .copied <= 10'
 check "the mirrors are equal" plexes_equal
