@@ -128,6 +128,13 @@ groups:
           summary: "Volume {{ $labels.group }}/{{ $labels.volume }} has sectors that no mirror could read."
           description: "vxstatus lists them. Restore the files that they belong to."
 
+      - alert: VxhaBackupOld
+        expr: time() - max by (cluster, group, volume) (vxha_volume_backup_timestamp_seconds > 0) > 2 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup of volume {{ $labels.group }}/{{ $labels.volume }} is more than two days old."
+          description: "Read the journal of vxha-backup@.service, or run vxbackup make."
+
       - alert: VxhaPathDown
         expr: >
           min by (cluster, group, disk, node) (vxha_disk_path_up and on (instance) instance:vxha_current) == 0

@@ -14,10 +14,9 @@
 . "$TEST_DIR/postgresql.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
-# shellcheck source=tests/lab/backup.sh
-. "$TEST_DIR/backup.sh"
 
 SEED=${SEED:-1} DAYS=${DAYS:-1}
+BACKUPS=$WORK/backups
 ALERTS=/var/log/pacemaker/alerts.log
 FAILURES=(power_loss network_loss disk_loss path_loss array_outage vxconfigd_crash site_power_loss)
 TROUBLES=(hanging_disk slow_array late_writes slow_holes rejected_holes full_pool)
@@ -138,21 +137,34 @@ cluster_recovers() {
 # ---- the administrator's work ----
 
 backups_make() {
-	local volume new old
+	local type=incremental
 
-	for volume in db files; do
-		new=$volume$day old=$volume$((day - 1))
-		pick a b c
-		check "$picked takes the snapshot $new" on "$picked" vxsnap -g data make "source=$volume/newvol=$new/cache=pool"
-		if [ "$day" = 0 ]; then
-			check "its full backup is made" on b qemu-img convert -f raw -O qcow2 "$(uri "$new")" "/var/tmp/$new.qcow2"
-		else
-			check "$old still equals its backup" backup_equals "$old"
-			check "the increment is made" increment_make "$new" "$new" "$old"
-			check "$old is removed" on "$picked" vxedit -g data -rf rm "$old"
-		fi
-		check "the backup equals $new" backup_equals "$new"
-	done
+	[ $((day % 7)) != 0 ] || type=full
+	mkdir -p "$BACKUPS"
+	receipts >"$WORK/backed-up"
+	pick a b c
+	check "$picked makes a backup, which is $type" output_has "\"type\": *\"$type\"" \
+		on "$picked" vxbackup -g data --json make "$BACKUPS" db files cache=pool
+	pick a b c
+	check "$picked finds it equal to its snapshots" on "$picked" vxbackup -o compare verify "$BACKUPS"
+}
+
+# A second server runs beside the first, without an address.
+restored_database_is_sound() {
+	local status=0
+
+	on a sh -ec 'mkdir -p /run/restored; mount -o nouuid /dev/vx/dsk/data/restored /run/restored
+		rm -f /run/restored/data/postmaster.pid' &&
+		pg pg_ctl -D /run/restored/data -l /tmp/restored.log -t 120 -o '-h "" -k /tmp -p 5433' start </dev/null &&
+		pg psql -p 5433 -XAtc 'SELECT id FROM receipts' | sort | comm -23 "$WORK/backed-up" - | not grep . || status=1
+	pg pg_ctl -D /run/restored/data -m immediate stop && poll 30 - on a umount /run/restored && return $status
+}
+
+backup_restore() {
+	check "the database is restored to a new volume" on a vxbackup restore "$BACKUPS" db=restored
+	wait_for 30 "... which has a device" on a test -b /dev/vx/dsk/data/restored
+	check "PostgreSQL starts from it, with every row from before the backup" restored_database_is_sound
+	wait_for 30 "the volume is removed" on a vxedit -g data -rf rm restored
 }
 
 pick_disk() {	# picks a disk with data of a volume
@@ -358,5 +370,6 @@ for day in $(seq "$DAYS"); do
 	[ "$day" = 1 ] || trouble
 	failure
 	backups_make
+	backup_restore
 	audit
 done

@@ -163,7 +163,9 @@ static void links_add(struct extent_job *job, const struct cow_links *links,
 		struct cow_place place = region_place(links, query->volume, region);
 		bool is_set = false;
 
-		if (links_are_exact(volume, base)) {
+		if (volume == base) {
+			is_set = region_is_private(own, region);
+		} else if (links_are_exact(volume, base)) {
 			struct cow_place was = region_place(links, query->base, region);
 
 			is_set = place.volume != was.volume || place.offset != was.offset;
@@ -223,7 +225,9 @@ static int job_check(const struct extent_job *job, uint64_t *out_confs)
 	if (error != 0) {
 		return error;
 	}
-	if (base != NULL && !extents_are_comparable(volume, base)) {
+	/* V185: the changes of a snapshot against itself are the writes to it. */
+	if (base != NULL &&
+	    !(volume == base ? volume->conf->is_cached : extents_are_comparable(volume, base))) {
 		return -EINVAL;
 	}
 	*out_confs = volume->confs + (base != NULL ? base->confs : 0);
@@ -249,7 +253,7 @@ static void job_on_maps(struct gather *maps)
 	if (volume->conf->has_link || (base != NULL && base->conf->has_link)) {
 		links_add(job, &instant_find(job->iod, job->dgid)->links, volume, base);
 	}
-	if (base != NULL) {
+	if (base != NULL && base != volume) {
 		uint64_t common =
 			MIN(MIN(volume->conf->length, volume->conf->snapshot.common_length),
 			    MIN(base->conf->length, base->conf->snapshot.common_length));
@@ -257,7 +261,8 @@ static void job_on_maps(struct gather *maps)
 		job_set_from(job, common < MAX(volume->conf->length, base->conf->length)
 					  ? common
 					  : roundup(common, COW_REGION_BYTES));
-	} else if (volume->conf->has_link && volume->conf->link.length < volume->conf->length) {
+	} else if (base == NULL && volume->conf->has_link &&
+		   volume->conf->link.length < volume->conf->length) {
 		job_set_from(job, volume->conf->link.length);
 	}
 	if (job->query.for_restore && base != NULL && volume->conf->has_link) {

@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #include "vxconfigd/api/messages_assist.h"
+#include "vxconfigd/api/messages_backup.h"
 #include "vxconfigd/api/messages_disk.h"
 #include "vxconfigd/api/messages_group.h"
 #include "vxconfigd/api/messages_instant.h"

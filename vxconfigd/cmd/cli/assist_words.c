@@ -107,7 +107,9 @@ static void attribute_translate(struct translation *line, const char *word)
 	bool takes_disks = line->has_disks || (strcmp(line->verb, "remove") == 0 &&
 					       value[0] == '!' && strpbrk(value, ", ") == NULL);
 
-	if (text_list_find("alloc", key, length) >= 0 && takes_disks) {
+	if (text_list_find(strcmp(line->verb, "addlog") == 0 ? "alloc logdisk logdisks" : "alloc",
+			   key, length) >= 0 &&
+	    takes_disks) {
 		disks_add(line, value);
 		return;
 	}

@@ -123,6 +123,9 @@ static int command_add_extra(struct command *command, const char *words, FILE *e
 			command->extra_dropped++;
 		} else if (text_list_find("bg", words, length) == 0 && text_list_has(command->verb->words, "bg")) {
 			command->has_bg = true;
+		} else if (text_list_find("bg", words, length) == 0) {
+			command_add_option(command, "background");
+			command->extra_dropped++;
 		} else if (length > 0) {
 			command_add_flag(request, "o:", words, length);
 		}
@@ -132,12 +135,33 @@ static int command_add_extra(struct command *command, const char *words, FILE *e
 	return 0;
 }
 
+/* Scripts for VxVM give -b to every verb of a utility. Returns true if it has taken the option away. */
+static bool command_drop_background(struct command *command, size_t index, FILE *err)
+{
+	struct scan *scan = &command->scan;
+
+	if (command->tool->verbless || strcmp(scan->option[index].option->name, "background") != 0 ||
+	    text_list_has(command->verb->options, "background")) {
+		return false;
+	}
+	(void)complain(err, command->tool->name, SAY_NO_EFFECT, "-b",
+		       "this operation leaves nothing to the background");
+	memmove(&scan->option[index], &scan->option[index + 1],
+		(--scan->option_count - index) * sizeof(scan->option[0]));
+	return true;
+}
+
 static int command_take_options(struct command *command, FILE *err)
 {
 	Vx__Request *request = command->request;
 	int exit_code = 0;
 
 	for (size_t i = 0; exit_code == 0 && i < command->scan.option_count; i++) {
+		if (command_drop_background(command, i, err)) {
+			i--;
+			continue;
+		}
+
 		const struct scan_option *given = &command->scan.option[i];
 		const struct tool_option *option = given->option;
 

@@ -11,6 +11,7 @@
 
 #define UTILITIES(X) \
 	X(vxassist) \
+	X(vxbackup) \
 	X(vxdctl) \
 	X(vxdiskadm) \
 	X(vxdisksetup) \
@@ -18,6 +19,12 @@
 	X(vxdmpadm) \
 	X(vxvset) \
 	X(vxlist) \
+	X(vxdco) \
+	X(vxencap) \
+	X(vxtrace) \
+	X(vxtune) \
+	X(vxvmconvert) \
+	X(vradmin) \
 	X(vxconfigbackup) \
 	X(vxconfigrestore) \
 	X(vxmake) \

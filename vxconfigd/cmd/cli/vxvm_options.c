@@ -9,6 +9,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 
 #define ALLOCATORS "vxassist vxresize vxevac vxsnap"
+#define LOG_VERBS "make maxsize addlog prepare"
 
 struct vxvm_option {
 	const char *tools;
@@ -36,6 +37,12 @@ static const struct vxvm_option rows[] = {
 	NO_EFFECT("vxassist", "relayout", "tmpsize=?*,tmpalloc=?*,tmplayout=?*", "",
 		  "there is no scratch area; a relayout needs room for one more mirror"),
 	NO_EFFECT("vxassist vxresize", NULL, "dgalign_checking=round", "", "lengths are always rounded up"),
+	NO_EFFECT("vxassist vxsnap", LOG_VERBS, "drl=off,drl=no,fastresync=off,fastresync=no,fmr=off,fmr=no", "",
+		  "each log is both a dirty region log and the map of FastResync"),
+	NO_EFFECT("vxassist vxsnap", "snapstart addmir",
+		  "logtype=d*,drl=*,fastresync=*,fmr=*,dcoversion=*,regionsize=*,nlog=*,ndcomirs=*", "",
+		  "the volume keeps its logs, or gets the usual ones; vxsnap prepare chooses others"),
+	NO_EFFECT("vxassist", "maxsize", "regionsize=*", "", "the answer is for the usual region size"),
 	NO_EFFECT("vxsnap", "prepare", "dcoversion=0,dcoversion=[23]0", "", "there is no DCO, and the logs hold the maps"),
 	NO_EFFECT("vxsnap", "prepare", "drl=sequential", "drl=on", "there is one kind of dirty region log"),
 	NO_EFFECT("vxplex vxrecover", "att mv cp recover", "-o numchild=[0-9]*,-o sequential", "",
@@ -48,13 +55,17 @@ static const struct vxvm_option rows[] = {
 	SPELLING("vxdg", "split join move", "-o verify", "--dry-run"),
 	SPELLING("vxassist", "make maxsize addlog", "ndcomirs=*", "nlog="),
 	SPELLING("vxsnap", "prepare", "nlog=*", "ndcomirs="), /* assist_words.c turns ndcomirror= into nlog= */
-	SPELLING("vxsnap", "prepare", "drl=yes", "drl=on"),
+	SPELLING("vxsnap", "prepare", "drl=yes,logtype=drl,logtype=dco,fastresync=on,fastresync=yes,fmr=on,fmr=yes", ""),
+	SPELLING("vxsnap", "prepare", "logdisk=*", "alloc="),
+	SPELLING("vxassist", "maxsize", "user=*,group=*,mode=*,tag=*", ""),
+	SPELLING("vxassist", "snapback", "-o allplexes", ""), /* All plexes of a snapshot always return. */
 	SPELLING("vxsnap", "make refresh restore", "sync=*", "syncing="),
 
 	REFUSED(ALLOCATORS, NULL, "cachesize=*,cache=*,autogrow=*", "space-optimized snapshots in this command",
 		"use vxsnap make source=VOLUME/newvol=NAME/cachesize=SIZE"),
 	REFUSED(ALLOCATORS, NULL, "nraid5column=*,nraid5stripe=*,raid5_stwidth=*,raid5_stripeunit=*,nraid5log=*,raid5loglen=*",
 		"RAID-5 volumes", "use layout=mirror or layout=stripe-mirror"),
+	REFUSED("vxassist", "snapshot", "-o allplexes", "such word", "give the number of snapshot mirrors with nmirror="),
 	REFUSED(ALLOCATORS, NULL, "col_switch=*", "such setting",
 		"omit it: with -o ordered a column goes on to the next disk when one is full"),
 };

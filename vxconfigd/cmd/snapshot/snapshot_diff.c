@@ -12,20 +12,10 @@
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
 
-struct range {
-	uint64_t offset, length;
-};
-
-struct ranges {
-	struct range *range;
-	size_t count;
-	uint64_t end, bytes; /* of the longer snapshot; of all ranges */
-};
-
-static void ranges_add(struct ranges *ranges, uint64_t offset)
+static void ranges_add(struct diff_ranges *ranges, uint64_t offset)
 {
-	const struct range range = { offset, MIN(COW_REGION_BYTES, ranges->end - offset) };
-	struct range *last = ranges->count > 0 ? &ranges->range[ranges->count - 1] : NULL;
+	const struct diff_range range = { offset, MIN(COW_REGION_BYTES, ranges->end - offset) };
+	struct diff_range *last = ranges->count > 0 ? &ranges->range[ranges->count - 1] : NULL;
 
 	ranges->bytes += range.length;
 	if (last != NULL && last->offset + last->length == offset) {
@@ -36,7 +26,7 @@ static void ranges_add(struct ranges *ranges, uint64_t offset)
 }
 
 static int part_fetch(const struct tool_io *io, const Vx__Request *typed, uint64_t first,
-		      struct ranges *ranges)
+		      struct diff_ranges *ranges)
 {
 	Vx__Request request = *typed;
 	char number[24], *operand[] = { typed->operand[0], typed->operand[1], number };
@@ -58,7 +48,7 @@ static int part_fetch(const struct tool_io *io, const Vx__Request *typed, uint64
 	return exit_code;
 }
 
-static void ranges_print(const struct ranges *ranges, const struct command *command, FILE *out)
+static void ranges_print(const struct diff_ranges *ranges, const struct command *command, FILE *out)
 {
 	const Vx__Request *request = command_request(command);
 
@@ -106,23 +96,30 @@ static int snapshots_read(const struct tool_io *io, const Vx__Request *request, 
 	return exit_code;
 }
 
-int snapshot_diff(const struct tool_io *io, const struct command *command)
+int snapshot_diff_fetch(const struct tool_io *io, const Vx__Request *request,
+			struct diff_ranges *ranges)
 {
-	const Vx__Request *request = command_request(command);
-	struct ranges ranges = { 0 };
 	uint64_t identity = 0, end_after = 0, identity_after = 0, first = 0;
-	int exit_code = snapshots_read(io, request, &ranges.end, &identity);
+	int exit_code = snapshots_read(io, request, &ranges->end, &identity);
 
 	do { /* vxconfigd says what is wrong with the names. */
-		exit_code = exit_code ?: part_fetch(io, request, first, &ranges);
+		exit_code = exit_code ?: part_fetch(io, request, first, ranges);
 		first += VX_EXTENT_REGIONS_MAX;
-	} while (exit_code == 0 && first * COW_REGION_BYTES < ranges.end);
+	} while (exit_code == 0 && first * COW_REGION_BYTES < ranges->end);
 	exit_code = exit_code ?: snapshots_read(io, request, &end_after, &identity_after);
-	if (exit_code == 0 && (end_after != ranges.end || identity_after != identity)) {
+	if (exit_code == 0 && (end_after != ranges->end || identity_after != identity)) {
 		exit_code =
 			complain(io->err, request->tool, MSG_INSTANT_DIFF, request->operand[0],
 				 request->operand[1], "one of them has just changed; try again");
 	}
+	return exit_code;
+}
+
+int snapshot_diff(const struct tool_io *io, const struct command *command)
+{
+	struct diff_ranges ranges = { 0 };
+	int exit_code = snapshot_diff_fetch(io, command_request(command), &ranges);
+
 	if (exit_code == 0) {
 		ranges_print(&ranges, command, io->out);
 	}

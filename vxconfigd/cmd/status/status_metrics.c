@@ -46,6 +46,7 @@ static const struct gauge {
 	{ "volume_unreadable_bytes", "volumes", "unreadable_bytes", NULL, 1, "The data that no mirror could read." },
 	{ "volume_verified_timestamp_seconds", "volumes", "verified_ms", NULL, 1000, "When its last verification ended; 0: never." },
 	{ "volume_mismatches", "volumes", "mismatches", NULL, 1, "The differences which that verification has left." },
+	{ "volume_backup_timestamp_seconds", "volumes", "backup_ms", NULL, 1000, "The time that its last backup shows; 0: none." },
 	{ "snapshot_invalid", "snapshots", "state", "invalid", 0, "1 if the snapshot has lost its data." },
 	{ "snapshot_filled_ratio", "snapshots", "percent", NULL, 100, "The part of the snapshot that its own plexes hold." },
 	{ "snapshot_timestamp_seconds", "snapshots", "time_ms", NULL, 1000, "When the snapshot was taken or refreshed." },

@@ -213,6 +213,21 @@ static void cache_cells(struct table *table, const struct json_object *cache)
 	text_cell(table, cache, "snapshots");
 }
 
+static void backup_cells(struct table *table, const struct json_object *volume)
+{
+	const int64_t age_min = fact_number(volume, "backup_age_s") / 60;
+
+	table_cell(table, "%s/%s", fact_text(volume, "group"), fact_text(volume, "name"));
+	table_cell(table, "%" PRId64 ":%02" PRId64, age_min / 60, age_min % 60);
+	table_cell(table, "%s",
+		   unit_format_time(fact_number(volume, "backup_ms") / 1000, "%F %T").text);
+}
+
+static bool volume_has_backup(const struct json_object *volume)
+{
+	return fact_number(volume, "backup_ms") != 0;
+}
+
 static void site_cells(struct table *table, const struct json_object *site)
 {
 	table_cell(table, "%s/%s", fact_text(site, "group"), fact_text(site, "name"));
@@ -258,8 +273,12 @@ static void print_section(const struct json_object *model, const struct section 
 	static const struct table_column column[] = { { 16, false }, { 9, false }, { 11, false },
 						      { 9, false },  { 9, false }, { 0, false } };
 	size_t rows = 0;
+	bool has_rows = false;
 
-	if (fact_count(model, section->list) == 0) {
+	FACT_FOR_EACH (item, model, section->list) {
+		has_rows |= section->is_listed(item);
+	}
+	if (!has_rows) {
 		return;
 	}
 
@@ -297,6 +316,7 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		  restore_cells },
 		{ "caches", "CACHE STATE USED SIZE LIMIT SNAPSHOTS", always, cache_is_healthy,
 		  cache_cells },
+		{ "volumes", "BACKUP HOURS TIME", volume_has_backup, always, backup_cells },
 		{ "disks", "DISK STATE DEVICE SIZE FREE PATHS", always, state_is_good, disk_cells },
 		{ "tasks", "TASK STATE VOLUME DONE RATE LEFT", always, always, task_cells },
 	};

@@ -11,6 +11,7 @@
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/volume/undecided.h"
@@ -19,6 +20,7 @@
 struct storage {
 	const Vx__GroupInfo *info;
 	const Vx__Config *config;
+	uint64_t time_s;
 	struct disk_sum {
 		uint64_t used;
 		bool failed;
@@ -140,6 +142,17 @@ static void add_group(struct json_object *list, const struct storage *storage)
 	json_add_number(group, "free_bytes", unused * VX_SECTOR);
 }
 
+static void add_backup(struct json_object *volume, const Vx__Vol *vol, uint64_t now_s)
+{
+	const uint64_t time_s =
+		(uint32_t)strtoul(volume_tag_value(vol, VOLUME_TAG_BACKUP) ?: "0", NULL, 10);
+
+	json_add_number(volume, "backup_ms", time_s * 1000);
+	if (time_s != 0) {
+		json_add_number(volume, "backup_age_s", now_s - MIN(time_s, now_s));
+	}
+}
+
 static void add_volume(struct json_object *list, struct storage *storage, size_t index)
 {
 	const Vx__Config *config = storage->config;
@@ -160,6 +173,7 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_bool(volume, "needs_sync", volume_needs_sync(vol));
 	json_add_number(volume, "size_bytes", vol->len * VX_SECTOR);
 	json_add_text(volume, "comment", vol->comment);
+	add_backup(volume, vol, storage->time_s);
 	json_add_number(volume, "dirty_regions", 0);
 	json_add_number(volume, "unreadable_bytes", 0);
 	json_add_text(volume, "device_error", "");
@@ -438,6 +452,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	struct storage storage = {
 		.info = info,
 		.config = config,
+		.time_s = (uint64_t)fact_number(model, "time_ms") / 1000,
 		.disk = heap_zero(config->n_dm, sizeof(*storage.disk)),
 		.volume = heap_zero(config->n_vol, sizeof(struct json_object *)),
 		.plex = heap_zero(config->n_plex, sizeof(*storage.plex)),

@@ -1,0 +1,152 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=25 cpu=12
+#
+# vxbackup takes a full backup when its chain is broken (V185), and no failure costs an earlier backup (V186).
+#
+#	a, b: both see the directory of the backups		data/one, data/two
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+NODES="a b"
+BACKUPS=$WORK/backups RAW=/dev/vx/rdsk/data
+declare -A sums
+
+scribble() {	# scribble VOLUME FIRST-BLOCK [SOURCE]: 128 KiB
+	on a dd if="${3:-/dev/urandom}" of="$RAW/$1" bs=64k seek="$2" count=2 iflag=fullblock oflag=direct conv=notrunc,fsync
+}
+
+sum_of() {
+	on a sh -c "cksum <$RAW/$1"
+}
+
+makes() {	# makes NODE JQ [WORD...]: the JSON of the new backup
+	on "$1" vxbackup --json make "$BACKUPS" "${@:3}" | tee /dev/stderr "$WORK/last" | json_is "$2" &&
+		sums[$(jq .number "$WORK/last")]=$(sum_of one)
+}
+
+makes_full() {	# makes_full REASON
+	makes a ".type == \"full\" and (.reason | test(\"$1\"))"
+}
+
+restores() {	# restores NUMBER
+	on a vxbackup -f restore "$BACKUPS" "backup=$1" one=copy && [ "$(sum_of copy)" = "${sums[$1]}" ]
+}
+
+states_are() {
+	on a vxbackup --json list "$BACKUPS" | jq -r '[.backups[] | "\(.number):\(.state)"] | join(" ")' | tee /dev/stderr | grep -qxF "$1"
+}
+
+snapshot_of() {	# snapshot_of INDEX: of the newest backup
+	jq -r ".volumes[$1].snapshot" "$WORK/last"
+}
+
+snapshots_are() {	# snapshots_are COUNT
+	[ "$(on a vxsnap -g data list | grep -c '^vxb-')" = "$1" ]
+}
+
+snapshots_were_read() {	# snapshots_were_read JQ: of the KiB
+	on a vxstat -g data --json -v | jq '[.objects[] | select(.name | startswith("vxb-")) | .read_blocks] | add / 2' |
+		tee /dev/stderr | json_is "$1"
+}
+
+# after_qemu_io COMMAND: with HOOKED as its PATH, vxbackup runs the command in the middle of an increment.
+HOOKED=PATH=$WORK/bin:/usr/sbin:/usr/bin
+after_qemu_io() {
+	mkdir -p "$WORK/bin"
+	printf '#!/bin/sh\n/usr/bin/qemu-io "$@" && %s\n' "$1" >"$WORK/bin/qemu-io"
+	chmod +x "$WORK/bin/qemu-io"
+}
+
+backup_stalls() {	# backup_stalls NODE
+	rm -f "$WORK/stalled"
+	after_qemu_io "touch $WORK/stalled && exec sleep 600"
+	on "$1" env "$HOOKED" vxbackup make "$BACKUPS" >"$WORK/stalled.out" 2>&1 </dev/null &
+	stalled=$!
+	wait_for 60 "a backup on $1 is half done" test -e "$WORK/stalled"
+}
+
+setting compat 2
+setting fencing unsafe-none
+lab_start 2 --disks 2 --size 512 --no-autoboot
+for node in $NODES; do
+	check "node $node starts" eval "daemons_start $node && on $node vxclustadm startnode"
+done
+wait_for 30 "both are members" settled 2 a b
+check "two volumes, one of which ends within a region" on a sh -ec 'vxdisk setup d1 d2; vxdg -s init data d1=d1 d2=d2
+	vxassist -g data make one 8200k layout=mirror logtype=drl; vxassist -g data make two 24m'
+check "both get data" eval 'scribble one 0 && scribble one 8 && scribble two 3'
+mkdir "$BACKUPS"
+
+echo "# increments"
+check "an empty directory needs names" fails_with 'has no backups' a vxbackup make "$BACKUPS"
+check "a dry run says what it would do" output_has 'would be a full one' on a vxbackup -g data -n make "$BACKUPS" one two
+check "... and writes nothing" eval "snapshots_are 0 && ! ls $BACKUPS | grep -vx lock"
+check "the first backup is full" makes a '.type == "full" and .number == 1' -g data one two keep=3 increments=2
+check "data is added and zeroed, and the volume's last block changes" eval "scribble one 40 && scribble one 0 /dev/zero &&
+	on a dd if=/dev/urandom of=$RAW/one bs=4k seek=2049 count=1 oflag=direct conv=notrunc"
+check "another node makes an increment" makes b '.type == "incremental" and .parent == 1'
+check "... and has read little more than the 264 KiB that changed" snapshots_were_read '. >= 264 and . < 400'
+check "the old snapshots are gone" snapshots_are 2
+check "the first backup is restored" restores 1
+check "... and the second" restores 2
+check "the status has its age" output_has '^data/one +0:0[0-9] ' on a vxstatus
+check "... and the metrics its time" output_has "volume_backup_timestamp_seconds.*\"two\".* $(jq .time_s "$WORK/last")" \
+	on a vxstat --prometheus
+check "a timer finds nothing to do" output_has 'last one is recent' on a vxbackup make "$BACKUPS" age=1
+check "a volume is not left out by mistake" fails_with 'has backups of data/two' a vxbackup make "$BACKUPS" one
+
+echo "# failures"
+check "one changes" scribble one 50
+backup_stalls a
+check "a second backup is refused" fails_with 'another vxbackup' b vxbackup make "$BACKUPS"
+check "... and a timer leaves it to the first" output_has 'another vxbackup' on b vxbackup make "$BACKUPS" age=0
+lab kill a vxbackup TERM
+check "a signal ends the backup" not wait $stalled
+check "... which cleans up" eval "snapshots_are 2 && test ! -e $BACKUPS/partial"
+after_qemu_io "dd if=/dev/zero of=\$(ls $RAW/vxb-*-3-1) bs=4k count=1 conv=notrunc,fsync status=none"
+check "a write to the new snapshot fails the backup" fails_with 'its snapshot was written to' a env "$HOOKED" vxbackup make "$BACKUPS"
+check "a small file system gets a copy of the directory" on a sh -ec "mount -t tmpfs -o size=4m small /mnt; cp -a $BACKUPS/. /mnt
+	dd if=/dev/urandom of=$RAW/two bs=1M seek=8 count=6 oflag=direct conv=notrunc"
+check "an increment does not fit there" fails_with 'No space left' a vxbackup make /mnt
+check "... nor does a full backup" fails_with 'No space left' a vxbackup -o full make /mnt
+check "its chain is still good" on a vxbackup -o compare verify /mnt
+backup_stalls b
+check "node b loses power" lab crash b
+wait $stalled || true
+wait_for 60 "node a goes on" settled 1 a
+check "the earlier backups are good" states_are '1:good 2:good'
+check "the next backup is still an increment" makes a '.number == 3 and .parent == 2'
+check "... and has the data" restores 3
+check "what node b has left is gone" snapshots_are 2
+
+echo "# broken chains, and the rotation"
+check "a chain ends after two increments" makes_full 'all its increments'
+check "the last snapshot is written" scribble "$(snapshot_of 1)" 5
+check "the next backup is full" makes_full 'of two was written to'
+check "the first chain stays while one of its backups is kept" states_are '1:good 2:good 3:good 4:good 5:good'
+check "the last snapshot is refreshed" eval "scribble one 60 && on a vxsnap -g data refresh $(snapshot_of 0)"
+check "the next backup is full" makes_full 'of one was refreshed'
+check "the first chain is removed" states_are '4:good 5:good 6:good'
+check "the last snapshot is removed" on a vxedit -g data -rf rm "$(snapshot_of 0)"
+check "the next backup is full" makes_full 'of one is gone'
+check "the volume grows" eval 'on a vxassist -g data growby one 1m && scribble one 135 && on a vxedit -g data -rf rm copy'
+check "that needs no full backup" makes a '.number == 8 and .parent == 7'
+check "... and is restored" restores 8
+
+echo "# damage, and restores that are refused"
+check "one byte of the full image changes" dd if=/dev/zero of="$BACKUPS/000007/one.qcow2" bs=1 count=1 conv=notrunc
+check "a restore finds that" fails_with 'Backup 7: is damaged' a vxbackup -f restore "$BACKUPS" one
+check_is "... and leaves the volume alone" "${sums[8]}" "$(sum_of one)"
+check "the other volume can be restored" on a vxbackup restore "$BACKUPS" two=other
+check "the verification fails" fails_with 'does not match its checksum' a vxbackup verify "$BACKUPS"
+check "the next backup is full" makes_full 'chain is damaged'
+check "damaged backups do not count for the rotation" eval "on a vxbackup prune $BACKUPS keep=2 &&
+	states_are '6:good 7:damaged 8:broken 9:good'"
+check "a volume is not overwritten without -f" fails_with 'it exists' a vxbackup restore "$BACKUPS"
+check "... nor while it is open" fails_with 'is open' a sh -c "exec 3<$RAW/one; vxbackup -f restore $BACKUPS"
+check "... nor if that could cost a snapshot" fails_with 'overflow the cache' a sh -ec "
+	vxsnap -g data make source=copy/newvol=mine/cachesize=4m; vxbackup -f restore $BACKUPS one=copy"
+check "both volumes are restored in place" eval "scribble one 1 && on a vxbackup -f restore $BACKUPS"
+check_is "... with the data of the backup" "${sums[9]}" "$(sum_of one)"

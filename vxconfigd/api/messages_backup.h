@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Messages 2100 to 2119 of the catalogue (messages.h): vxbackup. */
+#ifndef VX_VXCONFIGD_API_MESSAGES_BACKUP_H
+#define VX_VXCONFIGD_API_MESSAGES_BACKUP_H
+
+/* clang-format off */
+/* Only the utility prints these. X(name, number, severity, exit code, format) */
+#define BACKUP_CMD_MESSAGES(X) \
+	X(IMAGE_DIRECTORY, 2100, ERROR, NOTFOUND, "Directory %s: cannot be used: %s (make or mount it first)") \
+	X(IMAGE_LOCKED, 2101, ERROR, BUSY, "Directory %s: another vxbackup is using it, perhaps on another node; try again later") \
+	X(IMAGE_NO_JOB, 2102, ERROR, USAGE, "Directory %s: has no backups; mount it, or begin with " \
+	  "vxbackup -g GROUP make DIRECTORY VOLUME ...") \
+	X(IMAGE_NO_BACKUP, 2103, ERROR, NOTFOUND, "Directory %s: has no %s (vxbackup list shows the backups)") \
+	X(IMAGE_DROPS, 2104, ERROR, INVAL, "Directory %s: has backups of %s/%s, which the rotation would remove; name that " \
+	  "volume too, use another directory, or give -f") \
+	X(IMAGE_FAILED, 2105, ERROR, DISKIO, "Volume %s: is not backed up to %s: %s; the earlier backups are unchanged") \
+	X(IMAGE_SNAPSHOT_STAYS, 2106, WARNING, OPEN, "Snapshot %s: is no longer needed; the next backup tries to remove it again") \
+	X(IMAGE_DAMAGED, 2107, ERROR, CORRUPT, "Backup %lld: is damaged: %s: %s; vxbackup list shows the good ones, which " \
+	  "backup=NUMBER selects") \
+	X(IMAGE_NOT_EQUAL, 2108, ERROR, UNEQUAL, "%s: is not shown to equal the snapshot %s: %s (vxbackup -o full make begins " \
+	  "a new chain)") \
+	X(IMAGE_NOT_RESTORED, 2109, ERROR, INVAL, "Volume %s: is not restored: %s") \
+	X(IMAGE_HALF_RESTORED, 2110, ERROR, DISKIO, "Volume %s: is only partly restored: %s; repeat the command with -f")
+/* clang-format on */
+
+#endif

@@ -1,0 +1,570 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vxbackup make and prune: the snapshots, the choice between a full backup and an increment, and
+ * the rotation. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include <json-c/json_object.h>
+
+#include "base/format/cow_size.h"
+#include "base/crc32c.h"
+#include "base/id.h"
+#include "base/loop.h"
+#include "base/model/volume.h"
+#include "base/proto.h"
+#include "base/size.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/requests.h"
+#include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/operation/copy_wait.h"
+#include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/print_link.h"
+#include "vxconfigd/cmd/print/unit.h"
+#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
+#include "vxconfigd/metadata/record/record.h"
+
+#define KEEP_DEFAULT 7
+#define INCREMENTS_DEFAULT 6
+#define CACHE_FRACTION 10 /* of the volume, unless the job has a size */
+#define CACHE_LEAST_SECTORS ((16U << 20) / VX_SECTOR)
+#define HOUR_S 3600
+
+/* ---- the job: what the next backups are made of ---- */
+
+static int job_take_number(struct backup_run *run, const char *key, int64_t least, int64_t fallback)
+{
+	struct json_object *job = run->repository.job;
+	int64_t value = fact_get(job, key) != NULL ? MAX(fact_number(job, key), least) : fallback;
+	int exit_code = backup_number(run, key, least, &value);
+
+	fact_set_number(job, key, value);
+	return exit_code;
+}
+
+/* The job keeps the setting as a part of a tuple of vxsnap make. */
+static int job_take_cache(struct backup_run *run)
+{
+	const char *name = request_attr(run->typed, "cache"),
+		   *size = request_attr(run->typed, "cachesize");
+	uint64_t sectors = 0;
+
+	if (name != NULL && (size != NULL || !record_name_valid(name))) {
+		return complain(run->io->err, BACKUP_TOOL, MSG_ATTR_INVALID, "cache", name,
+				"give either the name of a cache, or cachesize=");
+	}
+	if (size != NULL && (size_parse(size, &sectors) != 0 || sectors == 0)) {
+		return complain(run->io->err, BACKUP_TOOL, MSG_ATTR_INVALID, "cachesize", size,
+				"a size such as 10g is needed");
+	}
+	if (name != NULL) {
+		fact_set_text(run->repository.job, "cache", "cache=%s", name);
+	} else if (size != NULL) {
+		fact_set_text(run->repository.job, "cache", "cachesize=%" PRIu64, sectors);
+	}
+	return 0;
+}
+
+static bool volume_is_typed(const struct backup_run *run, const char *name)
+{
+	for (size_t i = 1; i < run->typed->n_operand; i++) {
+		if (strcmp(run->typed->operand[i], name) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The rotation would remove the backups of a volume that the job no longer has. */
+static int job_check_dropped(const struct backup_run *run)
+{
+	const struct json_object *last = repository_newest_good(&run->repository);
+
+	FACT_FOR_EACH (volume, last, "volumes") {
+		const char *name = fact_text(volume, "name");
+
+		if (!command_has(run->command, "force") &&
+		    (!fact_is(last, "group", run->group) ||
+		     (run->typed->n_operand > 1 && !volume_is_typed(run, name)))) {
+			return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_DROPS,
+					run->repository.path, fact_text(last, "group"), name);
+		}
+	}
+	return 0;
+}
+
+static int job_take(struct backup_run *run)
+{
+	struct repository *repository = &run->repository;
+
+	if (repository->job == NULL &&
+	    (run->typed->n_operand == 1 || run->typed->group[0] == '\0')) {
+		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_JOB, repository->path);
+	}
+	if (repository->job == NULL) {
+		uint8_t id[ID_BYTES];
+
+		id_make_txn(id);
+		repository->job = facts_new();
+		fact_set_number(repository->job, "format", REPOSITORY_FORMAT);
+		fact_set_text(repository->job, "id", "%06" PRIx32, crc32c(0, id, sizeof(id)) >> 8);
+	}
+	if (fact_get(repository->job, "group") == NULL || command_has(run->command, "group")) {
+		json_add_text(repository->job, "group", run->typed->group);
+	}
+	snprintf(run->group, sizeof(run->group), "%s", fact_text(repository->job, "group"));
+	if (run->typed->n_operand > 1) {
+		json_list(repository->job, "volumes");
+	}
+	for (size_t i = 1; i < run->typed->n_operand; i++) {
+		json_add_text(fact_add_item(repository->job, "volumes"), "name",
+			      run->typed->operand[i]);
+	}
+	return job_take_number(run, "keep", 1, KEEP_DEFAULT)
+		       ?: job_take_number(run, "increments", 0, INCREMENTS_DEFAULT)
+			  ?: job_take_cache(run) ?: job_check_dropped(run);
+}
+
+static int job_check_volumes(const struct backup_run *run)
+{
+	FACT_FOR_EACH (volume, run->repository.job, "volumes") {
+		if (reply_volume(run->reply, fact_text(volume, "name")) == NULL) {
+			return complain(run->io->err, BACKUP_TOOL, MSG_VOLUME_UNKNOWN,
+					fact_text(volume, "name"), run->group);
+		}
+	}
+	return 0;
+}
+
+/* ---- the rotation ---- */
+
+/* V186: it removes the newest first, so that an interruption leaves no broken chain. */
+static int rotate(struct backup_run *run, struct json_object *report)
+{
+	const struct repository *repository = &run->repository;
+	int64_t wanted = fact_number(repository->job, "keep"), kept_from = 0;
+	struct json_object *removed = json_list(report, "removed");
+	int exit_code = 0;
+
+	for (size_t i = fact_count(repository->catalog, "backups"); exit_code == 0 && i-- > 0;) {
+		const struct json_object *backup = fact_item(repository->catalog, "backups", i);
+		const int64_t number = fact_number(backup, "number");
+
+		if (backup_is_good(backup) && --wanted == 0) {
+			kept_from = repository_chain_start(repository, backup);
+		}
+		if (number >= kept_from) {
+			continue;
+		}
+		exit_code = run->is_dry ? 0 : repository_remove(repository, number);
+		if (exit_code == 0) {
+			json_object_array_add(removed, json_object_new_int64(number));
+		}
+		if (exit_code == 0 && !run->is_json) {
+			fprintf(run->io->out, "Backup %" PRId64 " %s removed.\n", number,
+				run->is_dry ? "would be" : "is");
+		}
+	}
+	return exit_code;
+}
+
+static void report_end(const struct backup_run *run, struct json_object *report)
+{
+	if (run->is_json) {
+		json_print(report, run->io->out);
+	} else {
+		json_object_put(report);
+	}
+}
+
+int backup_prune(struct backup_run *run)
+{
+	if (run->repository.job == NULL) {
+		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_JOB, run->repository.path);
+	}
+
+	int exit_code = job_take_number(run, "keep", 1, KEEP_DEFAULT);
+
+	if (exit_code == 0) {
+		struct json_object *report = facts_new();
+
+		exit_code = rotate(run, report);
+		report_end(run, report);
+	}
+	return exit_code;
+}
+
+/* ---- the snapshots ---- */
+
+/* Removes the snapshots of this job, except those of the backup, which may be NULL. */
+static int snapshots_remove(struct backup_run *run, const struct json_object *kept)
+{
+	char prefix[VX_NAME_MAX + 1];
+	int exit_code = backup_query(run);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+	snprintf(prefix, sizeof(prefix), BACKUP_SNAPSHOT_PREFIX "%s-",
+		 fact_text(run->repository.job, "id"));
+	for_each_volume (vol, backup_config(run)) {
+		bool is_kept =
+			!volume_is_cached(vol) || strncmp(vol->name, prefix, strlen(prefix)) != 0;
+
+		FACT_FOR_EACH (volume, kept, "volumes") {
+			is_kept |= fact_is(volume, "snapshot", vol->name);
+		}
+		if (!is_kept && backup_snapshot_remove(run, vol->name) != 0) {
+			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_SNAPSHOT_STAYS,
+				       vol->name);
+		}
+	}
+	return backup_query(run);
+}
+
+/* The list of changes is exact for two snapshots in one cache (V140), so a snapshot joins its base.
+ */
+static void tuple_add(const struct backup_run *run, struct words *words,
+		      const struct json_object *volume, const struct json_object *base)
+{
+	const char *name = fact_text(volume, "name"),
+		   *setting = fact_text(run->repository.job, "cache");
+	const Vx__Vol *origin = reply_volume(run->reply, name);
+	const Vx__Vol *last =
+		reply_volume(run->reply, fact_text(backup_volume(base, name), "snapshot"));
+	char cache[VX_WORD_MAX];
+
+	if (last != NULL && strcmp(fact_text(base, "cache"), setting) == 0) {
+		snprintf(cache, sizeof(cache), "cache=%s",
+			 print_link_cache(backup_config(run), last));
+	} else if (setting[0] != '\0') {
+		snprintf(cache, sizeof(cache), "%s", setting);
+	} else {
+		snprintf(cache, sizeof(cache), "cachesize=%" PRIu64,
+			 MAX(origin != NULL ? origin->len / CACHE_FRACTION : 0,
+			     CACHE_LEAST_SECTORS));
+	}
+	words_add(words, "source=%s/newvol=%s/%s", name, fact_text(volume, "snapshot"), cache);
+}
+
+/* Without a block device, udev does not find a second file system with the origin's UUID. */
+static int vxsnap_without_device(const struct tool_io *io, const struct command *command)
+{
+	request_add_attr(command_request(command), "block", "off");
+	request_add_attr(command_request(command), "comment", "kept by vxbackup");
+	return snapshot_run(io, command);
+}
+
+static int vxsnap_make(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxsnap_tool, argc, argv, vxsnap_without_device);
+}
+
+static void volume_describe(const struct backup_run *run, struct json_object *volume)
+{
+	const Vx__Config *config = backup_config(run);
+	const Vx__Vol *origin = reply_volume(run->reply, fact_text(volume, "name"));
+	const Vx__Vol *snapshot = reply_volume(run->reply, fact_text(volume, "snapshot"));
+
+	if (origin == NULL || snapshot == NULL || snapshot->link == NULL) {
+		return; /* The copy will fail. */
+	}
+	json_add_number(volume, "snapshot_id", snapshot->link->id);
+	json_add_number(volume, "size_bytes", snapshot->len * VX_SECTOR);
+	json_add_number(
+		volume, "mirrors",
+		run->reply->group[0]->vol[record_index(config, RECORD_VOL, origin->rid)]->mirrors);
+	json_add_bool(volume, "exclusive", origin->exclusive);
+	json_add_bool(volume, "block", origin->block);
+}
+
+/* V139: one command takes all of them. */
+static int snapshots_take(struct backup_run *run, struct json_object *backup,
+			  const struct json_object *base)
+{
+	struct words words = words_begin(run, "vxsnap");
+
+	words_add(&words, "make");
+	FACT_FOR_EACH (volume, backup, "volumes") {
+		tuple_add(run, &words, volume, base);
+	}
+
+	int exit_code = words_run(run, &words, vxsnap_make) ?: backup_query(run);
+
+	json_add_number(backup, "time_s", clock_wall_ms() / 1000);
+	for (size_t i = 0; exit_code == 0 && i < fact_count(backup, "volumes"); i++) {
+		volume_describe(run, fact_item(backup, "volumes", i));
+	}
+	return exit_code;
+}
+
+/* ---- full or incremental (V185) ---- */
+
+/* Returns false, and gives the backup its reason to be a full one, unless all snapshots of the base
+ * are intact. */
+static bool base_is_intact(struct backup_run *run, struct json_object *backup,
+			   const struct json_object *base)
+{
+	FACT_FOR_EACH (volume, backup, "volumes") {
+		const char *name = fact_text(volume, "name");
+		const struct json_object *old = backup_volume(base, name);
+		const char *fault = old != NULL ? backup_snapshot_fault(run, base, old) : NULL;
+
+		if (old == NULL) {
+			fact_set_text(backup, "reason", "volume %s is new", name);
+			return false;
+		}
+		if (fault != NULL) {
+			fact_set_text(backup, "reason", "the last snapshot of %s %s", name, fault);
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Sets the parent or the reason. Returns the backup whose snapshots are intact, or NULL. */
+static const struct json_object *base_choose(struct backup_run *run, struct json_object *backup)
+{
+	const struct json_object *base = repository_newest(&run->repository);
+	const int64_t number = fact_number(base, "number");
+
+	if (!backup_is_good(base)) {
+		json_add_text(backup, "reason",
+			      base == NULL ? "it is the first" : "the last chain is damaged");
+		return NULL;
+	}
+	if (!base_is_intact(run, backup, base)) {
+		return NULL;
+	}
+	if (request_flags(run->typed).full_backup) {
+		json_add_text(backup, "reason", "-o full was given");
+	} else if (number - repository_chain_start(&run->repository, base) >=
+		   fact_number(run->repository.job, "increments")) {
+		json_add_text(backup, "reason", "the last chain has all its increments");
+	} else {
+		fact_set_number(backup, "parent", number);
+	}
+	return base;
+}
+
+/* The base is checked again afterwards, because it could have been refreshed before it was
+ * compared. */
+static bool changes_list(struct backup_run *run, struct json_object *backup,
+			 const struct json_object *base, struct diff_ranges *changes)
+{
+	FACT_FOR_EACH (volume, backup, "volumes") {
+		const char *name = fact_text(volume, "name");
+
+		if (!backup_diff(run, fact_text(backup_volume(base, name), "snapshot"),
+				 fact_text(volume, "snapshot"), &changes[volume_index])) {
+			fact_set_text(backup, "reason", "the changes of %s cannot be listed", name);
+			return false;
+		}
+	}
+	return backup_query(run) == 0 && base_is_intact(run, backup, base);
+}
+
+/* ---- the copy ---- */
+
+static int volume_copy(struct backup_run *run, const struct json_object *backup,
+		       struct json_object *volume, const struct diff_ranges *changes)
+{
+	const char *name = fact_text(volume, "name");
+	const int64_t parent = fact_number(backup, "parent");
+	struct image_work work = backup_work(
+		run, fact_text(volume, "snapshot"),
+		repository_path(&run->repository, REPOSITORY_PARTIAL "/%s.qcow2", name));
+	char parent_path[VX_REASON_MAX], title[VX_REASON_MAX];
+	struct image_sum sum = { 0 };
+
+	snprintf(parent_path, sizeof(parent_path), "../" REPOSITORY_BACKUP "/%s.qcow2", parent,
+		 name);
+	snprintf(title, sizeof(title), "%s: copy", name);
+	work.title = title;
+
+	bool is_done = parent != 0 ? image_write_changes(&work, changes, parent_path)
+				   : image_write_full(&work);
+
+	snprintf(title, sizeof(title), "%s: checksum", name);
+	is_done = is_done && image_seal(&work, &sum);
+
+	/* An invalid snapshot also explains a failed copy. */
+	int exit_code = backup_query(run);
+	const char *fault = exit_code == 0 ? backup_snapshot_fault(run, backup, volume) : NULL;
+
+	if (fault != NULL) {
+		snprintf(work.reason, sizeof(work.reason), "its snapshot %s", fault);
+	}
+	if (!is_done || fault != NULL) {
+		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_FAILED, name,
+				run->repository.path, work.reason);
+	}
+	json_add_number(volume, "image_bytes", sum.bytes);
+	json_add_number(volume, "crc32c", sum.crc32c);
+	return exit_code;
+}
+
+static int volumes_copy(struct backup_run *run, struct json_object *backup,
+			const struct json_object *base)
+{
+	const size_t count = fact_count(backup, "volumes");
+	struct diff_ranges *changes = heap_zero(count, sizeof(*changes));
+	int exit_code = 0;
+
+	if (fact_number(backup, "parent") != 0 && !changes_list(run, backup, base, changes)) {
+		fact_set_number(backup, "parent", 0);
+	}
+	for (size_t i = 0; i < count; i++) {
+		exit_code = exit_code
+				    ?: volume_copy(run, backup, fact_item(backup, "volumes", i),
+						   &changes[i]);
+		free(changes[i].range);
+	}
+	free(changes);
+	return exit_code;
+}
+
+/* A tag shows the time of the backup to vxstatus on every node. The backup is good without it. */
+static void volumes_tag(const struct backup_run *run, const struct json_object *backup)
+{
+	FACT_FOR_EACH (volume, backup, "volumes") {
+		struct words words = words_begin(run, "vxassist");
+
+		words_add(&words, "settag");
+		words_add(&words, "%s", fact_text(volume, "name"));
+		words_add(&words, VOLUME_TAG_BACKUP "=%" PRId64, fact_number(backup, "time_s"));
+		(void)words_run(run, &words, vxassist_run);
+	}
+}
+
+static struct json_object *backup_new(const struct backup_run *run)
+{
+	const struct json_object *job = run->repository.job;
+	const int64_t number = fact_number(repository_newest(&run->repository), "number") + 1;
+	struct json_object *backup = facts_new();
+
+	fact_set_number(backup, "number", number);
+	fact_set_number(backup, "parent", 0);
+	json_add_text(backup, "reason", "");
+	json_add_text(backup, "group", run->group);
+	json_add_text(backup, "group_id", backup_config(run)->dg->dgid);
+	json_add_text(backup, "cache", fact_text(job, "cache"));
+	FACT_FOR_EACH (wanted, job, "volumes") {
+		struct json_object *volume = fact_add_item(backup, "volumes");
+
+		json_add_text(volume, "name", fact_text(wanted, "name"));
+		fact_set_text(volume, "snapshot", BACKUP_SNAPSHOT_PREFIX "%s-%" PRId64 "-%zu",
+			      fact_text(job, "id"), number, wanted_index + 1);
+	}
+	return backup;
+}
+
+/* V186: the base keeps its snapshots until the new backup exists. */
+static int backup_write(struct backup_run *run, struct json_object *backup,
+			const struct json_object *base)
+{
+	struct repository *repository = &run->repository;
+	int exit_code = repository_begin(repository) ?: repository_save_job(repository) ?: snapshots_remove(run, base);
+
+	if (exit_code != 0) {
+		return exit_code;
+	}
+	exit_code = snapshots_take(run, backup, base);
+	image_catch_signals();
+	exit_code = exit_code ?: volumes_copy(run, backup, base) ?: repository_commit(repository, backup);
+	if (exit_code == 0) {
+		volumes_tag(run, backup);
+	} else {
+		(void)repository_discard(repository);
+	}
+	(void)snapshots_remove(run, exit_code == 0 ? backup : base);
+	return exit_code;
+}
+
+static void backup_tell(const struct backup_run *run, struct json_object *backup)
+{
+	const bool is_full = fact_number(backup, "parent") == 0;
+
+	json_add_text(backup, "type", is_full ? "full" : "incremental");
+	if (run->is_json) {
+		return;
+	}
+	fprintf(run->io->out, "Backup %" PRId64 " %s %s%s", fact_number(backup, "number"),
+		run->is_dry ? "would be" : "is", is_full ? "a full one, because " : "an increment",
+		fact_text(backup, "reason"));
+	if (!run->is_dry) {
+		fprintf(run->io->out, ". It takes %s",
+			unit_format(backup_bytes(backup) / VX_SECTOR, 'h').text);
+	}
+	fputs(".\n", run->io->out);
+}
+
+/* A timer on each node passes age=. A backup from the future is due, or a wrong clock would stop
+ * all backups. */
+static const char *reason_to_skip(const struct backup_run *run, int64_t age_h)
+{
+	const struct json_object *last = repository_newest(&run->repository);
+	const int64_t passed_s = (int64_t)(clock_wall_ms() / 1000) - fact_number(last, "time_s");
+	const char *reason = "this node has not imported the disk group";
+	Vx__Reply *groups = NULL;
+
+	if (backup_is_good(last) && age_h > 0 && passed_s > -HOUR_S && passed_s < age_h * HOUR_S) {
+		return "the last one is recent";
+	}
+	if (client_list(&run->io->client, VERB_vxdg_list, "", &groups) != 0) {
+		reason = NULL;
+	}
+	for (size_t i = 0; groups != NULL && i < groups->n_group; i++) {
+		const Vx__Config *config = groups->group[i]->config;
+
+		reason =
+			config == NULL || strcmp(config->dg->name, run->group) == 0 ? NULL : reason;
+	}
+	proto_free(groups);
+	return reason;
+}
+
+int backup_make(struct backup_run *run)
+{
+	int64_t age_h = -1;
+	int exit_code = backup_number(run, "age", 0, &age_h) ?: job_take(run);
+	const char *skips = exit_code == 0 && age_h >= 0 ? reason_to_skip(run, age_h) : NULL;
+
+	if (skips != NULL) {
+		return backup_skip(run, skips);
+	}
+	exit_code = exit_code ?: backup_query(run) ?: job_check_volumes(run);
+	if (exit_code != 0) {
+		return exit_code;
+	}
+
+	struct json_object *backup = backup_new(run);
+	const struct json_object *base = base_choose(run, backup);
+
+	exit_code = run->is_dry ? 0 : backup_write(run, backup, base);
+	if (exit_code != 0) {
+		json_object_put(backup);
+		return exit_code;
+	}
+	backup_tell(run, backup);
+	exit_code = run->is_dry ? 0 : repository_load(&run->repository) ?: rotate(run, backup);
+	report_end(run, backup);
+	return exit_code;
+}
+
+int backup_skip(const struct backup_run *run, const char *reason)
+{
+	struct json_object *report = facts_new();
+
+	json_add_text(report, "skipped", reason);
+	if (!run->is_json) {
+		fprintf(run->io->out, "No backup is made, because %s.\n", reason);
+	}
+	report_end(run, report);
+	return 0;
+}

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the verbs of vxbackup share. The functions that return an int return an exit code. */
+#ifndef VX_CMD_IMAGE_BACKUP_RUN_H
+#define VX_CMD_IMAGE_BACKUP_RUN_H
+
+#include "vxconfigd/cmd/image/image.h"
+#include "vxconfigd/cmd/image/repository.h"
+
+#define BACKUP_TOOL "vxbackup"
+#define BACKUP_SNAPSHOT_PREFIX "vxb-"
+
+struct backup_run {
+	const struct tool_io *io;
+	const struct command *command;
+	const Vx__Request *typed;
+	bool is_dry, is_json;
+	struct repository repository;
+	char group[VX_NAME_MAX + 1];
+	Vx__Reply *reply; /* the last one of backup_query() */
+	struct repository_path image;
+};
+
+/* The words of another utility's command line. */
+struct words {
+	char **word;
+	size_t count;
+};
+
+int backup_make(struct backup_run *run);
+int backup_prune(struct backup_run *run);
+int backup_restore(struct backup_run *run);
+/* Says why "make" with age= does nothing, and returns 0. */
+int backup_skip(const struct backup_run *run, const char *reason);
+
+/* Sets *value only if the attribute was typed. */
+int backup_number(const struct backup_run *run, const char *key, int64_t least, int64_t *value);
+/* Finds the backup of backup=, or sets *out_backup to NULL if that was not typed. */
+int backup_named(const struct backup_run *run, const struct json_object **out_backup);
+/* Fetches the records of run->group, once this node's vxiod has loaded them. */
+int backup_query(struct backup_run *run);
+const Vx__Config *backup_config(const struct backup_run *run);
+/* Returns the work on an export of the group. Its texts last until the next call. */
+struct image_work backup_work(struct backup_run *run, const char *volume,
+			      struct repository_path image);
+
+/* Returns NULL if the volume of a backup still has its snapshot with the same data, or else why not
+ * (V185). */
+const char *backup_snapshot_fault(struct backup_run *run, const struct json_object *backup,
+				  const struct json_object *volume);
+/* Lists the changes between two snapshots, and prints no message. */
+bool backup_diff(const struct backup_run *run, const char *from, const char *to,
+		 struct diff_ranges *out_ranges);
+int backup_snapshot_remove(const struct backup_run *run, const char *name);
+/* Checks one image against its checksum, and marks its backup if that fails. */
+int backup_check_volume(struct backup_run *run, int64_t number, const char *name);
+
+/* Begins a command line with the utility and the group. */
+struct words words_begin(const struct backup_run *run, const char *tool);
+__attribute__((format(printf, 2, 3))) void words_add(struct words *words, const char *format, ...);
+/* Runs the utility in this process, drops its standard output, and frees the words. */
+int words_run(const struct backup_run *run, struct words *words,
+	      int (*utility)(const struct tool_io *io, int argc, char **argv));
+
+#endif
