@@ -36,6 +36,7 @@ COMPLETION_LINKS := $(addprefix $(COMPLETION)/,$(notdir $(CMDS)) vxclustadm)
 CONFIGURATION := \
 	$(call entry,644,packaging/vxha.conf,/etc/vxha/vxha.conf) \
 	$(call entry,644,packaging/hooks/mail.sample,/etc/vxha/hooks.d/mail.sample) \
+	$(call entry,644,packaging/sos-extras,/etc/sos/extras.d/vxha) \
 	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha) \
 	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
 OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) $(SHARE_DIR)/prometheus $(SHARE_DIR) \
@@ -77,4 +78,4 @@ uninstall-links: ## remove those links
 	$(foreach d,$(LINK_DIRS),$(Q)rm -f $(foreach l,$(LINKED),"$(DESTDIR)$(d)/$(l)")$(newline))
 	$(foreach d,$(LINK_DIRS) $(dir $(LINK_DIRS)),$(Q)[ ! -d "$(DESTDIR)$(d)" ] || rmdir --ignore-fail-on-non-empty "$(DESTDIR)$(d)"$(newline))
 
--include packaging/snmp.mk packaging/cockpit.mk
+-include packaging/snmp.mk packaging/cockpit.mk packaging/ansible.mk

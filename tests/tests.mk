@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo soak check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control \
+.PHONY: demo soak check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-nodes \
 	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -141,3 +141,6 @@ bench-san: build stage ## measure large volumes, a large disk group, instant sna
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control
+
+bench-nodes: build stage ## measure a change and a join on 4, 16 and 32 nodes, and lose three nodes under writes
+	$(Q)for count in 4 16 32; do tests/bench/nodes $$count || exit; done

@@ -37,7 +37,7 @@
 #include "tests/lab/image.h"
 #include "tests/lab/undo.h"
 
-#define NODES_MAX 16
+#define NODES_MAX 32
 #define CONTROL NODES_MAX /* the handle of the control file; that of a node is its index */
 #define SECTOR_BYTES 512
 #define DELAY_STEP_MS 50

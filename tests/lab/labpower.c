@@ -40,8 +40,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#define NODES_MAX 16
-#define CLIENTS_MAX 64
+#define NODES_MAX 32
+#define CLIENTS_MAX 128
 #define LINE_SIZE 256
 #define READY_FD 3		/* in a node's init */
 

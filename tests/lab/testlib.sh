@@ -36,7 +36,7 @@ passed=0 failed=0 skipped=0
 
 # Most calls are "lab run", which is five times cheaper without the script.
 lab() {
-	if [[ $# -gt 2 && $1 == run && $2 == [a-p] ]]; then
+	if [[ $# -gt 2 && $1 == run && $2 == [a-z] ]]; then
 		"$TEST_DIR/../../build/tests/labctl" enter "${TEST_DIR%/tests/lab}/build/lab/$LAB/power.sock" "${@:2}"
 	else
 		LAB=$LAB "$TEST_DIR/lab" "$@"

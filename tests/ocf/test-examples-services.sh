@@ -57,6 +57,7 @@ check "three members start" members_start
 example shared-group three-nodes "a failure restarts the group on one node" group_restarts
 example postgresql shared-group "the database fails over" service_fails_over db-vol db-fs db-ip db-server
 example nfs shared-group "the server fails over" service_fails_over nfs-vol nfs-fs nfs-server nfs-export nfs-ip
+example luks shared-group "the encrypted file system fails over" service_fails_over vault-vol vault-crypt vault-fs
 example gfs2 shared-group "the loss of a node unmounts nothing on the others" others_stay_mounted
 example libvirt shared-group "the guest migrates before its disk group stops" guest_migrates
 example two-sites postgresql "the database moves to the other site" site_is_lost

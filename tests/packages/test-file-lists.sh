@@ -11,7 +11,8 @@ cd "$(dirname "$0")/../.." || exit 2
 . tests/packages/checks.sh
 unset MAKEFLAGS MFLAGS MAKELEVEL DESTDIR PREFIX SAN FAULTS PROTOCOL_MAX
 
-declare -A TARGETS=([vxha]=install [vxha-links]=install-links [vxha-snmp]=install-snmp [cockpit-vxha]=install-cockpit)
+declare -A TARGETS=([vxha]=install [vxha-links]=install-links [vxha-snmp]=install-snmp [cockpit-vxha]=install-cockpit
+	[ansible-collection-vxha]=install-ansible)
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
 trap 'exit 130' INT TERM HUP

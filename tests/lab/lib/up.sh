@@ -3,7 +3,7 @@
 #
 # up.sh - lab up and lab down
 
-ALL_NAMES=(a b c d e f g h i j k l m n o p)
+ALL_NAMES=({a..z} a{a..f})
 
 # True while some rack holds the lock of this lab.
 is_up() {

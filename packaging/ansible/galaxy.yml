@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+---
+namespace: vxha
+name: cluster
+version: 0.4.0
+readme: README.md
+authors:
+  - vxha maintainers
+description: Installs vxha, and declares its disk groups and volumes with their Pacemaker resources
+license:
+  - GPL-2.0-or-later
+tags:
+  - linux
+  - storage

@@ -1,0 +1,209 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+from __future__ import annotations
+
+import json
+import os
+import re
+import time
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
+
+DOCUMENTATION = """
+module: volume
+short_description: Makes a volume of vxha, grows it, and adds mirrors
+description:
+  - Run it on one node. If the volume has a mounted file system, that must be the node which has it mounted.
+  - It takes nothing away unless I(shrink) or I(state) says so. It makes a file system only in a volume that it has made itself.
+author: vxha maintainers
+options:
+  group:
+    description: The disk group.
+    type: str
+    required: true
+  name:
+    description: The name of the volume.
+    type: str
+    required: true
+  state:
+    description: C(absent) removes the volume and its data. That fails while a node has it open.
+    type: str
+    choices: [present, absent]
+    default: present
+  size:
+    description: A number with the unit k, m, g or t. A new volume needs it.
+    type: str
+  mirrors:
+    description: The number of copies. A new volume has two by default. A mirrored volume gets a log.
+    type: int
+  disks:
+    description: The disks on which new space may lie.
+    type: list
+    elements: str
+    default: []
+  attributes:
+    description: Further attributes of C(vxassist make) for a new volume, such as C(layout) and C(ncol).
+    type: dict
+    default: {}
+  exclusive:
+    description: Whether only one node at a time may open it.
+    type: bool
+  fstype:
+    description: The file system of a new volume. It is resized with the volume.
+    type: str
+    choices: [ext4, xfs]
+  shrink:
+    description: Allows a smaller size and fewer mirrors. Without I(fstype), the data beyond the new end is lost.
+    type: bool
+    default: false
+"""
+
+EXAMPLES = """
+- name: Make a mirrored volume with XFS
+  vxha.cluster.volume:
+    group: data
+    name: db
+    size: 10g
+    exclusive: true
+    fstype: xfs
+"""
+
+RETURN = """
+commands:
+  description: The commands that have changed something, or would in check mode.
+  returned: always
+  type: list
+  elements: str
+"""
+
+# A new volume has this tag until it has its file system, so that a later run finishes an interrupted one.
+MKFS_TAG = "ansible-mkfs"
+ROUNDING_BYTES = 4 << 20  # vxassist rounds a length up to whole stripes.
+DEVICE_WAIT_S = 60
+BLKID_FOUND_NOTHING = 2
+
+
+class Volume:
+    def __init__(self, session: Session) -> None:
+        self.session = session
+        self.wanted: dict[str, Any] = session.module.params
+        self.name: str = self.wanted["name"]
+
+    def change(self, program: str, *words: str) -> None:
+        self.session.change(program, "-g", self.wanted["group"], *words)
+
+    def find(self) -> dict[str, Any] | None:
+        """vxstatus has the number of mirrors that a volume should have, whatever its layout and its health."""
+        self.session.require("vxdg", "list", self.wanted["group"])
+        volumes = json.loads(self.session.attempt("vxstatus", "--json")[1])["volumes"]
+        return next((item for item in volumes if (item["group"], item["name"]) == (self.wanted["group"], self.name)), None)
+
+    def wanted_bytes(self) -> int:
+        match = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)([kmgt])", self.wanted["size"] or "", re.IGNORECASE)
+        if match is None:
+            self.session.fail(f"Volume {self.name}: size needs a number with the unit k, m, g or t, such as 10g.")
+        return int(float(match[1]) * (1 << 10 * (1 + "kmgt".index(match[2].lower()))))
+
+    def make(self) -> None:
+        mirrors = self.wanted["mirrors"] or 2
+        attributes = {"layout": "mirror", "nmirror": mirrors, "logtype": "drl"} if mirrors > 1 else {"init": "zero"}
+        if self.wanted["exclusive"] is not None:
+            attributes["exclusive"] = self.wanted["exclusive"]
+        attributes.update(self.wanted["attributes"])
+        words = [f"{key}={['off', 'on'][value] if isinstance(value, bool) else value}" for key, value in attributes.items()]
+        if self.wanted["fstype"]:
+            words += ["block=on", f"tag={MKFS_TAG}"]
+        self.change("vxassist", "make", self.name, str(self.wanted_bytes() // 512), *words, *self.wanted["disks"])
+
+    def needs_file_system(self) -> bool:
+        names = self.session.run("vxassist", "-g", self.wanted["group"], "list", f"tag={MKFS_TAG}").split()
+        return self.name in names
+
+    def make_file_system(self) -> None:
+        device = f"/dev/vx/blk/{self.wanted['group']}/{self.name}"
+        deadline = time.monotonic() + DEVICE_WAIT_S
+        while not self.session.module.check_mode and not os.path.exists(device):
+            if time.monotonic() > deadline:
+                self.session.fail(f"{device} does not appear. Is the disk group activated on this node?")
+            time.sleep(0.2)
+        if self.session.module.check_mode or self.session.attempt("blkid", "--probe", device)[0] == BLKID_FOUND_NOTHING:
+            self.session.change(f"mkfs.{self.wanted['fstype']}", "-q", device)
+        self.change("vxassist", "removetag", self.name, MKFS_TAG)
+
+    def may_shrink(self, what: str) -> bool:
+        if not self.wanted["shrink"]:
+            self.session.module.warn(f"Volume {self.name} has {what} than declared. It stays so without shrink: true.")
+        return bool(self.wanted["shrink"])
+
+    def resize(self, present_bytes: int) -> None:
+        wanted_bytes = self.wanted_bytes()
+        sectors = str(wanted_bytes // 512)
+        if wanted_bytes > present_bytes:
+            verb = ["vxresize", "-x"] if self.wanted["fstype"] else ["vxassist", "growto"]
+            self.change(*verb, self.name, sectors, *self.wanted["disks"])
+        elif wanted_bytes + ROUNDING_BYTES <= present_bytes and self.may_shrink("more space"):
+            verb = ["vxresize", "-s"] if self.wanted["fstype"] else ["vxassist", "-f", "shrinkto"]
+            self.change(*verb, self.name, sectors)
+
+    def set_mirrors(self, present: dict[str, Any]) -> None:
+        more = self.wanted["mirrors"] - present["mirrors"]
+        if more > 0:
+            self.change("vxassist", "mirror", self.name, f"nmirror={more}", *self.wanted["disks"])
+        if more > 0 and present["logs"] == 0 and present["mirrors"] == 1:
+            self.add_log()
+        if more < 0 and self.may_shrink("more mirrors"):
+            self.change("vxassist", "remove", "mirror", self.name, f"nmirror={-more}")
+
+    def add_log(self) -> None:
+        now = self.find()
+        if now is not None and now["logs"] == 0:
+            self.change("vxassist", "addlog", self.name, *self.wanted["disks"])
+
+    def set_exclusive(self) -> None:
+        record = self.session.query("vxprint", "-g", self.wanted["group"], "-v", self.name)["groups"][0]["records"][0]
+        if record["exclusive"] != self.wanted["exclusive"]:
+            self.change("vxvol", "set", f"exclusive={'on' if self.wanted['exclusive'] else 'off'}", self.name)
+
+    def declare(self) -> None:
+        present = self.find()
+        if self.wanted["state"] == "absent":
+            if present is not None:
+                self.change("vxassist", "remove", "volume", self.name)
+            return
+        if present is None:
+            self.make()
+        if self.wanted["fstype"] and (present is None or self.needs_file_system()):
+            self.make_file_system()
+        if present is None:
+            return
+        if self.wanted["size"] is not None:
+            self.resize(present["size_bytes"])
+        if self.wanted["mirrors"] is not None:
+            self.set_mirrors(present)
+        if self.wanted["exclusive"] is not None:
+            self.set_exclusive()
+
+
+def main() -> None:
+    module = AnsibleModule({
+        "group": {"type": "str", "required": True},
+        "name": {"type": "str", "required": True},
+        "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+        "size": {"type": "str"},
+        "mirrors": {"type": "int"},
+        "disks": {"type": "list", "elements": "str", "default": []},
+        "attributes": {"type": "dict", "default": {}},
+        "exclusive": {"type": "bool"},
+        "fstype": {"type": "str", "choices": ["ext4", "xfs"]},
+        "shrink": {"type": "bool", "default": False},
+    }, supports_check_mode=True)
+    session = Session(module)
+    if module.params["mirrors"] is not None and module.params["mirrors"] < 1:
+        session.fail("mirrors must be at least 1.")
+    Volume(session).declare()
+    session.end()
+
+
+if __name__ == "__main__":
+    main()

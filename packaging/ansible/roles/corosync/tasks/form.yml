@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+---
+- name: Refuse to change a cluster that exists
+  ansible.builtin.assert:
+    that: vxha_node.sum in ["", lookup("ansible.builtin.template", "corosync.conf.j2") | hash("sha1")]
+    fail_msg: >-
+      This node is in a cluster with another corosync.conf, and other nodes of the play are in none.
+      Add them by hand first, as examples/procedures/add-node.md shows.
+    quiet: true
+
+- name: Refuse to form a cluster of only some of the nodes
+  ansible.builtin.assert:
+    that: ansible_play_hosts_all | length == groups[vxha_hosts | default("vxha")] | length
+    fail_msg: Some nodes are in no cluster yet. Run the playbook without --limit.
+    quiet: true
+
+- name: Configure the nodes that are in no cluster
+  when: vxha_node.sum == "" and not ansible_check_mode
+  block:
+    - name: Stop Debian's cluster of one node
+      ansible.builtin.systemd:
+        name: "{{ item }}"
+        state: stopped
+      loop: [pacemaker, corosync]
+
+    - name: Remove its empty configuration
+      ansible.builtin.command: find /var/lib/pacemaker/cib -type f -delete
+      changed_when: true
+
+    - name: Make a new key, unless another node has the cluster's
+      ansible.builtin.command: corosync-keygen
+      when: inventory_hostname == vxha_key_host
+      changed_when: true
+
+    - name: Read the key
+      ansible.builtin.slurp:
+        src: /etc/corosync/authkey
+      delegate_to: "{{ vxha_key_host }}"
+      register: vxha_key
+      no_log: true
+
+    # The module copy would take the key for text.
+    - name: Write the key
+      ansible.builtin.shell:
+        cmd: umask 277 && base64 -d >/etc/corosync/authkey.new && mv /etc/corosync/authkey.new /etc/corosync/authkey
+        stdin: "{{ vxha_key.content }}"
+      changed_when: true
+      no_log: true
+
+- name: Write corosync.conf
+  ansible.builtin.template:
+    src: corosync.conf.j2
+    dest: /etc/corosync/corosync.conf
+    mode: "0644"
+  when: vxha_node.sum == ""
