@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo soak check check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-nodes \
+.PHONY: demo soak check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-nodes \
 	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -130,6 +130,10 @@ check-faults: build stage ## break the product in many ways, to show that each c
 soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7 SEED=1
 	+$(Q)$(again) lab-ready TEST_PACKAGES=@integrations
 	$(Q)DAYS=$(or $(DAYS),7) SEED=$(or $(SEED),1) tests/soak/test-soak.sh
+
+check-ansible: ## run the playbooks of the Ansible collection against two nodes
+	+$(Q)$(again) lab-ready TEST_PACKAGES='ansible-core xfsprogs'
+	$(Q)tests/ansible/playbooks
 
 # ---- benchmarks ----
 

@@ -166,7 +166,7 @@
 	  "Disk group %s: the restore is incomplete: %s; remove the cause and repeat vxconfigrestore -c") \
 	X(BACKUP_FAILED, 1353, DISKIO, "Node %s cannot write backups of the configuration: %s") \
 	X(PLEX_SHORT, 1081, INVAL, "Plex %s: is too short for volume %s") \
-	X(LOG_UNMIRRORED, 1082, INVAL, "Volume %s: has one plex: a log serves mirrored volumes only (vxassist -g %s mirror %s)") \
+	X(LOG_UNMIRRORED, 1082, INVAL, "Volume %s: has one plex: a log serves mirrored volumes only (vxassist -g %s mirror %s), or snapshots (vxsnap prepare)") \
 	X(PLEX_IN_USE, 1091, ASSOC, "Plex %s: belongs to volume %s") \
 	X(PLEX_IS_LOG, 1092, INVAL, "Plex %s: is a log, holds no data") \
 	X(PLEX_FEW, 1083, LAST, "Volume %s: has too few %s that can be removed%s") \

@@ -12,7 +12,7 @@
 	  "vxbackup -g GROUP make DIRECTORY VOLUME ...") \
 	X(IMAGE_NO_BACKUP, 2103, ERROR, NOTFOUND, "Directory %s: has no %s (vxbackup list shows the backups)") \
 	X(IMAGE_DROPS, 2104, ERROR, INVAL, "Directory %s: has backups of %s/%s, which the rotation would remove; name that " \
-	  "volume too, use another directory, or give -f") \
+	  "volume too, use another directory, or give -f if it is gone or renamed") \
 	X(IMAGE_FAILED, 2105, ERROR, DISKIO, "Volume %s: is not backed up to %s: %s; the earlier backups are unchanged") \
 	X(IMAGE_SNAPSHOT_STAYS, 2106, WARNING, OPEN, "Snapshot %s: is no longer needed; the next backup tries to remove it again") \
 	X(IMAGE_DAMAGED, 2107, ERROR, CORRUPT, "Backup %lld: is damaged: %s: %s; vxbackup list shows the good ones, which " \
@@ -20,7 +20,10 @@
 	X(IMAGE_NOT_EQUAL, 2108, ERROR, UNEQUAL, "%s: is not shown to equal the snapshot %s: %s (vxbackup -o full make begins " \
 	  "a new chain)") \
 	X(IMAGE_NOT_RESTORED, 2109, ERROR, INVAL, "Volume %s: is not restored: %s") \
-	X(IMAGE_HALF_RESTORED, 2110, ERROR, DISKIO, "Volume %s: is only partly restored: %s; repeat the command with -f")
+	X(IMAGE_HALF_RESTORED, 2110, ERROR, DISKIO, "Volume %s: is only partly restored: %s; repeat the command with -f") \
+	X(IMAGE_NOT_ACTIVE, 2111, ERROR, INVAL, "Disk group %s: is not activated on this node; use another node, or vxdg set " \
+	  "activation=") \
+	X(IMAGE_WORD, 2112, ERROR, USAGE, "-o %s: the operation %s does not take that word (vxbackup --help)")
 /* clang-format on */
 
 #endif

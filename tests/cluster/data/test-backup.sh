@@ -75,7 +75,7 @@ for node in $NODES; do
 done
 wait_for 30 "both are members" settled 2 a b
 check "two volumes, one of which ends within a region" on a sh -ec 'vxdisk setup d1 d2; vxdg -s init data d1=d1 d2=d2
-	vxassist -g data make one 8200k layout=mirror logtype=drl; vxassist -g data make two 24m'
+	vxassist -g data make one 8200k layout=mirror logtype=drl; vxassist -g data make two 24m user=nobody mode=0640'
 check "both get data" eval 'scribble one 0 && scribble one 8 && scribble two 3'
 mkdir "$BACKUPS"
 
@@ -98,13 +98,16 @@ check "a timer finds nothing to do" output_has 'last one is recent' on a vxbacku
 check "a volume is not left out by mistake" fails_with 'has backups of data/two' a vxbackup make "$BACKUPS" one
 
 echo "# failures"
+check "a wrong setting fails a backup, and is not kept for the next" fails_with 'typo' a vxbackup make "$BACKUPS" cache=typo
+check "a timer does nothing on a node that has not activated the group" output_has 'has not activated' on b sh -ec \
+	"vxdg -g data set activation=off; vxbackup make $BACKUPS age=0; vxdg -g data set activation=sw"
 check "one changes" scribble one 50
 backup_stalls a
 check "a second backup is refused" fails_with 'another vxbackup' b vxbackup make "$BACKUPS"
 check "... and a timer leaves it to the first" output_has 'another vxbackup' on b vxbackup make "$BACKUPS" age=0
 lab kill a vxbackup TERM
 check "a signal ends the backup" not wait $stalled
-check "... which cleans up" eval "snapshots_are 2 && test ! -e $BACKUPS/partial"
+check "... which cleans up" eval "snapshots_are 2 && test ! -e $BACKUPS/vxbackup.partial"
 after_qemu_io "dd if=/dev/zero of=\$(ls $RAW/vxb-*-3-1) bs=4k count=1 conv=notrunc,fsync status=none"
 check "a write to the new snapshot fails the backup" fails_with 'its snapshot was written to' a env "$HOOKED" vxbackup make "$BACKUPS"
 check "a small file system gets a copy of the directory" on a sh -ec "mount -t tmpfs -o size=4m small /mnt; cp -a $BACKUPS/. /mnt
@@ -140,10 +143,13 @@ check "one byte of the full image changes" dd if=/dev/zero of="$BACKUPS/000007/o
 check "a restore finds that" fails_with 'Backup 7: is damaged' a vxbackup -f restore "$BACKUPS" one
 check_is "... and leaves the volume alone" "${sums[8]}" "$(sum_of one)"
 check "the other volume can be restored" on a vxbackup restore "$BACKUPS" two=other
+check "... with its owner and mode" output_has '^nobody 640$' on a stat -c '%U %a' $RAW/other
 check "the verification fails" fails_with 'does not match its checksum' a vxbackup verify "$BACKUPS"
 check "the next backup is full" makes_full 'chain is damaged'
 check "damaged backups do not count for the rotation" eval "on a vxbackup prune $BACKUPS keep=2 &&
 	states_are '6:good 7:damaged 8:broken 9:good'"
+check "the rotation leaves a foreign directory alone" eval "mkdir $BACKUPS/000001 && touch $BACKUPS/000001/dump &&
+	on a vxbackup prune $BACKUPS keep=1 && states_are '1:damaged 9:good' && test -e $BACKUPS/000001/dump"
 check "a volume is not overwritten without -f" fails_with 'it exists' a vxbackup restore "$BACKUPS"
 check "... nor while it is open" fails_with 'is open' a sh -c "exec 3<$RAW/one; vxbackup -f restore $BACKUPS"
 check "... nor if that could cost a snapshot" fails_with 'overflow the cache' a sh -ec "

@@ -36,12 +36,14 @@ static const char *const attribute_names[] = {
 };
 
 /* The log of vxha is also its FastResync map, for which VxVM needs a DCO. */
+#define WORDS_FOR_A_DCO \
+	"logtype=dco fastresync=on fastresync=yes fmr=on fmr=yes dcoversion=0 dcoversion=20 " \
+	"dcoversion=30"
 #define WORDS_FOR_A_LOG \
-	"logtype=region logtype=drlseq logtype=dco drl=on drl=yes drl=sequential fastresync=on " \
-	"fastresync=yes fmr=on fmr=yes dcoversion=0 dcoversion=20 dcoversion=30 logtype=drl"
+	WORDS_FOR_A_DCO " logtype=region logtype=drlseq drl=on drl=yes drl=sequential logtype=drl"
 
 struct translation {
-	const char *verb;
+	const char *verb, *log_type;
 	bool has_disks, has_tags;
 	char **word; /* the new argv; each word is from the heap */
 	size_t count;
@@ -114,7 +116,7 @@ static void attribute_translate(struct translation *line, const char *word)
 		return;
 	}
 	if (text_list_has(WORDS_FOR_A_LOG, word) && text_list_has("make maxsize", line->verb)) {
-		attribute_add(line, "logtype", strlen("logtype"), "drl");
+		attribute_add(line, "logtype", strlen("logtype"), line->log_type);
 		return;
 	}
 	if (text_list_has(WORDS_FOR_A_LOG, word) && text_list_has("addlog remove", line->verb)) {
@@ -177,12 +179,29 @@ static const struct verb *row_find(const struct tool *tool, const char *name)
 	return &none;
 }
 
+/* A DCO needs no mirror. A master before release 0.4.0 knows only "drl", so a mirrored volume gets
+ * that word. */
+static const char *log_type_of(const struct scan *scan)
+{
+	bool has_dco = false, has_mirrors = false;
+
+	for (size_t i = 0; i < scan->word_count; i++) {
+		has_dco |= text_list_has(WORDS_FOR_A_DCO, scan->word[i]);
+		has_mirrors |= strchr(scan->word[i], '=') != NULL &&
+			       strstr(scan->word[i], "mir") != NULL &&
+			       strstr(scan->word[i], "dcomir") == NULL &&
+			       strstr(scan->word[i], "nomir") == NULL;
+	}
+	return has_dco && !has_mirrors ? "dco" : "drl";
+}
+
 static void line_translate(struct translation *line, const struct tool *tool,
 			   const struct scan *scan, int argc, char **argv)
 {
 	size_t verb_words = verb_read(tool, scan, &line->verb), next = 0;
 	const char *usetype = NULL;
 
+	line->log_type = log_type_of(scan);
 	line->has_disks = row_find(tool, line->verb)->has_disks;
 	line->has_tags = row_find(tool, line->verb)->has_pairs;
 	if (scan_find(scan, "usetype") != NULL && text_list_has("make maxsize", line->verb)) {

@@ -58,12 +58,14 @@ static int job_take_cache(struct backup_run *run)
 		return complain(run->io->err, BACKUP_TOOL, MSG_ATTR_INVALID, "cache", name,
 				"give either the name of a cache, or cachesize=");
 	}
-	if (size != NULL && (size_parse(size, &sectors) != 0 || sectors == 0)) {
+	if (size != NULL && size_parse(size, &sectors) != 0) {
 		return complain(run->io->err, BACKUP_TOOL, MSG_ATTR_INVALID, "cachesize", size,
 				"a size such as 10g is needed");
 	}
 	if (name != NULL) {
 		fact_set_text(run->repository.job, "cache", "cache=%s", name);
+	} else if (size != NULL && sectors == 0) {
+		json_add_text(run->repository.job, "cache", "");
 	} else if (size != NULL) {
 		fact_set_text(run->repository.job, "cache", "cachesize=%" PRIu64, sectors);
 	}
@@ -106,7 +108,8 @@ static int job_take(struct backup_run *run)
 	    (run->typed->n_operand == 1 || run->typed->group[0] == '\0')) {
 		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_JOB, repository->path);
 	}
-	if (repository->job == NULL) {
+	run->is_new_job = repository->job == NULL;
+	if (run->is_new_job) {
 		uint8_t id[ID_BYTES];
 
 		id_make_txn(id);
@@ -118,6 +121,10 @@ static int job_take(struct backup_run *run)
 		json_add_text(repository->job, "group", run->typed->group);
 	}
 	snprintf(run->group, sizeof(run->group), "%s", fact_text(repository->job, "group"));
+	if (repository_newest(repository) == NULL && run->typed->n_operand > 1) {
+		json_add_text(repository->job, "cache",
+			      ""); /* The first attempt may have failed for it. */
+	}
 	if (run->typed->n_operand > 1) {
 		json_list(repository->job, "volumes");
 	}
@@ -158,7 +165,8 @@ static int rotate(struct backup_run *run, struct json_object *report)
 		if (backup_is_good(backup) && --wanted == 0) {
 			kept_from = repository_chain_start(repository, backup);
 		}
-		if (number >= kept_from) {
+		/* A directory without a valid description may be somebody else's. */
+		if (number >= kept_from || fact_is(backup, "type", "unknown")) {
 			continue;
 		}
 		exit_code = run->is_dry ? 0 : repository_remove(repository, number);
@@ -281,6 +289,9 @@ static void volume_describe(const struct backup_run *run, struct json_object *vo
 		run->reply->group[0]->vol[record_index(config, RECORD_VOL, origin->rid)]->mirrors);
 	json_add_bool(volume, "exclusive", origin->exclusive);
 	json_add_bool(volume, "block", origin->block);
+	json_add_text(volume, "user", origin->user);
+	json_add_text(volume, "group", origin->group);
+	json_add_number(volume, "mode", origin->mode);
 }
 
 /* V139: one command takes all of them. */
@@ -469,7 +480,7 @@ static int backup_write(struct backup_run *run, struct json_object *backup,
 			const struct json_object *base)
 {
 	struct repository *repository = &run->repository;
-	int exit_code = repository_begin(repository) ?: repository_save_job(repository) ?: snapshots_remove(run, base);
+	int exit_code = repository_begin(repository) ?: (run->is_new_job ? repository_save_job(repository) : 0) ?: snapshots_remove(run, base);
 
 	if (exit_code != 0) {
 		return exit_code;
@@ -483,7 +494,8 @@ static int backup_write(struct backup_run *run, struct json_object *backup,
 		(void)repository_discard(repository);
 	}
 	(void)snapshots_remove(run, exit_code == 0 ? backup : base);
-	return exit_code;
+	/* A setting with which the backup has failed must not stop the next ones. */
+	return exit_code ?: repository_save_job(repository);
 }
 
 static void backup_tell(const struct backup_run *run, struct json_object *backup)
@@ -510,7 +522,7 @@ static const char *reason_to_skip(const struct backup_run *run, int64_t age_h)
 {
 	const struct json_object *last = repository_newest(&run->repository);
 	const int64_t passed_s = (int64_t)(clock_wall_ms() / 1000) - fact_number(last, "time_s");
-	const char *reason = "this node has not imported the disk group";
+	const char *reason = "this node has not activated the disk group";
 	Vx__Reply *groups = NULL;
 
 	if (backup_is_good(last) && age_h > 0 && passed_s > -HOUR_S && passed_s < age_h * HOUR_S) {
@@ -522,8 +534,10 @@ static const char *reason_to_skip(const struct backup_run *run, int64_t age_h)
 	for (size_t i = 0; groups != NULL && i < groups->n_group; i++) {
 		const Vx__Config *config = groups->group[i]->config;
 
-		reason =
-			config == NULL || strcmp(config->dg->name, run->group) == 0 ? NULL : reason;
+		if (config == NULL || (strcmp(config->dg->name, run->group) == 0 &&
+				       groups->group[i]->activation != VX__ACTIVATION__ACT_OFF)) {
+			reason = NULL;
+		}
 	}
 	proto_free(groups);
 	return reason;

@@ -73,6 +73,15 @@ static int target_make(const struct backup_run *run, const struct json_object *v
 	words_add(&words, "%" PRId64, fact_number(volume, "size_bytes") / VX_SECTOR);
 	words_add(&words, "exclusive=%s", fact_flag(volume, "exclusive") ? "on" : "off");
 	words_add(&words, "block=%s", fact_flag(volume, "block") ? "on" : "off");
+	if (!fact_is(volume, "user", "")) {
+		words_add(&words, "user=%s", fact_text(volume, "user"));
+	}
+	if (!fact_is(volume, "group", "")) {
+		words_add(&words, "group=%s", fact_text(volume, "group"));
+	}
+	if (fact_number(volume, "mode") != 0) {
+		words_add(&words, "mode=%04" PRIo64, (uint64_t)fact_number(volume, "mode"));
+	}
 	if (fact_number(volume, "mirrors") > 1) {
 		words_add(&words, "layout=mirror");
 		words_add(&words, "logtype=drl");

@@ -76,7 +76,9 @@ int backup_query(struct backup_run *run)
 	}
 	proto_free(run->reply);
 	run->reply = reply;
-	return 0;
+	return reply->group[0]->activation != VX__ACTIVATION__ACT_OFF
+		       ? 0
+		       : complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NOT_ACTIVE, run->group);
 }
 
 const Vx__Config *backup_config(const struct backup_run *run)

@@ -15,6 +15,7 @@ struct backup_run {
 	const Vx__Request *typed;
 	bool is_dry, is_json;
 	struct repository repository;
+	bool is_new_job; /* Its id must be on disk before a snapshot has it in its name. */
 	char group[VX_NAME_MAX + 1];
 	Vx__Reply *reply; /* the last one of backup_query() */
 	struct repository_path image;

@@ -13,8 +13,8 @@
 #include "base/facts.h"
 
 #define REPOSITORY_FORMAT 1
-#define REPOSITORY_BACKUP "%06" PRId64 /* the directory of a backup */
-#define REPOSITORY_PARTIAL "partial"   /* the directory of a backup that is being made or removed */
+#define REPOSITORY_BACKUP "%06" PRId64	      /* the directory of a backup */
+#define REPOSITORY_PARTIAL "vxbackup.partial" /* a backup that is being made or removed */
 
 enum repository_use { REPOSITORY_LOOK, REPOSITORY_READ, REPOSITORY_WRITE };
 

@@ -190,8 +190,8 @@ static int vxbackup_main(const struct tool_io *io, const struct command *command
 		   *unknown = verb_unknown_flag(command_verb(command), run.typed);
 
 	if (unknown != NULL) {
-		return complain(io->err, BACKUP_TOOL, SAY_OPTION_NOT_HERE, run.typed->verb,
-				"option (-o) with that word");
+		return complain(io->err, BACKUP_TOOL, SAY_IMAGE_WORD, unknown + strlen("o:"),
+				run.typed->verb);
 	}
 	umask(077); /* The images hold the data of the volumes. */
 

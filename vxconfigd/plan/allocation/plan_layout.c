@@ -151,7 +151,7 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 	if (layout->mirrors < 2 && type == NULL && work->attrs.nlog.text == NULL) {
 		drl = false; /* As in VxVM, layout=log asks for a log only if there are mirrors. */
 	}
-	if (drl && layout->mirrors < 2) {
+	if (drl && layout->mirrors < 2 && (type == NULL || strcmp(type, "dco") != 0)) {
 		return plan_attr_bad(work, type != NULL ? &work->attrs.logtype : &work->attrs.nlog,
 				     "a log serves mirrored volumes only (layout=mirror)");
 	}

@@ -153,7 +153,7 @@ class Volume:
         if more > 0 and present["logs"] == 0 and present["mirrors"] == 1:
             self.add_log()
         if more < 0 and self.may_shrink("more mirrors"):
-            self.change("vxassist", "remove", "mirror", self.name, f"nmirror={-more}")
+            self.change("vxassist", "remove", "mirror", self.name, f"nmirror={self.wanted['mirrors']}")  # So many stay.
 
     def add_log(self) -> None:
         now = self.find()

@@ -58,6 +58,7 @@ also 'vxassist -g dg1 -o allplexes snapback sib-snap' 'no_record sib-snap; recor
 given 'vxassist -g dg1 make sib2 4m disk01'
 also 'vxsnap -g dg1 prepare sib2 drl=off fastresync=on ndcomirs=1 logdisk=disk04' 'record "^sd disk04-.. sib2-02 "'
 also 'vxsnap -g dg1 -b unprepare sib2' 'noticed -b; no_record "^pl sib2-02"'
-also 'vxassist -g dg1 addlog sib2 logtype=dco drl=off logdisk=disk03' 'record "^sd disk03-.. sib2-02 "'
+given 'vxassist -g dg1 make sib3 4m layout=mirror,nolog disk01 disk02'
+also 'vxassist -g dg1 addlog sib3 logtype=dco drl=off logdisk=disk03' 'record "^sd disk03-.. sib3-03 "'
 also_refused 'vxtune volpagemod_max_memsz 65536' 'vxha.conf'
 also_refused 'vxtrace -g dg1 -o dev sib' 'vxstat -t'

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 ---
 - name: Configure the cluster
-  when: vxha_manage_resources and inventory_hostname == ansible_play_batch[0]
+  when: vxha_manage_resources | bool and inventory_hostname == ansible_play_batch[0]
   block:
     - name: Wait for Pacemaker
       ansible.builtin.command: crmadmin --dc_lookup --timeout 10000
@@ -78,7 +78,7 @@
       loop: "{{ vxha_groups }}"
       loop_control:
         label: "{{ item.name }}"
-      when: vxha_manage_resources
+      when: vxha_manage_resources | bool
 
 - name: List the mount points
   ansible.builtin.command: findmnt --list --noheadings --output TARGET
@@ -131,4 +131,6 @@
   loop: "{{ vxha_volumes | selectattr('mount', 'defined') | list }}"
   loop_control:
     label: "{{ item.group }}/{{ item.name }}"
-  when: vxha_manage_resources and inventory_hostname == ansible_play_batch[0] and item.state | default("present") == "present"
+  when:
+    - vxha_manage_resources | bool and inventory_hostname == ansible_play_batch[0]
+    - item.state | default("present") == "present"
