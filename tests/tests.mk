@@ -140,8 +140,9 @@ check-ansible: ## run the playbooks of the Ansible collection against two nodes
 bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
 
-bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, and applications on slow disks
+bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, applications and backups
 	$(Q)for part in large log group instant disks application; do tests/bench/bench --only $$part || exit; done
+	$(Q)tests/bench/backup
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control

@@ -15,7 +15,7 @@ cluster_state() {
 	local node state
 
 	state=$(for node in $(lab_power list); do
-		[[ $node == [a-z]*=on* ]] || continue
+		[[ $node =~ ^a?[a-z]=on ]] || continue
 		lab run "${node%=*}" "$TEST_DIR/lib/node-idle" "$IODCTL" 2>&1 || echo "busy: node ${node%=*}"
 	done)
 	echo "$state"

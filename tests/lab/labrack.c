@@ -82,13 +82,13 @@ static void rack_set_up(char **argv)
 static void __attribute__((noreturn)) rack_main(char **argv, int lock_fd, int ready_fd)
 {
 	char path[PATH_SIZE], lock_text[16], ready_text[16];
-	char *args[32] = { path, lock_text, ready_text, argv[2], argv[3] };
+	char *args[48] = { path, lock_text, ready_text, argv[2], argv[3] };
 	int i;
 
 	if (mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 || sethostname("rack", 4)) {
 		die("namespaces");
 	}
-	for (i = 4; argv[i] && i < 30; i++) {
+	for (i = 4; argv[i] && i < 46; i++) {
 		args[i + 1] = argv[i];
 	}
 	snprintf(path, sizeof(path), "%s/labpower", argv[3]);

@@ -85,3 +85,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="VxhaTaskStalled",volume="stalled"}', value: 1}
           - {labels: '{alertname="VxhaDiskSlow",disk="slow"}', value: 1}
+
+  - name: Only a backup that is not renewed raises an alert, and a volume without backups does not.
+    interval: 1m
+    input_series:
+      - {series: 'vxha_volume_backup_timestamp_seconds{group="g",volume="old"}', values: 60x2900}
+      - {series: 'vxha_volume_backup_timestamp_seconds{group="g",volume="renewed"}', values: 60+60x2900}
+      - {series: 'vxha_volume_backup_timestamp_seconds{group="g",volume="none"}', values: 0x2900}
+    promql_expr_test:
+      - {expr: 'ALERTS', eval_time: 47h, exp_samples: []}
+      - expr: count by (alertname, volume) (ALERTS{alertstate="firing"})
+        eval_time: 2890m
+        exp_samples:
+          - {labels: '{alertname="VxhaBackupOld",volume="old"}', value: 1}

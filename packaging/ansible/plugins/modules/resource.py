@@ -12,8 +12,10 @@ DOCUMENTATION = """
 module: resource
 short_description: Adds a resource to Pacemaker, with its constraints, in one change
 description:
-  - Run it on one node. The operations get the time-outs that their agents advise. The module waits until the resource has started.
-  - It never changes or removes a resource, because that could restart an application. It fails if one exists with other parameters.
+  - Run it on one node. The operations get the time-outs that their agents advise.
+  - The module waits until the resource has started.
+  - It never changes or removes a resource, because that could restart an application.
+  - It fails if the resource exists with other parameters.
 author: vxha maintainers
 options:
   id:

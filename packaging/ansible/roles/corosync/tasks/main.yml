@@ -2,11 +2,12 @@
 ---
 # Debian starts a cluster of one node when it installs Corosync. That counts as none while it has no resource.
 - name: Find out whether the node is in a cluster
-  ansible.builtin.shell: | # noqa: risky-shell-pipe
+  ansible.builtin.shell: |
     conf=/etc/corosync/corosync.conf
     if [ -e $conf ] && ! { grep -q 'cluster_name: debian$' $conf && grep -q 'ring0_addr: 127.0.0.1$' $conf; } ||
         grep -qs '<primitive' /var/lib/pacemaker/cib/cib.xml; then
-      cat $conf 2>/dev/null | sha1sum | cut -c 1-40
+      sum=$(sha1sum <$conf) || sum=none
+      echo "${sum%% *}"
     fi
   register: vxha_corosync_sum
   changed_when: false
