@@ -40,8 +40,8 @@ check "deb_prerm succeeds without daemons" deb_prerm || status=1
 check "rpm_preun succeeds without daemons" rpm_preun || status=1
 for file in $(grep -l '^\[Install\]' packaging/systemd/*); do
 	unit=${file##*/}
-	ln -s "/usr/lib/systemd/system/$unit" "$wants"
-	check "deb: $unit is stopped" grep -E "^stop .*\b$unit" "$work/calls" || status=1
+	ln -s "/usr/lib/systemd/system/$unit" "$wants/${unit/@/@instance}"
+	check "deb: $unit is stopped" grep -E "^stop .*\b${unit/@/@[*]}" "$work/calls" || status=1
 	check "rpm: $unit is disabled" grep -E "^disable .*\b$unit" "$work/calls" || status=1
 done
 check "the purge succeeds" env DPKG_ROOT="$work/root" sh packaging/debian/postrm purge || status=1
