@@ -74,7 +74,7 @@ await() {
 
 test_cleanup() {
 	local pid
-	for pid in $(jobs -p); do
+	for pid in $(jobs -pr); do
 		kill "$pid" 2>/dev/null
 	done
 	rm -rf "$WORK"

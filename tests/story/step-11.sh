@@ -20,10 +20,6 @@ is_rebuilt_without() {	# is_rebuilt_without DISK
 		on b vxinfo -g "$GROUP" -r "$VOLUME" | tee /dev/stderr | grep -q " full "
 }
 
-writes_survived() {
-	writers_acked && stamps_good b
-}
-
 story_11() {
 	local master pulled
 	story_need volume
@@ -37,14 +33,16 @@ story_11() {
 	typed a "vxedit -g $GROUP set spare=on d4"
 	pulled=$(disks_of_volume | head -n 1)
 	writers_start
+	await 30 "all six writers have acknowledged writes" writers_acked
 	say "All nodes write, and disk $pulled is pulled. From here on nobody types a command that changes anything."
 	cable_everywhere disk-fail "$pulled"
 	await 30 "the volume is reported as degraded" on b grep "vol=$VOLUME redundancy=degraded" /var/log/vxha/vxconfigd.log
 	typed b "vxinfo -g $GROUP -r"
 	await 90 "the volume is fully redundant again, on the spare" is_rebuilt_without "$pulled"
 	typed b "vxprint -g $GROUP -ht $VOLUME"
+	await 15 "all writers make progress" writers_grow a b c
 	writers_stop a b c
-	prove "no acknowledged write is missing" writes_survived
+	prove "no acknowledged write is missing" stamps_good b
 	prove "both plexes are equal, byte by byte, on the disks" plexes_equal
 	cable_everywhere disk-heal "$pulled"
 }

@@ -97,7 +97,7 @@ succeeded() {	# succeeded JOB FILE: the file has the job's output
 # A frozen file system would outlive the lab.
 test_cleanup() {
 	[ -z "${STALLED:-}" ] || on b timeout 5 fsfreeze -u /mnt >/dev/null 2>&1
-	kill $(jobs -p) 2>/dev/null
+	kill $(jobs -pr) 2>/dev/null
 	rm -rf "$WORK"
 }
 

@@ -13,6 +13,9 @@ broken never-relocated vxconfigd \
 fault never-relocated 11 'the volume is fully redundant again, on the spare' \
 	use a,b,c never-relocated
 
+fault hung-vxiod-11 11 'all writers make progress' \
+	hung_vxiod
+
 fault writes-dropped-11 11 'no acknowledged write is missing' \
 	use last writes-dropped
 

@@ -78,7 +78,7 @@ sync_without_end() {
 
 # ---- the step ----
 
-for step in 5 6 7 9; do
+for step in 5 6 7 9 11; do
 	fault read-only-node-$step $step 'all six writers have acknowledged writes' \
 		read_only_node
 done
