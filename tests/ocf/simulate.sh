@@ -19,6 +19,7 @@ fi
 examples=$tree/crm-examples
 cib=$work/cib.xml
 export HOME="$work" CIB_file="$cib"
+[ ! -x /usr/sbin/pcs ] || PATH=$tree/tests/lab/prefork:$PATH
 
 # Copies, because the work directory is removed at the end.
 install_agents() {

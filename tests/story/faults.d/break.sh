@@ -71,16 +71,16 @@ broken() {
 # Prints what the file is with all changes of this build; 1 when a change does not fit any more.
 broken_text() {	# broken_text NAME FILE
 	local -n changes=BROKEN_${1//-/_}
-	local i text rest
+	local i text
 	text=$(cat "$TREE/$2" && echo .)
 	for ((i = 0; i < ${#changes[@]}; i += 3)); do
 		[ "${changes[i]}" = "$2" ] || continue
-		rest=${text#*"${changes[i + 1]}"}
-		if [ "$rest" = "$text" ] || [ "${rest#*"${changes[i + 1]}"}" != "$rest" ]; then
+		# A regular expression takes linear time, and bash's own patterns do not.
+		if ! [[ $text =~ ^(.*)"${changes[i + 1]}"(.*)$ ]] || [[ ${BASH_REMATCH[1]} == *"${changes[i + 1]}"* ]]; then
 			echo "faults: broken $1: $2 does not have this text just once: ${changes[i + 1]}" >&2
 			return 1
 		fi
-		text=${text/"${changes[i + 1]}"/"${changes[i + 2]}"}
+		text=${BASH_REMATCH[1]}${changes[i + 2]}${BASH_REMATCH[2]}
 	done
 	printf %s "${text%.}"
 }
