@@ -14,7 +14,12 @@ KEY=/etc/vault.key DSK=/dev/vx/dsk/data
 FORMAT="cryptsetup luksFormat -q --pbkdf pbkdf2 --pbkdf-force-iterations 1000 --key-file $KEY"
 
 mounter() {
-	on_first crm_resource --resource vault-fs --locate --quiet | grep .
+	local node
+
+	for node in $NODES; do
+		! on "$node" mountpoint -q /srv/vault || { echo "$node" && return; }
+	done
+	return 1
 }
 
 has_files() {	# has_files NAME COUNT
