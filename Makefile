@@ -36,7 +36,8 @@ PLAIN := build$(if $(SAN),-san)
 B := build$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)$(if $(FAULTS),-faults)
 VARIANT_FLAGS := $(if $(FAULTS),-DVX_FAULTS) $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
 
-PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libprotobuf-c json-c libsystemd blkid libxml-2.0 pacemaker-fencing pacemaker glib-2.0
+PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libprotobuf-c json-c libsystemd blkid libxml-2.0 pacemaker-fencing pacemaker glib-2.0 \
+	gnutls libnbd
 # The headers of libraries are system headers: our warnings are not for them. A program links only what it calls.
 PKG_CFLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(PKGS) 2>/dev/null))
 PKG_LIBS := -Wl,--as-needed $(shell pkg-config --libs $(PKGS) 2>/dev/null)

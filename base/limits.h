@@ -103,6 +103,10 @@
 #define VX_HOLE_BYTES (16 * 1024 * 1024) /* V173: the least length of one hole of a long range, */
 #define VX_HOLE_DOUBLINGS 6		 /* and how often that may double */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
+#define VX_EXPORTS_MAX 64	 /* disks that one node exports; they fit one packet */
+#define VX_SESSION_DEPTH 32	 /* transfers in flight on one connection to an exported disk */
+#define VX_SESSIONS_MAX 4096	 /* connections that one vxiod serves, */
+#define VX_HANDSHAKES_MAX 1024	 /* ... and those that have not proved the key yet */
 #define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the most that one request discards */
 #define VX_DRL_MISSES_MANY 32	 /* writes that wait for a mark within a tick; then marks cover more (V122) */
 #define VX_COPY_SLOTS 16	 /* pieces of VX_IO_BYTES that one I/O thread copies at a time */

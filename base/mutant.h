@@ -269,6 +269,17 @@
 
 /* The same for the simulator of a disk group's life: X(name, what is dropped). */
 #define LIFE_MUTANTS(X) \
+	X(R30_CUT, "a host cuts the connections of a node that has left the ring") \
+	X(R31_VIEW, "a host cuts all connections before a new view begins") \
+	X(R31_SILENT, "a stopping node does not wait for a host that has stopped answering") \
+	X(T29_LEAVER, "a view detaches the plexes of a host that has left, even if it is back") \
+	X(D61_COPIES, "each host has equally many configuration copies") \
+	X(V189_DOUBT, "a write that was sent does not fail before the host has cut its connection") \
+	X(V189_REPLACE, "a new connection is served only after the I/O of the old one has ended") \
+	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
+	X(V192_LOGS, "the logs of a volume lie on the hosts of its mirrors") \
+	X(V193_HOLD, "the log keeps a write for longer than the loss of a node goes unnoticed") \
+	X(V193_WATCH, "the other nodes watch the heartbeats of the master's disks") \
 	X(D39_NEWER, "a disk that went on without the others is not used") \
 	X(D40_REFUSE, "an import that sees both sides is refused") \
 	X(D41_HOLDER, "a clone of a host is another holder of the leases") \

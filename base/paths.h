@@ -21,6 +21,7 @@ int path_conf_file_use(const char *path);
 #define PATH_HOST_ID "hostid" /* in the state folder (T24) */
 #define PATH_SITE "site" /* in the state folder (V155) */
 #define PATH_NBD_SOCKET "nbd.sock"	  /* in the run folder; export names are GROUP/VOLUME */
+#define PATH_REMOTE_SOCKET "remote.sock"  /* in the run folder: vxconfigd reaches the disks of other nodes */
 /* In the device directory, with cID or bID appended: the private nodes of a volume's ublk device. */
 #define PATH_UBLK_NODE ".ublk"
 
@@ -29,6 +30,7 @@ int path_conf_file_use(const char *path);
 #define IPC_IOD "vxha-iod"
 
 #define PATH_COROSYNC_CONF "/etc/corosync/corosync.conf"
+#define PATH_COROSYNC_KEY "/etc/corosync/authkey"
 #define PATH_HOOK_DIR "/etc/vxha/hooks.d"
 #define IPC_CONFIGD "vxha-configd"
 

@@ -206,6 +206,10 @@
 #define VX_HOLE_POLL_MS 5	 /* ... and one that waits for another thread's looks again; divides VX_DISK_SCAN_MS */
 #define VX_DRL_TICK_MS 500	 /* dirty regions are looked at for clearing */
 #define VX_DRL_AGE_TICKS 8	 /* a region without a write for that long is cleared */
+#define VX_LINK_SILENT_MS 5000	 /* V189: a data link without an answer for so long is down */
+#define VX_LINK_RETRY_MS 1000	 /* ... and is tried again at least this often */
+#define VX_HANDSHAKE_MS 3000	 /* ... each message of its handshake arrives within this time */
+#define VX_FSS_HOLD_MS 6000	 /* V193: + S; a write stays in the log, with exported disks. > 4 * VX_HEARTBEAT_MS */
 #define VX_IN_USE_MS 100	 /* after a request of an application resyncs hold back so long */
 #define VX_PROGRESS_MS 2000	 /* vxiod says what a step waits for; less than VX_STEP_STALL_MS */
 #define VX_SIGNATURE_PROBE_MS 2000 /* V102: a new volume is searched for an old signature */

@@ -94,7 +94,8 @@ LIFE_MAINS := cpg/vxclustd.c vxconfigd/vxconfigd.c volio/vxiod.c agent/vxclustad
 LIFE_SRC := $(wildcard tests/lifesim/*.c) tests/sim/runner.c $(LIFE_MAINS) $(call sources_with,LIFE_MUTANT)
 LIFE_WRAP := open close pread pwrite pwritev2 fallocate fdatasync fsync eventfd read write poll usleep sleep clock_gettime getrandom \
 	getpid fork kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_ \
-	close_range udid_of_fd udid_is_global realpath stat fstat statx blkid_do_probe conf_text_read adm_daemons_ask cow_writers_note
+	close_range udid_of_fd udid_is_global realpath stat fstat statx blkid_do_probe conf_text_read adm_daemons_ask cow_writers_note \
+	glob sem_wait sem_post
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<

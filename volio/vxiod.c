@@ -27,6 +27,7 @@
 #include "volio/control/disk_leases.h"
 #include "volio/control/wiring.h"
 #include "volio/front/fronts.h"
+#include "volio/net/network.h"
 #include "volio/os/fs_freeze.h"
 #include "volio/os/users.h"
 #include "volio/volume/iod.h"
@@ -98,6 +99,7 @@ static void iod_on_signal(void *ctx, int number)
 	}
 	log_notice("signal %d: ends", number);
 	iod->stopping = true;
+	network_set_peers(iod->network, NULL);
 	end = calloc(1, sizeof(*end));
 	if (end == NULL) {
 		loop_stop(iod->loop);

@@ -21,6 +21,7 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/group/private.h"
@@ -165,8 +166,15 @@ static void on_peer(void *ctx, uint32_t nodeid, bool up)
 	steps_on_peer(ctx, nodeid, up);
 }
 
+static void on_peers(void *ctx, const Vx__Peers *peers)
+{
+	disk_set_peers(((struct configd *)ctx)->disks, peers);
+	lookout_soon(ctx);
+}
+
 static void on_clust_lost(void *ctx)
 {
+	disk_set_peers(((struct configd *)ctx)->disks, NULL);
 	steps_on_lost(ctx);
 }
 
@@ -177,6 +185,7 @@ static const struct clust_ops configd_clust_ops = {
 	.config = on_config,
 	.command = on_command,
 	.peer = on_peer,
+	.peers = on_peers,
 	.lost = on_clust_lost,
 };
 

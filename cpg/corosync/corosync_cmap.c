@@ -11,6 +11,7 @@
 #include <corosync/cmap.h>
 
 #include "base/errors.h"
+#include "base/paths.h"
 #include "base/timeouts.h"
 
 #define CMAP_PLACES 128 /* numbers in nodelist.node.N that are looked at */
@@ -104,6 +105,31 @@ int corosync_cmap_read(struct cluster_info *out_info, char *out_reason)
 		rc = -VX_E_INVAL;
 	}
 	return rc;
+}
+
+#define KEY_MIN 128 /* Corosync refuses a shorter one. */
+
+size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
+{
+	size_t length = COROSYNC_KEY_MAX;
+	cmap_handle_t handle;
+	char *path = NULL;
+
+	if (cmap_initialize(&handle) != CS_OK) {
+		return 0;
+	}
+	if (cmap_get_string(handle, "totem.keyfile", &path) == CS_OK ||
+	    cmap_get(handle, "totem.key", out_key, &length, NULL) != CS_OK) {
+		FILE *file = fopen(path ?: PATH_COROSYNC_KEY, "re");
+
+		length = file != NULL ? fread(out_key, 1, COROSYNC_KEY_MAX, file) : 0;
+		if (file != NULL) {
+			fclose(file);
+		}
+	}
+	free(path);
+	cmap_finalize(handle);
+	return length >= KEY_MIN ? length : 0;
 }
 
 int cluster_name_check(const char *name, char *out_reason)

@@ -27,6 +27,9 @@ struct cluster_info {
 /* 0; -VX_E_NODAEMON; -VX_E_AGAIN; -VX_E_INVAL with a text in out_reason (VX_REASON_MAX): no node
  * list, more than VX_NODES_MAX nodes, a name that cluster_name_check() refuses. */
 int corosync_cmap_read(struct cluster_info *out_info, char *out_reason);
+#define COROSYNC_KEY_MAX 4096
+/* Reads the key of totem.keyfile, of totem.key, or of the standard file. Returns its length, or 0 if there is none. */
+size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX]);
 /* The name of a cluster says in labels whose a disk is. 0; -VX_E_INVAL: none, or too long, with a text. */
 int cluster_name_check(const char *name, char *out_reason);
 const struct cluster_node *cluster_node_find(const struct cluster_info *info, uint32_t nodeid);

@@ -42,6 +42,15 @@ void view_stop_begin(struct view_core *core, struct view_effects *fx)
 	view_fx(fx, FX_STOP)->token = core->stop_token;
 }
 
+/* R30: the node that has left may have sent more to this node's disks since the last stop. */
+static void view_stop_again(struct view_core *core, const struct view_event *event, struct view_effects *fx)
+{
+	if (event->stops_again && core->stop != STOP_NOT && core->state != VS_OUT && core->state != VS_ABORTING) {
+		core->stop = STOP_NOT;
+		view_stop_begin(core, fx);
+	}
+}
+
 static void view_close(struct view_core *core, struct view_effects *fx)
 {
 	core->open = false;
@@ -102,6 +111,7 @@ static void view_on_confchg(struct view_core *core, const struct view_event *eve
 	core->node_count = event->node_count < VX_NODES_MAX ? event->node_count : VX_NODES_MAX;
 	memcpy(core->node, event->node, core->node_count * sizeof(core->node[0]));
 	core->asked_count = 0;
+	view_stop_again(core, event, fx);
 	view_admit_left(core, event);
 	if (core->busy) {
 		view_watch_begin(core, fx);
@@ -139,6 +149,7 @@ static void view_on_ring(struct view_core *core, const struct view_event *event,
 				    ? event->nodeid_count
 				    : VX_COUNT_OF(core->totem);
 	memcpy(core->totem, event->nodeid, core->totem_count * sizeof(core->totem[0]));
+	view_stop_again(core, event, fx);
 	view_proof_peer(core);
 	view_coord_cancel(core, fx); /* its packets name the old ring */
 	view_unfollow(core);

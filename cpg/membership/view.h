@@ -168,6 +168,7 @@ struct view_event {
 	const struct view_node *node, *left;
 	size_t node_count, left_count;
 	bool ring_changing; /* by a node, not a process: the totem ring follows in a RING event */
+	bool stops_again;   /* also RING. R30: a stop before this event does not count */
 	uint32_t master;    /* SETMASTER: node id */
 	bool unclean;	    /* LEFT: marks stay, recovery is needed (R12) */
 	bool equal;	    /* LEFT: as in view_leaver */

@@ -320,8 +320,9 @@ static void fx_admit(struct node *node, const struct view_effect *effect)
 static void fx_step(struct node *node, const struct view_effect *effect)
 {
 	enum step step = (enum step)effect->u.step;
+	bool uses_iod = step_uses_iod(step) || (step == STEP_ROLE && node->exports.is_in_use); /* R31 */
 	const struct node_ask ask = {
-		(Vx__Step)step, VE_STEPPED, step_uses_iod(step), step_uses_configd(step), "", 0, false,
+		(Vx__Step)step, VE_STEPPED, uses_iod, step_uses_configd(step), "", 0, false,
 	};
 
 	node_fault_step(step);
@@ -649,6 +650,7 @@ void node_destroy(struct node *node)
 	}
 	view_free(node->core);
 	proto_free(node->look);
+	proto_free(node->exports.own);
 	proto_free(node->switch_asked);
 	for (size_t i = 0; i < VX_COUNT_OF(node->asked); i++) {
 		proto_free(node->asked[i]);

@@ -33,7 +33,7 @@ static bool port_is_open(const struct node *node)
 	return view_is_open(node->core) && view_is_stored(node->core);
 }
 
-static void node_cast(struct node *node, Vx__Cpg *msg)
+void node_cast(struct node *node, Vx__Cpg *msg)
 {
 	const struct view *view = view_current(node->core);
 	size_t length;
@@ -293,6 +293,7 @@ void node_client_registered(struct node *node, enum node_client client)
 	registered.fencing = node->fencing;
 	registered.let_go = view_has_let_go(node->core);
 	registered.ring_timing = &timing;
+	registered.has_key = node->exports.has_key;
 	msg.body_case = VX__IPC__BODY_REGISTERED;
 	msg.registered = &registered;
 	node_client_tell(node, client, &msg);
@@ -360,6 +361,7 @@ static void client_up(struct node *node, enum node_client client, struct ipc_pee
 		node->configd_rounds = reg->rounds;
 		node_configd_registered(node);
 	}
+	node_exports_tell(node, client);
 	node_client_registered(node, client);
 	if (port_is_open(node)) {
 		for (int i = 0; i < NODE_PORTS; i++) {
@@ -495,6 +497,8 @@ static void client_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 		port_on_send(node, client, msg->port_send);
 	} else if (msg->body_case == VX__IPC__BODY_PORT_EVENT && client == NODE_CONFIGD) {
 		node->configd_stopped = msg->port_event->clean;
+	} else if (msg->body_case == VX__IPC__BODY_EXPORTS) {
+		node_exports_set_own(node, msg->exports);
 	} else if (msg->body_case == VX__IPC__BODY_RECONF_ASK) {
 		struct view_event event = { .type = VE_RECONF,
 					    .reason = msg->reconf_ask->reason,

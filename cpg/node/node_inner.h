@@ -7,6 +7,7 @@
 #include "agent/pacemaker/pacemaker.h"
 #include "base/process/child.h"
 #include "base/ipc/ipc.h"
+#include "base/ipc/sockets.h"
 #include "base/timeouts.h"
 #include "base/worker.h"
 #include "cpg/corosync/corosync_cfg.h"
@@ -117,6 +118,26 @@ struct node_uncovered {
 	char reason[VX_REASON_MAX];
 };
 
+/* A process of the CPG group. */
+struct node_peer {
+	struct view_node id;
+	uint64_t serial;      /* 0: its node is not in the ring */
+	Vx__Exports *exports; /* NULL: it has announced none */
+};
+
+/* Who is in the ring, and which disks each exports (R30). */
+struct node_exports {
+	Vx__Exports *own; /* as vxconfigd has sent them; NULL: it has not */
+	char address[SOCKET_ADDRESS_SIZE];
+	bool has_key;
+	struct node_peer peer[2 * VX_NODES_MAX];
+	size_t peer_count;
+	uint64_t last_serial;
+	bool has_ring;	 /* Corosync has reported one since the join */
+	bool is_in_use;	 /* The clients have a list that is not empty. */
+	struct loop_timer timer;
+};
+
 struct node {
 	struct loop *loop;
 	const struct conf *conf;
@@ -151,6 +172,7 @@ struct node {
 	struct node_uncovered uncovered;
 	struct pacemaker *pacemaker;
 	struct node_attributes attributes;
+	struct node_exports exports;
 	bool fencing;	    /* is it enabled */
 	bool fencing_asked; /* Pacemaker has not answered yet */
 	enum pacemaker_answer fencing_answer;
@@ -233,6 +255,17 @@ void node_fenced_suspect(struct node *node);
 /* The fencer says that this node was fenced. */
 void node_fenced_confirm(struct node *node);
 
+/* node_exports.c. The first two come before the core's event, and return its stops_again. */
+bool node_exports_on_confchg(struct node *node, const struct view_event *event);
+bool node_exports_on_ring(struct node *node);
+void node_exports_on_packet(struct node *node, uint32_t from, uint32_t pid, const Vx__Exports *exports);
+void node_exports_set_own(struct node *node, const Vx__Exports *exports);
+/* Sends the list to a client that has just registered. */
+void node_exports_tell(struct node *node, enum node_client client);
+void node_exports_check_key(struct node *node);
+/* The node has left the CPG group. */
+void node_exports_reset(struct node *node);
+
 /* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
 void node_shutdown_requested(void *ctx, bool forced);
 
@@ -300,6 +333,8 @@ void node_store_prune(struct node *node);
 int node_client_serve(struct node *node);
 /* All that a client that is there is told goes this way: packets that are kept for it come first (R23). */
 void node_client_tell(struct node *node, enum node_client client, const Vx__Ipc *msg);
+/* Sends a packet to all nodes. */
+void node_cast(struct node *node, Vx__Cpg *msg);
 void node_client_view(struct node *node);
 void node_client_ring_timing(struct node *node);
 void node_client_registered(struct node *node, enum node_client client);

@@ -47,6 +47,8 @@ static void node_on_packet(void *ctx, uint32_t from, uint32_t pid, const void *d
 	if (msg->body_case == VX__CPG__BODY_PORT_STATE ||
 	    msg->body_case == VX__CPG__BODY_PORT_DATA) {
 		node_port_packet(node, msg, from, pid);
+	} else if (msg->body_case == VX__CPG__BODY_EXPORTS) {
+		node_exports_on_packet(node, from, pid, msg->exports);
 	} else if (packet_to_view(msg, from, pid, &packet) != 0) {
 		log_warning("node=%s sent a packet that is refused: %s", node_name(node, from),
 			    vx_strerror(-VX_E_PROTO));
@@ -78,6 +80,7 @@ static void node_on_confchg(void *ctx, const struct view_node *member, size_t me
 	for (size_t i = 0; i < left_count; i++) {
 		log_notice("node=%s left the Corosync process group of vxclustd", node_name(node, left[i].nodeid));
 	}
+	event.stops_again = node_exports_on_confchg(node, &event);
 	node_event(node, &event);
 }
 
@@ -90,6 +93,7 @@ static void node_on_ring(void *ctx, struct view_ring ring, const uint32_t *nodei
 
 	node->ring_count = count < VX_COUNT_OF(node->ring) ? count : VX_COUNT_OF(node->ring);
 	memcpy(node->ring, nodeid, node->ring_count * sizeof(node->ring[0]));
+	event.stops_again = node_exports_on_ring(node);
 	node_event(node, &event);
 }
 
@@ -139,6 +143,7 @@ void node_corosync_close(struct node *node)
 	node->cpg = NULL;
 	node->quorum = NULL;
 	node->timing = NULL;
+	node_exports_reset(node);
 }
 
 /* ---- joining ---- */
@@ -326,6 +331,7 @@ static void node_start_look(struct node *node)
 	};
 
 	if (node_work_of(node, VX__STEP__STEP_LOOK) == NULL) {
+		node_exports_check_key(node);
 		node_client_registered(node, NODE_CONFIGD);
 		node_work_start(node, &ask, 0, NULL);
 	}

@@ -227,6 +227,7 @@ int packet_to_view(const Vx__Cpg *msg, uint32_t from, uint32_t pid, struct view_
 		return 0;
 	case VX__CPG__BODY_PORT_STATE:
 	case VX__CPG__BODY_PORT_DATA:
+	case VX__CPG__BODY_EXPORTS:
 	case VX__CPG__BODY__NOT_SET:
 	case _VX__CPG__BODY__CASE_IS_INT_SIZE:
 		return -VX_E_PROTO;

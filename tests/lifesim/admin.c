@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/san.h"
@@ -91,7 +92,8 @@ static bool group_init(struct host *host, const char *kind, uint64_t wanted)
 		}
 	}
 	model.starts_over = true;
-	if (shell_run(host, "vxdg %s init data%s", kind, disks) != 0) {
+	if (shell_run(host, "vxdg %s%s init data%s", kind, player_has(WITH_LOCAL) ? " -o fss" : "",
+		      disks) != 0) {
 		return false;
 	}
 	sites_set_up(host);
@@ -106,8 +108,7 @@ static void disks_clear(struct host *host)
 	}
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		shell_run(host, "vxdisk clearimport %s", san.disk[i].name);
-		shell_run(host, "vxdisk -f setup %s privlen=%d", san.disk[i].name,
-			  DISK_PRIVATE_SECTORS);
+		(void)local_set_up(host, &san.disk[i], "-f ");
 	}
 }
 
@@ -226,7 +227,7 @@ static void split_check_refusal(struct host *host)
 static void group_bring_up(void)
 {
 	const char *kind =
-		random_chance(FOR_CHOICES, player_has(WITH_SHARED) ? 90 : 10) ? "-s" : "";
+		random_chance(FOR_CHOICES, player_has(WITH_SHARED) ? 90 : 10) || player_has(WITH_LOCAL) ? "-s" : "";
 	struct host *host = host_any(FOR_CHOICES);
 
 	if (host == NULL) {

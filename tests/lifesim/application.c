@@ -103,6 +103,7 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 				.since_us = since_us,
 				.stamp = stamp,
 				.cached_us = world.now_us,
+				.writer = world.running->host,
 				.flushed_stamp = block->known && block->cached_us == 0 &&
 								 block->maybe_count == 1
 							 ? block->stamp

@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/format/sector_ranges.h"
 #include "tests/lifesim/faults.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/tally.h"
@@ -318,7 +319,7 @@ static bool block_check(const struct model_volume *volume, uint32_t index, const
 		const bool is_right = bytes != NULL && model_allows_block(volume, index, bytes);
 
 		is_held |= is_right;
-		if (evaluates(MIRROR, bytes != NULL && plex_has_all_writes(vol, plex)) &&
+		if (evaluates(MIRROR, bytes != NULL && plex_has_all_writes(vol, plex) && !local_awaits_view(bytes)) &&
 		    !is_right) {
 			char what[64];
 

@@ -352,3 +352,17 @@ void corosync_cfg_destroy(struct corosync_cfg *cfg)
 {
 	(void)cfg;
 }
+
+int corosync_cfg_address(const struct corosync_cfg *cfg, uint32_t nodeid, int link,
+			 char *out_address, size_t size)
+{
+	(void)cfg, (void)link;
+	snprintf(out_address, size, "192.0.2.%u", nodeid);
+	return 0;
+}
+
+size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
+{
+	memset(out_key, 'k', 256);
+	return 256;
+}

@@ -123,7 +123,11 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		emit(draft, "interrupt");
 		break;
 	case FAULT_path:
-		emit(draft, "path hosts=%s disks=%s for=%ums", host, disk, draft->for_ms);
+		if (draft->disk->host != NULL && draft->disk->host != draft->host) {
+			emit(draft, "link hosts=%s for=%ums", host, draft->for_ms);
+		} else {
+			emit(draft, "path hosts=%s disks=%s for=%ums", host, disk, draft->for_ms);
+		}
 		break;
 	case FAULT_disk:
 		emit(draft, "disk disks=%s for=%ums", disk, draft->for_ms);
@@ -185,6 +189,7 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 	case FAULT_decay:
 	case FAULT_rollback:
 	case FAULT_caches:
+	case FAULT_link:
 	case FAULT_KIND_COUNT:
 		break;
 	}

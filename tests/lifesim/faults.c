@@ -11,6 +11,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/journal.h"
 #include "tests/lifesim/model.h"
+#include "tests/lifesim/network.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/sites.h"
@@ -26,7 +27,7 @@ struct effect {
 	LIST_ENTRY(effect) link;
 	enum fault_kind kind;
 	struct host *host;     /* NULL: the disk refuses writes */
-	struct san_disk *disk; /* NULL: the host is off */
+	struct san_disk *disk; /* NULL: the host is off, or its data link is cut */
 	bool is_timed, has_ended;
 };
 
@@ -77,7 +78,11 @@ static void effect_switch(const struct effect *effect, bool on)
 	const int change = on ? 1 : -1;
 
 	faults.changed_us = last_us[effect->kind] = world.now_us;
-	if (disk == NULL) {
+	if (effect->kind == FAULT_link) {
+		assert(host != NULL);
+		world_trace("FAULT %s %s its data link", host->node, on ? "loses" : "regains");
+		network_cut(host, on);
+	} else if (disk == NULL) {
 		assert(host != NULL);
 		world_trace("FAULT %s %s its power", host->node, on ? "loses" : "regains");
 		host->power_cuts += change;
@@ -240,7 +245,7 @@ static void sites_cut(uint64_t alone_us)
 
 /* ---- faults of one host ---- */
 
-static void fault_crash(const struct step *step, struct host *host)
+static void fault_of_host(const struct step *step, struct host *host)
 {
 	effect_begin(step->kind, host, NULL, step->for_us);
 }
@@ -361,7 +366,7 @@ static void fault_caches(void)
 		write_cache_lose(&san.disk[i]);
 	}
 	for (size_t i = 0; i < model.count; i++) {
-		model_lose_unflushed(model.volume[i]);
+		model_lose_unflushed(model.volume[i], NULL);
 	}
 	sites_lose_unflushed();
 }
@@ -372,8 +377,9 @@ static const struct {
 	void (*of_host)(const struct step *step, struct host *host);
 	void (*of_disk)(const struct step *step, struct san_disk *disk);
 } handlers[FAULT_KIND_COUNT] = {
-	[FAULT_crash] = { .of_host = fault_crash },
-	[FAULT_blackout] = { .of_host = fault_crash },
+	[FAULT_crash] = { .of_host = fault_of_host },
+	[FAULT_blackout] = { .of_host = fault_of_host },
+	[FAULT_link] = { .of_host = fault_of_host },
 	[FAULT_daemon] = { .of_host = fault_daemon },
 	[FAULT_clock] = { .of_host = fault_clock },
 	[FAULT_rename] = { .of_host = fault_rename },

@@ -43,7 +43,8 @@
 	X(nospace, "disks", true, "a disk refuses all writes for lack of space") \
 	X(decay, "disks offset", false, "a byte changes without a write") \
 	X(rollback, "disks", false, "a disk returns to the content that save-disk has kept") \
-	X(caches, "", false, "the disks lose their write caches, if all hosts are off")
+	X(caches, "", false, "the disks lose their write caches, if all hosts are off") \
+	X(link, "hosts", true, "the data link of a host is cut, and Corosync's is not")
 
 #define FAULT_KIND_WORD(name, ...) #name " "
 #define FAULT_WORDS FAULT_KINDS(FAULT_KIND_WORD)

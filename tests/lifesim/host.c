@@ -11,6 +11,8 @@
 #include "base/proto.h"
 #include "tests/lifesim/cluster.h"
 #include "tests/lifesim/ipc.h"
+#include "tests/lifesim/local.h"
+#include "tests/lifesim/network.h"
 #include "tests/lifesim/san.h"
 
 #define JOIN_TIMEOUT_MS 60000
@@ -23,9 +25,11 @@ static void host_on_process_end(struct process *process)
 	}
 	daemon_on_end(process);
 	ipc_drop(process);
+	network_drop(process);
 	san_drop(process);
 	corosync_drop(process);
 	if (strcmp(process->name, "vxiod") == 0) {
+		local_on_loss(process->host);
 		while (process_find(process->host, "application") != NULL) {
 			process_kill(process_find(process->host, "application"));
 		}
@@ -154,6 +158,7 @@ void host_crash(struct host *host, uint64_t off_us)
 	while (host_first_process(host) != NULL) {
 		process_kill(host_first_process(host));
 	}
+	local_on_loss(host);
 	corosync_on_power(host);
 	fencer_begin(host);
 	world_later(off_us, NULL, host_boot_when_fenced, host);

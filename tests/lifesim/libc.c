@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <semaphore.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -123,6 +124,26 @@ WRAP(ssize_t, write, int fd, const void *data, size_t length)
 	}
 	eventfd_signal(fd);
 	return (ssize_t)length;
+}
+
+/* ---- a worker of vxiod waits for a remote disk; the semaphore's memory holds the thread ---- */
+
+WRAP(int, sem_wait, sem_t *semaphore)
+{
+	struct thread *thread = thread_self();
+
+	memcpy(semaphore, (void *)&thread, sizeof(struct thread *));
+	thread_wait(FOREVER);
+	return 0;
+}
+
+WRAP(int, sem_post, sem_t *semaphore)
+{
+	struct thread *thread = NULL;
+
+	memcpy((void *)&thread, semaphore, sizeof(struct thread *));
+	thread_wake(thread);
+	return 0;
 }
 
 /* ---- time and chance ---- */

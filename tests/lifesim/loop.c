@@ -8,6 +8,7 @@
 
 #include "base/proto.h"
 #include "base/worker.h"
+#include "tests/lifesim/network.h"
 #include "tests/lifesim/world.h"
 
 #define WALL_START_MS UINT64_C(1800000000000)
@@ -142,7 +143,9 @@ int loop_fd_add(struct loop *loop, int fd, int events, void (*fn)(void *ctx, int
 		void *ctx)
 {
 	(void)loop, (void)events;
-	if (fd >= EVENTFD_FIRST) {
+	if (fd >= SOCKET_FIRST) {
+		network_watch(fd, fn, ctx);
+	} else if (fd >= EVENTFD_FIRST) {
 		struct watch *watch = world_alloc(sizeof(*watch));
 
 		*watch = (struct watch){ fn, ctx };
@@ -153,7 +156,10 @@ int loop_fd_add(struct loop *loop, int fd, int events, void (*fn)(void *ctx, int
 
 int loop_fd_del(struct loop *loop, int fd)
 {
-	(void)loop, (void)fd;
+	(void)loop;
+	if (fd >= SOCKET_FIRST) {
+		network_watch(fd, NULL, NULL);
+	}
 	return 0;
 }
 

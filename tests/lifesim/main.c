@@ -194,6 +194,7 @@ static bool option_take(int letter, const char *value)
 	options.story.features |= letter == 'o' ? WITH_MOVES : 0;
 	options.story.features |= letter == 'Y' ? WITH_RELAYOUT : 0;
 	options.story.features |= letter == 'S' ? WITH_SITES : 0;
+	options.story.features |= letter == 'L' ? WITH_LOCAL | WITH_SHARED : 0;
 	options.keeps_going |= letter == 'g';
 	options.needs_coverage |= letter == 'c';
 	options.checks_mutants |= letter == 'M';
@@ -213,7 +214,7 @@ static const struct option longs[] = {
 	{ "sites", no_argument, NULL, 'S' },	     { "verbs", no_argument, NULL, 'v' },
 	{ "help", no_argument, NULL, 'h' },	     { "mutants", no_argument, NULL, 'M' },
 	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
-	{ "counts", required_argument, NULL, 'C' },  { NULL, 0, NULL, 0 },
+	{ "counts", required_argument, NULL, 'C' }, { "local", no_argument, NULL, 'L' },  { NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)

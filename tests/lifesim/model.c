@@ -118,9 +118,12 @@ void model_flush(struct model_volume *volume, uint64_t began_us)
 	}
 }
 
-void model_lose_unflushed(struct model_volume *volume)
+void model_lose_unflushed(struct model_volume *volume, const struct host *writer)
 {
 	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
+		if (writer != NULL && at->writer != writer) {
+			continue;
+		}
 		evaluates(FLUSH, at->known && at->cached_us == 0);
 		if (at->cached_us != 0 && at->flushed_stamp != 0 &&
 		    at->maybe_count < MODEL_MAYBE_MAX) {

@@ -23,6 +23,7 @@ struct model_block {
 	uint32_t maybe[MODEL_MAYBE_MAX]; /* of later writes, which have failed or are in progress */
 	uint64_t
 		cached_us; /* The last write was acknowledged then, and is not flushed; 0: it is. */
+	const struct host *writer; /* of that write */
 	uint32_t flushed_stamp; /* the only other write that a lost cache may leave; 0: not known */
 	const struct process *user; /* It reads or writes the block now, if it is alive. */
 };
@@ -75,8 +76,9 @@ uint32_t model_stamp(struct model_volume *volume, bool is_zero);
 bool model_stamps_are_equal(uint32_t first, uint32_t second);
 /* A flush that began at that time has succeeded. */
 void model_flush(struct model_volume *volume, uint64_t began_us);
-/* The disks have lost their caches, so each write that was not flushed may be undone. */
-void model_lose_unflushed(struct model_volume *volume);
+/* The disks have lost their caches, so each write that was not flushed may be undone.
+ * With a writer, that holds only for its writes. */
+void model_lose_unflushed(struct model_volume *volume, const struct host *writer);
 /* The host has read the label of a disk with this history. */
 void model_on_history(const struct host *host, uint64_t id);
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block);

@@ -6,6 +6,7 @@
 
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/journal.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/san.h"
 
 #define RUN_LIMIT_US (6000 * SECONDS)
@@ -101,10 +102,12 @@ static void cluster_set_up(void)
 		}
 	}
 	for (unsigned int i = 0; i < san.disk_count; i++) {
-		if (shell_run(&world.host[0], "vxdisk setup %s privlen=%d", san.disk[i].name,
-			      DISK_PRIVATE_SECTORS) != 0) {
+		if (!local_set_up(&world.host[0], &san.disk[i], "")) {
 			world_fail("SETUP vxdisk setup has failed");
 		}
+	}
+	if (player_has(WITH_LOCAL)) {
+		thread_sleep(100 * MS); /* The other nodes hear of the last export. */
 	}
 }
 
@@ -138,6 +141,9 @@ void player_run(struct script *script, void (*draw)(void), void (*record)(const 
 	world.hands_over_early = (head->features & WITH_HANDOVERS) != 0;
 	world.ring_stall_ms = (uint32_t)head->ring_stall_ms;
 	hosts_create((unsigned int)head->hosts, head->conf);
+	if (player_has(WITH_LOCAL)) {
+		local_assign_disks();
+	}
 	for (size_t i = 0; i < script->step_count; i++) {
 		if (script->step[i]->play == expect_play_log) {
 			journal_start();

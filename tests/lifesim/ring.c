@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "base/ipc/sockets.h"
+#include "tests/lifesim/network.h"
 #include "tests/lifesim/san.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/lane.h"
@@ -121,6 +123,27 @@ void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int mode, uin
 	(void)mode;
 	ring_transfer(ring, op,
 		      (struct san_io){ SAN_WRITE, fd, NULL, offset, length, .is_durable = false });
+}
+
+/* The kernel may return less even with all, so the caller must cope with that. */
+void ring_receive(struct ring *ring, struct ring_op *op, int fd, void *data, uint32_t length,
+		  int all)
+{
+	(void)all;
+	network_receive(fd, data, length, completion_post, completion_new(ring, op));
+}
+
+/* Now and then only the first part of the message goes out. */
+void ring_send(struct ring *ring, struct ring_op *op, int fd, const struct msghdr *msg)
+{
+	const size_t count = random_chance(FOR_DELAYS, 5) ? 1 : msg->msg_iovlen;
+	int error = 0, length = 0;
+
+	for (size_t i = 0; i < count && error == 0; i++) {
+		error = socket_send(fd, msg->msg_iov[i].iov_base, msg->msg_iov[i].iov_len);
+		length += (int)msg->msg_iov[i].iov_len;
+	}
+	completion_post(completion_new(ring, op), error ?: length);
 }
 
 static void ring_on_timeout(void *ctx)

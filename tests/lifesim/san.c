@@ -94,7 +94,11 @@ struct san_disk *san_disk_with_id(const char *diskid)
 
 bool san_is_reachable(const struct san_disk *disk, const struct host *host)
 {
-	return disk != NULL && !disk->dead && disk->path[host->index].cuts == 0;
+	const struct host *server = disk != NULL && disk->host != NULL ? disk->host : host;
+
+	return disk != NULL && !disk->dead && disk->path[server->index].cuts == 0 &&
+	       (server == host ||
+		(server->up && !server->stays_out && server->link_cuts + host->link_cuts == 0));
 }
 
 bool san_is_shared(const struct san_disk *disk)
@@ -270,7 +274,8 @@ static void transfer_arrive(void *ctx)
 		world_later(1, process, transfer_complete, transfer);
 		return;
 	}
-	if (transfer->io.op == SAN_WRITE && world.now_us < process->ended_us + LATE_LANDING_US) {
+	if (transfer->io.op == SAN_WRITE && world.now_us < process->ended_us + LATE_LANDING_US &&
+	    (transfer->disk == NULL || transfer->disk->host == NULL || process->host->up)) {
 		transfer->io.length =
 			random_below(FOR_DELAYS, transfer->io.length / VX_BLOCK + 1) * VX_BLOCK;
 		transfer_perform(transfer);

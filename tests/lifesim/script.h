@@ -11,7 +11,7 @@
 #define SCRIPT_ERROR_SIZE 300
 
 /* The bits follow the order of the words. */
-#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored handovers"
+#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored handovers local"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -21,6 +21,7 @@ enum script_feature {
 	WITH_MOVES = 1 << 5,
 	WITH_HOLES_IGNORED = 1 << 6,
 	WITH_HANDOVERS = 1 << 7,
+	WITH_LOCAL = 1 << 8,
 };
 
 #define HOST_WORDS "a b c master slave"

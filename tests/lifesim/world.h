@@ -31,6 +31,7 @@ struct host {
 	unsigned int boots;
 	uint64_t booted_us;
 	unsigned int power_cuts; /* the faults that keep it off */
+	unsigned int link_cuts;	 /* ... and those that cut its data link */
 	int64_t clock_offset_ms;
 	char run_dir[PATH_MAX], state_dir[PATH_MAX];
 };

@@ -120,7 +120,7 @@ uint64_t iodisk_measure(const struct iodisk *disk)
 
 void iodisk_close(struct iodisk *disk)
 {
-	if (disk->fd >= 0) {
+	if (disk->fd >= 0 && disk->remote == NULL) {
 		close(disk->fd);
 	}
 	free(disk);
@@ -148,7 +148,7 @@ static int iodisk_list_write(const struct iodisk_set *set)
 	}
 	LIST_FOREACH(disk, &set->list, link)
 	{
-		if (disk->fd >= 0) {
+		if (disk->fd >= 0 && disk->remote == NULL) {
 			fprintf(file, "%s%s\n", disk->lock_error == 0 ? SETTLE_LOCKED : "", disk->path);
 		}
 	}

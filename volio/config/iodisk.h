@@ -43,12 +43,16 @@ struct iodisk_holes {
 	_Atomic uint32_t doublings; /* of VX_HOLE_BYTES, to the length of one hole */
 };
 
+/* The descriptor of a disk of another node. The kernel knows no such descriptor. */
+#define IODISK_REMOTE_FD INT_MAX
+
 struct iodisk {
 	LIST_ENTRY(iodisk) link;
 	char diskid[64];
 	char path[PATH_MAX];  /* "": absent */
 	char udid[UDID_SIZE]; /* of the open device; "": absent, or unknown */
 	int fd;		      /* -1: absent; the kernel refuses what is sent there */
+	struct iodisk_remote *remote; /* NULL: this node's kernel has the disk (disk_transfer.h) */
 	uint64_t size;	      /* bytes */
 	uint32_t block;	      /* unit of I/O: 512 or more */
 	uint32_t physical_block; /* 0: unknown */

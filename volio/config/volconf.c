@@ -448,6 +448,20 @@ static uint32_t volconf_near(const struct volconf_index *index, const struct vol
 	return near;
 }
 
+/* V190, V191 */
+static void volconf_avoid_remote(struct volconf *conf)
+{
+	uint32_t all = bits_lowest(conf->plexes), own = all;
+
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		own &= conf->disk[i]->remote != NULL ? ~volconf_plexes_on(conf, i) : all;
+	}
+	conf->is_all_remote = own == 0 && all != 0;
+	if (own != 0 && own != all && conf->read_policy != VX__READ_POLICY__READ_ROUND) {
+		conf->near = (conf->near & own) != 0 ? conf->near & own : own;
+	}
+}
+
 /* SELECT prefers the only striped plex, as the original. */
 static void volconf_prefer(struct volconf *conf, const Vx__Vol *vol)
 {
@@ -517,6 +531,7 @@ static int volconf_fill(struct volconf_build *build)
 	}
 	volconf_prefer(conf, vol);
 	conf->near = volconf_near(build->index, conf);
+	volconf_avoid_remote(conf);
 	if (conf->length % conf->block != 0) {
 		return volconf_refuse(build, -VX_E_INVAL,
 				      "length is not a multiple of the disks' blocks", "");
@@ -545,6 +560,7 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->plex = calloc(VX_PLEXES_MAX, sizeof(*conf->plex));
 	conf->log = calloc(VX_PLEXES_MAX, sizeof(*conf->log));
 	snprintf(conf->group, sizeof(conf->group), "%s", index->config->dg->name);
+	conf->is_fss = index->config->dg->fss;
 	snprintf(conf->dgid, sizeof(conf->dgid), "%s", index->config->dg->dgid);
 	snprintf(conf->name, sizeof(conf->name), "%s", vol->name);
 	conf->uses = 1;
@@ -702,7 +718,8 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       memcmp(&a->checksums, &b->checksums, sizeof(a->checksums)) == 0 &&
 	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
-	       a->prefer == b->prefer && a->near == b->near && a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
+	       a->prefer == b->prefer && a->near == b->near && a->is_fss == b->is_fss &&
+	       a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
 	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
 	       a->block_is_fixed == b->block_is_fixed &&
 	       a->layered == b->layered && a->plexes == b->plexes && a->moves_log == b->moves_log &&

@@ -119,7 +119,9 @@ struct volconf {
 	bool block_is_fixed;
 	Vx__ReadPolicy read_policy;
 	uint32_t prefer;	   /* index of the preferred plex */
-	uint32_t near;		   /* V155: the plexes at the site of this node, a bit set */
+	uint32_t near;		   /* V155, V190: the plexes that reads prefer, a bit set */
+	bool is_fss;		   /* its group may have exported disks */
+	bool is_all_remote;	   /* V191: each plex that is read has a disk of another node */
 	struct volconf_plex *plex; /* ACTIVE ones, then those that are being attached */
 	uint32_t plexes;	   /* ACTIVE: are read; the first is the source (V21) */
 	uint32_t written;	   /* with those that are being attached (V31) */

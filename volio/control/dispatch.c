@@ -16,6 +16,7 @@
 #include "volio/control/report.h"
 #include "volio/instant/extents.h"
 #include "volio/link/control.h"
+#include "volio/net/network.h"
 #include "volio/volume/volume.h"
 
 /* A request that waits until the claims that an earlier request dropped are released (V59). */
@@ -236,6 +237,14 @@ static void control_claim_disks(struct iod *iod, uint64_t asker, const Vx__Ipc *
 	gather_end(released, 0, NULL);
 }
 
+static void control_exports(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
+{
+	struct control_devices *reply = control_devices_begin(iod, asker, request);
+
+	network_set_exports(iod->network, request->exports, &reply->gather);
+	gather_end(&reply->gather, 0, NULL);
+}
+
 static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 {
 	if (msg->body_case == VX__IPC__BODY_IOD_CHANGE ||
@@ -266,6 +275,8 @@ static void control_serve(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		control_outage(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_CLAIM_DISKS) {
 		control_claim_disks(iod, asker, msg);
+	} else if (msg->body_case == VX__IPC__BODY_EXPORTS) {
+		control_exports(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_LEASE) {
 		disk_leases_request(iod, asker, msg);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SET) {

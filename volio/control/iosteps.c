@@ -4,6 +4,7 @@
  * shared volumes.
  *
  *   STOP     gate shut; resyncs and windows end; acknowledged when nothing is in flight (V17)
+ *   ROLE     only with exported disks: what other nodes sent before the view has landed, or never will (R31)
  *   RECOVER  the master, or its deputy, folds the maps of leavers that were not clean (V15)
  *   RESUME   recovery maps are read (V18), the gate opens, owned resyncs begin (V25)
  *   LEAVE    waits until nothing is open, then everything is cleaned and removed (V16)
@@ -24,6 +25,7 @@
 #include "volio/control/context.h"
 #include "volio/instant/instant.h"
 #include "volio/link/cluster_own.h"
+#include "volio/net/network.h"
 #include "volio/resync/fold.h"
 #include "volio/volume/op.h"
 #include "volio/resync/sync.h"
@@ -197,6 +199,7 @@ static void stop_begin(struct cluster *cluster)
 
 	cluster->gate_open = false;
 	cluster->live = false;
+	network_stop(cluster->iod->network);
 	each_shared(cluster, stop_volume, &parts->gather);
 	sync_forget(cluster->iod);
 	instants_on_stop(cluster->iod);
@@ -490,6 +493,7 @@ static void abort_begin(struct cluster *cluster)
 	cluster->gate_open = false;
 	loop_timer_cancel(&cluster->grace);
 	cluster_set_view(cluster, NULL);
+	network_stop(cluster->iod->network);
 	ops_abort_shared(cluster->iod);
 	if (cluster->leave == LEAVE_WAITING) {
 		cluster->leave = LEAVE_NONE;
@@ -533,6 +537,7 @@ void steps_lost(struct cluster *cluster)
 	}
 	cluster->gate_open = false;
 	cluster->live = false;
+	network_set_peers(cluster->iod->network, NULL);
 	each_shared(cluster, stop_volume, &parts->gather);
 	sync_forget(cluster->iod);
 	instants_on_stop(cluster->iod);
@@ -551,8 +556,11 @@ void steps_poke(struct cluster *cluster)
 	struct iod *iod = cluster->iod;
 
 	if (cluster->step == VX__STEP__STEP_STOP && cluster->step_waits && iod->shared_jobs == 0 &&
-	    cluster->leave != LEAVE_REMOVING) {
+	    cluster->leave != LEAVE_REMOVING && network_is_drained(iod->network)) {
 		log_info("stopped: nothing is in flight");
+		step_done(cluster, 0, NULL);
+	}
+	if (cluster->step == VX__STEP__STEP_ROLE && network_is_drained(iod->network)) {
 		step_done(cluster, 0, NULL);
 	}
 	if (cluster->step == VX__STEP__STEP_ABORT && cluster->step_waits && iod_is_clean(iod) &&
@@ -593,9 +601,13 @@ void steps_run(struct cluster *cluster, const Vx__StepRun *run)
 		       cluster);
 	if (run->step == VX__STEP__STEP_STOP) {
 		stop_begin(cluster);
+	} else if (run->step == VX__STEP__STEP_ROLE) {
+		network_begin_view(cluster->iod->network);
+		steps_poke(cluster);
 	} else if (run->step == VX__STEP__STEP_RECOVER) {
 		recover_begin(cluster);
 	} else if (run->step == VX__STEP__STEP_RESUME) {
+		network_resume(cluster->iod->network);
 		resume_begin(cluster);
 	} else if (run->step == VX__STEP__STEP_LEAVE) {
 		leave_begin(cluster, run->serial);

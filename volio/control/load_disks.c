@@ -9,12 +9,14 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "volio/control/disk_leases.h"
+#include "volio/net/network.h"
 
 struct load_disk {
 	struct worker_job job;
 	struct load *load;
 	char diskid[64];
 	const char *name, *path; /* of the request; path NULL: this node does not see it */
+	const Vx__DiskPath *given; /* NULL: the request has no path */
 	const char *udid;	 /* of the request; "": not checked */
 	char other_udid[UDID_SIZE]; /* what was found at the path instead; "": nothing */
 	struct iodisk *disk;
@@ -138,6 +140,13 @@ static void load_disk_open(struct load *load, struct load_disk *item)
 			    load->config->dg->name, item->name);
 		return;
 	}
+	if (item->given != NULL && load->config->dg->shared) { /* Only the cluster's rules protect a remote disk. */
+		item->disk = network_open(load->op.iod->network, item->given);
+		item->fresh = item->disk != NULL;
+	}
+	if (item->fresh) {
+		return;
+	}
 	gather_add(&load->part);
 	item->job.run = load_disk_run;
 	item->job.done = load_disk_done;
@@ -160,6 +169,7 @@ void load_open_disks(struct load *load)
 	for (size_t i = 0; i < load->disks; i++) {
 		for (size_t j = 0; j < load->paths; j++) {
 			if (strcmp(load->path[j]->diskid, load->disk[i].diskid) == 0) {
+				load->disk[i].given = load->path[j];
 				load->disk[i].path = load->path[j]->path;
 				load->disk[i].udid = load->path[j]->udid;
 				load->disk[i].no_holes = load->path[j]->no_holes;

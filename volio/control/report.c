@@ -73,9 +73,14 @@ static void report_coverage(Vx__VolInfo *info, const struct volume *volume)
 	if (volume->conf->since == 0 || !volume->maps_ready) {
 		return;
 	}
-	covered_ms = volume->window_ms > covered_ms ? volume->window_ms : covered_ms;
+
+	/* V193: what is recovered after a crash counts as written in the generation that began with it. */
+	const bool ignores_later = volume->conf->is_fss && volume->conf->maps.id != 0 && volume->copied_ms != 0;
+	const uint64_t copied_ms = ignores_later ? volume->copied_ms : volume->window_ms;
+
+	covered_ms = copied_ms > covered_ms ? copied_ms : covered_ms;
 	info->since = volume->conf->maps.id != 0 ? volume->conf->maps.generation : volume->conf->since;
-	info->covered_ms = volume->window_recovers ? 0 : now_ms - covered_ms;
+	info->covered_ms = volume->window_recovers && !ignores_later ? 0 : now_ms - covered_ms;
 	for (size_t i = 0; i < VX_COUNT_OF(volume->losses.entry); i++) {
 		const struct plex_loss *entry = &volume->losses.entry[i];
 

@@ -10,6 +10,7 @@
 #include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
+#include "volio/net/network.h"
 #include "volio/resync/bad_block.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/sync.h"
@@ -31,6 +32,7 @@ static void wiring_on_removing(struct volume *volume)
 
 static void wiring_on_resumed(struct volume *volume)
 {
+	saver_on_resumed(volume);
 	sync_retry(volume);
 	instant_on_resumed(volume);
 }
@@ -48,6 +50,26 @@ static void wiring_on_opens_changed(void *ctx)
 	cluster_poke(iod->cluster);
 }
 
+static void wiring_on_peers(struct iod *iod, const Vx__Peers *peers)
+{
+	network_set_peers(iod->network, iod->stopping ? NULL : peers);
+}
+
+static const Vx__View *wiring_view(void *ctx)
+{
+	return cluster_view(((struct iod *)ctx)->cluster);
+}
+
+static void wiring_send(void *ctx, const Vx__IodMsg *msg)
+{
+	cluster_send(((struct iod *)ctx)->cluster, msg);
+}
+
+static void wiring_on_drained(void *ctx)
+{
+	cluster_poke(((struct iod *)ctx)->cluster);
+}
+
 static const struct cluster_ops cluster_ops = {
 	.step = steps_run,
 	.lost = steps_lost,
@@ -55,6 +77,7 @@ static const struct cluster_ops cluster_ops = {
 	.message = sync_receive,
 	.all_connected = wiring_on_all_connected,
 	.stall_changed = iod_set_stall,
+	.peers = wiring_on_peers,
 	.is_clean = wiring_is_clean,
 };
 
@@ -102,6 +125,7 @@ void wiring_free(struct iod *iod)
 		LIST_REMOVE(group, link);
 		free(group);
 	}
+	network_free(iod->network);
 	instants_free(iod);
 	resyncs_free(iod->resyncs);
 	free(iod->dispatch);
@@ -109,8 +133,18 @@ void wiring_free(struct iod *iod)
 
 int wiring_connect(struct iod *iod)
 {
+	const struct network_env env = { .loop = iod->loop,
+					 .worker = iod->worker,
+					 .lane = iod->lane,
+					 .lane_count = iod->lanes,
+					 .disks = &iod->disks,
+					 .ctx = iod,
+					 .view = wiring_view,
+					 .send = wiring_send,
+					 .drained = wiring_on_drained };
 	int rc = control_create(iod->loop, &control_ops, iod, &iod->control);
 
+	iod->network = network_create(&env);
 	return rc != 0 ? rc : cluster_create(iod->loop, &cluster_ops, iod, &iod->cluster);
 }
 

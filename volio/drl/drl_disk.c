@@ -16,6 +16,7 @@
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/config/disk_error.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/drl/drl_format.h"
 #include "volio/drl/fine_disk.h"
 #include "volio/drl/reshape.h"
@@ -76,7 +77,7 @@ static bool drl_disk_datasync(struct iodisk *disk, int fd)
 {
 	struct disk_retry retry = { 0 };
 
-	while (fdatasync(fd) != 0) {
+	while (disk_fdatasync(disk, fd) != 0) {
 		if (!disk_error_repeat(disk, &retry, -errno)) {
 			return false;
 		}
@@ -94,8 +95,8 @@ bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, voi
 	do {
 		int fd = drl_disk_fd(log, plex, extent.disk, write);
 
-		rc = write ? pwrite(fd, data, extent.length, (off_t)extent.offset)
-			   : pread(fd, data, extent.length, (off_t)extent.offset);
+		rc = write ? disk_pwrite(conf->disk[extent.disk], fd, data, extent.length, extent.offset)
+			   : disk_pread(conf->disk[extent.disk], fd, data, extent.length, extent.offset);
 	} while (rc < 0 && disk_error_repeat(conf->disk[extent.disk], &retry, -errno));
 	if (rc != (ssize_t)size) {
 		log->full |= rc < 0 && errno == ENOSPC ? 1u << plex : 0;

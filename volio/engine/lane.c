@@ -128,7 +128,7 @@ bool lane_is_shallow(const struct lane *lane)
 
 uint32_t lane_lone_legs(const struct lane *lane)
 {
-	return lane->lone_ticks == LANE_LONE_TICKS ? VX_LANE_LEGS - lane->legs_free : 0;
+	return lane->lone_ticks == LANE_LONE_TICKS && !lane->has_streams ? VX_LANE_LEGS - lane->legs_free : 0;
 }
 
 void lane_round(struct lane *lane)

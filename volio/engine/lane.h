@@ -55,6 +55,7 @@ struct lane {
 	uint32_t legs_free;
 	uint32_t most_legs; /* in flight at one time since the last tick */
 	bool was_deep;	    /* they were many before that */
+	bool has_streams;   /* it serves a socket of net/, whose completions cannot be counted in advance */
 	uint32_t lone_ticks; /* since two requests last had transfers in flight together */
 	struct io_request_list leg_waiters;
 	struct watch *watch_memory;

@@ -94,33 +94,30 @@ static void leg_issue(struct io_leg *leg)
 
 	struct watched to = overdue_watch(request->vio, &leg->op, leg->disk, request,
 					  leg->kind != LEG_READ ? &conf->plex[leg->plex] : NULL);
+	struct disk_transfer transfer = { .kind = TRANSFER_WRITE, .offset = extent.offset, .length = extent.length };
 
 	leg->issued = extent.length;
 	leg->issued_us = request->vio->lane->now_us;
 	switch (leg->kind) {
 	case LEG_READ:
-		ring_read(ring, to.op, to.fd, leg->data + leg->done,
-			  (uint32_t)extent.length, extent.offset);
+		transfer.kind = TRANSFER_READ;
+		transfer.data = leg->data + leg->done;
 		break;
 	case LEG_WRITE:
-		ring_write(ring, to.op, to.fd, leg->data + leg->done,
-			   (uint32_t)extent.length, extent.offset, durable);
+		transfer.data = leg->data + leg->done;
 		break;
 	case LEG_ZERO:
-		ring_fallocate(ring, to.op, to.fd,
-			       FALLOC_FL_KEEP_SIZE |
-				       (request->kind == IO_ZERO ? FALLOC_FL_ZERO_RANGE
-								 : FALLOC_FL_PUNCH_HOLE),
-			       extent.offset, extent.length);
+		transfer.kind = request->kind == IO_ZERO ? TRANSFER_ZERO : TRANSFER_PUNCH;
 		break;
 	case LEG_ZERO_WRITE:
-		leg->issued = extent.length < VX_IO_BYTES ? extent.length : VX_IO_BYTES;
-		ring_write(ring, to.op, to.fd, request->vio->lane->zeroes,
-			   (uint32_t)leg->issued, extent.offset, durable);
+		leg->issued = transfer.length = extent.length < VX_IO_BYTES ? extent.length : VX_IO_BYTES;
+		transfer.data = (void *)(uintptr_t)request->vio->lane->zeroes;
 		break;
 	case LEG_FLUSH:
-		break;
+		return;
 	}
+	transfer.is_durable = durable && transfer.kind == TRANSFER_WRITE;
+	disk_submit(ring, to.op, leg->disk, to.fd, transfer);
 }
 
 /* A leg of the request, if the pool has one. The caller made sure. */
@@ -302,7 +299,7 @@ static void leg_issue_flush(struct io_leg *leg)
 	struct watched to = overdue_watch(vio, &leg->op, leg->disk, NULL, NULL);
 
 	leg->request->slow_disk = leg->disk;
-	ring_flush(vio->lane->ring, to.op, to.fd);
+	disk_submit(vio->lane->ring, to.op, leg->disk, to.fd, (struct disk_transfer){ .kind = TRANSFER_FLUSH });
 }
 
 void legs_flush(struct io_request *request)

@@ -13,6 +13,7 @@
 #ifndef VX_VOLIO_OVERDUE_H
 #define VX_VOLIO_OVERDUE_H
 
+#include "volio/config/disk_transfer.h"
 #include "volio/engine/vio.h"
 
 /* What to give to the ring instead of one's own. */

@@ -228,6 +228,7 @@ void io_write(struct io_request *request)
 	request->rewrites = request->kind != IO_DISCARD &&
 			    volconf_has_unreadable(request->vio->conf, request->start, request->end);
 	request->durable |= request->rewrites; /* V98: the data is stable before the list says so */
+	request->durable |= request->vio->conf->is_all_remote && !LIFE_MUTANT(V191_DURABLE);
 	request->reached = true;
 	request->cursor = request->start;
 	request->failed = 0;

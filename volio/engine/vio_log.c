@@ -193,9 +193,10 @@ static void log_issue(struct log_op *op)
 	struct watched to = overdue_watch(op->vio, &op->op, op->disk, NULL, NULL);
 
 	if (op->block != NULL) {
-		ring_write(ring, to.op, to.fd, op->block, VX_BLOCK, op->offset, true);
+		disk_submit(ring, to.op, op->disk, to.fd,
+			    (struct disk_transfer){ TRANSFER_WRITE, (void *)(uintptr_t)op->block, op->offset, VX_BLOCK, true });
 	} else {
-		ring_flush(ring, to.op, to.fd);
+		disk_submit(ring, to.op, op->disk, to.fd, (struct disk_transfer){ .kind = TRANSFER_FLUSH });
 	}
 }
 
@@ -414,6 +415,12 @@ static void unflushed_tick(struct vio *vio)
 	}
 }
 
+/* V193: returns how long the log must show a write after its end. */
+static uint32_t log_hold_ms(const struct vio *vio)
+{
+	return vio->conf->is_fss && !LIFE_MUTANT(V193_HOLD) ? VX_FSS_HOLD_MS + vio->lane->stall_ms : 0;
+}
+
 void vio_log_tick(struct vio *vio)
 {
 	struct vio_log *log = vio->log;
@@ -422,6 +429,7 @@ void vio_log_tick(struct vio *vio)
 		return;
 	}
 	if (log != NULL) {
+		log->drl.age_ticks = MAX(VX_DRL_AGE_TICKS, log_hold_ms(vio) / VX_DRL_TICK_MS + 2);
 		log_try_again(vio);
 	}
 	if (vio->unflushed != 0) {
@@ -729,7 +737,9 @@ void vio_run_take_unsaved(struct lane_call *call)
 	struct vio_save *save = (struct vio_save *)call;
 	struct vio *vio = call->vio;
 
-	if (save->conf != vio->conf) {
+	if (save->conf != vio->conf ||
+	    (!save->is_for_transaction && vio->log != NULL &&
+	     vio->lane->now_us / 1000 < vio->log->cleared_ms + log_hold_ms(vio))) {
 		lane_call_end(call, -EAGAIN);
 	} else if (!log_has_maps(vio) || !unsaved_take(&vio->log->unsaved, &vio->log->drl, &save->batch)) {
 		lane_call_end(call, -ENOENT);

@@ -85,6 +85,7 @@ void vio_run_clean(struct lane_call *call);
 struct vio_save {
 	struct lane_call call;
 	const struct volconf *conf;
+	bool is_for_transaction; /* V193: it also takes the grains of recent writes */
 	struct map_batch batch;
 	uint32_t slot;
 };

@@ -295,6 +295,8 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 		}
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
 		cluster_on_ring_timing(cluster, msg->ring_timing);
+	} else if (msg->body_case == VX__IPC__BODY_PEERS) {
+		cluster->ops->peers(cluster->iod, msg->peers);
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
 		cluster_set_view(cluster, msg->view);
 	} else if (msg->body_case == VX__IPC__BODY_STEP_RUN) {

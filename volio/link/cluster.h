@@ -32,6 +32,8 @@ struct cluster_ops {
 	void (*all_connected)(struct iod *iod);
 	/* V61: Corosync may now deliver nothing for this long without losing a member. */
 	void (*stall_changed)(struct iod *iod, uint32_t stall_ms);
+	/* The nodes of the ring or their exported disks have changed. */
+	void (*peers)(struct iod *iod, const Vx__Peers *peers);
 	/* R4: returns true if no shared volume is loaded and no I/O to one is in flight. */
 	bool (*is_clean)(const struct iod *iod);
 };

@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "base/bits.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/resync/differs.h"
 #include "volio/volume/volume.h"
 
@@ -27,7 +28,9 @@ static void bad_block_probe(struct worker_job *job)
 	struct bad_block *bad = (struct bad_block *)job;
 	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
 
-	bad->answers = pread(bad->conf->disk[bad->extent.disk]->fd, label, VX_BLOCK, 0) == VX_BLOCK;
+	const struct iodisk *disk = bad->conf->disk[bad->extent.disk];
+
+	bad->answers = disk_pread(disk, disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
 }
 
 static void bad_block_tell(const struct bad_block *bad, struct volume *volume)

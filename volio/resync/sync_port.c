@@ -20,6 +20,7 @@
 #include "volio/engine/vio_log.h"
 #include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
+#include "volio/net/network.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/context.h"
 #include "volio/resync/sync.h"
@@ -464,6 +465,9 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 		break;
 	case VX__IOD_MSG__BODY_COW:
 		instant_receive(iod, from, msg->cow);
+		break;
+	case VX__IOD_MSG__BODY_CUT:
+		network_on_cut(iod->network, from, msg->cut);
 		break;
 	case VX__IOD_MSG__BODY_VERIFIED:
 		verify_receive(iod, msg->verified);

@@ -7,6 +7,7 @@
 
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
 
@@ -44,7 +45,7 @@ static void probe_run(struct worker_job *job)
 	struct probe *probe = (struct probe *)job;
 	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
 
-	probe->has_answered = pread(probe->disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
+	probe->has_answered = disk_pread(probe->disk, probe->disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
 }
 
 static void probe_done(struct worker_job *job)

@@ -9,6 +9,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/volume/volume.h"
 
@@ -31,7 +32,7 @@ static void probe_run(struct worker_job *job)
 
 	disk_clock_begin_probe(&disk->clock, clock_ms());
 
-	bool has_succeeded = pread(disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
+	bool has_succeeded = disk_pread(disk, disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
 
 	disk_clock_end_probe(&disk->clock, has_succeeded, clock_ms());
 }

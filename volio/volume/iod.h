@@ -27,6 +27,7 @@ struct disk_claims;
 struct disk_leases;
 struct dispatch;
 struct instants;
+struct network;
 struct resyncs;
 struct volume_ops;
 
@@ -80,6 +81,7 @@ struct iod {
 	unsigned int shared_jobs; /* worker jobs that do I/O for shared groups (V17) */
 	struct control *control;  /* toward vxconfigd */
 	struct cluster *cluster;  /* toward vxclustd */
+	struct network *network;  /* toward the vxiods that export disks, or use this node's */
 	struct dispatch *dispatch; /* private to control/ */
 	struct resyncs *resyncs;   /* private to resync/ */
 	struct instants *instants; /* private to instant/ */

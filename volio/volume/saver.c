@@ -169,6 +169,7 @@ static void save_begin(struct volume *volume)
 
 	save->volume = volume;
 	save->lane.conf = conf;
+	save->lane.is_for_transaction = !SLIST_EMPTY(&volume->saver.waiters) && !volume->leaving;
 	save->lane.batch.change =
 		record_alloc(unsaved_batch_grains(conf->regions, region_grains), 1);
 	save_send(save, vio_run_take_unsaved, save_on_taken);
@@ -182,8 +183,17 @@ void saver_on_unsaved(struct mail *mail)
 	saver_plan(notice->vio->owner, SAVE_DELAY_MS);
 }
 
+void saver_on_resumed(struct volume *volume)
+{
+	if (volume->saver.has_flushed && volume->conf->is_fss) {
+		volume->window_ms = clock_ms();
+	}
+	volume->saver.has_flushed = false;
+}
+
 void saver_flush(struct volume *volume, struct gather *gather)
 {
+	volume->saver.has_flushed = true;
 	if (!saver_may_write(volume)) {
 		return;
 	}

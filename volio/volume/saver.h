@@ -18,6 +18,7 @@ struct volume;
 struct saver {
 	struct loop_timer timer;
 	bool is_running;
+	bool has_flushed; /* since the volume last resumed */
 	SLIST_HEAD(, saver_waiter) waiters;
 };
 
@@ -30,5 +31,7 @@ void saver_on_unsaved(struct mail *mail);
  * because the coarse bits stay for whatever is left.
  */
 void saver_flush(struct volume *volume, struct gather *gather);
+/* V193: the other nodes have saved their recent writes too, in the same transaction. */
+void saver_on_resumed(struct volume *volume);
 
 #endif

@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/volume/disk_health.h"
 #include "volio/volume/events.h"
 
@@ -29,7 +30,7 @@ enum outcome { READABLE, UNREADABLE, DISK_SILENT };
 
 static bool disk_reads(const struct iodisk *disk, uint8_t *buffer, uint64_t offset, uint64_t length)
 {
-	return pread(disk->fd, buffer, length, (off_t)offset) == (ssize_t)length;
+	return disk_pread(disk, disk->fd, buffer, length, offset) == (ssize_t)length;
 }
 
 /* The block must fail both before and after a read that succeeds, or its path may be at fault. */

@@ -579,6 +579,12 @@ static void volume_applied(struct lane_call *call)
 
 		volume->window_ms = plex != NULL && !plex->filling ? clock_ms() : volume->window_ms;
 	}
+	if (conf->maps.generation != old->maps.generation) {
+		bool is_due = volume->window_recovers || volume->saver.has_flushed || volume->log_lost ||
+			      volume->map == NULL || bits_count(volume->map, old->regions) > 0;
+
+		volume->copied_ms = is_due ? clock_ms() : volume->window_ms;
+	}
 	volume->conf = conf;
 	volume->zeroed = 0;
 	volume->confs++;

@@ -74,6 +74,7 @@ struct volume {
 	bool window_open;      /* a window of a resync is set in the lane */
 	bool window_recovers;  /* ... and its copy may write to plexes that are up to date */
 	uint64_t window_ms;    /* V78: when the last such one was released, or an attach has ended */
+	uint64_t copied_ms;    /* V193: the same when the generation began, or that time if a recovery was due */
 	struct saver saver;
 	bool has_departed_changes; /* V112: the recovery map may have coarse bits to save */
 	struct plex_losses losses;

@@ -21,6 +21,7 @@
 #include "vxconfigd/api/messages_restore.h"
 #include "vxconfigd/api/messages_relayout.h"
 #include "vxconfigd/api/messages_site.h"
+#include "vxconfigd/api/messages_export.h"
 #include "vxconfigd/api/messages_stopped.h"
 #include "vxconfigd/api/messages_group_move.h"
 #include "vxconfigd/api/messages_volume.h"
@@ -33,6 +34,7 @@
 	ASSIST_MESSAGES(X) \
 	INSTANT_MESSAGES(X) \
 	SITE_MESSAGES(X) \
+	EXPORT_MESSAGES(X) \
 	RELAYOUT_MESSAGES(X) \
 	VOLUME_MESSAGES(X) \
 	STOPPED_MESSAGES(X) \

@@ -16,11 +16,14 @@
 
 #include "base/conf/conf_patterns.h"
 #include "base/errors.h"
+#include "base/fnv.h"
+#include "base/format/remote_path.h"
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/disk/disk_reservation.h"
@@ -31,10 +34,15 @@
 static struct disk *disk_alloc(const char *path)
 {
 	struct disk *disk = calloc(1, sizeof(*disk));
-	const char *slash = strrchr(path, '/');
+	const char *slash = strrchr(path, '/'), *device = slash != NULL ? slash + 1 : path;
+	char name[REMOTE_PATH_SIZE];
+	struct remote_path remote;
 
-	if (disk == NULL || (disk->path = strdup(path)) == NULL ||
-	    (disk->device = strdup(slash != NULL ? slash + 1 : path)) == NULL) {
+	if (remote_path_parse(path, &remote)) {
+		snprintf(name, sizeof(name), "%s_%s", remote.node, remote.device);
+		device = name;
+	}
+	if (disk == NULL || (disk->path = strdup(path)) == NULL || (disk->device = strdup(device)) == NULL) {
 		abort();
 	}
 	return disk;
@@ -123,6 +131,7 @@ void disk_set_free(struct disk_set *set)
 	disks_free(set->disk, set->count);
 	disk_set_unhide(set);
 	disk_history_free(set);
+	proto_free(set->peers);
 	free(set->patterns);
 	free(set);
 }
@@ -329,7 +338,7 @@ static void label_read_open(struct disk *disk, struct disk_io **out_io)
 {
 	char map[PATH_MAX];
 
-	disk->multipath = disk_stack_multipath(disk->path, map);
+	disk->multipath = path_is_remote(disk->path) ? MULTIPATH_NONE : disk_stack_multipath(disk->path, map);
 	if (disk->multipath == MULTIPATH_PATH && map[0] == '\0') {
 		disk_fail(disk, -EBUSY, "is a partition of a path of a multipath map, which lacks it (use kpartx)");
 		return;
@@ -345,6 +354,24 @@ static void label_read_open(struct disk *disk, struct disk_io **out_io)
 	}
 }
 
+/* Returns false if the kernel cannot tell what it calls the device. */
+static bool label_read_identify(struct disk *disk, const struct disk_io *io)
+{
+	struct stat st;
+
+	if (io->remote != NULL) {
+		disk->identity[0] = UINT64_MAX;
+		disk->identity[1] = fnv_add_text(0, disk->path);
+		return true;
+	}
+	if (fstat(io->fd, &st) != 0) {
+		return false;
+	}
+	disk->identity[0] = S_ISBLK(st.st_mode) ? st.st_rdev : st.st_dev;
+	disk->identity[1] = S_ISBLK(st.st_mode) ? UINT64_MAX : st.st_ino;
+	return true;
+}
+
 /* In a worker thread: fills the disk. */
 static void label_read_run(struct worker_job *job)
 {
@@ -352,11 +379,12 @@ static void label_read_run(struct worker_job *job)
 	struct disk *disk = read->disk;
 	struct disk_label_turn turn;
 	struct disk_io *io = NULL;
+	const bool is_remote = path_is_remote(disk->path);
 	uint8_t *blocks;
-	struct stat st;
 
-	disk->target = realpath(disk->path, NULL);
-	read->own = disk->target != NULL && disk_stack_is_own(disk->target);
+	disk->target = is_remote ? proto_string(disk->path) : realpath(disk->path, NULL);
+	read->own = !is_remote && disk->target != NULL && disk_stack_is_own(disk->target);
+	read->contents &= !is_remote;
 	if (read->own) {
 		disk_fail(disk, -EINVAL, "is a volume of vxha, or lies on one");
 		return;
@@ -366,12 +394,10 @@ static void label_read_run(struct worker_job *job)
 		abort();
 	}
 	label_read_open(disk, &io);
-	if (disk->error == 0 && fstat(io->fd, &st) == 0) {
+	if (disk->error == 0 && label_read_identify(disk, io)) {
 		disk->len = io->len;
 		disk->sector_bytes = io->sector_bytes;
 		memcpy(disk->udid, io->udid, sizeof(disk->udid));
-		disk->identity[0] = S_ISBLK(st.st_mode) ? st.st_rdev : st.st_dev;
-		disk->identity[1] = S_ISBLK(st.st_mode) ? UINT64_MAX : st.st_ino;
 		disk->error = disk_excluded_has(read->excluded, disk->udid) ? DISK_ERROR_OFFLINE
 									    : disk_io_read(io, 0, LABEL_BLOCKS, blocks);
 		if (disk->error == DISK_ERROR_OFFLINE) {
@@ -758,12 +784,27 @@ static void scan_list(struct disk_set *set, char *const *paths, const dev_t *dev
 	}
 }
 
+/* The disks of other nodes come last, so a path of this node's own is preferred to one of them. */
+static void scan_add_remote(struct disk_set *set)
+{
+	size_t count, devices = set->found_count;
+	char **path = disk_remote_paths(set, &count);
+
+	for (size_t i = 0; i < count; i++) {
+		PROTO_ADD(set->found, set->found_count, disk_alloc_hung(set, path[i]));
+		PROTO_ADD(set->found_device, devices, 0);
+		free(path[i]);
+	}
+	free(path);
+}
+
 static void glob_done(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
 	struct disk_set *set = job->set;
 
 	scan_list(set, job->paths.gl_pathv, job->device, base->error == 0 ? job->paths.gl_pathc : 0);
+	scan_add_remote(set);
 	set->missing = 0;
 	for (size_t i = 0; i < set->found_count; i++) {
 		if (scan_first_link(set, i) == i &&

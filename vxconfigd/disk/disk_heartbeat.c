@@ -25,7 +25,7 @@ struct disk_heartbeat {
 
 	/* While the writer is busy, the rest belongs to the worker thread. */
 	struct disk_io *io;
-	bool reopen;
+	bool reopen, only_reads;
 	char path[PATH_MAX], udid[UDID_SIZE], diskid[DISK_ID_SIZE], dgid[DISK_ID_SIZE];
 	uint64_t identity[2], new_series;
 	struct heartbeat known, written;
@@ -72,8 +72,12 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 }
 
 /* If a write cache lost the heartbeat, a healthy disk would look as if it had been rolled back. */
-static int write_durably(const struct disk_io *io, uint8_t *pair, size_t first, size_t count)
+static int write_durably(struct disk_io *io, uint8_t *pair, size_t first, size_t count)
 {
+	if (io->remote != NULL) { /* The error may be that of the data link. */
+		return disk_io_write(io, HEARTBEAT_BLOCK + first, count, pair + first * VX_BLOCK);
+	}
+
 	const struct iovec data = { .iov_base = pair + first * VX_BLOCK,
 				    .iov_len = count * VX_BLOCK };
 	ssize_t written = pwritev2(io->fd, &data, 1, (off_t)((HEARTBEAT_BLOCK + first) * VX_BLOCK),
@@ -106,6 +110,10 @@ static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
 	if (strcmp(label.diskid, writer->diskid) != 0 || strcmp(label.dgid, writer->dgid) != 0 ||
 	    !heartbeat_fits(&label.layout)) {
 		return -VX_E_OWNER;
+	}
+	if (writer->only_reads) {
+		writer->written = heartbeat_decode(pair, writer->diskid);
+		return 0;
 	}
 	writer->written = heartbeat_next(heartbeat_decode(pair, writer->diskid), writer->known,
 					 writer->new_series);
@@ -149,8 +157,7 @@ static void beat_done(struct worker_job *job)
 	}
 }
 
-void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk,
-			  struct heartbeat known)
+static void beat_submit(struct disk_heartbeat *writer, const struct disk *disk)
 {
 	assert(!writer->busy);
 	writer->busy = true;
@@ -160,8 +167,21 @@ void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk
 	memcpy(writer->udid, disk->udid, sizeof(writer->udid));
 	memcpy(writer->diskid, disk->label.diskid, sizeof(writer->diskid));
 	memcpy(writer->dgid, disk->label.dgid, sizeof(writer->dgid));
-	writer->known = known;
-	writer->new_series = id_make_u64();
 	writer->job = (struct worker_job){ .run = beat_run, .done = beat_done };
 	worker_submit(writer->worker, disk->path, &writer->job);
+}
+
+void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk,
+			  struct heartbeat known)
+{
+	writer->only_reads = false;
+	writer->known = known;
+	writer->new_series = id_make_u64();
+	beat_submit(writer, disk);
+}
+
+void disk_heartbeat_read(struct disk_heartbeat *writer, const struct disk *disk)
+{
+	writer->only_reads = true;
+	beat_submit(writer, disk);
 }

@@ -31,5 +31,7 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer);
  */
 void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk,
 			  struct heartbeat known);
+/* The same without the write: done gets the heartbeat that the disk has. */
+void disk_heartbeat_read(struct disk_heartbeat *writer, const struct disk *disk);
 
 #endif

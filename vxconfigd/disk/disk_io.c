@@ -15,7 +15,9 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/format/remote_path.h"
 #include "base/worker.h"
+#include "vxconfigd/disk/disk_remote.h"
 
 #define IO_AGAIN_MAX 100
 #define IO_AGAIN_US 10000
@@ -44,7 +46,7 @@ static uint32_t io_file_sector_bytes(int fd)
 
 static int io_identify(struct disk_io *io, const char *udid, char *out_reason)
 {
-	int rc = udid_of_fd(io->fd, io->udid);
+	int rc = io->remote != NULL ? 0 : udid_of_fd(io->fd, io->udid);
 
 	if (rc != 0) {
 		return io_fail(out_reason, rc, "cannot be identified: %s", vx_strerror(rc));
@@ -102,28 +104,46 @@ static int io_flags(const char *path, enum disk_io_mode mode)
 	return O_RDWR | O_CLOEXEC | O_NONBLOCK; /* O_NONBLOCK: a FIFO must not hold us */
 }
 
+static int io_open_local(struct disk_io *io, const char *path, enum disk_io_mode mode, char *out_reason)
+{
+	int flags = io_flags(path, mode);
+
+	io->fd = open(path, flags | O_DIRECT);
+	if (io->fd < 0 && errno == EINVAL) {
+		io->fd = open(path, flags | O_DSYNC);
+	}
+	if (io->fd < 0) {
+		int rc = -errno;
+
+		return io_fail(out_reason, rc, "cannot be opened: %s%s", vx_strerror(rc),
+			       rc == -EBUSY ? " (mounted, or used by another subsystem)" : "");
+	}
+	return io_examine(io, mode, out_reason);
+}
+
+static int io_open_remote(struct disk_io *io, const char *path, enum disk_io_mode mode, char *out_reason)
+{
+	io->fd = -1;
+	if (mode == DISK_IO_EXCLUSIVE) {
+		return io_fail(out_reason, -EBUSY, "is exported by another node; type the command there");
+	}
+
+	int rc = disk_remote_open(path, io);
+
+	return rc == 0 ? 0 : io_fail(out_reason, rc, "cannot be reached through vxiod: %s", vx_strerror(rc));
+}
+
 int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, struct disk_io **out_io,
 		 char *out_reason)
 {
 	struct disk_io *io = calloc(1, sizeof(*io));
-	int flags = io_flags(path, mode);
 	int rc;
 
 	if (io == NULL) {
 		return io_fail(out_reason, -ENOMEM, "%s", vx_strerror(-ENOMEM));
 	}
 	io->writable = mode != DISK_IO_READ;
-	io->fd = open(path, flags | O_DIRECT);
-	if (io->fd < 0 && errno == EINVAL) {
-		io->fd = open(path, flags | O_DSYNC);
-	}
-	if (io->fd < 0) {
-		rc = -errno;
-		free(io);
-		return io_fail(out_reason, rc, "cannot be opened: %s%s", vx_strerror(rc),
-			       rc == -EBUSY ? " (mounted, or used by another subsystem)" : "");
-	}
-	rc = io_examine(io, mode, out_reason);
+	rc = path_is_remote(path) ? io_open_remote(io, path, mode, out_reason) : io_open_local(io, path, mode, out_reason);
 	rc = rc != 0 ? rc : io_identify(io, udid, out_reason);
 	if (rc != 0) {
 		disk_io_close(io);
@@ -135,10 +155,12 @@ int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, str
 
 void disk_io_close(struct disk_io *io)
 {
-	if (io != NULL) {
+	if (io != NULL && io->remote != NULL) {
+		disk_remote_close(io);
+	} else if (io != NULL && io->fd >= 0) {
 		close(io->fd);
-		free(io);
 	}
+	free(io);
 }
 
 /* Returns true if the call that has just failed is to be repeated. SCSI drivers may answer EAGAIN under load. */
@@ -156,6 +178,9 @@ int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out
 	size_t length = blocks * VX_BLOCK, done = 0;
 	unsigned int tries = 0;
 
+	if (io->remote != NULL) {
+		return disk_remote_read(io, block * VX_BLOCK, length, out);
+	}
 	while (done < length) {
 		ssize_t rc = pread(io->fd, out + done, length - done, (off_t)(block * VX_BLOCK + done));
 
@@ -176,6 +201,9 @@ int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8
 	size_t length = blocks * VX_BLOCK, done = 0;
 	unsigned int tries = 0;
 
+	if (io->remote != NULL) {
+		return disk_remote_write(io, block * VX_BLOCK, length, data);
+	}
 	while (done < length) {
 		ssize_t rc = pwrite(io->fd, data + done, length - done, (off_t)(block * VX_BLOCK + done));
 
@@ -193,6 +221,9 @@ int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8
 
 int disk_io_punch(struct disk_io *io, uint64_t block, size_t blocks)
 {
+	if (io->remote != NULL) {
+		return disk_remote_punch(io, block * VX_BLOCK, blocks * VX_BLOCK);
+	}
 	if (fallocate(io->fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, (off_t)(block * VX_BLOCK),
 		      (off_t)(blocks * VX_BLOCK)) != 0) {
 		return -errno;
@@ -203,6 +234,9 @@ int disk_io_punch(struct disk_io *io, uint64_t block, size_t blocks)
 
 int disk_io_flush(struct disk_io *io)
 {
+	if (io->remote != NULL) {
+		return disk_remote_flush(io);
+	}
 	if (fdatasync(io->fd) != 0) {
 		return -errno;
 	}

@@ -17,7 +17,8 @@
 #include "base/device/udid.h"
 
 struct disk_io {
-	int fd;
+	int fd;			   /* -1 for a disk of another node, */
+	struct nbd_handle *remote; /* ... which has this instead */
 	bool writable;
 	uint64_t len; /* sectors */
 	uint32_t sector_bytes; /* the logical sector size, as vxiod finds it */

@@ -47,6 +47,7 @@ struct disk_set {
 	bool forbids_holes;
 	bool (*is_in_use)(void *ctx, const char *dgid);
 	void *use_ctx;
+	Vx__Peers *peers; /* disk_exports.h; NULL: none */
 	char **hidden; /* disk_exclude.h */
 	size_t hidden_count;
 	char cluster[VX_CLUSTERNAME_MAX + 1];

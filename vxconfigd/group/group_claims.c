@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/format/remote_path.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
@@ -70,7 +71,7 @@ static Vx__IodClaimDisks *claims_list(struct configd *configd)
 			continue;
 		}
 		for (const struct disk *path = disk; path != NULL; path = path->next_path) {
-			if (path->target != NULL &&
+			if (path->target != NULL && !path_is_remote(path->target) &&
 			    (path == disk || disk->multipath < MULTIPATH_PATH)) {
 				claims_add(claims, path->target);
 			}

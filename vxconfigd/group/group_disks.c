@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/format/remote_path.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/disk/disk_restore.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -188,6 +190,18 @@ static void request_disk_device(const struct disk *disk, Vx__DiskInfo *info)
 	}
 }
 
+static void request_disk_export(const struct disk_set *set, const struct disk *disk, Vx__DiskInfo *info)
+{
+	const bool is_remote = path_is_remote(disk->path);
+	char status[VX_REASON_MAX];
+
+	proto_string_set(&info->exported_by, disk_exporter(set, disk->read_label.diskid));
+	if (is_remote || info->exported_by[0] != '\0') {
+		snprintf(status, sizeof(status), "%s %s", info->status, is_remote ? "remote" : "exported");
+		proto_string_set(&info->status, status);
+	}
+}
+
 /* Marks a device whose label is lost, or still names a group that has given the disk up (D32). */
 static void request_disk_doubt(struct configd *configd, const struct disk *disk, Vx__DiskInfo *info)
 {
@@ -306,6 +320,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		disk_info_add_side(configd->disks, disk, info);
 		request_disk_device(disk, info);
 		request_disk_doubt(configd, disk, info);
+		request_disk_export(configd->disks, disk, info);
 		PROTO_ADD(list, count, info);
 	}
 	*out_disk = list;

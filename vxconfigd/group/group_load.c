@@ -13,6 +13,7 @@
 
 #include "base/errors.h"
 #include "base/fnv.h"
+#include "base/format/remote_path.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
@@ -48,6 +49,7 @@ size_t group_paths(struct configd *configd, const Vx__Config *config, Vx__DiskPa
 			proto_string_set(&path->diskid, config->dm[i]->diskid);
 			proto_string_set(&path->path, disk->target);
 			proto_string_set(&path->udid, disk->udid);
+			path->sector_bytes = path_is_remote(disk->target) ? disk->sector_bytes : 0;
 			path->no_holes = !disk_gets_holes(configd->disks, disk);
 			PROTO_ADD(list, count, path);
 		}

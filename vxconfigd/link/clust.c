@@ -88,6 +88,8 @@ static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 		clust->ops->registered(clust->ctx, msg->registered);
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
 		clust->stall_ms = msg->ring_timing->stall_ms;
+	} else if (msg->body_case == VX__IPC__BODY_PEERS) {
+		clust->ops->peers(clust->ctx, msg->peers);
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
 		clust->ops->view(clust->ctx, msg->view);
 	} else if (msg->body_case == VX__IPC__BODY_STEP_RUN) {
@@ -282,6 +284,17 @@ void clust_abort(struct clust *clust, const char *reason)
 	msg.body_case = VX__IPC__BODY_ADM_ABORT;
 	msg.adm_abort = &abort_msg;
 	clust_send(clust, &msg);
+}
+
+void clust_send_exports(struct clust *clust, const Vx__Exports *exports)
+{
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	msg.body_case = VX__IPC__BODY_EXPORTS;
+	msg.exports = (Vx__Exports *)exports;
+	if (ipc_client_is_connected(clust->ipc)) {
+		clust_send(clust, &msg);
+	}
 }
 
 void clust_goodbye(struct clust *clust)

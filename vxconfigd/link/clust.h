@@ -23,6 +23,7 @@ struct clust_ops {
 	void (*config)(void *ctx, uint32_t from, const Vx__CfgMsg *msg);  /* port w */
 	void (*command)(void *ctx, uint32_t from, const Vx__CmdMsg *msg); /* port u */
 	void (*peer)(void *ctx, uint32_t nodeid, bool up); /* a vxconfigd comes or goes */
+	void (*peers)(void *ctx, const Vx__Peers *peers);  /* the ring or its exported disks have changed */
 	void (*lost)(void *ctx);			   /* vxclustd is gone */
 };
 
@@ -60,6 +61,8 @@ void clust_ask_master(struct clust *clust, const char *node);
 void clust_ask_view(struct clust *clust, const char *reason);
 /* This node cannot go on as a member: asks vxclustd to abort it. */
 void clust_abort(struct clust *clust, const char *reason);
+/* Tells vxclustd which disks this node exports. */
+void clust_send_exports(struct clust *clust, const Vx__Exports *exports);
 /* Says that vxconfigd ends on purpose. */
 void clust_goodbye(struct clust *clust);
 

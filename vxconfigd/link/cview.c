@@ -44,6 +44,7 @@ void cview_registered(struct cview *cluster, const Vx__Registered *registered)
 {
 	cluster->registered = true;
 	cluster->fencing = registered->fencing;
+	cluster->has_key = registered->has_key;
 	cluster->state = registered->state;
 	cluster->self = registered->self;
 	snprintf(cluster->node, sizeof(cluster->node), "%s", registered->node);

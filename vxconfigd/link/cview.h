@@ -30,6 +30,8 @@ struct cview {
 	bool was_settled; /* an earlier view has settled since the node joined */
 	bool settled;	  /* the view has reached its last step: transactions may begin */
 	bool fencing;
+	bool has_key;	     /* Corosync has one, so the node may export disks */
+	uint64_t closed_ms;  /* when a settled view was last closed */
 	Vx__NodeState state; /* as vxclustd reported it at the registration */
 	uint32_t self;
 	char node[VX_NODENAME_MAX + 1], cluster[VX_CLUSTERNAME_MAX + 1];

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/log.h"
@@ -141,7 +142,7 @@ static void disks_refresh(struct heal_group *heal, const struct group *group, ui
 
 /*
  * V78: a node that has left cannot report on its writes. So heartbeats count only as long as the
- * members stay the same. Returns false if they may have changed since the last tick.
+ * members stay the same, unless V193 applies. Returns false if they may have changed since the last tick.
  */
 static bool members_are_same(struct heal *all, const struct cview *cluster)
 {
@@ -184,13 +185,22 @@ static bool repair_is_due(const struct heal_group *heal)
 	return false;
 }
 
-static void group_tick(struct heal_group *heal, bool keep_heartbeats)
+static void group_tick(struct heal_group *heal, bool has_same_members)
 {
-	const struct group *group = group_find(heal->configd, heal->dgid);
+	struct configd *configd = heal->configd;
+	const struct group *group = group_find(configd, heal->dgid);
 	bool imported = group != NULL && !group->gone && group->config != NULL;
+	bool is_fss = imported && group->config->dg->fss && !configd->is_private;
 
-	if (!imported || !keep_heartbeats) {
+	if (!imported || (!is_fss && (!has_same_members || !node_leads(configd)))) {
 		heartbeats_stop(&heal->heartbeats);
+	}
+	if (is_fss && !has_same_members) { /* V193. The nodes close a view at about the same time. */
+		const uint64_t hold_ms =
+			VX_FSS_HOLD_MS + clust_stall_ms(configd->clust) - VX_HEARTBEAT_MS;
+
+		heal->members_ms = clock_ms();
+		heal->held_ms = MAX(configd->cluster.closed_ms, hold_ms) - hold_ms;
 	}
 	if (!imported) {
 		if (heal->pass == NULL) {
@@ -202,6 +212,10 @@ static void group_tick(struct heal_group *heal, bool keep_heartbeats)
 	}
 	disks_refresh(heal, group, clock_ms());
 	if (heal_group_mastered(heal) == NULL) {
+		if (is_fss && heal->settings->heartbeat && cview_is_settled(&configd->cluster) &&
+		    !cview_is_master(&configd->cluster)) {
+			heartbeats_watch(&heal->heartbeats, group);
+		}
 		return;
 	}
 	if (heal->settings->heartbeat) {
@@ -216,13 +230,14 @@ static void heal_on_time(void *ctx)
 {
 	struct configd *configd = ctx;
 	struct heal *all = configd->monitor_context->heal;
-	bool keep_heartbeats = node_leads(configd) && members_are_same(all, &configd->cluster);
+	bool has_same_members =
+		configd->cluster.view != NULL && members_are_same(all, &configd->cluster);
 	struct heal_group *next;
 
 	groups_add(all, configd);
 	for (struct heal_group *heal = LIST_FIRST(&all->groups); heal != NULL; heal = next) {
 		next = LIST_NEXT(heal, link);
-		group_tick(heal, keep_heartbeats);
+		group_tick(heal, has_same_members);
 	}
 	relayouts_continue(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);

@@ -24,6 +24,8 @@ struct heal_group {
 	const struct heal_settings *settings;
 	char dgid[DISK_ID_SIZE];
 	struct heartbeat_list heartbeats;
+	uint64_t members_ms; /* V193: the members have been the same since then, */
+	uint64_t held_ms;    /* ... and the logs show every later write of those that have left */
 	struct heal_entry *disk; /* in the order of config->dm at the last tick */
 	size_t disk_count;
 

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/log.h"
@@ -371,7 +372,13 @@ static void pass_on_reports(void *ctx, const Vx__Reply *reports)
 				heal->asked_seq = 0; /* A vxiod may still be loading the detach. */
 				pass->failed_count = 0;
 			}
-		} else if (!pass_prove(pass, config, plex, &evidence)) {
+			continue;
+		}
+		/* V193: a node that has left cannot report, so the rule bounds what it has saved. */
+		evidence.covered_ms =
+			MAX(evidence.covered_ms,
+			    plex_volume(config, plex)->maps != 0 ? heal->held_ms : heal->members_ms);
+		if (!pass_prove(pass, config, plex, &evidence)) {
 			pass->failed_count = 0; /* The next pass records the rest. */
 		}
 	}

@@ -30,6 +30,9 @@ struct heartbeat_disk {
 	unsigned int refused, taken; /* the writes in a row that the disk has refused, or taken */
 	bool is_late;		     /* that write has had no answer for VX_HEARTBEAT_LATE_MS */
 	bool wanted;
+	bool is_watched;	/* the transfer that is under way only reads */
+	uint64_t watched_ms;	/* when the last read began that has succeeded; 0: it has failed */
+	struct heartbeat shown; /* by that read */
 };
 
 static struct heartbeat_disk *beat_find(const struct heartbeat_list *list, const char *diskid)
@@ -65,11 +68,33 @@ static void beat_judge(struct heartbeat_disk *disk, int error)
 	}
 }
 
+/* A heartbeat that the last read did not show was written after that read began. */
+static void beat_on_read(struct heartbeat_disk *disk, const struct group *group, int error,
+			 struct heartbeat found)
+{
+	if (error != 0 || found.series == 0 || group == NULL || group->config == NULL) {
+		disk->history.interrupted = true;
+		disk->watched_ms = 0;
+		return;
+	}
+	if (disk->watched_ms != 0 &&
+	    (found.series != disk->shown.series || found.count > disk->shown.count)) {
+		(void)history_add(&disk->history, found, disk->watched_ms, clock_ms(),
+				  group->config->next_rid);
+	}
+	disk->shown = found;
+	disk->watched_ms = disk->begin_ms;
+}
+
 static void beat_on_written(void *ctx, int error, struct heartbeat written)
 {
 	struct heartbeat_disk *disk = ctx;
 	const struct group *group = group_find(disk->configd, disk->dgid);
 
+	if (disk->is_watched) {
+		beat_on_read(disk, group, error, written);
+		return;
+	}
 	if (error != 0 || group == NULL || group->config == NULL) {
 		if (!disk->history.interrupted) {
 			gone_suspect(disk->configd);
@@ -125,7 +150,8 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group, b
 		return;
 	}
 	disk->begin_ms = clock_ms();
-	disk->is_late = false;
+	disk->is_late = disk->is_watched = false;
+	disk->watched_ms = 0;
 	/* A new master continues the series on the disk, unless the records know a higher count. */
 	known = known.series != 0 ? known : device->heartbeat;
 	disk_heartbeat_write(disk->writer, device,
@@ -187,6 +213,30 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 		}
 	}
 	free(wanted);
+	beats_sweep(list);
+}
+
+void heartbeats_watch(struct heartbeat_list *list, const struct group *group)
+{
+	struct cview *cluster = &group->configd->cluster;
+	const char *master = cview_name(cluster, cluster->view->master);
+
+	for_each_disk (dm, group->config) {
+		const struct disk *device = disk_by_id(group->configd->disks, dm->diskid);
+		struct heartbeat_disk *disk = beat_find(list, dm->diskid);
+
+		if (device != NULL && strcmp(dm->host, master) == 0 && !LIFE_MUTANT(V193_WATCH)) {
+			disk = disk ?: beat_create(list, group, dm);
+			if (!disk_heartbeat_is_busy(disk->writer)) {
+				disk->is_watched = true;
+				disk->begin_ms = clock_ms();
+				disk_heartbeat_read(disk->writer, device);
+			}
+		}
+		if (disk != NULL) {
+			disk->wanted = true;
+		}
+	}
 	beats_sweep(list);
 }
 

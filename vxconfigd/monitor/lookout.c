@@ -18,6 +18,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/group/disk_access.h"
@@ -78,6 +79,7 @@ static void lookout_tell(struct configd *configd)
 		group_find_disks(group);
 	}
 	group_claims_update(configd);
+	exports_update(configd);
 	disk_access_report(configd);
 	lookout_note(configd);
 }
@@ -149,6 +151,10 @@ static void lookout_decide(struct configd *configd, bool more)
 		}
 		more = more || (group->lacks_leases && clock_ms() >= configd->monitor_context->bid_again_ms);
 		more = more || lookout_retries_writes(group);
+		if (!group->gone && group->state == GROUP_ENABLED && cview_is_master(&configd->cluster) &&
+		    exports_have_moved(configd, group->config)) { /* T29 */
+			clust_ask_view(configd->clust, "another node exports a disk of a disk group now");
+		}
 	}
 	gone_looked(configd);
 	if (more && disabled && configd->cluster.settled) {

@@ -12,6 +12,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/link/iod_link.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/request/outcome.h"
@@ -398,7 +399,7 @@ static void adopt_leave_out(Vx__Config *config, const Vx__View *cluster, const V
 	struct adopt_sight sight = { config, view };
 	const char *diskid[VX_DISKS_MAX];
 
-	if (exchange_disks(config, view, diskid) < config->n_dm) {
+	if (exchange_disks(config, view, diskid) < config->n_dm || config->dg->fss) {
 		takeover_leave_out(config, cluster, view->by_sight, true, adopt_master_sees, &sight);
 	}
 }
@@ -429,6 +430,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 	maps_carry(config, view->epoch, group->configd->cluster.view->protocol, true);
 	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);
+	exports_record_hosts(group->configd, config);
 	config->seq = view->seq;
 	if (mine && !view->outcome->committed && view->outcome->author != NULL) {
 		share_outcomes_add(config, propose, false); /* the master knew it, and did so too */

@@ -153,6 +153,7 @@ static void steps_stop(struct configd *configd, const Vx__StepRun *run)
 
 	steps->generation++;
 	configd->cluster.open = false;
+	configd->cluster.closed_ms = configd->cluster.settled ? clock_ms() : configd->cluster.closed_ms;
 	configd->cluster.was_settled = configd->cluster.was_settled || configd->cluster.settled;
 	configd->cluster.settled = false;
 	steps_forget(&steps->hold);

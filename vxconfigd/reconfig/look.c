@@ -94,6 +94,17 @@ static int look_refuse(const Vx__Config *config, const char *disk, const char *c
 	return foreign ? -VX_E_OWNER : -VX_E_NODISK;
 }
 
+/* A node reaches the exported disks only once it is in the ring, so step 4 checks those (T14). */
+static bool look_needs_group(const Vx__Config *config, bool (*sees)(void *ctx, const char *diskid), void *ctx)
+{
+	for (size_t i = 0; i < config->n_dm; i++) {
+		if (config->dm[i]->host[0] == '\0' && sees(ctx, config->dm[i]->diskid)) {
+			return true;
+		}
+	}
+	return !config->dg->fss;
+}
+
 int look_judge(const Vx__Look *look, const Vx__Config *config,
 	       bool (*sees)(void *ctx, const char *diskid), void *ctx, char *out_reason)
 {
@@ -110,13 +121,13 @@ int look_judge(const Vx__Look *look, const Vx__Config *config,
 		}
 		for (size_t k = 0; k < config->n_dm; k++) {
 			if (strcmp(config->dm[k]->diskid, missing->diskid) == 0 &&
-			    sees(ctx, missing->diskid)) {
+			    config->dm[k]->host[0] == '\0' && sees(ctx, missing->diskid)) {
 				return look_refuse(config, config->dm[k]->name, missing->cluster,
 						   out_reason);
 			}
 		}
 	}
-	return look_has_group(look, dgid) ? 0 : look_refuse(config, "", "", out_reason);
+	return look_has_group(look, dgid) || !look_needs_group(config, sees, ctx) ? 0 : look_refuse(config, "", "", out_reason);
 }
 
 /* ---- the master's vxconfigd ---- */

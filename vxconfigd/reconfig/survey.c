@@ -11,6 +11,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/closing.h"
@@ -354,6 +355,18 @@ static void survey_on_scanned(void *ctx)
 	survey_answered(survey);
 }
 
+static void survey_on_exported(void *ctx, int error, const char *reason)
+{
+	(void)error, (void)reason; /* A disk that cannot be served keeps no node out. */
+	survey_on_scanned(ctx);
+}
+
+/* R30: vxclustd knows the node's exports before it joins. */
+static void survey_export(void *ctx)
+{
+	exports_send(((struct survey *)ctx)->configd, survey_on_exported, ctx);
+}
+
 static bool survey_goes_on(void *ctx)
 {
 	const struct survey_group *item = ctx;
@@ -434,7 +447,9 @@ void survey_run(struct configd *configd, const Vx__StepRun *run)
 	}
 	if (run->step == VX__STEP__STEP_CLOSE) {
 		disk_scan(configd->disks, survey_close, survey);
-	} else if (run->step == VX__STEP__STEP_SURVEY || run->step == VX__STEP__STEP_LOOK) {
+	} else if (run->step == VX__STEP__STEP_LOOK) {
+		disk_scan(configd->disks, survey_export, survey);
+	} else if (run->step == VX__STEP__STEP_SURVEY) {
 		disk_scan(configd->disks, survey_on_scanned, survey);
 	} else { /* the disks were read a moment ago, by the survey */
 		survey_on_scanned(survey);

@@ -11,7 +11,9 @@
 #include "base/log.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/volume/losses.h"
@@ -140,11 +142,19 @@ void takeover_leave_out(Vx__Config *config, const Vx__View *view, bool by_sight,
 	if (by_sight) {
 		copies_place_drop(config, is_seen, ctx);
 	}
-	if (runs && view->n_joiner == 0) {
+
+	const bool has_lost_host = runs && hosts_have_leaver(config, view) && !LIFE_MUTANT(T29_LEAVER);
+
+	if (runs && view->n_joiner == 0 && !has_lost_host) {
 		return;
 	}
 	before = proto_clone(config);
-	losses_leave_out(config, is_seen, ctx, runs);
+	if (has_lost_host) {
+		hosts_distrust_leavers(config, view, is_seen, ctx);
+	}
+	if (!runs || view->n_joiner > 0) {
+		losses_leave_out(config, is_seen, ctx, runs);
+	}
 	config_follow(before, config);
 	if (!runs) { /* else each node tells what it loses, when it takes the content over */
 		losses_tell(before, config);
@@ -214,6 +224,7 @@ void takeover_store(struct takeover_group *item)
 	}
 	takeover_leave_out(item->config, view, takeover_by_sight(item), item->runs, disk_is_seen,
 			   configd->disks);
+	exports_record_hosts(configd, item->config);
 	item->config->seq = item->decision.seq;
 	if (item->decision.pending && !item->decision.complete &&
 	    item->decision.base == TAKEOVER_RUNNING) {

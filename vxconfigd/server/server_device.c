@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxdisk online, offline, rm and clearimport: one device after the other, until one is refused. */
+/*
+ * vxdisk online, offline, rm, export, unexport and clearimport: one device after the other, until one
+ * is refused.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/format/remote_path.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/disk/disk_watch.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/group/shelf.h"
@@ -223,6 +230,46 @@ static void device_exclude(struct device_job *job, const struct disk *device)
 	disk_set_offline(job->configd->disks, device, offline, device_on_stored, job);
 }
 
+static void export_on_stored(void *ctx, int error)
+{
+	struct device_job *job = ctx;
+
+	if (error != 0) {
+		device_on_stored(job, error);
+	} else {
+		exports_send(job->configd, device_on_done, job);
+	}
+}
+
+static void device_export(struct device_job *job, const struct disk *device)
+{
+	struct configd *configd = job->configd;
+	const bool exports = device_verb_is(job, "export");
+	const char *host = disk_exporter(configd->disks, device->read_label.diskid);
+	const char *name = device_name(job), *node = server_node_name(configd);
+
+	if (path_is_remote(device->path) || (exports && host[0] != '\0' && strcmp(host, node) != 0)) {
+		struct remote_path remote;
+
+		device_refuse(job, EXPORT_ELSEWHERE, name,
+			      remote_path_parse(device->path, &remote) ? remote.node : host);
+	} else if (device->error == -VX_E_NOTFOUND) {
+		device_refuse(job, DISK_NOT_SETUP, name, name);
+	} else if (device->error != 0) {
+		device_refuse(job, DISK_FAILING, name, node, "error");
+	} else if (exports && !configd->cluster.member) {
+		device_refuse(job, NOT_CLUSTER, node, "only a member of a cluster can export a disk");
+	} else if (exports && !configd->cluster.has_key) {
+		device_refuse(job, EXPORT_NO_KEY, name);
+	} else if (exports && feature_check(FEATURE_EXPORTS, configd->cluster.view->protocol,
+					    job->ask->request->tool, name, job->reply) != 0) {
+		device_end(job);
+	} else if (!device_dry_run(job)) {
+		disk_set_exported(configd->disks, device->label.diskid, exports, export_on_stored,
+				  job);
+	}
+}
+
 static void device_next(struct device_job *job)
 {
 	if (job->index == job->ask->request->n_operand) {
@@ -237,12 +284,15 @@ static void device_next(struct device_job *job)
 		return;
 	}
 
-	const char *user = device_verb_is(job, "online") ? NULL : device_user(job->configd, device);
+	const bool adds = device_verb_is(job, "online") || device_verb_is(job, "export");
+	const char *user = adds ? NULL : device_user(job->configd, device);
 
 	if (user != NULL) {
 		device_refuse(job, DEVICE_IN_GROUP, device_name(job), user);
 	} else if (device_verb_is(job, "clearimport")) {
 		device_clear(job, device);
+	} else if (device_verb_is(job, "export") || device_verb_is(job, "unexport")) {
+		device_export(job, device);
 	} else {
 		device_exclude(job, device);
 	}

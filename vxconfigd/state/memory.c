@@ -458,25 +458,45 @@ const char *memory_offline_at(const struct memory *memory, size_t index)
 	return index < memory->known->n_offline ? memory->known->offline[index] : NULL;
 }
 
+/* Adds a name to a list of at most that many, or removes it. Returns 0 or -VX_E_FULL. */
+static int names_put(char ***list, size_t *count, size_t most, const char *name, bool is_listed)
+{
+	for (size_t i = 0; i < *count; i++) {
+		if (strcmp((*list)[i], name) == 0) {
+			free((*list)[i]);
+			(*list)[i] = (*list)[--*count];
+			break;
+		}
+	}
+	if (is_listed && *count >= most) {
+		return -VX_E_FULL;
+	}
+	if (is_listed) {
+		PROTO_ADD(*list, *count, proto_string(name));
+	}
+	return 0;
+}
+
 void memory_offline_put(struct memory *memory, const char *udid, bool offline,
 			void (*done)(void *ctx, int error), void *ctx)
 {
 	Vx__Memory *known = memory->known;
 
-	for (size_t i = 0; i < known->n_offline; i++) {
-		if (strcmp(known->offline[i], udid) == 0) {
-			free(known->offline[i]);
-			known->offline[i] = known->offline[--known->n_offline];
-			break;
-		}
-	}
+	memory_write(memory, names_put(&known->offline, &known->n_offline, VX_DEVICES_MAX, udid, offline), done, ctx);
+}
 
-	bool full = offline && known->n_offline >= VX_DEVICES_MAX;
+const char *memory_exported_at(const struct memory *memory, size_t index)
+{
+	return index < memory->known->n_exported ? memory->known->exported[index] : NULL;
+}
 
-	if (offline && !full) {
-		PROTO_ADD(known->offline, known->n_offline, proto_string(udid));
-	}
-	memory_write(memory, full ? -VX_E_FULL : 0, done, ctx);
+void memory_exported_put(struct memory *memory, const char *diskid, bool is_exported,
+			 void (*done)(void *ctx, int error), void *ctx)
+{
+	Vx__Memory *known = memory->known;
+
+	memory_write(memory, names_put(&known->exported, &known->n_exported, VX_EXPORTS_MAX, diskid, is_exported), done,
+		     ctx);
 }
 
 void memory_forget(struct memory *memory, const char *dgid, void (*done)(void *ctx, int error),

@@ -66,6 +66,11 @@ const char *memory_offline_at(const struct memory *memory, size_t index);
 void memory_offline_put(struct memory *memory, const char *udid, bool offline,
 			void (*done)(void *ctx, int error), void *ctx);
 
+/* The same two for the ids of the disks that this node exports, of which there are at most VX_EXPORTS_MAX. */
+const char *memory_exported_at(const struct memory *memory, size_t index);
+void memory_exported_put(struct memory *memory, const char *diskid, bool is_exported,
+			 void (*done)(void *ctx, int error), void *ctx);
+
 /* The groups that are known, by index; false: no more of them. */
 bool memory_group_at(const struct memory *memory, size_t index, struct memory_group *out_group);
 

@@ -8,7 +8,7 @@
 #include <sys/queue.h>
 #include <sys/socket.h>
 
-#include "volio/front/nbd/nbd_proto.h"
+#include "volio/net/nbd_proto.h"
 #include "volio/front/nbd/nbd_serve.h"
 #include "volio/engine/vio.h"
 

@@ -6,7 +6,7 @@
 #include <sys/param.h>
 
 #include "base/bits.h"
-#include "volio/front/nbd/nbd_proto.h"
+#include "volio/net/nbd_proto.h"
 
 bool nbd_context_matches(const char *name, const uint8_t *query, size_t length, bool is_listing)
 {

@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "volio/front/nbd/nbd_context.h"
-#include "volio/front/nbd/nbd_proto.h"
+#include "volio/net/nbd_proto.h"
 
 struct nbd_talk;
 

@@ -3,6 +3,7 @@
 #include "vxconfigd/metadata/placement/copies_place.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "base/mutant.h"
@@ -87,27 +88,57 @@ static bool copies_place_spread(Vx__Config *config, size_t all, bool (*is_seen)(
 	return all > had;
 }
 
-/* Returns the site of a disk that can have a copy now, NO_SITE for the third place, or -1. */
-static int copies_place_of(const Vx__Config *config, const Vx__Dm *dm, bool (*is_seen)(void *ctx, const char *diskid),
-			   void *ctx)
-{
-	size_t site = site_of_disk(config, dm);
-	bool counts = site != NO_SITE || disk_is_at_third_place(config, dm);
+/* The places over which the copies are spread evenly. */
+struct places {
+	int of_disk[VX_DISKS_MAX]; /* -1: the disk gets no copy */
+	size_t quota[VX_DISKS_MAX + NO_SITE + 1];
+};
 
-	return counts && (dm->nconfig || copies_place_may_add(dm)) && is_seen(ctx, dm->diskid) ? (int)site : -1;
+static bool copies_place_may_hold(const Vx__Dm *dm, bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	return (dm->nconfig || copies_place_may_add(dm)) && is_seen(ctx, dm->diskid);
 }
 
-/* D54: sets how many copies each place gets. Returns false if fewer than two places have disks. */
-static bool copies_place_quotas(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-				size_t *out_quota)
+/* D61: each host is a place, and all shared disks are one more. Returns false if fewer than two have disks. */
+static bool copies_place_at_hosts(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
+				  struct places *out)
 {
+	size_t count = 0, each = 2;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		int first = 0;
+
+		while (strcmp(config->dm[first]->host, config->dm[i]->host) != 0) {
+			first++;
+		}
+		out->of_disk[i] = copies_place_may_hold(config->dm[i], is_seen, ctx) ? first : -1;
+		if (out->of_disk[i] >= 0 && (out->quota[first] > 0 || count < VX_COPIES_MAX)) {
+			count += out->quota[first]++ == 0;
+		}
+	}
+	for (size_t place = 0; place < config->n_dm; place++) {
+		each = out->quota[place] == 1 || count > 2 ? 1 : each;
+	}
+	for (size_t place = 0; place < config->n_dm; place++) {
+		out->quota[place] = out->quota[place] == 0 ? 0 : each;
+	}
+	return count > 1;
+}
+
+/* D54: each site is a place, and NO_SITE is the third one. Returns false if fewer than two places have disks. */
+static bool copies_place_at_sites(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
+				  struct places *out)
+{
+	size_t *out_quota = out->quota;
 	size_t each = config->dg->n_site == 2 ? 2 : 1, places = 0;
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		int place = copies_place_of(config, config->dm[i], is_seen, ctx);
+		const size_t site = site_of_disk(config, config->dm[i]);
+		const bool counts = site != NO_SITE || disk_is_at_third_place(config, config->dm[i]);
 
-		if (place >= 0) {
-			places += out_quota[place]++ == 0;
+		out->of_disk[i] = counts && copies_place_may_hold(config->dm[i], is_seen, ctx) ? (int)site : -1;
+		if (out->of_disk[i] >= 0) {
+			places += out_quota[site]++ == 0;
 		}
 	}
 	for (size_t site = 0; site < NO_SITE; site++) {
@@ -120,14 +151,14 @@ static bool copies_place_quotas(const Vx__Config *config, bool (*is_seen)(void *
 }
 
 /* The disks that have a copy keep it, as far as the quota of their place goes. */
-static bool copies_place_by_quota(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,
-				  size_t *quota)
+static bool copies_place_by_quota(Vx__Config *config, struct places *places)
 {
+	size_t *quota = places->quota;
 	bool holds[VX_DISKS_MAX] = { false }, changed = false;
 
 	for (int had = 1; had >= 0; had--) {
 		for (size_t i = 0; i < config->n_dm; i++) {
-			int place = config->dm[i]->nconfig == had ? copies_place_of(config, config->dm[i], is_seen, ctx) : -1;
+			int place = config->dm[i]->nconfig == had ? places->of_disk[i] : -1;
 
 			if (place >= 0 && quota[place] > 0) {
 				quota[place]--;
@@ -146,12 +177,14 @@ bool copies_place(Vx__Config *config, bool (*is_seen)(void *ctx, const char *dis
 {
 	size_t wanted = config->dg->copies != 0 ? config->dg->copies : COPIES_DEFAULT;
 	size_t seen, all = copies_place_count(config, is_seen, ctx, &seen);
-	size_t quota[NO_SITE + 1] = { 0 };
+	struct places places = { .quota = { 0 } };
 	bool changed = false;
 
-	if (config->dg->n_site > 1 && config->dg->copies == 0 && 2 * seen > all &&
-	    copies_place_quotas(config, is_seen, ctx, quota)) {
-		return copies_place_by_quota(config, is_seen, ctx, quota);
+	if (config->dg->copies == 0 && (2 * seen > all || (all == 0 && config->dg->fss)) &&
+	    (config->dg->n_site > 1 ? copies_place_at_sites(config, is_seen, ctx, &places)
+				    : config->dg->fss && !LIFE_MUTANT(D61_COPIES) &&
+					      copies_place_at_hosts(config, is_seen, ctx, &places))) {
+		return copies_place_by_quota(config, &places);
 	}
 	if (seen < all && 2 * seen > all) {
 		copies_place_drop(config, is_seen, ctx);

@@ -69,6 +69,9 @@ static bool tags_are_valid(Vx__Tag *const *tags, size_t count)
 
 const char *disk_tag_value(const Vx__Dm *dm, const char *name)
 {
+	if (dm->host[0] != '\0' && strcmp(name, TAG_HOST) == 0) {
+		return dm->host;
+	}
 	return tags_value(dm->tag, dm->n_tag, name);
 }
 

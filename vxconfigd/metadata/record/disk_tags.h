@@ -9,6 +9,7 @@
 
 #define TAG_ENCLOSURE "enclosure" /* the configuration copies are spread over its values */
 #define TAG_SITE "site"
+#define TAG_HOST "host" /* An exported disk has it without a command. */
 
 /* Returns the value of the tag, which may be "", or NULL if the disk does not have the tag. */
 const char *disk_tag_value(const Vx__Dm *dm, const char *name);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
@@ -141,6 +142,20 @@ static bool place_data_strict(struct pool *pool, const struct allocate_want *wan
 	return true;
 }
 
+/* V192: returns true for an exported disk whose host has a mirror of the volume, but no log yet. */
+static bool pool_host_lacks_log(const struct pool *pool, const struct pool_disk *disk)
+{
+	bool has_data = false, has_log = false;
+
+	for (size_t i = 0; disk->dm->host[0] != '\0' && i < pool->disk_count; i++) {
+		if (strcmp(pool->disk[i].dm->host, disk->dm->host) == 0) {
+			has_data |= pool->disk[i].has_data;
+			has_log |= pool->disk[i].has_log;
+		}
+	}
+	return has_data && !has_log && !LIFE_MUTANT(V192_LOGS);
+}
+
 /* A disk for one more log: without data of the volume if possible, then the one with most free. */
 static struct pool_disk *pool_log_disk(struct pool *pool, uint64_t len)
 {
@@ -153,6 +168,9 @@ static struct pool_disk *pool_log_disk(struct pool *pool, uint64_t len)
 			      (disk->has_data != best->has_data ? best->has_data
 								: disk->free > best->free);
 
+		if (best != NULL && pool_host_lacks_log(pool, disk) != pool_host_lacks_log(pool, best)) {
+			better = pool_host_lacks_log(pool, disk);
+		}
 		if (!disk->has_log && !disk->no_log && extent != NULL && extent->len >= len && better) {
 			best = disk;
 		}

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/format/drl_size.h"
 #include "base/errors.h"
@@ -292,6 +293,45 @@ static int layout_sites(struct plan_work *work, struct layout_words *words, stru
 	return 0;
 }
 
+/* Returns true if the disks that the command allows lie on several hosts. Those of a host that is away count too. */
+static bool layout_spans_hosts(const struct plan_work *work, size_t first_disk, const struct layout *layout)
+{
+	const char *first = NULL;
+
+	for_each_disk (dm, work->after) {
+		bool is_allowed = first_disk >= work->request->n_operand;
+
+		for (size_t i = 0; i < layout->disk_count; i++) {
+			is_allowed |= layout->disk[i] == dm->rid;
+		}
+		if (is_allowed && dm->host[0] != '\0' && first != NULL && strcmp(first, dm->host) != 0) {
+			return true;
+		}
+		first = is_allowed && dm->host[0] != '\0' ? dm->host : first;
+	}
+	return false;
+}
+
+/* V192: by default a new volume on exported disks is mirrored across hosts, with a log on each. */
+static int layout_hosts(struct plan_work *work, size_t first_disk, struct layout_words *words, struct layout *layout)
+{
+	const struct attributes *attrs = &work->attrs;
+
+	if (!work->after->dg->fss || words->nomirror || value_or(&attrs->nmirror, 2) < 2 ||
+	    (!request_is(work->request, VERB_vxassist_make) && !request_is(work->request, VERB_vxassist_maxsize))) {
+		return 0;
+	}
+
+	int error = plan_layout_disks(work, first_disk, layout);
+
+	if (error == 0 && layout->across == NULL && layout_spans_hosts(work, first_disk, layout)) {
+		layout->across = TAG_HOST;
+		words->mirror = true;
+	}
+	words->log |= words->mirror && !words->nolog && attrs->logtype.text == NULL && attrs->nlog.text == NULL;
+	return error;
+}
+
 int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *out_layout)
 {
 	struct layout_words words = { 0 };
@@ -302,6 +342,7 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 	/* For a new volume, mirror= implies layout=mirror. */
 	words.mirror |= layout.across != NULL && !request_is(work->request, VERB_vxassist_mirror);
 	error = error == 0 ? layout_sites(work, &words, &layout) : error;
+	error = error == 0 ? layout_hosts(work, first_disk, &words, &layout) : error;
 	error = error == 0 ? layout_mirrors(work, &words, &layout) : error;
 	if (layout.allsites && work->attrs.nmirror.text == NULL) {
 		layout.mirrors = (unsigned int)work->after->dg->n_site;
@@ -310,6 +351,9 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 	error = error == 0 ? layout_logs(work, &words, &layout) : error;
 	if (layout.allsites && layout.log_max > 0 && work->attrs.nlog.text == NULL) {
 		layout.log_max = layout.mirrors;
+	}
+	if (work->after->dg->fss && layout.log_max > 0 && work->attrs.nlog.text == NULL) {
+		layout.log_max = MAX(MIN(layout.mirrors, VX_PLEXES_MAX - layout.mirrors), layout.log_max);
 	}
 	error = error == 0 ? layout_texts(work, &layout) : error;
 	error = error == 0 ? plan_layout_disks(work, first_disk, &layout) : error;

@@ -92,7 +92,7 @@ static int word_read(struct plan_work *work, const char *word, struct disk_set *
 {
 	const char *name = word[0] == '!' ? word + 1 : word;
 	const char *enclosure = word_after(name, "enclr:") ?: word_after(name, "enclosure:");
-	const char *site = word_after(name, "site:");
+	const char *site = word_after(name, "site:"), *host = word_after(name, "host:");
 	Vx__Dm *dm = NULL;
 
 	if (enclosure != NULL) {
@@ -107,6 +107,12 @@ static int word_read(struct plan_work *work, const char *word, struct disk_set *
 				   set)
 			       ? 0
 			       : plan_say(work, SITE_NO_DISK, site, plan_group_name(work), site);
+	}
+	if (host != NULL) {
+		return tagged_read(work, word, (Vx__Tag){ .name = TAG_HOST, .value = (char *)host },
+				   set)
+			       ? 0
+			       : plan_say(work, EXPORT_NO_HOST, host, plan_group_name(work));
 	}
 	name = word_after(name, "dm:") ?: word_after(name, "disk:") ?: name;
 	if (strchr(name, ':') != NULL) {

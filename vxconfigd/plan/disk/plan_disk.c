@@ -67,6 +67,9 @@ static int disk_check(struct plan_work *work, const char *device, const Vx__Disk
 	if (disk->diskid[0] == '\0' || disk->pub_len == 0) {
 		return plan_say(work, DISK_NOT_SETUP, device, device);
 	}
+	if (disk->exported_by[0] != '\0' && (!work->after->dg->fss || !work->after->dg->shared)) {
+		return plan_say(work, EXPORT_NEEDS_FSS, device, disk->exported_by);
+	}
 	return 0;
 }
 
@@ -93,6 +96,9 @@ void plan_disk_take(struct plan_work *work, Vx__Dm *dm, const Vx__DiskInfo *disk
 {
 	proto_string_set(&dm->diskid, disk->diskid);
 	proto_string_set(&dm->device, disk->device);
+	if (disk->exported_by[0] != '\0' || dm->host[0] != '\0') {
+		proto_string_set(&dm->host, disk->exported_by);
+	}
 	dm->pub_offset = disk->pub_offset;
 	dm->pub_len = disk->pub_len;
 	dm->priv_len = disk->priv_len;

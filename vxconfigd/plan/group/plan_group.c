@@ -63,6 +63,20 @@ static int group_check_fixed(struct plan_work *work, const char *name)
 	return 0;
 }
 
+static int group_set_fss(struct plan_work *work, bool is_on)
+{
+	for_each_disk (dm, work->after) {
+		if (!is_on && dm->host[0] != '\0') {
+			return plan_say(work, EXPORT_KEEPS_FSS, plan_group_name(work), dm->host, dm->name);
+		}
+	}
+	if (is_on && !work->after->dg->shared) {
+		return plan_say(work, USAGE, "fss: only a shared disk group (-s) can have exported disks");
+	}
+	work->after->dg->fss = is_on;
+	return is_on ? plan_check_feature(work, FEATURE_EXPORTS, NULL) : 0;
+}
+
 int plan_group_init(struct plan_work *work)
 {
 	const struct plan_env *env = work->env;
@@ -86,7 +100,7 @@ int plan_group_init(struct plan_work *work)
 	}
 	group_fill(work, name, value_or(&work->attrs.minor, minor));
 	work->plan->kind = VX__TXN_KIND__TXN_IMPORT;
-	error = plan_disk_add(work, 1);
+	error = group_set_fss(work, work->flags.fss) ?: plan_disk_add(work, 1);
 	if (error == 0) {
 		work->after->dg->copies = value_or(&work->attrs.nconfig, 0);
 		plan_disk_place_copies(work);
@@ -181,5 +195,8 @@ int plan_group_set(struct plan_work *work)
 				     "it is set separately on each node, and cannot be combined with other attributes");
 	}
 	work->after->dg->detach_policy = value_or(&work->attrs.diskdetpolicy, work->after->dg->detach_policy);
+	if (error == 0 && work->attrs.fss.text != NULL) {
+		error = group_set_fss(work, work->attrs.fss.number != 0);
+	}
 	return error == 0 && work->attrs.siteconsistent.text != NULL ? plan_site_set_group(work) : error;
 }

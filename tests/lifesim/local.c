@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The feature "local". */
+#include "tests/lifesim/local.h"
+
+#include <glob.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/host.h"
+#include "tests/lifesim/model.h"
+#include "tests/lifesim/wrap.h"
+#include "tests/lifesim/write_cache.h"
+
+static uint64_t lost_in_epoch[DISKS_MAX];
+
+void local_assign_disks(void)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		san.disk[i].host = &world.host[i % world.host_count];
+	}
+}
+
+/* vxconfigd finds only the disks of its own host. */
+WRAP(int, glob, const char *pattern, int flags, int (*on_error)(const char *, int), glob_t *found)
+{
+	const int result = __real_glob(pattern, flags, on_error, found);
+	size_t kept = 0;
+
+	for (size_t i = 0; result == 0 && i < found->gl_pathc; i++) {
+		const struct san_disk *disk = san_disk_at_path(found->gl_pathv[i]);
+
+		if (disk == NULL || disk->host == NULL || disk->host == world.running->host) {
+			found->gl_pathv[kept++] = found->gl_pathv[i];
+		} else {
+			free(found->gl_pathv[i]);
+		}
+	}
+	if (result == 0) {
+		found->gl_pathc = kept;
+		found->gl_pathv[kept] = NULL;
+	}
+	return result;
+}
+
+bool local_set_up(struct host *host, const struct san_disk *disk, const char *options)
+{
+	host = disk->host ?: host;
+	return shell_run(host, "vxdisk %ssetup %s privlen=%d", options, disk->name,
+			 DISK_PRIVATE_SECTORS) == 0 &&
+	       (disk->host == NULL || shell_run(host, "vxdisk export %s", disk->name) == 0);
+}
+
+void local_translate(const struct host *host, const char *line, char *out_line, size_t size)
+{
+	out_line[0] = '\0';
+	for (const char *at = line; *at != '\0'; at++) {
+		for (unsigned int i = 0; i < san.disk_count; i++) {
+			const struct san_disk *disk = &san.disk[i];
+
+			if (disk->host != NULL && disk->host != host && at > line && at[-1] != '_' &&
+			    strncmp(at, disk->name, strlen(disk->name)) == 0) {
+				text_append(out_line, size, "%s_", disk->host->node);
+			}
+		}
+		text_append(out_line, size, "%c", *at);
+	}
+}
+
+/* Only the writes of that host's own applications may be undone, because those have ended too. */
+void local_on_loss(const struct host *host)
+{
+	if (san.disk[0].host == NULL) {
+		return;
+	}
+	faults_note(FAULT_disk);
+	for (unsigned int i = 0; i < san.disk_count && !host->up; i++) {
+		if (san.disk[i].host == host) {
+			write_cache_lose(&san.disk[i]);
+			lost_in_epoch[i] = model.config != NULL ? model.config->epoch : 0;
+		}
+	}
+	for (size_t i = 0; i < model.count; i++) {
+		model_lose_unflushed(model.volume[i], host);
+	}
+}
+
+bool local_awaits_view(const uint8_t *bytes)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if ((uintptr_t)bytes - (uintptr_t)san.disk[i].bytes < DISK_BYTES) {
+			return lost_in_epoch[i] != 0 && lost_in_epoch[i] == model.config->epoch;
+		}
+	}
+	return false;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The feature "local": each disk is inside one host, which exports it. */
+#ifndef VX_TESTS_LIFESIM_LOCAL_H
+#define VX_TESTS_LIFESIM_LOCAL_H
+
+#include "tests/lifesim/san.h"
+
+/* Gives the disks to the hosts in turn. */
+void local_assign_disks(void);
+/* Types vxdisk setup with these options, and exports a local disk. Returns false after an error. */
+bool local_set_up(struct host *host, const struct san_disk *disk, const char *options);
+/* Rewrites each disk's name in a command line to the name that the host has for that disk. */
+void local_translate(const struct host *host, const char *line, char *out_line, size_t size);
+/* The host's vxiod has ended. If the host is off, its disks have also lost their caches. */
+void local_on_loss(const struct host *host);
+/* Returns true if the disk has lost its cache, and no view has been made since. */
+bool local_awaits_view(const uint8_t *bytes);
+
+#endif

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * One transfer to a disk, whether the kernel of this node or the vxiod of another one has the disk.
+ *
+ * The caller passes the descriptor to use: that of the disk, or -1 to make the transfer fail.
+ */
+#ifndef VX_VOLIO_CONFIG_DISK_TRANSFER_H
+#define VX_VOLIO_CONFIG_DISK_TRANSFER_H
+
+#include <errno.h>
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "volio/config/iodisk.h"
+#include "volio/os/ring.h"
+
+enum transfer_kind { TRANSFER_READ, TRANSFER_WRITE, TRANSFER_FLUSH, TRANSFER_ZERO, TRANSFER_PUNCH };
+
+struct disk_transfer {
+	enum transfer_kind kind;
+	void *data;
+	uint64_t offset, length; /* bytes */
+	bool is_durable;	 /* of a write */
+};
+
+/* The way to a disk of another node. Each result is what the kernel would return. */
+struct iodisk_remote {
+	/* I/O thread. The transfer may be short. */
+	void (*submit)(struct iodisk_remote *remote, struct ring *ring, struct ring_op *op,
+		       const struct disk_transfer *transfer);
+	/* Worker thread. It waits for the whole transfer. */
+	ssize_t (*run)(struct iodisk_remote *remote, const struct disk_transfer *transfer);
+};
+
+/* I/O thread: starts the transfer. */
+static inline void disk_submit(struct ring *ring, struct ring_op *op, const struct iodisk *disk,
+			       int fd, struct disk_transfer transfer)
+{
+	if (fd == IODISK_REMOTE_FD) {
+		disk->remote->submit(disk->remote, ring, op, &transfer);
+	} else if (transfer.kind == TRANSFER_READ) {
+		ring_read(ring, op, fd, transfer.data, (uint32_t)transfer.length, transfer.offset);
+	} else if (transfer.kind == TRANSFER_WRITE) {
+		ring_write(ring, op, fd, transfer.data, (uint32_t)transfer.length, transfer.offset,
+			   transfer.is_durable);
+	} else if (transfer.kind == TRANSFER_FLUSH) {
+		ring_flush(ring, op, fd);
+	} else {
+		const int mode =
+			transfer.kind == TRANSFER_ZERO ? FALLOC_FL_ZERO_RANGE : FALLOC_FL_PUNCH_HOLE;
+
+		ring_fallocate(ring, op, fd, FALLOC_FL_KEEP_SIZE | mode, transfer.offset,
+			       transfer.length);
+	}
+}
+
+static inline ssize_t disk_run_remote(const struct iodisk *disk, struct disk_transfer transfer)
+{
+	const ssize_t result = disk->remote->run(disk->remote, &transfer);
+
+	if (result < 0) {
+		errno = (int)-result;
+		return -1;
+	}
+	return result;
+}
+
+/* Worker thread: the next three are pread(), pwrite() and fdatasync(). */
+static inline ssize_t disk_pread(const struct iodisk *disk, int fd, void *data, size_t length,
+				 uint64_t offset)
+{
+	const struct disk_transfer transfer = { TRANSFER_READ, data, offset, length, false };
+
+	return fd == IODISK_REMOTE_FD ? disk_run_remote(disk, transfer)
+				      : pread(fd, data, length, (off_t)offset);
+}
+
+/* A remote write is durable, because its host may restart before the flush that follows (V191). */
+static inline ssize_t disk_pwrite(const struct iodisk *disk, int fd, void *data, size_t length,
+				  uint64_t offset)
+{
+	const struct disk_transfer transfer = { TRANSFER_WRITE, data, offset, length, true };
+
+	return fd == IODISK_REMOTE_FD ? disk_run_remote(disk, transfer)
+				      : pwrite(fd, data, length, (off_t)offset);
+}
+
+static inline int disk_fdatasync(const struct iodisk *disk, int fd)
+{
+	const struct disk_transfer transfer = { .kind = TRANSFER_FLUSH };
+
+	return fd == IODISK_REMOTE_FD ? (int)disk_run_remote(disk, transfer) : fdatasync(fd);
+}
+
+#endif

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Keeps one channel connected while the host of its disk is in the cluster, and decides what becomes
+ * of the channel's transfers while it is not (V189).
+ *
+ *             the host appears                a handshake succeeds
+ *   ABSENT ---------------------> CONNECTING <-------------------> UP
+ *      ^                              |        the connection ends  ^
+ *      |                              | for VX_LINK_SILENT_MS       | a handshake succeeds
+ *      +-- the host leaves,           +--------> DOWN --------------+
+ *          from any state
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/errors.h"
+#include "base/id.h"
+#include "base/ipc/sockets.h"
+#include "base/log.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "base/timeouts.h"
+#include "volio/net/context.h"
+#include "volio/net/handshake.h"
+
+#define FIRST_RETRY_MS 20
+
+enum link_state { LINK_ABSENT, LINK_CONNECTING, LINK_UP, LINK_DOWN };
+
+struct link {
+	struct network *network;
+	const char *diskid;
+	bool is_first; /* of its disk's links: it writes the log messages */
+	uint64_t id;
+	struct channel *channel;
+
+	enum link_state state;
+	uint32_t nodeid;
+	uint64_t host_serial;
+	int fd;		      /* that the channel has; -1: none */
+	uint64_t connections; /* that the channel has had */
+	bool has_doubts;
+	uint64_t lost_ms;
+	uint32_t retry_ms;
+	struct loop_timer timer;
+	struct handshake handshake;
+};
+
+static void link_connect(void *ctx);
+
+static void link_abandon(struct link *link)
+{
+	link->has_doubts = false;
+	channel_order(link->channel, CHANNEL_ABANDON);
+}
+
+/* A write in doubt may fail only when it cannot land any more. */
+static void link_resolve_doubts(struct link *link)
+{
+	Vx__ChannelCut cut = VX__CHANNEL_CUT__INIT;
+
+	if (link->state != LINK_DOWN || !link->has_doubts) {
+		return;
+	}
+	if (link->network->is_stopped) {
+		link_abandon(link); /* R31 */
+		return;
+	}
+	cut.to = link->nodeid;
+	cut.channel = link->id;
+	cut.connection = link->connections;
+	network_send_cut(link->network, &cut);
+}
+
+static const char *link_explain(int error)
+{
+	if (error == -ECONNRESET || error == -EKEYREJECTED) {
+		return "the handshake fails; both nodes need the same key of Corosync";
+	}
+	if (error == -ENOKEY) {
+		return "this node has no key of Corosync";
+	}
+	if (error == -EACCES) {
+		return "that node does not count this one as a member";
+	}
+	return error == -ENODEV ? "that node has not opened it" : vx_strerror(error);
+}
+
+static void link_go_down(struct link *link, int error)
+{
+	const Vx__Peer *host = network_peer(link->network, link->nodeid);
+
+	if (link->state != LINK_DOWN && link->is_first && host != NULL) {
+		log_err("disk=%s of node %s cannot be reached: %s", link->diskid, host->name,
+			link_explain(error));
+	}
+	if (link->state != LINK_DOWN) {
+		link->state = LINK_DOWN;
+		channel_order(link->channel, CHANNEL_FAIL);
+	}
+	link_resolve_doubts(link);
+}
+
+static void link_retry(struct link *link, int error)
+{
+	handshake_cancel(&link->handshake);
+	if (link->state == LINK_DOWN || clock_ms() - link->lost_ms >= VX_LINK_SILENT_MS) {
+		link_go_down(link, error);
+	}
+	link->retry_ms = MIN(MAX(2 * link->retry_ms, FIRST_RETRY_MS), VX_LINK_RETRY_MS);
+	loop_timer_set(link->network->env.loop, &link->timer, link->retry_ms, link_connect, link);
+}
+
+/* ---- the handshake ---- */
+
+static void link_on_verdict(void *ctx, int error)
+{
+	struct link *link = ctx;
+	enum wire_verdict verdict = WIRE_REFUSED;
+
+	error = error ?: wire_verdict_decode(&link->handshake.wire, &link->network->key, &verdict);
+	if (verdict != WIRE_ACCEPTED) {
+		link_retry(link, error ?: verdict == WIRE_NO_DISK ? -ENODEV : -EACCES);
+		return;
+	}
+	if (link->state == LINK_DOWN && link->is_first) {
+		log_notice("disk=%s can be reached again", link->diskid);
+	}
+	link->state = LINK_UP;
+	link->has_doubts = false;
+	link->connections++;
+	link->fd = handshake_take(&link->handshake);
+	channel_connect(link->channel, link->fd);
+}
+
+static void link_on_greeting(void *ctx, int error)
+{
+	struct link *link = ctx;
+	const struct network *network = link->network;
+	const Vx__View *view = network->env.view(network->env.ctx);
+	struct wire_handshake *wire = &link->handshake.wire;
+	struct wire_hello hello = { .client = network->peers->self,
+				    .server = link->nodeid,
+				    .epoch = view != NULL ? view->epoch : 0,
+				    .channel = link->id };
+	uint8_t nonce[WIRE_NONCE_BYTES];
+
+	snprintf(hello.diskid, sizeof(hello.diskid), "%s", link->diskid);
+	handshake_nonce(nonce);
+	error = error ?: wire_greeting_check(wire);
+	error = error ?: wire_hello_encode(wire, &network->key, nonce, &hello);
+	error = error ?: socket_send(link->handshake.fd, wire->hello, sizeof(wire->hello));
+	if (error != 0) {
+		link_retry(link, error);
+		return;
+	}
+	handshake_await(&link->handshake, wire->verdict, sizeof(wire->verdict), link_on_verdict);
+}
+
+/* The channel takes a new connection only after it has given the last one back. */
+static void link_connect(void *ctx)
+{
+	struct link *link = ctx;
+	const Vx__Peer *host = network_peer(link->network, link->nodeid);
+	struct wire_handshake *wire = &link->handshake.wire;
+	int fd = -ENOKEY;
+
+	if (link->state == LINK_ABSENT || link->fd >= 0 || link->handshake.fd >= 0) {
+		return;
+	}
+	loop_timer_cancel(&link->timer);
+	if (peer_export(host, link->diskid) == NULL) {
+		link_go_down(link, -ENODEV);
+		if (link->has_doubts) {
+			link_retry(link, -ENODEV);
+		}
+		return;
+	}
+	if (link->network->has_key) {
+		fd = socket_connect_tcp(host->exports->address, (uint16_t)host->exports->port);
+	}
+	if (fd < 0) {
+		link_retry(link, fd);
+		return;
+	}
+	link->handshake.fd = fd;
+	handshake_await(&link->handshake, wire->greeting, sizeof(wire->greeting), link_on_greeting);
+}
+
+/* ---- events ---- */
+
+static void link_on_ended(void *ctx, int error, bool has_doubts)
+{
+	struct link *link = ctx;
+	const bool was_silent = error == -ETIMEDOUT || error == -EHOSTUNREACH;
+
+	socket_close(link->fd);
+	link->fd = -1;
+	if (link->state == LINK_UP) {
+		link->state = LINK_CONNECTING;
+		link->has_doubts = has_doubts;
+		link->lost_ms = clock_ms() - (was_silent ? VX_LINK_SILENT_MS : 0);
+	}
+	link->retry_ms = 0;
+	loop_timer_set(link->network->env.loop, &link->timer, error == -EPROTO ? VX_LINK_RETRY_MS : 0,
+		       link_connect, link);
+}
+
+void link_set_host(struct link *link, const Vx__Peer *host)
+{
+	const bool is_exported = peer_export(host, link->diskid) != NULL;
+
+	if (link->state != LINK_ABSENT && (host == NULL || host->serial != link->host_serial)) {
+		link->state = LINK_ABSENT;
+		loop_timer_cancel(&link->timer);
+		handshake_cancel(&link->handshake);
+		channel_order(link->channel, CHANNEL_FAIL);
+		link_abandon(link); /* R31 */
+	}
+	if (is_exported && (link->state == LINK_ABSENT ||
+			    (link->state == LINK_DOWN && !link->timer.armed &&
+			     link->handshake.fd < 0))) {
+		link->state = LINK_CONNECTING;
+		link->nodeid = host->nodeid;
+		link->host_serial = host->serial;
+		link->lost_ms = clock_ms();
+		link->retry_ms = 0;
+		channel_order(link->channel, CHANNEL_WAIT);
+		link_connect(link);
+	}
+}
+
+void link_on_stop(struct link *link, const void *ctx)
+{
+	(void)ctx;
+	link_resolve_doubts(link);
+}
+
+/* R31: the host may keep the connection and yet not answer, as when its vxiod is paused. */
+void link_on_stop_timer(struct link *link, const void *ctx)
+{
+	(void)ctx;
+	if (link->state == LINK_UP && !LIFE_MUTANT(R31_SILENT)) {
+		channel_order(link->channel, CHANNEL_ABANDON_IF_SILENT);
+	}
+}
+
+void link_on_cut_done(struct link *link, const void *ctx)
+{
+	const Vx__ChannelCut *cut = ctx;
+
+	if (cut->channel == link->id && cut->connection == link->connections &&
+	    link->state == LINK_DOWN) {
+		link_abandon(link);
+	}
+}
+
+struct channel *link_channel(const struct link *link)
+{
+	return link->channel;
+}
+
+struct link *link_create(struct network *network, unsigned int lane, const char *diskid)
+{
+	struct link *link = record_alloc(1, sizeof(*link));
+
+	if (network->pool[lane] == NULL) {
+		network->pool[lane] = channel_pool_create();
+	}
+	*link = (struct link){ .network = network,
+			       .diskid = diskid,
+			       .is_first = lane == 0,
+			       .id = id_make_u64(),
+			       .fd = -1,
+			       .handshake = { .loop = network->env.loop, .ctx = link, .fd = -1 } };
+	link->channel =
+		channel_create(network->env.lane[lane], network->pool[lane], link_on_ended, link);
+	return link;
+}
+
+void link_free(struct link *link)
+{
+	loop_timer_cancel(&link->timer);
+	handshake_cancel(&link->handshake);
+	if (link->fd >= 0) {
+		socket_close(link->fd);
+	}
+	channel_free(link->channel);
+	free(link);
+}

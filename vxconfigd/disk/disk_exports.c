@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The disks that this node exports, and those that the other nodes do. */
+#include "vxconfigd/disk/disk_exports.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/errors.h"
+#include "base/format/remote_path.h"
+#include "base/proto.h"
+#include "vxconfigd/disk/disk_exclude.h"
+#include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/disk/disk_set.h"
+
+void disk_set_peers(struct disk_set *set, const Vx__Peers *peers)
+{
+	proto_free(set->peers);
+	set->peers = peers != NULL ? proto_clone(peers) : NULL;
+}
+
+static const Vx__Export *exports_find(const Vx__Exports *exports, const char *diskid)
+{
+	for (size_t i = 0; exports != NULL && i < exports->n_disk; i++) {
+		if (strcmp(exports->disk[i]->diskid, diskid) == 0) {
+			return exports->disk[i];
+		}
+	}
+	return NULL;
+}
+
+const char *disk_exporter(const struct disk_set *set, const char *diskid)
+{
+	for (size_t i = 0; set->peers != NULL && i < set->peers->n_peer; i++) {
+		if (exports_find(set->peers->peer[i]->exports, diskid) != NULL) {
+			return set->peers->peer[i]->name;
+		}
+	}
+	return "";
+}
+
+bool disk_set_is_announced(const struct disk_set *set)
+{
+	for (size_t i = 0; set->peers != NULL && i < set->peers->n_peer; i++) {
+		const Vx__Peer *peer = set->peers->peer[i];
+
+		if (peer->nodeid == set->peers->self) {
+			return peer->exports != NULL && peer->exports->n_disk > 0;
+		}
+	}
+	return false;
+}
+
+char **disk_remote_paths(const struct disk_set *set, size_t *out_count)
+{
+	char **paths = NULL;
+	size_t count = 0;
+
+	for (size_t i = 0; set->peers != NULL && i < set->peers->n_peer; i++) {
+		const Vx__Peer *peer = set->peers->peer[i];
+		const Vx__Exports *exports = peer->nodeid != set->peers->self ? peer->exports : NULL;
+
+		for (size_t k = 0; exports != NULL && k < exports->n_disk; k++) {
+			char path[REMOTE_PATH_SIZE];
+
+			remote_path_format(peer->name, exports->disk[k]->device,
+					   exports->disk[k]->diskid, path);
+			PROTO_ADD(paths, count, proto_string(path));
+		}
+	}
+	*out_count = count;
+	return paths;
+}
+
+void disk_set_exported(struct disk_set *set, const char *diskid, bool is_exported,
+		       void (*done)(void *ctx, int error), void *ctx)
+{
+	memory_exported_put(set->memory, diskid, is_exported, done, ctx);
+}
+
+static Vx__Export *export_of(const struct disk *disk)
+{
+	Vx__Export *export = PROTO_NEW(vx__export, Vx__Export);
+	char device[REMOTE_DEVICE_SIZE];
+	const char *slash = strrchr(disk->device, '/');
+
+	snprintf(device, sizeof(device), "%s", slash != NULL ? slash + 1 : disk->device);
+	proto_string_set(&export->diskid, disk->read_label.diskid);
+	proto_string_set(&export->device, device);
+	proto_string_set(&export->path, disk->target ?: disk->path);
+	proto_string_set(&export->udid, disk->udid);
+	export->len = disk->len;
+	export->sector_bytes = disk->sector_bytes;
+	return export;
+}
+
+/* Returns true if the device has become another disk, or was taken out of use. */
+static bool export_is_over(const struct disk_set *set, const Vx__Export *export)
+{
+	for (size_t i = 0; i < set->count; i++) {
+		const struct disk *disk = set->disk[i];
+
+		if (strcmp(disk->udid, export->udid) == 0 &&
+		    (disk->error == 0 || disk->error == -VX_E_NOTFOUND ||
+		     disk->error == -VX_E_COPY || disk->error == DISK_ERROR_OFFLINE)) {
+			return strcmp(disk->read_label.diskid, export->diskid) != 0;
+		}
+	}
+	return false;
+}
+
+/* A disk of another history is served too, because each node judges that by itself (D39). */
+static const struct disk *own_disk(const struct disk_set *set, const char *diskid)
+{
+	for (size_t i = 0; i < set->count; i++) {
+		const struct disk *disk = set->disk[i];
+
+		if (!disk->duplicate && !path_is_remote(disk->path) &&
+		    (disk->error == 0 || disk_is_of_other_history(disk)) &&
+		    strcmp(disk->read_label.diskid, diskid) == 0) {
+			return disk;
+		}
+	}
+	return NULL;
+}
+
+Vx__Exports *disk_own_exports(const struct disk_set *set, const Vx__Exports *before)
+{
+	Vx__Exports *exports = PROTO_NEW(vx__exports, Vx__Exports);
+
+	for (size_t i = 0; set->memory != NULL && memory_exported_at(set->memory, i) != NULL; i++) {
+		const char *diskid = memory_exported_at(set->memory, i);
+		const struct disk *disk = own_disk(set, diskid);
+		const Vx__Export *known = exports_find(before, diskid);
+
+		if (disk != NULL) {
+			PROTO_ADD(exports->disk, exports->n_disk, export_of(disk));
+		} else if (known != NULL && !export_is_over(set, known)) {
+			PROTO_ADD(exports->disk, exports->n_disk, proto_clone(known));
+		}
+	}
+	return exports;
+}

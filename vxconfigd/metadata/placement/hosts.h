@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the records say about the hosts of exported disks (LOCAL-DISKS.md). Pure. */
+#ifndef VX_VXCONFIGD_METADATA_PLACEMENT_HOSTS_H
+#define VX_VXCONFIGD_METADATA_PLACEMENT_HOSTS_H
+
+#include <stdbool.h>
+
+#include "vxha.pb-c.h"
+
+/* Returns true if a disk of the group is exported by a node that the view lists as a leaver. */
+bool hosts_have_leaver(const Vx__Config *config, const Vx__View *view);
+/*
+ * T29: detaches what lies on the disks of such nodes, as if those had failed for all (V58). It relies
+ * only on plexes whose disks are seen.
+ */
+void hosts_distrust_leavers(Vx__Config *config, const Vx__View *view,
+			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+
+#endif
