@@ -159,6 +159,7 @@ static int usage(FILE *out)
 	      "  --moves           always split, join and move groups\n"
 	      "  --relayout        always change the layouts of volumes\n"
 	      "  --sites           always put the disks at two sites\n"
+	      "  --local           always put the disks inside the hosts, which export them\n"
 	      "  --coverage        fail if the seeds have tested too little\n"
 	      "  --counts FILE     add the counts to a file that several simulators share\n"
 	      "  --favour PATTERN  draw the actions that match this shell pattern more often\n"

@@ -11,6 +11,7 @@
 #include "base/proto.h"
 #include "base/text.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/ipc.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/wrap.h"
@@ -101,7 +102,11 @@ static int job_main(void *ctx)
 struct shell_job *shell_start(struct host *host, const char *line)
 {
 	struct job *job = world_alloc(sizeof(*job));
-	char *rest = proto_string(line);
+	char typed[LINE_MAX];
+
+	local_translate(host, line, typed, sizeof(typed));
+
+	char *rest = proto_string(typed);
 
 	world_trace("%s# %s", host->node, line);
 	owners_on_command(host, line);

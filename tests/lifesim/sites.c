@@ -142,7 +142,7 @@ void sites_lose_unflushed(void)
 	for (size_t name = 0; name < VX_COUNT_OF(names); name++) {
 		for (size_t i = 0; i < model.count; i++) {
 			if (point[name][i] != NULL) {
-				model_lose_unflushed(point[name][i]);
+				model_lose_unflushed(point[name][i], NULL);
 			}
 		}
 	}

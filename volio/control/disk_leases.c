@@ -17,14 +17,17 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/config/lease_holder.h"
 #include "volio/link/control.h"
+#include "volio/net/network.h"
 
 /* One read or write, which belongs to the worker thread until it is done. */
 struct lease_io {
 	struct worker_job job;
 	struct lease *lease;
 	struct iodisk *disk; /* NULL: it is not open */
+	struct iodisk *remote; /* of another node, which only the main thread can open; it replaces disk */
 	char *path;
 	char diskid[LEASE_ID_SIZE], udid[UDID_SIZE];
 	uint64_t offset, began_ms;
@@ -81,9 +84,13 @@ static int io_open(struct lease_io *io)
 {
 	char reason[VX_REASON_MAX];
 
-	if (io->disk != NULL && strcmp(io->disk->path, io->path) != 0) {
+	if (io->disk != NULL && (io->remote != NULL || strcmp(io->disk->path, io->path) != 0)) {
 		iodisk_close(io->disk);
 		io->disk = NULL;
+	}
+	if (io->remote != NULL) {
+		io->disk = io->remote;
+		io->remote = NULL;
 	}
 
 	int error = io->disk == NULL ? iodisk_open(io->diskid, io->path, &io->disk, reason) : 0;
@@ -101,15 +108,15 @@ static void io_run(struct worker_job *job)
 	const size_t length = (size_t)LEASE_BLOCKS * VX_BLOCK;
 
 	if (io->block != HOLDER_NO_WRITE) {
-		off_t offset = (off_t)(io->offset + (uint64_t)io->block * VX_BLOCK);
+		const uint64_t offset = io->offset + (uint64_t)io->block * VX_BLOCK;
+		const ssize_t written = disk_pwrite(io->disk, io->disk->fd, io->blocks, VX_BLOCK, offset);
 
-		io->error =
-			pwrite(io->disk->fd, io->blocks, VX_BLOCK, offset) == VX_BLOCK ? 0 : -EIO;
+		io->error = written == VX_BLOCK ? 0 : -EIO;
 		return;
 	}
 	io->error = io_open(io);
 	if (io->error == 0 &&
-	    pread(io->disk->fd, io->blocks, length, (off_t)io->offset) != (ssize_t)length) {
+	    disk_pread(io->disk, io->disk->fd, io->blocks, length, io->offset) != (ssize_t)length) {
 		io->error = -EIO;
 	}
 	if (io->error != 0 && io->disk != NULL) {
@@ -276,7 +283,12 @@ static void lease_on_read(struct worker_job *job)
 static void lease_read(struct lease *lease)
 {
 	struct lease_io *io = &lease->io;
+	Vx__DiskPath path = VX__DISK_PATH__INIT;
 
+	path.path = lease->path;
+	path.diskid = lease->diskid;
+	path.udid = lease->udid;
+	io->remote = io->remote ?: network_open(lease->all->iod->network, &path);
 	proto_string_set(&io->path, lease->path);
 	memcpy(io->udid, lease->udid, sizeof(io->udid));
 	io->offset = lease->offset;

@@ -12,7 +12,7 @@
 	X(EXPORT_ELSEWHERE, 2151, INVAL, "Device %s: is exported by node %s; type the command there") \
 	X(EXPORT_NEEDS_FSS, 2152, INVAL, \
 	  "Device %s: is exported by node %s, and only a shared disk group with fss takes it " \
-	  "(vxdg -s -o fss init, or vxdg set fss=on)") \
+	  "(vxdg -s -o fss init, vxdg set fss=on, or vxdg -s import)") \
 	X(EXPORT_KEEPS_FSS, 2153, INVAL, "Disk group %s: needs fss=on, because node %s exports its disk %s") \
 	X(EXPORT_NO_HOST, 2154, NOTFOUND, "Host %s: exports no disk of disk group %s (vxdisk list shows the exported disks)")
 /* clang-format on */

@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
+#include "base/format/remote_path.h"
 #include "base/log.h"
 #include "base/model/own_name.h"
 #include "base/mutant.h"
@@ -31,7 +32,9 @@
 #include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/txn/txn_run.h"
+#include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/group_history.h"
 #include "vxconfigd/metadata/placement/sites.h"
 
@@ -86,6 +89,14 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	    !LIFE_MUTANT(D56_IMPORT)) {
 		return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED, config->dg->name, reason);
 	}
+	for (size_t i = 0; i < config->n_dm && req->configd->is_private; i++) {
+		const struct disk *disk = disk_by_id(req->configd->disks, config->dm[i]->diskid);
+
+		if (disk != NULL && path_is_remote(disk->path)) {
+			return message_add(req->reply, import_tool(import), MSG_EXPORT_NEEDS_FSS, disk->device,
+					   disk_exporter(req->configd->disks, config->dm[i]->diskid));
+		}
+	}
 	if (request_flags(req->request).degraded) {
 		return 0;
 	}
@@ -127,6 +138,9 @@ static int import_check_features(struct import *import, const Vx__Config *config
 		    import_check_feature(import, config, FEATURE_GROUP_MOVES, "a move to %s is pending",
 					 config->dg->transit->target);
 
+	if (error == 0 && config->dg->fss) {
+		error = import_check_feature(import, config, FEATURE_EXPORTS, "%s may have exported disks", "it");
+	}
 	for (size_t i = 0; error == 0 && i < config->n_vol; i++) {
 		if (config->vol[i]->log_identity != NULL) { /* D51: an older node would misread its logs. */
 			error = import_check_feature(import, config, FEATURE_GROUP_MOVES,
@@ -236,6 +250,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	snapshot_import(config, cview_epoch(&configd->cluster), is_newest);
 	maps_carry(config, cview_epoch(&configd->cluster), request_protocol(configd), is_newest);
 	losses_tell(found, config);
+	exports_record_hosts(configd, config);
 	propose->delta = config_diff(found, config);
 	proto_free(found);
 	import_need_disks(configd, config, propose);
