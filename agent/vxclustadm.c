@@ -37,7 +37,7 @@ struct adm_verb {
 static const struct adm_verb adm_verb_table[] = {
 	{ "startnode", adm_startnode, "[-n] [-j SECONDS] [--yield]",
 	  "join the cluster and wait until this node is a member", 0, 0 },
-	{ "stopnode", adm_stopnode, "[-n] [--cancel] [--timeout SECONDS]",
+	{ "stopnode", adm_stopnode, "[-n] [--cancel] [--force] [--timeout SECONDS]",
 	  "leave the cluster when no shared volume is open any more", 0, 0 },
 	{ "abortnode", adm_abortnode, "[-n] [--timeout SECONDS] [REASON]",
 	  "leave at once: I/O of this node fails (emergency)", 0, 1 },
@@ -77,6 +77,7 @@ enum adm_option {
 	OPTION_DISKS,
 	OPTION_DGID,
 	OPTION_YIELD,
+	OPTION_FORCE,
 	OPTION_VERSION,
 	OPTION_WORDS,
 };
@@ -100,6 +101,7 @@ static const struct {
 	{ OPTION_DISKS, "--disks" },
 	{ OPTION_DGID, "--dgid" },
 	{ OPTION_YIELD, "--yield" },
+	{ OPTION_FORCE, "--force" },
 };
 
 static const struct option adm_option_table[] = {
@@ -119,6 +121,7 @@ static const struct option adm_option_table[] = {
 	{ "disks", no_argument, NULL, OPTION_DISKS },
 	{ "dgid", required_argument, NULL, OPTION_DGID },
 	{ "yield", no_argument, NULL, OPTION_YIELD },
+	{ "force", no_argument, NULL, OPTION_FORCE },
 	{ "serve", no_argument, NULL, OPTION_SERVE },	   /* for vxclustd only, not in the help */
 	{ "list-words", no_argument, NULL, OPTION_WORDS }, /* for the completion, as well */
 	{ NULL, 0, NULL, 0 },
@@ -144,6 +147,7 @@ static void adm_help(void)
 	       "                             daemons: time for each daemon to answer (3 to 10);\n"
 	       "                             with --stop: time to exit before a daemon is killed (30);\n"
 	       "                             resourcestate: time for all answers (15)\n"
+	       "      --force                stopnode: leave although other nodes need this one's exported disks\n"
 	       "      --cancel               stopnode: cancel a pending leave; Ctrl-C does the same\n"
 	       "      --stop                 daemons: stop them, for the resource agent\n"
 	       "      --shared               volumes: leave out those of private disk groups\n"
@@ -267,6 +271,9 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_DGID:
 			options->dgid = optarg;
+			break;
+		case OPTION_FORCE:
+			options->force = true;
 			break;
 		case OPTION_YIELD:
 			options->yields = true;

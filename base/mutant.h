@@ -274,9 +274,12 @@
 	X(R31_SILENT, "a stopping node does not wait for a host that has stopped answering") \
 	X(T29_LEAVER, "a view detaches the plexes of a host that has left, even if it is back") \
 	X(D61_COPIES, "each host has equally many configuration copies") \
+	X(R32_WAIT, "a node does not leave while others need its disks") \
+	X(R32_TURN, "one node with exported disks leaves at a time") \
 	X(V189_DOUBT, "a write that was sent does not fail before the host has cut its connection") \
 	X(V189_REPLACE, "a new connection is served only after the I/O of the old one has ended") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
+	X(V191_FLUSH, "a flush fails if the only host with a write that was not flushed has restarted") \
 	X(V192_LOGS, "the logs of a volume lie on the hosts of its mirrors") \
 	X(V193_HOLD, "the log keeps a write for longer than the loss of a node goes unnoticed") \
 	X(V193_WATCH, "the other nodes watch the heartbeats of the master's disks") \

@@ -8,7 +8,7 @@
 struct adm_options {
 	const char *fenced;	     /* NULL: no node */
 	const char *private_group;   /* NULL: not given */
-	bool verbose, json, cancel, serve, stop, shared, dry_run, opens, disks, yields;
+	bool verbose, json, cancel, serve, stop, shared, dry_run, opens, disks, yields, force;
 	const char *dgid;	     /* NULL: not given */
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */
@@ -54,6 +54,8 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	  "%s is master") \
 	X(NODE_UNKNOWN, 2022, \
 	  "node %s: the cluster has no node of that name or id (vxclustadm nidmap shows them)") \
+	X(STOP_NEEDED, 2024, \
+	  "this node stays in the cluster: after %u s other nodes still need its exported disks (--force leaves anyway)") \
 	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \
 	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \

@@ -10,6 +10,7 @@
 #include <time.h>
 
 #include "agent/adm/adm_dry.h"
+#include "agent/adm/adm_leave.h"
 #include "agent/adm/adm_query.h"
 #include "agent/adm/adm_show.h"
 #include "agent/adm/adm_talk.h"
@@ -275,6 +276,10 @@ int adm_stopnode(const struct adm_options *options, int count, char **word)
 	}
 	if (options->dry_run) {
 		return adm_dry_state(VX__NODE_STATE__NODE_OUT);
+	}
+	error = adm_leave_await_permit(options, wait.end_ms);
+	if (error != 0) {
+		return error;
 	}
 	request.body_case = VX__IPC__BODY_ADM_STOP;
 	request.adm_stop = &stop;

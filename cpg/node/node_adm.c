@@ -149,6 +149,7 @@ static void adm_state_send(struct node *node, struct ipc_peer *peer, uint64_t co
 	state.fencing = node->fencing;
 	state.preference = node->store.wanted.preference;
 	state.view_open = view_is_settled(node->core);
+	state.exports = node_exports_has_local(node);
 	state.awaits_starts = view_awaits_starts(node->core);
 	state.configd = node->client[NODE_CONFIGD] == NULL ? node->configd_trouble : (char *)"";
 	if (leave != NULL) {

@@ -74,6 +74,18 @@ static void peers_publish(struct node *node)
 	}
 }
 
+bool node_exports_has_local(const struct node *node)
+{
+	const Vx__Exports *own = node->exports.own;
+
+	for (size_t i = 0; own != NULL && i < own->n_disk; i++) {
+		if (!own->disk[i]->is_shared) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void node_exports_check_key(struct node *node)
 {
 	uint8_t key[COROSYNC_KEY_MAX];

@@ -262,6 +262,8 @@ void node_exports_on_packet(struct node *node, uint32_t from, uint32_t pid, cons
 void node_exports_set_own(struct node *node, const Vx__Exports *exports);
 /* Sends the list to a client that has just registered. */
 void node_exports_tell(struct node *node, enum node_client client);
+/* Returns true if this node exports a disk that only it has. */
+bool node_exports_has_local(const struct node *node);
 void node_exports_check_key(struct node *node);
 /* The node has left the CPG group. */
 void node_exports_reset(struct node *node);

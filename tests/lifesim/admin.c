@@ -234,6 +234,7 @@ static void group_bring_up(void)
 		return;
 	}
 	temporary_end();
+	local_export_all();
 	if (restore_is_due() && (!all_is_in_reach() || restore_run(host))) {
 		return;
 	}

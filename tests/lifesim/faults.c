@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/journal.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/network.h"
 #include "tests/lifesim/player.h"
@@ -433,6 +434,7 @@ static void fault_begin(void *ctx)
 	} else if (kind == FAULT_caches) {
 		fault_caches();
 	}
+	local_on_disk_fault();
 }
 
 static void fault_schedule(void *ctx)

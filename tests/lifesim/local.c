@@ -14,6 +14,7 @@
 #include "tests/lifesim/write_cache.h"
 
 static uint64_t lost_in_epoch[DISKS_MAX];
+static bool is_exported[DISKS_MAX];
 
 void local_assign_disks(void)
 {
@@ -47,9 +48,21 @@ WRAP(int, glob, const char *pattern, int flags, int (*on_error)(const char *, in
 bool local_set_up(struct host *host, const struct san_disk *disk, const char *options)
 {
 	host = disk->host ?: host;
-	return shell_run(host, "vxdisk %ssetup %s privlen=%d", options, disk->name,
-			 DISK_PRIVATE_SECTORS) == 0 &&
-	       (disk->host == NULL || shell_run(host, "vxdisk export %s", disk->name) == 0);
+
+	if (shell_run(host, "vxdisk %ssetup %s privlen=%d", options, disk->name, DISK_PRIVATE_SECTORS) != 0) {
+		return false;
+	}
+	is_exported[disk - san.disk] = false;
+	return true;
+}
+
+void local_export_all(void)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (san.disk[i].host != NULL && san.disk[i].host->up && !is_exported[i]) {
+			is_exported[i] = shell_run(san.disk[i].host, "vxdisk export %s", san.disk[i].name) == 0;
+		}
+	}
 }
 
 void local_translate(const struct host *host, const char *line, char *out_line, size_t size)
@@ -84,13 +97,39 @@ void local_on_loss(const struct host *host)
 	for (size_t i = 0; i < model.count; i++) {
 		model_lose_unflushed(model.volume[i], host);
 	}
+	local_on_disk_fault();
+}
+
+static bool disk_awaits_view(unsigned int index)
+{
+	return lost_in_epoch[index] != 0 && model.config != NULL && lost_in_epoch[index] == model.config->epoch;
+}
+
+static bool disk_is_failing(const struct san_disk *disk)
+{
+	return !disk->host->up || !san_is_reachable(disk, disk->host) || disk->refuses_writes > 0 ||
+	       disk_awaits_view((unsigned int)(disk - san.disk));
+}
+
+void local_on_disk_fault(void)
+{
+	bool has_lost_both = false;
+
+	for (unsigned int lost = 0; lost < san.disk_count; lost++) {
+		for (unsigned int i = 0; disk_awaits_view(lost) && i < san.disk_count; i++) {
+			has_lost_both |= san.disk[i].host != san.disk[lost].host && disk_is_failing(&san.disk[i]);
+		}
+	}
+	for (size_t i = 0; has_lost_both && i < model.count; i++) {
+		model_lose_unflushed(model.volume[i], NULL);
+	}
 }
 
 bool local_awaits_view(const uint8_t *bytes)
 {
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		if ((uintptr_t)bytes - (uintptr_t)san.disk[i].bytes < DISK_BYTES) {
-			return lost_in_epoch[i] != 0 && lost_in_epoch[i] == model.config->epoch;
+			return disk_awaits_view(i);
 		}
 	}
 	return false;

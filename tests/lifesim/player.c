@@ -107,6 +107,7 @@ static void cluster_set_up(void)
 		}
 	}
 	if (player_has(WITH_LOCAL)) {
+		local_export_all();
 		thread_sleep(100 * MS); /* The other nodes hear of the last export. */
 	}
 }

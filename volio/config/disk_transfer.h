@@ -30,6 +30,7 @@ struct iodisk_remote {
 		       const struct disk_transfer *transfer);
 	/* Worker thread. It waits for the whole transfer. */
 	ssize_t (*run)(struct iodisk_remote *remote, const struct disk_transfer *transfer);
+	_Atomic uint64_t left_ms; /* when its host last left the cluster; 0: never */
 };
 
 /* I/O thread: starts the transfer. */

@@ -180,6 +180,35 @@ static void io_read(struct io_request *request)
 
 /* ---- writes and flushes ---- */
 
+static void cache_note_write(const struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	if (vio->conf->is_fss && !request->durable) {
+		vio->cached_writes++;
+		vio->cached_us = vio->cached_us ?: vio->lane->now_us;
+	}
+}
+
+/* V191: returns false if each plex lies on a host that has left since a write that was not flushed. */
+static bool cache_note_flush(const struct io_request *request)
+{
+	struct vio *vio = request->vio;
+	const struct volconf *conf = vio->conf;
+	uint32_t sound = bits_lowest(conf->plexes);
+
+	if (vio->cached_us == 0) {
+		return true;
+	}
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		if (conf->disk[i]->remote != NULL && conf->disk[i]->remote->left_ms * 1000 > vio->cached_us) {
+			sound &= ~volconf_plexes_on(conf, i);
+		}
+	}
+	vio->cached_us = vio->cached_writes == request->cached_writes ? 0 : vio->lane->now_us;
+	return sound != 0 || LIFE_MUTANT(V191_FLUSH);
+}
+
 static void io_written(struct io_request *request)
 {
 	uint32_t good = bits_lowest(request->vio->conf->plexes);
@@ -214,7 +243,10 @@ static void io_written(struct io_request *request)
 		io_park(request);
 		return;
 	}
-	io_end(request, 0);
+	if (request->kind != IO_FLUSH) {
+		cache_note_write(request);
+	}
+	io_end(request, request->kind != IO_FLUSH || cache_note_flush(request) ? 0 : -EIO);
 }
 
 void io_write(struct io_request *request)
@@ -229,6 +261,7 @@ void io_write(struct io_request *request)
 			    volconf_has_unreadable(request->vio->conf, request->start, request->end);
 	request->durable |= request->rewrites; /* V98: the data is stable before the list says so */
 	request->durable |= request->vio->conf->is_all_remote && !LIFE_MUTANT(V191_DURABLE);
+	cache_note_write(request);
 	request->reached = true;
 	request->cursor = request->start;
 	request->failed = 0;
@@ -431,6 +464,7 @@ void io_start(struct io_request *request)
 		gate_enter(vio);
 		request->reached = true;
 		request->next = io_written;
+		request->cached_writes = vio->cached_writes;
 		legs_flush(request);
 		break;
 	case IO_WRITE:

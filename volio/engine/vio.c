@@ -71,6 +71,9 @@ void vio_set_conf(struct vio *vio, const struct volconf *conf)
 	vio_each_disk(vio, vio->conf, ring_file_put);
 	vio->conf = conf;
 	vio->late_until_us = 0;
+	if (conf->plexes > vio->conf->plexes && vio->cached_us != 0) { /* V191: the new plex was flushed. */
+		vio->cached_us = vio->lane->now_us;
+	}
 }
 
 void vio_run_attach(struct lane_call *call)

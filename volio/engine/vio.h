@@ -97,6 +97,7 @@ struct io_request {
 	bool reached;	/* a flush, or a write of which something was sent to the plexes */
 	bool synced;	/* durable zeroes: the flush after them is done */
 	uint32_t region_first, region_last; /* its marks */
+	uint32_t cached_writes; /* of a flush: the volume's count when it began */
 	uint64_t began_us, troubled_us; /* ... when it was parked or stranded first; 0: never */
 	uint32_t parked_ticks; /* with an open gate */
 	const struct iodisk *slow_disk; /* where the last leg went */
@@ -160,6 +161,8 @@ struct vio {
 	uint32_t fail_ticks; /* so long writes fail at once (V37) */
 	uint32_t unflushed; /* bit set of plexes on whose disks a flush has failed (V11) */
 	uint32_t unflushed_ticks;
+	uint32_t cached_writes; /* V191: counts those that were not durable, */
+	uint64_t cached_us;	/* ... of which a flush has covered all before this time; 0: all */
 	atomic_bool read_only; /* by the activation of its group; set by the main thread */
 	atomic_bool block_writes_through; /* V182: its block device may get no flushes; set by the main thread */
 	uint64_t submitted; /* requests until now */

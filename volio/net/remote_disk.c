@@ -16,6 +16,7 @@ struct remote_disk {
 	LIST_ENTRY(remote_disk) entry;
 	struct network *network;
 	struct remote_path name;
+	uint64_t host_serial; /* 0: its host is not in the ring */
 	struct iodisk disk; /* for the sessions of vxconfigd */
 	struct link *link[VX_LANES_MAX];
 };
@@ -106,7 +107,7 @@ static struct remote_disk *remote_get(struct network *network, const char *node,
 		return remote;
 	}
 	remote = record_alloc(1, sizeof(*remote));
-	remote->ops = (struct iodisk_remote){ remote_submit, remote_run };
+	remote->ops = (struct iodisk_remote){ .submit = remote_submit, .run = remote_run };
 	remote->network = network;
 	remote->disk.fd = IODISK_REMOTE_FD;
 	remote->disk.remote = &remote->ops;
@@ -141,10 +142,17 @@ void remote_disks_update(struct network *network)
 			(void)remote_get(network, peer->name, peer->exports->disk[k]->diskid);
 		}
 	}
-	for (const struct remote_disk *remote = LIST_FIRST(&network->remote_disks); remote != NULL;
+	for (struct remote_disk *remote = LIST_FIRST(&network->remote_disks); remote != NULL;
 	     remote = LIST_NEXT(remote, entry)) {
+		const Vx__Peer *host = remote_host(remote);
+		const uint64_t serial = host != NULL ? host->serial : 0;
+
+		if (remote->host_serial != 0 && remote->host_serial != serial) {
+			remote->ops.left_ms = clock_ms();
+		}
+		remote->host_serial = serial;
 		for (unsigned int lane = 0; lane < network->env.lane_count; lane++) {
-			link_set_host(remote->link[lane], remote_host(remote));
+			link_set_host(remote->link[lane], host);
 		}
 	}
 }

@@ -380,6 +380,7 @@ static void label_read_run(struct worker_job *job)
 	struct disk_label_turn turn;
 	struct disk_io *io = NULL;
 	const bool is_remote = path_is_remote(disk->path);
+	struct remote_path remote;
 	uint8_t *blocks;
 
 	disk->target = is_remote ? proto_string(disk->path) : realpath(disk->path, NULL);
@@ -408,6 +409,10 @@ static void label_read_run(struct worker_job *job)
 			disk->error = disk_label_pick(blocks, &disk->label, &turn, disk->reason);
 			disk_udev_refresh(io->fd, &disk->label);
 		}
+	}
+	if (disk->error == 0 && remote_path_parse(disk->path, &remote) && strcmp(remote.diskid, disk->label.diskid) != 0) {
+		disk->label = (struct disk_label){ 0 };
+		disk_fail(disk, -ENODEV, "has been set up again since node %s exported it", remote.node);
 	}
 	if (disk->error == 0 && disk->label.pub_offset + disk->label.pub_len > disk->len) {
 		disk_fail(disk, -VX_E_CORRUPT, "has %llu sectors, its label says %llu",

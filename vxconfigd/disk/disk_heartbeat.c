@@ -74,8 +74,11 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 /* If a write cache lost the heartbeat, a healthy disk would look as if it had been rolled back. */
 static int write_durably(struct disk_io *io, uint8_t *pair, size_t first, size_t count)
 {
-	if (io->remote != NULL) { /* The error may be that of the data link. */
-		return disk_io_write(io, HEARTBEAT_BLOCK + first, count, pair + first * VX_BLOCK);
+	if (io->remote != NULL) { /* The data link is at fault, unless a read still succeeds. */
+		const int error =
+			disk_io_write(io, HEARTBEAT_BLOCK + first, count, pair + first * VX_BLOCK);
+
+		return error == -EIO && disk_io_read(io, HEARTBEAT_BLOCK, 1, pair) == 0 ? -EROFS : error;
 	}
 
 	const struct iovec data = { .iov_base = pair + first * VX_BLOCK,

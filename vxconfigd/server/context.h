@@ -5,6 +5,12 @@
 
 #include "vxconfigd/server/server.h"
 
+/* R32: the node that the master has last allowed to leave. */
+struct leave_permit {
+	uint32_t nodeid;
+	uint64_t epoch, until_ms;
+};
+
 struct server {
 	struct configd *configd;
 	struct ipc_server *ipc;
@@ -15,6 +21,7 @@ struct server {
 	TAILQ_HEAD(, io_round) io_rounds;	/* queries to the vxiods of all nodes */
 	TAILQ_HEAD(, held_report) held_reports; /* that other nodes fetch in parts */
 	size_t held_bytes;
+	struct leave_permit leave_permit;
 	uint64_t cookies;			 /* numbers the requests to other nodes */
 	TAILQ_HEAD(, disk_setup_job) disk_waits; /* until their disk is free */
 	struct loop_timer disk_timer;		 /* makes them check again */

@@ -359,17 +359,29 @@ void server_change_internal(struct configd *configd, const Vx__Request *request,
 	server_change(ask);
 }
 
-void server_volumes_internal(struct configd *configd,
-			     void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
+static void io_internal(struct configd *configd, const char *tool,
+			void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
 {
 	Vx__Request request = VX__REQUEST__INIT;
 	struct ask *ask;
 
-	request.tool = "vxinfo";
+	request.tool = (char *)(uintptr_t)tool;
 	ask = ask_new(configd, &request, 0);
 	ask->answered = answered;
 	ask->answered_ctx = ctx;
 	server_io_all(ask);
+}
+
+void server_volumes_internal(struct configd *configd,
+			     void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
+{
+	io_internal(configd, "vxinfo", answered, ctx);
+}
+
+void server_opens_internal(struct configd *configd,
+			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx)
+{
+	io_internal(configd, "vxclustadm", answered, ctx);
 }
 
 static struct ask *paths_ask_new(struct configd *configd,
@@ -446,6 +458,8 @@ static void server_on_forwarded(struct configd *configd, uint32_t from, const Vx
 		server_io_local(ask);
 	} else if (request_is(request, VERB_vxdctl_outcome)) {
 		server_outcome(ask);
+	} else if (request_is(request, VERB_vxdctl_mayleave)) {
+		server_may_leave(ask);
 	} else if (cview_is_master(&configd->cluster) && !cview_is_settled(&configd->cluster)) {
 		ask_free(ask); /* a view follows, in which it comes again */
 	} else if (server_is_change(request) && cview_is_master(&configd->cluster) &&

@@ -54,6 +54,9 @@ void server_change_internal(struct configd *configd, const Vx__Request *request,
 /* vxconfigd itself asks the vxiod of each node for its volumes. */
 void server_volumes_internal(struct configd *configd,
 			     void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
+/* The same for who has which volume open. */
+void server_opens_internal(struct configd *configd,
+			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
 /* vxconfigd itself asks what vxdisk path does. */
 void server_paths_internal(struct configd *configd,
 			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);

@@ -24,7 +24,7 @@
 /* Sets these cookies apart from those of the relays. */
 #define IO_COOKIE (UINT64_C(1) << 63)
 
-enum io_what { IO_TASKS, IO_STATS, IO_VOLUMES, IO_PATHS, IO_AUDIT, IO_PING };
+enum io_what { IO_TASKS, IO_STATS, IO_VOLUMES, IO_PATHS, IO_AUDIT, IO_OPENS, IO_PING };
 
 static const struct {
 	const char *name, *tool;
@@ -34,6 +34,7 @@ static const struct {
 	[IO_VOLUMES] = { "volumes", "vxinfo" },
 	[IO_PATHS] = { "paths", "vxdisk" },
 	[IO_AUDIT] = { "audit", "vxdctl" },
+	[IO_OPENS] = { "opens", "vxclustadm" },
 	[IO_PING] = { "ping", "vxstatus" },
 };
 
@@ -346,6 +347,7 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	}
 	query.stats = what == IO_STATS;
 	query.tasks = what == IO_TASKS;
+	query.opens = what == IO_OPENS;
 	query.volumes = what == IO_VOLUMES || (what == IO_TASKS && io_has_fills(configd));
 	query.stat_types = (char *)(uintptr_t)(request_flags(request).shown_types ?: "");
 	query.reset = request_flags(request).reset;

@@ -19,10 +19,13 @@ void status_add_task(struct json_object *model, const Vx__Task *info);
 /* The model must have its groups and tasks already. */
 void status_add_snapshots(struct json_object *model, const struct status_replies *replies);
 void status_add_sites(struct json_object *model, const Vx__Config *config);
+void status_add_hosts(struct json_object *model, const Vx__GroupInfo *info);
 void status_add_problems(struct json_object *model);
 
 /* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */
 int status_code(const char *health);
+/* Returns a flag for each disk of the group: no member can access it. The caller frees them. */
+bool *status_failed_disks(const Vx__GroupInfo *info);
 /* Returns availability_of_volumes() without the disks that no member can access. */
 struct availability *status_availability(const Vx__GroupInfo *info);
 

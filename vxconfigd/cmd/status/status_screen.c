@@ -235,6 +235,19 @@ static void site_cells(struct table *table, const struct json_object *site)
 	text_cell(table, site, "alone");
 }
 
+static void host_cells(struct table *table, const struct json_object *host)
+{
+	table_cell(table, "%s/%s", fact_text(host, "group"), fact_text(host, "name"));
+	table_cell(table, "%lld/%lld", (long long)fact_number(host, "disks_available"),
+		   (long long)fact_number(host, "disks"));
+	table_cell(table, "%s%s", fact_flag(host, "can_stop") ? "yes" : "no: ", fact_text(host, "reason"));
+}
+
+static bool host_can_stop(const struct json_object *host)
+{
+	return fact_flag(host, "can_stop");
+}
+
 static bool site_is_healthy(const struct json_object *site)
 {
 	return !fact_is(site, "alone", "no");
@@ -308,6 +321,7 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		{ "groups", "GROUP STATE TYPE SIZE FREE ACTIVATION", always, state_is_good,
 		  group_cells },
 		{ "sites", "SITE STATE ALONE", always, site_is_healthy, site_cells },
+		{ "hosts", "HOST DISKS STOPPABLE", always, host_can_stop, host_cells },
 		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
 		  volume_is_healthy, volume_cells },
 		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_healthy,

@@ -207,6 +207,7 @@ void status_add_snapshots(struct json_object *model, const struct status_replies
 	for (size_t i = 0; i < count; i++) {
 		add_group(model, group[i], replies->io);
 		status_add_sites(model, group[i]->config);
+		status_add_hosts(model, group[i]);
 	}
 	free((void *)group);
 }

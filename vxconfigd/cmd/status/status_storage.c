@@ -355,13 +355,19 @@ static bool disk_has_failed(const Vx__GroupInfo *info, size_t index)
 	return dm->removed || strcmp(disk_state(dm, info->health[index]), "failed") == 0;
 }
 
-struct availability *status_availability(const Vx__GroupInfo *info)
+bool *status_failed_disks(const Vx__GroupInfo *info)
 {
 	bool *has_failed = heap_zero(info->config->n_dm, sizeof(*has_failed));
 
 	for (size_t i = 0; i < info->config->n_dm; i++) {
 		has_failed[i] = disk_has_failed(info, i);
 	}
+	return has_failed;
+}
+
+struct availability *status_availability(const Vx__GroupInfo *info)
+{
+	bool *has_failed = status_failed_disks(info);
 	struct availability *list = availability_of_volumes(info->config, has_failed);
 
 	free(has_failed);

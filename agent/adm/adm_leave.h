@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* R32: vxclustadm stopnode waits while other nodes need the disks that this one exports. */
+#ifndef VX_AGENT_ADM_ADM_LEAVE_H
+#define VX_AGENT_ADM_ADM_LEAVE_H
+
+#include <stdint.h>
+
+#include "agent/adm/adm.h"
+
+/* Prints what it waits for. Returns 0, or the exit code if it still waits at end_ms (0: never). */
+int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms);
+
+#endif

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* R32: what a disk group would lose if a node left with the disks that it exports. Pure. */
+#ifndef VX_BASE_MODEL_HOSTS_H
+#define VX_BASE_MODEL_HOSTS_H
+
+#include "base/model/availability.h"
+
+/*
+ * In each function is_missing has an entry for each disk of config->dm.
+ *
+ * Returns a flag for each entry of config->vol: the volume can be read now, but not without the
+ * host. The caller frees the list.
+ */
+bool *host_needed_volumes(const Vx__Config *config, const bool *is_missing, const char *host);
+/* Returns true if the disks without the host have less than half of the configuration copies. */
+bool host_has_quorum_copies(const Vx__Config *config, const bool *is_missing, const char *host);
+/* Returns true if a mirror that the volume needs is being brought up to date on other disks, or
+ * is about to be. */
+bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, const char *host,
+			    const Vx__Vol *vol);
+
+#endif
