@@ -97,6 +97,9 @@ static bool group_init(struct host *host, const char *kind, uint64_t wanted)
 		return false;
 	}
 	sites_set_up(host);
+	if (player_has(WITH_IOSHIP)) {
+		shell_run(host, "vxdg -g data set ioship=on");
+	}
 	return true;
 }
 

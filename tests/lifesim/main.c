@@ -160,6 +160,7 @@ static int usage(FILE *out)
 	      "  --relayout        always change the layouts of volumes\n"
 	      "  --sites           always put the disks at two sites\n"
 	      "  --local           always put the disks inside the hosts, which export them\n"
+	      "  --ioship          always let a shared group ship its I/O\n"
 	      "  --coverage        fail if the seeds have tested too little\n"
 	      "  --counts FILE     add the counts to a file that several simulators share\n"
 	      "  --favour PATTERN  draw the actions that match this shell pattern more often\n"
@@ -196,6 +197,7 @@ static bool option_take(int letter, const char *value)
 	options.story.features |= letter == 'Y' ? WITH_RELAYOUT : 0;
 	options.story.features |= letter == 'S' ? WITH_SITES : 0;
 	options.story.features |= letter == 'L' ? WITH_LOCAL | WITH_SHARED : 0;
+	options.story.features |= letter == 'I' ? WITH_IOSHIP | WITH_SHARED : 0;
 	options.keeps_going |= letter == 'g';
 	options.needs_coverage |= letter == 'c';
 	options.checks_mutants |= letter == 'M';
@@ -215,7 +217,7 @@ static const struct option longs[] = {
 	{ "sites", no_argument, NULL, 'S' },	     { "verbs", no_argument, NULL, 'v' },
 	{ "help", no_argument, NULL, 'h' },	     { "mutants", no_argument, NULL, 'M' },
 	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
-	{ "counts", required_argument, NULL, 'C' }, { "local", no_argument, NULL, 'L' },  { NULL, 0, NULL, 0 },
+	{ "counts", required_argument, NULL, 'C' }, { "local", no_argument, NULL, 'L' }, { "ioship", no_argument, NULL, 'I' }, { NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)

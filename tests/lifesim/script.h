@@ -11,7 +11,7 @@
 #define SCRIPT_ERROR_SIZE 300
 
 /* The bits follow the order of the words. */
-#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored handovers local"
+#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored handovers local ioship"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -22,6 +22,7 @@ enum script_feature {
 	WITH_HOLES_IGNORED = 1 << 6,
 	WITH_HANDOVERS = 1 << 7,
 	WITH_LOCAL = 1 << 8,
+	WITH_IOSHIP = 1 << 9,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -564,7 +564,7 @@ void steps_poke(struct cluster *cluster)
 		step_done(cluster, 0, NULL);
 	}
 	if (cluster->step == VX__STEP__STEP_ABORT && cluster->step_waits && iod_is_clean(iod) &&
-	    iod->shared_jobs == 0 && !ops_busy_shared(iod)) {
+	    iod->shared_jobs == 0 && !ops_busy_shared(iod) && network_is_drained(iod->network)) {
 		ops_drop_empty_groups(iod);
 		iod_release_claims(iod);
 		log_notice("aborted: every shared volume is removed");

@@ -60,6 +60,11 @@ static const Vx__View *wiring_view(void *ctx)
 	return cluster_view(((struct iod *)ctx)->cluster);
 }
 
+static bool wiring_is_member(void *ctx)
+{
+	return cluster_stays(((struct iod *)ctx)->cluster);
+}
+
 static void wiring_send(void *ctx, const Vx__IodMsg *msg)
 {
 	cluster_send(((struct iod *)ctx)->cluster, msg);
@@ -140,6 +145,7 @@ int wiring_connect(struct iod *iod)
 					 .disks = &iod->disks,
 					 .ctx = iod,
 					 .view = wiring_view,
+					 .is_member = wiring_is_member,
 					 .send = wiring_send,
 					 .drained = wiring_on_drained };
 	int rc = control_create(iod->loop, &control_ops, iod, &iod->control);

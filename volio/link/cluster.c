@@ -344,3 +344,8 @@ void cluster_free(struct cluster *cluster)
 		free(cluster);
 	}
 }
+
+bool cluster_stays(const struct cluster *cluster)
+{
+	return cluster_view(cluster) != NULL && cluster->leave != LEAVE_REMOVING && cluster->leave != LEAVE_LEFT;
+}

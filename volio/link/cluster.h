@@ -67,5 +67,7 @@ void cluster_send(struct cluster *cluster, const Vx__IodMsg *msg);
 void cluster_abort_on_conflict(struct cluster *cluster, const char *reason);
 /* Something changed that a step may wait for: an open, a volume, a job, an operation. */
 void cluster_poke(struct cluster *cluster);
+/* Returns true if the node has a view, and has not removed its volumes in order to leave. */
+bool cluster_stays(const struct cluster *cluster);
 
 #endif

@@ -23,7 +23,9 @@ struct iodisk *exports_find(const struct network *network, const char *diskid,
 {
 	for (const struct export *export = LIST_FIRST(&network->exports); export != NULL;
 	     export = LIST_NEXT(export, link)) {
-		if (export->gather == NULL && strcmp(export->spec->diskid, diskid) == 0) {
+		/* V194: nobody fences a node that has left, so nothing may be in flight by then. */
+		if (export->gather == NULL && strcmp(export->spec->diskid, diskid) == 0 &&
+		    (!export->spec->is_shared || network->env.is_member(network->env.ctx))) {
 			*out_size_bytes = export->spec->len * VX_SECTOR;
 			return export->disk;
 		}

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/peers.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -44,12 +45,7 @@ const Vx__Peer *network_peer(const struct network *network, uint32_t nodeid)
 
 const Vx__Export *peer_export(const Vx__Peer *peer, const char *diskid)
 {
-	for (size_t i = 0; peer != NULL && peer->exports != NULL && i < peer->exports->n_disk; i++) {
-		if (strcmp(peer->exports->disk[i]->diskid, diskid) == 0) {
-			return peer->exports->disk[i];
-		}
-	}
-	return NULL;
+	return peer != NULL ? export_find(peer->exports, diskid) : NULL;
 }
 
 static void network_on_stop_timer(void *ctx)
@@ -83,6 +79,7 @@ void network_stop(struct network *network)
 {
 	network->is_stopped = true;
 	server_cut(network, false);
+	server_update(network);
 	remote_disks_each_link(network, link_on_stop, NULL);
 	if (!network->stop_timer.armed) {
 		network_on_stop_timer(network);

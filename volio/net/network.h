@@ -26,6 +26,8 @@ struct network_env {
 	void *ctx;
 	/* Returns the last view of this node, or NULL. */
 	const Vx__View *(*view)(void *ctx);
+	/* Returns false once the node has begun to abort, or has removed its volumes to leave. */
+	bool (*is_member)(void *ctx);
 	/* Sends a message to the vxiods of the view, unless that is closed. */
 	void (*send)(void *ctx, const Vx__IodMsg *msg);
 	/* network_is_drained() may have become true. */

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/peers.h"
 #include "base/proto.h"
 #include "volio/net/context.h"
 
@@ -136,10 +137,11 @@ void remote_disks_update(struct network *network)
 {
 	for (size_t i = 0; network->peers != NULL && i < network->peers->n_peer; i++) {
 		const Vx__Peer *peer = network->peers->peer[i];
-		const bool has_remote = peer->nodeid != network->peers->self && peer->exports != NULL;
 
-		for (size_t k = 0; has_remote && k < peer->exports->n_disk; k++) {
-			(void)remote_get(network, peer->name, peer->exports->disk[k]->diskid);
+		for (size_t k = 0; peer->exports != NULL && k < peer->exports->n_disk; k++) {
+			if (export_is_for_self(network->peers, peer, peer->exports->disk[k])) {
+				(void)remote_get(network, peer->name, peer->exports->disk[k]->diskid);
+			}
 		}
 	}
 	for (struct remote_disk *remote = LIST_FIRST(&network->remote_disks); remote != NULL;

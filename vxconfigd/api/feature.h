@@ -25,7 +25,7 @@
 	X(DISK_TAGS, 24, SPACE_PROTOCOL, "a disk tag") \
 	X(DISK_VERBS, 24, DISK_PROTOCOL, NULL) \
 	X(EXCLUSIVE_BLOCK, 24, USAGE, "exclusive=on and block=on exclude each other") \
-	X(EXPORTS, 26, SPACE_PROTOCOL, "an exported disk") \
+	X(EXPORTS, 26, SPACE_PROTOCOL, "a disk that one node serves to another") \
 	X(FAILING_DISKS, 25, SPACE_PROTOCOL, "the failing flag") \
 	X(FINE_MARKS, VX_PROTOCOL_FINE_MARKS, SPACE_PROTOCOL, "a fine map in a log") \
 	X(GROUP_MOVES, 25, SPACE_PROTOCOL, "a move between disk groups") \

@@ -7,7 +7,7 @@
 /* X(name, number, exit code, format) */
 #define EXPORT_MESSAGES(X) \
 	X(EXPORT_NO_KEY, 2150, INVAL, \
-	  "Device %s: cannot be exported, because Corosync has no key with which the nodes could prove themselves " \
+	  "%s %s: cannot be served to other nodes, because Corosync has no key with which the nodes could prove themselves " \
 	  "(corosync-keygen makes one; copy it to all nodes, and let them join again)") \
 	X(EXPORT_ELSEWHERE, 2151, INVAL, "Device %s: is exported by node %s; type the command there") \
 	X(EXPORT_NEEDS_FSS, 2152, INVAL, \

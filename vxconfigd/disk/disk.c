@@ -578,6 +578,12 @@ static void scan_collect(struct disk_set *set)
 	size_t kept = 0;
 
 	for (size_t i = 0; i < set->found_count; i++) {
+		if (set->found[i] != NULL && !disk_scan_keeps(set, i)) {
+			disk_free(set->found[i]);
+			set->found[i] = NULL;
+		}
+	}
+	for (size_t i = 0; i < set->found_count; i++) {
 		struct disk *disk = set->found[i];
 		const struct disk *before = disk != NULL ? disk_set_find(set, disk->label.diskid) : NULL;
 
@@ -650,6 +656,60 @@ static void scan_keep_slow(struct disk_set *set)
 	}
 }
 
+/* What stands for a device until it answers. */
+static struct disk *disk_alloc_hung(const struct disk_set *set, const char *path)
+{
+	const struct disk *before = disk_by_device(set, path);
+	struct disk *disk = disk_alloc(path);
+
+	disk_fail(disk, -ETIMEDOUT, "does not answer");
+	disk->is_unread = true;
+	if (before != NULL) {
+		memcpy(disk->hung_id, before->error == 0 ? before->label.diskid : before->hung_id, DISK_ID_SIZE);
+		memcpy(disk->udid, before->udid, sizeof(disk->udid));
+		disk->target = before->target != NULL ? proto_string(before->target) : NULL;
+		disk->multipath = before->multipath;
+	}
+	return disk;
+}
+
+static void scan_log_shipping(const struct disk_set *set, struct disk *const *before, size_t before_count)
+{
+	for (size_t i = 0; set->peers != NULL && i < set->count; i++) {
+		const struct disk *disk = set->disk[i];
+		bool was_shipped = false;
+
+		for (size_t k = 0; k < before_count; k++) {
+			was_shipped |= before[k]->is_shipped && strcmp(before[k]->label.diskid, disk->label.diskid) == 0;
+		}
+		if (disk->is_shipped && !was_shipped) {
+			log_warning("dg=%s disk %s has no path on this node: its I/O is shipped, as device %s",
+				    disk->label.group, disk->label.media, disk->device);
+		} else if (was_shipped && !disk->is_shipped && !disk->duplicate) {
+			log_notice("dg=%s disk %s has a path on this node again", disk->label.group, disk->label.media);
+		}
+	}
+}
+
+/* Returns a hash of the paths of other nodes. With adds, the running scan reads them. */
+static uint64_t scan_remote(struct disk_set *set, bool adds)
+{
+	size_t count, devices = set->found_count;
+	char **path = disk_remote_paths(set, &count);
+	uint64_t hash = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		if (adds) {
+			PROTO_ADD(set->found, set->found_count, disk_alloc_hung(set, path[i]));
+			PROTO_ADD(set->found_device, devices, 0);
+		}
+		hash = fnv_add_text(hash, path[i]);
+		free(path[i]);
+	}
+	free(path);
+	return hash;
+}
+
 static void scan_finish(struct disk_set *set)
 {
 	struct scan_waiters waiters = STAILQ_HEAD_INITIALIZER(waiters);
@@ -670,6 +730,8 @@ static void scan_finish(struct disk_set *set)
 	/* D39: the waiters get the next scan, which reads the copies that this one has found to matter. */
 	bool repeats = disk_history_find_splits(set);
 
+	repeats |= scan_remote(set, false) != set->remote_hash; /* V194: a path has failed. */
+	scan_log_shipping(set, before, before_count);
 	scan_log_copies(set, before, before_count, repeats);
 	disk_log_lost_labels(set, before, before_count);
 	disks_free(before, before_count);
@@ -740,23 +802,6 @@ static void scan_timeout(void *ctx)
 	scan_finish(set); /* the places of the missing say already that they do not answer */
 }
 
-/* What stands for a device until it answers. */
-static struct disk *disk_alloc_hung(const struct disk_set *set, const char *path)
-{
-	const struct disk *before = disk_by_device(set, path);
-	struct disk *disk = disk_alloc(path);
-
-	disk_fail(disk, -ETIMEDOUT, "does not answer");
-	disk->is_unread = true;
-	if (before != NULL) {
-		memcpy(disk->hung_id, before->error == 0 ? before->label.diskid : before->hung_id, DISK_ID_SIZE);
-		memcpy(disk->udid, before->udid, sizeof(disk->udid));
-		disk->target = before->target != NULL ? proto_string(before->target) : NULL;
-		disk->multipath = before->multipath;
-	}
-	return disk;
-}
-
 static bool scan_had_label(const struct disk_set *set, const char *path)
 {
 	const struct disk *disk = disk_by_device(set, path);
@@ -789,27 +834,13 @@ static void scan_list(struct disk_set *set, char *const *paths, const dev_t *dev
 	}
 }
 
-/* The disks of other nodes come last, so a path of this node's own is preferred to one of them. */
-static void scan_add_remote(struct disk_set *set)
-{
-	size_t count, devices = set->found_count;
-	char **path = disk_remote_paths(set, &count);
-
-	for (size_t i = 0; i < count; i++) {
-		PROTO_ADD(set->found, set->found_count, disk_alloc_hung(set, path[i]));
-		PROTO_ADD(set->found_device, devices, 0);
-		free(path[i]);
-	}
-	free(path);
-}
-
 static void glob_done(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
 	struct disk_set *set = job->set;
 
 	scan_list(set, job->paths.gl_pathv, job->device, base->error == 0 ? job->paths.gl_pathc : 0);
-	scan_add_remote(set);
+	set->remote_hash = scan_remote(set, true);
 	set->missing = 0;
 	for (size_t i = 0; i < set->found_count; i++) {
 		if (scan_first_link(set, i) == i &&

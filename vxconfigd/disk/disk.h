@@ -51,6 +51,7 @@ struct disk {
 	enum identity_verdict verdict; /* of a device with a label, with its rank */
 	uint64_t rank;
 	enum disk_multipath multipath;
+	bool is_shipped; /* V194: it is a shared disk, which this node reaches through another one */
 	bool was_chosen; /* the scan before chose this device among the paths to its disk */
 	uint64_t refuses_until_ms; /* D48: it refused this node's last write of metadata; 0: it did not */
 	bool is_full; /* D59: that write failed for lack of space in its pool */

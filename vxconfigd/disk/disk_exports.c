@@ -2,11 +2,14 @@
 /* The disks that this node exports, and those that the other nodes do. */
 #include "vxconfigd/disk/disk_exports.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/errors.h"
 #include "base/format/remote_path.h"
+#include "base/model/peers.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_history.h"
@@ -18,20 +21,12 @@ void disk_set_peers(struct disk_set *set, const Vx__Peers *peers)
 	set->peers = peers != NULL ? proto_clone(peers) : NULL;
 }
 
-static const Vx__Export *exports_find(const Vx__Exports *exports, const char *diskid)
-{
-	for (size_t i = 0; exports != NULL && i < exports->n_disk; i++) {
-		if (strcmp(exports->disk[i]->diskid, diskid) == 0) {
-			return exports->disk[i];
-		}
-	}
-	return NULL;
-}
-
 const char *disk_exporter(const struct disk_set *set, const char *diskid)
 {
 	for (size_t i = 0; set->peers != NULL && i < set->peers->n_peer; i++) {
-		if (exports_find(set->peers->peer[i]->exports, diskid) != NULL) {
+		const Vx__Export *export = export_find(set->peers->peer[i]->exports, diskid);
+
+		if (export != NULL && !export->is_shared) {
 			return set->peers->peer[i]->name;
 		}
 	}
@@ -50,6 +45,27 @@ bool disk_set_is_announced(const struct disk_set *set)
 	return false;
 }
 
+bool disk_set_has_exports(const struct disk_set *set)
+{
+	return set->memory != NULL && memory_exported_at(set->memory, 0) != NULL;
+}
+
+/* V194: a write that hangs may still land, and a reservation conflict means that the node is fenced. */
+static bool disk_needs_shipping(struct disk *const *list, size_t count, const char *diskid)
+{
+	for (size_t i = 0; i < count; i++) {
+		const struct disk *disk = list[i];
+
+		if (disk != NULL && !path_is_remote(disk->path) &&
+		    (strcmp(disk->read_label.diskid, diskid) == 0 || disk->error == -EBADE ||
+		     (disk->error == -ETIMEDOUT && strcmp(disk->hung_id, diskid) == 0 &&
+		      !LIFE_MUTANT(V194_HUNG)))) {
+			return false;
+		}
+	}
+	return true;
+}
+
 char **disk_remote_paths(const struct disk_set *set, size_t *out_count)
 {
 	char **paths = NULL;
@@ -57,18 +73,56 @@ char **disk_remote_paths(const struct disk_set *set, size_t *out_count)
 
 	for (size_t i = 0; set->peers != NULL && i < set->peers->n_peer; i++) {
 		const Vx__Peer *peer = set->peers->peer[i];
-		const Vx__Exports *exports = peer->nodeid != set->peers->self ? peer->exports : NULL;
 
-		for (size_t k = 0; exports != NULL && k < exports->n_disk; k++) {
+		for (size_t k = 0; peer->exports != NULL && k < peer->exports->n_disk; k++) {
+			const Vx__Export *export = peer->exports->disk[k];
 			char path[REMOTE_PATH_SIZE];
 
-			remote_path_format(peer->name, exports->disk[k]->device,
-					   exports->disk[k]->diskid, path);
-			PROTO_ADD(paths, count, proto_string(path));
+			if (export_is_for_self(set->peers, peer, export) &&
+			    (!export->is_shared ||
+			     disk_needs_shipping(set->disk, set->count, export->diskid))) {
+				remote_path_format(peer->name, export->device, export->diskid, path);
+				PROTO_ADD(paths, count, proto_string(path));
+			}
 		}
 	}
 	*out_count = count;
 	return paths;
+}
+
+static bool path_is_shipped(const struct disk_set *set, const char *path)
+{
+	struct remote_path remote;
+
+	return remote_path_parse(path, &remote) && strcmp(disk_exporter(set, remote.diskid), remote.node) != 0;
+}
+
+/* The way that is in use stays, so that vxiod need not load the group again. */
+static bool way_is_best(const struct disk_set *set, size_t index)
+{
+	const struct disk *disk = set->found[index];
+	const struct disk *before = disk_set_find(set, disk->label.diskid);
+	const bool is_in_use = before != NULL && strcmp(before->path, disk->path) == 0;
+
+	for (size_t i = 0; i < set->found_count && !is_in_use; i++) {
+		const struct disk *other = set->found[i];
+
+		if (i != index && other != NULL && strcmp(other->label.diskid, disk->label.diskid) == 0 &&
+		    other->error == 0 && (i < index || (before != NULL && strcmp(before->path, other->path) == 0))) {
+			return false;
+		}
+	}
+	return true;
+}
+
+bool disk_scan_keeps(const struct disk_set *set, size_t index)
+{
+	struct disk *disk = set->found[index];
+
+	disk->is_shipped = path_is_shipped(set, disk->path);
+	return !disk->is_shipped ||
+	       (disk->error == 0 && disk_needs_shipping(set->found, set->found_count, disk->label.diskid) &&
+		way_is_best(set, index));
 }
 
 void disk_set_exported(struct disk_set *set, const char *diskid, bool is_exported,
@@ -123,6 +177,17 @@ static const struct disk *own_disk(const struct disk_set *set, const char *diski
 	return NULL;
 }
 
+void disk_offer(const struct disk_set *set, const char *diskid, Vx__Exports *exports)
+{
+	const struct disk *disk = own_disk(set, diskid);
+
+	if (disk != NULL && disk->error == 0 && exports->n_disk < VX_EXPORTS_MAX &&
+	    export_find(exports, diskid) == NULL) {
+		PROTO_ADD(exports->disk, exports->n_disk, export_of(disk));
+		exports->disk[exports->n_disk - 1]->is_shared = true;
+	}
+}
+
 Vx__Exports *disk_own_exports(const struct disk_set *set, const Vx__Exports *before)
 {
 	Vx__Exports *exports = PROTO_NEW(vx__exports, Vx__Exports);
@@ -130,7 +195,7 @@ Vx__Exports *disk_own_exports(const struct disk_set *set, const Vx__Exports *bef
 	for (size_t i = 0; set->memory != NULL && memory_exported_at(set->memory, i) != NULL; i++) {
 		const char *diskid = memory_exported_at(set->memory, i);
 		const struct disk *disk = own_disk(set, diskid);
-		const Vx__Export *known = exports_find(before, diskid);
+		const Vx__Export *known = export_find(before, diskid);
 
 		if (disk != NULL) {
 			PROTO_ADD(exports->disk, exports->n_disk, export_of(disk));

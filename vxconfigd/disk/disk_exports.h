@@ -11,8 +11,15 @@ void disk_set_peers(struct disk_set *set, const Vx__Peers *peers);
 const char *disk_exporter(const struct disk_set *set, const char *diskid);
 /* Returns true if vxclustd announces any disk for this node. */
 bool disk_set_is_announced(const struct disk_set *set);
-/* Returns the paths of the disks of other nodes. The caller frees them and the list. */
+/* Returns true if vxdisk export has named any disk on this node. */
+bool disk_set_has_exports(const struct disk_set *set);
+/*
+ * Returns the paths of the disks of other nodes, and of the shared disks that the last scan could
+ * not read and other nodes offer. The caller frees them and the list.
+ */
 char **disk_remote_paths(const struct disk_set *set, size_t *out_count);
+/* Returns false if that result of the running scan is a way through another node that is not needed. */
+bool disk_scan_keeps(const struct disk_set *set, size_t index);
 
 /*
  * vxdisk export and unexport. The state holds across restarts once done() reports 0.
@@ -25,5 +32,7 @@ void disk_set_exported(struct disk_set *set, const char *diskid, bool is_exporte
  * which may be NULL, so that the other nodes get its errors as from a shared disk.
  */
 Vx__Exports *disk_own_exports(const struct disk_set *set, const Vx__Exports *before);
+/* V194: adds a shared disk to that list, if this node has a path to it. */
+void disk_offer(const struct disk_set *set, const char *diskid, Vx__Exports *exports);
 
 #endif

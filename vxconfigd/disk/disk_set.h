@@ -47,6 +47,7 @@ struct disk_set {
 	bool forbids_holes;
 	bool (*is_in_use)(void *ctx, const char *dgid);
 	void *use_ctx;
+	uint64_t remote_hash; /* of the paths of other nodes that the last scan has tried */
 	Vx__Peers *peers; /* disk_exports.h; NULL: none */
 	char **hidden; /* disk_exclude.h */
 	size_t hidden_count;

@@ -53,6 +53,21 @@ static void exports_on_opened(void *ctx, int error, const char *reason, const Vx
 	free(call);
 }
 
+static void exports_offer_shared(const struct configd *configd, Vx__Exports *exports)
+{
+	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (group->gone || group->config == NULL || !group->config->dg->ioship) {
+			continue;
+		}
+		for_each_disk (dm, group->config) {
+			if (dm->host[0] == '\0' && !dm->removed) {
+				disk_offer(configd->disks, dm->diskid, exports);
+			}
+		}
+	}
+}
+
 /* Returns false if there is nothing to send. */
 static bool exports_call(struct exports_call call, bool repeats)
 {
@@ -61,6 +76,7 @@ static bool exports_call(struct exports_call call, bool repeats)
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	call.exports = disk_own_exports(call.configd->disks, before);
+	exports_offer_shared(call.configd, call.exports);
 	if (before == NULL ? call.exports->n_disk == 0 && !disk_set_is_announced(call.configd->disks)
 			   : !repeats && proto_equal(before, call.exports)) {
 		proto_free(call.exports);

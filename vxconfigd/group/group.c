@@ -12,6 +12,7 @@
 #include "base/proto.h"
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/context.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/redundancy_log.h"
 #include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/metadata/volume/losses.h"
@@ -163,6 +164,7 @@ void group_remove(struct group *group)
 	gone_forget(&group->lost);
 	group->configd->ops->disks_released(group->configd);
 	group_claims_update(group->configd);
+	exports_update(group->configd);
 	free(group);
 }
 

@@ -197,7 +197,7 @@ static void request_disk_export(const struct disk_set *set, const struct disk *d
 
 	proto_string_set(&info->exported_by, disk_exporter(set, disk->read_label.diskid));
 	if (is_remote || info->exported_by[0] != '\0') {
-		snprintf(status, sizeof(status), "%s %s", info->status, is_remote ? "remote" : "exported");
+		snprintf(status, sizeof(status), "%s %s", info->status, disk->is_shipped ? "shipped" : is_remote ? "remote" : "exported");
 		proto_string_set(&info->status, status);
 	}
 }

@@ -17,6 +17,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/group/context.h"
+#include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/state/node_site.h"
@@ -290,6 +291,7 @@ void group_load(struct group *group, void (*done)(void *ctx, int error, const ch
 	}
 	group_notes_save(configd);
 	group_claims_update(configd);
+	exports_update(configd);
 }
 
 void group_unload(struct group *group)
@@ -308,7 +310,7 @@ void group_unload(struct group *group)
 	group_notes_save(configd);
 }
 
-void group_find_disks(struct group *group)
+bool group_find_disks(struct group *group)
 {
 	struct configd *configd = group->configd;
 	bool quiet = cview_is_settled(&configd->cluster);
@@ -317,14 +319,18 @@ void group_find_disks(struct group *group)
 
 	if (group->gone || !group->loaded || group->config == NULL || group->taking_over ||
 	    group->pending.propose != NULL || !quiet) {
-		return; /* the next load, or look, has it */
+		return false; /* the next load, or look, has it */
 	}
 	count = group_paths(configd, group->config, &path);
-	if (group->told.connection != 0 && count >= group->told.disks &&
-	    group_paths_hash(path, count) != group->told.paths) {
+
+	bool has_changed = group->told.connection != 0 && count >= group->told.disks &&
+			   group_paths_hash(path, count) != group->told.paths;
+
+	if (has_changed) {
 		group_load(group, NULL, NULL);
 	}
 	group_paths_free(path, count);
+	return has_changed;
 }
 
 void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer)

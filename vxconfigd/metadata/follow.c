@@ -15,6 +15,7 @@
 #include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/unreadable.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/placement/sites.h"
 
 static bool plex_is_log_of(const Vx__Plex *plex, const Vx__Vol *vol)
@@ -45,6 +46,7 @@ static void clean_follow(const Vx__Config *before, Vx__Config *after)
 
 void config_follow(const Vx__Config *before, Vx__Config *after)
 {
+	hosts_follow(after);
 	sites_follow(before, after);
 	moves_follow(after);
 	relayout_follow(before, after);

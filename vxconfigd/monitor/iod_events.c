@@ -18,6 +18,7 @@
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/monitor/outage.h"
+#include "vxconfigd/monitor/shipping.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
@@ -147,9 +148,8 @@ static void event_log_failed(struct configd *configd, const Vx__Config *config, 
 	log_failed_look(failed);
 }
 
-static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
+static void plex_error_report(struct configd *configd, const Vx__IodPlexError *event)
 {
-	struct configd *configd = event_configd(ctx, event->dgid);
 	const struct group *group = group_find(configd, event->dgid);
 	const Vx__Plex *plex = group != NULL && group->config != NULL
 				       ? config_plex_rid(group->config, event->plex_rid)
@@ -168,6 +168,11 @@ static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
 	} else {
 		internal_for_volume(configd, INTERNAL_PLEXERROR, event->dgid, event->vol_rid, &event->plex_rid, 1);
 	}
+}
+
+static void on_plex_error(void *ctx, const Vx__IodPlexError *event)
+{
+	shipping_filter_error(event_configd(ctx, event->dgid), event, plex_error_report);
 }
 
 static void on_stranded(void *ctx)

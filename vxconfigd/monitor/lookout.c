@@ -18,6 +18,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/copies_keep.h"
@@ -215,7 +216,7 @@ static void lookout_on_time(void *ctx)
 	struct configd *configd = ctx;
 	bool waits = lookout_waits(configd), asked = !waits && sight_prefer(configd);
 
-	if (!waits && !asked && !TAILQ_EMPTY(&configd->groups)) {
+	if (!waits && !asked && (!TAILQ_EMPTY(&configd->groups) || (!configd->is_private && disk_set_has_exports(configd->disks)))) {
 		disk_scan(configd->disks, lookout_on_scanned, configd);
 	}
 	lookout_in(configd, asked ? VX_SIGHT_AGAIN_MS : VX_LOOKOUT_MS);

@@ -138,8 +138,8 @@ static int import_check_features(struct import *import, const Vx__Config *config
 		    import_check_feature(import, config, FEATURE_GROUP_MOVES, "a move to %s is pending",
 					 config->dg->transit->target);
 
-	if (error == 0 && config->dg->fss) {
-		error = import_check_feature(import, config, FEATURE_EXPORTS, "%s may have exported disks", "it");
+	if (error == 0 && (config->dg->fss || config->dg->ioship)) {
+		error = import_check_feature(import, config, FEATURE_EXPORTS, "it has %s=on", config->dg->fss ? "fss" : "ioship");
 	}
 	for (size_t i = 0; error == 0 && i < config->n_vol; i++) {
 		if (config->vol[i]->log_identity != NULL) { /* D51: an older node would misread its logs. */

@@ -121,6 +121,7 @@ static void request_plan_env(struct request *req, struct plan_env *env)
 		.now_s = clock_wall_ms() / 1000,
 		.serial = configd->request_context->dgids + 1,
 		.protocol = request_protocol(configd),
+		.has_key = configd->cluster.has_key,
 		.heartbeat_of = disk_heartbeat_of,
 		.heartbeat_ctx = configd->disks,
 	};

@@ -260,7 +260,7 @@ static void device_export(struct device_job *job, const struct disk *device)
 	} else if (exports && !configd->cluster.member) {
 		device_refuse(job, NOT_CLUSTER, node, "only a member of a cluster can export a disk");
 	} else if (exports && !configd->cluster.has_key) {
-		device_refuse(job, EXPORT_NO_KEY, name);
+		device_refuse(job, EXPORT_NO_KEY, "Device", name);
 	} else if (exports && feature_check(FEATURE_EXPORTS, configd->cluster.view->protocol,
 					    job->ask->request->tool, name, job->reply) != 0) {
 		device_end(job);

@@ -129,7 +129,7 @@ static void judge(struct question *question)
 		return;
 	}
 	check_own_opens(question);
-	GROUP_FOREACH(group, question->configd)
+	TAILQ_FOREACH(group, &question->configd->groups, next)
 	{
 		if (!group->gone && group->config != NULL && group->config->dg->fss &&
 		    !LIFE_MUTANT(R32_WAIT)) {

@@ -75,6 +75,9 @@ void json_disk(struct json_object *object, const Vx__DiskInfo *disk)
 	json_add_text(object, "disk", disk->disk);
 	json_add_text(object, "group", disk->group);
 	json_add_text(object, "status", disk->status);
+	if (disk->exported_by[0] != '\0') {
+		json_add_text(object, "exported_by", disk->exported_by);
+	}
 	json_policy(object, disk->spare, disk->nohotuse, disk->reserve);
 	json_add_bool(object, "failing", disk->failing);
 	json_add_text(object, "disk_id", disk->diskid);
@@ -196,6 +199,10 @@ void json_group(struct json_object *object, const Vx__GroupInfo *group)
 	json_add_text(object, "detach_policy",
 		      config->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL ? "local"
 										   : "global");
+	if (config->dg->fss || config->dg->ioship) {
+		json_add_bool(object, "fss", config->dg->fss);
+		json_add_bool(object, "ioship", config->dg->ioship);
+	}
 	json_add_number(object, "epoch", config->epoch);
 	json_add_number(object, "sequence", config->seq);
 	snprintf(hash, sizeof(hash), "%016llx", (unsigned long long)group->hash);

@@ -24,6 +24,9 @@ static void json_record_dm(struct json_object *object, const Vx__Dm *dm)
 {
 	json_add_text(object, "device", dm->device);
 	json_add_text(object, "disk_id", dm->diskid);
+	if (dm->host[0] != '\0') {
+		json_add_text(object, "exported_by", dm->host);
+	}
 	json_add_number(object, "public_offset", dm->pub_offset);
 	json_add_number(object, "public_length", dm->pub_len);
 	json_add_number(object, "private_length", dm->priv_len);

@@ -160,6 +160,12 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 	if (dg->siteconsistent) {
 		fprintf(out, "siteconsistent: on\n");
 	}
+	if (dg->fss) {
+		fprintf(out, "storage-sharing: on\n");
+	}
+	if (dg->ioship) {
+		fprintf(out, "ioship:    on\n");
+	}
 	if (group->awaits_disks) {
 		fprintf(out, "outage:    waiting for its disks\n");
 	}

@@ -14,6 +14,13 @@ struct trust {
 	void *ctx;
 };
 
+void hosts_follow(Vx__Config *config)
+{
+	for_each_disk (dm, config) {
+		config->dg->fss |= dm->host[0] != '\0';
+	}
+}
+
 static bool disk_is_of_leaver(const Vx__Dm *dm, const Vx__View *view)
 {
 	for (size_t i = 0; dm->host[0] != '\0' && i < view->n_leaver; i++) {

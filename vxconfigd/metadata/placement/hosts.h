@@ -7,6 +7,8 @@
 
 #include "vxha.pb-c.h"
 
+/* A group that gets an exported disk from another group has fss from then on. */
+void hosts_follow(Vx__Config *config);
 /* Returns true if a disk of the group is exported by a node that the view lists as a leaver. */
 bool hosts_have_leaver(const Vx__Config *config, const Vx__View *view);
 /*

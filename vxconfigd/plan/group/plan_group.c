@@ -77,6 +77,18 @@ static int group_set_fss(struct plan_work *work, bool is_on)
 	return is_on ? plan_check_feature(work, FEATURE_EXPORTS, NULL) : 0;
 }
 
+static int group_set_ioship(struct plan_work *work, bool is_on)
+{
+	if (is_on && !work->after->dg->shared) {
+		return plan_say(work, USAGE, "ioship: only the I/O of a shared disk group can be shipped");
+	}
+	if (is_on && !work->env->has_key) {
+		return plan_say(work, EXPORT_NO_KEY, "Disk group", plan_group_name(work));
+	}
+	work->after->dg->ioship = is_on;
+	return is_on ? plan_check_feature(work, FEATURE_EXPORTS, NULL) : 0;
+}
+
 int plan_group_init(struct plan_work *work)
 {
 	const struct plan_env *env = work->env;
@@ -195,6 +207,9 @@ int plan_group_set(struct plan_work *work)
 				     "it is set separately on each node, and cannot be combined with other attributes");
 	}
 	work->after->dg->detach_policy = value_or(&work->attrs.diskdetpolicy, work->after->dg->detach_policy);
+	if (error == 0 && work->attrs.ioship.text != NULL) {
+		error = group_set_ioship(work, work->attrs.ioship.number != 0);
+	}
 	if (error == 0 && work->attrs.fss.text != NULL) {
 		error = group_set_fss(work, work->attrs.fss.number != 0);
 	}

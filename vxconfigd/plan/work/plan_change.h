@@ -21,6 +21,7 @@ struct plan_env {
 	const Vx__DiskInfo *const *disk; /* all that this node sees; diskid "" = not initialised */
 	size_t disk_count;
 	uint32_t protocol; /* that the cluster runs: what a later one brought is refused (R21) */
+	bool has_key; /* Corosync has one, so the nodes may serve disks to each other */
 	struct setback setback; /* each plan begins with what follows from it (D25) */
 	heartbeat_of_disk *heartbeat_of; /* NULL: no failed plex is proven to be unchanged (V78) */
 	void *heartbeat_ctx;
