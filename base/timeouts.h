@@ -213,6 +213,7 @@
 #define VX_LEAVE_UNANSWERED_MS 30000 /* ... and leaves if it gets no answer for so long */
 #define VX_LEAVE_PERMIT_MS 10000 /* ... no other one may for so long, or until the next view */
 #define VX_SHIP_SETTLE_MS 500	 /* V194: errors on the old paths may still be reported for so long */
+#define VX_QUARANTINE_MS 5000 /* R33: an exported disk that holds up a view for so long counts as failed */
 #define VX_FSS_HOLD_MS 6000	 /* V193: + S; a write stays in the log, with exported disks. > 4 * VX_HEARTBEAT_MS */
 #define VX_IN_USE_MS 100	 /* after a request of an application resyncs hold back so long */
 #define VX_PROGRESS_MS 2000	 /* vxiod says what a step waits for; less than VX_STEP_STALL_MS */

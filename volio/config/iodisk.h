@@ -63,6 +63,7 @@ struct iodisk {
 	_Atomic enum iodisk_discard discard;
 	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */
 	struct lease_gate *_Atomic gate; /* V96; NULL: its I/O needs no lease */
+	_Atomic uint32_t quarantines; /* R33: connections that were cut, and whose transfers hang */
 	uint32_t users;	      /* main thread */
 	uint64_t next_probe_ms; /* main thread; UINT64_MAX: a probe is under way */
 	struct disk_clock clock;
@@ -70,6 +71,12 @@ struct iodisk {
 	struct io_counters counters;
 	struct iodisk_health health; /* main thread */
 };
+
+/* Returns the descriptor for a transfer of a volume, or -1 if that must fail. */
+static inline int iodisk_fd(const struct iodisk *disk)
+{
+	return disk->quarantines == 0 ? disk->fd : -1;
+}
 
 LIST_HEAD(iodisk_list, iodisk);
 

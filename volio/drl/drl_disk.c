@@ -70,7 +70,7 @@ static int drl_disk_fd(struct drl_disk *log, uint32_t plex, uint32_t disk, bool 
 		usleep(VX_LEASE_POLL_MS * 1000);
 		admission = lease_gate_ask(device->gate, writes, since_ms, clock_ms());
 	}
-	return admission == LEASE_GO ? device->fd : -1;
+	return admission == LEASE_GO ? iodisk_fd(device) : -1;
 }
 
 static bool drl_disk_datasync(struct iodisk *disk, int fd)

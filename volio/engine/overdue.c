@@ -203,7 +203,7 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, struct iodisk 
 	uint64_t now_ms = vio->lane->now_us / 1000;
 	bool writes = request == NULL || written != NULL;
 	enum lease_admission admission = lease_gate_ask(overdue_gate(vio, disk, writes, now_ms), writes, now_ms, now_ms);
-	int fd = admission == LEASE_GO ? disk->fd : -1;
+	int fd = admission == LEASE_GO ? iodisk_fd(disk) : -1;
 	struct io_request *owner = request != NULL ? io_buffer_owner(request) : NULL;
 
 	if (overdue_has(vio, disk) || overdue_is_to_be_feared(vio, disk, request)) {

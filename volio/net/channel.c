@@ -18,6 +18,7 @@ struct record {
 	struct ring_op *op;
 	struct disk_transfer transfer;
 	bool is_in_doubt;
+	bool is_old; /* It was unanswered at the last check. */
 };
 
 STAILQ_HEAD(record_list, record);
@@ -36,7 +37,6 @@ struct channel {
 	uint32_t sent_count;
 	uint32_t reading; /* the cookie of the read whose data is arriving */
 	bool fails, abandons;
-	bool is_silent; /* It has had transfers but no reply since the last check. */
 
 	struct mail end_mail;
 	channel_ended *ended;
@@ -155,7 +155,6 @@ static void channel_complete(struct channel *channel, uint32_t cookie, int error
 
 	channel->sent[cookie] = NULL;
 	channel->sent_count--;
-	channel->is_silent = false;
 	record_complete(channel, record, error ?: length);
 	if (!STAILQ_EMPTY(&channel->queued)) {
 		stream_send(&channel->stream);
@@ -250,13 +249,26 @@ static void channel_run_connect(struct lane_call *call)
 
 static void channel_abandon(struct channel *channel)
 {
-	channel->is_silent = false;
 	if (channel->stream.is_open) {
 		channel->abandons = true;
 		stream_close(&channel->stream, -ECANCELED);
 	} else {
 		channel_fail_queued(channel, false);
 	}
+}
+
+/* Returns true if a transfer has had no answer since the last call. */
+static bool channel_is_silent(struct channel *channel)
+{
+	bool is_silent = false;
+
+	for (uint32_t cookie = 0; cookie < VX_SESSION_DEPTH; cookie++) {
+		if (channel->sent[cookie] != NULL) {
+			is_silent |= channel->sent[cookie]->is_old;
+			channel->sent[cookie]->is_old = true;
+		}
+	}
+	return is_silent;
 }
 
 static void channel_run_order(struct lane_call *call)
@@ -269,10 +281,8 @@ static void channel_run_order(struct lane_call *call)
 		if (channel->fails && !channel->stream.is_open) {
 			channel_fail_queued(channel, true);
 		}
-	} else if (order->order == CHANNEL_ABANDON || channel->is_silent) {
+	} else if (order->order == CHANNEL_ABANDON || channel_is_silent(channel)) {
 		channel_abandon(channel);
-	} else {
-		channel->is_silent = channel->sent_count > 0;
 	}
 	lane_call_end(call, 0);
 }

@@ -24,7 +24,7 @@ enum channel_order {
 	CHANNEL_WAIT,	 /* Without a connection, transfers wait for the next one. */
 	CHANNEL_FAIL,	 /* Without a connection, they fail unless they are in doubt. */
 	CHANNEL_ABANDON, /* The connection ends, and all present transfers fail. */
-	CHANNEL_ABANDON_IF_SILENT, /* The same, if no reply has come since the last such order. */
+	CHANNEL_ABANDON_IF_SILENT, /* The same, if a transfer has had no reply since the last such order. */
 };
 
 /* The connection has ended, and the main thread closes its socket. */

@@ -5,6 +5,7 @@
 
 #include "volio/net/channel.h"
 #include "volio/net/network.h"
+#include "volio/net/session.h"
 #include "volio/net/wire.h"
 
 struct export;
@@ -29,7 +30,7 @@ struct network {
 	/* the server */
 	LIST_HEAD(, export) exports;
 	struct listener tcp, local;
-	struct loop_timer listen_timer;
+	struct loop_timer listen_timer, drain_timer;
 	TAILQ_HEAD(, client) clients; /* the oldest first */
 	LIST_HEAD(, cut_request) cut_requests;
 	size_t session_count, handshake_count;
@@ -49,9 +50,9 @@ void network_send_cut(const struct network *network, const Vx__ChannelCut *cut);
 
 /* ---- exports.c ---- */
 
-/* Returns the open disk and its size, or NULL. */
+/* Returns the open disk and its layout, or NULL. */
 struct iodisk *exports_find(const struct network *network, const char *diskid,
-			    uint64_t *out_size_bytes);
+			    struct session_layout *out_layout);
 void exports_free(struct network *network);
 
 /* ---- server.c ---- */

@@ -18,15 +18,26 @@ struct export {
 	char reason[VX_REASON_MAX];
 };
 
+/* R33: no quarantine keeps other nodes from a shared disk, so every write to it counts. */
+static struct session_layout export_layout(const Vx__Export *spec)
+{
+	if (spec->is_shared) {
+		return (struct session_layout){ .size = spec->len * VX_SECTOR, .private_end = UINT64_MAX };
+	}
+	return (struct session_layout){ spec->len * VX_SECTOR, spec->pub_offset * VX_SECTOR,
+					spec->heartbeat_offset * VX_SECTOR,
+					(spec->heartbeat_offset + spec->heartbeat_len) * VX_SECTOR };
+}
+
 struct iodisk *exports_find(const struct network *network, const char *diskid,
-			    uint64_t *out_size_bytes)
+			    struct session_layout *out_layout)
 {
 	for (const struct export *export = LIST_FIRST(&network->exports); export != NULL;
 	     export = LIST_NEXT(export, link)) {
 		/* V194: nobody fences a node that has left, so nothing may be in flight by then. */
 		if (export->gather == NULL && strcmp(export->spec->diskid, diskid) == 0 &&
 		    (!export->spec->is_shared || network->env.is_member(network->env.ctx))) {
-			*out_size_bytes = export->spec->len * VX_SECTOR;
+			*out_layout = export_layout(export->spec);
 			return export->disk;
 		}
 	}

@@ -52,7 +52,7 @@ void network_stop(struct network *network);
 void network_begin_view(struct network *network);
 /* The steps of a view have ended. */
 void network_resume(struct network *network);
-/* Returns true if no transfer of a connection that was cut is in flight. */
+/* Returns true if no transfer of a connection that was cut can overtake a later one (R33). */
 bool network_is_drained(const struct network *network);
 
 void network_on_cut(struct network *network, uint32_t from, const Vx__ChannelCut *cut);

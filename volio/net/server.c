@@ -23,6 +23,7 @@
 #include "volio/net/session.h"
 
 #define ACCEPTS_IN_A_TURN 64
+#define DRAIN_CHECK_MS 250
 
 enum client_state { CLIENT_GREETED, CLIENT_WAITING, CLIENT_SERVED, CLIENT_CUT };
 
@@ -39,7 +40,9 @@ struct client {
 	struct session *session;
 	int fd;
 	struct iodisk *disk;
-	uint64_t size_bytes;
+	struct session_layout layout;
+	uint64_t cut_ms;
+	bool has_quarantine;
 };
 
 struct cut_request {
@@ -66,6 +69,9 @@ static void client_free(struct client *client)
 		handshake_cancel(&client->handshake);
 		network->handshake_count--;
 	}
+	if (client->has_quarantine && !LIFE_MUTANT(R33_FAIL) && --client->disk->quarantines == 0) {
+		log_notice("disk=%s has answered, and is used again", client->disk->path);
+	}
 	if (client->session != NULL && !client->is_local) {
 		iodisk_put(network->env.disks, client->disk);
 	}
@@ -73,14 +79,49 @@ static void client_free(struct client *client)
 	free(client);
 }
 
+/* R33: while all new transfers to a disk fail, an old one cannot overtake any. */
+static void server_on_drain_timer(void *ctx)
+{
+	struct network *network = ctx;
+	bool has_cut = false;
+
+	for_each_client (client, network) {
+		const bool is_cut = client->state == CLIENT_CUT && !client->is_local;
+
+		has_cut |= is_cut;
+		if (!is_cut || client->has_quarantine ||
+		    (client->disk->quarantines == 0 && clock_ms() - client->cut_ms < VX_QUARANTINE_MS)) {
+			continue;
+		}
+		client->has_quarantine = true;
+		if (!LIFE_MUTANT(R33_FAIL) && client->disk->quarantines++ == 0) {
+			log_err("disk=%s does not finish the I/O of another node: the I/O of volumes "
+				"to it fails until it has",
+				client->disk->path);
+		}
+	}
+	if (has_cut) {
+		loop_timer_set(network->env.loop, &network->drain_timer, DRAIN_CHECK_MS,
+			       server_on_drain_timer, network);
+	}
+	network->env.drained(network->env.ctx);
+}
+
 static void client_cut(struct client *client)
 {
+	struct network *network = client->network;
+
 	if (client->session == NULL) {
 		client_free(client);
 		return;
 	}
+	client->cut_ms = client->cut_ms ?: clock_ms();
 	client->state = CLIENT_CUT;
 	session_cut(client->session);
+	if (!network->drain_timer.armed && !LIFE_MUTANT(R33_WAIT)) {
+		loop_timer_set(network->env.loop, &network->drain_timer, DRAIN_CHECK_MS,
+			       server_on_drain_timer, network);
+	}
 }
 
 static bool client_is_of(const struct client *client, uint32_t nodeid, uint64_t channel)
@@ -139,7 +180,7 @@ static void client_serve(struct client *client)
 	const struct session_spec spec = { .lane = network->env.lane[lane],
 					   .fd = client->handshake.fd,
 					   .disk = client->disk,
-					   .size_bytes = client->size_bytes,
+					   .layout = client->layout,
 					   .depth = client->is_local ? 1 : VX_SESSION_DEPTH,
 					   .ended = client_on_ended,
 					   .ctx = client };
@@ -180,7 +221,7 @@ static void client_answer(struct client *client)
 	enum wire_verdict verdict = WIRE_REFUSED;
 
 	if (server_admits(network, &client->hello) && network->session_count < VX_SESSIONS_MAX) {
-		client->disk = exports_find(network, client->hello.diskid, &client->size_bytes);
+		client->disk = exports_find(network, client->hello.diskid, &client->layout);
 		verdict = client->disk != NULL ? WIRE_ACCEPTED : WIRE_NO_DISK;
 	}
 	if (wire_verdict_encode(wire, &network->key, verdict) == 0 &&
@@ -268,12 +309,12 @@ static void client_on_path(void *ctx, int error)
 		client->disk = remote_disks_find(client->network, client->path, &export);
 	}
 	if (export != NULL) {
-		client->size_bytes = export->len * VX_SECTOR;
+		client->layout.size = export->len * VX_SECTOR;
 		reply = (struct remote_reply){ .sector_bytes = export->sector_bytes };
 		snprintf(reply.udid, sizeof(reply.udid), "%s", export->udid);
 	}
 	remote_reply_encode(&reply, bytes);
-	wire_oldstyle_encode(client->size_bytes, bytes + REMOTE_REPLY_BYTES);
+	wire_oldstyle_encode(client->layout.size, bytes + REMOTE_REPLY_BYTES);
 	if (socket_send(client->handshake.fd, bytes, sizeof(bytes)) == 0 && export != NULL) {
 		client_serve(client);
 	} else {
@@ -399,14 +440,14 @@ static void server_listen(struct network *network)
 static bool client_may_stay(const struct client *client)
 {
 	const Vx__Peer *peer = network_peer(client->network, client->hello.client);
-	uint64_t size_bytes = 0;
+	struct session_layout layout = { 0 };
 
 	if ((peer == NULL || peer->serial != client->peer_serial) && !LIFE_MUTANT(R30_CUT)) {
 		return false;
 	}
 	return client->session == NULL ||
-	       (exports_find(client->network, client->hello.diskid, &size_bytes) == client->disk &&
-		size_bytes == client->size_bytes);
+	       (exports_find(client->network, client->hello.diskid, &layout) == client->disk &&
+		layout.size == client->layout.size);
 }
 
 void server_update(struct network *network)
@@ -433,7 +474,8 @@ void server_cut(struct network *network, bool all_nodes)
 bool network_is_drained(const struct network *network)
 {
 	for_each_client (client, network) {
-		if (client->state == CLIENT_CUT) {
+		if (client->state == CLIENT_CUT &&
+		    (!client->has_quarantine || session_may_configure(client->session))) {
 			return false;
 		}
 	}
@@ -443,6 +485,7 @@ bool network_is_drained(const struct network *network)
 void server_free(struct network *network)
 {
 	loop_timer_cancel(&network->listen_timer);
+	loop_timer_cancel(&network->drain_timer);
 	listener_close(&network->tcp);
 	listener_close(&network->local);
 	for_each_client (client, network) {

@@ -33,6 +33,7 @@ struct session {
 	struct slot_list free, replying, replied;
 	struct slot *filling; /* the write whose data is arriving */
 	uint32_t in_flight;
+	_Atomic uint32_t private_writes; /* among them */
 	struct slot slot[VX_SESSION_DEPTH];
 	struct stream stream;
 };
@@ -46,11 +47,25 @@ static void slot_reply(struct slot *slot, int error)
 	stream_send(&slot->session->stream);
 }
 
+static bool slot_writes_private(const struct slot *slot)
+{
+	const struct session_layout *layout = &slot->session->spec.layout;
+	const struct disk_transfer *transfer = &slot->transfer;
+
+	return transfer->kind != TRANSFER_READ && transfer->kind != TRANSFER_FLUSH &&
+	       transfer->offset < layout->private_end &&
+	       (transfer->offset < layout->heartbeat ||
+		transfer->offset + transfer->length > layout->heartbeat_end);
+}
+
+/* R33: a quarantine leaves the disk its vote among the configuration copies. */
 static void slot_issue(struct slot *slot)
 {
 	const struct session_spec *spec = &slot->session->spec;
+	const bool is_private = slot->transfer.offset < spec->layout.private_end;
 
-	disk_submit(spec->lane->ring, &slot->op, spec->disk, spec->disk->fd, slot->transfer);
+	disk_submit(spec->lane->ring, &slot->op, spec->disk,
+		    is_private ? spec->disk->fd : iodisk_fd(spec->disk), slot->transfer);
 }
 
 /* V9: the client writes zeroes if the disk rejects a hole in any of these ways. */
@@ -84,6 +99,7 @@ static void slot_on_done(struct ring_op *op, int result)
 		slot_issue(slot);
 	} else if (verdict == DISK_RESULT_FINAL) {
 		session->in_flight--;
+		session->private_writes -= slot_writes_private(slot);
 		slot_reply(slot, slot_error(slot, result));
 		session_end_if_idle(session);
 	}
@@ -94,14 +110,15 @@ static void slot_start(struct slot *slot)
 	struct session *session = slot->session;
 	const struct disk_transfer *transfer = &slot->transfer;
 
-	if (transfer->offset > session->spec.size_bytes ||
-	    transfer->length > session->spec.size_bytes - transfer->offset) {
+	if (transfer->offset > session->spec.layout.size ||
+	    transfer->length > session->spec.layout.size - transfer->offset) {
 		slot_reply(slot, -EIO);
 	} else if (transfer->kind == TRANSFER_PUNCH &&
 		   session->spec.disk->discard == IODISK_DISCARD_NEVER) {
 		slot_reply(slot, -EOPNOTSUPP);
 	} else {
 		session->in_flight++;
+		session->private_writes += slot_writes_private(slot);
 		slot->retry = (struct disk_retry){ 0 };
 		slot_issue(slot);
 	}
@@ -247,6 +264,11 @@ void session_cut(struct session *session)
 		session->is_cut = true;
 		session_call(session, &session->cut, session_run_cut);
 	}
+}
+
+bool session_may_configure(const struct session *session)
+{
+	return !session->is_cut || session->calls > 1 || session->private_writes > 0;
 }
 
 void session_free(struct session *session)

@@ -12,11 +12,18 @@
 
 struct session;
 
+/* In bytes. */
+struct session_layout {
+	uint64_t size;
+	uint64_t private_end; /* The writes below it change the configuration, ... */
+	uint64_t heartbeat, heartbeat_end; /* ... except these. */
+};
+
 struct session_spec {
 	struct lane *lane;
 	int fd;
 	struct iodisk *disk;
-	uint64_t size_bytes;
+	struct session_layout layout;
 	uint32_t depth; /* the requests that run at one time; at most VX_SESSION_DEPTH */
 	/* The session has ended, and none of its transfers is in flight. The owner frees it. */
 	void (*ended)(void *ctx);
@@ -27,6 +34,8 @@ struct session_spec {
 struct session *session_start(const struct session_spec *spec);
 /* The session begins no further transfer, whatever has arrived at its socket. */
 void session_cut(struct session *session);
+/* Returns false if the session was cut, and no write to the configuration is in flight any more. */
+bool session_may_configure(const struct session *session);
 void session_free(struct session *session);
 
 #endif

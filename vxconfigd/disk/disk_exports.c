@@ -14,6 +14,7 @@
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/disk/disk_set.h"
+#include "vxconfigd/format/heartbeat.h"
 
 void disk_set_peers(struct disk_set *set, const Vx__Peers *peers)
 {
@@ -143,6 +144,9 @@ static Vx__Export *export_of(const struct disk *disk)
 	proto_string_set(&export->path, disk->target ?: disk->path);
 	proto_string_set(&export->udid, disk->udid);
 	export->len = disk->len;
+	export->pub_offset = disk->read_label.pub_offset;
+	export->heartbeat_offset = (uint64_t)HEARTBEAT_BLOCK * VX_BLOCK / VX_SECTOR;
+	export->heartbeat_len = (uint64_t)HEARTBEAT_BLOCKS * VX_BLOCK / VX_SECTOR;
 	export->sector_bytes = disk->sector_bytes;
 	return export;
 }

@@ -26,6 +26,7 @@ static void export_make_public(Vx__Export *export)
 	char udid[UDID_SIZE];
 
 	proto_string_set(&export->path, "");
+	export->pub_offset = export->heartbeat_offset = export->heartbeat_len = 0;
 	if (!udid_is_global(export->udid)) {
 		snprintf(udid, sizeof(udid), "export:%s", export->diskid);
 		proto_string_set(&export->udid, udid);
