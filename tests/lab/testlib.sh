@@ -212,7 +212,7 @@ lab_suits() {
 		case $1 in
 		--pacemaker) [ -n "$LAB_PACEMAKER" ] || return 1 ;;
 		--spare) return 1 ;; # a test that needs one uses it up
-		--array | --cache | --memory) return 1 ;;
+		--array | --cache | --memory | --local-disks) return 1 ;;
 		--qdevice) [ -n "$LAB_QDEVICE" ] || return 1 ;;
 		--disks) [ "$LAB_DISKS" -ge "$2" ] || return 1 ;;
 		--size) [ "$LAB_SIZE" -ge "$2" ] || return 1 ;;
@@ -265,7 +265,7 @@ lab_everywhere() {
 	shift
 
 	for disk in "$@"; do
-		for n in $NODES; do
+		for n in $(nodes_with_disk "$disk"); do
 			lab "$verb" "$n" "$disk" || return 1
 		done
 	done
@@ -311,17 +311,17 @@ fenced_more_than() {
 
 # Plugs all in, boots all, waits until all is as after 'lab up'.
 lab_settle() {
-	local LAB_NODES=() LAB_DISKS=0 LAB_PACEMAKER='' LAB_QDEVICE='' node disk
+	local LAB_NODES=() LAB_ALL_DISKS=() LAB_PACEMAKER='' LAB_QDEVICE='' node disk
 
 	# shellcheck disable=SC1090
 	. "$TEST_DIR/../../build/lab/$LAB/conf"
 	lab autoboot on
 	[ -z "$LAB_QDEVICE" ] || lab heal qnetd
+	for disk in "${LAB_ALL_DISKS[@]}"; do
+		lab disk-heal all "$disk"
+	done
 	for node in "${LAB_NODES[@]}"; do
 		lab heal "$node"
-		for disk in $(seq "$LAB_DISKS"); do
-			lab disk-heal "$node" "d$disk"
-		done
 		lab status | grep -qE "^$node .* off " && lab boot "$node"
 	done
 	for node in "${LAB_NODES[@]}"; do

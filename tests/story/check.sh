@@ -82,7 +82,8 @@ test_cleanup() {
 
 story_test() {	# story_test STEP [WHAT COMES BEFORE]
 	local title=story_${1}_title
-	lab_start 3 --pacemaker --disks 4 --size 512
+	# shellcheck disable=SC2046 # two words
+	lab_start 3 --pacemaker $(story_lab_options 4) --size 512
 	echo "# step $1: ${!title}"
 	"${2:-:}"
 	"story_$1"

@@ -26,7 +26,7 @@ writer_start() {	# writer_start NODE NAME RANGE...
 
 writers_acked() {	# every writer has some acknowledged writes
 	local j journals=("$WORK"/journal.*)
-	[ ${#journals[@]} = 6 ] || return 1
+	[ ${#journals[@]} = $((2 * $(wc -w <<<"$NODES"))) ] || return 1
 	for j in "${journals[@]}"; do
 		[ "$(stat -c %s "$j")" -gt 4096 ] || return 1
 	done

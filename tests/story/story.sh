@@ -10,11 +10,12 @@
 #	prove "what" command...		a check: one line; the first that fails ends everything
 #	await SECONDS "what" command...	the same, but it has some time to become true
 #	story_need THING		makes what earlier steps made, if it is not there: cluster, group, volume
-# shellcheck disable=SC2034,SC2048,SC2086,SC2120  # variables serve the steps; lists of nodes are split on purpose
+# shellcheck disable=SC2034,SC2046,SC2048,SC2086,SC2120  # variables serve the steps; lists of nodes are split on purpose
 
 STORY_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 TREE=$(cd "$STORY_DIR/../.." && pwd)
 NODES="a b c"
+LOCAL=${LOCAL:-} # not empty: the disks are inside the nodes
 GROUP=data VOLUME=vol1
 DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
 NBD="nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
@@ -28,6 +29,50 @@ for step_file in "$STORY_DIR"/step-*.sh; do
 	# shellcheck source=/dev/null
 	. "$step_file"
 done
+
+# story_disks COUNT: the names of so many disks. Local ones go to the nodes in turn.
+story_disks() {
+	local nodes number
+
+	read -ra nodes <<<"$NODES"
+	for ((number = 0; number < $1; number++)); do
+		if [ -n "$LOCAL" ]; then
+			echo "${nodes[number % ${#nodes[@]}]}$((number / ${#nodes[@]} + 1))"
+		else
+			echo "d$((number + 1))"
+		fi
+	done | xargs
+}
+
+# story_lab_options COUNT: the options of 'lab up' for so many disks.
+story_lab_options() {
+	local nodes
+
+	nodes=$(wc -w <<<"$NODES")
+	if [ -n "$LOCAL" ]; then echo --local-disks $((($1 + nodes - 1) / nodes)); else echo --disks "$1"; fi
+}
+
+nodes_with_disk() {	# nodes_with_disk DISK: those that have a path to it
+	if [ -n "$LOCAL" ]; then echo "${1%%[0-9]*}"; else echo "$NODES"; fi
+}
+
+# disk_pairs NODE DISK...: the operands NAME=DEVICE for vxdg on that node.
+disk_pairs() {
+	local disk
+
+	for disk in "${@:2}"; do
+		if [[ -z $LOCAL || $disk == "$1"[0-9]* ]]; then echo "$disk=$disk"; else echo "$disk=${disk%%[0-9]*}_$disk"; fi
+	done | xargs
+}
+
+disks_set_up() {	# disks_set_up DISK...: a local one is also exported
+	local disk
+
+	[ -n "$LOCAL" ] || { on a vxdisk setup "$@"; return; }
+	for disk; do
+		on "$(nodes_with_disk "$disk")" sh -c "vxdisk setup $disk && vxdisk export $disk" || return 1
+	done
+}
 
 on() {	# on NODE COMMAND...: quietly; as "lab run", without a shell in between
 	"$TREE/build/tests/labctl" enter "$TREE/build/lab/$LAB/power.sock" "$@"
@@ -210,8 +255,8 @@ story_need() {
 	group)
 		story_need cluster
 		if ! on a vxprint -g "$GROUP" >/dev/null 2>&1; then
-			prove "disks are set up" on a vxdisk setup d1 d2 d3
-			prove "the disk group is made" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3
+			prove "disks are set up" disks_set_up $(story_disks 3)
+			prove "the disk group is made" on a vxdg -s ${LOCAL:+-o fss} init "$GROUP" $(disk_pairs a $(story_disks 3))
 		fi
 		await 20 "the disk group is enabled on all nodes" group_enabled
 		;;
@@ -254,7 +299,7 @@ story_pcs() {
 		if [ "$made" -nt "$example" ]; then
 			on a cibadmin --replace --scope resources --xml-pipe <"$made"
 		else
-			on a sh "$example" && on a cibadmin --query --scope resources >"$made.$$" && mv "$made.$$" "$made"
+			on a env NODES="$NODES" sh "$example" && on a cibadmin --query --scope resources >"$made.$$" && mv "$made.$$" "$made"
 		fi
 	} 9>"$made.lock"
 	on a cibadmin --query --xpath "//clone[@id='vxclust-clone']" >/dev/null || { rm -f "$made"; return 1; }

@@ -112,7 +112,8 @@ accident_disk() {
 	[ -z "$WEAK" ] || return 0
 	WEAK=1
 	any disk $DISKS
-	any where a b c "$NODES"
+	any where $NODES "$NODES"
+	[ -z "$LOCAL" ] || where=$(nodes_with_disk "$disk")
 	for node in $where; do
 		tell "the way of $node to disk $disk is cut"
 		lab disk-fail "$node" "$disk"
@@ -209,7 +210,7 @@ repaired() {	# power, cables, hung and dead daemons
 		lab cont "$node" vxconfigd >/dev/null 2>&1 || true
 		on "$node" sh -c 'vxclustadm nodestate | grep -q "cluster member" && vxdctl mode | grep -q not-running && vxconfigd'
 	done
-	settled 3 $NODES && all_members && group_enabled && device_there
+	settled "$(wc -w <<<"$NODES")" $NODES && all_members && group_enabled && device_there
 }
 
 accidents_of_round() {	# accidents_of_round KIND...

@@ -9,6 +9,8 @@
 #	test-accidents.sh			one layout, three rounds of one seed
 #	test-accidents.sh LAYOUT SEED ROUNDS	LAYOUT: one of those below. The seed chooses accidents and pauses between them;
 #						what they meet is chance.
+#
+# With LOCAL=1 the disks are inside the nodes. ACCIDENT_NODES="a b" plays it on two.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -34,19 +36,20 @@ round() {
 	round_ends
 }
 
-DISKS="d1 d2 d3 d4 d5 d6"
+NODES=${ACCIDENT_NODES:-$NODES}
+DISKS=$(story_disks 6)
 GROWN=0
 if [ "$VOLUME_TIB" = 0 ]; then
 	LENGTH=200m
-	lab_start 3 --pacemaker --disks 6 --size 512
+	lab_start "$(wc -w <<<"$NODES")" --pacemaker $(story_lab_options 6) --size 512
 else
 	LENGTH=${VOLUME_TIB}t DISK_MIB=$(((VOLUME_TIB << 20) + 4096))
 	lab_start 3 --pacemaker --disks 6 --size $DISK_MIB --memory $((6 * DISK_MIB))
 fi
 setting io_threads 2 # V57
 story_need group
-check "more disks are set up" on b vxdisk setup d4 d5 d6
-check "... and come into the group" on b vxdg -g "$GROUP" adddisk d4=d4 d5=d5 d6=d6
+check "more disks are set up" disks_set_up ${DISKS#* * * }
+check "... and come into the group" on b vxdg -g "$GROUP" adddisk $(disk_pairs b ${DISKS#* * * })
 check "the volume is made: $WORDS" on a vxassist -g "$GROUP" make "$VOLUME" $LENGTH $WORDS
 wait_for 30 "the device is there on all nodes" device_there
 wait_for 60 "the mirrors are in sync" volume_synced

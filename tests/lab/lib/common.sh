@@ -36,3 +36,8 @@ pause_after() {
 
 	sleep "${pauses[$1 - 1]:-1}"
 }
+
+# Prints the node that has that disk inside, and nothing for a shared disk. It needs the lab's conf.
+host_of_disk() {
+	[[ $1 == d[0-9]* && $LAB_DISKS != 0 ]] || echo "${1%%[0-9]*}"
+}

@@ -7,8 +7,8 @@ DISKS_DIR=$LAB_STATE/rack/disks # only the rack sees it
 
 need_disk() {
 	need_lab
-	[[ $1 =~ ^d[1-9][0-9]{0,4}$ ]] && [ "${1#d}" -le "$LAB_DISKS" ] ||
-		fatal "no disk '$1' (there are d1 to d$LAB_DISKS)"
+	[[ $1 =~ ^[a-z]+[0-9]+$ && " ${LAB_ALL_DISKS[*]} " == *" $1 "* ]] ||
+		fatal "no disk '$1' (there are ${LAB_ALL_DISKS[0]:-none}${LAB_ALL_DISKS[1]:+ to ${LAB_ALL_DISKS[-1]}})"
 }
 
 # need_paths NODE|all DISK: sets the array nodes to the names of the nodes.
@@ -24,6 +24,9 @@ need_paths() {
 	fi
 	[ -e "$LAB_STATE/disks" ] || fatal "this lab has no disks on loop devices"
 	need_disk "$2"
+	node=$(host_of_disk "$2")
+	[[ -z $node || " ${nodes[*]} " == *" $node "* ]] || fatal "disk $2 is inside node $node"
+	[ -z "$node" ] || nodes=("$node")
 }
 
 need_array() {
@@ -105,19 +108,19 @@ end_delays() (
 	need_lab
 	[ -n "${LAB_ARRAY:-}" ] || return 0
 	commands=("${LAB_NODES[@]/#/slow }")
-	for number in $(seq "$LAB_DISKS"); do
-		array_command "d$number" "${commands[@]/%/ 0}" "holes work 0"
+	for disk in "${LAB_ALL_DISKS[@]}"; do
+		array_command "$disk" "${commands[@]/%/ 0}" "holes work 0"
 	done
 )
 
 # Prints the lines of 'lab status' about the array's faults and the memory.
 disks_status() {
-	local number
+	local disk
 
-	[ "$LAB_DISKS" != 0 ] || return 0
+	[ ${#LAB_ALL_DISKS[@]} != 0 ] || return 0
 	if [ -n "${LAB_ARRAY:-}" ]; then
-		for number in $(seq "$LAB_DISKS"); do
-			enter rack sed "s/^/disk d$number /" "$DISKS_DIR/array/d$number/control"
+		for disk in "${LAB_ALL_DISKS[@]}"; do
+			enter rack sed "s/^/disk $disk /" "$DISKS_DIR/array/$disk/control"
 		done
 	fi
 	enter rack df -m --output=used,size "$DISKS_DIR/images" |

@@ -52,11 +52,12 @@ write_conf() {
 	local name value
 
 	for name in LAB LAB_TREE LAB_BUILD LAB_DIR LAB_BIN LAB_CLUSTER LAB_NET LAB_DISKS LAB_MEMORY LAB_ARRAY \
-		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK LAB_QDEVICE LAB_QNET LAB_SPARE; do
+		LAB_SIZE LAB_SECTOR LAB_POST LAB_MARK LAB_TOKEN LAB_SLACK LAB_QDEVICE LAB_QNET LAB_SPARE LAB_LOCAL LAB_DATA_NET; do
 		value=${!name}
 		printf '%s=%q\n' "$name" "$value"
 	done
 	printf 'LAB_NODES=(%s)\n' "${names[*]}"
+	printf 'LAB_ALL_DISKS=(%s)\n' "${disks[*]}"
 	echo "LAB_PACEMAKER=$pacemaker"
 }
 
@@ -95,7 +96,7 @@ token_slack() {
 # Disks that can fill their memory need the array. On a tmpfs the write that reaches the cap ends short, and the loop
 # driver of some kernels reports that as a success (lo_complete_rq).
 choose_memory() {
-	local sum=$((LAB_DISKS * LAB_SIZE))
+	local sum=$((${#disks[@]} * LAB_SIZE))
 
 	[ -n "$LAB_MEMORY" ] || LAB_MEMORY=$(awk '$1 == "MemTotal:" { print int($2 / 1024 / 4) }' /proc/meminfo)
 	if [ "$LAB_MEMORY" -ge "$sum" ]; then LAB_MEMORY=$sum; else LAB_ARRAY=${LAB_ARRAY:-1}; fi
@@ -128,10 +129,10 @@ up_failed() {
 
 lab_up() {
 	local count='' pacemaker='' autoboot=on started=$EPOCHREALTIME name
-	local names listed
+	local names listed disks=() number
 	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
 	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK LAB_QDEVICE='' LAB_QNET=10.77.1 LAB_SPARE=''
-	local -x LAB_MEMORY='' LAB_ARRAY=''
+	local -x LAB_MEMORY='' LAB_ARRAY='' LAB_LOCAL=0 LAB_DATA_NET=10.77.2
 
 	while [ $# -gt 0 ]; do
 		case $1 in
@@ -146,6 +147,12 @@ lab_up() {
 			[ $# -gt 1 ] || usage_error "$1 needs a number"
 			check_number "$1" "$2" 1 65536
 			LAB_DISKS=$((10#$2))
+			shift
+			;;
+		--local-disks)
+			[ $# -gt 1 ] || usage_error "$1 needs a number"
+			check_number "$1" "$2" 1 64
+			LAB_LOCAL=$((10#$2))
 			shift
 			;;
 		--size | --memory)
@@ -179,6 +186,14 @@ lab_up() {
 		usage_error "--qdevice needs an even number of nodes, as its algorithm ffsplit does"
 	listed=("${ALL_NAMES[@]:0:count}")
 	names=("${ALL_NAMES[@]:0:count + ${LAB_SPARE:-0}}")
+	[ "$LAB_LOCAL" = 0 ] || [ "${#names[@]}" -le 3 ] || [ "$LAB_DISKS" = 0 ] ||
+		usage_error "--local-disks goes with --disks only on three nodes, because node d would have the names of those"
+	for ((number = 1; number <= LAB_DISKS; number++)); do
+		disks+=("d$number")
+	done
+	for ((number = 1; number <= LAB_LOCAL; number++)); do
+		disks+=("${names[@]/%/$number}")
+	done
 	case $LAB_TOKEN in
 	'' | default) ;;
 	*) check_number "--token (or LAB_TOKEN)" "$LAB_TOKEN" 200 600000 ;;
@@ -218,7 +233,7 @@ lab_up() {
 	[ -z "$pacemaker" ] || pacemaker_start "${listed[@]}"
 	[ -z "$LAB_SPARE" ] || enter rack touch "$LAB_STATE/rack/nodes/${names[-1]}/var/lib/vxlab/go"
 	trap - EXIT INT TERM HUP
-	echo "lab '$LAB' is up after $(seconds_since "$started") s: nodes ${names[*]}, $LAB_DISKS disks$(
+	echo "lab '$LAB' is up after $(seconds_since "$started") s: nodes ${names[*]}, ${#disks[@]} disks$(
 		[ -z "$pacemaker" ] || echo ", Pacemaker with fencing")${LAB_QDEVICE:+, a quorum device}"
 }
 

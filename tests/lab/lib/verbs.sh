@@ -92,6 +92,15 @@ lab_cable() {
 	need_lab
 	[ "$1" = qnetd ] && [ -n "${LAB_QDEVICE:-}" ] || need_node "$1"
 	enter rack ip link set dev "v$node" "$2"
+	[ "$LAB_LOCAL" = 0 ] || [ "$1" = qnetd ] || enter rack ip link set dev "x$node" "$2"
+}
+
+lab_cut_data() {
+	local node
+
+	need_node "$1"
+	[ "$LAB_LOCAL" != 0 ] || fatal "cut-data needs a lab that was started with 'lab up --local-disks'"
+	enter rack ip link set dev "x$node" down
 }
 
 lab_signal() {
@@ -172,7 +181,7 @@ lab_status() {
 	done
 	[ -z "${LAB_QDEVICE:-}" ] || printf '%-5s %-3s %-6s %-6s %-8s %s\n' qnetd - on "$(cable_of qnetd)" - ' -'
 	echo "autoboot is $(ask list | sed 's/^autoboot=\([^ ]*\).*/\1/');" \
-		"disks: $LAB_DISKS of $LAB_SIZE MiB"
+		"disks: ${#LAB_ALL_DISKS[@]} of $LAB_SIZE MiB"
 	[ ${#protected[@]} = 0 ] || printf '%s\n' "${protected[@]}"
 	disks_status
 }

@@ -1,0 +1,83 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=check lab=own seconds=60 cpu=20
+#
+# Three nodes without a SAN: the port, a crash and the return, a cut data link, and a rolling standby.
+# The mirrors are on a and b, so c is a node without disks for the volume.
+# shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
+LOCAL=1
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+listeners() {
+	on "$1" ss -Hltn 'sport = 10810' | awk '{ print $4 }'
+}
+
+is_redundant() {
+	output_has ' full ' on c vxinfo -g "$GROUP" -r "$VOLUME" && volume_synced
+}
+
+copied_only_changes() {	# copied_only_changes PLEX
+	on c grep "plex=$1 is being attached" /var/log/vxha/vxconfigd.log | tail -n 1 | tee /dev/stderr | grep -q 'only the changed'
+}
+
+is_out() {
+	! is_member "$1"
+}
+
+lab_start 3 --pacemaker --local-disks 2
+story_need cluster
+check_is "a node without exports opens no port" "" "$(listeners a)"
+check_is "node a sees only its own disks" "a1 a2" "$(on a ls /dev/vxdisk | xargs)"
+check "the disks are set up and exported" disks_set_up a1 b1 c1
+wait_for 10 "node a listens on the data link alone" output_has '^10.77.2.1:10810$' listeners a
+check "a group without fss refuses an exported disk" fails_with V-80-1-2152 a vxdg -s init "$GROUP" a1
+check "another node cannot end an export" fails_with V-80-1-2151 b vxdisk unexport a_a1
+check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1)
+check "a disk of the group stays exported" fails_with V-80-1-1281 a vxdisk unexport a1
+check "a volume is made on two hosts" on c vxassist -g "$GROUP" make "$VOLUME" 200m host:a host:b
+check_is "... with a mirror and a log on each" "a1 a1 b1 b1" "$(disks_of_volume | sort | xargs)"
+wait_for 30 "all nodes have its device" device_there
+check "Pacemaker manages the group" load_example crm shared-group DG="$GROUP"
+# shellcheck disable=SC2016 # the node expands it
+check "silent and wrong clients connect to b" on c bash -c 'for i in $(seq 50); do exec {fd}<>/dev/tcp/10.77.2.2/10810; done
+	head -c 500 /dev/urandom >&$fd; [ "$(head -c 500 <&$fd 2>/dev/null | wc -c)" -le 48 ]'
+
+writers_start
+wait_for 30 "all nodes write" writers_acked
+wait_for 30 "b has had some heartbeats" passed_since $SECONDS 3
+lab autoboot off
+inject "b loses power" lab crash b
+wait_writers b
+wait_for 60 "a and c go on" view_without b
+wait_for 30 "... and write" writers_grow a c
+check "the status says that a must not be stopped" output_has '^data/a +1/1 +no: ' on c sh -c 'vxstatus || true'
+story_boot_all
+wait_for 150 "b returns" all_members
+wait_for 60 "the volume is redundant again" is_redundant
+check "only the changes were copied" copied_only_changes "$VOLUME-02"
+
+check "b loses its data link" lab cut-data b
+wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-02"
+wait_for 30 "a and c write" writers_grow a c
+check "b is still a member" is_member b
+check "the link returns" lab heal b
+wait_for 90 "the volume is redundant again" is_redundant
+
+writers_stop a
+check "resyncs are slow" set_resync_delay 100 c
+inject "b goes into standby" set_standby c b on
+wait_for 60 "b leaves" is_out b
+wait_for 30 "c writes" writers_grow c
+check "b comes back" set_standby c b off
+wait_for 60 "... and is a member" is_member b
+check "a goes into standby at once" set_standby c a on
+wait_for 120 "a leaves" is_out a
+check "it has waited for the mirror of b" plex_state_is "$VOLUME-02" ENABLED ACTIVE
+wait_for 30 "c still writes" writers_grow c
+check "a comes back" set_standby c a off
+wait_for 120 "all nodes are members" all_members
+wait_for 90 "the volume is redundant again" is_redundant
+check "no acknowledged write is missing, and the mirrors are equal" data_is_intact_after_writers
+check_is "only the crashed node was fenced" 1 "$(fenced_sum)"
