@@ -4,10 +4,11 @@
 #
 # Plays DAYS days of production with the shipped examples. SEED chooses the nodes, disks, changes and failures.
 # Nothing may be fenced, fail or get lost unless the day's failure explains it.
+# With LOCAL=1 the disks are inside the nodes. SOAK_NODES="a b" plays it on two.
 #
 #	group db:	pgbench -> PostgreSQL -> XFS -> data/db
 #	group files:	soak-writer -> ext4 with -o discard -> data/files
-# shellcheck disable=SC2016 # the nodes expand these
+# shellcheck disable=SC2016,SC2046,SC2086 # the nodes expand these, and lists are split on purpose
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../lab/testlib.sh"
 # shellcheck source=tests/lab/postgresql.sh
@@ -16,6 +17,9 @@
 . "$TEST_DIR/../story/check.sh"
 
 SEED=${SEED:-1} DAYS=${DAYS:-1}
+NODES=${SOAK_NODES:-$NODES}
+DISKS=$(story_disks $((${LOCAL:-0} + 5)))
+LYING_DISK=${DISKS##* }
 BACKUPS=$WORK/backups
 ALERTS=/var/log/pacemaker/alerts.log
 FAILURES=(power_loss network_loss disk_loss path_loss array_outage vxconfigd_crash site_power_loss)
@@ -87,13 +91,14 @@ load_fast() {	# load_fast FILE [PARAMETER=VALUE...]: loads it with half of its m
 }
 
 cluster_build() {
-	local examples=$TREE/crm-examples
+	local examples=$TREE/crm-examples options
 
+	options="$(wc -w <<<"$NODES") --pacemaker $(story_lab_options "$(wc -w <<<"$DISKS")") --size 1024 --memory 6144"
 	if [ "$DAYS" = 1 ]; then
-		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120
+		lab_start $options
 	else
-		lab_start 3 --pacemaker --disks 5 --size 1024 --memory 5120 --cache
-		check "d5 keeps its data under a hole" lab disk-holes d5 lie
+		lab_start $options --cache
+		check "$LYING_DISK keeps its data under a hole" lab disk-holes $LYING_DISK lie
 	fi
 	story_conf
 	check "three-nodes is loaded" load_fast "$examples/three-nodes/three-nodes.crm"
@@ -101,8 +106,9 @@ cluster_build() {
 		install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh
 	check "alerts is loaded" load_example crm alerts AGENT=/var/lib/pacemaker/alert_file.sh RECIPIENT=$ALERTS
 	wait_for 120 "all nodes are members" all_members
-	check "the volumes are made" on a sh -ec 'vxdisk setup d1 d2 d3 d4 d5; vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4 d5=d5
-		vxassist -g data make db 320m layout=mirror exclusive=on
+	check "the disks are set up" disks_set_up $DISKS
+	check "the group is made" on a vxdg -s ${LOCAL:+-o fss} init data $(disk_pairs a $DISKS)
+	check "the volumes are made" on a sh -ec 'vxassist -g data make db 320m layout=mirror exclusive=on
 		vxassist -g data make files 64m layout=mirror exclusive=on
 		vxassist -g data make cachevol 16m layout=mirror
 		vxmake -g data cache pool cachevolname=cachevol autogrow=on maxautogrow=400m; vxcache -g data start pool'
@@ -142,10 +148,10 @@ backups_make() {
 	[ $((day % 7)) != 0 ] || type=full
 	mkdir -p "$BACKUPS"
 	receipts >"$WORK/backed-up"
-	pick a b c
+	pick $NODES
 	check "$picked makes a backup, which is $type" output_has "\"type\": *\"$type\"" \
 		on "$picked" vxbackup -g data --json make "$BACKUPS" db files cache=pool
-	pick a b c
+	pick $NODES
 	check "$picked finds it equal to its snapshots" on "$picked" vxbackup -o compare verify "$BACKUPS"
 }
 
@@ -169,14 +175,13 @@ backup_restore() {
 
 pick_disk() {	# picks a disk with data of a volume
 	pick db files cachevol
-	# shellcheck disable=SC2046 # a list of names
 	pick $(on a vxprint -g data -ht "$picked" | awk '$1 == "sd" { print $4 }' | sort -u)
 }
 
 maintenance() {
 	check "fstrim runs as its timer does" on "$(node_of files-fs)" fstrim --quiet-unsupported /srv
 	check "... also for the database" on "$(node_of db-fs)" fstrim --quiet-unsupported /mnt
-	pick a b c
+	pick $NODES
 	check "a scrub on $picked finds no difference" on "$picked" vxvol -g data -o all verifyall
 	if ((RANDOM % 2)); then
 		check "db grows with its file system" on "$(node_of db-fs)" vxresize -g data db +16m
@@ -184,7 +189,7 @@ maintenance() {
 		pick_disk
 		check "$picked is evacuated" on a vxevac -g data "$picked"
 	fi
-	pick a b c
+	pick $NODES
 	check "$picked goes into standby" on a sh -ec "crm_standby -N $picked -v on; crm_resource --wait --timeout 180s"
 	applications_work
 	check "... and returns" on a crm_standby -N "$picked" -D
@@ -220,6 +225,12 @@ disk_loss() {
 }
 
 path_loss() {
+	if [ -n "$LOCAL" ]; then
+		check "$victim loses its data link" lab cut-data "$victim"
+		sleep 8
+		check "the link returns" lab heal "$victim"
+		return
+	fi
 	pick_disk
 	check "$victim loses its path to $picked" lab disk-fail "$victim" "$picked"
 	applications_work
@@ -227,9 +238,9 @@ path_loss() {
 }
 
 array_outage() {
-	NODES=all check "all disks fail" lab_everywhere disk-fail d1 d2 d3 d4 d5
+	NODES=all check "all disks fail" lab_everywhere disk-fail $DISKS
 	sleep 3
-	NODES=all check "... and return" lab_everywhere disk-heal d1 d2 d3 d4 d5
+	NODES=all check "... and return" lab_everywhere disk-heal $DISKS
 }
 
 # The new file leaves unflushed writes in the disks' caches. Pacemaker's history of fencings ends with the power.
@@ -242,7 +253,7 @@ site_power_loss() {
 		crashes+=($!)
 	done
 	check "all nodes lose power" wait "${crashes[@]}"
-	for disk in d1 d2 d3 d4 d5; do
+	for disk in $DISKS; do
 		[ "$DAYS" = 1 ] || check "... and $disk its cache" lab disk-power-loss $disk
 	done
 	lab_settle
@@ -286,7 +297,7 @@ hanging_disk() {
 }
 
 slow_array() {
-	for disk in d1 d2 d3 d4 d5; do
+	for disk in $DISKS; do
 		check "$disk is slow" lab disk-slow all $disk 400
 	done
 	sleep 20
@@ -294,13 +305,14 @@ slow_array() {
 
 late_writes() {
 	pick_disk
+	[ -z "$LOCAL" ] || victim=$(nodes_with_disk "$picked")
 	check "the I/O of $victim to $picked is held, as in a switch of paths" lab disk-slow "$victim" "$picked" 600000
 	sleep 6
 }
 
 # holes_are HOW MS
 holes_are() {
-	for disk in d1 d2 d3 d4; do
+	for disk in ${DISKS% *}; do
 		check "the holes of $disk $1 after $2 ms" lab disk-holes $disk "$1" "$2"
 	done
 	check "a new volume gets its zeroes" on a vxassist -g data make scratch 64m layout=mirror
@@ -333,8 +345,8 @@ trouble() {
 	victim=$picked
 	detaches=$(detach_count)
 	"${TROUBLES[(SEED + day) % ${#TROUBLES[@]}]}"
-	NODES=all check "the array is sound again" lab_everywhere disk-heal d1 d2 d3 d4 d5
-	check "... but for the holes of d5" lab disk-holes d5 lie
+	NODES=all check "the array is sound again" lab_everywhere disk-heal $DISKS
+	check "... but for the holes of $LYING_DISK" lab disk-holes $LYING_DISK lie
 	cluster_recovers
 	[ -n "$may_detach" ] || check_is "nothing was detached" "$detaches" "$(detach_count)"
 }
